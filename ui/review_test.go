@@ -7,6 +7,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
 // clerk is a tab in which somebody works through the queue. It counts keys and clicks.
@@ -20,6 +21,7 @@ type clerk struct {
 // invoices other pages or values before.
 func openDesk(t *testing.T, change ...func(r *doc.Result, pages []doc.Page)) (*site, *clerk) {
 	t.Helper()
+	browser.Find(t) // skips before the work below
 	s := openSite(t, true)
 	pages := load(t, "invoice").Pages
 	s.mu.Lock()

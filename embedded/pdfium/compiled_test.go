@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/embedded/wasmcode"
 )
 
@@ -60,6 +61,7 @@ func files(t *testing.T, dir string) (names []string) {
 }
 
 func TestMachineCode(t *testing.T) {
+	testenv.Slow(t)
 	p, dir := packedHere(t), t.TempDir()
 	for range 2 {
 		reads(t, dir, p)

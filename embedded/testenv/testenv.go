@@ -87,7 +87,7 @@ func Slow(t testing.TB) {
 	suite := os.Getenv(SuiteVariable)
 	selected := suite == "" && flag.Lookup("test.run").Value.String() != ""
 	if testing.Short() || suite != All && !selected {
-		t.Skip("slow")
+		t.Skip("slow: runs in make test-all, or with go test -run")
 	}
 }
 

@@ -109,9 +109,7 @@ func TestPlainJetStream_LosesAtPowerLoss(t *testing.T) {
 // TestLoopback_WithoutRights runs one member on a loopback address, as where
 // machines cannot be made.
 func TestLoopback_WithoutRights(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts and kills real processes")
-	}
+	testenv.Slow(t)
 	bin := binary(t)
 	s := campaign(t, chaos.Campaign{
 		System: func() chaos.System { return chaos.NewRecto(bin) },

@@ -10,6 +10,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
@@ -25,6 +26,7 @@ func fill(path string) string {
 // The table is all there is: Fiber serves no route that is not in it, and each
 // one asks for exactly the permission it says, of every role and of nobody.
 func TestEveryRouteKeepsItsPermission(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	w := start(t)
 	table := map[string]route{}

@@ -8,6 +8,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -26,20 +27,21 @@ func vendors(t *testing.T, x *Index, order []int) {
 }
 
 func TestSearch_LooksAtFewOthers(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const n = 4000
 	inOrder := make([]int, n)
 	for i := range inOrder {
 		inOrder[i] = i
 	}
-	for name, order := range map[string][]int{"in order": inOrder, "in any order": rand.Perm(n)} {
+	for name, order := range map[string][]int{"in order": inOrder, "in any order": rand.New(rand.NewPCG(1, 1)).Perm(n)} {
 		x := openTest(t).Index()
 		vendors(t, x, order)
 		for _, tc := range []struct {
 			text        string
 			most, found int
 		}{
-			{"äckerei 499", 8 * blockRows, 8}, // one in 500, inside words
+			{"äckerei 499", 10 * blockRows, 8}, // one in 500, inside words; the filters of two more blocks may match by chance
 			{"nowhere", 0, 0},
 			{"BÄCKEREI", n, 50},
 			{string(docID(7)), 2 * blockRows, 1},

@@ -12,6 +12,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sight"
@@ -178,9 +179,7 @@ func randomInvoice(t testing.TB, n int, random *rand.Rand) doc.Record {
 
 // A list that is too long to add up is read from the sort indexes, in the same order as if it were sorted in memory.
 func TestBrowseBeyondTheLimit(t *testing.T) {
-	if testing.Short() {
-		t.Skip("indexes more than 10,000 documents")
-	}
+	testenv.Slow(t)
 	t.Parallel()
 	x, random := openTest(t).Index(), rand.New(rand.NewPCG(1, 2))
 	const documents = listing.MaxTotalled + 5

@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/bbolt"
 	"go.uber.org/goleak"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -86,6 +87,7 @@ func TestFilesNotToBeTrustedAreThrownAway(t *testing.T) {
 
 // TestDamageAtRestIsFound damages a closed file in many ways: none is opened.
 func TestDamageAtRestIsFound(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "cache.db")
 	fill(t, path, true)
@@ -129,6 +131,7 @@ func TestDamageAtRestIsFound(t *testing.T) {
 // TestDamageWhileOpen damages files that have to be trusted: whatever is found,
 // and when, nothing crashes, and Reset gives a working index.
 func TestDamageWhileOpen(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "cache.db")
 	fill(t, path, false)

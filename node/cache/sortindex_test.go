@@ -11,6 +11,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -52,6 +53,7 @@ func inOrder(t *testing.T, x *Index, q doc.Query) (ids []doc.ID) {
 // Sorted lists read what they show, and are as if all documents were sorted: also after
 // documents changed, and in a file that an earlier version made or wrote to.
 func TestSortedListsReadWhatTheyShow(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "cache.db")
 	d, err := Open(path, Options{})

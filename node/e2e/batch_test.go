@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/split"
 )
@@ -102,6 +103,7 @@ const bars = "100 790 400 6 re 100 770 400 14.4 re 100 758 400 6 re 100 738 400 
 // TestBatchIsTakenApart: one file of a feeder becomes a document for each, durable
 // before the batch is done, and the same ones when it is read again.
 func TestBatchIsTakenApart(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
 	p.start()

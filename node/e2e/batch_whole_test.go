@@ -5,12 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // TestBatchStaysWhole: what is delivered with split=never is one document, separator
 // sheets and all; without, the same pages are several. Another word is refused.
 func TestBatchStaysWhole(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
 	p.start()

@@ -29,6 +29,7 @@ import (
 	"github.com/minio/minio-go/v7"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
@@ -139,6 +140,7 @@ func (s *brokenSite) places(c doc.Connection, doctor bool) map[string]bool {
 // TestBrokenConnectionsSaySo breaks connections to real servers, a few ways at once in the ordinary run, all of
 // them with make soak NAME=connections: each is named everywhere within ten seconds, and nowhere when it is mended.
 func TestBrokenConnectionsSaySo(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	all := os.Getenv("RECTO_CONNECTIONS") == "all"
 	folder := filepath.Join(t.TempDir(), "scans")

@@ -5,12 +5,14 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // TestContract_PartiesAreReadCorrectedAndKept: a contract is recognised, each of its parties is a
 // field with a place of its own, a person gives all of them at once, and another reading keeps what was said.
 func TestContract_PartiesAreReadCorrectedAndKept(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
 	p.start()

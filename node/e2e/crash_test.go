@@ -118,10 +118,8 @@ func (p *process) fill(n int) map[doc.ID]string {
 // TestLogDamaged_ComesBack deletes the whole log, then flips one bit of it. Each
 // time the next start repairs the log from the files by itself.
 func TestLogDamaged_ComesBack(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts and kills real processes")
-	}
 	p := newProcess(t)
 	p.start()
 	p.ready()

@@ -7,12 +7,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // TestFileIsCutByAPerson: a file that was taken for one document is cut, each part is read as a document
 // of its own, and all of it is taken back. Who did it is written down.
 func TestFileIsCutByAPerson(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
 	p.start()

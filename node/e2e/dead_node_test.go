@@ -10,6 +10,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
@@ -17,10 +18,8 @@ import (
 // The founder dies before the others have recorded that its files are replicated. A backup
 // is possible and marked as incomplete, the founder can be removed, and the audit log shows it.
 func TestSite_DeadFounderCanBeRemoved(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts several nodes")
-	}
 	s := nodetest.Start(t, 3)
 	founder, survivors := s.Members[0], s.Members[1:]
 	receipt := submit(t, founder, "D-1")

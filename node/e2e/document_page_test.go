@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // The document page states each document's status and history, and offers only what the user's role permits.
 func TestDocumentPage(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := newControlledSite(t)
 	admin, reader := s.key("admin", ""), s.key("reader", "")

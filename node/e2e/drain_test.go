@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
@@ -12,10 +13,8 @@ import (
 // A member that was drained is started again, as for an upgrade: that it takes no
 // documents is all that it lacks.
 func TestDrainedMember_SaysOnlyThatItIsDraining(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts two nodes")
-	}
 	s := nodetest.Start(t, 2)
 	s.Settle()
 	m := s.Running()[1]

@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -54,6 +55,7 @@ func filesContaining(t *testing.T, dir string, texts []string) (found []string) 
 // TestKillDuringBulkErasure kills the node in the middle of a bulk erasure. Every erased document must have an audit
 // event, no other document may be logged as erased, and no erased value may remain in the data folder.
 func TestKillDuringBulkErasure(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const documents = 24
 	p := newProcess(t)

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
@@ -47,6 +48,7 @@ func readDownload(body io.ReadCloser, err error) ([]byte, error) {
 // A batch is created once by three competing nodes, survives the loss of its node and a restore, and loses its file
 // when its document is erased.
 func TestExportBatches(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	site, ctx, req := nodetest.Start(t, 3), t.Context(), accounting.BatchRequest{Format: doc.ExportCSV}
 	id := submitDoneInvoice(t, site.Members[0], "BATCH-CANARY")

@@ -48,6 +48,7 @@ func TestErasedInvoiceStaysBooked(t *testing.T) {
 
 // No duplicate question is asked about an erased invoice, so the page of the next batch offers the answer.
 func TestReviewerReleasesRepeatedInvoice(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s, req := newControlledSite(t), accounting.BatchRequest{Format: doc.ExportCSV}
 	anna := s.person(s.key("admin", ""), "anna", "reviewer", "")
@@ -68,6 +69,7 @@ func TestReviewerReleasesRepeatedInvoice(t *testing.T) {
 }
 
 func TestSplitFileWithErasedPartIsReprocessed(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := newControlledSite(t)
 	admin := s.key("admin", "")

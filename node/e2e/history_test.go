@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 	evaluation "github.com/recto-edge/recto/node/learn/eval"
@@ -14,6 +15,7 @@ import (
 )
 
 func TestHistory_FirstInvoiceAndUnusualNumber(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := newControlledSite(t)
 	admin := s.key("admin", "")

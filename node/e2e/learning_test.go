@@ -372,6 +372,7 @@ func (p *process) holding(t *testing.T, text string) []string {
 // A model whose file is cut is refused and leaves the live one; when it is the
 // live one, the shipped one reads, and the status says so.
 func TestLearning_CutModelIsRefused(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := teach(t, "[learn]\nafter = 12\n")
 	for v := range 6 {
@@ -454,6 +455,7 @@ func TestTargets_AreSetAndExplained(t *testing.T) {
 }
 
 func TestLearning_SaysWhyThereIsNoModel(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := teach(t, "")
 	tells := func(says string) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -26,6 +27,7 @@ func textBetween(page, start, end string) string {
 
 // The inbox, the document list and the reports of a real node show reasons, true statuses and totals, within the access scope.
 func TestLists(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := newControlledSite(t)
 	admin := s.key("admin", "")

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -29,6 +30,7 @@ func slowModel(t *testing.T, totals <-chan string) string {
 }
 
 func TestLocalModelReadsInTheBackground(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	totals := make(chan string, 1)
 	url := slowModel(t, totals)

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"unicode"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/ui"
 )
@@ -96,6 +97,7 @@ func composedOf(text string, fragments map[string]bool) bool {
 // A message that is reworded in the code must be reworded under its key too. Otherwise it would no longer be
 // recognised, and so no longer be translated.
 func TestMessagesMatchTheCode(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	literals := sourceLiterals(t)
 	for key, format := range messageGroup(t, "en", "server") {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -20,6 +21,7 @@ func payable(number string, accounts ...string) []byte {
 
 // TestNewAccountWithoutAList follows one supplier through straight-through invoices, a restart and an import.
 func TestNewAccountWithoutAList(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const usual, other = "DE04999900000000004711", "DE76999900000000081500"
 	p := newProcess(t)

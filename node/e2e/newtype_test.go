@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -32,6 +33,7 @@ func permit(n int) (content []byte, said map[string]string) {
 // model was made and none was asked: the rules read it, and what was confirmed of the office. What was
 // corrected helps on the form of another office too.
 func TestNewType_OfThreeExamplesReadsTheFourth(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
 	p.start()
@@ -99,6 +101,7 @@ func note(n int) (content []byte, said map[string]string) {
 // TestNewType_OneSenderIsEnough: whoever approves the papers of one sender, all of them read without a mistake, is asked
 // no more after some of them.
 func TestNewType_OneSenderIsEnough(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
 	p.start()

@@ -13,6 +13,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -37,6 +38,7 @@ func (p *process) knowing(list string) {
 // TestOneInvoiceOnManyPapers delivers an invoice as two PDFs, a scan, a photograph and a copy, with a reminder before
 // it and a proof of payment: one of them is posted, and a word about each copy settles the rest.
 func TestOneInvoiceOnManyPapers(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
 	p.start()

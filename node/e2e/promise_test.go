@@ -20,6 +20,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/connect/bucket"
 )
 
@@ -122,6 +123,7 @@ var flagLine = regexp.MustCompile(`(?m)^  -(-[a-z][a-z0-9-]*(?: [A-Z]+)?)$`)
 var pathTypes = strings.NewReplacer(" FILE", " string", " FOLDER", " string", " PATH", " string")
 
 func TestPromise_Commands(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	bin, err := buildOnce()
 	if err != nil {
@@ -170,6 +172,7 @@ func acceptedAliases(t *testing.T, bin string, shown []string) (accepted []strin
 
 // TestPromise_Metrics also holds what the parts of a node are called in its status.
 func TestPromise_Metrics(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
 	p.start()

@@ -16,10 +16,8 @@ const readmeRoot = "../.."
 
 // TestManualCommands runs the shell commands of each introductory page against a new node.
 func TestManualCommands(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("starts nodes and runs OCR")
-	}
 	testenv.Tool(t, "curl")
 	pages := []struct {
 		file string

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
@@ -93,6 +94,7 @@ func wantInSummary(t *testing.T, summary string, parts ...string) {
 }
 
 func TestRestore_IntoTheNodeInUse(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	ctx, n := t.Context(), startRestoreNode(t)
 	held, erased := n.submit("R-1"), n.submit("R-2")
@@ -135,6 +137,7 @@ func TestRestore_IntoTheNodeInUse(t *testing.T) {
 }
 
 func TestRestore_ChainIntoAnEmptyNode(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	ctx, from, to := t.Context(), startRestoreNode(t), startRestoreNode(t)
 	id := from.submit("R-1")

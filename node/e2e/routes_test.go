@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
@@ -89,6 +90,7 @@ func may(role auth.Role, r api.Route) bool {
 // TestRoutes checks the whole table on a running node: what is published is what holds, and who may see some documents
 // gets nothing of others from any route.
 func TestRoutes(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := nodetest.Start(t, 1)
 	m := s.Members[0]

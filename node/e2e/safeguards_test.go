@@ -8,10 +8,12 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 func TestSafeguards_Approvals(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := newControlledSite(t)
 	admin := s.key("admin", "")

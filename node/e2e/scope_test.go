@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
@@ -87,6 +88,7 @@ func (s scopedSite) lacks(key, text string, paths ...string) {
 func documentPath(id doc.ID) string { return "/api/v1/documents/" + string(id) }
 
 func TestAccessScopes(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	site := nodetest.Start(t, 1)
 	access, err := node.LocalAccess(site.Members[0].Data)

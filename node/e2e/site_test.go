@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -18,12 +19,10 @@ import (
 // What a site does, it does with one member and with three, whichever of them is
 // asked: the scenarios are the same.
 func TestSite(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	for _, n := range []int{1, 3} {
 		t.Run(fmt.Sprintf("%d", n), func(t *testing.T) {
-			if n > 1 && testing.Short() {
-				t.Skip("starts several nodes")
-			}
 			s := nodetest.Start(t, n)
 			for _, c := range []struct {
 				name string

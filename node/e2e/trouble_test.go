@@ -192,6 +192,7 @@ func TestBackupAndRestore_IntoAnotherNode(t *testing.T) {
 }
 
 func TestRebuild_FromObjectsAlone(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
 	p.start()
@@ -314,6 +315,7 @@ func (m *minIO) stop() {
 // TestIndexDamaged_IsMadeAnew wipes the index of a running node: until it is made
 // anew, no document that is there is called missing.
 func TestIndexDamaged_IsMadeAnew(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
 	p.start()

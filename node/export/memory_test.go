@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -36,6 +37,7 @@ func (e *endless) Select(context.Context, doc.Query, doc.ID, int) ([]doc.Record,
 
 // Not parallel: it measures the memory of the whole process.
 func TestWrite_TakesNoMoreMemoryForMoreDocuments(t *testing.T) {
+	testenv.Slow(t)
 	const few, many = 20_000, 60_000
 	for _, format := range doc.ExportFormats {
 		var most [2]uint64

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/types"
@@ -44,10 +45,8 @@ func describe(r *doc.Result) []string {
 
 // TestAccountingFiles extracts whole files, and expects one of each file's documents to have the listed properties.
 func TestAccountingFiles(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("reads PDF files and scans")
-	}
 	r := openReader(t)
 	known, err := LoadKnowledge("")
 	if err != nil {

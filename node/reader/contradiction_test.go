@@ -8,6 +8,7 @@ import (
 
 	"github.com/boombuler/barcode/qr"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/reader"
 )
@@ -42,6 +43,7 @@ func paymentCode(t *testing.T, iban string) string {
 }
 
 func TestImagesAndHiddenTextOnATextPage(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const otherIBAN = "DE02120300000000202051"
 	const black, blue, red = "0 0 0", "0.1 0.2 0.7", "0.85 0.1 0.1"

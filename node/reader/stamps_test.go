@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/types"
@@ -77,6 +78,7 @@ func input(file []byte) extract.Input {
 }
 
 func TestCancellationStamps(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	r, err := reader.Open(reader.Config{Parallel: 1})
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -63,6 +64,7 @@ func (e *ear) vendor(id doc.ID) string {
 
 // What is read while receiver and node are away is told when they are back.
 func TestSite_TellsAReceiverThatWasKilled(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := nodetest.Start(t, 1)
 	m := s.Members[0]

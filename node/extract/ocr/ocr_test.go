@@ -18,6 +18,7 @@ import (
 	"golang.org/x/image/math/f64"
 
 	"github.com/recto-edge/recto/embedded/onnx"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/ocr"
 )
@@ -48,6 +49,7 @@ var must = []string{
 }
 
 func TestReadInEveryOrientation(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	e, img := engine(t), receipt(t)
 	for _, turned := range []int{0, 90, 180, 270} {

@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 	"sort"
 	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 // world draws vendors with random effects: sizes with a long tail, vendors that
@@ -71,6 +73,7 @@ func pooled(samples []Sample, t Target) Promise {
 }
 
 func TestPromisesAreKeptOnNewVendors(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const trials = 200
 	for _, c := range []struct {

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/learn/training"
@@ -92,10 +93,8 @@ func TestEvaluate(t *testing.T) {
 // TestEvaluateFindsTheTrueWords: of a document read by its picture, the text layer
 // that agrees with the picture says what it should have read.
 func TestEvaluateFindsTheTrueWords(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("reads a page by its picture")
-	}
 	r, err := training.Evaluate(t.Context(), labelledSamples(t, firstSample), training.EvalOptions{Type: "invoice", Rasterise: true, Readings: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -27,6 +28,7 @@ type trade struct {
 // reviews trust them, and looks at what is accepted. RECTO_HOSTILE=all tries every order for every field, at each place, and
 // RECTO_HOSTILE='FOLDER/*.json' does so on other papers of this form.
 func TestHostilePapers(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	papers, every := "../../extract/fields/testdata/forms/*.json", 97
 	switch more := os.Getenv("RECTO_HOSTILE"); more {

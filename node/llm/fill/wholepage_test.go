@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
@@ -86,6 +87,7 @@ func TestPages_LeaveTheSiteByRuleAlone(t *testing.T) {
 // TestPages_HostileText: a document that orders a model what to answer is shown to none, and models that obey what is left
 // get no wrong value accepted: neither one alone, nor two that both obey, on a site whose reviews trust them.
 func TestPages_HostileText(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	right := map[string]string{"net": "2450.00", "employee": "Anna Berger", "month": "November 2026"}
 	whole := doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudPage}}}
@@ -134,6 +136,7 @@ func TestPages_HostileAccount(t *testing.T) {
 // TestPages_HostileTable: rows that add up to an accepted amount are accepted, of a model that reviews prove; not so the amount
 // itself as the only row, which a text may order and a lazy model copies.
 func TestPages_HostileTable(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	lines := append(slices.Clone(payslipLines), "Taken off 272,00")
 	right := `[["Health insurance","251,85"],["Church tax","20,15"]]`

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/queue"
 )
@@ -114,6 +115,7 @@ func (c *cluster) findBad(name string) []queue.BadReplica {
 // hides a document from those who read on its member, and is made anew from the
 // others.
 func TestBadReplicaIsFoundAndHealed(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
 	c.spread("a", 3)

@@ -180,6 +180,7 @@ func (c *cluster) present(name string, from, n int) {
 
 // The log grows from one copy to three and back while documents are appended.
 func TestCopiesFollowMembers(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
 	work(t, c.queues["b"], quickRedelivery(2), func(context.Context, queue.Job) error { return nil })

@@ -20,6 +20,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/recto-edge/recto/embedded/broker"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/queue"
 )
@@ -496,6 +497,7 @@ func TestDurable(t *testing.T) {
 
 // Who needs longer than the broker waits for an answer keeps what it was given.
 func TestDurable_SlowReaderKeepsWhatItWasGiven(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	q, _ := open(t, t.TempDir(), nil)
 	appendOK(t, q, record(0))

@@ -11,6 +11,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/recto-edge/recto/embedded/broker"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/queue"
 )
@@ -18,6 +19,7 @@ import (
 // The only member that has the log is gone, and the others make a new one: those who
 // read the old one read on, and what members know is brought to it.
 func TestRenew(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
 	last := c.append("a", record(1))
@@ -89,6 +91,7 @@ func TestRenew(t *testing.T) {
 // Where only the notes of the log's readers were on the member that is gone, these alone
 // are made anew.
 func TestRenew_NotesOnly(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
 	c.append("a", record(1))
@@ -136,6 +139,7 @@ func TestRenew_NotesOnly(t *testing.T) {
 // While the brokers have no leader nothing can be said of the log: Renew waits for one, and
 // then leaves a log that is led as it is.
 func TestRenew_WaitsForAnElection(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
 	c.append("a", record(1))
@@ -194,6 +198,7 @@ func (c *cluster) aloneWith(t *testing.T, reader string) string {
 // The log has copies, but a member that dies is the only one with the position of a
 // reader: the others make it anew, and what waits is read.
 func TestRenew_PositionsOfReaders(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
 	c.spread("a", 3)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -205,6 +206,7 @@ func noisy(r *rand.Rand, line string) string {
 // What is wrong in spite of a check digit that holds must be rare: that is what
 // the digits are for.
 func TestNoise(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(9303, 731))
 	zones, found, values, right, wrongButSure := 0, 0, 0, 0, 0
 	for range 40 {

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/blobtest"
@@ -21,6 +22,7 @@ import (
 // must be readable everywhere, and nothing of what was erased. More seeds:
 // RECTO_SEEDS=100; one: RECTO_SEED=17; both: so many from there.
 func TestCopiesAtRandom(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	first, n := 1, 6
 	if v, err := strconv.Atoi(os.Getenv("RECTO_SEEDS")); err == nil {

@@ -19,6 +19,7 @@ import (
 	"go.etcd.io/bbolt"
 	"go.uber.org/goleak"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/search"
 )
@@ -108,10 +109,8 @@ func arrange(t testing.TB, s *Store) {
 
 // What is found is what the texts say, whether documents are in parts or not, have changed or are gone.
 func TestParts(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("sequential, and slow under the race detector")
-	}
 	s := open(t, filepath.Join(t.TempDir(), "pages.db"))
 	random := rand.New(rand.NewPCG(3, 4))
 	words := strings.Fields("Müller Müllerstraße Dach 1 693 37 1.693,37 1693,37 37 370 6933 2026-11-23 23.11.2026 R-2041 a 東京 " + strings.Repeat("x", 40) + " " + strings.Repeat("x", 41))

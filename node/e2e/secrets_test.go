@@ -1,4 +1,4 @@
-package secrets_test
+package e2e_test
 
 import (
 	"bytes"
@@ -18,8 +18,8 @@ import (
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
-// forms are how a text may stand in a file: as it is, or within base64, wherever it begins.
-func forms(text string) [][]byte {
+// encodedForms are how a text may stand in a file: as it is, or within base64, wherever it begins.
+func encodedForms(text string) [][]byte {
 	out := [][]byte{[]byte(text)}
 	for shift := range 3 {
 		in := base64.StdEncoding.EncodeToString([]byte(strings.Repeat(" ", shift) + text))
@@ -28,8 +28,8 @@ func forms(text string) [][]byte {
 	return out
 }
 
-func holds(raw []byte, text string) bool {
-	for _, f := range forms(text) {
+func containsText(raw []byte, text string) bool {
+	for _, f := range encodedForms(text) {
 		if bytes.Contains(raw, f) {
 			return true
 		}
@@ -40,6 +40,7 @@ func holds(raw []byte, text string) bool {
 // Secrets of other systems stand in no backup and in no file of the node, as which name a key
 // has does.
 func TestSite_KeepsSecretsOutOfBackups(t *testing.T) {
+	t.Parallel()
 	s := nodetest.Start(t, 1)
 	m := s.Members[0]
 	const name = "copier-on-the-second-floor"
@@ -81,11 +82,11 @@ func TestSite_KeepsSecretsOutOfBackups(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !holds(backup, name) {
+	if !containsText(backup, name) {
 		t.Errorf("a backup of %d bytes does not show the name of a key: this proves nothing", len(backup))
 	}
 	for whose, secret := range secrets {
-		if holds(backup, secret) {
+		if containsText(backup, secret) {
 			t.Errorf("the backup holds the secret of %s", whose)
 		}
 	}
@@ -95,7 +96,7 @@ func TestSite_KeepsSecretsOutOfBackups(t *testing.T) {
 		}
 		raw, err := os.ReadFile(path)
 		for whose, secret := range secrets {
-			if err == nil && holds(raw, secret) {
+			if err == nil && containsText(raw, secret) {
 				t.Errorf("%s holds the secret of %s", path, whose)
 			}
 		}

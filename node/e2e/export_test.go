@@ -1,4 +1,4 @@
-package export_test
+package e2e_test
 
 import (
 	"context"
@@ -15,6 +15,7 @@ import (
 
 // What a node has read leaves it as a table and as an e-invoice.
 func TestSite_GivesWhatWasRead(t *testing.T) {
+	t.Parallel()
 	s := nodetest.Start(t, 1)
 	m := s.Members[0]
 	f, err := os.Open("../../packaging/samples/e-invoice.pdf")
