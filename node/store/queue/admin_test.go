@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -37,8 +38,8 @@ func (c *cluster) settledOn(name string, n int) {
 // One of three is lost for good; a new one takes its place under another name; then
 // one of the old ones leaves in good order. Nothing is lost meanwhile.
 func TestReplaceAndLeave(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	onlyLong(t)
 	c := newCluster(t, "a", "b", "c")
 	c.spread("a", 3)
 	stop := c.steady("a", 0)
@@ -81,8 +82,8 @@ func TestReplaceAndLeave(t *testing.T) {
 // Two of three are lost for good: the one that is left becomes a cluster of its own,
 // with all that was acknowledged, and grows again.
 func TestRescue(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	onlyLong(t)
 	c := newCluster(t, "a", "b", "c")
 	c.spread("a", 3)
 	const n = 100
@@ -127,8 +128,8 @@ func TestRescue(t *testing.T) {
 // that has it goes on, and when it is the one that is away nothing is appended and
 // nothing lost.
 func TestTwoMembers(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
-	onlyLong(t)
 	c := newCluster(t, "a", "b")
 	holder := c.leader()
 	other := c.other(holder)

@@ -22,12 +22,6 @@ func rounds() int {
 	return 1
 }
 
-func onlyLong(t *testing.T) {
-	t.Helper()
-	testenv.Slow(t)
-	t.Parallel()
-}
-
 // until repeats ok until it is true.
 func until(t testing.TB, what string, ok func() bool) {
 	t.Helper()
@@ -258,7 +252,8 @@ func (c *cluster) newLeader(old string) string {
 // A member that stops in good order hands over what it leads, so that appends go on
 // at once.
 func TestPlannedStop(t *testing.T) {
-	onlyLong(t)
+	testenv.Slow(t)
+	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
 	c.spread("a", 3)
 	from := 0
@@ -364,7 +359,8 @@ func TestLeaderVanishes(t *testing.T) {
 // The loss of the servers' leader is no loss to those who append, as long as it does
 // not lead the log too.
 func TestMetaLeaderVanishes(t *testing.T) {
-	onlyLong(t)
+	testenv.Slow(t)
+	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
 	c.spread("a", 3)
 	var boss string
