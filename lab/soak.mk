@@ -3,14 +3,15 @@
 soak-%: export RECTO_SUITE := all
 soak-%: export RECTO_BIN := $(CURDIR)/$(BIN)
 
-# Each node takes ten seeds, because every seed's checks read all documents. RECTO_FIRST_SEED repeats a group.
+# Each node takes five seeds, because learning from reviews takes longer with every seed. RECTO_FIRST_SEED repeats a
+# group, and RECTO_STEPS=0 runs only the sequences that test bookings.
 SEEDS            ?= 30
 RECTO_FIRST_SEED ?= 1
 .PHONY: soak-safeguards
 soak-safeguards: build ## SEEDS=30 random request sequences against approvals, access scopes, legal holds and double bookings
 	$(GO) test $(TEST_LDFLAGS) -vet=off -c -o $(CACHE)/e2e.test ./node/e2e
-	@cd node/e2e && for ((done = 0; done < $(SEEDS); done += 10)); do \
-		export RECTO_FIRST_SEED=$$(($(RECTO_FIRST_SEED) + done)) RECTO_SEEDS=$$(($(SEEDS) - done < 10 ? $(SEEDS) - done : 10)); \
+	@cd node/e2e && for ((done = 0; done < $(SEEDS); done += 5)); do \
+		export RECTO_FIRST_SEED=$$(($(RECTO_FIRST_SEED) + done)) RECTO_SEEDS=$$(($(SEEDS) - done < 5 ? $(SEEDS) - done : 5)); \
 		echo "$$RECTO_SEEDS seeds from $$RECTO_FIRST_SEED"; $(CACHE)/e2e.test -test.timeout 30m -test.run HoldUnderRandomActions || exit 1; \
 	done
 

@@ -215,7 +215,8 @@ func TestSafeguards_HoldUnderRandomActions(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	seeds, first := envNumber("RECTO_SEEDS", 3), envNumber("RECTO_FIRST_SEED", 1)
-	const steps = 250
+	const defaultSteps = 250
+	steps := envNumber("RECTO_STEPS", defaultSteps) // the requests of a seed before its bookings
 	p := &propertyRun{controlledSite: newControlledSite(t), effective: map[string]int{}}
 	admin := p.key("admin", "")
 	anna, ben, olga := p.person(admin, "anna", "reviewer", ""), p.person(admin, "ben", "reviewer", ""), p.person(admin, "olga", "operator", "")
@@ -251,7 +252,7 @@ func TestSafeguards_HoldUnderRandomActions(t *testing.T) {
 		"approve", "bulk approve", "reprocess", "change the type", "undo", "read within a scope", "finished despite second_approval",
 		"booking: split", "booking: erase", "booking: left out as original_exported",
 	} {
-		if p.effective[name] == 0 && first == 1 {
+		if p.effective[name] == 0 && first == 1 && seeds >= 3 && steps >= defaultSteps {
 			t.Errorf("%q never happened, so the sequences do not test it", name)
 		}
 	}
