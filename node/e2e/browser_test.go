@@ -13,6 +13,7 @@ import (
 	cdppage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/e2e/nodetest/browser"
 )
 
@@ -26,6 +27,7 @@ type tab struct {
 func openTab(t *testing.T, limit time.Duration) *tab {
 	t.Helper()
 	path := browser.Find(t)
+	testenv.Slow(t) // together they would exceed the default timeout of go test
 	ctx, stop := browser.New(path)
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	t.Cleanup(func() { cancel(); stop() })
