@@ -62,7 +62,7 @@ func house(p *process) (address, cert string, change func(dn string, attributes 
 	t.Helper()
 	bin := testenv.Program(t, "/usr/sbin/slapd")
 	dir := t.TempDir()
-	out, err := exec.Command("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
+	out, err := exec.Command(testenv.Tool(t, "openssl"), "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
 		"-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", "-keyout", dir+"/key.pem", "-out", dir+"/cert.pem").CombinedOutput()
 	if err != nil {
 		t.Fatalf("make a certificate: %v %s", err, out)

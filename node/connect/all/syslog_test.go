@@ -40,7 +40,7 @@ func newServer(t *testing.T, scheme string) *server {
 	t.Helper()
 	testenv.Program(t, "rsyslogd")
 	s := &server{t: t, dir: t.TempDir(), scheme: scheme}
-	out, err := exec.Command("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
+	out, err := exec.Command(testenv.Tool(t, "openssl"), "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
 		"-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", "-keyout", s.dir+"/key.pem", "-out", s.dir+"/cert.pem").CombinedOutput()
 	if err != nil {
 		t.Fatalf("make a certificate: %v %s", err, out)
