@@ -50,7 +50,7 @@ func ticket(i int) (name string, content []byte) {
 
 // Many documents want the cloud, on three members of which one dies and comes back: all of them
 // together never owe more than the cap, and what finds no money says that it waits, and until when.
-// RECTO_MANY says how many documents: 500 with make soak NAME=many.
+// RECTO_MANY sets the number of documents: 500 with make soak NAME=many.
 func TestCloud_ManyDocumentsKeepOneCap(t *testing.T) {
 	n, err := strconv.Atoi(os.Getenv("RECTO_MANY"))
 	if err != nil || n < 10 {

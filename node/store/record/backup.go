@@ -10,7 +10,7 @@ import (
 // logReadTimeout limits a read from the log for which the index is a fallback.
 const logReadTimeout = 5 * time.Second
 
-// BackupIndex gives one backup access to the document index. It reads from the log what the index lacks, until the
+// BackupIndex is the document index as one backup reads it. It reads from the log what the index lacks, until the
 // log fails once, so that a node without a quorum can still make a backup. It implements backup.Index.
 type BackupIndex struct {
 	l         *Log
