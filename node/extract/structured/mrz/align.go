@@ -216,7 +216,7 @@ func (p part) restOf(line string) string {
 	if p.rest == 0 || line[p.digit] != '<' {
 		return ""
 	}
-	if rest, _, _ := strings.Cut(line[p.rest:], "<"); len(rest) >= 2 {
+	if rest, _, _ := strings.Cut(line[p.rest:p.restTo], "<"); len(rest) >= 2 {
 		return rest
 	}
 	return ""

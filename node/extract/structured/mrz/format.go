@@ -14,6 +14,7 @@ type part struct {
 	date, code bool
 	numeric    bool // digits only
 	rest       int  // column where a number goes on that is too long for its place; 0: nowhere
+	restTo     int  // column, exclusive, at which that continuation ends at the latest
 }
 
 // span is a run of columns of one line, for the composite check digit.
@@ -69,7 +70,7 @@ var layouts = []layout{
 	{
 		name: "TD1", lines: 3, width: 30, first: "ACI", names: span{2, 0, 30},
 		parts: []part{
-			{name: "number", line: 0, from: 5, to: 14, digit: 14, rest: 15},
+			{name: "number", line: 0, from: 5, to: 14, digit: 14, rest: 15, restTo: 30},
 			{name: "optional_data", line: 0, from: 15, to: 30},
 			{name: "birth_date", line: 1, from: 0, to: 6, digit: 6, date: true},
 			{name: "sex", line: 1, from: 7, to: 8},
@@ -86,7 +87,7 @@ var layouts = []layout{
 func cardParts(rest int, last part) []part {
 	last.line, last.from = 1, 28
 	return []part{
-		{name: "number", line: 1, from: 0, to: 9, digit: 9, rest: rest},
+		{name: "number", line: 1, from: 0, to: 9, digit: 9, rest: rest, restTo: last.to},
 		{name: "nationality", line: 1, from: 10, to: 13, code: true},
 		{name: "birth_date", line: 1, from: 13, to: 19, digit: 19, date: true},
 		{name: "sex", line: 1, from: 20, to: 21},

@@ -133,6 +133,17 @@ func TestFailedDigits(t *testing.T) {
 	}
 }
 
+// fullOptionalData is a TD2 zone whose number continues up to the composite check digit.
+const fullOptionalData = "I<UTOSTEVENSON<<PETER<JOHN<<<<<<<<<<\nD23145890<UTO3407127M950712273456798"
+
+// The continuation of a long number ends with the optional data, even if no filler follows it.
+func TestRead_LongNumberFillsOptionalData(t *testing.T) {
+	fields, ok := Read([]doc.Page{printed(strings.Split(fullOptionalData, "\n")...)})
+	if got := flat(fields); !ok || got["number"] != "D23145890734567" || got["optional_data"] != "" {
+		t.Errorf("found %v: %v", ok, got)
+	}
+}
+
 func TestNoZone(t *testing.T) {
 	for name, lines := range map[string][]string{
 		"empty":       nil,
@@ -248,6 +259,7 @@ func FuzzRead(f *testing.F) {
 	for _, s := range specimens {
 		f.Add(strings.Join(s.lines, "\n"))
 	}
+	f.Add(fullOptionalData)
 	f.Fuzz(func(t *testing.T, text string) {
 		if len(text) > 2000 {
 			return
