@@ -15,7 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
-	"github.com/recto-edge/recto/node/extract/split"
+	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/store/blob"

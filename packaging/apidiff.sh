@@ -9,7 +9,7 @@ module=$(go list -m)
 
 supported=(node/client node/config node/doc node/extract node/reader)
 # The packages whose types the supported packages expose.
-exposed=(node/cache node/doc/sight node/members node/extract/{choices,decode,items,layout,lesson,locale,page,party,site,structured/symbol,sums,taxes,trees,trust,value})
+exposed=(node/cache node/doc/sight node/members node/extract/{choices,decode,items,layout,lesson,locale,page,party,site,structured/symbol,sums,taxes,template,trees,trust,value})
 # Types that moved from a package into a subpackage and left an alias behind, as SUBPACKAGE.TYPE.
 moved=(node/members/nodeaddr.Address node/reader/limits.Limits)
 
@@ -50,8 +50,8 @@ for package in "${supported[@]}" "${exposed[@]}"; do
 		fi
 	done
 	if [[ " ${exposed[*]} " == *" $package "* ]]; then
-		# Here a name has to stay, but it may use a type that moved to node/store: no supported package exposes those.
-		changes=$(sed -E 's|/node/store/|/node/|g; /: changed from (.+) to \1$/d' <<<"$changes")
+		# Here a name has to stay, but it may use a type that moved into a group: no supported package exposes those.
+		changes=$(sed -E 's#/node/store/#/node/#g; s#/extract/(rules|ocr)/#/extract/#g; /: changed from (.+) to \1$/d' <<<"$changes")
 	fi
 	if [ -n "$changes" ]; then
 		printf 'apidiff: %s is incompatible with %s:\n%s\n' "$package" "$release" "$changes"

@@ -39,7 +39,7 @@ type Rule struct {
 }
 
 // excludedPackages are not instrumented: they read files and images, or weigh what the rules found.
-var excludedPackages = []string{"decode", "ocr", "einvoice", "flow", "split", "ticks", "legible", "trust", "trees", "types", "testdata"}
+var excludedPackages = []string{"decode", "ocr", "einvoice", "split", "accept", "trust", "trees", "types", "testdata"}
 
 // instrument writes to outDir a copy of each extraction source file under root in which rules can be disabled, and
 // a go build overlay that substitutes the copies. It returns the rules and the overlay's path.

@@ -7,15 +7,15 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
-	"github.com/recto-edge/recto/node/extract/fields"
-	"github.com/recto-edge/recto/node/extract/forms"
-	"github.com/recto-edge/recto/node/extract/kind"
-	"github.com/recto-edge/recto/node/extract/legible"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/ocr/legible"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/rules/forms"
+	"github.com/recto-edge/recto/node/extract/rules/split"
+	"github.com/recto-edge/recto/node/extract/rules/statement"
 	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/split"
-	"github.com/recto-edge/recto/node/extract/statement"
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 	"github.com/recto-edge/recto/node/extract/structured/mrz"
 	"github.com/recto-edge/recto/node/extract/structured/symbol"
@@ -85,8 +85,8 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	res.Fields = withNoticeKind(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
 	res.Warnings = append(res.Warnings, withdrawUnreliablePages(t, res.Fields, w.Reading.Pages)...)
 	way, warnings := route(t, res.Fields), res.Warnings
-	if way == doc.RouteLocal && verdict.Confidence < kind.Sure && fieldsConfirmType(t, res.Fields, w.Reading) {
-		verdict.Confidence = kind.Sure
+	if way == doc.RouteLocal && verdict.Confidence < classify.Sure && fieldsConfirmType(t, res.Fields, w.Reading) {
+		verdict.Confidence = classify.Sure
 	}
 	way = cmp.Or(res.Route, way)
 	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), unbalanced, bookingWarnings(q, t, res.Fields, w.Reading.Pages)) {
@@ -123,16 +123,16 @@ func (f facts) answer(t doc.Type) bool {
 const (
 	typeInvoice  = "invoice"
 	typeIdentity = "identity"
-	typeGeneric  = kind.Generic
+	typeGeneric  = classify.Generic
 )
 
 // choose gives the type a document is read as, and how sure that is.
-func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Classification, error) {
+func choose(q Question, f facts, pages []doc.Page) (doc.Type, classify.Classification, error) {
 	types, err := q.Asked()
 	if err != nil {
-		return doc.Type{}, kind.Classification{}, err
+		return doc.Type{}, classify.Classification{}, err
 	}
-	v := kind.Classification{Type: q.Type, Confidence: 1}
+	v := classify.Classification{Type: q.Type, Confidence: 1}
 	switch {
 	case q.Type != "":
 	case len(f.xml) > 0:
@@ -140,7 +140,7 @@ func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Classificatio
 	case len(f.mrz) > 0:
 		v.Type, v.Confidence = typeIdentity, sureZone
 	default:
-		v = classifyByFields(kind.Classify(doc.Reading{Pages: pages}, types), types, pages)
+		v = classifyByFields(classify.Classify(doc.Reading{Pages: pages}, types), types, pages)
 		v = classifyByLayout(q, reclassifyAsNotice(reclassifyAsBankStatement(v, types, pages), types, pages), types, pages)
 	}
 	t, ok := findType(types, v.Type)
@@ -152,11 +152,11 @@ func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Classificatio
 
 // typeInDoubt says in a person's words why a recognised type needs a look; nothing
 // when it needs none.
-func typeInDoubt(v kind.Classification) []string {
+func typeInDoubt(v classify.Classification) []string {
 	switch {
 	case v.Type == typeGeneric && v.Closest != "":
 		return []string{fmt.Sprintf("no document type fits this document; the closest is %s, with a probability of %.0f %%: choose the type by hand", v.Closest, 100*v.Closeness)}
-	case v.Confidence < kind.Sure:
+	case v.Confidence < classify.Sure:
 		return []string{fmt.Sprintf("the document type is not certain: it is %s with a probability of %.0f %%", v.Type, 100*v.Confidence)}
 	}
 	return nil

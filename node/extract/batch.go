@@ -8,8 +8,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
-	"github.com/recto-edge/recto/node/extract/split"
-	"github.com/recto-edge/recto/node/extract/statement"
+	"github.com/recto-edge/recto/node/extract/rules/split"
+	"github.com/recto-edge/recto/node/extract/rules/statement"
 )
 
 // batchOf says which documents a file consists of. A file that is certainly one

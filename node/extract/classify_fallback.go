@@ -6,10 +6,10 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
-	"github.com/recto-edge/recto/node/extract/kind"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -27,7 +27,7 @@ const (
 // classifyByFields is a fallback for short documents that the classifier could not assign to a specific type.
 // verdict is the classifier's result. The document becomes a receipt if it has a paid total and a date. It becomes
 // an invoice if it has an invoice number and its taxes add up. Otherwise verdict is returned unchanged.
-func classifyByFields(verdict kind.Classification, types []doc.Type, pages []doc.Page) kind.Classification {
+func classifyByFields(verdict classify.Classification, types []doc.Type, pages []doc.Page) classify.Classification {
 	words := 0
 	for _, p := range pages {
 		words += len(p.Words)
@@ -40,7 +40,7 @@ func classifyByFields(verdict kind.Classification, types []doc.Type, pages []doc
 	anyRow := func(matches func(string) bool) bool {
 		return slices.ContainsFunc(rows, func(r *layout.Row) bool { return matches(r.Text) })
 	}
-	if anyRow(kind.HasNonInvoiceHeading) {
+	if anyRow(classify.HasNonInvoiceHeading) {
 		return verdict
 	}
 	headed := anyRow(func(s string) bool { return locale.Has("invoices", s) })
@@ -100,6 +100,6 @@ func fieldsConfirmType(t doc.Type, fs []doc.Field, pages doc.Reading) bool {
 	default:
 		return false
 	}
-	_, other := kind.DetectNonInvoice(pages.Pages)
+	_, other := classify.DetectNonInvoice(pages.Pages)
 	return !other
 }

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
@@ -21,8 +21,8 @@ func TestPlainly(t *testing.T) {
 		"an offer": {pageOf("Malermeister Sommer", "Angebot Nr. 12", "Datum: 14.02.2024", "Fassade | 73,76", "Gesamtbetrag EUR | 73,76"), typeGeneric},
 		"a letter": {pageOf("Dear Anna,", "we met on 14.02.2024 and it was fine.", "Yours, Tom"), typeGeneric},
 	} {
-		v := classifyByFields(kind.Classification{Type: typeGeneric, Confidence: 0.9}, types.Shipped(), []doc.Page{c.page})
-		if v.Type != c.want || v.Type != typeGeneric && v.Confidence >= kind.Sure {
+		v := classifyByFields(classify.Classification{Type: typeGeneric, Confidence: 0.9}, types.Shipped(), []doc.Page{c.page})
+		if v.Type != c.want || v.Type != typeGeneric && v.Confidence >= classify.Sure {
 			t.Errorf("%s: %+v, want %s", name, v, c.want)
 		}
 	}

@@ -2,9 +2,9 @@ package extract
 
 import (
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
-	"github.com/recto-edge/recto/node/extract/kind"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/template"
 )
 
@@ -24,8 +24,8 @@ const layoutMatchConfidence = 0.95
 // verdict is the result of the earlier classification. It is returned unchanged if it is confident, or if no
 // single type matches best. The type invoice is never chosen, because a reminder closely resembles the invoice
 // that it refers to.
-func classifyByLayout(q Question, verdict kind.Classification, types []doc.Type, pages []doc.Page) kind.Classification {
-	if verdict.Type != typeGeneric && verdict.Confidence >= kind.Sure {
+func classifyByLayout(q Question, verdict classify.Classification, types []doc.Type, pages []doc.Page) classify.Classification {
+	if verdict.Type != typeGeneric && verdict.Confidence >= classify.Sure {
 		return verdict
 	}
 	reading, _ := layout.Deskew(doc.Reading{Pages: pages})
@@ -33,7 +33,7 @@ func classifyByLayout(q Question, verdict kind.Classification, types []doc.Type,
 	var best, next float64
 	name := ""
 	for _, t := range types {
-		if t.Name == typeGeneric || kind.IsTrained(t.Name) || kind.IsFiledOnly(t) {
+		if t.Name == typeGeneric || classify.IsTrained(t.Name) || classify.IsFiledOnly(t) {
 			continue
 		}
 		switch _, similarity := q.knowledge().Of(t.Name).Memory.FormOf(text); {
@@ -46,5 +46,5 @@ func classifyByLayout(q Question, verdict kind.Classification, types []doc.Type,
 	if name == "" || best == next {
 		return verdict
 	}
-	return kind.Classification{Type: name, Confidence: layoutMatchConfidence, Closest: name, Closeness: layoutMatchConfidence}
+	return classify.Classification{Type: name, Confidence: layoutMatchConfidence, Closest: name, Closeness: layoutMatchConfidence}
 }

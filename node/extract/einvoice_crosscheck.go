@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // crossCheckedFields maps the fields that are compared between an e-invoice's data and its pages to their names in

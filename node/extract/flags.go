@@ -5,16 +5,16 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
-	"github.com/recto-edge/recto/node/extract/finding"
-	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/rules/finding"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // flagsOf returns the reasons to hold an invoice, receipt or notice for review, such as a cancellation stamp or a
 // request for advance payment. fs are its extracted fields, and xml the fields of its e-invoice data.
 func flagsOf(t doc.Type, fs, xml []doc.Field, pages []doc.Page) []doc.ReviewReason {
-	if t.Name != typeInvoice && t.Name != typeReceipt && t.Name != kind.Notice {
+	if t.Name != typeInvoice && t.Name != typeReceipt && t.Name != classify.Notice {
 		return nil
 	}
 	return finding.Find(pages, slices.Concat(xml, fs))
@@ -33,7 +33,7 @@ func requestsAdvance(flags []doc.ReviewReason) bool {
 // Fields of other document types are returned unchanged.
 func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pages []doc.Page) []doc.Field {
 	invoice, ok := findType(q.Types, typeInvoice)
-	if !ok || !kind.IsFiledOnly(t) {
+	if !ok || !classify.IsFiledOnly(t) {
 		return fs
 	}
 	if !advance {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -20,18 +20,18 @@ const headingConfidence = 0.97
 // document that is headed as a reminder, statement, delivery note or the like gets the type notice. A notice is
 // filed but not booked. A custom type that has the heading as a keyword takes precedence. In all other cases
 // verdict, the earlier classification, is returned unchanged.
-func reclassifyAsNotice(verdict kind.Classification, types []doc.Type, pages []doc.Page) kind.Classification {
-	if verdict.Type != typeInvoice && verdict.Type != typeGeneric || !slices.ContainsFunc(types, kind.IsFiledOnly) {
+func reclassifyAsNotice(verdict classify.Classification, types []doc.Type, pages []doc.Page) classify.Classification {
+	if verdict.Type != typeInvoice && verdict.Type != typeGeneric || !slices.ContainsFunc(types, classify.IsFiledOnly) {
 		return verdict
 	}
-	heading, ok := kind.DetectNonInvoice(pages)
+	heading, ok := classify.DetectNonInvoice(pages)
 	if !ok {
 		return verdict
 	}
 	if own, ok := findCustomType(types, func(t doc.Type) bool { return namesHeading(t, heading.Raw) }); ok {
 		return own
 	}
-	return classifiedByRule(kind.Notice, headingConfidence)
+	return classifiedByRule(classify.Notice, headingConfidence)
 }
 
 // withNoticeKind prepends a field to fs that states which kind of notice the document is, according to its
@@ -39,15 +39,15 @@ func reclassifyAsNotice(verdict kind.Classification, types []doc.Type, pages []d
 // that the document requests an advance payment; a reminder then counts as a pro forma invoice. If t is not a
 // notice type, fs is returned unchanged.
 func withNoticeKind(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) []doc.Field {
-	if !kind.IsFiledOnly(t) {
+	if !classify.IsFiledOnly(t) {
 		return fs
 	}
-	p, ok := kind.DetectNonInvoice(pages)
+	p, ok := classify.DetectNonInvoice(pages)
 	if !ok {
 		return fs
 	}
-	if advance && p.Name == kind.Reminder { // "Výzva k úhradě" is the heading of both
-		p.Name = kind.Proforma
+	if advance && p.Name == classify.Reminder { // "Výzva k úhradě" is the heading of both
+		p.Name = classify.Proforma
 	}
 	f := doc.Field{Name: noticeKindField, Value: p.Name, Raw: p.Raw, Type: doc.Text, Confidence: headingConfidence, Accepted: true, Page: p.Page, Box: &p.Box, Source: doc.FromText, Method: "heading"}
 	return append([]doc.Field{f}, slices.DeleteFunc(fs, func(x doc.Field) bool { return x.Name == noticeKindField })...)
@@ -59,18 +59,18 @@ func bookingWarnings(q Question, t doc.Type, fs []doc.Field, pages []doc.Page) (
 		return nil
 	}
 	if q.Type == typeInvoice { // otherwise it would have been classified as a notice
-		if p, ok := kind.DetectNonInvoice(pages); ok {
+		if p, ok := classify.DetectNonInvoice(pages); ok {
 			warnings = append(warnings, "this document calls itself a "+p.Name+": reject it if it is not an invoice")
 		}
 	}
-	if _, ok := kind.FindCopyMark(pages); ok {
+	if _, ok := classify.FindCopyMark(pages); ok {
 		return append(warnings, "this invoice calls itself a copy: reject it if the first one was booked")
 	}
 	if slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Source == doc.FromXML }) {
 		return warnings
 	}
-	heading, other := kind.FindNonInvoiceSubject(pages, t, subjectAreaTop(fs), subjectAreaBottom(fs))
-	if kind.DeniesBeingInvoice(pages) || other && !mentionsParty(fs, heading) {
+	heading, other := classify.FindNonInvoiceSubject(pages, t, subjectAreaTop(fs), subjectAreaBottom(fs))
+	if classify.DeniesBeingInvoice(pages) || other && !mentionsParty(fs, heading) {
 		return append(warnings, "this document may not be an invoice: check its heading and notes, and reject it if it is not one")
 	}
 	return warnings

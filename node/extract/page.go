@@ -10,13 +10,13 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
-	"github.com/recto-edge/recto/node/extract/grey"
-	"github.com/recto-edge/recto/node/extract/legible"
 	"github.com/recto-edge/recto/node/extract/ocr"
-	"github.com/recto-edge/recto/node/extract/split"
+	"github.com/recto-edge/recto/node/extract/ocr/grey"
+	"github.com/recto-edge/recto/node/extract/ocr/legible"
+	"github.com/recto-edge/recto/node/extract/ocr/ticks"
+	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/extract/structured/mrz"
 	"github.com/recto-edge/recto/node/extract/structured/symbol"
-	"github.com/recto-edge/recto/node/extract/ticks"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

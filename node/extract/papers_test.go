@@ -10,10 +10,10 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
-	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/papertest"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -23,9 +23,13 @@ import (
 // docs/develop/misread.md says how to add one.
 func TestPapers(t *testing.T) {
 	t.Parallel()
-	files, err := filepath.Glob("*/testdata/papers/*.txt")
-	if err != nil || len(files) == 0 {
-		t.Fatalf("%d papers: %v", len(files), err)
+	var files []string
+	for _, packages := range []string{"*", "rules/*"} {
+		found, err := filepath.Glob(packages + "/testdata/papers/*.txt")
+		if err != nil || len(found) == 0 {
+			t.Fatalf("%d fixtures in %s: %v", len(found), packages, err)
+		}
+		files = append(files, found...)
 	}
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(strings.Replace(file, "testdata/papers/", "", 1), ".txt"), func(t *testing.T) {
@@ -41,7 +45,7 @@ func TestPapers(t *testing.T) {
 				t.Run("line-"+strconv.Itoa(line), func(t *testing.T) {
 					p.test(t)
 					if strings.HasPrefix(file, "locale/") { // whole papers, by whose words the type is recognised, too
-						if v := kind.Classify(p.reading, types.Shipped()); v.Type != p.typ.Name {
+						if v := classify.Classify(p.reading, types.Shipped()); v.Type != p.typ.Name {
 							t.Errorf("taken for %+v", v)
 						}
 					}

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/stamp"
+	"github.com/recto-edge/recto/node/extract/ocr/stamp"
 )
 
 // certainWord is the confidence from which a word needs no second reading as part of a stamp.

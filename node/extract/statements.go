@@ -5,17 +5,17 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
-	"github.com/recto-edge/recto/node/extract/kind"
-	"github.com/recto-edge/recto/node/extract/statement"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/rules/statement"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // reclassifyAsBankStatement returns the type bank_statement, or the custom type that replaces it, if pages are a
 // bank statement. Otherwise, and if a custom type was already recognised, it returns verdict.
-func reclassifyAsBankStatement(verdict kind.Classification, all []doc.Type, pages []doc.Page) kind.Classification {
-	if _, ok := findType(all, kind.BankStatement); !ok || !isBuiltIn(verdict.Type) && verdict.Confidence >= kind.Sure {
+func reclassifyAsBankStatement(verdict classify.Classification, all []doc.Type, pages []doc.Page) classify.Classification {
+	if _, ok := findType(all, classify.BankStatement); !ok || !isBuiltIn(verdict.Type) && verdict.Confidence >= classify.Sure {
 		return verdict
 	}
 	s := statement.Read(pages, false)
@@ -28,12 +28,12 @@ func reclassifyAsBankStatement(verdict kind.Classification, all []doc.Type, page
 	if own, ok := findCustomType(all, func(t doc.Type) bool { _, ok := statement.SchemaOf(t); return ok }); ok {
 		return own
 	}
-	return classifiedByRule(kind.BankStatement, headingConfidence)
+	return classifiedByRule(classify.BankStatement, headingConfidence)
 }
 
 // classifiedByRule returns the classification of a document that a rule recognised as the named type.
-func classifiedByRule(name string, confidence float64) kind.Classification {
-	return kind.Classification{Type: name, Confidence: confidence, Closest: name, Closeness: confidence}
+func classifiedByRule(name string, confidence float64) classify.Classification {
+	return classify.Classification{Type: name, Confidence: confidence, Closest: name, Closeness: confidence}
 }
 
 // isBuiltIn reports whether a built-in document type has the name.
@@ -44,10 +44,10 @@ func isBuiltIn(name string) bool {
 
 // findCustomType classifies a document as the first custom type that matches. If several match, the confidence is
 // too low for automatic approval.
-func findCustomType(all []doc.Type, matches func(doc.Type) bool) (kind.Classification, bool) {
+func findCustomType(all []doc.Type, matches func(doc.Type) bool) (classify.Classification, bool) {
 	own := slices.DeleteFunc(slices.Clone(all), func(t doc.Type) bool { return isBuiltIn(t.Name) || !matches(t) })
 	if len(own) == 0 {
-		return kind.Classification{}, false
+		return classify.Classification{}, false
 	}
 	return classifiedByRule(own[0].Name, value.RoundConfidence(headingConfidence/float64(len(own)))), true
 }
@@ -65,7 +65,7 @@ func namesHeading(t doc.Type, heading string) bool {
 	}
 	heading = letters(heading)
 	return heading != "" && slices.ContainsFunc(append([]string{t.Title, t.Name}, t.Keywords...), func(keyword string) bool {
-		return letters(keyword) == heading || kind.HasNonInvoiceHeading(keyword) && strings.Contains(heading, letters(keyword))
+		return letters(keyword) == heading || classify.HasNonInvoiceHeading(keyword) && strings.Contains(heading, letters(keyword))
 	})
 }
 
@@ -77,7 +77,7 @@ func withTransactions(t doc.Type, fs []doc.Field, pages []doc.Page) (_ []doc.Fie
 		return fs, nil
 	}
 	s := statement.Read(pages, fields.NewFinder(doc.Reading{Pages: pages[:min(len(pages), 1)]}, t).Hints().MonthFirst)
-	if t.Name != kind.BankStatement && !s.IsBankStatement() { // a custom type may be for a ledger or a credit card
+	if t.Name != classify.BankStatement && !s.IsBankStatement() { // a custom type may be for a ledger or a credit card
 		return fs, nil
 	}
 	return s.Apply(schema, fs)

@@ -8,8 +8,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
-	"github.com/recto-edge/recto/node/extract/grey"
-	"github.com/recto-edge/recto/node/extract/split"
+	"github.com/recto-edge/recto/node/extract/ocr/grey"
+	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/extract/structured/symbol"
 )
 

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
-	"github.com/recto-edge/recto/node/extract/legible"
+	"github.com/recto-edge/recto/node/extract/ocr/legible"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/split"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/rules/split"
 )
 
 // severalReceipts is the warning for a page with more than one receipt.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
-	"github.com/recto-edge/recto/node/extract/split"
+	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 )
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // minDocumentsToReplace is the number of reviewed documents that a model needs to replace a shipped one. A model

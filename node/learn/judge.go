@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/types"
 )

@@ -17,7 +17,7 @@ import (
 const (
 	accountingFiles = "testdata/accounting/"
 	mailFiles       = "../extract/decode/testdata/mail/"
-	listFiles       = "../extract/site/list/testdata/"
+	listFiles       = "../review/suppliers/list/testdata/"
 )
 
 // describe returns the properties of a result as "name=value": its type, route and findings, each field's value,

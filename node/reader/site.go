@@ -8,7 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/site/list"
+	"github.com/recto-edge/recto/node/review/suppliers/list"
 )
 
 // MasterDataFiles names the files with the organisation's own companies and its suppliers, for use without a node.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
-	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // Confirm gives a result in which labelled fields are as a person said: the value

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // Names of checks that a person's word leaves on a field.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 var billType = doc.Type{Name: "bill", Needed: []string{"net", "tax", "gross"}, Checks: []string{"net+tax=gross"}, Fields: []doc.FieldSpec{

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 // This file checks quantity × unit price in corrected rows. The review screen applies the same rules while the

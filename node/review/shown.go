@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // confirmsShownValues reports whether the correction c, which produced the revision next, confirms the required

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 // Sum is the result of one of a document type's arithmetic checks on a document.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // applyRows returns result with the tables that the correction c replaces or removes. Each new row is checked; the

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 type cells = map[string]string

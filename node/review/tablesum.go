@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

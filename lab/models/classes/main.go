@@ -2,7 +2,7 @@
 // and says how good it is. It owns nothing of the product: it knows the
 // development sets, what their licences allow, and what they are for.
 //
-//	go run ./lab/models/classes -data "$RECTO_DATA" -readings /var/tmp/readings -out node/extract/kind/classes.json
+//	go run ./lab/models/classes -data "$RECTO_DATA" -readings /var/tmp/readings -out node/extract/learning/classify/classes.json
 package main
 
 import (
@@ -20,7 +20,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/learn/training"
@@ -36,7 +36,7 @@ var worded = []string{"contract"}
 func main() {
 	data := flag.String("data", os.Getenv("RECTO_DATA"), "folder of labelled sets")
 	readings := flag.String("readings", filepath.Join(os.TempDir(), "recto-readings"), "folder that keeps the words read")
-	out := flag.String("out", "node/extract/kind/classes.json", "the model's file")
+	out := flag.String("out", "node/extract/learning/classify/classes.json", "the model's file")
 	flag.Parse()
 	if *data == "" {
 		fmt.Fprintln(os.Stderr, "classes: RECTO_DATA is not set. Set it, or -data, to the folder of the data sets (docs/benchmarks.md).")
@@ -57,7 +57,7 @@ func run(ctx context.Context, w io.Writer, data, readings, out string) error {
 		return err
 	}
 	shipped := types.Shipped()
-	model, answers := kind.Train(samplesOf(train), shipped, learned)
+	model, answers := classify.Train(samplesOf(train), shipped, learned)
 	fmt.Fprintf(w, "Held back, vendors never seen (%d documents, %d words learned, temperature %.2f)\n\n", len(train), len(model.Words), model.Temperature)
 	report(w, train, answers)
 	unseen, err := unseenTypes(train, shipped)
@@ -72,7 +72,7 @@ func run(ctx context.Context, w io.Writer, data, readings, out string) error {
 	}
 	answers = nil
 	for i, d := range measured {
-		answers = append(answers, kind.Answer{Sample: i, Verdict: model.Classify(d.Reading, shipped)})
+		answers = append(answers, classify.Answer{Sample: i, Verdict: model.Classify(d.Reading, shipped)})
 	}
 	fmt.Fprintf(w, "\nSets that trained nothing\n\n")
 	report(w, measured, answers)
@@ -86,8 +86,8 @@ func run(ctx context.Context, w io.Writer, data, readings, out string) error {
 
 // unseenTypes gives the answers about each learned type's documents of a model
 // that never heard of that type.
-func unseenTypes(train []sample, shipped []doc.Type) ([]kind.Answer, error) {
-	var out []kind.Answer
+func unseenTypes(train []sample, shipped []doc.Type) ([]classify.Answer, error) {
+	var out []classify.Answer
 	for _, left := range learned {
 		var rest []sample
 		var at []int
@@ -110,16 +110,16 @@ func unseenTypes(train []sample, shipped []doc.Type) ([]kind.Answer, error) {
 				known = append(known, t)
 			}
 		}
-		model, _ := kind.Train(samplesOf(rest), known, names)
+		model, _ := classify.Train(samplesOf(rest), known, names)
 		for _, i := range at {
-			out = append(out, kind.Answer{Sample: i, Verdict: model.Classify(train[i].Reading, shipped)})
+			out = append(out, classify.Answer{Sample: i, Verdict: model.Classify(train[i].Reading, shipped)})
 		}
 	}
 	return out, nil
 }
 
-func samplesOf(all []sample) []kind.Sample {
-	out := make([]kind.Sample, len(all))
+func samplesOf(all []sample) []classify.Sample {
+	out := make([]classify.Sample, len(all))
 	for i, s := range all {
 		out[i] = s.Sample
 	}
@@ -137,15 +137,15 @@ func (l *library) read(set string, rasterise bool, emit func(eval.Case, doc.Read
 
 // report prints for each set what its documents were taken for, and how far
 // confidence and truth are apart.
-func report(w io.Writer, of []sample, answers []kind.Answer) {
-	columns := slices.Concat(learned, worded, []string{kind.Generic})
+func report(w io.Writer, of []sample, answers []classify.Answer) {
+	columns := slices.Concat(learned, worded, []string{classify.Generic})
 	fmt.Fprintf(w, "%-22s %-9s %5s", "set", "is", "n")
 	for _, c := range columns {
 		fmt.Fprintf(w, " %9s", c)
 	}
 	fmt.Fprintf(w, " %7s %9s %6s %6s\n", "right", "sure", "wrong", "ECE")
 	var order []string
-	bySet := map[string][]kind.Answer{}
+	bySet := map[string][]classify.Answer{}
 	for _, a := range answers {
 		set := of[a.Sample].set + "\t" + of[a.Sample].want()
 		if len(bySet[set]) == 0 {
@@ -160,7 +160,7 @@ func report(w io.Writer, of []sample, answers []kind.Answer) {
 	line(w, "all", of, answers, nil)
 }
 
-func line(w io.Writer, name string, of []sample, answers []kind.Answer, columns []string) {
+func line(w io.Writer, name string, of []sample, answers []classify.Answer, columns []string) {
 	taken := map[string]int{}
 	right, sure, wrong := 0, 0, 0
 	var bins [10]struct{ n, conf, right float64 }
@@ -171,7 +171,7 @@ func line(w io.Writer, name string, of []sample, answers []kind.Answer, columns 
 		if a.Verdict.Type == is {
 			right, ok = right+1, 1
 		}
-		if a.Verdict.Type != kind.Generic && a.Verdict.Confidence >= kind.Sure {
+		if a.Verdict.Type != classify.Generic && a.Verdict.Confidence >= classify.Sure {
 			sure++
 			wrong += int(1 - ok)
 		}

@@ -15,20 +15,20 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/learn/eval"
 )
 
 // sample is a document of a set.
 type sample struct {
-	kind.Sample
+	classify.Sample
 	set string
 }
 
 // want is the type a sample should be taken for.
 func (s sample) want() string {
 	if s.Type == "" {
-		return kind.Generic
+		return classify.Generic
 	}
 	return s.Type
 }
@@ -51,7 +51,7 @@ func (l *library) training() ([]sample, error) {
 	var out []sample
 	add := func(set, name string, rasterise bool, group func(eval.Case, doc.Reading) string, typ func(eval.Case) string) error {
 		return l.read(set, rasterise, func(c eval.Case, r doc.Reading) {
-			out = append(out, sample{kind.Sample{Reading: r, Type: typ(c), Group: name + " " + group(c, r)}, name})
+			out = append(out, sample{classify.Sample{Reading: r, Type: typ(c), Group: name + " " + group(c, r)}, name})
 		})
 	}
 	is := func(t string) func(eval.Case) string { return func(eval.Case) string { return t } }
@@ -108,7 +108,7 @@ func (l *library) measured() ([]sample, error) {
 	var out []sample
 	for _, s := range []struct{ set, typ string }{{"wildreceipt", "receipt"}, {"kleister_nda", "contract"}, {"funsd", ""}, {"tables_icdar2013", ""}} {
 		err := l.read(s.set, false, func(c eval.Case, r doc.Reading) {
-			out = append(out, sample{kind.Sample{Reading: r, Type: s.typ}, s.set})
+			out = append(out, sample{classify.Sample{Reading: r, Type: s.typ}, s.set})
 		})
 		if err != nil {
 			return nil, err
@@ -190,7 +190,7 @@ func (l *library) transcripts(set string) ([]sample, error) {
 		if err != nil {
 			return err
 		}
-		out = append(out, sample{kind.Sample{Reading: boxed(string(text)), Type: "receipt", Group: set + " " + r.Vendor}, set + " (typed)"})
+		out = append(out, sample{classify.Sample{Reading: boxed(string(text)), Type: "receipt", Group: set + " " + r.Vendor}, set + " (typed)"})
 		return nil
 	})
 	return out, err
@@ -243,7 +243,7 @@ func written(all string) []sample {
 			if variant == 2 {
 				pages = 3
 			}
-			out = append(out, sample{kind.Sample{Reading: typeset(lines, pages), Type: writtenTypes[name], Group: "written " + name}, "written"})
+			out = append(out, sample{classify.Sample{Reading: typeset(lines, pages), Type: writtenTypes[name], Group: "written " + name}, "written"})
 		}
 	}
 	return out

@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/forms"
 	"github.com/recto-edge/recto/node/extract/items"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
-	"github.com/recto-edge/recto/node/extract/prose"
+	"github.com/recto-edge/recto/node/extract/rules/forms"
+	"github.com/recto-edge/recto/node/extract/rules/prose"
 	"github.com/recto-edge/recto/node/extract/sums"
 	"github.com/recto-edge/recto/node/extract/taxes"
 )

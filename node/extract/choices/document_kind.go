@@ -7,8 +7,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/pattern"
-	"github.com/recto-edge/recto/node/extract/weight"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/weight"
 )
 
 // headingPattern matches a document's heading, with one group per document kind, the more specific kinds first.

@@ -4,7 +4,7 @@ import (
 	"image"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/ticks"
+	"github.com/recto-edge/recto/node/extract/ocr/ticks"
 )
 
 // checkbox is a checkbox on a PDF page.

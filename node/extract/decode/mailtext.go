@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/flow"
+	"github.com/recto-edge/recto/node/extract/decode/office"
 )
 
 // Word stems that distinguish an invoice from a covering note, as alternatives of a regular expression.
@@ -69,18 +69,18 @@ func errorText(err error) string {
 
 // blocks returns the body of m for layout. It prefers the HTML version, and adds or substitutes the plain text if
 // the HTML version lacks its amounts. It fails if the only version with an amount exceeds a limit.
-func (m *letter) blocks() ([]flow.Block, error) {
+func (m *letter) blocks() ([]office.Block, error) {
 	plain := string(bytes.TrimSpace(m.plain))
-	blocks, err := flow.HTML(string(m.html))
-	if errors.Is(err, flow.ErrLarge) && amountPattern.Match(m.html) && !amountPattern.MatchString(plain) {
+	blocks, err := office.HTML(string(m.html))
+	if errors.Is(err, office.ErrLarge) && amountPattern.Match(m.html) && !amountPattern.MatchString(plain) {
 		return nil, err
 	}
 	inHTML, inPlain := amountsIn(blockText(blocks)), amountsIn(plain)
 	switch {
-	case err != nil || flow.Empty(blocks) || len(inHTML) == 0 && len(inPlain) > 0:
-		return flow.Plain(plain), nil
+	case err != nil || office.Empty(blocks) || len(inHTML) == 0 && len(inPlain) > 0:
+		return office.Plain(plain), nil
 	case !containsAll(inHTML, inPlain):
-		return append(blocks, flow.Plain(plain)...), nil
+		return append(blocks, office.Plain(plain)...), nil
 	}
 	return blocks, nil
 }
@@ -96,9 +96,9 @@ func (m *letter) text() (string, error) {
 }
 
 // blockText returns the words of blocks, separated by single spaces.
-func blockText(blocks []flow.Block) string { return strings.Join(appendWords(nil, blocks), " ") }
+func blockText(blocks []office.Block) string { return strings.Join(appendWords(nil, blocks), " ") }
 
-func appendWords(words []string, blocks []flow.Block) []string {
+func appendWords(words []string, blocks []office.Block) []string {
 	for _, b := range blocks {
 		words = append(words, strings.Fields(b.Text)...)
 		for _, row := range b.Rows {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/stamp"
+	"github.com/recto-edge/recto/node/extract/ocr/stamp"
 )
 
 const (

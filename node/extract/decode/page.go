@@ -5,7 +5,7 @@ import (
 	"image"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/stamp"
+	"github.com/recto-edge/recto/node/extract/ocr/stamp"
 )
 
 // Page is a decoded page. Its words and boxes are in pixels of the upright

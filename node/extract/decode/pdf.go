@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/stamp"
-	"github.com/recto-edge/recto/node/extract/ticks"
+	"github.com/recto-edge/recto/node/extract/ocr/stamp"
+	"github.com/recto-edge/recto/node/extract/ocr/ticks"
 )
 
 // scanPixels is to how many pixels a scan in a PDF is reduced when it has more:

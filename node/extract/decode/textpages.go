@@ -11,22 +11,22 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/flow"
+	"github.com/recto-edge/recto/node/extract/decode/office"
 )
 
 // textPages are pages laid out from unpaginated text. Their words come from the file, without OCR.
 type textPages struct {
-	all []flow.Page
+	all []office.Page
 	dpi float64
 }
 
 // paginate lays out text blocks as pages and makes them the pages of f.
-func (f *File) paginate(blocks []flow.Block) error {
-	pages, err := flow.Pages(blocks)
+func (f *File) paginate(blocks []office.Block) error {
+	pages, err := office.Pages(blocks)
 	if err != nil {
 		return officeError(err)
 	}
-	if flow.Empty(blocks) {
+	if office.Empty(blocks) {
 		return noPages()
 	}
 	f.pages, f.NumPages = &textPages{pages, f.limits.DPI}, len(pages)
@@ -42,7 +42,7 @@ func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 	for _, w := range from.Words {
 		words = append(words, PDFWord{Text: w.Text, Baseline: w.Y, Size: w.Size, Box: PDFRect{w.X, w.Y - w.Ascent, w.X + w.Width, w.Y + w.Bottom}})
 	}
-	width, height := flow.Size(p.dpi)
+	width, height := office.Size(p.dpi)
 	return &Page{
 		Width: width, Height: height, DPI: p.dpi, TextOK: true, Blank: len(words) == 0,
 		Words: lines(words, placer{scale: p.dpi / 72, width: float64(width), height: float64(height)}),
@@ -57,11 +57,11 @@ func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 }
 
 // openOffice reads an Office document. For an unsupported format it returns an error that names the format.
-func (f *File) openOffice(z *zip.Reader, kind flow.Format) error {
+func (f *File) openOffice(z *zip.Reader, kind office.Format) error {
 	if !kind.Readable() {
 		return unsupported("this is a " + string(kind) + ": save it as PDF")
 	}
-	blocks, err := flow.Office(z, kind)
+	blocks, err := office.Office(z, kind)
 	if err != nil {
 		return officeError(err)
 	}
@@ -71,13 +71,13 @@ func (f *File) openOffice(z *zip.Reader, kind flow.Format) error {
 
 // officeError maps an error from package flow to a doc.Error.
 func officeError(err error) error {
-	if limit, ok := errors.AsType[*flow.LimitError](err); ok {
+	if limit, ok := errors.AsType[*office.LimitError](err); ok {
 		return &doc.Error{Code: doc.TooLarge, Message: limit.Error(), Err: err}
 	}
 	switch {
-	case errors.Is(err, flow.ErrLocked):
+	case errors.Is(err, office.ErrLocked):
 		return doc.Unreadable(doc.DetailPassword, "the document is protected by a password: save it without one, or as PDF", err)
-	case errors.Is(err, flow.ErrLarge):
+	case errors.Is(err, office.ErrLarge):
 		return &doc.Error{Code: doc.TooLarge, Message: "the document exceeds the text size limit: save it as PDF, or split it into parts", Err: err}
 	}
 	return doc.Unreadable(doc.DetailDamaged, "the Office document is damaged and cannot be read: open and save it again, or save it as PDF", err)
@@ -92,13 +92,13 @@ func (f *File) openMailBody(message letter, text string) error {
 	if err != nil {
 		return officeError(err)
 	}
-	blocks = append(blocks, flow.Block{})
+	blocks = append(blocks, office.Block{})
 	for _, name := range []string{"From", "Date", "Subject"} { // appended, because the body has its own letterhead
 		if name == "Date" && datePattern.MatchString(text) { // it would compete with the invoice date
 			continue
 		}
 		if v := decoded(message.header.Get(name)); v != "" {
-			blocks = append(blocks, flow.Block{Text: name + ": " + v})
+			blocks = append(blocks, office.Block{Text: name + ": " + v})
 		}
 	}
 	return f.paginate(blocks)
@@ -108,7 +108,7 @@ func (f *File) openMailBody(message letter, text string) error {
 func (f *File) openContainer(ctx context.Context, in Input, engine PDF) error {
 	if f.Kind == KindArchive {
 		if z, err := zip.NewReader(in.R, in.Size); err == nil {
-			if kind := flow.Recognise(z); kind != "" {
+			if kind := office.Recognise(z); kind != "" {
 				return f.openOffice(z, kind)
 			}
 		}

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/flow"
+	"github.com/recto-edge/recto/node/extract/decode/office"
 )
 
 // Part is a file inside an archive or e-mail that Recto can read.
@@ -165,8 +165,8 @@ func (u *unpacker) file(f *zip.File, name string, depth int) error {
 // that breaks a limit ends it all.
 func (u *unpacker) nested(b []byte, kind Kind, name string, depth int) error {
 	if kind == KindArchive {
-		if z, err := zip.NewReader(bytes.NewReader(b), int64(len(b))); err == nil && flow.Recognise(z) != "" {
-			u.office(b, flow.Recognise(z), name)
+		if z, err := zip.NewReader(bytes.NewReader(b), int64(len(b))); err == nil && office.Recognise(z) != "" {
+			u.office(b, office.Recognise(z), name)
 			return nil
 		}
 	}
@@ -189,7 +189,7 @@ func (u *unpacker) checkDepth(name string, depth int) error {
 }
 
 // office keeps an Office document that can be read.
-func (u *unpacker) office(b []byte, kind flow.Format, name string) {
+func (u *unpacker) office(b []byte, kind office.Format, name string) {
 	if !kind.Readable() {
 		u.omit("%s was left out: this is a %s", name, kind)
 		return

@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
-	"github.com/recto-edge/recto/node/extract/forms"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/forms"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )

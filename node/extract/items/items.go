@@ -11,9 +11,9 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )

@@ -8,8 +8,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/papertest"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // rowsAs writes the rows of a table as one line each, cells in the order of names.

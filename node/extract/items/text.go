@@ -7,10 +7,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

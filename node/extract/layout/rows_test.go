@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/papertest"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // TestRowsFollowTheLines: what the source of the words calls one line is one row, though larger

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/forms"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/forms"
 	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/value"
 )

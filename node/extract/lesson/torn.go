@@ -4,8 +4,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
+	"github.com/recto-edge/recto/node/extract/rules/weight"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // addTornCandidates recovers a vendor's name or address from a damaged letterhead, such as one on torn paper. It

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // countryPatterns holds the regular expressions that detect a country in a document's text. A pattern is nil if

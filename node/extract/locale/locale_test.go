@@ -290,7 +290,8 @@ func TestKindsAskedFor(t *testing.T) {
 	if err != nil || len(names) == 0 {
 		t.Fatalf("%d files: %v", len(names), err)
 	}
-	for _, name := range names {
+	grouped, _ := filepath.Glob("../*/*/*.go") // fails only for a bad pattern
+	for _, name := range append(names, grouped...) {
 		b, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)

@@ -6,9 +6,9 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/weight"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // Reach is the maximum distance from a label down to its value, in word heights.

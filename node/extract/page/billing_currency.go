@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

@@ -2,8 +2,8 @@ package page
 
 import (
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/rules/weight"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // Relation is the position of a candidate relative to a label of the field.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )

@@ -16,9 +16,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/ocr/ticks"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/ticks"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

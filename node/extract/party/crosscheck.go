@@ -6,8 +6,8 @@ import (
 
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/weight"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // A document names its sender several times: in the header, in the footer, as account holder, and in web and

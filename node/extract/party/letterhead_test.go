@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/papertest"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // TestLogoBesideAddress: large letters beside an address are no part of it.

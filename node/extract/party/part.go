@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/weight"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // byRole returns the party with the given role ("seller" or "buyer") and the opposite party.

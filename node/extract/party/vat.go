@@ -6,8 +6,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/weight"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // partyVAT returns the candidates for the seller's or buyer's VAT number, best first. field is the index of the

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

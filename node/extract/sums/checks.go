@@ -3,8 +3,8 @@ package sums
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )

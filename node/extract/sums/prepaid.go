@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )

@@ -7,7 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // categoryCode matches a tax category code in brackets, as used by e-invoices (UNTDID 5305).

@@ -6,8 +6,8 @@ import (
 	"sort"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // Lookup tables for the printed forms of currencies.

@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // Pattern fragments for the parts of a date.

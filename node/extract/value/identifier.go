@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 var (

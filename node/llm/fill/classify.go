@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/llm/redact"
 )
 

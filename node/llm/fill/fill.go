@@ -25,7 +25,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/trust"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
 )
 
 // FieldsToRequest returns the fields of a document that are worth asking an LLM for. These are the fields that
@@ -15,7 +15,7 @@ import (
 // reviewer already entered, by field name; those fields are skipped. It returns nil if the document would need
 // review anyway, for example because its type is uncertain or a table cannot be validated.
 func FieldsToRequest(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
-	if r.Route != doc.RouteReview || r.Split != nil || r.TypeConfidence < kind.Sure {
+	if r.Route != doc.RouteReview || r.Split != nil || r.TypeConfidence < classify.Sure {
 		return nil
 	}
 	var unverified []doc.FieldSpec

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"

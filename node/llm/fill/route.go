@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
-	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 
@@ -104,7 +104,7 @@ func (c *fillSession) isUncontested(s doc.FieldSpec) bool {
 // the values that a reviewer entered, by field name; those fields are skipped. It returns nil if the type is
 // uncertain or the file may hold several documents.
 func openFields(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
-	if r.Route != doc.RouteReview && len(r.Fields) > 0 || r.Split != nil || r.TypeConfidence < kind.Sure {
+	if r.Route != doc.RouteReview && len(r.Fields) > 0 || r.Split != nil || r.TypeConfidence < classify.Sure {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(t.Fields), func(s doc.FieldSpec) bool {
@@ -122,7 +122,7 @@ func openFields(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldS
 // keyFields returns the accepted, required fields of r that hold keyFacts. It leaves out values from exact data and
 // from the supplier list, which need not match the printed text.
 func keyFields(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
-	if r.Split != nil || r.TypeConfidence < kind.Sure || r.Facts() == (doc.Facts{}) {
+	if r.Split != nil || r.TypeConfidence < classify.Sure || r.Facts() == (doc.Facts{}) {
 		return nil
 	}
 	var out []doc.FieldSpec

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/forms"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/rules/forms"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/fill"
 )

@@ -19,8 +19,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/trust"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/llm/egress"

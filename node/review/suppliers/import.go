@@ -11,7 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/site/list"
+	"github.com/recto-edge/recto/node/review/suppliers/list"
 )
 
 const (

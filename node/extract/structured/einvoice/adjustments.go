@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/markup"
+	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
 // adjustments are the amounts that a file states and that may explain why its totals differ. The fields correspond to

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/recto-edge/recto/node/extract/markup"
+	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
 // Attachment is a file that is embedded in an e-invoice.

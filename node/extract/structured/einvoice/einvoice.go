@@ -15,7 +15,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/markup"
+	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
 const ublSpace = "urn:oasis:names:specification:ubl:schema:xsd:"

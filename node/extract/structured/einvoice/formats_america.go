@@ -4,7 +4,7 @@ import (
 	"math/big"
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/markup"
+	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
 // cfdi maps the Mexican format, versions 3.3 and 4.0.

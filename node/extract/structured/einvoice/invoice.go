@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/markup"
+	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
 // parseInvoice adds the fields of a CrossIndustryInvoice (CrossIndustryDocument in ZUGFeRD 1), or of a UBL 2

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/text/language"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/markup"
+	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
 // nationalFormats are the formats besides UBL and CII that Parse reads.

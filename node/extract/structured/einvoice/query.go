@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/markup"
+	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
 // query selects a value from XML in the mapping tables of national formats. A query holds alternatives separated

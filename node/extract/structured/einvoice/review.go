@@ -3,7 +3,7 @@ package einvoice
 import (
 	"fmt"
 
-	"github.com/recto-edge/recto/node/extract/markup"
+	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
 // reviewRule sends the files in which path matches to review, with a warning that gives the reason.

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/decode/markup"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/markup"
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // paymentTerm is one payment term of an invoice: a due date, possibly with an early payment discount.

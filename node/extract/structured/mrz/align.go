@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // maxGap is by how many characters a line may be too short or too long: OCR

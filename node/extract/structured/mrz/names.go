@@ -3,7 +3,7 @@ package mrz
 import (
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // nameField is a surname or the given names and where they stand.

@@ -15,7 +15,7 @@ import (
 	"golang.org/x/image/draw"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/grey"
+	"github.com/recto-edge/recto/node/extract/ocr/grey"
 )
 
 // Code is one code as a Decoder gives it.

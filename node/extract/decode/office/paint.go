@@ -1,0 +1,89 @@
+package office
+
+import (
+	"image"
+	"math"
+	"sync"
+
+	"golang.org/x/image/font"
+	"golang.org/x/image/font/gofont/gomono"
+	"golang.org/x/image/font/gofont/goregular"
+	"golang.org/x/image/font/opentype"
+	"golang.org/x/image/font/sfnt"
+	"golang.org/x/image/math/fixed"
+)
+
+// face is a font for measuring and drawing text. It is safe for concurrent use.
+type face struct{ font *sfnt.Font }
+
+var faces = sync.OnceValue(func() [2]face {
+	var out [2]face
+	for i, ttf := range [][]byte{goregular.TTF, gomono.TTF} {
+		f, err := opentype.Parse(ttf)
+		if err != nil {
+			panic("flow: parse embedded font: " + err.Error()) // a broken build, found by the tests
+		}
+		out[i] = face{f}
+	}
+	return out
+})
+
+// faceOf returns the monospaced font if fixed is true, and otherwise the proportional font.
+func faceOf(fixed bool) face {
+	if fixed {
+		return faces()[1]
+	}
+	return faces()[0]
+}
+
+// width returns the width of text, in points, at the given font size.
+func (f face) width(text string, size float64) float64 {
+	const em = 1000
+	var buf sfnt.Buffer
+	var width float64
+	for _, c := range text {
+		advance := fixed.I(em / 2)
+		if g, err := f.font.GlyphIndex(&buf, c); err == nil {
+			if a, err := f.font.GlyphAdvance(&buf, g, fixed.I(em), font.HintingNone); err == nil {
+				advance = a
+			}
+		}
+		width += float64(advance) / 64
+	}
+	return width / em * size
+}
+
+// Size returns the size of a page in pixels at the given resolution.
+func Size(dpi float64) (w, h int) {
+	return int(math.Ceil(paperWidth * dpi / 72)), int(math.Ceil(paperHeight * dpi / 72))
+}
+
+// Paint renders the page as a greyscale image.
+func (p Page) Paint(dpi float64) (*image.Gray, error) {
+	w, h := Size(dpi)
+	img := image.NewGray(image.Rect(0, 0, w, h))
+	for i := range img.Pix {
+		img.Pix[i] = 0xff
+	}
+	type look struct {
+		size  float64
+		fixed bool
+	}
+	drawers := map[look]*font.Drawer{}
+	scale := dpi / 72
+	for _, word := range p.Words {
+		key := look{word.Size, word.Fixed}
+		d := drawers[key]
+		if d == nil {
+			f, err := opentype.NewFace(faceOf(word.Fixed).font, &opentype.FaceOptions{Size: word.Size, DPI: dpi, Hinting: font.HintingNone})
+			if err != nil {
+				return nil, err
+			}
+			d = &font.Drawer{Dst: img, Src: image.Black, Face: f}
+			drawers[key] = d
+		}
+		d.Dot = fixed.Point26_6{X: fixed.Int26_6(word.X * scale * 64), Y: fixed.Int26_6(word.Y * scale * 64)}
+		d.DrawString(word.Text)
+	}
+	return img, nil
+}

@@ -1,0 +1,166 @@
+package classify
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"sync/atomic"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learning/linear"
+)
+
+// matchNames names the features that compare a type's keywords and labels with a document, in the order used by
+// matchVectors. One set of weights serves all types, including future ones.
+var matchNames = []string{
+	"always", "keywords", "labels", "fields_labelled", "required_labelled", "title",
+	"keywords_lead", "labels_lead", "machine_zone",
+}
+
+// typeWords holds the phrases by which a document type is recognised: its keywords and its field labels. Each map
+// assigns a weight to each phrase. A phrase that no other type uses has weight 1.
+type typeWords struct {
+	keywords map[string]float64
+	labels   []map[string]float64 // one map for each field that has labels
+	// required[i] is true if the field of labels[i] is a required field.
+	required []bool
+	// zone is true if the type has a machine-readable zone, as a passport does.
+	zone bool
+}
+
+// typeWordsCache holds the phrases of the most recently used types. Types rarely change and have thousands of
+// phrases.
+var typeWordsCache atomic.Pointer[cachedTypeWords]
+
+// cachedTypeWords holds the phrases of a list of types, keyed by the types' revisions.
+type cachedTypeWords struct {
+	revisions []string
+	words     []typeWords
+}
+
+// wordsOfTypes returns the keywords and labels of each document type, weighted by how specific they are to it. The
+// result is cached and must not be modified.
+func wordsOfTypes(types []doc.Type) []typeWords {
+	revisions := make([]string, len(types))
+	for i, t := range types {
+		revisions[i] = t.Revision()
+	}
+	last := typeWordsCache.Load()
+	if last == nil || !slices.Equal(last.revisions, revisions) {
+		last = &cachedTypeWords{revisions, weighWords(types)}
+		typeWordsCache.Store(last)
+	}
+	return last.words
+}
+
+// weighWords collects the keywords and labels of each type. A phrase that n types share has weight 1/n.
+func weighWords(types []doc.Type) []typeWords {
+	owners := map[string]float64{}
+	out := make([]typeWords, len(types))
+	for i, t := range types {
+		own := map[string]bool{}
+		phrases := func(words []string) map[string]float64 {
+			set := map[string]float64{}
+			for _, w := range words {
+				if p := normalisePhrase(w); p != "" {
+					set[p], own[p] = 1, true
+				}
+			}
+			return set
+		}
+		o := &out[i]
+		o.keywords = phrases(append([]string{t.Title, strings.ReplaceAll(t.Name, "_", " ")}, t.Keywords...))
+		for _, f := range t.Fields {
+			if set := phrases(ownLabels(f)); len(set) > 0 {
+				o.labels, o.required = append(o.labels, set), append(o.required, f.Required)
+			}
+			o.zone = o.zone || f.Name == "mrz"
+		}
+		for p := range own {
+			owners[p]++
+		}
+	}
+	for _, o := range out {
+		for _, set := range append(o.labels, o.keywords) {
+			for p := range set {
+				set[p] = 1 / owners[p]
+			}
+		}
+	}
+	return out
+}
+
+// ownLabels returns the labels of f, or its title if it has none, followed by the labels of its table columns.
+// Negative labels are skipped.
+func ownLabels(f doc.FieldSpec) []string {
+	out := slices.DeleteFunc(slices.Clone(f.Labels), func(l string) bool { return strings.HasPrefix(l, "!") })
+	if len(out) == 0 && f.Title != "" {
+		out = append(out, f.Title)
+	}
+	for _, c := range f.Columns {
+		out = append(out, ownLabels(c)...)
+	}
+	return out
+}
+
+// matchVectors computes the classifier's input for one document, whose features are s. It returns one vector for
+// each of types. A vector measures how well the type's keywords and field labels match the document; matchNames
+// names its elements.
+func matchVectors(s *features, types []doc.Type) [][]float64 {
+	out := make([][]float64, len(types))
+	words := make([]float64, len(types))
+	labels := make([]float64, len(types))
+	for i, o := range wordsOfTypes(types) {
+		for p, share := range o.keywords {
+			if s.containsPhrase(p) {
+				words[i] += share * (1 + extraWordWeight*float64(min(strings.Count(p, " ")-2, 2)))
+			}
+		}
+		var labelled, required, wanted float64
+		for j, set := range o.labels {
+			best := maxFoundWeight(set, s.startsCell)
+			labels[i] += best
+			labelled += linear.Flag(best > 0)
+			wanted += linear.Flag(o.required[j])
+			required += linear.Flag(o.required[j] && best > 0)
+		}
+		title := maxFoundWeight(o.keywords, func(p string) bool { return s.titles[p] })
+		zone := linear.Flag(o.zone) * s.zoneLines
+		words[i], labels[i] = math.Log1p(words[i]), math.Log1p(labels[i])
+		out[i] = []float64{1, words[i], labels[i], labelled / max(float64(len(o.labels)), 1), required / max(wanted, 1), title, 0, 0, zone}
+	}
+	for i := range out {
+		out[i][6], out[i][7] = marginOverOthers(words, i), marginOverOthers(labels, i)
+	}
+	return out
+}
+
+// extraWordWeight is the weight that the second and the third word each add to a keyword.
+const extraWordWeight = 0.5
+
+// maxFoundWeight returns the highest weight among the phrases that satisfy found, or 0.
+func maxFoundWeight(phrases map[string]float64, found func(string) bool) (best float64) {
+	for p, share := range phrases {
+		if share > best && found(p) {
+			best = share
+		}
+	}
+	return best
+}
+
+// marginOverOthers returns values[i] minus the largest of the other values.
+func marginOverOthers(values []float64, i int) float64 {
+	others := slices.Clone(values)
+	others[i] = 0
+	return values[i] - slices.Max(others)
+}
+
+// keywordLogOdds returns for each type the log-odds that the document has that type, based on its keywords and
+// labels alone.
+func (m *Classes) keywordLogOdds(s *features, types []doc.Type) []float64 {
+	out := make([]float64, len(types))
+	for i, x := range matchVectors(s, types) {
+		out[i] = linear.Dot(m.Match, x)
+	}
+	return out
+}

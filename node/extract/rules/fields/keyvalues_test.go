@@ -1,0 +1,21 @@
+package fields_test
+
+import (
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/papertest"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
+)
+
+// TestKeyBesideTypedValue: a typewriter does not keep to the lines of a form.
+func TestKeyBesideTypedValue(t *testing.T) {
+	t.Parallel()
+	r := papertest.Lines("Product:")
+	w := words("Pall Mall Filter", doc.Box{200, 28, 360, 46}, 7)
+	r.Pages[0].Words = append(w, r.Pages[0].Words...)
+	fs := fields.Pick(r, doc.Type{OpenKeys: true})
+	if f := papertest.Field(fs, "product"); f.Value != "Pall Mall Filter" {
+		t.Errorf("%+v", fs)
+	}
+}

@@ -1,0 +1,154 @@
+package fields
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/party"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// The organisation's master data (its companies and suppliers) confirms the sender of a document and supplies
+// values that the page omits.
+
+// BySupplier is the extraction method of a sender name taken from the supplier list.
+const BySupplier = "supplier"
+
+// knownSenderConfidence is the confidence in the name of a sender that an identifier on the page confirms.
+const knownSenderConfidence = 0.99
+
+// ExtractWithMasterData extracts the fields of the document type t from a document's pages, using what was learned from reviews
+// and the organisation's master data (companies and suppliers). It also returns the sender, if the master data
+// identifies one.
+func ExtractWithMasterData(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, masterData *site.MasterData) ([]doc.Field, party.Sender) {
+	out := Extract(reading, t, knowledge, masterData)
+	return out.Fields, out.Sender
+}
+
+// Extraction is the result of Extract.
+type Extraction struct {
+	Fields []doc.Field
+	Sender party.Sender
+	// Template is what a layout template read, or nil if none was used.
+	Template *template.Reading
+}
+
+// Extract is like ExtractWithMasterData, and also reports which layout template was used.
+func Extract(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, masterData *site.MasterData) Extraction {
+	reading, rotation := layout.Deskew(reading)
+	r := newReader(lesson.NewWithLearnedLabels(reading, t, knowledge.WordingOf, knowledge.Model != nil).WithMasterData(masterData))
+	match := knowledge.Memory.Match(r.page.Layout)
+	r.match = match
+	if vendor := knowledge.Memory.Vendor(match); vendor != nil {
+		if !r.page.Wide && !r.usesTemplate() { // vendor memory also covers positions without a label
+			r = newReader(r.lesson.Widened())
+		}
+		r = newReader(r.lesson.WithVendorConventions(vendor))
+	}
+	r = newReader(r.lesson.WithSenderConventions())
+	r.match = match
+	fs := r.confirmFields(t, r.applyMasterData(t, r.pick(t, knowledge)))
+	read := r.readTemplate(t, fs)
+	if knowledge.Memory != nil {
+		fs = r.applyLayout(t, fs, read)
+	}
+	lesson.MarkReliable(match, fs)
+	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read}
+}
+
+// applyMasterData returns fs with the sender's name taken from the supplier list. If the page shows no seller
+// country, it adds the supplier's country, or else the organisation's own.
+func (r *reader) applyMasterData(t doc.Type, fs []doc.Field) []doc.Field {
+	if r.page.Site == nil {
+		return fs
+	}
+	s := r.party.Sender()
+	for _, spec := range t.Fields {
+		named, missing := isSenderName(spec) && !spec.Repeated && s.Supplier != nil, !check.HasField(fs, spec.Name)
+		switch {
+		case named && s.Proven:
+			fs = setField(t, fs, r.senderNameField(spec, fs, s))
+		case named && missing:
+			f := r.senderNameField(spec, fs, s) // an unconfirmed suggestion for the reviewer
+			f.Confidence, f.Checks = page.MinScore, []string{page.Derived}
+			fs = setField(t, fs, f)
+		case spec.Hint == "seller country" && missing && r.senderCountry(s) != "":
+			fs = setField(t, fs, doc.Field{Name: spec.Name, Value: r.senderCountry(s), Type: spec.Type, Confidence: page.MinScore, Source: doc.FromOCR, Method: party.Domestic, Checks: []string{page.Derived}})
+		}
+	}
+	return fs
+}
+
+// isSenderName reports whether spec is the field for the sender's name.
+func isSenderName(spec doc.FieldSpec) bool {
+	return spec.Type == doc.Name && (spec.Hint == "seller name" || spec.Hint == "top")
+}
+
+// senderNameField builds the extracted field for the sender's name, using the name of the supplier s from the
+// master data. spec is the field's definition. The field's position is where the supplier's name or identifier is
+// printed. If fs already has a different name, that name is kept as an alternative.
+func (r *reader) senderNameField(spec doc.FieldSpec, fs []doc.Field, s party.Sender) doc.Field {
+	at := s.At
+	p, box := r.page.Layout.Pages[at.Row.Page], at.Row.BoxOf(at.At)
+	f := doc.Field{Name: spec.Name, Value: s.Name, Raw: at.Text, Type: spec.Type, Confidence: knownSenderConfidence, Page: r.page.PageNumber(at.Row.Page), Box: &box,
+		Source: layout.SourceOf(p), Method: BySupplier, Checks: []string{page.Derived, page.Proven}}
+	if value.Squash(at.Text) == value.Squash(s.Name) {
+		f.Checks[0] = page.FoundOnPage
+	}
+	if k := slices.IndexFunc(fs, func(o doc.Field) bool { return o.Name == spec.Name }); k >= 0 {
+		f.Alternatives = slices.DeleteFunc(append([]doc.Alternative{{Value: fs[k].Value, Confidence: fs[k].Confidence}}, fs[k].Alternatives...),
+			func(a doc.Alternative) bool { return value.Fold(a.Value) == value.Fold(f.Value) })
+	}
+	return f
+}
+
+// setField returns a copy of fs in which f replaces any field of the same name, in the field order of t.
+func setField(t doc.Type, fs []doc.Field, f doc.Field) []doc.Field {
+	fs = slices.DeleteFunc(slices.Clone(fs), func(o doc.Field) bool { return o.Name == f.Name })
+	return inOrder(t, append(fs, f))
+}
+
+// senderCountry returns the country of a document's sender. For a confirmed supplier, this is the supplier's
+// country. Otherwise the document is assumed to be domestic, because domestic documents do not state a country.
+// The result is then the country of your organisation's first company.
+func (r *reader) senderCountry(sender party.Sender) string {
+	if sender.Supplier != nil && sender.Proven {
+		return sender.Country
+	}
+	if len(r.page.Site.Companies()) > 0 {
+		return r.page.Site.Companies()[0].Country
+	}
+	return ""
+}
+
+// isUsualCurrency reports whether currency is the usual currency of the sender or the organisation, and nothing on
+// the page points to a country with another currency.
+func (r *reader) isUsualCurrency(currency string) bool {
+	return r.page.Hints.Money == value.Known && r.page.Hints.Currency == currency && !r.page.NamesOtherCurrency(currency) && !slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
+		return slices.ContainsFunc(slices.Concat(r.page.Shown(rw), locale.CountriesFromContacts(rw.Text), value.VATCountriesIn(rw.Text)), func(e *locale.Entry) bool {
+			return len(e.Currencies) > 0 && e.Currencies[0].Code != currency
+		})
+	})
+}
+
+// ibanConfirmed reports whether iban is the account to pay: it is trusted for the sender, or it is the only payee
+// account printed. The buyer's own account and a changed supplier account are never confirmed.
+func (r *reader) ibanConfirmed(iban string) bool {
+	if s := r.party.Sender(); s.Supplier != nil && s.Proven {
+		if trusted, changed := s.CheckAccountToday(iban); trusted || changed {
+			return trusted
+		}
+	}
+	paidTo := func(c page.Candidate) bool {
+		return c.Type == doc.IBAN && value.IsValidIBAN(c.Value) && r.page.IsPayeeAccount(c) && !r.party.IsInBuyerAddress(r.page.Layout.Rows[c.Row], c.At)
+	}
+	return site.LooksLikeIBAN(iban) && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Value == iban && paidTo(c) }) &&
+		!slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Value != iban && paidTo(c) })
+}

@@ -1,0 +1,279 @@
+package fields
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/template"
+)
+
+// This file combines the two readers of a document in a known layout. The template's values come first, and the
+// rules fill its gaps. A value is confirmed by either route:
+//   - the template is certain of it, and the document differs from the confirmed ones in nothing that matters;
+//   - the page confirms it by the rules, and the template does not contradict it.
+
+// ByTemplate is the extraction method of a value that a layout template read.
+const ByTemplate = "template"
+
+// Confidence in a value that a template read.
+const (
+	certainTemplateConfidence  = 0.97
+	doubtfulTemplateConfidence = 0.7
+)
+
+// usesTemplate reports whether the document is read with a template. Scans are not, because OCR noise breaks the
+// anchors and the rules cross-check misread digits.
+func (r *reader) usesTemplate() bool {
+	return !r.match.IsScan() && slices.ContainsFunc(r.match.Samples, (*template.Sample).HasValues)
+}
+
+// recalledVendor returns the vendor memory that re-ranks the rules' candidates, or nil. Beside a template the rules
+// run without it, as an independent second reader.
+func (r *reader) recalledVendor(k lesson.Knowledge) *lesson.VendorMemory {
+	if r.usesTemplate() {
+		return nil
+	}
+	return k.Memory.Vendor(r.match)
+}
+
+// layoutTable reads a table by the column headings that were confirmed in the document's layout, or else by the
+// headings of its type.
+func (r *reader) layoutTable(spec doc.FieldSpec, changes map[int]bool) (doc.Field, bool) {
+	if taught, ok := lesson.WithLayoutHeadings(r.match, spec); ok {
+		if f, found := r.table(taught, changes); found {
+			return withChecks(f, lesson.FromTemplate), true
+		}
+	}
+	return r.table(spec, changes)
+}
+
+// readTemplate reads the document with its template, or returns nil. fs are the fields that the rules extracted.
+func (r *reader) readTemplate(t doc.Type, fs []doc.Field) *template.Reading {
+	if !r.usesTemplate() {
+		return nil
+	}
+	rules := template.Rules{}
+	for _, f := range fs {
+		rules[f.Name] = template.RuleValue{Value: f.Value, Confirmed: isConfirmed(f) && len(f.FailedChecks) == 0}
+	}
+	return r.match.Read(t, r.page.Hints, rules)
+}
+
+// applyLayout returns the rules' fields fs combined with what reviewers confirmed and corrected for the supplier.
+// reading is nil if no template was used.
+func (r *reader) applyLayout(t doc.Type, fs []doc.Field, reading *template.Reading) []doc.Field {
+	amountChanged := false
+	for _, spec := range t.Fields {
+		if spec.Type == doc.Table || spec.Repeated {
+			continue
+		}
+		old := fieldNamed(fs, spec.Name)
+		f := r.combine(spec, old, reading)
+		if f.Value != "" {
+			fs = setField(t, fs, f)
+		} else if old.Value != "" {
+			fs = slices.DeleteFunc(fs, func(o doc.Field) bool { return o.Name == spec.Name })
+		}
+		amountChanged = amountChanged || spec.Type == doc.Money && f.Value != old.Value
+	}
+	if reading != nil {
+		fs = recheckAmounts(t, fs, reading, amountChanged)
+		if r.match.Certain { // a layout alone proves too little: the same software prints for many issuers
+			vouch(t, fs, reading)
+		}
+	}
+	for i, f := range fs {
+		if isTotal(r.specOf(f)) && r.isInvoice() && r.match.HasNewPhrase() {
+			fs[i] = withFailedCheck(f, lesson.NewPaymentPhrase)
+		} else if reading != nil && f.Name == reading.UnusualDue && slices.Contains(f.Checks, lesson.FromTemplate) {
+			fs[i] = withFailedCheck(f, lesson.UnusualAmountDue)
+		}
+	}
+	return fs
+}
+
+// combine returns a field from the rules' answer old, which may be empty, and the template's. The result has no
+// value if the field is to be left out.
+func (r *reader) combine(spec doc.FieldSpec, old doc.Field, reading *template.Reading) doc.Field {
+	var v template.Value
+	if reading != nil {
+		v = reading.Values[spec.Name]
+	}
+	if v.Value != "" && template.Same(spec.Type, v.Value, old.Value) && !r.match.IsRejected(spec, v.Value) {
+		if old.Method == BySupplier {
+			return withChecks(old, lesson.FromTemplate)
+		}
+		old.Method, old.Value = ByTemplate, v.Value
+		if old.Model != "" { // a model's confidence is calibrated, and stays subject to the threshold for new suppliers
+			return withChecks(old, lesson.FromTemplate)
+		}
+		if v.Certain {
+			old.Confidence = max(old.Confidence, certainTemplateConfidence)
+		}
+		return withChecks(old, lesson.FromTemplate, lesson.FromVendor)
+	}
+	wrong := old.Value != "" && (r.match.IsRejected(spec, old.Value) || r.match.RepeatsError(spec, old.Value, r.page.Hints))
+	if r.match.Supplier == "" && old.Model != "" && reading != nil && (len(reading.Doubts) > 0 || !v.Certain || !wrong) {
+		v = template.Value{} // the samples may be another issuer's, so they replace a model's value only to repeat a correction
+	}
+	switch {
+	case v.Value != "" && !r.match.IsRejected(spec, v.Value) && (wrong || !r.rulesPrevail(spec, old, v, reading)):
+		f := r.templateField(spec, v, old)
+		objects := isConfirmed(old) && len(old.FailedChecks) == 0 || old.Value != "" && v.Box.Empty() && spec.Type == doc.Money
+		if objects && !wrong && !isSenderName(spec) && !differsByRounding(f, old) {
+			f = withFailedCheck(f, lesson.TemplateDisagrees)
+		}
+		return f
+	case wrong && reading != nil && reading.Source.Lacks(spec.Name):
+		return doc.Field{}
+	case wrong && isSenderName(spec) && r.match.Supplier != "":
+		return r.confirmedName(spec, old)
+	case wrong && spec.Type == doc.IBAN:
+		return r.confirmedAccount(spec, old)
+	case wrong:
+		return withFailedCheck(old, lesson.CorrectedBefore)
+	}
+	return old
+}
+
+// rulesPrevail reports whether the rules' value old is kept although the template read v. A name from the supplier
+// list is kept. So is a value of a field that the rules extracted correctly on the sample, if the template is
+// uncertain or the two only end a text at different places.
+func (r *reader) rulesPrevail(spec doc.FieldSpec, old doc.Field, v template.Value, reading *template.Reading) bool {
+	if old.Method == BySupplier && isConfirmed(old) {
+		return true
+	}
+	if old.Value == "" || old.Box == nil || isSenderName(spec) || !reading.Source.RulesRight[spec.Name] {
+		return false
+	}
+	isText := spec.Type == doc.Text || spec.Type == doc.Name || spec.Type == doc.Address
+	return isText && old.Box.Overlaps(v.Box) || !v.Certain && (isText || isConfirmed(old))
+}
+
+// differsByRounding reports whether one of two amounts is the other rounded to whole units.
+func differsByRounding(f, old doc.Field) bool {
+	const unit = 100
+	difference := minorUnits(f) - minorUnits(old)
+	return f.Type == doc.Money && (minorUnits(f)%unit == 0 || minorUnits(old)%unit == 0) && -unit < difference && difference < unit
+}
+
+// templateField returns the field for a value that the template read. The rules' value old becomes an alternative.
+func (r *reader) templateField(spec doc.FieldSpec, v template.Value, old doc.Field) doc.Field {
+	f := doc.Field{Name: spec.Name, Value: v.Value, Raw: v.Raw, Type: spec.Type, Unit: old.Unit, Confidence: doubtfulTemplateConfidence,
+		Source: layout.SourceOf(r.page.Layout.Pages[v.Page]), Method: ByTemplate, Checks: []string{page.Derived, lesson.FromTemplate, lesson.FromVendor}}
+	if !v.Box.Empty() {
+		f.Page, f.Box, f.Checks[0] = r.page.PageNumber(v.Page), &v.Box, page.FoundOnPage
+	}
+	if v.Certain {
+		f.Confidence = certainTemplateConfidence
+	}
+	if spec.Type == doc.Money {
+		f.Currency = r.page.Hints.Currency
+	}
+	if old.Value != "" {
+		f.Alternatives = []doc.Alternative{{Value: old.Value, Confidence: min(old.Confidence, 1-f.Confidence)}}
+	}
+	return f
+}
+
+// confirmedName replaces old, a supplier's name in a form that a reviewer corrected, by the corrected name. It
+// serves documents that no template reads, such as scans.
+func (r *reader) confirmedName(spec doc.FieldSpec, old doc.Field) doc.Field {
+	f := r.templateField(spec, template.Value{Value: r.match.Supplier, Certain: r.match.Certain}, old)
+	f.Raw, f.Page, f.Box, f.Checks = old.Raw, old.Page, old.Box, []string{page.Derived, lesson.FromVendor}
+	if r.match.Certain {
+		f = withChecks(f, page.Proven)
+	}
+	return f
+}
+
+// confirmedAccount replaces old, an account that a reviewer corrected, by the confirmed account if that is printed
+// too. Whether the account can be trusted is decided as for any extracted account.
+func (r *reader) confirmedAccount(spec doc.FieldSpec, old doc.Field) doc.Field {
+	for _, s := range r.match.Samples {
+		if places := r.page.Places(doc.IBAN, s.Value(spec.Name)); len(places) > 0 && places[0].Value != old.Value {
+			f := r.page.NewCell(spec, places[0], doubtfulTemplateConfidence, ByTemplate)
+			if f = withChecks(f, page.FoundOnPage); r.ibanConfirmed(f.Value) {
+				f = withChecks(f, page.Proven)
+			}
+			return f
+		}
+	}
+	return withFailedCheck(old, lesson.CorrectedBefore)
+}
+
+// recheckAmounts repeats the arithmetic checks after a template has read the amounts. If it changed an amount, the
+// rules' confirmation of the others no longer holds.
+func recheckAmounts(t doc.Type, fs []doc.Field, reading *template.Reading, changed bool) []doc.Field {
+	currency := ""
+	if i := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Type == doc.Currency && f.Method == ByTemplate }); i >= 0 {
+		currency = fs[i].Value
+	}
+	asRead := !slices.ContainsFunc(reading.Balanced, func(name string) bool { return fieldNamed(fs, name).Value != reading.Values[name].Value })
+	for i := range fs {
+		if fs[i].Type != doc.Money {
+			continue
+		}
+		if currency != "" {
+			fs[i].Currency = currency
+		}
+		balanced := asRead && len(reading.Doubts) == 0 && slices.Contains(reading.Balanced, fs[i].Name)
+		if changed || balanced {
+			check.ResetSumChecks(fs[i : i+1])
+		}
+		if changed {
+			fs[i].Checks = slices.DeleteFunc(fs[i].Checks, func(c string) bool { return c == page.Proven })
+		}
+		if balanced {
+			fs[i] = withChecks(fs[i], check.Sum)
+		}
+	}
+	return check.Fields(t, fs)
+}
+
+// vouch confirms the values that are required for automatic approval and of which the template is certain. Other
+// values may have been approved unseen. It confirms none if the document differs from its samples, or lacks a
+// required value that the newest sample had.
+func vouch(t doc.Type, fs []doc.Field, reading *template.Reading) {
+	if len(reading.Doubts) > 0 || slices.ContainsFunc(t.Needed, func(name string) bool {
+		spec, _ := t.Field(name)
+		return spec.Type != doc.IBAN && reading.Source.Value(name) != "" && !check.HasField(fs, name)
+	}) {
+		return
+	}
+	for i, f := range fs {
+		if slices.Contains(t.Needed, f.Name) && reading.Values[f.Name].Certain && slices.Contains(f.Checks, lesson.FromTemplate) && len(f.FailedChecks) == 0 {
+			fs[i] = withChecks(f, page.Proven)
+		}
+	}
+}
+
+// fieldNamed returns the first field with the given name, or a zero Field.
+func fieldNamed(fs []doc.Field, name string) doc.Field {
+	if i := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == name }); i >= 0 {
+		return fs[i]
+	}
+	return doc.Field{}
+}
+
+// withChecks returns f with the named checks recorded as passed.
+func withChecks(f doc.Field, names ...string) doc.Field {
+	for _, name := range names {
+		if !slices.Contains(f.Checks, name) {
+			f.Checks = append(slices.Clip(f.Checks), name)
+		}
+	}
+	return f
+}
+
+// withFailedCheck returns f with a failed check, and no longer confirmed.
+func withFailedCheck(f doc.Field, name string) doc.Field {
+	f.FailedChecks = append(slices.Clip(f.FailedChecks), name)
+	f.Checks = slices.DeleteFunc(slices.Clone(f.Checks), func(c string) bool { return c == page.Proven })
+	f.Confidence = min(f.Confidence, page.MinScore)
+	return f
+}

@@ -1,0 +1,308 @@
+package forms
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// column is a printed table column: the position of its heading and the column of the document type that it maps
+// to.
+type column struct {
+	box   doc.Box
+	spec  int      // index in the type's columns, or -1
+	unit  string   // unit named in the heading
+	lines []string // lines of the heading
+}
+
+func newColumn(l line) column {
+	return column{box: l.box(), spec: -1, unit: value.UnitFromLabel(l.text()), lines: []string{l.text()}}
+}
+
+// isFigureColumn reports whether the printed table column c holds figures, such as amounts or dates, instead of
+// text. spec is the table's definition. The result is false if c is not mapped to any column of spec.
+func (c column) isFigureColumn(spec doc.FieldSpec) bool {
+	return c.spec >= 0 && !isTextType(spec.Columns[c.spec].Type)
+}
+
+// anyFilledColumn reports whether match returns true for the index of any non-empty column. parts holds the text
+// of a table row, by column.
+func anyFilledColumn(parts [][]line, match func(c int) bool) bool {
+	for c := range parts {
+		if len(parts[c]) > 0 && match(c) {
+			return true
+		}
+	}
+	return false
+}
+
+const (
+	maxTableRows     = 2000
+	maxRowGap        = 4.5 // maximum word heights between two rows
+	maxHeaderLines   = 2   // maximum continuation lines of a header
+	maxTableOverhang = 4   // text heights beyond the last heading where the table ends
+	innerGapRatio    = 0.7 // maximum line gap within a row, relative to the gap above the row
+	minLineOverlap   = 0.1 // overlap, in word heights, of a cell centred beside a two-line cell
+	maxRowChars      = 400 // a row with more characters is running text
+	maxCellLineWords = 7   // a line across columns with more words is running text
+)
+
+// startsWithTotalWord reports whether the first cell of row is just a word for "total" or "subtotal".
+func startsWithTotalWord(row *layout.Row) bool {
+	return locale.Is("sums", row.TextOf(row.Cells[0])) || locale.Is("subtotals", row.TextOf(row.Cells[0]))
+}
+
+// qualifiedTotal matches a cell such as "Total materials". An item's name can start in the same way, but an item's
+// row has all its cells.
+var qualifiedTotal = locale.NewPattern(`(?i)^\W*(?:{sums}|{subtotals})\b[^0-9]{0,30}$`)
+
+// Table extracts a table, such as the deductions on a payslip, from the page. spec defines the table's columns.
+// Table finds the header rows that best match those columns and reads the rows below each. If there is no header,
+// it looks for a table without one. The bool is false if no rows are found.
+func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
+	labels := page.IndexFields(spec.Columns)
+	var all [][]doc.Field
+	best := min(2, len(spec.Columns)) // columns that a header must match
+	for i := 0; i < len(r.Page.Layout.Rows) && len(all) < maxTableRows; i++ {
+		columns, under := r.headerAt(labels, i)
+		pair, both := r.twoRowHeaderAt(labels, i)
+		n := max(countMapped(columns), both)
+		if n < best {
+			continue
+		}
+		if countMapped(columns) > 1 {
+			mapRemainingColumns(spec, columns)
+		}
+		var rows [][]doc.Field
+		var next int
+		if both == n {
+			rows, next = r.readTwoRowEntries(spec, pair, i+1)
+		}
+		if len(rows) == 0 {
+			rows, next = r.readTableRows(spec, columns, under)
+		}
+		if len(rows) > 0 && n > best { // a better header than the earlier ones
+			best, all = n, nil
+		}
+		all, i = append(all, rows...), max(next-1, i)
+	}
+	if len(all) == 0 {
+		return check.Table(spec, r.readHeaderlessTable(spec), "table", check.CellDerived)
+	}
+	return check.Table(spec, all, "table", check.CellSure)
+}
+
+// readTableRows reads the body of a table and returns the cells of each row. spec is the table's definition, and
+// columns are the columns found in its header. headerEnd is the row index of the header's last line. next is the
+// index of the first row after the table.
+func (r Reader) readTableRows(spec doc.FieldSpec, columns []column, headerEnd int) (out [][]doc.Field, next int) {
+	head := r.Page.Layout.Rows[headerEnd]
+	h := float64(r.Page.Layout.Heights[head.Page])
+	last := head.Box
+	var cells [][]line           // the current table row, by column
+	maxCells, gapAbove := 0, 0.0 // most cells in a row so far; gap above the current row
+	flush := func() {
+		if row := r.parseRowCells(spec, columns, cells); len(row) > 0 {
+			out, maxCells = append(out, row), max(maxCells, len(row))
+		}
+		cells = nil
+	}
+	for next = headerEnd + 1; next < len(r.Page.Layout.Rows); next++ {
+		row := r.Page.Layout.Rows[next]
+		gap := float64(row.Box[1] - last[3])
+		parts := splitIntoColumns(row, columns)
+		if row.Page == head.Page && !anyFilledColumn(parts, func(c int) bool { return columns[c].spec >= 0 }) {
+			continue // text beside the table
+		}
+		if !r.isCloseBelow(head, last, row, maxRowGap) {
+			break
+		}
+		ends := r.endsTable(spec, columns, row, maxCells)
+		if ends && !r.tableContinues(spec, columns, next, max(maxCells, countFilledCells(cells))) || !ends && len(columns) > 1 && gap >= lineGap*h && isLabelledLine(row) {
+			break
+		}
+		// Two lines with figures in the same column are separate rows. Otherwise a line continues the row above if
+		// it has fewer cells or overlaps that row vertically.
+		twice := cells != nil && anyFilledColumn(parts, func(c int) bool { return len(cells[c]) > 0 && columns[c].isFigureColumn(spec) })
+		shorter := countFilledCells(parts) < countFilledCells(cells) && !anyFilledColumn(parts, func(c int) bool { return len(cells[c]) == 0 })
+		switch {
+		case ends:
+			flush() // a subtotal or section title ends the current row
+		case cells == nil && len(out) == 0 && gap < lineGap*h/3 && !value.HasDigit(row.Text) && next-headerEnd <= maxHeaderLines && countFilledCells(parts) < len(columns):
+			widenColumns(columns, parts) // the header continues
+		case cells != nil && gap < lineGap*h && gap < innerGapRatio*gapAbove && r.cellStartsAbove(spec, columns, cells, parts, next),
+			cells != nil && !twice && (gap < lineGap*h && shorter || gap < -minLineOverlap*h):
+			for c := range parts {
+				cells[c] = append(cells[c], parts[c]...)
+			}
+		default:
+			flush()
+			cells, gapAbove = parts, gap
+		}
+		last = row.Box
+	}
+	flush()
+	return dropTitleRows(out), next
+}
+
+// isLabelledLine reports whether row is just a label and its value: "Next visit: 3 May".
+func isLabelledLine(row *layout.Row) bool {
+	first := row.Tokens[:min(len(row.Tokens), maxInlineLabelWords)]
+	i := slices.IndexFunc(first, func(t layout.Token) bool { return strings.HasSuffix(t.Text, ":") })
+	return len(row.Cells) == 1 && i >= 0 && i+1 < len(row.Tokens)
+}
+
+func isTextType(t doc.FieldType) bool { return t == doc.Text || t == doc.Name || t == doc.Address }
+
+// tableContinues reports whether a table has more entries below the subtotal or section title at rowIndex.
+// maxCells is the largest number of cells in any entry so far. The table continues if one of the next rows has at
+// least two thirds of that number of cells.
+func (r Reader) tableContinues(spec doc.FieldSpec, columns []column, rowIndex, maxCells int) bool {
+	if maxCells < 2 {
+		return false
+	}
+	for _, next := range r.Page.Layout.Below(r.Page.Layout.Rows[rowIndex], maxHeaderLines) {
+		if len(next.Cells) > 2 && !value.HasDigit(next.Text) {
+			return false // the header of another table
+		}
+		if !r.endsTable(spec, columns, next, maxCells) && len(r.parseRowCells(spec, columns, splitIntoColumns(next, columns))) >= max(2, maxCells*2/3) {
+			return true
+		}
+	}
+	return false
+}
+
+// endsTable reports whether row marks the end of a table because it is a form label, a total or running text. spec
+// and columns describe the table. maxCells is the largest number of cells in any of its rows so far.
+func (r Reader) endsTable(spec doc.FieldSpec, columns []column, row *layout.Row, maxCells int) bool {
+	first := row.Cells[0]
+	isTotal := startsWithTotalWord(row) && len(row.Cells) < len(columns) ||
+		len(row.Cells) < maxCells && slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return qualifiedTotal.MatchString(row.TextOf(c)) })
+	if isTotal || strings.HasSuffix(row.TextOf(first), ":") {
+		return true
+	}
+	if len(row.Cells) == 1 && len(columns) > 1 && (row.Box[0] < columns[0].box[0]-r.Page.Layout.Heights[row.Page] || len(row.Tokens) > maxCellLineWords && row.Box[2] > columns[1].box[2]) {
+		return true
+	}
+	return slices.ContainsFunc(r.Page.LabelsOnRow(row), func(m page.LabelMatch) bool {
+		f := r.Page.Fields[m.Field]
+		return f.Name != spec.Name && m.Sim == 1 && m.At.From == first.From && (m.Edge || len(row.Cells) < len(columns))
+	})
+}
+
+// countFilledCells returns the number of non-empty columns in parts, which holds the text of a table row by
+// column.
+func countFilledCells(parts [][]line) int {
+	return count(parts, func(p []line) bool { return len(p) > 0 })
+}
+
+// count returns the number of elements of list for which match returns true.
+func count[T any](list []T, match func(T) bool) (n int) {
+	for _, x := range list {
+		if match(x) {
+			n++
+		}
+	}
+	return n
+}
+
+// widenColumns updates a table's columns with a further line of the header. parts holds the text of that line, by
+// column. Each column's box grows to include its text. A column without a unit takes any unit that the text names.
+func widenColumns(columns []column, parts [][]line) {
+	for c := range parts {
+		for _, l := range parts[c] {
+			columns[c].box, columns[c].unit = columns[c].box.Union(l.box()), cmp.Or(columns[c].unit, value.UnitFromLabel(l.text()))
+		}
+	}
+}
+
+// splitIntoColumns distributes the text of row over columns. A cell that spans several columns is split between
+// words, where the next column begins.
+func splitIntoColumns(row *layout.Row, columns []column) [][]line {
+	out := make([][]line, len(columns))
+	var left []line
+	for _, cell := range row.Cells {
+		if b := row.BoxOf(cell); b[2] < columns[0].box[0]-b.H() || b[0] > columns[len(columns)-1].box[2]+maxTableOverhang*b.H() {
+			if b[2] < columns[0].box[0] {
+				left = append(left, line{row, cell})
+			}
+			continue // text beside the table
+		}
+		from := cell.From
+		for from < cell.To {
+			c := nearestColumn(row.BoxOf(layout.Span{From: from, To: cell.To}), columns)
+			to := from + 1
+			for to < cell.To && !(c+1 < len(columns) && row.Tokens[to].Box[0] >= columns[c+1].box[0]-row.Tokens[to].Box.H()/2 && row.Tokens[to].Box[0]-row.Tokens[to-1].Box[2] > row.Tokens[to].Box.H()/2) {
+				to++
+			}
+			out[c] = append(out[c], lineOf(row, from, to))
+			from = to
+		}
+	}
+	if len(left) == 1 && len(out[0]) == 0 && countFilledCells(out) > 0 {
+		out[0] = left // the heading is centred over a wide column
+	}
+	return out
+}
+
+// nearestColumn returns the index of the column whose heading is closest to b by left edge, right edge or centre.
+func nearestColumn(b doc.Box, columns []column) int {
+	best, minOffset := 0, 1<<30
+	for i, c := range columns {
+		off := min(value.Abs(b[0]-c.box[0]), value.Abs(b[2]-c.box[2]), value.Abs((b[0]+b[2])/2-(c.box[0]+c.box[2])/2))
+		if !layout.InColumn(b, c.box) {
+			off = 2*off + 1
+		}
+		if off < minOffset {
+			best, minOffset = i, off
+		}
+	}
+	return best
+}
+
+// parseRowCells parses the text of one table row into typed cells. parts holds the text by printed column, and
+// columns maps the printed columns to the table's definition, spec. Unmapped columns are skipped. The cells are in
+// the column order of spec.
+func (r Reader) parseRowCells(spec doc.FieldSpec, columns []column, parts [][]line) (out []doc.Field) {
+	for c, col := range columns {
+		if col.spec >= 0 && c < len(parts) && len(parts[c]) > 0 {
+			out = append(out, r.parseCell(spec.Columns[col.spec], col.unit, parts[c]...)...)
+		}
+	}
+	return check.SortCells(spec, out)
+}
+
+// parseCell parses the text in parts as one table cell of the column col. unit is the default for a number without
+// one. It returns a slice with that cell, or nil if the text is not a valid value.
+func (r Reader) parseCell(col doc.FieldSpec, unit string, parts ...line) []doc.Field {
+	c, l := candidateFromLines(col.Type, parts...), parts[0]
+	if hasCheckbox(l.row, l.at) {
+		c.Raw = tickedText(l)
+	}
+	v, ok := value.Canonical(col.Type, c.Raw, r.Page.Hints)
+	switch {
+	case col.Type == doc.Number:
+		var q value.Quantity
+		q, ok = r.parseQuantity(c.Raw)
+		v, c.Unit = q.Value, cmp.Or(q.Unit, unit)
+	case !ok && col.Type == doc.YesNo && isCheckbox(l.row, l.at.From):
+		v, ok = yesOrNo(isChecked(l.row, l.at.From)), true
+	case !ok && (col.Type == doc.Date || col.Type == doc.Money || col.Type == doc.Percent):
+		if found := value.Find(col.Type, c.Raw, r.Page.Hints); len(found) > 0 {
+			v, ok = found[0].Value, true
+		}
+	}
+	if c.Value = v; !ok || v == "" {
+		return nil
+	}
+	f := r.Page.NewCell(col, c, check.CellSure, "table")
+	f.Unit = c.Unit
+	return []doc.Field{f}
+}

@@ -1,0 +1,62 @@
+package list
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/recto-edge/recto/node/extract/decode/office"
+)
+
+// sheetSet collects the rows of a workbook of any format and enforces the size limits.
+type sheetSet struct {
+	tables []table
+	size   int // of all sheets; a workbook can repeat a string, a row or a sheet, and omits empty cells
+}
+
+// addSheet starts a sheet and returns its index.
+func (s *sheetSet) addSheet(name string) int {
+	s.tables = append(s.tables, table{sheet: name})
+	return len(s.tables) - 1
+}
+
+// addRow appends r to the sheet with the given index, unless r is empty.
+func (s *sheetSet) addRow(sheet int, r row) error {
+	if r.countFilled() == 0 {
+		return nil
+	}
+	t := &s.tables[sheet]
+	if t.rows = append(t.rows, r); len(t.rows) > maxRows+headingSearchRows { // Read counts the rows below the headings
+		return tooManyRowsError()
+	}
+	if s.size += r.memorySize(); s.size > office.MaxUnpacked {
+		return office.ErrLarge
+	}
+	return nil
+}
+
+// filledTables returns the sheets that have rows.
+func (s *sheetSet) filledTables() []table {
+	return slices.DeleteFunc(s.tables, func(t table) bool { return len(t.rows) == 0 })
+}
+
+// setCell stores text in the 0-based column. It ignores empty text and columns beyond maxColumns.
+func (r *row) setCell(column int, text string) {
+	if text == "" || column >= maxColumns {
+		return
+	}
+	r.cells = append(r.cells, make([]string, max(0, column+1-len(r.cells)))...)
+	r.cells[column] = text
+}
+
+// formatNumberText is like formatNumberCell for a number that is stored as text. It returns other text unchanged.
+func formatNumberText(text, format string) string {
+	n, err := strconv.ParseFloat(text, 64)
+	if err != nil {
+		return text
+	}
+	return formatNumberCell(office.Value{Number: n, Format: format})
+}
+
+// maxNumberFormat is the length in bytes above which a number format is ignored. A format can pad each of its
+// cells to its own length.
+const maxNumberFormat = 64

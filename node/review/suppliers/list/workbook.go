@@ -1,0 +1,107 @@
+package list
+
+import (
+	"archive/zip"
+	"bytes"
+	"cmp"
+	"errors"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/decode/office"
+)
+
+// parseWorkbook returns a table for each visible, non-empty sheet of an .xlsx or .ods workbook.
+func parseWorkbook(b []byte) ([]table, error) {
+	z, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
+	if err != nil {
+		return nil, damagedWorkbookError()
+	}
+	switch office.Recognise(z) {
+	case office.Xlsx:
+		return parseXLSX(z)
+	case office.Ods:
+		return parseODS(z)
+	default:
+		return nil, doc.Errorf(doc.Invalid, "this is not an Excel workbook: save the list as .xlsx or CSV and import that")
+	}
+}
+
+// parseXLSX returns a table for each visible, non-empty sheet of an .xlsx workbook.
+func parseXLSX(z *zip.Reader) ([]table, error) {
+	book, err := office.OpenWorkbook(z, normaliseCell)
+	if err != nil {
+		return nil, workbookError("xl/", err)
+	}
+	var sheets sheetSet
+	for _, s := range book.Sheets {
+		sheet := sheets.addSheet(s.Name)
+		var limitErr error
+		_, err := book.Lines(s, func(l office.Line) error {
+			limitErr = sheets.addRow(sheet, convertSheetRow(l))
+			return limitErr
+		})
+		if err != nil {
+			return nil, workbookError(s.Name, cmp.Or(limitErr, err))
+		}
+	}
+	return sheets.filledTables(), nil
+}
+
+// damagedWorkbookError returns the error for a workbook that ends early or cannot be opened.
+func damagedWorkbookError() error {
+	return doc.Errorf(doc.Invalid, "the workbook is damaged or incomplete: open it, save it again as .xlsx and import that")
+}
+
+// memorySize returns the approximate number of bytes that r occupies if its cells share no text.
+func (r row) memorySize() int {
+	const rowBytes, cellBytes = 40, 16
+	size := rowBytes
+	for _, c := range r.cells {
+		size += cellBytes + len(c)
+	}
+	return size
+}
+
+// workbookError converts an error from reading the named part of a workbook into an error for the user.
+func workbookError(part string, err error) error {
+	if errors.Is(err, office.ErrLarge) {
+		return doc.Errorf(doc.TooLarge, "the workbook holds more than %d MB: remove the sheets that are not supplier lists", office.MaxUnpacked>>20)
+	}
+	if doc.CodeOf(err) == doc.TooLarge {
+		return err
+	}
+	return doc.Errorf(doc.Invalid, "the workbook is damaged in %s: open it, save it again and import that: %w", part, err)
+}
+
+// convertSheetRow converts a workbook row to a row of text cells. Cells with errors stay empty.
+func convertSheetRow(l office.Line) row {
+	r := row{line: l.Number, hidden: l.Hidden}
+	for _, v := range l.Values {
+		switch {
+		case v.Text == "" || v.Failed:
+		case v.IsNumber:
+			r.setCell(v.Column, formatNumberCell(v))
+		default:
+			r.setCell(v.Column, v.Text)
+		}
+	}
+	return r
+}
+
+// spreadsheetPrecision is the number of significant digits that a spreadsheet stores.
+const spreadsheetPrecision = 15
+
+// formatNumberCell returns a numeric cell with all its digits, however the sheet displays it, and with the leading
+// zeros of its number format: a postcode displayed with five digits has five.
+func formatNumberCell(v office.Value) string {
+	out := strconv.FormatFloat(v.Number, 'f', -1, 64)
+	switch {
+	case len(out) > spreadsheetPrecision && !strings.Contains(out, "."):
+		return strconv.FormatFloat(v.Number, 'E', -1, 64) // further digits were lost; see truncatedNumber
+	case len(v.Format) > len(out) && strings.Trim(v.Format, "0") == "":
+		return v.Format[len(out):] + out
+	}
+	return out
+}
