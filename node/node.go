@@ -32,6 +32,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/duplicates"
 	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -98,8 +99,10 @@ type Node struct {
 	recordParts
 	workParts
 	learnParts
-	books   *suppliers.Service // what is booked, and who the site's suppliers are
-	decider *decision.Decider
+	books *suppliers.Service // what is booked, and who the site's suppliers are
+	// duplicates finds and resolves duplicate invoices.
+	duplicates *duplicates.Service
+	decider    *decision.Decider
 
 	closers  []closer     // in order of acquisition; run last in, first out
 	closing  atomic.Value // name of the closer that runs

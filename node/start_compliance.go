@@ -25,7 +25,7 @@ func (n *Node) reviewAndComplianceRoutes() []api.Route {
 	}
 	return slices.Concat(procedureDocs.Routes(), retentionapi.Pages{Keeper: n.keeper, Types: n.types.List, Documents: documents{n}.List, Named: n.auth.DisplayName, AccountName: n.auth.AccountName}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
 		Desk: &review.Dispatcher{Service: n.reviews, State: n.members.State()}, Documents: documents{n}, Content: n.content(), People: n.auth, Books: n.books, Templates: n.learner,
-		ExportMarks: n.batches.Marks,
+		Duplicates: n.duplicates, ExportMarks: n.batches.Marks,
 	}))
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/duplicates"
 	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/copies"
@@ -64,7 +65,7 @@ func (n *Node) startRecord(context.Context) error {
 			MaxBytes: n.cfg.Limits.MaxBytes, MinFree: n.cfg.Limits.MinFree, KnownType: n.types.Has,
 			Logger: n.log.With("component", "intake"),
 		},
-		Applying:  func(r doc.Record) { n.books.Changed(r) },
+		Applying:  func(r doc.Record) { n.books.Changed(r); n.duplicates.Changed(r) },
 		Purge:     func(ctx context.Context, id doc.ID) error { return n.batches.Purge(ctx, id) },
 		OpenAside: n.members.OpenOldLog, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
 	})
@@ -124,20 +125,24 @@ func (l logListener) Erased(before doc.Record) {
 	l.n.learner.Forget(before)
 	l.n.gate.DeleteBodies(before.ID)
 	l.n.books.OnErased(before)
+	l.n.duplicates.OnErased(before)
 }
 
-// openSuppliers creates the decider, which determines whether a document needs review, and the service for
+// openSuppliers creates the decider, which determines whether a document needs review, and the services for
 // supplier data and duplicate detection.
 func (n *Node) openSuppliers() (err error) {
 	n.decider = &decision.Decider{Types: n.types, Records: n.record}
+	n.duplicates = duplicates.New(duplicates.Config{
+		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, Logger: n.log.With("component", "books"),
+	})
 	n.books, err = suppliers.New(suppliers.Config{
 		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.ByteStore{Store: n.store},
-		Ours: n.cfg.Site.Companies(), Logger: n.log.With("component", "books"),
+		Duplicates: n.duplicates, Ours: n.cfg.Site.Companies(), Logger: n.log.With("component", "books"),
 		Latest: n.record.Latest, OnLoaded: func() { n.parts.set(partSuppliers, partOK, "") },
 	})
 	if err == nil {
 		n.decider.Ledger = n.books
-		n.onStop("suppliers", func(context.Context) error { n.books.Close(); return nil })
+		n.onStop("suppliers", func(context.Context) error { n.duplicates.Close(); n.books.Close(); return nil })
 	}
 	return err
 }

@@ -145,7 +145,7 @@ func TestSentencesAreKnown(t *testing.T) {
 	verbs := strings.NewReplacer("%%", "%", "%d", "7", "%.0f", "7", "%q", `"x"`, "%s", "x", "%v", "x", "%w", "x")
 	german := pages.In("de")
 	for _, s := range sources(t) {
-		if s.test || !slices.Contains([]string{"node/extract", "node/extract/decode", "node/extract/structured/einvoice", "node/review/suppliers", "node/review", "node/auth", "node/worker"}, s.pkg) {
+		if s.test || !slices.Contains([]string{"node/extract", "node/extract/decode", "node/extract/structured/einvoice", "node/review/suppliers", "node/review/duplicates", "node/review/ledger", "node/review", "node/auth", "node/worker"}, s.pkg) {
 			continue
 		}
 		ast.Inspect(s.file, func(n ast.Node) bool {

@@ -13,13 +13,16 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// SupplierChecks reports suspected duplicates and unexpected bank accounts, and records the reviewer's decisions
-// on them.
-type SupplierChecks interface {
+// DuplicateChecks finds and resolves suspected duplicates.
+type DuplicateChecks interface {
 	// Questions returns the documents that rec may currently be a duplicate of.
 	Questions(ctx context.Context, rec doc.Record) ([]doc.Duplicate, error)
 	// Answer records a reviewer's decision on a suspected duplicate.
 	Answer(ctx context.Context, id doc.ID, decision doc.DuplicateResolution, by string) (doc.Record, error)
+}
+
+// SupplierChecks finds and resolves bank accounts that are not the supplier's.
+type SupplierChecks interface {
 	// Account returns the details if rec requests payment to an account that is not its supplier's, and nil
 	// otherwise.
 	Account(rec doc.Record) *doc.AccountVerification
@@ -45,7 +48,7 @@ func (h Handlers) supplierCheckRoutes() []api.Route {
 // resolveDuplicate records the decision on a suspected duplicate from the JSON body and responds with the updated
 // record.
 func (h Handlers) resolveDuplicate(r *api.Request) error {
-	rec, err := h.Books.Answer(r.Context(), r.DocumentID(), *r.Input().(*doc.DuplicateResolution), r.Principal().String())
+	rec, err := h.Duplicates.Answer(r.Context(), r.DocumentID(), *r.Input().(*doc.DuplicateResolution), r.Principal().String())
 	if err != nil {
 		return err
 	}
@@ -70,7 +73,7 @@ func (h Handlers) resolveDuplicateForm(r *api.Request) error {
 		return err
 	}
 	answer, otherID, _ := strings.Cut(form.Get("answer"), " ")
-	rec, err := h.Books.Answer(r.Context(), r.DocumentID(), doc.DuplicateResolution{Revision: formRevision(form), Of: doc.ID(otherID), Answer: doc.DuplicateDecision(answer)}, r.Principal().String())
+	rec, err := h.Duplicates.Answer(r.Context(), r.DocumentID(), doc.DuplicateResolution{Revision: formRevision(form), Of: doc.ID(otherID), Answer: doc.DuplicateDecision(answer)}, r.Principal().String())
 	if err != nil {
 		return err
 	}
@@ -111,7 +114,7 @@ func (h Handlers) addSupplierChecks(ctx context.Context, view *ui.Review, rec do
 	if h.Books == nil || rec.State != doc.StateReview {
 		return nil
 	}
-	duplicates, err := h.Books.Questions(ctx, rec)
+	duplicates, err := h.Duplicates.Questions(ctx, rec)
 	if err != nil {
 		return err
 	}

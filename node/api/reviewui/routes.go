@@ -47,6 +47,8 @@ type Handlers struct {
 	Content   Content
 	People    UserLister     // may be nil
 	Books     SupplierChecks // may be nil
+	// Duplicates must be set if Books is.
+	Duplicates DuplicateChecks
 
 	Templates Templates // may be nil
 	// ExportMarks returns the export batches that contain a document. It may be nil.

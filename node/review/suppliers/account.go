@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/review/ledger"
 )
 
 // accountWarningPrefix starts the extraction warning about a bank account that is not known for the supplier.
@@ -299,7 +300,7 @@ func (b *Service) checkAccounts(r *doc.Record) bool {
 // for the supplier, accept it for this document only, or reject the document as fraud. Errors: NotFound, Conflict,
 // Invalid, Forbidden, Unavailable.
 func (b *Service) ResolveAccount(ctx context.Context, id doc.ID, reply doc.AccountResolution, by string) (doc.Record, error) {
-	r, replayed, err := b.loadForUpdate(ctx, id, reply.Revision, reply.Once)
+	r, replayed, err := ledger.LoadForUpdate(ctx, b.cfg.Records, id, reply.Revision, reply.Once)
 	if err != nil || replayed {
 		return r, err
 	}
@@ -349,7 +350,7 @@ func fraudRejection(r doc.Record) *doc.Error {
 	if r.Paid == nil || r.Paid.Answer != doc.AccountFraud || !slices.Contains(observe(r).accounts(), r.Paid.Account) {
 		return nil
 	}
-	return rejectionf("the account %s is not the supplier's: do not pay it", r.Paid.Account)
+	return ledger.Rejectionf("the account %s is not the supplier's: do not pay it", r.Paid.Account)
 }
 
 // setAccountConfirmed records that a reviewer confirmed a supplier's bank account. If trusted is false, it

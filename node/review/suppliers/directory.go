@@ -28,10 +28,13 @@ func (b *Service) read(k *supplierSnapshot, fn func(d *directory)) {
 	fn(&directory{supplierSnapshot: k, history: b.history, owners: map[*profile]string{}})
 }
 
+// lockBatch is the number of items that readEach processes while it holds the lock of the history.
+const lockBatch = 500
+
 // readEach calls fn for each item with a directory that combines the registered suppliers in k with the invoice
 // history. It unlocks the history between batches of items, so that applying the document log is not delayed.
 func readEach[T any](b *Service, k *supplierSnapshot, items []T, fn func(d *directory, item T)) {
-	for batch := range slices.Chunk(items, historyScanBatch) {
+	for batch := range slices.Chunk(items, lockBatch) {
 		b.read(k, func(d *directory) {
 			for _, item := range batch {
 				fn(d, item)

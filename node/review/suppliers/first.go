@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -41,7 +42,7 @@ func (b *Service) awaitSupplier(ctx context.Context, r doc.Record) error {
 	b.read(b.known.Load(), func(d *directory) {
 		for _, key := range d.profileOf(observe(r)).keys {
 			if !strings.HasPrefix(key, accountKey) && len(d.history.byKey[key]) == 0 {
-				needed = append(needed, slotCount+slotIndex(key))
+				needed = append(needed, ledger.SlotCount+ledger.SlotIndex(key))
 			}
 		}
 	})
@@ -62,7 +63,7 @@ func (b *Service) takeTurn(ctx context.Context, slot int, current turn) error {
 	if err != nil {
 		return err
 	}
-	for range maxCASAttempts {
+	for range ledger.MaxCASAttempts {
 		raw, version, err := b.cfg.Slots.Slot(ctx, slot)
 		if err != nil {
 			return err
@@ -91,7 +92,7 @@ func (b *Service) awaitTurn(ctx context.Context, t turn) error {
 		case err != nil:
 			return err
 		case r.Revision >= t.Revision:
-			return b.waitForIndex(ctx, seq)
+			return ledger.WaitForIndex(ctx, b.cfg.Records, seq)
 		case !background.Sleep(ctx, turnPoll):
 			return context.Cause(ctx)
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 )
 
 const (
@@ -131,11 +132,11 @@ func TestHistoryFollowsStates(t *testing.T) {
 }
 
 // answerAccount puts an invoice up for review, answers its account question, and follows the result.
-func answerAccount(t *testing.T, b *Service, m *member, r doc.Record, answer doc.AccountDecision) doc.Record {
+func answerAccount(t *testing.T, b *Service, m *ledgertest.Node, r doc.Record, answer doc.AccountDecision) doc.Record {
 	t.Helper()
 	r.State = doc.StateReview
-	m.log = append(m.log, r)
-	m.at = uint64(len(m.log))
+	m.Log = append(m.Log, r)
+	m.At = uint64(len(m.Log))
 	r, err := b.ResolveAccount(t.Context(), r.ID, doc.AccountResolution{Answer: answer, Asked: "Ms Lund"}, "user:anna")
 	if err != nil {
 		t.Fatal(err)
@@ -306,28 +307,28 @@ func TestMergeAndDeleteLearnedSuppliers(t *testing.T) {
 
 // follower is a node that passes revisions to its Books only when it waits for them.
 type follower struct {
-	*member
+	*ledgertest.Node
 	books *Service
 }
 
 func (f follower) Wait(ctx context.Context, seq uint64) error {
-	for _, r := range f.log[f.at:seq] {
+	for _, r := range f.Log[f.At:seq] {
 		f.books.Changed(r)
 	}
-	return f.member.Wait(ctx, seq)
+	return f.Node.Wait(ctx, seq)
 }
 
 // TestFirstInvoicesTakeTurns finishes a supplier's first invoice on one node, and the next on a node that lags.
 func TestFirstInvoicesTakeTurns(t *testing.T) {
 	t.Parallel()
-	s := newShelf()
+	s := ledgertest.NewCluster()
 	first, second := bill(1, ankerName, "iban="+oldAccount), bill(2, ankerName, "iban="+newAccount)
 	node := func() *Service {
-		b, m := booksOf(s)
+		b, m := newService(s, Config{})
 		b.cfg.Records = follower{m, b}
 		b.cfg.Latest = func(context.Context, doc.ID) (doc.Record, uint64, error) {
-			if len(s.log) == 0 { // the first node appends only after the second has asked once
-				s.log = append(s.log, first)
+			if len(s.Log) == 0 { // the first node appends only after the second has asked once
+				s.Log = append(s.Log, first)
 				return doc.Record{Revision: first.Revision - 1}, 0, nil
 			}
 			return first, 1, nil
@@ -346,7 +347,7 @@ func TestFirstInvoicesTakeTurns(t *testing.T) {
 
 func TestWaitLoaded(t *testing.T) {
 	t.Parallel()
-	b, _ := booksOf(newShelf())
+	b, _ := newService(ledgertest.NewCluster(), Config{})
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := b.WaitLoaded(ctx); doc.CodeOf(err) != doc.Unavailable {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/review/companyname"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -96,7 +97,7 @@ func idOf(s site.Supplier) string {
 	case len(s.VAT) > 0:
 		key = "vat " + s.VAT[0]
 	default:
-		key = "name " + nameKey(s.Name)
+		key = "name " + companyname.Key(s.Name)
 	}
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:10])

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -12,12 +13,8 @@ import (
 // a retry.
 const debounceDelay = 2 * time.Second
 
-// historyScanBatch is the number of records read at a time when the history is loaded.
-const historyScanBatch = 500
-
 // Start loads the suppliers and the invoice history in the background and keeps them up to date until Close.
 func (b *Service) Start() {
-	b.work.Go(b.watchNotices)
 	b.work.Retry(b.loadHistory, func(err error) { b.log.Warn("cannot load supplier history yet", "error", err) })
 	changed, cancel := b.cfg.State.Watch(stateKind)
 	b.work.Go(func(ctx context.Context) {
@@ -53,36 +50,10 @@ func (b *Service) Reload(ctx context.Context) error { return b.reloadSuppliers(c
 // Close stops the background tasks and waits for them.
 func (b *Service) Close() { b.work.Stop() }
 
-// watchNotices links notices to their invoices whenever those arrive, until ctx is cancelled.
-func (b *Service) watchNotices(ctx context.Context) {
-	for b.loadNotices(ctx) != nil { // the index is being rebuilt
-		if !background.Sleep(ctx, debounceDelay) {
-			return
-		}
-	}
-	for {
-		err := b.linkDueNotices(ctx)
-		if doc.CodeOf(err) == doc.Unavailable && background.Sleep(ctx, debounceDelay) {
-			continue // the suppliers are not loaded yet, or the log is unavailable
-		}
-		if err != nil && ctx.Err() == nil {
-			b.log.Warn("cannot link notices to invoices; will retry with the next notice", "error", err)
-		}
-		select {
-		case <-b.noticesDue:
-		case <-ctx.Done():
-			return
-		}
-		if !background.Sleep(ctx, debounceDelay) { // invoices arrive in bursts
-			return
-		}
-	}
-}
-
 // loadHistory fills the history from all finished invoices in the index.
 func (b *Service) loadHistory(ctx context.Context) error {
 	for after, more := doc.ID(""), true; more; more = after != "" {
-		found, last, err := b.cfg.List.Select(ctx, doc.Query{Type: doc.TypeBooked, State: doc.StateDone}, after, historyScanBatch)
+		found, last, err := b.cfg.List.Select(ctx, doc.Query{Type: doc.TypeBooked, State: doc.StateDone}, after, ledger.ScanBatch)
 		if err != nil {
 			return err
 		}
@@ -116,7 +87,6 @@ func (b *Service) Changed(r doc.Record) {
 	if b.history.follow(r) {
 		b.signalHistoryChanged()
 	}
-	b.signalDueNotices(r)
 }
 
 // signalHistoryChanged schedules a reload of the suppliers, without blocking.

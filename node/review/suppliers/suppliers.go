@@ -15,6 +15,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/review/companyname"
+	"github.com/recto-edge/recto/node/review/ledger"
 )
 
 const pageSize = 50
@@ -209,7 +211,7 @@ func (b *Service) EraseSupplier(ctx context.Context, id string) error {
 func (h supplierManifest) tombstoneHash(s site.Supplier) string {
 	key := "vat " + first(s.VAT)
 	if len(s.VAT) == 0 {
-		key = "name " + nameKey(s.Name)
+		key = "name " + companyname.Key(s.Name)
 	}
 	m := hmac.New(sha256.New, []byte(h.Salt))
 	m.Write([]byte(key))
@@ -227,7 +229,7 @@ func (b *Service) updateEdits(ctx context.Context, fn func(k *supplierSnapshot, 
 // after a concurrent update. On success, updateManifest deletes the objects that are no longer referenced and
 // reloads the suppliers.
 func (b *Service) updateManifest(ctx context.Context, fn func(k *supplierSnapshot, h *supplierManifest, e *supplierEdits) error) error {
-	for range maxCASAttempts {
+	for range ledger.MaxCASAttempts {
 		if err := b.reloadSuppliers(ctx); err != nil {
 			return err
 		}

@@ -2,7 +2,6 @@ package suppliers
 
 import (
 	"context"
-	"log/slog"
 	"strings"
 	"sync"
 	"testing"
@@ -14,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -60,16 +60,11 @@ func (c cellar) Keys(_ context.Context, prefix string) (out []string, err error)
 	return out, nil
 }
 
-func officeBooks(t testing.TB) (*Service, *member, *office) {
+func officeBooks(t testing.TB) (*Service, *ledgertest.Node, *office) {
 	t.Helper()
 	o := &office{objects: map[string][]byte{}}
-	m := &member{shelf: newShelf()}
-	d := &decision.Decider{Types: invoices{}, Records: m}
-	b, err := New(Config{Records: m, Slots: m.shelf, Decider: d, State: settingtest.New(), Objects: cellar{o}, Logger: slog.New(slog.DiscardHandler)})
-	if err == nil {
-		d.Ledger, err = b, b.reloadSuppliers(t.Context())
-	}
-	if err != nil {
+	b, m := newService(ledgertest.NewCluster(), Config{State: settingtest.New(), Objects: cellar{o}})
+	if err := b.reloadSuppliers(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	return b, m, o

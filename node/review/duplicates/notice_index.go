@@ -1,4 +1,4 @@
-package suppliers
+package duplicates
 
 import (
 	"maps"

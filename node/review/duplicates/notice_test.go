@@ -1,15 +1,16 @@
-package suppliers
+package duplicates
 
 import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 )
 
 // A proof of payment is done at once, and gains its link when the invoice arrives.
 func TestPaymentNoticeBeforeItsInvoice(t *testing.T) {
 	t.Parallel()
-	b, m := booksOf(newShelf())
+	b, m := newService(ledgertest.NewCluster())
 	notice := invoice(1, "Brise Kontor GmbH", "", "", "", with("paper", "payment"), with("about_invoice", "RE-17"),
 		with("seller_vat_id", "DE136695976"))
 	notice.Result.Type = doc.TypeNotice
@@ -19,7 +20,7 @@ func TestPaymentNoticeBeforeItsInvoice(t *testing.T) {
 		if err := b.linkDueNotices(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		m.at = uint64(len(m.log))
+		m.At = uint64(len(m.Log))
 		current, err := m.Get(t.Context(), notice.ID)
 		if err != nil {
 			t.Fatal(err)

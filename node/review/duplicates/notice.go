@@ -1,13 +1,16 @@
-package suppliers
+package duplicates
 
 import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/ledger"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Field names and values of the notice document type, which covers payment reminders.
@@ -17,6 +20,10 @@ const (
 
 	noticeKindReminder = "reminder"
 )
+
+// debounceDelay is how long new invoices are collected before notices are linked to them. It is also the delay
+// before a retry.
+const debounceDelay = 2 * time.Second
 
 // systemActor is the actor recorded for revisions that the service creates automatically.
 const systemActor = "worker"
@@ -62,10 +69,36 @@ func (b *Service) signalDueNotices(r doc.Record) {
 	}
 }
 
+// watchNotices links notices to their invoices whenever those arrive, until ctx is cancelled.
+func (b *Service) watchNotices(ctx context.Context) {
+	for b.loadNotices(ctx) != nil { // the index is being rebuilt
+		if !background.Sleep(ctx, debounceDelay) {
+			return
+		}
+	}
+	for {
+		err := b.linkDueNotices(ctx)
+		if doc.CodeOf(err) == doc.Unavailable && background.Sleep(ctx, debounceDelay) {
+			continue // the suppliers are not loaded yet, or the log is unavailable
+		}
+		if err != nil && ctx.Err() == nil {
+			b.log.Warn("cannot link notices to invoices; will retry with the next notice", "error", err)
+		}
+		select {
+		case <-b.noticesDue:
+		case <-ctx.Done():
+			return
+		}
+		if !background.Sleep(ctx, debounceDelay) { // invoices arrive in bursts
+			return
+		}
+	}
+}
+
 // loadNotices indexes the stored notices. All become due, because their invoices may have arrived just before a stop.
 func (b *Service) loadNotices(ctx context.Context) error {
 	for after, more := doc.ID(""), true; more; more = after != "" {
-		found, last, err := b.cfg.List.Select(ctx, doc.Query{Type: doc.TypeNotice}, after, historyScanBatch)
+		found, last, err := b.cfg.List.Select(ctx, doc.Query{Type: doc.TypeNotice}, after, ledger.ScanBatch)
 		if err != nil {
 			return err
 		}
@@ -191,7 +224,11 @@ func (b *Service) answerNotice(ctx context.Context, r doc.Record, answer doc.Dup
 	case doc.TwinBook:
 		next.Type, next.Attempts, next.Twins = doc.TypeBooked, 0, nil
 	case doc.TwinMissing:
-		next.Reason = rejectionf("the invoice that it refers to was never received: please send invoice %s", first(r.Result.Values(fieldAbout)))
+		number := ""
+		if numbers := r.Result.Values(fieldAbout); len(numbers) > 0 {
+			number = numbers[0]
+		}
+		next.Reason = ledger.Rejectionf("the invoice that it refers to was never received: please send invoice %s", number)
 	}
-	return b.decideAndAppend(ctx, next, decision.Request{Dismiss: true})
+	return ledger.DecideAndAppend(ctx, b.cfg.Records, b.cfg.Decider, next, decision.Request{Dismiss: true})
 }

@@ -1,7 +1,6 @@
-package suppliers
+package duplicates
 
 import (
-	"context"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -12,128 +11,31 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 )
 
-// shelf is the log of one or several members: each member's view lags until it waits.
-type shelf struct {
-	mu       sync.Mutex
-	log      []doc.Record
-	slots    map[int][]byte
-	versions map[int]uint64
+var invoice, with = ledgertest.Invoice, ledgertest.With
+
+// settle finishes the extracted document r as a worker does.
+func settle(t *testing.T, b *Service, m *ledgertest.Node, r doc.Record) doc.Record {
+	t.Helper()
+	return m.Finish(t, b.cfg.Decider, r)
 }
 
-// member is one member's view of a shelf.
-type member struct {
-	*shelf
-	at uint64 // how far it knows the log
-}
+// duplicatesOnly is a decision.Ledger without supplier checks.
+type duplicatesOnly struct{ *Service }
 
-func newShelf() *shelf { return &shelf{slots: map[int][]byte{}, versions: map[int]uint64{}} }
+func (duplicatesOnly) Findings(doc.Record) []doc.ReviewReason  { return nil }
+func (duplicatesOnly) Anomalies(doc.Record) []doc.ReviewReason { return nil }
 
-func (m *member) latest(id doc.ID, to int) (out doc.Record, ok bool) {
-	for _, r := range m.log[:to] {
-		if r.ID == id {
-			out, ok = r, true
-		}
-	}
-	return out, ok
-}
-
-func (m *member) Get(_ context.Context, id doc.ID) (doc.Record, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if r, ok := m.latest(id, int(m.at)); ok {
-		return r, nil
-	}
-	return doc.Record{}, doc.Errorf(doc.NotFound, "there is no document %s", id)
-}
-
-func (m *member) Append(_ context.Context, r doc.Record) (uint64, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if last, _ := m.latest(r.ID, len(m.log)); last.Revision != r.Revision-1 {
-		return 0, doc.Errorf(doc.Conflict, "%s has revision %d", r.ID, last.Revision)
-	}
-	m.log = append(m.log, r)
-	return uint64(len(m.log)), nil
-}
-
-func (m *member) Wait(_ context.Context, seq uint64) error {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.at = max(m.at, seq)
-	return nil
-}
-
-func (m *member) Applied() uint64 {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.at
-}
-
-func (m *member) FindDuplicates(f doc.Facts) (out []doc.Summary, err error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	seen := map[doc.ID]bool{}
-	for _, r := range m.log[:m.at] {
-		if last, _ := m.latest(r.ID, int(m.at)); !seen[r.ID] && last.Result != nil && last.Result.Type == doc.TypeBooked {
-			facts := last.Result.Facts()
-			if (invoiceno.Number{Text: f.Number}).Keys().Match(invoiceno.Number{Text: facts.Number}.Keys()) || f.DateTotalKey() == facts.DateTotalKey() {
-				out = append(out, doc.Summary{ID: r.ID, State: last.State, Type: last.Result.Type, Facts: &facts})
-			}
-		}
-		seen[r.ID] = true
-	}
-	return out, nil
-}
-
-func (s *shelf) Slot(_ context.Context, n int) ([]byte, uint64, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return slices.Clone(s.slots[n]), s.versions[n], nil
-}
-
-func (s *shelf) SetSlot(_ context.Context, n int, v []byte, version uint64) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.versions[n] != version {
-		return doc.Errorf(doc.Conflict, "slot %d was changed", n)
-	}
-	s.slots[n], s.versions[n] = v, version+1
-	return nil
-}
-
-type invoices struct{}
-
-func (invoices) Get(context.Context, string) (doc.Type, error) {
-	return doc.Type{Name: "invoice", Fields: []doc.FieldSpec{{Name: "invoice_number", Type: doc.Identifier}}}, nil
-}
-
-func booksOf(s *shelf) (*Service, *member) {
-	m := &member{shelf: s}
-	d := &decision.Decider{Types: invoices{}, Records: m}
-	b, err := New(Config{Records: m, Slots: s, Decider: d, Logger: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		panic(err) // it has nothing that could be wrong
-	}
-	d.Ledger = b
+// newService returns the duplicate check of a new node in cluster.
+func newService(cluster *ledgertest.Cluster) (*Service, *ledgertest.Node) {
+	m := &ledgertest.Node{Cluster: cluster}
+	d := &decision.Decider{Types: ledgertest.Types{}, Records: m}
+	b := New(Config{Records: m, Slots: cluster, Decider: d, Logger: slog.New(slog.DiscardHandler)})
+	d.Ledger = duplicatesOnly{b}
 	return b, m
-}
-
-// invoice is one that was read just now: "seller|number|day|sum", and perhaps "|tax number".
-func invoice(n int, seller, number, day, sum string, change ...func(*doc.Record)) doc.Record {
-	r := doc.Record{Arrival: doc.Arrival{ID: doc.ID(fmt.Sprintf("%026d", n)), Name: fmt.Sprintf("%d.pdf", n)}, Revision: 3, State: doc.StateReading, Result: &doc.Result{Type: "invoice", Route: doc.RouteLocal}}
-	for _, f := range [][2]string{{"seller_name", seller}, {"invoice_number", number}, {"invoice_date", day}, {"gross_total", sum}, {"currency", "EUR"}} {
-		if f[1] != "" {
-			r.Result.Fields = append(r.Result.Fields, doc.Field{Name: f[0], Value: f[1], Accepted: true, Source: doc.FromText})
-		}
-	}
-	for _, c := range change {
-		c(&r)
-	}
-	return r
 }
 
 func scanned(r *doc.Record) {
@@ -144,37 +46,6 @@ func scanned(r *doc.Record) {
 
 func unsure(name string) func(*doc.Record) {
 	return func(r *doc.Record) { r.Result.Field(name).Accepted = false }
-}
-
-func with(name, value string) func(*doc.Record) {
-	return func(r *doc.Record) {
-		r.Result.Fields = append(r.Result.Fields, doc.Field{Name: name, Value: value, Accepted: true})
-	}
-}
-
-// settle ends the reading of a document as a worker does.
-func settle(t *testing.T, b *Service, m *member, r doc.Record) doc.Record {
-	t.Helper()
-	m.mu.Lock()
-	if _, ok := m.latest(r.ID, len(m.log)); !ok {
-		m.log = append(m.log, r)
-	}
-	m.mu.Unlock()
-	next, err := r.Next(doc.StateReview, "worker", time.Now())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := b.cfg.Decider.Decide(t.Context(), r, &next, decision.Request{}); err != nil {
-		t.Fatal(err)
-	}
-	seq, err := m.Append(t.Context(), next)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := m.Wait(t.Context(), seq); err != nil {
-		t.Fatal(err)
-	}
-	return next
 }
 
 // TestAsksWhetherItCameBefore holds what a clerk would take for the same paper, and what not.
@@ -207,7 +78,7 @@ func TestAsksWhetherItCameBefore(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			b, m := booksOf(newShelf())
+			b, m := newService(ledgertest.NewCluster())
 			if a := settle(t, b, m, c.a); a.State != doc.StateDone {
 				t.Fatalf("the first is %s", a.State)
 			}
@@ -222,15 +93,15 @@ func TestAsksWhetherItCameBefore(t *testing.T) {
 // TestTwoAtOnce has members read copies at the same moment while none hears of the others.
 func TestTwoAtOnce(t *testing.T) {
 	t.Parallel()
-	s := newShelf()
+	s := ledgertest.NewCluster()
 	for pair := range 200 {
 		var done sync.Mutex
 		var states []doc.State
 		var members sync.WaitGroup
 		for copied := range 3 {
 			members.Go(func() {
-				b, m := booksOf(s)
-				m.at = uint64(0)
+				b, m := newService(s)
+				m.At = uint64(0)
 				r := invoice(10*pair+copied, "Brise Kontor GmbH", fmt.Sprint("RE-", 1000+pair), "2026-03-11", fmt.Sprintf("%d.40", pair+1))
 				next := settle(t, b, m, r)
 				done.Lock()
@@ -248,11 +119,11 @@ func TestTwoAtOnce(t *testing.T) {
 
 func TestAnswers(t *testing.T) {
 	t.Parallel()
-	prepare := func(t *testing.T) (*Service, *member, doc.Record, doc.Record) {
-		b, m := booksOf(newShelf())
+	prepare := func(t *testing.T) (*Service, *ledgertest.Node, doc.Record, doc.Record) {
+		b, m := newService(ledgertest.NewCluster())
 		return b, m, settle(t, b, m, invoice(1, "Brise", "17", "2026-03-11", "5.00")), settle(t, b, m, invoice(2, "Brise", "17", "2026-03-11", "6.00"))
 	}
-	state := func(t *testing.T, m *member, id doc.ID) doc.State {
+	state := func(t *testing.T, m *ledgertest.Node, id doc.ID) doc.State {
 		r, err := m.Get(t.Context(), id)
 		if err != nil {
 			t.Fatal(err)
@@ -326,7 +197,7 @@ func TestAnswers(t *testing.T) {
 // TestNumbersThatRepeat is about who prints the contract in the place of the invoice's number.
 func TestNumbersThatRepeat(t *testing.T) {
 	t.Parallel()
-	b, m := booksOf(newShelf())
+	b, m := newService(ledgertest.NewCluster())
 	var got []doc.State
 	for month := 1; month <= 5; month++ {
 		r := settle(t, b, m, invoice(month, "Telenord AG", "K-4711", fmt.Sprintf("2026-%02d-01", month), fmt.Sprintf("2%d.00", month)))
@@ -348,7 +219,7 @@ func TestNumbersThatRepeat(t *testing.T) {
 // TestReminderBeforeItsInvoice: a reminder waits for a person until the invoice comes, and no longer.
 func TestReminderBeforeItsInvoice(t *testing.T) {
 	t.Parallel()
-	b, m := booksOf(newShelf())
+	b, m := newService(ledgertest.NewCluster())
 	reminder := invoice(1, "Brise Kontor GmbH", "", "", "", with("paper", "reminder"), with("about_invoice", "RE-17"))
 	reminder.Result.Type = doc.TypeNotice
 	if r := settle(t, b, m, reminder); r.State != doc.StateReview || !r.HasUnresolvedDuplicate() {
@@ -376,7 +247,7 @@ func TestReminderBeforeItsInvoice(t *testing.T) {
 
 func TestFormerNoticeIsCheckedForDuplicates(t *testing.T) {
 	t.Parallel()
-	b, m := booksOf(newShelf())
+	b, m := newService(ledgertest.NewCluster())
 	original := settle(t, b, m, invoice(1, "Brise", "17", "2026-03-11", "5.00"))
 	reminder := invoice(2, "Brise", "17", "2026-03-11", "5.00")
 	reminder.Twins = []doc.Duplicate{{ID: original.ID, Answer: doc.TwinBeside}}

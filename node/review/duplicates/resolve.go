@@ -1,9 +1,8 @@
-package suppliers
+package duplicates
 
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -11,11 +10,12 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/ledger"
 )
 
 // duplicateRejection returns the rejection reason for a document that is a duplicate of other.
 func duplicateRejection(other doc.Record) *doc.Error {
-	return rejectionf("it was delivered before: document %s", other.ID)
+	return ledger.Rejectionf("it was delivered before: document %s", other.ID)
 }
 
 // replacedPrefix starts the rejection reason of a document that was replaced by a correction.
@@ -23,18 +23,12 @@ const replacedPrefix = "it was replaced by a correction: document "
 
 // replacedRejection returns the rejection reason for an invoice that a corrected invoice has replaced. id is the
 // ID of the corrected invoice.
-func replacedRejection(id doc.ID) *doc.Error { return rejectionf(replacedPrefix+"%s", id) }
-
-// rejectionf returns an Invalid error with DetailRejected and a formatted message, for use as a document's
-// rejection reason.
-func rejectionf(format string, args ...any) *doc.Error {
-	return &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: fmt.Sprintf(format, args...)}
-}
+func replacedRejection(id doc.ID) *doc.Error { return ledger.Rejectionf(replacedPrefix+"%s", id) }
 
 // Answer records a reviewer's decision about a suspected duplicate: a duplicate is rejected, a correction replaces
 // the earlier invoice, and a different invoice is processed on its own. Errors: NotFound, Conflict, Invalid.
 func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.DuplicateResolution, by string) (doc.Record, error) {
-	r, replayed, err := b.loadForUpdate(ctx, id, answer.Revision, answer.Once)
+	r, replayed, err := ledger.LoadForUpdate(ctx, b.cfg.Records, id, answer.Revision, answer.Once)
 	if err != nil || replayed {
 		return r, err
 	}
@@ -113,24 +107,7 @@ func withDuplicateAnswer(duplicates []doc.Duplicate, otherID doc.ID, answer doc.
 // appendAnswer appends a revision that records a reviewer's answer. The document is done if no other review reason
 // remains.
 func (b *Service) appendAnswer(ctx context.Context, next doc.Record) (doc.Record, error) {
-	return b.decideAndAppend(ctx, next, decision.Request{})
-}
-
-// decideAndAppend stores the new revision next of a document, and waits until this node has indexed it. The
-// Decider first sets the revision's state, such as done or in review. The field values in next must be unchanged
-// from the previous revision.
-func (b *Service) decideAndAppend(ctx context.Context, next doc.Record, req decision.Request) (doc.Record, error) {
-	if next.State != doc.StateReview {
-		next.ReviewReasons = nil
-	}
-	if err := b.cfg.Decider.Decide(ctx, next, &next, req); err != nil {
-		return next, err
-	}
-	seq, err := b.cfg.Records.Append(ctx, next)
-	if err != nil {
-		return next, err
-	}
-	return next, b.cfg.Records.Wait(ctx, seq)
+	return ledger.DecideAndAppend(ctx, b.cfg.Records, b.cfg.Decider, next, decision.Request{})
 }
 
 // markReplaced rejects the invoice old because a corrected invoice replaces it. correction is the ID of the
@@ -153,13 +130,10 @@ func (b *Service) markReplaced(ctx context.Context, old doc.Record, correction d
 
 // UndoDecision reverses the side effects of a reviewer's decision that has been undone. before and after are the
 // document's revisions before and after the undo. It restores any invoice that the document replaced as a
-// correction, and withdraws any confirmation of a bank account.
+// correction.
 func (b *Service) UndoDecision(ctx context.Context, before, after doc.Record) error {
 	ctx = sight.Unrestricted(ctx)
 	var errs []error
-	if p := before.Paid; p != nil && p.Answer == doc.AccountRight && (after.Paid == nil || after.Paid.Answer != doc.AccountRight) {
-		errs = append(errs, b.setAccountConfirmed(ctx, before.Result.Facts(), p.Account, false))
-	}
 	for _, t := range before.Twins {
 		if t.Answer == doc.TwinCorrection && duplicateAnswer(after, t.ID) != doc.TwinCorrection {
 			errs = append(errs, b.restoreRejected(ctx, t.ID, before.ID, after.By, decision.Request{}))
@@ -187,13 +161,13 @@ func (b *Service) restoreRejected(ctx context.Context, id, cause doc.ID, actor s
 	if other, err := b.cfg.Records.Get(ctx, cause); err != nil || other.State != doc.StateErased {
 		next.Twins = slices.DeleteFunc(slices.Clone(next.Twins), func(t doc.Duplicate) bool { return t.ID == cause })
 	}
-	_, err = b.decideAndAppend(ctx, next, req)
+	_, err = ledger.DecideAndAppend(ctx, b.cfg.Records, b.cfg.Decider, next, req)
 	return err
 }
 
-// OnErased must be called when a document has been erased; before is its last revision before the erasure. It
-// updates the supplier history. Documents that were rejected as duplicates of the erased document go back to
-// review, because they may be the only copies left.
+// OnErased must be called when a document has been erased; before is its last revision before the erasure.
+// Documents that were rejected as duplicates of the erased document go back to review, because they may be the only
+// copies left.
 func (b *Service) OnErased(before doc.Record) {
 	b.Changed(doc.Record{Arrival: doc.Arrival{ID: before.ID}, State: doc.StateErased})
 	if before.Result == nil || before.State != doc.StateDone {
@@ -214,21 +188,3 @@ func (b *Service) OnErased(before doc.Record) {
 
 // restoreTimeout limits how long restoring rejected documents may delay the caller, for example after an erasure.
 const restoreTimeout = 20 * time.Second
-
-// loadForUpdate returns the latest revision of a document that the caller is about to change. expected is the
-// revision that the caller saw, or 0 for any. replayed is true if an earlier request with the same idempotencyKey
-// created the latest revision. It returns Conflict if the document has changed since the caller saw it, or has no
-// extraction result yet.
-func (b *Service) loadForUpdate(ctx context.Context, id doc.ID, expected uint64, idempotencyKey string) (r doc.Record, replayed bool, err error) {
-	r, err = b.cfg.Records.Get(ctx, id)
-	switch {
-	case err != nil:
-	case idempotencyKey != "" && r.Once == idempotencyKey:
-		return r, true, nil
-	case expected != 0 && expected != r.Revision:
-		err = doc.Errorf(doc.Conflict, "document %s has since been changed by %s (it is at revision %d now): reload it", id, r.By, r.Revision)
-	case r.Result == nil:
-		err = doc.Errorf(doc.Conflict, "document %s has not been processed yet", id)
-	}
-	return r, false, err
-}

@@ -1,10 +1,11 @@
-package suppliers
+package duplicates
 
 import (
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 )
 
 func TestSpellingsOfANumber(t *testing.T) {
@@ -37,7 +38,7 @@ func TestSpellingsOfANumber(t *testing.T) {
 			first := numbered(1, pair[0], "2026-03-11", "428.40")
 			same, other := numbered(2, pair[1], "2026-03-11", "428.40"), numbered(2, pair[1], "2026-04-02", "12.00")
 			asks := func(second doc.Record) bool {
-				b, m := booksOf(newShelf())
+				b, m := newService(ledgertest.NewCluster())
 				settle(t, b, m, first)
 				return settle(t, b, m, second).HasUnresolvedDuplicate()
 			}

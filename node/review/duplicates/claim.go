@@ -1,38 +1,23 @@
-package suppliers
+package duplicates
 
 import (
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/binary"
 	"encoding/json"
 	"fmt"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/review/companyname"
+	"github.com/recto-edge/recto/node/review/ledger"
 )
 
-// Slots is a set of small cluster-wide values that are updated by compare-and-swap. They hold the claims that
-// prevent concurrent duplicates.
-//
 // The index lags behind the log, and one e-mail often contains an invoice twice, so two nodes may process both
 // copies at the same time without seeing each other. A document therefore claims its number, and its date and
 // total, before it is finished. A claim is removed once the next writer's index contains the document's outcome;
 // the slot then records the log position that an index must reach to contain it too.
-type Slots interface {
-	// Slot returns the value of slot n and its version, which is 0 for an empty slot.
-	Slot(ctx context.Context, n int) (value []byte, version uint64, err error)
-	// SetSlot replaces the value of slot n if it still has the given version, and returns Conflict otherwise.
-	SetSlot(ctx context.Context, n int, value []byte, version uint64) error
-}
-
-const (
-	slotCount           = 1024
-	maxCASAttempts      = 25 // compare-and-swap attempts under contention
-	indexCatchUpTimeout = 5 * time.Second
-)
 
 // slotValue is the JSON content of a slot.
 type slotValue struct {
@@ -65,7 +50,7 @@ func newClaim(r doc.Record) claim {
 	variants := number.Variants()
 	return claim{
 		ID: r.ID, Revision: r.Revision, Number: shortHash(doc.NumberKey(f.Number)), Sum: shortHash(f.DateTotalKey()),
-		Seller: shortHash(nameKey(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
+		Seller: shortHash(companyname.Key(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
 		Series: shortHash(invoiceno.Unpadded(number.Series)), Full: shortHashes(variants.Full), Partial: shortHashes(variants.Partial),
 	}
 }
@@ -86,12 +71,6 @@ func shortHash(s string) string {
 	}
 	digest := sha256.Sum256([]byte(s))
 	return base64.RawStdEncoding.EncodeToString(digest[:9])
-}
-
-// slotIndex returns the number of the slot that holds the claims for a hash.
-func slotIndex(hash string) int {
-	sum := sha256.Sum256([]byte(hash))
-	return int(binary.BigEndian.Uint16(sum[:])) % slotCount
 }
 
 // duplicateSigns checks whether two claims appear to be for the same invoice. If so, it returns the names of the
@@ -126,7 +105,7 @@ func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Duplica
 		if hash == "" {
 			continue
 		}
-		duplicates, err := b.claimSlot(ctx, slotIndex(hash), own, r)
+		duplicates, err := b.claimSlot(ctx, ledger.SlotIndex(hash), own, r)
 		if len(duplicates) > 0 || err != nil {
 			return duplicates, err
 		}
@@ -141,7 +120,7 @@ func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Duplica
 // slot already holds pending claims for what looks like the same invoice, it adds nothing and returns those
 // documents as suspected duplicates.
 func (b *Service) claimSlot(ctx context.Context, n int, ownClaim claim, r doc.Record) ([]doc.Duplicate, error) {
-	for range maxCASAttempts {
+	for range ledger.MaxCASAttempts {
 		raw, version, err := b.cfg.Slots.Slot(ctx, n)
 		if err != nil {
 			return nil, fmt.Errorf("claim an invoice: %w", err)
@@ -161,7 +140,7 @@ func (b *Service) claimSlot(ctx context.Context, n int, ownClaim claim, r doc.Re
 		if len(duplicates) > 0 {
 			return duplicates, nil
 		}
-		if err := b.waitForIndex(ctx, s.Known); err != nil {
+		if err := ledger.WaitForIndex(ctx, b.cfg.Records, s.Known); err != nil {
 			return nil, err
 		}
 		s = b.pruneClaims(ctx, s, r.ID)
@@ -177,21 +156,6 @@ func (b *Service) claimSlot(ctx context.Context, n int, ownClaim claim, r doc.Re
 		}
 	}
 	return nil, doc.Errorf(doc.Unavailable, "too many invoices are being recorded at the same time: try again")
-}
-
-// waitForIndex waits until this node has indexed the document log up to the sequence number seq. Duplicate
-// detection needs this wait to see the invoices that other nodes have just finished. It returns Unavailable on a
-// timeout.
-func (b *Service) waitForIndex(ctx context.Context, seq uint64) error {
-	if b.cfg.Records.Applied() >= seq {
-		return nil
-	}
-	waitCtx, cancel := context.WithTimeout(ctx, indexCatchUpTimeout)
-	defer cancel()
-	if err := b.cfg.Records.Wait(waitCtx, seq); err != nil {
-		return doc.Errorf(doc.Unavailable, "this node has not yet indexed the latest finished invoices: try again")
-	}
-	return nil
 }
 
 // isClaimPending reports whether the invoice that made the duplicate-prevention claim c has yet to appear as

@@ -1,4 +1,4 @@
-package suppliers
+package duplicates
 
 import (
 	"slices"
@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/review/companyname"
 )
 
 // Names of the matching attributes that suggest that two documents are duplicates.
@@ -171,54 +172,12 @@ func (p invoiceFacts) compareSupplier(o invoiceFacts) supplierMatch {
 		if value.Compact(p.TaxID) == value.Compact(o.TaxID) {
 			return supplierSame
 		}
-		if value.HasVATFormat(p.TaxID) && value.HasVATFormat(o.TaxID) && editDistance(p.TaxID, o.TaxID) > 1 {
+		if value.HasVATFormat(p.TaxID) && value.HasVATFormat(o.TaxID) && companyname.EditDistance(p.TaxID, o.TaxID) > 1 {
 			return supplierDifferent
 		}
 	}
-	if sameName(p.Vendor, o.Vendor) {
+	if companyname.Same(p.Vendor, o.Vendor) {
 		return supplierSame
 	}
 	return supplierUnclear
-}
-
-// sameName reports whether two company names match, ignoring legal forms, punctuation and a few misread letters.
-func sameName(a, b string) bool {
-	a, b = nameKey(a), nameKey(b)
-	if a == "" || b == "" {
-		return false
-	}
-	if len(a) > len(b) {
-		a, b = b, a
-	}
-	return a == b || len(a) >= 5 && strings.Contains(b, a) || editDistance(a, b) <= len(a)/6
-}
-
-// nameKey normalises a company name for comparison, removing its legal form unless nothing else would remain.
-func nameKey(name string) string {
-	if short := value.Squash(value.LegalForm.ReplaceAllString(name, "")); short != "" {
-		return short
-	}
-	return value.Squash(name)
-}
-
-// editDistance returns the Levenshtein distance between a and b.
-func editDistance(a, b string) int {
-	x, y := []rune(a), []rune(b)
-	row := make([]int, len(y)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range x {
-		last := row[0]
-		row[0] = i + 1
-		for j := range y {
-			cost := last
-			if x[i] != y[j] {
-				cost++
-			}
-			last = row[j+1]
-			row[j+1] = min(cost, last+1, row[j]+1)
-		}
-	}
-	return row[len(y)]
 }

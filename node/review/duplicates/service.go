@@ -1,0 +1,120 @@
+// Package duplicates finds invoices that were delivered more than once, records reviewers' decisions about them,
+// and links notices, such as payment reminders, to their invoices.
+//
+// It guarantees that an invoice is finished only once, however many files it arrived in and however many nodes
+// process them concurrently, and that reviewers' decisions survive reprocessing, undo and erasure.
+package duplicates
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/review/ledger"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// Config holds the dependencies of a Service.
+type Config struct {
+	Records ledger.Records
+	List    ledger.List
+	Slots   ledger.Slots
+	Decider ledger.Decider
+	Logger  *slog.Logger
+}
+
+// Service checks documents for duplicates. It is safe for concurrent use.
+type Service struct {
+	cfg        Config
+	log        *slog.Logger
+	notices    noticeIndex
+	noticesDue chan struct{} // signals that the links of a notice must be checked
+	work       *background.Group
+}
+
+// New returns a Service. It links notices to invoices that arrive later only after Start.
+func New(cfg Config) *Service {
+	return &Service{cfg: cfg, log: cfg.Logger, noticesDue: make(chan struct{}, 1), work: background.New()}
+}
+
+// Start links notices to their invoices in the background until Close.
+func (b *Service) Start() { b.work.Go(b.watchNotices) }
+
+// Close stops the background task and waits for it.
+func (b *Service) Close() { b.work.Stop() }
+
+// Changed must be called with every new document revision from the log, before the index shows the revision.
+func (b *Service) Changed(r doc.Record) { b.signalDueNotices(r) }
+
+// WithdrawQuestions removes the suspected duplicates that no reviewer has resolved from r.
+func (b *Service) WithdrawQuestions(r *doc.Record) { r.Twins = answeredDuplicates(r.Twins) }
+
+// Refresh replaces the open questions on r about duplicates or, for a notice, about a missing invoice. It returns a
+// rejection if a reviewer's earlier answer rules the document out. Errors: Unavailable.
+func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Error, err error) {
+	b.WithdrawQuestions(r)
+	if r.Result.Type == doc.TypeNotice {
+		return nil, b.linkNotice(r)
+	}
+	// A link from the time when the document was a notice is no answer to the duplicate question.
+	r.Twins = slices.DeleteFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer == doc.TwinBeside })
+	if r.Result.Type != doc.TypeBooked {
+		return nil, nil
+	}
+	others, err := b.findDuplicates(ctx, *r)
+	if err != nil {
+		return nil, err
+	}
+	if reason := earlierRejection(*r, others); reason != nil {
+		return reason, nil
+	}
+	r.Twins = append(r.Twins, openDuplicateQuestions(*r, others)...)
+	return nil, nil
+}
+
+// Reserve claims the number of the invoice r across the cluster, just before r is marked as done. If another
+// invoice claimed that number first, Reserve adds a suspected duplicate to r. Errors: Unavailable.
+func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
+	if r.Result.Type != doc.TypeBooked {
+		return nil
+	}
+	duplicates, err := b.claimInvoice(ctx, *r)
+	r.Twins = append(r.Twins, duplicates...)
+	return err
+}
+
+// Questions returns the currently open duplicate questions for r: the suspected duplicates that a reviewer must
+// still resolve. For a notice, it returns the stored unanswered questions.
+func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Duplicate, error) {
+	ctx = sight.Unrestricted(ctx)
+	if r.Result != nil && r.Result.Type == doc.TypeNotice {
+		return slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Duplicate) bool { return t.Answer != "" }), nil
+	}
+	if r.Result == nil || r.Result.Type != doc.TypeBooked {
+		return nil, nil
+	}
+	others, err := b.findDuplicates(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	duplicates := openDuplicateQuestions(r, others)
+	for _, t := range r.Twins { // keep duplicates found by a claim whose document is not finished yet
+		if t.Answer == "" && !containsDuplicate(duplicates, t.ID) {
+			if other, err := b.cfg.Records.Get(ctx, t.ID); err == nil && !other.State.Settled() {
+				duplicates = append(duplicates, t)
+			}
+		}
+	}
+	return duplicates, nil
+}
+
+// containsDuplicate reports whether duplicates has an entry for the document with the given ID.
+func containsDuplicate(duplicates []doc.Duplicate, id doc.ID) bool {
+	return slices.ContainsFunc(duplicates, func(t doc.Duplicate) bool { return t.ID == id })
+}
+
+// now returns the current time in UTC.
+func now() time.Time { return time.Now().UTC() }

@@ -1,0 +1,105 @@
+// Package ledger holds the storage operations that the duplicate checks and the supplier checks share: reading and
+// appending revisions of documents, and the cluster-wide slots that order concurrent invoices.
+package ledger
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review/decision"
+)
+
+// Records is the store of document records.
+type Records interface {
+	// Get returns the latest revision of a document. Errors: NotFound, Unavailable.
+	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+	// Append stores r as the latest revision of its document and returns its log sequence number.
+	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
+	// Wait blocks until this node has applied the log up to seq.
+	Wait(ctx context.Context, seq uint64) error
+	// Applied returns the last log sequence number that this node has applied.
+	Applied() uint64
+	// FindDuplicates returns the documents that have the same invoice number as f, or the same date and total.
+	FindDuplicates(f doc.Facts) ([]doc.Summary, error)
+}
+
+// Decider decides whether a revision is done or waits for review.
+type Decider interface {
+	// Decide sets the state and the review reasons of next, the revision that follows prev.
+	Decide(ctx context.Context, prev doc.Record, next *doc.Record, req decision.Request) error
+}
+
+// List queries the document index.
+type List interface {
+	// List returns a page of the documents that match q, newest first.
+	List(ctx context.Context, q doc.Query) (doc.List, error)
+	// Select returns up to limit documents that match q and follow the ID after, in ID order, and the last ID
+	// scanned.
+	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) (found []doc.Record, last doc.ID, err error)
+}
+
+// ScanBatch is the number of records read at a time when the index is scanned.
+const ScanBatch = 500
+
+// LoadForUpdate returns the latest revision of a document that the caller is about to change. expected is the
+// revision that the caller saw, or 0 for any. replayed is true if an earlier request with the same idempotencyKey
+// created the latest revision. It returns Conflict if the document has changed since the caller saw it, or has no
+// extraction result yet.
+func LoadForUpdate(
+	ctx context.Context, records Records, id doc.ID, expected uint64, idempotencyKey string,
+) (r doc.Record, replayed bool, err error) {
+	r, err = records.Get(ctx, id)
+	switch {
+	case err != nil:
+	case idempotencyKey != "" && r.Once == idempotencyKey:
+		return r, true, nil
+	case expected != 0 && expected != r.Revision:
+		err = doc.Errorf(doc.Conflict, "document %s has since been changed by %s (it is at revision %d now): reload it", id, r.By, r.Revision)
+	case r.Result == nil:
+		err = doc.Errorf(doc.Conflict, "document %s has not been processed yet", id)
+	}
+	return r, false, err
+}
+
+// DecideAndAppend stores the new revision next of a document, and waits until this node has indexed it. The
+// Decider first sets the revision's state, such as done or in review. The field values in next must be unchanged
+// from the previous revision.
+func DecideAndAppend(ctx context.Context, records Records, decider Decider, next doc.Record, req decision.Request) (doc.Record, error) {
+	if next.State != doc.StateReview {
+		next.ReviewReasons = nil
+	}
+	if err := decider.Decide(ctx, next, &next, req); err != nil {
+		return next, err
+	}
+	seq, err := records.Append(ctx, next)
+	if err != nil {
+		return next, err
+	}
+	return next, records.Wait(ctx, seq)
+}
+
+// indexCatchUpTimeout limits how long WaitForIndex waits.
+const indexCatchUpTimeout = 5 * time.Second
+
+// WaitForIndex waits until this node has indexed the document log up to the sequence number seq. Duplicate
+// detection needs this wait to see the invoices that other nodes have just finished. It returns Unavailable on a
+// timeout.
+func WaitForIndex(ctx context.Context, records Records, seq uint64) error {
+	if records.Applied() >= seq {
+		return nil
+	}
+	waitCtx, cancel := context.WithTimeout(ctx, indexCatchUpTimeout)
+	defer cancel()
+	if err := records.Wait(waitCtx, seq); err != nil {
+		return doc.Errorf(doc.Unavailable, "this node has not yet indexed the latest finished invoices: try again")
+	}
+	return nil
+}
+
+// Rejectionf returns an Invalid error with DetailRejected and a formatted message, for use as a document's
+// rejection reason.
+func Rejectionf(format string, args ...any) *doc.Error {
+	return &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: fmt.Sprintf(format, args...)}
+}
