@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/copies"
+	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/location"
 	"github.com/recto-edge/recto/node/store/queue"
 	"github.com/recto-edge/recto/node/store/record"
@@ -24,7 +25,7 @@ type recordParts struct {
 	store  blob.Store     // all durable data
 	local  *blob.Files    // data private to this node
 	copies *copies.Copies // replication between nodes
-	db     *cache.DB
+	db     *index.DB
 	pages  *pages.Store // full-text search index
 	record *record.Log
 
@@ -43,7 +44,7 @@ func (n *Node) startRecord(context.Context) error {
 		return err
 	}
 	n.onStop("words of pages", func(context.Context) error { return n.pages.Close() })
-	db, err := cache.Open(filepath.Join(n.cfg.Data, "cache.db"), cache.Options{MaxBytes: n.cfg.Cache.MaxBytes, Pages: n.pages, Log: n.log.With("component", "cache")})
+	db, err := index.Open(filepath.Join(n.cfg.Data, "cache.db"), cache.Options{MaxBytes: n.cfg.Cache.MaxBytes, Pages: n.pages, Log: n.log.With("component", "cache")})
 	if err != nil {
 		return err
 	}

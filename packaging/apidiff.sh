@@ -12,6 +12,8 @@ supported=(node/client node/config node/doc node/extract node/reader)
 exposed=(node/cache node/doc/sight node/members node/extract/{choices,decode,items,layout,lesson,locale,page,party,site,structured/symbol,sums,taxes,template,trees,trust,value})
 # Types that moved from a package into a subpackage and left an alias behind, as SUBPACKAGE.TYPE.
 moved=(node/members/nodeaddr.Address node/reader/limits.Limits)
+# Of node/cache, only these names are frozen: the types that node/reader exposes, and what a program needs to obtain them.
+cache_names='Values|Kind|Readings|Results|Renders|Stats|Key|Open|Options|ErrDamaged|DB(:|\)\.(Values|Close|Size|GiveBack|Damage):)'
 
 if ! git rev-parse --quiet --verify "$release^{commit}" >/dev/null; then
 	echo "apidiff: this clone lacks commit $release. Run: git fetch --unshallow" >&2
@@ -49,6 +51,9 @@ for package in "${supported[@]}" "${exposed[@]}"; do
 			changes+=$(sed -nE "s/^- (\(\*)?${type#*.}[).:].*/\n&/p" <<<"$members")
 		fi
 	done
+	if [ "$package" = node/cache ]; then
+		changes=$(grep -E "^- (\(\*)?($cache_names)" <<<"$changes" || true)
+	fi
 	if [[ " ${exposed[*]} " == *" $package "* ]]; then
 		# Here a name has to stay, but it may use a type that moved into a group: no supported package exposes those.
 		changes=$(sed -E 's#/node/store/#/node/#g; s#/extract/(rules|ocr)/#/extract/#g; /: changed from (.+) to \1$/d' <<<"$changes")

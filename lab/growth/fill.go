@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/queue"
 	"github.com/recto-edge/recto/node/sys/datadir"
 )
@@ -201,7 +202,7 @@ func (f *dataGenerator) writeLogAndIndex(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, q.Close()) }()
-	db, err := cache.Open(filepath.Join(f.dir, "cache.db"), cache.Options{})
+	db, err := index.Open(filepath.Join(f.dir, "cache.db"), cache.Options{})
 	if err != nil {
 		return err
 	}
@@ -214,22 +215,22 @@ func (f *dataGenerator) writeLogAndIndex(ctx context.Context) (err error) {
 
 // appendChunks appends the records from f.chunks to the log and the index, and checks that both end at the same
 // sequence number.
-func (f *dataGenerator) appendChunks(ctx context.Context, q *queue.Queue, index *cache.Index) error {
+func (f *dataGenerator) appendChunks(ctx context.Context, q *queue.Queue, docIndex *index.Index) error {
 	_, seq, err := q.Bounds(ctx)
 	if err != nil {
 		return err
 	}
-	ready, applied := make(chan []cache.Change), make(chan error, 1)
-	go func() { applied <- applyAll(index, ready) }()
+	ready, applied := make(chan []index.Change), make(chan error, 1)
+	go func() { applied <- applyAll(docIndex, ready) }()
 	documents := 0
-	var changes []cache.Change
+	var changes []index.Change
 	for last := range f.chunks {
 		if err = restoreWithRetry(ctx, q, last); err != nil {
 			break
 		}
 		for _, r := range last {
 			seq++
-			changes = append(changes, cache.Change{Seq: seq, Record: r})
+			changes = append(changes, index.Change{Seq: seq, Record: r})
 		}
 		if documents += len(last); documents%(100*logBatchSize) == 0 {
 			logf("%d documents", documents)
@@ -263,10 +264,10 @@ func restoreWithRetry(ctx context.Context, q *queue.Queue, revs []doc.Record) er
 
 // applyAll applies each batch from ready to the index, concurrently with the producer. After an error it discards
 // the remaining batches.
-func applyAll(index *cache.Index, ready <-chan []cache.Change) (err error) {
+func applyAll(docIndex *index.Index, ready <-chan []index.Change) (err error) {
 	for changes := range ready {
 		if err == nil {
-			err = index.ApplyAll(changes)
+			err = docIndex.ApplyAll(changes)
 		}
 	}
 	return err
@@ -274,7 +275,7 @@ func applyAll(index *cache.Index, ready <-chan []cache.Change) (err error) {
 
 // writeProgressMarkers writes the state that a node keeps about its log: how far it has been archived and swept,
 // and which messages are missing.
-func (f *dataGenerator) writeProgressMarkers(ctx context.Context, q *queue.Queue, index *cache.Index) error {
+func (f *dataGenerator) writeProgressMarkers(ctx context.Context, q *queue.Queue, docIndex *index.Index) error {
 	_, end, err := q.Bounds(ctx)
 	if err != nil {
 		return err
@@ -307,6 +308,6 @@ func (f *dataGenerator) writeProgressMarkers(ctx context.Context, q *queue.Queue
 			return err
 		}
 	}
-	return errors.Join(index.SetSwept(before), durable.WriteFile(filepath.Join(f.dir, "log.json"), bytes.NewReader(mark)),
+	return errors.Join(docIndex.SetSwept(before), durable.WriteFile(filepath.Join(f.dir, "log.json"), bytes.NewReader(mark)),
 		durable.MkdirAll(lately), durable.WriteFile(filepath.Join(lately, before), strings.NewReader("")))
 }

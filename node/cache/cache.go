@@ -1,8 +1,8 @@
-// Package cache owns what a node derives and can derive again: the index (rows of
-// documents, from the document log) and cached values (readings, results), in one
-// bbolt file. It guarantees that a torn or damaged file never blocks a start: it
-// is found out and begun anew. It never holds anything that exists nowhere else,
-// which is why it does not sync: after a power cut the file is thrown away.
+// Package cache stores derived values, such as OCR output, extraction results and page images, in a bbolt file. On
+// a node, the document index (node/store/index) shares that file.
+//
+// A torn or damaged file never blocks a start: it is detected and recreated. The file holds nothing that exists
+// nowhere else, so writes are not synced, and the file is discarded after a power cut.
 package cache
 
 import (
@@ -31,11 +31,11 @@ import (
 type Options struct {
 	MaxBytes int64        // of cached values, compressed; 0: 1 GiB. The index has no bound.
 	Log      *slog.Logger // nil: silent
-	Pages    *pages.Store // finds documents by the words on their pages; nil: nobody does
+	Pages    *pages.Store // the full-text index, which only index.Open uses; may be nil
 }
 
 // ErrDamaged is in the chain of every error after the file turned out to be
-// damaged. Index.Reset begins a new one; else the next Open does.
+// damaged. Recreate or the next Open replaces the file.
 var ErrDamaged = errors.New("cache: file is damaged")
 
 // DB is the open file. Its methods and those of its parts may be called from many
@@ -44,21 +44,21 @@ type DB struct {
 	path   string
 	state  state
 	log    *slog.Logger
-	index  *Index
 	values *Values
-	pages  *pages.Store
 	enc    *zstd.Encoder
 	dec    *zstd.Decoder
 	wiper  *wipe.Wiper
 
-	mu      sync.RWMutex // of bolt: Reset replaces a damaged file
+	extension Extension // may be nil
+
+	mu      sync.RWMutex // of bolt: Recreate replaces a damaged file
 	bolt    *bbolt.DB    // nil after Close
 	damaged atomic.Bool
 	found   chan struct{} // holds one when damage was found
 }
 
 // Damage gives word when the file turned out to be damaged, whoever found it: from
-// then on everything fails until Index.Reset.
+// then on everything fails until Recreate.
 func (d *DB) Damage() <-chan struct{} { return d.found }
 
 const (
@@ -66,10 +66,23 @@ const (
 	maxValueSize = 256 << 20       // bytes of one value, decompressed
 )
 
-// Open opens or makes the file path, whose folder must exist. A file that cannot
-// be trusted is deleted and begun anew: the caller sees Index.Applied at 0 and
-// replays the log. A file in use by another process is Conflict.
-func Open(path string, o Options) (*DB, error) {
+// closeWipeTimeout bounds the wipe in Close. The next Open completes it.
+const closeWipeTimeout = 2 * time.Second
+
+// format identifies the layout of the file, including the index. A file with another format is recreated.
+const format = 2
+
+var (
+	bucketMeta = []byte(MetaBucket)
+	keyFormat  = []byte("format")
+)
+
+// Open opens or creates the cache file at path, whose folder must exist. A file that cannot be trusted is
+// recreated. If another process uses the file, the error is Conflict.
+func Open(path string, o Options) (*DB, error) { return OpenExtended(path, o, nil) }
+
+// OpenExtended is like Open, but shares the file with the Extension that extend returns. extend may be nil.
+func OpenExtended(path string, o Options, extend func(*DB) Extension) (*DB, error) {
 	if o.MaxBytes <= 0 {
 		o.MaxBytes = 1 << 30
 	}
@@ -85,8 +98,11 @@ func Open(path string, o Options) (*DB, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open cache: %w", err)
 	}
-	d := &DB{path: path, state: state{path}, log: o.Log, pages: o.Pages, enc: enc, dec: dec, found: make(chan struct{}, 1)}
-	d.index, d.values = newIndex(d), newValues(d, o.MaxBytes)
+	d := &DB{path: path, state: state{path}, log: o.Log, enc: enc, dec: dec, found: make(chan struct{}, 1)}
+	d.values = newValues(d, o.MaxBytes)
+	if extend != nil {
+		d.extension = extend(d)
+	}
 	if err := d.open(); err != nil {
 		dec.Close()
 		return nil, err
@@ -94,9 +110,6 @@ func Open(path string, o Options) (*DB, error) {
 	d.wiper = wipe.Start(d.exclusive, o.Log)
 	return d, nil
 }
-
-// Index gives the rows of documents.
-func (d *DB) Index() *Index { return d.index }
 
 // Values gives the cached values.
 func (d *DB) Values() *Values { return d.values }
@@ -151,18 +164,37 @@ func (d *DB) loadFile() (err error) {
 	if err := longEnough(b); err != nil {
 		return err
 	}
-	if err := b.Update(d.prepare); err != nil {
+	if err := b.Update(prepare); err != nil {
 		return err
 	}
-	if err := errors.Join(prepareSortIndexes(b, d), prepareDuplicateIndex(b, d), b.Update(d.dropErasedValues)); err != nil {
-		return err
+	if d.extension != nil {
+		if err := d.extension.Load(b); err != nil {
+			return err
+		}
 	}
-	if err := b.View(func(tx *bbolt.Tx) error { return errors.Join(d.index.load(tx), d.values.load(tx)) }); err != nil {
+	if err := b.View(d.values.load); err != nil {
 		return err
 	}
 	d.bolt = b
 	d.damaged.Store(false)
 	return nil
+}
+
+// prepare checks the format of the file and creates the buckets that it lacks.
+func prepare(tx *bbolt.Tx) error {
+	meta, err := tx.CreateBucketIfNotExists(bucketMeta)
+	if err != nil {
+		return err
+	}
+	if f := GetUint(meta, keyFormat); f != 0 && f != format {
+		return fmt.Errorf("%w: its format is %d, not %d", ErrDamaged, f, format)
+	}
+	for _, name := range [][]byte{bucketValues, bucketOrder} {
+		if _, err := tx.CreateBucketIfNotExists(name); err != nil {
+			return err
+		}
+	}
+	return PutUint(meta, keyFormat, format)
 }
 
 // longEnough finds a file that was cut off: bbolt would fault on its end later.
@@ -199,8 +231,8 @@ func (d *DB) Close() error {
 	return nil
 }
 
-// begin replaces a damaged file by an empty one.
-func (d *DB) begin() error {
+// Recreate replaces a damaged file by an empty one. It does nothing if the file is not damaged.
+func (d *DB) Recreate() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.bolt == nil {
@@ -222,14 +254,6 @@ func (d *DB) begin() error {
 }
 
 var errClosed = doc.Errorf(doc.Unavailable, "the cache is closed")
-
-func (d *DB) view(fn func(*bbolt.Tx) error) error {
-	return d.use(func(b *bbolt.DB) error { return b.View(fn) })
-}
-
-func (d *DB) update(fn func(*bbolt.Tx) error) error {
-	return d.use(func(b *bbolt.DB) error { return b.Update(fn) })
-}
 
 // use runs fn on the file and notices damage.
 func (d *DB) use(fn func(*bbolt.DB) error) error {
@@ -253,6 +277,22 @@ func (d *DB) use(fn func(*bbolt.DB) error) error {
 		}
 	}
 	return err
+}
+
+// exclusive calls fn with sole access to the database, and fails if the cache is closed or damaged. It implements
+// wipe.Exclusive.
+func (d *DB) exclusive(ctx context.Context, fn func(*bbolt.DB) error) error {
+	if err := wipe.Lock(ctx, &d.mu); err != nil {
+		return err
+	}
+	defer d.mu.Unlock()
+	if d.bolt == nil {
+		return errClosed
+	}
+	if d.damaged.Load() {
+		return ErrDamaged
+	}
+	return guarded(func() error { return fn(d.bolt) })
 }
 
 // guarded runs fn and turns a panic of bbolt, or a fault on its memory-mapped

@@ -1,29 +1,59 @@
-package cache
+package cache_test
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
-	"go.etcd.io/bbolt"
 	"go.uber.org/goleak"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/index"
 )
 
-type bboltTx = bbolt.Tx
-
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+func docID(n int) doc.ID {
+	return doc.IDFromDigest(sha256.Sum256(binary.BigEndian.AppendUint64(nil, uint64(n))))
+}
+
+// record returns the first revision of document n.
+func record(n int) doc.Record {
+	return doc.First(doc.Arrival{
+		ID: docID(n), SHA256: fmt.Sprintf("%064x", n), Size: int64(n), Name: fmt.Sprintf("Scan %d.pdf", n),
+		Channel: "http", Priority: doc.Normal, ReceivedAt: time.Date(2026, 11, 23, 12, 0, n, 0, time.UTC),
+	})
+}
+
+// openIndexed opens a new cache file that also holds the index, and returns its path.
+func openIndexed(t *testing.T) (*index.DB, string) {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "cache.db")
+	d, err := index.Open(path, cache.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := d.Close(); err != nil {
+			t.Error(err)
+		}
+	})
+	return d, path
+}
 
 // fill makes a file with a hundred documents and a hundred values; closed in order
 // or, as after a kill, not.
 func fill(t *testing.T, path string, inOrder bool) {
 	t.Helper()
-	d, err := Open(path, Options{})
+	d, err := index.Open(path, cache.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,16 +61,15 @@ func fill(t *testing.T, path string, inOrder bool) {
 		if err := d.Index().Apply(uint64(n+1), record(n)); err != nil {
 			t.Fatal(err)
 		}
-		if err := d.Values().Put(Readings, fmt.Sprint(n), bytes.Repeat([]byte(fmt.Sprint(n)), 500)); err != nil {
+		if err := d.Values().Put(cache.Readings, fmt.Sprint(n), bytes.Repeat([]byte(fmt.Sprint(n)), 500)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	d.wiper.Stop(t.Context()) // a killed process leaves no goroutine
+	d.StopWiper(t.Context()) // a killed process leaves no goroutine
 	if inOrder {
 		err = d.Close()
 	} else {
-		err = d.bolt.Close() // what the end of a process does: no sync, no farewell
-		d.dec.Close()
+		err = d.Abandon()
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -51,7 +80,7 @@ func TestKilledProcessLosesNothing(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "cache.db")
 	fill(t, path, false)
-	d, err := Open(path, Options{})
+	d, err := index.Open(path, cache.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,14 +94,14 @@ func TestFilesNotToBeTrustedAreThrownAway(t *testing.T) {
 	t.Parallel()
 	for name, left := range map[string]string{
 		"power cut": "open another-boot 1\n", "torn": "", "damaged": "damaged\n", "other checksum": "closed 00000000 4096\n",
-		"died too often": fmt.Sprintf("open %s %d\n", bootID(), maxUnclean),
+		"died too often": fmt.Sprintf("open %s %d\n", cache.BootID(), cache.MaxUnclean),
 	} {
 		path := filepath.Join(t.TempDir(), "cache.db")
 		fill(t, path, false)
 		if err := os.WriteFile(path+".state", []byte(left), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		d, err := Open(path, Options{})
+		d, err := index.Open(path, cache.Options{})
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -95,7 +124,7 @@ func TestDamageAtRestIsFound(t *testing.T) {
 	check := func(name string, body []byte) {
 		writeFile(t, path, body)
 		writeFile(t, path+".state", left)
-		d, err := Open(path, Options{})
+		d, err := index.Open(path, cache.Options{})
 		if err != nil {
 			t.Fatalf("%s: Open: %v", name, err)
 		}
@@ -119,7 +148,7 @@ func TestDamageAtRestIsFound(t *testing.T) {
 	}
 	writeFile(t, path, image)
 	writeFile(t, path+".state", left)
-	d, err := Open(path, Options{})
+	d, err := index.Open(path, cache.Options{})
 	if err != nil || d.Index().Applied() != 100 {
 		t.Fatalf("the good file: applied %d, %v", d.Index().Applied(), err)
 	}
@@ -140,7 +169,7 @@ func TestDamageWhileOpen(t *testing.T) {
 	check := func(name string, body []byte) {
 		writeFile(t, path, body)
 		writeFile(t, path+".state", left)
-		d, err := Open(path, Options{})
+		d, err := index.Open(path, cache.Options{})
 		if err != nil {
 			t.Fatalf("%s: Open: %v", name, err)
 		}
@@ -148,18 +177,18 @@ func TestDamageWhileOpen(t *testing.T) {
 		x := d.Index()
 		for n := range 100 {
 			x.Get(docID(n))
-			d.Values().Get(Readings, fmt.Sprint(n))
+			d.Values().Get(cache.Readings, fmt.Sprint(n))
 		}
 		_, listErr := x.List(doc.Query{Text: "scan", Limit: 100})
 		applyErr := x.Apply(1000, record(1000))
 		for _, err := range []error{listErr, applyErr} {
-			if errors.Is(err, ErrDamaged) {
+			if errors.Is(err, cache.ErrDamaged) {
 				found++
 			} else if err != nil {
 				t.Errorf("%s: %v", name, err)
 			}
 		}
-		if errors.Is(applyErr, ErrDamaged) {
+		if errors.Is(applyErr, cache.ErrDamaged) {
 			select {
 			case <-d.Damage():
 			default:
@@ -210,129 +239,15 @@ func writeFile(t *testing.T, path string, b []byte) {
 func TestTwoProcessesDoNotShareAFile(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "cache.db")
-	d, err := Open(path, Options{})
+	d, err := index.Open(path, cache.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer d.Close()
-	if _, err := Open(path, Options{}); doc.CodeOf(err) != doc.Conflict {
+	if _, err := index.Open(path, cache.Options{}); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("second Open: %v; want conflict", err)
 	}
 	if err := d.Index().Apply(1, record(1)); err != nil {
 		t.Errorf("the second Open hurt the first: %v", err)
-	}
-}
-
-func TestValues(t *testing.T) {
-	t.Parallel()
-	v := openTest(t).Values()
-	if _, ok := v.Get(Results, "a"); ok {
-		t.Error("Get of nothing")
-	}
-	for _, value := range [][]byte{[]byte("one"), bytes.Repeat([]byte("two "), 100_000), {}} {
-		if err := v.Put(Results, "a", value); err != nil {
-			t.Fatal(err)
-		}
-		got, ok := v.Get(Results, "a")
-		if !ok || !bytes.Equal(got, value) {
-			t.Errorf("Get = %d bytes, %v; want %d", len(got), ok, len(value))
-		}
-	}
-	if _, ok := v.Get(Readings, "a"); ok {
-		t.Error("kinds share keys")
-	}
-	if s := v.Stats(); s.Entries != 1 || s.Hits != 3 || s.Misses != 2 || s.Bytes > 100 {
-		t.Errorf("Stats = %+v", s)
-	}
-	want := doc.Reading{Pages: []doc.Page{{Number: 1, Words: []doc.Word{{Text: "Größe", Box: doc.Box{1, 2, 3, 4}}}}}}
-	if err := v.PutReading("r", want); err != nil {
-		t.Fatal(err)
-	}
-	if got, ok := v.Reading("r"); !ok || got.Pages[0].Words[0].Text != "Größe" {
-		t.Errorf("Reading = %+v, %v", got, ok)
-	}
-	if err := v.PutResult("r", doc.Result{Type: "receipt"}); err != nil {
-		t.Fatal(err)
-	}
-	if got, ok := v.Result("r"); !ok || got.Type != "receipt" {
-		t.Errorf("Result = %+v, %v", got, ok)
-	}
-}
-
-func TestValuesMakeRoom(t *testing.T) {
-	t.Parallel()
-	path := filepath.Join(t.TempDir(), "cache.db")
-	d, err := Open(path, Options{MaxBytes: 10_000})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { d.Close() }()
-	v := d.Values()
-	noise := func(n int) []byte { // does not compress
-		b := make([]byte, 1000)
-		for i := range b {
-			n = n*1103515245 + 12345
-			b[i] = byte(n >> 16)
-		}
-		return b
-	}
-	for n := range 50 {
-		if err := v.Put(Renders, fmt.Sprint(n), noise(n)); err != nil {
-			t.Fatal(err)
-		}
-		if s := v.Stats(); s.Bytes > 10_000 {
-			t.Fatalf("after %d: %+v", n, s)
-		}
-	}
-	if err := v.Put(Renders, "too large", bytes.Join([][]byte{noise(1), noise(2), noise(3), noise(4), noise(5), noise(6), noise(7), noise(8), noise(9), noise(10)}, nil)); err != nil {
-		t.Fatal(err)
-	}
-	for n, want := range map[int]bool{0: false, 30: false, 45: true, 49: true} {
-		if got, ok := v.Get(Renders, fmt.Sprint(n)); ok != want || ok && !bytes.Equal(got, noise(n)) {
-			t.Errorf("value %d is there: %v; want %v", n, ok, want)
-		}
-	}
-	before := v.Stats()
-	if err := d.Close(); err != nil {
-		t.Fatal(err)
-	}
-	if d, err = Open(path, Options{MaxBytes: 10_000}); err != nil {
-		t.Fatal(err)
-	}
-	if after := d.Values().Stats(); after.Bytes != before.Bytes || after.Entries != before.Entries {
-		t.Errorf("reopened: %+v; before %+v", after, before)
-	}
-}
-
-func TestKey(t *testing.T) {
-	t.Parallel()
-	base := Key("aa", "rev", "m1", "m2")
-	if base != Key("aa", "rev", "m2", "m1") || len(base) != 64 {
-		t.Error("the order of models changes the key")
-	}
-	for _, other := range []string{Key("ab", "rev", "m1", "m2"), Key("aa", "rev2", "m1", "m2"), Key("aa", "rev", "m1"), Key("aar", "ev", "m1", "m2"), Key("aa", "rev", "m1m2")} {
-		if other == base {
-			t.Error("two different things have one key")
-		}
-	}
-}
-
-// TestRow_FlippedBitIsFound flips every bit of a row: none passes for what was
-// written.
-func TestRow_FlippedBitIsFound(t *testing.T) {
-	t.Parallel()
-	b, err := encodeRow(record(1))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := decodeRow(b); err != nil {
-		t.Fatalf("the good row: %v", err)
-	}
-	for bit := range 8 * len(b) {
-		bad := bytes.Clone(b)
-		bad[bit/8] ^= 1 << (bit % 8)
-		if _, err := decodeRow(bad); !errors.Is(err, ErrDamaged) {
-			t.Fatalf("bit %d: %v, want damaged", bit, err)
-		}
 	}
 }

@@ -22,7 +22,7 @@ func (d *DB) Namespace(component string) *Namespace {
 // Get returns the values of keys, with nil for each missing key.
 func (n *Namespace) Get(keys ...string) ([][]byte, error) {
 	out := make([][]byte, len(keys))
-	err := n.db.view(func(tx *bbolt.Tx) error {
+	err := n.db.View(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(n.bucket)
 		for i := 0; b != nil && i < len(keys); i++ {
 			out[i] = bytes.Clone(b.Get([]byte(keys[i])))
@@ -37,7 +37,7 @@ func (n *Namespace) Get(keys ...string) ([][]byte, error) {
 
 // Put writes all entries atomically. A nil value deletes its key.
 func (n *Namespace) Put(notes map[string][]byte) error {
-	err := n.db.update(func(tx *bbolt.Tx) error {
+	err := n.db.Update(func(tx *bbolt.Tx) error {
 		b, err := tx.CreateBucketIfNotExists(n.bucket)
 		for key, value := range notes {
 			switch {
@@ -61,7 +61,7 @@ func (n *Namespace) Put(notes map[string][]byte) error {
 // with the first key greater than it.
 func (n *Namespace) KeysAfter(prefix, key string, limit int) ([]string, error) {
 	var out []string
-	err := n.db.view(func(tx *bbolt.Tx) error {
+	err := n.db.View(func(tx *bbolt.Tx) error {
 		b := tx.Bucket(n.bucket)
 		if b == nil {
 			return nil

@@ -1,10 +1,10 @@
-package cache
+package cache_test
 
 import "testing"
 
 func TestNotes(t *testing.T) {
 	t.Parallel()
-	d := openTest(t)
+	d, _ := openIndexed(t)
 	n := d.Namespace("a part")
 	if v, err := n.Get("x"); err != nil || v[0] != nil {
 		t.Fatal(v, err)

@@ -50,8 +50,8 @@ func newValues(d *DB, max int64) *Values { return &Values{db: d, max: max} }
 
 func (v *Values) load(tx *bbolt.Tx) error {
 	meta := tx.Bucket(bucketMeta)
-	v.bytes.Store(int64(getUint(meta, keyBytes)))
-	v.count.Store(int64(getUint(meta, keyCount)))
+	v.bytes.Store(int64(GetUint(meta, keyBytes)))
+	v.count.Store(int64(GetUint(meta, keyCount)))
 	return nil
 }
 
@@ -59,7 +59,7 @@ func (v *Values) load(tx *bbolt.Tx) error {
 func (v *Values) Get(kind Kind, key string) ([]byte, bool) {
 	var out []byte
 	found := false
-	err := v.db.view(func(tx *bbolt.Tx) (err error) {
+	err := v.db.View(func(tx *bbolt.Tx) (err error) {
 		if b := tx.Bucket(bucketValues).Get(valueKey(kind, key)); len(b) > 8 {
 			found = true
 			out, err = v.db.dec.DecodeAll(b[8:], nil)
@@ -76,7 +76,7 @@ func (v *Values) Get(kind Kind, key string) ([]byte, bool) {
 
 // Any gives one of the values whose key begins with prefix.
 func (v *Values) Any(kind Kind, prefix string) (out []byte, found bool) {
-	err := v.db.view(func(tx *bbolt.Tx) (err error) {
+	err := v.db.View(func(tx *bbolt.Tx) (err error) {
 		k, b := tx.Bucket(bucketValues).Cursor().Seek(valueKey(kind, prefix))
 		if found = bytes.HasPrefix(k, valueKey(kind, prefix)) && len(b) > 8; found {
 			out, err = v.db.dec.DecodeAll(b[8:], nil)
@@ -95,9 +95,9 @@ func (v *Values) Put(kind Kind, key string, value []byte) error {
 		return nil
 	}
 	var size, count int64
-	err := v.db.update(func(tx *bbolt.Tx) error {
+	err := v.db.Update(func(tx *bbolt.Tx) error {
 		meta, values, order := tx.Bucket(bucketMeta), tx.Bucket(bucketValues), tx.Bucket(bucketOrder)
-		t := &valueTx{values: values, order: order, bytes: int64(getUint(meta, keyBytes)), count: int64(getUint(meta, keyCount))}
+		t := &valueTx{values: values, order: order, bytes: int64(GetUint(meta, keyBytes)), count: int64(GetUint(meta, keyCount))}
 		if size, count = t.bytes, t.count; v.db.belongsToErasedDocument(tx, key) {
 			return nil
 		}
@@ -112,7 +112,7 @@ func (v *Values) Put(kind Kind, key string, value []byte) error {
 			return err
 		}
 		size, count = t.bytes+int64(len(k)+len(row)), t.count+1
-		return errors.Join(putUint(meta, keyBytes, uint64(size)), putUint(meta, keyCount, uint64(count)))
+		return errors.Join(PutUint(meta, keyBytes, uint64(size)), PutUint(meta, keyCount, uint64(count)))
 	})
 	if err != nil {
 		return fmt.Errorf("cache %s: %w", kind, err)
@@ -160,7 +160,7 @@ func (t *valueTx) evict(room int64) error {
 
 // Forget removes all values of a kind whose key starts with prefix. Their bytes are overwritten shortly afterwards.
 func (v *Values) Forget(kind Kind, prefix string) error {
-	if err := v.db.update(func(tx *bbolt.Tx) error { return v.forget(tx, kind, prefix) }); err != nil {
+	if err := v.db.Update(func(tx *bbolt.Tx) error { return v.forget(tx, kind, prefix) }); err != nil {
 		return fmt.Errorf("delete cached %s: %w", kind, err)
 	}
 	v.db.wiper.Request()
@@ -169,7 +169,7 @@ func (v *Values) Forget(kind Kind, prefix string) error {
 
 func (v *Values) forget(tx *bbolt.Tx, kind Kind, prefix string) error {
 	meta, values := tx.Bucket(bucketMeta), tx.Bucket(bucketValues)
-	t := &valueTx{values: values, order: tx.Bucket(bucketOrder), bytes: int64(getUint(meta, keyBytes)), count: int64(getUint(meta, keyCount))}
+	t := &valueTx{values: values, order: tx.Bucket(bucketOrder), bytes: int64(GetUint(meta, keyBytes)), count: int64(GetUint(meta, keyCount))}
 	var gone [][]byte
 	from := valueKey(kind, prefix)
 	c := values.Cursor()
@@ -188,7 +188,7 @@ func (v *Values) forget(tx *bbolt.Tx, kind Kind, prefix string) error {
 		v.bytes.Store(t.bytes)
 		v.count.Store(t.count)
 	})
-	return errors.Join(putUint(meta, keyBytes, uint64(t.bytes)), putUint(meta, keyCount, uint64(t.count)))
+	return errors.Join(PutUint(meta, keyBytes, uint64(t.bytes)), PutUint(meta, keyCount, uint64(t.count)))
 }
 
 // Stats gives the counters.

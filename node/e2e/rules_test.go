@@ -78,13 +78,14 @@ var layers = map[string][]string{
 	"cmd/recto/bundle":           {"node/doc"},
 	"node/store/backup":          {"node/doc", "node/store/blob"},
 	"node/store/restore":         {"node/doc", "node/store/setting", "node/store/backup", "node/store/blob", "node/auth", "node/compliance/retention", "cluster", "embedded/durable"},
-	"node/store/record":          {"node/doc", "node/intake", "node/store/queue", "node/store/blob", "node/cache", "node/sys/background", "embedded/durable"},
+	"node/store/record":          {"node/doc", "node/intake", "node/store/queue", "node/store/blob", "node/cache", "node/store/index", "node/sys/background", "embedded/durable"},
 	"node/store/location":        {"node/doc", "node/store/setting", "node/store/blob", "embedded/durable"},
 	"node/store/queue":           {"node/doc"},
 	"node/store/blob":            {"node/doc", "embedded/durable", "node/store/blob"},
 	"node/store/setting":         {"node/doc", "cluster"}, // only settingtest imports cluster
 	"node/store/wipe":            {"node/sys/background"},
 	"node/cache":                 {"node/doc", "node/store/search", "node/store/wipe", "embedded/durable"},
+	"node/store/index":           {"node/doc", "node/cache", "node/store/search"},
 	"node/store/search":          {"node/doc"},
 	"node/store/search/pages":    {"node/doc", "node/store/search", "node/sys/background", "node/store/wipe"},
 	"node/auth":                  {"node/doc", "node/store/setting"},
@@ -118,8 +119,8 @@ var layers = map[string][]string{
 	"node/reader":                {"node/doc", "node/extract", "node/review/suppliers/list", "node/cache", "embedded"},
 	"node/extract/types":         {"node/doc", "node/extract/locale"},
 	"node/worker":                {"node/doc", "node/review/decision", "node/extract", "node/reader", "node/store/queue", "node/store/blob", "node/cache", "node/sys/background"},
-	"lab/chaos":                  {"node/doc", "node/client", "lab/chaos"},                                                                                                      // breaks clusters from outside
-	"lab/growth":                 {"lab/growth", "node/doc", "node/client", "node/sys/datadir", "node/intake", "node/store/blob", "node/cache", "node/store/queue", "embedded"}, // makes data folders
+	"lab/chaos":                  {"node/doc", "node/client", "lab/chaos"},                                                                                                                          // breaks clusters from outside
+	"lab/growth":                 {"lab/growth", "node/doc", "node/client", "node/sys/datadir", "node/intake", "node/store/blob", "node/cache", "node/store/index", "node/store/queue", "embedded"}, // makes data folders
 	"lab/testrun":                {},
 	"lab/standin":                {"node/learn/eval", "node/extract", "node/llm/llmtest"},
 	"lab/rules":                  {"node/doc", "node/learn/eval", "node/extract", "node/reader", "node/learn/training", "lab/rules", "embedded/durable"}, // switches reading rules off
@@ -133,7 +134,7 @@ var homes = map[string][]string{
 	module + "lab/":                       {"lab"}, // the product imports nothing from there
 	module + "node/llm/llmtest":           {"lab"}, // it answers for no real model
 	"github.com/hashicorp/raft":           {"cluster"},
-	"go.etcd.io/bbolt":                    {"node/cache", "node/store/search/pages", "node/store/wipe", "cluster"},
+	"go.etcd.io/bbolt":                    {"node/cache", "node/store/index", "node/store/search/pages", "node/store/wipe", "cluster"},
 	"github.com/minio/minio-go/":          {"node/store/blob", "node/connect/bucket", "node/connect/backups"},
 	"github.com/Azure/azure-sdk-for-go/":  {"node/connect/bucket", "node/store/blob/azure"},
 	"github.com/klippa-app/go-pdfium":     {"embedded/pdfium"},

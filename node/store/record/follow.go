@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/queue"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -146,7 +147,7 @@ func (l *Log) withIndexPaused(ctx context.Context, fn func() error) error {
 // applyToIndex writes revs to the index in one batch and notifies listeners.
 func (l *Log) applyToIndex(revs []Revision) error {
 	before, next := l.previousRecords(revs), l.index().Applied()+1
-	changes := make([]cache.Change, 0, len(revs))
+	changes := make([]index.Change, 0, len(revs))
 	for i, r := range revs {
 		if l.cfg.Applying != nil && r.Record.Revision >= before[i].Revision {
 			l.cfg.Applying(r.Record)
@@ -155,7 +156,7 @@ func (l *Log) applyToIndex(revs []Revision) error {
 			l.scheduleFullComparison() // the missing messages were erased, or lost by the replicas queried
 		}
 		next = r.Seq + 1
-		changes = append(changes, cache.Change{Seq: r.Seq, Record: r.Record})
+		changes = append(changes, index.Change{Seq: r.Seq, Record: r.Record})
 	}
 	wasComplete := l.indexComplete()
 	if err := l.index().ApplyAll(changes); err != nil {

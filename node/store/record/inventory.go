@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/index"
 )
 
 // Inventory summarises the documents that a stopped node has indexed and stored.
@@ -22,7 +23,7 @@ type Inventory struct {
 // bucket and none counts as missing.
 func TakeInventory(ctx context.Context, dir string, bucket bool) (Inventory, error) {
 	var out Inventory
-	db, err := cache.Open(filepath.Join(dir, "cache.db"), cache.Options{})
+	db, err := index.Open(filepath.Join(dir, "cache.db"), cache.Options{})
 	if err != nil {
 		return out, err
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -53,7 +54,7 @@ func newSite(t *testing.T) *site {
 // open gives a log that is not started, and the queue for it.
 func (s *site) open(sinks ...Sink) (*Log, *queue.Queue) {
 	s.t.Helper()
-	db, err := cache.Open(s.dir+"/cache.db", cache.Options{})
+	db, err := index.Open(s.dir+"/cache.db", cache.Options{})
 	if err != nil {
 		s.t.Fatal(err)
 	}

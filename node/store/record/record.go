@@ -14,11 +14,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/copies"
+	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/queue"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -67,7 +67,7 @@ const (
 // Config holds the dependencies of a Log.
 type Config struct {
 	Dir      string // data directory of the node
-	Cache    *cache.DB
+	Cache    *index.DB
 	Store    blob.Store     // durable storage
 	Copies   *copies.Copies // replication across nodes; nil if all nodes share Store
 	Intake   intake.Config  // limits only; New fills in the rest
@@ -172,4 +172,4 @@ func (l *Log) Applied() uint64 { return l.index().Applied() }
 // Wait blocks until this node has indexed the log up to seq, so that the caller can read its own append.
 func (l *Log) Wait(ctx context.Context, seq uint64) error { return l.index().Wait(ctx, seq) }
 
-func (l *Log) index() *cache.Index { return l.cfg.Cache.Index() }
+func (l *Log) index() *index.Index { return l.cfg.Cache.Index() }

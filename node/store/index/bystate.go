@@ -1,0 +1,98 @@
+package index
+
+import (
+	"errors"
+	"slices"
+
+	"go.etcd.io/bbolt"
+	bolterrors "go.etcd.io/bbolt/errors"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// The state index lists the row keys by document state, so that listing the few documents in review does not scan
+// all finished documents:
+//
+//	state (1 byte: index in doc.States), row key → nothing
+//
+// A version without this index may have changed the rows. The log position up to which the index is valid is
+// therefore stored, and the index is rebuilt if it differs from that of the rows.
+var (
+	bucketByState = []byte("bystate")
+	keyByState    = []byte("bystate")
+)
+
+// prepareByState rebuilds the index of documents by state if it is missing or out of date.
+func prepareByState(tx *bbolt.Tx) error {
+	meta := tx.Bucket(bucketMeta)
+	if tx.Bucket(bucketByState) != nil && getUint(meta, keyByState) == getUint(meta, keyApplied) {
+		return nil
+	}
+	if err := tx.DeleteBucket(bucketByState); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
+		return err
+	}
+	keys, err := tx.CreateBucket(bucketByState)
+	if err != nil {
+		return err
+	}
+	err = tx.Bucket(bucketRows).ForEach(func(k, v []byte) error {
+		r, err := decodeRow(v)
+		if err != nil {
+			return err
+		}
+		return keys.Put(append([]byte{r.state}, k...), nil)
+	})
+	if err != nil {
+		return err
+	}
+	return putUint(meta, keyByState, getUint(meta, keyApplied))
+}
+
+// stateKey returns the key of document r in the index of documents by state. The key is one byte for the state
+// under which lists show the document, followed by rowKey, the document's key in the main index.
+func stateKey(r doc.Record, rowKey []byte) []byte {
+	return append([]byte{byte(slices.Index(doc.States, r.Listed()))}, rowKey...)
+}
+
+// rowIterator iterates over rows of the document index, newest document first. Each call returns the key and value
+// of the next row. The key is nil at the end.
+type rowIterator func() (k, v []byte)
+
+// newestRows returns an iterator over all rows of the document index, newest document first. after is a paging
+// cursor: if it is not empty, the iterator yields only rows that are older than the row with that key.
+func newestRows(tx *bbolt.Tx, after []byte) rowIterator {
+	c := tx.Bucket(bucketRows).Cursor()
+	begun := false
+	return func() (k, v []byte) {
+		switch {
+		case begun:
+			return c.Prev()
+		case len(after) > 0:
+			k, v = before(c, after)
+		default:
+			k, v = c.Last()
+		}
+		begun = true
+		return k, v
+	}
+}
+
+// newestRowsInState returns an iterator over the index rows of the documents in one state, newest first. state is
+// an index into doc.States. after is a paging cursor: if it is not empty, the iterator yields only rows that are
+// older than the row with that key.
+func newestRowsInState(tx *bbolt.Tx, state byte, after []byte) rowIterator {
+	c, rows := tx.Bucket(bucketByState).Cursor(), tx.Bucket(bucketRows)
+	end := []byte{state + 1}
+	if len(after) > 0 {
+		end = append([]byte{state}, after...)
+	}
+	k, _ := before(c, end)
+	return func() (key, v []byte) {
+		if len(k) == 0 || k[0] != state {
+			return nil, nil
+		}
+		key = k[1:]
+		k, _ = c.Prev()
+		return key, rows.Get(key)
+	}
+}

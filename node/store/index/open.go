@@ -1,0 +1,67 @@
+// Package index implements a node's document index: the newest revision of every document, with the rows, sort keys
+// and counters that lists, searches and the duplicate check need.
+//
+// The index is derived from the document log. It shares a bbolt file with the cached values of package cache, so
+// that one transaction stores an erasure and deletes the document's cached values. If the file is damaged, the
+// index starts empty and the caller replays the log.
+package index
+
+import (
+	"errors"
+
+	"go.etcd.io/bbolt"
+
+	"github.com/recto-edge/recto/node/cache"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/search/pages"
+)
+
+// ErrDamaged is in the chain of every error after the file turned out to be damaged. Index.Reset recreates the file.
+var ErrDamaged = cache.ErrDamaged
+
+// DB is a cache file that also holds the document index. It is safe for concurrent use.
+type DB struct {
+	*cache.DB
+	index *Index
+	pages *pages.Store // nil if there is no full-text search
+}
+
+// Open opens or creates the cache file at path, like cache.Open, and loads the index in it. After a damaged file
+// was replaced, Index.Applied is 0.
+func Open(path string, o cache.Options) (*DB, error) {
+	d := &DB{pages: o.Pages}
+	d.index = newIndex(d)
+	_, err := cache.OpenExtended(path, o, func(file *cache.DB) cache.Extension {
+		d.DB = file
+		return extension{d}
+	})
+	if err != nil {
+		return nil, err
+	}
+	return d, nil
+}
+
+// Index returns the document index.
+func (d *DB) Index() *Index { return d.index }
+
+// extension implements cache.Extension.
+type extension struct{ db *DB }
+
+func (e extension) Load(b *bbolt.DB) error {
+	if err := b.Update(e.db.prepare); err != nil {
+		return err
+	}
+	if err := errors.Join(prepareSortIndexes(b, e.db), prepareDuplicateIndex(b, e.db), b.Update(e.db.dropErasedValues)); err != nil {
+		return err
+	}
+	return b.View(e.db.index.load)
+}
+
+func (e extension) IsErased(tx *bbolt.Tx, id doc.ID) bool {
+	r, _, err := getRecord(tx.Bucket(bucketDocs), e.db, id)
+	return err == nil && r.State == doc.StateErased
+}
+
+func getUint(b *bbolt.Bucket, key []byte) uint64 { return cache.GetUint(b, key) }
+
+func putUint(b *bbolt.Bucket, key []byte, n uint64) error { return cache.PutUint(b, key, n) }

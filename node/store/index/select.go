@@ -1,0 +1,87 @@
+package index
+
+import (
+	"fmt"
+	"time"
+
+	"go.etcd.io/bbolt"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/store/search/pages"
+)
+
+// maxSelectRows is the number of rows that one Select examines. A long read transaction prevents the file from
+// reusing its free pages.
+const maxSelectRows = 5000
+
+// Select returns one batch of up to limit documents that match q, in ID order. The batch starts after the document
+// id, or at the beginning if id is empty. last is the ID to pass as id for the next batch, or "" when no documents
+// are left. The Cursor and Limit of q are ignored.
+//
+// Once there are other documents, Select returns sample documents only if q names their channel.
+func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, last doc.ID, err error) {
+	x, f := v.x, newFilter(q)
+	f.sight = v.sight
+	if q.State != "" && f.state < 0 {
+		return nil, "", doc.Errorf(doc.Invalid, "unknown state %q", q.State)
+	}
+	scanRows := func(tx *bbolt.Tx) error {
+		docs, rows := tx.Bucket(bucketDocs), tx.Bucket(bucketRows)
+		skipSamples := q.Channel != sample.Channel && !hasOnlySamples(tx)
+		c := docs.Cursor()
+		k, v := c.Seek([]byte(id))
+		if string(k) == string(id) {
+			k, v = c.Next()
+		}
+		for examined := 0; k != nil; k, v = c.Next() {
+			if len(found) == limit || examined == maxSelectRows {
+				return nil
+			}
+			examined++
+			last = doc.ID(k)
+			key := rowKeyOf(v, k)
+			r, err := decodeRow(rows.Get(key))
+			if err != nil {
+				return err
+			}
+			if ok, err := f.matchesInScope(tx, x.db, key, r); err != nil {
+				return err
+			} else if !ok || skipSamples && string(r.channel) == sample.Channel {
+				continue
+			}
+			rec, _, err := getRecord(docs, x.db, last)
+			if err != nil {
+				return err
+			}
+			if (q.Bucket == "" || q.Bucket == rec.Bucket()) && q.Match(rec.Result.Facts()) {
+				rec.Name = f.sight.DisplayName(rec, recordLookup(tx, x.db))
+				found = append(found, rec)
+			}
+		}
+		last = ""
+		return nil
+	}
+	err = x.db.pages.Find(f.query, func(textMatches *pages.Found) error {
+		f.pages = textMatches
+		return x.db.View(scanRows)
+	})
+	if err != nil {
+		return nil, "", fmt.Errorf("select documents: %w", err)
+	}
+	return found, last, nil
+}
+
+// inTimeRange reports whether the document with the given row key was received within the filter's time range.
+func (f filter) inTimeRange(rowKey []byte) bool {
+	return string(rowKey) >= f.since && (f.until == "" || string(rowKey) < f.until)
+}
+
+// timeKeyPrefix encodes t in the same way as the arrival time with which the key of each index row begins. The
+// result can be compared with row keys to select a time range. It returns "" if t is zero.
+func timeKeyPrefix(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return string(rowKey(doc.Record{Arrival: doc.Arrival{ReceivedAt: t}}))
+}

@@ -1,0 +1,230 @@
+package index
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.etcd.io/bbolt"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
+)
+
+// nonBucketChannels lists the common channels whose documents never come from a bucket.
+var nonBucketChannels = []string{"http", "folder", "cli"}
+
+// matchesDetails reports whether the document in index row r satisfies the filter's conditions on import bucket,
+// tag, supplier, date and amount. It decodes only as much of the row as necessary.
+func (f filter) matchesDetails(tx *bbolt.Tx, db *DB, r row) (bool, error) {
+	if f.facts == (doc.ByFacts{}) && f.bucket == "" && len(f.tag) == 0 {
+		return true, nil
+	}
+	if facts, ok := decodeFacts(r.summary); ok && f.bucket == "" && len(f.tag) == 0 {
+		return f.facts.Match(facts), nil
+	}
+	s, err := decodeSummary(tx, db, r)
+	if err != nil {
+		return false, err
+	}
+	return f.matchesSummary(tx, db, s)
+}
+
+// matchesSummary reports whether a decoded summary satisfies the filter's conditions on bucket, tag, supplier,
+// date and amount.
+func (f filter) matchesSummary(tx *bbolt.Tx, db *DB, s doc.Summary) (bool, error) {
+	if len(f.tag) > 0 && !slices.ContainsFunc(s.Tags, func(tag string) bool { return strings.ToLower(tag) == string(f.tag) }) {
+		return false, nil
+	}
+	if f.bucket != "" && s.Bucket == "" && !slices.Contains(nonBucketChannels, s.Channel) { // a legacy row without the bucket
+		rec, _, err := getRecord(tx.Bucket(bucketDocs), db, s.ID)
+		if err != nil {
+			return false, err
+		}
+		s.Bucket = rec.Bucket()
+	}
+	return (f.bucket == "" || f.bucket == s.Bucket) && (f.facts == (doc.ByFacts{}) || s.Facts != nil && f.facts.Match(*s.Facts)), nil
+}
+
+// decodeSummary decodes the document summary stored in an index row. If the row lacks the key values (supplier,
+// number, date, amounts), it takes them from the document's record.
+func decodeSummary(tx *bbolt.Tx, db *DB, r row) (doc.Summary, error) {
+	var s doc.Summary
+	if err := json.Unmarshal(r.summary, &s); err != nil {
+		return s, fmt.Errorf("%w: %w", ErrDamaged, err)
+	}
+	if s.Facts != nil || s.Pages == 0 && !doc.States[r.state].Settled() { // not extracted yet
+		return s, nil
+	}
+	rec, found, err := getRecord(tx.Bucket(bucketDocs), db, s.ID)
+	if found && rec.Result != nil {
+		facts := rec.Result.Facts()
+		s.Facts = &facts
+	}
+	return s, err
+}
+
+// sortEntry holds the values by which one document is placed in a sorted list. Entries are compared by number
+// first and then by text.
+type sortEntry struct {
+	// key is the document's row key in the index. text is set when sorting by supplier or number.
+	key, text string
+	number    float64
+}
+
+// sortLast is the sort number of documents that lack the value being sorted by, which puts them last.
+const sortLast = 1e300
+
+// dayNumber converts an ISO date to a sortable number: 20261123 for 2026-11-23.
+func dayNumber(date string) float64 {
+	n, _ := strconv.Atoi(strings.ReplaceAll(date, "-", ""))
+	return float64(n)
+}
+
+// naturalSortText returns a form of an identifier that sorts R-9 before R-10: every run of digits loses its leading
+// zeros and is preceded by its length in two digits.
+func naturalSortText(identifier string) string {
+	var out []byte
+	for rest := strings.ToLower(identifier); rest != ""; {
+		after := strings.TrimLeft(rest, "0123456789")
+		if len(after) == len(rest) {
+			out, rest = append(out, rest[0]), rest[1:]
+			continue
+		}
+		digits := strings.TrimLeft(rest[:len(rest)-len(after)], "0")
+		length := byte(min(len(digits), 99))
+		out, rest = append(append(out, '0'+length/10, '0'+length%10), digits...), after
+	}
+	return string(out)
+}
+
+// newSortEntry computes the values by which a document is placed in a list with the given sort order. key is the
+// document's row key in the index, and s is its summary. Smaller values sort first.
+func newSortEntry(order doc.Order, key []byte, s doc.Summary) sortEntry {
+	const last = sortLast
+	r := sortEntry{key: string(key)}
+	facts := doc.Facts{}
+	if s.Facts != nil {
+		facts = *s.Facts
+	}
+	switch order {
+	case doc.Oldest:
+		r.number = float64(s.ReceivedAt.UnixMilli())
+	case doc.ByAmount, bySignedAmount:
+		if order == bySignedAmount {
+			facts.Gross = listing.SignedGross(facts)
+		}
+		if r.number = last; doc.IsDecimal(facts.Gross) {
+			amount, _ := strconv.ParseFloat(facts.Gross, 64) // a decimal always parses
+			r.number = -amount
+		}
+	case doc.ByVendor:
+		if r.text = strings.ToLower(facts.Vendor); r.text == "" {
+			r.number = last
+		}
+	case doc.ByIssued:
+		if r.number = last; facts.Issued != "" {
+			r.number = -dayNumber(facts.Issued)
+		}
+	case listing.ByDue:
+		if r.number = last; facts.Due != "" {
+			r.number = dayNumber(facts.Due)
+		}
+	case listing.ByNumber:
+		if r.text = naturalSortText(facts.Number); r.text == "" {
+			r.number = last
+		}
+	case doc.LeastSure:
+		if r.number = s.Lowest; s.Lowest == 0 {
+			r.number = last
+		}
+	}
+	return r
+}
+
+// listSorted returns one page of the documents that match f, sorted by q.Order. It handles every order except the
+// default, newest first. q.Cursor is the number of documents to skip. A list without a filter, or filtered only by
+// a state that many documents have, is read directly from the sort index. Any other list requires reading and
+// sorting all matches.
+func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
+	out := doc.List{Documents: []doc.Summary{}}
+	if !slices.Contains(doc.Orders, q.Order) {
+		return out, doc.Errorf(doc.Invalid, "unknown order %q", q.Order)
+	}
+	offset, err := strconv.Atoi(cmp.Or(q.Cursor, "0"))
+	if err != nil || offset < 0 {
+		return out, doc.Errorf(doc.Invalid, "invalid cursor for this list: %q", q.Cursor)
+	}
+	err = x.db.View(func(tx *bbolt.Tx) (err error) {
+		few := (&scan{filter: f}).few(tx.Bucket(bucketCounts))
+		if f.counted() && !few {
+			out, _, err = f.pageFromSortIndex(tx, x.db, q.Order, offset, limitOf(q))
+			return err
+		}
+		var all []sortEntry
+		next := newestRows(tx, nil)
+		if b := f.blockQuery(); len(b) > 0 {
+			next = f.withFullTextMatches(tx, newestMatchingBlocks(tx, b))
+		}
+		if few {
+			next = newestRowsInState(tx, byte(f.state), nil)
+		}
+		if rangeRows := f.narrowestRangeRows(tx, maxNarrowRange); rangeRows != nil {
+			next = rangeRows
+		}
+		for k, v := next(); k != nil && string(k) >= f.since; k, v = next() {
+			r, err := decodeRow(v)
+			if err != nil {
+				return err
+			}
+			if ok, err := f.matchesInScope(tx, x.db, k, r); err != nil {
+				return err
+			} else if !ok {
+				continue
+			}
+			s, err := decodeSummary(tx, x.db, r)
+			if err != nil {
+				return err
+			}
+			ok, err := f.matchesSummary(tx, x.db, s)
+			if err != nil {
+				return err
+			}
+			if ok {
+				all = append(all, newSortEntry(q.Order, k, s))
+			}
+		}
+		slices.SortStableFunc(all, func(a, b sortEntry) int {
+			return cmp.Or(cmp.Compare(a.number, b.number), strings.Compare(a.text, b.text))
+		})
+		out.Matched = len(all)
+		to := min(len(all), offset+limitOf(q))
+		if to < len(all) {
+			out.Next = strconv.Itoa(to)
+		}
+		return f.addRows(tx, x.db, all[min(offset, to):to], &out)
+	})
+	if err != nil {
+		return out, fmt.Errorf("list documents: %w", err)
+	}
+	return out, nil
+}
+
+// addRows loads the summary of each document in page, one page of a sorted list, and appends it to out.Documents.
+func (f filter) addRows(tx *bbolt.Tx, db *DB, page []sortEntry, out *doc.List) error {
+	for _, p := range page {
+		r, err := decodeRow(tx.Bucket(bucketRows).Get([]byte(p.key)))
+		if err != nil {
+			return err
+		}
+		s, err := f.listSummary(tx, db, []byte(p.key), r)
+		if err != nil {
+			return err
+		}
+		out.Documents = append(out.Documents, s)
+	}
+	return nil
+}

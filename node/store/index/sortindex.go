@@ -1,0 +1,239 @@
+package index
+
+import (
+	"bytes"
+	"errors"
+	"slices"
+	"strconv"
+
+	"go.etcd.io/bbolt"
+	bolterrors "go.etcd.io/bbolt/errors"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
+)
+
+// Each sort order, such as by amount or by supplier, has its own index, so that the cost of a page does not depend
+// on the number of documents:
+//
+//	order (1 byte), sort value, complement of the row key → nothing
+//
+// The complement puts the newest first among equal values. As for the state index, the log position up to which
+// the indexes are valid is stored.
+var (
+	bucketSortKeys = []byte("sortkeys")
+	keySortKeys    = []byte("sortkeys")
+	sortIndexes    = []sortIndex{
+		{doc.ByAmount, 'a'}, {listing.ByDue, 'd'}, {doc.ByIssued, 'i'}, {listing.ByNumber, 'n'}, {bySignedAmount, 's'}, {doc.LeastSure, 'u'}, {doc.ByVendor, 'v'},
+	}
+	// bucketFormerSortKeys is where earlier versions keep their sort indexes, which cover fewer orders.
+	bucketFormerSortKeys = []byte("places")
+)
+
+// bySignedAmount is like doc.ByAmount, but treats the total of a credit note as negative.
+const bySignedAmount doc.Order = "signed_amount"
+
+// sortIndex identifies one of the indexes that list the documents in a sort order, such as by amount.
+type sortIndex struct {
+	order doc.Order
+	// mark is the first byte of every key in this index.
+	mark byte
+}
+
+const (
+	rowKeySize       = 8 + 26 // time, ID
+	maxSortText      = 200    // bytes of a name that are used for sorting
+	rebuildBatchKeys = 20_000 // keys written per transaction
+)
+
+// sortKey returns the key under which a document is entered in the index that sorts documents by order. indexID is
+// the byte that identifies that index. key is the document's row key in the main index, and s is its summary.
+func sortKey(order doc.Order, indexID byte, key []byte, s doc.Summary) []byte {
+	r := newSortEntry(order, key, s)
+	b := append(sortKeyPrefix(indexID, r.number), r.text[:min(len(r.text), maxSortText)]...)
+	b = append(b, 0)
+	return append(b, complement(key)...)
+}
+
+// complement returns a copy of key with all bits inverted, which reverses its sort order.
+func complement(key []byte) []byte {
+	out := make([]byte, len(key))
+	for i, c := range key {
+		out[i] = ^c
+	}
+	return out
+}
+
+// sortKeysOfRow returns a document's keys in the sort indexes (by amount, by supplier and so on), one for each
+// index. key is the document's row key in the main index.
+func (t *indexTx) sortKeysOfRow(key []byte) ([][]byte, error) {
+	r, err := decodeRow(t.rows.Get(key))
+	if err != nil {
+		return nil, err
+	}
+	s, err := decodeSummary(t.rows.Tx(), t.db, r)
+	if err != nil {
+		return nil, err
+	}
+	out := make([][]byte, len(sortIndexes))
+	for i, p := range sortIndexes {
+		out[i] = sortKey(p.order, p.mark, key, s)
+	}
+	return out, nil
+}
+
+// updateSortKeys replaces a document's old sort index keys, which are nil for a new document, with its new keys.
+func (t *indexTx) updateSortKeys(oldKeys, newKeys [][]byte) error {
+	for i, k := range newKeys {
+		if oldKeys != nil {
+			if bytes.Equal(oldKeys[i], k) {
+				continue
+			}
+			if err := t.places.Delete(oldKeys[i]); err != nil {
+				return err
+			}
+		}
+		if err := t.places.Put(k, nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// prepareSortIndexes rebuilds the sort indexes if they are missing or out of date. It works in batches, because
+// the keys of a million documents need much memory.
+func prepareSortIndexes(b *bbolt.DB, d *DB) error {
+	var applied uint64
+	current := false
+	err := b.View(func(tx *bbolt.Tx) error {
+		applied = getUint(tx.Bucket(bucketMeta), keyApplied)
+		current = tx.Bucket(bucketSortKeys) != nil && tx.Bucket(bucketFormerSortKeys) == nil && getUint(tx.Bucket(bucketMeta), keySortKeys) == applied
+		return nil
+	})
+	if err != nil || current {
+		return err
+	}
+	if err := upgradeRows(b, d); err != nil { // an earlier version has written to the file
+		return err
+	}
+	err = b.Update(func(tx *bbolt.Tx) error {
+		for _, name := range [][]byte{bucketSortKeys, bucketFormerSortKeys} {
+			if err := tx.DeleteBucket(name); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
+				return err
+			}
+		}
+		_, err := tx.CreateBucket(bucketSortKeys)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	for from := []byte{}; from != nil; {
+		var keys [][]byte
+		if keys, from, err = nextSortKeyBatch(b, d, from); err != nil {
+			return err
+		}
+		for batch := range slices.Chunk(keys, rebuildBatchKeys) {
+			err := b.Update(func(tx *bbolt.Tx) error {
+				bucket := tx.Bucket(bucketSortKeys)
+				for _, k := range batch {
+					if err := bucket.Put(k, nil); err != nil {
+						return err
+					}
+				}
+				return nil
+			})
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketMeta), keySortKeys, applied) })
+}
+
+// nextSortKeyBatch computes one batch of keys for rebuilding the indexes that sort documents by amount, supplier
+// and so on. It reads document rows from b, starting at the row key from, and returns their index keys, sorted.
+// next is the row key at which the next batch starts, or nil after the last batch.
+func nextSortKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, err error) {
+	err = b.View(func(tx *bbolt.Tx) error {
+		t := indexTx{db: d, rows: tx.Bucket(bucketRows)}
+		c := t.rows.Cursor()
+		k, _ := c.Seek(from)
+		for ; k != nil && len(keys) < 20*rebuildBatchKeys; k, _ = c.Next() {
+			rowKeys, err := t.sortKeysOfRow(k)
+			if err != nil {
+				return err
+			}
+			keys = append(keys, rowKeys...)
+		}
+		next = bytes.Clone(k)
+		return nil
+	})
+	slices.SortFunc(keys, bytes.Compare)
+	return keys, next, err
+}
+
+// rowsInOrder returns an iterator over all rows in the given order, which must not be the default of newest first.
+func rowsInOrder(tx *bbolt.Tx, order doc.Order) rowIterator {
+	rows := tx.Bucket(bucketRows)
+	if order == doc.Oldest {
+		c := rows.Cursor()
+		step := c.First
+		return func() (k, v []byte) {
+			k, v = step()
+			step = c.Next
+			return k, v
+		}
+	}
+	var mark byte
+	for _, p := range sortIndexes {
+		if p.order == order {
+			mark = p.mark
+		}
+	}
+	c := tx.Bucket(bucketSortKeys).Cursor()
+	step := func() ([]byte, []byte) { return c.Seek([]byte{mark}) }
+	return func() (k, v []byte) {
+		at, _ := step()
+		step = c.Next
+		if len(at) <= rowKeySize || at[0] != mark {
+			return nil, nil
+		}
+		k = complement(at[len(at)-rowKeySize:])
+		return k, rows.Get(k)
+	}
+}
+
+// pageFromSortIndex reads one page of a sorted document list directly from the index for that sort order. It skips
+// the first offset matches and returns up to limit documents. The filter may restrict only the document state,
+// because the total is taken from the per-state counters. examined is the number of index rows that were read.
+func (f filter) pageFromSortIndex(tx *bbolt.Tx, db *DB, order doc.Order, offset, limit int) (out doc.List, examined int, err error) {
+	out = doc.List{Documents: []doc.Summary{}, Matched: (&scan{}).count(tx.Bucket(bucketCounts), f.state)}
+	next := rowsInOrder(tx, order)
+	for passed := 0; len(out.Documents) < limit; {
+		k, v := next()
+		if k == nil {
+			return out, examined, nil
+		}
+		examined++
+		r, err := decodeRow(v)
+		if err != nil {
+			return out, examined, err
+		}
+		if !f.matches(k, r) {
+			continue
+		}
+		if passed++; passed <= offset {
+			continue
+		}
+		s, err := decodeSummary(tx, db, r)
+		if err != nil {
+			return out, examined, err
+		}
+		out.Documents = append(out.Documents, s)
+	}
+	if to := offset + limit; to < out.Matched {
+		out.Next = strconv.Itoa(to)
+	}
+	return out, examined, nil
+}

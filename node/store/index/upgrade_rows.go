@@ -1,0 +1,63 @@
+package index
+
+import (
+	"bytes"
+	"errors"
+
+	"go.etcd.io/bbolt"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
+)
+
+// upgradeBatchRows is the number of rows that upgradeRows examines per transaction.
+const upgradeBatchRows = 5000
+
+// upgradeRows adds listing.Details to the rows that an earlier version wrote, and recounts the containers. It can
+// be interrupted and repeated.
+func upgradeRows(b *bbolt.DB, d *DB) error {
+	var containers uint64
+	for from := []byte{}; from != nil; {
+		err := b.Update(func(tx *bbolt.Tx) error {
+			rows, upgraded := tx.Bucket(bucketRows), map[string][]byte{}
+			c := rows.Cursor()
+			k, v := c.Seek(from)
+			for n := 0; k != nil && n < upgradeBatchRows; n++ {
+				r, err := decodeRow(v)
+				if err == nil && !bytes.Contains(r.summary, statusMark) {
+					r.summary, err = currentSummary(tx, d, doc.ID(k[8:]))
+					upgraded[string(k)] = r.encode()
+				}
+				if err != nil {
+					return err
+				}
+				if status, _ := jsonStringAfter(r.summary, statusMark); listing.Status(status) == listing.Container {
+					containers++
+				}
+				k, v = c.Next()
+			}
+			from = bytes.Clone(k)
+			var err error
+			for key, encoded := range upgraded {
+				err = errors.Join(err, rows.Put([]byte(key), encoded))
+			}
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketCounts), keyContainers, containers) })
+}
+
+// currentSummary returns the JSON summary of an indexed document as this version writes it.
+func currentSummary(tx *bbolt.Tx, d *DB, id doc.ID) ([]byte, error) {
+	rec, found, err := getRecord(tx.Bucket(bucketDocs), d, id)
+	if err == nil && !found {
+		err = ErrDamaged
+	}
+	if err != nil {
+		return nil, err
+	}
+	return encodeSummary(rec)
+}
