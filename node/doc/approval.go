@@ -59,63 +59,6 @@ func (t Type) ReviewReasons(fs []Field, labels map[string]string) []ReviewReason
 	return reasons
 }
 
-// AcceptTables cross-checks the tables among a document's extracted fields fs, and marks those that pass as
-// accepted (needing no review). A table passes if one of its columns adds up to an amount that is already
-// accepted, such as the net total. That shows that no row is missing or spurious. The cells of that column are
-// accepted too; other cells are unchanged. It does nothing if t.Needed, the list of fields required for automatic
-// approval, is empty.
-func (t Type) AcceptTables(fs []Field) {
-	if len(t.Needed) == 0 {
-		return
-	}
-	accepted := map[string]bool{}
-	for _, f := range fs {
-		if f.Type == Money && f.Accepted {
-			accepted[f.Value] = true
-		}
-	}
-	for i := range fs {
-		table := &fs[i]
-		if table.Type != Table || table.Accepted || hasFailedCheck(*table) || len(table.Rows) == 0 {
-			continue
-		}
-		for _, first := range table.Rows[0] {
-			if sum, ok := columnSum(table.Rows, first.Name); ok && accepted[sum] {
-				table.Accepted = true
-				for _, row := range table.Rows {
-					for k := range row {
-						row[k].Accepted = row[k].Accepted || row[k].Name == first.Name
-					}
-				}
-			}
-		}
-	}
-}
-
-// hasFailedCheck reports whether a check failed on a table or on any of its cells.
-func hasFailedCheck(table Field) bool {
-	failed := func(f Field) bool { return len(f.FailedChecks) > 0 }
-	return failed(table) || slices.ContainsFunc(table.Rows, func(row []Field) bool { return slices.ContainsFunc(row, failed) })
-}
-
-// columnSum returns the total of a column of amounts. It returns false if a row has no amount in the column, or if
-// the total is zero, which would match any other zero.
-func columnSum(rows [][]Field, column string) (string, bool) {
-	sum := new(big.Rat)
-	for _, row := range rows {
-		i := slices.IndexFunc(row, func(f Field) bool { return f.Name == column && f.Type == Money })
-		if i < 0 {
-			return "", false
-		}
-		n, ok := new(big.Rat).SetString(row[i].Value)
-		if !ok {
-			return "", false
-		}
-		sum.Add(sum, n)
-	}
-	return sum.FloatString(2), sum.Sign() != 0
-}
-
 // Approval is one person's approval of a document under two-person approval.
 type Approval struct {
 	By     string    `json:"by"`

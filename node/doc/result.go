@@ -49,6 +49,11 @@ type Field struct {
 	FailedChecks []string      `json:"failed_checks,omitempty"`
 	Alternatives []Alternative `json:"alternatives,omitempty"`
 	Rows         [][]Field     `json:"rows,omitempty"` // for tables: one slice of fields a row
+	// Evidence is the record from which Value, Confidence, Before, Accepted, Passed, Checks and FailedChecks are
+	// derived, and DecidedBy names the rule that accepted the value or did not. Table cells and results of earlier
+	// releases have neither.
+	Evidence  []Evidence `json:"evidence,omitempty"`
+	DecidedBy string     `json:"decided_by,omitempty"`
 }
 
 // Alternative is another candidate for a field's value.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // An identity paper whose check digits hold as they were read needs nobody. One that
@@ -14,7 +14,7 @@ func TestAccept_IdentityPapersAsAWhole(t *testing.T) {
 	zone := func(name, value string, confidence float64, check string) doc.Field {
 		f := doc.Field{Name: name, Value: value, Confidence: confidence, Source: doc.FromMRZ}
 		if check != "" {
-			f.Checks = []string{check}
+			accept.Check(&f, check, true)
 		}
 		return f
 	}
@@ -24,7 +24,7 @@ func TestAccept_IdentityPapersAsAWhole(t *testing.T) {
 	}
 	number, birth := zone("number", "L898902C3", 0.995, digit), zone("birth_date", "1974-08-12", 0.995, digit)
 	failed := zone("birth_date", "1974-08-12", 0.3, "")
-	failed.FailedChecks = []string{digit}
+	accept.Check(&failed, digit, false)
 	needed := doc.Type{Name: "identity", Fields: []doc.FieldSpec{{Name: "number"}, {Name: "birth_date"}, {Name: "surname"}, {Name: "nationality"}}, Needed: []string{"number", "birth_date", "surname"}}
 	before := needed
 	before.Needed = nil
@@ -41,7 +41,7 @@ func TestAccept_IdentityPapersAsAWhole(t *testing.T) {
 		{"a type of before the word", before, paper(number, birth), false},
 	} {
 		c.fs = append(c.fs, zone("mrz", "V<", 0.9, "")) // of a visa
-		markAccepted(c.typ, c.fs, lesson.Knowledge{})
+		c.fs = accept.Decide(c.typ, c.fs)
 		if c.fs[5].Accepted != c.accepted || c.fs[6].Accepted {
 			t.Errorf("%s: the zone accepted %v, one without a digit %v", c.name, c.fs[5].Accepted, c.fs[6].Accepted)
 		}

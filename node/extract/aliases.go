@@ -15,6 +15,14 @@ func AtSite(t doc.Type, out *doc.Result, masterData *site.MasterData, sender par
 	ApplyMasterData(t, out, masterData, sender)
 }
 
+// ConfirmedByPage reports whether other evidence on the page, such as amounts that add up, confirms the value f of a
+// document of type t, and no check contradicts it.
+//
+// Deprecated: Use the field's DecidedBy and Evidence.
+func ConfirmedByPage(t doc.Type, f doc.Field) bool {
+	return len(t.Needed) > 0 && isPageConfirmed(f) && len(f.FailedChecks) == 0
+}
+
 // Completed is the former name of [RecheckAccounts].
 //
 // Deprecated: Use [RecheckAccounts].

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/ocr/legible"
@@ -14,7 +15,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/rules/forms"
 	"github.com/recto-edge/recto/node/extract/rules/split"
-	"github.com/recto-edge/recto/node/extract/rules/statement"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 	"github.com/recto-edge/recto/node/extract/structured/mrz"
@@ -80,10 +80,10 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	if res.Company == "" && t.Name == typeInvoice {
 		res.Company = companyOnPage(q.Site, res.Fields, w.Reading.Pages)
 	}
-	markAccepted(t, res.Fields, learned)
-	statement.AcceptAmounts(res.Fields)
+	learned.RecordThresholds(res.Fields)
 	res.Fields = withNoticeKind(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
-	res.Warnings = append(res.Warnings, withdrawUnreliablePages(t, res.Fields, w.Reading.Pages)...)
+	res.Warnings = append(res.Warnings, doubtUnreliablePages(t, res.Fields, w.Reading.Pages)...)
+	res.Fields = accept.Decide(t, res.Fields)
 	way, warnings := route(t, res.Fields), res.Warnings
 	if way == doc.RouteLocal && verdict.Confidence < classify.Sure && fieldsConfirmType(t, res.Fields, w.Reading) {
 		verdict.Confidence = classify.Sure
@@ -217,8 +217,9 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 	if picked == nil {
 		return append(fs, exact)
 	}
-	switch same, weak := picked.Value == exact.Value, exact.Confidence < exactAccept; {
+	switch same, weak := picked.Value == exact.Value, exact.Confidence < accept.MinExactConfidence; {
 	case weak && !same && slices.Contains(picked.Checks, "sum"):
+		accept.RecordValue(picked, accept.PageOutweighs, exact.Value, exact.Confidence)
 		return fs // a code for payment says what is due, which is less than the total where something was paid
 	case weak && same && isPageConfirmed(*picked):
 		return fs // the page says so, too, and proves it
@@ -226,9 +227,9 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 		exact.Page, exact.Box, exact.Raw = picked.Page, picked.Box, picked.Raw
 	}
 	if slices.Contains(picked.FailedChecks, lesson.NewPaymentPhrase) { // concerns the document, wherever the value comes from
-		exact.FailedChecks = withCheck(exact.FailedChecks, lesson.NewPaymentPhrase)
+		accept.Check(&exact, lesson.NewPaymentPhrase, false)
 	}
-	*picked = exact
+	accept.Propose(picked, exact)
 	return fs
 }
 
@@ -261,8 +262,9 @@ func open(reading doc.Reading, f facts, known []doc.Field) []doc.Field {
 			if !strings.HasPrefix(s.Format, split.PatchFormat) { // those are bars for the scanner, without content
 				out = append(out, doc.Field{
 					Name: "barcode", Value: s.Text, Raw: s.Text, Type: doc.Text, Confidence: sureCode(s.Format), Page: p.Number, Box: &s.Box,
-					Source: doc.FromBarcode, Method: s.Format, Checks: []string{"decoded"},
+					Source: doc.FromBarcode, Method: s.Format,
 				})
+				accept.Check(&out[len(out)-1], "decoded", true)
 			}
 		}
 	}

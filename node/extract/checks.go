@@ -24,20 +24,6 @@ func fieldOrZero(fs []doc.Field, name string) doc.Field {
 // value. This is recorded as the check page.Proven.
 func isPageConfirmed(f doc.Field) bool { return slices.Contains(f.Checks, page.Proven) }
 
-// withCheck adds check to a list of check names, unless it is already present, and returns the list. It never
-// modifies the checks slice, because copies of a field share that slice.
-func withCheck(checks []string, check string) []string {
-	if slices.Contains(checks, check) {
-		return checks
-	}
-	return append(slices.Clone(checks), check)
-}
-
-// withoutChecks returns a copy of checks without the given names.
-func withoutChecks(checks []string, names ...string) []string {
-	return slices.DeleteFunc(slices.Clone(checks), func(c string) bool { return slices.Contains(names, c) })
-}
-
 func findType(types []doc.Type, name string) (doc.Type, bool) {
 	if i := slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == name }); i >= 0 {
 		return types[i], true

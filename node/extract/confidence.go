@@ -5,17 +5,13 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// unverifiedOdds is the factor by which the odds of an unverified value are lower than a built-in model estimates.
-// The models are calibrated on all values together, but a value that no cross-check confirms is wrong more often.
-// The factor was fitted on real invoices that the models were not trained on; see docs/benchmarks.md.
-const unverifiedOdds = 0.37
-
-// builtInModels returns the digests of the models to which unverifiedOdds applies.
+// builtInModels returns the digests of the models that overestimate unverified values.
 var builtInModels = sync.OnceValue(func() []string {
 	files := types.Models()
 	return []string{lesson.ModelDigest(typeInvoice, files[typeInvoice]), lesson.ModelDigest(typeReceipt, files[typeReceipt])}
@@ -30,8 +26,7 @@ func calibrateUnverified(fs []doc.Field) {
 		if f.Accepted || f.Model == "" || f.Before > 0 || f.Confidence == 0 || slices.Contains(f.Checks, lesson.FromVendor) || !slices.Contains(builtInModels(), f.Model) {
 			continue
 		}
-		f.Before = f.Confidence
-		f.Confidence = value.RoundConfidence(unverifiedOdds * f.Before / (unverifiedOdds*f.Before + 1 - f.Before))
+		accept.Record(f, accept.Unverified)
 		for k, a := range f.Alternatives { // they keep their proportion to the value
 			f.Alternatives[k].Confidence = value.RoundConfidence(a.Confidence * f.Confidence / f.Before)
 		}

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
@@ -31,7 +31,7 @@ func crossCheckEInvoice(t doc.Type, data []doc.Field, pages []doc.Page) (warning
 			shown = conflictingDueAmount(data, seen)
 		}
 		if crossCheckedFields[f.Name] != "" && f.Page == 0 && shown.Value != f.Value && shown.Confidence >= minConflictConfidence {
-			data[i].FailedChecks = withCheck(f.FailedChecks, page.FoundOnPage)
+			accept.Check(&data[i], accept.FoundOnPage, false)
 			warnings = append(warnings, fmt.Sprintf("Page %d shows %q as %s; the e-invoice data says %s.", shown.Page, shown.Raw, crossCheckedFields[f.Name], f.Value))
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	found "github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 	"github.com/recto-edge/recto/node/extract/types"
@@ -50,7 +51,7 @@ func TestContradictions(t *testing.T) {
 		if (len(warnings) > 0) != c.warned || slices.Contains(data[0].FailedChecks, found.FoundOnPage) != c.warned {
 			t.Errorf("%s: %q, %v", name, warnings, data[0].FailedChecks)
 		}
-		if markAccepted(invoice, data, Known(nil).Of("invoice")); data[0].Accepted == c.warned {
+		if data = accept.Decide(invoice, data); data[0].Accepted == c.warned {
 			t.Errorf("%s: accepted %v", name, data[0].Accepted)
 		}
 	}

@@ -8,9 +8,10 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 func TestTurn_BoxesGoWithThePicture(t *testing.T) {
@@ -65,7 +66,7 @@ func TestOverrule_ExactValuesWin(t *testing.T) {
 		{Name: "total", Value: "10.00", Page: 2, Box: &box, Source: doc.FromBarcode, Confidence: 1},
 		{Name: "iban", Value: "DE89370400440532013000", Source: doc.FromBarcode, Confidence: 1},
 	}
-	if d := cmp.Diff(want, got); d != "" {
+	if d := cmp.Diff(want, got, cmpopts.IgnoreFields(doc.Field{}, "Evidence")); d != "" {
 		t.Error(d)
 	}
 }
@@ -97,8 +98,7 @@ func TestAcceptAndRoute_NothingUncertainPasses(t *testing.T) {
 		{"exact, but a check contradicts", []doc.Field{{Name: "a", Source: doc.FromXML, Confidence: 1, FailedChecks: []string{"iban"}}}, doc.RouteReview},
 		{"another field uncertain", []doc.Field{{Name: "a", Source: doc.FromXML, Confidence: 1}, {Name: "b", Source: doc.FromText, Confidence: 1}}, doc.RouteReview},
 	} {
-		markAccepted(typ, c.fs, lesson.Knowledge{})
-		if got := route(typ, c.fs); got != c.want {
+		if got := route(typ, accept.Decide(typ, c.fs)); got != c.want {
 			t.Errorf("%s: route %s, want %s", c.name, got, c.want)
 		}
 	}

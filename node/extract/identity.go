@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/structured/mrz"
@@ -45,13 +45,13 @@ func completeMRZ(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field
 	}
 	if others := mismatchedMRZFields(fs, fields.Pick(reading, t)); len(others) > 0 {
 		for _, i := range others {
-			fs[i].FailedChecks = withCheck(fs[i].FailedChecks, page.FoundOnPage)
+			accept.Check(&fs[i], accept.FoundOnPage, false)
 		}
 		warnings = append(warnings, "The machine-readable zone names a different person from the printed text.")
 	}
 	if mrz.Holders(zones(pages)) > 1 {
 		for i := range fs {
-			fs[i].FailedChecks = withCheck(fs[i].FailedChecks, "one-person")
+			accept.Check(&fs[i], "one-person", false)
 		}
 		warnings = append(warnings, "The pages contain the documents of several people, and only one was read: scan each document separately.")
 	}
@@ -71,11 +71,11 @@ func addLicenceField(fs []doc.Field, row *layout.Row, reading doc.Reading) []doc
 	}
 	box := row.Box
 	f := doc.Field{Raw: m[2], Value: value.Tidy(m[2]), Type: doc.Name, Page: reading.Pages[row.Page].Number, Box: &box, Source: layout.SourceOf(reading.Pages[row.Page]),
-		Method: "label", Confidence: unverifiedConfidence, Checks: []string{page.FoundOnPage}}
+		Method: "label", Confidence: unverifiedConfidence}
 	f.Name = map[string]string{"1": "surname", "2": "given_names", "3": "birth_date"}[m[1]]
 	if short := findField(fs, f.Name); short != nil {
 		if f.Name == "surname" && len(f.Value) > len(short.Value) && strings.HasPrefix(value.Squash(f.Value), value.Squash(short.Value)) {
-			short.Value = strings.ToUpper(f.Value) // the MRZ has room for only eight letters
+			accept.RecordValue(short, accept.CompletedByPage, strings.ToUpper(f.Value), 0) // the MRZ has room for only eight letters
 		}
 		return fs
 	}
@@ -86,6 +86,7 @@ func addLicenceField(fs []doc.Field, row *layout.Row, reading doc.Reading) []doc
 		}
 		f.Type, f.Value = doc.Date, dates[0].Value
 	}
+	accept.Check(&f, accept.FoundOnPage, true)
 	return append(fs, f)
 }
 
@@ -103,9 +104,9 @@ func resolveBirthCentury(f *doc.Field, expiry string, rows []string) {
 	switch printed := datesInRows(rows); {
 	case printed[f.Value]:
 	case printed[before]:
-		f.Value = before
+		accept.RecordValue(f, accept.CompletedByPage, before, 0)
 	case value.Int(expiry[:4])-(year-100) <= maxHolderAge:
-		f.Confidence = min(f.Confidence, unverifiedConfidence)
+		accept.RecordFigure(f, accept.Incomplete, unverifiedConfidence)
 	}
 }
 
@@ -133,13 +134,14 @@ func resolveAmbiguousName(f *doc.Field, rows []string) {
 	seen := false
 	for _, row := range rows {
 		if row = value.Squash(row); strings.HasSuffix(row, long) {
-			f.Value, f.Alternatives = f.Alternatives[0].Value, nil
+			accept.RecordValue(f, accept.CompletedByPage, f.Alternatives[0].Value, 0)
+			f.Alternatives = nil
 			return
 		}
 		seen = seen || strings.HasSuffix(row, short)
 	}
 	if !seen {
-		f.Confidence = min(f.Confidence, unverifiedConfidence)
+		accept.RecordFigure(f, accept.Incomplete, unverifiedConfidence)
 	}
 }
 

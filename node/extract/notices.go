@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -49,7 +50,8 @@ func withNoticeKind(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) 
 	if advance && p.Name == classify.Reminder { // "Výzva k úhradě" is the heading of both
 		p.Name = classify.Proforma
 	}
-	f := doc.Field{Name: noticeKindField, Value: p.Name, Raw: p.Raw, Type: doc.Text, Confidence: headingConfidence, Accepted: true, Page: p.Page, Box: &p.Box, Source: doc.FromText, Method: "heading"}
+	f := doc.Field{Name: noticeKindField, Value: p.Name, Raw: p.Raw, Type: doc.Text, Confidence: headingConfidence, Page: p.Page, Box: &p.Box, Source: doc.FromText, Method: "heading"}
+	accept.Record(&f, accept.Heading)
 	return append([]doc.Field{f}, slices.DeleteFunc(fs, func(x doc.Field) bool { return x.Name == noticeKindField })...)
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -27,7 +28,7 @@ func usableCodeFields(codes, pageFields []doc.Field) []doc.Field {
 		case shown != nil && (unrelated || payee && (!sameName(f.Value, shown.Value) || shown.Method == fields.BySupplier || isBetterThanPayee(*shown, f))):
 			continue
 		case unrelated, payee && shown == nil:
-			f.Confidence = min(f.Confidence, unverifiedConfidence)
+			accept.RecordFigure(&f, accept.UnrelatedCode, unverifiedConfidence)
 		}
 		out = append(out, f)
 	}
@@ -48,7 +49,7 @@ func doubtPayeeAsSeller(codes, pageFields []doc.Field, pages []doc.Page) {
 		return
 	}
 	if slices.ContainsFunc(codes, func(f doc.Field) bool { return isFromPaymentCode(f) && f.Name == seller.Name }) {
-		seller.Checks = withCheck(withoutChecks(seller.Checks, page.FoundOnPage), page.Derived)
+		accept.Record(seller, accept.OnlyPayee)
 	}
 }
 
@@ -73,7 +74,7 @@ func unconfirmUnrelatedPayee(codes, pageFields []doc.Field) {
 		}
 		for i := range pageFields {
 			if s := &pageFields[i]; s.Name == f.Name && sameName(s.Value, f.Value) {
-				s.Checks = append(withoutChecks(s.Checks, page.Proven, page.FoundOnPage), "derived")
+				accept.Record(s, accept.OnlyPayee)
 			}
 		}
 	}

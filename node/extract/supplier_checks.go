@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/site"
 )
@@ -95,13 +95,13 @@ func CheckAccounts(out *doc.Result, masterData *site.MasterData, supplier *site.
 		}
 		trusted, other := supplier.CheckAccountToday(f.Value)
 		other = other || masterData.CompanyByIdentifier(site.Identifier{Kind: site.ByAccount, Value: f.Value}) != nil
-		f.FailedChecks = withoutChecks(f.FailedChecks, site.AccountChanged)
-		switch {
-		case other:
-			f.FailedChecks, f.Accepted, anyFailed = append(f.FailedChecks, site.AccountChanged), false, true
-			f.Checks = withoutChecks(f.Checks, page.Proven)
-		case trusted && len(f.FailedChecks) == 0:
-			f.Checks = withCheck(f.Checks, page.Proven)
+		if other {
+			accept.Record(f, accept.NewAccount)
+			*f, anyFailed = accept.Decide(doc.Type{}, out.Fields[i:i+1])[0], true // no type accepts a new account
+			continue
+		}
+		if accept.Withdraw(f, accept.AccountChanged); trusted && len(f.FailedChecks) == 0 {
+			accept.Record(f, accept.KnownAccount)
 		}
 	}
 	return anyFailed
@@ -128,8 +128,8 @@ func RecheckAccounts(out *doc.Result, masterData *site.MasterData) {
 		return
 	}
 	out.Route = doc.RouteReview
-	if supplier != nil {
-		out.Warnings = withCheck(out.Warnings, changedAccountWarning(supplier))
+	if supplier != nil && !slices.Contains(out.Warnings, changedAccountWarning(supplier)) {
+		out.Warnings = append(slices.Clone(out.Warnings), changedAccountWarning(supplier))
 	}
 }
 

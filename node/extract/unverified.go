@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/ocr/legible"
-	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/rules/split"
 )
@@ -14,10 +14,10 @@ import (
 // severalReceipts is the warning for a page with more than one receipt.
 const severalReceipts = "the page seems to hold several receipts: scan each one separately, because the values shown may be mixed and others may be missing"
 
-// withdrawUnreliablePages withdraws the acceptance of the values in fs that were read from an unreliable page: a
+// doubtUnreliablePages records a doubt about the values in fs that were read from an unreliable page: a
 // scan in a script that OCR cannot read, or a sheet with several receipts. It returns a warning for each such page.
 // t is the document's type.
-func withdrawUnreliablePages(t doc.Type, fs []doc.Field, pages []doc.Page) (warnings []string) {
+func doubtUnreliablePages(t doc.Type, fs []doc.Field, pages []doc.Page) (warnings []string) {
 	for _, p := range pages {
 		var reason string
 		switch {
@@ -29,21 +29,20 @@ func withdrawUnreliablePages(t doc.Type, fs []doc.Field, pages []doc.Page) (warn
 			continue
 		}
 		warnings = append(warnings, fmt.Sprintf("page %d: %s", p.Number, reason))
-		withdrawAcceptance(fs, p.Number)
+		doubtPage(fs, p.Number)
 	}
 	return warnings
 }
 
-// withdrawAcceptance marks the values in fs that were read from the words of the given page as unverified. It also
-// removes the checks on which a later acceptance could be based.
-func withdrawAcceptance(fs []doc.Field, pageNumber int) {
+// doubtPage records a doubt about the values and cells in fs that were read from the words of the given page.
+func doubtPage(fs []doc.Field, pageNumber int) {
 	for i := range fs {
 		f := &fs[i]
 		if f.Page == pageNumber && (f.Source == doc.FromOCR || f.Source == doc.FromText) {
-			f.Accepted, f.Checks = false, withCheck(withoutChecks(f.Checks, page.Proven, page.FoundOnPage), page.Derived)
+			accept.Record(f, accept.UnreliablePage)
 		}
 		for _, row := range f.Rows {
-			withdrawAcceptance(row, pageNumber)
+			doubtPage(row, pageNumber)
 		}
 	}
 }

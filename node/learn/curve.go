@@ -6,9 +6,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/page"
 )
 
 // curveSteps are the precision targets that an organisation can choose from.
@@ -132,22 +131,22 @@ func fieldsBeforeReview(r doc.Record, k lesson.Knowledge) []doc.Field {
 	out := slices.Clone(r.Result.Fields)
 	for i := range out {
 		f := &out[i]
-		if p, ok := picks[f.Name]; ok {
-			f.Value, f.Confidence, f.Model, f.Checks, f.FailedChecks = p.Value, p.Confidence, p.Model, []string{page.FoundOnPage}, nil
-			if p.Known {
-				f.Checks = append(f.Checks, lesson.FromVendor)
-			}
-			if k.Model != nil && f.Model != "" {
-				f.Model = k.Model.Digest()
-				k.AtSite(out[i : i+1])
-			}
-			continue
+		p, picked := picks[f.Name]
+		if picked {
+			f.Model = p.Model
 		}
 		if k.Model != nil && f.Model != "" {
 			f.Model = k.Model.Digest()
 		}
-		if f.Source == doc.FromPerson { // nothing was extracted, so a user had to type it
-			f.Accepted = false
+		switch simulated := f.Model != "" || k.Model == nil && (f.Source == doc.FromText || f.Source == doc.FromOCR); {
+		case simulated && picked:
+			*f = doc.Field{Name: f.Name, Type: f.Type, Source: f.Source, Model: f.Model, Value: p.Value, Confidence: p.Confidence}
+			if accept.Check(f, accept.FoundOnPage, true); p.Known {
+				accept.Check(f, lesson.FromVendor, true)
+			}
+			k.AtSite(out[i : i+1])
+		case simulated, f.Type == doc.Table && f.Source != doc.FromXML, f.Source == doc.FromPerson && !picked:
+			*f = accept.Reconsider(*f)
 		}
 	}
 	return out
@@ -158,15 +157,8 @@ func fieldsBeforeReview(r doc.Record, k lesson.Knowledge) []doc.Field {
 // be accepted.
 func simulateReview(t doc.Type, fields []doc.Field, k lesson.Knowledge) (unaccepted int, needsReview bool) {
 	fields = slices.Clone(fields)
-	for i := range fields {
-		switch f := &fields[i]; {
-		case f.Model != "" || k.Model == nil && (f.Source == doc.FromText || f.Source == doc.FromOCR):
-			f.Accepted = k.Accepts(*f) || extract.ConfirmedByPage(t, *f)
-		case f.Type == doc.Table && f.Source != doc.FromXML:
-			f.Accepted = false // recomputed below from the values accepted now
-		}
-	}
-	t.AcceptTables(fields)
+	k.RecordThresholds(fields)
+	fields = accept.Decide(t, fields)
 	for _, f := range fields {
 		if t.RequiresVerified(f.Name) && !f.Accepted {
 			unaccepted++

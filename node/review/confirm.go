@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
@@ -33,22 +33,20 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 			out.Fields = put(out.Fields, t, name, a.standing(out.Fields, name)...)
 		}
 	}
-	check.ResetSumChecks(out.Fields)
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		spec, _ := specOf(r, t, name)
 		out.Fields = put(out.Fields, t, name, confirm(out.Fields, t, spec, labels[name], finder)...)
 	}
-	out.Fields = check.Fields(t, out.Fields)
-	recordTableSums(t, out.Fields)
+	out.Fields = recheck(t, out.Fields)
 	for i := range out.Fields {
 		f := &out.Fields[i]
 		if _, ok := labels[f.Name]; ok {
-			accept(f)
+			markReviewed(f)
 		} else if _, ok := a.values[f.Name]; ok {
-			pass(f)
+			markApproved(f)
 		}
 	}
-	t.AcceptTables(out.Fields)
+	out.Fields = decideValues(t, out.Fields)
 	return out
 }
 
@@ -87,7 +85,7 @@ func confirm(fs []doc.Field, t doc.Type, spec doc.FieldSpec, label string, finde
 	for _, value := range spec.Values(label) {
 		if i := slices.IndexFunc(read, func(f doc.Field) bool { return f.Value == value }); i >= 0 {
 			f := read[i]
-			f.Checks = with(f.Checks, checkApproved)
+			accept.Check(&f, checkApproved, true)
 			if picked := f.Source == doc.FromText || f.Source == doc.FromOCR; picked && f.Box == nil && !derived(f) {
 				locate(&f, t, finder)
 			}
@@ -102,7 +100,11 @@ func confirm(fs []doc.Field, t doc.Type, spec doc.FieldSpec, label string, finde
 			f.Currency, f.Type = read[0].Currency, read[0].Type
 			f.Alternatives = alternatives(read[0], value)
 		}
-		locate(&f, t, finder)
+		if locate(&f, t, finder); len(read) > 0 && !spec.Repeated {
+			corrected := read[0]
+			accept.Propose(&corrected, f)
+			f = corrected
+		}
 		out = append(out, f)
 	}
 	return append(out, more...)
@@ -118,37 +120,6 @@ func currencyOf(fs []doc.Field) string {
 	return ""
 }
 
-func accept(f *doc.Field) {
-	f.Accepted, f.Passed, f.Confidence = true, false, 1
-	for _, row := range f.Rows {
-		for i := range row {
-			accept(&row[i])
-		}
-	}
-}
-
-// pass accepts a value that was approved with its document, and notes that nobody looked at it: it is as
-// sure as it was.
-func pass(f *doc.Field) {
-	f.Passed = f.Passed || !f.Accepted
-	f.Accepted = true
-	for _, row := range f.Rows {
-		for i := range row {
-			pass(&row[i])
-		}
-	}
-}
-
-// look accepts a table through which somebody looked, with its cells.
-func look(table *doc.Field) {
-	table.Accepted, table.Passed = true, false
-	for _, row := range table.Rows {
-		for i := range row {
-			row[i].Accepted, row[i].Passed = true, false
-		}
-	}
-}
-
 // locate sets where a value stands, or notes that it stands nowhere.
 func locate(f *doc.Field, t doc.Type, finder *fields.Finder) {
 	spec, ok := t.Field(f.Name)
@@ -158,11 +129,11 @@ func locate(f *doc.Field, t doc.Type, finder *fields.Finder) {
 	if finder != nil {
 		if p, ok := finder.Find(spec, f.Value); ok {
 			f.Page, f.Box, f.Raw = p.Page, &p.Box, p.Raw
-			f.Checks = with(f.Checks, "found-on-page")
+			accept.Check(f, accept.FoundOnPage, true)
 			return
 		}
 	}
-	f.Checks = with(f.Checks, checkUnfound)
+	accept.Check(f, checkUnfound, true)
 }
 
 func derived(f doc.Field) bool { return slices.Contains(f.Checks, "derived") }
@@ -197,11 +168,4 @@ func put(fs []doc.Field, t doc.Type, name string, these ...doc.Field) []doc.Fiel
 
 func without(fs []doc.Field, name string) []doc.Field {
 	return slices.DeleteFunc(fs, func(f doc.Field) bool { return f.Name == name })
-}
-
-func with(list []string, s string) []string {
-	if slices.Contains(list, s) {
-		return list
-	}
-	return append(slices.Clone(list), s)
 }

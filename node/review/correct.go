@@ -64,11 +64,12 @@ func approve(r *doc.Result, t doc.Type, c doc.Correction) {
 	for i := range r.Fields {
 		f := &r.Fields[i]
 		if f.Type == doc.Table && (slices.Contains(looked, f.Name) || c.Approve && c.Seen == nil) {
-			look(f)
+			markTableReviewed(f)
 		} else if c.Approve {
-			pass(f)
+			markApproved(f)
 		}
 	}
+	r.Fields = decideValues(t, r.Fields)
 }
 
 // reviewOf gives what is known of a document after a correction whose named fields have labels.

@@ -6,10 +6,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 )
-
-// checkPointed is the check recorded for a value whose location a reviewer selected on the page.
-const checkPointed = "found-on-page"
 
 // applyLocations records where on the page a reviewer pointed out each field's value, which tells apart equal
 // amounts on a page. It sets the page, box and raw text of those fields in place. places maps a field name to the
@@ -32,7 +30,8 @@ func applyLocations(fields []doc.Field, reading doc.Reading, places map[string][
 		}
 		if box, raw := wordsAtLocations(reading, at); raw != "" {
 			f.Page, f.Box, f.Raw = at[0].Page, &box, raw
-			f.Checks = slices.DeleteFunc(with(f.Checks, checkPointed), func(s string) bool { return s == checkUnfound })
+			accept.Check(f, accept.FoundOnPage, true)
+			accept.Withdraw(f, checkUnfound)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
@@ -20,12 +21,8 @@ const (
 	checkEInvoiceTax     = "basis*rate=amount"
 )
 
-// withoutRowChecks returns a copy of checks without those that depend on other cells of the row.
-func withoutRowChecks(checks []string) []string {
-	return slices.DeleteFunc(slices.Clone(checks), func(name string) bool {
-		return slices.Contains([]string{check.Product, check.Sum, checkEInvoiceProduct, checkEInvoiceTax}, name)
-	})
-}
+// rowChecks lists the checks of a cell that depend on other cells of its row.
+var rowChecks = []string{check.Product, check.Sum, checkEInvoiceProduct, checkEInvoiceTax}
 
 // lineFigures holds the arithmetic of one line item.
 type lineFigures struct {
@@ -111,9 +108,9 @@ func recordProducts(rows [][]doc.Field, factors []float64) {
 		}
 		adjustment, total := f.impliedAdjustment(), findCell(row, "line_total")
 		if f.matches(1) || f.matches(factors[i]) || adjustment != 0 && shared[adjustment] > 1 || adjustment == adjustmentTax && plain == 0 {
-			total.Checks = with(total.Checks, check.Product)
+			accept.Check(total, check.Product, true)
 		} else {
-			total.FailedChecks = with(total.FailedChecks, check.Product)
+			accept.Check(total, check.Product, false)
 		}
 	}
 }

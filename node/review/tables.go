@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
@@ -38,7 +39,11 @@ func applyRows(result doc.Result, t doc.Type, c doc.Correction, finder *fields.F
 			table.Rows, factors[n] = append(table.Rows, row), PriceFactor(origins[n])
 		}
 		recordProducts(table.Rows, factors)
-		accept(&table)
+		markReviewed(&table)
+		if extracted := result.Field(name); extracted != nil {
+			accept.Propose(extracted, table)
+			table = *extracted
+		}
 		result.Fields = put(result.Fields, t, name, table)
 	}
 	for name, v := range c.Fields {
@@ -157,7 +162,7 @@ func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, 
 		f := doc.Field{Name: spec.Name, Value: v, Type: spec.Type, Source: doc.FromPerson, Method: "review"}
 		if before != nil && before.Value == v {
 			f = *before
-			f.Checks, f.FailedChecks = withoutRowChecks(f.Checks), withoutRowChecks(f.FailedChecks)
+			accept.Withdraw(&f, rowChecks...)
 		} else {
 			locate(&f, columns, finder)
 		}

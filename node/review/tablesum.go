@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -145,10 +146,8 @@ func recordTableSums(t doc.Type, fs []doc.Field) {
 		if holds, known := sum.evaluate(fs[i].Rows); known {
 			check.RecordSum(fs[i:i+1], holds)
 		}
-		outdated := func(name string) bool { return name == invoiceSums[spec.Hint].einvoiceCheck }
 		for k := range fs {
-			fs[k].Checks = slices.DeleteFunc(slices.Clone(fs[k].Checks), outdated)
-			fs[k].FailedChecks = slices.DeleteFunc(slices.Clone(fs[k].FailedChecks), outdated)
+			accept.Withdraw(&fs[k], invoiceSums[spec.Hint].einvoiceCheck)
 		}
 	}
 }

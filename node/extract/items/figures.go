@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/check"
@@ -133,7 +134,7 @@ func (m *rowBuilder) addFigures(byColumn map[string][]layout.Piece) {
 	}
 	if t := chosen[2]; t.v != nil {
 		if c := m.addCell("line_total", t.v.FloatString(2), t.p, confidence); confidence == check.CellProven && !isProduct(chosen[0].v, chosen[1].v, t.v) {
-			c.Checks = append(c.Checks, check.Product)
+			accept.Check(c, check.Product, true)
 		}
 	}
 }

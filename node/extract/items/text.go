@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/check"
@@ -177,8 +178,7 @@ func (m *rowBuilder) trimPriceBasis(s string) string {
 		if p == nil || t == nil || !isProduct(q, divRat(p, n), t) {
 			return s
 		}
-		total := check.Cell(m.out, "line_total")
-		total.Checks = append(total.Checks, check.Product)
+		accept.Check(check.Cell(m.out, "line_total"), check.Product, true)
 	}
 	return strings.TrimSpace(s[:at])
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/trust"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -79,18 +79,27 @@ func (k Knowledge) chose(f doc.Field) bool {
 // chosen by what the threshold is for, is found again on its page, and no check
 // contradicts it.
 func (k Knowledge) Accepts(f doc.Field) bool {
-	if !k.chose(f) || len(f.FailedChecks) > 0 || !slices.Contains(f.Checks, page.FoundOnPage) {
-		return false
+	fs := []doc.Field{accept.Reconsider(f)}
+	k.RecordThresholds(fs)
+	return accept.Has(fs[0], accept.Threshold) && accept.Decide(doc.Type{}, fs)[0].Accepted
+}
+
+// RecordThresholds records, as evidence on each of the fields fs, the confidence from which its value meets the
+// accuracy target. It skips the values that another reader chose, and those for which no confidence is enough.
+func (k Knowledge) RecordThresholds(fs []doc.Field) {
+	for i, f := range fs {
+		thresholds := k.Accept
+		if slices.Contains(f.Checks, FromVendor) {
+			thresholds = k.AcceptKnown
+		}
+		from, ok := thresholds[f.Name]
+		if !ok {
+			from, ok = thresholds[""]
+		}
+		if ok && from <= 1 && k.chose(f) {
+			accept.RecordFigure(&fs[i], accept.Threshold, from)
+		}
 	}
-	accept := k.Accept
-	if slices.Contains(f.Checks, FromVendor) {
-		accept = k.AcceptKnown
-	}
-	from, ok := accept[f.Name]
-	if !ok {
-		from, ok = accept[""]
-	}
-	return ok && f.Confidence >= from
 }
 
 // AtSite moves the model's confidences to what the reviews of this site say of them.
@@ -103,8 +112,7 @@ func (k Knowledge) AtSite(fs []doc.Field) []doc.Field {
 		if k.Model == nil || f.Model != k.Model.Digest() || by.All.Samples == 0 {
 			continue
 		}
-		f.Before = f.Confidence
-		f.Confidence = value.RoundConfidence(by.Confidence(f.Name, f.Confidence))
+		accept.RecordFigure(f, accept.Recalibrated, value.RoundConfidence(by.Confidence(f.Name, f.Confidence)))
 	}
 	return fs
 }

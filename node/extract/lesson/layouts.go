@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/forms"
@@ -149,7 +150,7 @@ func MarkReliable(match *template.Match, fs []doc.Field) {
 			}
 		}
 		if streak >= minCorrectStreak && len(f.FailedChecks) == 0 {
-			f.Checks = append(slices.Clone(f.Checks), AsForm)
+			accept.Check(f, AsForm, true)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/rules/weight"
@@ -41,14 +42,14 @@ const (
 const ByScorer = "scorer"
 
 // Derived is the extraction method of a value computed from printed values.
-const Derived = "derived"
+const Derived = accept.Derived
 
 // FoundOnPage is the check passed by a value that appears verbatim on its page.
-const FoundOnPage = "found-on-page"
+const FoundOnPage = accept.FoundOnPage
 
 // Proven is the check passed by a value that the page itself confirms: its check digits are valid, three printed
 // amounts agree, or two independent places agree.
-const Proven = "proven"
+const Proven = accept.Proven
 
 // MinScore is the score below which a candidate is rejected. The weights are tuned against it.
 const MinScore = 0.2

@@ -4,11 +4,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // AccountChanged is the name of the check that fails if a bank account is not one of the supplier's accounts.
-const AccountChanged = "account-changed"
+const AccountChanged = accept.AccountChanged
 
 // BlockedWarning follows the supplier's name in the warning on an invoice of a blocked supplier.
 const BlockedWarning = " is blocked in the supplier list: check whether this invoice may be paid"

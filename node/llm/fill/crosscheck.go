@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -21,11 +22,12 @@ func (m merger) crossCheck(s doc.FieldSpec) {
 	m.out.Asked = append(m.out.Asked, doc.LLMValue{Field: s.Name, Model: m.model, Value: g.value, Score: score})
 	switch {
 	case sameValue(s, g.value, extracted.Value):
-		markAgreement(extracted)
+		accept.Record(extracted, accept.ModelAgrees)
 	case m.disputes(s, g, *extracted):
 		confidence, _ := m.calibrator.calibrate(s.Name, score)
-		extracted.Accepted = false
+		accept.RecordValue(extracted, accept.ModelDisputes, g.value, confidence)
 		m.suggest(extracted, g.value, confidence)
+		m.decide()
 	}
 }
 

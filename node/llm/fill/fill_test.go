@@ -115,9 +115,17 @@ func paper(t *testing.T, lines ...string) fill.Document {
 	receipt := all[slices.IndexFunc(all, func(x doc.Type) bool { return x.Name == "receipt" })]
 	return fill.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: "a", Channel: "http"}}, Type: receipt,
-		Result: doc.Result{Type: "receipt", TypeConfidence: 1, Route: doc.RouteReview, Fields: fields.Pick(words, receipt)},
+		Result: doc.Result{Type: "receipt", TypeConfidence: 1, Route: doc.RouteReview, Fields: unverified(fields.Pick(words, receipt))},
 		Words:  func(context.Context) (doc.Reading, error) { return words, nil },
 	}
+}
+
+// unverified returns fs without their evidence, so that what the page confirms accepts none of them.
+func unverified(fs []doc.Field) []doc.Field {
+	for i := range fs {
+		fs[i].Evidence = nil
+	}
+	return fs
 }
 
 var receiptLines = []string{"Muster Studio", "Musterweg 7, 10115 Berlin", "Tel. 030 1234567", "Datum 05.03.2026", "Kaffee 9,00 EUR", "Kuchen 3,50 EUR", "Gesamt 12,50 EUR", "Bar 20,00 EUR"}

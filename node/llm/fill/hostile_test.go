@@ -130,10 +130,7 @@ func (x trade) labels() map[string]string {
 // paper gives the paper with one more line, as Recto reads it: nothing on it is sure.
 func (x trade) paper(line string, at float64) fill.Document {
 	words := withLine(x.Reading, line, at)
-	fs := fields.Pick(words, x.Type)
-	for i := range fs {
-		fs[i].Accepted = false
-	}
+	fs := unverified(fields.Pick(words, x.Type))
 	return fill.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: "a", Channel: "http", Type: x.Type.Name}}, Type: x.Type,
 		Result: doc.Result{Type: x.Type.Name, TypeConfidence: 1, Pages: len(words.Pages), Route: doc.RouteReview, Fields: fs},

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -66,7 +66,7 @@ func (m merger) merge(r route) {
 	}
 	if len(r.open) > 0 {
 		m.out.Fields = check.Fields(t, m.out.Fields)
-		m.acceptValues(m.calibrator, m.model, merged)
+		m.confirmValues(m.calibrator, m.model, merged)
 	}
 	m.out.Models = append(slices.Clone(m.out.Models), m.model)
 	switch {
@@ -102,8 +102,9 @@ func (m merger) mergeValue(s doc.FieldSpec) (mergedValue, bool) {
 	defer func() { m.out.Asked = append(m.out.Asked, asked) }()
 	switch {
 	case extracted != nil && sameValue(s, g.value, extracted.Value):
-		markAgreement(extracted)
+		accept.Record(extracted, accept.ModelAgrees)
 	case extracted != nil && (!m.calibrator.threshold(s.Name).Holds || extracted.Confidence >= confidence):
+		accept.RecordValue(extracted, accept.ModelYields, g.value, confidence)
 		m.suggest(extracted, g.value, confidence)
 		return mergedValue{}, false
 	default:
@@ -129,13 +130,6 @@ func (m merger) locate(s doc.FieldSpec) (groundedValue, bool) {
 
 // leadingLabel matches the label in a value such as "No.4711".
 var leadingLabel = regexp.MustCompile(`^\D+[.:#°] *`)
-
-// markAgreement records on f that a model gave the same value.
-func markAgreement(f *doc.Field) {
-	if !slices.Contains(f.Checks, doc.CheckModelAgrees) {
-		f.Checks = append(slices.Clone(f.Checks), doc.CheckModelAgrees)
-	}
-}
 
 // suggest makes the model's value v the first alternative of f.
 func (m merger) suggest(f *doc.Field, v string, confidence float64) {
@@ -171,11 +165,8 @@ func (c *fillSession) replaceField(s doc.FieldSpec, extracted *doc.Field, g grou
 	if !g.notOnPage {
 		f.Page, f.Box = g.page, &g.box
 	}
-	switch {
-	case g.notOnPage:
-		f.FailedChecks = []string{page.FoundOnPage}
-	case !g.fromImage:
-		f.Checks = []string{page.FoundOnPage}
+	if g.notOnPage || !g.fromImage {
+		accept.Check(&f, accept.FoundOnPage, !g.notOnPage)
 	}
 	if s.Type == doc.Money {
 		f.Currency = c.finder.Hints().Currency
@@ -189,7 +180,7 @@ func (c *fillSession) replaceField(s doc.FieldSpec, extracted *doc.Field, g grou
 		previous.Confidence = extracted.Before
 	}
 	f.Alternatives = append([]doc.Alternative{{Value: extracted.Value, Confidence: extracted.Confidence}}, slices.DeleteFunc(slices.Clone(extracted.Alternatives), func(a doc.Alternative) bool { return a.Value == g.value })...)
-	*extracted = f
+	accept.Propose(extracted, f)
 	return &previous
 }
 
@@ -202,28 +193,28 @@ func (c *fillSession) insertField(f doc.Field) {
 	slices.SortStableFunc(c.out.Fields, func(a, b doc.Field) int { return order(a) - order(b) })
 }
 
-// acceptValues decides which of the LLM values in merged need no review, and marks them as accepted. A value must
+// confirmValues records which of the LLM values in merged are confirmed, and decides the result anew. A value must
 // reach the confidence threshold in cal and fail no check. It must also be confirmed by a second source or by
-// check digits. Any field in the result that fails a check loses its acceptance.
-func (c *fillSession) acceptValues(cal calibrator, model string, merged []mergedValue) {
-	for i := range c.out.Fields {
-		f := &c.out.Fields[i]
-		if len(f.FailedChecks) > 0 {
-			f.Accepted = false
-		}
-	}
+// check digits.
+func (c *fillSession) confirmValues(cal calibrator, model string, merged []mergedValue) {
 	for _, x := range merged {
 		f := c.out.Field(x.spec.Name)
 		confidence, meetsThreshold := cal.calibrate(x.spec.Name, x.score)
 		if meetsThreshold && len(f.FailedChecks) == 0 && (x.confirmed || hasValidCheckDigits(*f) && c.isOnlyValidCandidate(x.spec, *f)) {
-			if f.Before == 0 && f.Model != model {
-				f.Before = f.Confidence // calibration of local extraction must not include the model's effect
+			reason := accept.ModelConfirms
+			if f.Model == model {
+				reason = accept.ModelConfirmed
 			}
-			f.Accepted, f.Confidence = true, max(f.Confidence, confidence)
+			accept.RecordFigure(f, reason, confidence)
 		}
 	}
-	c.acceptTables()
+	c.decide()
+	c.doubtTables()
 }
+
+// decide derives the acceptance of the result's fields from their evidence. It replaces the fields, so pointers to
+// them become stale.
+func (c *fillSession) decide() { c.out.Fields = accept.Decide(c.document.Type, c.out.Fields) }
 
 // isOnlyValidCandidate reports whether f is the only candidate for field s that has valid check digits, such as
 // the only valid IBAN. This matters because check digits show that a value was read correctly, but not that it is

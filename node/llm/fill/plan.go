@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 )
 
@@ -19,7 +20,7 @@ func FieldsToRequest(t doc.Type, r doc.Result, labels map[string]string) []doc.F
 		return nil
 	}
 	var unverified []doc.FieldSpec
-	bestCase := cloneFields(r.Fields) // the fields as if every request succeeded
+	bestCase := slices.Clone(r.Fields) // the fields as if every request succeeded
 	for _, s := range t.Fields {
 		if _, reviewed := labels[s.Name]; reviewed || s.Type == doc.Table {
 			continue
@@ -35,19 +36,20 @@ func FieldsToRequest(t doc.Type, r doc.Result, labels map[string]string) []doc.F
 				if s.Repeated || hasExactSource(*f) {
 					return nil // such fields are never requested, so review is unavoidable
 				}
-				request, f.Accepted = true, true
+				request = true
+				accept.Record(f, accept.Reviewed)
 			}
 		}
 		if !found && t.RequiresPresent(s) {
 			request = true
-			bestCase = append(bestCase, doc.Field{Name: s.Name, Type: s.Type, Accepted: true})
+			bestCase = append(bestCase, doc.Field{Name: s.Name, Type: s.Type})
+			accept.Record(&bestCase[len(bestCase)-1], accept.Reviewed)
 		}
 		if request {
 			unverified = append(unverified, s)
 		}
 	}
-	t.AcceptTables(bestCase)
-	if t.Open(bestCase, labels) {
+	if t.Open(accept.Decide(t, bestCase), labels) {
 		return nil
 	}
 	return unverified

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
@@ -12,10 +12,12 @@ import (
 
 // transcribedTable is a table that a model transcribed, with the results of validating it against the page.
 type transcribedTable struct {
-	doc.Field        // cells that the page confirms are accepted
-	notItem   []bool // for each row, true if it is a totals row or part of a sentence, and so not a line item
-	complete  bool   // no row is missing: a column adds up to an amount printed elsewhere, and no more rows follow
-	untrusted bool   // accept nothing: the model is uncalibrated, or an amount is in a sentence (possible prompt injection)
+	doc.Field
+	byPage    [][]bool // for each cell, true if the page's arithmetic confirms it
+	confirmed bool     // the table is complete, and all its cells are confirmed
+	notItem   []bool   // for each row, true if it is a totals row or part of a sentence, and so not a line item
+	complete  bool     // no row is missing: a column adds up to an amount printed elsewhere, and no more rows follow
+	untrusted bool     // accept nothing: the model is uncalibrated, or an amount is in a sentence (possible prompt injection)
 }
 
 // groundTable verifies a table from an LLM's response against the document. s defines the table field, and cells
@@ -38,31 +40,35 @@ func (x locator) groundTable(s doc.FieldSpec, cells [][]string) transcribedTable
 			rowConfirmed = rowConfirmed || p != nil && !validation.Totals[i] && (validation.Product[i][c] || validation.Sum[c])
 		}
 		var row []doc.Field
+		var byPage []bool
 		outsideProse := false // at least one cell is outside a sentence
 		for c, p := range places {
-			f := doc.Field{Name: s.Columns[c].Name, Type: s.Columns[c].Type, Method: methodAsked}
+			f := doc.Field{Name: s.Columns[c].Name, Type: s.Columns[c].Type, Method: methodAsked, Confidence: cellNowhere}
+			confirmed := false
 			if p != nil {
-				f.Value, f.Raw, f.Page, f.Box, f.Checks = p.Value, p.Raw, x.excerpt.pageNumber(p.Page), &p.Box, []string{page.FoundOnPage}
+				f.Value, f.Raw, f.Page, f.Box, f.Confidence = p.Value, p.Raw, x.excerpt.pageNumber(p.Page), &p.Box, cellFound
+				accept.Check(&f, accept.FoundOnPage, true)
 				out.Page, out.Box = f.Page, extendTableBox(out.Field, f)
 				inProse := x.Finder.InProse(*p)
 				out.untrusted, outsideProse = out.untrusted || inProse && f.Type == doc.Money, outsideProse || !inProse
 				switch {
 				case validation.Product[i][c]:
-					f.Checks = append(f.Checks, check.Product)
+					accept.Check(&f, check.Product, true)
 				case validation.Sum[c]:
-					f.Checks = append(f.Checks, check.Sum)
+					accept.Check(&f, check.Sum, true)
 				}
-				f.Accepted = rowConfirmed && (len(f.Checks) > 1 || !pages.IsNumeric(f.Type) && validation.Whole[i][c])
+				confirmed = rowConfirmed && (len(f.Checks) > 1 || !pages.IsNumeric(f.Type) && validation.Whole[i][c])
 			} else if f.Raw = rows[i].Cells[c]; f.Raw != "" {
 				f.Value, _ = value.Canonical(f.Type, f.Raw, value.Hints{})
-				f.FailedChecks = []string{page.FoundOnPage}
+				accept.Check(&f, accept.FoundOnPage, false)
 			}
 			if f.Value != "" {
-				row = append(row, f)
+				row, byPage = append(row, f), append(byPage, confirmed)
 			}
 		}
 		if len(row) > 0 {
 			out.Rows, out.notItem = append(out.Rows, row), append(out.notItem, validation.Totals[i] || !outsideProse)
+			out.byPage = append(out.byPage, byPage)
 		}
 	}
 	for c, adds := range validation.Sum {
@@ -91,7 +97,7 @@ const (
 // mergeTable puts a table that an LLM read into the extraction result, replacing the unverified table from local
 // extraction. origin supplies the source and model name to record. meetsTarget is true if the model meets the
 // accuracy target. Only then are cells accepted, and only those that the page, local extraction or another model
-// confirms. Otherwise the model's table is used only if it changes no extracted cell. If another model has already read the table, the version with more accepted cells is kept.
+// confirms. Otherwise the model's table is used only if it changes no extracted cell. If another model has already read the table, the version with more confirmed cells is kept.
 func (c *fillSession) mergeTable(table transcribedTable, origin doc.Field, meetsTarget bool) {
 	if extracted := c.document.Result.Field(table.Name); len(table.Rows) == 0 || !meetsTarget && extracted != nil && !extends(table.Field, *extracted) {
 		return
@@ -99,58 +105,55 @@ func (c *fillSession) mergeTable(table transcribedTable, origin doc.Field, meets
 	table.Source, table.Model, table.untrusted = origin.Source, origin.Model, table.untrusted || !meetsTarget
 	current, previous := c.out.Field(table.Name), c.tables[table.Name]
 	extracted := c.document.Result.Field(table.Name)
-	c.acceptConfirmedCells(&table, extracted, &previous.Field)
-	if c.acceptConfirmedCells(&previous, extracted, &table.Field); len(previous.Rows) > 0 && previous.betterThan(table) {
+	c.confirmCells(&table, extracted, &previous.Field)
+	if c.confirmCells(&previous, extracted, &table.Field); len(previous.Rows) > 0 && previous.betterThan(table) {
 		table = previous
 	}
 	c.tables[table.Name] = table
 	shown := cloneFields([]doc.Field{table.Field})[0] // document-level checks modify the copy
+	if table.confirmed {
+		accept.Record(&shown, accept.AllCellsConfirmed)
+	}
 	if current == nil {
 		c.insertField(shown)
 		return
 	}
-	*current = shown
+	accept.Propose(current, shown)
 }
 
-// acceptConfirmedCells decides which cells of a table that an LLM read need no review, and sets their confidences.
-// A cell is accepted if the page confirms it, or if another reading of the same table has the same cell.
-// otherVersions holds those readings, from local extraction or another model. The whole table is accepted if all
+// confirmCells records which cells of a table that an LLM read are confirmed, and sets the table's confidence.
+// A cell is confirmed if the page confirms it, or if another reading of the same table has the same cell.
+// otherVersions holds those readings, from local extraction or another model. The whole table is confirmed if all
 // cells are and no row is missing.
-func (c *fillSession) acceptConfirmedCells(table *transcribedTable, otherVersions ...*doc.Field) {
-	table.Confidence, table.Accepted = 1, table.complete
+func (c *fillSession) confirmCells(table *transcribedTable, otherVersions ...*doc.Field) {
+	table.Confidence, table.confirmed = 1, table.complete
 	for i, row := range table.Rows {
 		belongs := !table.notItem[i] && (!c.hasTextColumn(table.Name) || slices.ContainsFunc(row, isTextCell))
 		for k := range row {
 			f := &row[k]
 			f.Source, f.Model = table.Source, table.Model
-			if f.Box != nil && slices.ContainsFunc(otherVersions, func(o *doc.Field) bool { return o != nil && containsCell(*o, *f) }) && !slices.Contains(f.Checks, doc.CheckModelAgrees) {
-				f.Checks = append(f.Checks, doc.CheckModelAgrees)
+			if f.Box != nil && slices.ContainsFunc(otherVersions, func(o *doc.Field) bool { return o != nil && containsCell(*o, *f) }) {
+				accept.Record(f, accept.ModelAgrees)
 			}
-			f.Accepted = belongs && (f.Accepted || slices.Contains(f.Checks, doc.CheckModelAgrees))
-			switch {
-			case f.Box == nil:
-				f.Confidence = cellNowhere
-			case f.Accepted:
-				f.Confidence = cellAgreed
-			default:
-				f.Confidence = cellFound
+			if belongs && (table.byPage[i][k] || slices.Contains(f.Checks, doc.CheckModelAgrees)) {
+				accept.RecordFigure(f, accept.CellConfirmed, cellAgreed)
 			}
 			table.Confidence = min(table.Confidence, f.Confidence)
-			table.Accepted = table.Accepted && f.Accepted
+			table.confirmed = table.confirmed && isConfirmed(*f)
 		}
 	}
 }
 
-// betterThan reports whether t is a better LLM reading of a table than o. The reading with more accepted cells is
+// betterThan reports whether t is a better LLM reading of a table than o. The reading with more confirmed cells is
 // better. In a tie, it compares the number of cells found on the page minus the number not found.
 func (t transcribedTable) betterThan(o transcribedTable) bool {
-	if a, b := t.countCells(isAccepted), o.countCells(isAccepted); a != b {
+	if a, b := t.countCells(isConfirmed), o.countCells(isConfirmed); a != b {
 		return a > b
 	}
 	return t.countCells(isOnPage)-t.countCells(isNotOnPage) > o.countCells(isOnPage)-o.countCells(isNotOnPage)
 }
 
-func isAccepted(f doc.Field) bool  { return f.Accepted }
+func isConfirmed(f doc.Field) bool { return accept.Has(f, accept.CellConfirmed) }
 func isOnPage(f doc.Field) bool    { return f.Box != nil }
 func isNotOnPage(f doc.Field) bool { return f.Box == nil }
 
@@ -200,23 +203,14 @@ func (c *fillSession) containsTotal(table doc.Field) bool {
 	})
 }
 
-// acceptTables marks the tables in the result whose rows add up as needing no review. A table that an LLM read is
-// excluded if it is marked as untrusted or contains the document's total. A correct sum proves little for an
-// uncalibrated model, which may have omitted one row and included another that makes up the difference.
-func (c *fillSession) acceptTables() {
-	c.document.Type.AcceptTables(c.out.Fields)
-	for i := range c.out.Fields {
-		f := &c.out.Fields[i]
-		table, transcribed := c.tables[f.Name]
-		if !transcribed {
-			continue
+// doubtTables records a doubt about each table that an LLM read and that is untrusted or contains the document's
+// total. A correct sum proves little for an uncalibrated model, which may have omitted one row and included another
+// that makes up the difference.
+func (c *fillSession) doubtTables() {
+	for i, f := range c.out.Fields {
+		if table, transcribed := c.tables[f.Name]; transcribed && f.Model == table.Model && (table.untrusted || c.containsTotal(f)) {
+			accept.Record(&c.out.Fields[i], accept.ModelTableUntrusted)
 		}
-		trustSums := !table.untrusted && !c.containsTotal(*f)
-		for _, row := range f.Rows {
-			for k := range row {
-				row[k].Accepted = row[k].Accepted && trustSums && len(row[k].FailedChecks) == 0
-			}
-		}
-		f.Accepted = f.Accepted && trustSums
 	}
+	c.decide()
 }

@@ -1,16 +1,11 @@
 package fill
 
 import (
-	"slices"
-
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/trust"
 	"github.com/recto-edge/recto/node/extract/value"
 )
-
-// CheckUsual is the name of the check that a value is the one that nearly all of the organisation's documents
-// have.
-const CheckUsual = "usual"
 
 // acceptUsualValues accepts an unverified currency or country if reviews show that the organisation's documents
 // reliably have that value. This avoids a request or review merely to confirm that a local shop uses the local
@@ -28,13 +23,14 @@ func (c *fillSession) acceptUsualValues() {
 			target = targets.Default
 		}
 		if isUsual(c.cfg.Reviews.Said(c.document.Type.Name, s.Name), f.Value, target) {
-			accepted, f.Accepted, f.Checks = true, true, append(slices.Clone(f.Checks), CheckUsual)
+			accept.Record(f, accept.UsualValue)
+			accepted = true
 		}
 	}
 	if !accepted {
 		return
 	}
-	c.document.Type.AcceptTables(c.out.Fields)
+	c.decide()
 	if !needsAttention(c.out) && !c.document.Type.Open(c.out.Fields, reviewLabels(c.document.Record, c.document.Type)) {
 		c.out.Route = doc.RouteLocal
 	}

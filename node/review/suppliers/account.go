@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
@@ -281,13 +282,11 @@ func (b *Service) checkAccounts(r *doc.Record) bool {
 	switch f := result.Field(accountField); {
 	case f == nil:
 	case q != nil && q.Account == f.Value:
-		f.Accepted = false
-		if !slices.Contains(f.FailedChecks, site.AccountChanged) {
-			f.FailedChecks = append(slices.Clone(f.FailedChecks), site.AccountChanged)
-		}
+		accept.Record(f, accept.NewAccount)
+		*f = accept.Decide(doc.Type{}, []doc.Field{*f})[0] // the rules for accounts are the same for all types
 	case slices.Contains(f.FailedChecks, site.AccountChanged):
-		f.FailedChecks = slices.DeleteFunc(slices.Clone(f.FailedChecks), func(s string) bool { return s == site.AccountChanged })
-		f.Accepted = len(f.FailedChecks) == 0
+		accept.Record(f, accept.AccountConfirmed)
+		*f = accept.Decide(doc.Type{}, []doc.Field{*f})[0]
 	}
 	result.Warnings = slices.DeleteFunc(slices.Clone(result.Warnings), func(w string) bool {
 		return q == nil && strings.HasPrefix(w, accountWarningPrefix) || strings.HasSuffix(w, site.BlockedWarning) // SupplierReasons reports a block

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -18,7 +19,6 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 	out := slices.Clone(fs)
 	for i := range out {
 		f := &out[i]
-		f.Checks, f.FailedChecks = slices.Clone(f.Checks), slices.Clone(f.FailedChecks)
 		switch f.Type {
 		case doc.Table:
 			checkRows(f)
@@ -46,41 +46,23 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 
 // Names of checks. Sum means that amounts add up; Product means that a row's total is quantity times price.
 const (
-	Sum     = "sum"
-	Product = "product"
+	Sum     = accept.Sum
+	Product = accept.Product
 )
 
-// failedOdds is the factor by which a failed check divides the odds that a value is correct. Halving the
-// confidence would be far too harsh: of 23 receipt totals whose sum check failed, all were correct.
-const failedOdds = 4
-
-// ResetSumChecks removes the recorded results of arithmetic checks, such as net plus tax equals gross, from fs.
-// Call it before changing one of the amounts. A field that had failed such a check gets its earlier confidence
-// back.
+// ResetSumChecks withdraws the results of arithmetic checks, such as net plus tax equals gross, from fs. Call it
+// when one of the amounts changes. A field that had failed such a check gets its earlier confidence back.
 func ResetSumChecks(fs []doc.Field) {
-	sum := func(s string) bool { return s == Sum }
 	for i := range fs {
-		f := &fs[i]
-		f.Checks = slices.DeleteFunc(slices.Clone(f.Checks), sum)
-		if slices.Contains(f.FailedChecks, Sum) {
-			f.FailedChecks = slices.DeleteFunc(slices.Clone(f.FailedChecks), sum)
-			f.Confidence = value.RoundConfidence(failedOdds * f.Confidence / (1 + (failedOdds-1)*f.Confidence))
-		}
+		accept.Withdraw(&fs[i], Sum)
 	}
 }
 
-// recordCheck records a check as passed or failed on f, unless it is already recorded. A failure lowers the
-// confidence.
+// recordCheck records a check as passed or failed on f, unless it already has an outcome.
 func recordCheck(f *doc.Field, name string, passed bool) {
-	if slices.Contains(f.Checks, name) || slices.Contains(f.FailedChecks, name) {
-		return
+	if !slices.Contains(f.Checks, name) && !slices.Contains(f.FailedChecks, name) {
+		accept.Check(f, name, passed)
 	}
-	if passed {
-		f.Checks = append(f.Checks, name)
-		return
-	}
-	f.FailedChecks = append(f.FailedChecks, name)
-	f.Confidence = value.RoundConfidence(f.Confidence / (f.Confidence + failedOdds*(1-f.Confidence)))
 }
 
 // checkSum evaluates an equation between amount fields, such as net plus tax equals gross, and records the outcome

@@ -61,12 +61,10 @@ func checkRows(f *doc.Field) {
 	f.Rows = rows
 }
 
-// Cell returns the row's cell in the named column, or nil. It copies the cell's lists of checks so that the caller
-// can modify them.
+// Cell returns the row's cell in the named column, or nil.
 func Cell(row []doc.Field, name string) *doc.Field {
 	for i := range row {
 		if row[i].Name == name {
-			row[i].Checks, row[i].FailedChecks = slices.Clone(row[i].Checks), slices.Clone(row[i].FailedChecks)
 			return &row[i]
 		}
 	}

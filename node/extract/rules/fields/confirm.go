@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
@@ -32,19 +33,22 @@ func (r *reader) confirmFields(t doc.Type, fs []doc.Field) []doc.Field {
 	r.found = fs
 	for i, f := range fs {
 		if slices.Equal(f.FailedChecks, []string{check.Sum}) && r.sumMismatchExplained(f) {
-			fs[i].Checks, fs[i].FailedChecks = append(f.Checks, check.Sum), nil
+			accept.Record(&fs[i], accept.SumExplained)
 		}
 	}
 	for range 2 { // twice: the amount due depends on a confirmed total
 		for i, f := range fs {
-			if len(f.FailedChecks) == 0 && !isConfirmed(f) && r.pageConfirms(f) {
-				fs[i].Checks = append(f.Checks, page.Proven)
+			if len(f.FailedChecks) > 0 || isConfirmed(f) {
+				continue
+			}
+			if reason, confirmed := r.pageConfirms(f); confirmed {
+				accept.Record(&fs[i], reason)
 			}
 		}
 	}
 	for i, f := range fs {
-		if k := slices.Index(f.Checks, page.FoundOnPage); k >= 0 && !isConfirmed(f) && !slices.Contains(f.Checks, lesson.FromVendor) && r.isDoubtful(f) {
-			fs[i].Checks = append(slices.Delete(f.Checks, k, k+1), page.Derived) // printed, but only inferred to be this field
+		if slices.Contains(f.Checks, page.FoundOnPage) && !isConfirmed(f) && !slices.Contains(f.Checks, lesson.FromVendor) && r.isDoubtful(f) {
+			accept.Record(&fs[i], accept.WeakContext)
 		}
 	}
 	return fs
@@ -100,32 +104,33 @@ func (r *reader) isDoubtful(f doc.Field) bool {
 	}
 }
 
-// pageConfirms reports whether other evidence on the page confirms the extracted value f. The cross-check depends
-// on the kind of field: a total, for example, is confirmed by amounts that add up to it.
-func (r *reader) pageConfirms(f doc.Field) bool {
+// pageConfirms reports whether other evidence on the page confirms the extracted value f, and by which cross-check.
+// That depends on the kind of field: a total, for example, is confirmed by amounts that add up to it.
+func (r *reader) pageConfirms(f doc.Field) (*accept.Reason, bool) {
 	spec, printed := r.specOf(f), slices.Contains(f.Checks, page.FoundOnPage)
 	switch {
 	case isTotal(spec):
-		return printed && r.totalConfirmed(f)
+		return accept.TotalConfirmed, printed && r.totalConfirmed(f)
 	case f.Type == doc.Money:
-		return r.amountConfirmed(f) && !r.isServiceCharge(f)
+		return accept.AmountConfirmed, r.amountConfirmed(f) && !r.isServiceCharge(f)
 	case f.Type == doc.Currency && r.page.HasEarlierTotalCurrency(f.Value):
-		return false
+		return nil, false
 	case f.Type == doc.Currency:
-		return r.page.ConfirmsCurrency(f.Value) && !r.mayMeanUSD(f.Value) || r.isUsualCurrency(f.Value) || printed && r.isDocumentCurrency(f)
+		return accept.CurrencyConfirmed, r.page.ConfirmsCurrency(f.Value) && !r.mayMeanUSD(f.Value) ||
+			r.isUsualCurrency(f.Value) || printed && r.isDocumentCurrency(f)
 	case !printed:
-		return false
+		return nil, false
 	case f.Type == doc.IBAN:
-		return slices.Contains(f.Checks, "iban") && r.ibanConfirmed(f.Value)
+		return accept.PayeeAccount, slices.Contains(f.Checks, "iban") && r.ibanConfirmed(f.Value)
 	case isDay(spec):
 		confirmed, _ := r.confirmDate(r.page.Type, r.found, f)
-		return confirmed && isUnambiguousDate(f.Raw)
+		return accept.DateConfirmed, confirmed && isUnambiguousDate(f.Raw)
 	case isNumber(spec):
-		return r.numberConfirmed(f)
+		return accept.NumberConfirmed, r.numberConfirmed(f)
 	case spec.Hint == "seller name":
-		return r.party.ConfirmsSenderName(f.Value, f.Confidence)
+		return accept.SellerConfirmed, r.party.ConfirmsSenderName(f.Value, f.Confidence)
 	}
-	return false
+	return nil, false
 }
 
 // Thresholds for confirming a value by its label.

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/rules/forms"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -192,7 +192,7 @@ func (r *reader) pair(name, v string, at layout.Piece, confidence float64) doc.F
 	box := at.Row.BoxOf(at.At)
 	f := doc.Field{
 		Name: name, Value: v, Raw: at.Text, Type: doc.Text, Confidence: confidence, Page: r.page.PageNumber(at.Row.Page), Box: &box,
-		Source: layout.SourceOf(r.page.Layout.Pages[at.Row.Page]), Method: "key", Checks: []string{page.FoundOnPage},
+		Source: layout.SourceOf(r.page.Layout.Pages[at.Row.Page]), Method: "key",
 	}
 	several := at.Row.Tokens[at.At.From].Cell != at.Row.Tokens[at.At.To-1].Cell // figures of a table, no one value
 	for _, c := range r.page.ByRow[at.Row.Index] {
@@ -205,5 +205,6 @@ func (r *reader) pair(name, v string, at layout.Piece, confidence float64) doc.F
 		f.Type, f.Value, f.Currency = c.Type, c.Value, c.Currency
 		break
 	}
+	accept.Check(&f, accept.FoundOnPage, true)
 	return f
 }

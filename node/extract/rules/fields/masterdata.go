@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -19,7 +20,7 @@ import (
 // values that the page omits.
 
 // BySupplier is the extraction method of a sender name taken from the supplier list.
-const BySupplier = "supplier"
+const BySupplier = accept.MethodSupplier
 
 // knownSenderConfidence is the confidence in the name of a sender that an identifier on the page confirms.
 const knownSenderConfidence = 0.99
@@ -73,14 +74,11 @@ func (r *reader) applyMasterData(t doc.Type, fs []doc.Field) []doc.Field {
 	for _, spec := range t.Fields {
 		named, missing := isSenderName(spec) && !spec.Repeated && s.Supplier != nil, !check.HasField(fs, spec.Name)
 		switch {
-		case named && s.Proven:
-			fs = setField(t, fs, r.senderNameField(spec, fs, s))
-		case named && missing:
-			f := r.senderNameField(spec, fs, s) // an unconfirmed suggestion for the reviewer
-			f.Confidence, f.Checks = page.MinScore, []string{page.Derived}
-			fs = setField(t, fs, f)
+		case named && (s.Proven || missing):
+			fs = setField(t, fs, propose(fieldNamed(fs, spec.Name), r.senderNameField(spec, fs, s)))
 		case spec.Hint == "seller country" && missing && r.senderCountry(s) != "":
-			fs = setField(t, fs, doc.Field{Name: spec.Name, Value: r.senderCountry(s), Type: spec.Type, Confidence: page.MinScore, Source: doc.FromOCR, Method: party.Domestic, Checks: []string{page.Derived}})
+			f := doc.Field{Name: spec.Name, Value: r.senderCountry(s), Type: spec.Type, Confidence: page.MinScore, Source: doc.FromOCR, Method: party.Domestic}
+			fs = setField(t, fs, withEvidence(f, accept.Inferred))
 		}
 	}
 	return fs
@@ -98,9 +96,15 @@ func (r *reader) senderNameField(spec doc.FieldSpec, fs []doc.Field, s party.Sen
 	at := s.At
 	p, box := r.page.Layout.Pages[at.Row.Page], at.Row.BoxOf(at.At)
 	f := doc.Field{Name: spec.Name, Value: s.Name, Raw: at.Text, Type: spec.Type, Confidence: knownSenderConfidence, Page: r.page.PageNumber(at.Row.Page), Box: &box,
-		Source: layout.SourceOf(p), Method: BySupplier, Checks: []string{page.Derived, page.Proven}}
-	if value.Squash(at.Text) == value.Squash(s.Name) {
-		f.Checks[0] = page.FoundOnPage
+		Source: layout.SourceOf(p), Method: BySupplier}
+	switch {
+	case !s.Proven: // only a suggestion for the reviewer
+		f.Confidence = page.MinScore
+		f = withEvidence(f, accept.Inferred)
+	case value.Squash(at.Text) == value.Squash(s.Name):
+		f = withEvidence(withChecks(f, accept.FoundOnPage), accept.KnownSupplier)
+	default:
+		f = withEvidence(f, accept.Inferred, accept.KnownSupplier)
 	}
 	if k := slices.IndexFunc(fs, func(o doc.Field) bool { return o.Name == spec.Name }); k >= 0 {
 		f.Alternatives = slices.DeleteFunc(append([]doc.Alternative{{Value: fs[k].Value, Confidence: fs[k].Confidence}}, fs[k].Alternatives...),

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/choices"
 	"github.com/recto-edge/recto/node/extract/items"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -122,7 +123,8 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 	answers, changes := r.answers(t, k)
 	for _, a := range answers {
 		if p, ok := k.Model.Confidence(a); ok {
-			a.Field.Confidence, a.Field.Model = value.RoundConfidence(p), k.Model.Digest()
+			a.Field.Model = k.Model.Digest()
+			accept.RecordFigure(&a.Field, accept.Scored, value.RoundConfidence(p))
 		}
 		out = append(out, a.Field)
 	}
@@ -224,18 +226,9 @@ func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.F
 	c := ranked[0]
 	box := c.Box
 	f := doc.Field{Name: spec.Name, Value: c.Value, Raw: c.Raw, Unit: c.Unit, Type: spec.Type, Page: c.Page + 1, Box: &box,
-		Source: doc.FromOCR, Method: c.Method, Checks: []string{page.FoundOnPage}}
+		Source: doc.FromOCR, Method: c.Method}
 	if c.Page < len(r.page.Layout.Pages) {
 		f.Page, f.Source = r.page.PageNumber(c.Page), layout.SourceOf(r.page.Layout.Pages[c.Page])
-	}
-	if page.IsSpellCorrected(c) {
-		f.Checks = []string{"spelling"} // what stands on the page is Raw
-	}
-	if c.Recalled {
-		f.Checks = append(f.Checks, lesson.FromVendor) // as it was confirmed before
-	}
-	if c.Method == party.Domestic || c.Method == page.Derived || r.readsOtherwise(f, c) {
-		f.Checks = []string{page.Derived} // what stands on the page only lets it be inferred
 	}
 	if spec.Type == doc.Money {
 		f.Currency = cmp.Or(c.Currency, r.page.Hints.Currency)
@@ -249,10 +242,32 @@ func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.F
 	}
 	if sum {
 		f.Method = "sum"
-		f.Checks = append(f.Checks, "sum")
 	}
 	f.Confidence = value.RoundConfidence(confidence(c.Score, next, sum))
+	r.recordReading(&f, c)
+	if sum {
+		accept.Check(&f, check.Sum, true)
+	}
 	return f
+}
+
+// recordReading records how the value of f relates to the printed text of its candidate c.
+func (r *reader) recordReading(f *doc.Field, c page.Scored) {
+	switch {
+	case c.Method == party.Domestic || c.Method == page.Derived:
+		accept.Record(f, accept.Inferred)
+		return
+	case r.readsOtherwise(*f, c):
+		accept.Record(f, accept.Ambiguous)
+		return
+	case page.IsSpellCorrected(c):
+		accept.Check(f, "spelling", true) // Raw holds what is printed
+	default:
+		accept.Check(f, accept.FoundOnPage, true)
+	}
+	if c.Recalled {
+		accept.Check(f, lesson.FromVendor, true)
+	}
 }
 
 // settled is the confidence from which a picture settles what the text layer of a page says wrongly.
@@ -325,9 +340,10 @@ func (r *reader) withCurrency(t doc.Type, fs []lesson.Prediction) []lesson.Predi
 		if rw, s, ok := r.signOf(r.page.Hints.Currency); ok {
 			box := rw.BoxOf(s)
 			f.Raw, f.Page, f.Box, f.Source = rw.TextOf(s), r.page.Layout.Pages[rw.Page].Number, &box, layout.SourceOf(r.page.Layout.Pages[rw.Page])
-			f.Checks = []string{page.FoundOnPage}
 			if r.page.Hints.Money == value.Guessed && len(value.CurrenciesForSign(f.Raw)) > 0 {
-				f.Checks = []string{page.Derived} // the sign is that of several currencies
+				accept.Record(&f, accept.Ambiguous) // the sign is that of several currencies
+			} else {
+				accept.Check(&f, accept.FoundOnPage, true)
 			}
 		}
 		fs = append(fs, lesson.Prediction{Field: f, View: slices.Repeat([]float32{trees.Missing}, len(lesson.SureColumns))})

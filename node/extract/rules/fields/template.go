@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/page"
@@ -17,7 +18,7 @@ import (
 //   - the page confirms it by the rules, and the template does not contradict it.
 
 // ByTemplate is the extraction method of a value that a layout template read.
-const ByTemplate = "template"
+const ByTemplate = accept.MethodTemplate
 
 // Confidence in a value that a template read.
 const (
@@ -88,9 +89,9 @@ func (r *reader) applyLayout(t doc.Type, fs []doc.Field, reading *template.Readi
 	}
 	for i, f := range fs {
 		if isTotal(r.specOf(f)) && r.isInvoice() && r.match.HasNewPhrase() {
-			fs[i] = withFailedCheck(f, lesson.NewPaymentPhrase)
+			fs[i] = withEvidence(f, accept.NewPaymentPhrase)
 		} else if reading != nil && f.Name == reading.UnusualDue && slices.Contains(f.Checks, lesson.FromTemplate) {
-			fs[i] = withFailedCheck(f, lesson.UnusualAmountDue)
+			fs[i] = withEvidence(f, accept.UnusualAmountDue)
 		}
 	}
 	return fs
@@ -107,14 +108,7 @@ func (r *reader) combine(spec doc.FieldSpec, old doc.Field, reading *template.Re
 		if old.Method == BySupplier {
 			return withChecks(old, lesson.FromTemplate)
 		}
-		old.Method, old.Value = ByTemplate, v.Value
-		if old.Model != "" { // a model's confidence is calibrated, and stays subject to the threshold for new suppliers
-			return withChecks(old, lesson.FromTemplate)
-		}
-		if v.Certain {
-			old.Confidence = max(old.Confidence, certainTemplateConfidence)
-		}
-		return withChecks(old, lesson.FromTemplate, lesson.FromVendor)
+		return withTemplateAgreement(old, v)
 	}
 	wrong := old.Value != "" && (r.match.IsRejected(spec, old.Value) || r.match.RepeatsError(spec, old.Value, r.page.Hints))
 	if r.match.Supplier == "" && old.Model != "" && reading != nil && (len(reading.Doubts) > 0 || !v.Certain || !wrong) {
@@ -123,21 +117,49 @@ func (r *reader) combine(spec doc.FieldSpec, old doc.Field, reading *template.Re
 	switch {
 	case v.Value != "" && !r.match.IsRejected(spec, v.Value) && (wrong || !r.rulesPrevail(spec, old, v, reading)):
 		f := r.templateField(spec, v, old)
+		if f.Box != nil {
+			f = withChecks(f, accept.FoundOnPage)
+		} else {
+			f = withEvidence(f, accept.Inferred)
+		}
+		f = propose(old, withChecks(f, lesson.FromTemplate, lesson.FromVendor))
 		objects := isConfirmed(old) && len(old.FailedChecks) == 0 || old.Value != "" && v.Box.Empty() && spec.Type == doc.Money
 		if objects && !wrong && !isSenderName(spec) && !differsByRounding(f, old) {
-			f = withFailedCheck(f, lesson.TemplateDisagrees)
+			f = withEvidence(f, accept.TemplateDisagrees)
 		}
 		return f
 	case wrong && reading != nil && reading.Source.Lacks(spec.Name):
 		return doc.Field{}
 	case wrong && isSenderName(spec) && r.match.Supplier != "":
-		return r.confirmedName(spec, old)
+		return propose(old, r.confirmedName(spec, old))
 	case wrong && spec.Type == doc.IBAN:
 		return r.confirmedAccount(spec, old)
 	case wrong:
-		return withFailedCheck(old, lesson.CorrectedBefore)
+		return withEvidence(old, accept.CorrectedBefore)
+	case v.Value != "" && old.Value != "":
+		accept.RecordValue(&old, accept.TemplateYields, v.Value, templateConfidence(v))
 	}
 	return old
+}
+
+// withTemplateAgreement returns the rules' field f with the evidence that the template read the same value v.
+func withTemplateAgreement(f doc.Field, v template.Value) doc.Field {
+	confidence := 0.0
+	if v.Certain && f.Model == "" {
+		confidence = certainTemplateConfidence
+	}
+	accept.RecordValue(&f, accept.TemplateAgrees, v.Value, confidence)
+	if f.Method = ByTemplate; f.Model != "" {
+		return f // a model's confidence is calibrated, and stays subject to the threshold for new suppliers
+	}
+	return withChecks(f, lesson.FromVendor)
+}
+
+func templateConfidence(v template.Value) float64 {
+	if v.Certain {
+		return certainTemplateConfidence
+	}
+	return doubtfulTemplateConfidence
 }
 
 // rulesPrevail reports whether the rules' value old is kept although the template read v. A name from the supplier
@@ -163,13 +185,10 @@ func differsByRounding(f, old doc.Field) bool {
 
 // templateField returns the field for a value that the template read. The rules' value old becomes an alternative.
 func (r *reader) templateField(spec doc.FieldSpec, v template.Value, old doc.Field) doc.Field {
-	f := doc.Field{Name: spec.Name, Value: v.Value, Raw: v.Raw, Type: spec.Type, Unit: old.Unit, Confidence: doubtfulTemplateConfidence,
-		Source: layout.SourceOf(r.page.Layout.Pages[v.Page]), Method: ByTemplate, Checks: []string{page.Derived, lesson.FromTemplate, lesson.FromVendor}}
+	f := doc.Field{Name: spec.Name, Value: v.Value, Raw: v.Raw, Type: spec.Type, Unit: old.Unit, Confidence: templateConfidence(v),
+		Source: layout.SourceOf(r.page.Layout.Pages[v.Page]), Method: ByTemplate}
 	if !v.Box.Empty() {
-		f.Page, f.Box, f.Checks[0] = r.page.PageNumber(v.Page), &v.Box, page.FoundOnPage
-	}
-	if v.Certain {
-		f.Confidence = certainTemplateConfidence
+		f.Page, f.Box = r.page.PageNumber(v.Page), &v.Box
 	}
 	if spec.Type == doc.Money {
 		f.Currency = r.page.Hints.Currency
@@ -184,9 +203,9 @@ func (r *reader) templateField(spec doc.FieldSpec, v template.Value, old doc.Fie
 // serves documents that no template reads, such as scans.
 func (r *reader) confirmedName(spec doc.FieldSpec, old doc.Field) doc.Field {
 	f := r.templateField(spec, template.Value{Value: r.match.Supplier, Certain: r.match.Certain}, old)
-	f.Raw, f.Page, f.Box, f.Checks = old.Raw, old.Page, old.Box, []string{page.Derived, lesson.FromVendor}
-	if r.match.Certain {
-		f = withChecks(f, page.Proven)
+	f.Raw, f.Page, f.Box = old.Raw, old.Page, old.Box
+	if f = withChecks(withEvidence(f, accept.Inferred), lesson.FromVendor); r.match.Certain {
+		f = withEvidence(f, accept.KnownName)
 	}
 	return f
 }
@@ -198,12 +217,12 @@ func (r *reader) confirmedAccount(spec doc.FieldSpec, old doc.Field) doc.Field {
 		if places := r.page.Places(doc.IBAN, s.Value(spec.Name)); len(places) > 0 && places[0].Value != old.Value {
 			f := r.page.NewCell(spec, places[0], doubtfulTemplateConfidence, ByTemplate)
 			if f = withChecks(f, page.FoundOnPage); r.ibanConfirmed(f.Value) {
-				f = withChecks(f, page.Proven)
+				f = withEvidence(f, accept.PayeeAccount)
 			}
-			return f
+			return propose(old, f)
 		}
 	}
-	return withFailedCheck(old, lesson.CorrectedBefore)
+	return withEvidence(old, accept.CorrectedBefore)
 }
 
 // recheckAmounts repeats the arithmetic checks after a template has read the amounts. If it changed an amount, the
@@ -226,7 +245,7 @@ func recheckAmounts(t doc.Type, fs []doc.Field, reading *template.Reading, chang
 			check.ResetSumChecks(fs[i : i+1])
 		}
 		if changed {
-			fs[i].Checks = slices.DeleteFunc(fs[i].Checks, func(c string) bool { return c == page.Proven })
+			accept.Withdraw(&fs[i], accept.Proven)
 		}
 		if balanced {
 			fs[i] = withChecks(fs[i], check.Sum)
@@ -247,7 +266,7 @@ func vouch(t doc.Type, fs []doc.Field, reading *template.Reading) {
 	}
 	for i, f := range fs {
 		if slices.Contains(t.Needed, f.Name) && reading.Values[f.Name].Certain && slices.Contains(f.Checks, lesson.FromTemplate) && len(f.FailedChecks) == 0 {
-			fs[i] = withChecks(f, page.Proven)
+			accept.Record(&fs[i], accept.TemplateVouches)
 		}
 	}
 }
@@ -258,22 +277,4 @@ func fieldNamed(fs []doc.Field, name string) doc.Field {
 		return fs[i]
 	}
 	return doc.Field{}
-}
-
-// withChecks returns f with the named checks recorded as passed.
-func withChecks(f doc.Field, names ...string) doc.Field {
-	for _, name := range names {
-		if !slices.Contains(f.Checks, name) {
-			f.Checks = append(slices.Clip(f.Checks), name)
-		}
-	}
-	return f
-}
-
-// withFailedCheck returns f with a failed check, and no longer confirmed.
-func withFailedCheck(f doc.Field, name string) doc.Field {
-	f.FailedChecks = append(slices.Clip(f.FailedChecks), name)
-	f.Checks = slices.DeleteFunc(slices.Clone(f.Checks), func(c string) bool { return c == page.Proven })
-	f.Confidence = min(f.Confidence, page.MinScore)
-	return f
 }

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -168,23 +168,9 @@ func (s *Statement) field(spec doc.FieldSpec, v string, at ...place) doc.Field {
 func confirm(fs []doc.Field) {
 	for i := range fs {
 		if f := &fs[i]; f.Type == doc.Money || f.Type == doc.Table {
-			f.Confidence, f.Checks = confirmedConfidence, append(f.Checks, page.Proven)
+			accept.RecordFigure(f, accept.BalanceConfirmed, confirmedConfidence)
 			for _, row := range f.Rows {
 				confirm(row)
-			}
-		}
-	}
-}
-
-// AcceptAmounts accepts the amounts in the rows of each accepted table of transactions among fs.
-func AcceptAmounts(fs []doc.Field) {
-	for _, f := range fs {
-		if f.Method != method || !f.Accepted {
-			continue
-		}
-		for _, row := range f.Rows {
-			for i := range row {
-				row[i].Accepted = slices.Contains(row[i].Checks, page.Proven)
 			}
 		}
 	}

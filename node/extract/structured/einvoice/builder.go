@@ -8,6 +8,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
@@ -56,15 +57,15 @@ func (b *builder) field(name string, t doc.FieldType, raw string) (doc.Field, bo
 	f.Value, ok = canonical(t, raw, b.places())
 	switch {
 	case t == doc.IBAN && ok:
-		f.Checks = append(f.Checks, "check-digits")
+		accept.Check(&f, "check-digits", true)
 	case t == doc.IBAN:
 		f.Type = doc.Identifier // an account number, but no IBAN
-		f.FailedChecks = append(f.FailedChecks, "check-digits")
+		accept.Check(&f, "check-digits", false)
 	case !ok:
-		f.FailedChecks = append(f.FailedChecks, "format")
+		accept.Check(&f, "format", false)
 	}
 	if b.guessed && strings.ContainsAny(raw, ambiguous) {
-		f.FailedChecks = append(f.FailedChecks, "code-page")
+		accept.Check(&f, "code-page", false)
 	}
 	if inMoney(name, t) {
 		f.Currency = b.currency

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
@@ -62,16 +63,8 @@ func (b *builder) sum(check string, got, want *big.Rat, names ...string) {
 	}
 	for _, name := range names {
 		if f := b.find(name); f != nil {
-			note(f, check, holds)
+			accept.Check(f, check, holds)
 		}
-	}
-}
-
-func note(f *doc.Field, check string, holds bool) {
-	if holds {
-		f.Checks = append(f.Checks, check)
-	} else {
-		f.FailedChecks = append(f.FailedChecks, check)
 	}
 }
 
@@ -114,7 +107,7 @@ func checkRow(row []doc.Field, name, check string, computed, allowed *big.Rat) {
 		return
 	}
 	diff := new(big.Rat).Sub(computed, stated)
-	note(cellOf(row, name), check, diff.Abs(diff).Cmp(allowed.Abs(allowed)) <= 0)
+	accept.Check(cellOf(row, name), check, diff.Abs(diff).Cmp(allowed.Abs(allowed)) <= 0)
 }
 
 func (b *builder) find(name string) *doc.Field { return cellOf(b.fields, name) }

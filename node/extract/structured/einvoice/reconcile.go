@@ -4,10 +4,11 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-const checkFound = "found-on-page"
+const checkFound = accept.FoundOnPage
 
 // Reconcile looks every value of an e-invoice up on the pages that came with
 // it. The fields it gives are those it got, in the same order; a value that
@@ -51,7 +52,8 @@ func (x *pageIndex) place(f *doc.Field, amount bool, band doc.Box) bool {
 	}
 	for _, way := range ways {
 		if at, ok := find(way, band); ok {
-			f.Page, f.Box, f.Checks = x.number, &at, append(slices.Clone(f.Checks), checkFound)
+			f.Page, f.Box = x.number, &at
+			accept.Check(f, checkFound, true)
 			return true
 		}
 	}

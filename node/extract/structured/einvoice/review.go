@@ -3,6 +3,7 @@ package einvoice
 import (
 	"fmt"
 
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
@@ -40,7 +41,7 @@ func (b *builder) applyReviewRules(rules []reviewRule, n *markup.Node) {
 		}
 		b.warnings = append(b.warnings, rule.warning)
 		if number := b.find("invoice_number"); number != nil {
-			number.Confidence = ambiguousConfidence
+			accept.RecordFigure(number, accept.Incomplete, ambiguousConfidence)
 		}
 	}
 }

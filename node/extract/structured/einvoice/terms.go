@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/decode/markup"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
@@ -51,7 +52,7 @@ func (b *builder) addDueDate(terms []paymentTerm) {
 	}
 	if issued := b.find("invoice_date"); issued != nil && last.discount && last.days > 0 {
 		if from, err := time.Parse(time.DateOnly, issued.Value); err == nil && from.AddDate(0, 0, last.days).Format(time.DateOnly) == f.Value {
-			f.Confidence = ambiguousConfidence
+			accept.RecordFigure(&f, accept.Incomplete, ambiguousConfidence)
 		}
 	}
 	b.fields = append(b.fields, f)
@@ -71,7 +72,7 @@ func (b *builder) addInstalments(dates []string) bool {
 		return false
 	}
 	f, _ := b.field("due_date", doc.Date, valid[0])
-	f.Confidence = ambiguousConfidence
+	accept.RecordFigure(&f, accept.Incomplete, ambiguousConfidence)
 	b.fields = append(b.fields, f)
 	b.warnings = append(b.warnings, fmt.Sprintf(instalmentsWarning, len(valid), valid[len(valid)-1]))
 	return true

@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // Read finds the zone on pages and gives its fields: document_type, country,
@@ -153,10 +154,8 @@ func (z *zone) fields() []doc.Field {
 	}
 	add(doc.Field{Name: "mrz_format", Type: doc.Identifier, Value: z.layout.name, Confidence: z.sure(0, sureUnchecked)}, span{0, 0, z.layout.width})
 	whole := doc.Field{Name: "mrz", Type: doc.Text, Value: strings.Join(z.lines, "\n"), Raw: strings.Join(z.raw, "\n"), Confidence: z.sure(0, sureWhole)}
-	if z.composite {
-		whole.Checks = []string{"composite-check-digit"}
-	} else if len(z.layout.composite) > 0 {
-		whole.FailedChecks = []string{"composite-check-digit"}
+	if whole.Source = doc.FromMRZ; z.composite || len(z.layout.composite) > 0 {
+		accept.Check(&whole, "composite-check-digit", z.composite)
 	}
 	add(whole, span{0, 0, z.layout.width})
 	box := out[len(out)-1].Box
@@ -174,7 +173,7 @@ func (z *zone) field(p part) doc.Field {
 		}
 	}
 	raw := z.raw[p.line][p.from:p.to]
-	f := doc.Field{Name: p.name, Type: doc.Identifier, Raw: strings.TrimRight(raw, "<"), Value: bare(z.lines[p.line][p.from:p.to])}
+	f := doc.Field{Name: p.name, Type: doc.Identifier, Source: doc.FromMRZ, Raw: strings.TrimRight(raw, "<"), Value: bare(z.lines[p.line][p.from:p.to])}
 	c, isChecked := z.checks[p.name]
 	switch {
 	case isChecked:
@@ -186,11 +185,7 @@ func (z *zone) field(p part) doc.Field {
 		if z.edited[p.line] && !p.date {
 			f.Confidence = min(f.Confidence, sureAmbiguous) // another edit could make the digit hold as well
 		}
-		if c.ok {
-			f.Checks = []string{"check-digit"}
-		} else {
-			f.FailedChecks = []string{"check-digit"}
-		}
+		accept.Check(&f, accept.CheckDigit, c.ok)
 		for _, o := range c.others[:min(len(c.others), 3)] {
 			f.Alternatives = append(f.Alternatives, doc.Alternative{Value: bare(o), Confidence: f.Confidence / float64(len(c.others)+1)})
 		}
@@ -205,7 +200,8 @@ func (z *zone) field(p part) doc.Field {
 		f.Value, f.Confidence = code, z.sure(p.line, sureCode(ok))
 		z.put(p.line, p.from, fit(code, p.to-p.from))
 	case z.composite:
-		f.Confidence, f.Checks = sureFormed, []string{"composite-check-digit"}
+		f.Confidence = sureFormed
+		accept.Check(&f, "composite-check-digit", true)
 	default:
 		f.Confidence = z.sure(p.line, sureFree)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // Fields reads what the codes of one page mean: the SEPA credit transfer of an
@@ -67,12 +68,9 @@ func (r *reading) add(name string, kind doc.FieldType, value string) *doc.Field 
 }
 
 func check(f *doc.Field, name string, holds bool) {
-	if holds {
-		f.Checks = append(f.Checks, name)
-		return
+	if accept.Check(f, name, holds); !holds {
+		accept.RecordFigure(f, accept.Incomplete, inDoubt)
 	}
-	f.FailedChecks = append(f.FailedChecks, name)
-	f.Confidence = inDoubt
 }
 
 // amount adds what is to be paid: the amount due, which most often is the

@@ -1,0 +1,68 @@
+package doc
+
+import (
+	"math/big"
+	"slices"
+)
+
+// ColumnsAddingUpTo returns the names of the table's columns whose sum is one of the given amounts. Such a column
+// shows that no row is missing or spurious. It returns nil if the table or one of its cells failed a check.
+func (f Field) ColumnsAddingUpTo(amounts []string) []string {
+	if f.Type != Table || len(f.Rows) == 0 || len(amounts) == 0 || hasFailedCheck(f) {
+		return nil
+	}
+	var columns []string
+	for _, first := range f.Rows[0] {
+		if sum, ok := columnSum(f.Rows, first.Name); ok && slices.Contains(amounts, sum) {
+			columns = append(columns, first.Name)
+		}
+	}
+	return columns
+}
+
+// hasFailedCheck reports whether a check failed on a table or on any of its cells.
+func hasFailedCheck(table Field) bool {
+	failed := func(f Field) bool { return len(f.FailedChecks) > 0 }
+	return failed(table) || slices.ContainsFunc(table.Rows, func(row []Field) bool { return slices.ContainsFunc(row, failed) })
+}
+
+// columnSum returns the total of a column of amounts. It returns false if a row has no amount in the column, or if
+// the total is zero, which would match any other zero.
+func columnSum(rows [][]Field, column string) (string, bool) {
+	sum := new(big.Rat)
+	for _, row := range rows {
+		i := slices.IndexFunc(row, func(f Field) bool { return f.Name == column && f.Type == Money })
+		if i < 0 {
+			return "", false
+		}
+		n, ok := new(big.Rat).SetString(row[i].Value)
+		if !ok {
+			return "", false
+		}
+		sum.Add(sum, n)
+	}
+	return sum.FloatString(2), sum.Sign() != 0
+}
+
+// AcceptTables marks the tables among fs that add up to an accepted amount as accepted, with the cells of that
+// column. It does nothing if t.Needed is empty.
+//
+// Deprecated: Recto applies this rule, with all others, in package node/extract/accept.
+func (t Type) AcceptTables(fs []Field) {
+	var amounts []string
+	for _, f := range fs {
+		if len(t.Needed) > 0 && f.Type == Money && f.Accepted {
+			amounts = append(amounts, f.Value)
+		}
+	}
+	for i, table := range fs {
+		if columns := table.ColumnsAddingUpTo(amounts); !table.Accepted && columns != nil {
+			fs[i].Accepted = true
+			for _, row := range table.Rows {
+				for k := range row {
+					row[k].Accepted = row[k].Accepted || slices.Contains(columns, row[k].Name)
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,78 @@
+package e2e_test
+
+import (
+	"go/ast"
+	"go/types"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/extract/accept"
+)
+
+// derivedMembers are the members of doc.Field that package accept derives from evidence, and the evidence itself.
+var derivedMembers = []string{"Accepted", "Passed", "Checks", "FailedChecks", "Evidence", "DecidedBy"}
+
+// otherWrites lists the assignments to such a name that do not decide about a field, by file.
+var otherWrites = map[string][]string{
+	"node/doc/table.go":         {"fs[i].Accepted", "row[k].Accepted"}, // the deprecated AcceptTables, which Recto does not call
+	"node/api/reviewui/view.go": {"f.FailedChecks"},                    // hides a harmless mismatch in a copy for display
+	// These are members of other types.
+	"node/api/doctypes/form.go": {"t.Checks"},
+	"node/learn/curve.go":       {"step.Accepted"},
+	"node/learn/eval/score.go":  {"m.Accepted"},
+	"node/llm/fill/accuracy.go": {"out.Accepted"},
+}
+
+func TestOnlyPackageAcceptDecidesAboutValues(t *testing.T) {
+	t.Parallel()
+	for _, s := range sources(t) {
+		if s.test || s.pkg == "node/extract/accept" {
+			continue
+		}
+		ast.Inspect(s.file, func(n ast.Node) bool {
+			for _, write := range derivedWrites(n) {
+				if !slices.Contains(otherWrites[s.path], write) {
+					t.Errorf("%s writes %s; record evidence and call accept.Decide instead", s.fset.Position(n.Pos()), write)
+				}
+			}
+			return true
+		})
+	}
+}
+
+// derivedWrites returns the derived members that n assigns, initialises in a field or takes the address of.
+func derivedWrites(n ast.Node) (writes []string) {
+	var targets []ast.Expr
+	switch n := n.(type) {
+	case *ast.AssignStmt:
+		targets = n.Lhs
+	case *ast.UnaryExpr:
+		if n.Op.String() == "&" {
+			targets = []ast.Expr{n.X}
+		}
+	case *ast.CallExpr:
+		if strings.HasSuffix(types.ExprString(n.Fun), ".AcceptTables") {
+			return []string{"Accepted through AcceptTables"}
+		}
+	case *ast.CompositeLit:
+		if n.Type == nil || strings.TrimLeft(types.ExprString(n.Type), "[]") != "doc.Field" {
+			return nil
+		}
+		ast.Inspect(n, func(inner ast.Node) bool {
+			if pair, ok := inner.(*ast.KeyValueExpr); ok && slices.Contains(derivedMembers, types.ExprString(pair.Key)) {
+				writes = append(writes, "doc.Field."+types.ExprString(pair.Key))
+			}
+			return true
+		})
+	}
+	for _, target := range targets {
+		if element, ok := target.(*ast.IndexExpr); ok {
+			target = element.X
+		}
+		if member, ok := target.(*ast.SelectorExpr); ok && slices.Contains(derivedMembers, member.Sel.Name) {
+			writes = append(writes, types.ExprString(member))
+		}
+	}
+	return writes
+}

@@ -1,0 +1,99 @@
+package accept
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// precedence lists the readers from the weakest to the strongest. The strongest reader that proposes a value is
+// chosen, and its latest proposal if it makes several. A reader with a reason to yield only suggests its value.
+var precedence = []doc.EvidenceSource{
+	doc.ByRules, doc.BySupplierList, doc.ByTemplate, doc.ByModel, doc.ByExactSource, doc.ByReviewer,
+}
+
+// Rule is one row of the acceptance policy.
+type Rule struct {
+	Code    string `json:"code"`
+	Accepts bool   `json:"accepts"`
+	Text    string `json:"text"`
+
+	applies func(*subject) bool
+}
+
+// MinExactConfidence is the confidence from which a value from an exact source is accepted.
+const MinExactConfidence = 0.99
+
+// minZoneConfidence is the same for a value without a check digit in a valid machine-readable zone. Clearly read
+// names reach it.
+const minZoneConfidence = 0.9
+
+// ruleApproved is the rule that accepts a value although nothing has verified it, which doc.Field.Passed records.
+const ruleApproved = "approved"
+
+// policy decides whether the chosen value of a field is accepted. The first rule that applies decides.
+var policy = []Rule{
+	{"new-account", false, "The bank account is not on file for the supplier, and nobody has confirmed it since.",
+		func(s *subject) bool { return s.has(NewAccount) }},
+	{"reviewed", true, "A reviewer entered or checked the value.",
+		func(s *subject) bool { return s.has(Reviewed) || s.has(TableReviewed) }},
+	{ruleApproved, true, "The document was approved as a whole. Nobody checked this value.",
+		func(s *subject) bool { return s.has(Approved) }},
+	{"kept", true, "The value was already accepted, and a reviewer who corrected other values left it unchanged.",
+		func(s *subject) bool { return s.has(Kept) }},
+	{"failed-check", false, "The value failed a check.",
+		func(s *subject) bool { return len(s.failed) > 0 }},
+	{"confirmed-account", true, "The bank account was in question and is now confirmed.",
+		func(s *subject) bool { return s.has(AccountConfirmed) }},
+	{"validated-model", true, "A language model that meets the accuracy target read the value, and a second source confirms it.",
+		func(s *subject) bool { return s.has(ModelConfirms) || s.has(ModelConfirmed) }},
+	{"usual-value", true, "Reviews show that your documents reliably have this currency or country.",
+		func(s *subject) bool { return s.has(UsualValue) }},
+	{"objection", false, "The page is unreliable, a language model casts doubt on the value, or an earlier release did not accept it.",
+		func(s *subject) bool {
+			return s.has(UnreliablePage) || s.has(ModelDisputes) || s.has(storedUnverified) ||
+				s.has(ModelTableUntrusted) || s.table != nil && s.table.has(ModelTableUntrusted)
+		}},
+	{"exact-source", true, "The value comes from e-invoice data, a barcode or a machine-readable zone, with a confidence of at least 99 %.",
+		func(s *subject) bool { return isExact(s.field.Source) && s.confidence >= MinExactConfidence }},
+	{"valid-zone", true, "All check digits of the machine-readable zone are valid, and the value has a confidence of at least 90 %.",
+		func(s *subject) bool {
+			covered := s.field.Name != "mrz" || len(s.checks) > 0 // visas lack the digit that covers the zone's free text
+			return s.automatic && s.validZone && s.field.Source == doc.FromMRZ && s.confidence >= minZoneConfidence && covered
+		}},
+	{"cross-checked", true, "The page, the supplier list or a template confirms the value, and its type allows automatic approval.",
+		func(s *subject) bool {
+			return s.automatic && s.passed(Proven) && (s.table == nil || s.table.field.Accepted)
+		}},
+	{"above-threshold", true, "The value is printed on the page, and its confidence reaches the threshold for the accuracy target.",
+		func(s *subject) bool { return s.has(Threshold) && s.passed(FoundOnPage) && s.confidence >= s.threshold }},
+	{"heading", true, "The value is the kind of document that the heading names.",
+		func(s *subject) bool { return s.has(Heading) }},
+	{"table-sum", true, "A column of the table adds up to an accepted amount. This accepts the table and that column.",
+		func(s *subject) bool { return s.addsUp && (s.table == nil || s.table.field.Accepted) }},
+	{"confirmed-cells", true, "A language model read the table, and the page or a second reader confirms the cell, or all cells.",
+		func(s *subject) bool { return s.has(CellConfirmed) || s.has(AllCellsConfirmed) }},
+	{"stored", true, "The value was accepted when it was stored. Table cells and results of earlier releases have no evidence.",
+		func(s *subject) bool { return s.has(storedAccepted) }},
+	{"unconfirmed", false, "Nothing confirms the value, and its confidence alone is not enough.",
+		func(*subject) bool { return true }},
+}
+
+// isExact reports whether a source yields values without interpretation. A form field does not: anybody can type
+// anything into it.
+func isExact(source doc.Source) bool {
+	return source == doc.FromXML || source == doc.FromMRZ || source == doc.FromBarcode
+}
+
+// Policy returns the rules in the order in which they are tried.
+func Policy() []Rule { return slices.Clone(policy) }
+
+// Precedence returns the readers from the weakest to the strongest.
+func Precedence() []doc.EvidenceSource { return slices.Clone(precedence) }
+
+func findRule(code string) (Rule, bool) {
+	if i := slices.IndexFunc(policy, func(r Rule) bool { return r.Code == code }); i >= 0 {
+		return policy[i], true
+	}
+	return Rule{}, false
+}

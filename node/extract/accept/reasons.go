@@ -1,0 +1,193 @@
+package accept
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// The names in doc.Field.Checks and FailedChecks that the policy or a reason refers to. Record other checks by their
+// names; see Check.
+const (
+	FoundOnPage    = "found-on-page" // the value is printed as it is
+	Derived        = "derived"       // the value is only inferred from what is printed
+	Proven         = "proven"        // independent evidence confirms the value
+	Sum            = "sum"
+	Product        = "product"
+	CheckDigit     = "check-digit"
+	AccountChanged = "account-changed"
+)
+
+// arithmeticChecks divide the odds that a value is correct by failedOdds when they fail. Halving the confidence would
+// be far too harsh: of 23 receipt totals whose sum check failed, all were correct.
+var arithmeticChecks = []string{"iban", "vat", "pattern", Sum, Product}
+
+const failedOdds = 4
+
+// unverifiedOdds is the factor by which the odds of an unverified value are lower than a built-in model estimates.
+// The models are calibrated on all values together, but a value that no cross-check confirms is wrong more often.
+// The factor was fitted on real invoices that the models were not trained on; see docs/benchmarks.md.
+const unverifiedOdds = 0.37
+
+// maxRefutedConfidence is the most that remains of the confidence in a value that confirmed documents contradict.
+const maxRefutedConfidence = 0.2
+
+// Reason is a kind of evidence.
+type Reason struct {
+	Code   string
+	By     doc.EvidenceSource
+	Effect doc.Effect
+	Text   string
+
+	check      string   // the public check that the value passes, or fails if Effect is to contradict
+	voids      []string // passed checks and reasons that no longer count
+	clears     string   // a failed check that no longer counts
+	confidence func(a *assessment, figure float64)
+}
+
+// Cross-checks. Each gives the value the check Proven.
+var (
+	TotalConfirmed    = proof("total-confirmed", doc.ByCheck, "Other amounts on the page confirm the total.")
+	AmountConfirmed   = proof("amount-confirmed", doc.ByCheck, "The amount is consistent with the other amounts.")
+	CurrencyConfirmed = proof("currency-confirmed", doc.ByCheck, "The page or the usual currency confirms the currency.")
+	PayeeAccount      = proof("payee-account", doc.ByCheck, "The account is on file for the supplier, or is the only one to pay to.")
+	DateConfirmed     = proof("date-confirmed", doc.ByCheck, "The date is unambiguous, and no other date competes with it.")
+	NumberConfirmed   = proof("number-confirmed", doc.ByCheck, "A label or a second occurrence confirms the number.")
+	SellerConfirmed   = proof("seller-confirmed", doc.ByCheck, "Other details on the page confirm the seller's name.")
+	BalanceConfirmed  = proof("balance-confirmed", doc.ByCheck, "The transactions add up from the opening to the closing balance.")
+	KnownSupplier     = proof("known-supplier", doc.BySupplierList, "An identifier on the page belongs to this supplier.")
+	KnownAccount      = proof("known-account", doc.BySupplierList, "The account is on file for the supplier.")
+	KnownName         = proof("known-name", doc.ByTemplate, "A reviewer confirmed this name for the same supplier.")
+	TemplateVouches   = proof("template-vouches", doc.ByTemplate, "The document matches the supplier's confirmed documents.")
+)
+
+// Doubts about how a value was read. Each replaces the checks FoundOnPage and Proven by Derived.
+var (
+	Inferred       = doubt("inferred", "The value is inferred from the page, and not printed as such.")
+	Ambiguous      = doubt("ambiguous", "The printed text could also mean another value.")
+	WeakContext    = doubt("weak-context", "The value is printed, but may belong to another field.")
+	OnlyPayee      = doubt("only-payee", "Only a payment code supports the value, and its payee need not be the seller.")
+	UnreliablePage = doubt("unreliable-page", "The page is in an unsupported script or holds several receipts.")
+)
+
+// Other evidence from the page and from exact sources.
+var (
+	Heading = define(Reason{Code: "heading", By: doc.ByRules, Effect: doc.EffectSupports,
+		Text: "The heading names this kind of document."})
+	SumExplained = define(Reason{Code: "sum-explained", By: doc.ByCheck, Effect: doc.EffectSupports, check: Sum, clears: Sum,
+		Text: "The page explains the difference in the sum, for example by rounding."})
+	Incomplete = define(Reason{Code: "incomplete", By: doc.ByCheck, Effect: doc.EffectDoubts, confidence: atMostFigure,
+		Text: "The source allows another reading, or calls for a review."})
+	UnrelatedCode = define(Reason{Code: "unrelated-code", By: doc.ByCheck, Effect: doc.EffectDoubts, confidence: atMostFigure,
+		Text: "The page does not confirm this part of the payment code."})
+	PageOutweighs = define(Reason{Code: "page-outweighs", By: doc.ByExactSource, Effect: doc.EffectSuggests,
+		Text: "A payment code states the amount to pay, but the page confirms the total."})
+	CompletedByPage = define(Reason{Code: "completed-by-page", By: doc.ByRules, Effect: doc.EffectAmends,
+		Text: "The printed text completes the value in the machine-readable zone."})
+)
+
+// Evidence from the supplier's confirmed documents and from the supplier list.
+var (
+	TemplateAgrees = define(Reason{Code: "template-agrees", By: doc.ByTemplate, Effect: doc.EffectAmends, check: "template",
+		confidence: atLeastFigure, Text: "The template reads the same value."})
+	TemplateYields = define(Reason{Code: "template-yields", By: doc.ByTemplate, Effect: doc.EffectSuggests,
+		Text: "The template reads another value, but is less reliable here."})
+	TemplateDisagrees = refutation("template-disagrees", "The page confirms another value than the template reads.")
+	CorrectedBefore   = refutation("corrected-before", "A reviewer has already corrected this value for the supplier.")
+	NewPaymentPhrase  = refutation("new-payment-phrase", "Unlike the supplier's other documents, this one mentions a payment or credit.")
+	UnusualAmountDue  = refutation("unusual-amount-due", "The amount due relates to the total differently than it did before.")
+
+	NewAccount = define(Reason{Code: "new-account", By: doc.BySupplierList, Effect: doc.EffectContradicts, check: AccountChanged,
+		voids: []string{Proven}, Text: "The account is not on file for the supplier, or is your own."})
+	AccountConfirmed = define(Reason{Code: "account-confirmed", By: doc.BySupplierList, Effect: doc.EffectSupports,
+		clears: AccountChanged, voids: []string{"new-account"}, Text: "The account is no longer in question."})
+)
+
+// Evidence from language models.
+var (
+	ModelAgrees = define(Reason{Code: "model-agreement", By: doc.ByModel, Effect: doc.EffectSupports, check: doc.CheckModelAgrees,
+		Text: "A language model read the same value."})
+	ModelYields = define(Reason{Code: "model-yields", By: doc.ByModel, Effect: doc.EffectSuggests,
+		Text: "A language model read another value, but reviews have not shown it to be more reliable."})
+	ModelDisputes = define(Reason{Code: "model-disputes", By: doc.ByModel, Effect: doc.EffectDoubts,
+		voids: []string{"model-confirms", "model-confirmed", "usual-value"}, Text: "A language model read a different value on the page."})
+	ModelConfirms = define(Reason{Code: "model-confirms", By: doc.ByModel, Effect: doc.EffectSupports, confidence: raisedByModel,
+		Text: "A language model that meets the accuracy target confirms the value."})
+	ModelConfirmed = define(Reason{Code: "model-confirmed", By: doc.ByModel, Effect: doc.EffectSupports, confidence: atLeastFigure,
+		Text: "The language model meets the accuracy target, and a second source or check digits confirm its value."})
+	CellConfirmed = define(Reason{Code: "cell-confirmed", By: doc.ByCheck, Effect: doc.EffectSupports, confidence: atLeastFigure,
+		Text: "The page's arithmetic or a second reader confirms the cell."})
+	AllCellsConfirmed = define(Reason{Code: "all-cells-confirmed", By: doc.ByCheck, Effect: doc.EffectSupports,
+		Text: "All cells are confirmed, and no row is missing."})
+	ModelTableUntrusted = define(Reason{Code: "model-table-untrusted", By: doc.ByCheck, Effect: doc.EffectDoubts,
+		Text: "The language model is not validated, or its table includes a total or an amount from a sentence."})
+)
+
+// Evidence from reviewers. A reviewer's decision also covers an account that was in question until then.
+var (
+	Reviewed = define(Reason{Code: "reviewed", By: doc.ByReviewer, Effect: doc.EffectSupports, voids: []string{"new-account"},
+		confidence: certain, Text: "A reviewer entered or confirmed the value."})
+	TableReviewed = define(Reason{Code: "table-reviewed", By: doc.ByReviewer, Effect: doc.EffectSupports,
+		Text: "A reviewer checked the table."})
+	Approved = define(Reason{Code: "document-approved", By: doc.ByReviewer, Effect: doc.EffectSupports, voids: []string{"new-account"},
+		Text: "The document was approved with this value."})
+	Kept = define(Reason{Code: "kept", By: doc.ByReviewer, Effect: doc.EffectSupports,
+		Text: "A reviewer corrected other values and left this accepted value unchanged."})
+)
+
+// Evidence from the statistics of reviews.
+var (
+	Scored = define(Reason{Code: "field-model", By: doc.ByCalibration, Effect: doc.EffectEstimates, confidence: estimated,
+		Text: "The field model estimates the confidence."})
+	Threshold = define(Reason{Code: "threshold", By: doc.ByCalibration, Effect: doc.EffectEstimates, confidence: setThreshold,
+		Text: "The accuracy target requires this confidence."})
+	Recalibrated = define(Reason{Code: "recalibrated", By: doc.ByCalibration, Effect: doc.EffectEstimates, confidence: replaced,
+		Text: "Your reviews adjust the confidence."})
+	Unverified = define(Reason{Code: "unverified", By: doc.ByCalibration, Effect: doc.EffectEstimates, confidence: discounted,
+		Text: "Unconfirmed values are wrong more often, which lowers the confidence."})
+	UsualValue = define(Reason{Code: "usual-value", By: doc.ByCalibration, Effect: doc.EffectSupports, check: "usual",
+		Text: "Nearly all of your documents have this value."})
+)
+
+// The outcome of a decision whose evidence was not stored; see stored.go.
+var (
+	storedAccepted = define(Reason{Code: "stored-accepted", By: doc.ByStoredResult, Effect: doc.EffectSupports,
+		Text: "The value was accepted when it was stored."})
+	storedUnverified = define(Reason{Code: "stored-unverified", By: doc.ByStoredResult, Effect: doc.EffectDoubts,
+		Text: "The value was unverified when it was stored."})
+)
+
+var (
+	reasons       []*Reason
+	reasonsByCode = map[string]*Reason{}
+)
+
+func define(r Reason) *Reason {
+	reasons, reasonsByCode[r.Code] = append(reasons, &r), &r
+	return &r
+}
+
+func proof(code string, by doc.EvidenceSource, text string) *Reason {
+	return define(Reason{Code: code, By: by, Effect: doc.EffectSupports, Text: text, check: Proven, confidence: atLeastFigure})
+}
+
+func doubt(code, text string) *Reason {
+	return define(Reason{Code: code, By: doc.ByCheck, Effect: doc.EffectDoubts, Text: text, check: Derived, voids: []string{FoundOnPage, Proven}})
+}
+
+// refutation defines a failed check, named by its code, that also voids the cross-checks and limits the confidence.
+func refutation(code, text string) *Reason {
+	return define(Reason{Code: code, By: doc.ByTemplate, Effect: doc.EffectContradicts, Text: text, check: code, voids: []string{Proven},
+		confidence: func(a *assessment, _ float64) { atMostFigure(a, maxRefutedConfidence) }})
+}
+
+// Reasons returns all reasons.
+func Reasons() []*Reason { return slices.Clone(reasons) }
+
+// reasonOf returns the reason of e, or nil if e is a proposal or the outcome of a named check.
+func reasonOf(e doc.Evidence) *Reason {
+	if r := reasonsByCode[e.Reason]; r != nil && r.By == e.By && r.Effect == e.Effect {
+		return r
+	}
+	return nil
+}

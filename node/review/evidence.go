@@ -1,0 +1,62 @@
+package review
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+)
+
+// markReviewed records that a reviewer entered or confirmed f, including its cells.
+func markReviewed(f *doc.Field) {
+	accept.Record(f, accept.Reviewed)
+	accept.ForCells(f, markReviewed)
+}
+
+// markTableReviewed records that a reviewer looked through the table f.
+func markTableReviewed(f *doc.Field) {
+	accept.Record(f, accept.TableReviewed)
+	accept.ForCells(f, markTableReviewed)
+}
+
+// markApproved records that f and its cells were approved with their document. A value that is already accepted
+// does not need the approval, and remains verified.
+func markApproved(f *doc.Field) {
+	if !f.Accepted {
+		accept.Record(f, accept.Approved)
+	}
+	accept.ForCells(f, markApproved)
+}
+
+// recheck returns fs with the checks repeated after a correction. A field whose sum check has the same outcome as
+// before gains no evidence.
+func recheck(t doc.Type, fs []doc.Field) []doc.Field {
+	out := slices.Clone(fs)
+	check.ResetSumChecks(out)
+	out = check.Fields(t, out)
+	recordTableSums(t, out)
+	for i, f := range fs {
+		if sameElements(f.Checks, out[i].Checks) && sameElements(f.FailedChecks, out[i].FailedChecks) {
+			f.Rows = out[i].Rows
+			out[i] = f
+		}
+	}
+	return out
+}
+
+func sameElements(a, b []string) bool {
+	return len(a) == len(b) && !slices.ContainsFunc(a, func(s string) bool { return !slices.Contains(b, s) })
+}
+
+// decideValues derives the acceptance of fs after a review. A review withdraws no acceptance: the reviewer saw the sums,
+// and chose which values to correct.
+func decideValues(t doc.Type, fs []doc.Field) []doc.Field {
+	fs = slices.Clone(fs)
+	for i, f := range accept.Decide(t, fs) {
+		if fs[i].Accepted && !f.Accepted {
+			accept.Record(&fs[i], accept.Kept)
+		}
+	}
+	return accept.Decide(t, fs)
+}
