@@ -34,10 +34,10 @@ func (l *Learner) Reviewed(_ context.Context, before, now doc.Record, t doc.Type
 		delete(old.verdicts, now.ID)
 		old.stale = true
 	}
-	l.updateKnowledge(t.Name, s)
+	s.updateKnowledge()
 	l.wakeUp()
 	learned.Labels = slices.DeleteFunc(learned.Labels, func(x lesson.LearnedLabel) bool {
-		_, used := s.known.WordingOf(x.Field)[x.Field][value.Squash(x.Label)]
+		_, used := s.uncalibrated.WordingOf(x.Field)[x.Field][value.Squash(x.Label)]
 		return !used || isValue(now, x.Label) // its scorer has labels of its own
 	})
 	return learned
@@ -101,7 +101,7 @@ func (l *Learner) TakenBack(before doc.Record) {
 	s := l.stateOf(before.Review.Type)
 	delete(s.verdicts, before.ID)
 	s.stale = true
-	l.updateKnowledge(before.Review.Type, s)
+	s.updateKnowledge()
 	l.wakeUp()
 }
 
@@ -115,8 +115,8 @@ func (l *Learner) Forget(before doc.Record) {
 	defer l.mu.Unlock()
 	s := l.stateOf(before.Review.Type)
 	delete(s.verdicts, before.ID)
-	s.stale, s.asked = true, true
-	l.updateKnowledge(before.Review.Type, s)
+	s.stale, s.asked, l.erased = true, true, true
+	s.updateKnowledge()
 	l.wakeUp()
 }
 

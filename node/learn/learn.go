@@ -73,6 +73,11 @@ type Learner struct {
 	mu       sync.Mutex
 	types    map[string]*typeState // by type name
 	caughtUp bool                  // the reviews there were at the start are known
+	erased   bool                  // a reviewed document was erased, so the next rebuild must not wait
+
+	rebuilding  bool         // catchUp is running; guarded by mu
+	late        []lateReview // the reviews since catchUp began; guarded by mu
+	pausedUntil time.Time    // the end of the pause between rebuilds
 
 	reviewing sync.Map   // documents that are reviewed or erased on this member right now, by ID
 	writing   sync.Mutex // one change of models and targets at a time
@@ -93,7 +98,9 @@ type typeState struct {
 	memory   *remembered
 	stored   storedMemory
 	verdicts map[doc.ID][]verdict
-	known    lesson.Knowledge // of all this
+
+	uncalibrated lesson.Knowledge // only the model and the memory; see knowledgeOf
+	calibration  calibration
 
 	training doc.Training
 	leftOut  int       // documents of the training under way that cannot be read
@@ -135,7 +142,7 @@ func (l *Learner) stateOf(name string) *typeState {
 		s = &typeState{live: l.cfg.Shipped[name], memory: &remembered{}, verdicts: map[doc.ID][]verdict{}}
 		s.training.State = "idle"
 		l.types[name] = s
-		l.updateKnowledge(name, s)
+		s.updateKnowledge()
 	}
 	return s
 }
@@ -173,7 +180,7 @@ func (l *Learner) Knowledge() map[string]lesson.Knowledge {
 	defer l.mu.Unlock()
 	out := make(map[string]lesson.Knowledge, len(l.types))
 	for name, s := range l.types {
-		out[name] = s.known
+		out[name] = l.knowledgeOf(name, s)
 	}
 	return out
 }
@@ -184,7 +191,7 @@ func (l *Learner) Knowledge() map[string]lesson.Knowledge {
 func (l *Learner) With(ctx context.Context, typeName, model string, remember bool) (lesson.Knowledge, error) {
 	l.mu.Lock()
 	s := l.stateOf(typeName)
-	k := s.known
+	k := l.knowledgeOf(typeName, s)
 	l.mu.Unlock()
 	switch model {
 	case doc.AsLive, "":
@@ -313,7 +320,7 @@ func (l *Learner) activate(ctx context.Context, typeName, hex, by, why string) e
 	l.mu.Lock()
 	s := l.stateOf(typeName)
 	s.live, s.warning = m, ""
-	l.updateKnowledge(typeName, s)
+	s.updateKnowledge()
 	l.mu.Unlock()
 	l.cfg.Changed()
 	return nil

@@ -59,7 +59,7 @@ func (l *Learner) load(ctx context.Context, name string) {
 		s.stored = storedMemory{memory, memory.key}
 	}
 	s.live, s.warning, s.memory, s.retry, s.stale = live, warning, memory, retry, true
-	l.updateKnowledge(name, s)
+	s.updateKnowledge()
 }
 
 // reload retries the types that failed to load because the object store was unavailable, and reports whether any

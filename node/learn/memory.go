@@ -83,7 +83,12 @@ func (l *Learner) remember(r doc.Record, t doc.Type, reading doc.Reading) lesson
 	next := have.next()
 	next.Revision = t.Revision()
 	learned := next.learn(r, t, reading)
-	l.swap(t.Name, s, next)
+	l.swap(s, next)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.rebuilding {
+		l.late = append(l.late, lateReview{r, t, reading, have, next})
+	}
 	return learned
 }
 
@@ -99,10 +104,10 @@ func (m *remembered) learn(r doc.Record, t doc.Type, reading doc.Reading) (learn
 }
 
 // swap puts a memory in the place of another, and has it stored. The caller holds recalling.
-func (l *Learner) swap(name string, s *typeState, next *remembered) {
+func (l *Learner) swap(s *typeState, next *remembered) {
 	l.mu.Lock()
 	s.memory = next
-	l.updateKnowledge(name, s)
+	s.updateKnowledge()
 	l.mu.Unlock()
 	select {
 	case l.unstored <- struct{}{}:
@@ -257,6 +262,8 @@ func (l *Learner) catchUp(ctx context.Context) error {
 	if !behind {
 		return nil
 	}
+	l.recordLateReviews(true)
+	defer l.recordLateReviews(false)
 	byType := map[string][]doc.Record{}
 	had := l.memories() // before looking, so that a review in between is not taken for one too much
 	err := l.cfg.Documents.Reviewed(ctx, func(r doc.Record) error {
@@ -334,7 +341,7 @@ func (l *Learner) catchUpType(ctx context.Context, name string, have *remembered
 		have = s.memory
 	}
 	l.recount(name, s, reviewed)
-	l.updateKnowledge(name, s)
+	s.updateKnowledge()
 	l.mu.Unlock()
 	if !stale {
 		return nil
@@ -373,17 +380,7 @@ func (l *Learner) catchUpType(ctx context.Context, name string, have *remembered
 		next.Documents[missing[i].ID] = missing[i].Review.At
 	}
 	next.Revision = t.Revision()
-	l.recalling.Lock()
-	defer l.recalling.Unlock()
-	l.mu.Lock()
-	changed := s.memory != have
-	s.stale = s.stale || changed // a review came meanwhile: once more
-	l.mu.Unlock()
-	if changed {
-		l.wakeUp()
-		return nil
-	}
-	l.swap(name, s, next)
+	l.replaceMemory(s, have, next)
 	return nil
 }
 

@@ -41,7 +41,7 @@ func (l *Learner) Said(typeName, field string) []doc.FieldFeedback {
 // the recognised text of one of its documents, which has type t. It returns 0 for an unknown supplier.
 func (l *Learner) ReviewedCount(t doc.Type, words doc.Reading) int {
 	l.mu.Lock()
-	memory := l.stateOf(t.Name).known.Memory
+	memory := l.stateOf(t.Name).uncalibrated.Memory
 	l.mu.Unlock()
 	if v := memory.VendorOf(lesson.New(words, t)); v != nil {
 		return v.Seen

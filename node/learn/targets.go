@@ -53,15 +53,6 @@ func (l *Learner) targetsOf(typeName string) doc.Targets {
 	return t
 }
 
-// updateKnowledge makes what documents of a type are read with. The caller holds mu.
-func (l *Learner) updateKnowledge(typeName string, s *typeState) {
-	s.known = lesson.Knowledge{Model: s.live}
-	if s.memory != nil && s.memory.Memory != nil && s.memory.Memory.Templates.Len() > 0 {
-		s.known.Memory = s.memory.Memory
-	}
-	l.applyReviews(typeName, &s.known, s.verdicts)
-}
-
 // applyReviews sets how sure the model of k is on this site, and from which confidence on
 // its fields are accepted.
 func (l *Learner) applyReviews(typeName string, k *lesson.Knowledge, vs map[doc.ID][]verdict) {
@@ -269,7 +260,7 @@ func (l *Learner) PutTargets(ctx context.Context, t doc.Type, targets doc.Target
 		return doc.TargetReport{}, err
 	}
 	l.mu.Lock()
-	l.updateKnowledge(t.Name, l.stateOf(t.Name))
+	l.stateOf(t.Name).updateKnowledge()
 	l.mu.Unlock()
 	return l.Targets(t), nil
 }

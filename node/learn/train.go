@@ -24,7 +24,7 @@ func (l *Learner) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		wait := retryPause
 		away := l.reload(ctx)
-		if err := l.catchUp(ctx); err != nil {
+		if postponed, err := l.catchUpIfDue(ctx, time.Now()); err != nil {
 			if ctx.Err() == nil {
 				l.log.Warn("cannot compare what was learned with the reviews; retrying in a minute", "error", err)
 			}
@@ -40,6 +40,9 @@ func (l *Learner) run(ctx context.Context) {
 			}
 			if away {
 				wait = min(wait, retryPause)
+			}
+			if postponed > 0 {
+				wait = min(wait, postponed)
 			}
 		}
 		timer := time.NewTimer(wait)

@@ -3,6 +3,7 @@ package trust
 import (
 	"math"
 	"sort"
+	"sync"
 )
 
 // ClopperPearson gives the upper bound of a share of which wrong of n were seen:
@@ -35,11 +36,26 @@ func needed(wrong int, share, delta float64) int {
 	if share <= 0 {
 		return math.MaxInt32
 	}
+	key := neededKey{wrong, share, delta}
+	if n, ok := neededCache.Load(key); ok {
+		return n.(int)
+	}
 	high := wrong + 1
 	for high < math.MaxInt32/2 && ClopperPearson(wrong, high, delta) > share {
 		high *= 2
 	}
-	return sort.Search(high, func(n int) bool { return n > wrong && ClopperPearson(wrong, n, delta) <= share })
+	n := sort.Search(high, func(n int) bool { return n > wrong && ClopperPearson(wrong, n, delta) <= share })
+	neededCache.Store(key, n)
+	return n
+}
+
+// neededCache holds the results of needed, which every promise requests again. It grows by at most maxSpare+1 entries
+// for each distinct target.
+var neededCache sync.Map
+
+type neededKey struct {
+	wrong        int
+	share, delta float64
 }
 
 // betaQuantile gives x with P(Beta(a, b) <= x) = p, by halving: it is asked
