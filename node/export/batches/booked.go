@@ -20,6 +20,7 @@ type bookings struct {
 // bookedInvoice is a document that an earlier batch contains, or in whose place it contains a correction.
 type bookedInvoice struct {
 	id       doc.ID
+	hashes   identity.Identity
 	distinct []doc.ID
 	// replaced is set if a correction was booked instead.
 	replaced bool
@@ -36,7 +37,7 @@ func (b *bookings) add(ctx context.Context, m member, r doc.Record) error {
 	}
 	b.index.Add(len(b.invoices), current.Hashes)
 	b.invoices = append(b.invoices, bookedInvoice{
-		id: m.ID, distinct: current.Distinct, replaced: m.Fingerprint == "",
+		id: m.ID, hashes: current.Hashes, distinct: current.Distinct, replaced: m.Fingerprint == "",
 		visible: r.State == doc.StateDone && (m.Fingerprint == "" || m.hasValuesOf(r)),
 	})
 	return nil
@@ -103,7 +104,8 @@ func (b *bookings) findOriginal(ctx context.Context, c candidate) (doc.ID, error
 }
 
 // distinctFrom returns the documents that a reviewer found to differ from c. If the reviewer was shown a copy or a
-// part of a booked invoice, the answer also applies to that invoice.
+// part of a booked invoice, the answer also applies to that invoice. Only the whole number identifies such a copy:
+// without it, the reviewer could not see that c repeats the booked number, and the copy may be a third invoice.
 func (b *bookings) distinctFrom(ctx context.Context, c candidate) (map[doc.ID]bool, error) {
 	if len(c.identity.Distinct) == 0 {
 		return nil, nil
@@ -118,6 +120,9 @@ func (b *bookings) distinctFrom(ctx context.Context, c candidate) (map[doc.ID]bo
 		if err != nil {
 			return nil, err
 		}
+		if r.Result.Facts().Number == "" {
+			continue
+		}
 		shown, err := b.newCandidate(ctx, r)
 		if err != nil {
 			return nil, err
@@ -126,7 +131,7 @@ func (b *bookings) distinctFrom(ctx context.Context, c candidate) (map[doc.ID]bo
 			continue // it may itself differ from the invoices that it matches
 		}
 		for i := range b.index.Strong(shown.probe) {
-			if other := b.invoices[i]; !slices.Contains(other.distinct, id) {
+			if other := b.invoices[i]; shown.probe.MatchesExactly(other.hashes) && !slices.Contains(other.distinct, id) {
 				distinct[other.id] = true
 			}
 		}

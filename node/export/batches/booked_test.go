@@ -179,6 +179,19 @@ func TestReviewersAnswers(t *testing.T) {
 		"copy of a replaced one":    {docs{rejected(a), answered(invoice("b", "3.00"), doc.TwinCorrection, "a")}, "a", docs{numbered("c")}, "c:original_exported"},
 		"other padding in a batch":  {nil, "", docs{a, numbered("b", "invoice_number=RE-2026-77")}, "a b:duplicate"},
 		"distinct within one batch": {nil, "", docs{a, answered(numbered("b"), doc.TwinAnother, "a")}, "a b"},
+		"answer about a copy without a number": {
+			docs{a}, "a", docs{numbered("b", "invoice_number="), answered(numbered("c"), doc.TwinAnother, "b")},
+			"b:original_exported c:original_exported",
+		},
+		"answer about a copy with a part of the number": {
+			docs{a}, "a", docs{numbered("b", "invoice_number=2026-77"), answered(numbered("c"), doc.TwinAnother, "b")},
+			"b:original_exported c:original_exported",
+		},
+		"no document has a number": {
+			docs{numbered("a", "invoice_number=")}, "a",
+			docs{numbered("b", "invoice_number="), answered(numbered("c", "invoice_number="), doc.TwinAnother, "b")},
+			"b:original_exported c:original_exported",
+		},
 		"replaced twice": {
 			docs{a}, "",
 			docs{rejected(a), answered(rejected(invoice("b", "2.00")), doc.TwinCorrection, "a"), answered(invoice("c", "3.00"), doc.TwinCorrection, "b")},
@@ -195,6 +208,17 @@ func TestReviewersAnswers(t *testing.T) {
 		f.docs.put(c.second...)
 		f.expectNext(name, c.want)
 	}
+}
+
+// A revision in which the number was not read must not make an invoice match all others with its date and total.
+func TestRevisionWithoutNumber(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, numbered("a"))
+	f.create(newCSV)
+	f.docs.put(numbered("a", "invoice_number="))
+	f.erase("a")
+	f.docs.put(numbered("b"), numbered("c", "invoice_number="), numbered("d", "invoice_number=RE-2026-0078"))
+	f.expectNext("erased without its number", "d b:original_exported c:original_exported")
 }
 
 func TestIdentitiesBelongToOneFormat(t *testing.T) {

@@ -138,6 +138,7 @@ func (x *identifier) update(ctx context.Context, m member, r doc.Record, stored 
 		}
 		hashes = identity.Union(hashes, earlier)
 	}
+	hashes = hashes.WithoutShortened(stored.Hashes)
 	return stored.merge(storedIdentity{hashes, identity.Answered(r, doc.TwinAnother)}), nil
 }
 

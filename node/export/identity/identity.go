@@ -56,6 +56,22 @@ func (id Identity) Strong() Identity {
 	return slices.DeleteFunc(slices.Clone(id), func(h Hash) bool { return h&weak != 0 })
 }
 
+// MatchesExactly reports whether id and other match strongly, and without omitting a part of either number.
+func (id Identity) MatchesExactly(other Identity) bool {
+	return slices.ContainsFunc(id, func(h Hash) bool {
+		return h&(weak|partialNumber) == 0 && (slices.Contains(other, h&^partialSupplier) ||
+			h&partialSupplier == 0 && slices.Contains(other, h|partialSupplier))
+	})
+}
+
+// WithoutShortened returns id without the hashes whose whole number is only a part of the number in complete, such as
+// no number at all. Those hashes would also match the other invoices of which the number is a part.
+func (id Identity) WithoutShortened(complete Identity) Identity {
+	return slices.DeleteFunc(slices.Clone(id), func(h Hash) bool {
+		return h&partialNumber == 0 && slices.Contains(complete, h|partialNumber)
+	})
+}
+
 // MarshalText implements encoding.TextMarshaler.
 func (id Identity) MarshalText() ([]byte, error) {
 	raw := make([]byte, 0, len(id)*hashSize)
