@@ -216,8 +216,12 @@ func (s *Service) syncParts(ctx context.Context, file doc.Record) error {
 		return err
 	}
 	var errs []error
-	for id, wanted := range parts {
-		errs = append(errs, s.syncPart(ctx, id, file, wanted))
+	for _, restore := range []bool{false, true} { // a restored part must not be a duplicate of a part that it replaces
+		for id, wanted := range parts {
+			if wanted == restore {
+				errs = append(errs, s.syncPart(ctx, id, file, wanted))
+			}
+		}
 	}
 	return errors.Join(errs...)
 }

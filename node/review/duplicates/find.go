@@ -36,7 +36,7 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 		if err != nil {
 			return nil, err
 		}
-		if other.State != doc.StateDone {
+		if other.State != doc.StateDone || isSplitFrom(r, other) || isSplitFrom(other, r) {
 			continue
 		}
 		p := invoiceFactsOf(other)
@@ -47,6 +47,10 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 	}
 	return dropReusedNumbers(own, out), nil
 }
+
+// isSplitFrom reports whether part came from a file that a reviewer has split or joined. The two are never
+// duplicates: one takes the place of the other, although the index shows both as done for a moment.
+func isSplitFrom(part, file doc.Record) bool { return part.Parent == file.ID && file.Cut != nil }
 
 // findSimilar returns the indexed invoices that share a number, or a date and total, with own. The index has no
 // series, so findSimilar looks up the number both with and without its series.

@@ -26,7 +26,8 @@ const replacedPrefix = "it was replaced by a correction: document "
 func replacedRejection(id doc.ID) *doc.Error { return ledger.Rejectionf(replacedPrefix+"%s", id) }
 
 // Answer records a reviewer's decision about a suspected duplicate: a duplicate is rejected, a correction replaces
-// the earlier invoice, and a different invoice is processed on its own. Errors: NotFound, Conflict, Invalid.
+// the earlier invoice, and a different invoice is processed on its own. An answer that names no document is about the
+// first suspected duplicate or, for a different invoice, about all of them. Errors: NotFound, Conflict, Invalid.
 func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.DuplicateResolution, by string) (doc.Record, error) {
 	r, replayed, err := ledger.LoadForUpdate(ctx, b.cfg.Records, id, answer.Revision, answer.Once)
 	if err != nil || replayed {
@@ -62,6 +63,11 @@ func (b *Service) Answer(ctx context.Context, id doc.ID, answer doc.DuplicateRes
 			return r, err
 		}
 	case doc.TwinAnother:
+		for _, t := range r.Twins {
+			if t.Answer == "" && answer.Of == "" {
+				next.Twins = withDuplicateAnswer(next.Twins, t.ID, answer.Answer, by)
+			}
+		}
 	default:
 		return r, doc.Errorf(doc.Invalid, "answer %q: use same, correction or another", answer.Answer)
 	}
@@ -89,13 +95,12 @@ func (b *Service) undoReplacement(ctx context.Context, replaced, correction doc.
 }
 
 // withDuplicateAnswer returns a copy of a document's suspected duplicates with a reviewer's answer recorded.
-// otherID identifies the suspected duplicate that the answer is about; it is added if missing. The answer
-// TwinAnother ("a different invoice") also applies to all other unanswered entries.
+// otherID identifies the suspected duplicate that the answer is about; it is added if missing.
 func withDuplicateAnswer(duplicates []doc.Duplicate, otherID doc.ID, answer doc.DuplicateDecision, reviewer string) []doc.Duplicate {
 	at, out, found := now(), slices.Clone(duplicates), false
 	for i := range out {
-		if found = found || out[i].ID == otherID; out[i].ID == otherID || out[i].Answer == "" && answer == doc.TwinAnother {
-			out[i].Answer, out[i].By, out[i].At = answer, reviewer, &at
+		if out[i].ID == otherID {
+			out[i].Answer, out[i].By, out[i].At, found = answer, reviewer, &at, true
 		}
 	}
 	if !found {

@@ -255,3 +255,42 @@ func TestFormerNoticeIsCheckedForDuplicates(t *testing.T) {
 		t.Errorf("a reminder that is reprocessed as an invoice is %s with reasons %v; want duplicate", got.State, got.ReviewReasons)
 	}
 }
+
+// After a split or a join, the index holds the file and its part as finished invoices for a moment.
+func TestPartIsNoDuplicateOfItsFile(t *testing.T) {
+	t.Parallel()
+	for _, cut := range []*doc.Cut{{By: "anna"}, nil} { // without a split, the part is an attachment
+		file, part := invoice(1, "Brise", "17", "2026-03-11", "5.00"), invoice(2, "Brise", "17", "2026-03-11", "5.00")
+		file.Cut, part.Parent = cut, file.ID
+		for _, order := range [][2]doc.Record{{file, part}, {part, file}} {
+			b, m := newService(ledgertest.NewCluster())
+			settle(t, b, m, order[0])
+			if got := settle(t, b, m, order[1]); got.HasReason(doc.ReasonDuplicate) != (cut == nil) {
+				t.Errorf("split %v: %s is %s with reasons %v", cut != nil, got.Name, got.State, got.ReviewReasons)
+			}
+		}
+	}
+}
+
+// A copy without a number resembles two invoices. That it differs from one says nothing about the other.
+func TestDifferentInvoiceAppliesToTheNamedDocument(t *testing.T) {
+	t.Parallel()
+	for _, named := range []bool{true, false} {
+		b, m := newService(ledgertest.NewCluster())
+		first := settle(t, b, m, invoice(1, "Brise", "17", "2026-03-11", "5.00"))
+		second := settle(t, b, m, invoice(2, "Brise", "28", "2026-03-11", "5.00"))
+		unnumbered := settle(t, b, m, invoice(3, "Brise", "", "2026-03-11", "5.00"))
+		if len(unnumbered.Twins) != 2 {
+			t.Fatalf("the suspected duplicates are %+v, want two", unnumbered.Twins)
+		}
+		answer, want := doc.DuplicateResolution{Answer: doc.TwinAnother}, doc.TwinAnother
+		if named {
+			answer.Of, want = first.ID, ""
+		}
+		got, err := b.Answer(t.Context(), unnumbered.ID, answer, "user:anna")
+		if err != nil || duplicateAnswer(got, first.ID) != doc.TwinAnother || duplicateAnswer(got, second.ID) != want ||
+			got.HasReason(doc.ReasonDuplicate) != named {
+			t.Errorf("named %v: error %v, reasons %v, answers %+v", named, err, got.ReviewReasons, got.Twins)
+		}
+	}
+}
