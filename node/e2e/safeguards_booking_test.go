@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"net/http"
 	"slices"
 	"strings"
@@ -21,6 +22,10 @@ type bookingRun struct {
 	// documents holds the uploaded files and their parts.
 	documents []doc.ID
 	uploads   int
+	// pages holds the invoice on each page of a document, or terms.
+	pages map[doc.ID][]int
+	// unnumbered holds the invoices of which a document has lacked the number.
+	unnumbered map[int]bool
 	// booked holds the batch of each invoice, by format.
 	booked map[doc.ExportFormat]map[int]int
 }
@@ -28,6 +33,7 @@ type bookingRun struct {
 const (
 	bookingInvoices = 3
 	bookingSteps    = 40
+	terms           = -1 // a page without an invoice
 	termsPage       = "BT /F 11 Tf 72 700 Td (Die Ware bleibt bis zur Zahlung unser Eigentum.) Tj ET\n"
 )
 
@@ -36,16 +42,19 @@ func (p *propertyRun) bookRandomly(clerk *actor) {
 	b := &bookingRun{
 		propertyRun: p, clerk: clerk, date: time.Date(2026, 1, 1+int(p.seed%300), 0, 0, 0, 0, time.UTC),
 		booked: map[doc.ExportFormat]map[int]int{doc.ExportCSV: {}, accounting.FormatDatev: {}},
+		pages:  map[doc.ID][]int{}, unnumbered: map[int]bool{},
 	}
 	formats := slices.Sorted(maps.Keys(b.booked))
-	b.deliver(b.page(0), termsPage)
-	b.deliver(b.page(1), b.page(2))
-	for range bookingSteps {
+	b.reseed(0)
+	b.deliver(0, terms)
+	b.deliver(1, 2)
+	for step := range bookingSteps {
+		b.reseed(1 + step)
 		switch n := p.random.IntN(20); {
 		case n < 3:
 			b.export(pick(p.random, formats...))
 		case n < 5:
-			b.deliver(b.page(p.random.IntN(bookingInvoices)), pick(p.random, termsPage, termsPage, b.page(p.random.IntN(bookingInvoices))))
+			b.deliver(p.random.IntN(bookingInvoices), pick(p.random, terms, terms, p.random.IntN(bookingInvoices)))
 		case n < 8:
 			b.approveAll()
 		default:
@@ -53,16 +62,24 @@ func (p *propertyRun) bookRandomly(clerk *actor) {
 		}
 	}
 	// Whatever has happened, an invoice that is delivered once more ends up in the books.
+	b.reseed(1 + bookingSteps)
 	for i := range bookingInvoices {
-		b.deliver(b.page(i))
+		b.deliver(i)
 	}
 	b.approveAll()
 	for _, format := range formats {
-		if b.export(format); len(b.booked[format]) != bookingInvoices {
+		for b.release(b.export(format), format) {
+			b.approveAll()
+		}
+		if len(b.booked[format]) != bookingInvoices {
 			p.fatalf("%s has booked only the invoices %v", format, b.booked[format])
 		}
 	}
 }
+
+// reseed gives a step its own random numbers. The step's action then depends neither on RECTO_STEPS nor on how many
+// numbers earlier steps drew, which varies with what the node has learned in the background.
+func (b *bookingRun) reseed(step int) { b.random = rand.New(rand.NewPCG(b.seed, 1+uint64(step))) }
 
 // spellings returns the number of invoice i with different padding and separators.
 func (b *bookingRun) spellings(i int) []string {
@@ -70,26 +87,46 @@ func (b *bookingRun) spellings(i int) []string {
 	return []string{fmt.Sprintf("BK-%d-%04d", b.seed, n), fmt.Sprintf("BK-%d-%d", b.seed, n), fmt.Sprintf("BK/%04d/%03d", b.seed, n)}
 }
 
-// invoiceOf returns the invoice that has the given number, or -1.
-func (b *bookingRun) invoiceOf(number string) int {
+// netOf returns the net total of invoice i. Two invoices share a total.
+func netOf(i int) int { return 300 + 100*(i%2) }
+
+// invoiceOf returns the invoice that a document stands for, or -1. If its number was not read, that is the first
+// invoice on its pages that has its total, as a clerk can see.
+func (b *bookingRun) invoiceOf(r doc.Record) int {
+	facts := r.Result.Facts()
 	for i := range bookingInvoices {
-		if slices.Contains(b.spellings(i), number) {
+		if slices.Contains(b.spellings(i), facts.Number) {
+			return i
+		}
+	}
+	for _, i := range b.pages[r.ID] {
+		if i != terms && facts.Gross == fmt.Sprintf("%d.00", netOf(i)*119/100) {
+			b.unnumbered[i] = true
 			return i
 		}
 	}
 	return -1
 }
 
-// page returns a page with invoice i, whose bytes differ from those of all other pages. Two invoices share a total.
-func (b *bookingRun) page(i int) string {
-	b.uploads++
-	v := testInvoice{number: pick(b.random, b.spellings(i)...), date: b.date.Format("02.01.2006"), net: 300 + 100*(i%2)}
-	return v.page() + strings.Repeat(" ", b.uploads) + "\n"
-}
-
-func (b *bookingRun) deliver(pages ...string) {
+// deliver uploads a file with a page for each invoice. The bytes of an invoice's page differ from those of all other
+// pages. Some invoices that are followed by terms lack their number, as in a bad scan.
+func (b *bookingRun) deliver(invoices ...int) {
+	var pages []string
+	for _, i := range invoices {
+		if i == terms {
+			pages = append(pages, fmt.Sprintf("%s%% seed %d\n", termsPage, b.seed)) // seeds share no part
+			continue
+		}
+		b.uploads++
+		v := testInvoice{number: pick(b.random, b.spellings(i)...), date: b.date.Format("02.01.2006"), net: netOf(i)}
+		if slices.Contains(invoices, terms) && b.random.IntN(4) == 0 {
+			v.number = ""
+		}
+		pages = append(pages, v.page()+strings.Repeat(" ", b.uploads)+"\n")
+	}
 	r := b.upload("delivery.pdf", pdfOfPages(pages...))
-	b.follow("upload", r.ID)
+	b.pages[r.ID] = invoices
+	b.follow(fmt.Sprint("upload ", invoices), r.ID)
 }
 
 // follow waits until a document and its parts are processed, and adds them to the run.
@@ -98,8 +135,21 @@ func (b *bookingRun) follow(what string, id doc.ID) {
 	if !slices.Contains(b.documents, id) {
 		b.documents = append(b.documents, id)
 	}
-	b.trace = append(b.trace, fmt.Sprintf("%s %s: %s %s %s %v %v", what, id, r.State, r.Kind(), r.Result.Facts().Number, r.ReviewReasons, r.Twins))
-	for _, part := range r.Children {
+	line := fmt.Sprintf("%s %.6s: %s %s %d %q", what, id, r.State, r.Kind(), b.invoiceOf(r), r.Result.Facts().Number)
+	for _, reason := range r.ReviewReasons {
+		if !strings.Contains(line, " "+string(reason.Code)) {
+			line += " " + string(reason.Code)
+		}
+	}
+	for _, t := range r.Twins {
+		line += fmt.Sprintf(" twin %.6s %v %s", t.ID, t.Signs, t.Answer)
+	}
+	b.trace = append(b.trace, line)
+	if slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer == "" && t.ID == r.Parent }) {
+		b.fatalf("%s is a suspected duplicate of its own file", id)
+	}
+	for i, part := range r.Children {
+		b.pages[part] = b.pages[id][i : i+1] // a file has at most two pages
 		b.follow("  part", part)
 	}
 }
@@ -124,7 +174,7 @@ func (b *bookingRun) change(id doc.ID) {
 		file = r.Parent
 	}
 	number := `{}`
-	if i := b.invoiceOf(r.Result.Facts().Number); i >= 0 {
+	if i := b.invoiceOf(r); i >= 0 {
 		number = fmt.Sprintf(`{"invoice_number":%q}`, pick(b.random, b.spellings(i)...))
 	}
 	otherType := fmt.Sprintf(`{"type":%q}`, pick(b.random, "invoice", "receipt"))
@@ -146,28 +196,32 @@ func (b *bookingRun) change(id doc.ID) {
 // approveAll approves the invoices that wait for review, and answers their duplicate questions truthfully.
 func (b *bookingRun) approveAll() {
 	for _, id := range slices.Clone(b.documents) {
-		for range 3 {
+		for range 6 { // each suspected duplicate needs its own answer
 			r := b.processed(id)
-			own := b.invoiceOf(r.Result.Facts().Number)
+			own := b.invoiceOf(r)
 			if r.State != doc.StateReview || r.Kind() != doc.TypeBooked || own < 0 {
 				break
 			}
 			open := slices.IndexFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer == "" })
-			if open < 0 || b.processed(r.Twins[open].ID).State != doc.StateDone {
+			var other doc.Record
+			if open >= 0 {
+				other = b.processed(r.Twins[open].ID)
+			}
+			if other.State != doc.StateDone || len(other.Children) > 0 { // no question, or one that is out of date
 				b.request("approve", id, "POST", "/review", `{"approve":true}`)
 				continue
 			}
 			answer := pick(b.random, doc.TwinSame, doc.TwinCorrection)
-			if b.invoiceOf(b.processed(r.Twins[open].ID).Result.Facts().Number) != own {
+			if b.invoiceOf(other) != own {
 				answer = doc.TwinAnother
 			}
-			b.request("answer", id, "POST", "/duplicates", fmt.Sprintf(`{"answer":%q}`, answer))
+			b.request("answer", id, "POST", "/duplicates", fmt.Sprintf(`{"answer":%q,"of":%q}`, answer, other.ID))
 		}
 	}
 }
 
-// export creates a batch, and fails if the batch books an invoice for the second time.
-func (b *bookingRun) export(format doc.ExportFormat) {
+// export creates a batch and returns what it left out. It fails if the batch books an invoice for the second time.
+func (b *bookingRun) export(format doc.ExportFormat) []accounting.Omission {
 	day := b.date.Format(time.DateOnly)
 	q, req := doc.Query{ByFacts: doc.ByFacts{IssuedFrom: day, IssuedTo: day}}, accounting.BatchRequest{Format: format}
 	if format == accounting.FormatDatev {
@@ -175,22 +229,46 @@ func (b *bookingRun) export(format doc.ExportFormat) {
 	}
 	preview, err := b.admin.PreviewBatch(b.t.Context(), q, req)
 	b.check(err)
-	b.trace = append(b.trace, fmt.Sprintf("%s batch: %v, left out: %v", format, preview.Invoices, preview.Omitted))
+	line := string(format) + " batch:"
+	for _, invoice := range preview.Invoices {
+		line += fmt.Sprintf(" %.6s %q,", invoice.ID, invoice.Number)
+	}
 	for _, o := range preview.Omitted {
 		b.effective["booking: left out as "+o.Reason]++
+		line += fmt.Sprintf(" not %.6s (%s %.6s),", o.ID, o.Reason, o.Original)
 	}
+	b.trace = append(b.trace, line)
 	if len(preview.Invoices) == 0 {
-		return
+		return preview.Omitted
 	}
 	batch, err := b.admin.CreateBatch(b.t.Context(), q, req)
 	b.check(err)
 	for _, invoice := range batch.Invoices {
-		i := b.invoiceOf(invoice.Number)
+		i := b.invoiceOf(b.processed(invoice.ID))
 		if first, again := b.booked[format][i]; again {
-			b.fatalf("%s is booked in the batches %d and %d", invoice.Number, first, batch.Number)
+			b.fatalf("invoice %d (%q) is booked in the batches %d and %d", i, invoice.Number, first, batch.Number)
 		}
 		if i >= 0 {
 			b.booked[format][i] = batch.Number
 		}
 	}
+	return batch.Omitted
+}
+
+// release marks one omitted invoice as a different invoice, as the preview offers, and reports whether it did. Recto
+// may need this help only where two invoices share date and total, and one of them has lacked its number.
+func (b *bookingRun) release(omitted []accounting.Omission, format doc.ExportFormat) bool {
+	for _, o := range slices.Backward(omitted) {
+		r := b.processed(o.ID)
+		i := b.invoiceOf(r)
+		_, booked := b.booked[format][i]
+		ambiguous := (i == 0 || i == 2) && (b.unnumbered[0] || b.unnumbered[2])
+		answered := slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.ID == o.Original && t.Answer != "" })
+		if o.Original != "" && ambiguous && !booked && !answered {
+			before := b.effective["booking: release"]
+			b.request("release", o.ID, "POST", "/duplicates", fmt.Sprintf(`{"answer":"another","of":%q}`, o.Original))
+			return b.effective["booking: release"] > before
+		}
+	}
+	return false
 }

@@ -87,11 +87,13 @@ type propertyRun struct {
 	archive         doc.ID
 	trace           []string
 	effective       map[string]int // how often each action changed something, and how many documents were finished
+	failure         string
 }
 
 func (p *propertyRun) fatalf(format string, args ...any) {
 	p.t.Helper()
-	p.t.Fatalf("seed %d: %s\n%s", p.seed, fmt.Sprintf(format, args...), strings.Join(p.trace, "\n"))
+	p.failure = fmt.Sprintf("seed %d: %s", p.seed, fmt.Sprintf(format, args...))
+	p.t.Fatalf("%s\n%s", p.failure, strings.Join(p.trace, "\n"))
 }
 
 // subjects uploads one invoice for each control, and fails unless that control holds the invoice.
@@ -217,7 +219,13 @@ func TestSafeguards_HoldUnderRandomActions(t *testing.T) {
 	seeds, first := envNumber("RECTO_SEEDS", 3), envNumber("RECTO_FIRST_SEED", 1)
 	const defaultSteps = 250
 	steps := envNumber("RECTO_STEPS", defaultSteps) // the requests of a seed before its bookings
-	p := &propertyRun{controlledSite: newControlledSite(t), effective: map[string]int{}}
+	p := &propertyRun{effective: map[string]int{}}
+	t.Cleanup(func() { // runs after the node has printed its log, for readers who see only the end of the output
+		if p.failure != "" {
+			t.Log(p.failure)
+		}
+	})
+	p.controlledSite = newControlledSite(t)
 	admin := p.key("admin", "")
 	anna, ben, olga := p.person(admin, "anna", "reviewer", ""), p.person(admin, "ben", "reviewer", ""), p.person(admin, "olga", "operator", "")
 	p.limited = []*actor{p.person(admin, "carla", "operator", "contract"), p.key("reviewer", "generic"), p.key("operator", "generic"), p.key("auditor", "contract")}
