@@ -108,16 +108,17 @@ func (l *Learner) TakenBack(before doc.Record) {
 // Forget takes back what an erased document taught: in the background memory is
 // made anew without it, and the type is trained again.
 func (l *Learner) Forget(before doc.Record) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.urgent = true // even without a review: memory may still hold one that was undone during the pause
+	l.wakeUp()
 	if before.Review == nil || before.Channel == sample.Channel {
 		return
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
 	s := l.stateOf(before.Review.Type)
 	delete(s.verdicts, before.ID)
-	s.stale, s.asked, l.erased = true, true, true
+	s.stale, s.asked = true, true
 	s.updateKnowledge()
-	l.wakeUp()
 }
 
 // followChoices takes up a model that another member made the live one.

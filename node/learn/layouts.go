@@ -164,5 +164,6 @@ func (l *Learner) markAllStale() {
 	for _, s := range l.types {
 		s.stale = true
 	}
+	l.urgent = true
 	l.wakeUp()
 }

@@ -73,7 +73,7 @@ type Learner struct {
 	mu       sync.Mutex
 	types    map[string]*typeState // by type name
 	caughtUp bool                  // the reviews there were at the start are known
-	erased   bool                  // a reviewed document was erased, so the next rebuild must not wait
+	urgent   bool                  // a document was erased or a layout forgotten, so the next rebuild must not wait
 
 	rebuilding  bool         // catchUp is running; guarded by mu
 	late        []lateReview // the reviews since catchUp began; guarded by mu

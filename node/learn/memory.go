@@ -366,6 +366,7 @@ func (l *Learner) catchUpType(ctx context.Context, name string, have *remembered
 	next := have.next()
 	if len(surplus) > 0 {
 		next, missing = (&remembered{}).next(), reviewed
+		defer l.pauseRebuilds(time.Now())
 	}
 	for i := len(missing) - 1; i >= 0; i-- { // in the order in which they came
 		if ctx.Err() != nil {

@@ -14,30 +14,24 @@ const (
 	maxRebuildPause    = time.Minute
 )
 
-// catchUpIfDue calls catchUp, unless the pause after the last call lasts and no reviewed document was erased. It
-// returns the rest of the pause if it has postponed work, and otherwise 0. Only run calls it.
+// pauseRebuilds starts or extends the pause after a rebuild that began at the given time.
+func (l *Learner) pauseRebuilds(began time.Time) {
+	if end := time.Now().Add(min(rebuildPauseFactor*time.Since(began), maxRebuildPause)); end.After(l.pausedUntil) {
+		l.pausedUntil = end
+	}
+}
+
+// catchUpIfDue calls catchUp, unless the pause after a rebuild lasts and nothing is urgent. It returns the rest of the
+// pause if it has postponed the call, and otherwise 0. Only run calls it.
 func (l *Learner) catchUpIfDue(ctx context.Context, now time.Time) (postponed time.Duration, err error) {
 	l.mu.Lock()
-	urgent, stale := l.erased || !l.caughtUp, false
-	for _, s := range l.types {
-		stale = stale || s.stale
-	}
-	l.erased = false
+	urgent := l.urgent
+	l.urgent = false
 	l.mu.Unlock()
-	switch {
-	case urgent:
-	case !stale:
-		return 0, nil
-	case now.Before(l.pausedUntil):
+	if !urgent && now.Before(l.pausedUntil) {
 		return l.pausedUntil.Sub(now), nil
 	}
-	began := time.Now()
-	if err := l.catchUp(ctx); err != nil {
-		l.pausedUntil = time.Time{}
-		return 0, err
-	}
-	l.pausedUntil = time.Now().Add(min(rebuildPauseFactor*time.Since(began), maxRebuildPause))
-	return 0, nil
+	return 0, l.catchUp(ctx)
 }
 
 // lateReview is a review that was added to the live memory while catchUp was building its replacement.

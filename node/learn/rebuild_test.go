@@ -65,7 +65,7 @@ func TestRebuild_KeepsAReviewThatArrivesMeanwhile(t *testing.T) {
 	expectRemembered(t, l, "after one rebuild", kept, late)
 }
 
-func TestRebuild_OnlyAnErasureEndsThePause(t *testing.T) {
+func TestRebuild_AnErasureEndsThePause(t *testing.T) {
 	t.Parallel()
 	s := newSite()
 	l := s.learner()
@@ -77,6 +77,7 @@ func TestRebuild_OnlyAnErasureEndsThePause(t *testing.T) {
 		}
 	}
 	start := time.Now()
+	s.removeReview(l, s.approveSlip(t, l, 3), doc.StateReview)
 	step(start, false)
 	s.removeReview(l, first, doc.StateReview)
 	step(start, true)
