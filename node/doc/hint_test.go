@@ -44,3 +44,25 @@ func TestTheManualKnowsEachHint(t *testing.T) {
 		}
 	}
 }
+
+func TestRoleOfHint(t *testing.T) {
+	for role := doc.RoleNone; role < doc.RoleOther; role++ {
+		if got := (doc.FieldSpec{Hint: role.Hint()}).Role(); got != role {
+			t.Errorf("the hint %q of role %d has role %d", role.Hint(), role, got)
+		}
+		if role.Party() != doc.PartyNone && doc.RoleOfPart(role.Party(), role.Part()) != role {
+			t.Errorf("the party and part of %q belong to another role", role.Hint())
+		}
+	}
+	for _, hint := range []string{"bottom", "seller", "seller phone", strings.Repeat("x", 100)} {
+		if role := doc.RoleOfHint(hint); role != doc.RoleOther || role.Party() != doc.PartyNone {
+			t.Errorf("%q has role %d, want RoleOther", hint, role)
+		}
+	}
+	if role := doc.RoleOfHint("buyer city"); role.Party() != doc.PartyBuyer || role.Part() != doc.PartCity {
+		t.Errorf("buyer city has party %d and part %d", role.Party(), role.Part())
+	}
+	if role := doc.RoleOfPart(doc.PartyNone, doc.PartNone); role != doc.RoleOther {
+		t.Errorf("no party and no part have role %d, want RoleOther", role)
+	}
+}

@@ -100,7 +100,7 @@ func validateFields(where string, specs []FieldSpec, tables bool) error {
 			return Errorf(Invalid, "%s: a table, its columns and a currency cannot be repeated: a table has rows already", at)
 		}
 		seen[f.Name] = true
-		if err := checkHint(f.Hint); err != nil {
+		if err := f.checkHint(); err != nil {
 			return Errorf(Invalid, "%s: %w", at, err)
 		}
 		if _, err := regexp.Compile(f.Pattern); err != nil {

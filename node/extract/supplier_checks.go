@@ -3,7 +3,6 @@ package extract
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
@@ -20,12 +19,15 @@ func senderFromFields(s *site.MasterData, t doc.Type, fs []doc.Field) party.Send
 	if s == nil {
 		return party.Sender{}
 	}
-	kinds := map[string]site.Kind{"seller vat": site.ByVAT, "seller name": site.ByName, "seller postcode": site.ByPostcode, "buyer vat": site.ByVAT, "buyer name": site.ByName}
+	kinds := map[doc.Role]site.Kind{
+		doc.RoleSellerVAT: site.ByVAT, doc.RoleSellerName: site.ByName, doc.RoleSellerPostcode: site.ByPostcode,
+		doc.RoleBuyerVAT: site.ByVAT, doc.RoleBuyerName: site.ByName,
+	}
 	var marks []site.Identifier
 	var sellerOurs, buyerOurs *site.Company
 	for _, f := range fs {
 		spec, _ := t.Field(f.Name)
-		k := kinds[spec.Hint]
+		k := kinds[spec.Role()]
 		switch {
 		case f.Type == doc.IBAN && f.Value != fieldOrZero(fs, debitedField).Value:
 			k = site.ByAccount
@@ -35,7 +37,7 @@ func senderFromFields(s *site.MasterData, t doc.Type, fs []doc.Field) party.Send
 		if k == "" || f.Value == "" {
 			continue
 		}
-		m := site.Identifier{Kind: k, Value: f.Value, Buyer: strings.HasPrefix(spec.Hint, "buyer"), Captioned: true}
+		m := site.Identifier{Kind: k, Value: f.Value, Buyer: spec.Role().Party() == doc.PartyBuyer, Captioned: true}
 		marks = append(marks, m)
 		if c := s.CompanyByIdentifier(m); c != nil && m.Buyer {
 			buyerOurs = c
@@ -68,7 +70,7 @@ func ApplyMasterData(t doc.Type, out *doc.Result, masterData *site.MasterData, s
 	}
 	name := sender.Supplier.Name
 	for _, f := range out.Fields {
-		if spec, _ := t.Field(f.Name); f.Type == doc.Name && (spec.Hint == "seller name" || spec.Hint == "top") {
+		if spec, _ := t.Field(f.Name); f.Type == doc.Name && (spec.Role() == doc.RoleSellerName || spec.Role() == doc.RoleLetterhead) {
 			name = f.Value // match the name in the document's facts
 		}
 	}

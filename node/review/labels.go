@@ -164,9 +164,9 @@ func canonical(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
 // else what stands at its head.
 func vendorOf(t doc.Type, labels map[string]string, reading doc.Reading) string {
 	for _, wanted := range []func(doc.FieldSpec) bool{
-		func(s doc.FieldSpec) bool { return s.Type == doc.VATID && strings.HasPrefix(s.Hint, "seller") },
+		func(s doc.FieldSpec) bool { return s.Type == doc.VATID && s.Role().Party() == doc.PartySeller },
 		func(s doc.FieldSpec) bool {
-			return s.Type == doc.Name && (s.Hint == "top" || strings.HasPrefix(s.Hint, "seller"))
+			return s.Type == doc.Name && (s.Role() == doc.RoleLetterhead || s.Role().Party() == doc.PartySeller)
 		},
 	} {
 		for _, s := range t.Fields {

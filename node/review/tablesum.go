@@ -18,15 +18,17 @@ type TableSum struct {
 	Exact   bool // no rounding difference is allowed
 }
 
-// invoiceSums lists the acceptable totals of an invoice's tables, by the table's hint. Line items may be net or
+// invoiceSums lists the acceptable totals of an invoice's tables, by the table's role. Line items may be net or
 // gross, and may come before the document's allowances and charges.
-var invoiceSums = map[string]struct {
+var invoiceSums = map[doc.Role]struct {
 	column        string
 	targets       []string
 	einvoiceCheck string // recorded on the total by the e-invoice reader
 }{
-	"items": {"line_total", []string{"net_total", "line_total", "net_total+allowance_total?-charge_total?", "gross_total", "gross_total+allowance_total?-charge_total?"}, "lines=line_total"},
-	"taxes": {"amount", []string{"tax_total"}, "taxes=tax_total"},
+	doc.RoleLineItems: {"line_total", []string{
+		"net_total", "line_total", "net_total+allowance_total?-charge_total?", "gross_total", "gross_total+allowance_total?-charge_total?",
+	}, "lines=line_total"},
+	doc.RoleTaxBreakdown: {"amount", []string{"tax_total"}, "taxes=tax_total"},
 }
 
 // TableSumOf returns what the table spec of type t must add up to, with the amounts in the result r. An equation in
@@ -52,7 +54,7 @@ func TableSumOf(t doc.Type, spec doc.FieldSpec, r doc.Result) (TableSum, bool) {
 			return TableSum{Column: strings.TrimPrefix(column.Field.Name, spec.Name+"."), Targets: [][]Term{terms}, Exact: true}, true
 		}
 	}
-	rule := invoiceSums[spec.Hint]
+	rule := invoiceSums[spec.Role()]
 	sum := TableSum{Column: rule.column}
 	for _, target := range rule.targets {
 		if terms := parseTerms(target); resolveTerms(terms, t, r) {
@@ -147,7 +149,7 @@ func recordTableSums(t doc.Type, fs []doc.Field) {
 			check.RecordSum(fs[i:i+1], holds)
 		}
 		for k := range fs {
-			accept.Withdraw(&fs[k], invoiceSums[spec.Hint].einvoiceCheck)
+			accept.Withdraw(&fs[k], invoiceSums[spec.Role()].einvoiceCheck)
 		}
 	}
 }

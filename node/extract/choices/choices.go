@@ -4,7 +4,6 @@ package choices
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/items"
@@ -50,32 +49,31 @@ func (r *Reader) Candidates(field int) []page.Scored {
 }
 
 // candidatesFor returns the ranked candidate values of a field, given its index and definition. The field's type
-// and hint select the search strategy; the default ranks values by the labels next to them.
+// and role select the search strategy; the default ranks values by the labels next to them.
 func (r *Reader) candidatesFor(field int, spec doc.FieldSpec) []page.Scored {
-	if spec.Type == doc.Table || spec.Type == doc.Currency && len(spec.Labels) == 0 || spec.Hint == "code" {
+	if spec.Type == doc.Table || spec.Type == doc.Currency && len(spec.Labels) == 0 || spec.Role() == doc.RoleBarcode {
 		return nil // found elsewhere: a table, the document's currency, a barcode
 	}
-	role, part, isParty := strings.Cut(spec.Hint, " ")
-	switch {
-	case isParty && (role == "seller" || role == "buyer"):
-		return r.Party.DetailCandidates(field, spec, role, part)
+	switch role := spec.Role(); {
+	case role.Party() != doc.PartyNone:
+		return r.Party.PartCandidates(field, spec, role.Party(), role.Part())
 	case forms.Handles(spec):
 		return forms.Reader{Page: r.Page}.Find(field, spec)
-	case spec.Hint == "prose":
+	case role == doc.RoleProse:
 		return r.prose.Find(field, spec)
-	case spec.Hint == "customer":
+	case role == doc.RoleCustomer:
 		return r.customerCandidates(field, spec)
-	case spec.Hint == "bank code":
+	case role == doc.RoleBankCode:
 		return r.Page.BankCodes(field, spec)
 	case spec.Type == doc.IBAN:
 		return r.Page.Accounts(field)
-	case spec.Hint == "payable":
+	case role == doc.RoleDueDate:
 		return r.rankDueDates(field, spec)
-	case spec.Hint == "payment":
+	case role == doc.RolePaymentMethod:
 		return r.Page.BestPerValue(append(r.Page.Rank(field), r.rankPaymentMethods(spec)...))
-	case spec.Hint == "document kind":
+	case role == doc.RoleDocumentKind:
 		return r.documentKindCandidates(field, spec)
-	case spec.Hint == "top" && (spec.Type == doc.Name || spec.Type == doc.Address):
+	case role == doc.RoleLetterhead && (spec.Type == doc.Name || spec.Type == doc.Address):
 		return r.letterheadCandidates(field, spec)
 	}
 	return r.Page.Rank(field)

@@ -39,7 +39,7 @@ func (r *Reader) Entries() [][]doc.Field {
 	if r.entries == nil {
 		r.entries = &[][]doc.Field{}
 		for _, spec := range r.page.Fields {
-			if spec.Type == doc.Table && spec.Hint == "items" {
+			if spec.Type == doc.Table && spec.Role() == doc.RoleLineItems {
 				f, _ := r.Table(spec, nil)
 				r.entries = &f.Rows
 			}
@@ -52,7 +52,7 @@ func (r *Reader) Entries() [][]doc.Field {
 // recognised by its arithmetic, and any other table by its header. adjustmentRows holds the indexes of the rows
 // with document-level discounts and charges, which are skipped. The bool is false if no rows are found.
 func (r *Reader) Table(spec doc.FieldSpec, adjustmentRows map[int]bool) (doc.Field, bool) {
-	if spec.Hint == "taxes" {
+	if spec.Role() == doc.RoleTaxBreakdown {
 		return r.taxes.Table(spec)
 	}
 	labels := page.IndexFields(spec.Columns)

@@ -12,7 +12,9 @@ import (
 // learnsColumns reports whether Recto learns the column headings of the given table field from reviews. Learned
 // headings identify the columns in later documents, as labels do for other fields. Line item and tax tables are
 // excluded, because they have their own vocabulary and arithmetic.
-func learnsColumns(table doc.FieldSpec) bool { return table.Type == doc.Table && table.Hint == "" }
+func learnsColumns(table doc.FieldSpec) bool {
+	return table.Type == doc.Table && table.Role() == doc.RoleNone
+}
 
 // columnKey returns the key under which the learned headings of a table column are stored in a Wording, such as
 // "deductions.amount".

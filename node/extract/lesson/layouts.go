@@ -67,7 +67,7 @@ func (m *Memory) learnLayout(taught *Reader, t doc.Type, l Lesson) *template.Sam
 	sample := plain.newSample(t, l)
 	sample.RulesRight, sample.Reliable = plain.correctFields(t, l), taught.correctFields(t, l)
 	for _, table := range l.Tables {
-		if spec, ok := t.Field(table.Name); ok && spec.Hint != "taxes" && !sample.RulesRight[table.Name] {
+		if spec, ok := t.Field(table.Name); ok && spec.Role() != doc.RoleTaxBreakdown && !sample.RulesRight[table.Name] {
 			ensureFieldMap(&sample.Headings, table.Name)
 			maps.Copy(sample.Headings[table.Name], findColumnHeadings(l.Reading, table))
 		}
@@ -116,7 +116,7 @@ func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct
 			return false, false
 		}
 		var read doc.Field
-		if spec.Hint == "" {
+		if spec.Role() == doc.RoleNone {
 			read, _ = forms.Reader{Page: r.Page}.Table(r.Page.Fields[i])
 		} else {
 			read, _ = r.Choices.Items.Table(r.Page.Fields[i], nil)

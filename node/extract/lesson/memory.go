@@ -238,7 +238,7 @@ func isConstantPerVendor(ft doc.FieldType) bool {
 // confirmedSellerName returns the vendor's name from a reviewer's confirmed values, keyed by field name, or "".
 func confirmedSellerName(t doc.Type, confirmed map[string]string) string {
 	for _, spec := range t.Fields {
-		if spec.Type == doc.Name && (spec.Hint == "top" || strings.HasPrefix(spec.Hint, "seller")) {
+		if spec.Type == doc.Name && (spec.Role() == doc.RoleLetterhead || spec.Role().Party() == doc.PartySeller) {
 			return confirmed[spec.Name]
 		}
 	}

@@ -226,7 +226,7 @@ func (m *Model) Rank(r *Reader, i int, vendor *VendorMemory) []page.Scored {
 		return list
 	}
 	slices.SortStableFunc(list, func(a, b page.Scored) int { return cmp.Compare(b.Score, a.Score) })
-	if spec.Hint == "largest" && !vendor.prefersExactAmount(spec.Name) {
+	if spec.Role() == doc.RoleTotal && !vendor.prefersExactAmount(spec.Name) {
 		r.Choices.Sums.PreferRounded(list)
 	}
 	list[0].Score = max(list[0].Score, list[0].Unaided) // memory orders, and takes no answer away

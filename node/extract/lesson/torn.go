@@ -13,7 +13,7 @@ import (
 // candidate with the complete value to list, and it returns the list. present is the set of normalised values in
 // list, and is updated too.
 func (v *VendorMemory) addTornCandidates(r *Reader, spec doc.FieldSpec, list []page.Scored, present map[string]bool) []page.Scored {
-	if spec.Hint != "top" {
+	if spec.Role() != doc.RoleLetterhead {
 		return list
 	}
 	for confirmed := range v.Lasts[spec.Name] {

@@ -48,8 +48,8 @@ const fewLabels = 7
 // learnsLabels says whether labels are learned for a field: one of few labels and one value that is not
 // found by its place or kind, nor in sentences.
 func learnsLabels(spec doc.FieldSpec) bool {
-	switch place, _, _ := strings.Cut(spec.Hint, " "); place {
-	case "top", "seller", "buyer", "document", "code", "prose":
+	switch role := spec.Role(); {
+	case role.Party() != doc.PartyNone, role == doc.RoleLetterhead, role == doc.RoleDocumentKind, role == doc.RoleBarcode, role == doc.RoleProse:
 		return false
 	}
 	return !spec.Repeated && spec.Type != doc.Table && spec.Type != doc.Currency && len(spec.Labels) <= fewLabels

@@ -1,6 +1,8 @@
 package page
 
 import (
+	"slices"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/site"
@@ -89,9 +91,16 @@ func (r *Page) Extent(p doc.Page) (int, int) { return r.PageSize(p) }
 // Deprecated: Use [Page.CandidatesOnRow].
 func (r *Page) OnRow(row int, ft doc.FieldType) []Candidate { return r.CandidatesOnRow(row, ft) }
 
+// FieldWithHint returns the index of the first field with the given hint, or -1.
+//
+// Deprecated: Use [Page.FieldWithRole].
+func (r *Page) FieldWithHint(hint string) int {
+	return slices.IndexFunc(r.Fields, func(f doc.FieldSpec) bool { return f.Hint == hint })
+}
+
 // FieldHinted is the former name of [Page.FieldWithHint].
 //
-// Deprecated: Use [Page.FieldWithHint].
+// Deprecated: Use [Page.FieldWithRole].
 func (r *Page) FieldHinted(hint string) int { return r.FieldWithHint(hint) }
 
 // Placed is the former name of [Page.IsOnDateLine].

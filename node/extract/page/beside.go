@@ -45,7 +45,7 @@ func (r *Page) typedBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	})
 	for _, c := range r.withRangeEnd(spec, right) {
 		f := r.LabelFeatures(m, c, RightOf, n)
-		if n == 0 && len(right) > 1 && spec.Hint == "range-end" { // treat it as being as close to the label as the range's start
+		if n == 0 && len(right) > 1 && spec.Role() == doc.RolePeriodEnd { // treat it as being as close to the label as the range's start
 			f.Gap, f.Edge = 1, true
 		}
 		out = append(out, r.Score(spec, c, f))
@@ -80,7 +80,7 @@ func (r *Page) typedBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 // document. An example is "invoice" in "refers to invoice 4711 of". spec defines the label's field. The test
 // applies only to identifiers, currencies and the document's date.
 func (r *Page) isLabelInSentence(m LabelMatch, spec doc.FieldSpec) bool {
-	if m.Edge || spec.Type != doc.Identifier && spec.Type != doc.Currency && (spec.Type != doc.Date || spec.Hint != "first") {
+	if m.Edge || spec.Type != doc.Identifier && spec.Type != doc.Currency && (spec.Type != doc.Date || spec.Role() != doc.RoleIssueDate) {
 		return false
 	}
 	return r.countUnlabelledBefore(m) >= 2 || m.At.From > m.cell().From && locale.Is("references", m.Row.Tokens[m.At.From-1].Squash)
@@ -101,7 +101,7 @@ func (r *Page) countUnlabelledBefore(m LabelMatch) int {
 // dateBeforeLabel returns the date that precedes the label m in a sentence: "am 9. Mai 2025 geliefert", "op 9 mei
 // 2025 hebben geleverd".
 func (r *Page) dateBeforeLabel(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
-	if spec.Type != doc.Date || spec.Hint == "first" {
+	if spec.Type != doc.Date || spec.Role() == doc.RoleIssueDate {
 		return Candidate{}, false
 	}
 	ds := r.CandidatesOnRow(m.Row.Index, doc.Date)
@@ -150,7 +150,7 @@ func (r *Page) otherLabelBetween(m LabelMatch, c Candidate) bool {
 
 // withRangeEnd completes a date range, such as "10/13/20 - 10/19/20", in dates, the dates found next to a label.
 // If the last element starts a range, it appends the range's end date, which may be outside the label's column or
-// on the next line. If spec defines an end date field (hint "range-end"), it moves the end date to the front. It
+// on the next line. If spec defines an end date field (RolePeriodEnd), it moves the end date to the front. It
 // returns the updated list.
 func (r *Page) withRangeEnd(spec doc.FieldSpec, dates []Candidate) []Candidate {
 	if n := len(dates); n > 0 && dates[n-1].Range == 1 {
@@ -160,7 +160,7 @@ func (r *Page) withRangeEnd(spec doc.FieldSpec, dates []Candidate) []Candidate {
 			dates = append(dates, near[i])
 		}
 	}
-	if spec.Hint == "range-end" && len(dates) > 1 && (dates[0].Row == dates[1].Row || dates[1].Range == 2) {
+	if spec.Role() == doc.RolePeriodEnd && len(dates) > 1 && (dates[0].Row == dates[1].Row || dates[1].Range == 2) {
 		dates[0], dates[1] = dates[1], dates[0]
 	}
 	return dates

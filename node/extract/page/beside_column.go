@@ -43,7 +43,7 @@ const maxColumnRows = 40
 // otherwise takes an amount that the ones above roughly add up to. The result has at most one element. It is nil
 // unless spec defines the document's total.
 func (r *Page) findColumnTotal(m LabelMatch, spec doc.FieldSpec, first Candidate) (total []Candidate) {
-	if spec.Type != doc.Money || spec.Hint != "largest" {
+	if spec.Type != doc.Money || spec.Role() != doc.RoleTotal {
 		return nil
 	}
 	above, n := first.Minor(), 1

@@ -89,7 +89,7 @@ func LabelScore(f Features) float64 {
 // payment, as described by f.
 func moneyScore(spec doc.FieldSpec, c Candidate, f Features, score float64) float64 {
 	if f.Relation == NoLabel {
-		if spec.Hint != "largest" {
+		if spec.Role() != doc.RoleTotal {
 			return 0
 		}
 		score = weight.AnyAmount
@@ -110,7 +110,7 @@ func moneyScore(spec doc.FieldSpec, c Candidate, f Features, score float64) floa
 		score -= weight.OnEntry
 	}
 	score += weight.Again * f.extraOccurrences()
-	if spec.Hint == "largest" {
+	if spec.Role() == doc.RoleTotal {
 		score += weight.Low*f.Y + weight.Tall*(f.Height-1)
 		if f.Largest {
 			score += weight.Largest
@@ -137,7 +137,7 @@ func moneyScore(spec doc.FieldSpec, c Candidate, f Features, score float64) floa
 // label alone. It returns score adjusted for the date's format, its position and whether it starts or ends a date
 // range.
 func dateScore(spec doc.FieldSpec, c Candidate, f Features, score float64) float64 {
-	own, end := spec.Hint == "first", rangeEnd(spec)
+	own, end := spec.Role() == doc.RoleIssueDate, rangeEnd(spec)
 	switch {
 	case f.Relation != NoLabel:
 	case own && f.First:
@@ -171,9 +171,9 @@ func dateScore(spec doc.FieldSpec, c Candidate, f Features, score float64) float
 // end date and 0 for neither. Candidate.Range uses the same numbers.
 func rangeEnd(spec doc.FieldSpec) int {
 	switch {
-	case spec.Hint == "range-start":
+	case spec.Role() == doc.RolePeriodStart:
 		return 1
-	case spec.Hint == "range-end":
+	case spec.Role() == doc.RolePeriodEnd:
 		return 2
 	}
 	return 0

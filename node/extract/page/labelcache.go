@@ -28,7 +28,9 @@ func IndexFields(specs []doc.FieldSpec) *LabelIndex {
 	defer labelIndexes.Unlock()
 	recent := labelIndexes.recent
 	i := slices.IndexFunc(recent, func(c cachedIndex) bool {
-		return slices.EqualFunc(c.specs, specs, func(a, b doc.FieldSpec) bool { return a.Hint == b.Hint && slices.Equal(a.Labels, b.Labels) })
+		return slices.EqualFunc(c.specs, specs, func(a, b doc.FieldSpec) bool {
+			return a.Role() == b.Role() && slices.Equal(a.Labels, b.Labels)
+		})
 	})
 	var entry cachedIndex
 	if i >= 0 {

@@ -47,7 +47,7 @@ func LabelsOf(specs []doc.FieldSpec) []Label {
 		for _, s := range f.Labels {
 			if strings.HasPrefix(s, "!") {
 				out = append(out, Label{Field: -1, Form: value.Squash(s)})
-			} else if !IsDefinedTerm(s) || f.Hint == "prose" { // defined terms occur only in prose
+			} else if !IsDefinedTerm(s) || f.Role() == doc.RoleProse { // defined terms occur only in prose
 				g := rankGroup(s)
 				out = append(out, Label{Field: i, Form: value.Squash(s), Rank: rank[g], Of: total[g]})
 				rank[g]++

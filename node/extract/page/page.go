@@ -132,7 +132,7 @@ func (r *Page) findLabels() {
 // usesCheckboxes reports whether any field of t may be read from checkboxes.
 func usesCheckboxes(t doc.Type) bool {
 	return t.OpenKeys || slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool {
-		return f.Type == doc.Choice || f.Type == doc.YesNo || (f.Type == doc.Text || f.Type == doc.Table) && f.Hint == ""
+		return f.Type == doc.Choice || f.Type == doc.YesNo || (f.Type == doc.Text || f.Type == doc.Table) && f.Role() == doc.RoleNone
 	})
 }
 
@@ -212,11 +212,6 @@ func (r *Page) CandidatesOnRow(row int, ft doc.FieldType) []Candidate {
 	return out
 }
 
-// FieldWithHint returns the index of the first field with the given hint, or -1.
-func (r *Page) FieldWithHint(hint string) int {
-	return slices.IndexFunc(r.Fields, func(f doc.FieldSpec) bool { return f.Hint == hint })
-}
-
 // NewCell converts the candidate value c to an extracted table cell. spec defines the cell's column. confidence
 // and method, the name of the extraction method, are stored in the cell.
 func (r *Page) NewCell(spec doc.FieldSpec, c Candidate, confidence float64, method string) doc.Field {
@@ -227,4 +222,14 @@ func (r *Page) NewCell(spec doc.FieldSpec, c Candidate, confidence float64, meth
 		f.Currency = r.Hints.Currency
 	}
 	return f
+}
+
+// FieldWithRole returns the index of the first field with the given role, or -1.
+func (r *Page) FieldWithRole(role doc.Role) int {
+	for i := range r.Fields {
+		if r.Fields[i].Role() == role {
+			return i
+		}
+	}
+	return -1
 }

@@ -22,14 +22,14 @@ func (r *Page) Found(field int) []Scored {
 			out = append(out, r.CandidatesBeside(m, spec)...)
 		}
 	}
-	if r.Wide && wideTypes[spec.Type] || spec.Hint != "" || spec.Type == doc.IBAN || spec.Type == doc.VATID || spec.Type == doc.Email {
+	if r.Wide && wideTypes[spec.Type] || spec.Role() != doc.RoleNone || spec.Type == doc.IBAN || spec.Type == doc.VATID || spec.Type == doc.Email {
 		for _, c := range r.Candidates {
 			if c.Type == spec.Type {
 				out = append(out, r.Score(spec, c, r.FeaturesOf(c)))
 			}
 		}
 	}
-	if spec.Hint == "largest" {
+	if spec.Role() == doc.RoleTotal {
 		out = append(out, r.settledTotalCandidates(spec)...)
 	}
 	return out

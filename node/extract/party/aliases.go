@@ -35,9 +35,17 @@ func (r *Reader) Vouched(ranked []page.Scored) []page.Scored { return r.RerankBy
 // Deprecated: Use [Reader.LetterheadLines].
 func (r *Reader) HeadLines() []Line { return r.LetterheadLines() }
 
+// DetailCandidates is like [Reader.PartCandidates], but takes the two words of a hint, such as "seller" and "name".
+//
+// Deprecated: Use [Reader.PartCandidates].
+func (r *Reader) DetailCandidates(field int, spec doc.FieldSpec, role, part string) []page.Scored {
+	detail := doc.RoleOfHint(role + " " + part)
+	return r.PartCandidates(field, spec, detail.Party(), detail.Part())
+}
+
 // Part is the former name of [Reader.DetailCandidates].
 //
-// Deprecated: Use [Reader.DetailCandidates].
+// Deprecated: Use [Reader.PartCandidates].
 func (r *Reader) Part(field int, spec doc.FieldSpec, role string, part string) []page.Scored {
 	return r.DetailCandidates(field, spec, role, part)
 }

@@ -88,13 +88,13 @@ func (r *Reader) appearsOutsideHeader(name string) bool {
 // address must be labelled as the buyer's, and OCR must have read the name with high confidence. A name that is
 // not the first line of its address must include a legal form, because it could otherwise be part of the street.
 func (r *Reader) isLabelledAsSeller(name string) bool {
-	hasBuyerLabel := slices.ContainsFunc(r.parties().marks, func(m page.LabelMatch) bool { return roles[m.Field] == "buyer" && m.Row.Page == 0 })
+	hasBuyerLabel := slices.ContainsFunc(r.parties().marks, func(m page.LabelMatch) bool { return roles[m.Field] == doc.PartyBuyer && m.Row.Page == 0 })
 	if labelled, ok := r.labelledSellerName(); ok && hasBuyerLabel && equalNormalised(labelled.Text, name) &&
 		(isCompany(name) || r.isAboveStreet(labelled)) {
 		return labelled.Row.ConfOf(labelled.At) >= clearName
 	}
-	s, b := r.parties().byRole("seller")
-	if s == nil || b == nil || s.role != "seller" || b.role != "buyer" || s.name.Row == nil || !s.hasPlace() || !b.hasPlace() {
+	s, b := r.parties().byRole(doc.PartySeller)
+	if s == nil || b == nil || s.role != doc.PartySeller || b.role != doc.PartyBuyer || s.name.Row == nil || !s.hasPlace() || !b.hasPlace() {
 		return false
 	}
 	printed := s.name.name()
@@ -124,6 +124,7 @@ func (r *Reader) namesOtherCompany(name string) bool {
 	return slices.ContainsFunc(r.cells(), func(c piece) bool {
 		other := c.extractCompanyName().Text
 		return len(c.Text) <= longestName && len(coreName(other)) >= leastName && !eitherContainsOther(other, name) && !hasKeyword(other, "banks") && !c.isSoftwareCredit() &&
-			!r.onlyInBuyerAddress(c.Row, coreName(other)) && r.page.Site.CompanyByName(other) == nil && !(b != nil && b.role == "buyer" && eitherContainsOther(b.name.Text, other))
+			!r.onlyInBuyerAddress(c.Row, coreName(other)) && r.page.Site.CompanyByName(other) == nil &&
+			!(b != nil && b.role == doc.PartyBuyer && eitherContainsOther(b.name.Text, other))
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -46,9 +47,9 @@ func (r *Reader) readLabelledBlocks(ps *parties) (nameOnly []*party) {
 		switch known := byName[p.name.position()]; {
 		case known != nil: // its postcode line is further down
 			known.labelled = true
-		case p.street.Row != nil && (reliable || p.role != "seller"):
+		case p.street.Row != nil && (reliable || p.role != doc.PartySeller):
 			ps.list = append(ps.list, p)
-		case p.role == "buyer" && reliable && (len(p.name.Row.Cells) < tableCells || p.name.Row == m.Row || hasLegalForm(p.name.Text)):
+		case p.role == doc.PartyBuyer && reliable && (len(p.name.Row.Cells) < tableCells || p.name.Row == m.Row || hasLegalForm(p.name.Text)):
 			p.entry, nameOnly = p.name.Row == m.Row, append(nameOnly, p)
 		}
 	}
@@ -87,7 +88,7 @@ const maxBlockOffset = 12
 // colon.
 func (r *Reader) linesAfterLabel(label piece) []piece {
 	from := func(first piece) []piece { return slices.Insert(r.followColumn(first, down, linesAbove), 0, first) }
-	if role, _ := cutRoleLabel(label.Text); role != "" {
+	if role, _ := cutRoleLabel(label.Text); role != doc.PartyNone {
 		return from(label.afterLabel())
 	}
 	if !isRoleLabel(label.Text) {
@@ -114,7 +115,7 @@ func (r *Reader) linesAfterLabel(label piece) []piece {
 // startsWithRoleLabel reports whether s is an address label, or starts with one followed by a colon.
 func startsWithRoleLabel(s string) bool {
 	role, _ := cutRoleLabel(s)
-	return role != "" || isRoleLabel(s)
+	return role != doc.PartyNone || isRoleLabel(s)
 }
 
 // isSecondaryLine reports whether a line of a block is supplementary, such as a contact, or has a label other than
@@ -175,8 +176,8 @@ func (p *party) takeNameFromBlock(block []piece) {
 }
 
 // partyFromBlock builds a seller or buyer from the lines of an address block that has no recognisable postcode
-// line. role is "seller" or "buyer".
-func (r *Reader) partyFromBlock(role string, block []piece) *party {
+// line.
+func (r *Reader) partyFromBlock(role doc.Party, block []piece) *party {
 	name, n := leadingName(block)
 	p := r.partyAt(block[n-1], place{})
 	p.role, p.name, p.labelled = role, name.name(), true

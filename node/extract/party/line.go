@@ -3,6 +3,7 @@ package party
 import (
 	"strings"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -76,9 +77,9 @@ func classifyLine(s string) lineKind {
 	role, _ := cutRoleLabel(s)
 	reach := contact.FindStringIndex(s)
 	switch {
-	case role == "seller":
+	case role == doc.PartySeller:
 		return companyLine
-	case role != "":
+	case role != doc.PartyNone:
 		return headingLine
 	case beginsWithKeyword(text, "former names"), !legal && (beginsWithKeyword(s, "ways") || isRoleLabel(s)):
 		return contactLine

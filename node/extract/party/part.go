@@ -12,56 +12,66 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// byRole returns the party with the given role ("seller" or "buyer") and the opposite party.
-func (ps *parties) byRole(role string) (own, other *party) {
-	if role == "buyer" {
+// byRole returns the party with the given role and the opposite party.
+func (ps *parties) byRole(role doc.Party) (own, other *party) {
+	if role == doc.PartyBuyer {
 		return ps.buyer, ps.seller
 	}
 	return ps.seller, ps.buyer
 }
 
-// component returns one part of the postal address p. part is "name", "street", "postcode", "city" or "country".
-// The result's text is empty if p is nil or lacks that part.
-func (p *party) component(part string) piece {
+// component returns one part of the postal address p. The result's text is empty if p is nil or lacks that part.
+func (p *party) component(part doc.AddressPart) piece {
 	if p == nil {
 		return piece{}
 	}
-	return map[string]piece{"name": p.name, "street": p.street, "postcode": p.city.withText(p.postcode), "city": p.city.withText(p.town),
-		"country": cmp.Or(p.land, p.city).withText(p.country)}[part]
+	switch part {
+	case doc.PartName:
+		return p.name
+	case doc.PartStreet:
+		return p.street
+	case doc.PartPostcode:
+		return p.city.withText(p.postcode)
+	case doc.PartCity:
+		return p.city.withText(p.town)
+	case doc.PartCountry:
+		return cmp.Or(p.land, p.city).withText(p.country)
+	}
+	return piece{}
 }
 
-// DetailCandidates returns the candidate values for one detail of the seller or buyer, such as the seller's street, best
-// first. field is the index of the field to fill, and spec is its definition. role is "seller" or "buyer". part is
-// "name", "street", "postcode", "city", "country" or "vat".
-func (r *Reader) DetailCandidates(field int, spec doc.FieldSpec, role, part string) []page.Scored {
+// PartCandidates returns the candidate values for one detail of the seller or buyer, such as the seller's street, best
+// first. field is the index of the field to fill, and spec is its definition.
+func (r *Reader) PartCandidates(field int, spec doc.FieldSpec, role doc.Party, part doc.AddressPart) []page.Scored {
 	switch part {
-	case "vat":
+	case doc.PartVAT:
 		return r.partyVAT(field, role)
-	case "name":
+	case doc.PartName:
 		return slices.DeleteFunc(r.addressPart(field, spec, role, part), func(c page.Scored) bool { return r.isInvalidName(role, c) })
-	case "street":
+	case doc.PartStreet:
 		return slices.DeleteFunc(r.addressPart(field, spec, role, part), func(c page.Scored) bool { return !value.HasLetters(c.Value, 1) })
 	}
 	return r.addressPart(field, spec, role, part)
 }
 
-// isInvalidName reports whether the candidate c must be rejected as the name of the seller or buyer. role is
-// "seller" or "buyer". A candidate is rejected if it is only labels, only a legal form such as "Ltd", or that
-// party's street. Two more texts are rejected for the seller: the name under a buyer label such as "Bill to", and
+// isInvalidName reports whether the candidate c must be rejected as the name of the seller or buyer.
+// A candidate is rejected if it is only labels, only a legal form such as "Ltd", or that party's street.
+// Two more texts are rejected for the seller: the name under a buyer label such as "Bill to", and
 // the buyer's name printed twice above two side-by-side addresses.
-func (r *Reader) isInvalidName(role string, c page.Scored) bool {
+func (r *Reader) isInvalidName(role doc.Party, c page.Scored) bool {
 	own, other := r.parties().byRole(role)
-	if r.consistsOfLabels(c) || hasLegalForm(c.Value) && coreName(c.Value) == "" || equalNormalised(c.Value, own.component("street").Text) && isStreet(c.Value) {
+	if r.consistsOfLabels(c) || hasLegalForm(c.Value) && coreName(c.Value) == "" ||
+		equalNormalised(c.Value, own.component(doc.PartStreet).Text) && isStreet(c.Value) {
 		return true
 	}
-	if role == "seller" && r.isNoSellerName(c) {
+	if role == doc.PartySeller && r.isNoSellerName(c) {
 		return true
 	}
-	if role != "seller" || other == nil {
+	if role != doc.PartySeller || other == nil {
 		return false
 	}
 	at := r.pieceOf(c)
-	return other.labelled && other.role == "buyer" && other.name.position() == at.position() ||
+	return other.labelled && other.role == doc.PartyBuyer && other.name.position() == at.position() ||
 		at.At.To > at.cell().At.To && equalNormalised(c.Value, other.name.Text+other.name.Text)
 }
 
@@ -78,12 +88,11 @@ func (r *Reader) consistsOfLabels(name page.Scored) bool {
 }
 
 // addressPart returns the candidate values for one part of the seller's or buyer's address, best first. field is
-// the index of the field to fill, and spec is its definition. role is "seller" or "buyer". part is "name",
-// "street", "postcode", "city" or "country".
-func (r *Reader) addressPart(field int, spec doc.FieldSpec, role, part string) []page.Scored {
+// the index of the field to fill, and spec is its definition.
+func (r *Reader) addressPart(field int, spec doc.FieldSpec, role doc.Party, part doc.AddressPart) []page.Scored {
 	p, _ := r.parties().byRole(role)
 	own, ranked := p.component(part), append(r.page.Rank(field), r.otherValues(spec, role, part, p)...)
-	if role == "seller" && part == "name" { // only the seller is printed with register details, though other parties may have a number
+	if role == doc.PartySeller && part == doc.PartName { // only the seller is printed with register details, though other parties may have a number
 		ranked = slices.Concat(ranked, r.legalNameCandidates(spec, weight.ImprintOnLetter), r.labelledCandidates(spec))
 		if own.Text = own.name().Text; own.Text == "" || looksLikeStreet(own.Text) { // the name is printed elsewhere
 			if ranked = append(ranked, r.LetterheadNames(spec)...); p == nil {
@@ -93,7 +102,7 @@ func (r *Reader) addressPart(field int, spec doc.FieldSpec, role, part string) [
 		}
 	}
 	switch {
-	case p != nil && part == "country" && own.Text == "":
+	case p != nil && part == doc.PartCountry && own.Text == "":
 		return r.impliedCountry(spec, role, ranked)
 	case own.Text == "":
 		return r.page.BestPerValue(ranked)
@@ -102,14 +111,14 @@ func (r *Reader) addressPart(field int, spec doc.FieldSpec, role, part string) [
 	switch {
 	case p.role == role:
 		score = weight.AddressCaptioned
-	case part == "name" && p.oneLine && !p.footer && hasLegalForm(own.Text):
+	case part == doc.PartName && p.oneLine && !p.footer && hasLegalForm(own.Text):
 		score = weight.NameInWindow
 	}
 	c := r.candidate(spec.Type, own, score)
-	if part == "street" && layout.SourceOf(r.page.Layout.Pages[p.page]) == doc.FromOCR {
+	if part == doc.PartStreet && layout.SourceOf(r.page.Layout.Pages[p.page]) == doc.FromOCR {
 		c.Value, _ = value.Canonical(spec.Type, value.RepairAddress(c.Raw, own.Row.CertainWords(own.At)), r.page.Hints)
 	}
-	if part == "country" {
+	if part == doc.PartCountry {
 		c.Raw, c.Value = cmp.Or(p.land, p.city).Text, p.country
 	}
 	for k := range ranked {
@@ -121,20 +130,21 @@ func (r *Reader) addressPart(field int, spec doc.FieldSpec, role, part string) [
 // Addressee returns the name in the buyer's address as the only candidate for the field that spec defines. It
 // returns nil if there is no such name, or if the text in its place is only a label.
 func (r *Reader) Addressee(spec doc.FieldSpec) []page.Scored {
-	name := r.parties().buyer.component("name")
+	name := r.parties().buyer.component(doc.PartName)
 	if name.Row == nil || r.page.FollowsLabel(name.Text) {
 		return nil
 	}
 	return []page.Scored{r.candidate(spec.Type, name.name(), weight.Addressee)}
 }
 
-// otherValues returns low-scoring fallback candidates for one part of an address, such as "street". role is
-// "seller" or "buyer", and own is the address chosen for that role. The candidates are the same part of the
-// addresses found in the document, plus other lines of own. spec defines the field to fill.
-func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, own *party) []page.Scored {
+// otherValues returns low-scoring fallback candidates for one part of an address, such as the street.
+// own is the address chosen for role. The candidates are the same part of the addresses found in the document,
+// plus other lines of own. spec defines the field to fill.
+func (r *Reader) otherValues(spec doc.FieldSpec, role doc.Party, part doc.AddressPart, own *party) []page.Scored {
 	var out []page.Scored
 	for _, p := range r.parties().list {
-		if part == "country" || !r.isOuterPage(p.page, 2) || role == "seller" && part != "name" && p != own && p.role != "" && p.role != role {
+		if part == doc.PartCountry || !r.isOuterPage(p.page, 2) ||
+			role == doc.PartySeller && part != doc.PartName && p != own && p.role != doc.PartyNone && p.role != role {
 			continue
 		}
 		pieces, score := []piece{p.component(part)}, weight.OtherBlock
@@ -150,18 +160,18 @@ func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, own *party) 
 	return out
 }
 
-// alternativeTexts returns other texts in the address p that could be its name or its street. part is "name" or
-// "street". A name is one line, or two adjacent lines joined. A street is one or more of the lines below the name,
+// alternativeTexts returns other texts in the address p that could be its name or its street.
+// A name is one line, or two adjacent lines joined. A street is one or more of the lines below the name,
 // joined with commas.
-func (p *party) alternativeTexts(part string) (out []piece) {
+func (p *party) alternativeTexts(part doc.AddressPart) (out []piece) {
 	switch part {
-	case "name":
+	case doc.PartName:
 		for k := 1; k < len(p.lines); k++ {
 			if out = append(out, p.lines[k]); k+1 < len(p.lines) && p.lines[k].gapTo(p.lines[k+1]) < paragraphGap && !isRoleLabel(p.lines[k+1].Text) {
 				out = append(out, p.lines[k+1].withText(p.lines[k+1].Text+" "+p.lines[k].Text))
 			}
 		}
-	case "street":
+	case doc.PartStreet:
 		text := ""
 		for _, l := range p.linesBelowName() {
 			text = strings.TrimSuffix(l.Text+", "+text, ", ")
@@ -180,26 +190,27 @@ func hasViableCandidate(ranked []page.Scored) bool {
 }
 
 // impliedCountry guesses the country of an address that does not state one. It returns ranked, the country field's
-// candidates, with the guess added. role is "seller" or "buyer". The prefix of that party's VAT number is tried
-// first. Failing that, the seller gets the country of the IBAN, since most accounts are domestic. The buyer gets
+// candidates, with the guess added. The prefix of that party's VAT number is tried first.
+// Failing that, the seller gets the country of the IBAN, since most accounts are domestic. The buyer gets
 // the seller's country, since domestic letters omit the country.
-func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.Scored) []page.Scored {
+func (r *Reader) impliedCountry(spec doc.FieldSpec, role doc.Party, ranked []page.Scored) []page.Scored {
 	with := func(c page.Scored, code, method string, score float64) []page.Scored {
 		c.Type, c.Value, c.Method, c.Score = spec.Type, code, method, score
 		return r.page.BestPerValue(append(ranked, c))
 	}
-	if k := r.page.FieldWithHint(role + " vat"); k >= 0 {
+	if k := r.page.FieldWithRole(doc.RoleOfPart(role, doc.PartVAT)); k >= 0 {
 		if vs := r.partyVAT(k, role); hasViableCandidate(vs) && value.VATCountry(vs[0].Value) != "" {
 			return with(vs[0], value.VATCountry(vs[0].Value), "prefix", weight.CountryOfTax)
 		}
 	}
-	if k := slices.IndexFunc(r.page.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.IBAN }); k >= 0 && role == "seller" {
+	if k := slices.IndexFunc(r.page.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.IBAN }); k >= 0 && role == doc.PartySeller {
 		if as := r.page.Rank(k); hasViableCandidate(as) && len(as[0].Value) > 2 {
 			return with(as[0], as[0].Value[:2], "prefix", weight.CountryOfAccount)
 		}
 	}
-	if k := r.page.FieldWithHint("seller country"); k >= 0 && role == "buyer" && r.parties().seller != nil && r.parties().buyer.hasPlace() && !hasViableCandidate(ranked) {
-		if cs := r.DetailCandidates(k, r.page.Fields[k], "seller", "country"); hasViableCandidate(cs) {
+	if k := r.page.FieldWithRole(doc.RoleSellerCountry); k >= 0 && role == doc.PartyBuyer &&
+		r.parties().seller != nil && r.parties().buyer.hasPlace() && !hasViableCandidate(ranked) {
+		if cs := r.PartCandidates(k, r.page.Fields[k], doc.PartySeller, doc.PartCountry); hasViableCandidate(cs) {
 			c := r.candidate(spec.Type, r.parties().buyer.city, weight.CountryOfSeller)
 			return with(c, cs[0].Value, Domestic, c.Score)
 		}
@@ -213,25 +224,31 @@ func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.S
 // higher score. SeparateParties also removes the organisation's own names and numbers from the seller's candidates.
 func (r *Reader) SeparateParties(ranked [][]page.Scored) {
 	r.dropOwnCompanies(ranked)
-	for _, part := range []string{"street", "postcode", "city"} {
+	for _, part := range []doc.AddressPart{doc.PartStreet, doc.PartPostcode, doc.PartCity} {
 		r.separateAddressPart(ranked, part)
 	}
-	for _, part := range []string{"name", "vat"} {
-		seller, buyer := r.page.FieldWithHint("seller "+part), r.page.FieldWithHint("buyer "+part)
+	for _, part := range []doc.AddressPart{doc.PartName, doc.PartVAT} {
+		seller, buyer := r.fieldsOfPart(part)
 		for seller >= 0 && buyer >= 0 && len(ranked[seller]) > 0 && len(ranked[buyer]) > 0 {
 			s, b, ps := ranked[seller][0], ranked[buyer][0], r.parties()
 			_, named, _ := strings.Cut(s.Value, ": ") // "To: Ash Ltd"
-			buyers := part == "vat" && s.Score < b.Score || part == "name" && equalNormalised(ps.buyer.component(part).Text, b.Value)
-			if !equalNormalised(s.Value, b.Value) && !equalNormalised(named, b.Value) || part == "name" && buyers && equalNormalised(ps.seller.component(part).Text, s.Value) {
+			buyers := part == doc.PartVAT && s.Score < b.Score || part == doc.PartName && equalNormalised(ps.buyer.component(part).Text, b.Value)
+			if !equalNormalised(s.Value, b.Value) && !equalNormalised(named, b.Value) ||
+				part == doc.PartName && buyers && equalNormalised(ps.seller.component(part).Text, s.Value) {
 				break
 			}
-			if buyers && !(part == "name" && r.isOnlySeller(ranked[seller])) {
+			if buyers && !(part == doc.PartName && r.isOnlySeller(ranked[seller])) {
 				ranked[seller] = ranked[seller][1:]
 			} else {
 				ranked[buyer] = ranked[buyer][1:]
 			}
 		}
 	}
+}
+
+// fieldsOfPart returns the indexes of the seller's and the buyer's field for part, or -1 if the type has none.
+func (r *Reader) fieldsOfPart(part doc.AddressPart) (seller, buyer int) {
+	return r.page.FieldWithRole(doc.RoleOfPart(doc.PartySeller, part)), r.page.FieldWithRole(doc.RoleOfPart(doc.PartyBuyer, part))
 }
 
 // minRivalScore is the score from which another name competes for the seller.
@@ -241,15 +258,14 @@ const minRivalScore = 0.1
 // the buyer's. That is the case if no label marks the address, it is not the organisation's, and no other name competes.
 func (r *Reader) isOnlySeller(ranked []page.Scored) bool {
 	b := r.parties().buyer
-	return len(r.page.Site.Companies()) > 0 && b != nil && b.role == "" && !b.addressed && (len(ranked) == 1 || ranked[1].Score < minRivalScore)
+	return len(r.page.Site.Companies()) > 0 && b != nil && b.role == doc.PartyNone && !b.addressed && (len(ranked) == 1 || ranked[1].Score < minRivalScore)
 }
 
 // separateAddressPart stops the seller and the buyer from taking the same printed text as their street, postcode
-// or city. part is "street", "postcode" or "city". The party whose address contains the text keeps it, and the
-// other party loses that candidate. ranked holds each field's candidates, by field index, and is modified in
-// place.
-func (r *Reader) separateAddressPart(ranked [][]page.Scored, part string) {
-	seller, buyer := r.page.FieldWithHint("seller "+part), r.page.FieldWithHint("buyer "+part)
+// or city. The party whose address contains the text keeps it, and the other party loses that candidate.
+// ranked holds each field's candidates, by field index, and is modified in place.
+func (r *Reader) separateAddressPart(ranked [][]page.Scored, part doc.AddressPart) {
+	seller, buyer := r.fieldsOfPart(part)
 	for seller >= 0 && buyer >= 0 && len(ranked[seller]) > 0 && len(ranked[buyer]) > 0 {
 		s, b, ps := ranked[seller][0], ranked[buyer][0], r.parties()
 		sellers, buyers := equalNormalised(ps.seller.component(part).Text, s.Value), equalNormalised(ps.buyer.component(part).Text, b.Value)

@@ -15,7 +15,7 @@ import (
 
 // party is a postal address found in the document, with the role of its owner.
 type party struct {
-	role string // seller, buyer, other, or empty if unknown
+	role doc.Party // PartyNone if unknown
 	// name, street, city and land are the printed texts of the address. city is the postcode line, and land is the
 	// country.
 	name, street, city, land piece

@@ -63,7 +63,7 @@ func (r *Reader) trimBuyerColumn(name page.Scored) page.Scored {
 	rw, h := r.page.Layout.Rows[name.Row], r.page.Layout.Heights[name.Page]
 	for _, c := range rw.Cells {
 		if c.From > name.At.From && c.From < name.At.To && slices.ContainsFunc(r.parties().marks, func(m page.LabelMatch) bool {
-			return roles[m.Field] == "buyer" && isWithinRowsAbove(m.Row, rw, captionWithin) && value.Abs(m.Row.BoxOf(m.At)[0]-rw.BoxOf(c)[0]) <= 2*h
+			return roles[m.Field] == doc.PartyBuyer && isWithinRowsAbove(m.Row, rw, captionWithin) && value.Abs(m.Row.BoxOf(m.At)[0]-rw.BoxOf(c)[0]) <= 2*h
 		}) {
 			return r.replaceCandidate(name, pieceAt(rw, layout.Span{From: name.At.From, To: c.From}).name())
 		}
@@ -129,7 +129,7 @@ func (r *Reader) preferParentCompany(name page.Scored, candidates []page.Scored)
 	b, own := r.parties().buyer, coreName(name.Value)
 	for _, c := range candidates {
 		if core := coreName(c.Value); len(core) > leastName && strings.HasPrefix(own, core) && hasLegalForm(c.Value) &&
-			(b == nil || b.role != "buyer" || !r.onlyInBuyerAddress(r.page.Layout.Rows[c.Row], core)) {
+			(b == nil || b.role != doc.PartyBuyer || !r.onlyInBuyerAddress(r.page.Layout.Rows[c.Row], core)) {
 			return c
 		}
 	}

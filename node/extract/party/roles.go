@@ -8,13 +8,14 @@ import (
 	"sync"
 	"unicode"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-var roles = []string{"seller", "buyer", "other"}
+var roles = []doc.Party{doc.PartySeller, doc.PartyBuyer, doc.PartyOther}
 
 // roleLabels returns the labels that head an address. The Field of each label is an index into roles.
 var roleLabels = sync.OnceValue(func() (out []page.Label) {
@@ -28,29 +29,29 @@ var roleLabels = sync.OnceValue(func() (out []page.Label) {
 
 var roleLabelIndex = sync.OnceValue(func() *page.LabelIndex { return page.IndexLabels(roleLabels()) })
 
-// roleOfLabel returns the role that the address label s denotes, or "" if s is not an address label.
-func roleOfLabel(s string) string {
+// roleOfLabel returns the role that the address label s denotes, or PartyNone if s is not an address label.
+func roleOfLabel(s string) doc.Party {
 	form := value.Squash(s)
 	for _, l := range slices.Backward(roleLabels()) {
 		if l.Form == form {
 			return roles[l.Field]
 		}
 	}
-	return ""
+	return doc.PartyNone
 }
 
 // isRoleLabel reports whether s is an address label, in one language or two: "Vendu à / Sold to".
 func isRoleLabel(s string) bool {
-	return !slices.ContainsFunc(strings.Split(s, "/"), func(half string) bool { return roleOfLabel(half) == "" })
+	return !slices.ContainsFunc(strings.Split(s, "/"), func(half string) bool { return roleOfLabel(half) == doc.PartyNone })
 }
 
-// cutRoleLabel splits "label: name" into the label's role and the name. Without an address label it returns "" and
-// s.
-func cutRoleLabel(s string) (role, name string) {
-	if before, after, _ := strings.Cut(s, ":"); strings.TrimSpace(after) != "" && roleOfLabel(before) != "" {
+// cutRoleLabel splits "label: name" into the label's role and the name. Without an address label it returns
+// PartyNone and s.
+func cutRoleLabel(s string) (role doc.Party, name string) {
+	if before, after, _ := strings.Cut(s, ":"); strings.TrimSpace(after) != "" && roleOfLabel(before) != doc.PartyNone {
 		return roleOfLabel(before), strings.TrimSpace(after)
 	}
-	return "", s
+	return doc.PartyNone, s
 }
 
 // Limits for a label that does not end in a colon.
@@ -59,18 +60,18 @@ const (
 	leastLeading = 5 // letters; "to" and "from" are too ambiguous
 )
 
-// cutBareRoleLabel splits off an address label that has no colon: "Bill to Ash Ltd" yields "buyer" and "Ash Ltd".
+// cutBareRoleLabel splits off an address label that has no colon: "Bill to Ash Ltd" yields PartyBuyer and "Ash Ltd".
 // role is the party that the label denotes. The name must start with a capital letter. If s has no such label, it
-// returns "" and s.
-func cutBareRoleLabel(s string) (role, name string) {
+// returns PartyNone and s.
+func cutBareRoleLabel(s string) (role doc.Party, name string) {
 	words := strings.Fields(s)
 	for n := min(leadingWords, len(words)-1); n > 0; n-- {
 		label := strings.Join(words[:n], " ")
-		if role := roleOfLabel(label); role != "" && value.HasLetters(label, leastLeading) && unicode.IsUpper([]rune(words[n])[0]) {
+		if role := roleOfLabel(label); role != doc.PartyNone && value.HasLetters(label, leastLeading) && unicode.IsUpper([]rune(words[n])[0]) {
 			return role, strings.Join(words[n:], " ")
 		}
 	}
-	return "", s
+	return doc.PartyNone, s
 }
 
 // slipRows is the maximum number of rows between the heading of a payment slip and the address on the slip.
@@ -87,7 +88,7 @@ func (r *Reader) findRoleLabels() []page.LabelMatch {
 		if m.Form == "to" && slices.ContainsFunc(r.cells(), func(c piece) bool {
 			return isWithinRowsAbove(c.Row, m.Row, slipRows) && beginsWithKeyword(c.Text, "payment slips")
 		}) {
-			m.Field = slices.Index(roles, "seller")
+			m.Field = slices.Index(roles, doc.PartySeller)
 		}
 		labels = append(labels, m)
 	}
@@ -106,17 +107,17 @@ func (r *Reader) assignRoles(ps *parties) {
 	}
 	labelled, hasLabelled := r.labelledSellerName()
 	for _, p := range ps.list {
-		if hasLabelled && p.role == "" && p.name.Row == labelled.Row && p.name.At.Overlaps(labelled.At) {
-			p.role = "seller"
-		} else if p.role == "" {
+		if hasLabelled && p.role == doc.PartyNone && p.name.Row == labelled.Row && p.name.At.Overlaps(labelled.At) {
+			p.role = doc.PartySeller
+		} else if p.role == doc.PartyNone {
 			p.role, distance[p] = r.nearestLabelRole(p, labels[p.page], addresses[p.page])
 		} else if !p.hasPlace() {
 			distance[p] = math.MaxInt
 		}
-		if p.role == "seller" && (ps.seller == nil || distance[p] < distance[ps.seller]) {
+		if p.role == doc.PartySeller && (ps.seller == nil || distance[p] < distance[ps.seller]) {
 			ps.seller = p
 		}
-		if p.role == "buyer" && (ps.buyer == nil || distance[p] < distance[ps.buyer]) {
+		if p.role == doc.PartyBuyer && (ps.buyer == nil || distance[p] < distance[ps.buyer]) {
 			ps.buyer = p
 		}
 	}
@@ -132,7 +133,7 @@ const labelWithin = 9
 // left. role is "seller", "buyer" or "other", or "" if no label applies. distance is how far away that label is,
 // in pixels. labels and addresses hold all address labels and all addresses of the document. A label on the left
 // is ignored if it has its own text in the same cell, or another address directly under it.
-func (r *Reader) nearestLabelRole(p *party, labels []page.LabelMatch, addresses []*party) (role string, distance int) {
+func (r *Reader) nearestLabelRole(p *party, labels []page.LabelMatch, addresses []*party) (role doc.Party, distance int) {
 	distance = math.MaxInt
 	h := r.page.Layout.Heights[p.page]
 	for _, m := range labels {
@@ -164,7 +165,7 @@ func (r *Reader) nearestLabelRole(p *party, labels []page.LabelMatch, addresses 
 func (r *Reader) guessRoles(ps *parties) {
 	first := func(want func(*party) bool) *party {
 		for _, p := range ps.list {
-			if p.role == "" && p != ps.seller && p != ps.buyer && want(p) {
+			if p.role == doc.PartyNone && p != ps.seller && p != ps.buyer && want(p) {
 				return p
 			}
 		}
@@ -217,7 +218,7 @@ func (p *party) hasProminentName() bool { return p.name.Row != nil && p.street.h
 // That suggests that p is the seller's, and that the buyer's address under the label could not be parsed.
 func (ps *parties) isAboveBuyerLabel(p *party) bool {
 	return slices.ContainsFunc(ps.marks, func(m page.LabelMatch) bool {
-		return roles[m.Field] == "buyer" && len(m.Form) > len("to") && m.Row.Page == p.page && m.Row.Index > p.row
+		return roles[m.Field] == doc.PartyBuyer && len(m.Form) > len("to") && m.Row.Page == p.page && m.Row.Index > p.row
 	})
 }
 

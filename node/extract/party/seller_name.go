@@ -54,7 +54,7 @@ func (r *Reader) labelledSellerName() (piece, bool) {
 // findLabelledSellerName computes the result of labelledSellerName.
 func (r *Reader) findLabelledSellerName() (piece, bool) {
 	for _, m := range r.parties().marks {
-		if roles[m.Field] != "seller" || m.Row.Page > 0 || !value.HasLetters(m.Form, leastLeading) || locale.Is("payees", m.Row.TextOf(m.At)) {
+		if roles[m.Field] != doc.PartySeller || m.Row.Page > 0 || !value.HasLetters(m.Form, leastLeading) || locale.Is("payees", m.Row.TextOf(m.At)) {
 			continue
 		}
 		block := r.labelledBlock(m)
@@ -204,7 +204,7 @@ func (r *Reader) isOnlyPayee(name string) bool {
 		return locale.Is("payees", m.Row.TextOf(m.At)) && slices.ContainsFunc(rows, func(rw *layout.Row) bool { return rw == m.Row || isWithinRowsAbove(m.Row, rw, captionWithin) })
 	})
 	return labelled && !slices.ContainsFunc(rows, atTop) && slices.ContainsFunc(r.parties().list, func(p *party) bool {
-		return p != r.parties().buyer && p.role != "buyer" && p.role != "other" && p.name.Row != nil && atTop(p.name.Row)
+		return p != r.parties().buyer && p.role != doc.PartyBuyer && p.role != doc.PartyOther && p.name.Row != nil && atTop(p.name.Row)
 	})
 }
 

@@ -32,7 +32,7 @@ func (r *Reader) Sender() Sender {
 	if r.page.Site == nil {
 		return *r.sender
 	}
-	r.sender.For = r.page.Site.CompanyByName(r.parties().buyer.component("name").Text)
+	r.sender.For = r.page.Site.CompanyByName(r.parties().buyer.component(doc.PartName).Text)
 	if issuer := r.issuingOwnCompany(); issuer != nil {
 		if r.sender.For == nil { // otherwise it is an intercompany invoice
 			r.sender.Own = issuer
@@ -98,7 +98,7 @@ func (r *Reader) mayBeOtherSender(s site.Sender, identifiers []site.Identifier) 
 	if !(numbered && named) && r.namesOtherCompany(s.Name) {
 		return true
 	}
-	own := s.MatchesName(r.parties().seller.component("name").Text)
+	own := s.MatchesName(r.parties().seller.component(doc.PartName).Text)
 	return numbered && slices.ContainsFunc(identifiers, func(m site.Identifier) bool {
 		if m.Kind != site.ByVAT || m.Buyer || r.page.Site.CompanyByIdentifier(m) != nil || slices.Contains(s.VAT, value.Compact(m.Value)) {
 			return false
@@ -141,7 +141,7 @@ func (r *Reader) collectIdentifiers() (identifiers []site.Identifier, positions 
 		}
 	}
 	for _, p := range r.parties().list {
-		add(site.ByPostcode, p.component("postcode"))
+		add(site.ByPostcode, p.component(doc.PartPostcode))
 		add(site.ByName, p.name)
 	}
 	return identifiers, positions
@@ -202,13 +202,13 @@ func (r *Reader) assignOwnCompanyRoles(ps *parties) {
 	if len(r.page.Site.Companies()) == 0 {
 		return
 	}
-	ownCompany := func(p *party) *site.Company { return r.page.Site.CompanyByName(p.component("name").Text) }
-	issuer, role, target, other := r.issuingOwnCompany(), "seller", &ps.seller, &ps.buyer
+	ownCompany := func(p *party) *site.Company { return r.page.Site.CompanyByName(p.component(doc.PartName).Text) }
+	issuer, role, target, other := r.issuingOwnCompany(), doc.PartySeller, &ps.seller, &ps.buyer
 	if issuer == nil {
 		if !slices.ContainsFunc(ps.list, func(p *party) bool { return ownCompany(p) == nil }) || ps.buyer != nil && ownCompany(ps.buyer) == nil {
 			return
 		}
-		role, target, other = "buyer", other, target
+		role, target, other = doc.PartyBuyer, other, target
 	}
 	isTarget := func(p *party) bool { return ownCompany(p) != nil && (issuer == nil || ownCompany(p) == issuer) }
 	for _, p := range ps.list {
@@ -242,11 +242,11 @@ func (r *Reader) dropOwnCompanies(ranked [][]page.Scored) {
 	}
 	for i, spec := range r.page.Fields {
 		switch {
-		case spec.Hint == "seller vat":
+		case spec.Role() == doc.RoleSellerVAT:
 			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool {
 				return r.page.Site.CompanyByIdentifier(site.Identifier{Kind: site.ByVAT, Value: c.Value}) != nil
 			})
-		case spec.Type == doc.Name && !spec.Repeated && (spec.Hint == "seller name" || spec.Hint == "top"):
+		case spec.Type == doc.Name && !spec.Repeated && (spec.Role() == doc.RoleSellerName || spec.Role() == doc.RoleLetterhead):
 			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool { return r.namesOwnCompany(c.Value) })
 		}
 	}

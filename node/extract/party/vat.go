@@ -11,10 +11,10 @@ import (
 )
 
 // partyVAT returns the candidates for the seller's or buyer's VAT number, best first. field is the index of the
-// field to fill, and role is "seller" or "buyer". A number printed under a party's address belongs to that party.
+// field to fill. A number printed under a party's address belongs to that party.
 // Otherwise the number's label decides. Once the seller's number is known, a different number far below the
 // buyer's address counts as the buyer's.
-func (r *Reader) partyVAT(field int, role string) []page.Scored {
+func (r *Reader) partyVAT(field int, role doc.Party) []page.Scored {
 	ranked := r.page.Rank(field)
 	own, other := r.parties().byRole(role)
 	otherVAT := "" // the other party's number
@@ -25,10 +25,12 @@ func (r *Reader) partyVAT(field int, role string) []page.Scored {
 	}
 	for k := range ranked {
 		c := &ranked[k]
-		below, farDown := r.findOccurrence(*c, func(x page.Candidate) bool { return role == "buyer" && otherVAT != "" && r.isFarBelowParty(own, x) })
+		below, farDown := r.findOccurrence(*c, func(x page.Candidate) bool {
+			return role == doc.PartyBuyer && otherVAT != "" && r.isFarBelowParty(own, x)
+		})
 		switch {
 		case hasKeyword(r.page.Layout.Rows[c.Row].Text, "registers"): // register details appear only on a company's own documents
-			if role == "buyer" {
+			if role == doc.PartyBuyer {
 				c.Score = 0
 			}
 		case r.isInOrBelowAddress(own, c.Row, c.Box):
@@ -37,7 +39,7 @@ func (r *Reader) partyVAT(field int, role string) []page.Scored {
 			c.Score -= weight.TaxOfOther
 		case farDown:
 			c.Candidate, c.Features, c.Score = below, r.page.FeaturesOf(below), c.Score+weight.TaxFarDown
-		case role == "buyer" && (c.Relation == page.NoLabel || c.Strength < weight.TaxCaptioned):
+		case role == doc.PartyBuyer && (c.Relation == page.NoLabel || c.Strength < weight.TaxCaptioned):
 			c.Score -= weight.TaxUnnamed
 		}
 		c.Score = page.Clamp(c.Score)
@@ -98,7 +100,7 @@ func (r *Reader) isInOrBelowAddress(p *party, row int, b doc.Box) bool {
 // IsInBuyerAddress reports whether a span of a row is inside the buyer's address or just below it in the same column.
 func (r *Reader) IsInBuyerAddress(rw *layout.Row, span layout.Span) bool {
 	b := r.parties().buyer
-	if b == nil || rw.Page != b.page || b.role != "buyer" && !b.addressed { // a receipt may name a shop and its head office
+	if b == nil || rw.Page != b.page || b.role != doc.PartyBuyer && !b.addressed { // a receipt may name a shop and its head office
 		return false
 	}
 	box := rw.BoxOf(span)

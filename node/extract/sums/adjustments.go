@@ -183,7 +183,7 @@ func (r *Reader) dropLineItemAmounts() {
 		on[c.Row] = true
 	}
 	for i, spec := range r.page.Fields {
-		if f := &r.fields[i]; spec.Type == doc.Money && spec.Hint != "largest" && !f.proven && len(on) > 1 { // a single item's amount may serve as the total
+		if f := &r.fields[i]; spec.Type == doc.Money && spec.Role() != doc.RoleTotal && !f.proven && len(on) > 1 { // a single item's amount may serve as the total
 			f.removeCandidates(func(c page.Scored) bool { return on[c.Row] && (c.Relation == page.Below || c.Label < 1) })
 		}
 	}

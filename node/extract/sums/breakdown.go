@@ -17,7 +17,9 @@ const (
 )
 
 // isInvoice reports whether the document type has a net amount, a tax and an amount due.
-func (r *Reader) isInvoice() bool { return r.checks.Tax >= 0 && r.page.FieldWithHint("payable") >= 0 }
+func (r *Reader) isInvoice() bool {
+	return r.checks.Tax >= 0 && r.page.FieldWithRole(doc.RoleDueDate) >= 0
+}
 
 // LabelledDue returns the amounts that directly follow a label of the amount due, in page order. It omits numbers
 // of days and amounts after an early payment discount. It is valid after Reconcile.

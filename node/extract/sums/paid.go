@@ -54,7 +54,7 @@ func (r *Reader) derivePaid() {
 	if len(r.total.list) == 0 || r.Payment != Unpaid {
 		return
 	}
-	total, issued, payable := r.total.best(), r.fieldWithHint("first"), r.fieldWithHint("payable")
+	total, issued, payable := r.total.best(), r.fieldWithRole(doc.RoleIssueDate), r.fieldWithRole(doc.RoleDueDate)
 	dueLater := issued.hasValue() && payable.hasValue() && payable.best().Value > issued.best().Value
 	var evidenceRow *layout.Row
 	for _, rw := range r.page.Layout.Rows {

@@ -104,7 +104,8 @@ func (r *Reader) deriveAmountDue() {
 	for k, c := range r.amountsBelow(total) {
 		n, text := value.Abs(c.Minor()), r.rowText(c)
 		taxed := r.taxes.HasKeywordNear(c.Row, 0) || c.Value == r.net.best().Value || c.Value == r.tax.best().Value // net and tax also add up to the total
-		if locale.Has("thereof", text) || n != remaining && (mentionsCashDiscount(text) || r.LaterThan(r.fieldWithHint("first").best().Value, c)) || taxed && (n != remaining || n == 0) {
+		if locale.Has("thereof", text) || n != remaining && (mentionsCashDiscount(text) || r.LaterThan(r.fieldWithRole(doc.RoleIssueDate).best().Value, c)) ||
+			taxed && (n != remaining || n == 0) {
 			return
 		}
 		if k > 0 && n == remaining {
@@ -207,7 +208,7 @@ func (r *Reader) applyLabelledPayment() {
 		if paid.Minor() < leastPaid || rest <= 0 || paid.Row+1 == len(r.page.ByRow) || len(r.LabelledDue()) > 0 {
 			continue
 		}
-		if next, ok := r.lastAmountOnRow(paid.Row + 1); ok && next.Minor() == rest && !r.LaterThan(r.fieldWithHint("first").best().Value, next) {
+		if next, ok := r.lastAmountOnRow(paid.Row + 1); ok && next.Minor() == rest && !r.LaterThan(r.fieldWithRole(doc.RoleIssueDate).best().Value, next) {
 			r.setExactly(r.paid, paid)
 			r.setExactly(r.due, next)
 			r.Payment = Inferred

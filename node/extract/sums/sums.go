@@ -118,10 +118,9 @@ func (r *Reader) fieldAt(i int) *amountField {
 	return &r.fields[i]
 }
 
-// fieldWithHint returns the working state of the field whose definition has the given hint, such as "payable", or
-// an empty field.
-func (r *Reader) fieldWithHint(hint string) *amountField {
-	return r.fieldAt(r.page.FieldWithHint(hint))
+// fieldWithRole returns the working state of the field with the given role, or an empty field.
+func (r *Reader) fieldWithRole(role doc.Role) *amountField {
+	return r.fieldAt(r.page.FieldWithRole(role))
 }
 
 const (

@@ -21,7 +21,7 @@ func amountFieldsOf(t doc.Type) amountFields {
 		return t.Fields[i].Name
 	}
 	if sums.Gross < 0 {
-		sums.Gross = slices.IndexFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Hint == "largest" })
+		sums.Gross = slices.IndexFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Role() == doc.RoleTotal })
 	}
 	return amountFields{name(sums.Net), name(sums.Tax), name(sums.Gross), name(sums.Due)}
 }

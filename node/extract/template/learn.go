@@ -6,7 +6,6 @@ import (
 	"encoding/hex"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -120,7 +119,7 @@ func (p *Page) issuerMarks(t doc.Type, c Confirmation) []string {
 		other[MarkOf(date.text)] = true
 	}
 	for _, spec := range t.Fields {
-		if spec.Type == doc.Identifier && spec.Required || strings.HasPrefix(spec.Hint, "buyer") {
+		if spec.Type == doc.Identifier && spec.Required || spec.Role().Party() == doc.PartyBuyer {
 			other[MarkOf(c.Values[spec.Name])] = true
 		}
 	}

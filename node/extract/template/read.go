@@ -221,7 +221,7 @@ func (m *Match) compareLayout(r *Reading, t doc.Type, ballots map[string]*ballot
 		best := b.candidates[0]
 		read = append(read, best.hit)
 		switch row := best.span.row; {
-		case spec.Hint == "largest" && best.lowest != nil:
+		case spec.Role() == doc.RoleTotal && best.lowest != nil:
 			r.doubtIf(m.page.hasNewAmountBelow(m.Samples, best.lowest), "new amount below the total")
 		case spec.Type == doc.Identifier && spec.Required:
 			before := row.CellOf(max(0, best.span.at.From-1))

@@ -65,10 +65,9 @@ func (r *reader) extractedField(i int) doc.Field {
 	return doc.Field{}
 }
 
-// fieldWithHint returns the value extracted for the field whose definition has the given hint, such as "largest"
-// or "seller name", or a zero Field if there is none.
-func (r *reader) fieldWithHint(hint string) doc.Field {
-	return r.extractedField(r.page.FieldWithHint(hint))
+// fieldWithRole returns the value extracted for the field with the given role, or a zero Field if there is none.
+func (r *reader) fieldWithRole(role doc.Role) doc.Field {
+	return r.extractedField(r.page.FieldWithRole(role))
 }
 
 // specOf returns the definition of f in the document type.
@@ -127,7 +126,7 @@ func (r *reader) pageConfirms(f doc.Field) (*accept.Reason, bool) {
 		return accept.DateConfirmed, confirmed && isUnambiguousDate(f.Raw)
 	case isNumber(spec):
 		return accept.NumberConfirmed, r.numberConfirmed(f)
-	case spec.Hint == "seller name":
+	case spec.Role() == doc.RoleSellerName:
 		return accept.SellerConfirmed, r.party.ConfirmsSenderName(f.Value, f.Confidence)
 	}
 	return nil, false
@@ -152,7 +151,7 @@ func (r *reader) isDocumentCurrency(f doc.Field) bool {
 			return true
 		}
 	}
-	total := r.fieldWithHint("largest")
+	total := r.fieldWithRole(doc.RoleTotal)
 	return r.page.AllCurrencyMarksMatch(f.Value) && r.anyAmount(func(c page.Candidate) bool {
 		text := r.text(c)
 		return c.Value == total.Value && slices.ContainsFunc(value.FindCurrencies(text, value.Hints{}), func(sign value.Found) bool {

@@ -208,8 +208,8 @@ func (r *reader) sumMismatchExplained(f doc.Field) bool {
 		(f.Name != gross.Name || net.Name == "" || tax.Name == "") {
 		return true
 	}
-	if r.specOf(f).Hint != "largest" {
-		return f.Type == doc.Money && r.isRemainder(r.fieldWithHint("largest"), f)
+	if r.specOf(f).Role() != doc.RoleTotal {
+		return f.Type == doc.Money && r.isRemainder(r.fieldWithRole(doc.RoleTotal), f)
 	}
 	_, labelled := r.labelledAmount(r.fieldIndex(f.Name), f) // require a label: amounts also add up by chance
 	return f.Confidence >= minAddedTotalConfidence && labelled && r.columnAddsUp(f)
@@ -351,7 +351,7 @@ func (r *reader) hasUnexplainedAmountBelow(total doc.Field) bool {
 				return true
 			}
 		case value.Abs(c.Box[2]-total.Box[2]) > 2*r.page.Layout.Heights[c.Page] || locale.Has("converted", r.text(c)):
-		case r.sums.LaterThan(r.fieldWithHint("first").Value, c):
+		case r.sums.LaterThan(r.fieldWithRole(doc.RoleIssueDate).Value, c):
 			instalments += c.Minor()
 		default:
 			return true

@@ -254,6 +254,6 @@ func isUnambiguousDate(raw string) bool {
 func isDueDate(t doc.Type, fs []doc.Field, date string) bool {
 	return slices.ContainsFunc(fs, func(f doc.Field) bool {
 		spec, _ := t.Field(f.Name)
-		return spec.Hint == "payable" && f.Value == date
+		return spec.Role() == doc.RoleDueDate && f.Value == date
 	})
 }

@@ -34,7 +34,7 @@ func (r *reader) isInHeader(f doc.Field) bool {
 // total that opens the document and is repeated later is ignored.
 func (r *reader) isAboveTotal(pageIndex int, box doc.Box) bool {
 	return !slices.ContainsFunc(r.found, func(o doc.Field) bool {
-		if r.specOf(o).Hint != "largest" {
+		if r.specOf(o).Role() != doc.RoleTotal {
 			return false
 		}
 		above, below, others := false, false, false

@@ -57,7 +57,7 @@ func (r *reader) hasUnknownLabel(field int, c page.Candidate) bool {
 // if it is printed next to the due date, precedes the due date by a usual payment term, and no other date could be
 // the date of issue. evidence is the result of evidenceByDate for the field at the given index.
 func (r *reader) hasUnknownLabelOnly(field int, evidence map[string]dateEvidence, date string) bool {
-	due := r.fieldWithHint("payable")
+	due := r.fieldWithRole(doc.RoleDueDate)
 	issued, err := time.Parse(time.DateOnly, date)
 	payable, errDue := time.Parse(time.DateOnly, due.Value)
 	if evidence[date] != dateUnrelated || err != nil || errDue != nil || !payable.After(issued) || payable.Sub(issued) > maxPaymentTerm {

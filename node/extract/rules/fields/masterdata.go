@@ -76,7 +76,7 @@ func (r *reader) applyMasterData(t doc.Type, fs []doc.Field) []doc.Field {
 		switch {
 		case named && (s.Proven || missing):
 			fs = setField(t, fs, propose(fieldNamed(fs, spec.Name), r.senderNameField(spec, fs, s)))
-		case spec.Hint == "seller country" && missing && r.senderCountry(s) != "":
+		case spec.Role() == doc.RoleSellerCountry && missing && r.senderCountry(s) != "":
 			f := doc.Field{Name: spec.Name, Value: r.senderCountry(s), Type: spec.Type, Confidence: page.MinScore, Source: doc.FromOCR, Method: party.Domestic}
 			fs = setField(t, fs, withEvidence(f, accept.Inferred))
 		}
@@ -86,7 +86,7 @@ func (r *reader) applyMasterData(t doc.Type, fs []doc.Field) []doc.Field {
 
 // isSenderName reports whether spec is the field for the sender's name.
 func isSenderName(spec doc.FieldSpec) bool {
-	return spec.Type == doc.Name && (spec.Hint == "seller name" || spec.Hint == "top")
+	return spec.Type == doc.Name && (spec.Role() == doc.RoleSellerName || spec.Role() == doc.RoleLetterhead)
 }
 
 // senderNameField builds the extracted field for the sender's name, using the name of the supplier s from the

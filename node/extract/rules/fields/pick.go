@@ -52,12 +52,12 @@ func newReader(l *lesson.Reader) *reader {
 
 // The fields that are a document's own day, total and number.
 
-func isDay(f doc.FieldSpec) bool    { return f.Type == doc.Date && f.Hint == "first" }
-func isTotal(f doc.FieldSpec) bool  { return f.Type == doc.Money && f.Hint == "largest" }
+func isDay(f doc.FieldSpec) bool    { return f.Type == doc.Date && f.Role() == doc.RoleIssueDate }
+func isTotal(f doc.FieldSpec) bool  { return f.Type == doc.Money && f.Role() == doc.RoleTotal }
 func isNumber(f doc.FieldSpec) bool { return f.Type == doc.Identifier && f.Required }
 
 // isInvoice says whether documents of the type are to be paid by some day.
-func (r *reader) isInvoice() bool { return r.page.FieldWithHint("payable") >= 0 }
+func (r *reader) isInvoice() bool { return r.page.FieldWithRole(doc.RoleDueDate) >= 0 }
 
 // text gives the row of a candidate.
 func (r *reader) text(c page.Candidate) string { return r.page.Layout.Rows[c.Row].Text }
@@ -144,7 +144,7 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 
 // table reads a table: one of line items or taxes by its sums too, any other by the heads of its columns alone.
 func (r *reader) table(spec doc.FieldSpec, changes map[int]bool) (doc.Field, bool) {
-	if spec.Hint != "" {
+	if spec.Role() != doc.RoleNone {
 		return r.items.Table(spec, changes)
 	}
 	f, found := forms.Reader{Page: r.page}.Table(spec)
@@ -198,7 +198,7 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Predictio
 			ranked[i] = slices.DeleteFunc(ranked[i], r.onlyWhere(doc.Money, r.speaksOfOther))
 		case isNumber(spec):
 			ranked[i] = r.rankNumbers(spec, ranked[i])
-		case spec.Type == doc.Date && spec.Hint == "" && i > 0 && t.Fields[i-1].Type == doc.Date:
+		case spec.Type == doc.Date && spec.Role() == doc.RoleNone && i > 0 && t.Fields[i-1].Type == doc.Date:
 			ranked[i] = r.shareDates(ranked[i-1], ranked[i])
 		}
 	}
@@ -312,7 +312,7 @@ func confidence(score, next float64, sum bool) float64 {
 // currencyOfTotal puts the currency that the row of the total names first: others are named where
 // amounts were converted.
 func (r *reader) currencyOfTotal(t doc.Type, ranked [][]page.Scored) {
-	total := r.page.FieldWithHint("largest")
+	total := r.page.FieldWithRole(doc.RoleTotal)
 	if total < 0 || len(ranked[total]) == 0 || ranked[total][0].Score < sums.ProvenScore {
 		return
 	}

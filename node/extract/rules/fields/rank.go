@@ -148,7 +148,7 @@ func (r *reader) speaksOfOther(c page.Candidate) bool {
 // refersBack says whether a value stands on a line of an invoice that is about another one: it has a number at a caption of invoices,
 // and stands under the total.
 func (r *reader) refersBack(at page.Candidate) bool {
-	rw, total := r.page.Layout.Rows[at.Row], r.page.FieldWithHint("largest")
+	rw, total := r.page.Layout.Rows[at.Row], r.page.FieldWithRole(doc.RoleTotal)
 	if !r.isInvoice() || total < 0 || len(r.choices.Candidates(total)) == 0 {
 		return false
 	}
@@ -161,7 +161,7 @@ func (r *reader) refersBack(at page.Candidate) bool {
 // rankNumbers takes from the numbers of an invoice those for the tax, and those of other invoices where one is left. The first
 // gets the code that ends its cell, unless that is a caption.
 func (r *reader) rankNumbers(spec doc.FieldSpec, list []page.Scored) []page.Scored {
-	if r.page.FieldWithHint("seller vat") >= 0 {
+	if r.page.FieldWithRole(doc.RoleSellerVAT) >= 0 {
 		list = slices.DeleteFunc(list, func(c page.Scored) bool { return isVAT(c.Value) })
 		list = butNotAll(list, func(c page.Scored) bool { return r.refersBack(c.Candidate) })
 		list = slices.DeleteFunc(list, func(c page.Scored) bool { return !value.HasDigit(c.Value) && !c.Recalled })
@@ -207,7 +207,7 @@ func (r *reader) overTitle() []page.Scored {
 // issuedBeforeDue takes for the day of a document another one than that on which it is to be paid, where an earlier day
 // is printed as well and the later one only once.
 func (r *reader) issuedBeforeDue(ranked [][]page.Scored) {
-	first, due := r.page.FieldWithHint("first"), r.page.FieldWithHint("payable")
+	first, due := r.page.FieldWithRole(doc.RoleIssueDate), r.page.FieldWithRole(doc.RoleDueDate)
 	if first < 0 || due < 0 || len(ranked[first]) < 2 || len(ranked[due]) == 0 {
 		return
 	}

@@ -110,9 +110,8 @@ func addressOwnerLabel(fields []doc.FieldSpec, i int) []string {
 	return nil
 }
 
-// markDateRanges finds pairs of date fields that share a label and so form a date range. It sets the hint
-// "range-start" on one field of the pair and "range-end" on the other. It modifies fields in place and returns the
-// slice.
+// markDateRanges finds pairs of date fields that share a label and so form a date range. It gives one
+// field of the pair RolePeriodStart and the other RolePeriodEnd. It modifies fields in place and returns the slice.
 func markDateRanges(fields []doc.FieldSpec) []doc.FieldSpec {
 	first := map[string]int{}
 	for i, f := range fields {
@@ -120,8 +119,8 @@ func markDateRanges(fields []doc.FieldSpec) []doc.FieldSpec {
 			continue
 		}
 		form := value.Squash(f.Labels[0])
-		if k, ok := first[form]; ok && fields[k].Hint == "" && f.Hint == "" {
-			fields[k].Hint, fields[i].Hint = "range-start", "range-end"
+		if k, ok := first[form]; ok && fields[k].Role() == doc.RoleNone && f.Role() == doc.RoleNone {
+			fields[k].Hint, fields[i].Hint = doc.RolePeriodStart.Hint(), doc.RolePeriodEnd.Hint()
 		}
 		first[form] = i
 	}

@@ -26,7 +26,7 @@ type Reader struct{ Page *page.Page }
 // and texts or numbers that have no location hint. Their values are read from beside or below a label, as on a
 // form.
 func Handles(spec doc.FieldSpec) bool {
-	return IsCheckboxField(spec) || (spec.Type == doc.Text || spec.Type == doc.Number) && spec.Hint == ""
+	return IsCheckboxField(spec) || (spec.Type == doc.Text || spec.Type == doc.Number) && spec.Role() == doc.RoleNone
 }
 
 // IsCheckboxField reports whether spec is a choice or yes/no field.
