@@ -24,8 +24,10 @@ type bookingRun struct {
 	uploads   int
 	// pages holds the invoice on each page of a document, or terms.
 	pages map[doc.ID][]int
-	// unnumbered holds the invoices of which a document has lacked the number.
-	unnumbered map[int]bool
+	// unnumbered holds the totals of the documents that have lacked a number, and readAs the invoices of each total.
+	// In a file with two invoices, the number of one may be read with the total of the other.
+	unnumbered map[string]bool
+	readAs     map[string]map[int]bool
 	// booked holds the batch of each invoice, by format.
 	booked map[doc.ExportFormat]map[int]int
 }
@@ -42,7 +44,7 @@ func (p *propertyRun) bookRandomly(clerk *actor) {
 	b := &bookingRun{
 		propertyRun: p, clerk: clerk, date: time.Date(2026, 1, 1+int(p.seed%300), 0, 0, 0, 0, time.UTC),
 		booked: map[doc.ExportFormat]map[int]int{doc.ExportCSV: {}, accounting.FormatDatev: {}},
-		pages:  map[doc.ID][]int{}, unnumbered: map[int]bool{},
+		pages:  map[doc.ID][]int{}, unnumbered: map[string]bool{}, readAs: map[string]map[int]bool{},
 	}
 	formats := slices.Sorted(maps.Keys(b.booked))
 	b.reseed(0)
@@ -101,7 +103,6 @@ func (b *bookingRun) invoiceOf(r doc.Record) int {
 	}
 	for _, i := range b.pages[r.ID] {
 		if i != terms && facts.Gross == fmt.Sprintf("%d.00", netOf(i)*119/100) {
-			b.unnumbered[i] = true
 			return i
 		}
 	}
@@ -135,7 +136,15 @@ func (b *bookingRun) follow(what string, id doc.ID) {
 	if !slices.Contains(b.documents, id) {
 		b.documents = append(b.documents, id)
 	}
-	line := fmt.Sprintf("%s %.6s: %s %s %d %q", what, id, r.State, r.Kind(), b.invoiceOf(r), r.Result.Facts().Number)
+	facts, invoice := r.Result.Facts(), b.invoiceOf(r)
+	if invoice >= 0 {
+		b.unnumbered[facts.Gross] = b.unnumbered[facts.Gross] || facts.Number == ""
+		if b.readAs[facts.Gross] == nil {
+			b.readAs[facts.Gross] = map[int]bool{}
+		}
+		b.readAs[facts.Gross][invoice] = true
+	}
+	line := fmt.Sprintf("%s %.6s: %s %s %d %q %s", what, id, r.State, r.Kind(), invoice, facts.Number, facts.Gross)
 	for _, reason := range r.ReviewReasons {
 		if !strings.Contains(line, " "+string(reason.Code)) {
 			line += " " + string(reason.Code)
@@ -262,7 +271,10 @@ func (b *bookingRun) release(omitted []accounting.Omission, format doc.ExportFor
 		r := b.processed(o.ID)
 		i := b.invoiceOf(r)
 		_, booked := b.booked[format][i]
-		ambiguous := (i == 0 || i == 2) && (b.unnumbered[0] || b.unnumbered[2])
+		ambiguous := false
+		for total, invoices := range b.readAs {
+			ambiguous = ambiguous || b.unnumbered[total] && invoices[i] && len(invoices) > 1
+		}
 		answered := slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.ID == o.Original && t.Answer != "" })
 		if o.Original != "" && ambiguous && !booked && !answered {
 			before := b.effective["booking: release"]

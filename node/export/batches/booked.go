@@ -63,7 +63,8 @@ func (x *identifier) newCandidate(ctx context.Context, r doc.Record) (candidate,
 			return c, err
 		}
 		if i == 0 {
-			c.identity.Hashes, c.probe = hashes, hashes
+			// A version without the number may reveal an earlier booking, but must not block other invoices later.
+			c.identity.Hashes, c.probe = hashes.WithoutShortened(h.Of(r)), hashes
 		} else {
 			c.probe = identity.Union(c.probe, hashes)
 		}

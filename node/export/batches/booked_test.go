@@ -192,6 +192,10 @@ func TestReviewersAnswers(t *testing.T) {
 			docs{numbered("b", "invoice_number="), answered(numbered("c", "invoice_number="), doc.TwinAnother, "b")},
 			"b:original_exported c:original_exported",
 		},
+		"correction of a document without a number": {
+			nil, "", docs{rejected(numbered("a", "invoice_number=")), answered(numbered("b"), doc.TwinCorrection, "a"), invoice("c", "100.00")},
+			"b c a:rejected",
+		},
 		"replaced twice": {
 			docs{a}, "",
 			docs{rejected(a), answered(rejected(invoice("b", "2.00")), doc.TwinCorrection, "a"), answered(invoice("c", "3.00"), doc.TwinCorrection, "b")},
