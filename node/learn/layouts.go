@@ -1,6 +1,7 @@
 package learn
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -44,7 +45,25 @@ func withLayoutData(l lesson.Lesson, r doc.Record, t doc.Type) lesson.Lesson {
 			l.Approved[name] = ""
 		}
 	}
+	dropCoincidentCodes(l, t)
 	return l
+}
+
+// dropCoincidentCodes removes a type code from l if the page happens to show its digits. The code follows from the
+// heading, so an amount of 380.00 must not teach that the supplier's type code is printed in that place.
+func dropCoincidentCodes(l lesson.Lesson, t doc.Type) {
+	for _, spec := range t.Fields {
+		code := cmp.Or(l.Labels[spec.Name], l.Approved[spec.Name])
+		if spec.Role() != doc.RoleDocumentKind || code == "" || len(l.Places[spec.Name]) > 0 {
+			continue
+		}
+		for _, page := range l.Reading.Pages {
+			if slices.ContainsFunc(page.Words, func(w doc.Word) bool { return strings.Contains(w.Text, code) }) {
+				delete(l.Labels, spec.Name)
+				delete(l.Approved, spec.Name)
+			}
+		}
+	}
 }
 
 // forgottenReviews returns the reviews that no longer teach, because their layout was forgotten.

@@ -133,3 +133,24 @@ func TestFewDocumentsDoNotReplaceShippedModel(t *testing.T) {
 		t.Errorf("a type without a shipped model: %q", why)
 	}
 }
+
+func TestLayouts_AnAmountIsNotTheTypeCode(t *testing.T) {
+	t.Parallel()
+	docType := doc.Type{Name: "bill", Fields: []doc.FieldSpec{
+		{Name: "company", Type: doc.Name, Hint: "top"},
+		{Name: "type_code", Type: doc.Identifier, Hint: "document kind", Pattern: "^[0-9]{2,3}$"},
+		{Name: "tax", Type: doc.Money, Labels: []string{"tax"}},
+	}}
+	bill := func(tax string) doc.Reading {
+		r := reading("Papier GmbH", "Kaistrasse 14, 24114 Kiel", "Tel +49 30 1234567", "Invoice", "Tax "+tax+" EUR", "Thank you for your order")
+		r.Pages[0].Source = doc.FromText
+		return r
+	}
+	labels := map[string]string{"company": "Papier GmbH", "type_code": "380", "tax": "380.00"}
+	memory := (&remembered{}).next()
+	memory.learn(doc.Record{Arrival: doc.Arrival{ID: "a"}, Review: &doc.Review{Type: docType.Name, Labels: labels}}, docType, bill("380,00"))
+	got := doc.Result{Fields: fields.PickWith(bill("57,00"), docType, lesson.Knowledge{Memory: memory.Memory})}
+	if code := got.Values("type_code"); !slices.Equal(code, []string{"380"}) {
+		t.Errorf("the type code is %q, want 380", code)
+	}
+}
