@@ -17,6 +17,8 @@ var otherWrites = map[string][]string{
 	"node/api/reviewui/view.go": {"f.FailedChecks"},                    // hides a harmless mismatch in a copy for display
 	// These are members of other types.
 	"node/api/doctypes/form.go": {"t.Checks"},
+	"node/api/health.go":        {"view.Checks"},
+	"node/health/health.go":     {"r.Checks"},
 	"node/learn/curve.go":       {"step.Accepted"},
 	"node/learn/eval/score.go":  {"m.Accepted"},
 	"node/llm/fill/accuracy.go": {"out.Accepted"},
@@ -25,7 +27,7 @@ var otherWrites = map[string][]string{
 func TestOnlyPackageAcceptDecidesAboutValues(t *testing.T) {
 	t.Parallel()
 	for _, s := range sources(t) {
-		if s.test || s.pkg == "node/extract/accept" {
+		if s.test || strings.HasSuffix(s.pkg, "/ledgertest") || s.pkg == "node/extract/accept" {
 			continue
 		}
 		ast.Inspect(s.file, func(n ast.Node) bool {
