@@ -1,11 +1,16 @@
-package layout
+package layout_test
 
 import (
 	"math"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
 )
+
+func boxAround(x, y, w, h float64) doc.Box {
+	return doc.Box{int(math.Round(x - w/2)), int(math.Round(y - h/2)), int(math.Round(x + w/2)), int(math.Round(y + h/2))}
+}
 
 // TestStraight: a page taken askew has level lines again, and what is found there has its place on the photograph.
 func TestStraight(t *testing.T) {
@@ -25,11 +30,11 @@ func TestStraight(t *testing.T) {
 		was := p.Words[5].Box
 		p.Ticks = []doc.Tick{{Box: was}} // the box to tick beside a word stays beside it
 		in := doc.Reading{Pages: []doc.Page{p}}
-		out, turned := Deskew(in)
+		out, turned := layout.Deskew(in)
 		if in.Pages[0].Words[5].Box != was {
 			t.Fatal("the reading itself was changed")
 		}
-		l := Arrange(out)
+		l := layout.Arrange(out)
 		if len(l.Rows) != rows {
 			t.Errorf("%v°: %d rows", degrees, len(l.Rows))
 		}

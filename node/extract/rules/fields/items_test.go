@@ -1,4 +1,4 @@
-package items_test
+package fields_test
 
 import (
 	"slices"
