@@ -5,6 +5,18 @@
 // position; then checks. It is pure of transport and storage: it knows nothing of
 // queues, stores or HTTP, and no document affects the answer for another.
 //
+// Its packages follow the stages of the pipeline:
+//
+//  1. File formats: decode.
+//  2. OCR: ocr.
+//  3. Exact sources: structured.
+//  4. Rules: rules, with layout, page, value, locale, party, site, taxes, items, sums and choices.
+//  5. Learning: learning, with template, lesson, trees and trust.
+//  6. Acceptance: accept.
+//
+// The packages after "with" stay outside their stage's folder, because this package exposes their types.
+// docs/architecture.md lists what each one does.
+//
 // Reading is two calls. Words opens a file and reads what stands on its pages; that
 // takes nearly all the time. Answer says what the words mean, as often as somebody
 // asks: as another type, or with another model.
