@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/connect/dial"
 )
 
 // Command is the command of a Kind, such as "recto webhook".
@@ -77,13 +78,10 @@ var ErrUsage = errors.New("usage")
 // NameFlag adds the flag that solves a connection problem to err. The node's messages name no flags, because the web
 // interface shows them too. trustFlag is the command's flag for a certificate authority. A nil err is returned as is.
 func NameFlag(err error, trustFlag string) error {
-	switch {
-	case err == nil:
-		return nil
-	case strings.Contains(err.Error(), "is not a public address"), strings.Contains(err.Error(), "works only inside your network"),
-		strings.Contains(err.Error(), "also enter its IP address"):
+	switch CauseCode(err) {
+	case dial.CodeAddressNotAllowed:
 		return fmt.Errorf("%w (with the flag --private ADDRESS of the subcommand add)", err)
-	case strings.Contains(err.Error(), "an authority that this node does not trust"):
+	case dial.CodeCertificateUnknown:
 		return fmt.Errorf("%w (with the flag --%s FILE of the subcommand add)", err, trustFlag)
 	}
 	return err

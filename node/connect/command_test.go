@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/connect/dial"
 )
 
-// NameFlag recognises messages by their text, so this test uses the real ones.
 func TestNameFlag(t *testing.T) {
 	t.Parallel()
 	server := httptest.NewServer(nil)

@@ -129,6 +129,7 @@ type ScheduledRun struct {
 // Trial is the result of a connection test.
 type Trial struct {
 	Trouble string `json:"trouble,omitempty"` // the error message; empty on success
+	Cause   string `json:"cause,omitempty"`   // the code of the error, if it has one
 }
 
 // Kind returns the Kind that n defines, for registration in the list of kinds.
@@ -296,7 +297,7 @@ func (s *namedConnection[S]) testSystem(ctx context.Context, name string) (Trial
 		err = e.Setting.Test(ctx)
 	}
 	if err != nil {
-		return Trial{Trouble: err.Error()}, nil
+		return Trial{Trouble: err.Error(), Cause: CauseCode(err)}, nil
 	}
 	return Trial{}, s.site.clearRefusal(ctx, s.Name, name)
 }

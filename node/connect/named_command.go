@@ -2,7 +2,6 @@ package connect
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"net/http"
@@ -13,6 +12,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -133,7 +133,7 @@ func (n Named[S]) requestTest(ctx context.Context, c *client.Client, name string
 	if err := c.Call(ctx, http.MethodPost, n.apiPath(name)+"/test", nil, &t); err != nil || t.Trouble == "" {
 		return err
 	}
-	return NameFlag(errors.New(t.Trouble), "trust")
+	return NameFlag(&doc.Cause{Code: t.Cause, Why: t.Trouble}, "trust")
 }
 
 // printSystems lists the configured external systems of this kind on the command line. It prints their status as a

@@ -1,6 +1,7 @@
 package connect
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -33,6 +34,14 @@ func Sources(all []doc.Connection) (out []string) {
 	}
 	slices.Sort(out)
 	return slices.Compact(out)
+}
+
+// CauseCode returns the code of the doc.Cause in err, or else the detail of its doc.Error, or "".
+func CauseCode(err error) string {
+	if cause, ok := errors.AsType[*doc.Cause](err); ok {
+		return cause.Code
+	}
+	return doc.DetailOf(err)
 }
 
 // CauseFromText wraps an English message in a doc.Cause, which the UI translates by its text. It returns nil for

@@ -355,7 +355,7 @@ func ParseDeparture(id string) (string, uint64, bool) { return ParseEgressEntryI
 
 // Asking is the former name of [ActionRequiredPhrases].
 //
-// Deprecated: Use [ActionRequiredPhrases].
+// Deprecated: Use [Result.Notices].
 func Asking() []string { return ActionRequiredPhrases() }
 
 // TypeInDoubt is the former name of [Result.IsTypeUncertain].

@@ -50,6 +50,8 @@ type Error struct {
 	// Until says when repeating it may help, where that is known.
 	Until *time.Time `json:"until,omitempty"`
 	Err   error      `json:"-"` // what caused it, for the log
+	// Rejection is set if Detail is DetailRejected, except in records of earlier releases. Read it with AsRejection.
+	Rejection Rejection `json:"rejection,omitzero"`
 }
 
 // Error implements error.

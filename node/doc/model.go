@@ -31,6 +31,8 @@ type ModelInfo struct {
 	Gain      *Gain          `json:"gain,omitempty"`   // against the model that was live when it was made
 	Why       string         `json:"why,omitempty"`    // it is live, or is not
 	Erased    int            `json:"erased,omitempty"` // documents it was trained on that have been erased since
+	// ChosenBy identifies the user or API key that made the model live. It is empty if training did.
+	ChosenBy string `json:"chosen_by,omitempty"`
 }
 
 // Gain is how much better a model reads this site's reviewed documents than

@@ -84,6 +84,9 @@ type Page struct {
 	Warnings []string `json:"warnings,omitempty"`
 	// Overlays are the texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
 	Overlays []string `json:"overlays,omitempty"`
+	// WarningDetails has the code and parameters of each of Warnings. It is nil in pages that an earlier release read,
+	// so read it with AllWarnings.
+	WarningDetails []Warning `json:"warning_details,omitempty"`
 }
 
 // Reading is everything read from a document before fields are picked: derived

@@ -108,6 +108,9 @@ type Result struct {
 	Flags []ReviewReason `json:"flags,omitempty"`
 	// Attachments lists the files that are embedded in an e-invoice.
 	Attachments []Attachment `json:"attachments,omitempty"`
+	// WarningDetails has the code and parameters of each of Warnings. It is nil in results of earlier releases, so read
+	// it with AllWarnings. AddWarnings, RemoveWarnings and SetWarnings change both lists.
+	WarningDetails []Warning `json:"warning_details,omitempty"`
 }
 
 // Supplier is a supplier of the site as its list names them.

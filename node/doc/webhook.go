@@ -82,4 +82,6 @@ type WebhookTrial struct {
 	Status  int    `json:"status,omitempty"` // HTTP status; 0 if there was no response
 	TookMS  int64  `json:"took_ms"`
 	Trouble string `json:"trouble,omitempty"` // error; empty on success
+	// Cause is the code of the error, such as certificate_unknown, or empty if the error has none.
+	Cause string `json:"cause,omitempty"`
 }

@@ -130,7 +130,6 @@ func (c crawler) read(path, text string) {
 
 // forPrograms are sentences that no page shows, since programs and commands get them, and parts of longer ones.
 var forPrograms = []string{
-	"the account is not one that ", ": what the reviewer gave does not", ": the entered value was not found",
 	"no decoder for", "declared size is", "fallback decoder", "no usable png", "the png is too large", "CPU time limit", "CMYK samples of more", "this PDF engine", "no PDF engine is",
 	"%q is not a valid list digest", "%s is a table", "%s is repeated", "%s: \"values\"", "type %s has no table", "%s is named under", "%d pages were requested", "no worker is free",
 }
@@ -145,7 +144,7 @@ func TestSentencesAreKnown(t *testing.T) {
 	verbs := strings.NewReplacer("%%", "%", "%d", "7", "%.0f", "7", "%q", `"x"`, "%s", "x", "%v", "x", "%w", "x")
 	german := pages.In("de")
 	for _, s := range sources(t) {
-		if s.test || !slices.Contains([]string{"node/extract", "node/extract/decode", "node/extract/structured/einvoice", "node/review/suppliers", "node/review/duplicates", "node/review/ledger", "node/review", "node/auth", "node/worker"}, s.pkg) {
+		if s.test || s.path != warningCatalogue && !slices.Contains([]string{"node/extract", "node/extract/decode", "node/extract/structured/einvoice", "node/review/suppliers", "node/review/duplicates", "node/review/ledger", "node/review", "node/auth", "node/worker"}, s.pkg) {
 			continue
 		}
 		ast.Inspect(s.file, func(n ast.Node) bool {

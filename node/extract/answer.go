@@ -2,7 +2,6 @@ package extract
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -39,23 +38,23 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		if w.incomplete { // somebody has to know
 			way = doc.RouteReview
 		}
-		return Output{Parts: w.Parts, Result: doc.Result{
-			Type: typeGeneric, Fields: []doc.Field{}, Route: way, TimingsMS: sw.milliseconds(w.spent), Warnings: orEmpty(w.warnings),
-		}}, nil
+		res := doc.Result{Type: typeGeneric, Fields: []doc.Field{}, Route: way, TimingsMS: sw.milliseconds(w.spent)}
+		res.SetWarnings(w.warnings)
+		return Output{Parts: w.Parts, Result: res}, nil
 	case w.isBatch():
 		return r.answerBatch(w, q, sw), nil
 	}
 	stop := sw.stage("fields")
 	warnings, known := slices.Clone(w.warnings), facts{xml: w.invoice}
 	for _, p := range w.Reading.Pages {
-		for _, text := range p.Warnings {
-			warnings = append(warnings, fmt.Sprintf("page %d: %s", p.Number, text))
+		for _, warning := range p.AllWarnings() {
+			warnings = append(warnings, warning.OnPage(p.Number))
 		}
 		known.code = append(known.code, symbol.Fields(p.Symbols, p.Number)...)
 		known.form = append(known.form, p.Form...)
 	}
 	if legible.IsBlank(w.Reading.Pages) {
-		warnings = append(warnings, legible.NothingThere)
+		warnings = append(warnings, doc.NewWarning(doc.WarnScanEmpty))
 	}
 	known.mrz, _ = mrz.Read(zones(w.Reading.Pages))
 	t, verdict, err := choose(q, known, w.Reading.Pages)
@@ -71,10 +70,11 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	flags := flagsOf(t, fs, known.xml, w.Reading.Pages)
 	fs = withPaymentDetails(t, fs, requestsAdvance(flags), q, w.Reading.Pages)
 	if t.OpenKeys && len(fs) > maxOpen {
-		notes = append(notes, fmt.Sprintf("only the first %d of %d values were kept; others may be missing", maxOpen, len(fs)))
+		notes = append(notes, doc.NewWarning(doc.WarnValuesTruncated, maxOpen, len(fs)))
 		fs, w.incomplete = fs[:maxOpen], true
 	}
-	res := doc.Result{Fields: check.Fields(t, fs), Warnings: append(warnings, notes...)}
+	res := doc.Result{Fields: check.Fields(t, fs)}
+	res.SetWarnings(append(warnings, notes...))
 	res.OtherAccounts = otherAccounts(t, res.Fields, w.Reading, q.Site)
 	ApplyMasterData(t, &res, q.Site, picked.Sender)
 	if res.Company == "" && t.Name == typeInvoice {
@@ -82,9 +82,9 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	}
 	learned.RecordThresholds(res.Fields)
 	res.Fields = withNoticeKind(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
-	res.Warnings = append(res.Warnings, doubtUnreliablePages(t, res.Fields, w.Reading.Pages)...)
+	res.AddWarnings(doubtUnreliablePages(t, res.Fields, w.Reading.Pages)...)
 	res.Fields = accept.Decide(t, res.Fields)
-	way, warnings := route(t, res.Fields), res.Warnings
+	way, warnings := route(t, res.Fields), res.AllWarnings()
 	if way == doc.RouteLocal && verdict.Confidence < classify.Sure && fieldsConfirmType(t, res.Fields, w.Reading) {
 		verdict.Confidence = classify.Sure
 	}
@@ -100,7 +100,8 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	return Output{Reading: w.Reading, Parts: w.Parts, Result: doc.Result{
 		Type: t.Name, TypeRevision: t.Revision(), TypeConfidence: verdict.Confidence, Pages: w.pages,
 		Fields: orEmpty(res.Fields), Route: way, TimingsMS: sw.milliseconds(w.spent), Supplier: res.Supplier, Company: res.Company,
-		Warnings: orEmpty(warnings), Models: slices.Concat(r.modelsUsed(w.Reading), q.knowledge().Models(t.Name), templateUsed(picked)), Split: proposed(w.plan), Flags: flags,
+		Warnings: doc.WarningTexts(warnings), WarningDetails: warnings,
+		Models: slices.Concat(r.modelsUsed(w.Reading), q.knowledge().Models(t.Name), templateUsed(picked)), Split: proposed(w.plan), Flags: flags,
 		OtherAccounts: res.OtherAccounts, Attachments: w.attachments,
 	}}, nil
 }
@@ -152,19 +153,19 @@ func choose(q Question, f facts, pages []doc.Page) (doc.Type, classify.Classific
 
 // typeInDoubt says in a person's words why a recognised type needs a look; nothing
 // when it needs none.
-func typeInDoubt(v classify.Classification) []string {
+func typeInDoubt(v classify.Classification) []doc.Warning {
 	switch {
 	case v.Type == typeGeneric && v.Closest != "":
-		return []string{fmt.Sprintf("no document type fits this document; the closest is %s, with a probability of %.0f %%: choose the type by hand", v.Closest, 100*v.Closeness)}
+		return []doc.Warning{doc.NewWarning(doc.WarnNoTypeFits, v.Closest, 100*v.Closeness)}
 	case v.Confidence < classify.Sure:
-		return []string{fmt.Sprintf("the document type is not certain: it is %s with a probability of %.0f %%", v.Type, 100*v.Confidence)}
+		return []doc.Warning{doc.NewWarning(doc.WarnTypeUncertain, v.Type, 100*v.Confidence)}
 	}
 	return nil
 }
 
 // pick gives the fields of a document as type t: exact sources first, then what
 // the words say about fields no exact source knows.
-func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.MasterData) (out fields.Extraction, warnings []string) {
+func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.MasterData) (out fields.Extraction, warnings []doc.Warning) {
 	var fs []doc.Field
 	switch {
 	case f.answer(t) && t.Name == typeInvoice:
@@ -172,7 +173,7 @@ func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Ma
 		return fields.Extraction{Fields: fs, Sender: senderFromFields(at, t, fs)}, crossCheckEInvoice(t, fs, pages)
 	case f.answer(t):
 		if len(f.mrz) == 0 {
-			return out, []string{"no machine-readable zone was found: does the image include the lower edge of the page?"}
+			return out, []doc.Warning{doc.NewWarning(doc.WarnMRZMissing)}
 		}
 		out.Fields, warnings = completeMRZ(t, f.mrz, pages)
 		return out, warnings

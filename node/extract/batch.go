@@ -48,7 +48,7 @@ func (r *Reader) answerBatch(w Words, q Question, sw *stopwatch) Output {
 	warnings := slices.Clone(w.warnings)
 	for i, d := range w.plan.Documents {
 		if _, ok := findType(q.Types, d.Type); d.Type != "" && !ok {
-			warnings = append(warnings, fmt.Sprintf("the separator sheet before page %d asks for document type %q, which does not exist; the type is recognised instead", d.Pages[0], d.Type))
+			warnings = append(warnings, doc.NewWarning(doc.WarnSeparatorTypeUnknown, d.Pages[0], d.Type))
 			d.Type = ""
 		}
 		out.Parts[i].Type = d.Type
@@ -56,8 +56,9 @@ func (r *Reader) answerBatch(w Words, q Question, sw *stopwatch) Output {
 	}
 	out.Result = doc.Result{
 		Type: typeGeneric, TypeConfidence: 1, Pages: w.pages, Fields: []doc.Field{}, Route: doc.RouteLocal,
-		TimingsMS: sw.milliseconds(w.spent), Warnings: orEmpty(warnings), Models: r.modelsUsed(w.Reading), Split: b,
+		TimingsMS: sw.milliseconds(w.spent), Models: r.modelsUsed(w.Reading), Split: b,
 	}
+	out.Result.SetWarnings(warnings)
 	return out
 }
 
@@ -99,10 +100,10 @@ func proposed(plan split.Plan) *doc.Split {
 }
 
 // splitInDoubt says in a person's words where a file may be several documents.
-func splitInDoubt(plan split.Plan) []string {
-	var out []string
+func splitInDoubt(plan split.Plan) []doc.Warning {
+	var out []doc.Warning
 	for _, b := range plan.Proposed {
-		out = append(out, fmt.Sprintf("another document may begin on page %d, with a probability of %.0f %%: the file was not split", b.Page, 100*b.Confidence))
+		out = append(out, doc.NewWarning(doc.WarnPossibleSplit, b.Page, 100*b.Confidence))
 	}
 	return out
 }

@@ -1,7 +1,6 @@
 package extract
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -19,7 +18,7 @@ const minConflictConfidence = 0.5
 // crossCheckEInvoice compares an e-invoice's XML fields, given as data, with its visible pages. If the pages show
 // a different value and nowhere show the XML value, it records a failed check on that field and returns a warning.
 // Such a mismatch would otherwise go unnoticed when one version is used for payment and the other for booking.
-func crossCheckEInvoice(t doc.Type, data []doc.Field, pages []doc.Page) (warnings []string) {
+func crossCheckEInvoice(t doc.Type, data []doc.Field, pages []doc.Page) (warnings []doc.Warning) {
 	missing := slices.ContainsFunc(data, func(f doc.Field) bool { return crossCheckedFields[f.Name] != "" && f.Page == 0 })
 	if !missing || !slices.ContainsFunc(pages, func(p doc.Page) bool { return len(p.Words) > 0 }) {
 		return nil
@@ -32,7 +31,7 @@ func crossCheckEInvoice(t doc.Type, data []doc.Field, pages []doc.Page) (warning
 		}
 		if crossCheckedFields[f.Name] != "" && f.Page == 0 && shown.Value != f.Value && shown.Confidence >= minConflictConfidence {
 			accept.Check(&data[i], accept.FoundOnPage, false)
-			warnings = append(warnings, fmt.Sprintf("Page %d shows %q as %s; the e-invoice data says %s.", shown.Page, shown.Raw, crossCheckedFields[f.Name], f.Value))
+			warnings = append(warnings, doc.NewWarning(doc.WarnEInvoiceDiffers, shown.Page, shown.Raw, crossCheckedFields[f.Name], f.Value))
 		}
 	}
 	return warnings

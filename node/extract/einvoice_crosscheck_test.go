@@ -68,7 +68,7 @@ func TestContradictions_AmountDue(t *testing.T) {
 	for due, warned := range map[string]bool{"1304.46": true, "99.00": false} {
 		data := einvoice.Reconcile([]doc.Field{{Name: "gross_total", Type: doc.Money, Value: "1304.46"}, {Name: "due_total", Type: doc.Money, Value: due}}, pages)
 		warnings := crossCheckEInvoice(invoice, data, pages)
-		if strings.Contains(strings.Join(warnings, " "), "99,00") != warned || slices.Contains(data[0].FailedChecks, found.FoundOnPage) != warned {
+		if strings.Contains(strings.Join(doc.WarningTexts(warnings), " "), "99,00") != warned || slices.Contains(data[0].FailedChecks, found.FoundOnPage) != warned {
 			t.Errorf("%s is due: %q, %v", due, warnings, data[0].FailedChecks)
 		}
 	}

@@ -20,7 +20,7 @@ type eInvoices struct {
 	invoices    []einvoice.File
 	attachments []einvoice.Attachment // embedded in the invoices, or in the PDF beside them
 	lot         []Part                // the invoices of an XML file that holds several; nothing else is set then
-	warnings    []string
+	warnings    []doc.Warning
 }
 
 // parseEInvoices parses the file itself or its XML attachments as e-invoices. An attachment that looks like an
@@ -38,7 +38,7 @@ func parseEInvoices(in Input, f *decode.File) (out eInvoices, err error) {
 				continue
 			}
 			if doc.DetailOf(err) != doc.DetailUnsupported {
-				out.warnings = append(out.warnings, "the attached invoice data cannot be read, the page was read instead: "+err.Error())
+				out.warnings = append(out.warnings, doc.NewWarning(doc.WarnEInvoiceUnreadable, err.Error()))
 			}
 		}
 		out.attachments = append(out.attachments, einvoice.Attachment{Name: einvoice.CleanAttachmentName(a.Name), Data: a.Data})
@@ -48,7 +48,7 @@ func parseEInvoices(in Input, f *decode.File) (out eInvoices, err error) {
 	}
 	out.warnings = nil // another attachment was usable
 	if len(out.attachments) > einvoice.MaxAttachments {
-		out.attachments, out.warnings = out.attachments[:einvoice.MaxAttachments], []string{einvoice.TooManyAttachments}
+		out.attachments, out.warnings = out.attachments[:einvoice.MaxAttachments], []doc.Warning{doc.NewWarning(doc.WarnEInvoiceAttachmentLimit)}
 	}
 	return out, nil
 }

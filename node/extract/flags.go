@@ -2,7 +2,6 @@ package extract
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
@@ -53,12 +52,7 @@ func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pa
 	return fs
 }
 
-// pageUnreadable starts the warning of a page that could not be read.
-const pageUnreadable = "could not be read: "
-
 // hasUnreadablePage reports whether any page could not be read because it is damaged or exceeds a limit.
 func hasUnreadablePage(pages []doc.Page) bool {
-	return slices.ContainsFunc(pages, func(p doc.Page) bool {
-		return slices.ContainsFunc(p.Warnings, func(w string) bool { return strings.HasPrefix(w, pageUnreadable) })
-	})
+	return slices.ContainsFunc(pages, func(p doc.Page) bool { return p.HasWarning(doc.WarnPageUnreadable) })
 }

@@ -23,7 +23,7 @@ const maxHolderAge = 110
 // completeMRZ adds details from an identity document's printed text to zone, the fields read from its
 // machine-readable zone (MRZ). An example is the century of the date of birth. It returns the completed fields. It
 // also returns warnings if the MRZ contradicts the printed text or the pages show documents of several people.
-func completeMRZ(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field, warnings []string) {
+func completeMRZ(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field, warnings []doc.Warning) {
 	fs = slices.Clone(zone)
 	reading := doc.Reading{Pages: pages}
 	var rows []string
@@ -47,13 +47,13 @@ func completeMRZ(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field
 		for _, i := range others {
 			accept.Check(&fs[i], accept.FoundOnPage, false)
 		}
-		warnings = append(warnings, "The machine-readable zone names a different person from the printed text.")
+		warnings = append(warnings, doc.NewWarning(doc.WarnMRZOtherPerson))
 	}
 	if mrz.Holders(zones(pages)) > 1 {
 		for i := range fs {
 			accept.Check(&fs[i], "one-person", false)
 		}
-		warnings = append(warnings, "The pages contain the documents of several people, and only one was read: scan each document separately.")
+		warnings = append(warnings, doc.NewWarning(doc.WarnSeveralPeople))
 	}
 	return fs, warnings
 }

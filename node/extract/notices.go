@@ -56,24 +56,24 @@ func withNoticeKind(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) 
 }
 
 // bookingWarnings returns warnings that a document extracted as an invoice may not be one, or may be a copy.
-func bookingWarnings(q Question, t doc.Type, fs []doc.Field, pages []doc.Page) (warnings []string) {
+func bookingWarnings(q Question, t doc.Type, fs []doc.Field, pages []doc.Page) (warnings []doc.Warning) {
 	if t.Name != typeInvoice {
 		return nil
 	}
 	if q.Type == typeInvoice { // otherwise it would have been classified as a notice
 		if p, ok := classify.DetectNonInvoice(pages); ok {
-			warnings = append(warnings, "this document calls itself a "+p.Name+": reject it if it is not an invoice")
+			warnings = append(warnings, doc.NewWarning(doc.WarnOtherHeading, p.Name))
 		}
 	}
 	if _, ok := classify.FindCopyMark(pages); ok {
-		return append(warnings, "this invoice calls itself a copy: reject it if the first one was booked")
+		return append(warnings, doc.NewWarning(doc.WarnInvoiceCopy))
 	}
 	if slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Source == doc.FromXML }) {
 		return warnings
 	}
 	heading, other := classify.FindNonInvoiceSubject(pages, t, subjectAreaTop(fs), subjectAreaBottom(fs))
 	if classify.DeniesBeingInvoice(pages) || other && !mentionsParty(fs, heading) {
-		return append(warnings, "this document may not be an invoice: check its heading and notes, and reject it if it is not one")
+		return append(warnings, doc.NewWarning(doc.WarnMaybeNotInvoice))
 	}
 	return warnings
 }

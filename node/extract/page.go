@@ -26,11 +26,12 @@ import (
 func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file *sync.Mutex, sw *stopwatch) (doc.Page, error) {
 	out := doc.Page{
 		Number: page.Number, Width: page.Width, Height: page.Height, DPI: page.DPI, Rotation: page.Rotation,
-		Blank: page.Blank, Source: doc.FromText, Words: page.Words, Ticks: page.Ticks, Warnings: page.Warnings, Form: formOf(page),
+		Blank: page.Blank, Source: doc.FromText, Words: page.Words, Ticks: page.Ticks, Form: formOf(page),
 		Overlays: page.Overlays,
 	}
+	out.AddWarnings(page.WarningDetails...)
 	if page.Dropped > 0 {
-		out.Warnings = append(out.Warnings, fmt.Sprintf("%d words of the text layer cannot be seen on the page and were left out", page.Dropped))
+		out.AddWarnings(doc.NewWarning(doc.WarnInvisibleWords, page.Dropped))
 	}
 	src := pageSource{page, file, sw}
 	if page.TextOK && !in.PictureOnly {
@@ -67,7 +68,7 @@ func addSymbols(out *doc.Page, found []doc.Symbol, img image.Image) {
 // warnOfCodeFailure adds a warning to out if err is not nil. The words are worth having without the codes.
 func warnOfCodeFailure(out *doc.Page, err error) {
 	if err != nil {
-		out.Warnings = append(out.Warnings, "barcode detection failed on this page: "+err.Error())
+		out.AddWarnings(doc.NewWarning(doc.WarnBarcodesFailed, err.Error()))
 	}
 }
 
@@ -141,7 +142,7 @@ func (r *Reader) recognise(ctx context.Context, img image.Image, out *doc.Page, 
 	if out.Ticks = nil; !out.Blank {
 		out.Ticks = ticks.DropLetters(ticks.Find(upright, ticks.WordHeight(words)), words, false)
 	}
-	out.Warnings = append(out.Warnings, legible.Defects(upright, words)...)
+	out.AddWarnings(legible.Defects(upright, words)...)
 	if err := r.readStamps(ctx, scannedStamps(upright, words), out); err != nil {
 		return err
 	}

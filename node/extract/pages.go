@@ -210,7 +210,9 @@ func (p *pageReader) fail(n int, err error) doc.Page {
 	defer p.mu.Unlock()
 	p.failed++
 	p.first = cmp.Or(p.first, err)
-	return doc.Page{Number: n, Words: []doc.Word{}, Warnings: []string{pageUnreadable + errorMessage(err)}}
+	page := doc.Page{Number: n, Words: []doc.Word{}}
+	page.AddWarnings(doc.NewWarning(doc.WarnPageUnreadable, errorMessage(err)))
+	return page
 }
 
 func (p *pageReader) keep(n int, page doc.Page) {

@@ -71,7 +71,7 @@ func namesHeading(t doc.Type, heading string) bool {
 
 // withTransactions returns the extracted fields fs with the balances and transactions of a bank statement, and the
 // reasons to review them. If the type t does not describe a statement, it returns fs.
-func withTransactions(t doc.Type, fs []doc.Field, pages []doc.Page) (_ []doc.Field, warnings []string) {
+func withTransactions(t doc.Type, fs []doc.Field, pages []doc.Page) (_ []doc.Field, warnings []doc.Warning) {
 	schema, ok := statement.SchemaOf(t)
 	if !ok {
 		return fs, nil

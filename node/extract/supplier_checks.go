@@ -1,7 +1,6 @@
 package extract
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -61,7 +60,7 @@ func ApplyMasterData(t doc.Type, out *doc.Result, masterData *site.MasterData, s
 	}
 	if sender.Own != nil {
 		out.Company, out.Route = sender.Own.Name, doc.RouteReview
-		out.Warnings = append(out.Warnings, fmt.Sprintf("%s issued this document itself: it is not an invoice to pay", sender.Own.Name))
+		out.AddWarnings(doc.NewWarning(doc.WarnOwnInvoice, sender.Own.Name))
 		return
 	}
 	if sender.Supplier == nil || !sender.Proven {
@@ -76,13 +75,14 @@ func ApplyMasterData(t doc.Type, out *doc.Result, masterData *site.MasterData, s
 	}
 	out.Supplier = &doc.Supplier{Number: sender.Number, Name: name}
 	if CheckAccounts(out, masterData, sender.Supplier) {
-		out.Warnings = append(out.Warnings, changedAccountWarning(sender.Supplier))
+		out.AddWarnings(changedAccountWarning(sender.Supplier))
 	} else if paysOtherAccount(out, sender.Supplier) {
-		out.Route, out.Warnings = doc.RouteReview, append(out.Warnings, changedAccountWarning(sender.Supplier))
+		out.Route = doc.RouteReview
+		out.AddWarnings(changedAccountWarning(sender.Supplier))
 	}
 	if sender.IsBlocked() && t.Name == typeInvoice {
 		out.Route = doc.RouteReview
-		out.Warnings = append(out.Warnings, sender.Supplier.Name+site.BlockedWarning)
+		out.AddWarnings(doc.NewWarning(doc.WarnSupplierBlocked, sender.Supplier.Name))
 	}
 }
 
@@ -130,16 +130,16 @@ func RecheckAccounts(out *doc.Result, masterData *site.MasterData) {
 		return
 	}
 	out.Route = doc.RouteReview
-	if supplier != nil && !slices.Contains(out.Warnings, changedAccountWarning(supplier)) {
-		out.Warnings = append(slices.Clone(out.Warnings), changedAccountWarning(supplier))
+	if supplier != nil && !slices.ContainsFunc(out.AllWarnings(), changedAccountWarning(supplier).Equal) {
+		out.AddWarnings(changedAccountWarning(supplier))
 	}
 }
 
 // changedAccountWarning returns the warning that tells the reviewer to verify a new bank account with the supplier
 // before paying.
-func changedAccountWarning(s *site.Supplier) string {
+func changedAccountWarning(s *site.Supplier) doc.Warning {
 	if len(s.Phones) == 0 {
-		return fmt.Sprintf("the account is not one that %s had before: confirm it with them through a contact that you already know before you pay", s.Name)
+		return doc.NewWarning(doc.WarnNewAccount, s.Name)
 	}
-	return fmt.Sprintf("the account is not one that %s had before: call them on %s before you pay", s.Name, s.Phones[0])
+	return doc.NewWarning(doc.WarnNewAccount, s.Name, s.Phones[0])
 }

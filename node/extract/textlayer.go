@@ -32,7 +32,7 @@ func (r *Reader) verifyTextLayer(ctx context.Context, in Input, src pageSource, 
 		return nil, true, fmt.Errorf("verify the text layer of page %d: %w", src.Number, err)
 	}
 	if wrong {
-		out.Warnings = append(out.Warnings, "the file's text layer differs from what the page shows; the page image was read instead")
+		out.AddWarnings(doc.NewWarning(doc.WarnTextLayerDiffers))
 		return nil, false, nil
 	}
 	if out.Words, trusted, err = r.repairGarbledWords(ctx, src); !trusted || in.exact {

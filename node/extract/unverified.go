@@ -1,7 +1,6 @@
 package extract
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -11,24 +10,21 @@ import (
 	"github.com/recto-edge/recto/node/extract/rules/split"
 )
 
-// severalReceipts is the warning for a page with more than one receipt.
-const severalReceipts = "the page seems to hold several receipts: scan each one separately, because the values shown may be mixed and others may be missing"
-
 // doubtUnreliablePages records a doubt about the values in fs that were read from an unreliable page: a
 // scan in a script that OCR cannot read, or a sheet with several receipts. It returns a warning for each such page.
 // t is the document's type.
-func doubtUnreliablePages(t doc.Type, fs []doc.Field, pages []doc.Page) (warnings []string) {
+func doubtUnreliablePages(t doc.Type, fs []doc.Field, pages []doc.Page) (warnings []doc.Warning) {
 	for _, p := range pages {
-		var reason string
+		var code doc.WarningCode
 		switch {
 		case t.Name != typeIdentity && legible.HasUnsupportedScript(p): // a passport is read from its machine-readable zone
-			reason = legible.UnsupportedScript
+			code = doc.WarnUnsupportedScript
 		case t.Name == typeReceipt && holdsSeveralReceipts(t, p):
-			reason = severalReceipts
+			code = doc.WarnSeveralReceipts
 		default:
 			continue
 		}
-		warnings = append(warnings, fmt.Sprintf("page %d: %s", p.Number, reason))
+		warnings = append(warnings, doc.NewWarning(code).OnPage(p.Number))
 		doubtPage(fs, p.Number)
 	}
 	return warnings

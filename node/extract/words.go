@@ -31,7 +31,7 @@ type Words struct {
 	// incomplete reports that something that may be a document was omitted from Parts.
 	incomplete bool
 	plan       split.Plan // how the pages are split into documents
-	warnings   []string
+	warnings   []doc.Warning
 	// spent is the time taken, keyed by processing stage.
 	spent map[string]time.Duration
 }
@@ -46,7 +46,7 @@ func (r *Reader) Words(ctx context.Context, in Input) (Words, error) {
 	if err != nil {
 		return Words{}, err
 	}
-	w := Words{pages: f.NumPages, warnings: slices.Clone(f.Warnings), incomplete: f.Incomplete}
+	w := Words{pages: f.NumPages, warnings: slices.Clone(f.WarningDetails), incomplete: f.Incomplete}
 	if f.NumPages == 0 && len(f.Parts) > 0 {
 		w.Parts, w.unpacked = f.Parts, true // they read from in.R, which outlives f
 	} else {

@@ -37,7 +37,7 @@ func (l *Learner) judge(ctx context.Context, t doc.Type, m *lesson.Model, set st
 	}
 	l.log.Info("model trained", "type", m.Type, "model", short(bare(m.Digest())), "documents", len(lessons), "gain", g.Mean, "low", g.Low, "live", better)
 	if better {
-		if err := l.activate(ctx, m.Type, bare(m.Digest()), "training", why); err != nil {
+		if err := l.activate(ctx, m.Type, bare(m.Digest()), byTraining, why); err != nil {
 			return err
 		}
 	}

@@ -296,6 +296,9 @@ func (l *Learner) Activate(ctx context.Context, typeName, model, by string) (doc
 	return l.listModels(typeName), nil
 }
 
+// byTraining is recorded in place of a user when training makes a model live.
+const byTraining = "training"
+
 func (l *Learner) activate(ctx context.Context, typeName, hex, by, why string) error {
 	l.writing.Lock()
 	defer l.writing.Unlock()

@@ -426,6 +426,12 @@ func TestLearner_LeavesAModelOfAnErasedDocument(t *testing.T) {
 	if before == "" {
 		t.Fatal("no model went live")
 	}
+	if live := l.listModels(slipType.Name).Models[0]; live.State != doc.ModelLive || live.ChosenBy != "" {
+		t.Errorf("after training: %+v", live)
+	}
+	if list, err := l.Activate(t.Context(), slipType.Name, before, "user:anna"); err != nil || list.Models[0].ChosenBy != "user:anna" {
+		t.Errorf("after a user chose the model: %+v, %v", list.Models, err)
+	}
 	erased.State, erased.Result, erased.Review = doc.StateErased, nil, nil
 	s.put(erased)
 	if err := l.train(t.Context(), slipType.Name); err != nil {

@@ -120,6 +120,9 @@ func (l *Learner) listModels(typeName string) doc.ModelList {
 			if c.Why != "" {
 				m.Why = c.Why
 			}
+			if c.By != byTraining {
+				m.ChosenBy = c.By
+			}
 		case hex == c.Previous && !c.At.IsZero():
 			m.State = doc.ModelPrevious
 		}

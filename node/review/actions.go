@@ -45,7 +45,7 @@ func (s *Service) Reject(ctx context.Context, id doc.ID, req ActionRequest, reas
 	}
 	return s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
 		next, err := current.Next(doc.StateFailed, req.By, time.Now().UTC())
-		next.Reason = &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: message}
+		next.Reason = doc.Rejection{Code: doc.RejectionCode(reason), Note: note}.Reason(message)
 		return next, err
 	})
 }

@@ -3,7 +3,6 @@ package review
 import (
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -44,7 +43,8 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	result = Confirm(result, t, review.Labels, finder)
 	applyLocations(result.Fields, reading, c.Places)
 	approve(&result, t, c)
-	result.Warnings, result.Pending = warnings(result), ""
+	updateNotFoundWarnings(&result)
+	result.Pending = ""
 	describeConfirmed(&review, result, t, reading)
 	next, err := rec.Next(doc.StateReview, by, at)
 	if err != nil {
@@ -145,27 +145,15 @@ func unfound(fs []doc.Field, labels map[string]string) []string {
 	return out
 }
 
-const (
-	// unfoundNote follows a field's name in the warning about an entered value that is not in the document.
-	unfoundNote = ": the entered value was not found on the pages; it is used, but nothing is learned from it"
-	// formerUnfoundNote is the wording of unfoundNote that earlier releases stored.
-	formerUnfoundNote = ": what the reviewer gave does not stand on the pages; it is used, and nothing is learned from it"
-)
-
-// warnings says which values a person gave that stand nowhere.
-func warnings(r doc.Result) []string {
-	out := []string{}
-	for _, w := range r.Warnings {
-		if !strings.HasSuffix(w, unfoundNote) && !strings.HasSuffix(w, formerUnfoundNote) {
-			out = append(out, w)
-		}
-	}
+// updateNotFoundWarnings gives r one warning for each value that a reviewer entered and that is not on the pages.
+func updateNotFoundWarnings(r *doc.Result) {
+	warnings := slices.DeleteFunc(r.AllWarnings(), func(w doc.Warning) bool { return w.Code == doc.WarnValueNotFound })
 	for _, f := range r.Fields {
 		if slices.Contains(f.Checks, checkUnfound) {
-			out = append(out, f.Name+unfoundNote)
+			warnings = append(warnings, doc.NewWarning(doc.WarnValueNotFound, f.Name))
 		}
 	}
-	return out
+	r.SetWarnings(warnings)
 }
 
 // keep puts what a person said of a document, and the tables a person made, over
@@ -180,6 +168,6 @@ func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {
 	}
 	result = approved{r.Review.Approved, before}.confirm(result, t, r.Review.Labels, fields.NewFinder(reading, t))
 	applyLocations(result.Fields, reading, r.Review.Places)
-	result.Warnings = warnings(result)
+	updateNotFoundWarnings(&result)
 	r.Result = &result
 }

@@ -213,11 +213,14 @@ func TestCorrect_PartOfADocumentLeavesTheRestOpen(t *testing.T) {
 
 func TestWarningsReplaceTheFormerWording(t *testing.T) {
 	t.Parallel()
-	got := warnings(doc.Result{
+	const former = ": what the reviewer gave does not stand on the pages; it is used, and nothing is learned from it"
+	r := doc.Result{
 		Fields:   []doc.Field{{Name: "total", Checks: []string{checkUnfound}}},
-		Warnings: []string{"date" + formerUnfoundNote, "total" + formerUnfoundNote, "another warning"},
-	})
-	if len(got) != 2 || got[0] != "another warning" || got[1] != "total"+unfoundNote {
+		Warnings: []string{"date" + former, "total" + former, "another warning"},
+	}
+	r.AddWarnings(doc.Warning{Code: doc.WarnValueNotFound, Text: "any wording"})
+	updateNotFoundWarnings(&r)
+	if got := r.Warnings; !slices.Equal(got, []string{"another warning", doc.NewWarning(doc.WarnValueNotFound, "total").Text}) {
 		t.Errorf("warnings = %q, want the other warning and one about total in the current wording", got)
 	}
 }

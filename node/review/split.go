@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -21,7 +20,7 @@ const replacedMessage = "its pages belong to other documents now"
 // isReplaced reports whether r was split from a file and became obsolete when that file was split differently.
 // Records written by earlier releases show this only in their failure reason.
 func isReplaced(r doc.Record) bool {
-	return r.Replaced || r.State == doc.StateFailed && r.Reason != nil && r.Reason.Detail == doc.DetailRejected && r.Reason.Message == replacedMessage
+	return r.Replaced || r.State == doc.StateFailed && r.Reason.AsRejection().Code == doc.RejectedResplit
 }
 
 // Cut splits a file into separate documents, as a reviewer specified. Each element of documents lists the pages of
@@ -91,9 +90,6 @@ func (s *Service) confirmSingle(ctx context.Context, id doc.ID, req ActionReques
 	})
 }
 
-// splitWarningPrefix begins the warning that a file may contain another document.
-const splitWarningPrefix = "another document may begin on page "
-
 // markSingleDocument records in r that a file with a proposed split is one document, and removes the proposal and
 // its warnings.
 func markSingleDocument(r *doc.Record, by string) {
@@ -107,7 +103,7 @@ func markSingleDocument(r *doc.Record, by string) {
 	r.Cut = &doc.Cut{Documents: []doc.SplitDocument{all}, By: by}
 	result := *r.Result
 	result.Split = nil
-	result.Warnings = slices.DeleteFunc(slices.Clone(result.Warnings), func(w string) bool { return strings.HasPrefix(w, splitWarningPrefix) })
+	result.RemoveWarnings(doc.WarnPossibleSplit)
 	r.Result = &result
 }
 
@@ -319,7 +315,7 @@ func (s *Service) syncPart(ctx context.Context, id doc.ID, parent doc.Record, wa
 		next, err = s.restorePart(ctx, part, parent.By)
 	} else if err = s.checkHold(id); err == nil { // a hold may have been placed since checkRemovals
 		next, err = part.Next(doc.StateFailed, parent.By, time.Now().UTC())
-		next.Replaced, next.Reason = true, &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: replacedMessage}
+		next.Replaced, next.Reason = true, doc.Rejection{Code: doc.RejectedResplit}.Reason(replacedMessage)
 	}
 	if err != nil {
 		return err

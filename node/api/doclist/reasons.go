@@ -2,7 +2,6 @@ package doclist
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -44,23 +43,11 @@ func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 	return out
 }
 
-// referencePattern matches the end of a rejection reason that refers to another document.
-var referencePattern = regexp.MustCompile(`: document ([0-9a-z]{26})$`)
-
-// ReferencedDocument returns the document that a rejection reason refers to, such as the original of a duplicate,
-// or "" if the reason refers to none.
-func ReferencedDocument(reason string) doc.ID {
-	if match := referencePattern.FindStringSubmatch(reason); match != nil {
-		return doc.ID(match[1])
-	}
-	return ""
-}
-
 // explain returns the translated reason why a document is on hold, failed or was rejected, with the name of any
 // document that the reason refers to in place of its ID. For a duplicate of a known document, it returns the name of
 // the original instead.
 func (b Builder) explain(e listing.Entry) (reason, duplicateOf string) {
-	reference := ReferencedDocument(e.Reason)
+	reference := e.ReferencedDocument()
 	if reference == "" {
 		return b.Request.Translate(e.Reason), ""
 	}

@@ -9,7 +9,6 @@ import (
 	"math"
 	"net/url"
 	"strconv"
-	"strings"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
@@ -161,8 +160,8 @@ func (h handlers) modelsPage(r *api.Request) error {
 		if v.Shipped = i == len(all.Models)-1; v.Shipped {
 			v.Use = doc.AsShipped
 		}
-		if by, ok := strings.CutPrefix(m.Why, "chosen by "); ok {
-			v.Why, v.By = "", h.displayName(by)
+		if m.ChosenBy != "" {
+			v.Why, v.By = "", h.displayName(m.ChosenBy)
 		}
 		if g := m.Gain; g != nil {
 			v.Compared, v.Right, v.Before = g.Fields, g.Right, g.Before

@@ -24,7 +24,7 @@ func (h Handlers) addDocumentInfo(r *api.Request, view *ui.Review, rec doc.Recor
 	view.Summary, view.Settled, view.Again = rows.Row(rec), rec.State.Settled(), r.QueryInt("again")
 	view.Parent, view.HiddenParts, view.File = r.DocumentLink(rec.Parent), !r.CanSeeParts(rec), h.fileInfo(rec)
 	if rec.Reason != nil {
-		view.ReasonDetail, view.Reference = rec.Reason.Detail, h.referenceTo(r.Context(), doclist.ReferencedDocument(rec.Reason.Message))
+		view.ReasonDetail, view.Reference = rec.Reason.Detail, h.referenceTo(r.Context(), rec.Reason.AsRejection().Document)
 	}
 	if result := rec.Result; result != nil {
 		if i := slices.IndexFunc(result.Fields, func(f doc.Field) bool { return f.Type == doc.Name }); i >= 0 && view.Summary.Known.Who == "" {

@@ -1,10 +1,7 @@
 package reviewui
 
 import (
-	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -78,35 +75,5 @@ func TestView_UnknownKind(t *testing.T) {
 	rec.Result.Guess = &doc.TypeSuggestion{About: "a waste note"}
 	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); len(v.Check) != 1 {
 		t.Errorf("read by a model, to check %q", names(v.Check))
-	}
-}
-
-// TestNotices_AreThoseOfReading: the sentences by which notices are told apart are still what reading says.
-func TestNotices_AreThoseOfReading(t *testing.T) {
-	t.Parallel()
-	var source strings.Builder
-	err := filepath.WalkDir("../../extract", func(path string, d os.DirEntry, err error) error {
-		if err != nil || d.IsDir() || filepath.Ext(path) != ".go" {
-			return err
-		}
-		raw, err := os.ReadFile(path)
-		source.Write(raw)
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, part := range doc.ActionRequiredPhrases() {
-		if !strings.Contains(source.String(), part) {
-			t.Errorf("nothing in node/extract says %q any more", part)
-		}
-	}
-	got := doc.Result{Warnings: []string{
-		"another document may begin on page 2, with a probability of 80 %: the file was not split",
-		"page 1: 280 words of the text layer cannot be seen on the page and were left out",
-		"Page 1 shows \"Total\" as 119.00; the e-invoice data says 129.00.",
-	}}.Notices()
-	if len(got) != 3 || !got[0].Question || got[1].Asks || !got[2].Asks || got[2].Question {
-		t.Errorf("%+v", got)
 	}
 }

@@ -169,9 +169,6 @@ type unreadableFile struct {
 	why  []string // English messages
 }
 
-// skippedFilePhrases are substrings of the notices about e-mail attachments that were not imported.
-var skippedFilePhrases = []string{"was left out", "is cut off or damaged", "it contains no file that Recto can read"}
-
 const reasonPasswordProtected = "it is protected by a password: send it without one"
 
 // findUnreadableFiles returns the files of an e-mail that could not be read. It examines document r and,
@@ -191,7 +188,7 @@ func findUnreadableFiles(ctx context.Context, t *connect.Task, r doc.Record, lef
 		f.why = []string{r.Reason.Message}
 	case r.State == doc.StateReview && r.Result != nil:
 		for _, n := range r.Result.Notices() {
-			if n.Again || slices.ContainsFunc(skippedFilePhrases, func(part string) bool { return strings.Contains(n.Text, part) }) {
+			if n.NotifySender {
 				f.why = append(f.why, n.Text)
 			}
 		}

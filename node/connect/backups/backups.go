@@ -94,7 +94,7 @@ func (s Schedule) Check() error {
 	case !bucket && !filepath.IsAbs(s.Address), bucket && (u.Host == "" || u.User != nil || strings.Trim(u.Path, "/") == ""):
 		return doc.Errorf(doc.Invalid, "invalid address: use a folder like /mnt/backup, or a bucket like https://minio.example:9000/backups/recto/")
 	case bucket && u.Scheme == "http" && len(s.Private) == 0:
-		return doc.Errorf(doc.Invalid, "http works only inside your network: use https, or also enter the server's IP address")
+		return dial.PrivateAddressRequired("http works only inside your network: use https, or also enter the server's IP address")
 	}
 	if _, err := time.Parse("15:04", s.timeOfDay()); err != nil {
 		return doc.Errorf(doc.Invalid, "%q is not a time of day: use the form 02:00", s.Time)

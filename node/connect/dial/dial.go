@@ -206,7 +206,7 @@ func Explain(err error) error {
 	case errors.As(err, &invalid) && invalid.Reason == x509.Expired:
 		return doc.NewCause("certificate_expired", "the server's certificate is not valid at this time", "renew it there, and compare the clocks")
 	case errors.As(err, &authority):
-		return doc.NewCause("certificate_unknown", "the server's certificate is signed by an authority that this node does not trust", "add the certificate of that authority")
+		return doc.NewCause(CodeCertificateUnknown, "the server's certificate is signed by an authority that this node does not trust", "add the certificate of that authority")
 	case errors.As(err, &host):
 		return doc.NewCause("certificate_name", "the server's certificate is for another name", "correct the address")
 	case errors.As(err, &plain):

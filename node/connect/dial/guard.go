@@ -23,6 +23,17 @@ func mustParsePrefixes(list ...string) []netip.Prefix {
 	return out
 }
 
+// Codes of the errors that an administrator solves with a setting of the connection.
+const (
+	CodeAddressNotAllowed  = "address_not_allowed" // the private address must be entered
+	CodeCertificateUnknown = "certificate_unknown" // the certificate authority must be added
+)
+
+// PrivateAddressRequired returns the Invalid error for settings that work only with a private address, but name none.
+func PrivateAddressRequired(message string) error {
+	return &doc.Error{Code: doc.Invalid, Detail: CodeAddressNotAllowed, Message: message}
+}
+
 // checkAddress returns an error if Recto must not connect to addr. allowed lists the private networks that the
 // administrator has permitted. An address in those networks is accepted. Any other address must be public, and the
 // connection must be encrypted. plain is true for an unencrypted connection.
@@ -33,7 +44,7 @@ func checkAddress(addr netip.Addr, allowed []netip.Prefix, plain bool) error {
 	case slices.ContainsFunc(allowed, within):
 		return nil
 	case !isPublic(addr):
-		return doc.NewCause("address_not_allowed", "%[1]s is not a public address, and the settings do not allow it", "if this is intended, configure the connection again and allow the address %[1]s", addr.String())
+		return doc.NewCause(CodeAddressNotAllowed, "%[1]s is not a public address, and the settings do not allow it", "if this is intended, configure the connection again and allow the address %[1]s", addr.String())
 	case plain:
 		return doc.NewCause("not_encrypted", "%[1]s is a public address", "document data may be sent there only over https", addr.String())
 	}

@@ -72,7 +72,7 @@ func (s Syslog) Check() error {
 		return doc.Errorf(doc.Invalid, "invalid address: use the form tls://logs.example:6514")
 	}
 	if u.Scheme != "tls" && len(s.Private) == 0 {
-		return doc.Errorf(doc.Invalid, "%s works only inside your network: use tls, or also enter the server's IP address", u.Scheme)
+		return dial.PrivateAddressRequired(u.Scheme + " works only inside your network: use tls, or also enter the server's IP address")
 	}
 	return dial.Target{Private: s.Private, CA: s.Trust}.Check()
 }

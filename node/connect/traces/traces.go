@@ -70,7 +70,7 @@ func (t Traces) Check() error {
 		return doc.Errorf(doc.Invalid, "invalid address: use the form https://traces.example:4318/v1/traces")
 	}
 	if u.Scheme == "http" && len(t.Private) == 0 {
-		return doc.Errorf(doc.Invalid, "http works only inside your network: use https, or also enter the server's IP address")
+		return dial.PrivateAddressRequired("http works only inside your network: use https, or also enter the server's IP address")
 	}
 	if name, value, ok := strings.Cut(t.Header, ":"); t.Header != "" && (!ok || strings.ContainsAny(name+value, "\r\n") || strings.TrimSpace(name) == "") {
 		return doc.Errorf(doc.Invalid, "a header has the form NAME: VALUE")

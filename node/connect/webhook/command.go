@@ -122,7 +122,7 @@ func runTest(ctx context.Context, s connect.Shell, c *client.Client, name string
 		return err
 	}
 	if t.Trouble != "" {
-		return connect.NameFlag(errors.New("the receiver did not accept the test message: "+t.Trouble), "receiver-ca")
+		return connect.NameFlag(&doc.Cause{Code: t.Cause, Why: "the receiver did not accept the test message: " + t.Trouble}, "receiver-ca")
 	}
 	return s.PrintIfOK(nil, t, fmt.Sprintf("the receiver accepted the test message: %d after %d ms", t.Status, t.TookMS))
 }

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -134,7 +135,7 @@ func (h *Hooks) Test(ctx context.Context, name string) (doc.WebhookTestResult, e
 	var out doc.WebhookTestResult
 	out.Status, err = postSigned(ctx, c, s, "test-"+strings.ToLower(rand.Text()), body)
 	if out.TookMS = time.Since(begun).Milliseconds(); err != nil {
-		out.Trouble = err.Error()
+		out.Trouble, out.Cause = err.Error(), connect.CauseCode(err)
 		return out, nil
 	}
 	if p := readDeliveryState(h.site.State, s); (p.Cause != nil || p.Off != "") && !s.Paused { // the receiver has recovered: retry at once

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/setting"
@@ -79,7 +80,7 @@ func validateSetting(in doc.WebhookSetting) error {
 		return doc.Errorf(doc.Invalid, "invalid webhook URL: use the form https://erp.example/recto, without a user name and password")
 	}
 	if u.Scheme == "http" && len(in.Private) == 0 {
-		return doc.Errorf(doc.Invalid, "document data may leave your network only over https; to use plain http with an internal receiver, also enter its IP address")
+		return dial.PrivateAddressRequired("document data may leave your network only over https; to use plain http with an internal receiver, also enter its IP address")
 	}
 	for _, s := range in.States {
 		if !slices.Contains(doc.States, s) {

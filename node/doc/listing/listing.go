@@ -5,7 +5,6 @@ package listing
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -32,10 +31,6 @@ var Statuses = []Status{
 	Status(doc.StateReading), Status(doc.StateQueued), Status(doc.StateReceived), Container, Status(doc.StateErased),
 }
 
-// duplicatePrefix starts the reason of every document that was rejected as a duplicate. Stored documents have no
-// other mark in common.
-const duplicatePrefix = "it was delivered before"
-
 // StatusOf returns the status of a document.
 func StatusOf(r doc.Record) Status {
 	state := r.Listed()
@@ -44,7 +39,7 @@ func StatusOf(r doc.Record) Status {
 		return Container
 	case state != doc.StateFailed || r.Reason == nil || r.Reason.Detail != doc.DetailRejected:
 		return Status(state)
-	case strings.HasPrefix(r.Reason.Message, duplicatePrefix):
+	case r.Reason.AsRejection().Code == doc.RejectedDuplicate:
 		return Duplicate
 	}
 	return Rejected
@@ -70,6 +65,9 @@ type Details struct {
 	Corrections int `json:"corrections,omitempty"`
 	// Answered reports that a reviewer decided on a suspected duplicate or an unknown bank account.
 	Answered bool `json:"answered,omitempty"`
+	// Rejection is the stored rejection of the document, without the note. It is zero if an earlier release rejected or
+	// indexed the document.
+	Rejection doc.Rejection `json:"rejection,omitzero"`
 	Effort
 }
 
@@ -79,6 +77,9 @@ func DetailsOf(r doc.Record) Details {
 	d.Answered = r.Paid != nil || slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer != "" && t.Answer != doc.TwinBeside })
 	if d.Status.State() != doc.StateFailed && !d.Status.Hidden() {
 		d.Payable = invoicekind.SignedTotal(r.Result)
+	}
+	if r.Reason != nil {
+		d.Rejection = doc.Rejection{Code: r.Reason.Rejection.Code, Document: r.Reason.Rejection.Document}
 	}
 	return d
 }
@@ -107,6 +108,15 @@ func countCorrections(r doc.Record) int {
 type Entry struct {
 	doc.Summary
 	Details
+}
+
+// ReferencedDocument returns the document that caused the rejection of e, such as the original of a duplicate, or ""
+// if there is none.
+func (e Entry) ReferencedDocument() doc.ID {
+	if e.Status != Duplicate && e.Status != Rejected {
+		return ""
+	}
+	return e.Rejection.Reason(e.Reason).AsRejection().Document
 }
 
 // Query selects one page of a list.

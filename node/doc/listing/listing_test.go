@@ -80,3 +80,23 @@ func TestParseSort(t *testing.T) {
 		}
 	}
 }
+
+func TestRejections_IgnoreTheWording(t *testing.T) {
+	t.Parallel()
+	const id = "de3b4wzz6kye37bbg17fyphzax"
+	const former = "it was delivered before: document " + id
+	for name, c := range map[string]struct {
+		reason    *doc.Error
+		status    Status
+		reference doc.ID
+	}{
+		"stored by 0.9.0": {&doc.Error{Detail: doc.DetailRejected, Message: former}, Duplicate, id},
+		"reworded":        {doc.Rejection{Code: doc.RejectedDuplicate, Document: id}.Reason("any wording"), Duplicate, id},
+		"another code":    {doc.Rejection{Code: doc.RejectedOther}.Reason(former), Rejected, ""},
+	} {
+		e := Entry{Summary: doc.Summary{Reason: c.reason.Message}, Details: DetailsOf(doc.Record{State: doc.StateFailed, Reason: c.reason})}
+		if e.Status != c.status || e.ReferencedDocument() != c.reference {
+			t.Errorf("%s: %s, refers to %q", name, e.Status, e.ReferencedDocument())
+		}
+	}
+}

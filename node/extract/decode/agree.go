@@ -3,7 +3,6 @@ package decode
 import (
 	"context"
 	"encoding/binary"
-	"fmt"
 	"image"
 	"math"
 	"slices"
@@ -30,7 +29,7 @@ type layer struct {
 	angle   int // of most words
 	blank   bool
 	ok      bool
-	warning string
+	hidden  int       // number of hidden words
 	small   *view     // the page as it was looked at; nil when nothing asked for it
 	rest    []PDFRect // where something is written that no word explains
 	doubts  []PDFRect // where the picture shows something else than the text says
@@ -78,9 +77,7 @@ func (p *pdfPages) agree(ctx context.Context, n int, src *PDFPage, fields []PDFF
 		}
 		l.blank = blank
 	}
-	if hidden > 0 {
-		l.warning = fmt.Sprintf("%d words of hidden text were ignored", hidden)
-	}
+	l.hidden = hidden
 	l.angle = direction(l.words)
 	return l, nil
 }

@@ -102,6 +102,8 @@ type File struct {
 	Attachments []Attachment // embedded in a PDF
 	Warnings    []string     // about the file as a whole
 	Incomplete  bool         // something was left out of Parts that may be a document: Warnings name it
+	// WarningDetails has the code and parameters of each of Warnings.
+	WarningDetails []doc.Warning
 
 	limits Limits
 	pages  pager

@@ -11,6 +11,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // This file decides what becomes of each part of an e-mail: a document, or a warning with the reason why not.
@@ -42,7 +44,7 @@ func (u *unpacker) skip(name, reason string) {
 		u.unlisted++
 		return
 	}
-	u.warn("%s was left out: %s", name, reason)
+	u.warn(doc.WarnPartSkipped, name, reason)
 }
 
 // memoryPart returns a Part with the content b.
@@ -78,7 +80,7 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 	case len(f.data) == 0 && (harmless.MatchString(f.name) || ancillaryType.MatchString(f.mediaType)):
 		u.skip(f.name, reasonEmpty)
 	case len(f.data) == 0:
-		u.omit("%s was left out: %s", f.name, reasonEmpty)
+		u.omit(doc.WarnPartOmitted, f.name, reasonEmpty)
 	case isTNEF(head) && u.letter != nil: // it holds the body and the attachments of the same message
 		return u.addTNEFContent(f.data, strings.TrimSuffix(f.name, path.Base(f.name)), depth)
 	case kind == KindArchive || kind == KindMail:
@@ -92,7 +94,7 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 	case kind == "" && (harmless.MatchString(f.name) || ancillaryType.MatchString(f.mediaType)), kind == KindXML && receipts.Match(head):
 		u.skip(f.name, reasonAncillary)
 	case kind == "":
-		u.omit("%s was left out: %s", f.name, describe(head))
+		u.omit(doc.WarnPartOmitted, f.name, describe(head))
 	case u.letter != nil && mayBeLogo(f, kind):
 		u.letter.images = append(u.letter.images, mailImage{f, kind, len(u.parts)})
 		fallthrough
@@ -133,7 +135,7 @@ func (u *unpacker) addTextFile(f mailFile) {
 	}
 	switch text, err := body.text(); {
 	case err != nil:
-		u.omit("%s was left out: %s", f.name, errorText(officeError(err)))
+		u.omit(doc.WarnPartOmitted, f.name, errorText(officeError(err)))
 	case len(amountsIn(text)) == 0:
 		u.skip(f.name, reasonNoAmount)
 	default:
@@ -170,7 +172,7 @@ func (u *unpacker) addBody(m *letter, name string, attached []Part) {
 	text, err := m.text()
 	switch {
 	case err != nil:
-		u.omit("%s was left out: %s", name, errorText(officeError(err)))
+		u.omit(doc.WarnPartOmitted, name, errorText(officeError(err)))
 	case strings.TrimSpace(text) == "":
 		if len(attached) == 0 {
 			u.skip(name, reasonNoAmount)
@@ -178,7 +180,7 @@ func (u *unpacker) addBody(m *letter, name string, attached []Part) {
 	case len(attached) == 0 && len(amountsIn(text)) > 0, len(attached) > 0 && u.isSeparateInvoice(text, attached):
 		u.parts = append(u.parts, m.part(name))
 	case m.linksToInvoice(text) && !mentionsAttachment(text) && !u.mayContainInvoice(attached):
-		u.omit("%s was left out: %s", name, reasonLink)
+		u.omit(doc.WarnPartOmitted, name, reasonLink)
 	case len(attached) == 0:
 		u.skip(name, reasonNoAmount)
 	default:

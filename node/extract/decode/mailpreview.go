@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // Limits on reading attachments in advance, to compare them with each other and with the body.
@@ -173,7 +175,7 @@ func (u *unpacker) mergeInvoiceCopies(header mail.Header, first int) {
 			mailFile{name: path.Base(parts[at].Name), mediaType: "application/pdf", data: previews[at].data},
 			mailFile{name: path.Base(parts[x].Name), mediaType: "application/xml", data: invoice.data},
 		}
-		u.warn("%s and %s are the same invoice and were read as one document", parts[at].Name, parts[x].Name)
+		u.warn(doc.WarnPartsMerged, parts[at].Name, parts[x].Name)
 		parts[at] = memoryPart(parts[at].Name+".eml", KindMail, composeMail(header, "mixed", []mailFile{pair.pdf, pair.xml}))
 		parts[x], u.pair = Part{}, &pair
 	}

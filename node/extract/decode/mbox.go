@@ -79,7 +79,7 @@ func (u *unpacker) skipUnreadable(name string, err error) error {
 	}
 	switch known.Detail {
 	case doc.DetailDamaged, doc.DetailUnsupported, doc.DetailPassword:
-		u.omit("%s was left out: %s", name, known.Message)
+		u.omit(doc.WarnPartOmitted, name, known.Message)
 		return nil
 	}
 	return err

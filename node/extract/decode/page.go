@@ -39,6 +39,8 @@ type Page struct {
 	Fields   []FormField
 	Ticks    []doc.Tick // boxes to tick, on a page whose text is good
 	Warnings []string
+	// WarningDetails has the code and parameters of each of Warnings.
+	WarningDetails []doc.Warning
 	// Overlays are the texts of annotations, and of stamps and watermarks in the text layer.
 	Overlays []string
 

@@ -39,7 +39,7 @@ func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 		return err
 	}
 	if mended {
-		f.Warnings = append(f.Warnings, "the PDF is damaged; the intact pages were read, others may be missing")
+		f.addWarning(doc.NewWarning(doc.WarnPDFDamaged))
 	}
 	f.pages = &pdfPages{d: d, limits: f.limits}
 	f.NumPages = d.NumPages()
@@ -51,10 +51,10 @@ func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 	}
 	files, omitted, err := d.Attachments(ctx, f.limits.MaxParts, f.limits.MaxUnpacked)
 	if err != nil {
-		f.Warnings = append(f.Warnings, "the list of attached files is damaged; they were left out")
+		f.addWarning(doc.NewWarning(doc.WarnAttachmentListDamaged))
 	}
 	if omitted > 0 {
-		f.Warnings = append(f.Warnings, fmt.Sprintf("%d attached files are too large or damaged and were left out", omitted))
+		f.addWarning(doc.NewWarning(doc.WarnAttachmentsOmitted, omitted))
 	}
 	f.Attachments, f.Incomplete = files, err != nil || omitted > 0
 	for _, a := range files {
@@ -95,15 +95,15 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 
 	fields, err := p.d.Fields(ctx, n-1)
 	if err != nil {
-		pg.Warnings = append(pg.Warnings, "the form on this page is damaged; its fields were not read")
+		pg.addWarning(doc.NewWarning(doc.WarnFormDamaged))
 	}
 	layer, err := p.agree(ctx, n, src, fields)
 	if err != nil {
 		return nil, err
 	}
 	pg.Dropped, pg.Blank, pg.TextOK, pg.Overlays = layer.dropped, layer.blank, layer.ok, overlays(src, layer)
-	if layer.warning != "" {
-		pg.Warnings = append(pg.Warnings, layer.warning)
+	if layer.hidden > 0 {
+		pg.addWarning(doc.NewWarning(doc.WarnHiddenText, layer.hidden))
 	}
 	if pg.TextOK {
 		turned = (360 - layer.angle) % 360
@@ -204,7 +204,7 @@ func (p *pdfPages) resolution(src *PDFPage, pg *Page) (dpi float64, gray bool) {
 	}
 	if most := math.Sqrt(float64(p.limits.MaxPixels) * 0.99 / area); dpi > most {
 		dpi = most
-		pg.Warnings = append(pg.Warnings, fmt.Sprintf("the page is so large that it was read at %.0f dpi", dpi))
+		pg.addWarning(doc.NewWarning(doc.WarnResolutionReduced, dpi))
 	}
 	return dpi, gray
 }

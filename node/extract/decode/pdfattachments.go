@@ -19,7 +19,7 @@ func (f *File) addAttachment(a Attachment) {
 		return
 	case kind == "" || kind == KindArchive && !strings.EqualFold(path.Ext(name), ".zip"):
 		if kind != "" || !harmless.MatchString(name) {
-			f.Warnings = append(f.Warnings, name+" is embedded in the PDF and was not read")
+			f.addWarning(doc.NewWarning(doc.WarnAttachmentUnread, name))
 		}
 		return
 	}

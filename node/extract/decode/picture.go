@@ -41,7 +41,7 @@ func (p *picture) page(ctx context.Context, _ int) (*Page, error) {
 			return nil, errors.Join(err, again)
 		}
 		if p.kind == KindJPEG {
-			pg.Warnings = append(pg.Warnings, "the JPEG is damaged; parts of the image may be missing")
+			pg.addWarning(doc.NewWarning(doc.WarnJPEGDamaged))
 		}
 	}
 	if err != nil && p.kind == KindPNG && doc.DetailOf(err) == "" && ctx.Err() == nil {
@@ -51,7 +51,7 @@ func (p *picture) page(ctx context.Context, _ int) (*Page, error) {
 		}
 		img = plain(whole)
 		if missing {
-			pg.Warnings = append(pg.Warnings, "the PNG is cut off or damaged; a part of the picture is missing")
+			pg.addWarning(doc.NewWarning(doc.WarnPNGDamaged))
 		}
 	}
 	if img == nil {

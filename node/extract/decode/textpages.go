@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
 	"image"
 	"regexp"
 	"strings"
@@ -131,9 +130,12 @@ func (f *File) openContainer(ctx context.Context, in Input, engine PDF) error {
 	default:
 		f.Parts = u.parts
 	}
-	f.Warnings, f.Incomplete = append(f.Warnings, u.warnings...), f.Incomplete || u.omitted
+	for _, w := range u.warnings {
+		f.addWarning(w)
+	}
+	f.Incomplete = f.Incomplete || u.omitted
 	if u.unlisted > 0 {
-		f.Warnings = append(f.Warnings, fmt.Sprintf("%d more parts were left out", u.unlisted))
+		f.addWarning(doc.NewWarning(doc.WarnPartsUnlisted, u.unlisted))
 	}
 	return err
 }
@@ -155,12 +157,13 @@ func (f *File) openWithoutParts(u *unpacker) error {
 	if err != nil {
 		return officeError(err)
 	}
+	var reasons []string
 	switch link := u.outermost.linksToInvoice(text); {
 	case len(amountsIn(text)) > 0 || !link && amountPattern.MatchString(text):
 		u.skipLogos(u.ornaments)
 		return f.openMailBody(u.outermost, text)
 	case link:
-		u.warnings = append([]string{reasonLink}, u.warnings...)
+		reasons = []string{reasonLink}
 		u.skipLogos(u.ornaments)
 	case len(u.ornaments) > 0:
 		if f.Parts = u.ornaments; text != "" {
@@ -169,8 +172,8 @@ func (f *File) openWithoutParts(u *unpacker) error {
 		return nil
 	}
 	message := "it contains no file that Recto can read"
-	if len(u.warnings) > 0 {
-		message += "; " + strings.Join(u.warnings[:min(len(u.warnings), maxReasons)], "; ")
+	if reasons = append(reasons, doc.WarningTexts(u.warnings)...); len(reasons) > 0 {
+		message += "; " + strings.Join(reasons[:min(len(reasons), maxReasons)], "; ")
 	}
 	return doc.Unreadable(doc.DetailNoPages, message, nil)
 }

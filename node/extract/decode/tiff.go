@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"math"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // TIFF tags that matter here.
@@ -114,17 +116,17 @@ func (t *tiffFile) dir(off uint32) (directory, uint32, error) {
 
 // pages gives the offsets of the directories that are pages. Reduced copies of
 // another page are left out. A loop or a broken link ends the walk.
-func (t *tiffFile) pages(limit int) (offsets []uint32, warning string) {
+func (t *tiffFile) pages(limit int) (offsets []uint32, warning doc.WarningCode) {
 	seen := map[uint32]bool{}
 	var small []uint32
 	for off := t.first; off != 0; {
 		if seen[off] {
-			return offsets, "the list of pages contains a loop and was truncated there"
+			return offsets, doc.WarnPageListLoop
 		}
 		seen[off] = true
 		d, next, err := t.dir(off)
 		if err != nil {
-			return offsets, "the list of pages is damaged; pages may be missing at the end"
+			return offsets, doc.WarnPageListDamaged
 		}
 		if d.uint(tagSubfile)&1 == 1 {
 			small = append(small, off)

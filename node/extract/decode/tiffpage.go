@@ -11,6 +11,8 @@ import (
 	"io"
 
 	"golang.org/x/image/tiff"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // tiffPages reads the pages of a TIFF. Most are handed to x/image/tiff, which
@@ -30,7 +32,7 @@ func (f *File) openTIFF(in Input, engine PDF) error {
 	}
 	dirs, warning := t.pages(f.limits.MaxPages)
 	if warning != "" {
-		f.Warnings = append(f.Warnings, warning)
+		f.addWarning(doc.NewWarning(warning))
 	}
 	if len(dirs) == 0 {
 		if warning != "" {

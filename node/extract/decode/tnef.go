@@ -7,6 +7,8 @@ import (
 	"io"
 	"net/mail"
 	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // This file reads TNEF (MS-OXTNEF), the format of Outlook's winmail.dat: a list of attributes, first those of the
@@ -61,7 +63,7 @@ func (u *unpacker) unpackTNEF(r io.ReaderAt, size int64, folder string, depth in
 		case len(u.parts) > first: // most winmail.dat files have a covering note in RTF
 			u.skip(folder+bodyName, rtf)
 		default:
-			u.omit("%s was left out: %s", folder+bodyName, rtf)
+			u.omit(doc.WarnPartOmitted, folder+bodyName, rtf)
 		}
 		return nil
 	})
@@ -72,7 +74,7 @@ func (u *unpacker) addTNEFContent(b []byte, folder string, depth int) error {
 	files := u.files
 	_, err := u.walkTNEF(b, folder, depth)
 	if err == nil && u.files == files { // at most a body in RTF, which the message also has as text
-		u.warn("%s was left out", folder+"winmail.dat")
+		u.warn(doc.WarnPartSkipped, folder+"winmail.dat")
 	}
 	return err
 }
@@ -116,7 +118,7 @@ func (u *unpacker) walkTNEF(b []byte, folder string, depth int) (*tnefMessage, e
 		return nil, err
 	}
 	if !intact {
-		u.omit("%s is cut off or damaged", folder+"winmail.dat")
+		u.omit(doc.WarnPartTruncated, folder+"winmail.dat")
 	}
 	return m, u.addTNEFBody(m)
 }

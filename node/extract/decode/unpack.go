@@ -37,7 +37,7 @@ type unpacker struct {
 	left     int64 // bytes that may still be unpacked
 	files    int   // seen so far, skipped ones too
 	parts    []Part
-	warnings []string
+	warnings []doc.Warning
 	omitted  bool // something is missing that may be a document
 
 	unlisted int // skipped parts beyond the limit on warnings
@@ -52,20 +52,20 @@ type unpacker struct {
 }
 
 // omit notes that something was left out that may be a document: a person has to know.
-func (u *unpacker) omit(format string, args ...any) {
+func (u *unpacker) omit(code doc.WarningCode, args ...any) {
 	u.omitted = true
-	u.warn(format, args...)
+	u.warn(code, args...)
 }
 
 // maxWarnings limits the skipped parts that are listed by name.
 const maxWarnings = 400
 
-func (u *unpacker) warn(format string, args ...any) {
+func (u *unpacker) warn(code doc.WarningCode, args ...any) {
 	if len(u.warnings) >= maxWarnings {
 		u.unlisted++
 		return
 	}
-	u.warnings = append(u.warnings, fmt.Sprintf(format, args...))
+	u.warnings = append(u.warnings, doc.NewWarning(code, args...))
 }
 
 // take counts a file of n bytes against the limits.
@@ -103,7 +103,7 @@ func (u *unpacker) archive(r io.ReaderAt, size int64, folder string, depth int) 
 		}
 		name = folder + name
 		if f.Flags&1 != 0 {
-			u.omit("%s has a password and was left out: send it without one", name)
+			u.omit(doc.WarnPartLocked, name)
 			continue
 		}
 		if !f.Mode().IsRegular() {
@@ -128,7 +128,7 @@ func (u *unpacker) file(f *zip.File, name string, depth int) error {
 	}
 	rc, err := open()
 	if err != nil {
-		u.omit("%s is damaged and was left out", name)
+		u.omit(doc.WarnPartDamaged, name)
 		return nil
 	}
 	defer rc.Close()
@@ -136,7 +136,7 @@ func (u *unpacker) file(f *zip.File, name string, depth int) error {
 	head := make([]byte, min(f.UncompressedSize64, 4096))
 	n, err := io.ReadFull(r, head)
 	if err != nil {
-		u.omit("%s is damaged and was left out", name)
+		u.omit(doc.WarnPartDamaged, name)
 		return nil
 	}
 	kind := kindOf(head[:n])
@@ -149,7 +149,7 @@ func (u *unpacker) file(f *zip.File, name string, depth int) error {
 	case kind == "" || kind == KindArchive || kind == KindMail || kind == KindXML && (receipts.Match(head) || textFileName.MatchString(name)):
 		body, err := io.ReadAll(r)
 		if err != nil {
-			u.omit("%s is damaged and was left out", name)
+			u.omit(doc.WarnPartDamaged, name)
 			return nil
 		}
 		if isTNEF(head) { // not the content of a message that encloses the archive
@@ -191,7 +191,7 @@ func (u *unpacker) checkDepth(name string, depth int) error {
 // office keeps an Office document that can be read.
 func (u *unpacker) office(b []byte, kind office.Format, name string) {
 	if !kind.Readable() {
-		u.omit("%s was left out: this is a %s", name, kind)
+		u.omit(doc.WarnPartUnsupported, name, kind)
 		return
 	}
 	u.parts = append(u.parts, memoryPart(name, KindOffice, b))

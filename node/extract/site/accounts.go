@@ -11,7 +11,9 @@ import (
 // AccountChanged is the name of the check that fails if a bank account is not one of the supplier's accounts.
 const AccountChanged = accept.AccountChanged
 
-// BlockedWarning follows the supplier's name in the warning on an invoice of a blocked supplier.
+// BlockedWarning follows the supplier's name in the warning that Recto 0.9.0 added to an invoice of a blocked supplier.
+//
+// Deprecated: Use [doc.WarnSupplierBlocked].
 const BlockedWarning = " is blocked in the supplier list: check whether this invoice may be paid"
 
 // Standing is the result of comparing a bank account on an invoice with the supplier's accounts on file: trusted,

@@ -65,7 +65,6 @@ func (a *Filler) Classify(ctx context.Context, document Document, candidates []d
 	}
 	c := &fillSession{Filler: a, document: document, settings: s, out: document.Result}
 	c.document.Waits = nil // never defer: a reviewer needs the suggestion now
-	c.out.Warnings = slices.Clone(document.Result.Warnings)
 	i := slices.IndexFunc(enabledProviders(s.Providers), func(x doc.Provider) bool { return c.classifyDisclosure(x) != doc.CloudNever })
 	if i < 0 {
 		return document.Result

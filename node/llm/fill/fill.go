@@ -138,7 +138,7 @@ func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 	}
 	c := &fillSession{Filler: a, document: p, settings: s, words: words, finder: fields.NewFinder(words, p.Type), out: p.Result, tables: map[string]transcribedTable{}}
 	c.out.Fields = cloneFields(p.Result.Fields)
-	c.out.Warnings, c.out.Asked = slices.Clone(p.Result.Warnings), slices.Clone(p.Result.Asked)
+	c.out.Asked = slices.Clone(p.Result.Asked)
 	c.acceptUsualValues()
 	for _, provider := range providers {
 		routes := c.routesTo(provider)
@@ -149,7 +149,7 @@ func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 			break
 		}
 		if hasPromptInjection(c.finder.Text()) {
-			c.out.Warnings = append(c.out.Warnings, injectionWarning)
+			c.out.AddWarnings(doc.NewWarning(doc.WarnLLMInjection))
 			break
 		}
 		for _, r := range routes {
@@ -165,8 +165,6 @@ func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 	c.sampleForReview()
 	return c.out
 }
-
-const injectionWarning = "the document contains instructions for language models, so no LLM request was sent"
 
 // enabledProviders returns the enabled providers, those on the local network first.
 func enabledProviders(all []doc.Provider) []doc.Provider {
@@ -219,7 +217,7 @@ func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.LLM
 		c.out.Unanswered = p.Name
 	}
 	if err != nil {
-		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s did not respond: %s", p.Model, userMessage(err)))
+		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMFailed, p.Model, userMessage(err)))
 		return "", err
 	}
 	c.out.Unanswered = "" // an earlier provider may have been unreachable

@@ -3,7 +3,6 @@ package fill
 import (
 	"crypto/sha256"
 	"encoding/binary"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -153,7 +152,7 @@ func (c *fillSession) warnReviewsNeeded(p doc.Provider, cal calibrator, unverifi
 		}
 	}
 	if missing > 0 {
-		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s returned the same values; they will be accepted without review once documents from %d more suppliers have been reviewed", p.Model, missing))
+		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMReviewsNeeded, p.Model, missing))
 	}
 }
 
@@ -238,7 +237,7 @@ func (c *fillSession) sampleForReview() {
 	}
 	if n := c.cfg.Reviews.ReviewedCount(c.document.Type, c.words); n < c.settings.TeachPerVendor {
 		c.out.Route = doc.RouteReview
-		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("a model completed this document; %d of %d documents from its supplier have been confirmed, and the values that you confirm will be extracted without a model next time", n, c.settings.TeachPerVendor))
+		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMCompleted, n, c.settings.TeachPerVendor))
 		return
 	}
 	sum := sha256.Sum256([]byte("audit " + c.document.Record.ID))

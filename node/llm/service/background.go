@@ -193,7 +193,7 @@ func (s *Service) releaseUnchecked(ctx context.Context, r doc.Record) error {
 		return nil
 	}
 	result := *r.Result
-	result.Warnings = append(slices.Clone(result.Warnings), fmt.Sprintf("%s did not cross-check the document within an hour", result.Pending))
+	result.AddWarnings(doc.NewWarning(doc.WarnLLMTimeout, result.Pending))
 	result.Pending = ""
 	return s.storeResult(ctx, r, result)
 }

@@ -2,7 +2,6 @@ package service
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"sync"
 
@@ -34,9 +33,9 @@ func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, docu
 		return classified
 	}
 	suggested := types[slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == classified.Guess.Type })]
-	suggestion := fmt.Sprintf("the document type is not certain: %s suggests %s", classified.Guess.Model, typeTitle(suggested))
+	suggestion := doc.NewWarning(doc.WarnTypeSuggested, classified.Guess.Model, typeTitle(suggested))
 	if !document.Type.OpenKeys && suggested.Name != document.Type.Name {
-		classified.Warnings = append(slices.Clone(classified.Warnings), suggestion)
+		classified.AddWarnings(suggestion)
 		return classified
 	}
 	document.Type = suggested
@@ -50,7 +49,7 @@ func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, docu
 		extracted = filler.Complete(ctx, document)
 	}
 	extracted.TypeConfidence, extracted.Route = guessedTypeConfidence, doc.RouteReview
-	extracted.Warnings = append(slices.Clone(extracted.Warnings), suggestion)
+	extracted.AddWarnings(suggestion)
 	return extracted
 }
 

@@ -228,7 +228,8 @@ func (b *Service) answerNotice(ctx context.Context, r doc.Record, answer doc.Dup
 		if numbers := r.Result.Values(fieldAbout); len(numbers) > 0 {
 			number = numbers[0]
 		}
-		next.Reason = ledger.Rejectionf("the invoice that it refers to was never received: please send invoice %s", number)
+		message := fmt.Sprintf("the invoice that it refers to was never received: please send invoice %s", number)
+		next.Reason = doc.Rejection{Code: doc.RejectedMissingInvoice}.Reason(message)
 	}
 	return ledger.DecideAndAppend(ctx, b.cfg.Records, b.cfg.Decider, next, decision.Request{Dismiss: true})
 }

@@ -3,8 +3,8 @@ package duplicates
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -15,15 +15,15 @@ import (
 
 // duplicateRejection returns the rejection reason for a document that is a duplicate of other.
 func duplicateRejection(other doc.Record) *doc.Error {
-	return ledger.Rejectionf("it was delivered before: document %s", other.ID)
+	message := fmt.Sprintf("it was delivered before: document %s", other.ID)
+	return doc.Rejection{Code: doc.RejectedDuplicate, Document: other.ID}.Reason(message)
 }
-
-// replacedPrefix starts the rejection reason of a document that was replaced by a correction.
-const replacedPrefix = "it was replaced by a correction: document "
 
 // replacedRejection returns the rejection reason for an invoice that a corrected invoice has replaced. id is the
 // ID of the corrected invoice.
-func replacedRejection(id doc.ID) *doc.Error { return ledger.Rejectionf(replacedPrefix+"%s", id) }
+func replacedRejection(id doc.ID) *doc.Error {
+	return doc.Rejection{Code: doc.RejectedCorrected, Document: id}.Reason(fmt.Sprintf("it was replaced by a correction: document %s", id))
+}
 
 // Answer records a reviewer's decision about a suspected duplicate: a duplicate is rejected, a correction replaces
 // the earlier invoice, and a different invoice is processed on its own. An answer that names no document is about the
@@ -118,7 +118,7 @@ func (b *Service) appendAnswer(ctx context.Context, next doc.Record) (doc.Record
 // markReplaced rejects the invoice old because a corrected invoice replaces it. correction is the ID of the
 // corrected invoice, and actor is recorded as the author of the rejection. It is idempotent.
 func (b *Service) markReplaced(ctx context.Context, old doc.Record, correction doc.ID, actor string) error {
-	if old.State == doc.StateFailed && old.Reason != nil && old.Reason.Message == replacedRejection(correction).Message {
+	if old.State == doc.StateFailed && old.Reason.AsRejection() == replacedRejection(correction).Rejection {
 		return nil
 	}
 	next, err := old.Next(doc.StateFailed, actor, now())
@@ -152,7 +152,7 @@ func (b *Service) UndoDecision(ctx context.Context, before, after doc.Record) er
 // does nothing if the document is not currently rejected for that reason.
 func (b *Service) restoreRejected(ctx context.Context, id, cause doc.ID, actor string, req decision.Request) error {
 	r, err := b.cfg.Records.Get(ctx, id)
-	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateFailed || r.Reason == nil || !strings.Contains(r.Reason.Message, string(cause))) {
+	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateFailed || !r.Reason.AsRejection().RefersTo(cause)) {
 		return nil // no longer rejected because of that document
 	}
 	if err != nil {

@@ -4,7 +4,6 @@ package ledger
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -96,10 +95,4 @@ func WaitForIndex(ctx context.Context, records Records, seq uint64) error {
 		return doc.Errorf(doc.Unavailable, "this node has not yet indexed the latest finished invoices: try again")
 	}
 	return nil
-}
-
-// Rejectionf returns an Invalid error with DetailRejected and a formatted message, for use as a document's
-// rejection reason.
-func Rejectionf(format string, args ...any) *doc.Error {
-	return &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: fmt.Sprintf(format, args...)}
 }

@@ -3,6 +3,7 @@ package suppliers
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -12,9 +13,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
-
-// accountWarningPrefix starts the extraction warning about a bank account that is not known for the supplier.
-const accountWarningPrefix = "the account is not one that "
 
 // Fields that hold the account to pay. Only e-invoices have the second.
 const (
@@ -288,9 +286,10 @@ func (b *Service) checkAccounts(r *doc.Record) bool {
 		accept.Record(f, accept.AccountConfirmed)
 		*f = accept.Decide(doc.Type{}, []doc.Field{*f})[0]
 	}
-	result.Warnings = slices.DeleteFunc(slices.Clone(result.Warnings), func(w string) bool {
-		return q == nil && strings.HasPrefix(w, accountWarningPrefix) || strings.HasSuffix(w, site.BlockedWarning) // SupplierReasons reports a block
-	})
+	result.RemoveWarnings(doc.WarnSupplierBlocked) // SupplierReasons reports a block
+	if q == nil {
+		result.RemoveWarnings(doc.WarnNewAccount)
+	}
 	r.Result = &result
 	return q != nil
 }
@@ -349,7 +348,7 @@ func fraudRejection(r doc.Record) *doc.Error {
 	if r.Paid == nil || r.Paid.Answer != doc.AccountFraud || !slices.Contains(observe(r).accounts(), r.Paid.Account) {
 		return nil
 	}
-	return ledger.Rejectionf("the account %s is not the supplier's: do not pay it", r.Paid.Account)
+	return doc.Rejection{Code: doc.RejectedFraud}.Reason(fmt.Sprintf("the account %s is not the supplier's: do not pay it", r.Paid.Account))
 }
 
 // setAccountConfirmed records that a reviewer confirmed a supplier's bank account. If trusted is false, it

@@ -91,6 +91,7 @@ schemas:
     description: The result of a connection test.
     properties:
       trouble: Error message. Absent on success.
+      cause: Code of the error, such as certificate_unknown, if it has one.
   doc.WebhookSetting:
     description: The settings of a webhook.
     properties:
@@ -134,6 +135,7 @@ schemas:
       status: HTTP status of the receiver's response; 0 if there was none.
       took_ms: Duration in milliseconds.
       trouble: Error message. Absent on success.
+      cause: Code of the error, such as certificate_unknown, if it has one.
   doc.BucketSetting:
     description: Which objects are imported from a bucket, and what happens to them afterwards.
     properties:

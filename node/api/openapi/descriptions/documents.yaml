@@ -83,6 +83,19 @@ schemas:
       detail: Specific cause, such as empty, password, unsupported, damaged, no_pages, too_many_pages, too_many_pixels, timeout, unknown_type, nested_too_deep or rejected.
       message: What is wrong and what to do, for people.
       until: Time from which a retry may succeed, if known.
+      rejection: Why the document was rejected, if the detail is rejected. Absent in records of Recto 0.9.0 and earlier.
+  doc.Rejection:
+    description: Why a document was rejected.
+    properties:
+      code: One of unreadable, incomplete, duplicate, not_ours, other, corrected, resplit, fraud and missing_invoice. More may be added.
+      document: ID of the original of a duplicate, or of the corrected invoice.
+      note: The reviewer's note.
+  doc.Warning:
+    description: A warning about a document or a page.
+    properties:
+      code: Kind of warning, such as hidden_text. The manual lists the codes. More may be added.
+      params: Variable parts of the warning by name, such as page and count.
+      text: The warning in English. Its wording may change between releases.
   doc.Result:
     description: The data extracted from a document.
     properties:
@@ -95,6 +108,7 @@ schemas:
       usage: LLM usage and cost for this document.
       timings_ms: Processing time in milliseconds, by stage.
       warnings: Warnings about the document, for people.
+      warning_details: The same warnings with codes and parameters, for programs. Absent in results of Recto 0.9.0 and earlier.
       models: Models that were used, each as name@sha256:digest.
       cached: True if the result came from the cache.
       split: How the file was or might be split. Absent if the file is one document.
@@ -261,6 +275,7 @@ schemas:
       ticks: Checkboxes on the page.
       form: Filled-in form fields.
       warnings: Warnings about the page, for people.
+      warning_details: The same warnings with codes and parameters, for programs. Absent in pages that Recto 0.9.0 or earlier read.
       overlays: Texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
   doc.Word:
     description: One printed word.

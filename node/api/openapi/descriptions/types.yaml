@@ -105,6 +105,7 @@ schemas:
       labels: Number of training documents with a value, by field name.
       gain: Comparison with the model that was live at the time of training.
       why: Why the model is or is not live.
+      chosen_by: The user or API key that made the model live. Absent if training did.
       erased: Number of training documents that have since been erased.
   doc.Gain:
     description: How much better a model is than another, on reviewed documents that neither was trained on.

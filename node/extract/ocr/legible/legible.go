@@ -10,14 +10,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/ocr/grey"
 )
 
-// Warning messages. doc.Notice recognises them by their common ending.
-const (
-	NothingThere = "the scan is empty: turn the paper over, and scan the page again"
-	tooDark      = "the scan is too dark to read: choose a lighter setting, and scan the page again"
-	cutLeft      = "the text is cut off at the left edge: move the paper, and scan the page again"
-	cutRight     = "the text is cut off at the right edge: move the paper, and scan the page again"
-)
-
 const (
 	darkLevel      = 96  // grey level below which a pixel is dark
 	minWords       = 8   // a page with fewer words counts as unread
@@ -37,18 +29,18 @@ func IsBlank(pages []doc.Page) bool {
 
 // Defects returns a warning for each defect of an upright page image: too dark, or text cut off at the left or
 // right edge. words are the page's OCR result.
-func Defects(img image.Image, words []doc.Word) []string {
+func Defects(img image.Image, words []doc.Word) []doc.Warning {
 	background, mostlyDark := measureBrightness(img)
 	if mostlyDark && isPoorlyRead(words) {
-		return []string{tooDark}
+		return []doc.Warning{doc.NewWarning(doc.WarnScanTooDark)}
 	}
-	var out []string
+	var out []doc.Warning
 	b := img.Bounds()
 	if textCutOffAt(img, words, b.Min.X, background, func(w doc.Word) bool { return w.Box[0] <= b.Dx()/200 }) {
-		out = append(out, cutLeft)
+		out = append(out, doc.NewWarning(doc.WarnScanCutLeft))
 	}
 	if textCutOffAt(img, words, b.Max.X-edgeWidth, background, func(w doc.Word) bool { return w.Box[2] >= b.Dx()-b.Dx()/200 }) {
-		out = append(out, cutRight)
+		out = append(out, doc.NewWarning(doc.WarnScanCutRight))
 	}
 	return out
 }

@@ -48,14 +48,14 @@ func TestWrong(t *testing.T) {
 		what  string
 		img   image.Image
 		words []doc.Word
-		want  []string
+		want  []doc.WarningCode
 	}{
 		{"an ordinary page", fine, words, nil},
 		{"an empty one", image.NewUniform(color.White), nil, nil},
 		{"a dark one that is read all the same", dim, words, nil},
-		{"a dark one", dim, words[:3], []string{tooDark}},
-		{"cut off at the left", left, cutL, []string{cutLeft}},
-		{"cut off at the right", right, cutR, []string{cutRight}},
+		{"a dark one", dim, words[:3], []doc.WarningCode{doc.WarnScanTooDark}},
+		{"cut off at the left", left, cutL, []doc.WarningCode{doc.WarnScanCutLeft}},
+		{"cut off at the right", right, cutR, []doc.WarningCode{doc.WarnScanCutRight}},
 		{"a shadow", shadow, cutL, nil},
 		{"one word at the edge", left, append(slices.Clone(words), cutL[0]), nil},
 	} {
@@ -67,20 +67,17 @@ func TestWrong(t *testing.T) {
 			}
 		}
 		got := Defects(img, c.words)
-		if !slices.Equal(got, c.want) {
+		if !slices.EqualFunc(got, c.want, func(w doc.Warning, code doc.WarningCode) bool { return w.Code == code }) {
 			t.Errorf("%s: %q, want %q", c.what, got, c.want)
 		}
-		for _, n := range (doc.Result{Warnings: got}).Notices() {
+		for _, n := range (doc.Result{Warnings: doc.WarningTexts(got), WarningDetails: got}).Notices() {
 			if !n.Again {
 				t.Errorf("nobody is asked to scan again: %s", n.Text)
 			}
 		}
 	}
-	if n := (doc.Result{Warnings: []string{"page 2: " + NothingThere, "the PDF is damaged"}}).Notices(); !n[0].Again || n[1].Again {
-		t.Errorf("%+v", n)
-	}
 	scanned, printed := doc.Page{Source: doc.FromOCR, Blank: true}, doc.Page{Source: doc.FromOCR}
-	if !IsBlank([]doc.Page{scanned, scanned}) || IsBlank([]doc.Page{scanned, printed}) || IsBlank(nil) || IsBlank([]doc.Page{{Source: doc.FromOCR, Blank: true, Warnings: []string{tooDark}}}) || IsBlank([]doc.Page{{Source: doc.FromText, Blank: true}}) {
+	if !IsBlank([]doc.Page{scanned, scanned}) || IsBlank([]doc.Page{scanned, printed}) || IsBlank(nil) || IsBlank([]doc.Page{{Source: doc.FromOCR, Blank: true, Warnings: []string{"any warning"}}}) || IsBlank([]doc.Page{{Source: doc.FromText, Blank: true}}) {
 		t.Error("an empty scan is one with nothing on any page")
 	}
 }

@@ -7,10 +7,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// UnsupportedScript is the warning for a page for which HasUnsupportedScript is true.
-const UnsupportedScript = "the scan seems to be in a script that Recto cannot read, such as Greek, Cyrillic, Arabic or Chinese: " +
-	"only Latin script is supported, so check every value shown; others may be missing"
-
 // The recogniser knows only Latin letters. It reads a word in another script as similar Latin letters with a low
 // confidence, or drops its letters and leaves a wide box around the rest.
 const (

@@ -1,7 +1,6 @@
 package statement
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -82,7 +81,7 @@ func mapColumns(table doc.FieldSpec) map[role]doc.FieldSpec {
 // Apply returns the extracted fields fs of a document with the statement's balances and transactions in the fields
 // that the schema names. Columns that the schema does not map keep their cells. The warnings say why the statement
 // needs review.
-func (s *Statement) Apply(schema Schema, fs []doc.Field) (out []doc.Field, warnings []string) {
+func (s *Statement) Apply(schema Schema, fs []doc.Field) (out []doc.Field, warnings []doc.Warning) {
 	var own []doc.Field
 	for _, b := range []struct {
 		spec   doc.FieldSpec
@@ -207,28 +206,28 @@ var pageCount = locale.NewPattern(`(?i){pages}\W{0,2}\d{1,3} ?(?:/|\pL{2,3}) ?(\
 
 // warnings returns the reasons not to trust the transactions. A missing balance needs no warning, because it is a
 // missing field.
-func (s *Statement) warnings() (out []string) {
+func (s *Statement) warnings() (out []doc.Warning) {
 	if s.text == nil {
 		return nil
 	}
 	if s.opening.found() && s.closing.found() && !s.balances() {
-		out = append(out, fmt.Sprintf("the opening balance and %d transactions add up to %s, but the closing balance is %s: a transaction may be misread, or others may be missing",
+		out = append(out, doc.NewWarning(doc.WarnStatementUnbalanced,
 			len(s.transactions), value.FromMinor(s.opening.cents+s.total()), value.FromMinor(s.closing.cents)))
 	} else if p, ok := s.findWrongBalance(); ok {
-		out = append(out, fmt.Sprintf("a running balance on page %d does not follow from the transactions before it: a transaction may be misread, or others may be missing", p))
+		out = append(out, doc.NewWarning(doc.WarnStatementRunningBalance, p))
 	}
 	if slices.ContainsFunc(s.transactions, func(t *transaction) bool { return t.date.value == "" }) {
-		out = append(out, "the date or the year of a transaction was not found, and others may be missing too")
+		out = append(out, doc.NewWarning(doc.WarnStatementDateMissing))
 	}
 	if len(s.transactions) > maxRows {
-		out = append(out, fmt.Sprintf("only the first %d of %d values were kept; others may be missing", maxRows, len(s.transactions)))
+		out = append(out, doc.NewWarning(doc.WarnValuesTruncated, maxRows, len(s.transactions)))
 	}
 	if s.labelled { // the sum shows whether missing pages hold transactions
 		return out
 	}
 	for _, row := range s.text.Rows {
 		if m := pageCount.FindStringSubmatch(row.Text); m != nil && value.Int(m[1]) > len(s.text.Pages) {
-			return append(out, fmt.Sprintf("the file has only %d of the statement's %d pages; others may be missing", len(s.text.Pages), value.Int(m[1])))
+			return append(out, doc.NewWarning(doc.WarnStatementPagesMissing, len(s.text.Pages), value.Int(m[1])))
 		}
 	}
 	return out

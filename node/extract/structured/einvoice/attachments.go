@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/base64"
-	"fmt"
 	"path"
 	"strings"
 	"unicode"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
@@ -43,9 +43,6 @@ var embeddedFiles = []attachmentMapping{
 // MaxAttachments is the maximum number of attachments that are listed for one e-invoice.
 const MaxAttachments = 100
 
-// TooManyAttachments is the warning for an e-invoice with more than MaxAttachments.
-const TooManyAttachments = "The e-invoice has too many attachments to list. The others are only in the original file."
-
 // maxAttachmentName is the maximum number of characters in the name of an attachment.
 const maxAttachmentName = 200
 
@@ -59,7 +56,7 @@ func (b *builder) addAttachments(n *markup.Node, mappings []attachmentMapping) {
 				continue
 			}
 			if seen++; seen > MaxAttachments {
-				b.warnings = append(b.warnings, TooManyAttachments)
+				b.warnings = append(b.warnings, doc.NewWarning(doc.WarnEInvoiceAttachmentLimit))
 				return
 			}
 			data, err := []byte(text), error(nil)
@@ -68,7 +65,7 @@ func (b *builder) addAttachments(n *markup.Node, mappings []attachmentMapping) {
 			}
 			name := attachmentName(m.name.evaluate(k), m.format.evaluate(k), data)
 			if err != nil {
-				b.warnings = append(b.warnings, fmt.Sprintf("The e-invoice's attachment %s is damaged. Ask the sender for the file.", name))
+				b.warnings = append(b.warnings, doc.NewWarning(doc.WarnEInvoiceAttachmentDamaged, name))
 				continue
 			}
 			b.attachments = append(b.attachments, Attachment{name, data})

@@ -18,7 +18,7 @@ type builder struct {
 	profile  string // that the file claims
 	ubl      bool   // the syntax; else CII
 	fields   []doc.Field
-	warnings []string
+	warnings []doc.Warning
 	guessed  bool // the code page
 
 	attachments []Attachment

@@ -2,7 +2,6 @@ package einvoice
 
 import (
 	"cmp"
-	"fmt"
 	"math/big"
 	"strings"
 
@@ -59,7 +58,7 @@ func (b *builder) sum(check string, got, want *big.Rat, names ...string) {
 	}
 	holds := got.Cmp(want) == 0
 	if !holds {
-		b.warnings = append(b.warnings, fmt.Sprintf("The e-invoice does not add up: %s (computed %s, stated %s).", check, got.FloatString(b.places()), want.FloatString(b.places())))
+		b.warnings = append(b.warnings, doc.NewWarning(doc.WarnEInvoiceSum, check, got.FloatString(b.places()), want.FloatString(b.places())))
 	}
 	for _, name := range names {
 		if f := b.find(name); f != nil {

@@ -12,7 +12,7 @@ import (
 type File struct {
 	Name     string
 	Fields   []doc.Field
-	Warnings []string
+	Warnings []doc.Warning
 
 	Profile     string // the identifier of the profile that the file claims, or ""
 	Attachments []Attachment

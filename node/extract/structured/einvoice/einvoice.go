@@ -30,7 +30,7 @@ const ublSpace = "urn:oasis:names:specification:ubl:schema:xsd:"
 // envelope (.p7m); the signature is not verified.
 func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, err error) {
 	f, err := ParseFile("", xml)
-	return f.Fields, f.Profile, f.Warnings, err
+	return f.Fields, f.Profile, doc.WarningTexts(f.Warnings), err
 }
 
 // ParseFile is like Parse, but also returns the e-invoice's attachments. name becomes the Name of the result.
@@ -68,7 +68,7 @@ func ParseFile(name string, xml []byte) (_ File, err error) {
 	}
 	b.check()
 	if b.guessed && slices.ContainsFunc(b.fields, func(f doc.Field) bool { return slices.Contains(f.FailedChecks, "code-page") }) {
-		b.warnings = append(b.warnings, "The e-invoice does not declare its character encoding: some characters may be wrong.")
+		b.warnings = append(b.warnings, doc.NewWarning(doc.WarnEInvoiceEncoding))
 	}
 	return File{Name: name, Fields: b.fields, Warnings: b.warnings, Profile: b.profile, Attachments: b.attachments}, nil
 }

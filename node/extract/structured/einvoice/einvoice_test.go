@@ -94,7 +94,7 @@ func TestParseFixtures(t *testing.T) {
 				}
 			}
 			for _, f := range fields {
-				heldAsTest := f.Name == "invoice_number" && slices.Contains(warnings, testIf("").warning)
+				heldAsTest := f.Name == "invoice_number" && slices.Contains(warnings, testIf("").warning.Text)
 				if f.Source != doc.FromXML || (f.Confidence != 1) != heldAsTest || f.Method != "xml" {
 					t.Errorf("%s: source %q, confidence %v, method %q", f.Name, f.Source, f.Confidence, f.Method)
 				}

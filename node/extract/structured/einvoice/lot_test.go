@@ -9,6 +9,8 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // lotOf returns a fixture in which element occurs twice. The copy has "2" appended to its invoice number, which
@@ -110,7 +112,7 @@ func TestAttachments(t *testing.T) {
 		if c.count > 0 && fmt.Sprintf("%s %s", f.Attachments[0].Name, f.Attachments[0].Data) != c.first {
 			t.Errorf("got %q, want %q", f.Attachments[0], c.first)
 		}
-		if all := strings.Join(f.Warnings, "\n"); !strings.Contains(all, c.warned) || c.warned == "" && all != "" {
+		if all := strings.Join(doc.WarningTexts(f.Warnings), "\n"); !strings.Contains(all, c.warned) || c.warned == "" && all != "" {
 			t.Errorf("%s: warnings %q, want %q", c.first, all, c.warned)
 		}
 	}

@@ -1,30 +1,30 @@
 package einvoice
 
 import (
-	"fmt"
-
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
 // reviewRule sends the files in which path matches to review, with a warning that gives the reason.
-type reviewRule struct{ path, warning string }
+type reviewRule struct {
+	path    string
+	warning doc.Warning
+}
 
 // testIf returns the rule for test documents.
-func testIf(path string) reviewRule { return reviewRule{path, "The e-invoice is marked as a test."} }
+func testIf(path string) reviewRule { return reviewRule{path, doc.NewWarning(doc.WarnEInvoiceTest)} }
 
 // specialIf returns a rule for documents that may not be payable. marker names the matching code in the warning.
 func specialIf(path, marker string) reviewRule {
-	return reviewRule{path, fmt.Sprintf("The e-invoice is marked as a copy or a special document (%s). Check whether it is to be booked.", marker)}
+	return reviewRule{path, doc.NewWarning(doc.WarnEInvoiceSpecial, marker)}
 }
 
 // unauthorisedIf returns the rule for documents without the authorisation that gives them fiscal value. marker names
 // the missing element in the warning.
 func unauthorisedIf(path, marker string) reviewRule {
-	return reviewRule{path, fmt.Sprintf(unauthorisedWarning, marker)}
+	return reviewRule{path, doc.NewWarning(doc.WarnEInvoiceUnauthorised, marker)}
 }
-
-const unauthorisedWarning = "This file may not be an invoice: it lacks the tax authority's authorisation (%s). Ask the sender for the authorised file."
 
 // standardReviewRules are the rules for CII and UBL.
 var standardReviewRules = []reviewRule{

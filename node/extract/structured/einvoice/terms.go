@@ -2,7 +2,6 @@ package einvoice
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -74,19 +73,14 @@ func (b *builder) addInstalments(dates []string) bool {
 	f, _ := b.field("due_date", doc.Date, valid[0])
 	accept.RecordFigure(&f, accept.Incomplete, ambiguousConfidence)
 	b.fields = append(b.fields, f)
-	b.warnings = append(b.warnings, fmt.Sprintf(instalmentsWarning, len(valid), valid[len(valid)-1]))
+	b.warnings = append(b.warnings, doc.NewWarning(doc.WarnEInvoiceInstalments, len(valid), valid[len(valid)-1]))
 	return true
 }
-
-const (
-	instalmentsWarning = "The e-invoice is payable in %d instalments, the last on %s. The due date is that of the first instalment."
-	overpaidWarning    = "The e-invoice states a credit balance of %s. Nothing is to be paid."
-)
 
 // addNationalDueDate adds the due date of an invoice in the national format f. An overpaid invoice has none.
 func (b *builder) addNationalDueDate(f *format, n *markup.Node) {
 	if overpaid := b.amount("overpaid_total"); overpaid != nil && overpaid.Sign() != 0 {
-		b.warnings = append(b.warnings, fmt.Sprintf(overpaidWarning, b.find("overpaid_total").Value))
+		b.warnings = append(b.warnings, doc.NewWarning(doc.WarnEInvoiceOverpaid, b.find("overpaid_total").Value))
 		return
 	}
 	for _, path := range f.dueDates {

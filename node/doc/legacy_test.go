@@ -1,0 +1,91 @@
+package doc
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// formerNotice classifies a warning as Recto 0.9.0 did.
+func formerNotice(text string) Notice {
+	contains := func(parts ...string) bool {
+		return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })
+	}
+	n := Notice{Text: text, Again: strings.HasSuffix(text, "scan the page again")}
+	n.Question = formerTypeUncertain(text) || strings.HasPrefix(text, "another document may begin on page ")
+	n.Asks = n.Question || contains("the e-invoice data says", "The e-invoice does not add up", "The e-invoice is marked as a test",
+		"no machine-readable zone was found", "a part of the picture is missing", "others may be missing", "calls itself a copy",
+		"may not be an invoice")
+	n.NotifySender = n.Again || contains("was left out", "is cut off or damaged", "it contains no file that Recto can read")
+	return n
+}
+
+func formerTypeUncertain(text string) bool {
+	return strings.HasPrefix(text, "no document type fits this document") || strings.HasPrefix(text, "the document type is not certain")
+}
+
+// Each line of the test data has a warning of Recto 0.9.0 and the code that replaced it. With or without that code,
+// the warning has the effects that it had in 0.9.0.
+func TestLegacyWarnings_BehaveAsBefore(t *testing.T) {
+	t.Parallel()
+	data, err := os.ReadFile("testdata/warnings-0.9.0.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(data)) {
+		code, text, _ := strings.Cut(strings.TrimSpace(line), "\t")
+		for _, details := range [][]Warning{nil, {{Code: WarningCode(code), Text: text}}} {
+			r := Result{Warnings: []string{text}, WarningDetails: details}
+			got, want := r.Notices()[0], formerNotice(text)
+			if want.Code = got.Code; got != want || r.IsTypeUncertain() != formerTypeUncertain(text) {
+				t.Errorf("got %+v, want %+v", got, want)
+			}
+		}
+		lookedUp := []WarningCode{WarnPageUnreadable, WarnPossibleSplit, WarnNewAccount, WarnSupplierBlocked, WarnValueNotFound}
+		if got := legacyWarning(text).Code; got != WarningCode(code) && (slices.Contains(lookedUp, got) || slices.Contains(lookedUp, WarningCode(code))) {
+			t.Errorf("%q has the code %s, want %s", text, got, code)
+		}
+	}
+}
+
+func TestLegacyWarnings_HaveParameters(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]Warning{
+		"could not be read: it is damaged":                                          NewWarning(WarnPageUnreadable, "it is damaged"),
+		"page 3: 14 words of hidden text were ignored":                              NewWarning(WarnHiddenText, 14).OnPage(3),
+		"the account is not one that Oak had before: confirm it with them":          NewWarning(WarnNewAccount, "Oak"),
+		"the account is not one that Oak had before: call them on 1 before you pay": NewWarning(WarnNewAccount, "Oak", "1"),
+	} {
+		if got := (Page{Warnings: []string{text}}).AllWarnings()[0]; !got.Equal(want) || got.Text != text {
+			t.Errorf("got %+v, want %+v", got, want)
+		}
+	}
+}
+
+func TestAsRejection(t *testing.T) {
+	t.Parallel()
+	const id = "de3b4wzz6kye37bbg17fyphzax"
+	for message, want := range map[string]Rejection{
+		"it was delivered before":                            {Code: RejectedDuplicate},
+		"it was delivered before: document " + id:            {Code: RejectedDuplicate, Document: id},
+		"it was delivered before: same as " + id:             {Code: RejectedDuplicate, Note: "same as " + id},
+		"it was replaced by a correction: document " + id:    {Code: RejectedCorrected, Document: id},
+		"its pages belong to other documents now":            {Code: RejectedResplit},
+		"the account X is not the supplier's: do not pay it": {Code: RejectedFraud},
+		"a person rejected it: it was delivered before":      {Code: RejectedOther, Note: "it was delivered before"},
+	} {
+		if got := Unreadable(DetailRejected, message, nil).AsRejection(); got != want || got.RefersTo(id) != strings.Contains(message, id) {
+			t.Errorf("%q without a code: got %+v, want %+v", message, got, want)
+		}
+		if got := want.Reason("any wording").AsRejection(); got != want {
+			t.Errorf("reworded: got %+v, want %+v", got, want)
+		}
+		if got := (Rejection{Code: RejectedNotOurs}).Reason(message).AsRejection(); got != (Rejection{Code: RejectedNotOurs}) {
+			t.Errorf("%q overrules the stored code: %+v", message, got)
+		}
+		if got := Unreadable(DetailDamaged, message, nil).AsRejection(); got != (Rejection{}) {
+			t.Errorf("a damaged file counts as rejected: %+v", got)
+		}
+	}
+}

@@ -1,0 +1,139 @@
+package doc
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+)
+
+// Warning is a warning about a document or a page. Programs use Code and Params; Text is for people and may change
+// between releases. Copies of a Warning share Params, which must not be modified.
+type Warning struct {
+	Code   WarningCode       `json:"code"`
+	Params map[string]string `json:"params,omitempty"`
+	Text   string            `json:"text"`
+}
+
+// NewWarning returns the warning with the given code. args are the values of the code's parameters, in their
+// documented order. A float64 is rounded to a whole number.
+func NewWarning(code WarningCode, args ...any) Warning {
+	spec := warningSpecs[code]
+	format := spec.format
+	if len(args) < len(spec.params) {
+		format = spec.short
+	}
+	w := Warning{Code: code, Text: fmt.Sprintf(format, args...)}
+	for i, arg := range args[:min(len(args), len(spec.params))] {
+		if f, ok := arg.(float64); ok {
+			arg = strconv.FormatFloat(f, 'f', 0, 64)
+		}
+		w = w.withParam(spec.params[i], fmt.Sprint(arg))
+	}
+	return w
+}
+
+// withParam returns a copy of w in which the named parameter has the given value.
+func (w Warning) withParam(name, value string) Warning {
+	params := make(map[string]string, len(w.Params)+1)
+	maps.Copy(params, w.Params)
+	params[name] = value
+	w.Params = params
+	return w
+}
+
+// OnPage returns the warning of a page as a result lists it: with the page number in its parameters and its text.
+func (w Warning) OnPage(number int) Warning {
+	w.Text = fmt.Sprintf("page %d: %s", number, w.Text)
+	return w.withParam("page", strconv.Itoa(number))
+}
+
+// Equal reports whether w and other have the same code and parameters. Their wording may differ.
+func (w Warning) Equal(other Warning) bool {
+	return w.Code == other.Code && maps.Equal(w.Params, other.Params)
+}
+
+// has reports whether the code has any of the given effects. An unknown code comes from a later release, and needs
+// a reviewer's action because its meaning is unknown.
+func (c WarningCode) has(effects warningEffect) bool {
+	spec, known := warningSpecs[c]
+	if !known {
+		spec.effects = needsAction
+	}
+	return spec.effects&effects != 0
+}
+
+// WarningTexts returns the texts of warnings. The result is never nil.
+func WarningTexts(warnings []Warning) []string {
+	texts := make([]string, len(warnings))
+	for i, w := range warnings {
+		texts[i] = w.Text
+	}
+	return texts
+}
+
+// pairWarnings returns a Warning for each of texts. The texts decide which warnings exist, because earlier releases
+// and their callers know no details. A text without details gets its code from legacyWarning.
+func pairWarnings(texts []string, details []Warning) []Warning {
+	var out []Warning
+	unused := slices.Clone(details)
+	for _, text := range texts {
+		i := slices.IndexFunc(unused, func(w Warning) bool { return w.Text == text })
+		if i < 0 {
+			out = append(out, legacyWarning(text))
+			continue
+		}
+		out = append(out, unused[i])
+		unused = slices.Delete(unused, i, i+1)
+	}
+	return out
+}
+
+// hasCode returns a function that reports whether a warning has one of the given codes.
+func hasCode(codes ...WarningCode) func(Warning) bool {
+	return func(w Warning) bool { return slices.Contains(codes, w.Code) }
+}
+
+// AllWarnings returns r.Warnings with their codes, including the texts that have no entry in r.WarningDetails.
+func (r Result) AllWarnings() []Warning { return pairWarnings(r.Warnings, r.WarningDetails) }
+
+// HasWarning reports whether r has a warning with the given code.
+func (r Result) HasWarning(code WarningCode) bool {
+	return slices.ContainsFunc(r.AllWarnings(), hasCode(code))
+}
+
+// SetWarnings replaces the warnings of r. Like AddWarnings and RemoveWarnings, it allocates new slices, so copies of
+// r are not affected.
+func (r *Result) SetWarnings(warnings []Warning) {
+	r.Warnings, r.WarningDetails = WarningTexts(warnings), append([]Warning(nil), warnings...)
+}
+
+// AddWarnings appends warnings to r.
+func (r *Result) AddWarnings(warnings ...Warning) {
+	if len(warnings) > 0 {
+		r.SetWarnings(append(r.AllWarnings(), warnings...))
+	}
+}
+
+// RemoveWarnings removes the warnings with the given codes from r.
+func (r *Result) RemoveWarnings(codes ...WarningCode) {
+	if kept := slices.DeleteFunc(r.AllWarnings(), hasCode(codes...)); len(kept) < len(r.Warnings) {
+		r.SetWarnings(kept)
+	}
+}
+
+// AllWarnings returns p.Warnings with their codes, including the texts that have no entry in p.WarningDetails.
+func (p Page) AllWarnings() []Warning { return pairWarnings(p.Warnings, p.WarningDetails) }
+
+// HasWarning reports whether p has a warning with the given code.
+func (p Page) HasWarning(code WarningCode) bool {
+	return slices.ContainsFunc(p.AllWarnings(), hasCode(code))
+}
+
+// AddWarnings appends warnings to p. Copies of p are not affected.
+func (p *Page) AddWarnings(warnings ...Warning) {
+	if len(warnings) > 0 {
+		p.WarningDetails = append(p.AllWarnings(), warnings...)
+		p.Warnings = WarningTexts(p.WarningDetails)
+	}
+}

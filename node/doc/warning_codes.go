@@ -1,0 +1,112 @@
+package doc
+
+// WarningCode identifies a kind of warning. Codes and the names of their parameters are stable, and are described in
+// docs/reference/warnings.md. Clients must accept codes that they do not know.
+type WarningCode string
+
+// Warnings about a file as a whole.
+const (
+	WarnPDFDamaged            WarningCode = "pdf_damaged"
+	WarnAttachmentListDamaged WarningCode = "attachment_list_damaged"
+	WarnAttachmentsOmitted    WarningCode = "attachments_omitted"
+	WarnAttachmentUnread      WarningCode = "attachment_unread"
+	WarnPageListLoop          WarningCode = "page_list_loop"
+	WarnPageListDamaged       WarningCode = "page_list_damaged"
+	WarnScanEmpty             WarningCode = "scan_empty"
+)
+
+// Warnings about one page. In a result, they also have the parameter page.
+const (
+	WarnPageUnreadable    WarningCode = "page_unreadable"
+	WarnFormDamaged       WarningCode = "form_damaged"
+	WarnHiddenText        WarningCode = "hidden_text"
+	WarnInvisibleWords    WarningCode = "invisible_words"
+	WarnTextLayerDiffers  WarningCode = "text_layer_differs"
+	WarnResolutionReduced WarningCode = "resolution_reduced"
+	WarnJPEGDamaged       WarningCode = "jpeg_damaged"
+	WarnPNGDamaged        WarningCode = "png_damaged"
+	WarnBarcodesFailed    WarningCode = "barcodes_failed"
+	WarnScanTooDark       WarningCode = "scan_too_dark"
+	WarnScanCutLeft       WarningCode = "scan_cut_left"
+	WarnScanCutRight      WarningCode = "scan_cut_right"
+	WarnUnsupportedScript WarningCode = "unsupported_script"
+	WarnSeveralReceipts   WarningCode = "several_receipts"
+)
+
+// Warnings about the parts of an e-mail or archive.
+const (
+	WarnPartSkipped     WarningCode = "part_skipped"
+	WarnPartOmitted     WarningCode = "part_omitted"
+	WarnPartUnsupported WarningCode = "part_unsupported"
+	WarnPartDamaged     WarningCode = "part_damaged"
+	WarnPartTruncated   WarningCode = "part_truncated"
+	WarnPartLocked      WarningCode = "part_locked"
+	WarnPartEncrypted   WarningCode = "part_encrypted"
+	WarnPartNotMail     WarningCode = "part_not_mail"
+	WarnWinmailDamaged  WarningCode = "winmail_damaged"
+	WarnMailTruncated   WarningCode = "mail_truncated"
+	WarnPartsMerged     WarningCode = "parts_merged"
+	WarnPartsUnlisted   WarningCode = "parts_unlisted"
+)
+
+// Warnings about the document type and about splitting.
+const (
+	WarnNoTypeFits           WarningCode = "no_type_fits"
+	WarnTypeUncertain        WarningCode = "type_uncertain"
+	WarnTypeSuggested        WarningCode = "type_suggested"
+	WarnPossibleSplit        WarningCode = "possible_split"
+	WarnSeparatorTypeUnknown WarningCode = "separator_type_unknown"
+	WarnOtherHeading         WarningCode = "other_heading"
+	WarnInvoiceCopy          WarningCode = "invoice_copy"
+	WarnMaybeNotInvoice      WarningCode = "maybe_not_invoice"
+)
+
+// Warnings about e-invoices.
+const (
+	WarnEInvoiceUnreadable        WarningCode = "einvoice_unreadable"
+	WarnEInvoiceDiffers           WarningCode = "einvoice_differs"
+	WarnEInvoiceSum               WarningCode = "einvoice_sum"
+	WarnEInvoiceTest              WarningCode = "einvoice_test"
+	WarnEInvoiceSpecial           WarningCode = "einvoice_special"
+	WarnEInvoiceUnauthorised      WarningCode = "einvoice_unauthorised"
+	WarnEInvoiceEncoding          WarningCode = "einvoice_encoding"
+	WarnEInvoiceInstalments       WarningCode = "einvoice_instalments"
+	WarnEInvoiceOverpaid          WarningCode = "einvoice_overpaid"
+	WarnEInvoiceAttachmentDamaged WarningCode = "einvoice_attachment_damaged"
+	WarnEInvoiceAttachmentLimit   WarningCode = "einvoice_attachment_limit"
+)
+
+// Warnings about extracted and entered values.
+const (
+	WarnValuesTruncated         WarningCode = "values_truncated"
+	WarnValueNotFound           WarningCode = "value_not_found"
+	WarnMRZMissing              WarningCode = "mrz_missing"
+	WarnMRZOtherPerson          WarningCode = "mrz_other_person"
+	WarnSeveralPeople           WarningCode = "several_people"
+	WarnStatementUnbalanced     WarningCode = "statement_unbalanced"
+	WarnStatementRunningBalance WarningCode = "statement_running_balance"
+	WarnStatementDateMissing    WarningCode = "statement_date_missing"
+	WarnStatementPagesMissing   WarningCode = "statement_pages_missing"
+)
+
+// Warnings about the supplier.
+const (
+	WarnOwnInvoice      WarningCode = "own_invoice"
+	WarnNewAccount      WarningCode = "new_account"
+	WarnSupplierBlocked WarningCode = "supplier_blocked"
+)
+
+// Warnings about language models.
+const (
+	WarnLLMInjection     WarningCode = "llm_injection"
+	WarnLLMFailed        WarningCode = "llm_failed"
+	WarnLLMTimeout       WarningCode = "llm_timeout"
+	WarnLLMReviewsNeeded WarningCode = "llm_reviews_needed"
+	WarnLLMCompleted     WarningCode = "llm_completed"
+)
+
+// Codes for texts that were stored without a code, and that match no other code.
+const (
+	WarnIncomplete WarningCode = "incomplete"
+	WarnOther      WarningCode = "other"
+)
