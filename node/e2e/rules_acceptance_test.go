@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // derivedMembers are the members of doc.Field that package accept derives from evidence, and the evidence itself.
