@@ -17,7 +17,7 @@ func exampleDocumentInfo() DocumentInfo {
 			{Key: "corrected", By: "anna", At: time.Now(), Changes: []FieldChange{{"total", "Total", "money", "1.00", "2.00"}, {Name: "items", Title: "Items"}}},
 			{Key: "assigned", By: "anna", Subject: "ben", Note: "urgent"}, {Key: "exported", Subject: "1"}, {Key: "received"},
 		},
-		Sources: []Field{{Key: "f0", Title: "Total", Kind: "money", Value: "1.00", Raw: "one", Step: "rules", Source: "ocr", Checks: []string{"sum"}, Failed: []string{"a+b=c"}, Alternatives: []Alternative{{"2.00", 0.1}}}},
+		Sources: []Field{{Key: "f0", Title: "Total", Kind: "money", Value: "1.00", Raw: "one", Step: "rules", Source: "ocr"}},
 		File:    FileInfo{Channel: "http", Route: "local", Timings: []Timing{{"ocr", 1200}}, Models: []string{"m"}},
 	}
 }

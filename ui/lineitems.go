@@ -14,7 +14,8 @@ type EditableTable struct {
 	Doubt        bool   // the rows are unverified but need no review
 	Inconsistent bool   // an earlier correction left rows that do not add up
 	Why          []ReviewReason
-	Kinds        []string // field type of each column
+	Explanation  *Explanation // nil for a missing table and in a spot check
+	Kinds        []string     // field type of each column
 	// Factors holds, for each row, the confirmed ratio of its line total to quantity × unit price.
 	Factors []float64
 	Sum     TableSum

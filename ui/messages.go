@@ -130,14 +130,6 @@ func (m messages) check(name string) string {
 	return strings.NewReplacer("_", " ", "-", " ").Replace(name)
 }
 
-// why says in a sentence what a failed check means.
-func (m messages) why(check string) (string, error) {
-	if s, ok := m["why."+check]; ok {
-		return s, nil
-	}
-	return m.text("why.failed", m.check(check))
-}
-
 // forScripts are the texts that scripts use.
 func (m messages) forScripts() messages {
 	out := maps.Clone(m)

@@ -155,6 +155,8 @@ type Value struct {
 	Suggestion string
 	// Unverified reports that neither validation nor a reviewer has confirmed the value.
 	Unverified bool
+	// Explanation is nil for a missing value and in a spot check.
+	Explanation *Explanation
 }
 
 // ReviewReason is a reason to review a value. Key is the message key of its text, in the group "why". About is the subject

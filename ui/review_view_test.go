@@ -17,6 +17,10 @@ func exampleReview(frame Frame, cell Field) Review {
 		Why:  []ReviewReason{{"failed", "sum"}, {"failed", "a+b=c"}, {"other", "2.00"}, {"missing", ""}, {"rows", ""}},
 		Crop: &Crop{Page: 1, Width: 10, Height: 20, W: 5, H: 2, Box: [4]int{1, 1, 2, 2}, Label: &Rect{W: 1, H: 1}},
 	}
+	value.Explanation = &Explanation{
+		Kind: "money", Rule: "rule_failed-check", Candidates: []Candidate{{"rules", "1.00", true}, {"template", "2.00", false}}, Reconstructed: true,
+		Evidence: []Evidence{{Key: "equation_failed", Check: "a+b=c", Superseded: true}, {Key: "threshold", Effect: "estimates", Threshold: 0.9}},
+	}
 	several := Value{Key: "f1", Name: "party", Title: "Party", Kind: "name", Value: "Ada", Repeated: true}
 	table := Table{Name: "items", Title: "Items", Columns: []Column{{"amount", "Amount", true}, {"text", "Text", false}}, Rows: [][]Field{{cell, {}}}}
 	return Review{Looks: []string{"anna"}, LookedAt: true, Editable: true, InQueue: true, DocumentInfo: exampleDocumentInfo(),

@@ -205,27 +205,19 @@ func NewBox(key, title, value string, at [4]int, cell bool) Box {
 
 // Field is one value with all that is known about it.
 type Field struct {
-	Key          string // unique on the page: joins it to its box
-	Name, Title  string
-	Kind         string // money, date …
-	Value, Raw   string
-	Currency     string
-	Confidence   float64
-	Accepted     bool
-	Page         int    // 0 when it stands on no page
-	Step         string // that answered the field: a key below "step" in the messages
-	Source       string
-	Method       string
-	Model        string
-	Checks       []string
-	Failed       []string
-	Alternatives []Alternative
-}
-
-// Alternative is another candidate for a value.
-type Alternative struct {
-	Value      string
-	Confidence float64
+	Key         string // unique on the page: joins it to its box
+	Name, Title string
+	Kind        string // money, date …
+	Value, Raw  string
+	Currency    string
+	Confidence  float64
+	Accepted    bool
+	Page        int    // 0 when it stands on no page
+	Step        string // that answered the field: a key below "step" in the messages
+	Source      string
+	Method      string
+	Model       string
+	Failed      []string
 }
 
 // Table is a field with rows.

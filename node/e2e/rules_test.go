@@ -24,6 +24,7 @@ const module = "github.com/recto-edge/recto/"
 var layers = map[string][]string{
 	"cmd":                        {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/sys/container", "node/store/backup", "node/sys/terminal", "node/health"},
 	"cmd/recto/learning":         {"node", "node/config", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/types", "node/learn/training", "node/learn/eval", "node/learn/replay", "node/connect", "node/sys/terminal"},
+	"cmd/recto/documents":        {"node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/accept", "node/extract/types", "node/sys/terminal"},
 	"cmd/recto/llm":              {"node/client", "cmd/recto/cli", "node/doc", "node/llm/local", "node/sys/terminal"},
 	"cluster":                    {},
 	"embedded":                   {"embedded/durable", "embedded/wasmcode"},
@@ -66,7 +67,7 @@ var layers = map[string][]string{
 	"node/connect":               {"node/doc", "node/store/setting", "node/compliance/audit", "node/store/record", "node/sys/background", "node/auth", "node/api", "node/client", "node/connect", "node/sys/terminal", "ui", "node/health"},
 	"node/connect/backups":       {"node/doc", "node/store/backup", "node/sys/background", "node/connect", "embedded/durable", "ui"},
 	"node/connect/dial":          {"node/doc"},
-	"node/api/reviewui":          {"node/doc", "node/auth", "node/api", "node/review", "node/store/search", "ui"},
+	"node/api/reviewui":          {"node/doc", "node/auth", "node/api", "node/review", "node/extract/accept", "node/store/search", "ui"},
 	"node/api/content":           {"node/doc", "node/api", "node/store/blob", "node/worker"},
 	"node/worker/remote":         {"node/doc", "node/worker", "node/reader", "node/extract", "node/store/blob", "node/auth", "node/members", "node/sys/memlimit", "node/sys/background", "cluster"},
 	"node/intake":                {"node/doc", "embedded/durable"},

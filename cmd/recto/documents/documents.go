@@ -217,7 +217,9 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 // runShow implements "recto show": it prints one document's state and extracted fields.
 func runShow(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
+	e := explainer{s: s}
 	c, ids, err := s.Connect(args, 1, 1, func(fs *flag.FlagSet) {
+		fs.StringVar(&e.field, "explain", "", explainUsage)
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -227,6 +229,12 @@ func runShow(ctx context.Context, s cli.Session, args []string) error {
 	r, err := c.Get(ctx, doc.ID(ids[0]))
 	if err != nil {
 		return err
+	}
+	if e.field != "" {
+		if err := e.explainRecord(ctx, c, r); err != nil {
+			return err
+		}
+		return e.finish()
 	}
 	if err := printRecord(s, r, asJSON); err != nil || asJSON {
 		return err

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
@@ -22,6 +24,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) error {
 	fs.BoolVar(&o.Words, "words", false, "with --json: also print the words of every page")
 	fs.StringVar(&o.Site, "site", "", "JSON `file` with your own companies, which are never taken for the seller and whose country is the default")
 	fs.StringVar(&o.Suppliers, "suppliers", "", "`file` with the supplier list exported from your ERP system (CSV, Excel or .ods)")
+	explain := fs.String("explain", "", explainUsage)
 	asJSON := fs.Bool("json", false, "print one JSON object per line")
 	paths, err := s.Parse(fs, args, 1, -1)
 	if err != nil {
@@ -38,6 +41,13 @@ func runExtract(ctx context.Context, s cli.Session, args []string) error {
 	if err := s.InputPath(inputs...); err != nil {
 		return err
 	}
+	var known []doc.Type
+	if *explain != "" {
+		if known, err = types.WithFolder(o.TypesDir); err != nil {
+			return err
+		}
+	}
+	e := explainer{s: s, field: *explain}
 	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	o.Progress = func(file, stage string, n, of int) { p.Show(filepath.Base(s.RestoreStdinName(file))+" "+stage, n, of) }
@@ -46,6 +56,9 @@ func runExtract(ctx context.Context, s cli.Session, args []string) error {
 		p.Done()
 		if r.File = s.RestoreStdinName(r.File); r.Error != nil {
 			failed++
+		}
+		if *explain != "" {
+			return e.explainFile(known, r)
 		}
 		if *asJSON {
 			return cli.PrintJSON(s.Out, r)
@@ -62,6 +75,9 @@ func runExtract(ctx context.Context, s cli.Session, args []string) error {
 	})
 	if err == nil && failed > 0 {
 		err = errors.New(cli.Plural(failed, "file") + " could not be read")
+	}
+	if err == nil && *explain != "" {
+		err = e.finish()
 	}
 	return err
 }

@@ -69,6 +69,16 @@ func (d *Descriptions) customize(_ string, t reflect.Type, _ reflect.StructTag, 
 		schema.Enum = Enum(doc.MemberStates)
 	case reflect.TypeFor[auth.Role]():
 		schema.Enum = Enum(auth.Roles)
+	case reflect.TypeFor[doc.EvidenceSource]():
+		schema.Enum = Enum([]doc.EvidenceSource{
+			doc.ByRules, doc.BySupplierList, doc.ByTemplate, doc.ByModel, doc.ByExactSource, doc.ByReviewer,
+			doc.ByCheck, doc.ByCalibration, doc.ByStoredResult,
+		})
+	case reflect.TypeFor[doc.Effect]():
+		schema.Enum = Enum([]doc.Effect{
+			doc.EffectProposes, doc.EffectSuggests, doc.EffectAmends, doc.EffectSupports,
+			doc.EffectContradicts, doc.EffectDoubts, doc.EffectWithdraws, doc.EffectEstimates,
+		})
 	}
 	if t.Kind() == reflect.Struct && schema.Type.Is(openapi3.TypeObject) {
 		no := false

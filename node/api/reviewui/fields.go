@@ -58,7 +58,7 @@ func groupIndex(value ui.Value) int {
 // answeringStep returns the step that produced a field's value, as a key below "step" in the messages.
 func answeringStep(field doc.Field) string { return cmp.Or(string(listing.StepOf(field)), "reviewer") }
 
-// fieldSources describes how each field of a result was extracted and validated.
+// fieldSources describes how each field of a result was extracted.
 func fieldSources(result doc.Result, docType doc.Type) []ui.Field {
 	var out []ui.Field
 	for i, f := range result.Fields {
@@ -66,10 +66,7 @@ func fieldSources(result doc.Result, docType doc.Type) []ui.Field {
 		spec.Name = f.Name
 		source := ui.Field{
 			Key: fmt.Sprintf("f%d", i), Name: f.Name, Title: fieldTitle(spec), Kind: string(f.Type), Value: f.Value, Raw: f.Raw, Confidence: f.Confidence,
-			Accepted: f.Accepted && !f.Passed, Step: answeringStep(f), Source: string(f.Source), Method: f.Method, Model: f.Model, Checks: f.Checks, Failed: f.FailedChecks,
-		}
-		for _, a := range f.Alternatives {
-			source.Alternatives = append(source.Alternatives, ui.Alternative{Value: a.Value, Confidence: a.Confidence})
+			Accepted: f.Accepted && !f.Passed, Step: answeringStep(f), Source: string(f.Source), Method: f.Method, Model: f.Model,
 		}
 		out = append(out, source)
 	}

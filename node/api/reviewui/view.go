@@ -54,6 +54,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	order, sums := map[string]reviewOrder{}, review.Sums(docType, result)
 	var others []ui.Value
 	for i, f := range result.Fields {
+		explanation := explanationView(f)
 		f.FailedChecks = relevantFailedChecks(f, sums)
 		spec, known := docType.Field(f.Name)
 		if !known {
@@ -61,10 +62,13 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		}
 		key := fmt.Sprintf("f%d", i)
 		if f.Type == doc.Table || len(f.Rows) > 0 {
-			view.Tables = append(view.Tables, b.tableView(key, f, spec, result, waiting && !f.Accepted && docType.RequiresVerified(f.Name)))
+			table := b.tableView(key, f, spec, result, waiting && !f.Accepted && docType.RequiresVerified(f.Name))
+			table.Explanation = explanation
+			view.Tables = append(view.Tables, table)
 			continue
 		}
 		value := b.valueView(key, f, spec)
+		value.Explanation = explanation
 		guessed := view.Unknown && result.Guess == nil // the values of an unknown type are guesses, so ask for the type first
 		if waiting {
 			suggest(&value, f, result.Asked)
@@ -190,15 +194,19 @@ func sumViews(docType doc.Type, result doc.Result, toCheck []ui.Value) []ui.Arit
 }
 
 // prepareSampleReview changes view for a spot check of an automatically accepted document: every value must be
-// checked, and confidence is hidden so that it does not bias the reviewer.
+// checked, and confidence and explanations are hidden so that they do not bias the reviewer.
 func prepareSampleReview(view *ui.Review, result doc.Result, pages []doc.Page) {
 	b := viewBuilder{pages: pages}
 	for _, group := range view.Groups {
 		view.Check = append(view.Check, group.Values...)
 	}
 	view.Groups, view.Sums, view.Sources = nil, nil, nil
+	for i := range view.Tables {
+		view.Tables[i].Explanation = nil
+	}
 	for i := range view.Check {
 		value := &view.Check[i]
+		value.Explanation = nil
 		var n int
 		if _, err := fmt.Sscanf(value.Key, "f%d", &n); err == nil && n < len(result.Fields) {
 			value.Crop = b.cropAround(result.Fields[n])

@@ -53,7 +53,7 @@ var (
 	PayeeAccount      = proof("payee-account", doc.ByCheck, "The account is on file for the supplier, or is the only one to pay to.")
 	DateConfirmed     = proof("date-confirmed", doc.ByCheck, "The date is unambiguous, and no other date competes with it.")
 	NumberConfirmed   = proof("number-confirmed", doc.ByCheck, "A label or a second occurrence confirms the number.")
-	SellerConfirmed   = proof("seller-confirmed", doc.ByCheck, "Other details on the page confirm the seller's name.")
+	SellerConfirmed   = proof("seller-confirmed", doc.ByCheck, "Other details on the page confirm the supplier's name.")
 	BalanceConfirmed  = proof("balance-confirmed", doc.ByCheck, "The transactions add up from the opening to the closing balance.")
 	KnownSupplier     = proof("known-supplier", doc.BySupplierList, "An identifier on the page belongs to this supplier.")
 	KnownAccount      = proof("known-account", doc.BySupplierList, "The account is on file for the supplier.")
@@ -66,7 +66,7 @@ var (
 	Inferred       = doubt("inferred", "The value is inferred from the page, and not printed as such.")
 	Ambiguous      = doubt("ambiguous", "The printed text could also mean another value.")
 	WeakContext    = doubt("weak-context", "The value is printed, but may belong to another field.")
-	OnlyPayee      = doubt("only-payee", "Only a payment code supports the value, and its payee need not be the seller.")
+	OnlyPayee      = doubt("only-payee", "Only a payment code supports the value, and its payee need not be the supplier.")
 	UnreliablePage = doubt("unreliable-page", "The page is in an unsupported script or holds several receipts.")
 )
 

@@ -149,6 +149,16 @@ schemas:
       failed_checks: Names of the checks that the value failed.
       alternatives: Other candidates for the value.
       rows: Rows of a table, each a list of its cells.
+      evidence: The record from which the value, its confidence, its checks and its acceptance are derived, in chronological order. Absent for table cells and for results of releases up to 0.9.0.
+      decided_by: "Code of the rule that accepted the value or left it unverified, such as exact-source, cross-checked, above-threshold, reviewed, failed-check or unconfirmed. The manual lists all rules under Acceptance of values; later releases may add more. Absent where evidence is absent."
+  doc.Evidence:
+    description: One entry in the record of why a field has its value and whether that value is accepted. It concerns the value that was chosen at that point.
+    properties:
+      by: The reader or check that recorded the entry.
+      effect: "How the entry bears on the value: a reader proposes, suggests or amends a value; a check supports, contradicts or doubts it, or withdraws an earlier outcome; calibration estimates a confidence."
+      reason: A reason code such as total-confirmed, or the name of a check such as sum. A proposal has the reader's method. Later releases may add more.
+      value: The value that the entry proposes, suggests or amends, in canonical form.
+      confidence: The reader's confidence in that value, or the figure that the reason refers to, such as the threshold. From 0 to 1.
   doc.Alternative:
     description: Another candidate for a field's value.
     properties:

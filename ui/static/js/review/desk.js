@@ -8,6 +8,7 @@ import * as claims from './claims.js';
 import { choose, choosing, onChoosingKey } from './choose.js';
 import { answers, settle, signIn } from './dialogs.js';
 import * as drafts from './drafts.js';
+import { keepFocus, toggleExplanation } from './explain.js';
 import { acknowledged } from './findings.js';
 import * as grid from './grid.js';
 import * as outbox from './outbox.js';
@@ -232,6 +233,7 @@ function undo() {
 function onCommand(e) {
   const command = e.ctrlKey || e.metaKey;
   if (e.key === 'Enter' && command) { approveAll(); return true; }
+  if (e.key === 'F1') return toggleExplanation(desk, e.target);
   if (e.key === 'F2') { choose(e.target.closest('[data-item], [data-cell]') ?? checks().find(entryOf) ?? rowsOf(desk)[0]); return true; }
   if (e.key === 'F4') { toggleTable(e.target.closest('[data-table]')); return true; }
   return command && e.key.toLowerCase() === 'z' && undo();
@@ -338,6 +340,7 @@ export function startDesk() {
   document.addEventListener('mousedown', (e) => {
     fresh = e.target.matches('input[data-entry]') && document.activeElement !== e.target ? e.target : null;
   });
+  document.addEventListener('mousedown', keepFocus);
   document.addEventListener('click', onClick);
   addEventListener('beforeunload', (e) => { if (outbox.pending().length) { e.preventDefault(); e.returnValue = text('js.unsent_leave'); } });
   addEventListener('pagehide', () => { if (!stays() || claims.wanted()) queue.leave(desk.dataset.doc); });

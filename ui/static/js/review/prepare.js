@@ -1,5 +1,6 @@
 // The work on a document that needs no layout. A prefetched document has it done before it is displayed.
 import { showTimes } from '../times.js';
+import { prepareExplanations } from './explain.js';
 import { prepareTables } from './grid.js';
 import { prepare, rowsOf } from './rows.js';
 import { showSums } from './sums.js';
@@ -12,6 +13,7 @@ export function prepareDocument(desk) {
   prepared.add(desk);
   for (const row of rowsOf(desk)) prepare(row);
   prepareTables(desk);
+  prepareExplanations(desk);
   showTimes(desk);
   showSums(desk);
 }

@@ -146,6 +146,7 @@ export function another(row) {
   next.querySelector('label').htmlFor = entry.id;
   next.querySelector('.crops')?.remove();
   next.querySelector('.why')?.remove();
+  next.querySelector('.explain')?.remove();
   next.querySelector('.readings')?.remove();
   next.dataset.was = next.dataset.field = '';
   next.removeAttribute('data-seen');
