@@ -9,7 +9,7 @@ type Explanation struct {
 	Confidence    float64
 	Rule          string // the rule that decided: a key below "evidence" in the messages
 	Candidates    []Candidate
-	Evidence      []Evidence
+	Findings      []Evidence
 	Reconstructed bool // the value was stored without evidence
 }
 

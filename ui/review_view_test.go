@@ -19,7 +19,7 @@ func exampleReview(frame Frame, cell Field) Review {
 	}
 	value.Explanation = &Explanation{
 		Kind: "money", Rule: "rule_failed-check", Candidates: []Candidate{{"rules", "1.00", true}, {"template", "2.00", false}}, Reconstructed: true,
-		Evidence: []Evidence{{Key: "equation_failed", Check: "a+b=c", Superseded: true}, {Key: "threshold", Effect: "estimates", Threshold: 0.9}},
+		Findings: []Evidence{{Key: "equation_failed", Check: "a+b=c", Superseded: true}, {Key: "threshold", Effect: "estimates", Threshold: 0.9}},
 	}
 	several := Value{Key: "f1", Name: "party", Title: "Party", Kind: "name", Value: "Ada", Repeated: true}
 	table := Table{Name: "items", Title: "Items", Columns: []Column{{"amount", "Amount", true}, {"text", "Text", false}}, Rows: [][]Field{{cell, {}}}}

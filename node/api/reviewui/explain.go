@@ -27,7 +27,7 @@ func explanationView(field doc.Field) *ui.Explanation {
 		if f.Reason == accept.Derived || f.Key == "not-on-page_passed" {
 			f.Effect = "" // recorded as passed checks, although they confirm nothing
 		}
-		view.Evidence = append(view.Evidence, ui.Evidence{
+		view.Findings = append(view.Findings, ui.Evidence{
 			Key: f.Key, Check: f.Reason, Effect: string(f.Effect), Value: f.Value,
 			Threshold: f.Threshold(), NewConfidence: f.NewConfidence, Superseded: f.Superseded,
 		})
