@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/trust"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -20,40 +21,48 @@ func heldBack(t doc.Type, desks []*preparedLesson, o LearnOptions, answers Answe
 	}
 	folds := dealt(vendors, o.Folds, "")
 	remembered := buildHeldOutMemories(t, desks, o.Folds)
-	models := make([]*Model, o.Folds)
-	rows := make([][]trees.Example, o.Folds)
 	for fold := range o.Folds {
 		in := outside(desks, folds, fold)
 		if len(in) == len(desks) {
 			continue
 		}
-		models[fold] = &Model{Type: t.Name, Scorers: fit(t, in, o)}
-		for i, d := range desks {
-			if folds[i] == fold { // a transcript too: its vendor is the same
-				rows[fold] = append(rows[fold], d.recallExamples(t, models[fold], remembered[i].one)...)
-				rows[fold] = append(rows[fold], d.recallExamples(t, models[fold], remembered[i].all)...)
-			}
-		}
-	}
-	for fold, m := range models {
-		if m == nil {
-			continue
-		}
-		m.Recall = fitRecall(slices.Concat(slices.Concat(rows[:fold]...), slices.Concat(rows[fold+1:]...)))
+		m := &Model{Type: t.Name, Scorers: fit(t, in, o)}
 		for i, d := range desks {
 			if folds[i] != fold || d.Transcript {
 				continue
 			}
 			h.strangers = append(h.strangers, d.predict(answers, t, Knowledge{Model: m})...)
-			for _, p := range d.predict(answers, t, Knowledge{Model: m, Memory: remembered[i].all}) {
+			for _, p := range d.predict(answers, t, Knowledge{Model: m, Memory: remembered[i]}) {
 				if p.known {
 					h.known = append(h.known, p)
 				}
 			}
 		}
 	}
-	h.recall = fitRecall(slices.Concat(rows...))
 	return h
+}
+
+// buildHeldOutMemories returns a vendor memory for each training document in lessons. It is built from the documents
+// of the other cross-validation folds, so it has never seen the document that it is used for.
+func buildHeldOutMemories(t doc.Type, lessons []*preparedLesson, folds int) []*Memory {
+	parts := make([]int, len(lessons)) // folds, assigned regardless of vendor
+	samples := map[*preparedLesson]*template.Sample{}
+	for i, d := range lessons {
+		parts[i], samples[d] = int(hash(d.ID)%uint64(folds)), d.r.newSample(t, d.Lesson)
+	}
+	memories := make([]*Memory, folds) // each from all folds but one
+	for k := range memories {
+		memories[k] = &Memory{}
+		for _, d := range outside(lessons, parts, k) {
+			memories[k].addSample(samples[d])
+			memories[k].rememberVendor(samples[d].Issuer(), d.r, t, d.Lesson)
+		}
+	}
+	out := make([]*Memory, len(lessons))
+	for i := range lessons {
+		out[i] = memories[parts[i]]
+	}
+	return out
 }
 
 // outside gives the things that were dealt to other parts than one.
@@ -69,7 +78,6 @@ func outside[T any](all []T, parts []int, part int) (out []T) {
 // held is what came of predicting documents that were held back.
 type held struct {
 	strangers, known []*pickedField
-	recall           *trees.Forest // judge of memory, from all of them
 }
 
 // pickedField is a prediction on a held-back document.

@@ -116,7 +116,6 @@ func Learn(t doc.Type, lessons []Lesson, o LearnOptions, answers Answers) (*Mode
 		return nil, ErrStopped
 	}
 	m.Card.Documents, m.Card.Vendors, m.Card.Labels = len(lessons), len(documents), labelCounts(t, lessons)
-	m.Recall = h.recall
 	m.Rates = rates(h.strangers)
 	m.Sure, m.Held, m.HeldKnown = judge(h.strangers, h.known, m.Rates, o.Folds)
 	if o.Base != nil {
@@ -136,9 +135,6 @@ const judgeFrom = 200
 // little to train another.
 func (m *Model) standOn(base *Model, held int) {
 	m.Card.Base = base.Digest()
-	if m.Recall == nil {
-		m.Recall = base.Recall
-	}
 	if held >= judgeFrom || base.Sure == nil {
 		return
 	}

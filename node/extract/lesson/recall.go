@@ -35,9 +35,7 @@ type memoryEvidence struct {
 // earlier documents. list holds the candidates, and i is the field's index in the document type. No candidate is
 // removed. A candidate that looks like an OCR misreading of a confirmed value is also added in corrected form.
 //
-// Values that vary per document are scored by model, or by fixed weights if model is nil. Values that a vendor
-// repeats always use fixed weights. Most known vendors print one plain address, so a trained model would treat an
-// unusual one as an error.
+// The adjustments are fixed weights. A model with Recall trees refines them for values that vary per document.
 func (v *VendorMemory) rescore(r *Reader, i int, list []page.Scored, model *Model) []page.Scored {
 	spec, evidenceFor := r.Page.Fields[i], v.positionEvidence
 	if !v.hasField(spec.Name) || !isMemorisable(spec) {
