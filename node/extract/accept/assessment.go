@@ -27,8 +27,8 @@ func assess(evidence []doc.Evidence) assessment {
 	return a
 }
 
-func (a *assessment) has(r *Reason) bool       { return slices.Contains(a.reasons, r.Code) }
-func (a *assessment) passed(check string) bool { return slices.Contains(a.checks, check) }
+func (a *assessment) has(r *Reason) bool         { return slices.Contains(a.reasons, r.Code) }
+func (a *assessment) hasCheck(check string) bool { return slices.Contains(a.checks, check) }
 
 // yieldsTo reports whether the proposal e replaces the chosen value. A stored result is the outcome of all earlier
 // evidence, so it always does.

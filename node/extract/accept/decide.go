@@ -4,7 +4,7 @@
 // Readers propose values, and checks append evidence about them (record.go). No entry is ever changed or removed.
 // reasons.go defines what each kind of evidence means, and assessment.go adds it up to the chosen value, its
 // confidence and its checks. Decide then applies the first matching rule in policy.go. Explain (explain.go) shows
-// all three steps.
+// all three steps. Table cells are decided in the same way, but only their outcome is stored.
 //
 // The package is pure: it reads no page, setting or clock. Whatever a decision depends on is either in the
 // evidence or in the document type, so the decision can be repeated at any time.
@@ -98,7 +98,7 @@ func isValidZone(fields []subject) bool {
 			continue
 		}
 		certain := s.confidence >= MinExactConfidence
-		if len(s.failed) > 0 || s.passed(CheckDigit) && !certain {
+		if len(s.failed) > 0 || s.hasCheck(CheckDigit) && !certain {
 			return false
 		}
 		number = number || s.field.Name == "number" && certain

@@ -161,9 +161,9 @@ func (a *assessment) counts(e doc.Evidence) bool {
 	case e.Effect == doc.EffectSuggests || e.Effect == doc.EffectWithdraws:
 		return true
 	case r != nil:
-		return a.has(r) && (r.check != Proven || a.passed(Proven))
+		return a.has(r) && (r.check != Proven || a.hasCheck(Proven))
 	case e.Effect == doc.EffectContradicts:
 		return slices.Contains(a.failed, e.Reason)
 	}
-	return a.passed(e.Reason)
+	return a.hasCheck(e.Reason)
 }

@@ -46,7 +46,7 @@ var policy = []Rule{
 	{"confirmed-account", true, "The bank account was in question and is now confirmed.",
 		func(s *subject) bool { return s.has(AccountConfirmed) }},
 	{"validated-model", true, "A language model that meets the accuracy target read the value, and a second source confirms it.",
-		func(s *subject) bool { return s.has(ModelConfirms) || s.has(ModelConfirmed) }},
+		func(s *subject) bool { return s.has(ValidatedModelAgrees) || s.has(ValidatedModelRead) }},
 	{"usual-value", true, "Reviews show that your documents reliably have this currency or country.",
 		func(s *subject) bool { return s.has(UsualValue) }},
 	{"objection", false, "The page is unreliable, a language model casts doubt on the value, or an earlier release did not accept it.",
@@ -63,10 +63,12 @@ var policy = []Rule{
 		}},
 	{"cross-checked", true, "The page, the supplier list or a template confirms the value, and its type allows automatic approval.",
 		func(s *subject) bool {
-			return s.automatic && s.passed(Proven) && (s.table == nil || s.table.field.Accepted)
+			return s.automatic && s.hasCheck(Proven) && (s.table == nil || s.table.field.Accepted)
 		}},
 	{"above-threshold", true, "The value is printed on the page, and its confidence reaches the threshold for the accuracy target.",
-		func(s *subject) bool { return s.has(Threshold) && s.passed(FoundOnPage) && s.confidence >= s.threshold }},
+		func(s *subject) bool {
+			return s.has(Threshold) && s.hasCheck(FoundOnPage) && s.confidence >= s.threshold
+		}},
 	{"heading", true, "The value is the kind of document that the heading names.",
 		func(s *subject) bool { return s.has(Heading) }},
 	{"table-sum", true, "A column of the table adds up to an accepted amount. This accepts the table and that column.",

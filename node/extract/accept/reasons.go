@@ -111,9 +111,9 @@ var (
 		Text: "A language model read another value, but reviews have not shown it to be more reliable."})
 	ModelDisputes = define(Reason{Code: "model-disputes", By: doc.ByModel, Effect: doc.EffectDoubts,
 		voids: []string{"model-confirms", "model-confirmed", "usual-value"}, Text: "A language model read a different value on the page."})
-	ModelConfirms = define(Reason{Code: "model-confirms", By: doc.ByModel, Effect: doc.EffectSupports, confidence: raisedByModel,
+	ValidatedModelAgrees = define(Reason{Code: "model-confirms", By: doc.ByModel, Effect: doc.EffectSupports, confidence: raisedByModel,
 		Text: "A language model that meets the accuracy target confirms the value."})
-	ModelConfirmed = define(Reason{Code: "model-confirmed", By: doc.ByModel, Effect: doc.EffectSupports, confidence: atLeastFigure,
+	ValidatedModelRead = define(Reason{Code: "model-confirmed", By: doc.ByModel, Effect: doc.EffectSupports, confidence: atLeastFigure,
 		Text: "The language model meets the accuracy target, and a second source or check digits confirm its value."})
 	CellConfirmed = define(Reason{Code: "cell-confirmed", By: doc.ByCheck, Effect: doc.EffectSupports, confidence: atLeastFigure,
 		Text: "The page's arithmetic or a second reader confirms the cell."})

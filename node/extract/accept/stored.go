@@ -9,9 +9,9 @@ import (
 // storedMethod marks the proposal of a value that comes with an outcome instead of evidence.
 const storedMethod = "stored"
 
-// load returns the assessment of f. If the evidence of f does not account for the field, load first appends evidence
-// that does. That is the case for a reader's new field, which becomes the first proposal. It is also the case for a
-// table cell, a result of an earlier release, and a field that a program has edited: these keep their outcome.
+// load returns the assessment of f. If the evidence of f does not account for the field, load modifies f: it appends
+// evidence that does. That is the case for a reader's new field, which becomes the first proposal. It is also the case
+// for a table cell, a result of an earlier release, and a field that a program has edited: these keep their outcome.
 func load(f *doc.Field) assessment {
 	if len(f.Evidence) > 0 {
 		rule, _ := findRule(f.DecidedBy)

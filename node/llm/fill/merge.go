@@ -200,9 +200,9 @@ func (c *fillSession) confirmValues(cal calibrator, model string, merged []merge
 		f := c.out.Field(x.spec.Name)
 		confidence, meetsThreshold := cal.calibrate(x.spec.Name, x.score)
 		if meetsThreshold && len(f.FailedChecks) == 0 && (x.confirmed || hasValidCheckDigits(*f) && c.isOnlyValidCandidate(x.spec, *f)) {
-			reason := accept.ModelConfirms
+			reason := accept.ValidatedModelAgrees
 			if f.Model == model {
-				reason = accept.ModelConfirmed
+				reason = accept.ValidatedModelRead
 			}
 			accept.RecordFigure(f, reason, confidence)
 		}
