@@ -1,3 +1,5 @@
+//go:build !core
+
 package mailbox_test
 
 import (

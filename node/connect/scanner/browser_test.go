@@ -1,3 +1,5 @@
+//go:build !core
+
 package scanner_test
 
 import (
