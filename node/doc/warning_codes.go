@@ -107,6 +107,7 @@ const (
 	WarnLLMReviewsNeeded WarningCode = "llm_reviews_needed"
 	WarnLLMCompleted     WarningCode = "llm_completed"
 	WarnLLMOtherKind     WarningCode = "llm_other_kind"
+	WarnLLMValueOmitted  WarningCode = "llm_value_omitted"
 	WarnLLMSplit         WarningCode = "llm_split"
 	WarnLLMPagesOmitted  WarningCode = "llm_pages_omitted"
 )

@@ -253,6 +253,10 @@ var warningSpecs = map[WarningCode]warningSpec{
 		params: []string{"model"}, effects: needsAction,
 		format: "%s reads this as another kind of document: check the document type, and reject the document if it does not belong here",
 	},
+	WarnLLMValueOmitted: {
+		params: []string{"model", "field", "value"}, effects: needsAction,
+		format: "%s found no value for %s, so Recto left out its own doubtful value, %s: enter the amount if the document states it",
+	},
 	WarnLLMSplit: {
 		params: []string{"model", "page"}, effects: asksSplit,
 		format: "%s found the start of another document on page %d: the file was not split",

@@ -86,6 +86,8 @@ var (
 		Text: "The page explains the difference in the sum, for example by rounding."})
 	Incomplete = define(Reason{Code: "incomplete", By: doc.ByCheck, Effect: doc.EffectDoubts, confidence: atMostFigure,
 		Text: "The source allows another reading, or calls for a review."})
+	PaymentHinted = define(Reason{Code: "payment-hinted", By: doc.ByCheck, Effect: doc.EffectDoubts,
+		Text: "The page suggests that the invoice has been paid, in full or in part."})
 	UnrelatedCode = define(Reason{Code: "unrelated-code", By: doc.ByCheck, Effect: doc.EffectDoubts, confidence: atMostFigure,
 		Text: "The page does not confirm this part of the payment code."})
 	PageOutweighs = define(Reason{Code: "page-outweighs", By: doc.ByExactSource, Effect: doc.EffectSuggests,

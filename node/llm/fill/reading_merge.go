@@ -16,7 +16,7 @@ import (
 )
 
 // This file merges a second reading into the result: the kind of document, further documents, tables and the route.
-// reading_values.go compares the values.
+// reading_values.go and reading_absent.go compare the values.
 
 // readingSuffix ends the name under which second readings are recorded.
 var readingSuffix = fmt.Sprintf("/prompt@%d", prompt.ReadingRevision)
@@ -67,9 +67,7 @@ func (m comparison) merge(requested []doc.FieldSpec) {
 		}
 	}
 	m.out.Fields = check.Fields(t, m.out.Fields)
-	for _, s := range absent { // last, because the agreed amounts may imply an amount that is not printed
-		m.compareAbsent(s)
-	}
+	m.compareAllAbsent(absent) // last, because the agreed amounts may imply an amount that is not printed
 	m.decide()
 	m.doubtTables()
 	if !sameKind || !sameStarts || t.Open(m.out.Fields, reviewLabels(m.document.Record, t)) {

@@ -175,6 +175,35 @@ func TestReading_OptionalAmounts(t *testing.T) {
 	}
 }
 
+func TestReading_UnfoundedAmountIsLeftOutAndHolds(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name, field string
+		lines       []string
+		changes     map[string]string
+	}{
+		{"inferred from a total that the model reads otherwise", "due_total", firstInvoice, map[string]string{"gross_total": "80.00|80.00"}},
+		{"inferred although the invoice seems paid", "due_total", append(slices.Clone(firstInvoice), "Payment method: Visa"), nil},
+		{"does not add up", "net_total", firstInvoice, map[string]string{"net_total": "|", "tax_total": "5.00|5.00"}},
+	} {
+		d := extracted(t, doc.FromText, nil, c.lines)
+		got := readWith(t, answering(c.changes), doc.CloudPage, d)
+		if d.Result.Field(c.field) == nil || got.Field(c.field) != nil || !got.HasWarning(doc.WarnLLMValueOmitted) || got.Route != doc.RouteReview {
+			t.Errorf("%s: route %s, warnings %q, %+v", c.name, got.Route, got.Warnings, got.Field(c.field))
+		}
+	}
+}
+
+func TestReading_OtherAmountKeepsTheFinding(t *testing.T) {
+	t.Parallel()
+	d := extracted(t, doc.FromText, nil, firstInvoice)
+	accept.Record(d.Result.Field("gross_total"), accept.UnexplainedAmount)
+	got := readWith(t, answering(map[string]string{"gross_total": "80.00|80.00"}), doc.CloudPage, d)
+	if f := got.Field("gross_total"); f.Value != "80.00" || f.Accepted || !slices.Contains(f.FailedChecks, accept.UnexplainedAmount.Code) {
+		t.Errorf("total %+v", f)
+	}
+}
+
 func TestReading_AgreementReleasesNoOtherHold(t *testing.T) {
 	t.Parallel()
 	holds := map[string]func(*doc.Result){

@@ -35,6 +35,9 @@ func (m comparison) read(s doc.FieldSpec, v prompt.ReadValue, extracted *doc.Fie
 	if extracted != nil && s.Type == doc.Identifier && sameValue(s, leadingLabel.ReplaceAllString(g.raw, ""), extracted.Value) {
 		g.value = extracted.Value
 	}
+	if s.Type == doc.Name {
+		g.value = strings.TrimRight(g.value, ",;: ") // punctuation that leads on to the address
+	}
 	standard, isValid := value.Canonical(s.Type, v.Standard, value.Hints{Decimal: '.'})
 	if !isValid || !prompt.HasStandardForm(s.Type) || m.isHidden(v.Printed) {
 		return g, ok
@@ -150,11 +153,12 @@ func (m comparison) isInSentence(s doc.FieldSpec, f doc.Field) bool {
 
 // contradict holds the extracted field f, for which the model read the other value g. The model's value is shown first
 // if it is on the page, or was read from an image where nothing confirms the OCR result. It only becomes a suggestion if
-// replacing f would hide a finding, or if the document may finish without a review of f.
+// replacing f would hide a finding about its value, or if the document may finish without a review of f.
 func (m comparison) contradict(s doc.FieldSpec, f *doc.Field, g groundedValue) {
 	isCredible := !g.notOnPage || m.shown.hasImage(f.Page) && !f.Accepted
-	hasFinding := slices.ContainsFunc(f.FailedChecks, func(name string) bool { return !accept.IsArithmetic(name) })
-	if !isCredible || hasFinding || hasExactSource(*f) || !m.document.Type.RequiresVerified(s.Name) || m.isOwnName(s, g.value) {
+	findings := slices.DeleteFunc(slices.Clone(f.FailedChecks), accept.IsArithmetic)
+	hidesFinding := len(findings) > 0 && s.Type != doc.Money // a finding about an amount concerns the document's totals, and is kept
+	if !isCredible || hidesFinding || hasExactSource(*f) || !m.document.Type.RequiresVerified(s.Name) || m.isOwnName(s, g.value) {
 		m.dispute(f, g.value)
 		return
 	}
@@ -162,6 +166,9 @@ func (m comparison) contradict(s doc.FieldSpec, f *doc.Field, g groundedValue) {
 		m.out.OtherAccounts = append(slices.Delete(slices.Clone(m.out.OtherAccounts), max(i, 0), i+1), f.Value)
 	}
 	m.propose(s, f, g)
+	for _, name := range findings {
+		accept.Check(f, name, false)
+	}
 }
 
 // dispute makes f unverified, and the model's value v its first alternative.
@@ -228,45 +235,6 @@ func (m comparison) modelTotal() doc.Field {
 		}
 	}
 	return doc.Field{}
-}
-
-// compareAbsent handles the field s, which according to the model the document does not print. Unless an extracted
-// value follows from other values, it becomes unverified, and the reviewer is offered to clear it.
-func (m comparison) compareAbsent(s doc.FieldSpec) {
-	f := m.out.Field(s.Name)
-	switch {
-	case f == nil:
-		m.agreed[s.Name] = true
-	case !m.isIndependent() || !m.isVisible(*f): // the model may not have seen the value
-	case m.isImplied(s, *f):
-		m.agreed[s.Name] = true
-		accept.RecordFigure(f, accept.ImpliedByAgreed, agreedConfidence)
-	case f.Accepted && (hasExactSource(*f) || f.Method == fields.BySupplier || s.Type == doc.Currency || s.Type == doc.Country):
-		m.agreed[s.Name] = true // the value need not be printed
-	default:
-		m.disputeAbsent(f)
-	}
-}
-
-// disputeAbsent makes f unverified, and offers the empty value as its first alternative.
-func (m comparison) disputeAbsent(f *doc.Field) {
-	accept.Record(f, accept.ModelFindsNone)
-	suggest(f, doc.Alternative{Confidence: modelOnlyConfidence, Source: providerSource(m.provider)})
-	m.out.Asked = append(m.out.Asked, doc.LLMValue{Field: f.Name, Model: m.model, Score: scoreOther})
-}
-
-// isImplied reports whether the amount f of field s follows from amounts on which both readers agree.
-func (m comparison) isImplied(s doc.FieldSpec, f doc.Field) bool {
-	t := m.document.Type
-	if s.Type != doc.Money || !m.agreed[m.modelTotal().Name] || t.RequiresPresent(s) {
-		return false
-	}
-	return m.followsFromTotal(s, f.Value) || slices.ContainsFunc(t.Checks, func(equation string) bool {
-		sum, ok := check.EvaluateSum(t, equation, m.out.Fields)
-		others := slices.DeleteFunc(slices.Clone(sum.Fields), func(i int) bool { return m.out.Fields[i].Name == s.Name })
-		return ok && sum.Holds() && len(others) < len(sum.Fields) &&
-			!slices.ContainsFunc(others, func(i int) bool { return !m.agreed[m.out.Fields[i].Name] })
-	})
 }
 
 // compareRepeated compares the model's values for the repeated field s with the extracted ones, in any order.

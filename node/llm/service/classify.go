@@ -31,13 +31,12 @@ func (s *Service) classifyAndFill(ctx context.Context, filler *fill.Filler, docu
 	return Classifier{s.cfg.Types, s.cfg.Reader, s.cfg.Logger}.Complete(ctx, filler, document)
 }
 
-// Complete uses LLMs to fill in a document's missing or unverified fields, and returns the new result. If
-// the document's type is uncertain, it first asks a model for the type. If no type had fitted, or the model confirms
-// the uncertain one, the document is extracted again as that type. Otherwise the model's type is only a suggestion,
-// because a wrong one would discard all extracted values. Such a document always goes to review. A second reader
-// names the type in its reading: it settles an uncertain type by agreeing, and its own type is used otherwise.
+// Complete uses LLMs to fill in a document's missing or unverified fields, and returns the new result. A second reader
+// names the type in its reading. Any other model is asked for the type first, if the type is uncertain. A document that
+// is extracted again as the model's type always goes to review.
 func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document fill.Document) doc.Result {
-	if !document.Result.IsTypeUncertain() || document.Result.Split != nil {
+	hasReader := filler.HasSecondReader(document)
+	if !hasReader && !document.Result.IsTypeUncertain() || document.Result.Split != nil {
 		return filler.Complete(ctx, document)
 	}
 	if document.Rest != nil {
@@ -48,7 +47,6 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 		return filler.Complete(ctx, document)
 	}
 	var classified doc.Result
-	hasReader := filler.HasSecondReader(document)
 	if hasReader {
 		classified = filler.Complete(ctx, document)
 	} else {
@@ -63,7 +61,8 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 	}
 	suggested := types[i]
 	suggestion := doc.NewWarning(doc.WarnTypeSuggested, classified.Guess.Model, typeTitle(suggested))
-	if !hasReader && !document.Type.OpenKeys && suggested.Name != document.Type.Name {
+	if !adoptsType(document, suggested, hasReader) {
+		classified.RemoveWarnings(doc.WarnTypeSuggested)
 		classified.AddWarnings(suggestion)
 		return classified
 	}
@@ -81,6 +80,16 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 	extracted.RemoveWarnings(doc.WarnTypeSuggested)
 	extracted.AddWarnings(suggestion)
 	return extracted
+}
+
+// adoptsType reports whether document d is extracted again as the type that a model suggests, which discards the values
+// extracted so far. A second reader's type is shown first, like its values, but never in place of a certain invoice: one
+// careless approval would leave the invoice unpaid. Any other model only confirms a type, or names one where none fitted.
+func adoptsType(d fill.Document, suggested doc.Type, isSecondReader bool) bool {
+	if isSecondReader {
+		return d.Type.Name != doc.TypeBooked || d.Result.IsTypeUncertain()
+	}
+	return d.Type.OpenKeys || suggested.Name == d.Type.Name
 }
 
 // typeTitle returns the title of t, or its name if it has no title.

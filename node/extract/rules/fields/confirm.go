@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/sums"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -49,6 +50,9 @@ func (r *reader) confirmFields(t doc.Type, fs []doc.Field) []doc.Field {
 	for i, f := range fs {
 		if slices.Contains(f.Checks, page.FoundOnPage) && !isConfirmed(f) && !slices.Contains(f.Checks, lesson.FromVendor) && r.isDoubtful(f) {
 			accept.Record(&fs[i], accept.WeakContext)
+		}
+		if r.sums.Payment == sums.Hinted && !isConfirmed(f) && r.fieldIndex(f.Name) == r.checks.Due {
+			accept.Record(&fs[i], accept.PaymentHinted)
 		}
 	}
 	return fs

@@ -1,0 +1,67 @@
+package service
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+)
+
+// shippedTypes lists the built-in types.
+type shippedTypes struct{}
+
+func (shippedTypes) List(context.Context) ([]doc.Type, error) { return types.Shipped(), nil }
+func (shippedTypes) Get(_ context.Context, name string) (doc.Type, error) {
+	return types.Find(types.Shipped(), name)
+}
+
+// kindNamer is a model that names one kind of document and finds no values.
+type kindNamer string
+
+func (kind kindNamer) Send(context.Context, doc.Provider, doc.LLMRequest) (doc.LLMResponse, error) {
+	return doc.LLMResponse{Text: fmt.Sprintf(`{"kind":%q,"fields":{},"further_documents":[]}`, kind)}, nil
+}
+
+func TestSecondReadersTypeIsShownFirst(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, llmtest.Config{})
+	id := s.add(1, "9.00").ID
+	settings := doc.LLMSettings{
+		Providers: []doc.Provider{{Name: "large", Model: "gpt-4o", On: true, Confirms: true}},
+		Policy:    doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudPage}}},
+	}
+	for _, c := range []struct {
+		extractedAs string
+		confidence  float64
+		kind, want  string
+	}{
+		{"order", 1, "invoice", "invoice"},
+		{"invoice", 0.6, "receipt", "receipt"},
+		{"invoice", 1, "receipt", "invoice"},
+	} {
+		own, err := shippedTypes{}.Get(t.Context(), c.extractedAs)
+		if err != nil {
+			t.Fatal(err)
+		}
+		d := fill.Document{
+			Record: doc.Record{Arrival: doc.Arrival{ID: id, ReceivedAt: time.Now()}}, Type: own,
+			Result: doc.Result{Type: own.Name, TypeConfidence: c.confidence, Route: doc.RouteReview, Fields: fields.Pick(s.words[id], own)},
+			Words:  func(context.Context) (doc.Reading, error) { return s.words[id], nil },
+		}
+		if c.confidence < 1 {
+			d.Result.AddWarnings(doc.NewWarning(doc.WarnTypeUncertain, own.Name, 100*c.confidence))
+		}
+		filler := fill.New(fill.Config{Settings: func() (doc.LLMSettings, error) { return settings, nil }, Model: kindNamer(c.kind)})
+		got := Classifier{shippedTypes{}, s, slog.New(slog.DiscardHandler)}.Complete(t.Context(), filler, d)
+		if got.Type != c.want || got.Route != doc.RouteReview || !got.HasWarning(doc.WarnTypeSuggested) {
+			t.Errorf("%+v: type %s, route %s, warnings %q", c, got.Type, got.Route, got.Warnings)
+		}
+	}
+}
