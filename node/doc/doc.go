@@ -88,6 +88,8 @@ type Arrival struct {
 	Traceparent string    `json:"traceparent,omitempty"` // W3C trace context of the delivery
 	Origin      *Origin   `json:"origin,omitempty"`      // the object it was taken from
 	ReturnPath  string    `json:"return_path,omitempty"` // of an e-mail whose sender the mail server named: <> for none
+	Reference   string    `json:"reference,omitempty"`   // the caller's own identifier, such as an order number
+	Metadata    Metadata  `json:"metadata,omitempty"`    // the caller's own keys and values
 }
 
 // Record is a document as of one revision. A record is never edited: each
@@ -119,6 +121,9 @@ type Record struct {
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
 	// Safeguards is nil unless the amount was lowered, the type was changed or a finding was acknowledged.
 	Safeguards *Safeguards `json:"safeguards,omitempty"`
+	// Duplicate reports that the uploaded file had been received before. It is set only in the response to an upload
+	// that waits, and is never stored.
+	Duplicate bool `json:"duplicate,omitempty"`
 }
 
 // First makes revision 1 of the document that a delivers.

@@ -18,6 +18,8 @@ type Delivery struct {
 	Traceparent string    // W3C trace context
 	Origin      *Origin   // the object of a bucket that it is
 	ReturnPath  string    // of an e-mail: <anna@site.example>, where answers go; <> for none; empty: its header says it, or nothing does
+	Reference   string    // the caller's own identifier; see ValidateReference
+	Metadata    Metadata  // the caller's own keys and values
 }
 
 // Receipt is the answer to a delivery: bytes and intake record are durable.
@@ -28,6 +30,13 @@ type Receipt struct {
 	Name      string `json:"name"`
 	State     State  `json:"state"`     // received when the log did not answer yet
 	Duplicate bool   `json:"duplicate"` // the same bytes were here before; ID is the first one's
+
+	// Reference and Metadata repeat those of the upload, unless ReferenceIgnored is set.
+	Reference string   `json:"reference,omitempty"`
+	Metadata  Metadata `json:"metadata,omitempty"`
+	// ReferenceIgnored reports that the upload's reference or metadata differs from that of the existing document,
+	// which keeps the values of its first upload.
+	ReferenceIgnored bool `json:"reference_ignored,omitempty"`
 }
 
 // Query asks the index for documents, newest first.
@@ -40,6 +49,8 @@ type Query struct {
 	Channel string // empty: any
 	Bucket  string // name of the bucket it was taken from; empty: any
 	Tag     string // that people gave it, regardless of case; empty: any
+	// Reference selects the documents with exactly this reference; empty for any.
+	Reference string
 	// Reviewed asks for those only that a person has looked at.
 	Reviewed bool
 	// OrAgreed extends Reviewed to the documents for which Record.IsAgreed is true.
@@ -144,6 +155,9 @@ type Summary struct {
 
 	// ReviewReasons lists why the document waits for review.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
+	// Reference and Metadata are the caller's own values from the upload.
+	Reference string   `json:"reference,omitempty"`
+	Metadata  Metadata `json:"metadata,omitempty"`
 }
 
 // Excerpt is a place on the pages of a document.

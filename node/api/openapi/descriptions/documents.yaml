@@ -46,6 +46,8 @@ schemas:
       traceparent: W3C trace context of the upload.
       origin: Bucket object from which the document was imported.
       return_path: Envelope sender of an email; <> if it had none.
+      reference: Your own identifier from the upload, such as an order number.
+      metadata: Your own keys and values from the upload.
   doc.Origin:
     description: The bucket object from which a document was imported.
     properties:
@@ -76,6 +78,7 @@ schemas:
       replaced: True if the document was superseded because a reviewer split its file differently. Its state is then failed.
       review_reasons: Why the document waits for review, the most serious reason first. Empty unless the document is in review or held for an LLM response.
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
+      duplicate: The same file had been received before. Only in the response to an upload with wait.
   doc.Error:
     description: Why a document could not be processed.
     properties:
@@ -219,6 +222,9 @@ schemas:
       name: File name.
       state: Processing state. It is received if the document has not been queued yet.
       duplicate: True if the same bytes were uploaded before. The ID is then that of the existing document.
+      reference: Your own identifier from the upload, such as an order number.
+      metadata: Your own keys and values from the upload.
+      reference_ignored: The file had been received before with another reference or other metadata. The document keeps those of its first upload.
   doc.List:
     description: One page of the document list.
     properties:
@@ -255,6 +261,8 @@ schemas:
       tags: Tags that users gave the document.
       found: Where the search terms occur in the page text, if they do not occur in the values.
       review_reasons: Why the document waits for review.
+      reference: Your own identifier from the upload, such as an order number.
+      metadata: Your own keys and values from the upload.
   doc.Excerpt:
     description: A search match in the page text.
     properties:
