@@ -67,14 +67,15 @@ type Approval struct {
 }
 
 // NeedsTwoApprovals reports whether a document needs approval by two people. r is its extraction result. That is the case if
-// its total is at least the type's threshold amount, t.TwoFrom, or if the total is unknown. It returns false if
-// the type has no threshold.
+// its total is at least the type's ApprovalLimit for its currency, or if the total is unknown. It returns false if
+// the type has no limits.
 func (t Type) NeedsTwoApprovals(r Result) bool {
-	threshold, ok := new(big.Rat).SetString(t.TwoFrom)
-	if t.TwoFrom == "" || !ok {
+	facts := r.Facts()
+	threshold, ok := new(big.Rat).SetString(t.ApprovalLimit(facts.Currency))
+	if !ok {
 		return false
 	}
-	amount, ok := new(big.Rat).SetString(r.Facts().Gross)
+	amount, ok := new(big.Rat).SetString(facts.Gross)
 	return !ok || amount.Abs(amount).Cmp(threshold) >= 0 // a missing amount could be of any size
 }
 

@@ -29,7 +29,7 @@ var (
 	vendorNames   = []string{"seller_name", "vendor_name", "vendor", "supplier_name", "supplier", "company", "merchant", "advertiser"}
 	taxIDNames    = []string{"seller_vat_id", "vendor_vat_id", "vendor_tax_id", "vat_id", "seller_tax_no", "tax_id"}
 	numberNames   = []string{"invoice_number", "contract_num", "order_number", "receipt_number", "document_number", "number"}
-	issuedNames   = []string{"invoice_date", "issue_date", "issued_on", "order_date", "document_date", "date"}
+	issuedNames   = []string{"invoice_date", "issue_date", "issued_on", "order_date", "document_date", "date", "sent_on"}
 	dueNames      = []string{"due_date", "due_on"}
 	netNames      = []string{"net_total", "net_amount", "net"}
 	taxNames      = []string{"tax_total", "tax_amount", "vat_total", "vat", "tax"}
@@ -39,6 +39,10 @@ var (
 	// creditCodes are the codes of UNTDID 1001 that mean a credit note.
 	creditCodes = []string{"81", "83", "261", "262", "296", "308", "381", "396", "420", "458", "502", "503", "532"}
 )
+
+// FieldOpenAmount is the field with the amount that a notice requests, such as a pro forma invoice or a reminder. It
+// is not a total, because notices are not posted.
+const FieldOpenAmount = "open_amount"
 
 // FactFields maps a summary value of a document, such as its vendor, to the names of the extracted fields that can
 // hold that value. fact is the JSON name of a field of Facts. For example, "vendor" yields seller_name,
@@ -84,7 +88,7 @@ func (r *Result) Facts() Facts {
 	out.TaxID, out.Number = value(taxIDNames), value(numberNames)
 	out.Issued, out.Due = value(issuedNames), value(dueNames)
 	out.Net, out.Tax, out.Currency = value(netNames), value(taxNames), value(currencyNames)
-	for _, n := range slices.Concat(grossNames, netNames) {
+	for _, n := range slices.Concat(grossNames, netNames, []string{FieldOpenAmount}) {
 		if f := r.Field(n); out.Currency == "" && f != nil {
 			out.Currency = f.Currency
 		}

@@ -68,6 +68,8 @@ type ReviewReason struct {
 	Field string `json:"field,omitempty"`
 	// Value is the evidence: the bank account, the addressee, the text of a stamp, the ID of the other document.
 	Value string `json:"value,omitempty"`
+	// Currency is set for ReasonSecondApproval if the type has limits by currency. Value is that currency's limit.
+	Currency string `json:"currency,omitempty"`
 }
 
 // HasReason reports whether the document waits for review for a reason with the given code.
@@ -81,6 +83,8 @@ func (r Record) HasReason(code ReasonCode) bool {
 type Safeguards struct {
 	// LargestAmount is the largest total of any earlier revision, if it exceeds the current total.
 	LargestAmount string `json:"largest_amount,omitempty"`
+	// FormerCurrencies lists the other currencies that the document has had.
+	FormerCurrencies []string `json:"former_currencies,omitempty"`
 	// FormerTypes lists the other types that the document has had.
 	FormerTypes []FormerType `json:"former_types,omitempty"`
 	// Acknowledged lists the findings that reviewers have accepted.

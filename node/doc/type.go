@@ -20,7 +20,10 @@ type Type struct {
 	Checks   []string    `json:"checks,omitempty"`    // names of cross-field checks: net+tax=gross …
 	OpenKeys bool        `json:"open_keys,omitempty"` // also report key and value pairs no field names
 	// TwoFrom is the total from which two people have to approve a document: 5000. Empty: none.
+	// It applies to every currency that TwoFromByCurrency does not list.
 	TwoFrom string `json:"two_people_from,omitempty"`
+	// TwoFromByCurrency maps currency codes to their own limits. See [Type.ApprovalLimit].
+	TwoFromByCurrency map[string]string `json:"two_people_from_by_currency,omitempty"`
 }
 
 // FieldSpec is one field of a type.
@@ -69,6 +72,9 @@ func (t Type) Validate() error {
 	}
 	if t.TwoFrom != "" && (!IsDecimal(t.TwoFrom) || t.TwoFrom[0] == '-') {
 		return Errorf(Invalid, "type %s: \"two_people_from\" is %q; write an amount, such as 5000", t.Name, t.TwoFrom)
+	}
+	if err := t.validateCurrencyLimits(); err != nil {
+		return err
 	}
 	if t.Needed != nil && len(t.Needed) == 0 {
 		return Errorf(Invalid, "type %s: \"needed\" lists no field; omit it to require every value for automatic approval", t.Name)

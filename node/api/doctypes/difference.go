@@ -37,7 +37,7 @@ func summariseChanges(before, after doc.Type) []ui.Difference {
 	if !slices.Equal(before.Needed, after.Needed) {
 		addDifference("needed")
 	}
-	if before.TwoFrom != after.TwoFrom {
+	if before.ApprovalLimits() != after.ApprovalLimits() {
 		addDifference("two")
 	}
 	if !slices.Equal(before.Checks, after.Checks) {

@@ -221,7 +221,7 @@ func (s Site) addRetention(ctx context.Context, data *templateData, translate fu
 			rule = of[defaultRuleType]
 		}
 		data.titles[t.Name] = translate("title", cmp.Or(t.Title, t.Name))
-		data.Types = append(data.Types, typeRetention{Title: data.titles[t.Name], Years: rule.Years, Erase: rule.Erase, Two: t.TwoFrom})
+		data.Types = append(data.Types, typeRetention{Title: data.titles[t.Name], Years: rule.Years, Erase: rule.Erase, Two: t.ApprovalLimits()})
 	}
 	data.Others, data.Two, data.Holds = of[defaultRuleType].Years, rules.Two, len(s.Holds(ctx))
 	return nil

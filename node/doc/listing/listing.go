@@ -61,6 +61,11 @@ type Details struct {
 	// Payable is the amount that the document adds to totals, negative for a credit note. It is empty if the
 	// document requests no payment, is a duplicate, was rejected or has failed.
 	Payable string `json:"payable,omitempty"`
+	// AmountDue is the part of Payable that the document states as still due, such as 0.00 on a paid invoice. It is
+	// empty if all of Payable is due.
+	AmountDue string `json:"amount_due,omitempty"`
+	// Requested is the open amount of a notice, such as a pro forma invoice. It adds to no totals.
+	Requested string `json:"requested,omitempty"`
 	// Corrections is the number of fields that reviewers changed, entered or cleared.
 	Corrections int `json:"corrections,omitempty"`
 	// Answered reports that a reviewer decided on a suspected duplicate or an unknown bank account.
@@ -77,6 +82,12 @@ func DetailsOf(r doc.Record) Details {
 	d.Answered = r.Paid != nil || slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer != "" && t.Answer != doc.TwinBeside })
 	if d.Status.State() != doc.StateFailed && !d.Status.Hidden() {
 		d.Payable = invoicekind.SignedTotal(r.Result)
+		d.AmountDue = reducedAmountDue(r.Result, d.Payable)
+	}
+	if r.Result != nil && r.Result.Type == doc.TypeNotice {
+		if f := r.Result.Field(doc.FieldOpenAmount); f != nil && doc.IsDecimal(f.Value) {
+			d.Requested = f.Value
+		}
 	}
 	if r.Reason != nil {
 		d.Rejection = doc.Rejection{Code: r.Reason.Rejection.Code, Document: r.Reason.Rejection.Document}

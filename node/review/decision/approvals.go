@@ -15,28 +15,36 @@ const requiredApprovals = 2
 // totalFields names the fields that state what a document is worth: gross totals, amounts due and net totals.
 var totalFields = slices.Concat(doc.FactFields("gross"), doc.FactFields("net"))
 
-// twoPersonThreshold checks whether the document r needs two-person approval. If so, it returns the configured
-// amount from which two approvals are required; otherwise it returns "". Earlier revisions count too: the largest
-// total that r ever had is compared with the threshold of every document type that r ever had.
-func (d *Decider) twoPersonThreshold(ctx context.Context, r doc.Record) (string, error) {
+// secondApprovalReason returns the review reason if the document r needs two-person approval, and otherwise nil.
+// Earlier revisions count too: the largest total that r ever had is compared with the limit of every document type
+// and every currency that r ever had.
+func (d *Decider) secondApprovalReason(ctx context.Context, r doc.Record) (*doc.ReviewReason, error) {
 	if isContainer(r) {
-		return "", nil
+		return nil, nil
 	}
-	amount := larger(largestTotal(r), safeguardsOf(r).LargestAmount)
+	history := safeguardsOf(r)
+	amount := larger(largestTotal(r), history.LargestAmount)
+	currencies := append([]string{r.Result.Facts().Currency}, history.FormerCurrencies...)
 	for _, name := range typesOf(r) {
 		t, err := d.Types.Get(ctx, name)
 		if doc.CodeOf(err) == doc.NotFound {
 			continue
 		}
 		if err != nil {
-			return "", err
+			return nil, err
 		}
-		// ByTwo also covers a document without a total, whose amount may be any.
-		if name == r.Result.Type && t.NeedsTwoApprovals(*r.Result) || t.TwoFrom != "" && larger(amount, t.TwoFrom) == amount {
-			return t.TwoFrom, nil
+		for _, currency := range currencies {
+			limit := t.ApprovalLimit(currency)
+			// NeedsTwoApprovals also covers a document without a total, whose amount may be any.
+			if name == r.Result.Type && t.NeedsTwoApprovals(*r.Result) || limit != "" && larger(amount, limit) == amount {
+				if len(t.TwoFromByCurrency) == 0 {
+					currency = ""
+				}
+				return &doc.ReviewReason{Code: doc.ReasonSecondApproval, Value: limit, Currency: currency}, nil
+			}
 		}
 	}
-	return "", nil
+	return nil, nil
 }
 
 // largestTotal returns the largest absolute value among the total fields of the document r, as a decimal string,

@@ -161,17 +161,17 @@ func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]do
 			}
 		}
 	}
-	threshold, err := d.twoPersonThreshold(ctx, *r)
+	second, err := d.secondApprovalReason(ctx, *r)
 	if err != nil {
 		return nil, err
 	}
-	if threshold == "" {
+	if second == nil {
 		r.Looks = nil
 		return reasons, nil
 	}
 	// An approval counts only once every other question is answered, so both approvers see the final document.
 	if r.CountApprovals(req.Approve && len(reasons) == 0) < requiredApprovals {
-		reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonSecondApproval, Value: threshold})
+		reasons = append(reasons, *second)
 	}
 	return reasons, nil
 }

@@ -18,6 +18,8 @@ func (types) Get(_ context.Context, name string) (doc.Type, error) {
 	switch name {
 	case "invoice":
 		return doc.Type{Name: name, TwoFrom: "5000", Needed: []string{"gross_total", "due_total"}, Fields: []doc.FieldSpec{{Name: "gross_total"}, {Name: "due_total", Optional: true}}}, nil
+	case "bill":
+		return doc.Type{Name: name, TwoFromByCurrency: map[string]string{"EUR": "5000", "CZK": "120000"}}, nil
 	case "receipt", "generic":
 		return doc.Type{Name: name}, nil
 	}

@@ -15,25 +15,34 @@ func safeguardsOf(r doc.Record) doc.Safeguards {
 	}
 	s := *r.Safeguards
 	s.FormerTypes, s.Acknowledged = slices.Clone(s.FormerTypes), slices.Clone(s.Acknowledged)
+	s.FormerCurrencies = slices.Clone(s.FormerCurrencies)
 	return s
 }
 
 // setSafeguards stores the approval control history s on r, or nil if s is empty.
 func setSafeguards(r *doc.Record, s doc.Safeguards) {
 	r.Safeguards = &s
-	if s.LargestAmount == "" && len(s.FormerTypes) == 0 && len(s.Acknowledged) == 0 {
+	if s.LargestAmount == "" && len(s.FormerCurrencies) == 0 && len(s.FormerTypes) == 0 && len(s.Acknowledged) == 0 {
 		r.Safeguards = nil
 	}
 }
 
 // recordSafeguards keeps the facts that stop a reviewer from bypassing approval rules by editing a document. It
 // copies them from the previous revision, prev, to next.Safeguards. If the total was lowered, it keeps the larger
-// total. If the document type changed, it keeps the former type and the findings raised under that type.
+// total. If the document type changed, it keeps the former type and the findings raised under that type. If
+// the currency changed, it keeps the former currency.
 func (d *Decider) recordSafeguards(ctx context.Context, prev doc.Record, next *doc.Record) error {
 	s := safeguardsOf(*next)
 	s.LargestAmount = larger(s.LargestAmount, largestTotal(prev))
 	if current := largestTotal(*next); larger(current, s.LargestAmount) == current {
 		s.LargestAmount = ""
+	}
+	if former := prev.Result.Facts().Currency; former != "" && !slices.Contains(s.FormerCurrencies, former) {
+		s.FormerCurrencies = append(s.FormerCurrencies, former)
+	}
+	currency := next.Result.Facts().Currency
+	if s.FormerCurrencies = slices.DeleteFunc(s.FormerCurrencies, func(c string) bool { return c == currency }); len(s.FormerCurrencies) == 0 {
+		s.FormerCurrencies = nil
 	}
 	if prev.Result != nil && prev.Result.Type != next.Result.Type && !isContainer(prev) {
 		// A reminder that is booked as an invoice has answered the question about the missing invoice.

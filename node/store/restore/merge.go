@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"math/big"
 	"slices"
 	"strings"
 	"time"
@@ -176,17 +175,15 @@ func stricterMFA(present, backup []byte) ([]byte, error) {
 
 // stricterType chooses between two encoded versions of a document type: the node's present one and the backup's.
 // It normally returns the backup's. It returns the node's if that requires two-person approval from a lower
-// amount. The node's version is then kept whole, because the threshold depends on its fields.
+// amount in any currency. The node's version is then kept whole, because the limits depend on its fields.
 func stricterType(present, backup []byte) ([]byte, error) {
-	threshold := func(raw []byte) (*big.Rat, bool) {
-		var t doc.Type
+	decode := func(raw []byte) (t doc.Type) {
 		if json.Unmarshal(raw, &t) != nil {
-			return nil, false
+			return doc.Type{}
 		}
-		return new(big.Rat).SetString(t.TwoFrom)
+		return t
 	}
-	local, set := threshold(present)
-	if fromBackup, setInBackup := threshold(backup); set && (!setInBackup || local.Cmp(fromBackup) < 0) {
+	if decode(present).HasLowerApprovalLimit(decode(backup)) {
 		return present, nil
 	}
 	return backup, nil

@@ -74,10 +74,12 @@ schemas:
       code: One of unverified_field, missing_field, uncertain_type, possible_split, warning, approval_required, duplicate, missing_invoice, new_account, expired_account, blocked_supplier, other_company, cancelled, advance_payment, first_invoice, missing_tax, unusual_number, unusual_amounts and second_approval. Clients must accept unknown codes.
       field: Name of the field concerned, if any.
       value: Evidence, such as the bank account, the addressee, the text of a stamp or the ID of the other document.
+      currency: For second_approval under limits by currency, the currency whose limit is in value.
   doc.Safeguards:
     description: What is remembered about a document so that a correction, reprocessing or a change of type cannot bypass a control.
     properties:
       largest_amount: Largest total of any earlier revision, as a decimal, if it exceeds the current total.
+      former_currencies: Other currencies that the document has had.
       former_types: Other types that the document has had.
       acknowledged: Findings that reviewers have accepted.
   doc.FormerType:

@@ -21,7 +21,8 @@ schemas:
       needed: "Names of the fields that must be accepted for automatic approval. Default: all fields."
       checks: Cross-checks between fields, such as net+tax=gross.
       open_keys: If true, key-value pairs that match no field are reported too.
-      two_people_from: Total from which two people must approve a document, as a decimal such as 5000. Empty for no such limit.
+      two_people_from: Total from which two people must approve a document, as a decimal such as 5000. Applies to every currency that two_people_from_by_currency does not list.
+      two_people_from_by_currency: Totals from which two people must approve a document, as decimals by ISO 4217 currency code. If two_people_from is empty, a document in any other currency always needs two approvals.
   doc.FieldSpec:
     description: The definition of one field of a document type.
     properties:

@@ -1,0 +1,36 @@
+package listing
+
+import (
+	"cmp"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// reducedAmountDue returns the amount due that r states, if part or all of payable is settled, and otherwise "". An
+// amount due above the total includes earlier invoices, which count on their own.
+func reducedAmountDue(r *doc.Result, payable string) string {
+	total, ok := doc.Cents(payable)
+	if !ok || r.Field("due_total") == nil {
+		return ""
+	}
+	stated := r.Field("due_total").Value
+	switch due, ok := doc.Cents(stated); {
+	case !ok:
+		return ""
+	case due == 0 || due < 0 && total > 0:
+		return "0.00"
+	case due > 0 && due < total:
+		return stated
+	}
+	return ""
+}
+
+// Outstanding returns the amount that remains to be paid according to the document, negative for a credit note. It
+// returns "" if the document is not payable or states that nothing is due.
+func (d Details) Outstanding() string {
+	amount := cmp.Or(d.AmountDue, d.Payable)
+	if cents, ok := doc.Cents(amount); ok && cents == 0 {
+		return ""
+	}
+	return amount
+}
