@@ -5,6 +5,7 @@ package main
 
 import (
 	"context"
+	_ "embed"
 	"maps"
 	"os"
 	"runtime"
@@ -26,9 +27,12 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
+//go:embed examples.txt
+var examples string
+
 // commands returns all commands, grouped as "recto help" lists them.
 func commands() []cli.Group {
-	return []cli.Group{
+	return cli.WithExamples(examples, []cli.Group{
 		{Title: "Documents", Commands: []cli.Command{
 			documents.Extract,
 			documents.Submit,
@@ -81,7 +85,7 @@ func commands() []cli.Group {
 			cli.Completion,
 			cli.Man(built),
 		}},
-	}
+	})
 }
 
 // connections returns the commands of all kinds of connection.

@@ -113,6 +113,7 @@ func TestReferenceCommands(t *testing.T) {
 				page.row(codeSpan(sub.Usage), sub.Summary)
 			}
 			flagTable(c.Flags(nil), false)
+			fmt.Fprintf(page, "\nExamples:\n\n    %s\n", strings.Join(c.ExamplesOf(nil), "\n    "))
 		}
 	}
 	page.check(t, "commands.md")

@@ -7,7 +7,7 @@ import "github.com/recto-edge/recto/cmd/recto/cli"
 var Backup = cli.Command{
 	Name:    "backup",
 	Args:    "FILE",
-	Summary: "save a backup of a running node to a file, or to standard output (-)",
+	Summary: "save one backup to a file or standard output (-); to schedule backups, use recto backups",
 	Run:     runBackup,
 }
 

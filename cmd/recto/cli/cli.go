@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 
 	"github.com/recto-edge/recto/node/connect"
@@ -31,6 +32,7 @@ type Command struct {
 	Args        string // arguments in the usage line
 	Summary     string // purpose, as a lower-case sentence without a full stop
 	Subcommands []Subcommand
+	Examples    []string          // shell command lines; see WithExamples
 	FlagAliases map[string]string // maps former flag names, which help does not show, to the current names
 	NoJSON      bool              // the command has no result, and therefore no flag --json
 	Run         func(ctx context.Context, s Session, args []string) error
@@ -62,6 +64,7 @@ type Session struct {
 type runState struct {
 	flags      *flag.FlagSet
 	describing bool        // Parse only records the flags
+	checking   bool        // Parse checks the arguments, and then stops the command
 	subcommand *Subcommand // nil if the arguments name none
 	stdinUsed  bool
 	stdinCopy  *os.File // see InputPath
@@ -91,6 +94,9 @@ func Run(groups []Group, s Session, args []string) int {
 	case args[0] == completeCommand:
 		complete(groups, args[1:]).print(s.Out)
 		return ExitOK
+	}
+	if len(args) > 1 && (args[0] == "nodes" || args[0] == "node") && (args[1] == "remove" || args[1] == "drain") {
+		args = args[1:] // where users of other tools look for these commands
 	}
 	name := args[0]
 	if name == "--version" || name == "-version" {
@@ -122,14 +128,31 @@ func Run(groups []Group, s Session, args []string) int {
 	return ExitFailed
 }
 
-// findCommand returns the command with the given current or former name.
+// findCommand returns the command with the given current or former name. If there is none, it accepts the singular
+// of a plural name and the reverse, such as "buckets" for "bucket".
 func findCommand(groups []Group, name string) (Command, bool) {
 	for _, c := range Commands(groups) {
 		if c.Name == name || c.Alias != "" && c.Alias == name {
 			return c, true
 		}
 	}
+	for _, c := range Commands(groups) {
+		if len(c.Subcommands) > 0 && (isPlural(name, c.Name) || isPlural(c.Name, name)) {
+			return c, true
+		}
+	}
 	return Command{}, false
+}
+
+// isPlural reports whether plural is the English plural of singular.
+func isPlural(plural, singular string) bool {
+	if stem, ok := strings.CutSuffix(singular, "y"); ok && plural == stem+"ies" {
+		return true
+	}
+	if strings.HasSuffix(singular, "x") || strings.HasSuffix(singular, "ch") {
+		return plural == singular+"es"
+	}
+	return plural == singular+"s"
 }
 
 // reportUnknownCommand prints that no command has the given name, suggests similar names and returns ExitUsage.

@@ -55,7 +55,13 @@ func (s Session) Parse(fs *flag.FlagSet, args []string, minArgs, maxArgs int) ([
 	if err := s.checkSubcommand(rest); err != nil {
 		return nil, err
 	}
-	return rest, s.checkCount(len(rest), minArgs, maxArgs)
+	if err := s.checkCount(rest, strings.Fields(s.command.Args), minArgs, maxArgs); err != nil {
+		return nil, err
+	}
+	if s.run.checking {
+		return nil, flag.ErrHelp
+	}
+	return rest, nil
 }
 
 // parseInterspersed parses the flags in args and returns the other arguments, or those before the first error.
@@ -125,18 +131,34 @@ func (s Session) checkSubcommand(args []string) error {
 	}
 	args[at] = sub.Name()
 	minArgs, maxArgs := countArguments(placeholders(sub))
-	return s.checkCount(len(args)-at-1, minArgs, maxArgs)
+	return s.checkCount(args[at+1:], placeholders(sub), minArgs, maxArgs)
 }
 
-// checkCount returns a usage error unless n is between minArgs and maxArgs; a negative maxArgs means no limit.
-func (s Session) checkCount(n, minArgs, maxArgs int) error {
+// checkCount returns a usage error unless the number of args is between minArgs and maxArgs; a negative maxArgs means
+// no limit. names are the placeholders of the arguments in the usage line.
+func (s Session) checkCount(args, names []string, minArgs, maxArgs int) error {
 	switch {
-	case n < minArgs:
-		return s.UsageError("an argument is missing")
-	case maxArgs >= 0 && n > maxArgs:
-		return s.UsageError("too many arguments")
+	case len(args) < minArgs:
+		return s.UsageError(describeMissing(names, len(args)))
+	case maxArgs >= 0 && len(args) > maxArgs:
+		return s.UsageError(fmt.Sprintf("too many arguments, starting with %q", args[maxArgs]))
 	}
 	return nil
+}
+
+// describeMissing names the required placeholders that remain after the given number of arguments.
+func describeMissing(placeholders []string, given int) string {
+	var missing []string
+	for _, name := range placeholders[min(given, len(placeholders)):] {
+		if strings.HasPrefix(name, "[") {
+			break
+		}
+		missing = append(missing, strings.TrimSuffix(name, "…"))
+	}
+	if len(missing) > 1 {
+		return "missing arguments " + strings.Join(missing, " and ")
+	}
+	return strings.TrimSpace("missing argument " + strings.Join(missing, ""))
 }
 
 // reportUnknownSubcommand is UsageError for a name that no subcommand has. It suggests similar names.

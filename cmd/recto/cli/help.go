@@ -61,6 +61,9 @@ func (c Command) printHelp(w io.Writer, sub *Subcommand) {
 		}
 		fmt.Fprintf(section, "  %s\n        %s\n", f.Syntax(), wrap(f.Description, 8))
 	}
+	if examples := c.ExamplesOf(sub); len(examples) > 0 {
+		text.WriteString("\nExamples:\n  " + strings.Join(examples, "\n  ") + "\n")
+	}
 	if own.Len() > 0 {
 		text.WriteString("\nFlags:\n" + own.String())
 	}

@@ -67,6 +67,13 @@ func (p *manPage) flags(flags []Flag, remote bool) {
 	}
 }
 
+// examples writes command lines without filling them.
+func (p *manPage) examples(lines []string) {
+	if len(lines) > 0 {
+		fmt.Fprintf(p, ".PP\nExamples:\n.RS\n.EX\n%s\n.EE\n.RE\n", escapeRoff(strings.Join(lines, "\n")))
+	}
+}
+
 // escapeRoff returns text in ASCII, such that roff prints each character literally.
 func escapeRoff(text string) string {
 	var out strings.Builder
@@ -107,6 +114,7 @@ func formatManPage(groups []Group, version string, date time.Time) string {
 				p.item(sub.Usage, sub.Summary)
 			}
 			p.flags(c.Flags(nil), false)
+			p.examples(c.ExamplesOf(nil))
 		}
 	}
 	p.WriteString(".SH ENVIRONMENT\n")
