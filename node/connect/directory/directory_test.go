@@ -87,6 +87,7 @@ func entries() string {
 func startOpenLDAP(t *testing.T) Directory {
 	t.Helper()
 	testenv.Program(t, "/usr/sbin/slapd")
+	openssl := testenv.Program(t, "openssl")
 	dir := t.TempDir()
 	for name, text := range map[string]string{"slapd.conf": fmt.Sprintf(slapdConfig, dir), "entries.ldif": entries()} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
@@ -94,7 +95,7 @@ func startOpenLDAP(t *testing.T) Directory {
 		}
 	}
 	for _, args := range [][]string{
-		{"openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
+		{openssl, "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
 			"-addext", "subjectAltName=IP:127.0.0.1", "-keyout", dir + "/key.pem", "-out", dir + "/cert.pem"},
 		{"/usr/sbin/slapadd", "-f", dir + "/slapd.conf", "-l", dir + "/entries.ldif"},
 	} {
