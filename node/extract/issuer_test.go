@@ -97,6 +97,20 @@ func TestTemplateRequiresTheSupplierInItsPlace(t *testing.T) {
 	}
 }
 
+func TestTemplateDoesNotRenameASisterCompanyOnAScan(t *testing.T) {
+	t.Parallel()
+	m := reviewMillInvoice(t, doc.FromOCR, 1, nil)
+	for _, name := range []string{"Tarn Logistik GmbH", "Tarn Mühle Vermietung und Verpachtung GmbH"} {
+		text := strings.ReplaceAll(laterMillInvoice, "Tarn Mühle GmbH", name) + "Ein Unternehmen der\nTarn Mühle GmbH"
+		for _, suppliers := range [][]site.Supplier{nil, {mill}} {
+			got := answerAtBakery(t, m, printedFrom(doc.FromOCR, text), suppliers...)
+			if seller := papertest.Field(got.Fields, "seller_name"); seller.Accepted && seller.Value != name {
+				t.Errorf("%s, %d suppliers on file: %+v", name, len(suppliers), seller)
+			}
+		}
+	}
+}
+
 func TestSupplierListDoesNotRenameASisterCompany(t *testing.T) {
 	t.Parallel()
 	text := strings.ReplaceAll(laterMillInvoice, "Tarn Mühle GmbH", "Tarn Logistik GmbH") + "Ein Unternehmen der\nTarn Mühle GmbH"

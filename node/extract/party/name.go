@@ -175,13 +175,16 @@ func isLegalName(s string) bool {
 		(isWeakLegalForm(words[n]) || isWeakLegalForm(words[0]) && value.AllUpper(words[0]) && len(words[0]) > len("EI")) {
 		return true
 	}
-	return isCompany(s) && slices.ContainsFunc(value.LegalForm.FindAllStringIndex(s, -1), func(at []int) bool {
-		form := strings.TrimSpace(s[at[0]:at[1]])
-		if next, _ := utf8.DecodeRuneInString(s[at[1]:]); unicode.IsLetter(next) && utf8.RuneCountInString(form) <= len("AG") {
-			return false // patterns see a word boundary after any letter that is not ASCII
-		}
-		return len(form) > len("AG") || at[0] > 0 && value.AllUpper(form) && !endsInComma(s[:at[0]]) || at[0] == 0 && form == "SA"
-	})
+	return isCompany(s) && slices.ContainsFunc(value.LegalForm.FindAllStringIndex(s, -1), func(at []int) bool { return isClearLegalForm(s, at) })
+}
+
+// isClearLegalForm reports whether the legal form at the byte range at of s cannot be a short word or a state's code.
+func isClearLegalForm(s string, at []int) bool {
+	form := strings.TrimSpace(s[at[0]:at[1]])
+	if next, _ := utf8.DecodeRuneInString(s[at[1]:]); unicode.IsLetter(next) && utf8.RuneCountInString(form) <= len("AG") {
+		return false // patterns see a word boundary after any letter that is not ASCII
+	}
+	return len(form) > len("AG") || at[0] > 0 && value.AllUpper(form) && !endsInComma(s[:at[0]]) || at[0] == 0 && form == "SA"
 }
 
 func isWeakLegalForm(word string) bool {

@@ -1,6 +1,7 @@
 package party
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -14,9 +15,15 @@ import (
 const nameSeparators = " ,;-–|·"
 
 // textAfterLegalForm returns the text that follows the last legal form in name, with its separator. It returns "" if
-// name has no legal form or begins with one.
+// name has no legal form or begins with one. A short word such as "se" is no legal form if a sentence continues after it.
 func textAfterLegalForm(name string) string {
 	forms := value.LegalForm.FindAllStringIndex(name, -1)
+	isClear := func(at []int) bool { return isClearLegalForm(name, at) }
+	hasClear := slices.ContainsFunc(forms, isClear)
+	forms = slices.DeleteFunc(forms, func(at []int) bool {
+		next, _ := utf8.DecodeRuneInString(strings.TrimLeft(name[at[1]:], " "))
+		return !isClear(at) && (hasClear || unicode.IsLower(next))
+	})
 	if len(forms) == 0 || forms[0][0] == 0 {
 		return ""
 	}

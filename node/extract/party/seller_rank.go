@@ -101,16 +101,26 @@ func (r *Reader) areIndependent(a, b mention) bool {
 }
 
 // rateSpelling rates the mention m as the spelling of c. A legal form counts most, then a text layer or clear OCR,
-// then the place.
+// then the place. A longer legal form wins only where it completes another and is not merely mentioned, because a
+// predecessor or a parent company may differ from the seller in nothing but its legal form.
 func (r *Reader) rateSpelling(c *contender, m mention) float64 {
 	rating := 0.1*(m.signs&^inFooter).weight() + 5*cmp.Or(m.Row.ConfOf(m.At), 1)
 	if isLegalName(m.Text) {
-		rating += 10 + 0.1*float64(min(len(value.Squash(m.Text))-len(c.core), len("gmbhcokg")))
+		rating += 10
+	}
+	if !m.signs.has(everywhere&^openEnded|buyerBlock) && slices.ContainsFunc(c.mentions, m.completes) {
+		rating++
 	}
 	if r.isPicture(m.piece) {
 		rating--
 	}
 	return rating
+}
+
+// completes reports whether m adds to the legal form of short, as "GmbH & Co. KG" does to "GmbH".
+func (m mention) completes(short mention) bool {
+	rest, ok := strings.CutPrefix(value.Squash(m.Text), value.Squash(short.Text))
+	return ok && rest != "" && isLegalName(short.Text) && textAfterLegalForm(m.Text) == ""
 }
 
 // isInHead reports whether p is at the top of the first page.

@@ -76,7 +76,7 @@ func extractFields(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, 
 	read := r.withoutCreditedNumber(r.readTemplate(t, fs))
 	if knowledge.Memory != nil {
 		fs = r.checkLessons(t, r.applyLayout(t, fs, read), unaided)
-		r.doubtOtherIssuer(fs)
+		r.doubtOtherIssuer(fs, unaided)
 	}
 	r.holdUnexplainedAmounts(fs, read)
 	fs = r.dropContradictedAdjustments(r.dropContradictedTaxTable(fs))

@@ -42,13 +42,17 @@ func (r *reader) scanNamesOtherCompany(seller doc.Field, supplier string) bool {
 }
 
 // doubtOtherIssuer holds a document that has a known supplier's layout, but another name or VAT ID in that
-// supplier's place. It updates fs in place.
-func (r *reader) doubtOtherIssuer(fs []doc.Field) {
+// supplier's place. It updates fs in place. unaided are the fields without any review.
+func (r *reader) doubtOtherIssuer(fs, unaided []doc.Field) {
 	otherVAT := r.match.Supplier != "" && slices.ContainsFunc(fs, func(f doc.Field) bool {
 		return r.specOf(f).Role() == doc.RoleSellerVAT && f.Source == doc.FromText && r.match.IsOtherVATID(f.Value)
 	})
 	for i, f := range fs {
-		if (r.match.Displaced || otherVAT) && isSenderName(r.specOf(f)) {
+		if !isSenderName(r.specOf(f)) {
+			continue
+		}
+		replaced := f.Method == ByTemplate && r.scanNamesOtherCompany(fieldNamed(unaided, f.Name), f.Value)
+		if r.match.Displaced || otherVAT || replaced {
 			accept.Record(&fs[i], accept.OtherIssuer)
 		}
 	}
