@@ -202,12 +202,16 @@ func (m *rowBuilder) findProduct(quantities, prices, totals []cellNumber) []cell
 }
 
 // isAdjustedProduct reports whether quantity times price equals total after an adjustment that is printed on the
-// item's line. The adjustment may be a discount or tax percentage, or a price that is quoted per 10, 100 or 1000
+// item's line. The adjustment may be a discount, a tax percentage, or a price that is quoted per 10, 100 or 1000
 // units.
 func (m *rowBuilder) isAdjustedProduct(quantity, price, total *big.Rat) bool {
 	hundred := big.NewRat(100, 1)
 	for _, tok := range m.it.anchorLine().row.Tokens {
 		if slices.Contains([]string{"10", "100", "1000"}, tok.Text) && isProduct(quantity, divRat(price, parseRat(tok.Text)), total) {
+			return true
+		}
+		if off := m.r.parseFigure(tok.Text); off != nil && off.Sign() != 0 && isProduct(quantity, price, new(big.Rat).Add(total, off.Abs(off))) &&
+			off.Cmp(total) != 0 && off.Cmp(price) != 0 && off.Cmp(quantity) != 0 {
 			return true
 		}
 		v, ok := value.CanonicalPercent(strings.Trim(tok.Text, "()[]-–−"), m.r.page.Hints)

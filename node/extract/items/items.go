@@ -8,10 +8,12 @@ package items
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
@@ -187,7 +189,8 @@ func (r *Reader) parseItems(h *tableHeader, rows []*layout.Row) []item {
 	if better := r.rolesFromTotal(h, lines, items, roles); better != roles {
 		roles, items = better, r.splitIntoItems(lines, better)
 	}
-	items = r.dropNonItems(r.cutAtTaxes(items, roles), roles)
+	roles.total = r.findDiscountedColumn(h, items, roles)
+	items = r.dropNonItems(r.dropTaxLines(r.cutAtTaxes(items, roles), roles), roles)
 	r.assignRoles(h, items, roles)
 	return items
 }
@@ -245,6 +248,40 @@ func (r *Reader) cutAtTaxes(items []item, roles columnRoles) []item {
 		sum += amount
 	}
 	return items
+}
+
+// dropTaxLines removes the entries that are printed like items, with a quantity, but whose description is only the name
+// of a tax. A rate on the line must lead from the items above to its amount, or the other items must add up to a total.
+func (r *Reader) dropTaxLines(items []item, roles columnRoles) []item {
+	others := slices.DeleteFunc(slices.Clone(items), func(it item) bool { return it.isNamedAsTax(roles) })
+	if roles.total < 0 || len(others) == 0 || len(others) == len(items) {
+		return items
+	}
+	if r.addUpToTotal(others, roles) {
+		return others
+	}
+	var out []item
+	for _, it := range items {
+		amount := r.sumItems([]item{it}, roles)
+		if len(out) == 0 || !it.isNamedAsTax(roles) || !slices.ContainsFunc(it.anchorLine().row.Tokens, func(t layout.Token) bool {
+			rate, ok := value.CanonicalPercent(strings.Trim(t.Text, "()@"), r.page.Hints)
+			isTaxOn := func(basis []item) bool {
+				return taxes.IsTaxOn(page.Candidate{Value: rate}, r.sumItems(basis, roles), amount)
+			}
+			return ok && (isTaxOn(out) || isTaxOn(out[len(out)-1:]))
+		}) {
+			out = append(out, it)
+		}
+	}
+	return out
+}
+
+// isNamedAsTax reports whether the description of it is the name of a tax, apart from a rate.
+func (it item) isNamedAsTax(roles columnRoles) bool {
+	return it.anchorLine().anyPiece(roles.text, func(p layout.Piece) bool {
+		name := strings.Join(slices.DeleteFunc(strings.Fields(p.Text), func(w string) bool { return !value.HasLetters(w, 1) }), " ")
+		return locale.Is("taxes", name) || namedTax.MatchString(name) || name != "" && taxStart.FindString(name) == name
+	})
 }
 
 // sumItems returns the sum of the items' amounts in hundredths.

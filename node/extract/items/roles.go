@@ -128,6 +128,37 @@ func (r *Reader) rolesFromTotal(h *tableHeader, lines []tableLine, items []item,
 	return roles
 }
 
+// findDiscountedColumn returns the column that holds the amounts of roles.total less the discounts of another column,
+// or roles.total if there is none. Quantity times price leads to the amount before the discount.
+func (r *Reader) findDiscountedColumn(h *tableHeader, items []item, roles columnRoles) int {
+	items = items[:min(len(items), maxSampledItems)]
+	figure := func(it item, col int) float64 {
+		for _, p := range it.columnPieces(col, true) {
+			if v := r.parseFigure(strings.Trim(p.Text, "% ")); v != nil {
+				f, _ := v.Float64()
+				return math.Abs(f)
+			}
+		}
+		return 0
+	}
+	for d, col := range h.columns {
+		if roles.total < 0 || d == roles.total || !discountKey.MatchString(col.words) ||
+			!slices.ContainsFunc(items, func(it item) bool { return figure(it, d) > 0 }) {
+			continue
+		}
+		for c := max(d, roles.total) + 1; c < len(h.columns); c++ {
+			if c != roles.quantity && c != roles.price && !slices.ContainsFunc(items, func(it item) bool {
+				before, discount := figure(it, roles.total), figure(it, d)
+				off := before - figure(it, c)
+				return math.Abs(off-discount) > halfCent && math.Abs(off-before*discount/100) > 2*halfCent
+			}) {
+				return c
+			}
+		}
+	}
+	return roles.total
+}
+
 var figureColumns = []string{"quantity", "unit_price", "line_total"}
 
 // hasFigureColumns reports whether spec has quantity, unit price and line total columns.
