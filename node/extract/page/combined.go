@@ -36,7 +36,8 @@ func (x *LabelIndex) numberLabelsIn(text, lastWord string) (labels []Label, comb
 // combinedLabelEnd returns the index of the token after the combined label that m begins, or false if m begins none.
 func combinedLabelEnd(m LabelMatch) (int, bool) {
 	for to := min(m.At.To+maxHalfTokens, m.cell().To); to >= m.At.To; to-- {
-		if text := m.Row.TextOf(layout.Span{From: m.At.From, To: to}); !value.HasDigit(text) && (dateHalf.MatchString(text) || numberHalf.MatchString(text)) {
+		text := m.Row.TextOf(layout.Span{From: m.At.From, To: to})
+		if !value.HasDigit(text) && (dateHalf.MatchString(text) || numberHalf.MatchString(text)) {
 			return to, true
 		}
 	}

@@ -77,7 +77,8 @@ func identifierSpan(row *layout.Row, s layout.Span) layout.Span {
 			break // the dash is a separator: "A4711 - Page", "4711 / 14.03.2026"
 		}
 		joined := strings.ContainsAny(last[len(last)-1:]+next[:1], "-/") || value.DigitsOnly(last+next) && len(last) < 6
-		if !joined && digit(to-1) && !continuesNumber(row, layout.Span{From: to - 1, To: s.To}) && !spacedNumber.MatchString(row.TextOf(layout.Span{From: to - 1, To: s.To})) {
+		rest := layout.Span{From: to - 1, To: s.To}
+		if !joined && digit(to-1) && !continuesNumber(row, rest) && !spacedNumber.MatchString(row.TextOf(rest)) {
 			break
 		}
 	}

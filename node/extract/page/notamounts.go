@@ -15,7 +15,7 @@ import (
 
 // padding matches, in its groups, dashes that are no minus sign: a line that leads to an amount or fills the space
 // after it, and the dash in "Total :- 450" and "450/-". Dashes in place of the cents, as in "450,--", are left alone.
-var padding = pattern.New(`(?:^|[^.,\-–—])([-–—]{2,}|(?:[-–—] ){3,})|\pL ?:(-)|\d ?(/[-=])(?:[^\d]|$)`)
+var padding = pattern.New(`(?:^|[^.,\-–—])([-–—]{2,}|(?:[-–—] ){3,})|\pL ?:(-)\s|\d ?(/[-=])(?:[^\d]|$)`)
 
 // bracketedMinus is how some accounting programs print a minus sign.
 const bracketedMinus = "(-)"

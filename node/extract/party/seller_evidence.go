@@ -247,7 +247,8 @@ func (r *Reader) signsOfDetails(m mention) (s signSet) {
 	}
 	const maxLinesToAddress = 3
 	for k, l := range lines {
-		if l.Row != m.last.Row && r.page.AmountsOn(l.Row) > 0 && r.page.LabelsOnRow(l.Row) != nil && len(l.Row.Cells) < 3 && !hasKeyword(l.Text, "registers", "reached by") {
+		if l.Row != m.last.Row && r.page.AmountsOn(l.Row) > 0 && r.page.LabelsOnRow(l.Row) != nil && len(l.Row.Cells) < 3 &&
+			!hasKeyword(l.Text, "registers", "reached by") {
 			break // the totals
 		}
 		text := l.Text
@@ -260,7 +261,8 @@ func (r *Reader) signsOfDetails(m mention) (s signSet) {
 		if l.Row != m.last.Row && containsWords(l.Text, m.Text) {
 			break // m is a logo above the name
 		}
-		if k < maxLinesToAddress && (beginsWithPlace(l.Text) || isStreet(l.Text) || hasPostcode(l.Text) && !contact.MatchString(text) && value.HasLetters(l.Text, leastName)) {
+		if k < maxLinesToAddress && (beginsWithPlace(l.Text) || isStreet(l.Text) ||
+			hasPostcode(l.Text) && !contact.MatchString(text) && value.HasLetters(l.Text, leastName)) {
 			s |= headsAddress
 		}
 		if hasKeyword(text, "registers") {
@@ -306,8 +308,9 @@ func (m mention) followsOtherLabel(above []piece) bool {
 // isBelowLogo reports whether p is a second line in smaller type below the name upper, and does not repeat that name.
 func (r *Reader) isBelowLogo(p, upper piece) bool {
 	first, _, _ := strings.Cut(p.Text, " ")
-	return 10*upper.textHeight() >= 14*p.textHeight() && value.HasLetters(upper.Text, leastName) && r.looksLikeName(upper) && !isWordedLikeSlogan(upper.Text) &&
-		!eitherContainsOther(upper.Text, p.Text) && !eitherContainsOther(upper.Text, first) && strings.Contains(p.Text, " ")
+	return 10*upper.textHeight() >= 14*p.textHeight() && value.HasLetters(upper.Text, leastName) && r.looksLikeName(upper) &&
+		!isWordedLikeSlogan(upper.Text) && !eitherContainsOther(upper.Text, p.Text) && !eitherContainsOther(upper.Text, first) &&
+		strings.Contains(p.Text, " ")
 }
 
 // isWordedLikeSlogan reports whether name reads like a sentence or a list rather than a name.

@@ -322,23 +322,34 @@ func (r *Reader) joinWithNextLine(m mention) (mention, bool) {
 		text += ","
 	}
 	whole := m.withText(text + " " + next.Text)
-	if isLegalName(m.Text) && (coreName(next.Text) != "" || strings.HasPrefix(next.Text, "(")) || !value.HasLetters(next.Text, 2) || !r.looksLikeName(whole) {
+	isComplete := isLegalName(m.Text) && (coreName(next.Text) != "" || strings.HasPrefix(next.Text, "("))
+	if isComplete || !value.HasLetters(next.Text, 2) || !r.looksLikeName(whole) {
 		return m, false
 	}
-	continues := nameContinues(m.Text, next.Text) && (isNameSuffix(m.Text) || !next.isTradeDescription(last) || r.isLarge(last.textHeight()) && !strings.Contains(m.Text, " ")) ||
-		isLegalName(next.Text) && (endsInComma(text) || hasLegalForm(strings.Fields(next.Text)[0]) && r.isSameType(last, next) || unicode.IsLower([]rune(next.Text)[0]) && r.isSameType(last, next))
-	isLogo := r.isLarge(min(last.textHeight(), next.textHeight())) && r.isSameType(last, next) && !isLegalName(next.Text) && !value.HasDigit(whole.Text) &&
-		last.At.To-last.At.From <= signWords && next.At.To-next.At.From <= signWords && r.looksLikeName(next)
+	isLogo := r.isLarge(min(last.textHeight(), next.textHeight())) && r.isSameType(last, next) && !isLegalName(next.Text) &&
+		!value.HasDigit(whole.Text) && last.At.To-last.At.From <= signWords && next.At.To-next.At.From <= signWords && r.looksLikeName(next)
 	core := coreName(whole.Text)
-	return mention{whole, next, m.signs}, continues || isLogo || len(r.rowsWith(core)) > 0 || slices.Contains(r.sellerDomains(), core)
+	isSpelledTogether := len(r.rowsWith(core)) > 0 || slices.Contains(r.sellerDomains(), core)
+	return mention{whole, next, m.signs}, r.continuesName(m, next) || isLogo || isSpelledTogether
+}
+
+// continuesName reports whether the wording of the line next shows that it continues the name m.
+func (r *Reader) continuesName(m mention, next piece) bool {
+	last := m.last
+	isLargeWord := r.isLarge(last.textHeight()) && !strings.Contains(m.Text, " ")
+	if nameContinues(m.Text, next.Text) && (isNameSuffix(m.Text) || !next.isTradeDescription(last) || isLargeWord) {
+		return true
+	}
+	cannotBegin := hasLegalForm(strings.Fields(next.Text)[0]) || unicode.IsLower([]rune(next.Text)[0])
+	return isLegalName(next.Text) && (endsInComma(last.Row.TextOf(last.At)) || cannotBegin && r.isSameType(last, next))
 }
 
 // looksLikeName reports whether the text of p can be the name of a business.
 func (r *Reader) looksLikeName(p piece) bool {
 	s := p.Text
 	digits, letters := value.Counts(s)
-	if letters < 2 || digits > 4 || digits >= letters || strings.Count(withoutLegalForm(s), " ") >= maxNameWords || strings.ContainsAny(s, ":@%#=?€$£") ||
-		coreName(s) == "" || hasKeyword(s, "registers", "software credits") || linked.MatchString(s) {
+	if letters < 2 || digits > 4 || digits >= letters || strings.Count(withoutLegalForm(s), " ") >= maxNameWords ||
+		strings.ContainsAny(s, ":@%#=?€$£") || coreName(s) == "" || hasKeyword(s, "registers", "software credits") || linked.MatchString(s) {
 		return false
 	}
 	if isLegalName(s) {
@@ -347,7 +358,8 @@ func (r *Reader) looksLikeName(p piece) bool {
 	if strings.Count(s, " ") >= nameWords+2 || strings.HasPrefix(s, "AG ") { // "AG Kiel" is a German register court
 		return false
 	}
-	if joined := value.Squash(s); locale.Is("reached by", joined) || locale.Is("headings", joined) || locale.Is("invoices", joined) { // in spaced letters
+	joined := value.Squash(s) // a heading may be set in spaced letters
+	if locale.Is("reached by", joined) || locale.Is("headings", joined) || locale.Is("invoices", joined) {
 		return false
 	}
 	if r.isFieldLabel(p) || r.page.IsExcludedLabel(s) || isRoleLabel(s) || isStatusNote(s) || countryNamed(s) != "" || !canBeName(s) {
@@ -365,31 +377,4 @@ func (r *Reader) startsWithFieldLabel(p piece) bool {
 	return value.HasDigit(p.Text) && slices.ContainsFunc(r.page.LabelsOnRow(p.Row), func(m page.LabelMatch) bool {
 		return m.Sim == 1 && m.At.From == p.At.From
 	})
-}
-
-// textHeight returns the height of the tallest word of p, in pixels.
-func (p piece) textHeight() (h int) {
-	for _, t := range p.Row.Tokens[p.At.From:p.At.To] {
-		h = max(h, t.Box.H())
-	}
-	return h
-}
-
-// isPicture reports whether p was recognised in an image on a page that otherwise has a text layer.
-func (r *Reader) isPicture(p piece) bool {
-	return layout.SourceOf(r.page.Layout.Pages[p.Row.Page]) == doc.FromText &&
-		!slices.ContainsFunc(p.Row.Tokens[p.At.From:p.At.To], func(t layout.Token) bool { return t.Conf == 0 || t.Conf == 1 })
-}
-
-// differInType reports whether a and b cannot be one run of text, because only one of them is a picture or one is
-// about twice as tall as the other.
-func (r *Reader) differInType(a, b piece) bool {
-	x, y := a.textHeight(), b.textHeight()
-	return value.HasAlnum(a.Text) && value.HasAlnum(b.Text) && (r.isPicture(a) != r.isPicture(b) || 10*min(x, y) < 5*max(x, y))
-}
-
-// isSameType reports whether a and b are set in about the same size, and are both pictures or both text.
-func (r *Reader) isSameType(a, b piece) bool {
-	x, y := a.textHeight(), b.textHeight()
-	return r.isPicture(a) == r.isPicture(b) && 10*min(x, y) >= 7*max(x, y)
 }

@@ -45,7 +45,8 @@ func (r *Reader) applyTotalsBlock() {
 // applyTaxesAfterTotal makes closing the total if the amount that was taken for the total is only the subtotal from
 // which the entries in above lead to closing: "Total", "CGST", "SGST", "Net amount".
 func (r *Reader) applyTaxesAfterTotal(above block, closing entry) {
-	if closing.Minor() <= r.gross.minor() || closing.label == "" || !slices.ContainsFunc(above, func(e entry) bool { return e.Value == r.gross.best().Value }) {
+	isTotal := func(e entry) bool { return e.Value == r.gross.best().Value }
+	if closing.Minor() <= r.gross.minor() || closing.label == "" || !slices.ContainsFunc(above, isTotal) {
 		return
 	}
 	if t, ok := r.readTotalsBlock(above, closing.Minor()); ok && len(t.withheld) == 0 && len(t.taxes) > 0 && t.subtotal.sum() == r.gross.minor() {

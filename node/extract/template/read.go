@@ -230,7 +230,8 @@ func (m *Match) readConstants(r *Reading, t doc.Type, rules Rules) {
 			}
 		case spec.Type == doc.Currency:
 			printed := m.page.findCurrencies()
-			asBefore := slices.Equal(printed, r.Source.Currencies) || slices.Equal(printed, []hash{hashOf(confirmed)}) && containsAll(r.Source.Currencies, printed)
+			asBefore := slices.Equal(printed, r.Source.Currencies) ||
+				slices.Equal(printed, []hash{hashOf(confirmed)}) && containsAll(r.Source.Currencies, printed)
 			if rule := rules[spec.Name]; rule.Confirmed && rule.Value == confirmed || asBefore {
 				r.Values[spec.Name] = Value{Value: confirmed, Certain: true}
 			}

@@ -96,6 +96,9 @@ var twoDayForms = []struct {
 
 // findTwoDayDates returns the dates in s that have two days, each with the value of its first day.
 func findTwoDayDates(s string) (out []DateSpan) {
+	if !strings.Contains(s, "20") && !strings.Contains(s, "19") {
+		return nil // no year, so the costly patterns cannot match
+	}
 	for _, form := range twoDayForms {
 		for _, m := range form.FindAllStringSubmatchIndex(s, -1) {
 			part := func(letter string) string {

@@ -76,7 +76,7 @@ func (b Baseline) Check(name string, taught []doc.Field) (c Contradiction, shown
 // confidence. No arithmetic can confirm these values.
 func isClearlyRead(spec doc.FieldSpec, f doc.Field) bool {
 	const minConfidence = 0.9
-	return (isNumber(spec) || isDay(spec)) && f.Confidence >= minConfidence && len(f.FailedChecks) == 0 &&
+	return (isNumber(spec) || isDay(spec) && !value.HasTwoDays(f.Raw)) && f.Confidence >= minConfidence && len(f.FailedChecks) == 0 &&
 		slices.Contains(f.Checks, accept.FoundOnPage) && !slices.Contains(f.Checks, lesson.FromVendor)
 }
 
