@@ -60,31 +60,27 @@ func (r *Reader) preferDueAsTotal() {
 	}
 }
 
-// resolveDeduction picks the total of an invoice without tax that prints an amount, a deduction and the remainder
-// on consecutive rows. If the deduction is a discount, the remainder is the total. If it is a payment, the first
-// amount is the total, because a payment reduces only the amount due.
+// resolveDeduction picks the total of an invoice without tax that prints an amount, deductions and the remainder in
+// one column. After discounts, the remainder is the total. After a payment, the first amount is the total, because a
+// payment reduces only the amount due.
 func (r *Reader) resolveDeduction() {
 	if r.checks.Due < 0 || r.tax.hasValue() && r.tax.minor() != 0 && r.taxes.HasKeywordFor(r.tax.best().Candidate) {
 		return
 	}
-	for _, before := range taxes.WithCents(r.page.Candidates) {
-		if before.Row+2 >= len(r.page.Layout.Rows) {
+	all := func(s subtraction, is func(text string) bool) bool {
+		return s.rest.Minor() > 0 && !slices.ContainsFunc(s.deductions, func(c page.Candidate) bool { return !is(r.rowText(c)) })
+	}
+	for _, s := range r.findSubtractions(r.total.minor()) {
+		if all(s, taxes.TakenStart.MatchString) && r.isClosingTotal(s.from, s.rest) {
+			r.total.removeCandidates(func(c page.Scored) bool { return c.Value == s.from.Value })
+			r.setToSum(r.total, s.rest)
 			return
 		}
-		off, _ := r.lastAmountOnRow(before.Row + 1)
-		rest, _ := r.lastAmountOnRow(before.Row + 2)
-		if off.Minor() == 0 || rest.Minor() <= 0 || before.Minor()-value.Abs(off.Minor()) != rest.Minor() || !r.inColumn(before, rest) {
-			continue
-		}
-		switch text := r.rowText(off); {
-		case mentionsCashDiscount(text):
-		case taxes.TakenStart.MatchString(text):
-			if r.total.minor() == before.Minor() && r.isClosingTotal(before, rest) {
-				r.total.removeCandidates(func(c page.Scored) bool { return c.Value == before.Value })
-				r.setToSum(r.total, rest)
-			}
-		case r.total.minor() == rest.Minor() && r.net.minor() == before.Minor() && locale.Has("paid stamps", text):
-			r.setToSum(r.total, before)
+	}
+	for _, s := range r.findSubtractions(r.net.minor()) {
+		if s.rest.Minor() == r.total.minor() && all(s, func(text string) bool { return locale.Has("paid stamps", text) }) {
+			r.setToSum(r.total, s.from)
+			return
 		}
 	}
 }

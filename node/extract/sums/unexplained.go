@@ -65,30 +65,62 @@ func (r *Reader) entryAt(c page.Candidate) entry {
 	return entry{Candidate: c}
 }
 
-// DeductionsBelow returns the first deduction of each column in which the amount due, in hundredths, is followed by
-// deductions and a smaller remainder. Line items, instalments, cash discounts and the amounts for which isExtracted
-// returns true are parts of the amount due, and no deductions.
-func (r *Reader) DeductionsBelow(due int64, isExtracted func(int64) bool) (out []page.Candidate) {
+// subtraction is an amount with the deductions that follow it in its column, and the remainder below them.
+type subtraction struct {
+	from, rest page.Candidate
+	deductions []page.Candidate
+}
+
+// findSubtractions returns the columns in which amount, in hundredths, is followed by deductions and a smaller
+// remainder. Line items, instalments and cash discounts are parts of the amount, and no deductions.
+func (r *Reader) findSubtractions(amount int64) (out []subtraction) {
 	issued := r.fieldWithRole(doc.RoleIssueDate).best().Value
 	isPart := func(c page.Candidate) bool {
 		text := r.rowText(c)
 		return r.IsLineItem(c) || r.Account.Explains(c) || r.LaterThan(issued, c) || mentionsCashDiscount(text) || r.discounted[c.Value] ||
 			locale.Has("thereof", text)
 	}
-	places := r.page.Places(doc.Money, value.FromMinor(due))
+	places := r.page.Places(doc.Money, value.FromMinor(amount))
 	for _, from := range places[max(0, len(places)-maxDetails):] {
-		rest, column := due, r.columnBelow(from)
+		rest, column := amount, r.columnBelow(from)
 		for k, c := range column {
 			if isPart(c) {
 				break
 			}
-			if k > 0 && c.Minor() == rest && rest <= due-leastPaid {
-				if !isExtracted(rest) || !isExtracted(due-rest) && !taxes.HasKeyword(r.rowText(column[0])) {
-					out = append(out, column[0])
-				}
+			if k > 0 && c.Minor() == rest && rest <= amount-leastPaid {
+				out = append(out, subtraction{from, c, column[:k]})
 				break
 			}
 			rest -= value.Abs(c.Minor())
+		}
+	}
+	return out
+}
+
+// DeductionsBelow returns the first deduction of each column in which the amount due, in hundredths, is followed by
+// deductions and a smaller remainder. The amounts for which isExtracted returns true are parts of the amount due.
+func (r *Reader) DeductionsBelow(due int64, isExtracted func(int64) bool) (out []page.Candidate) {
+	for _, s := range r.findSubtractions(due) {
+		if rest := s.rest.Minor(); !isExtracted(rest) || !isExtracted(due-rest) && !taxes.HasKeyword(r.rowText(s.deductions[0])) {
+			out = append(out, s.deductions[0])
+		}
+	}
+	return out
+}
+
+// PossibleReductions returns the deductions that lead from total to due, both in hundredths, and that may reduce the
+// price: no label names a payment or a withheld amount, and total is not a net amount with its tax.
+func (r *Reader) PossibleReductions(total, due int64) (out []page.Candidate) {
+	if due <= 0 || due >= total || r.isTaxed(total) {
+		return nil
+	}
+	for _, s := range r.findSubtractions(total) {
+		for _, c := range s.deductions {
+			text := r.rowText(c)
+			paid := isPayment(text) || locale.Has("paid stamps", text) || paymentMethod.MatchString(text)
+			if s.rest.Minor() == due && !paid && !MentionsWithholding(text) {
+				out = append(out, c)
+			}
 		}
 	}
 	return out

@@ -50,7 +50,7 @@ func (r *reader) totalConfirmed(f doc.Field) bool {
 	if r.checks.Due >= 0 && minorUnits(r.extractedField(r.checks.Paid)) != 0 && r.extractedField(r.checks.Due).Name == "" {
 		return false // without review, the prepaid part would be paid again
 	}
-	return p.count() >= minTotalChecks && !p.rival && !cashBack && !r.sums.ContradictsTotal(minorUnits(f)) &&
+	return p.count() >= minTotalChecks && len(r.possibleReductions(f)) == 0 && !p.rival && !cashBack && !r.sums.ContradictsTotal(minorUnits(f)) &&
 		!r.belongsToOtherInvoice(f) && (p.taxed || !p.totalAbove && !p.largerBelow)
 }
 

@@ -32,7 +32,8 @@ func (r *reader) holdUnexplainedAmounts(fs []doc.Field, reading *template.Readin
 		accept.Record(&fs[i], accept.UnexplainedAmount)
 	case slices.ContainsFunc(near, func(a template.Amount) bool { return a.New && !r.explainsAmount(a, near, fs[i]) }):
 		accept.Record(&fs[i], accept.NewAmount)
-	case r.ignoresDeduction(fs[i], near), r.ignoresLargerTotal(fs[i], reading):
+	case r.ignoresDeduction(fs[i], near), r.ignoresLargerTotal(fs[i], reading),
+		slices.ContainsFunc(r.possibleReductions(fs[i]), func(c page.Candidate) bool { return !isKnownAmount(c, near) }):
 		accept.Record(&fs[i], accept.OtherAmountDue)
 	}
 }
@@ -63,6 +64,12 @@ func (r *reader) ignoresDeduction(total doc.Field, near []template.Amount) bool 
 			return s.Value(due.Name) != "" && value.Hundredths(s.Value(total.Name))-value.Hundredths(s.Value(due.Name)) >= currencyUnit
 		})
 	})
+}
+
+// possibleReductions returns the deductions between total and the amount due that may be discounts or commissions. The
+// amount due would then be the total.
+func (r *reader) possibleReductions(total doc.Field) []page.Candidate {
+	return r.sums.PossibleReductions(minorUnits(total), minorUnits(r.extractedField(r.checks.Due)))
 }
 
 // ignoresLargerTotal reports whether an amount that exceeds total, and that no field or sum accounts for, stands where
