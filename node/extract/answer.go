@@ -89,7 +89,8 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		verdict.Confidence = classify.Sure
 	}
 	way = cmp.Or(res.Route, way)
-	booking := bookingWarnings(q, t, res.Fields, w.Reading.Pages, picked.UsualRemarks)
+	w.plan = withoutUsualPages(w.plan, picked.Match)
+	booking := bookingWarnings(q, t, res.Fields, w.Reading.Pages, picked.Match.UsualRemarks())
 	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), unbalanced, booking) {
 		way, warnings = doc.RouteReview, append(warnings, doubt)
 	}
@@ -192,7 +193,7 @@ func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Ma
 		fs = overrule(fs, t, exact)
 	}
 	for i, f := range fs { // also an account that only a payment code states
-		if f.Type == doc.IBAN && len(f.FailedChecks) == 0 && slices.Contains(out.ConfirmedAccounts, f.Value) {
+		if f.Type == doc.IBAN && len(f.FailedChecks) == 0 && slices.Contains(out.Match.ConfirmedAccounts(t), f.Value) {
 			accept.Record(&fs[i], accept.ReviewedAccount)
 		}
 	}

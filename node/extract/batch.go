@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/extract/rules/statement"
+	"github.com/recto-edge/recto/node/extract/template"
 )
 
 // batchOf says which documents a file consists of. A file that is certainly one
@@ -89,6 +90,15 @@ func partName(batch string, pages []int) string {
 		return fmt.Sprintf("%s, pages %d-%d.pdf", base, first, last)
 	}
 	return fmt.Sprintf("%s, page %d.pdf", base, pages[0])
+}
+
+// withoutUsualPages returns plan without the proposed boundaries before pages that the supplier's confirmed documents
+// have too. match may be nil.
+func withoutUsualPages(plan split.Plan, match *template.Match) split.Plan {
+	plan.Proposed = slices.DeleteFunc(slices.Clone(plan.Proposed), func(b doc.Boundary) bool {
+		return !slices.Contains(plan.Invoices, b.Page) && match.IsUsualPage(b.Page-1)
+	})
+	return plan
 }
 
 // proposed gives the boundaries that a person may want to split at; nil for none.

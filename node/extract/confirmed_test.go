@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/papertest"
+	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
@@ -266,4 +267,55 @@ func TestUsualRemarkNeedsTwoConfirmations(t *testing.T) {
 	const total = "gross_total=400.00"
 	wantOutcome(t, "once", confirmBills(t, []doc.Reading{plain, marked}, total, total), marked, "", false)
 	wantOutcome(t, "twice", confirmBills(t, []doc.Reading{marked, marked}, total, total), marked, "", true)
+}
+
+func TestConfirmedLaterPageSettlesSplit(t *testing.T) {
+	t.Parallel()
+	const timesheet = "Timesheet\n\nPerson         Activity        Begun       Ended       Hours worked\nMara           %s        09:00       17:00       8\n\nApproved by the site manager"
+	invoice := func(number string) string {
+		return strings.Replace(traderHead, "W-0417", number, 1) + "Drawings     400.00 EUR\nOwing        400.00 EUR"
+	}
+	file := func(second string) doc.Reading {
+		reading := papertest.Pages(invoice("W-0417"), second)
+		reading.Pages[0].Source, reading.Pages[1].Source = doc.FromText, doc.FromText
+		return reading
+	}
+	attached := file(fmt.Sprintf(timesheet, "Drawings"))
+	later := file(fmt.Sprintf(timesheet, "Surveyor"))
+	for name, c := range map[string]struct {
+		confirmed, next doc.Reading
+		invoices        []int
+		settled         bool
+	}{
+		"same attachment":          {attached, later, nil, true},
+		"never attached before":    {file(""), later, nil, false},
+		"another attachment":       {attached, file("Parking receipt\n\nNorth car park, level three, paid at the barrier"), nil, false},
+		"appended invoice":         {attached, file(invoice("W-0418")), nil, false},
+		"invoice in place of copy": {file(invoice("W-0417")), file(invoice("W-0418")), nil, false},
+		"attachment is an invoice": {attached, later, []int{2}, false},
+	} {
+		words := WordsFromPages(c.next)
+		words.plan = split.Plan{Proposed: []doc.Boundary{{Page: 2, Confidence: 0.9}}, Invoices: c.invoices}
+		q := Question{Type: "invoice", Types: types.Shipped(), Knowledge: Known{"invoice": {Memory: confirmBill(t, c.confirmed, "gross_total=400.00")}}}
+		out, err := New(Config{OCR: noOCR{}}).Answer(words, q)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := out.Result; got.HasWarning(doc.WarnPossibleSplit) == c.settled || (got.Split == nil) != c.settled || (got.Route == doc.RouteLocal) != c.settled {
+			t.Errorf("%s: route %s, split %+v, warnings %v", name, got.Route, got.Split, got.Warnings)
+		}
+	}
+}
+
+func TestConfirmationSettlesUnknownDeduction(t *testing.T) {
+	t.Parallel()
+	bill := func(item, off, rest string) doc.Reading {
+		return traderBill("Drawings="+item, "", "Total="+item, "Broker's share=-"+off, "Amount due="+rest)
+	}
+	first, next := bill("400.00", "60.00", "340.00"), bill("600.00", "90.00", "510.00")
+	if total := papertest.Field(wantOutcome(t, "first", nil, first, "", false).Fields, "gross_total"); total.Accepted && total.Value != "340.00" {
+		t.Errorf("%+v", total)
+	}
+	wantOutcome(t, "reduction", confirmBill(t, first, "gross_total=340.00 due_total=340.00"), next, "gross_total=510.00 due_total=510.00", true)
+	wantOutcome(t, "payment", confirmBill(t, first, "gross_total=400.00 due_total=340.00"), next, "gross_total=600.00 due_total=510.00", true)
 }

@@ -154,9 +154,9 @@ func (m *Match) HasNewPhrase() bool {
 }
 
 // UsualRemarks returns the remarks that the supplier's two newest confirmed documents in this layout both have. One
-// approval may have been an exception.
+// approval may have been an exception. m may be nil.
 func (m *Match) UsualRemarks() []string {
-	if !m.Certain || len(m.Samples) < 2 || !m.Samples[0].HasValues() || !m.Samples[1].HasValues() {
+	if m == nil || !m.Certain || len(m.Samples) < 2 || !m.Samples[0].HasValues() || !m.Samples[1].HasValues() {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(m.Samples[0].Remarks), func(r string) bool { return !slices.Contains(m.Samples[1].Remarks, r) })
@@ -184,21 +184,27 @@ func (p *Page) hasNewWord(samples []*Sample, row *layout.Row, at layout.Span) bo
 // hasNewHeading reports whether the upper half of the first page has a new word in large type. read are the values
 // that were read; their own words are expected to change.
 func (p *Page) hasNewHeading(samples []*Sample, read []hit) bool {
-	const upperHalf, large = 700, 1.4
+	const upperHalf = 700
 	for _, row := range p.rows {
 		if row.Page != p.firstPage() || p.rectOf(row.Page, row.Box).y > upperHalf {
 			continue
 		}
 		for k, t := range row.Tokens {
 			isValue := func(h hit) bool { return h.span != nil && h.span.page == row.Page && h.box.Overlaps(t.Box) }
-			inLogo := t.Conf > 0 && t.Conf < 1 // read by OCR from an image, and spelled differently each time
-			if float64(t.Box.H()) >= large*float64(p.text.Heights[row.Page]) && !inLogo && p.hasNewWord(samples, row, layout.Span{From: k, To: k + 1}) &&
+			if p.isLarge(row.Page, t) && p.hasNewWord(samples, row, layout.Span{From: k, To: k + 1}) &&
 				!slices.ContainsFunc(read, isValue) && !p.isInBlock(samples, row, row.CellOf(k)) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// isLarge reports whether a token of the text layer is set like a heading. A word that OCR read from a logo does not
+// count, because its spelling differs each time.
+func (p *Page) isLarge(page int, t layout.Token) bool {
+	const large = 1.4
+	return float64(t.Box.H()) >= large*float64(p.text.Heights[page]) && (t.Conf == 0 || t.Conf == 1)
 }
 
 // hasNewAmountBelow reports whether an amount with a new label stands in the lines below a total, as a deduction
@@ -210,7 +216,8 @@ func (p *Page) hasNewAmountBelow(samples []*Sample, total *span) bool {
 			return false
 		}
 		amount := value.Hundredths(format{}.parseAmount(s.text))
-		if off := value.Abs(amount - value.Hundredths(format{}.parseAmount(total.text))); amount != 0 && value.Abs(amount) < unit || off > 0 && off < unit {
+		off := value.Abs(amount - value.Hundredths(format{}.parseAmount(total.text)))
+		if amount != 0 && value.Abs(amount) < unit || off > 0 && off < unit {
 			return false // a rounding, or the rounded total
 		}
 		k := s.at.From - 1

@@ -56,6 +56,8 @@ type Sample struct {
 	Negative   bool                    `json:"negative,omitempty"` // a negative amount is printed
 	// Amounts holds the labels of the amounts other than zero near the total, sorted.
 	Amounts []hash `json:"amounts,omitempty"`
+	// LaterPages holds the fingerprints of the pages after the first, one for each layout.
+	LaterPages [][]placedWord `json:"later_pages,omitempty"`
 	// Remarks names the remarks on the document that ask for a review, such as the mark of a copy.
 	Remarks []string `json:"remarks,omitempty"`
 	// TotalTerms lead from the net amount and the tax to the total, and DueTerms from the total to the amount due.
@@ -120,7 +122,7 @@ func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 	s.Amounts = p.learnAmounts(t, s)
 	p.learnArithmetic(amountFieldsOf(t), s)
 	s.Marks = p.issuerMarks(t, c)
-	s.Title = p.learnTitle(c)
+	s.Title, s.LaterPages = p.learnTitle(c), p.learnLaterPages()
 	s.VATIDs = sortedSet(slices.DeleteFunc(slices.Clone(c.VATIDs), func(m string) bool { return !p.identifiers()[m] }), maxMarks)
 	s.Names = p.findName(c.Supplier)
 	for _, w := range p.words {
@@ -188,17 +190,8 @@ func sortedSet[T cmp.Ordered](list []T, limit int) []T {
 	return slices.Clone(list[:min(len(list), limit)])
 }
 
-// fingerprint returns the words of the first page with their horizontal positions. Vertical positions are left
-// out, because they depend on the length of tables.
-func (p *Page) fingerprint() []placedWord {
-	var out []placedWord
-	for _, w := range p.words[:min(len(p.words), maxWords)] {
-		if w.page == p.firstPage() {
-			out = append(out, placeWord(w))
-		}
-	}
-	return sortedSet(out, maxWords)
-}
+// fingerprint returns the fingerprint of the first page.
+func (p *Page) fingerprint() []placedWord { return p.fingerprintOf(p.firstPage(), maxWords) }
 
 func (p *Page) learnField(spec doc.FieldSpec, label string, c Confirmation) *fieldSample {
 	f := &fieldSample{Value: canonical(spec.Type, label), Literal: kindOf(spec.Type) == textSpan}

@@ -39,10 +39,8 @@ type Extraction struct {
 	Sender party.Sender
 	// Template is what a layout template read, or nil if none was used.
 	Template *template.Reading
-	// ConfirmedAccounts are the bank accounts that reviewers confirmed on the supplier's documents in this layout.
-	ConfirmedAccounts []string
-	// UsualRemarks are the remarks that the supplier always prints; see classify.FindRemarks.
-	UsualRemarks []string
+	// Match holds the document's supplier and its confirmed documents in the same layout.
+	Match *template.Match
 }
 
 // Extract is like ExtractWithMasterData, and also reports which layout template was used.
@@ -83,7 +81,7 @@ func extractFields(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, 
 	fs = r.withDocumentKind(t, fs, read)
 	lesson.MarkReliable(match, fs)
 	fs = r.withDueDateFromTerms(t, fs)
-	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, match.ConfirmedAccounts(t), match.UsualRemarks()}
+	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, match}
 }
 
 // applyMasterData returns fs with the sender's name taken from the supplier list. If the page shows no seller

@@ -208,6 +208,14 @@ func (id identity) weigh(page identity, learned float64) float64 {
 	return learned
 }
 
+// isOtherInvoice reports whether page is called an invoice, a credit note or a pro forma invoice, and differs from the
+// document before it as only another document does.
+func (id identity) isOtherInvoice(page identity) bool {
+	own := id.compare(page)
+	return own.kind || (page.isInvoice() || page.notice == classify.Proforma) &&
+		(own.number && !own.cites && page.total > 0 || own.total && own.date)
+}
+
 // suggestsOwnInvoice reports whether page has enough of its own to be another invoice.
 func (id identity) suggestsOwnInvoice(page identity, own difference) bool {
 	hasTitle := page.kind != heading.Unknown

@@ -28,6 +28,8 @@ type Plan struct {
 	Documents []Document
 	Sheets    []int          // numbers of the separator sheets, which are in no document
 	Proposed  []doc.Boundary // boundaries that are likely, and not split at
+	// Invoices holds the numbers of the proposed pages that are an invoice or a credit note of their own.
+	Invoices []int
 }
 
 // Whole says whether the file is to stay as it is: one document without a sheet,
@@ -121,6 +123,9 @@ func atBoundaries(pages []doc.Page) Plan {
 				cur = Document{Confidence: sure}
 			case sure >= ProposeAt:
 				plan.Proposed = append(plan.Proposed, doc.Boundary{Page: i + 1, Confidence: sure})
+				if current.isOtherInvoice(id) {
+					plan.Invoices = append(plan.Invoices, i+1)
+				}
 			}
 			if before == nil || sure >= SplitAt || sure >= ProposeAt && id.number != "" {
 				current = id
