@@ -112,6 +112,18 @@ func TestConfirmedArithmeticSettlesTotal(t *testing.T) {
 	wantOutcome(t, "another term", m, bill("Left over=13.50", "253.50"), "", false)
 }
 
+func TestWrongCorrectionTeachesNoArithmetic(t *testing.T) {
+	t.Parallel()
+	bill := traderBill("Workings=200.00", "Levy=40.00", "Owing=240.00")
+	for _, values := range []string{
+		"net_total=200.00 tax_total=40.00 gross_total=40.00",
+		"net_total=200.00 tax_total=40.00 gross_total=200.00",
+		"net_total=200.00 tax_total=200.00 gross_total=240.00",
+	} {
+		wantOutcome(t, values, confirmBill(t, bill, values), bill, "", false)
+	}
+}
+
 func TestUnexplainedAmountDueNeedsTwoConfirmations(t *testing.T) {
 	t.Parallel()
 	bill := func(due string) doc.Reading {

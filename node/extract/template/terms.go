@@ -127,13 +127,31 @@ func (p *Page) explains(terms []term, d difference) bool {
 // learnArithmetic records the terms that lead from the net amount and the tax of s to its total, and from its total to
 // its amount due.
 func (p *Page) learnArithmetic(a amountFields, s *Sample) {
-	total, due := s.amount(a.total), s.amount(a.due)
-	if s.Value(a.total) != "" && s.Value(a.net) != "" {
-		s.TotalTerms = p.learnTerms(difference{total - s.amount(a.net) - s.amount(a.tax), total})
+	net, tax, total, due := s.amount(a.net), s.amount(a.tax), s.amount(a.total), s.amount(a.due)
+	if s.Value(a.total) == "" || s.mayHaveWrongSum(a) {
+		return
 	}
-	if s.Value(a.total) != "" && due != 0 && due != s.amount(a.net) { // the net amount is more likely an overlooked error
+	if s.Value(a.net) != "" {
+		s.TotalTerms = p.learnTerms(difference{total - net - tax, total})
+	}
+	if due != 0 && due != net && due != tax { // the net amount or the tax is more likely an overlooked error
 		s.DueTerms = p.learnTerms(difference{due - total, due})
 	}
+}
+
+// mayHaveWrongSum reports whether the confirmed net amount, tax and total of s fail to add up because of a reviewer's
+// error: two of them are equal, or they added up before the correction. Some printed amounts make up nearly any
+// difference, so such a sample teaches no terms. The next confirmation does, if it needs no correction.
+func (s *Sample) mayHaveWrongSum(a amountFields) bool {
+	extracted := func(field string) int64 {
+		if s.isCorrected(field) {
+			return value.Hundredths(s.Fields[field].Wrong)
+		}
+		return s.amount(field)
+	}
+	net, tax, total := s.amount(a.net), s.amount(a.tax), s.amount(a.total)
+	return tax != 0 && !addsUp(net, tax, total) &&
+		(total == net || total == tax || net == tax || addsUp(extracted(a.net), extracted(a.tax), extracted(a.total)))
 }
 
 // explainsTotal reports whether net and tax add up to total, by themselves or with the samples' terms.
