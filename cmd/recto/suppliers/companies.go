@@ -15,10 +15,11 @@ import (
 
 // runCompanies implements "recto companies": it shows, sets and removes the organisation's own companies.
 func runCompanies(ctx context.Context, s cli.Session, args []string) error {
-	var vat, accounts, otherNames, country, currency string
+	var vat, numbers, accounts, otherNames, country, currency string
 	var asJSON bool
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
 		fs.StringVar(&vat, "vat", "", "set: comma-separated VAT numbers")
+		fs.StringVar(&numbers, "number", "", "set: comma-separated company and tax numbers")
 		fs.StringVar(&accounts, "account", "", "set: comma-separated bank accounts of the company")
 		fs.StringVar(&otherNames, "also", "", "set: comma-separated other names of the company")
 		fs.StringVar(&country, "country", "", "set: country code, such as DE")
@@ -44,7 +45,7 @@ func runCompanies(ctx context.Context, s cli.Session, args []string) error {
 		for _, property := range []struct {
 			value string
 			to    *[]string
-		}{{vat, &companies[i].VAT}, {accounts, &companies[i].Accounts}, {otherNames, &companies[i].Also}} {
+		}{{vat, &companies[i].VAT}, {numbers, &companies[i].Numbers}, {accounts, &companies[i].Accounts}, {otherNames, &companies[i].Also}} {
 			if property.value != "" {
 				*property.to = strings.Split(property.value, ",")
 			}
@@ -86,7 +87,11 @@ func printCompanies(s cli.Session, companies []doc.Company, asJSON bool) error {
 	}
 	for _, company := range companies {
 		terminal.Fprintf(s.Out, "%s\n", company.Name)
-		for _, property := range [][2]string{{"VAT", strings.Join(company.VAT, ", ")}, {"accounts", strings.Join(company.Accounts, ", ")}, {"also called", strings.Join(company.Also, ", ")}, {"country", company.Country}, {"currency", company.Currency}} {
+		for _, property := range [][2]string{
+			{"VAT", strings.Join(company.VAT, ", ")}, {"numbers", strings.Join(company.Numbers, ", ")},
+			{"accounts", strings.Join(company.Accounts, ", ")}, {"also called", strings.Join(company.Also, ", ")},
+			{"country", company.Country}, {"currency", company.Currency},
+		} {
 			if property[1] != "" {
 				terminal.Fprintf(s.Out, "  %-12s %s\n", property[0], property[1])
 			}

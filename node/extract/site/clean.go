@@ -2,10 +2,14 @@ package site
 
 import (
 	"slices"
+	"strings"
 	"time"
 	"unicode/utf8"
 
+	"golang.org/x/text/language"
+
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -111,7 +115,11 @@ func (id Identity) normalise() (Identity, error) {
 		return out
 	}
 	if id.Country != "" {
-		id.Country = canonicalise([]string{id.Country}, doc.Country, "is not a country: use its name or its two-letter code, such as DE")[0]
+		code, ok := CanonicalCountry(id.Country)
+		if !ok {
+			return id, doc.Errorf(doc.Invalid, "%q is not a country: use its name or its two-letter code, such as DE", id.Country)
+		}
+		id.Country = code
 	}
 	if id.Currency != "" {
 		id.Currency = canonicalise([]string{id.Currency}, doc.Currency, "is not a currency: use its three-letter code, such as EUR")[0]
@@ -119,12 +127,58 @@ func (id Identity) normalise() (Identity, error) {
 	if id.Dates != "" && id.Dates != DayFirst && id.Dates != MonthFirst {
 		return id, doc.Errorf(doc.Invalid, "%q is not a date order: use %s or %s", id.Dates, DayFirst, MonthFirst)
 	}
-	id.VAT = canonicalise(id.VAT, doc.VATID, "is not a VAT number: check its digits, and include the country prefix, such as DE999900016")
+	id.moveTaxNumbers()
+	id.VAT = canonicalise(id.VAT, doc.VATID, "is not a VAT number: check its digits, and include the country prefix, such as DE999900016; "+
+		"enter any other number as a company or tax number")
 	id.Phones = canonicalise(id.Phones, doc.Phone, "is not a telephone number")
 	id.Also = canonicalise(id.Also, doc.Name, "is not a name")
 	id.Numbers = canonicalise(id.Numbers, doc.Text, "is not a number")
 	id.Domains = cleanDomains(id.Domains)
 	return id, err
+}
+
+// CanonicalCountry returns the code of the country whose name or two-letter code a user has entered. Unlike
+// value.CanonicalCountry, which reads the text of documents, it accepts the code of every country.
+func CanonicalCountry(s string) (code string, ok bool) {
+	if code, ok := value.CanonicalCountry(s); ok {
+		return code, true
+	}
+	code = strings.ToUpper(strings.TrimSpace(s))
+	if region, err := language.ParseRegion(code); err != nil || !region.IsCountry() || region.Canonicalize().String() != code {
+		return "", false
+	}
+	return code, true
+}
+
+// moveTaxNumbers moves the numbers of countries without a known VAT format from id.VAT to id.Numbers, without modifying
+// the original slices.
+func (id *Identity) moveTaxNumbers() {
+	id.VAT = slices.DeleteFunc(slices.Clone(id.VAT), func(number string) bool {
+		move := isTaxNumberOfUnknownFormat(number, id.Country)
+		if move {
+			id.Numbers = append(slices.Clip(id.Numbers), number)
+		}
+		return move
+	})
+}
+
+// isTaxNumberOfUnknownFormat reports whether a value that was entered as a VAT ID is a number whose format cannot be
+// checked, because neither its prefix nor the company's country, which may be empty, has a known VAT format.
+func isTaxNumberOfUnknownFormat(number, country string) bool {
+	const leastTaxDigits, prefixLength = 4, 2
+	compact := value.Compact(number)
+	if digits, _ := value.Counts(compact); digits < leastTaxDigits {
+		return false
+	}
+	if _, ok := value.Canonical(doc.VATID, number, value.Hints{Country: country}); ok {
+		return false
+	}
+	if e := locale.Country(country); e != nil && e.VAT.Form != "" {
+		return false
+	}
+	// A Mexican number begins with letters from the company's name, which may resemble a prefix.
+	startsWithName := country != "" && strings.IndexFunc(compact, value.IsDigit) > prefixLength
+	return startsWithName || !value.IsMalformedVAT(compact)
 }
 
 // cleanAccount returns a bank account number in compact form. It fails if the number is an IBAN with wrong check

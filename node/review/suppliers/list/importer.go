@@ -279,7 +279,7 @@ func canonicalVAT(v, prefix, country string) (string, bool) {
 // parseCountry returns the country code in r. It flags an unknown country in the report.
 func (t *rowImporter) parseCountry(r row) string {
 	cell := t.fieldValue(r, Country)
-	code, ok := value.CanonicalCountry(cell)
+	code, ok := site.CanonicalCountry(cell)
 	if cell != "" && !ok {
 		t.flagValue(r, cell, BadCountry)
 	}
