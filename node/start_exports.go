@@ -22,7 +22,13 @@ func (n *Node) openBatches() {
 	n.batches = batches.New(batches.Config{
 		State: n.members.State(), Store: n.store, Documents: n.record, Types: n.types, MasterData: n.masterData,
 		CatchUp: func(ctx context.Context) error {
-			return n.members.Reach(ctx, doc.Position{Log: math.MaxUint64, Control: math.MaxUint64})
+			if err := n.members.Reach(ctx, doc.Position{Log: math.MaxUint64, Control: math.MaxUint64}); err != nil {
+				return err
+			}
+			if err := n.books.WaitLoaded(ctx); err != nil {
+				return err
+			}
+			return n.books.Reload(ctx)
 		},
 	})
 	sweeper := background.New()

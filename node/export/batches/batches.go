@@ -46,7 +46,7 @@ type Config struct {
 	Types     interface {
 		Get(ctx context.Context, name string) (doc.Type, error)
 	}
-	// CatchUp waits until State and Documents reflect everything that the cluster has acknowledged.
+	// CatchUp waits until State, Documents and MasterData reflect everything that the cluster has acknowledged.
 	CatchUp func(context.Context) error
 	// MasterData returns the organisation's companies and the shared numbers. It may be nil.
 	MasterData func() *site.MasterData

@@ -47,8 +47,8 @@ func (b *bookings) add(ctx context.Context, m member, r doc.Record) error {
 type candidate struct {
 	member
 	identity storedIdentity
-	// probe is the identity under all keys.
-	probe identity.Identity
+	// probe finds the invoice under all keys.
+	probe identity.Probe
 	// original is the booked document that the invoice repeats, if any.
 	original doc.ID
 }
@@ -66,7 +66,7 @@ func (x *identifier) newCandidate(ctx context.Context, r doc.Record) (candidate,
 			// A version without the number may reveal an earlier booking, but must not block other invoices later.
 			c.identity.Hashes = hashes.WithoutShortened(h.Of(r))
 		}
-		c.probe = identity.Union(c.probe, h.Probe(r, hashes, x.s.masterData()))
+		c.probe = c.probe.Merge(h.Probe(r, hashes, x.s.masterData()))
 	}
 	return c, nil
 }
@@ -81,7 +81,7 @@ func (b *bookings) findOriginal(ctx context.Context, c candidate) (doc.ID, error
 	repeats := func(other bookedInvoice) bool {
 		return other.id != c.ID && !distinct[other.id] && !slices.Contains(other.distinct, c.ID)
 	}
-	for i := range b.index.Strong(c.probe) {
+	for i := range b.index.Strong(c.probe.Hashes) {
 		if repeats(b.invoices[i]) {
 			return b.invoices[i].id, nil
 		}
@@ -130,8 +130,8 @@ func (b *bookings) distinctFrom(ctx context.Context, c candidate) (map[doc.ID]bo
 		if len(shown.identity.Distinct) > 0 {
 			continue // it may itself differ from the invoices that it matches
 		}
-		for i := range b.index.Strong(shown.probe) {
-			if other := b.invoices[i]; shown.probe.MatchesExactly(other.hashes) && !slices.Contains(other.distinct, id) {
+		for i := range b.index.Strong(shown.probe.Hashes) {
+			if other := b.invoices[i]; shown.probe.Hashes.MatchesExactly(other.hashes) && !slices.Contains(other.distinct, id) {
 				distinct[other.id] = true
 			}
 		}

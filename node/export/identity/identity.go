@@ -15,11 +15,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -125,60 +123,68 @@ func (h *Hasher) sum(flags Hash, values ...string) Hash {
 //   - its supplier, number and year, which is a weak match.
 //
 // A credit note never matches an invoice by its values.
-func (h *Hasher) Of(r doc.Record) Identity { return h.withTaxID(r, r.Result.Facts().TaxID) }
-
-// Probe returns the hashes with which to search stored identities for the invoice r, whose identity is id.
-//
-// Stored identities may cover one of the organisation's own numbers in place of the supplier's. Such a number still
-// finds an invoice with the same date, total and number, but never gives a weak match, because the invoices of
-// different suppliers share it.
-func (h *Hasher) Probe(r doc.Record, id Identity, masterData *site.MasterData) Identity {
-	f := r.Result.Facts()
-	if len(masterData.Companies()) == 0 && !masterData.IsSharedNumber(f.TaxID) {
+func (h *Hasher) Of(r doc.Record) Identity {
+	id := Identity{h.sum(0, "document", string(r.ID))}
+	if !isInvoice(r) {
 		return id
 	}
-	byName := h.withTaxID(r, "")
-	if !masterData.IdentifiesSeller(f.TaxID, f.Vendor) {
-		id = Union(id.Strong(), byName)
+	v := valuesOf(r.Result)
+	if field := r.Result.Field("fiscal_id"); field != nil && FiscalKey(field.Value) != "" {
+		id = append(id, h.sum(0, "fiscal", v.side, FiscalKey(field.Value)))
 	}
-	for _, c := range masterData.Companies() {
-		numbers := slices.Concat(c.VAT, c.Numbers)
-		for _, vat := range c.VAT {
-			numbers = append(numbers, strings.TrimLeftFunc(vat, unicode.IsLetter))
-		}
-		for _, number := range numbers {
-			byNumber := slices.DeleteFunc(h.withTaxID(r, number).Strong(), func(x Hash) bool { return slices.Contains(byName, x&^partialSupplier) })
-			id = Union(id, byNumber)
-		}
+	taxID, nameFlags := value.Compact(v.TaxID), Hash(0)
+	if taxID != "" {
+		id = append(id, h.bySupplier(v, taxIDHash, taxID, 0)...)
 	}
-	return id
+	if value.HasVATFormat(v.TaxID) {
+		nameFlags = partialSupplier // companies with different VAT IDs may share a name
+	}
+	if name := h.nameKey(v.Vendor); name != "" || taxID == "" {
+		id = append(id, h.bySupplier(v, nameHash, name, nameFlags)...)
+	}
+	return Union(id)
 }
 
-// withTaxID returns the identity that r would have with the given tax ID of its supplier.
-func (h *Hasher) withTaxID(r doc.Record, printedTaxID string) Identity {
-	id := Identity{h.sum(0, "document", string(r.ID))}
-	if r.Result == nil || r.Result.Type != doc.TypeBooked {
-		return id
+func isInvoice(r doc.Record) bool { return r.Result != nil && r.Result.Type == doc.TypeBooked }
+
+// invoiceValues holds the values of an invoice in the form in which they are hashed.
+type invoiceValues struct {
+	doc.Facts
+	side, total, year string
+	keys, variants    invoiceno.Keys
+}
+
+func valuesOf(r *doc.Result) invoiceValues {
+	f, number := r.Facts(), invoiceno.Of(r)
+	v := invoiceValues{
+		Facts: f, side: "invoice", total: strings.TrimPrefix(f.Gross, "-"), year: numberingYear(number, f.Issued),
+		keys: number.Keys(), variants: number.Variants(),
 	}
-	f, number := r.Result.Facts(), invoiceno.Of(r.Result)
-	side, total := "invoice", strings.TrimPrefix(f.Gross, "-")
-	if f.Credit || total != f.Gross {
-		side = "credit"
+	if f.Credit || v.total != f.Gross {
+		v.side = "credit"
 	}
-	if cents, ok := doc.Cents(total); ok {
-		total = strconv.FormatInt(cents, 10)
+	if cents, ok := doc.Cents(v.total); ok {
+		v.total = strconv.FormatInt(cents, 10)
 	}
-	if field := r.Result.Field("fiscal_id"); field != nil && FiscalKey(field.Value) != "" {
-		id = append(id, h.sum(0, "fiscal", side, FiscalKey(field.Value)))
-	}
-	keys, variants, year := number.Keys(), number.Variants(), numberingYear(number, f.Issued)
 	switch {
 	case f.DateTotalKey() == "":
-	case len(variants.Full) == 0:
-		variants.Full = []string{""}
+	case len(v.variants.Full) == 0:
+		v.variants.Full = []string{""}
 	default:
-		variants.Partial = append(variants.Partial, "")
+		v.variants.Partial = append(v.variants.Partial, "")
 	}
+	return v
+}
+
+// The ways in which a hash covers the supplier.
+const (
+	taxIDHash = "tax"
+	nameHash  = "name"
+)
+
+// bySupplier returns the unsorted strong and weak hashes of an invoice whose supplier has the given normalised tax ID
+// or name. kind is taxIDHash or nameHash.
+func (h *Hasher) bySupplier(v invoiceValues, kind, supplier string, flags Hash) (id Identity) {
 	add := func(k invoiceno.Keys, flags Hash, values ...string) {
 		prefix := strings.Join(values, "\x00")
 		for _, key := range k.Full {
@@ -188,19 +194,9 @@ func (h *Hasher) withTaxID(r doc.Record, printedTaxID string) Identity {
 			id = append(id, h.sum(flags|partialNumber, prefix, key))
 		}
 	}
-	taxID, nameFlags := value.Compact(printedTaxID), Hash(0)
-	if taxID != "" {
-		add(variants, 0, "tax", side, taxID, f.Issued, total)
-		add(keys, weak, "tax year", side, taxID, year)
-	}
-	if value.HasVATFormat(printedTaxID) {
-		nameFlags = partialSupplier // companies with different VAT IDs may share a name
-	}
-	if name := h.nameKey(f.Vendor); name != "" || taxID == "" {
-		add(variants, nameFlags, "name", side, name, f.Issued, total)
-		add(keys, nameFlags|weak, "name year", side, name, year)
-	}
-	return Union(id)
+	add(v.variants, flags, kind, v.side, supplier, v.Issued, v.total)
+	add(v.keys, flags|weak, kind+" year", v.side, supplier, v.year)
+	return id
 }
 
 // nameKey returns a supplier's name without legal form, case and punctuation.

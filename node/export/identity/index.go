@@ -29,10 +29,6 @@ func (x *Index) Add(invoice int, id Identity) {
 // Strong yields the invoices that are the same as the one with the given identity. It may yield an invoice repeatedly.
 func (x *Index) Strong(id Identity) iter.Seq[int] { return x.find(id, 0) }
 
-// Weak yields the invoices that have the same supplier, number and year as the one with the given identity. It may
-// yield an invoice repeatedly.
-func (x *Index) Weak(id Identity) iter.Seq[int] { return x.find(id, weak) }
-
 // find yields the invoices that match a hash of id whose weak flag equals strength.
 func (x *Index) find(id Identity, strength Hash) iter.Seq[int] {
 	if !x.sorted {

@@ -4,11 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // This file decides whether a VAT ID, company number or tax number identifies the seller of a document. Extraction,
-// templates, supplier records, duplicate detection and exports all use [Site.IdentifiesSeller].
+// templates, supplier records, duplicate detection and exports all use [MasterData.IdentifiesSeller].
 
 const (
 	// maxAddedCharacters is the number of check digits or branch digits that may extend any number.
@@ -71,6 +72,31 @@ func overlaps(a, b string) bool {
 	return false
 }
 
+// NumberForms returns the usual forms, without separators, in which documents print a VAT ID, company number or tax
+// number: with and without its prefix, leading zeros, suffix and check digits. country, which may be empty, supplies
+// the prefix if the number has none.
+func NumberForms(number, country string) []string {
+	const paddedLength = 10
+	core := numberCore(number)
+	forms := []string{value.Compact(number)}
+	if core != "" {
+		forms = append(forms, core)
+		for padded := trimZeros(core); len(padded) <= paddedLength; padded = "0" + padded {
+			forms = append(forms, padded)
+		}
+		for n := 1; n <= min(maxAddedCharacters, len(core)-LeastDigits); n++ {
+			forms = append(forms, core[n:], core[:len(core)-n])
+		}
+	}
+	for _, suffix := range append([]string{""}, taxNames...) {
+		if vat, ok := value.Canonical(doc.VATID, VATKey(number)+suffix, value.Hints{Country: country}); ok {
+			forms = append(forms, vat)
+		}
+	}
+	slices.Sort(forms)
+	return slices.DeleteFunc(slices.Compact(forms), func(form string) bool { return form == "" })
+}
+
 // HasNumber reports whether number is one of the company's VAT IDs, company numbers or tax numbers, in any form.
 func (id Identity) HasNumber(number string) bool {
 	same := func(own string) bool { return SameNumber(own, number) }
@@ -97,6 +123,14 @@ func (s *MasterData) WithSharedNumbers(keys []string) *MasterData {
 	out := *s
 	out.shared, out.digest = keys, digestOf(s.digest, keys)
 	return &out
+}
+
+// SharedNumbers returns the argument of WithSharedNumbers. The caller must not modify it.
+func (s *MasterData) SharedNumbers() []string {
+	if s == nil {
+		return nil
+	}
+	return s.shared
 }
 
 // IsSharedNumber reports whether several unrelated suppliers print a VAT ID, company number or tax number.
