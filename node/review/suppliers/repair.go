@@ -78,15 +78,15 @@ func (d *directory) splitSupplier(id string, s site.Supplier) []site.Supplier {
 	slices.Sort(names)
 	absorbed := slices.DeleteFunc(names, func(name string) bool {
 		others := d.profilesNamed(name)
-		joinedByNumber := hasOwnNumber && slices.Contains(s.Also, name) || d.shareUselessNumber(invoices, others)
+		joinedByNumber := hasOwnNumber && slices.Contains(s.Also, name) || d.shareNonSellerNumber(invoices, others)
 		return !joinedByNumber || companyname.Same(s.Name, name) || d.belongTo(others, id, invoices)
 	})
 	if len(absorbed) == 0 && !hasOwnNumber {
 		return nil
 	}
 	s = clone(s)
-	isUseless := func(n string) bool { return !ours.IdentifiesSeller(n, s.Name) }
-	s.VAT, s.Numbers = slices.DeleteFunc(s.VAT, isUseless), slices.DeleteFunc(s.Numbers, isUseless)
+	isNotSellers := func(n string) bool { return !ours.IdentifiesSeller(n, s.Name) }
+	s.VAT, s.Numbers = slices.DeleteFunc(s.VAT, isNotSellers), slices.DeleteFunc(s.Numbers, isNotSellers)
 	s.Also = slices.DeleteFunc(s.Also, func(name string) bool { return slices.Contains(absorbed, name) })
 	var parts []site.Supplier
 	for _, name := range absorbed {
@@ -122,18 +122,19 @@ func (d *directory) profilesNamed(name string) []*profile {
 	return d.history.byKey[namedKey+site.NameKey(name)]
 }
 
-// uselessNumbers returns the numbers that were extracted as the seller's, but identify no seller.
-func (d *directory) uselessNumbers(o observation) []string {
+// nonSellerNumbers returns the numbers that were extracted as the seller's, but identify no seller.
+func (d *directory) nonSellerNumbers(o observation) []string {
 	return slices.DeleteFunc(o.printedNumbers(), func(n string) bool { return d.history.ours.IdentifiesSeller(n, o.name) })
 }
 
-// shareUselessNumber reports whether invoices of both groups have the same number that identifies no seller.
-func (d *directory) shareUselessNumber(a, b []*profile) bool {
+// shareNonSellerNumber reports whether invoices of both groups have the same number that identifies no seller.
+func (d *directory) shareNonSellerNumber(a, b []*profile) bool {
 	var seen site.Identity
 	for _, p := range a {
-		seen.Numbers = append(seen.Numbers, d.uselessNumbers(p.observation)...)
+		seen.Numbers = append(seen.Numbers, d.nonSellerNumbers(p.observation)...)
 	}
-	return len(seen.Numbers) > 0 && slices.ContainsFunc(b, func(p *profile) bool { return slices.ContainsFunc(p.printedNumbers(), seen.HasNumber) })
+	printsOne := func(p *profile) bool { return slices.ContainsFunc(p.printedNumbers(), seen.HasNumber) }
+	return len(seen.Numbers) > 0 && slices.ContainsFunc(b, printsOne)
 }
 
 // belongTo reports whether there is evidence that the profiles describe the supplier with the given ID, whose other
@@ -198,7 +199,7 @@ func (b *Service) hasOutdatedQuestion(ctx context.Context, r doc.Record) (bool, 
 	var affected, unknown bool
 	b.read(b.known.Load(), func(d *directory) {
 		o := observe(r)
-		affected, unknown = len(d.uselessNumbers(o)) > 0, len(d.candidates(d.profileOf(o))) == 0
+		affected, unknown = len(d.nonSellerNumbers(o)) > 0, len(d.candidates(d.profileOf(o))) == 0
 	})
 	if !affected || asksAccount && (unknown || b.Account(r) == nil) {
 		return affected, nil

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 )
 
@@ -174,4 +175,22 @@ func TestEnteringTheCompanyRequeuesFalseDuplicates(t *testing.T) {
 	if len(queued) != 1 || queued[0].ID != other.ID {
 		t.Errorf("queued %v, want only the other seller's invoice", queued)
 	}
+}
+
+func TestNoSupplierIsSplitBeforeTheHistoryIsLoaded(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, vltava)
+	f.cfg.List, f.history.followed = struct{ ledger.List }{}, map[doc.ID]bool{} // the scan at start is still running
+	f.check(f.updateEdits(t.Context(), func(_ *supplierSnapshot, e *supplierEdits) error {
+		s := site.Supplier{Identity: site.Identity{Name: "Eva Malá", Also: []string{"Kavárna Lípa"}, Numbers: []string{buyerNumber}}}
+		e.Changed[idOf(s)] = s
+		return nil
+	}))
+	f.check(f.DeclineCompany(t.Context(), "Other Ltd"))
+	for i, name := range []string{"Eva Malá", "Kavárna Lípa"} { // one account shows that the names belong together
+		f.Changed(inDoneState(traderInvoice(i, name, oldAccount)))
+	}
+	f.history.finishScan()
+	f.check(f.Reload(t.Context()))
+	f.wantSuppliers("Eva Malá")
 }

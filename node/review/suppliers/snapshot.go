@@ -91,6 +91,7 @@ type supplierSnapshot struct {
 type snapshotVersions struct {
 	companies, suppliers, forgotten uint64 // versions of the entries in the control state
 	history                         uint64
+	complete                        bool // the history holds all finished invoices
 }
 
 // idOf derives the ID of a supplier from a hash of its number or else its first VAT ID or else its name.
@@ -130,6 +131,7 @@ func (b *Service) reloadSuppliers(ctx context.Context) error {
 	next := supplierSnapshot{companies: b.ours, list: old.list, stored: old.stored}
 	var complete bool
 	next.source.history, complete = b.history.status()
+	next.source.complete = complete || b.cfg.List == nil
 	companies, version, err := b.storedCompanies().Get()
 	if err != nil {
 		return err
@@ -158,7 +160,7 @@ func (b *Service) reloadSuppliers(ctx context.Context) error {
 	if next.source != old.source {
 		b.publish(next, old)
 	}
-	if (complete || b.cfg.List == nil) && !b.loaded.Swap(true) && b.cfg.OnLoaded != nil {
+	if next.source.complete && !b.loaded.Swap(true) && b.cfg.OnLoaded != nil {
 		b.cfg.OnLoaded()
 	}
 	return nil
@@ -185,9 +187,11 @@ func (b *Service) publish(k supplierSnapshot, old *supplierSnapshot) {
 	if !slices.Equal(k.shared, old.shared) {
 		b.history.setOrganisation(site.New(k.companies, nil).WithSharedNumbers(k.shared))
 	}
-	var repaired bool
-	if b.read(&k, func(d *directory) { k.edits, repaired = d.repairedEdits() }); repaired {
-		k.indexEdits()
+	if k.source.complete { // a partial history lacks evidence that names belong together, and an edit would store the result
+		var repaired bool
+		if b.read(&k, func(d *directory) { k.edits, repaired = d.repairedEdits() }); repaired {
+			k.indexEdits()
+		}
 	}
 	b.read(&k, func(d *directory) { k.site = d.siteForReading().WithSharedNumbers(k.shared) })
 	b.known.Store(&k)
