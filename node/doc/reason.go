@@ -101,8 +101,10 @@ type Acknowledgement struct {
 	Value string     `json:"value,omitempty"` // the evidence that was accepted, such as a bank account; different evidence requires a new review
 	By    string     `json:"by"`
 	At    time.Time  `json:"at"`
-	// ThisDocumentOnly is set if the reviewer did not want an acknowledgement of ReasonOtherCompany to be remembered.
-	ThisDocumentOnly bool `json:"this_document_only,omitempty"`
+	// Remember is set if an acknowledgement of ReasonOtherCompany also holds for later invoices to the same buyer.
+	Remember bool `json:"remember,omitempty"`
+	// Company is the organisation's company for which a remembered buyer counts. It is empty if that is unknown.
+	Company string `json:"company,omitempty"`
 	// RememberedFrom is the earlier invoice on which the reviewer gave the acknowledgement, if it is a remembered one.
 	RememberedFrom ID `json:"remembered_from,omitempty"`
 }
@@ -113,6 +115,7 @@ type RememberedBuyer struct {
 	Document ID     `json:"document"` // the latest invoice on which a reviewer accepted the buyer
 	Name     string `json:"name,omitempty"`
 	VATID    string `json:"vat_id,omitempty"`
+	Company  string `json:"company,omitempty"` // the organisation's company for which the buyer counts, if known
 	// Supplier is the ID of the supplier whose invoices may name the buyer. It is empty if all suppliers may.
 	Supplier     string    `json:"supplier,omitempty"`
 	SupplierName string    `json:"supplier_name,omitempty"`

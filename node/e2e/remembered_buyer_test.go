@@ -2,6 +2,8 @@ package e2e_test
 
 import (
 	"context"
+	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -9,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
 )
 
 const otherBuyer = "Tischlerei Beispiel GmbH"
@@ -37,10 +40,20 @@ func TestRememberedBuyer(t *testing.T) {
 		t.Helper()
 		s.must(admin, "POST", "/api/v1/documents/"+string(r.ID)+"/review", `{"approve":true,"acknowledge":["other_company"]`+more+`}`)
 	}
-	acknowledge(upload("T-101", 100, true), `,"this_document_only":true`)
+	first := upload("T-101", 100, true)
+	wantText("/review/"+string(first.ID), "also in DATEV exports")
+	acknowledge(first, `,"this_document_only":true`)
 	second := upload("T-102", 200, true)
 	acknowledge(second, "")
-	upload("T-103", 300, false)
+	third := upload("T-103", 300, false)
+	datev := fmt.Sprintf(`{"consultant":1001,"client":1,"year":"%s-01-01","expense":"4930","vendors":[{"name":%q,"account":"70001"}]}`,
+		third.Result.Facts().Issued[:4], third.Result.Facts().Vendor)
+	var preview accounting.BatchPreview
+	body := s.must(admin, "POST", "/api/v1/export/batches/preview", `{"format":"datev","datev":`+datev+`}`)
+	if err := json.Unmarshal([]byte(body), &preview); err != nil || len(preview.Invoices) != 2 || len(preview.Omitted) != 1 ||
+		preview.Omitted[0].ID != first.ID {
+		t.Errorf("the DATEV batch must omit only the invoice whose buyer is not remembered: %v\n%s", err, body)
+	}
 	wantText("/api/v1/suppliers/buyers", string(second.ID))
 	wantText("/settings/company", otherBuyer)
 	for _, path := range []string{"/api/v1/reports", "/reports", "/reports.csv?by=supplier_reason"} {
@@ -84,7 +97,7 @@ func TestRememberedBuyerInTheBrowser(t *testing.T) {
 		return !desk || 'decidedNow' in desk.dataset;
 	})()`)
 	s.site.Until("the invoice is finished", func(context.Context) bool { return s.processed(r.ID).State == doc.StateDone })
-	if got := s.processed(r.ID).Safeguards.Acknowledged[0]; !got.ThisDocumentOnly {
+	if got := s.processed(r.ID).Safeguards.Acknowledged[0]; got.Remember {
 		t.Errorf("the acknowledgement %+v is remembered", got)
 	}
 }

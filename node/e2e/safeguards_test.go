@@ -85,7 +85,7 @@ func TestSafeguards_FindingInTheBrowser(t *testing.T) {
 	b.until(s, "the approval is sent", `(() => { const desk = document.querySelector('[data-desk]'); if (desk) { `+pressApprove+` } return !desk || 'decidedNow' in desk.dataset; })()`)
 	s.site.Until("the approval is stored", func(context.Context) bool { return len(s.processed(r.ID).Looks) == 1 })
 	if r = s.processed(r.ID); r.HasReason(doc.ReasonOtherCompany) || r.Safeguards.Acknowledged[0].By != "user:anna" ||
-		r.Safeguards.Acknowledged[0].ThisDocumentOnly {
+		!r.Safeguards.Acknowledged[0].Remember {
 		t.Errorf("reasons are %v, safeguards %+v; want the finding acknowledged by anna", r.ReviewReasons, r.Safeguards)
 	}
 }

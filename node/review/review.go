@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/decision"
@@ -125,7 +126,7 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 		return doc.Record{}, err
 	}
 	s.warnAboutContradictions(t, words, *current.Result, next.Result)
-	request := decision.Request{Approve: c.Approve, Acknowledge: c.Acknowledge, ThisDocumentOnly: c.ThisDocumentOnly}
+	request := decision.Request{Approve: c.Approve, Acknowledge: c.Acknowledge, RememberBuyer: !c.ThisDocumentOnly && MayRememberBuyer(ctx)}
 	if !c.Approve && prev.State == doc.StateHeld && prev.AwaitsLocalModel() && current.Result.Pending != "" {
 		request.Hold = prev.Reason // only an approval ends the cross-check
 	}
@@ -188,4 +189,10 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 		tables = before.Result.Fields
 	}
 	keep(next, t, words, tables)
+}
+
+// MayRememberBuyer reports whether the caller's answer about a buyer may hold for later invoices. The caller's access
+// scope must cover all invoices, because the answer releases invoices from any source.
+func MayRememberBuyer(ctx context.Context) bool {
+	return sight.FromContext(ctx).CoversType(doc.TypeBooked)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/ui"
 )
@@ -21,7 +22,11 @@ func (h Handlers) showFindings(ctx context.Context, view *ui.Review, rec doc.Rec
 		if f.Code == doc.ReasonDuplicate {
 			f.Value = h.referenceTo(ctx, doc.ID(f.Value)).Label()
 		}
-		view.Findings = append(view.Findings, ui.Finding{Code: string(f.Code), Field: f.Field, Value: f.Value})
+		finding := ui.Finding{Code: string(f.Code), Field: f.Field, Value: f.Value}
+		if f.Code == doc.ReasonOtherCompany && review.MayRememberBuyer(ctx) {
+			finding.CanRemember, finding.Company = true, h.Desk.Decider.Ledger.CompanyFor(rec)
+		}
+		view.Findings = append(view.Findings, finding)
 	}
 	if rec.Safeguards != nil {
 		for _, a := range rec.Safeguards.Acknowledged {

@@ -44,7 +44,8 @@ func (h handlers) renderCompanies(r *api.Request, form values, errorMessage stri
 	}
 	for _, b := range h.books.RememberedBuyers() {
 		view.Buyers = append(view.Buyers, ui.RememberedBuyer{
-			Document: string(b.Document), Name: b.Name, VATID: b.VATID, Supplier: b.Supplier, SupplierName: b.SupplierName, At: b.At,
+			Document: string(b.Document), Name: b.Name, VATID: b.VATID, Company: b.Company,
+			Supplier: b.Supplier, SupplierName: b.SupplierName, At: b.At,
 		})
 	}
 	proposed, senders, err := h.books.Proposed(r.Context())

@@ -11,7 +11,7 @@ import (
 
 // buyer is the addressee of an invoice.
 type buyer struct {
-	// company is the organisation's company that extraction recognised, if any.
+	// company is the organisation's company that extraction recognised, or for which the buyer is remembered, if any.
 	company string
 	// name and vatID are the values on the invoice.
 	name, vatID string
@@ -24,11 +24,15 @@ type buyer struct {
 func buyerOf(r doc.Record) buyer {
 	name, vatID := fieldOf(r.Result, "buyer_name"), fieldOf(r.Result, "buyer_vat_id")
 	b := buyer{company: r.Result.Facts().Company, name: name.Value, vatID: vatID.Value, exact: name.Source == doc.FromXML && vatID.Source == doc.FromXML}
-	b.foreign = slices.ContainsFunc(r.ReviewReasons, func(x doc.ReviewReason) bool { return x.Code == doc.ReasonOtherCompany })
-	if r.Safeguards != nil { // a finding no longer applies once the value has been corrected
-		b.foreign = b.foreign || slices.ContainsFunc(r.Safeguards.Acknowledged, func(a doc.Acknowledgement) bool {
-			return a.Code == doc.ReasonOtherCompany && (a.Value == b.name || a.Value == b.vatID)
-		})
+	if b.foreign = r.HasReason(doc.ReasonOtherCompany); b.foreign || r.Safeguards == nil {
+		return b
+	}
+	for _, a := range slices.Backward(r.Safeguards.Acknowledged) {
+		// A finding no longer applies once the value has been corrected.
+		if a.Code == doc.ReasonOtherCompany && (a.Value == b.name || a.Value == b.vatID) {
+			b.company, b.foreign = cmp.Or(a.Company, b.company), a.Company == ""
+			break
+		}
 	}
 	return b
 }

@@ -245,6 +245,19 @@ func TestCompanies(t *testing.T) {
 	}
 }
 
+func TestRememberedBuyerCountsForItsCompany(t *testing.T) {
+	t.Parallel()
+	const buyer = "Morgenrot KG"
+	remembered := addressedTo(eInvoice("B", "380", at19(200)), "", buyer, "DE999643214")
+	remembered.Safeguards = &doc.Safeguards{Acknowledged: []doc.Acknowledgement{{Code: doc.ReasonOtherCompany, Value: buyer, Company: north}}}
+	set := monthSettings()
+	expect(t, "no company chosen", outcomes(t, set, eInvoice("A", "380", at19(100)), remembered), "119,00 H 9;", "238,00 H 9;")
+	for company, want := range map[string]string{north: "238,00 H 9;", south: "sister_company", buyer: "sister_company"} {
+		set.Company = company
+		expect(t, company, outcomes(t, set, remembered), want)
+	}
+}
+
 func TestCreditorRange(t *testing.T) {
 	t.Parallel()
 	set := monthSettings()

@@ -33,6 +33,9 @@ type Ledger interface {
 	Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Error, err error)
 	// Findings returns the reasons that the supplier, the bank account and the addressee of r give.
 	Findings(r doc.Record) []doc.ReviewReason
+	// CompanyFor returns the name of the organisation's company for which the buyer of r counts if it is remembered,
+	// or "" if the company is unknown.
+	CompanyFor(r doc.Record) string
 	// Anomalies returns the differences between r and the finished invoices of its supplier.
 	Anomalies(r doc.Record) []doc.ReviewReason
 	// Reserve claims the invoice number of a document that is about to be done. If another document has
@@ -65,8 +68,8 @@ type Request struct {
 	// Acknowledge lists the findings that the author accepts. If it is nil, a signed-in person's approval
 	// acknowledges the findings of the previous revision.
 	Acknowledge []doc.ReasonCode
-	// ThisDocumentOnly means that later invoices do not inherit an acknowledgement of the buyer.
-	ThisDocumentOnly bool
+	// RememberBuyer means that an acknowledgement of the buyer also holds for later invoices.
+	RememberBuyer bool
 	// Dismiss means that the author files the document as it is: doubts about its values do not hold it.
 	Dismiss bool
 	// Reopen keeps the document in review even if no other reason applies.

@@ -38,6 +38,7 @@ type ledger struct{}
 
 func (ledger) Refresh(context.Context, *doc.Record) (*doc.Error, error) { return nil, nil }
 func (ledger) Reserve(context.Context, *doc.Record) error               { return nil }
+func (ledger) CompanyFor(doc.Record) string                             { return "" }
 
 // Anomalies reports a missing tax for the seller "Taxed", and a first invoice for the seller "New".
 func (ledger) Anomalies(r doc.Record) []doc.ReviewReason {

@@ -93,10 +93,11 @@ func (d *Decider) acknowledge(prev doc.Record, next *doc.Record, req Request) {
 	s := safeguardsOf(*next)
 	for _, f := range d.OpenFindings(*next) {
 		if slices.Contains(req.Acknowledge, f.Code) || shown && containsFinding(prev.ReviewReasons, f) {
-			s.Acknowledged = append(s.Acknowledged, doc.Acknowledgement{
-				Code: f.Code, Value: f.Value, By: next.By, At: next.UpdatedAt,
-				ThisDocumentOnly: req.ThisDocumentOnly && f.Code == doc.ReasonOtherCompany,
-			})
+			a := doc.Acknowledgement{Code: f.Code, Value: f.Value, By: next.By, At: next.UpdatedAt}
+			if req.RememberBuyer && f.Code == doc.ReasonOtherCompany && d.usesLedger(*next) {
+				a.Remember, a.Company = true, d.Ledger.CompanyFor(*next)
+			}
+			s.Acknowledged = append(s.Acknowledged, a)
 		}
 	}
 	setSafeguards(next, s)

@@ -28,6 +28,7 @@ type duplicatesOnly struct{ *Service }
 
 func (duplicatesOnly) Findings(doc.Record) []doc.ReviewReason  { return nil }
 func (duplicatesOnly) Anomalies(doc.Record) []doc.ReviewReason { return nil }
+func (duplicatesOnly) CompanyFor(doc.Record) string            { return "" }
 
 // newService returns the duplicate check of a new node in cluster.
 func newService(cluster *ledgertest.Cluster) (*Service, *ledgertest.Node) {

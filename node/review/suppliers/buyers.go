@@ -15,12 +15,13 @@ import (
 
 // When a reviewer accepts an invoice that is addressed to another company, the answer also holds for later invoices
 // with the same buyer. The answers are part of the history of finished invoices, so undo, rejection and erasure
-// withdraw them.
+// withdraw them. An answer names the organisation's company for which the buyer counts in exports.
 
 // buyerAnswer is a reviewer's acknowledgement of the buyer on a finished invoice.
 type buyerAnswer struct {
 	addressee
 	document doc.ID
+	company  string // see doc.Acknowledgement.Company
 	by       string
 	at       time.Time
 }
@@ -51,18 +52,41 @@ func (a addressee) ownCompany(companies []site.Company) string {
 	return companies[at].Name
 }
 
+// CompanyFor returns the name of the organisation's company for which the buyer of r counts if it is remembered: the
+// company that the invoice names or shows a number of, or else the only company. Otherwise it returns "". The customer
+// on an outgoing invoice counts for no company.
+func (b *Service) CompanyFor(r doc.Record) string {
+	f, companies := b.foreignBuyer(r), b.Companies()
+	if f == nil {
+		return ""
+	}
+	seller := r.Result.Facts()
+	isSeller := func(c site.Company) bool { return c.MatchesName(seller.Vendor) || c.HasNumber(seller.TaxID) }
+	switch named := addresseeOf(r.Result, f.Name).ownCompany(companies); {
+	case named != "":
+		return named
+	case slices.ContainsFunc(companies, isSeller):
+		return ""
+	case len(companies) == 1:
+		return companies[0].Name
+	case extractedForOwn(r.Result, companies):
+		return r.Result.Company
+	}
+	return ""
+}
+
 // buyerAnswerOf returns the answer on the finished invoice r that later invoices inherit, or nil.
 func buyerAnswerOf(r doc.Record) *buyerAnswer {
 	if r.Safeguards == nil {
 		return nil
 	}
 	for _, a := range slices.Backward(r.Safeguards.Acknowledged) {
-		if a.Code != doc.ReasonOtherCompany || a.ThisDocumentOnly || a.RememberedFrom != "" || a.Value == "" {
+		if a.Code != doc.ReasonOtherCompany || !a.Remember || a.Value == "" {
 			continue
 		}
 		for _, field := range []string{fieldBuyerVAT, fieldBuyerName} {
 			if fieldValue(r.Result, field) == a.Value { // otherwise the buyer has since been corrected
-				return &buyerAnswer{addresseeOf(r.Result, field), r.ID, a.By, a.At}
+				return &buyerAnswer{addresseeOf(r.Result, field), r.ID, a.Company, a.By, a.At}
 			}
 		}
 	}
@@ -91,11 +115,12 @@ func (b *Service) storedForgotten() setting.Setting[forgottenAnswers] {
 	return setting.New[forgottenAnswers](b.cfg.State, stateKind, keyForgottenBuyers)
 }
 
-// currentAnswers returns the answers that no user has removed, newest first.
+// currentAnswers returns the answers that no user has removed and whose company still exists, newest first.
 func (d *directory) currentAnswers(all []*buyerAnswer) []*buyerAnswer {
 	all = slices.DeleteFunc(slices.Clone(all), func(a *buyerAnswer) bool {
 		at, forgotten := d.forgotten[a.document]
-		return forgotten && at.Equal(a.at)
+		isItsCompany := func(c site.Company) bool { return c.Name == a.company }
+		return forgotten && at.Equal(a.at) || a.company != "" && !slices.ContainsFunc(d.companies, isItsCompany)
 	})
 	slices.SortFunc(all, func(a, b *buyerAnswer) int { return cmp.Or(b.at.Compare(a.at), cmp.Compare(a.document, b.document)) })
 	return all
@@ -138,7 +163,7 @@ func (b *Service) inheritBuyerAnswer(r *doc.Record) {
 		})
 		if a := b.rememberedAnswer(*r, f.Name); a != nil && !answered {
 			s.Acknowledged = append(s.Acknowledged, doc.Acknowledgement{
-				Code: doc.ReasonOtherCompany, Value: f.Value, By: a.by, At: a.at, RememberedFrom: a.document,
+				Code: doc.ReasonOtherCompany, Value: f.Value, By: a.by, At: a.at, Company: a.company, RememberedFrom: a.document,
 			})
 		}
 	}
@@ -161,7 +186,7 @@ func (b *Service) buyerGroups() (groups []*buyerGroup) {
 		for _, a := range d.currentAnswers(slices.Concat(slices.Collect(maps.Values(d.history.buyers))...)) {
 			p := d.history.byDoc[a.document]
 			key := groupKey{buyer: a.key(), company: a.ownCompany(d.companies)}
-			buyer := doc.RememberedBuyer{Document: a.document, Name: a.name, VATID: a.vat, By: a.by, At: a.at}
+			buyer := doc.RememberedBuyer{Document: a.document, Name: a.name, VATID: a.vat, Company: a.company, By: a.by, At: a.at}
 			if key.company == "" {
 				if p.id == "" {
 					continue // no later invoice can have the same supplier

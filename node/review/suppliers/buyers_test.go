@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
@@ -18,14 +19,14 @@ func (f fixture) addressed(seller, buyer, buyerVAT string) doc.Record {
 }
 
 // acknowledge accepts the buyer of a waiting invoice.
-func (f fixture) acknowledge(r doc.Record, thisDocumentOnly bool) doc.Record {
+func (f fixture) acknowledge(r doc.Record, remember bool) doc.Record {
 	f.t.Helper()
 	if !r.HasReason(doc.ReasonOtherCompany) {
 		f.t.Fatalf("invoice %s is %s with the reasons %v, want a question about its buyer", r.ID, r.State, r.ReviewReasons)
 	}
 	next, err := r.Next(doc.StateReview, "user:anna", time.Now())
 	f.check(err)
-	request := decision.Request{Approve: true, Acknowledge: []doc.ReasonCode{doc.ReasonOtherCompany}, ThisDocumentOnly: thisDocumentOnly}
+	request := decision.Request{Approve: true, Acknowledge: []doc.ReasonCode{doc.ReasonOtherCompany}, RememberBuyer: remember}
 	next, err = ledger.DecideAndAppend(f.t.Context(), f.node, f.cfg.Decider, next, request)
 	f.check(err)
 	return f.record(next)
@@ -35,8 +36,8 @@ func TestRememberedBuyer(t *testing.T) {
 	t.Parallel()
 	const seller, other, buyer, buyerVAT, unknownVAT = "Rengl s.r.o.", "Anafra a.s.", "Labe Tisk s.r.o.", "CZ26878291", "CZ26277557"
 	f := newFixture(t, vltava)
-	first := f.acknowledge(f.addressed(seller, buyer, buyerVAT), false)
-	f.acknowledge(f.addressed(seller, vltava.Name, unknownVAT), false)
+	first := f.acknowledge(f.addressed(seller, buyer, buyerVAT), true)
+	f.acknowledge(f.addressed(seller, vltava.Name, unknownVAT), true)
 	for _, tc := range []struct {
 		seller, buyer, vat string
 		waits              bool
@@ -67,9 +68,41 @@ func TestRememberedBuyer(t *testing.T) {
 	if err := f.ForgetBuyer(t.Context(), first.ID); doc.CodeOf(err) != doc.NotFound {
 		t.Errorf("removing a buyer twice returns %v", err)
 	}
-	f.acknowledge(f.addressed(seller, buyer, buyerVAT), true)
-	f.OnErased(f.acknowledge(f.addressed(seller, buyer, buyerVAT), false))
+	f.acknowledge(f.addressed(seller, buyer, buyerVAT), false) // as in 0.9.0
+	f.OnErased(f.acknowledge(f.addressed(seller, buyer, buyerVAT), true))
 	if r := f.addressed(seller, buyer, buyerVAT); !r.HasReason(doc.ReasonOtherCompany) || len(f.RememberedBuyers()) != 1 {
 		t.Errorf("the answer outlasts its erased invoice: %+v", f.RememberedBuyers())
+	}
+}
+
+func TestCompanyOfARememberedBuyer(t *testing.T) {
+	t.Parallel()
+	const seller, stranger, unknownVAT = "Rengl s.r.o.", "Labe Tisk s.r.o.", "CZ26277557"
+	morava := site.Company{Identity: site.Identity{Name: "Morava Film a.s.", VAT: []string{"CZ29034736"}}}
+	for _, tc := range []struct {
+		companies   []site.Company
+		buyer, want string
+	}{
+		{[]site.Company{vltava}, stranger, vltava.Name},
+		{[]site.Company{vltava, morava}, morava.Name, morava.Name},
+		{[]site.Company{vltava, morava}, stranger, ""},
+	} {
+		f := newFixture(t, tc.companies...)
+		first := f.acknowledge(f.addressed(seller, tc.buyer, unknownVAT), true)
+		for _, r := range []doc.Record{first, f.addressed(seller, tc.buyer, unknownVAT)} {
+			if r.State != doc.StateDone || r.Safeguards.Acknowledged[0].Company != tc.want {
+				t.Errorf("%s: invoice %s is %s with %+v, want the company %q", tc.buyer, r.ID, r.State, r.Safeguards, tc.want)
+			}
+		}
+	}
+
+	f := newFixture(t, vltava)
+	if got := f.CompanyFor(f.addressed(vltava.Name, stranger, "")); got != "" {
+		t.Errorf("the customer on an outgoing invoice counts for %s", got)
+	}
+	f.acknowledge(f.addressed(seller, stranger, ""), true)
+	f.check(f.SetCompanies(t.Context(), []site.Company{morava}))
+	if r := f.addressed(seller, stranger, ""); !r.HasReason(doc.ReasonOtherCompany) {
+		t.Errorf("the answer outlasts its company: %+v", r.Safeguards)
 	}
 }

@@ -23,7 +23,7 @@ schemas:
       type: "Correct document type. Default: unchanged."
       approve: If true, all values that are not corrected are approved.
       acknowledge: Codes of the findings despite which the document is accepted, such as other_company. If omitted, a signed-in user's approval acknowledges the findings in review_reasons; an API key must name them.
-      this_document_only: If true, an acknowledgement of other_company is not remembered. By default it also holds for later invoices from the same supplier to the same buyer.
+      this_document_only: If true, an acknowledgement of other_company is not remembered. By default the buyer counts as your company on this invoice and on later invoices from the same supplier. Remembering needs access to all invoices.
       whole: If true, the file is one document and is not split, also when it is reprocessed.
       revision: "Revision that was reviewed. The request fails with 409 if a newer one exists. Default: the latest."
       seen: "Names of the fields that the reviewer checked. Only these and the corrected fields measure accuracy. Default: the fields that were unverified at approval. An approval also confirms the other required values for learning, unless an API key sends this property."
@@ -92,7 +92,8 @@ schemas:
       value: Value of the finding. A finding with another value is open again.
       by: Who acknowledged the finding.
       at: Time of the acknowledgement.
-      this_document_only: If true, the reviewer did not want the answer about the buyer to be remembered.
+      remember: If true, the answer about the buyer also holds for later invoices.
+      company: Name of your company for which the remembered buyer counts in DATEV exports. Absent if the company is unknown.
       remembered_from: ID of the earlier invoice on which the reviewer gave this answer. Absent if it was given on this document.
   doc.Duplicate:
     description: A suspected duplicate and the decision on it.

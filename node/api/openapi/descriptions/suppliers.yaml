@@ -42,6 +42,7 @@ schemas:
       document: ID of the latest invoice on which a reviewer accepted the buyer. It identifies the entry.
       name: Name of the buyer on that invoice.
       vat_id: VAT number of the buyer on that invoice.
+      company: Name of your company for which the buyer counts in DATEV exports. Absent if the company is unknown.
       supplier: ID of the supplier for whose invoices the answer holds. Absent if it holds for all suppliers.
       supplier_name: Name of the supplier on that invoice.
       by: Who accepted the buyer.
@@ -51,7 +52,7 @@ schemas:
     properties:
       name: Legal name.
       also_called: Other names, such as brands, branches, former names and short forms.
-      vat_ids: VAT numbers with their country prefixes.
+      vat_ids: VAT numbers with their country prefixes. A number of a country without a known VAT format is moved to numbers.
       numbers: Company register and tax numbers.
       domains: Web and email domains. An address at a public email provider is given in full.
       phones: Telephone numbers. The first is the one to call.
