@@ -2,15 +2,11 @@ package list
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-	"sync"
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -222,156 +218,6 @@ func (t *rowImporter) importRow(r row, name string) {
 	}
 }
 
-// addIdentifiers adds the VAT, tax and telephone numbers and the domains in r to s, and infers a missing country
-// from them.
-func (t *rowImporter) addIdentifiers(r row, s *site.Supplier) {
-	vatPrefix := t.fieldValue(r, VATLand)
-	for _, v := range t.fieldValues(r, VAT) {
-		number, ok := canonicalVAT(v, vatPrefix, s.Country)
-		switch {
-		case truncatedNumber.MatchString(v):
-			t.flagValue(r, v, Cut)
-		case ok && !slices.Contains(s.VAT, number):
-			s.VAT = append(s.VAT, number)
-			if valid, known := value.CheckVAT(number); known && !valid {
-				t.flagValue(r, v, BadVAT)
-			}
-		case !ok && isLongNumber(v): // many lists mix VAT and tax numbers in one column
-			s.Numbers = append(s.Numbers, v)
-		}
-	}
-	for _, v := range t.fieldValues(r, TaxNo) {
-		if isLongNumber(v) && !truncatedNumber.MatchString(v) && !slices.Contains(s.Numbers, v) {
-			s.Numbers = append(s.Numbers, v)
-		}
-	}
-	for _, v := range t.fieldValues(r, Phone) {
-		if p, ok := value.Canonical(doc.Phone, v, value.Hints{}); ok && !slices.Contains(s.Phones, p) {
-			s.Phones = append(s.Phones, p)
-		}
-	}
-	for _, v := range append(t.fieldValues(r, Web), t.fieldValues(r, Mail)...) {
-		if d := site.DomainOf(v); d != "" && !slices.Contains(s.Domains, d) {
-			s.Domains = append(s.Domains, d)
-		}
-	}
-	if s.Country == "" && len(s.VAT) > 0 {
-		s.Country = value.VATCountry(s.VAT[0])
-	}
-	if s.Country == "" && len(s.Phones) > 0 {
-		if countries := locale.CountriesFromContacts(s.Phones[0]); len(countries) > 0 {
-			s.Country = countries[0].Code
-		}
-	}
-}
-
-// canonicalVAT returns the VAT number v in canonical form, or false if it is invalid. prefix is the country prefix
-// if the list has it in a separate column, such as "AT" beside "U99990019". country is the supplier's country
-// code. Both may be empty.
-func canonicalVAT(v, prefix, country string) (string, bool) {
-	v = value.Compact(v)
-	if prefix != "" && !strings.HasPrefix(v, prefix) {
-		v = prefix + v
-	}
-	return value.Canonical(doc.VATID, v, value.Hints{Country: country})
-}
-
-// parseCountry returns the country code in r. It flags an unknown country in the report.
-func (t *rowImporter) parseCountry(r row) string {
-	cell := t.fieldValue(r, Country)
-	code, ok := site.CanonicalCountry(cell)
-	if cell != "" && !ok {
-		t.flagValue(r, cell, BadCountry)
-	}
-	return code
-}
-
-// grouped matches a number with the thousands separators that a spreadsheet adds: 70,001 for 70001.
-var grouped = regexp.MustCompile(`^\d{1,3}([ ,]\d{3})+$`)
-
-// restoreSupplierNumber undoes a spreadsheet's number formatting of a supplier number. It returns false if digits
-// were lost.
-func restoreSupplierNumber(s string) (string, bool) {
-	switch {
-	case grouped.MatchString(s):
-		return strings.NewReplacer(" ", "", ",", "").Replace(s), true
-	case len(s) > 2 && (strings.HasSuffix(s, ".0") || strings.HasSuffix(s, ",0")) && value.DigitsOnly(s[:len(s)-2]):
-		return s[:len(s)-2], true
-	case !truncatedNumber.MatchString(s):
-		return s, true
-	}
-	digits, power, ok := strings.Cut(strings.Replace(s, ",", ".", 1), "E")
-	_, decimals, _ := strings.Cut(digits, ".")
-	n, err := strconv.Atoi(strings.TrimPrefix(power, "+"))
-	if !ok || err != nil || len(decimals) < n { // 4.99E+11
-		return "", false
-	}
-	return strings.Replace(digits, ".", "", 1)[:n+1], true
-}
-
-// truncatedNumber matches a long number whose last digits a spreadsheet has lost.
-var truncatedNumber = regexp.MustCompile(`^\d([.,]\d+)?E\+?\d+$|^#+$`)
-
-// slashedAccount matches a domestic account number whose bank code follows a slash.
-var slashedAccount = regexp.MustCompile(`^[\d -]+/ ?\d{4}$`)
-
-// parseAccounts returns the bank accounts in r and flags invalid ones. If the row has a current IBAN, accounts in
-// older formats are dropped.
-func (t *rowImporter) parseAccounts(r row) []site.Account {
-	var out []site.Account
-	hasIBAN := false
-	for _, k := range slices.Concat(t.at[Account], t.at[Former]) {
-		if k >= len(r.cells) || r.cells[k] == "" {
-			continue
-		}
-		a := site.Account{From: site.FromList, Trusted: true}
-		a.Former, a.ValidUntil = t.expiry(r, k)
-		parts := []string{r.cells[k]}
-		if !slashedAccount.MatchString(r.cells[k]) {
-			parts = strings.FieldsFunc(r.cells[k], func(r rune) bool { return strings.ContainsRune(",;|/", r) })
-		}
-		for _, v := range parts {
-			switch a.Number = value.Compact(v); {
-			case value.IsValidIBAN(a.Number):
-				out, hasIBAN = append(out, a), hasIBAN || !a.Former
-			case truncatedNumber.MatchString(strings.TrimSpace(v)):
-				t.flagValue(r, v, Cut)
-			case site.LooksLikeIBAN(a.Number):
-				t.flagValue(r, v, BadAccount)
-			case len(a.Number) > site.MaxText:
-				t.flagValue(r, abbreviate(v), TooLong)
-			case isLongNumber(v):
-				if !slashedAccount.MatchString(v) {
-					a.Number = t.bankCode(r, k) + a.Number
-				}
-				out = append(out, a)
-			}
-		}
-	}
-	if hasIBAN {
-		out = slices.DeleteFunc(out, func(a site.Account) bool { return !value.IsValidIBAN(a.Number) })
-	}
-	return out
-}
-
-// addAccounts adds bank accounts to the imported supplier at the given index, skipping duplicates. It also
-// remembers that supplier, so that a following row with only an account is added to the same supplier.
-func (t *rowImporter) addAccounts(index int, accounts []site.Account) {
-	s := &t.Suppliers[index]
-	if t.merged[index] == nil {
-		t.merged[index] = map[site.Account]bool{}
-		for _, a := range s.Accounts {
-			t.merged[index][a] = true
-		}
-	}
-	for _, a := range accounts {
-		if !t.merged[index][a] {
-			s.Accounts, t.merged[index][a] = append(s.Accounts, a), true
-		}
-	}
-	t.last = index
-}
-
 // isCustomer reports whether the row r of an imported list describes a customer that is not also a supplier.
 // number is the row's supplier number, as printed.
 func (c columns) isCustomer(r row, number string) bool {
@@ -391,37 +237,4 @@ func (c columns) isCustomer(r row, number string) bool {
 		return !strings.Contains(c.ledger, number[:1])
 	}
 	return number == "" && len(c.at[Number]) > 0 && c.fieldValue(r, Customer) != ""
-}
-
-// postcodes returns the postcode patterns by country code.
-var postcodes = sync.OnceValue(func() map[string]*regexp.Regexp {
-	out := map[string]*regexp.Regexp{}
-	for _, e := range locale.All() {
-		if e.Place.Postcode != "" {
-			out[e.Code] = regexp.MustCompile(`^(?:` + e.Place.Postcode + `)$`)
-		}
-	}
-	return out
-})
-
-// restorePostcode returns the postcode s with the leading zero that a spreadsheet removed, if the country's format
-// requires it.
-func restorePostcode(s, country string) string {
-	if form := postcodes()[country]; form != nil && s != "" && !form.MatchString(s) && form.MatchString("0"+s) {
-		return "0" + s
-	}
-	return s
-}
-
-var termForm = regexp.MustCompile(`(\d{1,3})\s*(%|\pL*)`)
-
-// parsePaymentDays returns the days to pay in terms such as "30 days net", or 0 if terms states none.
-func parsePaymentDays(terms string) int {
-	best := 0
-	for _, m := range termForm.FindAllStringSubmatch(terms, -1) {
-		if n, _ := strconv.Atoi(m[1]); n <= 365 && m[2] != "%" && (m[2] == "" || containsWord(loadVocabulary().Days, m[2])) {
-			best = max(best, n)
-		}
-	}
-	return best
 }

@@ -1,0 +1,142 @@
+package suppliers
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/review/ledger"
+)
+
+// ResolveAccount records a reviewer's decision about an unknown or expired bank account on a document: confirm it
+// for the supplier, accept it for this document only, or reject the document as fraud. Errors: NotFound, Conflict,
+// Invalid, Forbidden, Unavailable.
+func (b *Service) ResolveAccount(ctx context.Context, id doc.ID, reply doc.AccountResolution, by string) (doc.Record, error) {
+	r, replayed, err := ledger.LoadForUpdate(ctx, b.cfg.Records, id, reply.Revision, reply.Once)
+	if err != nil || replayed {
+		return r, err
+	}
+	q := b.Account(r)
+	if q == nil {
+		return r, doc.Errorf(doc.Conflict, "the bank account on document %s needs no confirmation", id)
+	}
+	if reply.Asked = strings.TrimSpace(reply.Asked); len(reply.Asked) > 200 {
+		return r, doc.Errorf(doc.Invalid, "the name of the contact is longer than 200 bytes")
+	}
+	next, err := r.Next(doc.StateReview, by, now())
+	if err != nil {
+		return r, err
+	}
+	next.Once = reply.Once
+	next.Paid = &doc.AccountDecisionRecord{Account: q.Account, Answer: reply.Answer, Asked: reply.Asked, By: by, At: now(), Missing: q.Missing}
+	switch reply.Answer {
+	case doc.AccountRight:
+		if reply.Asked == "" {
+			return r, doc.Errorf(doc.Invalid, "specify who at %s confirmed the account", q.Supplier)
+		}
+		if !sight.FromContext(ctx).CoversType(doc.TypeBooked) {
+			return r, doc.Errorf(doc.Forbidden, "confirming an account changes the supplier, which needs access to all invoices: accept the account for this invoice only, or ask a colleague")
+		}
+		if q.Unexplained || q.Missing {
+			break // the finished invoice is the supplier's new precedent
+		}
+		if err := b.confirmAccount(ctx, observe(r), q.Account); err != nil {
+			return r, err
+		}
+		if next, err = b.appendAnswer(ctx, next); err != nil { // a refused answer changes nothing
+			if undoErr := b.setAccountConfirmed(context.WithoutCancel(ctx), r.Result.Facts(), q.Account, false); undoErr != nil {
+				b.log.Warn("cannot revoke account confirmation; check the supplier", "id", id, "error", undoErr)
+			}
+		}
+		return next, err
+	case doc.AccountOnce:
+	case doc.AccountFraud:
+		next.State, next.Assigned = doc.StateFailed, nil
+		next.Reason = fraudRejection(next)
+	default:
+		return r, doc.Errorf(doc.Invalid, "answer %q: use right, once or fraud", reply.Answer)
+	}
+	return b.appendAnswer(ctx, next)
+}
+
+// fraudRejection returns the rejection reason for a document whose bank account a reviewer marked as fraudulent,
+// or nil if no account now on the document is marked so.
+func fraudRejection(r doc.Record) *doc.Error {
+	if r.Paid == nil || r.Paid.Answer != doc.AccountFraud || !concerns(r.Paid, r.Result, observe(r)) {
+		return nil
+	}
+	if r.Paid.Missing {
+		return doc.Rejection{Code: doc.RejectedFraud}.Reason("the payment details are not the supplier's: do not pay the invoice")
+	}
+	return doc.Rejection{Code: doc.RejectedFraud}.Reason(fmt.Sprintf("the account %s is not the supplier's: do not pay it", r.Paid.Account))
+}
+
+// setAccountConfirmed records that a reviewer confirmed a supplier's bank account. If trusted is false, it
+// withdraws the confirmation instead. facts holds the document values that identify the supplier.
+func (b *Service) setAccountConfirmed(ctx context.Context, facts doc.Facts, account string, trusted bool) error {
+	o := observation{number: facts.Supplier, name: clip(facts.Vendor), vat: clip(facts.TaxID)}
+	if trusted {
+		return b.confirmAccount(ctx, o, account)
+	}
+	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
+		found := []*entry{k.numbered(o.number)}
+		for _, key := range keysOf(site.Identity{Name: o.name, VAT: []string{o.vat}, Numbers: []string{o.vat}}) {
+			found = append(found, k.withKey(key)...)
+		}
+		for _, x := range found {
+			if x == nil {
+				continue
+			}
+			s := clone(x.Supplier)
+			switch at := accountIndex(s.Accounts, account); {
+			case at < 0:
+			case s.Accounts[at].Confirmed && (s.Accounts[at].Former || s.Accounts[at].ValidUntil != ""):
+				s.Accounts[at].Confirmed = false // expired again
+				e.Changed[x.id] = s
+			case s.Accounts[at].From == site.FromPerson:
+				s.Accounts = slices.Delete(s.Accounts, at, at+1)
+				e.Changed[x.id] = s
+			}
+		}
+		return nil
+	})
+}
+
+// confirmAccount stores a bank account as trusted for a document's supplier. o holds the supplier details
+// extracted from the document. A supplier that was known only from invoices becomes a registered supplier.
+func (b *Service) confirmAccount(ctx context.Context, o observation, account string) error {
+	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
+		b.read(k, func(d *directory) {
+			p := d.profileOf(o)
+			id := d.owner(p)
+			if id == "" {
+				return // the document names no supplier: the answer holds for this document alone
+			}
+			s := site.Supplier{Identity: p.supplier.Identity}
+			if x := d.registered(id); x != nil {
+				s = clone(x.Supplier)
+			} else if x := d.combine(id, d.profilesOf(id)); x != nil {
+				s.Identity, s.Also = x.Identity, nil
+			}
+			s.Name = cmp.Or(s.Name, first(s.VAT))
+			if d.numbered(o.number) == nil { // so that an undo finds the supplier by the document's name
+				merge(&s, site.Supplier{Identity: site.Identity{Name: p.supplier.Name, VAT: p.supplier.VAT}})
+			}
+			switch at := accountIndex(s.Accounts, account); {
+			case at < 0:
+				s.Accounts = append(s.Accounts, site.Account{Number: account, From: site.FromPerson, Trusted: true, Confirmed: true})
+			case !s.Accounts[at].Trusted:
+				s.Accounts[at].From, s.Accounts[at].Trusted, s.Accounts[at].Confirmed = site.FromPerson, true, true
+			case s.Accounts[at].ExpiredOn(site.Today()):
+				s.Accounts[at].Confirmed = true
+			}
+			e.Changed[id] = s
+		})
+		return nil
+	})
+}
