@@ -10,8 +10,10 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/sight"
 )
 
 const otherBuyer = "Tischlerei Beispiel GmbH"
@@ -67,7 +69,16 @@ func TestRememberedBuyer(t *testing.T) {
 	fifth := upload("T-105", 500, true)
 	acknowledge(fifth, "")
 	s.must(anna, "POST", "/api/v1/documents/"+string(fifth.ID)+"/reopen", `{}`)
-	upload("T-106", 600, true)
+	sixth := upload("T-106", 600, true)
+
+	key, err := s.admin.NewKey(t.Context(), client.KeyRequest{Name: "branch", Role: "reviewer", Sees: sight.Scope{Sources: []string{sixth.Sender}}})
+	s.check(err)
+	branch := newActor("branch", "reviewer", "")
+	branch.key = key.Secret
+	s.must(branch, "POST", "/api/v1/documents/"+string(sixth.ID)+"/review", `{"approve":true,"acknowledge":["other_company"]}`)
+	if r := s.processed(sixth.ID); r.State != doc.StateDone || r.Safeguards.Acknowledged[0].Remember {
+		t.Errorf("after an answer with access to one source, the invoice is %s with %+v", r.State, r.Safeguards)
+	}
 }
 
 func TestRememberedBuyerInTheBrowser(t *testing.T) {

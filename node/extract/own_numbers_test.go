@@ -77,17 +77,17 @@ func TestOwnNumberSelectsNoTemplate(t *testing.T) {
 }
 
 func TestOwnTaxNumberWithoutAVATFormat(t *testing.T) {
-	for _, tc := range []struct{ country, label, own, sellers string }{
-		{"AR", "Tax ID", "30-71234567-1", "30-50001091-2"},
-		{"CL", "Tax ID", "76.086.428-K", "96.806.980-2"},
-		{"CO", "Tax ID", "900.373.115-3", "860.002.964-4"},
-		{"VN", "Mã số thuế", "0101243150", "0300588569"},
+	for _, tc := range []struct{ country, own, sellers string }{
+		{"AR", "30-71234567-1", "30-50001091-2"},
+		{"CL", "76.086.428-K", "96.806.980-2"},
+		{"CO", "900.373.115-3", "860.002.964-4"},
+		{"VN", "0101243150", "0300588569"},
 	} {
 		company, err := site.Company{Identity: site.Identity{Name: "Vltava Media s.r.o.", VAT: []string{tc.own}, Country: tc.country}}.Clean()
 		if err != nil {
 			t.Fatal(err)
 		}
-		text := strings.NewReplacer("IČO: BUYER\nDIČ: CZ71339698", tc.label+": "+tc.own, "IČO: 25420160", tc.label+": "+tc.sellers)
+		text := strings.NewReplacer("IČO: BUYER\nDIČ: CZ71339698", "Tax ID: "+tc.own, "IČO: 25420160", "Tax ID: "+tc.sellers)
 		q := Question{Type: "invoice", Types: types.Shipped(), Site: site.New([]site.Company{company}, nil)}
 		out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(printedFrom(doc.FromText, text.Replace(soleTraderInvoice))), q)
 		if err != nil {

@@ -177,10 +177,13 @@ func TestEnteringTheCompanyRequeuesFalseDuplicates(t *testing.T) {
 	}
 }
 
+// documentList can be embedded, unlike ledger.List, which has a method of its own name.
+type documentList = ledger.List
+
 func TestNoSupplierIsSplitBeforeTheHistoryIsLoaded(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, vltava)
-	f.cfg.List, f.history.followed = struct{ ledger.List }{}, map[doc.ID]bool{} // the scan at start is still running
+	f.cfg.List, f.history.followed = struct{ documentList }{}, map[doc.ID]bool{} // the scan at start is still running
 	f.check(f.updateEdits(t.Context(), func(_ *supplierSnapshot, e *supplierEdits) error {
 		s := site.Supplier{Identity: site.Identity{Name: "Eva Malá", Also: []string{"Kavárna Lípa"}, Numbers: []string{buyerNumber}}}
 		e.Changed[idOf(s)] = s
