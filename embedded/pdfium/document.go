@@ -30,6 +30,9 @@ type Document struct {
 	form   bool
 	closed bool
 
+	indexed bool         // see indexStreams
+	streams *streamIndex // may be nil
+
 	// The instance and what lives in it. Changed by the holder of mu, or by the
 	// engine while the document is idle and under the engine's lock.
 	in      *instance
@@ -40,6 +43,7 @@ type Document struct {
 	formEnv uint32
 	canPark bool         // page may stay loaded while other pages are used
 	parked  []parkedPage // oldest first
+	objects *objectList  // of page; nil until listObjects is called
 }
 
 // Open opens a PDF. It gives ErrPassword, ErrFormat, ErrMemory, ErrTimeout or
@@ -98,7 +102,7 @@ func (d *Document) drop() {
 		d.e.retire(d.in)
 	}
 	d.in, d.doc, d.data, d.page, d.index, d.formEnv = nil, 0, 0, 0, -1, 0
-	d.canPark, d.parked = false, nil
+	d.canPark, d.parked, d.objects = false, nil, nil
 }
 
 // do runs fn with an instance in which the document is open, and drops the
@@ -197,6 +201,7 @@ func (d *Document) open(ctx context.Context, in *instance, i int) error {
 	if d.index == i {
 		return nil
 	}
+	d.objects = nil
 	if found, err := d.switchToParked(ctx, in, i); found || err != nil {
 		return err
 	}
@@ -224,6 +229,6 @@ func (d *Document) closePage(ctx context.Context, in *instance) error {
 		}
 	}
 	_, err := in.long(ctx, "FPDF_ClosePage", uint64(d.page))
-	d.page, d.index = 0, -1
+	d.page, d.index, d.objects = 0, -1, nil
 	return err
 }

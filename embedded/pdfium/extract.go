@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"time"
 
+	"github.com/klippa-app/go-pdfium/references"
 	"github.com/klippa-app/go-pdfium/requests"
 )
 
@@ -32,19 +33,27 @@ func (d *Document) Extract(ctx context.Context, pages []int, limit int) ([]byte,
 	return settle(out.Bytes()), nil
 }
 
-// copyPages goes through go-pdfium's own functions, which know how PDFium hands
-// out what it writes; for that the file is opened a second time.
-func (d *Document) copyPages(in *instance, pages []int, out *bounded) (err error) {
+// openAgain opens the file a second time, for go-pdfium's own functions, which can receive what PDFium writes.
+func (d *Document) openAgain(in *instance) (references.FPDF_DOCUMENT, error) {
 	open := &requests.OpenDocument{FileReader: &source{sectionOf(d.src)}, FileReaderSize: d.src.Size}
 	if d.src.Password != "" {
 		open.Password = &d.src.Password
 	}
-	from, err := in.owner.OpenDocument(open)
+	opened, err := in.owner.OpenDocument(open)
+	if err != nil {
+		return "", err
+	}
+	return opened.Document, nil
+}
+
+// copyPages writes a PDF of the given pages to out.
+func (d *Document) copyPages(in *instance, pages []int, out *bounded) (err error) {
+	from, err := d.openAgain(in)
 	if err != nil {
 		return err
 	}
 	defer func() {
-		_, again := in.owner.FPDF_CloseDocument(&requests.FPDF_CloseDocument{Document: from.Document})
+		_, again := in.owner.FPDF_CloseDocument(&requests.FPDF_CloseDocument{Document: from})
 		err = errors.Join(err, again)
 	}()
 	to, err := in.owner.FPDF_CreateNewDocument(&requests.FPDF_CreateNewDocument{})
@@ -55,7 +64,7 @@ func (d *Document) copyPages(in *instance, pages []int, out *bounded) (err error
 		_, again := in.owner.FPDF_CloseDocument(&requests.FPDF_CloseDocument{Document: to.Document})
 		err = errors.Join(err, again)
 	}()
-	if _, err := in.owner.FPDF_ImportPagesByIndex(&requests.FPDF_ImportPagesByIndex{Source: from.Document, Destination: to.Document, PageIndices: pages}); err != nil {
+	if _, err := in.owner.FPDF_ImportPagesByIndex(&requests.FPDF_ImportPagesByIndex{Source: from, Destination: to.Document, PageIndices: pages}); err != nil {
 		return err
 	}
 	_, err = in.owner.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: to.Document, FileWriter: out})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"image"
 	"math"
 )
@@ -29,41 +30,41 @@ type View struct {
 	// ShiftX and ShiftY move the page's content by a fraction of a pixel. A shifted view shows the stored appearance
 	// of form fields only.
 	ShiftX, ShiftY float64
+	// Tiles, if not nil, saves decoding the large images that an earlier file showed in the same place. It applies only
+	// to a greyscale view of all objects of a whole page.
+	Tiles TileCache
 }
 
 func (v View) isShifted() bool { return v.ShiftX != 0 || v.ShiftY != 0 }
 
-// withLayer calls render while the objects of the current page that are not part of layer are inactive.
-func (d *Document) withLayer(in *instance, layer Layer, render func() error) error {
-	if layer == AllObjects {
-		return render()
+func (v View) usesTiles() bool {
+	return v.Tiles != nil && v.Gray && v.Layer == AllObjects && !v.isShifted() && v.Region == image.Rect(0, 0, v.Width, v.Height)
+}
+
+func (v View) validate() error {
+	if v.Width < 1 || v.Height < 1 || v.Width > math.MaxInt32/4/v.Height || v.Region.Empty() || !v.Region.In(image.Rect(0, 0, v.Width, v.Height)) {
+		return fmt.Errorf("unsupported size of %d x %d pixels", v.Width, v.Height)
 	}
-	var hidden []uint64
-	s := &survey{d: d, in: in, visit: func(obj, kind uint64, _ matrix) error {
-		if (kind == objText) != (layer == Text) {
-			hidden = append(hidden, obj)
-		}
-		return nil
-	}}
-	if err := s.page(); err != nil {
-		return err
+	return nil
+}
+
+// contains reports whether objects of the given kind are part of the layer.
+func (l Layer) contains(kind uint64) bool { return l == AllObjects || (kind == objText) == (l == Text) }
+
+// paintLayer renders a view of the current page while the objects that are not part of its layer are hidden.
+func (d *Document) paintLayer(ctx context.Context, in *instance, v View) (img image.Image, err error) {
+	if v.Layer == AllObjects {
+		return d.paint(ctx, in, v)
 	}
-	setActive := func(active uint64) error {
-		for _, obj := range hidden {
-			if _, err := in.quick("FPDFPageObj_SetIsActive", obj, active); err != nil {
-				return err
-			}
-		}
-		return nil
+	l, err := d.listObjects(in)
+	if err != nil {
+		return nil, err
 	}
-	if err := setActive(0); err != nil {
-		return err
+	if err := l.show(func(i int) bool { return v.Layer.contains(l.objects[i].kind) }); err != nil {
+		return nil, err
 	}
-	err := render()
-	if in.dead {
-		return err
-	}
-	return errors.Join(err, setActive(1))
+	img, err = d.paint(ctx, in, v)
+	return img, errors.Join(err, l.showAll())
 }
 
 // renderShifted paints a shifted view of the current page on bitmap.

@@ -34,8 +34,9 @@ func (r Rect) Union(o Rect) Rect {
 type Picture struct {
 	Box           Rect
 	Width, Height int  // native pixels, turned as the page shows them
-	Bits          int  // per pixel as stored: 1 for fax, 8 for grey, 24 for colour; 0 when unknown
+	Bits          int  // per pixel as stored: 1 for fax, 8 for grey, 24 for colour; 0 unless it is the only object of its page
 	OnTop         bool // painted after all text of the page, as a stamp is
+	handle        uint64
 	order         int  // in painting order, among all objects
 	clear         bool // lets what is below shine through
 }
@@ -154,6 +155,11 @@ func (d *Document) Page(ctx context.Context, i int) (*Page, error) {
 		for i := range p.Pictures {
 			p.Pictures[i].OnTop = p.Pictures[i].order > s.lastText
 		}
+		if p.Objects == 1 && len(p.Pictures) == 1 {
+			if p.Pictures[0].Bits, err = d.bitsPerPixel(ctx, in, p.Pictures[0].handle); err != nil {
+				return err
+			}
+		}
 		if p.Annotations, err = d.annotations(ctx, in, g); err != nil {
 			return err
 		}
@@ -167,6 +173,16 @@ func (d *Document) Page(ctx context.Context, i int) (*Page, error) {
 	return p, nil
 }
 
+// bitsPerPixel returns the depth of an image on the current page, or 0 if it is unknown. PDFium starts to decode the
+// image for that.
+func (d *Document) bitsPerPixel(ctx context.Context, in *instance, obj uint64) (int, error) {
+	ok, err := in.long(ctx, "FPDFImageObj_GetImageMetadata", obj, uint64(d.page), in.out(0, 4))
+	if err != nil || ok == 0 {
+		return 0, err
+	}
+	return int(in.uint32At(4)), nil
+}
+
 // Limits of the walk over a page's objects. Of a group with more objects the
 // first and the last half of the limit are looked at, since pictures that
 // matter lie under or over everything else.
@@ -178,6 +194,7 @@ const (
 // Kinds of page objects, as PDFium numbers them.
 const (
 	objText  = 1
+	objPath  = 2
 	objImage = 3
 	objForm  = 5
 )
@@ -191,6 +208,8 @@ type survey struct {
 	pictures []Picture
 	seen     int
 	visit    func(obj, kind uint64, m matrix) error // called for each object that is not a group
+	groups   []uint64                               // that contain the visited object
+	skipped  bool                                   // a limit left objects out
 
 	lastText  int  // position of the last text object in painting order
 	truncated bool // the text layer has more than maxChars characters
@@ -222,6 +241,7 @@ func (s *survey) page() error {
 
 func (s *survey) walk(get string, parent uint32, n int, m matrix, depth int) error {
 	skipped := max(0, n-maxObjects)
+	defer func() { s.skipped = s.skipped || skipped > 0 || s.seen >= 2*maxObjects }()
 	for k := 0; k < n-skipped && s.seen < 2*maxObjects; k++ {
 		i := k
 		if k >= maxObjects/2 {
@@ -243,6 +263,8 @@ func (s *survey) walk(get string, parent uint32, n int, m matrix, depth int) err
 			err = s.visit(obj, kind, m)
 		} else if depth < maxDepth {
 			err = s.group(obj, m, depth)
+		} else {
+			s.skipped = true
 		}
 		if err != nil {
 			return err
@@ -271,6 +293,8 @@ func (s *survey) group(obj uint64, m matrix, depth int) error {
 	if err != nil {
 		return err
 	}
+	s.groups = append(s.groups, obj)
+	defer func() { s.groups = s.groups[:len(s.groups)-1] }()
 	return s.walk("FPDFFormObj_GetObject", uint32(obj), int(int32(n)), own.then(m), depth+1)
 }
 
@@ -292,17 +316,12 @@ func (s *survey) picture(obj uint64, m matrix) error {
 	if _, err = s.in.quick("FPDFImageObj_GetImagePixelSize", obj, s.in.out(0, 4), s.in.out(1, 4)); err != nil {
 		return err
 	}
-	p := Picture{Width: int(s.in.uint32At(0)), Height: int(s.in.uint32At(1)), order: s.seen}
+	p := Picture{Width: int(s.in.uint32At(0)), Height: int(s.in.uint32At(1)), handle: obj, order: s.seen}
 	see, err := s.in.quick("FPDFPageObj_HasTransparency", obj)
 	if err != nil {
 		return err
 	}
 	p.clear = see != 0
-	if ok, err := s.in.quick("FPDFImageObj_GetImageMetadata", obj, uint64(s.d.page), s.in.out(0, 4)); err != nil {
-		return err
-	} else if ok != 0 {
-		p.Bits = int(s.in.uint32At(4))
-	}
 	all := own.then(m)
 	for _, c := range [][2]float64{{0, 0}, {1, 0}, {0, 1}, {1, 1}} {
 		x, y := s.g.point(all.apply(c[0], c[1]))

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"image"
-	"math"
 
 	"github.com/tetratelabs/wazero/api"
 )
@@ -33,36 +32,65 @@ func (d *Document) RenderRegion(ctx context.Context, i, width, height int, regio
 }
 
 // RenderView renders a view of page i (0 for the first). The image has the bounds v.Region.
-func (d *Document) RenderView(ctx context.Context, i int, v View) (image.Image, error) {
-	if v.Width < 1 || v.Height < 1 || v.Width > math.MaxInt32/4/v.Height || v.Region.Empty() || !v.Region.In(image.Rect(0, 0, v.Width, v.Height)) {
-		return nil, fmt.Errorf("render page %d: unsupported size of %d x %d pixels", i+1, v.Width, v.Height)
+func (d *Document) RenderView(ctx context.Context, i int, v View) (img image.Image, err error) {
+	if err = v.validate(); err == nil && v.usesTiles() {
+		err = d.indexStreams(ctx)
 	}
-	var img image.Image
-	err := d.do(ctx, func(in *instance) error {
-		if err := d.open(ctx, in, i); err != nil {
-			return err
-		}
-		return d.withLayer(in, v.Layer, func() (err error) {
-			img, err = d.paint(ctx, in, v)
+	if err == nil {
+		err = d.do(ctx, func(in *instance) (err error) {
+			if err = d.open(ctx, in, i); err == nil {
+				img, err = d.paintLayer(ctx, in, v)
+			}
 			return err
 		})
-	})
+	}
 	if err != nil {
 		return nil, fmt.Errorf("render page %d: %w", i+1, err)
 	}
 	return img, nil
 }
 
+// paint renders a view of the current page with its annotations and form fields.
 func (d *Document) paint(ctx context.Context, in *instance, v View) (image.Image, error) {
-	format, flags, background := uint64(bitmapBGRx), uint64(drawAnnots|reverseBytes), uint64(white)
+	format, flags := uint64(bitmapBGRx), uint64(drawAnnots|reverseBytes)
 	if v.Layer == Text {
-		format, flags, background = bitmapBGRA, 0, 0
+		format, flags = bitmapBGRA, 0
 	} else if v.Gray {
 		format, flags = bitmapGray, drawAnnots
 	}
-	arg := func(n int) uint64 { return api.EncodeI32(int32(n)) }
-	w, h := arg(v.Region.Dx()), arg(v.Region.Dy())
-	left, top := arg(-v.Region.Min.X), arg(-v.Region.Min.Y)
+	paintPage := d.paintObjects
+	if v.usesTiles() && d.streams != nil {
+		paintPage = d.paintWithTiles
+	}
+	return paintBitmap(ctx, in, v, format, func(bitmap uint64) error {
+		if err := paintPage(ctx, in, bitmap, v, flags); err != nil || !d.form || v.Layer == Text || v.isShifted() {
+			return err
+		}
+		if err := d.forms(ctx, in); err != nil {
+			return err
+		}
+		_, err := in.long(ctx, "FPDF_FFLDraw", uint64(d.formEnv), bitmap, uint64(d.page),
+			intArg(-v.Region.Min.X), intArg(-v.Region.Min.Y), intArg(v.Width), intArg(v.Height), 0, flags)
+		return err
+	})
+}
+
+// paintObjects paints the objects of the current page that are not hidden on bitmap.
+func (d *Document) paintObjects(ctx context.Context, in *instance, bitmap uint64, v View, flags uint64) error {
+	if v.isShifted() {
+		return d.renderShifted(ctx, in, bitmap, v, flags)
+	}
+	_, err := in.long(ctx, "FPDF_RenderPageBitmap", bitmap, uint64(d.page),
+		intArg(-v.Region.Min.X), intArg(-v.Region.Min.Y), intArg(v.Width), intArg(v.Height), 0, flags)
+	return err
+}
+
+// paintBitmap calls paint with an empty bitmap of the size of v.Region, and returns the result.
+func paintBitmap(ctx context.Context, in *instance, v View, format uint64, paint func(bitmap uint64) error) (image.Image, error) {
+	w, h, background := intArg(v.Region.Dx()), intArg(v.Region.Dy()), uint64(white)
+	if format == bitmapBGRA {
+		background = 0
+	}
 	bitmap, err := in.long(ctx, "FPDFBitmap_CreateEx", w, h, format, 0, 0)
 	if err != nil {
 		return nil, err
@@ -73,22 +101,8 @@ func (d *Document) paint(ctx context.Context, in *instance, v View) (image.Image
 	if _, err = in.long(ctx, "FPDFBitmap_FillRect", bitmap, 0, 0, w, h, background); err != nil {
 		return nil, err
 	}
-	if v.isShifted() {
-		err = d.renderShifted(ctx, in, bitmap, v, flags)
-	} else {
-		_, err = in.long(ctx, "FPDF_RenderPageBitmap", bitmap, uint64(d.page), left, top, arg(v.Width), arg(v.Height), 0, flags)
-	}
-	if err != nil {
+	if err := paint(bitmap); err != nil {
 		return nil, err
-	}
-	if d.form && v.Layer != Text && !v.isShifted() {
-		if err := d.forms(ctx, in); err != nil {
-			return nil, err
-		}
-		_, err = in.long(ctx, "FPDF_FFLDraw", uint64(d.formEnv), bitmap, uint64(d.page), left, top, arg(v.Width), arg(v.Height), 0, flags)
-		if err != nil {
-			return nil, err
-		}
 	}
 	img, err := copyOut(in, bitmap, v.Region, format)
 	if err != nil {
@@ -98,26 +112,37 @@ func (d *Document) paint(ctx context.Context, in *instance, v View) (image.Image
 	return img, err
 }
 
+func intArg(n int) uint64 { return api.EncodeI32(int32(n)) }
+
+// bitmapRows returns the first rows of a bitmap in the instance's memory. They are valid until the next call of PDFium.
+func (in *instance) bitmapRows(bitmap uint64, rows int) (pixels []byte, stride int, err error) {
+	size, err := in.quick("FPDFBitmap_GetStride", bitmap)
+	if err != nil {
+		return nil, 0, err
+	}
+	buf, err := in.quick("FPDFBitmap_GetBuffer", bitmap)
+	if err != nil {
+		return nil, 0, err
+	}
+	pixels, ok := in.mem.Read(uint32(buf), uint32(size)*uint32(rows))
+	if !ok {
+		return nil, 0, ErrTrapped
+	}
+	return pixels, int(uint32(size)), nil
+}
+
 // copyOut makes a Go image of a bitmap: the instance's memory must not be seen
 // from outside.
 func copyOut(in *instance, bitmap uint64, bounds image.Rectangle, format uint64) (image.Image, error) {
 	height := bounds.Dy()
-	stride, err := in.quick("FPDFBitmap_GetStride", bitmap)
+	view, stride, err := in.bitmapRows(bitmap, height)
 	if err != nil {
 		return nil, err
-	}
-	buf, err := in.quick("FPDFBitmap_GetBuffer", bitmap)
-	if err != nil {
-		return nil, err
-	}
-	view, ok := in.mem.Read(uint32(buf), uint32(stride)*uint32(height))
-	if !ok {
-		return nil, ErrTrapped
 	}
 	if format == bitmapBGRA {
 		img := image.NewAlpha(bounds)
 		for y := range height {
-			row, from := img.Pix[y*img.Stride:(y+1)*img.Stride], view[y*int(stride):]
+			row, from := img.Pix[y*img.Stride:(y+1)*img.Stride], view[y*stride:]
 			for x := range row {
 				row[x] = from[4*x+3]
 			}
@@ -127,14 +152,14 @@ func copyOut(in *instance, bitmap uint64, bounds image.Rectangle, format uint64)
 	if format == bitmapGray {
 		img := image.NewGray(bounds)
 		for y := range height {
-			copy(img.Pix[y*img.Stride:(y+1)*img.Stride], view[y*int(stride):])
+			copy(img.Pix[y*img.Stride:(y+1)*img.Stride], view[y*stride:])
 		}
 		return img, nil
 	}
 	img := image.NewRGBA(bounds)
 	for y := range height {
 		row := img.Pix[y*img.Stride : (y+1)*img.Stride]
-		copy(row, view[y*int(stride):])
+		copy(row, view[y*stride:])
 		for x := 3; x < len(row); x += 4 {
 			row[x] = 0xff
 		}

@@ -169,7 +169,7 @@ func (q Question) Asked() ([]doc.Type, error) {
 }
 
 func (r *Reader) open(ctx context.Context, in Input) (*decode.File, error) {
-	return decode.Open(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password}, r.cfg.Limits, r.cfg.PDF)
+	return decode.Open(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password, Images: in.Regions}, r.cfg.Limits, r.cfg.PDF)
 }
 
 func (in Input) step(stage string, page, pages int) {

@@ -12,9 +12,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/extract/ocr"
 	"github.com/recto-edge/recto/node/extract/ocr/grey"
-	"github.com/recto-edge/recto/node/extract/ocr/legible"
-	"github.com/recto-edge/recto/node/extract/ocr/ticks"
-	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/extract/structured/mrz"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -43,30 +40,14 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 			return out, err
 		}
 	}
-	img, words, rotation, err := r.readPageImage(ctx, in, src)
-	if err != nil {
-		return out, err
+	scanned, err := r.readPageImage(ctx, in, src)
+	if err == nil {
+		err = r.analyseScan(ctx, scanned, &out, sw)
 	}
-	if err := r.analyseScan(ctx, img, words, rotation, &out, sw); err != nil {
-		return out, err
+	if err == nil {
+		err = r.findScannedCodes(ctx, in, scanned, &out, sw)
 	}
-	defer sw.stage("symbols")()
-	img = grey.Of(img) // once, for bars and for codes
-	if in.batch {
-		addSymbols(&out, split.Patches(img), img)
-	}
-	found, err := r.readCodes(ctx, img)
-	addSymbols(&out, found, img)
-	warnOfCodeFailure(&out, err)
-	return out, nil
-}
-
-// addSymbols adds the symbols that were found on img, the image of a whole page, with their places on the upright page.
-func addSymbols(out *doc.Page, found []doc.Symbol, img image.Image) {
-	for _, s := range found {
-		s.Box = turn(s.Box, out.Turned, img.Bounds().Dx(), img.Bounds().Dy())
-		out.Symbols = append(out.Symbols, s)
-	}
+	return out, err
 }
 
 // warnOfCodeFailure adds a warning to out if err is not nil. The words are worth having without the codes.
@@ -128,28 +109,6 @@ func twoToned(img image.Image) bool {
 	return 10*dark > all && float64(between) <= most*float64(all)
 }
 
-// analyseScan sets the words of a page that was read from img, turns the page upright, and adds its check boxes, defects
-// and stamps.
-func (r *Reader) analyseScan(ctx context.Context, img image.Image, words []doc.Word, rotation int, out *doc.Page, sw *stopwatch) error {
-	defer sw.stage("ocr")()
-	out.Source, out.Words = doc.FromOCR, orEmpty(words)
-	if rotation%180 != 0 {
-		out.Width, out.Height = out.Height, out.Width
-	}
-	out.Rotation = (out.Rotation + rotation) % 360
-	out.Turned = rotation
-	out.Blank = out.Blank || len(words) == 0
-	upright := ocr.Upright(img, rotation)
-	if out.Ticks = nil; !out.Blank {
-		out.Ticks = ticks.DropLetters(ticks.Find(upright, ticks.WordHeight(words)), words, false)
-	}
-	out.AddWarnings(legible.Defects(upright, words)...)
-	if err := r.readStamps(ctx, scannedStamps(upright, words), out); err != nil {
-		return err
-	}
-	return r.lookCloser(ctx, upright, out)
-}
-
 // closer is how much larger a machine-readable zone is looked at again, and
 // smallZone the width in pixels above which that shows nothing new.
 const (
@@ -159,13 +118,21 @@ const (
 
 // lookCloser reads a machine-readable zone a second time, enlarged: its lines have
 // no words a reader could guess from, and each wrong character costs a field.
-func (r *Reader) lookCloser(ctx context.Context, upright image.Image, out *doc.Page) (err error) {
-	if band, ok := mrz.Band(*out); ok && band.W() <= smallZone {
-		if out.Zone, err = r.ocrRegion(ctx, upright, around(band, 0, 0).Add(upright.Bounds().Min), closer); err != nil {
-			return fmt.Errorf("recognise the machine-readable zone of page %d at higher resolution: %w", out.Number, err)
-		}
-		moveWords(out.Zone, image.Point{}.Sub(upright.Bounds().Min))
+func (r *Reader) lookCloser(ctx context.Context, page scannedPage, out *doc.Page, sw *stopwatch) error {
+	band, ok := mrz.Band(*out)
+	if !ok || band.W() > smallZone {
+		return nil
 	}
+	img, err := page.img.render()
+	if err != nil {
+		return err
+	}
+	defer sw.stage("ocr")()
+	upright := ocr.Upright(img, page.rotation)
+	if out.Zone, err = r.ocrRegion(ctx, upright, around(band, 0, 0).Add(upright.Bounds().Min), closer); err != nil {
+		return fmt.Errorf("recognise the machine-readable zone of page %d at higher resolution: %w", out.Number, err)
+	}
+	moveWords(out.Zone, image.Point{}.Sub(upright.Bounds().Min))
 	return nil
 }
 

@@ -8,36 +8,116 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/decode"
+	"github.com/recto-edge/recto/node/extract/ocr"
+	"github.com/recto-edge/recto/node/extract/ocr/grey"
+	"github.com/recto-edge/recto/node/extract/ocr/legible"
+	"github.com/recto-edge/recto/node/extract/ocr/ticks"
+	"github.com/recto-edge/recto/node/extract/rules/split"
 )
 
-// readPageImage runs OCR on a whole page. It returns the image that was read, its words, and the rotation that makes the
-// image upright.
+// scannedPage is the image of a whole page with the result of OCR.
+type scannedPage struct {
+	img      *lazyImage
+	shown    []doc.Word // on img
+	words    []doc.Word // shown, and those that are printed over img
+	rotation int        // that makes img upright
+}
+
+// readPageImage runs OCR on a whole page.
 //
 // A page of advertisements or terms repeats from month to month but for a few words in its text layer, such as the
 // invoice number. Such a page is read without those words, so that the result is found in the cache.
-func (r *Reader) readPageImage(ctx context.Context, in Input, src pageSource) (img image.Image, words []doc.Word, rotation int, err error) {
-	read := func(paint func(context.Context) (image.Image, error)) error {
-		if img, err = src.render(func() (image.Image, error) { return paint(ctx) }); err != nil || img == nil {
-			return err
-		}
-		defer src.sw.stage("ocr")()
-		if words, rotation, err = r.readImage(ctx, img); err != nil {
-			return fmt.Errorf("recognise page %d: %w", src.Number, err)
-		}
-		return nil
-	}
+func (r *Reader) readPageImage(ctx context.Context, in Input, src pageSource) (scannedPage, error) {
 	if len(src.Overprint) > 0 && !in.PictureOnly {
-		if err := read(src.Graphics); err != nil {
-			return nil, nil, 0, err
+		page, err := r.scan(ctx, src, func() (decode.LazyImage, error) { return src.Graphics(ctx) })
+		if err != nil {
+			return page, err
 		}
-		if img != nil && rotation == 0 {
-			if all, ok := addOverprint(words, src.Overprint); ok {
-				return img, all, 0, nil
+		if page.img != nil && page.rotation == 0 {
+			if all, ok := addOverprint(page.shown, src.Overprint); ok {
+				page.words = all
+				return page, nil
 			}
 		}
 	}
-	err = read(src.Image)
-	return img, words, rotation, err
+	return r.scan(ctx, src, func() (decode.LazyImage, error) { return src.LazyPage(), nil })
+}
+
+// scan runs OCR on the page image that prepare returns, if there is one.
+func (r *Reader) scan(ctx context.Context, src pageSource, prepare func() (decode.LazyImage, error)) (page scannedPage, err error) {
+	if page.img, err = r.identifyImage(ctx, src, prepare); page.img == nil {
+		return page, err
+	}
+	read, err := cachedByDigest(r.regions, "page", page.img, func(img image.Image) (read ocrResult, err error) {
+		defer src.sw.stage("ocr")()
+		if read.Words, read.Rotation, err = r.readImage(ctx, img); err != nil {
+			return read, fmt.Errorf("recognise page %d: %w", src.Number, err)
+		}
+		return read, nil
+	})
+	page.shown, page.words, page.rotation = read.Words, read.Words, read.Rotation
+	return page, err
+}
+
+// analyseScan sets the words of a scanned page, turns the page upright, and adds its check boxes, defects and stamps.
+func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Page, sw *stopwatch) error {
+	out.Source, out.Words = doc.FromOCR, orEmpty(page.words)
+	if page.rotation%180 != 0 {
+		out.Width, out.Height = out.Height, out.Width
+	}
+	out.Rotation = (out.Rotation + page.rotation) % 360
+	out.Turned = page.rotation
+	out.Blank = out.Blank || len(page.words) == 0
+	type findings struct {
+		Ticks    []doc.Tick
+		Defects  []doc.Warning
+		Overlays []string
+	}
+	// Of the words printed over the image, only their number and their effect on the usual heights matter.
+	tickHeight, stampHeight := ticks.WordHeight(page.words), medianHeight(page.words)
+	operation := fmt.Sprintln("findings", len(page.words), tickHeight, stampHeight, out.Blank)
+	found, err := cachedByDigest(r.regions, operation, page.img, func(img image.Image) (f findings, err error) {
+		defer sw.stage("ocr")()
+		upright, stamps := ocr.Upright(img, page.rotation), doc.Page{Number: out.Number}
+		if !out.Blank {
+			f.Ticks = ticks.Find(upright, tickHeight)
+		}
+		err = r.readStamps(ctx, scannedStamps(upright, page.shown, stampHeight), &stamps)
+		f.Defects, f.Overlays = legible.Defects(upright, page.words), stamps.Overlays
+		return f, err
+	})
+	if err != nil {
+		return err
+	}
+	out.Ticks, out.Overlays = ticks.DropLetters(found.Ticks, page.words, false), append(slices.Clip(out.Overlays), found.Overlays...)
+	out.AddWarnings(found.Defects...)
+	return r.lookCloser(ctx, page, out, sw)
+}
+
+// findScannedCodes adds the barcodes and patch codes of a scanned page to out.
+func (r *Reader) findScannedCodes(ctx context.Context, in Input, page scannedPage, out *doc.Page, sw *stopwatch) error {
+	var failure error // of the barcode reader
+	symbols, err := cachedByDigest(r.regions, fmt.Sprint("page codes ", in.batch), page.img, func(img image.Image) (all []doc.Symbol, _ error) {
+		defer sw.stage("symbols")()
+		img = grey.Of(img) // once, for bars and for codes
+		if in.batch {
+			all = split.Patches(img)
+		}
+		var codes []doc.Symbol
+		codes, failure = r.readCodes(ctx, img)
+		all = append(all, codes...)
+		for i := range all {
+			all[i].Box = turn(all[i].Box, page.rotation, img.Bounds().Dx(), img.Bounds().Dy())
+		}
+		return all, failure
+	})
+	if err != nil && failure == nil {
+		return err
+	}
+	out.Symbols = append(out.Symbols, symbols...)
+	warnOfCodeFailure(out, failure)
+	return nil
 }
 
 // addOverprint returns the words of a page's graphics together with those of its text layer. ok is false if legible words

@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/ocr/stamp"
+	"github.com/recto-edge/recto/node/extract/ocr/ticks"
 )
 
 // certainWord is the confidence from which a word needs no second reading as part of a stamp.
@@ -101,18 +102,21 @@ func isClearLevelWord(w doc.Word) bool {
 	return w.Confidence >= certainWord && letters >= minLetters && float64(w.Box.W()) >= minLetterWidth*float64(letters*w.Box.H())
 }
 
-// scannedStamps returns the regions of a scanned page that look like stamps and that OCR did not read as ordinary
-// text.
-func scannedStamps(upright image.Image, words []doc.Word) []stamp.Mark {
-	if len(words) == 0 {
-		return nil
-	}
+// medianHeight returns the median height of words, or 0 if there are none.
+func medianHeight(words []doc.Word) int {
 	heights := make([]int, len(words))
 	for i, w := range words {
 		heights[i] = w.Box.H()
 	}
-	slices.Sort(heights)
-	usual := heights[len(heights)/2]
+	return ticks.Median(heights)
+}
+
+// scannedStamps returns the regions of a scanned page that look like stamps and that OCR did not read as ordinary
+// text. usual is the median height of the page's words.
+func scannedStamps(upright image.Image, words []doc.Word, usual int) []stamp.Mark {
+	if usual == 0 {
+		return nil
+	}
 	var known []image.Rectangle
 	for _, w := range words {
 		if 2*w.Box.H() <= 3*usual || w.Confidence >= certainWord && w.Box.H() <= 3*usual {

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/image/draw"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 const (
@@ -111,13 +112,15 @@ func (r *Reader) ocrRegion(ctx context.Context, img image.Image, region image.Re
 	return words, nil
 }
 
+// ocrResult is what Recogniser.Read returns.
+type ocrResult struct {
+	Words    []doc.Word
+	Rotation int
+}
+
 // readImage is like Recogniser.Read, but caches its results.
 func (r *Reader) readImage(ctx context.Context, img image.Image) (words []doc.Word, rotation int, err error) {
-	type reading struct {
-		Words    []doc.Word
-		Rotation int
-	}
-	got, err := cached(r.regions, "page", img, func() (read reading, err error) {
+	got, err := cached(r.regions, "page", img, func() (read ocrResult, err error) {
 		read.Words, read.Rotation, err = r.cfg.OCR.Read(ctx, img)
 		return read, err
 	})
@@ -153,16 +156,19 @@ func (r *Reader) readRegion(ctx context.Context, img image.Image, upright bool) 
 // readUncoveredText runs OCR on the regions that the text layer does not cover and returns the words found there.
 func (r *Reader) readUncoveredText(ctx context.Context, src pageSource) (found []doc.Word, err error) {
 	for _, b := range src.Rest {
-		img, err := src.render(func() (image.Image, error) { return src.RestImage(ctx, b) })
+		rest, err := r.identifyImage(ctx, src, func() (decode.LazyImage, error) { return src.RestImage(ctx, b) })
 		if err != nil {
 			return nil, err
 		}
-		stop := src.sw.stage("ocr")
-		words, err := r.readRegion(ctx, img, true)
-		if stop(); err != nil {
+		words, err := cachedByDigest(r.regions, "words", rest, func(img image.Image) ([]doc.Word, error) {
+			defer src.sw.stage("ocr")()
+			words, err := r.readRegion(ctx, img, true)
+			moveWords(words, img.Bounds().Min)
+			return words, err
+		})
+		if err != nil {
 			return nil, err
 		}
-		moveWords(words, img.Bounds().Min)
 		for _, w := range words {
 			if w.Confidence >= minExtraConfidence && !slices.ContainsFunc(src.Words, func(t doc.Word) bool { return boxesOverlap(t.Box, w.Box) }) {
 				found = append(found, w)

@@ -162,14 +162,16 @@ func TestImagesAreCachedWithTheirDocument(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = db.Close() })
 	slip := paymentSlip(t, openReader(t), "4471902385")
-	// stores reads an invoice with a new Reader, as after a restart, and reports whether that stored regions under its digest.
-	stores := func(y float64, password string, languages ...string) (digest string, stored bool) {
+	count := 0
+	// stores reads another invoice with a new Reader, as after a restart, and reports whether that stored regions under its digest.
+	stores := func(password string, languages ...string) (digest string, stored bool) {
 		r, err := reader.Open(reader.Config{Parallel: 1, Cache: db.Values(), Languages: languages})
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer func() { _ = r.Close() }()
-		file := invoiceWithSlip(t, slip, y, "")
+		file := withDigests(invoiceWithSlip(t, slip, 100, stampText(fmt.Sprint("Auftrag ", count), "0 0 0", 9, 0, 400, 700)))
+		count++
 		in := input(file)
 		in.SHA256, in.Password = fmt.Sprintf("%x", sha256.Sum256(file)), password
 		if _, err := r.Words(t.Context(), in); err != nil {
@@ -178,23 +180,23 @@ func TestImagesAreCachedWithTheirDocument(t *testing.T) {
 		_, stored = db.Values().Any(cache.Regions, in.SHA256+"/")
 		return in.SHA256, stored
 	}
-	if _, stored := stores(90, "secret"); stored {
+	if _, stored := stores("secret"); stored {
 		t.Error("regions of a password-protected file are stored")
 	}
-	first, stored := stores(100, "")
+	first, stored := stores("")
 	if !stored {
 		t.Fatal("no region is stored")
 	}
-	if _, stored := stores(110, ""); stored {
+	if _, stored := stores(""); stored {
 		t.Error("the image is read again after a restart")
 	}
-	if _, stored := stores(120, "", "de"); !stored {
+	if _, stored := stores("", "de"); !stored {
 		t.Error("the image is not read again with other languages")
 	}
 	if err := db.Values().Forget(cache.Regions, first+"/"); err != nil {
 		t.Fatal(err)
 	}
-	if _, stored := stores(130, ""); !stored {
+	if _, stored := stores(""); !stored {
 		t.Error("the image is still cached after its document was erased")
 	}
 }

@@ -60,6 +60,7 @@ type Input struct {
 	R        io.ReaderAt
 	Size     int64 // bytes
 	Password string
+	Images   ImageCache // may be nil
 }
 
 // Limits says what one file may cost. A zero field means its default.

@@ -12,9 +12,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// OCR results are cached by the pixels that were read. This file renders a repeated image to the same pixels on every
-// invoice, wherever it stands and whatever text is printed over it. Anything else that is drawn over the image, and any
-// mask or colour setting of the image, changes the pixels and is therefore read.
+// An image that has moved, or has no digest, is recognised by its pixels. This file renders a repeated image to the same
+// pixels on every invoice, wherever it stands and whatever text is printed over it. Anything else that is drawn over the
+// image, and any mask or colour setting of the image, changes the pixels and is therefore read.
 
 // LayerRenderer is a PDFDocument that can render the text and the graphics of a page separately. Its parameters are
 // those of a RegionRenderer.
@@ -91,34 +91,39 @@ func isPlainText(words []PDFWord) bool {
 	return true
 }
 
-// Graphics returns the page image without the words of Overprint, or nil if they cannot be separated from the rest.
-// The File must be open.
-func (p *Page) Graphics(ctx context.Context) (image.Image, error) {
+// Graphics returns the page image without the words of Overprint. It returns the zero LazyImage if they cannot be
+// separated from the rest. The File must be open.
+func (p *Page) Graphics(ctx context.Context) (LazyImage, error) {
 	if len(p.Overprint) == 0 {
-		return nil, nil
+		return LazyImage{}, nil
 	}
 	page := image.Rect(0, 0, p.Width, p.Height)
 	if only, err := p.layers.paintsOnly(ctx, page, p.Overprint); !only {
-		return nil, err
+		return LazyImage{}, err
 	}
-	img, err := p.layers.shifted(ctx, page, 0, 0, false)
-	if err != nil {
-		return nil, explain(ctx, err)
+	render := func(ctx context.Context) (image.Image, error) {
+		img, err := p.layers.shifted(ctx, page, 0, 0, false)
+		if err != nil {
+			return nil, explain(ctx, err)
+		}
+		return img, nil
 	}
-	return img, nil
+	return LazyImage{render, p.digester(page, 0, 0, false, "graphics")}, nil
 }
 
 // RestImage returns the part of the page image around rest, an element of Rest, without the words of the text layer
 // where possible. Its content may be displaced by less than a pixel. The File must be open.
-func (p *Page) RestImage(ctx context.Context, rest doc.Box) (image.Image, error) {
+func (p *Page) RestImage(ctx context.Context, rest doc.Box) (LazyImage, error) {
 	page, l := image.Rect(0, 0, p.Width, p.Height), p.layers
 	bounds := image.Rect(rest[0], rest[1], rest[2], rest[3]).Inset(-restMargin).Intersect(page)
 	if l == nil || p.regionRenders >= maxRegionRenders || !touchesAny(bounds, l.images) || touchesAny(bounds, l.fields) {
-		img, err := p.Region(ctx, bounds, false)
-		if err == nil {
-			eraseWords(img, p.Words)
-		}
-		return img, err
+		return LazyImage{Render: func(ctx context.Context) (image.Image, error) {
+			img, err := p.Region(ctx, bounds, false)
+			if err == nil {
+				eraseWords(img, p.Words)
+			}
+			return img, err
+		}}, nil
 	}
 	p.regionRenders++
 	core, dx, dy := l.alignImages(bounds, page)
@@ -127,24 +132,32 @@ func (p *Page) RestImage(ctx context.Context, rest doc.Box) (image.Image, error)
 	if slices.ContainsFunc(p.Words, func(w doc.Word) bool { return touchesAny(wordBounds(w).Intersect(bounds), l.images) }) {
 		var err error
 		if hideText, err = l.paintsOnly(ctx, bounds, p.Words); err != nil {
-			return nil, err
+			return LazyImage{}, err
 		}
 	}
-	rendered, err := l.shifted(ctx, bounds.Inset(-regionMargin).Intersect(page), dx, dy, !hideText)
-	if err != nil {
-		return nil, explain(ctx, err)
+	var erased []doc.Word
+	for _, w := range p.Words {
+		if !hideText && wordBounds(w).Overlaps(bounds) {
+			erased = append(erased, doc.Word{Box: w.Box})
+		}
 	}
-	img := copyRegion(rendered, bounds.Min, bounds)
-	if !hideText {
-		if p.canKeep(bounds) {
+	view := bounds.Inset(-regionMargin).Intersect(page)
+	render := func(ctx context.Context) (image.Image, error) {
+		rendered, err := l.shifted(ctx, view, dx, dy, !hideText)
+		if err != nil {
+			return nil, explain(ctx, err)
+		}
+		if !hideText && p.canKeep(bounds) {
 			p.keptRegions = append(p.keptRegions, rendered)
 		}
-		eraseWords(img, p.Words)
+		img := copyRegion(rendered, bounds.Min, bounds)
+		eraseWords(img, erased)
+		if trimmed := trimPlainSides(img, core); trimmed != bounds {
+			img = copyRegion(img, trimmed.Min, trimmed)
+		}
+		return img, nil
 	}
-	if trimmed := trimPlainSides(img, core); trimmed != bounds {
-		img = copyRegion(img, trimmed.Min, trimmed)
-	}
-	return img, nil
+	return LazyImage{render, p.digester(view, dx, dy, !hideText, "rest", bounds, core, erased)}, nil
 }
 
 // alignImages returns the shift that aligns the images within bounds with the pixel grid, and their bounds after that

@@ -28,6 +28,7 @@ const minDPI = 36
 type pdfPages struct {
 	d      PDFDocument
 	limits Limits
+	images ImageCache // may be nil
 }
 
 func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
@@ -41,7 +42,7 @@ func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 	if mended {
 		f.addWarning(doc.NewWarning(doc.WarnPDFDamaged))
 	}
-	f.pages = &pdfPages{d: d, limits: f.limits}
+	f.pages = &pdfPages{d: d, limits: f.limits, images: in.Images}
 	f.NumPages = d.NumPages()
 	switch {
 	case f.NumPages == 0:
@@ -136,6 +137,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 			pg.Doubts = append(pg.Doubts, place.box(r))
 		}
 	}
+	p.attachDigester(pg, n, src)
 	p.attachLayers(pg, n, src, layer, fields)
 	fill(pg, n, fields, placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned})
 	return pg, nil

@@ -56,7 +56,7 @@ type PDFAnnotation struct {
 type PDFPicture struct {
 	Box           PDFRect
 	Width, Height int  // native pixels, turned as the page shows them
-	Bits          int  // per pixel: 1 for fax; 0 when unknown
+	Bits          int  // per pixel: 1 for fax; may be 0 unless the image is the only object of its page
 	OnTop         bool // painted after all text of the page
 }
 
