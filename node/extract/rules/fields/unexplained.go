@@ -109,8 +109,9 @@ func (r *reader) doubtsAccount(total doc.Field, near []template.Amount, reading 
 func (r *reader) isOneOfSeveralItems(total doc.Field) bool {
 	table := fieldNamed(r.found, "line_items")
 	places := r.page.Places(doc.Money, total.Value)
-	return total.Method == ByTemplate && len(table.Rows) > 1 && len(places) > 0 && !slices.ContainsFunc(places, func(c page.Candidate) bool {
-		return !r.sums.IsLineItem(c) || locale.Has("sums", r.text(c))
+	return len(places) > 0 && !slices.ContainsFunc(places, func(c page.Candidate) bool {
+		isItem := total.Method == ByTemplate && len(table.Rows) > 1 && r.sums.IsLineItem(c) && !locale.Has("sums", r.text(c))
+		return !isItem && !r.sums.IsOneOfSeveralRows(c)
 	})
 }
 
