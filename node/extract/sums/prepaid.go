@@ -71,7 +71,7 @@ func (r *Reader) resolveDeduction() {
 		return s.rest.Minor() > 0 && !slices.ContainsFunc(s.deductions, func(c page.Candidate) bool { return !is(r.rowText(c)) })
 	}
 	for _, s := range r.findSubtractions(r.total.minor()) {
-		if all(s, taxes.TakenStart.MatchString) && r.isClosingTotal(s.from, s.rest) {
+		if all(s, taxes.TakenStart.MatchString) && r.isBelowLineItems(s.deductions[0]) && !r.isRepeatedBelow(s.from, s.rest) {
 			r.total.removeCandidates(func(c page.Scored) bool { return c.Value == s.from.Value })
 			r.setToSum(r.total, s.rest)
 			return
@@ -125,8 +125,12 @@ func (r *Reader) deriveAmountDue() {
 // parts. Many bills start with such a summary. A final total is below the line items. It is also not printed again
 // below last, the last of the amounts that follow it.
 func (r *Reader) isClosingTotal(total, last page.Candidate) bool {
-	return r.isBelowLineItems(total) &&
-		!slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Money && c.Value == total.Value && c.Row > last.Row })
+	return r.isBelowLineItems(total) && !r.isRepeatedBelow(total, last)
+}
+
+// isRepeatedBelow reports whether the amount total is printed again after the row of last.
+func (r *Reader) isRepeatedBelow(total, last page.Candidate) bool {
+	return slices.ContainsFunc(r.page.Places(doc.Money, total.Value), func(c page.Candidate) bool { return c.Row > last.Row })
 }
 
 // isBelowLineItems reports whether c is below every line item amount on its page.
