@@ -331,3 +331,11 @@ func TestConfirmationSettlesUnknownDeduction(t *testing.T) {
 	wantOutcome(t, "reduction", confirmBill(t, first, "gross_total=340.00 due_total=340.00"), next, "gross_total=510.00 due_total=510.00", true)
 	wantOutcome(t, "payment", confirmBill(t, first, "gross_total=400.00 due_total=340.00"), next, "gross_total=600.00 due_total=510.00", true)
 }
+
+func TestUnprintedCurrencyNeedsTwoConfirmations(t *testing.T) {
+	t.Parallel()
+	bill := printedFrom(doc.FromText, traderHead+"Drawings     400.00\nOwing        400.00\n\n\nWe also have a USD account\nUnited Kingdom, Tel +44 1632 960481")
+	const values = "gross_total=400.00 currency=GBP"
+	wantOutcome(t, "once", confirmBill(t, bill, values), bill, "", false)
+	wantOutcome(t, "twice", confirmBills(t, []doc.Reading{bill, bill}, values, values), bill, values, true)
+}

@@ -61,9 +61,12 @@ func (b Baseline) Check(name string, taught []doc.Field) (c Contradiction, shown
 		return Uncontradicted, ""
 	}
 	confirmed, owner := accept.IsConfirmedByPage(old) || isClearlyRead(spec, old), b.ownerOf(f, taught)
+	unprinted := spec.Type == doc.Currency && b.printsOnly(old.Value, f.Value)
 	switch {
-	case confirmed && owner != nil, spec.Type == doc.Currency && b.printsOnly(old.Value, f.Value):
+	case confirmed && (owner != nil || unprinted):
 		return Refuted, old.Value
+	case unprinted: // the printed currency may belong to an exchange rate or to a bank account
+		return Disputed, old.Value
 	case f.Value == "" && b.repeatsTotal(old):
 	case spec.Type == doc.Name: // a supplier has several names, and reviewers choose among them
 	case confirmed, owner != nil && spec.Required:
