@@ -56,6 +56,8 @@ func TestAddresseeReasons(t *testing.T) {
 		{"Datum splatnosti 28. 3. 2018", "", doc.FromText, ""},
 		{"Variabilní symbol", "", doc.FromText, ""},
 		{"Bill To", "", doc.FromText, ""},
+		{"Remit to Tischlerei Beispiel GmbH", "", doc.FromText, ""},
+		{"Ref— 7QX4K20M9Z", "", doc.FromText, ""},
 		{"Způsob dopravy:", "", doc.FromText, ""},
 		{"CZ26878291", "", doc.FromText, ""},
 		{"IČ: 26878291 DIČ: CZ 268 78 291", "", doc.FromText, ""},

@@ -17,10 +17,13 @@ const maxDigitsInNameWord = 3
 // containsAnyName reports whether an extracted buyer name has anything besides dates, numbers and labels.
 func containsAnyName(text string) bool {
 	const separator = "\n"
+	if locale.HasPrefix("payees", text) {
+		return false // the name after "Remit to" is the seller's
+	}
 	for _, date := range value.FindDates(text, value.Hints{}) {
 		text = text[:date.Start] + strings.Repeat(separator, date.End-date.Start) + text[date.End:]
 	}
-	words := strings.Split(strings.ReplaceAll(text, ":", ": "), " ")
+	words := strings.Split(strings.NewReplacer(":", ": ", "—", ": ").Replace(text), " ")
 	for i, word := range words {
 		if digits, _ := value.Counts(word); digits > maxDigitsInNameWord {
 			words[i] = separator
