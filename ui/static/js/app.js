@@ -7,11 +7,12 @@ import { startFilters } from './filters.js';
 import { startViewer } from './viewer.js';
 import { startKeys } from './keys.js';
 import { startControls } from './controls.js';
+import { startDialogs } from './dialogs.js';
 import { startTarget } from './target.js';
 import { startMany } from './many.js';
 import { startExample } from './example.js';
 
-const parts = { startLive, startTimes, startControls, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startExample };
+const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startExample };
 for (const start of Object.values(parts)) start();
 const startReview = async () => (await import('./review/desk.js')).startDesk();
 document.addEventListener('recto:editable', async () => {

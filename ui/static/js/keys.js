@@ -25,7 +25,7 @@ export function startKeys() {
   box.addEventListener('change', () => { try { localStorage.setItem('keys', box.checked ? 'on' : 'off'); } catch { /* until the next page */ } });
   document.addEventListener('click', (e) => { if (e.target.closest('[data-shortcuts]')) dialog.showModal(); });
   document.addEventListener('keydown', (e) => {
-    if (e.ctrlKey || e.metaKey || e.altKey || dialog.open || !box.checked) return;
+    if (e.ctrlKey || e.metaKey || e.altKey || dialog.open || !box.checked || document.querySelector('.form-dialog[open]')) return;
     if (e.target.matches?.('input, select, textarea, [contenteditable], [data-several], [data-several] *')) return; // a question takes its own keys
     const act = { '/': search, '?': () => dialog.showModal(), j: () => step(1), k: () => step(-1) }[e.key];
     if (act) { e.preventDefault(); act(); return; }
