@@ -3,6 +3,7 @@ module github.com/recto-edge/recto
 go 1.26.8
 
 require (
+	codeberg.org/go-fonts/liberation v0.6.0
 	aead.dev/minisign v0.3.0
 	filippo.io/age v1.3.2
 	github.com/Azure/azure-sdk-for-go/sdk/azcore v1.22.0

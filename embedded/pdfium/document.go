@@ -24,6 +24,8 @@ type Source struct {
 type Document struct {
 	e   *Engine
 	src Source
+	// fallbackNames are the names under which the fallback fonts are installed; see RenderForDisplay.
+	fallbackNames []string
 
 	mu     sync.Mutex // held during a call
 	pages  int
@@ -140,6 +142,11 @@ func (d *Document) do(ctx context.Context, fn func(*instance) error) error {
 
 // load opens the document in a fresh instance.
 func (d *Document) load(ctx context.Context, in *instance) error {
+	if len(d.fallbackNames) > 0 {
+		if err := in.installFallbackFonts(ctx, d.fallbackNames); err != nil {
+			return err
+		}
+	}
 	var password uint32
 	if d.src.Password != "" {
 		p, err := in.put(ctx, append([]byte(d.src.Password), 0))

@@ -35,7 +35,7 @@ func (e *Engine) run(rc wazero.RuntimeConfig) error {
 		WASM:          module,
 		Context:       e.withMemory(context.Background()),
 		MaxTotal:      e.cfg.Instances,
-		FSConfig:      wazero.NewFSConfig(), // the default would mount the host's root
+		FSConfig:      wazero.NewFSConfig().WithFSMount(fontFS{}, "/"), // the default would mount the host's root
 		RuntimeConfig: rc.WithMemoryLimitPages(e.cfg.MemoryPages),
 		Stdout:        io.Discard,
 		Stderr:        io.Discard,

@@ -142,6 +142,7 @@ var homes = map[string][]string{
 	"github.com/minio/minio-go/":          {"node/store/blob", "node/connect/bucket", "node/connect/backups"},
 	"github.com/Azure/azure-sdk-for-go/":  {"node/connect/bucket", "node/store/blob/azure"},
 	"github.com/klippa-app/go-pdfium":     {"embedded/pdfium"},
+	"codeberg.org/go-fonts/":              {"embedded/pdfium"},
 	"github.com/tetratelabs/wazero":       {"embedded"},
 	"github.com/yalue/onnxruntime_go":     {"embedded/onnx"},
 	"github.com/jackc/pgx/":               {"node/connect/postgres"},

@@ -33,6 +33,11 @@ func (p pdfDocument) Render(ctx context.Context, i, width, height int, gray bool
 	return p.d.Render(ctx, i, width, height, gray)
 }
 
+// RenderForDisplay implements decode.DisplayRenderer.
+func (p pdfDocument) RenderForDisplay(ctx context.Context, i, width, height int, gray bool) (image.Image, error) {
+	return p.d.RenderForDisplay(ctx, i, width, height, gray)
+}
+
 // RenderRegion implements decode.RegionRenderer.
 func (p pdfDocument) RenderRegion(ctx context.Context, i, width, height int, region image.Rectangle, gray bool) (image.Image, error) {
 	return p.d.RenderRegion(ctx, i, width, height, region, gray)

@@ -153,6 +153,11 @@ func (r *Reader) PageImage(ctx context.Context, in extract.Input, n, rotation, w
 	return r.engine.Picture(ctx, in, n, rotation, width)
 }
 
+// DisplayImage is like PageImage, with fallback fonts; see extract.Reader.DisplayImage.
+func (r *Reader) DisplayImage(ctx context.Context, in extract.Input, n, rotation, width int) ([]byte, error) {
+	return r.engine.DisplayImage(ctx, in, n, rotation, width)
+}
+
 // Attachment returns the content of a file embedded in an e-invoice; see extract.Reader.Attachment.
 func (r *Reader) Attachment(ctx context.Context, in extract.Input, digest string) ([]byte, error) {
 	return r.engine.Attachment(ctx, in, digest)

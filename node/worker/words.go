@@ -123,7 +123,20 @@ func (w *Worker) Answers(ctx context.Context, r doc.Record, words doc.Reading, k
 // PageImage returns the upright image of a page as JPEG, at most width pixels wide (0: the size at which it was
 // read).
 func (w *Worker) PageImage(ctx context.Context, r doc.Record, page, width int) ([]byte, error) {
-	key := fmt.Sprintf("%s/%d/%d", r.SHA256, page, width)
+	return w.pageImage(ctx, r, page, width, false)
+}
+
+// DisplayImage is like PageImage, with fallback fonts. It is the image that people see.
+func (w *Worker) DisplayImage(ctx context.Context, r doc.Record, page, width int) ([]byte, error) {
+	return w.pageImage(ctx, r, page, width, true)
+}
+
+// pageImage returns a page image from the cache, or renders and caches it.
+func (w *Worker) pageImage(ctx context.Context, r doc.Record, page, width int, display bool) ([]byte, error) {
+	key, render := fmt.Sprintf("%s/%d/%d", r.SHA256, page, width), w.cfg.Reader.PageImage
+	if display {
+		key, render = key+"/display", w.cfg.Reader.DisplayImage
+	}
 	_, encrypted := w.passwords.Load(r.ID)
 	if !encrypted {
 		if b, ok := w.cfg.Pictures.Get(cache.Renders, key); ok {
@@ -142,7 +155,7 @@ func (w *Worker) PageImage(ctx context.Context, r doc.Record, page, width int) (
 		return nil, err
 	}
 	defer done()
-	b, err := w.cfg.Reader.PageImage(ctx, in, page, rotation, width)
+	b, err := render(ctx, in, page, rotation, width)
 	if err == nil && !encrypted {
 		if err := w.cfg.Pictures.Put(cache.Renders, key, b); err != nil {
 			w.log.Warn("cannot cache page image; it will be rendered again", "error", err)

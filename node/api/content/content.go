@@ -107,5 +107,5 @@ func (c Content) PageImage(ctx context.Context, id doc.ID, n, width int) ([]byte
 	if err != nil {
 		return nil, err
 	}
-	return c.Worker.PageImage(ctx, rec, n, width)
+	return c.Worker.DisplayImage(ctx, rec, n, width)
 }

@@ -52,6 +52,8 @@ type Page struct {
 	image  image.Image
 	render func(ctx context.Context, gray bool) (image.Image, error)
 
+	renderForDisplay func(ctx context.Context) (image.Image, error) // nil if Image serves
+
 	darkShare     func(doc.Box) float64
 	preview       func() image.Image
 	markRegions   func() []image.Rectangle

@@ -83,14 +83,18 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	width, height := pixels(src.Width, dpi), pixels(src.Height, dpi)
 	pg.DPI = dpi
 	turned := 0
-	pg.render = func(ctx context.Context, plain bool) (image.Image, error) {
+	renderWith := func(ctx context.Context, render func(context.Context, int, int, int, bool) (image.Image, error), plain bool) (image.Image, error) {
 		ctx, budget := withCPULimit(ctx, p.limits.PageTimeout)
 		defer budget.stop()
-		img, err := p.d.Render(ctx, n-1, width, height, gray || plain)
+		img, err := render(ctx, n-1, width, height, gray || plain)
 		if err != nil {
 			return nil, err
 		}
 		return turn(img, turned), nil
+	}
+	pg.render = func(ctx context.Context, plain bool) (image.Image, error) { return renderWith(ctx, p.d.Render, plain) }
+	if d, ok := p.d.(DisplayRenderer); ok {
+		pg.renderForDisplay = func(ctx context.Context) (image.Image, error) { return renderWith(ctx, d.RenderForDisplay, false) }
 	}
 	pg.Width, pg.Height = width, height
 
