@@ -7,7 +7,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/rules/finding"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // flagsOf returns the reasons to hold an invoice, receipt or notice for review, such as a cancellation stamp or a
@@ -24,27 +23,30 @@ func requestsAdvance(flags []doc.ReviewReason) bool {
 	return slices.ContainsFunc(flags, func(f doc.ReviewReason) bool { return f.Code == doc.ReasonAdvancePayment })
 }
 
-// withPaymentDetails adds the amount to pay and the bank account to fs, the fields of a notice. A notice is an
+// withPaymentDetails adds the number, dates, amount and bank account to fs, the fields of a notice. A notice is an
 // invoice-like document that is filed but not booked, such as a pro forma invoice.
 //
-// The details are added only if advance is true, which means that the notice requests an advance payment. Other
-// notices have their account removed, because the account on a statement or a proof of payment is not to be paid.
-// Fields of other document types are returned unchanged.
+// The details are added only to a pro forma invoice, or if advance is true, which means that the notice requests an
+// advance payment. Only such a request keeps its account, because the account on a statement or a proof of payment is
+// not to be paid. Fields of other document types are returned unchanged.
 func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pages []doc.Page) []doc.Field {
 	invoice, ok := findType(q.Types, typeInvoice)
 	if !ok || !classify.IsFiledOnly(t) {
 		return fs
 	}
-	if !advance {
-		return slices.DeleteFunc(fs, func(f doc.Field) bool { return f.Name == "iban" })
+	fs = slices.DeleteFunc(fs, func(f doc.Field) bool {
+		return f.Name == noticeNumberField || f.Name == noticeDueDateField || f.Name == "iban" && !advance
+	})
+	heading, _ := classify.DetectNonInvoice(pages)
+	if !advance && heading.Name != classify.Proforma {
+		return fs
 	}
 	read, _ := fields.ExtractWithMasterData(doc.Reading{Pages: pages}, invoice, q.knowledge().Of(typeInvoice), q.Site)
-	amount, due := fieldOrZero(read, "gross_total"), fieldOrZero(read, "due_total")
-	if amount.Value == "" || due.Value != "" && value.Hundredths(due.Value) <= value.Hundredths(amount.Value) {
-		amount = due
+	details := proFormaFields(read, heading, pages)
+	if advance {
+		details = append(details, fieldOrZero(read, "iban"))
 	}
-	amount.Name = "open_amount"
-	for _, f := range []doc.Field{amount, fieldOrZero(read, "iban")} {
+	for _, f := range details {
 		if _, ok := t.Field(f.Name); ok && f.Value != "" {
 			fs = append(slices.DeleteFunc(fs, func(o doc.Field) bool { return o.Name == f.Name }), f)
 		}

@@ -121,3 +121,21 @@ func TestPaymentRequestHasAmountAndAccount(t *testing.T) {
 		t.Errorf("a proof of payment is a %s with the account %v", r.Type, r.Field("iban"))
 	}
 }
+
+func TestProFormaHasNumberAndDates(t *testing.T) {
+	t.Parallel()
+	for heading, number := range map[string]string{
+		"Pro forma invoice": "4711", "Pro forma invoice PF-26/0042": "PF-26/0042", "Zálohový list číslo: ZLV-177/2026": "ZLV-177/2026",
+		"Pro forma invoice 14.03.2026": "4711",
+	} {
+		r := flagFixture{heading: heading, note: "Due date | 2026-03-28", closing: bankDetails}.answer(t, doc.TypeNotice)
+		want := doc.Facts{Vendor: r.Facts().Vendor, Number: number, Issued: "2026-03-14", Due: "2026-03-28", Currency: "EUR"}
+		if got := r.Facts(); got != want {
+			t.Errorf("%s: got %+v, want %+v", heading, got, want)
+		}
+	}
+	reminder := flagFixture{heading: "Payment reminder", note: "Due date | 2026-03-28"}.answer(t, "")
+	if got := reminder.Facts(); reminder.Type != doc.TypeNotice || got.Number != "" || got.Due != "" {
+		t.Errorf("a reminder is a %s with the facts %+v, want no number or due date of its own", reminder.Type, got)
+	}
+}
