@@ -68,7 +68,11 @@ func (m messages) auditDetail(event AuditEvent) string {
 		return strings.Join(rules, " · ")
 	}
 	if threshold, ok := strings.CutPrefix(event.Detail, "two_people_from="); ok {
-		return fmt.Sprintf(m["audit.detail_approval"], cmp.Or(m.amount(threshold), m["approval.one"]))
+		byType := strings.Split(threshold, "; ") // in the order of the types in the event's subject
+		for i, limits := range byType {
+			byType[i] = m.approvalLimits(limits)
+		}
+		return fmt.Sprintf(m["audit.detail_approval"], strings.Join(byType, "; "))
 	}
 	if enabled, ok := strings.CutPrefix(event.Detail, "review_first_invoice="); ok {
 		return m["suppliers.review_first"] + m["waiting.colon"] + m["audit.detail_"+enabled]

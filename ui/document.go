@@ -85,6 +85,12 @@ type FieldGroup struct {
 	Values []Value
 }
 
+// CanReprocess reports whether the user may have the document processed again.
+func (r Review) CanReprocess() bool { return r.May.Retry && r.Settled && r.State != "erased" }
+
+// CanTag reports whether the user may add tags to the document.
+func (r Review) CanTag() bool { return r.May.Review && (r.State == "review" || r.State == "done") }
+
 // HasUnverified reports whether any grouped value is unverified.
 func (r Review) HasUnverified() bool {
 	return slices.ContainsFunc(r.Groups, func(g FieldGroup) bool {

@@ -141,17 +141,3 @@ type Company struct {
 	New      Party  // values of the form that adds a company
 	Buyers   []RememberedBuyer
 }
-
-// Approval is the data of the two-person approval page.
-type Approval struct {
-	Frame
-	Error string
-	Saved bool
-	Rules []ApprovalRule
-}
-
-// ApprovalRule is the two-person approval threshold of one document type.
-type ApprovalRule struct {
-	Type, Title string
-	Threshold   string // the amount from which two approvals are needed; empty: one approval is enough
-}

@@ -17,7 +17,10 @@ func exampleCompany(frame Frame) Company {
 }
 
 func exampleApproval(frame Frame) Approval {
-	return Approval{Frame: frame, Saved: true, Rules: []ApprovalRule{{Type: "invoice", Title: "Invoice", Threshold: "5000"}, {Type: "receipt", Title: "Receipt"}}}
+	return Approval{Frame: frame, Saved: true, Rules: []ApprovalRule{
+		{Type: "invoice", Title: "Invoice", HasTotal: true, Stored: "5000 EUR", Limits: []CurrencyLimit{{"EUR", "5000"}, {}}, Open: true},
+		{Type: "receipt", Title: "Receipt", HasTotal: true}, {Type: "contract", Title: "Contract", Stored: "0"},
+	}}
 }
 
 func TestSettingsMenuByRole(t *testing.T) {

@@ -98,6 +98,8 @@ type Review struct {
 	Findings  []Finding // the open findings, then the acknowledged ones
 	Anomalies []string  // reason codes for differences from the supplier's history; keys below "finding" in the messages
 	Threshold string    // the amount from which the document needs two approvals; empty: it needs none
+	// ThresholdCurrency is the currency of Threshold; empty if Threshold applies to every currency.
+	ThresholdCurrency string
 }
 
 // Headline holds the facts by which a user recognises a document. Who is the name of the party, such as the

@@ -138,7 +138,7 @@ func TestReview_SaysWhatWasLearnedAndWhenAClaimEnds(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t)
 	c.approve(c.current())
-	c.until("it says what was learned", `document.querySelector('[data-learned]').textContent === 'Recto has learned that Apex Solutions writes the day first.'`)
+	c.until("it says what was learned", `document.querySelector('[data-learned]').textContent.match(/^Previous document .*: Recto has learned that Apex Solutions writes the day first.$/) !== null`)
 	c.shot("learned")
 	c.do("four and a half minutes pass", chromedp.Evaluate[chromedp.Void](`void (() => { const now = Date.now; Date.now = () => now() + 270000; })()`))
 	c.until("it warns", `!document.querySelector('[data-claim]').hidden`)

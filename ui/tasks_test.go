@@ -46,7 +46,7 @@ var tasks = []task{
 		c.key("approve all", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
 	}, map[string]string{"seller_name": "Apex Solutions Ltd."}},
 	{"reject with a reason", []string{"iban"}, 3, func(c *clerk) {
-		c.key("more", kb.F8)
+		c.key("open the dialog", kb.F9)
 		c.key("the second reason", kb.ArrowDown)
 		c.key("reject", "\r")
 	}, nil},

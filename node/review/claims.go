@@ -96,7 +96,7 @@ func (d *Dispatcher) pruneClaims(ctx context.Context) {
 // another reviewer has it.
 func (d *Dispatcher) ClaimDocument(ctx context.Context, id doc.ID, reviewer Reviewer) (Claim, error) {
 	held, version := d.storedClaim(id)
-	if held.By != "" && held.By != reviewer.By && held.Until.After(time.Now()) {
+	if held.By != "" && held.By != reviewer.By && held.Until.After(time.Now()) && !d.hasApproved(ctx, id, held.By) {
 		return held, &doc.Error{Code: doc.Conflict, Detail: "claimed", Message: held.By + " is reviewing this document until " + held.Until.Format(time.RFC3339)}
 	}
 	next := Claim{ID: id, By: reviewer.By, Until: time.Now().UTC().Add(ClaimTTL).Truncate(time.Second)}
@@ -111,6 +111,13 @@ func (d *Dispatcher) ClaimDocument(ctx context.Context, id doc.ID, reviewer Revi
 		}
 	}
 	return next, nil
+}
+
+// hasApproved reports whether a user has given the first of a document's two approvals. That user's claim must not
+// keep out the second approver.
+func (d *Dispatcher) hasApproved(ctx context.Context, id doc.ID, user string) bool {
+	r, err := d.Records.Get(ctx, id)
+	return err == nil && r.ApprovedBy(user)
 }
 
 // Holder returns the unexpired claim on a document, or the zero Claim if there is none.

@@ -131,14 +131,17 @@ func (b Builder) Rows(entries []listing.Entry) []ui.Row {
 		row.Sample = e.Channel == sample.Channel
 		if f := e.Facts; f != nil {
 			row.Known, row.Due, row.Credit = api.HeadlineOf(*f), f.Due, f.Credit
-			row.Known.Amount = listing.SignedGross(*f)
+			row.Known.Amount = cmp.Or(listing.SignedGross(*f), e.Requested)
+		}
+		if e.ProForma {
+			row.Type = "Pro forma invoice"
 		}
 		if e.Status == listing.Container {
 			row.Type = ""
 		}
 		if e.State == doc.StateReview {
 			row.Reasons, row.Assigned, row.Urgent = b.waitReasons(e.Summary, docType), b.Request.UserDisplayName(e.Assigned), e.Priority == doc.High
-			row.Overdue = row.Payable && !row.Credit && row.Due != "" && row.Due < today
+			row.Overdue = e.Outstanding() != "" && !row.Credit && row.Due != "" && row.Due < today
 		} else if e.State != doc.StateErased {
 			row.Reason, row.DuplicateOf = b.explain(e)
 		}

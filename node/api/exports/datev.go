@@ -71,13 +71,11 @@ func (h DatevPages) monthPage(r *api.Request) error {
 		return err
 	}
 	view.Bookings = bookings
+	if view.Vendors, err = h.suppliersWithoutAccount(r.Context(), set); err != nil {
+		return err
+	}
 	for _, l := range unbookable {
 		if l.Why == datev.NoAccount && l.Vendor != "" {
-			if i := slices.IndexFunc(view.Vendors, func(x ui.DatevVendor) bool { return x.Name == l.Vendor && x.TaxID == l.TaxID }); i >= 0 {
-				view.Vendors[i].Invoices++
-			} else {
-				view.Vendors = append(view.Vendors, ui.DatevVendor{Name: l.Vendor, TaxID: l.TaxID, Invoices: 1})
-			}
 			continue
 		}
 		name := string(l.Document)
@@ -87,6 +85,24 @@ func (h DatevPages) monthPage(r *api.Request) error {
 		view.Left = append(view.Left, ui.DatevSkipped{ID: string(l.Document), Name: name, Why: string(l.Why)})
 	}
 	return r.Render(ui.PageDatev, view)
+}
+
+// suppliersWithoutAccount returns the suppliers that lack an account, from all invoices of the financial year in set.
+// An export batch covers that year, so the list must not depend on the month that the page shows.
+func (h DatevPages) suppliersWithoutAccount(ctx context.Context, set doc.Datev) ([]ui.DatevVendor, error) {
+	_, unbookable, err := datev.Preview(ctx, h.Documents, doc.Query{}, set)
+	var out []ui.DatevVendor
+	for _, l := range unbookable {
+		if l.Why != datev.NoAccount || l.Vendor == "" {
+			continue
+		}
+		if i := slices.IndexFunc(out, func(x ui.DatevVendor) bool { return x.Name == l.Vendor && x.TaxID == l.TaxID }); i >= 0 {
+			out[i].Invoices++
+		} else {
+			out = append(out, ui.DatevVendor{Name: l.Vendor, TaxID: l.TaxID, Invoices: 1})
+		}
+	}
+	return out, err
 }
 
 // saveSettings stores the form's consultant and client numbers, company, fiscal year, default expense account and

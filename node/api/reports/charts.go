@@ -2,6 +2,7 @@ package reports
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"github.com/recto-edge/recto/node/api"
@@ -27,6 +28,9 @@ func addCharts(view *ui.Reports, report Report, types []doc.Type) {
 		view.Corrections = append(view.Corrections, ui.ReportBar{Name: s.Name, Count: s.Fields, Value: float64(s.Fields), Part: s.Corrected, Whole: s.Documents})
 	}
 	view.Backlog, view.Due = bandBars(report.Backlog), bandBars(report.Due)
+	if i := slices.IndexFunc(view.Due, func(b ui.ReportBar) bool { return b.Name == bandLongOverdue }); i >= 0 {
+		view.Due = slices.Concat(view.Due[i:i+1], view.Due[:i], view.Due[i+1:]) // the chart is in the order of the dates
+	}
 	for _, spend := range report.Spend {
 		chart := ui.SpendChart{Total: ui.Money{Amount: spend.Amount, Currency: spend.Currency}, Shortened: len(spend.Suppliers) > chartRows}
 		for _, s := range spend.Suppliers[:min(len(spend.Suppliers), chartRows)] {

@@ -48,9 +48,16 @@ type bandLimit struct {
 	lastDay int
 }
 
-// overdueDays is how far the amounts due reach back. Recto does not know what has been paid, so older invoices are
-// left out.
+// overdueDays is how far the amounts due reach back for all invoices. Recto does not know what has been paid, so an
+// invoice that was due earlier, or has no due date, counts only while it awaits review or was received in the report's
+// period.
 const overdueDays = 30
+
+// The bands of the amounts due that follow dueBands in a report.
+const (
+	bandLongOverdue = "over_30_days_ago"
+	bandNoDueDate   = "no_due_date"
+)
 
 var (
 	// ageBands groups waiting documents by the whole days since their receipt.
@@ -86,14 +93,54 @@ func (t *bandTally) bands() []Band {
 	return out
 }
 
-// addDue counts a payable document by its due date. today is midnight UTC of the current date. A suspected
-// duplicate is left out, because its original already counts.
-func (t *bandTally) addDue(e listing.Entry, today time.Time) {
-	if e.Payable == "" || e.Facts == nil || slices.ContainsFunc(e.ReviewReasons, func(r doc.ReviewReason) bool { return r.Code == doc.ReasonDuplicate }) {
-		return
+// dueTally accumulates the outstanding amounts of payable documents by due date.
+type dueTally struct {
+	today                 time.Time // midnight UTC of the current date
+	dated, early, undated *bandTally
+}
+
+func newDueTally(today time.Time) *dueTally {
+	single := func(name string) *bandTally { return newBandTally([]bandLimit{{name, math.MaxInt}}) }
+	return &dueTally{today, newBandTally(dueBands), single(bandLongOverdue), single(bandNoDueDate)}
+}
+
+// addDated counts a document that was due at most overdueDays ago, or is due later.
+func (t *dueTally) addDated(e listing.Entry) {
+	if days, ok := t.daysUntilDue(e); ok {
+		addOutstanding(t.dated, e, days)
 	}
-	if due, err := time.Parse(time.DateOnly, e.Facts.Due); err == nil {
-		t.add(e, int(due.Sub(today).Hours()/24))
+}
+
+// addRecent counts a document that awaits review or was received in the period, unless addDated counts it. A receipt
+// has no due date because it is paid.
+func (t *dueTally) addRecent(e listing.Entry) {
+	switch days, ok := t.daysUntilDue(e); {
+	case ok && days < -overdueDays:
+		addOutstanding(t.early, e, days)
+	case !ok && e.Type == doc.TypeBooked:
+		addOutstanding(t.undated, e, 0)
+	}
+}
+
+// daysUntilDue returns the days from today to the due date of e, and false if e has no due date.
+func (t *dueTally) daysUntilDue(e listing.Entry) (int, bool) {
+	if e.Facts == nil {
+		return 0, false
+	}
+	due, err := time.Parse(time.DateOnly, e.Facts.Due)
+	return int(due.Sub(t.today).Hours() / 24), err == nil
+}
+
+func (t *dueTally) bands() []Band {
+	return slices.Concat(t.dated.bands(), t.early.bands(), t.undated.bands())
+}
+
+// addOutstanding adds what remains to be paid of e to t. A suspected duplicate is left out, because its original
+// already counts.
+func addOutstanding(t *bandTally, e listing.Entry, days int) {
+	e.Payable = e.Outstanding()
+	if e.Payable != "" && !slices.ContainsFunc(e.ReviewReasons, func(r doc.ReviewReason) bool { return r.Code == doc.ReasonDuplicate }) {
+		t.add(e, days)
 	}
 }
 

@@ -73,3 +73,28 @@ func TestReportForAccountsPayable(t *testing.T) {
 		}
 	}
 }
+
+func TestAmountsDue(t *testing.T) {
+	t.Parallel()
+	now := time.Date(2026, 11, 25, 12, 0, 0, 0, time.UTC)
+	invoice := func(state doc.State, age int, due, payable, amountDue string) listing.Entry {
+		facts := &doc.Facts{Currency: "EUR", Due: due}
+		return listing.Entry{
+			Summary: doc.Summary{State: state, Type: doc.TypeBooked, ReceivedAt: now.AddDate(0, 0, -age), Facts: facts},
+			Details: listing.Details{Payable: payable, AmountDue: amountDue},
+		}
+	}
+	report, err := buildReport(t.Context(), entries{
+		invoice(doc.StateDone, 0, "2026-11-26", "500.00", "0.00"),
+		invoice(doc.StateDone, 0, "2026-11-26", "500.00", "40.00"),
+		invoice(doc.StateDone, 0, "2018-05-01", "1.00", ""),
+		invoice(doc.StateReview, 1, "2018-05-01", "2.00", ""),
+		invoice(doc.StateDone, 1, "", "16.00", ""),
+		invoice(doc.StateReview, 90, "2026-10-25", "4.00", ""),
+		invoice(doc.StateDone, 90, "2026-10-25", "8.00", ""), // presumably paid
+	}, now, 2, "")
+	const want = "[[within_7_days EUR 40.00 1] [over_30_days_ago EUR 7.00 3] [no_due_date EUR 16.00 1]]"
+	if got := fmt.Sprint(chartCSV(report, "due")[1:]); err != nil || got != want {
+		t.Errorf("got %s, %v; want %s", got, err, want)
+	}
+}

@@ -34,7 +34,7 @@ type Report struct {
 	Corrections     []SupplierCorrections `json:"corrections"`      // most corrected fields first
 	Spend           []Spend               `json:"spend"`            // by currency
 	Backlog         []Band                `json:"backlog"`          // all waiting documents by age, regardless of the period
-	Due             []Band                `json:"due"`              // payable documents by due date, regardless of the period
+	Due             []Band                `json:"due"`              // outstanding amounts by due date
 	Steps           []StepUsage           `json:"steps"`            // in the order in which they run
 }
 
@@ -151,18 +151,24 @@ func buildReport(ctx context.Context, documents Documents, now time.Time, weeks 
 		return cmp.Or(err, visitErr)
 	}
 	today := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, time.UTC)
-	backlog, due := newBandTally(ageBands), newBandTally(dueBands)
+	backlog, due := newBandTally(ageBands), newDueTally(today)
 	period := periodTally{byWeek: tallies{}, byType: tallies{}, bySource: tallies{}, byVendor: tallies{}, latest: latestBySupplier{}}
 	err := cmp.Or(
 		walk(listing.Selection{State: doc.StateReview}, func(e listing.Entry) error {
 			backlog.add(e, int(now.Sub(e.ReceivedAt).Hours()/24))
+			due.addRecent(e)
 			return nil
 		}),
 		walk(listing.Selection{DueFrom: today.AddDate(0, 0, -overdueDays).Format(time.DateOnly)}, func(e listing.Entry) error {
-			due.addDue(e, today)
+			due.addDated(e)
 			return nil
 		}),
-		walk(listing.Selection{Since: out.From}, func(e listing.Entry) error { return period.add(ctx, documents, e) }),
+		walk(listing.Selection{Since: out.From}, func(e listing.Entry) error {
+			if e.State != doc.StateReview {
+				due.addRecent(e)
+			}
+			return period.add(ctx, documents, e)
+		}),
 	)
 	if err != nil {
 		return out, err

@@ -146,13 +146,13 @@ func (h Handlers) addApprovals(r *api.Request, view *ui.Review, rec doc.Record) 
 	}
 	for _, reason := range rec.ReviewReasons {
 		if reason.Code == doc.ReasonSecondApproval {
-			view.Threshold = reason.Value
+			view.Threshold, view.ThresholdCurrency = reason.Value, reason.Currency
 		}
 	}
 	if a := rec.Assigned; a != nil {
 		view.Note, view.NoteBy = a.Note, h.displayName(a.By)
 	}
-	if claim := h.Desk.Holder(rec.ID); claim.By != "" && claim.By != user {
+	if claim := h.Desk.Holder(rec.ID); claim.By != "" && claim.By != user && !rec.ApprovedBy(claim.By) {
 		view.Holder, view.Until = h.displayName(claim.By), claim.Until
 	}
 }

@@ -1,6 +1,7 @@
 package reviewui
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strings"
@@ -32,7 +33,7 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 	case "reject":
 		_, err = h.Desk.Reject(r.Context(), id, action, form.Get("reason"), form.Get("note"))
 	case "assign":
-		_, err = h.Desk.Assign(r.Context(), id, action, form.Get("to"), form.Get("note"))
+		_, err = h.Desk.Assign(r.Context(), id, action, form.Get("to"), cmp.Or(form.Get("assign_note"), form.Get("note")))
 	case "type":
 		if _, err := h.Desk.Review(r.Context(), id, doc.Correction{Type: form.Get("type"), Seen: []string{}, Revision: action.Revision, Once: action.Once}, by); err != nil {
 			return err

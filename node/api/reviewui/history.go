@@ -47,7 +47,9 @@ type historyBuilder struct {
 // events returns the events of a document, newest first. revisions is oldest first and not empty.
 func (b historyBuilder) events(revisions []doc.Record, exports []ui.ExportMark) []ui.Event {
 	out := []ui.Event{{Key: "received", At: revisions[0].ReceivedAt}}
-	if sender := revisions[0].Sender; sender != "" {
+	if dir, ok := strings.CutPrefix(revisions[0].Sender, "folder:"); ok {
+		out[0].Key, out[0].Subject = "received_folder", dir
+	} else if sender := revisions[0].Sender; sender != "" {
 		out[0].Key, out[0].By = "received_from", b.name(sender)
 	}
 	previous := doc.Record{State: doc.StateQueued}

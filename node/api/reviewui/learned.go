@@ -29,12 +29,12 @@ func (h Handlers) getLearned(r *api.Request) error {
 	}
 	learned := h.Desk.Learned(id)
 	out := Learned{Vendor: learned.Vendor, New: learned.New, DayFirst: learned.DayFirst}
-	title := titleFromName
+	title, translate := titleFromName, r.LabelTranslator("")
 	if rec.Result != nil {
 		if docType, err := h.Desk.Types.Get(r.Context(), rec.Result.Type); err == nil {
 			title = func(name string) string {
 				if spec, ok := docType.Field(name); ok {
-					return fieldTitle(spec)
+					return translate("title", fieldTitle(spec)) // as the review form labels the field
 				}
 				return titleFromName(name)
 			}

@@ -46,6 +46,7 @@ func (h Handlers) addDocumentInfo(r *api.Request, view *ui.Review, rec doc.Recor
 			view.Related = append(view.Related, ui.RelatedDocument{Reference: other, Answer: cmp.Or(string(twin.Answer), "open")})
 		}
 	}
+	h.addProFormaLinks(r.Context(), view, rec)
 	view.Exports, view.ExportsUnknown = h.exportMarks(r.Context(), rec.ID)
 	view.Status = pageStatus(view.Summary, view.Exports)
 	view.History = h.history(r, rows, docType, view.Exports)

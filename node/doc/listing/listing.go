@@ -66,6 +66,8 @@ type Details struct {
 	AmountDue string `json:"amount_due,omitempty"`
 	// Requested is the open amount of a notice, such as a pro forma invoice. It adds to no totals.
 	Requested string `json:"requested,omitempty"`
+	// ProForma reports that the document is a notice whose kind is a pro forma invoice.
+	ProForma bool `json:"pro_forma,omitempty"`
 	// Corrections is the number of fields that reviewers changed, entered or cleared.
 	Corrections int `json:"corrections,omitempty"`
 	// Answered reports that a reviewer decided on a suspected duplicate or an unknown bank account.
@@ -85,6 +87,7 @@ func DetailsOf(r doc.Record) Details {
 		d.AmountDue = reducedAmountDue(r.Result, d.Payable)
 	}
 	if r.Result != nil && r.Result.Type == doc.TypeNotice {
+		d.ProForma = slices.Contains(r.Result.Values("paper"), "pro forma invoice")
 		if f := r.Result.Field(doc.FieldOpenAmount); f != nil && doc.IsDecimal(f.Value) {
 			d.Requested = f.Value
 		}

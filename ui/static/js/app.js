@@ -1,6 +1,8 @@
 // Everything a page does by itself. Each part looks whether the page has
 // something for it and does nothing otherwise; pages work without any of it.
 import { startTimes } from './times.js';
+import { startMenus } from './menu.js';
+import { startSession } from './session.js';
 import { startLive } from './live.js';
 import { startUpload } from './upload.js';
 import { startFilters } from './filters.js';
@@ -13,7 +15,7 @@ import { startMany } from './many.js';
 import { startExample } from './example.js';
 
 const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startExample };
-for (const start of Object.values(parts)) start();
+for (const start of [startSession, startMenus, ...Object.values(parts)]) start();
 const startReview = async () => (await import('./review/desk.js')).startDesk();
 document.addEventListener('recto:editable', async () => {
   delete document.documentElement.dataset.started;
@@ -23,6 +25,7 @@ document.addEventListener('recto:editable', async () => {
 if (document.querySelector('[data-desk]')) await startReview();
 if (document.querySelector('[data-queue]')) (await import('./review/last.js')).startQueue();
 if (document.querySelector('[data-stack-page]')) (await import('./review/last.js')).startStack();
+if (document.querySelector('[data-limits]')) (await import('./limits.js')).startLimits();
 if (document.querySelector('[data-codes]')) (await import('./codes.js')).startCodes();
 if (document.querySelector('[data-passkey]')) (await import('./passkey.js')).startPasskeys();
 document.documentElement.dataset.started = '';

@@ -60,8 +60,6 @@ export function startControls() {
     for (const menu of document.querySelectorAll('details.menu[open]')) if (!menu.contains(e.target)) menu.open = false;
   });
   document.addEventListener('keydown', (e) => {
-    const more = e.key === 'F8' && !document.querySelector('dialog[open]') && document.querySelector('[data-more]');
-    if (more) { e.preventDefault(); more.open = true; more.querySelector('select, input, a, button').focus(); }
     const menu = e.key === 'Escape' && document.querySelector('details.menu[open]');
     if (menu) { menu.open = false; menu.querySelector('summary').focus(); }
   });

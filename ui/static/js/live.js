@@ -1,6 +1,7 @@
 // Pages stay current: the node sends what changes (server-sent events), and the
 // regions of the page marked data-live are taken anew from the server, which is
 // the only one that renders anything. Progress within a document is shown at once.
+import { hasSession, isSignedOut, onSessionChange, reportUnauthorized } from './session.js';
 import { stageText, stateText, text } from './texts.js';
 import { showTimes } from './times.js';
 
@@ -18,6 +19,7 @@ export function onEvent(f) { listeners.add(f); }
 // refresh takes the live regions anew, soon, and never more than one at a time.
 export function refresh(delay = 400) {
   if (document.querySelector('[data-still]')) return; // an error: asked again, it would only fail again
+  if (isSignedOut()) return;
   if (document.hidden) { missed = true; return; }
   if (timer) return;
   timer = setTimeout(async () => {
@@ -34,15 +36,22 @@ export function refresh(delay = 400) {
 // renew fetches this page and replaces the regions that differ.
 async function renew() {
   const address = location.href;
+  const requestedAt = performance.now();
   let answer;
   try {
     answer = await fetch(address, { headers: { Accept: 'text/html' } });
   } catch { return; } // the node is away: the stream tells when it is back
-  if (answer.redirected && new URL(answer.url).pathname === '/login') { location.assign(answer.url); return; }
+  if (answer.redirected && new URL(answer.url).pathname === '/login') { onSessionEnd(requestedAt, answer.url); return; }
   const html = answer.ok ? await answer.text().catch(() => '') : '';
   if (!html || address !== location.href) return; // the user may have changed the filter while the body arrived
   if (document.querySelector('[data-still]')) return; // the page became editable after this refresh was scheduled
   swap(new DOMParser().parseFromString(html, 'text/html'));
+}
+
+// onSessionEnd goes to the sign-in page, unless this page may hold input that would be lost.
+function onSessionEnd(requestedAt, signInPage) {
+  if (document.querySelector('[data-still], dialog[open]')) reportUnauthorized(requestedAt);
+  else location.assign(signInPage);
 }
 
 // swap takes the live regions from another rendering of this page.
@@ -80,6 +89,7 @@ function greet(page) {
 // busy says whether a person types something there that must not be lost.
 function busy(region) {
   const at = document.activeElement;
+  if (region.querySelector('dialog[open]')) return true;
   return region.contains(at) && at.matches('input, select, textarea') && at.value !== at.defaultValue;
 }
 
@@ -139,7 +149,7 @@ function tell(event) {
 let source; // of events; none while nobody looks: a browser keeps few connections to a site, for all of its tabs
 
 function connect() {
-  if (document.hidden || source) return;
+  if (document.hidden || source || isSignedOut()) return;
   const sign = document.querySelector('[data-link]');
   const mine = new EventSource('/api/v1/events');
   source = mine;
@@ -151,11 +161,13 @@ function connect() {
     refresh(0); // what happened since the page was made, or the stream broke, was not sent
     tell({ kind: 'hello' });
   });
-  mine.addEventListener('error', () => {
+  mine.addEventListener('error', async () => {
     if (sign) { sign.hidden = false; sign.classList.add('lost'); sign.lastElementChild.textContent = text('js.reconnecting'); }
     if (mine.readyState !== EventSource.CLOSED) return;
     if (source === mine) source = undefined;
-    setTimeout(() => { refresh(0); connect(); }, 5000); // refused: signed out, or starting
+    const requestedAt = performance.now();
+    if (await hasSession() === false) onSessionEnd(requestedAt, `/login?${new URLSearchParams({ next: location.pathname + location.search })}`);
+    setTimeout(() => { refresh(0); connect(); }, 5000); // refused, for example while the node starts
   });
 }
 
@@ -174,4 +186,11 @@ export function startLive() {
   connect();
   document.addEventListener('visibilitychange', () => { if (document.hidden) disconnect(); else connect(); });
   addEventListener('pagehide', disconnect);
+  document.addEventListener('close', (e) => { if (e.target.closest('[data-live]')) refresh(); }, true); // see busy
+  onSessionChange(() => {
+    if (!isSignedOut()) { connect(); return; }
+    disconnect();
+    const sign = document.querySelector('[data-link]');
+    if (sign) { sign.classList.add('lost'); sign.lastElementChild.textContent = text('js.signed_out'); }
+  });
 }

@@ -21,7 +21,7 @@ function light(key) {
 
 // showPlace scrolls the pages so that a field's box is in view.
 function showPlace(key) {
-  const box = document.querySelector(`.box[data-field="${key}"]`);
+  const box = document.querySelector(`.box.moved[data-field="${key}"]`) ?? document.querySelector(`.box[data-field="${key}"]`);
   bring(box ?? document.getElementById(`page-${document.getElementById(`field-${key}`)?.dataset.onPage}`), box);
 }
 

@@ -1,5 +1,6 @@
 // A document that somebody has open is kept from others for some minutes, and for
 // longer while something is done with it. Before that ends, the page says so.
+import { isSignedOut, onSessionChange, reportUnauthorized } from '../session.js';
 import { text } from '../texts.js';
 import { afterPaint } from './paint.js';
 import { mine } from './queue.js';
@@ -21,7 +22,7 @@ function tell(key) {
 function look() {
   if (!desk?.isConnected || ends === Infinity) return;
   const left = ends - Date.now();
-  tell(left <= 0 ? 'js.claim_over' : left <= minute ? 'js.claim_ends' : null);
+  tell(isSignedOut() ? null : left <= 0 ? 'js.claim_over' : left <= minute ? 'js.claim_ends' : null);
 }
 
 // hold asks for some more minutes, for this document and for those that are ready behind it.
@@ -29,10 +30,13 @@ async function hold() {
   const start = asked = Date.now(); // the claim's time counts from here, however late the response is
   const was = desk;
   await afterPaint();
-  if (was !== desk) return;
+  if (was !== desk || isSignedOut()) return;
+  const requestedAt = performance.now();
   const [answer] = await Promise.all([was.dataset.doc, ...mine()].map((id) => fetch(`/api/v1/documents/${id}/claim`, { method: 'PUT' }).catch(() => null)));
   if (was !== desk || !answer) return; // a courtesy: without it the revision decides
-  if (answer.status === 409) { ends = Infinity; tell('js.claim_taken'); return; }
+  const holder = desk.querySelector('[data-holder]'); // the notice that names the other reviewer
+  if (answer.status === 401) reportUnauthorized(requestedAt);
+  if (answer.status === 409) { ends = Infinity; tell(holder ? null : 'js.claim_taken'); return; }
   if (!answer.ok) return;
   const { until } = await answer.json();
   ends = start + Date.parse(until) - (Date.parse(answer.headers.get('Date')) || Date.now());
@@ -65,3 +69,4 @@ export function busy() {
 }
 
 setInterval(look, 5000);
+onSessionChange(() => { look(); if (claiming) hold(); });

@@ -2,12 +2,13 @@
 // to the next one. The server renders every document; without scripts the same form works.
 import { text } from '../texts.js';
 import { onEvent } from '../live.js';
+import { isSignedOut, onSessionChange } from '../session.js';
 import { openDocument } from '../viewer.js';
 import { answerOf, ends } from './before.js';
 import * as claims from './claims.js';
 import { choose, choosing, onChoosingKey } from './choose.js';
 import { recordContradictions, showContradictions } from './contradictions.js';
-import { answers, settle, signIn } from './dialogs.js';
+import { answers, settle } from './dialogs.js';
 import * as drafts from './drafts.js';
 import { keepFocus, toggleExplanation } from './explain.js';
 import { acknowledged, thisDocumentOnly } from './findings.js';
@@ -56,8 +57,9 @@ function showSaved() {
   clearTimeout(look);
   if (rest) look = setTimeout(showSaved, patience);
   const idle = stays() ? '' : text('js.saved');
-  say(n ? text(n === 1 ? 'js.unsent_one' : 'js.unsent_other', n) : rest ? text('js.saving') : idle);
-  desk.querySelector('[data-saved]').classList.toggle('unsent', n > 0);
+  say(n ? text(n === 1 ? 'js.unsent_one' : 'js.unsent_other', n) : isSignedOut() ? text('js.signed_out') : rest ? text('js.saving') : idle);
+  desk.querySelector('[data-saved]').classList.toggle('unsent', n > 0 || isSignedOut());
+  desk.querySelector('[data-signed-out]').hidden = !isSignedOut();
   desk.querySelector('[data-undo]').hidden = stays() || !lastOne();
 }
 
@@ -136,7 +138,7 @@ async function goNext() {
       location.assign('/review');
       return;
     }
-    ask(text('js.away'));
+    if (!isSignedOut()) ask(text('js.away'));
     await new Promise((done) => { setTimeout(done, 1000); });
   }
 }
@@ -242,17 +244,11 @@ function onCommand(e) {
   return command && e.key.toLowerCase() === 'z' && undo();
 }
 
-// inMore says which button belongs to what is typed or chosen under More.
-const inMore = { reason: '[data-reject]', to: '[data-assign]', tag: '[data-add-tag]' };
-
 // onKey acts on a key, and says whether there was nothing more to it.
 function onKey(e) {
   if (e.key === 'Enter' && (e.repeat || waits() || performance.now() - since < calm)) return true;
   if (e.key === 'Escape' && letGo()) return true;
   if ((choosing() && onChoosingKey(e)) || onCommand(e)) return true;
-  const pressed = e.key === 'Enter' && inMore[e.target.name]; // else Enter would approve
-  if (e.key === 'Enter' && e.target.name === 'note') { desk.querySelector(desk.querySelector('[name=to]').value ? '[data-assign]' : '[data-reject]').focus(); return true; }
-  if (pressed) { desk.requestSubmit(desk.querySelector(pressed)); return true; }
   const said = several.answerOf(e);
   if (said) { if (performance.now() - since >= calm) answer(said); return true; }
   const cell = e.target.closest?.('[data-cell]');
@@ -269,17 +265,19 @@ function onKey(e) {
 
 function onSubmit(e) {
   if (e.target !== desk) return;
+  const dialog = desk.querySelector('dialog[open]');
+  if (dialog && !dialog.contains(e.submitter)) { e.preventDefault(); return; } // a key in a dialog never approves
   const whole = answerOf(e.submitter, desk);
   if (whole && !ends(whole[1])) return; // the page shows what is left of the document, or the next one
   e.preventDefault();
   if (waits() || performance.now() - since < calm) return;
   const form = new FormData(desk, e.submitter);
-  const said = form.get('note');
+  dialog?.close();
   if (whole) { decide(...whole); return; }
   switch (e.submitter?.value) {
     case 'skip': later.add(desk.dataset.doc); goNext(); break;
-    case 'reject': decide('reject', { reason: form.get('reason'), note: said }); break;
-    case 'assign': decide('assign', { to: form.get('to'), note: said }); break;
+    case 'reject': decide('reject', { reason: form.get('reason'), note: form.get('note') }); break;
+    case 'assign': decide('assign', { to: form.get('to'), note: form.get('assign_note') }); break;
     case 'tag': addTags(desk, ask).then((done) => { if (done) goOn(); }); break;
     case 'type': retype(desk, { ask, show: (found) => show(found, Number(desk.dataset.left)) }); break;
     default: approveAll();
@@ -318,8 +316,7 @@ async function hear(news) {
   showSaved();
   if (!news) return;
   if (news.entry?.id === desk.dataset.doc) applied = news.ok === true;
-  if (news.status === 401) signIn(desk.dataset.user);
-  else if (news.status === 409) {
+  if (news.status === 409) {
     const said = await settle(news.entry);
     if (said) ask(said);
   } else if (news.ok === false) {
@@ -329,7 +326,7 @@ async function hear(news) {
   } else if (news.entry.path === 'review' && !stays()) {
     recordContradictions(news.entry, news.body);
     if (news.entry.id !== desk.dataset.doc) showContradictions(desk.dataset.doc);
-    tellLearned(news.entry.id, () => desk);
+    tellLearned(news.entry, () => desk);
   }
 }
 
@@ -348,12 +345,15 @@ export function startDesk() {
     fresh = e.target.matches('input[data-entry]') && document.activeElement !== e.target ? e.target : null;
   });
   document.addEventListener('mousedown', keepFocus);
+  // Alternatives stay open when the focus leaves: closing them would move the target of a click between press and release.
+  document.addEventListener('focusin', (e) => e.target.closest?.('.sure-row')?.classList.add('visited'));
   document.addEventListener('click', onClick);
   addEventListener('beforeunload', (e) => { if (outbox.pending().length) { e.preventDefault(); e.returnValue = text('js.unsent_leave'); } });
   addEventListener('pagehide', () => { if (!stays() || claims.wanted()) queue.leave(desk.dataset.doc); });
   for (const kind of ['input', 'recto:taken']) document.addEventListener(kind, claims.edited);
   for (const kind of ['keydown', 'pointerdown', 'pointermove', 'wheel']) document.addEventListener(kind, claims.busy, { passive: true });
   outbox.onSent((news) => { heard = heard.catch(() => {}).then(() => hear(news)); });
+  onSessionChange(() => { showSaved(); if (!isSignedOut()) outbox.back(); });
   // The line is back: what waits is sent, and pictures that did not come are asked for again.
   onEvent((event) => {
     if (event.kind !== 'hello') return;

@@ -1,27 +1,7 @@
-// What stands in the way of saving: a session that ended, and somebody who was faster.
+// What stands in the way of saving: somebody who was faster.
 import { text } from '../texts.js';
 import { rowsOf, show, how } from './rows.js';
 import * as outbox from './outbox.js';
-
-// signIn asks for the password over the page; what is typed there stays.
-export function signIn(user) {
-  const dialog = document.querySelector('[data-sign-in]');
-  if (dialog.open) return;
-  const form = dialog.querySelector('form');
-  const wrong = dialog.querySelector('[data-wrong]');
-  wrong.hidden = true;
-  form.onsubmit = async (e) => {
-    e.preventDefault();
-    const answer = await fetch('/api/v1/login', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ name: user, password: form.elements.password.value }) }).catch(() => null);
-    const said = answer?.ok ? null : await answer?.json().catch(() => null);
-    form.elements.password.value = '';
-    wrong.hidden = Boolean(answer?.ok);
-    wrong.textContent = said?.error?.message ?? text('js.network_away');
-    if (answer?.ok) { dialog.close(); outbox.signedIn(); }
-  };
-  dialog.showModal();
-  form.elements.password.focus();
-}
 
 // cell has the head of its column with it, which a phone shows beside it.
 function cell(value, head) {

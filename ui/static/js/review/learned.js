@@ -1,4 +1,4 @@
-// What Recto learned from the last document: one quiet line, for some seconds.
+// What Recto learned from the last document: a message over the page image, for some seconds.
 import { text } from '../texts.js';
 
 const shown = 7000; // ms
@@ -24,12 +24,12 @@ export function showLearned(desk) {
 }
 
 // tellLearned asks what a decision taught, and says it on the desk that is shown then.
-export async function tellLearned(id, desk) {
+export async function tellLearned({ id, name }, desk) {
   const answer = await fetch(`/api/v1/documents/${id}/learned`).catch(() => null);
   if (!answer?.ok) return;
   const said = sentence(await answer.json());
   if (!said) return;
-  line = said;
+  line = text('js.learned_from', name, said);
   until = performance.now() + shown;
   showLearned(desk());
   setTimeout(() => showLearned(desk()), shown + 50);

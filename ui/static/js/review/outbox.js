@@ -1,6 +1,7 @@
 // What a person decided is sent until the node has it. It is kept in the browser
 // (IndexedDB) from the moment it was decided, so that neither a reload nor a broken
 // line loses it, and each request has a name, so that sending it twice changes nothing.
+import { isSignedOut, promptSignIn, reportUnauthorized } from '../session.js';
 import { afterPaint } from './paint.js';
 
 const listeners = new Set();
@@ -66,6 +67,7 @@ export async function add(entry) {
   since.set(entry.body.once, performance.now());
   decisions.set(entry.id, { made: performance.now(), heard: Infinity });
   tell();
+  if (isSignedOut()) promptSignIn();
   const done = write('sent', (s) => s.put(entry, entry.body.once));
   afterPaint().then(() => soon(0));
   await done;
@@ -118,13 +120,8 @@ export const empty = () => new Promise((done) => {
   look();
 });
 
-// A 401 response to a request that began before the last sign-in is outdated.
-let signedInAt = -1;
-export function signedIn() { signedInAt = performance.now(); soon(0); }
-export function signedOut(requestedAt) { if (requestedAt > signedInAt) tell({ status: 401 }); }
-
 async function send() {
-  if (busy) return;
+  if (busy || isSignedOut()) return; // back is called after signing in
   busy = true;
   try {
     for (const entry of toSend()) {
@@ -132,8 +129,7 @@ async function send() {
       const answer = await post(entry);
       if (!answer || answer.status >= 500 || answer.status === 429) { tries++; soon(); tell(); return; }
       tries = 0;
-      if (answer.status === 401 && requestedAt <= signedInAt) { soon(0); return; }
-      if (answer.status === 401) { tell({ entry, status: 401 }); return; } // soon is called after signing in
+      if (answer.status === 401) { reportUnauthorized(requestedAt); soon(0); return; }
       const body = await answer.json().catch(() => null);
       if (!answer.ok && body === null) { tries++; soon(); return; } // not the node's own words: a proxy's
       if (answer.ok && decisions.has(entry.id)) decisions.get(entry.id).heard = performance.now(); else decisions.delete(entry.id);

@@ -98,7 +98,7 @@ function goOnFrom(row, number, box) {
 
 // toBox goes to the value whose box was clicked.
 function toBox({ number, x, y }) {
-  const box = [...desk.querySelectorAll(`#page-${number} .box`)].find((b) => {
+  const box = [...desk.querySelectorAll(`#page-${number} .box:not(.replaced)`)].find((b) => {
     const [x0, y0, w, h] = ['x', 'y', 'width', 'height'].map((name) => Number(b.getAttribute(name)));
     return x >= x0 && x <= x0 + w && y >= y0 && y <= y0 + h;
   });

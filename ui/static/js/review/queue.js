@@ -1,7 +1,8 @@
 // The documents after this one: claimed, fetched as the server renders them, with
 // their pictures, while a person works on the one before.
 import { onEvent } from '../live.js';
-import { decided, requestTimeout, signedOut, unheard } from './outbox.js';
+import { reportUnauthorized, whenSignedIn } from '../session.js';
+import { decided, requestTimeout, unheard } from './outbox.js';
 import { afterPaint } from './paint.js';
 import { addresses, forget, place, prefetchHeader, shown } from './pictures.js';
 import { prepareDocument } from './prepare.js';
@@ -34,14 +35,17 @@ export async function load(id, wish, prefetch = false) {
 }
 
 // reportShown has the audit log record that a prefetched document is now displayed. It retries while the node is
-// unreachable or the session has expired.
+// unreachable, and after the user has signed in again.
 export async function reportShown(desk) {
   if (!('prefetched' in desk.dataset)) return;
   delete desk.dataset.prefetched;
   await afterPaint();
   for (;;) {
+    await whenSignedIn();
+    const requestedAt = performance.now();
     const answer = await fetch(`/api/v1/documents/${desk.dataset.doc}`, { method: 'HEAD', keepalive: true }).catch(() => null);
-    if (answer && answer.status < 500 && answer.status !== 401) return;
+    if (answer?.status === 401) { reportUnauthorized(requestedAt); continue; }
+    if (answer && answer.status < 500) return;
     await new Promise((retry) => { setTimeout(retry, 5000); });
   }
 }
@@ -56,13 +60,14 @@ export function left({ desk, since, given }, before) {
 
 // claim asks for the next documents, and says whether the node answered.
 async function claim(current, wish, n) {
+  await whenSignedIn();
   const skip = [...await decided(), current, at.current, ...ahead.map((a) => a.id), ...later.all(), ...broken];
   const requestedAt = performance.now();
   const answer = await fetch('/api/v1/review/claims', {
     method: 'POST', headers: { 'Content-Type': 'application/json' }, signal: AbortSignal.timeout(requestTimeout),
     body: JSON.stringify({ n, skip: [...new Set(skip)].filter(Boolean), ...asked({ type: wish.type, mine: Boolean(wish.mine), sample: Boolean(wish.sample) }) }),
   });
-  if (answer.status === 401) signedOut(requestedAt);
+  if (answer.status === 401) reportUnauthorized(requestedAt);
   if (!answer.ok) throw new Error(`claims: ${answer.status}`);
   return answer.json();
 }

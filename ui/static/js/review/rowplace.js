@@ -6,7 +6,7 @@ const boxesByDesk = new WeakMap(); // review screen to its boxes by key
 // extractedPlace returns {page, box} of the value that was extracted for a cell, or null.
 export function extractedPlace(cell) {
   const desk = cell.closest('[data-desk]');
-  if (!boxesByDesk.has(desk)) boxesByDesk.set(desk, new Map([...desk.querySelectorAll('.box[data-field]')].map((box) => [box.dataset.field, box])));
+  if (!boxesByDesk.has(desk)) boxesByDesk.set(desk, new Map([...desk.querySelectorAll('.box[data-field]:not(.moved)')].map((box) => [box.dataset.field, box])));
   const rect = boxesByDesk.get(desk).get(cell.dataset.field);
   if (!rect) return null;
   const [x, y, width, height] = ['x', 'y', 'width', 'height'].map((name) => Number(rect.getAttribute(name)));

@@ -1,6 +1,7 @@
 // One value on the panel: what is typed, what it means, and whether somebody looked.
 import { text } from '../texts.js';
 import { how as language } from '../times.js';
+import { moveHighlight } from './highlight.js';
 import { panelOf } from './panel.js';
 import { notation, read, show, spell } from './values.js';
 import { isWhole } from './several.js';
@@ -119,6 +120,7 @@ export function mark(row) {
 export function put(row, typed, place = null) {
   entryOf(row).value = typed;
   stateOf(row).place = place;
+  moveHighlight(row, place, 'item' in row.dataset && changed(row));
   mark(row);
 }
 
@@ -150,7 +152,7 @@ export function another(row) {
   next.querySelector('.readings')?.remove();
   next.dataset.was = next.dataset.field = '';
   next.removeAttribute('data-seen');
-  next.classList.remove('changed', 'refused');
+  next.classList.remove('changed', 'refused', 'replaced');
   row.after(next);
   prepare(next);
   mark(next);

@@ -25,14 +25,12 @@ async function updateTags(desk, change, ask) {
   return true;
 }
 
-// addTags adds the tags that were typed under More, and reports whether they were saved.
+// addTags adds the tags that were typed in the dialog, and reports whether they were saved.
 export async function addTags(desk, ask) {
   const entry = desk.querySelector('[name=tag]');
   const add = entry.value.split(',').filter((tag) => tag.trim());
-  if (!add.length) { entry.focus(); return false; }
-  if (!await updateTags(desk, { add }, ask)) return false;
+  if (!add.length || !await updateTags(desk, { add }, ask)) return false;
   entry.value = '';
-  desk.querySelector('[data-more]').open = false;
   return true;
 }
 
