@@ -90,6 +90,7 @@ clean: ## Remove build output, but keep downloads
 	rm -rf bin dist
 
 include lab/test.mk
+include lab/clients.mk
 include lab/soak.mk
 include lab/bench.mk
 include lab/papers/papers.mk

@@ -14,8 +14,10 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/core"
+	documentsapi "github.com/recto-edge/recto/node/api/documents"
 	exportsapi "github.com/recto-edge/recto/node/api/exports"
 	llmapi "github.com/recto-edge/recto/node/api/llm"
+	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/api/samples"
 	suppliersapi "github.com/recto-edge/recto/node/api/suppliers"
 	"github.com/recto-edge/recto/node/connect/all"
@@ -40,6 +42,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		More: slices.Concat(
 			llmapi.Routes(n.gate, n.types.List),
 			n.managementRoutes(),
+			documentsapi.ChangeFeed(n.record.Changes).Routes(),
 			suppliersapi.Routes(n.books, suppliersapi.Layouts{Store: n.learner, Record: n.record.Get}),
 			exportsapi.Routes(exportAdapter{n}),
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.record}.Routes(),
@@ -73,6 +76,11 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 
 // Routes returns all API and page routes. Call it only after the node has started.
 func (n *Node) Routes() []api.Route { return n.server.RouteTable() }
+
+// InspectResponses passes each API response to inspect, for tests. Call it only after the node has started.
+func (n *Node) InspectResponses(inspect func(openapi.SentResponse)) {
+	n.server.InspectResponses(inspect)
+}
 
 // Metrics returns the node's metrics. All of them are registered only after the node has started.
 func (n *Node) Metrics() *telemetry.Metrics { return n.metrics }

@@ -23,6 +23,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -31,6 +32,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api/certs"
 	"github.com/recto-edge/recto/node/api/listener"
+	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
@@ -136,6 +138,8 @@ type Server struct {
 	cancel  context.CancelFunc
 	streams sync.WaitGroup // event streams being written
 	seen    recentSet
+
+	inspect atomic.Pointer[func(openapi.SentResponse)] // see InspectResponses
 }
 
 // New makes a server over the node's ports. It neither binds nor spawns.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"log/slog"
+	"net/url"
 	"reflect"
 	"slices"
 	"strconv"
@@ -243,6 +244,10 @@ const maxExportSubject = 300
 // first path parameter.
 func (c *call) exportSubject() string {
 	out := string(c.Request().URI().QueryString())
+	if query, _ := url.ParseQuery(out); query.Has("reference") { // erasure removes a reference, but no audit event
+		query.Set("reference", "hidden")
+		out = query.Encode()
+	}
 	if params := c.Route().Params; out == "" && len(params) > 0 {
 		out = c.Params(params[0])
 	}

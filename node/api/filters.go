@@ -23,6 +23,7 @@ func Filters() []Query {
 		{"to", "Only documents received on or before this date (YYYY-MM-DD, UTC).", text},
 		{"bucket", "Only documents imported from the bucket with this name.", text},
 		{"tag", "Only documents with this tag.", text},
+		{"reference", "Only documents that were uploaded with exactly this reference.", openapi.ReferenceSchema()},
 		{"vendor", "Only documents whose issuer's name contains this text.", text},
 		{"issued_from", "Only documents dated on or after this date (YYYY-MM-DD).", text},
 		{"issued_to", "Only documents dated on or before this date (YYYY-MM-DD).", text},
@@ -41,6 +42,7 @@ func (c *call) listQuery() (doc.Query, error) {
 		ByFacts: doc.ByFacts{Vendor: c.Query("vendor"), IssuedFrom: c.Query("issued_from"), IssuedTo: c.Query("issued_to"), Least: c.Query("least"), Most: c.Query("most")},
 		Order:   doc.Order(c.Query("order")), Cursor: c.Query("cursor"), Limit: c.QueryInt("limit"), CountTo: c.QueryInt("count"),
 	}
+	q.Reference = c.Query("reference")
 	var err error
 	if q.Since, err = parseDateOffset(c.Query("from"), 0); err != nil {
 		return q, err

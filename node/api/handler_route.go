@@ -23,7 +23,7 @@ type Route struct {
 	NoBody  bool                // the body is optional
 	Upload  string              // content type of a file sent as the body; see Request.File
 	Answer  any                 // a zero value of the JSON response; nil: see Media
-	Media   string              // content type of a non-JSON response
+	Media   string              // content type of a non-JSON response, or several separated by ", "
 	Status  int                 // status on success; 0 means 200
 	Long    bool                // streams or waits: exempt from the 30-second timeout
 	Page    bool                // HTML page: errors render as pages, and anonymous users go to /login
@@ -31,6 +31,8 @@ type Route struct {
 
 	Bulk     bool // changes several documents, each through Request.ChangeDocument
 	Prefetch bool // the review screen may load it before the user reaches the document
+
+	OtherResponses []openapi.Response // JSON responses besides the one with Status, and besides errors
 
 	AliasOf string // set by Server.Table only: the original path, if Path is its alias
 }
@@ -45,7 +47,7 @@ type Query struct {
 func (r Route) toInternal() route {
 	out := route{
 		method: r.Method, path: r.Path, perm: r.Perm, action: r.Action, sees: r.Sees, of: r.Of, summary: r.Summary, body: r.Body, noBody: r.NoBody, upload: r.Upload,
-		answer: r.Answer, media: r.Media, status: r.Status, long: r.Long, page: r.Page, bulk: r.Bulk, prefetch: r.Prefetch,
+		answer: r.Answer, media: r.Media, status: r.Status, long: r.Long, page: r.Page, bulk: r.Bulk, prefetch: r.Prefetch, others: r.OtherResponses,
 		handler: func(c *call) error { return r.Handle(&Request{c}) },
 	}
 	for _, q := range r.Query {

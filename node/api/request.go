@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/url"
+	"reflect"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -32,6 +33,7 @@ func (s *Server) handle(r *route) fiber.Handler {
 		if err != nil {
 			c.refuse(err)
 		}
+		c.inspectResponse()
 		c.end(err)
 		return nil
 	}
@@ -256,6 +258,9 @@ func (c *call) JSON(v any) error {
 				records[i] = c.alone(r)
 			}
 		}
+	}
+	if list := reflect.ValueOf(v); list.Kind() == reflect.Slice && list.IsNil() {
+		v = []any{} // the OpenAPI document declares an array, not null
 	}
 	return c.Ctx.JSON(v)
 }

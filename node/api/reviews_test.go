@@ -78,7 +78,7 @@ func (f fakeModels) PutTargets(ctx context.Context, name string, t doc.Targets, 
 func TestReview_CarriesValuesNullsAndTheRevision(t *testing.T) {
 	t.Parallel()
 	w := start(t)
-	w.node.docs[someID] = doc.Record{Arrival: doc.Arrival{ID: someID}, Revision: 4, State: doc.StateReview}
+	w.node.docs[someID] = doc.Record{Arrival: doc.Arrival{ID: someID, Priority: doc.Normal}, Revision: 4, State: doc.StateReview}
 	at := "/api/v1/documents/" + someID + "/review"
 	a := w.as(auth.Reviewer, "POST", at, `{"fields":{"total":"12.30","net":null},"rows":{"items":[{"amount":"1"}]},"type":"invoice","approve":true,"revision":4}`)
 	wantStatus(t, "review", a, 200)
@@ -102,7 +102,7 @@ func TestReview_CarriesValuesNullsAndTheRevision(t *testing.T) {
 func TestReview_IfMatchIsTheRevision(t *testing.T) {
 	t.Parallel()
 	w := start(t)
-	w.node.docs[someID] = doc.Record{Arrival: doc.Arrival{ID: someID}, Revision: 4, State: doc.StateReview}
+	w.node.docs[someID] = doc.Record{Arrival: doc.Arrival{ID: someID, Priority: doc.Normal}, Revision: 4, State: doc.StateReview}
 	at := "/api/v1/documents/" + someID + "/review"
 	for tag, status := range map[string]int{`"4"`: 200, `4`: 200, `"3"`: 409, `"x"`: 400} {
 		a := w.as(auth.Reviewer, "POST", at, `{}`, withHeader("If-Match", tag))
@@ -131,7 +131,7 @@ func TestModels_AreChosenByAdminsOnly(t *testing.T) {
 func TestClientTeaches(t *testing.T) {
 	t.Parallel()
 	w := start(t)
-	w.node.docs[someID] = doc.Record{Arrival: doc.Arrival{ID: someID}, Revision: 4, State: doc.StateReview}
+	w.node.docs[someID] = doc.Record{Arrival: doc.Arrival{ID: someID, Priority: doc.Normal}, Revision: 4, State: doc.StateReview}
 	w.node.types["receipt"] = doc.Type{Name: "receipt"}
 	c := w.client(auth.Admin, client.TLS{})
 	total := "12.30"

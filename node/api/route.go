@@ -36,6 +36,7 @@ type route struct {
 	answer  any                 // a zero value of the JSON answer; nil: see media
 	media   string              // content type of an answer that is not JSON
 	status  int                 // of success; 0 means 200
+	others  []openapi.Response  // further JSON responses that are not errors
 
 	long bool // streams or waits: not bound by Config.Handle
 	page bool // for people: errors are pages, and who is not signed in is sent to /login
@@ -104,6 +105,7 @@ func (s *Server) describe() (err error) {
 			api.Operations = append(api.Operations, openapi.Operation{
 				Method: r.method, Path: r.path, AliasOf: r.originalPath(), ReplacedBy: aliasPath(r.path), Perm: r.perm, Summary: r.summary, Params: r.params,
 				Body: r.body, BodyOptional: r.noBody, Upload: r.upload, Response: r.answer, Media: r.media, Status: r.status,
+				OtherResponses: r.others,
 			})
 		}
 	}

@@ -20,7 +20,7 @@ const (
 // filteredPaths are the paths whose handlers apply the caller's scope themselves, or show nothing about documents. An
 // entry that ends in "/" includes all paths below it.
 var filteredPaths = []string{
-	"/", "/api/v1/me", "/api/v1/overview", "/api/v1/events", "/status", "/api/v1/status", "/api/v1/connections",
+	"/", "/api/v1/me", "/api/v1/overview", "/api/v1/events", "/api/v1/changes", "/status", "/api/v1/status", "/api/v1/connections",
 	"/documents", "/documents/", "/api/v1/documents", "/api/v1/documents/", "/many/", "/review", "/review/", "/api/v1/review/claims",
 	"/upload", "/scan", "/scan/", "/station", "/station/",
 	"/api/v1/export", "/api/v1/export/datev", "/api/v1/export/datev/omissions", "/reports", "/reports.csv", "/api/v1/reports",

@@ -13,6 +13,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/recto-edge/recto/node/api/openapi/openapitest"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
@@ -80,6 +81,7 @@ func start(t *testing.T, edit ...func(*Config)) *world {
 	if err != nil {
 		t.Fatal(err)
 	}
+	openapitest.ValidateResponses(t, srv)
 	if err := srv.Listen(); err != nil {
 		t.Fatal(err)
 	}

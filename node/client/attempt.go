@@ -73,7 +73,7 @@ var errSilent = errors.New("no response within the timeout")
 // act on it. With more to ask, a member that is silent for long is given up.
 func (c *Client) attempt(ctx context.Context, r request, at int, more bool) (res *http.Response, sent bool, err error) {
 	inner, cancel := context.WithCancelCause(ctx)
-	patience := c.patience.read
+	patience := c.patience.read + r.wait
 	if r.body != nil {
 		patience = c.patience.write
 	}

@@ -170,6 +170,7 @@ type request struct {
 	size         int64            // of body; -1: not known
 	media        string
 	tell         func(sent int64) // of bytes of the body taken; may be nil
+	wait         time.Duration    // how long the node may delay its response on purpose
 }
 
 // segment escapes a name for use in a path.

@@ -21,6 +21,10 @@ type SubmitOptions struct {
 	Type     string        // document type; empty: recognised
 	Priority doc.Priority  // empty: normal
 	Split    doc.Splitting // doc.SplitNever: the file stays in one piece
+	// Reference is your own identifier for the document, such as an order number, and Metadata holds your own keys and
+	// values. A file that was uploaded before keeps those of its first upload: see [doc.Receipt].
+	Reference string
+	Metadata  doc.Metadata
 	// Progress is called as bytes leave, with the size of the file (-1: not
 	// known). May be nil.
 	Progress func(sent, size int64)
@@ -41,6 +45,12 @@ func (c *Client) Submit(ctx context.Context, name string, r io.Reader, size int6
 	}
 	if o.Split != "" {
 		q.Set("split", string(o.Split))
+	}
+	if o.Reference != "" {
+		q.Set("reference", o.Reference)
+	}
+	if o.Metadata != "" {
+		q.Set("metadata", string(o.Metadata))
 	}
 	req := request{
 		method: http.MethodPut, path: documents + "/" + segment(label(name)), query: q, size: size, media: "application/octet-stream", again: true,
@@ -89,6 +99,7 @@ func (c *Client) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	v := url.Values{}
 	for name, value := range map[string]string{
 		"q": q.Text, "state": string(q.State), "type": q.Type, "channel": q.Channel, "bucket": q.Bucket, "tag": q.Tag, "cursor": q.Cursor,
+		"reference": q.Reference,
 	} {
 		if value != "" {
 			v.Set(name, value)

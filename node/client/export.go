@@ -45,6 +45,7 @@ func exportQuery(req doc.Export) url.Values {
 		"format": string(req.Format), "table": req.Table, "after": string(req.After), "language": req.Language, "order": string(req.Query.Order),
 		"q": req.Query.Text, "state": string(req.Query.State), "type": req.Query.Type, "channel": req.Query.Channel, "bucket": req.Query.Bucket, "tag": req.Query.Tag,
 		"vendor": req.Query.Vendor, "issued_from": req.Query.IssuedFrom, "issued_to": req.Query.IssuedTo, "least": req.Query.Least, "most": req.Query.Most,
+		"reference": req.Query.Reference,
 	} {
 		if value != "" {
 			q.Set(name, value)

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/openapi/openapitest"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
@@ -36,6 +37,7 @@ var silent = []struct{ method, path, why string }{
 	{"GET", `^/(setup|login|welcome|account)`, "a form to fill in"},
 	{"GET", `^/api/v1/(me$|me/passkeys|login/passkey)`, "says who asks, or begins to"},
 	{"GET", `^/$|^/review$`, "a list: opening a document leaves a line"},
+	{"GET", `^/api/v1/changes$`, "a list without values: reading a document leaves a line"},
 	{"GET", `^/api/v1/documents/:id/state$`, "how far a delivery is"},
 	{"GET", `^/api/v1/(events|overview|status|connections|health)$|^/status$`, "how the work goes"},
 	{"GET", `reports(\.csv)?$`, "figures about many documents"},
@@ -94,6 +96,7 @@ func TestRoutes(t *testing.T) {
 	t.Parallel()
 	s := nodetest.Start(t, 1)
 	m := s.Members[0]
+	openapitest.ValidateResponses(t, m.Node())
 	routes := m.Routes()
 	t.Run("settings need a scope", func(t *testing.T) { settingsNeedScope(t, routes) })
 	t.Run("published", func(t *testing.T) { isPublished(t, routes) })

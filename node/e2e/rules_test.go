@@ -44,6 +44,7 @@ var layers = map[string][]string{
 	"node":                       {"node", "cluster", "embedded", "ui"},
 	"node/doc":                   {},
 	"node/doc/listing":           {"node/doc", "node/export/invoicekind"},
+	"node/doc/changes":           {"node/doc"},
 	"node/doc/sight":             {"node/doc"},
 	"node/client":                {"node/doc"},
 	"node/extract":               {"node/doc", "node/extract"},

@@ -182,6 +182,7 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 				row.unverifiedTables = []string{t.name} // the file has no document row that would show this
 			}
 			row.finishRow(t.columns, f.request.Sure)
+			row.reference, row.metadata = r.Reference, r.Metadata
 			if err := out.writeRow(i, row); err != nil {
 				return err
 			}

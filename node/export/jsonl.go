@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -31,7 +32,10 @@ func (l *jsonlWriter) writeRow(tableIndex int, r row) error {
 			return err
 		}
 		l.buf.WriteByte('{')
-		return l.writeMembers(l.tables[0].columns, r.values)
+		if err := l.writeMembers(l.tables[0].columns, r.values); err != nil {
+			return err
+		}
+		return l.writeUpload(r)
 	}
 	switch {
 	case l.inner == tableIndex:
@@ -47,6 +51,29 @@ func (l *jsonlWriter) writeRow(tableIndex int, r row) error {
 	err := l.writeMembers(l.tables[tableIndex].columns[1:], r.values[1:]) // omit the document ID: the enclosing object has it
 	l.buf.WriteByte('}')
 	return err
+}
+
+// writeUpload adds the caller's reference and metadata to the object of r, which already has a member.
+func (l *jsonlWriter) writeUpload(r row) error {
+	if r.reference != "" {
+		l.buf.WriteByte(',')
+		if err := l.writeMembers([]column{{l.uploadKey("reference"), kindText}}, []string{r.reference}); err != nil {
+			return err
+		}
+	}
+	if r.metadata != "" {
+		l.buf.WriteString(`,"` + l.uploadKey("metadata") + `":` + string(r.metadata))
+	}
+	return nil
+}
+
+// uploadKey returns name, with the prefix upload_ if a field or table of the document type has that name.
+func (l *jsonlWriter) uploadKey(name string) string {
+	for slices.ContainsFunc(l.tables[0].columns, func(c column) bool { return c.name == name }) ||
+		slices.ContainsFunc(l.tables[1:], func(t table) bool { return t.name == name }) {
+		name = "upload_" + name
+	}
+	return name
 }
 
 // writeMembers writes the non-empty values as JSON object members.

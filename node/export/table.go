@@ -43,6 +43,10 @@ type row struct {
 	values           []string
 	unverified       []int    // indexes of the unverified values
 	unverifiedTables []string // nested tables that contain unverified values
+
+	// The caller's own values from the upload. They have no columns, so only JSON Lines has them.
+	reference string
+	metadata  doc.Metadata
 }
 
 // add appends a value to the row. If isUnverified is set, a non-empty value is marked as unverified.

@@ -10,6 +10,7 @@ package intake
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -142,6 +143,7 @@ func (in *Intake) submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.
 		ID: doc.IDFromDigest(sum), SHA256: hex.EncodeToString(sum[:]), Size: size,
 		Name: d.Name, Channel: d.Channel, Sender: d.Sender, Type: d.Type, Priority: d.Priority, Split: d.Split, Parent: d.Parent,
 		ReceivedAt: in.stamp(), Traceparent: d.Traceparent, Origin: d.Origin, ReturnPath: d.ReturnPath,
+		Reference: d.Reference, Metadata: d.Metadata,
 	}
 	receipt := doc.Receipt{ID: a.ID, SHA256: a.SHA256, Size: a.Size, Name: a.Name}
 	// What the log knows needs no intake record: a device that repeats itself for ever would
@@ -239,5 +241,5 @@ func (in *Intake) checkDelivery(d doc.Delivery) (doc.Delivery, error) {
 	case d.Type != "" && in.cfg.KnownType != nil && !in.cfg.KnownType(d.Type):
 		return d, doc.Unreadable(doc.DetailUnknownType, fmt.Sprintf("there is no document type %q", d.Type), nil)
 	}
-	return d, nil
+	return d, cmp.Or(doc.ValidateReference(d.Reference), d.Metadata.Validate())
 }

@@ -25,6 +25,7 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 	var wait, asJSON bool
 	var priority, split, stdinName string
 	connect, paths, err := s.ParseRemote(args, 1, -1, func(fs *flag.FlagSet) {
+		defineReferenceFlags(fs, &o)
 		fs.StringVar(&o.Type, "type", "", "document type (default: detected)")
 		fs.StringVar(&priority, "priority", "", "processing priority: hi, norm or batch")
 		fs.StringVar(&split, "split", "", "set to never to keep a file that contains several documents in one piece")
@@ -61,6 +62,7 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 			continue
 		}
 		receipts = append(receipts, r)
+		warnIgnoredReference(s, r)
 		if wait {
 			continue
 		}
@@ -81,6 +83,7 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 		if rec.State == doc.StateFailed || rec.State == doc.StateHeld && !rec.Reason.Answering() {
 			failed++
 		}
+		rec.Duplicate = r.Duplicate
 		if err := printRecord(s, rec, asJSON); err != nil {
 			return err
 		}
@@ -142,6 +145,9 @@ func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 		return cli.PrintJSON(s.Out, r)
 	}
 	terminal.Fprintf(s.Out, "%s  %s  %s", r.Name, r.ID, r.State)
+	if r.Reference != "" {
+		_, _ = terminal.Fprintf(s.Out, "  reference %s", r.Reference)
+	}
 	if r.Result == nil {
 		fmt.Fprintln(s.Out)
 		if r.Reason != nil {
@@ -174,6 +180,7 @@ func runList(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&q.Text, "q", "", "only documents with these words in their name, ID, field values or page text")
 		fs.StringVar(&state, "state", "", "only documents in this state")
 		fs.StringVar(&q.Type, "type", "", "only documents of this type")
+		fs.StringVar(&q.Reference, "reference", "", "only documents that were uploaded with this reference")
 		fs.IntVar(&q.Limit, "n", 50, "maximum number of documents to list")
 		fs.BoolVar(&asJSON, "json", false, "print one JSON object per line")
 	})

@@ -30,6 +30,7 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&request.Table, "table", "", "write one row for each row of this table field, such as line_items")
 		fs.StringVar(&state, "state", "", "only documents in this state")
 		fs.StringVar(&request.Query.Text, "q", "", "only documents with these words in their name, ID, field values or page text")
+		fs.StringVar(&request.Query.Reference, "reference", "", "only documents that were uploaded with this reference")
 		fs.StringVar(&request.Query.Bucket, "bucket", "", "only documents imported from this bucket")
 		fs.StringVar(&from, "from", "", "only documents received on or after this date (YYYY-MM-DD)")
 		fs.StringVar(&to, "to", "", "only documents received on or before this date")

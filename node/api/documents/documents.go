@@ -2,6 +2,7 @@ package documents
 
 import (
 	"cmp"
+	"context"
 	"io"
 	"strconv"
 
@@ -29,7 +30,10 @@ func (s *server) documentRoutes() []api.Route {
 		{Name: "type", About: "Document type. Default: detected.", Schema: openapi.PathSchema("type")},
 		{Name: "priority", About: "Processing priority: hi (someone is waiting), norm or batch. Default: norm.", Schema: openapi.PrioritySchema()},
 		{Name: "split", About: "The value never keeps a file with several documents in one piece.", Schema: openapi.SplitSchema()},
-		{Name: "wait", About: "How long to wait for the result, such as 30s or 2m, at most 5m. If processing takes longer, the response is 202 as without wait. Requires the permission documents.read.", Schema: openapi3.NewStringSchema().WithMaxLength(16)},
+		{Name: "reference", About: "Your own identifier for the document, such as an order number.", Schema: openapi.ReferenceSchema()},
+		{Name: "metadata", About: openapi.MetadataDescription, Schema: openapi3.NewStringSchema()},
+		waitParameter("How long to wait for the result, such as 30s or 2m, at most 5m. If processing takes longer, the response is 202 " +
+			"as without wait. Requires the permission documents.read."),
 	}
 	name := openapi.Parameter{Name: "id", In: openapi3.ParameterInPath, About: "File name, not a document ID.", Schema: openapi3.NewStringSchema().WithMaxLength(1024)}
 	return []api.Route{
@@ -37,11 +41,13 @@ func (s *server) documentRoutes() []api.Route {
 			Method: "POST", Path: base, Perm: auth.Submit, Action: "document.submit", Handle: s.upload, Long: true, Status: fiber.StatusAccepted,
 			Summary: "Upload files as a form", Query: deliver,
 			Upload: fiber.MIMEMultipartForm, Answer: []doc.Receipt{},
+			OtherResponses: []openapi.Response{{Status: fiber.StatusOK, About: "With wait: processing ended in time.", Body: []doc.Record{}}},
 		},
 		{
 			Method: "PUT", Path: base + "/:id", Perm: auth.Submit, Action: "document.submit", Handle: s.put, Long: true, Status: fiber.StatusAccepted,
 			Summary: "Upload one file", Query: deliver, Params: []openapi.Parameter{name},
 			Upload: fiber.MIMEOctetStream, Answer: doc.Receipt{},
+			OtherResponses: []openapi.Response{{Status: fiber.StatusOK, About: "With wait: processing ended in time.", Body: doc.Record{}}},
 		},
 		{
 			Method: "GET", Path: base, Perm: auth.Read, Sees: api.ActionSearch, Handle: s.list, Summary: "List and search documents", Answer: doc.List{},
@@ -52,7 +58,11 @@ func (s *server) documentRoutes() []api.Route {
 				api.Query{Name: "count", About: "Stop counting matches at this number, which is faster. Default: count all.", Schema: openapi3.NewIntegerSchema().WithMin(1)},
 			),
 		},
-		{Method: "GET", Path: base + "/:id", Perm: auth.Read, Sees: "document.view", Handle: s.get, Summary: "Get a document", Answer: doc.Record{}},
+		{
+			Method: "GET", Path: base + "/:id", Perm: auth.Read, Sees: "document.view", Handle: s.get, Long: true,
+			Summary: "Get a document", Answer: doc.Record{},
+			Query: []api.Query{waitParameter("How long to wait for processing to end, such as 30s, at most 5m. Then the current state is returned.")},
+		},
 		{Method: "GET", Path: base + "/:id/state", Perm: auth.Submit, Handle: s.standing, Summary: "Get a document's processing state", Answer: Standing{}},
 		{Method: "GET", Path: base + "/:id/revisions", Perm: auth.Read, Sees: "document.view", Handle: s.revisions, Summary: "List a document's revisions", Answer: []doc.Record{}},
 		{Method: "GET", Path: base + "/:id/original", Perm: auth.Read, Sees: "document.download", Handle: s.original, Long: true, Summary: "Download a document's original file", Media: fiber.MIMEOctetStream},
@@ -86,9 +96,19 @@ func (s *server) list(c *api.Request) error {
 	return c.JSON(list)
 }
 
-// get responds with the record of the document in the URL path, as JSON.
+// get responds with the record of the document in the URL path, as JSON. With the parameter wait, it first waits
+// for processing to end.
 func (s *server) get(c *api.Request) error {
+	wait, err := parseWait(c)
+	if err != nil {
+		return err
+	}
 	rec, err := s.ports.Documents.Get(c.Context(), c.DocumentID())
+	if err == nil && wait > 0 {
+		ctx, cancel := context.WithTimeout(c.DetachedContext(), wait)
+		defer cancel()
+		rec, err = s.ports.Events.Wait(ctx, rec.ID)
+	}
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/api"
@@ -23,26 +24,28 @@ import (
 
 const (
 	channelHTTP = "http"
-	maxField    = 256 // bytes of a form field that is no file
+	maxField    = 4 * doc.MaxMetadataBytes // bytes of a form field that is no file; JSON may be indented and escaped
 )
 
 var traceForm = regexp.MustCompile(`^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$`)
 
 // delivery is what the request says about all its files.
-func (s *server) delivery(c *api.Request) doc.Delivery {
-	d := doc.Delivery{
+func (s *server) delivery(c *api.Request) (d doc.Delivery, err error) {
+	d = doc.Delivery{
 		Channel: channelHTTP, Sender: c.Principal().String(),
 		Type: c.Query("type"), Priority: doc.Priority(cmp.Or(c.Query("priority"), string(doc.Normal))), Split: doc.Splitting(c.Query("split")),
 	}
 	if tp := c.Header("traceparent"); traceForm.MatchString(tp) {
 		d.Traceparent = tp
 	}
-	return d
+	d.Reference = c.Query("reference")
+	d.Metadata, err = doc.ParseMetadata(c.Query("metadata"))
+	return d, err
 }
 
 // put takes one file as the body.
 func (s *server) put(c *api.Request) error {
-	wait, err := s.wait(c)
+	wait, err := parseWait(c)
 	if err != nil {
 		return err
 	}
@@ -56,7 +59,10 @@ func (s *server) put(c *api.Request) error {
 	if c.ContentLength() > c.Config().MaxBytes {
 		return api.FileTooLarge(c.Config().MaxBytes)
 	}
-	d := s.delivery(c)
+	d, err := s.delivery(c)
+	if err != nil {
+		return err
+	}
 	d.Name = api.CleanFileName(name)
 	r, err := s.submit(c, c.Body(), d)
 	if err != nil {
@@ -72,7 +78,7 @@ func (s *server) put(c *api.Request) error {
 
 // upload answers for the files of a form.
 func (s *server) upload(c *api.Request) error {
-	wait, err := s.wait(c)
+	wait, err := parseWait(c)
 	if err != nil {
 		return err
 	}
@@ -94,7 +100,11 @@ func (s *server) receive(c *api.Request) ([]doc.Receipt, error) {
 	if err != nil || media != fiber.MIMEMultipartForm || params["boundary"] == "" {
 		return nil, doc.Errorf(doc.Invalid, "send files as %s, or one file as the body of PUT %s/documents/{name}", fiber.MIMEMultipartForm, api.Prefix)
 	}
-	form := &form{reader: multipart.NewReader(c.Body(), params["boundary"]), delivery: s.delivery(c), s: s}
+	delivery, err := s.delivery(c)
+	if err != nil {
+		return nil, err
+	}
+	form := &form{reader: multipart.NewReader(c.Body(), params["boundary"]), delivery: delivery, s: s}
 	for {
 		part, err := form.reader.NextRawPart()
 		if errors.Is(err, io.EOF) && !c.BodyTruncated() {
@@ -157,10 +167,15 @@ func (f *form) field(c *api.Request, part *multipart.Part) error {
 		f.delivery.Priority = doc.Priority(value)
 	case name == "split" && doc.Splitting(value) == doc.SplitNever:
 		f.delivery.Split = doc.SplitNever
+	case name == "reference":
+		f.delivery.Reference = value
+	case name == "metadata":
+		f.delivery.Metadata, err = doc.ParseMetadata(value)
+		return err
 	case name == "type", name == "priority", name == "split":
 		return doc.Errorf(doc.Invalid, "form field %s: invalid value %q", name, value)
 	default:
-		return doc.Errorf(doc.Invalid, "unknown form field %q: use type, priority, split, and files", name)
+		return doc.Errorf(doc.Invalid, "unknown form field %q: use type, priority, split, reference, metadata, and files", name)
 	}
 	return nil
 }
@@ -202,9 +217,14 @@ func (f *file) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// wait reads ?wait: a duration, or seconds. Waiting shows the result, so it
+// waitParameter returns the query parameter that parseWait reads.
+func waitParameter(description string) api.Query {
+	return api.Query{Name: "wait", About: description, Schema: openapi3.NewStringSchema().WithMaxLength(16)}
+}
+
+// parseWait reads ?wait: a duration, or seconds. Waiting shows the result, so it
 // needs the permission to read.
-func (s *server) wait(c *api.Request) (time.Duration, error) {
+func parseWait(c *api.Request) (time.Duration, error) {
 	v := c.Query("wait")
 	if v == "" {
 		return 0, nil
@@ -237,6 +257,7 @@ func (s *server) await(c *api.Request, receipts []doc.Receipt, d time.Duration) 
 		if err != nil || !rec.State.Settled() {
 			return nil, false
 		}
+		rec.Duplicate = r.Duplicate
 		out = append(out, rec)
 	}
 	return out, true

@@ -28,7 +28,7 @@ type Exports interface {
 // Routes returns the API routes for tabular, DATEV and UBL exports.
 func Routes(exports Exports) []api.Route {
 	return []api.Route{{
-		Method: "GET", Path: "/api/v1/export", Perm: auth.Read, Sees: "document.export", Long: true, Media: "application/octet-stream",
+		Method: "GET", Path: "/api/v1/export", Perm: auth.Read, Sees: "document.export", Long: true, Media: exportMediaTypes,
 		Summary: "Export documents as CSV, Excel, JSON Lines or Parquet",
 		Query:   exportParams(),
 		Handle: func(r *api.Request) error {

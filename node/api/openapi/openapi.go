@@ -4,9 +4,8 @@ package openapi
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
-	"net/http"
-	"strconv"
 	"strings"
 
 	"github.com/getkin/kin-openapi/openapi3"
@@ -39,8 +38,10 @@ type Operation struct {
 	BodyOptional bool
 	Upload       string // content type of a streamed request body
 	Response     any    // a zero value of the JSON response; nil: see Media
-	Media        string // content type of a response that is not JSON
+	Media        string // content type of a response that is not JSON, or several separated by ", "
 	Status       int    // on success; 0 means 200
+
+	OtherResponses []Response
 }
 
 // Parameter is a path, query or header parameter.
@@ -114,6 +115,7 @@ func (a API) Document() (spec *openapi3.T, raw []byte, err error) {
 		}
 		t.AddOperation(Template(r.Path), r.Method, op)
 	}
+	separateModelNames(t.Components.Schemas)
 	raw, err = t.MarshalJSON()
 	if err != nil {
 		return nil, nil, fmt.Errorf("encode: %w", err)
@@ -227,11 +229,16 @@ func hasParam(ps []Parameter, name string) bool {
 func (g generator) addRequestBody(op *openapi3.Operation, r *Operation) error {
 	switch {
 	case r.Upload != "":
-		media := openapi3.NewMediaType().WithSchema(openapi3.NewStringSchema().WithFormat("binary"))
+		// No route checks the type of a file, and some client generators can send no other than this one.
+		content := openapi3.Content{octetStream: openapi3.NewMediaType().WithSchema(openapi3.NewStringSchema().WithFormat("binary"))}
 		if r.Upload == "multipart/form-data" {
-			media = openapi3.NewMediaType().WithSchema(uploadFormSchema())
+			form, err := uploadFormSchema()
+			if err != nil {
+				return err
+			}
+			content = openapi3.Content{r.Upload: openapi3.NewMediaType().WithSchema(form)}
 		}
-		body := openapi3.NewRequestBody().WithContent(openapi3.Content{r.Upload: media}).WithRequired(true)
+		body := openapi3.NewRequestBody().WithContent(content).WithRequired(true)
 		op.RequestBody = &openapi3.RequestBodyRef{Value: body}
 	case r.Body != nil:
 		schema, err := g.schemas.SchemaFor(r.Body)
@@ -244,55 +251,41 @@ func (g generator) addRequestBody(op *openapi3.Operation, r *Operation) error {
 	return nil
 }
 
-// uploadFormSchema returns the schema of the multipart form with which documents are uploaded.
-func uploadFormSchema() *openapi3.Schema {
+// uploadFormSchema returns the schema of the multipart form with which documents are uploaded. Generated clients send
+// the fields in the order of the schema, so the files are its last property.
+func uploadFormSchema() (*openapi3.Schema, error) {
 	described := func(schema *openapi3.Schema, description string) *openapi3.Schema {
 		schema.Description = description
 		return schema
 	}
 	files := openapi3.NewArraySchema().WithItems(openapi3.NewStringSchema().WithFormat("binary"))
-	return described(openapi3.NewObjectSchema(), "Files to upload. The other fields must precede them.").
-		WithProperty("type", described(openapi3.NewStringSchema(), "Document type. Overrides the query parameter.")).
-		WithProperty("priority", described(PrioritySchema(), "Processing priority. Overrides the query parameter.")).
-		WithProperty("split", described(SplitSchema(), "The value never keeps a file with several documents in one piece.")).
-		WithProperty("file", described(files, "The files, one part each."))
+	properties, err := json.Marshal(struct { // a map would be sorted
+		Type      *openapi3.Schema `json:"type"`
+		Priority  *openapi3.Schema `json:"priority"`
+		Split     *openapi3.Schema `json:"split"`
+		Reference *openapi3.Schema `json:"reference"`
+		Metadata  *openapi3.Schema `json:"metadata"`
+		File      *openapi3.Schema `json:"file"`
+	}{
+		described(openapi3.NewStringSchema(), "Document type. Overrides the query parameter."),
+		described(PrioritySchema(), "Processing priority. Overrides the query parameter."),
+		described(SplitSchema(), "The value never keeps a file with several documents in one piece."),
+		described(ReferenceSchema(), "Your own identifier for all the files. Overrides the query parameter."),
+		described(openapi3.NewStringSchema(), MetadataDescription+" Overrides the query parameter."),
+		described(files, "The files, one part each."),
+	})
+	form := described(openapi3.NewObjectSchema(), "Files to upload. The other fields must precede them.")
+	form.Extensions = map[string]any{"properties": json.RawMessage(properties)}
+	return form, err
 }
 
-// addResponses adds the success and error responses of r to op.
-func (g generator) addResponses(op *openapi3.Operation, r *Operation) error {
-	ok := openapi3.NewResponse().WithDescription("Success.")
-	switch {
-	case r.Response != nil:
-		schema, err := g.schemas.SchemaFor(r.Response)
-		if err != nil {
-			return err
-		}
-		ok = ok.WithJSONSchemaRef(schema)
-	case r.Media != "":
-		ok = ok.WithContent(openapi3.Content{r.Media: openapi3.NewMediaType().WithSchema(openapi3.NewStringSchema())})
-	}
-	status := r.Status
-	if status == 0 {
-		status = http.StatusOK
-	}
-	bad, err := g.schemas.SchemaFor(g.failure)
-	if err != nil {
-		return err
-	}
-	op.Responses = openapi3.NewResponses(
-		openapi3.WithStatus(status, &openapi3.ResponseRef{Value: ok}),
-		openapi3.WithName("default", openapi3.NewResponse().WithDescription("An error.").WithJSONSchemaRef(bad)),
-	)
-	if r.Upload != "" && hasParam(r.Params, "wait") {
-		records, err := g.schemas.SchemaFor([]doc.Record{})
-		if err != nil {
-			return err
-		}
-		op.Responses.Set(strconv.Itoa(http.StatusOK), &openapi3.ResponseRef{
-			Value: openapi3.NewResponse().WithDescription("With wait: processing ended in time. POST returns an array of records; PUT returns its one record without the array.").WithJSONSchemaRef(records),
-		})
-	}
-	return nil
+// MetadataDescription describes the metadata of an upload, as a parameter or a form field.
+const MetadataDescription = `Your own keys and values, as a JSON object of strings, such as {"cost_centre":"4200"}. At most 20 keys ` +
+	`of up to 40 letters, digits, dots, hyphens and underscores, 500 characters for each value, and 2048 bytes in all.`
+
+// ReferenceSchema returns the schema of the caller's reference of an upload.
+func ReferenceSchema() *openapi3.Schema {
+	return openapi3.NewStringSchema().WithMaxLength(doc.MaxReferenceLength)
 }
 
 // SplitSchema returns the schema of an upload's split option.

@@ -2,7 +2,9 @@ package openapi
 
 import (
 	"fmt"
+	"path"
 	"reflect"
+	"strings"
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/getkin/kin-openapi/openapi3gen"
@@ -19,13 +21,15 @@ type schemaGenerator struct {
 	named openapi3.Schemas
 	// byType caches the results of SchemaFor, because gen walks all its earlier results on each call.
 	byType map[reflect.Type]*openapi3.SchemaRef
+	// claimed holds the names that SchemaFor has given to a struct.
+	claimed map[string]bool
 }
 
 // newSchemaGenerator returns a generator of OpenAPI schemas for Go types. The generator stores each struct's
 // schema in the map registry, under the struct's name. descriptions supplies the schemas' documentation.
 func newSchemaGenerator(registry openapi3.Schemas, descriptions *Descriptions) schemaGenerator {
 	gen := openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(descriptions.customize))
-	return schemaGenerator{gen, registry, map[reflect.Type]*openapi3.SchemaRef{}}
+	return schemaGenerator{gen, registry, map[reflect.Type]*openapi3.SchemaRef{}, map[string]bool{}}
 }
 
 // SchemaFor returns the schema of v's type. A struct is returned as a reference to its named schema.
@@ -50,10 +54,18 @@ func (g schemaGenerator) SchemaFor(v any) (*openapi3.SchemaRef, error) {
 	if t.Kind() != reflect.Struct {
 		return ref, nil
 	}
-	if g.named[t.Name()] == nil {
-		g.named[t.Name()] = openapi3.NewSchemaRef("", ref.Value)
+	name := t.Name()
+	if g.claimed[name] { // by a struct of another package
+		name = pascalCase(path.Base(t.PkgPath())) + name
 	}
-	g.byType[t] = openapi3.NewSchemaRef("#/components/schemas/"+t.Name(), ref.Value)
+	if g.claimed[name] {
+		return nil, fmt.Errorf("schema of %s: the name %s is taken: rename the type", t, name)
+	}
+	g.claimed[name] = true
+	if g.named[name] == nil {
+		g.named[name] = openapi3.NewSchemaRef("", ref.Value)
+	}
+	g.byType[t] = openapi3.NewSchemaRef("#/components/schemas/"+name, ref.Value)
 	return g.byType[t], nil
 }
 
@@ -86,8 +98,27 @@ func (d *Descriptions) customize(_ string, t reflect.Type, _ reflect.StructTag, 
 		no := false
 		schema.AdditionalProperties = openapi3.BoolSchema{Has: &no}
 		d.describeStruct(t, schema)
+		allowNull(t, schema)
+	}
+	if t.Kind() == reflect.Array && t.Elem().Kind() == reflect.Int { // gen leaves arrays untyped
+		schema.Type, schema.Items = &openapi3.Types{openapi3.TypeArray}, openapi3.NewIntegerSchema().NewRef()
 	}
 	return nil
+}
+
+// allowNull marks the properties of the struct t as nullable that encoding/json can write as null: slices, maps and
+// interfaces that are not omitted when they are nil.
+func allowNull(t reflect.Type, schema *openapi3.Schema) {
+	for _, field := range reflect.VisibleFields(t) {
+		name, options, _ := strings.Cut(field.Tag.Get("json"), ",")
+		kind, property := field.Type.Kind(), schema.Properties[name]
+		if kind != reflect.Slice && kind != reflect.Map && kind != reflect.Interface || property == nil || property.Value == nil {
+			continue
+		}
+		if !strings.Contains(options, "omitempty") && !strings.Contains(options, "omitzero") {
+			property.Value.Nullable = true
+		}
+	}
 }
 
 // Enum converts string constants to the enum list of a schema.

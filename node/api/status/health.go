@@ -7,6 +7,7 @@ import (
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
@@ -15,7 +16,10 @@ import (
 func (s *server) healthRoutes() []api.Route {
 	rs := []api.Route{
 		{Method: "GET", Path: "/healthz", Perm: auth.Public, Handle: s.healthz, Summary: "Check that the node is alive", Answer: Health{}},
-		{Method: "GET", Path: "/readyz", Perm: auth.Public, Handle: s.readyz, Summary: "Check that the node is ready", Answer: Health{}},
+		{
+			Method: "GET", Path: "/readyz", Perm: auth.Public, Handle: s.readyz, Summary: "Check that the node is ready", Answer: Health{},
+			OtherResponses: []openapi.Response{{Status: fiber.StatusServiceUnavailable, About: "The node is not ready.", Body: Health{}}},
+		},
 	}
 	if s.ports.Health != nil {
 		rs = append(rs, api.Route{

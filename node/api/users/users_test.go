@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/core"
+	"github.com/recto-edge/recto/node/api/openapi/openapitest"
 	"github.com/recto-edge/recto/node/api/users"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/auth/passkey"
@@ -55,6 +56,7 @@ func open(t *testing.T) *site {
 	if err != nil {
 		t.Fatal(err)
 	}
+	openapitest.ValidateResponses(t, srv)
 	if err := srv.Listen(); err != nil {
 		t.Fatal(err)
 	}

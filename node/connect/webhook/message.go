@@ -30,6 +30,9 @@ type documentEvent struct {
 	Type     string     `json:"type,omitempty"`
 	Reason   string     `json:"reason,omitempty"` // why it is held or failed
 	Facts    *doc.Facts `json:"facts,omitempty"`
+	// Reference and Metadata are the caller's own values from the upload. They are never omitted to fit the size limit.
+	Reference string       `json:"reference,omitempty"`
+	Metadata  doc.Metadata `json:"metadata,omitempty"`
 	// Fields maps field names to values, with the values of a repeated field on separate lines. Tables holds the
 	// rows of table fields. Complete reports that nothing was omitted to fit the size limit.
 	Fields   map[string]string              `json:"fields,omitempty"`
@@ -46,6 +49,7 @@ type documentEvent struct {
 // names are listed.
 func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	event := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
+	event.Reference, event.Metadata = r.Reference, r.Metadata
 	if r.Reason != nil {
 		event.Reason = r.Reason.Message
 	}

@@ -63,3 +63,12 @@ func TestMessage_NamesOnlyWhatItHas(t *testing.T) {
 		t.Errorf("%+v", m)
 	}
 }
+
+func TestMessage_KeepsTheReferenceWhenItShrinks(t *testing.T) {
+	t.Parallel()
+	r := doc.Record{State: doc.StateDone, Result: &doc.Result{Fields: []doc.Field{{Name: "text", Value: strings.Repeat("x", maxMessageBytes)}}}}
+	r.Reference, r.Metadata = "PO-1", doc.NewMetadata(map[string]string{"team": "R&D"})
+	if got := told(t, r, false).Data; got.Complete || got.Reference != r.Reference || got.Metadata != r.Metadata {
+		t.Errorf("got %+v", got)
+	}
+}

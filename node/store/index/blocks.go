@@ -121,6 +121,9 @@ func (f filter) blockQuery() bloomQuery {
 	if len(f.tag) > 0 {
 		b.addText(f.tag)
 	}
+	if f.reference != "" {
+		b.addText(bytes.ToLower([]byte(f.reference)))
+	}
 	all := bloomQuery{b}
 	for _, term := range f.query {
 		word := term.Values

@@ -43,6 +43,11 @@ func (f filter) withFullTextMatches(tx *bbolt.Tx, valueMatches rowIterator) rowI
 // the search matched the page text rather than the field values, the entry includes an excerpt of that text.
 func (f filter) listSummary(tx *bbolt.Tx, db *DB, key []byte, r row) (doc.Summary, error) {
 	s, err := decodeSummary(tx, db, r)
+	if err == nil && bytes.Contains(r.summary, metadataMark) {
+		var rec doc.Record
+		rec, _, err = getRecord(tx.Bucket(bucketDocs), db, s.ID)
+		s.Metadata = rec.Metadata
+	}
 	if name, masked := f.maskedName(tx, db, key, r); masked {
 		s.Name = name
 	}

@@ -52,7 +52,9 @@ func encodeSummary(r doc.Record) ([]byte, error) {
 		listing.Details
 		doc.Summary
 		Sender string `json:"sender"`
-	}{listing.DetailsOf(r), summarize(r), r.Sender})
+		// The metadata itself stays in the record: rows are searched for JSON keys, which its keys could imitate.
+		HasMetadata bool `json:"has_metadata,omitempty"`
+	}{listing.DetailsOf(r), summarize(r), r.Sender, r.Metadata != ""})
 	if err != nil {
 		return nil, fmt.Errorf("encode row: %w", err)
 	}
@@ -110,6 +112,7 @@ type filter struct {
 	since, until  string // beginnings of row keys; "": no bound
 	facts         doc.ByFacts
 	bucket        string
+	reference     string
 	sight         sight.Scope // of who asks
 	tag           []byte      // lower case
 }
@@ -121,9 +124,12 @@ var reviewedMark = []byte(`"reviewed":true`)
 // agreedMark is the same for a document on whose values two readers agreed.
 var agreedMark = []byte(`"agreed":true`)
 
+// referenceMark precedes the caller's reference in a summary, and metadataMark occurs if the record has metadata.
+var referenceMark, metadataMark = []byte(`"reference":`), []byte(`"has_metadata":true`)
+
 func newFilter(q doc.Query) filter {
 	f := filter{state: -1, kind: []byte(q.Type), channel: []byte(q.Channel), query: search.Parse(q.Text), reviewed: q.Reviewed, facts: q.ByFacts, bucket: q.Bucket, tag: []byte(strings.ToLower(q.Tag)), since: timeKeyPrefix(q.Since), until: timeKeyPrefix(q.Until)}
-	f.orAgreed = q.OrAgreed
+	f.orAgreed, f.reference = q.OrAgreed, q.Reference
 	if q.State != "" {
 		f.state = slices.Index(doc.States, q.State)
 	}
@@ -132,7 +138,7 @@ func newFilter(q doc.Query) filter {
 
 // counted says whether the counters know how many rows match.
 func (f filter) counted() bool {
-	return !f.sight.IsRestricted() && f.since+f.until == "" && f.facts == (doc.ByFacts{}) && f.bucket == "" && len(f.tag)+len(f.kind) == 0 && len(f.channel) == 0 && len(f.query) == 0 && !f.reviewed
+	return !f.sight.IsRestricted() && f.since+f.until == "" && f.facts == (doc.ByFacts{}) && f.bucket+f.reference == "" && len(f.tag)+len(f.kind) == 0 && len(f.channel) == 0 && len(f.query) == 0 && !f.reviewed
 }
 
 func (f filter) matches(key []byte, r row) bool {
@@ -143,6 +149,11 @@ func (f filter) matches(key []byte, r row) bool {
 		!bytes.Contains(r.text, f.tag) || // known says whether it is one
 		f.reviewed && !bytes.Contains(r.summary, reviewedMark) && (!f.orAgreed || !bytes.Contains(r.summary, agreedMark)) {
 		return false
+	}
+	if f.reference != "" {
+		if reference, _ := jsonStringAfter(r.summary, referenceMark); reference != f.reference {
+			return false
+		}
 	}
 	return f.query.MatchesValues(r.text) || doc.States[r.state] != doc.StateErased && f.pages.Has(key)
 }
@@ -157,6 +168,7 @@ func searchText(r doc.Record) []byte {
 	}
 	add(r.Name)
 	add(string(r.ID))
+	add(r.Reference)
 	for _, tag := range r.Tags {
 		add(tag)
 	}
@@ -184,6 +196,7 @@ func summarize(r doc.Record) doc.Summary {
 		ID: r.ID, Name: r.Name, State: r.Listed(), Type: r.Type, Channel: r.Channel, Bucket: r.Bucket(), Size: r.Size,
 		ReceivedAt: r.ReceivedAt, UpdatedAt: r.UpdatedAt, Revision: r.Revision,
 		Reviewed: r.Review != nil, Agreed: r.IsAgreed(), Priority: r.Priority, Parts: len(r.Children), Tags: r.Tags, ReviewReasons: r.ReviewReasons,
+		Reference: r.Reference,
 	}
 	if r.Assigned != nil {
 		s.Assigned = r.Assigned.To

@@ -24,7 +24,7 @@ func (l *Log) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, erro
 		return doc.Record{}, err
 	}
 	next = tombstone(next)
-	seq, err := l.Append(ctx, next)
+	seq, err := l.Append(withErasedScope(ctx, current), next)
 	if err != nil {
 		return doc.Record{}, err
 	}

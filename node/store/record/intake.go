@@ -32,11 +32,33 @@ func (l *Log) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Rece
 	if receipt.State == doc.StateErased {
 		return doc.Receipt{}, l.refuseErased(ctx, receipt.ID)
 	}
-	l.trackArrival(doc.Arrival{
-		ID: receipt.ID, SHA256: receipt.SHA256, Size: receipt.Size, Name: receipt.Name, Channel: d.Channel,
-		Sender: d.Sender, Type: d.Type, Priority: d.Priority, Parent: d.Parent, ReceivedAt: time.Now().UTC(),
-	})
+	if receipt.Duplicate && (d.Reference != "" || d.Metadata != "") {
+		_ = l.Resolve(ctx, receipt.ID) // if that fails, the receipt states nothing about the reference
+	}
+	first, err := l.getUnscoped(receipt.ID)
+	if err != nil {
+		first.Arrival = doc.Arrival{
+			ID: receipt.ID, SHA256: receipt.SHA256, Size: receipt.Size, Name: receipt.Name, Channel: d.Channel,
+			Sender: d.Sender, Type: d.Type, Priority: d.Priority, Parent: d.Parent, ReceivedAt: time.Now().UTC(),
+		}
+		if !receipt.Duplicate {
+			first.Reference, first.Metadata = d.Reference, d.Metadata
+		}
+		l.trackArrival(first.Arrival)
+	}
+	if err == nil || !receipt.Duplicate {
+		confirmReference(&receipt, d, first.Arrival)
+	}
 	return receipt, nil
+}
+
+// confirmReference states in the receipt of d whether the document, whose first upload is first, has the reference and
+// metadata of d. The stored values are not disclosed, because the sender may lack the permission to read them.
+func confirmReference(receipt *doc.Receipt, d doc.Delivery, first doc.Arrival) {
+	receipt.ReferenceIgnored = d.Reference != "" && d.Reference != first.Reference || d.Metadata != "" && d.Metadata != first.Metadata
+	if !receipt.ReferenceIgnored {
+		receipt.Reference, receipt.Metadata = d.Reference, d.Metadata
+	}
 }
 
 // trackArrival keeps a provisional record of an accepted document that is not indexed yet, so that an immediate

@@ -3,12 +3,14 @@ title: Documents
 tags:
   documents: Upload, list, download, review and erase documents.
   export: Export documents as files.
+  changes: List the documents that changed since a position.
   events: Follow changes to documents as server-sent events.
 
 operations:
-  POST /api/v1/documents: Send the files as multipart/form-data, with the fields type, priority and split before them. The response is sent once all files are stored durably; processing continues in the background. The same bytes are always the same document, so an upload can be repeated safely.
+  POST /api/v1/documents: Send the files as multipart/form-data, with the fields type, priority, split, reference and metadata before them. The response is sent once all files are stored durably; processing continues in the background. The same bytes are always the same document, so an upload can be repeated safely.
   PUT /api/v1/documents/{id}: Send the bytes of one file as the request body. The last path segment is the file name. The response is sent once the file is stored durably, and its Location header names the document. If wait is given and processing ends in time, the response is 200 with a single record. Scan stations may authenticate with HTTP Basic.
   GET /api/v1/documents: Filters are combined with AND. To get the following page, pass next from the response as cursor.
+  GET /api/v1/changes: Lists each changed document with its latest revision, in the order of the changes, including erasures. Store next after handling a page, and pass it as since. A position is valid on every node. If the document log was rebuilt, the response is 409 with the detail position_expired; then start again without since.
   GET /api/v1/documents/{id}: Returns the latest revision. The extracted values are in result.fields.
   DELETE /api/v1/documents/{id}: Permanently removes the file, its values and what was learned from it. A tombstone without content remains. A legal hold or a running retention period prevents erasure, and the retention policy may require a second person.
   GET /api/v1/documents/{id}/state: Returns no extracted values, so it is available to callers who may upload but not read.
@@ -225,6 +227,23 @@ schemas:
       reference: Your own identifier from the upload, such as an order number.
       metadata: Your own keys and values from the upload.
       reference_ignored: The file had been received before with another reference or other metadata. The document keeps those of its first upload.
+  changes.ChangeList:
+    description: One page of the change feed.
+    properties:
+      changes: The changed documents, oldest change first.
+      next: The position after this page. Pass it as since.
+      more: True if further changes may be available at once, even if this page is empty.
+  changes.DocumentChange:
+    description: The latest revision of a document that has changed.
+    properties:
+      id: Document ID.
+      revision: Revision number.
+      state: Processing state. It is erased if the document was erased, or replaced because its file was split differently.
+      updated_at: Time of the change.
+      name: File name.
+      type: Document type.
+      reference: Your own identifier from the upload.
+      metadata: Your own keys and values from the upload.
   doc.List:
     description: One page of the document list.
     properties:

@@ -51,6 +51,11 @@ CREATE OR REPLACE VIEW recto.invoices AS
   FROM recto.headers h
   WHERE type = 'invoice' AND state IN ('done', 'review');
 
+CREATE OR REPLACE VIEW recto.uploads AS
+  SELECT document, record->>'reference' AS reference, record->'metadata' AS metadata
+  FROM recto.records
+  WHERE record ? 'reference' OR record ? 'metadata';
+
 -- What was read against what a person made of it. Of documents that an exact source answered for, nothing was read.
 CREATE OR REPLACE VIEW recto.corrections AS
   SELECT h.document, h.type, h.vendor, l.key AS field, p.value AS read, l.value AS corrected, coalesce(p.value, '') <> l.value AS changed,
@@ -81,6 +86,7 @@ DECLARE
     "position": "How far the copy is. Recto uses it.",
     "versions": "The versions of these tables. Recto uses it.",
     "invoices": "Invoices and credit notes. Amounts of credit notes are negative.",
+    "uploads": "Your own reference and metadata, for each document that was uploaded with them.",
     "counted": "Documents that sums count: they are done, and one that arrived twice is here once.",
     "spend_by_vendor_month": "What was spent, by supplier and month of the invoice. An invoice that arrived twice counts once.",
     "straight_through": "How many documents nobody had to touch, by the day they arrived.",
@@ -101,6 +107,8 @@ DECLARE
     "channel": "How the document arrived: api, folder, bucket and others.",
     "sender": "Who or what sent it.",
     "parent": "ID of the e-mail, archive or batch that contained it.",
+    "reference": "Your own identifier from the upload, such as an order number.",
+    "metadata": "Your own keys and values from the upload.",
     "sha256": "SHA-256 of the original file.",
     "bytes": "Size of the original file.",
     "pages": "Number of pages.",
