@@ -23,7 +23,9 @@ func (r *Reader) IsOneOfSeveralRows(c page.Candidate) bool {
 			return 0
 		}
 		on := r.page.CandidatesOnRow(row, doc.Money)
-		i := slices.IndexFunc(on, func(o page.Candidate) bool { return o.Box[0] < c.Box[2] && c.Box[0] < o.Box[2] && o.Decimals == c.Decimals })
+		i := slices.IndexFunc(on, func(o page.Candidate) bool {
+			return o.Box[0] < c.Box[2] && c.Box[0] < o.Box[2] && o.Decimals == c.Decimals
+		})
 		if i < 0 {
 			return 0
 		}
