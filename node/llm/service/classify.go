@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
@@ -83,11 +84,12 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 }
 
 // adoptsType reports whether document d is extracted again as the type that a model suggests, which discards the values
-// extracted so far. A second reader's type is shown first, like its values, but never in place of a certain invoice: one
-// careless approval would leave the invoice unpaid. Any other model only confirms a type, or names one where none fitted.
+// extracted so far. A second reader's type is shown first, like its values, but never in place of a certain invoice or
+// notice: one careless approval would leave the invoice unpaid, or post a reminder. Any other model only confirms a type,
+// or names one where none fitted.
 func adoptsType(d fill.Document, suggested doc.Type, isSecondReader bool) bool {
 	if isSecondReader {
-		return d.Type.Name != doc.TypeBooked || d.Result.IsTypeUncertain()
+		return d.Type.Name != doc.TypeBooked && d.Type.Name != classify.Notice || d.Result.IsTypeUncertain()
 	}
 	return d.Type.OpenKeys || suggested.Name == d.Type.Name
 }

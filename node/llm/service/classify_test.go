@@ -45,6 +45,7 @@ func TestSecondReadersTypeIsShownFirst(t *testing.T) {
 		{"order", 1, "invoice", "invoice"},
 		{"invoice", 0.6, "receipt", "receipt"},
 		{"invoice", 1, "receipt", "invoice"},
+		{"notice", 1, "invoice", "notice"},
 	} {
 		own, err := shippedTypes{}.Get(t.Context(), c.extractedAs)
 		if err != nil {
