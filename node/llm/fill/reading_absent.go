@@ -37,6 +37,8 @@ func (m comparison) compareAbsent(s doc.FieldSpec) {
 	case m.isImplied(s, *f):
 		m.agreed[s.Name] = true
 		accept.RecordFigure(f, accept.ImpliedByAgreed, agreedConfidence)
+	case f.Accepted && s.Type == doc.Money && accept.Has(*f, accept.Inferred) && m.agreed[m.modelTotal().Name]:
+		m.agreed[s.Name] = true // neither reader finds it printed, and the page confirms the inference, as a "paid" stamp does
 	case f.Accepted && (hasExactSource(*f) || f.Method == fields.BySupplier || s.Type == doc.Currency || s.Type == doc.Country):
 		m.agreed[s.Name] = true // the value need not be printed
 	default:

@@ -194,6 +194,14 @@ func TestReading_UnfoundedAmountIsLeftOutAndHolds(t *testing.T) {
 	}
 }
 
+func TestReading_ConfirmedInferenceStands(t *testing.T) {
+	t.Parallel()
+	got := readWith(t, answering(nil), doc.CloudPage, extracted(t, doc.FromText, nil, append(slices.Clone(firstInvoice), "PAID")))
+	if f := got.Field("due_total"); got.Route != doc.RouteLLMCloud || f == nil || f.Value != "0.00" {
+		t.Errorf("route %s, amount due %+v", got.Route, f)
+	}
+}
+
 func TestReading_OtherAmountKeepsTheFinding(t *testing.T) {
 	t.Parallel()
 	d := extracted(t, doc.FromText, nil, firstInvoice)
