@@ -211,9 +211,9 @@ func TestCloud_AddModelWithTimeout(t *testing.T) {
 		p, _ := status.Settings.Provider("office")
 		return p.TimeoutSeconds
 	}
-	submit(`f.elements.name.value = 'Office!'; f.at.value = 'localhost:11434/v1'; f.model.value = 'small'; f.timeout.value = '900'`)
-	b.until("the name is refused and the values are kept", `document.querySelector('[role=alert]') && document.querySelector('#add [name=timeout]')?.value === '900'`)
-	submit(`f.elements.name.value = 'office'`)
+	submit(`f.elements.name.value = 'Office!'; f.at.value = 'ftp://localhost'; f.model.value = 'small'; f.timeout.value = '900'`)
+	b.until("the address is refused and the values are kept", `document.querySelector('#add [role=alert]') && document.querySelector('#add [name=timeout]')?.value === '900'`)
+	submit(`f.at.value = 'localhost:11434/v1'`)
 	b.until("the model is listed", `document.querySelector('[href="/cloud?edit=office#add"]')`)
 	if got := timeout(); got != 900 {
 		t.Errorf("the timeout is %d seconds, want 900", got)

@@ -18,11 +18,11 @@ func TestABucketIsConnected(t *testing.T) {
 	s := openSite(t, true)
 	b := openTab(t, browser, s)
 	b.signIn()
-	b.open("/destinations/buckets")
+	b.open("/destinations/buckets#add")
 	s.buckets.mu.Lock()
 	s.buckets.away = "minio.example is unreachable: check that it is running"
 	s.buckets.mu.Unlock()
-	b.do("add a bucket", chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "scans"), chromedp.SendKeys(chromedp.CSS(`#add [name=key]`), "recto"), chromedp.SendKeys(chromedp.CSS(`#add [name=secret]`), "tea for two"),
+	b.do("add a bucket", chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "Scans"), chromedp.SendKeys(chromedp.CSS(`#add [name=key]`), "recto"), chromedp.SendKeys(chromedp.CSS(`#add [name=secret]`), "tea for two"),
 		chromedp.SendKeys(chromedp.CSS(`#add [name=url]`), "minio.example:9000/inbox/scans/\r"), chromedp.WaitReady(chromedp.CSS(`.notice.bad`)))
 	if text := eval[string](b, `document.querySelector('.notice.bad').textContent`); !strings.Contains(text, "is unreachable") {
 		t.Errorf("it says %q", text)
@@ -56,8 +56,8 @@ func TestAReceiverIsTold(t *testing.T) {
 	t.Cleanup(s.hooks.Stop)
 	b := openTab(t, browser, s)
 	b.signIn()
-	b.open("/destinations/webhooks")
-	b.do("add one inside the site without naming its address", chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "erp"), chromedp.SendKeys(chromedp.CSS(`#add [name=url]`), receiver.URL+"\r"), chromedp.WaitReady(chromedp.CSS(`.notice.bad`)))
+	b.open("/destinations/webhooks#add")
+	b.do("add one inside the site without naming its address", chromedp.SendKeys(chromedp.CSS(`#add [name=name]`), "ERP"), chromedp.SendKeys(chromedp.CSS(`#add [name=url]`), receiver.URL+"\r"), chromedp.WaitReady(chromedp.CSS(`.notice.bad`)))
 	b.expect("400")
 	b.do("name it", chromedp.SendKeys(chromedp.CSS(`#add [name=private]`), "127.0.0.1\r"), chromedp.WaitReady(chromedp.CSS(`.once input`)))
 	b.shot("webhooks-added")

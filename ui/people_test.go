@@ -20,7 +20,7 @@ func TestAColleagueJoins(t *testing.T) {
 	s := openSite(t, true)
 	anna := openTab(t, browser, s)
 	anna.signIn()
-	anna.open("/people")
+	anna.open("/people#add")
 	anna.do("add carla", chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "carla\r"), chromedp.WaitReady(chromedp.CSS(`.once input`)))
 	link := eval[string](anna, `document.querySelector('.once input').value`)
 	if !strings.HasPrefix(link, s.url+"/welcome?") {
@@ -69,7 +69,7 @@ func TestAKeyIsReadyToUse(t *testing.T) {
 	s := openSite(t, true)
 	b := openTab(t, browser, s)
 	b.signIn()
-	b.open("/keys")
+	b.open("/keys#add")
 	b.do("make a key", chromedp.SetValue(chromedp.CSS(`[name=role]`), "reader"), chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "bookkeeping\r"), chromedp.WaitReady(chromedp.CSS(`pre.line`)))
 	b.shot("keys-new")
 	line := eval[string](b, `document.querySelector('pre.line').textContent`)

@@ -158,9 +158,9 @@ func TestAdmin_SeesTroubleAndCostsAtOnce(t *testing.T) {
 func TestAdmin_DeedsSayWhatTheyWereDoneTo(t *testing.T) {
 	t.Parallel()
 	s, a := signedIn(t)
-	a.open("/people")
+	a.open("/people#add")
 	a.do("add a colleague", chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "jonas\r"), chromedp.WaitReady(chromedp.CSS(`.once input`)))
-	a.open("/keys")
+	a.open("/keys#add")
 	a.do("make a key", chromedp.SendKeys(chromedp.CSS(`.plain-form [name=name]`), "Copier\r"), chromedp.WaitReady(chromedp.CSS(`.once input`)))
 	a.open("/documents?state=failed")
 	a.do("tick and erase", chromedp.Click(chromedp.CSS(`[data-tick-all]`)), chromedp.Click(chromedp.CSS(`[formaction="/many/ask"]`)), chromedp.WaitReady(chromedp.CSS(`[action="/many/erase"]`)))

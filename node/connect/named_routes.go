@@ -90,14 +90,18 @@ func (s *namedConnection[S]) pageRoutes() []api.Route {
 	return []api.Route{
 		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "the systems of this kind that are set", Handle: show},
 		forms.Form{Path: at, Action: s.Name + ".set", Summary: "add a system, or change it", Perm: auth.Maintain, Again: redisplay, Do: func(r *api.Request, form url.Values) (string, error) {
+			name := forms.NewName(form, "_")
+			if _, _, err := s.loadEntry(name); err == nil && form.Get("editing") == "" {
+				return "", forms.NameTaken(name)
+			}
 			setting, err := s.parseSettings(s.flagValues(form))
 			if err == nil {
-				err = s.setSystem(r.Context(), form.Get("name"), setting, r.Principal().String())
+				err = s.setSystem(r.Context(), name, setting, r.Principal().String())
 			}
 			if err != nil {
 				return "", err
 			}
-			return test(r, form.Get("name"), form)
+			return test(r, name, form)
 		}}.Route(),
 		FormRoute(one+"/test", "name", s.Name+".test", "try a system", test, redisplay),
 		FormRoute(one+"/pause", "name", s.Name+".pause", "tell it nothing for now", pause(true), redisplay),

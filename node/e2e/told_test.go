@@ -50,7 +50,7 @@ func TestTold_WhatWaits(t *testing.T) {
 	site := "http://" + p.addr
 	b.signUp(p, site)
 	b.reads("de", site)
-	b.do("alarms", chromedp.Navigate(site+"/destinations/alarm"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	b.do("alarms", chromedp.Navigate(site+"/destinations/alarm#add"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	for _, typed := range [][2]string{{"name", "office"}, {"address", "smtp://" + l.Addr().String()}, {"to", "anna@site.example"}, {"from", "recto@site.example"}} {
 		b.do("type "+typed[0], chromedp.SendKeys(chromedp.CSS(`#add [name=`+typed[0]+`]`), typed[1]))
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
@@ -118,7 +119,7 @@ func (h handlers) addModel(r *api.Request, form url.Values) error {
 		return err
 	}
 	name := strings.TrimSpace(form.Get("name"))
-	p := doc.Provider{Name: name, Kind: doc.ProviderCompatible, LAN: true, Abilities: doc.ModelCapabilities{Schema: true}}
+	p := doc.Provider{Name: forms.NewName(form, "._"), Kind: doc.ProviderCompatible, LAN: true, Abilities: doc.ModelCapabilities{Schema: true}}
 	if i := slices.IndexFunc(status.Presets, func(o doc.Provider) bool { return o.Name == name }); i >= 0 {
 		p = status.Presets[i]
 	}

@@ -29,6 +29,8 @@ type pageView struct {
 	// Types lists the document types that the form offers.
 	Types []ui.Option
 	Away  bool // the entered bucket is unreachable, but can be saved anyway
+	// Editing reports that the form changes an existing bucket.
+	Editing bool
 }
 
 // bucketRow is the status of a bucket from which documents are imported.
@@ -96,7 +98,7 @@ func (p pageHandlers) routes() []api.Route {
 		forms.Form{
 			Path: pagePath, Action: "bucket.set", Summary: "take documents from a bucket, after a trial", Perm: auth.Maintain, Do: p.addBucket,
 			Again: func(r *api.Request, v url.Values, wrong string) error {
-				return p.renderBuckets(r, pageView{Error: wrong, Typed: bucketFormView(parseBucketForm(v), v.Get("name"))})
+				return p.renderBuckets(r, pageView{Error: wrong, Typed: bucketFormView(parseBucketForm(v), v.Get("name")), Editing: v.Get("editing") != ""})
 			},
 		}.Route(),
 		connect.FormRoute(one+"/test", param, "bucket.test", "try a bucket", func(r *api.Request, name string, _ url.Values) (string, error) {
@@ -139,8 +141,11 @@ func bucketFormView(s doc.BucketSetting, name string) formValues {
 // addBucket tests and saves the bucket in the form, and renders the result. A bucket that fails the test is saved
 // only if the user insists.
 func (p pageHandlers) addBucket(r *api.Request, v url.Values) (string, error) {
-	name, s := v.Get("name"), parseBucketForm(v)
+	name, s, editing := forms.NewName(v, ""), parseBucketForm(v), v.Get("editing") != ""
 	if old, ok := p.findSetting(r, name); ok { // keep the settings that the form lacks
+		if !editing {
+			return "", forms.NameTaken(name)
+		}
 		s.Region, s.Kind, s.Paused = old.Region, old.Kind, old.Paused
 		if s.Results == "" && old.Results != doc.ResultsNone {
 			s.Results, s.NoTags = old.Results, old.NoTags
@@ -153,7 +158,7 @@ func (p pageHandlers) addBucket(r *api.Request, v url.Values) (string, error) {
 	}
 	view := pageView{Trial: testResultView(name, t, why)}
 	if why != "" {
-		view.Typed, view.Away = bucketFormView(s, name), true
+		view.Typed, view.Away, view.Editing = bucketFormView(s, name), true, editing
 	}
 	return "", p.renderBuckets(r, view)
 }
@@ -194,7 +199,7 @@ func (p pageHandlers) listBuckets(r *api.Request) error {
 	view := pageView{}
 	if name := r.Query("edit"); name != "" {
 		if s, ok := p.findSetting(r, name); ok {
-			view.Typed = bucketFormView(s, name)
+			view.Typed, view.Editing = bucketFormView(s, name), true
 		}
 	}
 	return p.renderBuckets(r, view)

@@ -175,6 +175,7 @@ func (h *Hooks) handleEdit(r *api.Request, name string, v url.Values) (string, e
 
 // handleAdd creates a webhook from the submitted form, and shows its secret and the result of a test message.
 func (h *Hooks) handleAdd(r *api.Request, v url.Values) (string, error) {
+	forms.NewName(v, "_")
 	w, err := h.Add(r.Context(), parseForm(v), r.Principal().String())
 	if err != nil {
 		return "", err
