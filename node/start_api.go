@@ -18,11 +18,13 @@ import (
 	exportsapi "github.com/recto-edge/recto/node/api/exports"
 	llmapi "github.com/recto-edge/recto/node/api/llm"
 	"github.com/recto-edge/recto/node/api/openapi"
+	"github.com/recto-edge/recto/node/api/reviewui"
 	"github.com/recto-edge/recto/node/api/samples"
 	suppliersapi "github.com/recto-edge/recto/node/api/suppliers"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
@@ -31,6 +33,7 @@ import (
 func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	n.openAuditLog()
 	n.openRetention()
+	desk := &review.Dispatcher{Service: n.reviews, State: n.members.State()}
 	s, err := core.NewServer(api.Config{
 		Deed: n.journal.Write, CanTell: n.journal.Ready, StrictReads: n.cfg.Audit.Strict, Sections: all.Sections(),
 		Addr: n.cfg.Listen, CertFile: n.cfg.TLSCert, KeyFile: n.cfg.TLSKey, CertDir: filepath.Join(n.cfg.Data, "tls"),
@@ -39,6 +42,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	}, n.auth, api.Ports{
 		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members, n.storeGuard}, Member: n.members, Connections: n.connections.All, Costs: llmapi.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
 		ResolveDocument: n.record.Resolve, Health: n.health.Report, Checklist: n.checklist, CountSamples: n.db.Index().CountSamples,
+		Inbox: reviewui.InboxSummary(desk),
 		More: slices.Concat(
 			llmapi.Routes(n.gate, n.types.List),
 			n.managementRoutes(),
@@ -49,7 +53,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			exportsapi.Batches{Service: n.batches, DisplayName: n.auth.DisplayName}.Routes(),
 			samples.Handlers{Documents: documents{n}, Erase: reviews{n.reviews, n}.Erase}.Routes(),
 			n.connectorRoutes(),
-			n.reviewAndComplianceRoutes(),
+			n.reviewAndComplianceRoutes(desk),
 		),
 	})
 	if err != nil {

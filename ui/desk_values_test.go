@@ -180,8 +180,8 @@ func TestReview_RowsComeBack(t *testing.T) {
 func TestReview_UndoKeepsTheWay(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t)
-	c.open("/review")
-	c.do("only invoices", chromedp.Click(chromedp.CSS(`form:has([name=type][value=invoice]) button`)))
+	c.open("/review?type=invoice")
+	c.do("only invoices", chromedp.Click(chromedp.CSS(`.inbox-start button`)))
 	c.until("one is there", `document.querySelector('[data-desk]')?.dataset.just === 'invoice' && document.documentElement.dataset.started !== undefined`)
 	c.settle()
 	put := c.current()

@@ -36,6 +36,9 @@ func TestABucketIsConnected(t *testing.T) {
 	b.do("keep it all the same", chromedp.Click(chromedp.CSS(`#add [name=anyway]`)), chromedp.Click(chromedp.CSS(`#add .primary`)), chromedp.WaitReady(chromedp.CSS(`.notice.good .abilities`)))
 	b.shot("buckets-added")
 	b.do("pause it", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/destinations/buckets/scans/pause"] button`)), chromedp.WaitReady(chromedp.CSS(`[action="/destinations/buckets/scans/resume"]`)))
+	s.buckets.mu.Lock()
+	s.buckets.away = ""
+	s.buckets.mu.Unlock()
 	b.open("/destinations/buckets?edit=scans")
 	b.do("change it: it stays paused", chromedp.Click(chromedp.CSS(`#add .primary`)), chromedp.WaitReady(chromedp.CSS(`.abilities`)), chromedp.WaitReady(chromedp.CSS(`[action="/destinations/buckets/scans/resume"]`)))
 	b.do("remove it", chromedp.Click(chromedp.CSS(`.folk summary`)), chromedp.Click(chromedp.CSS(`[action="/destinations/buckets/scans/remove"] button`)), chromedp.WaitReady(chromedp.CSS(`.wrap:not(:has(.systems)) > #add`)))

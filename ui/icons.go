@@ -15,6 +15,7 @@ var icons = map[string]string{
 	"bell":     `<path d="M4.5 17 6 14.5V10a6 6 0 0 1 12 0v4.5l1.5 2.5zM10 20h4"/>`,
 	"more":     `<circle cx="5.5" cy="12" r="1"/><circle cx="12" cy="12" r="1"/><circle cx="18.5" cy="12" r="1"/>`,
 	"help":     `<circle cx="12" cy="12" r="8.5"/><path d="M9.5 9.7a2.5 2.5 0 1 1 3.7 2.2c-.8.4-1.2.9-1.2 1.6M12 16.4v.1"/>`,
+	"home":     `<path d="M4 11 12 4l8 7v9h-5.5v-6h-5v6H4z"/>`,
 	"inbox":    `<path d="M4 13.5 6.5 5h11l2.5 8.5V19H4z"/><path d="M4 13.5h4.5l1 2.5h5l1-2.5H20"/>`,
 	"settings": `<path d="M4 7h9M17 7h3M4 17h3M11 17h9"/><circle cx="15" cy="7" r="2"/><circle cx="9" cy="17" r="2"/>`,
 	"company":  `<path d="M5 20V4h10v16M15 10h4v10M3 20h18M8.5 8h3M8.5 12h3M8.5 16h3"/>`,

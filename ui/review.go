@@ -1,9 +1,6 @@
 package ui
 
-import (
-	"html/template"
-	"time"
-)
+import "time"
 
 // Names of the pages of the review screen, as passed to Render.
 const (
@@ -21,16 +18,14 @@ type Queue struct {
 	Failed  int    // could not be processed
 	Samples int    // accepted without review and selected for the random sample
 	Cut     string // file that this reviewer has just split; empty: none
-	Kinds   []QueueTypeSummary
 	Table   DocumentTable
 	// MoreFailed reports that counting stopped at Failed.
 	MoreFailed bool
-}
 
-// QueueTypeSummary summarises the waiting documents of one type.
-type QueueTypeSummary struct {
-	Name, Title string
-	Count       int
+	Filter     Way
+	Options    InboxOptions
+	Order      string // the sort order, which a change of the filter keeps
+	Filterable bool   // documents wait, whether or not they match Filter
 }
 
 // Way is a reviewer's queue filter, which is carried from one document to the next.
@@ -38,12 +33,8 @@ type Way struct {
 	Only   string // document type; empty: all
 	Mine   bool   // only documents assigned to this reviewer
 	Sample bool   // accepted documents from the random sample
-}
 
-// Query returns the filter as a URL query string.
-func (w Way) Query() template.URL {
-	yes := map[bool]string{true: "true"}
-	return query("type", w.Only, "mine", yes[w.Mine], "sample", yes[w.Sample])
+	Criteria InboxCriteria
 }
 
 // Review is the data of the document page, which shows a document in any state and lets a reviewer correct it.

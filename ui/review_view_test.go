@@ -8,7 +8,11 @@ import (
 
 func exampleQueue(frame Frame, row Row) Queue {
 	row.Urgent = true
-	return Queue{Frame: frame, Waiting: 3, Mine: 1, Others: 2, Failed: 1, Kinds: []QueueTypeSummary{{"receipt", "Receipt", 2}, {"invoice", "Invoice", 1}}, Samples: 1, Table: exampleTable(row)}
+	options := []Option{{Value: "duplicate", Text: "Ada", Selected: true}}
+	return Queue{
+		Filter: Way{Criteria: InboxCriteria{Text: "rent"}}, Options: InboxOptions{options, options, options, options},
+		Frame: frame, Waiting: 3, Mine: 1, Others: 2, Failed: 1, Samples: 1, Table: exampleTable(row),
+	}
 }
 
 func exampleReview(frame Frame, cell Field) Review {

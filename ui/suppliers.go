@@ -62,6 +62,14 @@ type SupplierRow struct {
 	// Learned is true if the supplier is known only from invoices.
 	Learned, Blocked bool
 	Accounts         []KnownAccount
+	Spend            SupplierSpend
+}
+
+// SupplierSpend summarises the finished invoices and credit notes of a supplier.
+type SupplierSpend struct {
+	Invoices   int
+	Totals     []Money // one for each currency
+	LastIssued string  // the latest invoice date; empty: none
 }
 
 // ImportedList describes a supplier list that was imported.
@@ -130,6 +138,7 @@ type Supplier struct {
 	Papers []Link // the documents from which supplier data was learned
 
 	Layouts []SupplierLayout
+	Spend   SupplierSpend
 }
 
 // SupplierLayout is a layout that was learned from a supplier's confirmed invoices.

@@ -11,6 +11,8 @@ type DocumentTable struct {
 	Rows       []Row
 	Selectable bool // rows have checkboxes for bulk actions
 	Inbox      bool // all rows await review, and open the review screen
+	// Filter is the query string of the inbox's filter, which the links of the rows pass on to the review screen.
+	Filter template.URL
 	// Sorts holds the sort link of each column, by the column's name. A column without one is not sortable.
 	Sorts  map[string]*SortLink
 	Totals []Money
@@ -67,6 +69,7 @@ type WaitReason struct {
 	Fields  []string // titles of the fields concerned
 	Text    string   // a translated sentence that replaces the name of the code
 	Control bool     // a payment control, as opposed to a doubt about the extraction
+	Fraud   bool     // a payment control that may indicate fraud
 }
 
 // Excerpt is a passage of a document that matches a search. Page is 0 for an extracted value.

@@ -83,6 +83,7 @@ type Overview struct {
 	Checklist Checklist      // for admins, until the first document arrives
 	Costs     *Costs         // of models outside; nil: none is asked, or it is not this person's business
 	Ours      *CompanyPrompt // asks who the site is; nil: nobody asks
+	Inbox     *InboxSummary  // nil: not counted
 }
 
 // Documents is the list with search and filters.

@@ -216,6 +216,9 @@ type Ports struct {
 	Ours        func(ctx context.Context) *ui.CompanyPrompt // asks who the site is; nil: nobody asks; may be nil
 	More        []Route                                     // of the packages below this one
 
+	// Inbox summarises the documents that await the caller's review, for the overview. It may be nil.
+	Inbox func(r *Request) (*ui.InboxSummary, error)
+
 	// ResolveDocument waits until Documents has the document if any node has acknowledged it. It returns Unavailable
 	// if that cannot be determined. It may be nil.
 	ResolveDocument func(ctx context.Context, id doc.ID) error

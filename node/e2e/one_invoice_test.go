@@ -120,7 +120,7 @@ func TestANewSiteSetsItselfUp(t *testing.T) {
 		document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true }));
 		return true;
 	})()`, nordlicht))
-	b.do("use the list", chromedp.WaitReady(chromedp.CSS(`form[action="/suppliers/use"] button`)), chromedp.Click(chromedp.CSS(`form[action="/suppliers/use"] button`)), chromedp.WaitReady(chromedp.CSS(`.column-side .badge[data-state="done"]`)))
+	b.do("use the list", chromedp.WaitReady(chromedp.CSS(`form[action="/suppliers/use"] button`)), chromedp.Click(chromedp.CSS(`form[action="/suppliers/use"] button`)), chromedp.WaitReady(chromedp.CSS(`[data-active-list]`)))
 	b.shot("site-suppliers")
 	var site struct {
 		Companies []doc.Company `json:"companies"`

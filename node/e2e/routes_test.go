@@ -38,6 +38,7 @@ var silent = []struct{ method, path, why string }{
 	{"GET", `^/api/v1/(me$|me/passkeys|login/passkey)`, "says who asks, or begins to"},
 	{"GET", `^/$|^/review$`, "a list: opening a document leaves a line"},
 	{"GET", `^/api/v1/changes$`, "a list without values: reading a document leaves a line"},
+	{"GET", `^/$`, "a list: opening a document leaves a line"},
 	{"GET", `^/api/v1/documents/:id/state$`, "how far a delivery is"},
 	{"GET", `^/api/v1/(events|overview|status|connections|health)$|^/status$`, "how the work goes"},
 	{"GET", `reports(\.csv)?$`, "figures about many documents"},

@@ -23,6 +23,14 @@ type Reviewer struct {
 type QueueFilter struct {
 	Type string // empty: any
 	Mine bool   // only documents assigned to this reviewer or role
+
+	Text     string         // search text, as in doc.Query
+	Supplier string         // the supplier's whole name, regardless of case; empty: any
+	Reason   doc.ReasonCode // empty: any
+	// Assignee is a user, a role, AssigneeMe, AssigneeNone or AssigneeAny. If it is empty, the reviewer is offered the
+	// documents that are assigned to the reviewer or to nobody.
+	Assignee string
+
 	// Sample selects documents of the random sample that were accepted without review. Only those measure the
 	// accuracy of accepted values.
 	Sample bool
@@ -74,6 +82,9 @@ func (d *Dispatcher) queueWithMaxAge(ctx context.Context, reviewer Reviewer, fil
 	default:
 		all, err = d.waiting.get(ctx, maxAge, d.Records.Applied, d.listWaiting)
 	}
+	if err == nil {
+		all, err = d.search(ctx, all, filter)
+	}
 	if err != nil {
 		return Queue{}, err
 	}
@@ -81,15 +92,17 @@ func (d *Dispatcher) queueWithMaxAge(ctx context.Context, reviewer Reviewer, fil
 	for _, s := range all {
 		assignedToReviewer := s.Assigned != "" && (strings.EqualFold(s.Assigned, reviewer.Name) || s.Assigned == reviewer.Role)
 		switch {
-		case filter.Type != "" && s.Type != filter.Type || slices.Contains(filter.Skip, s.ID):
+		case !filter.matches(s):
+		case !filter.matchesAssignee(s.Assigned, assignedToReviewer):
+			if filter.Assignee == "" && s.Assigned != "" {
+				q.Others++
+			}
 		case slices.Contains(s.Looks, reviewer.By): // needs approval by a second person
 			q.Others++
 		case assignedToReviewer:
 			q.Waiting = slices.Insert(q.Waiting, q.Mine, s)
 			q.Mine++
-		case s.Assigned != "":
-			q.Others++
-		case !filter.Mine:
+		default:
 			q.Waiting = append(q.Waiting, s)
 		}
 	}

@@ -19,7 +19,7 @@ const AwaitsSecondApproval = "awaits_second_approval"
 func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 	var out []ui.WaitReason
 	for _, r := range s.ReviewReasons {
-		reason := ui.WaitReason{Code: string(r.Code), Control: r.Code.IsControl() && r.Code != doc.ReasonSecondApproval}
+		reason := ReasonView(r.Code)
 		switch {
 		case r.Code == doc.ReasonWarning:
 			reason.Text = b.Request.Translate(r.Value)
@@ -40,7 +40,24 @@ func (b Builder) waitReasons(s doc.Summary, t doc.Type) []ui.WaitReason {
 	if len(out) == 0 { // earlier releases stored no reasons
 		return []ui.WaitReason{{Code: string(doc.ReasonApprovalRequired)}}
 	}
+	slices.SortStableFunc(out, CompareSeverity)
 	return out
+}
+
+// fraudReasons are the reasons for review that may mean that a payment would go to the wrong party.
+var fraudReasons = []doc.ReasonCode{doc.ReasonNewAccount, doc.ReasonExpiredAccount, doc.ReasonBlockedSupplier}
+
+// ReasonView returns the view model of a reason for review, without the fields concerned.
+func ReasonView(code doc.ReasonCode) ui.WaitReason {
+	return ui.WaitReason{
+		Code: string(code), Control: code.IsControl() && code != doc.ReasonSecondApproval, Fraud: slices.Contains(fraudReasons, code),
+	}
+}
+
+// CompareSeverity orders fraud warnings before other payment controls, and payment controls before all other reasons.
+func CompareSeverity(a, b ui.WaitReason) int {
+	rank := func(r ui.WaitReason) int { return slices.Index([]bool{r.Fraud, r.Control, true}, true) }
+	return cmp.Compare(rank(a), rank(b))
 }
 
 // explain returns the translated reason why a document is on hold, failed or was rejected, with the name of any

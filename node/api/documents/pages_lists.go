@@ -33,6 +33,10 @@ func (s *server) documentPages() []api.Route {
 // checklistDocuments is the number of documents up to which the home page links to an unfinished set-up checklist.
 const checklistDocuments = 50
 
+// maxSummarised is the number of waiting documents up to which the overview counts their reasons. Counting reads every
+// waiting document, and the page refreshes itself every few seconds.
+const maxSummarised = 5000
+
 // overviewPage renders the home page, with document counts, LLM costs and the latest documents. Parts that the
 // caller may not see are left out.
 func (s *server) overviewPage(c *api.Request) error {
@@ -61,6 +65,12 @@ func (s *server) overviewPage(c *api.Request) error {
 	}
 	if s.ports.Ours != nil && c.Principal().May(auth.Suppliers) && !c.ScopeLimited() {
 		view.Ours = s.ports.Ours(c.Context())
+	}
+	if n := view.Counts[string(doc.StateReview)]; s.ports.Inbox != nil && c.Principal().May(auth.Review) && n > 0 && n <= maxSummarised {
+		var err error
+		if view.Inbox, err = s.ports.Inbox(c); err != nil {
+			return err
+		}
 	}
 	if c.Principal().May(auth.Read) {
 		if err := s.addLatest(c, &view, types); err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -99,10 +100,19 @@ func invoicesView(invoices []accounting.Invoice) ui.ExportRows {
 	return rowsView(invoices, func(i accounting.Invoice) ui.ExportRow { return invoiceRow(i, "", 0) })
 }
 
+// omissionKey returns the message key of the reason why an export leaves out an invoice. The API has one reason for
+// all rejected invoices, whereas a page names those that were rejected as duplicates.
+func omissionKey(reason string, duplicate bool) string {
+	if duplicate && reason == string(datev.Rejected) {
+		return "rejected_duplicate"
+	}
+	return reason
+}
+
 // omissionsView returns the table of omitted invoices. mayAnswer offers to mark a repeated invoice as a different one.
 func omissionsView(omitted []accounting.Omission, mayAnswer bool) ui.ExportRows {
 	return rowsView(omitted, func(o accounting.Omission) ui.ExportRow {
-		row := invoiceRow(o.Invoice, "datev.why_"+o.Reason, 0)
+		row := invoiceRow(o.Invoice, "datev.why_"+omissionKey(o.Reason, o.Duplicate), 0)
 		if mayAnswer {
 			row.Original = string(o.Original)
 		}

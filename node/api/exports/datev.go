@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/ui"
 )
@@ -78,11 +79,11 @@ func (h DatevPages) monthPage(r *api.Request) error {
 		if l.Why == datev.NoAccount && l.Vendor != "" {
 			continue
 		}
-		name := string(l.Document)
+		name, duplicate := string(l.Document), false
 		if rec, err := h.Documents.Get(r.Context(), l.Document); err == nil && rec.Name != "" {
-			name = rec.Name
+			name, duplicate = rec.Name, listing.StatusOf(rec) == listing.Duplicate
 		}
-		view.Left = append(view.Left, ui.DatevSkipped{ID: string(l.Document), Name: name, Why: string(l.Why)})
+		view.Left = append(view.Left, ui.DatevSkipped{ID: string(l.Document), Name: name, Why: omissionKey(string(l.Why), duplicate)})
 	}
 	return r.Render(ui.PageDatev, view)
 }

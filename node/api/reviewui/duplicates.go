@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -105,7 +104,7 @@ func (h Handlers) continueReview(r *api.Request, rec doc.Record, form url.Values
 	if staysOnDocument(form) {
 		return redirectBack(r, form)
 	}
-	return h.redirectToNext(r, review.QueueFilter{Type: form.Get("only"), Mine: form.Get("mine") != ""})
+	return h.redirectToNext(r, filterFromForm(form, rec.ID))
 }
 
 // addSupplierChecks adds suspected duplicates and an unexpected bank account to the view of a document that awaits

@@ -14,26 +14,6 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// filterFromQuery returns the review queue filter in the request's query.
-func filterFromQuery(r *api.Request) review.QueueFilter {
-	return review.QueueFilter{Type: r.Query("type"), Mine: r.Query("mine") != "", Sample: r.Query("sample") != ""}
-}
-
-// filterFromForm reads the review queue filter from a submitted form. The filter also records which documents the
-// reviewer postponed. finishedIDs lists documents that the filter must exclude.
-func filterFromForm(form url.Values, finishedIDs ...doc.ID) review.QueueFilter {
-	filter := review.QueueFilter{Type: form.Get("only"), Mine: form.Get("mine") != "", Sample: form.Get("sample") != "", Skip: finishedIDs}
-	for _, id := range form["skip"] {
-		filter.Later = append(filter.Later, doc.ID(id))
-	}
-	return filter
-}
-
-// filterView converts a review queue filter to its view model.
-func filterView(filter review.QueueFilter) ui.Way {
-	return ui.Way{Only: filter.Type, Mine: filter.Mine, Sample: filter.Sample}
-}
-
 // startReview redirects to the first waiting document that matches the form's filter.
 func (h Handlers) startReview(r *api.Request) error {
 	form, err := r.Form()
@@ -41,7 +21,7 @@ func (h Handlers) startReview(r *api.Request) error {
 		return err
 	}
 	filter := filterFromForm(form)
-	filter.Type = form.Get("type")
+	filter.Type = cmp.Or(form.Get("type"), filter.Type)
 	return h.redirectToNext(r, filter)
 }
 
@@ -61,28 +41,6 @@ func (h Handlers) redirectToNextAfterSplit(r *api.Request, filter review.QueueFi
 		return r.Redirect("/review" + filterQueryString(review.QueueFilter{}, splitID))
 	}
 	return r.Redirect("/review/" + string(claims[0].ID) + filterQueryString(filter, splitID))
-}
-
-// filterQueryString encodes a queue filter and the ID of a file that was just split as a query string with a
-// leading "?". It returns "" if both are empty.
-func filterQueryString(filter review.QueueFilter, splitID doc.ID) string {
-	v := url.Values{}
-	if splitID != "" {
-		v.Set("cut", string(splitID))
-	}
-	if filter.Type != "" {
-		v.Set("type", filter.Type)
-	}
-	if filter.Mine {
-		v.Set("mine", "true")
-	}
-	if filter.Sample {
-		v.Set("sample", "true")
-	}
-	if len(v) == 0 {
-		return ""
-	}
-	return "?" + v.Encode()
 }
 
 // addTypeAndAssigneeOptions adds to view the selectable document types and the users to whom the document can be

@@ -8,10 +8,10 @@ package reviewui
 import (
 	"context"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/getkin/kin-openapi/openapi3"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doclist"
@@ -65,6 +65,11 @@ type (
 		Sample bool     `json:"sample,omitempty"`
 		N      int      `json:"n,omitempty"`    // 1 to 3; 0: 1
 		Skip   []doc.ID `json:"skip,omitempty"` // documents the caller has finished with
+
+		Text     string         `json:"q,omitempty"`
+		Supplier string         `json:"supplier,omitempty"`
+		Reason   doc.ReasonCode `json:"reason,omitempty"`
+		Assignee string         `json:"assignee,omitempty"`
 	}
 	// Change identifies the revision that the reviewer saw, and makes the request idempotent.
 	Change struct {
@@ -94,8 +99,8 @@ type (
 // Routes returns the pages and API routes of the review screen.
 func Routes(h Handlers) []api.Route {
 	const base = "/api/v1/documents/:id"
-	filterParams := []api.Query{{Name: "type", About: "Only documents of this type."}, {Name: "mine", About: "Only documents assigned to the caller.", Schema: openapi3.NewBoolSchema()}, {Name: "sample", About: "Only the random sample of accepted documents.", Schema: openapi3.NewBoolSchema()}}
-	return append(append(h.supplierCheckRoutes(), h.tagRoutes()...), []api.Route{
+	filterParams := filterParameters()
+	return append(slices.Concat(h.supplierCheckRoutes(), h.tagRoutes(), h.inboxRoutes()), []api.Route{
 		{Method: "POST", Path: "/api/v1/review/claims", Perm: auth.Review, Action: "review.claim", Summary: "Claim the next documents to review", Body: ClaimRequest{}, Answer: []review.Claim{}, Handle: h.claimNext},
 		{Method: "PUT", Path: base + "/claim", Perm: auth.Review, Action: "review.claim", Summary: "Claim a document or extend the claim", Answer: review.Claim{}, Handle: h.extendClaim},
 		{Method: "DELETE", Path: base + "/claim", Perm: auth.Review, Action: "review.free", Summary: "Release a claim on a document", Status: 204, Handle: h.releaseClaim},
@@ -106,7 +111,6 @@ func Routes(h Handlers) []api.Route {
 		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "Get what was learned from a document's last review", Answer: Learned{}, Handle: h.getLearned},
 		{Method: "GET", Path: base + "/template", Perm: auth.Read, Sees: "document.view", Summary: "Get the fields that a layout template read, and the document it was learned from", Answer: TemplateUse{}, Handle: h.getTemplateUse},
 		{Method: "GET", Path: "/documents/:id", Perm: auth.Read, Sees: "document.view", Page: true, Summary: "Show a document", Handle: h.documentPage},
-		{Method: "GET", Path: "/review", Perm: auth.Review, Page: true, Summary: "Show the review queue", Query: filterParams, Handle: h.queuePage},
 		{Method: "POST", Path: "/review", Perm: auth.Review, Page: true, Action: "review.claim", Summary: "Claim the next document to review", Handle: h.startReview},
 		{Method: "GET", Path: "/review/:id", Perm: auth.Review, Sees: "document.view", Prefetch: true, Page: true, Summary: "Show the review screen", Query: filterParams, Handle: h.reviewPage},
 		{Method: "GET", Path: "/review/:id/pages", Perm: auth.Review, Sees: "document.view", Page: true, Summary: "Show the page that splits a file", Query: filterParams, Handle: h.splitPage},
@@ -127,7 +131,14 @@ func (h Handlers) claimNext(r *api.Request) error {
 	if in.N < 0 || in.N > 3 {
 		return doc.Errorf(doc.Invalid, "n: ask for 1 to 3 documents at a time")
 	}
-	out, err := h.Desk.Next(r.Context(), reviewerOf(r), review.QueueFilter{Type: in.Type, Mine: in.Mine, Sample: in.Sample, Skip: in.Skip}, max(in.N, 1))
+	if utf8.RuneCountInString(in.Text) > maxSearchLength {
+		return doc.Errorf(doc.Invalid, "the search text is too long: use at most %d characters", maxSearchLength)
+	}
+	filter := review.QueueFilter{
+		Type: in.Type, Mine: in.Mine, Sample: in.Sample, Skip: in.Skip,
+		Text: in.Text, Supplier: in.Supplier, Reason: in.Reason, Assignee: in.Assignee,
+	}
+	out, err := h.Desk.Next(r.Context(), reviewerOf(r), filter, max(in.N, 1))
 	if err != nil {
 		return err
 	}

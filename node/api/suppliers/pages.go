@@ -45,6 +45,9 @@ func (h handlers) renderList(r *api.Request, state listPageState) error {
 		Total: found.Total, Matched: found.Matched, Unproven: found.Unproven, Next: found.Next, List: supplierRows(found.Suppliers),
 		Conflicts: conflictsView(found.Conflicts),
 	}
+	for i := range view.List {
+		view.List[i].Spend = h.spendView(view.List[i].ID)
+	}
 	settings, err := h.books.Settings()
 	view.ReviewFirstInvoice = settings.ReviewFirstInvoice || err != nil // an unreadable setting counts as on; saving replaces it
 	for _, l := range found.Lists {
@@ -258,6 +261,7 @@ func (h handlers) renderSupplier(r *api.Request, form values, errorMessage strin
 		return err
 	}
 	view := ui.Supplier{Frame: r.Frame(menuSection), ID: id, Edit: r.Principal().May(auth.Suppliers), Error: errorMessage, Party: partyView(supplier)}
+	view.Spend = h.spendView(id)
 	if form.Has("name") {
 		view.Party = partyView(parsePartyForm(form))
 	}

@@ -53,6 +53,7 @@ type Service interface {
 	ListImporter
 	SettingsStore
 	BuyerStore
+	SpendReader
 	// WaitLoaded waits briefly for the suppliers after a start. Errors: Unavailable.
 	WaitLoaded(ctx context.Context) error
 }

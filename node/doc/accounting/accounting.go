@@ -35,6 +35,8 @@ type Invoice struct {
 	// Amount is the gross total, negative for a credit note.
 	Amount   string `json:"amount,omitempty"`
 	Currency string `json:"currency,omitempty"`
+	// Duplicate reports that the document was rejected as a duplicate. Only pages use it.
+	Duplicate bool `json:"-"`
 }
 
 // Omission is an invoice that an export leaves out.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
@@ -65,7 +66,10 @@ func describe(r doc.Record) accounting.Invoice {
 	if f.Credit && doc.IsDecimal(amount) && amount[0] != '-' && strings.Trim(amount, "0.") != "" {
 		amount = "-" + amount
 	}
-	return accounting.Invoice{ID: r.ID, Name: r.Name, Vendor: f.Vendor, Number: f.Number, Issued: f.Issued, Amount: amount, Currency: f.Currency}
+	return accounting.Invoice{
+		ID: r.ID, Name: r.Name, Vendor: f.Vendor, Number: f.Number, Issued: f.Issued, Amount: amount, Currency: f.Currency,
+		Duplicate: listing.StatusOf(r) == listing.Duplicate,
+	}
 }
 
 // sumByCurrency returns the exact totals of invoices, sorted by currency.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -117,6 +118,7 @@ type profile struct {
 type finished struct {
 	received       int64 // Unix time in nanoseconds
 	number, issued string
+	payable        string // the total, as in listing.Details
 	traits         traits
 	payment        *paymentDetails // nil if later invoices are not compared with the payment details
 	buyer          *buyerAnswer    // nil if later invoices inherit no answer
@@ -249,7 +251,7 @@ func (h *history) set(r doc.Record) {
 			h.add(p)
 		}
 		facts, t := r.Result.Facts(), traitsOf(r)
-		p.invoices[r.ID] = finished{unixNano(r.ReceivedAt), clip(facts.Number), clip(facts.Issued), t, payment, buyerAnswerOf(r)}
+		p.invoices[r.ID] = finished{unixNano(r.ReceivedAt), clip(facts.Number), clip(facts.Issued), listing.DetailsOf(r).Payable, t, payment, buyerAnswerOf(r)}
 		h.setBuyerAnswer(r.ID, nil, p.invoices[r.ID].buyer)
 		p.habits.count(t, 1)
 	}

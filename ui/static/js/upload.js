@@ -7,11 +7,13 @@ import { stateText, text } from './texts.js';
 const settled = ['review', 'done', 'held', 'failed', 'erased'];
 const read = ['review', 'done'];
 const atOnce = 3; // files sent at the same time
+const maxUnfolded = 3; // finished files that stay in view
 const waiting = [];
 const items = new Map(); // document id to its lines in the tray
 const before = []; // what the tray holds, for the next page
 let sending = 0;
 let asking = false;
+let foldedWhenDone = false;
 let tray;
 
 function line(name) {
@@ -37,6 +39,10 @@ function sum() {
   const ready = all.filter((item) => read.includes(item.dataset.state));
   const failed = all.filter((item) => item.dataset.state === 'failed');
   tray.querySelector('[data-tray-sum]').textContent = text('js.sum', ready.length, all.length) + (failed.length ? ` · ${text('js.sum_failed', failed.length)}` : '');
+  // The list below shows the same documents. A long tray folds once, unless it has something to report.
+  const finished = hears() && all.length > maxUnfolded && ready.length === all.length && !all.some((item) => item.dataset.note);
+  if (finished && !foldedWhenDone) fold(true);
+  foldedWhenDone = finished;
 }
 
 function add(files, type) {

@@ -143,6 +143,10 @@ schemas:
       sample: If true, claims from the random sample of accepted documents, for spot checks.
       "n": "Number of documents, from 1 to 3. Default: 1."
       skip: IDs of documents to leave out.
+      q: Words that must all occur in the name, ID, field values or page text. At most 200 characters.
+      supplier: Only documents whose supplier has this name, regardless of case.
+      reason: Only documents that wait for this reason, such as new_account or duplicate.
+      assignee: "Only documents assigned to this user or role, or one of me, none and any. Default: me or none."
   reviewui.Change:
     description: The revision on which a change is based, and its idempotency key.
     properties:

@@ -3,7 +3,7 @@
 import { text } from '../texts.js';
 import { showContradictions } from './contradictions.js';
 import { name, pending } from './outbox.js';
-import { addressOf, carryLater } from './way.js';
+import { addressOf, carryLater, parseFilter } from './way.js';
 
 const key = 'recto-last';
 
@@ -46,8 +46,9 @@ export function startQueue() {
   button.hidden = !lastOne();
   showContradictions();
   button.addEventListener('click', act);
-  carryLater(document.querySelectorAll('form[action="/review"]'));
-  document.addEventListener('keydown', (e) => { if (e.key.toLowerCase() === 'z' && (e.ctrlKey || e.metaKey)) { e.preventDefault(); act(); } });
+  // The forms are replaced whenever the filter or the inbox changes.
+  document.addEventListener('submit', (e) => { if (e.target.matches('[method=post][action="/review"]')) carryLater([e.target]); });
+  document.addEventListener('keydown', (e) => { if (e.key.toLowerCase() === 'z' && (e.ctrlKey || e.metaKey) && !e.target.matches('input:not([type=checkbox])')) { e.preventDefault(); act(); } });
 }
 
 // startStack has a cut remembered, as any decision.
@@ -57,6 +58,6 @@ export function startStack() {
   for (const kind of ['keydown', 'keypress']) form.addEventListener(kind, (e) => { if (e.key === 'Enter' && e.target.matches('[name=begin]')) e.preventDefault(); }); // nothing is cut by it
   form.addEventListener('submit', (e) => {
     const said = new FormData(form, e.submitter);
-    if (!said.get('do')) remember({ id: location.pathname.split('/')[2], path: 'parts', wish: { type: said.get('only'), mine: said.get('mine'), sample: said.get('sample') } });
+    if (!said.get('do')) remember({ id: location.pathname.split('/')[2], path: 'parts', wish: parseFilter(said.get('filter')) });
   });
 }

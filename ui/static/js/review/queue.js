@@ -65,7 +65,7 @@ async function claim(current, wish, n) {
   const requestedAt = performance.now();
   const answer = await fetch('/api/v1/review/claims', {
     method: 'POST', headers: { 'Content-Type': 'application/json' }, signal: AbortSignal.timeout(requestTimeout),
-    body: JSON.stringify({ n, skip: [...new Set(skip)].filter(Boolean), ...asked({ type: wish.type, mine: Boolean(wish.mine), sample: Boolean(wish.sample) }) }),
+    body: JSON.stringify({ n, skip: [...new Set(skip)].filter(Boolean), ...asked({ ...wish, mine: Boolean(wish.mine), sample: Boolean(wish.sample) }) }),
   });
   if (answer.status === 401) reportUnauthorized(requestedAt);
   if (!answer.ok) throw new Error(`claims: ${answer.status}`);

@@ -8,8 +8,11 @@ export const asked = (wish) => Object.fromEntries(Object.entries(wish).filter(([
 // addressOf gives the page on which a document is checked on the way.
 export const addressOf = (id, wish) => `/review/${id}?${new URLSearchParams(asked(wish))}`.replace(/\?$/, '');
 
+// parseFilter returns the parameters of an inbox filter that the server encoded as a query string.
+export const parseFilter = (encoded) => Object.fromEntries(new URLSearchParams(encoded));
+
 // wishOf gives the wish that a desk was opened with.
-export const wishOf = (desk) => ({ type: desk.dataset.just, mine: desk.dataset.mine, sample: desk.dataset.sample });
+export const wishOf = (desk) => parseFilter(desk.dataset.filter);
 
 function read() { try { return JSON.parse(sessionStorage.getItem(key)) ?? []; } catch { return []; } }
 function write(list) { try { sessionStorage.setItem(key, JSON.stringify(list)); } catch { /* forbidden here: it is forgotten with the page */ } }
