@@ -182,7 +182,7 @@ func TestReview_UndoKeepsTheWay(t *testing.T) {
 	_, c := openDesk(t)
 	c.open("/review?type=invoice")
 	c.do("only invoices", chromedp.Click(chromedp.CSS(`.inbox-start button`)))
-	c.until("one is there", `document.querySelector('[data-desk]')?.dataset.just === 'invoice' && document.documentElement.dataset.started !== undefined`)
+	c.until("one is there", `document.querySelector('[data-desk]')?.dataset.filter === 'type=invoice' && document.documentElement.dataset.started !== undefined`)
 	c.settle()
 	put := c.current()
 	c.do("later", chromedp.Click(chromedp.CSS(`[data-skip]`)))
@@ -193,7 +193,7 @@ func TestReview_UndoKeepsTheWay(t *testing.T) {
 	c.until("it is saved", saved)
 	c.settle()
 	c.key("undo", "z", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.until("the document is there again, on the same way", fmt.Sprintf(`document.documentElement.dataset.started !== undefined && document.querySelector('[data-desk]')?.dataset.doc === %q && document.querySelector('[data-desk]').dataset.just === 'invoice'`, first))
+	c.until("the document is there again, on the same way", fmt.Sprintf(`document.documentElement.dataset.started !== undefined && document.querySelector('[data-desk]')?.dataset.doc === %q && document.querySelector('[data-desk]').dataset.filter === 'type=invoice'`, first))
 	for range 2 {
 		c.settle()
 		now := c.current()

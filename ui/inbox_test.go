@@ -14,6 +14,7 @@ func TestInboxSearchLimitsTheReview(t *testing.T) {
 	b.open("/review")
 	const rows = `[...document.querySelectorAll('.rows tbody tr')]`
 	b.until("all rows are equally high", rows+`.length > 2 && new Set(`+rows+`.slice(0, -1).map((row) => row.offsetHeight)).size === 1`)
+	b.until("the four filters are shown", `[...document.querySelectorAll('.inbox-filters select')].filter((s) => s.checkVisibility()).length === 4`)
 	b.do("select all, then search", chromedp.Click(chromedp.CSS(`[data-tick-all]`)), chromedp.SendKeys(chromedp.CSS(`[data-search]`), "scan-04"))
 	b.until("two rows are left", rows+`.length === 2 && location.search === '?q=scan-04'`)
 	if n := eval[int](b, `new FormData(document.querySelector('#many')).getAll('id').length`); n != 2 {
@@ -28,6 +29,7 @@ func TestInboxSearchLimitsTheReview(t *testing.T) {
 	b.until("the other match follows", shows("scan-040.pdf"))
 	b.do("go back", chromedp.Click(chromedp.CSS(`.desk-back`)))
 	b.until("the search is kept", rows+`.length === 2 && document.querySelector('[data-search]').value === 'scan-04'`)
+	b.expect("/pages/") // the scans have no pages
 }
 
 // A dialog opens from the keyboard, takes the focus, and returns the focus when it closes.

@@ -61,7 +61,7 @@ func TestInboxFilters(t *testing.T) {
 	if got := textBetween(s.must(anna, "GET", "/", ""), `href="/review?reason=new_account"`, "</a>"); !strings.Contains(got, "row-reason fraud") {
 		t.Errorf("the overview shows the fraud warning as %q", got)
 	}
-	if got := visibleText(textBetween(s.must(anna, "GET", "/suppliers", ""), "<tbody>", "</tbody>")); !strings.HasSuffix(got, "On earlier invoices 1 1,190.00 EUR 4 Nov 2026") {
+	if got := visibleText(textBetween(s.must(anna, "GET", "/suppliers", ""), "<tbody>", "</tbody>")); !strings.HasSuffix(got, "Confirmed 1 1,190.00 EUR 4 Nov 2026") {
 		t.Errorf("the supplier's row is %q, want only the finished invoice in its figures", got)
 	}
 }
