@@ -36,7 +36,6 @@ var silent = []struct{ method, path, why string }{
 	{"", `^/(healthz|readyz|metrics)$|/openapi\.json$`, "figures for machines"},
 	{"GET", `^/(setup|login|welcome|account)`, "a form to fill in"},
 	{"GET", `^/api/v1/(me$|me/passkeys|login/passkey)`, "says who asks, or begins to"},
-	{"GET", `^/$|^/review$`, "a list: opening a document leaves a line"},
 	{"GET", `^/api/v1/changes$`, "a list without values: reading a document leaves a line"},
 	{"GET", `^/$`, "a list: opening a document leaves a line"},
 	{"GET", `^/api/v1/documents/:id/state$`, "how far a delivery is"},
