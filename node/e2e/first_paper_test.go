@@ -275,6 +275,9 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 		if asked := len(model.Requests()) - before; asked > 0 != (n < 2) {
 			t.Errorf("%d questions about paper %d: %s", asked, n+1, unknownOf(got))
 		}
+		if got.State == doc.StateDone { // two confirmed documents agree on its values
+			continue
+		}
 		b.do("check it", chromedp.Navigate(site+"/review/"+string(r.ID)), started)
 		b.shot(fmt.Sprintf("%s-8-paper-%d", kind.name, n+1))
 		approve(r.ID)

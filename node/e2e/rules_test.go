@@ -23,7 +23,7 @@ const module = "github.com/recto-edge/recto/"
 // prefix of the importing package decides; "" allows nothing of ours.
 var layers = map[string][]string{
 	"cmd":                        {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/sys/container", "node/store/backup", "node/sys/terminal", "node/health"},
-	"cmd/recto/learning":         {"node", "node/config", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/types", "node/learn/training", "node/learn/eval", "node/learn/replay", "node/connect", "node/sys/terminal"},
+	"cmd/recto/learning":         {"node", "node/config", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/types", "node/doctypes/jsonschema", "node/learn/training", "node/learn/eval", "node/learn/replay", "node/connect", "node/sys/terminal"},
 	"cmd/recto/documents":        {"node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/accept", "node/extract/types", "node/llm/standalone", "node/sys/terminal"},
 	"cmd/recto/llm":              {"node/client", "cmd/recto/cli", "node/doc", "node/llm/local", "node/sys/terminal"},
 	"cluster":                    {},
@@ -54,6 +54,7 @@ var layers = map[string][]string{
 	"node/api":                   {"node/doc", "node/auth", "node/store/search", "ui", "node/api", "embedded/durable", "node/health"},
 	"node/api/bulk":              {"node/doc", "node/auth", "node/api", "node/review", "ui"},
 	"docs":                       {},
+	"node/api/doctypes":          {"node/doc", "node/auth", "node/api", "node/doctypes/jsonschema", "node/extract/types", "ui"},
 	"node/api/manual":            {"node/doc", "node/auth", "node/api", "docs", "ui"},
 	"node/api/samples":           {"node/doc", "node/auth", "node/api", "packaging/samples"},
 	"packaging/samples":          {},
@@ -125,6 +126,7 @@ var layers = map[string][]string{
 	"node/worker":                {"node/doc", "node/review/decision", "node/extract", "node/reader", "node/store/queue", "node/store/blob", "node/cache", "node/sys/background"},
 	"lab/chaos":                  {"node/doc", "node/client", "lab/chaos"},                                                                                                                          // breaks clusters from outside
 	"lab/growth":                 {"lab/growth", "node/doc", "node/client", "node/sys/datadir", "node/intake", "node/store/blob", "node/cache", "node/store/index", "node/store/queue", "embedded"}, // makes data folders
+	"lab/layouts":                {"node/doc", "node/extract", "node/learn", "node/reader"},
 	"lab/mutations":              {"node/doc", "node/doctypes", "node/extract", "node/learn", "node/reader", "node/review", "node/store/setting"},
 	"lab/testrun":                {},
 	"lab/standin":                {"node/learn/eval", "node/extract", "node/llm/llmtest"},

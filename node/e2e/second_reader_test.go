@@ -158,10 +158,10 @@ func TestSecondReader_UserDefinedType(t *testing.T) {
 		http.StatusOK, nil)
 
 	notes := firstKind{name: "delivery_notes", sheet: deliveryNote}
-	for n := range 2 { // the rules know no labels, so the first note needs a review
+	for n := range 2 { // the first note needs a review, and one approval does not yet confirm a table
 		content, want := deliveryNote(n)
 		r, requests := readCounting(p, model, notes.name, content)
-		if right(t, notes, r, want); requests != 1-n || n == 0 && r.State != doc.StateReview {
+		if right(t, notes, r, want); requests != 1 || n == 0 && r.State != doc.StateReview {
 			t.Errorf("note %d: %s after %d requests: %s", n, r.State, requests, unknownOf(r))
 		}
 		p.review(r.ID, `{"approve":true}`)

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 	"github.com/recto-edge/recto/node/extract/structured/mrz"
 	"github.com/recto-edge/recto/node/extract/structured/symbol"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -129,6 +130,8 @@ const (
 	typeGeneric  = classify.Generic
 )
 
+const typeDeliveryNote = types.DeliveryNote
+
 // choose gives the type a document is read as, and how sure that is.
 func choose(q Question, f facts, pages []doc.Page) (doc.Type, classify.Classification, error) {
 	types, err := q.Asked()
@@ -144,7 +147,8 @@ func choose(q Question, f facts, pages []doc.Page) (doc.Type, classify.Classific
 		v.Type, v.Confidence = typeIdentity, sureZone
 	default:
 		v = classifyByFields(classify.Classify(doc.Reading{Pages: pages}, types), types, pages)
-		v = classifyByLayout(q, reclassifyAsNotice(reclassifyAsBankStatement(v, types, pages), types, pages), types, pages)
+		v = classifyByHeading(reclassifyAsBankStatement(v, types, pages), types, pages)
+		v = classifyByLayout(q, reclassifyAsNotice(v, types, pages), types, pages)
 		v = classifyBySupplier(q, v, types, pages)
 	}
 	t, ok := findType(types, v.Type)
@@ -238,8 +242,11 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 	if slices.Contains(picked.FailedChecks, lesson.NewPaymentPhrase) { // concerns the document, wherever the value comes from
 		accept.Check(&exact, lesson.NewPaymentPhrase, false)
 	}
+	if picked.Value == exact.Value && accept.Has(*picked, accept.LayoutConfirmed) { // a filled-in form shows its values as text
+		accept.Record(&exact, accept.LayoutConfirmed)
+	}
 	// A payment code includes arrears too, and may ignore a deduction.
-	for _, reason := range []*accept.Reason{accept.NewAmount, accept.UnexplainedAmount, accept.OtherAmountDue} {
+	for _, reason := range []*accept.Reason{accept.NewAmount, accept.UnexplainedAmount, accept.OtherAmountDue, accept.NewMark} {
 		if accept.Has(*picked, reason) {
 			accept.Record(&exact, reason)
 		}

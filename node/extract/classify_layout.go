@@ -1,53 +1,70 @@
 package extract
 
 import (
+	"slices"
+	"sync"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/rules/heading"
 	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
-// templateUsed returns the entry of Result.Models for the layout template that read a document, if any.
-func templateUsed(picked fields.Extraction) []string {
+// templateUsed returns the entries of Result.Models for the confirmed documents by which a document was read or accepted.
+func templateUsed(picked fields.Extraction) (models []string) {
 	if picked.Template == nil {
 		return nil
 	}
-	return []string{template.ModelPrefix + picked.Template.Source.Digest()}
+	for _, s := range slices.Concat([]*template.Sample{picked.Template.Source}, picked.Template.Witnesses) {
+		if model := template.ModelPrefix + s.Digest(); !slices.Contains(models, model) {
+			models = append(models, model)
+		}
+	}
+	return models
 }
 
 // layoutMatchConfidence is the confidence in the type of a document whose layout matches that of a reviewed
 // document.
 const layoutMatchConfidence = 0.95
 
-// classifyByLayout classifies a document by comparing its page layout with reviewed documents of each custom type.
-// verdict is the result of the earlier classification. It is returned unchanged if it is confident, or if no
-// single type matches best. The type invoice is never chosen, because a reminder closely resembles the invoice
-// that it refers to.
-func classifyByLayout(q Question, verdict classify.Classification, types []doc.Type, pages []doc.Page) classify.Classification {
-	if verdict.Type != typeGeneric && verdict.Confidence >= classify.Sure {
+// classifyByLayout classifies a document by comparing its page layout with the reviewed documents of each type that
+// relies on layouts. verdict is the result of the earlier classification. It is returned unchanged if no single type
+// matches best, or if it is confident and does not come from the trained model. A confident verdict of the model
+// stands if a reviewer has confirmed it for the layout too.
+func classifyByLayout(q Question, verdict classify.Classification, all []doc.Type, pages []doc.Page) classify.Classification {
+	sure := verdict.Type != typeGeneric && verdict.Confidence >= classify.Sure
+	if sure && !classify.IsTrained(verdict.Type) {
 		return verdict
 	}
-	reading, _ := layout.Deskew(doc.Reading{Pages: pages})
-	text := layout.Arrange(reading)
+	arranged := sync.OnceValue(func() *layout.Text {
+		reading, _ := layout.Deskew(doc.Reading{Pages: pages})
+		return layout.Arrange(reading)
+	})
 	var best, next float64
 	name := ""
-	for _, t := range types {
-		if t.Name == typeGeneric || classify.IsTrained(t.Name) || classify.IsFiledOnly(t) {
+	for _, t := range all {
+		if t.Name == typeGeneric || classify.IsTrained(t.Name) || classify.IsFiledOnly(t) || sure && !types.ReliesOnLayouts(t.Name) {
 			continue
 		}
-		switch _, similarity := q.knowledge().Of(t.Name).Memory.FormOf(text); {
-		case similarity > best:
-			best, next, name = similarity, best, t.Name
-		case similarity > next:
-			next = similarity
+		memory := q.knowledge().Of(t.Name).Memory
+		if memory == nil {
+			continue
+		}
+		switch match := memory.Match(arranged()); {
+		case match.Similarity == 0, verdict.Type != typeGeneric && match.HasOtherTitle(): // a supplier's invoice resembles its delivery note
+		case match.Similarity > best:
+			best, next, name = match.Similarity, best, t.Name
+		case match.Similarity > next:
+			next = match.Similarity
 		}
 	}
-	if name == "" || best == next {
+	if name == "" || best == next || sure && q.knowledge().Of(verdict.Type).Memory.Match(arranged()).Similarity > 0 {
 		return verdict
 	}
-	return classify.Classification{Type: name, Confidence: layoutMatchConfidence, Closest: name, Closeness: layoutMatchConfidence}
+	return classifiedByRule(name, layoutMatchConfidence)
 }
 
 // classifyBySupplier classifies a document as an invoice if a reviewer confirmed an invoice of the same supplier, in the

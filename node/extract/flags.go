@@ -7,11 +7,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/rules/finding"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // flagsOf returns the reasons to hold an invoice, receipt or notice for review, such as a cancellation stamp or a
 // request for advance payment. fs are its extracted fields, and xml the fields of its e-invoice data.
 func flagsOf(t doc.Type, fs, xml []doc.Field, pages []doc.Page) []doc.ReviewReason {
+	if types.IsPlainBuiltIn(t) { // an order may ask for an advance, but is never paid itself
+		return slices.DeleteFunc(finding.Find(pages, fs), func(f doc.ReviewReason) bool { return f.Code != doc.ReasonCancelled })
+	}
 	if t.Name != typeInvoice && t.Name != typeReceipt && t.Name != classify.Notice {
 		return nil
 	}

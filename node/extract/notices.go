@@ -18,8 +18,8 @@ const noticeKindField = "paper"
 const headingConfidence = 0.97
 
 // reclassifyAsNotice corrects a classification by looking at the document's heading. An invoice or generic
-// document that is headed as a reminder, statement, delivery note or the like gets the type notice. A notice is
-// filed but not booked. A custom type that has the heading as a keyword takes precedence. In all other cases
+// document that is headed as a reminder, statement or the like gets the type notice, which is filed but not booked.
+// A delivery note gets its own type. A custom type that has the heading as a keyword takes precedence. In all other cases
 // verdict, the earlier classification, is returned unchanged.
 func reclassifyAsNotice(verdict classify.Classification, types []doc.Type, pages []doc.Page) classify.Classification {
 	if verdict.Type != typeInvoice && verdict.Type != typeGeneric || !slices.ContainsFunc(types, classify.IsFiledOnly) {
@@ -34,6 +34,9 @@ func reclassifyAsNotice(verdict classify.Classification, types []doc.Type, pages
 	}
 	if own, ok := findCustomType(types, func(t doc.Type) bool { return namesHeading(t, found.Raw) }); ok {
 		return own
+	}
+	if _, ok := findType(types, typeDeliveryNote); ok && found.Name == classify.DeliveryNote {
+		return classifiedByRule(typeDeliveryNote, headingConfidence)
 	}
 	return classifiedByRule(classify.Notice, headingConfidence)
 }

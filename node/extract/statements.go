@@ -15,7 +15,8 @@ import (
 // reclassifyAsBankStatement returns the type bank_statement, or the custom type that replaces it, if pages are a
 // bank statement. Otherwise, and if a custom type was already recognised, it returns verdict.
 func reclassifyAsBankStatement(verdict classify.Classification, all []doc.Type, pages []doc.Page) classify.Classification {
-	if _, ok := findType(all, classify.BankStatement); !ok || !isBuiltIn(verdict.Type) && verdict.Confidence >= classify.Sure {
+	current, _ := findType(all, verdict.Type)
+	if _, ok := findType(all, classify.BankStatement); !ok || types.IsCustom(current) && verdict.Confidence >= classify.Sure {
 		return verdict
 	}
 	s := statement.Read(pages, false)
@@ -36,16 +37,10 @@ func classifiedByRule(name string, confidence float64) classify.Classification {
 	return classify.Classification{Type: name, Confidence: confidence, Closest: name, Closeness: confidence}
 }
 
-// isBuiltIn reports whether a built-in document type has the name.
-func isBuiltIn(name string) bool {
-	_, ok := findType(types.Shipped(), name)
-	return ok
-}
-
 // findCustomType classifies a document as the first custom type that matches. If several match, the confidence is
 // too low for automatic approval.
 func findCustomType(all []doc.Type, matches func(doc.Type) bool) (classify.Classification, bool) {
-	own := slices.DeleteFunc(slices.Clone(all), func(t doc.Type) bool { return isBuiltIn(t.Name) || !matches(t) })
+	own := slices.DeleteFunc(slices.Clone(all), func(t doc.Type) bool { return !types.IsCustom(t) || !matches(t) })
 	if len(own) == 0 {
 		return classify.Classification{}, false
 	}

@@ -46,8 +46,22 @@ func withLayoutData(l lesson.Lesson, r doc.Record, t doc.Type) lesson.Lesson {
 			l.Approved[name] = ""
 		}
 	}
+	if r.Result != nil && len(l.Labels) > 0 {
+		l.ApprovedTables = slices.DeleteFunc(slices.Clone(r.Result.Fields), func(f doc.Field) bool {
+			return f.Type != doc.Table || !f.Passed || !t.RequiresVerified(f.Name)
+		})
+	}
 	moveTypeCode(l, r, t)
 	return l
+}
+
+// strictFields returns lesson.Knowledge.Strict for the accuracy targets of a type.
+func strictFields(targets doc.Targets) map[string]bool {
+	strict := map[string]bool{"": targets.Default.Precision >= lesson.MinStrictPrecision}
+	for name, target := range targets.Fields {
+		strict[name] = target.Precision >= lesson.MinStrictPrecision
+	}
+	return strict
 }
 
 // moveTypeCode hands the type code of the reviewed document r to the layout templates alone. The code follows from

@@ -60,7 +60,7 @@ func (l *Learner) targetsOf(typeName string) doc.Targets {
 // applyReviews sets how sure the model of k is on this site, and from which confidence on
 // its fields are accepted.
 func (l *Learner) applyReviews(typeName string, k *lesson.Knowledge, vs map[doc.ID][]verdict) {
-	k.Accept, k.AcceptKnown = nil, nil
+	k.Accept, k.AcceptKnown, k.Strict = nil, nil, strictFields(l.targetsOf(typeName))
 	e := evidenceOf(k.Model, vs)
 	k.Site, k.SiteKnown = e.strangers.moved, e.known.moved
 	promises := e.promises(l.targetsOf(typeName), l.madeHere(typeName, k.Model))

@@ -46,6 +46,9 @@ func TestTargets_OfOneFieldLeaveTheOthersAlone(t *testing.T) {
 		t.Fatalf("the shipped model accepts nothing, so this proves nothing: %v", before)
 	}
 	strict := ask(0.999)
+	if k := l.Knowledge()["receipt"]; !k.IsStrict("total") || k.IsStrict("date") {
+		t.Errorf("only the total has a strict target, but the strict fields are %v", k.Strict)
+	}
 	if now := accept(); now[""] != before[""] || now["total"] <= before[""] {
 		t.Errorf("accepted from %v, with a stricter total from %v", before, now)
 	}

@@ -65,6 +65,8 @@ var policy = []Rule{
 		func(s *subject) bool {
 			return s.automatic && s.hasCheck(Proven) && (s.table == nil || s.table.field.Accepted)
 		}},
+	{"confirmed-layout", true, "The document matches at least two confirmed documents in its layout, which agree on the value's place and format.",
+		func(s *subject) bool { return s.has(LayoutConfirmed) && (s.table == nil || s.table.field.Accepted) }},
 	{"above-threshold", true, "The value is printed on the page, and its confidence reaches the threshold for the accuracy target.",
 		func(s *subject) bool {
 			return s.has(Threshold) && s.hasCheck(FoundOnPage) && s.confidence >= s.threshold

@@ -115,6 +115,17 @@ var (
 		clears: AccountChanged, voids: []string{"new-account"}, Text: "The account is no longer in question."})
 )
 
+// Evidence from the confirmed documents in the same layout, for types without a model of their own.
+var (
+	LayoutConfirmed = define(Reason{Code: "layout-confirmed", By: doc.ByTemplate, Effect: doc.EffectSupports,
+		Text: "At least two confirmed documents in this layout have the value in the same place and in the same format."})
+	LayoutDiffers = define(Reason{Code: "layout-differs", By: doc.ByTemplate, Effect: doc.EffectDoubts,
+		Text: "Unlike the confirmed documents in this layout, this one has new text or a further page, or lacks a label or a value."})
+	LayoutUnconfirmed = define(Reason{Code: "layout-unconfirmed", By: doc.ByTemplate, Effect: doc.EffectDoubts,
+		Text: "Fewer than two confirmed documents in this layout agree on the place and the format of the value, or it is not clearly legible."})
+	NewMark = refutation("new-mark", "Unlike the confirmed documents in this layout, this one has a further heading or a stamp.")
+)
+
 // Evidence against the issuer, and against what reviews have taught.
 var (
 	OtherIssuer        = refutation("other-issuer", "The layout is a known supplier's, but another name or VAT ID stands in the supplier's place.")

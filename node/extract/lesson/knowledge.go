@@ -27,6 +27,20 @@ type Knowledge struct {
 	Accept map[string]float64
 	// AcceptKnown is the same for values that memory of the vendor speaks for.
 	AcceptKnown map[string]float64
+	// Strict reports, by field name, whether the accuracy target is too high for confirmed layouts to accept a value.
+	// "" stands for all other fields.
+	Strict map[string]bool
+}
+
+// MinStrictPrecision is the accuracy target from which confirmed layouts accept no value.
+const MinStrictPrecision = 0.99
+
+// IsStrict reports whether the accuracy target of a field is too high for confirmed layouts to accept its value.
+func (k Knowledge) IsStrict(field string) bool {
+	if strict, ok := k.Strict[field]; ok {
+		return strict
+	}
+	return k.Strict[""]
 }
 
 // WordingOf gives what was learned of the labels of a field: by the model with its scorer, or else
@@ -50,7 +64,7 @@ func (k Knowledge) Key() string {
 	if k.Memory != nil {
 		parts = append(parts, k.Memory.Fingerprint())
 	}
-	return keyOf([]any{k.Accept, k.AcceptKnown, k.Site, k.SiteKnown}, parts...)
+	return keyOf([]any{k.Accept, k.AcceptKnown, k.Site, k.SiteKnown, k.Strict}, parts...)
 }
 
 // keyOf is a short digest of a value, and of the keys of its other parts.

@@ -55,7 +55,7 @@ func (m *Memory) MatchWithMasterData(text *layout.Text, masterData *site.MasterD
 // RememberForm learns the layout of a document whose values no reviewer entered or checked, so that similar
 // documents are recognised as type t. Values in l.Approved are learned too.
 func (m *Memory) RememberForm(t doc.Type, l Lesson) {
-	l.Labels, l.Tables = nil, nil
+	l.Labels, l.Tables, l.ApprovedTables = nil, nil, nil
 	m.learnLayout(nil, t, l)
 }
 
@@ -97,6 +97,7 @@ func (m *Memory) addSample(s *template.Sample) {
 // newSample returns the layout sample of the reviewed document l, which r reads.
 func (r *Reader) newSample(t doc.Type, l Lesson) *template.Sample {
 	c := template.Confirmation{ID: l.ID, At: l.At, Values: l.Labels, Read: l.Read, Places: l.Places, Supplier: value.Tidy(confirmedSellerName(t, l.Labels))}
+	c.Tables = slices.Concat(l.Tables, l.ApprovedTables)
 	for _, identifier := range r.vendorIdentifiers() {
 		_, text, _ := strings.Cut(identifier, " ")
 		c.Marks = append(c.Marks, template.MarkOf(text))

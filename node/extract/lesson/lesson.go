@@ -45,6 +45,9 @@ type Lesson struct {
 	Places map[string][]doc.Place
 	// Tables are those that a person confirmed, with the places of their cells.
 	Tables []doc.Field
+	// ApprovedTables holds the required tables that an approval confirmed but nobody checked row by row. Only layout
+	// templates learn them.
+	ApprovedTables []doc.Field
 	// Transcript says that the words were typed by a person, not read: such a
 	// lesson trains, and says nothing about how well documents are read.
 	Transcript bool

@@ -31,7 +31,7 @@ func New(reading doc.Reading, t doc.Type) *Reader {
 // wordingOf returns the learned labels for the named field. If wide is true, the Reader also generates candidate
 // values that the built-in rules would skip, for a trained ranking model.
 func NewWithLearnedLabels(reading doc.Reading, t doc.Type, wordingOf func(field string) Wording, wide bool) *Reader {
-	t, strength := taught(t, wordingOf)
+	t, strength := taught(withTitleLabels(reading, t, wordingOf), wordingOf)
 	return newPageReader(page.New(reading, t, strength, wide))
 }
 

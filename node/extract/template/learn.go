@@ -28,6 +28,8 @@ type Confirmation struct {
 	Marks []string
 	// VATIDs are all VAT IDs on the document, in the form of MarkOf.
 	VATIDs []string
+	// Tables holds the confirmed tables, with the places of their cells.
+	Tables []doc.Field
 }
 
 // Sample is what one confirmed document shows about its layout. It must not be changed once it is in a Set.
@@ -41,6 +43,9 @@ type Sample struct {
 	RulesRight map[string]bool `json:"rules_right,omitempty"`
 	// Reliable reports, by field, whether the rules find the confirmed value with the labels learned so far.
 	Reliable map[string]bool `json:"reliable,omitempty"`
+
+	// Outline is set for the types that rely on layouts.
+	Outline *outline `json:"outline,omitempty"`
 
 	Title      *titleSample            `json:"title,omitempty"`
 	Fields     map[string]*fieldSample `json:"fields,omitempty"`
@@ -119,7 +124,7 @@ func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 			pages[at.Page] = true
 		}
 	}
-	s.Amounts = p.learnAmounts(t, s)
+	s.Amounts, s.Outline = p.learnAmounts(t, s), p.learnOutline(t, s, c.Tables)
 	p.learnArithmetic(amountFieldsOf(t), s)
 	s.Marks = p.issuerMarks(t, c)
 	s.Title, s.LaterPages = p.learnTitle(c), p.learnLaterPages()
@@ -252,7 +257,7 @@ func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place) []sl
 	var out []slot
 	for _, o := range found {
 		s := p.newSlot(kindOf(ft), o.span)
-		s.Format, s.Extent = o.format, o.extent
+		s.Format, s.Extent, s.Unit = o.format, o.extent, unitAfter(ft, o.span)
 		out = append(out, s)
 	}
 	return out

@@ -22,7 +22,9 @@ type Value struct {
 type Reading struct {
 	// Source is the newest of the samples that were used.
 	Source *Sample
-	Values map[string]Value
+	// Witnesses are the samples whose agreement confirmed values; see Match.Agree.
+	Witnesses []*Sample
+	Values    map[string]Value
 	// Doubts lists the ways in which the document differs from its samples. See IsDoubted for their effect.
 	Doubts []string
 	// Balanced names the amounts whose arithmetic holds as it did on the samples.
@@ -91,7 +93,7 @@ func (m *Match) Read(t doc.Type, h value.Hints, rules Rules) *Reading {
 	r.doubtAmountsIf(!familiar && (m.HasNewPhrase() || !r.Source.isDueInFull(amountFieldsOf(t))), "payment phrases differ")
 	r.doubtIf(m.Supplier != "" && !m.Certain, "supplier uncertain")
 	m.compareLayout(r, t, ballots)
-	if m.IsScan() {
+	if m.IsScan() && !IsForm(t) {
 		r.yieldToRules(t, rules)
 	}
 	return r

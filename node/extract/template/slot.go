@@ -25,6 +25,7 @@ type slot struct {
 	Later int      `json:"later,omitempty"` // number of pages that follow
 	Rank  int      `json:"rank,omitempty"`
 	Shape hash     `json:"shape"`
+	Unit  hash     `json:"unit,omitempty"` // of a number; see unitAfter
 	// Closing means that the value is a number without a label that closes its column, as a total may.
 	Closing bool `json:"closing,omitempty"`
 }

@@ -94,7 +94,7 @@ func isScan(p doc.Page) bool { return p.Source == doc.FromOCR && !p.Blank }
 // user-defined type. It leaves out reviewed fields, the kind of document, and tables that the page's arithmetic confirms.
 func (c *fillSession) readingFields() []doc.FieldSpec {
 	t, labels := c.document.Type, reviewLabels(c.document.Record, c.document.Type)
-	isShipped := slices.ContainsFunc(types.Shipped(), func(shipped doc.Type) bool { return shipped.Name == t.Name })
+	isShipped := !types.IsCustom(t)
 	return slices.DeleteFunc(slices.Clone(t.Fields), func(s doc.FieldSpec) bool {
 		_, reviewed := labels[s.Name]
 		f := c.out.Field(s.Name)

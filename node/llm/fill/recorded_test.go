@@ -138,10 +138,17 @@ func untyped(t *testing.T, lines ...string) fill.Document {
 	return d
 }
 
+// recordedTypes returns the document types as the recorded requests list them.
+func recordedTypes() []doc.Type {
+	all := slices.DeleteFunc(types.Shipped(), types.IsPlainBuiltIn)
+	all[slices.IndexFunc(all, func(t doc.Type) bool { return t.Name == "order" })].Title = "Advertising order or contract"
+	return append(all, payslip)
+}
+
 func TestRecordedKnownType(t *testing.T) {
 	t.Parallel()
 	d := untyped(t, "Kontor Nord GmbH", "Gehaltsabrechnung November 2026", "Mitarbeiter Anna Berger", "Krankenversicherung 251,85", "Auszahlung 2.450,00")
-	got := fillerWith(&site{}, lan, recordedModel{t}).Classify(t.Context(), d, append(types.Shipped(), payslip))
+	got := fillerWith(&site{}, lan, recordedModel{t}).Classify(t.Context(), d, recordedTypes())
 	if got.Guess == nil || got.Guess.Type != "payslip" {
 		t.Errorf("got %+v, want payslip", got.Guess)
 	}
@@ -150,7 +157,7 @@ func TestRecordedKnownType(t *testing.T) {
 func TestRecordedUnknownType(t *testing.T) {
 	t.Parallel()
 	d := untyped(t, "Kieswerk Oberau", "Wiegeschein", "Kennzeichen KI-AB 123", "Material Kies", "Brutto 24.300 kg", "Tara 11.100 kg", "Netto 13.200 kg")
-	got := fillerWith(&site{}, lan, recordedModel{t}).Classify(t.Context(), d, append(types.Shipped(), payslip))
+	got := fillerWith(&site{}, lan, recordedModel{t}).Classify(t.Context(), d, recordedTypes())
 	if got.Guess == nil || got.Guess.Type != "" || !strings.HasPrefix(got.Guess.About, "Wiegeschein: ") || !strings.Contains(got.Guess.About, "Tara") {
 		t.Errorf("got %+v, want a description with labels", got.Guess)
 	}

@@ -50,7 +50,7 @@ var kindDescriptions = map[string]string{
 	"invoice":      "invoice or bill, paid or not",
 	KindCreditNote: "credit note",
 	"receipt":      "till receipt or ticket",
-	"notice":       "reminder, statement of account, quotation, pro forma invoice, order confirmation or delivery note",
+	"notice":       "reminder, statement of account, quotation, pro forma invoice or order confirmation",
 	KindOther:      "none of these",
 }
 

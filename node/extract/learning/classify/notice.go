@@ -39,6 +39,7 @@ const (
 	Proforma          = "pro forma invoice"
 	Reminder          = "reminder"
 	OrderConfirmation = "order confirmation"
+	DeliveryNote      = "delivery note"
 )
 
 // nonInvoiceHeadings lists the headings of documents that are not invoices. A combined kind counts as an invoice
@@ -52,7 +53,7 @@ var nonInvoiceHeadings = []struct {
 	{"proof of payment", "payment proofs", false},
 	{"quote", "offers", true},
 	{OrderConfirmation, "order confirmations", true},
-	{"delivery note", "delivery papers", true},
+	{DeliveryNote, "delivery papers", true},
 }
 
 // Patterns for headings that may be preceded by other words.
@@ -136,6 +137,12 @@ func DeniesBeingInvoice(pages []doc.Page) bool {
 func HasNonInvoiceHeading(line string) bool {
 	name, _ := parseHeading(line)
 	return name != ""
+}
+
+// IsNonInvoiceTitle reports whether line is the heading of a non-invoice document, with at most a number after it.
+func IsNonInvoiceTitle(line string) bool {
+	name, alone := parseHeading(line)
+	return name != "" && (alone || value.HasDigit(line))
 }
 
 // parseHeading returns the kind of non-invoice document whose heading starts text, or "". alone reports whether

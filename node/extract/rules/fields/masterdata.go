@@ -80,6 +80,7 @@ func extractFields(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, 
 	fs = r.dropContradictedAdjustments(r.dropContradictedTaxTable(fs))
 	fs = r.withDocumentKind(t, fs, read)
 	lesson.MarkReliable(match, fs)
+	r.confirmByLayout(t, fs, read, knowledge)
 	fs = r.withDueDateFromTerms(t, fs)
 	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, match}
 }

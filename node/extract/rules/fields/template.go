@@ -28,9 +28,10 @@ const (
 )
 
 // usesTemplate reports whether the document is read with a template. Of scans, only the invoices of an identified
-// supplier are: receipts and photographs are too distorted.
+// supplier and forms are: on receipts and photographs the trained models do better.
 func (r *reader) usesTemplate() bool {
-	return (!r.match.IsScan() || r.isInvoice() && r.match.Certain) && slices.ContainsFunc(r.match.Samples, (*template.Sample).HasValues)
+	return (!r.match.IsScan() || r.isInvoice() && r.match.Certain || template.IsForm(r.page.Type)) &&
+		slices.ContainsFunc(r.match.Samples, (*template.Sample).HasValues)
 }
 
 // usesTemplateAlone reports whether a template replaces vendor memory. On a scan, vendor memory finds the values whose
@@ -92,7 +93,7 @@ func (r *reader) applyLayout(t doc.Type, fs []doc.Field, reading *template.Readi
 	}
 	if reading != nil {
 		fs = recheckAmounts(t, fs, reading, amountChanged)
-		if r.match.Certain { // a layout alone proves too little: the same software prints for many issuers
+		if r.match.Certain && !template.IsForm(t) { // a layout alone proves too little: the same software prints for many issuers
 			r.vouch(t, fs, reading)
 		}
 	}

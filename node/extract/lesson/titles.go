@@ -1,0 +1,78 @@
+package lesson
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/rules/forms"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// withTitleLabels returns t with labels for the fields and columns that have none: their title and their name. If the
+// document prints neither, the most similar printed label is added, such as "Net amount payable" for "Net pay".
+// Built-in types are returned unchanged.
+func withTitleLabels(reading doc.Reading, t doc.Type, wordingOf func(field string) Wording) doc.Type {
+	if !types.ReliesOnLayouts(t.Name) || !slices.ContainsFunc(t.Fields, lacksLabels) {
+		return t
+	}
+	original := t.Fields
+	t.Fields = titlesAsLabels(original)
+	for i, adapted := range forms.AdaptLabels(reading, t).Fields {
+		spec := original[i]
+		isTaught := slices.ContainsFunc(slices.Collect(maps.Values(wordingOf(spec.Name)[spec.Name])), func(s CaptionStats) bool { return s.Right > 0 })
+		// A cross-check accepts a needed value by its label, so the label must not be a guess.
+		if needsLabel(spec) && !isTaught && !slices.Contains(t.Needed, spec.Name) {
+			t.Fields[i].Labels = adapted.Labels
+		}
+		for k, column := range spec.Columns {
+			if needsLabel(column) {
+				t.Fields[i].Columns[k].Labels = adapted.Columns[k].Labels
+			}
+		}
+	}
+	return t
+}
+
+// needsLabel reports whether a field has no label, and cannot be found without one.
+func needsLabel(spec doc.FieldSpec) bool {
+	return learnsLabels(doc.FieldSpec{Type: spec.Type, Hint: spec.Hint}) &&
+		!slices.ContainsFunc(spec.Labels, func(l string) bool { return !strings.HasPrefix(l, "!") })
+}
+
+func lacksLabels(spec doc.FieldSpec) bool {
+	return needsLabel(spec) || slices.ContainsFunc(spec.Columns, needsLabel)
+}
+
+// titlesAsLabels returns a copy of specs in which the fields and columns without labels have their title and name as labels.
+func titlesAsLabels(specs []doc.FieldSpec) []doc.FieldSpec {
+	out := slices.Clone(specs)
+	for i := range out {
+		f := &out[i]
+		if f.Columns = titlesAsLabels(f.Columns); !needsLabel(*f) {
+			continue
+		}
+		name := strings.ReplaceAll(f.Name, "_", " ")
+		f.Title = cmp.Or(f.Title, name)
+		if f.Labels = slices.Concat([]string{f.Title}, f.Labels); value.Squash(name) != value.Squash(f.Title) {
+			f.Labels = append(f.Labels, name)
+		}
+		f.Labels = append(f.Labels, numberSpellings(f.Title)...)
+	}
+	return out
+}
+
+// numberSpellings returns the other spellings of a title that ends in a word for "number": "Ticket no" for "Ticket number".
+func numberSpellings(title string) (out []string) {
+	words := []string{"no", "number", "nr", "nummer"}
+	at := strings.LastIndexAny(title, " -")
+	if last := value.Squash(title[at+1:]); at > 0 && slices.Contains(words, last) {
+		for _, w := range slices.DeleteFunc(words, func(w string) bool { return w == last }) {
+			out = append(out, title[:at]+" "+w)
+		}
+	}
+	return out
+}
