@@ -26,6 +26,7 @@ type TypeEdit struct {
 	Sheets    []ExampleDocument // example documents whose values define the fields
 	Examples  []Link            // documents available as examples
 	Describe  bool              // the type can be created from a description
+	Schema    string            // the JSON Schema that was entered
 	Described string            // the description that was entered
 }
 
@@ -43,6 +44,8 @@ type FieldEdit struct {
 	// Needed is true if the field is required for automatic approval.
 	Required, Needed, Repeated bool
 	Labels, Pattern, Hint      string
+	Description                string
+	KeepName                   bool // the name does not follow from the title
 	Table                      bool
 	Columns                    []FieldEdit
 	Empty                      bool // the blank row for a new field

@@ -252,7 +252,8 @@ type Type struct {
 	Checks        []string
 	OpenKeys      bool
 	Fields        []Spec
-	Again         int // documents that are read again since it was stored
+	Again         int  // documents that are read again since it was stored
+	ByLayout      bool // two confirmed documents in a layout let later ones go straight through
 }
 
 // Spec is one field of a type.

@@ -201,9 +201,11 @@ type Member interface {
 // Ports is everything the API needs from the node. Without Cluster there are no
 // pages and routes of it; without Member this is a node on its own, for good.
 type Ports struct {
-	Documents   Documents
-	Content     Content
-	Types       Types
+	Documents Documents
+	Content   Content
+	Types     Types
+	// TypeSaved reprocesses the waiting documents that a saved type may match, and returns their number. It may be nil.
+	TypeSaved   func(ctx context.Context, typeName, by string, except ...doc.ID) (int, error)
 	Reviews     Reviews
 	Models      Models
 	Events      Events

@@ -309,3 +309,14 @@ func TestDescriptionNamesTheCookie(t *testing.T) {
 		t.Errorf("the description of the API does not name the cookie %s", c.Name)
 	}
 }
+
+func TestTypeFromJSONSchema(t *testing.T) {
+	t.Parallel()
+	w := start(t)
+	const path = "/api/v1/types/ticket/schema"
+	wantStatus(t, "put", w.as(auth.Operator, "PUT", path, `{"title":"Ticket","properties":{"netWeight":{"type":"number"}}}`), 200)
+	if got := decode[doc.Type](t, w.as(auth.Operator, "GET", "/api/v1/types/ticket", "")); got.Fields[0].Name != "net_weight" {
+		t.Errorf("%+v", got)
+	}
+	wantFailure(t, "no properties", w.as(auth.Operator, "PUT", path, `{"type":"string"}`), 400, doc.Invalid, "")
+}

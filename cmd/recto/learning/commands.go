@@ -10,7 +10,7 @@ var Types = cli.Command{
 	Summary: "list, show, add or delete document types",
 	Subcommands: []cli.Subcommand{
 		{Usage: "NAME", Summary: "print the definition of a type as JSON; without NAME, list all types"},
-		{Usage: "put FILE", Summary: "add or replace the type that a JSON file defines"},
+		{Usage: "put FILE", Summary: "add or replace the type that a type definition or a JSON Schema describes"},
 		{Usage: "delete NAME", Summary: "delete a type"},
 	},
 	Run: runTypes,

@@ -1,6 +1,7 @@
 package learning
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"flag"
@@ -10,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
@@ -17,7 +19,9 @@ import (
 // runTypes implements "recto types": it lists, shows, saves and deletes document types.
 func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
+	var name string
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
+		fs.StringVar(&name, "name", "", "with put: the `name` of the type, in place of the name or title in the file")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -37,7 +41,7 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 		enc.SetEscapeHTML(false)
 		return enc.Encode(t)
 	case rest[0] == "put":
-		return putType(ctx, s, c, rest[1])
+		return putType(ctx, s, c, rest[1], name)
 	case rest[0] == "delete":
 		if err := c.DeleteType(ctx, rest[1]); err != nil {
 			return err
@@ -63,19 +67,40 @@ func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool
 	return w.Flush()
 }
 
-// putType reads a document type definition from the JSON file at path and saves it on the node.
-func putType(ctx context.Context, s cli.Session, c *client.Client, path string) error {
+// putType reads a document type definition or a JSON Schema from the file at path and saves it on the node. name, if
+// not empty, replaces the name that the file gives.
+func putType(ctx context.Context, s cli.Session, c *client.Client, path, name string) error {
 	raw, err := s.ReadFile(path)
 	if err != nil {
 		return err
 	}
-	var t doc.Type
-	raw = doc.UTF8(raw)
-	if err := json.Unmarshal(raw, &t); err != nil {
-		return fmt.Errorf("%s: %w", path, types.WithLine(raw, err))
+	t, err := parseTypeFile(doc.UTF8(raw), name)
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
 	}
 	if err := c.PutType(ctx, t); err != nil {
 		return err
 	}
 	return s.Report(t, "%s was saved with %s; no restart is needed\n", t.Name, cli.Plural(len(t.Fields), "field"))
+}
+
+// parseTypeFile parses a type definition or a JSON Schema. The title of a schema alone never replaces a built-in type
+// that has its own rules.
+func parseTypeFile(raw []byte, name string) (t doc.Type, err error) {
+	if !jsonschema.IsSchema(raw) {
+		if err := json.Unmarshal(raw, &t); err != nil {
+			return t, types.WithLine(raw, err)
+		}
+		t.Name = cmp.Or(name, t.Name)
+		return t, nil
+	}
+	switch t, err = jsonschema.Convert(raw, name); {
+	case err != nil:
+		return t, err
+	case t.Name == "":
+		return t, doc.Errorf(doc.Invalid, "the JSON Schema has no title: name the type with --name")
+	case name == "" && !types.ReliesOnLayouts(t.Name):
+		return t, doc.Errorf(doc.Invalid, "the JSON Schema would replace the built-in type %s: name the type with --name", t.Name)
+	}
+	return t, nil
 }

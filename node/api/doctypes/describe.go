@@ -21,8 +21,8 @@ var describeJSON []byte
 
 // descriptionKeywords returns the parsed content of describe.json.
 var descriptionKeywords = sync.OnceValue(func() (w struct {
-	Table, Between, Before []string
-	Kinds                  map[doc.FieldType][]string
+	Table, Between, Before, With []string
+	Kinds                        map[doc.FieldType][]string
 }) {
 	if err := json.Unmarshal(describeJSON, &w); err != nil {
 		panic("catalogue: describe.json: " + err.Error())
@@ -31,18 +31,48 @@ var descriptionKeywords = sync.OnceValue(func() (w struct {
 })
 
 // parseDescription builds a draft document type from a user's description, such as "Delivery note: number, date".
-// The text before the colon is the title, and the rest lists the fields.
 func parseDescription(text string) doc.Type {
-	title, list, ok := strings.Cut(strings.Join(strings.Fields(text), " "), ":")
-	if !ok {
-		title, list = "", title
-	}
+	title, list := cutTitle(text)
 	t := doc.Type{Title: strings.TrimSpace(title)}
 	if t.Title != "" {
 		t.Keywords = []string{t.Title}
 	}
 	t.Fields = parseFieldList(list, false)
 	return t
+}
+
+// cutTitle splits a description into its title and its list of fields. The title ends at a colon, at a word such as
+// "with" or a dash within the first item, or with a first line that is followed by a list. Lines separate fields too.
+func cutTitle(text string) (title, list string) {
+	var lines []string
+	for line := range strings.Lines(text) {
+		if line = strings.Join(strings.Fields(strings.TrimLeft(line, "-*• \t")), " "); line != "" {
+			lines = append(lines, line)
+		}
+	}
+	list = strings.Join(lines, ", ")
+	first := list[:strings.IndexAny(list+",", ",;(:")]
+	words := strings.Fields(first)
+	for len(words) > 1 && slices.Contains(descriptionKeywords().Before, strings.ToLower(words[0])) {
+		words = words[1:]
+	}
+	end := slices.IndexFunc(words, func(w string) bool { return slices.Contains(descriptionKeywords().With, strings.ToLower(w)) })
+	before, after, hasColon := strings.Cut(list, ":")
+	switch {
+	case hasColon:
+		return before, after
+	case end > 0:
+		return upperFirst(strings.Join(words[:end], " ")), strings.Join(words[end+1:], " ") + list[len(first):]
+	case len(lines) > 1 && lines[0] == first && len(splitFieldList(lines[1])) > 1:
+		return first, list[len(first):]
+	}
+	return "", list
+}
+
+func upperFirst(text string) string {
+	runes := []rune(text)
+	runes[0] = unicode.ToUpper(runes[0])
+	return string(runes)
 }
 
 // parseFieldList builds field specifications from a free-text list. If areColumns is set, the items are table columns
@@ -69,9 +99,7 @@ func parseFieldList(list string, areColumns bool) []doc.FieldSpec {
 		if item = strings.Trim(strings.Join(words, " "), " .;"); item == "" {
 			continue
 		}
-		first := []rune(item)
-		first[0] = unicode.ToUpper(first[0])
-		f.Title, f.Name, f.Labels = string(first), slug(item, taken), append(f.Labels, string(first))
+		f.Title, f.Name, f.Labels = upperFirst(item), slug(item, taken), append(f.Labels, upperFirst(item))
 		taken[f.Name] = true
 		if f.Type != doc.Table {
 			f.Type = guessFieldType(item)

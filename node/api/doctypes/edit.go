@@ -36,7 +36,10 @@ func (h handlers) renderForm(r *api.Request, view ui.TypeEdit) error {
 		}
 		view.Sheets = sheets
 	}
-	view.Fields = append(view.Fields, ui.FieldEdit{Key: strconv.Itoa(len(view.Fields)), Kinds: fieldTypeOptions(doc.Text, false), Empty: true})
+	allNeeded := !slices.ContainsFunc(view.Fields, func(f ui.FieldEdit) bool { return !f.Needed })
+	view.Fields = append(view.Fields, ui.FieldEdit{
+		Key: strconv.Itoa(len(view.Fields)), Kinds: fieldTypeOptions(doc.Text, false), Empty: true, Needed: allNeeded,
+	})
 	for i := range view.Fields {
 		if f := &view.Fields[i]; f.Table {
 			f.Columns = append(f.Columns, ui.FieldEdit{Key: f.Key + "." + strconv.Itoa(len(f.Columns)), Kinds: fieldTypeOptions(doc.Text, true), Empty: true})
@@ -57,6 +60,10 @@ func (h handlers) submitForm(r *api.Request) error {
 		return err
 	}
 	base, isNew := doc.Type{}, name == ""
+	if isNew && form.Has("schema") {
+		r.SetAuditAction("type.try")
+		return h.importSchema(r, form.Get("schema"))
+	}
 	if !isNew {
 		if base, err = h.types.Get(r.Context(), name); err != nil {
 			return err
@@ -73,8 +80,8 @@ func (h handlers) submitForm(r *api.Request) error {
 		return h.renderDraft(r, draft, isNew, ui.TypeEdit{})
 	}
 	if isNew {
-		if _, err := h.types.Get(r.Context(), draft.Name); err == nil {
-			return h.renderDraftError(r, draft, isNew, doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", draft.Name))
+		if err := h.checkNameIsFree(r, draft.Name); err != nil {
+			return h.renderDraftError(r, draft, isNew, err)
 		}
 	}
 	if err := cmp.Or(draft.Validate(), validateSumChecks(draft)); err != nil {
@@ -89,8 +96,13 @@ func (h handlers) submitForm(r *api.Request) error {
 		}
 		return h.reprocessAfterSave(r, draft, isNew)
 	}
+	return h.renderDryRun(r, draft, isNew, form.Get("like"))
+}
+
+// renderDryRun tests draft and renders the edit form with the outcome. A new type is tested on documents of the type like.
+func (h handlers) renderDryRun(r *api.Request, draft doc.Type, isNew bool, like string) error {
 	r.AuditViews(exampleIDs(r)...)
-	trial, err := h.dryRun(r, draft, form.Get("like"), r.NameCode, exampleIDs(r))
+	trial, err := h.dryRun(r, draft, like, r.NameCode, exampleIDs(r))
 	if err != nil {
 		return h.renderDraftError(r, draft, isNew, err)
 	}

@@ -1,6 +1,7 @@
 package doctypes
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"regexp"
@@ -9,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -51,6 +53,7 @@ func fieldFormViews(fields []doc.FieldSpec, keyPrefix string, isNeeded func(stri
 		if view.Title == "" {
 			view.Title = titleFromName(f.Name)
 		}
+		view.Description, view.KeepName = f.Description, f.Name != slug(view.Title, nil)
 		if view.Table {
 			view.Columns = fieldFormViews(f.Columns, key+".", nil)
 		}
@@ -119,8 +122,13 @@ func parseFieldRows(form url.Values, keyPrefix string, base []doc.FieldSpec) (ou
 		if j := slices.IndexFunc(base, func(b doc.FieldSpec) bool { return b.Name == form.Get(position+"was") }); j >= 0 {
 			f = base[j]
 		}
-		if f.Name == "" {
-			f.Name = slug(title, taken)
+		if f.Name == "" { // a field from a JSON Schema keeps the name of its property
+			f.Name = slug(cmp.Or(form.Get(position+"name"), title), taken)
+		}
+		if form.Has(position + "description") {
+			if text := form.Get(position + "description"); !slices.Equal(strings.Fields(text), strings.Fields(f.Description)) {
+				f.Description = strings.TrimSpace(text)
+			}
 		}
 		taken[f.Name] = true
 		if title != titleFromName(f.Name) || f.Title != "" {
@@ -160,17 +168,9 @@ func parseWordList(input string, before []string) []string {
 	return out
 }
 
-var nonNameChars = regexp.MustCompile(`[^a-z0-9]+`)
-
-var asciiReplacer = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "é", "e", "è", "e", "ê", "e", "à", "a", "â", "a", "ç", "c", "ô", "o", "î", "i", "û", "u")
-
 // slug derives a snake_case ASCII identifier from title, adding a numeric suffix if the name is in taken.
 func slug(title string, taken map[string]bool) string {
-	s := strings.Trim(nonNameChars.ReplaceAllString(asciiReplacer.Replace(strings.ToLower(title)), "_"), "_")
-	if s == "" || s[0] < 'a' {
-		s = strings.TrimSuffix("x_"+s, "_")
-	}
-	s = s[:min(len(s), 60)]
+	s := cmp.Or(types.NameOf(title), "x")
 	name := s
 	for i := 2; taken[name]; i++ {
 		name = fmt.Sprintf("%s_%d", s, i)

@@ -6,6 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -50,7 +51,7 @@ func typeView(t doc.Type) ui.Type {
 	for i := range v.Fields {
 		v.Fields[i].Needed = t.RequiresVerified(v.Fields[i].Name)
 	}
-	if v.Caption == "" {
+	if v.ByLayout = types.ReliesOnLayouts(t.Name); v.Caption == "" {
 		v.Caption = api.Readable(t.Name)
 	}
 	return v

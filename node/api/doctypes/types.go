@@ -28,6 +28,7 @@ func (s *server) typeRoutes() []api.Route {
 		{Method: "GET", Path: base, Perm: auth.TypesRead, Handle: s.types, Summary: "List document types", Answer: []doc.Type{}},
 		{Method: "GET", Path: base + "/:type", Perm: auth.TypesRead, Handle: s.getType, Summary: "Get a document type", Answer: doc.Type{}},
 		{Method: "PUT", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putType, Summary: "Create or replace a document type", Body: doc.Type{}, Answer: doc.Type{}},
+		{Method: "PUT", Path: base + "/:type/schema", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putSchema, Summary: "Create or replace a document type from a JSON Schema", Upload: "application/schema+json", Answer: doc.Type{}},
 		{Method: "DELETE", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.delete", Handle: s.deleteType, Summary: "Delete a document type", Status: fiber.StatusNoContent},
 	}
 }
@@ -64,11 +65,24 @@ func (s *server) putType(c *api.Request) error {
 	if t.Name != name {
 		return doc.Errorf(doc.Invalid, "the type is named %q in the body but %q in the URL", t.Name, name)
 	}
+	return s.saveType(c, *t)
+}
+
+// saveType validates and stores t, and responds with it. If t has changed and the caller may reprocess documents, the
+// waiting documents that t may match are reprocessed.
+func (s *server) saveType(c *api.Request, t doc.Type) error {
 	if err := t.Validate(); err != nil {
 		return err
 	}
-	if err := s.ports.Types.Put(c.Context(), *t, c.Principal().String()); err != nil {
+	before, err := s.ports.Types.Get(c.Context(), t.Name)
+	changed, by := err != nil || before.Revision() != t.Revision(), c.Principal().String()
+	if err := s.ports.Types.Put(c.Context(), t, by); err != nil {
 		return err
+	}
+	if changed && s.ports.TypeSaved != nil && c.Principal().May(auth.Retry) {
+		if _, err := s.ports.TypeSaved(c.Context(), t.Name, by); err != nil {
+			c.LogWarning("reprocessing for the saved type", err) // the type is stored, and the documents still wait for review
+		}
 	}
 	return c.JSON(t)
 }

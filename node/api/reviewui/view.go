@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -126,7 +127,8 @@ func addMissingFields(view *ui.Review, docType doc.Type, rec doc.Record, b *view
 			continue
 		}
 		value := ui.Value{Key: key, Name: spec.Name, Title: fieldTitle(spec), Kind: string(spec.Type), Repeated: spec.Repeated, Required: spec.Required, Missing: true}
-		if !waiting || !docType.RequiresPresent(spec) && !isAnomalous(rec, spec.Name) {
+		nothingFound := len(result.Fields) == 0 && rec.Review == nil && !docType.OpenKeys
+		if !waiting || !docType.RequiresPresent(spec) && !isAnomalous(rec, spec.Name) && !nothingFound {
 			view.Absent = append(view.Absent, value)
 			continue
 		}
@@ -232,6 +234,9 @@ func reviewReasons(field doc.Field, suggestion string) []ui.ReviewReason {
 	}
 	if len(out) == 0 && len(field.Alternatives) > 0 && field.Alternatives[0].Value != suggestion && 2*field.Alternatives[0].Confidence > field.Confidence {
 		out = append(out, ui.ReviewReason{Key: "other", About: field.Alternatives[0].Value})
+	}
+	if len(out) == 0 && accept.Has(field, accept.LayoutDiffers) {
+		out = append(out, ui.ReviewReason{Key: "layout_differs"})
 	}
 	if len(out) == 0 && slices.Contains(field.Checks, sameFormCheck) {
 		out = append(out, ui.ReviewReason{Key: "form"})

@@ -29,6 +29,7 @@ const (
 func (s *Service) Start() {
 	s.work.Every(deferredScanInterval, s.runLeaderTask)
 	s.work.Every(probeInterval, s.probeLocalServers)
+	s.work.Every(deferredScanInterval, s.resumeReprocessing)
 	s.work.Go(s.runLocalQueue)
 }
 

@@ -2,42 +2,135 @@ package service
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 const (
 	maxReprocessed = 500
-	genericType    = "generic" // for documents that match no other type
+	genericType    = "generic"           // for documents that match no other type
+	reprocessKind  = "type_reprocessing" // shared state: a reprocessJob, by type name
 )
 
-// Reprocess reprocesses waiting documents after the document type typeName was saved, so that they benefit from
-// the change. It covers unreviewed documents that await review and have that type or the generic type. The
-// documents in except are skipped. actor is recorded in each document's history. It returns the number of
-// documents, which are then processed in the background, a few at a time.
+// reprocessJob lists the documents to reprocess after a type was saved. Each has the revision at which it waited, so
+// that running the job again repeats nothing.
+type reprocessJob struct {
+	By        string            `json:"by"`
+	Documents map[doc.ID]uint64 `json:"documents,omitempty"`
+	// Others have another type. They are reprocessed only if their heading names the saved type.
+	Others map[doc.ID]uint64 `json:"others,omitempty"`
+}
+
+func (s *Service) reprocessJobs() setting.Group[reprocessJob] {
+	return setting.NewGroup[reprocessJob](s.cfg.Gate.State, reprocessKind)
+}
+
+// Reprocess reprocesses unreviewed, waiting documents after the document type typeName was saved, so that they benefit
+// from the change. It covers the documents that have that type or the generic type, and returns their number. It also
+// covers documents of other types whose heading names the type. The documents in except are skipped. actor is recorded in
+// each document's history. The documents are processed in the background, a few at a time. If this node stops, the
+// leader continues.
 func (s *Service) Reprocess(ctx context.Context, typeName, actor string, except ...doc.ID) (int, error) {
-	var found []doc.Record
+	job := reprocessJob{By: actor, Documents: map[doc.ID]uint64{}, Others: map[doc.ID]uint64{}}
+	skip := func(r doc.Record) bool { return slices.Contains(except, r.ID) }
 	for _, name := range slices.Compact([]string{genericType, typeName}) {
-		list, err := s.cfg.Documents.List(ctx, doc.Query{Type: name, State: doc.StateReview, Limit: maxReprocessed, CountTo: 1})
+		if err := s.collectWaiting(ctx, name, job.Documents, skip); err != nil {
+			return 0, err
+		}
+	}
+	if types.ReliesOnLayouts(typeName) {
+		err := s.collectWaiting(ctx, "", job.Others, func(r doc.Record) bool { return skip(r) || r.Type != "" || job.Documents[r.ID] > 0 })
 		if err != nil {
 			return 0, err
 		}
-		for _, d := range list.Documents {
-			if d.Reviewed || slices.Contains(except, d.ID) || len(found) == maxReprocessed {
-				continue
-			}
-			if r, err := s.cfg.Documents.Get(ctx, d.ID); err == nil && r.State == doc.StateReview && r.Review == nil {
-				found = append(found, r)
-			}
+	}
+	if len(job.Documents)+len(job.Others) == 0 {
+		return 0, nil
+	}
+	if err := s.reprocessJobs().At(typeName).Set(ctx, job); err != nil {
+		return 0, err
+	}
+	s.work.Go(func(ctx context.Context) { s.runReprocessJob(ctx, typeName) })
+	return len(job.Documents), nil
+}
+
+// collectWaiting adds the newest unreviewed, waiting documents of a type, or of all types, to revisions, up to
+// maxReprocessed in all.
+func (s *Service) collectWaiting(ctx context.Context, typeName string, revisions map[doc.ID]uint64, skip func(doc.Record) bool) error {
+	list, err := s.cfg.Documents.List(ctx, doc.Query{Type: typeName, State: doc.StateReview, Limit: maxReprocessed, CountTo: 1})
+	if err != nil {
+		return err
+	}
+	for _, d := range list.Documents {
+		if d.Reviewed || len(revisions) == maxReprocessed {
+			continue
+		}
+		if r, err := s.cfg.Documents.Get(ctx, d.ID); err == nil && r.State == doc.StateReview && r.Review == nil && !skip(r) {
+			revisions[r.ID] = r.Revision
 		}
 	}
-	if len(found) > 0 {
-		s.work.Go(func(ctx context.Context) {
-			if err := s.reprocessThrottled(ctx, found, actor); err != nil && ctx.Err() == nil {
-				s.cfg.Logger.Warn("cannot reprocess all pending documents for the saved type", "type", typeName, "error", err)
-			}
-		})
+	return nil
+}
+
+// resumeReprocessing finishes the jobs that were interrupted, if this node holds the leader task.
+func (s *Service) resumeReprocessing(ctx context.Context) {
+	leaderCtx, done, isLeader := s.acquireLeadership(ctx)
+	defer done()
+	if !isLeader {
+		return
 	}
-	return len(found), nil
+	for _, typeName := range s.reprocessJobs().Keys("") {
+		s.runReprocessJob(leaderCtx, typeName)
+	}
+}
+
+// runReprocessJob runs the stored job of a type and deletes it. A job that fails stays for the leader's next round.
+func (s *Service) runReprocessJob(ctx context.Context, typeName string) {
+	s.reprocessing.Lock()
+	defer s.reprocessing.Unlock()
+	stored := s.reprocessJobs().At(typeName)
+	job, version, _ := stored.Get() // an unreadable job is empty, and is deleted
+	if version == 0 {
+		return
+	}
+	err := s.reprocessAll(ctx, typeName, job)
+	if err == nil && stored.Version() == version {
+		err = stored.Delete(ctx)
+	}
+	if err != nil && ctx.Err() == nil && doc.CodeOf(err) != doc.Unavailable {
+		s.cfg.Logger.Warn("cannot reprocess all waiting documents for the saved type; retrying", "type", typeName, "error", err)
+	}
+}
+
+func (s *Service) reprocessAll(ctx context.Context, typeName string, job reprocessJob) error {
+	t, err := s.cfg.Types.Get(ctx, typeName)
+	if doc.CodeOf(err) == doc.NotFound {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	for _, id := range slices.Concat(slices.Sorted(maps.Keys(job.Documents)), slices.Sorted(maps.Keys(job.Others))) {
+		r, err := s.cfg.Documents.Get(ctx, id)
+		if err != nil && doc.CodeOf(err) != doc.NotFound {
+			return err
+		}
+		if err != nil || r.State != doc.StateReview || r.Revision != max(job.Documents[id], job.Others[id]) {
+			continue
+		}
+		if job.Others[id] > 0 {
+			if words, err := s.cfg.Reader.PageText(ctx, r); err != nil || !extract.IsHeadedAs(t, words) { // archives and locked files have no text
+				continue
+			}
+		}
+		if err := s.reprocessThrottled(ctx, []doc.Record{r}, job.By); err != nil {
+			return err
+		}
+	}
+	return ctx.Err()
 }

@@ -47,3 +47,29 @@ func TestReadAgain(t *testing.T) {
 		}
 	}
 }
+
+// A job that a stopped node left behind is finished once, and skips a document that has changed since.
+func TestInterruptedReprocessingIsResumed(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, llmtest.Config{})
+	job := reprocessJob{By: "user:anna", Documents: map[doc.ID]uint64{}}
+	var ids []doc.ID
+	for n := range uint64(2) {
+		r := s.add(int(n)+1, "12.50")
+		r.State, r.Revision = doc.StateReview, 3
+		s.mu.Lock()
+		s.docs[r.ID] = r
+		s.mu.Unlock()
+		job.Documents[r.ID], ids = r.Revision-n, append(ids, r.ID)
+	}
+	if err := s.reprocessJobs().At("receipt").Set(t.Context(), job); err != nil {
+		t.Fatal(err)
+	}
+	s.resumeReprocessing(t.Context())
+	if first, second := s.document(ids[0]).State, s.document(ids[1]).State; first != doc.StateQueued || second != doc.StateReview {
+		t.Errorf("the documents are %s and %s, want queued and review", first, second)
+	}
+	if s.reprocessJobs().At("receipt").Exists() {
+		t.Error("the finished job is still stored")
+	}
+}

@@ -91,6 +91,8 @@ type Service struct {
 	work          *background.Group
 	local         *localQueue
 
+	reprocessing sync.Mutex // held while a reprocessJob runs
+
 	mu              sync.Mutex
 	trials          map[string]context.CancelFunc // evaluations running on this node, by provider
 	approved        map[string]approvedEvaluation // results of approved evaluations, by provider

@@ -71,7 +71,8 @@ var rules = map[string]rule{
 	"export_identity_key": {policy: union},
 	"export_identities":   {policy: union},
 
-	"forgotten_layout": {policy: union},
+	"forgotten_layout":  {policy: union},
+	"type_reprocessing": {policy: nodeOnly},
 
 	"site/companies": {label: "companies"},
 	"site/suppliers": {label: "suppliers"},

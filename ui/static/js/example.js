@@ -198,7 +198,20 @@ async function startSheet(sheet, form, said) {
   return page;
 }
 
+// startSchemaImport imports the JSON Schema in a file as if it had been pasted.
+function startSchemaImport() {
+  const input = document.querySelector('[data-schema-file]');
+  if (!input) return;
+  document.querySelector('[data-schema-choose]').addEventListener('click', () => input.click());
+  input.addEventListener('change', async () => {
+    if (!input.files.length) return;
+    input.form.elements.schema.value = await input.files[0].text();
+    input.form.requestSubmit();
+  });
+}
+
 export async function startExample() {
+  startSchemaImport();
   const figure = document.querySelector('[data-examples]');
   if (!figure) return;
   const form = document.querySelector('[data-draft]');

@@ -5,6 +5,7 @@ tags:
 
 operations:
   DELETE /api/v1/types/{type}: Deleting a type that replaced a shipped type restores the shipped one. An unchanged shipped type cannot be deleted.
+  PUT /api/v1/types/{type}/schema: The body is a JSON Schema of an object, up to 1 MB. Its properties become fields, and an array of objects becomes a table. Waiting documents that the type may match are reprocessed.
   GET /api/v1/types/{type}/changes: Newest first.
   POST /api/v1/types/{type}/try: Extracts existing documents with the draft definition and compares the results. Nothing is stored.
   POST /api/v1/types/{type}/train: Trains on all reviewed documents of the type, in the background. The list of models shows the progress.

@@ -1,0 +1,63 @@
+package doctypes
+
+import (
+	"strings"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/ui"
+)
+
+// maxSchemaSize is the size limit of a JSON Schema, in bytes.
+const maxSchemaSize = 1 << 20
+
+// putSchema converts the JSON Schema in the body to the type named in the path, stores it and responds with it.
+func (s *server) putSchema(c *api.Request) error {
+	_, content, err := c.File(maxSchemaSize)
+	if err != nil {
+		return err
+	}
+	t, err := jsonschema.Convert(content, c.RawParam("type"))
+	if err != nil {
+		return err
+	}
+	return s.saveType(c, t)
+}
+
+// importSchema renders the form for a new type with the fields of a JSON Schema, and with a dry run if the schema has a title.
+func (h handlers) importSchema(r *api.Request, schema string) error {
+	draft, err := jsonschema.Convert([]byte(schema), "")
+	if err != nil {
+		text, err := r.FormError(err)
+		if err != nil {
+			return err
+		}
+		return h.renderForm(r, ui.TypeEdit{New: true, Describe: true, Schema: schema, Error: text})
+	}
+	if draft.Fields = normaliseLikeForm(draft.Fields); strings.TrimSpace(draft.Title) == "" {
+		return h.renderDraft(r, draft, true, ui.TypeEdit{})
+	}
+	draft.Name = slug(draft.Title, nil)
+	if err := h.checkNameIsFree(r, draft.Name); err != nil {
+		return h.renderDraftError(r, draft, true, err)
+	}
+	return h.renderDryRun(r, draft, true, "")
+}
+
+// checkNameIsFree returns a Conflict error if a new type cannot have the name. It may replace the built-in purchase order
+// or delivery note, as long as nobody has edited that.
+func (h handlers) checkNameIsFree(r *api.Request, name string) error {
+	t, err := h.types.Get(r.Context(), name)
+	if doc.CodeOf(err) == doc.NotFound {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if builtIn, err := types.Find(types.Shipped(), name); err == nil && types.IsPlainBuiltIn(t) && builtIn.Revision() == t.Revision() {
+		return nil
+	}
+	return doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", name)
+}
