@@ -40,8 +40,9 @@ func TestManualCommands(t *testing.T) {
 			"review: missing_field net_weight",                                  // first ticket
 			"j2zpqg7amwfg3f43xt59pt47r9  done",                                  // review
 			"4rcpb3x2m3nqh6nazteqazc752  review  weighing", "net_weight  16920", // second ticket
-			"Payload", "learned", // models
-			",WT-7738,2026-03-17,16920,", ",WT-7711,2026-03-14,13440,", // export
+			"4rcpb3x2m3nqh6nazteqazc752  done",          // review
+			"ticket-3.pdf", "  done  weighing", "15350", // third ticket
+			",WT-7764,2026-03-23,15350,", // export
 		}},
 		{"docs/api.md", []string{
 			`"name":"gross_total","value":"110.26"`,    // PUT
