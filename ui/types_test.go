@@ -133,6 +133,7 @@ func TestATypeFromAJSONSchema(t *testing.T) {
 		chromedp.SetValue(chromedp.CSS(`[name=schema]`), `{"properties": {"load": {"type": "object"}}}`),
 		chromedp.Click(chromedp.CSS(`.schema-import .form-acts button:first-child`)))
 	b.until("the error names the property", `document.documentElement.dataset.started !== undefined && document.body.innerText.includes('property load of')`)
+	b.expect("400")
 	b.shot("type-schema-error")
 	file := filepath.Join(t.TempDir(), "schema.json")
 	schema := `{"title": "DeliveryNote", "properties": {"ref": {"title": "Our reference", "type": "string", "description": "At the top"},
