@@ -230,13 +230,16 @@ func TestReset(t *testing.T) {
 	c := m.Start(t, "c")
 	until(t, "three are one group", oneGroup(t, m, 3))
 	js := connect(t, a)
-	until(t, "there is room", func() bool {
+	until(t, "the stream accepts messages", func() bool {
 		try, cancel := context.WithTimeout(ctx, time.Second)
 		defer cancel()
 		_, err := js.CreateStream(try, jetstream.StreamConfig{Name: "S", Subjects: []string{"s.>"}, Replicas: 3})
+		if err == nil { // a repeated request succeeds even while the stream elects its first leader
+			_, err = js.Publish(try, "s.x", []byte("x"), jetstream.WithMsgID("first"))
+		}
 		return err == nil
 	})
-	for range 50 {
+	for range 49 {
 		if _, err := js.Publish(ctx, "s.x", []byte("x")); err != nil {
 			t.Fatal(err)
 		}
