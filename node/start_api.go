@@ -48,9 +48,10 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			n.managementRoutes(),
 			documentsapi.ChangeFeed(n.record.Changes).Routes(),
 			suppliersapi.Routes(n.books, suppliersapi.Layouts{Store: n.learner, Record: n.record.Get}),
-			exportsapi.Routes(exportAdapter{n}),
+			exportsapi.Routes(exportAdapter{n}, n.templates),
+			exportsapi.Templates{Service: n.templates, Types: n.types.List}.Routes(),
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.record}.Routes(),
-			exportsapi.Batches{Service: n.batches, DisplayName: n.auth.DisplayName}.Routes(),
+			exportsapi.Batches{Service: n.batches, Templates: n.templates, DisplayName: n.auth.DisplayName}.Routes(),
 			samples.Handlers{Documents: documents{n}, Erase: reviews{n.reviews, n}.Erase}.Routes(),
 			n.connectorRoutes(),
 			n.reviewAndComplianceRoutes(desk),
@@ -59,6 +60,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+	n.labels = s.LabelTranslator
 	if err := s.Listen(); err != nil {
 		return err
 	}

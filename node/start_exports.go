@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/export/ubl"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -17,9 +18,14 @@ import (
 // batchSweepInterval is how often the leader looks for export files that contain erased documents.
 const batchSweepInterval = 10 * time.Minute
 
-// openBatches creates the service for numbered export batches and starts its periodic sweep.
+// openBatches creates the services for export templates and numbered batches, and starts the periodic sweep.
 func (n *Node) openBatches() {
+	n.templates = templates.New(templates.Config{
+		State: n.members.State(), Types: n.types, Documents: n.record, MasterData: n.masterData,
+		DisplayName: func(principal string) string { return n.auth.DisplayName(principal) },
+	})
 	n.batches = batches.New(batches.Config{
+		Templates: n.templates, Translator: func(language string) export.Translator { return n.labels(language) },
 		State: n.members.State(), Store: n.store, Documents: n.record, Types: n.types, MasterData: n.masterData,
 		CatchUp: func(ctx context.Context) error {
 			if err := n.members.Reach(ctx, doc.Position{Log: math.MaxUint64, Control: math.MaxUint64}); err != nil {

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/batches"
+	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/review/decision"
@@ -34,7 +35,10 @@ type recordParts struct {
 	storeGuard *location.Guard
 	originals  record.OriginalsSample
 
-	batches *batches.Service // numbered export batches
+	batches   *batches.Service   // numbered export batches
+	templates *templates.Service // export templates
+	// labels returns the translator of the labels in exported files. It is set before the API accepts requests.
+	labels func(language string) func(group, word string) string
 }
 
 // startRecord opens the indexes and creates the document store, so that uploads can be accepted. startLog attaches

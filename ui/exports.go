@@ -11,9 +11,11 @@ const (
 // Exports is the data of the page that previews the next export batch and lists the existing ones.
 type Exports struct {
 	Frame
-	Format   string
-	From, To string // range of invoice dates
-	All      bool   // include invoices that were already exported
+	Format    string // a file format, or "template:" and the ID of a template
+	Templates []ExportTemplate
+	Template  *ExportTemplate // the selected one, if any
+	From, To  string          // range of invoice dates
+	All       bool            // include invoices that were already exported
 	// NeedsSettings is set if the format is DATEV but its settings are missing.
 	NeedsSettings bool
 	// Digest identifies the preview. It is empty if there is no preview.
@@ -29,7 +31,8 @@ type Exports struct {
 type ExportBatchPage struct {
 	Frame
 	Batch       ExportBatch
-	FileDeleted bool // one of the documents was erased
+	Notes       string // of the batch's template
+	FileDeleted bool   // one of the documents was erased
 	// Changes concern the batch's own documents, and EarlierChanges those of earlier batches.
 	Invoices, Omitted, Changes, EarlierChanges ExportRows
 }
@@ -38,6 +41,7 @@ type ExportBatchPage struct {
 type ExportBatch struct {
 	Number            int
 	Format, CreatedBy string
+	Template          string // name; empty if the batch has none
 	All               bool
 	CreatedAt         time.Time
 	Documents         int
@@ -63,6 +67,8 @@ type ExportRow struct {
 	ID, Name, Vendor, Number, Issued, Amount, Currency string
 	// Note is the message key of the reason for an omission, or of a change.
 	Note string
+	// Column is the heading of the template's column that Note concerns, if any.
+	Column string
 	// Batch is the number of the batch that a change concerns.
 	Batch int
 	// Original is the exported document that an omitted invoice repeats, if the user may answer that they differ.
@@ -71,10 +77,11 @@ type ExportRow struct {
 
 // ExportMark is an export batch that contains a document.
 type ExportMark struct {
-	Batch  int
-	Format string
-	At     time.Time
-	Change string // how the document has changed since; empty if it has not
+	Batch    int
+	Format   string
+	Template string // name; empty if the batch has none
+	At       time.Time
+	Change   string // how the document has changed since; empty if it has not
 }
 
 // Month returns the month in which the selected period begins, such as "2026-11", or "" if it has no beginning.

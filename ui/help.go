@@ -27,6 +27,7 @@ var helpTopics = map[string]string{
 	PageReports:   "learning.md#measure-your-own-documents",
 	PageSuppliers: "suppliers.md#enter-your-company-and-suppliers", PageCompany: "suppliers.md#enter-your-company-and-suppliers", PageSupplier: "suppliers.md#new-bank-accounts",
 	PageExports: "outputs.md#export-batches", PageExportBatch: "outputs.md#export-batches", PageDatev: "outputs.md#datev",
+	PageExportTemplates: "outputs.md#export-templates", PageExportTemplateEdit: "outputs.md#export-templates", PageDownload: "outputs.md#export-templates",
 	PageApproval: "review.md#two-person-approval",
 	PageTypes:    "types.md", PageType: "types.md#fields-required-for-automatic-approval", PageTypeEdit: "types.md#create-a-type-in-the-browser", PageTypeChanges: "types.md",
 	PageTargets: "learning.md#set-an-accuracy-target", PageModels: "learning.md#what-recto-learns", PageCloud: "llm.md",

@@ -28,6 +28,7 @@ var settingsEntries = []settingsEntry{
 	{"access", "sign_on", "lock", []string{"/settings/sign-on", "/destinations/oidc", "/destinations/ldap"}, Frame.connects},
 	{"access", "keys", "key", []string{"/keys"}, func(f Frame) bool { return f.May.People }},
 	{"integrations", "connections", "connect", []string{"/destinations"}, Frame.connects},
+	{"integrations", "export_templates", "download", []string{"/export-templates"}, Frame.connects},
 	{"integrations", "models", "words", []string{"/cloud"}, Frame.connects},
 	{"data", "backups", "archive", []string{"/destinations/backups"}, Frame.connects},
 	{"data", "retention", "calendar", []string{"/retention"}, func(f Frame) bool { return f.May.Erase || f.May.Audit }},

@@ -52,7 +52,9 @@ type Party struct {
 	Dates     string
 	Number    string // supplier number in the organisation's ERP
 	DaysToPay int
-	Blocked   bool
+
+	ExpenseAccount string
+	Blocked        bool
 }
 
 // SupplierRow is one supplier in the list.

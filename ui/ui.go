@@ -45,7 +45,7 @@ var pages = []string{
 	PageTypeEdit, PageTypeChanges, PageTargets, PageModels, PageMany, PageReports,
 	PageQueue, PageReview, PageDestinations,
 	PageStack, PageAudit, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
-	PageExports, PageExportBatch,
+	PageExports, PageExportBatch, PageExportTemplates, PageExportTemplateEdit, PageDownload,
 	PageSettings, PageCompany, PageApproval, PageManual,
 }
 

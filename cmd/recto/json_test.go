@@ -36,7 +36,8 @@ var notRun = map[string]string{
 var exampleArguments = map[string]string{
 	"export": "out.csv", "backup": "backup.tar", "restore": "backup.tar", "submit": "in/type.json", "types put": "in/type.json",
 	"suppliers import": "in/type.json --yes", "batches preview": "--format csv", "batches create": "--format csv", "postgres set": "dsn",
-	"llm setup": "--send text", "llm confirms": "1 on",
+	"templates put": "in/type.json",
+	"llm setup":     "--send text", "llm confirms": "1 on",
 	"bundle new-key": "new", "bundle create": "in bundle.tar --key key", "bundle verify": "signed.tar --key key.pub",
 }
 

@@ -41,6 +41,7 @@ func commands() []cli.Group {
 			documents.Review,
 			documents.Export,
 			documents.Batches,
+			documents.Templates,
 			documents.Erase,
 			documents.Separator,
 		}},

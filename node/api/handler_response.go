@@ -64,6 +64,14 @@ func (r *Request) LabelTranslator(language string) func(group, word string) stri
 	return r.c.s.ui.In(language).Word
 }
 
+// LabelTranslator returns a function that translates the labels of exported files into language, or else into English.
+func (s *Server) LabelTranslator(language string) func(group, word string) string {
+	return s.ui.In(language).Word
+}
+
+// Language returns the user's language.
+func (r *Request) Language() string { return r.c.language() }
+
 // EscapeFormula prefixes cell with an apostrophe if a spreadsheet would otherwise interpret it as a formula (CSV
 // injection).
 func EscapeFormula(cell string) string {

@@ -28,7 +28,7 @@ func newCSVWriter(w io.Writer, t table) (*csvWriter, error) {
 // writeRow writes r as a CSV record, escaping text that a spreadsheet would evaluate as a formula.
 func (c *csvWriter) writeRow(_ int, r row) error {
 	for i, v := range r.values {
-		if k := c.columns[i].kind; k == kindText || (k == kindNumber || k == kindMoney) && !doc.IsDecimal(v) {
+		if k := r.kindAt(i, c.columns); k == kindText || (k == kindNumber || k == kindMoney) && !doc.IsDecimal(v) {
 			r.values[i] = escapeFormula(v)
 		}
 	}

@@ -21,6 +21,7 @@ const (
 	kindDate      // 2026-11-23
 	kindTimestamp // RFC 3339, in UTC
 	kindNameList  // column and table names, joined by nameSeparator
+	kindFormatted // a number or date that already has its final form
 )
 
 // column is the name and data type of an exported column.
@@ -47,6 +48,16 @@ type row struct {
 	// The caller's own values from the upload. They have no columns, so only JSON Lines has them.
 	reference string
 	metadata  doc.Metadata
+
+	kinds []columnKind // of each value; if nil, those of the columns apply
+}
+
+// kindAt returns the kind of the value with index i.
+func (r *row) kindAt(i int, columns []column) columnKind {
+	if r.kinds != nil {
+		return r.kinds[i]
+	}
+	return columns[i].kind
 }
 
 // add appends a value to the row. If isUnverified is set, a non-empty value is marked as unverified.

@@ -185,7 +185,7 @@ func (p *tableSheets) appendRow(r row) error {
 			extra = unverifiedStyleOffset
 			p.notes.add(p.sheetCount, p.rows, i)
 		}
-		p.writeCell(i, p.columns[i].kind, extra, v)
+		p.writeCell(i, r.kindAt(i, p.columns), extra, v)
 	}
 	_, err := p.buf.WriteString(`</row>`)
 	return err

@@ -33,6 +33,8 @@ func runBatches(ctx context.Context, s cli.Session, args []string) error {
 	var format, datevFile string
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
 		fs.StringVar(&format, "format", "", "preview, create: datev, csv, xlsx, jsonl or parquet (default: datev with --datev, or else the extension of FILE)")
+		fs.StringVar(&b.request.Template, "template", "", "preview, create: use the export template with this ID or name, such as default, xero or quickbooks")
+		fs.StringVar(&b.request.Language, "language", "", "preview, create: language of the template's default headings, en, de or fr (default: en)")
 		fs.StringVar(&datevFile, "datev", "", "preview, create: use the DATEV settings in this JSON `file` instead of those stored on the node")
 		fs.BoolVar(&b.request.All, "all", false, "preview, create: also include invoices that an earlier batch of this format contains")
 		fs.StringVar(&b.query.IssuedFrom, "issued-from", "", "preview, create: only invoices dated on or after this date (YYYY-MM-DD)")
@@ -86,8 +88,8 @@ func (b batchCommand) list(ctx context.Context) error {
 }
 
 func (b batchCommand) preview(ctx context.Context) error {
-	if b.request.Format == "" {
-		return b.UsageError("specify --format or --datev")
+	if b.request.Format == "" && b.request.Template == "" {
+		return b.UsageError("specify --template, --format or --datev")
 	}
 	p, err := b.client.PreviewBatch(ctx, b.query, b.request)
 	if err != nil {
@@ -102,8 +104,8 @@ func (b batchCommand) create(ctx context.Context, path string) error {
 	if extension := doc.ExportFormat(strings.TrimPrefix(filepath.Ext(path), ".")); slices.Contains(doc.ExportFormats, extension) {
 		b.request.Format = cmp.Or(b.request.Format, extension)
 	}
-	if b.request.Format == "" {
-		return b.UsageError("specify --format or --datev")
+	if b.request.Format == "" && b.request.Template == "" {
+		return b.UsageError("specify --template, --format or --datev")
 	}
 	created, err := b.client.CreateBatch(ctx, b.query, b.request)
 	if coded := (*doc.Error)(nil); errors.As(err, &coded) && coded.Detail == accounting.DetailEmptyBatch {

@@ -26,7 +26,8 @@ func printBatchList(w io.Writer, all []accounting.Batch) {
 	}
 	terminal.Fprintf(w, "%6s  %-7s  %-19s  %8s  %s\n", "NUMBER", "FORMAT", "CREATED", "INVOICES", "TOTALS")
 	for _, b := range all {
-		terminal.Fprintf(w, "%6d  %-7s  %s  %8d  %s\n", b.Number, b.Format, b.CreatedAt.Local().Format(time.DateTime), b.Documents, formatTotals(b.Totals))
+		terminal.Fprintf(w, "%6d  %-7s  %s  %8d  %s\n", b.Number, b.Format, b.CreatedAt.Local().Format(time.DateTime), b.Documents,
+			strings.TrimSpace(formatTotals(b.Totals)+"  "+b.TemplateName))
 	}
 }
 
@@ -45,7 +46,7 @@ func printPreview(w io.Writer, p accounting.BatchPreview, all bool) {
 }
 
 func printBatch(w io.Writer, b accounting.BatchDetails) {
-	terminal.Fprintf(w, "Batch %d (%s): %s, total %s\n", b.Number, b.Format, cli.Plural(b.Documents, "invoice"), formatTotals(b.Totals))
+	terminal.Fprintf(w, "Batch %d (%s): %s, total %s\n", b.Number, cmp.Or(b.TemplateName, string(b.Format)), cli.Plural(b.Documents, "invoice"), formatTotals(b.Totals))
 	terminal.Fprintf(w, "File: %s, SHA-256 %s\n", b.FileName, b.SHA256)
 	if b.FileDeleted {
 		terminal.Fprintf(w, "The file was deleted because one of its documents was erased.\n")
@@ -75,7 +76,7 @@ func printInvoices(w io.Writer, invoices []accounting.Invoice) {
 
 func printExportMarks(w io.Writer, marks []accounting.ExportMark) {
 	for _, m := range marks {
-		terminal.Fprintf(w, "Exported in batch %d (%s) on %s\n", m.Batch, m.Format, m.CreatedAt.Local().Format(time.DateOnly))
+		terminal.Fprintf(w, "Exported in batch %d (%s) on %s\n", m.Batch, cmp.Or(m.TemplateName, string(m.Format)), m.CreatedAt.Local().Format(time.DateOnly))
 		if m.Change != "" {
 			terminal.Fprintf(w, "Warning: since batch %d, the document %s\n", m.Batch, changeTexts[m.Change])
 		}

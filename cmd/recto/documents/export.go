@@ -23,10 +23,13 @@ import (
 // runExport implements "recto export": it writes a node's documents to a file or to standard output.
 func runExport(ctx context.Context, s cli.Session, args []string) error {
 	var request doc.Export
-	var format, state, after, from, to, order, invoiceID, datevFile string
+	var format, state, after, from, to, order, invoiceID, datevFile, template string
+	var skip bool
 	c, rest, err := s.Connect(args, 0, 1, func(fs *flag.FlagSet) {
 		fs.StringVar(&format, "format", "", "file format: csv, xlsx, jsonl or parquet (default: the extension of FILE, or else csv)")
 		fs.StringVar(&request.Query.Type, "type", "", "only documents of this type, with a column for each of its fields")
+		fs.StringVar(&template, "template", "", "use the export template with this ID or name, such as default, xero or quickbooks")
+		fs.BoolVar(&skip, "skip", false, "with --template: list and leave out the documents that the template cannot represent, instead of failing")
 		fs.StringVar(&request.Table, "table", "", "write one row for each row of this table field, such as line_items")
 		fs.StringVar(&state, "state", "", "only documents in this state")
 		fs.StringVar(&request.Query.Text, "q", "", "only documents with these words in their name, ID, field values or page text")
@@ -43,8 +46,8 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&datevFile, "datev", "", "export invoices as a DATEV booking batch, using the accounts in this JSON `file`")
 		fs.BoolVar(&request.Sure, "accepted-only", false, "omit unverified values; the column in_doubt still lists their fields")
 		fs.BoolVar(&request.Readable, "readable", false, "format an Excel file for people: descriptive headings, with supplier, number, dates and amounts first")
-		fs.StringVar(&request.Language, "language", "", "with --readable: language of the headings, en, de or fr (default: en)")
-		fs.StringVar(&order, "order", "", "with --readable: sort order, one of newest, oldest, amount, vendor, issued or unsure")
+		fs.StringVar(&request.Language, "language", "", "with --readable or --template: language of the headings, en, de or fr (default: en)")
+		fs.StringVar(&order, "order", "", "with --readable or --template: sort order, one of newest, oldest, amount, vendor, issued or unsure")
 		fs.StringVar(&after, "after", "", "continue after the document with this ID")
 	})
 	if err != nil {
@@ -66,6 +69,17 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 	if extension := doc.ExportFormat(strings.TrimPrefix(filepath.Ext(path), ".")); format == "" && slices.Contains(doc.ExportFormats, extension) {
 		request.Format = extension
 	}
+	switch {
+	case template != "" && datevFile+invoiceID != "", template == "" && skip:
+		return s.UsageError("--skip needs --template, which cannot be combined with --datev or --ubl")
+	case template != "":
+		return exportWithTemplate(ctx, s, c, request, template, path, skip)
+	}
+	return exportFixedFormat(ctx, s, c, request, invoiceID, datevFile, path)
+}
+
+// exportFixedFormat saves an export without a template. For DATEV, it lists the omitted invoices on standard error.
+func exportFixedFormat(ctx context.Context, s cli.Session, c *client.Client, request doc.Export, invoiceID, datevFile, path string) error {
 	var settings *doc.Datev
 	if datevFile != "" && invoiceID == "" {
 		read, err := readDatevSettings(s, datevFile)

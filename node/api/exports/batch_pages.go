@@ -10,23 +10,39 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/ui"
 )
 
 // maxPageRows is the length at which a page cuts a list of invoices. The API returns all of them.
 const maxPageRows = 500
 
-// parseSelection reads the form that selects the invoices of a batch. value returns one of its fields. The format
-// defaults to that of the latest batch, or else to DATEV if that is set up.
-func (h Batches) parseSelection(value func(string) string, existing []accounting.Batch) (doc.Query, accounting.BatchRequest) {
-	format := doc.ExportXLSX
-	if len(existing) > 0 {
-		format = existing[0].Format
-	} else if h.Service.HasDatevSettings() {
-		format = accounting.FormatDatev
+// templateChoice precedes the ID of a template among the formats of the form.
+const templateChoice = "template:"
+
+// defaultChoice returns the format or template of the latest batch, or else DATEV if that is set up, or else the default
+// template. offered lists the templates that still exist.
+func (h Batches) defaultChoice(existing []accounting.Batch, offered []accounting.ExportTemplate) string {
+	switch {
+	case len(existing) == 0 && h.Service.HasDatevSettings():
+		return string(accounting.FormatDatev)
+	case len(existing) == 0:
+	case existing[0].Template == "":
+		return string(existing[0].Format)
+	case slices.ContainsFunc(offered, func(t accounting.ExportTemplate) bool { return t.ID == existing[0].Template }):
+		return templateChoice + existing[0].Template
 	}
-	return doc.Query{ByFacts: doc.ByFacts{IssuedFrom: value("issued_from"), IssuedTo: value("issued_to")}},
-		accounting.BatchRequest{Format: cmp.Or(doc.ExportFormat(value("format")), format), All: value("all") == "true", Expect: value("expect")}
+	return templateChoice + templates.DefaultID(doc.TypeBooked)
+}
+
+// parseSelection reads the form that selects the invoices of a batch. value returns one of its fields, and choice is the
+// format or template.
+func parseSelection(r *api.Request, value func(string) string, choice string) (doc.Query, accounting.BatchRequest) {
+	req := accounting.BatchRequest{Format: doc.ExportFormat(choice), Language: r.Language(), All: value("all") == "true", Expect: value("expect")}
+	if id, ok := strings.CutPrefix(choice, templateChoice); ok {
+		req.Format, req.Template = "", id
+	}
+	return doc.Query{ByFacts: doc.ByFacts{IssuedFrom: value("issued_from"), IssuedTo: value("issued_to")}}, req
 }
 
 // listPage renders the preview of the next batch and the list of existing batches.
@@ -38,8 +54,15 @@ func (h Batches) renderList(r *api.Request, value func(string) string, message s
 	if err != nil {
 		return err
 	}
-	q, req := h.parseSelection(value, existing)
-	view := ui.Exports{Frame: r.Frame("documents"), Format: string(req.Format), From: q.IssuedFrom, To: q.IssuedTo, All: req.All, Error: message}
+	offered, err := h.Templates.List(r.Context(), r.LabelTranslator(""))
+	if err != nil {
+		return err
+	}
+	offered = slices.DeleteFunc(offered, func(t accounting.ExportTemplate) bool { return t.Type != doc.TypeBooked })
+	choice := cmp.Or(value("format"), h.defaultChoice(existing, offered))
+	q, req := parseSelection(r, value, choice)
+	view := ui.Exports{Frame: r.Frame("documents"), Format: choice, From: q.IssuedFrom, To: q.IssuedTo, All: req.All, Error: message}
+	view.Templates, view.Template = templatesView(offered, req.Template)
 	for _, b := range existing {
 		view.Batches = append(view.Batches, h.batchView(b))
 	}
@@ -62,7 +85,7 @@ func (h Batches) createFromPage(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	q, req := h.parseSelection(form.Get, nil)
+	q, req := parseSelection(r, form.Get, form.Get("format"))
 	b, err := h.createAudited(r, q, req)
 	if err != nil {
 		return h.renderList(r, form.Get, r.ShowError(err))
@@ -76,8 +99,12 @@ func (h Batches) batchPage(r *api.Request) error {
 	if err != nil {
 		return err
 	}
+	notes := ""
+	if b.TemplateDefinition != nil {
+		notes = b.TemplateDefinition.Notes
+	}
 	return r.Render(ui.PageExportBatch, ui.ExportBatchPage{
-		Frame: r.Frame("documents"), Batch: h.batchView(b.Batch), FileDeleted: b.FileDeleted,
+		Frame: r.Frame("documents"), Batch: h.batchView(b.Batch), FileDeleted: b.FileDeleted, Notes: notes,
 		Invoices: invoicesView(b.Invoices), Omitted: omissionsView(b.Omitted, false), Changes: changesView(b.Changes), EarlierChanges: changesView(b.EarlierChanges),
 	})
 }
@@ -85,7 +112,7 @@ func (h Batches) batchPage(r *api.Request) error {
 func (h Batches) batchView(b accounting.Batch) ui.ExportBatch {
 	return ui.ExportBatch{
 		Number: b.Number, Format: string(b.Format), All: b.All, CreatedAt: b.CreatedAt, CreatedBy: h.DisplayName(b.CreatedBy),
-		Documents: b.Documents, Totals: totalsView(b.Totals), FileName: b.FileName, Size: b.Size, SHA256: b.SHA256,
+		Documents: b.Documents, Totals: totalsView(b.Totals), FileName: b.FileName, Size: b.Size, SHA256: b.SHA256, Template: b.TemplateName,
 	}
 }
 
@@ -113,7 +140,7 @@ func omissionKey(reason string, duplicate bool) string {
 func omissionsView(omitted []accounting.Omission, mayAnswer bool) ui.ExportRows {
 	return rowsView(omitted, func(o accounting.Omission) ui.ExportRow {
 		row := invoiceRow(o.Invoice, "datev.why_"+omissionKey(o.Reason, o.Duplicate), 0)
-		if mayAnswer {
+		if row.Column = o.Column; mayAnswer {
 			row.Original = string(o.Original)
 		}
 		return row

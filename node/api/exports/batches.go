@@ -1,6 +1,7 @@
 package exports
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strconv"
@@ -13,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export/batches"
+	"github.com/recto-edge/recto/node/export/templates"
 )
 
 const (
@@ -22,7 +24,8 @@ const (
 
 // Batches serves the API routes and pages of numbered export batches.
 type Batches struct {
-	Service *batches.Service
+	Service   *batches.Service
+	Templates *templates.Service
 	// DisplayName returns the name of a user or API key, such as "anna" for "user:anna".
 	DisplayName func(principal string) string
 }
@@ -91,7 +94,9 @@ func (h Batches) preview(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	p, err := h.Service.Preview(r.Context(), q, *r.Input().(*accounting.BatchRequest))
+	req := *r.Input().(*accounting.BatchRequest)
+	req.Language = cmp.Or(req.Language, r.Language())
+	p, err := h.Service.Preview(r.Context(), q, req)
 	return respond(r, p, err)
 }
 
@@ -109,6 +114,7 @@ func (h Batches) create(r *api.Request) error {
 
 // createAudited creates a batch and records its number and the digest of its file in the request's audit event.
 func (h Batches) createAudited(r *api.Request, q doc.Query, req accounting.BatchRequest) (accounting.BatchDetails, error) {
+	req.Language = cmp.Or(req.Language, r.Language())
 	b, err := h.Service.Create(r.Context(), q, req, r.Principal().String())
 	if err == nil {
 		r.SetAuditSubject(strconv.Itoa(b.Number))

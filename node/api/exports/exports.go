@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -26,12 +27,15 @@ type Exports interface {
 }
 
 // Routes returns the API routes for tabular, DATEV and UBL exports.
-func Routes(exports Exports) []api.Route {
+func Routes(exports Exports, service *templates.Service) []api.Route {
 	return []api.Route{{
 		Method: "GET", Path: "/api/v1/export", Perm: auth.Read, Sees: "document.export", Long: true, Media: exportMediaTypes,
 		Summary: "Export documents as CSV, Excel, JSON Lines or Parquet",
 		Query:   exportParams(),
 		Handle: func(r *api.Request) error {
+			if r.Query("template") != "" {
+				return Templates{Service: service}.download(r)
+			}
 			q, err := r.DocumentQuery()
 			if err != nil {
 				return err
@@ -91,11 +95,13 @@ func exportParams() []api.Query {
 	}
 	return append(api.Filters(),
 		api.Query{Name: "format", About: "File format. Default: csv.", Schema: formats},
+		api.Query{Name: "template", About: templateParamAbout + " The template sets the format, the document type and the columns."},
+		api.Query{Name: "skip", About: "With a template: if true, documents that it cannot represent are left out. Otherwise the request fails and names them.", Schema: openapi3.NewBoolSchema()},
 		api.Query{Name: "table", About: "Name of a table field, such as line_items. The file then has one row per row of that table.", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
 		api.Query{Name: "sure", About: "If true, unverified values are omitted. The column in_doubt still names their fields.", Schema: openapi3.NewBoolSchema()},
 		api.Query{Name: "readable", About: "If true, the Excel file is laid out for people: translated headings, with supplier, number, dates and amounts first.", Schema: openapi3.NewBoolSchema()},
-		api.Query{Name: "language", About: "Language of a readable file. Default: the user's language or the Accept-Language header.", Schema: languages},
-		api.Query{Name: "order", About: "Sort order of a readable file. Other files are ordered by document ID.", Schema: orders},
+		api.Query{Name: "language", About: "Language of a readable file, or of a template's default headings. Default: the user's language or the Accept-Language header.", Schema: languages},
+		api.Query{Name: "order", About: "Sort order of a readable file or one with a template. Other files are ordered by document ID.", Schema: orders},
 		api.Query{Name: "after", About: "Resume the export after the document with this ID.", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},
 	)
 }

@@ -84,7 +84,7 @@ func (h Handlers) exportMarks(ctx context.Context, id doc.ID) (out []ui.ExportMa
 	}
 	marks, err := h.ExportMarks(ctx, id)
 	for _, m := range marks {
-		out = append(out, ui.ExportMark{Batch: m.Batch, Format: string(m.Format), At: m.CreatedAt, Change: string(m.Change)})
+		out = append(out, ui.ExportMark{Batch: m.Batch, Format: string(m.Format), Template: m.TemplateName, At: m.CreatedAt, Change: string(m.Change)})
 	}
 	return out, err != nil
 }

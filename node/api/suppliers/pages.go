@@ -291,7 +291,7 @@ func partyView(supplier site.Supplier) ui.Party {
 	return ui.Party{
 		Name: supplier.Name, Also: strings.Join(supplier.Also, "\n"), VAT: strings.Join(supplier.VAT, "\n"), Accounts: strings.Join(accounts, "\n"), Domains: strings.Join(supplier.Domains, "\n"),
 		Phones: strings.Join(supplier.Phones, "\n"), Street: supplier.Street, Postcode: supplier.Postcode, Town: supplier.Town, Country: supplier.Country, Currency: supplier.Currency, Number: supplier.Number, DaysToPay: supplier.DaysToPay,
-		Blocked: supplier.IsBlocked(),
+		Blocked: supplier.IsBlocked(), ExpenseAccount: supplier.Expense(),
 	}
 }
 
@@ -304,6 +304,10 @@ func parsePartyForm(form values) site.Supplier {
 	if form.Has("blocked") { // the form sends an empty value, and "yes" as well if the box is ticked
 		blocked := slices.Contains(form["blocked"], "yes")
 		s.Blocked = &blocked
+	}
+	if form.Has("expense_account") {
+		account := strings.TrimSpace(form.Get("expense_account"))
+		s.ExpenseAccount = &account
 	}
 	if days := strings.TrimSpace(form.Get("days")); days != "" {
 		var err error

@@ -15,8 +15,12 @@ const DetailEmptyBatch = "empty_batch"
 
 // BatchRequest holds the options of an export batch.
 type BatchRequest struct {
-	Format doc.ExportFormat `json:"format"`
-	// All also includes the invoices that an earlier batch of the same format contains.
+	// Format may be empty if Template is set.
+	Format doc.ExportFormat `json:"format,omitempty"`
+	// Template is the ID or name of an export template for invoices, and Language that of its default headings.
+	Template string `json:"template,omitempty"`
+	Language string `json:"language,omitempty"`
+	// All also includes the invoices that an earlier batch of the same format or destination contains.
 	All bool `json:"all,omitempty"`
 	// Datev replaces the stored DATEV settings for this batch.
 	Datev *doc.Datev `json:"datev,omitempty"`
@@ -45,6 +49,8 @@ type Omission struct {
 	// Reason is a stable code, such as "waiting", and Message its explanation in English.
 	Reason  string `json:"reason"`
 	Message string `json:"message"`
+	// Column is the heading of the template's column that the reason concerns, if any.
+	Column string `json:"column,omitempty"`
 	// Original is the exported document that the invoice repeats. Only previews and new batches have it. If the two are
 	// different invoices, answer the duplicate question about Original to release this one.
 	Original doc.ID `json:"original,omitempty"`
@@ -100,6 +106,10 @@ type Batch struct {
 	FileName  string           `json:"file_name"`
 	Size      int64            `json:"size"`
 	SHA256    string           `json:"sha256"`
+	// Template, TemplateName and Destination are the ID, name and destination that the batch's template had, if any.
+	Template     string `json:"template,omitempty"`
+	TemplateName string `json:"template_name,omitempty"`
+	Destination  string `json:"destination,omitempty"`
 }
 
 // BatchDetails is a stored batch with its documents and warnings.
@@ -113,6 +123,8 @@ type BatchDetails struct {
 	EarlierChanges []Change `json:"earlier_changes"`
 	// FileDeleted is set if the file is no longer available because one of its documents was erased.
 	FileDeleted bool `json:"file_deleted,omitempty"`
+	// TemplateDefinition is the template as it was when the batch was created, if it had one.
+	TemplateDefinition *ExportTemplate `json:"template_definition,omitempty"`
 }
 
 // ExportMark records that a batch contains a document.
@@ -122,6 +134,8 @@ type ExportMark struct {
 	CreatedAt time.Time        `json:"created_at"`
 	// Revision is the revision of the document that was exported.
 	Revision uint64 `json:"revision"`
+	// TemplateName is the name that the batch's template had, if any.
+	TemplateName string `json:"template_name,omitempty"`
 	// Change is empty while the document matches the batch.
 	Change ChangeKind `json:"change,omitempty"`
 }

@@ -24,6 +24,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting"
@@ -50,6 +51,9 @@ type Config struct {
 	CatchUp func(context.Context) error
 	// MasterData returns the organisation's companies and the shared numbers. It may be nil.
 	MasterData func() *site.MasterData
+	// Templates provides the export templates, and Translator the translation of their default headings into a language.
+	Templates  *templates.Service
+	Translator func(language string) export.Translator
 }
 
 // Service creates and reads export batches. It is safe for concurrent use. Except for Marks, its callers must check
@@ -94,6 +98,7 @@ func (s *Service) Get(ctx context.Context, number int) (accounting.BatchDetails,
 		return accounting.BatchDetails{}, err
 	}
 	out := accounting.BatchDetails{Batch: b.Batch, Omitted: []accounting.Omission{}, Changes: []accounting.Change{}, EarlierChanges: []accounting.Change{}}
+	out.TemplateDefinition = b.TemplateDefinition
 	for _, m := range b.Members {
 		r, invoice, err := s.lookUp(ctx, m.ID)
 		if err != nil {
@@ -110,7 +115,7 @@ func (s *Service) Get(ctx context.Context, number int) (accounting.BatchDetails,
 		if err != nil {
 			return out, err
 		}
-		out.Omitted = append(out.Omitted, newOmission(invoice, o.Reason))
+		out.Omitted = append(out.Omitted, templates.Refusal{Reason: o.Reason, Column: o.Column}.Omission(invoice))
 	}
 	for _, c := range b.Reported {
 		_, invoice, err := s.lookUp(ctx, c.ID)
@@ -161,7 +166,10 @@ func (s *Service) Marks(ctx context.Context, id doc.ID) ([]accounting.ExportMark
 	marks := []accounting.ExportMark{}
 	for _, b := range all {
 		if m, ok := b.member(id); ok {
-			marks = append(marks, accounting.ExportMark{Batch: b.Number, Format: b.Format, CreatedAt: b.CreatedAt, Revision: m.Revision, Change: m.changeIn(r)})
+			marks = append(marks, accounting.ExportMark{
+				Batch: b.Number, Format: b.Format, CreatedAt: b.CreatedAt, Revision: m.Revision, Change: m.changeIn(r),
+				TemplateName: b.TemplateName,
+			})
 		}
 	}
 	return marks, err
@@ -198,7 +206,7 @@ func (s *Service) lookUp(ctx context.Context, id doc.ID) (doc.Record, accounting
 	}
 	r, err := s.cfg.Documents.Get(ctx, id)
 	if doc.CodeOf(err) != doc.NotFound {
-		return r, describe(r), err
+		return r, templates.Describe(r), err
 	}
 	r, err = s.cfg.Documents.Get(sight.Unrestricted(ctx), id)
 	if doc.CodeOf(err) == doc.NotFound || r.State == doc.StateErased {

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting"
 )
@@ -62,18 +63,25 @@ func (s *Service) tryCreate(ctx context.Context, q doc.Query, req accounting.Bat
 	case req.Expect != "" && req.Expect != p.Digest:
 		return out, doc.Errorf(doc.Conflict, "no batch was created because the invoices have changed since the preview: check the new preview")
 	}
-	file, err := s.render(ctx, p, req.Format)
+	file, err := s.render(ctx, p, p.format)
 	if err != nil {
 		return out, err
 	}
 	h := header{Batch: accounting.Batch{
-		Number: p.number, Format: req.Format, All: req.All, CreatedAt: time.Now().UTC().Truncate(time.Second), CreatedBy: by,
-		Documents: len(p.Invoices), Totals: p.Totals, FileName: downloadName(req.Format, p.number), Size: int64(len(file)), SHA256: hexDigest(file),
+		Number: p.number, Format: p.format, All: req.All, CreatedAt: time.Now().UTC().Truncate(time.Second), CreatedBy: by,
+		Documents: len(p.Invoices), Totals: p.Totals, FileName: downloadName(p.format, p.number), Size: int64(len(file)), SHA256: hexDigest(file),
 	}}
+	if t := p.manifest.TemplateDefinition; t != nil {
+		h.Template, h.TemplateName, h.Destination = t.ID, t.Name, t.Destination
+		h.FileName = fmt.Sprintf("%s-%04d.%s", templates.FileStem(*t), p.number, t.Format)
+	}
 	if err := s.commit(ctx, h, p.manifest, file); err != nil {
 		return out, err
 	}
-	return accounting.BatchDetails{Batch: h.Batch, Invoices: p.Invoices, Omitted: p.Omitted, Changes: []accounting.Change{}, EarlierChanges: p.Changes}, nil
+	return accounting.BatchDetails{
+		Batch: h.Batch, Invoices: p.Invoices, Omitted: p.Omitted, Changes: []accounting.Change{}, EarlierChanges: p.Changes,
+		TemplateDefinition: p.manifest.TemplateDefinition,
+	}, nil
 }
 
 // catchUp calls Config.CatchUp with a timeout.
@@ -120,6 +128,9 @@ func (s *Service) commit(ctx context.Context, h header, m manifest, file []byte)
 func (s *Service) render(ctx context.Context, p *plan, format doc.ExportFormat) ([]byte, error) {
 	if format == accounting.FormatDatev {
 		return p.planner.File(), nil
+	}
+	if p.template != nil {
+		return s.renderTemplate(ctx, p)
 	}
 	invoiceType, err := s.cfg.Types.Get(ctx, doc.TypeBooked)
 	if err != nil {

@@ -40,6 +40,8 @@ type manifest struct {
 	Reported []reportedChange `json:"reported,omitempty"`
 	// Identities covers the members and the invoices that they replace. It is nil in the batches of 0.9.0.
 	Identities *identitySet `json:"identities,omitempty"`
+	// TemplateDefinition is the template as it was when the batch was created, if it had one.
+	TemplateDefinition *accounting.ExportTemplate `json:"template,omitempty"`
 }
 
 // member is a document in a batch.
@@ -53,6 +55,7 @@ type member struct {
 type omitted struct {
 	ID     doc.ID       `json:"id"`
 	Reason datev.Reason `json:"reason"`
+	Column string       `json:"column,omitempty"` // heading of the template's column that Reason concerns
 }
 
 // reportedChange is a change to a document of an earlier batch. Fingerprint identifies the changed values.

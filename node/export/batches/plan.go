@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/export/templates"
 )
 
 // pageSize is the number of records held in memory at a time.
@@ -35,12 +36,12 @@ type lastExport struct {
 	batch int
 }
 
-// historyFor returns the history of the requested format. It fails if only new invoices are requested but the
+// historyFor returns the history of the requested format or template. It fails if only new invoices are requested but the
 // contents of an earlier batch are unknown.
-func historyFor(req accounting.BatchRequest, all []storedBatch) (history, error) {
+func historyFor(req accounting.BatchRequest, template *templateState, all []storedBatch) (history, error) {
 	h := history{map[doc.ID]lastExport{}, map[doc.ID]bool{}, map[doc.ID]reportedChange{}}
 	for _, b := range all {
-		if b.Format != req.Format {
+		if !template.sharesMarks(req.Format, b.Batch) {
 			continue
 		}
 		if b.lost != nil && !req.All {
@@ -65,6 +66,8 @@ type plan struct {
 	manifest manifest
 	number   int
 	planner  *datev.Planner
+	format   doc.ExportFormat
+	template *templateState // nil without a template
 	// candidates holds the invoices that were offered to the planner, and described their descriptions.
 	candidates []candidate
 	described  []accounting.Invoice
@@ -82,6 +85,21 @@ func (s *Service) Preview(ctx context.Context, q doc.Query, req accounting.Batch
 // newPlan plans the next batch from the invoices that match q, in any state. persistent is set if the plan is to be
 // stored.
 func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.BatchRequest, persistent bool) (*plan, error) {
+	template, err := s.openTemplate(ctx, &req)
+	if err != nil {
+		return nil, err
+	}
+	for {
+		// Leaving out an invoice can change the decision about a related one, so the plan is then made again.
+		p, err := s.planOnce(ctx, q, req, template, persistent)
+		if err != nil || template.admitAll(p.manifest.Members) {
+			return p, err
+		}
+	}
+}
+
+// planOnce plans a batch without the invoices that template has refused so far.
+func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.BatchRequest, template *templateState, persistent bool) (*plan, error) {
 	planner, err := s.newPlanner(q, req)
 	if err != nil {
 		return nil, err
@@ -90,7 +108,7 @@ func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.Batch
 	if err != nil {
 		return nil, err
 	}
-	past, err := historyFor(req, all)
+	past, err := historyFor(req, template, all)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +116,7 @@ func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.Batch
 	if err != nil {
 		return nil, err
 	}
-	p := &plan{number: 1, planner: planner}
+	p := &plan{number: 1, planner: planner, format: req.Format, template: template}
 	p.manifest.Identities = &identitySet{KeyID: booked.keyID, Documents: map[doc.ID]storedIdentity{}}
 	p.Invoices, p.Omitted, p.Changes = []accounting.Invoice{}, []accounting.Omission{}, []accounting.Change{}
 	if len(all) > 0 {
@@ -112,6 +130,7 @@ func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.Batch
 			return nil, err
 		}
 	}
+	p.applyTemplate()
 	p.decide(req.Format)
 	return p, nil
 }
@@ -139,7 +158,7 @@ func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repea
 		if exported {
 			delete(unselected, r.ID)
 			p.AlreadyExported++
-			p.noteChange(past, last, r, describe(r))
+			p.noteChange(past, last, r, templates.Describe(r))
 		}
 		if exported && !repeat {
 			p.planner.AddExported(r, true)
@@ -152,7 +171,8 @@ func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repea
 		if err != nil {
 			return err
 		}
-		p.candidates, p.described = append(p.candidates, c), append(p.described, describe(r))
+		p.candidates, p.described = append(p.candidates, c), append(p.described, templates.Describe(r))
+		p.template.offer(r)
 		return p.planner.Add(r, c.identity.Hashes, past.replaced[r.ID] && !repeat)
 	})
 	if err != nil {
@@ -250,6 +270,7 @@ func (p *plan) noteChange(past history, last lastExport, r doc.Record, invoice a
 // decide divides the candidates into members and omissions.
 func (p *plan) decide(format doc.ExportFormat) {
 	digest := sha256.New()
+	digest.Write(p.template.encoded())
 	for i, reason := range p.planner.Decide() {
 		c, invoice := p.candidates[i], p.described[i]
 		m := c.member
@@ -257,11 +278,12 @@ func (p *plan) decide(format doc.ExportFormat) {
 			p.manifest.Identities.Documents[m.ID] = c.identity
 		}
 		if reason != "" {
-			omission := newOmission(invoice, reason)
+			refusal := p.template.explain(m.ID, reason)
+			omission := refusal.Omission(invoice)
 			if reason == datev.OriginalExported {
 				omission.Original = c.original
 			}
-			p.manifest.Omitted, p.Omitted = append(p.manifest.Omitted, omitted{m.ID, reason}), append(p.Omitted, omission)
+			p.manifest.Omitted, p.Omitted = append(p.manifest.Omitted, omitted{m.ID, reason, refusal.Column}), append(p.Omitted, omission)
 			continue
 		}
 		if format == accounting.FormatDatev {

@@ -11,8 +11,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
 // fingerprint returns a digest of a document's type and values. It ignores the order of fields, empty fields, and
@@ -57,19 +55,6 @@ func (m member) changeIn(r doc.Record) accounting.ChangeKind {
 // hasValuesOf reports whether the current record r has the values that were exported.
 func (m member) hasValuesOf(r doc.Record) bool {
 	return r.Result != nil && fingerprint(r.Result) == m.Fingerprint
-}
-
-// describe returns the values by which a user recognises a document.
-func describe(r doc.Record) accounting.Invoice {
-	f := r.Result.Facts()
-	amount := invoicekind.BookedTotal(r.Result)
-	if f.Credit && doc.IsDecimal(amount) && amount[0] != '-' && strings.Trim(amount, "0.") != "" {
-		amount = "-" + amount
-	}
-	return accounting.Invoice{
-		ID: r.ID, Name: r.Name, Vendor: f.Vendor, Number: f.Number, Issued: f.Issued, Amount: amount, Currency: f.Currency,
-		Duplicate: listing.StatusOf(r) == listing.Duplicate,
-	}
 }
 
 // sumByCurrency returns the exact totals of invoices, sorted by currency.

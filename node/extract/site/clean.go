@@ -22,9 +22,9 @@ const (
 // checkLengths enforces the size limits on a company record. id, number and accounts are the company's details,
 // supplier number and bank accounts. It returns an Invalid error if a text exceeds MaxText characters or a list
 // exceeds MaxValues entries.
-func checkLengths(id Identity, number string, accounts []string) error {
+func checkLengths(id Identity, number string, accounts []string, others ...string) error {
 	single := []string{id.Name, id.Street, id.Postcode, id.Town, id.Country, id.Currency, string(id.Dates), number}
-	for _, list := range [][]string{single, id.Also, id.VAT, id.Numbers, id.Domains, id.Phones, accounts} {
+	for _, list := range [][]string{single, id.Also, id.VAT, id.Numbers, id.Domains, id.Phones, accounts, others} {
 		if len(list) > MaxValues {
 			return doc.Errorf(doc.Invalid, "a list has %d entries, and the limit is %d: remove some", len(list), MaxValues)
 		}
@@ -69,7 +69,7 @@ func (s Supplier) Clean() (Supplier, error) {
 		}
 		accounts = append(accounts, a.Number)
 	}
-	err := checkLengths(s.Identity, s.Number, accounts)
+	err := checkLengths(s.Identity, s.Number, accounts, s.Expense())
 	if err != nil {
 		return s, err
 	}

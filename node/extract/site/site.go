@@ -56,8 +56,19 @@ type Supplier struct {
 	Identity
 	Accounts  []Account `json:"accounts,omitempty"`
 	DaysToPay int       `json:"days_to_pay,omitempty"`
+	// ExpenseAccount is the ledger account for the supplier's invoices, which export templates can show. It is nil where a
+	// list or an update does not mention it.
+	ExpenseAccount *string `json:"expense_account,omitempty"`
 	// Blocked holds the supplier's invoices for review. It is nil where a list or an update does not mention it.
 	Blocked *bool `json:"blocked,omitempty"`
+}
+
+// Expense returns the supplier's expense account, or "".
+func (s Supplier) Expense() string {
+	if s.ExpenseAccount == nil {
+		return ""
+	}
+	return *s.ExpenseAccount
 }
 
 // IsBlocked reports whether the supplier is blocked.

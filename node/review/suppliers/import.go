@@ -166,7 +166,7 @@ func (b *Service) conflictsWith(k *supplierSnapshot, imported []site.Supplier) *
 // and bank accounts.
 func sameSupplier(a, b site.Supplier) bool {
 	return a.Name == b.Name && a.Number == b.Number && slices.Equal(a.VAT, b.VAT) && a.Street == b.Street && a.Postcode == b.Postcode && a.Town == b.Town && slices.Equal(a.Phones, b.Phones) &&
-		a.IsBlocked() == b.IsBlocked() && sameAccounts(a, b)
+		a.IsBlocked() == b.IsBlocked() && a.Expense() == b.Expense() && sameAccounts(a, b)
 }
 
 // sameAccounts reports whether a and b have the same bank accounts with the same validity.

@@ -267,6 +267,9 @@ func merge(dst *site.Supplier, src site.Supplier) {
 			dst.Accounts[at] = a
 		}
 	}
+	if dst.Expense() == "" && src.Expense() != "" {
+		dst.ExpenseAccount = src.ExpenseAccount
+	}
 	if src.IsBlocked() {
 		dst.Blocked = src.Blocked
 	}

@@ -51,7 +51,7 @@ func fillMissingDetails(s *site.Supplier, old site.Supplier) {
 	if s.DaysToPay == 0 {
 		s.DaysToPay = old.DaysToPay
 	}
-	s.Blocked = cmp.Or(s.Blocked, old.Blocked)
+	s.Blocked, s.ExpenseAccount = cmp.Or(s.Blocked, old.Blocked), cmp.Or(s.ExpenseAccount, old.ExpenseAccount)
 }
 
 // applyListChanges updates the manually edited suppliers when a new supplier list is activated. before is the old
@@ -99,6 +99,9 @@ func (e *supplierEdits) applyListChanges(before, after []site.Supplier) {
 		x.Accounts = changedAccounts(x.Accounts, was.Accounts, is.Accounts)
 		if was.DaysToPay != is.DaysToPay {
 			x.DaysToPay = is.DaysToPay
+		}
+		if was.Expense() != is.Expense() {
+			x.ExpenseAccount = is.ExpenseAccount
 		}
 		if was.IsBlocked() != is.IsBlocked() {
 			x.Blocked = is.Blocked

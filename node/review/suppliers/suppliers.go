@@ -113,7 +113,7 @@ func (b *Service) SetSupplier(ctx context.Context, id string, s site.Supplier) (
 // block and account expiries are kept unless s sets them.
 func applyManualEdit(old, s site.Supplier) site.Supplier {
 	s = clone(s)
-	s.Blocked = cmp.Or(s.Blocked, old.Blocked)
+	s.Blocked, s.ExpenseAccount = cmp.Or(s.Blocked, old.Blocked), cmp.Or(s.ExpenseAccount, old.ExpenseAccount)
 	for i := range s.Accounts {
 		a := &s.Accounts[i]
 		at := accountIndex(old.Accounts, a.Number)

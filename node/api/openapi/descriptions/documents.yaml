@@ -20,7 +20,7 @@ operations:
   POST /api/v1/documents/{id}/retry: Queues a document whose processing has ended, optionally with another type or model, or with the password of an encrypted file.
   POST /api/v1/documents/{id}/compare: Extracts the document with each of the models. Nothing is stored.
   GET /api/v1/documents/{id}/ubl: Returns the invoice as UBL 2.1 according to EN 16931.
-  GET /api/v1/export: Returns one row per document, ordered by ID, with a column for each field of the requested type.
+  GET /api/v1/export: Returns one row per document, ordered by ID, with a column for each field of the requested type. With a template, returns that template's rows and columns in the order of the document list.
   POST /api/v1/export/datev: Returns bookings of incoming invoices in the DATEV format EXTF 700, category 21, encoded as Windows-1252.
   POST /api/v1/export/batches/preview: Returns the invoices, totals, omissions and warnings of the batch that the same request would create. Nothing is stored.
   POST /api/v1/export/batches: Exports the done invoices that match the filters and that no earlier batch of the same format contains. The response is sent once the batch is durable. It is 409 with the detail empty_batch if there is nothing to export. After 503 the batch may exist, so check the list.
@@ -357,7 +357,9 @@ schemas:
   accounting.BatchRequest:
     description: Options of an export batch.
     properties:
-      format: "File format: datev, csv, xlsx, jsonl or parquet."
+      format: "File format: datev, csv, xlsx, jsonl or parquet. Required unless template is set."
+      template: ID or name of an export template for invoices.
+      language: "Language of the template's default headings: en, de or fr. Default: the user's language or the Accept-Language header."
       all: If true, invoices that an earlier batch of this format contains are included again.
       datev: "DATEV settings for this batch. Default: those stored on the DATEV page. The setting skip is implied."
       expect: The digest of a preview. If the invoices or warnings have changed since that preview, no batch is created.
@@ -376,6 +378,7 @@ schemas:
     properties:
       reason: Stable code of the reason, such as waiting, rejected, duplicate, account or original_exported.
       message: The reason in English.
+      column: Heading of the template's column that the reason concerns.
       original: In a preview or a new batch, the exported document that the invoice repeats. If they are different invoices, answer the duplicate question with "another" and this ID as "of".
   accounting.Change:
     description: A warning that an exported document has changed.
@@ -410,6 +413,9 @@ schemas:
       file_name: Name of the file.
       size: Size of the file in bytes.
       sha256: SHA-256 of the file, in hexadecimal.
+      template: ID of the export template, if the batch has one.
+      template_name: Name that the template had.
+      destination: Destination that the template had.
   accounting.BatchDetails:
     description: A stored export batch with its documents and warnings.
     properties:
@@ -418,11 +424,13 @@ schemas:
       changes: The documents of this batch that have changed since.
       earlier_changes: Changes to documents of earlier batches that this batch reported when it was created.
       file_deleted: True if the file was deleted because one of its documents was erased.
+      template_definition: The template as it was when the batch was created.
   accounting.ExportMark:
     description: An export batch that contains a document.
     properties:
       batch: Batch number.
       format: File format of the batch.
+      template_name: Name of the batch's export template, if it has one.
       created_at: When the batch was created.
       revision: Revision of the document that was exported.
       change: "What has happened to the document since: changed, rejected or erased. Absent if it still matches the batch."

@@ -76,6 +76,7 @@ schemas:
       number: Supplier number in your ERP system. Empty for a supplier learned from documents.
       accounts: The supplier's bank accounts.
       days_to_pay: Payment term in days.
+      expense_account: Ledger account for the supplier's invoices, which export templates can show. Omit it in an update to keep the current value.
       blocked: If true, the supplier's invoices wait for review. Omit it in an update to keep the current setting.
   site.Account:
     description: A supplier's bank account.

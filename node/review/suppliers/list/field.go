@@ -24,6 +24,7 @@ const (
 	Mail     Field = "mail"     //
 	Web      Field = "web"      //
 	Days     Field = "days"     // payment term in days
+	Expense  Field = "expense"  // ledger account for the supplier's invoices
 	Customer Field = "customer" // customer number
 	Kind     Field = "kind"     // customer or supplier, in words
 

@@ -204,6 +204,9 @@ func (t *rowImporter) importRow(r row, name string) {
 	if currency := t.fieldValue(r, Currency); currency != "" {
 		s.Currency, _ = value.Canonical(doc.Currency, currency, value.Hints{})
 	}
+	if account := t.fieldValue(r, Expense); account != "" {
+		s.ExpenseAccount = &account
+	}
 	t.addIdentifiers(r, &s)
 	s.Postcode = restorePostcode(t.fieldValue(r, Postcode), s.Country)
 	if t.ours.IsOwnCompany(s) {

@@ -1,0 +1,149 @@
+package documents
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// Templates is the command "recto templates".
+var Templates = cli.Command{
+	Name:    "templates",
+	Args:    "[SUBCOMMAND]",
+	Summary: "manage export templates: the columns and formats of CSV and Excel files",
+	Subcommands: []cli.Subcommand{
+		{Usage: "ls", Summary: "list the export templates (default)"},
+		{Usage: "show TEMPLATE", Summary: "print a template as JSON"},
+		{Usage: "sources TEMPLATE", Summary: "list the values that the columns of a template can show"},
+		{Usage: "put FILE", Summary: "add the template in a JSON file, or replace the template of the same name"},
+		{Usage: "rm TEMPLATE", Summary: "delete a template; its batches remain"},
+	},
+	Run: runTemplates,
+}
+
+func runTemplates(ctx context.Context, s cli.Session, args []string) error {
+	c, rest, err := s.Connect(args, 0, 2, nil)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	switch {
+	case len(rest) == 0, len(rest) == 1 && rest[0] == "ls":
+		return listTemplates(ctx, s, c)
+	case len(rest) != 2:
+		return s.UnknownSubcommand()
+	case rest[0] == "put":
+		return putTemplate(ctx, s, c, rest[1])
+	}
+	t, err := c.ExportTemplate(ctx, rest[1])
+	if err != nil {
+		return err
+	}
+	switch rest[0] {
+	case "show":
+		return cli.PrintJSON(s.Out, t)
+	case "sources":
+		return listSources(ctx, s, c, t)
+	case "rm":
+		if err := c.DeleteExportTemplate(ctx, t.ID); err != nil {
+			return err
+		}
+		return s.Report(cli.Result{"deleted": t.ID}, "Deleted the export template %s.\n", t.Name)
+	}
+	return s.UnknownSubcommand()
+}
+
+func listTemplates(ctx context.Context, s cli.Session, c *client.Client) error {
+	all, err := c.ExportTemplates(ctx)
+	if err != nil || s.JSON() {
+		return printJSONUnless(err, s, all)
+	}
+	terminal.Fprintf(s.Out, "%-36s  %-18s  %-6s  %s\n", "ID", "TYPE", "FORMAT", "NAME")
+	for _, t := range all {
+		terminal.Fprintf(s.Out, "%-36s  %-18s  %-6s  %s\n", t.ID, t.Type, t.Format, t.Name)
+	}
+	return nil
+}
+
+func listSources(ctx context.Context, s cli.Session, c *client.Client, t accounting.ExportTemplate) error {
+	all, err := c.TemplateSources(ctx, t)
+	if err != nil || s.JSON() {
+		return printJSONUnless(err, s, all)
+	}
+	for _, source := range all {
+		terminal.Fprintf(s.Out, "%-32s  %s\n", source.Name, source.Title)
+	}
+	terminal.Fprintf(s.Out, "%-32s  %s\n", "metadata.KEY", "A value of the upload's metadata")
+	return nil
+}
+
+// printJSONUnless returns err if it is not nil, and otherwise prints v as JSON.
+func printJSONUnless(err error, s cli.Session, v any) error {
+	if err != nil {
+		return err
+	}
+	return cli.PrintJSON(s.Out, v)
+}
+
+// putTemplate stores the template in a file. Its name decides which template it replaces, so that the output of
+// "recto templates show" can be saved under another name, or on another node.
+func putTemplate(ctx context.Context, s cli.Session, c *client.Client, path string) error {
+	raw, err := s.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	var t accounting.ExportTemplate
+	in := json.NewDecoder(bytes.NewReader(raw))
+	in.DisallowUnknownFields()
+	if err := in.Decode(&t); err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	all, err := c.ExportTemplates(ctx)
+	if err != nil {
+		return err
+	}
+	t.ID = ""
+	for _, existing := range all {
+		if strings.EqualFold(existing.Name, strings.TrimSpace(t.Name)) {
+			t.ID = existing.ID
+		}
+	}
+	if t, err = c.SaveExportTemplate(ctx, t); err != nil {
+		return err
+	}
+	return s.Report(t, "Saved the export template %s (%s).\n", t.Name, t.ID)
+}
+
+// exportWithTemplate saves the file of a template, and lists the documents that it leaves out on standard error.
+func exportWithTemplate(ctx context.Context, s cli.Session, c *client.Client, request doc.Export, template, path string, skip bool) error {
+	in, err := c.ExportWithTemplate(ctx, request, template, skip)
+	if err != nil {
+		return err
+	}
+	defer in.Close()
+	size, err := saveExport(s, path, in)
+	if err != nil {
+		return err
+	}
+	result := cli.Result{"file": path, "bytes": size}
+	if skip {
+		report, err := c.TemplateOmissions(ctx, request, template)
+		if err != nil {
+			return fmt.Errorf("the file was saved, but the documents that it leaves out cannot be listed: %w", err)
+		}
+		printOmissions(s.Err, report.Omitted)
+		if more := report.OmittedCount - len(report.Omitted); more > 0 {
+			terminal.Fprintf(s.Err, "Left out: %d more\n", more)
+		}
+		result["omitted_count"], result["omitted"] = report.OmittedCount, report.Omitted
+	}
+	return s.Report(result, "")
+}

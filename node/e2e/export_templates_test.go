@@ -1,0 +1,72 @@
+package e2e_test
+
+import (
+	"bytes"
+	"context"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+)
+
+// Every built-in template works with the shipped types. A stored template serves downloads and batches, and survives a restore.
+func TestExportTemplates(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site, ctx := nodetest.Start(t, 1), t.Context()
+	m := site.Members[0]
+	submitDoneInvoice(t, m, "TPL-1")
+	all, err := m.ExportTemplates(ctx)
+	if err != nil || len(all) < 3 {
+		t.Fatalf("got %d templates: %v", len(all), err)
+	}
+	for _, template := range all {
+		file, err := readDownload(m.ExportWithTemplate(ctx, doc.Export{}, template.ID, false))
+		if err != nil || template.Format == doc.ExportCSV && !bytes.Contains(file, []byte("TPL-1")) {
+			t.Errorf("%s: got %q: %v", template.ID, file, err)
+		}
+	}
+	_, err = m.SaveExportTemplate(ctx, accounting.ExportTemplate{
+		Name: "Ledger 1/2", Type: doc.TypeBooked, Format: doc.ExportCSV, Separator: ";",
+		Columns: []accounting.TemplateColumn{{Source: "field.invoice_number"}, {Heading: "Book", Value: "ER"}},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := m.CreateBatch(ctx, doc.Query{}, accounting.BatchRequest{Template: "Ledger 1/2", Language: "de"}); err != nil {
+		t.Fatal(err)
+	}
+	if file, err := readDownload(m.BatchFile(ctx, 1)); err != nil || string(file) != "Rechnungsnummer;Book\nTPL-1;ER\n" {
+		t.Errorf("the batch is %q: %v", file, err)
+	}
+	site.Until("saving the template is audited", func(ctx context.Context) bool {
+		events, _, err := m.AuditEvents(ctx, url.Values{"action": {"export"}})
+		return err == nil && slices.ContainsFunc(events, func(e doc.AuditEvent) bool { return e.Action == "export.template_save" && e.About == "Ledger 1/2" })
+	})
+	backup, err := readDownload(m.Backup(ctx))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	restoredSite := nodetest.Start(t, 1)
+	restored := restoredSite.Members[0]
+	if _, err := restored.Restore(ctx, bytes.NewReader(backup), int64(len(backup))); err != nil {
+		t.Fatal(err)
+	}
+	restoredSite.Until("the template exports the restored invoice", func(ctx context.Context) bool {
+		file, err := readDownload(restored.ExportWithTemplate(ctx, doc.Export{}, "ledger 1/2", false))
+		return err == nil && strings.HasSuffix(string(file), ";Book\nTPL-1;ER\n")
+	})
+	template, err := restored.ExportTemplate(ctx, "Ledger 1/2")
+	if err == nil {
+		err = restored.DeleteExportTemplate(ctx, template.ID)
+	}
+	if b, batchErr := restored.Batch(ctx, 1); err != nil || batchErr != nil || b.TemplateDefinition == nil || b.TemplateName != "Ledger 1/2" {
+		t.Errorf("after deleting the template, the batch is %+v: %v, %v", b, err, batchErr)
+	}
+}

@@ -1,0 +1,126 @@
+package batches
+
+import (
+	"context"
+	"encoding/json"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/export/templates"
+)
+
+// templateState holds the template of a planned batch, and what it makes of each invoice. The methods accept a nil
+// receiver, which stands for a batch without a template.
+type templateState struct {
+	renderer   *templates.Renderer
+	refusals   map[doc.ID]templates.Refusal
+	footprints map[doc.ID]templates.Footprint
+}
+
+// openTemplate returns the template that req names, if any, and sets the format of req to the template's.
+func (s *Service) openTemplate(ctx context.Context, req *accounting.BatchRequest) (*templateState, error) {
+	if req.Template == "" {
+		return nil, nil
+	}
+	x, err := s.cfg.Templates.Open(ctx, req.Template, "", s.cfg.Translator(req.Language))
+	switch {
+	case err != nil:
+		return nil, err
+	case x.Template.Type != doc.TypeBooked:
+		return nil, doc.Errorf(doc.Invalid, "a batch holds only invoices, but the template %q is for the type %s: download a file instead", x.Template.Name, x.Template.Type)
+	case req.Format != "" && req.Format != x.Template.Format:
+		return nil, doc.Errorf(doc.Invalid, "the template %q writes %s, not %s: omit the format", x.Template.Name, x.Template.Format, req.Format)
+	}
+	req.Format = x.Template.Format
+	return &templateState{x, map[doc.ID]templates.Refusal{}, map[doc.ID]templates.Footprint{}}, nil
+}
+
+// sharesMarks reports whether the invoices of an earlier batch count as exported for a batch of this template and format.
+// Editing or copying a template thus never makes them new again, unless the copy gets another destination.
+func (t *templateState) sharesMarks(format doc.ExportFormat, earlier accounting.Batch) bool {
+	if t == nil {
+		return earlier.Destination == "" && earlier.Format == format
+	}
+	own := t.renderer.Template
+	return earlier.Template == own.ID || strings.EqualFold(earlier.Destination, own.Destination) && (own.Destination != "" || earlier.Format == format)
+}
+
+// offer records whether the template can represent r.
+func (t *templateState) offer(r doc.Record) {
+	if t == nil {
+		return
+	}
+	rows, refusal := t.renderer.Rows(r)
+	if refusal.Reason != "" {
+		t.refusals[r.ID] = refusal
+	}
+	t.footprints[r.ID] = t.renderer.Footprint(rows)
+}
+
+// applyTemplate makes the planner leave out the invoices that the plan's template has refused.
+func (p *plan) applyTemplate() {
+	if p.template == nil {
+		return
+	}
+	p.manifest.TemplateDefinition = &p.template.renderer.Template
+	for i, c := range p.candidates {
+		if refusal, refused := p.template.refusals[c.ID]; refused {
+			p.planner.LeaveOut(i, refusal.Reason)
+		}
+	}
+}
+
+// admitAll reports whether members fit into one file. It refuses those that do not.
+func (t *templateState) admitAll(members []member) bool {
+	if t == nil {
+		return true
+	}
+	limits, all := t.renderer.NewLimits(), true
+	for _, m := range members {
+		if refusal := limits.Admit(t.footprints[m.ID]); refusal.Reason != "" {
+			t.refusals[m.ID], all = refusal, false
+		}
+	}
+	return all
+}
+
+// explain returns the planner's reason for leaving out a document, with the column that it concerns.
+func (t *templateState) explain(id doc.ID, reason datev.Reason) templates.Refusal {
+	if t != nil && t.refusals[id].Reason == reason {
+		return t.refusals[id]
+	}
+	return templates.Refusal{Reason: reason}
+}
+
+// encoded returns the template as JSON, so that a preview's digest changes with the template.
+func (t *templateState) encoded() []byte {
+	if t == nil {
+		return nil
+	}
+	raw, _ := json.Marshal(t.renderer.Template) // strings and numbers always encode
+	return raw
+}
+
+// renderTemplate returns the file of a planned batch that has a template.
+func (s *Service) renderTemplate(ctx context.Context, p *plan) ([]byte, error) {
+	var file boundedBuffer
+	sheet, err := p.template.renderer.NewSheet(&file)
+	if err != nil {
+		return nil, err
+	}
+	err = forEach(ctx, plannedDocuments{s.cfg.Documents, p.manifest.Members}, doc.Query{}, func(r doc.Record) error {
+		rows, refusal := p.template.renderer.Rows(r)
+		if refusal.Reason != "" { // a tag or another property has changed since the plan
+			return errOutdated
+		}
+		return sheet.WriteRows(rows)
+	})
+	if err != nil {
+		sheet.Abort()
+		return nil, err
+	}
+	err = sheet.Close()
+	return file.content.Bytes(), err
+}

@@ -1,0 +1,243 @@
+package templates
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/export/invoicekind"
+)
+
+const (
+	maxReported = 1000 // omissions in a report
+	maxNamed    = 10   // omissions in an error message
+
+	previewDocuments = 5  // included documents in a preview
+	previewExamined  = 25 // included and omitted documents
+	previewRows      = 30
+)
+
+// errEnough ends a walk early.
+var errEnough = errors.New("enough documents")
+
+// Download is a file of a template that marks no document as exported. It is not safe for concurrent use.
+type Download struct {
+	doc.File
+	*Renderer
+	next func(context.Context, string) ([]doc.Record, string, error)
+	// omitsSamples reports whether sample documents are left out.
+	omitsSamples func(context.Context) (bool, error)
+}
+
+// NewDownload prepares the file of the documents that req selects. It uses the fields Query, IDs and Sure. Errors: Invalid.
+func (s *Service) NewDownload(x *Renderer, req doc.Export) (*Download, error) {
+	if req.Sure && hasBillLines(x.Template) {
+		return nil, doc.Errorf(doc.Invalid, "unverified values cannot be omitted from bill lines, which must add up: the file contains only finished invoices")
+	}
+	x.acceptedOnly, req.Query.Type = req.Sure, x.Template.Type
+	file := doc.File{Name: FileStem(x.Template) + "." + string(x.Template.Format), Media: export.MediaType(x.Template.Format)}
+	return &Download{file, x, export.Pages(s.cfg.Documents, req.Query, req.IDs), func(ctx context.Context) (bool, error) {
+		if !hasBillLines(x.Template) || req.Query.Channel == sample.Channel {
+			return false, nil
+		}
+		return s.hasOwnDocuments(ctx)
+	}}, req.Query.Validate()
+}
+
+// hasOwnDocuments reports whether there are documents besides the samples. Select returns samples only if there are none.
+func (s *Service) hasOwnDocuments(ctx context.Context) (bool, error) {
+	for after := doc.ID(""); ; {
+		found, last, err := s.cfg.Documents.Select(ctx, doc.Query{}, after, 1)
+		if err != nil || len(found) > 0 || last == "" {
+			return len(found) > 0 && found[0].Channel != sample.Channel, err
+		}
+		after = last
+	}
+}
+
+// FileStem returns the name of t as a file name without an extension.
+func FileStem(t accounting.ExportTemplate) string {
+	words := strings.FieldsFunc(t.Name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	if len(words) == 0 {
+		return t.Type
+	}
+	return strings.Join(words, "-")
+}
+
+// Describe returns the values by which a user recognises a document.
+func Describe(r doc.Record) accounting.Invoice {
+	f := r.Result.Facts()
+	amount := invoicekind.BookedTotal(r.Result)
+	if f.Credit && doc.IsDecimal(amount) && amount[0] != '-' && strings.Trim(amount, "0.") != "" {
+		amount = "-" + amount
+	}
+	return accounting.Invoice{
+		ID: r.ID, Name: r.Name, Vendor: f.Vendor, Number: f.Number, Issued: f.Issued, Amount: amount, Currency: f.Currency,
+		Duplicate: listing.StatusOf(r) == listing.Duplicate,
+	}
+}
+
+// walk calls visit for each selected document, with its rows or the reason why it is left out.
+func (d *Download) walk(ctx context.Context, visit func(doc.Record, [][]export.Cell, Refusal) error) error {
+	limits := d.NewLimits()
+	omitsSamples, err := d.omitsSamples(ctx)
+	if err != nil {
+		return err
+	}
+	for cursor, more := "", true; more; more = cursor != "" {
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		found, next, err := d.next(ctx, cursor)
+		if err != nil {
+			return err
+		}
+		for _, r := range found {
+			rows, refusal := d.Rows(r)
+			if hasBillLines(d.Template) && refusal.Reason != OtherType { // the file will be posted
+				reason, err := datev.ReasonNotToPost(r)
+				if err != nil {
+					return err
+				}
+				if reason != "" {
+					refusal = Refusal{Reason: reason}
+				}
+			}
+			if omitsSamples && r.Channel == sample.Channel {
+				refusal = Refusal{Reason: Sample}
+			}
+			if refusal.Reason == "" {
+				refusal = limits.Admit(d.Footprint(rows))
+			}
+			if err := visit(r, rows, refusal); err != nil {
+				return err
+			}
+		}
+		cursor = next
+	}
+	return nil
+}
+
+// Report reads all selected documents, and returns which of them the file contains.
+func (d *Download) Report(ctx context.Context) (accounting.TemplateReport, error) {
+	report := accounting.TemplateReport{Omitted: []accounting.Omission{}}
+	err := d.walk(ctx, func(r doc.Record, _ [][]export.Cell, refusal Refusal) error {
+		if refusal.Reason == "" {
+			report.Included++
+		} else if report.OmittedCount++; report.OmittedCount <= maxReported {
+			report.Omitted = append(report.Omitted, refusal.Omission(Describe(r)))
+		}
+		return nil
+	})
+	return report, err
+}
+
+// CheckComplete returns an error that names the first documents that the file would leave out, if there are any. Errors:
+// Invalid, with the detail accounting.DetailOmissions.
+func (d *Download) CheckComplete(ctx context.Context) error {
+	t := d.Template
+	mayRefuse := hasBillLines(t) || t.NoCreditNotes || t.MaxRows > 0
+	for _, c := range t.Columns {
+		mayRefuse = mayRefuse || c.Required || c.Unique
+	}
+	if !mayRefuse {
+		return nil
+	}
+	report, err := d.Report(ctx)
+	if err != nil || report.OmittedCount == 0 {
+		return err
+	}
+	var reasons []string
+	for _, o := range report.Omitted[:min(len(report.Omitted), maxNamed)] {
+		reasons = append(reasons, string(o.ID)+" "+o.Message)
+	}
+	return &doc.Error{Code: doc.Invalid, Detail: accounting.DetailOmissions, Message: fmt.Sprintf(
+		"the template cannot represent %d of %d documents (%s): to export the others, pass skip=true or --skip",
+		report.OmittedCount, report.OmittedCount+report.Included, strings.Join(reasons, "; "))}
+}
+
+// Write streams the file to w. Unless skip is set, it fails at a document that the template leaves out. After an error the
+// file is unfinished.
+func (d *Download) Write(ctx context.Context, w io.Writer, skip bool) error {
+	sheet, err := d.NewSheet(w)
+	if err != nil {
+		return err
+	}
+	err = d.walk(ctx, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
+		if refusal.Reason == "" {
+			return sheet.WriteRows(rows)
+		}
+		if skip {
+			return nil
+		}
+		return doc.Errorf(doc.Conflict, "document %s %s", r.ID, refusal.Omission(accounting.Invoice{}).Message)
+	})
+	if err != nil {
+		sheet.Abort()
+		return err
+	}
+	return sheet.Close()
+}
+
+// Preview returns the first rows of the file as text.
+func (d *Download) Preview(ctx context.Context) (accounting.TemplatePreview, error) {
+	p := accounting.TemplatePreview{Headings: d.layout.Headings, Rows: [][]string{}, Documents: []doc.ID{}, Omitted: []accounting.Omission{}}
+	examined, included := 0, 0
+	err := d.walk(ctx, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
+		if refusal.Reason == "" {
+			included++
+			p.Documents = append(p.Documents, r.ID)
+			for _, cells := range rows[:min(len(rows), previewRows-len(p.Rows))] {
+				texts := make([]string, len(cells))
+				for i, c := range cells {
+					texts[i], _ = d.layout.FormatCell(c)
+				}
+				p.Rows = append(p.Rows, texts)
+			}
+		} else if len(p.Omitted) < previewDocuments {
+			p.Documents, p.Omitted = append(p.Documents, r.ID), append(p.Omitted, refusal.Omission(Describe(r)))
+		}
+		if examined++; included == previewDocuments || examined == previewExamined || len(p.Rows) == previewRows {
+			return errEnough
+		}
+		return nil
+	})
+	if errors.Is(err, errEnough) {
+		err = nil
+	}
+	return p, err
+}
+
+// TypesIn returns the types of the first documents that req selects, the most frequent first. If req filters by a type,
+// that is the only one.
+func (s *Service) TypesIn(ctx context.Context, req doc.Export) ([]string, error) {
+	if req.Query.Type != "" {
+		return []string{req.Query.Type}, nil
+	}
+	found, _, err := export.Pages(s.cfg.Documents, req.Query, req.IDs)(ctx, "")
+	counts := map[string]int{}
+	for _, r := range found {
+		if r.Kind() != "" {
+			counts[r.Kind()]++
+		}
+	}
+	return slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(counts[b]-counts[a], cmp.Compare(a, b)) }), err
+}
+
+// CheckAccess returns an error if a document does not exist or is outside the caller's access scope.
+func (s *Service) CheckAccess(ctx context.Context, id doc.ID) error {
+	_, err := s.cfg.Documents.Get(ctx, id)
+	return err
+}

@@ -1,0 +1,303 @@
+package templates
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/invoicekind"
+)
+
+// The prefixes of source names.
+const (
+	fieldPrefix     = "field."
+	signedPrefix    = "signed."
+	rowPrefix       = "row."
+	signedRowPrefix = "signed_row."
+	linePrefix      = "line."
+	documentPrefix  = "document."
+	supplierPrefix  = "supplier."
+	// MetadataPrefix, followed by a key, names a value of a document's metadata.
+	MetadataPrefix = "metadata."
+)
+
+// source is a value that a column can show.
+type source struct {
+	accounting.TemplateSource
+	kind export.CellKind
+	// read returns the value, and the name under which the result would list the value as unverified.
+	read func(r *rowData) (value, field string)
+}
+
+// rowData is what one row of a file is made from.
+type rowData struct {
+	*documentData
+	index int         // of the row within its document
+	cells []doc.Field // with accounting.RowsTable
+	line  billLine    // with bill lines and tax rates
+}
+
+// documentData holds what the rows of one document share.
+type documentData struct {
+	doc.Record
+	facts      doc.Facts
+	unverified map[string]bool
+	supplier   supplier
+}
+
+// newDocumentData prepares r. A value that was shown to the reviewer who approved r does not count as unverified.
+func newDocumentData(r doc.Record) *documentData {
+	if r.Result == nil {
+		r.Result = &doc.Result{Type: r.Type}
+	}
+	d := &documentData{Record: r, facts: r.Result.Facts(), unverified: map[string]bool{}}
+	for _, name := range r.Result.UnverifiedFields() {
+		d.unverified[name] = r.Review == nil || !slices.Contains(r.Review.Confirmed, name) || r.Review.Approved[name] != d.value(name)
+	}
+	return d
+}
+
+// value returns a field's value, with the values of a repeated field on separate lines.
+func (d *documentData) value(field string) string { return doc.JoinValues(d.Result.Values(field)) }
+
+// tableRows returns the rows of a table field.
+func (d *documentData) tableRows(table string) (rows [][]doc.Field) {
+	for _, f := range d.Result.Fields {
+		if f.Name == table {
+			rows = append(rows, f.Rows...)
+		}
+	}
+	return rows
+}
+
+// negates reports whether the document is a credit note that prints its amounts without a minus sign.
+func (d *documentData) negates() bool {
+	return d.facts.Credit && !strings.HasPrefix(d.facts.Gross, "-")
+}
+
+// signed returns an amount of the document with the sign that it has in the accounts. Some credit notes print a minus
+// sign only on the total, or only on the other amounts; all amounts then follow the sign of the net total.
+func (d *documentData) signed(field, amount string) string {
+	negate := d.negates()
+	if doc.IsDecimal(d.facts.Net) && field != d.Result.FactField("gross") && field != "due_total" && field != "prepaid_total" {
+		negate = (d.facts.Credit || strings.HasPrefix(d.facts.Gross, "-")) && !strings.HasPrefix(d.facts.Net, "-")
+	}
+	if !negate || !doc.IsDecimal(amount) || strings.Trim(amount, "-0.") == "" {
+		return amount
+	}
+	if positive, ok := strings.CutPrefix(amount, "-"); ok {
+		return positive
+	}
+	return "-" + amount
+}
+
+// cellValue returns the value of a column in a table row.
+func cellValue(cells []doc.Field, column string) string {
+	if i := slices.IndexFunc(cells, func(f doc.Field) bool { return f.Name == column }); i >= 0 {
+		return cells[i].Value
+	}
+	return ""
+}
+
+// catalogue builds the list of the sources of a template.
+type catalogue struct {
+	translate export.Translator
+	sources   []source
+}
+
+// newCatalogue returns the sources that the columns of t can use, except metadata keys.
+func (s *Service) newCatalogue(t accounting.ExportTemplate, typ doc.Type, translate export.Translator) *catalogue {
+	c := &catalogue{translate: translate}
+	if table, ok := typ.Field(t.Table); ok && t.Rows == accounting.RowsTable {
+		c.addTable(table)
+	}
+	if hasBillLines(t) {
+		c.addLines(t.TaxCodes)
+	}
+	c.addFields(typ)
+	c.addProperties(typ, s.cfg.DisplayName)
+	c.addSupplier()
+	return c
+}
+
+// find returns the source with the given name.
+func (c *catalogue) find(name string) (source, bool) {
+	if key, ok := strings.CutPrefix(name, MetadataPrefix); ok && doc.IsMetadataKey(key) {
+		return source{accounting.TemplateSource{Name: name, Title: key}, export.Text, func(r *rowData) (string, string) {
+			return r.Metadata.Get(key), ""
+		}}, true
+	}
+	if i := slices.IndexFunc(c.sources, func(s source) bool { return s.Name == name }); i >= 0 {
+		return c.sources[i], true
+	}
+	return source{}, false
+}
+
+func (c *catalogue) add(name, title string, kind export.CellKind, read func(*rowData) (string, string)) {
+	c.sources = append(c.sources, source{accounting.TemplateSource{Name: name, Title: title}, kind, read})
+}
+
+// addComputed adds a source that is no extracted value, and whose title is among the messages of the web interface.
+func (c *catalogue) addComputed(name string, kind export.CellKind, read func(*rowData) string) {
+	c.add(name, c.translate("template_source", strings.ReplaceAll(name, ".", "_")), kind, func(r *rowData) (string, string) { return read(r), "" })
+}
+
+func (c *catalogue) title(f doc.FieldSpec) string {
+	if f.Title != "" {
+		return c.translate("title", f.Title)
+	}
+	return c.translate("field", f.Name)
+}
+
+// hasCreditNotes reports whether documents of a type can be credit notes.
+func hasCreditNotes(typ doc.Type) bool {
+	_, ok := typ.Field(invoicekind.CodeField)
+	return ok
+}
+
+func (c *catalogue) addFields(typ doc.Type) {
+	fields := slices.Concat(typ.Fields, export.ExtraFields(typ))
+	for _, f := range fields {
+		if f.Type != doc.Table {
+			c.add(fieldPrefix+f.Name, c.title(f), export.CellKindOf(f), func(r *rowData) (string, string) { return r.value(f.Name), f.Name })
+		}
+	}
+	for _, f := range fields {
+		if export.CellKindOf(f) == export.Money && hasCreditNotes(typ) {
+			c.add(signedPrefix+f.Name, c.title(f), export.Money, func(r *rowData) (string, string) { return r.signed(f.Name, r.value(f.Name)), f.Name })
+		}
+	}
+}
+
+func (c *catalogue) addTable(table doc.FieldSpec) {
+	read := func(r *rowData, column string) (string, string) {
+		if r.unverified[table.Name] {
+			return cellValue(r.cells, column), table.Name
+		}
+		return cellValue(r.cells, column), fmt.Sprintf("%s[%d].%s", table.Name, r.index, column)
+	}
+	for _, f := range table.Columns {
+		c.add(rowPrefix+f.Name, c.title(f), export.CellKindOf(f), func(r *rowData) (string, string) { return read(r, f.Name) })
+	}
+	for _, f := range table.Columns {
+		if f.Type == doc.Money || f.Type == doc.Number {
+			c.add(signedRowPrefix+f.Name, c.title(f), export.CellKindOf(f), func(r *rowData) (string, string) {
+				value, field := read(r, f.Name)
+				return r.signed("", value), field
+			})
+		}
+	}
+}
+
+func (c *catalogue) addLines(taxCodes map[string]string) {
+	c.addComputed(linePrefix+"description", export.Text, func(r *rowData) string { return r.line.description })
+	c.addComputed(linePrefix+"article", export.Text, func(r *rowData) string { return r.line.article })
+	c.addComputed(linePrefix+"quantity", export.Number, func(r *rowData) string { return r.line.quantity })
+	c.addComputed(linePrefix+"unit_price", export.Money, func(r *rowData) string { return formatCents(r.line.price) })
+	c.addComputed(linePrefix+"net", export.Money, func(r *rowData) string { return formatCents(r.line.net) })
+	c.addComputed(linePrefix+"tax", export.Money, func(r *rowData) string { return formatCents(r.line.tax) })
+	c.addComputed(linePrefix+"gross", export.Money, func(r *rowData) string { return formatCents(r.line.net + r.line.tax) })
+	c.addComputed(linePrefix+"tax_rate", export.Number, func(r *rowData) string { return r.line.rate })
+	c.addComputed(linePrefix+"tax_label", export.Text, func(r *rowData) string { return r.line.taxLabel() })
+	c.addComputed(linePrefix+"tax_code", export.Text, func(r *rowData) string { return taxCodes[r.line.taxKey()] })
+}
+
+func (c *catalogue) addProperties(typ doc.Type, displayName func(string) string) {
+	add := func(name string, kind export.CellKind, read func(*rowData) string) {
+		c.addComputed(documentPrefix+name, kind, read)
+	}
+	if hasCreditNotes(typ) {
+		add("kind", export.Text, func(r *rowData) string {
+			if kind := invoicekind.Of(r.Result); kind != "" && len(r.Result.Fields) > 0 {
+				return c.translate("excel", "kind_"+string(kind))
+			}
+			return ""
+		})
+		add("signed_total", export.Money, func(r *rowData) string { return invoicekind.SignedBookedTotal(r.Result) })
+	}
+	add("currency", export.Text, func(r *rowData) string { return r.currency() })
+	add("company", export.Text, func(r *rowData) string { return r.Result.Company })
+	add("file", export.Text, func(r *rowData) string { return r.Name })
+	add("status", export.Text, func(r *rowData) string { return c.translate("state", string(listing.StatusOf(r.Record))) })
+	add("received_on", export.Date, func(r *rowData) string { return r.ReceivedAt.Local().Format(time.DateOnly) })
+	add("received_at", export.Timestamp, func(r *rowData) string { return r.ReceivedAt.Local().Format("2006-01-02T15:04:05") + "Z" })
+	add("approved_by", export.Text, func(r *rowData) string {
+		names, _ := r.approvers()
+		for i, name := range names {
+			names[i] = displayName(name)
+		}
+		return strings.Join(names, ", ")
+	})
+	add("approved_on", export.Date, func(r *rowData) string {
+		if names, at := r.approvers(); len(names) > 0 {
+			return at.Local().Format(time.DateOnly)
+		}
+		return ""
+	})
+	add("reference", export.Text, func(r *rowData) string { return r.Reference })
+	add("tags", export.Text, func(r *rowData) string { return strings.Join(r.Tags, ", ") })
+	add("pages", export.Number, func(r *rowData) string { return strconv.Itoa(r.Result.Pages) })
+	add("row", export.Number, func(r *rowData) string { return strconv.Itoa(r.index + 1) })
+	add("unverified", export.Text, func(r *rowData) string {
+		var titles []string
+		for _, f := range typ.Fields {
+			for name, unverified := range r.unverified {
+				if field, _, _ := strings.Cut(name, "["); unverified && field == f.Name {
+					titles = append(titles, c.title(f))
+					break
+				}
+			}
+		}
+		return strings.Join(titles, ", ")
+	})
+	if typ.OpenKeys {
+		c.add(documentPrefix+"other_values", c.translate("excel", "other_values"), export.Text, func(r *rowData) (string, string) { return r.otherValues(typ) })
+	}
+	add("id", export.Text, func(r *rowData) string { return string(r.ID) })
+}
+
+// currency returns the currency of the document's totals, or else that of its first amount.
+func (d *documentData) currency() string {
+	currency := d.facts.Currency
+	for _, f := range d.Result.Fields {
+		if currency == "" {
+			currency = f.Currency
+		}
+	}
+	return currency
+}
+
+// approvers returns the people who approved a finished document, and the time of the last approval.
+func (d *documentData) approvers() (principals []string, at time.Time) {
+	if d.State != doc.StateDone || d.Review == nil {
+		return nil, at
+	}
+	for _, approval := range d.Looks {
+		if approval.Values == d.Looks[len(d.Looks)-1].Values && !slices.Contains(principals, approval.By) {
+			principals, at = append(principals, approval.By), approval.At
+		}
+	}
+	if len(principals) == 0 {
+		return []string{d.Review.By}, d.Review.At
+	}
+	return principals, at
+}
+
+// otherValues returns a "key: value" line for each value that typ does not define, and the name of an unverified one.
+func (d *documentData) otherValues(typ doc.Type) (values, unverifiedField string) {
+	var lines []string
+	for _, f := range d.Result.Fields {
+		if _, defined := typ.Field(f.Name); !defined && f.Value != "" {
+			if lines = append(lines, f.Name+": "+f.Value); d.unverified[f.Name] {
+				unverifiedField = f.Name
+			}
+		}
+	}
+	return strings.Join(lines, "\n"), unverifiedField
+}

@@ -1,0 +1,120 @@
+package ui
+
+import (
+	"html/template"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+)
+
+// The pages of export templates.
+const (
+	PageExportTemplates    = "export_templates"
+	PageExportTemplateEdit = "export_template_edit"
+	PageDownload           = "download"
+)
+
+// ExportTemplate is the summary of an export template.
+type ExportTemplate struct {
+	ID, Name, Type, Format, Notes string
+	Columns                       int
+	BuiltIn, Selected             bool
+	Problem                       string // why the template cannot be used; empty if it can
+}
+
+// ExportTemplates is the data of the page that lists the export templates.
+type ExportTemplates struct {
+	Frame
+	Own, BuiltIn []ExportTemplate
+	TypeList     []Option
+}
+
+// TemplatePreview holds the first rows of a file, or the reason why there are none.
+type TemplatePreview struct {
+	Headings []string
+	Rows     [][]string
+	Omitted  ExportRows
+	Problem  string
+}
+
+// TemplateEditor is the data of the page that edits an export template.
+type TemplateEditor struct {
+	Frame
+	ID                                           string // empty for a new template
+	Name, Type, TypeTitle, Format                string
+	Destination, Notes, TaxCodes                 string
+	BOM, NoHeadings, NoCreditNotes               bool
+	MaxRows                                      int
+	Rows, DateFormats, NumberFormats, Separators []Option
+	Sources                                      []SourceGroup
+	Columns                                      []TemplateColumn
+	Preview                                      TemplatePreview
+	PreviewOnly                                  bool   // render no form
+	Back                                         string // the page to return to after saving
+	Error                                        string
+}
+
+// SourceGroup holds the sources whose names have the same prefix.
+type SourceGroup struct {
+	Name    string
+	Options []Option
+}
+
+// TemplateColumn is a column in the editor. Key is the metadata key if Source is "metadata.".
+type TemplateColumn struct {
+	Index                                 int
+	Heading, Source, Key, Fallback, Value string
+	Required, Unique                      bool
+}
+
+// NewColumn returns the column that the editor's script adds.
+func (TemplateEditor) NewColumn() TemplateColumn { return TemplateColumn{} }
+
+// SourceTitle returns the title of a source, or "" if the editor does not offer it.
+func (e TemplateEditor) SourceTitle(name string) string {
+	for _, group := range e.Sources {
+		if i := slices.IndexFunc(group.Options, func(o Option) bool { return o.Value == name }); i >= 0 {
+			return group.Options[i].Text
+		}
+	}
+	return ""
+}
+
+// Download is the data of the page that exports the listed or selected documents with a template.
+type Download struct {
+	Frame
+	Filters   url.Values // of the list; nil if IDs selects the documents
+	IDs       []string
+	Templates []ExportTemplate
+	Template  *ExportTemplate // nil if no template suits the documents
+	// OtherTypes is set if the list also has documents of types that Template does not export.
+	OtherTypes bool
+	Included   int
+	Omitted    ExportRows
+	Preview    TemplatePreview
+	Error      string
+}
+
+// FileLink returns the address of the file. It allows omissions only if the page lists some.
+func (d Download) FileLink() template.URL {
+	query := url.Values{"template": {d.Template.ID}}
+	maps.Copy(query, d.Filters)
+	query.Del("type") // the template sets it
+	if d.Omitted.Count > 0 {
+		query.Set("skip", "true")
+	}
+	return template.URL("/api/v1/export?" + query.Encode())
+}
+
+// PageLink returns the address of the page without its template.
+func (d Download) PageLink() string { return "/download?" + d.Filters.Encode() }
+
+// DownloadLink returns the address of the page that exports the list with a template.
+func (d Documents) DownloadLink() template.URL {
+	_, rawQuery, _ := strings.Cut(string(d.Export), "?")
+	query, _ := url.ParseQuery(rawQuery) // the node has encoded it
+	query.Del("format")
+	query.Del("readable")
+	return template.URL(strings.TrimSuffix("/download?"+query.Encode(), "?"))
+}
