@@ -49,7 +49,10 @@ func TestExportTemplateEditor(t *testing.T) {
 	choose("[name=format]", "csv")
 	choose("[name=separator]", ";")
 	choose("[name=rows]", "bill_lines")
-	b.do("add a line amount", chromedp.WaitReady(chromedp.CSS(last+`[value="line.gross"]`)), chromedp.Focus(chromedp.CSS(`button[value=add]`)), chromedp.KeyEvent(kb.Enter))
+	p.until("the columns offer the values of bill lines", func() bool {
+		return eval[bool](b, `document.querySelector('[data-columns] [value="line.gross"]') !== null`)
+	})
+	b.do("add a line amount", chromedp.Focus(chromedp.CSS(`button[value=add]`)), chromedp.KeyEvent(kb.Enter))
 	choose(last+"[name=source]", "line.gross")
 	expectPreview("Journal|Line amount with tax")
 	b.shot("export-editor-columns")
