@@ -135,6 +135,24 @@ func TestThirdDocumentOfALayoutGoesStraightThrough(t *testing.T) {
 	}
 }
 
+func TestLayoutWithShiftingColumnsOrLabelsAbove(t *testing.T) {
+	t.Parallel()
+	shifted := func(n int) string {
+		return strings.ReplaceAll(ticketText(n), strings.Repeat(" ", 18), strings.Repeat(" ", 18-3*n))
+	}
+	labelsAbove := func(n int) string {
+		return fmt.Sprintf("Weighbridge ticket\n\n%-24s%-24s%s\nWT-%-21d%-24s%d March 2026\n\nPayload\n%d kg", "Ticket number", "Vehicle", "Date",
+			7711+27*n, []string{"Tipper north", "Flatbed south", "Mixer east"}[n], 14+n, 13440+170*n)
+	}
+	for name, text := range map[string]func(int) string{"shifting columns": shifted, "labels above": labelsAbove} {
+		o := newOffice(t, ticketType)
+		o.approve(printedFrom(doc.FromText, text(0)))
+		o.approve(printedFrom(doc.FromText, text(1)))
+		got := o.wantRoute(name, printedFrom(doc.FromText, text(2)), doc.RouteLocal)
+		wantValues(t, got, "ticket", "number", "WT-7765", "date", "2026-03-16", "payload", "13780")
+	}
+}
+
 func officeWithTwoTickets(t *testing.T, source doc.Source) *office {
 	o := newOffice(t, ticketType)
 	o.approve(printedFrom(source, ticketText(0)))

@@ -138,16 +138,38 @@ type sighting struct {
 	sample *Sample
 }
 
-// sight returns the values that stand in the places of a sample's confirmed value.
-func (p *Page) sight(s *Sample, spec doc.FieldSpec, h value.Hints) (out []sighting) {
-	if f := s.Fields[spec.Name]; f != nil {
-		for _, at := range p.alignmentOf(s).apply(f.Slots) {
-			if found, ok := at.locate(p, spec.Type, h); ok && found.isStrong() {
-				out = append(out, sighting{found, at, s})
-			}
+// sight returns the values that stand in the places of the confirmed value of s, which is one of the samples.
+func (p *Page) sight(s *Sample, samples []*Sample, spec doc.FieldSpec, h value.Hints) (out []sighting) {
+	f := s.Fields[spec.Name]
+	if f == nil {
+		return nil
+	}
+	for _, at := range p.alignmentOf(s).apply(f.Slots) {
+		if len(samples) > 1 && !isSharedLabel(at.Label, s, samples, spec.Name) {
+			at.Label = 0 // the neighbouring value, as in a form with labels above the values
+		}
+		found, ok := at.locate(p, spec.Type, h)
+		if found.labelled = found.labelled || ok && p.isOnlyLabelled(at, kindOf(spec.Type), found.span); ok && found.isStrong() {
+			out = append(out, sighting{found, at, s})
 		}
 	}
 	return out
+}
+
+// isSharedLabel reports whether the value of a field has the label on a sample other than s too.
+func isSharedLabel(label hash, s *Sample, samples []*Sample, field string) bool {
+	return slices.ContainsFunc(samples, func(other *Sample) bool {
+		f := other.Fields[field]
+		return other != s && f != nil && slices.ContainsFunc(f.Slots, func(at slot) bool { return at.Label == label })
+	})
+}
+
+// isOnlyLabelled reports whether c follows the slot's label as on the sample, and no other row has that label. Its
+// column may then differ a little: the columns of many forms move with the width of their contents.
+func (p *Page) isOnlyLabelled(at slot, kind spanKind, c *span) bool {
+	const maxShift = 6 // line heights
+	return at.Label != 0 && c.label == at.Label && c.rank == at.Rank && !p.isScan() && value.Abs(c.x0-at.X0) <= maxShift*p.line &&
+		!slices.ContainsFunc(p.spansOf(kind).byLabel[at.Label], func(other *span) bool { return other.row != c.row })
 }
 
 // witnessesInPlace returns the samples whose confirmed value stood where the value f stands. It returns nil if a
@@ -156,7 +178,7 @@ func (p *Page) witnessesInPlace(samples []*Sample, spec doc.FieldSpec, h value.H
 	var agreeing []sighting
 	rivals := map[string]int{}
 	for _, s := range samples {
-		all := p.sight(s, spec, h)
+		all := p.sight(s, samples, spec, h)
 		others := map[string]bool{}
 		var own []sighting
 		for _, x := range all {

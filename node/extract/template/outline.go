@@ -81,7 +81,7 @@ func (p *Page) learnOutline(t doc.Type, s *Sample, tables []doc.Field) *outline 
 func (p *Page) valueAreas(t doc.Type, h value.Hints, samples []*Sample) (out []area) {
 	for _, s := range samples {
 		for _, spec := range t.Fields {
-			for _, x := range p.sight(s, spec, h) {
+			for _, x := range p.sight(s, samples, spec, h) {
 				out = append(out, area{x.span.page, x.box})
 			}
 		}
