@@ -11,7 +11,6 @@ import (
 	"flag"
 	"fmt"
 	"hash/fnv"
-	"log"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -62,18 +61,27 @@ func main() {
 	flag.BoolVar(&o.verbose, "v", false, "print why each document waits")
 	among := flag.String("among", "", "regular expression for the data sets to measure")
 	flag.Parse()
-	selected, err := regexp.Compile(*among)
+	if err := measureAll(context.Background(), o, *among); err != nil {
+		fmt.Fprintln(os.Stderr, "layouts:", err)
+		os.Exit(1)
+	}
+}
+
+// measureAll measures the data sets whose folder matches the regular expression among.
+func measureAll(ctx context.Context, o options, among string) error {
+	selected, err := regexp.Compile(among)
 	if err != nil {
-		log.Fatal(err)
+		return err
 	}
 	for _, set := range dataSets {
 		if !selected.MatchString(set.folder) {
 			continue
 		}
-		if err := measure(context.Background(), o, set); err != nil {
-			log.Fatalf("%s: %v", set.folder, err)
+		if err := measure(ctx, o, set); err != nil {
+			return fmt.Errorf("%s: %w", set.folder, err)
 		}
 	}
+	return nil
 }
 
 // partOf assigns an issuer to the development or the test part. Documents without an issuer are test documents.
