@@ -37,8 +37,19 @@ func parseDescription(text string) doc.Type {
 	if t.Title != "" {
 		t.Keywords = []string{t.Title}
 	}
-	t.Fields = parseFieldList(list, false)
+	t.Fields = parseFieldList(bracketColumns(list), false)
 	return t
+}
+
+// tableWithColumns matches a phrase such as "as a table with", and the list that follows it up to a semicolon.
+var tableWithColumns = sync.OnceValue(func() *regexp.Regexp {
+	k := descriptionKeywords()
+	return regexp.MustCompile(`(?i)(` + strings.Join(k.Table, "|") + `) (?:` + strings.Join(k.With, "|") + `) ([^;()]+)(;|$)`)
+})
+
+// bracketColumns rewrites "entries as a table with date, hours" as "entries as a table (date, hours)".
+func bracketColumns(list string) string {
+	return tableWithColumns().ReplaceAllString(list, "$1 ($2)$3")
 }
 
 // cutTitle splits a description into its title and its list of fields. The title ends at a colon, at a word such as
@@ -158,13 +169,18 @@ func cutTable(item string) (rest, columns string, ok bool) {
 }
 
 // guessFieldType guesses a field's data type from keywords in item, the user's description of the field. If
-// several keywords occur, the last one decides. Without a keyword, the type is Text.
+// several keywords occur, the last one decides. A long keyword may also end a compound, as in "Personalnummer".
+// Without a keyword, the type is Text.
 func guessFieldType(item string) doc.FieldType {
+	const minCompoundEnd = 6
 	text := " " + strings.ToLower(item) + " "
 	best, position := doc.Text, -1
 	for _, kind := range fieldTypes {
 		for _, word := range descriptionKeywords().Kinds[kind] {
-			if i := strings.LastIndex(text, " "+word+" "); i >= 0 && i+len(word) > position {
+			if len(word) < minCompoundEnd {
+				word = " " + word
+			}
+			if i := strings.LastIndex(text, word+" "); i >= 0 && i+len(word) > position {
 				best, position = kind, i+len(word)
 			}
 		}

@@ -12,7 +12,7 @@ func TestDescribe(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		"Payslips: employee, month, net pay, and all deductions as a table":                     "Payslips: employee name, month text, net_pay money, deductions table(description text, amount money)",
-		"Lieferscheine: Kunde, Lieferdatum, Kundennummer und alle Positionen (Artikel, Menge)":  "Lieferscheine: kunde name, lieferdatum text, kundennummer text, positionen table(artikel text, menge number)",
+		"Lieferscheine: Kunde, Lieferdatum, Kundennummer und alle Positionen (Artikel, Menge)":  "Lieferscheine: kunde name, lieferdatum text, kundennummer identifier, positionen table(artikel text, menge number)",
 		"Factures d'eau : numéro de client, date, montant et les relevés (jour, m3) en tableau": "Factures d'eau: numero_de_client name, date date, montant money, releves table(jour date, m3 text)",
 		"Weighbridge ticket with ref, date weighed on, vehicle and load in kg":                  "Weighbridge ticket: ref identifier, date_weighed_on date, vehicle text, load_in_kg number",
 		"Ein Wiegeschein mit Datum und Gewicht":                                                 "Wiegeschein: datum date, gewicht number",
@@ -43,4 +43,12 @@ func write(fields []doc.FieldSpec) string {
 		out = append(out, s)
 	}
 	return strings.Join(out, ", ")
+}
+
+func TestDescriptionOfATableWithColumns(t *testing.T) {
+	t.Parallel()
+	got := parseDescription("Stundenzettel: Personalnummer, Gesamtstunden, alle Einträge als Tabelle mit Datum, Tätigkeit und Stunden").Fields
+	if len(got) != 3 || got[0].Type != doc.Identifier || got[1].Type != doc.Number || got[2].Title != "Einträge" || len(got[2].Columns) != 3 {
+		t.Errorf("fields %+v", got)
+	}
 }
