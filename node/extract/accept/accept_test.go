@@ -76,6 +76,8 @@ func TestDecide_AppliesTheFirstMatchingRule(t *testing.T) {
 		{"heading", []doc.Field{amount(doc.FromText, 0.97, reason(Heading))}},
 		{"table-sum", []doc.Field{table("10.00", "20.00"), printed(proven)}},
 		{"confirmed-cells", []doc.Field{modelTable}},
+		{"confirmed-layout", []doc.Field{printed(reason(LayoutConfirmed))}},
+		{"failed-check", []doc.Field{printed(reason(LayoutConfirmed), fails(Sum))}},
 		{"second-reader", []doc.Field{printed(reason(WeakContext), figure(ReadersAgree, 0.97))}},
 		{"second-reader", []doc.Field{printed(reason(UnknownHeading), figure(KindAgreed, 0.97))}},
 		{"failed-check", []doc.Field{printed(figure(ReadersAgree, 0.97), fails(Sum))}},
