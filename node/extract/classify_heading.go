@@ -105,7 +105,7 @@ func (h typeHeading) identifies(page *heading.Page, lines []*heading.Line) bool 
 	switch {
 	case !h.isCustom && !h.Exact, h.NamesInvoice && (isKnownKind || !h.isTitle):
 		return false
-	case classify.HasNonInvoiceHeading(h.Text) && !classify.HasNonInvoiceHeading(h.Phrase) && !h.Exact: // "Order confirmation" is no order
+	case classify.HasNonInvoiceHeading(h.Text) && !classify.HasNonInvoiceHeading(h.Phrase) && !h.Exact: // such as "Order confirmation"
 		return false
 	}
 	rivals := slices.DeleteFunc(slices.Clone(lines), func(l *heading.Line) bool { return !classify.IsNonInvoiceTitle(l.Text) })

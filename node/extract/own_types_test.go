@@ -18,7 +18,7 @@ var ticketType = doc.Type{Name: "ticket", Title: "Weighbridge tickets", Fields: 
 	{Name: "vehicle", Type: doc.Text}, {Name: "payload", Type: doc.Number},
 }}
 
-// ticketText returns the n-th ticket of a quarry. The material is no field, and is the same on the first two.
+// ticketText returns the n-th ticket of a quarry. The material is not a field, and is the same on the first two.
 func ticketText(n int) string {
 	return fmt.Sprintf(`Harbour Aggregates Ltd
 12 Quay Road, Bristol

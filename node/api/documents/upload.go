@@ -24,7 +24,7 @@ import (
 
 const (
 	channelHTTP = "http"
-	maxField    = 4 * doc.MaxMetadataBytes // bytes of a form field that is no file; JSON may be indented and escaped
+	maxField    = 4 * doc.MaxMetadataBytes // bytes of a form field other than a file; JSON may be indented and escaped
 )
 
 var traceForm = regexp.MustCompile(`^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$`)

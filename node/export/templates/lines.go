@@ -165,7 +165,7 @@ func splitByRate(d *documentData, net, tax int64) []billLine {
 	}
 	if whole.tax == 0 {
 		rates = []string{"0"}
-	} else if whole.net != 0 && len(rates) < 2 { // the average of several rates is no rate
+	} else if whole.net != 0 && len(rates) < 2 { // the average of several rates is not a valid rate
 		rates = append(rates, strconv.FormatFloat(math.Round(float64(whole.tax)/float64(whole.net)*200)/2, 'f', -1, 64))
 	}
 	for _, whole.rate = range rates {

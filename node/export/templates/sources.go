@@ -143,7 +143,7 @@ func (c *catalogue) add(name, title string, kind export.CellKind, read func(*row
 	c.sources = append(c.sources, source{accounting.TemplateSource{Name: name, Title: title}, kind, read})
 }
 
-// addComputed adds a source that is no extracted value, and whose title is among the messages of the web interface.
+// addComputed adds a source that is not an extracted value, and whose title is among the messages of the web interface.
 func (c *catalogue) addComputed(name string, kind export.CellKind, read func(*rowData) string) {
 	c.add(name, c.translate("template_source", strings.ReplaceAll(name, ".", "_")), kind, func(r *rowData) (string, string) { return read(r), "" })
 }

@@ -51,7 +51,7 @@ func (f *supplierFinder) find(d *documentData) supplier {
 }
 
 // lookUp returns the supplier that extraction matched, or else the one that has the document's tax number and name, as
-// when the list was imported later or a reviewer corrected the name. A mere suggestion is no match.
+// when the list was imported later or a reviewer corrected the name. A suggestion does not count as a match.
 func (f *supplierFinder) lookUp(key supplierKey) *site.Supplier {
 	if f.list == nil || key.name == "" {
 		return nil

@@ -41,7 +41,7 @@ const minCorrectStreak = 2
 // Match returns the supplier and the layout samples that fit a document. m may be nil.
 func (m *Memory) Match(text *layout.Text) *template.Match { return m.MatchWithMasterData(text, nil) }
 
-// MatchWithMasterData is like Match, but the organisation's own identifiers and shared numbers are no evidence for a
+// MatchWithMasterData is like Match, but the organisation's own identifiers and shared numbers do not count as evidence for a
 // supplier. Samples may contain both, because they do not depend on the master data.
 func (m *Memory) MatchWithMasterData(text *layout.Text, masterData *site.MasterData) *template.Match {
 	if m == nil || m.Templates.Len() == 0 {

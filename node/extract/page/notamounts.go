@@ -13,7 +13,7 @@ import (
 
 // This file removes text that only resembles an amount of an invoice, or the minus sign of one.
 
-// padding matches, in its groups, dashes that are no minus sign: a line that leads to an amount or fills the space
+// padding matches, in its groups, dashes that are not a minus sign: a line that leads to an amount or fills the space
 // after it, and the dash in "Total :- 450" and "450/-". Dashes in place of the cents, as in "450,--", are left alone.
 var padding = pattern.New(`(?:^|[^.,\-–—])([-–—]{2,}|(?:[-–—] ){3,})|\pL ?:(-)\s|\d ?(/[-=])(?:[^\d]|$)`)
 

@@ -15,7 +15,7 @@ import (
 const nameSeparators = " ,;-–|·"
 
 // textAfterLegalForm returns the text that follows the last legal form in name, with its separator. It returns "" if
-// name has no legal form or begins with one. A short word such as "se" is no legal form if a sentence continues after it.
+// name has no legal form or begins with one. A short word such as "se" is not a legal form if a sentence continues after it.
 func textAfterLegalForm(name string) string {
 	forms := value.LegalForm.FindAllStringIndex(name, -1)
 	isClear := func(at []int) bool { return isClearLegalForm(name, at) }

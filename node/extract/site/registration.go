@@ -14,7 +14,7 @@ import (
 const (
 	// maxAddedCharacters is the number of check digits or branch digits that may extend any number.
 	maxAddedCharacters = 3
-	// uniqueLength is the length from which a common part of two numbers is no coincidence.
+	// uniqueLength is the length from which a common part of two numbers is unlikely to be a coincidence.
 	uniqueLength = 9
 )
 

@@ -243,7 +243,7 @@ func (p *Page) hasUsualFormat(spec doc.FieldSpec, f doc.Field, all []sighting) b
 	})
 }
 
-// isCutShort reports whether a text is directly followed on its row by something that is no word of the sample.
+// isCutShort reports whether a text is directly followed on its row by a word that the sample does not have.
 func (p *Page) isCutShort(x sighting) bool {
 	row := x.span.row
 	for k, t := range row.Tokens {

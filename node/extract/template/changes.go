@@ -78,7 +78,7 @@ func (p *Page) findMentions() []mention {
 	return p.mentions
 }
 
-// sentenceAt returns the digest of the cell at a byte offset in the text of a row, or 0 if the cell is no sentence. The
+// sentenceAt returns the digest of the cell at a byte offset in the text of a row, or 0 if the cell is not a sentence. The
 // digest ignores months and the values of numbers, but covers whether a number other than zero is in or after the cell.
 func sentenceAt(text string, offset int) hash {
 	cell, rest, _ := strings.Cut(text[strings.LastIndexByte(text[:offset], '\t')+1:], "\t")

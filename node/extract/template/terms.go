@@ -90,7 +90,7 @@ func (p *Page) learnTerms(d difference) (terms []term) {
 	}
 	for n := 1; n <= maxTermsInSum && terms == nil; n++ {
 		search(amounts, make([]term, 0, n), 0, n)
-		// The result itself is no term: result minus total would make up every difference.
+		// The result itself is not a term: result minus total would make up every difference.
 		amounts = slices.DeleteFunc(amounts, func(a labelledAmount) bool { return value.Abs(value.Abs(a.amount)-value.Abs(d.result)) < unit })
 	}
 	return terms
