@@ -90,16 +90,20 @@ type Download struct {
 	Template  *ExportTemplate // nil if no template suits the documents
 	// OtherTypes is set if the list also has documents of types that Template does not export.
 	OtherTypes bool
-	Included   int
-	Omitted    ExportRows
-	Preview    TemplatePreview
-	Error      string
+	// Unreviewed is set if the user has chosen to include the documents that wait for review. Otherwise UnreviewedCount
+	// is the number of documents that this choice would add.
+	Unreviewed      bool
+	UnreviewedCount int
+	Included        int
+	Omitted         ExportRows
+	Preview         TemplatePreview
+	Error           string
 }
 
 // FileLink returns the address of the file. It allows omissions only if the page lists some.
 func (d Download) FileLink() template.URL {
-	query := url.Values{"template": {d.Template.ID}}
-	maps.Copy(query, d.Filters)
+	query := d.selection()
+	query.Set("template", d.Template.ID)
 	query.Del("type") // the template sets it
 	if d.Omitted.Count > 0 {
 		query.Set("skip", "true")
@@ -108,7 +112,24 @@ func (d Download) FileLink() template.URL {
 }
 
 // PageLink returns the address of the page without its template.
-func (d Download) PageLink() string { return "/download?" + d.Filters.Encode() }
+func (d Download) PageLink() string { return "/download?" + d.selection().Encode() }
+
+// AllFieldsLink returns the address of the Excel file that has all listed documents, of any type and in any state.
+func (d Download) AllFieldsLink() template.URL {
+	query := url.Values{"format": {"xlsx"}, "readable": {"true"}}
+	maps.Copy(query, d.Filters)
+	return template.URL("/api/v1/export?" + query.Encode())
+}
+
+// selection returns the query parameters that select the documents of the file.
+func (d Download) selection() url.Values {
+	query := url.Values{}
+	maps.Copy(query, d.Filters)
+	if d.Unreviewed {
+		query.Set("unreviewed", "true")
+	}
+	return query
+}
 
 // DownloadLink returns the address of the page that exports the list with a template.
 func (d Documents) DownloadLink() template.URL {

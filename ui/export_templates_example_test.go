@@ -24,6 +24,6 @@ func exampleTemplateEditor(frame Frame) TemplateEditor {
 func exampleDownload(frame Frame) Download {
 	return Download{
 		Frame: frame, Filters: url.Values{"q": {"a"}}, Templates: []ExportTemplate{exampleTemplate}, Template: &exampleTemplate,
-		OtherTypes: true, Included: 2, Omitted: examplePreview.Omitted, Preview: examplePreview,
+		OtherTypes: true, UnreviewedCount: 1, Included: 2, Omitted: examplePreview.Omitted, Preview: examplePreview,
 	}
 }

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"strconv"
 	"time"
 
 	"github.com/getkin/kin-openapi/openapi3"
@@ -33,21 +34,27 @@ func Filters() []Query {
 }
 
 // DocumentQuery parses the request's filter parameters into a document query.
-func (r *Request) DocumentQuery() (doc.Query, error) { return r.c.listQuery() }
+func (r *Request) DocumentQuery() (doc.Query, error) {
+	q, err := ParseFilters(r.Query)
+	q.Cursor, q.Limit, q.CountTo = r.Query("cursor"), r.c.QueryInt("limit"), r.c.QueryInt("count")
+	return q, err
+}
 
-// listQuery parses the query parameters of the document list, for both the API and the page.
-func (c *call) listQuery() (doc.Query, error) {
+// ParseFilters parses the filters and the sort order of the document list. get returns the value of a parameter.
+func ParseFilters(get func(name string) string) (doc.Query, error) {
+	reviewed, _ := strconv.ParseBool(get("reviewed")) // absent means false
 	q := doc.Query{
-		Text: c.Query("q"), State: doc.State(c.Query("state")), Type: c.Query("type"), Channel: c.Query("channel"), Bucket: c.Query("bucket"), Tag: c.Query("tag"), Reviewed: c.QueryBool("reviewed"),
-		ByFacts: doc.ByFacts{Vendor: c.Query("vendor"), IssuedFrom: c.Query("issued_from"), IssuedTo: c.Query("issued_to"), Least: c.Query("least"), Most: c.Query("most")},
-		Order:   doc.Order(c.Query("order")), Cursor: c.Query("cursor"), Limit: c.QueryInt("limit"), CountTo: c.QueryInt("count"),
+		Text: get("q"), State: doc.State(get("state")), Type: get("type"), Channel: get("channel"), Bucket: get("bucket"), Tag: get("tag"),
+		Reviewed: reviewed,
+		ByFacts:  doc.ByFacts{Vendor: get("vendor"), IssuedFrom: get("issued_from"), IssuedTo: get("issued_to"), Least: get("least"), Most: get("most")},
+		Order:    doc.Order(get("order")),
 	}
-	q.Reference = c.Query("reference")
+	q.Reference = get("reference")
 	var err error
-	if q.Since, err = parseDateOffset(c.Query("from"), 0); err != nil {
+	if q.Since, err = parseDateOffset(get("from"), 0); err != nil {
 		return q, err
 	}
-	q.Until, err = parseDateOffset(c.Query("to"), 1)
+	q.Until, err = parseDateOffset(get("to"), 1)
 	return q, err
 }
 

@@ -54,6 +54,9 @@ func exportQuery(req doc.Export) url.Values {
 	if req.Sure {
 		q.Set("sure", "true")
 	}
+	if req.Unreviewed {
+		q.Set("unreviewed", "true")
+	}
 	if req.Readable {
 		q.Set("readable", "true")
 	}

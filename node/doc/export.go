@@ -27,6 +27,10 @@ type Export struct {
 	Readable bool
 	Language string // with Readable; empty for English
 	IDs      []ID   // with Readable: only these documents, in this order
+
+	// Unreviewed adds the documents that wait for review to an export with a template, which otherwise contains only
+	// finished documents. Exports without a template always contain them.
+	Unreviewed bool
 }
 
 // File holds the file name and the media type (MIME type) of a streamed export file.

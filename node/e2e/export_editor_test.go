@@ -49,12 +49,12 @@ func TestExportTemplateEditor(t *testing.T) {
 	choose("[name=format]", "csv")
 	choose("[name=separator]", ";")
 	choose("[name=rows]", "bill_lines")
-	p.until("the columns offer the values of bill lines", func() bool {
-		return eval[bool](b, `document.querySelector('[data-columns] [value="line.gross"]') !== null`)
+	p.until("the columns of bill lines are added", func() bool {
+		return eval[bool](b, `document.querySelector('[data-columns] [name=source] [value="line.net"]:checked') !== null`)
 	})
 	b.do("add a line amount", chromedp.Focus(chromedp.CSS(`button[value=add]`)), chromedp.KeyEvent(kb.Enter))
 	choose(last+"[name=source]", "line.gross")
-	expectPreview("Journal|Line amount with tax")
+	expectPreview("Journal|Line description|Line amount before tax|Tax rate|Line tax|Line amount with tax")
 	b.shot("export-editor-columns")
 	b.do("save", chromedp.Click(chromedp.CSS(`.template-save .primary`)), chromedp.WaitVisible(chromedp.CSS(`a[download][href*="template="]`)))
 

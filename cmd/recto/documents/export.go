@@ -30,6 +30,7 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 		fs.StringVar(&request.Query.Type, "type", "", "only documents of this type, with a column for each of its fields")
 		fs.StringVar(&template, "template", "", "use the export template with this ID or name, such as default, xero or quickbooks")
 		fs.BoolVar(&skip, "skip", false, "with --template: list and leave out the documents that the template cannot represent, instead of failing")
+		fs.BoolVar(&request.Unreviewed, "unreviewed", false, "with --template: include the documents that wait for review")
 		fs.StringVar(&request.Table, "table", "", "write one row for each row of this table field, such as line_items")
 		fs.StringVar(&state, "state", "", "only documents in this state")
 		fs.StringVar(&request.Query.Text, "q", "", "only documents with these words in their name, ID, field values or page text")

@@ -133,17 +133,16 @@ func exportWithTemplate(ctx context.Context, s cli.Session, c *client.Client, re
 	if err != nil {
 		return err
 	}
-	result := cli.Result{"file": path, "bytes": size}
-	if skip {
-		report, err := c.TemplateOmissions(ctx, request, template)
-		if err != nil {
-			return fmt.Errorf("the file was saved, but the documents that it leaves out cannot be listed: %w", err)
-		}
-		printOmissions(s.Err, report.Omitted)
-		if more := report.OmittedCount - len(report.Omitted); more > 0 {
-			terminal.Fprintf(s.Err, "Left out: %d more\n", more)
-		}
-		result["omitted_count"], result["omitted"] = report.OmittedCount, report.Omitted
+	report, err := c.TemplateOmissions(ctx, request, template)
+	if err != nil {
+		return fmt.Errorf("the file was saved, but the documents that it leaves out cannot be listed: %w", err)
 	}
-	return s.Report(result, "")
+	printOmissions(s.Err, report.Omitted)
+	if more := report.OmittedCount - len(report.Omitted); more > 0 {
+		terminal.Fprintf(s.Err, "Left out: %d more\n", more)
+	}
+	if report.UnreviewedCount > 0 {
+		terminal.Fprintf(s.Err, "To include the documents that wait for review, pass --unreviewed.\n")
+	}
+	return s.Report(cli.Result{"file": path, "bytes": size, "omitted_count": report.OmittedCount, "omitted": report.Omitted}, "")
 }

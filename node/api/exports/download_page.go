@@ -29,25 +29,25 @@ func (h Templates) downloadListPage(r *api.Request) error {
 			view.Filters.Set(f.Name, value)
 		}
 	}
-	return h.renderDownload(r, view, r.Query("template"), doc.Export{Query: q})
+	return h.renderDownload(r, view, r.Query("template"), doc.Export{Query: q, Unreviewed: r.QueryBool("unreviewed")})
 }
 
 // downloadSelectionPage renders the download of the documents that are ticked in the list.
 func (h Templates) downloadSelectionPage(r *api.Request) error {
-	name, ids, err := parseTicked(r)
+	name, selection, err := parseTicked(r)
 	if err != nil {
 		return err
 	}
 	view := ui.Download{Frame: r.Frame("documents")}
-	for _, id := range ids {
+	for _, id := range selection.IDs {
 		view.IDs = append(view.IDs, string(id))
 	}
-	return h.renderDownload(r, view, name, doc.Export{IDs: ids})
+	return h.renderDownload(r, view, name, selection)
 }
 
 // downloadSelection streams the file of the ticked documents.
 func (h Templates) downloadSelection(r *api.Request) error {
-	name, ids, err := parseTicked(r)
+	name, selection, err := parseTicked(r)
 	if err != nil {
 		return err
 	}
@@ -55,13 +55,13 @@ func (h Templates) downloadSelection(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	d, err := h.Service.NewDownload(x, doc.Export{IDs: ids})
+	d, err := h.Service.NewDownload(x, selection)
 	if err != nil {
 		return err
 	}
 	form, _ := r.Form() // parseTicked has read it
 	skip := form.Get("skip") == "true"
-	for _, id := range ids {
+	for _, id := range selection.IDs {
 		if err := h.Service.CheckAccess(r.Context(), id); err != nil {
 			r.AuditFailure(id, err)
 		}
@@ -70,24 +70,25 @@ func (h Templates) downloadSelection(r *api.Request) error {
 }
 
 // parseTicked returns the template and the documents that the form names.
-func parseTicked(r *api.Request) (template string, ids []doc.ID, err error) {
+func parseTicked(r *api.Request) (template string, selection doc.Export, err error) {
 	form, err := r.Form()
 	switch {
 	case err != nil:
-		return "", nil, err
+		return "", selection, err
 	case len(form["id"]) == 0:
-		return "", nil, doc.Errorf(doc.Invalid, "tick the documents first")
+		return "", selection, doc.Errorf(doc.Invalid, "tick the documents first")
 	case len(form["id"]) > maxSelection:
-		return "", nil, doc.Errorf(doc.Invalid, "choose %d documents at most", maxSelection)
+		return "", selection, doc.Errorf(doc.Invalid, "choose %d documents at most", maxSelection)
 	}
+	selection.Unreviewed = form.Get("unreviewed") == "true"
 	for _, text := range form["id"] {
 		if id := doc.ID(text); !id.Valid() {
-			return "", nil, doc.Errorf(doc.Invalid, "%q is not a valid document ID", text)
-		} else if !slices.Contains(ids, id) {
-			ids = append(ids, id)
+			return "", selection, doc.Errorf(doc.Invalid, "%q is not a valid document ID", text)
+		} else if !slices.Contains(selection.IDs, id) {
+			selection.IDs = append(selection.IDs, id)
 		}
 	}
-	return form.Get("template"), ids, r.ResolveDocuments(ids...)
+	return form.Get("template"), selection, r.ResolveDocuments(selection.IDs...)
 }
 
 // renderDownload renders the page on which a user chooses a template for a selection, sees what the file will hold, and
@@ -116,6 +117,8 @@ func (h Templates) renderDownload(r *api.Request, view ui.Download, name string,
 	}
 	chosen := all[max(0, slices.IndexFunc(all, func(t accounting.ExportTemplate) bool { return t.ID == name }))]
 	view.Templates, view.Template = templatesView(all, chosen.ID)
+	selection.Unreviewed = selection.Unreviewed && templates.AllowsUnreviewed(chosen)
+	view.Unreviewed = selection.Unreviewed
 	view.OtherTypes = len(selection.IDs) == 0 && slices.ContainsFunc(types, func(t string) bool { return t != chosen.Type })
 	if err := h.describeDownload(r, &view, chosen, selection); err != nil {
 		view.Error = r.ShowError(err)
@@ -140,7 +143,7 @@ func (h Templates) describeDownload(r *api.Request, view *ui.Download, t account
 	}
 	report, err := d.Report(r.Context())
 	view.Included, view.Omitted = report.Included, omissionsView(report.Omitted, false)
-	view.Omitted.Count = report.OmittedCount
+	view.Omitted.Count, view.UnreviewedCount = report.OmittedCount, report.UnreviewedCount
 	return err
 }
 

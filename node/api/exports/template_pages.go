@@ -111,6 +111,11 @@ func (h Templates) updateEditor(r *api.Request) error {
 	case action == "down" && exists && i+1 < len(t.Columns):
 		t.Columns[i+1], t.Columns[i] = t.Columns[i], t.Columns[i+1]
 	}
+	if form.Has("columns_for") && form.Get("columns_for") != form.Get("rows") {
+		if columns, err := h.Service.ColumnsForRows(r.Context(), t, translator(r)); err == nil { // the preview explains an error
+			t.Columns = columns
+		}
+	}
 	return h.renderEditor(r, t, view)
 }
 
@@ -200,7 +205,7 @@ func parseTaxCodes(text string) (map[string]string, error) {
 func (h Templates) renderEditor(r *api.Request, t accounting.ExportTemplate, view ui.TemplateEditor) error {
 	view.Frame = r.Frame("settings")
 	if view.Preview.Problem == "" {
-		view.Preview = h.previewView(r, t)
+		view.Preview = h.previewView(r, t, view.Back)
 	}
 	if view.PreviewOnly {
 		return r.Render(ui.PageExportTemplateEdit, view)
@@ -243,11 +248,15 @@ func (h Templates) renderEditor(r *api.Request, t accounting.ExportTemplate, vie
 	return r.Render(ui.PageExportTemplateEdit, view)
 }
 
-// previewView returns the preview of t on the newest documents, or the reason why there is none.
-func (h Templates) previewView(r *api.Request, t accounting.ExportTemplate) ui.TemplatePreview {
-	p, err := h.previewTemplate(r, t, doc.Export{Query: doc.Query{State: doc.StateDone}})
-	if err == nil && len(p.Documents) == 0 {
-		p, err = h.previewTemplate(r, t, doc.Export{})
+// previewView returns the preview of t on the documents of the download that follows saving, or the reason why there is
+// none. back is the address of the page that the user came from.
+func (h Templates) previewView(r *api.Request, t accounting.ExportTemplate, back string) ui.TemplatePreview {
+	_, rawQuery, _ := strings.Cut(back, "?")
+	filters, _ := url.ParseQuery(rawQuery) // keeps the valid parameters
+	q, err := api.ParseFilters(filters.Get)
+	var p accounting.TemplatePreview
+	if err == nil {
+		p, err = h.previewTemplate(r, t, doc.Export{Query: q, Unreviewed: filters.Get("unreviewed") == "true" && templates.AllowsUnreviewed(t)})
 	}
 	if err != nil {
 		return ui.TemplatePreview{Problem: r.ErrorMessage(err)}

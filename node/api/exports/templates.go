@@ -36,6 +36,7 @@ func (h Templates) Routes() []api.Route {
 		return []openapi.Parameter{{Name: "template", In: openapi3.ParameterInPath, About: about, Schema: openapi3.NewStringSchema().WithMaxLength(1200)}}
 	}
 	id, language := path("ID of an export template."), api.Query{Name: "language", About: "Language of titles and default headings: en, de or fr."}
+	unreviewed := api.Query{Name: "unreviewed", About: "If true, documents that wait for review are included.", Schema: openapi3.NewBoolSchema()}
 	template := accounting.ExportTemplate{}
 	return append([]api.Route{{
 		Method: "GET", Path: templatesPath, Perm: auth.Read, Query: []api.Query{language},
@@ -44,7 +45,7 @@ func (h Templates) Routes() []api.Route {
 		Method: "POST", Path: templatesPath, Perm: auth.Maintain, Action: actionSave, Status: http.StatusCreated,
 		Summary: "Create an export template", Body: template, Answer: template, Handle: h.save,
 	}, {
-		Method: "POST", Path: templatesPath + "/preview", Perm: auth.Read, Query: append(api.Filters(), language),
+		Method: "POST", Path: templatesPath + "/preview", Perm: auth.Read, Query: append(api.Filters(), language, unreviewed),
 		Summary: "Preview an export template", Body: template, Answer: accounting.TemplatePreview{}, Handle: h.preview,
 	}, {
 		Method: "GET", Path: templatesPath + "/:template", Perm: auth.Read, Params: path(templateParamAbout), Query: []api.Query{language},
@@ -138,7 +139,7 @@ func (h Templates) preview(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	p, err := h.previewTemplate(r, *r.Input().(*accounting.ExportTemplate), doc.Export{Query: q})
+	p, err := h.previewTemplate(r, *r.Input().(*accounting.ExportTemplate), doc.Export{Query: q, Unreviewed: r.QueryBool("unreviewed")})
 	return respond(r, p, err)
 }
 
@@ -174,7 +175,7 @@ func (h Templates) openDownload(r *api.Request) (*templates.Download, error) {
 	if format := doc.ExportFormat(r.Query("format")); format != "" && format != x.Template.Format {
 		return nil, doc.Errorf(doc.Invalid, "the template %q writes %s, not %s: omit the format", x.Template.Name, x.Template.Format, format)
 	}
-	return h.Service.NewDownload(x, doc.Export{Query: q, Sure: r.QueryBool("sure")})
+	return h.Service.NewDownload(x, doc.Export{Query: q, Sure: r.QueryBool("sure"), Unreviewed: r.QueryBool("unreviewed")})
 }
 
 // download streams the file of a template. Unless the caller allows omissions, it first checks that there are none.

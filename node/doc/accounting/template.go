@@ -80,6 +80,8 @@ type TemplatePreview struct {
 type TemplateReport struct {
 	Included     int `json:"included"`
 	OmittedCount int `json:"omitted_count"`
+	// UnreviewedCount is the number of omitted documents that doc.Export.Unreviewed would add.
+	UnreviewedCount int `json:"unreviewed_count"`
 	// Omitted lists the first 1000 documents that are left out.
 	Omitted []Omission `json:"omitted"`
 }

@@ -114,14 +114,18 @@ func deriveDefaults(typ doc.Type, translate export.Translator) []accounting.Expo
 		if table.Type != doc.Table {
 			continue
 		}
-		var cells []string
-		for _, f := range table.Columns {
-			cells = append(cells, sourceOf(typ, f, rowPrefix, signedRowPrefix))
-		}
 		t, name := base, []rune(base.Name+": "+strings.Join(strings.Fields(c.title(table)), " "))
 		t.ID, t.Name, t.Rows, t.Table = base.ID+"-"+table.Name, string(name[:min(len(name), maxName)]), accounting.RowsTable, table.Name
-		t.Columns = columnsOf(keys, cells, currencyFor(table.Columns, keys), []string{"document.status", "document.file"})
+		t.Columns = columnsOf(keys, tableSources(typ, table), currencyFor(table.Columns, keys), []string{"document.status", "document.file"})
 		out = append(out, t)
+	}
+	return out
+}
+
+// tableSources returns a source for each column of a table of typ.
+func tableSources(typ doc.Type, table doc.FieldSpec) (out []string) {
+	for _, f := range table.Columns {
+		out = append(out, sourceOf(typ, f, rowPrefix, signedRowPrefix))
 	}
 	return out
 }

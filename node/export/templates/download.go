@@ -36,19 +36,24 @@ var errEnough = errors.New("enough documents")
 type Download struct {
 	doc.File
 	*Renderer
-	next func(context.Context, string) ([]doc.Record, string, error)
+	selection doc.Export
+	documents export.Lists
 	// omitsSamples reports whether sample documents are left out.
 	omitsSamples func(context.Context) (bool, error)
 }
 
-// NewDownload prepares the file of the documents that req selects. It uses the fields Query, IDs and Sure. Errors: Invalid.
+// NewDownload prepares the file of the documents that req selects. It uses the fields Query, IDs, Sure and
+// Unreviewed. Errors: Invalid.
 func (s *Service) NewDownload(x *Renderer, req doc.Export) (*Download, error) {
 	if req.Sure && hasBillLines(x.Template) {
 		return nil, doc.Errorf(doc.Invalid, "unverified values cannot be omitted from bill lines, which must add up: the file contains only finished invoices")
 	}
+	if req.Unreviewed && hasBillLines(x.Template) {
+		return nil, doc.Errorf(doc.Invalid, "bill lines are posted, so they cannot include unreviewed invoices: approve the invoices first")
+	}
 	x.acceptedOnly, req.Query.Type = req.Sure, x.Template.Type
 	file := doc.File{Name: FileStem(x.Template) + "." + string(x.Template.Format), Media: export.MediaType(x.Template.Format)}
-	return &Download{file, x, export.Pages(s.cfg.Documents, req.Query, req.IDs), func(ctx context.Context) (bool, error) {
+	return &Download{file, x, req, s.cfg.Documents, func(ctx context.Context) (bool, error) {
 		if !hasBillLines(x.Template) || req.Query.Channel == sample.Channel {
 			return false, nil
 		}
@@ -89,9 +94,56 @@ func Describe(r doc.Record) accounting.Invoice {
 	}
 }
 
-// walk calls visit for each selected document, with its rows or the reason why it is left out.
-func (d *Download) walk(ctx context.Context, visit func(doc.Record, [][]export.Cell, Refusal) error) error {
-	limits := d.NewLimits()
+// AllowsUnreviewed reports whether the file of t may contain documents that wait for review.
+func AllowsUnreviewed(t accounting.ExportTemplate) bool { return !hasBillLines(t) }
+
+// awaitsReview reports whether r has values that a reviewer can approve.
+func awaitsReview(r doc.Record) bool {
+	return r.Result != nil && (r.State == doc.StateReview || r.State == doc.StateHeld)
+}
+
+// reasonUnfinished returns the reason why the state of r keeps it out of the file, or "" if r is finished or the
+// selection asks for its state.
+func (d *Download) reasonUnfinished(r doc.Record) datev.Reason {
+	switch status := listing.StatusOf(r); {
+	case status == listing.Container || r.Replaced:
+		return Container
+	case r.State == doc.StateDone, r.State == d.selection.Query.State, d.selection.Unreviewed && awaitsReview(r):
+		return ""
+	case status == listing.Rejected || status == listing.Duplicate:
+		return datev.Rejected
+	case r.State == doc.StateFailed:
+		return datev.Failed
+	}
+	return datev.Waiting
+}
+
+// render returns the rows of r, or the reason why the file leaves it out regardless of the other documents.
+func (d *Download) render(r doc.Record) ([][]export.Cell, Refusal, error) {
+	if r.Kind() != d.Template.Type {
+		return nil, Refusal{Reason: OtherType}, nil
+	}
+	if hasBillLines(d.Template) { // the file will be posted
+		if reason, err := datev.ReasonNotToPost(r); err != nil || reason != "" {
+			return nil, Refusal{Reason: reason}, err
+		}
+	} else if reason := d.reasonUnfinished(r); reason != "" {
+		return nil, Refusal{Reason: reason}, nil
+	}
+	rows, refusal := d.Rows(r)
+	return rows, refusal, nil
+}
+
+// isFailure reports whether a refusal fails a download that does not allow omissions. Unfinished documents are left out
+// without an error, except from a file that will be posted.
+func (d *Download) isFailure(refusal Refusal) bool {
+	unfinished := slices.Contains([]datev.Reason{datev.Waiting, datev.Rejected, datev.Failed, Container}, refusal.Reason)
+	return refusal.Reason != "" && (!unfinished || hasBillLines(d.Template))
+}
+
+// walk calls visit for each selected document that matches q, with its rows or the reason why it is left out.
+func (d *Download) walk(ctx context.Context, q doc.Query, visit func(doc.Record, [][]export.Cell, Refusal) error) error {
+	limits, nextPage := d.NewLimits(), export.Pages(d.documents, q, d.selection.IDs)
 	omitsSamples, err := d.omitsSamples(ctx)
 	if err != nil {
 		return err
@@ -100,20 +152,14 @@ func (d *Download) walk(ctx context.Context, visit func(doc.Record, [][]export.C
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		found, next, err := d.next(ctx, cursor)
+		found, next, err := nextPage(ctx, cursor)
 		if err != nil {
 			return err
 		}
 		for _, r := range found {
-			rows, refusal := d.Rows(r)
-			if hasBillLines(d.Template) && refusal.Reason != OtherType { // the file will be posted
-				reason, err := datev.ReasonNotToPost(r)
-				if err != nil {
-					return err
-				}
-				if reason != "" {
-					refusal = Refusal{Reason: reason}
-				}
+			rows, refusal, err := d.render(r)
+			if err != nil {
+				return err
 			}
 			if omitsSamples && r.Channel == sample.Channel {
 				refusal = Refusal{Reason: Sample}
@@ -133,7 +179,10 @@ func (d *Download) walk(ctx context.Context, visit func(doc.Record, [][]export.C
 // Report reads all selected documents, and returns which of them the file contains.
 func (d *Download) Report(ctx context.Context) (accounting.TemplateReport, error) {
 	report := accounting.TemplateReport{Omitted: []accounting.Omission{}}
-	err := d.walk(ctx, func(r doc.Record, _ [][]export.Cell, refusal Refusal) error {
+	err := d.walk(ctx, d.selection.Query, func(r doc.Record, _ [][]export.Cell, refusal Refusal) error {
+		if refusal.Reason == datev.Waiting && awaitsReview(r) && AllowsUnreviewed(d.Template) {
+			report.UnreviewedCount++
+		}
 		if refusal.Reason == "" {
 			report.Included++
 		} else if report.OmittedCount++; report.OmittedCount <= maxReported {
@@ -144,8 +193,8 @@ func (d *Download) Report(ctx context.Context) (accounting.TemplateReport, error
 	return report, err
 }
 
-// CheckComplete returns an error that names the first documents that the file would leave out, if there are any. Errors:
-// Invalid, with the detail accounting.DetailOmissions.
+// CheckComplete returns an error that names the first documents that the template cannot represent, if there are any.
+// Errors: Invalid, with the detail accounting.DetailOmissions.
 func (d *Download) CheckComplete(ctx context.Context) error {
 	t := d.Template
 	mayRefuse := hasBillLines(t) || t.NoCreditNotes || t.MaxRows > 0
@@ -155,31 +204,38 @@ func (d *Download) CheckComplete(ctx context.Context) error {
 	if !mayRefuse {
 		return nil
 	}
-	report, err := d.Report(ctx)
-	if err != nil || report.OmittedCount == 0 {
-		return err
-	}
 	var reasons []string
-	for _, o := range report.Omitted[:min(len(report.Omitted), maxNamed)] {
-		reasons = append(reasons, string(o.ID)+" "+o.Message)
+	included, failed := 0, 0
+	err := d.walk(ctx, d.selection.Query, func(r doc.Record, _ [][]export.Cell, refusal Refusal) error {
+		if refusal.Reason == "" {
+			included++
+		} else if d.isFailure(refusal) {
+			if failed++; failed <= maxNamed {
+				reasons = append(reasons, string(r.ID)+" "+refusal.Omission(accounting.Invoice{}).Message)
+			}
+		}
+		return nil
+	})
+	if err != nil || failed == 0 {
+		return err
 	}
 	return &doc.Error{Code: doc.Invalid, Detail: accounting.DetailOmissions, Message: fmt.Sprintf(
 		"the template cannot represent %d of %d documents (%s): to export the others, pass skip=true or --skip",
-		report.OmittedCount, report.OmittedCount+report.Included, strings.Join(reasons, "; "))}
+		failed, failed+included, strings.Join(reasons, "; "))}
 }
 
-// Write streams the file to w. Unless skip is set, it fails at a document that the template leaves out. After an error the
-// file is unfinished.
+// Write streams the file to w. Unless skip is set, it fails at a document that the template cannot represent. After an
+// error the file is unfinished.
 func (d *Download) Write(ctx context.Context, w io.Writer, skip bool) error {
 	sheet, err := d.NewSheet(w)
 	if err != nil {
 		return err
 	}
-	err = d.walk(ctx, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
+	err = d.walk(ctx, d.selection.Query, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
 		if refusal.Reason == "" {
 			return sheet.WriteRows(rows)
 		}
-		if skip {
+		if skip || !d.isFailure(refusal) {
 			return nil
 		}
 		return doc.Errorf(doc.Conflict, "document %s %s", r.ID, refusal.Omission(accounting.Invoice{}).Message)
@@ -195,7 +251,11 @@ func (d *Download) Write(ctx context.Context, w io.Writer, skip bool) error {
 func (d *Download) Preview(ctx context.Context) (accounting.TemplatePreview, error) {
 	p := accounting.TemplatePreview{Headings: d.layout.Headings, Rows: [][]string{}, Documents: []doc.ID{}, Omitted: []accounting.Omission{}}
 	examined, included := 0, 0
-	err := d.walk(ctx, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
+	q := d.selection.Query
+	if q.State == "" && !d.selection.Unreviewed { // a long inbox must not crowd out the documents of the file
+		q.State = doc.StateDone
+	}
+	err := d.walk(ctx, q, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
 		if refusal.Reason == "" {
 			included++
 			p.Documents = append(p.Documents, r.ID)

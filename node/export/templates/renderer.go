@@ -26,6 +26,7 @@ const (
 	NoTaxCode     datev.Reason = "tax_code"
 	Sample        datev.Reason = "sample"
 	FileFull      datev.Reason = "file_full"
+	Container     datev.Reason = "container"
 )
 
 // Refusal is the reason why a document is left out, with the heading of the column that it concerns, if any. The zero
@@ -45,6 +46,7 @@ func (r Refusal) Omission(invoice accounting.Invoice) accounting.Omission {
 		CreditNote:    "is a credit note, which the template excludes: post it manually",
 		NoTaxCode:     "has a tax rate without a tax code: add the code to the template",
 		Sample:        "is a sample document",
+		Container:     "was split into separate documents",
 		FileFull:      "exceeds the template's maximum number of rows: export it in another file",
 	}[r.Reason]
 	return accounting.Omission{Invoice: invoice, Reason: string(r.Reason), Column: r.Column, Message: cmp.Or(message, r.Reason.Explanation())}

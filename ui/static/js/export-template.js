@@ -47,18 +47,24 @@ function startPreview(form) {
   };
 }
 
-// updateSources replaces the choices of all columns after the kind of rows has changed. A column keeps a source
-// that is no longer offered, so that the preview can name it.
-async function updateSources(form) {
+/**
+ * updateColumns replaces the columns after the kind of rows has changed, because the server adds and removes some.
+ * The columns cannot be edited meanwhile.
+ * @param {HTMLFormElement} form
+ * @returns {Promise<void>}
+ */
+async function updateColumns(form) {
   const rows = form.elements.rows.value;
-  const fresh = (await render(form, 'update')).querySelector('[data-new-column]');
-  if (rows !== form.elements.rows.value) return;
-  form.querySelector('[data-new-column]').replaceWith(document.importNode(fresh, true));
-  for (const select of form.querySelectorAll('select[name=source], select[name=fallback]')) {
-    const { value, text } = select.selectedOptions[0];
-    select.replaceChildren(...document.importNode(fresh.content.querySelector(`[name=${select.name}]`), true).childNodes);
-    if (![...select.options].some((option) => option.value === value)) select.add(new Option(text, value));
-    select.value = value;
+  const list = form.querySelector('[data-columns]');
+  list.inert = true;
+  try {
+    const page = await render(form, 'update');
+    if (rows !== form.elements.rows.value) return;
+    list.replaceChildren(...document.importNode(page.querySelector('[data-columns]'), true).childNodes);
+    form.querySelector('[data-new-column]').replaceWith(document.importNode(page.querySelector('[data-new-column]'), true));
+    form.elements.columns_for.value = rows;
+  } finally {
+    list.inert = false;
   }
 }
 
@@ -125,7 +131,7 @@ function startEditor(form) {
   });
   form.addEventListener('input', (e) => {
     if (e.target.name === 'source') e.target.closest('li').querySelector('[name=heading]').placeholder = e.target.selectedOptions[0].dataset.title ?? '';
-    if (e.target.name === 'rows') updateSources(form).catch(() => changed()); // the preview reports the failure
+    if (e.target.name === 'rows') updateColumns(form).catch(() => changed()); // the preview reports the failure
     changed(e.target.matches('select') ? 0 : 300);
   });
   startDragging(list, changed);
@@ -140,4 +146,5 @@ export function startTemplates() {
   choice?.addEventListener('keydown', () => { byKeyboard = true; });
   choice?.addEventListener('pointerdown', () => { byKeyboard = false; });
   choice?.addEventListener('change', () => { if (!byKeyboard) choice.form.requestSubmit(); });
+  document.querySelector('[data-unreviewed]')?.addEventListener('change', (e) => e.target.form.requestSubmit());
 }

@@ -57,4 +57,5 @@ schemas:
     properties:
       included: Number of documents in the file.
       omitted_count: Number of documents that are left out.
+      unreviewed_count: Number of omitted documents that wait for review, and that `unreviewed=true` would add.
       omitted: The first 1000 documents that are left out.

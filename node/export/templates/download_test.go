@@ -1,0 +1,92 @@
+package templates
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+)
+
+func TestPreviewAndFileHaveTheSameDocuments(t *testing.T) {
+	t.Parallel()
+	inState := func(id doc.ID, state doc.State) doc.Record {
+		r := invoice(id)
+		r.State = state
+		return r
+	}
+	rejected := inState("rejected", doc.StateFailed)
+	rejected.Reason = &doc.Error{Detail: doc.DetailRejected}
+	erased := doc.Record{Arrival: doc.Arrival{ID: "erased"}, State: doc.StateErased}
+	f := newFixture(t, inState("waiting", doc.StateReview), rejected, inState("reading", doc.StateReading), erased, invoice("done"))
+	template := csvOf("", "document.id")
+	template.Columns[0].Required = true
+	for name, c := range map[string]struct {
+		selection  doc.Export
+		want       string
+		unreviewed int
+	}{
+		"list":               {doc.Export{}, "done", 1},
+		"list, unreviewed":   {doc.Export{Unreviewed: true}, "waiting done", 0},
+		"filter by state":    {doc.Export{Query: doc.Query{State: doc.StateReview}}, "waiting", 0},
+		"ticked":             {doc.Export{IDs: []doc.ID{"waiting", "rejected", "done"}}, "done", 1},
+		"ticked, unreviewed": {doc.Export{IDs: []doc.ID{"waiting", "rejected"}, Unreviewed: true}, "waiting", 0},
+	} {
+		d := f.download(template)
+		d, err := f.NewDownload(d.Renderer, c.selection)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := d.CheckComplete(t.Context()); err != nil {
+			t.Errorf("%s: unfinished documents fail the download: %v", name, err)
+		}
+		var file strings.Builder
+		if err := d.Write(t.Context(), &file, false); err != nil || strings.Join(strings.Fields(file.String()), " ") != c.want {
+			t.Errorf("%s: the file is %q, want %q: %v", name, file.String(), c.want, err)
+		}
+		if p, err := d.Preview(t.Context()); err != nil || strings.Join(slices.Concat(p.Rows...), " ") != c.want {
+			t.Errorf("%s: the preview is %q, want %q: %v", name, p.Rows, c.want, err)
+		}
+		if report, err := d.Report(t.Context()); err != nil || report.UnreviewedCount != c.unreviewed {
+			t.Errorf("%s: the report is %+v: %v", name, report, err)
+		}
+	}
+	if _, err := f.NewDownload(f.download(f.builtIn("xero")).Renderer, doc.Export{Unreviewed: true}); doc.CodeOf(err) != doc.Invalid {
+		t.Errorf("bill lines of unreviewed invoices: %v", err)
+	}
+}
+
+func TestPreviewLooksPastTheInbox(t *testing.T) {
+	t.Parallel()
+	waiting := invoice("waiting")
+	waiting.State = doc.StateReview
+	f := newFixture(t, append(slices.Repeat([]doc.Record{waiting}, previewExamined), invoice("done"))...)
+	if p, err := f.download(csvOf("", "document.id")).Preview(t.Context()); err != nil || len(p.Rows) != 1 {
+		t.Errorf("the preview is %+v: %v", p, err)
+	}
+}
+
+func TestColumnsFollowTheRows(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	template := csvOf("", "field.seller_name", "document.file")
+	change := func(rows accounting.TemplateRows, table, want string) {
+		t.Helper()
+		template.Rows, template.Table = rows, table
+		columns, err := f.ColumnsForRows(t.Context(), template, untranslated)
+		var got []string
+		for _, c := range columns {
+			got = append(got, c.Source)
+		}
+		if template.Columns = columns; err != nil || strings.Join(got, " ") != want {
+			t.Fatalf("%s: got %q, want %q: %v", rows, got, want, err)
+		}
+	}
+	change(accounting.RowsTable, "line_items", "field.seller_name row.description signed_row.line_total document.file")
+	template.Columns[2].Source = "row.line_total"
+	change(accounting.RowsTable, "line_items", "field.seller_name row.description row.line_total document.file")
+	change(accounting.RowsTaxRates, "", "field.seller_name line.description line.net line.tax_rate line.tax document.file")
+	template.Columns[2].Heading = "Net"
+	change(accounting.RowsDocument, "", "field.seller_name line.net document.file")
+}
