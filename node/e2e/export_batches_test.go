@@ -46,7 +46,7 @@ func readDownload(body io.ReadCloser, err error) ([]byte, error) {
 }
 
 // A batch is created once by three competing nodes, survives the loss of its node and a restore, and loses its file
-// when its document is erased.
+// when its document is erased. A user-defined type and its export template work on every node and after the restore.
 func TestExportBatches(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -65,6 +65,10 @@ func TestExportBatches(t *testing.T) {
 	file, err := readDownload(site.Members[winner].BatchFile(ctx, 1))
 	if err != nil || !bytes.Contains(file, []byte("BATCH-CANARY")) {
 		t.Fatalf("the file is %q: %v", file, err)
+	}
+	ticket := addTicketWithTemplate(t, site.Members[winner])
+	for _, m := range site.Members {
+		checkTicketTemplate(t, site, m)
 	}
 	backup, err := readDownload(site.Members[winner].Backup(ctx))
 	if err != nil {
@@ -92,8 +96,18 @@ func TestExportBatches(t *testing.T) {
 		return err == nil && has("export.create") && has("export.download")
 	})
 
-	if _, err := restored.Erase(ctx, id); err != nil {
-		t.Fatal(err)
+	checkTicketTemplate(t, restoredSite, restored)
+
+	for _, erased := range []doc.ID{id, ticket} {
+		if _, err := restored.Erase(ctx, erased); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, state := range []doc.State{"", doc.StateErased} {
+		req := doc.Export{Query: doc.Query{State: state}, Unreviewed: true}
+		if file, err := readDownload(restored.ExportWithTemplate(ctx, req, ticketTemplate, false)); err != nil || string(file) != "Ticket no\n" {
+			t.Errorf("after the erasure, the file of state %q is %q: %v", state, file, err)
+		}
 	}
 	if _, err := restored.BatchFile(ctx, 1); doc.CodeOf(err) != doc.NotFound || !strings.Contains(err.Error(), "erased") {
 		t.Errorf("download after the erasure: %v", err)

@@ -4,13 +4,17 @@ import (
 	"bytes"
 	"context"
 	"net/url"
+	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node"
+	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
@@ -68,5 +72,70 @@ func TestExportTemplates(t *testing.T) {
 	}
 	if b, batchErr := restored.Batch(ctx, 1); err != nil || batchErr != nil || b.TemplateDefinition == nil || b.TemplateName != "Ledger 1/2" {
 		t.Errorf("after deleting the template, the batch is %+v: %v, %v", b, err, batchErr)
+	}
+}
+
+const ticketTemplate = "Yard list"
+
+// addTicketWithTemplate adds a user-defined type, a template for it, and a document of that type which waits for review.
+func addTicketWithTemplate(t *testing.T, m *nodetest.Member) doc.ID {
+	t.Helper()
+	ctx := t.Context()
+	typ := doc.Type{Name: "ticket", Title: "Weighbridge ticket", Fields: []doc.FieldSpec{{Name: "number", Title: "Ticket no", Type: doc.Identifier}}}
+	if err := m.PutType(ctx, typ); err != nil {
+		t.Fatal(err)
+	}
+	template := accounting.ExportTemplate{Name: ticketTemplate, Type: typ.Name, Format: doc.ExportCSV, Columns: []accounting.TemplateColumn{{Source: "field.number"}}}
+	if _, err := m.SaveExportTemplate(ctx, template); err != nil {
+		t.Fatal(err)
+	}
+	body, err := os.ReadFile("../../packaging/samples/tutorial/ticket-1.pdf")
+	if err != nil {
+		t.Fatal(err)
+	}
+	receipt, err := m.Submit(ctx, "ticket.pdf", bytes.NewReader(body), int64(len(body)), client.SubmitOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, err := m.Wait(ctx, receipt.ID, nil); err != nil || r.State != doc.StateReview {
+		t.Fatalf("the ticket is %s: %v", r.State, err)
+	}
+	return receipt.ID
+}
+
+// checkTicketTemplate downloads the file of addTicketWithTemplate from m, with API keys of different access scopes.
+func checkTicketTemplate(t *testing.T, site *nodetest.Site, m *nodetest.Member) {
+	t.Helper()
+	access, err := node.LocalAccess(m.Data)
+	if err != nil {
+		t.Fatal(err)
+	}
+	clientFor := func(docType string) *client.Client {
+		key, err := m.NewKey(t.Context(), client.KeyRequest{Name: m.Name + " " + docType + " " + access.URL, Role: "reader", Sees: sight.Scope{Types: []string{docType}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		c, err := client.New(access.URL, key.Secret, client.TLS{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { c.Close() })
+		return c
+	}
+	unreviewed := doc.Export{Unreviewed: true}
+	site.Until("the template exports the ticket on "+m.Name, func(ctx context.Context) bool {
+		file, err := readDownload(m.ExportWithTemplate(ctx, unreviewed, ticketTemplate, false))
+		return err == nil && string(file) == "Ticket no\nWT-7711\n"
+	})
+	yard := clientFor("ticket")
+	for want, req := range map[string]doc.Export{"Ticket no\nWT-7711\n": unreviewed, "Ticket no\n": {}} {
+		if file, err := readDownload(yard.ExportWithTemplate(t.Context(), req, ticketTemplate, false)); err != nil || string(file) != want {
+			t.Errorf("%s: got %q, want %q: %v", m.Name, file, want, err)
+		}
+	}
+	// The scope of a key includes its own uploads of any type, so the key can use the template.
+	file, err := readDownload(clientFor("invoice").ExportWithTemplate(t.Context(), unreviewed, ticketTemplate, false))
+	if err != nil || string(file) != "Ticket no\n" {
+		t.Errorf("%s: a key for invoices gets %q: %v", m.Name, file, err)
 	}
 }

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -44,6 +45,42 @@ func TestReadAgain(t *testing.T) {
 	for _, id := range []doc.ID{but, other, done, looked} {
 		if s.document(id).State == doc.StateQueued {
 			t.Errorf("%s is read again", id)
+		}
+	}
+}
+
+func TestSavingTypeReprocessesOtherTypesByHeading(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, llmtest.Config{})
+	cases := []struct {
+		name, heading string
+		change        func(*doc.Record)
+		want          doc.State
+	}{
+		{"headed as the type", "Weighbridge ticket", func(*doc.Record) {}, doc.StateQueued},
+		{"another heading", "Parking ticket", func(*doc.Record) {}, doc.StateReview},
+		{"type chosen at upload", "Weighbridge ticket", func(r *doc.Record) { r.Type = "receipt" }, doc.StateReview},
+		{"reviewed", "Weighbridge ticket", func(r *doc.Record) { r.Review = &doc.Review{Type: "receipt"} }, doc.StateReview},
+		{"done", "Weighbridge ticket", func(r *doc.Record) { r.State = doc.StateDone }, doc.StateDone},
+	}
+	var ids []doc.ID
+	for n, c := range cases {
+		r := s.add(n+1, "12.50")
+		r.Revision = 3
+		c.change(&r)
+		s.mu.Lock()
+		words := s.words[r.ID].Pages[0].Words
+		words[0].Text, words[1].Text, _ = strings.Cut(c.heading, " ")
+		s.docs[r.ID], ids = r, append(ids, r.ID)
+		s.mu.Unlock()
+	}
+	if _, err := s.Reprocess(t.Context(), ticket.Name, "user:anna"); err != nil {
+		t.Fatal(err)
+	}
+	s.runReprocessJob(t.Context(), ticket.Name) // returns once the job has finished, here or in the background
+	for n, c := range cases {
+		if got := s.document(ids[n]).State; got != c.want {
+			t.Errorf("%s: the document is %s, want %s", c.name, got, c.want)
 		}
 	}
 }

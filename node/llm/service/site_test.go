@@ -219,11 +219,20 @@ func (s *site) Put(_ context.Context, key string, body []byte) error {
 	return nil
 }
 
-// catalogue has one type.
+// ticket is a user-defined type.
+var ticket = doc.Type{Name: "ticket", Title: "Weighbridge ticket"}
+
+// catalogue lists only the type receipt, and returns it for every name but that of ticket.
 type catalogue struct{}
 
-func (catalogue) Get(context.Context, string) (doc.Type, error) { return receipt, nil }
-func (catalogue) List(context.Context) ([]doc.Type, error)      { return []doc.Type{receipt}, nil }
+func (catalogue) Get(_ context.Context, name string) (doc.Type, error) {
+	if name == ticket.Name {
+		return ticket, nil
+	}
+	return receipt, nil
+}
+
+func (catalogue) List(context.Context) ([]doc.Type, error) { return []doc.Type{receipt}, nil }
 
 // learner is a site on which people have said nothing but what trials show.
 type learner struct{}
