@@ -52,3 +52,11 @@ func (l ConnectionList) RowsOf(kind string) []Connection {
 	}
 	return l.Of[kind]
 }
+
+// ConnectionName returns the display name of the connection or model with the identifier id.
+func (f Frame) ConnectionName(id string) string {
+	if f.ConnectionNames == nil {
+		return id
+	}
+	return f.ConnectionNames(id)
+}

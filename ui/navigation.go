@@ -140,5 +140,6 @@ type Company struct {
 	Proposed *Party // a company that appears to be the organisation's own; nil: none
 	Senders  int    // number of senders whose documents name Proposed
 	New      Party  // values of the form that adds a company
+	Rejected *Party // the company whose form caused Error; nil: none
 	Buyers   []RememberedBuyer
 }

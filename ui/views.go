@@ -8,6 +8,9 @@ import (
 
 // Frame is what every page has around its content. View models embed it.
 type Frame struct {
+	// ConnectionNames returns the display name of a connection or model. It may be nil.
+	ConnectionNames func(id string) string
+
 	Title   string   // of the page; empty: the page's own
 	Section string   // which entry of the navigation is the current one
 	Path    string   // URL path of the request; selects the entry of the settings menu

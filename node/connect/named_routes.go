@@ -101,6 +101,7 @@ func (s *namedConnection[S]) pageRoutes() []api.Route {
 			if err != nil {
 				return "", err
 			}
+			r.SaveConnectionName(name, forms.TypedName(form))
 			return test(r, name, form)
 		}}.Route(),
 		FormRoute(one+"/test", "name", s.Name+".test", "try a system", test, redisplay),

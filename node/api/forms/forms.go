@@ -5,6 +5,7 @@
 package forms
 
 import (
+	"maps"
 	"net/url"
 
 	"github.com/recto-edge/recto/node/api"
@@ -37,6 +38,10 @@ func (f Form) handle(r *api.Request) error {
 		errorMessage, err := r.FormError(err)
 		if err != nil {
 			return err
+		}
+		if name := TypedName(form); name != "" {
+			form = maps.Clone(form) // the audit log still records the converted name
+			form.Set("name", name)
 		}
 		return f.Again(r, form, errorMessage)
 	}

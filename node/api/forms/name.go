@@ -13,15 +13,30 @@ import (
 // maxNameLength is the length of the longest name that every kind of connection accepts.
 const maxNameLength = 40
 
+const (
+	typedNameField     = "typed_name" // where NewName keeps the user's text
+	maxTypedNameLength = 100
+)
+
 // NewName converts the field "name" of a form that adds a connection to a name that the API and the commands accept,
 // and returns it: "Scanner Inbox" becomes "scanner-inbox". It also updates the form, so that the audit log records
 // the stored name. punctuation lists the characters besides the hyphen that the kind of connection allows in a name.
 // A form with the field "editing" is about an existing connection, whose name is returned unchanged.
 func NewName(form url.Values, punctuation string) string {
 	if form.Get("editing") == "" {
+		form.Set(typedNameField, strings.Join(strings.Fields(form.Get("name")), " "))
 		form.Set("name", convertName(strings.TrimSpace(form.Get("name")), punctuation))
 	}
 	return form.Get("name")
+}
+
+// TypedName returns the name that NewName has converted, as the user typed it. It returns "" if NewName has converted none.
+func TypedName(form url.Values) string {
+	if form.Get("editing") != "" {
+		return ""
+	}
+	name := []rune(form.Get(typedNameField))
+	return string(name[:min(len(name), maxTypedNameLength)])
 }
 
 // NameTaken returns the error for a form that adds a connection under the name of an existing one.

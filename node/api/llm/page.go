@@ -139,6 +139,9 @@ func (h handlers) addModel(r *api.Request, form url.Values) error {
 		settings.Providers = append(settings.Providers, p)
 		return nil
 	})
+	if err == nil {
+		r.SaveConnectionName(p.Name, forms.TypedName(form))
+	}
 	if err != nil || p.LAN {
 		return err
 	}

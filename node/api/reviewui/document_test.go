@@ -57,6 +57,21 @@ func TestAnsweringStep(t *testing.T) {
 	}
 }
 
+func TestDescribeSender(t *testing.T) {
+	t.Parallel()
+	for sender, want := range map[string][2]string{
+		"":                 {"received", ""},
+		"user:carla":       {"received_from", "carla"},
+		"folder:/srv/a:b":  {"received_folder", "/srv/a:b"},
+		"mailbox:invoices": {"received_mailbox", "INVOICES"},
+		"bucket:scans":     {"received_bucket", "SCANS"},
+	} {
+		if key, name := describeSender(sender, principalName, strings.ToUpper); key != want[0] || name != want[1] {
+			t.Errorf("describeSender(%q) = %q, %q, want %q", sender, key, name, want)
+		}
+	}
+}
+
 func TestHistory(t *testing.T) {
 	t.Parallel()
 	at := time.Date(2026, 11, 3, 9, 0, 0, 0, time.UTC)

@@ -33,25 +33,39 @@ func (h Handlers) history(r *api.Request, rows doclist.Builder, docType doc.Type
 	if len(revisions) == 0 {
 		return nil
 	}
-	b := historyBuilder{docType: docType, name: h.displayName, reason: func(rec doc.Record) string { return rows.Row(rec).Reason }}
+	b := historyBuilder{
+		docType: docType, name: h.displayName, connectionName: r.ConnectionName,
+		reason: func(rec doc.Record) string { return rows.Row(rec).Reason },
+	}
 	return b.events(revisions, exports)
 }
 
 // historyBuilder turns the revisions of a document into events.
 type historyBuilder struct {
-	docType doc.Type
-	name    func(principal string) string
-	reason  func(doc.Record) string // explains why a revision is on hold or has failed
+	docType        doc.Type
+	name           func(principal string) string
+	connectionName func(id string) string
+	reason         func(doc.Record) string // explains why a revision is on hold or has failed
+}
+
+// describeSender returns the key of the event that says where a file came from, and the name of the sender.
+func describeSender(sender string, userName, connectionName func(string) string) (key, name string) {
+	switch kind, rest, _ := strings.Cut(sender, ":"); kind {
+	case "":
+		return "received", ""
+	case "folder":
+		return "received_folder", rest
+	case "mailbox", "bucket":
+		return "received_" + kind, connectionName(rest)
+	default:
+		return "received_from", userName(sender)
+	}
 }
 
 // events returns the events of a document, newest first. revisions is oldest first and not empty.
 func (b historyBuilder) events(revisions []doc.Record, exports []ui.ExportMark) []ui.Event {
-	out := []ui.Event{{Key: "received", At: revisions[0].ReceivedAt}}
-	if dir, ok := strings.CutPrefix(revisions[0].Sender, "folder:"); ok {
-		out[0].Key, out[0].Subject = "received_folder", dir
-	} else if sender := revisions[0].Sender; sender != "" {
-		out[0].Key, out[0].By = "received_from", b.name(sender)
-	}
+	key, sender := describeSender(revisions[0].Sender, b.name, b.connectionName)
+	out := []ui.Event{{Key: key, By: sender, At: revisions[0].ReceivedAt}}
 	previous := doc.Record{State: doc.StateQueued}
 	for _, rec := range revisions {
 		events, by := b.systemEvents(previous, rec), ""

@@ -22,7 +22,7 @@ const statusExported = "exported"
 func (h Handlers) addDocumentInfo(r *api.Request, view *ui.Review, rec doc.Record, docType doc.Type) {
 	rows := doclist.Builder{Request: r, Documents: h.Documents, Types: []doc.Type{docType}}
 	view.Summary, view.Settled, view.Again = rows.Row(rec), rec.State.Settled(), r.QueryInt("again")
-	view.Parent, view.HiddenParts, view.File = r.DocumentLink(rec.Parent), !r.CanSeeParts(rec), h.fileInfo(rec)
+	view.Parent, view.HiddenParts, view.File = r.DocumentLink(rec.Parent), !r.CanSeeParts(rec), h.fileInfo(r, rec)
 	if rec.Reason != nil {
 		view.ReasonDetail, view.Reference = rec.Reason.Detail, h.referenceTo(r.Context(), rec.Reason.AsRejection().Document)
 	}
@@ -90,8 +90,9 @@ func (h Handlers) exportMarks(ctx context.Context, id doc.ID) (out []ui.ExportMa
 }
 
 // fileInfo returns the technical details of a document, with the slowest processing stage first.
-func (h Handlers) fileInfo(rec doc.Record) ui.FileInfo {
-	info := ui.FileInfo{SHA256: rec.SHA256, Size: rec.Size, Channel: rec.Channel, Sender: h.displayName(rec.Sender), Priority: string(rec.Priority), Attempts: rec.Attempts}
+func (h Handlers) fileInfo(r *api.Request, rec doc.Record) ui.FileInfo {
+	_, sender := describeSender(rec.Sender, h.displayName, r.ConnectionName)
+	info := ui.FileInfo{SHA256: rec.SHA256, Size: rec.Size, Channel: rec.Channel, Sender: sender, Priority: string(rec.Priority), Attempts: rec.Attempts}
 	result := rec.Result
 	if result == nil {
 		return info

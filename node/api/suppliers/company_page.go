@@ -31,15 +31,15 @@ func (h handlers) renderCompanies(r *api.Request, form values, errorMessage stri
 		party.Numbers = strings.Join(c.Numbers, "\n")
 		view.List = append(view.List, party)
 	}
-	if at, err := strconv.Atoi(form.Get("at")); err == nil {
+	if at, err := strconv.Atoi(form.Get("at")); err == nil && form.Get("do") != "proposed" && form.Get("do") != "decline" {
 		entered := partyView(parsePartyForm(form))
 		entered.Numbers = form.Get("numbers")
 		if at >= 0 && at < len(view.List) {
 			view.List[at] = entered
-			view.List[at].At = at
+			view.List[at].At, view.Rejected = at, &view.List[at]
 		} else {
 			view.New = entered
-			view.New.At = -1
+			view.New.At, view.Rejected = -1, &view.New
 		}
 	}
 	for _, b := range h.books.RememberedBuyers() {

@@ -156,6 +156,7 @@ func (p pageHandlers) addBucket(r *api.Request, v url.Values) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	r.SaveConnectionName(name, forms.TypedName(v))
 	view := pageView{Trial: testResultView(name, t, why)}
 	if why != "" {
 		view.Typed, view.Away, view.Editing = bucketFormView(s, name), true, editing

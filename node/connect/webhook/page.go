@@ -180,6 +180,7 @@ func (h *Hooks) handleAdd(r *api.Request, v url.Values) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	r.SaveConnectionName(w.Name, forms.TypedName(v))
 	out := pageView{New: &shownSecret{Name: w.Name, Secret: w.Secret}}
 	if t, err := h.Test(r.Context(), w.Name); err == nil { // show the secret even if the test fails
 		out.Trial = rowFromTest(w.Name, t)

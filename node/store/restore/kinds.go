@@ -67,6 +67,7 @@ var rules = map[string]rule{
 	"datev":        {policy: preferBackup},
 	"target":       {label: "accuracy_target"},
 
+	"connection_name":     {policy: preferBackup},
 	"export_template":     {policy: preferBackup},
 	"export_batch":        {policy: union, label: "export_batch"},
 	"export_identity_key": {policy: union},
