@@ -113,6 +113,7 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 		}
 	}
 	for _, n := range rec.Result.Notices() {
+		n.Text = labelField(n.Text, docType, r.LabelTranslator(""))
 		switch asks := n.Asks && rec.State == doc.StateReview; {
 		case review.IsContradiction(n.Code):
 			view.Contradictions = append(view.Contradictions, r.Translate(n.Text))

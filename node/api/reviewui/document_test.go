@@ -57,6 +57,16 @@ func TestAnsweringStep(t *testing.T) {
 	}
 }
 
+func TestLabelField(t *testing.T) {
+	t.Parallel()
+	docType := doc.Type{Fields: []doc.FieldSpec{{Name: "seller_name", Title: "Seller"}}}
+	for warning, want := range map[string]string{"seller_name: not found": "SELLER: not found", "page 2: blank": "page 2: blank"} {
+		if got := labelField(warning, docType, func(_, word string) string { return strings.ToUpper(word) }); got != want {
+			t.Errorf("labelField(%q) = %q, want %q", warning, got, want)
+		}
+	}
+}
+
 func TestDescribeSender(t *testing.T) {
 	t.Parallel()
 	for sender, want := range map[string][2]string{

@@ -29,6 +29,15 @@ func fieldTitle(spec doc.FieldSpec) string {
 	return titleFromName(spec.Name)
 }
 
+// labelField replaces the field name at the start of a warning, as in "seller_name: …", with the field's label.
+func labelField(warning string, docType doc.Type, translate func(group, word string) string) string {
+	name, rest, found := strings.Cut(warning, ": ")
+	if spec, ok := docType.Field(name); found && ok {
+		return translate("title", fieldTitle(spec)) + ": " + rest
+	}
+	return warning
+}
+
 // awaitsReview reports whether a document has been extracted and waits for a reviewer's decision.
 func awaitsReview(rec doc.Record) bool {
 	return rec.Result != nil && (rec.State == doc.StateReview || rec.Reason.Answering())
