@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/api/reviewui"
 	"github.com/recto-edge/recto/node/api/samples"
 	suppliersapi "github.com/recto-edge/recto/node/api/suppliers"
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/datev"
@@ -42,7 +43,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	}, n.auth, api.Ports{
 		Documents: documents{n}, Content: n.content(), Types: n.types, TypeSaved: n.gate.Reprocess, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members, n.storeGuard}, Member: n.members, Connections: n.connections.All, Costs: llmapi.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
 		ResolveDocument: n.record.Resolve, Health: n.health.Report, Checklist: n.checklist, CountSamples: n.db.Index().CountSamples,
-		Inbox: reviewui.InboxSummary(desk), Settings: n.members.State(),
+		Inbox: reviewui.InboxSummary(desk), ConnectionNames: connect.DisplayNames{State: n.members.State()},
 		More: slices.Concat(
 			llmapi.Routes(n.gate, n.types.List),
 			n.managementRoutes(),

@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/health"
-	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -231,8 +230,8 @@ type Ports struct {
 
 	// Checklist returns the state of the first-run checklist. It may be nil.
 	Checklist func() ui.Checklist
-	// Settings stores the display names of connections. It may be nil.
-	Settings setting.Store
+	// ConnectionNames may be nil.
+	ConnectionNames ConnectionNames
 	// CountSamples returns the number of sample documents. It may be nil.
 	CountSamples func() (int, error)
 }
