@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/rules/prose"
 	"github.com/recto-edge/recto/node/extract/sums"
 	"github.com/recto-edge/recto/node/extract/taxes"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // Reader finds the candidate values of fields on one page and caches them. It is not safe for concurrent use.
@@ -27,6 +28,7 @@ type Reader struct {
 	Sums  *sums.Reader
 
 	headings *heading.Page // see Headings
+	pairs    []forms.Pair  // only for a user-defined type
 
 	memo     map[int][]page.Scored     // ranked candidates, keyed by field index; see Candidates
 	supports map[int]map[int64]float64 // cached results of Support, keyed by field index
@@ -36,7 +38,11 @@ type Reader struct {
 func New(p *page.Page) *Reader {
 	t := taxes.New(p)
 	i := items.New(p, t)
-	return &Reader{Page: p, Party: party.New(p), Taxes: t, Items: i, prose: prose.New(p), Sums: sums.New(p, t, i),
+	var pairs []forms.Pair
+	if types.IsCustom(p.Type) {
+		pairs = forms.FindPairs(p.Layout, p.Fields)
+	}
+	return &Reader{Page: p, pairs: pairs, Party: party.New(p), Taxes: t, Items: i, prose: prose.New(p), Sums: sums.New(p, t, i),
 		memo: map[int][]page.Scored{}, supports: map[int]map[int64]float64{}}
 }
 
@@ -46,6 +52,9 @@ func (r *Reader) Candidates(field int) []page.Scored {
 	list, ok := r.memo[field]
 	if !ok {
 		list = r.candidatesFor(field, r.Page.Fields[field])
+		if len(r.pairs) > 0 {
+			list = forms.Reader{Page: r.Page}.WithPairs(field, list, r.pairs)
+		}
 		r.memo[field] = list
 	}
 	return list

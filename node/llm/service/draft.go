@@ -19,7 +19,7 @@ import (
 // Draft completes a new document type t, which a user described in words, from an example document with the given
 // ID. It finds each field's value in the example. It infers the field's data type from that value, and adds the
 // label printed next to it. An LLM locates the values if one may see whole pages. Any remaining values are
-// searched for by synonyms of their labels.
+// searched for by synonyms of their labels. If t has no fields, Draft suggests a type from the example alone.
 func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, error) {
 	r, err := s.cfg.Documents.Get(ctx, id)
 	if err != nil {
@@ -28,6 +28,9 @@ func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, e
 	words, err := s.cfg.Reader.PageText(ctx, r)
 	if err != nil {
 		return t, err
+	}
+	if len(t.Fields) == 0 {
+		return forms.SuggestType(words), nil
 	}
 	r.Type, r.Review = t.Name, nil
 	textType := t

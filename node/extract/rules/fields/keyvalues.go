@@ -48,9 +48,19 @@ func (r *reader) keyValues(t doc.Type) []doc.Field {
 		}
 		return at.Row.Tokens[at.At.To-1].Cell
 	}
+	stacked, paired := r.stackedPairs()
 	for _, rw := range r.page.Layout.Rows {
 		for k := 0; k < len(rw.Cells); k++ {
 			cell := rw.Cells[k]
+			if p, ok := stacked[pieceOf(rw, cell)]; ok {
+				n := len(out)
+				if add(p.Label(), p.Value()[0].Text, p.Value()[0], barePair); len(out) > n {
+					appendLines(&out[n], p.Value()[1:])
+				}
+			}
+			if paired[pieceOf(rw, cell)] {
+				continue
+			}
 			if !holdsKey(rw, cell) {
 				if key, v, ok := r.barePair(rw, k); ok {
 					k = max(rw.Tokens[v.To-1].Cell, add(rw.TextOf(key), rw.TextOf(v), pieceOf(rw, v), barePair))
@@ -68,6 +78,33 @@ func (r *reader) keyValues(t doc.Type) []doc.Field {
 		}
 	}
 	return out
+}
+
+// stackedPairs returns the pairs that span several rows, by the first line of their label, and all cells of those pairs.
+// It omits scanned pages, whose font sizes and alignment are too inexact.
+func (r *reader) stackedPairs() (byLabel map[layout.Piece]forms.Pair, cells map[layout.Piece]bool) {
+	byLabel, cells = map[layout.Piece]forms.Pair{}, map[layout.Piece]bool{}
+	for _, p := range forms.FindPairs(r.page.Layout, nil) {
+		pieces := p.Pieces()
+		if p.IsOneLine() || layout.SourceOf(r.page.Layout.Pages[pieces[0].Row.Page]) != doc.FromText {
+			continue
+		}
+		byLabel[pieces[0]] = p
+		for _, piece := range pieces {
+			cells[piece] = true
+		}
+	}
+	return byLabel, cells
+}
+
+// appendLines adds the lines onto which its value wraps to the text field f.
+func appendLines(f *doc.Field, lines []layout.Piece) {
+	if f.Type != doc.Text {
+		return
+	}
+	for _, l := range lines {
+		f.Value, f.Raw, *f.Box = f.Value+" "+value.Tidy(l.Text), f.Raw+" "+l.Text, f.Box.Union(l.Row.BoxOf(l.At))
+	}
 }
 
 func pieceOf(rw *layout.Row, at layout.Span) layout.Piece {

@@ -1,6 +1,9 @@
 package forms
 
 import (
+	"cmp"
+	"regexp"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -11,15 +14,53 @@ import (
 // that shares a word with title. It returns "" if there is none.
 func Heading(reading doc.Reading, title string) string {
 	reading, _ = layout.Deskew(reading)
-	text := layout.Arrange(reading)
-	titleWords, best, maxHeight := significantWords(title), "", 0
+	titleWords := significantWords(title)
+	return largestHeading(layout.Arrange(reading), func(l line) bool {
+		return countMatching(significantWords(l.text()), titleWords, sameStem) > 0
+	})
+}
+
+// postcodeAndTown matches the end of an address: "76185 Karlsruhe", "Leeds LS9 8AB" or "Austin, TX 78701".
+var postcodeAndTown = regexp.MustCompile(`\b\d{4,5} \p{Lu}|\b[A-Z]{1,2}\d[A-Z\d]? \d[A-Z]{2}\b|\b[A-Z]{2} \d{5}\b`)
+
+// addressLines is the number of lines below a company's name in which its postcode is expected.
+const addressLines = 2
+
+// guessHeading returns the heading of a document of unknown type, or "". It prefers a smaller heading to the name in
+// a letterhead, which as a keyword would also match the company's other documents.
+func (f *pairFinder) guessHeading() string {
+	isTitle := func(l line) bool { return value.HasLetters(l.text(), minStemLen) && len(l.text()) <= maxTitleLength }
+	heading := largestHeading(f.text, func(l line) bool {
+		return isTitle(l) && !f.used[l] && !f.isLetterhead(l) && float64(l.box().H()) >= float64(f.text.Heights[l.row.Page])
+	})
+	return cmp.Or(heading, largestHeading(f.text, isTitle))
+}
+
+// isLetterhead reports whether l has a legal form, or an address directly below it.
+func (f *pairFinder) isLetterhead(l line) bool {
+	bottom := l.box()[3]
+	for _, row := range f.text.Below(l.row, addressLines) {
+		for _, cell := range cellsUnder(row, l.box()) {
+			if below := (line{row, cell}); below.box()[1]-bottom <= f.text.Heights[row.Page] && !f.used[below] {
+				if bottom = below.box()[3]; postcodeAndTown.MatchString(below.text()) {
+					return true
+				}
+			}
+		}
+	}
+	return value.LegalForm.MatchString(l.text())
+}
+
+// largestHeading returns the largest short text in the top half of the first page for which fits reports true, or "".
+func largestHeading(text *layout.Text, fits func(line) bool) string {
+	best, maxHeight := "", 0
 	for _, rw := range text.Rows {
 		if rw.Page != text.Rows[0].Page || rw.Box[1] > text.Pages[rw.Page].Height/2 {
 			break
 		}
 		for _, cell := range rw.Cells {
 			cellText := rw.TextOf(cell)
-			if h := rw.BoxOf(cell).H(); h > maxHeight && countMatching(significantWords(cellText), titleWords, sameStem) > 0 && cell.To-cell.From <= maxLabelWords && !value.HasDigit(cellText) {
+			if h := rw.BoxOf(cell).H(); h > maxHeight && fits(line{rw, cell}) && cell.To-cell.From <= maxLabelWords && !value.HasDigit(cellText) {
 				best, maxHeight = cellText, h
 			}
 		}
