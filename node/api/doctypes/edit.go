@@ -48,8 +48,9 @@ func (h handlers) renderForm(r *api.Request, view ui.TypeEdit) error {
 	return r.Render(ui.PageTypeEdit, view)
 }
 
-// submitForm handles the type edit form: it moves or removes a field, runs a dry run, or saves the type. A draft
-// is saved only if this exact revision has had a dry run; otherwise the dry run is shown first.
+// submitForm handles the type edit form: it moves or removes a field, runs a dry run, or saves the type. A change
+// to a stored type is saved only if this exact revision has had a dry run; otherwise the dry run is shown first. For
+// a new type, which cannot make any document worse, one dry run of any revision is enough.
 func (h handlers) submitForm(r *api.Request) error {
 	form, err := r.Form()
 	if err != nil {
@@ -62,7 +63,7 @@ func (h handlers) submitForm(r *api.Request) error {
 	base, isNew := doc.Type{}, name == ""
 	if isNew && form.Has("schema") {
 		r.SetAuditAction("type.try")
-		return h.importSchema(r, form.Get("schema"))
+		return h.importSchema(r, form)
 	}
 	if !isNew {
 		if base, err = h.types.Get(r.Context(), name); err != nil {
@@ -71,13 +72,15 @@ func (h handlers) submitForm(r *api.Request) error {
 	}
 	draft := parseTypeForm(form, base)
 	action, position, _ := strings.Cut(form.Get("do"), ":")
-	saves := action == "save" && form.Get("tried") == draft.Revision()
+	saves := action == "save" && (form.Get("tried") == draft.Revision() || isNew && form.Get("tried") != "")
 	if !saves {
 		r.SetAuditAction("type.try")
 	}
 	if action == "up" || action == "drop" {
 		draft.Fields = moveOrDropField(draft.Fields, action, position)
-		return h.renderDraft(r, draft, isNew, ui.TypeEdit{})
+		if !isNew || form.Get("tried") == "" || len(draft.Fields) == 0 { // otherwise the preview is renewed
+			return h.renderDraft(r, draft, isNew, ui.TypeEdit{})
+		}
 	}
 	if isNew {
 		if err := h.checkNameIsFree(r, draft.Name); err != nil {

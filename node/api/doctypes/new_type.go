@@ -13,8 +13,8 @@ import (
 )
 
 // newTypePage renders the form for creating a document type. The fields are pre-filled from the user's
-// description. Without one, an LLM's description of the first example document is used. If the user chose example
-// documents, the form also shows the labels and values found in them.
+// description. Without one, an LLM's description of the first example document is used, or else the labels that the
+// document prints. If the user chose example documents, the form also shows the values found in them.
 func (h handlers) newTypePage(r *api.Request) error {
 	examples := exampleIDs(r)
 	text := r.Query("describe")
@@ -28,20 +28,17 @@ func (h handlers) newTypePage(r *api.Request) error {
 		}
 	}
 	text = text[:min(len(text), maxDescription)]
-	view := ui.TypeEdit{New: true}
-	if text != "" {
-		draft := parseDescription(text)
-		var outcome ui.TypeEdit
-		if len(examples) > 0 && len(draft.Fields) > 0 && r.Principal().May(auth.Read) {
-			r.AuditViews(examples...)
-			var err error
-			if draft, outcome, err = h.refineWithExamples(r, draft, examples); err != nil {
-				return err
-			}
+	draft := parseDescription(text)
+	var outcome ui.TypeEdit
+	if len(examples) > 0 && r.Principal().May(auth.Read) {
+		r.AuditViews(examples...)
+		var err error
+		if draft, outcome, err = h.refineWithExamples(r, draft, examples); err != nil {
+			return err
 		}
-		view = typeFormView(draft)
-		view.New, view.Name, view.Trial, view.Tried, view.Error = true, "", outcome.Trial, outcome.Tried, outcome.Error
 	}
+	view := typeFormView(draft)
+	view.New, view.Name, view.Trial, view.Tried, view.Error = true, "", outcome.Trial, outcome.Tried, outcome.Error
 	view.Describe, view.Described = true, text
 	if len(examples) == 0 && r.Principal().May(auth.Read) {
 		latest, err := h.documents.List(r.Context(), doc.Query{Limit: maxExampleCandidates})
@@ -68,14 +65,16 @@ func (h handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []
 		text, err := r.FormError(err)
 		return draft, ui.TypeEdit{Error: text}, err
 	}
-	for _, id := range examples {
-		refined, err := h.dryRunner.Draft(r.Context(), draft, id)
-		if err != nil {
-			return fail(err)
-		}
-		draft = refined
+	var err error
+	if len(draft.Fields) == 0 {
+		draft, err = h.suggestType(r, draft, examples[0])
+	} else {
+		draft, err = h.addPrintedLabels(r, draft, examples)
 	}
-	if draft.Title == "" {
+	if err != nil {
+		return fail(err)
+	}
+	if draft.Title == "" || len(draft.Fields) == 0 {
 		return draft, ui.TypeEdit{}, nil
 	}
 	draft.Fields = normaliseLikeForm(draft.Fields)
@@ -84,6 +83,40 @@ func (h handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []
 		return fail(err)
 	}
 	return draft, ui.TypeEdit{Trial: dryRunView(trial, draft, r.NameCode), Tried: draft.Revision()}, nil
+}
+
+// addPrintedLabels returns draft with the labels and formats that its fields have in the examples.
+func (h handlers) addPrintedLabels(r *api.Request, draft doc.Type, examples []doc.ID) (doc.Type, error) {
+	for _, id := range examples {
+		refined, err := h.dryRunner.Draft(r.Context(), draft, id)
+		if err != nil {
+			return draft, err
+		}
+		draft = refined
+	}
+	return draft, nil
+}
+
+// suggestType completes a draft without fields from the heading, the labels and the table of an example.
+func (h handlers) suggestType(r *api.Request, draft doc.Type, example doc.ID) (doc.Type, error) {
+	suggested, err := h.dryRunner.Draft(r.Context(), draft, example)
+	if err != nil {
+		return draft, err
+	}
+	suggested.Title = cmp.Or(draft.Title, suggested.Title)
+	suggested.Name = slug(suggested.Title, nil)
+	nameFields(suggested.Fields)
+	return suggested, h.checkNameIsFree(r, suggested.Name)
+}
+
+// nameFields gives fields and their columns the names that the form derives from their titles.
+func nameFields(fields []doc.FieldSpec) {
+	taken := map[string]bool{}
+	for i := range fields {
+		fields[i].Name = slug(fields[i].Title, taken)
+		taken[fields[i].Name] = true
+		nameFields(fields[i].Columns)
+	}
 }
 
 // normaliseLikeForm returns a copy of fields as they would come back from the edit form without any edits. It

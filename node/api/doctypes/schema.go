@@ -1,6 +1,8 @@
 package doctypes
 
 import (
+	"cmp"
+	"net/url"
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
@@ -26,17 +28,21 @@ func (s *server) putSchema(c *api.Request) error {
 	return s.saveType(c, t)
 }
 
-// importSchema renders the form for a new type with the fields of a JSON Schema, and with a dry run if the schema has a title.
-func (h handlers) importSchema(r *api.Request, schema string) error {
+// importSchema renders the form for a new type with the fields of a JSON Schema, and with a dry run if the type has a title.
+// The keywords that the form already has are kept, and so is its title if the schema has none.
+func (h handlers) importSchema(r *api.Request, form url.Values) error {
+	schema, title, keywords := form.Get("schema"), strings.TrimSpace(form.Get("draft_title")), form.Get("draft_keywords")
 	draft, err := jsonschema.Convert([]byte(schema), "")
 	if err != nil {
 		text, err := r.FormError(err)
 		if err != nil {
 			return err
 		}
-		return h.renderForm(r, ui.TypeEdit{New: true, Describe: true, Schema: schema, Error: text})
+		return h.renderForm(r, ui.TypeEdit{New: true, Describe: true, Schema: schema, Caption: title, Keywords: keywords, Error: text})
 	}
-	if draft.Fields = normaliseLikeForm(draft.Fields); strings.TrimSpace(draft.Title) == "" {
+	draft.Title = cmp.Or(strings.TrimSpace(draft.Title), title)
+	draft.Keywords = parseWordList(strings.Join(append(draft.Keywords, keywords), ","), nil)
+	if draft.Fields = normaliseLikeForm(draft.Fields); draft.Title == "" {
 		return h.renderDraft(r, draft, true, ui.TypeEdit{})
 	}
 	draft.Name = slug(draft.Title, nil)

@@ -53,9 +53,59 @@ export function runOf(words, word) {
   return line.slice(from, to + 1);
 }
 
+/** @typedef {{text: string, box: number[]}} Word */
+
+/**
+ * Estimates the height of the capitals in a run of words, whose boxes include descenders.
+ * @param {Word[]} run
+ * @returns {number}
+ */
+const capHeight = (run) => Math.max(...run.map((word) => height(word) * (/[gjpqy(),;@]/.test(word.text) ? 0.78 : 1)));
+
+/**
+ * Returns the left-aligned words directly above or below a run, or an empty list.
+ * @param {Word[]} words
+ * @param {Word[]} run
+ * @param {-1|1} direction -1 for above
+ * @returns {Word[]}
+ */
+function adjacentLine(words, run, direction) {
+  const size = capHeight(run);
+  const start = words.find((word) => {
+    const distance = direction * (middle(word) - middle(run[0]));
+    return Math.abs(word.box[0] - run[0].box[0]) < size * 0.6 && distance > size * 0.6 && distance < size * 2.1;
+  });
+  return start ? runOf(words, start) : [];
+}
+
+/**
+ * Returns the text of a label with the lines onto which it wraps, which begin in lower case.
+ * @param {Word[]} words
+ * @param {Word[]} line any line of the label
+ * @returns {string}
+ */
+function wrappedLabel(words, line) {
+  const continues = (run) => /^[\p{Ll}(]/u.test(join(run));
+  const lines = [line];
+  while (lines.length < 3 && continues(lines[0])) {
+    const above = adjacentLine(words, lines[0], -1);
+    if (!above.length) break;
+    lines.unshift(above);
+  }
+  if (continues(lines[0])) return join(line);
+  while (lines.length < 3) {
+    const below = adjacentLine(words, lines.at(-1), 1);
+    if (!continues(below) || capHeight(below) > capHeight(lines[0]) * 1.12) break;
+    lines.push(below);
+  }
+  return join(lines.flat());
+}
+
 // captionOf gives the words that lead to a value: before it on its line, else above it. Those
 // of boxes lead to all of them.
 export function captionOf(words, run) {
+  const above = adjacentLine(words, run, -1);
+  if (above.length && kindOf(join(above)) === 'text' && capHeight(run) >= capHeight(above) * 1.12) return wrappedLabel(words, above); // a small label above its value
   const line = lineOf(words, run[0]);
   let before = line.slice(0, line.indexOf(run[0]));
   if (isBox(before.at(-1))) before = before.slice(0, before.findIndex(isBox));
@@ -64,7 +114,7 @@ export function captionOf(words, run) {
     if (kindOf(word.text) !== 'text' || isBox(word) || (close.length && /:$/.test(word.text))) break;
     close.unshift(word);
   }
-  if (close.length) return join(close);
+  if (close.length) return wrappedLabel(words, close);
   const over = words.filter((word) => word.box[3] <= run[0].box[1] && run[0].box[1] - word.box[3] < height(run[0]) * 2.5 && word.box[2] > run[0].box[0] && word.box[0] < run.at(-1).box[2]);
   if (!over.length) return '';
   const first = over.reduce((a, b) => (middle(b) > middle(a) ? b : a));
@@ -198,10 +248,14 @@ async function startSheet(sheet, form, said) {
   return page;
 }
 
-// startSchemaImport imports the JSON Schema in a file as if it had been pasted.
+// startSchemaImport imports the JSON Schema in a file as if it had been pasted. The import keeps the title and keywords.
 function startSchemaImport() {
   const input = document.querySelector('[data-schema-file]');
   if (!input) return;
+  input.form.addEventListener('submit', () => {
+    const draft = document.querySelector('[data-draft]');
+    for (const name of ['title', 'keywords']) input.form.elements[`draft_${name}`].value = draft.elements[name].value;
+  });
   document.querySelector('[data-schema-choose]').addEventListener('click', () => input.click());
   input.addEventListener('change', async () => {
     if (!input.files.length) return;
