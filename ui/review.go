@@ -75,11 +75,14 @@ type Review struct {
 	// TemplateID and TemplateNumber identify the confirmed document by whose layout the values were read, if any.
 	TemplateID, TemplateNumber string
 
+	// LearnsLayout reports that the values wait only until enough documents in this layout have been approved.
+	LearnsLayout bool
+
 	Pages  []Page
 	Sums   []ArithmeticCheck
 	Check  []Value      // values to review, in page order
 	Groups []FieldGroup // the other values
-	Absent []Value      // optional fields that were not found
+	Absent []Value      // optional fields of a built-in type that were not found
 	Tables []EditableTable
 	People []Option // possible assignees
 
@@ -139,6 +142,7 @@ type Value struct {
 	Kind     string
 	Value    string // canonical
 	Currency string
+	Unit     string // of a number, such as kg
 	Repeated bool
 	Required bool
 	Missing  bool

@@ -5,11 +5,13 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/ui"
 )
 
 // viewBuilder builds the view models of a document's values and collects their highlight boxes by page number.
 type viewBuilder struct {
+	fields  []doc.Field
 	docType doc.Type
 	pages   []doc.Page
 	boxes   map[int][]ui.Box
@@ -22,6 +24,9 @@ func (b *viewBuilder) valueView(key string, field doc.Field, spec doc.FieldSpec)
 	value := ui.Value{
 		Key: key, Name: field.Name, Title: fieldTitle(spec), Kind: string(cmp.Or(spec.Type, field.Type)), Value: field.Value, Currency: field.Currency,
 		Repeated: spec.Repeated, Required: spec.Required, Page: field.Page,
+	}
+	if types.IsCustom(b.docType) {
+		value.Unit = field.Unit
 	}
 	for _, a := range field.Alternatives {
 		if a.Value == "" {
@@ -73,7 +78,11 @@ func (b *viewBuilder) cropAround(field doc.Field) *ui.Crop {
 		Page: field.Page, Width: page.Width, Height: page.Height, X: min(x, page.Width-w), Y: max(valueBox[1]-(h-valueBox.H())/2, 0), W: w, H: h, Box: valueBox,
 	}
 	label := labelBox(page, valueBox, lineHeight, valueBox[2]+2*lineHeight-maxCropAspect*h)
+	above := b.labelAbove(field, label, lineHeight)
 	switch start := max(label[0]-lineHeight/2, 0); {
+	case !above.Empty():
+		crop.X, crop.Y = max(valueBox[0]-lineHeight, 0), max(above[1]-lineHeight/3, 0)
+		crop.W, crop.H = min(w, page.Width-crop.X), valueBox[3]+lineHeight/3-crop.Y
 	case label.Empty():
 	case valueBox[2]+2*lineHeight-label[0] > maxCropAspect*h: // too far away: crop the label separately
 		crop.Label = &ui.Rect{X: start, Y: crop.Y, W: label.W() + lineHeight, H: crop.H}
@@ -83,6 +92,26 @@ func (b *viewBuilder) cropAround(field doc.Field) *ui.Crop {
 		crop.W, crop.X = crop.W+crop.X-start, start
 	}
 	return crop
+}
+
+// labelAbove returns the box of the first word of a label that stands directly above a value of a user-defined type.
+// It returns the zero Box if there is none, or if left, the text before the value, may be its label.
+func (b *viewBuilder) labelAbove(field doc.Field, left doc.Box, lineHeight int) doc.Box {
+	isValue := func(box doc.Box) bool {
+		return slices.ContainsFunc(b.fields, func(f doc.Field) bool {
+			return f.Page == field.Page && f.Box != nil && f.Box[0] < box[2] && box[0] < f.Box[2] && f.Box[1] < box[3] && box[1] < f.Box[3]
+		})
+	}
+	if len(b.fields) == 0 || !types.IsCustom(b.docType) || !left.Empty() && !isValue(left) {
+		return doc.Box{}
+	}
+	for _, w := range b.pages[field.Page-1].Words {
+		indent, gap := w.Box[0]-field.Box[0], field.Box[1]-w.Box[3]
+		if max(indent, -indent) < lineHeight/2 && gap >= 0 && 2*gap < 3*lineHeight && !isValue(w.Box) {
+			return w.Box
+		}
+	}
+	return doc.Box{}
 }
 
 // labelBox returns the bounding box of a value's probable label, such as "Total:" in "Total: 12.50". The label is

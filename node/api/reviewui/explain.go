@@ -1,23 +1,38 @@
 package reviewui
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/ui"
 )
 
+// partialLayoutChecks are the keys of findings that compare one value with earlier documents. The verdict on the whole
+// layout includes them, and they seem to contradict a negative verdict.
+var partialLayoutChecks = []string{"vendor_passed", "template_passed", "same-form_passed"}
+
+// isLayoutVerdict reports whether f states how the document compares with the confirmed documents in its layout.
+func isLayoutVerdict(f accept.Finding) bool { return strings.HasPrefix(f.Key, "layout-") }
+
 // explanationView returns the view model of why field has its value, and why that is accepted or unverified. field
-// must be as stored: evidence no longer accounts for a field whose checks were edited for display.
-func explanationView(field doc.Field) *ui.Explanation {
+// must be as stored: evidence no longer accounts for a field whose checks were edited for display. approved is the
+// result of isApprovedOnScreen.
+func explanationView(field doc.Field, approved bool) *ui.Explanation {
 	x := accept.Explain(field)
 	view := &ui.Explanation{
 		Name: field.Name, Kind: string(field.Type), Verified: x.Accepted && !field.Passed, Confidence: x.Confidence,
-		Rule: x.Rule.Key(), Reconstructed: x.Reconstructed,
+		Rule: x.Rule.Key(), Reconstructed: x.Reconstructed, Approved: approved,
 	}
 	for _, c := range x.Candidates {
 		view.Candidates = append(view.Candidates, ui.Candidate{By: string(c.By), Value: c.Value, Chosen: c.Chosen})
 	}
+	hasLayoutVerdict := slices.ContainsFunc(x.Evidence, func(f accept.Finding) bool { return !f.Superseded && isLayoutVerdict(f) })
 	for _, f := range x.Evidence {
+		if hasLayoutVerdict && slices.Contains(partialLayoutChecks, f.Key) || approved && (isLayoutVerdict(f) || f.Reason == accept.Approved.Code) {
+			continue // a later finding has settled the question
+		}
 		if f.Superseded && f.Effect != doc.EffectContradicts {
 			continue // only a failure that was resolved is of interest to a reviewer
 		}
@@ -27,6 +42,7 @@ func explanationView(field doc.Field) *ui.Explanation {
 		if f.Reason == accept.Derived || f.Key == "not-on-page_passed" {
 			f.Effect = "" // recorded as passed checks, although they confirm nothing
 		}
+		view.Insufficient = view.Insufficient || x.Rule.Code == "unconfirmed" && f.Effect == doc.EffectSupports
 		view.Findings = append(view.Findings, ui.Evidence{
 			Key: f.Key, Check: f.Reason, Effect: string(f.Effect), Value: f.Value,
 			Threshold: f.Threshold(), NewConfidence: f.NewConfidence, Superseded: f.Superseded,

@@ -8,13 +8,14 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/ui"
 )
 
 // groupDetails is the group of the fields that match no rule in fieldGroups.
 const groupDetails = "details"
 
-// maxUngroupedFields is the largest number of fields that a document type shows in a single group.
+// maxUngroupedFields is the largest number of fields that a built-in type shows in a single group.
 const maxUngroupedFields = 12
 
 // fieldGroups lists the groups in display order. A field belongs to the first group that lists its type or a prefix
@@ -36,12 +37,22 @@ func groupValues(docType doc.Type, values []ui.Value) []ui.FieldGroup {
 	groups := make([]ui.FieldGroup, len(fieldGroups))
 	for _, value := range values {
 		at := 0
-		if len(docType.Fields) > maxUngroupedFields {
+		if len(docType.Fields) > maxUngroupedFields && !types.IsCustom(docType) {
 			at = groupIndex(value)
 		}
 		groups[at].Key, groups[at].Values = fieldGroups[at].key, append(groups[at].Values, value)
 	}
 	return slices.DeleteFunc(groups, func(g ui.FieldGroup) bool { return len(g.Values) == 0 })
+}
+
+// inTypeOrder sorts values in the order of the fields of docType. Values of other fields come last.
+func inTypeOrder(docType doc.Type, values []ui.Value) []ui.Value {
+	rank := map[string]int{}
+	for i, spec := range docType.Fields {
+		rank[spec.Name] = i - len(docType.Fields)
+	}
+	slices.SortStableFunc(values, func(a, b ui.Value) int { return cmp.Compare(rank[a.Name], rank[b.Name]) })
+	return values
 }
 
 // groupIndex returns the index in fieldGroups of a value's group.

@@ -41,7 +41,10 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 			sheet.Why = append(sheet.Why, ui.ReviewReason{Key: "failed", About: name})
 		}
 	}
-	if needsReview && len(sheet.Why) == 0 {
+	switch {
+	case needsReview && len(field.Rows) == 0:
+		sheet.Why = []ui.ReviewReason{{Key: "no_rows"}}
+	case needsReview && len(sheet.Why) == 0:
 		sheet.Why = []ui.ReviewReason{{Key: "rows"}}
 	}
 	sheet.Sum = tableSumView(b.docType, spec, field.Rows, result)

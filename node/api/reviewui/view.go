@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -60,11 +61,12 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 			view.Proposed = append(view.Proposed, value.Page)
 		}
 	}
-	b := viewBuilder{docType: docType, pages: pages, boxes: map[int][]ui.Box{}}
+	b := viewBuilder{docType: docType, fields: result.Fields, pages: pages, boxes: map[int][]ui.Box{}}
 	order, sums := map[string]reviewOrder{}, review.Sums(docType, result)
 	var others []ui.Value
 	for i, f := range result.Fields {
-		explanation := explanationView(f)
+		approved := isApprovedOnScreen(rec, docType, f)
+		explanation := explanationView(f, approved)
 		f.FailedChecks = relevantFailedChecks(f, sums)
 		spec, known := docType.Field(f.Name)
 		if !known {
@@ -73,12 +75,12 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		key := fmt.Sprintf("f%d", i)
 		if f.Type == doc.Table || len(f.Rows) > 0 {
 			table := b.tableView(key, f, spec, result, waiting && !f.Accepted && docType.RequiresVerified(f.Name))
-			table.Explanation = explanation
+			table.Explanation, table.Doubt = explanation, table.Doubt && !approved
 			view.Tables = append(view.Tables, table)
 			continue
 		}
 		value := b.valueView(key, f, spec)
-		value.Explanation = explanation
+		value.Explanation, value.Unverified = explanation, value.Unverified && !approved
 		guessed := view.Unknown && result.Guess == nil // the values of an unknown type are guesses, so ask for the type first
 		if waiting {
 			suggest(&value, f, result.Asked)
@@ -95,8 +97,11 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		}
 		view.Check = append(view.Check, value)
 	}
-	view.Groups = groupValues(docType, others)
 	addMissingFields(&view, docType, rec, &b)
+	if types.IsCustom(docType) && !view.Unknown { // users expect to see every field that they defined
+		others, view.Absent = inTypeOrder(docType, append(others, view.Absent...)), nil
+	}
+	view.Groups, view.LearnsLayout = groupValues(docType, others), waiting && !view.TypeDoubt && isLayoutUnconfirmed(docType, result)
 	if view.Unknown { // the type's other fields do not apply to this document
 		view.Absent = nil
 	}
@@ -109,6 +114,25 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	view.Sums = sumViews(docType, result, view.Check)
 	view.Pages = b.pageViews(view.Check)
 	return view
+}
+
+// isApprovedOnScreen reports whether field was accepted by a reviewer who was asked to check it, and who approved the
+// document without changing it.
+func isApprovedOnScreen(rec doc.Record, docType doc.Type, field doc.Field) bool {
+	if !field.Passed || rec.Review == nil {
+		return false
+	}
+	if field.Type == doc.Table { // a review does not list tables
+		return len(rec.Review.ConfirmedValues()) > 0 && docType.RequiresVerified(field.Name)
+	}
+	return slices.Contains(rec.Review.Confirmed, field.Name)
+}
+
+// isLayoutUnconfirmed reports whether result has values to check that further approvals of its layout would accept.
+func isLayoutUnconfirmed(docType doc.Type, result doc.Result) bool {
+	return types.ReliesOnLayouts(docType.Name) && slices.ContainsFunc(result.Fields, func(f doc.Field) bool {
+		return !f.Accepted && docType.RequiresVerified(f.Name) && len(f.FailedChecks) == 0 && !accept.Has(f, accept.LayoutDiffers)
+	})
 }
 
 // suggest sets the suggestion of value to the first of its alternatives that a language model returned, unless a
@@ -131,13 +155,14 @@ func addMissingFields(view *ui.Review, docType doc.Type, rec doc.Record, b *view
 			continue
 		}
 		key := fmt.Sprintf("m%d", i)
+		expected := docType.RequiresPresent(spec) || types.IsCustom(docType) && docType.RequiresVerified(spec.Name) && !spec.Optional
 		if spec.Type == doc.Table {
-			view.Tables = append(view.Tables, b.tableView(key, doc.Field{Name: spec.Name, Type: doc.Table}, spec, result, waiting && docType.RequiresPresent(spec)))
+			view.Tables = append(view.Tables, b.tableView(key, doc.Field{Name: spec.Name, Type: doc.Table}, spec, result, waiting && expected))
 			continue
 		}
 		value := ui.Value{Key: key, Name: spec.Name, Title: fieldTitle(spec), Kind: string(spec.Type), Repeated: spec.Repeated, Required: spec.Required, Missing: true}
 		nothingFound := len(result.Fields) == 0 && rec.Review == nil && !docType.OpenKeys
-		if !waiting || !docType.RequiresPresent(spec) && !isAnomalous(rec, spec.Name) && !nothingFound {
+		if !waiting || !expected && !isAnomalous(rec, spec.Name) && !nothingFound {
 			view.Absent = append(view.Absent, value)
 			continue
 		}
