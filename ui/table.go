@@ -11,6 +11,8 @@ type DocumentTable struct {
 	Rows       []Row
 	Selectable bool // rows have checkboxes for bulk actions
 	Inbox      bool // all rows await review, and open the review screen
+	// Fields holds the titles of the fields that replace the invoice columns in a list of one user-defined type.
+	Fields []string
 	// Filter is the query string of the inbox's filter, which the links of the rows pass on to the review screen.
 	Filter template.URL
 	// Sorts holds the sort link of each column, by the column's name. A column without one is not sortable.
@@ -39,6 +41,7 @@ type Row struct {
 	Type     string   // title of the type; empty while unknown
 	Headline string   // describes a document that has no supplier
 	Known    Headline // supplier, number, date and signed amount
+	Values   []Value  // one for each of DocumentTable.Fields
 	Due      string
 	Overdue  bool // the document awaits review past its due date
 	Credit   bool // a credit note

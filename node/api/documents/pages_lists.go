@@ -133,8 +133,12 @@ func (s *server) documentsPage(c *api.Request) error {
 			Vendor: q.Vendor, IssuedFrom: q.IssuedFrom, IssuedTo: q.IssuedTo, Least: q.Least, Most: q.Most, Order: string(q.Order),
 		},
 	}
-	table, page, err := s.listBuilder(c, types).Table(listing.Query{Filter: q, Status: status}, "/documents", view.Query.Filters())
+	builder := s.listBuilder(c, types)
+	table, page, err := builder.Table(listing.Query{Filter: q, Status: status}, "/documents", view.Query.Filters())
 	if err != nil {
+		return err
+	}
+	if err := builder.ShowFields(&table, q.Type); err != nil {
 		return err
 	}
 	found := doc.List{Matched: page.Matched}

@@ -112,6 +112,9 @@ func (h Handlers) queuePage(r *api.Request) error {
 	if view.Table, _, err = builder.Table(list, "/review", view.Filter.FilterValues()); err != nil {
 		return err
 	}
+	if err := builder.ShowFields(&view.Table, view.Filter.Only); err != nil {
+		return err
+	}
 	view.Table.Inbox, view.Table.Selectable, view.Table.Filter = true, true, view.Filter.Query()
 	return r.Render(ui.PageQueue, view)
 }

@@ -1,0 +1,64 @@
+package ui_test
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/rules/forms"
+)
+
+func (s *site) suggestType(_ context.Context, t doc.Type, example doc.ID) (doc.Type, error) {
+	if len(t.Fields) > 0 || !s.suggests.Load() {
+		return t, nil
+	}
+	return forms.SuggestType(doc.Reading{Pages: s.pages[example]}), nil
+}
+
+// openSuggestedType opens the type editor with a weighing ticket as its example.
+func openSuggestedType(t *testing.T) (*site, *tab) {
+	t.Helper()
+	browser, s := openBrowser(t), openSite(t, true)
+	s.suggests.Store(true)
+	id := s.put("weighed.pdf", doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1}, time.Now().UTC())
+	s.pages[id] = []doc.Page{weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn")}
+	b := openTab(t, browser, s)
+	b.signIn()
+	b.size(1440, 900)
+	b.open("/new-type?from=" + string(id))
+	b.until("the fields are suggested", `!!document.querySelector('[data-ready]') && document.querySelector('.trial-read').textContent.includes('13440 kg')`)
+	return s, b
+}
+
+// Removing and renaming suggested fields needs no further test, and the fields become the columns of the list.
+func TestSuggestedType_IsSavedAndListed(t *testing.T) {
+	t.Parallel()
+	s, b := openSuggestedType(t)
+	b.do("remove the date", chromedp.Click(chromedp.CSS(`[value="drop:1"]`)))
+	b.until("the preview is renewed", `!!document.querySelector('[data-ready]') && !document.querySelector('.trial-read').textContent.includes('2026')`)
+	b.do("rename a field and save", chromedp.SetValue(chromedp.CSS(`[name="f.1.title"]`), "Load"),
+		chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
+	s.put("next.pdf", doc.StateReview, nil, &doc.Result{Type: "weighing_ticket", Pages: 1, Fields: []doc.Field{
+		{Name: "ticket_number", Type: doc.Identifier, Value: "WB-7"}, {Name: "load", Type: doc.Number, Value: "120", Unit: "kg"},
+	}}, time.Now().UTC().Add(time.Hour))
+	b.open("/documents?type=weighing_ticket")
+	got := eval[string](b, `[...document.querySelectorAll('.documents tr:first-child :is(.col-field, .col-due)')].map((cell) => cell.textContent).join('|')`)
+	if want := "Ticket number|Load|Driver|WB-7|120 kg|"; got != want {
+		t.Errorf("the list shows %q, want %q", got, want)
+	}
+}
+
+func TestSuggestedType_KeepsItsKeywordWithASchema(t *testing.T) {
+	t.Parallel()
+	_, b := openSuggestedType(t)
+	b.do("import a schema", chromedp.Click(chromedp.CSS(`.schema-import summary`)),
+		chromedp.SetValue(chromedp.CSS(`[name=schema]`), `{"title": "Loads", "properties": {"driver": {"type": "string"}}}`),
+		chromedp.Click(chromedp.CSS(`.schema-import .form-acts button:first-child`)))
+	b.until("the schema is imported", `document.querySelector('[name=title]')?.value === 'Loads' && !!document.querySelector('[data-ready]')`)
+	if got := eval[string](b, `document.querySelector('[name=keywords]').value`); got != "Weighing ticket" {
+		t.Errorf("the keywords are %q", got)
+	}
+}
