@@ -106,7 +106,25 @@ func (h handlers) suggestType(r *api.Request, draft doc.Type, example doc.ID) (d
 	suggested.Title = cmp.Or(draft.Title, suggested.Title)
 	suggested.Name = slug(suggested.Title, nil)
 	nameFields(suggested.Fields)
-	return suggested, h.checkNameIsFree(r, suggested.Name)
+	if err := h.checkNameIsFree(r, suggested.Name); err != nil || len(suggested.Fields) == 0 {
+		return suggested, err
+	}
+	trial, err := h.dryRun(r, suggested, "", r.NameCode, []doc.ID{example})
+	if err == nil && len(trial.Read) > 0 {
+		suggested.Fields = fieldsWithValues(suggested.Fields, trial.Read[0])
+	}
+	return suggested, err
+}
+
+// fieldsWithValues returns the fields that have a value in the outcome of a dry run, which lists them in the same order.
+func fieldsWithValues(fields []doc.FieldSpec, read doc.DryRunDocument) []doc.FieldSpec {
+	var out []doc.FieldSpec
+	for i, spec := range fields {
+		if read.Fields[i].Now != "" {
+			out = append(out, spec)
+		}
+	}
+	return out
 }
 
 // nameFields gives fields and their columns the names that the form derives from their titles.

@@ -3,6 +3,8 @@ package forms
 import (
 	"cmp"
 	"regexp"
+	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -29,11 +31,50 @@ const addressLines = 2
 // guessHeading returns the heading of a document of unknown type, or "". It prefers a smaller heading to the name in
 // a letterhead, which as a keyword would also match the company's other documents.
 func (f *pairFinder) guessHeading() string {
+	if named := f.namedHeading(); named != "" {
+		return named
+	}
 	isTitle := func(l line) bool { return value.HasLetters(l.text(), minStemLen) && len(l.text()) <= maxTitleLength }
 	heading := largestHeading(f.text, func(l line) bool {
 		return isTitle(l) && !f.used[l] && !f.isLetterhead(l) && float64(l.box().H()) >= float64(f.text.Heights[l.row.Page])
 	})
 	return cmp.Or(heading, largestHeading(f.text, isTitle))
+}
+
+// documentNoun matches a word that names a kind of document, also at the end of a compound.
+var documentNoun = regexp.MustCompile(`(?i)\b(certificate|report|statement|notice|note|order|ticket|permit|form|circular|bulletin|list|sheet|slip|` +
+	`schedule|summary|record|confirmation|declaration|application|request|advice|licen[cs]e|policy|agreement|voucher|rates|status|` +
+	`\pL*(schein|bericht|bescheinigung|bescheid|protokoll|zeugnis|nachweis|antrag|auftrag|abrechnung|meldung|bestätigung)|` +
+	`certificat|attestation|rapport|bordereau|fiche|avis|certificado|informe|boletín|boletim|relatório|certificato|rapporto|prospetto|bollettino)(\s|$)`)
+
+const (
+	maxHeadingWords = 10
+	minHeadingSize  = 1.3 // word heights that distinguish a heading from a label with a value beside it
+)
+
+// namedHeading returns the largest text in the top half of the first page that names a kind of document, or "".
+// The text ends before its first figure, which differs between documents.
+func (f *pairFinder) namedHeading() string {
+	best, size := "", 0.0
+	for _, row := range f.text.Rows {
+		if row.Page != f.text.Rows[0].Page || row.Box[1] > f.text.Pages[row.Page].Height/2 {
+			break
+		}
+		for _, cell := range row.Cells {
+			whole := line{row, cell}
+			words := strings.Fields(whole.text())
+			if i := slices.IndexFunc(words, value.HasDigit); i >= 0 {
+				words = words[:i]
+			}
+			text, height := strings.Join(words, " "), f.capHeight(whole)
+			isLabel := strings.Contains(text, ":") || f.used[whole] && height < minHeadingSize*float64(f.text.Heights[row.Page])
+			isSentence := len(words) > maxHeadingWords || startsLowerCase(whole) || strings.HasSuffix(whole.text(), ".")
+			if height > size && !isLabel && !isSentence && len(text) <= maxTitleLength && documentNoun.MatchString(text) && !value.LegalForm.MatchString(text) {
+				best, size = text, height
+			}
+		}
+	}
+	return best
 }
 
 // isLetterhead reports whether l has a legal form, or an address directly below it.

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -32,7 +33,7 @@ func (r Reader) textRightOf(m page.LabelMatch) (line, bool) {
 	}
 	l, ok := r.textUpToLabel(row, from)
 	nextBox := boxNumber.MatchString(l.text()) && slices.ContainsFunc(r.Page.LabelsOnRow(row), func(o page.LabelMatch) bool { return o.At.From == l.at.To })
-	return l, ok && !nextBox
+	return l, ok && (!nextBox || r.belongsToPrevious(row, from))
 }
 
 // textUpToLabel returns a run of words in row that starts at the token index from. The run stops at the end of the
@@ -50,7 +51,7 @@ func (r Reader) hasOnlyLabels(row *layout.Row, from, to int) bool {
 	for from < to {
 		next := from
 		for _, o := range r.Page.LabelsOnRow(row) {
-			if o.At.From == from || o.At.From == from+1 && boxNumber.MatchString(row.Tokens[from].Text) {
+			if o.At.From == from || o.At.From == from+1 && boxNumber.MatchString(row.Tokens[from].Text) && !r.belongsToPrevious(row, from) {
 				next = max(next, o.At.To)
 			}
 		}
@@ -60,6 +61,16 @@ func (r Reader) hasOnlyLabels(row *layout.Row, from, to int) bool {
 		from = next
 	}
 	return true
+}
+
+// belongsToPrevious reports whether token i of row, which looks like the number of the next box, ends its cell and is
+// nearer to the text before it, as 17 is in "Batch: 17    Grade: A". It applies to user-defined types only.
+func (r Reader) belongsToPrevious(row *layout.Row, i int) bool {
+	if i == 0 || i+1 >= len(row.Tokens) || !types.IsCustom(r.Page.Type) {
+		return false
+	}
+	before, token, after := row.Tokens[i-1], row.Tokens[i], row.Tokens[i+1]
+	return token.Cell != after.Cell && token.Box[0]-before.Box[2] < after.Box[0]-token.Box[2]
 }
 
 // boxNumber matches the number before the label of a form box: "2 Federal income tax withheld", "b Employer's

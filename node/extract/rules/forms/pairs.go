@@ -54,7 +54,6 @@ const (
 	maxLineWords   = 7    // words in one line of a label
 	maxValueLines  = 6
 	neighbourRows  = 4 // rows searched for the next line, including those of neighbouring columns
-	minTableCells  = 3 // columns that distinguish a table from a list of labels and values
 	descenderShare = 0.22
 )
 
@@ -78,8 +77,15 @@ func analyse(text *layout.Text, fields []doc.FieldSpec) *pairFinder {
 			f.known[value.Squash(label)] = !strings.HasPrefix(label, "!")
 		}
 	}
+	grid := gridRows(text)
 	for _, row := range text.Rows {
-		if len(row.Text) > maxRowChars || f.takeTable(row) || f.takeLabelRow(row) {
+		if len(row.Text) > maxRowChars || f.takeTable(row) {
+			continue
+		}
+		if grid[row.Index] {
+			f.takeRow(row)
+		}
+		if f.takeLabelRow(row) {
 			continue
 		}
 		for _, cell := range row.Cells {
@@ -108,35 +114,6 @@ func (f *pairFinder) freeCells(row *layout.Row) (out []line) {
 }
 
 func (f *pairFinder) isKnown(lines ...line) bool { return f.known[value.Squash(joinLines(lines))] }
-
-// takeTable records the table of which header is the first row, and reports whether there is one.
-func (f *pairFinder) takeTable(header *layout.Row) bool {
-	cells := f.freeCells(header)
-	if len(cells) < minTableCells || len(cells) < len(header.Cells) || slices.ContainsFunc(cells, func(l line) bool { return !mayBeLabel(l) || endsWithColon(l) }) {
-		return false
-	}
-	rows, last := []*layout.Row{header}, header
-	for _, row := range f.text.Below(header, maxTextLines) {
-		gap, h := float64(row.Box[1]-last.Box[3]), float64(f.text.Heights[row.Page])
-		isEntry := len(row.Cells) >= minTableCells && slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return isFigure(row.TextOf(c)) })
-		if isEntry && gap <= maxValueDistanceBelow*h && !strings.Contains(row.Text, ":\t") {
-			rows = append(rows, row)
-		} else if len(row.Cells) > 1 || gap > wrapGap*h { // otherwise a cell wraps
-			break
-		}
-		last = row
-	}
-	if len(rows) < 3 { // a single entry is read as values below their labels
-		return false
-	}
-	for _, row := range f.text.Rows[header.Index : last.Index+1] {
-		for _, cell := range row.Cells {
-			f.used[line{row, cell}] = true
-		}
-	}
-	f.tables = append(f.tables, rows)
-	return true
-}
 
 // takeLabelRow records the pairs of a row of labels that have their values below, and reports whether row is one.
 //
@@ -314,7 +291,13 @@ func (f *pairFinder) capHeight(l line) float64 {
 }
 
 func (f *pairFinder) mayBeValue(l line) bool {
-	return value.HasAlnum(l.text()) && !endsWithColon(l) && !f.isKnown(l) && !hasCheckbox(l.row, l.at) && (!startsWithLabel(l) || isFigure(l.text()))
+	return value.HasAlnum(l.text()) && !endsWithColon(l) && !f.isKnown(l) && !hasCheckbox(l.row, l.at) && !containsLabel(l)
+}
+
+// containsLabel reports whether l has a label of its own, as "Phone no. : 1234" and "Fax:1234" do, but "9:30" does not.
+func containsLabel(l line) bool {
+	before, _, found := strings.Cut(l.text(), ":")
+	return found && value.HasLetters(before, 2) && !value.HasDigit(before) && len(strings.Fields(before)) < maxInlineLabelWords
 }
 
 // mayBeLabel reports whether l is a few words without figures, apart from a note in brackets.

@@ -25,7 +25,7 @@ func SuggestType(reading doc.Reading) doc.Type {
 	}
 	seen := map[string]bool{value.Squash(t.Title): true}
 	for _, p := range found.pairs {
-		if form := value.Squash(p.Label()); !seen[form] && len(t.Fields) < maxSuggestedFields && len(p.Label()) <= maxTitleLength {
+		if form := value.Squash(p.Label()); !seen[form] && !strings.HasPrefix(p.Label(), "(") && len(t.Fields) < maxSuggestedFields && len(p.Label()) <= maxTitleLength {
 			t.Fields, seen[form] = append(t.Fields, suggestField(p.Label(), joinLines(p.value))), true
 		}
 	}

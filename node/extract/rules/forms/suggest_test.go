@@ -72,6 +72,10 @@ func TestSuggestType(t *testing.T) {
 			textLine{0, 40, "Guest Folio"}, textLine{60, 22, "Room:|0412"}, textLine{90, 22, "Date|Description|Charges"},
 			textLine{24, 22, "2 May 2026|Accommodation|139.00"}, textLine{24, 22, "3 May 2026|Restaurant|24.50"},
 		), "Guest Folio", []string{"Room (identifier): 0412", "Line items (table): 2 rows"}},
+		"a logo, and a table without a header": {typeset(
+			textLine{0, 60, "VIRIDIS"}, textLine{60, 26, "Certificate of Analysis 2026"}, textLine{60, 22, "Batch: 17|Grade: A"},
+			textLine{90, 22, "Lead|0.12|0.50"}, textLine{24, 22, "Zinc|1.40|5.00"}, textLine{24, 22, "Iron|0.30|2.00"},
+		), "Certificate of Analysis", []string{"Batch (number): 17", "Grade (text): A"}},
 		"an empty document": {},
 	} {
 		suggested := forms.SuggestType(c.page)
