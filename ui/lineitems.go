@@ -11,6 +11,7 @@ type EditableTable struct {
 	Table
 	Key          string // links the table to its box
 	Check        bool   // needs review
+	Preview      bool   // the rows are listed until the editor is opened
 	Doubt        bool   // the rows are unverified but need no review
 	Inconsistent bool   // an earlier correction left rows that do not add up
 	Why          []ReviewReason

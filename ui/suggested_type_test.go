@@ -37,16 +37,16 @@ func openSuggestedType(t *testing.T) (*site, *tab) {
 func TestSuggestedType_IsSavedAndListed(t *testing.T) {
 	t.Parallel()
 	s, b := openSuggestedType(t)
-	b.do("remove the date", chromedp.Click(chromedp.CSS(`[value="drop:1"]`)))
+	b.do("remove the date", chromedp.Click(chromedp.CSS(`[name="f.3.needed"]`)), chromedp.Click(chromedp.CSS(`[value="drop:1"]`)))
 	b.until("the preview is renewed", `!!document.querySelector('[data-ready]') && !document.querySelector('.trial-read').textContent.includes('2026')`)
-	b.do("rename a field and save", chromedp.SetValue(chromedp.CSS(`[name="f.1.title"]`), "Load"),
+	b.do("untick the driver, rename a field and save", chromedp.Click(chromedp.CSS(`[name=keep][value="2"]`)), chromedp.SetValue(chromedp.CSS(`[name="f.1.title"]`), "Load"),
 		chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
 	s.put("next.pdf", doc.StateReview, nil, &doc.Result{Type: "weighing_ticket", Pages: 1, Fields: []doc.Field{
 		{Name: "ticket_number", Type: doc.Identifier, Value: "WB-7"}, {Name: "load", Type: doc.Number, Value: "120", Unit: "kg"},
 	}}, time.Now().UTC().Add(time.Hour))
 	b.open("/documents?type=weighing_ticket")
 	got := eval[string](b, `[...document.querySelectorAll('.documents tr:first-child :is(.col-field, .col-due)')].map((cell) => cell.textContent).join('|')`)
-	if want := "Ticket number|Load|Driver|WB-7|120 kg|"; got != want {
+	if want := "Ticket number|Load|WB-7|120 kg"; got != want {
 		t.Errorf("the list shows %q, want %q", got, want)
 	}
 }

@@ -2,6 +2,7 @@ package doctypes
 
 import (
 	"cmp"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -72,15 +73,18 @@ func (h handlers) submitForm(r *api.Request) error {
 	}
 	draft := parseTypeForm(form, base)
 	action, position, _ := strings.Cut(form.Get("do"), ":")
+	unticked := untickedFields(form, draft.Fields)
+	if action == "up" || action == "drop" {
+		draft.Fields = moveOrDropField(draft.Fields, action, position)
+	}
+	draft = withoutFields(draft, unticked)
 	saves := action == "save" && (form.Get("tried") == draft.Revision() || isNew && form.Get("tried") != "")
 	if !saves {
 		r.SetAuditAction("type.try")
 	}
-	if action == "up" || action == "drop" {
-		draft.Fields = moveOrDropField(draft.Fields, action, position)
-		if !isNew || form.Get("tried") == "" || len(draft.Fields) == 0 { // otherwise the preview is renewed
-			return h.renderDraft(r, draft, isNew, ui.TypeEdit{})
-		}
+	renewsPreview := isNew && form.Get("tried") != "" && len(draft.Fields) > 0
+	if (action == "up" || action == "drop") && !renewsPreview {
+		return h.renderDraft(r, draft, isNew, ui.TypeEdit{})
 	}
 	if isNew {
 		if err := h.checkNameIsFree(r, draft.Name); err != nil {
@@ -129,6 +133,32 @@ func (h handlers) renderDraft(r *api.Request, draft doc.Type, isNew bool, outcom
 	view := typeFormView(draft)
 	view.New, view.Error, view.Trial, view.Tried = isNew, outcome.Error, outcome.Trial, outcome.Tried
 	return h.renderForm(r, view)
+}
+
+// untickedFields returns the names of the fields that the user unticked in the preview of a new type. The preview
+// lists the first of fields; any others were added afterwards.
+func untickedFields(form url.Values, fields []doc.FieldSpec) []string {
+	previewed, err := strconv.Atoi(form.Get("previewed"))
+	if err != nil {
+		return nil
+	}
+	var names []string
+	for i, f := range fields {
+		if i < previewed && !slices.Contains(form["keep"], strconv.Itoa(i)) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// withoutFields returns t without the named fields, and with only its remaining fields in Needed.
+func withoutFields(t doc.Type, names []string) doc.Type {
+	t.Fields = slices.DeleteFunc(slices.Clone(t.Fields), func(f doc.FieldSpec) bool { return slices.Contains(names, f.Name) })
+	t.Needed = slices.DeleteFunc(slices.Clone(t.Needed), func(name string) bool {
+		_, exists := t.Field(name)
+		return !exists
+	})
+	return t
 }
 
 // moveOrDropField returns fields with one field deleted or moved. The action "drop" deletes the field, and any

@@ -30,6 +30,10 @@ func TestView_ShowsEveryFieldOfAUserDefinedType(t *testing.T) {
 	if table := view.Tables[0]; !table.Check || table.Why[0].Key != "no_rows" {
 		t.Errorf("the missing table is %+v", table)
 	}
+	fees := doc.Field{Name: "fees", Type: doc.Table, Rows: [][]doc.Field{{{Name: "amount", Value: "1.00"}}}}
+	if table := reviewView(permit(doc.StateReview, fees), permitType(), nil).Tables[0]; !table.Preview {
+		t.Errorf("the rows to check are not listed: %+v", table)
+	}
 	view = reviewView(rec, permitType("number"), nil)
 	if got := names(view.Groups[0].Values); !slices.Equal(got, []string{"zone", "holder"}) || len(view.Absent) > 0 {
 		t.Errorf("listed: %q; folded away: %q", got, names(view.Absent))

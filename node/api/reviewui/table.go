@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -14,6 +15,7 @@ import (
 // review screen. result supplies the document's totals. needsReview marks the table as one that must be reviewed.
 func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec, result doc.Result, needsReview bool) ui.EditableTable {
 	sheet := ui.EditableTable{Table: ui.Table{Name: field.Name, Title: fieldTitle(spec), Confidence: field.Confidence, Source: string(field.Source), Page: field.Page}, Key: key, Check: needsReview}
+	sheet.Preview = needsReview && len(field.Rows) > 0 && types.IsCustom(b.docType) // no sum vouches for such rows
 	sheet.Doubt = !needsReview && len(field.Rows) > 0 && (!field.Accepted || field.Passed)
 	if stored := result.Field(field.Name); stored != nil { // field lacks the failed checks that the screen does not list
 		sheet.Inconsistent = review.HasInconsistentRows(*stored)

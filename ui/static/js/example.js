@@ -142,6 +142,8 @@ function fill(form, value, label, kind) {
   if (known) {
     if (kind === 'choice' && part(known, 'kind').value === 'choice') part(known, 'repeated').checked = true;
     known.querySelector('summary').textContent = value;
+    const keep = form.querySelector(`[name=keep][value="${rows.indexOf(known)}"]`);
+    if (keep) keep.checked = true;
     return known;
   }
   const row = rows.at(-1);
@@ -264,8 +266,17 @@ function startSchemaImport() {
   });
 }
 
+/** Lets the checkbox in the preview's header tick or untick every field. */
+function startKeepAll() {
+  const all = document.querySelector('[data-keep-all]');
+  all?.addEventListener('change', () => {
+    for (const box of all.form.querySelectorAll('[name=keep]')) box.checked = all.checked;
+  });
+}
+
 export async function startExample() {
   startSchemaImport();
+  startKeepAll();
   const figure = document.querySelector('[data-examples]');
   if (!figure) return;
   const form = document.querySelector('[data-draft]');

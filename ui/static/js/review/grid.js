@@ -127,12 +127,21 @@ export function showUnconfirmedRows(desk) {
   return '';
 }
 
+/**
+ * Removes the read-only rows of a table from the panel, because edits would outdate them.
+ * @param {HTMLElement} dock the table's editor
+ */
+function removePreview(dock) {
+  dock.closest('[data-desk]').querySelector(`[data-table="${CSS.escape(dock.dataset.dock)}"] [data-table-preview]`)?.remove();
+}
+
 // open shows the editor of the named table, at cell or else at the row that was edited last.
 export function open(desk, name, cell = null) {
   const dock = dockNamed(desk, name);
   if (!dock) return;
   if (dock.hidden) close(desk);
   dock.hidden = false;
+  removePreview(dock);
   desk.classList.add('editing-table');
   layOut(dock);
   const row = cell?.parentElement ?? currentRow(dock) ?? tableRows(dock)[0] ?? createRow(dock);
@@ -303,6 +312,7 @@ export function restoreTables(desk, tables) {
   for (const { name, rows, origins } of tables) {
     const dock = dockNamed(desk, name);
     if (!dock || isEdited(dock)) continue;
+    removePreview(dock);
     const originals = tableRows(dock);
     dock.querySelector('tbody').replaceChildren();
     rows.forEach((typed, n) => {
