@@ -1,13 +1,15 @@
 // Command layouts measures how many documents of a user-defined type go straight through once two documents in their
 // layout are confirmed, and how many of those are wrong.
 //
-// Each data set is read as one type whose fields have only a title and a format. Documents are processed in order.
+// Each data set is read as one type whose fields have only a title and a format. A folder with a type.json is a data
+// set too, which is measured whole. Documents are processed in order.
 // One that waits is corrected and approved from its labels, and one that goes straight through is left as it is.
 package main
 
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"flag"
 	"fmt"
 	"hash/fnv"
@@ -31,6 +33,7 @@ import (
 type dataSet struct {
 	folder string
 	fields []doc.FieldSpec
+	whole  bool // not divided by issuer, and a document may lack any field
 }
 
 func field(name, title string, format doc.FieldType) doc.FieldSpec {
@@ -38,14 +41,14 @@ func field(name, title string, format doc.FieldType) doc.FieldSpec {
 }
 
 var dataSets = []dataSet{
-	{"real_invoices", []doc.FieldSpec{
+	{folder: "real_invoices", fields: []doc.FieldSpec{
 		field("invoice_number", "Number", doc.Identifier), field("invoice_date", "Date", doc.Date), field("gross_total", "Total", doc.Money),
 	}},
-	{"vrdu_adbuy", []doc.FieldSpec{
+	{folder: "vrdu_adbuy", fields: []doc.FieldSpec{
 		field("contract_num", "Contract number", doc.Identifier), field("advertiser", "Advertiser", doc.Text),
 		field("gross_amount", "Gross amount", doc.Money),
 	}},
-	{"sroie", []doc.FieldSpec{field("date", "Date", doc.Date), field("total", "Total", doc.Money)}},
+	{folder: "sroie", fields: []doc.FieldSpec{field("date", "Date", doc.Date), field("total", "Total", doc.Money)}},
 }
 
 type options struct {
@@ -73,15 +76,52 @@ func measureAll(ctx context.Context, o options, among string) error {
 	if err != nil {
 		return err
 	}
-	for _, set := range dataSets {
+	sets, err := findDataSets(o.data)
+	if err != nil {
+		return err
+	}
+	var total tally
+	for _, set := range sets {
 		if !selected.MatchString(set.folder) {
 			continue
 		}
-		if err := measure(ctx, o, set); err != nil {
+		t, err := measure(ctx, o, set)
+		if err != nil {
 			return fmt.Errorf("%s: %w", set.folder, err)
 		}
+		fmt.Printf("%s: %s\n", set.folder, t)
+		total = tally{total.later + t.later, total.laterThrough + t.laterThrough, total.through + t.through, total.wrong + t.wrong}
 	}
+	fmt.Println("in all:", total)
 	return nil
+}
+
+// findDataSets returns the data sets among the subfolders of dir.
+func findDataSets(dir string) (sets []dataSet, err error) {
+	folders, err := os.ReadDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	for _, folder := range folders {
+		if i := slices.IndexFunc(dataSets, func(s dataSet) bool { return s.folder == folder.Name() }); i >= 0 {
+			sets = append(sets, dataSets[i])
+		} else if definition, err := os.ReadFile(filepath.Join(dir, folder.Name(), "type.json")); err == nil {
+			var t doc.Type
+			if err := json.Unmarshal(definition, &t); err != nil {
+				return nil, fmt.Errorf("%s: type.json: %w", folder.Name(), err)
+			}
+			sets = append(sets, dataSet{folder: folder.Name(), fields: t.Fields, whole: true})
+		}
+	}
+	return sets, nil
+}
+
+// tally counts the documents after the second of their layout, and all results that went straight through.
+type tally struct{ later, laterThrough, through, wrong int }
+
+func (t tally) String() string {
+	return fmt.Sprintf("%d of %d documents after the second of their layout went straight through; %d of all %d such results are wrong",
+		t.laterThrough, t.later, t.wrong, t.through)
 }
 
 // partOf assigns an issuer to the development or the test part. Documents without an issuer are test documents.
@@ -100,20 +140,19 @@ type replay struct {
 	t            doc.Type
 	memory, seen *lesson.Memory // of the confirmed documents; of all documents, without values
 	issuers      map[string]int
-
-	later, laterThrough, through, wrong int
+	tally
 }
 
-func measure(ctx context.Context, o options, set dataSet) error {
+func measure(ctx context.Context, o options, set dataSet) (tally, error) {
 	r, err := reader.Open(reader.Config{Parallel: 1})
 	if err != nil {
-		return err
+		return tally{}, err
 	}
 	t := doc.Type{Name: "own", Title: "Own type", Fields: set.fields}
 	run := replay{options: o, t: t, memory: &lesson.Memory{}, seen: &lesson.Memory{}, issuers: map[string]int{}}
 	err = training.ReadLabelled(ctx, filepath.Join(o.data, set.folder), training.EvalOptions{Readings: o.readings, Workers: 1},
 		func(c eval.Case, words doc.Reading) error {
-			if o.part != "all" && partOf(c.Vendor) != o.part || c.Label(set.fields[0].Name) == "" {
+			if !set.whole && (o.part != "all" && partOf(c.Vendor) != o.part || c.Label(set.fields[0].Name) == "") {
 				return nil
 			}
 			q := extract.Question{Type: t.Name, Types: []doc.Type{t}, Knowledge: extract.Known{t.Name: {Memory: run.memory}}}
@@ -123,9 +162,7 @@ func measure(ctx context.Context, o options, set dataSet) error {
 			}
 			return err
 		})
-	fmt.Printf("%s: %d of %d documents after the second of their layout went straight through; %d of all %d such results are wrong\n",
-		set.folder, run.laterThrough, run.later, run.wrong, run.through)
-	return cmp.Or(err, r.Close())
+	return run.tally, cmp.Or(err, r.Close())
 }
 
 // add counts the result of one document, and reviews the document if it waits.
