@@ -168,7 +168,8 @@ func measure(ctx context.Context, o options, set dataSet) (tally, error) {
 // add counts the result of one document, and reviews the document if it waits.
 func (r *replay) add(c eval.Case, words doc.Reading, result doc.Result) {
 	l := lesson.Lesson{ID: c.ID, Reading: words, Labels: map[string]string{}, Read: map[string]string{}}
-	var faults, reasons []string
+	var faults []string
+	reasons := map[string][]string{} // the fields that wait for each reason
 	for _, spec := range r.t.Fields {
 		f := cmp.Or(result.Field(spec.Name), &doc.Field{})
 		label, _ := value.Canonical(spec.Type, c.Label(spec.Name), value.Hints{Decimal: '.'})
@@ -179,7 +180,8 @@ func (r *replay) add(c eval.Case, words doc.Reading, result doc.Result) {
 			l.Labels[spec.Name], faults = label, append(faults, fmt.Sprintf("%s is %q, not %q", spec.Name, f.Value, label))
 		}
 		if !f.Accepted && len(f.Evidence) > 0 {
-			reasons = append(reasons, spec.Name+":"+f.Evidence[len(f.Evidence)-1].Reason)
+			last := f.Evidence[len(f.Evidence)-1]
+			reasons[last.Reason+" "+last.Value] = append(reasons[last.Reason+" "+last.Value], spec.Name)
 		}
 	}
 	isLater := r.issuers[c.Vendor] >= 2
@@ -193,7 +195,7 @@ func (r *replay) add(c eval.Case, words doc.Reading, result doc.Result) {
 	}
 	if result.Route == doc.RouteReview {
 		if r.memory.Remember(r.t, l); r.verbose && isLater {
-			fmt.Println("  waits", c.ID, c.Vendor, reasons, faults)
+			fmt.Println("  waits", c.ID, reasons, faults)
 		}
 		return
 	}

@@ -8,7 +8,7 @@ type Evidence struct {
 	Effect Effect         `json:"effect"`
 	// Reason is a reason code or the name of a check. A proposal has the reader's method.
 	Reason string `json:"reason,omitempty"`
-	// Value is set if the entry proposes, suggests or amends a value.
+	// Value is set if the entry proposes, suggests or amends a value, or quotes the text that it objects to.
 	Value string `json:"value,omitempty"`
 	// Confidence is the reader's confidence in Value, or the figure that Reason refers to.
 	Confidence float64 `json:"confidence,omitempty"`

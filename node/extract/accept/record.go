@@ -34,7 +34,7 @@ func Record(f *doc.Field, r *Reason) { RecordValue(f, r, "", 0) }
 // RecordFigure appends evidence for a reason that refers to a confidence, such as Threshold.
 func RecordFigure(f *doc.Field, r *Reason, figure float64) { RecordValue(f, r, "", figure) }
 
-// RecordValue appends evidence for a reason that suggests or amends a value.
+// RecordValue appends evidence for a reason that suggests or amends a value, or quotes the page.
 func RecordValue(f *doc.Field, r *Reason, value string, confidence float64) {
 	record(f, doc.Evidence{By: r.By, Effect: r.Effect, Reason: r.Code, Value: value, Confidence: confidence})
 }

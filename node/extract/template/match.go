@@ -66,6 +66,13 @@ func (s *Set) Match(p *Page) *Match {
 			m.Similar, m.Similarity = append(m.Similar, c), max(m.Similarity, similar[c])
 		}
 	}
+	for _, c := range candidates { // the text of a long list hides a form's layout; see Agree for what is checked later
+		if c.Outline != nil && len(m.Samples) < minWitnesses && SupplierKey(c.Supplier) == SupplierKey(m.Supplier) &&
+			similar[c] >= minSupplierSimilarity && !slices.Contains(m.Samples, c) {
+			m.Samples = append(m.Samples, c)
+		}
+	}
+	slices.SortFunc(m.Samples, newestFirst)
 	return m
 }
 

@@ -16,6 +16,7 @@ import (
 type outline struct {
 	Pages  int                    `json:"pages"`
 	Rows   []outlineRow           `json:"rows,omitempty"`
+	Words  []hash                 `json:"words,omitempty"`  // of the cells' keys, sorted
 	Stamps []hash                 `json:"stamps,omitempty"` // the words of stamps, watermarks and annotations, sorted
 	Tables map[string]tableSample `json:"tables,omitempty"`
 }
@@ -23,8 +24,11 @@ type outline struct {
 // outlineRow is one row of an outline.
 type outlineRow struct {
 	Cells []outlineCell `json:"cells"`
-	// InTable means that the row belongs to an extracted table, and has further text.
+	// InTable means that the row belongs to a table. Of an extracted table, only the rows with further text are kept.
 	InTable bool `json:"in_table,omitempty"`
+
+	hasField bool // an extracted value stands in the row
+	guarded  bool // the row has an extracted value, is next to such a row, or heads its table
 }
 
 // outlineCell is one cell of an outline.
@@ -41,14 +45,19 @@ type outlineCell struct {
 	// Heads means that the cell is the label of a value below it.
 	Heads bool `json:"heads,omitempty"`
 
+	text     string
+	words    []hash // those of Key
 	hasValue bool
-	clear    bool // OCR is certain of the words
+	byOCR    bool // as a logo is, also on a born-digital page
+	clear    bool // the words come from the text layer, or OCR is certain of them
+	familiar bool // the confirmed documents have the same text, in any place
 }
 
 // Limits on the size of an outline.
 const (
 	maxOutlineRows  = 300
 	maxOutlineCells = 16
+	maxOutlineWords = 1500
 )
 
 // area is a box on the page with the given index.
@@ -89,69 +98,125 @@ func (p *Page) valueAreas(t doc.Type, h value.Hints, samples []*Sample) (out []a
 	return out
 }
 
-// cellAreas returns the places of the cells of the tables among fs.
-func (p *Page) cellAreas(fs []doc.Field) (out []area) {
+// areasOf returns the places of the fields fs.
+func (p *Page) areasOf(fs []doc.Field) (out []area) {
 	indexes := map[int]int{}
 	for i, page := range p.text.Pages {
 		indexes[cmp.Or(page.Number, i+1)] = i
 	}
 	for _, f := range fs {
-		for _, cell := range slices.Concat(f.Rows...) {
-			if cell.Box != nil {
-				out = append(out, area{indexes[cell.Page], *cell.Box})
-			}
+		if f.Box != nil && f.Type != doc.Table {
+			out = append(out, area{indexes[f.Page], *f.Box})
 		}
 	}
 	return out
 }
 
-// newOutline returns the outline of the document without the given values, and without the tables among fs.
+// newOutline returns the outline of the document without the given values, and without the tables among the fields fs.
 func (p *Page) newOutline(values []area, fs []doc.Field) *outline {
-	o, cells := &outline{Pages: len(p.text.Pages), Tables: map[string]tableSample{}}, p.cellAreas(fs)
-	o.Stamps = p.findStampWords()
+	o := &outline{Pages: len(p.text.Pages), Tables: map[string]tableSample{}}
+	fields, cells := p.areasOf(fs), []area(nil)
+	for _, f := range fs {
+		cells = append(cells, p.areasOf(slices.Concat(f.Rows...))...)
+	}
+	for _, w := range p.findStampWords() {
+		o.Stamps = append(o.Stamps, stampKey(w))
+	}
 	for _, row := range p.rows {
 		if len(o.Rows) == maxOutlineRows {
 			break
 		}
-		elsewhere := func(a area) bool { return a.page != row.Page || a.box[3] < row.Box[1] || a.box[1] > row.Box[3] }
-		inRow := slices.DeleteFunc(slices.Clone(cells), elsewhere)
-		next := outlineRow{InTable: slices.ContainsFunc(row.Tokens, func(t layout.Token) bool { return isIn(inRow, row.Page, t.Box) })}
-		masked := slices.Concat(inRow, slices.DeleteFunc(slices.Clone(values), elsewhere))
-		for _, cell := range row.Cells[:min(len(row.Cells), maxOutlineCells)] {
-			if value.HasAlnum(row.TextOf(cell)) {
-				next.Cells = append(next.Cells, p.newOutlineCell(row, cell, masked))
-			}
-		}
+		next := p.newOutlineRow(row, values, cells, fields)
 		if len(o.Rows) > 0 {
 			o.Rows[len(o.Rows)-1].markHeads(next)
 		}
 		if len(next.Cells) > 0 && (!next.InTable || next.firstKeyed() != nil) {
 			o.Rows = append(o.Rows, next)
 		}
+		for _, c := range next.Cells {
+			o.Words = append(o.Words, c.words...)
+		}
 	}
+	o.Words, o.Stamps = sortedSet(o.Words, maxOutlineWords), sortedSet(o.Stamps, maxWords)
+	o.markTables()
+	o.markGuarded()
 	return o
 }
 
-// findStampWords returns the sorted digests of the words in stamps, watermarks and annotations. On a scan, OCR also takes
+// newOutlineRow returns a row without the values and the table cells in the given places. fields are the places of the
+// extracted values.
+func (p *Page) newOutlineRow(row *layout.Row, values, cells, fields []area) (out outlineRow) {
+	inRow := func(areas []area) []area {
+		return slices.DeleteFunc(slices.Clone(areas), func(a area) bool {
+			return a.page != row.Page || a.box[3] < row.Box[1] || a.box[1] > row.Box[3] ||
+				!slices.ContainsFunc(row.Tokens, func(t layout.Token) bool { return a.holds(row.Page, t.Box) })
+		})
+	}
+	masked := inRow(cells)
+	out.InTable, out.hasField = len(masked) > 0, len(inRow(fields)) > 0
+	masked = append(masked, inRow(values)...)
+	for _, cell := range row.Cells[:min(len(row.Cells), maxOutlineCells)] {
+		if value.HasAlnum(row.TextOf(cell)) {
+			out.Cells = append(out.Cells, p.newOutlineCell(row, cell, masked))
+		}
+	}
+	return out
+}
+
+// markTables marks the rows of tables that are not extracted: consecutive rows with numbers side by side. In a form,
+// labels stand between the numbers.
+func (o *outline) markTables() {
+	hasNumbers := func(r outlineRow) bool {
+		for k := 1; k < len(r.Cells); k++ {
+			if r.Cells[k-1].Key == 0 && r.Cells[k].Key == 0 && value.HasDigit(r.Cells[k-1].text) && value.HasDigit(r.Cells[k].text) {
+				return true
+			}
+		}
+		return false
+	}
+	for i := 1; i < len(o.Rows); i++ {
+		if hasNumbers(o.Rows[i-1]) && hasNumbers(o.Rows[i]) {
+			o.Rows[i-1].InTable, o.Rows[i].InTable = true, true
+		}
+	}
+}
+
+// markGuarded marks the rows that give the extracted values their meaning.
+func (o *outline) markGuarded() {
+	for i, row := range o.Rows {
+		if !row.hasField {
+			continue
+		}
+		top := max(i-1, 0)
+		for top > 0 && row.InTable && o.Rows[top].InTable {
+			top--
+		}
+		o.Rows[top].guarded, o.Rows[i].guarded, o.Rows[min(i+1, len(o.Rows)-1)].guarded = true, true, true
+	}
+}
+
+func stampKey(word string) hash { return hashOf(wordOf(value.Squash(word))) }
+
+// findStampWords returns the words in stamps, watermarks and annotations. On a scan, OCR also takes
 // creases and faded lines for stamps, so only a short text in capitals counts that does not repeat the page's words.
-func (p *Page) findStampWords() (out []hash) {
+func (p *Page) findStampWords() (out []string) {
 	const maxStampWords, minStampLetters = 4, 4
 	for _, page := range p.text.Pages {
 		for _, overlay := range page.Overlays {
 			words := strings.Fields(overlay)
 			for _, w := range words {
 				key := wordOf(value.Squash(w))
-				if key == "" || value.IsMonth(key) {
+				if len(key) < minStampLetters || value.IsMonth(key) {
 					continue
 				}
-				isClean := len(words) <= maxStampWords && value.AllUpper(w) && !value.HasDigit(w) && len(key) >= minStampLetters
+				isClean := len(words) <= maxStampWords && value.AllUpper(w) && !value.HasDigit(w)
 				if !isScanned(page) || isClean && !p.hasSimilarWord(key) {
-					out = append(out, hashOf(key))
+					out = append(out, w)
 				}
 			}
 		}
 	}
-	return sortedSet(out, maxWords)
+	return out
 }
 
 // hasSimilarWord reports whether the document has the squashed word, apart from a few misread letters.
@@ -168,9 +233,9 @@ func isIn(areas []area, page int, b doc.Box) bool {
 
 // newOutlineCell returns a cell of a row without the tokens in the areas of values.
 func (p *Page) newOutlineCell(row *layout.Row, cell layout.Span, values []area) outlineCell {
-	const large, minClearConfidence, minClearLetters = 1.4, 0.95, 4
+	const large, maxHeadingWords, minClearConfidence, minClearLetters = 1.4, 6, 0.95, 4
 	at, text := p.rectOf(row.Page, row.BoxOf(cell)), row.TextOf(cell)
-	c, letters, ended, height, confidence := outlineCell{X0: at.x0, X1: at.x1}, "", false, 0, 1.0
+	c, letters, ended, height, confidence := outlineCell{X0: at.x0, X1: at.x1, text: text}, "", false, 0, 1.0
 	for k := cell.From; k < cell.To; k++ {
 		t := row.Tokens[k]
 		isValue := isIn(values, row.Page, t.Box)
@@ -180,7 +245,9 @@ func (p *Page) newOutlineCell(row *layout.Row, cell layout.Span, values []area) 
 		case isValue || value.HasDigit(t.Text) || value.IsMonth(t.Squash):
 			ended = letters != ""
 		default:
-			letters, height, confidence = letters+lettersOf(t.Squash), max(height, t.Box.H()), min(confidence, t.Conf)
+			if letters += lettersOf(t.Squash); p.keys[row.Index][k] != 0 {
+				c.words, height, confidence = append(c.words, p.keys[row.Index][k]), max(height, t.Box.H()), min(confidence, t.Conf)
+			}
 			ended = letters != "" && strings.HasSuffix(t.Text, ":")
 		}
 	}
@@ -190,9 +257,11 @@ func (p *Page) newOutlineCell(row *layout.Row, cell layout.Span, values []area) 
 	for _, r := range letters {
 		c.Letters |= 1 << (value.FoldLookalike(r) % 32)
 	}
-	c.Key, c.Length, c.clear = hashOf(letters), len(letters), len(letters) >= minClearLetters && confidence >= minClearConfidence
-	c.Prominent = float64(height) >= large*float64(p.text.Heights[row.Page]) ||
-		!p.isScan() && len(row.Cells) == 1 && value.AllUpper(text) && !value.HasDigit(text)
+	c.Key, c.Length = hashOf(letters), len(letters)
+	c.byOCR = isScanned(p.text.Pages[row.Page]) || confidence > 0 && confidence < 1
+	c.clear = len(c.words) > 0 && (!c.byOCR || len(letters) >= minClearLetters && confidence >= minClearConfidence)
+	c.Prominent = len(c.words) <= maxHeadingWords && (float64(height) >= large*float64(p.text.Heights[row.Page]) ||
+		!p.isScan() && len(row.Cells) == 1 && value.AllUpper(text) && !value.HasDigit(text))
 	return c
 }
 

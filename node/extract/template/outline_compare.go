@@ -8,47 +8,98 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// This file compares the outline of a document with those of its samples. Text may differ only where the samples
-// differ from each other, as the rows of a list do, or where it follows a label as its value.
+// This file compares the outline of a document with those of its samples. New text may appear only where the samples
+// differ from each other, as the rows of a list do, or where it follows a label as its value. Next to an extracted
+// value, the samples' text must not move or go missing either.
 
 // Change is the way in which a document differs from the confirmed documents in its layout.
-type Change int
+type Change struct {
+	Grade Grade
+	// Text is the new text, if there is any.
+	Text string
+}
 
-// The changes, from the least to the most serious.
+// Grade rates a Change.
+type Grade int
+
+// The grades, from the least to the most serious.
 const (
-	Unchanged Change = iota
+	Unchanged Grade = iota
 	// OtherText stands for new text, another number of pages, or a missing label or value.
 	OtherText
 	// NewMark stands for a new heading or a stamp.
 	NewMark
 )
 
+// worse returns the more serious of two changes. Among equals, it returns the first that has a text.
+func worse(a, b Change) Change {
+	if b.Grade > a.Grade || b.Grade == a.Grade && a.Text == "" {
+		return b
+	}
+	return a
+}
+
 // compareOutline returns the change of the document from the sample that it resembles most. fs are its extracted fields.
 func (p *Page) compareOutline(t doc.Type, h value.Hints, samples []*Sample, fs []doc.Field) Change {
-	o := p.newOutline(p.valueAreas(t, h, samples), fs)
-	if slices.ContainsFunc(o.Stamps, func(w hash) bool {
-		return !knows(samples, w) && !slices.ContainsFunc(samples, func(s *Sample) bool { return slices.Contains(s.Outline.Stamps, w) }) &&
-			!p.isValueWord(w, fs)
-	}) {
-		return NewMark
+	o, known := p.newOutline(p.valueAreas(t, h, samples), fs), newFamiliarText(samples, fs)
+	for _, w := range p.findStampWords() {
+		if key := stampKey(w); !known.words[key] && !knows(samples, key) {
+			return Change{NewMark, w}
+		}
 	}
-	least, c := NewMark, comparer{scan: p.isScan()}
-	for _, s := range samples {
-		if least = min(least, c.compare(c.newPattern(s, samples), o.Rows)); least == Unchanged {
+	known.mark(o)
+	var least Change
+	c := comparer{scan: p.isScan()}
+	for i, s := range samples {
+		if change := c.compare(c.newPattern(s, samples), o.Rows); i == 0 || change.Grade < least.Grade {
+			least = change
+		}
+		if least.Grade == Unchanged {
 			break
 		}
 	}
-	if !slices.ContainsFunc(samples, func(s *Sample) bool { return s.Outline.Pages == o.Pages }) {
-		return max(least, OtherText)
+	if !slices.ContainsFunc(samples, func(s *Sample) bool { return s.Outline.Pages <= o.Pages }) ||
+		!slices.ContainsFunc(samples, func(s *Sample) bool { return s.Outline.Pages >= o.Pages }) {
+		return worse(least, Change{Grade: OtherText})
 	}
 	return least
 }
 
-// isValueWord reports whether a word is part of an extracted value. A value in very large type looks like a stamp.
-func (p *Page) isValueWord(w hash, fs []doc.Field) bool {
-	return slices.ContainsFunc(fs, func(f doc.Field) bool {
-		return slices.ContainsFunc(strings.Fields(f.Raw), func(text string) bool { return hashOf(wordOf(value.Squash(text))) == w })
-	})
+// familiarText holds the digests of the words and the cells that are not new on a document.
+type familiarText struct{ words, cells map[hash]bool }
+
+// newFamiliarText returns the text of the samples and of the extracted values fs. A value may be repeated as a heading,
+// and looks like a stamp if its type is very large.
+func newFamiliarText(samples []*Sample, fs []doc.Field) familiarText {
+	known := familiarText{map[hash]bool{}, map[hash]bool{}}
+	for _, s := range samples {
+		for _, w := range slices.Concat(s.Outline.Words, s.Outline.Stamps) {
+			known.words[w] = true
+		}
+		for _, row := range s.Outline.Rows {
+			for _, cell := range row.Cells {
+				known.cells[cell.Key] = true
+			}
+		}
+	}
+	for _, f := range fs {
+		known.cells[hashOf(lettersOf(value.Squash(f.Raw)))] = true
+		for w := range strings.FieldsSeq(f.Raw) {
+			known.words[stampKey(w)] = true
+		}
+	}
+	return known
+}
+
+// mark marks the familiar cells of o. Known words suffice where cells merge and divide with the width of their contents,
+// but they can form a new heading or sentence.
+func (known familiarText) mark(o *outline) {
+	for _, row := range o.Rows {
+		for k, cell := range row.Cells {
+			hasNewWord := slices.ContainsFunc(cell.words, func(w hash) bool { return !known.words[w] })
+			row.Cells[k].familiar = known.cells[cell.Key] || len(row.Cells) > 1 && !cell.Prominent && !hasNewWord
+		}
+	}
 }
 
 // comparer compares outlines. On a scan, it allows for misread words and ignores positions.
@@ -144,7 +195,7 @@ func (c comparer) has(row outlineRow, cell outlineCell) bool {
 	for i := range row.Cells {
 		other := &row.Cells[i]
 		if cell.Key != 0 && other.Key == cell.Key && cell.overlaps(*other, maxColumnShift) ||
-			c.scan && cell.Key != 0 && (other.Key == cell.Key || cell.resembles(*other)) && cell.overlaps(*other, scanShift) {
+			(c.scan || cell.byOCR || other.byOCR) && cell.Key != 0 && (other.Key == cell.Key || cell.resembles(*other)) && cell.overlaps(*other, scanShift) {
 			return true
 		}
 	}
@@ -153,51 +204,79 @@ func (c comparer) has(row outlineRow, cell outlineCell) bool {
 
 // compare returns the most serious change from a pattern to the rows of a document.
 func (c comparer) compare(p pattern, rows []outlineRow) (worst Change) {
-	const rowsPerLoss = 15 // OCR loses a faded row now and then
-	missing := 0
+	const rowsPerLoss = 4 // a section may be left out, but a document that lacks more is incomplete
+	missing, followsField := 0, false
 	for _, g := range c.align(p.rows, rows) {
-		change, lost := c.compareGap(p, g)
-		worst, missing = max(worst, change), missing+lost
+		lost := c.countMissing(p, g)
+		if lost > 0 && (followsField || g.match != nil && g.match.hasField) {
+			worst = worse(worst, Change{Grade: OtherText})
+		}
+		worst, missing = worse(worst, c.compareGap(p, g)), missing+lost
 		if g.match != nil {
-			worst = max(worst, c.compareRow(p, g.to, *g.match))
+			worst, followsField = worse(worst, c.compareRow(p, g.to, *g.match)), g.match.hasField
 		}
 	}
-	if missing > 0 && (!c.scan || missing > len(p.rows)/rowsPerLoss) {
-		return max(worst, OtherText)
+	if missing > len(p.rows)/rowsPerLoss {
+		return worse(worst, Change{Grade: OtherText})
 	}
 	return worst
 }
 
-// counts reports whether a cell is text that OCR cannot have made up.
-func (c comparer) counts(cell outlineCell) bool { return cell.Key != 0 && (cell.clear || !c.scan) }
+// isNew reports whether a cell is text that the samples lack, and that OCR cannot have made up.
+func (cell outlineCell) isNew() bool { return cell.Key != 0 && cell.clear && !cell.familiar }
 
-// compareGap returns the change that the document's rows in g make, and the number of fixed rows that the document lacks.
-func (c comparer) compareGap(p pattern, g gap) (worst Change, missing int) {
-	hadProminent := false
+// countMissing returns the number of rows in g that all samples have and the document lacks.
+func (c comparer) countMissing(p pattern, g gap) (missing int) {
 	for i := g.from; i < g.to; i++ {
-		if !p.variable[i] && (!c.scan || p.rows[i].firstKeyed() != nil) {
+		if !p.variable[i] && p.rows[i].firstKeyed() != nil {
 			missing++
 		}
-		hadProminent = hadProminent || p.variable[i] && slices.ContainsFunc(p.rows[i].Cells, func(x outlineCell) bool { return x.Prominent })
 	}
 	for _, row := range g.extra {
-		switch {
-		case c.scan && !slices.ContainsFunc(row.Cells, c.counts):
+		if c.scan && !slices.ContainsFunc(row.Cells, func(x outlineCell) bool { return x.clear }) {
 			missing-- // perhaps a misread row
-		case !hadProminent && slices.ContainsFunc(row.Cells, func(x outlineCell) bool { return x.Prominent && c.counts(x) }):
-			return NewMark, 0
-		case !slices.Contains(p.open[g.from:g.to+1], true):
-			worst = OtherText
 		}
 	}
-	return worst, max(missing, 0)
+	return max(missing, 0)
+}
+
+// compareGap returns the change that the document's further rows in g make.
+func (c comparer) compareGap(p pattern, g gap) (worst Change) {
+	hadProminent := false
+	for i := g.from; i < g.to; i++ {
+		hadProminent = hadProminent || p.variable[i] && slices.ContainsFunc(p.rows[i].Cells, func(x outlineCell) bool { return x.Prominent })
+	}
+	isOpen := slices.Contains(p.open[g.from:g.to+1], true)
+	for _, row := range g.extra {
+		for _, cell := range row.Cells {
+			switch {
+			case cell.isNew() && cell.Prominent && !hadProminent:
+				return Change{NewMark, cell.text}
+			case !isOpen && !p.continuesList(row) && (cell.isNew() || row.guarded && (cell.clear || !c.scan)):
+				worst = worse(worst, Change{OtherText, cell.text})
+			}
+		}
+	}
+	return worst
+}
+
+// continuesList reports whether a further row has the columns of a row that varies. Such a list may grow at any place.
+func (p pattern) continuesList(row outlineRow) bool {
+	for i, other := range p.rows {
+		if p.variable[i] && !row.guarded && len(row.Cells) > 1 &&
+			slices.EqualFunc(row.Cells, other.Cells, func(a, b outlineCell) bool { return a.overlaps(b, 0) && (a.Key == 0) == (b.Key == 0) }) {
+			return true
+		}
+	}
+	return false
 }
 
 // compareRow compares a row of the document with its counterpart, the row i of the pattern.
 func (c comparer) compareRow(p pattern, i int, row outlineRow) (worst Change) {
 	before, all := p.rows[i], append([]outlineRow{p.rows[i]}, p.others[i]...)
-	if c.scan && len(row.Cells) != len(before.Cells) && row.joined().resembles(before.joined()) {
-		return Unchanged
+	if a, b := row.joined(), before.joined(); len(row.Cells) != len(before.Cells) && a.Length > 0 &&
+		(a.Letters == b.Letters && a.Length == b.Length || c.scan && a.resembles(b)) {
+		return Change{}
 	}
 	isFixed := func(cell outlineCell) bool {
 		return !slices.ContainsFunc(all, func(r outlineRow) bool { return !c.has(r, cell) })
@@ -208,12 +287,16 @@ func (c comparer) compareRow(p pattern, i int, row outlineRow) (worst Change) {
 		}
 		at := slices.IndexFunc(row.Cells, func(x outlineCell) bool { return x.overlaps(cell, 0) })
 		isValue := k%2 == 1 && len(before.Cells)%2 == 0 && before.Cells[k-1].Key != 0 && !cell.Heads && !cell.Prominent
-		if at < 0 && !c.scan || at >= 0 && !isValue && (!c.scan || c.counts(row.Cells[at]) && cell.Letters&row.Cells[at].Letters != cell.Letters) {
-			worst = OtherText
+		switch {
+		case at < 0 && !c.scan && (row.hasField || cell.Heads):
+			worst = worse(worst, Change{Grade: OtherText})
+		case at < 0, isValue, !row.guarded && !row.Cells[at].isNew():
+		case !c.scan || row.Cells[at].clear && cell.Letters&row.Cells[at].Letters != cell.Letters:
+			worst = worse(worst, Change{OtherText, row.Cells[at].text})
 		}
 	}
 	for _, cell := range row.Cells {
-		if !c.counts(cell) || slices.ContainsFunc(all, func(r outlineRow) bool { return c.has(r, cell) }) {
+		if !cell.isNew() && (!row.hasField || !cell.clear) || slices.ContainsFunc(all, func(r outlineRow) bool { return c.has(r, cell) }) {
 			continue
 		}
 		var replaced []outlineCell
@@ -222,9 +305,9 @@ func (c comparer) compareRow(p pattern, i int, row outlineRow) (worst Change) {
 		}
 		switch {
 		case cell.Prominent && !slices.ContainsFunc(replaced, func(x outlineCell) bool { return x.Prominent && (c.scan || !isFixed(x)) }):
-			return NewMark
+			return Change{NewMark, cell.text}
 		case len(replaced) == 0 && !p.variable[i]:
-			worst = OtherText
+			worst = worse(worst, Change{OtherText, cell.text})
 		}
 	}
 	return worst

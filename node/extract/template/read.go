@@ -266,7 +266,7 @@ func (m *Match) compareLayout(r *Reading, t doc.Type, ballots map[string]*ballot
 			r.doubtIf(m.page.hasNewWord(m.Samples, row, before), "new word before the number")
 		}
 	}
-	r.doubtIf(m.page.hasNewHeading(m.Samples, read), "new heading")
+	r.doubtIf(!IsForm(t) && m.page.hasNewHeading(m.Samples, read), "new heading")
 	r.doubtAmountsIf(!slices.ContainsFunc(m.Samples, func(s *Sample) bool { return s.Negative }) && m.page.hasNegativeAmount(), "new negative amount")
 }
 

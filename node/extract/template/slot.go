@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -81,6 +82,7 @@ func (p *Page) newSlot(kind spanKind, s *span) slot {
 type hit struct {
 	value, raw string
 	span       *span
+	last       *layout.Row // in which a text ends
 	box        doc.Box
 	score      float64
 	doubtful   bool // the text has another reading, or does not end as on the sample

@@ -19,6 +19,7 @@ type extent struct {
 	Whole  bool   `json:"whole,omitempty"`  // the value ends with its cell
 	Next   hash   `json:"next,omitempty"`   // the token that follows otherwise
 	Digits bool   `json:"digits,omitempty"` // the value has digits
+	Below  hash   `json:"below,omitempty"`  // the text that follows on the next line; see textBelow
 }
 
 // maxTextLines is the number of lines over which a value may continue.
@@ -55,6 +56,7 @@ func (p *Page) extentAt(s *span, want string) (e extent, cells []hash, ok bool) 
 				if e.Tokens, e.Whole = k+1-from, next < 0; next >= 0 {
 					e.Next = hashOf(row.Tokens[k+1+next].Squash)
 				}
+				e.Below = p.textBelow(s, row)
 				return e, cells, true
 			}
 		}
@@ -109,6 +111,30 @@ func (p *Page) cellBelow(row *layout.Row, token int) (*layout.Row, int) {
 	return nil, 0
 }
 
+// textBelow returns the digest of the text that could continue a value on the next line, or 0. The value begins at s and
+// ends in the row last. Text with a label of its own does not count.
+func (p *Page) textBelow(s *span, last *layout.Row) hash {
+	cell := s.row.CellOf(s.at.From)
+	box, labelAt := s.row.BoxOf(layout.Span{From: s.at.From, To: cell.To}), s.row.Tokens[cell.From].Box[0]
+	if cell.From > 0 && cell.From == s.at.From {
+		labelAt = s.row.BoxOf(s.row.CellOf(cell.From - 1))[0]
+	}
+	const maxRowsBelow = 2
+	for _, next := range p.text.Below(last, maxRowsBelow) {
+		for _, c := range next.Cells {
+			b := next.BoxOf(c)
+			if b[2] <= labelAt || b[0] >= box[2] {
+				continue
+			}
+			if b[1]-last.Box[3] > box.H() || b[0] < box[0]-box.H() && (b[2] < box[0] || cell.From == s.at.From && labelAt < box[0]) {
+				return 0
+			}
+			return hashOf(value.Squash(next.TextOf(c)))
+		}
+	}
+	return 0
+}
+
 // read sets the value of c to the text that begins at its span.
 func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 	row, from := c.span.row, c.span.at.From
@@ -124,6 +150,7 @@ func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 			at.To, usual = e.end(row, at, isCode(ft))
 			c.doubtful = !usual
 		}
+		c.last = row
 		lines, c.box = append(lines, row.TextOf(at)), c.box.Union(row.BoxOf(at))
 		row, from = p.cellBelow(row, from)
 	}

@@ -1,6 +1,7 @@
 package fields
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -11,6 +12,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
+// maxQuoteLength is the length at which evidence cuts the new text of a document.
+const maxQuoteLength = 80
+
 // confirmByLayout records, on the values in fs that automatic approval requires, whether the confirmed documents in
 // the same layout agree on them. It applies to the types that rely on layouts. reading is nil if no template was used.
 func (r *reader) confirmByLayout(t doc.Type, fs []doc.Field, reading *template.Reading, k lesson.Knowledge) {
@@ -18,16 +22,17 @@ func (r *reader) confirmByLayout(t doc.Type, fs []doc.Field, reading *template.R
 		return
 	}
 	agreement := r.match.Agree(t, r.page.Hints, reading, fs)
+	quote := fmt.Sprintf("%.*s", maxQuoteLength, agreement.Change.Text)
 	for i := range fs {
 		f := &fs[i]
 		if _, defined := t.Field(f.Name); !defined || !t.RequiresVerified(f.Name) {
 			continue
 		}
 		switch {
-		case agreement.Change == template.NewMark && !r.match.IsScan(): // OCR misreads logos differently each time
-			accept.Record(f, accept.NewMark)
-		case agreement.Change != template.Unchanged:
-			accept.Record(f, accept.LayoutDiffers)
+		case agreement.Change.Grade == template.NewMark && !r.match.IsScan(): // OCR misreads logos differently each time
+			accept.RecordValue(f, accept.NewMark, quote, 0)
+		case agreement.Change.Grade != template.Unchanged:
+			accept.RecordValue(f, accept.LayoutDiffers, quote, 0)
 		case !agreement.Fields[f.Name] || !r.isLegible(*f) || hasFailedCheck(*f):
 			accept.Record(f, accept.LayoutUnconfirmed)
 		case !k.IsStrict(f.Name):
@@ -51,7 +56,7 @@ func (r *reader) isLegible(f doc.Field) bool {
 	if r.match.RepeatsText(f) || f.Type == doc.Money && len(r.page.Places(doc.Money, f.Value)) > 1 {
 		return true
 	}
-	return r.hasClearWords(f) && (f.Source != doc.FromOCR || f.Type != doc.Identifier || !r.maybeMisread(f))
+	return r.hasClearWords(f) && (f.Type != doc.Identifier || !r.maybeMisread(f) || r.match.HasUsualShape(f.Name, f.Value))
 }
 
 // hasClearWords reports whether each word of f was read with a high confidence, or needed no OCR.

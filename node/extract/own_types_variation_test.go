@@ -1,0 +1,118 @@
+package extract
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
+)
+
+var reportType = doc.Type{Name: "report", Title: "Test report", Fields: []doc.FieldSpec{
+	{Name: "sample", Title: "Sample code", Type: doc.Identifier}, {Name: "reported", Title: "Report date", Type: doc.Date},
+}}
+
+// reportText returns the n-th report of a laboratory. On the first two, the sample was received on the day of the report.
+func reportText(n int) string {
+	return fmt.Sprintf(`Avon Soil Laboratory
+3 Mill Street, Bath
+
+Test report
+
+Sample code                   %s
+Report date                   %d April 2026
+Received                      %d April 2026
+
+Substance           Found          Limit          Unit
+Lead                1%d             50             ppm
+Cadmium             0.%d            3              ppm
+Nickel              2%d             75             ppm
+
+Method of digestion
+Aqua regia under reflux
+Results refer to dry matter
+Samples are kept for one month
+Tested by the duty chemist`, []string{"7A41B9", "7A41C2", "B702AA", "4C4C4C"}[n], 14+n, 14+n%2, n, n+1, n)
+}
+
+func officeWithTwoReports(t *testing.T) *office {
+	o := newOffice(t, reportType)
+	o.approve(printedFrom(doc.FromText, reportText(0)))
+	o.approve(printedFrom(doc.FromText, reportText(1)))
+	return o
+}
+
+func alteredReport(t *testing.T, old, replacement string) doc.Reading {
+	if !strings.Contains(reportText(2), old) {
+		t.Fatalf("the report lacks %q", old)
+	}
+	return printedFrom(doc.FromText, strings.Replace(reportText(2), old, replacement, 1))
+}
+
+func TestLayoutMayVaryAwayFromItsValues(t *testing.T) {
+	t.Parallel()
+	o := officeWithTwoReports(t)
+	for name, change := range map[string][2]string{
+		"other code and dates":  {"", ""},
+		"further row of table":  {"Nickel", "Mercury             0.2            1              ppm\nNickel"},
+		"missing row of table":  {"Cadmium             0.3            3              ppm\n", ""},
+		"missing sentence":      {"Samples are kept for one month\n", ""},
+		"sentences in an order": {"Aqua regia under reflux\nResults refer to dry matter", "Results refer to dry matter\nAqua regia under reflux"},
+	} {
+		got := o.wantRoute(name, alteredReport(t, change[0], change[1]), doc.RouteLocal)
+		wantValues(t, got, "report", "sample", "B702AA", "reported", "2026-04-16")
+	}
+}
+
+func TestHoldQuotesTheNewText(t *testing.T) {
+	t.Parallel()
+	o := officeWithTwoReports(t)
+	for want, change := range map[string][2]string{
+		"The sample was spoilt":       {"Samples are kept", "The sample was spoilt\nSamples are kept"},
+		"Results refer to one sample": {"Results refer to dry matter", "Results refer to one sample"},
+		"WITHDRAWN":                   {"Nickel", "WITHDRAWN\nNickel"},
+		"":                            {reportText(2)[strings.Index(reportText(2), "Method"):], ""},
+	} {
+		got := o.wantRoute(want, alteredReport(t, change[0], change[1]), doc.RouteReview)
+		if !slices.ContainsFunc(got.Field("sample").Evidence, func(e doc.Evidence) bool {
+			return (e.Reason == accept.LayoutDiffers.Code || e.Reason == accept.NewMark.Code) && e.Value == want
+		}) {
+			t.Errorf("no evidence quotes %q: %+v", want, got.Field("sample").Evidence)
+		}
+	}
+}
+
+func TestEqualValuesOnTheSamplesNeedATitleToDecide(t *testing.T) {
+	t.Parallel()
+	untitled := reportType
+	untitled.Fields = []doc.FieldSpec{reportType.Fields[0], {Name: "day", Type: doc.Date}}
+	o := newOffice(t, untitled)
+	o.approve(printedFrom(doc.FromText, reportText(0)), "day", "2026-04-14")
+	o.approve(printedFrom(doc.FromText, reportText(1)), "day", "2026-04-15")
+	o.wantRoute("two dates", printedFrom(doc.FromText, reportText(2)), doc.RouteReview)
+}
+
+func TestValueThatReviewersKeepTypingIsNotAccepted(t *testing.T) {
+	t.Parallel()
+	o, ticket := newOffice(t, ticketType), func(n int) doc.Reading { return printedFrom(doc.FromText, ticketText(n)) }
+	o.approve(ticket(0), "payload", "991")
+	o.approve(ticket(1), "payload", "992")
+	o.approve(ticket(2), "payload", "13780")
+	o.approve(ticket(3), "payload", "13950")
+	o.wantRoute("after two typed values", ticket(4), doc.RouteReview)
+}
+
+func TestTextThatWrapsIntoAListIsNotAcceptedInPart(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "log", Title: "Shift log", Fields: []doc.FieldSpec{{Name: "status", Type: doc.Text}}})
+	log := func(status string, crew ...string) doc.Reading {
+		return printedFrom(doc.FromText, "Northway Drilling Company\n\nShift log\n\nStatus                "+status+"\n"+
+			strings.Join(crew, "\n")+"\n\nSigned by the rig manager")
+	}
+	o.approve(log("Drilling ahead", "Ann Cole", "Bob Dunn"))
+	o.approve(log("Running casing", "Carl Eden"))
+	o.wantRoute("one line", log("Waiting on cement", "Dora Finn"), doc.RouteLocal)
+	o.wantRoute("two lines", log("Waiting on cement and\n                      fresh water", "Dora Finn"), doc.RouteReview)
+}

@@ -1,0 +1,200 @@
+package template
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// This file finds the confirmed documents that had a value in the same place and in the same format.
+
+// sighting is a value of the document that stands where a sample had its confirmed value.
+type sighting struct {
+	hit
+	slot   slot
+	sample *Sample
+}
+
+// sight returns the values that stand in the places of the confirmed value of s, which is one of the samples.
+func (p *Page) sight(s *Sample, samples []*Sample, spec doc.FieldSpec, h value.Hints) (out []sighting) {
+	f := s.Fields[spec.Name]
+	if f == nil {
+		return nil
+	}
+	for _, at := range p.alignmentOf(s).apply(f.Slots) {
+		if len(samples) > 1 && !isSharedLabel(at.Label, s, samples, spec.Name) {
+			at.Label = 0 // the neighbouring value, as in a form with labels above the values
+		}
+		found, ok := at.locate(p, spec.Type, h)
+		if found.labelled = found.labelled || ok && p.isOnlyLabelled(at, kindOf(spec.Type), found.span); ok && found.isStrong() {
+			out = append(out, sighting{found, at, s})
+		}
+	}
+	return out
+}
+
+// isSharedLabel reports whether the value of a field has the label on a sample other than s too.
+func isSharedLabel(label hash, s *Sample, samples []*Sample, field string) bool {
+	return slices.ContainsFunc(samples, func(other *Sample) bool {
+		f := other.Fields[field]
+		return other != s && f != nil && slices.ContainsFunc(f.Slots, func(at slot) bool { return at.Label == label })
+	})
+}
+
+// isOnlyLabelled reports whether c follows the slot's label as on the sample, and no other row has that label. Its
+// column may then differ a little: the columns of many forms move with the width of their contents.
+func (p *Page) isOnlyLabelled(at slot, kind spanKind, c *span) bool {
+	const maxShift = 6 // line heights
+	return at.Label != 0 && c.label == at.Label && c.rank == at.Rank && !p.isScan() && value.Abs(c.x0-at.X0) <= maxShift*p.line &&
+		!slices.ContainsFunc(p.spansOf(kind).byLabel[at.Label], func(other *span) bool { return other.row != c.row })
+}
+
+// witnessesInPlace returns the samples whose confirmed value stood where the value f stands. It returns nil if a
+// sample points elsewhere, if all point to a second value too and no title decides, or if f has another format.
+func (p *Page) witnessesInPlace(samples []*Sample, spec doc.FieldSpec, h value.Hints, f doc.Field) (witnesses []*Sample) {
+	var agreeing []sighting
+	rivals := map[string]int{}
+	for _, s := range samples {
+		all := p.sight(s, samples, spec, h)
+		others := map[string]bool{}
+		var own []sighting
+		for _, x := range all {
+			if !Same(spec.Type, x.value, f.Value) {
+				others[x.value] = true
+			} else if p.isScan() || x.slot.Parts != nil || x.slot.isAligned(p, kindOf(spec.Type), x.span, 0) || x.labelled || x.followsLabel() {
+				own = append(own, x)
+			}
+		}
+		if len(own) == 0 && len(others) > 0 {
+			return nil
+		}
+		if len(own) > 0 {
+			witnesses, agreeing = append(witnesses, s), append(agreeing, own...)
+			for other := range others {
+				rivals[other]++
+			}
+		}
+	}
+	isAmbiguous := slices.Contains(slices.Collect(maps.Values(rivals)), len(witnesses)) &&
+		!slices.ContainsFunc(agreeing, func(x sighting) bool { return x.followsTitle(spec) })
+	if isAmbiguous || !p.hasUsualFormat(spec, f, agreeing) {
+		return nil
+	}
+	return witnesses
+}
+
+// followsTitle reports whether x directly follows the title or a label of its field, as the whole text of a cell.
+func (x sighting) followsTitle(spec doc.FieldSpec) bool {
+	row, at := x.span.row, x.span.at.From
+	if at == 0 {
+		return false
+	}
+	printed := value.Squash(row.TextOf(layout.Span{From: row.CellOf(at - 1).From, To: at}))
+	return printed != "" && slices.ContainsFunc(append([]string{spec.Title}, spec.Labels...), func(l string) bool { return value.Squash(l) == printed })
+}
+
+// followsLabel reports whether x continues the text of its slot's label, so that its position depends on that text.
+func (x sighting) followsLabel() bool {
+	return x.slot.Label != 0 && x.span.label == x.slot.Label && x.span.at.From > x.span.row.CellOf(x.span.at.From).From
+}
+
+// hasUsualFormat reports whether the value f is printed as on the samples that sighted it.
+func (p *Page) hasUsualFormat(spec doc.FieldSpec, f doc.Field, all []sighting) bool {
+	kind := kindOf(spec.Type)
+	varies := func(of func(sighting) hash) bool {
+		return slices.ContainsFunc(all, func(x sighting) bool { return of(x) != of(all[0]) })
+	}
+	labelVaries := varies(func(x sighting) hash { return x.slot.Label })
+	shapeVaries := varies(func(x sighting) hash { return x.slot.Shape })
+	if kind == textSpan && !isCode(spec.Type) && p.isScan() && slices.ContainsFunc(all, func(x sighting) bool {
+		return isNearMiss(x.sample.Value(spec.Name), f.Value)
+	}) {
+		return false
+	}
+	return slices.ContainsFunc(all, func(x sighting) bool {
+		sameShape := shapeOf(kind, x.span.text) == x.slot.Shape
+		switch {
+		case x.doubtful, !labelVaries && x.slot.Label != 0 && x.span.label != x.slot.Label, x.slot.Unit != unitAfter(spec.Type, x.span):
+			return false
+		case spec.Type == doc.Money && p.isRoundedBelow(x):
+			return false
+		case kind == numberSpan:
+			isPlain := x.slot.Format.Decimal != 0 || !strings.ContainsAny(x.span.text, ".,")
+			sameSign := strings.HasPrefix(f.Value, "-") == strings.HasPrefix(x.sample.Value(spec.Name), "-")
+			return sameSign && (sameShape || isPlain && (spec.Type != doc.Money || shapeVaries) && !p.isScan())
+		case kind == dateSpan:
+			return sameShape || x.slot.Parts != nil
+		}
+		if !isCode(spec.Type) {
+			return !p.isCutShort(x) && (x.sample.Value(spec.Name) == f.Value || !p.mayWrap(x, all))
+		}
+		return sameShape || shapeVaries || !p.isScan() && isSameLength(x.sample.Value(spec.Name), f.Value)
+	})
+}
+
+// isSameLength reports whether two codes with digits have the same length, and the same punctuation in the same places.
+// In a random code, letters and digits change places.
+func isSameLength(a, b string) bool {
+	return value.HasDigit(a) && value.HasDigit(b) &&
+		slices.EqualFunc([]rune(a), []rune(b), func(x, y rune) bool { return x == y || value.IsAlnum(x) && value.IsAlnum(y) })
+}
+
+// isCutShort reports whether a text is directly followed on its row by a word that the sample does not have.
+func (p *Page) isCutShort(x sighting) bool {
+	row := x.span.row
+	for k, t := range row.Tokens {
+		if k > x.span.at.From && t.Squash != "" && t.Box[0] >= x.box[2] {
+			return t.Box[0]-x.box[2] < 2*t.Box.H() && !knows([]*Sample{x.sample}, p.keys[row.Index][k])
+		}
+	}
+	return false
+}
+
+// mayWrap reports whether the text x may continue on the next line. That is so if other text stands there than on the
+// samples, unless it varies between them too, as an address below a name does. all are the samples' sightings.
+func (p *Page) mayWrap(x sighting, all []sighting) bool {
+	below, usual := p.textBelow(x.span, x.last), map[hash]bool{}
+	for _, other := range all {
+		if other.span == x.span && other.slot.Extent.Below != 0 {
+			usual[other.slot.Extent.Below] = true
+		}
+	}
+	return below != 0 && !usual[below] && len(usual) < minWitnesses
+}
+
+// isRoundedBelow reports whether the lines below an amount round it, so that the rounded amount may be the one to pay.
+func (p *Page) isRoundedBelow(x sighting) bool {
+	const lines, smallestCoin = 6, 5
+	amount := value.Hundredths(x.value)
+	return slices.ContainsFunc(p.spansOf(numberSpan).between(x.span.page, x.span.y+1, x.span.y+lines*p.line), func(s *span) bool {
+		other := value.Hundredths(x.slot.Format.parseAmount(s.text))
+		return amount%smallestCoin != 0 && other%smallestCoin == 0 && value.Abs(other-amount) < smallestCoin
+	})
+}
+
+// isNearMiss reports whether two texts differ, but only in as many characters as OCR may misread.
+func isNearMiss(a, b string) bool {
+	const lettersPerError = 5
+	a, b = value.Squash(a), value.Squash(b)
+	limit := len(a) / lettersPerError
+	return a != b && !value.HasDigit(a[:min(len(a), 1)]) && len(lettersOf(a))*2 > len(a) && value.Distance(a, b, limit) <= limit
+}
+
+// unitAfter returns the digest of the short word that follows a number in its cell, such as "kg", or 0.
+func unitAfter(ft doc.FieldType, s *span) hash {
+	const maxUnitLength = 6
+	if ft != doc.Number {
+		return 0
+	}
+	_, rest, _ := strings.Cut(s.row.TextOf(layout.Span{From: s.at.From, To: s.row.CellOf(s.at.From).To}), s.text)
+	unit, _, _ := strings.Cut(strings.TrimSpace(rest), " ")
+	if len(unit) > maxUnitLength || !strings.ContainsFunc(unit, unicode.IsLetter) {
+		return 0
+	}
+	return hashOf(value.Squash(unit))
+}
