@@ -254,6 +254,16 @@ func prepareSampleReview(view *ui.Review, result doc.Result, pages []doc.Page) {
 // documents with the same layout.
 const sameFormCheck = "same-form"
 
+// newTextOf returns the text by which the page of field differs from the confirmed documents in its layout, or "".
+func newTextOf(field doc.Field) string {
+	for _, e := range field.Evidence {
+		if e.Reason == accept.LayoutDiffers.Code || e.Reason == accept.NewMark.Code {
+			return e.Value
+		}
+	}
+	return ""
+}
+
 // reviewReasons returns the reasons to show a reviewer for why a value needs review. These are the value's failed
 // validation checks, if any. Otherwise the reason is an alternative value with more than half the confidence, if
 // there is one. Failing that, the reason is that the value was extracted in the same way as on earlier documents
@@ -269,7 +279,9 @@ func reviewReasons(field doc.Field, suggestion string) []ui.ReviewReason {
 	if len(out) == 0 && len(field.Alternatives) > 0 && field.Alternatives[0].Value != suggestion && 2*field.Alternatives[0].Confidence > field.Confidence {
 		out = append(out, ui.ReviewReason{Key: "other", About: field.Alternatives[0].Value})
 	}
-	if len(out) == 0 && accept.Has(field, accept.LayoutDiffers) {
+	if text := newTextOf(field); text != "" {
+		out = append(out, ui.ReviewReason{Key: "layout_new_text", About: text})
+	} else if len(out) == 0 && accept.Has(field, accept.LayoutDiffers) {
 		out = append(out, ui.ReviewReason{Key: "layout_differs"})
 	}
 	if len(out) == 0 && slices.Contains(field.Checks, sameFormCheck) {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -75,5 +76,16 @@ func TestView_UnknownKind(t *testing.T) {
 	rec.Result.Guess = &doc.TypeSuggestion{About: "a waste note"}
 	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); len(v.Check) != 1 {
 		t.Errorf("read by a model, to check %q", names(v.Check))
+	}
+}
+
+func TestReviewReasonQuotesNewText(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]ui.ReviewReason{"Load rejected": {Key: "layout_new_text", About: "Load rejected"}, "": {Key: "layout_differs"}} {
+		field := doc.Field{Name: "payload", Value: "13780"}
+		accept.RecordValue(&field, accept.LayoutDiffers, text, 0)
+		if got := reviewReasons(field, ""); !slices.Equal(got, []ui.ReviewReason{want}) || field.Value != "13780" {
+			t.Errorf("%q: reasons %+v, value %q", text, got, field.Value)
+		}
 	}
 }
