@@ -116,3 +116,30 @@ func TestTextThatWrapsIntoAListIsNotAcceptedInPart(t *testing.T) {
 	o.wantRoute("one line", log("Waiting on cement", "Dora Finn"), doc.RouteLocal)
 	o.wantRoute("two lines", log("Waiting on cement and\n                      fresh water", "Dora Finn"), doc.RouteReview)
 }
+
+func TestTextMayHaveAnotherNumberOfLines(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "ruling", Title: "Ruling", Fields: []doc.FieldSpec{{Name: "decision", Type: doc.Text}}})
+	ruling := func(decision string) doc.Reading {
+		return printedFrom(doc.FromText, "Avon Sailing Club\n\nRuling\n\nFact                  Contact at the mark\nDecision              "+
+			strings.ReplaceAll(decision, "\n", "\n                      ")+"\nAppeal                Within two weeks\n\nSigned by the jury")
+	}
+	for _, decision := range []string{"No further action", "Warning", "The boat is excluded and\nloses the race", "The crew is fined and\nloses a place"} {
+		o.approve(ruling(decision), "decision", strings.ReplaceAll(decision, "\n", " "))
+	}
+	for _, decision := range []string{"Reprimand", "The helm is warned and\nloses a point"} {
+		got := o.wantRoute(decision, ruling(decision), doc.RouteLocal)
+		wantValues(t, got, "ruling", "decision", strings.ReplaceAll(decision, "\n", " "))
+	}
+}
+
+func TestValueInASentenceIsConfirmed(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "summons", Title: "Summons", Fields: []doc.FieldSpec{{Name: "hearing", Type: doc.Text}}})
+	summons := func(at string) doc.Reading {
+		return printedFrom(doc.FromText, "Avon Sailing Club\n\nSummons\n\nPlease report to the jury at "+at+", in the club house.\n\nSigned by the race officer")
+	}
+	o.approve(summons("18:45"), "hearing", "18:45")
+	o.approve(summons("17:15"), "hearing", "17:15")
+	wantValues(t, o.wantRoute("third", summons("16:30"), doc.RouteLocal), "summons", "hearing", "16:30")
+}

@@ -116,7 +116,8 @@ func (p *Page) cellBelow(row *layout.Row, token int) (*layout.Row, int) {
 func (p *Page) textBelow(s *span, last *layout.Row) hash {
 	cell := s.row.CellOf(s.at.From)
 	box, labelAt := s.row.BoxOf(layout.Span{From: s.at.From, To: cell.To}), s.row.Tokens[cell.From].Box[0]
-	if cell.From > 0 && cell.From == s.at.From {
+	followsCell := cell.From > 0 && lettersOf(value.Squash(s.row.TextOf(layout.Span{From: cell.From, To: s.at.From}))) == ""
+	if followsCell {
 		labelAt = s.row.BoxOf(s.row.CellOf(cell.From - 1))[0]
 	}
 	const maxRowsBelow = 2
@@ -126,7 +127,7 @@ func (p *Page) textBelow(s *span, last *layout.Row) hash {
 			if b[2] <= labelAt || b[0] >= box[2] {
 				continue
 			}
-			if b[1]-last.Box[3] > box.H() || b[0] < box[0]-box.H() && (b[2] < box[0] || cell.From == s.at.From && labelAt < box[0]) {
+			if b[1]-last.Box[3] > box.H() || b[0] < box[0]-box.H() && (b[2] < box[0] || followsCell) {
 				return 0
 			}
 			return hashOf(value.Squash(next.TextOf(c)))

@@ -50,7 +50,7 @@ func isSharedLabel(label hash, s *Sample, samples []*Sample, field string) bool 
 // column may then differ a little: the columns of many forms move with the width of their contents.
 func (p *Page) isOnlyLabelled(at slot, kind spanKind, c *span) bool {
 	const maxShift = 6 // line heights
-	return at.Label != 0 && c.label == at.Label && c.rank == at.Rank && !p.isScan() && value.Abs(c.x0-at.X0) <= maxShift*p.line &&
+	return at.Label != 0 && c.label == at.Label && c.rank == at.Rank && value.Abs(c.x0-at.X0) <= maxShift*p.line &&
 		!slices.ContainsFunc(p.spansOf(kind).byLabel[at.Label], func(other *span) bool { return other.row != c.row })
 }
 
@@ -58,26 +58,29 @@ func (p *Page) isOnlyLabelled(at slot, kind spanKind, c *span) bool {
 // sample points elsewhere, if all point to a second value too and no title decides, or if f has another format.
 func (p *Page) witnessesInPlace(samples []*Sample, spec doc.FieldSpec, h value.Hints, f doc.Field) (witnesses []*Sample) {
 	var agreeing []sighting
-	rivals := map[string]int{}
-	for _, s := range samples {
-		all := p.sight(s, samples, spec, h)
-		others := map[string]bool{}
-		var own []sighting
-		for _, x := range all {
-			if !Same(spec.Type, x.value, f.Value) {
-				others[x.value] = true
-			} else if p.isScan() || x.slot.Parts != nil || x.slot.isAligned(p, kindOf(spec.Type), x.span, 0) || x.labelled || x.followsLabel() {
-				own = append(own, x)
+	sightings := make([][]sighting, len(samples))
+	for i, s := range samples {
+		sightings[i] = p.sight(s, samples, spec, h)
+		for _, x := range sightings[i] {
+			if Same(spec.Type, x.value, f.Value) &&
+				(p.isScan() || x.slot.Parts != nil || x.slot.isAligned(p, kindOf(spec.Type), x.span, 0) || x.labelled || x.followsLabel()) {
+				witnesses, agreeing = append(witnesses, s), append(agreeing, x)
 			}
 		}
-		if len(own) == 0 && len(others) > 0 {
+	}
+	witnesses, rivals := slices.Compact(witnesses), map[string]int{}
+	for i, s := range samples {
+		others := map[string]bool{}
+		for _, x := range sightings[i] {
+			if !Same(spec.Type, x.value, f.Value) && !slices.ContainsFunc(agreeing, func(own sighting) bool { return p.differsInLines(own, x) }) {
+				others[x.value] = true
+			}
+		}
+		if len(others) > 0 && !slices.Contains(witnesses, s) {
 			return nil
 		}
-		if len(own) > 0 {
-			witnesses, agreeing = append(witnesses, s), append(agreeing, own...)
-			for other := range others {
-				rivals[other]++
-			}
+		for other := range others {
+			rivals[other]++
 		}
 	}
 	isAmbiguous := slices.Contains(slices.Collect(maps.Values(rivals)), len(witnesses)) &&
@@ -86,6 +89,14 @@ func (p *Page) witnessesInPlace(samples []*Sample, spec doc.FieldSpec, h value.H
 		return nil
 	}
 	return witnesses
+}
+
+// differsInLines reports whether other is the text own, read with the number of lines of another sample. The page must
+// show that own is right: own takes all lines that have no label of their own, and no more.
+func (p *Page) differsInLines(own, other sighting) bool {
+	a, b := own.slot.Extent, other.slot.Extent
+	return own.span == other.span && a.Whole && b.Whole && a.Lines != b.Lines && p.textBelow(own.span, own.last) == 0 &&
+		(b.Lines > a.Lines || p.textBelow(other.span, other.last) != 0)
 }
 
 // followsTitle reports whether x directly follows the title or a label of its field, as the whole text of a cell.
@@ -149,7 +160,7 @@ func (p *Page) isCutShort(x sighting) bool {
 	row := x.span.row
 	for k, t := range row.Tokens {
 		if k > x.span.at.From && t.Squash != "" && t.Box[0] >= x.box[2] {
-			return t.Box[0]-x.box[2] < 2*t.Box.H() && !knows([]*Sample{x.sample}, p.keys[row.Index][k])
+			return t.Box[0]-x.box[2] < 2*t.Box.H() && hashOf(t.Squash) != x.slot.Extent.Next && !knows([]*Sample{x.sample}, p.keys[row.Index][k])
 		}
 	}
 	return false
