@@ -143,3 +143,17 @@ func TestValueInASentenceIsConfirmed(t *testing.T) {
 	o.approve(summons("17:15"), "hearing", "17:15")
 	wantValues(t, o.wantRoute("third", summons("16:30"), doc.RouteLocal), "summons", "hearing", "16:30")
 }
+
+func TestTableWithOneRowOnTheSamplesMayVary(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, reportType)
+	report := func(n int, rows string) doc.Reading {
+		text := reportText(n)
+		return printedFrom(doc.FromText, text[:strings.Index(text, "Lead")]+rows+text[strings.Index(text, "\n\nMethod"):])
+	}
+	const lead, mercury = "Lead                12             50             ppm", "Mercury             0.2            1              ppm"
+	o.approve(report(0, lead))
+	o.approve(report(1, lead))
+	o.wantRoute("another row", report(2, mercury), doc.RouteLocal)
+	o.wantRoute("two rows", report(3, mercury+"\n"+lead), doc.RouteLocal)
+}

@@ -163,8 +163,8 @@ func (p *Page) newOutlineRow(row *layout.Row, values, cells, fields []area) (out
 	return out
 }
 
-// markTables marks the rows of tables that are not extracted: consecutive rows with numbers side by side. In a form,
-// labels stand between the numbers.
+// markTables marks the rows of tables that are not extracted: consecutive rows with numbers side by side, or one such
+// row below a header. In a form, labels stand between the numbers, or the numbers are extracted.
 func (o *outline) markTables() {
 	hasNumbers := func(r outlineRow) bool {
 		for k := 1; k < len(r.Cells); k++ {
@@ -174,9 +174,17 @@ func (o *outline) markTables() {
 		}
 		return false
 	}
+	const minColumns = 4
 	for i := 1; i < len(o.Rows); i++ {
-		if hasNumbers(o.Rows[i-1]) && hasNumbers(o.Rows[i]) {
-			o.Rows[i-1].InTable, o.Rows[i].InTable = true, true
+		above, row := &o.Rows[i-1], &o.Rows[i]
+		switch {
+		case !hasNumbers(*row):
+		case hasNumbers(*above):
+			above.InTable, row.InTable = true, true
+		case min(len(above.Cells), len(row.Cells)) >= minColumns &&
+			!slices.ContainsFunc(above.Cells, func(c outlineCell) bool { return value.HasDigit(c.text) }) &&
+			!slices.ContainsFunc(row.Cells, func(c outlineCell) bool { return c.hasValue }):
+			row.InTable = true
 		}
 	}
 }
