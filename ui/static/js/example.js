@@ -5,13 +5,15 @@
 import { text } from './texts.js';
 
 const unit = String.raw`(?:°\s?[CFK]|%|[\p{L}µ][\p{L}µ²³/.]{0,7})`;
+// The whole part of a number. All its groups have the same separator, so "318,400 319,900" is two numbers.
+const whole = String.raw`(?:\d+|\d{1,3}(?:(?: \d{3})+|(?:\.\d{3})+|(?:,\d{3})+|(?:'\d{3})+))`;
 const forms = [
   ['date', /^(\d{1,2}[./-]\d{1,2}[./-]\d{2,4}|\d{4}-\d{2}-\d{2}|\d{1,2}\.? \p{L}{3,9}\.?,? \d{4}|\p{L}{3,9}\.? \d{1,2},? \d{4})$/u],
   ['iban', /^[A-Z]{2}\d{2}[A-Z0-9 ]{11,30}$/],
   ['email', /^\S+@\S+\.\S+$/],
   ['percent', /^\d+([.,]\d+)? ?%$/],
-  ['money', /^([€$£] ?-?\d{1,3}([ .,']?\d{3})*([.,]\d{2})?|-?\d{1,3}([ .,']?\d{3})*([.,]\d{2})? ?([€$£]|EUR|CHF|USD|GBP)|-?\d{1,3}([ .,']?\d{3})*[.,]\d{2})$/],
-  ['number', new RegExp(String.raw`^\d{1,3}([ .,']\d{3})*([.,]\d+)?( ?${unit})?$|^\d+([.,]\d+)?( ?${unit})?$`, 'u')],
+  ['money', new RegExp(String.raw`^([€$£] ?-?${whole}([.,]\d{2})?|-?${whole}([.,]\d{2})? ?([€$£]|EUR|CHF|USD|GBP)|-?${whole}[.,]\d{2})$`)],
+  ['number', new RegExp(String.raw`^${whole}([.,]\d+)?( ?${unit})?$`, 'u')],
   ['identifier', /^(?=.*\d)[\p{L}\d][\p{L}\d/-]{3,}$/u],
 ];
 const kindOf = (value) => forms.find(([, form]) => form.test(value))?.[0] ?? 'text';

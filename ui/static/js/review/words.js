@@ -40,6 +40,13 @@ function line(words, at) {
 
 const strip = (s) => s.replace(/^[\s:;,([]+|[\s:;,)\]]+$/g, '');
 
+/**
+ * Reports whether a text holds two numbers, such as neighbouring table cells. A space groups digits only as in "1 234".
+ * @param {string} text
+ * @returns {boolean}
+ */
+const hasTwoNumbers = (text) => /(\d[.,'’]\d+|\d{4})\s+\d|\d\s+(\d{4}|\d{1,2}(?!\d))/.test(text);
+
 // takeAt gives the longest run of words around one that is a value of a kind, with
 // its words: on "October" the whole "October 1, 2023".
 export function takeAt(words, at, kind, how) {
@@ -50,6 +57,7 @@ export function takeAt(words, at, kind, how) {
     for (let from = Math.max(0, k - n + 1); from <= k && from + n <= run.length; from++) {
       const list = run.slice(from, from + n);
       const text = join(list);
+      if (['money', 'number', 'percent'].includes(kind) && hasTwoNumbers(text)) continue;
       const value = read(kind, text, how);
       if (value && (!strict[kind] || strict[kind](value))) return { text, words: list };
     }
