@@ -170,7 +170,7 @@ schemas:
       by: The reader or check that recorded the entry.
       effect: "How the entry bears on the value: a reader proposes, suggests or amends a value; a check supports, contradicts or doubts it, or withdraws an earlier outcome; calibration estimates a confidence."
       reason: A reason code such as total-confirmed, or the name of a check such as sum. A proposal has the reader's method. Later releases may add more.
-      value: The value that the entry proposes, suggests or amends, in canonical form.
+      value: The value that the entry proposes, suggests or amends, in canonical form, or the new text on the page that it objects to.
       confidence: The reader's confidence in that value, or the figure that the reason refers to, such as the threshold. From 0 to 1.
   doc.Alternative:
     description: Another candidate for a field's value.
