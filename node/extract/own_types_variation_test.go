@@ -58,6 +58,7 @@ func TestLayoutMayVaryAwayFromItsValues(t *testing.T) {
 		"other code and dates":  {"", ""},
 		"further row of table":  {"Nickel", "Mercury             0.2            1              ppm\nNickel"},
 		"missing row of table":  {"Cadmium             0.3            3              ppm\n", ""},
+		"text of a barcode":     {"Tested by", strings.Repeat("NnWwNwWn", 12) + "\nTested by"},
 		"missing sentence":      {"Samples are kept for one month\n", ""},
 		"sentences in an order": {"Aqua regia under reflux\nResults refer to dry matter", "Results refer to dry matter\nAqua regia under reflux"},
 	} {

@@ -214,7 +214,7 @@ func (p *Page) findStampWords() (out []string) {
 			words := strings.Fields(overlay)
 			for _, w := range words {
 				key := wordOf(value.Squash(w))
-				if len(key) < minStampLetters || value.IsMonth(key) {
+				if len(key) < minStampLetters || value.IsMonth(key) || isBarPattern(key) {
 					continue
 				}
 				isClean := len(words) <= maxStampWords && value.AllUpper(w) && !value.HasDigit(w)
@@ -225,6 +225,12 @@ func (p *Page) findStampWords() (out []string) {
 		}
 	}
 	return out
+}
+
+// isBarPattern reports whether a squashed word is the text of a barcode font, which has one letter for each kind of bar.
+func isBarPattern(word string) bool {
+	const minBars, maxKinds = 30, 6
+	return len(word) >= minBars && len(sortedSet([]byte(word), maxKinds+1)) <= maxKinds
 }
 
 // hasSimilarWord reports whether the document has the squashed word, apart from a few misread letters.
@@ -250,7 +256,7 @@ func (p *Page) newOutlineCell(row *layout.Row, cell layout.Span, values []area) 
 		c.hasValue = c.hasValue || isValue
 		switch {
 		case ended:
-		case isValue || value.HasDigit(t.Text) || value.IsMonth(t.Squash):
+		case isValue || value.HasDigit(t.Text) || value.IsMonth(t.Squash) || isBarPattern(t.Squash):
 			ended = letters != ""
 		default:
 			if letters += lettersOf(t.Squash); p.keys[row.Index][k] != 0 {
