@@ -14,7 +14,7 @@ const (
 	maxTitleLength     = 100 // bytes
 )
 
-// SuggestType drafts a document type from an example: its heading as the title and keyword, a field for each printed
+// SuggestType drafts a document type from an example: its heading as the title and keyword, a field for each likely
 // label, and the first table. The type and its fields have no names yet.
 func SuggestType(reading doc.Reading) doc.Type {
 	reading, _ = layout.Deskew(reading)
@@ -24,7 +24,7 @@ func SuggestType(reading doc.Reading) doc.Type {
 		t.Keywords = []string{strings.Join(strings.Fields(strings.ReplaceAll(t.Title, ",", " ")), " ")}
 	}
 	seen := map[string]bool{value.Squash(t.Title): true}
-	for _, p := range found.pairs {
+	for _, p := range found.likelyPairs() {
 		if form := value.Squash(p.Label()); !seen[form] && !strings.HasPrefix(p.Label(), "(") && len(t.Fields) < maxSuggestedFields && len(p.Label()) <= maxTitleLength {
 			t.Fields, seen[form] = append(t.Fields, suggestField(p.Label(), joinLines(p.value))), true
 		}

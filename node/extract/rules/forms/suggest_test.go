@@ -76,6 +76,10 @@ func TestSuggestType(t *testing.T) {
 			textLine{0, 60, "VIRIDIS"}, textLine{60, 26, "Certificate of Analysis 2026"}, textLine{60, 22, "Batch: 17|Grade: A"},
 			textLine{90, 22, "Lead|0.12|0.50"}, textLine{24, 22, "Zinc|1.40|5.00"}, textLine{24, 22, "Iron|0.30|2.00"},
 		), "Certificate of Analysis", []string{"Batch (number): 17", "Grade (text): A"}},
+		"figures far below their headings, and a row of empty boxes": {typeset(
+			textLine{0, 40, "Contract Note"}, textLine{60, 22, "Note no.|Trade date"}, textLine{34, 22, "A-11184165|26/05/2021"},
+			textLine{90, 22, "|Agent|Custodian"},
+		), "Contract Note", []string{"Note no. (identifier): A-11184165", "Trade date (date): 2021-05-26"}},
 		"an empty document": {},
 	} {
 		suggested := forms.SuggestType(c.page)
