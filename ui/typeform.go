@@ -45,7 +45,8 @@ type FieldEdit struct {
 	Required, Needed, Repeated bool
 	Labels, Pattern, Hint      string
 	Description                string
-	KeepName                   bool // the name does not follow from the title
+	Clicked                    string // the ID of an example and the value that the user clicked in it
+	KeepName                   bool   // the name does not follow from the title
 	Table                      bool
 	Columns                    []FieldEdit
 	Empty                      bool // the blank row for a new field
@@ -66,6 +67,8 @@ func (f FieldEdit) LabelCount() int {
 
 // Trial is the result of a dry run of a changed document type on existing documents.
 type Trial struct {
+	MissesClicked bool // a value that the user clicked was not extracted
+
 	// Documents is the number of documents tested, and Of is the number available.
 	Documents, Of int
 	// Same, Better, Worse and Different count the tested documents by how their result changed.
@@ -89,7 +92,8 @@ type DryRunField struct {
 // DryRunValue is one value from a dry run. An empty Text means that no value was found.
 type DryRunValue struct {
 	Text          string
-	Missing, Sure bool // required but absent; accepted without review
+	Missing, Sure bool   // required but absent; accepted without review
+	Clicked       string // the value that the user clicked, if Text is another value
 }
 
 // DryRunChange is a document whose extraction result changes in a dry run of a changed document type.

@@ -94,6 +94,12 @@ func (h handlers) submitForm(r *api.Request) error {
 	if err := cmp.Or(draft.Validate(), validateSumChecks(draft)); err != nil {
 		return h.renderDraftError(r, draft, isNew, err)
 	}
+	if saves && isNew && form.Get("untested") != "" { // values were clicked after the last dry run
+		if outcome, err := h.testDraft(r, draft, form); err == nil && outcome.Trial.MissesClicked {
+			r.SetAuditAction("type.try")
+			return h.renderDraft(r, draft, isNew, outcome)
+		}
+	}
 	if saves {
 		if !isNew && draft.Revision() == base.Revision() { // an unchanged built-in type keeps receiving updates
 			return r.Redirect("/types/" + draft.Name)
@@ -103,17 +109,29 @@ func (h handlers) submitForm(r *api.Request) error {
 		}
 		return h.reprocessAfterSave(r, draft, isNew)
 	}
-	return h.renderDryRun(r, draft, isNew, form.Get("like"))
+	return h.renderDryRun(r, draft, isNew, form)
 }
 
-// renderDryRun tests draft and renders the edit form with the outcome. A new type is tested on documents of the type like.
-func (h handlers) renderDryRun(r *api.Request, draft doc.Type, isNew bool, like string) error {
-	r.AuditViews(exampleIDs(r)...)
-	trial, err := h.dryRun(r, draft, like, r.NameCode, exampleIDs(r))
+// renderDryRun tests draft and renders the edit form with the outcome.
+func (h handlers) renderDryRun(r *api.Request, draft doc.Type, isNew bool, form url.Values) error {
+	outcome, err := h.testDraft(r, draft, form)
 	if err != nil {
 		return h.renderDraftError(r, draft, isNew, err)
 	}
-	return h.renderDraft(r, draft, isNew, ui.TypeEdit{Trial: dryRunView(trial, draft, r.NameCode), Tried: draft.Revision()})
+	return h.renderDraft(r, draft, isNew, outcome)
+}
+
+// testDraft runs a dry run of draft and compares the outcome with the values that the user clicked. A new type is
+// tested on documents of the type in the form's input "like".
+func (h handlers) testDraft(r *api.Request, draft doc.Type, form url.Values) (ui.TypeEdit, error) {
+	r.AuditViews(exampleIDs(r)...)
+	trial, err := h.dryRun(r, draft, form.Get("like"), r.NameCode, exampleIDs(r))
+	if err != nil {
+		return ui.TypeEdit{}, err
+	}
+	view := dryRunView(trial, draft, r.NameCode)
+	parseClickedValues(form).markMissed(view, draft)
+	return ui.TypeEdit{Trial: view, Tried: draft.Revision()}, nil
 }
 
 // renderDraftError shows the type edit form again, filled in from draft, with err as its error message. isNew is
@@ -132,6 +150,14 @@ func (h handlers) renderDraftError(r *api.Request, draft doc.Type, isNew bool, e
 func (h handlers) renderDraft(r *api.Request, draft doc.Type, isNew bool, outcome ui.TypeEdit) error {
 	view := typeFormView(draft)
 	view.New, view.Error, view.Trial, view.Tried = isNew, outcome.Error, outcome.Trial, outcome.Tried
+	form, err := r.Form()
+	if err != nil {
+		return err
+	}
+	clicked := parseClickedValues(form)
+	for i := range view.Fields {
+		view.Fields[i].Clicked = clicked[view.Fields[i].Title]
+	}
 	return h.renderForm(r, view)
 }
 

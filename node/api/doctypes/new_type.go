@@ -116,11 +116,14 @@ func (h handlers) suggestType(r *api.Request, draft doc.Type, example doc.ID) (d
 	return suggested, err
 }
 
+const maxSuggestedWords = 25 // in the extracted value of a suggested field
+
 // fieldsWithValues returns the fields that have a value in the outcome of a dry run, which lists them in the same order.
+// Running text does not count as a value.
 func fieldsWithValues(fields []doc.FieldSpec, read doc.DryRunDocument) []doc.FieldSpec {
 	var out []doc.FieldSpec
 	for i, spec := range fields {
-		if read.Fields[i].Now != "" {
+		if words := len(strings.Fields(read.Fields[i].Now)); words > 0 && (words <= maxSuggestedWords || spec.Type == doc.Table) {
 			out = append(out, spec)
 		}
 	}

@@ -49,7 +49,7 @@ func (h handlers) importSchema(r *api.Request, form url.Values) error {
 	if err := h.checkNameIsFree(r, draft.Name); err != nil {
 		return h.renderDraftError(r, draft, true, err)
 	}
-	return h.renderDryRun(r, draft, true, "")
+	return h.renderDryRun(r, draft, true, nil)
 }
 
 // checkNameIsFree returns a Conflict error if a new type cannot have the name. It may replace the built-in purchase order

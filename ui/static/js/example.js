@@ -13,6 +13,7 @@ const forms = [
   ['email', /^\S+@\S+\.\S+$/],
   ['percent', /^\d+([.,]\d+)? ?%$/],
   ['money', new RegExp(String.raw`^([€$£] ?-?${whole}([.,]\d{2})?|-?${whole}([.,]\d{2})? ?([€$£]|EUR|CHF|USD|GBP)|-?${whole}[.,]\d{2})$`)],
+  ['identifier', /^(\d{7,}|0\d+)$/],
   ['number', new RegExp(String.raw`^${whole}([.,]\d+)?( ?${unit})?$`, 'u')],
   ['identifier', /^(?=.*\d)[\p{L}\d][\p{L}\d/-]{3,}$/u],
 ];
@@ -21,6 +22,8 @@ const middle = (word) => (word.box[1] + word.box[3]) / 2;
 const height = (word) => word.box[3] - word.box[1];
 const join = (words) => words.map((word) => word.text).join(' ');
 const isBox = (word) => /^[☐☑☒□]$|^[([][xX ]?[)\]]$/u.test(word?.text ?? '');
+const charWidth = (word) => (word.box[2] - word.box[0]) / Math.max(word.text.length, 3);
+const isLabelWord = (word) => kindOf(word.text) === 'text' && !isBox(word);
 const yesNo = /^(yes|no|ja|nein|oui|non)$/i;
 
 // wordsOf gives the words of a page, its boxes to tick among them.
@@ -103,24 +106,53 @@ function wrappedLabel(words, line) {
   return join(lines.flat());
 }
 
-// captionOf gives the words that lead to a value: before it on its line, else above it. Those
-// of boxes lead to all of them.
+/**
+ * Returns the label with which a list of words ends, or an empty list.
+ * @param {Word[]} before the words to the left of a value
+ * @returns {Word[]}
+ */
+function trailingLabel(before) {
+  const label = [];
+  for (const word of before.slice(-6).reverse()) {
+    const [next] = label;
+    const isApart = next && (/:$/.test(word.text) || next.box[0] - word.box[2] >= Math.max(height(word), height(next), 1.5 * charWidth(word)));
+    if (isApart || !isLabelWord(word)) break;
+    label.unshift(word);
+  }
+  return label;
+}
+
+/**
+ * Returns the label of a value: the words before it, else those above it, else those before the other figures in its
+ * row. The label of a group of checkboxes applies to all of them.
+ * @param {Word[]} words
+ * @param {Word[]} run
+ * @returns {string}
+ */
 export function captionOf(words, run) {
   const above = adjacentLine(words, run, -1);
   if (above.length && kindOf(join(above)) === 'text' && capHeight(run) >= capHeight(above) * 1.12) return wrappedLabel(words, above); // a small label above its value
   const line = lineOf(words, run[0]);
   let before = line.slice(0, line.indexOf(run[0]));
-  if (isBox(before.at(-1))) before = before.slice(0, before.findIndex(isBox));
-  const close = [];
-  for (let word = before.pop(), next = run[0]; word && close.length < 6 && (!close.length || next.box[0] - word.box[2] < height(word)); next = word, word = before.pop()) {
-    if (kindOf(word.text) !== 'text' || isBox(word) || (close.length && /:$/.test(word.text))) break;
-    close.unshift(word);
-  }
+  if (isOption(words, run)) before = before.slice(0, before.findIndex(isBox));
+  const close = trailingLabel(before);
   if (close.length) return wrappedLabel(words, close);
   const over = words.filter((word) => word.box[3] <= run[0].box[1] && run[0].box[1] - word.box[3] < height(run[0]) * 2.5 && word.box[2] > run[0].box[0] && word.box[0] < run.at(-1).box[2]);
-  if (!over.length) return '';
-  const first = over.reduce((a, b) => (middle(b) > middle(a) ? b : a));
-  return join(runOf(words, first).filter((word) => kindOf(word.text) === 'text').slice(0, 6));
+  const heading = over.length ? runOf(words, over.reduce((a, b) => (middle(b) > middle(a) ? b : a))).filter(isLabelWord) : [];
+  return join(heading.length ? heading.slice(0, 6) : trailingLabel(before.slice(0, before.findLastIndex(isLabelWord) + 1)));
+}
+
+/**
+ * Reports whether a run is the text of a checkbox. A figure must stand close to the box, because the corner of a frame
+ * may have been detected as a checkbox.
+ * @param {Word[]} words
+ * @param {Word[]} run
+ * @returns {boolean}
+ */
+function isOption(words, run) {
+  const line = lineOf(words, run[0]);
+  const box = line[line.indexOf(run[0]) - 1];
+  return isBox(box) && (kindOf(join(run)) === 'text' || run[0].box[0] - box.box[2] < height(run[0]));
 }
 
 const clean = (label) => label.replace(/[:#.*\s]+$/, '').trim();
@@ -136,13 +168,52 @@ function addLabels(row, labels) {
   part(row, 'labels').value = all.join(', ');
 }
 
-// fill writes a value into the empty row of the form, and makes the next empty one. A field that
-// has the same words already stays as it is.
-function fill(form, value, label, kind) {
+/** @typedef {{document: string, value: string, label: string, kind: string}} Click */
+
+/**
+ * Gives a field the format of a clicked value, and stores the value so that the next test can compare its result.
+ * @param {HTMLElement} row
+ * @param {Click} click
+ */
+function applyClick(row, click) {
+  const format = part(row, 'kind');
+  if (!(specificFormats[click.kind] ?? []).includes(format.value)) format.value = click.kind;
+  part(row, 'clicked').value = `${click.document} ${click.value}`;
+  format.form.elements.untested.value = 'true';
+}
+
+// The formats that a click leaves unchanged, because their values also look like the key's format.
+const specificFormats = {
+  text: ['name', 'address', 'identifier', 'date', 'currency', 'country', 'phone', 'vat_id', 'duration', 'choice', 'yes_no'],
+  number: ['money', 'percent', 'identifier', 'phone', 'duration'],
+  identifier: ['money', 'phone', 'vat_id'],
+};
+
+/**
+ * Reports whether another value of the same document was clicked for a field, such as another cell of a table row.
+ * @param {HTMLElement} row
+ * @param {Click} click
+ * @returns {boolean}
+ */
+function hasOtherValue(row, click) {
+  const clicked = part(row, 'clicked').value;
+  return clicked.startsWith(`${click.document} `) && clicked !== `${click.document} ${click.value}`;
+}
+
+/**
+ * Applies a click to the field that has its label, or else fills the empty row and appends another.
+ * @param {HTMLFormElement} form
+ * @param {Click} click
+ * @returns {HTMLElement} the field's row
+ */
+function fill(form, click) {
+  const { value, label, kind } = click;
   const rows = rowsOf(form);
-  const known = rows.find((row) => part(row, 'title').value && list(part(row, 'labels').value).some((one) => same(one, clean(label))));
+  const labelled = rows.filter((row) => part(row, 'title').value && list(part(row, 'labels').value).some((one) => same(one, clean(label))));
+  const known = labelled.find((row) => kind === 'choice' || kind === 'yes_no' || !hasOtherValue(row, click));
   if (known) {
     if (kind === 'choice' && part(known, 'kind').value === 'choice') part(known, 'repeated').checked = true;
+    applyClick(known, click);
     known.querySelector('summary').textContent = value;
     const keep = form.querySelector(`[name=keep][value="${rows.indexOf(known)}"]`);
     if (keep) keep.checked = true;
@@ -154,9 +225,10 @@ function fill(form, value, label, kind) {
   for (const input of next.querySelectorAll('[name]')) input.name = input.name.replace(`f.${key}.`, `f.${key + 1}.`);
   row.after(next);
   const title = part(row, 'title');
-  const name = clean(label) || value;
+  const name = labelled.length ? `${clean(label)} ${labelled.length + 1}` : clean(label) || text('js.unnamed_field', String(key + 1));
   title.value = name.charAt(0).toUpperCase() + name.slice(1);
   part(row, 'kind').value = kind;
+  applyClick(row, click);
   part(row, 'labels').value = clean(label).replaceAll(',', ' ');
   part(row, 'needed').checked = true;
   row.querySelector('summary').textContent = value;
@@ -171,6 +243,8 @@ function merge(form, title) {
   const other = rowsOf(form).find((one) => one !== row && part(one, 'title').value && same(part(one, 'title').value, title.value));
   if (!other || !title.value || !part(row, 'labels').value) return;
   addLabels(other, list(part(row, 'labels').value));
+  if (part(row, 'clicked').value) part(other, 'clicked').value = part(row, 'clicked').value;
+  part(row, 'clicked').value = '';
   part(row, 'title').value = '';
   part(row, 'labels').value = '';
   row.hidden = true;
@@ -185,12 +259,12 @@ function headingOf(page) {
 }
 
 // lead gives a field that is there the words that lead to its value, and has the form tried with them.
-function lead(form, title, label, kind) {
+function lead(form, title, click) {
   const row = rowsOf(form).find((one) => same(part(one, 'title').value, title));
-  if (!row || !clean(label)) return false;
+  if (!row) return false;
   const labels = part(row, 'labels');
-  labels.value = [clean(label).replaceAll(',', ' '), ...list(labels.value)].join(', ');
-  if (part(row, 'kind').value === 'text') part(row, 'kind').value = kind;
+  labels.value = [...list(clean(click.label).replaceAll(',', ' ')), ...list(labels.value)].join(', ');
+  applyClick(row, click);
   form.querySelector('[name=do][value=try]').click();
   return true;
 }
@@ -241,12 +315,11 @@ async function startSheet(sheet, form, said) {
     const word = at(e);
     if (!word) return;
     const run = runOf(words, word);
-    const line = lineOf(words, run[0]);
-    const ticked = isBox(line[line.indexOf(run[0]) - 1]);
-    const kind = ticked ? (yesNo.test(join(run)) ? 'yes_no' : 'choice') : kindOf(join(run));
+    const kind = isOption(words, run) ? (yesNo.test(join(run)) ? 'yes_no' : 'choice') : kindOf(join(run));
+    const click = { document: sheet.closest('[data-document]').dataset.document, value: join(run), label: captionOf(words, run), kind };
     draw(run, 'example-taken');
-    if (wanted && lead(form, wanted, captionOf(words, run), kind)) return;
-    fill(form, join(run), captionOf(words, run), kind);
+    if (wanted && lead(form, wanted, click)) return;
+    fill(form, click);
     said.textContent = text('js.took', join(run));
   });
   return page;

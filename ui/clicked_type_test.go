@@ -1,0 +1,50 @@
+package ui_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// A click sets a field's format and whole label. Saving stops once to report a clicked value that its label does not find.
+func TestClickedValues_AreVerifiedBeforeSaving(t *testing.T) {
+	t.Parallel()
+	browser, s := openBrowser(t), openSite(t, true)
+	page := printed(
+		[]any{150, "Price circular"},
+		[]any{150, "Account", 700, "3000055479"},
+		[]any{150, "Net due on", 400, "28/05/2021", 700, "538,27"},
+		[]any{150, "Pune Depot", 700, "318,400", 1000, "207,100"},
+	)
+	page.Ticks = []doc.Tick{{Box: doc.Box{620, 240, 646, 266}, On: true}} // the corner of a frame
+	id := s.put("prices.pdf", doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1}, time.Now().UTC())
+	s.pages[id] = []doc.Page{page}
+	b := openTab(t, browser, s)
+	b.signIn()
+	b.size(1440, 900)
+	b.open("/documents/" + string(id))
+	b.do("start beside the type", chromedp.Click(chromedp.CSS(`[data-type-choice] [data-new-type]`)), chromedp.WaitReady(chromedp.CSS(`[data-examples][data-ready]`)))
+	clickWord(b, page, "3000055479")
+	b.do("choose another format", chromedp.SetValue(chromedp.CSS(`[name="f.0.kind"]`), "text"), chromedp.Click(chromedp.CSS(`.form-foot [value=try]`)),
+		chromedp.WaitReady(chromedp.CSS(`html:has(.trial-read) [data-ready]`)))
+	for _, word := range []string{"3000055479", "538,27", "318,400", "207,100"} {
+		clickWord(b, page, word)
+	}
+	b.do("save", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`html:has([data-missed]) [data-ready]`)))
+	if got := eval[string](b, `[...document.querySelectorAll('[data-clicked]')].map((one) => one.textContent).join()`); got != "You clicked “207,100”." {
+		t.Errorf("reported as missed: %s; the preview: %s", got, eval[string](b, `document.querySelector(".trial-read").innerText`))
+	}
+	b.do("save anyway", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
+	made, err := s.types.Get(t.Context(), "price_circular")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]doc.FieldType{"account": doc.Identifier, "net_due_on": doc.Money, "pune_depot": doc.Number, "pune_depot_2": doc.Number} {
+		if f, _ := made.Field(name); f.Type != want {
+			t.Errorf("%s is %+v, want the format %s", name, f, want)
+		}
+	}
+}
