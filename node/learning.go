@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // partLearning is what was learned on this site, as readiness and status name it.
@@ -63,7 +64,16 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 // startLearning begins to learn, once the index knows the reviews.
 func (n *Node) startLearning(context.Context) error {
 	n.learner.Start()
-	n.onStop(partLearning, func(context.Context) error { return n.learner.Close() })
+	releaser := &review.Releaser{
+		Dispatcher: &review.Dispatcher{Service: n.reviews, State: n.members.State()},
+		Knowledge:  n.learner.Knowledge, Logger: n.log.With("component", "learning"),
+	}
+	work := background.New()
+	work.Every(review.ReleaseInterval, releaser.Run)
+	n.onStop(partLearning, func(context.Context) error {
+		work.Stop()
+		return n.learner.Close()
+	})
 	return nil
 }
 
