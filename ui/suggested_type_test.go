@@ -44,6 +44,11 @@ func TestSuggestedType_IsSavedAndListed(t *testing.T) {
 	s.put("next.pdf", doc.StateReview, nil, &doc.Result{Type: "weighing_ticket", Pages: 1, Fields: []doc.Field{
 		{Name: "ticket_number", Type: doc.Identifier, Value: "WB-7"}, {Name: "load", Type: doc.Number, Value: "120", Unit: "kg"},
 	}}, time.Now().UTC().Add(time.Hour))
+	b.open("/documents")
+	const firstRow = `[...document.querySelectorAll('.documents tbody tr:first-child :is(.col-vendor strong, .col-number)')].map((cell) => cell.textContent).join('|')`
+	if got, want := eval[string](b, firstRow), "next.pdf|WB-7"; got != want {
+		t.Errorf("the unfiltered list shows %q, want %q", got, want)
+	}
 	b.open("/documents?type=weighing_ticket")
 	got := eval[string](b, `[...document.querySelectorAll('.documents tr:first-child :is(.col-field, .col-due)')].map((cell) => cell.textContent).join('|')`)
 	if want := "Ticket number|Load|WB-7|120 kg"; got != want {

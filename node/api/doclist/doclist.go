@@ -121,36 +121,43 @@ func Money(totals []listing.Total) []ui.Money {
 
 // Rows converts the entries of a list to table rows.
 func (b Builder) Rows(entries []listing.Entry) []ui.Row {
-	rows, today := make([]ui.Row, 0, len(entries)), time.Now().Format(time.DateOnly)
+	rows := make([]ui.Row, 0, len(entries))
 	for _, e := range entries {
-		docType := b.typeNamed(e.Type)
-		row := ui.Row{
-			ID: string(e.ID), Name: e.Name, State: cmp.Or(string(e.Status), string(e.State)), Type: docType.Title, Headline: e.Headline,
-			Payable: e.Payable != "", ReceivedAt: e.ReceivedAt, Revision: e.Revision, Tags: e.Tags, Find: b.Request.Query("q"),
-		}
-		row.Sample = e.Channel == sample.Channel
-		if f := e.Facts; f != nil {
-			row.Known, row.Due, row.Credit = api.HeadlineOf(*f), f.Due, f.Credit
-			row.Known.Amount = cmp.Or(listing.SignedGross(*f), e.Requested)
-		}
-		if e.ProForma {
-			row.Type = "Pro forma invoice"
-		}
-		if e.Status == listing.Container {
-			row.Type = ""
-		}
-		if e.State == doc.StateReview {
-			row.Reasons, row.Assigned, row.Urgent = b.waitReasons(e.Summary, docType), b.Request.UserDisplayName(e.Assigned), e.Priority == doc.High
-			row.Overdue = e.Outstanding() != "" && !row.Credit && row.Due != "" && row.Due < today
-		} else if e.State != doc.StateErased {
-			row.Reason, row.DuplicateOf = b.explain(e)
-		}
-		if e.Found != nil {
-			row.Found = &ui.Excerpt{Page: e.Found.Page, Before: e.Found.Before, Text: e.Found.Text, After: e.Found.After}
-		}
+		row := b.rowOf(e)
+		b.fillInvoiceColumns(&row, b.typeNamed(e.Type))
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// rowOf returns the row of an entry with the values that the index holds.
+func (b Builder) rowOf(e listing.Entry) ui.Row {
+	docType := b.typeNamed(e.Type)
+	row := ui.Row{
+		ID: string(e.ID), Name: e.Name, State: cmp.Or(string(e.Status), string(e.State)), Type: docType.Title, Headline: e.Headline,
+		Payable: e.Payable != "", ReceivedAt: e.ReceivedAt, Revision: e.Revision, Tags: e.Tags, Find: b.Request.Query("q"),
+	}
+	row.Sample = e.Channel == sample.Channel
+	if f := e.Facts; f != nil {
+		row.Known, row.Due, row.Credit = api.HeadlineOf(*f), f.Due, f.Credit
+		row.Known.Amount = cmp.Or(listing.SignedGross(*f), e.Requested)
+	}
+	if e.ProForma {
+		row.Type = "Pro forma invoice"
+	}
+	if e.Status == listing.Container {
+		row.Type = ""
+	}
+	if e.State == doc.StateReview {
+		row.Reasons, row.Assigned, row.Urgent = b.waitReasons(e.Summary, docType), b.Request.UserDisplayName(e.Assigned), e.Priority == doc.High
+		row.Overdue = e.Outstanding() != "" && !row.Credit && row.Due != "" && row.Due < time.Now().Format(time.DateOnly)
+	} else if e.State != doc.StateErased {
+		row.Reason, row.DuplicateOf = b.explain(e)
+	}
+	if e.Found != nil {
+		row.Found = &ui.Excerpt{Page: e.Found.Page, Before: e.Found.Before, Text: e.Found.Text, After: e.Found.After}
+	}
+	return row
 }
 
 // Row returns the row that a list shows for one revision of a document.
@@ -169,7 +176,7 @@ func (b Builder) Row(rec doc.Record) ui.Row {
 	for _, approval := range rec.Looks {
 		summary.Looks = append(summary.Looks, approval.By)
 	}
-	return b.Rows([]listing.Entry{{Summary: summary, Details: listing.DetailsOf(rec)}})[0]
+	return b.rowOf(listing.Entry{Summary: summary, Details: listing.DetailsOf(rec)})
 }
 
 // typeNamed returns the document type with the given name. A type that is unknown or has no title gets a title

@@ -2,6 +2,7 @@ package doclist
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
@@ -31,6 +32,32 @@ func (b Builder) ShowFields(table *ui.DocumentTable, typeName string) error {
 		table.Rows[i].Values = fieldValues(columns, rec.Result)
 	}
 	return nil
+}
+
+// fillInvoiceColumns fills the empty supplier, number, date and amount of a row with the first name, identifier, date
+// and money field of docType, if a user defined that type. The row stays as it is if its document cannot be read.
+func (b Builder) fillInvoiceColumns(row *ui.Row, docType doc.Type) {
+	if len(fieldColumns(docType)) == 0 {
+		return
+	}
+	rec, err := b.Documents.Get(b.Request.Context(), doc.ID(row.ID))
+	if err != nil || rec.Result == nil {
+		return
+	}
+	first := func(fieldType doc.FieldType) doc.Field {
+		if i := slices.IndexFunc(docType.Fields, func(spec doc.FieldSpec) bool { return spec.Type == fieldType }); i >= 0 {
+			return *cmp.Or(rec.Result.Field(docType.Fields[i].Name), &doc.Field{})
+		}
+		return doc.Field{}
+	}
+	known := &row.Known
+	row.Headline = "" // it would repeat the amount or the number
+	known.Who = cmp.Or(known.Who, first(doc.Name).Value)
+	known.Number = cmp.Or(known.Number, first(doc.Identifier).Value)
+	known.Day = cmp.Or(known.Day, first(doc.Date).Value)
+	if amount := first(doc.Money); known.Amount == "" {
+		known.Amount, known.Currency = amount.Value, amount.Currency
+	}
 }
 
 // fieldColumns returns the fields of docType that a list shows, which are none for a built-in type.
