@@ -66,6 +66,17 @@ func TestExportTemplateEditor(t *testing.T) {
 	if got := await[string](b, fmt.Sprintf(post, "/many/download/file", "template=Invoice+(custom)&id="+string(id))); got != file {
 		t.Errorf("the file of the ticked document is %q", got)
 	}
+	selected := func() string {
+		b.do("open the download again", chromedp.Navigate(origin+"/download"), chromedp.WaitVisible(chromedp.CSS(`[data-template-choice]`)))
+		return eval[string](b, `document.querySelector('[data-template-choice]').selectedOptions[0].textContent`)
+	}
+	if got := selected(); got != "Invoice (custom) (CSV)" {
+		t.Errorf("the download selects %q, want the saved template", got)
+	}
+	await[string](b, fmt.Sprintf(post, "/export-templates", "name=Later&type=invoice&format=csv&source=&heading=Journal&value=AP"))
+	if got := selected(); got != "Later (CSV)" {
+		t.Errorf("the download selects %q, want the template that was saved last", got)
+	}
 	b.do("create a batch", chromedp.Navigate(origin+"/exports"), chromedp.Click(chromedp.CSS(`form[method=post][action="/exports"] button`)), chromedp.WaitVisible(chromedp.CSS(`a[href$="/1/file"]`)))
 	var batch struct{ Template string }
 	if p.ask(http.MethodGet, "/api/v1/export/batches/1", "", http.StatusOK, &batch); batch.Template != "default-invoice" {

@@ -92,7 +92,8 @@ func parseTicked(r *api.Request) (template string, selection doc.Export, err err
 }
 
 // renderDownload renders the page on which a user chooses a template for a selection, sees what the file will hold, and
-// downloads it. The default template is that of the selection's type.
+// downloads it. Without a name, it selects the most recently saved template of the selection's type, or else the
+// type's built-in template.
 func (h Templates) renderDownload(r *api.Request, view ui.Download, name string, selection doc.Export) error {
 	all, err := h.Service.List(r.Context(), translator(r))
 	if err != nil {
@@ -115,6 +116,7 @@ func (h Templates) renderDownload(r *api.Request, view ui.Download, name string,
 	if len(all) == 0 {
 		return r.Render(ui.PageDownload, view)
 	}
+	name = cmp.Or(name, h.Service.LastSaved(all[0].Type))
 	chosen := all[max(0, slices.IndexFunc(all, func(t accounting.ExportTemplate) bool { return t.ID == name }))]
 	view.Templates, view.Template = templatesView(all, chosen.ID)
 	selection.Unreviewed = selection.Unreviewed && templates.AllowsUnreviewed(chosen)

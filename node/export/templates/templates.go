@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
@@ -113,7 +114,7 @@ func (s *Service) Save(ctx context.Context, id string, t accounting.ExportTempla
 		return t, err
 	}
 	t.ID, t.BuiltIn = cmp.Or(id, strings.ToLower(rand.Text()[:10])), false
-	entry := setting.New[accounting.ExportTemplate](s.cfg.State, stateKind, t.ID)
+	entry := setting.New[storedTemplate](s.cfg.State, stateKind, t.ID)
 	version := entry.Version()
 	all, err := s.List(ctx, translate)
 	isNamed := func(o accounting.ExportTemplate) bool {
@@ -129,7 +130,25 @@ func (s *Service) Save(ctx context.Context, id string, t accounting.ExportTempla
 	case id == "" && len(s.cfg.State.List(stateKind)) >= maxTemplates:
 		return t, doc.Errorf(doc.Conflict, "there are already %d export templates: delete one first", maxTemplates)
 	}
-	return t, entry.Put(ctx, t, version)
+	return t, entry.Put(ctx, storedTemplate{t, time.Now().UTC()}, version)
+}
+
+// storedTemplate is a template in the shared state. SavedAt is zero if an earlier release saved the template.
+type storedTemplate struct {
+	accounting.ExportTemplate
+	SavedAt time.Time `json:"saved_at,omitzero"`
+}
+
+// LastSaved returns the ID of the most recently saved template of a document type, or "" if the type has only
+// built-in templates.
+func (s *Service) LastSaved(typeName string) string {
+	var last storedTemplate
+	for _, entry := range setting.NewGroup[storedTemplate](s.cfg.State, stateKind).List("") {
+		if t := entry.Value; t.Type == typeName && (last.ID == "" || t.SavedAt.After(last.SavedAt)) {
+			last = t
+		}
+	}
+	return last.ID
 }
 
 // Delete removes a stored template. The batches that were created with it remain. Errors: Invalid (built-in), NotFound.
