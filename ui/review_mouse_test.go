@@ -58,6 +58,38 @@ func TestReview_HighlightFollowsCorrection(t *testing.T) {
 	c.until("the extracted value is highlighted", fmt.Sprintf(`%s === %q`, lit, before))
 }
 
+// The crop above a value shows the word that was clicked, and the extracted value again after Escape.
+func TestReview_CropFollowsCorrection(t *testing.T) {
+	t.Parallel()
+	_, c := openDesk(t)
+	c.until("the amount due has the focus", typed("134.60"))
+	const crops = `[...document.activeElement.closest('.check-row').querySelectorAll('.crop:not(.crop-label)')].filter((crop) => crop.checkVisibility())`
+	const regions = crops + `.map((crop) => crop.getAttribute('viewBox')).join()`
+	before := eval[string](c.tab, regions)
+	c.word("€144.59")
+	c.until("the word is taken", typed("144.59"))
+	c.until("one crop shows the word", crops+`.map((crop) => {
+		const [view, box, taken] = [crop.viewBox.baseVal, crop.querySelector('.crop-box').getBBox(), document.querySelector('.taken rect').getBBox()];
+		return box.x === taken.x + 3 && box.y === taken.y + 3 && box.x >= view.x && box.y >= view.y && box.y + box.height <= view.y + view.height;
+	}).join() === 'true'`)
+	c.key("restore", "\x1b")
+	c.until("the crop shows the extracted value", fmt.Sprintf(`%s === %q`, regions, before))
+}
+
+// A reason that quotes one long word stays inside its card.
+func TestReview_LongReasonWraps(t *testing.T) {
+	t.Parallel()
+	_, c := openDesk(t)
+	c.until("the amount due has the focus", typed("134.60"))
+	if !eval[bool](c.tab, `{
+		const why = document.querySelector('.check-row .why');
+		why.textContent = 'W'.repeat(80);
+		why.scrollWidth <= why.clientWidth;
+	}`) {
+		t.Error("the reason overflows its card")
+	}
+}
+
 // Reject is one click away, and its dialog sends the reason and the note.
 func TestReview_RejectWithTheMouse(t *testing.T) {
 	t.Parallel()

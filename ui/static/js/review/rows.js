@@ -1,6 +1,7 @@
 // One value on the panel: what is typed, what it means, and whether somebody looked.
 import { text } from '../texts.js';
 import { how as language } from '../times.js';
+import { moveCrop } from './crop.js';
 import { moveHighlight } from './highlight.js';
 import { panelOf } from './panel.js';
 import { notation, read, show, spell } from './values.js';
@@ -121,6 +122,7 @@ export function put(row, typed, place = null) {
   entryOf(row).value = typed;
   stateOf(row).place = place;
   moveHighlight(row, place, 'item' in row.dataset && changed(row));
+  moveCrop(row, place);
   mark(row);
 }
 
@@ -146,7 +148,7 @@ export function another(row) {
   next.id = `field-more${++added}`;
   entry.id = `in-more${added}`;
   next.querySelector('label').htmlFor = entry.id;
-  next.querySelector('.crops')?.remove();
+  for (const crops of next.querySelectorAll('.crops')) crops.remove();
   next.querySelector('.why')?.remove();
   next.querySelector('.explain')?.remove();
   next.querySelector('.readings')?.remove();
