@@ -71,10 +71,11 @@ func TestHoldQuotesTheNewText(t *testing.T) {
 	t.Parallel()
 	o := officeWithTwoReports(t)
 	for want, change := range map[string][2]string{
-		"The sample was spoilt":       {"Samples are kept", "The sample was spoilt\nSamples are kept"},
-		"Results refer to one sample": {"Results refer to dry matter", "Results refer to one sample"},
-		"WITHDRAWN":                   {"Nickel", "WITHDRAWN\nNickel"},
-		"":                            {reportText(2)[strings.Index(reportText(2), "Method"):], ""},
+		"The sample was spoilt":          {"Samples are kept", "The sample was spoilt\nSamples are kept"},
+		"Results refer to one sample":    {"Results refer to dry matter", "Results refer to one sample"},
+		"These results must not be used": {"\n\nMethod", "\nThese results must not be used\n\nMethod"},
+		"WITHDRAWN":                      {"Nickel", "WITHDRAWN\nNickel"},
+		"":                               {reportText(2)[strings.Index(reportText(2), "Method"):], ""},
 	} {
 		got := o.wantRoute(want, alteredReport(t, change[0], change[1]), doc.RouteReview)
 		if !slices.ContainsFunc(got.Field("sample").Evidence, func(e doc.Evidence) bool {

@@ -109,7 +109,8 @@ type comparer struct{ scan bool }
 type pattern struct {
 	rows     []outlineRow
 	variable []bool // by row: another sample lacks the row, or begins it differently
-	open     []bool // by the gap before each row, and after the last: further rows may stand there
+	// open holds, by the gap before each row and after the last, the rows that vary there. Similar rows may be added.
+	open [][]outlineRow
 	// others holds, by row, its counterparts on the other samples.
 	others [][]outlineRow
 }
@@ -117,8 +118,10 @@ type pattern struct {
 // newPattern returns the pattern of the sample s among all samples in its layout.
 func (c comparer) newPattern(s *Sample, all []*Sample) pattern {
 	rows := s.Outline.Rows
-	p := pattern{rows, make([]bool, len(rows)), make([]bool, len(rows)+1), make([][]outlineRow, len(rows))}
-	vary := func(i int) { p.variable[i], p.open[i], p.open[i+1] = true, true, true }
+	p := pattern{rows, make([]bool, len(rows)), make([][]outlineRow, len(rows)+1), make([][]outlineRow, len(rows))}
+	vary := func(i int) {
+		p.variable[i], p.open[i], p.open[i+1] = true, append(p.open[i], rows[i]), append(p.open[i+1], rows[i])
+	}
 	for i, row := range rows {
 		if row.InTable {
 			vary(i)
@@ -132,7 +135,7 @@ func (c comparer) newPattern(s *Sample, all []*Sample) pattern {
 			for i := g.from; i < g.to; i++ {
 				vary(i)
 			}
-			p.open[g.to] = p.open[g.to] || len(g.extra) > 0
+			p.open[g.to] = append(p.open[g.to], g.extra...)
 			if g.match == nil {
 				continue
 			}
@@ -246,18 +249,28 @@ func (c comparer) compareGap(p pattern, g gap) (worst Change) {
 	for i := g.from; i < g.to; i++ {
 		hadProminent = hadProminent || p.variable[i] && slices.ContainsFunc(p.rows[i].Cells, func(x outlineCell) bool { return x.Prominent })
 	}
-	isOpen := slices.Contains(p.open[g.from:g.to+1], true)
+	varying := slices.Concat(p.open[g.from : g.to+1]...)
 	for _, row := range g.extra {
 		for _, cell := range row.Cells {
 			switch {
 			case cell.isNew() && cell.Prominent && !hadProminent:
 				return Change{NewMark, cell.text}
-			case !isOpen && !p.continuesList(row) && (cell.isNew() || row.guarded && (cell.clear || !c.scan)):
+			case !cell.fitsAmong(varying) && !p.continuesList(row) && (cell.isNew() || row.guarded && (cell.clear || !c.scan)):
 				worst = worse(worst, Change{OtherText, cell.text})
 			}
 		}
 	}
 	return worst
+}
+
+// fitsAmong reports whether a further cell may stand among rows that vary. A sentence must take the place of one
+// cell with words: across the columns of a table, or next to numbers, it is a note.
+func (cell outlineCell) fitsAmong(varying []outlineRow) bool {
+	const minSentenceWords = 4
+	return slices.ContainsFunc(varying, func(row outlineRow) bool {
+		under := slices.DeleteFunc(slices.Clone(row.Cells), func(x outlineCell) bool { return !x.overlaps(cell, 0) })
+		return len(cell.words) < minSentenceWords || len(under) == 1 && under[0].Key != 0 && value.Abs(under[0].X0-cell.X0) <= maxColumnShift
+	})
 }
 
 // continuesList reports whether a further row has the columns of a row that varies. Such a list may grow at any place.
