@@ -72,7 +72,7 @@ func TestReleaserQueuesOnlyUntouchedDocumentsThatWouldFinish(t *testing.T) {
 }
 
 func TestSupersedesWithOtherValues(t *testing.T) {
-	waiting := func(value string, asked ...doc.Asked) doc.Result {
+	waiting := func(value string, asked ...doc.LLMValue) doc.Result {
 		return doc.Result{Route: doc.RouteReview, Fields: []doc.Field{{Name: "number", Value: value}}, Asked: asked}
 	}
 	for name, c := range map[string]struct {
@@ -80,7 +80,7 @@ func TestSupersedesWithOtherValues(t *testing.T) {
 		want   bool
 	}{
 		"same value": {waiting("7"), false}, "other value": {waiting("Page"), true}, "no value": {doc.Result{}, true},
-		"value from an LLM": {waiting("8", doc.Asked{}), false},
+		"value from an LLM": {waiting("8", doc.LLMValue{}), false},
 	} {
 		if got := supersedes(waiting("7"), c.stored); got != c.want {
 			t.Errorf("%s: supersedes = %t, want %t", name, got, c.want)
