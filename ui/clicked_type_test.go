@@ -48,3 +48,39 @@ func TestClickedValues_AreVerifiedBeforeSaving(t *testing.T) {
 		}
 	}
 }
+
+// Clicks find labels before colons that stand apart and leave the window in place. Each named row is followed by an empty row.
+func TestTypeEditor_AddsClickedAndTypedFields(t *testing.T) {
+	t.Parallel()
+	browser, s := openBrowser(t), openSite(t, true)
+	page := printed(
+		[]any{150, "Test request"},
+		[]any{150, "Project no.", 500, ":", 560, "100"},
+		[]any{150, "Serial #:", 560, "464"},
+		[]any{150, "Welds", 500, ":", 560, "12"},
+	)
+	id := s.put("request.pdf", doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1}, time.Now().UTC())
+	s.pages[id] = []doc.Page{page}
+	b := openTab(t, browser, s)
+	b.signIn()
+	b.size(1000, 600) // the fields are below the page image
+	b.open("/new-type?from=" + string(id))
+	b.until("the example is loaded", `!!document.querySelector('[data-ready]')`)
+	for _, word := range []string{"100", "464", "12"} {
+		clickWord(b, page, word)
+	}
+	if y := eval[float64](b, `window.scrollY`); y != 0 {
+		t.Errorf("the clicks scrolled the window to %v", y)
+	}
+	b.do("type two fields", chromedp.SetValue(chromedp.CSS(`[name="f.3.kind"]`), "date"), chromedp.SendKeys(chromedp.CSS(`[name="f.3.title"]`), "Due"),
+		chromedp.SendKeys(chromedp.CSS(`[name="f.4.title"]`), "Site"))
+	const rows = `[...document.querySelectorAll('.field-edit')].map((row) => row.querySelector('[name$=".title"]').value + ':' + row.querySelector('select').value).join()`
+	const want = "Project no:identifier,Serial:identifier,Welds:number,Due:date,Site:text,:text"
+	if got := eval[string](b, rows); got != want {
+		t.Errorf("the rows are %q, want %q", got, want)
+	}
+	b.do("test", chromedp.Click(chromedp.CSS(`.form-foot [value=try]`)), chromedp.WaitReady(chromedp.CSS(`html:has(.trial-read) [data-ready]`)))
+	if got := eval[string](b, rows); got != want {
+		t.Errorf("after the test, the rows are %q, want %q", got, want)
+	}
+}

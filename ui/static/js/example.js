@@ -25,11 +25,36 @@ const isBox = (word) => /^[☐☑☒□]$|^[([][xX ]?[)\]]$/u.test(word?.text ??
 const charWidth = (word) => (word.box[2] - word.box[0]) / Math.max(word.text.length, 3);
 const isLabelWord = (word) => kindOf(word.text) === 'text' && !isBox(word);
 const yesNo = /^(yes|no|ja|nein|oui|non)$/i;
+const numberLabel = /(#|№|(^|\P{L})(no|nr|num|n\.?[°º])|number|nummer|num[eé]ro)[.:\s]*$/iu;
+
+/**
+ * Returns the format of a value. Plain digits after a label such as "Order no." are an identifier.
+ * @param {string} value
+ * @param {string} label
+ * @returns {string}
+ */
+const formatOf = (value, label) => (/^\d+$/.test(value) && numberLabel.test(label) ? 'identifier' : kindOf(value));
+
+/**
+ * Returns the words with each colon that stands apart appended to the label before it.
+ * @param {Word[]} words
+ * @returns {Word[]}
+ */
+function attachColons(words) {
+  const colons = new Map(); // by the last word of the label
+  for (const colon of words.filter((word) => word.text === ':')) {
+    const before = words.filter((word) => word.box[2] <= colon.box[0] && word.box[1] <= middle(colon) && middle(colon) <= word.box[3]);
+    const last = before.sort((a, b) => a.box[2] - b.box[2]).at(-1);
+    if (last && !/[\d:]$/.test(last.text)) colons.set(last, colon);
+  }
+  const attached = new Set(colons.values());
+  return words.filter((word) => !attached.has(word)).map((word) => (colons.has(word) ? { ...word, text: `${word.text}:` } : word));
+}
 
 // wordsOf gives the words of a page, its boxes to tick among them.
 export function wordsOf(page) {
   const ticks = (page.ticks ?? []).filter((tick) => !page.words.some((word) => isBox(word) && word.box[0] < tick.box[2] && tick.box[0] < word.box[2] && word.box[1] < tick.box[3] && tick.box[1] < word.box[3]));
-  return [...page.words, ...ticks.map((tick) => ({ text: tick.on ? '☒' : '☐', box: tick.box }))];
+  return [...attachColons(page.words), ...ticks.map((tick) => ({ text: tick.on ? '☒' : '☐', box: tick.box }))];
 }
 
 // lineOf gives the words on the line of a word, from left to right.
@@ -201,6 +226,24 @@ function hasOtherValue(row, click) {
 }
 
 /**
+ * Appends an empty row after a row of the list of fields or columns, unless the list has a further row.
+ * @param {HTMLElement} row
+ */
+function appendEmptyRow(row) {
+  const { form, name } = part(row, 'title');
+  const prefix = name.replace(/title$/, '');
+  const nextPrefix = prefix.replace(/(\d+)\.$/, (_, key) => `${Number(key) + 1}.`);
+  if (form.elements[`${nextPrefix}title`]) return;
+  const next = row.cloneNode(true);
+  for (const input of next.querySelectorAll('[name]')) input.name = input.name.replace(prefix, nextPrefix);
+  next.querySelector('details').open = false;
+  const blank = document.createElement('form'); // discards what was entered in the copied row
+  blank.append(next);
+  blank.reset();
+  row.after(next);
+}
+
+/**
  * Applies a click to the field that has its label, or else fills the empty row and appends another.
  * @param {HTMLFormElement} form
  * @param {Click} click
@@ -209,7 +252,7 @@ function hasOtherValue(row, click) {
 function fill(form, click) {
   const { value, label, kind } = click;
   const rows = rowsOf(form);
-  const labelled = rows.filter((row) => part(row, 'title').value && list(part(row, 'labels').value).some((one) => same(one, clean(label))));
+  const labelled = rows.filter((row) => part(row, 'title').value && list(part(row, 'labels').value).some((one) => same(clean(one), clean(label))));
   const known = labelled.find((row) => kind === 'choice' || kind === 'yes_no' || !hasOtherValue(row, click));
   if (known) {
     if (kind === 'choice' && part(known, 'kind').value === 'choice') part(known, 'repeated').checked = true;
@@ -220,19 +263,16 @@ function fill(form, click) {
     return known;
   }
   const row = rows.at(-1);
-  const next = row.cloneNode(true);
-  const key = Number(part(row, 'was').name.split('.')[1]);
-  for (const input of next.querySelectorAll('[name]')) input.name = input.name.replace(`f.${key}.`, `f.${key + 1}.`);
-  row.after(next);
+  appendEmptyRow(row);
   const title = part(row, 'title');
-  const name = labelled.length ? `${clean(label)} ${labelled.length + 1}` : clean(label) || text('js.unnamed_field', String(key + 1));
+  const name = labelled.length ? `${clean(label)} ${labelled.length + 1}` : clean(label) || text('js.unnamed_field', String(rows.length));
   title.value = name.charAt(0).toUpperCase() + name.slice(1);
   part(row, 'kind').value = kind;
   applyClick(row, click);
   part(row, 'labels').value = clean(label).replaceAll(',', ' ');
   part(row, 'needed').checked = true;
   row.querySelector('summary').textContent = value;
-  title.focus();
+  title.focus({ preventScroll: true }); // the page image stays in place for the next click
   title.select();
   return row;
 }
@@ -315,8 +355,9 @@ async function startSheet(sheet, form, said) {
     const word = at(e);
     if (!word) return;
     const run = runOf(words, word);
-    const kind = isOption(words, run) ? (yesNo.test(join(run)) ? 'yes_no' : 'choice') : kindOf(join(run));
-    const click = { document: sheet.closest('[data-document]').dataset.document, value: join(run), label: captionOf(words, run), kind };
+    const label = captionOf(words, run);
+    const kind = isOption(words, run) ? (yesNo.test(join(run)) ? 'yes_no' : 'choice') : formatOf(join(run), label);
+    const click = { document: sheet.closest('[data-document]').dataset.document, value: join(run), label, kind };
     draw(run, 'example-taken');
     if (wanted && lead(form, wanted, click)) return;
     fill(form, click);
@@ -352,9 +393,12 @@ function startKeepAll() {
 export async function startExample() {
   startSchemaImport();
   startKeepAll();
+  const form = document.querySelector('[data-draft]');
+  form?.addEventListener('input', (e) => {
+    if (e.target.name?.endsWith('.title') && e.target.value.trim()) appendEmptyRow(e.target.closest('.field-edit'));
+  });
   const figure = document.querySelector('[data-examples]');
   if (!figure) return;
-  const form = document.querySelector('[data-draft]');
   const tabs = [...figure.querySelectorAll('[data-sheet]')];
   for (const tab of tabs) {
     tab.addEventListener('click', () => {

@@ -18,7 +18,7 @@ const (
 // label, and the first table. The type and its fields have no names yet.
 func SuggestType(reading doc.Reading) doc.Type {
 	reading, _ = layout.Deskew(reading)
-	found := analyse(layout.Arrange(reading), nil)
+	found := analyse(layout.Arrange(attachColons(reading)), nil)
 	t := doc.Type{Title: found.guessHeading()}
 	if t.Title != "" {
 		t.Keywords = []string{strings.Join(strings.Fields(strings.ReplaceAll(t.Title, ",", " ")), " ")}
@@ -33,6 +33,37 @@ func SuggestType(reading doc.Reading) doc.Type {
 		t.Fields = append(t.Fields, suggestTable(found.tables[0]))
 	}
 	return t
+}
+
+// attachColons returns a copy of reading in which each colon that stands apart is appended to the label before it.
+// Forms often align their colons in a column, where a colon would be taken for the label's value.
+func attachColons(reading doc.Reading) doc.Reading {
+	reading.Pages = slices.Clone(reading.Pages)
+	for n, page := range reading.Pages {
+		words := slices.Clone(page.Words)
+		for i, colon := range page.Words {
+			if colon.Text != ":" {
+				continue
+			}
+			if last := wordBefore(page.Words, colon.Box); last >= 0 && strings.TrimRight(words[last].Text, "0123456789:") == words[last].Text {
+				words[last].Text += ":"
+				words[i].Text = ""
+			}
+		}
+		reading.Pages[n].Words = slices.DeleteFunc(words, func(w doc.Word) bool { return w.Text == "" })
+	}
+	return reading
+}
+
+// wordBefore returns the index of the nearest word to the left of box on the same line, or -1.
+func wordBefore(words []doc.Word, box doc.Box) int {
+	nearest, middle := -1, (box[1]+box[3])/2
+	for i, w := range words {
+		if w.Box[2] <= box[0] && w.Box[1] <= middle && middle <= w.Box[3] && (nearest < 0 || w.Box[2] > words[nearest].Box[2]) {
+			nearest = i
+		}
+	}
+	return nearest
 }
 
 // suggestTable returns a table field with a column for each cell of the header, which is the first of rows.
@@ -59,10 +90,16 @@ func suggestField(label string, values ...string) doc.FieldSpec {
 			break
 		}
 	}
-	if spec.Type == doc.Number && hasNumberWord(label) && hasFormat(doc.Identifier, values[0]) {
+	if spec.Type == doc.Number && isLabelledIdentifier(label, values[0]) {
 		spec.Type = doc.Identifier
 	}
 	return spec
+}
+
+// isLabelledIdentifier reports whether label marks a number as an identifier, as "Order no." and "Serial #" do.
+func isLabelledIdentifier(label, number string) bool {
+	endsWithSign := slices.ContainsFunc([]string{"#", "№", "n°", "nº"}, func(sign string) bool { return strings.HasSuffix(strings.ToLower(label), sign) })
+	return hasNumberWord(label) && hasFormat(doc.Identifier, number) || endsWithSign && strings.Trim(number, "0123456789") == ""
 }
 
 // hasFormat reports whether the whole of text is a value of the given format.

@@ -80,6 +80,12 @@ func TestSuggestType(t *testing.T) {
 			textLine{0, 40, "Contract Note"}, textLine{60, 22, "Note no.|Trade date"}, textLine{34, 22, "A-11184165|26/05/2021"},
 			textLine{90, 22, "|Agent|Custodian"},
 		), "Contract Note", []string{"Note no. (identifier): A-11184165", "Trade date (date): 2021-05-26"}},
+		"colons that stand apart": {typeset(
+			textLine{0, 40, "Test Request"}, textLine{60, 22, "Project no.|:|100"}, textLine{14, 22, "Site|: North Quay"}, textLine{14, 22, "Welds|:|12"},
+		), "Test Request", []string{"Project no. (identifier): 100", "Site (text): North Quay", "Welds (number): 12"}},
+		"a number sign": {typeset(
+			textLine{0, 40, "Calibration Sheet"}, textLine{60, 22, "SR #:|1005502506"}, textLine{34, 22, "Load #:|12.5"},
+		), "Calibration Sheet", []string{"SR # (identifier): 1005502506", "Load # (number): 12.5"}},
 		"an empty document": {},
 	} {
 		suggested := forms.SuggestType(c.page)
