@@ -180,11 +180,12 @@ func groupIntoWords(chars []positionedChar) (words [][]positionedChar) {
 		return cmp.Or(cmp.Compare(a.line, b.line), cmp.Compare(a.from, b.from))
 	})
 	var word []positionedChar
+	spacing := findLetterSpacing(chars)
 	for _, l := range chars {
 		if isOverprint(word, l) {
 			continue
 		}
-		if n := len(word); n > 0 && (word[n-1].line != l.line || l.from-word[n-1].to > wordGap*math.Max(l.size, word[n-1].size)) {
+		if n := len(word); n > 0 && (word[n-1].line != l.line || l.from-word[n-1].to > (wordGap+spacing[l.run()])*math.Max(l.size, word[n-1].size)) {
 			words, word = append(words, word), nil
 		}
 		word = append(word, l)
