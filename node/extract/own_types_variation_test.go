@@ -159,3 +159,15 @@ func TestTableWithOneRowOnTheSamplesMayVary(t *testing.T) {
 	o.wantRoute("another row", report(2, mercury), doc.RouteLocal)
 	o.wantRoute("two rows", report(3, mercury+"\n"+lead), doc.RouteLocal)
 }
+
+func TestDateInAFooterIsConfirmedWhileTheTextAboveMoves(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "request", Title: "Test request", Fields: []doc.FieldSpec{{Name: "printed", Type: doc.Date}}})
+	request := func(day, gap int) doc.Reading {
+		return printedFrom(doc.FromText, "Avon Piping Company\n\nTest request\n"+strings.Repeat("\n", 6-gap)+
+			"Please test these welds\nSend the films back\nNote"+strings.Repeat("\n", 1+gap)+fmt.Sprintf("%d.04.2026", day))
+	}
+	o.approve(request(14, 1), "printed", "2026-04-14")
+	o.approve(request(15, 3), "printed", "2026-04-15")
+	wantValues(t, o.wantRoute("third", request(16, 5), doc.RouteLocal), "request", "printed", "2026-04-16")
+}

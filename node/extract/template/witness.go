@@ -31,11 +31,18 @@ func (p *Page) sight(s *Sample, samples []*Sample, spec doc.FieldSpec, h value.H
 			at.Label = 0 // the neighbouring value, as in a form with labels above the values
 		}
 		found, ok := at.locate(p, spec.Type, h)
-		if found.labelled = found.labelled || ok && p.isOnlyLabelled(at, kindOf(spec.Type), found.span); ok && found.isStrong() {
+		if found.labelled = found.labelled || ok && p.isOnlyLabelled(at, kindOf(spec.Type), found.span); ok &&
+			(found.isStrong() || p.isInFixedPlace(at, found.span)) {
 			out = append(out, sighting{found, at, s})
 		}
 	}
 	return out
+}
+
+// isInFixedPlace reports whether c begins its row exactly where the slot's value did, as a date in a footer does. The
+// words near such a value may move with the length of the document.
+func (p *Page) isInFixedPlace(at slot, c *span) bool {
+	return !p.isScan() && at.Label == 0 && c.at.From == 0 && c.page == at.Page && 4*max(value.Abs(c.x0-at.X0), value.Abs(c.y-at.Y)) <= p.line
 }
 
 // isSharedLabel reports whether the value of a field has the label on a sample other than s too.
