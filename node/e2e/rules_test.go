@@ -54,7 +54,7 @@ var layers = map[string][]string{
 	"node/api":                   {"node/doc", "node/auth", "node/store/search", "ui", "node/api", "embedded/durable", "node/health"},
 	"node/api/bulk":              {"node/doc", "node/auth", "node/api", "node/review", "ui"},
 	"docs":                       {},
-	"node/api/doctypes":          {"node/doc", "node/auth", "node/api", "node/doctypes/jsonschema", "node/extract/types", "ui"},
+	"node/api/doctypes":          {"node/doc", "node/auth", "node/api", "node/doctypes/jsonschema", "node/extract/types", "node/extract/value", "ui"},
 	"node/api/manual":            {"node/doc", "node/auth", "node/api", "docs", "ui"},
 	"node/api/samples":           {"node/doc", "node/auth", "node/api", "packaging/samples"},
 	"packaging/samples":          {},
@@ -317,7 +317,7 @@ func TestLibrariesHaveOneHome(t *testing.T) {
 // TestOnlyTheDecisionFinishesDocuments fails if another package assigns, returns or moves to the state done.
 func TestOnlyTheDecisionFinishesDocuments(t *testing.T) {
 	t.Parallel()
-	exempt := []string{"node/review/decision", "lab", "node/export/datev"} // the export only queries by state
+	exempt := []string{"node/review/decision", "lab", "node/export/datev", "node/export/templates"} // exports only query by state
 	for _, s := range sources(t) {
 		if s.test || slices.ContainsFunc(exempt, func(folder string) bool { return within(s.pkg, folder) }) {
 			continue

@@ -133,10 +133,12 @@ func supersedes(dryRun, stored doc.Result) bool {
 	return dryRun.Route != doc.RouteReview || len(stored.Asked) == 0 && slices.ContainsFunc(dryRun.Fields, differs)
 }
 
+var errClaimed = &doc.Error{Code: doc.Conflict, Detail: "claimed"}
+
 // checkUnclaimed returns Conflict if a reviewer has claimed the document.
 func (rl *Releaser) checkUnclaimed(id doc.ID) error {
-	if by := rl.Dispatcher.Holder(id).By; by != "" {
-		return doc.Errorf(doc.Conflict, "%s is reviewing document %s", by, id)
+	if rl.Dispatcher.Holder(id).By != "" {
+		return errClaimed
 	}
 	return nil
 }
