@@ -165,7 +165,7 @@ func TestDateInAFooterIsConfirmedWhileTheTextAboveMoves(t *testing.T) {
 	o := newOffice(t, doc.Type{Name: "request", Title: "Test request", Fields: []doc.FieldSpec{{Name: "printed", Type: doc.Date}}})
 	request := func(day, gap int) doc.Reading {
 		return printedFrom(doc.FromText, "Avon Piping Company\n\nTest request\n"+strings.Repeat("\n", 6-gap)+
-			"Please test these welds\nSend the films back\nNote"+strings.Repeat("\n", 1+gap)+fmt.Sprintf("%d.04.2026", day))
+			"Please test these welds\nSend the films back\nNote"+strings.Repeat("\n", 1+gap)+fmt.Sprintf("%d.04.2026          Printed copy", day))
 	}
 	o.approve(request(14, 1), "printed", "2026-04-14")
 	o.approve(request(15, 3), "printed", "2026-04-15")
