@@ -90,8 +90,7 @@ func TestReview_SignedOutMeanwhile(t *testing.T) {
 	if err := s.auth.SignOutEverywhere(t.Context(), "anna"); err != nil {
 		t.Fatal(err)
 	}
-	c.key("approve all", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.key("approve all the same", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
+	c.approve(first)
 	c.until("the password is asked for", `document.querySelector('[data-sign-in]').open`)
 	c.shot("signed-out")
 	c.do("sign in", chromedp.SendKeys(chromedp.CSS(`[data-sign-in] [name=password]`), password+"\r"))

@@ -78,7 +78,9 @@ func (c *clerk) reload() {
 // start opens the queue and its first document.
 func (c *clerk) start() {
 	c.t.Helper()
-	c.do("open the queue", chromedp.Navigate(c.site+"/review"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)), chromedp.KeyEvent("\r"))
+	c.do("open the queue", chromedp.Navigate(c.site+"/review"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	c.until("the start button has the focus", `document.activeElement.matches('button[autofocus]')`)
+	c.do("start", chromedp.KeyEvent("\r"))
 	c.until("the first document is there", `document.documentElement.dataset.started !== undefined && document.querySelector('[data-desk]')?.dataset.doc`)
 }
 

@@ -90,6 +90,27 @@ func TestSafeguards_FindingInTheBrowser(t *testing.T) {
 	}
 }
 
+// A held answer key does not settle a suspected duplicate; a new press does.
+func TestSafeguards_HeldKeyAnswersNothing(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, patience)
+	s := newControlledSite(t)
+	s.person(s.key("admin", ""), "anna", "reviewer", "")
+	s.finish(testInvoice{number: "D-1", net: 300})
+	r := s.upload("again.pdf", testInvoice{number: "D-1", net: 300, heading: "Rechnung "}.pdf())
+	b.do("sign in", chromedp.Navigate(s.url+"/login"), chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"),
+		chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
+	b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-before]`)))
+	b.until(s, "the page takes keys", `performance.now() > (window.from ??= performance.now()) + 320`)
+	const decides = `(repeat) => {
+		document.querySelector('[data-before]').dispatchEvent(new KeyboardEvent('keydown', { key: '1', repeat, bubbles: true }));
+		return 'decidedNow' in document.querySelector('[data-desk]').dataset;
+	}`
+	if got := eval[string](b, `[true, false].map(`+decides+`).join()`); got != "false,true" {
+		t.Errorf("whether a held key and a new press decide: got %s, want false,true", got)
+	}
+}
+
 // until evaluates a script until it returns true.
 func (b *tab) until(s *controlledSite, what, script string) {
 	b.t.Helper()

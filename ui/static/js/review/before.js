@@ -1,6 +1,7 @@
 // What a person answers about a document as a whole: whether it came before, and whether its account is right.
 import { text } from '../texts.js';
 import { sayAt } from './objection.js';
+import { isRepeatedKey } from './repeat.js';
 
 // ends says whether an answer settles a document, whatever else is open. After others the browser sends the form itself.
 export const ends = ({ answer }) => ['same', 'missing', 'book', 'file', 'fraud'].includes(answer);
@@ -20,7 +21,7 @@ document.addEventListener('keydown', (e) => {
   if (!button) return;
   e.preventDefault();
   e.stopPropagation(); // elsewhere these keys set the size of the pages
-  button.click();
+  if (!isRepeatedKey(e)) button.click();
 }, true);
 
 // Enter behind the name of who confirmed an account approves nothing: it leads to the answers.

@@ -22,6 +22,7 @@ import { forget, startPictures } from './pictures.js';
 import { letGo, startPointing } from './point.js';
 import { prepareDocument } from './prepare.js';
 import * as queue from './queue.js';
+import { guardClicks, isRepeatedKey, noteShown } from './repeat.js';
 import { another, changed, correction, entryOf, mark, reach, revert, rowsOf, turn, typedIn, valueOf } from './rows.js';
 import * as several from './several.js';
 import { showSums } from './sums.js';
@@ -30,11 +31,9 @@ import { retype, startType } from './type.js';
 import { later, wishOf } from './way.js';
 
 let desk;
-let since = 0; // when this document came
 let acted = 0; // when the key or click came that decided
 let heard = Promise.resolve(); // what came back from the node is dealt with, one after the other
 let applied = false; // the node has stored the last decision on this document
-const calm = 300; // ms in which a key still belongs to the document before
 
 const checks = () => [...desk.querySelectorAll('[data-check]')];
 const approve = () => desk.querySelector('[data-approve]');
@@ -168,7 +167,7 @@ function show(found, left) {
 // begin takes up the document that the page holds.
 async function begin() {
   const now = desk = document.querySelector('[data-desk]');
-  since = performance.now();
+  noteShown();
   prepareDocument(desk);
   grid.watchWidths(desk);
   showSaved();
@@ -246,11 +245,11 @@ function onCommand(e) {
 
 // onKey acts on a key, and says whether there was nothing more to it.
 function onKey(e) {
-  if (e.key === 'Enter' && (e.repeat || waits() || performance.now() - since < calm)) return true;
+  if (e.key === 'Enter' && (waits() || isRepeatedKey(e))) return true;
   if (e.key === 'Escape' && letGo()) return true;
   if ((choosing() && onChoosingKey(e)) || onCommand(e)) return true;
   const said = several.answerOf(e);
-  if (said) { if (performance.now() - since >= calm) answer(said); return true; }
+  if (said) { if (!isRepeatedKey(e)) answer(said); return true; }
   const cell = e.target.closest?.('[data-cell]');
   if (cell && e.key === 'Escape') {
     if (revert(cell)) onInput({ target: entryOf(cell) }); else toggleTable();
@@ -270,7 +269,7 @@ function onSubmit(e) {
   const whole = answerOf(e.submitter, desk);
   if (whole && !ends(whole[1])) return; // the page shows what is left of the document, or the next one
   e.preventDefault();
-  if (waits() || performance.now() - since < calm) return;
+  if (waits()) return;
   const form = new FormData(desk, e.submitter);
   dialog?.close();
   if (whole) { decide(...whole); return; }
@@ -339,6 +338,7 @@ export function startDesk() {
     if (taken) e.preventDefault();
   });
   document.addEventListener('keypress', (e) => { if (taken) e.preventDefault(); });
+  guardClicks();
   document.addEventListener('submit', onSubmit);
   for (const kind of ['input', 'recto:taken']) document.addEventListener(kind, onInput);
   document.addEventListener('mousedown', (e) => {
