@@ -257,7 +257,8 @@ func TestP6(t *testing.T) {
 		p.kill()
 		again = append(again, toFirst("again.xml"))
 		p.ready()
-		rss = append(rss, p.memory(t))
+		used := p.memory()
+		rss = append(rss, used.owned()+used.files)
 		p.kill()
 	}
 	bin, err := buildOnce()

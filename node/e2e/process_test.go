@@ -10,7 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -253,23 +252,3 @@ func (p *process) settled(n int) {
 // invoiceXML is a small e-invoice with its own number: quick to read, so that a
 // test about durability spends its time on durability.
 func invoiceXML(number string) []byte { return nodetest.Invoice(number) }
-
-// memory is the resident memory of the process, in MB.
-func (p *process) memory(t *testing.T) int {
-	t.Helper()
-	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.cmd.Process.Pid))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.SplitSeq(string(b), "\n") {
-		if v, ok := strings.CutPrefix(line, "VmRSS:"); ok {
-			kb, err := strconv.Atoi(strings.Fields(v)[0])
-			if err != nil {
-				t.Fatal(err)
-			}
-			return kb >> 10
-		}
-	}
-	t.Fatal("no VmRSS")
-	return 0
-}

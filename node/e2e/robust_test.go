@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"context"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -45,7 +46,7 @@ func TestHostileInput(t *testing.T) {
 		}
 	}
 	p.settled(len(names))
-	pid, before := p.cmd.Process.Pid, p.memory(t)
+	pid, before := p.cmd.Process.Pid, p.memoryWithHeap()
 	var slowest time.Duration
 	for i := 0; i < len(all); i += step {
 		body, err := os.ReadFile(all[i])
@@ -74,12 +75,14 @@ func TestHostileInput(t *testing.T) {
 	// The node returns unused memory to the system after it has been idle for 30 seconds.
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	var after int
-	nodetest.Poll(ctx, func() bool { after = p.memory(t); return after <= before+64 })
-	t.Logf("%d documents, slowest %v, memory %d MB before and %d MB after", len(names), slowest.Round(time.Millisecond), before, after)
-	if after > before+64 {
-		t.Errorf("memory grew from %d to %d MB", before, after)
+	idle := time.Now()
+	released := nodetest.Poll(ctx, func() bool { return p.memory().owned() <= before.owned()+64 })
+	report := fmt.Sprintf("before: %v\nafter %v idle: %v", before, time.Since(idle).Round(time.Second), p.memoryWithHeap())
+	t.Logf("%d documents, slowest %v", len(names), slowest.Round(time.Millisecond))
+	if !released {
+		t.Fatalf("memory grew by more than 64 MB\n%s", report)
 	}
+	t.Log(report)
 }
 
 // give uploads one file; one that is refused at the door must be empty.

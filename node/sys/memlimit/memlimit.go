@@ -30,10 +30,11 @@ const (
 const Period = 5 * time.Second
 
 // An idle process runs no collections, so it would keep unused memory, about half as much again as it uses, until
-// there is work.
+// there is work. Idleness is judged from the total over several samples: periodic tasks, such as compacting the log,
+// allocate up to 10 MB at once, and must not postpone the release.
 const (
-	idleSamples     = 6        // samples without work after which the process is idle
-	idleAllocBytes  = 4 << 20  // bytes allocated between two samples that still count as idle
+	idleSamples     = 6        // number of periods over which allocations are added up
+	idleAllocBytes  = 24 << 20 // bytes allocated in that time that still count as idle
 	minReleaseBytes = 12 << 20 // minimum bytes to release for a collection to be worthwhile
 )
 
@@ -42,9 +43,8 @@ type Limiter struct {
 	seen [6]uint64 // live heap bytes at the most recent samples
 	// number of samples so far; selects the next element of seen
 	next      int
-	allocated uint64 // cumulative bytes allocated at the last sample
-	percent   int    // as last set
-	quiet     int    // consecutive samples without work
+	allocated [idleSamples]uint64 // cumulative bytes allocated at the most recent samples, oldest first
+	percent   int                 // as last set
 }
 
 // nextLimit returns the soft memory limit for the Go runtime, in bytes. used is the current live heap size, which
@@ -75,12 +75,10 @@ func gcPercent(live uint64) int {
 // shouldRelease reports whether to return memory to the OS: the process has been idle for a while and enough
 // memory is unused. allocated is the cumulative bytes allocated, and unused is the bytes held but not in use.
 func (w *Limiter) shouldRelease(allocated, unused uint64) bool {
-	worked := allocated-w.allocated > idleAllocBytes
-	w.allocated = allocated
-	if w.quiet++; worked {
-		w.quiet = 0
-	}
-	return w.quiet >= idleSamples && unused >= minReleaseBytes
+	recent := allocated - w.allocated[0]
+	copy(w.allocated[:], w.allocated[1:])
+	w.allocated[idleSamples-1] = allocated
+	return recent <= idleAllocBytes && unused >= minReleaseBytes
 }
 
 // Adjust samples the heap, updates the soft memory limit and, if the process is idle, returns unused memory to the

@@ -45,3 +45,29 @@ func TestRests(t *testing.T) {
 		}
 	}
 }
+
+// Periodic tasks do not postpone the release, whenever they run. Steady work does.
+func TestReleaseDespitePeriodicTasks(t *testing.T) {
+	t.Parallel()
+	const mb = 1 << 20
+	releases := func(allocations [idleSamples]uint64) bool {
+		var w Limiter
+		total := uint64(500 * mb)
+		released := w.shouldRelease(total, 100*mb)
+		for _, n := range allocations {
+			total += n * mb
+			released = w.shouldRelease(total, 100*mb)
+		}
+		return released
+	}
+	for i := range idleSamples {
+		allocations := [idleSamples]uint64{1, 1, 1, 1, 1, 1}
+		allocations[i] = 9 // measured on an idle node
+		if !releases(allocations) {
+			t.Errorf("no release after allocating %v MB", allocations)
+		}
+	}
+	if steady := [idleSamples]uint64{5, 5, 5, 5, 5, 5}; releases(steady) {
+		t.Errorf("release after allocating %v MB", steady)
+	}
+}
