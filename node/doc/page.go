@@ -84,6 +84,10 @@ type Page struct {
 	Warnings []string `json:"warnings,omitempty"`
 	// Overlays are the texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
 	Overlays []string `json:"overlays,omitempty"`
+	// UnclearOverlayWords are the words in Overlays that OCR read with a low confidence, as it does in charts and logos.
+	UnclearOverlayWords []string `json:"unclear_overlay_words,omitempty"`
+	// OverlayObjects is the number of annotations, and of images painted after the text, on a PDF page. They may be illegible stamps.
+	OverlayObjects int `json:"overlay_objects,omitempty"`
 	// WarningDetails has the code and parameters of each of Warnings. It is nil in pages that an earlier release read,
 	// so read it with AllWarnings.
 	WarningDetails []Warning `json:"warning_details,omitempty"`

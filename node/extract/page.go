@@ -23,7 +23,7 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	out := doc.Page{
 		Number: page.Number, Width: page.Width, Height: page.Height, DPI: page.DPI, Rotation: page.Rotation,
 		Blank: page.Blank, Source: doc.FromText, Words: page.Words, Ticks: page.Ticks, Form: formOf(page),
-		Overlays: page.Overlays,
+		Overlays: page.Overlays, OverlayObjects: page.OverlayObjects,
 	}
 	out.AddWarnings(page.WarningDetails...)
 	if page.Dropped > 0 {

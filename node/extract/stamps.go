@@ -16,6 +16,9 @@ import (
 // certainWord is the confidence from which a word needs no second reading as part of a stamp.
 const certainWord = 0.9
 
+// clearOverlayWord is the confidence below which OCR has usually made up a word from a chart, a logo or a signature.
+const clearOverlayWord = 0.7
+
 // readStamps runs OCR on stamp-like regions of a page and appends each line of their text to out.Overlays.
 func (r *Reader) readStamps(ctx context.Context, marks []stamp.Mark, out *doc.Page) error {
 	for _, m := range marks {
@@ -31,10 +34,13 @@ func (r *Reader) readStamps(ctx context.Context, marks []stamp.Mark, out *doc.Pa
 	return nil
 }
 
-// addOverlays appends each line of words to out.Overlays.
+// addOverlays appends each line of words to out.Overlays, and records the unclear words.
 func addOverlays(out *doc.Page, words []doc.Word) {
 	var line []string
 	for i, w := range words {
+		if w.Confidence < clearOverlayWord {
+			out.UnclearOverlayWords = append(out.UnclearOverlayWords, w.Text)
+		}
 		if line = append(line, w.Text); i+1 == len(words) || words[i+1].Line != w.Line {
 			out.Overlays, line = append(slices.Clip(out.Overlays), strings.Join(line, " ")), nil
 		}

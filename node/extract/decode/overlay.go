@@ -39,6 +39,18 @@ func overlays(src *PDFPage, l layer) []string {
 	return out[:min(len(out), maxOverlays)]
 }
 
+// countOverlayObjects returns the number of annotations, and of images that were painted after the text layer l. The
+// images of a scan do not count, because compression divides each scan into another number of them.
+func countOverlayObjects(src *PDFPage, l layer) int {
+	n := len(src.Annotations)
+	for _, p := range src.Pictures {
+		if p.OnTop && l.ok {
+			n++
+		}
+	}
+	return n
+}
+
 // sameRun reports whether b continues the text of a in the same style.
 func sameRun(a, b PDFWord) bool {
 	gap := max(b.Box.X0-a.Box.X1, a.Box.X0-b.Box.X1, b.Box.Y0-a.Box.Y1, a.Box.Y0-b.Box.Y1)

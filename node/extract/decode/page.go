@@ -46,6 +46,8 @@ type Page struct {
 	WarningDetails []doc.Warning
 	// Overlays are the texts of annotations, and of stamps and watermarks in the text layer.
 	Overlays []string
+	// OverlayObjects is the number of annotations, and of images painted after a trusted text layer.
+	OverlayObjects int
 
 	stamps func() []stamp.Mark
 	shaded func(doc.Box) bool

@@ -107,6 +107,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 		return nil, err
 	}
 	pg.Dropped, pg.Blank, pg.TextOK, pg.Overlays = layer.dropped, layer.blank, layer.ok, overlays(src, layer)
+	pg.OverlayObjects = countOverlayObjects(src, layer)
 	if layer.hidden > 0 {
 		pg.addWarning(doc.NewWarning(doc.WarnHiddenText, layer.hidden))
 	}

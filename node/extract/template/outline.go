@@ -19,6 +19,8 @@ type outline struct {
 	Words  []hash                 `json:"words,omitempty"`  // of the cells' keys, sorted
 	Stamps []hash                 `json:"stamps,omitempty"` // the words of stamps, watermarks and annotations, sorted
 	Tables map[string]tableSample `json:"tables,omitempty"`
+	// OverlayObjects holds doc.Page.OverlayObjects for each page.
+	OverlayObjects []int `json:"overlay_objects,omitempty"`
 }
 
 // outlineRow is one row of an outline.
@@ -122,6 +124,9 @@ func (p *Page) newOutline(values []area, fs []doc.Field) *outline {
 	for _, w := range p.findStampWords() {
 		o.Stamps = append(o.Stamps, stampKey(w))
 	}
+	for _, page := range p.text.Pages {
+		o.OverlayObjects = append(o.OverlayObjects, page.OverlayObjects)
+	}
 	for _, row := range p.rows {
 		if len(o.Rows) == maxOutlineRows {
 			break
@@ -203,42 +208,10 @@ func (o *outline) markGuarded() {
 	}
 }
 
-func stampKey(word string) hash { return hashOf(wordOf(value.Squash(word))) }
-
-// findStampWords returns the words in stamps, watermarks and annotations. On a scan, OCR also takes
-// creases and faded lines for stamps, so only a short text in capitals counts that does not repeat the page's words.
-func (p *Page) findStampWords() (out []string) {
-	const maxStampWords, minStampLetters = 4, 4
-	for _, page := range p.text.Pages {
-		for _, overlay := range page.Overlays {
-			words := strings.Fields(overlay)
-			for _, w := range words {
-				key := wordOf(value.Squash(w))
-				if len(key) < minStampLetters || value.IsMonth(key) || isBarPattern(key) {
-					continue
-				}
-				isClean := len(words) <= maxStampWords && value.AllUpper(w) && !value.HasDigit(w)
-				if !isScanned(page) || isClean && !p.hasSimilarWord(key) {
-					out = append(out, w)
-				}
-			}
-		}
-	}
-	return out
-}
-
 // isBarPattern reports whether a squashed word is the text of a barcode font, which has one letter for each kind of bar.
 func isBarPattern(word string) bool {
 	const minBars, maxKinds = 30, 6
 	return len(word) >= minBars && len(sortedSet([]byte(word), maxKinds+1)) <= maxKinds
-}
-
-// hasSimilarWord reports whether the document has the squashed word, apart from a few misread letters.
-func (p *Page) hasSimilarWord(word string) bool {
-	limit := len(word) / 3
-	return slices.ContainsFunc(p.rows, func(row *layout.Row) bool {
-		return slices.ContainsFunc(row.Tokens, func(t layout.Token) bool { return value.Distance(t.Squash, word, limit) <= limit })
-	})
 }
 
 func isIn(areas []area, page int, b doc.Box) bool {

@@ -42,10 +42,8 @@ func worse(a, b Change) Change {
 // compareOutline returns the change of the document from the sample that it resembles most. fs are its extracted fields.
 func (p *Page) compareOutline(t doc.Type, h value.Hints, samples []*Sample, fs []doc.Field) Change {
 	o, known := p.newOutline(p.valueAreas(t, h, samples), fs), newFamiliarText(samples, fs)
-	for _, w := range p.findStampWords() {
-		if key := stampKey(w); !known.words[key] && !knows(samples, key) {
-			return Change{NewMark, w}
-		}
+	if change := p.compareStamps(samples, known); change.Grade != Unchanged {
+		return change
 	}
 	known.mark(o)
 	var least Change

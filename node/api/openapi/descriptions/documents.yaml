@@ -323,6 +323,8 @@ schemas:
       warnings: Warnings about the page, for people.
       warning_details: The same warnings with codes and parameters, for programs. Absent in pages that Recto 0.9.0 or earlier read.
       overlays: Texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
+      unclear_overlay_words: The words in overlays that OCR read with a low confidence, as it does in charts and logos.
+      overlay_objects: Number of annotations, and of images painted after the text, on a PDF page. They may be illegible stamps.
   doc.Word:
     description: One printed word.
     properties:
