@@ -115,7 +115,7 @@ func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 		if !known || spec.Type == doc.Table || spec.Repeated {
 			continue
 		}
-		f := p.learnField(spec, label, c)
+		f := p.learnField(spec, label, c, IsForm(t))
 		if spec.Role() == doc.RoleDocumentKind && len(c.Places[spec.Name]) == 0 {
 			f.Slots, f.WrongSlots = nil, nil // the code follows from the heading, even if an amount has the same digits
 		}
@@ -198,15 +198,15 @@ func sortedSet[T cmp.Ordered](list []T, limit int) []T {
 // fingerprint returns the fingerprint of the first page.
 func (p *Page) fingerprint() []placedWord { return p.fingerprintOf(p.firstPage(), maxWords) }
 
-func (p *Page) learnField(spec doc.FieldSpec, label string, c Confirmation) *fieldSample {
+func (p *Page) learnField(spec doc.FieldSpec, label string, c Confirmation, isForm bool) *fieldSample {
 	f := &fieldSample{Value: canonical(spec.Type, label), Literal: kindOf(spec.Type) == textSpan}
 	if spec.Role() == doc.RoleDocumentKind { // follows from the heading; see ConfirmedKinds
 		return &fieldSample{Value: f.Value}
 	}
-	f.Slots = p.findSlots(spec.Type, f.Value, c.Places[spec.Name])
+	f.Slots = p.findSlots(spec.Type, f.Value, c.Places[spec.Name], isForm)
 	if read := c.Read[spec.Name]; read != "" && !Same(spec.Type, read, label) {
 		f.Wrong = canonical(spec.Type, read)
-		f.WrongSlots = p.findSlots(spec.Type, f.Wrong, nil)
+		f.WrongSlots = p.findSlots(spec.Type, f.Wrong, nil, isForm)
 	}
 	return f
 }
@@ -230,7 +230,8 @@ func hasSlots(ft doc.FieldType) bool {
 }
 
 // findSlots returns a slot for each occurrence of a canonical value, or for those that the reviewer pointed at.
-func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place) []slot {
+// isForm is the result of IsForm.
+func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place, isForm bool) []slot {
 	if value.Squash(want) == "" || !hasSlots(ft) {
 		return nil
 	}
@@ -258,6 +259,9 @@ func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place) []sl
 	for _, o := range found {
 		s := p.newSlot(kindOf(ft), o.span)
 		s.Format, s.Extent, s.Unit = o.format, o.extent, unitAfter(ft, o.span)
+		if isForm && s.Extent.Whole && !isCode(ft) {
+			s.allowReflow(p, o.span)
+		}
 		out = append(out, s)
 	}
 	return out

@@ -21,6 +21,7 @@ type slot struct {
 	Near  []anchor `json:"near,omitempty"`
 	X0    int      `json:"x0"`
 	X1    int      `json:"x1"`
+	End   int      `json:"end,omitempty"` // the right edge of a text that fills its cell
 	Y     int      `json:"y"`
 	Page  int      `json:"page,omitempty"`
 	Later int      `json:"later,omitempty"` // number of pages that follow
@@ -76,6 +77,16 @@ func (p *Page) newSlot(kind spanKind, s *span) slot {
 		out.Near = append(out.Near, anchor{int(w.key), w.x0, w.y})
 	}
 	return out
+}
+
+// allowReflow lets the slot find a text of another length, which may be centred or wrap. The slot's own text begins at
+// c and ends with its cell.
+func (s *slot) allowReflow(p *Page, c *span) {
+	if s.Rank == 0 {
+		s.End = c.end
+	}
+	s.Extent.Flows = true
+	s.Extent.Flows = s.Extent.countLines(p, c) == s.Extent.Lines // not so if the lines are far apart
 }
 
 // hit is a value that a slot found.
@@ -212,9 +223,17 @@ func (s *slot) isOnPageOf(p *Page, c *span) bool {
 
 // isAligned reports whether c shares its left edge, right edge or centre with the slot moved right by shift.
 func (s *slot) isAligned(p *Page, kind spanKind, c *span, shift int) bool {
+	return s.offset(kind, c, shift) < p.line
+}
+
+// offset returns the least distance between the left edges, right edges or centres of c and the slot moved right by shift.
+func (s *slot) offset(kind spanKind, c *span, shift int) int {
 	left, right := c.x0-s.X0-shift, c.x1-s.X1-shift
-	if kind == textSpan && c.rank != s.Rank {
-		return value.Abs(left) < p.line
+	switch {
+	case kind == textSpan && c.rank != s.Rank:
+		return value.Abs(left)
+	case s.End != 0:
+		right = c.end - s.End - shift
 	}
-	return min(value.Abs(left), value.Abs(right), value.Abs(left+right)/2) < p.line
+	return min(value.Abs(left), value.Abs(right), value.Abs(left+right)/2)
 }

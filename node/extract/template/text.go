@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -20,6 +21,7 @@ type extent struct {
 	Next   hash   `json:"next,omitempty"`   // the token that follows otherwise
 	Digits bool   `json:"digits,omitempty"` // the value has digits
 	Below  hash   `json:"below,omitempty"`  // the text that follows on the next line; see textBelow
+	Flows  bool   `json:"flows,omitempty"`  // the number of lines may vary; see countLines
 }
 
 // maxTextLines is the number of lines over which a value may continue.
@@ -130,26 +132,44 @@ func (p *Page) textBelow(s *span, last *layout.Row) hash {
 			if b[1]-last.Box[3] > box.H() || b[0] < box[0]-box.H() && (b[2] < box[0] || followsCell) {
 				return 0
 			}
-			return hashOf(value.Squash(next.TextOf(c)))
+			return cmp.Or(cellKey(next, c), hashOf(value.Squash(next.TextOf(c))))
 		}
 	}
 	return 0
+}
+
+// countLines returns the number of further lines of the text that begins at s. A text that flows ends above whatever
+// followed it on the sample.
+func (e extent) countLines(p *Page, s *span) int {
+	row, from := s.row, s.at.From
+	for n := 0; e.Flows && row != nil && n < maxTextLines; n++ {
+		below := p.textBelow(s, row)
+		if below == e.Below || below == 0 && n < e.Lines {
+			return n
+		}
+		if below == 0 {
+			break
+		}
+		row, from = p.cellBelow(row, from)
+	}
+	return e.Lines
 }
 
 // read sets the value of c to the text that begins at its span.
 func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 	row, from := c.span.row, c.span.at.From
 	var lines []string
-	for n := 0; n <= e.Lines; n++ {
+	further := e.countLines(p, c.span)
+	for n := 0; n <= further; n++ {
 		if row == nil {
 			c.doubtful = true
 			break
 		}
 		at := layout.Span{From: from, To: row.CellOf(from).To}
-		if n == e.Lines {
+		if n == further {
 			var usual bool
 			at.To, usual = e.end(row, at, isCode(ft))
-			c.doubtful = !usual
+			c.doubtful = !usual || further > e.Lines
 		}
 		c.last = row
 		lines, c.box = append(lines, row.TextOf(at)), c.box.Union(row.BoxOf(at))

@@ -32,17 +32,18 @@ func (p *Page) sight(s *Sample, samples []*Sample, spec doc.FieldSpec, h value.H
 		}
 		found, ok := at.locate(p, spec.Type, h)
 		if found.labelled = found.labelled || ok && p.isOnlyLabelled(at, kindOf(spec.Type), found.span); ok &&
-			(found.isStrong() || p.isInFixedPlace(at, found.span)) {
+			(found.isStrong() || p.isInFixedPlace(at, kindOf(spec.Type), found.span)) {
 			out = append(out, sighting{found, at, s})
 		}
 	}
 	return out
 }
 
-// isInFixedPlace reports whether c begins its row exactly where the slot's value did, as a date in a footer does. The
-// words near such a value may move with the length of the document.
-func (p *Page) isInFixedPlace(at slot, c *span) bool {
-	return !p.isScan() && at.Label == 0 && c.at.From == 0 && c.page == at.Page && 4*max(value.Abs(c.x0-at.X0), value.Abs(c.y-at.Y)) <= p.line
+// isInFixedPlace reports whether c has no label and begins a cell exactly where the slot's value did, as a date in a
+// footer does. The words near such a value may be other values, or move with the length of the document.
+func (p *Page) isInFixedPlace(at slot, kind spanKind, c *span) bool {
+	return !p.isScan() && at.Label == 0 && c.at.From == c.row.CellOf(c.at.From).From && c.page == at.Page &&
+		4*max(at.offset(kind, c, 0), value.Abs(c.y-at.Y)) <= p.line
 }
 
 // isSharedLabel reports whether the value of a field has the label on a sample other than s too.
@@ -79,7 +80,7 @@ func (p *Page) witnessesInPlace(samples []*Sample, spec doc.FieldSpec, h value.H
 	for i, s := range samples {
 		others := map[string]bool{}
 		for _, x := range sightings[i] {
-			if !Same(spec.Type, x.value, f.Value) && !slices.ContainsFunc(agreeing, func(own sighting) bool { return p.differsInLines(own, x) }) {
+			if !Same(spec.Type, x.value, f.Value) {
 				others[x.value] = true
 			}
 		}
@@ -96,14 +97,6 @@ func (p *Page) witnessesInPlace(samples []*Sample, spec doc.FieldSpec, h value.H
 		return nil
 	}
 	return witnesses
-}
-
-// differsInLines reports whether other is the text own, read with the number of lines of another sample. The page must
-// show that own is right: own takes all lines that have no label of their own, and no more.
-func (p *Page) differsInLines(own, other sighting) bool {
-	a, b := own.slot.Extent, other.slot.Extent
-	return own.span == other.span && a.Whole && b.Whole && a.Lines != b.Lines && p.textBelow(own.span, own.last) == 0 &&
-		(b.Lines > a.Lines || p.textBelow(other.span, other.last) != 0)
 }
 
 // followsTitle reports whether x directly follows the title or a label of its field, as the whole text of a cell.
