@@ -259,6 +259,9 @@ func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place, isFo
 	for _, o := range found {
 		s := p.newSlot(kindOf(ft), o.span)
 		s.Format, s.Extent, s.Unit = o.format, o.extent, unitAfter(ft, o.span)
+		if isForm {
+			s.learnCode(p.spansOf(kindOf(ft)), o.span)
+		}
 		if isForm && s.Extent.Whole && !isCode(ft) {
 			s.allowReflow(p, o.span)
 		}

@@ -67,13 +67,31 @@ func (s *Set) Match(p *Page) *Match {
 		}
 	}
 	for _, c := range candidates { // the text of a long list hides a form's layout; see Agree for what is checked later
-		if c.Outline != nil && len(m.Samples) < minWitnesses && SupplierKey(c.Supplier) == SupplierKey(m.Supplier) &&
-			similar[c] >= minSupplierSimilarity && !slices.Contains(m.Samples, c) {
+		if c.Outline != nil && len(m.Samples) < maxSamples && SupplierKey(c.Supplier) == SupplierKey(m.Supplier) && !slices.Contains(m.Samples, c) &&
+			(len(m.Samples) < minWitnesses && similar[c] >= minSupplierSimilarity || p.hasLabelsOf(c)) {
 			m.Samples = append(m.Samples, c)
 		}
 	}
 	slices.SortFunc(m.Samples, newestFirst)
 	return m
+}
+
+// hasLabelsOf reports whether the document has most labels of a sample's values, in about the same places.
+func (p *Page) hasLabelsOf(s *Sample) bool {
+	const minLabels, maxRowShift = 3, 2 // the shift is in line heights
+	labels := map[hash]bool{}
+	for _, f := range s.Fields {
+		if len(f.Slots) == 0 || f.Slots[0].Label == 0 {
+			continue
+		}
+		at := f.Slots[0]
+		labels[at.Label] = slices.ContainsFunc(p.spansOf(textSpan).byLabel[at.Label], func(c *span) bool {
+			return c.page == at.Page && value.Abs(c.x0-at.X0) <= 2*maxColumnShift && value.Abs(c.y-at.Y) <= maxRowShift*p.line
+		})
+	}
+	all := len(labels)
+	maps.DeleteFunc(labels, func(_ hash, isFound bool) bool { return !isFound })
+	return len(labels) >= minLabels && 2*len(labels) > all
 }
 
 // IsScan reports whether the first page of the matched document was read by OCR.

@@ -100,6 +100,21 @@ func (p *Page) valueAreas(t doc.Type, h value.Hints, samples []*Sample) (out []a
 	return out
 }
 
+// findRepeats returns all places where the texts among the fields fs fill the rest of a cell, as in a running header.
+func (p *Page) findRepeats(fs []doc.Field) (out []area) {
+	for _, f := range fs {
+		if kindOf(f.Type) != textSpan || len(lettersOf(f.Value)) < minWordBytes {
+			continue
+		}
+		for _, o := range p.findValue(f.Type, f.Value) {
+			if row, from := o.span.row, o.span.at.From; o.extent.Whole {
+				out = append(out, area{row.Page, row.BoxOf(layout.Span{From: from, To: row.CellOf(from).To})})
+			}
+		}
+	}
+	return out
+}
+
 // areasOf returns the places of the fields fs.
 func (p *Page) areasOf(fs []doc.Field) (out []area) {
 	indexes := map[int]int{}
@@ -229,6 +244,8 @@ func (p *Page) newOutlineCell(row *layout.Row, cell layout.Span, values []area) 
 		c.hasValue = c.hasValue || isValue
 		switch {
 		case ended:
+		case k == cell.From && strings.HasPrefix(t.Text, ":"): // the label is the cell before
+			ended = true
 		case isValue || value.HasDigit(t.Text) || value.IsMonth(t.Squash) || isBarPattern(t.Squash):
 			ended = letters != ""
 		default:
@@ -270,6 +287,15 @@ func (r outlineRow) firstKeyed() *outlineCell {
 		return &r.Cells[i]
 	}
 	return nil
+}
+
+// sentenceKey returns the key of the row's running text, which may follow a label, or 0 if there is none.
+func (r outlineRow) sentenceKey() hash {
+	const minLetters = 30
+	if n := len(r.Cells); !r.InTable && n > 0 && n <= 2 && r.Cells[n-1].Length >= minLetters {
+		return r.Cells[n-1].Key
+	}
+	return 0
 }
 
 // joined returns the words of all cells of r as one cell, because OCR divides a row differently each time.

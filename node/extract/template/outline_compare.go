@@ -41,7 +41,7 @@ func worse(a, b Change) Change {
 
 // compareOutline returns the change of the document from the sample that it resembles most. fs are its extracted fields.
 func (p *Page) compareOutline(t doc.Type, h value.Hints, samples []*Sample, fs []doc.Field) Change {
-	o, known := p.newOutline(p.valueAreas(t, h, samples), fs), newFamiliarText(samples, fs)
+	o, known := p.newOutline(append(p.valueAreas(t, h, samples), p.findRepeats(fs)...), fs), newFamiliarText(samples, fs)
 	if change := p.compareStamps(samples, known); change.Grade != Unchanged {
 		return change
 	}
@@ -66,8 +66,8 @@ func (p *Page) compareOutline(t doc.Type, h value.Hints, samples []*Sample, fs [
 // familiarText holds the digests of the words and the cells that are not new on a document.
 type familiarText struct{ words, cells map[hash]bool }
 
-// newFamiliarText returns the text of the samples and of the extracted values fs. A value may be repeated as a heading,
-// and looks like a stamp if its type is very large.
+// newFamiliarText returns the text of the samples and of the extracted values fs. A value in very large type looks like
+// a stamp.
 func newFamiliarText(samples []*Sample, fs []doc.Field) familiarText {
 	known := familiarText{map[hash]bool{}, map[hash]bool{}}
 	for _, s := range samples {
@@ -81,7 +81,6 @@ func newFamiliarText(samples []*Sample, fs []doc.Field) familiarText {
 		}
 	}
 	for _, f := range fs {
-		known.cells[hashOf(lettersOf(value.Squash(f.Raw)))] = true
 		for w := range strings.FieldsSeq(f.Raw) {
 			known.words[stampKey(w)] = true
 		}
@@ -111,12 +110,14 @@ type pattern struct {
 	open [][]outlineRow
 	// others holds, by row, its counterparts on the other samples.
 	others [][]outlineRow
+	// freeFrom and freeTo are the result of findFreeText.
+	freeFrom, freeTo int
 }
 
 // newPattern returns the pattern of the sample s among all samples in its layout.
 func (c comparer) newPattern(s *Sample, all []*Sample) pattern {
 	rows := s.Outline.Rows
-	p := pattern{rows, make([]bool, len(rows)), make([][]outlineRow, len(rows)+1), make([][]outlineRow, len(rows))}
+	p := pattern{rows: rows, variable: make([]bool, len(rows)), open: make([][]outlineRow, len(rows)+1), others: make([][]outlineRow, len(rows))}
 	vary := func(i int) {
 		p.variable[i], p.open[i], p.open[i+1] = true, append(p.open[i], rows[i]), append(p.open[i+1], rows[i])
 	}
@@ -143,8 +144,30 @@ func (c comparer) newPattern(s *Sample, all []*Sample) pattern {
 			}
 		}
 	}
+	p.freeFrom, p.freeTo = p.findFreeText()
 	return p
 }
+
+// findFreeText returns the gaps from the first to the last sentence that varies, if many do. Otherwise the range is empty.
+func (p pattern) findFreeText() (first, last int) {
+	const minSentences = 8 // of all samples together
+	sentences := map[hash]bool{}
+	first, last = len(p.open), -1
+	for i, rows := range p.open {
+		for _, row := range rows {
+			if key := row.sentenceKey(); key != 0 {
+				sentences[key], first, last = true, min(first, i), i
+			}
+		}
+	}
+	if len(sentences) < minSentences {
+		return 0, -1
+	}
+	return first, last
+}
+
+// isFree reports whether the gaps from and to lie in running text that each document words differently.
+func (p pattern) isFree(from, to int) bool { return p.freeFrom <= from && to <= p.freeTo }
 
 // gap is a run of rows in which two outlines differ, followed by a row that they share.
 type gap struct {
@@ -208,6 +231,9 @@ func (c comparer) compare(p pattern, rows []outlineRow) (worst Change) {
 	const rowsPerLoss = 4 // a section may be left out, but a document that lacks more is incomplete
 	missing, followsField := 0, false
 	for _, g := range c.align(p.rows, rows) {
+		if g.match == nil && max(len(p.rows), len(rows)) == maxOutlineRows {
+			break // the outlines were cut at different places
+		}
 		lost := c.countMissing(p, g)
 		if lost > 0 && (followsField || g.match != nil && g.match.hasField) {
 			worst = worse(worst, Change{Grade: OtherText})
@@ -229,7 +255,7 @@ func (cell outlineCell) isNew() bool { return cell.Key != 0 && cell.clear && !ce
 // countMissing returns the number of rows in g that all samples have and the document lacks.
 func (c comparer) countMissing(p pattern, g gap) (missing int) {
 	for i := g.from; i < g.to; i++ {
-		if !p.variable[i] && p.rows[i].firstKeyed() != nil {
+		if !p.variable[i] && !p.isFree(i, i+1) && p.rows[i].firstKeyed() != nil {
 			missing++
 		}
 	}
@@ -251,6 +277,7 @@ func (c comparer) compareGap(p pattern, g gap) (worst Change) {
 	for _, row := range g.extra {
 		for _, cell := range row.Cells {
 			switch {
+			case !row.guarded && !cell.Prominent && p.isFree(g.from, g.to):
 			case cell.isNew() && cell.Prominent && !hadProminent:
 				return Change{NewMark, cell.text}
 			case !cell.fitsAmong(varying) && !p.continuesList(row) && (cell.isNew() || row.guarded && (cell.clear || !c.scan)):
@@ -273,6 +300,9 @@ func (cell outlineCell) fitsAmong(varying []outlineRow) bool {
 
 // continuesList reports whether a further row has the columns of a row that varies. Such a list may grow at any place.
 func (p pattern) continuesList(row outlineRow) bool {
+	if !slices.ContainsFunc(row.Cells, func(c outlineCell) bool { return value.HasDigit(c.text) }) {
+		return false // a note beside a logo
+	}
 	for i, other := range p.rows {
 		if p.variable[i] && !row.guarded && len(row.Cells) > 1 &&
 			slices.EqualFunc(row.Cells, other.Cells, func(a, b outlineCell) bool { return a.overlaps(b, 0) && (a.Key == 0) == (b.Key == 0) }) {
@@ -289,6 +319,7 @@ func (c comparer) compareRow(p pattern, i int, row outlineRow) (worst Change) {
 		(a.Letters == b.Letters && a.Length == b.Length || c.scan && a.resembles(b)) {
 		return Change{}
 	}
+	isFree := p.isFree(i, i+1) && !row.guarded
 	isFixed := func(cell outlineCell) bool {
 		return !slices.ContainsFunc(all, func(r outlineRow) bool { return !c.has(r, cell) })
 	}
@@ -301,7 +332,7 @@ func (c comparer) compareRow(p pattern, i int, row outlineRow) (worst Change) {
 		switch {
 		case at < 0 && !c.scan && (row.hasField || cell.Heads):
 			worst = worse(worst, Change{Grade: OtherText})
-		case at < 0, isValue, !row.guarded && !row.Cells[at].isNew():
+		case at < 0, isValue, isFree, !row.guarded && !row.Cells[at].isNew():
 		case !c.scan || row.Cells[at].clear && cell.Letters&row.Cells[at].Letters != cell.Letters:
 			worst = worse(worst, Change{OtherText, row.Cells[at].text})
 		}
@@ -317,7 +348,7 @@ func (c comparer) compareRow(p pattern, i int, row outlineRow) (worst Change) {
 		switch {
 		case cell.Prominent && !slices.ContainsFunc(replaced, func(x outlineCell) bool { return x.Prominent && (c.scan || !isFixed(x)) }):
 			return Change{NewMark, cell.text}
-		case len(replaced) == 0 && !p.variable[i]:
+		case len(replaced) == 0 && !p.variable[i] && !isFree:
 			worst = worse(worst, Change{OtherText, cell.text})
 		}
 	}

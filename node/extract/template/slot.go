@@ -18,6 +18,7 @@ type slot struct {
 	Parts *dateParts `json:"parts,omitempty"`
 
 	Label hash     `json:"label,omitempty"` // the words to the left
+	Code  hash     `json:"code,omitempty"`  // set if other rows have the same label; see codeBefore
 	Near  []anchor `json:"near,omitempty"`
 	X0    int      `json:"x0"`
 	X1    int      `json:"x1"`
@@ -152,6 +153,12 @@ func (s *slot) rankSpans(p *Page, kind spanKind) []hit {
 			points[c] = labelWeight
 		}
 	}
+	if coded := s.findByCode(list); len(coded) > 0 {
+		full += labelWeight
+		for _, c := range coded {
+			points[c] += labelWeight
+		}
+	}
 	closing := map[*span]bool{}
 	if s.Closing {
 		full += labelWeight
@@ -186,6 +193,21 @@ func (s *slot) rankSpans(p *Page, kind spanKind) []hit {
 		return cmp.Or(cmp.Compare(b.score, a.score), a.span.row.Index-b.span.row.Index, a.span.at.From-b.span.at.From, cmp.Compare(a.span.text, b.span.text))
 	})
 	return out
+}
+
+// findByCode returns the spans that have the slot's label and code.
+func (s *slot) findByCode(list *spanList) []*span {
+	if s.Code == 0 {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(list.byLabel[s.Label]), func(c *span) bool { return c.code != s.Code })
+}
+
+// learnCode records the code of c, the slot's value, if only that tells its row from others with the same label.
+func (s *slot) learnCode(list *spanList, c *span) {
+	if slices.ContainsFunc(list.byLabel[c.label], func(o *span) bool { return o.row != c.row && o.rank == c.rank && o.code != 0 && o.code != c.code }) {
+		s.Code = c.code
+	}
 }
 
 // findClosing returns the last number on a page that has the slot's column, rank and decimals, or nil. Numbers in running

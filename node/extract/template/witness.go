@@ -27,12 +27,19 @@ func (p *Page) sight(s *Sample, samples []*Sample, spec doc.FieldSpec, h value.H
 		return nil
 	}
 	for _, at := range p.alignmentOf(s).apply(f.Slots) {
-		if len(samples) > 1 && !isSharedLabel(at.Label, s, samples, spec.Name) {
+		if !isShared(s, samples, spec.Name, func(other slot) bool { return other.Code == at.Code }) {
+			at.Code = 0
+		}
+		if !isShared(s, samples, spec.Name, func(other slot) bool { return other.Label == at.Label }) {
 			at.Label = 0 // the neighbouring value, as in a form with labels above the values
 		}
 		found, ok := at.locate(p, spec.Type, h)
-		if found.labelled = found.labelled || ok && p.isOnlyLabelled(at, kindOf(spec.Type), found.span); ok &&
-			(found.isStrong() || p.isInFixedPlace(at, kindOf(spec.Type), found.span)) {
+		if only := p.findOnlyLabelled(at, kindOf(spec.Type)); only != nil && at.Parts == nil && (!ok || found.span == only) {
+			found = hit{span: only, score: found.score, labelled: true}
+			at.readAt(p, spec.Type, h, &found)
+			ok = found.value != ""
+		}
+		if ok && (at.Code == 0 || at.Code == found.span.code) && (found.isStrong() || p.isInFixedPlace(at, kindOf(spec.Type), found.span)) {
 			out = append(out, sighting{found, at, s})
 		}
 	}
@@ -46,20 +53,28 @@ func (p *Page) isInFixedPlace(at slot, kind spanKind, c *span) bool {
 		4*max(at.offset(kind, c, 0), value.Abs(c.y-at.Y)) <= p.line
 }
 
-// isSharedLabel reports whether the value of a field has the label on a sample other than s too.
-func isSharedLabel(label hash, s *Sample, samples []*Sample, field string) bool {
-	return slices.ContainsFunc(samples, func(other *Sample) bool {
+// isShared reports whether a sample other than s has a matching slot for a field too, or s is the only sample.
+func isShared(s *Sample, samples []*Sample, field string, matches func(slot) bool) bool {
+	return len(samples) == 1 || slices.ContainsFunc(samples, func(other *Sample) bool {
 		f := other.Fields[field]
-		return other != s && f != nil && slices.ContainsFunc(f.Slots, func(at slot) bool { return at.Label == label })
+		return other != s && f != nil && slices.ContainsFunc(f.Slots, matches)
 	})
 }
 
-// isOnlyLabelled reports whether c follows the slot's label as on the sample, and no other row has that label. Its
-// column may then differ a little: the columns of many forms move with the width of their contents.
-func (p *Page) isOnlyLabelled(at slot, kind spanKind, c *span) bool {
+// findOnlyLabelled returns the span that follows the slot's label as on the sample, or nil if another row has that
+// label too. Its column may differ a little: the columns of many forms move with the width of their contents.
+func (p *Page) findOnlyLabelled(at slot, kind spanKind) (only *span) {
 	const maxShift = 6 // line heights
-	return at.Label != 0 && c.label == at.Label && c.rank == at.Rank && value.Abs(c.x0-at.X0) <= maxShift*p.line &&
-		!slices.ContainsFunc(p.spansOf(kind).byLabel[at.Label], func(other *span) bool { return other.row != c.row })
+	labelled := p.spansOf(kind).byLabel[at.Label]
+	for _, c := range labelled {
+		switch fits := c.rank == at.Rank && at.offset(kind, c, 0) <= maxShift*p.line; {
+		case at.Label == 0, c.row != labelled[0].row, fits && only != nil && kind != textSpan:
+			return nil
+		case fits && (only == nil || at.offset(kind, c, 0) < at.offset(kind, only, 0)):
+			only = c
+		}
+	}
+	return only
 }
 
 // witnessesInPlace returns the samples whose confirmed value stood where the value f stands. It returns nil if a

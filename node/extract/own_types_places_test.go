@@ -1,0 +1,131 @@
+package extract
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func TestIllegibleStampHoldsAForm(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, reportType)
+	report := func(n, objects int) doc.Reading {
+		r := printedFrom(doc.FromText, reportText(n))
+		r.Pages[0].OverlayObjects = objects
+		return r
+	}
+	o.approve(report(0, 1))
+	o.approve(report(1, 1))
+	o.wantRoute("the usual signature", report(2, 1), doc.RouteLocal)
+	o.wantRoute("a further image", report(2, 2), doc.RouteReview)
+}
+
+func TestUnclearWordInAChartIsNoStamp(t *testing.T) {
+	t.Parallel()
+	o, report := officeWithTwoReports(t), printedFrom(doc.FromText, reportText(2))
+	report.Pages[0].Overlays, report.Pages[0].UnclearOverlayWords = []string{"HELD"}, []string{"HELD"}
+	o.wantRoute("unclear", report, doc.RouteLocal)
+	report.Pages[0].Overlays = []string{"HELD", "HELD"}
+	o.wantRoute("also in an annotation", report, doc.RouteReview)
+}
+
+func TestCentredTextIsConfirmed(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "award", Title: "Course certificate", Fields: []doc.FieldSpec{{Name: "holder", Type: doc.Text}}})
+	award := func(holder string) doc.Reading {
+		text := "Course certificate\n"
+		for _, line := range []string{"Avon Safety School certifies that", "", holder, "", "has passed the course in first aid"} {
+			text += "\n" + strings.Repeat(" ", 40-len(line)/2) + line
+		}
+		return printedFrom(doc.FromText, text)
+	}
+	o.approve(award("Ann Cole"), "holder", "Ann Cole")
+	o.approve(award("Robert James Dunn"), "holder", "Robert James Dunn")
+	const holder = "Alexandra Wilhelmina Fitzgerald"
+	wantValues(t, o.wantRoute("third", award(holder), doc.RouteLocal), "award", "holder", holder)
+}
+
+func TestTextEndsAboveWhatFollowedIt(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "sheet", Title: "Product sheet", Fields: []doc.FieldSpec{{Name: "grade", Type: doc.Text}}})
+	sheet := func(grade string, revision int) doc.Reading {
+		return printedFrom(doc.FromText, fmt.Sprintf("Avon Polymers Limited\n\nProduct sheet\n\n%s\nRevision number %d\n\nStore in a dry place", grade, revision))
+	}
+	o.approve(sheet("Avonite clear\nglass filled", 1), "grade", "Avonite clear glass filled")
+	o.approve(sheet("Avonite black\nflame retardant", 2), "grade", "Avonite black flame retardant")
+	wantValues(t, o.wantRoute("one line", sheet("Avonite white", 3), doc.RouteLocal), "sheet", "grade", "Avonite white")
+	longer := o.wantRoute("three lines", sheet("Avonite red\nglass filled\nnot for sale", 4), doc.RouteReview)
+	wantValues(t, longer, "sheet", "grade", "Avonite red glass filled not for sale")
+}
+
+func TestCodeTellsRowsWithTheSameLabelApart(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "prices", Title: "Price list", Fields: []doc.FieldSpec{{Name: "standard", Type: doc.Money}}})
+	prices := func(rows ...string) doc.Reading {
+		text := "Avon Metals Limited\n\nPrice list\n\nProduct             Code          Price\n"
+		for _, row := range rows {
+			text += "Copper ingot        " + strings.Replace(row, " ", "          ", 1) + "\n"
+		}
+		return printedFrom(doc.FromText, text+"\nPrices apply until further notice")
+	}
+	o.approve(prices("C110 810.50", "C120 820.50", "C130 830.50"), "standard", "820.50")
+	o.approve(prices("C110 811.50", "C120 821.50", "C130 831.50"), "standard", "821.50")
+	moved := prices("C100 802.50", "C110 812.50", "C120 822.50")
+	wantValues(t, o.wantRoute("moved", moved, doc.RouteLocal), "prices", "standard", "822.50")
+	o.wantRoute("missing", prices("C110 813.50", "C125 823.50", "C130 833.50"), doc.RouteReview)
+}
+
+func TestNoteBesideALogoIsNoRowOfAList(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, reportType)
+	report := func(n int, note string) doc.Reading {
+		return printedFrom(doc.FromText, fmt.Sprintf("%-40sAS\n%s\n%-40s%d", note, reportText(n), []string{"Postage", "Courier", "Postage"}[n], 10+n))
+	}
+	o.approve(report(0, "."))
+	o.approve(report(1, "."))
+	o.wantRoute("no note", report(2, "."), doc.RouteLocal)
+	o.wantRoute("note", report(2, "Withdrawn by the laboratory"), doc.RouteReview)
+}
+
+// essayText returns the n-th report with a section of running text. Its sentences differ, apart from the third and fourth.
+func essayText(n int) string {
+	text := reportText(n) + "\n\nFindings\n"
+	for i, place := range []string{"gate", "barn", "pond", "ditch", "hedge", "track", "stile"} {
+		soil := []string{"sandy", "chalky", "peaty"}[n]
+		if i == 2 || i == 3 {
+			soil = "loamy"
+		}
+		text += fmt.Sprintf("The ground near the %s was mostly %s that day\n", place, soil)
+	}
+	return text + "End of the findings\nSigned by the chemist"
+}
+
+func TestRunningTextMayVaryIfItDidOnTheSamples(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, reportType)
+	o.approve(printedFrom(doc.FromText, essayText(0)))
+	o.approve(printedFrom(doc.FromText, essayText(1)))
+	with := func(line, before string) doc.Reading {
+		return printedFrom(doc.FromText, strings.Replace(essayText(2), before, line+"\n"+before, 1))
+	}
+	const sentence, within = "Heavy rain had fallen before the visit", "The ground near the ditch"
+	o.wantRoute("within the running text", with(sentence, within), doc.RouteLocal)
+	o.wantRoute("a heading", with("WITHDRAWN", within), doc.RouteReview)
+	o.wantRoute("above it", with(sentence, "Samples are kept"), doc.RouteReview)
+	o.wantRoute("below it", with(sentence, "Signed by the chemist"), doc.RouteReview)
+}
+
+func TestValueMayBeRepeatedAsAHeading(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "sheet", Title: "Product sheet", Fields: []doc.FieldSpec{{Name: "product", Type: doc.Text}}})
+	sheet := func(product, heading string) doc.Reading {
+		return printedFrom(doc.FromText, "Avon Polymers Limited\n\nProduct sheet\n\nProduct          "+product+
+			"\n\nStore in a dry place\nKeep away from heat\n"+heading+"\nRead the label first")
+	}
+	o.approve(sheet("AVONITE CLEAR", ""))
+	o.approve(sheet("AVONITE BLACK", ""))
+	o.wantRoute("repeated", sheet("RESIN 40 WHITE", "RESIN 40 WHITE"), doc.RouteLocal)
+	o.wantRoute("another product", sheet("RESIN 40 WHITE", "RESIN 50 GREEN"), doc.RouteReview)
+}
