@@ -200,3 +200,22 @@ func TestImagesAreCachedWithTheirDocument(t *testing.T) {
 		t.Error("the image is still cached after its document was erased")
 	}
 }
+
+func TestObjectsOnTopOfTheTextAreCounted(t *testing.T) {
+	t.Parallel()
+	r := openReader(t)
+	const paint = "q 300 0 0 90 60 100 cm /I Do Q\n"
+	blot := imageOf(t, r, "0.8 0 0 rg 10 10 200 40 re f\n", 300, 90)
+	for name, tc := range map[string]struct {
+		file onePagePDF
+		want int
+	}{
+		"image below the text": {onePagePDF{content: paint + invoiceText(), image: blot}, 0},
+		"image on top":         {onePagePDF{content: invoiceText() + paint, image: blot}, 1},
+		"annotation":           {onePagePDF{content: invoiceText(), annotation: "<</Subtype/Ink/Rect[60 100 360 190]>>"}, 1},
+	} {
+		if page, _ := (&countingCache{}).read(t, r, tc.file.bytes(t)); page.OverlayObjects != tc.want {
+			t.Errorf("%s: %d objects, want %d", name, page.OverlayObjects, tc.want)
+		}
+	}
+}

@@ -41,8 +41,8 @@ type span struct {
 	text  string
 	label hash
 	code  hash // tells rows with the same label apart; see codeBefore
-	end   int // the right edge of its cell
-	rank  int // numbers and dates: how many follow in the row; tokens: 0 at the start of a cell, otherwise 1
+	end   int  // the right edge of its cell
+	rank  int  // numbers and dates: how many follow in the row; tokens: 0 at the start of a cell, otherwise 1
 }
 
 // spanList holds the spans of one kind, ordered by page and height.
