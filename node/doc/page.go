@@ -53,6 +53,13 @@ type Word struct {
 	Line       int     `json:"line"`       // index of its text line on the page, top to bottom
 }
 
+// Mark is a region of a page that looks like a stamp. It may also be a chart, a logo or a signature.
+type Mark struct {
+	Box     Box      `json:"box"`
+	Clear   []string `json:"clear,omitempty"`   // the words that OCR read with a high confidence
+	Unclear []string `json:"unclear,omitempty"` // the other words, which OCR may have made up
+}
+
 // Symbol is a barcode or QR code found on a page.
 type Symbol struct {
 	Format string `json:"format"` // as in ZXing, lower case: qr_code, code_128, ean_13 …
@@ -84,8 +91,8 @@ type Page struct {
 	Warnings []string `json:"warnings,omitempty"`
 	// Overlays are the texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
 	Overlays []string `json:"overlays,omitempty"`
-	// UnclearOverlayWords are the words in Overlays that OCR read with a low confidence, as it does in charts and logos.
-	UnclearOverlayWords []string `json:"unclear_overlay_words,omitempty"`
+	// Marks are the regions that OCR read as possible stamps. Their words are in Overlays too.
+	Marks []Mark `json:"marks,omitempty"`
 	// OverlayObjects is the number of annotations, and of images painted after the text, on a PDF page. They may be illegible stamps.
 	OverlayObjects int `json:"overlay_objects,omitempty"`
 	// WarningDetails has the code and parameters of each of Warnings. It is nil in pages that an earlier release read,

@@ -2,6 +2,7 @@ package extract
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -25,10 +26,35 @@ func TestIllegibleStampHoldsAForm(t *testing.T) {
 func TestUnclearWordInAChartIsNoStamp(t *testing.T) {
 	t.Parallel()
 	o, report := officeWithTwoReports(t), printedFrom(doc.FromText, reportText(2))
-	report.Pages[0].Overlays, report.Pages[0].UnclearOverlayWords = []string{"HELD"}, []string{"HELD"}
+	report.Pages[0].Overlays, report.Pages[0].Marks = []string{"HELD"}, []doc.Mark{{Box: doc.Box{600, 900, 900, 990}, Unclear: []string{"HELD"}}}
 	o.wantRoute("unclear", report, doc.RouteLocal)
 	report.Pages[0].Overlays = []string{"HELD", "HELD"}
 	o.wantRoute("also in an annotation", report, doc.RouteReview)
+}
+
+func TestMarkOnAScanIsJudgedByItsPlace(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, ticketType)
+	ticket := func(n int, mark doc.Mark) doc.Reading {
+		r := printedFrom(doc.FromOCR, ticketText(n))
+		r.Pages[0].Marks, r.Pages[0].Overlays = []doc.Mark{mark}, slices.Concat(mark.Clear, mark.Unclear)
+		return r
+	}
+	signature, elsewhere := doc.Box{600, 900, 900, 990}, doc.Box{600, 200, 900, 290}
+	o.approve(ticket(0, doc.Mark{Box: signature}))
+	o.approve(ticket(1, doc.Mark{Box: signature}))
+	o.wantRoute("signature", ticket(2, doc.Mark{Box: signature, Unclear: []string{"MAGN"}}), doc.RouteLocal)
+	o.wantRoute("stamp on the signature", ticket(2, doc.Mark{Box: signature, Clear: []string{"REFUSED"}}), doc.RouteReview)
+	o.wantRoute("worn stamp", ticket(2, doc.Mark{Box: elsewhere, Unclear: []string{"RFFUSFD"}}), doc.RouteReview)
+	o.wantRoute("lower case", ticket(2, doc.Mark{Box: elsewhere, Clear: []string{"Quarantine"}}), doc.RouteReview)
+}
+
+func TestStampBesideATextIsNotAcceptedAsPartOfIt(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, ticketType)
+	o.approve(printedFrom(doc.FromText, ticketText(0)))
+	o.approve(printedFrom(doc.FromText, ticketText(1)))
+	o.wantRoute("stamp", enlarged(strings.Replace(ticketText(2), "OPQ", "OPQ REFUSED", 1), "REFUSED"), doc.RouteReview)
 }
 
 func TestCentredTextIsConfirmed(t *testing.T) {

@@ -73,7 +73,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		Ticks    []doc.Tick
 		Defects  []doc.Warning
 		Overlays []string
-		Unclear  []string
+		Marks    []doc.Mark
 	}
 	// Of the words printed over the image, only their number and their effect on the usual heights matter.
 	tickHeight, stampHeight := ticks.WordHeight(page.words), medianHeight(page.words)
@@ -84,15 +84,15 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		if !out.Blank {
 			f.Ticks = ticks.Find(upright, tickHeight)
 		}
-		err = r.readStamps(ctx, scannedStamps(upright, page.shown, stampHeight), &stamps)
-		f.Defects, f.Overlays, f.Unclear = legible.Defects(upright, page.words), stamps.Overlays, stamps.UnclearOverlayWords
+		err = r.readStamps(ctx, scannedStamps(upright, page.shown, stampHeight), func(b doc.Box) doc.Box { return b }, &stamps)
+		f.Defects, f.Overlays, f.Marks = legible.Defects(upright, page.words), stamps.Overlays, stamps.Marks
 		return f, err
 	})
 	if err != nil {
 		return err
 	}
 	out.Ticks, out.Overlays = ticks.DropLetters(found.Ticks, page.words, false), append(slices.Clip(out.Overlays), found.Overlays...)
-	out.UnclearOverlayWords = append(out.UnclearOverlayWords, found.Unclear...)
+	out.Marks = append(out.Marks, found.Marks...)
 	out.AddWarnings(found.Defects...)
 	return r.lookCloser(ctx, page, out, sw)
 }

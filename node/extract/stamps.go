@@ -19,8 +19,8 @@ const certainWord = 0.9
 // clearOverlayWord is the confidence below which OCR has usually made up a word from a chart, a logo or a signature.
 const clearOverlayWord = 0.7
 
-// readStamps runs OCR on stamp-like regions of a page and appends each line of their text to out.Overlays.
-func (r *Reader) readStamps(ctx context.Context, marks []stamp.Mark, out *doc.Page) error {
+// readStamps runs OCR on stamp-like regions of a page and adds them to out. toPage converts their positions.
+func (r *Reader) readStamps(ctx context.Context, marks []stamp.Mark, toPage func(doc.Box) doc.Box, out *doc.Page) error {
 	for _, m := range marks {
 		if !m.HasStrokes() {
 			continue
@@ -29,22 +29,30 @@ func (r *Reader) readStamps(ctx context.Context, marks []stamp.Mark, out *doc.Pa
 		if err != nil {
 			return fmt.Errorf("read a stamp on page %d: %w", out.Number, err)
 		}
-		addOverlays(out, words)
+		addMark(out, toPage(boundsOf(m)), words)
 	}
 	return nil
 }
 
-// addOverlays appends each line of words to out.Overlays, and records the unclear words.
-func addOverlays(out *doc.Page, words []doc.Word) {
+func boundsOf(m stamp.Mark) doc.Box {
+	return doc.Box{m.Bounds.Min.X, m.Bounds.Min.Y, m.Bounds.Max.X, m.Bounds.Max.Y}
+}
+
+// addMark appends the mark at place to out.Marks, and each line of its words to out.Overlays.
+func addMark(out *doc.Page, place doc.Box, words []doc.Word) {
+	mark := doc.Mark{Box: place}
 	var line []string
 	for i, w := range words {
 		if w.Confidence < clearOverlayWord {
-			out.UnclearOverlayWords = append(out.UnclearOverlayWords, w.Text)
+			mark.Unclear = append(mark.Unclear, w.Text)
+		} else {
+			mark.Clear = append(mark.Clear, w.Text)
 		}
 		if line = append(line, w.Text); i+1 == len(words) || words[i+1].Line != w.Line {
 			out.Overlays, line = append(slices.Clip(out.Overlays), strings.Join(line, " ")), nil
 		}
 	}
+	out.Marks = append(out.Marks, mark)
 }
 
 // unreadStamps returns the possible stamps on a page with a text layer that still need OCR. uncovered holds the words
@@ -58,7 +66,7 @@ func unreadStamps(src pageSource, uncovered []doc.Word, out *doc.Page) (unread [
 	}
 	preview := src.Preview()
 	for _, m := range marks {
-		place := src.fromPreview(doc.Box{m.Bounds.Min.X, m.Bounds.Min.Y, m.Bounds.Max.X, m.Bounds.Max.Y}, preview)
+		place := src.fromPreview(boundsOf(m), preview)
 		if slices.ContainsFunc(out.Symbols, func(s doc.Symbol) bool { return isPartOfCode(place, s) }) {
 			continue
 		}
@@ -78,7 +86,9 @@ func unreadStamps(src pageSource, uncovered []doc.Word, out *doc.Page) (unread [
 				explained = append(explained, src.toPreview(w.Box, preview))
 			}
 		}
-		addOverlays(out, inside)
+		if len(inside) > 0 {
+			addMark(out, place, inside)
+		}
 		if m.Slanted() || float64(covered) < minCover*float64(place.W()*place.H()) {
 			unread = append(unread, m.Without(explained)...)
 		}

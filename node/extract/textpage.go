@@ -75,7 +75,13 @@ func (r *Reader) readTextPage(ctx context.Context, in Input, src pageSource, out
 		}
 	}
 	defer src.sw.stage("stamps")()
-	return trusted, r.readStamps(ctx, unreadStamps(src, uncovered, out), out)
+	toPage := func(b doc.Box) doc.Box {
+		if src.Rotation != 0 { // marks are located on the page before it is turned
+			return doc.Box{0, 0, src.Width, src.Height}
+		}
+		return src.fromPreview(b, src.Preview())
+	}
+	return trusted, r.readStamps(ctx, unreadStamps(src, uncovered, out), toPage, out)
 }
 
 // findCodes adds the barcodes and patch codes of a page with a text layer to out.

@@ -20,7 +20,8 @@ type outline struct {
 	Stamps []hash                 `json:"stamps,omitempty"` // the words of stamps, watermarks and annotations, sorted
 	Tables map[string]tableSample `json:"tables,omitempty"`
 	// OverlayObjects holds doc.Page.OverlayObjects for each page.
-	OverlayObjects []int `json:"overlay_objects,omitempty"`
+	OverlayObjects []int       `json:"overlay_objects,omitempty"`
+	Marks          []markPlace `json:"marks,omitempty"`
 }
 
 // outlineRow is one row of an outline.
@@ -80,6 +81,7 @@ func (p *Page) learnOutline(t doc.Type, s *Sample, tables []doc.Field) *outline 
 		return nil
 	}
 	o := p.newOutline(p.valueAreas(t, value.Hints{}, []*Sample{s}), tables)
+	p.learnStamps(o)
 	for _, table := range tables {
 		if len(table.Rows) > 0 {
 			o.Tables[table.Name] = newTableSample(table)
@@ -136,12 +138,6 @@ func (p *Page) newOutline(values []area, fs []doc.Field) *outline {
 	for _, f := range fs {
 		cells = append(cells, p.areasOf(slices.Concat(f.Rows...))...)
 	}
-	for _, w := range p.findStampWords() {
-		o.Stamps = append(o.Stamps, stampKey(w))
-	}
-	for _, page := range p.text.Pages {
-		o.OverlayObjects = append(o.OverlayObjects, page.OverlayObjects)
-	}
 	for _, row := range p.rows {
 		if len(o.Rows) == maxOutlineRows {
 			break
@@ -157,7 +153,7 @@ func (p *Page) newOutline(values []area, fs []doc.Field) *outline {
 			o.Words = append(o.Words, c.words...)
 		}
 	}
-	o.Words, o.Stamps = sortedSet(o.Words, maxOutlineWords), sortedSet(o.Stamps, maxWords)
+	o.Words = sortedSet(o.Words, maxOutlineWords)
 	o.markTables()
 	o.markGuarded()
 	return o

@@ -159,7 +159,7 @@ func (e extent) countLines(p *Page, s *span) int {
 func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 	row, from := c.span.row, c.span.at.From
 	var lines []string
-	further := e.countLines(p, c.span)
+	further, isUneven := e.countLines(p, c.span), false
 	for n := 0; n <= further; n++ {
 		if row == nil {
 			c.doubtful = true
@@ -171,10 +171,11 @@ func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 			at.To, usual = e.end(row, at, isCode(ft))
 			c.doubtful = !usual || further > e.Lines
 		}
-		c.last = row
+		c.last, isUneven = row, isUneven || e.Flows && p.hasLargerToken(row, at, c.span)
 		lines, c.box = append(lines, row.TextOf(at)), c.box.Union(row.BoxOf(at))
 		row, from = p.cellBelow(row, from)
 	}
+	c.doubtful = c.doubtful || isUneven
 	text, prefixed := strings.CutPrefix(strings.Join(lines, "\n"), e.Prefix)
 	if last := strings.LastIndexAny(text, " \n") + 1; e.Cut != "" {
 		kept, _, _ := strings.Cut(text[last:], e.Cut)
@@ -187,6 +188,13 @@ func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 	if v, ok := value.Canonical(ft, c.raw, h); ok {
 		c.value = v
 	}
+}
+
+// hasLargerToken reports whether one of the tokens at is much higher than both first and the page's text, as a stamp
+// beside a value is.
+func (p *Page) hasLargerToken(row *layout.Row, at layout.Span, first *span) bool {
+	usual := max(first.row.BoxOf(first.at).H(), p.text.Heights[row.Page])
+	return slices.ContainsFunc(row.Tokens[at.From:at.To], func(t layout.Token) bool { return 2*t.Box.H() > 3*usual })
 }
 
 // end returns the end of the value on its last line, which occupies at most the tokens rest. usual is false if the

@@ -323,8 +323,14 @@ schemas:
       warnings: Warnings about the page, for people.
       warning_details: The same warnings with codes and parameters, for programs. Absent in pages that Recto 0.9.0 or earlier read.
       overlays: Texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
-      unclear_overlay_words: The words in overlays that OCR read with a low confidence, as it does in charts and logos.
+      marks: Regions that OCR read as possible stamps. Their words are in overlays too.
       overlay_objects: Number of annotations, and of images painted after the text, on a PDF page. They may be illegible stamps.
+  doc.Mark:
+    description: A region of a page that looks like a stamp. It may also be a chart, a logo or a signature.
+    properties:
+      box: Position of the region, or the whole page if its text layer was turned upright.
+      clear: Words that OCR read with a high confidence.
+      unclear: The other words, which OCR may have made up.
   doc.Word:
     description: One printed word.
     properties:
