@@ -155,3 +155,42 @@ func TestValueMayBeRepeatedAsAHeading(t *testing.T) {
 	o.wantRoute("repeated", sheet("RESIN 40 WHITE", "RESIN 40 WHITE"), doc.RouteLocal)
 	o.wantRoute("another product", sheet("RESIN 40 WHITE", "RESIN 50 GREEN"), doc.RouteReview)
 }
+
+func TestHeightDecidesAmongEqualSections(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "tally", Title: "Stock tally", Fields: []doc.FieldSpec{{Name: "closing", Type: doc.Number}}})
+	tally := func(counts ...int) doc.Reading {
+		text := "Avon Timber Limited\n\nStock tally\n"
+		for _, n := range counts {
+			text += fmt.Sprintf("\nCounted by the yard foreman\nPallets in stock          %d\nChecked against the ledger\n\n", n)
+		}
+		return printedFrom(doc.FromText, text)
+	}
+	o.approve(tally(110, 120), "closing", "120")
+	o.approve(tally(210, 220), "closing", "220")
+	wantValues(t, o.wantRoute("two sections", tally(310, 320), doc.RouteLocal), "tally", "closing", "320")
+	o.wantRoute("three sections", tally(410, 420, 430), doc.RouteReview)
+}
+
+func TestTextEndsBeforeANumberInBrackets(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "booking", Title: "Room booking", Fields: []doc.FieldSpec{{Name: "client", Type: doc.Text}}})
+	booking := func(client string) doc.Reading {
+		return printedFrom(doc.FromText, "Avon Conference Centre\n\nRoom booking\n\nClient          "+client+"\n\nThank you for your booking")
+	}
+	o.approve(booking("Cole Farms (4711)"), "client", "Cole Farms")
+	o.approve(booking("Dunn and Sons (520)"), "client", "Dunn and Sons")
+	wantValues(t, o.wantRoute("third", booking("Eden (88)"), doc.RouteLocal), "booking", "client", "Eden")
+}
+
+func TestEmptyFieldWaitsIfItsValueWasOverlookedBefore(t *testing.T) {
+	t.Parallel()
+	withSeal := ticketType
+	withSeal.Fields = append(slices.Clone(ticketType.Fields), doc.FieldSpec{Name: "seal", Type: doc.Identifier})
+	o := newOffice(t, withSeal)
+	ticket := func(n int) doc.Reading { return printedFrom(doc.FromText, ticketText(n)) }
+	o.approve(ticket(0), "seal", "S-1001")
+	o.approve(ticket(1), "seal", "")
+	o.approve(ticket(2), "seal", "")
+	o.wantRoute("no seal found", ticket(3), doc.RouteReview)
+}

@@ -219,3 +219,15 @@ func TestObjectsOnTopOfTheTextAreCounted(t *testing.T) {
 		}
 	}
 }
+
+func TestTextIsNoOverlayIfAllTextIsLarge(t *testing.T) {
+	t.Parallel()
+	content := stampText("REFUSED", "0 0 0", 40, 0, 60, 100)
+	for line := range 12 {
+		content += stampText("One bag of apples", "0 0 0", 24, 0, 60, float64(780-40*line))
+	}
+	page, _ := (&countingCache{}).read(t, openReader(t), onePagePDF{content: content}.bytes(t))
+	if diff := cmp.Diff([]string{"REFUSED"}, page.Overlays); diff != "" {
+		t.Errorf("overlays (-want +got):\n%s", diff)
+	}
+}

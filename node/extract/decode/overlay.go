@@ -27,8 +27,9 @@ func overlays(src *PDFPage, l layer) []string {
 		out = append(out, a.Texts...)
 	}
 	var run []string
+	large := stampSizeOf(l.words)
 	for i, w := range l.words {
-		if !w.Slanted && w.Size < stampSize && w.Angle == l.angle && (l.ok || len(l.words) > maxOverlays/10) {
+		if !w.Slanted && w.Size < large && w.Angle == l.angle && (l.ok || len(l.words) > maxOverlays/10) {
 			continue
 		}
 		run = append(run, w.Text)
@@ -37,6 +38,21 @@ func overlays(src *PDFPage, l layer) []string {
 		}
 	}
 	return out[:min(len(out), maxOverlays)]
+}
+
+// stampSizeOf returns the size from which one of the words may be a stamp. On some pages, such as enlarged till
+// receipts, all text is large.
+func stampSizeOf(words []PDFWord) float64 {
+	const minWords, factor = 30, 1.3
+	if len(words) < minWords {
+		return stampSize
+	}
+	sizes := make([]float64, len(words))
+	for i, w := range words {
+		sizes[i] = w.Size
+	}
+	slices.Sort(sizes)
+	return max(stampSize, factor*sizes[len(sizes)/2])
 }
 
 // countOverlayObjects returns the number of annotations, and of images that were painted after the text layer l. The

@@ -50,7 +50,7 @@ func (m *Match) Agree(t doc.Type, h value.Hints, r *Reading, fs []doc.Field) Agr
 		}
 		trusted := sinceCorrection(samples, spec.Name)
 		own := slices.DeleteFunc(slices.Clone(fs), func(f doc.Field) bool { return f.Name != spec.Name })
-		if len(own) == 0 && !mayLack(samples, trusted, spec.Name) || len(own) > 0 && r.IsDoubted(spec.Type) && !m.IsScan() {
+		if len(own) == 0 && !m.mayLack(samples, trusted, spec.Name) || len(own) > 0 && r.IsDoubted(spec.Type) && !m.IsScan() {
 			return Agreement{Change: Change{Grade: OtherText}}
 		}
 		if len(own) == 0 {
@@ -112,10 +112,13 @@ func (f *fieldSample) hasSameMistake(other *fieldSample) bool {
 }
 
 // mayLack reports whether a document may lack a field: no sample has a value, or enough trusted samples lack one too.
-func mayLack(samples, trusted []*Sample, field string) bool {
+// The second is no proof on a scan, or if extraction has overlooked the value before.
+func (m *Match) mayLack(samples, trusted []*Sample, field string) bool {
 	has := func(s *Sample) bool { _, isTable := s.Outline.Tables[field]; return isTable || s.Value(field) != "" }
 	lacking := slices.DeleteFunc(slices.Clone(trusted), has)
-	return len(lacking) >= minWitnesses || !slices.ContainsFunc(samples, func(s *Sample) bool { return has(s) || s.isCorrected(field) })
+	mayOverlook := m.IsScan() || slices.ContainsFunc(samples, func(s *Sample) bool { return s.Fields[field] != nil && s.Fields[field].Overlooked })
+	return len(lacking) >= minWitnesses && !mayOverlook ||
+		!slices.ContainsFunc(samples, func(s *Sample) bool { return has(s) || s.isCorrected(field) })
 }
 
 // findWitnesses returns the samples that agree on the extracted values of a field, or nil if one contradicts them.

@@ -79,6 +79,8 @@ type fieldSample struct {
 	WrongSlots []slot `json:"wrong_slots,omitempty"`
 	// Literal means that Wrong is also wrong on the supplier's other documents, which is not so for an amount or date.
 	Literal bool `json:"literal,omitempty"`
+	// Overlooked means that no value had been extracted from a form, and the reviewer added one.
+	Overlooked bool `json:"overlooked,omitempty"`
 }
 
 // namePlace is one occurrence of a supplier's name: the cells that contain it, and the position of the first.
@@ -204,6 +206,7 @@ func (p *Page) learnField(spec doc.FieldSpec, label string, c Confirmation, isFo
 		return &fieldSample{Value: f.Value}
 	}
 	f.Slots = p.findSlots(spec.Type, f.Value, c.Places[spec.Name], isForm)
+	f.Overlooked = isForm && f.Value != "" && c.Read[spec.Name] == ""
 	if read := c.Read[spec.Name]; read != "" && !Same(spec.Type, read, label) {
 		f.Wrong = canonical(spec.Type, read)
 		f.WrongSlots = p.findSlots(spec.Type, f.Wrong, nil, isForm)
@@ -260,10 +263,7 @@ func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place, isFo
 		s := p.newSlot(kindOf(ft), o.span)
 		s.Format, s.Extent, s.Unit = o.format, o.extent, unitAfter(ft, o.span)
 		if isForm {
-			s.learnCode(p.spansOf(kindOf(ft)), o.span)
-		}
-		if isForm && s.Extent.Whole && !isCode(ft) {
-			s.allowReflow(p, o.span)
+			s.refineForForm(p, ft, o.span)
 		}
 		out = append(out, s)
 	}

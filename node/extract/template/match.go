@@ -76,9 +76,9 @@ func (s *Set) Match(p *Page) *Match {
 	return m
 }
 
-// hasLabelsOf reports whether the document has most labels of a sample's values, in about the same places.
+// hasLabelsOf reports whether the document has most labels of a sample's values, in about the same columns.
 func (p *Page) hasLabelsOf(s *Sample) bool {
-	const minLabels, maxRowShift = 3, 2 // the shift is in line heights
+	const minLabels = 3
 	labels := map[hash]bool{}
 	for _, f := range s.Fields {
 		if len(f.Slots) == 0 || f.Slots[0].Label == 0 {
@@ -86,7 +86,7 @@ func (p *Page) hasLabelsOf(s *Sample) bool {
 		}
 		at := f.Slots[0]
 		labels[at.Label] = slices.ContainsFunc(p.spansOf(textSpan).byLabel[at.Label], func(c *span) bool {
-			return c.page == at.Page && value.Abs(c.x0-at.X0) <= 2*maxColumnShift && value.Abs(c.y-at.Y) <= maxRowShift*p.line
+			return c.page == at.Page && value.Abs(c.x0-at.X0) <= 2*maxColumnShift
 		})
 	}
 	all := len(labels)

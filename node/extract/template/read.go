@@ -90,7 +90,7 @@ func (m *Match) Read(t doc.Type, h value.Hints, rules Rules) *Reading {
 	}
 	m.readConstants(r, t, rules)
 	r.reconcile(t, ballots, rules)
-	r.doubtAmountsIf(!familiar && (m.HasNewPhrase() || !r.Source.isDueInFull(amountFieldsOf(t))), "payment phrases differ")
+	r.doubtAmountsIf(!familiar && (m.HasNewPhrase() || !IsForm(t) && !r.Source.isDueInFull(amountFieldsOf(t))), "payment phrases differ")
 	r.doubtIf(m.Supplier != "" && !m.Certain, "supplier uncertain")
 	m.compareLayout(r, t, ballots)
 	if m.IsScan() && !IsForm(t) {

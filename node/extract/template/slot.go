@@ -31,6 +31,9 @@ type slot struct {
 	Unit  hash     `json:"unit,omitempty"` // of a number; see unitAfter
 	// Closing means that the value is a number without a label that closes its column, as a total may.
 	Closing bool `json:"closing,omitempty"`
+	// Repeats is set if a form has the slot's anchors in several places, so that the height on the page must decide.
+	// It is the number of these places.
+	Repeats int `json:"repeats,omitempty"`
 }
 
 // anchor is a word near a slot: the word's digest, its left edge and its vertical centre.
@@ -47,6 +50,8 @@ const (
 	shapeWeight   = 8
 	pageWeight    = 6
 	heightWeight  = 4
+
+	decidingHeightWeight = 12 // see slot.Repeats
 )
 
 // Thresholds on the share of a slot's anchors that hold at a place.
@@ -78,16 +83,6 @@ func (p *Page) newSlot(kind spanKind, s *span) slot {
 		out.Near = append(out.Near, anchor{int(w.key), w.x0, w.y})
 	}
 	return out
-}
-
-// allowReflow lets the slot find a text of another length, which may be centred or wrap. The slot's own text begins at
-// c and ends with its cell.
-func (s *slot) allowReflow(p *Page, c *span) {
-	if s.Rank == 0 {
-		s.End = c.end
-	}
-	s.Extent.Flows = true
-	s.Extent.Flows = s.Extent.countLines(p, c) == s.Extent.Lines // not so if the lines are far apart
 }
 
 // hit is a value that a slot found.
@@ -145,7 +140,7 @@ func (s *slot) readAt(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 func (s *slot) rankSpans(p *Page, kind spanKind) []hit {
 	list := p.spansOf(kind)
 	points := map[*span]int{}
-	full := columnWeight + rankWeight + shapeWeight + pageWeight + heightWeight
+	full := columnWeight + rankWeight + shapeWeight + pageWeight + s.heightWeight()
 	if s.Label != 0 {
 		full += labelWeight
 		labelled := list.byLabel[s.Label]
@@ -203,13 +198,6 @@ func (s *slot) findByCode(list *spanList) []*span {
 	return slices.DeleteFunc(slices.Clone(list.byLabel[s.Label]), func(c *span) bool { return c.code != s.Code })
 }
 
-// learnCode records the code of c, the slot's value, if only that tells its row from others with the same label.
-func (s *slot) learnCode(list *spanList, c *span) {
-	if slices.ContainsFunc(list.byLabel[c.label], func(o *span) bool { return o.row != c.row && o.rank == c.rank && o.code != 0 && o.code != c.code }) {
-		s.Code = c.code
-	}
-}
-
 // findClosing returns the last number on a page that has the slot's column, rank and decimals, or nil. Numbers in running
 // text, such as those of a footer, do not count.
 func (s *slot) findClosing(p *Page, page int) *span {
@@ -234,8 +222,15 @@ func (s *slot) positionPoints(p *Page, kind spanKind, c *span) (points int) {
 	add(rankWeight, c.rank == s.Rank)
 	add(shapeWeight, shapeOf(kind, c.text) == s.Shape)
 	add(pageWeight, s.isOnPageOf(p, c))
-	add(heightWeight, value.Abs(c.y-s.Y) <= p.line/2)
+	add(s.heightWeight(), value.Abs(c.y-s.Y) <= p.line/2)
 	return points
+}
+
+func (s *slot) heightWeight() int {
+	if s.Repeats > 0 {
+		return decidingHeightWeight
+	}
+	return heightWeight
 }
 
 // isOnPageOf reports whether c is on the slot's page, counted from the start or from the end.

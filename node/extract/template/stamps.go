@@ -57,10 +57,10 @@ func (p *Page) findStampWords(samples []*Sample) (out []string) {
 			words := strings.Fields(overlay)
 			for _, w := range words {
 				key := wordOf(value.Squash(w))
-				if madeUp[w]--; madeUp[w] >= 0 || len(key) < minStampLetters || value.IsMonth(key) || isBarPattern(key) {
+				if madeUp[w]--; madeUp[w] >= 0 || len(key) < minStampLetters || value.IsMonth(key) || isBarPattern(key) || value.HasDigit(w) {
 					continue
 				}
-				isClean := len(words) <= maxStampWords && (value.AllUpper(w) || clearAtNewPlace[w]) && !value.HasDigit(w)
+				isClean := len(words) <= maxStampWords && (value.AllUpper(w) || clearAtNewPlace[w])
 				if !isScanned(page) || isClean && !p.hasSimilarWord(key) {
 					out = append(out, w)
 				}

@@ -19,6 +19,7 @@ type extent struct {
 	Lines  int    `json:"lines,omitempty"`  // further lines
 	Whole  bool   `json:"whole,omitempty"`  // the value ends with its cell
 	Next   hash   `json:"next,omitempty"`   // the token that follows otherwise
+	Aside  hash   `json:"aside,omitempty"`  // the shape of that token if it is a number in brackets, which varies
 	Digits bool   `json:"digits,omitempty"` // the value has digits
 	Below  hash   `json:"below,omitempty"`  // the text that follows on the next line; see textBelow
 	Flows  bool   `json:"flows,omitempty"`  // the number of lines may vary; see countLines
@@ -56,7 +57,7 @@ func (p *Page) extentAt(s *span, want string) (e extent, cells []hash, ok bool) 
 			if want = rest; want == "" || !whole {
 				next := slices.IndexFunc(row.Tokens[k+1:cell.To], func(t layout.Token) bool { return t.Squash != "" })
 				if e.Tokens, e.Whole = k+1-from, next < 0; next >= 0 {
-					e.Next = hashOf(row.Tokens[k+1+next].Squash)
+					e.Next, e.Aside = hashOf(row.Tokens[k+1+next].Squash), asideOf(row.Tokens[k+1+next].Text)
 				}
 				e.Below = p.textBelow(s, row)
 				return e, cells, true
@@ -65,6 +66,19 @@ func (p *Page) extentAt(s *span, want string) (e extent, cells []hash, ok bool) 
 		row, from = p.cellBelow(row, from)
 	}
 	return e, nil, false
+}
+
+// asideOf returns the shape of a token such as "(4711)", or 0 for any other token.
+func asideOf(token string) hash {
+	if strings.IndexAny(token, "([") != 0 || !value.HasDigit(token) {
+		return 0
+	}
+	return shapeOf(textSpan, token)
+}
+
+// isNext reports whether t is like the token that followed the value on the sample.
+func (e extent) isNext(t layout.Token) bool {
+	return hashOf(t.Squash) == e.Next || e.Aside != 0 && asideOf(t.Text) == e.Aside
 }
 
 // prefixBefore returns the part of a token before the normalised text want, such as "No." in "No.4711", or "". The
@@ -132,10 +146,16 @@ func (p *Page) textBelow(s *span, last *layout.Row) hash {
 			if b[1]-last.Box[3] > box.H() || b[0] < box[0]-box.H() && (b[2] < box[0] || followsCell) {
 				return 0
 			}
-			return cmp.Or(cellKey(next, c), hashOf(value.Squash(next.TextOf(c))))
+			return keyOfLine(next.TextOf(c))
 		}
 	}
 	return 0
+}
+
+// keyOfLine returns the digest of a line's label, or else of its letters, or else of all its text.
+func keyOfLine(text string) hash {
+	label, _, _ := strings.Cut(text, ":")
+	return hashOf(cmp.Or(lettersOf(value.Squash(label)), value.Squash(text)))
 }
 
 // countLines returns the number of further lines of the text that begins at s. A text that flows ends above whatever
@@ -144,7 +164,7 @@ func (e extent) countLines(p *Page, s *span) int {
 	row, from := s.row, s.at.From
 	for n := 0; e.Flows && row != nil && n < maxTextLines; n++ {
 		below := p.textBelow(s, row)
-		if below == e.Below || below == 0 && n < e.Lines {
+		if below == 0 && n <= e.Lines || below == e.Below && (below != 0 || !p.isScan()) { // on a scan, line spacing varies
 			return n
 		}
 		if below == 0 {
@@ -209,7 +229,7 @@ func (e extent) end(row *layout.Row, rest layout.Span, code bool) (to int, usual
 		return rest.To, true
 	}
 	for k := rest.From + 1; k < rest.To; k++ {
-		if hashOf(row.Tokens[k].Squash) == e.Next {
+		if e.isNext(row.Tokens[k]) {
 			for k > rest.From+1 && row.Tokens[k-1].Squash == "" {
 				k--
 			}

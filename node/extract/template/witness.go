@@ -22,7 +22,7 @@ type sighting struct {
 
 // sight returns the values that stand in the places of the confirmed value of s, which is one of the samples.
 func (p *Page) sight(s *Sample, samples []*Sample, spec doc.FieldSpec, h value.Hints) (out []sighting) {
-	f := s.Fields[spec.Name]
+	f, kind := s.Fields[spec.Name], kindOf(spec.Type)
 	if f == nil {
 		return nil
 	}
@@ -34,12 +34,12 @@ func (p *Page) sight(s *Sample, samples []*Sample, spec doc.FieldSpec, h value.H
 			at.Label = 0 // the neighbouring value, as in a form with labels above the values
 		}
 		found, ok := at.locate(p, spec.Type, h)
-		if only := p.findOnlyLabelled(at, kindOf(spec.Type)); only != nil && at.Parts == nil && (!ok || found.span == only) {
+		if only := p.findOnlyLabelled(at, kind); only != nil && at.Parts == nil && (!ok || found.span == only) {
 			found = hit{span: only, score: found.score, labelled: true}
 			at.readAt(p, spec.Type, h, &found)
 			ok = found.value != ""
 		}
-		if ok && (at.Code == 0 || at.Code == found.span.code) && (found.isStrong() || p.isInFixedPlace(at, kindOf(spec.Type), found.span)) {
+		if ok && at.isIdentified(p, kind, found.span) && (found.isStrong() || p.isInFixedPlace(at, kind, found.span)) {
 			out = append(out, sighting{found, at, s})
 		}
 	}
@@ -175,7 +175,7 @@ func (p *Page) isCutShort(x sighting) bool {
 	row := x.span.row
 	for k, t := range row.Tokens {
 		if k > x.span.at.From && t.Squash != "" && t.Box[0] >= x.box[2] {
-			return t.Box[0]-x.box[2] < 2*t.Box.H() && hashOf(t.Squash) != x.slot.Extent.Next && !knows([]*Sample{x.sample}, p.keys[row.Index][k])
+			return t.Box[0]-x.box[2] < 2*t.Box.H() && !x.slot.Extent.isNext(t) && !knows([]*Sample{x.sample}, p.keys[row.Index][k])
 		}
 	}
 	return false
