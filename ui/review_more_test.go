@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // What people type is understood in their own notation: the cases of testdata/typed.json.
@@ -39,6 +40,12 @@ func TestReview_TypedValues(t *testing.T) {
 	for i, x := range cases {
 		if (got[i] == nil) != (x.Value == nil) || x.Value != nil && *got[i] != *x.Value {
 			t.Errorf("%s %q in %s is %v", x.Kind, x.Typed, x.Language, text(got[i]))
+		}
+		if x.Kind != string(doc.Date) || len(x.Typed) == len("031126") { // six digits are a typing shortcut only
+			continue
+		}
+		if stored, ok := value.Canonical(doc.Date, x.Typed, value.Hints{MonthFirst: x.Language == "en-US"}); ok != (x.Value != nil) || ok && stored != *x.Value {
+			t.Errorf("the server parses %q in %s as %q", x.Typed, x.Language, stored)
 		}
 	}
 	if back := eval[string](c, `['en-GB', 'de', 'fr', 'en-US'].filter((l) => { const how = values.notation(l); return values.read('date', values.show('date', '2026-03-04', how), how) !== '2026-03-04' || values.read('money', values.show('money', '-1234567.50', how), how) !== '-1234567.50'; }).join()`); back != "" {

@@ -34,8 +34,9 @@ var dateForms = []dateForm{
 	{pattern.New(`((?:19|20|2O)` + dg + `{2})\s?[-/.年]\s?` + dayPart + `\s?[-/.月]\s?` + dayPart), "ymd", false},
 	strictDate(`/`), strictDate(`\.`), strictDate(`-`),
 	{pattern.New(dayPart + `\s?[-/.,'’]\s?` + dayPart + `\s?[-/.,'’]\s?((?:19|2[0Oo])` + dg + `{2}|['’]?` + dg + `{2})`), "dmy", true},
-	{pattern.New(`(\d{2})\s(\d{2})[-/](20\d{2}|\d{2})`), "dmy", true},   // OCR missed a thin first separator
-	{pattern.New(`(\d{2})[-/.:]?(\d{2})[-/.:]?(20\d{2})`), "dmy", true}, // 27:032018: OCR missed a separator
+	{pattern.New(`(\d{2})\s(\d{2})[-/](20\d{2}|\d{2})`), "dmy", true},    // OCR missed a thin first separator
+	{pattern.New(`(\d{2})[-/.:]?(\d{2})[-/.:]?(20\d{2})`), "dmy", true},  // 27:032018: OCR missed a separator
+	{pattern.New(`^(\d{1,2}) (\d{1,2}) ((?:19|20)\d{2})$`), "dmy", true}, // separate boxes of a form, and nothing else
 	{locale.NewPattern(`(?i)(\d{1,2})(?:{-ordinals-}|\.)?(?:\s+{date links}\s)?[\s\-/.,]{0,3}([\p{L}01]{3,12})\.?(?:\s+{date links}\s)?[\s\-/.,']{0,3}` + clearYear), "dny", false},
 	{locale.NewPattern(`(?i)([\p{L}01]{3,10}?)\.?[\s\-/.]{0,2}(\d{1,2}){-ordinals-}?[\s,.\-/'’]{1,3}` + clearYear), "ndy", false},
 	{pattern.New(`(?i)((?:19|20)\d{2})[\s\-/.]{1,2}([\p{L}01]{3,10})\.?[\s\-/.]{1,2}(\d{1,2})`), "ynd", false},
@@ -48,8 +49,8 @@ func strictDate(sep string) dateForm {
 }
 
 // noYear matches text that shows the two preceding digits to be a day, a month or a price and not a year: "M5C 1
-// September 30, 2026", "9/24-11/02", "2 Mac 12.90".
-var noYear = pattern.New(`^(?:,?\s?|\s,\s?|\s?/)(?:19|20)\d{2}\b|^/\d|^[.,]\d\d(?:\D|$)`)
+// September 30, 2026", "9/24-11/02", "2 Mac 12.90". A time, as in "10-Mar-18/22:23", does not match.
+var noYear = pattern.New(`^(?:,?\s?|\s,\s?|\s?/)(?:19|20)\d{2}\b|^/\d+(?:[^\d:]|$)|^[.,]\d\d(?:\D|$)`)
 
 // TimeOfDay matches hours and minutes, which receipts print next to the date and invoices do not.
 var TimeOfDay = pattern.New(`\b[0-2]?\d:[0-5]\d(?:\D|$)`)

@@ -70,12 +70,18 @@ function readNumber(s, how, money) {
   return negative && /[1-9]/.test(value) ? `-${value}` : value;
 }
 
-// readDate takes 3.11.26, 031126, 3 nov, 2026-11-03. Without a year it is the one
-// that lies nearest to today.
+/**
+ * Parses dates such as 3.11.26, 031126, 3 nov and 2026-11-03. Without a year, the date is the nearest to today.
+ * If day and month are valid in both orders, a dotted date is day first, as on the server, and the locale decides otherwise.
+ * @param {string} s
+ * @param {ReturnType<typeof notation>} how
+ * @returns {?string} YYYY-MM-DD, or null if s is not a date
+ */
 function readDate(s, how) {
-  let m = /^(\d{4})-(\d{1,2})-(\d{1,2})$/.exec(s);
-  if (m) return day(m[1], m[2], m[3]);
-  const parts = /^\d{6}$|^\d{8}$/.test(s) ? [s.slice(0, 2), s.slice(2, 4), s.slice(4)] : s.toLowerCase().match(/\d+|\p{L}+/gu) ?? [];
+  const compact = /^(\d{4})(\d\d)(\d\d)$/.exec(s);
+  const yearFirst = compact && day(compact[1], compact[2], compact[3]);
+  if (yearFirst) return yearFirst;
+  const parts = /^\d{6}$|^\d{8}$/.test(s) ? [s.slice(0, 2), s.slice(2, 4), s.slice(4)] : s.toLowerCase().replace(/[年月日]/g, ' ').match(/\d+|\p{L}+/gu) ?? [];
   const word = parts.findIndex((p) => /\p{L}/u.test(p) && monthOf(p, how) > 0);
   const numbers = parts.filter((p) => /^\d+$/.test(p));
   if (word >= 0) {
@@ -85,9 +91,9 @@ function readDate(s, how) {
   }
   if (numbers.length !== parts.length || numbers.length < 2 || numbers.length > 3) return null;
   if (numbers[0].length === 4) return day(numbers[0], numbers[1], numbers[2]);
-  const monthFirst = how.order.indexOf('m') < how.order.indexOf('d') && how.order[0] !== 'y';
+  const monthFirst = how.order.indexOf('m') < how.order.indexOf('d') && how.order[0] !== 'y' && !/^\d+ ?\./.test(s);
   const [d, month] = monthFirst ? [numbers[1], numbers[0]] : numbers;
-  return day(numbers[2], month, d);
+  return day(numbers[2], month, d) ?? day(numbers[2], d, month);
 }
 
 function monthOf(word, how) {
@@ -104,6 +110,7 @@ function day(year, month, date) {
   const now = new Date();
   let y = Number(year ?? now.getFullYear());
   if (String(year ?? '').length <= 2 && year !== undefined) y += y > (now.getFullYear() % 100) + 20 ? 1900 : 2000;
+  if (y < 1900 || y > 2199) return null; // the server's range
   const at = new Date(Date.UTC(y, month - 1, date));
   if (at.getUTCFullYear() !== y || at.getUTCMonth() !== month - 1 || at.getUTCDate() !== Number(date)) return null;
   if (year === undefined && at - now > 200 * 86400e3) at.setUTCFullYear(y - 1);
