@@ -47,6 +47,26 @@ func TestClickedValues_AreVerifiedBeforeSaving(t *testing.T) {
 			t.Errorf("%s is %+v, want the format %s", name, f, want)
 		}
 	}
+
+	// The review starts with the missed value, as a correction with its place.
+	rec, err := documents{s}.Get(t.Context(), id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec.Result = &doc.Result{Pages: 1} // a queued record has none
+	result, err := drafts{s}.ExtractWithType(t.Context(), rec, made)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.move(id, doc.StateReading, nil)
+	s.move(id, doc.StateReview, &result)
+	b.until("the clicked value is filled in", `document.querySelector('[data-item=pune_depot_2].changed input')?.value.replace(/\D/g, '') === '207100'`)
+	b.do("load the module", chromedp.Evaluate[chromedp.Void](`void import(document.querySelector('script[type=module]').src.replace('app.js', 'review/rows.js')).then((m) => { window.rows = m; })`))
+	b.until("the module is loaded", `window.rows !== undefined`)
+	const want = `{"fields":{"pune_depot_2":"207100"},"values":{},"places":{"pune_depot_2":[{"page":1,"box":[1000,420,1091,446]}]},"seen":["pune_depot_2"]}`
+	if got := eval[string](b, `JSON.stringify(rows.correction(document.querySelector('[data-desk]')))`); got != want {
+		t.Errorf("the correction is %s, want %s", got, want)
+	}
 }
 
 // Clicks find labels before colons that stand apart and leave the window in place. Each named row is followed by an empty row.
@@ -58,6 +78,7 @@ func TestTypeEditor_AddsClickedAndTypedFields(t *testing.T) {
 		[]any{150, "Project no.", 500, ":", 560, "100"},
 		[]any{150, "Serial #:", 560, "464"},
 		[]any{150, "Welds", 500, ":", 560, "12"},
+		[]any{150, "01/03/2026 a 07/03/2026"},
 	)
 	id := s.put("request.pdf", doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1}, time.Now().UTC())
 	s.pages[id] = []doc.Page{page}
@@ -66,16 +87,16 @@ func TestTypeEditor_AddsClickedAndTypedFields(t *testing.T) {
 	b.size(1000, 600) // the fields are below the page image
 	b.open("/new-type?from=" + string(id))
 	b.until("the example is loaded", `!!document.querySelector('[data-ready]')`)
-	for _, word := range []string{"100", "464", "12"} {
+	for _, word := range []string{"100", "464", "12", "07/03/2026"} {
 		clickWord(b, page, word)
 	}
 	if y := eval[float64](b, `window.scrollY`); y != 0 {
 		t.Errorf("the clicks scrolled the window to %v", y)
 	}
-	b.do("type two fields", chromedp.SetValue(chromedp.CSS(`[name="f.3.kind"]`), "date"), chromedp.SendKeys(chromedp.CSS(`[name="f.3.title"]`), "Due"),
-		chromedp.SendKeys(chromedp.CSS(`[name="f.4.title"]`), "Site"))
+	b.do("type two fields", chromedp.SetValue(chromedp.CSS(`[name="f.4.kind"]`), "date"), chromedp.SendKeys(chromedp.CSS(`[name="f.4.title"]`), "Due"),
+		chromedp.SendKeys(chromedp.CSS(`[name="f.5.title"]`), "Site"))
 	const rows = `[...document.querySelectorAll('.field-edit')].map((row) => row.querySelector('[name$=".title"]').value + ':' + row.querySelector('select').value).join()`
-	const want = "Project no:identifier,Serial:identifier,Welds:number,Due:date,Site:text,:text"
+	const want = "Project no:identifier,Serial:identifier,Welds:number,Field 4:date,Due:date,Site:text,:text"
 	if got := eval[string](b, rows); got != want {
 		t.Errorf("the rows are %q, want %q", got, want)
 	}

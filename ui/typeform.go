@@ -9,6 +9,7 @@ import (
 // Names of the pages for editing document types.
 const (
 	PageTypeEdit    = "type_edit"
+	PageTypeSaved   = "type_saved"
 	PageTypeChanges = "type_changes"
 )
 
@@ -45,7 +46,7 @@ type FieldEdit struct {
 	Required, Needed, Repeated bool
 	Labels, Pattern, Hint      string
 	Description                string
-	Clicked                    string // the ID of an example and the value that the user clicked in it
+	Clicked                    string // the value that the user clicked in an example, as JSON
 	KeepName                   bool   // the name does not follow from the title
 	Table                      bool
 	Columns                    []FieldEdit
@@ -109,6 +110,23 @@ type DryRunFieldChange struct {
 	Title, Before, Now, Verdict string
 	Said                        bool   // a reviewer has given the correct value
 	Label                       string // the reviewer's value
+}
+
+// TypeSaved is the data of the page that follows saving a new type whose labels miss clicked values. Its script stores
+// the values as review drafts in the browser, and then opens Next.
+type TypeSaved struct {
+	Frame
+	Clicked []ClickedValue
+	Next    string
+}
+
+// ClickedValue is a value that the user clicked in an example document.
+type ClickedValue struct {
+	Document   string
+	Name, Kind string // the field's name and format
+	Text       string // as printed
+	Page       int
+	Box        [4]int
 }
 
 // TypeChanges is the data of the page that shows a document type's change history.

@@ -42,6 +42,8 @@ func example() map[string]any {
 		PagePeople: examplePeople(frame), PageKeys: exampleKeys(frame), PageSees: exampleSees(frame), PageAccount: Account{Frame: frame, Error: "no", Mismatch: true, Done: "password", Languages: []Option{{}}, Passkeys: []Passkey{{ID: "x", Name: "phone", AddedAt: time.Now()}}}, PageWelcome: Welcome{Name: "carla", Error: "no", Mismatch: true},
 
 		PageDestinations: exampleDestinations(frame), PageNamed: exampleNamed(frame),
+		PageTypeSaved: TypeSaved{Frame: frame, Next: "/documents/x", Clicked: []ClickedValue{{Document: "x", Name: "total", Kind: "money", Text: "1.00", Page: 1}}},
+
 		PageTypeEdit: exampleTypeEdit(frame), PageTypeChanges: exampleTypeChanges(frame), PageTargets: exampleTargets(frame),
 		PageModels: exampleModels(frame), PageMany: exampleMany(frame), PageReports: exampleReports(frame), PageAudit: exampleAudit(frame), PageRetention: exampleRetention(frame),
 		PageManual:   Manual{Frame: frame, Heading: "Inputs", Contents: []Option{{Value: "buckets", Text: "Buckets"}}},

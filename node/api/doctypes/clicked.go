@@ -1,6 +1,7 @@
 package doctypes
 
 import (
+	"encoding/json"
 	"net/url"
 	"regexp"
 	"slices"
@@ -12,17 +13,26 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// clickedValues maps a field's title to the value that the user last clicked for it: the example document's ID, a
-// space, and the printed text.
-type clickedValues map[string]string
+// click is a value that the user clicked in an example document.
+type click struct {
+	Document string    `json:"document"`
+	Value    string    `json:"value"` // as printed
+	Place    doc.Place `json:"place"`
+
+	encoded string // the JSON in the form
+}
+
+// clickedValues maps a field's title to the value that the user last clicked for it.
+type clickedValues map[string]click
 
 // parseClickedValues reads the clicked values from the submitted form of a new type.
 func parseClickedValues(form url.Values) clickedValues {
 	out := clickedValues{}
 	for i := range maxFields {
 		position := "f." + strconv.Itoa(i) + "."
-		if clicked := form.Get(position + "clicked"); clicked != "" {
-			out[submittedTitle(form, position+"title")] = clicked
+		c := click{encoded: form.Get(position + "clicked")}
+		if c.encoded != "" && json.Unmarshal([]byte(c.encoded), &c) == nil {
+			out[submittedTitle(form, position+"title")] = c
 		}
 	}
 	return out
@@ -31,12 +41,28 @@ func parseClickedValues(form url.Values) clickedValues {
 // markMissed marks the values in the preview of draft that differ from what the user clicked.
 func (c clickedValues) markMissed(trial *ui.Trial, draft doc.Type) {
 	for i, row := range trial.Read {
-		id, printed, _ := strings.Cut(c[row.Title], " ")
-		k := slices.IndexFunc(trial.Readers, func(l ui.Link) bool { return l.ID == id })
-		if k >= 0 && !matchesPrinted(draft.Fields[i].Type, row.Values[k].Text, printed) {
-			row.Values[k].Clicked, trial.MissesClicked = printed, true
+		clicked := c[row.Title]
+		k := slices.IndexFunc(trial.Readers, func(l ui.Link) bool { return l.ID == clicked.Document })
+		if k >= 0 && !matchesPrinted(draft.Fields[i].Type, row.Values[k].Text, clicked.Value) {
+			row.Values[k].Clicked, trial.MissesClicked = clicked.Value, true
 		}
 	}
+}
+
+// corrections returns the clicked values that markMissed has marked in trial. It omits checkboxes and tables,
+// where a click identifies the field and not its value.
+func (c clickedValues) corrections(trial *ui.Trial, draft doc.Type) []ui.ClickedValue {
+	var out []ui.ClickedValue
+	for i, row := range trial.Read {
+		format, clicked := draft.Fields[i].Type, c[row.Title]
+		isMissed := slices.ContainsFunc(row.Values, func(v ui.DryRunValue) bool { return v.Clicked != "" })
+		if isMissed && format != doc.YesNo && format != doc.Choice && format != doc.Table {
+			out = append(out, ui.ClickedValue{
+				Document: clicked.Document, Name: row.Name, Kind: string(format), Text: clicked.Value, Page: clicked.Place.Page, Box: clicked.Place.Box,
+			})
+		}
+	}
+	return out
 }
 
 var digitRun = regexp.MustCompile(`\d+`)

@@ -94,22 +94,42 @@ func (h handlers) submitForm(r *api.Request) error {
 	if err := cmp.Or(draft.Validate(), validateSumChecks(draft)); err != nil {
 		return h.renderDraftError(r, draft, isNew, err)
 	}
-	if saves && isNew && form.Get("untested") != "" { // values were clicked after the last dry run
-		if outcome, err := h.testDraft(r, draft, form); err == nil && outcome.Trial.MissesClicked {
-			r.SetAuditAction("type.try")
-			return h.renderDraft(r, draft, isNew, outcome)
+	switch {
+	case !saves:
+		return h.renderDryRun(r, draft, isNew, form)
+	case !isNew && draft.Revision() == base.Revision(): // an unchanged built-in type keeps receiving updates
+		return r.Redirect("/types/" + draft.Name)
+	}
+	return h.saveDraft(r, draft, isNew, form)
+}
+
+// saveDraft saves draft and passes the clicked values that its labels miss on to the review of the examples. If the user
+// clicked after the last dry run and a value is missed, saveDraft shows the dry run instead.
+func (h handlers) saveDraft(r *api.Request, draft doc.Type, isNew bool, form url.Values) error {
+	var corrections []ui.ClickedValue
+	if clicked := parseClickedValues(form); isNew && len(clicked) > 0 {
+		if outcome, err := h.testDraft(r, draft, form); err == nil { // a failed dry run does not prevent saving
+			if outcome.Trial.MissesClicked && form.Get("untested") != "" {
+				r.SetAuditAction("type.try")
+				return h.renderDraft(r, draft, isNew, outcome)
+			}
+			corrections = clicked.corrections(outcome.Trial, draft)
 		}
 	}
-	if saves {
-		if !isNew && draft.Revision() == base.Revision() { // an unchanged built-in type keeps receiving updates
-			return r.Redirect("/types/" + draft.Name)
-		}
-		if err := h.types.Put(r.Context(), draft, r.Principal().String()); err != nil {
-			return err
-		}
-		return h.reprocessAfterSave(r, draft, isNew)
+	if err := h.types.Put(r.Context(), draft, r.Principal().String()); err != nil {
+		return err
 	}
-	return h.renderDryRun(r, draft, isNew, form)
+	if !r.Principal().May(auth.Retry) {
+		return r.Redirect("/types/" + draft.Name)
+	}
+	next, err := h.reprocessAfterSave(r, draft, isNew)
+	if err != nil {
+		return err
+	}
+	if len(corrections) == 0 {
+		return r.Redirect(next)
+	}
+	return r.Render(ui.PageTypeSaved, ui.TypeSaved{Frame: r.Frame(menuSection), Clicked: corrections, Next: next})
 }
 
 // renderDryRun tests draft and renders the edit form with the outcome.
@@ -156,7 +176,7 @@ func (h handlers) renderDraft(r *api.Request, draft doc.Type, isNew bool, outcom
 	}
 	clicked := parseClickedValues(form)
 	for i := range view.Fields {
-		view.Fields[i].Clicked = clicked[view.Fields[i].Title]
+		view.Fields[i].Clicked = clicked[view.Fields[i].Title].encoded
 	}
 	return h.renderForm(r, view)
 }

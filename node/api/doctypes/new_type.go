@@ -197,13 +197,10 @@ func (h handlers) examplePages(r *api.Request) ([]ui.ExampleDocument, error) {
 	return out, nil
 }
 
-// reprocessAfterSave reprocesses the documents affected by saving docType, and then redirects the browser. It
+// reprocessAfterSave reprocesses the documents affected by saving docType, and returns the path of the next page. It
 // reprocesses the waiting documents that may be of this type. If isNew is true, it also reprocesses the type's
-// example documents. Nothing is reprocessed if the caller lacks the Retry permission.
-func (h handlers) reprocessAfterSave(r *api.Request, docType doc.Type, isNew bool) error {
-	if !r.Principal().May(auth.Retry) {
-		return r.Redirect("/types/" + docType.Name)
-	}
+// example documents. The caller must have the Retry permission.
+func (h handlers) reprocessAfterSave(r *api.Request, docType doc.Type, isNew bool) (string, error) {
 	next, by := "/types/"+docType.Name, r.Principal().String()
 	var examples []doc.ID
 	if isNew {
@@ -211,7 +208,7 @@ func (h handlers) reprocessAfterSave(r *api.Request, docType doc.Type, isNew boo
 	}
 	for i, id := range examples {
 		if _, err := h.documents.Retry(r.Context(), id, api.RetryOptions{Type: docType.Name, By: by}); err != nil && doc.CodeOf(err) != doc.Conflict { // Conflict: already being processed
-			return err
+			return "", err
 		}
 		if i == 0 {
 			next = "/documents/" + string(id)
@@ -219,10 +216,10 @@ func (h handlers) reprocessAfterSave(r *api.Request, docType doc.Type, isNew boo
 	}
 	n, err := h.dryRunner.Reprocess(r.Context(), docType.Name, by, examples...)
 	if err != nil {
-		return err
+		return "", err
 	}
 	if n > 0 {
 		next += "?again=" + strconv.Itoa(n)
 	}
-	return r.Redirect(next)
+	return next, nil
 }

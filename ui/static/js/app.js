@@ -25,6 +25,7 @@ document.addEventListener('recto:editable', async () => {
 if (document.querySelector('[data-desk]')) await startReview();
 if (document.querySelector('[data-queue]')) (await import('./review/last.js')).startQueue();
 if (document.querySelector('[data-stack-page]')) (await import('./review/last.js')).startStack();
+if (document.querySelector('[data-clicked-values]')) await (await import('./review/clicked.js')).carryOverClicks();
 if (document.querySelector('[data-limits]')) (await import('./limits.js')).startLimits();
 if (document.querySelector('[data-template-editor], [data-template-choice]')) (await import('./export-template.js')).startTemplates();
 if (document.querySelector('[data-codes]')) (await import('./codes.js')).startCodes();

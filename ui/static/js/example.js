@@ -86,6 +86,13 @@ export function runOf(words, word) {
 /** @typedef {{text: string, box: number[]}} Word */
 
 /**
+ * Returns the bounding box of a run of words.
+ * @param {Word[]} run
+ * @returns {number[]}
+ */
+const boxOf = (run) => [run[0].box[0], Math.min(...run.map((w) => w.box[1])), run.at(-1).box[2], Math.max(...run.map((w) => w.box[3]))];
+
+/**
  * Estimates the height of the capitals in a run of words, whose boxes include descenders.
  * @param {Word[]} run
  * @returns {number}
@@ -193,7 +200,7 @@ function addLabels(row, labels) {
   part(row, 'labels').value = all.join(', ');
 }
 
-/** @typedef {{document: string, value: string, label: string, kind: string}} Click */
+/** @typedef {{document: string, value: string, place: {page: number, box: number[]}, label: string, kind: string}} Click */
 
 /**
  * Gives a field the format of a clicked value, and stores the value so that the next test can compare its result.
@@ -203,7 +210,7 @@ function addLabels(row, labels) {
 function applyClick(row, click) {
   const format = part(row, 'kind');
   if (!(specificFormats[click.kind] ?? []).includes(format.value)) format.value = click.kind;
-  part(row, 'clicked').value = `${click.document} ${click.value}`;
+  part(row, 'clicked').value = JSON.stringify({ document: click.document, value: click.value, place: click.place });
   format.form.elements.untested.value = 'true';
 }
 
@@ -221,8 +228,8 @@ const specificFormats = {
  * @returns {boolean}
  */
 function hasOtherValue(row, click) {
-  const clicked = part(row, 'clicked').value;
-  return clicked.startsWith(`${click.document} `) && clicked !== `${click.document} ${click.value}`;
+  const clicked = JSON.parse(part(row, 'clicked').value || '{}');
+  return clicked.document === click.document && clicked.value !== click.value;
 }
 
 /**
@@ -265,7 +272,8 @@ function fill(form, click) {
   const row = rows.at(-1);
   appendEmptyRow(row);
   const title = part(row, 'title');
-  const name = labelled.length ? `${clean(label)} ${labelled.length + 1}` : clean(label) || text('js.unnamed_field', String(rows.length));
+  const numbered = labelled.length ? `${clean(label)} ${labelled.length + 1}` : clean(label);
+  const name = /^\p{Cased}?$/u.test(clean(label)) ? text('js.unnamed_field', String(rows.length)) : numbered; // one letter is no title
   title.value = name.charAt(0).toUpperCase() + name.slice(1);
   part(row, 'kind').value = kind;
   applyClick(row, click);
@@ -340,8 +348,8 @@ async function startSheet(sheet, form, said) {
   };
   const draw = (run, name) => {
     const rect = document.createElementNS('http://www.w3.org/2000/svg', 'rect');
-    const [x0, y0, x1, y1] = [run[0].box[0] - 4, Math.min(...run.map((w) => w.box[1])) - 4, run.at(-1).box[2] + 4, Math.max(...run.map((w) => w.box[3])) + 4];
-    for (const [key, value] of Object.entries({ x: x0, y: y0, width: x1 - x0, height: y1 - y0, class: name })) rect.setAttribute(key, value);
+    const [x0, y0, x1, y1] = boxOf(run);
+    for (const [key, value] of Object.entries({ x: x0 - 4, y: y0 - 4, width: x1 - x0 + 8, height: y1 - y0 + 8, class: name })) rect.setAttribute(key, value);
     svg.append(rect);
     return rect;
   };
@@ -357,7 +365,8 @@ async function startSheet(sheet, form, said) {
     const run = runOf(words, word);
     const label = captionOf(words, run);
     const kind = isOption(words, run) ? (yesNo.test(join(run)) ? 'yes_no' : 'choice') : formatOf(join(run), label);
-    const click = { document: sheet.closest('[data-document]').dataset.document, value: join(run), label, kind };
+    const place = { page: Number(sheet.dataset.page), box: boxOf(run) };
+    const click = { document: sheet.closest('[data-document]').dataset.document, value: join(run), place, label, kind };
     draw(run, 'example-taken');
     if (wanted && lead(form, wanted, click)) return;
     fill(form, click);
