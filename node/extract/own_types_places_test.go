@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 func TestIllegibleStampHoldsAForm(t *testing.T) {
@@ -193,4 +194,26 @@ func TestEmptyFieldWaitsIfItsValueWasOverlookedBefore(t *testing.T) {
 	o.approve(ticket(1), "seal", "")
 	o.approve(ticket(2), "seal", "")
 	o.wantRoute("no seal found", ticket(3), doc.RouteReview)
+}
+
+func TestHoldNamesAnotherNumberOfPages(t *testing.T) {
+	t.Parallel()
+	longer := printedFrom(doc.FromText, reportText(2))
+	longer.Pages = append(longer.Pages, doc.Page{Number: 2, Width: 1240, Height: 1754, Source: doc.FromText})
+	got := officeWithTwoReports(t).wantRoute("further page", longer, doc.RouteReview)
+	if f := got.Field("sample"); !accept.Has(*f, accept.LayoutPages) {
+		t.Errorf("evidence %+v lacks %s", f.Evidence, accept.LayoutPages.Code)
+	}
+}
+
+func TestWeekdayOfADateMayVary(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, reportType)
+	report := func(n int, weekday string) doc.Reading {
+		return printedFrom(doc.FromText, strings.Replace(reportText(n), "Sample code", fmt.Sprintf("%s %d May 2026\nSample code", weekday, 4+7*n), 1))
+	}
+	o.approve(report(0, "Monday"))
+	o.approve(report(1, "Monday"))
+	o.wantRoute("another weekday", report(2, "Friday"), doc.RouteLocal)
+	o.wantRoute("another word", report(2, "Withdrawn"), doc.RouteReview)
 }

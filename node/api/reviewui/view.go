@@ -279,6 +279,9 @@ func reviewReasons(field doc.Field, suggestion string) []ui.ReviewReason {
 	if len(out) == 0 && len(field.Alternatives) > 0 && field.Alternatives[0].Value != suggestion && 2*field.Alternatives[0].Confidence > field.Confidence {
 		out = append(out, ui.ReviewReason{Key: "other", About: field.Alternatives[0].Value})
 	}
+	if accept.Has(field, accept.LayoutPages) {
+		out = append(out, ui.ReviewReason{Key: "layout_pages"})
+	}
 	if text := newTextOf(field); text != "" {
 		out = append(out, ui.ReviewReason{Key: "layout_new_text", About: text})
 	} else if len(out) == 0 && accept.Has(field, accept.LayoutDiffers) {

@@ -87,5 +87,9 @@ func TestReviewReasonQuotesNewText(t *testing.T) {
 		if got := reviewReasons(field, ""); !slices.Equal(got, []ui.ReviewReason{want}) || field.Value != "13780" {
 			t.Errorf("%q: reasons %+v, value %q", text, got, field.Value)
 		}
+		accept.Record(&field, accept.LayoutPages)
+		if got := reviewReasons(field, ""); got[0].Key != "layout_pages" {
+			t.Errorf("%q with another number of pages: reasons %+v", text, got)
+		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -225,6 +226,12 @@ func isBarPattern(word string) bool {
 	return len(word) >= minBars && len(sortedSet([]byte(word), maxKinds+1)) <= maxKinds
 }
 
+// isWeekdayOfDate reports whether the token k of a row is a weekday that precedes a date.
+func isWeekdayOfDate(row *layout.Row, k int) bool {
+	return k+1 < len(row.Tokens) && (value.HasDigit(row.Tokens[k+1].Text) || value.IsMonth(row.Tokens[k+1].Squash)) &&
+		locale.Is("weekdays", row.Tokens[k].Text)
+}
+
 func isIn(areas []area, page int, b doc.Box) bool {
 	return slices.ContainsFunc(areas, func(a area) bool { return a.holds(page, b) })
 }
@@ -242,7 +249,7 @@ func (p *Page) newOutlineCell(row *layout.Row, cell layout.Span, values []area) 
 		case ended:
 		case k == cell.From && strings.HasPrefix(t.Text, ":"): // the label is the cell before
 			ended = true
-		case isValue || value.HasDigit(t.Text) || value.IsMonth(t.Squash) || isBarPattern(t.Squash):
+		case isValue || value.HasDigit(t.Text) || value.IsMonth(t.Squash) || isBarPattern(t.Squash) || isWeekdayOfDate(row, k):
 			ended = letters != ""
 		default:
 			if letters += lettersOf(t.Squash); p.keys[row.Index][k] != 0 {

@@ -17,6 +17,8 @@ type Change struct {
 	Grade Grade
 	// Text is the new text, if there is any.
 	Text string
+	// HasOtherPageCount means that the document has more pages than all confirmed ones, or fewer.
+	HasOtherPageCount bool
 }
 
 // Grade rates a Change.
@@ -58,7 +60,7 @@ func (p *Page) compareOutline(t doc.Type, h value.Hints, samples []*Sample, fs [
 	}
 	if !slices.ContainsFunc(samples, func(s *Sample) bool { return s.Outline.Pages <= o.Pages }) ||
 		!slices.ContainsFunc(samples, func(s *Sample) bool { return s.Outline.Pages >= o.Pages }) {
-		return worse(least, Change{Grade: OtherText})
+		least.Grade, least.HasOtherPageCount = max(least.Grade, OtherText), true
 	}
 	return least
 }
@@ -279,9 +281,9 @@ func (c comparer) compareGap(p pattern, g gap) (worst Change) {
 			switch {
 			case !row.guarded && !cell.Prominent && p.isFree(g.from, g.to):
 			case cell.isNew() && cell.Prominent && !hadProminent:
-				return Change{NewMark, cell.text}
+				return Change{Grade: NewMark, Text: cell.text}
 			case !cell.fitsAmong(varying) && !p.continuesList(row) && (cell.isNew() || row.guarded && (cell.clear || !c.scan)):
-				worst = worse(worst, Change{OtherText, cell.text})
+				worst = worse(worst, Change{Grade: OtherText, Text: cell.text})
 			}
 		}
 	}
@@ -334,7 +336,7 @@ func (c comparer) compareRow(p pattern, i int, row outlineRow) (worst Change) {
 			worst = worse(worst, Change{Grade: OtherText})
 		case at < 0, isValue, isFree, !row.guarded && !row.Cells[at].isNew():
 		case !c.scan || row.Cells[at].clear && cell.Letters&row.Cells[at].Letters != cell.Letters:
-			worst = worse(worst, Change{OtherText, row.Cells[at].text})
+			worst = worse(worst, Change{Grade: OtherText, Text: row.Cells[at].text})
 		}
 	}
 	for _, cell := range row.Cells {
@@ -347,9 +349,9 @@ func (c comparer) compareRow(p pattern, i int, row outlineRow) (worst Change) {
 		}
 		switch {
 		case cell.Prominent && !slices.ContainsFunc(replaced, func(x outlineCell) bool { return x.Prominent && (c.scan || !isFixed(x)) }):
-			return Change{NewMark, cell.text}
+			return Change{Grade: NewMark, Text: cell.text}
 		case len(replaced) == 0 && !p.variable[i] && !isFree:
-			worst = worse(worst, Change{OtherText, cell.text})
+			worst = worse(worst, Change{Grade: OtherText, Text: cell.text})
 		}
 	}
 	return worst

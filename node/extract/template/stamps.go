@@ -15,7 +15,7 @@ import (
 func (p *Page) compareStamps(samples []*Sample, known familiarText) Change {
 	for _, w := range p.findStampWords(samples) {
 		if key := stampKey(w); !known.words[key] && !knows(samples, key) {
-			return Change{NewMark, w}
+			return Change{Grade: NewMark, Text: w}
 		}
 	}
 	for i, page := range p.text.Pages { // OCR often cannot read a stamp across text

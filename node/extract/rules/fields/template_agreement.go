@@ -28,6 +28,9 @@ func (r *reader) confirmByLayout(t doc.Type, fs []doc.Field, reading *template.R
 		if _, defined := t.Field(f.Name); !defined || !t.RequiresVerified(f.Name) {
 			continue
 		}
+		if agreement.Change.HasOtherPageCount {
+			accept.Record(f, accept.LayoutPages)
+		}
 		switch {
 		case agreement.Change.Grade == template.NewMark && !r.match.IsScan(): // OCR misreads logos differently each time
 			accept.RecordValue(f, accept.NewMark, quote, 0)
