@@ -31,6 +31,10 @@ func TestUnclearWordInAChartIsNoStamp(t *testing.T) {
 	o.wantRoute("unclear", report, doc.RouteLocal)
 	report.Pages[0].Overlays = []string{"HELD", "HELD"}
 	o.wantRoute("also in an annotation", report, doc.RouteReview)
+	report.Pages[0].Overlays = []string{"u3oJbwZQcajJfSr8"}
+	o.wantRoute("checksum in the margin", report, doc.RouteLocal)
+	report.Pages[0].Overlays = []string{"WITHDRAWN:14.03.26"}
+	o.wantRoute("stamp with a date", report, doc.RouteReview)
 }
 
 func TestMarkOnAScanIsJudgedByItsPlace(t *testing.T) {

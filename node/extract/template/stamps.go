@@ -57,10 +57,10 @@ func (p *Page) findStampWords(samples []*Sample) (out []string) {
 			words := strings.Fields(overlay)
 			for _, w := range words {
 				key := wordOf(value.Squash(w))
-				if madeUp[w]--; madeUp[w] >= 0 || len(key) < minStampLetters || value.IsMonth(key) || isBarPattern(key) || value.HasDigit(w) {
+				if madeUp[w]--; madeUp[w] >= 0 || len(key) < minStampLetters || value.IsMonth(key) || isBarPattern(key) || isRandomCode(key, w) {
 					continue
 				}
-				isClean := len(words) <= maxStampWords && (value.AllUpper(w) || clearAtNewPlace[w])
+				isClean := len(words) <= maxStampWords && (value.AllUpper(w) || clearAtNewPlace[w]) && !value.HasDigit(w)
 				if !isScanned(page) || isClean && !p.hasSimilarWord(key) {
 					out = append(out, w)
 				}
@@ -69,6 +69,10 @@ func (p *Page) findStampWords(samples []*Sample) (out []string) {
 	}
 	return out
 }
+
+// isRandomCode reports whether digits stand before or among the letters of a word, as in a checksum. A stamp's date
+// follows its letters.
+func isRandomCode(letters, word string) bool { return !strings.HasPrefix(value.Squash(word), letters) }
 
 // rateMarks counts the words that OCR has probably made up in the marks of a page, and returns the clear words in
 // places where no sample has a mark.
