@@ -129,15 +129,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 		for _, r := range layer.rest {
 			pg.Rest = append(pg.Rest, place.box(r))
 		}
-		var drawn []doc.Tick
-		for _, t := range layer.ticks {
-			if one := (doc.Tick{Box: place.box(t.at), On: t.on}); t.drawn {
-				drawn = append(drawn, one)
-			} else {
-				pg.Ticks = append(pg.Ticks, one)
-			}
-		}
-		pg.Ticks = append(pg.Ticks, ticks.DropLetters(drawn, pg.Words, true)...)
+		pg.Ticks = placeTicks(layer, pg.Words, place)
 		for _, r := range layer.doubts {
 			pg.Doubts = append(pg.Doubts, place.box(r))
 		}
@@ -146,6 +138,19 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	p.attachLayers(pg, n, src, layer, fields)
 	fill(pg, n, fields, placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned})
 	return pg, nil
+}
+
+// placeTicks returns the check boxes of l in the pixels of the page image, without drawn boxes that are letters of words.
+func placeTicks(l layer, words []doc.Word, place placer) (out []doc.Tick) {
+	var drawn []doc.Tick
+	for _, t := range l.ticks {
+		if one := (doc.Tick{Box: place.box(t.at), On: t.on}); t.drawn {
+			drawn = append(drawn, one)
+		} else {
+			out = append(out, one)
+		}
+	}
+	return append(out, ticks.DropLetters(drawn, words, true)...)
 }
 
 // attachImages sets the functions with which a page that has a trusted text layer renders regions and analyses its
