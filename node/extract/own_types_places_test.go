@@ -221,3 +221,14 @@ func TestWeekdayOfADateMayVary(t *testing.T) {
 	o.wantRoute("another weekday", report(2, "Friday"), doc.RouteLocal)
 	o.wantRoute("another word", report(2, "Withdrawn"), doc.RouteReview)
 }
+
+func TestTextAfterItsLabelDoesNotTakeTheFieldsBelow(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "note", Title: "Weighing note", Fields: []doc.FieldSpec{{Name: "customer", Type: doc.Text}}})
+	note := func(customer, gross string) doc.Reading {
+		return printedFrom(doc.FromText, "Riverside Gravel Limited\n\nWeighing note\n\nCustomer "+customer+"\nGross "+gross+"\nTare 8\n\nThank you for your custom")
+	}
+	o.approve(note("Cole Farms", "9"), "customer", "Cole Farms")
+	o.approve(note("Dunn Roads", "9"), "customer", "Dunn Roads")
+	wantValues(t, o.wantRoute("wider line below", note("Dunn Roads", "20550"), doc.RouteLocal), "note", "customer", "Dunn Roads")
+}

@@ -162,9 +162,11 @@ func keyOfLine(text string) hash {
 // followed it on the sample.
 func (e extent) countLines(p *Page, s *span) int {
 	row, from := s.row, s.at.From
+	// Elsewhere, the lines below may be other fields that just fail to reach the text on the sample.
+	hasOwnColumn := s.rank == 0 && !p.isScan()
 	for n := 0; e.Flows && row != nil && n < maxTextLines; n++ {
 		below := p.textBelow(s, row)
-		if below == 0 && n <= e.Lines || below == e.Below && (below != 0 || !p.isScan()) { // on a scan, line spacing varies
+		if below == 0 && n <= e.Lines || below == e.Below && (below != 0 || hasOwnColumn) {
 			return n
 		}
 		if below == 0 {
