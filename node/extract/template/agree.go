@@ -112,7 +112,7 @@ func (f *fieldSample) hasSameMistake(other *fieldSample) bool {
 }
 
 // mayLack reports whether a document may lack a field: no sample has a value, or enough trusted samples lack one too.
-// The second is no proof on a scan, or if extraction has overlooked the value before.
+// Empty samples do not count on a scan or after a missed value, because extraction may miss the value again.
 func (m *Match) mayLack(samples, trusted []*Sample, field string) bool {
 	has := func(s *Sample) bool { _, isTable := s.Outline.Tables[field]; return isTable || s.Value(field) != "" }
 	lacking := slices.DeleteFunc(slices.Clone(trusted), has)

@@ -154,7 +154,7 @@ func (p *Page) labelBefore(row *layout.Row, token int) hash {
 }
 
 // codeBefore returns the digest of the code that follows the label of a token, as in "Axle 2" or "Ingot  IE07", or 0.
-// A number in a cell of its own is no code.
+// A plain number in a separate cell is treated as a value, not as a code.
 func (p *Page) codeBefore(row *layout.Row, token int) hash {
 	var code *layout.Token
 	for k := token - 1; k >= 0; k-- {

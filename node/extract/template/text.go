@@ -162,7 +162,7 @@ func keyOfLine(text string) hash {
 // followed it on the sample.
 func (e extent) countLines(p *Page, s *span) int {
 	row, from := s.row, s.at.From
-	// Elsewhere, the lines below may be other fields that just fail to reach the text on the sample.
+	// If the text shares a cell with its label, or was read by OCR, the lines below it may belong to other fields.
 	hasOwnColumn := s.rank == 0 && !p.isScan()
 	for n := 0; e.Flows && row != nil && n < maxTextLines; n++ {
 		below := p.textBelow(s, row)
