@@ -20,8 +20,10 @@ type callerKey struct{}
 
 // Caller gives the node ID of the member that sent a request to a handler which
 // was given to Handle.
-func Caller(r *http.Request) string {
-	id, _ := r.Context().Value(callerKey{}).(string)
+func Caller(r *http.Request) string { return callerOf(r.Context()) }
+
+func callerOf(ctx context.Context) string {
+	id, _ := ctx.Value(callerKey{}).(string)
 	return id
 }
 

@@ -132,6 +132,7 @@ type Cluster struct {
 
 	certifying sync.Mutex
 	contacts   contacts
+	addresses  *addressBook
 
 	remove      sync.Once
 	removed     chan struct{}
@@ -163,7 +164,7 @@ func Open(ctx context.Context, cfg Config) (*Cluster, error) {
 	}
 	c := &Cluster{
 		cfg: cfg, log: cfg.Logger, store: st, fsm: newFSM(), open: newConns(), mux: http.NewServeMux(),
-		notify: make(chan bool, 8), joining: make(chan struct{}, 1), removed: make(chan struct{}),
+		notify: make(chan bool, 8), joining: make(chan struct{}, 1), removed: make(chan struct{}), addresses: newAddressBook(),
 	}
 	c.life, c.end = context.WithCancel(context.Background())
 	c.http = c.newHTTP()

@@ -9,6 +9,11 @@ import (
 	"github.com/hashicorp/raft"
 )
 
+// pulseRequest is the body of a pulse.
+type pulseRequest struct {
+	Peer string `json:"peer,omitempty"` // the sender's address; releases up to 0.9.0 omit it
+}
+
 // beat is what a member tells another that asks how it is.
 type beat struct {
 	Time    time.Time `json:"time"`
@@ -86,7 +91,7 @@ func (c *Cluster) feel(m Member) {
 	defer cancel()
 	var b beat
 	mono, sent := time.Now(), c.cfg.Clock()
-	err := c.call(ctx, m.ID, "/cluster/pulse", struct{}{}, &b)
+	err := c.call(ctx, m.ID, "/cluster/pulse", pulseRequest{Peer: c.advertise}, &b)
 	var refusal *Refusal
 	switch {
 	case err == nil:
@@ -95,12 +100,14 @@ func (c *Cluster) feel(m Member) {
 	case errors.As(err, &refusal) && errors.Is(err, ErrRemoved):
 		c.beRemoved(refusal.Reason)
 	default:
+		c.addresses.failed(m.ID)
 		c.log.Debug("node heartbeat failed", "member", m.Name, "error", err)
 	}
 }
 
 // felt answers another member.
-func (c *Cluster) felt(context.Context, struct{}) (beat, error) {
+func (c *Cluster) felt(ctx context.Context, q pulseRequest) (beat, error) {
+	c.addresses.announce(callerOf(ctx), q.Peer)
 	_, leader := c.raft.LeaderWithID()
 	return beat{Time: c.now(), Leader: string(leader), Term: c.raft.CurrentTerm(), Applied: c.fsm.at()}, nil
 }

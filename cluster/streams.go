@@ -99,9 +99,10 @@ func (c *Cluster) dialMember(ctx context.Context, id, proto string) (net.Conn, e
 	}
 	ctx, cancel := context.WithTimeout(ctx, handshakeTime)
 	defer cancel()
-	raw, err := c.cfg.Dial(ctx, "tcp", m.Peer)
+	addr := c.addresses.of(m)
+	raw, err := c.cfg.Dial(ctx, "tcp", addr)
 	if err != nil {
-		return nil, fmt.Errorf("connect to %s at %s: %w", m.Name, m.Peer, err)
+		return nil, fmt.Errorf("connect to %s at %s: %w", m.Name, addr, err)
 	}
 	conn, ok := c.open.note(raw, id)
 	if !ok {
@@ -115,11 +116,11 @@ func (c *Cluster) dialMember(ctx context.Context, id, proto string) (net.Conn, e
 	secure := tls.Client(conn, cfg)
 	if err := secure.HandshakeContext(ctx); err != nil {
 		secure.Close()
-		return nil, fmt.Errorf("connect to %s at %s: %w", m.Name, m.Peer, err)
+		return nil, fmt.Errorf("connect to %s at %s: %w", m.Name, addr, err)
 	}
 	if secure.ConnectionState().NegotiatedProtocol != proto {
 		secure.Close()
-		return nil, fmt.Errorf("connect to %s at %s: it does not support protocol %s", m.Name, m.Peer, proto)
+		return nil, fmt.Errorf("connect to %s at %s: it does not support protocol %s", m.Name, addr, proto)
 	}
 	return abrupt{secure}, nil
 }
