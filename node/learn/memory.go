@@ -1,17 +1,10 @@
 package learn
 
 import (
-	"bytes"
-	"compress/gzip"
 	"context"
-	"crypto/sha256"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -23,6 +16,7 @@ import (
 // removed then.
 type remembered struct {
 	Format    int                  `json:"format"`
+	Learner   int                  `json:"learner"`   // see learnerVersion; 0 up to release 0.9.0
 	Revision  string               `json:"revision"`  // of the type
 	Documents map[doc.ID]time.Time `json:"documents"` // with the moment of the review
 	Memory    *lesson.Memory       `json:"memory"`
@@ -34,6 +28,10 @@ const (
 	memoryPrefix = "memory/"
 	maxMemory    = 256 << 20 // bytes
 )
+
+// learnerVersion is raised when the same reviews would teach something else than before. A memory of another version
+// stays in use while it is rebuilt in the background.
+const learnerVersion = 1
 
 // maxRemembered is how many reviewed documents of a type are remembered and
 // trained on, the newest first.
@@ -115,143 +113,14 @@ func (l *Learner) swap(s *typeState, next *remembered) {
 	}
 }
 
-// gathered is for how long changes of memories are gathered before they are stored.
-const gathered = 5 * time.Second
-
-// storeMemories stores the memories that changed until ctx ends, and then what is left. One that was not stored
-// when the node ended is made again from the reviews at the next start.
-func (l *Learner) storeMemories(ctx context.Context) {
-	for ctx.Err() == nil {
-		select {
-		case <-l.unstored:
-		case <-ctx.Done():
-		}
-		pause := time.NewTimer(gathered)
-		select {
-		case <-pause.C:
-		case <-ctx.Done():
-		}
-		pause.Stop()
-		l.storeAll(context.WithoutCancel(ctx))
-	}
-}
-
-// storeAll stores the memories that changed.
-func (l *Learner) storeAll(ctx context.Context) {
-	l.storing.Lock()
-	defer l.storing.Unlock()
-	for _, name := range l.names() {
-		l.storeChanged(ctx, name)
-	}
-}
-
-func (l *Learner) storeChanged(ctx context.Context, name string) {
-	l.mu.Lock()
-	s := l.stateOf(name)
-	now, before := s.memory, s.stored
-	l.mu.Unlock()
-	if now.Memory == nil || before.memory == now {
-		return
-	}
-	key, err := l.storeMemory(ctx, name, now)
-	if err == nil {
-		l.mu.Lock()
-		s.stored = storedMemory{now, key}
-		l.mu.Unlock()
-		if before.key != "" {
-			err = l.cfg.Own.Delete(ctx, before.key)
-		}
-	}
-	if err != nil {
-		l.log.Warn("cannot store the vendor memory; it will be rebuilt at the next start", "type", name, "error", err)
-	}
-}
-
-// storedMemory is the memory of a type that was stored last, with the key of its object.
-type storedMemory struct {
-	memory *remembered
-	key    string
-}
-
 // next gives a memory that begins with what m remembers, and can be added to while others read m.
 func (m *remembered) next() *remembered {
-	next := &remembered{Format: memoryFormat, Revision: m.Revision, Documents: map[doc.ID]time.Time{}, Memory: &lesson.Memory{}}
+	next := &remembered{Format: memoryFormat, Learner: learnerVersion, Revision: m.Revision, Documents: map[doc.ID]time.Time{}, Memory: &lesson.Memory{}}
 	maps.Copy(next.Documents, m.Documents)
 	if m.Memory != nil {
-		next.Memory = m.Memory.Clone()
+		next.Memory, next.Learner = m.Memory.Clone(), m.Learner
 	}
 	return next
-}
-
-func (l *Learner) storeMemory(ctx context.Context, name string, m *remembered) (key string, err error) {
-	var b bytes.Buffer
-	z := gzip.NewWriter(&b)
-	if err := errors.Join(json.NewEncoder(z).Encode(m), z.Close()); err != nil {
-		return "", fmt.Errorf("store memory: %w", err)
-	}
-	sum := sha256.Sum256(b.Bytes()) // lets a store see damage; keys of earlier versions end after the time
-	key = fmt.Sprintf("%s%s/%020d-%x.json.gz", memoryPrefix, name, time.Now().UnixNano(), sum[:8])
-	return key, l.cfg.Own.Put(ctx, key, b.Bytes())
-}
-
-// loadMemory gives the newest stored memory of a type that can be read; the
-// reviews make up for what it lacks.
-func (l *Learner) loadMemory(ctx context.Context, name string) *remembered {
-	keys, err := l.cfg.Own.Keys(ctx, memoryPrefix+name+"/")
-	if err == nil && len(keys) > 0 {
-		key := keys[len(keys)-1]
-		for _, old := range keys[:len(keys)-1] { // left by a crash, or brought back by a backup
-			if err := l.cfg.Own.Delete(ctx, old); err != nil {
-				l.log.Warn("cannot remove an old vendor memory", "type", name, "error", err)
-			}
-		}
-		var m *remembered
-		if m, err = readMemory(ctx, l.cfg.Own, key); err == nil {
-			m.key = key
-			return m
-		}
-		if doc.CodeOf(err) == doc.Invalid { // an earlier format; its object is deleted once the rebuilt memory is stored
-			l.log.Info("rebuilding the vendor memory of an earlier version from the reviews", "type", name)
-			return &remembered{key: key}
-		}
-	}
-	if err != nil {
-		l.log.Warn("cannot read the vendor memory; rebuilding it from the reviews", "type", name, "error", err)
-	}
-	return &remembered{}
-}
-
-func readMemory(ctx context.Context, o Objects, key string) (*remembered, error) {
-	raw, err := o.Get(ctx, key)
-	if err != nil {
-		return nil, err
-	}
-	z, err := gzip.NewReader(bytes.NewReader(raw))
-	if err != nil {
-		return nil, fmt.Errorf("read memory: %w", err)
-	}
-	m := &remembered{}
-	if err := json.NewDecoder(io.LimitReader(z, maxMemory)).Decode(m); err != nil {
-		return nil, fmt.Errorf("read memory: %w", err)
-	}
-	if m.Format != memoryFormat || m.Memory == nil {
-		return nil, doc.Errorf(doc.Invalid, "the vendor memory was written by another version of Recto")
-	}
-	return m, nil
-}
-
-// rememberedTypes gives the types of which a memory is stored.
-func (l *Learner) rememberedTypes(ctx context.Context) []string {
-	keys, err := l.cfg.Own.Keys(ctx, memoryPrefix)
-	if err != nil {
-		l.log.Warn("cannot list vendor memories", "error", err)
-	}
-	seen := map[string]bool{}
-	for _, k := range keys {
-		name, _, _ := strings.Cut(strings.TrimPrefix(k, memoryPrefix), "/")
-		seen[name] = true
-	}
-	return slices.Sorted(maps.Keys(seen))
 }
 
 // catchUp compares what was learned with the reviews there are, and makes up for
@@ -416,7 +285,7 @@ func difference(have *remembered, t doc.Type, reviewed []doc.Record) (missing []
 		switch {
 		case !ok:
 			missing = append(missing, r)
-		case !at.Equal(r.Review.At) || have.Revision != t.Revision():
+		case !at.Equal(r.Review.At) || have.Revision != t.Revision() || have.Learner != learnerVersion:
 			surplus = append(surplus, r.ID)
 		}
 	}

@@ -88,3 +88,24 @@ func TestRebuild_AnErasureEndsThePause(t *testing.T) {
 	step(start, false)
 	expectRemembered(t, l, "after an erasure", third)
 }
+
+func TestRebuild_ReplacesWhatAnEarlierVersionLearned(t *testing.T) {
+	t.Parallel()
+	s := newSite()
+	before := s.learner()
+	first := s.approveSlip(t, before, 0)
+	before.memories()[slipType.Name].Learner = 0
+	before.storeAll(t.Context())
+
+	l := s.learner()
+	expectRemembered(t, l, "before the rebuild", first)
+	second := s.approveSlip(t, l, 1)
+	if got := l.memories()[slipType.Name].Learner; got != 0 {
+		t.Errorf("a further review changed the version to %d without a rebuild", got)
+	}
+	catchUp(t, l)
+	expectRemembered(t, l, "after the rebuild", first, second)
+	if got := l.memories()[slipType.Name].Learner; got != learnerVersion {
+		t.Errorf("version %d after the rebuild, want %d", got, learnerVersion)
+	}
+}
