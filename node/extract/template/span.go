@@ -206,9 +206,22 @@ func formatOf(ft doc.FieldType, text, want string) (format, bool) {
 	case len(fits) == 1:
 		return fits[0], true
 	case decimalsOf(text) > 0:
-		return format{Decimal: text[strings.LastIndexAny(text, ".,")]}, true
+		return format{Decimal: decimalSeparatorIn(text)}, true
 	}
 	return format{}, true
+}
+
+// decimalSeparatorIn returns the decimal separator that an unambiguous number with a point or a comma shows. A repeated
+// separator before three digits marks thousands, as in 1.204.000, so the other one marks decimals.
+func decimalSeparatorIn(text string) byte {
+	const groupLength = 3
+	switch last := text[strings.LastIndexAny(text, ".,")]; {
+	case decimalsOf(text) != groupLength || strings.Count(text, string(rune(last))) == 1:
+		return last
+	case last == '.':
+		return ','
+	}
+	return '.'
 }
 
 // dateOrder returns 1 if the printed date text begins with the day of the ISO date want, -1 if it begins with the
