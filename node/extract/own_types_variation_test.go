@@ -171,3 +171,33 @@ func TestDateInAFooterIsConfirmedWhileTheTextAboveMoves(t *testing.T) {
 	o.approve(request(15, 3), "printed", "2026-04-15")
 	wantValues(t, o.wantRoute("third", request(16, 5), doc.RouteLocal), "request", "printed", "2026-04-16")
 }
+
+// adviceText returns a payment advice whose entries have two lines each.
+func adviceText(n, entries int) string {
+	var list strings.Builder
+	for i := range entries {
+		fmt.Fprintf(&list, "5%d01          CK-%d          1%d5.00          1%d4.10\nLess tax at source\n", i, i, i, i)
+	}
+	return fmt.Sprintf(`Avon Retail
+Payment advice
+
+Payment code          PA-77%d
+
+Entry          Reference          Billed          Paid
+%sSettled in all        9%d1.50
+
+Contact accounts payable with any query`, n, list.String(), n)
+}
+
+func TestListMayHaveFewerEntriesOfSeveralLines(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "advice", Title: "Payment advice", Fields: []doc.FieldSpec{
+		{Name: "code", Title: "Payment code", Type: doc.Identifier}, {Name: "settled", Title: "Settled in all", Type: doc.Money},
+	}})
+	o.approve(printedFrom(doc.FromText, adviceText(0, 5)))
+	o.approve(printedFrom(doc.FromText, adviceText(1, 7)))
+	got := o.wantRoute("two entries", printedFrom(doc.FromText, adviceText(2, 2)), doc.RouteLocal)
+	wantValues(t, got, "advice", "code", "PA-772", "settled", "921.50")
+	withNote := strings.Replace(adviceText(2, 2), "Settled", "This payment has been stopped by the bank\nSettled", 1)
+	o.wantRoute("two entries and a note", printedFrom(doc.FromText, withNote), doc.RouteReview)
+}

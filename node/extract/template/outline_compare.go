@@ -257,7 +257,7 @@ func (cell outlineCell) isNew() bool { return cell.Key != 0 && cell.clear && !ce
 // countMissing returns the number of rows in g that all samples have and the document lacks.
 func (c comparer) countMissing(p pattern, g gap) (missing int) {
 	for i := g.from; i < g.to; i++ {
-		if !p.variable[i] && !p.isFree(i, i+1) && p.rows[i].firstKeyed() != nil {
+		if first := p.rows[i].firstKeyed(); first != nil && !p.variable[i] && !p.isFree(i, i+1) && !c.isListText(p, *first) {
 			missing++
 		}
 	}
@@ -267,6 +267,19 @@ func (c comparer) countMissing(p pattern, g gap) (missing int) {
 		}
 	}
 	return max(missing, 0)
+}
+
+// isListText reports whether a cell is fixed text in the entries of a list: it recurs on the sample, and less often on
+// another. A document may have it less often too, but no other sentence in its place.
+func (c comparer) isListText(p pattern, cell outlineCell) bool {
+	const minEntries = 3
+	entries, varies := 0, false
+	for i, row := range p.rows {
+		if c.has(row, cell) {
+			entries, varies = entries+1, varies || p.variable[i]
+		}
+	}
+	return varies && entries >= minEntries
 }
 
 // compareGap returns the change that the document's further rows in g make.
@@ -282,7 +295,7 @@ func (c comparer) compareGap(p pattern, g gap) (worst Change) {
 			case !row.guarded && !cell.Prominent && p.isFree(g.from, g.to):
 			case cell.isNew() && cell.Prominent && !hadProminent:
 				return Change{Grade: NewMark, Text: cell.text}
-			case !cell.fitsAmong(varying) && !p.continuesList(row) && (cell.isNew() || row.guarded && (cell.clear || !c.scan)):
+			case !c.fitsAmong(p, cell, varying) && !p.continuesList(row) && (cell.isNew() || row.guarded && (cell.clear || !c.scan)):
 				worst = worse(worst, Change{Grade: OtherText, Text: cell.text})
 			}
 		}
@@ -292,11 +305,12 @@ func (c comparer) compareGap(p pattern, g gap) (worst Change) {
 
 // fitsAmong reports whether a further cell may stand among rows that vary. A sentence must take the place of one
 // cell with words: across the columns of a table, or next to numbers, it is a note.
-func (cell outlineCell) fitsAmong(varying []outlineRow) bool {
+func (c comparer) fitsAmong(p pattern, cell outlineCell, varying []outlineRow) bool {
 	const minSentenceWords = 4
 	return slices.ContainsFunc(varying, func(row outlineRow) bool {
 		under := slices.DeleteFunc(slices.Clone(row.Cells), func(x outlineCell) bool { return !x.overlaps(cell, 0) })
-		return len(cell.words) < minSentenceWords || len(under) == 1 && under[0].Key != 0 && value.Abs(under[0].X0-cell.X0) <= maxColumnShift
+		return len(cell.words) < minSentenceWords || len(under) == 1 && under[0].Key != 0 && value.Abs(under[0].X0-cell.X0) <= maxColumnShift &&
+			(!cell.isNew() || !c.isListText(p, under[0]))
 	})
 }
 
