@@ -94,7 +94,7 @@ func confirm(fs []doc.Field, t doc.Type, spec doc.FieldSpec, label string, finde
 		}
 		f := doc.Field{Name: spec.Name, Value: value, Type: spec.Type, Source: doc.FromPerson, Method: "review"}
 		if spec.Type == doc.Money {
-			f.Currency = currencyOf(fs)
+			f.Currency = currencyOf(fs, finder)
 		}
 		if len(read) > 0 && !spec.Repeated {
 			f.Currency, f.Type = read[0].Currency, read[0].Type
@@ -110,14 +110,17 @@ func confirm(fs []doc.Field, t doc.Type, spec doc.FieldSpec, label string, finde
 	return append(out, more...)
 }
 
-// currencyOf gives the currency in which the other amounts of a document are.
-func currencyOf(fs []doc.Field) string {
+// currencyOf returns the currency of a document's other amounts, or else the currency that its pages name. finder may be nil.
+func currencyOf(fs []doc.Field, finder *fields.Finder) string {
 	for _, f := range fs {
 		if f.Currency != "" {
 			return f.Currency
 		}
 	}
-	return ""
+	if finder == nil {
+		return ""
+	}
+	return finder.Hints().Currency
 }
 
 // locate sets where a value stands, or notes that it stands nowhere.
