@@ -18,13 +18,13 @@ func (s *site) suggestType(_ context.Context, t doc.Type, example doc.ID) (doc.T
 	return forms.SuggestType(doc.Reading{Pages: s.pages[example]}), nil
 }
 
-// openSuggestedType opens the type editor with a weighing ticket as its example.
-func openSuggestedType(t *testing.T) (*site, *tab) {
+// openSuggestedType opens the type editor with an example that has a weight of 13,440 kg.
+func openSuggestedType(t *testing.T, page doc.Page) (*site, *tab) {
 	t.Helper()
 	browser, s := openBrowser(t), openSite(t, true)
 	s.suggests.Store(true)
 	id := s.put("weighed.pdf", doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1}, time.Now().UTC())
-	s.pages[id] = []doc.Page{weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn")}
+	s.pages[id] = []doc.Page{page}
 	b := openTab(t, browser, s)
 	b.signIn()
 	b.size(1440, 900)
@@ -36,7 +36,7 @@ func openSuggestedType(t *testing.T) (*site, *tab) {
 // Removing and renaming suggested fields needs no further test, and the fields become the columns of the list.
 func TestSuggestedType_IsSavedAndListed(t *testing.T) {
 	t.Parallel()
-	s, b := openSuggestedType(t)
+	s, b := openSuggestedType(t, weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn"))
 	b.do("remove the date", chromedp.Click(chromedp.CSS(`[name="f.3.needed"]`)), chromedp.Click(chromedp.CSS(`[value="drop:1"]`)))
 	b.until("the preview is renewed", `!!document.querySelector('[data-ready]') && !document.querySelector('.trial-read').textContent.includes('2026')`)
 	b.do("untick the driver, rename a field and save", chromedp.Click(chromedp.CSS(`[name=keep][value="2"]`)), chromedp.SetValue(chromedp.CSS(`[name="f.1.title"]`), "Load"),
@@ -58,7 +58,7 @@ func TestSuggestedType_IsSavedAndListed(t *testing.T) {
 
 func TestSuggestedType_KeepsItsKeywordWithASchema(t *testing.T) {
 	t.Parallel()
-	_, b := openSuggestedType(t)
+	_, b := openSuggestedType(t, weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn"))
 	b.do("import a schema", chromedp.Click(chromedp.CSS(`.schema-import summary`)),
 		chromedp.SetValue(chromedp.CSS(`[name=schema]`), `{"title": "Loads", "properties": {"driver": {"type": "string"}}}`),
 		chromedp.Click(chromedp.CSS(`.schema-import .form-acts button:first-child`)))

@@ -46,7 +46,7 @@ type FieldEdit struct {
 	Required, Needed, Repeated bool
 	Labels, Pattern, Hint      string
 	Description                string
-	Clicked                    string // the value that the user clicked in an example, as JSON
+	Clicked                    string // the values that the user clicked in the examples, as JSON
 	KeepName                   bool   // the name does not follow from the title
 	Table                      bool
 	Columns                    []FieldEdit
@@ -68,8 +68,6 @@ func (f FieldEdit) LabelCount() int {
 
 // Trial is the result of a dry run of a changed document type on existing documents.
 type Trial struct {
-	MissesClicked bool // a value that the user clicked was not extracted
-
 	// Documents is the number of documents tested, and Of is the number available.
 	Documents, Of int
 	// Same, Better, Worse and Different count the tested documents by how their result changed.

@@ -18,51 +18,54 @@ type click struct {
 	Document string    `json:"document"`
 	Value    string    `json:"value"` // as printed
 	Place    doc.Place `json:"place"`
-
-	encoded string // the JSON in the form
 }
 
-// clickedValues maps a field's title to the value that the user last clicked for it.
-type clickedValues map[string]click
+// clickedValues maps a field's title to the values that the user clicked for it, at most one in each example.
+type clickedValues map[string][]click
 
 // parseClickedValues reads the clicked values from the submitted form of a new type.
 func parseClickedValues(form url.Values) clickedValues {
 	out := clickedValues{}
 	for i := range maxFields {
 		position := "f." + strconv.Itoa(i) + "."
-		c := click{encoded: form.Get(position + "clicked")}
-		if c.encoded != "" && json.Unmarshal([]byte(c.encoded), &c) == nil {
-			out[submittedTitle(form, position+"title")] = c
+		var clicks []click
+		if !isUnticked(form, i) && json.Unmarshal([]byte(form.Get(position+"clicked")), &clicks) == nil {
+			out[submittedTitle(form, position+"title")] = clicks
 		}
 	}
 	return out
 }
 
-// markMissed marks the values in the preview of draft that differ from what the user clicked.
-func (c clickedValues) markMissed(trial *ui.Trial, draft doc.Type) {
-	for i, row := range trial.Read {
-		clicked := c[row.Title]
-		k := slices.IndexFunc(trial.Readers, func(l ui.Link) bool { return l.ID == clicked.Document })
-		if k >= 0 && !matchesPrinted(draft.Fields[i].Type, row.Values[k].Text, clicked.Value) {
-			row.Values[k].Clicked, trial.MissesClicked = clicked.Value, true
-		}
+// encode returns the clicked values of a field as the form stores them.
+func (c clickedValues) encode(title string) string {
+	encoded, err := json.Marshal(c[title])
+	if err != nil || len(c[title]) == 0 {
+		return ""
 	}
+	return string(encoded)
 }
 
-// corrections returns the clicked values that markMissed has marked in trial. It omits checkboxes and tables,
-// where a click identifies the field and not its value.
-func (c clickedValues) corrections(trial *ui.Trial, draft doc.Type) []ui.ClickedValue {
-	var out []ui.ClickedValue
+// markMissed returns the clicked values that the dry run of draft did not extract, and shows them in its preview.
+// It omits checkboxes and tables, where a click identifies the field and not its value.
+func (c clickedValues) markMissed(trial *ui.Trial, draft doc.Type) []ui.ClickedValue {
+	var missed []ui.ClickedValue
 	for i, row := range trial.Read {
-		format, clicked := draft.Fields[i].Type, c[row.Title]
-		isMissed := slices.ContainsFunc(row.Values, func(v ui.DryRunValue) bool { return v.Clicked != "" })
-		if isMissed && format != doc.YesNo && format != doc.Choice && format != doc.Table {
-			out = append(out, ui.ClickedValue{
+		format := draft.Fields[i].Type
+		if format == doc.YesNo || format == doc.Choice || format == doc.Table {
+			continue
+		}
+		for _, clicked := range c[row.Title] {
+			k := slices.IndexFunc(trial.Readers, func(l ui.Link) bool { return l.ID == clicked.Document })
+			if k < 0 || matchesPrinted(format, row.Values[k].Text, clicked.Value) {
+				continue
+			}
+			row.Values[k].Clicked = clicked.Value
+			missed = append(missed, ui.ClickedValue{
 				Document: clicked.Document, Name: row.Name, Kind: string(format), Text: clicked.Value, Page: clicked.Place.Page, Box: clicked.Place.Box,
 			})
 		}
 	}
-	return out
+	return missed
 }
 
 var digitRun = regexp.MustCompile(`\d+`)
@@ -75,7 +78,7 @@ func matchesPrinted(format doc.FieldType, extracted, printed string) bool {
 	}
 	got, want := digitRun.FindAllString(extracted, -1), digitRun.FindAllString(printed, -1)
 	switch format {
-	case doc.YesNo, doc.Currency, doc.Country, doc.Duration, doc.Phone, doc.Table: // normalised beyond comparison
+	case doc.Currency, doc.Country, doc.Duration, doc.Phone: // normalised beyond comparison
 		return true
 	case doc.Date:
 		lastTwo := func(n string) string { return ("0" + n)[len(n)-1:] }

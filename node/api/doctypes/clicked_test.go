@@ -20,8 +20,8 @@ func TestMatchesPrinted(t *testing.T) {
 		{doc.Date, "2023-06-27", "11/07/2023", false},
 		{doc.Identifier, "Folha", "11184165", false},
 		{doc.Text, "Hartley Roofing Limited", "Hartley Roofing", true},
-		{doc.YesNo, "yes", "ja", true},
-		{doc.YesNo, "", "ja", false},
+		{doc.Country, "DE", "Germany", true},
+		{doc.Country, "", "Germany", false},
 	} {
 		if got := matchesPrinted(c.format, c.extracted, c.printed); got != c.want {
 			t.Errorf("%+v: got %v", c, got)

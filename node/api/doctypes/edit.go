@@ -73,11 +73,10 @@ func (h handlers) submitForm(r *api.Request) error {
 	}
 	draft := parseTypeForm(form, base)
 	action, position, _ := strings.Cut(form.Get("do"), ":")
-	unticked := untickedFields(form, draft.Fields)
 	if action == "up" || action == "drop" {
-		draft.Fields = moveOrDropField(draft.Fields, action, position)
+		draft.Fields = moveOrDropField(draft.Fields, action, positionAmongTicked(form, position))
+		draft.Needed = existingNeeded(draft)
 	}
-	draft = withoutFields(draft, unticked)
 	saves := action == "save" && (form.Get("tried") == draft.Revision() || isNew && form.Get("tried") != "")
 	if !saves {
 		r.SetAuditAction("type.try")
@@ -103,17 +102,12 @@ func (h handlers) submitForm(r *api.Request) error {
 	return h.saveDraft(r, draft, isNew, form)
 }
 
-// saveDraft saves draft and passes the clicked values that its labels miss on to the review of the examples. If the user
-// clicked after the last dry run and a value is missed, saveDraft shows the dry run instead.
+// saveDraft saves draft and passes the clicked values that its labels miss on to the review of the examples.
 func (h handlers) saveDraft(r *api.Request, draft doc.Type, isNew bool, form url.Values) error {
 	var corrections []ui.ClickedValue
 	if clicked := parseClickedValues(form); isNew && len(clicked) > 0 {
-		if outcome, err := h.testDraft(r, draft, form); err == nil { // a failed dry run does not prevent saving
-			if outcome.Trial.MissesClicked && form.Get("untested") != "" {
-				r.SetAuditAction("type.try")
-				return h.renderDraft(r, draft, isNew, outcome)
-			}
-			corrections = clicked.corrections(outcome.Trial, draft)
+		if trial, err := h.testDraft(r, draft, form); err == nil { // a failed dry run does not prevent saving
+			corrections = clicked.markMissed(trial, draft)
 		}
 	}
 	if err := h.types.Put(r.Context(), draft, r.Principal().String()); err != nil {
@@ -134,24 +128,22 @@ func (h handlers) saveDraft(r *api.Request, draft doc.Type, isNew bool, form url
 
 // renderDryRun tests draft and renders the edit form with the outcome.
 func (h handlers) renderDryRun(r *api.Request, draft doc.Type, isNew bool, form url.Values) error {
-	outcome, err := h.testDraft(r, draft, form)
+	trial, err := h.testDraft(r, draft, form)
 	if err != nil {
 		return h.renderDraftError(r, draft, isNew, err)
 	}
-	return h.renderDraft(r, draft, isNew, outcome)
+	parseClickedValues(form).markMissed(trial, draft)
+	return h.renderDraft(r, draft, isNew, ui.TypeEdit{Trial: trial, Tried: draft.Revision()})
 }
 
-// testDraft runs a dry run of draft and compares the outcome with the values that the user clicked. A new type is
-// tested on documents of the type in the form's input "like".
-func (h handlers) testDraft(r *api.Request, draft doc.Type, form url.Values) (ui.TypeEdit, error) {
+// testDraft runs a dry run of draft. A new type is tested on documents of the type in the form's input "like".
+func (h handlers) testDraft(r *api.Request, draft doc.Type, form url.Values) (*ui.Trial, error) {
 	r.AuditViews(exampleIDs(r)...)
 	trial, err := h.dryRun(r, draft, form.Get("like"), r.NameCode, exampleIDs(r))
 	if err != nil {
-		return ui.TypeEdit{}, err
+		return nil, err
 	}
-	view := dryRunView(trial, draft, r.NameCode)
-	parseClickedValues(form).markMissed(view, draft)
-	return ui.TypeEdit{Trial: view, Tried: draft.Revision()}, nil
+	return dryRunView(trial, draft, r.NameCode), nil
 }
 
 // renderDraftError shows the type edit form again, filled in from draft, with err as its error message. isNew is
@@ -176,35 +168,41 @@ func (h handlers) renderDraft(r *api.Request, draft doc.Type, isNew bool, outcom
 	}
 	clicked := parseClickedValues(form)
 	for i := range view.Fields {
-		view.Fields[i].Clicked = clicked[view.Fields[i].Title].encoded
+		view.Fields[i].Clicked = clicked.encode(view.Fields[i].Title)
 	}
 	return h.renderForm(r, view)
 }
 
-// untickedFields returns the names of the fields that the user unticked in the preview of a new type. The preview
-// lists the first of fields; any others were added afterwards.
-func untickedFields(form url.Values, fields []doc.FieldSpec) []string {
+// isUnticked reports whether the user unticked a row of the form in the preview of a new type. The preview lists the
+// first rows; any others were added afterwards.
+func isUnticked(form url.Values, row int) bool {
 	previewed, err := strconv.Atoi(form.Get("previewed"))
-	if err != nil {
-		return nil
-	}
-	var names []string
-	for i, f := range fields {
-		if i < previewed && !slices.Contains(form["keep"], strconv.Itoa(i)) {
-			names = append(names, f.Name)
-		}
-	}
-	return names
+	return err == nil && row < previewed && !slices.Contains(form["keep"], strconv.Itoa(row))
 }
 
-// withoutFields returns t without the named fields, and with only its remaining fields in Needed.
-func withoutFields(t doc.Type, names []string) doc.Type {
-	t.Fields = slices.DeleteFunc(slices.Clone(t.Fields), func(f doc.FieldSpec) bool { return slices.Contains(names, f.Name) })
-	t.Needed = slices.DeleteFunc(slices.Clone(t.Needed), func(name string) bool {
+// positionAmongTicked converts the position of a row in the form, such as "2" or "2.1", to its position without the
+// unticked rows. It returns "" for an unticked row.
+func positionAmongTicked(form url.Values, position string) string {
+	first, _, _ := strings.Cut(position, ".")
+	row, err := strconv.Atoi(first)
+	if err != nil || row < 0 || row >= maxFields || isUnticked(form, row) {
+		return ""
+	}
+	ticked := 0
+	for i := range row {
+		if !isUnticked(form, i) {
+			ticked++
+		}
+	}
+	return strconv.Itoa(ticked) + position[len(first):]
+}
+
+// existingNeeded returns the names in t.Needed that are still fields of t.
+func existingNeeded(t doc.Type) []string {
+	return slices.DeleteFunc(slices.Clone(t.Needed), func(name string) bool {
 		_, exists := t.Field(name)
 		return !exists
 	})
-	return t
 }
 
 // moveOrDropField returns fields with one field deleted or moved. The action "drop" deletes the field, and any

@@ -115,8 +115,8 @@ func parseFieldRows(form url.Values, keyPrefix string, base []doc.FieldSpec) (ou
 		if !form.Has(position + "title") {
 			break
 		}
-		if title == "" && form.Get(position+"was") == "" {
-			continue // the empty row at the end
+		if title == "" && form.Get(position+"was") == "" || keyPrefix == "" && isUnticked(form, i) {
+			continue // the empty row at the end, or an unwanted field
 		}
 		f := doc.FieldSpec{}
 		if j := slices.IndexFunc(base, func(b doc.FieldSpec) bool { return b.Name == form.Get(position+"was") }); j >= 0 {

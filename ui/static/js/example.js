@@ -1,19 +1,24 @@
-// A new document type from examples: a click on a value of a page makes a field, with the
-// words beside it as its name and label. On the next example a click on what has another
-// caption there adds that to the field, once it is given the same name. Everything that it
-// fills in can be typed as well.
+// Creates the fields of a new document type from examples. A click on a value yields its text, its format and the
+// label beside or above it. Everything that a click fills in can also be typed.
+import { appendEmptyRow, assign, fill, merge, startPreview, updatePreview } from './example-fields.js';
 import { text } from './texts.js';
 
 const unit = String.raw`(?:°\s?[CFK]|%|[\p{L}µ][\p{L}µ²³/.]{0,7})`;
 // The whole part of a number. All its groups have the same separator, so "318,400 319,900" is two numbers.
-const whole = String.raw`(?:\d+|\d{1,3}(?:(?: \d{3})+|(?:\.\d{3})+|(?:,\d{3})+|(?:'\d{3})+))`;
+const whole = String.raw`(?:\d+|\d{1,3}(?:(?: \d{3})+|(?:\.\d{3})+|(?:,\d{2})*(?:,\d{3})+|(?:'\d{3})+))`;
+const currencyCodes = Intl.supportedValuesOf('currency').filter((code) => !['ALL', 'CUP', 'TOP'].includes(code)); // also words
+const currency = String.raw`(?:[A-Z]{0,3}\p{Sc}|(?:R[sSpM]|kr|zł|Kč)\.?|${currencyCodes.join('|')})`;
+const currencyWord = new RegExp(String.raw`^\(?${currency}\)?:?$`, 'u');
+const columnIndex = /^\p{Lu}\.\d{1,2}$/u; // "B.5" on official forms
 const forms = [
   ['date', /^(\d{1,2}[./-]\d{1,2}[./-]\d{2,4}|\d{4}-\d{2}-\d{2}|\d{1,2}\.? \p{L}{3,9}\.?,? \d{4}|\p{L}{3,9}\.? \d{1,2},? \d{4})$/u],
+  ['date', /^\d{1,2}[/-](jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[/-]\d{2,4}$/i],
   ['iban', /^[A-Z]{2}\d{2}[A-Z0-9 ]{11,30}$/],
   ['email', /^\S+@\S+\.\S+$/],
   ['percent', /^\d+([.,]\d+)? ?%$/],
-  ['money', new RegExp(String.raw`^([€$£] ?-?${whole}([.,]\d{2})?|-?${whole}([.,]\d{2})? ?([€$£]|EUR|CHF|USD|GBP)|-?${whole}[.,]\d{2})$`)],
-  ['identifier', /^(\d{7,}|0\d+)$/],
+  ['identifier', /^[A-Z]{2,3}\d{2,}$/], // "RS151" is no amount
+  ['money', new RegExp(String.raw`^(${currency} ?-?${whole}([.,]\d{2})?|-?${whole}([.,]\d{2})? ?${currency}|-?${whole}[.,]\d{2})$`, 'u')],
+  ['identifier', /^(\d{7,}|0\d+|\d+(?!(K[GMW]|KWH|M[LMT]|[GLMTVW])$)[A-Z]+)$/], // attached capitals are rarely a unit
   ['number', new RegExp(String.raw`^${whole}([.,]\d+)?( ?${unit})?$`, 'u')],
   ['identifier', /^(?=.*\d)[\p{L}\d][\p{L}\d/-]{3,}$/u],
 ];
@@ -23,17 +28,12 @@ const height = (word) => word.box[3] - word.box[1];
 const join = (words) => words.map((word) => word.text).join(' ');
 const isBox = (word) => /^[☐☑☒□]$|^[([][xX ]?[)\]]$/u.test(word?.text ?? '');
 const charWidth = (word) => (word.box[2] - word.box[0]) / Math.max(word.text.length, 3);
-const isLabelWord = (word) => kindOf(word.text) === 'text' && !isBox(word);
+const isCurrency = (word) => currencyWord.test(word?.text ?? '');
+const isLabelWord = (word) => kindOf(word.text) === 'text' && !isBox(word) && !columnIndex.test(word.text);
+const isLabel = (run) => run.some((word) => isLabelWord(word) && !isCurrency(word));
+const cellStarts = (line) => line.filter((word, i) => !i || word.box[0] - line[i - 1].box[2] > height(word) * 1.5);
 const yesNo = /^(yes|no|ja|nein|oui|non)$/i;
 const numberLabel = /(#|№|(^|\P{L})(no|nr|num|n\.?[°º])|number|nummer|num[eé]ro)[.:\s]*$/iu;
-
-/**
- * Returns the format of a value. Plain digits after a label such as "Order no." are an identifier.
- * @param {string} value
- * @param {string} label
- * @returns {string}
- */
-const formatOf = (value, label) => (/^\d+$/.test(value) && numberLabel.test(label) ? 'identifier' : kindOf(value));
 
 /**
  * Returns the words with each colon that stands apart appended to the label before it.
@@ -155,23 +155,68 @@ function trailingLabel(before) {
 }
 
 /**
+ * Returns the heading above a value. A heading in a table's header row may be further away, above a unit or a column index.
+ * @param {Word[]} words
+ * @param {Word[]} run
+ * @returns {{heading: Word[], isHeaderRow: boolean}} an empty heading if there is none
+ */
+function headingAbove(words, run) {
+  const [left, top, right] = boxOf(run);
+  const isNote = (word) => isCurrency(word) || columnIndex.test(word.text) || /^\(\S{1,5}\)$/.test(word.text);
+  const over = words.filter((word) => word.box[3] <= top && word.box[2] > left && word.box[0] < right && !isNote(word));
+  const nearest = over.sort((a, b) => middle(a) - middle(b)).at(-1);
+  if (!nearest) return { heading: [], isHeaderRow: false };
+  const line = lineOf(words, nearest);
+  const starts = cellStarts(line).map((word) => line.indexOf(word));
+  const cell = starts.findLastIndex((start) => start <= line.indexOf(nearest));
+  const isSentence = line.slice(starts[cell], starts[cell + 1]).length > 6;
+  const isHeaderRow = starts.length >= 3 && !/[\d:]/.test(join(line));
+  const heading = runOf(words, nearest).filter(isLabelWord);
+  const fits = top - nearest.box[3] < height(run[0]) * (isHeaderRow ? 6 : 2.5) && !isSentence && isLabel(heading);
+  return { heading: fits ? heading : [], isHeaderRow: fits && isHeaderRow };
+}
+
+/**
  * Returns the label of a value: the words before it, else those above it, else those before the other figures in its
- * row. The label of a group of checkboxes applies to all of them.
+ * row. The label of a group of checkboxes applies to all of them. A currency is never a label.
  * @param {Word[]} words
  * @param {Word[]} run
  * @returns {string}
  */
 export function captionOf(words, run) {
   const above = adjacentLine(words, run, -1);
-  if (above.length && kindOf(join(above)) === 'text' && capHeight(run) >= capHeight(above) * 1.12) return wrappedLabel(words, above); // a small label above its value
+  if (isLabel(above) && kindOf(join(above)) === 'text' && capHeight(run) >= capHeight(above) * 1.12) return wrappedLabel(words, above); // a small label above its value
   const line = lineOf(words, run[0]);
   let before = line.slice(0, line.indexOf(run[0]));
   if (isOption(words, run)) before = before.slice(0, before.findIndex(isBox));
+  if (isCurrency(before.at(-1))) before.pop();
   const close = trailingLabel(before);
-  if (close.length) return wrappedLabel(words, close);
-  const over = words.filter((word) => word.box[3] <= run[0].box[1] && run[0].box[1] - word.box[3] < height(run[0]) * 2.5 && word.box[2] > run[0].box[0] && word.box[0] < run.at(-1).box[2]);
-  const heading = over.length ? runOf(words, over.reduce((a, b) => (middle(b) > middle(a) ? b : a))).filter(isLabelWord) : [];
-  return join(heading.length ? heading.slice(0, 6) : trailingLabel(before.slice(0, before.findLastIndex(isLabelWord) + 1)));
+  const { heading, isHeaderRow } = headingAbove(words, run);
+  // In a form, labels and values alternate. After an even number of cells, the text before a figure is a table cell.
+  const isTableCell = isHeaderRow && /\d/.test(join(run)) && cellStarts(before).length % 2 === 0 && !join(close).endsWith(':');
+  if (isLabel(close) && !isTableCell) return wrappedLabel(words, close);
+  return join(heading.length ? heading : trailingLabel(before.slice(0, before.findLastIndex((word) => isLabel([word])) + 1)));
+}
+
+/**
+ * Returns the format of a value. Plain digits after a label such as "Order no." are an identifier. A number is an
+ * amount if a currency stands before it, in its label or in its column's heading.
+ * @param {Word[]} words
+ * @param {Word[]} run
+ * @param {string} label
+ * @returns {string}
+ */
+function formatOf(words, run, label) {
+  const value = join(run);
+  if (isOption(words, run)) return yesNo.test(value) ? 'yes_no' : 'choice';
+  if (/^\d+$/.test(value) && numberLabel.test(label)) return 'identifier';
+  if (kindOf(value) !== 'number' || /\p{L}/u.test(value)) return kindOf(value);
+  const line = lineOf(words, run[0]);
+  const { heading, isHeaderRow } = headingAbove(words, run);
+  const [left, top, right] = isHeaderRow ? boxOf(heading) : [];
+  const inHeading = isHeaderRow ? words.filter((word) => middle(word) > top && middle(word) < run[0].box[1] && word.box[2] > left && word.box[0] < right) : [];
+  const hasCurrency = [line[line.indexOf(run[0]) - 1], ...inHeading].some(isCurrency) || label.split(' ').some((word) => currencyWord.test(word));
+  return hasCurrency ? 'money' : 'number';
 }
 
 /**
@@ -187,134 +232,12 @@ function isOption(words, run) {
   return isBox(box) && (kindOf(join(run)) === 'text' || run[0].box[0] - box.box[2] < height(run[0]));
 }
 
-const clean = (label) => label.replace(/[:#.*\s]+$/, '').trim();
-const list = (value) => value.split(/[,\n]/).map((word) => word.trim()).filter(Boolean);
-const same = (a, b) => a.toLowerCase() === b.toLowerCase();
-const rowsOf = (form) => [...form.querySelectorAll('.field-edit:not(.inner)')];
-const part = (row, name) => row.querySelector(`[name$=".${name}"]`);
-
-// addLabels puts words beside those of a field that is there.
-function addLabels(row, labels) {
-  const all = list(part(row, 'labels').value);
-  for (const label of labels) if (!all.some((one) => same(one, label))) all.push(label);
-  part(row, 'labels').value = all.join(', ');
-}
-
-/** @typedef {{document: string, value: string, place: {page: number, box: number[]}, label: string, kind: string}} Click */
-
-/**
- * Gives a field the format of a clicked value, and stores the value so that the next test can compare its result.
- * @param {HTMLElement} row
- * @param {Click} click
- */
-function applyClick(row, click) {
-  const format = part(row, 'kind');
-  if (!(specificFormats[click.kind] ?? []).includes(format.value)) format.value = click.kind;
-  part(row, 'clicked').value = JSON.stringify({ document: click.document, value: click.value, place: click.place });
-  format.form.elements.untested.value = 'true';
-}
-
-// The formats that a click leaves unchanged, because their values also look like the key's format.
-const specificFormats = {
-  text: ['name', 'address', 'identifier', 'date', 'currency', 'country', 'phone', 'vat_id', 'duration', 'choice', 'yes_no'],
-  number: ['money', 'percent', 'identifier', 'phone', 'duration'],
-  identifier: ['money', 'phone', 'vat_id'],
-};
-
-/**
- * Reports whether another value of the same document was clicked for a field, such as another cell of a table row.
- * @param {HTMLElement} row
- * @param {Click} click
- * @returns {boolean}
- */
-function hasOtherValue(row, click) {
-  const clicked = JSON.parse(part(row, 'clicked').value || '{}');
-  return clicked.document === click.document && clicked.value !== click.value;
-}
-
-/**
- * Appends an empty row after a row of the list of fields or columns, unless the list has a further row.
- * @param {HTMLElement} row
- */
-function appendEmptyRow(row) {
-  const { form, name } = part(row, 'title');
-  const prefix = name.replace(/title$/, '');
-  const nextPrefix = prefix.replace(/(\d+)\.$/, (_, key) => `${Number(key) + 1}.`);
-  if (form.elements[`${nextPrefix}title`]) return;
-  const next = row.cloneNode(true);
-  for (const input of next.querySelectorAll('[name]')) input.name = input.name.replace(prefix, nextPrefix);
-  next.querySelector('details').open = false;
-  const blank = document.createElement('form'); // discards what was entered in the copied row
-  blank.append(next);
-  blank.reset();
-  row.after(next);
-}
-
-/**
- * Applies a click to the field that has its label, or else fills the empty row and appends another.
- * @param {HTMLFormElement} form
- * @param {Click} click
- * @returns {HTMLElement} the field's row
- */
-function fill(form, click) {
-  const { value, label, kind } = click;
-  const rows = rowsOf(form);
-  const labelled = rows.filter((row) => part(row, 'title').value && list(part(row, 'labels').value).some((one) => same(clean(one), clean(label))));
-  const known = labelled.find((row) => kind === 'choice' || kind === 'yes_no' || !hasOtherValue(row, click));
-  if (known) {
-    if (kind === 'choice' && part(known, 'kind').value === 'choice') part(known, 'repeated').checked = true;
-    applyClick(known, click);
-    known.querySelector('summary').textContent = value;
-    const keep = form.querySelector(`[name=keep][value="${rows.indexOf(known)}"]`);
-    if (keep) keep.checked = true;
-    return known;
-  }
-  const row = rows.at(-1);
-  appendEmptyRow(row);
-  const title = part(row, 'title');
-  const numbered = labelled.length ? `${clean(label)} ${labelled.length + 1}` : clean(label);
-  const name = /^\p{Cased}?$/u.test(clean(label)) ? text('js.unnamed_field', String(rows.length)) : numbered; // one letter is no title
-  title.value = name.charAt(0).toUpperCase() + name.slice(1);
-  part(row, 'kind').value = kind;
-  applyClick(row, click);
-  part(row, 'labels').value = clean(label).replaceAll(',', ' ');
-  part(row, 'needed').checked = true;
-  row.querySelector('summary').textContent = value;
-  title.focus({ preventScroll: true }); // the page image stays in place for the next click
-  title.select();
-  return row;
-}
-
-// merge gives a field the words of another one that was just given the same name.
-function merge(form, title) {
-  const row = title.closest('.field-edit');
-  const other = rowsOf(form).find((one) => one !== row && part(one, 'title').value && same(part(one, 'title').value, title.value));
-  if (!other || !title.value || !part(row, 'labels').value) return;
-  addLabels(other, list(part(row, 'labels').value));
-  if (part(row, 'clicked').value) part(other, 'clicked').value = part(row, 'clicked').value;
-  part(row, 'clicked').value = '';
-  part(row, 'title').value = '';
-  part(row, 'labels').value = '';
-  row.hidden = true;
-}
-
 // headingOf gives the largest words in the upper half of a page: what the paper is.
 function headingOf(page) {
   const upper = page.words.filter((word) => word.box[3] < page.height / 2 && /\p{L}{3}/u.test(word.text));
   if (!upper.length) return '';
   const tallest = upper.reduce((a, b) => (height(b) > height(a) * 1.02 ? b : a));
   return join(lineOf(upper, tallest).filter((word) => height(word) > height(tallest) * 0.6));
-}
-
-// lead gives a field that is there the words that lead to its value, and has the form tried with them.
-function lead(form, title, click) {
-  const row = rowsOf(form).find((one) => same(part(one, 'title').value, title));
-  if (!row) return false;
-  const labels = part(row, 'labels');
-  labels.value = [...list(clean(click.label).replaceAll(',', ' ')), ...list(labels.value)].join(', ');
-  applyClick(row, click);
-  form.querySelector('[name=do][value=try]').click();
-  return true;
 }
 
 let wanted = null; // the field whose value is clicked next
@@ -364,11 +287,11 @@ async function startSheet(sheet, form, said) {
     if (!word) return;
     const run = runOf(words, word);
     const label = captionOf(words, run);
-    const kind = isOption(words, run) ? (yesNo.test(join(run)) ? 'yes_no' : 'choice') : formatOf(join(run), label);
+    const kind = formatOf(words, run, label);
     const place = { page: Number(sheet.dataset.page), box: boxOf(run) };
     const click = { document: sheet.closest('[data-document]').dataset.document, value: join(run), place, label, kind };
     draw(run, 'example-taken');
-    if (wanted && lead(form, wanted, click)) return;
+    if (wanted && assign(form, wanted, click)) return;
     fill(form, click);
     said.textContent = text('js.took', join(run));
   });
@@ -391,20 +314,15 @@ function startSchemaImport() {
   });
 }
 
-/** Lets the checkbox in the preview's header tick or untick every field. */
-function startKeepAll() {
-  const all = document.querySelector('[data-keep-all]');
-  all?.addEventListener('change', () => {
-    for (const box of all.form.querySelectorAll('[name=keep]')) box.checked = all.checked;
-  });
-}
-
 export async function startExample() {
   startSchemaImport();
-  startKeepAll();
   const form = document.querySelector('[data-draft]');
-  form?.addEventListener('input', (e) => {
-    if (e.target.name?.endsWith('.title') && e.target.value.trim()) appendEmptyRow(e.target.closest('.field-edit'));
+  if (!form) return;
+  startPreview(form);
+  form.addEventListener('input', (e) => {
+    if (!e.target.name?.endsWith('.title') || !e.target.value.trim()) return;
+    appendEmptyRow(e.target.closest('.field-edit'));
+    updatePreview(form);
   });
   const figure = document.querySelector('[data-examples]');
   if (!figure) return;
@@ -416,7 +334,7 @@ export async function startExample() {
     });
   }
   startWanted(form, figure);
-  form.addEventListener('change', (e) => { if (e.target.name?.endsWith('.title')) merge(form, e.target); });
+  form.addEventListener('change', (e) => { if (e.target.name?.endsWith('.title')) merge(form, e.target.closest('.field-edit')); });
   form.addEventListener('keydown', (e) => { // the next value is clicked, nothing is sent yet
     if (e.key !== 'Enter' || !e.target.name?.endsWith('.title')) return;
     e.preventDefault();

@@ -3,6 +3,8 @@ import { putBack } from './drafts.js';
 import { how } from './rows.js';
 import { read, show } from './values.js';
 
+const currencyOrUnit = /[\p{L}\p{Sc}°][\p{L}\p{Sc}²³/.]*/gu;
+
 /**
  * Stores the drafts, and then opens the next page. A value that is invalid in its field's format is left out.
  * @returns {Promise<void>}
@@ -11,7 +13,8 @@ export async function carryOverClicks() {
   const list = document.querySelector('[data-clicked-values]');
   const drafts = new Map(); // by document
   for (const { dataset, textContent } of list.querySelectorAll('[data-document]')) {
-    const value = read(dataset.kind, textContent, how);
+    const isFigure = ['money', 'number'].includes(dataset.kind);
+    const value = read(dataset.kind, isFigure ? textContent.replace(currencyOrUnit, '') : textContent, how);
     if (!value) continue;
     if (!drafts.has(dataset.document)) drafts.set(dataset.document, { revision: -1, rows: [] }); // applies to any revision, by field name
     const place = { page: Number(dataset.page), box: dataset.box.trim().split(' ').map(Number) };
