@@ -34,7 +34,11 @@ func (f *pairFinder) guessHeading() string {
 	if named := f.namedHeading(); named != "" {
 		return named
 	}
-	isTitle := func(l line) bool { return value.HasLetters(l.text(), minStemLen) && len(l.text()) <= maxTitleLength }
+	const maxWordLength = 40 // a longer word is the text of a barcode font
+	isTitle := func(l line) bool {
+		return value.HasLetters(l.text(), minStemLen) && len(l.text()) <= maxTitleLength &&
+			!slices.ContainsFunc(strings.Fields(l.text()), func(w string) bool { return len([]rune(w)) > maxWordLength })
+	}
 	heading := largestHeading(f.text, func(l line) bool {
 		return isTitle(l) && !f.used[l] && !f.isLetterhead(l) && float64(l.box().H()) >= float64(f.text.Heights[l.row.Page])
 	})

@@ -1,6 +1,7 @@
 package forms_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -35,5 +36,13 @@ func TestNumbers_BehindARate(t *testing.T) {
 		if f == nil || f.Value != want {
 			t.Errorf("%s: %+v, want %s", name, f, want)
 		}
+	}
+}
+
+func TestSuggestedTitleIsNotTheTextOfABarcodeFont(t *testing.T) {
+	t.Parallel()
+	page := sheet(strings.Repeat("BNFAPEHM", 7), "Pedimento", "Aduana|160", "Peso|139")
+	if got := forms.SuggestType(page).Title; got != "Pedimento" {
+		t.Errorf("the title is %q", got)
 	}
 }
