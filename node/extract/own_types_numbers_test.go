@@ -18,6 +18,17 @@ Issued under the revenue act
 Keep this certificate for ten years`, n, withheld)
 }
 
+// officeWithCertificates has approved two certificates, on which the tax is printed and confirmed as given.
+func officeWithCertificates(t *testing.T, fieldType doc.FieldType, printed, confirmed string) *office {
+	o := newOffice(t, doc.Type{Name: "certificate", Title: "Withholding certificate", Fields: []doc.FieldSpec{
+		{Name: "code", Title: "Certificate code", Type: doc.Identifier}, {Name: "tax", Title: "Tax withheld", Type: fieldType},
+	}})
+	for n := range 2 {
+		o.approve(printedFrom(doc.FromText, certificateText(n, printed)), "tax", confirmed)
+	}
+	return o
+}
+
 // A number such as 840.000 has two readings. The confirmed numbers decide, whatever their size.
 func TestConfirmedNumbersDecideOnTheThousandsSeparator(t *testing.T) {
 	t.Parallel()
@@ -32,17 +43,48 @@ func TestConfirmedNumbersDecideOnTheThousandsSeparator(t *testing.T) {
 		{"204,000", "204", "840,000", "840"},
 	} {
 		for fieldType, decimals := range map[doc.FieldType]string{doc.Money: ".00", doc.Number: ""} {
-			o := newOffice(t, doc.Type{Name: "certificate", Title: "Withholding certificate", Fields: []doc.FieldSpec{
-				{Name: "code", Title: "Certificate code", Type: doc.Identifier}, {Name: "tax", Title: "Tax withheld", Type: fieldType},
-			}})
-			for n := range 2 {
-				o.approve(printedFrom(doc.FromText, certificateText(n, c.confirmed)), "tax", c.confirmedValue+decimals)
-			}
+			o := officeWithCertificates(t, fieldType, c.confirmed, c.confirmedValue+decimals)
 			what := fmt.Sprintf("%s %s after %s", fieldType, c.next, c.confirmed)
 			got := o.wantRoute(what, printedFrom(doc.FromText, certificateText(2, c.next)), doc.RouteLocal)
 			if f := got.Field("tax"); f == nil || f.Value != c.want+decimals {
 				t.Errorf("%s: got %+v, want %s", what, f, c.want+decimals)
 			}
+		}
+	}
+}
+
+// A confirmed text keeps its spelling on later documents, but a text that differs in a sign is another value.
+func TestConfirmedSpellingDoesNotReplaceAnotherValue(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		fieldType                      doc.FieldType
+		printed, confirmed, next, want string
+	}{
+		{doc.Text, "Grade AA+", "Grade AA+", "Grade AA-", "Grade AA-"},
+		{doc.Text, "Grade AA+", "Grade AA+", "Grade AA", "Grade AA"},
+		{doc.Text, "12.5 mg", "12.5 mg", "1.25 mg", "1.25 mg"},
+		{doc.Text, "< 5 ppm", "< 5 ppm", "5 ppm", "5 ppm"},
+		{doc.Text, "< 5 ppm", "< 5 ppm", "< 5 ppm", "< 5 ppm"},
+		{doc.Text, "5 ppm", "5 ppm", "<= 5 ppm", "<= 5 ppm"},
+		{doc.Text, "5 C", "5 C", "-5 C", "-5 C"},
+		{doc.Identifier, "B1-23", "B1-23", "B12-3", "B12-3"},
+		{doc.Text, "Avon AP PARATUS, Ltd.", "Avon Apparatus Ltd", "Avon AP PARATUS, Ltd.", "Avon Apparatus Ltd"},
+	} {
+		o := officeWithCertificates(t, c.fieldType, c.printed, c.confirmed)
+		got := o.read(printedFrom(doc.FromText, certificateText(2, c.next)))
+		if f := got.Field("tax"); f == nil || f.Value != c.want || c.next == c.printed && !f.Accepted {
+			t.Errorf("%q after %q: got %+v, want %q", c.next, c.confirmed, f, c.want)
+		}
+	}
+}
+
+func TestNumberWithANewSignOrUnitWaits(t *testing.T) {
+	t.Parallel()
+	for _, fieldType := range []doc.FieldType{doc.Number, doc.Money} {
+		o := officeWithCertificates(t, fieldType, "7.25", "7.25")
+		o.wantRoute("a plain number", printedFrom(doc.FromText, certificateText(2, "5.25")), doc.RouteLocal)
+		for _, next := range []string{"< 5.25", "<5.25", "- 5.25", "≥ 5.25", "5.25 m", "5.25 Dr"} {
+			o.wantRoute(fmt.Sprint(fieldType, " ", next), printedFrom(doc.FromText, certificateText(2, next)), doc.RouteReview)
 		}
 	}
 }

@@ -206,6 +206,9 @@ func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 	if !prefixed || !utf8.ValidString(text) || isCode(ft) && e.Digits && !value.HasDigit(text) {
 		return
 	}
+	if sign := signBefore(c.span, comparisonSigns); sign != "" && value.LeadingDigits(text) > 0 {
+		text = sign + " " + text
+	}
 	c.raw = strings.TrimRight(strings.ReplaceAll(text, "\u00ad", "-"), ",;: ")
 	if v, ok := value.Canonical(ft, c.raw, h); ok {
 		c.value = v

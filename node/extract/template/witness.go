@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -81,11 +80,14 @@ func (p *Page) findOnlyLabelled(at slot, kind spanKind) (only *span) {
 // sample points elsewhere, if all point to a second value too and no title decides, or if f has another format.
 func (p *Page) witnessesInPlace(samples []*Sample, spec doc.FieldSpec, h value.Hints, f doc.Field) (witnesses []*Sample) {
 	var agreeing []sighting
+	agrees := func(x sighting) bool {
+		return Same(spec.Type, x.value, f.Value) || kindOf(spec.Type) == textSpan && isRespelling(x.value, f.Value)
+	}
 	sightings := make([][]sighting, len(samples))
 	for i, s := range samples {
 		sightings[i] = p.sight(s, samples, spec, h)
 		for _, x := range sightings[i] {
-			if Same(spec.Type, x.value, f.Value) &&
+			if agrees(x) &&
 				(p.isScan() || x.slot.Parts != nil || x.slot.isAligned(p, kindOf(spec.Type), x.span, 0) || x.labelled || x.followsLabel()) {
 				witnesses, agreeing = append(witnesses, s), append(agreeing, x)
 			}
@@ -95,7 +97,7 @@ func (p *Page) witnessesInPlace(samples []*Sample, spec doc.FieldSpec, h value.H
 	for i, s := range samples {
 		others := map[string]bool{}
 		for _, x := range sightings[i] {
-			if !Same(spec.Type, x.value, f.Value) {
+			if !agrees(x) {
 				others[x.value] = true
 			}
 		}
@@ -145,7 +147,7 @@ func (p *Page) hasUsualFormat(spec doc.FieldSpec, f doc.Field, all []sighting) b
 	return slices.ContainsFunc(all, func(x sighting) bool {
 		sameShape := shapeOf(kind, x.span.text) == x.slot.Shape
 		switch {
-		case x.doubtful, !labelVaries && x.slot.Label != 0 && x.span.label != x.slot.Label, x.slot.Unit != unitAfter(spec.Type, x.span):
+		case x.doubtful, !labelVaries && x.slot.Label != 0 && x.span.label != x.slot.Label, x.slot.Unit != qualifiersOf(spec.Type, x.span):
 			return false
 		case spec.Type == doc.Money && p.isRoundedBelow(x):
 			return false
@@ -209,18 +211,4 @@ func isNearMiss(a, b string) bool {
 	a, b = value.Squash(a), value.Squash(b)
 	limit := len(a) / lettersPerError
 	return a != b && !value.HasDigit(a[:min(len(a), 1)]) && len(lettersOf(a))*2 > len(a) && value.Distance(a, b, limit) <= limit
-}
-
-// unitAfter returns the digest of the short word that follows a number in its cell, such as "kg", or 0.
-func unitAfter(ft doc.FieldType, s *span) hash {
-	const maxUnitLength = 6
-	if ft != doc.Number {
-		return 0
-	}
-	_, rest, _ := strings.Cut(s.row.TextOf(layout.Span{From: s.at.From, To: s.row.CellOf(s.at.From).To}), s.text)
-	unit, _, _ := strings.Cut(strings.TrimSpace(rest), " ")
-	if len(unit) > maxUnitLength || !strings.ContainsFunc(unit, unicode.IsLetter) {
-		return 0
-	}
-	return hashOf(value.Squash(unit))
 }
