@@ -261,7 +261,8 @@ func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place, isFo
 	var out []slot
 	for _, o := range found {
 		s := p.newSlot(kindOf(ft), o.span)
-		s.Format, s.Extent, s.Unit = o.format, o.extent, qualifiersOf(ft, o.span)
+		s.Format, s.Extent = o.format, o.extent
+		s.Neighbours = s.neighboursAt(p, ft, o.span)
 		if isForm {
 			s.refineForForm(p, ft, o.span)
 		}

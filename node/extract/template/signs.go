@@ -1,6 +1,7 @@
 package template
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 
@@ -9,43 +10,59 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// This file handles the signs and units that change the meaning of a value, although comparisons of text ignore them.
+// This file handles the signs and words around a value that change its meaning.
 
 const (
 	comparisonSigns = "<>≤≥~≈±"
 	minusSigns      = "-−–"
 )
 
-// textAround returns the text of the cell of s before and after s.
-func textAround(s *span) (before, after string) {
-	cell := s.row.CellOf(s.at.From)
-	before, after, _ = strings.Cut(s.row.TextOf(layout.Span{From: s.at.From, To: cell.To}), s.text)
-	return s.row.TextOf(layout.Span{From: cell.From, To: s.at.From}) + before, after
+// textAround returns the text of a cell before and after raw, which begins at s.
+func textAround(s *span, raw string) (before, after string) {
+	row, from := s.row, s.at.From
+	cell := row.CellOf(from)
+	before, after, isFound := strings.Cut(row.TextOf(layout.Span{From: from, To: cell.To}), raw)
+	if !isFound { // the value continues outside its cell
+		before = ""
+	}
+	return row.TextOf(layout.Span{From: cell.From, To: from}) + " " + before, after
 }
 
-// signBefore returns the run of signs from set, and of equals signs after them, that precedes s in its cell.
-func signBefore(s *span, set string) string {
-	before, _ := textAround(s)
+// comparisonBefore returns the sign, such as "<=", that precedes s in its cell, or "".
+func comparisonBefore(s *span) string {
+	before, _ := textAround(s, s.text)
 	before = strings.TrimSpace(before)
-	return strings.TrimLeft(before[len(strings.TrimRight(before, set+"=")):], "=")
+	return strings.TrimLeft(before[len(strings.TrimRight(before, comparisonSigns+"=")):], "=")
 }
 
-// qualifiersOf returns the digest of the sign before a number and of the short word after it, as in "< 5 kg", or 0.
-func qualifiersOf(ft doc.FieldType, s *span) hash {
-	const maxUnitLength = 6
-	if kindOf(ft) != numberSpan {
-		return 0
-	}
-	_, after := textAround(s)
-	unit, _, _ := strings.Cut(strings.TrimSpace(after), " ")
-	if len(unit) > maxUnitLength || !strings.ContainsFunc(unit, unicode.IsLetter) {
-		unit = ""
-	}
-	if all := signBefore(s, comparisonSigns+minusSigns) + value.Squash(unit); all != "" {
-		return hashOf(all)
-	}
-	return 0
+// neighbours describes what stands next to a number, a date or a code in its cell. That may change the meaning of the
+// value, as in "< 5", "5 million", "1 - 5 June" and "A7 (void)". Digits count only by their presence.
+type neighbours struct {
+	Before hash `json:"before,omitempty"` // a sign or a number; a word is the value's label
+	After  hash `json:"after,omitempty"`  // a sign, a number or a word
 }
+
+// neighboursAt returns the neighbours of the value of type ft that the slot reads at c.
+func (s *slot) neighboursAt(p *Page, ft doc.FieldType, c *span) (n neighbours) {
+	if s.Parts != nil || kindOf(ft) == textSpan && !isCode(ft) {
+		return n
+	}
+	found := hit{span: c}
+	s.readAt(p, ft, value.Hints{}, &found)
+	isSeparator := func(r rune) bool {
+		return unicode.IsSpace(r) || unicode.Is(unicode.Sc, r) || strings.ContainsRune(".,:;=#|*_()[]", r)
+	}
+	before, after := textAround(c, found.raw)
+	if words := strings.FieldsFunc(before, isSeparator); len(words) > 0 && !strings.ContainsFunc(words[len(words)-1], unicode.IsLetter) {
+		n.Before = shapeOf(textSpan, words[len(words)-1])
+	}
+	if words := strings.FieldsFunc(after, isSeparator); len(words) > 0 {
+		n.After = hashOf(digitRun.ReplaceAllString(words[0], "9"))
+	}
+	return n
+}
+
+var digitRun = regexp.MustCompile(`\d+`)
 
 // isRespelling reports whether two texts differ only in case, spaces and punctuation that has no meaning.
 func isRespelling(a, b string) bool {

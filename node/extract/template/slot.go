@@ -28,7 +28,8 @@ type slot struct {
 	Later int      `json:"later,omitempty"` // number of pages that follow
 	Rank  int      `json:"rank,omitempty"`
 	Shape hash     `json:"shape"`
-	Unit  hash     `json:"unit,omitempty"` // of a number; see qualifiersOf
+
+	Neighbours neighbours `json:"neighbours,omitzero"`
 	// Closing means that the value is a number without a label that closes its column, as a total may.
 	Closing bool `json:"closing,omitempty"`
 	// Repeats is set if a form has the slot's anchors in several places, so that the height on the page must decide.

@@ -206,7 +206,7 @@ func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 	if !prefixed || !utf8.ValidString(text) || isCode(ft) && e.Digits && !value.HasDigit(text) {
 		return
 	}
-	if sign := signBefore(c.span, comparisonSigns); sign != "" && value.LeadingDigits(text) > 0 {
+	if sign := comparisonBefore(c.span); sign != "" && value.LeadingDigits(text) > 0 {
 		text = sign + " " + text
 	}
 	c.raw = strings.TrimRight(strings.ReplaceAll(text, "\u00ad", "-"), ",;: ")

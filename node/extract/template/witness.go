@@ -139,15 +139,18 @@ func (p *Page) hasUsualFormat(spec doc.FieldSpec, f doc.Field, all []sighting) b
 	}
 	labelVaries := varies(func(x sighting) hash { return x.slot.Label })
 	shapeVaries := varies(func(x sighting) hash { return x.slot.Shape })
+	afterVaries := kind != numberSpan && varies(func(x sighting) hash { return x.slot.Neighbours.After }) // a unit must be known
 	if kind == textSpan && !isCode(spec.Type) && p.isScan() && slices.ContainsFunc(all, func(x sighting) bool {
 		return isNearMiss(x.sample.Value(spec.Name), f.Value)
 	}) {
 		return false
 	}
 	return slices.ContainsFunc(all, func(x sighting) bool {
-		sameShape := shapeOf(kind, x.span.text) == x.slot.Shape
+		sameShape, around := shapeOf(kind, x.span.text) == x.slot.Shape, x.slot.neighboursAt(p, spec.Type, x.span)
 		switch {
-		case x.doubtful, !labelVaries && x.slot.Label != 0 && x.span.label != x.slot.Label, x.slot.Unit != qualifiersOf(spec.Type, x.span):
+		case x.doubtful, !labelVaries && x.slot.Label != 0 && x.span.label != x.slot.Label:
+			return false
+		case around.Before != x.slot.Neighbours.Before, !afterVaries && around.After != x.slot.Neighbours.After:
 			return false
 		case spec.Type == doc.Money && p.isRoundedBelow(x):
 			return false

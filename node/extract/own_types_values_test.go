@@ -78,13 +78,24 @@ func TestConfirmedSpellingDoesNotReplaceAnotherValue(t *testing.T) {
 	}
 }
 
-func TestNumberWithANewSignOrUnitWaits(t *testing.T) {
+func TestValueWithANewNeighbourWaits(t *testing.T) {
 	t.Parallel()
-	for _, fieldType := range []doc.FieldType{doc.Number, doc.Money} {
-		o := officeWithCertificates(t, fieldType, "7.25", "7.25")
-		o.wantRoute("a plain number", printedFrom(doc.FromText, certificateText(2, "5.25")), doc.RouteLocal)
-		for _, next := range []string{"< 5.25", "<5.25", "- 5.25", "≥ 5.25", "5.25 m", "5.25 Dr"} {
-			o.wantRoute(fmt.Sprint(fieldType, " ", next), printedFrom(doc.FromText, certificateText(2, next)), doc.RouteReview)
+	for _, c := range []struct {
+		fieldType                 doc.FieldType
+		printed, confirmed, usual string
+		unusual                   []string
+	}{
+		{doc.Number, "7.25", "7.25", "5.25", []string{"< 5.25", "<5.25", "- 5.25", "≥ 5.25", "5.25 - 7.50", "5 1/2", "5½", "5.25 %"}},
+		{doc.Number, "7.25 mW", "7.25", "5.25mW", []string{"5.25 MW", "5.25 kilowatts", "5.25"}},
+		{doc.Money, "$7.25", "7.25", "$5.25", []string{"$5.25 million", "$5.25 Dr", "< $5.25", "$5.25 - $9.00"}},
+		{doc.Percent, "7.25 %", "7.25", "5.25 %", []string{"5.25 ‰", "> 5.25 %"}},
+		{doc.Date, "4 April 2026", "2026-04-04", "5 June 2026", []string{"1 - 5 June 2026", "5 June 2026 (cancelled)"}},
+		{doc.Identifier, "AB-1234", "AB-1234", "AB-1235", []string{"AB-1235 A", "AB-1235 (void)"}},
+	} {
+		o := officeWithCertificates(t, c.fieldType, c.printed, c.confirmed)
+		o.wantRoute(c.usual, printedFrom(doc.FromText, certificateText(2, c.usual)), doc.RouteLocal)
+		for _, next := range c.unusual {
+			o.wantRoute(next, printedFrom(doc.FromText, certificateText(2, next)), doc.RouteReview)
 		}
 	}
 }
