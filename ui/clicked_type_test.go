@@ -149,7 +149,7 @@ func TestTypeEditor_PreviewFollowsClicks(t *testing.T) {
 	s, b := openSuggestedType(t, page)
 	expectPreview := func(want string) {
 		t.Helper()
-		got := eval[string](b, `[...document.querySelectorAll('.trial-read tbody tr')].filter((row) => row.checkVisibility())
+		got := eval[string](b, `[...document.querySelectorAll('.trial-read tbody tr')].filter((row) => row.querySelector(':checked'))
 			.map((row) => [...row.cells].map((cell) => cell.textContent.trim()).join('=')).join('|')`)
 		if got != want {
 			t.Errorf("the preview shows %q, want %q", got, want)
@@ -163,8 +163,7 @@ func TestTypeEditor_PreviewFollowsClicks(t *testing.T) {
 	clickWord(b, page, "13,440")
 	clickWord(b, page, "February")
 	expectPreview("Net weight=13,440 kg|Date=19 February 2025")
-	b.do("tick the driver again", chromedp.Click(chromedp.CSS(`.show-unticked input`)), chromedp.Click(chromedp.CSS(`[name=keep][value="1"]`)),
-		chromedp.Click(chromedp.CSS(`.show-unticked input`)))
+	b.do("tick the driver again", chromedp.Click(chromedp.CSS(`[name=keep][value="1"]`)))
 	expectPreview("Driver=Ada Quinn|Net weight=13,440 kg|Date=19 February 2025")
 	b.do("remove the weight", chromedp.Click(chromedp.CSS(`[value="drop:2"]`)), chromedp.WaitReady(chromedp.CSS(`html:has([data-clicked]) [data-ready]`)))
 	const names = `[...document.querySelectorAll('[name$=".was"]')].map((input) => input.value).join()`

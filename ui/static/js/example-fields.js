@@ -196,6 +196,5 @@ export function startPreview(form) {
     if (target === all) for (const box of boxes) box.checked = all.checked;
     for (const row of keptRows(form).reverse()) setUniqueTitle(row, part(row, 'title').value);
     updatePreview(form);
-    if (!target.checkVisibility()) (boxes.slice(boxes.indexOf(target)).find((box) => box.checked) ?? all).focus();
   });
 }
