@@ -66,6 +66,8 @@ func TestConfirmedSpellingDoesNotReplaceAnotherValue(t *testing.T) {
 		{doc.Text, "< 5 ppm", "< 5 ppm", "5 ppm", "5 ppm"},
 		{doc.Text, "< 5 ppm", "< 5 ppm", "< 5 ppm", "< 5 ppm"},
 		{doc.Text, "5 ppm", "5 ppm", "<= 5 ppm", "<= 5 ppm"},
+		{doc.Text, "-> 5 bags", "5 bags", "-> 6 bags", "6 bags"},
+		{doc.Identifier, ">> 4711", "4711", ">> 4712", "4712"},
 		{doc.Text, "5 C", "5 C", "-5 C", "-5 C"},
 		{doc.Identifier, "B1-23", "B1-23", "B12-3", "B12-3"},
 		{doc.Text, "Avon AP PARATUS, Ltd.", "Avon Apparatus Ltd", "Avon AP PARATUS, Ltd.", "Avon Apparatus Ltd"},

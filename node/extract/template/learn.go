@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -262,6 +263,7 @@ func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place, isFo
 	for _, o := range found {
 		s := p.newSlot(kindOf(ft), o.span)
 		s.Format, s.Extent = o.format, o.extent
+		s.Extent.OmitsSign = comparisonBefore(o.span) != "" && !strings.ContainsAny(want, comparisonSigns)
 		s.Neighbours = s.neighboursAt(p, ft, o.span)
 		if isForm {
 			s.refineForForm(p, ft, o.span)

@@ -23,6 +23,8 @@ type extent struct {
 	Digits bool   `json:"digits,omitempty"` // the value has digits
 	Below  hash   `json:"below,omitempty"`  // the text that follows on the next line; see textBelow
 	Flows  bool   `json:"flows,omitempty"`  // the number of lines may vary; see countLines
+	// OmitsSign means that the sign before the confirmed value was no part of it, as with an arrow.
+	OmitsSign bool `json:"omits_sign,omitempty"`
 }
 
 // maxTextLines is the number of lines over which a value may continue.
@@ -206,7 +208,7 @@ func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 	if !prefixed || !utf8.ValidString(text) || isCode(ft) && e.Digits && !value.HasDigit(text) {
 		return
 	}
-	if sign := comparisonBefore(c.span); sign != "" && value.LeadingDigits(text) > 0 {
+	if sign := comparisonBefore(c.span); sign != "" && !e.OmitsSign && !isCode(ft) && value.LeadingDigits(text) > 0 {
 		text = sign + " " + text
 	}
 	c.raw = strings.TrimRight(strings.ReplaceAll(text, "\u00ad", "-"), ",;: ")
