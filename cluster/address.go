@@ -9,7 +9,7 @@ import (
 //
 // A member updates its record through the leader, but it learns who leads only when the leader connects to it. It
 // therefore also announces its address in every pulse. The announced address is used only after a pulse to the
-// member has failed, so a running copy of a member's data folder cannot divert that member's connections.
+// member has failed, so a copy of a member's data folder cannot divert connections while that member responds.
 type addressBook struct {
 	mu        sync.Mutex
 	announced map[string]string // by node ID, since the last failed pulse
