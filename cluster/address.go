@@ -7,8 +7,8 @@ import (
 
 // addressBook finds members that listen at another address than their record states.
 //
-// A member updates its record through the leader, but it learns who leads only when the leader connects to it. It
-// therefore also announces its address in every pulse. The announced address is used only after a pulse to the
+// A member updates its record through the leader, but it discovers the leader only when the leader connects to it.
+// It therefore also announces its address in every pulse. The announced address is used only after a pulse to the
 // member has failed, so a copy of a member's data folder cannot divert connections while that member responds.
 type addressBook struct {
 	mu        sync.Mutex

@@ -36,7 +36,7 @@ func TestPeerPortTakenBetweenJoinAndStart(t *testing.T) {
 	b.mustPut("x", "1")
 }
 
-// The other two nodes keep their quorum, so no election tells the follower who leads.
+// The other two nodes keep their quorum, so the follower cannot discover the leader through an election.
 func TestFollowerOfThreeChangesItsAddress(t *testing.T) {
 	t.Parallel()
 	l := newLab(t)

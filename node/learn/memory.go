@@ -29,7 +29,7 @@ const (
 	maxMemory    = 256 << 20 // bytes
 )
 
-// learnerVersion is raised when the same reviews would teach something else than before. A memory of another version
+// learnerVersion must be raised when a change alters what is learned from a review. A memory of another version
 // stays in use while it is rebuilt in the background.
 const learnerVersion = 1
 

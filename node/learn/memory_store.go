@@ -17,11 +17,11 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// gathered is for how long changes of memories are gathered before they are stored.
+// gathered is the delay between a change of memory and its storage, so that one write covers several changes.
 const gathered = 5 * time.Second
 
-// storeMemories stores the memories that changed until ctx ends, and then what is left. One that was not stored
-// when the node ended is made again from the reviews at the next start.
+// storeMemories stores changed memories until ctx ends, and once more after that. Changes that a crash has lost are
+// learned again from the reviews at the next start.
 func (l *Learner) storeMemories(ctx context.Context) {
 	for ctx.Err() == nil {
 		select {
@@ -81,13 +81,13 @@ func (l *Learner) storeMemory(ctx context.Context, name string, m *remembered) (
 	if err := errors.Join(json.NewEncoder(z).Encode(m), z.Close()); err != nil {
 		return "", fmt.Errorf("store memory: %w", err)
 	}
-	sum := sha256.Sum256(b.Bytes()) // lets a store see damage; keys of earlier versions end after the time
+	sum := sha256.Sum256(b.Bytes()) // lets the store detect corruption; keys from earlier versions have no digest
 	key = fmt.Sprintf("%s%s/%020d-%x.json.gz", memoryPrefix, name, time.Now().UnixNano(), sum[:8])
 	return key, l.cfg.Own.Put(ctx, key, b.Bytes())
 }
 
-// loadMemory gives the newest stored memory of a type that can be read; the
-// reviews make up for what it lacks.
+// loadMemory returns the newest stored memory of a type, or an empty one if that cannot be read. catchUp adds the
+// reviews that it lacks.
 func (l *Learner) loadMemory(ctx context.Context, name string) *remembered {
 	keys, err := l.cfg.Own.Keys(ctx, memoryPrefix+name+"/")
 	if err == nil && len(keys) > 0 {
@@ -132,7 +132,7 @@ func readMemory(ctx context.Context, o Objects, key string) (*remembered, error)
 	return m, nil
 }
 
-// rememberedTypes gives the types of which a memory is stored.
+// rememberedTypes returns the names of the types that have a stored memory.
 func (l *Learner) rememberedTypes(ctx context.Context) []string {
 	keys, err := l.cfg.Own.Keys(ctx, memoryPrefix)
 	if err != nil {
