@@ -83,7 +83,7 @@ func (l *load) count() int {
 // none that was acknowledged is lost, and who was removed stays out.
 func TestSite_GrowsLosesReplacesAndShrinks(t *testing.T) {
 	testenv.Slow(t)
-	t.Parallel()
+	// Not parallel: replication must catch up with continuous uploads, which fails on a saturated machine.
 	s := nodetest.Start(t, 1)
 	l := startLoad(t, s, "grow")
 	more := func(what string, n int) {
