@@ -333,24 +333,20 @@ func TestIndexDamaged_IsMadeAnew(t *testing.T) {
 	if err := errors.Join(err, f.Close()); err != nil {
 		t.Fatal(err)
 	}
-	unavailable := 0
 	for id := range want {
 		p.until("document "+string(id)+" is shown again", func() bool {
 			code, body, err := p.call(http.MethodGet, "/api/v1/documents/"+string(id), nil)
 			switch {
 			case err != nil:
 				t.Fatal(err)
-			case code == http.StatusServiceUnavailable:
-				unavailable++
-			case code != http.StatusOK:
+			case code != http.StatusOK && code != http.StatusServiceUnavailable:
 				t.Fatalf("%d %s, want the document, or the word that it cannot be seen now", code, body)
 			}
 			return code == http.StatusOK
 		})
 	}
-	if unavailable == 0 {
-		t.Error("the damage was never seen: the test does not try what it says")
-	}
+	// The node may detect the damage and finish the rebuild before the first request, so only its log proves both.
+	p.until("the node reports the damage", func() bool { return strings.Contains(p.log.String(), "the index file is damaged") })
 	p.ready()
 	p.holds(want)
 }
