@@ -94,6 +94,9 @@ type Target struct {
 type Targets struct {
 	Default Target            `json:"default"`
 	Fields  map[string]Target `json:"fields,omitempty"`
+	// Review is the review mode that an admin has chosen. If it is empty in a request, the mode is kept. A request that
+	// has only Review keeps the accuracy targets.
+	Review ReviewMode `json:"review,omitempty"`
 }
 
 // Promise is a threshold of confidence and what is known about the values it
@@ -158,6 +161,8 @@ type TargetReport struct {
 	// of its own.
 	Promises    []FieldTarget `json:"promises"`
 	Reliability []Reliability `json:"reliability"`
+	// Review is the review mode in force.
+	Review ReviewMode `json:"review,omitempty"`
 }
 
 // Comparison is one document as several models read it. Nothing of it is kept.
@@ -189,6 +194,8 @@ type TargetCurve struct {
 	Documents int          `json:"documents"` // the latest of the type, at most 500
 	Values    int          `json:"values"`    // needed ones on them
 	Steps     []TargetStep `json:"steps"`     // from the loosest to the strictest
+	// Review compares the review modes. It is nil in responses of earlier releases.
+	Review *ReviewModePreview `json:"review,omitempty"`
 }
 
 // TargetStep is one of them.

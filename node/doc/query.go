@@ -57,6 +57,8 @@ type Query struct {
 	OrAgreed bool
 	Since    time.Time // received then or later; zero: any
 	Until    time.Time // received before; zero: any
+	// ReviewDeferred selects the documents for which Record.IsReviewDeferred is true.
+	ReviewDeferred bool
 	ByFacts
 	Order  Order  // empty: newest first
 	Cursor string // from List.Next; empty: from the beginning
@@ -155,6 +157,8 @@ type Summary struct {
 
 	// ReviewReasons lists why the document waits for review.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
+	// ReviewDeferred reports whether the document was delivered unchecked. See Record.IsReviewDeferred.
+	ReviewDeferred bool `json:"review_deferred,omitempty"`
 	// Reference and Metadata are the caller's own values from the upload.
 	Reference string   `json:"reference,omitempty"`
 	Metadata  Metadata `json:"metadata,omitempty"`

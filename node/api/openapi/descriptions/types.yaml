@@ -148,10 +148,30 @@ schemas:
       min_groups: "Minimum number of vendors in the evidence. Default: 20."
       apart: If true, each field of a vendor counts as independent evidence. This needs fewer vendors but assumes more.
   doc.Targets:
-    description: The accuracy targets of a document type.
+    description: The accuracy targets and the review setting of a document type.
     properties:
       default: Target of all fields without their own.
       fields: Targets by field name.
+      review: >-
+        The chosen review setting: all reviews every document; uncertain, the default, reviews what is uncertain or changed; afterwards,
+        for user-defined types, delivers documents with changed text at once and reviews them afterwards. If omitted, the setting is kept.
+        A request with only this property keeps the accuracy targets.
+  doc.ReviewModePreview:
+    description: What each review setting would have done to the reviewed documents of a type.
+    properties:
+      documents: Number of reviewed documents considered, at most 100.
+      modes: The settings that the type can have, the strictest first.
+      deferred: Number of documents that were delivered unchecked and still await their review.
+      max_deferred: Number of such documents from which changed documents wait for review again.
+  doc.ReviewModeEffect:
+    description: The effect of one review setting.
+    properties:
+      mode: The review setting.
+      waiting: Number of documents that would have waited for review.
+      through: Number of documents that would have finished with accepted values.
+      deferred: Number of documents that would have finished with unverified values, to be reviewed afterwards.
+      through_corrected: Number of the documents in through that a reviewer corrected or rejected.
+      deferred_corrected: Number of the documents in deferred that a reviewer corrected or rejected.
   doc.Promise:
     description: A confidence threshold and the precision bound of the values that it accepts.
     properties:
@@ -204,6 +224,7 @@ schemas:
       targets: The accuracy targets.
       promises: One entry for all fields together, then one for each field with its own target.
       reliability: Calibration of the confidences.
+      review: The review setting in force.
   doc.TargetCurve:
     description: The effect of other accuracy targets on recent documents.
     properties:
@@ -212,6 +233,7 @@ schemas:
       documents: Number of recent documents considered, at most 500.
       values: Number of their values that are required for automatic approval.
       steps: The alternatives, from the loosest to the strictest.
+      review: The effect of each review setting.
   doc.TargetStep:
     description: The effect of one accuracy target.
     properties:
