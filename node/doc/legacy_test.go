@@ -26,7 +26,7 @@ func formerTypeUncertain(text string) bool {
 }
 
 // Each line of the test data has a warning of Recto 0.9.0 and the code that replaced it. With or without that code,
-// the warning has the effects that it had in 0.9.0.
+// the warning has the effects that it had in 0.9.0, except that every warning that holds now asks for action.
 func TestLegacyWarnings_BehaveAsBefore(t *testing.T) {
 	t.Parallel()
 	data, err := os.ReadFile("testdata/warnings-0.9.0.txt")
@@ -38,6 +38,7 @@ func TestLegacyWarnings_BehaveAsBefore(t *testing.T) {
 		for _, details := range [][]Warning{nil, {{Code: WarningCode(code), Text: text}}} {
 			r := Result{Warnings: []string{text}, WarningDetails: details}
 			got, want := r.Notices()[0], formerNotice(text)
+			want.Asks = want.Asks || got.Code.Hold() != "" && got.Code.Hold().Reason() == ReasonWarning
 			if want.Code = got.Code; got != want || r.IsTypeUncertain() != formerTypeUncertain(text) {
 				t.Errorf("got %+v, want %+v", got, want)
 			}

@@ -21,10 +21,11 @@ type Notice struct {
 func (r Result) Notices() []Notice {
 	var out []Notice
 	for _, w := range r.AllWarnings() {
+		hold := w.Code.Hold()
 		out = append(out, Notice{
 			Text:         w.Text,
-			Asks:         w.Code.has(needsAction | asksType | asksSplit),
-			Question:     w.Code.has(asksType | asksSplit),
+			Asks:         hold != "" && hold.Reason() != ReasonApprovalRequired,
+			Question:     hold.Reason() == ReasonUncertainType || hold.Reason() == ReasonPossibleSplit,
 			Again:        w.Code.has(needsRescan),
 			NotifySender: w.Code.has(needsRescan | notifiesSender),
 			Code:         w.Code,
@@ -35,7 +36,7 @@ func (r Result) Notices() []Notice {
 
 // IsTypeUncertain reports whether extraction was uncertain about the document's type.
 func (r Result) IsTypeUncertain() bool {
-	return slices.ContainsFunc(r.AllWarnings(), func(w Warning) bool { return w.Code.has(asksType) })
+	return slices.ContainsFunc(r.AllWarnings(), func(w Warning) bool { return w.Code.Hold().Reason() == ReasonUncertainType })
 }
 
 // NoTypeFits reports whether the document matches none of the configured document types. t is the type that was

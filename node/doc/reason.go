@@ -20,6 +20,8 @@ const (
 	ReasonPossibleSplit ReasonCode = "possible_split"
 	// ReasonWarning means that extraction left a warning that a person has to check.
 	ReasonWarning ReasonCode = "warning"
+	// ReasonLayoutChanged means that the document differs from the approved documents in its layout.
+	ReasonLayoutChanged ReasonCode = "layout_changed"
 	// ReasonApprovalRequired means that no other reason applies, but nobody has approved the document yet.
 	ReasonApprovalRequired ReasonCode = "approval_required"
 	// ReasonDuplicate means that the invoice may be a duplicate of another one.
@@ -55,7 +57,8 @@ const (
 // approval.
 func (c ReasonCode) IsControl() bool {
 	switch c {
-	case ReasonUnverifiedField, ReasonMissingField, ReasonUncertainType, ReasonPossibleSplit, ReasonWarning, ReasonApprovalRequired:
+	case ReasonUnverifiedField, ReasonMissingField, ReasonUncertainType, ReasonPossibleSplit, ReasonWarning, ReasonApprovalRequired,
+		ReasonLayoutChanged:
 		return false
 	}
 	return true

@@ -108,8 +108,10 @@ type Result struct {
 	PaymentNumbers []PaymentNumber `json:"payment_numbers,omitzero"`
 	// Company names the company of the site that the document is for; empty where nothing says it.
 	Company string `json:"company,omitempty"`
-	// Flags lists findings on the pages that hold the document for review whatever its values are:
-	// ReasonCancelled and ReasonAdvancePayment.
+	// Holds lists what keeps the document in review besides missing and unverified values. Route and Flags are derived
+	// from Holds. It is nil in results of earlier releases, so read it with AllHolds or [Record.OpenHolds].
+	Holds []ReviewHold `json:"holds,omitzero"`
+	// Flags lists the holds that a reviewer must acknowledge: ReasonCancelled and ReasonAdvancePayment.
 	Flags []ReviewReason `json:"flags,omitempty"`
 	// Attachments lists the files that are embedded in an e-invoice.
 	Attachments []Attachment `json:"attachments,omitempty"`

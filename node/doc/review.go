@@ -63,6 +63,9 @@ type Review struct {
 	// Approved is the value of each field that was approved with the document though nobody looked at
 	// it: it stands, and teaches nothing unless Confirmed names it.
 	Approved map[string]string `json:"approved,omitempty"`
+	// Unapproved reports that the document has been corrected but not approved, so the holds that need an approval are
+	// still open. Earlier releases never set it: each of their reviews ended these holds.
+	Unapproved bool `json:"unapproved,omitempty"`
 	// Confirmed names the fields of Approved that were shown to the reviewer who approved the document. Supplier
 	// memory learns their values, but they do not count towards calibration or accuracy.
 	Confirmed []string `json:"confirmed,omitempty"`

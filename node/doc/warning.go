@@ -53,14 +53,20 @@ func (w Warning) Equal(other Warning) bool {
 	return w.Code == other.Code && maps.Equal(w.Params, other.Params)
 }
 
-// has reports whether the code has any of the given effects. An unknown code comes from a later release, and needs
-// a reviewer's action because its meaning is unknown.
-func (c WarningCode) has(effects warningEffect) bool {
-	spec, known := warningSpecs[c]
-	if !known {
-		spec.effects = needsAction
+// has reports whether the code has any of the given effects.
+func (c WarningCode) has(effects warningEffect) bool { return warningSpecs[c].effects&effects != 0 }
+
+// Hold returns the code of the hold that a warning with this code raises, or "" if the warning is only a note. An
+// unknown code comes from a later release, and holds because its meaning is unknown.
+func (c WarningCode) Hold() HoldCode {
+	switch spec, known := warningSpecs[c]; {
+	case !known:
+		return HoldIncomplete
+	case spec.hold == noHold:
+		return ""
+	default:
+		return spec.hold
 	}
-	return spec.effects&effects != 0
 }
 
 // WarningTexts returns the texts of warnings. The result is never nil.
@@ -102,20 +108,22 @@ func (r Result) HasWarning(code WarningCode) bool {
 	return slices.ContainsFunc(r.AllWarnings(), hasCode(code))
 }
 
-// SetWarnings replaces the warnings of r. Like AddWarnings and RemoveWarnings, it allocates new slices, so copies of
-// r are not affected.
+// SetWarnings replaces the warnings of r, and adds the holds that the new warnings raise. It removes no hold. Like
+// AddWarnings and RemoveWarnings, it allocates new slices, so copies of r are not affected.
 func (r *Result) SetWarnings(warnings []Warning) {
+	old := r.AllWarnings()
+	r.AddHolds(holdsOf(slices.DeleteFunc(slices.Clone(warnings), func(w Warning) bool { return slices.ContainsFunc(old, w.Equal) }))...)
 	r.Warnings, r.WarningDetails = WarningTexts(warnings), append([]Warning(nil), warnings...)
 }
 
-// AddWarnings appends warnings to r.
+// AddWarnings appends warnings to r, with the holds that they raise.
 func (r *Result) AddWarnings(warnings ...Warning) {
 	if len(warnings) > 0 {
 		r.SetWarnings(append(r.AllWarnings(), warnings...))
 	}
 }
 
-// RemoveWarnings removes the warnings with the given codes from r.
+// RemoveWarnings removes the warnings with the given codes from r. Their holds stay.
 func (r *Result) RemoveWarnings(codes ...WarningCode) {
 	if kept := slices.DeleteFunc(r.AllWarnings(), hasCode(codes...)); len(kept) < len(r.Warnings) {
 		r.SetWarnings(kept)

@@ -1,271 +1,324 @@
 package doc
 
-// warningEffect is a set of behaviours that a warning causes.
+// warningEffect is a set of behaviours that a warning causes besides its hold.
 type warningEffect uint8
 
 const (
-	needsAction    warningEffect = 1 << iota // a reviewer must act on the warning
-	asksType                                 // the review screen asks for the document type
-	asksSplit                                // the review screen asks whether the file is one document
-	needsRescan                              // the page must be scanned again
+	needsRescan    warningEffect = 1 << iota // the page must be scanned again
 	notifiesSender                           // automatic replies report the warning, as they do a request for a new scan
 )
 
+// noHold declares that a warning is only a note.
+const noHold HoldCode = "none"
+
 // warningSpec defines one kind of warning.
 type warningSpec struct {
+	hold    HoldCode // the hold that the warning raises, or noHold; never empty
 	params  []string // names of the format's operands, in order
 	effects warningEffect
 	format  string // the English text, which is also the key of its translations in ui/messages
 	short   string // the format if the last parameter is omitted; empty if that parameter is required
 }
 
-// warningSpecs defines the text, the parameters and the effects of every warning.
+// warningSpecs defines the hold, the text, the parameters and the effects of every warning. A warning that pages, parts
+// or values may be missing always holds.
 var warningSpecs = map[WarningCode]warningSpec{
-	WarnPDFDamaged:            {effects: needsAction, format: "the PDF is damaged; the intact pages were read, others may be missing"},
-	WarnAttachmentListDamaged: {format: "the list of attached files is damaged; they were left out"},
+	WarnPDFDamaged: {
+		hold:   HoldIncomplete,
+		format: "the PDF is damaged; the intact pages were read, others may be missing",
+	},
+	WarnAttachmentListDamaged: {
+		hold:   HoldIncomplete,
+		format: "the list of attached files is damaged; they were left out",
+	},
 	WarnAttachmentsOmitted: {
-		params: []string{"count"},
+		hold: HoldIncomplete, params: []string{"count"},
 		format: "%d attached files are too large or damaged and were left out",
 	},
-	WarnAttachmentUnread: {params: []string{"name"}, format: "%s is embedded in the PDF and was not read"},
-	WarnPageListLoop:     {format: "the list of pages contains a loop and was truncated there"},
-	WarnPageListDamaged:  {format: "the list of pages is damaged; pages may be missing at the end"},
-	WarnScanEmpty:        {effects: needsRescan, format: "the scan is empty: turn the paper over, and scan the page again"},
+	WarnAttachmentUnread: {
+		hold: HoldIncomplete, params: []string{"name"},
+		format: "%s is embedded in the PDF and was not read",
+	},
+	WarnPageListLoop: {hold: HoldIncomplete, format: "the list of pages contains a loop and was truncated there"},
+	WarnPageListDamaged: {
+		hold:   HoldIncomplete,
+		format: "the list of pages is damaged; pages may be missing at the end",
+	},
+	WarnScanEmpty: {
+		hold: HoldUnreliablePage, effects: needsRescan,
+		format: "the scan is empty: turn the paper over, and scan the page again",
+	},
 
-	WarnPageUnreadable: {params: []string{"reason"}, format: "could not be read: %s"},
-	WarnFormDamaged:    {format: "the form on this page is damaged; its fields were not read"},
-	WarnHiddenText:     {params: []string{"count"}, format: "%d words of hidden text were ignored"},
+	WarnPageUnreadable: {hold: HoldIncomplete, params: []string{"reason"}, format: "could not be read: %s"},
+	WarnFormDamaged:    {hold: HoldIncomplete, format: "the form on this page is damaged; its fields were not read"},
+	WarnHiddenText:     {hold: noHold, params: []string{"count"}, format: "%d words of hidden text were ignored"},
 	WarnInvisibleWords: {
-		params: []string{"count"},
+		hold: noHold, params: []string{"count"},
 		format: "%d words of the text layer cannot be seen on the page and were left out",
 	},
 	WarnTextLayerDiffers: {
+		hold:   noHold,
 		format: "the file's text layer differs from what the page shows; the page image was read instead",
 	},
-	WarnResolutionReduced: {params: []string{"dpi"}, format: "the page is so large that it was read at %.0f dpi"},
-	WarnJPEGDamaged:       {format: "the JPEG is damaged; parts of the image may be missing"},
-	WarnPNGDamaged: {
-		effects: needsAction | notifiesSender,
-		format:  "the PNG is cut off or damaged; a part of the picture is missing",
+	WarnResolutionReduced: {
+		hold: noHold, params: []string{"dpi"},
+		format: "the page is so large that it was read at %.0f dpi",
 	},
-	WarnBarcodesFailed: {params: []string{"reason"}, format: "barcode detection failed on this page: %s"},
+	WarnJPEGDamaged: {hold: HoldIncomplete, format: "the JPEG is damaged; parts of the image may be missing"},
+	WarnPNGDamaged: {
+		hold: HoldIncomplete, effects: notifiesSender,
+		format: "the PNG is cut off or damaged; a part of the picture is missing",
+	},
+	WarnBarcodesFailed: {
+		hold: HoldIncomplete, params: []string{"reason"},
+		format: "barcode detection failed on this page: %s",
+	},
 	WarnScanTooDark: {
-		effects: needsRescan,
-		format:  "the scan is too dark to read: choose a lighter setting, and scan the page again",
+		hold: HoldUnreliablePage, effects: needsRescan,
+		format: "the scan is too dark to read: choose a lighter setting, and scan the page again",
 	},
 	WarnScanCutLeft: {
-		effects: needsRescan,
-		format:  "the text is cut off at the left edge: move the paper, and scan the page again",
+		hold: HoldUnreliablePage, effects: needsRescan,
+		format: "the text is cut off at the left edge: move the paper, and scan the page again",
 	},
 	WarnScanCutRight: {
-		effects: needsRescan,
-		format:  "the text is cut off at the right edge: move the paper, and scan the page again",
+		hold: HoldUnreliablePage, effects: needsRescan,
+		format: "the text is cut off at the right edge: move the paper, and scan the page again",
 	},
 	WarnUnsupportedScript: {
-		effects: needsAction,
+		hold: HoldUnreliablePage,
 		format: "the scan seems to be in a script that Recto cannot read, such as Greek, Cyrillic, Arabic or Chinese: " +
 			"only Latin script is supported, so check every value shown; others may be missing",
 	},
 	WarnSeveralReceipts: {
-		effects: needsAction,
+		hold: HoldUnreliablePage,
 		format: "the page seems to hold several receipts: " +
 			"scan each one separately, because the values shown may be mixed and others may be missing",
 	},
 
 	WarnPartSkipped: {
-		params: []string{"name", "reason"}, effects: notifiesSender,
+		hold: noHold, params: []string{"name", "reason"}, effects: notifiesSender,
 		format: "%s was left out: %s",
 		short:  "%s was left out",
 	},
-	WarnPartOmitted: {params: []string{"name", "reason"}, effects: notifiesSender, format: "%s was left out: %s"},
+	WarnPartOmitted: {
+		hold: HoldIncomplete, params: []string{"name", "reason"}, effects: notifiesSender,
+		format: "%s was left out: %s",
+	},
 	WarnPartUnsupported: {
-		params: []string{"name", "format"}, effects: notifiesSender,
+		hold: HoldIncomplete, params: []string{"name", "format"}, effects: notifiesSender,
 		format: "%s was left out: this is a %s",
 	},
-	WarnPartDamaged:   {params: []string{"name"}, effects: notifiesSender, format: "%s is damaged and was left out"},
-	WarnPartTruncated: {params: []string{"name"}, effects: notifiesSender, format: "%s is cut off or damaged"},
+	WarnPartDamaged: {
+		hold: HoldIncomplete, params: []string{"name"}, effects: notifiesSender,
+		format: "%s is damaged and was left out",
+	},
+	WarnPartTruncated: {
+		hold: HoldIncomplete, params: []string{"name"}, effects: notifiesSender,
+		format: "%s is cut off or damaged",
+	},
 	WarnPartLocked: {
-		params: []string{"name"}, effects: notifiesSender,
+		hold: HoldIncomplete, params: []string{"name"}, effects: notifiesSender,
 		format: "%s has a password and was left out: send it without one",
 	},
 	WarnPartEncrypted: {
-		params: []string{"name"}, effects: notifiesSender,
+		hold: HoldIncomplete, params: []string{"name"}, effects: notifiesSender,
 		format: "%s was left out: it is encrypted, or damaged",
 	},
 	WarnPartNotMail: {
-		params: []string{"name"}, effects: notifiesSender,
+		hold: HoldIncomplete, params: []string{"name"}, effects: notifiesSender,
 		format: "%s was left out: its signed content is not an e-mail",
 	},
-	WarnWinmailDamaged: {effects: notifiesSender, format: "winmail.dat was left out: it is damaged"},
+	WarnWinmailDamaged: {
+		hold: HoldIncomplete, effects: notifiesSender,
+		format: "winmail.dat was left out: it is damaged",
+	},
 	WarnMailTruncated: {
-		effects: notifiesSender,
-		format:  "the e-mail is cut off or damaged; files at its end may be missing",
+		hold: HoldIncomplete, effects: notifiesSender,
+		format: "the e-mail is cut off or damaged; files at its end may be missing",
 	},
 	WarnPartsMerged: {
-		params: []string{"pdf", "xml"},
+		hold: noHold, params: []string{"pdf", "xml"},
 		format: "%s and %s are the same invoice and were read as one document",
 	},
-	WarnPartsUnlisted: {params: []string{"count"}, format: "%d more parts were left out"},
+	WarnPartsUnlisted: {hold: HoldIncomplete, params: []string{"count"}, format: "%d more parts were left out"},
 
 	WarnNoTypeFits: {
-		params: []string{"type", "percent"}, effects: asksType,
+		hold: HoldOtherType, params: []string{"type", "percent"},
 		format: "no document type fits this document; the closest is %s, with a probability of %.0f %%: choose the type by hand",
 	},
 	WarnTypeUncertain: {
-		params: []string{"type", "percent"}, effects: asksType,
+		hold: HoldUncertainType, params: []string{"type", "percent"},
 		format: "the document type is not certain: it is %s with a probability of %.0f %%",
 	},
 	WarnTypeSuggested: {
-		params: []string{"model", "title"}, effects: asksType,
+		hold: HoldOtherType, params: []string{"model", "title"},
 		format: "the document type is not certain: %s suggests %s",
 	},
 	WarnPossibleSplit: {
-		params: []string{"page", "percent"}, effects: asksSplit,
+		hold: HoldPossibleSplit, params: []string{"page", "percent"},
 		format: "another document may begin on page %d, with a probability of %.0f %%: the file was not split",
 	},
 	WarnSeparatorTypeUnknown: {
-		params: []string{"page", "type"},
+		hold: noHold, params: []string{"page", "type"},
 		format: "the separator sheet before page %d asks for document type %q, which does not exist; the type is recognised instead",
 	},
 	WarnOtherHeading: {
-		params: []string{"kind"},
+		hold: HoldNotPayable, params: []string{"kind"},
 		format: "this document calls itself a %s: reject it if it is not an invoice",
 	},
 	WarnInvoiceCopy: {
-		effects: needsAction,
-		format:  "this invoice calls itself a copy: reject it if the first one was booked",
+		hold:   HoldNotPayable,
+		format: "this invoice calls itself a copy: reject it if the first one was booked",
 	},
 	WarnMaybeNotInvoice: {
-		effects: needsAction,
-		format:  "this document may not be an invoice: check its heading and notes, and reject it if it is not one",
+		hold:   HoldNotPayable,
+		format: "this document may not be an invoice: check its heading and notes, and reject it if it is not one",
 	},
 	WarnKindUnclear: {
-		params: []string{"heading"}, effects: needsAction,
+		hold: HoldUnclearKind, params: []string{"heading"},
 		format: "this may be an invoice or a credit note: check the heading %q and the invoice type, and reject the document if it is neither",
 		short:  "this may be an invoice or a credit note: check the invoice type, and reject the document if it is neither",
 	},
 
 	WarnEInvoiceUnreadable: {
-		params: []string{"reason"},
+		hold: noHold, params: []string{"reason"},
 		format: "the attached invoice data cannot be read, the page was read instead: %s",
 	},
 	WarnEInvoiceDiffers: {
-		params: []string{"page", "shown", "label", "value"}, effects: needsAction,
+		hold: HoldConflictingValues, params: []string{"page", "shown", "label", "value"},
 		format: "Page %d shows %q as %s; the e-invoice data says %s.",
 	},
 	WarnEInvoiceSum: {
-		params: []string{"check", "computed", "stated"}, effects: needsAction,
+		hold: HoldConflictingValues, params: []string{"check", "computed", "stated"},
 		format: "The e-invoice does not add up: %s (computed %s, stated %s).",
 	},
-	WarnEInvoiceTest: {effects: needsAction, format: "The e-invoice is marked as a test."},
+	WarnEInvoiceTest: {hold: HoldNotPayable, format: "The e-invoice is marked as a test."},
 	WarnEInvoiceSpecial: {
-		params: []string{"marker"},
+		hold: HoldNotPayable, params: []string{"marker"},
 		format: "The e-invoice is marked as a copy or a special document (%s). Check whether it is to be booked.",
 	},
 	WarnEInvoiceUnauthorised: {
-		params: []string{"marker"}, effects: needsAction,
+		hold: HoldNotPayable, params: []string{"marker"},
 		format: "This file may not be an invoice: it lacks the tax authority's authorisation (%s). Ask the sender for the authorised file.",
 	},
-	WarnEInvoiceEncoding: {format: "The e-invoice does not declare its character encoding: some characters may be wrong."},
+	WarnEInvoiceEncoding: {
+		hold:   noHold,
+		format: "The e-invoice does not declare its character encoding: some characters may be wrong.",
+	},
 	WarnEInvoiceInstalments: {
-		params: []string{"count", "last_date"},
+		hold: noHold, params: []string{"count", "last_date"},
 		format: "The e-invoice is payable in %d instalments, the last on %s. The due date is that of the first instalment.",
 	},
 	WarnEInvoiceOverpaid: {
-		params: []string{"amount"},
+		hold: noHold, params: []string{"amount"},
 		format: "The e-invoice states a credit balance of %s. Nothing is to be paid.",
 	},
 	WarnEInvoiceAttachmentDamaged: {
-		params: []string{"name"},
+		hold: HoldIncomplete, params: []string{"name"},
 		format: "The e-invoice's attachment %s is damaged. Ask the sender for the file.",
 	},
 	WarnEInvoiceAttachmentLimit: {
+		hold:   noHold,
 		format: "The e-invoice has too many attachments to list. The others are only in the original file.",
 	},
 
 	WarnValuesTruncated: {
-		params: []string{"kept", "count"}, effects: needsAction,
+		hold: HoldIncomplete, params: []string{"kept", "count"},
 		format: "only the first %d of %d values were kept; others may be missing",
 	},
 	WarnValueNotFound: {
-		params: []string{"field"},
+		hold: noHold, params: []string{"field"},
 		format: "%s: the entered value was not found on the pages; it is used, but nothing is learned from it",
 	},
 	WarnCorrectionContradicted: {
-		params: []string{"field", "shown"},
+		hold: noHold, params: []string{"field", "shown"},
 		format: "%s: the entered value contradicts the page, which shows %s; check the correction, and undo it if it is a mistake",
 	},
 	WarnCorrectionOwnCompany: {
-		params: []string{"field", "company"},
+		hold: noHold, params: []string{"field", "company"},
 		format: "%s: the entered value belongs to your own company %s; check the correction, and undo it if it is a mistake",
 	},
 	WarnMRZMissing: {
-		effects: needsAction,
-		format:  "no machine-readable zone was found: does the image include the lower edge of the page?",
+		hold:   HoldIncomplete,
+		format: "no machine-readable zone was found: does the image include the lower edge of the page?",
 	},
-	WarnMRZOtherPerson: {format: "The machine-readable zone names a different person from the printed text."},
+	WarnMRZOtherPerson: {
+		hold:   HoldConflictingValues,
+		format: "The machine-readable zone names a different person from the printed text.",
+	},
 	WarnSeveralPeople: {
+		hold:   HoldIncomplete,
 		format: "The pages contain the documents of several people, and only one was read: scan each document separately.",
 	},
 	WarnStatementUnbalanced: {
-		params: []string{"count", "computed", "stated"}, effects: needsAction,
+		hold: HoldConflictingValues, params: []string{"count", "computed", "stated"},
 		format: "the opening balance and %d transactions add up to %s, but the closing balance is %s: " +
 			"a transaction may be misread, or others may be missing",
 	},
 	WarnStatementRunningBalance: {
-		params: []string{"page"}, effects: needsAction,
+		hold: HoldConflictingValues, params: []string{"page"},
 		format: "a running balance on page %d does not follow from the transactions before it: " +
 			"a transaction may be misread, or others may be missing",
 	},
 	WarnStatementDateMissing: {
-		effects: needsAction,
-		format:  "the date or the year of a transaction was not found, and others may be missing too",
+		hold:   HoldIncomplete,
+		format: "the date or the year of a transaction was not found, and others may be missing too",
 	},
 	WarnStatementPagesMissing: {
-		params: []string{"found", "count"}, effects: needsAction,
+		hold: HoldIncomplete, params: []string{"found", "count"},
 		format: "the file has only %d of the statement's %d pages; others may be missing",
 	},
 
-	WarnOwnInvoice: {params: []string{"company"}, format: "%s issued this document itself: it is not an invoice to pay"},
+	WarnOwnInvoice: {
+		hold: HoldNotPayable, params: []string{"company"},
+		format: "%s issued this document itself: it is not an invoice to pay",
+	},
 	WarnNewAccount: {
-		params: []string{"supplier", "phone"},
+		hold: HoldNewAccount, params: []string{"supplier", "phone"},
 		format: "the account is not one that %s had before: call them on %s before you pay",
 		short:  "the account is not one that %s had before: confirm it with them through a contact that you already know before you pay",
 	},
 	WarnSupplierBlocked: {
-		params: []string{"supplier"},
+		hold: HoldBlockedSupplier, params: []string{"supplier"},
 		format: "%s is blocked in the supplier list: check whether this invoice may be paid",
 	},
 
-	WarnLLMInjection: {format: "the document contains instructions for language models, so no LLM request was sent"},
-	WarnLLMFailed:    {params: []string{"model", "reason"}, format: "%s did not respond: %s"},
-	WarnLLMTimeout:   {params: []string{"model"}, format: "%s did not cross-check the document within an hour"},
+	WarnLLMInjection: {
+		hold:   noHold,
+		format: "the document contains instructions for language models, so no LLM request was sent",
+	},
+	WarnLLMFailed: {hold: noHold, params: []string{"model", "reason"}, format: "%s did not respond: %s"},
+	WarnLLMTimeout: {
+		hold: noHold, params: []string{"model"},
+		format: "%s did not cross-check the document within an hour",
+	},
 	WarnLLMReviewsNeeded: {
-		params: []string{"model", "count"},
+		hold: noHold, params: []string{"model", "count"},
 		format: "%s returned the same values; they will be accepted without review once documents from %d more suppliers have been reviewed",
 	},
 	WarnLLMCompleted: {
-		params: []string{"confirmed", "count"},
+		hold: HoldModelSample, params: []string{"confirmed", "count"},
 		format: "a model completed this document; " +
 			"%d of %d documents from its supplier have been confirmed, and the values that you confirm will be extracted without a model next time",
 	},
 	WarnLLMOtherKind: {
-		params: []string{"model"}, effects: needsAction,
+		hold: HoldNotPayable, params: []string{"model"},
 		format: "%s reads this as another kind of document: check the document type, and reject the document if it does not belong here",
 	},
 	WarnLLMValueOmitted: {
-		params: []string{"model", "field", "value"}, effects: needsAction,
+		hold: HoldConflictingValues, params: []string{"model", "field", "value"},
 		format: "%s found no value for %s, so Recto left out its own doubtful value, %s: enter the amount if the document states it",
 	},
 	WarnLLMSplit: {
-		params: []string{"model", "page"}, effects: asksSplit,
+		hold: HoldPossibleSplit, params: []string{"model", "page"},
 		format: "%s found the start of another document on page %d: the file was not split",
 	},
 	WarnLLMPagesOmitted: {
-		params: []string{"model", "sent", "count"},
+		hold: noHold, params: []string{"model", "sent", "count"},
 		format: "%s received only %d of the %d pages, because the document is long",
 	},
 
-	WarnIncomplete: {effects: needsAction},
-	WarnOther:      {},
+	WarnIncomplete: {hold: HoldIncomplete},
+	WarnOther:      {hold: noHold},
 }

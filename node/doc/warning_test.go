@@ -104,12 +104,13 @@ func TestWarningReferenceIsCurrent(t *testing.T) {
 		for _, name := range warningSpecs[code].params {
 			params = append(params, "`"+name+"`")
 		}
-		for bit, name := range []string{"action", "type question", "split question", "new scan", "reply"} {
+		for bit, name := range []string{"new scan", "reply"} {
 			if code.has(1 << bit) {
 				effects = append(effects, name)
 			}
 		}
-		if row := fmt.Sprintf("\n| `%s` | %s | %s |", code, strings.Join(params, ", "), strings.Join(effects, ", ")); !strings.Contains(tables, row) {
+		row := fmt.Sprintf("\n| `%s` | %s | %s | %s |", code, strings.Join(params, ", "), warningSpecs[code].hold, strings.Join(effects, ", "))
+		if !strings.Contains(tables, row) {
 			t.Errorf("docs/reference/warnings.md lacks the row%s", row)
 		}
 	}

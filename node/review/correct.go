@@ -51,6 +51,9 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 		return doc.Record{}, err
 	}
 	next.Result, next.Review, next.Once = &result, &review, c.Once
+	if c.Type != "" && result.IsTypeUncertain() {
+		next.Type = t.Name // the answer holds when the document is reprocessed
+	}
 	if c.Whole {
 		markSingleDocument(&next, by)
 	}
@@ -78,7 +81,7 @@ func reviewOf(rec doc.Record, t doc.Type, c doc.Correction, labels map[string]st
 	if err != nil {
 		return doc.Review{}, err
 	}
-	out := doc.Review{Type: t.Name, Labels: over(seen, labels), Approved: unseen}
+	out := doc.Review{Type: t.Name, Labels: over(seen, labels), Approved: unseen, Unapproved: !c.Approve && !rec.IsApproved()}
 	if old := rec.Review; old != nil && old.Type == t.Name {
 		out.Labels, out.Approved = over(old.Labels, out.Labels), over(old.Approved, unseen)
 		out.Read, out.Confirmed = old.Read, slices.Clone(old.Confirmed)

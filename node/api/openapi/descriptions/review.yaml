@@ -43,6 +43,7 @@ schemas:
       vendor: Key that identifies the issuer for learning.
       labels: Confirmed values in canonical form, by field name. An empty string means that the document has no such value. The values of a repeated field are on separate lines.
       approved: Values that were approved with the document without being checked, by field name. They are used for learning only if confirmed names them.
+      unapproved: True if the document has been corrected but not approved.
       confirmed: Names of the approved fields that the reviewer was shown. Recto learns the supplier's layout from them, but does not count them towards accuracy.
       unfound: Names of confirmed fields whose values do not occur in the document. They are not used for learning.
       places: Positions of values as marked by the reviewer, by field name.
@@ -71,10 +72,24 @@ schemas:
   doc.ReviewReason:
     description: A reason why a document waits for review.
     properties:
-      code: One of unverified_field, missing_field, uncertain_type, possible_split, warning, approval_required, duplicate, missing_invoice, new_account, expired_account, blocked_supplier, other_company, cancelled, advance_payment, first_invoice, missing_tax, unusual_number, unusual_amounts and second_approval. Clients must accept unknown codes.
+      code: One of unverified_field, missing_field, uncertain_type, possible_split, warning, layout_changed, approval_required, duplicate, missing_invoice, new_account, expired_account, blocked_supplier, other_company, cancelled, advance_payment, first_invoice, missing_tax, unusual_number, unusual_amounts and second_approval. Clients must accept unknown codes.
       field: Name of the field concerned, if any.
       value: Evidence, such as the bank account, the addressee, the text of a stamp or the ID of the other document.
       currency: For second_approval under limits by currency, the currency whose limit is in value.
+  doc.ReviewHold:
+    description: A reason to keep a document in review, whatever the confidence of its values.
+    properties:
+      code: The kind of hold, such as incomplete, possible_split or new_text. Clients must accept unknown codes.
+      field: Name of the field concerned, if any.
+      page: Number of the page concerned. Absent if the hold concerns the whole file.
+      box: Where the cause is on the page, as x0, y0, x1, y1 in pixels.
+      quote: The text that caused the hold.
+      former: For a change of the layout, what the approved documents have instead.
+      text: An English sentence that says what to check.
+      warning: Code of the warning that raised the hold, if any.
+      covers: Names of the fields that are unverified only because of this hold.
+      deferred: True if the document was delivered despite the hold, and is reviewed afterwards.
+      cleared_by: The reviewer's action that cleared the hold, which is correction, approval or answer. Absent while the hold is open.
   doc.Safeguards:
     description: What is remembered about a document so that a correction, reprocessing or a change of type cannot bypass a control.
     properties:

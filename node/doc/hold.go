@@ -1,0 +1,120 @@
+package doc
+
+import (
+	"slices"
+	"strconv"
+)
+
+// ReviewHold is a reason to keep a document in review, whatever the confidence of its values. The table in
+// hold_specs.go states what clears each kind of hold. ReviewHold is unrelated to a [LegalHold].
+type ReviewHold struct {
+	Code HoldCode `json:"code"`
+	// Field names the field that the hold is about, if any.
+	Field string `json:"field,omitempty"`
+	// Page and Box locate the cause. Page is 0 if the hold concerns the whole file, and Box is nil if it concerns the
+	// whole page.
+	Page int  `json:"page,omitempty"`
+	Box  *Box `json:"box,omitempty"`
+	// Quote is the text that caused the hold. For a change of the layout, Former is what the confirmed documents have.
+	Quote  string `json:"quote,omitempty"`
+	Former string `json:"former,omitempty"`
+	// Text is an English sentence that says what to check. AddHolds supplies the sentence of the code.
+	Text string `json:"text"`
+	// Warning is the code of the warning that raised the hold, if any. Text is then the text of that warning.
+	Warning WarningCode `json:"warning,omitempty"`
+	// Covers names the fields that are unverified only because of this hold. The reviewer is asked about the hold, and
+	// not about each of these fields.
+	Covers []string `json:"covers,omitempty"`
+	// Deferred reports that the document is delivered despite the hold, and is reviewed afterwards.
+	Deferred bool `json:"deferred,omitempty"`
+	// ClearedBy is the reviewer's action that cleared the hold. It is empty while the hold is open.
+	ClearedBy Clearance `json:"cleared_by,omitempty"`
+}
+
+// sameCause reports whether h and other describe the same cause in the same place.
+func (h ReviewHold) sameCause(other ReviewHold) bool {
+	samePlace := h.Page == other.Page && (h.Box == nil) == (other.Box == nil) && (h.Box == nil || *h.Box == *other.Box)
+	return samePlace && h.Code == other.Code && h.Field == other.Field && h.Quote == other.Quote && h.Text == other.Text
+}
+
+// Hold returns the hold that the warning raises. It returns false if the warning is only a note.
+func (w Warning) Hold() (ReviewHold, bool) {
+	code := w.Code.Hold()
+	page, _ := strconv.Atoi(w.Params["page"])
+	return ReviewHold{Code: code, Field: w.Params["field"], Page: page, Text: w.Text, Warning: w.Code}, code != ""
+}
+
+// holdsOf returns the holds that warnings raise.
+func holdsOf(warnings []Warning) []ReviewHold {
+	var holds []ReviewHold
+	for _, w := range warnings {
+		if h, ok := w.Hold(); ok {
+			holds = append(holds, h)
+		}
+	}
+	return holds
+}
+
+// AllHolds returns the holds of r, including those that a reviewer has cleared. For a result of an earlier release, it
+// derives them from the route, the flags and the warnings.
+func (r Result) AllHolds() []ReviewHold {
+	if r.predatesHolds() {
+		return legacyHolds(r)
+	}
+	return r.Holds
+}
+
+// HasHold reports whether r has a hold with one of the given codes.
+func (r Result) HasHold(codes ...HoldCode) bool {
+	return slices.ContainsFunc(r.AllHolds(), func(h ReviewHold) bool { return slices.Contains(codes, h.Code) })
+}
+
+// AddHolds appends the holds that r does not have yet, and updates the route and the flags. Like the other methods that
+// change holds, it allocates a new slice, so copies of r are not affected.
+func (r *Result) AddHolds(holds ...ReviewHold) {
+	if len(holds) == 0 {
+		return
+	}
+	all := slices.Clone(r.AllHolds())
+	for _, h := range holds {
+		if h.Text == "" {
+			h.Text = h.Code.Sentence()
+		}
+		if !slices.ContainsFunc(all, h.sameCause) {
+			all = append(all, h)
+		}
+	}
+	r.derive(all, r.Route)
+}
+
+// DescribeHolds calls describe for each hold of r, so that it can add the hold's field, place and quote.
+func (r *Result) DescribeHolds(describe func(h *ReviewHold)) {
+	r.Holds = slices.Clone(r.Holds)
+	for i := range r.Holds {
+		describe(&r.Holds[i])
+	}
+}
+
+// ClearBySecondReader removes the holds for which settled returns true, and the warnings that raised them. It leaves
+// the holds that a second reader may not clear. Call DeriveRoute afterwards.
+func (r *Result) ClearBySecondReader(settled func(ReviewHold) bool) {
+	kept := []ReviewHold{}
+	for _, h := range r.AllHolds() {
+		if h.Code.IsClearedBy(ClearedBySecondReader) && settled(h) {
+			r.RemoveWarnings(h.Warning)
+		} else {
+			kept = append(kept, h)
+		}
+	}
+	r.derive(kept, r.Route)
+}
+
+// DeferHolds marks the holds of r as deferred, provided that r has holds and all of them may be deferred. It reports
+// whether it did. Call DeriveRoute afterwards: a value that no hold covers may still require a review.
+func (r *Result) DeferHolds() bool {
+	if len(r.Holds) == 0 || slices.ContainsFunc(r.Holds, func(h ReviewHold) bool { return !h.Code.IsDeferrable() }) {
+		return false
+	}
+	r.DescribeHolds(func(h *ReviewHold) { h.Deferred = true })
+	return true
+}

@@ -1,0 +1,195 @@
+package doc
+
+import (
+	"maps"
+	"slices"
+)
+
+// HoldCode identifies a kind of [ReviewHold]. Codes are stable, and are described in docs/reference/review.md. Clients
+// must accept codes that they do not know.
+type HoldCode string
+
+// Holds about the file.
+const (
+	HoldIncomplete     HoldCode = "incomplete"
+	HoldUnreliablePage HoldCode = "unreliable_page"
+	HoldPossibleSplit  HoldCode = "possible_split"
+)
+
+// Holds about what the document is, and what it states.
+const (
+	HoldUncertainType     HoldCode = "uncertain_type"
+	HoldOtherType         HoldCode = "other_type"
+	HoldUnclearKind       HoldCode = "unclear_kind"
+	HoldNotPayable        HoldCode = "not_payable"
+	HoldConflictingValues HoldCode = "conflicting_values"
+	HoldCancelled         HoldCode = "cancelled"
+	HoldAdvancePayment    HoldCode = "advance_payment"
+	HoldNewAccount        HoldCode = "new_account"
+	HoldBlockedSupplier   HoldCode = "blocked_supplier"
+)
+
+// Holds from the comparison with the confirmed documents in the same layout. Each change is a hold of its own.
+const (
+	HoldNewText        HoldCode = "new_text"
+	HoldChangedText    HoldCode = "changed_text"
+	HoldMissingText    HoldCode = "missing_text"
+	HoldMissingValue   HoldCode = "missing_value"
+	HoldChangedValue   HoldCode = "changed_value"
+	HoldNewMark        HoldCode = "new_mark"
+	HoldNewHeading     HoldCode = "new_heading"
+	HoldPageCount      HoldCode = "page_count"
+	HoldChangedAmounts HoldCode = "changed_amounts"
+	HoldChangedIssuer  HoldCode = "changed_issuer"
+)
+
+// Holds that follow from settings and from the state of processing.
+const (
+	HoldReviewAll      HoldCode = "review_all"
+	HoldDeferralLimit  HoldCode = "deferral_limit"
+	HoldReadingPending HoldCode = "reading_pending"
+	HoldModelSample    HoldCode = "model_sample"
+	HoldUnmatched      HoldCode = "unmatched_notice"
+	HoldUnspecified    HoldCode = "unspecified"
+)
+
+// Clearance is an event that can clear a hold. A high confidence never does.
+type Clearance string
+
+// The events that clear holds.
+const (
+	// ClearedByCorrection means that a reviewer entered or confirmed the value of the hold's field.
+	ClearedByCorrection Clearance = "correction"
+	// ClearedByApproval means that a reviewer approved the document.
+	ClearedByApproval Clearance = "approval"
+	// ClearedByAnswer means that a reviewer answered the hold's question, for example by choosing the document type.
+	ClearedByAnswer Clearance = "answer"
+	// ClearedBySecondReader means that a language model read the document independently, and agrees with Recto.
+	ClearedBySecondReader Clearance = "second_reader"
+)
+
+// holdSpec defines one kind of hold.
+type holdSpec struct {
+	reason ReasonCode // the review reason that the hold yields
+
+	// What clears the hold. answer reports whether a record has the answer to the hold's question.
+	correction, approval, secondReader bool
+	answer                             func(Record, ReviewHold) bool
+
+	deferrable bool   // a type may deliver the document at once, and have the hold reviewed afterwards
+	sentence   string // what to check; a hold that a warning raises has the warning's text instead
+}
+
+// holdSpecs is the only definition of what each hold means for the review.
+var holdSpecs = map[HoldCode]holdSpec{
+	HoldIncomplete: {reason: ReasonWarning, approval: true,
+		sentence: "Pages, attachments or values may be missing. Check that the document is complete."},
+	HoldUnreliablePage: {reason: ReasonWarning, approval: true,
+		sentence: "A page could not be read reliably. Check the values against the page."},
+	HoldPossibleSplit: {reason: ReasonPossibleSplit, approval: true, answer: isSplitAnswered,
+		sentence: "The file may contain several documents. Split the file, or confirm that it is one document."},
+
+	HoldUncertainType: {reason: ReasonUncertainType, approval: true, secondReader: true, answer: isTypeChosen,
+		sentence: "The document type is uncertain. Choose the type."},
+	HoldOtherType: {reason: ReasonUncertainType, approval: true, answer: isTypeChosen,
+		sentence: "The document may be of another type. Choose the type."},
+	HoldUnclearKind: {reason: ReasonWarning, correction: true, approval: true, secondReader: true,
+		sentence: "This may be an invoice or a credit note. Check the heading."},
+	HoldNotPayable: {reason: ReasonWarning, approval: true,
+		sentence: "This may not be an invoice to pay. Check the heading and the notes."},
+	HoldConflictingValues: {reason: ReasonWarning, correction: true, approval: true,
+		sentence: "Values in the document contradict each other. Check them against the page."},
+	HoldCancelled: {reason: ReasonCancelled, answer: isAcknowledged,
+		sentence: "The document is marked as cancelled. Check whether it is still valid."},
+	HoldAdvancePayment: {reason: ReasonAdvancePayment, answer: isAcknowledged,
+		sentence: "The document requests an advance payment. Check whether it is to be paid."},
+	// On a node, the comparison with the supplier list adds a review reason of its own for these two.
+	HoldNewAccount: {reason: ReasonApprovalRequired, approval: true, answer: isAccountAnswered,
+		sentence: "The bank account is not on file for the supplier. Confirm it with the supplier before you pay."},
+	HoldBlockedSupplier: {reason: ReasonApprovalRequired, approval: true, answer: isBlockAcknowledged,
+		sentence: "The supplier is blocked. Check whether the invoice may be paid."},
+
+	HoldNewText: {reason: ReasonLayoutChanged, approval: true, deferrable: true,
+		sentence: "This text is new in this layout. Check whether it affects the values."},
+	HoldChangedText: {reason: ReasonLayoutChanged, approval: true, deferrable: true,
+		sentence: "This text differs from the approved documents in this layout. Check whether it affects the values."},
+	HoldMissingText: {reason: ReasonLayoutChanged, approval: true, deferrable: true,
+		sentence: "Text that the approved documents in this layout have is missing. Check whether that affects the values."},
+	HoldMissingValue: {reason: ReasonLayoutChanged, correction: true, approval: true,
+		sentence: "A value that the approved documents in this layout have is missing. Enter it if the page shows it."},
+	HoldChangedValue: {reason: ReasonLayoutChanged, correction: true, approval: true,
+		sentence: "The label, unit or format of this value differs from the approved documents in this layout. Check the value."},
+	HoldNewMark: {reason: ReasonLayoutChanged, approval: true,
+		sentence: "This stamp or mark is new in this layout. Check whether the document is still valid."},
+	HoldNewHeading: {reason: ReasonLayoutChanged, approval: true,
+		sentence: "This heading is new in this layout. Check whether this is the same kind of document."},
+	HoldPageCount: {reason: ReasonLayoutChanged, approval: true,
+		sentence: "The number of pages differs from the approved documents in this layout. Check for missing or added pages."},
+	HoldChangedAmounts: {reason: ReasonLayoutChanged, approval: true,
+		sentence: "The amounts or payment notes differ from the supplier's approved documents. Check the amount to pay."},
+	HoldChangedIssuer: {reason: ReasonLayoutChanged, approval: true,
+		sentence: "The supplier's details differ from the approved documents in this layout. Check who issued the document."},
+
+	HoldReviewAll: {reason: ReasonApprovalRequired, approval: true,
+		sentence: "Every document of this type is reviewed. Check the values, and approve the document."},
+	HoldDeferralLimit: {reason: ReasonApprovalRequired, approval: true,
+		sentence: "Too many delivered documents of this type have not been checked yet. Check the change, and approve the document."},
+	HoldReadingPending: {reason: ReasonApprovalRequired, approval: true, secondReader: true,
+		sentence: "The second reader has not read the document yet. Wait for it, or check the values yourself."},
+	HoldModelSample: {reason: ReasonApprovalRequired, approval: true,
+		sentence: "A language model completed this document, and it was selected for review. Check the values against the page."},
+	HoldUnmatched: {reason: ReasonApprovalRequired, approval: true,
+		sentence: "This document refers to an invoice. Check that the invoice was received."},
+	HoldUnspecified: {reason: ReasonApprovalRequired, approval: true,
+		sentence: "An earlier release requested a review without recording why. Check the values against the page."},
+}
+
+func isSplitAnswered(r Record, _ ReviewHold) bool   { return r.Cut != nil }
+func isAccountAnswered(r Record, _ ReviewHold) bool { return r.Paid != nil }
+func isTypeChosen(r Record, _ ReviewHold) bool      { return r.isReviewed() && r.Type == r.Result.Type }
+
+func isAcknowledged(r Record, h ReviewHold) bool {
+	return r.Safeguards != nil && slices.ContainsFunc(r.Safeguards.Acknowledged, func(a Acknowledgement) bool {
+		return string(a.Code) == string(h.Code) && a.Value == h.Quote
+	})
+}
+
+func isBlockAcknowledged(r Record, _ ReviewHold) bool {
+	return r.Safeguards != nil &&
+		slices.ContainsFunc(r.Safeguards.Acknowledged, func(a Acknowledgement) bool { return a.Code == ReasonBlockedSupplier })
+}
+
+// spec returns the definition of c. An unknown code comes from a later release, and only an approval clears it.
+func (c HoldCode) spec() holdSpec {
+	if spec, known := holdSpecs[c]; known {
+		return spec
+	}
+	return holdSpec{reason: ReasonWarning, approval: true}
+}
+
+// HoldCodes returns the codes of all holds in alphabetical order.
+func HoldCodes() []HoldCode { return slices.Sorted(maps.Keys(holdSpecs)) }
+
+// Reason returns the review reason that a hold with this code yields.
+func (c HoldCode) Reason() ReasonCode { return c.spec().reason }
+
+// Sentence returns the English sentence that says what to check.
+func (c HoldCode) Sentence() string { return c.spec().sentence }
+
+// IsDeferrable reports whether a document may be delivered despite the hold, and be reviewed afterwards.
+func (c HoldCode) IsDeferrable() bool { return c.spec().deferrable }
+
+// IsClearedBy reports whether the given event can clear a hold with this code.
+func (c HoldCode) IsClearedBy(event Clearance) bool {
+	switch spec := c.spec(); event {
+	case ClearedByCorrection:
+		return spec.correction
+	case ClearedByApproval:
+		return spec.approval
+	case ClearedByAnswer:
+		return spec.answer != nil
+	case ClearedBySecondReader:
+		return spec.secondReader
+	}
+	return false
+}
