@@ -95,7 +95,8 @@ lint: lint-deps $(LINT_BIN) ## Run the linters on new code
 lint-deps: npm
 	$(call debian,shellcheck python3-venv)
 
-LAST_RELEASE    := b00e3714
+# Release 0.10.0. It is compatible with the releases before it, so a check against it covers those too.
+LAST_RELEASE    := 98588592
 APIDIFF_VERSION := v0.0.0-20261211212107-2c960c75c82f
 APIDIFF_BIN     := $(CACHE)/apidiff/$(APIDIFF_VERSION)/apidiff
 # Checks that the supported Go packages are compatible with the last release.

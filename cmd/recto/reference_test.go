@@ -122,8 +122,15 @@ func TestReferenceCommands(t *testing.T) {
 // descPattern matches prometheus.Desc.String, which is the only access to a descriptor's fields.
 var descPattern = regexp.MustCompile(`fqName: "(\w+)", help: ("(?:[^"\\]|\\.)*"),.* variableLabels: \{(.*?)\}`)
 
-func TestReferenceMetrics(t *testing.T) {
-	t.Parallel()
+// metricDescription describes one of Recto's own metrics.
+type metricDescription struct {
+	name, kind, help string
+	labels           []string
+}
+
+// describeMetrics starts a node and returns the metrics that it registers.
+func describeMetrics(t *testing.T) (described []metricDescription) {
+	t.Helper()
 	metrics := nodetest.New(t, nil).Add().Node().Metrics()
 	metrics.ObserveStage("total", 0) // Gather omits a histogram without samples
 	families, err := metrics.Registry.Gather()
@@ -136,7 +143,6 @@ func TestReferenceMetrics(t *testing.T) {
 	}
 	descs := make(chan *prometheus.Desc)
 	go func() { metrics.Registry.Describe(descs); close(descs) }()
-	var rows [][]string
 	for desc := range descs {
 		m := descPattern.FindStringSubmatch(desc.String())
 		if m == nil {
@@ -153,7 +159,17 @@ func TestReferenceMetrics(t *testing.T) {
 		if strings.HasSuffix(m[1], "_total") {
 			conventionalType = "counter"
 		}
-		rows = append(rows, []string{m[1], cmp.Or(types[m[1]], conventionalType), codeSpan(strings.ReplaceAll(m[3], ",", "`, `")), help})
+		labels := strings.FieldsFunc(m[3], func(r rune) bool { return r == ',' })
+		described = append(described, metricDescription{m[1], cmp.Or(types[m[1]], conventionalType), help, labels})
+	}
+	return described
+}
+
+func TestReferenceMetrics(t *testing.T) {
+	t.Parallel()
+	var rows [][]string
+	for _, m := range describeMetrics(t) {
+		rows = append(rows, []string{m.name, m.kind, codeSpan(strings.Join(m.labels, "`, `")), m.help})
 	}
 	slices.SortFunc(rows, slices.Compare)
 	page := newReferencePage("Metrics reference", "Each node serves these metrics at `GET /metrics` in the Prometheus text format, together with the standard `go_*` and\n"+

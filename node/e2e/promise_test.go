@@ -9,8 +9,6 @@ import (
 	"go/token"
 	"maps"
 	"net/http"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -21,41 +19,18 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/node/connect/bucket"
+	"github.com/recto-edge/recto/node/e2e/nodetest/promise"
 )
 
-// What programs of others use must stay: calls with their permission and JSON, commands with their
-// flags, metrics, and what Go programs import. The files in testdata/promise have it a line each,
-// and lines are only ever added. RECTO_PROMISE=add adds what is new, once it is released.
+// The tests in this file, and those of the same name in cmd/recto, compare the public interface with its record.
 
-// promised compares what there is with what a file promises.
-func promised(t *testing.T, name string, have []string) {
+// promised checks the lines against one file of the record.
+func promised(t *testing.T, name string, lines []string) {
 	t.Helper()
-	path := filepath.Join("testdata", "promise", name+".txt")
-	raw, err := os.ReadFile(path)
-	add := os.Getenv("RECTO_PROMISE") == "add"
-	if err != nil && !add {
-		t.Fatal(err)
-	}
-	want := strings.FieldsFunc(string(raw), func(r rune) bool { return r == '\n' })
-	slices.Sort(have)
-	have = slices.Compact(have)
-	for _, line := range want {
-		if _, ok := slices.BinarySearch(have, line); !ok {
-			t.Errorf("programs use this, and it is gone or changed: %s", line)
-		}
-	}
-	if add {
-		all := slices.Compact(slices.Sorted(slices.Values(slices.Concat(want, have))))
-		if err := os.WriteFile(path, []byte(strings.Join(all, "\n")+"\n"), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if len(want) == 0 && !add {
-		t.Errorf("%s promises nothing", path)
-	}
+	promise.Check(t, filepath.Join("testdata", "promise", name+".txt"), lines)
 }
 
+// TestPromise_Calls checks the API's operations and their aliases, permissions, parameters, requests and responses.
 func TestPromise_Calls(t *testing.T) {
 	t.Parallel()
 	p := newProcess(t)
@@ -76,30 +51,52 @@ func TestPromise_Calls(t *testing.T) {
 			call := method + " " + path
 			permission := op.Description[strings.LastIndex(op.Description, "\n")+1:] // the last line
 			say(call, strings.ToLower(permission))
+			say(call, "is named", op.OperationID) // generated clients name their methods after the ID
 			for _, x := range op.Parameters {
-				say(call, "parameter", x.Value.Name, shape(x.Value.Schema))
+				have = append(have, describeSchema(call+" parameter "+x.Value.Name, x.Value.Schema)...)
 			}
 			if op.RequestBody != nil {
 				for media, m := range op.RequestBody.Value.Content {
-					say(call, "takes", media, shape(m.Schema))
+					have = append(have, describeSchema(call+" takes "+media, m.Schema)...)
 				}
 			}
 			for status, r := range op.Responses.Map() {
 				say(call, "answers", status)
 				for media, m := range r.Value.Content {
-					say(call, "answers", status, media, shape(m.Schema))
+					have = append(have, describeSchema(call+" answers "+status+" "+media, m.Schema)...)
 				}
 			}
 		}
 	}
 	for name, schema := range spec.Components.Schemas {
-		for field, s := range schema.Value.Properties {
-			say(name+"."+field, shape(s))
-		}
+		have = append(have, describeContents(name, schema)...)
 		required := slices.Sorted(slices.Values(schema.Value.Required))
 		say(name, "requires", "["+strings.Join(required, ",")+"]") // one more breaks who sends without it
 	}
 	promised(t, "calls", have)
+}
+
+// describeSchema returns a line with the type of the value at path, followed by the lines of describeContents.
+func describeSchema(path string, s *openapi3.SchemaRef) []string {
+	return append([]string{path + " " + shape(s)}, describeContents(path, s)...)
+}
+
+// describeContents returns a line for each allowed value and each member, at any depth, of the value at path. It does
+// not follow references, because a named schema is recorded under its own name.
+func describeContents(path string, s *openapi3.SchemaRef) (lines []string) {
+	if s == nil || s.Value == nil || s.Ref != "" {
+		return nil
+	}
+	for _, value := range s.Value.Enum {
+		lines = append(lines, fmt.Sprintf("%s may be %q", path, value))
+	}
+	for name, member := range s.Value.Properties {
+		lines = append(lines, describeSchema(path+"."+name, member)...)
+	}
+	if values := s.Value.AdditionalProperties.Schema; values != nil {
+		lines = append(lines, describeSchema(path+".*", values)...)
+	}
+	return append(lines, describeContents(path, s.Value.Items)...)
 }
 
 // shape is the form of a value in a word.
@@ -117,61 +114,16 @@ func shape(s *openapi3.SchemaRef) string {
 	return strings.Join(s.Value.Type.Slice(), "|")
 }
 
-var flagLine = regexp.MustCompile(`(?m)^  -(-[a-z][a-z0-9-]*(?: [A-Z]+)?)$`)
-
-// pathTypes replaces the placeholders of paths by their type.
-var pathTypes = strings.NewReplacer(" FILE", " string", " FOLDER", " string", " PATH", " string")
-
-func TestPromise_Commands(t *testing.T) {
-	testenv.Slow(t)
-	t.Parallel()
-	bin, err := buildOnce()
-	if err != nil {
-		t.Fatal(err)
-	}
-	out, err := exec.Command(bin, "help").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	var have []string
-	for _, m := range regexp.MustCompile(`(?m)^  ([a-z]+) +\S`).FindAllSubmatch(out, -1) {
-		name := string(m[1])
-		have = append(have, "recto "+name)
-		help, err := exec.Command(bin, name, "--help").Output()
-		if err != nil {
-			t.Errorf("recto %s --help: %v", name, err)
-		}
-		for _, f := range flagLine.FindAllSubmatch(help, -1) {
-			have = append(have, "recto "+name+" "+strings.ToLower(pathTypes.Replace(string(f[1]))))
-		}
-	}
-	promised(t, "commands", append(have, acceptedAliases(t, bin, have)...))
+// servedSeries lists the series that a node serves once it has a document, a webhook and a PostgreSQL replica.
+var servedSeries = []string{
+	"recto_arrivals_total", "recto_cache_hits_total", "recto_cache_misses_total", "recto_documents", "recto_documents_total",
+	"recto_documents_unanswered", "recto_pages_total", "recto_postgres_behind", "recto_queue_depth",
+	"recto_reading_seconds_bucket", "recto_reading_seconds_count", "recto_reading_seconds_sum",
+	"recto_webhook_failed", "recto_webhook_oldest_seconds", "recto_webhook_waiting",
 }
 
-// acceptedAliases returns the promised commands and flags that help no longer shows but that the binary accepts.
-func acceptedAliases(t *testing.T, bin string, shown []string) (accepted []string) {
-	t.Helper()
-	raw, err := os.ReadFile(filepath.Join("testdata", "promise", "commands.txt"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.SplitSeq(strings.TrimSpace(string(raw)), "\n") {
-		if slices.Contains(shown, line) {
-			continue
-		}
-		args := strings.Fields(line)[1:] // the command, and optionally a flag and the type of its value
-		if len(args) == 3 {
-			args[2] = "0" // valid for every type
-		}
-		if exec.Command(bin, append(args, "--help")...).Run() == nil {
-			accepted = append(accepted, line)
-		}
-	}
-	return accepted
-}
-
-// TestPromise_Metrics also holds what the parts of a node are called in its status.
-func TestPromise_Metrics(t *testing.T) {
+// TestPromise_Status checks the names of a node's components in its status, and that the node serves its metrics.
+func TestPromise_Status(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	p := newProcess(t)
@@ -191,33 +143,28 @@ func TestPromise_Metrics(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	for _, name := range servedSeries {
+		series := regexp.MustCompile(`(?m)^` + name + `[{ ]`)
+		p.until("the node serves "+name, func() bool {
+			_, text, err := p.call(http.MethodGet, "/metrics", nil)
+			return err == nil && series.Match(text)
+		})
+	}
 	var have []string
-	p.until("all connections have metrics and a part in the status", func() bool {
-		_, text, err := p.call(http.MethodGet, "/metrics", nil)
-		if err != nil {
-			return false
-		}
-		have = nil
-		for _, m := range regexp.MustCompile(`(?m)^(recto_[a-z_]+)(?:\{(.*)\})? `).FindAllSubmatch(text, -1) {
-			labels := regexp.MustCompile(`([a-z]+)="[^"]*"`).ReplaceAllString(string(m[2]), "$1")
-			have = append(have, string(m[1])+"{"+labels+"}")
-		}
+	p.until("all connections have a part in the status", func() bool {
 		var status struct {
 			Engines []struct {
 				Name string `json:"name"`
 			} `json:"engines"`
 		}
 		p.ask(http.MethodGet, "/api/v1/status", "", http.StatusOK, &status)
+		have = nil
 		for _, e := range status.Engines {
 			have = append(have, "part "+e.Name)
 		}
-		all := strings.Join(have, "\n")
-		return !slices.ContainsFunc([]string{"recto_webhook_waiting{", "recto_postgres_behind{", "recto_documents_total{", "recto_documents_unanswered{", "recto_queue_depth{", "part webhook erp", "part bucket scans", "part postgres"}, func(name string) bool { return !strings.Contains(all, name) })
+		return slices.Contains(have, "part webhook erp") && slices.Contains(have, "part bucket scans") && slices.Contains(have, "part postgres")
 	})
-	for name := range bucket.Kind.Figures { // of buckets that could be listed
-		have = append(have, "recto_bucket_"+name+"{bucket}")
-	}
-	promised(t, "metrics", have)
+	promised(t, "status", have)
 }
 
 // TestPromise_Go holds what a Go program that imports node/client can write.
