@@ -40,14 +40,6 @@ build: compiler $(WASM_COMPILED) ## Build bin/recto, with its engines, models an
 	$(GO) build $(GOFLAGS_BUILD) -o $(BIN) ./cmd/recto
 	@ls -lh $(BIN) | awk '{print $$9": "$$5}'
 
-.PHONY: demo
-demo: build ## Start a node and process the sample documents
-	@packaging/demo.sh $(BIN)
-
-.PHONY: demo-stop
-demo-stop: ## Stop the demo node (its data stays in .cache/demo)
-	@if [ -f .cache/demo/pid ]; then kill "$$(cat .cache/demo/pid)" 2>/dev/null || true; rm -f .cache/demo/pid; echo stopped; fi
-
 .PHONY: soak bench
 soak: ## List the long tests; NAME=x runs one
 bench: ## List the benchmarks; NAME=x runs one
@@ -89,6 +81,7 @@ fmt: ## Format all Go files
 clean: ## Remove build output, but keep downloads
 	rm -rf bin dist
 
+include packaging/demo.mk
 include lab/test.mk
 include lab/clients.mk
 include lab/soak.mk

@@ -130,6 +130,7 @@ var layers = map[string][]string{
 	"lab/growth":                 {"lab/growth", "node/doc", "node/client", "node/sys/datadir", "node/intake", "node/store/blob", "node/cache", "node/store/index", "node/store/queue", "embedded"}, // makes data folders
 	"lab/layouts":                {"node/doc", "node/extract", "node/learn", "node/reader"},
 	"lab/mutations":              {"node/doc", "node/doctypes", "node/extract", "node/learn", "node/reader", "node/review", "node/store/setting"},
+	"lab/demo":                   {"node/doc", "node/client", "packaging/samples", "embedded/durable"},
 	"lab/testrun":                {},
 	"lab/standin":                {"node/learn/eval", "node/extract", "node/llm/llmtest"},
 	"lab/rules":                  {"node/doc", "node/learn/eval", "node/extract", "node/reader", "node/learn/training", "lab/rules", "embedded/durable"}, // switches reading rules off
@@ -144,7 +145,7 @@ var homes = map[string][]string{
 	module + "node/llm/llmtest":           {"lab"}, // it answers for no real model
 	"github.com/hashicorp/raft":           {"cluster"},
 	"go.etcd.io/bbolt":                    {"node/cache", "node/store/index", "node/store/search/pages", "node/store/wipe", "cluster"},
-	"github.com/minio/minio-go/":          {"node/store/blob", "node/connect/bucket", "node/connect/backups"},
+	"github.com/minio/minio-go/":          {"node/store/blob", "node/connect/bucket", "node/connect/backups", "lab/demo"},
 	"github.com/Azure/azure-sdk-for-go/":  {"node/connect/bucket", "node/store/blob/azure"},
 	"github.com/klippa-app/go-pdfium":     {"embedded/pdfium"},
 	"codeberg.org/go-fonts/":              {"embedded/pdfium"},
@@ -421,7 +422,7 @@ var forbidden = []struct {
 	why       string
 }{
 	{"os", "WriteFile", []string{"embedded/durable", "embedded/onnx/pack", "embedded/precompile", "lab/testrun", "node/e2e/nodetest/promise"}, false, "data files are written by embedded/durable alone"},
-	{"os", "Exit", []string{"cmd", "lab/chaos/cmd", "lab/growth", "lab/layouts", "lab/models", "lab/rules", "lab/standin", "lab/testrun", "embedded/onnx/pack", "embedded/precompile"}, false, "only main ends the process"},
+	{"os", "Exit", []string{"cmd", "lab/chaos/cmd", "lab/demo", "lab/growth", "lab/layouts", "lab/models", "lab/rules", "lab/standin", "lab/testrun", "embedded/onnx/pack", "embedded/precompile"}, false, "only main ends the process"},
 	{"log", "Fatal", nil, false, "only main ends the process"},
 	{"time", "Sleep", []string{"embedded", "cluster", "node/client"}, false, "wait for events or a timer with a context"},
 	{"http", "DefaultClient", nil, false, "it has no timeout"},

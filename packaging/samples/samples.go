@@ -32,6 +32,14 @@ func Files(now time.Time) []File {
 	}
 }
 
+// Invoice returns invoice n of one invented supplier. Each n has another number and other amounts.
+func Invoice(n int, issued time.Time) File {
+	in := stationery
+	in.number, in.items = fmt.Sprintf("INV-%d", 30001+n), slices.Clone(in.items)
+	in.items[0].quantity += n
+	return File{in.number + ".pdf", in.pdf(issued)}
+}
+
 // invoice is a one-page invoice of an invented supplier.
 type invoice struct {
 	seller, street, town string
