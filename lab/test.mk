@@ -23,7 +23,7 @@ test: build $(TESTRUN) ## Run the tests that need no server, browser or root; in
 
 .PHONY: test-all
 test-all: test-root test-deps lint-deps build $(TESTRUN) ## Run all tests and linters; installs servers and a browser (root)
-	@packaging/stages.sh $(TEST_LOGS) vet test-unit,lint,apidiff test-race,test-chaos test-system test-fuzz
+	@packaging/stages.sh $(TEST_LOGS) vet test-unit,lint,apidiff test-race,test-chaos test-system test-demo test-fuzz
 
 .PHONY: test-root test-deps npm
 test-root:
@@ -86,10 +86,19 @@ LINT_SINCE   := 6101a9e0121ac9030035031f8c16badab316b448
 LINT_SCRIPTS_SINCE := 8239bf1f
 LINT_VERSION := v2.15.0
 LINT_BIN     := $(CACHE)/golangci-lint/$(LINT_VERSION)/golangci-lint
+ACTIONLINT_VERSION := v1.7.12
+ACTIONLINT_BIN     := $(CACHE)/actionlint/$(ACTIONLINT_VERSION)/actionlint
 .PHONY: lint
-lint: lint-deps $(LINT_BIN) ## Run the linters on new code
+lint: lint-deps $(LINT_BIN) $(ACTIONLINT_BIN) ## Run the linters on new code
 	@packaging/lint.sh $(LINT_BIN) $(LINT_SINCE)
 	@packaging/lint-scripts.sh $(CACHE)/lint $(LINT_SCRIPTS_SINCE)
+	@$(ACTIONLINT_BIN)
+
+GOVULNCHECK_VERSION := v1.11.0
+VULNDB              ?= https://vuln.go.dev
+.PHONY: vulncheck
+vulncheck: compiler ## Check Go and the libraries for known vulnerabilities (needs the Internet, or VULNDB=file:///FOLDER)
+	$(GO) run golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION) -db $(VULNDB) ./cmd/recto
 
 .PHONY: lint-deps
 lint-deps: npm
@@ -106,6 +115,9 @@ apidiff: $(APIDIFF_BIN)
 
 $(APIDIFF_BIN):
 	GOBIN=$(@D) nice -n 10 $(GO) install golang.org/x/exp/cmd/apidiff@$(APIDIFF_VERSION)
+
+$(ACTIONLINT_BIN):
+	GOBIN=$(@D) nice -n 10 $(GO) install github.com/rhysd/actionlint/cmd/actionlint@$(ACTIONLINT_VERSION)
 
 $(LINT_BIN):
 	@echo "building golangci-lint $(LINT_VERSION) (once; some minutes)"
