@@ -72,6 +72,7 @@ func (r Result) reviewReasons(t Type, open []ReviewHold, labels map[string]strin
 			reasons = append(reasons, reason)
 		}
 	}
+	slices.SortStableFunc(reasons, func(a, b ReviewReason) int { return askedFirst[b.Code] - askedFirst[a.Code] })
 	if t.Name != "" {
 		reasons = append(reasons, slices.DeleteFunc(t.ReviewReasons(r.Fields, labels), func(reason ReviewReason) bool {
 			return reason.Code == ReasonUnverifiedField && r.IsCovered(reason.Field, open)
@@ -82,6 +83,9 @@ func (r Result) reviewReasons(t Type, open []ReviewHold, labels map[string]strin
 	}
 	return reasons
 }
+
+// askedFirst ranks the reasons whose answer may make the others obsolete.
+var askedFirst = map[ReasonCode]int{ReasonUncertainType: 2, ReasonPossibleSplit: 1}
 
 // reasonFor returns the review reason that the hold h of r yields.
 func (r Result) reasonFor(h ReviewHold) ReviewReason {

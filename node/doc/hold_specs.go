@@ -104,7 +104,7 @@ var holdSpecs = map[HoldCode]holdSpec{
 	HoldAdvancePayment: {reason: ReasonAdvancePayment, answer: isAcknowledged,
 		sentence: "The document requests an advance payment. Check whether it is to be paid."},
 	// On a node, the comparison with the supplier list adds a review reason of its own for these two.
-	HoldNewAccount: {reason: ReasonApprovalRequired, approval: true, answer: isAccountAnswered,
+	HoldNewAccount: {reason: ReasonApprovalRequired, correction: true, approval: true, answer: isAccountAnswered,
 		sentence: "The bank account is not on file for the supplier. Confirm it with the supplier before you pay."},
 	HoldBlockedSupplier: {reason: ReasonApprovalRequired, approval: true, answer: isBlockAcknowledged,
 		sentence: "The supplier is blocked. Check whether the invoice may be paid."},

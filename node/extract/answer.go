@@ -1,7 +1,6 @@
 package extract
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -35,12 +34,9 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	sw := newStopwatch()
 	switch {
 	case w.unpacked:
-		way := doc.RouteLocal
-		if w.incomplete { // somebody has to know
-			way = doc.RouteReview
-		}
-		res := doc.Result{Type: typeGeneric, Fields: []doc.Field{}, Route: way, TimingsMS: sw.milliseconds(w.spent)}
+		res := doc.Result{Type: typeGeneric, Fields: []doc.Field{}, TimingsMS: sw.milliseconds(w.spent)}
 		res.SetWarnings(w.warnings)
+		res.DeriveRoute(doc.Type{}, nil, doc.RouteLocal)
 		return Output{Parts: w.Parts, Result: res}, nil
 	case w.isBatch():
 		return r.answerBatch(w, q, sw), nil
@@ -72,9 +68,10 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	fs = withPaymentDetails(t, fs, requestsAdvance(flags), q, w.Reading.Pages)
 	if t.OpenKeys && len(fs) > maxOpen {
 		notes = append(notes, doc.NewWarning(doc.WarnValuesTruncated, maxOpen, len(fs)))
-		fs, w.incomplete = fs[:maxOpen], true
+		fs = fs[:maxOpen]
 	}
-	res := doc.Result{Fields: check.Fields(t, fs)}
+	res := doc.Result{Type: t.Name, TypeRevision: t.Revision(), Pages: w.pages, Fields: check.Fields(t, fs), Attachments: w.attachments}
+	res.AddHolds(flagHolds(flags)...)
 	res.SetWarnings(append(warnings, notes...))
 	recordPaymentDetails(t, &res, w.Reading, q.Site)
 	ApplyMasterData(t, &res, q.Site, picked.Sender)
@@ -84,29 +81,20 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	learned.RecordThresholds(res.Fields)
 	res.Fields = withNoticeKind(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
 	res.AddWarnings(doubtUnreliablePages(t, res.Fields, w.Reading.Pages)...)
-	res.Fields = accept.Decide(t, res.Fields)
-	way, warnings := route(t, res.Fields), res.AllWarnings()
-	if way == doc.RouteLocal && verdict.Confidence < classify.Sure && fieldsConfirmType(t, res.Fields, w.Reading) {
+	res.Fields = orEmpty(accept.Decide(t, res.Fields))
+	if verdict.Confidence < classify.Sure && !t.Open(res.Fields, nil) && fieldsConfirmType(t, res.Fields, w.Reading) {
 		verdict.Confidence = classify.Sure
 	}
-	way = cmp.Or(res.Route, way)
 	w.plan = withoutUsualPages(w.plan, picked.Match)
 	booking := bookingWarnings(q, t, res.Fields, w.Reading.Pages, picked.Match.UsualRemarks())
-	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), unbalanced, booking) {
-		way, warnings = doc.RouteReview, append(warnings, doubt)
-	}
-	if len(flags) > 0 || w.incomplete || hasUnreadablePage(w.Reading.Pages) {
-		way = doc.RouteReview
-	}
+	res.AddWarnings(slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), unbalanced, booking)...)
+	res.DeriveRoute(t, nil, doc.RouteLocal)
+	locateHolds(t, &res, w.Reading.Pages)
 	calibrateUnverified(res.Fields)
 	stop()
-	return Output{Reading: w.Reading, Parts: w.Parts, Result: doc.Result{
-		Type: t.Name, TypeRevision: t.Revision(), TypeConfidence: verdict.Confidence, Pages: w.pages,
-		Fields: orEmpty(res.Fields), Route: way, TimingsMS: sw.milliseconds(w.spent), Supplier: res.Supplier, Company: res.Company,
-		Warnings: doc.WarningTexts(warnings), WarningDetails: warnings,
-		Models: slices.Concat(r.modelsUsed(w.Reading), q.knowledge().Models(t.Name), templateUsed(picked)), Split: proposed(w.plan), Flags: flags,
-		OtherAccounts: res.OtherAccounts, PaymentNumbers: res.PaymentNumbers, Attachments: w.attachments,
-	}}, nil
+	res.TypeConfidence, res.Split, res.TimingsMS = verdict.Confidence, proposed(w.plan), sw.milliseconds(w.spent)
+	res.Models = slices.Concat(r.modelsUsed(w.Reading), q.knowledge().Models(t.Name), templateUsed(picked))
+	return Output{Reading: w.Reading, Parts: w.Parts, Result: res}, nil
 }
 
 // facts is what exact sources said about a document.
@@ -311,14 +299,4 @@ func sureCode(format string) float64 {
 		}
 	}
 	return sureBars
-}
-
-// route says who answered for the document: this machine alone, or a person is
-// needed because a required field is missing, a check failed, or a field of the
-// type is not accepted.
-func route(t doc.Type, fs []doc.Field) doc.Route {
-	if t.Open(fs, nil) {
-		return doc.RouteReview
-	}
-	return doc.RouteLocal
 }

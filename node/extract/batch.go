@@ -56,10 +56,11 @@ func (r *Reader) answerBatch(w Words, q Question, sw *stopwatch) Output {
 		b.Documents = append(b.Documents, doc.SplitDocument{Pages: d.Pages, Type: d.Type, Confidence: d.Confidence})
 	}
 	out.Result = doc.Result{
-		Type: typeGeneric, TypeConfidence: 1, Pages: w.pages, Fields: []doc.Field{}, Route: doc.RouteLocal,
+		Type: typeGeneric, TypeConfidence: 1, Pages: w.pages, Fields: []doc.Field{},
 		TimingsMS: sw.milliseconds(w.spent), Models: r.modelsUsed(w.Reading), Split: b,
 	}
 	out.Result.SetWarnings(warnings)
+	out.Result.DeriveRoute(doc.Type{}, nil, doc.RouteLocal)
 	return out
 }
 

@@ -155,7 +155,7 @@ func (r *Reader) Recognisers() []string { return r.cfg.OCR.Digests() }
 
 // Revision changes whenever this package would answer the same file differently,
 // so that answers cached before are not taken for today's.
-const Revision = "reader@9"
+const Revision = "reader@10"
 
 // Asked gives the types the document may be of: the one asked for, or all.
 func (q Question) Asked() ([]doc.Type, error) {

@@ -58,7 +58,11 @@ func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pa
 	return fs
 }
 
-// hasUnreadablePage reports whether any page could not be read because it is damaged or exceeds a limit.
-func hasUnreadablePage(pages []doc.Page) bool {
-	return slices.ContainsFunc(pages, func(p doc.Page) bool { return p.HasWarning(doc.WarnPageUnreadable) })
+// flagHolds returns a hold for each finding in flags.
+func flagHolds(flags []doc.ReviewReason) []doc.ReviewHold {
+	holds := make([]doc.ReviewHold, len(flags))
+	for i, flag := range flags {
+		holds[i] = doc.ReviewHold{Code: doc.HoldCode(flag.Code), Quote: flag.Value}
+	}
+	return holds
 }

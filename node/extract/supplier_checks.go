@@ -63,7 +63,7 @@ func ApplyMasterData(t doc.Type, out *doc.Result, masterData *site.MasterData, s
 	}
 	if sender.Own != nil {
 		doubtSeller(t, out.Fields)
-		out.Company, out.Route = sender.Own.Name, doc.RouteReview
+		out.Company = sender.Own.Name
 		out.AddWarnings(doc.NewWarning(doc.WarnOwnInvoice, sender.Own.Name))
 		return
 	}
@@ -78,14 +78,10 @@ func ApplyMasterData(t doc.Type, out *doc.Result, masterData *site.MasterData, s
 		}
 	}
 	out.Supplier = &doc.Supplier{Number: sender.Number, Name: name}
-	if CheckAccounts(out, masterData, sender.Supplier) {
-		out.AddWarnings(changedAccountWarning(sender.Supplier))
-	} else if paysOtherAccount(out, sender.Supplier) {
-		out.Route = doc.RouteReview
+	if CheckAccounts(out, masterData, sender.Supplier) || paysOtherAccount(out, sender.Supplier) {
 		out.AddWarnings(changedAccountWarning(sender.Supplier))
 	}
 	if sender.IsBlocked() && t.Name == typeInvoice {
-		out.Route = doc.RouteReview
 		out.AddWarnings(doc.NewWarning(doc.WarnSupplierBlocked, sender.Supplier.Name))
 	}
 }
@@ -157,8 +153,9 @@ func RecheckAccounts(out *doc.Result, masterData *site.MasterData) {
 	if !CheckAccounts(out, masterData, supplier) {
 		return
 	}
-	out.Route = doc.RouteReview
-	if supplier != nil && !slices.ContainsFunc(out.AllWarnings(), changedAccountWarning(supplier).Equal) {
+	if supplier == nil {
+		out.AddHolds(doc.ReviewHold{Code: doc.HoldNewAccount})
+	} else if !slices.ContainsFunc(out.AllWarnings(), changedAccountWarning(supplier).Equal) {
 		out.AddWarnings(changedAccountWarning(supplier))
 	}
 }

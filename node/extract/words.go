@@ -27,11 +27,9 @@ type Words struct {
 	attachments []doc.Attachment
 	// pages is the number of pages.
 	pages    int
-	unpacked bool // an archive or e-mail: there is nothing but Parts
-	// incomplete reports that something that may be a document was omitted from Parts.
-	incomplete bool
-	plan       split.Plan // how the pages are split into documents
-	warnings   []doc.Warning
+	unpacked bool       // an archive or e-mail: there is nothing but Parts
+	plan     split.Plan // how the pages are split into documents
+	warnings []doc.Warning
 	// spent is the time taken, keyed by processing stage.
 	spent map[string]time.Duration
 }
@@ -46,7 +44,7 @@ func (r *Reader) Words(ctx context.Context, in Input) (Words, error) {
 	if err != nil {
 		return Words{}, err
 	}
-	w := Words{pages: f.NumPages, warnings: slices.Clone(f.WarningDetails), incomplete: f.Incomplete}
+	w := Words{pages: f.NumPages, warnings: slices.Clone(f.WarningDetails)}
 	if f.NumPages == 0 && len(f.Parts) > 0 {
 		w.Parts, w.unpacked = f.Parts, true // they read from in.R, which outlives f
 	} else {

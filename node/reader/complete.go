@@ -42,9 +42,7 @@ func (r *Reader) completeResult(ctx context.Context, in extract.Input, out extra
 		},
 	})
 	if out.Result.Route == doc.RouteReview || result.Route == doc.RouteReview {
-		if extract.RecheckAccounts(&result, in.Site); len(result.Flags) > 0 {
-			result.Route = doc.RouteReview
-		}
+		extract.RecheckAccounts(&result, in.Site)
 	}
 	return result
 }

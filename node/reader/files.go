@@ -173,7 +173,9 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 			out.Result = r.completeResult(ctx, in, out, o.Complete)
 		}
 	}
-	out.Result.Route = unbooked(out.Result)
+	if out.Result.Type == doc.TypeNotice { // only a node knows whether the invoice that a reminder refers to was received
+		out.Result.AddHolds(doc.ReviewHold{Code: doc.HoldUnmatched})
+	}
 	var all []FileResult
 	whole := out.Result.Split == nil && out.Result.Pages > 0
 	if len(out.Parts) == 0 || whole || out.Result.Route == doc.RouteReview {
@@ -188,15 +190,6 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 		all = append(all, r.part(ctx, in, name, p, o, depth+1)...)
 	}
 	return all
-}
-
-// unbooked gives the way of a file that is read without a node. What is about an invoice, as a reminder or a proof of payment, goes to a
-// person then: only a node knows whether that invoice came.
-func unbooked(r doc.Result) doc.Route {
-	if r.Type == doc.TypeNotice {
-		return doc.RouteReview
-	}
-	return r.Route
 }
 
 func (r *Reader) part(ctx context.Context, in extract.Input, parent string, p extract.Part, o FileOptions, depth int) []FileResult {

@@ -148,6 +148,6 @@ func (rl *Releaser) checkUnclaimed(id doc.ID) error {
 func waitsOnlyForValues(r doc.Record) bool {
 	untouched := r.Review == nil && r.Assigned == nil && (r.By == releaseActor || r.By == doc.ByModels)
 	return r.State == doc.StateReview && r.Result != nil && untouched &&
-		(r.HasReason(doc.ReasonUnverifiedField) || r.HasReason(doc.ReasonMissingField)) &&
+		(r.HasReason(doc.ReasonUnverifiedField) || r.HasReason(doc.ReasonMissingField) || r.HasReason(doc.ReasonLayoutChanged)) &&
 		!slices.ContainsFunc(r.ReviewReasons, func(reason doc.ReviewReason) bool { return reason.Code.IsControl() })
 }

@@ -50,7 +50,7 @@ func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted 
 		return w.PageText(ctx, rec)
 	}, beforeWait)
 	if extracted.Route == doc.RouteReview || out.Route == doc.RouteReview {
-		w.restoreFindings(&out)
+		extract.RecheckAccounts(&out, w.cfg.Books.MasterData())
 	}
 	if out.Usage.Questions > 0 {
 		out.TimingsMS = maps.Clone(out.TimingsMS)
@@ -62,15 +62,6 @@ func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted 
 	return out, wait
 }
 
-// restoreFindings sends a result that a model completed back to review if it has findings. An LLM response settles
-// values, but neither a finding on the pages nor an unknown bank account.
-func (w *Worker) restoreFindings(r *doc.Result) {
-	extract.RecheckAccounts(r, w.cfg.Books.MasterData())
-	if len(r.Flags) > 0 {
-		r.Route = doc.RouteReview
-	}
-}
-
 // StoreLLMResult appends the revision of rec that has the result which models completed in the background, and
 // decides whether the document is done. Errors: Conflict if rec is outdated, Full, Unavailable.
 func (w *Worker) StoreLLMResult(ctx context.Context, rec doc.Record, result doc.Result) error {
@@ -79,7 +70,7 @@ func (w *Worker) StoreLLMResult(ctx context.Context, rec doc.Record, result doc.
 		return err
 	}
 	if result.Fields = slices.Clone(result.Fields); rec.Result.Route == doc.RouteReview || result.Route == doc.RouteReview {
-		w.restoreFindings(&result)
+		extract.RecheckAccounts(&result, w.cfg.Books.MasterData())
 	}
 	next.Result = &result
 	if err := w.cfg.Decider.Decide(ctx, rec, &next, decision.Request{}); err != nil {

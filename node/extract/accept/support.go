@@ -55,6 +55,7 @@ func WithUndoneReview(t doc.Type, result doc.Result, depends func(doc.Field) boo
 			Record(&fs[i], ReviewUndone)
 		}
 	}
-	result.Fields, result.Route = Decide(t, fs), doc.RouteReview
+	result.Fields = Decide(t, fs)
+	result.DeriveRoute(t, nil, result.Route)
 	return &result
 }

@@ -147,6 +147,7 @@ func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 	}
 	c.finder = fields.NewFinder(c.words, p.Type)
 	c.out.Fields, c.out.Asked = cloneFields(p.Result.Fields), slices.Clone(p.Result.Asked)
+	c.out.DeriveRoute(p.Type, nil, p.Result.Route) // a result of an earlier release gets its holds before any value changes
 	c.acceptUsualValues()
 	wasRead := len(readers) > 0 && !c.isKnownScan() && (c.refusesInjection() || c.readAsSecondReader(ctx, readers))
 	if !wasRead {

@@ -38,6 +38,14 @@ func providerSource(p doc.Provider) doc.Source {
 	return doc.FromLLMCloud
 }
 
+// providerRoute returns the route of a document that a model of p has completed.
+func providerRoute(p doc.Provider) doc.Route {
+	if p.LAN {
+		return doc.RouteLLMLocal
+	}
+	return doc.RouteLLMCloud
+}
+
 // merger merges one model's response into the result of a session.
 type merger struct {
 	*fillSession
@@ -51,7 +59,10 @@ type merger struct {
 // merge merges the response to the request of route r, and updates whether the document needs review.
 func (m merger) merge(r route) {
 	t, labels := m.document.Type, reviewLabels(m.document.Record, m.document.Type)
-	wasOpen := t.Open(m.out.Fields, labels)
+	answeredBy := m.out.Route
+	if t.Open(m.out.Fields, labels) {
+		answeredBy = providerRoute(m.provider)
+	}
 	for _, s := range r.checked {
 		m.crossCheck(s)
 	}
@@ -68,30 +79,14 @@ func (m merger) merge(r route) {
 		m.confirmValues(m.calibrator, m.model, merged)
 	}
 	m.out.Models = append(slices.Clone(m.out.Models), m.model)
-	switch {
-	case t.Open(m.out.Fields, labels):
-		m.out.Route = doc.RouteReview
+	if m.deriveRoute(answeredBy); t.Open(m.out.Fields, labels) {
 		m.warnReviewsNeeded(m.provider, m.calibrator, r.open)
-	case !wasOpen || needsAttention(m.out): // the response has settled no reason for review
-	case m.provider.LAN:
-		m.out.Route = doc.RouteLLMLocal
-	default:
-		m.out.Route = doc.RouteLLMCloud
 	}
 }
 
-// needsAttention reports whether r has a warning or a finding that a reviewer must see, whatever its values are.
-func needsAttention(r doc.Result) bool {
-	return len(r.Flags) > 0 || slices.ContainsFunc(r.Notices(), func(n doc.Notice) bool {
-		return n.Asks || n.NotifySender && !n.Again || slices.Contains(holdingWarnings, n.Code)
-	})
-}
-
-// holdingWarnings ask for no action, but extraction sends a document to review for them. So it does if a part of an
-// e-mail was left out.
-var holdingWarnings = []doc.WarningCode{
-	doc.WarnOwnInvoice, doc.WarnNewAccount, doc.WarnSupplierBlocked, doc.WarnOtherHeading, doc.WarnPageUnreadable,
-	doc.WarnAttachmentsOmitted, doc.WarnAttachmentListDamaged, doc.WarnPartsUnlisted,
+// deriveRoute updates the route of the result. answeredBy becomes the route if the result no longer needs a review.
+func (c *fillSession) deriveRoute(answeredBy doc.Route) {
+	c.out.DeriveRoute(c.document.Type, reviewLabels(c.document.Record, c.document.Type), answeredBy)
 }
 
 // mergeValue merges the model's value for the open field s. It returns false unless the field now has that value.
@@ -263,12 +258,11 @@ func (c *fillSession) sampleForReview(wasRead bool) {
 		return
 	}
 	if n := c.cfg.Reviews.ReviewedCount(c.document.Type, c.words); !wasRead && n < c.settings.TeachPerVendor {
-		c.out.Route = doc.RouteReview
 		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMCompleted, n, c.settings.TeachPerVendor))
 		return
 	}
 	sum := sha256.Sum256([]byte("audit " + c.document.Record.ID))
 	if float64(binary.BigEndian.Uint32(sum[:]))/(1<<32) < c.cfg.Audit {
-		c.out.Route = doc.RouteReview
+		c.out.AddHolds(doc.ReviewHold{Code: doc.HoldModelSample})
 	}
 }

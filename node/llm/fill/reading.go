@@ -76,7 +76,7 @@ func isReadByTemplate(d Document) bool {
 		}
 		complete = complete && (slices.Contains(f.Checks, lesson.FromTemplate) || slices.Contains(f.Checks, lesson.AsForm))
 	}
-	return complete || needsAttention(d.Result)
+	return complete || len(d.Result.AllHolds()) > 0
 }
 
 // isKnownScan reports whether the document is a scan that its supplier's confirmed documents cover. Many scans are
@@ -125,7 +125,7 @@ func (c *fillSession) readAsSecondReader(ctx context.Context, providers []doc.Pr
 		}
 		text, err := c.sendRequest(ctx, p, q)
 		if c.deferReason != nil {
-			c.out.Route = doc.RouteReview // the document must not finish before it is read
+			c.out.AddHolds(doc.ReviewHold{Code: doc.HoldReadingPending})
 		}
 		if c.deferred || ctx.Err() != nil {
 			return true

@@ -62,7 +62,6 @@ func (m comparison) isUnfounded(s doc.FieldSpec, f doc.Field) bool {
 func (m comparison) omit(f doc.Field) {
 	m.out.Fields = slices.DeleteFunc(m.out.Fields, func(other doc.Field) bool { return other.Name == f.Name })
 	m.out.AddWarnings(doc.NewWarning(doc.WarnLLMValueOmitted, m.provider.Model, f.Name, f.Value))
-	m.out.Route = doc.RouteReview
 }
 
 // disputeAbsent makes f unverified, and offers the empty value as its first alternative.

@@ -51,7 +51,9 @@ func (m comparison) merge(requested []doc.FieldSpec) {
 		pages := len(m.words.Pages)
 		m.out.AddWarnings(doc.NewWarning(doc.WarnLLMPagesOmitted, m.provider.Model, pages-m.shown.omitted, pages))
 	}
-	sameKind, sameStarts := m.compareKind(), m.compareStarts()
+	m.settle(doc.HoldReadingPending)
+	m.compareKind()
+	m.compareStarts()
 	var absent []doc.FieldSpec
 	for _, s := range requested {
 		values, answered := m.response.Values[s.Name]
@@ -70,25 +72,23 @@ func (m comparison) merge(requested []doc.FieldSpec) {
 	m.compareAllAbsent(absent) // last, because the agreed amounts may imply an amount that is not printed
 	m.decide()
 	m.doubtTables()
-	if !sameKind || !sameStarts || t.Open(m.out.Fields, reviewLabels(m.document.Record, t)) {
-		m.out.Route = doc.RouteReview
-		return
+	answeredBy, before := m.out.Route, m.document.Result
+	if t.Open(before.Fields, reviewLabels(m.document.Record, t)) || len(before.AllHolds()) > 0 {
+		answeredBy = providerRoute(m.provider)
 	}
-	m.finish(requested)
+	if m.deriveRoute(answeredBy); m.out.Route != doc.RouteReview {
+		m.recordAgreement(requested)
+	}
 }
 
-// finish sets the route of a document that has no unverified values left, and records the readers' agreement.
-func (m comparison) finish(requested []doc.FieldSpec) {
-	t, before := m.document.Type, m.document.Result
-	if m.out.Route == doc.RouteReview {
-		wasSettled := t.Open(before.Fields, reviewLabels(m.document.Record, t)) || before.IsTypeUncertain()
-		if !wasSettled || needsAttention(m.out) {
-			return
-		}
-		if m.out.Route = doc.RouteLLMCloud; m.provider.LAN {
-			m.out.Route = doc.RouteLLMLocal
-		}
-	}
+// settle clears the holds with the given code.
+func (m comparison) settle(code doc.HoldCode) {
+	m.out.ClearBySecondReader(func(h doc.ReviewHold) bool { return h.Code == code })
+}
+
+// recordAgreement records that both readers agree on all required values of a document that needs no review, if they do.
+func (m comparison) recordAgreement(requested []doc.FieldSpec) {
+	t := m.document.Type
 	differs := func(s doc.FieldSpec) bool { return t.RequiresVerified(s.Name) && !m.agreed[s.Name] }
 	if !m.isIndependent() || len(requested) == 0 || m.document.Record.Review != nil || slices.ContainsFunc(requested, differs) {
 		return
@@ -99,25 +99,26 @@ func (m comparison) finish(requested []doc.FieldSpec) {
 	}
 }
 
-// compareKind compares the kind of document that the model names with the document's type and type code. It reports
-// whether they match.
-func (m comparison) compareKind() bool {
+// compareKind compares the kind of document that the model names with the document's type and type code. A
+// difference holds the document.
+func (m comparison) compareKind() {
 	t, kind := m.document.Type, m.response.Kind
 	i := slices.IndexFunc(t.Fields, func(s doc.FieldSpec) bool { return s.Role() == doc.RoleDocumentKind })
 	isCredit := kind == prompt.KindCreditNote
 	if kind != t.Name && (i < 0 || !isCredit) {
-		return m.compareOtherKind()
+		m.compareOtherKind()
+		return
 	}
 	if m.isIndependent() && m.out.HasWarning(doc.WarnTypeUncertain) {
-		m.out.RemoveWarnings(doc.WarnTypeUncertain)
+		m.settle(doc.HoldUncertainType)
 		m.out.TypeConfidence = max(m.out.TypeConfidence, classify.Sure)
 	}
 	if i < 0 {
-		return true
+		return
 	}
 	f := m.out.Field(t.Fields[i].Name)
 	if _, reviewed := reviewLabels(m.document.Record, t)[t.Fields[i].Name]; f == nil || reviewed {
-		return true
+		return
 	}
 	if doc.IsCreditCode(f.Value) != isCredit {
 		code := heading.Invoice.Code()
@@ -125,43 +126,41 @@ func (m comparison) compareKind() bool {
 			code = heading.CreditNote.Code()
 		}
 		m.dispute(f, code)
-		return false
+		m.out.AddHolds(doc.ReviewHold{Code: doc.HoldUnclearKind, Field: f.Name, Page: f.Page, Box: f.Box, Quote: f.Raw})
+		return
 	}
 	if m.isIndependent() && slices.Equal(f.FailedChecks, []string{accept.UnknownHeading.Code}) {
 		accept.RecordFigure(f, accept.KindAgreed, agreedConfidence)
-		m.out.RemoveWarnings(doc.WarnKindUnclear)
+		m.settle(doc.HoldUnclearKind)
 	}
-	return true
 }
 
-// compareOtherKind handles a response that names another kind than the document's type. It reports whether the type
-// stands nevertheless, because a person chose it and the model names no reason to reject the document.
-func (m comparison) compareOtherKind() bool {
+// compareOtherKind handles a response that names another kind than the document's type. The type stands without a
+// hold only if a person chose it and the model names no reason to reject the document.
+func (m comparison) compareOtherKind() {
 	kind := cmp.Or(map[string]string{prompt.KindCreditNote: doc.TypeBooked}[m.response.Kind], m.response.Kind)
 	i := slices.IndexFunc(m.kindsOffered, func(t doc.Type) bool { return t.Name == kind })
 	isChosen := m.document.Record.Type == m.document.Type.Name
 	switch {
 	case isChosen && (m.document.Type.Name != doc.TypeBooked || i >= 0 && kind != classify.Notice):
-		return true
 	case isChosen || i < 0:
 		m.out.AddWarnings(doc.NewWarning(doc.WarnLLMOtherKind, m.provider.Model))
 	default:
 		m.out.Guess = &doc.TypeSuggestion{Type: kind, Model: m.provider.Model}
 		m.out.AddWarnings(doc.NewWarning(doc.WarnTypeSuggested, m.provider.Model, cmp.Or(m.kindsOffered[i].Title, kind)))
 	}
-	return false
 }
 
 // splitConfidence is the confidence in the start of a document that only a model found.
 const splitConfidence = 0.5
 
-// compareStarts proposes a split at each page on which the model found another document. It reports whether there is
-// none. A reviewer's decision that the file is one document stands.
-func (m comparison) compareStarts() bool {
+// compareStarts proposes a split at each page on which the model found another document. A reviewer's decision that
+// the file is one document stands.
+func (m comparison) compareStarts() {
 	if m.document.Record.Cut != nil {
-		return true
+		return
 	}
-	split, isWhole := doc.Split{Documents: []doc.SplitDocument{}, Sheets: []int{}}, true
+	split := doc.Split{Documents: []doc.SplitDocument{}, Sheets: []int{}}
 	if m.out.Split != nil {
 		split = *m.out.Split
 	}
@@ -169,14 +168,13 @@ func (m comparison) compareStarts() bool {
 		if page <= 1 || page > len(m.words.Pages) {
 			continue
 		}
-		if isWhole = false; !slices.ContainsFunc(split.Proposed, func(b doc.Boundary) bool { return b.Page == page }) {
+		if !slices.ContainsFunc(split.Proposed, func(b doc.Boundary) bool { return b.Page == page }) {
 			split.Proposed = append(slices.Clone(split.Proposed), doc.Boundary{Page: page, Confidence: splitConfidence})
 			slices.SortFunc(split.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
 			m.out.Split = &split
 			m.out.AddWarnings(doc.NewWarning(doc.WarnLLMSplit, m.provider.Model, page))
 		}
 	}
-	return isWhole
 }
 
 // compareTable compares the model's rows for table s with the extracted table, which is missing or unverified. The same

@@ -31,9 +31,7 @@ func (c *fillSession) acceptUsualValues() {
 		return
 	}
 	c.decide()
-	if !needsAttention(c.out) && !c.document.Type.Open(c.out.Fields, reviewLabels(c.document.Record, c.document.Type)) {
-		c.out.Route = doc.RouteLocal
-	}
+	c.deriveRoute(doc.RouteLocal)
 }
 
 // isUsual reports whether the value v, such as a currency, is so common on the organisation's documents that it

@@ -77,7 +77,7 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 	if document.Result = extracted; extracted.Route == doc.RouteReview || filler.HasSecondReader(document) {
 		extracted = filler.Complete(ctx, document)
 	}
-	extracted.TypeConfidence, extracted.Route = guessedTypeConfidence, doc.RouteReview
+	extracted.TypeConfidence = guessedTypeConfidence
 	extracted.RemoveWarnings(doc.WarnTypeSuggested)
 	extracted.AddWarnings(suggestion)
 	return extracted

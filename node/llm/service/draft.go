@@ -37,8 +37,10 @@ func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, e
 	textType.Fields = asTextFields(t.Fields)
 	limited, cancel := context.WithTimeoutCause(ctx, draftTimeout, errDraftTimeout)
 	defer cancel()
+	empty := doc.Result{Type: t.Name, TypeConfidence: 1, Pages: len(words.Pages)}
+	empty.DeriveRoute(textType, nil, doc.RouteLocal)
 	found := s.filler.Complete(limited, fill.Document{
-		Record: r, Type: textType, Result: doc.Result{Type: t.Name, TypeConfidence: 1, Pages: len(words.Pages), Route: doc.RouteReview},
+		Record: r, Type: textType, Result: empty,
 		Words: func(context.Context) (doc.Reading, error) { return words, nil },
 	})
 	if heading := forms.Heading(words, t.Title); heading != "" && !slices.Contains(t.Keywords, heading) {

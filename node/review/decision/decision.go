@@ -70,7 +70,7 @@ type Request struct {
 	Acknowledge []doc.ReasonCode
 	// RememberBuyer means that an acknowledgement of the buyer also holds for later invoices.
 	RememberBuyer bool
-	// Dismiss means that the author files the document as it is: doubts about its values do not hold it.
+	// Dismiss means that the author files the document as it is: doubts about its type and values do not hold it.
 	Dismiss bool
 	// Reopen keeps the document in review even if no other reason applies.
 	Reopen bool
@@ -107,6 +107,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		}
 	}
 	d.acknowledge(prev, next, req)
+	next.MarkClearedHolds()
 	reasons, err := d.reasons(ctx, next, req)
 	if err != nil {
 		return err
@@ -153,15 +154,13 @@ func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]do
 		return nil, err
 	}
 	reasons := slices.Concat(d.questions(*r), d.OpenFindings(*r), anomalies)
-	if !req.Dismiss {
-		fromExtraction, err := d.extractionReasons(ctx, *r)
-		if err != nil {
-			return nil, err
-		}
-		for _, reason := range fromExtraction {
-			if !explained(reason, reasons) {
-				reasons = append(reasons, reason)
-			}
+	fromExtraction, err := d.extractionReasons(ctx, *r)
+	if err != nil {
+		return nil, err
+	}
+	for _, reason := range fromExtraction {
+		if !explained(reason, reasons) && !(req.Dismiss && isDismissible(reason.Code)) {
+			reasons = append(reasons, reason)
 		}
 	}
 	second, err := d.secondApprovalReason(ctx, *r)
@@ -186,56 +185,30 @@ func explained(reason doc.ReviewReason, others []doc.ReviewReason) bool {
 	if reason.Code == doc.ReasonApprovalRequired {
 		return len(others) > 0
 	}
-	return reason.Code == doc.ReasonUnverifiedField && slices.ContainsFunc(others, func(r doc.ReviewReason) bool {
+	return slices.Contains(others, reason) || reason.Code == doc.ReasonUnverifiedField && slices.ContainsFunc(others, func(r doc.ReviewReason) bool {
 		return isQuestion(r.Code) && r.Field == reason.Field
 	})
 }
 
-// extractionReasons returns the reasons why the extraction result of r needs review, such as unverified field
-// values or a warning that the document type is uncertain.
-func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error) {
-	result := r.Result
-	reviewed := r.Review != nil && r.Review.Type == result.Type
-	if !reviewed && result.Route != doc.RouteReview {
-		return nil, nil
-	}
-	t, err := d.Types.Get(ctx, result.Type)
-	if doc.CodeOf(err) == doc.NotFound { // the type was deleted after processing
-		return []doc.ReviewReason{{Code: doc.ReasonUncertainType, Value: result.Type}}, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	if reviewed {
-		return t.ReviewReasons(result.Fields, r.Review.Stands()), nil
-	}
-	reasons := warningReasons(*result)
-	if !isContainer(r) {
-		reasons = append(reasons, t.ReviewReasons(result.Fields, nil)...)
-	}
-	// Extraction asked for a review. Only the answer about a new bank account can replace that review.
-	if len(reasons) == 0 && (r.Paid == nil || len(result.Warnings) > 0) {
-		reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonApprovalRequired})
-	}
-	return reasons, nil
+// isDismissible reports whether filing a document as it is ends a reason for review. A hold about the file, such as
+// missing pages, remains.
+func isDismissible(code doc.ReasonCode) bool {
+	return code != doc.ReasonWarning && code != doc.ReasonPossibleSplit
 }
 
-// warningReasons returns the reasons for review that follow from extraction's warnings, such as an uncertain type
-// or a possible split.
-func warningReasons(r doc.Result) []doc.ReviewReason {
-	var reasons []doc.ReviewReason
-	if r.IsTypeUncertain() {
-		reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonUncertainType, Value: r.Type})
+// extractionReasons returns the reasons that follow from the open holds and the fields of r.
+func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error) {
+	if isContainer(r) {
+		return r.ExtractionReasons(doc.Type{}), nil
 	}
-	if r.Split != nil && len(r.Split.Proposed) > 0 {
-		reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonPossibleSplit})
+	if r.Review == nil && r.Result.Route != doc.RouteReview {
+		return nil, nil
 	}
-	for _, n := range r.Notices() {
-		if n.Asks && !n.Question {
-			reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonWarning, Value: n.Text})
-		}
+	t, err := d.Types.Get(ctx, r.Result.Type)
+	if doc.CodeOf(err) == doc.NotFound { // the type was deleted after processing
+		return []doc.ReviewReason{{Code: doc.ReasonUncertainType, Value: r.Result.Type}}, nil
 	}
-	return reasons
+	return r.ExtractionReasons(t), err
 }
 
 // containerType is the type of archives, emails and batches.
