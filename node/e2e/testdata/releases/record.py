@@ -1,0 +1,222 @@
+#!/usr/bin/env python3
+"""Fills a node of a released Recto, and stores its data folder for TestUpgrade.
+
+Usage: record.py RECTO
+
+The result is VERSION.tar.gz beside this script. It contains the folder data, the file manifest.json with the API
+responses of the release, and two documents that the node has not seen. All documents and secrets are made up.
+"""
+
+import gzip
+import hashlib
+import json
+import shutil
+import socket
+import subprocess
+import sys
+import tarfile
+import tempfile
+import time
+import urllib.request
+from pathlib import Path
+from typing import Any
+
+Line = tuple[int, int, int, str]  # font size, x, y, text
+
+PASSWORD = "correct horse battery staple"
+TOTALS = (("Nettobetrag", "400,00"), ("Umsatzsteuer 19 %", "76,00"), ("Gesamtbetrag", "476,00"))
+WRONG_TOTALS = (*TOTALS[:2], ("Gesamtbetrag", "467,00"))
+SUPPLIERS = "Lieferantennummer;Name;Ort;USt-IdNr.\n70011;Quellmoor Dichtungen GmbH;Oldenburg;DE999999995\n70012;Fuchsbau Logistik AG;Bonn;\n"
+TICKET_TYPE = {"name": "ticket", "title": "Weighing ticket", "fields": [
+    {"name": "number", "type": "identifier", "labels": ["Ticket number"]},
+    {"name": "date", "type": "date", "labels": ["Date"]},
+    {"name": "weight", "type": "number", "labels": ["Net weight"]},
+]}
+TEMPLATE = {"name": "Ledger", "type": "invoice", "format": "csv", "columns": [
+    {"heading": "Supplier", "source": "supplier.name"},
+    {"heading": "Number", "source": "field.invoice_number"},
+    {"heading": "Total", "source": "field.gross_total"},
+]}
+# The responses that are recorded beside those about each document.
+PATHS = ("documents", "types/ticket", "types/ticket/changes", "suppliers", "companies", "retention", "users", "api-keys",
+         "export/batches", "export/batches/1", "export/templates/ledger")
+
+
+def pdf(*pages: list[Line]) -> bytes:
+    """Returns a PDF with the lines of each page."""
+    kids = " ".join(f"{4 + 2 * i} 0 R" for i in range(len(pages)))
+    objects = ["<</Type/Catalog/Pages 2 0 R>>", f"<</Type/Pages/Kids[{kids}]/Count {len(pages)}>>",
+               "<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>"]
+    for i, lines in enumerate(pages):
+        text = "\n".join(f"BT /H {size} Tf {x} {y} Td ({words}) Tj ET" for size, x, y, words in lines)
+        objects += [f"<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Resources<</Font<</H 3 0 R>>>>/Contents {5 + 2 * i} 0 R>>",
+                    f"<</Length {len(text)}>>\nstream\n{text}\nendstream"]
+    out, table = "%PDF-1.4\n", "0000000000 65535 f \n"
+    for number, body in enumerate(objects, 1):
+        table += f"{len(out):010} 00000 n \n"
+        out += f"{number} 0 obj\n{body}\nendobj\n"
+    count = len(objects) + 1
+    return f"{out}xref\n0 {count}\n{table}trailer<</Size {count}/Root 1 0 R>>\nstartxref\n{len(out)}\n%%EOF\n".encode()
+
+
+def truncated(first: list[Line], second: list[Line]) -> bytes:
+    """Returns a PDF of two pages that ends before its second page."""
+    whole = pdf(first, second)
+    return whole[:whole.index(b"6 0 obj")]
+
+
+def invoice(day: int, totals: tuple[tuple[str, str], ...] = TOTALS) -> list[Line]:
+    """Returns the page of the invoice of a day in October."""
+    lines = [
+        (15, 60, 795, "Quellmoor Dichtungen GmbH"), (9, 60, 780, "Torfgasse 3, 26122 Oldenburg"), (9, 390, 780, "USt-IdNr. DE999999995"),
+        (11, 60, 710, "Lindwurm Pumpenbau GmbH"), (11, 60, 696, "Am Wehr 9"), (11, 60, 682, "34117 Kassel"),
+        (17, 60, 620, "Rechnung"), (11, 60, 592, f"Rechnungsnummer: QD-{5100 + day}"), (11, 60, 576, f"Rechnungsdatum: {day:02}.10.2026"),
+        (9, 60, 60, "Quellmoor Dichtungen GmbH, Amtsgericht Oldenburg"),
+    ]
+    for i, (label, amount) in enumerate(totals):
+        lines += [(11, 250, 470 - 17 * i, label), (11, 470, 470 - 17 * i, amount + " EUR")]
+    return lines
+
+
+def ticket(day: int) -> list[Line]:
+    """Returns the page of the weighing ticket of a day in October."""
+    lines = [(16, 60, 780, "Hagenau Gravel Works"), (10, 60, 762, "Quarry Lane 4, Hagenau"), (14, 60, 710, "Weighing ticket"),
+             (9, 60, 520, "Weighed on a calibrated scale"), (9, 60, 60, "Thank you for your order")]
+    values = (("Ticket number", f"WT-{7300 + 7 * day}"), ("Date", f"{day}.10.2026"), ("Net weight", str(9000 + 340 * day)))
+    for i, (label, value) in enumerate(values):
+        lines += [(11, 60, 660 - 24 * i, label + ":"), (11, 220, 660 - 24 * i, value)]
+    return lines
+
+
+class Node:
+    """Node runs the release on a data folder."""
+
+    def __init__(self, binary: str, data: Path) -> None:
+        self.binary, self.data = binary, data
+        self.documents: dict[str, str] = {}  # IDs by file name
+        api, peer = free_address(), free_address()
+        self.url = f"http://{api}"
+        self.process = subprocess.Popen([binary, "up", "--data", data, "--name", "release", "--listen", api, "--peer-listen", peer, "--log", "warn"],
+                                        stdout=subprocess.DEVNULL)
+
+    def await_ready(self) -> None:
+        while subprocess.run([self.binary, "ready", "--url", self.url], capture_output=True, check=False).returncode != 0:
+            if self.process.poll() is not None:
+                sys.exit("the node did not start")
+            time.sleep(1)
+
+    def run(self, *args: str, stdin: bytes = b"") -> Any:
+        """Runs a command, and returns the first JSON value that it prints."""
+        done = subprocess.run([self.binary, *args, "--data", self.data, "--json"], input=stdin, capture_output=True, check=False)
+        if not done.stdout:
+            sys.exit(f"recto {' '.join(args)}: {done.stderr.decode()}")
+        return json.JSONDecoder().raw_decode(done.stdout.decode())[0]
+
+    def request(self, path: str, body: object = None) -> bytes:
+        """Sends a GET request to the API, or a POST request if there is a body."""
+        key = json.loads((self.data / "local.json").read_text())["key"]
+        request = urllib.request.Request(f"{self.url}/api/v1/{path}", None if body is None else json.dumps(body).encode(),
+                                         {"Authorization": "Bearer " + key, "Content-Type": "application/json"})
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as response:
+            return bytes(response.read())
+
+    def submit(self, name: str, content: bytes, *flags: str) -> str:
+        """Uploads a document and returns its ID. The name starts with the state in which the document must end."""
+        self.documents[name] = self.run("submit", "-", "--name", name, "--wait", *flags, stdin=content)["id"]
+        return self.documents[name]
+
+
+def free_address() -> str:
+    with socket.socket() as s:
+        s.bind(("127.0.0.1", 0))
+        return f"127.0.0.1:{s.getsockname()[1]}"
+
+
+def add_invoices(node: Node) -> None:
+    node.run("companies", "set", "Lindwurm Pumpenbau GmbH", "--country", "DE")
+    node.run("suppliers", "import", "-", "--yes", stdin=SUPPLIERS.encode())
+    node.run("suppliers", "add", "Miller Ltd", "--number", "70013", "--country", "GB")
+    node.submit("done-straight-through.pdf", pdf(invoice(1)), "--reference", "PO-4711", "--metadata", "cost_centre=4200")
+    node.run("retention", "hold", node.submit("done-legal-hold.pdf", pdf(invoice(2))), "lawsuit 7/26")
+    node.run("erase", node.submit("erased.pdf", pdf(invoice(3))))
+    node.submit("review-unverified.pdf", pdf(invoice(4, WRONG_TOTALS)))
+    node.submit("review-possible-split.pdf", pdf(invoice(5), [
+        (17, 60, 760, "Rechnung"), (11, 60, 730, "Rechnungsnummer: QD-5199"), (11, 60, 700, "Wartung der Presse")]))
+    node.submit("review-copy.pdf", pdf([*invoice(6), (17, 300, 620, "KOPIE")]))
+    node.submit("review-damaged.pdf", truncated(invoice(7, WRONG_TOTALS), invoice(8)))
+    node.submit("review-duplicate.pdf", pdf([*invoice(1), (9, 60, 300, "Vielen Dank")]))
+    node.run("review", node.submit("done-corrected.pdf", pdf(invoice(9, WRONG_TOTALS))), "gross_total=476.00", "--approve")
+    node.run("review", node.submit("done-approved-copy.pdf", pdf([*invoice(10), (17, 300, 620, "KOPIE")])), "--approve")
+    node.submit("failed.pdf", b"%PDF-1.4\nthis file has no pages\n")
+    # Releases differ in whether these two finish. An upgrade must not change the outcome.
+    node.submit("any-damaged.pdf", truncated(invoice(11), invoice(12)))
+    node.run("review", node.submit("any-edited-copy.pdf", pdf([*invoice(13), (17, 300, 620, "KOPIE")])), "buyer_city=Kassel")
+    node.run("templates", "put", "-", stdin=json.dumps(TEMPLATE).encode())
+    node.run("batches", "create", "--template", "Ledger", str(node.data.parent / "batch.csv"))
+
+
+def add_tickets(node: Node) -> None:
+    node.run("types", "put", "-", stdin=json.dumps(TICKET_TYPE).encode())
+    for day in (13, 14, 15):
+        node.run("review", node.submit(f"done-ticket-{day}.pdf", pdf(ticket(day)), "--type", "ticket"), "--approve")
+    node.submit("done-ticket-straight-through.pdf", pdf(ticket(16)), "--type", "ticket")
+    changed = [(size, x, y, words.replace("Net weight", "Gross weight")) for size, x, y, words in ticket(17)]
+    node.submit("review-layout-change.pdf", pdf([*changed, (11, 60, 570, "Tare is not deducted from this load")]), "--type", "ticket")
+    node.run("retention", "set", "ticket", "30")
+
+
+def describe(node: Node, key: str) -> dict[str, object]:
+    """Returns the manifest. It exits if a document is not in the state that its name promises."""
+    paths, files = list(PATHS), ["export/batches/1/file"]
+    for name, document in node.documents.items():
+        record = json.loads(node.request(f"documents/{document}"))
+        print(name, record["state"], *(reason["code"] for reason in record.get("review_reasons", [])))
+        if not name.startswith((record["state"], "any")):
+            sys.exit(f"{name} is in the state {record['state']}: adapt the document to this release")
+        paths.append(f"documents/{document}")
+        if record["state"] != "erased":
+            paths += [f"documents/{document}/revisions", f"documents/{document}/exports"]
+            files.append(f"documents/{document}/original")
+    return {
+        "user": "anna", "password": PASSWORD, "key": key, "documents": node.documents,
+        "responses": {path: json.loads(node.request(path)) for path in paths},
+        "files": {path: hashlib.sha256(node.request(path)).hexdigest() for path in files},
+        "audit_events": json.loads(node.request("audit?limit=100"))["deeds"],
+    }
+
+
+def without_owner(member: tarfile.TarInfo) -> tarfile.TarInfo:
+    member.uid, member.gid, member.uname, member.gname = 0, 0, "", ""
+    return member
+
+
+def main() -> None:
+    binary = sys.argv[1]
+    version = json.loads(subprocess.check_output([binary, "version", "--json"]))["version"]
+    target = Path(__file__).with_name(f"{version}.tar.gz")
+    if target.exists():
+        sys.exit(f"{target} exists, and the folder of a release is never replaced")
+    with tempfile.TemporaryDirectory() as temporary:
+        folder = Path(temporary)
+        node = Node(binary, folder / "data")
+        try:
+            node.await_ready()
+            node.request("users", {"name": "anna", "role": "reviewer", "password": PASSWORD})
+            key = node.run("keys", "create", "erp", "--role", "reader", "--types", "invoice")["secret"]
+            add_invoices(node)
+            add_tickets(node)
+            time.sleep(10)  # learning and the supplier statistics follow in the background
+            (folder / "manifest.json").write_text(json.dumps(describe(node, key)))
+        finally:
+            node.process.terminate()
+            node.process.wait()
+        shutil.rmtree(node.data / "engines")  # large, and unpacked from the binary at each start
+        (folder / "next-ticket.pdf").write_bytes(pdf(ticket(18)))
+        (folder / "repeated-invoice.pdf").write_bytes(pdf([*invoice(2), (9, 60, 300, "Vielen Dank")]))
+        with gzip.GzipFile(target, "wb", mtime=0) as packed, tarfile.open(fileobj=packed, mode="w") as archive:
+            for name in ("data", "manifest.json", "next-ticket.pdf", "repeated-invoice.pdf"):
+                archive.add(folder / name, name, filter=without_owner)
+
+
+if __name__ == "__main__":
+    main()

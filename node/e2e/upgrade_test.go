@@ -1,0 +1,211 @@
+package e2e_test
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// upgradedNode runs the current code on the data folder of a release. The exported fields are the manifest that
+// testdata/releases/record.py wrote.
+type upgradedNode struct {
+	*process
+	User, Password, Key string
+	Documents           map[string]doc.ID // by file name
+	Responses           map[string]any    // by API path
+	Files               map[string]string // SHA-256 by API path
+	AuditEvents         []any             `json:"audit_events"` // newest first
+}
+
+// TestUpgrade opens the data folder of each release, and checks that it is whole and that work continues.
+func TestUpgrade(t *testing.T) {
+	t.Parallel()
+	forEachRelease(t, func(t *testing.T, n upgradedNode) {
+		n.start()
+		n.ready()
+		n.checkAuditLog()
+		n.checkContents()
+		n.checkCredentials()
+		n.checkWorkContinues()
+	})
+}
+
+// TestUpgrade_Rebuild checks that the archived records of each release suffice to recreate its log and index.
+func TestUpgrade_Rebuild(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	forEachRelease(t, func(t *testing.T, n upgradedNode) {
+		bin, err := buildOnce()
+		if err != nil {
+			t.Fatal(err)
+		}
+		n.configure(fmt.Sprintf("data = %q\nlisten = %q\n[cluster]\nlisten = %q\n", n.data, n.addr, n.peer))
+		if out, err := exec.Command(bin, "rebuild", "--config", n.conf).CombinedOutput(); err != nil {
+			t.Fatalf("rebuild: %v\n%s", err, out)
+		}
+		n.start()
+		n.ready()
+		n.checkContents()
+		n.checkWorkContinues()
+	})
+}
+
+// forEachRelease runs test on a copy of each release's folder. The node is not started yet.
+func forEachRelease(t *testing.T, test func(*testing.T, upgradedNode)) {
+	t.Helper()
+	archives, err := filepath.Glob("testdata/releases/*.tar.gz")
+	if err != nil || len(archives) == 0 {
+		t.Fatalf("found no data folder of a release: %v", err)
+	}
+	for _, archive := range archives {
+		t.Run(strings.TrimSuffix(filepath.Base(archive), ".tar.gz"), func(t *testing.T) {
+			n := upgradedNode{process: newProcess(t)}
+			if out, err := exec.Command(testenv.Tool(t, "tar"), "-xzof", archive, "-C", filepath.Dir(n.data)).CombinedOutput(); err != nil {
+				t.Fatalf("unpack %s: %v\n%s", archive, err, out)
+			}
+			if err := json.Unmarshal(n.archived("manifest.json"), &n); err != nil {
+				t.Fatal(err)
+			}
+			test(t, n)
+		})
+	}
+}
+
+// archived returns a file that lies beside the data folder in the release's archive.
+func (n upgradedNode) archived(name string) []byte {
+	n.t.Helper()
+	content, err := os.ReadFile(filepath.Join(filepath.Dir(n.data), name))
+	if err != nil {
+		n.t.Fatal(err)
+	}
+	return content
+}
+
+// checkContents compares the documents, their revisions and files, and the settings with what the release served.
+func (n upgradedNode) checkContents() {
+	for path, want := range n.Responses {
+		var got any
+		n.ask(http.MethodGet, "/api/v1/"+path, "", http.StatusOK, &got)
+		for name, id := range n.Documents {
+			path = strings.ReplaceAll(path, string(id), name)
+		}
+		for _, loss := range findLosses(path, want, got) {
+			n.t.Error(loss)
+		}
+	}
+	for path, want := range n.Files {
+		status, content, err := n.call(http.MethodGet, "/api/v1/"+path, nil)
+		if got := fmt.Sprintf("%x", sha256.Sum256(content)); err != nil || got != want {
+			n.t.Errorf("%s: status %d, error %v, SHA-256 %s; want %s", path, status, err, got, want)
+		}
+	}
+	n.until("a word on a page is found", func() bool {
+		var found doc.List
+		n.ask(http.MethodGet, "/api/v1/documents?q=Wartung", "", http.StatusOK, &found)
+		return len(found.Documents) == 1 && found.Documents[0].ID == n.Documents["review-possible-split.pdf"]
+	})
+}
+
+// volatileMembers names the JSON members that depend on the time of the request.
+var volatileMembers = []string{"used_at", "outlook"}
+
+// findLosses describes each part of the JSON value want that got lacks or has changed. Objects may gain members.
+func findLosses(path string, want, got any) (losses []string) {
+	switch want := want.(type) {
+	case map[string]any:
+		if got, ok := got.(map[string]any); ok {
+			for name, member := range want {
+				if !slices.Contains(volatileMembers, name) {
+					losses = append(losses, findLosses(path+"."+name, member, got[name])...)
+				}
+			}
+			return losses
+		}
+	case []any:
+		if got, ok := got.([]any); ok && len(got) == len(want) {
+			for i := range want {
+				losses = append(losses, findLosses(fmt.Sprintf("%s[%d]", path, i), want[i], got[i])...)
+			}
+			return losses
+		}
+	default:
+		if want == got {
+			return nil
+		}
+	}
+	return []string{fmt.Sprintf("%s is %.400s, but the release had %.400s", path, fmt.Sprint(got), fmt.Sprint(want))}
+}
+
+// checkAuditLog checks that the audit log verifies, and still has the events of the release.
+func (n upgradedNode) checkAuditLog() {
+	var check doc.AuditLogCheck
+	if n.ask(http.MethodGet, "/api/v1/audit/check", "", http.StatusOK, &check); len(check.Problems) > 0 {
+		n.t.Errorf("the audit log does not verify: %+v", check)
+	}
+	var log struct {
+		Events []any `json:"deeds"`
+	}
+	n.ask(http.MethodGet, "/api/v1/audit?limit=500", "", http.StatusOK, &log)
+	for _, want := range n.AuditEvents {
+		if !slices.ContainsFunc(log.Events, func(got any) bool { return len(findLosses("", want, got)) == 0 }) {
+			n.t.Errorf("the audit log lacks %v", want)
+		}
+	}
+}
+
+// checkCredentials checks that the user can sign in, and that the API key works within its access scope only.
+func (n upgradedNode) checkCredentials() {
+	login := fmt.Sprintf(`{"name":%q,"password":%q}`, n.User, n.Password)
+	response, err := n.http.Post("http://"+n.addr+"/api/v1/login", "application/json", strings.NewReader(login))
+	if err != nil {
+		n.t.Fatal(err)
+	}
+	if response.Body.Close(); response.StatusCode != http.StatusOK {
+		n.t.Errorf("%s cannot sign in: %s", n.User, response.Status)
+	}
+	erp, err := client.New("http://"+n.addr, n.Key, client.TLS{})
+	if err != nil {
+		n.t.Fatal(err)
+	}
+	defer erp.Close()
+	if _, err := erp.Get(n.t.Context(), n.Documents["done-corrected.pdf"]); err != nil {
+		n.t.Errorf("the API key cannot read an invoice: %v", err)
+	}
+	if _, err := erp.Get(n.t.Context(), n.Documents["done-ticket-13.pdf"]); doc.CodeOf(err) != doc.NotFound {
+		n.t.Errorf("reading a ticket with the API key for invoices gives the error %v, want NotFound", err)
+	}
+}
+
+// checkWorkContinues checks that the stored layouts, invoices, legal holds and review reasons still take effect.
+func (n upgradedNode) checkWorkContinues() {
+	if r := n.deliver("next-ticket.pdf", "ticket", n.archived("next-ticket.pdf")); r.State != doc.StateDone {
+		n.t.Errorf("a ticket of the confirmed layout is %s with the reasons %v, want done", r.State, r.ReviewReasons)
+	}
+	if r := n.deliver("repeated-invoice.pdf", "invoice", n.archived("repeated-invoice.pdf")); !r.HasReason(doc.ReasonDuplicate) {
+		n.t.Errorf("a repeated invoice is %s with the reasons %v, want a duplicate", r.State, r.ReviewReasons)
+	}
+	for _, name := range []string{"done-legal-hold.pdf", "done-ticket-13.pdf"} { // tickets have a retention period
+		n.ask(http.MethodDelete, "/api/v1/documents/"+string(n.Documents[name]), "", http.StatusConflict, nil)
+	}
+	for name, approval := range map[string]string{
+		"review-unverified.pdf":     `{"approve":true,"fields":{"gross_total":"476.00","due_total":"476.00","tax_total":"76.00"}}`,
+		"review-possible-split.pdf": `{"approve":true}`,
+		"review-copy.pdf":           `{"approve":true}`,
+		"review-layout-change.pdf":  `{"approve":true}`,
+	} {
+		if r := n.review(n.Documents[name], approval); r.State != doc.StateDone {
+			n.t.Errorf("after its approval, %s is %s with the reasons %v", name, r.State, r.ReviewReasons)
+		}
+	}
+}
