@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"reflect"
 	"strings"
 	"time"
 	"unicode/utf16"
@@ -23,7 +22,7 @@ import (
 // grow with the number of pages. It is used by one goroutine at a time.
 type instance struct {
 	owner   gopdfium.Pdfium
-	mod     api.Module
+	exports exports
 	mem     api.Memory
 	fns     map[string]api.Function
 	stack   [16]uint64
@@ -54,13 +53,11 @@ func (e *Engine) newInstance(ctx context.Context) (*instance, error) {
 		return nil, fmt.Errorf("start pdf instance: %w", err)
 	}
 	in := &instance{owner: owner, memory: memory, fns: map[string]api.Function{}, timeout: e.cfg.CallTimeout, pages: e.cfg.MemoryPages}
-	// go-pdfium does not give out the module by a method; the tests guard this line.
-	mod, ok := reflect.ValueOf(owner.GetImplementation()).Elem().FieldByName("Module").Interface().(api.Module)
-	if !ok {
+	if in.exports, err = findExports(owner); err != nil {
 		in.close()
-		return nil, errors.New("start pdf instance: unsupported go-pdfium version: module not found")
+		return nil, fmt.Errorf("start pdf instance: %w", err)
 	}
-	in.mod, in.mem = mod, mod.Memory()
+	in.mem = in.exports.memory
 	p, err := in.alloc(ctx, 128)
 	if err != nil {
 		in.close()
@@ -173,7 +170,7 @@ func (in *instance) invoke(name string, args []uint64) (uint64, error) {
 	}
 	fn := in.fns[name]
 	if fn == nil {
-		if fn = in.mod.ExportedFunction(name); fn == nil {
+		if fn = in.exports.function(name); fn == nil {
 			return 0, fmt.Errorf("%s: not in this build of pdfium", name)
 		}
 		in.fns[name] = fn
