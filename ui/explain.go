@@ -7,9 +7,8 @@ type Explanation struct {
 	Name, Kind    string // of the field
 	Verified      bool   // accepted, and not only because the document was approved
 	Approved      bool   // a reviewer was asked to check the value, and approved the document
-	Insufficient  bool   // findings support the value, but no rule accepts it
 	Confidence    float64
-	Rule          string // the rule that decided: a key below "evidence" in the messages
+	Rule          string // the rule that decided, or the evidence that is missing: a key below "evidence" in the messages
 	Candidates    []Candidate
 	Findings      []Evidence
 	Reconstructed bool // the value was stored without evidence

@@ -69,7 +69,7 @@ type Review struct {
 	Cut      string   // file that this reviewer has just split; empty: none
 	Stack    string   // file whose pages can be split and merged; empty: none
 	Proposed []int    // pages on which other documents may begin
-	Warnings []string // warnings that need action from the reviewer
+	Holds    []Hold   // the holds that have no other question on the page
 	Notes    []string // notes about the file that need no action
 
 	// TemplateID and TemplateNumber identify the confirmed document by whose layout the values were read, if any.
@@ -94,6 +94,19 @@ type Review struct {
 	Threshold string    // the amount from which the document needs two approvals; empty: it needs none
 	// ThresholdCurrency is the currency of Threshold; empty if Threshold applies to every currency.
 	ThresholdCurrency string
+}
+
+// Hold is a reason for which a document waits, whatever the confidence of its values.
+type Hold struct {
+	Key   string // unique on the page; links the hold to its box
+	Code  string // a key below "hold" in the messages
+	Text  string // a translated sentence that replaces the sentence of Code
+	Title string // of the field concerned; may be empty
+	// Quote is the text on the page, and Former is what the approved documents in the same layout have instead.
+	Quote, Former string
+	Page          int
+	Crop          *Crop
+	Routine       bool // the hold follows from a setting, and points at nothing on the page
 }
 
 // Headline holds the facts by which a user recognises a document. Who is the name of the party, such as the
@@ -149,6 +162,7 @@ type Value struct {
 	Page     int
 	// reasons to review the value
 	Why    []ReviewReason
+	Holds  []Hold // the holds about this value
 	Crop   *Crop
 	Others []string // alternative readings
 	// Suggestion is a language model's differing value; empty: none.

@@ -71,6 +71,7 @@ type WaitReason struct {
 	Code    string
 	Fields  []string // titles of the fields concerned
 	Text    string   // a translated sentence that replaces the name of the code
+	Quote   string   // the first text that differs from the layout
 	Control bool     // a payment control, as opposed to a doubt about the extraction
 	Fraud   bool     // a payment control that may indicate fraud
 }

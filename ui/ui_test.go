@@ -90,7 +90,7 @@ func TestContentIsEscaped(t *testing.T) {
 	const bad = `"><img src=x onerror=alert(1)>`
 	for _, editable := range []bool{true, false} {
 		doc := example()[PageReview].(Review)
-		doc.Editable, doc.Name, doc.Warnings, doc.Tags, doc.Summary.Known.Who = editable, bad, []string{bad}, []string{bad}, bad
+		doc.Editable, doc.Name, doc.Holds, doc.Tags, doc.Summary.Known.Who = editable, bad, []Hold{{Text: bad, Quote: bad, Former: bad}}, []string{bad}, bad
 		doc.Check[0].Value, doc.Check[0].Key, doc.Check[0].Suggestion, doc.History[0].Note = bad, bad, bad, bad
 		var out strings.Builder
 		if err := u.Render(&out, PageReview, doc); err != nil {

@@ -26,7 +26,7 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 		Overlays: page.Overlays, OverlayObjects: page.OverlayObjects,
 	}
 	out.AddWarnings(page.WarningDetails...)
-	if page.Dropped > 0 {
+	if page.Dropped > 0 && !out.HasWarning(doc.WarnHiddenText) { // both warnings would be about the same words
 		out.AddWarnings(doc.NewWarning(doc.WarnInvisibleWords, page.Dropped))
 	}
 	if !in.hasText { // the pixels of a scan never repeat

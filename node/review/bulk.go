@@ -38,6 +38,8 @@ func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (do
 		return doc.Record{}, doc.Errorf(doc.Conflict, "the document is a spot check: check its values one by one")
 	case t.Open(rec.Result.Fields, labels):
 		return doc.Record{}, doc.Errorf(doc.Conflict, "some values are unverified: open the document to check them")
+	case rec.HasReason(doc.ReasonLayoutChanged):
+		return doc.Record{}, doc.Errorf(doc.Conflict, "the document differs from the approved documents in its layout: open it to check the change")
 	case slices.ContainsFunc(rec.Result.Fields, HasInconsistentRows):
 		return doc.Record{}, doc.Errorf(doc.Conflict, "the corrected rows do not add up: open the document to check them")
 	case len(anomalies) > 0:

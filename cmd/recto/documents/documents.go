@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -157,10 +156,7 @@ func printRecord(s cli.Session, r doc.Record, asJSON bool) error {
 	}
 	terminal.Fprintf(s.Out, "  %s (%.0f %% confidence), %s, read in %d ms\n", r.Result.Type, r.Result.TypeConfidence*100, cli.Plural(r.Result.Pages, "page"), r.Result.TimingsMS["total"])
 	printFields(s.Out, r.Result.Fields)
-	printFindings(s.Out, r.Result)
-	for _, reason := range r.ReviewReasons {
-		terminal.Fprintf(s.Out, "  review: %s\n", strings.Join(strings.Fields(string(reason.Code)+" "+reason.Field+" "+reason.Value), " "))
-	}
+	printReviewReasons(s.Out, r)
 	if r.Reason.Answering() {
 		terminal.Fprintf(s.Out, "  waits: %s\n", r.Reason.Message)
 	}

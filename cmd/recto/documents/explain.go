@@ -39,8 +39,9 @@ type fieldReport struct {
 // explainedValue is the explanation of a value, a table or a table cell.
 type explainedValue struct {
 	accept.Explanation
-	Rows            int      `json:"rows,omitempty"`
-	UnverifiedCells []string `json:"unverified_cells,omitempty"`
+	Missing         *accept.MissingEvidence `json:"missing_evidence,omitempty"`
+	Rows            int                     `json:"rows,omitempty"`
+	UnverifiedCells []string                `json:"unverified_cells,omitempty"`
 }
 
 // explainer prints the explanation of one field for a series of documents.
@@ -94,7 +95,7 @@ func (e *explainer) explainFile(all []doc.Type, r reader.FileResult) error {
 	if err != nil {
 		t = doc.Type{Name: r.Type} // an archive has no type
 	}
-	report.ReviewReasons = slices.Concat(t.ReviewReasons(r.Fields, nil), r.Flags)
+	report.ReviewReasons = r.ReviewReasons(typeOf(all, r))
 	return e.explainResult(report, t, r.Result)
 }
 
@@ -134,7 +135,7 @@ func (e *explainer) explainOwnValues(ctx context.Context, c *client.Client, r do
 		return fmt.Errorf("read the document type %s: %w", r.Result.Type, err)
 	}
 	if len(report.ReviewReasons) == 0 && (r.State == doc.StateReview || r.Reason.Answering()) {
-		report.ReviewReasons = t.ReviewReasons(r.Result.Fields, nil) // older records have no reasons
+		report.ReviewReasons = r.ExtractionReasons(t) // older records have no reasons
 	}
 	return e.explainResult(report, t, r.Result)
 }

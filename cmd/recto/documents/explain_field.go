@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // cellPath matches a row such as items[2] or a cell such as items[2].unit_price, as in doc.Result.UnverifiedFields.
@@ -34,6 +35,7 @@ func explainField(t doc.Type, fields []doc.Field, path string) (string, []explai
 			continue
 		}
 		value := explainedValue{Explanation: accept.Explain(f), Rows: len(f.Rows)}
+		value.Missing = accept.ExplainMissing(t, f, types.ReliesOnLayouts(t.Name))
 		if len(f.Rows) > 0 {
 			value.UnverifiedCells = slices.DeleteFunc(doc.Result{Fields: fields}.UnverifiedFields(), func(cell string) bool {
 				return !strings.HasPrefix(cell, name+"[")

@@ -91,6 +91,9 @@ func (w *textWriter) printValue(x explainedValue) {
 		w.printf("    %s\t%s\t%s%s\n", f.Effect, f.Reason, f.Text, formatFigures(f))
 	}
 	w.printf("  Rule %s: %s\n", x.Rule.Code, x.Rule.Text)
+	if x.Missing != nil {
+		w.printf("  %s\n", x.Missing.Text)
+	}
 	if x.Reconstructed {
 		w.printf("  The value was stored without evidence; this explanation rests on its checks and outcome.\n")
 	}

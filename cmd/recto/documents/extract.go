@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
@@ -60,11 +59,9 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 // printExtracted extracts and prints files. explain is the field to explain instead, or empty. failed is the number
 // of paths that have already failed.
 func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, files []string, explain string, failed int) (err error) {
-	var known []doc.Type
-	if explain != "" {
-		if known, err = types.WithFolder(o.TypesDir); err != nil {
-			return err
-		}
+	known, err := types.WithFolder(o.TypesDir)
+	if err != nil {
+		return err
 	}
 	e := explainer{s: s, field: explain}
 	p := cli.NewProgressBar(s.Err)
@@ -88,7 +85,8 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		}
 		terminal.Fprintf(s.Out, "%s  %s, %s, read in %d ms\n", r.File, r.Type, cli.Plural(r.Pages, "page"), r.TimingsMS["total"])
 		printFields(s.Out, r.Fields)
-		printFindings(s.Out, r.Result)
+		printNotes(s.Out, r.Result, r.AllHolds())
+		printVerdict(s.Out, typeOf(known, r), *r.Result)
 		_, err := fmt.Fprintln(s.Out)
 		return err
 	})

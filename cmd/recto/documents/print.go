@@ -49,12 +49,25 @@ func printFields(w io.Writer, fields []doc.Field) {
 	}
 }
 
-// printFindings prints the flags and warnings of a result.
-func printFindings(w io.Writer, r *doc.Result) {
-	for _, f := range r.Flags {
-		terminal.Fprintf(w, "  needs review (%s): %s\n", f.Code, f.Value)
+// printNotes prints the warnings of a result, except those that raised one of the holds, which the caller prints.
+func printNotes(w io.Writer, r *doc.Result, holds []doc.ReviewHold) {
+	for _, warning := range r.AllWarnings() {
+		if !slices.ContainsFunc(holds, func(h doc.ReviewHold) bool { return h.Warning == warning.Code }) {
+			terminal.Fprintf(w, "  note: %s\n", warning.Text)
+		}
 	}
-	for _, text := range r.Warnings {
-		terminal.Fprintf(w, "  note: %s\n", text)
+}
+
+// printReviewReasons prints the notes of a stored document, its open holds, and its other reasons for review.
+func printReviewReasons(w io.Writer, r doc.Record) {
+	holds := slices.DeleteFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return len(r.ReviewReasons) == 0 && !h.Deferred })
+	printNotes(w, r.Result, holds)
+	for _, h := range holds {
+		terminal.Fprintf(w, "  review: %s: %s\n", h.Code.Reason(), describeHold(h))
+	}
+	for _, reason := range r.ReviewReasons {
+		if !slices.ContainsFunc(holds, func(h doc.ReviewHold) bool { return h.Code.Reason() == reason.Code }) {
+			terminal.Fprintf(w, "  review: %s\n", strings.Join(strings.Fields(string(reason.Code)+" "+reason.Field+" "+reason.Value), " "))
+		}
 	}
 }

@@ -153,7 +153,7 @@ func (b *viewBuilder) pageViews(toCheck []ui.Value) []ui.Page {
 	for _, page := range b.pages {
 		boxes := b.boxes[page.Number]
 		for i := range boxes {
-			boxes[i].Check = marked[boxes[i].Key]
+			boxes[i].Check = boxes[i].Check || marked[boxes[i].Key]
 		}
 		out = append(out, ui.Page{Number: page.Number, Width: page.Width, Height: page.Height, Turned: page.Rotation, Blank: page.Blank, Boxes: boxes})
 	}

@@ -62,11 +62,11 @@ func TestExplanation_LayoutVerdictReplacesPartialChecks(t *testing.T) {
 	t.Parallel()
 	field := doc.Field{Name: "number", Value: "7", Checks: []string{accept.FoundOnPage, sameFormCheck}}
 	accept.Record(&field, accept.LayoutDiffers)
-	x := explanationView(field, false)
+	x := explanationView(permitType(), field, false)
 	has := func(key string) bool {
 		return slices.ContainsFunc(x.Findings, func(f ui.Evidence) bool { return f.Key == key })
 	}
-	if !has("layout-differs") || has("same-form_passed") || !x.Insufficient {
+	if !has("layout-differs") || has("same-form_passed") || x.Verified {
 		t.Errorf("the explanation is %+v", x)
 	}
 }

@@ -2,6 +2,7 @@ package reviewui
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
@@ -84,6 +85,7 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 	}
 	view.ID, view.Name, view.Revision, view.State, view.Tags, view.Editable = string(rec.ID), rec.Name, rec.Revision, string(rec.State), rec.Tags, editable
 	h.addDocumentInfo(r, &view, rec, docType)
+	view.Summary.Reasons = slices.DeleteFunc(view.Summary.Reasons, isShownAsHold)
 	h.addApprovals(r, &view, rec)
 	if err := h.addTypeAndAssigneeOptions(r, &view); err != nil {
 		return view, err
@@ -112,16 +114,14 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 			view.Pages[i].Found = append(view.Pages[i].Found, ui.NewBox("", "", "", at, false))
 		}
 	}
-	for _, n := range rec.Result.Notices() {
-		n.Text = labelField(n.Text, docType, r.LabelTranslator(""))
-		switch asks := n.Asks && rec.State == doc.StateReview; {
-		case review.IsContradiction(n.Code):
-			view.Contradictions = append(view.Contradictions, r.Translate(n.Text))
-		case asks && n.Question: // shown as a question instead
-		case asks:
-			view.Warnings = append(view.Warnings, r.Translate(n.Text))
-		default:
-			view.Notes = append(view.Notes, r.Translate(n.Text))
+	translateHolds(&view, r.Translate)
+	held := shownHolds(rec)
+	for _, w := range rec.Result.AllWarnings() {
+		switch text := r.Translate(labelField(w.Text, docType, r.LabelTranslator(""))); {
+		case review.IsContradiction(w.Code):
+			view.Contradictions = append(view.Contradictions, text)
+		case !slices.ContainsFunc(held, func(h doc.ReviewHold) bool { return h.Warning == w.Code }):
+			view.Notes = append(view.Notes, text)
 		}
 	}
 	if rec.AwaitsLocalModel() {

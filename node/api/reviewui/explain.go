@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -19,11 +20,14 @@ func isLayoutVerdict(f accept.Finding) bool { return strings.HasPrefix(f.Key, "l
 // explanationView returns the view model of why field has its value, and why that is accepted or unverified. field
 // must be as stored: evidence no longer accounts for a field whose checks were edited for display. approved is the
 // result of isApprovedOnScreen.
-func explanationView(field doc.Field, approved bool) *ui.Explanation {
+func explanationView(docType doc.Type, field doc.Field, approved bool) *ui.Explanation {
 	x := accept.Explain(field)
 	view := &ui.Explanation{
 		Name: field.Name, Kind: string(field.Type), Verified: x.Accepted && !field.Passed, Confidence: x.Confidence,
 		Rule: x.Rule.Key(), Reconstructed: x.Reconstructed, Approved: approved,
+	}
+	if missing := accept.ExplainMissing(docType, field, types.ReliesOnLayouts(docType.Name)); missing != nil {
+		view.Rule = missing.Key
 	}
 	for _, c := range x.Candidates {
 		view.Candidates = append(view.Candidates, ui.Candidate{By: string(c.By), Value: c.Value, Chosen: c.Chosen})
@@ -42,7 +46,6 @@ func explanationView(field doc.Field, approved bool) *ui.Explanation {
 		if f.Reason == accept.Derived || f.Key == "not-on-page_passed" {
 			f.Effect = "" // recorded as passed checks, although they confirm nothing
 		}
-		view.Insufficient = view.Insufficient || x.Rule.Code == "unconfirmed" && f.Effect == doc.EffectSupports
 		view.Findings = append(view.Findings, ui.Evidence{
 			Key: f.Key, Check: f.Reason, Effect: string(f.Effect), Value: f.Value,
 			Threshold: f.Threshold(), NewConfidence: f.NewConfidence, Superseded: f.Superseded,

@@ -66,7 +66,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	var others []ui.Value
 	for i, f := range result.Fields {
 		approved := isApprovedOnScreen(rec, docType, f)
-		explanation := explanationView(f, approved)
+		explanation := explanationView(docType, f, approved)
 		f.FailedChecks = relevantFailedChecks(f, sums)
 		spec, known := docType.Field(f.Name)
 		if !known {
@@ -85,7 +85,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		if waiting {
 			suggest(&value, f, result.Asked)
 		}
-		if !waiting || guessed || (f.Accepted || !docType.RequiresVerified(f.Name)) && !isAnomalous(rec, f.Name) {
+		if !waiting || guessed || !needsCheck(rec, docType, f) {
 			value.Unverified = value.Unverified || guessed
 			others = append(others, value)
 			continue
@@ -111,9 +111,16 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 			view.Check[i].Crop = nil
 		}
 	}
+	b.addHolds(&view, rec)
 	view.Sums = sumViews(docType, result, view.Check)
 	view.Pages = b.pageViews(view.Check)
 	return view
+}
+
+// needsCheck reports whether the reviewer of the waiting document rec is asked about the value f.
+func needsCheck(rec doc.Record, docType doc.Type, f doc.Field) bool {
+	isOpen := !f.Accepted && docType.RequiresVerified(f.Name) && !rec.Result.IsCovered(f.Name, rec.OpenHolds())
+	return isOpen || isAnomalous(rec, f.Name) || isHeld(rec, f.Name)
 }
 
 // isApprovedOnScreen reports whether field was accepted by a reviewer who was asked to check it, and who approved the
@@ -162,7 +169,7 @@ func addMissingFields(view *ui.Review, docType doc.Type, rec doc.Record, b *view
 		}
 		value := ui.Value{Key: key, Name: spec.Name, Title: fieldTitle(spec), Kind: string(spec.Type), Repeated: spec.Repeated, Required: spec.Required, Missing: true}
 		nothingFound := len(result.Fields) == 0 && rec.Review == nil && !docType.OpenKeys
-		if !waiting || !expected && !isAnomalous(rec, spec.Name) && !nothingFound {
+		if !waiting || !expected && !isAnomalous(rec, spec.Name) && !isHeld(rec, spec.Name) && !nothingFound {
 			view.Absent = append(view.Absent, value)
 			continue
 		}

@@ -66,6 +66,7 @@ var outcomeSuffixes = map[doc.Effect]string{
 // them under the same keys.
 func Sentences() map[string]string {
 	out := maps.Clone(checkSentences)
+	maps.Copy(out, missingSentences)
 	for _, r := range policy {
 		out[r.Key()] = r.Text
 	}

@@ -126,7 +126,9 @@ func (m comparison) compareKind() {
 			code = heading.CreditNote.Code()
 		}
 		m.dispute(f, code)
-		m.out.AddHolds(doc.ReviewHold{Code: doc.HoldUnclearKind, Field: f.Name, Page: f.Page, Box: f.Box, Quote: f.Raw})
+		hold, _ := doc.NewWarning(doc.WarnKindUnclear).Hold()
+		hold.Field, hold.Page, hold.Box, hold.Quote = f.Name, f.Page, f.Box, f.Raw
+		m.out.AddHolds(hold)
 		return
 	}
 	if m.isIndependent() && slices.Equal(f.FailedChecks, []string{accept.UnknownHeading.Code}) {

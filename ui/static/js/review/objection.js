@@ -35,6 +35,8 @@ export function objection(desk, { checks, focus }) {
   if (box) { box.focus(); sayAt(desk, text('js.finding_open')); return true; }
   const question = desk.querySelector('.before:not([data-finding])');
   if (question && once(desk, 'before')) { question.focus(); sayAt(desk, text('js.before_open')); return true; }
+  const stamp = checks.find((row) => ['new_mark', 'new_heading'].includes(row.dataset.hold) && !('seen' in row.dataset));
+  if (stamp && once(desk, 'hold')) { focus(stamp); sayAt(desk, text('js.hold_open')); return true; }
   const open = checks.find((row) => !('seen' in row.dataset) && 'item' in row.dataset && !changed(row) && (('required' in row.dataset && valueOf(row) === '') || row.querySelector('[data-failed]:not([hidden])')));
   if (open && once(desk, 'value')) { focus(open); sayAt(desk, text('js.open_still', titleOf(open))); return true; }
   const mismatch = grid.showUnconfirmedRows(desk);

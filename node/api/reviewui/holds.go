@@ -1,0 +1,103 @@
+package reviewui
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+// shownHolds returns the holds of rec that the page presents: the open holds of a waiting document, and the deferred
+// holds of a finished one.
+func shownHolds(rec doc.Record) []doc.ReviewHold {
+	return slices.DeleteFunc(rec.OpenHolds(), func(h doc.ReviewHold) bool {
+		return !awaitsReview(rec) && (rec.State != doc.StateDone || !h.Deferred)
+	})
+}
+
+// hasOwnQuestion reports whether another part of the page asks about h: the choice of the type, the question about a
+// split, a finding to acknowledge, or the check against the supplier list.
+func hasOwnQuestion(rec doc.Record, h doc.ReviewHold) bool {
+	switch h.Code {
+	case doc.HoldNewAccount:
+		return rec.HasReason(doc.ReasonNewAccount) || rec.HasReason(doc.ReasonExpiredAccount)
+	case doc.HoldBlockedSupplier:
+		return rec.HasReason(doc.ReasonBlockedSupplier)
+	}
+	return h.Code.IsClearedBy(doc.ClearedByAnswer)
+}
+
+// isHeld reports whether rec waits with an open hold about the named field, which the reviewer must therefore check.
+func isHeld(rec doc.Record, field string) bool {
+	return awaitsReview(rec) &&
+		slices.ContainsFunc(rec.OpenHolds(), func(h doc.ReviewHold) bool { return h.Field == field && !hasOwnQuestion(rec, h) })
+}
+
+// findingKey returns the key that links a finding to its box on the page.
+func findingKey(code doc.ReasonCode) string { return "finding-" + string(code) }
+
+// addHolds adds one question to view for each hold of rec, and highlights its place. A hold about one of the values to
+// check becomes part of that value's question.
+func (b *viewBuilder) addHolds(view *ui.Review, rec doc.Record) {
+	for i, h := range shownHolds(rec) {
+		place := doc.Field{Page: h.Page, Box: h.Box}
+		hold := ui.Hold{
+			Key: fmt.Sprintf("h%d", i), Code: string(h.Code), Quote: h.Quote, Former: h.Former, Page: h.Page,
+			Routine: h.Code.Reason() == doc.ReasonApprovalRequired,
+		}
+		if h.Warning != "" || h.Code.Sentence() == "" {
+			hold.Text = h.Text
+		}
+		at := slices.IndexFunc(view.Check, func(v ui.Value) bool { return v.Name == h.Field })
+		switch {
+		case hasOwnQuestion(rec, h):
+			if hold.Key = findingKey(h.Code.Reason()); !h.Code.Reason().IsControl() {
+				continue
+			}
+		case at >= 0:
+			value := &view.Check[at]
+			hold.Key, value.Why = value.Key, slices.DeleteFunc(value.Why, isLayoutReason)
+			if value.Holds = append(value.Holds, hold); value.Crop == nil {
+				value.Crop = b.cropAround(place)
+			} else if h.Box != nil && value.Crop.Page == h.Page && value.Crop.Box == *h.Box {
+				continue // the value's box is the place
+			}
+		default:
+			if spec, ok := b.docType.Field(h.Field); ok {
+				hold.Title = fieldTitle(spec)
+			}
+			hold.Crop = b.cropAround(place)
+			view.Holds = append(view.Holds, hold)
+		}
+		b.addBox(hold.Key, "", place, false)
+		if boxes := b.boxes[h.Page]; h.Box != nil && len(boxes) > 0 && boxes[len(boxes)-1].Key == hold.Key {
+			boxes[len(boxes)-1].Check = true
+		}
+	}
+}
+
+// isLayoutReason reports whether a reason to check a value only repeats that the layout has changed.
+func isLayoutReason(why ui.ReviewReason) bool {
+	return slices.Contains([]string{"layout_new_text", "layout_differs", "layout_pages", "form"}, why.Key)
+}
+
+// translateHolds replaces the English text of each hold in view that has one.
+func translateHolds(view *ui.Review, translate func(string) string) {
+	lists := [][]ui.Hold{view.Holds}
+	for _, value := range view.Check {
+		lists = append(lists, value.Holds)
+	}
+	for _, holds := range lists {
+		for i := range holds {
+			if holds[i].Text != "" {
+				holds[i].Text = translate(holds[i].Text)
+			}
+		}
+	}
+}
+
+// isShownAsHold reports whether a reason for review only repeats a hold, which the page shows with its place.
+func isShownAsHold(reason ui.WaitReason) bool {
+	return reason.Code == string(doc.ReasonWarning) || reason.Code == string(doc.ReasonLayoutChanged)
+}
