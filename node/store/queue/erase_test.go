@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 func TestErase_LeavesTheTombstoneAndNoBytes(t *testing.T) {
@@ -50,5 +52,51 @@ func TestErase_LeavesTheTombstoneAndNoBytes(t *testing.T) {
 	})
 	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+// A request and the archiver erase the same messages at the same time.
+func TestErase_Concurrently(t *testing.T) {
+	t.Parallel()
+	q, _ := open(t, t.TempDir(), nil)
+	ctx := timeout(t)
+	const documents = 10
+	for i := range documents {
+		rec := record(i)
+		appendOK(t, q, rec)
+		seq := appendOK(t, q, next(t, rec, doc.StateErased, "anna"))
+		var erasers sync.WaitGroup
+		for range 4 {
+			erasers.Go(func() {
+				if err := q.Erase(ctx, rec.ID, seq); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		erasers.Wait()
+	}
+	if gone, err := q.Gone(ctx); err != nil || gone != documents {
+		t.Errorf("%d messages are gone, want %d: %v", gone, documents, err)
+	}
+}
+
+func TestErase_FailsIfTheMessageStays(t *testing.T) {
+	t.Parallel()
+	q, b := open(t, t.TempDir(), nil)
+	ctx, js := timeout(t), streams(t, b)
+	rec := record(1)
+	appendOK(t, q, rec)
+	seq := appendOK(t, q, next(t, rec, doc.StateErased, "anna"))
+	s, err := js.Stream(ctx, queue.LogStream)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg := s.CachedInfo().Config
+	cfg.Sealed = true // the broker then refuses to delete
+	if _, err := js.UpdateStream(ctx, cfg); err != nil {
+		t.Fatal(err)
+	}
+	if err := q.Erase(ctx, rec.ID, seq); doc.CodeOf(err) != doc.Unavailable {
+		t.Errorf("the erasure returned %v although the message is still in the log", err)
 	}
 }
