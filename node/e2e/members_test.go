@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -122,6 +123,11 @@ func TestSite_GrowsLosesReplacesAndShrinks(t *testing.T) {
 	})
 	s.Settle()
 	more("documents come after the replacement", 10)
+	const drop, failedDrop = `change" box=\S+ component=members action=drop-broker`, `retrying" box=\S+ component=members action=drop-broker`
+	count := func(pattern string) int { return len(regexp.MustCompile(pattern).FindAllString(s.Logs(), -1)) }
+	if n := count(drop) - count(failedDrop); n != 1 {
+		t.Errorf("the broker of the lost node was removed %d times, want once", n)
+	}
 
 	ids := l.end()
 	readEverywhere(t, s, ids...)

@@ -78,6 +78,7 @@ func (m *Members) leavingNodeIDs() []string {
 // plan.Cluster.
 func (a actions) Do(ctx context.Context, next plan.Action) error {
 	m := a.m
+	defer m.copies.invalidate() // the next step is planned at once, and must see this one's effect
 	switch next.Kind {
 	case plan.AddStandby:
 		return m.control.AddNonvoter(ctx, next.Member)

@@ -54,6 +54,13 @@ const (
 	replicationCacheTTL = time.Second     // how long a snapshot of the brokers is cached
 )
 
+// invalidate discards the cached snapshot.
+func (w *replicaMonitor) invalidate() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.last = logReplication{}
+}
+
 // replicationStatus queries all brokers for the state of the log's replicas, omitting brokers that do not respond.
 // The result is cached briefly, and is the zero value if the query fails.
 func (m *Members) replicationStatus(ctx context.Context) logReplication {

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -114,6 +115,9 @@ func (s *Site) Invite() *Member {
 	s.mu.Unlock()
 	return m
 }
+
+// Logs returns what all nodes have logged so far.
+func (s *Site) Logs() string { return s.logs.tail(math.MaxInt) }
 
 // Running gives the members that run.
 func (s *Site) Running() []*Member {
