@@ -45,6 +45,11 @@ TRACES ?= 1000
 soak-traces: test-deps build ## Process TRACES=1000 documents while nodes are killed; check that each has one complete trace and that tracing costs at most 5 %
 	RECTO_TRACES=$(TRACES) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run TestTraces_ -v ./node/connect/all
 
+EXPIRED ?= 1000
+.PHONY: soak-retention
+soak-retention: compiler ## Erase EXPIRED=1000 expired documents on three nodes in one run of automatic retention
+	RECTO_EXPIRED=$(EXPIRED) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run TestErasure_OnThreeNodes -v ./node/e2e
+
 CLERK ?= 50
 .PHONY: soak-clerk
 soak-clerk: test-deps build ## Review CLERK=50 documents in a browser while the node is killed 10 times and the network is interrupted 20 times

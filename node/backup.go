@@ -24,7 +24,7 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, after time.Time) error {
 	}
 	source := backup.Source{
 		Version: n.build.Version, Node: n.id.Node, Control: n.members.Control().Backup, Referenced: batches.Prefix,
-		Index: n.record.BackupIndex(),
+		Index: n.record.BackupIndex(), Tombstone: n.record.Tombstone,
 	}
 	if cluster, differs := n.storeGuard.Status(); differs {
 		source.Incomplete = []string{fmt.Sprintf("it was made by a node that does not use the cluster's store, %s (see recto health)", cluster)}

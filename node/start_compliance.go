@@ -4,6 +4,7 @@ import (
 	"context"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/recto-edge/recto/node/api"
 	auditapi "github.com/recto-edge/recto/node/api/audit"
@@ -46,6 +47,12 @@ type retentionDocuments struct {
 // the erasure. It implements retention.Documents.
 func (k retentionDocuments) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
 	return reviews{k.n.reviews, k.n}.erase(ctx, id, by)
+}
+
+// EraseExpired runs the automatic erasure of expired documents once, as the leader does every hour, and returns the
+// number of erased documents. Retention periods are evaluated at the time now.
+func (n *Node) EraseExpired(ctx context.Context, now time.Time) (int, error) {
+	return n.keeper.EraseExpired(ctx, now)
 }
 
 // openRetention starts the retention service and makes the review service check legal holds.

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/service"
+	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob"
 )
 
@@ -15,11 +16,12 @@ const partLLM = "models asked"
 // startLLM creates the LLM service and its egress gate. No request leaves the node until an administrator enables
 // that.
 func (n *Node) startLLM(context.Context) error {
+	store := n.record.DerivedStore(func(key string) doc.ID { id, _ := backup.DocumentOf(key); return id })
 	n.gate = service.New(service.Config{
 		Gate: egress.Config{
-			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: n.members.State(), Store: n.store, Metrics: n.metrics,
+			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: n.members.State(), Store: store, Metrics: n.metrics,
 			Silence: n.members.Control().TimeSinceLeaderContact, Key: n.cfg.Cloud.Key, Secrets: n.secrets, Duty: n.members.LeaderContext, Logger: n.log.With("component", "egress"),
-			Gone: func(id doc.ID) bool { r, ok := n.db.Index().Get(id); return ok && r.State == doc.StateErased },
+			Gone: func(id doc.ID) bool { _, erased := n.record.Tombstone(id); return erased },
 			Report: func(text string, healthy bool) {
 				switch {
 				case text == "":
@@ -34,7 +36,7 @@ func (n *Node) startLLM(context.Context) error {
 		Audit: func(ctx context.Context, action, model, detail string) {
 			n.auditAutomatic(ctx, doc.AuditEvent{By: "recto", Action: action, About: model, Detail: detail})
 		},
-		Answers: blob.ByteStore{Store: n.store}, Documents: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Logger: n.log.With("component", "asking"),
+		Answers: blob.ByteStore{Store: store}, Documents: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Logger: n.log.With("component", "asking"),
 	})
 	n.onStop(partLLM, func(context.Context) error { n.gate.Close(); return nil })
 	return nil

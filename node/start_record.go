@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 
 	"github.com/recto-edge/recto/node/cache"
@@ -10,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/intake"
+	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/duplicates"
 	"github.com/recto-edge/recto/node/review/suppliers"
@@ -72,12 +74,17 @@ func (n *Node) startRecord(context.Context) error {
 			Logger: n.log.With("component", "intake"),
 		},
 		Applying:  func(r doc.Record) { n.books.Changed(r); n.duplicates.Changed(r) },
-		Purge:     func(ctx context.Context, id doc.ID) error { return n.batches.Purge(ctx, id) },
+		Purge:     n.purgeDerived,
 		OpenAside: n.members.OpenOldLog, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
 	})
 	n.openBatches()
 	n.openConnectors()
 	return n.openSuppliers()
+}
+
+// purgeDerived deletes the export files, LLM requests and LLM responses that contain values of an erased document.
+func (n *Node) purgeDerived(ctx context.Context, id doc.ID) error {
+	return errors.Join(n.batches.Purge(ctx, id), egress.DeleteBodies(ctx, n.store, id))
 }
 
 // startLog opens the document log and starts the document store on it.
@@ -125,11 +132,10 @@ func (l logListener) Changed(before, after doc.Record) {
 	l.n.pages.Changed(after)
 }
 
-// Erased makes the learner, the LLM service and the supplier service delete their data about an erased document.
+// Erased makes the learner and the supplier service delete their data about an erased document.
 // It implements record.Listener.
 func (l logListener) Erased(before doc.Record) {
 	l.n.learner.Forget(before)
-	l.n.gate.DeleteBodies(before.ID)
 	l.n.books.OnErased(before)
 	l.n.duplicates.OnErased(before)
 }

@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"errors"
 	"log/slog"
 	"net/url"
 	"reflect"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/outcome"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
@@ -43,8 +45,9 @@ func (c *call) requireAuditLog() error {
 }
 
 // writeAuditEvents writes the audit events of a finished request. The response waits for the events of a change;
-// reads are written in the background. An event that cannot be written goes to the node's log instead.
-func (c *call) writeAuditEvents(startedAt time.Time, status int) {
+// reads are written in the background. An event that cannot be written goes to the node's log instead. failure
+// is the request's error; if it leaves the outcome unknown, only the intent stays in the log.
+func (c *call) writeAuditEvents(startedAt time.Time, status int, failure error) {
 	unauthenticated := c.who.Kind == auth.Anonymous && (c.route.perm != auth.Public || status == fiber.StatusTooManyRequests)
 	if c.s.cfg.Deed == nil || unauthenticated && !c.trail.intended {
 		return
@@ -59,7 +62,7 @@ func (c *call) writeAuditEvents(startedAt time.Time, status int) {
 	}
 	event := c.changeEvent(startedAt, status)
 	for _, id := range c.targetDocuments() {
-		if !c.trail.logged[id] {
+		if !c.trail.logged[id] && !errors.Is(failure, outcome.ErrUnknown) {
 			event.Document, event.Status = id, cmp.Or(c.refused[id], status)
 			c.logOutcome(event)
 		}

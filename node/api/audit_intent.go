@@ -12,6 +12,7 @@ import (
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/outcome"
 )
 
 // A change is written to the audit log twice: as an intent with status 102 before anything is changed, and with its
@@ -112,6 +113,9 @@ func (r *Request) ChangeDocument(id doc.ID, change func() error) error {
 		c.trail.logged = map[doc.ID]bool{}
 	}
 	c.trail.logged[id] = true
+	if errors.Is(err, outcome.ErrUnknown) {
+		return err
+	}
 	event := c.changeEvent(c.trail.start, status)
 	event.Document = id
 	c.logOutcome(event)

@@ -232,7 +232,7 @@ func (c *call) end(err error) {
 		level = slog.LevelDebug
 	}
 	c.s.log.LogAttrs(c.ctx, level, "request", attrs...)
-	c.writeAuditEvents(c.trail.start, status)
+	c.writeAuditEvents(c.trail.start, status, err)
 }
 
 // param gives a path parameter, decoded.

@@ -10,8 +10,8 @@ import (
 // isIntent reports whether an audit event announces a change whose outcome is not yet known.
 //
 // A change is logged twice: as an intent before it is made, and with its outcome afterwards. Readers get one
-// event. An intent remains only while the change is in progress, or if the node stopped before the outcome was
-// written.
+// event. An intent remains only while the change is in progress, if the node stopped before the outcome was
+// written, or if the outcome is unknown.
 
 // isIntent reports whether an audit event only announces a change, rather than recording its outcome.
 func isIntent(event doc.AuditEvent) bool { return event.Status == http.StatusProcessing }

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/outcome"
 )
 
 // automaticActor is the actor named in records and audit events for automatic erasure.
@@ -91,45 +93,73 @@ func (k *Manager) countDocuments(ctx context.Context, settings doc.Retention, ty
 	return max(n, 0), err
 }
 
-// sweepExpired erases the expired documents of all rules with automatic erasure. It does nothing unless this node
-// runs the leader tasks.
+// sweepExpired runs EraseExpired if this node runs the leader tasks.
 func (k *Manager) sweepExpired(ctx context.Context, now time.Time) {
 	leaderCtx, done, isLeader := k.cfg.OnDuty(ctx)
 	defer done()
 	if !isLeader {
 		return
 	}
-	s, _, err := k.rules().Get()
-	for _, r := range s.Rules {
-		if err == nil && r.Erase && r.Years > 0 && !now.Before(s.Since[r.Type].Add(noticePeriod)) {
-			err = k.eraseExpiredByRule(leaderCtx, s.Retention, r, now)
+	erased, err := k.EraseExpired(leaderCtx, now)
+	if err != nil && ctx.Err() == nil {
+		k.cfg.Logger.Warn("erasing expired documents failed; retrying in an hour", "erased", erased, "error", err)
+	} else if erased > 0 {
+		k.cfg.Logger.Info("expired documents erased", "erased", erased)
+	}
+}
+
+// maxOutageFailures is the number of consecutive documents that may fail with Unavailable before a sweep ends. During
+// an outage, every further document would only add a failure to the audit log.
+const maxOutageFailures = 10
+
+// sweep is one run of automatic erasure.
+type sweep struct {
+	*Manager
+	settings doc.Retention
+	now      time.Time
+
+	erased      int
+	failed      int
+	firstErr    error
+	unavailable int // consecutive documents that failed with Unavailable
+}
+
+// EraseExpired erases the documents that have expired at the time now under a rule with automatic erasure, and
+// returns their number. A document that cannot be erased is logged and left for the next run. It does not stop this
+// run, but makes it return an error.
+func (k *Manager) EraseExpired(ctx context.Context, now time.Time) (erased int, err error) {
+	stored, _, err := k.rules().Get()
+	s := &sweep{Manager: k, settings: stored.Retention, now: now}
+	for _, r := range stored.Rules {
+		if err == nil && r.Erase && r.Years > 0 && !now.Before(stored.Since[r.Type].Add(noticePeriod)) {
+			err = s.applyRule(ctx, r)
 		}
 	}
-	if err != nil && ctx.Err() == nil {
-		k.cfg.Logger.Warn("erasing expired documents failed; retrying later", "error", err)
+	if s.failed > 0 {
+		err = errors.Join(err, fmt.Errorf("%d expired documents could not be erased; the first: %w", s.failed, s.firstErr))
 	}
+	return s.erased, err
 }
 
 const listPageSize = 200
 
-// eraseExpiredByRule erases the expired documents that the retention rule r covers. A document is erased only once
-// its retention period has been over for noticePeriod (30 days). settings holds all rules, to determine which rule
-// covers each document.
-func (k *Manager) eraseExpiredByRule(ctx context.Context, settings doc.Retention, r doc.RetentionRule, now time.Time) error {
-	q := doc.Query{Until: expiryCutoff(r, now.Add(-noticePeriod)), Limit: listPageSize}
+// applyRule erases the expired documents that the retention rule r covers. A document is erased only once its
+// retention period has been over for noticePeriod (30 days). An error ends the sweep.
+func (s *sweep) applyRule(ctx context.Context, r doc.RetentionRule) error {
+	q := doc.Query{Until: expiryCutoff(r, s.now.Add(-noticePeriod)), Limit: listPageSize}
 	if r.Type != defaultRuleType {
 		q.Type = r.Type
 	}
 	for {
-		list, err := k.cfg.Documents.List(ctx, q)
+		list, err := s.cfg.Documents.List(ctx, q)
 		if err != nil {
 			return err
 		}
 		for _, d := range list.Documents {
-			if own, _ := ruleForType(settings, d.Type); own != r || d.State == doc.StateErased {
+			if own, _ := ruleForType(s.settings, d.Type); own != r || d.State == doc.StateErased {
 				continue
 			}
-			if err := k.eraseAndAudit(ctx, d.ID, now); err != nil {
+			if err := s.visit(ctx, d.ID); err != nil {
 				return err
 			}
 		}
@@ -139,27 +169,60 @@ func (k *Manager) eraseExpiredByRule(ctx context.Context, settings doc.Retention
 	}
 }
 
-// eraseAndAudit erases one expired document, unless it is protected, and writes audit events before and after.
-func (k *Manager) eraseAndAudit(ctx context.Context, id doc.ID, now time.Time) error {
-	rec, err := k.cfg.Documents.Get(ctx, id)
+// visit tries to erase one document and counts the result. It returns an error only if the sweep must end.
+func (s *sweep) visit(ctx context.Context, id doc.ID) error {
+	err := s.eraseAndAudit(ctx, id)
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
 	if err != nil {
+		s.failed, s.firstErr = s.failed+1, cmp.Or(s.firstErr, err)
+		s.cfg.Logger.Warn("cannot erase expired document", "document", id, "error", err)
+	}
+	if doc.CodeOf(err) != doc.Unavailable {
+		s.unavailable = 0
+	} else if s.unavailable++; s.unavailable == maxOutageFailures {
 		return err
 	}
-	if err := k.authoriseErasureAt(ctx, rec, automaticActor, now); err != nil {
+	return nil
+}
+
+// outcomeTimeout limits writing the audit event that follows an erasure.
+const outcomeTimeout = 20 * time.Second
+
+// eraseAndAudit erases one expired document, unless it is protected, and writes audit events before and after.
+func (s *sweep) eraseAndAudit(ctx context.Context, id doc.ID) error {
+	rec, err := s.cfg.Documents.Get(ctx, id)
+	if err != nil || rec.State == doc.StateErased {
+		return err
+	}
+	if err := s.authoriseErasureAt(ctx, rec, automaticActor, s.now); err != nil {
 		if doc.CodeOf(err) == doc.Conflict { // under legal hold, or its type has changed
 			return nil
 		}
 		return err
 	}
-	event := doc.AuditEvent{At: now.UTC(), By: automaticActor, Name: automaticActor, Action: "document.erase", Document: id, Status: http.StatusProcessing}
-	if err := k.cfg.Tell(ctx, event); err != nil { // nothing is erased without an audit event
+	event := doc.AuditEvent{
+		At: time.Now().UTC(), By: automaticActor, Name: automaticActor, Action: "document.erase", Document: id, Status: http.StatusProcessing,
+	}
+	if err := s.cfg.Tell(ctx, event); err != nil { // nothing is erased without an audit event
 		return err
 	}
-	event.Status = http.StatusOK
-	if _, err = k.cfg.Documents.Erase(ctx, id, automaticActor); err != nil {
+	switch _, err = s.cfg.Documents.Erase(ctx, id, automaticActor); {
+	case errors.Is(err, outcome.ErrUnknown):
+		return err
+	case err != nil:
 		event.Status = http.StatusInternalServerError
+	default:
+		event.Status = http.StatusOK
+		s.erased++
 	}
-	return errors.Join(err, k.cfg.Tell(ctx, event))
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outcomeTimeout) // this node may have ceased to lead
+	defer cancel()
+	if auditErr := s.cfg.Tell(ctx, event); auditErr != nil {
+		s.cfg.Logger.Error("audit log write failed; the action is recorded only here", "document", id, "status", event.Status, "error", auditErr)
+	}
+	return err
 }
 
 // ForEachErased calls fn with the tombstone of every document erased in [from, to). A zero to means no upper

@@ -180,6 +180,9 @@ func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_
 	if err := g.checkNotStopped(ctx); err != nil {
 		return nil, nil, err
 	}
+	if id := p.sent.Document; id != "" && g.cfg.Gone != nil && g.cfg.Gone(id) { // erased while the request waited
+		return nil, nil, refusalError(doc.DetailCloudPolicy, "the LLM request was not sent, because document %s is erased", id)
+	}
 	if err := g.ledger.LoadHead(ctx); err != nil {
 		return nil, nil, err
 	}

@@ -72,6 +72,7 @@ func (p *provider) got() []string {
 
 // site is one member with a gate, and the provider that it may ask.
 type site struct {
+	erased  atomic.Bool // all documents count as erased
 	t       *testing.T
 	dir     string
 	state   *settingtest.Memory
@@ -97,6 +98,7 @@ func (s *site) start() {
 	s.purse = budget.New(budget.Config{Member: "n1", State: s.state})
 	s.gate = egress.Open(egress.Config{
 		Member: "n1", Dir: filepath.Join(s.dir, "egress"), State: s.state, Store: s.store, Purse: s.purse,
+		Gone:    func(doc.ID) bool { return s.erased.Load() },
 		Silence: func() time.Duration { return time.Duration(s.silence.Load()) },
 		Key:     func(string) string { return "" }, Secrets: s.state, Logger: slog.New(slog.DiscardHandler),
 	})
@@ -258,9 +260,21 @@ func TestGate_IntentIsDurableBeforeTheFirstByte(t *testing.T) {
 	if c, err := s.gate.VerifyLog(t.Context()); err != nil || len(c.Problems) != 0 || c.Sent != 3 || c.Open != 0 || c.Bodies != 3 {
 		t.Errorf("the check says %+v, %v", c, err)
 	}
-	s.gate.DeleteBodies(invoice)
+	if err := egress.DeleteBodies(t.Context(), s.store, invoice); err != nil {
+		t.Fatal(err)
+	}
 	if _, raw, err := s.gate.Entry(t.Context(), all[0].ID); err != nil || len(raw) != 0 {
 		t.Errorf("after the document was erased %d bytes are left, %v", len(raw), err)
+	}
+}
+
+func TestGate_SendsNothingOfAnErasedDocument(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.open(1_000_000)
+	s.erased.Store(true)
+	if err := s.ask(question(), body(1)); doc.CodeOf(err) != doc.Forbidden || len(s.out.got()) != 0 {
+		t.Errorf("%d requests were sent: %v", len(s.out.got()), err)
 	}
 }
 

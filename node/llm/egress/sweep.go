@@ -14,16 +14,11 @@ import (
 // request bodies, they are deleted with their document.
 const responsePrefix = "answers/"
 
-// DeleteBodies deletes the request bodies and responses of an erased document. The egress log entries stay, because they
-// contain no document values. Anything that cannot be deleted now is deleted by the next sweep.
-func (g *Gate) DeleteBodies(id doc.ID) {
-	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
-	defer cancel()
+// DeleteBodies deletes the request bodies and responses of an erased document from store. The egress log entries
+// stay, because they contain no document values. It is idempotent.
+func DeleteBodies(ctx context.Context, store blob.Store, id doc.ID) error {
 	all := func(blob.Info) bool { return true }
-	err := errors.Join(g.deleteMatching(ctx, bodyPrefix+string(id)+"/", all), g.deleteMatching(ctx, responsePrefix+string(id)+"/", all))
-	if err != nil {
-		g.cfg.Logger.Warn("cannot delete LLM data of erased document; will retry", "id", id, "error", err)
-	}
+	return errors.Join(deleteMatching(ctx, store, bodyPrefix+string(id)+"/", all), deleteMatching(ctx, store, responsePrefix+string(id)+"/", all))
 }
 
 // sweep deletes expired request bodies and any remaining data of erased documents.
@@ -39,22 +34,22 @@ func (g *Gate) sweep(ctx context.Context) error {
 		return id != noDocument && g.cfg.Gone != nil && g.cfg.Gone(doc.ID(id))
 	}
 	return errors.Join(
-		g.deleteMatching(ctx, bodyPrefix, func(i blob.Info) bool { return i.Modified.Before(cutoff) || erased(i) }),
-		g.deleteMatching(ctx, responsePrefix, erased),
+		deleteMatching(ctx, g.cfg.Store, bodyPrefix, func(i blob.Info) bool { return i.Modified.Before(cutoff) || erased(i) }),
+		deleteMatching(ctx, g.cfg.Store, responsePrefix, erased),
 	)
 }
 
 // deleteMatching deletes the blobs under prefix for which match returns true.
-func (g *Gate) deleteMatching(ctx context.Context, prefix string, match func(blob.Info) bool) error {
+func deleteMatching(ctx context.Context, store blob.Store, prefix string, match func(blob.Info) bool) error {
 	var keys []string
-	err := g.cfg.Store.List(ctx, prefix, "", func(i blob.Info) error {
+	err := store.List(ctx, prefix, "", func(i blob.Info) error {
 		if match(i) {
 			keys = append(keys, i.Key)
 		}
 		return nil
 	})
 	for _, key := range keys {
-		err = errors.Join(err, g.cfg.Store.Delete(ctx, key))
+		err = errors.Join(err, store.Delete(ctx, key))
 	}
 	return err
 }

@@ -129,15 +129,20 @@ func (v inventory) add(key string) {
 	has := v.get(id)
 	switch {
 	case isRevision:
-		digits, _, _ := strings.Cut(path.Base(key), "-")
-		number, _ := strconv.ParseUint(digits, 10, 32) // 0 for a key of another form
-		has.revision = max(has.revision, uint32(number))
+		has.revision = max(has.revision, revisionNumber(key))
 	case id != "" && strings.HasPrefix(key, blob.Originals):
 		has.original = true
 	default:
 		return
 	}
 	v.documents[maphash.String(v.seed, string(id))] = has
+}
+
+// revisionNumber returns the number in the key of an archived revision, or 0 for a key of another form.
+func revisionNumber(key string) uint32 {
+	digits, _, _ := strings.Cut(path.Base(key), "-")
+	number, _ := strconv.ParseUint(digits, 10, 32)
+	return uint32(number)
 }
 
 // DocumentOf returns the ID of the document that the object with the given storage key belongs to, or "" if there
@@ -152,7 +157,7 @@ func DocumentOf(key string) (id doc.ID, isRevision bool) {
 	case "intake":
 		name, _, _ := strings.Cut(path.Base(key), "-")
 		return doc.ID(name), false
-	case "records", "egress-bodies":
+	case "records", "egress-bodies", "answers":
 		name, _, _ := strings.Cut(rest, "/")
 		return doc.ID(name), folder == "records"
 	}

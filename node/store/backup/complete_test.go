@@ -66,6 +66,13 @@ func (x *testIndex) backUp(ctx context.Context, t *testing.T, store blob.Store, 
 	t.Helper()
 	var file bytes.Buffer
 	source := Source{Index: x, Control: func(w io.Writer) error { _, err := io.WriteString(w, "control"); return err }}
+	source.Tombstone = func(id doc.ID) (doc.Record, bool) {
+		i := slices.IndexFunc(x.records, func(r doc.Record) bool { return r.ID == id && r.State == doc.StateErased })
+		if i < 0 {
+			return doc.Record{}, false
+		}
+		return x.records[i], true
+	}
 	err := Write(ctx, &file, store, source, after)
 	if err != nil && !errors.Is(err, ErrIncomplete) {
 		return Manifest{}, nil, err
@@ -148,5 +155,24 @@ func TestWrite_WhileTheIndexIsRebuilt(t *testing.T) {
 	ctx, _ := blob.AllowGaps(t.Context())
 	if m, _, err := index.backUp(ctx, t, store, time.Time{}); !errors.Is(err, ErrIncomplete) || m.Checked {
 		t.Errorf("with AllowGaps, the manifest is %+v: %v", m, err)
+	}
+}
+
+func TestWrite_LeavesOutWhatAnErasureHasYetToDelete(t *testing.T) {
+	t.Parallel()
+	store, _ := open(t)
+	var index testIndex
+	erased, _ := index.add(t, store, "erased")
+	kept, keptKey := index.add(t, store, "kept")
+	erased.Revision, erased.State = 2, doc.StateErased
+	index.records[0] = erased
+	put(t, store, revisionKey(erased))
+	for _, r := range index.records {
+		put(t, store, "answers/"+string(r.ID)+"/a.json")
+	}
+	_, keys, err := index.backUp(t.Context(), t, store, time.Time{})
+	want := []string{revisionKey(erased), revisionKey(kept), keptKey, "answers/" + string(kept.ID) + "/a.json"}
+	if slices.Sort(want); err != nil || !slices.Equal(slices.Sorted(slices.Values(keys)), want) {
+		t.Errorf("the backup has %v, want %v: %v", keys, want, err)
 	}
 }

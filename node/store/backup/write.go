@@ -33,8 +33,21 @@ type Source struct {
 	Referenced string
 	// Index, if set, has the documents that the backup must contain.
 	Index Index
+	// Tombstone, if set, returns the last revision of a document that is erased. The backup leaves out the
+	// document's other objects, which the store holds until the erasure has finished.
+	Tombstone func(doc.ID) (r doc.Record, erased bool)
 	// Incomplete lists reasons, known in advance, why the backup may lack objects.
 	Incomplete []string
+}
+
+// isErased reports whether the object with the given key belongs to an erased document and is not its tombstone.
+func (s Source) isErased(key string) bool {
+	id, isRevision := DocumentOf(key)
+	if s.Tombstone == nil || !id.Valid() {
+		return false
+	}
+	tombstone, erased := s.Tombstone(id)
+	return erased && (!isRevision || uint64(revisionNumber(key)) < tombstone.Revision)
 }
 
 // writer is a backup in progress.
@@ -61,7 +74,7 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 		b.since = after.Add(-maxClockSkew)
 	}
 	err := blob.ListSince(ctx, store, b.since, func(i blob.Info) error {
-		if from.Referenced != "" && strings.HasPrefix(i.Key, from.Referenced) {
+		if from.Referenced != "" && strings.HasPrefix(i.Key, from.Referenced) || from.isErased(i.Key) {
 			return nil
 		}
 		return b.copyListed(ctx, i)

@@ -102,7 +102,7 @@ func (f *feed) findDifferences(ctx context.Context, idPrefix string) (stale, lac
 			return nil
 		case indexed.Revision < h.Last:
 			stale = append(stale, h.ID)
-		case h.lacks(indexed):
+		case f.needsBackfill(h, indexed):
 			lacking = append(lacking, h.ID)
 		}
 		return step()

@@ -8,31 +8,88 @@ import (
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/outcome"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// Erase permanently deletes a document. It first appends a tombstone to the log, after which the document counts
-// as erased whatever happens. The remaining data is deleted here and by the archiver, which resumes the deletion
-// after a crash.
+const (
+	// tombstoneTimeout is how long an unconfirmed tombstone is sent again. It outlasts an election of the log's leader.
+	tombstoneTimeout = 20 * time.Second
+	// erasureIndexTimeout is how long Erase waits for this node's index to show the tombstone.
+	erasureIndexTimeout = 10 * time.Second
+)
+
+// Erase permanently deletes a document. It succeeds if and only if the document's tombstone is confirmed to be in
+// the log. The remaining data is deleted here and by the archiver, which repeats the deletion until it succeeds. If
+// the log neither confirms nor rejects the tombstone, the error wraps outcome.ErrUnknown.
 func (l *Log) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
 	current, err := l.Get(ctx, id)
 	if err != nil || current.State == doc.StateErased {
 		return current, err
 	}
+	erased, seq, err := l.appendTombstone(ctx, current, by)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	indexCtx, cancel := context.WithTimeout(ctx, erasureIndexTimeout)
+	defer cancel()
+	indexErr := l.Wait(indexCtx, seq)
+	l.cfg.Listener.Erased(current)
+	if err := errors.Join(indexErr, l.purgeErased(ctx, seq, erased)); err != nil {
+		l.log.Warn("document is erased; its remaining data is deleted in the background", "document", id, "error", err)
+	}
+	return erased, nil
+}
+
+// appendTombstone appends the tombstone that follows the revision current, and returns it with its sequence number.
+// If another request has erased the document, it returns that request's tombstone.
+func (l *Log) appendTombstone(ctx context.Context, current doc.Record, by string) (doc.Record, uint64, error) {
+	// While the log is down, failing here leaves no doubt that nothing was erased.
+	latest, seq, err := l.Latest(ctx, current.ID)
+	if doc.CodeOf(err) == doc.Unavailable || latest.State == doc.StateErased {
+		return latest, seq, err
+	}
 	next, err := current.Next(doc.StateErased, by, time.Now().UTC())
 	if err != nil {
-		return doc.Record{}, err
+		return doc.Record{}, 0, err
 	}
 	next = tombstone(next)
-	seq, err := l.Append(withErasedScope(ctx, current), next)
-	if err != nil {
-		return doc.Record{}, err
+	seq, err = l.appendUntilDecided(withErasedScope(ctx, current), next)
+	if doc.CodeOf(err) == doc.Conflict {
+		if latest, seq, err := l.Latest(ctx, current.ID); err == nil && latest.State == doc.StateErased {
+			return latest, seq, nil
+		}
 	}
-	if err := l.Wait(ctx, seq); err != nil {
-		return doc.Record{}, err
+	return next, seq, err
+}
+
+// appendUntilDecided appends the tombstone r. Unavailable leaves open whether it was stored, so the append is then
+// repeated until the log confirms r or holds another revision in its place.
+func (l *Log) appendUntilDecided(ctx context.Context, r doc.Record) (uint64, error) {
+	ctx, cancel := context.WithTimeout(ctx, tombstoneTimeout)
+	defer cancel()
+	seq, err := l.Append(ctx, r)
+	if doc.CodeOf(err) != doc.Unavailable {
+		return seq, err
 	}
-	l.cfg.Listener.Erased(current)
-	return next, l.purgeErased(ctx, seq, next)
+	for background.Sleep(ctx, confirmRetryDelay) {
+		if seq, err = l.Append(ctx, r); err == nil || doc.CodeOf(err) == doc.Conflict {
+			return seq, err
+		}
+	}
+	return 0, &doc.Error{
+		Code: doc.Unavailable, Err: errors.Join(outcome.ErrUnknown, err),
+		Message: "the document log did not confirm the erasure, so the document may still exist: erase it again",
+	}
+}
+
+// Tombstone returns the tombstone of a document, if this node's index shows the document as erased.
+func (l *Log) Tombstone(id doc.ID) (r doc.Record, erased bool) {
+	if r, ok := l.index().Get(id); ok && r.State == doc.StateErased {
+		return r, true
+	}
+	return doc.Record{}, false
 }
 
 // tombstone returns what is kept of an erased record: the hash and arrival metadata of its file, and when and by
@@ -78,7 +135,7 @@ func (l *Log) purgeErased(ctx context.Context, seq uint64, r doc.Record) error {
 
 // DropIfErased removes a document's cache entries if the document was erased while it was being processed.
 func (l *Log) DropIfErased(r doc.Record) {
-	if current, ok := l.index().Get(r.ID); !ok || current.State != doc.StateErased {
+	if _, erased := l.Tombstone(r.ID); !erased {
 		return
 	}
 	if err := l.dropDerived(r.SHA256); err != nil {

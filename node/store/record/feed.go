@@ -115,6 +115,9 @@ func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
 	erased := map[string]bool{}
 	for _, r := range b.Revisions {
 		if r.Record.State != doc.StateErased {
+			if err := f.forgetIfErased(ctx, r.Record.ID); err != nil {
+				return err
+			}
 			continue
 		}
 		erased[string(r.Record.ID)] = true
@@ -130,6 +133,27 @@ func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
 		return f.l.archive.forgetRepeated(ctx, erased)
 	}
 	return nil
+}
+
+// forgetIfErased deletes a document's revisions from the archive if the document was erased while one of them was
+// being written. All nodes share the archive's work, so another node may have finished the erasure first.
+func (f *feed) forgetIfErased(ctx context.Context, id doc.ID) error {
+	if f != f.l.archiveFeed {
+		return nil
+	}
+	if tombstone, erased := f.l.Tombstone(id); erased {
+		return f.l.archive.Forget(ctx, tombstone)
+	}
+	return nil
+}
+
+// needsBackfill reports whether the sink lacks revisions of the document whose latest revision is r, or whether the
+// archive still has revisions that an erasure must delete. held is what the sink has of the document.
+func (f *feed) needsBackfill(held StoredRevisions, r doc.Record) bool {
+	if held.lacks(r) {
+		return true
+	}
+	return f == f.l.archiveFeed && r.State == doc.StateErased && uint64(len(held.Missing)) < min(r.Revision-1, missingMost)
 }
 
 // reportHealth reports the health of the feed's sink to Config.Report. problem describes a current failure, or is
@@ -168,8 +192,8 @@ func (f *feed) backfill(ctx context.Context, id doc.ID) error {
 			return err
 		}
 	}
-	if len(revs) > 0 || tries > 0 {
-		// If the document was erased in the meantime, purge what was just written.
+	if _, erased := f.l.Tombstone(id); erased || len(revs) > 0 || tries > 0 {
+		// If the document is erased, purge what was just written or left behind.
 		latest, seq, err := q.Latest(ctx, id)
 		if err == nil && latest.State == doc.StateErased {
 			err = f.deliver(ctx, Batch{Revisions: []Revision{{Seq: seq, Record: latest}}})

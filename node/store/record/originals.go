@@ -16,7 +16,7 @@ const sampleSize = 16
 
 // IsErased reports whether a document is erased. It consults the log too, because the index may lag.
 func (l *Log) IsErased(ctx context.Context, id doc.ID) bool {
-	if r, ok := l.index().Get(id); ok && r.State == doc.StateErased {
+	if _, erased := l.Tombstone(id); erased {
 		return true
 	}
 	r, _, err := l.Latest(ctx, id)

@@ -89,7 +89,7 @@ func (f *feed) verifyOlderThan(ctx context.Context, before time.Time) error {
 		latest, known := f.l.index().Get(id)
 		if known {
 			held, err := f.sink.Held(ctx, id)
-			if err == nil && held.lacks(latest) {
+			if err == nil && f.needsBackfill(held, latest) {
 				err = f.backfill(ctx, id)
 			}
 			if err != nil {

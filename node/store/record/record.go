@@ -40,7 +40,7 @@ type Listener interface {
 	Waiting(r doc.Record)
 	// Changed is called when a revision has been indexed. before is the zero record for a new document.
 	Changed(before, after doc.Record)
-	// Erased is called for a document erased through this node, once the erasure is indexed.
+	// Erased is called for a document erased through this node, once the erasure is durable.
 	Erased(before doc.Record)
 }
 
