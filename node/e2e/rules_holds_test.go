@@ -14,9 +14,14 @@ var routeMembers = []string{"Route", "Flags", "Holds"}
 
 // otherRouteWrites lists the assignments to members of other types that have one of these names, by file.
 var otherRouteWrites = map[string][]string{
-	"cluster/port.go":              {"cfg.Route"},
-	"embedded/broker/broker.go":    {"b.cfg.Route"},
-	"node/api/reviewui/summary.go": {"info.Route"},
+	"cluster/port.go":                 {"cfg.Route"},
+	"embedded/broker/broker.go":       {"b.cfg.Route"},
+	"node/api/reviewui/summary.go":    {"info.Route"},
+	"node/api/reviewui/holds.go":      {"value.Holds", "view.Holds"},
+	"node/api/procedure/procedure.go": {"data.Holds"},
+	"node/api/retention/retention.go": {"view.Holds"},
+	"node/learn/curve.go":             {"step.Holds"},
+	"node/llm/fill/accuracy.go":       {"out.Holds"},
 }
 
 func TestOnlyHoldsDecideTheRoute(t *testing.T) {

@@ -53,3 +53,10 @@ func TestAccept_IdentityPapersAsAWhole(t *testing.T) {
 		}
 	}
 }
+
+// route returns the route of a document of type t with the fields fs.
+func route(t doc.Type, fs []doc.Field) doc.Route {
+	r := doc.Result{Type: t.Name, Fields: fs}
+	r.DeriveRoute(t, nil, doc.RouteLocal)
+	return r.Route
+}

@@ -3,6 +3,7 @@ package documents
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -32,6 +33,7 @@ func printVerdict(w io.Writer, t doc.Type, r doc.Result) {
 	}
 	for _, reason := range r.ReviewReasons(t) {
 		switch {
+		case reason.Field != "" && slices.ContainsFunc(r.AllHolds(), func(h doc.ReviewHold) bool { return h.Field == reason.Field }):
 		case reason.Code == doc.ReasonUnverifiedField:
 			terminal.Fprintf(w, "  - %s is unverified; --explain %s shows why\n", reason.Field, reason.Field)
 		case reason.Code == doc.ReasonMissingField && reason.Field == "":

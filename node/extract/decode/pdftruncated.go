@@ -1,0 +1,18 @@
+package decode
+
+import "bytes"
+
+// pdfTailSize is how much of the end of a PDF is searched for its trailer. Some programs append padding or other data.
+const pdfTailSize = 256 << 10
+
+// isTruncatedPDF reports whether a PDF ends within its objects, and not with a trailer. The engine opens such a file
+// without an error if it has an earlier trailer, as a linearised or an updated file does, and shows the lost pages as
+// blank or leaves out the update.
+func isTruncatedPDF(in Input) bool {
+	tail := make([]byte, min(in.Size, pdfTailSize))
+	if n, _ := in.R.ReadAt(tail, in.Size-int64(len(tail))); n < len(tail) {
+		return true
+	}
+	end := max(bytes.LastIndex(tail, []byte("trailer")), bytes.LastIndex(tail, []byte("startxref")), bytes.LastIndex(tail, []byte("%%EOF")))
+	return end < 0 || objectHead.Match(tail[end:])
+}
