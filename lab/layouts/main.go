@@ -167,7 +167,7 @@ func measure(ctx context.Context, o options, set dataSet) (tally, error) {
 
 // add counts the result of one document, and reviews the document if it waits.
 func (r *replay) add(c eval.Case, words doc.Reading, result doc.Result) {
-	l := lesson.Lesson{ID: c.ID, Reading: words, Labels: map[string]string{}, Read: map[string]string{}}
+	l := lesson.Lesson{ID: c.ID, Reading: words, Labels: map[string]string{}, Read: map[string]string{}, Fields: result.Fields}
 	var faults []string
 	reasons := map[string][]string{} // the fields that wait for each reason
 	for _, spec := range r.t.Fields {
@@ -195,7 +195,7 @@ func (r *replay) add(c eval.Case, words doc.Reading, result doc.Result) {
 	}
 	if result.Route == doc.RouteReview {
 		if r.memory.Remember(r.t, l); r.verbose && isLater {
-			fmt.Println("  waits", c.ID, reasons, faults)
+			fmt.Println("  waits", c.ID, reasons, describeHolds(result), faults)
 		}
 		return
 	}
@@ -206,4 +206,12 @@ func (r *replay) add(c eval.Case, words doc.Reading, result doc.Result) {
 		r.wrong++
 		fmt.Printf("  wrong: %s: %s\n", c.ID, strings.Join(faults, "; "))
 	}
+}
+
+// describeHolds returns the code and the texts of each hold of a result.
+func describeHolds(result doc.Result) (out []string) {
+	for _, h := range result.Holds {
+		out = append(out, fmt.Sprintf("%s %q %q", h.Code, h.Quote, h.Former))
+	}
+	return out
 }

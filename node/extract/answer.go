@@ -88,6 +88,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	w.plan = withoutUsualPages(w.plan, picked.Match)
 	booking := bookingWarnings(q, t, res.Fields, w.Reading.Pages, picked.Match.UsualRemarks())
 	res.AddWarnings(slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), unbalanced, booking)...)
+	res.AddHolds(picked.Holds...)
 	res.DeriveRoute(t, nil, doc.RouteLocal)
 	locateHolds(t, &res, w.Reading.Pages)
 	calibrateUnverified(res.Fields)
@@ -234,7 +235,7 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 		accept.Record(&exact, accept.LayoutConfirmed)
 	}
 	// A payment code includes arrears too, and may ignore a deduction.
-	for _, reason := range []*accept.Reason{accept.NewAmount, accept.UnexplainedAmount, accept.OtherAmountDue, accept.NewMark} {
+	for _, reason := range []*accept.Reason{accept.NewAmount, accept.UnexplainedAmount, accept.OtherAmountDue} {
 		if accept.Has(*picked, reason) {
 			accept.Record(&exact, reason)
 		}

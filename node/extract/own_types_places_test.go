@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 func TestIllegibleStampHoldsAForm(t *testing.T) {
@@ -205,8 +204,10 @@ func TestHoldNamesAnotherNumberOfPages(t *testing.T) {
 	longer := printedFrom(doc.FromText, reportText(2))
 	longer.Pages = append(longer.Pages, doc.Page{Number: 2, Width: 1240, Height: 1754, Source: doc.FromText})
 	got := officeWithTwoReports(t).wantRoute("further page", longer, doc.RouteReview)
-	if f := got.Field("sample"); !accept.Has(*f, accept.LayoutPages) {
-		t.Errorf("evidence %+v lacks %s", f.Evidence, accept.LayoutPages.Code)
+	if !slices.ContainsFunc(got.Holds, func(h doc.ReviewHold) bool {
+		return h.Code == doc.HoldPageCount && h.Page == 2 && h.Quote == "2" && h.Former == "1"
+	}) {
+		t.Errorf("holds %+v", got.Holds)
 	}
 }
 

@@ -69,6 +69,7 @@ func (o *office) read(reading doc.Reading) doc.Result {
 }
 
 // approve confirms a document as it was read, apart from the corrections, which alternate between names and values.
+// The reviewer types these values, and does not point at them.
 func (o *office) approve(reading doc.Reading, corrections ...string) {
 	o.t.Helper()
 	result := o.read(reading)
@@ -78,6 +79,7 @@ func (o *office) approve(reading doc.Reading, corrections ...string) {
 		k.Memory = &lesson.Memory{}
 	}
 	l := lesson.Lesson{ID: fmt.Sprint(k.Memory.Templates.Len()), Reading: reading, Labels: map[string]string{}, Read: map[string]string{}}
+	l.Fields = slices.DeleteFunc(slices.Clone(result.Fields), func(f doc.Field) bool { return slices.Contains(corrections, f.Name) })
 	for _, f := range result.Fields {
 		if f.Type == doc.Table {
 			l.ApprovedTables = append(l.ApprovedTables, f)
@@ -206,16 +208,6 @@ func TestCorrectionWithdrawsTheTrustInALayout(t *testing.T) {
 	o.approve(ticket(3), "payload", "28570")
 	o.approve(ticket(4), "payload", "28880")
 	wantValues(t, o.wantRoute("after further approvals", ticket(5), doc.RouteLocal), "ticket", "payload", "29190")
-}
-
-func TestHighAccuracyTargetTurnsLayoutAcceptanceOff(t *testing.T) {
-	t.Parallel()
-	o := officeWithTwoTickets(t, doc.FromText)
-	o.knowledge["ticket"] = lesson.Knowledge{Memory: o.knowledge["ticket"].Memory, Strict: map[string]bool{"payload": true}}
-	got := o.wantRoute("strict field", printedFrom(doc.FromText, ticketText(2)), doc.RouteReview)
-	if !got.Field("number").Accepted || got.Field("payload").Accepted {
-		t.Errorf("%+v", got.Fields)
-	}
 }
 
 func TestTableInAConfirmedLayout(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 var reportType = doc.Type{Name: "report", Title: "Test report", Fields: []doc.FieldSpec{
@@ -78,10 +77,8 @@ func TestHoldQuotesTheNewText(t *testing.T) {
 		"":                               {reportText(2)[strings.Index(reportText(2), "Method"):], ""},
 	} {
 		got := o.wantRoute(want, alteredReport(t, change[0], change[1]), doc.RouteReview)
-		if !slices.ContainsFunc(got.Field("sample").Evidence, func(e doc.Evidence) bool {
-			return (e.Reason == accept.LayoutDiffers.Code || e.Reason == accept.NewMark.Code) && e.Value == want
-		}) {
-			t.Errorf("no evidence quotes %q: %+v", want, got.Field("sample").Evidence)
+		if !slices.ContainsFunc(got.Holds, func(h doc.ReviewHold) bool { return h.Quote == want && h.Quote+h.Former != "" && h.Box != nil }) {
+			t.Errorf("no hold quotes %q: %+v", want, got.Holds)
 		}
 	}
 }

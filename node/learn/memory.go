@@ -31,7 +31,7 @@ const (
 
 // learnerVersion must be raised when a change alters what is learned from a review. A memory of another version
 // stays in use while it is rebuilt in the background.
-const learnerVersion = 1
+const learnerVersion = 2
 
 // maxRemembered is how many reviewed documents of a type are remembered and
 // trained on, the newest first.
@@ -55,7 +55,11 @@ func lessonOf(r doc.Record, t doc.Type, reading doc.Reading) lesson.Lesson {
 	if vendor == "" {
 		vendor = string(r.ID)
 	}
-	return lesson.Lesson{ID: string(r.ID), Vendor: vendor, Reading: reading, Labels: labels, Unchecked: r.Review.Confirmed, Places: r.Review.Places, Tables: tablesOf(r.Result)}
+	l := lesson.Lesson{ID: string(r.ID), Vendor: vendor, Reading: reading, Labels: labels, Unchecked: r.Review.Confirmed, Places: r.Review.Places}
+	if r.Result != nil {
+		l.Fields, l.Tables = r.Result.Fields, tablesOf(r.Result)
+	}
+	return l
 }
 
 // tablesOf gives the tables of a reviewed document that somebody looked through, or that their sums prove.

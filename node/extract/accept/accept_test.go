@@ -92,6 +92,8 @@ func TestDecide_AppliesTheFirstMatchingRule(t *testing.T) {
 		{"unconfirmed", []doc.Field{printed(figure(Threshold, 0.95))}},
 		{"unconfirmed", []doc.Field{printed(threshold, reason(WeakContext))}},
 		{"unconfirmed", []doc.Field{printed(proven, withdrawn(Proven))}},
+		{"unconfirmed", []doc.Field{printed(reason(LayoutUnconfirmed), threshold, reason(UsualValue))}},
+		{"unconfirmed", []doc.Field{printed(reason(LayoutConfirmed), reason(LayoutDiffers), threshold, reason(UsualValue))}},
 	}
 	untested := Policy()
 	for _, c := range cases {

@@ -48,7 +48,7 @@ var policy = []Rule{
 	{"validated-model", true, "A language model that meets the accuracy target read the value, and a second source confirms it.",
 		func(s *subject) bool { return s.has(ValidatedModelAgrees) || s.has(ValidatedModelRead) }},
 	{"usual-value", true, "Reviews show that your documents reliably have this currency or country.",
-		func(s *subject) bool { return s.has(UsualValue) }},
+		func(s *subject) bool { return s.has(UsualValue) && !s.hasLayoutDoubt() }},
 	{"objection", false, "The page is unreliable, a language model casts doubt on the value, or an earlier release did not accept it.",
 		func(s *subject) bool {
 			return s.has(UnreliablePage) || s.has(ModelDisputes) || s.has(ReadersDiffer) || s.has(ModelFindsNone) ||
@@ -66,10 +66,12 @@ var policy = []Rule{
 			return s.automatic && s.hasCheck(Proven) && (s.table == nil || s.table.field.Accepted)
 		}},
 	{"confirmed-layout", true, "The document matches at least two confirmed documents in its layout, which agree on the value's place and format.",
-		func(s *subject) bool { return s.has(LayoutConfirmed) && (s.table == nil || s.table.field.Accepted) }},
+		func(s *subject) bool {
+			return s.has(LayoutConfirmed) && !s.hasLayoutDoubt() && (s.table == nil || s.table.field.Accepted)
+		}},
 	{"above-threshold", true, "The value is printed on the page, and its confidence reaches the threshold for the accuracy target.",
 		func(s *subject) bool {
-			return s.has(Threshold) && s.hasCheck(FoundOnPage) && s.confidence >= s.threshold
+			return s.has(Threshold) && s.hasCheck(FoundOnPage) && s.confidence >= s.threshold && !s.hasLayoutDoubt()
 		}},
 	{"heading", true, "The value is the kind of document that the heading names.",
 		func(s *subject) bool { return s.has(Heading) }},
@@ -86,6 +88,10 @@ var policy = []Rule{
 	{"unconfirmed", false, "Nothing confirms the value, and its confidence alone is not enough.",
 		func(*subject) bool { return true }},
 }
+
+// hasLayoutDoubt reports whether the layout does not confirm the value, in a type that relies on layouts. Statistics from
+// other documents cannot settle that doubt, so no rule that rests on them accepts the value.
+func (s *subject) hasLayoutDoubt() bool { return s.has(LayoutDiffers) || s.has(LayoutUnconfirmed) }
 
 // isExact reports whether a source yields values without interpretation. A form field does not: anybody can type
 // anything into it.

@@ -134,6 +134,8 @@ var (
 	ReviewContradicted = refutation("review-contradicted", "The page or your settings contradict what an earlier review taught for this supplier.")
 	ReviewUndone       = refutation("review-undone", "The value was learned from a review that has since been undone.")
 
+	MayBeBuyer = define(Reason{Code: "may-be-buyer", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "may-be-buyer",
+		voids: []string{Proven}, Text: "The page suggests that this company is the buyer. Check that this is not one of your own invoices."})
 	OwnCompany = define(Reason{Code: "own-company", By: doc.BySupplierList, Effect: doc.EffectContradicts, check: "own-company",
 		voids: []string{Proven}, Text: "The supplier is one of your own companies, so this is not an invoice to pay."})
 )

@@ -39,7 +39,8 @@ func DependsOnTemplate(t doc.Type, f doc.Field) bool {
 func NeedsReviewer(f doc.Field) bool {
 	a := load(&f)
 	return slices.ContainsFunc([]*Reason{
-		OtherIssuer, OwnCompany, ReviewContradicted, ReviewUndone, TemplateDisagrees, NewAmount, UnexplainedAmount, OtherAmountDue,
+		OtherIssuer, OwnCompany, MayBeBuyer, ReviewContradicted, ReviewUndone, TemplateDisagrees,
+		NewAmount, UnexplainedAmount, OtherAmountDue,
 	}, a.has)
 }
 

@@ -60,9 +60,29 @@ func Deskew(r doc.Reading) (doc.Reading, Transform) {
 		for k := range ticks {
 			ticks[k].Box = transform.toStraight(ticks[k].Box)
 		}
-		r.Pages[i].Words, r.Pages[i].Ticks, t.pages[p.Number] = words, ticks, transform
+		marks := slices.Clone(p.Marks)
+		for k := range marks {
+			marks[k].Box = transform.toStraight(marks[k].Box)
+		}
+		r.Pages[i].Words, r.Pages[i].Ticks, r.Pages[i].Marks, t.pages[p.Number] = words, ticks, marks, transform
 	}
 	return r, t
+}
+
+// ToStraight maps a place on an original page to the straightened page.
+func (t Transform) ToStraight(p doc.Place) doc.Place {
+	if transform, ok := t.pages[p.Page]; ok {
+		p.Box = transform.toStraight(p.Box)
+	}
+	return p
+}
+
+// ToOriginal maps a place on a straightened page to the original page.
+func (t Transform) ToOriginal(p doc.Place) doc.Place {
+	if transform, ok := t.pages[p.Page]; ok {
+		p.Box = transform.toOriginal(p.Box)
+	}
+	return p
 }
 
 // MapToOriginal maps the boxes of fs from the straightened pages to the original pages. It modifies and returns fs.

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/trust"
@@ -48,7 +49,7 @@ func buildHeldOutMemories(t doc.Type, lessons []*preparedLesson, folds int) []*M
 	parts := make([]int, len(lessons)) // folds, assigned regardless of vendor
 	samples := map[*preparedLesson]*template.Sample{}
 	for i, d := range lessons {
-		parts[i], samples[d] = int(hash(d.ID)%uint64(folds)), d.r.newSample(t, d.Lesson)
+		parts[i], samples[d] = int(hash(d.ID)%uint64(folds)), d.r.newSample(t, d.Lesson, layout.Transform{})
 	}
 	memories := make([]*Memory, folds) // each from all folds but one
 	for k := range memories {

@@ -67,12 +67,12 @@ func (m *Memory) learnLayout(taught *Reader, t doc.Type, l Lesson) *template.Sam
 	maps.Copy(values, l.Approved)
 	maps.Copy(values, l.Labels)
 	l.Labels = values
-	straight, _ := layout.Deskew(l.Reading)
+	straight, transform := layout.Deskew(l.Reading)
 	plain := New(straight, t)
 	if l.At.IsZero() {
 		l.At = time.Unix(int64(m.Templates.Len()), 0) // lessons without a time count in the order of their arrival
 	}
-	sample := plain.newSample(t, l)
+	sample := plain.newSample(t, l, transform)
 	if t.Name == doc.TypeBooked {
 		sample.Remarks = classify.FindRemarks(l.Reading.Pages)
 	}
@@ -94,9 +94,10 @@ func (m *Memory) addSample(s *template.Sample) {
 	m.Templates.Add(s)
 }
 
-// newSample returns the layout sample of the reviewed document l, which r reads.
-func (r *Reader) newSample(t doc.Type, l Lesson) *template.Sample {
-	c := template.Confirmation{ID: l.ID, At: l.At, Values: l.Labels, Read: l.Read, Places: l.Places, Supplier: value.Tidy(confirmedSellerName(t, l.Labels))}
+// newSample returns the layout sample of the reviewed document l, which r reads after transform.
+func (r *Reader) newSample(t doc.Type, l Lesson, transform layout.Transform) *template.Sample {
+	c := template.Confirmation{ID: l.ID, At: l.At, Values: l.Labels, Read: l.Read, Supplier: value.Tidy(confirmedSellerName(t, l.Labels))}
+	c.Places, c.Shown = straighten(l.Places, transform), straighten(l.shownPlaces(), transform)
 	c.Tables = slices.Concat(l.Tables, l.ApprovedTables)
 	for _, identifier := range r.vendorIdentifiers() {
 		_, text, _ := strings.Cut(identifier, " ")
@@ -107,7 +108,9 @@ func (r *Reader) newSample(t doc.Type, l Lesson) *template.Sample {
 			c.VATIDs = append(c.VATIDs, template.MarkOf(candidate.Value))
 		}
 	}
-	return template.Learn(template.NewPage(r.Page.Layout), t, c)
+	sample := template.Learn(template.NewPage(r.Page.Layout), t, c)
+	sample.LabelledAsBuyer = c.Supplier != "" && r.Choices.Party.IsLabelledBuyer(c.Supplier)
+	return sample
 }
 
 // correctFields reports, for each field that is confirmed in l, whether r extracts the confirmed value.

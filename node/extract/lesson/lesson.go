@@ -43,6 +43,8 @@ type Lesson struct {
 	At time.Time
 	// Places says where values of labels stand that a person pointed at: of equal ones, that one.
 	Places map[string][]doc.Place
+	// Fields are the fields of the reviewed result. Their boxes are the places at which the reviewer was shown the values.
+	Fields []doc.Field
 	// Tables are those that a person confirmed, with the places of their cells.
 	Tables []doc.Field
 	// ApprovedTables holds the required tables that an approval confirmed but nobody checked row by row. Only layout

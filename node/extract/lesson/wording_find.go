@@ -19,9 +19,9 @@ const (
 )
 
 // findLabelCandidates returns the texts that could be the printed label of the value v, which a reviewer confirmed
-// in the document l. It examines each occurrence of v, or only those that the reviewer pointed to. It collects the
-// words to the left of the value and the cell above it. Values of other fields are excluded, so that a customer's
-// name is not learned as a label.
+// in the document l. It examines the place that the reviewer pointed to or was shown, or else each occurrence of v. It
+// collects the words to the left of the value and the cell above it. Values of other fields are excluded, so that a
+// customer's name is not learned as a label.
 func (r *Reader) findLabelCandidates(spec doc.FieldSpec, v string, l Lesson) []string {
 	var out []string
 	add := func(rw *layout.Row, at layout.Span) {
@@ -44,7 +44,8 @@ func (r *Reader) findLabelCandidates(spec doc.FieldSpec, v string, l Lesson) []s
 			out = append(out, printed)
 		}
 	}
-	for _, at := range filterByPlaces(r.findOccurrences(spec, v), l.Places[spec.Name], func(at rowSpan) (int, doc.Box) { return at.row.Page, at.row.BoxOf(at.at) }) {
+	locate := func(at rowSpan) (int, doc.Box) { return at.row.Page, at.row.BoxOf(at.at) }
+	for _, at := range filterByPlaces(r.findOccurrences(spec, v), l.placesOf(spec.Name), locate) {
 		cell := at.row.Cells[at.row.Tokens[at.at.From].Cell]
 		before := trimTrailingNumbers(at.row, layout.Span{From: cell.From, To: at.at.From})
 		for k := at.row.Tokens[at.at.From].Cell - 1; before.To == before.From && k >= 0; k-- {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -32,16 +33,18 @@ func IsOthersTaxNumber(masterData *site.MasterData, spec doc.FieldSpec, number, 
 	return spec.Name == taxNumberField && !masterData.IdentifiesSeller(number, seller)
 }
 
-// IsLabelledBuyer reports whether name heads the address under a buyer's label, such as "Bill to", and not the
-// seller's address too.
+// IsLabelledBuyer reports whether name stands under a buyer's label, such as "Bill to", and does not head the seller's
+// address too.
 func (r *Reader) IsLabelledBuyer(name string) bool {
 	ps := r.parties()
-	return ps.buyer != nil && ps.buyer.labelled && site.SameName(ps.buyer.name.Text, name) && !site.SameName(ps.seller.component(doc.PartName).Text, name)
+	isNamed := func(p *party) bool { return site.SameName(p.name.Text, name) }
+	return (ps.buyer != nil && ps.buyer.labelled && isNamed(ps.buyer) || slices.ContainsFunc(ps.nameOnly, isNamed)) &&
+		!site.SameName(ps.seller.component(doc.PartName).Text, name)
 }
 
 // findOwnIssuer returns the organisation's own company that issued the document, or nil. ps holds the addresses with
 // the roles that their labels give them. The company's numbers must fill the footer, or its address must have more
-// marks of an issuer than every other party's.
+// marks of an issuer than every other party's. findOwnIssuer sets ps.own and ps.ownMarks.
 func (r *Reader) findOwnIssuer(ps *parties) *site.Company {
 	if len(r.page.Site.Companies()) == 0 {
 		return nil
@@ -50,6 +53,7 @@ func (r *Reader) findOwnIssuer(ps *parties) *site.Company {
 		return c
 	}
 	var issuer *site.Company
+	var own *party
 	ours, theirs := 0, -1
 	for _, p := range ps.list {
 		c := r.page.Site.CompanyByName(p.name.Text)
@@ -58,16 +62,56 @@ func (r *Reader) findOwnIssuer(ps *parties) *site.Company {
 		case c == nil && !r.namesOwnCompany(p.name.Text):
 			theirs = max(theirs, r.countIssuerMarks(ps, p))
 		case c != nil && p.role != doc.PartyBuyer && r.countIssuerMarks(ps, p) > ours:
-			issuer, ours = c, r.countIssuerMarks(ps, p)
+			issuer, own, ours = c, p, r.countIssuerMarks(ps, p)
 		}
 	}
 	isAddressee := func(p *party) bool {
 		return p.role == doc.PartyBuyer && r.page.Site.CompanyByName(p.name.Text) == issuer
 	}
-	if issuer == nil || theirs < 0 || ours <= theirs || slices.ContainsFunc(ps.list, isAddressee) {
+	if issuer == nil || slices.ContainsFunc(ps.list, isAddressee) {
+		return nil
+	}
+	if ps.own, ps.ownMarks = own, ours; theirs < 0 || ours <= theirs {
 		return nil
 	}
 	return issuer
+}
+
+// MayBeOwnCustomer reports whether the company with the given name may be the customer of one of the organisation's own
+// companies: an own address has at least as many marks of an issuer as that company. An addressee is often the first
+// address on the page, so a single mark counts only if it is contact details, or the unrivalled first line of the page.
+func (r *Reader) MayBeOwnCustomer(name string) bool {
+	if len(r.page.Site.Companies()) == 0 || r.namesOwnCompany(name) {
+		return false
+	}
+	ps := r.parties()
+	if ps.own == nil {
+		return false
+	}
+	theirs := r.countNameMarks(ps, name)
+	for _, p := range ps.list {
+		if p.page == 0 && p.name.Row != nil && eitherContainsOther(p.name.Text, name) {
+			theirs = max(theirs, r.countIssuerMarks(ps, p))
+		}
+	}
+	return ps.ownMarks >= theirs && (ps.ownMarks > 1 || ps.own.note || theirs == 0 && ps.own.name.Row.Index == 0)
+}
+
+// countNameMarks is like countIssuerMarks for a company whose address may not have been recognised.
+func (r *Reader) countNameMarks(ps *parties, name string) (n int) {
+	rows := r.rowsWith(coreName(name))
+	if len(rows) == 0 {
+		return 0
+	}
+	inLetterhead := rows[0].Page == 0 && rows[0].Box[1] < r.yAtPercent(0, letterheadTo) &&
+		!slices.ContainsFunc(ps.list, func(p *party) bool { return p.page == 0 && p.box[1] < rows[0].Box[1] })
+	inFooter := slices.ContainsFunc(rows, func(row *layout.Row) bool { return row.Box[1] > r.yAtPercent(row.Page, footerFrom) })
+	for _, mark := range []bool{inLetterhead, inFooter, r.nameInDomain(&party{name: piece{Text: name}})} {
+		if mark {
+			n++
+		}
+	}
+	return n
 }
 
 // countIssuerMarks counts the signs that the company with the address p issued the document: a seller's label, the

@@ -37,6 +37,9 @@ type parties struct {
 	list          []*party
 	seller, buyer *party
 	ownIssuer     *site.Company     // see issuingOwnCompany
+	own           *party            // the own address with the most marks of an issuer, or nil; see countIssuerMarks
+	ownMarks      int               // the number of these marks
+	nameOnly      []*party          // the names under a buyer's label that have no address
 	marks         []page.LabelMatch // the address labels found, such as "Bill to"; Field is an index into roles
 }
 
@@ -59,10 +62,10 @@ func (r *Reader) parties() *parties {
 		}
 	}
 	r.found.dropStreets()
-	nameOnly := r.readLabelledBlocks(r.found)
+	r.found.nameOnly = r.readLabelledBlocks(r.found)
 	r.assignRoles(r.found)
-	if r.found.buyer == nil && len(nameOnly) > 0 {
-		r.found.buyer = nameOnly[0]
+	if r.found.buyer == nil && len(r.found.nameOnly) > 0 {
+		r.found.buyer = r.found.nameOnly[0]
 	}
 	return r.found
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/heading"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -23,49 +22,43 @@ func IsForm(t doc.Type) bool {
 
 // Agreement is the result of comparing a document with the confirmed documents in its layout.
 type Agreement struct {
-	// Change is the way in which the document differs from the confirmed ones. If it does, Fields is empty.
+	// Change is the most serious change that holds the document, if there is one.
+	//
+	// Deprecated: Use [Match.Compare], which returns all changes.
 	Change Change
-	// Fields reports, by name, whether the confirmed documents agree on the extracted value.
+	// Fields reports, by name, whether the confirmed documents agree on the extracted value. A change elsewhere on the
+	// page has no effect on a value.
 	Fields map[string]bool
 }
 
-// Agree compares a document of type t with its samples. r is the result of Read, and fs are the extracted fields.
-// Agree sets r.Witnesses.
+// Agree judges the extracted fields fs of a document of type t by its samples. r is the result of ReadValues. Agree sets
+// r.Witnesses.
 func (m *Match) Agree(t doc.Type, h value.Hints, r *Reading, fs []doc.Field) Agreement {
-	samples := slices.DeleteFunc(slices.Clone(m.Samples), func(s *Sample) bool { return s.Outline == nil || !s.HasValues() })
-	if len(samples) < minWitnesses {
+	samples, d := m.outlinedSamples(t), Document{Type: t, Hints: h, Fields: fs}
+	if samples == nil {
 		return Agreement{}
 	}
-	if change := m.page.compareOutline(t, h, samples, fs); change.Grade != Unchanged {
-		return Agreement{Change: change}
-	}
-	if m.HasOtherTitle() {
-		return Agreement{Change: Change{Grade: NewMark}}
+	if !r.isCompared {
+		m.Compare(d, r)
 	}
 	agreed := map[string]bool{}
 	var used []*Sample
 	for _, spec := range t.Fields {
-		if !t.RequiresVerified(spec.Name) {
+		own := d.extracted(spec.Name)
+		if len(own) == 0 || slices.ContainsFunc(r.changes, func(c Change) bool { return c.Field == spec.Name }) {
 			continue
 		}
-		trusted := sinceCorrection(samples, spec.Name)
-		own := slices.DeleteFunc(slices.Clone(fs), func(f doc.Field) bool { return f.Name != spec.Name })
-		if len(own) == 0 && !m.mayLack(samples, trusted, spec.Name) || len(own) > 0 && r.IsDoubted(spec.Type) && !m.IsScan() {
-			return Agreement{Change: Change{Grade: OtherText}}
-		}
-		if len(own) == 0 {
-			continue
-		}
-		witnesses := m.findWitnesses(trusted, spec, h, own)
+		witnesses := m.findWitnesses(sinceCorrection(samples, spec.Name), spec, h, own)
 		if len(witnesses) > 0 && len(witnesses) < minWitnesses { // older samples count too if none contradicts the correction
 			witnesses = m.findWitnesses(samples, spec, h, own)
 		}
-		if len(witnesses) >= minWitnesses && !m.isOftenTyped(samples, spec) {
-			agreed[spec.Name], used = true, append(used, witnesses[:minWitnesses]...)
+		agreed[spec.Name] = len(witnesses) >= minWitnesses && !m.isOftenTyped(samples, spec)
+		if agreed[spec.Name] && t.RequiresVerified(spec.Name) {
+			used = append(used, witnesses[:minWitnesses]...)
 		}
 	}
 	r.Witnesses = slices.DeleteFunc(samples, func(s *Sample) bool { return !slices.Contains(used, s) })
-	return Agreement{Fields: agreed}
+	return Agreement{Change: summarise(r.changes), Fields: agreed}
 }
 
 // sinceCorrection returns the samples that confirm a field, newest first, back to its latest correction. Earlier
@@ -147,23 +140,6 @@ func (m *Match) findWitnesses(samples []*Sample, spec doc.FieldSpec, h value.Hin
 // RepeatsText reports whether a sample has the same confirmed text as the field f. Numbers and dates do not count.
 func (m *Match) RepeatsText(f doc.Field) bool {
 	return kindOf(f.Type) == textSpan && !isCode(f.Type) && slices.ContainsFunc(m.Samples, func(s *Sample) bool { return s.Value(f.Name) == f.Value })
-}
-
-// HasOtherTitle reports whether the document is headed as an invoice, a credit note or the like, unlike all samples in
-// its layout.
-func (m *Match) HasOtherTitle() bool {
-	if m.page == nil {
-		return false
-	}
-	title := heading.Read(m.page.text).Title
-	if title == nil || title.Kind <= heading.Bill || title.Row.Index >= len(m.page.rows) {
-		return false
-	}
-	samples := slices.Concat(m.Samples, m.Similar)
-	if m.IsScan() { // OCR makes another line the title each time
-		return m.page.hasNewWord(samples, title.Row, title.At)
-	}
-	return !slices.ContainsFunc(samples, func(s *Sample) bool { return s.Title == nil || slices.Contains(s.Title.Lines, hashOf(title.Key())) })
 }
 
 // tableSample describes a confirmed table.

@@ -125,10 +125,49 @@ func (m *Match) HasConfirmedHeading(p *heading.Page) (confirmed, titled bool) {
 	}), p.Title != nil
 }
 
-// NewHeading returns a line in large type that none of the supplier's confirmed documents in this layout has, or
+// findNewHeading finds a line in large type that no sample has. The outline of a form shows which of its headings vary,
+// so findOutlineChanges judges those.
+func (c *comparison) findNewHeading() []Change {
+	if IsForm(c.Type) {
+		return nil
+	}
+	if l := c.newHeadingLine(c.headings, c.Known); l != nil {
+		return []Change{c.page.changeAt(NewHeading, l.Row, l.At).about(c.fieldWithRole(doc.RoleDocumentKind))}
+	}
+	return nil
+}
+
+// findOtherTitle finds a title that names a kind of document, and that no sample has. Without outlines, only a large
+// title in a text layer counts, because a line in body type may be worded differently each time.
+func (c *comparison) findOtherTitle() []Change {
+	title := c.headings.Title
+	if c.isOtherTitle(title) && (c.outlined != nil || title.IsLarge() && !c.IsScan()) {
+		return []Change{c.page.changeAt(OtherTitle, title.Row, title.At)}
+	}
+	return nil
+}
+
+// HasOtherTitle reports whether the document is headed as an invoice, a credit note or the like, unlike all samples in
+// its layout.
+func (m *Match) HasOtherTitle() bool {
+	return m.page != nil && m.isOtherTitle(heading.Read(m.page.text).Title)
+}
+
+func (m *Match) isOtherTitle(title *heading.Line) bool {
+	if title == nil || title.Kind <= heading.Bill || title.Row.Index >= len(m.page.rows) {
+		return false
+	}
+	samples := slices.Concat(m.Samples, m.Similar)
+	if m.IsScan() { // OCR makes another line the title each time
+		return m.page.hasNewWord(samples, title.Row, title.At)
+	}
+	return !slices.ContainsFunc(samples, func(s *Sample) bool { return s.Title == nil || slices.Contains(s.Title.Lines, hashOf(title.Key())) })
+}
+
+// newHeadingLine returns a line in large type that none of the supplier's confirmed documents in this layout has, or
 // nil. Scans are not compared, because OCR misreads logos and stamps differently each time.
-func (m *Match) NewHeading(p *heading.Page, known heading.Known) *heading.Line {
-	if m.Supplier == "" || len(m.Samples) == 0 || m.IsScan() {
+func (m *Match) newHeadingLine(p *heading.Page, known heading.Known) *heading.Line {
+	if m.Supplier == "" && !m.Certain || len(m.Samples) == 0 || m.IsScan() {
 		return nil
 	}
 	for _, l := range p.Large(known) {

@@ -23,6 +23,8 @@ type Confirmation struct {
 	Read map[string]string
 	// Places holds the positions that the reviewer pointed at.
 	Places map[string][]doc.Place
+	// Shown holds the positions at which the reviewer was shown the values that needed no correction.
+	Shown map[string][]doc.Place
 	// Supplier is the confirmed name of the issuer, or "".
 	Supplier string
 	// Marks are the issuer's identifiers, in the form of MarkOf.
@@ -60,6 +62,8 @@ type Sample struct {
 	Wordings   []hash                  `json:"wordings,omitempty"` // of the payment phrases
 	Currencies []hash                  `json:"currencies,omitempty"`
 	Negative   bool                    `json:"negative,omitempty"` // a negative amount is printed
+	// LabelledAsBuyer means that the reviewer confirmed the supplier although its name follows a label for the buyer.
+	LabelledAsBuyer bool `json:"labelled_as_buyer,omitempty"`
 	// Amounts holds the labels of the amounts other than zero near the total, sorted.
 	Amounts []hash `json:"amounts,omitempty"`
 	// LaterPages holds the fingerprints of the pages after the first, one for each layout.
@@ -110,7 +114,7 @@ const (
 // Learn returns the sample of a document of type t.
 func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 	s := &Sample{ID: c.ID, At: c.At.UTC(), Supplier: c.Supplier, Fields: map[string]*fieldSample{}, Words: p.fingerprint(),
-		Currencies: p.findCurrencies(), Negative: p.hasNegativeAmount()}
+		Currencies: p.findCurrencies(), Negative: p.findNegativeAmount() != nil}
 	s.Phrases, s.Wordings = p.findPhrases()
 	pages := map[int]bool{}
 	for _, spec := range t.Fields {
@@ -206,11 +210,11 @@ func (p *Page) learnField(spec doc.FieldSpec, label string, c Confirmation, isFo
 	if spec.Role() == doc.RoleDocumentKind { // follows from the heading; see ConfirmedKinds
 		return &fieldSample{Value: f.Value}
 	}
-	f.Slots = p.findSlots(spec.Type, f.Value, c.Places[spec.Name], isForm)
+	f.Slots = p.findSlots(spec.Type, f.Value, c.Places[spec.Name], c.Shown[spec.Name], isForm)
 	f.Overlooked = isForm && f.Value != "" && c.Read[spec.Name] == ""
 	if read := c.Read[spec.Name]; read != "" && !Same(spec.Type, read, label) {
 		f.Wrong = canonical(spec.Type, read)
-		f.WrongSlots = p.findSlots(spec.Type, f.Wrong, nil, isForm)
+		f.WrongSlots = p.findSlots(spec.Type, f.Wrong, nil, nil, isForm)
 	}
 	return f
 }
@@ -233,9 +237,12 @@ func hasSlots(ft doc.FieldType) bool {
 	return !slices.Contains([]doc.FieldType{doc.IBAN, doc.Currency, doc.Country, doc.Choice, doc.YesNo, doc.Table}, ft)
 }
 
-// findSlots returns a slot for each occurrence of a canonical value, or for those that the reviewer pointed at.
-// isForm is the result of IsForm.
-func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place, isForm bool) []slot {
+// findSlots returns the slots of a canonical value: the places that the reviewer pointed at, or else the place that the
+// reviewer was shown, or else all its occurrences. isForm is the result of IsForm.
+//
+// Other types than forms have a second reader, which can settle dissent between places. They keep the other occurrences of
+// a shown value as echoes. Their amounts keep all occurrences, among which arithmetic chooses.
+func (p *Page) findSlots(ft doc.FieldType, want string, pointed, shown []doc.Place, isForm bool) []slot {
 	if value.Squash(want) == "" || !hasSlots(ft) {
 		return nil
 	}
@@ -253,18 +260,56 @@ func (p *Page) findSlots(ft doc.FieldType, want string, places []doc.Place, isFo
 			found[i].format.Negated = true
 		}
 	}
-	if pointed := slices.DeleteFunc(slices.Clone(found), func(o occurrence) bool { return !p.isAt(o.span, places) }); len(pointed) > 0 {
-		found = pointed
+	var echoes []occurrence
+	if own, _ := p.splitByPlaces(found, pointed); len(own) > 0 {
+		found = own
+	} else if own, others := p.splitByPlaces(found, shown); len(own) > 0 && isForm {
+		found = own
+	} else if len(own) > 0 && ft != doc.Money {
+		found, echoes = own, others
 	}
-	if len(found) > maxSlots { // headers come first and totals last
-		found = slices.Delete(found, maxSlots/2, len(found)-maxSlots/2)
+	found = firstAndLast(found, maxSlots)
+	return slices.Concat(p.newSlots(ft, want, found, isForm), asEchoes(p.newSlots(ft, want, firstAndLast(echoes, maxSlots-len(found)), isForm)))
+}
+
+// splitByPlaces divides occurrences into those at one of the places, and the others.
+func (p *Page) splitByPlaces(all []occurrence, places []doc.Place) (own, others []occurrence) {
+	for _, o := range all {
+		if p.isAt(o.span, places) {
+			own = append(own, o)
+		} else {
+			others = append(others, o)
+		}
 	}
+	return own, others
+}
+
+// firstAndLast returns at most limit of the occurrences, because headers come first and totals last.
+func firstAndLast(all []occurrence, limit int) []occurrence {
+	if len(all) <= limit {
+		return all
+	}
+	return slices.Delete(all, limit/2, len(all)-(limit+1)/2)
+}
+
+func asEchoes(slots []slot) []slot {
+	for i := range slots {
+		slots[i].Echo = true
+	}
+	return slots
+}
+
+// newSlots returns the slots for occurrences of the canonical value want.
+func (p *Page) newSlots(ft doc.FieldType, want string, found []occurrence, isForm bool) []slot {
 	var out []slot
 	for _, o := range found {
 		s := p.newSlot(kindOf(ft), o.span)
 		s.Format, s.Extent = o.format, o.extent
 		s.Extent.OmitsSign = comparisonBefore(o.span) != "" && !strings.ContainsAny(want, comparisonSigns)
 		s.Neighbours = s.neighboursAt(p, ft, o.span)
+		if kindOf(ft) == numberSpan {
+			s.Unit = unitOf(o.span)
+		}
 		if isForm {
 			s.refineForForm(p, ft, o.span)
 		}
@@ -311,7 +356,7 @@ func (p *Page) findAmount(amount int64) []occurrence {
 // isAt reports whether s overlaps one of the places.
 func (p *Page) isAt(s *span, places []doc.Place) bool {
 	return slices.ContainsFunc(places, func(place doc.Place) bool {
-		return place.Page == cmp.Or(p.text.Pages[s.page].Number, s.page+1) && place.Box.Overlaps(s.row.BoxOf(s.at))
+		return place.Page == p.pageNumber(s.page) && place.Box.Overlaps(s.row.BoxOf(s.at))
 	})
 }
 

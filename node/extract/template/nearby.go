@@ -89,11 +89,7 @@ func (p *Page) amountsNear(total, due string) (out []*span, lastRow int) {
 		if isZero(want) {
 			continue
 		}
-		places := p.findValue(doc.Money, want)
-		if len(places) > maxSlots {
-			places = slices.Delete(places, maxSlots/2, len(places)-maxSlots/2)
-		}
-		for _, o := range places {
+		for _, o := range firstAndLast(p.findValue(doc.Money, want), maxSlots) {
 			t := o.span
 			if want == total {
 				lastRow = max(lastRow, t.row.Index)

@@ -1,7 +1,7 @@
 package template
 
 import (
-	"cmp"
+	"fmt"
 	"math/bits"
 	"slices"
 	"strings"
@@ -33,12 +33,15 @@ type outlineRow struct {
 
 	hasField bool // an extracted value stands in the row
 	guarded  bool // the row has an extracted value, is next to such a row, or heads its table
+	page     int  // the number of its page
 }
 
 // outlineCell is one cell of an outline.
 type outlineCell struct {
 	// Key is the digest of the cell's first words, up to a colon, a number or a value. It is 0 if there are none.
 	Key hash `json:"key,omitempty"`
+	// Label holds the first of these words as printed, so that a hold can name the text that a document lacks.
+	Label string `json:"label,omitempty"`
 	// Letters and Length describe the same words roughly, so that they are recognised despite OCR errors.
 	Letters uint32 `json:"letters,omitempty"`
 	Length  int    `json:"length,omitempty"`
@@ -50,6 +53,8 @@ type outlineCell struct {
 	Heads bool `json:"heads,omitempty"`
 
 	text     string
+	box      doc.Box
+	field    string // the extracted field that the cell labels
 	words    []hash // those of Key
 	hasValue bool
 	byOCR    bool // as a logo is, also on a born-digital page
@@ -62,12 +67,31 @@ const (
 	maxOutlineRows  = 300
 	maxOutlineCells = 16
 	maxOutlineWords = 1500
+	maxLabelLength  = 40 // characters
 )
 
 // area is a box on the page with the given index.
 type area struct {
 	page int
 	box  doc.Box
+	// field names the field whose value stands in the area, and is empty for other areas.
+	field string
+	// wraps means that the value is a text that may have any number of lines, because a reviewer or the samples must
+	// confirm it as a whole.
+	wraps bool
+}
+
+// mayWrap reports whether area.wraps applies to the values of the named field.
+func mayWrap(t doc.Type, field string) bool {
+	spec, _ := t.Field(field)
+	return t.RequiresVerified(field) && hasSlots(spec.Type) && kindOf(spec.Type) == textSpan && !isCode(spec.Type)
+}
+
+// continuesIn reports whether a cell is nothing but a further line of the text in a.
+func (a area) continuesIn(row *layout.Row, cell layout.Span) bool {
+	box := row.BoxOf(cell)
+	return a.wraps && 2*(box[1]-a.box[1]) > box.H() &&
+		!slices.ContainsFunc(row.Tokens[cell.From:cell.To], func(t layout.Token) bool { return !a.holds(row.Page, t.Box) })
 }
 
 func (a area) holds(page int, b doc.Box) bool {
@@ -81,7 +105,11 @@ func (p *Page) learnOutline(t doc.Type, s *Sample, tables []doc.Field) *outline 
 	if !types.ReliesOnLayouts(t.Name) {
 		return nil
 	}
-	o := p.newOutline(p.valueAreas(t, value.Hints{}, []*Sample{s}), tables)
+	values := p.valueAreas(t, value.Hints{}, []*Sample{s})
+	for i := range values {
+		values[i].wraps = mayWrap(t, values[i].field)
+	}
+	o := p.newOutline(values, tables)
 	p.learnStamps(o)
 	for _, table := range tables {
 		if len(table.Rows) > 0 {
@@ -96,8 +124,20 @@ func (p *Page) valueAreas(t doc.Type, h value.Hints, samples []*Sample) (out []a
 	for _, s := range samples {
 		for _, spec := range t.Fields {
 			for _, x := range p.sight(s, samples, spec, h) {
-				out = append(out, area{x.span.page, x.box})
+				out = append(out, area{page: x.span.page, box: x.box, field: spec.Name})
 			}
+		}
+	}
+	return out
+}
+
+// findWrappedTexts returns the places of the extracted texts that begin where the samples point, in the areas values.
+func (c *comparison) findWrappedTexts(values []area) (out []area) {
+	for _, a := range c.page.areasOf(c.Fields) {
+		if a.wraps = mayWrap(c.Type, a.field); a.wraps && slices.ContainsFunc(values, func(v area) bool {
+			return v.field == a.field && v.page == a.page && v.box.Overlaps(a.box)
+		}) {
+			out = append(out, a)
 		}
 	}
 	return out
@@ -111,7 +151,7 @@ func (p *Page) findRepeats(fs []doc.Field) (out []area) {
 		}
 		for _, o := range p.findValue(f.Type, f.Value) {
 			if row, from := o.span.row, o.span.at.From; o.extent.Whole {
-				out = append(out, area{row.Page, row.BoxOf(layout.Span{From: from, To: row.CellOf(from).To})})
+				out = append(out, area{page: row.Page, box: row.BoxOf(layout.Span{From: from, To: row.CellOf(from).To})})
 			}
 		}
 	}
@@ -121,12 +161,12 @@ func (p *Page) findRepeats(fs []doc.Field) (out []area) {
 // areasOf returns the places of the fields fs.
 func (p *Page) areasOf(fs []doc.Field) (out []area) {
 	indexes := map[int]int{}
-	for i, page := range p.text.Pages {
-		indexes[cmp.Or(page.Number, i+1)] = i
+	for i := range p.text.Pages {
+		indexes[p.pageNumber(i)] = i
 	}
 	for _, f := range fs {
 		if f.Box != nil && f.Type != doc.Table {
-			out = append(out, area{indexes[f.Page], *f.Box})
+			out = append(out, area{page: indexes[f.Page], box: *f.Box, field: f.Name})
 		}
 	}
 	return out
@@ -170,11 +210,21 @@ func (p *Page) newOutlineRow(row *layout.Row, values, cells, fields []area) (out
 		})
 	}
 	masked := inRow(cells)
-	out.InTable, out.hasField = len(masked) > 0, len(inRow(fields)) > 0
+	own := inRow(fields)
+	out.InTable, out.hasField, out.page = len(masked) > 0, len(own) > 0, p.pageNumber(row.Page)
 	masked = append(masked, inRow(values)...)
 	for _, cell := range row.Cells[:min(len(row.Cells), maxOutlineCells)] {
-		if value.HasAlnum(row.TextOf(cell)) {
-			out.Cells = append(out.Cells, p.newOutlineCell(row, cell, masked))
+		if !value.HasAlnum(row.TextOf(cell)) || slices.ContainsFunc(masked, func(a area) bool { return a.continuesIn(row, cell) }) {
+			continue
+		}
+		next := p.newOutlineCell(row, cell, masked)
+		out.Cells = append(out.Cells, next)
+		if i := slices.IndexFunc(own, func(a area) bool { return a.box.Overlaps(next.box) }); i >= 0 {
+			label := len(out.Cells) - 1
+			if next.Key == 0 {
+				label = max(0, label-1)
+			}
+			out.Cells[label].field = own[i].field
 		}
 	}
 	return out
@@ -240,7 +290,8 @@ func isIn(areas []area, page int, b doc.Box) bool {
 func (p *Page) newOutlineCell(row *layout.Row, cell layout.Span, values []area) outlineCell {
 	const large, maxHeadingWords, minClearConfidence, minClearLetters = 1.4, 6, 0.95, 4
 	at, text := p.rectOf(row.Page, row.BoxOf(cell)), row.TextOf(cell)
-	c, letters, ended, height, confidence := outlineCell{X0: at.x0, X1: at.x1, text: text}, "", false, 0, 1.0
+	c, letters, ended, height, confidence := outlineCell{X0: at.x0, X1: at.x1, text: text, box: row.BoxOf(cell)}, "", false, 0, 1.0
+	var label []string
 	for k := cell.From; k < cell.To; k++ {
 		t := row.Tokens[k]
 		isValue := isIn(values, row.Page, t.Box)
@@ -255,7 +306,7 @@ func (p *Page) newOutlineCell(row *layout.Row, cell layout.Span, values []area) 
 			if letters += lettersOf(t.Squash); p.keys[row.Index][k] != 0 {
 				c.words, height, confidence = append(c.words, p.keys[row.Index][k]), max(height, t.Box.H()), min(confidence, t.Conf)
 			}
-			ended = letters != "" && strings.HasSuffix(t.Text, ":")
+			label, ended = append(label, t.Text), letters != "" && strings.HasSuffix(t.Text, ":")
 		}
 	}
 	if len(letters) < minWordBytes {
@@ -264,7 +315,7 @@ func (p *Page) newOutlineCell(row *layout.Row, cell layout.Span, values []area) 
 	for _, r := range letters {
 		c.Letters |= 1 << (value.FoldLookalike(r) % 32)
 	}
-	c.Key, c.Length = hashOf(letters), len(letters)
+	c.Key, c.Length, c.Label = hashOf(letters), len(letters), fmt.Sprintf("%.*s", maxLabelLength, strings.Join(label, " "))
 	c.byOCR = isScanned(p.text.Pages[row.Page]) || confidence > 0 && confidence < 1
 	c.clear = len(c.words) > 0 && (!c.byOCR || len(letters) >= minClearLetters && confidence >= minClearConfidence)
 	c.Prominent = len(c.words) <= maxHeadingWords && (float64(height) >= large*float64(p.text.Heights[row.Page]) ||

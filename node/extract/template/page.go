@@ -2,9 +2,9 @@
 // in the same layout. It works on words and their boxes, in any language and number format.
 //
 // Learn turns one confirmed document into a Sample, which depends on no other document. A Set indexes samples,
-// Set.Match finds those that share a page's supplier and layout, and Match.Read lets them vote on each field. A
-// template is therefore never stored: it is the few newest samples that match, and the order in which samples were
-// added has no effect.
+// Set.Match finds those that share a page's supplier and layout, and Match.ReadValues lets them vote on each field.
+// Match.Compare finds the changes from them. A template is therefore never stored: it is the few newest samples that
+// match, and the order in which samples were added has no effect.
 package template
 
 import (

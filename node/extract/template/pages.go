@@ -74,3 +74,10 @@ func (p *Page) hasOtherTitle(page int, known []placedWord) bool {
 		return false
 	})
 }
+
+// isLarge reports whether a token of the text layer is set like a heading. A word that OCR read from a logo does not
+// count, because its spelling differs each time.
+func (p *Page) isLarge(page int, t layout.Token) bool {
+	const large = 1.4
+	return float64(t.Box.H()) >= large*float64(p.text.Heights[page]) && (t.Conf == 0 || t.Conf == 1)
+}

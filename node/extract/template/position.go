@@ -69,6 +69,12 @@ func (m *Match) HasNameInPlace() bool {
 	})
 }
 
+// ConfirmsAsSupplier reports whether reviewers confirmed the matched supplier in the place where the document prints
+// its name. If isLabelledAsBuyer, they must have done so despite the same label.
+func (m *Match) ConfirmsAsSupplier(isLabelledAsBuyer bool) bool {
+	return m.HasNameInPlace() && (!isLabelledAsBuyer || slices.ContainsFunc(m.Samples, func(s *Sample) bool { return s.LabelledAsBuyer }))
+}
+
 // IsOtherVATID reports whether vatID has replaced the supplier's: no sample has it, and the document lacks a VAT ID of
 // each sample. For a sample without VAT IDs, such as one that version 0.9.0 stored, all its identifiers count, unless
 // their list was truncated.
@@ -94,4 +100,23 @@ func (m *Match) IsNewText(text string) bool {
 // WithoutIssuer returns m for a document that does not come from the matched supplier.
 func (m *Match) WithoutIssuer() *Match {
 	return &Match{Similar: m.Similar, Similarity: m.Similarity, set: m.set, page: m.page}
+}
+
+// knows reports whether a word occurs on any of the samples.
+func knows(samples []*Sample, key hash) bool {
+	return slices.ContainsFunc(samples, func(s *Sample) bool {
+		i, _ := slices.BinarySearch(s.Words, placedWord(key)<<8)
+		_, later := slices.BinarySearch(s.Vocabulary, key)
+		return later || i < len(s.Words) && s.Words[i].key() == key
+	})
+}
+
+// hasNewWord reports whether the tokens at of a row include a word, other than a month, that no sample has.
+func (p *Page) hasNewWord(samples []*Sample, row *layout.Row, at layout.Span) bool {
+	for k := at.From; k < at.To; k++ {
+		if key := p.keys[row.Index][k]; key != 0 && !knows(samples, key) && !value.IsMonth(row.Tokens[k].Squash) {
+			return true
+		}
+	}
+	return false
 }

@@ -41,6 +41,12 @@ type Reading struct {
 	page       *Page
 	samples    []*Sample // those that were used, newest first
 	unfamiliar bool      // a doubt concerns the whole document, and not only its amounts
+
+	rules        Rules
+	ballots      map[string]*ballot
+	isUnbalanced bool     // the amounts do not relate as on the samples
+	changes      []Change // the result of Compare
+	isCompared   bool
 }
 
 // IsDoubted reports whether a doubt keeps the template from vouching for values of a type. A doubt about the amounts
@@ -72,16 +78,16 @@ type ballot struct {
 	agreeing   int  // the number of samples that point to the candidates
 }
 
-// Read reads the fields of t with the matched samples. h holds the document's conventions, which apply where the
-// samples leave a format open. rules only chooses among the values that the samples point to. Read returns nil if
-// no sample has confirmed values.
-func (m *Match) Read(t doc.Type, h value.Hints, rules Rules) *Reading {
+// ReadValues reads the fields of t with the matched samples. h holds the document's conventions, which apply where the
+// samples leave a format open. rules only chooses among the values that the samples point to. ReadValues returns nil if
+// no sample has confirmed values. Call Compare before relying on the result.
+func (m *Match) ReadValues(t doc.Type, h value.Hints, rules Rules) *Reading {
 	samples, familiar := m.comparableSamples()
 	if len(samples) == 0 {
 		return nil
 	}
-	r := &Reading{Source: samples[0], Values: map[string]Value{}, page: m.page, samples: samples}
 	ballots := map[string]*ballot{}
+	r := &Reading{Source: samples[0], Values: map[string]Value{}, page: m.page, samples: samples, rules: rules, ballots: ballots}
 	for _, spec := range t.Fields {
 		if b := m.vote(samples, spec, h); len(b.candidates) > 0 {
 			ballots[spec.Name] = b
@@ -90,9 +96,8 @@ func (m *Match) Read(t doc.Type, h value.Hints, rules Rules) *Reading {
 	}
 	m.readConstants(r, t, rules)
 	r.reconcile(t, ballots, rules)
-	r.doubtAmountsIf(!familiar && (m.HasNewPhrase() || !IsForm(t) && !r.Source.isDueInFull(amountFieldsOf(t))), "payment phrases differ")
-	r.doubtIf(m.Supplier != "" && !m.Certain, "supplier uncertain")
-	m.compareLayout(r, t, ballots)
+	r.doubtAmountsIf(!familiar && !IsForm(t) && !r.Source.isDueInFull(amountFieldsOf(t)), string(NewPaymentPhrase))
+	r.isUnbalanced = len(r.Doubts) > 0
 	if m.IsScan() && !IsForm(t) {
 		r.yieldToRules(t, rules)
 	}
@@ -116,15 +121,15 @@ func (m *Match) comparableSamples() (samples []*Sample, samePhrases bool) {
 	return samples, false
 }
 
-// doubtIf records a doubt about the whole document.
-func (r *Reading) doubtIf(condition bool, doubt string) {
-	r.doubtAmountsIf(condition, doubt)
-	r.unfamiliar = r.unfamiliar || condition
+// doubt records a doubt about some of the values.
+func (r *Reading) doubt(scope doubtScope, doubt string) {
+	r.doubtAmountsIf(scope != noValues, doubt)
+	r.unfamiliar = r.unfamiliar || scope == allValues
 }
 
 // doubtAmountsIf records a doubt about the amounts.
 func (r *Reading) doubtAmountsIf(condition bool, doubt string) {
-	if condition {
+	if condition && !slices.Contains(r.Doubts, doubt) {
 		r.Doubts = append(r.Doubts, doubt)
 	}
 }
@@ -180,7 +185,7 @@ func (p *Page) collect(f *fieldSample, moved alignment, ft doc.FieldType, h valu
 		}
 		c := &out[k]
 		labelled := c.labelled || found.labelled
-		if c.weight += found.score * found.score; found.score > c.score {
+		if c.weight += s.voteWeight() * found.score * found.score; found.score > c.score {
 			c.hit = found
 		}
 		c.labelled = labelled
@@ -237,37 +242,8 @@ func (m *Match) readConstants(r *Reading, t doc.Type, rules Rules) {
 			if rule := rules[spec.Name]; rule.Confirmed && rule.Value == confirmed || asBefore {
 				r.Values[spec.Name] = Value{Value: confirmed, Certain: true}
 			}
-		case spec.Type == doc.IBAN:
-			found := rules[spec.Name].Value
-			r.doubtIf(found != "" && !slices.ContainsFunc(m.Samples, func(s *Sample) bool {
-				f := s.Fields[spec.Name]
-				return f != nil && (f.Value == found || f.Wrong == found)
-			}), "another account")
 		}
 	}
-}
-
-// compareLayout records new text in the places where it changes the meaning of a document.
-func (m *Match) compareLayout(r *Reading, t doc.Type, ballots map[string]*ballot) {
-	var read []hit
-	for _, spec := range t.Fields {
-		b := ballots[spec.Name]
-		if b == nil {
-			continue
-		}
-		best := b.candidates[0]
-		read = append(read, best.hit)
-		switch row := best.span.row; {
-		case spec.Role() == doc.RoleTotal && best.lowest != nil:
-			r.doubtAmountsIf(m.page.hasNewAmountBelow(m.Samples, best.lowest), "new amount below the total")
-		case spec.Type == doc.Identifier && spec.Required:
-			before := row.CellOf(max(0, best.span.at.From-1))
-			before.To = min(before.To, best.span.at.From)
-			r.doubtIf(m.page.hasNewWord(m.Samples, row, before), "new word before the number")
-		}
-	}
-	r.doubtIf(!IsForm(t) && m.page.hasNewHeading(m.Samples, read), "new heading")
-	r.doubtAmountsIf(!slices.ContainsFunc(m.Samples, func(s *Sample) bool { return s.Negative }) && m.page.hasNegativeAmount(), "new negative amount")
 }
 
 // RepeatsError reports whether found, the extracted value of a field, stands where a reviewer replaced the

@@ -30,6 +30,10 @@ type slot struct {
 	Shape hash     `json:"shape"`
 
 	Neighbours neighbours `json:"neighbours,omitzero"`
+	// Unit is the unit that followed a number.
+	Unit string `json:"unit,omitempty"`
+	// Echo means that the reviewer was shown an equal value in another place. The slot then only checks that place.
+	Echo bool `json:"echo,omitempty"`
 	// Closing means that the value is a number without a label that closes its column, as a total may.
 	Closing bool `json:"closing,omitempty"`
 	// Repeats is set if a form has the slot's anchors in several places, so that the height on the page must decide.
@@ -84,6 +88,14 @@ func (p *Page) newSlot(kind spanKind, s *span) slot {
 		out.Near = append(out.Near, anchor{int(w.key), w.x0, w.y})
 	}
 	return out
+}
+
+// voteWeight returns the weight of the slot's vote. All echoes of a value together weigh less than its own place.
+func (s *slot) voteWeight() float64 {
+	if s.Echo {
+		return minScore * minScore / maxSlots
+	}
+	return 1
 }
 
 // hit is a value that a slot found.

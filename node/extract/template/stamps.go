@@ -11,29 +11,47 @@ import (
 
 // This file finds the stamps, watermarks and annotations that the confirmed documents lack.
 
-// compareStamps returns the change that the document's stamps make. known holds the words that are not new.
-func (p *Page) compareStamps(samples []*Sample, known familiarText) Change {
-	for _, w := range p.findStampWords(samples) {
-		if key := stampKey(w); !known.words[key] && !knows(samples, key) {
-			return Change{Grade: NewMark, Text: w}
+// findNewStamps finds the stamps, watermarks and annotations that the samples lack.
+func (c *comparison) findNewStamps() (changes []Change) {
+	known := newFamiliarText(c.outlined, c.Fields)
+	for _, w := range c.page.findStampWords(c.outlined) {
+		if key := stampKey(w.text); !known.words[key] && !knows(c.outlined, key) {
+			box := c.page.findMark(w.page, func(m doc.Mark) bool { return slices.Contains(m.Clear, w.text) || slices.Contains(m.Unclear, w.text) })
+			changes = append(changes, Change{Kind: NewStamp, Page: c.page.pageNumber(w.page), Box: box, Text: w.line})
 		}
 	}
-	for i, page := range p.text.Pages { // OCR often cannot read a stamp across text
-		if page.OverlayObjects > 0 && !slices.ContainsFunc(samples, func(s *Sample) bool {
+	for i, page := range c.page.text.Pages { // OCR often cannot read a stamp across text
+		isNamed := slices.ContainsFunc(changes, func(change Change) bool { return change.Page == c.page.pageNumber(i) })
+		if page.OverlayObjects > 0 && !isNamed && !slices.ContainsFunc(c.outlined, func(s *Sample) bool {
 			counts := s.Outline.OverlayObjects
 			return len(counts) > 0 && page.OverlayObjects <= counts[min(i, len(counts)-1)]
 		}) {
-			return Change{Grade: NewMark}
+			box := c.page.findMark(i, func(m doc.Mark) bool { return !c.page.isUsualMark(i, m, c.outlined) })
+			changes = append(changes, Change{Kind: NewStamp, Page: c.page.pageNumber(i), Box: box})
 		}
 	}
-	return Change{}
+	return changes
+}
+
+// findMark returns the box of the first matching mark on a page, or an empty box.
+func (p *Page) findMark(page int, matches func(doc.Mark) bool) doc.Box {
+	if i := slices.IndexFunc(p.text.Pages[page].Marks, matches); i >= 0 {
+		return p.text.Pages[page].Marks[i].Box
+	}
+	return doc.Box{}
+}
+
+// isUsualMark reports whether a sample has a mark in the place of m, which is on the given page.
+func (p *Page) isUsualMark(page int, m doc.Mark, samples []*Sample) bool {
+	place := p.placeOf(page, m)
+	return slices.ContainsFunc(samples, func(s *Sample) bool { return slices.ContainsFunc(s.Outline.Marks, place.coincides) })
 }
 
 // learnStamps records the stamps and the marks of a confirmed document in o.
 func (p *Page) learnStamps(o *outline) {
 	const maxMarkPlaces = 24
 	for _, w := range p.findStampWords(nil) {
-		o.Stamps = append(o.Stamps, stampKey(w))
+		o.Stamps = append(o.Stamps, stampKey(w.text))
 	}
 	o.Stamps = sortedSet(o.Stamps, maxWords)
 	for i, page := range p.text.Pages {
@@ -46,10 +64,16 @@ func (p *Page) learnStamps(o *outline) {
 
 func stampKey(word string) hash { return hashOf(wordOf(value.Squash(word))) }
 
+// stampWord is a word of a stamp, with its line and the index of its page.
+type stampWord struct {
+	text, line string
+	page       int
+}
+
 // findStampWords returns the words in stamps, watermarks and annotations, without those that OCR has probably made up.
 // Such words are unclear. On a scan, real stamps are unclear too, so a short text in capitals counts unless the samples
 // have a mark in the same place, such as a signature. A word that repeats the text of a scan comes from a faded line.
-func (p *Page) findStampWords(samples []*Sample) (out []string) {
+func (p *Page) findStampWords(samples []*Sample) (out []stampWord) {
 	const maxStampWords, minStampLetters = 4, 4
 	for i, page := range p.text.Pages {
 		madeUp, clearAtNewPlace := p.rateMarks(i, samples)
@@ -62,7 +86,7 @@ func (p *Page) findStampWords(samples []*Sample) (out []string) {
 				}
 				isClean := len(words) <= maxStampWords && (value.AllUpper(w) || clearAtNewPlace[w]) && !value.HasDigit(w)
 				if !isScanned(page) || isClean && !p.hasSimilarWord(key) {
-					out = append(out, w)
+					out = append(out, stampWord{w, overlay, i})
 				}
 			}
 		}
@@ -79,8 +103,7 @@ func isRandomCode(letters, word string) bool { return !strings.HasPrefix(value.S
 func (p *Page) rateMarks(page int, samples []*Sample) (madeUp map[string]int, clearAtNewPlace map[string]bool) {
 	madeUp, clearAtNewPlace = map[string]int{}, map[string]bool{}
 	for _, m := range p.text.Pages[page].Marks {
-		place := p.placeOf(page, m)
-		isUsual := slices.ContainsFunc(samples, func(s *Sample) bool { return slices.ContainsFunc(s.Outline.Marks, place.coincides) })
+		isUsual := p.isUsualMark(page, m, samples)
 		for _, w := range m.Unclear {
 			if isUsual || !isScanned(p.text.Pages[page]) {
 				madeUp[w]++

@@ -50,7 +50,8 @@ func (p *Page) findLabelledAmounts(result int64) (out []labelledAmount) {
 		return nearest
 	}
 	spans := slices.DeleteFunc(slices.Clone(p.spansOf(numberSpan).all), func(s *span) bool {
-		isAmount := decimalsOf(s.text) == 2 || decimalsOf(s.text) == decimalsOf(places[0].span.text)
+		isAmount := decimalsOf(s.text) == 2 || decimalsOf(s.text) == decimalsOf(places[0].span.text) ||
+			slices.ContainsFunc(places, func(o occurrence) bool { return p.isWholeAmountAbove(s, o.span) })
 		return !isAmount || isZero(s.text) || s.row.CellOf(s.at.From).To-s.at.To > 1 || distance(s) == maxRows
 	})
 	slices.SortStableFunc(spans, func(a, b *span) int { return distance(a) - distance(b) })
@@ -65,6 +66,14 @@ func (p *Page) findLabelledAmounts(result int64) (out []labelledAmount) {
 		}
 	}
 	return out
+}
+
+// isWholeAmountAbove reports whether s is a number without decimals that fills a cell in the column of result, a few
+// lines above it, as a charge may.
+func (p *Page) isWholeAmountAbove(s, result *span) bool {
+	above := result.row.Index - s.row.Index
+	return decimalsOf(s.text) == 0 && s.row.CellOf(s.at.From) == s.at && s.page == result.page && above > 0 && above <= nearLines &&
+		value.Abs(s.x1-result.x1) <= 2*p.line
 }
 
 // learnTerms returns the terms of the shortest sums that make up d, or nil if there are none or d is only a rounding.

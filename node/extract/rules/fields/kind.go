@@ -36,9 +36,9 @@ func (r *reader) withDocumentKind(t doc.Type, fs []doc.Field, read *template.Rea
 	code, doubt, understood := r.kindOnPage(i, fs, known)
 	lessons := r.match.ConfirmedKinds(spec.Name, headings, known)
 	reason, line := accept.Heading, headings.Title
-	switch added := r.match.NewHeading(headings, known); {
+	switch added := r.findChange(template.NewHeading, spec.Name); {
 	case added != nil:
-		reason, line = accept.NewHeading, added
+		reason, line = accept.NewHeading, &heading.Line{Text: added.Text, Box: added.Box}
 	case len(lessons) > 0 && understood:
 		if doc.IsCreditCode(lessons[0]) != doc.IsCreditCode(code) && lessons[0] != selfBilledCode {
 			reason = accept.KindDiffers

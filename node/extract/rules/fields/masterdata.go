@@ -41,6 +41,8 @@ type Extraction struct {
 	Template *template.Reading
 	// Match holds the document's supplier and its confirmed documents in the same layout.
 	Match *template.Match
+	// Holds has one hold for each change from those documents that requires a review.
+	Holds []doc.ReviewHold
 }
 
 // Extract is like ExtractWithMasterData, and also reports which layout template was used.
@@ -76,13 +78,14 @@ func extractFields(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, 
 		fs = r.checkLessons(t, r.applyLayout(t, fs, read), unaided)
 		r.doubtOtherIssuer(fs, unaided)
 	}
+	r.doubtBuyerAsSeller(fs)
 	r.holdUnexplainedAmounts(fs, read)
 	fs = r.dropContradictedAdjustments(r.dropContradictedTaxTable(fs))
 	fs = r.withDocumentKind(t, fs, read)
 	lesson.MarkReliable(match, fs)
-	r.confirmByLayout(t, fs, read, knowledge)
+	r.confirmByLayout(t, fs, read)
 	fs = r.withDueDateFromTerms(t, fs)
-	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, match}
+	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, match, r.layoutHolds(rotation)}
 }
 
 // applyMasterData returns fs with the sender's name taken from the supplier list. If the page shows no seller

@@ -39,7 +39,8 @@ type reader struct {
 	choices *choices.Reader
 	lesson  *lesson.Reader
 
-	match *template.Match // the document's supplier and layout samples
+	match   *template.Match   // the document's supplier and layout samples
+	changes []template.Change // from those samples
 
 	checks check.Sums  // of the type
 	found  []doc.Field // while they are proven

@@ -67,30 +67,31 @@ func (r *reader) readTemplate(t doc.Type, fs []doc.Field) *template.Reading {
 	for _, f := range fs {
 		rules[f.Name] = template.RuleValue{Value: f.Value, Confirmed: isConfirmed(f) && len(f.FailedChecks) == 0}
 	}
-	return r.match.Read(t, r.page.Hints, rules)
+	return r.match.ReadValues(t, r.page.Hints, rules)
 }
 
-// applyLayout returns the rules' fields fs combined with what reviewers confirmed and corrected for the supplier.
-// reading is nil if no template was used.
+// applyLayout returns the rules' fields fs combined with what reviewers confirmed and corrected for the supplier. It
+// sets r.changes. reading is nil if no template was used.
 func (r *reader) applyLayout(t doc.Type, fs []doc.Field, reading *template.Reading) []doc.Field {
-	amountChanged := false
 	r.found = slices.Clone(fs)
 	for _, spec := range t.Fields {
 		if spec.Type == doc.Table || spec.Repeated {
 			continue
 		}
 		old := fieldNamed(fs, spec.Name)
-		f := r.combine(spec, old, reading)
-		if r.isStrayAmount(spec, f, reading) {
-			f = doc.Field{}
-		}
-		if f.Value != "" {
+		if f := r.combine(spec, old, reading); f.Value != "" {
 			fs = setField(t, fs, f)
 		} else if old.Value != "" {
 			fs = slices.DeleteFunc(fs, func(o doc.Field) bool { return o.Name == spec.Name })
 		}
-		amountChanged = amountChanged || spec.Type == doc.Money && f.Value != old.Value
 	}
+	if len(r.match.Samples) > 0 {
+		r.changes = r.match.Compare(template.Document{Type: t, Hints: r.page.Hints, Fields: fs, Known: r.knownText(fs)}, reading)
+	}
+	fs = slices.DeleteFunc(fs, func(f doc.Field) bool { return r.isStrayAmount(r.specOf(f), f, reading) })
+	amountChanged := slices.ContainsFunc(t.Fields, func(spec doc.FieldSpec) bool {
+		return spec.Type == doc.Money && fieldNamed(fs, spec.Name).Value != fieldNamed(r.found, spec.Name).Value
+	})
 	if reading != nil {
 		fs = recheckAmounts(t, fs, reading, amountChanged)
 		if r.match.Certain && !template.IsForm(t) { // a layout alone proves too little: the same software prints for many issuers
@@ -98,7 +99,7 @@ func (r *reader) applyLayout(t doc.Type, fs []doc.Field, reading *template.Readi
 		}
 	}
 	for i, f := range fs {
-		if isTotal(r.specOf(f)) && r.isInvoice() && r.match.HasNewPhrase() {
+		if isTotal(r.specOf(f)) && r.isInvoice() && r.findChange(template.NewPaymentPhrase, f.Name) != nil {
 			fs[i] = withEvidence(f, accept.NewPaymentPhrase)
 		} else if reading != nil && r.isUnusualDue(f, reading) {
 			fs[i] = withEvidence(f, accept.UnusualAmountDue)

@@ -1,48 +1,61 @@
 package fields
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
-// maxQuoteLength is the length at which evidence cuts the new text of a document.
-const maxQuoteLength = 80
-
-// confirmByLayout records, on the values in fs that automatic approval requires, whether the confirmed documents in
-// the same layout agree on them. It applies to the types that rely on layouts. reading is nil if no template was used.
-func (r *reader) confirmByLayout(t doc.Type, fs []doc.Field, reading *template.Reading, k lesson.Knowledge) {
-	if reading == nil || !types.ReliesOnLayouts(t.Name) {
+// confirmByLayout records on the values in fs whether the confirmed documents in the same layout agree on them. It
+// applies to the types that rely on layouts, and confirms only the values that automatic approval requires. reading is
+// nil if no template was used.
+func (r *reader) confirmByLayout(t doc.Type, fs []doc.Field, reading *template.Reading) {
+	if !types.ReliesOnLayouts(t.Name) {
 		return
 	}
-	agreement := r.match.Agree(t, r.page.Hints, reading, fs)
-	quote := fmt.Sprintf("%.*s", maxQuoteLength, agreement.Change.Text)
+	var agreed map[string]bool
+	if reading != nil {
+		agreed = r.match.Agree(t, r.page.Hints, reading, fs).Fields
+	}
 	for i := range fs {
 		f := &fs[i]
-		if _, defined := t.Field(f.Name); !defined || !t.RequiresVerified(f.Name) {
-			continue
-		}
-		if agreement.Change.HasOtherPageCount {
-			accept.Record(f, accept.LayoutPages)
-		}
-		switch {
-		case agreement.Change.Grade == template.NewMark && !r.match.IsScan(): // OCR misreads logos differently each time
-			accept.RecordValue(f, accept.NewMark, quote, 0)
-		case agreement.Change.Grade != template.Unchanged:
-			accept.RecordValue(f, accept.LayoutDiffers, quote, 0)
-		case !agreement.Fields[f.Name] || !r.isLegible(*f) || hasFailedCheck(*f):
+		_, defined := t.Field(f.Name)
+		switch k := slices.IndexFunc(r.changes, func(c template.Change) bool { return c.Field == f.Name }); {
+		case !defined:
+		case k >= 0:
+			hold := r.changes[k].Hold()
+			accept.RecordValue(f, accept.LayoutDiffers, cmp.Or(hold.Quote, hold.Former), 0)
+		case !agreed[f.Name] || !r.isLegible(*f) || hasFailedCheck(*f):
 			accept.Record(f, accept.LayoutUnconfirmed)
-		case !k.IsStrict(f.Name):
+		case t.RequiresVerified(f.Name):
 			accept.Record(f, accept.LayoutConfirmed)
 			accept.ForCells(f, func(cell *doc.Field) { accept.Record(cell, accept.LayoutConfirmed) })
 		}
 	}
+}
+
+// findChange returns the change of a kind that concerns the named field, or nil.
+func (r *reader) findChange(kind template.ChangeKind, field string) *template.Change {
+	if i := slices.IndexFunc(r.changes, func(c template.Change) bool { return c.Kind == kind && c.Field == field }); i >= 0 {
+		return &r.changes[i]
+	}
+	return nil
+}
+
+// layoutHolds returns a hold for each change, with its place on the page as it was before transform.
+func (r *reader) layoutHolds(transform layout.Transform) (holds []doc.ReviewHold) {
+	for _, change := range r.changes {
+		if !change.Box.Empty() {
+			change.Box = transform.ToOriginal(doc.Place{Page: change.Page, Box: change.Box}).Box
+		}
+		holds = append(holds, change.Hold())
+	}
+	return holds
 }
 
 // hasFailedCheck reports whether f or one of its cells failed a check.

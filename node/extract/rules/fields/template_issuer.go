@@ -20,7 +20,7 @@ func (r *reader) checkIssuer(match *template.Match) *template.Match {
 	case issuer != nil && issuer != own,
 		own != nil && !match.Certain: // the buyer's name is in its place on the documents of all suppliers
 		return match.WithoutIssuer()
-	case match.Displaced, r.party.IsLabelledBuyer(match.Supplier) && !match.HasNameInPlace():
+	case match.Displaced, r.party.IsLabelledBuyer(match.Supplier) && !match.ConfirmsAsSupplier(true):
 		other := match.WithoutIssuer()
 		other.Displaced = len(match.Samples) > 0
 		return other
@@ -55,5 +55,20 @@ func (r *reader) doubtOtherIssuer(fs, unaided []doc.Field) {
 		if r.match.Displaced || otherVAT || replaced {
 			accept.Record(&fs[i], accept.OtherIssuer)
 		}
+	}
+}
+
+// doubtBuyerAsSeller holds an invoice whose page suggests that the extracted seller is its buyer, whichever reader chose
+// that name. Only reviews that confirmed the supplier in the same place settle the doubt. It updates fs in place.
+func (r *reader) doubtBuyerAsSeller(fs []doc.Field) {
+	i := slices.IndexFunc(fs, func(f doc.Field) bool { return isSenderName(r.specOf(f)) })
+	if i < 0 || !r.isInvoice() || r.numbersOnly || r.party.Sender().Own != nil || len(fs[i].FailedChecks) > 0 {
+		return
+	}
+	name := fs[i].Value
+	isLabelled := r.party.IsLabelledBuyer(name)
+	isReviewed := template.Same(doc.Name, name, r.match.Supplier) && r.match.ConfirmsAsSupplier(isLabelled)
+	if !isReviewed && (isLabelled || r.party.MayBeOwnCustomer(name)) {
+		accept.Record(&fs[i], accept.MayBeBuyer)
 	}
 }

@@ -5,13 +5,14 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/heading"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// This file detects the differences between a document and its samples that can change what is to be paid.
+// This file finds the phrases and the currencies that change what is to be paid.
 
 // paymentPhrases are the word lists for documents that are paid, ask for a deposit, are pro forma or give credit.
 var paymentPhrases = []locale.Kind{
@@ -39,6 +40,9 @@ type mention struct {
 	worded hash
 	// harmless means that the phrase names a deposit, but no amount.
 	harmless bool
+
+	row  *layout.Row
+	cell layout.Span
 }
 
 // minSentenceWords is the number of words from which a cell is a sentence, and no label or stamp.
@@ -68,6 +72,7 @@ func (p *Page) findMentions() []mention {
 			}
 			seen[phrase]++
 			m := mention{counted: hashOf(phrase + strconv.Itoa(seen[phrase])), worded: sentenceAt(row.Text, start)}
+			m.row, m.cell = row, row.CellOf(row.SpanAt(start, start+len(printed)).From)
 			if m.harmless = locale.Is("advances", printed) && p.lacksAmount(row, m.worded != 0); m.worded == 0 {
 				labels[phrase]++
 				m.worded = hashOf(phrase + strconv.Itoa(labels[phrase]))
@@ -130,27 +135,32 @@ func (p *Page) findCurrencies() (out []hash) {
 	return sortedSet(out, maxPhrases)
 }
 
-// hasNegativeAmount reports whether the document shows a negative amount that is too large for a rounding line.
-func (p *Page) hasNegativeAmount() bool {
-	return slices.ContainsFunc(p.spansOf(numberSpan).all, func(s *span) bool {
-		if decimalsOf(s.text) != 2 || value.DigitsOnly(s.text[:1]+s.text[len(s.text)-1:]) {
-			return false
-		}
-		amount, _ := value.ParseMoney(s.text, value.Hints{})
-		return value.Hundredths(amount.Value) <= -100
-	})
+// findNewPhrase finds a statement that the document is paid, a deposit, pro forma or a credit, unlike its samples.
+func (c *comparison) findNewPhrase() []Change {
+	if at := c.newMention(); at != nil {
+		return []Change{c.page.changeAt(NewPaymentPhrase, at.row, at.cell).about(c.fieldWithRole(doc.RoleTotal))}
+	}
+	return nil
 }
 
-// HasNewPhrase reports whether the document says that it is paid, a deposit, pro forma or a credit in a way that
-// none of its samples does.
-func (m *Match) HasNewPhrase() bool {
-	hasNew := func(isOn func(*Sample, mention) bool) bool {
-		return slices.ContainsFunc(m.page.findMentions(), func(at mention) bool {
+// newMention returns a payment phrase that none of the samples has, or nil. The document must differ from the samples
+// in both the count and the wording of its phrases.
+func (m *Match) newMention() *mention {
+	if len(m.Samples) == 0 {
+		return nil
+	}
+	mentions := m.page.findMentions()
+	findNew := func(isOn func(*Sample, mention) bool) int {
+		return slices.IndexFunc(mentions, func(at mention) bool {
 			return !at.harmless && !slices.ContainsFunc(m.Samples, func(s *Sample) bool { return isOn(s, at) })
 		})
 	}
-	return len(m.Samples) > 0 && hasNew(func(s *Sample, at mention) bool { return slices.Contains(s.Phrases, at.counted) }) &&
-		hasNew(func(s *Sample, at mention) bool { return slices.Contains(s.Wordings, at.worded) })
+	counted := findNew(func(s *Sample, at mention) bool { return slices.Contains(s.Phrases, at.counted) })
+	worded := findNew(func(s *Sample, at mention) bool { return slices.Contains(s.Wordings, at.worded) })
+	if counted < 0 || worded < 0 {
+		return nil
+	}
+	return &mentions[worded]
 }
 
 // UsualRemarks returns the remarks that the supplier's two newest confirmed documents in this layout both have. One
@@ -160,70 +170,4 @@ func (m *Match) UsualRemarks() []string {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(m.Samples[0].Remarks), func(r string) bool { return !slices.Contains(m.Samples[1].Remarks, r) })
-}
-
-// knows reports whether a word occurs on any of the samples.
-func knows(samples []*Sample, key hash) bool {
-	return slices.ContainsFunc(samples, func(s *Sample) bool {
-		i, _ := slices.BinarySearch(s.Words, placedWord(key)<<8)
-		_, later := slices.BinarySearch(s.Vocabulary, key)
-		return later || i < len(s.Words) && s.Words[i].key() == key
-	})
-}
-
-// hasNewWord reports whether the tokens at of a row include a word, other than a month, that no sample has.
-func (p *Page) hasNewWord(samples []*Sample, row *layout.Row, at layout.Span) bool {
-	for k := at.From; k < at.To; k++ {
-		if key := p.keys[row.Index][k]; key != 0 && !knows(samples, key) && !value.IsMonth(row.Tokens[k].Squash) {
-			return true
-		}
-	}
-	return false
-}
-
-// hasNewHeading reports whether the upper half of the first page has a new word in large type. read are the values
-// that were read; their own words are expected to change.
-func (p *Page) hasNewHeading(samples []*Sample, read []hit) bool {
-	const upperHalf = 700
-	for _, row := range p.rows {
-		if row.Page != p.firstPage() || p.rectOf(row.Page, row.Box).y > upperHalf {
-			continue
-		}
-		for k, t := range row.Tokens {
-			isValue := func(h hit) bool { return h.span != nil && h.span.page == row.Page && h.box.Overlaps(t.Box) }
-			if p.isLarge(row.Page, t) && p.hasNewWord(samples, row, layout.Span{From: k, To: k + 1}) &&
-				!slices.ContainsFunc(read, isValue) && !p.isInBlock(samples, row, row.CellOf(k)) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// isLarge reports whether a token of the text layer is set like a heading. A word that OCR read from a logo does not
-// count, because its spelling differs each time.
-func (p *Page) isLarge(page int, t layout.Token) bool {
-	const large = 1.4
-	return float64(t.Box.H()) >= large*float64(p.text.Heights[page]) && (t.Conf == 0 || t.Conf == 1)
-}
-
-// hasNewAmountBelow reports whether an amount with a new label stands in the lines below a total, as a deduction
-// or a different amount to pay would.
-func (p *Page) hasNewAmountBelow(samples []*Sample, total *span) bool {
-	const lines = 6
-	return slices.ContainsFunc(p.spansOf(numberSpan).between(total.page, total.y-p.line/2, total.y+lines*p.line), func(s *span) bool {
-		if decimalsOf(s.text) != decimalsOf(total.text) || isZero(s.text) || decimalsOf(s.text) == 0 && value.Abs(s.x1-total.x1) > p.line {
-			return false
-		}
-		amount := value.Hundredths(format{}.parseAmount(s.text))
-		off := value.Abs(amount - value.Hundredths(format{}.parseAmount(total.text)))
-		if amount != 0 && value.Abs(amount) < unit || off > 0 && off < unit {
-			return false // a rounding, or the rounded total
-		}
-		k := s.at.From - 1
-		for k >= 0 && p.keys[s.row.Index][k] == 0 {
-			k--
-		}
-		return k >= 0 && p.hasNewWord(samples, s.row, layout.Span{From: s.row.CellOf(k).From, To: k + 1})
-	})
 }
