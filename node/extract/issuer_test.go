@@ -165,11 +165,12 @@ func TestRefutedCorrectionNeverSpreads(t *testing.T) {
 
 func TestDisputedCorrectionNeedsTwoReviews(t *testing.T) {
 	t.Parallel()
-	for reviews, want := range map[int]bool{1: false, 2: true} {
-		m := reviewMillInvoice(t, doc.FromText, reviews, map[string]string{"invoice_number": "WS-3301"})
+	for reviews, want := range map[int]doc.Route{1: doc.RouteReview, 2: doc.RouteLocal} {
+		// An approval confirms the type code too. Here it must, because the new number's label does not say "invoice".
+		m := reviewMillInvoice(t, doc.FromText, reviews, map[string]string{"invoice_number": "WS-3301", "type_code": "380"})
 		got := answerAtBakery(t, m, printedFrom(doc.FromText, laterMillInvoice))
-		if f := papertest.Field(got.Fields, "invoice_number"); f.Value != "WS-3388" || f.Accepted != want {
-			t.Errorf("%d reviews: %+v", reviews, f)
+		if f := papertest.Field(got.Fields, "invoice_number"); f.Value != "WS-3388" || f.Accepted != (reviews == 2) || got.Route != want {
+			t.Errorf("%d reviews: route %s, warnings %v, number %+v", reviews, got.Route, got.Warnings, f)
 		}
 	}
 }

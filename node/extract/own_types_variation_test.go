@@ -157,16 +157,22 @@ func TestTableWithOneRowOnTheSamplesMayVary(t *testing.T) {
 	o.wantRoute("two rows", report(3, mercury+"\n"+lead), doc.RouteLocal)
 }
 
+// A template looks for a value only where a label or a nearby word is as on a confirmed document, because a position
+// alone does not show what a date means. One fixed text in the footer is enough; a date without any waits for review.
 func TestDateInAFooterIsConfirmedWhileTheTextAboveMoves(t *testing.T) {
 	t.Parallel()
-	o := newOffice(t, doc.Type{Name: "request", Title: "Test request", Fields: []doc.FieldSpec{{Name: "printed", Type: doc.Date}}})
-	request := func(day, gap int) doc.Reading {
-		return printedFrom(doc.FromText, "Avon Piping Company\n\nTest request\n"+strings.Repeat("\n", 6-gap)+
-			"Please test these welds\nSend the films back\nNote"+strings.Repeat("\n", 1+gap)+fmt.Sprintf("%d.04.2026          Printed copy", day))
+	readThird := func(footerText string, want doc.Route) doc.Result {
+		o := newOffice(t, doc.Type{Name: "request", Title: "Test request", Fields: []doc.FieldSpec{{Name: "printed", Type: doc.Date}}})
+		request := func(day, gap int) doc.Reading {
+			return printedFrom(doc.FromText, "Avon Piping Company\n\nTest request\n"+strings.Repeat("\n", 6-gap)+
+				"Please test these welds\nSend the films back\nNote"+strings.Repeat("\n", 1+gap)+fmt.Sprintf("%d.04.2026%s", day, footerText))
+		}
+		o.approve(request(14, 1), "printed", "2026-04-14")
+		o.approve(request(15, 3), "printed", "2026-04-15")
+		return o.wantRoute(fmt.Sprintf("with the footer text %q", footerText), request(16, 5), want)
 	}
-	o.approve(request(14, 1), "printed", "2026-04-14")
-	o.approve(request(15, 3), "printed", "2026-04-15")
-	wantValues(t, o.wantRoute("third", request(16, 5), doc.RouteLocal), "request", "printed", "2026-04-16")
+	wantValues(t, readThird("          Printed copy", doc.RouteLocal), "request", "printed", "2026-04-16")
+	readThird("", doc.RouteReview)
 }
 
 // adviceText returns a payment advice whose entries have two lines each.
