@@ -18,7 +18,7 @@ $(TESTRUN):
 test: build $(TESTRUN) ## Run the tests that need no server, browser or root; installs nothing
 	@$(TEST_ENV) RECTO_SUITE=core GOGC=200 $(TESTRUN) -log $(TEST_LOGS)/core.json -- $(TEST_FLAGS) -tags=core -p=4 -parallel=4 \
 		./node/store/blob/copies ./node/store/queue ./node/e2e ./cluster ./...
-	@echo "Not compiled, to save time (go test and make test-all run them):"
+	@echo "Type-checked but not run, to save time (go test and make test-all run them):"
 	@grep -rlx --include='*_test.go' '//go:build !core' node | sort | sed 's/^/    /'
 
 .PHONY: test-all
