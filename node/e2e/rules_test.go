@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"cmp"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -393,23 +394,36 @@ func TestFilesAndFunctionsStaySmall(t *testing.T) {
 	}
 }
 
+// packageSize is the size of a package without its tests.
+type packageSize struct{ files, lines int }
+
+// maxPackageSize applies to every package that sizeLimits does not name.
+var maxPackageSize = packageSize{files: 35, lines: 5000}
+
+// sizeLimits has the limits of the packages that outgrew maxPackageSize. Lower a limit when its package shrinks.
+var sizeLimits = map[string]packageSize{
+	"cluster":               {38, 5600},
+	"node":                  {35, 3000}, // it only wires the other packages
+	"node/doc":              {66, 7800},
+	"node/extract":          {40, 5000},
+	"node/extract/decode":   {57, 7500},
+	"node/extract/party":    {35, 5600},
+	"node/extract/template": {35, 6200},
+	"ui":                    {46, 5000},
+}
+
 func TestRoomsStaySmall(t *testing.T) {
 	t.Parallel()
-	const maxFiles, maxLines, maxWiring = 35, 5000, 2000
-	files, lines := map[string]int{}, map[string]int{}
+	sizes := map[string]packageSize{}
 	for _, s := range sources(t) {
 		if !s.test {
-			files[s.pkg]++
-			lines[s.pkg] += s.lines
+			sizes[s.pkg] = packageSize{sizes[s.pkg].files + 1, sizes[s.pkg].lines + s.lines}
 		}
 	}
-	for pkg, n := range lines {
-		most := maxLines
-		if pkg == "node" { // it wires the others and does nothing by itself
-			most = maxWiring
-		}
-		if n > most || files[pkg] > maxFiles {
-			t.Logf("warning: package %s has %d files and %d lines without tests, over %d and %d: split it by purpose", pkg, files[pkg], n, maxFiles, most)
+	for pkg, size := range sizes {
+		if limit := cmp.Or(sizeLimits[pkg], maxPackageSize); size.files > limit.files || size.lines > limit.lines {
+			t.Errorf("package %s has %d files and %d lines without tests, but may have only %d and %d: split it by purpose",
+				pkg, size.files, size.lines, limit.files, limit.lines)
 		}
 	}
 }
