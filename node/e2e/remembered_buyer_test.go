@@ -85,30 +85,33 @@ func TestRememberedBuyerInTheBrowser(t *testing.T) {
 	t.Parallel()
 	b := openTab(t, patience)
 	s := newControlledSite(t)
-	admin := s.key("admin", "")
-	s.person(admin, "anna", "admin", "")
-	first := s.upload("first.pdf", testInvoice{number: "T-101", buyer: "Malerei Muster GmbH"}.pdf())
-	s.must(admin, "POST", "/api/v1/documents/"+string(first.ID)+"/review", `{"approve":true,"acknowledge":["other_company"]}`)
-	r := s.upload("second.pdf", testInvoice{number: "T-102", buyer: otherBuyer, net: 200}.pdf())
+	s.person(s.key("admin", ""), "anna", "admin", "")
 	b.do("sign in", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(s.url+"/login"),
 		chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), testPassword+"\r"),
 		chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
-	b.do("open the companies", chromedp.Navigate(s.url+"/settings/company"), chromedp.ScrollIntoView(chromedp.CSS(`[data-buyers]`)))
-	b.shot("remembered-buyers")
-	b.do("open the reports", chromedp.Navigate(s.url+"/reports"), chromedp.ScrollIntoView(chromedp.CSS(`.supplier-reasons li`)))
-	b.shot("supplier-reasons")
-
-	b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-finding]`)))
-	b.until(s, "the finding has the focus", `'finding' in document.activeElement.dataset`)
-	b.do("acknowledge for this invoice only", chromedp.Click(chromedp.CSS(`[name=acknowledge]`)),
-		chromedp.Click(chromedp.CSS(`[type=checkbox][name=remember_buyer]`)))
-	b.until(s, "the approval is sent", `(() => {
-		const desk = document.querySelector('[data-desk]');
-		desk?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', ctrlKey: true, bubbles: true }));
-		return !desk || 'decidedNow' in desk.dataset;
-	})()`)
-	s.site.Until("the invoice is finished", func(context.Context) bool { return s.processed(r.ID).State == doc.StateDone })
-	if got := s.processed(r.ID).Safeguards.Acknowledged[0]; got.Remember {
-		t.Errorf("the acknowledgement %+v is remembered", got)
+	for i, thisDocumentOnly := range []bool{true, false} {
+		r := s.upload("stranger.pdf", testInvoice{number: []string{"T-101", "T-102"}[i], buyer: otherBuyer, net: 100 * (i + 1)}.pdf())
+		b.do("open the review screen", chromedp.Navigate(s.url+"/review/"+string(r.ID)), chromedp.WaitReady(chromedp.CSS(`[data-finding]`)))
+		b.until(s, "the finding has the focus", `'finding' in document.activeElement.dataset`)
+		b.do("acknowledge", chromedp.Click(chromedp.CSS(`[name=acknowledge]`)))
+		if thisDocumentOnly {
+			b.do("decline to remember", chromedp.Click(chromedp.CSS(`[type=checkbox][name=remember_buyer]`)))
+		}
+		b.shot("remember-buyer")
+		b.until(s, "the approval is sent", `(() => {
+			const desk = document.querySelector('[data-desk]');
+			desk?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', ctrlKey: true, bubbles: true }));
+			return !desk || 'decidedNow' in desk.dataset;
+		})()`)
+		// After the last approval, the screen opens the empty queue by itself. That would cancel a navigation of the test.
+		b.do("arrive at the empty queue", chromedp.WaitReady(chromedp.CSS(`body[data-events]:not(:has([data-desk]))`)))
+		s.site.Until("the invoice is finished", func(context.Context) bool { return s.processed(r.ID).State == doc.StateDone })
+		if got := s.processed(r.ID).Safeguards.Acknowledged[0]; got.Remember == thisDocumentOnly {
+			t.Errorf("the acknowledgement is %+v, want Remember %t", got, !thisDocumentOnly)
+		}
 	}
+	b.do("open the companies", chromedp.Navigate(s.url+"/settings/company"), chromedp.WaitVisible(chromedp.CSS(`[data-buyers]`)))
+	b.shot("remembered-buyers")
+	b.do("open the reports", chromedp.Navigate(s.url+"/reports"), chromedp.WaitVisible(chromedp.CSS(`.supplier-reasons li`)))
+	b.shot("supplier-reasons")
 }
