@@ -9,7 +9,7 @@ module=$(go list -m)
 
 supported=(node/client node/config node/doc node/extract node/reader)
 # The packages whose types the supported packages expose.
-exposed=(node/cache node/doc/sight node/members node/extract/{choices,decode,items,layout,lesson,locale,page,party,site,structured/symbol,sums,taxes,template,trees,trust,value})
+exposed=(node/cache node/doc/{accounting,changes,recovery,sight} node/members node/extract/{choices,decode,items,layout,lesson,locale,page,party,site,structured/symbol,sums,taxes,template,trees,trust,value})
 # Types that moved from a package into a subpackage and left an alias behind, as SUBPACKAGE.TYPE.
 moved=(node/members/nodeaddr.Address node/reader/limits.Limits)
 # Of node/cache, only these names are frozen: the types that node/reader exposes, and what a program needs to obtain them.
@@ -27,19 +27,23 @@ for type in "${moved[@]}"; do
 		unmove+="s|/${type%.*}\.${type#*.}\b|/${type%/*}.${type#*.}|g;"
 	fi
 done
-if [ ! -f "$cache/complete" ]; then
+for i in "${!exposed[@]}"; do
+	[ -n "$(git ls-tree "$release" "${exposed[i]}")" ] || unset 'exposed[i]' # newer than the release
+done
+packages=("${supported[@]}" "${exposed[@]}")
+if [ "$(cat "$cache/complete" 2>/dev/null)" != "${packages[*]}" ]; then
 	source=$(mktemp -d)
 	trap 'rm -rf "$source"' EXIT
 	mkdir -p "$cache"
 	git archive "$release" | tar -x -C "$source"
-	for package in "${supported[@]}" "${exposed[@]}"; do
+	for package in "${packages[@]}"; do
 		(cd "$source" && "$apidiff" -w "$cache/${package//\//-}" "$module/$package")
 	done
-	touch "$cache/complete"
+	echo "${packages[*]}" >"$cache/complete"
 fi
 
 status=0
-for package in "${supported[@]}" "${exposed[@]}"; do
+for package in "${packages[@]}"; do
 	changes=$("$apidiff" -incompatible "$cache/${package//\//-}" "$module/$package")
 	changes=$(grep -v '^- Revision: value changed' <<<"$changes" || true) # the version of extraction, which is meant to change
 	# apidiff does not follow an alias into another package, so it reports every mention of a moved type. Drop those
