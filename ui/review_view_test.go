@@ -30,7 +30,8 @@ func exampleReview(frame Frame, cell Field) Review {
 	return Review{Looks: []string{"anna"}, LookedAt: true, Editable: true, InQueue: true, DocumentInfo: exampleDocumentInfo(),
 		Frame: frame, Way: Way{Only: "receipt", Mine: true}, ID: "x", Name: "a.pdf", Type: "receipt", TypeTitle: "Receipt", TypeDoubt: true,
 		Types: []Option{{"receipt", "Receipt", true}, {"invoice", "Invoice", false}}, Revision: 3, State: "review", Left: 2, Holder: "ben", Until: time.Now(),
-		Note: "who is this?", NoteBy: "ben", Proposed: []int{2}, Warnings: []string{"two amounts differ"}, Notes: []string{"it was askew"},
+		Note: "who is this?", NoteBy: "ben", Proposed: []int{2}, Notes: []string{"it was askew"},
+		Holds: []Hold{{Key: "h0", Code: "changed_text", Title: "Total", Quote: "lb", Former: "kg", Page: 1}, {Code: "review_all", Routine: true}},
 		Sums:  []ArithmeticCheck{{Terms: []Term{{"net", "Net", "1.00", false, false}, {"paid", "Paid", "2.00", true, true}}, Total: Term{"total", "Total", "1.00", false, false}, Comes: "-1.00", Wrong: true, Cash: true}, {Total: Term{Name: "total", Title: "Total"}, Quiet: true}},
 		Pages: []Page{{Number: 1, Width: 10, Height: 20, Boxes: []Box{NewBox("f0", "Total", "1", [4]int{5, 5, 8, 8}, false)}}, {Number: 2}},
 		Check: []Value{value}, Groups: []FieldGroup{{"details", []Value{several, {Key: "f2", Name: "type_code", Kind: "identifier", Value: "380", Unverified: true}}}}, Absent: []Value{{Key: "m2", Name: "tip", Title: "Tip", Kind: "money", Missing: true}},
@@ -45,13 +46,13 @@ func TestReviewSaysWhyItWaits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, warnings := range [][]string{nil, {"its type is in doubt"}} {
+	for _, holds := range [][]Hold{nil, {{Text: "its type is in doubt"}}} {
 		var out strings.Builder
-		if err := u.Render(&out, PageReview, Review{ID: "x", State: "review", Editable: true, DocumentInfo: exampleDocumentInfo(), Warnings: warnings}); err != nil {
+		if err := u.Render(&out, PageReview, Review{ID: "x", State: "review", Editable: true, DocumentInfo: exampleDocumentInfo(), Holds: holds}); err != nil {
 			t.Fatal(err)
 		}
-		if said, calm := strings.Contains(out.String(), "its type is in doubt"), strings.Contains(out.String(), "Nothing to check"); said != (len(warnings) > 0) || calm == said {
-			t.Errorf("with %q: the reason is there %v, nothing to check %v", warnings, said, calm)
+		if said, calm := strings.Contains(out.String(), "its type is in doubt"), strings.Contains(out.String(), "Nothing to check"); said != (len(holds) > 0) || calm == said {
+			t.Errorf("with %v: the reason is there %v, nothing to check %v", holds, said, calm)
 		}
 	}
 }
