@@ -6,7 +6,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/trust"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -47,16 +46,16 @@ func heldBack(t doc.Type, desks []*preparedLesson, o LearnOptions, answers Answe
 // of the other cross-validation folds, so it has never seen the document that it is used for.
 func buildHeldOutMemories(t doc.Type, lessons []*preparedLesson, folds int) []*Memory {
 	parts := make([]int, len(lessons)) // folds, assigned regardless of vendor
-	samples := map[*preparedLesson]*template.Sample{}
+	contributions := map[*preparedLesson]*Contribution{}
 	for i, d := range lessons {
-		parts[i], samples[d] = int(hash(d.ID)%uint64(folds)), d.r.newSample(t, d.Lesson, layout.Transform{})
+		parts[i], contributions[d] = int(hash(d.ID)%uint64(folds)), &Contribution{Sample: d.r.newSample(t, d.Lesson, layout.Transform{})}
+		contributions[d].learnVendor(d.r, t, d.Lesson)
 	}
 	memories := make([]*Memory, folds) // each from all folds but one
 	for k := range memories {
 		memories[k] = &Memory{}
 		for _, d := range outside(lessons, parts, k) {
-			memories[k].addSample(samples[d])
-			memories[k].rememberVendor(samples[d].Issuer(), d.r, t, d.Lesson)
+			memories[k].Add(t, contributions[d])
 		}
 	}
 	out := make([]*Memory, len(lessons))

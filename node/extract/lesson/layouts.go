@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
@@ -54,24 +53,17 @@ func (m *Memory) MatchWithMasterData(text *layout.Text, masterData *site.MasterD
 
 // RememberForm learns the layout of a document whose values no reviewer entered or checked, so that similar
 // documents are recognised as type t. Values in l.Approved are learned too.
-func (m *Memory) RememberForm(t doc.Type, l Lesson) {
-	l.Labels, l.Tables, l.ApprovedTables = nil, nil, nil
-	m.learnLayout(nil, t, l)
-}
+func (m *Memory) RememberForm(t doc.Type, l Lesson) { m.Add(t, m.LearnForm(t, l)) }
 
-// learnLayout adds and returns the sample of the reviewed document l. taught reads l with the labels learned so far, and may
+// learnLayout returns the sample of the reviewed document l. taught reads l with the labels learned so far, and may
 // be nil.
-func (m *Memory) learnLayout(taught *Reader, t doc.Type, l Lesson) *template.Sample {
-	m.key.Store(nil)
+func learnLayout(taught *Reader, t doc.Type, l Lesson) *template.Sample {
 	values := map[string]string{}
 	maps.Copy(values, l.Approved)
 	maps.Copy(values, l.Labels)
 	l.Labels = values
 	straight, transform := layout.Deskew(l.Reading)
 	plain := New(straight, t)
-	if l.At.IsZero() {
-		l.At = time.Unix(int64(m.Templates.Len()), 0) // lessons without a time count in the order of their arrival
-	}
 	sample := plain.newSample(t, l, transform)
 	if t.Name == doc.TypeBooked {
 		sample.Remarks = classify.FindRemarks(l.Reading.Pages)
@@ -83,15 +75,7 @@ func (m *Memory) learnLayout(taught *Reader, t doc.Type, l Lesson) *template.Sam
 			maps.Copy(sample.Headings[table.Name], findColumnHeadings(l.Reading, table))
 		}
 	}
-	m.addSample(sample)
 	return sample
-}
-
-func (m *Memory) addSample(s *template.Sample) {
-	if m.Templates == nil {
-		m.Templates = &template.Set{}
-	}
-	m.Templates.Add(s)
 }
 
 // newSample returns the layout sample of the reviewed document l, which r reads after transform.

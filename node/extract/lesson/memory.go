@@ -20,12 +20,14 @@ import (
 // from a confirmed value only by OCR errors (misread.go) or a hole in the paper (torn.go). It never supplies a
 // value that is not on the page.
 //
-// When a review is withdrawn, Memory is rebuilt from the remaining ones. It is not safe for concurrent use while
-// being written.
+// Memory is the sum of one Contribution for each document. When a review is withdrawn, it is rebuilt from the
+// remaining contributions. It is not safe for concurrent use while being written.
 type Memory struct {
 	Vendors []*VendorMemory `json:"vendors"` // ordered by Issuer
 	// Wording holds the learned field labels.
 	Wording Wording `json:"wording,omitempty"`
+	// Recent holds the latest outcomes of each label in Wording, one bit each, the newest lowest; 1 means right.
+	Recent map[string]map[string]uint8 `json:"recent,omitempty"`
 	// Templates holds a layout sample of each reviewed document.
 	Templates *template.Set `json:"templates,omitempty"`
 	// Deprecated: Forms is always empty. Layouts are stored in Templates.
@@ -38,7 +40,10 @@ type Memory struct {
 // Clone returns a copy-on-write copy of m that can be updated while m is being read. A vendor is copied only when
 // it changes, so the cost of an update does not grow with the number of vendors.
 func (m *Memory) Clone() *Memory {
-	return &Memory{Vendors: slices.Clone(m.Vendors), Wording: cloneNestedMap(m.Wording), Templates: m.Templates.Clone(), own: map[*VendorMemory]bool{}}
+	return &Memory{
+		Vendors: slices.Clone(m.Vendors), Wording: cloneNestedMap(m.Wording), Recent: cloneNestedMap(m.Recent),
+		Templates: m.Templates.Clone(), own: map[*VendorMemory]bool{},
+	}
 }
 
 // writableVendor implements copy-on-write for vendor records. It returns v if m owns it; otherwise it replaces v
@@ -112,35 +117,10 @@ func (m *Memory) Fingerprint() string {
 }
 
 // Remember adds a document whose fields a reviewer confirmed, and returns what was learned from it.
-func (m *Memory) Remember(t doc.Type, l Lesson) Learned {
-	if m.Wording == nil {
-		m.Wording = Wording{}
-	}
-	before := m.Wording.activeLabels(t)
-	m.Wording.Learn(t, l)
-	m.key.Store(nil)
-	r := NewWithLearnedLabels(l.Reading, t, func(string) Wording { return m.Wording }, true)
-	out := m.rememberVendor(m.learnLayout(r, t, l).Issuer(), r, t, l)
-	out.Labels = slices.DeleteFunc(m.Wording.activeLabels(t), func(l LearnedLabel) bool { return slices.Contains(before, l) })
-	return out
-}
+func (m *Memory) Remember(t doc.Type, l Lesson) Learned { return m.Add(t, m.Learn(t, l)) }
 
-// rememberVendor records the values and positions of the confirmed document l for the vendor with the key issuer.
-func (m *Memory) rememberVendor(issuer string, r *Reader, t doc.Type, l Lesson) (out Learned) {
-	if issuer == "" {
-		return out
-	}
-	m.key.Store(nil)
-	at, found := m.findVendor(issuer)
-	if !found {
-		v := &VendorMemory{Issuer: issuer}
-		m.Vendors, out.New = slices.Insert(m.Vendors, at, v), true
-		if m.own != nil {
-			m.own[v] = true
-		}
-	}
-	v := m.writableVendor(m.Vendors[at])
-	oldDayFirst := v.dayFirst()
+// learnDocument records the values and positions of the confirmed document l, which r reads.
+func (v *VendorMemory) learnDocument(r *Reader, t doc.Type, l Lesson) (out Learned) {
 	v.Seen++
 	for i, spec := range t.Fields {
 		if label := l.Labels[spec.Name]; label != "" && isMemorisable(spec) {
@@ -153,9 +133,6 @@ func (m *Memory) rememberVendor(issuer string, r *Reader, t doc.Type, l Lesson) 
 		}
 	}
 	out.Vendor = confirmedSellerName(t, l.Labels)
-	if newDayFirst := v.dayFirst(); newDayFirst != nil && (oldDayFirst == nil || *oldDayFirst != *newDayFirst) {
-		out.DayFirst = newDayFirst
-	}
 	return out
 }
 

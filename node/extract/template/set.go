@@ -51,17 +51,89 @@ func (s *Set) Len() int {
 func (s *Set) Add(sample *Sample) {
 	s.samples = append(s.samples, sample)
 	for _, key := range sample.indexKeys() {
-		part := key % shards
-		if !s.owned[part] {
-			own := make(map[uint64][]*Sample, len(s.index[part])+1)
-			maps.Copy(own, s.index[part])
-			s.index[part], s.owned[part] = own, true
-		}
-		old := s.index[part][key]
-		if at, _ := slices.BinarySearchFunc(old, sample, newestFirst); at < maxPostings {
-			s.index[part][key] = slices.Concat(old[:at], []*Sample{sample}, old[at:min(len(old), maxPostings-1)])
+		s.insert(key, sample)
+	}
+	s.toggleSum(sample)
+}
+
+// WithSamples returns a new Set of the given samples. It does not change s, but reuses its index for the samples that
+// s has too, which is several times faster than adding them.
+func (s *Set) WithSamples(samples []*Sample) *Set {
+	next, removed := s.Clone(), map[*Sample]bool{}
+	for _, sample := range next.samples {
+		removed[sample] = true
+	}
+	var kept, added []*Sample
+	for _, sample := range samples {
+		if removed[sample] {
+			kept = append(kept, sample)
+			delete(removed, sample)
+		} else {
+			added = append(added, sample)
 		}
 	}
+	next.samples = kept
+	next.unindex(removed)
+	for _, sample := range added {
+		next.Add(sample)
+	}
+	return next
+}
+
+// unindex takes samples that have left s.samples out of the index and the digest. Older samples move up into the
+// posting lists that were full.
+func (s *Set) unindex(removed map[*Sample]bool) {
+	refill := map[uint64]bool{}
+	for sample := range removed {
+		s.toggleSum(sample)
+		for _, key := range sample.indexKeys() {
+			postings := s.lookup(key)
+			at := slices.Index(postings, sample)
+			switch {
+			case at < 0:
+			case len(postings) > 1 && len(postings) < maxPostings:
+				s.writablePart(key)[key] = slices.Concat(postings[:at], postings[at+1:])
+			default:
+				delete(s.writablePart(key), key)
+				if len(postings) == maxPostings {
+					refill[key] = true
+				}
+			}
+		}
+	}
+	if len(refill) == 0 {
+		return
+	}
+	for _, sample := range slices.Backward(s.samples) { // usually newest first, so that few lists are copied
+		for _, key := range sample.indexKeys() {
+			if refill[key] {
+				s.insert(key, sample)
+			}
+		}
+	}
+}
+
+// insert adds a sample to the posting list of a key, if it is among the newest.
+func (s *Set) insert(key uint64, sample *Sample) {
+	old := s.lookup(key)
+	if at, _ := slices.BinarySearchFunc(old, sample, newestFirst); at < maxPostings {
+		s.writablePart(key)[key] = slices.Concat(old[:at], []*Sample{sample}, old[at:min(len(old), maxPostings-1)])
+	}
+}
+
+// writablePart returns the part of the index that holds a key, after copying the part if another Set shares it.
+func (s *Set) writablePart(key uint64) map[uint64][]*Sample {
+	part := key % shards
+	if !s.owned[part] {
+		own := make(map[uint64][]*Sample, len(s.index[part])+1)
+		maps.Copy(own, s.index[part])
+		s.index[part], s.owned[part] = own, true
+	}
+	return s.index[part]
+}
+
+// toggleSum adds a sample to the digest, or removes one that was added.
+func (s *Set) toggleSum(sample *Sample) {
 	encoded, err := json.Marshal(sample)
 	if err != nil {
 		panic("template: cannot marshal a sample: " + err.Error()) // strings and numbers always do
