@@ -3,7 +3,9 @@ package node
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -13,16 +15,17 @@ import (
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
-// partLearning is what was learned on this site, as readiness and status name it.
-// It never keeps a node from being ready: what ships reads too.
+// partLearning names what was learned from reviews in the node's status. It never makes a node unready: a node that
+// relearns its layouts serves all requests and accepts uploads, so a load balancer must keep sending those.
 const partLearning = "learning"
 
-// loadPatience bounds what the start waits for models and memory: a store that is
-// away is asked again in the background.
+// loadPatience bounds how long the start waits for the models, and then for the layouts. Both continue to load in the
+// background.
 const loadPatience = 5 * time.Second
 
 // learnParts is the document types, what people say of documents, and what was
@@ -32,6 +35,7 @@ type learnParts struct {
 	learner *learn.Learner
 	models  learn.Models
 	reviews *review.Service
+	showing sync.Mutex // keeps showLearning from publishing an older state last
 }
 
 // prepareLearning takes up what was learned, before documents are read or the API
@@ -45,9 +49,13 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 		}
 		shipped[name] = m
 	}
+	store := n.record.DerivedStore(func(key string) doc.ID { id, _ := backup.DocumentOf(key); return id })
 	n.learner = learn.New(learn.Config{
-		State: n.members.State(), Objects: blob.ByteStore{Store: n.store}, Own: blob.ByteStore{Store: n.local},
-		Documents: learn.IndexSource{Index: n.db.Index(), Words: n.worker.PageText, Types: n.types}, Shipped: shipped,
+		State: n.members.State(), Objects: blob.ByteStore{Store: store}, Own: blob.ByteStore{Store: n.local},
+		Documents: learn.IndexSource{
+			Index: n.db.Index(), Complete: n.record.IsIndexComplete, Words: n.worker.PageText, CachedWords: n.cachedWords, Types: n.types,
+		},
+		Shipped: shipped, Parallel: n.cfg.WorkersOrCores(), TypeKind: doctypes.Kind,
 		Usual: doc.Target{Precision: reader.DefaultTarget.Precision, Delta: reader.DefaultTarget.Delta, MinGroups: reader.DefaultTarget.MinGroups, Apart: reader.DefaultTarget.Apart},
 		After: n.cfg.Learn.After, Quiet: n.cfg.Learn.Quiet,
 		Changed: n.showLearning, Turn: n.members.LeaderContext, Logger: n.log.With("component", "learning"),
@@ -61,25 +69,66 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 	return nil
 }
 
-// startLearning begins to learn, once the index knows the reviews.
-func (n *Node) startLearning(context.Context) error {
+// cachedWords returns the words of a document from this node's disk, preferably as the current OCR models read them.
+func (n *Node) cachedWords(r doc.Record) (doc.Reading, bool) {
+	if words, ok := n.db.Values().Reading(n.reader.WordsKey(r.SHA256)); ok {
+		return words, true
+	}
+	return n.reader.CachedPagesAnyModel(r.SHA256)
+}
+
+// startLearning begins to learn, once the index has the reviews. After a plain restart the layouts are up to date when
+// it returns.
+func (n *Node) startLearning(ctx context.Context) error {
 	n.learner.Start()
 	releaser := &review.Releaser{
 		Dispatcher: &review.Dispatcher{Service: n.reviews, State: n.members.State()},
 		Knowledge:  n.learner.Knowledge, Logger: n.log.With("component", "learning"),
 	}
 	work := background.New()
-	work.Every(review.ReleaseInterval, releaser.Run)
+	work.Every(review.ReleaseInterval, func(ctx context.Context) {
+		if !n.isRelearning() {
+			releaser.Run(ctx)
+		}
+	})
 	n.onStop(partLearning, func(context.Context) error {
 		work.Stop()
 		return n.learner.Close()
 	})
+	ctx, cancel := context.WithTimeout(ctx, loadPatience)
+	defer cancel()
+	if n.learner.WaitCurrent(ctx) != nil {
+		n.log.Info("relearning layouts; this node accepts uploads, but processes no documents until that has finished")
+	}
 	return nil
 }
 
-// showLearning shows in the status when a chosen model cannot be used.
+// isRelearning reports whether this node must leave documents to other nodes, because its layouts are out of date.
+func (n *Node) isRelearning() bool { return n.learner.IsBehind() || !n.record.IsIndexComplete() }
+
+// showLearning shows in the status whether layouts are being relearned, and what cannot be learned or used.
 func (n *Node) showLearning() {
-	n.parts.set(partLearning, partOK, strings.Join(n.learner.Trouble(), "; "))
+	n.showing.Lock()
+	defer n.showing.Unlock()
+	state, details, p := partOK, n.learner.Trouble(), n.learner.Progress()
+	if p.Unreadable > 0 {
+		details = append(details, fmt.Sprintf("reviewed documents that cannot be read teach no layout (%d): see the log", p.Unreadable))
+	}
+	if p.StoreError != "" {
+		details = slices.Insert(details, 0, "waiting for the store: "+p.StoreError)
+	}
+	if p.Behind {
+		state, details = partBehind, slices.Insert(details, 0, describeRelearning(p))
+	}
+	n.parts.set(partLearning, state, strings.Join(details, "; "))
+}
+
+// describeRelearning returns the progress of a node that is behind, in words that anybody may read.
+func describeRelearning(p learn.Progress) string {
+	if p.Total == 0 {
+		return "not processing documents until the layouts are up to date"
+	}
+	return fmt.Sprintf("not processing documents until the layouts are relearned: %d of %d documents done", p.Done, p.Total)
 }
 
 // maxModels bounds the list of a type's models, in bytes.

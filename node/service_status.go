@@ -28,6 +28,14 @@ func (s statusAdapter) Overview(ctx context.Context) (doc.Overview, error) {
 // Missing returns the names of the components that are not ready.
 func (s statusAdapter) Missing() []string { return s.n.parts.missing() }
 
+// Paused returns the progress of relearning the layouts, or "" if they are up to date.
+func (s statusAdapter) Paused() string {
+	if !s.n.learner.IsBehind() {
+		return ""
+	}
+	return describeRelearning(s.n.learner.Progress())
+}
+
 // Status returns the node's identity, version, readiness, component states and limits. Component details and
 // connections are omitted for callers with a limited access scope.
 func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {

@@ -51,9 +51,9 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 		{partLog, n.startLog},
 		{"connections", n.startConnectors(connect.AfterLog)},
 		{partSuppliers, func(context.Context) error { n.duplicates.Start(); n.books.Start(); return nil }},
+		{partLearning, n.startLearning},
 		{partWorkers, n.startWorkers},
 		{"folders", n.startFolders},
-		{partLearning, n.startLearning},
 	} {
 		from := time.Now()
 		if err := step.fn(ctx); err != nil {

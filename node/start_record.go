@@ -82,9 +82,9 @@ func (n *Node) startRecord(context.Context) error {
 	return n.openSuppliers()
 }
 
-// purgeDerived deletes the export files, LLM requests and LLM responses that contain values of an erased document.
+// purgeDerived deletes the export files, LLM requests, LLM responses and stored words of an erased document.
 func (n *Node) purgeDerived(ctx context.Context, id doc.ID) error {
-	return errors.Join(n.batches.Purge(ctx, id), egress.DeleteBodies(ctx, n.store, id))
+	return errors.Join(n.batches.Purge(ctx, id), egress.DeleteBodies(ctx, n.store, id), n.learner.DeleteWords(ctx, id))
 }
 
 // startLog opens the document log and starts the document store on it.

@@ -38,7 +38,7 @@ func (n *Node) startReading(context.Context) error {
 	n.farm = remote.New(remote.Config{Control: n.members.Control(), Auth: n.auth, Open: n.store.Open, Takes: n.takesDocuments, Version: n.build.String(), Reader: r, Reading: reading})
 	n.worker = worker.New(worker.Config{
 		Reader: r, Log: n.record, Store: n.store, Types: n.types, Learner: workerLearner{n}, Reviews: workerReviews{n}, Books: n.books, Decider: n.decider, Asker: llmCompleter{n},
-		Members: n.members, Away: n.farm, Metrics: n.metrics, Pictures: n.db.Values(), Full: n.members.DiskLow, Before: delayReading,
+		Members: n.members, Away: n.farm, Metrics: n.metrics, Pictures: n.db.Values(), Full: n.members.DiskLow, Paused: n.isRelearning, Before: delayReading,
 		Slots: n.cfg.WorkersOrCores(), FileTimeout: n.cfg.Limits.FileTimeout, Drain: n.cfg.DrainTimeout, Logger: n.log.With("component", "worker"),
 	})
 	n.onStop("open originals", func(context.Context) error { return n.worker.Close() })
@@ -99,6 +99,11 @@ type workerLearner struct{ n *Node }
 // For returns what has been learned from earlier reviews, for use in extracting document r: the trained models and
 // the data remembered about suppliers. The map is keyed by document type. It implements worker.Learner.
 func (l workerLearner) For(ctx context.Context, r doc.Record) (map[string]lesson.Knowledge, error) {
+	if r.State == doc.StateReading { // a job can arrive before the reviews that preceded its document are indexed here
+		if err := l.n.record.WaitIndexed(ctx, r.ID, r.Revision-1); err != nil {
+			return nil, err
+		}
+	}
 	return l.n.learner.For(ctx, r)
 }
 

@@ -234,6 +234,8 @@ func (s status) Status(context.Context) (api.NodeStatus, error) {
 	}, nil
 }
 
+func (status) Paused() string { return "" }
+
 func (s status) Missing() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()

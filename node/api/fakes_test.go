@@ -295,6 +295,8 @@ func (f fakeStatus) Status(context.Context) (NodeStatus, error) {
 	return NodeStatus{Node: "n1", Version: "test"}, f.fails()
 }
 
+func (fakeStatus) Paused() string { return "" }
+
 func (f fakeStatus) Missing() []string {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -117,6 +117,8 @@ type Status interface {
 	// Missing names the parts that are not ready; empty means ready. It must not
 	// block: a load balancer asks it every second.
 	Missing() []string
+	// Paused returns why a ready node processes no documents for now, or "". It must not block either.
+	Paused() string
 }
 
 // NodeStatus is the answer of GET /status.

@@ -21,6 +21,9 @@ import (
 // typeKind is the section of the control state that holds document types.
 const typeKind = "type"
 
+// Kind is the kind of the settings to watch for changes of document types.
+const Kind = typeKind
+
 // Catalogue holds the built-in and custom document types. It is safe for concurrent use.
 type Catalogue struct {
 	state setting.Store

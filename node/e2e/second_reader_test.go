@@ -32,6 +32,18 @@ func chandlerInvoice(supplier string, n int) (content []byte, labels map[string]
 		}
 }
 
+// secondReaderSettings returns the settings for one model at url that confirms values.
+func secondReaderSettings(url string, lan bool) doc.LLMSettings {
+	return doc.LLMSettings{
+		Providers: []doc.Provider{{
+			Name: "large", Kind: doc.ProviderCompatible, URL: url + "/v1", Model: "gpt-4o", On: true, LAN: lan, Confirms: true,
+			Abilities: doc.ModelCapabilities{Schema: true}, Prices: &doc.Prices{In: 2_500_000, Out: 10_000_000},
+		}},
+		Policy: doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudPage}}}, TeachPerVendor: 2, Currency: "USD",
+		Caps: doc.SpendingLimits{{Per: doc.CapMonth, Micros: 5_000_000}},
+	}
+}
+
 // startWithSecondReader starts a node whose only model confirms values and answers from labels.
 func startWithSecondReader(t *testing.T, lan bool, labels llmtest.Labels) (*process, *llmtest.Server) {
 	t.Helper()
@@ -41,14 +53,7 @@ func startWithSecondReader(t *testing.T, lan bool, labels llmtest.Labels) (*proc
 	p := newProcess(t)
 	p.start()
 	p.ready()
-	settings, err := json.Marshal(doc.LLMSettings{
-		Providers: []doc.Provider{{
-			Name: "large", Kind: doc.ProviderCompatible, URL: server.URL + "/v1", Model: "gpt-4o", On: true, LAN: lan, Confirms: true,
-			Abilities: doc.ModelCapabilities{Schema: true}, Prices: &doc.Prices{In: 2_500_000, Out: 10_000_000},
-		}},
-		Policy: doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudPage}}}, TeachPerVendor: 2, Currency: "USD",
-		Caps: doc.SpendingLimits{{Per: doc.CapMonth, Micros: 5_000_000}},
-	})
+	settings, err := json.Marshal(secondReaderSettings(server.URL, lan))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,6 +45,11 @@ type NodeFacts struct {
 	ClusterStoreID string `json:"cluster_store_id,omitempty"`
 	// MissingOriginals is the number of sampled documents whose originals the node cannot find.
 	MissingOriginals int `json:"missing_originals,omitempty"`
+
+	// Relearning means that the node processes no documents until it has learned ToRelearn documents.
+	Relearning bool `json:"relearning,omitempty"`
+	Relearned  int  `json:"relearned,omitempty"`
+	ToRelearn  int  `json:"to_relearn,omitempty"`
 }
 
 // Facts is everything that the checks examine, apart from the connections.
@@ -99,6 +104,7 @@ func evaluate(f Facts) []Problem {
 			l.checkStore(&node, f)
 			l.checkNode(&node, f.Cluster)
 			l.checkStorage(&node, f.Nodes[node.ID])
+			l.checkLayouts(&node, f.Nodes[node.ID])
 			l.checkCertificates(&node, f.Nodes[node.ID], f.Cluster.At)
 		case node.State != doc.MemberJoining:
 			l.addUnreachable(&node, f.Cluster.Leader != "")
@@ -156,6 +162,18 @@ func (l *problemList) checkStorage(node *doc.Node, facts NodeFacts) {
 	}
 	if facts.Unarchived > 0 {
 		l.add(Copies, Warning, "unarchived", node, "%s cannot archive the records of some documents (%d): run recto doctor on that node for the reasons.", node.Name, facts.Unarchived).grace = copyGrace
+	}
+}
+
+// checkLayouts reports a node that is relearning its layouts.
+func (l *problemList) checkLayouts(node *doc.Node, facts NodeFacts) {
+	const format = "%s processes no documents until it has relearned the layouts (%d of %d documents done): wait, or see recto status on that node."
+	if !facts.Relearning {
+		return
+	}
+	p := l.add(Queue, Warning, "relearning", node, format, node.Name, facts.Relearned, facts.ToRelearn)
+	if facts.ToRelearn == 0 { // the node is still comparing, and usually finds nothing
+		p.grace = copyGrace
 	}
 }
 

@@ -1,7 +1,6 @@
 package learn
 
 import (
-	"context"
 	"slices"
 	"time"
 
@@ -43,58 +42,4 @@ func asApproved(r doc.Record, t doc.Type) doc.Record {
 	}
 	r.Review = &review
 	return r
-}
-
-// noteAgreement queues a document that has become agreed, and withdraws the lesson of one that no longer is.
-func (l *Learner) noteAgreement(before, now doc.Record) {
-	was, is := before.IsAgreed(), now.IsAgreed()
-	if !was && !is || was && is && before.Result.Agreement.At.Equal(now.Result.Agreement.At) {
-		return
-	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if was {
-		l.stateOf(before.Result.Type).stale, l.urgent = true, true
-	}
-	if is && l.caughtUp && len(l.agreed) < maxQueuedAgreements {
-		l.agreed = append(l.agreed, now.ID)
-	} else if is {
-		l.stateOf(now.Result.Type).stale = true
-	}
-	l.wakeUp()
-}
-
-// maxQueuedAgreements limits how many agreed documents are learned before the next document is read. Further ones
-// are learned in the background.
-const maxQueuedAgreements = 20
-
-// learnAgreements adds the queued agreed documents to memory. It runs before a document is read, so that the very
-// next document of a supplier needs no LLM request.
-func (l *Learner) learnAgreements(ctx context.Context) {
-	l.agreeing.Lock()
-	defer l.agreeing.Unlock()
-	l.mu.Lock()
-	queued := l.agreed
-	l.agreed = nil
-	l.mu.Unlock()
-	for _, id := range queued {
-		r, ok := l.cfg.Documents.Known(id)
-		if !ok || !r.IsAgreed() {
-			continue
-		}
-		t, err := l.cfg.Documents.Type(ctx, r.Result.Type)
-		var reading doc.Reading
-		if err == nil {
-			reading, err = l.cfg.Documents.Reading(ctx, r)
-		}
-		if err == nil {
-			l.remember(asApproved(r, t), t, reading)
-		}
-		if now, ok := l.cfg.Documents.Known(id); err != nil || !ok || !now.IsAgreed() {
-			l.mu.Lock()
-			l.stateOf(r.Result.Type).stale = true // the background comparison retries, or withdraws the lesson
-			l.mu.Unlock()
-			l.wakeUp()
-		}
-	}
 }

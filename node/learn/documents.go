@@ -21,7 +21,11 @@ type IndexSource struct {
 	Index Index
 	// Words loads the recognised words of a document.
 	Words func(ctx context.Context, r doc.Record) (doc.Reading, error)
-	Types interface {
+	// CachedWords returns the words of a document from this node's disk. It finds none for a password-protected file.
+	CachedWords func(r doc.Record) (doc.Reading, bool)
+	// Complete reports whether the index has all documents, which it lacks while it is rebuilt.
+	Complete func() bool
+	Types    interface {
 		Get(ctx context.Context, name string) (doc.Type, error)
 	}
 }
@@ -56,6 +60,12 @@ func (x IndexSource) Reviewed(ctx context.Context, fn func(doc.Record) error) er
 func (x IndexSource) Reading(ctx context.Context, r doc.Record) (doc.Reading, error) {
 	return x.Words(ctx, r)
 }
+
+// CachedReading returns the words of a document if this node has them on its disk.
+func (x IndexSource) CachedReading(r doc.Record) (doc.Reading, bool) { return x.CachedWords(r) }
+
+// IsComplete reports whether the index has all documents.
+func (x IndexSource) IsComplete() bool { return x.Complete() }
 
 // Known returns the latest revision of a document, and whether the document is in the index.
 func (x IndexSource) Known(id doc.ID) (doc.Record, bool) { return x.Index.Get(id) }

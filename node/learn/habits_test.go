@@ -44,6 +44,8 @@ func TestMemory_LearnsPlacesOfAVendorStoredWithoutAny(t *testing.T) {
 func TestMemory_TakesUpWhatWasStoredWithEmptyParts(t *testing.T) {
 	t.Parallel()
 	for _, stored := range []string{
+		`{"format":5,"teachers":null}`,
+		`{"format":5,"teachers":[{"id":"a"},{"id":"b","contribution":{}}]}`,
 		`{"format":3,"revision":"r","documents":null,"memory":{"vendors":null}}`,
 		`{"format":3,"revision":"r","documents":{},"memory":{"vendors":[{"marks":{"name PAPIER GMBH":1},"seen":1}],"wording":{"amount":null}}}`,
 		`{"format":3,"revision":"r","documents":{},"memory":{"vendors":[{"marks":{"name PAPIER GMBH":1},"lasts":{"company":null},"lines":{"company":null},"habits":{"amount":null},"notes":{"amount":null},"seen":1}],"wording":null}}`,
@@ -61,9 +63,7 @@ func TestMemory_TakesUpWhatWasStoredWithEmptyParts(t *testing.T) {
 		if m := l.Knowledge()["slip"].Memory; m == nil || len(m.Vendors) != 1 || len(m.Vendors[0].Habits["amount"]) == 0 {
 			t.Errorf("%s: the review taught nothing: %+v", stored, m)
 		}
-		if err := l.catchUp(t.Context()); err != nil {
-			t.Errorf("%s: %v", stored, err)
-		}
+		l.catchUp(t.Context())
 	}
 }
 

@@ -3,7 +3,6 @@ package learn
 import (
 	"context"
 	"slices"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
@@ -24,18 +23,6 @@ func (l *Learner) Reviewed(_ context.Context, before, now doc.Record, t doc.Type
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.stateOf(t.Name)
-	s.verdicts[now.ID] = verdictsOf(now)
-	if s.training.Reviews == 0 {
-		s.first = time.Now()
-	}
-	s.training.Reviews++
-	if b := before.Review; b != nil && b.Type != t.Name {
-		old := l.stateOf(b.Type)
-		delete(old.verdicts, now.ID)
-		old.stale = true
-	}
-	s.updateKnowledge()
-	l.wakeUp()
 	learned.Labels = slices.DeleteFunc(learned.Labels, func(x lesson.LearnedLabel) bool {
 		_, used := s.uncalibrated.WordingOf(x.Field)[x.Field][value.Squash(x.Label)]
 		return !used || isValue(now, x.Label) // its scorer has labels of its own
@@ -51,81 +38,43 @@ func isValue(r doc.Record, text string) bool {
 	})
 }
 
-// Reviewing says that a document is being reviewed or erased on this member, until done
-// is called. Who does that tells by Reviewed or Forget what came of it.
+// Reviewing makes Changed ignore a document until done is called, because it is being reviewed on this node. Otherwise
+// the review could be learned in the background first, and Reviewed could not report what it taught.
 func (l *Learner) Reviewing(id doc.ID) (done func()) {
 	l.reviewing.Store(id, true)
-	return func() { l.reviewing.Delete(id) }
+	return func() {
+		l.reviewing.Delete(id)
+		l.noteChange(id)
+	}
 }
 
-// Changed hears of every revision of a document that reaches this member, and takes in
-// what was said of it on another one.
+// Changed must be called for every revision that this node has indexed.
 func (l *Learner) Changed(before, now doc.Record) {
-	if now.Channel == sample.Channel {
-		return
-	}
-	l.noteAgreement(before, now)
 	if _, here := l.reviewing.Load(now.ID); here {
 		return
 	}
-	if now.State == doc.StateErased {
+	switch replayed := before.Revision == 0 && now.Revision > 1; { // into an index that lacks the earlier revisions
+	case now.State == doc.StateErased && !replayed:
 		l.Forget(before)
-		return
+	case teachingType(before) != "" || teachingType(now) != "" || replayed && l.isTeacher(now.ID):
+		l.noteChange(now.ID)
 	}
-	if before.Review != nil && now.Review == nil {
-		l.TakenBack(before)
-	}
-	l.heard(now)
 }
 
-// heard takes in a review that was given on another member: memory is compared
-// with the reviews in the background.
-func (l *Learner) heard(r doc.Record) {
-	if r.Review == nil {
-		return
-	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	s := l.stateOf(r.Review.Type)
-	if at, known := s.memory.Documents[r.ID]; known && at.Equal(r.Review.At) {
-		return
-	}
-	s.stale = true
-	l.wakeUp()
-}
+// TakenBack withdraws what an undone review taught. A model that was trained with it stays until the next training.
+func (l *Learner) TakenBack(before doc.Record) { l.noteChange(before.ID) }
 
-// TakenBack takes back what a review taught that a person took back: in the background memory is made
-// anew without it. A model that was trained with it stays until the next training.
-func (l *Learner) TakenBack(before doc.Record) {
-	if before.Review == nil {
-		return
-	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	s := l.stateOf(before.Review.Type)
-	delete(s.verdicts, before.ID)
-	s.stale = true
-	s.updateKnowledge()
-	l.wakeUp()
-}
-
-// Forget takes back what an erased document taught: in the background memory is
-// made anew without it, and the type is trained again.
+// Forget withdraws what an erased document taught. If a person had reviewed it, its type is trained again.
 func (l *Learner) Forget(before doc.Record) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.urgent = true // even without a review: memory may still hold one that was undone during the pause
-	l.wakeUp()
-	if before.IsAgreed() {
-		l.stateOf(before.Result.Type).stale = true
-	}
-	if before.Review == nil || before.Channel == sample.Channel {
+	if teachingType(before) == "" {
 		return
 	}
-	s := l.stateOf(before.Review.Type)
-	delete(s.verdicts, before.ID)
-	s.stale, s.asked = true, true
-	s.updateKnowledge()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.markChanged(before.ID)
+	if before.Review != nil {
+		l.stateOf(before.Review.Type).asked = true
+	}
 }
 
 // followChoices takes up a model that another member made the live one.

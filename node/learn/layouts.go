@@ -94,14 +94,6 @@ func (l *Learner) forgottenReviews() reviewTimes {
 	return out
 }
 
-// teachingReviews returns the reviewed documents that memory is built from, the latest review first.
-func (l *Learner) teachingReviews(reviewed []doc.Record) []doc.Record {
-	forgotten := l.forgottenReviews()
-	out := slices.DeleteFunc(slices.Clone(reviewed), func(r doc.Record) bool { return forgotten.has(r.ID, r.Review.At) })
-	slices.SortStableFunc(out, func(a, b doc.Record) int { return b.Review.At.Compare(a.Review.At) })
-	return out[:min(len(out), maxRemembered)]
-}
-
 // templatesOf returns the layout samples of a document type, or nil.
 func (l *Learner) templatesOf(typeName string) *template.Set {
 	l.mu.Lock()
@@ -134,7 +126,7 @@ func (l *Learner) TemplateSource(result doc.Result) (doc.ID, bool) {
 }
 
 // DoubtUndone returns result, or a copy in which the values that depend on the template of an undone review are
-// unverified. Memory is rebuilt in the background, so documents are still read with such a template for a while.
+// unverified. A review can be undone while a document is being read with its template.
 func (l *Learner) DoubtUndone(ctx context.Context, result *doc.Result) (*doc.Result, error) {
 	if !l.isUndone(*result) {
 		return result, nil
@@ -210,27 +202,12 @@ func (l *Learner) ForgetLayout(ctx context.Context, documents []doc.ID) error {
 	return err
 }
 
-// followForgotten rebuilds memory whenever a layout is forgotten on any node, until ctx ends.
-func (l *Learner) followForgotten(ctx context.Context) {
-	changed, stop := l.cfg.State.Watch(kindForgotten)
-	defer stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-changed:
-			l.markAllStale()
-		}
-	}
-}
-
-// markAllStale schedules a comparison of every type's memory with the reviews.
+// markAllStale schedules a comparison of every type's memory with its teachers.
 func (l *Learner) markAllStale() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, s := range l.types {
 		s.stale = true
 	}
-	l.urgent = true
-	l.wakeUp()
+	l.requestCatchUp()
 }

@@ -39,6 +39,10 @@ type Documents interface {
 	Reviewed(ctx context.Context, fn func(doc.Record) error) error
 	// Reading gives the words of a document, reading it again if need be.
 	Reading(ctx context.Context, r doc.Record) (doc.Reading, error)
+	// CachedReading returns the words of a document if they are at hand and may be stored.
+	CachedReading(r doc.Record) (doc.Reading, bool)
+	// IsComplete reports whether Reviewed and Known cover all documents.
+	IsComplete() bool
 	Known(id doc.ID) (doc.Record, bool)
 	Type(ctx context.Context, name string) (doc.Type, error)
 	// Waiting counts documents that wait to be read or are being read.
@@ -48,7 +52,7 @@ type Documents interface {
 // Config is what a Learner works with.
 type Config struct {
 	State     setting.Store
-	Objects   Objects // of all members: models
+	Objects   Objects // of all members: models, and the words of teachers
 	Own       Objects // of this member alone: vendor memory, which each makes from the reviews; nil: Objects
 	Documents Documents
 	Shipped   map[string]*lesson.Model // by type name
@@ -56,7 +60,9 @@ type Config struct {
 	After     int                      // reviews of a type after which it is trained; 0: 5
 	Quiet     time.Duration            // after the first review of fewer; 0: 10 min
 	Patience  time.Duration            // for documents that wait to be read to leave time; 0: 10 min
-	Changed   func()                   // told when what Trouble says may have changed; may be nil
+	Changed   func()                   // called when Trouble or Progress may have changed; may be nil
+	Parallel  int                      // documents whose words are loaded at the same time; 0: 1
+	TypeKind  string                   // the kind of the settings in State that define document types
 	// Turn says whether training is this member's duty now. The context it gives
 	// ends when that is over, and what is written under it is refused then; done is
 	// called after the training. nil: it always is.
@@ -64,7 +70,7 @@ type Config struct {
 	Logger *slog.Logger // nil: silent
 }
 
-// Learner is what this node has learned, and the one goroutine that learns more.
+// Learner is what this node has learned, and the goroutines that learn more.
 // Its methods may be called from any goroutine.
 type Learner struct {
 	cfg Config
@@ -72,21 +78,18 @@ type Learner struct {
 
 	mu       sync.Mutex
 	types    map[string]*typeState // by type name
-	caughtUp bool                  // the reviews there were at the start are known
-	urgent   bool                  // a document was erased or a layout forgotten, so the next rebuild must not wait
+	pending  changes               // what the next catch-up has to compare
+	running  chan struct{}         // pending.done of the catch-up that is under way, or nil
+	behind   bool                  // see Progress
+	progress Progress              // of the catch-up that is under way
+	words    wordsBacklog
 
-	agreed   []doc.ID   // agreed documents that memory lacks; guarded by mu
-	agreeing sync.Mutex // held while they are learned; taken before recalling
-
-	rebuilding  bool         // catchUp is running; guarded by mu
-	late        []lateReview // the reviews since catchUp began; guarded by mu
-	pausedUntil time.Time    // the end of the pause between rebuilds
-
-	reviewing sync.Map   // documents that are reviewed or erased on this member right now, by ID
-	writing   sync.Mutex // one change of models and targets at a time
-	recalling sync.Mutex // one change of memory at a time; taken before mu
-	storing   sync.Mutex // one writing of memories at a time; taken before mu
-	wake      chan struct{}
+	reviewing sync.Map      // documents that are reviewed or erased on this member right now, by ID
+	writing   sync.Mutex    // one change of models and targets at a time
+	recalling sync.Mutex    // one change of memory at a time; taken before mu
+	storing   sync.Mutex    // one writing of memories at a time; taken before mu
+	wake      chan struct{} // a type may be due for training
+	changed   chan struct{} // pending is not empty
 	unstored  chan struct{} // a memory changed that is to be stored
 	cancel    context.CancelFunc
 	done      sync.WaitGroup
@@ -100,6 +103,8 @@ type typeState struct {
 	warning  string
 	memory   *remembered
 	stored   storedMemory
+	teachers map[doc.ID]teacher // all documents that teach now, without their contributions
+	readable map[doc.ID]bool    // teachers that memory lacks and that can now be read
 	verdicts map[doc.ID][]verdict
 
 	uncalibrated lesson.Knowledge // only the model and the memory; see knowledgeOf
@@ -109,7 +114,7 @@ type typeState struct {
 	leftOut  int       // documents of the training under way that cannot be read
 	first    time.Time // of the reviews since the last training
 	asked    bool      // a training is asked for
-	stale    bool      // memory has to be compared with the reviews
+	stale    bool      // memory has to be compared with teachers
 }
 
 // New makes a Learner that knows what ships.
@@ -135,14 +140,19 @@ func New(cfg Config) *Learner {
 	if cfg.Turn == nil {
 		cfg.Turn = func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true }
 	}
-	return &Learner{cfg: cfg, log: cfg.Logger, types: map[string]*typeState{}, wake: make(chan struct{}, 1), unstored: make(chan struct{}, 1)}
+	cfg.Parallel = max(cfg.Parallel, 1)
+	return &Learner{
+		cfg: cfg, log: cfg.Logger, types: map[string]*typeState{},
+		wake: make(chan struct{}, 1), changed: make(chan struct{}, 1), unstored: make(chan struct{}, 1),
+		words: wordsBacklog{added: make(chan struct{}, 1), documents: map[doc.ID]bool{}},
+	}
 }
 
 // stateOf gives the state of a type. The caller holds mu.
 func (l *Learner) stateOf(name string) *typeState {
 	s := l.types[name]
 	if s == nil {
-		s = &typeState{live: l.cfg.Shipped[name], memory: &remembered{}, verdicts: map[doc.ID][]verdict{}}
+		s = &typeState{live: l.cfg.Shipped[name], memory: &remembered{}, teachers: map[doc.ID]teacher{}, verdicts: map[doc.ID][]verdict{}}
 		s.training.State = "idle"
 		l.types[name] = s
 		s.updateKnowledge()
@@ -156,7 +166,16 @@ func (l *Learner) Start() {
 	l.cancel = cancel
 	l.done.Go(func() { l.run(ctx) })
 	l.done.Go(func() { l.followChoices(ctx) })
-	l.done.Go(func() { l.followForgotten(ctx) })
+	forgotten, stopForgotten := l.cfg.State.Watch(kindForgotten) // before the first catch-up, so that no change is missed
+	types, stopTypes := l.cfg.State.Watch(l.cfg.TypeKind)
+	l.done.Go(func() {
+		defer stopForgotten()
+		defer stopTypes()
+		l.followSettings(ctx, forgotten, types)
+	})
+	l.done.Go(func() { l.followChanges(ctx) })
+	l.done.Go(func() { l.maintainWords(ctx) })
+	l.done.Go(func() { l.retryUnreadable(ctx) })
 	l.done.Go(func() { l.storeMemories(ctx) })
 }
 
@@ -170,9 +189,12 @@ func (l *Learner) Close() error {
 	return nil
 }
 
-func (l *Learner) wakeUp() {
+func (l *Learner) wakeUp() { notify(l.wake) }
+
+// notify signals on a channel with a buffer of one, unless a signal is already waiting.
+func notify(c chan<- struct{}) {
 	select {
-	case l.wake <- struct{}{}:
+	case c <- struct{}{}:
 	default:
 	}
 }
@@ -222,9 +244,11 @@ func (l *Learner) With(ctx context.Context, typeName, model string, remember boo
 }
 
 // For gives what a document is read with: what is live, or the model that was asked
-// for when it was to be read again.
+// for when it was to be read again. It first waits until all changes that this node has indexed are learned.
 func (l *Learner) For(ctx context.Context, r doc.Record) (map[string]lesson.Knowledge, error) {
-	l.learnAgreements(ctx)
+	if err := l.WaitCurrent(ctx); err != nil {
+		return nil, err
+	}
 	known := l.Knowledge()
 	if r.Model == "" || r.Type == "" {
 		return known, nil

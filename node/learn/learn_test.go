@@ -39,6 +39,10 @@ type site struct {
 	pages   map[doc.ID]doc.Reading
 	waiting int
 	away    bool // the store does not answer
+
+	uncached   bool // no words are cached, so Reading stands for OCR
+	rebuilding bool // the index is incomplete
+	loaded     int  // calls of Reading, and of CachedReading that found words
 }
 
 func newSite() *site {
@@ -109,7 +113,24 @@ func (s siteDocuments) Reviewed(_ context.Context, fn func(doc.Record) error) er
 func (s siteDocuments) Reading(_ context.Context, r doc.Record) (doc.Reading, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.loaded++
 	return s.pages[r.ID], nil
+}
+
+func (s siteDocuments) CachedReading(r doc.Record) (doc.Reading, bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.uncached {
+		return doc.Reading{}, false
+	}
+	s.loaded++
+	return s.pages[r.ID], true
+}
+
+func (s siteDocuments) IsComplete() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return !s.rebuilding
 }
 
 func (s siteDocuments) Known(id doc.ID) (doc.Record, bool) {
@@ -236,29 +257,30 @@ func TestMemory_FollowsTheReviews(t *testing.T) {
 	}
 	late, _ := s.document(9, "Papier Z GmbH", "Tel +49 30 99999999", "Amount 1.00 EUR")
 	s.review(t, nil, late, doc.Correction{Approve: true}) // while this node was away
-	if err := again.catchUp(t.Context()); err != nil || known(again) != 4 {
-		t.Errorf("%d vendors after catching up, %v, want 4", known(again), err)
+	if again.catchUp(t.Context()); known(again) != 4 {
+		t.Errorf("%d vendors after catching up, want 4", known(again))
 	}
 	gone := recs[0]
 	again.Forget(gone)
 	gone.State, gone.Result, gone.Review = doc.StateErased, nil, nil
 	s.put(gone)
-	if err := again.catchUp(t.Context()); err != nil || known(again) != 3 {
-		t.Errorf("%d vendors after an erasure, %v, want 3", known(again), err)
+	if again.catchUp(t.Context()); known(again) != 3 {
+		t.Errorf("%d vendors after an erasure, want 3", known(again))
 	}
+	again.storeAll(t.Context())
 	for key, raw := range s.objects {
 		m, err := readMemory(t.Context(), siteObjects{s}, key)
 		if err != nil {
 			t.Fatalf("%v in %d bytes", err, len(raw))
 		}
-		if _, ok := m.Documents[gone.ID]; ok {
+		if slices.ContainsFunc(m.Teachers, func(x teacher) bool { return x.ID == gone.ID }) {
 			t.Error("the stored memory names an erased document")
 		}
 	}
 	s.objects[slices.Sorted(maps.Keys(s.objects))[0]] = []byte("cut")
 	fresh := s.learner()
-	if err := fresh.catchUp(t.Context()); err != nil || known(fresh) != 3 {
-		t.Errorf("%d vendors where the stored memory is damaged, %v, want 3", known(fresh), err)
+	if fresh.catchUp(t.Context()); known(fresh) != 3 {
+		t.Errorf("%d vendors where the stored memory is damaged, want 3", known(fresh))
 	}
 }
 
@@ -274,8 +296,8 @@ func TestLearner_SurvivesAStoreThatIsAway(t *testing.T) {
 	}
 	other := s.learner()
 	s.away = false
-	if err := other.catchUp(t.Context()); err != nil || other.Knowledge()["slip"].Memory == nil {
-		t.Errorf("after the store came back: %v", err)
+	if other.catchUp(t.Context()); other.Knowledge()["slip"].Memory == nil {
+		t.Error("nothing is remembered after the store came back")
 	}
 }
 
@@ -359,13 +381,9 @@ func TestLearner_HearsWhatIsSaidElsewhere(t *testing.T) {
 	s := newSite()
 	l := s.learner()
 	before, _ := s.document(1, "Papier GmbH", "Tel +49 30 1234567", "Amount 12.50 EUR")
-	if err := l.catchUp(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	l.catchUp(t.Context())
 	learned := func() bool {
-		if err := l.catchUp(t.Context()); err != nil {
-			t.Fatal(err)
-		}
+		l.catchUp(t.Context())
 		return l.Knowledge()["slip"].Memory != nil
 	}
 	done := l.Reviewing(before.ID)

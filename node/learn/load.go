@@ -9,7 +9,8 @@ import (
 )
 
 // Load loads the stored model and vendor memory of every document type. A model that cannot be read is replaced by
-// the shipped one, and Trouble reports that.
+// the shipped one, and Trouble reports that. The Learner is then behind until it has compared memory with all
+// documents, so call Load again after a restore.
 func (l *Learner) Load(ctx context.Context) {
 	names := map[string]bool{}
 	for name := range l.cfg.Shipped {
@@ -24,6 +25,10 @@ func (l *Learner) Load(ctx context.Context) {
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		l.load(ctx, name)
 	}
+	l.mu.Lock()
+	l.behind = true
+	l.markAllChanged()
+	l.mu.Unlock()
 	l.cfg.Changed()
 	l.wakeUp()
 }
@@ -49,16 +54,17 @@ func (l *Learner) load(ctx context.Context, name string) {
 	l.mu.Lock()
 	memory := l.stateOf(name).memory
 	l.mu.Unlock()
+	key := ""
 	if memory.Memory == nil { // a vendor memory that is already loaded is newer than the stored one
-		memory = l.loadMemory(ctx, name)
+		memory, key = l.loadMemory(context.WithoutCancel(ctx), name) // a slow store of models may have used up ctx
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.stateOf(name)
-	if memory.key != "" && s.stored.memory == nil {
-		s.stored = storedMemory{memory, memory.key}
+	if key != "" {
+		s.stored = storedMemory{memory, key}
 	}
-	s.live, s.warning, s.memory, s.retry, s.stale = live, warning, memory, retry, true
+	s.live, s.warning, s.memory, s.retry = live, warning, memory, retry
 	s.updateKnowledge()
 }
 

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
 // gathered is the delay between a change of memory and its storage, so that one write covers several changes.
@@ -76,60 +76,80 @@ type storedMemory struct {
 }
 
 func (l *Learner) storeMemory(ctx context.Context, name string, m *remembered) (key string, err error) {
-	var b bytes.Buffer
-	z := gzip.NewWriter(&b)
-	if err := errors.Join(json.NewEncoder(z).Encode(m), z.Close()); err != nil {
+	body, err := compress(m)
+	if err != nil {
 		return "", fmt.Errorf("store memory: %w", err)
 	}
-	sum := sha256.Sum256(b.Bytes()) // lets the store detect corruption; keys from earlier versions have no digest
+	sum := sha256.Sum256(body) // lets the store detect corruption; keys from earlier versions have no digest
 	key = fmt.Sprintf("%s%s/%020d-%x.json.gz", memoryPrefix, name, time.Now().UnixNano(), sum[:8])
-	return key, l.cfg.Own.Put(ctx, key, b.Bytes())
+	return key, l.cfg.Own.Put(ctx, key, body)
 }
 
-// loadMemory returns the newest stored memory of a type, or an empty one if that cannot be read. catchUp adds the
-// reviews that it lacks.
-func (l *Learner) loadMemory(ctx context.Context, name string) *remembered {
+// loadMemory returns the newest stored memory of a type and its key, or an empty memory if that cannot be read. It
+// deletes the type's other objects, which may name erased documents.
+func (l *Learner) loadMemory(ctx context.Context, name string) (m *remembered, key string) {
+	m = &remembered{}
 	keys, err := l.cfg.Own.Keys(ctx, memoryPrefix+name+"/")
 	if err == nil && len(keys) > 0 {
-		key := keys[len(keys)-1]
-		for _, old := range keys[:len(keys)-1] { // left by a crash, or brought back by a backup
-			if err := l.cfg.Own.Delete(ctx, old); err != nil {
-				l.log.Warn("cannot remove an old vendor memory", "type", name, "error", err)
-			}
-		}
-		var m *remembered
-		if m, err = readMemory(ctx, l.cfg.Own, key); err == nil {
-			m.key = key
-			return m
-		}
-		if doc.CodeOf(err) == doc.Invalid { // an earlier format; its object is deleted once the rebuilt memory is stored
-			l.log.Info("rebuilding the vendor memory of an earlier version from the reviews", "type", name)
-			return &remembered{key: key}
+		var stored *remembered
+		if stored, err = readMemory(ctx, l.cfg.Own, keys[len(keys)-1]); err == nil {
+			m, key, keys = stored, keys[len(keys)-1], keys[:len(keys)-1]
 		}
 	}
-	if err != nil {
+	if errors.Is(err, errOtherFormat) {
+		l.log.Info("rebuilding the vendor memory of another version from the reviews", "type", name)
+	} else if err != nil {
 		l.log.Warn("cannot read the vendor memory; rebuilding it from the reviews", "type", name, "error", err)
 	}
-	return &remembered{}
+	for _, old := range keys {
+		if err := l.cfg.Own.Delete(ctx, old); err != nil {
+			l.log.Warn("cannot remove an old vendor memory", "type", name, "error", err)
+		}
+	}
+	return m, key
 }
 
+var errOtherFormat = errors.New("the vendor memory was written by another version of Recto")
+
 func readMemory(ctx context.Context, o Objects, key string) (*remembered, error) {
-	raw, err := o.Get(ctx, key)
+	body, err := o.Get(ctx, key)
 	if err != nil {
 		return nil, err
 	}
-	z, err := gzip.NewReader(bytes.NewReader(raw))
-	if err != nil {
-		return nil, fmt.Errorf("read memory: %w", err)
-	}
 	m := &remembered{}
-	if err := json.NewDecoder(io.LimitReader(z, maxMemory)).Decode(m); err != nil {
+	if err := decompress(body, m); err != nil {
 		return nil, fmt.Errorf("read memory: %w", err)
 	}
-	if m.Format != memoryFormat || m.Memory == nil {
-		return nil, doc.Errorf(doc.Invalid, "the vendor memory was written by another version of Recto")
+	lacksSample := func(x teacher) bool { return x.Contribution != nil && x.Contribution.Sample == nil }
+	if m.Format != memoryFormat || slices.ContainsFunc(m.Teachers, lacksSample) {
+		return nil, errOtherFormat
 	}
+	contribution := func(i int, _ *lesson.Memory) *lesson.Contribution { return m.Teachers[i].Contribution }
+	m.Memory = new(lesson.Memory).Rebuild(len(m.Teachers), contribution)
 	return m, nil
+}
+
+// compress returns v as gzipped JSON.
+func compress(v any) ([]byte, error) {
+	var b bytes.Buffer
+	z, err := gzip.NewWriterLevel(&b, gzip.BestSpeed)
+	if err == nil {
+		err = errors.Join(json.NewEncoder(z).Encode(v), z.Close())
+	}
+	return b.Bytes(), err
+}
+
+// decompress decodes gzipped JSON into v, after verifying its checksum.
+func decompress(body []byte, v any) error {
+	z, err := gzip.NewReader(bytes.NewReader(body))
+	if err != nil {
+		return err
+	}
+	plain, err := io.ReadAll(io.LimitReader(z, maxMemory))
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(plain, v)
 }
 
 // rememberedTypes returns the names of the types that have a stored memory.

@@ -15,7 +15,7 @@ func TestSampleDocumentsTeachNothing(t *testing.T) {
 	s.review(t, l, r, doc.Correction{Approve: true})
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if state := l.stateOf(slipType.Name); len(state.memory.Documents) > 0 || len(state.verdicts) > 0 || state.training.Reviews > 0 {
+	if state := l.stateOf(slipType.Name); len(state.memory.Teachers) > 0 || len(state.verdicts) > 0 || state.training.Reviews > 0 {
 		t.Errorf("the review of a sample was learned: %+v", state)
 	}
 }

@@ -19,32 +19,24 @@ import (
 // retryPause is the pause after something that failed and is tried again.
 const retryPause = time.Minute
 
-// run is the one goroutine that learns.
+// run trains the types that are due, until ctx ends.
 func (l *Learner) run(ctx context.Context) {
 	for ctx.Err() == nil {
-		wait := retryPause
-		l.learnAgreements(ctx)
 		away := l.reload(ctx)
-		if postponed, err := l.catchUpIfDue(ctx, time.Now()); err != nil {
-			if ctx.Err() == nil {
-				l.log.Warn("cannot compare what was learned with the reviews; retrying in a minute", "error", err)
+		if l.WaitCurrent(ctx) != nil {
+			return
+		}
+		name, wait := l.due(time.Now())
+		if name != "" {
+			if duty, done, mine := l.cfg.Turn(ctx); mine {
+				l.training(duty, name)
+				done()
+				continue
 			}
-		} else {
-			var name string
-			if name, wait = l.due(time.Now()); name != "" {
-				if duty, done, mine := l.cfg.Turn(ctx); mine {
-					l.training(duty, name)
-					done()
-					continue
-				}
-				wait = retryPause // another member does it; this one looks whether it still does
-			}
-			if away {
-				wait = min(wait, retryPause)
-			}
-			if postponed > 0 {
-				wait = min(wait, postponed)
-			}
+			wait = retryPause // another member does it; this one looks whether it still does
+		}
+		if away {
+			wait = min(wait, retryPause)
 		}
 		timer := time.NewTimer(wait)
 		select {
@@ -191,7 +183,7 @@ func (l *Learner) lessons(ctx context.Context, t doc.Type) ([]lesson.Lesson, err
 			return nil, context.Cause(ctx)
 		}
 		l.stage(t.Name, "reading", i, len(recs))
-		reading, err := l.cfg.Documents.Reading(ctx, r)
+		reading, err := l.loadWords(ctx, r)
 		if err != nil || wordsOf(reading) == 0 {
 			unreadable++
 			continue

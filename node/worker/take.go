@@ -39,7 +39,8 @@ func (w *Worker) SetConsuming(enabled bool) (changed bool) {
 // startConsumer consumes jobs with handle in the background until w.taking.jobs is stopped.
 func (w *Worker) startConsumer(c queue.WorkConfig, handle func(context.Context, queue.Job) error) {
 	c.Drain = w.cfg.Drain
-	c.Take = func() bool { return !w.cfg.Full() } // on a full disk the result could not be recorded
+	// On a full disk the result could not be recorded.
+	c.Take = func() bool { return !w.cfg.Full() && (w.cfg.Paused == nil || !w.cfg.Paused()) }
 	w.taking.jobs.Retry(func(ctx context.Context) error {
 		return w.cfg.Log.Work(ctx, c, handle)
 	}, func(err error) {

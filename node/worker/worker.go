@@ -125,6 +125,7 @@ type Config struct {
 	Metrics  Metrics
 	Pictures *cache.Values         // caches page images
 	Full     func() bool           // reports that the disk is full; no jobs are taken then
+	Paused   func() bool           // reports that no jobs may be taken for now; may be nil
 	Before   func(context.Context) // called before each document; fault-injection runs block in it
 
 	Slots       int           // documents processed concurrently

@@ -42,6 +42,7 @@ type HealthReport health.Report
 type Health struct {
 	Status  string   `json:"status"` // ok, not ready, or why others are to be asked instead: draining, leaving, removed
 	Missing []string `json:"missing,omitempty"`
+	Paused  string   `json:"paused,omitempty"` // why a ready node processes no documents for now
 }
 
 func (s *server) healthz(c *api.Request) error { return c.JSON(Health{Status: "ok"}) }
@@ -61,7 +62,7 @@ func (s *server) readyz(c *api.Request) error {
 		c.SetStatus(fiber.StatusServiceUnavailable)
 		return c.JSON(Health{Status: "not ready", Missing: missing})
 	}
-	return c.JSON(Health{Status: "ok"})
+	return c.JSON(Health{Status: "ok", Paused: s.ports.Status.Paused()})
 }
 
 // metrics asks the node's handler, which speaks net/http. It gets the headers

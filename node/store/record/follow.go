@@ -146,6 +146,8 @@ func (l *Log) withIndexPaused(ctx context.Context, fn func() error) error {
 
 // applyToIndex writes revs to the index in one batch and notifies listeners.
 func (l *Log) applyToIndex(revs []Revision) error {
+	l.applying.Lock()
+	defer l.applying.Unlock()
 	before, next := l.previousRecords(revs), l.index().Applied()+1
 	changes := make([]index.Change, 0, len(revs))
 	for i, r := range revs {

@@ -110,6 +110,8 @@ type Log struct {
 	redelivery orphanedJobs // used only by the redelivery goroutine
 
 	erasing sync.Mutex
+	// applying is held while revisions are indexed and the Listener is notified.
+	applying sync.Mutex
 }
 
 // New returns a Log that is not up yet but can already accept documents.

@@ -16,7 +16,7 @@ tags:
   restore: Restore a backup.
 
 operations:
-  GET /readyz: Responds with 503 and the missing components if the node is not ready, or if it is draining, leaving or removed.
+  GET /readyz: Responds with 503 and the missing components if the node is not ready, or if it is draining, leaving or removed. A node that is relearning its layouts is ready, and reports its progress in `paused`.
   GET /api/v1/health: Responds with 200 whatever the result, from facts that are a few seconds old. It needs no quorum.
   GET /api/v1/queue: Intended for autoscalers that start remote workers.
   POST /api/v1/cluster/tokens: The token admits one node and is returned only in this response.
@@ -68,6 +68,7 @@ schemas:
     properties:
       status: One of ok, not ready, draining, leaving and removed.
       missing: Components that are not ready.
+      paused: Why a ready node processes no documents for now, with its progress. The node still accepts uploads.
   api.NodeStatus:
     description: The status of a node.
     properties:
