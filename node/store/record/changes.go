@@ -150,17 +150,33 @@ func (l *Log) resolvePosition(ctx context.Context, q *queue.Queue, since string)
 	if at.Seq == 0 {
 		return at, end, nil
 	}
-	revs, err := q.Read(ctx, at.Seq)
+	checksum, removed, err := l.checksumAt(ctx, q, at.Seq)
 	switch {
-	case len(revs) == 0:
-		return at, end, err
-	case revs[0].Seq != at.Seq: // erased or compacted
+	case err != nil:
+		return at, 0, err
 	case since == changes.Now:
-		at.checksum = revisionChecksum(revs[0].Record)
-	case at.checksum != revisionChecksum(revs[0].Record):
+		at.checksum = checksum
+	case removed && (checksum == unknownChecksum || at.checksum == unknownChecksum): // nothing to compare
+	case checksum != at.checksum:
 		return at, 0, errPositionExpired
 	}
 	return at, end, nil
+}
+
+// checksumAt returns the checksum of the revision that the log has, or once had, at seq. removed is true if the
+// revision was erased or compacted. The checksum is then unknownChecksum unless this node had indexed the revision.
+func (l *Log) checksumAt(ctx context.Context, q *queue.Queue, seq uint64) (checksum uint32, removed bool, err error) {
+	revs, err := q.Read(ctx, seq)
+	switch {
+	case len(revs) > 0 && revs[0].Seq == seq:
+		return revisionChecksum(revs[0].Record), false, nil
+	case len(revs) > 0: // checksums are recorded as the index advances
+		err = l.Wait(ctx, revs[0].Seq)
+	}
+	if err == nil {
+		checksum, err = l.loadChecksum(seq)
+	}
+	return checksum, true, err
 }
 
 // describeChange returns the entry of the change feed for r, which must be indexed. listed is false if the document has

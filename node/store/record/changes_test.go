@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -145,5 +147,53 @@ func TestSubmit_KeepsTheFirstReference(t *testing.T) {
 	}
 	if r, err := l.Get(t.Context(), id); err != nil || r.Reference != first.Reference || r.Metadata != first.Metadata {
 		t.Errorf("record %+v, error %v", r, err)
+	}
+}
+
+// A position of a history that a rollback discarded has the log's ID and a valid sequence number, but another checksum.
+func TestChanges_VerifyPositionsWhoseRevisionIsGone(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	l, stop := s.start()
+	id := submitIndexed(t, l, doc.Delivery{Name: "a"}).ID
+	_, honest := drainChanges(t.Context(), t, l, "")
+	discarded, err := parseFeedPosition(honest)
+	discarded.checksum++
+	if _, eraseErr := l.Erase(t.Context(), id, "test"); err != nil || eraseErr != nil {
+		t.Fatal(err, eraseErr)
+	}
+	expect := func(when string, wantDiscarded error) {
+		t.Helper()
+		if listed, _ := drainChanges(t.Context(), t, l, honest); !slices.Equal(listed, []string{string(id) + " erased"}) {
+			t.Errorf("%s: the valid position lists %q", when, listed)
+		}
+		if _, err := l.Changes(t.Context(), changes.Query{Since: discarded.String()}); !errors.Is(err, wantDiscarded) {
+			t.Errorf("%s: the discarded position: got %v, want %v", when, err, wantDiscarded)
+		}
+	}
+	restartWithout := func(file string) {
+		t.Helper()
+		stop()
+		if err := os.Remove(filepath.Join(s.dir, file)); err != nil {
+			t.Fatal(err)
+		}
+		l, stop = s.start()
+	}
+	expect("after the erasure", errPositionExpired)
+	restartWithout("cache.db")
+	expect("with a rebuilt index", errPositionExpired)
+	restartWithout(checksumFile)
+	expect("erased by an earlier release", nil)
+}
+
+func TestChecksums_OfADiscardedHistoryAreDropped(t *testing.T) {
+	t.Parallel()
+	l := &Log{cfg: Config{Dir: t.TempDir()}}
+	at := func(seq, revision uint64) Revision { return Revision{Seq: seq, Record: doc.Record{Revision: revision}} }
+	err := errors.Join(l.saveChecksums([]Revision{at(1, 1), at(2, 2), at(3, 3)}), l.saveChecksums([]Revision{at(1, 1), at(2, 7)}))
+	for seq, want := range map[uint64]uint32{1: revisionChecksum(at(1, 1).Record), 2: revisionChecksum(at(2, 7).Record), 3: unknownChecksum} {
+		if got, loadErr := l.loadChecksum(seq); got != want || err != nil || loadErr != nil {
+			t.Errorf("at %d: got %d, want %d: %v, %v", seq, got, want, err, loadErr)
+		}
 	}
 }

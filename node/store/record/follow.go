@@ -160,6 +160,9 @@ func (l *Log) applyToIndex(revs []Revision) error {
 		next = r.Seq + 1
 		changes = append(changes, index.Change{Seq: r.Seq, Record: r.Record})
 	}
+	if err := l.saveChecksums(revs); err != nil {
+		l.log.Warn("the change feed may not notice a rollback of the data folder", "error", err)
+	}
 	wasComplete := l.indexComplete()
 	if err := l.index().ApplyAll(changes); err != nil {
 		return err
