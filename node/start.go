@@ -43,6 +43,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 		{"state of connections", n.startConnectionMonitor},
 		{"api", func(ctx context.Context) error { return n.startAPI(ctx, out) }},
 		{"recovery audit", n.startRecoveryAudit},
+		{"store owner", n.startOwnerChecks},
 		{"arrivals", n.startConnectors(connect.BeforeBroker)},
 		{partBroker, n.startBroker},
 		{"members", n.startMembers},
@@ -91,6 +92,9 @@ func (n *Node) openData(context.Context) error {
 
 func (n *Node) startControl(ctx context.Context) error {
 	if err := n.openStoreGuard(); err != nil {
+		return err
+	}
+	if err := n.openStoreOwner(ctx); err != nil {
 		return err
 	}
 	cfg := n.membersConfig()

@@ -2,12 +2,14 @@ package node
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/azure"
 	"github.com/recto-edge/recto/node/store/blob/copies"
+	"github.com/recto-edge/recto/node/store/owner"
 )
 
 // OpenBucket opens the bucket that cfg names.
@@ -36,10 +38,14 @@ func newBucket(cfg config.Config) (blob.Bucket, error) {
 // startBlobs opens what keeps bytes: this machine's disk, the disks of all
 // members over it, and a bucket over these when there is one. A bucket that cannot
 // be reached does not end the start: the node says so, and several members' disks
-// stand in for it.
+// stand in for it. A bucket of another cluster does end the start.
 func (n *Node) startBlobs(ctx context.Context) error {
 	if err := n.storeGuard.CheckStart(ctx, n.members.State(), n.members.IsSingleNode()); err != nil {
 		return err
+	}
+	bucketErr := n.claimStore(ctx)
+	if errors.Is(bucketErr, owner.ErrForeign) {
+		return bucketErr
 	}
 	local, err := blob.OpenFiles(filepath.Join(n.cfg.Data, "blobs"))
 	if err != nil {
@@ -58,13 +64,13 @@ func (n *Node) startBlobs(ctx context.Context) error {
 	n.onStop("copies", func(context.Context) error { return n.copies.Close() })
 	n.store = n.copies
 	if n.bucket != nil {
-		err := n.bucket.Prepare(ctx)
-		standby := copies.OpenStandby(copies.StandbyConfig{Primary: n.bucket, Backup: n.copies, Logger: n.log.With("component", "bucket")})
+		standby := copies.OpenStandby(copies.StandbyConfig{
+			Primary: n.storeOwner.Fence(n.bucket), Backup: n.copies, Logger: n.log.With("component", "bucket"),
+			Lost: func() bool { _, lost := n.storeOwner.TakenOver(); return lost },
+		})
 		n.onStop("bucket", func(context.Context) error { return standby.Close() })
 		n.store = standby
-		n.parts.check(partBlobs, err)
-		return nil
 	}
-	n.parts.check(partBlobs, nil)
+	n.parts.check(partBlobs, bucketErr)
 	return nil
 }

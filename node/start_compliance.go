@@ -24,7 +24,7 @@ func (n *Node) reviewAndComplianceRoutes(desk *review.Dispatcher) []api.Route {
 		Auth: n.auth, Status: statusAdapter{n}.Status, Members: clusterAdmin{n.members, n.storeGuard}.View, Types: n.types.List, Keeping: n.keeper.Rules, Holds: n.keeper.Holds,
 		Connections: n.connections.All, Models: n.gate.Status, Deeds: n.journal.Read, Companies: n.books.Names,
 	}
-	return slices.Concat(procedureDocs.Routes(), retentionapi.Pages{Keeper: n.keeper, Types: n.types.List, Documents: documents{n}.List, Named: n.auth.DisplayName, AccountName: n.auth.AccountName}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
+	return slices.Concat(procedureDocs.Routes(), retentionapi.Pages{Keeper: n.keeper, Store: n.storeOwner, Types: n.types.List, Documents: documents{n}.List, Named: n.auth.DisplayName, AccountName: n.auth.AccountName}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
 		Desk: desk, Documents: documents{n}, Content: n.content(), People: n.auth, Books: n.books, Templates: n.learner,
 		Duplicates: n.duplicates, ExportMarks: n.batches.Marks,
 	}))
@@ -59,6 +59,7 @@ func (n *Node) EraseExpired(ctx context.Context, now time.Time) (int, error) {
 func (n *Node) openRetention() {
 	n.keeper = retention.Open(retention.Config{
 		State: n.members.State(), Documents: retentionDocuments{documents{n}}, OnDuty: n.members.LeaderContext, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
+		CheckStore: n.storeOwner.CheckErasure,
 	})
 	n.reviews.CheckHold = n.keeper.CheckHold
 	n.onStop("keeping", func(context.Context) error { n.keeper.Close(); return nil })

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/health"
+	"github.com/recto-edge/recto/node/store/owner"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -41,7 +42,9 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 		return health.Facts{}, fmt.Errorf("get the cluster status: %w", err)
 	}
 	overview, _ := n.db.Index().Overview(time.Now().UTC()) // empty if the index cannot be read; readiness reports that
+	suspension, _ := n.storeOwner.Suspension()
 	return health.Facts{
+		HoldsMissing: suspension == owner.AfterTakeover, FolderCopied: suspension == owner.AfterCopy,
 		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState,
 		Removed: n.members.Control().Status().Removed != "",
 	}, nil
@@ -56,6 +59,9 @@ func (n *Node) collectLocalFacts(ctx context.Context) health.NodeFacts {
 	}
 	if cluster, differs := n.storeGuard.Status(); differs {
 		facts.ClusterStore, facts.ClusterStoreID = cluster.String(), cluster.ID
+	}
+	if successor, lost := n.storeOwner.TakenOver(); lost {
+		facts.NewOwner, facts.NewOwnerID = successor.Cluster+", "+successor.Node, successor.ID
 	}
 	if free, err := durable.FreeBytes(n.cfg.Data); err == nil { // readiness reports a disk that cannot be used
 		facts.Disk = health.DiskStatus(free, n.cfg.Limits.MinFree)

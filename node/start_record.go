@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/store/blob/copies"
 	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/location"
+	"github.com/recto-edge/recto/node/store/owner"
 	"github.com/recto-edge/recto/node/store/queue"
 	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/node/store/search/pages"
@@ -35,6 +36,7 @@ type recordParts struct {
 
 	bucket     blob.Bucket // nil if the store is the data folder
 	storeGuard *location.Guard
+	storeOwner *owner.Guard
 	originals  record.OriginalsSample
 
 	batches   *batches.Service   // numbered export batches

@@ -59,6 +59,9 @@ func (n *Node) startStoreSync(ctx context.Context) error {
 
 // syncStore compares this node's store with the cluster's once.
 func (n *Node) syncStore(ctx context.Context) {
+	if !n.storeOwner.IsOwner() {
+		return // a marker must not be written into another cluster's bucket
+	}
 	if err := n.storeGuard.Sync(ctx, n.members.State(), n.members.IsSingleNode()); err != nil {
 		// The health checks report a missing quorum and an unreachable bucket.
 		n.log.Debug("cannot compare this node's store with the cluster's; retrying", "error", err)

@@ -9,8 +9,9 @@ const PageRetention = "retention"
 type Retention struct {
 	Frame
 	Error            string
-	Admin            bool // the user may change the settings
-	Two              bool // erasure needs two-person approval
+	Admin            bool   // the user may change the settings
+	Two              bool   // erasure needs two-person approval
+	Suspended        string // why erasure is suspended: "takeover", "copied_data_folder" or empty
 	Rules            []RetentionRule
 	Types, Countries []Option
 	Holds            []HeldDocument

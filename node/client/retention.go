@@ -16,6 +16,8 @@ type RetentionStatus struct {
 	Outlook []doc.RetentionForecast `json:"outlook"`
 	Holds   []doc.LegalHold         `json:"holds"`
 	Waiting []doc.ErasureRequest    `json:"waiting"` // erasures awaiting two-person approval
+	// ErasureSuspended is "takeover" or "copied_data_folder" while no document can be erased; see WaiveHolds.
+	ErasureSuspended string `json:"erasure_suspended,omitempty"`
 }
 
 // Retention returns the retention settings and status.
@@ -28,6 +30,12 @@ func (c *Client) Retention(ctx context.Context) (RetentionStatus, error) {
 // SetRetention changes the retention settings.
 func (c *Client) SetRetention(ctx context.Context, settings doc.Retention) error {
 	return c.send(ctx, http.MethodPut, keepingPath, settings, nil)
+}
+
+// WaiveHolds resumes erasure without the legal holds that the cluster may lack after it took over its store, or after
+// its data folder was copied. Existing holds stay in force. reason is written to the audit log.
+func (c *Client) WaiveHolds(ctx context.Context, reason string) error {
+	return c.send(ctx, http.MethodPost, prefix+"/retention/waive-holds", map[string]string{"reason": reason}, nil)
 }
 
 // Hold places a legal hold on a document, which keeps it beyond its retention period.

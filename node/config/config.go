@@ -86,6 +86,8 @@ type Blob struct {
 	Azure Azure  `toml:"azure"`
 	// Replaces is the ID of the cluster's present store, which confirms that this store takes its place.
 	Replaces string `toml:"replaces"`
+	// TakeOver is the ID of the bucket's present owner, which confirms that this cluster takes the bucket over from it.
+	TakeOver string `toml:"take_over"`
 }
 
 // Azure reaches a container of Azure Blob Storage.

@@ -79,7 +79,7 @@ var layers = map[string][]string{
 	"node/intake":                {"node/doc", "embedded/durable"},
 	"node/sys/background":        {},
 	"node/compliance/retention":  {"node/doc", "node/store/setting", "node/sys/background"},
-	"node/api/retention":         {"node/doc", "node/auth", "node/api", "node/compliance/retention", "ui"},
+	"node/api/retention":         {"node/doc", "node/auth", "node/api", "node/compliance/retention", "node/store/owner", "ui"},
 	"node/store/hashchain":       {"node/doc", "node/store/setting", "node/store/blob", "embedded/durable"},
 	"node/compliance/audit":      {"node/doc", "node/store/setting", "node/store/blob", "node/sys/background", "node/store/hashchain"},
 	"cmd/recto/bundle":           {"node/doc"},
@@ -87,6 +87,7 @@ var layers = map[string][]string{
 	"node/store/restore":         {"node/doc", "node/store/setting", "node/store/backup", "node/store/blob", "node/auth", "node/compliance/retention", "cluster", "embedded/durable"},
 	"node/store/record":          {"node/doc", "node/intake", "node/store/queue", "node/store/blob", "node/cache", "node/store/index", "node/sys/background", "embedded/durable"},
 	"node/store/location":        {"node/doc", "node/store/setting", "node/store/blob", "embedded/durable"},
+	"node/store/owner":           {"node/doc", "node/store/setting", "node/store/blob", "node/store/location", "embedded/durable"},
 	"node/store/queue":           {"node/doc"},
 	"node/store/blob":            {"node/doc", "embedded/durable", "node/store/blob"},
 	"node/store/setting":         {"node/doc", "cluster"}, // only settingtest imports cluster

@@ -43,6 +43,9 @@ type NodeFacts struct {
 	// ClusterStore and ClusterStoreID identify the cluster's store. They are set only if the node uses another store.
 	ClusterStore   string `json:"cluster_store,omitempty"`
 	ClusterStoreID string `json:"cluster_store_id,omitempty"`
+	// NewOwner names the cluster that has taken the store over from this one, and NewOwnerID is its value for blob.take_over.
+	NewOwner   string `json:"new_owner,omitempty"`
+	NewOwnerID string `json:"new_owner_id,omitempty"`
 	// MissingOriginals is the number of sampled documents whose originals the node cannot find.
 	MissingOriginals int `json:"missing_originals,omitempty"`
 
@@ -60,6 +63,9 @@ type Facts struct {
 	BackupAges map[string]time.Duration
 	Documents  map[doc.State]int // number of documents in each state
 	Removed    bool              // the cluster has removed this node
+	// HoldsMissing and FolderCopied are the reasons for which erasure is suspended: the cluster has taken its store
+	// over without the legal holds, or runs on a copy of its data folder.
+	HoldsMissing, FolderCopied bool
 }
 
 // DiskStatus classifies a disk with the given free bytes. Uploads are refused once only minFree bytes are left.
@@ -110,6 +116,7 @@ func evaluate(f Facts) []Problem {
 			l.addUnreachable(&node, f.Cluster.Leader != "")
 		}
 	}
+	l.checkErasure(f)
 	l.checkQuorum(f.Cluster)
 	l.checkCopies(f.Cluster)
 	l.checkBackupAges(f.BackupAges)

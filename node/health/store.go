@@ -12,6 +12,10 @@ func (l *problemList) checkStore(node *doc.Node, f Facts) {
 	// The kinds are compared too, because nodes of earlier releases do not compare their store with the cluster's.
 	withBucket := slices.IndexFunc(f.Cluster.Members, func(other doc.Node) bool { return f.Nodes[other.ID].Bucket })
 	switch {
+	case facts.NewOwner != "":
+		l.add(Integrity, Critical, "store_taken_over", node, "%s accepts no documents and erases nothing, because another cluster (%s) has "+
+			"taken over %s: stop this cluster. If the takeover was a mistake, stop the other cluster, set blob.take_over to %s and restart the node.",
+			node.Name, facts.NewOwner, facts.Store, facts.NewOwnerID)
 	case facts.ClusterStore != "" && facts.ClusterStore == facts.Store:
 		l.add(Integrity, Critical, "store_mismatch", node, "%s does not find the object check/store-%s in %s, so the bucket was emptied "+
 			"or the address leads to another server: correct that. If only this object was deleted, set blob.replaces to %s and restart the node.",
@@ -31,5 +35,17 @@ func (l *problemList) checkStore(node *doc.Node, f Facts) {
 	case facts.MissingOriginals > 0 && f.Cluster.Copies.Damaged == 0: // damaged files are set aside, and have their own problem
 		l.add(Integrity, Critical, "originals_missing", node, "%s cannot find the originals of some documents (at least %d), which its log "+
 			"names: restore them from a backup, or upload the files again.", node.Name, facts.MissingOriginals).grace = copyGrace
+	}
+}
+
+// checkErasure reports that erasure is suspended because legal holds may be missing.
+func (l *problemList) checkErasure(f Facts) {
+	switch {
+	case f.HoldsMissing:
+		l.add(Integrity, Warning, "erasure_suspended", nil, "Erasure is suspended, because this cluster took over its store without the former "+
+			"owner's legal holds: restore a backup of that cluster, or waive the missing holds under Settings, Retention or with recto retention waive-holds.")
+	case f.FolderCopied:
+		l.add(Integrity, Warning, "erasure_suspended", nil, "Erasure is suspended, because the data folder is a copy and may lack legal holds. "+
+			"If the original node still runs, stop this one. Otherwise waive the missing holds under Settings, Retention or with recto retention waive-holds.")
 	}
 }

@@ -20,6 +20,7 @@ func TestStoreChecks(t *testing.T) {
 		"files":            {NodeFacts{Store: "files", ClusterStore: "bucket x", MissingOriginals: 3}, mismatch, "uploads its files"},
 		"other bucket":     {NodeFacts{Store: "bucket y", Bucket: true, ClusterStore: "bucket x"}, mismatch, "copy the node's objects"},
 		"no marker":        {NodeFacts{Store: "bucket x", Bucket: true, ClusterStore: "bucket x", ClusterStoreID: "k7"}, mismatch, "check/store-k7"},
+		"taken over":       {NodeFacts{Store: "bucket x", Bucket: true, NewOwner: "c2, attic", NewOwnerID: "c2-k7"}, "integrity critical store_taken_over", "take_over to c2-k7"},
 		"earlier release":  {NodeFacts{}, mismatch, "node-a uses object storage"},
 		"missing original": {NodeFacts{Store: "bucket x", Bucket: true, MissingOriginals: 2}, "integrity critical originals_missing", "at least 2"},
 	} {

@@ -27,7 +27,7 @@ groups:
         expr: max by (job, check, severity) (recto_health_problems{check="integrity"}) > 0
         for: 15s
         annotations:
-          summary: Stored files are damaged and have no good copy
+          summary: Stored files are damaged, missing or at risk
           description: Run recto health, or open Needs attention, for the cause and the remedy.
       - alert: RectoDisk
         expr: max by (job, check, severity) (recto_health_problems{check="disk"}) > 0

@@ -65,7 +65,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: recto, check: integrity, severity: critical}
             exp_annotations:
-              summary: Stored files are damaged and have no good copy
+              summary: Stored files are damaged, missing or at risk
               description: *description
   - interval: 10s
     input_series:

@@ -59,6 +59,7 @@ var Retention = cli.Command{
 		{Usage: "set TYPE YEARS", Summary: "keep documents of a type for YEARS after the year of their arrival; 0 removes the period"},
 		{Usage: "hold ID REASON…", Summary: "place a legal hold on a document"},
 		{Usage: "release ID", Summary: "release a legal hold"},
+		{Usage: "waive-holds REASON…", Summary: "resume erasure without the legal holds that a takeover or a copied data folder may lack"},
 	},
 	Run: runRetention,
 }

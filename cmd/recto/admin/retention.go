@@ -68,6 +68,11 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 			return err
 		}
 		return s.Report(cli.Result{"id": words[1], "held": false}, "")
+	case len(rest) >= 2 && words[0] == "waive-holds":
+		if err := c.WaiveHolds(ctx, strings.Join(rest[1:], " ")); err != nil {
+			return err
+		}
+		return s.Report(cli.Result{"waived": true}, "erasure is resumed; only the legal holds and retention periods that recto retention lists apply\n")
 	}
 	return s.UnknownSubcommand()
 }
@@ -75,7 +80,10 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 // printRetention prints the retention periods with the numbers of documents due, the legal holds and the pending
 // erasures.
 func printRetention(out io.Writer, status client.RetentionStatus) {
-	if len(status.Rules) == 0 {
+	switch {
+	case status.ErasureSuspended != "":
+		terminal.Fprintf(out, "erasure is suspended (%s), because legal holds may be missing: recto health names the remedy\n", status.ErasureSuspended)
+	case len(status.Rules) == 0:
 		fmt.Fprintln(out, "no retention periods are set: documents can be erased at any time")
 	}
 	for _, outlook := range status.Outlook {

@@ -29,6 +29,8 @@ type configFlags struct {
 	// folder is a watched folder to import files from, and logLevel is the log level.
 	folder, logLevel string
 	cluster          config.Cluster
+	// takeOver is the ID of the owner from which the node takes its bucket over.
+	takeOver string
 	// station holds the SMTP, SFTP and FTPS addresses on which the node accepts documents.
 	station doc.Listen
 	// variables take precedence over the environment of this process.
@@ -67,7 +69,7 @@ func (f *configFlags) load() (config.Config, error) {
 	}
 	for _, o := range []struct{ from, to *string }{
 		{&f.cluster.Listen, &cfg.Cluster.Listen}, {&f.cluster.Advertise, &cfg.Cluster.Advertise}, {&f.cluster.Name, &cfg.Cluster.Name},
-		{&f.cluster.Join, &cfg.Cluster.Join}, {&f.cluster.Token, &cfg.Cluster.Token},
+		{&f.cluster.Join, &cfg.Cluster.Join}, {&f.cluster.Token, &cfg.Cluster.Token}, {&f.takeOver, &cfg.Blob.TakeOver},
 		{&f.station.SMTP, &cfg.Station.SMTP}, {&f.station.SFTP, &cfg.Station.SFTP}, {&f.station.FTPS, &cfg.Station.FTPS},
 	} {
 		if *o.from != "" {
@@ -94,6 +96,7 @@ func (f *configFlags) defineUpFlags(fs *flag.FlagSet) {
 	fs.StringVar(&f.logLevel, "log", "", "log level: debug, info, warn or error")
 	fs.StringVar(&f.cluster.Join, "join", "", "at the first start, join the cluster of the nodes at these comma-separated addresses (host:port)")
 	fs.StringVar(&f.cluster.Token, "token", "", "with --join: the token from recto token create, or the path of a file that contains it")
+	fs.StringVar(&f.takeOver, "take-over", "", "take the bucket over from a cluster that is permanently lost; a refused node prints the owner's `ID`")
 	fs.StringVar(&f.cluster.Name, "name", "", "display name of this machine (default: its host name)")
 	fs.StringVar(&f.cluster.Listen, "peer-listen", "", "address for traffic from other nodes, which also use the next port (default: the host of --listen, port 8421)")
 	fs.StringVar(&f.cluster.Advertise, "peer-advertise", "", "host or host:port at which other nodes reach this node (default: detected)")

@@ -200,6 +200,15 @@ func checkBlobStore(ctx context.Context, cfg config.Config, report reportFunc) {
 		return
 	}
 	store, err := node.OpenBucket(ctx, cfg)
+	var other string
+	if err == nil {
+		other, err = node.OtherOwner(ctx, cfg, store)
+	}
+	if other != "" { // not a failure, because the node may be about to join
+		report("blobs", Warn, "%s belongs to %s, so this node cannot use it: join that cluster, configure another bucket or, "+
+			"after a disaster, take the store over as the error of recto up describes", node.StoreLocation(cfg), other)
+		return
+	}
 	if err == nil {
 		err = blob.Check(ctx, store)
 	}

@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
@@ -20,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/owner"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -27,6 +29,7 @@ import (
 type Pages struct {
 	// Keeper manages the retention rules and legal holds.
 	Keeper *retention.Manager
+	Store  *owner.Guard // suspends erasure while legal holds may be missing
 	Types  func(ctx context.Context) ([]doc.Type, error)
 	// Documents lists the documents that match a query and that the caller may see.
 	Documents func(ctx context.Context, q doc.Query) (doc.List, error)
@@ -42,6 +45,13 @@ type Outlook struct {
 	Outlook []doc.RetentionForecast `json:"outlook"`
 	Holds   []doc.LegalHold         `json:"holds"`
 	Waiting []doc.ErasureRequest    `json:"waiting,omitempty"` // awaiting a second person's approval
+	// Suspended is the reason why no document can be erased, if there is one.
+	Suspended string `json:"erasure_suspended,omitempty"`
+}
+
+// WaiverRequest is the request body for waiving the legal holds that the cluster may lack.
+type WaiverRequest struct {
+	Reason string `json:"reason"`
 }
 
 // HoldRequest is the request body for placing a legal hold on a document.
@@ -74,6 +84,9 @@ func (h Pages) Routes() []api.Route {
 		{Method: "DELETE", Path: holdPath, Perm: auth.Maintain, Action: "document.release", Summary: "Release a legal hold", Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return h.Keeper.Release(r.Context(), r.DocumentID())
 		}},
+		{Method: "POST", Path: "/api/v1/retention/waive-holds", Perm: auth.Maintain, Action: "cluster.waive_holds", Summary: "Waive missing legal holds", Body: WaiverRequest{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+			return h.waiveHolds(r, r.Input().(*WaiverRequest).Reason)
+		}},
 		{Method: "GET", Path: apiPath + "/erased", Perm: auth.Keeping, Long: true, Query: dateParams, Summary: "Download proof of erasure", Media: "text/csv", Handle: h.exportErasures},
 		{Method: "GET", Path: pagePath, Perm: auth.Keeping, Page: true, Summary: "Show the retention policy", Handle: func(r *api.Request) error { return h.renderPage(r, nil, "") }},
 		{Method: "GET", Path: pagePath + "/erased.csv", Perm: auth.Keeping, Page: true, Long: true, Query: dateParams, Summary: "Download proof of erasure", Handle: h.exportErasures},
@@ -84,16 +97,37 @@ func (h Pages) Routes() []api.Route {
 		form("/hold", "document.hold", "Place a legal hold", auth.Erase, func(r *api.Request, values url.Values) error {
 			return h.Keeper.Hold(r.Context(), doc.ID(strings.TrimSpace(values.Get("document"))), values.Get("reason"), r.Principal().String())
 		}),
+		form("/waive-holds", "cluster.waive_holds", "Waive missing legal holds", auth.Maintain, func(r *api.Request, values url.Values) error {
+			return h.waiveHolds(r, values.Get("reason"))
+		}),
 		form("/release", "document.release", "Release a legal hold", auth.Maintain, func(r *api.Request, values url.Values) error {
 			return h.Keeper.Release(r.Context(), doc.ID(values.Get("document")))
 		}),
 	}
 }
 
+// maxWaiverReason is the length, in characters, of the longest reason for a waiver.
+const maxWaiverReason = 300
+
+// waiveHolds resumes erasure without the legal holds that the cluster may lack, and adds reason to the audit event.
+func (h Pages) waiveHolds(r *api.Request, reason string) error {
+	if reason = strings.TrimSpace(reason); reason == "" || utf8.RuneCountInString(reason) > maxWaiverReason {
+		return doc.Errorf(doc.Invalid, "give a reason for the waiver, of at most %d characters", maxWaiverReason)
+	}
+	r.SetAuditDetail(reason)
+	return h.Store.Resume(r.Context())
+}
+
+// suspension returns the reason why erasure is suspended, or "".
+func (h Pages) suspension() string {
+	reason, _ := h.Store.Suspension()
+	return string(reason)
+}
+
 // getRetention responds with the retention rules, due documents, legal holds and pending erasures that the caller
 // may see.
 func (h Pages) getRetention(r *api.Request) error {
-	out := Outlook{Holds: h.Keeper.Holds(r.Context()), Waiting: h.Keeper.PendingErasures(r.Context())}
+	out := Outlook{Holds: h.Keeper.Holds(r.Context()), Waiting: h.Keeper.PendingErasures(r.Context()), Suspended: h.suspension()}
 	var err error
 	if out.Retention, err = h.Keeper.Rules(); err != nil {
 		return err
@@ -226,7 +260,7 @@ func (h Pages) render(r *api.Request, view ui.Retention) error {
 	if err != nil {
 		return err
 	}
-	view.Two = s.Two
+	view.Two, view.Suspended = s.Two, h.suspension()
 	types, err := h.Types(r.Context())
 	if err != nil {
 		return err

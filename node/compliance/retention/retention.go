@@ -46,6 +46,8 @@ type Config struct {
 	Documents Documents
 	// OnDuty reports whether this node currently runs the leader tasks.
 	OnDuty func(context.Context) (leaderCtx context.Context, done func(), isLeader bool)
+	// CheckStore, if set, returns an error while the store permits no erasure, such as after a takeover.
+	CheckStore func(context.Context) error
 	// Tell writes an audit event for an automatic erasure.
 	Tell   func(context.Context, doc.AuditEvent) error
 	Logger *slog.Logger
@@ -208,6 +210,11 @@ func (k *Manager) CheckHold(id doc.ID) error {
 // checkProtection returns a Conflict if a document is under legal hold or within a retention period. It also reports
 // whether erasing the document needs two people. Only a legal hold protects a sample document.
 func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
+	if k.cfg.CheckStore != nil {
+		if err := k.cfg.CheckStore(ctx); err != nil {
+			return false, err
+		}
+	}
 	if err := k.CheckHold(r.ID); err != nil || r.Channel == sample.Channel {
 		return false, err
 	}

@@ -21,8 +21,9 @@ import (
 )
 
 const (
-	stateKind = "store"
-	stateKey  = "location"
+	// StateKind and StateKey name the Record in the cluster state.
+	StateKind = "store"
+	StateKey  = "location"
 	// lastFile is the file in the data folder that holds the Location with which the node last started.
 	lastFile = "store.json"
 
@@ -39,6 +40,8 @@ type Guard struct {
 	Bucket   blob.Store // the object store at Own; nil for files
 	Dir      string     // the node's data folder
 	Replaces string     // the ID of a recorded store that Own may replace
+	// OnJoin, if set, is called when CheckJoin passes. recorded is false if the cluster's release sent no Record.
+	OnJoin func(markerID string, recorded bool) error
 
 	mismatch  atomic.Pointer[Record]
 	moved     atomic.Bool            // the recorded address was this node's, and its store now has another
@@ -47,7 +50,16 @@ type Guard struct {
 
 // record returns the cluster's entry about its store.
 func record(state setting.Store) setting.Setting[Record] {
-	return setting.New[Record](state, stateKind, stateKey)
+	return setting.New[Record](state, StateKind, StateKey)
+}
+
+// Recorded returns the cluster's entry about its store, and reports whether there is one.
+func Recorded(state setting.Store) (Record, bool) { return record(state).Lookup() }
+
+// IsUnrecorded reports whether no release that records its store has started in the data folder dir.
+func IsUnrecorded(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, lastFile))
+	return errors.Is(err, fs.ErrNotExist)
 }
 
 // Cluster returns the store of the cluster. Until a store is recorded, it returns this node's, without an ID.
@@ -67,17 +79,19 @@ func (g *Guard) JoinInfo(state setting.Store) []byte {
 // CheckJoin returns an error unless this node uses the store of the cluster that it is about to join. Earlier
 // releases send no info; Sync then finds a difference after the join.
 func (g *Guard) CheckJoin(ctx context.Context, info []byte) error {
-	if len(info) == 0 {
+	var r Record
+	if len(info) > 0 {
+		if err := json.Unmarshal(info, &r); err != nil {
+			return fmt.Errorf("read the cluster's storage settings: %w", err)
+		}
+		if err := g.require(ctx, r); err != nil {
+			return fmt.Errorf("%w. Nothing was changed, and the join token is still valid", err)
+		}
+	}
+	if g.OnJoin == nil {
 		return nil
 	}
-	var r Record
-	if err := json.Unmarshal(info, &r); err != nil {
-		return fmt.Errorf("read the cluster's storage settings: %w", err)
-	}
-	if err := g.require(ctx, r); err != nil {
-		return fmt.Errorf("%w. Nothing was changed, and the join token is still valid", err)
-	}
-	return nil
+	return g.OnJoin(r.ID, len(info) > 0)
 }
 
 // CheckStart returns an error if the node's settings were changed to a store that is not the cluster's. It must be

@@ -3,7 +3,8 @@
 // The cluster state records the store. A bucket is identified by a marker object rather than by its URL, so that
 // nodes may reach the bucket through different names or proxies, and a complete copy of the bucket can replace it.
 // A node is refused if it joins with another store, or if its settings were changed to another store. A node whose
-// settings are unchanged always starts, and reports a difference through Guard.Status.
+// settings are unchanged passes these checks, and reports a difference through Guard.Status. Package owner keeps other
+// clusters out of the store.
 package location
 
 import (
@@ -83,6 +84,8 @@ type Record struct {
 	Replaced string `json:"replaced,omitempty"`
 }
 
-// markerKey returns the key of the object that identifies the bucket. Backups of every release omit keys below
-// "check/", so a restore never copies a marker into another store.
-func (r Record) markerKey() string { return "check/store-" + r.ID }
+// MarkerPrefix begins the key of the object that identifies a bucket; a Record's ID follows. Backups of every release
+// omit keys below "check/", so a restore never copies a marker into another store.
+const MarkerPrefix = "check/store-"
+
+func (r Record) markerKey() string { return MarkerPrefix + r.ID }

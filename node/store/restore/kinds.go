@@ -88,7 +88,7 @@ var rules = map[string]rule{
 	doc.KindBucket:                {label: doc.KindBucket},
 
 	"seal":       {policy: nodeOnly},
-	"store":      {policy: nodeOnly}, // see package location
+	"store":      {policy: nodeOnly}, // see packages location and owner
 	kindProgress: {policy: nodeOnly},
 	kindBaseline: {policy: nodeOnly},
 }

@@ -44,6 +44,9 @@ type Target struct {
 	// Dir is the folder in which a backup is staged, and MinFree the bytes that must stay free there.
 	Dir     string
 	MinFree int64
+	// OnMerged, if set, is called once the settings of a backup, with its legal holds, are in force. lookup returns a
+	// setting of the backup, or nil.
+	OnMerged func(ctx context.Context, lookup func(kind, key string) []byte) error
 }
 
 // Restore copies the objects of a backup into the node and, unless opts.More is
@@ -85,6 +88,11 @@ func (t Target) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreO
 	m := &merger{source: from, erased: t.Erased, connections: t.Connections}
 	if err := t.Control.RestoreMerged(bytes.NewReader(contents.Control), m.merge); err != nil {
 		return 0, report, fmt.Errorf("restore control state: %w", err)
+	}
+	if t.OnMerged != nil {
+		if err := t.OnMerged(ctx, from.lookup); err != nil {
+			return 0, report, err
+		}
 	}
 	report.Kept = slices.Concat(m.kept, report.Kept)
 	report.SetUpAgain, err = t.undecryptable(ctx)

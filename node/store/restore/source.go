@@ -54,6 +54,13 @@ type source struct {
 	lineage lineage
 	// extendsChain is set if the backup is of another cluster and all earlier objects are here.
 	extendsChain bool
+	state        *cluster.State // the backup's settings
+}
+
+// lookup returns the value of one of the backup's settings, or nil.
+func (s source) lookup(kind, key string) []byte {
+	e, _ := s.state.Get(kind, key)
+	return e.Value
 }
 
 // progress records how far the backups of another cluster have been restored into this one. It is stored under the
@@ -73,7 +80,7 @@ func (t Target) checkSource(contents backup.Contents, opts recovery.RestoreOptio
 	if err != nil {
 		return source{}, doc.Errorf(doc.Invalid, "the settings in this backup cannot be read: %w", err)
 	}
-	from := source{Manifest: contents.Manifest, lineage: lineageOf(state.Entries())}
+	from := source{Manifest: contents.Manifest, lineage: lineageOf(state.Entries()), state: state}
 	if _, own := t.Control.Member(from.Node); own {
 		return from, nil // the base was made from this cluster's own objects
 	}

@@ -12,6 +12,7 @@ operations:
   GET /api/v1/audit/check: Reads the whole log and reports missing or altered entries.
   GET /api/v1/keeping: Also returns how many documents are due, the legal holds and the pending erasures.
   GET /api/v1/keeping/erased: Returns a CSV file that states which files were erased, when and by whom.
+  POST /api/v1/retention/waive-holds: Resumes erasure after a takeover of the store or a copy of the data folder. Existing legal holds stay in force. The response is 409 if erasure is not suspended.
   PUT /api/v1/documents/{id}/hold: A document on legal hold cannot be erased, even after its retention period.
   GET /api/v1/procedure: Returns an HTML description of how documents are handled (Verfahrensdokumentation), generated from the current settings.
 
@@ -79,6 +80,11 @@ schemas:
       outlook: Documents that are due, by rule.
       holds: The legal holds.
       waiting: Erasures that await a second person's approval.
+      erasure_suspended: Why no document can be erased until legal holds are restored or waived, either takeover or copied_data_folder. Normally absent.
+  retention.WaiverRequest:
+    description: A waiver of the legal holds that the cluster may lack.
+    properties:
+      reason: Reason for the waiver, for the audit log. At most 300 characters.
   retention.HoldRequest:
     description: A legal hold to place.
     properties:

@@ -22,6 +22,9 @@ type StandbyConfig struct {
 	Probe   time.Duration // between looks whether a primary that is away is back; 0: 3 s
 	Now     func() time.Time
 	Logger  *slog.Logger
+	// Lost, if set, reports whether the primary now belongs to another cluster. Objects are then not kept on the
+	// nodes' disks, because they could never be uploaded.
+	Lost func() bool
 }
 
 // Standby is a Store in a bucket that goes on while the bucket is away: what comes
@@ -65,6 +68,9 @@ func OpenStandby(cfg StandbyConfig) *Standby {
 	}
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
+	}
+	if cfg.Lost == nil {
+		cfg.Lost = func() bool { return false }
 	}
 	s := &Standby{primary: cfg.Primary, backup: cfg.Backup, cfg: cfg, log: cfg.Logger, wake: make(chan struct{}, 1)}
 	ctx, stop := context.WithCancel(context.Background())
@@ -135,6 +141,7 @@ func (s *Standby) note(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch gone := doc.CodeOf(err) == doc.Unavailable; {
+	case gone && s.cfg.Lost(): // a refused write must not stop reads
 	case gone && s.away == nil:
 		s.away, s.since = err, s.cfg.Now()
 		s.log.Error("bucket unreachable; storing objects on the nodes' disks until it recovers", "error", err)
@@ -155,6 +162,11 @@ func (s *Standby) nudge() {
 	}
 }
 
+// canFallBack reports whether the nodes' disks may store an object for which the primary returned err.
+func (s *Standby) canFallBack(err error) bool {
+	return doc.CodeOf(err) == doc.Unavailable && s.backup.several() && !s.cfg.Lost()
+}
+
 // Ingest implements Store.
 func (s *Standby) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error) {
 	tmp, err := blob.NewSpoolFile(s.primary.SpoolDir())
@@ -170,7 +182,7 @@ func (s *Standby) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sh
 		existed, err = s.primary.PutOriginal(ctx, sum, tmp, size, moved)
 		return err
 	})
-	if doc.CodeOf(err) == doc.Unavailable && s.backup.several() {
+	if s.canFallBack(err) {
 		_, _, existed, err = s.backup.Ingest(ctx, io.NewSectionReader(tmp, 0, size), 0)
 		s.later(err)
 	}
@@ -193,7 +205,7 @@ func (s *Standby) Put(ctx context.Context, key string, r io.Reader, size int64) 
 		return err
 	}
 	err = s.try(ctx, size, func(ctx context.Context, moved func()) error { return s.primary.PutBytes(ctx, key, body, moved) })
-	if doc.CodeOf(err) == doc.Unavailable && s.backup.several() {
+	if s.canFallBack(err) {
 		err = s.backup.Put(ctx, key, bytes.NewReader(body), size)
 		s.later(err)
 	}
@@ -294,7 +306,7 @@ func (s *Standby) ListLocal(ctx context.Context, prefix, after string, fn func(b
 // Check says whether objects can be kept now: in the bucket, or else on disks.
 func (s *Standby) Check(ctx context.Context) error {
 	err := s.try(ctx, 0, func(ctx context.Context, _ func()) error { return blob.Check(ctx, s.primary) })
-	if doc.CodeOf(err) != doc.Unavailable || !s.backup.several() {
+	if !s.canFallBack(err) {
 		return err
 	}
 	if far := s.backup.Check(ctx); far != nil {

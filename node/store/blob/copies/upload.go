@@ -45,7 +45,7 @@ func (s *Standby) keepUploading(ctx context.Context) {
 		if ctx.Err() != nil {
 			return
 		}
-		if err := s.ask(ctx, 0, func(ctx context.Context, _ func()) error { return s.primary.Prepare(ctx) }); err != nil {
+		if err := s.ask(ctx, 0, func(ctx context.Context, _ func()) error { return s.primary.Prepare(ctx) }); err != nil || s.cfg.Lost() {
 			continue
 		}
 		if err := s.upload(ctx); err != nil && ctx.Err() == nil {
