@@ -48,11 +48,20 @@ type gridCell struct {
 	Name, Title, Kind, Value, Key string
 	Numeric                       bool
 	Lead                          bool // in one of the table's LeadColumns
+	TakesUnit                     bool
+	Unit                          string
+}
+
+// WithUnit returns c with the unit of its number.
+func (c gridCell) WithUnit(unit string) gridCell {
+	c.Unit = unit
+	return c
 }
 
 func newGridCell(t EditableTable, column int, value, key string) gridCell {
 	c := t.Columns[column]
-	return gridCell{Name: c.Name, Title: c.Title, Kind: t.Kinds[column], Value: value, Key: key, Numeric: c.Numeric, Lead: column < t.LeadColumns()}
+	return gridCell{Name: c.Name, Title: c.Title, Kind: t.Kinds[column], Value: value, Key: key, Numeric: c.Numeric, Lead: column < t.LeadColumns(),
+		TakesUnit: c.TakesUnit}
 }
 
 // Width returns the CSS class that sets the width of the cell's column.

@@ -214,6 +214,7 @@ type Field struct {
 	Kind        string // money, date …
 	Value, Raw  string
 	Currency    string
+	Unit        string
 	Confidence  float64
 	Accepted    bool
 	Page        int    // 0 when it stands on no page
@@ -238,6 +239,7 @@ type Table struct {
 type Column struct {
 	Name, Title string
 	Numeric     bool
+	TakesUnit   bool // its numbers are stored with their units
 }
 
 // Types is the list of document types.

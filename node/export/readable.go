@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // Lists is the interface through which an export reads documents in the sort order of the document list in the UI.
@@ -249,10 +250,18 @@ func readableTable(sheetTitle string, columns []readableColumn, t doc.Type, tran
 		out.columns = append(out.columns, c.column)
 	}
 	out.columns = append(out.columns, column{translate("excel", "in_doubt"), kindNameList})
+	numbers := types.FieldsWithUnits(t.Fields)
+	for _, f := range numbers {
+		out.columns = append(out.columns, readableUnitColumn(f, translate))
+	}
 	out.rows = func(r doc.Record, unverified map[string]bool) []row {
 		var docRow row
 		for _, c := range columns {
 			docRow.add(c.cell(r, unverified))
+		}
+		docRow.add("", false) // filled by finishRow
+		for _, f := range numbers {
+			docRow.add(fieldUnit(r.Result, f.Name), false)
 		}
 		for _, f := range t.Fields {
 			if f.Type == doc.Table && (unverified[f.Name] || unverified[f.Name+"["]) {
@@ -279,6 +288,9 @@ func readableNestedTable(spec doc.FieldSpec, keyColumns []readableColumn, transl
 		inner.columns = append(inner.columns, column{fieldTitle(c, translate), kindOf(c.Type)})
 	}
 	inner.columns = append(inner.columns, column{translate("excel", "in_doubt"), kindNameList})
+	for _, c := range types.FieldsWithUnits(spec.Columns) {
+		inner.columns = append(inner.columns, readableUnitColumn(c, translate))
+	}
 	inner.rows = func(r doc.Record, unverified map[string]bool) []row {
 		var key row
 		for _, c := range keyColumns {

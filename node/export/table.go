@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // columnKind is the data type of a column. Values of all kinds are held as canonical strings.
@@ -208,7 +209,8 @@ func tablesOf(t doc.Type) []table {
 	for _, f := range added {
 		trailing = append(trailing, column{f.Name, columnKindOf(f)})
 	}
-	docs.columns = append(docs.columns, trailing...)
+	numbers := types.FieldsWithUnits(t.Fields)
+	docs.columns = appendUnitColumns(append(docs.columns, trailing...), numbers, t.Fields)
 	docs.rows = func(r doc.Record, unverified map[string]bool) []row {
 		out := row{values: commonValues(r)}
 		for _, name := range single {
@@ -228,6 +230,9 @@ func tablesOf(t doc.Type) []table {
 		out.add("", false) // filled by finishRow
 		for _, c := range trailing {
 			out.add(fieldValue(r.Result, c.name), unverified[c.name])
+		}
+		for _, f := range numbers {
+			out.add(fieldUnit(r.Result, f.Name), false)
 		}
 		for _, in := range inner {
 			if unverified[in.name] || unverified[in.name+"["] {
@@ -302,7 +307,8 @@ func nestedTable(spec doc.FieldSpec) table {
 	for _, c := range spec.Columns {
 		t.columns = append(t.columns, column{uniqueColumnName(c.Name, rowKeyColumns), kindOf(c.Type)})
 	}
-	t.columns = append(t.columns, unverifiedColumn(t.columns))
+	numbers := types.FieldsWithUnits(spec.Columns)
+	t.columns = appendUnitColumns(append(t.columns, unverifiedColumn(t.columns)), numbers, nil)
 	t.rows = func(r doc.Record, unverified map[string]bool) []row {
 		if r.Result == nil {
 			return nil
@@ -320,6 +326,10 @@ func nestedTable(spec doc.FieldSpec) table {
 						value = cells[i].Value
 					}
 					tableRow.add(value, len(unverified) > 0 && unverified[fmt.Sprintf("%s[%d].%s", f.Name, len(out), c.Name)])
+				}
+				tableRow.add("", false) // filled by finishRow
+				for _, c := range numbers {
+					tableRow.add(UnitOf(cells, c.Name), false)
 				}
 				out = append(out, tableRow)
 			}

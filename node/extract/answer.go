@@ -207,7 +207,7 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 		return fs
 	}
 	if exact.Name = t.Fields[i].Name; exact.Source == doc.FromForm {
-		if exact = asMeant(exact, t.Fields[i]); exact.Value == "" {
+		if exact = asMeant(exact, fieldOrZero(fs, exact.Name), t.Fields[i]); exact.Value == "" {
 			return fs // the page says it in words
 		}
 	}
@@ -245,18 +245,20 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 }
 
 // asMeant gives what was filled into a form as a value of the field; none where it is no such value.
-func asMeant(f doc.Field, spec doc.FieldSpec) doc.Field {
+// picked is the value that was read from the words of the page.
+func asMeant(f, picked doc.Field, spec doc.FieldSpec) doc.Field {
 	f.Type = spec.Type
 	if forms.IsCheckboxField(spec) && (f.Value == "true" || f.Value == "false") {
 		f.Value = "" // which words the box has stands beside it
 		return f
 	}
-	if spec.Type == doc.Number {
-		if qs := value.FindQuantities(f.Raw, value.Hints{}); len(qs) > 0 {
-			f.Unit = qs[0].Unit
-		}
+	parsed, ok := value.Parse(spec.Type, f.Value, value.Hints{})
+	if f.Value = parsed.Value; ok && spec.Type == doc.Number {
+		f.Unit = parsed.Unit
 	}
-	f.Value, _ = value.Canonical(spec.Type, f.Value, value.Hints{})
+	if f.Value != picked.Value || slices.ContainsFunc(picked.FailedChecks, accept.ConcernsReading) { // otherwise the page settles the doubts
+		fields.RecordDoubts(&f, parsed.Doubts)
+	}
 	return f
 }
 

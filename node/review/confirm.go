@@ -97,7 +97,7 @@ func confirm(fs []doc.Field, t doc.Type, spec doc.FieldSpec, label string, finde
 			f.Currency = currencyOf(fs, finder)
 		}
 		if len(read) > 0 && !spec.Repeated {
-			f.Currency, f.Type = read[0].Currency, read[0].Type
+			f.Currency, f.Unit, f.Type = read[0].Currency, read[0].Unit, read[0].Type
 			f.Alternatives = alternatives(read[0], value)
 		}
 		if locate(&f, t, finder); len(read) > 0 && !spec.Repeated {

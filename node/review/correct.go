@@ -42,6 +42,7 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	review.By, review.At = by, at
 	result = Confirm(result, t, review.Labels, finder)
 	applyLocations(result.Fields, reading, c.Places)
+	applyUnits(result.Fields, c, finder.Hints())
 	approve(&result, t, c)
 	updateNotFoundWarnings(&result)
 	result.Pending = ""
@@ -174,6 +175,7 @@ func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {
 	}
 	result = approved{r.Review.Approved, before}.confirm(result, t, r.Review.Labels, fields.NewFinder(reading, t))
 	applyLocations(result.Fields, reading, r.Review.Places)
+	keepUnits(result.Fields, before, r.Review.Labels)
 	updateNotFoundWarnings(&result)
 	r.Result = &result
 }

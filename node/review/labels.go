@@ -27,7 +27,7 @@ func labelsOf(r doc.Result, t doc.Type, c doc.Correction, h value.Hints) (map[st
 		case spec.Repeated:
 			return nil, doc.Errorf(doc.Invalid, "%s is repeated: send all its values as a list under \"values\"", name)
 		default:
-			if labels[name], err = canonical(spec, *v, h); err != nil {
+			if labels[name], err = readInput(spec, *v, r.Values(name), h); err != nil {
 				return nil, err
 			}
 		}
@@ -40,7 +40,7 @@ func labelsOf(r doc.Result, t doc.Type, c doc.Correction, h value.Hints) (map[st
 		if _, twice := labels[name]; twice || !spec.Repeated {
 			return nil, doc.Errorf(doc.Invalid, "%s: \"values\" is for repeated fields, each named once; send a single value under \"fields\"", name)
 		}
-		if labels[name], err = canonicals(spec, values, h); err != nil {
+		if labels[name], err = canonicals(spec, values, r.Values(name), h); err != nil {
 			return nil, err
 		}
 	}
@@ -104,10 +104,10 @@ func doubtful(r doc.Result, t doc.Type) []string {
 }
 
 // canonicals gives the label of a repeated field: its values in canonical form, each once.
-func canonicals(spec doc.FieldSpec, values []string, h value.Hints) (string, error) {
+func canonicals(spec doc.FieldSpec, values, current []string, h value.Hints) (string, error) {
 	var out []string
 	for _, v := range values {
-		value, err := canonical(spec, v, h)
+		value, err := readInput(spec, v, current, h)
 		if err != nil {
 			return "", err
 		}
@@ -148,16 +148,22 @@ func canonical(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
 	if form == "" {
 		form = "a text"
 	}
-	value, ok := value.Canonical(spec.Type, v, h)
+	parsed, ok := value.Parse(spec.Type, v, h)
 	if !ok {
 		return "", doc.Errorf(doc.Invalid, "%s: invalid value, expected %s; use null when the document has none", spec.Name, form)
 	}
-	if spec.Pattern != "" {
-		if re, err := regexp.Compile(spec.Pattern); err == nil && !re.MatchString(value) {
-			return "", doc.Errorf(doc.Invalid, "%s: the value does not match the pattern required by its type: %s", spec.Name, spec.Pattern)
-		}
+	if err := inputError(spec, v, parsed.Doubts); err != nil {
+		return "", err
 	}
-	return value, nil
+	return parsed.Value, checkPattern(spec, parsed.Value)
+}
+
+// checkPattern returns an error if the canonical value v does not match the pattern of its field.
+func checkPattern(spec doc.FieldSpec, v string) error {
+	if re, err := regexp.Compile(spec.Pattern); err == nil && !re.MatchString(v) {
+		return doc.Errorf(doc.Invalid, "%s: the value does not match the pattern required by its type: %s", spec.Name, spec.Pattern)
+	}
+	return nil
 }
 
 // vendorOf gives a key for who made a document: what a person said of the seller,

@@ -152,7 +152,7 @@ func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, 
 		if !ok {
 			continue
 		}
-		before := findCell(origin, spec.Name)
+		before, unit := findCell(origin, spec.Name), enteredUnit(spec.Type, v, finder.Hints())
 		if before == nil || before.Value != v {
 			var err error
 			if v, err = canonical(spec, v, finder.Hints()); err != nil {
@@ -165,6 +165,9 @@ func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, 
 			accept.Withdraw(&f, rowChecks...)
 		} else {
 			locate(&f, columns, finder)
+		}
+		if f.Unit = unit; unit == "" && before != nil {
+			f.Unit = before.Unit
 		}
 		row = append(row, f)
 	}

@@ -20,9 +20,10 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 	if stored := result.Field(field.Name); stored != nil { // field lacks the failed checks that the screen does not list
 		sheet.Inconsistent = review.HasInconsistentRows(*stored)
 	}
-	columns := review.TableColumns(spec, field.Rows)
+	columns, withUnits := review.TableColumns(spec, field.Rows), types.FieldsWithUnits(spec.Columns)
 	for _, c := range columns {
-		sheet.Columns = append(sheet.Columns, ui.Column{Name: c.Name, Title: fieldTitle(c), Numeric: slices.Contains([]doc.FieldType{doc.Money, doc.Number, doc.Percent}, c.Type)})
+		sheet.Columns = append(sheet.Columns, ui.Column{Name: c.Name, Title: fieldTitle(c), Numeric: slices.Contains([]doc.FieldType{doc.Money, doc.Number, doc.Percent}, c.Type),
+			TakesUnit: slices.ContainsFunc(withUnits, func(o doc.FieldSpec) bool { return o.Name == c.Name })})
 		sheet.Kinds = append(sheet.Kinds, string(c.Type))
 	}
 	for n, row := range field.Rows {
@@ -33,7 +34,7 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 				continue
 			}
 			k := fmt.Sprintf("%sr%dc%d", key, n, column)
-			cells[column] = ui.Field{Key: k, Name: cell.Name, Kind: string(cell.Type), Value: cell.Value, Page: cell.Page, Failed: cell.FailedChecks, Confidence: cell.Confidence}
+			cells[column] = ui.Field{Key: k, Name: cell.Name, Kind: string(cell.Type), Value: cell.Value, Unit: cell.Unit, Page: cell.Page, Failed: cell.FailedChecks, Confidence: cell.Confidence}
 			b.addBox(k, fieldTitle(columns[column]), cell, true)
 		}
 		sheet.Rows, sheet.Factors = append(sheet.Rows, cells), append(sheet.Factors, review.PriceFactor(row))

@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -137,14 +138,20 @@ func (c *batchRows) addLineItems(id *string, index int, table doc.Field) error {
 	for i, row := range table.Rows {
 		cells := map[string]string{}
 		for _, f := range row {
+			if f.Unit != "" {
+				cells[f.Name+unitSuffix] = f.Unit
+			}
+		}
+		for _, f := range row { // second, so that a column keeps a name that ends in the suffix
 			cells[f.Name] = f.Value
 		}
+		unit := cmp.Or(firstCellValue(row, "unit"), cells["quantity"+unitSuffix])
 		all, err := sqlJSON(cells)
 		if err != nil {
 			return err
 		}
 		c.items.add(id, sqlInt(index), sqlInt(i+1), sqlText(table.Name), sqlTextOrNull(firstCellValue(row, "description", "name", "article_no")),
-			sqlNumeric(firstCellValue(row, "quantity")), sqlTextOrNull(firstCellValue(row, "unit")), sqlNumeric(firstCellValue(row, "unit_price", "price")), sqlNumeric(firstCellValue(row, "basis", "net")),
+			sqlNumeric(firstCellValue(row, "quantity")), sqlTextOrNull(unit), sqlNumeric(firstCellValue(row, "unit_price", "price")), sqlNumeric(firstCellValue(row, "basis", "net")),
 			sqlNumeric(firstCellValue(row, "amount", "line_total", "total")), sqlNumeric(firstCellValue(row, "tax_rate", "rate")), all)
 	}
 	return nil

@@ -31,6 +31,25 @@ type typeColumn struct {
 	Kind   string `json:"kind"`   // SQL type of the column
 	Source string `json:"source"` // which value of recto.fields it shows
 	About  string `json:"about"`  // column comment
+	// Of names the number whose unit the column shows.
+	Of string `json:"of,omitempty"`
+}
+
+// unitSuffix ends the name of the column, or of the cell, that has the unit of a number.
+const unitSuffix = "_unit"
+
+// maxIdentifier is the length at which Postgres cuts off a name.
+const maxIdentifier = 63
+
+// unitColumnsFor returns the view columns for the units of the numbers of t. A field with such a name takes precedence.
+func unitColumnsFor(t doc.Type) (columns []typeColumn) {
+	for _, f := range t.Fields {
+		name := f.Name[:min(len(f.Name), maxIdentifier-len(unitSuffix))] + unitSuffix
+		if _, isTaken := t.Field(name); f.Type == doc.Number && !isTaken {
+			columns = append(columns, typeColumn{Name: name, Kind: "text", Source: "unit", About: "Unit of " + f.Name + ".", Of: f.Name})
+		}
+	}
+	return columns
 }
 
 // viewColumnFor returns the view column for a field of a document type.
@@ -38,15 +57,15 @@ func viewColumnFor(f doc.FieldSpec) typeColumn {
 	comment := cmp.Or(f.Title, strings.ReplaceAll(f.Name, "_", " "))
 	switch {
 	case f.Type == doc.Table:
-		return typeColumn{f.Name, "jsonb", "rows", comment + ": a list of rows."}
+		return typeColumn{f.Name, "jsonb", "rows", comment + ": a list of rows.", ""}
 	case f.Repeated:
-		return typeColumn{f.Name, "text", "all", comment + ": one value a line."}
+		return typeColumn{f.Name, "text", "all", comment + ": one value a line.", ""}
 	case f.Type == doc.Money || f.Type == doc.Number || f.Type == doc.Percent:
-		return typeColumn{f.Name, "numeric", "number", comment + "."}
+		return typeColumn{f.Name, "numeric", "number", comment + ".", ""}
 	case f.Type == doc.Date:
-		return typeColumn{f.Name, "date", "day", comment + "."}
+		return typeColumn{f.Name, "date", "day", comment + ".", ""}
 	}
-	return typeColumn{f.Name, "text", "value", comment + "."}
+	return typeColumn{f.Name, "text", "value", comment + ".", ""}
 }
 
 // typeViewsSQL returns the SQL script that creates all database views, including one for each document type. It
@@ -59,6 +78,7 @@ func typeViewsSQL(types []doc.Type) (sql, digest string, err error) {
 		for _, f := range t.Fields {
 			v.Fields = append(v.Fields, viewColumnFor(f))
 		}
+		v.Fields = append(v.Fields, unitColumnsFor(t)...)
 		views = append(views, v)
 	}
 	raw, err := json.Marshal(views)

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/invoicekind"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // The prefixes of source names.
@@ -20,6 +21,8 @@ const (
 	signedPrefix    = "signed."
 	rowPrefix       = "row."
 	signedRowPrefix = "signed_row."
+	unitPrefix      = "unit."
+	rowUnitPrefix   = "row_unit."
 	linePrefix      = "line."
 	documentPrefix  = "document."
 	supplierPrefix  = "supplier."
@@ -116,11 +119,13 @@ func (s *Service) newCatalogue(t accounting.ExportTemplate, typ doc.Type, transl
 	c := &catalogue{translate: translate}
 	if table, ok := typ.Field(t.Table); ok && t.Rows == accounting.RowsTable {
 		c.addTable(table)
+		c.addUnits(rowUnitPrefix, table.Columns, func(r *rowData) []doc.Field { return r.cells })
 	}
 	if hasBillLines(t) {
 		c.addLines(t.TaxCodes)
 	}
 	c.addFields(typ)
+	c.addUnits(unitPrefix, typ.Fields, func(r *rowData) []doc.Field { return r.Result.Fields })
 	c.addProperties(typ, s.cfg.DisplayName)
 	c.addSupplier()
 	return c
@@ -172,6 +177,13 @@ func (c *catalogue) addFields(typ doc.Type) {
 		if export.CellKindOf(f) == export.Money && hasCreditNotes(typ) {
 			c.add(signedPrefix+f.Name, c.title(f), export.Money, func(r *rowData) (string, string) { return r.signed(f.Name, r.value(f.Name)), f.Name })
 		}
+	}
+}
+
+// addUnits adds the units of the numbers among specs. fieldsOf returns the fields or the cells that have the numbers.
+func (c *catalogue) addUnits(prefix string, specs []doc.FieldSpec, fieldsOf func(*rowData) []doc.Field) {
+	for _, f := range types.FieldsWithUnits(specs) {
+		c.add(prefix+f.Name, c.title(f), export.Text, func(r *rowData) (string, string) { return export.UnitOf(fieldsOf(r), f.Name), "" })
 	}
 }
 

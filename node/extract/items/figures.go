@@ -16,7 +16,8 @@ import (
 )
 
 var (
-	quantityUnit = pattern.New(`^([-–−]?\s?[\d.,' ]*\d)\s*(?:x\b)?\s*([\p{L}²³.]{1,14}(?:\(\p{L}{1,3}\))?|[cdk]?m[23])?$`)
+	// timesSign matches the x after a quantity: "3 x", "3x Stk".
+	timesSign = pattern.New(`(\d)\s*x(?:\s+(\pL)|$)`)
 	// perUnitPrefix matches the word before a unit price: "3 Std. à 46,00 €".
 	perUnitPrefix = locale.NewPattern(`^\s*(?:@|{apiece})\s+`)
 	// trailingRate matches a tax or discount rate that runs into a quantity or price from the next column: "10 pcs
@@ -29,10 +30,16 @@ var (
 
 // trailingUnit returns the unit after the number in s, or "" if s is not a number with a unit.
 func trailingUnit(s string) string {
-	if m := quantityUnit.FindStringSubmatch(strings.TrimSpace(s)); m != nil {
-		return m[2]
+	if n, ok := parseQuantity(s, value.Hints{}); ok && value.HasLetters(n.Unit, 1) && (n.Currency == "" || value.IsUnit(n.Unit)) {
+		return n.Unit
 	}
 	return ""
+}
+
+// parseQuantity parses s, which must be a number with at most a unit or a currency.
+func parseQuantity(s string, h value.Hints) (value.Parsed, bool) {
+	n, ok := value.Parse(doc.Number, timesSign.ReplaceAllString(strings.TrimSpace(s), "$1 $2"), h)
+	return n, ok && n.Doubts&value.Unexplained == 0 && !strings.Contains(n.Unit, "%")
 }
 
 // parseCellValue parses the text of a table cell as a canonical value of type t. It returns false if s is not such
@@ -46,16 +53,8 @@ func (r *Reader) parseCellValue(t doc.FieldType, s string) (string, bool) {
 	if at := trailingRate.FindStringIndex(s); at != nil && at[0] > 0 && at[1] == len(s) {
 		s = s[:at[0]]
 	}
-	if m := quantityUnit.FindStringSubmatch(s); m != nil && m[2] != "CR" {
-		s = m[1]
-	} else if a, ok := value.ParseMoney(s, h); ok {
-		rest, _ := value.CutCurrency(value.Tidy(s), h)
-		if v, ok := value.CanonicalNumber(rest, h); ok {
-			return v, true
-		}
-		return value.TrimZeros(a.Value), true
-	}
-	return value.CanonicalNumber(s, h)
+	n, ok := parseQuantity(s, h)
+	return n.Value, ok
 }
 
 // parseFigure returns the number in the text of a cell, ignoring units and currency, or nil if there is none.

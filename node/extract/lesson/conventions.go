@@ -1,6 +1,8 @@
 package lesson
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -23,22 +25,47 @@ func (v *VendorMemory) learnConventions(r *Reader, spec doc.FieldSpec, confirmed
 	switch spec.Type {
 	case doc.Currency:
 		note = noteCurrencyPrefix + confirmed
+	case doc.Number:
+		for _, c := range r.Choices.Candidates(slices.IndexFunc(r.Page.Fields, func(f doc.FieldSpec) bool { return f.Name == spec.Name })) {
+			note = cmp.Or(note, notationNote(spec.Type, c.Raw, confirmed))
+		}
 	case doc.Date, doc.Money:
 		for _, c := range r.Page.Candidates {
-			if c.Type != spec.Type || note != "" {
-				continue
-			}
-			if order := value.DateOrderOf(c.Raw, confirmed); spec.Type == doc.Date && order != 0 {
-				note = map[bool]string{true: noteDayFirst, false: noteMonthFirst}[order > 0]
-			}
-			if mark := value.DecimalSeparatorOf(c.Raw, confirmed); spec.Type == doc.Money && mark != 0 {
-				note = noteDecimalPrefix + string(rune(mark))
+			if c.Type == spec.Type && note == "" {
+				note = notationNote(spec.Type, c.Raw, confirmed)
 			}
 		}
 	}
 	if note != "" {
 		incrementCounts(&v.Notes, conventionsField, note)
 	}
+}
+
+// learnCellConventions records the decimal separator and the order of day and month that the cells of the confirmed
+// tables in l show, once for each document.
+func (v *VendorMemory) learnCellConventions(l Lesson) {
+	seen := map[string]bool{"": true}
+	for _, table := range slices.Concat(l.Tables, l.ApprovedTables) {
+		for _, cell := range slices.Concat(table.Rows...) {
+			if note := notationNote(cell.Type, cell.Raw, cell.Value); !seen[note] {
+				seen[note] = true
+				incrementCounts(&v.Notes, conventionsField, note)
+			}
+		}
+	}
+}
+
+// notationNote returns the note for the convention that raw shows if its value is confirmed, or "".
+func notationNote(ft doc.FieldType, raw, confirmed string) string {
+	switch ft {
+	case doc.Date:
+		return map[int]string{1: noteDayFirst, -1: noteMonthFirst}[value.DateOrderOf(raw, confirmed)]
+	case doc.Money, doc.Number:
+		if mark := value.DecimalSeparatorOf(raw, confirmed); mark != 0 {
+			return noteDecimalPrefix + string(rune(mark))
+		}
+	}
+	return ""
 }
 
 // applyConventions returns h completed with the vendor's date order, decimal separator and currency, where the

@@ -132,6 +132,7 @@ func (v *VendorMemory) learnDocument(r *Reader, t doc.Type, l Lesson) (out Learn
 			}
 		}
 	}
+	v.learnCellConventions(l)
 	out.Vendor = confirmedSellerName(t, l.Labels)
 	return out
 }

@@ -267,4 +267,12 @@ var Kinds = map[Kind]string{
 	"apiece":          "words before a unit price",
 	"short discounts": "abbreviated headings of a discount column",
 	"short words":     "lower-case words of two to four letters that may end a text: any other is the rest of a broken word",
+
+	"credit marks":        "upper-case letters after a number that make it negative: CR",
+	"debit marks":         "upper-case letters after a number that confirm that it is positive: DR",
+	"qualifiers":          "words before a number that make it a limit or an estimate: approx, up to",
+	"unclear multipliers": "lower-case words after a number that may multiply it, or whose factor depends on the language: k, m, billion",
+	"unit symbols":        "lower-case units of measure that have no entry under \"units\": mg, kw",
+	"decimal point words": "common words of documents in a language that writes a decimal point",
+	"decimal comma words": "common words of documents in a language that writes a decimal comma",
 }

@@ -35,6 +35,7 @@
 //	months       twelve names, each preceded by its variants, separated by spaces;
 //	             "jan-" matches any word that begins with these letters
 //	numerals     {"zwei": 2}
+//	multipliers  {"Mio": 1000000}; only words that mean the same in every language
 //	times        words for "day", "week", "month" and "year"
 //	units        words by UN/ECE Recommendation 20 code
 //	words        word lists by kind; Kinds describes them all
@@ -109,6 +110,8 @@ type Entry struct {
 	Months []string `json:"months"`
 	// Numerals maps number words to their values, such as "zwei" to 2.
 	Numerals map[string]int `json:"numerals"`
+	// Multipliers maps words after a number to their factors, such as "Mio" to 1000000.
+	Multipliers map[string]int64 `json:"multipliers"`
 	// Times holds the words for "day", "week", "month" and "year".
 	Times map[string][]string `json:"times"`
 	// Units holds the words for units of measure, by UN/ECE code.

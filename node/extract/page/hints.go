@@ -71,6 +71,12 @@ func (o originEvidence) inferHints() value.Hints {
 	}
 	h.Currency, h.Money = o.inferCurrency()
 	h.Decimal, h.DollarSigns = n.decimalSeparator(h.Currency), dollars > 1
+	if h.Decimal == 0 && n.cents['.']+n.cents[','] == 0 {
+		h.Decimal = o.decimalOfMeasurements()
+	}
+	if h.Decimal == 0 {
+		h.UsualDecimal = o.usualDecimal()
+	}
 	if h.MonthFirst, h.Order = order < 0, value.Seen; order == 0 {
 		h.MonthFirst, h.Order = o.dateOrderFromCountries(h)
 	}

@@ -226,9 +226,9 @@ func canonical(ft doc.FieldType, text string) string {
 	return text
 }
 
-// Same reports whether two values of a field type are equal, apart from case, spacing and punctuation.
+// Same reports whether two values of a field type are equal; see [value.Equal].
 func Same(ft doc.FieldType, a, b string) bool {
-	return a == b || value.CompareForm(ft, a) == value.CompareForm(ft, b)
+	return value.Equal(ft, a, b)
 }
 
 // hasSlots reports whether values of a type are read at a position. Accounts never are, so that no template can
@@ -305,7 +305,7 @@ func (p *Page) newSlots(ft doc.FieldType, want string, found []occurrence, isFor
 	for _, o := range found {
 		s := p.newSlot(kindOf(ft), o.span)
 		s.Format, s.Extent = o.format, o.extent
-		s.Extent.OmitsSign = comparisonBefore(o.span) != "" && !strings.ContainsAny(want, comparisonSigns)
+		s.Extent.OmitsSign = signBefore(o.span) != "" && !strings.HasPrefix(want, signBefore(o.span))
 		s.Neighbours = s.neighboursAt(p, ft, o.span)
 		if kindOf(ft) == numberSpan {
 			s.Unit = unitOf(o.span)

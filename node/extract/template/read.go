@@ -176,7 +176,7 @@ func (p *Page) collect(f *fieldSample, moved alignment, ft doc.FieldType, h valu
 		if !ok {
 			continue
 		}
-		if kindOf(ft) == textSpan && isRespelling(found.value, f.Value) {
+		if kindOf(ft) == textSpan && value.IsRespelling(found.value, f.Value) {
 			found.value, found.doubtful = f.Value, false // in the confirmed spelling
 		}
 		k := slices.IndexFunc(out, func(c candidate) bool { return c.value == found.value })

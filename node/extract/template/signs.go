@@ -12,11 +12,6 @@ import (
 
 // This file handles the signs and words around a value that change its meaning.
 
-const (
-	comparisonSigns = "<>≤≥~≈±"
-	minusSigns      = "-−–"
-)
-
 // textAround returns the text of a cell before and after raw, which begins at s.
 func textAround(s *span, raw string) (before, after string) {
 	row, from := s.row, s.at.From
@@ -28,11 +23,10 @@ func textAround(s *span, raw string) (before, after string) {
 	return row.TextOf(layout.Span{From: cell.From, To: from}) + " " + before, after
 }
 
-// comparisonBefore returns the sign, such as "<=", that precedes s in its cell, or "".
-func comparisonBefore(s *span) string {
+// signBefore returns the sign, such as "<=", that precedes s in its cell and belongs to it, or "".
+func signBefore(s *span) string {
 	before, _ := textAround(s, s.text)
-	before = strings.TrimSpace(before)
-	return strings.TrimLeft(before[len(strings.TrimRight(before, comparisonSigns+"=")):], "=")
+	return value.SignBefore(before, s.text)
 }
 
 // neighbours describes what stands next to a number, a date or a code in its cell. That may change the meaning of the
@@ -56,6 +50,9 @@ func (s *slot) neighboursAt(p *Page, ft doc.FieldType, c *span) (n neighbours) {
 	if words := strings.FieldsFunc(before, isSeparator); len(words) > 0 && !strings.ContainsFunc(words[len(words)-1], unicode.IsLetter) {
 		n.Before = shapeOf(textSpan, words[len(words)-1])
 	}
+	if strings.HasSuffix(strings.TrimSpace(before), "(") { // brackets around a number and its unit may make it negative
+		n.Before = hashOf("(")
+	}
 	if words := strings.FieldsFunc(after, isSeparator); len(words) > 0 {
 		n.After = hashOf(digitRun.ReplaceAllString(words[0], "9"))
 	}
@@ -63,27 +60,3 @@ func (s *slot) neighboursAt(p *Page, ft doc.FieldType, c *span) (n neighbours) {
 }
 
 var digitRun = regexp.MustCompile(`\d+`)
-
-// isRespelling reports whether two texts differ only in case, spaces and punctuation that has no meaning.
-func isRespelling(a, b string) bool {
-	return value.Squash(a) == value.Squash(b) && signsOf(a) == signsOf(b)
-}
-
-// signsOf returns the digits of text with the signs that have a meaning: comparisons, plus and per cent signs, a minus
-// at the start of a number or the end of a word, and punctuation between digits.
-func signsOf(text string) string {
-	var signs strings.Builder
-	previous := ' '
-	runes := []rune(text + " ")
-	for i, r := range runes[:len(runes)-1] {
-		next := runes[i+1]
-		switch isMinus := strings.ContainsRune(minusSigns, r); {
-		case isMinus && (value.IsAlnum(previous) && next == ' ' || !unicode.IsLetter(previous) && value.IsDigit(next)):
-			signs.WriteByte('-')
-		case value.IsDigit(r), strings.ContainsRune(comparisonSigns+"+%", r), unicode.IsPunct(r) && value.IsDigit(previous) && value.IsDigit(next):
-			signs.WriteRune(r)
-		}
-		previous = r
-	}
-	return signs.String()
-}

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -116,72 +115,11 @@ func findDates(text string) (out [][2]int) {
 	return out
 }
 
-// findNumbers returns the ranges of the numbers in text, with any grouping and any number of decimals. A range
-// includes a minus sign or enclosing brackets. Parts of dates, times and codes are left out.
-func findNumbers(text string) (out [][2]int) {
-	for start := 0; start < len(text); {
-		if !value.IsDigit(rune(text[start])) {
-			start++
-			continue
-		}
-		end := numberEnd(text, start)
-		before, after := text[:start], text[end:]
-		if !continuesCode(before, after) {
-			out = append(out, withSign(text, start, end))
-		}
-		start = end
-	}
-	return out
-}
-
-// numberEnd returns the end of the number that begins at the byte offset start.
-func numberEnd(text string, start int) int {
-	group := value.LeadingDigits(text[start:])
-	end, decimals := start+group, false
-	for end < len(text) {
-		separator, size := utf8.DecodeRuneInString(text[end:])
-		next := value.LeadingDigits(text[end+size:])
-		punctuation := strings.ContainsRune(".,'’", separator)
-		space := separator != '\t' && unicode.IsSpace(separator) && !decimals && group <= 3 && next == 3
-		if next == 0 || !punctuation && !space {
-			break
-		}
-		end, group, decimals = end+size+next, next, decimals || punctuation
-	}
-	return end
-}
-
-// continuesCode reports whether the number between the texts before and after is part of a date, time or code.
-func continuesCode(before, after string) bool {
-	if n := len(before); n > 1 && strings.Contains("/-:", before[n-1:]) && value.IsDigit(rune(before[n-2])) {
-		return true
-	}
-	return len(after) > 1 && strings.Contains("/-:", after[:1]) && value.IsDigit(rune(after[1]))
-}
-
-// withSign extends the range of a number over whatever makes it negative: a minus sign, which may precede a
-// currency symbol or follow the decimals, brackets, or CR.
-func withSign(text string, start, end int) [2]int {
-	before := strings.TrimRightFunc(text[:start], func(r rune) bool { return unicode.Is(unicode.Sc, r) })
-	after := text[end:]
-	last, size := utf8.DecodeLastRuneInString(before)
-	switch {
-	case strings.ContainsRune("-−–\u00ad", last):
-		start = len(before) - size
-	case last == '(' && strings.HasPrefix(after, ")"), last == '<' && strings.HasPrefix(after, ">") && decimalsOf(text[start:end]) == 2:
-		start, end = len(before)-1, end+1
-	case strings.HasPrefix(after, "-") && decimalsOf(text[start:end]) == 2:
-		end++
-	case strings.HasPrefix(after+" ", " CR ") || strings.HasPrefix(after, " CR\t"):
-		end += len(" CR")
-	}
-	return [2]int{start, end}
-}
+// findNumbers returns the ranges of the numbers in text, each with the marks that give its sign.
+func findNumbers(text string) [][2]int { return value.NumberSpans(text) }
 
 // decimalsOf returns the number of digits after the last point or comma of a printed number.
-func decimalsOf(text string) int {
-	return value.LeadingDigits(text[strings.LastIndexAny(text, ".,")+1:]) * min(1, strings.LastIndexAny(text, ".,")+1)
-}
+func decimalsOf(text string) int { return value.DecimalsIn(text) }
 
 // format is the way in which a number or date is printed.
 type format struct {
@@ -199,29 +137,8 @@ func formatOf(ft doc.FieldType, text, want string) (format, bool) {
 		f := format{Order: dateOrder(text, want)}
 		return f, f.parse(ft, text, value.Hints{}) == want
 	}
-	fits := slices.DeleteFunc([]format{{Decimal: '.'}, {Decimal: ','}}, func(f format) bool { return f.parse(ft, text, value.Hints{}) != want })
-	switch {
-	case len(fits) == 0:
-		return format{}, false
-	case len(fits) == 1:
-		return fits[0], true
-	case decimalsOf(text) > 0:
-		return format{Decimal: decimalSeparatorIn(text)}, true
-	}
-	return format{}, true
-}
-
-// decimalSeparatorIn returns the decimal separator that an unambiguous number with a point or a comma shows. A repeated
-// separator before three digits marks thousands, as in 1.204.000, so the other one marks decimals.
-func decimalSeparatorIn(text string) byte {
-	const groupLength = 3
-	switch last := text[strings.LastIndexAny(text, ".,")]; {
-	case decimalsOf(text) != groupLength || strings.Count(text, string(rune(last))) == 1:
-		return last
-	case last == '.':
-		return ','
-	}
-	return '.'
+	f := format{Decimal: value.DecimalSeparatorOf(text, want)}
+	return f, f.parse(ft, text, value.Hints{}) == want
 }
 
 // dateOrder returns 1 if the printed date text begins with the day of the ISO date want, -1 if it begins with the
@@ -260,10 +177,11 @@ func (f format) parseAmount(text string) string { return f.parse(doc.Money, text
 
 // isAmbiguous reports whether text has two readings that neither the format nor the document's hints decide.
 func (f format) isAmbiguous(ft doc.FieldType, text string, h value.Hints) bool {
-	if ft == doc.Date {
-		return f.Order == 0 && h.Order == value.Guessed && value.IsAmbiguousDate(text)
+	if f.Order != 0 || f.Decimal != 0 {
+		return false
 	}
-	return ft == doc.Money && f.Decimal == 0 && value.IsAmbiguousAmount(text, h)
+	parsed, _ := value.Parse(ft, text, h)
+	return parsed.Doubts&(value.TwoReadings|value.ExtraDecimals) != 0
 }
 
 // shapeOf returns the digest of a value's outline. For a number that is the count of its decimals. For other

@@ -208,7 +208,7 @@ func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 	if !prefixed || !utf8.ValidString(text) || isCode(ft) && e.Digits && !value.HasDigit(text) {
 		return
 	}
-	if sign := comparisonBefore(c.span); sign != "" && !e.OmitsSign && !isCode(ft) && value.LeadingDigits(text) > 0 {
+	if sign := signBefore(c.span); sign != "" && !e.OmitsSign && ft == doc.Text && e.Prefix == "" {
 		text = sign + " " + text
 	}
 	c.raw = strings.TrimRight(strings.ReplaceAll(text, "\u00ad", "-"), ",;: ")

@@ -81,7 +81,7 @@ func (p *Page) findOnlyLabelled(at slot, kind spanKind) (only *span) {
 func (p *Page) witnessesInPlace(samples []*Sample, spec doc.FieldSpec, h value.Hints, f doc.Field) (witnesses []*Sample) {
 	var agreeing []sighting
 	agrees := func(x sighting) bool {
-		return Same(spec.Type, x.value, f.Value) || kindOf(spec.Type) == textSpan && isRespelling(x.value, f.Value)
+		return Same(spec.Type, x.value, f.Value) || kindOf(spec.Type) == textSpan && value.IsRespelling(x.value, f.Value)
 	}
 	sightings := make([][]sighting, len(samples))
 	for i, s := range samples {

@@ -1,6 +1,10 @@
 package value
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+)
 
 // DateOrderOf works out whether a printed date puts the day or the month first. raw is the date as printed, and iso is
 // its known value as YYYY-MM-DD. It returns +1 for day first and -1 for month first. It returns 0 if the order
@@ -24,35 +28,44 @@ func IsAmbiguousDate(raw string) bool {
 	return len(day) > 0 && len(month) > 0 && day[0].Value != month[0].Value
 }
 
-// DecimalSeparatorOf works out which decimal separator a printed amount uses. raw is the amount as printed, and amount is
-// its known value. It returns '.' or ',', or 0 if the separator cannot be determined.
+// DecimalSeparatorOf works out which decimal separator a printed amount or number uses. raw is the text as printed, and
+// amount is its known value. It returns '.' or ',', or 0 if raw does not show the separator or has another value. A
+// thousands separator shows that the other character marks decimals.
 func DecimalSeparatorOf(raw, amount string) byte {
-	point, _ := ParseMoney(raw, Hints{Decimal: '.'})
-	comma, _ := ParseMoney(raw, Hints{Decimal: ','})
-	switch {
-	case point.Value == comma.Value:
-		if i := strings.LastIndexAny(raw, ".,"); i >= 0 && point.Value == amount && point.Decimals == 2 {
-			return raw[i]
+	for _, ft := range []doc.FieldType{doc.Number, doc.Money} {
+		for _, decimal := range []byte(".,") {
+			n, ok := parseExactly(ft, raw, Hints{Decimal: decimal})
+			if !ok || n.Value != amount {
+				continue
+			}
+			last := strings.LastIndexAny(n.digits, ".,")
+			switch {
+			case n.centsMark != "" || last < 0:
+				return 0
+			case n.Decimals > 0:
+				return n.digits[last]
+			}
+			return byte(Swap(rune(n.digits[last]), ".,", ",."))
 		}
-	case point.Value == amount:
-		return '.'
-	case comma.Value == amount:
-		return ','
 	}
 	return 0
+}
+
+// DecimalShownBy returns the decimal separator that the printed number raw shows by itself, or 0.
+func DecimalShownBy(raw string) byte {
+	n, ok := parseExactly(doc.Number, raw, Hints{})
+	if !ok || n.Doubts != 0 {
+		return 0
+	}
+	return DecimalSeparatorOf(raw, n.Value)
 }
 
 // IsAmbiguousAmount reports whether the printed amount raw is ambiguous, as "1.234" is: the point may mark decimals or
 // thousands. h holds the document's conventions. The amount is not ambiguous if h shows that the document uses the
 // other character for decimals.
 func IsAmbiguousAmount(raw string, h Hints) bool {
-	point, ok := ParseMoney(raw, Hints{Decimal: '.'})
-	comma, okComma := ParseMoney(raw, Hints{Decimal: ','})
-	if !ok || !okComma || point.Value == comma.Value {
-		return false
-	}
-	parsed, _ := ParseMoney(raw, h)
-	return h.Decimal == 0 || parsed.Decimals == 3
+	n, ok := parseExactly(doc.Money, raw, h)
+	return ok && n.otherReading != "" && (h.Decimal == 0 || n.Decimals == groupLength)
 }
 
 // DateOrderCount counts the dates of one source, such as a column, that are valid in only one order of day and month.

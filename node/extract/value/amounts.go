@@ -43,7 +43,7 @@ func isCurrencySignRune(r rune) bool {
 // moneyForm matches a possible amount: digits with separators and an optional currency sign or code. It takes
 // neither digit groups nor a trailing minus from the next cell.
 var (
-	moneyForm = locale.NewPattern(`(?i)(?:(?:\b(?:{money signs}|[a-z]{1,2}\$)|\p{Sc})\s?)?[-–−(]?\s?(?:(?:\b{money signs}|\p{Sc})\s?)?` +
+	moneyForm = locale.NewPattern(`(?i)(?:(?:\b(?:{money signs}|[a-z]{1,2}\$)|\p{Sc})\s?)?[-–−‐‑‒(]?\s?(?:(?:\b{money signs}|\p{Sc})\s?)?` +
 		`(?:\d{1,2}(?:,\d{2})+,\d{3}(?:\.\d{2})?|` + // lakhs and crores
 		`\d{1,3}(?:(?:[.'’ \x{a0}\x{202f}]\d{3})+,|(?:[,'’ \x{a0}\x{202f}]\d{3})+\.)(?:\d{4}|\d)\b|\d{1,3}[.,]\d{4}\b|` + // one or four decimals
 		`\d[\dOolIS]{0,2}(?:[.,'’ \x{a0}\x{202f}][\dOolIS]{3})+(?:\s?[.,]\s?[\dOolIS]{2})?|[\dOoIlS]*\d[\dOolIS]*(?:\s?[.,·]\s?[\dOolIS]{1,4}\d?)?|[.,][\d]{2})` +

@@ -3,15 +3,11 @@ package value
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"math/big"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
-
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // Amount is a parsed monetary amount.
@@ -25,42 +21,12 @@ type Amount struct {
 // currency sign or code before or after it. A leading or trailing minus, round or angle brackets or a trailing CR
 // make the amount negative.
 func ParseMoney(s string, h Hints) (Amount, bool) {
-	rest, cur := CutCurrency(Tidy(s), h)
-	uncover := func(inner string) { // the currency may be inside the brackets or after the minus
-		bare, c := CutCurrency(strings.TrimSpace(inner), h)
-		rest, cur = bare, cmp.Or(cur, c)
-	}
-	negative := strings.HasPrefix(rest, "(") && strings.HasSuffix(rest, ")") || strings.HasPrefix(rest, "<") && strings.HasSuffix(rest, ">")
-	if negative {
-		uncover(rest[1 : len(rest)-1])
-	}
-	for strings.IndexAny(rest, minus+"+") == 0 {
-		sign, size := utf8.DecodeRuneInString(rest)
-		negative = negative || sign != '+'
-		uncover(rest[size:])
-	}
-	switch m := amountEnd.FindStringSubmatch(rest); {
-	case m == nil:
-	case m[1] != "":
-		rest = strings.TrimSuffix(rest, m[1]) + ".00"
-	default:
-		rest, negative = strings.TrimRight(rest, minus+"CRcr "), true
-	}
-	v, decimals, ok := parseDecimal(rest, h.Decimal)
+	n, ok := parseExactly(doc.Money, s, h)
 	if !ok {
 		return Amount{}, false
 	}
-	if v = roundToCents(v); negative {
-		v = Negate(v)
-	}
-	return Amount{v, cur, decimals}, true
+	return Amount{n.Value, n.Currency, n.Decimals}, true
 }
-
-// minus holds the characters used as a minus sign.
-const minus = "-–−"
-
-// amountEnd matches a dash in place of cents, captured in the first group, or a trailing credit marker.
-var amountEnd = pattern.New(`(?i)([.,][-–—=]{1,2})$|[\d\s.,](?:CR|[-–−])$`)
 
 // roundToCents rounds a decimal string to two decimals, half away from zero. It returns "" if v is not a number.
 func roundToCents(v string) string {
@@ -152,18 +118,12 @@ func Negate(v string) string {
 	return "-" + v
 }
 
-// CanonicalNumber parses a number without a currency and returns it in canonical form.
+// CanonicalNumber parses a number without a currency or unit and returns it in canonical form.
 func CanonicalNumber(s string, h Hints) (string, bool) {
-	t := strings.TrimSpace(norm.NFKC.String(s))
-	negative := strings.HasPrefix(t, "-") || strings.HasSuffix(t, "-")
-	v, _, ok := parseDecimal(strings.Trim(t, "-+ "), h.Decimal)
-	if !ok {
-		return "", false
+	if n, ok := parseExactly(doc.Number, s, h); ok && n.Unit == "" {
+		return n.Value, true
 	}
-	if v = TrimZeros(v); negative {
-		v = Negate(v)
-	}
-	return v, true
+	return "", false
 }
 
 // TrimZeros removes leading zeros and trailing decimal zeros from v.
@@ -179,15 +139,4 @@ func TrimZeros(v string) string {
 }
 
 // CanonicalPercent parses a percentage and returns its number in canonical form.
-func CanonicalPercent(s string, h Hints) (string, bool) {
-	t := strings.TrimSpace(strings.TrimSuffix(Tidy(s), "%"))
-	h.Decimal = ',' // a rate is never in the thousands: 7,000 % is seven
-	if strings.Contains(t, ".") {
-		h.Decimal = '.'
-	}
-	v, ok := CanonicalNumber(t, h)
-	if n, _ := strconv.ParseFloat(v, 64); !ok || math.Abs(n) > 1000 {
-		return "", false
-	}
-	return v, true
-}
+func CanonicalPercent(s string, h Hints) (string, bool) { return Canonical(doc.Percent, s, h) }

@@ -1,13 +1,12 @@
 // Package value parses printed text into typed values such as amounts, dates, IBANs and names.
 //
-// It defines the canonical form of every field type (Canonical) and the form in which values are compared
-// (CompareForm). It also finds values in text, verifies check digits, and corrects common OCR errors in digits,
-// legal forms and address words. It works on strings only, not on pages or fields, and uses no I/O, clock or
-// state. Text that does not have the form of its type is rejected, never guessed.
+// It has the one parser of every field type (Parse, and Canonical for the value alone), the one comparison (Equal,
+// and CompareForm as its key), and the check of a value against its printed text (Verify). It also finds values in
+// text, verifies check digits, and corrects common OCR errors in digits, legal forms and address words. It works on
+// strings only, not on pages or fields, and uses no I/O, clock or state.
 package value
 
 import (
-	"slices"
 	"strings"
 	"sync"
 	"unicode"
@@ -27,6 +26,10 @@ type Hints struct {
 	Currency   string    // ISO 4217, for a dollar sign or an amount without a currency
 	Money      Certainty // how certain Currency is
 	Country    string    // ISO 3166 alpha-2, for numbers without a prefix
+
+	// UsualDecimal is the decimal separator of the document's language, or 0. It only chooses the more likely of two
+	// readings of a number.
+	UsualDecimal byte
 
 	DollarSigns bool // amounts are preceded by a dollar sign
 	Year        int  // the year of most dates in the document
@@ -52,13 +55,11 @@ const (
 // addresses are valid unless empty.
 func Canonical(ft doc.FieldType, s string, h Hints) (value string, ok bool) {
 	switch ft {
-	case doc.Money:
-		m, ok := ParseMoney(s, h)
-		return m.Value, ok
-	case doc.Number:
-		return canonicalQuantity(s, h)
-	case doc.Percent:
-		return CanonicalPercent(s, h)
+	case doc.Money, doc.Number, doc.Percent:
+		if n, ok := parseExactly(ft, s, h); ok {
+			return n.Value, true
+		}
+		return "", false
 	case doc.Date:
 		return canonicalDate(s, h)
 	case doc.Identifier:
@@ -84,28 +85,6 @@ func Canonical(ft doc.FieldType, s string, h Hints) (value string, ok bool) {
 	}
 	v := Tidy(s)
 	return v, v != ""
-}
-
-// CompareForm normalises s, a value of field type ft, so that an extracted value can be compared with the known
-// correct value. Dates, amounts and similar values get their canonical form. Text, and any value that cannot be
-// parsed, is converted to upper case without punctuation; see Fold.
-func CompareForm(ft doc.FieldType, s string) string {
-	switch ft {
-	case doc.Text, doc.Name, doc.Address, doc.Choice, doc.Table:
-		return Fold(s)
-	case doc.Identifier, doc.IBAN, doc.VATID, doc.Phone:
-		return Compact(s)
-	}
-	if v, ok := Canonical(ft, s, Hints{}); ok {
-		return v
-	}
-	return Fold(s)
-}
-
-// MatchesLabel reports whether an extracted value matches label, the known correct value of a field. spec is the field's
-// definition. If the field can have several values, matching one of them is enough.
-func MatchesLabel(spec doc.FieldSpec, value, label string) bool {
-	return slices.ContainsFunc(spec.Values(label), func(l string) bool { return CompareForm(spec.Type, value) == CompareForm(spec.Type, l) })
 }
 
 // Tidy returns s in NFKC with white space collapsed and trimmed. Private-use characters, such as the bullets of

@@ -45,9 +45,7 @@ func fromModel(f *doc.Field) bool {
 }
 
 // sameValue reports whether a and b are equal after normalisation for the type of field s.
-func sameValue(s doc.FieldSpec, a, b string) bool {
-	return value.CompareForm(s.Type, a) == value.CompareForm(s.Type, b)
-}
+func sameValue(s doc.FieldSpec, a, b string) bool { return value.Equal(s.Type, a, b) }
 
 // calibrator decides how far the values of one LLM can be trusted on one document type. It learns from reviewed
 // responses how to turn a raw score into a probability of being correct. It also finds the probability above which

@@ -60,7 +60,7 @@ func (x locator) locate(s doc.FieldSpec, text string, extracted *doc.Field) (gro
 		return groundedValue{value: p.Value, raw: p.Raw, page: x.excerpt.pageNumber(p.Page), box: p.Box, inSentence: inProse, ambiguous: p.Taken || x.OccursInProse(s, text)}, true
 	}
 	for _, l := range x.excerpt.lines { // part of a word, as in "No.4711"
-		if span, raw, found := findInRow(l.row, text); found {
+		if span, raw, found := findInRow(l.row, text); found && !pages.ContradictsSigns(s.Type, raw, text) {
 			v, ok := value.Canonical(s.Type, raw, x.hints)
 			if own, valid := value.Canonical(s.Type, text, x.hints); valid && pages.IsNumeric(s.Type) {
 				v = own // the match ignores signs and separators, which are part of the model's answer

@@ -191,6 +191,7 @@ func (c *fillSession) replaceField(s doc.FieldSpec, extracted *doc.Field, g grou
 	if s.Type == doc.Money {
 		f.Currency = c.finder.Hints().Currency
 	}
+	c.verify(&f, extracted, g)
 	if extracted == nil {
 		c.insertField(f)
 		return nil

@@ -91,7 +91,7 @@ func (m comparison) compareValue(s doc.FieldSpec, v prompt.ReadValue) {
 // isSameReading reports whether a and b are the same value of field s. Spacing and punctuation in a text do not count.
 func isSameReading(s doc.FieldSpec, a, b string) bool {
 	isText := s.Type == doc.Name || s.Type == doc.Address
-	return sameValue(s, a, b) || isText && value.Squash(a) != "" && value.Squash(a) == value.Squash(b)
+	return sameValue(s, a, b) || isText && value.HasAlnum(a) && value.IsRespelling(a, b)
 }
 
 // isListedName reports whether f is a supplier's name from the supplier list or from a review, and printed is that
@@ -156,7 +156,7 @@ func (m comparison) isInSentence(s doc.FieldSpec, f doc.Field) bool {
 // replacing f would hide a finding about its value, or if the document may finish without a review of f.
 func (m comparison) contradict(s doc.FieldSpec, f *doc.Field, g groundedValue) {
 	isCredible := !g.notOnPage || m.shown.hasImage(f.Page) && !f.Accepted
-	findings := slices.DeleteFunc(slices.Clone(f.FailedChecks), accept.IsArithmetic)
+	findings := slices.DeleteFunc(slices.Clone(f.FailedChecks), accept.ConcernsReading)
 	hidesFinding := len(findings) > 0 && s.Type != doc.Money // a finding about an amount concerns the document's totals, and is kept
 	if !isCredible || hidesFinding || hasExactSource(*f) || !m.document.Type.RequiresVerified(s.Name) || m.isOwnName(s, g.value) {
 		m.dispute(f, g.value)

@@ -60,7 +60,10 @@ func (x locator) groundTable(s doc.FieldSpec, cells [][]string) transcribedTable
 				}
 				confirmed = rowConfirmed && (len(f.Checks) > 1 || !pages.IsNumeric(f.Type) && validation.Whole[i][c])
 			} else if f.Raw = rows[i].Cells[c]; f.Raw != "" {
-				f.Value, _ = value.Canonical(f.Type, f.Raw, value.Hints{})
+				parsed, _ := value.Parse(f.Type, f.Raw, x.hints)
+				if f.Value = parsed.Value; f.Type == doc.Number {
+					f.Unit = parsed.Unit
+				}
 				accept.Check(&f, accept.FoundOnPage, false)
 			}
 			if f.Value != "" {
@@ -72,6 +75,7 @@ func (x locator) groundTable(s doc.FieldSpec, cells [][]string) transcribedTable
 			out.byPage = append(out.byPage, byPage)
 		}
 	}
+	x.finder.Verify(&out.Field)
 	out.continues = validation.More
 	for c, adds := range validation.Sum {
 		out.complete = out.complete || adds && !validation.More && !slices.ContainsFunc(found, func(row []*pages.Location) bool { return row[c] == nil })
@@ -185,7 +189,7 @@ func (c *fillSession) hasTextColumn(table string) bool {
 func containsCell(table, cell doc.Field) bool {
 	return slices.ContainsFunc(table.Rows, func(row []doc.Field) bool {
 		return slices.ContainsFunc(row, func(f doc.Field) bool {
-			return f.Name == cell.Name && f.Value == cell.Value && f.Page == cell.Page && f.Box != nil && f.Box.Overlaps(*cell.Box)
+			return f.Name == cell.Name && value.Equal(f.Type, f.Value, cell.Value) && f.Page == cell.Page && f.Box != nil && f.Box.Overlaps(*cell.Box)
 		})
 	})
 }

@@ -17,7 +17,7 @@ schemas:
   doc.Correction:
     description: A reviewer's corrections and approval.
     properties:
-      fields: Correct values by field name, in any notation. null means that the document has no such value.
+      fields: Correct values by field name, in any notation that has only one reading. A number may be followed by its unit. null means that the document has no such value.
       values: All correct values of repeated fields, by field name. An empty list means that the document has none.
       rows: Correct rows of tables by field name. Each row maps column names to values. Rows that do not add up are stored, with the failed check "product" on the line total or "sum" on the table.
       type: "Correct document type. Default: unchanged."

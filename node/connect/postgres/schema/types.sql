@@ -5,7 +5,7 @@
 CREATE SCHEMA IF NOT EXISTS recto_types;
 DO $make$
 DECLARE
-  kinds  jsonb := '{{types}}';  -- [{"name", "fields": [{"name", "kind", "source", "about"}]}]
+  kinds  jsonb := '{{types}}';  -- [{"name", "fields": [{"name", "kind", "source", "about", "of"}]}]
   common jsonb := '{"_document": "ID of the document.", "_file": "Name of the file.", "_received_at": "When it arrived.",
     "_checked": "Whether the document is done; otherwise it still needs review.", "_values": "Number of values that were read."}';
   t      record;
@@ -19,7 +19,7 @@ BEGIN
     SELECT coalesce(jsonb_object_agg(attname, format_type(atttypid, NULL)), '{}') INTO there FROM pg_attribute
       WHERE attrelid = to_regclass(format('recto_types.%I', t.name)) AND attnum > 0 AND attname NOT LIKE '\_%';
     made := '{}';
-    FOR f IN SELECT value->>'name' AS name, value->>'kind' AS kind, value->>'source' AS source, ordinality AS no FROM jsonb_array_elements(t.fields) WITH ORDINALITY LOOP
+    FOR f IN SELECT value->>'name' AS name, value->>'kind' AS kind, value->>'source' AS source, value->>'of' AS number, ordinality AS no FROM jsonb_array_elements(t.fields) WITH ORDINALITY LOOP
       put := f.name;
       IF there->>put <> f.kind OR made ? put THEN
         put := left(f.name, 62 - length(f.kind)) || '_' || f.kind;
@@ -30,7 +30,9 @@ BEGIN
         WHEN 'day' THEN 'max(f.day) FILTER (WHERE f.name = %L)'
         WHEN 'all' THEN 'string_agg(f.value, chr(10) ORDER BY f.no) FILTER (WHERE f.name = %L)'
         WHEN 'rows' THEN '(SELECT jsonb_agg(i.cells ORDER BY i.no, i.line) FROM recto.items i WHERE i.document = h.document AND i."table" = %L)'
-        ELSE 'max(f.value) FILTER (WHERE f.name = %L)' END, f.name)));
+        WHEN 'unit' THEN '(SELECT string_agg(x.field->>''unit'', chr(10) ORDER BY x.no) FROM recto.records r,
+          jsonb_array_elements(r.record->''result''->''fields'') WITH ORDINALITY x (field, no) WHERE r.document = h.document AND x.field->>''name'' = %L)'
+        ELSE 'max(f.value) FILTER (WHERE f.name = %L)' END, coalesce(f.number, f.name))));
     END LOOP;
     SELECT string_agg(format(', %s AS %I', coalesce(n.value->>'from', 'NULL::' || format_type(o.atttypid, NULL)), coalesce(o.attname, n.key)), '' ORDER BY o.attnum, (n.value->>'no')::int)
       INTO list

@@ -84,6 +84,7 @@ func extractFields(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, 
 	fs = r.withDocumentKind(t, fs, read)
 	lesson.MarkReliable(match, fs)
 	r.confirmByLayout(t, fs, read)
+	r.verifyPrinted(fs, read)
 	fs = r.withDueDateFromTerms(t, fs)
 	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, match, r.layoutHolds(rotation)}
 }

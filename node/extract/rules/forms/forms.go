@@ -252,18 +252,19 @@ func (r Reader) readNumber(m page.LabelMatch, spec doc.FieldSpec) []labelledValu
 // maxWordsBeforeNumber is the maximum number of words before a numeric value: "ca. 3 kg".
 const maxWordsBeforeNumber = 2
 
-// parseQuantity returns the first quantity in text. If there is none, it parses text as an amount.
-func (r Reader) parseQuantity(text string) (value.Quantity, bool) {
+// firstQuantity returns the first number in text that is not part of a word or code, or else text as a whole if that is
+// a number with misread digits.
+func (r Reader) firstQuantity(text string) (value.Quantity, bool) {
 	if qs := value.FindQuantities(text, r.Page.Hints); len(qs) > 0 {
 		return qs[0], true
 	}
-	a, ok := value.ParseMoney(text, r.Page.Hints)
-	return value.Quantity{Found: value.Found{Value: value.TrimZeros(a.Value), End: len(text)}}, ok
+	v, ok := value.Canonical(doc.Number, text, r.Page.Hints)
+	return value.Quantity{Found: value.Found{Value: v, End: len(text)}}, ok
 }
 
 // numberInLine returns the number at or near the start of l. Its unit defaults to the one named in the label m.
 func (r Reader) numberInLine(m page.LabelMatch, spec doc.FieldSpec, l line, relation page.Relation) (labelledValue, bool) {
-	q, ok := r.parseQuantity(l.text())
+	q, ok := r.firstQuantity(l.text())
 	if !ok || len(strings.Fields(l.text()[:q.Start])) > maxWordsBeforeNumber {
 		return labelledValue{}, false
 	}
@@ -305,12 +306,17 @@ func hasCheckbox(row *layout.Row, span layout.Span) bool {
 	return span.From < span.To && slices.ContainsFunc(row.Tokens[span.From:span.To], func(t layout.Token) bool { _, ok := ticks.ParseBox(t.Text); return ok })
 }
 
-// skipPunctuation returns the index of the first word or checkbox at or after token from.
+// skipPunctuation returns the index of the first word or checkbox at or after token from. A sign that belongs to the
+// word, as in "< 5", is not skipped.
 func skipPunctuation(row *layout.Row, from int) int {
-	for from < len(row.Tokens) && !value.HasAlnum(row.Tokens[from].Text) && !isCheckbox(row, from) {
-		from++
+	word := from
+	for word < len(row.Tokens) && !value.HasAlnum(row.Tokens[word].Text) && !isCheckbox(row, word) {
+		word++
 	}
-	return from
+	if word == len(row.Tokens) {
+		return word
+	}
+	return max(from, row.WithSigns(layout.Span{From: word, To: word + 1}).From)
 }
 
 // followsCheckbox reports whether a checkbox directly precedes the label m.

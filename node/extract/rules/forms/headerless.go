@@ -116,9 +116,5 @@ func (r Reader) fitsColumnType(t doc.FieldType, text string) bool {
 		return false // "1 Cheeseburger" is not a quantity
 	}
 	v, ok := value.Canonical(t, text, r.Page.Hints)
-	if !ok && t == doc.Number {
-		_, ok = value.ParseMoney(text, r.Page.Hints)
-		return ok
-	}
 	return ok && v != "" && value.HasDigit(text)
 }

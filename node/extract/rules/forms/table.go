@@ -269,12 +269,23 @@ func nearestColumn(b doc.Box, columns []column) int {
 
 // parseRowCells parses the text of one table row into typed cells. parts holds the text by printed column, and
 // columns maps the printed columns to the table's definition, spec. Unmapped columns are skipped. The cells are in
-// the column order of spec.
+// the column order of spec. If one figure of an otherwise complete row cannot be parsed, its cell has no value, so that
+// the table is not accepted without it.
 func (r Reader) parseRowCells(spec doc.FieldSpec, columns []column, parts [][]line) (out []doc.Field) {
+	var unreadable []doc.Field
 	for c, col := range columns {
-		if col.spec >= 0 && c < len(parts) && len(parts[c]) > 0 {
-			out = append(out, r.parseCell(spec.Columns[col.spec], col.unit, parts[c]...)...)
+		if col.spec < 0 || c >= len(parts) || len(parts[c]) == 0 {
+			continue
 		}
+		column := spec.Columns[col.spec]
+		cell := r.parseCell(column, col.unit, parts[c]...)
+		if text := candidateFromLines(column.Type, parts[c]...); cell == nil && value.HasDigit(text.Raw) {
+			unreadable = append(unreadable, r.Page.NewCell(column, text, check.CellDerived, "table"))
+		}
+		out = append(out, cell...)
+	}
+	if len(out) > 0 && len(out) == countMapped(columns)-1 {
+		out = append(out, unreadable...)
 	}
 	return check.SortCells(spec, out)
 }
@@ -286,23 +297,21 @@ func (r Reader) parseCell(col doc.FieldSpec, unit string, parts ...line) []doc.F
 	if hasCheckbox(l.row, l.at) {
 		c.Raw = tickedText(l)
 	}
-	v, ok := value.Canonical(col.Type, c.Raw, r.Page.Hints)
-	switch {
-	case col.Type == doc.Number:
-		var q value.Quantity
-		q, ok = r.parseQuantity(c.Raw)
-		v, c.Unit = q.Value, cmp.Or(q.Unit, unit)
-	case !ok && col.Type == doc.YesNo && isCheckbox(l.row, l.at.From):
-		v, ok = yesOrNo(isChecked(l.row, l.at.From)), true
-	case !ok && (col.Type == doc.Date || col.Type == doc.Money || col.Type == doc.Percent):
-		if found := value.Find(col.Type, c.Raw, r.Page.Hints); len(found) > 0 {
-			v, ok = found[0].Value, true
-		}
+	parsed, ok := value.Parse(col.Type, c.Raw, r.Page.Hints)
+	if !ok && col.Type == doc.YesNo && isCheckbox(l.row, l.at.From) {
+		parsed.Value, ok = yesOrNo(isChecked(l.row, l.at.From)), true
 	}
-	if c.Value = v; !ok || v == "" {
+	if c.Value = parsed.Value; !ok || parsed.Doubts&value.Unexplained != 0 && !r.containsValue(col.Type, c.Raw) {
 		return nil
 	}
 	f := r.Page.NewCell(col, c, check.CellSure, "table")
-	f.Unit = c.Unit
+	if col.Type == doc.Number {
+		f.Unit = cmp.Or(parsed.Unit, unit)
+	}
 	return []doc.Field{f}
+}
+
+// containsValue reports whether text has a value of type t that is not part of a word, a code or a date.
+func (r Reader) containsValue(t doc.FieldType, text string) bool {
+	return len(value.Find(t, text, r.Page.Hints)) > 0
 }

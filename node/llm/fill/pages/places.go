@@ -28,8 +28,8 @@ func (f *Finder) findText(s doc.FieldSpec, text string) []Location {
 	var out []Location
 	for _, rw := range f.text.Rows {
 		for from := range rw.Tokens {
-			if p, ok := f.matchWords(rw, from, want); ok {
-				if p.Value, ok = f.canonical(s.Type, p.Raw); ok {
+			if p, ok := f.matchWords(s.Type, rw, from, want); ok {
+				if p.Value, ok = value.Canonical(s.Type, p.Raw, f.hints); ok && !ContradictsSigns(s.Type, p.Raw, text) {
 					out = append(out, p)
 				}
 			}
@@ -38,11 +38,17 @@ func (f *Finder) findText(s doc.FieldSpec, text string) []Location {
 	return out
 }
 
+// ContradictsSigns reports whether the text that a model gave for a field of type t has signs that the printed text lacks,
+// as "AA-" has beside "AA+". The letters and digits alone do not locate such a value.
+func ContradictsSigns(t doc.FieldType, printed, text string) bool {
+	return t == doc.Text && value.LacksSigns(printed, text)
+}
+
 // findByValue returns the locations whose canonical value of type t equals that of text, whatever their format: a
 // model may write 1234.5 for 1.234,50.
 func (f *Finder) findByValue(t doc.FieldType, text string) []Location {
 	var out []Location
-	if v, ok := f.canonical(t, text); ok {
+	if v, ok := value.Canonical(t, text, f.hints); ok {
 		out = f.valueIndex(t)[v]
 	}
 	if len(out) == 0 && f.hints.Decimal == ',' {
@@ -74,7 +80,7 @@ func (f *Finder) valueIndex(t doc.FieldType) map[string][]Location {
 				span := layout.Span{From: from, To: to}
 				p := Location{Raw: rw.TextOf(span), Page: rw.Page, Row: rw.Index, Box: rw.BoxOf(span)}
 				var ok bool
-				if p.Value, ok = f.canonical(t, p.Raw); ok {
+				if p.Value, ok = value.Canonical(t, p.Raw, f.hints); ok {
 					out[p.Value] = addTightest(out[p.Value], p)
 				}
 			}
@@ -107,9 +113,19 @@ func inside(small, large doc.Box) bool {
 
 // matchWords reports whether the text want is printed in row rw, starting at the word with index from, and returns
 // its location. want must be normalised with value.Squash. Only whole words match. The text may wrap onto the
-// lines below.
-func (f *Finder) matchWords(rw *layout.Row, from int, want string) (Location, bool) {
+// lines below. A value of type Text includes the signs beside it, as in "< 5 %".
+func (f *Finder) matchWords(t doc.FieldType, rw *layout.Row, from int, want string) (Location, bool) {
 	words, box, ok := f.matchWrapped(rw, from, want, rw.Tokens[from].Box, maxValueLines)
+	if ok && t == doc.Text {
+		to, rest := layout.MatchTokens(rw, from, want)
+		signed := rw.WithSigns(layout.Span{From: from, To: to})
+		if signed.From < from {
+			words, box = slices.Insert(words, 0, rw.Tokens[signed.From].Text), box.Union(rw.Tokens[signed.From].Box)
+		}
+		if signed.To > to && rest == "" {
+			words, box = append(words, rw.Tokens[to].Text), box.Union(rw.Tokens[to].Box)
+		}
+	}
 	return Location{Raw: strings.Join(words, " "), Page: rw.Page, Row: rw.Index, Box: box}, ok
 }
 
@@ -141,18 +157,6 @@ func (f *Finder) matchWrapped(rw *layout.Row, from int, want string, column doc.
 		}
 	}
 	return nil, doc.Box{}, false
-}
-
-// canonical parses raw as a value of type t and returns its canonical form. A Number may be printed as an amount
-// with a currency sign.
-func (f *Finder) canonical(t doc.FieldType, raw string) (string, bool) {
-	v, ok := value.Canonical(t, raw, f.hints)
-	if !ok && t == doc.Number {
-		if m, is := value.ParseMoney(raw, f.hints); is {
-			return value.TrimZeros(m.Value), true
-		}
-	}
-	return v, ok
 }
 
 // Limits on the other words in a value's cell, beyond which the cell counts as a sentence rather than a form

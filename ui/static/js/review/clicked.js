@@ -14,7 +14,7 @@ export async function carryOverClicks() {
   const drafts = new Map(); // by document
   for (const { dataset, textContent } of list.querySelectorAll('[data-document]')) {
     const isFigure = ['money', 'number'].includes(dataset.kind);
-    const value = read(dataset.kind, isFigure ? textContent.replace(currencyOrUnit, '') : textContent, how);
+    const value = read(dataset.kind, isFigure ? textContent.replace(currencyOrUnit, (word) => (word === 'CR' ? word : '')) : textContent, how);
     if (!value) continue;
     if (!drafts.has(dataset.document)) drafts.set(dataset.document, { revision: -1, rows: [] }); // applies to any revision, by field name
     const place = { page: Number(dataset.page), box: dataset.box.trim().split(' ').map(Number) };

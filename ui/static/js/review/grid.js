@@ -3,7 +3,7 @@ import { text } from '../texts.js';
 import { rowsLike } from './like.js';
 import { wordsOf } from './point.js';
 import { clearRowMark, extractedPlace, followRow, locateRow, onSameLine } from './rowplace.js';
-import { cellsOf, currentRow, entryOf, formatTyped, how, placeOf, prepare, put, readRow, tableRows, valueOf } from './rows.js';
+import { cellsOf, currentRow, entryOf, formatTyped, how, placeOf, prepare, put, readRow, tableRows, submittedValue, valueOf } from './rows.js';
 import * as steps from './steps.js';
 import { isEdited, rememberOriginal, showRowProblem, showTableChecks, suggestFix, unconfirmedProblem } from './tablecheck.js';
 
@@ -104,10 +104,8 @@ function applyFix(dock) {
 // rowsOfTable returns a table's rows as the API takes them, or null if the reviewer has not changed them.
 export function rowsOfTable(dock) {
   if (!isEdited(dock)) return null;
-  // The server reads numbers in the document's notation, in which 1.125 may have a thousands separator. 1.1250 cannot.
-  const unambiguous = (cell, value) => (cell.dataset.kind === 'number' && /\.\d{3}$/.test(value) ? `${value}0` : value);
   return tableRows(dock).filter((row) => !readRow(row).empty)
-    .map((row) => Object.fromEntries(cellsOf(row).filter(valueOf).map((cell) => [cell.dataset.cell, unambiguous(cell, valueOf(cell))])));
+    .map((row) => Object.fromEntries(cellsOf(row).filter(valueOf).map((cell) => [cell.dataset.cell, submittedValue(cell)])));
 }
 
 // showInvalidCell goes to the first cell whose text is not a value of its column, and reports whether there is one.

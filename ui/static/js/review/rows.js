@@ -4,7 +4,7 @@ import { how as language } from '../times.js';
 import { moveCrop } from './crop.js';
 import { moveHighlight } from './highlight.js';
 import { panelOf } from './panel.js';
-import { notation, read, show, spell } from './values.js';
+import { notation, read, show, spell, splitUnit } from './values.js';
 import { isWhole } from './several.js';
 export { show };
 
@@ -34,6 +34,24 @@ function unitsFor(cell) {
   return unitLists.get(dock);
 }
 
+// withoutUnit returns the text for a row and the unit after it. Number fields take a unit, and so do cells with data-unit.
+const withoutUnit = (row, typed) => (row.dataset.kind === 'number' && ('item' in row.dataset || 'unit' in row.dataset) ? splitUnit(typed) : [typed, '']);
+const withUnit = (number, unit) => (number && unit ? `${number} ${unit}` : number);
+const typedUnit = (row) => withoutUnit(row, entryOf(row).value)[1];
+const hasNewUnit = (row) => entryOf(row).value !== stateOf(row).shown && !['', row.dataset.unit].includes(typedUnit(row));
+
+/**
+ * Returns the value of a field or cell as the API takes it. The server reads a number in the document's notation, in
+ * which 1.125 may have a thousands separator. 1.1250 cannot.
+ * @param {HTMLElement} row
+ * @returns {?string}
+ */
+export function submittedValue(row) {
+  const value = valueOf(row);
+  if (row.dataset.kind !== 'number' || !value) return value;
+  return withUnit(/\.\d{3}$/.test(value) ? `${value}0` : value, changed(row) && typedUnit(row));
+}
+
 // format returns the text for a canonical value. In a table, a unit has its name and a price at least two decimals.
 function format(row, value) {
   const { kind, cell } = row.dataset;
@@ -45,7 +63,7 @@ function format(row, value) {
 function parse(row, typed) {
   if (typed === stateOf(row).shown) return row.dataset.was;
   const { kind, cell } = row.dataset;
-  const value = read(kind, typed, how);
+  const value = read(kind, withoutUnit(row, typed)[0], how);
   if (!cell || !value) return value;
   if (kind === 'number' || kind === 'percent') return value.includes('.') ? value.replace(/\.?0*$/, '') : value;
   return unitsFor(row).find(([, name]) => name.toLowerCase() === value.toLowerCase())?.[0] ?? value;
@@ -54,7 +72,7 @@ function parse(row, typed) {
 // formatTyped returns a text in the format of a cell's column, or unchanged if it is not a value of that column.
 export function formatTyped(cell, typed) {
   const value = parse(cell, typed);
-  return value === null ? typed : format(cell, value);
+  return value === null ? typed : withUnit(format(cell, value), withoutUnit(cell, typed)[1]);
 }
 
 export const tableRows = (dock) => [...dock.querySelector('tbody').rows];
@@ -68,7 +86,7 @@ export function readRow(tableRow) {
   if (!contents.has(tableRow)) {
     const cells = cellsOf(tableRow);
     const values = cells.map(valueOf);
-    const edited = cells.filter((cell, i) => values[i] !== cell.dataset.was);
+    const edited = cells.filter((cell, i) => values[i] !== cell.dataset.was || hasNewUnit(cell));
     const total = cells.find((cell) => cell.dataset.cell === 'line_total');
     contents.set(tableRow, {
       typed: cells.map((cell) => entryOf(cell).value),
@@ -88,7 +106,7 @@ export function readRow(tableRow) {
 export function prepare(row) {
   const { kind, was } = row.dataset;
   const entry = entryOf(row);
-  entry.value = stateOf(row).shown = format(row, was);
+  entry.value = stateOf(row).shown = withUnit(format(row, was), row.dataset.unit);
   for (const chip of row.querySelectorAll('[data-reading]:not([data-reading=""])')) chip.textContent = show(kind, chip.dataset.reading, how);
 }
 
@@ -96,14 +114,14 @@ export function prepare(row) {
 export const valueOf = (row) => parse(row, entryOf(row).value);
 
 export const placeOf = (row) => stateOf(row).place;
-export const changed = (row) => valueOf(row) !== row.dataset.was;
+export const changed = (row) => valueOf(row) !== row.dataset.was || hasNewUnit(row);
 
 // mark shows what a row's value is taken for.
 export function mark(row) {
   const value = valueOf(row);
   const entry = entryOf(row);
   const refused = value === null;
-  row.classList.toggle('changed', !refused && value !== row.dataset.was);
+  row.classList.toggle('changed', !refused && changed(row));
   row.classList.toggle('refused', refused);
   if (refused) entry.setAttribute('aria-invalid', 'true');
   else entry.removeAttribute('aria-invalid');
@@ -112,7 +130,7 @@ export function mark(row) {
   if (why) why.hidden = !refused && value !== row.dataset.was; // it was said of another value
   const line = row.querySelector('[data-understood]');
   if (!line) return; // a cell of a table
-  const spoken = refused ? text(`js.form_${row.dataset.kind}`) : value && value !== row.dataset.was ? spell(row.dataset.kind, value, how) : '';
+  const spoken = refused ? text(`js.form_${row.dataset.kind}`) : value && changed(row) ? withUnit(spell(row.dataset.kind, value, how), typedUnit(row)) : '';
   line.hidden = spoken === '' || (spoken === entry.value && !refused);
   line.textContent = spoken;
 }
@@ -182,9 +200,10 @@ export function correction(desk) {
     const rows = repeated ? all : all.slice(0, 1);
     const now = rows.map(valueOf).filter((v) => v !== '');
     const was = rows.map((row) => row.dataset.was).filter((v) => v !== '');
-    const differs = now.join('\n') !== was.join('\n');
-    if (differs && repeated) out.values[name] = now;
-    if (differs && !repeated) out.fields[name] = now[0] ?? null;
+    const differs = now.join('\n') !== was.join('\n') || rows.some(hasNewUnit);
+    const submitted = rows.map(submittedValue).filter((v) => v !== '');
+    if (differs && repeated) out.values[name] = submitted;
+    if (differs && !repeated) out.fields[name] = submitted[0] ?? null;
     if (differs || rows.some((row) => 'seen' in row.dataset)) out.seen.push(name);
     const places = rows.map(placeOf).filter(Boolean);
     if (places.length === rows.length && places.length > 0) out.places[name] = places;

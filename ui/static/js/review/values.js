@@ -47,13 +47,29 @@ export function read(kind, typed, how) {
   return s;
 }
 
+const currencies = new Set(Intl.supportedValuesOf('currency'));
+
+// signedNumber accounts for every character of a number without its currency and spaces, so that 5-7 is not 57.
+const signedNumber = /^(\()?([-−–+])?([.,]?\d[\d.,]*)([-−–]|cr|dr)?(\))?$/i;
+
+/**
+ * Separates a number from the unit after it. The server parses the unit, which may also be a multiplier.
+ * @param {string} typed
+ * @returns {string[]} the number and the unit, which is empty if there is none
+ */
+export function splitUnit(typed) {
+  const [, number, unit] = /^(.*?[\d)])\s*((?!(?:cr|dr)\s*$)[\p{L}\p{Sc}°%‰][\p{L}\p{Sc}°%‰²³/.]*\d?)\s*$/iu.exec(typed) ?? [];
+  return unit ? [number, unit] : [typed, ''];
+}
+
 // readNumber takes 1.234,5 and 1,234.5 alike. With one kind of separator, the
 // person's own notation says what it is; three digits after it are thousands.
 function readNumber(s, how, money) {
-  let text = s.replace(/[€$£¥%]|[a-z]{3}$|^[a-z]{3}\b/gi, '').replace(/[\s'’\u202f\u00a0]/g, '');
-  const negative = /^[-−(]|-$/.test(text);
-  text = text.replace(/[-−()]/g, '');
-  if (!/^[\d.,]*\d[\d.,]*$/.test(text)) return null;
+  const compact = s.replace(/\b[a-z]{3}$|(?<=\d)[a-z]{3}$|^[a-z]{3}(?![a-z])/gi, (code) => (currencies.has(code.toUpperCase()) ? '' : code))
+    .replace(/[\p{Sc}%\s'’]/gu, '').replace(/[.,/][-–—]{1,2}$/, '');
+  const [, open, lead, text, trail = '', close] = signedNumber.exec(compact) ?? [];
+  if (!text || Boolean(open) !== Boolean(close) || (lead && trail)) return null;
+  const negative = Boolean(open) || /[-−–]|cr/i.test(lead ?? trail);
   const last = Math.max(text.lastIndexOf('.'), text.lastIndexOf(','));
   const kinds = new Set(text.replace(/\d/g, ''));
   const after = text.length - last - 1;

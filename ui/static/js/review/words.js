@@ -51,7 +51,9 @@ const hasTwoNumbers = (text) => /(\d[.,'’]\d+|\d{4})\s+\d|\d\s+(\d{4}|\d{1,2}(
 // its words: on "October" the whole "October 1, 2023".
 export function takeAt(words, at, kind, how) {
   const { run, k } = line(words, at);
-  const join = (list) => strip(list.map((i) => words[i].text).join(' '));
+  const isNegative = (text) => ['money', 'number'].includes(kind) && /^\([\p{Sc}\d., ]+\)$/u.test(text);
+  const unwrap = (text) => (isNegative(text) ? text : strip(text));
+  const join = (list) => unwrap(list.map((i) => words[i].text).join(' '));
   if (!(kind in longest)) return { text: join(run), words: run };
   for (let n = Math.min(longest[kind], run.length); n > 0; n--) {
     for (let from = Math.max(0, k - n + 1); from <= k && from + n <= run.length; from++) {

@@ -1,0 +1,53 @@
+package export
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// This file exports the units of numbers. Their columns follow the others, which thereby keep their positions.
+
+// unitSuffix ends the name of the column with the unit of a number.
+const unitSuffix = "_unit"
+
+// UnitOf returns the unit of the named field or cell among fs. The units of a repeated field are on separate lines.
+func UnitOf(fs []doc.Field, name string) string {
+	var units []string
+	for _, f := range fs {
+		if f.Name == name {
+			units = append(units, f.Unit)
+		}
+	}
+	if !slices.ContainsFunc(units, func(unit string) bool { return unit != "" }) {
+		return ""
+	}
+	return doc.JoinValues(units)
+}
+
+// fieldUnit returns the unit of a field of r, which may be nil.
+func fieldUnit(r *doc.Result, name string) string {
+	if r == nil {
+		return ""
+	}
+	return UnitOf(r.Fields, name)
+}
+
+// appendUnitColumns appends a column for the unit of each of numbers. The name of such a column differs from those of
+// columns and of fields, among which are the nested tables.
+func appendUnitColumns(columns []column, numbers, fields []doc.FieldSpec) []column {
+	for _, f := range numbers {
+		name := f.Name + unitSuffix
+		for slices.ContainsFunc(columns, func(c column) bool { return c.name == name }) ||
+			slices.ContainsFunc(fields, func(o doc.FieldSpec) bool { return o.Name == name }) {
+			name += unitSuffix
+		}
+		columns = append(columns, column{name, kindText})
+	}
+	return columns
+}
+
+// readableUnitColumn returns the column for the unit of f in an export meant for people.
+func readableUnitColumn(f doc.FieldSpec, translate Translator) column {
+	return column{fieldTitle(f, translate) + " (" + translate("excel", "unit") + ")", kindText}
+}

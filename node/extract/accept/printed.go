@@ -1,0 +1,17 @@
+package accept
+
+import "github.com/recto-edge/recto/node/doc"
+
+// Evidence from comparing a value with its printed text. Each is a failed check, so only a reviewer can accept the value.
+// A table has the evidence of its cells.
+var (
+	Inexact = define(Reason{Code: "inexact", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "inexact",
+		Text: "The page has a sign, a word or digits that the value does not express, such as “<” or a range."})
+	TwoReadings = define(Reason{Code: "two-readings", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "two-readings",
+		Text: "The printed text has two readings, such as 7.125 and 7125, and the document does not show which is meant."})
+)
+
+// ConcernsReading reports whether the named check only tests how a value was read, unlike a finding about the document.
+func ConcernsReading(check string) bool {
+	return IsArithmetic(check) || check == Inexact.check || check == TwoReadings.check
+}

@@ -1,0 +1,69 @@
+package review
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// This file reads the values that reviewers enter, with the parser that reads documents.
+
+// inputError returns the error for a reviewer's text that has no exact value of field spec, or nil. An unknown word after
+// a number is no error: it is the number's unit.
+func inputError(spec doc.FieldSpec, text string, doubts value.Doubts) error {
+	switch {
+	case doubts&(value.Qualified|value.Unexplained|value.Repaired) != 0:
+		return doc.Errorf(doc.Invalid, "%s: %q contains more than the field can store; enter one value, without comparison signs, ranges or other words", spec.Name, text)
+	case doubts&value.TwoReadings != 0 && spec.Type == doc.Date:
+		return doc.Errorf(doc.Invalid, "%s: the order of day and month in %q is unclear; enter the date as YYYY-MM-DD", spec.Name, text)
+	case doubts&value.TwoReadings != 0:
+		return doc.Errorf(doc.Invalid, "%s: the separator in %q may mark decimals or thousands; enter a number such as 7125 or 7.1250", spec.Name, text)
+	case doubts&value.ExtraDecimals != 0:
+		return doc.Errorf(doc.Invalid, "%s: %q would be rounded; enter an amount with at most two decimals", spec.Name, text)
+	}
+	return nil
+}
+
+// readInput is like canonical, but returns a text that is among the current values as it is. Such a text is canonical,
+// and in the notation of a German document 1.125 would become 1125.
+func readInput(spec doc.FieldSpec, text string, current []string, h value.Hints) (string, error) {
+	if slices.Contains(current, text) && (spec.Type == doc.Number || spec.Type == doc.Money) && text != "" {
+		return text, checkPattern(spec, text)
+	}
+	return canonical(spec, text, h)
+}
+
+// enteredUnit returns the unit in a reviewer's text for a field of type ft, or "".
+func enteredUnit(ft doc.FieldType, text string, h value.Hints) string {
+	if ft != doc.Number {
+		return ""
+	}
+	parsed, _ := value.Parse(ft, text, h)
+	return parsed.Unit
+}
+
+// applyUnits sets, in place, the units that the correction c enters with its numbers. Other numbers keep their units.
+func applyUnits(fs []doc.Field, c doc.Correction, h value.Hints) {
+	for i, f := range fs {
+		texts := c.Values[f.Name]
+		if text := c.Fields[f.Name]; text != nil {
+			texts = []string{*text}
+		}
+		for _, text := range texts {
+			if parsed, _ := value.Parse(f.Type, text, h); f.Type == doc.Number && parsed.Unit != "" && parsed.Value == f.Value {
+				fs[i].Unit = parsed.Unit
+			}
+		}
+	}
+}
+
+// keepUnits gives, in place, each reviewed number in fs the unit that it had before the document was read again.
+func keepUnits(fs, before []doc.Field, labels map[string]string) {
+	for i, f := range fs {
+		k := slices.IndexFunc(before, func(o doc.Field) bool { return o.Name == f.Name && o.Value == f.Value && o.Unit != "" })
+		if _, isReviewed := labels[f.Name]; isReviewed && k >= 0 {
+			fs[i].Unit = before[k].Unit
+		}
+	}
+}
