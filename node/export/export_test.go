@@ -129,7 +129,11 @@ func TestCSV_KeepsTextsFromBecomingFormulas(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if d := cmp.Diff([][]string{{"document", "row", "description", "quantity", "field_row", "in_doubt"}, {id, "1", "'@home", "0.333", "A", ""}, {id, "2", "tab\there", "", "", ""}}, items); d != "" {
+	want = [][]string{
+		{"document", "row", "description", "quantity", "field_row", "in_doubt", "quantity_unit"},
+		{id, "1", "'@home", "0.333", "A", "", ""}, {id, "2", "tab\there", "", "", "", ""},
+	}
+	if d := cmp.Diff(want, items); d != "" {
 		t.Error(d)
 	}
 }

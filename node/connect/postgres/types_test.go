@@ -22,13 +22,18 @@ func TestTypes_HaveViews(t *testing.T) {
 	}
 	s.cfg.Types = func(context.Context) ([]doc.Type, error) { return types, nil }
 	write(t, s, samples(t)...)
-	write(t, s, revs(numbered(t, 1, 2))...)
+	weighed := numbered(t, 1, 2)
+	weighed.Result.Fields[1].Unit = "kg"
+	weighed.Result.Fields = append(weighed.Result.Fields, doc.Field{Name: "loads", Type: doc.Table, Rows: [][]doc.Field{{{Name: "quantity", Value: "3", Unit: "t"}}}})
+	write(t, s, revs(weighed)...)
 	s.syncTypeViews(t.Context())
 	if err := s.db.Load().views.err; err != nil {
 		t.Fatal(err)
 	}
 	same(t, name, "SELECT seller_name, gross_total, invoice_date, jsonb_array_length(line_items) > 0, _checked FROM recto_types.invoice WHERE _file LIKE '%/e-invoice.pdf'", "Bei Spiel GmbH 571.04 2017-11-18 t t")
 	same(t, name, "SELECT f0, f1 + 1 FROM recto_types.receipt WHERE _document = '"+string(numbered(t, 1, 1).ID)+"'", "2 3")
+	same(t, name, "SELECT f0_unit, f1_unit FROM recto_types.receipt WHERE _document = '"+string(weighed.ID)+"'", "- kg")
+	same(t, name, `SELECT unit, cells->>'quantity_unit' FROM recto.items WHERE "table" = 'loads'`, "t t")
 	same(t, name, `SELECT count("select") FROM recto_types.headers`, "0")
 
 	db(t).Exec(t, name, "CREATE VIEW public.mine AS SELECT sum(gross_total) AS total FROM recto_types.invoice")

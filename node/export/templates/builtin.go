@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 //go:embed builtin/*.json
@@ -109,14 +110,16 @@ func deriveDefaults(typ doc.Type, translate export.Translator) []accounting.Expo
 	if typ.OpenKeys {
 		fields = append(slices.Clone(fields), documentPrefix+"other_values")
 	}
-	out[0].Columns = columnsOf(fields, currencyFor(typ.Fields, fields), []string{"document.status", "document.received_on", "document.file"})
+	out[0].Columns = columnsOf(fields, currencyFor(typ.Fields, fields), []string{"document.status", "document.received_on", "document.file"},
+		unitSources(unitPrefix, typ.Fields))
 	for _, table := range typ.Fields {
 		if table.Type != doc.Table {
 			continue
 		}
 		t, name := base, []rune(base.Name+": "+strings.Join(strings.Fields(c.title(table)), " "))
 		t.ID, t.Name, t.Rows, t.Table = base.ID+"-"+table.Name, string(name[:min(len(name), maxName)]), accounting.RowsTable, table.Name
-		t.Columns = columnsOf(keys, tableSources(typ, table), currencyFor(table.Columns, keys), []string{"document.status", "document.file"})
+		t.Columns = columnsOf(keys, tableSources(typ, table), currencyFor(table.Columns, keys), []string{"document.status", "document.file"},
+			unitSources(rowUnitPrefix, table.Columns))
 		out = append(out, t)
 	}
 	return out
@@ -126,6 +129,14 @@ func deriveDefaults(typ doc.Type, translate export.Translator) []accounting.Expo
 func tableSources(typ doc.Type, table doc.FieldSpec) (out []string) {
 	for _, f := range table.Columns {
 		out = append(out, sourceOf(typ, f, rowPrefix, signedRowPrefix))
+	}
+	return out
+}
+
+// unitSources returns a source for the unit of each number among specs.
+func unitSources(prefix string, specs []doc.FieldSpec) (out []string) {
+	for _, f := range types.FieldsWithUnits(specs) {
+		out = append(out, prefix+f.Name)
 	}
 	return out
 }

@@ -183,7 +183,8 @@ func (c *catalogue) addFields(typ doc.Type) {
 // addUnits adds the units of the numbers among specs. fieldsOf returns the fields or the cells that have the numbers.
 func (c *catalogue) addUnits(prefix string, specs []doc.FieldSpec, fieldsOf func(*rowData) []doc.Field) {
 	for _, f := range types.FieldsWithUnits(specs) {
-		c.add(prefix+f.Name, c.title(f), export.Text, func(r *rowData) (string, string) { return export.UnitOf(fieldsOf(r), f.Name), "" })
+		title := c.title(f) + " (" + c.translate("excel", "unit") + ")"
+		c.add(prefix+f.Name, title, export.Text, func(r *rowData) (string, string) { return export.UnitOf(fieldsOf(r), f.Name), "" })
 	}
 }
 

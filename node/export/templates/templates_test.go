@@ -54,6 +54,7 @@ func TestFormatsAndFormulas(t *testing.T) {
 func TestDefaultsOfAnyType(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, record("a", "ticket", "vehicle=HH-1", "load=1200", "axles:weight=500", "axles:weight=700"), record("b", "ticket", "vehicle=HH-2"), invoice("c"))
+	f.records[0].Result.Field("axles").Rows[0][0].Unit = "kg"
 	all, err := f.List(t.Context(), untranslated)
 	if err != nil || all[0].ID != "default-invoice" {
 		t.Fatalf("the default for invoices is not first in %+v: %v", all, err)
@@ -63,7 +64,7 @@ func TestDefaultsOfAnyType(t *testing.T) {
 	}
 	rows := f.builtIn("default-ticket-axles")
 	rows.Format, rows.NoHeadings = doc.ExportCSV, true
-	if file, omitted := f.file(rows); file != "HH-1,,1200,500,done,a.pdf\nHH-1,,1200,700,done,a.pdf\nHH-2,,,,done,b.pdf\n" || omitted != "" {
+	if file, omitted := f.file(rows); file != "HH-1,,1200,500,done,a.pdf,kg\nHH-1,,1200,700,done,a.pdf,\nHH-2,,,,done,b.pdf,\n" || omitted != "" {
 		t.Errorf("got %q without %q", file, omitted)
 	}
 }
