@@ -26,7 +26,7 @@ func exampleReview(frame Frame, cell Field) Review {
 		Findings: []Evidence{{Key: "equation_failed", Check: "a+b=c", Superseded: true}, {Key: "threshold", Effect: "estimates", Threshold: 0.9}},
 	}
 	several := Value{Key: "f1", Name: "party", Title: "Party", Kind: "name", Value: "Ada", Repeated: true}
-	table := Table{Name: "items", Title: "Items", Columns: []Column{{"amount", "Amount", true}, {"text", "Text", false}}, Rows: [][]Field{{cell, {}}}}
+	table := Table{Name: "items", Title: "Items", Columns: []Column{{Name: "amount", Title: "Amount", Numeric: true}, {Name: "text", Title: "Text"}}, Rows: [][]Field{{cell, {}}}}
 	return Review{Looks: []string{"anna"}, LookedAt: true, Editable: true, InQueue: true, DocumentInfo: exampleDocumentInfo(),
 		Frame: frame, Way: Way{Only: "receipt", Mine: true}, ID: "x", Name: "a.pdf", Type: "receipt", TypeTitle: "Receipt", TypeDoubt: true,
 		Types: []Option{{"receipt", "Receipt", true}, {"invoice", "Invoice", false}}, Revision: 3, State: "review", Left: 2, Holder: "ben", Until: time.Now(),
