@@ -29,7 +29,6 @@ func scanNumber(ft doc.FieldType, text string, start, end int, h Hints) number {
 	if n.signs > 1 {
 		n.Doubts |= Unexplained // "-60 CR"
 	}
-	n.doubtNeighbours()
 	return n
 }
 
@@ -338,14 +337,26 @@ func (n *number) isSameKind(match []string) bool {
 	return ok && DecimalsIn(strings.TrimRight(match[1], ".,")) == DecimalsIn(n.digits)
 }
 
-// qualifier matches a word before a number that makes it a limit or an estimate.
-var qualifier = locale.NewPattern(`(?i){qualifiers}\.?$`)
+var (
+	// qualifier matches a word before a number that makes it a limit or an estimate.
+	qualifier = locale.NewPattern(`(?i){qualifiers}\.?$`)
+	// minusWord matches a word that makes a number negative. Before an amount it marks a deduction, which has its own field.
+	minusWord = locale.NewPattern(`(?i){less}$`)
+)
+
+// isQualifiedBy reports whether before, the text before n, ends in a sign or word that changes the meaning of n.
+func (n *number) isQualifiedBy(before string) bool {
+	if !unicode.IsLetter(lastRune(strings.TrimSuffix(before, "."))) {
+		return comparisonAtEnd(before) != ""
+	}
+	return qualifier.MatchString(before) || n.kind != doc.Money && minusWord.MatchString(before)
+}
 
 // doubtNeighbours records what stands beside n and changes its meaning.
 func (n *number) doubtNeighbours() {
 	before, isAttachedBefore := n.before()
 	after, isAttachedAfter := n.after()
-	if comparisonAtEnd(before) != "" || unicode.IsLetter(lastRune(strings.TrimSuffix(before, "."))) && qualifier.MatchString(before) {
+	if n.isQualifiedBy(before) {
 		n.Doubts |= Qualified
 	}
 	previous, next := lastRune(before), firstRune(after)

@@ -70,12 +70,14 @@ func parseNumber(ft doc.FieldType, text string, from, to int, h Hints) (number, 
 		return number{}, false
 	}
 	n := scanNumber(ft, text, start, end, h)
+	n.doubtNeighbours()
 	ok := n.convert()
 	if ok && n.covers(from, to) && (n.Doubts&Unclear == 0 || !startsWithLookalike(text[end:to])) {
 		return n, true
 	}
 	if start, end = misreadDigits(text, from, to, h); text[start:end] != n.digits {
 		if r := scanNumber(ft, text, start, end, h); r.convert() && r.covers(from, to) {
+			r.doubtNeighbours()
 			return r, true
 		}
 	}

@@ -95,7 +95,7 @@ func verifyNumber(ft doc.FieldType, v string, p Printed, h Hints) Parsed {
 }
 
 // besideDate matches what may accompany a date without changing it: a weekday, an article and a time of day.
-var besideDate = locale.NewPattern(`(?i){weekdays}|{before days}|T?\d{1,2}[:.]\d\d(?::\d\d)?(?:\s?\pL{1,3}\b\.?)?|日`)
+var besideDate = locale.NewPattern(`(?i){weekdays}|{before days}|T?\d{1,2}[:.]\d\d(?::\d\d(?:\.\d+)?)?(?:\s?\pL{1,3}\b\.?)?|日`)
 
 // dateDoubts returns the doubts about the first date in s.
 func dateDoubts(s string, h Hints) (doubts Doubts) {

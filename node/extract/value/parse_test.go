@@ -27,7 +27,7 @@ func TestParseAccountsForEveryCharacter(t *testing.T) {
 		{doc.Money, "$1.2 million", "1200000.00", "", 0}, {doc.Money, "0.125", "0.13", "", ExtraDecimals},
 		{doc.Percent, "-2,5 %", "-2.5", "%", 0}, {doc.Percent, "(2.5)%", "-2.5", "%", 0}, {doc.Percent, "5 ‰", "5", "", Unexplained},
 		{doc.Date, "Tue, 14 April 2026 10:30", "2026-04-14", "", 0}, {doc.Date, "02/03/2026", "2026-03-02", "", TwoReadings},
-		{doc.Date, "before 14 April 2026", "2026-04-14", "", Unexplained},
+		{doc.Date, "2026-04-14T10:30:00.000+01:00", "2026-04-14", "", 0}, {doc.Date, "before 14 April 2026", "2026-04-14", "", Unexplained},
 	} {
 		got, ok := Parse(c.ft, c.text, Hints{})
 		if !ok || got.Value != c.value || got.Unit != c.unit || got.Doubts != c.doubts {
@@ -43,6 +43,7 @@ func TestVerifyAmountInItsCell(t *testing.T) {
 		"Total -------|120.00|": true, "|120.00|-------": true, "***|120.00|***": true, "|120.00| A": true, "|120.00|T": true,
 		"|120.00| B": true, "Total....|120.00|": true, "|120,-| Kč": true, "Rs.|120|/-": true, "=> |120.00|": true,
 		"|$120.00| incl. VAT": true, "100.00 20.00 |120.00|": true, "|120.00| - 30 days": true, "|120.00| / month": true,
+		"Rechnung über |120,00| €": true, "Le total est |120,00|": true, "Sales tax CA |120.00|": true,
 		"< |120.00|": false, "|$120.00| million": false, "|$120.00|M": false, "-|120.00|": false, "(|120.00|)": false,
 		"|120.00| CR": false, "|120.00| - 150.00": false, "90.00 to |120.00|": false, "ca. |120.00|": false, "1,|120.00|": false,
 	} {

@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -33,32 +34,31 @@ func (a amount) withSign(sign int64) amount {
 
 const currencyMark = `(?:[€£$]|EUR|GBP|USD|CHF)`
 
-// amountForm matches an amount with two decimals. Its groups are a leading sign, a sign after the currency, the
-// number, and a trailing sign or letter mark. A mark may stand in the next cell, but a dash there is an empty cell.
-var amountForm = pattern.New(`([-+−–(] ?)?(?:` + currencyMark + ` ?([-+−–] ?)?)?` +
-	`((?:\d{1,3}(?:[.,'’ \x{a0}\x{202f}]\d{3}){1,4}|\d{1,13})[.,]\d\d)` +
-	`(?: ?` + currencyMark + `)?( ?[-+−–)]|[ \t]?(?:S|H|DR|Dr|DB|CR|Cr|OD|D|C)\b)?(?: ` + currencyMark + `)?`)
+// amountForm matches an amount with two decimals, with its currency and signs. Its groups are the amount and a letter
+// mark after it. A mark may stand in the next cell, but a dash there is an empty cell.
+var amountForm = pattern.New(`((?:[-+−–(] ?)?(?:` + currencyMark + ` ?(?:[-+−–] ?)?)?` +
+	`(?:\d{1,3}(?:[.,'’ \x{a0}\x{202f}]\d{3}){1,4}|\d{0,13})[.,]\d\d` +
+	`(?: ?` + currencyMark + `)?(?: ?[-+−–)])?)([ \t]?(?:S|H|DR|Dr|DB|CR|Cr|OD|D|C)\b)?(?: ` + currencyMark + `)?`)
 
-// findAmounts returns the amounts in a row, from left to right.
+// findAmounts returns the amounts in a row, from left to right. Unlike elsewhere, a credit is positive.
 func findAmounts(row *layout.Row) []amount {
 	var out []amount
 	for _, m := range amountForm.FindAllStringSubmatchIndex(row.Text, maxColumns) {
-		group := func(i int) string { return strings.TrimSpace(row.Text[max(m[2*i], 0):max(m[2*i+1], 0)]) }
 		if !isBoundary(row.Text, m[0]-1) || !isBoundary(row.Text, m[1]) {
 			continue
 		}
-		money, ok := value.ParseMoney(group(3), value.Hints{})
+		text, mark := row.Text[m[2]:m[3]], strings.TrimSpace(row.Text[max(m[4], 0):max(m[5], 0)])
+		money, ok := value.ParseMoney(text, value.Hints{})
 		cents, valid := value.Minor(money.Value)
 		if !ok || !valid {
 			continue
 		}
 		a := amount{place: place{row, row.SpanAt(m[0], m[1])}, cents: cents}
-		switch marks := group(1) + group(2) + group(4); marks {
-		case "":
-		case "+", "H", "C", "CR", "Cr":
-			a = a.withSign(1)
-		default:
+		switch isCredit := slices.Contains([]string{"H", "C", "CR", "Cr"}, mark); {
+		case cents < 0 || mark != "" && !isCredit:
 			a = a.withSign(-1)
+		case isCredit || strings.Contains(text, "+"):
+			a = a.withSign(1)
 		}
 		out = append(out, a)
 	}
