@@ -29,7 +29,11 @@ func (n *Node) managementRoutes() []api.Route {
 		return n.models.AutomationImpact(ctx, draft, n.db.Index())
 	}}
 	curve := func(ctx context.Context, typeName string) (doc.TargetCurve, error) {
-		return n.models.Curve(ctx, typeName, n.db.Index())
+		c, err := n.models.Curve(ctx, typeName, n.db.Index())
+		if err == nil {
+			c.Review, err = n.reviews.PreviewModes(ctx, typeName)
+		}
+		return c, err
 	}
 	return slices.Concat(users.Routes(n.userServices()), doctypesapi.Routes(n.types, dryRunner, documents{n}, n.auth.DisplayName), learning.Routes(n.types, n.models, curve, n.auth.DisplayName),
 		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, CheckErasure: n.keeper.CheckErasure, Export: exportAdapter{n}.Export}), reports.Routes(n.record, n.types), workers.Routes(n.farm, n.record.Depth))

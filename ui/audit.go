@@ -74,6 +74,9 @@ func (m messages) auditDetail(event AuditEvent) string {
 		}
 		return fmt.Sprintf(m["audit.detail_approval"], strings.Join(byType, "; "))
 	}
+	if mode, ok := strings.CutPrefix(event.Detail, "review="); ok {
+		return cmp.Or(m["review_mode."+mode], mode)
+	}
 	if enabled, ok := strings.CutPrefix(event.Detail, "review_first_invoice="); ok {
 		return m["suppliers.review_first"] + m["waiting.colon"] + m["audit.detail_"+enabled]
 	}

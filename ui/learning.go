@@ -22,6 +22,26 @@ type Targets struct {
 	Error string
 	// the target was just saved
 	Done bool
+
+	HasSuppliers bool         // documents of the type name a supplier
+	Mode         string       // the review mode in force
+	Preview      *ReviewModes // the modes to choose from
+}
+
+// ReviewModes shows what each review mode would have done to the reviewed documents of a type.
+type ReviewModes struct {
+	Documents int
+	Modes     []ReviewMode
+	// Deferred is the number of unchecked deliveries. From MaxDeferred on, changed documents wait for review.
+	Deferred, MaxDeferred int
+}
+
+// ReviewMode counts the documents that would have waited, gone straight through or been delivered unchecked in one mode,
+// and how many of the last two groups a reviewer corrected.
+type ReviewMode struct {
+	Mode                                string
+	Waiting, Through, Deferred          int
+	ThroughCorrected, DeferredCorrected int
 }
 
 // Last returns the index of the highest step.

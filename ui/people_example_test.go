@@ -46,7 +46,9 @@ func exampleTypeChanges(frame Frame) TypeChanges {
 func exampleTargets(frame Frame) Targets {
 	return Targets{Frame: frame, Name: "receipt", Caption: "Receipt", Documents: 9, Error: "no", Done: true, Own: []FieldTarget{{"total", "1"}}, Steps: []TargetStep{
 		{Value: "0.9", Wrong: "100", Looks: "3", Through: 5, Known: true, Measured: "1", Holds: true}, {Value: "0.99", Wrong: "10", Missing: 3, Current: true}, {Value: "0.999", Wrong: "1"},
-	}}
+	}, Mode: "afterwards", Preview: &ReviewModes{Documents: 9, Deferred: 50, MaxDeferred: 50, Modes: []ReviewMode{
+		{Mode: "all", Waiting: 9}, {Mode: "uncertain", Waiting: 8, Through: 1}, {Mode: "afterwards", Waiting: 2, Through: 1, Deferred: 6},
+	}}}
 }
 
 func exampleModels(frame Frame) Models {

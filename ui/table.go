@@ -46,6 +46,7 @@ type Row struct {
 	Overdue  bool // the document awaits review past its due date
 	Credit   bool // a credit note
 	Sample   bool // a sample document
+	Deferred bool // delivered before its review
 	Payable  bool // the amount counts towards totals
 	// Reasons lists why the document awaits review, the most serious reason first.
 	Reasons []WaitReason

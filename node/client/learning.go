@@ -64,6 +64,20 @@ func (c *Client) Targets(ctx context.Context, typeName string) (doc.TargetReport
 	return out, err
 }
 
+// SetReviewMode sets which documents of a type wait for review, and keeps the type's accuracy targets.
+func (c *Client) SetReviewMode(ctx context.Context, typeName string, mode doc.ReviewMode) (doc.TargetReport, error) {
+	var out doc.TargetReport
+	err := c.send(ctx, http.MethodPut, ofType(typeName, "/targets"), map[string]doc.ReviewMode{"review": mode}, &out)
+	return out, err
+}
+
+// TargetCurve returns what other accuracy targets and review modes would have done to the recent documents of a type.
+func (c *Client) TargetCurve(ctx context.Context, typeName string) (doc.TargetCurve, error) {
+	var out doc.TargetCurve
+	err := c.get(ctx, ofType(typeName, "/targets/curve"), nil, &out)
+	return out, err
+}
+
 // PutTargets says how many of the accepted values may be wrong.
 func (c *Client) PutTargets(ctx context.Context, typeName string, t doc.Targets) (doc.TargetReport, error) {
 	var out doc.TargetReport

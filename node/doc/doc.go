@@ -119,9 +119,6 @@ type Record struct {
 	// ReviewReasons lists why the document waits for review, the most serious reason first. A document that
 	// is held for a language model's response has reasons too; in other states the list is empty.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
-	// DeferredReasons lists the changes despite which the document was delivered under ReviewAfterwards. It is empty
-	// once the document is approved, and in every state but done.
-	DeferredReasons []ReviewReason `json:"deferred_reasons,omitempty"`
 	// Safeguards is nil unless the amount was lowered, the type or currency was changed, or a finding was acknowledged.
 	Safeguards *Safeguards `json:"safeguards,omitempty"`
 	// Duplicate reports that the uploaded file had been received before. It is set only in the response to an upload
@@ -160,9 +157,6 @@ func (r Record) Next(to State, by string, at time.Time) (Record, error) {
 	r.State, r.By, r.UpdatedAt, r.Reason, r.Once, r.Replaced = to, by, at, nil, "", false
 	if to != StateReview {
 		r.Assigned, r.ReviewReasons = nil, nil
-	}
-	if to != StateDone {
-		r.DeferredReasons = nil
 	}
 	return r, nil
 }

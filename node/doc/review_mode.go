@@ -1,5 +1,7 @@
 package doc
 
+import "slices"
+
 // ReviewMode is a document type's setting for which documents wait for a reviewer.
 type ReviewMode string
 
@@ -19,7 +21,9 @@ const (
 const MaxDeferredReviews = 50
 
 // IsReviewDeferred reports whether the document was delivered under ReviewAfterwards, and nobody has approved it since.
-func (r Record) IsReviewDeferred() bool { return r.State == StateDone && len(r.DeferredReasons) > 0 }
+func (r Record) IsReviewDeferred() bool {
+	return r.State == StateDone && slices.ContainsFunc(r.OpenHolds(), func(h ReviewHold) bool { return h.Deferred })
+}
 
 // ReviewModePreview shows what each review mode would have done to a type's reviewed documents.
 type ReviewModePreview struct {

@@ -92,7 +92,7 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	if typ.Name != "" {
 		baseName = typ.Name
 	}
-	all := tablesOf(typ)
+	all := withDeferredColumn(tablesOf(typ), typ)
 	switch {
 	case req.Table != "":
 		for _, t := range all[1:] {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
@@ -208,7 +207,7 @@ func metadataColumns(translate Translator) []readableColumn {
 		return readableColumn{column{translate("excel", name), k}, func(r doc.Record, _ map[string]bool) (string, bool) { return value(r), false }}
 	}
 	return []readableColumn{
-		newColumn("state", kindText, func(r doc.Record) string { return translate("excel_state", string(listing.StatusOf(r))) }),
+		newColumn("state", kindText, func(r doc.Record) string { return translate("excel_state", StatusWord(r)) }),
 		newColumn("reviewed_by", kindText, func(r doc.Record) string {
 			if r.Review == nil {
 				return ""

@@ -38,8 +38,8 @@ func TestKindAndSignedGross(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			n := len(rows[0])
-			if !slices.Equal(rows[0][n-4:], []string{"tags", "kind", "signed_gross", "in_doubt"}) || rows[1][n-3] != c.kind || rows[1][n-2] != c.signed {
+			n := slices.Index(rows[0], "in_doubt") + 1
+			if !slices.Equal(rows[0][n-4:n], []string{"tags", "kind", "signed_gross", "in_doubt"}) || rows[1][n-3] != c.kind || rows[1][n-2] != c.signed {
 				t.Errorf("%+v: %q", c, rows)
 			}
 		}

@@ -55,15 +55,6 @@ func withLayoutData(l lesson.Lesson, r doc.Record, t doc.Type) lesson.Lesson {
 	return l
 }
 
-// strictFields returns lesson.Knowledge.Strict for the accuracy targets of a type.
-func strictFields(targets doc.Targets) map[string]bool {
-	strict := map[string]bool{"": targets.Default.Precision >= lesson.MinStrictPrecision}
-	for name, target := range targets.Fields {
-		strict[name] = target.Precision >= lesson.MinStrictPrecision
-	}
-	return strict
-}
-
 // moveTypeCode hands the type code of the reviewed document r to the layout templates alone. The code follows from
 // the heading, so an amount of 380.00 must not teach a label or a place. A code that the reviewer was asked about
 // counts as confirmed, even if the type t does not require it for automatic approval.

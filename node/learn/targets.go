@@ -60,7 +60,7 @@ func (l *Learner) targetsOf(typeName string) doc.Targets {
 // applyReviews sets how sure the model of k is on this site, and from which confidence on
 // its fields are accepted.
 func (l *Learner) applyReviews(typeName string, k *lesson.Knowledge, vs map[doc.ID][]verdict) {
-	k.Accept, k.AcceptKnown, k.Strict = nil, nil, strictFields(l.targetsOf(typeName))
+	k.Accept, k.AcceptKnown = nil, nil
 	e := evidenceOf(k.Model, vs)
 	k.Site, k.SiteKnown = e.strangers.moved, e.known.moved
 	promises := e.promises(l.targetsOf(typeName), l.madeHere(typeName, k.Model))
@@ -201,7 +201,7 @@ func (l *Learner) Targets(t doc.Type) doc.TargetReport {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s := l.stateOf(t.Name)
-	out := doc.TargetReport{Type: t.Name, Model: digestOf(s.live), Targets: l.targetsOf(t.Name)}
+	out := doc.TargetReport{Type: t.Name, Model: digestOf(s.live), Targets: l.targetsOf(t.Name), Review: l.ReviewMode(t)}
 	e := evidenceOf(s.live, s.verdicts)
 	out.Promises = e.promises(out.Targets, l.madeHere(t.Name, s.live))
 	out.Reliability = reliability(t, slices.Concat(e.strangers.held, e.known.held), slices.Concat(e.strangers.site, e.known.site))
@@ -242,23 +242,33 @@ func fieldNames(t doc.Type) []string {
 	return out
 }
 
-// PutTargets sets what is asked of a type. Errors: Invalid.
-func (l *Learner) PutTargets(ctx context.Context, t doc.Type, targets doc.Targets) (doc.TargetReport, error) {
+// validateTargets returns an Invalid error if targets names a field that t lacks, or has a figure out of range.
+func validateTargets(t doc.Type, targets doc.Targets) error {
 	for _, name := range append([]string{""}, slices.Sorted(maps.Keys(targets.Fields))...) {
 		if _, ok := t.Field(name); !ok && name != "" {
-			return doc.TargetReport{}, doc.Errorf(doc.Invalid, "type %s has no field %q", t.Name, name)
+			return doc.Errorf(doc.Invalid, "type %s has no field %q", t.Name, name)
 		}
 		x, where := targets.Default, "default"
 		if name != "" {
 			x, where = targets.Fields[name], name
 		}
 		if !(x.Precision > 0 && x.Precision < 1) || !(x.Delta >= 0 && x.Delta < 1) || x.MinGroups < 0 {
-			return doc.TargetReport{}, doc.Errorf(doc.Invalid,
+			return doc.Errorf(doc.Invalid,
 				"%s: precision must be between 0 and 1, such as 0.99 for 1 wrong in 100; so must delta, such as 0.1; min_groups must not be negative", where)
 		}
 	}
+	return nil
+}
+
+// PutTargets sets the accuracy targets of a type, its review mode, or both. Errors: Invalid.
+func (l *Learner) PutTargets(ctx context.Context, t doc.Type, request doc.Targets) (doc.TargetReport, error) {
 	l.writing.Lock()
-	err := l.storedTargets().At(t.Name).Set(ctx, targets)
+	stored := l.storedTargets().At(t.Name)
+	version := stored.Version() // read first, so that a concurrent change on another node is a conflict
+	targets, err := mergeTargets(t, l.targetsOf(t.Name), request)
+	if err == nil {
+		err = stored.Put(ctx, targets, version)
+	}
 	l.writing.Unlock()
 	if err != nil {
 		return doc.TargetReport{}, err

@@ -46,8 +46,8 @@ func TestTargets_OfOneFieldLeaveTheOthersAlone(t *testing.T) {
 		t.Fatalf("the shipped model accepts nothing, so this proves nothing: %v", before)
 	}
 	strict := ask(0.999)
-	if k := l.Knowledge()["receipt"]; !k.IsStrict("total") || k.IsStrict("date") {
-		t.Errorf("only the total has a strict target, but the strict fields are %v", k.Strict)
+	if strict.Review != doc.ReviewUncertain {
+		t.Errorf("a strict target changed the review mode of receipts to %s", strict.Review)
 	}
 	if now := accept(); now[""] != before[""] || now["total"] <= before[""] {
 		t.Errorf("accepted from %v, with a stricter total from %v", before, now)

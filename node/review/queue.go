@@ -31,8 +31,7 @@ type QueueFilter struct {
 	// documents that are assigned to the reviewer or to nobody.
 	Assignee string
 
-	// Sample selects documents of the random sample that were accepted without review. Only those measure the
-	// accuracy of accepted values.
+	// Sample selects the spot checks. See [Dispatcher.Samples].
 	Sample bool
 	Skip   []doc.ID // finished by this reviewer, though perhaps not yet indexed
 	Later  []doc.ID // postponed by this reviewer until the rest are done

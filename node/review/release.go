@@ -111,7 +111,11 @@ func (rl *Releaser) release(ctx context.Context, id doc.ID, known lesson.Knowled
 	typed := r
 	typed.Type = r.Result.Type
 	results, err := d.Reader.Answers(ctx, typed, words, []lesson.Knowledge{known})
-	if err != nil || len(results) == 0 || !supersedes(results[0], *r.Result) {
+	if err != nil || len(results) == 0 {
+		return err
+	}
+	typed.Result = &results[0]
+	if deferred, err := d.Decider.WouldDefer(ctx, typed); err != nil || !deferred && !supersedes(results[0], *r.Result) {
 		return err
 	}
 	if err := rl.checkUnclaimed(id); err != nil { // extraction takes a while

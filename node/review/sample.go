@@ -15,12 +15,23 @@ const (
 	sampleMaxAge = time.Minute
 )
 
-// Samples returns the documents of the random sample that were accepted without review and have not been reviewed
-// since, oldest first.
+// Samples returns the spot checks: first the documents that were delivered before their review, then the documents of
+// the random sample that were accepted without review and have not been reviewed since. Each part is oldest first.
 func (d *Dispatcher) Samples(ctx context.Context) ([]doc.Summary, error) {
+	deferred, err := d.listMatching(ctx, doc.Query{ReviewDeferred: true, Limit: 500}, func(doc.Summary) bool { return true })
+	if err != nil {
+		return nil, err
+	}
+	slices.Reverse(deferred)
+	random, err := d.randomSample(ctx)
+	return append(deferred, random...), err
+}
+
+// randomSample returns the documents of the random sample that await their spot check, oldest first.
+func (d *Dispatcher) randomSample(ctx context.Context) ([]doc.Summary, error) {
 	find := func(ctx context.Context) ([]doc.Summary, error) {
 		all, err := d.listMatching(ctx, doc.Query{State: doc.StateDone, Since: time.Now().Add(-sampleWindow), Limit: 500}, func(s doc.Summary) bool {
-			return s.ID.Sampled() && !s.Reviewed && s.Type != "" && s.Pages > 0
+			return s.ID.Sampled() && !s.Reviewed && !s.ReviewDeferred && s.Type != "" && s.Pages > 0
 		})
 		slices.Reverse(all)
 		return all, err
@@ -32,10 +43,10 @@ func (d *Dispatcher) Samples(ctx context.Context) ([]doc.Summary, error) {
 }
 
 // stillPending reports whether the document r still belongs in the review queue that the filter selects. With
-// Sample set, r must be done and never reviewed. Otherwise r must be in review.
+// Sample set, r must be done, and never reviewed or not yet approved. Otherwise r must be in review.
 func (w QueueFilter) stillPending(r doc.Record) bool {
 	if w.Sample {
-		return r.State == doc.StateDone && r.Review == nil
+		return r.State == doc.StateDone && r.Review == nil || r.IsReviewDeferred()
 	}
 	return r.State == doc.StateReview
 }

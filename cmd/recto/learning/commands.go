@@ -32,7 +32,7 @@ var Models = cli.Command{
 var Targets = cli.Command{
 	Name:    "targets",
 	Args:    "TYPE [PRECISION | FIELD=PRECISION]…",
-	Summary: "show or set the accuracy targets of a document type",
+	Summary: "show or set the review setting and accuracy targets of a document type",
 	Run:     runTargets,
 }
 

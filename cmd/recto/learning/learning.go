@@ -101,10 +101,12 @@ func shortDigest(d string) string {
 	return d
 }
 
-// runTargets implements "recto targets": it shows or sets a document type's accuracy targets.
+// runTargets implements "recto targets": it shows or sets a document type's review mode and accuracy targets.
 func runTargets(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
+	var mode string
 	c, rest, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
+		fs.StringVar(&mode, "review", "", "the review `setting`: all, uncertain (the default) or, for your own types, afterwards")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON, including the data for reliability plots")
 	})
 	if err != nil {
@@ -112,8 +114,12 @@ func runTargets(ctx context.Context, s cli.Session, args []string) error {
 	}
 	defer c.Close()
 	r, err := c.Targets(ctx, rest[0])
-	if err == nil && len(rest) > 1 {
+	switch {
+	case err == nil && len(rest) > 1:
+		r.Targets.Review = doc.ReviewMode(mode)
 		r, err = setTargets(ctx, s, c, r, rest[1:])
+	case err == nil && mode != "":
+		r, err = c.SetReviewMode(ctx, rest[0], doc.ReviewMode(mode))
 	}
 	if err != nil {
 		return err
@@ -133,7 +139,7 @@ func runTargets(ctx context.Context, s cli.Session, args []string) error {
 		printPromise(s.Out, "new vendors", p.New.Promise)
 		printPromise(s.Out, "known vendors", p.Known.Promise)
 	}
-	return nil
+	return printReviewMode(ctx, s.Out, c, r)
 }
 
 // printPromise prints the confidence threshold from which values are accepted without review, if there is one, and

@@ -137,7 +137,7 @@ func (b Builder) rowOf(e listing.Entry) ui.Row {
 		ID: string(e.ID), Name: e.Name, State: cmp.Or(string(e.Status), string(e.State)), Type: docType.Title, Headline: e.Headline,
 		Payable: e.Payable != "", ReceivedAt: e.ReceivedAt, Revision: e.Revision, Tags: e.Tags, Find: b.Request.Query("q"),
 	}
-	row.Sample = e.Channel == sample.Channel
+	row.Sample, row.Deferred = e.Channel == sample.Channel, e.ReviewDeferred
 	if f := e.Facts; f != nil {
 		row.Known, row.Due, row.Credit = api.HeadlineOf(*f), f.Due, f.Credit
 		row.Known.Amount = cmp.Or(listing.SignedGross(*f), e.Requested)
@@ -165,7 +165,7 @@ func (b Builder) Row(rec doc.Record) ui.Row {
 	facts := rec.Result.Facts()
 	summary := doc.Summary{
 		ID: rec.ID, Name: rec.Name, State: rec.State, Type: rec.Kind(), ReceivedAt: rec.ReceivedAt, Revision: rec.Revision,
-		Facts: &facts, Priority: rec.Priority, Tags: rec.Tags, ReviewReasons: rec.ReviewReasons,
+		Facts: &facts, Priority: rec.Priority, Tags: rec.Tags, ReviewReasons: rec.ReviewReasons, ReviewDeferred: rec.IsReviewDeferred(),
 	}
 	if rec.Reason != nil {
 		summary.Reason = rec.Reason.Message

@@ -90,7 +90,7 @@ func (h handlers) submitForm(r *api.Request) error {
 			return h.renderDraftError(r, draft, isNew, err)
 		}
 	}
-	if err := cmp.Or(draft.Validate(), validateSumChecks(draft)); err != nil {
+	if err := cmp.Or(validateNeeded(draft), draft.Validate(), validateSumChecks(draft)); err != nil {
 		return h.renderDraftError(r, draft, isNew, err)
 	}
 	switch {

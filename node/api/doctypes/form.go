@@ -35,7 +35,7 @@ func fieldTypeOptions(selected doc.FieldType, inTable bool) []ui.Option {
 func typeFormView(docType doc.Type) ui.TypeEdit {
 	return ui.TypeEdit{
 		Name: docType.Name, Caption: docType.Title, Keywords: strings.Join(docType.Keywords, ", "), Checks: strings.Join(docType.Checks, "\n"),
-		Fields: fieldFormViews(docType.Fields, "", docType.RequiresVerified),
+		Fields: fieldFormViews(docType.Fields, "", func(name string) bool { return !isNothingNeeded(docType) && docType.RequiresVerified(name) }),
 	}
 }
 
@@ -83,10 +83,24 @@ func parseTypeForm(form url.Values, base doc.Type) doc.Type {
 	switch t.Needed = needed; {
 	case len(base.Needed) == 0 && len(needed) == len(t.Fields):
 		t.Needed = nil // all fields, including those added later
+	case len(needed) == 0 && len(t.Fields) > 0:
+		t.Needed = []string{} // nil would mean all fields; see validateNeeded
 	case slices.Equal(slices.Sorted(slices.Values(needed)), slices.Sorted(slices.Values(base.Needed))):
 		t.Needed = base.Needed // keep the original order
 	}
 	return t
+}
+
+// isNothingNeeded reports whether the user has unticked "Review if unverified" for every field of the draft.
+func isNothingNeeded(draft doc.Type) bool { return draft.Needed != nil && len(draft.Needed) == 0 }
+
+// validateNeeded returns an error if no field of the draft is required for automatic approval.
+func validateNeeded(draft doc.Type) error {
+	if !isNothingNeeded(draft) {
+		return nil
+	}
+	return doc.Errorf(doc.Invalid,
+		"no field has “Review if unverified” ticked: tick at least one. For less review, change the review setting under “Accuracy and review”")
 }
 
 // submittedTitle returns the title in the form input with the given name. The form shows built-in titles in the user's

@@ -90,3 +90,14 @@ func TestFormMakesANewType(t *testing.T) {
 		t.Errorf("a sum of amounts that do not exist: %v", err)
 	}
 }
+
+func TestFormRefusesATypeWithoutReviewedFields(t *testing.T) {
+	t.Parallel()
+	draft := parseTypeForm(url.Values{"title": {"Ticket"}, "f.0.title": {"Number"}, "f.0.kind": {"identifier"}}, doc.Type{})
+	if err := validateNeeded(draft); doc.CodeOf(err) != doc.Invalid {
+		t.Errorf("got %v, want a refusal", err)
+	}
+	if typeFormView(draft).Fields[0].Needed {
+		t.Error("the form ticks the field again")
+	}
+}

@@ -1,19 +1,22 @@
-// Package learning serves the pages on which an administrator sets a type's accuracy target, sees the review
-// effort that it costs, and chooses the extraction model.
+// Package learning serves the pages on which an administrator sets a type's review mode and accuracy target, sees
+// the review effort that they cost, and chooses the extraction model.
 //
 // A target is always shown with its cost, and a change of model can be undone with one click.
 package learning
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"net/url"
+	"slices"
 	"strconv"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -34,11 +37,11 @@ type handlers struct {
 
 // Routes returns the routes for accuracy targets and models. displayName returns the display name of the principal who
 // chose a model.
-func Routes(types api.Types, models api.Models, curve Curve, displayName func(by string) string) []api.Route {
-	h := handlers{types, models, curve, displayName}
+func Routes(catalogue api.Types, models api.Models, curve Curve, displayName func(by string) string) []api.Route {
+	h := handlers{catalogue, models, curve, displayName}
 	return []api.Route{
 		{Method: "GET", Path: "/types/:type/targets", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's accuracy targets", Handle: h.targetsPage},
-		forms.Form{Path: "/types/:type/targets", Perm: auth.Learn, Action: "targets.put", Summary: "Set an accuracy target", Do: h.setTarget,
+		forms.Form{Path: "/types/:type/targets", Perm: auth.Learn, Action: "targets.put", Summary: "Set the review setting or an accuracy target", Do: h.setTarget,
 			Again: func(r *api.Request, _ url.Values, errorMessage string) error { return h.renderTargets(r, errorMessage) }}.Route(),
 		{Method: "GET", Path: "/types/:type/models", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's models", Handle: h.modelsPage},
 		{Method: "POST", Path: "/types/:type/models", Perm: auth.Learn, Page: true, Action: "model.activate", Summary: "Activate or train a model", Handle: h.activateOrTrain},
@@ -59,16 +62,13 @@ func (h handlers) getCurve(r *api.Request) error {
 	return r.JSON(out)
 }
 
-// typeFromPath returns the name and display title of the document type in the path.
-func (h handlers) typeFromPath(r *api.Request) (name, title string, err error) {
-	if name, err = r.Param("type"); err != nil {
-		return "", "", err
+// typeFromPath returns the document type in the path.
+func (h handlers) typeFromPath(r *api.Request) (doc.Type, error) {
+	name, err := r.Param("type")
+	if err != nil {
+		return doc.Type{}, err
 	}
-	t, err := h.types.Get(r.Context(), name)
-	if title = t.Title; title == "" {
-		title = name
-	}
-	return name, title, err
+	return h.types.Get(r.Context(), name)
 }
 
 // targetsPage renders the accuracy targets page.
@@ -77,10 +77,11 @@ func (h handlers) targetsPage(r *api.Request) error { return h.renderTargets(r, 
 // renderTargets renders a type's possible accuracy targets with their review effort, and errorMessage
 // if it is not empty.
 func (h handlers) renderTargets(r *api.Request, errorMessage string) error {
-	name, title, err := h.typeFromPath(r)
+	t, err := h.typeFromPath(r)
 	if err != nil {
 		return err
 	}
+	name := t.Name
 	c, err := h.curve(r.Context(), name)
 	if err != nil {
 		return err
@@ -89,7 +90,45 @@ func (h handlers) renderTargets(r *api.Request, errorMessage string) error {
 	if err != nil {
 		return err
 	}
-	view := ui.Targets{Frame: r.Frame(menuSection), Name: name, Caption: title, Error: errorMessage, Documents: c.Documents, Done: r.Query("done") != ""}
+	view := ui.Targets{
+		Frame: r.Frame(menuSection), Name: name, Caption: cmp.Or(t.Title, name), Error: errorMessage, Done: r.Query("done") != "",
+		Documents: c.Documents, Mode: string(report.Review), Preview: reviewModesView(c.Review), HasSuppliers: hasSuppliers(t),
+	}
+	if !types.IsCustom(t) { // layouts, not a threshold, accept the values of user-defined types
+		addTargetSteps(&view, c)
+	}
+	for _, f := range report.Promises {
+		if f.Field != "" {
+			view.Own = append(view.Own, ui.FieldTarget{Field: f.Field, Wrong: formatPerMille(1 - f.Target.Precision)})
+		}
+	}
+	return r.Render(ui.PageTargets, view)
+}
+
+// reviewModesView converts p, which may be nil, to its view model.
+func reviewModesView(p *doc.ReviewModePreview) *ui.ReviewModes {
+	if p == nil {
+		return nil
+	}
+	view := &ui.ReviewModes{Documents: p.Documents, Deferred: p.Deferred, MaxDeferred: p.MaxDeferred}
+	for _, m := range p.Modes {
+		view.Modes = append(view.Modes, ui.ReviewMode{
+			Mode: string(m.Mode), Waiting: m.Waiting, Through: m.Through, Deferred: m.Deferred,
+			ThroughCorrected: m.ThroughCorrected, DeferredCorrected: m.DeferredCorrected,
+		})
+	}
+	return view
+}
+
+// hasSuppliers reports whether documents of the type t name a supplier.
+func hasSuppliers(t doc.Type) bool {
+	return slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool {
+		return f.Role() == doc.RoleSellerName || slices.Contains(doc.FactFields("vendor"), f.Name)
+	})
+}
+
+// addTargetSteps adds the accuracy targets of the curve c to view.
+func addTargetSteps(view *ui.Targets, c doc.TargetCurve) {
 	for i, s := range c.Steps {
 		v := ui.TargetStep{
 			Value: strconv.FormatFloat(s.Precision, 'g', -1, 64), Wrong: formatPerMille(1 - s.Precision), Through: s.Through, Holds: s.Holds, Missing: s.Missing,
@@ -106,12 +145,6 @@ func (h handlers) renderTargets(r *api.Request, errorMessage string) error {
 		}
 		view.Steps = append(view.Steps, v)
 	}
-	for _, f := range report.Promises {
-		if f.Field != "" {
-			view.Own = append(view.Own, ui.FieldTarget{Field: f.Field, Wrong: formatPerMille(1 - f.Target.Precision)})
-		}
-	}
-	return r.Render(ui.PageTargets, view)
 }
 
 // formatPerMille formats a fraction as a number per 1,000, with at most one decimal place.
@@ -119,9 +152,8 @@ func formatPerMille(share float64) string {
 	return strconv.FormatFloat(math.Round(share*10000)/10, 'f', -1, 64)
 }
 
-// setTarget handles the form that changes a document type's accuracy targets. It sets the default target to the
-// form's "precision". If the form's "drop" names a field, it removes that field's target instead. It returns the
-// URL to redirect to.
+// setTarget handles the forms of the targets page. It sets the review mode to the form's "review", removes the target
+// of the field that "drop" names, or sets the default target to "precision". It returns the URL to redirect to.
 func (h handlers) setTarget(r *api.Request, form url.Values) (string, error) {
 	name, err := r.Param("type")
 	if err != nil {
@@ -132,27 +164,44 @@ func (h handlers) setTarget(r *api.Request, form url.Values) (string, error) {
 		return "", err
 	}
 	targets := report.Targets
-	if field := form.Get("drop"); field != "" {
+	targets.Review = ""
+	if mode := form.Get("review"); mode != "" {
+		targets = doc.Targets{Review: doc.ReviewMode(mode)}
+	} else if field := form.Get("drop"); field != "" {
 		delete(targets.Fields, field)
 	} else if targets.Default.Precision, err = strconv.ParseFloat(form.Get("precision"), 64); err != nil {
 		return "", doc.Errorf(doc.Invalid, "choose a target")
 	}
-	_, err = h.models.PutTargets(r.Context(), name, targets, r.Principal().String())
+	_, err = putAuditedTargets(r, h.models, name, targets)
 	return "/types/" + name + "/targets?done=1", err
+}
+
+// putAuditedTargets stores the targets of the named type. The audit event names the review mode if the request has
+// chosen or changed it.
+func putAuditedTargets(r *api.Request, models api.Models, name string, targets doc.Targets) (doc.TargetReport, error) {
+	before, err := models.Targets(r.Context(), name)
+	if err != nil {
+		return before, err
+	}
+	report, err := models.PutTargets(r.Context(), name, targets, r.Principal().String())
+	if err == nil && (targets.Review != "" || report.Review != before.Review) {
+		r.SetAuditDetail("review=" + string(report.Review))
+	}
+	return report, err
 }
 
 // modelsPage renders the extraction models of the type in the path and the state of their training.
 func (h handlers) modelsPage(r *api.Request) error {
-	name, title, err := h.typeFromPath(r)
+	t, err := h.typeFromPath(r)
 	if err != nil {
 		return err
 	}
-	all, err := h.models.Models(r.Context(), name)
+	all, err := h.models.Models(r.Context(), t.Name)
 	if err != nil {
 		return err
 	}
 	view := ui.Models{
-		Frame: r.Frame(menuSection), Name: name, Caption: title, Reviewed: all.Reviewed, Warning: all.Warning, Error: all.Training.Error,
+		Frame: r.Frame(menuSection), Name: t.Name, Caption: cmp.Or(t.Title, t.Name), Reviewed: all.Reviewed, Warning: all.Warning, Error: all.Training.Error,
 		State: all.Training.State, Done: all.Training.Done, Of: all.Training.Of, Waiting: all.Training.Reviews,
 	}
 	for i, m := range all.Models {

@@ -37,11 +37,11 @@ func (s *server) modelRoutes() []api.Route {
 		},
 		{
 			Method: "GET", Path: base + "/targets", Perm: auth.TypesRead, Handle: s.targets, Answer: doc.TargetReport{},
-			Summary: "Get a document type's accuracy targets",
+			Summary: "Get a document type's review setting and accuracy targets",
 		},
 		{
 			Method: "PUT", Path: base + "/targets", Perm: auth.Learn, Action: "targets.put", Handle: s.putTargets, Body: doc.Targets{}, Answer: doc.TargetReport{},
-			Summary: "Set a document type's accuracy targets",
+			Summary: "Set a document type's review setting or accuracy targets",
 		},
 	}
 }
@@ -91,7 +91,7 @@ func (s *server) targets(c *api.Request) error {
 // putTargets replaces the accuracy targets of the document type in the URL path with the JSON body, and responds
 // with the result.
 func (s *server) putTargets(c *api.Request) error {
-	out, err := s.ports.Models.PutTargets(c.Context(), c.RawParam("type"), *c.Input().(*doc.Targets), c.Principal().String())
+	out, err := putAuditedTargets(c, s.ports.Models, c.RawParam("type"), *c.Input().(*doc.Targets))
 	if err != nil {
 		return err
 	}

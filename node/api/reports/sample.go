@@ -54,7 +54,7 @@ func spotCheckResult(ctx context.Context, documents Documents, summary doc.Summa
 		if r.Review == nil {
 			continue
 		}
-		if i == 0 || revisions[i-1].State != doc.StateDone || revisions[i-1].Result == nil {
+		if i == 0 || revisions[i-1].State != doc.StateDone || revisions[i-1].Result == nil || revisions[i-1].IsReviewDeferred() {
 			return Sample{}, nil
 		}
 		return compareWithReview(*revisions[i-1].Result, *r.Review), nil

@@ -57,6 +57,8 @@ func pageStatus(row ui.Row, exports []ui.ExportMark) string {
 	switch {
 	case slices.ContainsFunc(row.Reasons, func(r ui.WaitReason) bool { return r.Code == doclist.AwaitsSecondApproval }):
 		return doclist.AwaitsSecondApproval
+	case row.Deferred:
+		return "review_deferred"
 	case row.State == string(doc.StateDone) && len(exports) > 0:
 		return statusExported
 	}

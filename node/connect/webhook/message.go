@@ -41,6 +41,8 @@ type documentEvent struct {
 	// InDoubt lists the values that were neither accepted automatically nor confirmed by a person, as in
 	// doc.Result.
 	InDoubt []string `json:"in_doubt"`
+	// ReviewDeferred marks a document that was delivered before its review. It is never omitted to fit the size limit.
+	ReviewDeferred bool `json:"review_deferred,omitempty"`
 }
 
 // buildMessage returns the JSON body of the webhook message for the document revision r. The same revision always
@@ -49,7 +51,7 @@ type documentEvent struct {
 // names are listed.
 func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	event := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
-	event.Reference, event.Metadata = r.Reference, r.Metadata
+	event.Reference, event.Metadata, event.ReviewDeferred = r.Reference, r.Metadata, r.IsReviewDeferred()
 	if r.Reason != nil {
 		event.Reason = r.Reason.Message
 	}

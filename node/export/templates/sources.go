@@ -9,7 +9,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 	"github.com/recto-edge/recto/node/extract/types"
@@ -237,7 +236,7 @@ func (c *catalogue) addProperties(typ doc.Type, displayName func(string) string)
 	add("currency", export.Text, func(r *rowData) string { return r.currency() })
 	add("company", export.Text, func(r *rowData) string { return r.Result.Company })
 	add("file", export.Text, func(r *rowData) string { return r.Name })
-	add("status", export.Text, func(r *rowData) string { return c.translate("state", string(listing.StatusOf(r.Record))) })
+	add("status", export.Text, func(r *rowData) string { return c.translate("state", export.StatusWord(r.Record)) })
 	add("received_on", export.Date, func(r *rowData) string { return r.ReceivedAt.Local().Format(time.DateOnly) })
 	add("received_at", export.Timestamp, func(r *rowData) string { return r.ReceivedAt.Local().Format("2006-01-02T15:04:05") + "Z" })
 	add("approved_by", export.Text, func(r *rowData) string {

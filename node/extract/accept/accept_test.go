@@ -63,6 +63,7 @@ func TestDecide_AppliesTheFirstMatchingRule(t *testing.T) {
 		{"failed-check", []doc.Field{amount(doc.FromXML, 1, fails("format"))}},
 		{"failed-check", []doc.Field{printed(proven, reason(TemplateDisagrees))}},
 		{"failed-check", []doc.Field{printed(figure(ValidatedModelAgrees, 0.99), fails(Sum))}},
+		{"review-deferred", []doc.Field{printed(proven, reason(LayoutConfirmed), reason(ReviewDeferred))}},
 		{"confirmed-account", []doc.Field{printed(reason(NewAccount), reason(AccountConfirmed))}},
 		{"validated-model", []doc.Field{printed(reason(ModelDisputes), figure(ValidatedModelAgrees, 0.99))}},
 		{"usual-value", []doc.Field{printed(reason(UsualValue))}},

@@ -43,6 +43,8 @@ var policy = []Rule{
 		func(s *subject) bool { return s.has(Kept) }},
 	{"failed-check", false, "The value failed a check.",
 		func(s *subject) bool { return len(s.failed) > 0 }},
+	{"review-deferred", false, "The document was delivered before its review, so none of its values counts as verified.",
+		func(s *subject) bool { return s.has(ReviewDeferred) }},
 	{"confirmed-account", true, "The bank account was in question and is now confirmed.",
 		func(s *subject) bool { return s.has(AccountConfirmed) }},
 	{"validated-model", true, "A language model that meets the accuracy target read the value, and a second source confirms it.",

@@ -125,6 +125,8 @@ var (
 		Text: "The document has more pages than all confirmed documents in this layout, or fewer."})
 	LayoutUnconfirmed = define(Reason{Code: "layout-unconfirmed", By: doc.ByTemplate, Effect: doc.EffectDoubts,
 		Text: "Fewer than two confirmed documents in this layout agree on the place and the format of the value, or it is not clearly legible."})
+	ReviewDeferred = define(Reason{Code: "review-deferred", By: doc.ByTemplate, Effect: doc.EffectDoubts,
+		Text: "The text of the document differs from the confirmed documents in this layout."})
 	NewMark = refutation("new-mark", "Unlike the confirmed documents in this layout, this one has a further heading or a stamp.")
 )
 

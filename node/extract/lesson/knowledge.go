@@ -28,14 +28,19 @@ type Knowledge struct {
 	// AcceptKnown is the same for values that memory of the vendor speaks for.
 	AcceptKnown map[string]float64
 	// Strict reports, by field name, whether the accuracy target is too high for confirmed layouts to accept a value.
-	// "" stands for all other fields.
+	//
+	// Deprecated: Strict has no effect. A node holds every document of such a type; see [doc.ReviewAll].
 	Strict map[string]bool
 }
 
 // MinStrictPrecision is the accuracy target from which confirmed layouts accept no value.
+//
+// Deprecated: See [Knowledge.Strict].
 const MinStrictPrecision = 0.99
 
 // IsStrict reports whether the accuracy target of a field is too high for confirmed layouts to accept its value.
+//
+// Deprecated: See [Knowledge.Strict].
 func (k Knowledge) IsStrict(field string) bool {
 	if strict, ok := k.Strict[field]; ok {
 		return strict
@@ -64,7 +69,7 @@ func (k Knowledge) Key() string {
 	if k.Memory != nil {
 		parts = append(parts, k.Memory.Fingerprint())
 	}
-	return keyOf([]any{k.Accept, k.AcceptKnown, k.Site, k.SiteKnown, k.Strict}, parts...)
+	return keyOf([]any{k.Accept, k.AcceptKnown, k.Site, k.SiteKnown}, parts...)
 }
 
 // keyOf is a short digest of a value, and of the keys of its other parts.

@@ -58,6 +58,8 @@ type Decider struct {
 	Ledger  Ledger // nil: no checks against suppliers and other invoices
 
 	Templates Templates // may be nil
+	Modes     Modes     // nil: every type has the default review mode
+	Index     Index     // required with Modes
 }
 
 // Request describes what the author of a revision asks for. The zero value asks for nothing.
@@ -107,8 +109,14 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		}
 	}
 	d.acknowledge(prev, next, req)
+	if err := d.holdByMode(ctx, next, req); err != nil {
+		return err
+	}
 	next.MarkClearedHolds()
 	reasons, err := d.reasons(ctx, next, req)
+	if err == nil {
+		reasons, err = d.deferByMode(ctx, prev, next, req, reasons)
+	}
 	if err != nil {
 		return err
 	}

@@ -87,6 +87,9 @@ func rowBloomBits(r row) bloomBits {
 	if bytes.Contains(r.summary, reviewedMark) || bytes.Contains(r.summary, agreedMark) {
 		b.addExact('r', nil)
 	}
+	if bytes.Contains(r.summary, deferredMark) {
+		b.addExact('d', deferredMark)
+	}
 	return b
 }
 
@@ -117,6 +120,9 @@ func (f filter) blockQuery() bloomQuery {
 	}
 	if f.reviewed {
 		b.addExact('r', nil)
+	}
+	if f.deferred {
+		b.addExact('d', deferredMark)
 	}
 	if len(f.tag) > 0 {
 		b.addText(f.tag)

@@ -109,6 +109,7 @@ type filter struct {
 	pages         *pages.Found // documents on whose pages it stands
 	reviewed      bool
 	orAgreed      bool
+	deferred      bool
 	since, until  string // beginnings of row keys; "": no bound
 	facts         doc.ByFacts
 	bucket        string
@@ -124,12 +125,15 @@ var reviewedMark = []byte(`"reviewed":true`)
 // agreedMark is the same for a document on whose values two readers agreed.
 var agreedMark = []byte(`"agreed":true`)
 
+// deferredMark is the same for a document that was delivered before its review.
+var deferredMark = []byte(`"review_deferred":true`)
+
 // referenceMark precedes the caller's reference in a summary, and metadataMark occurs if the record has metadata.
 var referenceMark, metadataMark = []byte(`"reference":`), []byte(`"has_metadata":true`)
 
 func newFilter(q doc.Query) filter {
 	f := filter{state: -1, kind: []byte(q.Type), channel: []byte(q.Channel), query: search.Parse(q.Text), reviewed: q.Reviewed, facts: q.ByFacts, bucket: q.Bucket, tag: []byte(strings.ToLower(q.Tag)), since: timeKeyPrefix(q.Since), until: timeKeyPrefix(q.Until)}
-	f.orAgreed, f.reference = q.OrAgreed, q.Reference
+	f.orAgreed, f.deferred, f.reference = q.OrAgreed, q.ReviewDeferred, q.Reference
 	if q.State != "" {
 		f.state = slices.Index(doc.States, q.State)
 	}
@@ -138,7 +142,8 @@ func newFilter(q doc.Query) filter {
 
 // counted says whether the counters know how many rows match.
 func (f filter) counted() bool {
-	return !f.sight.IsRestricted() && f.since+f.until == "" && f.facts == (doc.ByFacts{}) && f.bucket+f.reference == "" && len(f.tag)+len(f.kind) == 0 && len(f.channel) == 0 && len(f.query) == 0 && !f.reviewed
+	return !f.sight.IsRestricted() && f.since+f.until == "" && f.facts == (doc.ByFacts{}) && f.bucket+f.reference == "" && len(f.tag)+len(f.kind) == 0 && len(f.channel) == 0 && len(f.query) == 0 &&
+		!f.reviewed && !f.deferred
 }
 
 func (f filter) matches(key []byte, r row) bool {
@@ -147,6 +152,7 @@ func (f filter) matches(key []byte, r row) bool {
 		len(f.channel) > 0 && !bytes.Equal(f.channel, r.channel) ||
 		r.state == erasedState && string(r.channel) == sample.Channel ||
 		!bytes.Contains(r.text, f.tag) || // known says whether it is one
+		f.deferred && !bytes.Contains(r.summary, deferredMark) ||
 		f.reviewed && !bytes.Contains(r.summary, reviewedMark) && (!f.orAgreed || !bytes.Contains(r.summary, agreedMark)) {
 		return false
 	}
@@ -196,7 +202,7 @@ func summarize(r doc.Record) doc.Summary {
 		ID: r.ID, Name: r.Name, State: r.Listed(), Type: r.Type, Channel: r.Channel, Bucket: r.Bucket(), Size: r.Size,
 		ReceivedAt: r.ReceivedAt, UpdatedAt: r.UpdatedAt, Revision: r.Revision,
 		Reviewed: r.Review != nil, Agreed: r.IsAgreed(), Priority: r.Priority, Parts: len(r.Children), Tags: r.Tags, ReviewReasons: r.ReviewReasons,
-		Reference: r.Reference,
+		Reference: r.Reference, ReviewDeferred: r.IsReviewDeferred(),
 	}
 	if r.Assigned != nil {
 		s.Assigned = r.Assigned.To

@@ -79,7 +79,6 @@ schemas:
       model: Extraction model requested for reprocessing. Empty for the live model.
       replaced: True if the document was superseded because a reviewer split its file differently. Its state is then failed.
       review_reasons: Why the document waits for review, the most serious reason first. Empty unless the document is in review or held for an LLM response.
-      deferred_reasons: Present if the document was delivered unchecked because its type reviews changes afterwards. Lists the changes, until a reviewer approves the document.
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
       duplicate: The same file had been received before. Only in the response to an upload with wait.
   doc.Error:

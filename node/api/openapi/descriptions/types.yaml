@@ -9,7 +9,7 @@ operations:
   GET /api/v1/types/{type}/changes: Newest first.
   POST /api/v1/types/{type}/try: Extracts existing documents with the draft definition and compares the results. Nothing is stored.
   POST /api/v1/types/{type}/train: Trains on all reviewed documents of the type, in the background. The list of models shows the progress.
-  GET /api/v1/types/{type}/targets/curve: Shows, for recent documents, how many would be processed without review at other accuracy targets.
+  GET /api/v1/types/{type}/targets/curve: Shows, for recent documents, how many would be processed without review at other accuracy targets and with each review setting.
 
 schemas:
   doc.Type:

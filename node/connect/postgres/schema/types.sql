@@ -7,7 +7,7 @@ DO $make$
 DECLARE
   kinds  jsonb := '{{types}}';  -- [{"name", "fields": [{"name", "kind", "source", "about", "of"}]}]
   common jsonb := '{"_document": "ID of the document.", "_file": "Name of the file.", "_received_at": "When it arrived.",
-    "_checked": "Whether the document is done; otherwise it still needs review.", "_values": "Number of values that were read."}';
+    "_checked": "Whether the document is done and needs no further review. False also if it is in recto.deferred_reviews.", "_values": "Number of values that were read."}';
   t      record;
   f      record;
   there  jsonb;  -- kinds of the columns that are there
@@ -39,7 +39,8 @@ BEGIN
       FROM (SELECT * FROM pg_attribute WHERE attrelid = to_regclass(format('recto_types.%I', t.name)) AND attnum > 0 AND attname NOT LIKE '\_%') o
       FULL JOIN jsonb_each(made) n ON o.attname::text = n.key;
     EXECUTE format('CREATE OR REPLACE VIEW recto_types.%I AS
-      SELECT h.document AS _document, h.name AS _file, h.received_at AS _received_at, h.state = ''done'' AS _checked, v.*
+      SELECT h.document AS _document, h.name AS _file, h.received_at AS _received_at,
+        h.state = ''done'' AND NOT EXISTS (SELECT FROM recto.deferred_reviews d WHERE d.document = h.document) AS _checked, v.*
       FROM recto.headers h CROSS JOIN LATERAL (SELECT count(*) AS _values%s FROM recto.fields f WHERE f.document = h.document) v
       WHERE h.type = %L AND h.state IN (''done'', ''review'')', t.name, coalesce(list, ''), t.name);
     EXECUTE format('COMMENT ON VIEW recto_types.%I IS %L', t.name, 'Documents of the type ' || t.name || ', with a column for each field.');

@@ -56,6 +56,11 @@ CREATE OR REPLACE VIEW recto.uploads AS
   FROM recto.records
   WHERE record ? 'reference' OR record ? 'metadata';
 
+CREATE OR REPLACE VIEW recto.deferred_reviews AS
+  SELECT h.document, h.type, h.name AS file, h.done_at, r.record->'result'->'holds' AS holds
+  FROM recto.headers h JOIN recto.records r USING (document)
+  WHERE h.state = 'done' AND r.record @? '$.result.holds[*] ? (@.deferred == true && !exists(@.cleared_by))';
+
 -- What was read against what a person made of it. Of documents that an exact source answered for, nothing was read.
 CREATE OR REPLACE VIEW recto.corrections AS
   SELECT h.document, h.type, h.vendor, l.key AS field, p.value AS read, l.value AS corrected, coalesce(p.value, '') <> l.value AS changed,
@@ -87,6 +92,7 @@ DECLARE
     "versions": "The versions of these tables. Recto uses it.",
     "invoices": "Invoices and credit notes. Amounts of credit notes are negative.",
     "uploads": "Your own reference and metadata, for each document that was uploaded with them.",
+    "deferred_reviews": "Documents that were delivered with unverified values, and that nobody has approved yet.",
     "counted": "Documents that sums count: they are done, and one that arrived twice is here once.",
     "spend_by_vendor_month": "What was spent, by supplier and month of the invoice. An invoice that arrived twice counts once.",
     "straight_through": "How many documents nobody had to touch, by the day they arrived.",
@@ -185,6 +191,7 @@ DECLARE
     "compared_at": "When the copy was last compared with the documents in Recto.",
     "version": "Version of the tables.",
     "made_at": "When they were brought to that version.",
+    "deferred_reviews.holds": "What has changed on the document.",
     "headers.confidence": "The lowest confidence of all values, from 0 to 1.",
     "fields.name": "Name of the field.",
     "fields.number": "The value as a number, where it is one.",
