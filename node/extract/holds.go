@@ -14,18 +14,24 @@ import (
 
 // locateHolds adds the field, the quote and the place to the holds of res that lack a place. t is the document's type.
 func locateHolds(t doc.Type, res *doc.Result, pages []doc.Page) {
+	warnings := res.AllWarnings()
 	res.DescribeHolds(func(h *doc.ReviewHold) {
+		var params map[string]string // holds are in the order of the warnings that raised them
+		if i := slices.IndexFunc(warnings, func(w doc.Warning) bool { return w.Code == h.Warning }); i >= 0 {
+			params = warnings[i].Params
+			warnings = slices.Delete(warnings, i, i+1)
+		}
 		if h.Box != nil || h.Code.Reason() == doc.ReasonLayoutChanged {
 			return
 		}
-		if f := heldField(t, *res, *h); f.Name != "" {
+		if f := heldField(t, res.Fields, h.Warning, params); f.Name != "" {
 			h.Field = f.Name
 			if f.Box != nil {
 				h.Page, h.Box, h.Quote = f.Page, f.Box, f.Raw
 				return
 			}
 		}
-		if h.Quote = cmp.Or(h.Quote, quoteOf(*res, *h, pages)); h.Quote == "" {
+		if h.Quote = cmp.Or(h.Quote, quoteOf(h.Warning, params, pages)); h.Quote == "" {
 			return
 		}
 		if place, ok := findQuote(pages, h.Quote, h.Page); ok {
@@ -34,39 +40,28 @@ func locateHolds(t doc.Type, res *doc.Result, pages []doc.Page) {
 	})
 }
 
-// warningParams returns the parameters of the warning that raised the hold h of res, or nil.
-func warningParams(res doc.Result, h doc.ReviewHold) map[string]string {
-	for _, w := range res.AllWarnings() {
-		if w.Text == h.Text {
-			return w.Params
-		}
-	}
-	return nil
-}
-
-// heldField returns the field of res that the hold h is about, or a zero Field.
-func heldField(t doc.Type, res doc.Result, h doc.ReviewHold) doc.Field {
+// heldField returns the field of fs that a warning is about, or a zero Field.
+func heldField(t doc.Type, fs []doc.Field, code doc.WarningCode, params map[string]string) doc.Field {
 	i := -1
-	switch h.Warning {
+	switch code {
 	case doc.WarnKindUnclear:
-		return kindField(t, res.Fields)
+		return kindField(t, fs)
 	case doc.WarnOwnInvoice:
-		i = sellerIndex(t, res.Fields)
+		i = sellerIndex(t, fs)
 	case doc.WarnNewAccount:
-		i = slices.IndexFunc(res.Fields, func(f doc.Field) bool { return accept.Has(f, accept.NewAccount) })
+		i = slices.IndexFunc(fs, func(f doc.Field) bool { return accept.Has(f, accept.NewAccount) })
 	case doc.WarnEInvoiceDiffers:
-		label := warningParams(res, h)["label"]
-		i = slices.IndexFunc(res.Fields, func(f doc.Field) bool { return crossCheckedFields[f.Name] == label })
+		i = slices.IndexFunc(fs, func(f doc.Field) bool { return crossCheckedFields[f.Name] == params["label"] })
 	}
 	if i < 0 {
 		return doc.Field{}
 	}
-	return res.Fields[i]
+	return fs[i]
 }
 
-// quoteOf returns the printed text that raised the hold h of res, or "".
-func quoteOf(res doc.Result, h doc.ReviewHold, pages []doc.Page) string {
-	switch h.Warning {
+// quoteOf returns the printed text that caused a warning, or "".
+func quoteOf(code doc.WarningCode, params map[string]string, pages []doc.Page) string {
+	switch code {
 	case doc.WarnInvoiceCopy:
 		mark, _ := classify.FindCopyMark(pages)
 		return mark
@@ -80,9 +75,9 @@ func quoteOf(res doc.Result, h doc.ReviewHold, pages []doc.Page) string {
 			}
 		}
 	case doc.WarnKindUnclear:
-		return warningParams(res, h)["heading"]
+		return params["heading"]
 	case doc.WarnEInvoiceDiffers:
-		return warningParams(res, h)["shown"]
+		return params["shown"]
 	}
 	return ""
 }
