@@ -130,7 +130,7 @@ func endsLabel(text string) bool {
 // takeSuffix adds the sign, word or unit after n, and reports whether there is one.
 func (n *number) takeSuffix() bool {
 	after, isAttached := n.after()
-	if after == "" || n.isRangeStart(after) {
+	if after == "" || n.isRangeStart(after) || productStart.MatchString(after) {
 		return false
 	}
 	if r := firstRune(after); r == '+' || isMinus(r) {
@@ -312,8 +312,11 @@ var (
 	// rangeStart and rangeEnd match what links a number to the next or the previous one, and capture that number.
 	rangeStart = locale.NewPattern(`(?i)^(?:[-–—−~…]|\.\.+|{until})\s*(?:` + anyCurrency + `\s?)?([.,]?` + anyDigits + `)`)
 	rangeEnd   = locale.NewPattern(`(?i)(` + anyDigits + `)\s?(?:` + anyCurrency + `|%)?(?:\s?[-–—−~…]|\.\.|\s{until})$`)
-	// operator matches what makes a number part of a term: a fraction, a product, a power, a time or a tolerance.
-	operator = pattern.New(`^(?:(?:[x×*^]\s?|[/:.,eE])-?\d|/\s\d|±|\+/?[-−])`)
+	// productStart and productEnd match the other factor of a product, as in "2 x $4.50".
+	productStart = pattern.New(`^[xX×*]\s?(?:\p{Sc}\s?)?[.,]?\d`)
+	productEnd   = pattern.New(`\d\s?[xX×]$`)
+	// operator matches what makes a number part of a term: a fraction, a power, a time or a tolerance.
+	operator = pattern.New(`^(?:[\^/:.,eE]-?\d|/\s\d|±|\+/?[-−])`)
 )
 
 // isRangeStart reports whether after continues n as a range.
@@ -364,6 +367,8 @@ func (n *number) doubtNeighbours() {
 	continues := isAttachedBefore && strings.ContainsRune("/.,^", previous) && IsDigit(lastRune(before[:max(0, len(before)-1)]))
 	switch {
 	case n.isRangeEnd(before), n.isRangeStart(after), continues, isAttachedBefore && isSymbol(previous):
+		n.Doubts |= Unexplained
+	case productStart.MatchString(after), productEnd.MatchString(before):
 		n.Doubts |= Unexplained
 	case after == "":
 	case isAttachedAfter && (isSymbol(next) || next == '?' || unicode.Is(unicode.Sc, next)), unicode.Is(unicode.No, next), strings.ContainsRune("%‰", next):
