@@ -20,7 +20,7 @@ type Document struct {
 }
 
 // completeResult returns the result that complete makes of out, the extraction of in. As on a node, that settles
-// values, but neither a finding on the pages nor an unknown bank account.
+// values, but neither a hold nor an unknown bank account.
 func (r *Reader) completeResult(ctx context.Context, in extract.Input, out extract.Output, complete func(context.Context, Document) doc.Result) doc.Result {
 	result := complete(ctx, Document{
 		SHA256: in.SHA256, Result: out.Result, Reading: out.Reading,
@@ -43,6 +43,7 @@ func (r *Reader) completeResult(ctx context.Context, in extract.Input, out extra
 	})
 	if out.Result.Route == doc.RouteReview || result.Route == doc.RouteReview {
 		extract.RecheckAccounts(&result, in.Site)
+		result.AddHolds(result.AllHolds()...) // the holds decide the route, whatever complete returned
 	}
 	return result
 }

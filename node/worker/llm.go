@@ -51,6 +51,7 @@ func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted 
 	}, beforeWait)
 	if extracted.Route == doc.RouteReview || out.Route == doc.RouteReview {
 		extract.RecheckAccounts(&out, w.cfg.Books.MasterData())
+		out.AddHolds(out.AllHolds()...) // the holds decide the route, whatever the Asker returned
 	}
 	if out.Usage.Questions > 0 {
 		out.TimingsMS = maps.Clone(out.TimingsMS)
