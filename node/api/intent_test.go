@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/outcome"
 )
 
 // auditLog records events as "action status", or fails as a full disk does.
@@ -55,6 +56,24 @@ func TestNoChangeWithoutAuditEvent(t *testing.T) {
 		status := w.as(auth.Admin, "POST", prefix+"/users", user).StatusCode
 		if events := log.reset(false); status != step.status || !slices.Equal(events, step.events) {
 			t.Errorf("status %d with events %q, want %d with %q", status, events, step.status, step.events)
+		}
+	}
+}
+
+func TestUnknownOutcomeIsNotAuditedAsRefused(t *testing.T) {
+	t.Parallel()
+	log := &auditLog{}
+	w := start(t, func(c *Config) { c.Deed = log.write })
+	for cause, want := range map[error][]string{
+		outcome.ErrUnknown:            {"document.erase 102"},
+		errors.New("the log is down"): {"document.erase 102", "document.erase 503"},
+	} {
+		w.node.mu.Lock()
+		w.node.err = &doc.Error{Code: doc.Unavailable, Message: "try again", Err: cause}
+		w.node.mu.Unlock()
+		status := w.as(auth.Admin, "DELETE", docs+"/"+string(doc.IDFromDigest([32]byte{1})), "").StatusCode
+		if events := log.reset(false); status != http.StatusServiceUnavailable || !slices.Equal(events, want) {
+			t.Errorf("%v: status %d with events %q, want 503 with %q", cause, status, events, want)
 		}
 	}
 }

@@ -24,9 +24,18 @@ type Content struct {
 
 var _ api.Content = Content{}
 
+// getUnlessErased is like Get, but returns NotFound for an erased document, whose file may not be deleted yet.
+func (c Content) getUnlessErased(ctx context.Context, id doc.ID) (doc.Record, error) {
+	rec, err := c.Get(ctx, id)
+	if err == nil && rec.State == doc.StateErased {
+		return doc.Record{}, doc.Errorf(doc.NotFound, "there is no document %s", id)
+	}
+	return rec, err
+}
+
 // Original opens the file that was uploaded as document id. The caller must close the result's Body.
 func (c Content) Original(ctx context.Context, id doc.ID) (api.Original, error) {
-	rec, err := c.Get(ctx, id)
+	rec, err := c.getUnlessErased(ctx, id)
 	if err != nil {
 		return api.Original{}, err
 	}
@@ -103,7 +112,7 @@ func (c Content) Page(ctx context.Context, id doc.ID, n int) (doc.Page, error) {
 
 // PageImage returns page n of document id as a JPEG image. width is the requested width in pixels.
 func (c Content) PageImage(ctx context.Context, id doc.ID, n, width int) ([]byte, error) {
-	rec, err := c.Get(ctx, id)
+	rec, err := c.getUnlessErased(ctx, id)
 	if err != nil {
 		return nil, err
 	}

@@ -36,7 +36,8 @@ func (l *Log) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, erro
 	defer cancel()
 	indexErr := l.Wait(indexCtx, seq)
 	l.cfg.Listener.Erased(current)
-	if err := errors.Join(indexErr, l.purgeErased(ctx, seq, erased)); err != nil {
+	// The archived tombstone keeps the document erased even if the log is lost before the archiver reaches it.
+	if err := errors.Join(indexErr, l.archive.put(ctx, erased), l.purgeErased(ctx, seq, erased)); err != nil {
 		l.log.Warn("document is erased; its remaining data is deleted in the background", "document", id, "error", err)
 	}
 	return erased, nil
