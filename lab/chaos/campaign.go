@@ -42,6 +42,7 @@ type Summary struct {
 	Sent       int                  `json:"sent"`
 	Attempts   int                  `json:"attempts"`
 	Acked      int                  `json:"acked"`
+	Erased     int                  `json:"erased"`
 	Broken     int                  `json:"broken"` // runs with a violation
 	Violations map[history.Kind]int `json:"violations"`
 	Lost       int                  `json:"lost"` // documents acknowledged and gone from some member
@@ -134,8 +135,8 @@ func (k Campaign) tell(r Report, n int) error {
 	for _, f := range r.Faults {
 		kinds = append(kinds, string(f.Kind))
 	}
-	_, e := fmt.Fprintf(k.Said, "%4d/%d seed %d %v: %d acked of %d, pause %v, healed %v, settled %v, took %v: %s\n", n, k.Seeds, r.Seed, kinds,
-		r.Acked, r.Sent, r.Pause.Round(time.Millisecond), r.Healed.Round(time.Millisecond), r.Settled.Round(time.Millisecond), r.Took.Round(time.Millisecond), verdict)
+	_, e := fmt.Fprintf(k.Said, "%4d/%d seed %d %v: %d acked of %d, %d erased, pause %v, healed %v, settled %v, took %v: %s\n", n, k.Seeds, r.Seed, kinds,
+		r.Acked, r.Sent, r.Erased, r.Pause.Round(time.Millisecond), r.Healed.Round(time.Millisecond), r.Settled.Round(time.Millisecond), r.Took.Round(time.Millisecond), verdict)
 	return errors.Join(err, e)
 }
 
@@ -147,6 +148,7 @@ func Summarise(reports []Report) Summary {
 		s.System = r.System
 		s.Runs++
 		s.Sent, s.Attempts, s.Acked, s.Replaced = s.Sent+r.Sent, s.Attempts+r.Attempts, s.Acked+r.Acked, s.Replaced+len(r.Replaced)
+		s.Erased += r.Erased
 		for _, f := range r.Faults {
 			if f.Error == "" {
 				s.Faults[f.Kind]++
@@ -197,6 +199,8 @@ func (s Summary) Table(w io.Writer) error {
 	ms := func(d time.Duration) string { return d.Round(time.Millisecond).String() }
 	_, err := fmt.Fprintf(w, "| %s | |\n|---|---|\n| runs (broken, without a verdict) | %d (%d, %d) |\n| documents acknowledged, of deliveries, attempts | %d of %d, %d |\n| lost | %d |\n| doubled, or with two results or histories | %d |\n| violations | %v |\n| intake pause p50, p99, longest | %s, %s, %s |\n| ready after the faults p50, longest | %s, %s |\n| members replaced | %d |\n| took | %s |\n",
 		s.System, s.Runs, s.Broken, s.Failed, s.Acked, s.Sent, s.Attempts, s.Lost, s.Twice, s.Violations, ms(s.PauseP50), ms(s.PauseP99), ms(s.PauseMax), ms(s.HealedP50), ms(s.HealedMax), s.Replaced, s.Took.Round(time.Second))
+	_, e := fmt.Fprintf(w, "| documents erased | %d |\n", s.Erased)
+	err = errors.Join(err, e)
 	for _, k := range slices.Sorted(maps.Keys(s.Faults)) {
 		_, e := fmt.Fprintf(w, "| fault %s | %d |\n", k, s.Faults[k])
 		err = errors.Join(err, e)

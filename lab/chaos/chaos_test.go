@@ -78,7 +78,8 @@ func campaign(t *testing.T, k chaos.Campaign) chaos.Summary {
 }
 
 // TestSeeds is the short form of the fault runs: a few seeds on one cluster of
-// three. Nothing that was acknowledged is lost, nothing is there twice.
+// three. Nothing that was acknowledged is lost, nothing is there twice,
+// and erased documents stay erased.
 func TestSeeds(t *testing.T) {
 	needsMachines(t)
 	bin := binary(t)
@@ -87,8 +88,8 @@ func TestSeeds(t *testing.T) {
 		Config: chaos.Config{Members: 3, Volume: volume.Image, Size: diskSize},
 		First:  300, Seeds: 3, Lanes: 1,
 	})
-	if s.Broken > 0 || s.Failed > 0 || s.Acked == 0 {
-		t.Errorf("%d of %d runs broke a promise, %d gave no verdict, %d documents acknowledged: seeds %v", s.Broken, s.Runs, s.Failed, s.Acked, s.Bad)
+	if s.Broken > 0 || s.Failed > 0 || s.Erased == 0 {
+		t.Errorf("%d of %d runs broke a promise, %d gave no verdict, %d documents erased: seeds %v", s.Broken, s.Runs, s.Failed, s.Erased, s.Bad)
 	}
 }
 

@@ -36,10 +36,12 @@ type FirstNodeLoss struct {
 	// Resumed is the time from the kill until the next document was accepted. It is negative if none was accepted
 	// within a minute.
 	Resumed time.Duration `json:"resumed"`
-	Acked   int           `json:"acked"`
-	Called  int           `json:"called"` // documents reported as safe
-	Lost    []string      `json:"lost"`   // of those, lost
-	Early   []string      `json:"early"`  // reported as safe while on too few disks
+	// Processed is the time from the kill until that document was processed. It is zero if none was accepted.
+	Processed time.Duration `json:"processed"`
+	Acked     int           `json:"acked"`
+	Called    int           `json:"called"` // documents reported as safe
+	Lost      []string      `json:"lost"`   // of those, lost
+	Early     []string      `json:"early"`  // reported as safe while on too few disks
 
 	Removal    string        `json:"removal"`    // the command that removed the dead node
 	Incomplete bool          `json:"incomplete"` // the backup before the removal was marked as incomplete
@@ -128,11 +130,15 @@ func (g *firstNodeLossRun) run(ctx context.Context, size int64) error {
 	}
 	g.out.Acked, g.out.Called = len(g.preloaded)+g.load.History().Acked(), len(safe)
 	quorum := g.out.Boxes > 2 && g.awaitLeader(ctx, dead)
+	var next doc.ID
 	if quorum { // a single remaining node accepts nothing
-		g.awaitIngestion(ctx, killed)
+		next = g.awaitIngestion(ctx, killed)
 	}
 	g.out.Lost = g.lostDocuments(ctx, safe)
-	return g.removeAndBackUp(ctx, dead, quorum, safe)
+	if err := g.removeAndBackUp(ctx, dead, quorum, safe); err != nil || next == "" {
+		return err
+	}
+	return g.awaitProcessing(ctx, next, killed)
 }
 
 // backlog is the number of PDFs that the first node receives before the others join. As many
@@ -349,17 +355,30 @@ func (g *firstNodeLossRun) underReplicated(safe map[doc.ID]string) []string {
 	return out
 }
 
-// awaitIngestion waits up to a minute for the remaining nodes to accept a document, and records how long that
-// took.
-func (g *firstNodeLossRun) awaitIngestion(ctx context.Context, killed time.Time) {
+// awaitIngestion waits up to a minute for the remaining nodes to accept a document, records how long that
+// took, and returns the document's ID, or "" if none was accepted.
+func (g *firstNodeLossRun) awaitIngestion(ctx context.Context, killed time.Time) doc.ID {
 	for pause(ctx, 50*time.Millisecond) && time.Since(killed) < time.Minute {
 		for _, op := range g.load.History().Ops {
 			if op.Acked && op.Start.After(killed) {
 				g.out.Resumed = op.End.Sub(killed)
-				return
+				return op.ID
 			}
 		}
 	}
+	return ""
+}
+
+// awaitProcessing waits until the document id is processed, and records how long after the kill that happened.
+func (g *firstNodeLossRun) awaitProcessing(ctx context.Context, id doc.ID, killed time.Time) error {
+	return retry(ctx, healTime, func() error {
+		r, err := g.r.client(g.c.Members()[0]).Get(ctx, id)
+		if err != nil || !r.State.Settled() {
+			return errors.Join(fmt.Errorf("processing has not resumed: document %s is %q", id, r.State), err)
+		}
+		g.out.Processed = r.UpdatedAt.Sub(killed)
+		return nil
+	})
 }
 
 // lostDocuments describes the documents in safe (SHA-256 by document ID) whose original no remaining node returns

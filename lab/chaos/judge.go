@@ -222,6 +222,9 @@ func (r *Recto) details(ctx context.Context, c *Cluster, views []history.View, h
 				revs, err := r.client(m).Revisions(ask, id)
 				sum, e := original(ask, r.client(m), id)
 				cancel()
+				if history.EndsErased(revs) && doc.CodeOf(e) == doc.NotFound {
+					e = nil
+				}
 				if err = errors.Join(err, e); err != nil {
 					if _, gone := list(ctx, r.client(m), 1); gone != nil {
 						*v = history.View{Member: m.Name, Away: r.away(ctx, m, gone)}

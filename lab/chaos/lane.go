@@ -33,6 +33,7 @@ type Report struct {
 	Sent       int                 `json:"sent"`     // deliveries begun
 	Attempts   int                 `json:"attempts"` // to single members
 	Acked      int                 `json:"acked"`    // documents
+	Erased     int                 `json:"erased"`   // documents whose erasure was acknowledged
 	Violations []history.Violation `json:"violations"`
 	Replaced   []string            `json:"replaced,omitempty"` // members that refused to start with a damaged control plane
 	Pause      time.Duration       `json:"pause"`              // of intake, the longest
@@ -147,6 +148,7 @@ func (l *Lane) play(ctx context.Context, c *Cluster, p Plan, rep *Report) histor
 		rep.Violations = append(rep.Violations, history.Violation{Kind: history.Refused, ID: last, Text: "no member took a document when everything was healed"})
 	}
 	rep.Sent, rep.Attempts, rep.Acked, rep.Pause = load.Sent(), len(h.Ops), h.Acked(), h.Pause()
+	rep.Erased = h.Erased()
 	from = time.Now()
 	rep.Violations = append(rep.Violations, l.judge(ctx, c, h)...)
 	rep.Settled = time.Since(from)

@@ -5,6 +5,7 @@ package chaos
 import (
 	"context"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -44,12 +45,16 @@ func NewLoad(c *Cluster, p Plan) *Load {
 // Run sends until ctx ends. Senders that wait then go on; Drain waits for them.
 func (l *Load) Run(ctx context.Context) {
 	r := rand.New(rand.NewPCG(l.plan.Seed, 2))
+	erasures := rand.New(rand.NewPCG(l.plan.Seed, 5)) // separate, so that a seed's uploads do not depend on its erasures
 	senders := context.WithoutCancel(ctx)
 	for {
 		p := l.paper()
-		l.send(senders, p, r.Uint64())
+		uploads := []<-chan bool{l.send(senders, p, r.Uint64())}
 		if r.Float64() < l.plan.Again { // a person presses the button twice
-			l.send(senders, p, r.Uint64())
+			uploads = append(uploads, l.send(senders, p, r.Uint64()))
+		}
+		if erasures.Float64() < l.plan.Erase {
+			l.eraseAfter(senders, p.ID, uploads, erasures.Uint64())
 		}
 		wait := time.Duration(r.ExpFloat64() / l.plan.Rate * float64(time.Second))
 		if l.thin.Load() {
@@ -85,26 +90,35 @@ func (l *Load) paper() paper.Paper {
 // patience is how long a sender goes on trying.
 const patience = 2 * time.Minute
 
-func (l *Load) send(ctx context.Context, p paper.Paper, seed uint64) {
+// send uploads p in the background. The channel receives whether a node acknowledged it.
+func (l *Load) send(ctx context.Context, p paper.Paper, seed uint64) <-chan bool {
 	l.mu.Lock()
 	l.n++
 	l.mu.Unlock()
+	acked := make(chan bool, 1)
 	l.wg.Go(func() {
-		ctx, cancel := context.WithTimeout(ctx, patience)
-		defer cancel()
 		r := rand.New(rand.NewPCG(seed, 3))
-		for {
-			all := l.c.Members()
-			for _, i := range r.Perm(len(all)) {
-				if l.attempt(ctx, all[i], p) {
-					return
-				}
-			}
-			if !pause(ctx, againAfter) {
-				return
+		acked <- l.repeatOnAnyNode(ctx, r, func(ctx context.Context, m *Member) bool { return l.attempt(ctx, m, p) })
+	})
+	return acked
+}
+
+// repeatOnAnyNode calls try for the nodes in random order until it returns true, and reports whether that happened
+// within patience.
+func (l *Load) repeatOnAnyNode(ctx context.Context, r *rand.Rand, try func(context.Context, *Member) bool) bool {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	for {
+		all := l.c.Members()
+		for _, i := range r.Perm(len(all)) {
+			if try(ctx, all[i]) {
+				return true
 			}
 		}
-	})
+		if !pause(ctx, againAfter) {
+			return false
+		}
+	}
 }
 
 func (l *Load) attempt(ctx context.Context, m *Member, p paper.Paper) bool {
@@ -134,7 +148,7 @@ func (l *Load) Sent() int {
 func (l *Load) History() history.History {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return history.History{Ops: append([]history.Op(nil), l.h.Ops...)}
+	return history.History{Ops: slices.Clone(l.h.Ops), Erasures: slices.Clone(l.h.Erasures)}
 }
 
 // Drain waits for all senders and gives what happened.

@@ -108,6 +108,7 @@ type Plan struct {
 	Rate   float64       `json:"rate"`            // documents a second
 	Least  time.Duration `json:"least"`
 	Again  float64       `json:"again"` // share of documents that are sent twice
+	Erase  float64       `json:"erase"` // share of documents that are erased
 	Faults []Fault       `json:"faults"`
 }
 
@@ -128,7 +129,7 @@ func (p Plan) burst() time.Duration {
 // faults within the first seconds of a load of a few documents a second.
 func NewPlan(seed uint64, members int) Plan {
 	r := rand.New(rand.NewPCG(seed, 0x7265_6374_6f))
-	p := Plan{Seed: seed, Rate: 4 + 4*r.Float64(), Least: 3 * time.Second, Again: 0.1}
+	p := Plan{Seed: seed, Rate: 4 + 4*r.Float64(), Least: 3 * time.Second, Again: 0.1, Erase: erasedShare}
 	damaged := -1
 	for range 1 + r.IntN(3) {
 		f := Fault{Kind: fit(pick(r, weights), members), At: time.Duration(300+r.IntN(2500)) * time.Millisecond, Victim: r.IntN(members)}

@@ -19,7 +19,7 @@ var deathWeights = []choice{{Kill, 8}, {Power, 4}, {Stop, 3}, {Isolate, 2}, {Bla
 func NewMembershipPlan(seed uint64) Plan {
 	r := rand.New(rand.NewPCG(seed, 0x6368_616e_6765))
 	change := Fault{Kind: pick(r, changeWeights), At: randomMillis(r, 300, 3000), For: 20 * time.Second, Victim: r.IntN(3)}
-	p := Plan{Seed: seed, Start: 3, Rate: 1 + 1.5*r.Float64(), Least: 3 * time.Second, Again: 0.1}
+	p := Plan{Seed: seed, Start: 3, Rate: 1 + 1.5*r.Float64(), Least: 3 * time.Second, Again: 0.1, Erase: erasedShare}
 	if change.Kind == Grow {
 		p.Start, change.Gap = 1, randomMillis(r, 0, 4000)
 	}

@@ -31,6 +31,10 @@ func Check(h History, f Final) []Violation {
 	}
 	c.lists()
 	for _, s := range c.acked() {
+		if c.mustBeErased(s) {
+			c.checkErased(s)
+			continue
+		}
 		if c.gone(s) {
 			c.say(Lost, s.ID, "", "acknowledged at %s; none of %d members that answer and no disk has it", s.First.Format("15:04:05.000"), len(c.views))
 			continue
@@ -127,7 +131,7 @@ func (c *checker) list(v View) {
 		if !ours && !c.final.Before[d.ID] {
 			c.say(Stranger, d.ID, v.Member, "%q is listed and nobody sent it", d.Name)
 		}
-		if other, ok := names[d.Name]; ok && other != d.ID && ours {
+		if other, ok := names[d.Name]; ok && other != d.ID && ours && d.State != doc.StateErased { // a tombstone has no name
 			c.say(Doubled, d.ID, v.Member, "%q is listed as %s too", d.Name, other)
 		}
 		names[d.Name] = d.ID

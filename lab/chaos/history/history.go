@@ -31,7 +31,8 @@ type Op struct {
 // History is all deliveries of a run. An Op that was not acknowledged may or may
 // not have taken place.
 type History struct {
-	Ops []Op `json:"ops"`
+	Ops      []Op      `json:"ops"`
+	Erasures []Erasure `json:"erasures,omitempty"`
 }
 
 // View is what one member shows.
@@ -71,6 +72,8 @@ const (
 	Archive   Kind = "archive"   // a revision is in no archive
 	Lists     Kind = "lists"     // members show different lists
 	Hidden    Kind = "hidden"    // a member that answers does not show what others have
+	Revived   Kind = "revived"   // a node shows more of an erased document than its tombstone
+	Residue   Kind = "residue"   // a disk holds more of an erased document than its tombstone
 	Stuck     Kind = "stuck"     // enough members were there, and they did not go on
 	Refused   Kind = "refused"   // a member never came back, or could not be asked at the end
 )
@@ -96,6 +99,9 @@ type Sent struct {
 	Name   string
 	Acked  int
 	First  time.Time // first acknowledgement
+
+	EraseRequested bool // an erasure was sent
+	Erased         bool // an erasure was acknowledged
 }
 
 // Documents gives what was sent, by ID.
@@ -114,6 +120,11 @@ func (h History) Documents() map[doc.ID]Sent {
 			}
 		}
 		out[id] = s
+	}
+	for _, op := range h.Erasures {
+		s := out[op.ID]
+		s.EraseRequested, s.Erased = true, s.Erased || op.Acked
+		out[op.ID] = s
 	}
 	return out
 }
