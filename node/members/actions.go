@@ -3,6 +3,7 @@ package members
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
 	"os"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/members/plan"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // actions carries out the steps of a cluster membership change, such as adding or removing a node. It acts on the
@@ -27,8 +29,9 @@ func (a actions) Leads(ctx context.Context) bool {
 func (a actions) Facts(ctx context.Context) (plan.Facts, error) {
 	m := a.m
 	votes, log := m.votes(), m.replicationStatus(ctx)
-	f := plan.Facts{Self: m.cfg.Node, Replicas: log.replicas, Settled: log.settled, Unled: log.leaderless, Unnoted: log.stateLeaderless, Unread: log.consumerLeaderless, Superseded: log.superseded, HolderPatience: m.logHolderTimeout()}
-	f.Short = log.short
+	f := plan.Facts{Self: m.cfg.Node, Replicas: log.replicas, Settled: log.settled, Unled: log.leaderless, Unnoted: log.stateLeaderless, Unread: log.consumerLeaderless, Superseded: log.superseded}
+	f.HolderPatience, f.ConsumerPatience = m.recreationTimeouts(log)
+	f.Short, f.StateReplicas = log.short, log.stateReplicas
 	for _, o := range m.control.Members() {
 		x := plan.Fact{ID: o.ID, Name: o.Name, State: doc.NodeState(o.State), Up: m.isUp(o.ID), Vote: votes[o.ID], Safe: 1}
 		if current, in := log.peers[o.ID]; in && current {
@@ -78,7 +81,12 @@ func (m *Members) leavingNodeIDs() []string {
 // plan.Cluster.
 func (a actions) Do(ctx context.Context, next plan.Action) error {
 	m := a.m
-	defer m.copies.invalidate() // the next step is planned at once, and must see this one's effect
+	defer m.copies.invalidate()                                                                // the next step is planned at once, and must see this one's effect
+	if next.Kind == plan.Replicate || next.Kind == plan.Refill || next.Kind == plan.Evacuate { // these wait for the brokers
+		var stop func()
+		ctx, stop = m.untilNodeFails(ctx)
+		defer stop()
+	}
 	switch next.Kind {
 	case plan.AddStandby:
 		return m.control.AddNonvoter(ctx, next.Member)
@@ -130,6 +138,22 @@ func (a actions) Do(ctx context.Context, next plan.Action) error {
 		return m.markRemoved(ctx, next.Member)
 	}
 	return errors.New("unknown action " + string(next.Kind))
+}
+
+// untilNodeFails returns a context that is cancelled when a node that is reachable now becomes unreachable. An action
+// that waits for all replicas would otherwise keep the plan from dealing with the failure. The caller must call stop.
+func (m *Members) untilNodeFails(ctx context.Context) (_ context.Context, stop func()) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	up, done := m.Up(), make(chan struct{})
+	go func() {
+		defer close(done)
+		for background.Sleep(ctx, pollPeriod) {
+			if i := slices.IndexFunc(up, func(id string) bool { return !m.isUp(id) }); i >= 0 {
+				cancel(fmt.Errorf("node %s has become unreachable", up[i]))
+			}
+		}
+	}()
+	return ctx, func() { cancel(nil); <-done }
 }
 
 // markRemoved marks the node id as removed from the cluster. If only one node remains, that node is marked as the

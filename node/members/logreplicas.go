@@ -12,23 +12,27 @@ import (
 
 // logReplication is a snapshot of the document log's replicas and of the state of the brokers.
 type logReplication struct {
-	peers              map[string]bool               // brokers in the metadata group, by node ID; true if the broker is up to date
-	holds              map[string]bool               // IDs of the nodes that hold a replica of any stream
-	copies             map[string]queue.ReplicaState // log replicas by node ID
-	bad                map[string]string             // corrupt replicas by node ID, with the reason
-	current            []string                      // IDs of the nodes whose log replica is up to date, according to the leader
-	leader             string                        // ID of the node that leads the log
-	keeper             string                        // the node that will hold the only replica after a replica change
-	last               uint64                        // sequence number of the log's last message
-	replicas           int                           // configured number of replicas; 0: unknown
-	settled            bool                          // all replicas are current
-	short              bool                          // a stream has fewer replicas assigned than configured
-	spare              bool                          // the log survives the failure of any one replica
-	leaderless         time.Duration                 // how long the log has had no leader, see plan.Facts
-	stateLeader        string                        // leader of the consumers' state stream
-	stateLeaderless    time.Duration                 // how long the state stream has had no leader
-	consumerLeaderless time.Duration                 // how long a consumer of the log has had no leader
-	superseded         time.Duration                 // how long the replicas of leaving nodes have been redundant, see plan.Facts
+	peers                map[string]bool               // brokers in the metadata group, by node ID; true if the broker is up to date
+	holds                map[string]bool               // IDs of the nodes that hold a replica of any stream
+	copies               map[string]queue.ReplicaState // log replicas by node ID
+	bad                  map[string]string             // corrupt replicas by node ID, with the reason
+	current              []string                      // IDs of the nodes whose log replica is up to date, according to the leader
+	leader               string                        // ID of the node that leads the log
+	keeper               string                        // the node that will hold the only replica after a replica change
+	last                 uint64                        // sequence number of the log's last message
+	replicas             int                           // configured number of replicas; 0: unknown
+	settled              bool                          // all replicas are current, and the consumers are replicated too
+	complete             bool                          // the log, its state stream and its consumers each have a leader and all their voters
+	short                bool                          // a stream has fewer replicas assigned than configured
+	spare                bool                          // the log and its consumers survive the failure of any one replica
+	unreplicated         bool                          // no responding broker has a finished replica of the log
+	consumerUnreplicated bool                          // likewise, of a consumer
+	leaderless           time.Duration                 // how long the log has had no leader, see plan.Facts
+	stateLeader          string                        // leader of the consumers' state stream
+	stateReplicas        int                           // configured number of replicas of the state stream; 0: unknown
+	stateLeaderless      time.Duration                 // how long the state stream has had no leader
+	consumerLeaderless   time.Duration                 // how long a consumer of the log has had no leader
+	superseded           time.Duration                 // how long the replicas of leaving nodes have been redundant, see plan.Facts
 	// at is when the snapshot was taken.
 	at time.Time
 }
@@ -42,10 +46,10 @@ type replicaMonitor struct {
 	history [][]queue.ServerState // the brokers' states at recent comparisons of the replicas, oldest first
 	// checked is when the replicas were last compared.
 	checked            time.Time
-	leaderless         absence // since when the log has had no leader
-	stateLeaderless    absence // since when the consumers' state stream has had no leader
-	consumerLeaderless absence // since when a consumer of the log has had no leader
-	superseded         absence // since when the replicas of leaving nodes have been redundant
+	leaderless         absence // how long the log has had no leader
+	stateLeaderless    absence // how long the consumers' state stream has had no leader
+	consumerLeaderless absence // how long a consumer of the log has had no leader
+	superseded         absence // how long the replicas of leaving nodes have been redundant
 }
 
 const (
@@ -59,6 +63,13 @@ func (w *replicaMonitor) invalidate() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.last = logReplication{}
+}
+
+// restartConsumerTimeout restarts the wait for leaders of the consumers, after they were recreated.
+func (w *replicaMonitor) restartConsumerTimeout() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.stateLeaderless, w.consumerLeaderless = absence{}, absence{}
 }
 
 // replicationStatus queries all brokers for the state of the log's replicas, omitting brokers that do not respond.
@@ -95,10 +106,15 @@ func (m *Members) replicationStatus(ctx context.Context) logReplication {
 	for _, b := range w.findBadReplicas(servers) {
 		s.bad[b.Server] = b.Stream + ": " + b.Reason
 	}
-	if m.allBrokersResponded(servers) { // otherwise the leader may only be slow
-		s.leaderless = w.leaderless.observe(s.leader == "" && meta.Decides(), s.at)
-		s.stateLeaderless = w.stateLeaderless.observe(s.stateLeader == "" && meta.Decides(), s.at)
-		s.consumerLeaderless = w.consumerLeaderless.observe(s.leader != "" && hasLeaderlessConsumer(servers) && meta.Decides(), s.at)
+	groups := surveyGroups(servers)
+	s.complete = groups.areComplete(s.replicas)
+	s.settled = s.settled && s.complete
+	s.spare = s.spare && groups.surviveOneFailure()
+	s.unreplicated, s.consumerUnreplicated = groups.unreplicated, groups.hasUnreplicatedConsumer()
+	if m.allBrokersResponded(servers) && meta.Decides() { // otherwise a leader may only be slow, or cannot be replaced
+		s.leaderless = w.leaderless.observe(s.leader == "", s.at)
+		s.stateLeaderless = w.stateLeaderless.observe(s.stateLeader == "", s.at)
+		s.consumerLeaderless = w.consumerLeaderless.observe(s.leader != "" && groups.hasLeaderlessConsumer(), s.at)
 		s.superseded = w.superseded.observe(s.isReplicatedWithout(m.leavingNodeIDs()), s.at)
 	}
 	w.last = s
@@ -123,7 +139,7 @@ func (s *logReplication) addServer(server queue.ServerState) {
 	for _, r := range server.Streams {
 		s.holds[server.Name] = true
 		if r.Stream == queue.StateStream && r.Leads(server.Name) {
-			s.stateLeader = server.Name
+			s.stateLeader, s.stateReplicas = server.Name, r.Replicas
 		}
 		if r.Stream != queue.LogStream {
 			continue
@@ -157,23 +173,6 @@ func (s logReplication) isReplicatedWithout(leaving []string) bool {
 	return s.replicas > 1 && staying >= s.replicas && slices.ContainsFunc(leaving, func(id string) bool { _, holds := s.copies[id]; return holds })
 }
 
-// hasLeaderlessConsumer reports whether a required consumer of the log has no leader. That happens when the nodes
-// that held its position die before the position is replicated.
-func hasLeaderlessConsumer(servers []queue.ServerState) bool {
-	led := map[string]bool{}
-	for _, server := range servers {
-		for _, r := range server.Streams {
-			if r.Stream != queue.LogStream {
-				continue
-			}
-			for name, leader := range r.Readers {
-				led[name] = led[name] || leader == server.Name
-			}
-		}
-	}
-	return slices.ContainsFunc(queue.RequiredConsumers(), func(name string) bool { return !led[name] })
-}
-
 // messagesToReplicate returns the number of messages still to be copied until the log has want complete replicas.
 func (s logReplication) messagesToReplicate(want int) int {
 	leaderMessages := s.copies[s.leader].Messages
@@ -193,22 +192,6 @@ func (w *replicaMonitor) findBadReplicas(servers []queue.ServerState) []queue.Ba
 		w.checked = time.Now()
 	}
 	return queue.BadReplicas(w.history, comparisons)
-}
-
-// absence records since when something has been missing. The zero value means that it is present.
-type absence struct{ since time.Time }
-
-// observe records whether the tracked thing is missing at now. It returns how long it has been missing, or 0 if it
-// is present.
-func (a *absence) observe(missing bool, now time.Time) time.Duration {
-	if !missing {
-		a.since = time.Time{}
-		return 0
-	}
-	if a.since.IsZero() {
-		a.since = now
-	}
-	return max(now.Sub(a.since), 1)
 }
 
 // checkReplicaReset checks whether node id can safely discard its corrupt replica now, and returns an error if

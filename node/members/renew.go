@@ -1,6 +1,7 @@
 package members
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -14,20 +15,31 @@ import (
 // not join the new log: their broker would deliver the old log and then delete it, including data that no other
 // node has. So the remaining nodes exclude those brokers until each has moved its files aside and restarted empty.
 
-// A short log is rebuilt in seconds, so it is not worth waiting for a node that holds it for longer than a restart
-// takes.
+// A short log is rebuilt, and read again by new consumers, in seconds. Long waits would cost more than they can save.
 const (
-	shortLogMessages      = 50_000 // messages
+	shortLogMessages = 50_000 // messages
+	// shortLogHolderTimeout allows for several failed elections among the remaining replicas.
 	shortLogHolderTimeout = time.Minute
+	// soleHolderTimeout applies until the log's first replication has finished. It allows for a restart of the process.
+	soleHolderTimeout = 15 * time.Second
+	// soleConsumerTimeout applies until a consumer's first replication has finished.
+	soleConsumerTimeout = 10 * time.Second
 )
 
-// logHolderTimeout returns how long the nodes that hold the log may be unreachable before the log is recreated, or
-// 0 for the default.
-func (m *Members) logHolderTimeout() time.Duration {
-	if m.cfg.HolderPatience == 0 && m.highestAppliedSeq() <= shortLogMessages {
-		return shortLogHolderTimeout
+// recreationTimeouts returns how long the log, and how long a consumer, may have no leader before it is recreated.
+// Zero selects the plan's default.
+func (m *Members) recreationTimeouts(log logReplication) (holder, consumer time.Duration) {
+	if m.highestAppliedSeq()%queue.RecreationGap > shortLogMessages {
+		return m.cfg.HolderPatience, 0
 	}
-	return m.cfg.HolderPatience
+	holder = shortLogHolderTimeout
+	if log.unreplicated {
+		holder = soleHolderTimeout
+	}
+	if log.consumerUnreplicated {
+		consumer = soleConsumerTimeout
+	}
+	return cmp.Or(m.cfg.HolderPatience, holder), consumer
 }
 
 // highestAppliedSeq returns the highest log sequence number that any node has reported as applied, including nodes
@@ -75,6 +87,7 @@ func (m *Members) recreateLog(ctx context.Context) error {
 // createLogStreams recreates the document log's lost streams and consumers on the local broker. lastSeq is the
 // highest sequence number known from a lost log, or 0.
 func (m *Members) createLogStreams(ctx context.Context, lastSeq uint64) error {
+	defer m.copies.restartConsumerTimeout()
 	return queue.Recreate(ctx, queue.RecreateConfig{Broker: m.currentBroker(), Heard: lastSeq, MaxBytes: m.minLogCapacity(), Logger: m.cfg.Logger.With("component", "queue")})
 }
 

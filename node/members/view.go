@@ -42,6 +42,9 @@ func (m *Members) View(ctx context.Context) (doc.ClusterView, error) {
 	m.addFileReplication(&v)
 	v.Log.Want = plan.WantReplicas(activeNodes)
 	v.Goal, v.Steps = m.leaderGoal(status.Leader)
+	if len(v.Steps) == 0 && v.Log.Want > 1 && !log.complete { // the leader's steps may be a second old
+		v.Steps = []doc.ClusterStep{plan.CatchingUp}
+	}
 	m.markLogSources(v, log)
 	now := time.Now()
 	files := m.fileProgress.Remaining(now, int(v.Copies.Bytes-v.Copies.Copied))

@@ -7,6 +7,7 @@
 package plan
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -57,8 +58,11 @@ type Facts struct {
 	Self     string // who leads and looks
 	Members  []Fact // that are not removed, or still take part
 	Replicas int    // that the log is configured to have; 0: not known, the broker does not answer
-	Settled  bool   // every replica of the log is current
+	Settled  bool   // every replica of the log is current, and its consumers are replicated
 	Short    bool   // fewer replicas are assigned than configured, and the brokers are not adding any
+
+	// StateReplicas is Replicas for the consumers' state stream. The two differ after one of them was recreated.
+	StateReplicas int
 
 	// Unled is for how long nobody has led the log although the brokers can decide about
 	// it: no member that answers has enough of it. 0: it is led, or that is not known.
@@ -74,6 +78,8 @@ type Facts struct {
 	// HolderPatience is how long the members that have the log may be away before the
 	// others make a new one; 0: three minutes.
 	HolderPatience time.Duration
+	// ConsumerPatience is how long a consumer may have no leader before it is recreated; 0: 30 seconds.
+	ConsumerPatience time.Duration
 }
 
 // Kind says what is to be done.
@@ -249,15 +255,22 @@ func (m *maker) heal() bool {
 	return m.say(&Action{Kind: Reset, Member: bad.ID}, unknown, "", "the replica of the document log on %s is damaged and is being copied again", bad.Name)
 }
 
+// CatchingUp is the step that is shown until the log and its consumers have all their replicas.
+var CatchingUp = doc.ClusterStep{Text: "replicas of the document log are catching up", Done: unknown}
+
 func (m *maker) replicate() bool {
 	want := WantReplicas(m.stay)
-	if m.f.Replicas == 0 || m.f.Replicas == want {
+	have := m.f.Replicas
+	if have == want {
+		have = cmp.Or(m.f.StateReplicas, want)
+	}
+	if have == 0 || have == want {
 		if m.f.Replicas > 1 && !m.f.Settled {
-			m.say(nil, unknown, "", "replicas of the document log are catching up")
+			m.plan.Steps = append(m.plan.Steps, CatchingUp)
 		}
 		return false
 	}
-	if m.f.Replicas < want {
+	if have < want {
 		for _, x := range m.f.Members {
 			if counts(x.State) && (!x.Up || x.Broker != Current) {
 				m.say(nil, unknown, x.Name+" is unavailable", "the document log is waiting to be replicated to %d nodes", want)

@@ -87,8 +87,12 @@ func TestPlan(t *testing.T) {
 			f.Replicas, f.Unled = 0, time.Minute
 			f.Members[2].Up, f.Members[2].State = false, doc.MemberLeaving
 		}, want: &plan.Action{Kind: plan.Renew}},
+		{name: "the recreated state stream has one replica", change: func(f *plan.Facts) { f.StateReplicas = 1 },
+			want: &plan.Action{Kind: plan.Replicate, N: 3}},
 		{name: "only the notes are lost", change: func(f *plan.Facts) { f.Unnoted = time.Minute }, want: &plan.Action{Kind: plan.Renew}},
 		{name: "only a reader's position is lost", change: func(f *plan.Facts) { f.Unread = time.Minute }, want: &plan.Action{Kind: plan.Renew}},
+		{name: "a consumer of a short log is lost", change: func(f *plan.Facts) { f.Unread, f.ConsumerPatience = 10*time.Second, 10*time.Second },
+			want: &plan.Action{Kind: plan.Renew}},
 		{name: "a reader's position is being arranged", change: func(f *plan.Facts) { f.Unread = time.Second }},
 		{name: "it is away and leaves, and the log was to stay with it alone", change: func(f *plan.Facts) {
 			f.Replicas, f.Members[2].Up, f.Members[2].State, f.Members[2].Keeper = 1, false, doc.MemberLeaving, true

@@ -38,7 +38,7 @@ func (m *maker) planLogRecreation() bool {
 	if m.f.Unled == 0 && m.f.Replicas > 0 && m.f.Unnoted >= logElectionTimeout {
 		return m.say(&Action{Kind: Renew}, unknown, "", "recreating the state of the document log's consumers")
 	}
-	if m.f.Unled == 0 && m.f.Replicas > 0 && m.f.Unread >= logElectionTimeout {
+	if m.f.Unled == 0 && m.f.Replicas > 0 && m.f.Unread >= cmp.Or(m.f.ConsumerPatience, logElectionTimeout) {
 		return m.say(&Action{Kind: Renew}, unknown, "", "recreating the positions of the document log's consumers")
 	}
 	if m.f.Unled == 0 {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync"
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
@@ -16,9 +17,9 @@ import (
 // renewedKey is the stream metadata key that marks a recreated log.
 const renewedKey = "recto_renewed"
 
-// renewSeqGap is how far beyond the lost log's highest known sequence number a new log starts. The lost log's
+// RecreationGap is how far beyond the lost log's highest known sequence number a new log starts. The lost log's
 // holder may have appended messages that no other node saw.
-const renewSeqGap = 1 << 30
+const RecreationGap = 1 << 30
 
 // RecreateConfig holds the parameters for recreating the log.
 type RecreateConfig struct {
@@ -53,7 +54,7 @@ func Recreate(ctx context.Context, cfg RecreateConfig) error {
 		return fmt.Errorf("renew the log: %w", err)
 	}
 	docs, state := q.streamConfigs()
-	docs.FirstSeq = cfg.Heard + renewSeqGap
+	docs.FirstSeq = cfg.Heard + RecreationGap
 	docs.Metadata[renewedKey] = "yes"
 	for _, stream := range []jetstream.StreamConfig{docs, state} {
 		if err := q.recreateStream(ctx, stream); err != nil {
@@ -79,31 +80,37 @@ func RequiredConsumers() []string {
 // recreateLeaderlessConsumers deletes the consumers that have no leader and recreates the required ones. Other
 // consumers are recreated by their users.
 func (q *Queue) recreateLeaderlessConsumers(ctx context.Context) error {
-	var lost []string
-	for range leaderProbeAttempts {
-		var list struct {
-			Missing []string `json:"missing"`
-		}
-		err := repeat(ctx, 3*answerWait, func(ctx context.Context) error { // the broker itself waits for leaders
-			return ask(ctx, q.nc, "$JS.API.CONSUMER.LIST."+logStream, struct{}{}, &list)
-		})
-		if err != nil {
-			return fmt.Errorf("list consumers: %w", err)
-		}
-		if lost = list.Missing; len(lost) == 0 {
-			break
-		}
+	var list struct {
+		Missing []string `json:"missing"`
 	}
-	for _, name := range lost {
-		q.log.Warn("deleting leaderless consumer", "reader", name)
-		try, cancel := context.WithTimeout(ctx, time.Second)
-		err := q.js.DeleteConsumer(try, logStream, name) // there may be no node left to respond
-		cancel()
-		if err != nil && try.Err() == nil && !errors.Is(err, jetstream.ErrConsumerNotFound) {
-			return fmt.Errorf("delete consumer %s: %w", name, err)
-		}
+	err := repeat(ctx, 3*answerWait, func(ctx context.Context) error { // the broker itself waits four seconds for leaders
+		return ask(ctx, q.nc, "$JS.API.CONSUMER.LIST."+logStream, struct{}{}, &list)
+	})
+	if err != nil {
+		return fmt.Errorf("list consumers: %w", err)
 	}
-	return repeat(ctx, 4*q.cfg.Timeout, q.makeConsumers)
+	errs := make([]error, len(list.Missing))
+	var deletions sync.WaitGroup
+	for i, name := range list.Missing {
+		deletions.Go(func() { errs[i] = q.deleteConsumer(ctx, name) })
+	}
+	deletions.Wait()
+	if err := errors.Join(errs...); err != nil {
+		return err
+	}
+	return q.retry(ctx, q.makeConsumers)
+}
+
+// deleteConsumer deletes a consumer without a leader. It does not require a response, which would come from the
+// consumer's nodes.
+func (q *Queue) deleteConsumer(ctx context.Context, name string) error {
+	q.log.Warn("deleting leaderless consumer", "consumer", name)
+	try, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	if err := q.js.DeleteConsumer(try, logStream, name); err != nil && try.Err() == nil && !errors.Is(err, jetstream.ErrConsumerNotFound) {
+		return fmt.Errorf("delete consumer %s: %w", name, err)
+	}
+	return nil
 }
 
 // recreateStream creates a stream that does not exist, or replaces one that has no leader.

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -227,6 +229,27 @@ func TestRenew_PositionsOfReaders(t *testing.T) {
 	if err != nil || !errors.Is(context.Cause(ctx), context.Canceled) {
 		t.Fatalf("what waited was not read: %v, %v", err, context.Cause(ctx))
 	}
+}
+
+// A consumer without a leader keeps no worker from the other lanes.
+func TestWork_ContinuesBesideALostConsumer(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	c := newCluster(t, "a", "b", "c")
+	c.spread("a", 3)
+	ctx, cancel := context.WithCancel(long(t))
+	dead := c.aloneWith(t, "worker-hi")
+	survivor := slices.DeleteFunc(c.Names(), func(name string) bool { return name == dead })[0]
+	c.leave(dead)
+	var worker sync.WaitGroup
+	defer worker.Wait()
+	defer cancel()
+	var processed atomic.Bool
+	worker.Go(func() {
+		_ = c.queues[survivor].Work(ctx, queue.WorkConfig{}, func(context.Context, queue.Job) error { processed.Store(true); return nil })
+	})
+	c.append(survivor, record(1))
+	until(t, "the document is processed", processed.Load)
 }
 
 // The log stays with a member that does not leave.

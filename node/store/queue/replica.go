@@ -49,9 +49,32 @@ type ReplicaState struct {
 	Moving    string // what a change of copies is doing or waiting for; empty: none is under way
 	Keeper    string // the only one that will have a copy after that; empty: there will be several
 
-	// Readers is who leads the position of each reader of the stream, as this server
-	// believes; empty: nobody.
-	Readers map[string]string
+	// Group is the stream's Raft group, and Consumers that of each consumer by name, as this server sees them.
+	Group     Group
+	Consumers map[string]Group
+}
+
+// Group is the Raft group of a stream or a consumer.
+type Group struct {
+	Leader   string // server name; empty: none
+	Voters   int    // servers that have joined the group, reachable or not
+	Changing bool   // servers are being added or removed
+	Growing  bool   // the change began with a single replica
+}
+
+// group returns the Raft group that c describes.
+func (c clusterAnswer) group() Group {
+	g := Group{Leader: c.Leader, Changing: c.Desired != nil}
+	g.Growing = g.Changing && c.Desired.Origin.Replicas == 1
+	if c.Leader != "" { // otherwise Replicas includes the responding server
+		g.Voters = 1
+	}
+	for _, r := range c.Replicas {
+		if !r.Pending {
+			g.Voters++
+		}
+	}
+	return g
 }
 
 // Leads says whether the copy of the server called name is the leader's.
@@ -139,6 +162,9 @@ type clusterAnswer struct {
 		Active time.Duration `json:"active"` // since it was heard of
 	} `json:"replicas"`
 	Desired *struct {
+		Origin struct {
+			Replicas int `json:"replicas"`
+		} `json:"origin"`
 		Replicas []struct {
 			Name string `json:"name"`
 		} `json:"replicas"`
@@ -173,9 +199,9 @@ func (s streamAnswer) replica() ReplicaState {
 	if d := s.Cluster.Desired; d != nil && len(d.Replicas) == 1 {
 		r.Keeper = d.Replicas[0].Name
 	}
-	r.Readers = map[string]string{}
+	r.Group, r.Consumers = s.Cluster.group(), map[string]Group{}
 	for _, c := range s.Readers {
-		r.Readers[c.Name] = c.Cluster.Leader
+		r.Consumers[c.Name] = c.Cluster.group()
 	}
 	return r
 }

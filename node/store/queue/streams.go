@@ -192,13 +192,17 @@ func (q *Queue) moveConsumers(ctx context.Context, to func(*jetstream.ConsumerIn
 	})
 }
 
-// retry repeats a call of the broker with the time limit of one, until it
-// succeeds or ctx ends.
+// retry repeats call until it succeeds or ctx ends. The first attempt gets a second, because the broker drops requests
+// during an election. Each attempt that runs out of time gives the next one a second more: a call may make many
+// requests, which on a busy machine would otherwise never all fit into one attempt.
 func (q *Queue) retry(ctx context.Context, call func(context.Context) error) error {
-	wait := 10 * time.Millisecond
+	wait, limit := 10*time.Millisecond, min(q.cfg.Timeout, time.Second)
 	for {
-		try, cancel := context.WithTimeout(ctx, min(q.cfg.Timeout, time.Second))
+		try, cancel := context.WithTimeout(ctx, limit)
 		err := call(try)
+		if try.Err() != nil {
+			limit = min(limit+time.Second, 2*q.cfg.Timeout)
+		}
 		cancel()
 		if err == nil {
 			return nil

@@ -52,6 +52,7 @@ type worker struct {
 	inbox     string
 	delivered chan *nats.Msg // answers to fetches
 	asked     int
+	restoring sync.Map // lanes whose consumer is being created
 
 	jobs    sync.WaitGroup
 	mu      sync.Mutex
@@ -71,11 +72,14 @@ func (q *Queue) Work(ctx context.Context, cfg WorkConfig, handle func(context.Co
 		q: q, cfg: cfg.withDefaults(), handle: handle, running: map[doc.ID]bool{},
 		wake: make(chan struct{}, 1), inbox: q.nc.NewInbox(), delivered: make(chan *nats.Msg, 64),
 	}
-	if err := q.retry(ctx, w.bind); err != nil {
-		if ctx.Err() != nil {
-			return nil
-		}
-		return fmt.Errorf("work: %w", err)
+	binding, stopBinding := context.WithTimeout(ctx, 2*q.cfg.Timeout) // one consumer without a leader must not block all lanes
+	err := q.retry(binding, w.bind)
+	stopBinding()
+	if ctx.Err() != nil {
+		return nil
+	}
+	if err != nil {
+		q.log.Warn("cannot update the workers' consumers; continuing with their current settings", "error", err)
 	}
 	sub, err := q.nc.Subscribe(subjectWake, func(*nats.Msg) { w.nudge() })
 	if err != nil {
@@ -190,12 +194,7 @@ func (w *worker) fetch(ctx context.Context) *nats.Msg {
 		}
 		if err != nil && ctx.Err() == nil {
 			w.q.log.Warn("fetching job failed; retrying", "error", err)
-			if errors.Is(err, nats.ErrNoResponders) { // nobody leads the consumer, or it is gone
-				if err := w.q.retry(ctx, w.bind); err != nil {
-					return nil // ctx has ended
-				}
-			}
-			pause(ctx, idlePoll/4)
+			pause(ctx, idlePoll)
 			continue
 		}
 		select {
@@ -217,14 +216,34 @@ func (w *worker) first(ctx context.Context) (*nats.Msg, error) {
 	var silent error
 	for _, lane := range inTurn(w.cfg.Priorities, w.turn) {
 		m, err := w.pull(ctx, lane)
-		if m != nil || errors.Is(err, nats.ErrNoResponders) {
-			return m, err
+		if m != nil {
+			return m, nil
+		}
+		if errors.Is(err, nats.ErrNoResponders) { // the consumer has no leader, or is gone
+			w.restoreConsumer(ctx, lane)
 		}
 		if err != nil {
 			silent = err
 		}
 	}
 	return nil, silent
+}
+
+// restoreConsumer creates the consumer of a lane in case it is gone. It runs in the background, at most once at a
+// time for each lane, because the broker does not respond while an existing consumer has no leader.
+func (w *worker) restoreConsumer(ctx context.Context, lane string) {
+	if _, running := w.restoring.LoadOrStore(lane, true); running {
+		return
+	}
+	w.jobs.Go(func() {
+		defer w.restoring.Delete(lane)
+		ctx, cancel := context.WithTimeout(ctx, w.q.cfg.Timeout)
+		defer cancel()
+		if _, err := w.q.js.CreateOrUpdateConsumer(ctx, logStream, w.q.workerConsumer(lane, w.cfg.AckWait)); err != nil {
+			w.q.log.Debug("cannot create consumer; the next fetch retries", "consumer", workerName(lane), "error", err)
+		}
+		pause(ctx, idlePoll) // each attempt is a change in the brokers' meta group
+	})
 }
 
 // fetchWait is how long a consumer may take to say whether it has something.
