@@ -90,6 +90,30 @@ func TestUnitInItsOwnColumnIsCompared(t *testing.T) {
 	wantOneHold(t, "other unit", o.read(ticket(2, "lb")), doc.ReviewHold{Code: doc.HoldChangedValue, Field: "payload", Quote: "13780 lb", Former: "kg"})
 }
 
+func TestRevisedValueAndOtherCurrencyAreChanges(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t, doc.Type{Name: "return", Title: "Return note", Fields: []doc.FieldSpec{
+		{Name: "quantity", Type: doc.Number}, {Name: "fee", Title: "Handling fee", Type: doc.Money},
+	}})
+	note := func(n int, row, currency, remark string) doc.Reading {
+		return printedFrom(doc.FromText, fmt.Sprintf("Avon Cooling Limited\n\nReturn note\n\n%-30sQuantity\n%-30s%d\n%s\n"+
+			"Returns are accepted within thirty days\nHandling fee          %s%d.50\nSigned by the storekeeper\n%s\nKeep this note",
+			"Article", []string{"Filter drier", "Fan motor", "Door seal"}[n], 20+n, row, currency, 30+n, remark))
+	}
+	o.approve(note(0, "", "£", "Bay 4"))
+	o.approve(note(1, "", "£", "Gate 7"))
+	wantValues(t, o.wantRoute("unchanged", note(2, "", "£", "Dock 2"), doc.RouteLocal), "return", "quantity", "22", "fee", "32.50")
+	wantOneHold(t, "currency", o.read(note(2, "", "$", "Dock 2")), doc.ReviewHold{Code: doc.HoldChangedValue, Field: "fee", Quote: "$32.50", Former: "£"})
+	for name, reading := range map[string]doc.Reading{
+		"second row":     note(2, fmt.Sprintf("%-30s3\n", "Corrected"), "£", "Dock 2"),
+		"repeated title": note(2, "", "£", "Final handling fee 9.00"),
+	} {
+		if got := o.read(reading); len(got.Holds) != 1 || got.Holds[0].Code != doc.HoldNewText {
+			t.Errorf("%s: holds %+v", name, got.Holds)
+		}
+	}
+}
+
 func TestApprovalTeachesThePlaceThatWasShown(t *testing.T) {
 	t.Parallel()
 	o := newOffice(t, doc.Type{Name: "return", Title: "Return note", Fields: []doc.FieldSpec{{Name: "quantity", Type: doc.Number}}})

@@ -120,13 +120,15 @@ var (
 	LayoutConfirmed = define(Reason{Code: "layout-confirmed", By: doc.ByTemplate, Effect: doc.EffectSupports,
 		Text: "At least two confirmed documents in this layout have the value in the same place and in the same format."})
 	LayoutDiffers = define(Reason{Code: "layout-differs", By: doc.ByTemplate, Effect: doc.EffectDoubts,
-		Text: "Unlike the confirmed documents in this layout, this one has new text or a further page, or lacks a label or a value."})
+		Text: "The document differs from the confirmed documents in this layout, in a way that may affect the value."})
+	// LayoutPages occurs only in results of earlier releases. Such a change is now a hold.
 	LayoutPages = define(Reason{Code: "layout-pages", By: doc.ByTemplate, Effect: doc.EffectDoubts,
 		Text: "The document has more pages than all confirmed documents in this layout, or fewer."})
 	LayoutUnconfirmed = define(Reason{Code: "layout-unconfirmed", By: doc.ByTemplate, Effect: doc.EffectDoubts,
 		Text: "Fewer than two confirmed documents in this layout agree on the place and the format of the value, or it is not clearly legible."})
 	ReviewDeferred = define(Reason{Code: "review-deferred", By: doc.ByTemplate, Effect: doc.EffectDoubts,
 		Text: "The text of the document differs from the confirmed documents in this layout."})
+	// NewMark occurs only in results of earlier releases. Such a change is now a hold.
 	NewMark = refutation("new-mark", "Unlike the confirmed documents in this layout, this one has a further heading or a stamp.")
 )
 

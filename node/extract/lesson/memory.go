@@ -125,7 +125,11 @@ func (v *VendorMemory) learnDocument(r *Reader, t doc.Type, l Lesson) (out Learn
 	for i, spec := range t.Fields {
 		if label := l.Labels[spec.Name]; label != "" && isMemorisable(spec) {
 			missed := v.Notes[spec.Name][noteMissed]
-			v.learnField(r, i, label, l.Places[spec.Name])
+			places := l.Places[spec.Name]
+			if template.IsForm(t) { // elsewhere, the model weighs all positions
+				places = l.placesOf(spec.Name)
+			}
+			v.learnField(r, i, label, places)
 			v.learnConventions(r, spec, label)
 			if len(l.Places[spec.Name]) > 0 && v.Notes[spec.Name][noteMissed] > missed && len(v.Habits[spec.Name]) > 0 {
 				out.Places = append(out.Places, spec.Name)

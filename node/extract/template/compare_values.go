@@ -3,6 +3,7 @@ package template
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -151,7 +152,8 @@ func (c *comparison) findLabel(field string) (*layout.Row, layout.Span) {
 	return nil, layout.Span{}
 }
 
-// findOtherUnits finds the required numbers that stand in their usual place, but with a unit or a sign that no sample has.
+// findOtherUnits finds the required numbers that stand in their usual place, but with a unit, a currency or a sign that
+// no sample has.
 func (c *comparison) findOtherUnits() (changes []Change) {
 	for _, spec := range c.Type.Fields {
 		own := c.extracted(spec.Name)
@@ -164,28 +166,54 @@ func (c *comparison) findOtherUnits() (changes []Change) {
 		}
 		inPlace = slices.DeleteFunc(inPlace, func(x sighting) bool { return !Same(spec.Type, x.value, own[0].Value) })
 		if len(inPlace) == 0 || slices.ContainsFunc(inPlace, func(x sighting) bool {
-			return x.slot.neighboursAt(c.page, spec.Type, x.span) == x.slot.Neighbours && unitOf(x.span) == x.slot.Unit
+			return x.slot.neighboursAt(c.page, spec.Type, x.span) == x.slot.Neighbours && unitOf(spec.Type, x.span) == x.slot.Unit
 		}) {
 			continue
 		}
 		x := inPlace[0]
-		at := x.span.row.CellOf(x.span.at.From)
-		if at.To == x.span.at.To && at.To < len(x.span.row.Tokens) && unitOf(x.span) != "" {
-			at.To = x.span.row.CellOf(at.To).To
-		}
-		change := c.page.changeAt(OtherUnit, x.span.row, at).about(spec.Name)
+		change := c.page.changeAt(OtherUnit, x.span.row, withUnitCells(x.span)).about(spec.Name)
 		change.Former = x.slot.Unit
 		changes = append(changes, change)
 	}
 	return changes
 }
 
-// unitOf returns the unit that follows the number s, in its cell or alone in the next cell, or "".
-func unitOf(s *span) string {
-	_, after := textAround(s, s.text)
-	if next := s.at.To; after == "" && next < len(s.row.Tokens) && s.row.CellOf(next).To == next+1 {
-		after = " " + s.row.Tokens[next].Text
+// withUnitCells returns the cell of the number s, with the neighbouring cells that hold only its currency or its unit.
+func withUnitCells(s *span) layout.Span {
+	row, at := s.row, s.row.CellOf(s.at.From).Union(s.at)
+	isAlone := func(k int) bool {
+		return k >= 0 && k < len(row.Tokens) && row.CellOf(k) == layout.Span{From: k, To: k + 1}
 	}
+	isCurrency := func(k int) bool { return currenciesIn(row.Tokens[k].Text) == row.Tokens[k].Text }
+	if k := at.From - 1; at.From == s.at.From && isAlone(k) && isCurrency(k) {
+		at.From--
+	}
+	if k := at.To; k == s.at.To && isAlone(k) && (isCurrency(k) || leadingUnit(" "+row.Tokens[k].Text) != "") {
+		at.To++
+	}
+	return at
+}
+
+// unitOf returns the currency or the unit that is printed with the number s of type ft, or "".
+func unitOf(ft doc.FieldType, s *span) string {
+	at := withUnitCells(s)
+	if currency := currenciesIn(s.row.TextOf(at)); currency != "" && ft == doc.Money {
+		return currency
+	}
+	_, after, _ := strings.Cut(s.row.TextOf(layout.Span{From: s.at.From, To: at.To}), s.text)
+	return leadingUnit(strings.ReplaceAll(after, "\t", " "))
+}
+
+// currenciesIn returns the currency codes and symbols in text as they are printed.
+func currenciesIn(text string) (printed string) {
+	for _, c := range value.FindCurrencies(text, value.Hints{}) {
+		printed = joinTexts(printed, text[c.Start:c.End])
+	}
+	return printed
+}
+
+// leadingUnit returns the unit with which the text after a number begins, or "".
+func leadingUnit(after string) string {
 	if found := value.FindQuantities("1"+after, value.Hints{}); len(found) > 0 && found[0].Start == 0 {
 		return found[0].Unit
 	}

@@ -308,7 +308,7 @@ func (p *Page) newSlots(ft doc.FieldType, want string, found []occurrence, isFor
 		s.Extent.OmitsSign = signBefore(o.span) != "" && !strings.HasPrefix(want, signBefore(o.span))
 		s.Neighbours = s.neighboursAt(p, ft, o.span)
 		if kindOf(ft) == numberSpan {
-			s.Unit = unitOf(o.span)
+			s.Unit = unitOf(ft, o.span)
 		}
 		if isForm {
 			s.refineForForm(p, ft, o.span)

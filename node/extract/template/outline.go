@@ -33,7 +33,9 @@ type outlineRow struct {
 
 	hasField bool // an extracted value stands in the row
 	guarded  bool // the row has an extracted value, is next to such a row, or heads its table
-	page     int  // the number of its page
+	// repeatsLabel and sharesColumn mean that the row may revise an extracted value; see markRivals.
+	repeatsLabel, sharesColumn bool
+	page                       int // the number of its page
 }
 
 // outlineCell is one cell of an outline.

@@ -112,9 +112,12 @@ func (c comparer) compareGap(p pattern, g gap) (changes []Change) {
 		hadProminent = hadProminent || p.variable[i] && slices.ContainsFunc(p.rows[i].Cells, func(x outlineCell) bool { return x.Prominent })
 	}
 	varying := slices.Concat(p.open[g.from : g.to+1]...)
-	continues := false
+	continues, hasSecondRow := false, g.to-g.from <= 1 && len(g.extra) > g.to-g.from // unlike the sample
 	for _, row := range g.extra {
 		var own []Change
+		if row.repeatsLabel || row.sharesColumn && hasSecondRow {
+			own = append(own, row.whole())
+		}
 		for _, cell := range row.Cells {
 			switch {
 			case !row.guarded && !cell.Prominent && p.isFree(g.from, g.to):

@@ -1,12 +1,14 @@
 package template
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // This file compares the outline of a document with those of its samples. New text may appear only where the samples
@@ -18,6 +20,7 @@ func (c *comparison) findOutlineChanges() (least []Change) {
 	values := c.page.valueAreas(c.Type, c.Hints, c.outlined)
 	o := c.page.newOutline(slices.Concat(values, c.findWrappedTexts(values), c.page.findRepeats(c.Fields)), c.Fields)
 	newFamiliarText(c.outlined, c.Fields).mark(o)
+	o.markRivals(c.Type)
 	rows := comparer{scan: c.IsScan()}
 	for i, s := range c.outlined {
 		if changes := rows.compare(rows.newPattern(s, c.outlined), o.Rows); i == 0 || isMilder(changes, least) {
@@ -91,6 +94,37 @@ func (known familiarText) mark(o *outline) {
 			row.Cells[k].familiar = known.cells[cell.Key] || len(row.Cells) > 1 && !cell.Prominent && !hasNewWord
 		}
 	}
+}
+
+// markRivals marks the rows that have a number, and may revise a numeric field of t: they repeat its title, or share the
+// first two rows below a column heading with its value. Such a row looks like an entry of a list.
+func (o *outline) markRivals(t doc.Type) {
+	for i, row := range o.Rows {
+		if row.hasField || !slices.ContainsFunc(row.Cells, func(c outlineCell) bool { return value.HasDigit(c.text) }) {
+			continue
+		}
+		o.Rows[i].repeatsLabel = row.repeatsTitle(t)
+		o.Rows[i].sharesColumn = i >= 2 && row.sharesColumnWith(o.Rows[i-1], o.Rows[i-2]) ||
+			i >= 1 && i+1 < len(o.Rows) && row.sharesColumnWith(o.Rows[i+1], o.Rows[i-1])
+	}
+}
+
+// repeatsTitle reports whether r has a new label that contains the title of a numeric field of t.
+func (r outlineRow) repeatsTitle(t doc.Type) bool {
+	return slices.ContainsFunc(t.Fields, func(spec doc.FieldSpec) bool {
+		title := value.Squash(cmp.Or(spec.Title, spec.Name))
+		return kindOf(spec.Type) == numberSpan && t.RequiresVerified(spec.Name) && len(title) >= minWordBytes &&
+			slices.ContainsFunc(r.Cells, func(c outlineCell) bool { return c.isNew() && strings.Contains(value.Squash(c.Label), title) })
+	})
+}
+
+// sharesColumnWith reports whether r has a number in the column of an extracted value of other, and header names that column.
+func (r outlineRow) sharesColumnWith(other, header outlineRow) bool {
+	isNumber := func(c outlineCell) bool { return c.Key == 0 && value.HasDigit(c.text) }
+	return other.hasField && !slices.ContainsFunc(header.Cells, isNumber) && slices.ContainsFunc(other.Cells, func(v outlineCell) bool {
+		return v.hasValue && isNumber(v) && slices.ContainsFunc(r.Cells, func(c outlineCell) bool { return isNumber(c) && c.overlaps(v, 0) }) &&
+			slices.ContainsFunc(header.Cells, func(h outlineCell) bool { return h.Key != 0 && h.overlaps(v, 0) })
+	})
 }
 
 // comparer compares outlines. On a scan, it allows for misread words and ignores positions.

@@ -30,7 +30,7 @@ type slot struct {
 	Shape hash     `json:"shape"`
 
 	Neighbours neighbours `json:"neighbours,omitzero"`
-	// Unit is the unit that followed a number.
+	// Unit is the unit or the currency of a number.
 	Unit string `json:"unit,omitempty"`
 	// Echo means that the reviewer was shown an equal value in another place. The slot then only checks that place.
 	Echo bool `json:"echo,omitempty"`
