@@ -28,16 +28,12 @@ type upload struct {
 
 // showFailover uploads documents, kills the leader meanwhile, checks every document, and restarts the node.
 func (d *demo) showFailover(ctx context.Context) error {
-	files, err := d.loadFiles()
-	if err != nil {
-		return err
-	}
 	c, err := d.newClient(0)
 	if err != nil {
 		return err
 	}
-	d.announce("Uploading %d documents to the nodes in turn.", len(files))
-	before, err := d.uploadAll(ctx, files[:len(files)/2])
+	d.announce("Uploading %d documents to the nodes in turn.", uploadCount)
+	before, err := d.uploadFirstHalf(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -47,7 +43,7 @@ func (d *demo) showFailover(ctx context.Context) error {
 	}
 	killed.process.kill()
 	d.announce("Killed the leader, %s, with kill -9 after %d uploads.", killed.name, len(before))
-	after, err := d.uploadAll(ctx, files[len(before):])
+	after, err := d.uploadAll(ctx, generateInvoices(len(before), uploadCount-len(before)))
 	if err != nil {
 		return err
 	}
@@ -66,22 +62,37 @@ func (d *demo) showFailover(ctx context.Context) error {
 	return d.waitForReplicas(ctx)
 }
 
-// loadFiles returns the sample documents, and generated invoices to make up uploadCount.
-func (d *demo) loadFiles() ([]samples.File, error) {
-	paths, err := filepath.Glob(filepath.Join(d.samples, "*.pdf"))
+// uploadFirstHalf uploads generated invoices, waits for their results, and then uploads the sample documents. Scans
+// take seconds, so the nodes are still reading them when it returns.
+func (d *demo) uploadFirstHalf(ctx context.Context, c *client.Client) ([]upload, error) {
+	files, err := readSamples(d.samples)
 	if err != nil {
 		return nil, err
 	}
-	files := generateInvoices(0, uploadCount-len(paths))
-	for i, path := range paths {
+	finished, err := d.uploadAll(ctx, generateInvoices(0, uploadCount/2-len(files)))
+	if err != nil {
+		return nil, err
+	}
+	if err := d.awaitResults(ctx, c, finished); err != nil {
+		return nil, err
+	}
+	unfinished, err := d.uploadAll(ctx, files)
+	return append(finished, unfinished...), err
+}
+
+// readSamples returns the PDF files in dir.
+func readSamples(dir string) ([]samples.File, error) {
+	paths, err := filepath.Glob(filepath.Join(dir, "*.pdf"))
+	if err != nil {
+		return nil, err
+	}
+	var files []samples.File
+	for _, path := range paths {
 		content, err := os.ReadFile(path)
 		if err != nil {
 			return nil, err
 		}
-		// Scans take seconds, so some are still being read when the leader dies.
-		at := uploadCount/2 - len(paths) + i
-		files = append(files, files[at])
-		files[at] = samples.File{Name: filepath.Base(path), Content: content}
+		files = append(files, samples.File{Name: filepath.Base(path), Content: content})
 	}
 	return files, nil
 }
@@ -118,10 +129,8 @@ func (d *demo) uploadAll(ctx context.Context, files []samples.File) ([]upload, e
 
 // printOutcome checks every upload while the killed node is down, and prints how many documents each node has read.
 func (d *demo) printOutcome(ctx context.Context, c *client.Client, uploads []upload, killed *node) error {
-	for _, u := range uploads {
-		if err := d.retry(ctx, "the result of "+u.Name, func() error { return checkUpload(ctx, c, u) }); err != nil {
-			return err
-		}
+	if err := d.awaitResults(ctx, c, uploads); err != nil {
+		return err
 	}
 	d.announce("All %d documents have a result and an unchanged original. None is missing.", len(uploads))
 	remainder := len(uploads) // the killed node's counter is gone
@@ -137,6 +146,15 @@ func (d *demo) printOutcome(ctx context.Context, c *client.Client, uploads []upl
 		fmt.Printf("          %s read %2d\n", n.name, count)
 	}
 	fmt.Printf("          %s read %2d before it was killed\n", killed.name, remainder)
+	return nil
+}
+
+func (d *demo) awaitResults(ctx context.Context, c *client.Client, uploads []upload) error {
+	for _, u := range uploads {
+		if err := d.retry(ctx, "the result of "+u.Name, func() error { return checkUpload(ctx, c, u) }); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 
