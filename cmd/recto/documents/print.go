@@ -62,6 +62,9 @@ func printNotes(w io.Writer, r *doc.Result, holds []doc.ReviewHold) {
 func printReviewReasons(w io.Writer, r doc.Record) {
 	holds := slices.DeleteFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return len(r.ReviewReasons) == 0 && !h.Deferred })
 	printNotes(w, r.Result, holds)
+	if r.IsReviewDeferred() {
+		terminal.Fprintf(w, "  delivered unchecked: the values are unverified until the document is approved\n")
+	}
 	for _, h := range holds {
 		terminal.Fprintf(w, "  review: %s: %s\n", h.Code.Reason(), describeHold(h))
 	}
