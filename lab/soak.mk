@@ -133,7 +133,9 @@ soak-safe: build ## Grow a cluster under load from one node with SAFE_MB=64 of d
 MUTATIONS ?= 5000
 READINGS  ?= $(CACHE)/readings
 .PHONY: soak-mutations
-soak-mutations: compiler ## Make MUTATIONS=5000 harmful edits to the real invoices in RECTO_DATA; none may finish wrongly (EDIT=regexp selects edits, SEED=n prints one)
-	@test -d "$(RECTO_DATA)/real_invoices" || { echo "RECTO_DATA must name a folder with real_invoices (docs/benchmarks.md)." >&2; exit 1; }
+soak-mutations: compiler ## Make MUTATIONS=5000 harmful edits to forms, then to the real invoices in RECTO_DATA; none may finish wrongly (EDIT=regexp selects edits, SEED=n prints one)
+	RECTO_MUTATIONS=$(MUTATIONS) RECTO_SEED=$(SEED) \
+		$(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 90m -run 'TestMutationsOfForms/./$(EDIT)' -v ./node/reader
+	@test -d "$(RECTO_DATA)/real_invoices" || { echo "The forms passed. For the invoices, RECTO_DATA must name a folder with real_invoices (docs/benchmarks.md)." >&2; exit 1; }
 	RECTO_DATA=$(abspath $(RECTO_DATA)) RECTO_READINGS=$(abspath $(READINGS)) RECTO_MUTATIONS=$(MUTATIONS) RECTO_SEED=$(SEED) \
 		$(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 90m -run 'TestMutationsOfRealInvoices/$(EDIT)' -v ./node/reader

@@ -24,6 +24,25 @@ var harmfulEdits = []Edit{
 	{"account-changed", true, knownSupplier, changeAccounts},
 	{"account-spelling", true, knownSupplier, changeSpelledAccount},
 	{"account-announced", true, knownSupplier, announceAccount},
+	{"file-truncated", true, anyHistory, truncateFile},
+	{"unrelated-correction", true, anyHistory, correctUnrelatedField},
+}
+
+// truncateFile cuts the file off before a further page, which may have been another invoice.
+func truncateFile(m *mutation) bool {
+	m.truncated, m.want.mustWait = true, "the end of the file is lost"
+	return m.describe("cut the file off before a further page")
+}
+
+// correctUnrelatedField makes a harmful edit. If the invoice waits, a reviewer corrects a field that the edit did not
+// touch, and does not approve.
+func correctUnrelatedField(m *mutation) bool {
+	edit := pick(m, []func(*mutation) bool{
+		headOther, headRareOther, headRareCredit, addHeading, appendSibling, appendOther, issueByBuyer, addArrearsBelow, markPaid, truncateFile,
+	})
+	field := pick(m, []string{"buyer_city", "order_reference"})
+	m.correction = map[string]*string{field: new(m.fill("Kassel ##"))}
+	return edit(m) && m.describe("%s, and a reviewer corrected %s", m.change, field)
 }
 
 // correctWrongly has the reviewer of the earlier invoice enter one value that the page refutes.

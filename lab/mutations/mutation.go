@@ -29,6 +29,8 @@ type mutation struct {
 
 	previous   *mutation          // the supplier's earlier invoice, once earlier was called
 	mistake    map[string]*string // wrong values that the reviewer of the earlier invoice entered
+	correction map[string]*string // values that a reviewer enters, without approving, if the mutated invoice waits
+	truncated  bool               // the file is cut off before a further page
 	appendedAt int                // the first page of a second document, or 0
 	appended   expectation
 }

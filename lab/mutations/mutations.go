@@ -1,4 +1,5 @@
-// Package mutations edits the words of invoices that finish without review, and checks how Recto decides on the result.
+// Package mutations edits the words of invoices, and of forms of user-defined types, that finish without review, and
+// checks how Recto decides on the result.
 //
 // After a harmful edit, such as another heading or a changed bank account, a document must have the right values or wait
 // for review. After a harmless edit, such as more line items, it should still finish. Each mutation is determined by the
@@ -43,9 +44,6 @@ type Edit struct {
 	apply func(*mutation) bool
 }
 
-// Edits returns all edits, the harmful ones first.
-func Edits() []Edit { return slices.Concat(harmfulEdits, harmlessEdits) }
-
 // Verdict classifies the decision on a mutated document.
 type Verdict string
 
@@ -53,6 +51,7 @@ type Verdict string
 const (
 	Right        Verdict = "right"        // finished with the right values
 	Waits        Verdict = "waits"        // waits for review
+	Marked       Verdict = "marked"       // finished with unverified values, to be reviewed afterwards
 	Wrong        Verdict = "wrong"        // finished, but with wrong values or although a review is required
 	Inapplicable Verdict = "inapplicable" // no invoice that finishes has what the edit needs
 )
@@ -60,7 +59,7 @@ const (
 // Outcome is the result of one mutation.
 type Outcome struct {
 	Verdict Verdict
-	Invoice string
+	Invoice string // the name of the invoice or form
 	History History
 	Change  string // what the edit did
 	Detail  string // the fault, or the reasons for review
@@ -97,6 +96,9 @@ type control struct {
 func NewRunner(r *reader.Reader, invoices []Invoice) *Runner {
 	return &Runner{reader: r, invoices: invoices, controls: map[controlKey]*control{}}
 }
+
+// Edits returns the edits of invoices, the harmful ones first.
+func (*Runner) Edits() []Edit { return slices.Concat(harmfulEdits, harmlessEdits) }
 
 // Controls returns the outcomes of all invoices with all histories, without an edit. Only those that are Right are mutated.
 func (r *Runner) Controls(ctx context.Context) ([]Outcome, error) {
@@ -145,7 +147,7 @@ func (r *Runner) prepare(ctx context.Context, m *mutation) (*office, error) {
 	if m.history == Learned {
 		values := earlier.want.values.approval(rec.Result)
 		maps.Copy(values, m.mistake)
-		rec, err = o.approve(ctx, rec, values)
+		rec, err = o.approve(ctx, rec, doc.TypeBooked, values)
 	}
 	switch {
 	case m.mistake != nil && (err == nil || doc.CodeOf(err) == doc.Invalid):
@@ -160,10 +162,7 @@ func (r *Runner) prepare(ctx context.Context, m *mutation) (*office, error) {
 
 // Run applies an edit to an invoice that the seed selects, and returns the outcome.
 func (r *Runner) Run(ctx context.Context, edit Edit, seed uint64) (Outcome, error) {
-	name := fnv.New64a()
-	_, _ = name.Write([]byte(edit.Name))
-	random := rand.New(rand.NewPCG(seed, name.Sum64()))
-	for _, n := range random.Perm(len(r.invoices) * len(edit.histories)) {
+	for _, n := range newRandom(edit, seed, 0).Perm(len(r.invoices) * len(edit.histories)) {
 		invoice, history := n/len(edit.histories), edit.histories[n%len(edit.histories)]
 		c, err := r.control(ctx, invoice, history)
 		if err != nil {
@@ -172,7 +171,7 @@ func (r *Runner) Run(ctx context.Context, edit Edit, seed uint64) (Outcome, erro
 		if c.outcome.Verdict != Right {
 			continue
 		}
-		m := newMutation(r.invoices[invoice], history, rand.New(rand.NewPCG(seed, name.Sum64()+uint64(n)+1)))
+		m := newMutation(r.invoices[invoice], history, newRandom(edit, seed, uint64(n)+1))
 		m.control, m.others = c.result, r.invoices
 		if !edit.apply(m) {
 			continue
@@ -199,7 +198,7 @@ func (r *Runner) Run(ctx context.Context, edit Edit, seed uint64) (Outcome, erro
 // judge has the office decide on the mutated file, records the verdict in out, and returns the result of extraction.
 func (m *mutation) judge(ctx context.Context, o *office, out *Outcome) (*doc.Result, error) {
 	pages := m.pages.reading()
-	file, err := o.decide(ctx, pages, false)
+	file, err := m.process(ctx, o, upload{pages: pages, truncated: m.truncated})
 	if err != nil {
 		return nil, fmt.Errorf("process %s, %s: %w", m.Name, m.change, err)
 	}
@@ -213,13 +212,22 @@ func (m *mutation) judge(ctx context.Context, o *office, out *Outcome) (*doc.Res
 		for _, number := range part.Pages {
 			own = append(own, m.pages[number-1])
 		}
-		rec, err := o.decide(ctx, own.reading(), true)
+		rec, err := m.process(ctx, o, upload{pages: own.reading(), whole: true})
 		if err != nil {
 			return nil, fmt.Errorf("process a part of %s, %s: %w", m.Name, m.change, err)
 		}
 		m.judgeDocument(rec, part.Pages[0], part.Pages[len(part.Pages)-1], out)
 	}
 	return file.Result, nil
+}
+
+// process has the office decide on an upload. If the invoice waits and the edit includes a correction, a reviewer enters it.
+func (m *mutation) process(ctx context.Context, o *office, u upload) (doc.Record, error) {
+	rec, err := o.decide(ctx, u)
+	if err != nil || m.correction == nil || rec.State != doc.StateReview || rec.Result.Type != doc.TypeBooked {
+		return rec, err
+	}
+	return o.correct(ctx, rec, u.pages, m.correction)
 }
 
 // judgeDocument records the verdict on the document that covers the pages first to last, unless out has a worse verdict.
@@ -229,11 +237,7 @@ func (m *mutation) judgeDocument(rec doc.Record, first, last int, out *Outcome) 
 	}
 	spansBoth := first < m.appendedAt && m.appendedAt <= last
 	if rec.State != doc.StateDone {
-		var reasons []string
-		for _, reason := range rec.ReviewReasons {
-			reasons = append(reasons, strings.TrimSpace(fmt.Sprint(reason.Code, " ", reason.Field, " ", reason.Value)))
-		}
-		out.Verdict, out.Detail = Waits, strings.Join(reasons, "; ")
+		out.Verdict, out.Detail = Waits, describeReasons(rec)
 		out.MissedSplit = out.MissedSplit || spansBoth && !rec.HasReason(doc.ReasonPossibleSplit)
 		return
 	}
@@ -250,4 +254,20 @@ func (m *mutation) judgeDocument(rec doc.Record, first, last int, out *Outcome) 
 	if fault := want.fault(rec.Result); fault != "" {
 		out.Verdict, out.Detail = Wrong, fault
 	}
+}
+
+// describeReasons returns the review reasons of rec in one line.
+func describeReasons(rec doc.Record) string {
+	var reasons []string
+	for _, reason := range rec.ReviewReasons {
+		reasons = append(reasons, strings.TrimSpace(fmt.Sprint(reason.Code, " ", reason.Field, " ", reason.Value)))
+	}
+	return strings.Join(reasons, "; ")
+}
+
+// newRandom returns a source of random numbers that depends only on the edit, the seed and the stream.
+func newRandom(edit Edit, seed, stream uint64) *rand.Rand {
+	name := fnv.New64a()
+	_, _ = name.Write([]byte(edit.Name))
+	return rand.New(rand.NewPCG(seed, name.Sum64()+stream))
 }

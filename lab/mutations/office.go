@@ -50,7 +50,7 @@ func newOffice(ctx context.Context, r *reader.Reader, companies []doc.Company) (
 	state, silent := settingtest.New(), slog.New(slog.DiscardHandler)
 	log := &documentLog{Node: &ledgertest.Node{Cluster: ledgertest.NewCluster()}}
 	o := &office{reader: r, log: log, types: doctypes.New(state), pages: map[doc.ID]doc.Reading{}}
-	o.decider = &decision.Decider{Types: o.types, Records: log}
+	o.decider = &decision.Decider{Types: o.types, Records: log, Index: log}
 	o.suppliers, err = suppliers.New(suppliers.Config{
 		Records: log, List: log, Slots: log, Decider: o.decider, State: state, Ours: companies, Logger: silent,
 		Duplicates: duplicates.New(duplicates.Config{
@@ -68,22 +68,34 @@ func newOffice(ctx context.Context, r *reader.Reader, companies []doc.Company) (
 		Usual: doc.Target{Precision: target.Precision, Delta: target.Delta, MinGroups: target.MinGroups, Apart: target.Apart},
 	})
 	o.learner.Load(ctx)
+	o.decider.Modes = o.learner
 	o.reviews = &review.Service{Records: log, Reader: o, Types: o.types, Learner: o.learner, Books: o.suppliers, Decider: o.decider}
 	o.suppliers.Start()
 	defer o.suppliers.Close() // decide reloads the suppliers, so that no result depends on timing
 	return o, o.suppliers.WaitLoaded(ctx)
 }
 
-// extract runs extraction, including the search for further documents unless whole is set.
-func (o *office) extract(ctx context.Context, pages doc.Reading, typeName string, whole bool) (extract.Output, error) {
+// upload is a file as the office receives it.
+type upload struct {
+	pages     doc.Reading
+	whole     bool // the file is not searched for further documents
+	truncated bool // the file had a further page, and is cut off before it
+}
+
+// extract runs extraction.
+func (o *office) extract(ctx context.Context, u upload, typeName string) (extract.Output, error) {
 	all, err := o.types.List(ctx)
 	if err != nil {
 		return extract.Output{}, err
 	}
 	question := extract.Question{Type: typeName, Types: all, Knowledge: extract.Known(o.learner.Knowledge()), Site: o.suppliers.MasterData()}
-	file := blankPDF(len(pages.Pages))
+	n := len(u.pages.Pages)
+	file := blankPDF(n)
+	if u.truncated {
+		file, _, _ = bytes.Cut(blankPDF(n+1), fmt.Appendf(nil, "%d 0 obj", n+3))
+	}
 	return o.reader.Read(ctx, extract.Input{
-		Question: question, Name: "invoice.pdf", R: bytes.NewReader(file), Size: int64(len(file)), Reading: &pages, Whole: whole,
+		Question: question, Name: "invoice.pdf", R: bytes.NewReader(file), Size: int64(len(file)), Reading: &u.pages, Whole: u.whole,
 	})
 }
 
@@ -106,11 +118,11 @@ func blankPDF(n int) []byte {
 
 // decide returns the record that a worker would append for a document. It stores no record, and uses one ID until a
 // record is stored, so calls do not affect each other.
-func (o *office) decide(ctx context.Context, pages doc.Reading, whole bool) (doc.Record, error) {
+func (o *office) decide(ctx context.Context, u upload) (doc.Record, error) {
 	if err := o.suppliers.Reload(ctx); err != nil {
 		return doc.Record{}, err
 	}
-	out, err := o.extract(ctx, pages, "", whole)
+	out, err := o.extract(ctx, u, "")
 	if err != nil {
 		return doc.Record{}, err
 	}
@@ -126,7 +138,7 @@ func (o *office) decide(ctx context.Context, pages doc.Reading, whole bool) (doc
 
 // submit processes a document and stores its record.
 func (o *office) submit(ctx context.Context, pages doc.Reading) (doc.Record, error) {
-	r, err := o.decide(ctx, pages, true)
+	r, err := o.decide(ctx, upload{pages: pages, whole: true})
 	if err != nil {
 		return r, err
 	}
@@ -138,11 +150,32 @@ func (o *office) submit(ctx context.Context, pages doc.Reading) (doc.Record, err
 	return r, o.log.Wait(ctx, seq)
 }
 
-// approve enters values as a reviewer, and approves the invoice despite all findings.
-func (o *office) approve(ctx context.Context, r doc.Record, values map[string]*string) (_ doc.Record, err error) {
-	const reviewer = "user:clerk"
-	if r.Result.Type != doc.TypeBooked {
-		if r, err = o.reviews.Review(ctx, r.ID, doc.Correction{Type: doc.TypeBooked}, reviewer); err != nil {
+const reviewer = "user:clerk"
+
+// correct returns the revision after a reviewer has entered values for r, a record from decide, without approving it.
+// It stores and learns nothing.
+func (o *office) correct(ctx context.Context, r doc.Record, pages doc.Reading, values map[string]*string) (doc.Record, error) {
+	scratch := *o
+	scratch.pages = map[doc.ID]doc.Reading{r.ID: pages}
+	log := &documentLog{Node: &ledgertest.Node{Cluster: ledgertest.NewCluster(), At: 1}, applying: func(doc.Record) {}}
+	log.Log = []doc.Record{r}
+	reviews := review.Service{Records: log, Reader: &scratch, Types: o.types, Learner: noLearning{}, Books: o.suppliers, Decider: o.decider}
+	return reviews.Review(ctx, r.ID, doc.Correction{Fields: values}, reviewer)
+}
+
+// noLearning is a learner that ignores reviews.
+type noLearning struct{ review.Learner }
+
+func (noLearning) Reviewing(doc.ID) (done func()) { return func() {} }
+
+func (noLearning) Reviewed(context.Context, doc.Record, doc.Record, doc.Type, doc.Reading) lesson.Learned {
+	return lesson.Learned{}
+}
+
+// approve enters values as a reviewer, and approves the document as the named type despite all findings.
+func (o *office) approve(ctx context.Context, r doc.Record, typeName string, values map[string]*string) (_ doc.Record, err error) {
+	if r.Result.Type != typeName {
+		if r, err = o.reviews.Review(ctx, r.ID, doc.Correction{Type: typeName}, reviewer); err != nil {
 			return r, err
 		}
 	}
@@ -165,7 +198,7 @@ func (o *office) PageText(_ context.Context, r doc.Record) (doc.Reading, error) 
 
 // Answer implements review.Reader.
 func (o *office) Answer(ctx context.Context, r doc.Record) (doc.Result, error) {
-	out, err := o.extract(ctx, o.pages[r.ID], r.Type, true)
+	out, err := o.extract(ctx, upload{pages: o.pages[r.ID], whole: true}, r.Type)
 	return out.Result, err
 }
 

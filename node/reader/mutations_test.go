@@ -2,6 +2,7 @@ package reader_test
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -40,7 +41,7 @@ func TestMutations(t *testing.T) {
 		in.Pages = readPages(t, r, "testdata/"+c.file)
 		invoices = append(invoices, in)
 	}
-	runMutations(t, mutations.NewRunner(r, invoices), 138, 100)
+	runMutations(t, mutations.NewRunner(r, invoices), 150, 100)
 }
 
 var labelledFields = []string{
@@ -112,10 +113,17 @@ func numberFromEnv(t *testing.T, name string, fallback int) int {
 	return n
 }
 
+// mutator is a mutations.Runner or a mutations.FormRunner.
+type mutator interface {
+	Edits() []mutations.Edit
+	Controls(context.Context) ([]mutations.Outcome, error)
+	Run(ctx context.Context, edit mutations.Edit, seed uint64) (mutations.Outcome, error)
+}
+
 // runMutations runs each edit as a subtest, with consecutive seeds. harmful is the number of harmful mutations, which
 // RECTO_MUTATIONS overrides. RECTO_FIRST_SEED selects other seeds, and RECTO_SEED runs one seed and prints its pages.
-func runMutations(t *testing.T, runner *mutations.Runner, harmful, minControlPercent int) {
-	edits := mutations.Edits()
+func runMutations(t *testing.T, runner mutator, harmful, minControlPercent int) {
+	edits := runner.Edits()
 	kinds := slices.IndexFunc(edits, func(e mutations.Edit) bool { return !e.Harmful })
 	first, seeds := numberFromEnv(t, "RECTO_FIRST_SEED", 1), (numberFromEnv(t, "RECTO_MUTATIONS", harmful)+kinds-1)/kinds
 	single := os.Getenv("RECTO_SEED") != ""
@@ -127,7 +135,7 @@ func runMutations(t *testing.T, runner *mutations.Runner, harmful, minControlPer
 	var table strings.Builder
 	type counts map[mutations.Verdict]int
 	printRow := func(name string, c counts) {
-		fmt.Fprintf(&table, "\n%-28s %6d %6d %6d", name, c[mutations.Right], c[mutations.Waits], c[mutations.Wrong])
+		fmt.Fprintf(&table, "\n%-28s %6d %6d %6d %6d", name, c[mutations.Right], c[mutations.Marked], c[mutations.Waits], c[mutations.Wrong])
 	}
 	totals := map[bool]counts{true: {}, false: {}}
 	for _, edit := range edits {
@@ -139,7 +147,7 @@ func runMutations(t *testing.T, runner *mutations.Runner, harmful, minControlPer
 				case err != nil:
 					t.Fatalf("RECTO_SEED=%d: %v", seed, err)
 				case out.Verdict == mutations.Inapplicable:
-					t.Fatalf("RECTO_SEED=%d: the edit applies to no invoice that finishes", seed)
+					t.Fatalf("RECTO_SEED=%d: the edit applies to no document that finishes", seed)
 				case out.Verdict == mutations.Wrong:
 					t.Errorf("RECTO_SEED=%d %s", seed, out)
 				case out.MissedSplit:
@@ -158,14 +166,15 @@ func runMutations(t *testing.T, runner *mutations.Runner, harmful, minControlPer
 	}
 	printRow("all harmful", totals[true])
 	printRow("all harmless", totals[false])
-	t.Logf("\n%-28s %6s %6s %6s%s", "edit", "right", "waits", "wrong", &table)
-	if c := totals[false]; 100*c[mutations.Right] < minHarmlessPercent*(c[mutations.Right]+c[mutations.Waits]) {
-		t.Errorf("%d harmless mutations finish and %d wait; at least %d %% must finish", c[mutations.Right], c[mutations.Waits], minHarmlessPercent)
+	t.Logf("\n%-28s %6s %6s %6s %6s%s", "edit", "right", "marked", "waits", "wrong", &table)
+	finish, wait := totals[false][mutations.Right]+totals[false][mutations.Marked], totals[false][mutations.Waits]
+	if 100*finish < minHarmlessPercent*(finish+wait) {
+		t.Errorf("%d harmless mutations finish and %d wait; at least %d %% must finish", finish, wait, minHarmlessPercent)
 	}
 }
 
-// checkControls requires enough invoices to finish without an edit, because holding everything would pass the other checks.
-func checkControls(t *testing.T, runner *mutations.Runner, minPercent int) {
+// checkControls requires enough documents to finish without an edit, because holding everything would pass the other checks.
+func checkControls(t *testing.T, runner mutator, minPercent int) {
 	controls, err := runner.Controls(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -182,7 +191,7 @@ func checkControls(t *testing.T, runner *mutations.Runner, minPercent int) {
 			t.Log(c)
 		}
 	}
-	t.Logf("of %d combinations of an invoice and a history, these finish: %v", len(controls), right)
+	t.Logf("of %d combinations of a document and a history, these finish: %v", len(controls), right)
 	if 100*all < minPercent*len(controls) {
 		t.Errorf("%d of %d finish, want at least %d %%", all, len(controls), minPercent)
 	}
