@@ -54,7 +54,11 @@ func (s *slot) neighboursAt(p *Page, ft doc.FieldType, c *span) (n neighbours) {
 		n.Before = hashOf("(")
 	}
 	if words := strings.FieldsFunc(after, isSeparator); len(words) > 0 {
-		n.After = hashOf(digitRun.ReplaceAllString(words[0], "9"))
+		next := words[0]
+		if ft == doc.Number && len(words) > 1 { // the first word may be only the unit, as in "930 l (void)"
+			next += " " + words[1]
+		}
+		n.After = hashOf(digitRun.ReplaceAllString(next, "9"))
 	}
 	return n
 }
