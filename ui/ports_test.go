@@ -61,6 +61,9 @@ func (s documents) List(_ context.Context, q doc.Query) (doc.List, error) {
 	defer s.mu.Unlock()
 	var all []doc.Summary
 	for id := range s.records {
+		if q.ReviewDeferred && !s.last(id).IsReviewDeferred() {
+			continue
+		}
 		row, ok := summary(s.last(id), q)
 		if typed := search.Parse(q.Text); !ok && len(typed) > 0 {
 			row.Found = typed.Excerpt([]byte(search.Text(s.pages[id])))

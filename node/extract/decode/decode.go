@@ -102,7 +102,10 @@ type File struct {
 	Parts       []Part       // of an archive or e-mail, and documents that a PDF encloses
 	Attachments []Attachment // embedded in a PDF
 	Warnings    []string     // about the file as a whole
-	Incomplete  bool         // something was left out of Parts that may be a document: Warnings name it
+	// Incomplete reports that something was left out of Parts that may be a document.
+	//
+	// Deprecated: Use the holds of WarningDetails; see [doc.Warning.Hold].
+	Incomplete bool
 	// WarningDetails has the code and parameters of each of Warnings.
 	WarningDetails []doc.Warning
 
