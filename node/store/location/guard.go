@@ -21,9 +21,10 @@ import (
 )
 
 const (
-	// StateKind and StateKey name the Record in the cluster state.
+	// StateKind is the kind of the Record in the cluster state.
 	StateKind = "store"
-	StateKey  = "location"
+	// StateKey is the key of the Record in the cluster state.
+	StateKey = "location"
 	// lastFile is the file in the data folder that holds the Location with which the node last started.
 	lastFile = "store.json"
 
