@@ -1,7 +1,10 @@
 package review
 
 import (
+	"math"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -11,8 +14,8 @@ import (
 
 // inputError returns the error for a reviewer's text that has no exact value of field spec, or nil. An unknown word after
 // a number is no error: it is the number's unit.
-func inputError(spec doc.FieldSpec, text string, doubts value.Doubts) error {
-	switch {
+func inputError(spec doc.FieldSpec, text string, parsed value.Parsed) error {
+	switch doubts := parsed.Doubts &^ settledDoubts(spec.Type, text, parsed.Value); {
 	case doubts&(value.Qualified|value.Unexplained|value.Repaired) != 0:
 		return doc.Errorf(doc.Invalid, "%s: %q contains more than the field can store; enter one value, without comparison signs, ranges or other words", spec.Name, text)
 	case doubts&value.TwoReadings != 0 && spec.Type == doc.Date:
@@ -23,6 +26,26 @@ func inputError(spec doc.FieldSpec, text string, doubts value.Doubts) error {
 		return doc.Errorf(doc.Invalid, "%s: %q would be rounded; enter an amount with at most two decimals", spec.Name, text)
 	}
 	return nil
+}
+
+// maxFloatError is the largest difference from an amount that counts as an error of floating-point arithmetic.
+const maxFloatError = 1e-6
+
+// settledDoubts returns the doubts that do not apply to an entered amount whose most likely reading is v. An amount has
+// two decimals, so the comma in 1,250 separates thousands, and a program that sends 110.26000000000001 means 110.26.
+// 1.250 stays open, because a point is the decimal separator of the API.
+func settledDoubts(ft doc.FieldType, text, v string) (settled value.Doubts) {
+	if ft != doc.Money {
+		return 0
+	}
+	if !strings.Contains(text, ".") {
+		settled |= value.TwoReadings
+	}
+	entered, enteredErr := strconv.ParseFloat(text, 64)
+	if stored, err := strconv.ParseFloat(v, 64); enteredErr == nil && err == nil && math.Abs(entered-stored) < maxFloatError {
+		settled |= value.ExtraDecimals
+	}
+	return settled
 }
 
 // readInput is like canonical, but returns a text that is among the current values as it is. Such a text is canonical,

@@ -77,3 +77,14 @@ func TestCorrect_SaysWhyAValueIsNotExact(t *testing.T) {
 		}
 	}
 }
+
+// Programs that were written against earlier releases send such amounts.
+func TestCorrect_TakesAmountsWithOneSensibleReading(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{"1,250": "1250.00", "110.26000000000001": "110.26", "0.29999999999999993": "0.30"} {
+		field, cell, err := enter(doc.Money, "18", text)
+		if err != nil || field.Value != want || cell.Value != want {
+			t.Errorf("%q is stored as %+v and %+v, want %s; error %v", text, field, cell, want, err)
+		}
+	}
+}

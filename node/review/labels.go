@@ -152,7 +152,7 @@ func canonical(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
 	if !ok {
 		return "", doc.Errorf(doc.Invalid, "%s: invalid value, expected %s; use null when the document has none", spec.Name, form)
 	}
-	if err := inputError(spec, v, parsed.Doubts); err != nil {
+	if err := inputError(spec, v, parsed); err != nil {
 		return "", err
 	}
 	return parsed.Value, checkPattern(spec, parsed.Value)
