@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/changes"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 // submitIndexed uploads a file whose content is its name, and waits until it is indexed.
@@ -194,6 +195,30 @@ func TestChecksums_OfADiscardedHistoryAreDropped(t *testing.T) {
 	for seq, want := range map[uint64]uint32{1: revisionChecksum(at(1, 1).Record), 2: revisionChecksum(at(2, 7).Record), 3: unknownChecksum} {
 		if got, loadErr := l.loadChecksum(seq); got != want || err != nil || loadErr != nil {
 			t.Errorf("at %d: got %d, want %d: %v, %v", seq, got, want, err, loadErr)
+		}
+	}
+}
+
+func TestChecksums_StaySmallAfterTheLogIsRecreated(t *testing.T) {
+	t.Parallel()
+	l := &Log{cfg: Config{Dir: t.TempDir()}}
+	var revs []Revision
+	for i, seq := range []uint64{1, 2, queue.RecreationGap + 2, queue.RecreationGap + 3, 2*queue.RecreationGap + 3} {
+		revs = append(revs, Revision{Seq: seq, Record: doc.Record{Revision: uint64(i + 1)}})
+	}
+	if err := l.saveChecksums(revs); err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range revs {
+		if got, err := l.loadChecksum(r.Seq); got != revisionChecksum(r.Record) || err != nil {
+			t.Errorf("at %d: got %d, want %d: %v", r.Seq, got, revisionChecksum(r.Record), err)
+		}
+		info, err := os.Stat(l.checksumPath(r.Seq))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if info.Size() > 4*checksumSize {
+			t.Errorf("%s has %d bytes", info.Name(), info.Size())
 		}
 	}
 }
