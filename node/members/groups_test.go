@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -58,6 +59,24 @@ func TestHasUnreplicatedConsumer(t *testing.T) {
 		server.Streams[0].Consumers["worker-norm"] = queue.Group{Voters: 3, Changing: changing}
 		if got := surveyGroups([]queue.ServerState{server}).hasUnreplicatedConsumer(); got != changing {
 			t.Errorf("a leaderless consumer with Changing = %v: got %v", changing, got)
+		}
+	}
+}
+
+// A restarted founder reports an unfinished replica like the others, but its replica is the only complete one.
+func TestHolderTimeout(t *testing.T) {
+	t.Parallel()
+	nodes := []cluster.Member{{ID: "a", Founder: true}, {ID: "b"}, {ID: "c"}}
+	for name, c := range map[string]struct {
+		log  logReplication
+		want time.Duration
+	}{
+		"the founder is unreachable": {logReplication{unreplicated: true, copies: map[string]queue.ReplicaState{"b": {}}}, soleHolderTimeout},
+		"the founder has restarted":  {logReplication{unreplicated: true, copies: map[string]queue.ReplicaState{"a": {}, "b": {}}}, shortLogHolderTimeout},
+		"the log is replicated":      {logReplication{copies: map[string]queue.ReplicaState{"b": {}}}, shortLogHolderTimeout},
+	} {
+		if got := c.log.holderTimeout(nodes); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/cluster"
@@ -32,14 +33,22 @@ func (m *Members) recreationTimeouts(log logReplication) (holder, consumer time.
 	if m.highestAppliedSeq()%queue.RecreationGap > shortLogMessages {
 		return m.cfg.HolderPatience, 0
 	}
-	holder = shortLogHolderTimeout
-	if log.unreplicated {
-		holder = soleHolderTimeout
-	}
+	holder = log.holderTimeout(m.control.Members())
 	if log.consumerUnreplicated {
 		consumer = soleConsumerTimeout
 	}
 	return cmp.Or(m.cfg.HolderPatience, holder), consumer
+}
+
+// holderTimeout returns how long a short log may have no leader. The founder has the log until its first replication
+// has finished. If the founder's broker responds, as after a restart, an election needs the full time: recreating the
+// log would delete the founder's replica instead of moving it aside.
+func (s logReplication) holderTimeout(nodes []cluster.Member) time.Duration {
+	founderResponds := slices.ContainsFunc(nodes, func(o cluster.Member) bool { _, ok := s.copies[o.ID]; return ok && o.Founder })
+	if s.unreplicated && !founderResponds {
+		return soleHolderTimeout
+	}
+	return shortLogHolderTimeout
 }
 
 // highestAppliedSeq returns the highest log sequence number that any node has reported as applied, including nodes
