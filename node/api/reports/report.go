@@ -78,6 +78,7 @@ func (t *tally) add(summary listing.Entry, spotCheck Sample) {
 	switch {
 	case summary.State == doc.StateReview:
 		t.Waiting++
+	case summary.ReviewDeferred: // delivered, but still to be reviewed
 	case spotCheck.Documents > 0:
 		t.Through++ // finished before the spot check; its processing time is no longer known
 	case summary.Reviewed || summary.Answered:

@@ -67,6 +67,18 @@ func TestReportLeavesOutWhatHoldsDocuments(t *testing.T) {
 	}
 }
 
+func TestUncheckedDeliveryIsNotStraightThrough(t *testing.T) {
+	t.Parallel()
+	now := time.Now()
+	documents := list{
+		{ID: "a", State: doc.StateDone, Type: "waybill", ReceivedAt: now, UpdatedAt: now},
+		{ID: "b", State: doc.StateDone, Type: "waybill", ReceivedAt: now, UpdatedAt: now, ReviewDeferred: true},
+	}
+	if r, err := buildReport(t.Context(), documents, now, 1, ""); err != nil || r.All.Read != 2 || r.All.Through != 1 || r.All.Waiting != 0 {
+		t.Errorf("%+v, %v: want one of two documents straight through", r.All, err)
+	}
+}
+
 func TestReportCountsWhoHadToLook(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 11, 25, 12, 0, 0, 0, time.UTC) // a Wednesday
