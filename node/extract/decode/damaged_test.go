@@ -4,12 +4,16 @@ import (
 	"bytes"
 	"context"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"image"
 	"image/color"
 	"image/png"
+	"io"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 // cutPDF is a PDF of three pages whose lists stand at its end, as most have them.
@@ -20,6 +24,37 @@ func cutPDF(share float64) []byte {
 	}
 	b := pdf(pages...)
 	return b[:int(float64(len(b))*share)]
+}
+
+func TestPartOfADamagedFileIsDamaged(t *testing.T) {
+	whole, fax := cutPDF(1), fixture(t, "fax.tif")
+	brokenFax := bytes.Clone(fax) // the first directory links to a further page beyond the end of the file
+	order := map[byte]binary.ByteOrder{'I': binary.LittleEndian, 'M': binary.BigEndian}[fax[0]]
+	directory := order.Uint32(fax[4:])
+	order.PutUint32(brokenFax[directory+2+12*uint32(order.Uint16(fax[directory:])):], 1<<24)
+	for name, tt := range map[string]struct {
+		b    []byte
+		kind decode.Kind
+		want int
+	}{
+		"intact PDF":   {whole, decode.KindPDF, 0},
+		"cut-off PDF":  {whole[:bytes.Index(whole, []byte("18 0 obj"))], decode.KindPDF, 1},
+		"intact TIFF":  {fax, decode.KindTIFF, 0},
+		"cut-off TIFF": {brokenFax, decode.KindTIFF, 1},
+	} {
+		in := decode.Input{R: bytes.NewReader(tt.b), Size: int64(len(tt.b))}
+		r, err := decode.PagesOf(in, tt.kind, decode.Limits{}, port{engine}, "part.pdf", []int{1}).Open()
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		part, err := io.ReadAll(r)
+		if err = errors.Join(err, r.Close()); err != nil {
+			t.Fatal(err)
+		}
+		if f := open(t, part); f.NumPages != 1 || len(f.Warnings) != tt.want {
+			t.Errorf("%s: the part has %d pages and the warnings %q, want 1 page and %d warnings", name, f.NumPages, f.Warnings, tt.want)
+		}
+	}
 }
 
 func TestWholePagesOfADamagedPDFAreRead(t *testing.T) {

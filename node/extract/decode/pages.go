@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -20,7 +21,8 @@ type PageCopier interface {
 // PagesOf gives some pages of a file (1 for the first) as a file of their own, a
 // PDF whose bytes depend on nothing but theirs. The pages of a PDF stay as they
 // are; of other formats they become pictures. It is made when the part is opened,
-// as long as in.R can be read; its Size is not known before.
+// as long as in.R can be read; its Size is not known before. If the file is damaged
+// and the part may therefore be incomplete, Open reports the part as damaged too.
 func PagesOf(in Input, kind Kind, limits Limits, engine PDF, name string, pages []int) Part {
 	limits = limits.withDefaults()
 	return Part{Name: name, Kind: KindPDF, open: func() (io.ReadCloser, error) {
@@ -43,7 +45,7 @@ func PagesOf(in Input, kind Kind, limits Limits, engine PDF, name string, pages 
 }
 
 func copyPages(ctx context.Context, in Input, limits Limits, engine PDF, pages []int) ([]byte, error) {
-	d, _, err := openDocument(ctx, in, engine)
+	d, mended, err := openDocument(ctx, in, engine)
 	if err != nil {
 		return nil, err
 	}
@@ -56,6 +58,9 @@ func copyPages(ctx context.Context, in Input, limits Limits, engine PDF, pages [
 		zeroBased[i] = n - 1
 	}
 	b, err := copier.Extract(ctx, zeroBased, int(limits.MaxUnpacked))
+	if mended || isTruncatedPDF(in) { // a lost object or update may belong to any page
+		b = append(b, damagedSourceMark...)
+	}
 	return b, errors.Join(err, d.Close())
 }
 
@@ -74,6 +79,12 @@ func paintPages(ctx context.Context, in Input, limits Limits, engine PDF, pages 
 	}
 	if err = errors.Join(err, f.Close()); err != nil {
 		return nil, err
+	}
+	lostPages := slices.ContainsFunc(f.WarningDetails, func(w doc.Warning) bool {
+		return w.Code == doc.WarnPageListDamaged || w.Code == doc.WarnPageListLoop
+	})
+	if lostPages && slices.Contains(pages, f.NumPages) {
+		return append(w.bytes(), damagedSourceMark...), nil
 	}
 	return w.bytes(), nil
 }

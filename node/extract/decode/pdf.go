@@ -39,7 +39,7 @@ func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 	if err != nil {
 		return err
 	}
-	if mended || isTruncatedPDF(in) {
+	if mended || isTruncatedPDF(in) || hasDamagedSource(in) {
 		f.addWarning(doc.NewWarning(doc.WarnPDFDamaged))
 	}
 	f.pages = &pdfPages{d: d, limits: f.limits, images: in.Images}

@@ -16,3 +16,14 @@ func isTruncatedPDF(in Input) bool {
 	end := max(bytes.LastIndex(tail, []byte("trailer")), bytes.LastIndex(tail, []byte("startxref")), bytes.LastIndex(tail, []byte("%%EOF")))
 	return end < 0 || objectHead.Match(tail[end:])
 }
+
+// damagedSourceMark is the comment that ends a PDF whose pages were taken from a damaged file. Such a PDF is well-formed,
+// and is stored, reprocessed and sent to remote workers without its source.
+const damagedSourceMark = "\n% Recto: taken from a damaged file\n"
+
+// hasDamagedSource reports whether a PDF ends with damagedSourceMark.
+func hasDamagedSource(in Input) bool {
+	tail := make([]byte, len(damagedSourceMark))
+	n, _ := in.R.ReadAt(tail, max(0, in.Size-int64(len(tail))))
+	return string(tail[:n]) == damagedSourceMark
+}
