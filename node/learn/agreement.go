@@ -14,7 +14,7 @@ import (
 // taughtAt returns the time of the review or agreement by which r teaches, and false if r teaches nothing.
 func taughtAt(r doc.Record) (time.Time, bool) {
 	switch {
-	case r.State == doc.StateErased:
+	case r.State == doc.StateErased, isCorrectedButHeld(r):
 		return time.Time{}, false
 	case r.Review != nil:
 		return r.Review.At, true
@@ -22,6 +22,13 @@ func taughtAt(r doc.Record) (time.Time, bool) {
 		return r.Result.Agreement.At, true
 	}
 	return time.Time{}, false
+}
+
+// isCorrectedButHeld reports whether r was corrected without an approval, and still has a hold about its content. Its
+// lesson would make the cause of the hold, such as a new stamp, part of the confirmed layout.
+func isCorrectedButHeld(r doc.Record) bool {
+	return r.Review != nil && r.Review.Unapproved &&
+		slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return h.Code.Reason() != doc.ReasonApprovalRequired })
 }
 
 // asApproved returns the agreed document r of type t with the review that an approval of its required values would

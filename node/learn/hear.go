@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -16,7 +15,7 @@ import (
 // before is the record as it was. Learning is asked for when there is enough new. It says what
 // later documents are read with that those before were not.
 func (l *Learner) Reviewed(_ context.Context, before, now doc.Record, t doc.Type, reading doc.Reading) lesson.Learned {
-	if now.Channel == sample.Channel {
+	if teachingType(now) == "" {
 		return lesson.Learned{}
 	}
 	learned := l.remember(now, t, reading)

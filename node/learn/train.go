@@ -168,7 +168,7 @@ func (l *Learner) train(ctx context.Context, name string) error {
 func (l *Learner) lessons(ctx context.Context, t doc.Type) ([]lesson.Lesson, error) {
 	var recs []doc.Record
 	err := l.cfg.Documents.Reviewed(ctx, func(r doc.Record) error {
-		if r.Review != nil && r.Review.Type == t.Name && len(r.Review.ConfirmedValues()) > 0 && r.State != doc.StateErased && len(recs) < maxTrained {
+		if r.Review != nil && teachingType(r) == t.Name && len(r.Review.ConfirmedValues()) > 0 && len(recs) < maxTrained {
 			recs = append(recs, r)
 		}
 		return nil
