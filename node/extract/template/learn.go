@@ -304,7 +304,7 @@ func (p *Page) newSlots(ft doc.FieldType, want string, found []occurrence, isFor
 	var out []slot
 	for _, o := range found {
 		s := p.newSlot(kindOf(ft), o.span)
-		s.Format, s.Extent = o.format, o.extent
+		s.Format, s.Extent, s.InForm = o.format, o.extent, isForm
 		s.Extent.OmitsSign = signBefore(o.span) != "" && !strings.HasPrefix(want, signBefore(o.span))
 		s.Neighbours = s.neighboursAt(p, ft, o.span)
 		if kindOf(ft) == numberSpan {

@@ -218,7 +218,9 @@ func (c comparer) findAddedCells(p pattern, i int, row outlineRow) (changes []Ch
 		}
 		var replaced []outlineCell
 		for _, r := range all {
-			replaced = append(replaced, slices.DeleteFunc(slices.Clone(r.Cells), func(x outlineCell) bool { return !x.overlaps(cell, maxColumnShift) })...)
+			replaced = append(replaced, slices.DeleteFunc(slices.Clone(r.Cells), func(x outlineCell) bool {
+				return !x.overlaps(cell, maxColumnShift) || !cell.hasValue && row.hasValueAt(x)
+			})...)
 		}
 		switch {
 		case cell.Prominent && !slices.ContainsFunc(replaced, func(x outlineCell) bool { return x.Prominent && (c.scan || !c.isFixed(all, x)) }):
@@ -228,4 +230,10 @@ func (c comparer) findAddedCells(p pattern, i int, row outlineRow) (changes []Ch
 		}
 	}
 	return changes
+}
+
+// hasValueAt reports whether a value of r stands in the place of a sample's cell that has no other words. That cell then
+// leaves no room for a remark beside the value.
+func (r outlineRow) hasValueAt(cell outlineCell) bool {
+	return slices.ContainsFunc(r.Cells, func(v outlineCell) bool { return v.hasValue && v.Key == cell.Key && v.overlaps(cell, 0) })
 }

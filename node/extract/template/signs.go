@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -34,6 +35,8 @@ func signBefore(s *span) string {
 type neighbours struct {
 	Before hash `json:"before,omitempty"` // a sign or a number; a word is the value's label
 	After  hash `json:"after,omitempty"`  // a sign, a number or a word
+	// Further covers more of the row, for the numbers that no arithmetic checks: all but the amounts of invoices.
+	Further hash `json:"further,omitempty"`
 }
 
 // neighboursAt returns the neighbours of the value of type ft that the slot reads at c.
@@ -43,9 +46,6 @@ func (s *slot) neighboursAt(p *Page, ft doc.FieldType, c *span) (n neighbours) {
 	}
 	found := hit{span: c}
 	s.readAt(p, ft, value.Hints{}, &found)
-	isSeparator := func(r rune) bool {
-		return unicode.IsSpace(r) || unicode.Is(unicode.Sc, r) || strings.ContainsRune(".,:;=#|*_()[]", r)
-	}
 	before, after := textAround(c, found.raw)
 	if words := strings.FieldsFunc(before, isSeparator); len(words) > 0 && !strings.ContainsFunc(words[len(words)-1], unicode.IsLetter) {
 		n.Before = shapeOf(textSpan, words[len(words)-1])
@@ -54,13 +54,55 @@ func (s *slot) neighboursAt(p *Page, ft doc.FieldType, c *span) (n neighbours) {
 		n.Before = hashOf("(")
 	}
 	if words := strings.FieldsFunc(after, isSeparator); len(words) > 0 {
-		next := words[0]
-		if ft == doc.Number && len(words) > 1 { // the first word may be only the unit, as in "930 l (void)"
-			next += " " + words[1]
-		}
-		n.After = hashOf(digitRun.ReplaceAllString(next, "9"))
+		n.After = hashOf(digitRun.ReplaceAllString(words[0], "9"))
+	}
+	if ft == doc.Number || s.InForm && kindOf(ft) == numberSpan {
+		n.Further = hashOf(shortPrefix(before) + "|" + wordAfterUnit(ft, after) + "|" + marksBeside(c))
 	}
 	return n
+}
+
+func isSeparator(r rune) bool {
+	return unicode.IsSpace(r) || unicode.Is(unicode.Sc, r) || strings.ContainsRune(".,:;=#|*_()[]", r)
+}
+
+// shortPrefix returns the letters before a number if they are too few to be compared as its label, as in "CR 60".
+func shortPrefix(before string) string {
+	if letters := lettersOf(value.Squash(before[strings.LastIndex(before, ":")+1:])); len(letters) < minWordBytes {
+		return letters
+	}
+	return ""
+}
+
+// wordAfterUnit returns the second word after a number if the first may be only its unit, as in "250.00 EUR (void)".
+func wordAfterUnit(ft doc.FieldType, after string) string {
+	words := strings.FieldsFunc(after, isSeparator)
+	if len(words) < 2 || ft == doc.Money && currenciesIn(words[0]) == "" {
+		return ""
+	}
+	return digitRun.ReplaceAllString(words[1], "9")
+}
+
+// marksBeside returns the signs of the number s that stand in the cells beside it, as spreadsheets and ledgers print them.
+func marksBeside(s *span) string {
+	at := withUnitCells(s)
+	markIn := func(k int) string {
+		if k < 0 || k >= len(s.row.Tokens) {
+			return ""
+		}
+		text := s.row.TextOf(s.row.CellOf(k))
+		if locale.IsExactly("credit marks", strings.ToUpper(text)) || locale.IsExactly("debit marks", strings.ToUpper(text)) {
+			return strings.ToUpper(text)
+		}
+		if text = strings.TrimSpace(strings.Replace(text, currenciesIn(text), "", 1)); text == "(" || text == ")" {
+			return text
+		}
+		if value.SignBefore(text, "1") == text {
+			return text
+		}
+		return ""
+	}
+	return markIn(at.From-1) + "|" + markIn(at.To)
 }
 
 var digitRun = regexp.MustCompile(`\d+`)

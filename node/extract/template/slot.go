@@ -30,6 +30,8 @@ type slot struct {
 	Shape hash     `json:"shape"`
 
 	Neighbours neighbours `json:"neighbours,omitzero"`
+	// InForm means that the slot was learned for a type of which IsForm is true.
+	InForm bool `json:"in_form,omitempty"`
 	// Unit is the unit or the currency of a number.
 	Unit string `json:"unit,omitempty"`
 	// Echo means that the reviewer was shown an equal value in another place. The slot then only checks that place.

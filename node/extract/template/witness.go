@@ -152,6 +152,8 @@ func (p *Page) hasUsualFormat(spec doc.FieldSpec, f doc.Field, all []sighting) b
 			return false
 		case around.Before != x.slot.Neighbours.Before, !afterVaries && around.After != x.slot.Neighbours.After:
 			return false
+		case around.Further != x.slot.Neighbours.Further:
+			return false
 		case spec.Type == doc.Money && p.isRoundedBelow(x):
 			return false
 		case kind == numberSpan:

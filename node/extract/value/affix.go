@@ -370,6 +370,8 @@ func (n *number) doubtNeighbours() {
 		n.Doubts |= Unexplained
 	case productStart.MatchString(after), productEnd.MatchString(before):
 		n.Doubts |= Unexplained
+	case strings.TrimSpace(after) == bracketedMinus:
+		n.Doubts |= Unexplained
 	case after == "":
 	case isAttachedAfter && (isSymbol(next) || next == '?' || unicode.Is(unicode.Sc, next)), unicode.Is(unicode.No, next), strings.ContainsRune("%‰", next):
 		n.Doubts |= Unexplained

@@ -71,6 +71,9 @@ func parseNumber(ft doc.FieldType, text string, from, to int, h Hints) (number, 
 	}
 	n := scanNumber(ft, text, start, end, h)
 	n.doubtNeighbours()
+	if hasLoneBracket(text[from:to]) && hasLoneBracket(text) { // the other bracket was lost, or stands in the next cell
+		n.Doubts |= Unexplained
+	}
 	ok := n.convert()
 	if ok && n.covers(from, to) && (n.Doubts&Unclear == 0 || !startsWithLookalike(text[end:to])) {
 		return n, true
@@ -86,6 +89,8 @@ func parseNumber(ft doc.FieldType, text string, from, to int, h Hints) (number, 
 	}
 	return n, ok
 }
+
+func hasLoneBracket(text string) bool { return strings.Count(text, "(") != strings.Count(text, ")") }
 
 // covers reports whether text[from:to] has only padding and punctuation besides the number.
 func (n *number) covers(from, to int) bool {
@@ -157,7 +162,8 @@ func (n *number) convert() bool {
 	if !ok {
 		return false
 	}
-	if n.Decimals = decimals; !isRegular(n.digits, n.kind) {
+	lostDecimals := decimals == 0 && DecimalsIn(n.digits)%groupLength != 0 // "25,50 100" is two numbers
+	if n.Decimals = decimals; !isRegular(n.digits, n.kind) || lostDecimals {
 		n.Doubts |= Repaired
 	}
 	if other, ok := n.readOtherwise(digits, v); ok {

@@ -88,9 +88,25 @@ func Canonical(ft doc.FieldType, s string, h Hints) (value string, ok bool) {
 }
 
 // Tidy returns s in NFKC with white space collapsed and trimmed. Private-use characters, such as the bullets of
-// symbol fonts, count as white space.
+// symbol fonts, count as white space. A power or a fraction after a digit is kept, since 10³ is not 103.
 func Tidy(s string) string {
-	return strings.Join(strings.FieldsFunc(norm.NFKC.String(s), func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Co, r) }), " ")
+	return strings.Join(strings.FieldsFunc(toNFKC(s), func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Co, r) }), " ")
+}
+
+// toNFKC returns s in NFKC, apart from the superscripts and fractions that follow a digit.
+func toNFKC(s string) string {
+	isRaised := func(r rune) bool { return unicode.Is(unicode.No, r) || r == '⁻' }
+	var out strings.Builder
+	for start := strings.IndexFunc(s, isRaised); start >= 0; start = strings.IndexFunc(s, isRaised) {
+		rest := strings.TrimLeftFunc(s[start:], isRaised)
+		raised := s[start : len(s)-len(rest)]
+		if !IsDigit(lastRune(s[:start])) {
+			raised = norm.NFKC.String(raised)
+		}
+		out.WriteString(norm.NFKC.String(s[:start]) + raised)
+		s = rest
+	}
+	return out.String() + norm.NFKC.String(s)
 }
 
 // Fold returns s in NFKC and upper case, with each run of characters other than letters and digits replaced by one

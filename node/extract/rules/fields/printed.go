@@ -8,9 +8,11 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -116,7 +118,8 @@ func RecordDoubts(f *doc.Field, doubts value.Doubts) {
 	}
 }
 
-// findDoubts returns the doubts about f, and sets its printed unit. A value that is not read from the page has none.
+// findDoubts returns the doubts about f, and sets its printed unit or currency. A value that is not read from the
+// page has no doubts.
 func (r *reader) findDoubts(f *doc.Field, hasLabel bool) value.Doubts {
 	if f.Raw == "" || f.Box == nil || f.Method == page.Derived || slices.Contains(f.Checks, accept.Derived) && accept.Has(*f, accept.Inferred) {
 		return 0
@@ -124,6 +127,9 @@ func (r *reader) findDoubts(f *doc.Field, hasLabel bool) value.Doubts {
 	verified := value.Verify(f.Type, f.Value, r.printedText(*f, hasLabel), r.page.Hints)
 	if f.Type == doc.Number {
 		f.Unit = cmp.Or(verified.Unit, f.Unit) // or else the unit in the label
+	}
+	if f.Type == doc.Money && verified.Currency != "" && verified.Currency != r.page.Hints.Currency && types.ReliesOnLayouts(r.page.Type.Name) {
+		f.Currency = verified.Currency // and not that of the other amounts
 	}
 	return verified.Doubts
 }
@@ -143,13 +149,33 @@ func (r *reader) printedText(f doc.Field, hasLabel bool) value.Printed {
 		head := row.TextOf(layout.Span{From: from, To: at.From}) + " "
 		if before, after, isFound := strings.Cut(row.TextOf(at), f.Raw); isFound {
 			tail := row.TextOf(layout.Span{From: at.To, To: row.CellOf(at.To - 1).To})
-			return value.Printed{Before: head + before, Raw: f.Raw, After: after + " " + tail}
+			printed := value.Printed{Before: head + before, Raw: f.Raw, After: after + " " + tail}
+			if hasLabel && types.ReliesOnLayouts(r.page.Type.Name) {
+				return withSignCells(printed, row, at)
+			}
+			return printed
 		}
 		if isFirst { // of several lines
 			out.Before, isFirst = head, false
 		}
 	}
 	return out
+}
+
+// withSignCells adds a comparison sign or a credit mark that has a cell of its own beside the value in the tokens at.
+// A dash is left out, because it may be an empty cell.
+func withSignCells(p value.Printed, row *layout.Row, at layout.Span) value.Printed {
+	if at.From > 0 && strings.TrimSpace(p.Before) == "" {
+		if text := row.TextOf(row.CellOf(at.From - 1)); value.SignBefore(text, p.Raw) == text && strings.Trim(text, "-−–—") != "" {
+			p.Before = text + " "
+		}
+	}
+	if next := row.CellOf(at.To - 1).To; next < len(row.Tokens) {
+		if text := row.TextOf(row.CellOf(next)); locale.IsExactly("credit marks", text) {
+			p.After += " " + text
+		}
+	}
+	return p
 }
 
 // rowsOnPage returns the rows of the page with the given number.
