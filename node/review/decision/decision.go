@@ -91,6 +91,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if err := d.recordSafeguards(ctx, prev, next); err != nil {
 		return err
 	}
+	keepFileHolds(prev, next)
 	if d.Templates != nil && next.Review == nil {
 		result, err := d.Templates.DoubtUndone(ctx, next.Result)
 		if err != nil {
