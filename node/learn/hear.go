@@ -33,7 +33,7 @@ func (l *Learner) Reviewed(_ context.Context, before, now doc.Record, t doc.Type
 // nobody wants to hear of it.
 func isValue(r doc.Record, text string) bool {
 	return r.Result != nil && slices.ContainsFunc(r.Result.Fields, func(f doc.Field) bool {
-		return value.Squash(f.Value) == value.Squash(text)
+		return value.Equal(f.Type, f.Value, text)
 	})
 }
 

@@ -92,7 +92,8 @@ func (l labelled) isRight(res *doc.Result, spec doc.FieldSpec) bool {
 	}
 	return slices.ContainsFunc(right, func(label string) bool {
 		if spec.Type != doc.Money {
-			return value.Squash(got) == value.Squash(label) || value.CompareForm(spec.Type, got) == value.CompareForm(spec.Type, label)
+			isName := spec.Type == doc.Name || spec.Type == doc.Address // labels space these differently
+			return value.Equal(spec.Type, got, label) || isName && value.Squash(got) == value.Squash(label)
 		}
 		a, b := amount(got), amount(label)
 		if l.Notes["kind"] == "credit-note" && res.Facts().Credit { // the type code carries the sign

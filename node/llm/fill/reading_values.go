@@ -104,7 +104,7 @@ func isListedName(f doc.Field, printed string) bool {
 		first, _, _ := strings.Cut(value.Fold(a), " ")
 		return first != "" && strings.Contains(value.Squash(b), value.Squash(first))
 	}
-	return startsWithin(f.Value, printed) || startsWithin(printed, f.Value) || value.Squash(f.Raw) == value.Squash(printed)
+	return startsWithin(f.Value, printed) || startsWithin(printed, f.Value) || value.Equal(f.Type, f.Raw, printed)
 }
 
 // isVisible reports whether the model received the page on which f is printed.
