@@ -89,6 +89,7 @@ A-106%d        Garrow Stone        %s`, n, 3+n, n, n, amount))
 	for printed, want := range map[string]string{
 		"60.00": "60", "(60.00)": "-60", "60.00-": "-60", "60.00 CR": "-60", "-$60.00": "-60", "$-60.00": "-60", ".75": "0.75",
 		"< 60.00": "", "60.00 void": "", "60-70": "", "6,00,0": "", "60k": "",
+		"25 H": "", "25 S": "", "[25]": "", "25 h": "25", "25 s": "25",
 	} {
 		got := o.read(report(2, printed))
 		table := papertest.Field(got.Fields, "lines")
@@ -126,5 +127,53 @@ func TestWeightInAConfirmedLayout(t *testing.T) {
 		if f.Value != c.want || f.Unit != "t" || f.Accepted != (c.failed == "") || c.failed != "" && !slices.Contains(f.FailedChecks, c.failed) {
 			t.Errorf("%s after %s: got %+v, want %s t and the failed check %q", c.next, c.confirmed, f, c.want, c.failed)
 		}
+	}
+}
+
+// An empty want means that the value must not be accepted.
+func TestMarksBesideAFieldInAConfirmedLayout(t *testing.T) {
+	t.Parallel()
+	page := func(n int, text string) doc.Reading {
+		return printedFrom(doc.FromText, fmt.Sprintf("Harbour Laboratory\n\nAssay certificate\n\nCertificate code    WH-10%d\nResult              %s", n, text))
+	}
+	const date, iso = "17.02.2026", "2026-03-23"
+	for _, c := range []struct {
+		ft                    doc.FieldType
+		confirmed, next, want string
+	}{
+		{doc.Date, date, "ca. 23.03.2026", ""}, {doc.Date, date, "ab 23.03.2026", ""}, {doc.Date, date, "< 23.03.2026", ""},
+		{doc.Date, date, "<     23.03.2026", ""}, {doc.Date, "7 May 2026", "3 March 2026", "2026-03-03"}, {doc.Date, "vom " + date, "vom 23.03.2026", iso},
+		{doc.Date, "ab " + date, "ab 23.03.2026", iso}, {doc.Date, "ab " + date, "ca. 23.03.2026", ""},
+		{doc.Text, "      12 C", "-     18 C", ""}, {doc.Text, "      12 C", "      18 C", "18 C"},
+		{doc.Text, "      fine sand", "-     washed sand", "washed sand"}, {doc.Text, "•     fine sand", "•     3 pallets", "3 pallets"},
+		{doc.Number, "12", "[25]", ""}, {doc.Number, "12", "25)", ""}, {doc.Number, "12 kg", "[25 kg]", ""}, {doc.Number, "12 kg", "25 kg)", ""},
+		{doc.Money, "12.00", "[25.00]", ""}, {doc.Number, "[12]", "[25]", "25"}, {doc.Number, "12 kg", "(25 kg)", ""},
+		{doc.Number, "12", "25 S", ""}, {doc.Number, "12 h", "25 H", ""}, {doc.Number, "12 h", "25 h", "25"},
+	} {
+		o := newOffice(t, doc.Type{Name: "assay", Title: "Assay certificate", Fields: []doc.FieldSpec{
+			{Name: "code", Title: "Certificate code", Type: doc.Identifier}, {Name: "result", Title: "Result", Type: c.ft},
+		}})
+		o.approve(page(0, c.confirmed))
+		o.approve(page(1, c.confirmed))
+		got := o.read(page(2, c.next))
+		f := papertest.Field(got.Fields, "result")
+		if isExact := c.want != ""; f.Accepted != isExact || isExact && f.Value != c.want || (got.Route == doc.RouteLocal) != isExact {
+			t.Errorf("%q after %q: route %s, value %q, accepted %v, failed %q", c.next, c.confirmed, got.Route, f.Value, f.Accepted, f.FailedChecks)
+		}
+	}
+}
+
+func TestMultiplierInAConfirmedLayout(t *testing.T) {
+	t.Parallel()
+	page := func(n int, text string) doc.Reading {
+		return printedFrom(doc.FromText, fmt.Sprintf("Hafenbank AG\n\nDeckungszusage\n\nNummer      WH-10%d\nSumme       %s", n, text))
+	}
+	o := newOffice(t, doc.Type{Name: "cover", Title: "Deckungszusage", Fields: []doc.FieldSpec{
+		{Name: "code", Title: "Nummer", Type: doc.Identifier}, {Name: "sum", Title: "Summe", Type: doc.Number},
+	}})
+	o.approve(page(0, "812,5 EUR"))
+	o.approve(page(1, "640,5 EUR"))
+	if f := papertest.Field(o.read(page(2, "2,5 Mio. EUR")).Fields, "sum"); f.Value != "2500000" || f.Unit != "EUR" {
+		t.Errorf("got %+v, want 2500000 EUR", f)
 	}
 }

@@ -162,6 +162,8 @@ func TestStatementsThatNeedReview(t *testing.T) {
 	firstPage, _, _ := strings.Cut(germanStatement, `\f`)
 	for name, c := range map[string]struct{ text, warning string }{
 		"misread amount":        {strings.Replace(germanStatement, "120,00 S", "128,00 S", 1), "add up to -1033.50"},
+		"estimated amount":      {strings.Replace(germanStatement, "    120,00 S", "ca. 120,00 S", 1), ""},
+		"limit":                 {strings.Replace(germanStatement, "  120,00 S", "< 120,00 S", 1), ""},
 		"last page missing":     {firstPage, ""},
 		"no year":               {strings.Replace(germanStatement, " 1/2027", "", 1), "year"},
 		"wrong running balance": {strings.Replace(britishStatement, "120.65", "126.65", 1), "running balance"},

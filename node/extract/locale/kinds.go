@@ -271,6 +271,8 @@ var Kinds = map[Kind]string{
 	"credit marks":        "upper-case letters after a number that make it negative: CR",
 	"debit marks":         "upper-case letters after a number that confirm that it is positive: DR",
 	"qualifiers":          "words before a number that make it a limit or an estimate: approx, up to",
+	"date qualifiers":     "words before a date that make it a limit, besides the qualifiers: before, ab",
+	"ledger marks":        "upper-case letters after a number that may be its side of an account, or a unit: S, H",
 	"unclear multipliers": "lower-case words after a number that may multiply it, or whose factor depends on the language: k, m, billion",
 	"unit symbols":        "lower-case units of measure that have no entry under \"units\": mg, kw",
 	"decimal point words": "common words of documents in a language that writes a decimal point",

@@ -85,7 +85,7 @@ func randomNumber(r *rand.Rand, ft doc.FieldType) PrintedValue {
 		v.Text = fmt.Sprintf(pick(r, "+%s", "%s DR", "%s *", "***%s"), v.Text)
 	case 4, 5:
 		v.Text, v.Value = fmt.Sprintf(pick(r, "< %s", "<%s", "≤ %s", ">= %s", "~%s", "± %s", "+/- %s", "approx. %s", "up to %s", "%s ± 2",
-			"%[1]s - %[1]s", "%[1]s to %[1]s", "%[1]s–%[1]s", "%s ½", "△%s", "%s?", "2 x %s", "%s x 3"), v.Text), ""
+			"%[1]s - %[1]s", "%[1]s to %[1]s", "%[1]s–%[1]s", "%s ½", "△%s", "%s?", "2 x %s", "%s x 3", "%s)"), v.Text), ""
 	case 6:
 		if v.Unit == "" && !strings.HasSuffix(v.Text, "EUR") {
 			v.Text, v.Value = v.Text+pick(r, " million", " Mio."), canonicalNumber(ft, whole+(fraction + "000000")[:6])

@@ -35,17 +35,23 @@ func signBefore(s *span) string {
 type neighbours struct {
 	Before hash `json:"before,omitempty"` // a sign or a number; a word is the value's label
 	After  hash `json:"after,omitempty"`  // a sign, a number or a word
-	// Further covers more of the row, for the numbers that no arithmetic checks: all but the amounts of invoices.
+	// Further covers more of the row, for the numbers that no arithmetic checks: all but the amounts of invoices. In a
+	// form, it also covers a qualifier before a date and a minus in the cell before a text.
 	Further hash `json:"further,omitempty"`
 }
 
 // neighboursAt returns the neighbours of the value of type ft that the slot reads at c.
 func (s *slot) neighboursAt(p *Page, ft doc.FieldType, c *span) (n neighbours) {
+	if s.InForm && ft == doc.Text && followsMinusCell(c) {
+		n.Further = hashOf("-")
+	}
 	if s.Parts != nil || kindOf(ft) == textSpan && !isCode(ft) {
 		return n
 	}
-	found := hit{span: c}
-	s.readAt(p, ft, value.Hints{}, &found)
+	found := hit{span: c, raw: c.text}
+	if kindOf(ft) == textSpan {
+		s.readAt(p, ft, value.Hints{}, &found)
+	}
 	before, after := textAround(c, found.raw)
 	if words := strings.FieldsFunc(before, isSeparator); len(words) > 0 && !strings.ContainsFunc(words[len(words)-1], unicode.IsLetter) {
 		n.Before = shapeOf(textSpan, words[len(words)-1])
@@ -57,9 +63,47 @@ func (s *slot) neighboursAt(p *Page, ft doc.FieldType, c *span) (n neighbours) {
 		n.After = hashOf(digitRun.ReplaceAllString(words[0], "9"))
 	}
 	if ft == doc.Number || s.InForm && kindOf(ft) == numberSpan {
-		n.Further = hashOf(shortPrefix(before) + "|" + wordAfterUnit(ft, after) + "|" + marksBeside(c))
+		n.Further = hashOf(shortPrefix(before) + "|" + wordAfterUnit(ft, after) + "|" + marksBeside(c) + s.openBrackets(before, after))
+	}
+	if s.InForm && ft == doc.Date && value.Verify(ft, c.text, value.Printed{Before: before}, value.Hints{}).Doubts != 0 {
+		words := strings.Fields(before)
+		n.Further = hashOf(strings.ToLower(words[len(words)-1]))
 	}
 	return n
+}
+
+// followsMinusCell reports whether the cell before s has only a dash, which may be a minus, a bullet or an empty cell.
+func followsMinusCell(s *span) bool {
+	if s.at.From == 0 || s.row.CellOf(s.at.From).From != s.at.From {
+		return false
+	}
+	return strings.Trim(s.row.TextOf(s.row.CellOf(s.at.From-1)), "-−–—") == ""
+}
+
+// bracketNoise matches a pair of brackets with its content, or any character other than a bracket.
+var bracketNoise = regexp.MustCompile(`\([^()]*\)|\[[^\[\]]*\]|[^()\[\]]`)
+
+// openBrackets returns the brackets that enclose a number in a form or lack their partner, as in "[25]" and "25)".
+func (s *slot) openBrackets(before, after string) string {
+	if !s.InForm {
+		return ""
+	}
+	return bracketNoise.ReplaceAllString(before, "") + bracketNoise.ReplaceAllString(after, "")
+}
+
+// newMultiplier returns the word such as "Mio." that follows the number c in a form, with a space before it, or "". If
+// the confirmed number had that word too, the reviewer has left it out of the value, and the result is "".
+func (s *slot) newMultiplier(c *span) string {
+	if !s.InForm {
+		return ""
+	}
+	_, after := textAround(c, c.text)
+	word, _, _ := strings.Cut(strings.TrimSpace(after), " ")
+	if parsed, ok := value.Parse(doc.Number, "1 "+word, value.Hints{}); !ok || parsed.Doubts != 0 || !strings.HasPrefix(parsed.Value, "10") ||
+		value.HasDigit(word) || hashOf(strings.TrimSuffix(word, ".")) == s.Neighbours.After {
+		return ""
+	}
+	return " " + word
 }
 
 func isSeparator(r rune) bool {

@@ -148,6 +148,9 @@ func (s *slot) readAt(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
 		return
 	}
 	c.raw, c.box = c.span.text, c.span.row.BoxOf(c.span.at)
+	if ft == doc.Number || ft == doc.Money {
+		c.raw += s.newMultiplier(c.span)
+	}
 	c.value, c.doubtful = s.Format.parse(ft, c.raw, h), s.Format.isAmbiguous(ft, c.raw, h)
 }
 

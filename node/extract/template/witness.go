@@ -152,7 +152,7 @@ func (p *Page) hasUsualFormat(spec doc.FieldSpec, f doc.Field, all []sighting) b
 			return false
 		case around.Before != x.slot.Neighbours.Before, !afterVaries && around.After != x.slot.Neighbours.After:
 			return false
-		case around.Further != x.slot.Neighbours.Further:
+		case around.Further != x.slot.Neighbours.Further && (kind != textSpan || value.LeadingDigits(x.span.text) > 0): // or else a bullet
 			return false
 		case spec.Type == doc.Money && p.isRoundedBelow(x):
 			return false

@@ -61,7 +61,7 @@ func Verify(ft doc.FieldType, v string, p Printed, h Hints) Parsed {
 	case isNumeric(ft):
 		return verifyNumber(ft, v, p, h)
 	case ft == doc.Date:
-		out.Doubts = dateDoubts(Tidy(p.Raw), h)
+		out.Doubts = dateDoubts(Tidy(p.Raw), h) | doubtsBeforeDate(p)
 	case ft == doc.Text:
 		out.Doubts = textDoubts(v, p)
 	}
@@ -111,4 +111,20 @@ func dateDoubts(s string, h Hints) (doubts Doubts) {
 		doubts |= Unexplained
 	}
 	return doubts
+}
+
+// dateQualifier matches a word before a date that makes it a limit or an estimate.
+var dateQualifier = locale.NewPattern(`(?i)(?:{qualifiers}|{date qualifiers})\.?$`)
+
+// doubtsBeforeDate returns the doubts that the text before a date raises. A word is only unclear, because it may end
+// the label, as in "Gültig ab". So is a sign after other digits, which may link the dates of a range.
+func doubtsBeforeDate(p Printed) Doubts {
+	before := strings.TrimSpace(normalise(p.Before))
+	switch hasSign := comparisonAtEnd(before) != ""; {
+	case hasSign && !HasDigit(before):
+		return Qualified
+	case hasSign, dateQualifier.MatchString(before):
+		return Unclear
+	}
+	return 0
 }

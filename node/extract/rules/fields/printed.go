@@ -124,14 +124,31 @@ func (r *reader) findDoubts(f *doc.Field, hasLabel bool) value.Doubts {
 	if f.Raw == "" || f.Box == nil || f.Method == page.Derived || slices.Contains(f.Checks, accept.Derived) && accept.Has(*f, accept.Inferred) {
 		return 0
 	}
-	verified := value.Verify(f.Type, f.Value, r.printedText(*f, hasLabel), r.page.Hints)
+	printed, reliesOnLayouts := r.printedText(*f, hasLabel), types.ReliesOnLayouts(r.page.Type.Name)
+	if f.Type == doc.Date && !reliesOnLayouts {
+		printed.Before = "" // the rules for invoices weigh the words before a date themselves
+	}
+	verified := value.Verify(f.Type, f.Value, printed, r.page.Hints)
 	if f.Type == doc.Number {
 		f.Unit = cmp.Or(verified.Unit, f.Unit) // or else the unit in the label
 	}
-	if f.Type == doc.Money && verified.Currency != "" && verified.Currency != r.page.Hints.Currency && types.ReliesOnLayouts(r.page.Type.Name) {
+	if f.Type == doc.Money && verified.Currency != "" && verified.Currency != r.page.Hints.Currency && reliesOnLayouts {
 		f.Currency = verified.Currency // and not that of the other amounts
 	}
+	if reliesOnLayouts && locale.IsExactly("ledger marks", verified.Unit) { // "25 H" may be a credit or 25 hours
+		f.Unit, verified.Doubts = "", verified.Doubts|value.Unclear
+	}
+	if reliesOnLayouts && (f.Type == doc.Number || f.Type == doc.Money) && hasUnclearBracket(printed) {
+		verified.Doubts |= value.Unclear
+	}
 	return verified.Doubts
+}
+
+// hasUnclearBracket reports whether a number has a bracket that may or may not make it negative, as in "[25]" and "25)".
+func hasUnclearBracket(p value.Printed) bool {
+	isSquare := strings.HasSuffix(strings.TrimSpace(p.Before), "[") || strings.HasPrefix(p.Raw, "[")
+	isLone := strings.Contains(p.Raw+p.After, ")") && !strings.Contains(p.Before+p.Raw+p.After, "(")
+	return isSquare || isLone
 }
 
 // printedText returns the text of f with the rest of its cell.

@@ -92,6 +92,9 @@ func (s *Statement) Apply(schema Schema, fs []doc.Field) (out []doc.Field, warni
 		}
 	}
 	if table, ok := check.Table(schema.table, s.rows(schema), method, check.CellSure); ok {
+		if slices.ContainsFunc(table.Rows, hasInexactCell) {
+			accept.Record(&table, accept.Inexact)
+		}
 		own = append(own, table)
 	}
 	if warnings = s.warnings(); s.opening.found() && s.closing.found() {
@@ -157,10 +160,29 @@ func (s *Statement) field(spec doc.FieldSpec, v string, at ...place) doc.Field {
 			box = box.Union(x.row.BoxOf(x.span))
 		}
 	}
-	return doc.Field{
+	f := doc.Field{
 		Name: spec.Name, Type: spec.Type, Value: v, Raw: textOf(at), Confidence: check.CellSure,
 		Page: p.Number, Box: &box, Source: layout.SourceOf(p), Method: method,
 	}
+	if spec.Type == doc.Money && at[0].isQualified() {
+		accept.Record(&f, accept.Inexact)
+	}
+	return f
+}
+
+// isQualified reports whether the cell of the amount at p makes it a limit or an estimate, as in "ca. 5.00". The sum of
+// the statement settles every other doubt about an amount.
+func (p place) isQualified() bool {
+	const standIn = "1.00" // for the amount, whose marks findAmounts has read
+	before := p.row.TextOf(layout.Span{From: p.row.CellOf(p.span.From).From, To: p.span.From})
+	after := p.row.TextOf(layout.Span{From: p.span.To, To: p.row.CellOf(p.span.To - 1).To})
+	printed := value.Printed{Before: before + " ", Raw: standIn, After: " " + after}
+	return value.Verify(doc.Money, standIn, printed, value.Hints{}).Doubts&value.Qualified != 0
+}
+
+// hasInexactCell reports whether a cell of row differs from its printed text.
+func hasInexactCell(row []doc.Field) bool {
+	return slices.ContainsFunc(row, func(cell doc.Field) bool { return accept.Has(cell, accept.Inexact) })
 }
 
 // confirm marks the balances, the table and the amounts in its rows as confirmed by the page.
