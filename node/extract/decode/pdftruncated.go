@@ -19,7 +19,7 @@ func isTruncatedPDF(in Input) bool {
 
 // damagedSourceMark is the comment that ends a PDF whose pages were taken from a damaged file. Such a PDF is well-formed,
 // and is stored, reprocessed and sent to remote workers without its source.
-const damagedSourceMark = "\n% Recto: taken from a damaged file\n"
+const damagedSourceMark = "\n%Recto-damaged-source\n"
 
 // hasDamagedSource reports whether a PDF ends with damagedSourceMark.
 func hasDamagedSource(in Input) bool {
