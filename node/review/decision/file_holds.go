@@ -24,7 +24,7 @@ func keepFileHolds(prev doc.Record, next *doc.Record) {
 			continue
 		}
 		result.AddWarnings(slices.DeleteFunc(prev.Result.AllWarnings(), func(w doc.Warning) bool {
-			return w.Code != h.Warning || w.Text != h.Text
+			return w.Code != h.Warning || slices.ContainsFunc(result.AllWarnings(), w.Equal)
 		})...)
 		result.DescribeHolds(func(added *doc.ReviewHold) {
 			if added.Code == h.Code && added.Text == h.Text {
