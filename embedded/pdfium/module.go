@@ -8,7 +8,7 @@ import (
 	"github.com/tetratelabs/wazero/api"
 )
 
-// exports gives access to the functions and the memory of a running module. go-pdfium hides the module behind its
+// exports holds the functions and the memory of a running module. go-pdfium hides the module behind its
 // internal types, so they are reached by reflection. Every test of this package fails if an update changes those types.
 type exports struct {
 	memory api.Memory

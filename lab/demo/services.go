@@ -133,7 +133,7 @@ func (d *demo) startPostgres(ctx context.Context) (string, error) {
 	})
 }
 
-// assignToServerUser gives dir to the user nobody if the demo runs as root, which Postgres refuses. It returns that
+// assignToServerUser makes the user "nobody" the owner of dir if the demo runs as root, which Postgres refuses. It returns that
 // user, or nil for the current one.
 func assignToServerUser(dir string) (*syscall.Credential, error) {
 	if os.Getuid() != 0 {

@@ -279,7 +279,7 @@ func correctOtherFields(m *formMutation) bool {
 	return m.describe("%s, and a reviewer entered %s", m.change, strings.Join(fields, ", "))
 }
 
-// renumberForm gives the form another number in the same format.
+// renumberForm replaces the number of the form with another one in the same format.
 func renumberForm(m *formMutation) bool {
 	field := m.docType.Fields[0].Name
 	old := m.want[field]
