@@ -54,6 +54,8 @@ type Field struct {
 	// releases have neither.
 	Evidence  []Evidence `json:"evidence,omitempty"`
 	DecidedBy string     `json:"decided_by,omitempty"`
+	// Parts holds the scalars within a structured value, each named by its relative JSON pointer.
+	Parts []Field `json:"parts,omitempty"`
 }
 
 // Alternative is another candidate for a field's value.
@@ -96,6 +98,8 @@ type Result struct {
 	Unanswered string `json:"unanswered,omitempty"`
 	// Pending names the local model that has yet to read the document in the background.
 	Pending string `json:"pending,omitempty"`
+	// Empty names the fields that a language model answered with an empty string or list rather than null.
+	Empty []string `json:"empty,omitempty"`
 	// Agreement is set if an independent language model agrees with all required values.
 	Agreement *Agreement `json:"agreement,omitempty"`
 	// Supplier is who sent the document, where the site knows them; nil otherwise.

@@ -24,6 +24,8 @@ type Type struct {
 	TwoFrom string `json:"two_people_from,omitempty"`
 	// TwoFromByCurrency maps currency codes to their own limits. See [Type.ApprovalLimit].
 	TwoFromByCurrency map[string]string `json:"two_people_from_by_currency,omitempty"`
+	// Schema is the JSON Schema from which the type was imported. Results are also returned in its shape.
+	Schema json.RawMessage `json:"json_schema,omitempty"`
 }
 
 // FieldSpec is one field of a type.
@@ -41,6 +43,12 @@ type FieldSpec struct {
 	Columns  []FieldSpec `json:"columns,omitempty"`  // for tables
 	// Description says in words what the value is, for people and for language models.
 	Description string `json:"description,omitempty"`
+	// Pointer is the JSON pointer of the property in Type.Schema. The pointer of a column is relative to its row.
+	Pointer string `json:"pointer,omitempty"`
+	// Schema is the self-contained JSON Schema of one value of an imported field or column. A table has none.
+	Schema json.RawMessage `json:"json_schema,omitempty"`
+	// Structured reports that a value is JSON that matches Schema, such as a dictionary or a list within a row.
+	Structured bool `json:"structured,omitempty"`
 }
 
 // Values gives the values that a label of the field says, in any form: only those of a repeated
