@@ -79,17 +79,20 @@ const (
 
 // Warnings about extracted and entered values.
 const (
-	WarnValuesTruncated         WarningCode = "values_truncated"
-	WarnValueNotFound           WarningCode = "value_not_found"
-	WarnCorrectionContradicted  WarningCode = "correction_contradicted"
-	WarnCorrectionOwnCompany    WarningCode = "correction_own_company"
-	WarnMRZMissing              WarningCode = "mrz_missing"
-	WarnMRZOtherPerson          WarningCode = "mrz_other_person"
-	WarnSeveralPeople           WarningCode = "several_people"
-	WarnStatementUnbalanced     WarningCode = "statement_unbalanced"
-	WarnStatementRunningBalance WarningCode = "statement_running_balance"
-	WarnStatementDateMissing    WarningCode = "statement_date_missing"
-	WarnStatementPagesMissing   WarningCode = "statement_pages_missing"
+	WarnValuesTruncated          WarningCode = "values_truncated"
+	WarnValueNotFound            WarningCode = "value_not_found"
+	WarnCorrectionContradicted   WarningCode = "correction_contradicted"
+	WarnCorrectionOwnCompany     WarningCode = "correction_own_company"
+	WarnMRZMissing               WarningCode = "mrz_missing"
+	WarnMRZOtherPerson           WarningCode = "mrz_other_person"
+	WarnSeveralPeople            WarningCode = "several_people"
+	WarnStatementUnbalanced      WarningCode = "statement_unbalanced"
+	WarnStatementRunningBalance  WarningCode = "statement_running_balance"
+	WarnStatementDateMissing     WarningCode = "statement_date_missing"
+	WarnStatementPagesMissing    WarningCode = "statement_pages_missing"
+	WarnStatementOutsidePeriod   WarningCode = "statement_outside_period"
+	WarnStatementSignsUnclear    WarningCode = "statement_signs_unclear"
+	WarnStatementSeveralAccounts WarningCode = "statement_several_accounts"
 )
 
 // Warnings about the supplier.

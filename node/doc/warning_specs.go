@@ -265,6 +265,18 @@ var warningSpecs = map[WarningCode]warningSpec{
 		hold:   HoldIncomplete,
 		format: "the date or the year of a transaction was not found, and others may be missing too",
 	},
+	WarnStatementOutsidePeriod: {
+		hold: HoldConflictingValues, params: []string{"date", "start", "end"},
+		format: "a transaction is dated %s, but the statement covers %s to %s: check the dates",
+	},
+	WarnStatementSignsUnclear: {
+		hold:   HoldIncomplete,
+		format: "the statement does not show clearly which amounts are debits and which are credits: check the signs",
+	},
+	WarnStatementSeveralAccounts: {
+		hold:   HoldIncomplete,
+		format: "the file holds several accounts or statements, and their transactions are in one table: submit each statement as its own file",
+	},
 	WarnStatementPagesMissing: {
 		hold: HoldIncomplete, params: []string{"found", "count"},
 		format: "the file has only %d of the statement's %d pages; others may be missing",
