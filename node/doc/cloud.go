@@ -9,7 +9,7 @@ import (
 // DisclosureLevel defines how much of a document may be sent to an external LLM provider.
 type DisclosureLevel string
 
-// The disclosure levels.
+// The disclosure levels, as they are stored and as the API returns them. Users see their Name.
 const (
 	CloudNever DisclosureLevel = "never"
 	CloudText  DisclosureLevel = "text" // lines around unverified values
@@ -23,6 +23,23 @@ const (
 
 // CloudForms lists all disclosure levels, the most restrictive first.
 var CloudForms = []DisclosureLevel{CloudNever, CloudText, CloudMasked, CloudCrop, CloudPage, CloudImage}
+
+// disclosureNames holds the names of the disclosure levels in commands, the web interface and the manual.
+var disclosureNames = map[DisclosureLevel]string{
+	CloudText: "redacted-excerpt", CloudCrop: "redacted-crops", CloudMasked: "redacted", CloudPage: "unredacted", CloudImage: "images",
+}
+
+// Name returns the name under which users know f. Unlike the stored value, it has one meaning in policies and setups.
+func (f DisclosureLevel) Name() string { return cmp.Or(disclosureNames[f], string(f)) }
+
+// ParseDisclosure returns the disclosure level with the given name. It returns any other text, such as a stored value,
+// unchanged.
+func ParseDisclosure(name string) DisclosureLevel {
+	if i := slices.IndexFunc(CloudForms, func(f DisclosureLevel) bool { return f.Name() == name }); i >= 0 {
+		return CloudForms[i]
+	}
+	return DisclosureLevel(name)
+}
 
 // Within reports whether the disclosure level f is allowed when limit is the highest level permitted. A disclosure
 // level states how much of a document may be sent to an LLM provider, such as a few lines or whole pages. Within
@@ -190,7 +207,13 @@ type CloudSettings struct {
 	KeepBodiesDays int            `json:"keep_bodies_days"` // retention of request bodies
 	Proxy          string         `json:"proxy,omitempty"`  // for external providers: http://proxy.example:3128; environment variables are ignored
 	Revision       uint64         `json:"revision"`         // incremented on every change
+	// MaxPages is the number of a document's pages that a model may receive, or AllPages. Zero keeps the limits of
+	// release 0.10.0: as much text as fits into one request, and three page images.
+	MaxPages int `json:"max_pages,omitempty"`
 }
+
+// AllPages is the value of LLMSettings.MaxPages that lets a model read whole documents.
+const AllPages = -1
 
 // Provider returns the provider with the given name and reports whether it exists.
 func (s LLMSettings) Provider(name string) (Provider, bool) {
@@ -271,3 +294,7 @@ const (
 	DetailCloudWait    = "cloud_wait"    // the document waits for a response, until Error.Until at the latest
 	DetailCloudAway    = "cloud_away"    // the model is unavailable; a later retry may succeed
 )
+
+// DetailCloudTruncated is the Error.Detail of a response that reached LLMRequest.Longest. The LLMResponse that comes
+// with the error holds the cost and the incomplete text.
+const DetailCloudTruncated = "cloud_truncated"

@@ -15,7 +15,9 @@ func LLMKeyVariable(provider string) string {
 type SpendingLimitUsage struct {
 	CloudCap
 	Drawn int64 `json:"drawn"`
-	Spent int64 `json:"spent"` // upper bound: exact for this node, worst case for the others
+	Spent int64 `json:"spent"` // includes the maximum cost of open requests; other nodes report with a short delay
+	// Reached means that a request was refused in this period, and that the limit has not been raised since.
+	Reached bool `json:"reached,omitempty"`
 }
 
 // CloudStatus is the status of LLM use: settings, spending, evaluations and the health of each model.
@@ -61,7 +63,7 @@ type AskedAgain struct {
 	Documents int `json:"documents"`
 }
 
-// LLMSpending is an upper bound on LLM spending today and this month, in millionths of the configured currency.
+// LLMSpending is the LLM spending today and this month, in millionths of the configured currency.
 type LLMSpending struct {
 	Today int64 `json:"today"`
 	Month int64 `json:"month"`

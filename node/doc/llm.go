@@ -10,7 +10,10 @@ type LLMRequest struct {
 	User     string   // user prompt: the task and the document's lines
 	Schema   []byte   // strict JSON schema of the response
 	Pictures [][]byte // JPEG
-	Longest  int      // maximum tokens in the response
+	Longest  int      // maximum tokens in the response, without reasoning
+	// Recoverable means that the caller asks again for less, or with more room, if the response is truncated. The
+	// truncation then does not count against the model's health.
+	Recoverable bool
 }
 
 // LLMResponse is an LLM response and its cost.
@@ -18,6 +21,8 @@ type LLMResponse struct {
 	Text string `json:"text"`
 	Cost Cost   `json:"cost"`
 	None string `json:"none,omitempty"` // why there is no text, if a retry would not help
+	// Truncated means that the response reached LLMRequest.Longest. A batch response then has None set as well.
+	Truncated bool `json:"truncated,omitempty"`
 }
 
 // LLMValue is a value that an LLM returned for a field. It is not necessarily the field's current value.

@@ -26,6 +26,19 @@ func (c LLMConsent) Disclosure() DisclosureLevel {
 	return CloudNever
 }
 
+// Name returns the name under which users know c, which is that of its disclosure level.
+func (c LLMConsent) Name() string { return c.Disclosure().Name() }
+
+// ParseConsent returns the choice of consent with the given name or stored value, and false if there is none.
+func ParseConsent(name string) (LLMConsent, bool) {
+	for _, c := range LLMConsents {
+		if name == c.Name() || name == string(c) {
+			return c, true
+		}
+	}
+	return LLMConsent(name), false
+}
+
 // DefaultLLM is the preset that an LLMSetup uses unless it names a model.
 const DefaultLLM = "gpt-6-luna"
 
@@ -43,6 +56,10 @@ type LLMSetup struct {
 	// Confirms sets Provider.Confirms. By default an external model confirms values, and a model on the LAN does not.
 	Confirms       *bool `json:"confirms,omitempty"`
 	TimeoutSeconds int   `json:"timeout_seconds,omitempty"`
+	// Effort marks a model that always reasons, and sets its ModelCapabilities.Effort. By default the test finds out.
+	Effort string `json:"effort,omitempty"`
+	// MaxPages sets LLMSettings.MaxPages. Zero keeps the current limit, or selects AllPages for the first model.
+	MaxPages int `json:"max_pages,omitempty"`
 }
 
 // LLMSetupResult describes the model that an LLMSetup has enabled.
@@ -51,6 +68,7 @@ type LLMSetupResult struct {
 	Send         LLMConsent    `json:"send"`
 	MonthlyLimit int64         `json:"monthly_limit,omitempty"` // zero for a model on the LAN
 	Currency     string        `json:"currency"`
+	MaxPages     int           `json:"max_pages,omitempty"` // as in LLMSettings
 	Test         LLMTestResult `json:"test"`
 	Stricter     []EgressRule  `json:"stricter,omitempty"` // existing rules that allow less than Send, and still apply
 	Disabled     []string      `json:"disabled,omitempty"` // other external models, which the consent does not cover

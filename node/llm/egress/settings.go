@@ -28,6 +28,7 @@ func NewSettings(s setting.Store) Settings { return Settings{s} }
 func defaultSettings() doc.LLMSettings {
 	return doc.LLMSettings{
 		Caps: doc.SpendingLimits{{Per: doc.CapMonth, Micros: 10_000_000}}, Currency: "USD", TeachPerVendor: 2, KeepBodiesDays: 30,
+		MaxPages: doc.AllPages,
 	}
 }
 
