@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -25,7 +26,7 @@ func usableCodeFields(codes, pageFields []doc.Field) []doc.Field {
 	for _, f := range codes {
 		shown, unrelated, payee := findField(pageFields, f.Name), isFromUnrelatedCode(f, codes, pageFields), isFromPaymentCode(f) && f.Name == "seller_name"
 		switch {
-		case shown != nil && (unrelated || payee && (!sameName(f.Value, shown.Value) || shown.Method == fields.BySupplier || isBetterThanPayee(*shown, f))):
+		case shown != nil && (unrelated || payee && (!site.RelatedNames(f.Value, shown.Value) || shown.Method == fields.BySupplier || isBetterThanPayee(*shown, f))):
 			continue
 		case unrelated, payee && shown == nil:
 			accept.RecordFigure(&f, accept.UnrelatedCode, unverifiedConfidence)
@@ -36,9 +37,11 @@ func usableCodeFields(codes, pageFields []doc.Field) []doc.Field {
 }
 
 // isBetterThanPayee reports whether the seller name from the page must be kept although the payee of a payment code
-// has a similar name. That is the case if the page confirms a longer name, or if the name is in doubt.
+// has a similar name. That is the case if the name is in doubt, or if the payee's name does not contain it and the page
+// confirms it or gives another legal form.
 func isBetterThanPayee(shown, payee doc.Field) bool {
-	return isPageConfirmed(shown) && len(value.Squash(shown.Value)) > len(value.Squash(payee.Value)) || slices.Contains(shown.Checks, page.Derived)
+	isPreferred := isPageConfirmed(shown) || site.HasLegalForm(payee.Value) && site.SameName(shown.Value, payee.Value)
+	return isPreferred && !strings.Contains(value.Squash(payee.Value), value.Squash(shown.Value)) || slices.Contains(shown.Checks, page.Derived)
 }
 
 // doubtPayeeAsSeller marks the seller name in pageFields as doubtful if nothing but a payment code speaks for it: the
@@ -73,7 +76,7 @@ func unconfirmUnrelatedPayee(codes, pageFields []doc.Field) {
 			continue
 		}
 		for i := range pageFields {
-			if s := &pageFields[i]; s.Name == f.Name && sameName(s.Value, f.Value) {
+			if s := &pageFields[i]; s.Name == f.Name && site.RelatedNames(s.Value, f.Value) {
 				accept.Record(s, accept.OnlyPayee)
 			}
 		}
@@ -116,7 +119,7 @@ func isThirdPartyPayee(payee doc.Field, pageFields []doc.Field, first doc.Page, 
 		top = first.Height
 	}
 	seller := fieldOrZero(pageFields, payee.Name)
-	return sameName(seller.Value, payee.Value) && seller.Method != fields.BySupplier && !isPrintedAbove(first, seller.Value, top)
+	return site.RelatedNames(seller.Value, payee.Value) && seller.Method != fields.BySupplier && !isPrintedAbove(first, seller.Value, top)
 }
 
 // isFromUnrelatedCode reports whether f comes from a payment QR code that shares no amount, invoice number or
@@ -135,7 +138,7 @@ func codeMatchesDocument(code, pageFields []doc.Field) bool {
 			case f.Type == doc.Money:
 				return s.Type == doc.Money && s.Value == f.Value
 			case f.Name == "seller_name" && s.Name == f.Name: // donation slips and open-amount slips have no amount
-				return sameName(f.Value, s.Value) && slices.ContainsFunc(code, func(f doc.Field) bool { return f.Type == doc.Money })
+				return site.RelatedNames(f.Value, s.Value) && slices.ContainsFunc(code, func(f doc.Field) bool { return f.Type == doc.Money })
 			case f.Name == "payment_reference" || f.Name == "payment_message":
 				number := value.Compact(s.Value)
 				return s.Name == "invoice_number" && len(number) >= 4 && strings.Contains(value.Compact(f.Value), number)
@@ -143,11 +146,4 @@ func codeMatchesDocument(code, pageFields []doc.Field) bool {
 			return f.Name == "invoice_number" && s.Name == f.Name && value.Compact(f.Value) == value.Compact(s.Value)
 		})
 	})
-}
-
-// sameName reports whether two names match after normalisation, allowing either to be a shortened form of the
-// other.
-func sameName(a, b string) bool {
-	a, b = value.Squash(a), value.Squash(b)
-	return a != "" && b != "" && (strings.Contains(a, b) || strings.Contains(b, a))
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -203,9 +204,7 @@ func (h *Hasher) bySupplier(v invoiceValues, kind, supplier string, flags Hash) 
 func (h *Hasher) nameKey(name string) string {
 	key, ok := h.names[name]
 	if !ok {
-		if key = value.Squash(value.LegalForm.ReplaceAllString(name, "")); key == "" {
-			key = value.Squash(name)
-		}
+		key = site.StoredNameKey(name)
 		h.names[name] = key
 	}
 	return key

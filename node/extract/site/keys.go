@@ -62,8 +62,8 @@ func (m Identifier) key() string {
 	case ByDomain:
 		v = DomainOf(m.Value)
 	case ByName:
-		if v = coreName(m.Value); len(v) < leastName {
-			return ""
+		if isDistinctive(m.Value) {
+			v = NameKey(m.Value)
 		}
 	case ByPostcode:
 		v = strings.TrimPrefix(value.Compact(m.Value), "0")

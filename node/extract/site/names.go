@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// leastName is the minimum number of letters and digits, without the legal form, that identifies a name.
+// leastName is the minimum number of letters and digits that identifies a name.
 const leastName = 4
 
 // umlauts folds the two-letter spellings of umlauts to their base vowels.
@@ -27,34 +28,55 @@ var legalFormSet = sync.OnceValue(func() map[string]bool {
 	return out
 })
 
-// maxLegalFormLen is the maximum number of letters in a legal form.
-const maxLegalFormLen = 24
+// NameMatch grades how closely two company names agree. A greater value is a closer match.
+type NameMatch int
 
-// coreName reduces a company name to a form for comparison, without legal form, punctuation and spaces. It also
-// cuts off a word ending that merely looks like a legal form, but does so for all names alike. Matching whole
-// words with a pattern would take a second for 50,000 suppliers.
-func coreName(name string) string {
-	c := value.Squash(name)
-	for n := maxLegalFormLen; n > 1; n-- {
-		if len(c)-n >= leastName && legalFormSet()[c[len(c)-n:]] {
-			c, n = c[:len(c)-n], maxLegalFormLen+1 // another legal form may precede it
-		}
+// The results of CompareNames.
+const (
+	// NamesDiffer is the result for different companies, such as "Quellmoor GmbH" and "Quellmoor Logistik GmbH".
+	NamesDiffer NameMatch = iota
+	// NameShortened means that one whole name is a part of the other, as a brand or a truncated name is.
+	NameShortened
+	// NameMisspelt means that the names differ in a few misread or mistyped letters.
+	NameMisspelt
+	// NamesEqual means that the names differ only in case, accents, punctuation and legal form.
+	NamesEqual
+)
+
+// CompareNames reports how closely two company names agree. An empty name differs from every name.
+func CompareNames(a, b string) NameMatch {
+	x, y := parseName(a), parseName(b)
+	if len(x.whole) > len(y.whole) {
+		x, y = y, x
 	}
-	return umlauts.Replace(c)
+	maxTypos := max(len(x.key), len(y.key)) / lettersPerTypo
+	switch {
+	case x.key == "" || y.key == "", x.prefix != y.prefix && x.prefix != "" && y.prefix != "": // "AS Bau" is not "AB Bau"
+		return NamesDiffer
+	case x.key == y.key || x.whole == y.whole:
+		return NamesEqual
+	case maxTypos > 0 && min(value.Distance(x.key, y.key, maxTypos), value.Distance(x.whole, y.whole, maxTypos)) <= maxTypos:
+		return NameMisspelt
+	case x.whole == y.firstWord || len(x.whole) >= leastName && strings.Contains(y.whole, x.whole):
+		return NameShortened
+	}
+	return NamesDiffer
 }
 
 // SameName reports whether a and b are the same company name, ignoring legal forms.
-func SameName(a, b string) bool { return coreName(a) == coreName(b) && coreName(a) != "" }
+func SameName(a, b string) bool { return CompareNames(a, b) == NamesEqual }
+
+// RelatedNames reports whether a and b may name one company: they are equal, or one is misspelt or shortened.
+func RelatedNames(a, b string) bool { return CompareNames(a, b) != NamesDiffer }
 
 // MatchesName reports whether name matches one of the company's names, allowing for a few misread or mistyped letters.
 func (id Identity) MatchesName(name string) bool {
-	c := coreName(name)
-	return len(c) >= leastName && slices.ContainsFunc(append([]string{id.Name}, id.Also...), func(own string) bool {
-		o := coreName(own)
-		maxTypos := len(o) / lettersPerTypo
-		return c == o || maxTypos > 0 && value.Distance(c, o, maxTypos) <= maxTypos
-	})
+	matches := func(own string) bool { return CompareNames(name, own) >= NameMisspelt }
+	return isDistinctive(name) && (matches(id.Name) || slices.ContainsFunc(id.Also, matches))
 }
+
+// isDistinctive reports whether name is long enough to identify a company among the other words on a page.
+func isDistinctive(name string) bool { return len(value.Squash(name)) >= leastName }
 
 // lettersPerTypo is the number of letters of a name for each wrong letter that is tolerated.
 const lettersPerTypo = 8
@@ -65,14 +87,35 @@ const longestForm = 5
 // initials matches legal forms that are abbreviated to single letters: "e. K.", "v.o.s.", "I/S".
 var initials = regexp.MustCompile(`^\pL(?:[./] ?\pL)+\.?$`)
 
-// NameKey returns a name in the form in which suppliers are looked up: without case, accents, punctuation, and legal
-// forms at either end.
-func NameKey(name string) string {
+// parsedName is a company name without case, accents, punctuation and spaces.
+type parsedName struct {
+	key       string // without legal forms
+	whole     string // with legal forms
+	prefix    string // a legal form before the name, which may also be its initials
+	firstWord string
+}
+
+func parseName(name string) parsedName {
 	words, _ := withoutLegalForm(name)
-	if len(words) > 1 && legalFormSet()[words[0]] {
-		words = words[1:]
+	if len(words) == 0 {
+		return parsedName{}
 	}
-	return umlauts.Replace(strings.Join(words, ""))
+	n := parsedName{whole: umlauts.Replace(value.Squash(name)), firstWord: umlauts.Replace(words[0])}
+	if len(words) > 1 && legalFormSet()[words[0]] {
+		n.prefix, words = words[0], words[1:]
+	}
+	n.key = umlauts.Replace(strings.Join(words, ""))
+	return n
+}
+
+// NameKey returns a name in the form in which companies are looked up: without case, accents, punctuation, and legal
+// forms at either end. The key may change between releases and must not be stored.
+func NameKey(name string) string { return parseName(name).key }
+
+// StoredNameKey returns the form of a name from which supplier IDs and stored or exported hashes are computed. These
+// cannot be recomputed, so the result must never change. Use CompareNames or NameKey for everything else.
+func StoredNameKey(name string) string {
+	return cmp.Or(value.Squash(value.LegalForm.ReplaceAllString(name, "")), value.Squash(name))
 }
 
 // HasLegalForm reports whether a name ends with a legal form.

@@ -2,9 +2,9 @@ package template
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -107,10 +107,5 @@ func isSameSupplier(a, b *Sample) bool {
 
 // hasSimilarName reports whether two samples may name the same supplier in different spellings, or one names none.
 func hasSimilarName(a, b *Sample) bool {
-	if isSameSupplier(a, b) {
-		return true
-	}
-	const lettersPerError = 8
-	x, y := SupplierKey(a.Supplier), SupplierKey(b.Supplier)
-	return strings.Contains(x, y) || strings.Contains(y, x) || value.Distance(x, y, len(x)/lettersPerError) <= len(x)/lettersPerError
+	return isSameSupplier(a, b) || a.Supplier == "" || b.Supplier == "" || site.RelatedNames(a.Supplier, b.Supplier)
 }

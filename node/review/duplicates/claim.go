@@ -9,8 +9,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/review/companyname"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 
@@ -50,7 +50,7 @@ func (b *Service) newClaim(r doc.Record) claim {
 	variants := number.Variants()
 	return claim{
 		ID: r.ID, Revision: r.Revision, Number: shortHash(doc.NumberKey(f.Number)), Sum: shortHash(f.DateTotalKey()),
-		Seller: shortHash(companyname.Key(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
+		Seller: shortHash(site.StoredNameKey(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
 		Series: shortHash(invoiceno.Unpadded(number.Series)), Full: shortHashes(variants.Full), Partial: shortHashes(variants.Partial),
 	}
 }

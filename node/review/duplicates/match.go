@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/review/companyname"
 )
 
 // Names of the matching attributes that suggest that two documents are duplicates.
@@ -185,11 +184,11 @@ func (p invoiceFacts) compareSupplier(o invoiceFacts) supplierMatch {
 		if value.Compact(p.TaxID) == value.Compact(o.TaxID) && (isVAT || !p.hasOtherNameAndAccount(o)) {
 			return supplierSame
 		}
-		if isVAT && companyname.EditDistance(p.TaxID, o.TaxID) > 1 {
+		if isVAT && value.Distance(p.TaxID, o.TaxID, 1) > 1 {
 			return supplierDifferent
 		}
 	}
-	if companyname.Same(p.Vendor, o.Vendor) {
+	if site.RelatedNames(p.Vendor, o.Vendor) {
 		return supplierSame
 	}
 	return supplierUnclear
@@ -202,5 +201,5 @@ func (p invoiceFacts) hasOtherNameAndAccount(o invoiceFacts) bool {
 		return slices.ContainsFunc(o.accounts, func(b string) bool { return site.SameAccount(a, b) })
 	}
 	return p.Vendor != "" && o.Vendor != "" && len(p.accounts) > 0 && len(o.accounts) > 0 &&
-		!slices.ContainsFunc(p.accounts, isShared) && !companyname.Same(p.Vendor, o.Vendor)
+		!slices.ContainsFunc(p.accounts, isShared) && !site.RelatedNames(p.Vendor, o.Vendor)
 }

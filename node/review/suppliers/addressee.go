@@ -184,14 +184,13 @@ func nameParts(line string) []string {
 func containsName(text, companyName string) bool {
 	words := strings.Fields(text)
 	words = words[:min(len(words), maxNameWords)]
-	id, bare := site.Identity{Name: companyName}, value.Squash(withoutLegalForm(companyName))
 	for from := range words {
 		if before := strings.Join(words[:from], " "); from > 0 && !isAddressPrefix(before) {
 			continue
 		}
 		for to := len(words); to > from; to-- {
 			run := strings.Join(words[from:to], " ")
-			if id.MatchesName(run) || bare != "" && value.Squash(withoutLegalForm(run)) == bare {
+			if site.CompareNames(run, companyName) >= site.NameMisspelt {
 				return !locale.Has("legal forms", strings.Join(words[to:], " "))
 			}
 		}
@@ -210,15 +209,4 @@ func isAddressPrefix(text string) bool {
 // Trading Company Ltd". printed must have at least two words and no legal form.
 func startsName(printed, companyName string) bool {
 	return len(strings.Fields(printed)) > 1 && !locale.Has("legal forms", printed) && strings.HasPrefix(value.Squash(companyName), value.Squash(printed))
-}
-
-// withoutLegalForm returns a company name without the legal forms at its end.
-func withoutLegalForm(name string) string {
-	words := strings.Fields(name)
-	for i := 1; i < len(words); i++ {
-		if locale.Is("legal forms", strings.Join(words[i:], " ")) {
-			return strings.Join(words[:i], " ")
-		}
-	}
-	return name
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/review/companyname"
 )
 
 // companyFromConfig converts a company from the configuration to a site.Company.
@@ -61,8 +60,9 @@ func (b *Service) Proposed(ctx context.Context) (*site.Company, int, error) {
 			continue
 		}
 		c := buyerOf(*r.Result)
-		key := cmp.Or(first(c.VAT), companyname.Key(c.Name))
-		if c.Name == "" || isOwnNumber(known.companies, first(c.VAT)) || isOwnCompanyName(known.companies, c.Name) || companyname.Same(c.Name, s.Facts.Vendor) || slices.Contains(known.edits.NotOurs, companyname.Key(c.Name)) {
+		key := cmp.Or(first(c.VAT), site.NameKey(c.Name))
+		if c.Name == "" || isOwnNumber(known.companies, first(c.VAT)) || isOwnCompanyName(known.companies, c.Name) ||
+			site.RelatedNames(c.Name, s.Facts.Vendor) || slices.Contains(known.edits.NotOurs, site.StoredNameKey(c.Name)) {
 			continue
 		}
 		x := buyers[key]
@@ -70,7 +70,7 @@ func (b *Service) Proposed(ctx context.Context) (*site.Company, int, error) {
 			x = &buyer{c, map[string]bool{}, map[string]int{}}
 			buyers[key] = x
 		}
-		x.from[companyname.Key(s.Facts.Vendor)] = true
+		x.from[site.NameKey(s.Facts.Vendor)] = true
 		if x.paid[c.Currency]++; x.paid[c.Currency] > x.paid[x.Currency] {
 			x.Currency = c.Currency // use the most frequent currency, not that of one foreign supplier
 		}
@@ -115,8 +115,8 @@ func buyerOf(r doc.Result) site.Company {
 func (b *Service) DeclineCompany(ctx context.Context, name string) error {
 	name = clip(name)
 	return b.updateEdits(ctx, func(_ *supplierSnapshot, e *supplierEdits) error {
-		if !slices.Contains(e.NotOurs, companyname.Key(name)) {
-			e.NotOurs = append(e.NotOurs, companyname.Key(name))
+		if !slices.Contains(e.NotOurs, site.StoredNameKey(name)) {
+			e.NotOurs = append(e.NotOurs, site.StoredNameKey(name))
 		}
 		return nil
 	})
@@ -131,8 +131,5 @@ func isOwnNumber(ours []site.Company, number string) bool {
 
 // isOwnCompanyName reports whether name matches the name or an alias of one of the organisation's companies.
 func isOwnCompanyName(ours []site.Company, name string) bool {
-	key := companyname.Key(name)
-	return slices.ContainsFunc(ours, func(c site.Company) bool {
-		return companyname.Key(c.Name) == key || slices.ContainsFunc(c.Also, func(a string) bool { return companyname.Key(a) == key })
-	})
+	return slices.ContainsFunc(ours, func(c site.Company) bool { return hasName(c.Identity, name) })
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/review/companyname"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 
@@ -79,7 +78,7 @@ func (d *directory) splitSupplier(id string, s site.Supplier) []site.Supplier {
 	absorbed := slices.DeleteFunc(names, func(name string) bool {
 		others := d.profilesNamed(name)
 		joinedByNumber := hasOwnNumber && slices.Contains(s.Also, name) || d.shareNonSellerNumber(invoices, others)
-		return !joinedByNumber || companyname.Same(s.Name, name) || d.belongTo(others, id, invoices)
+		return !joinedByNumber || site.RelatedNames(s.Name, name) || d.belongTo(others, id, invoices)
 	})
 	if len(absorbed) == 0 && !hasOwnNumber {
 		return nil

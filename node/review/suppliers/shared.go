@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/review/companyname"
 )
 
 // The number of unrelated sellers that must print a number before it identifies none of them. A VAT ID needs more,
@@ -81,7 +80,7 @@ func (d *directory) countSellers(profiles []*profile) int {
 // areRelated reports whether anything but their numbers links two profiles: a similar name, a bank account, which a
 // renamed company keeps, or a user's merge.
 func (d *directory) areRelated(a, b *profile) bool {
-	return a.name == b.name || sharesAccount(a.supplier, b.supplier) || companyname.Same(a.name, b.name) ||
+	return a.name == b.name || sharesAccount(a.supplier, b.supplier) || site.RelatedNames(a.name, b.name) ||
 		d.isMergedInto(a, b.possibleIDs()...) || d.isMergedInto(b, a.possibleIDs()...)
 }
 

@@ -13,7 +13,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/review/companyname"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -103,7 +102,7 @@ func idOf(s site.Supplier) string {
 	case len(s.VAT) > 0:
 		key = "vat " + s.VAT[0]
 	default:
-		key = "name " + companyname.Key(s.Name)
+		key = "name " + site.StoredNameKey(s.Name)
 	}
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:10])

@@ -15,7 +15,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/review/companyname"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 
@@ -211,7 +210,7 @@ func (b *Service) EraseSupplier(ctx context.Context, id string) error {
 func (h supplierManifest) tombstoneHash(s site.Supplier) string {
 	key := "vat " + first(s.VAT)
 	if len(s.VAT) == 0 {
-		key = "name " + companyname.Key(s.Name)
+		key = "name " + site.StoredNameKey(s.Name)
 	}
 	m := hmac.New(sha256.New, []byte(h.Salt))
 	m.Write([]byte(key))
