@@ -1,4 +1,8 @@
-// Package jsonschema converts a JSON Schema, as Pydantic, Zod and other extraction tools write it, to a document type.
+// Package jsonschema converts a JSON Schema, as Pydantic, Zod and other extraction tools write it, to a document type,
+// and returns the results of that type in the shape of the schema.
+//
+// Nested objects are flattened into fields, and a list of objects becomes a table. Whatever fields and tables cannot
+// hold becomes a structured field, whose value is JSON. The package never fetches a reference.
 package jsonschema
 
 import (
@@ -6,12 +10,22 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"regexp/syntax"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/types"
+)
+
+// Limits of a document type that Convert keeps to. doc.Type.Validate enforces them.
+const (
+	maxFields      = 500
+	maxName        = 63
+	maxTitle       = 200
+	maxDescription = 4000
+	maxPattern     = 1000
+	maxAllOptions  = 30_000 // characters in the patterns that are made from enumerations
 )
 
 // IsSchema reports whether data is a JSON Schema, and not the definition of a document type.
@@ -20,104 +34,151 @@ func IsSchema(data []byte) bool {
 	if json.Unmarshal(doc.UTF8(data), &members) != nil || members["fields"] != nil {
 		return false
 	}
-	return slices.ContainsFunc([]string{"properties", "$schema", "$ref", "type", "allOf"}, func(key string) bool { return members[key] != nil })
+	return slices.ContainsFunc([]string{"properties", "$schema", "$ref", "type", "allOf", "anyOf", "oneOf"}, func(key string) bool { return members[key] != nil })
 }
 
 // Convert returns the document type that the JSON Schema in data describes. If name is empty, it is derived from the
 // schema's title, and stays empty if there is none. Errors: Invalid.
 func Convert(data []byte, name string) (doc.Type, error) {
+	if len(data) > MaxSize {
+		return doc.Type{}, problem("", fmt.Sprintf("it is larger than %d MiB: remove some properties or options", MaxSize>>20))
+	}
 	data = doc.UTF8(data)
-	var syntax json.RawMessage
-	if err := json.Unmarshal(data, &syntax); err != nil {
-		return doc.Type{}, problem("", types.WithLine(data, err).Error())
-	}
-	r := &resolver{root: data, targets: map[string]json.RawMessage{}}
-	root, err := r.resolve(data, "", nil)
+	c, err := compile(data)
 	if err != nil {
 		return doc.Type{}, err
 	}
-	if len(root.Properties) == 0 {
-		return doc.Type{}, problem("", `the top level must be an object with "properties"`)
-	}
-	leaves, err := r.flatten(root, leaf{required: true})
-	if err != nil {
-		return doc.Type{}, err
-	}
-	t := doc.Type{Name: cmp.Or(name, types.NameOf(splitWords(root.Title))), Title: titleOf(root.Title, name)}
-	if t.Fields, err = r.fieldsOf(leaves, false); err != nil {
+	title := shorten(c.layout.body.text("title"), maxTitle)
+	t := doc.Type{Name: cmp.Or(name, types.NameOf(splitWords(title))), Title: titleOf(title, name), Schema: compact(data)}
+	if t.Fields, err = fieldsOf(c.document, c.layout); err != nil {
 		return doc.Type{}, err
 	}
 	named := t
 	named.Name = cmp.Or(t.Name, "unnamed")
-	return t, named.Validate()
-}
-
-// problem returns the error for the property at path, or for the whole schema if path is empty.
-func problem(path, reason string) error {
-	if path == "" {
-		return doc.Errorf(doc.Invalid, "cannot import the JSON Schema: %s", reason)
+	if err := named.Validate(); err != nil {
+		return t, err
 	}
-	return doc.Errorf(doc.Invalid, "cannot import property %s of the JSON Schema: %s", path, reason)
+	_, err = c.validator()
+	return t, err
 }
 
-// leaf is a property that is not an object. It becomes one field.
-type leaf struct {
-	*schema
-	path, name    string // with those of the enclosing objects
-	title, parent string // of the property itself, and of the enclosing object
-	required      bool
+// converter makes the fields of one schema.
+type converter struct {
+	document
+	schemaBytes, optionBytes int
 }
 
-// flatten returns the properties of an object, with those of nested objects in their place. outer describes the object.
-func (r *resolver) flatten(object *schema, outer leaf) (out []leaf, err error) {
-	for _, p := range object.Properties {
-		l := leaf{path: strings.TrimPrefix(outer.path+"."+p.name, "."), name: outer.name + " " + splitWords(p.name), parent: outer.title}
-		if l.schema, err = r.resolve(p.schema, l.path, object.refs); err != nil {
-			return nil, err
+// fieldsOf returns the fields of a schema, one for each of layout.leaves.
+func fieldsOf(d document, layout *node) ([]doc.FieldSpec, error) {
+	count := 0
+	for _, n := range layout.leaves() {
+		if count++; n.form == formTable {
+			count += len(n.item.leaves())
 		}
-		l.title, l.required = titleOf(l.Title, p.name), outer.required && !l.Nullable && slices.Contains(object.Required, p.name)
-		if l.kind() != "object" {
+	}
+	switch {
+	case count > maxFields:
+		return nil, problem("", fmt.Sprintf("it has more than %d properties: remove some", maxFields))
+	case count == 0, layout.form == formScalar, layout.isDictionary() && layout.body.child("additionalProperties") == nil:
+		return nil, problem("", `the top level must be an object with "properties", or an array`)
+	}
+	leaves := flatten(layout, leaf{required: true})
+	if layout.form != formRecord {
+		name := map[bool]string{true: "items", false: "value"}[layout.kinds == kindArray]
+		leaves = []leaf{{node: layout, name: name, title: titleOf("", name)}}
+	}
+	c := &converter{document: d}
+	fields := c.fields(leaves, false)
+	if c.schemaBytes > maxExpandedSize {
+		return nil, problem("", fmt.Sprintf("it is larger than %d MiB once its references are resolved: remove some properties or options", maxExpandedSize>>20))
+	}
+	return fields, nil
+}
+
+// leaf is a property that becomes one field or column.
+type leaf struct {
+	*node
+	name          string // with those of the enclosing objects
+	title, parent string // of the property itself, and of the enclosing object
+	context       string // the description of the nearest enclosing object that has one
+	required      bool   // like all enclosing objects
+}
+
+// flatten returns the properties of a record, with those of nested records in their place. outer describes the record.
+func flatten(record *node, outer leaf) (out []leaf) {
+	for _, n := range record.children {
+		l := leaf{node: n, name: outer.name + " " + splitWords(shorten(n.key, maxTitle)), parent: outer.title, context: outer.context}
+		l.title, l.required = titleOf(n.body.text("title"), n.key), outer.required && n.required && !n.nullable
+		if n.form != formRecord {
 			out = append(out, l)
 			continue
 		}
-		if len(l.Properties) == 0 {
-			return nil, problem(l.path, `an object needs "properties": list them`)
+		if description := n.body.text("description"); description != "" {
+			l.context = "(" + l.title + ": " + shorten(description, maxDescription) + ")"
 		}
-		nested, err := r.flatten(l.schema, l)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, nested...)
+		out = append(out, flatten(n, l)...)
 	}
-	return out, nil
+	return out
 }
 
-// fieldsOf returns a field for each leaf, or a column if areColumns is set.
-func (r *resolver) fieldsOf(leaves []leaf, areColumns bool) (out []doc.FieldSpec, err error) {
-	for _, l := range leaves {
-		f := doc.FieldSpec{Name: types.NameOf(l.name), Title: l.title, Required: l.required && !areColumns}
-		f.Description = strings.Join(strings.Fields(l.Description), " ")
-		if f.Name == "" || slices.ContainsFunc(out, func(other doc.FieldSpec) bool { return other.Name == f.Name }) {
-			return nil, problem(l.path, "its name has no Latin letter, or gives the same field name as another property: rename it")
+// fields returns a field for each leaf, or a column if areColumns is set.
+func (c *converter) fields(leaves []leaf, areColumns bool) (out []doc.FieldSpec) {
+	for i, name := range namesOf(leaves) {
+		l := leaves[i]
+		f := doc.FieldSpec{Name: name, Title: l.title, Type: doc.Text, Required: l.required && !areColumns, Pointer: l.pointer}
+		description := l.body.text("description")
+		if l.item != nil {
+			description = cmp.Or(description, l.item.body.text("description"))
 		}
+		f.Description = shorten(strings.Join(strings.Fields(description+" "+l.context), " "), maxDescription)
 		if l.parent != "" {
-			f.Title = l.parent + " " + lowerFirst(l.title)
+			f.Title = shorten(l.parent+" "+lowerFirst(l.title), maxTitle)
 			f.Labels = nestedLabels(l, f.Title, leaves)
 		}
-		switch {
-		case l.kind() == "array" && areColumns:
-			err = problem(l.path, "a table cannot contain an array: move the array to the top level")
-		case l.kind() == "array":
-			err = r.setArray(&f, l)
+		switch l.form {
+		case formTable:
+			f.Type, f.Labels, f.Columns = doc.Table, nil, c.fields(flatten(l.item, leaf{}), true)
+		case formStructured:
+			f.Structured, f.Labels, f.Schema = true, nil, c.schemaOf(l.node)
+		case formRepeated:
+			c.setScalar(&f, l.item)
+			if f.Repeated = true; f.Type == doc.Currency {
+				f.Type = doc.Text
+			}
 		default:
-			err = setScalar(&f, l.schema, l.path)
-		}
-		if err != nil {
-			return nil, err
+			c.setScalar(&f, l.node)
 		}
 		out = append(out, f)
 	}
-	return out, nil
+	return out
+}
+
+// namesOf returns a distinct field name for each leaf. Of the leaves whose names collide, the first keeps the name.
+func namesOf(leaves []leaf) []string {
+	names, taken := make([]string, len(leaves)), map[string]bool{}
+	for i, l := range leaves {
+		if name := types.NameOf(l.name); name != "" && !taken[name] && !l.isRest && !l.conditional {
+			names[i], taken[name] = name, true
+		}
+	}
+	for i, l := range leaves {
+		if names[i] == "" {
+			name := cmp.Or(types.NameOf(l.name), types.NameOf(l.title), fmt.Sprint("field_", i+1))
+			names[i] = freeName(name, func(name string) bool { return taken[name] })
+			taken[names[i]] = true
+		}
+	}
+	return names
+}
+
+// schemaOf returns the self-contained schema of n, or nil once the schemas of all fields together are too large.
+func (c *converter) schemaOf(n *node) json.RawMessage {
+	if c.schemaBytes > maxExpandedSize {
+		return nil
+	}
+	out := encode(c.standalone(n.schema.without("title")))
+	c.schemaBytes += len(out)
+	return out
 }
 
 // nestedLabels returns the labels of a property in a nested object: its full title, and its own title unless another
@@ -126,40 +187,10 @@ func nestedLabels(l leaf, title string, all []leaf) []string {
 	switch {
 	case strings.EqualFold(l.title, "name"):
 		return []string{title, l.parent}
-	case slices.ContainsFunc(all, func(other leaf) bool { return other.path != l.path && strings.EqualFold(other.title, l.title) }):
+	case slices.ContainsFunc(all, func(other leaf) bool { return other.node != l.node && strings.EqualFold(other.title, l.title) }):
 		return []string{title}
 	}
 	return []string{title, l.title}
-}
-
-// setArray makes f a table for an array of objects, and a repeated field for an array of values.
-func (r *resolver) setArray(f *doc.FieldSpec, l leaf) error {
-	path := l.path + "[]"
-	if len(l.Items) == 0 || l.Items[0] != '{' {
-		return problem(l.path, `an array needs one schema for all its "items"`)
-	}
-	items, err := r.resolve(l.Items, path, l.refs)
-	switch {
-	case err != nil:
-		return err
-	case items.kind() == "array":
-		return problem(l.path, "an array of arrays is not supported: use an array of objects")
-	case items.kind() != "object":
-		err := setScalar(f, items, path)
-		if f.Repeated = true; f.Type == doc.Currency {
-			f.Type = doc.Text
-		}
-		return err
-	case len(items.Properties) == 0:
-		return problem(path, `an object needs "properties": list them`)
-	}
-	columns, err := r.flatten(items, leaf{path: path})
-	if err != nil {
-		return err
-	}
-	f.Type, f.Labels = doc.Table, nil
-	f.Columns, err = r.fieldsOf(columns, true)
-	return err
 }
 
 // formats maps the values of the keyword "format" to field types. Other formats are text.
@@ -169,74 +200,59 @@ var formats = map[string]doc.FieldType{
 	"vat_id": doc.VATID, "currency": doc.Currency, "country": doc.Country, "phone": doc.Phone,
 }
 
-// setScalar sets the type and the pattern of f from s, the schema of a single value.
-func setScalar(f *doc.FieldSpec, s *schema, path string) error {
-	switch s.kind() {
-	case "boolean":
-		f.Type = doc.YesNo
-	case "number", "integer":
-		if f.Type = formats[s.Format]; f.Type != doc.Money && f.Type != doc.Percent {
-			f.Type = doc.Number
-		}
-	case "string":
-		f.Type = cmp.Or(formats[s.Format], doc.Text)
-		if f.Type == doc.Text || f.Type == doc.Identifier { // the pattern of a date or an amount describes its printed form
-			f.Pattern = cmp.Or(patternOf(s.Enum), s.Pattern)
-		}
-		if _, err := regexp.Compile(f.Pattern); err != nil {
-			return problem(path, "the pattern is not a valid RE2 expression: remove lookarounds and backreferences")
-		}
-	default:
-		return problem(path, `"type" must be string, number, integer, boolean, object or array`)
+// fieldTypeOf returns the field type for a scalar. A number or a string, as Pydantic describes a Decimal, is a number.
+func fieldTypeOf(s summary) doc.FieldType {
+	format := formats[s.body.text("format")]
+	switch {
+	case s.kinds == kindBoolean:
+		return doc.YesNo
+	case s.kinds == kindString:
+		return cmp.Or(format, doc.Text)
+	case s.kinds&^(kindString|kindNumber) != 0, s.declared&kindFraction == 0 && (s.declared != s.kinds || s.kinds != kindInteger || s.isUnion):
+		return doc.Text
+	case format == doc.Money, format == doc.Percent:
+		return format
 	}
-	return nil
+	return doc.Number
+}
+
+// setScalar sets the type, the schema and the pattern of f from n, a single value.
+func (c *converter) setScalar(f *doc.FieldSpec, n *node) {
+	f.Type, f.Schema = fieldTypeOf(n.summary), c.schemaOf(n)
+	if f.Type != doc.Text && f.Type != doc.Identifier { // the pattern of a date or an amount describes its printed form
+		return
+	}
+	pattern := n.body.text("pattern")
+	if len(n.options) > 0 {
+		if pattern = patternOf(*f, n.options); c.optionBytes+len(pattern) > maxAllOptions {
+			return
+		}
+		c.optionBytes += len(pattern)
+	}
+	if len(pattern) > maxPattern {
+		return
+	}
+	if _, err := syntax.Parse(pattern, syntax.Perl); err == nil {
+		f.Pattern = pattern
+	}
 }
 
 // patternOf returns a pattern that matches the options of an enumeration as they may be printed: "bank_transfer" also
-// matches "Bank transfer". It returns "" if there are none.
-func patternOf(options []any) string {
+// matches "Bank transfer". It returns "" if there are too many options for a pattern.
+func patternOf(f doc.FieldSpec, options []any) string {
 	var forms []string
+	size := 0
 	for _, option := range options {
-		if option != nil {
-			words := strings.Fields(strings.NewReplacer("_", " ", "-", " ").Replace(regexp.QuoteMeta(fmt.Sprint(option))))
-			forms = append(forms, strings.Join(words, "[ _-]?"))
+		text, _ := FromJSON(f, encode(option)) // a text field holds every option
+		words := strings.FieldsFunc(regexp.QuoteMeta(text), isSeparator)
+		if forms = append(forms, strings.Join(words, "[ _-]?")); len(strings.Join(words, " ")) != len(regexp.QuoteMeta(text)) {
+			forms = append(forms, regexp.QuoteMeta(text)) // "A-", "1 - low"
 		}
-	}
-	if len(forms) == 0 {
-		return ""
+		if size += len(text) + 1; size > maxPattern {
+			return ""
+		}
 	}
 	return "(?i)^(" + strings.Join(forms, "|") + ")$"
 }
 
-var wordStart = regexp.MustCompile(`([\p{Ll}\d])(\p{Lu})|(\p{Lu})(\p{Lu}\p{Ll}{2})`)
-
-// splitWords separates the words of an identifier such as netWeight or net_weight.
-func splitWords(identifier string) string {
-	return strings.Join(strings.Fields(wordStart.ReplaceAllString(strings.ReplaceAll(identifier, "_", " "), "$1$3 $2$4")), " ")
-}
-
-// titleOf returns a title for display. A title that a generator derived from an identifier, such as "NetWeight" or
-// "Net Weight", becomes "Net weight". Without a title, the name serves.
-func titleOf(title, name string) string {
-	if title = strings.TrimSpace(title); strings.Contains(title, " ") && !strings.EqualFold(title, splitWords(name)) {
-		return title
-	}
-	words := strings.Fields(splitWords(cmp.Or(title, name)))
-	for i, w := range words {
-		words[i] = lowerFirst(w)
-	}
-	runes := []rune(strings.Join(words, " "))
-	if len(runes) > 0 {
-		runes[0] = unicode.ToUpper(runes[0])
-	}
-	return string(runes)
-}
-
-// lowerFirst lowers the first letter of text, unless text begins with an abbreviation such as "VAT".
-func lowerFirst(text string) string {
-	runes := []rune(text)
-	if len(runes) > 1 && unicode.IsLower(runes[1]) {
-		runes[0] = unicode.ToLower(runes[0])
-	}
-	return string(runes)
-}
+func isSeparator(r rune) bool { return r == ' ' || r == '_' || r == '-' }

@@ -71,25 +71,20 @@ func TestConvert(t *testing.T) {
 func TestConvertNamesTheProblem(t *testing.T) {
 	t.Parallel()
 	for property, want := range map[string]string{
-		`{"$ref": "#"}`:                         "is recursive",
-		`{"$ref": "other.json#/a"}`:             "is not in this file",
-		`{"$ref": "#/$defs/missing"}`:           "is not in this file",
-		`{"type": "object"}`:                    `needs "properties"`,
-		`{"type": "array"}`:                     `"items"`,
-		`{}`:                                    `"type" must be`,
-		`true`:                                  "expected a schema",
-		`{"type": "string", "required": true}`:  `"required" has an invalid value`,
-		`{"type": ["string", "boolean"]}`:       "several types",
-		`{"type": "string", "pattern": "(?=)"}`: "RE2",
-		`{"items": {"items": {}}}`:              "array of arrays",
-		`{"items": {"properties": {"b": {"items": {"type": "string"}}}}}`: "property a[].b of",
+		`{"$ref": "#/properties/a"}`:                          "only to itself",
+		`{"$ref": "other.json#/a"}`:                           "is not in this file",
+		`{"$ref": "#/$defs/missing"}`:                         "is not in this file",
+		`{"type": "text"}`:                                    `"type" must be`,
+		`"string"`:                                            "expected a schema",
+		`{"type": "string", "required": true}`:                `"required" has an invalid value`,
+		`{"items": {"properties": {"b": {"type": "float"}}}}`: "property a[].b of",
 	} {
 		_, err := Convert([]byte(`{"properties": {"a": `+property+`}}`), "x")
 		if doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "property a") {
 			t.Errorf("%s: error %v, want %s", property, err, want)
 		}
 	}
-	for _, schema := range []string{``, `{`, `[]`, `{"type": "string"}`, `{"properties": {"aB": {"type": "string"}, "a_b": {"type": "string"}}}`} {
+	for _, schema := range []string{``, `{`, `[]`, `{"type": "string"}`, `{"type": "object"}`, `{}`} {
 		if _, err := Convert([]byte(schema), "x"); doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("%s: error %v", schema, err)
 		}

@@ -1,255 +1,150 @@
 package jsonschema
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
-	"errors"
-	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 )
 
-// schema holds the keywords of a JSON Schema that Convert uses. Others, such as limits, are ignored.
-type schema struct {
-	Ref         string            `json:"$ref"`
-	Type        typeList          `json:"type"`
-	Title       string            `json:"title"`
-	Description string            `json:"description"`
-	Format      string            `json:"format"`
-	Pattern     string            `json:"pattern"`
-	Enum        []any             `json:"enum"`
-	Const       any               `json:"const"`
-	Properties  properties        `json:"properties"`
-	Required    []string          `json:"required"`
-	Items       json.RawMessage   `json:"items"`
-	AnyOf       []json.RawMessage `json:"anyOf"`
-	OneOf       []json.RawMessage `json:"oneOf"`
-	AllOf       []json.RawMessage `json:"allOf"`
-	Nullable    bool              `json:"nullable"` // as in OpenAPI 3.0; resolve also sets it for a union with null
+// kinds is a set of JSON types.
+type kinds uint8
 
-	refs []string // the references that led here
+const (
+	kindString kinds = 1 << iota
+	kindInteger
+	kindFraction
+	kindBoolean
+	kindObject
+	kindArray
+	kindNull
+
+	kindNumber = kindInteger | kindFraction
+	kindAny    = kindNull - 1 // all but null
+)
+
+var kindByName = map[string]kinds{
+	"string": kindString, "integer": kindInteger, "number": kindNumber, "boolean": kindBoolean,
+	"object": kindObject, "array": kindArray, "null": kindNull,
 }
 
-// typeList is the keyword "type": one name, or a list of names.
-type typeList []string
-
-func (l *typeList) UnmarshalJSON(data []byte) error {
-	var one string
-	if json.Unmarshal(data, &one) == nil {
-		*l = typeList{one}
-		return nil
+// kindsOfType returns the kinds that the keyword "type" of s names.
+func kindsOfType(s *object) kinds {
+	k := kindByName[s.text("type")]
+	for _, v := range s.list("type") {
+		name, _ := v.(string)
+		k |= kindByName[name]
 	}
-	return json.Unmarshal(data, (*[]string)(l))
+	return k
 }
 
-// property is one member of the keyword "properties".
-type property struct {
-	name   string
-	schema json.RawMessage
-}
-
-// properties keeps the order in which the schema lists them, which becomes the order of the fields.
-type properties []property
-
-func (p *properties) UnmarshalJSON(data []byte) error {
-	d := json.NewDecoder(bytes.NewReader(data))
-	if open, err := d.Token(); err != nil || open != json.Delim('{') {
-		return errors.New(`"properties" must be an object`)
-	}
-	for d.More() {
-		key, err := d.Token()
-		if err != nil {
-			return err
+func kindOf(v any) kinds {
+	switch v := v.(type) {
+	case string:
+		return kindString
+	case json.Number:
+		if strings.ContainsAny(string(v), ".eE") {
+			return kindFraction
 		}
-		next := property{name: fmt.Sprint(key)}
-		if err := d.Decode(&next.schema); err != nil {
-			return err
-		}
-		*p = append(*p, next)
+		return kindInteger
+	case bool:
+		return kindBoolean
+	case *object:
+		return kindObject
+	case []any:
+		return kindArray
 	}
-	return nil
+	return kindNull
 }
 
-// kind returns the one JSON type that a resolved schema describes, or "".
-func (s *schema) kind() string {
+// summary describes the values that a schema in normal form allows.
+type summary struct {
+	kinds    kinds // without null
+	declared kinds // the part of kinds that the keyword "type" names
+	nullable bool
+	options  []any // all values but null, if the schema lists them
+	// body holds the keywords of the schema and of its only branch that is not null.
+	body *object
+	// isUnion reports that several branches are not null.
+	isUnion bool
+}
+
+// describe summarises a schema in normal form.
+func describe(s *object) summary {
+	union := objects(slices.Concat(s.list("anyOf"), s.list("oneOf")))
+	if len(union) > 0 && len(s.child("properties").names()) == 0 {
+		return describeUnion(s, union)
+	}
+	out := summary{body: s, declared: kindsOfType(s) &^ kindNull}
+	k, options := kindsOfType(s), s.list("enum")
+	if s.has("const") {
+		options = []any{s.get("const")}
+	}
+	var listed kinds
+	for _, option := range options {
+		if listed |= kindOf(option); option != nil {
+			out.options = append(out.options, option)
+		}
+	}
 	switch {
-	case len(s.Type) > 0:
-		return s.Type[0]
-	case len(s.Properties) > 0:
-		return "object"
-	case len(s.Items) > 0:
-		return "array"
-	case len(s.Enum) > 0:
-		return "string"
+	case k != 0 && listed != 0 && listed&kindNull == 0:
+		k &^= kindNull
+	case k != 0:
+	case listed != 0:
+		k = listed
+	case s.hasAny("properties", "additionalProperties", "patternProperties", "$ref"):
+		k = kindObject
+	case s.hasAny("items", "prefixItems"):
+		k = kindArray
+	default:
+		k = kindAny | kindNull
 	}
-	return ""
+	out.kinds, out.nullable = k&^kindNull, k&kindNull != 0
+	return out
 }
 
-// maxSchemas bounds the work on a schema whose references multiply.
-const maxSchemas = 5000
-
-// resolver follows the references of one JSON Schema document.
-type resolver struct {
-	root json.RawMessage
-	seen int
-	// targets caches the results of lookup.
-	targets map[string]json.RawMessage
-}
-
-// resolve parses raw, and replaces a reference or a union by the one schema that it stands for. path locates raw in
-// error messages, and refs are the references that led to it.
-func (r *resolver) resolve(raw json.RawMessage, path string, refs []string) (*schema, error) {
-	if r.seen++; r.seen > maxSchemas {
-		return nil, problem(path, "the schema is too large: remove some properties")
-	}
-	s := &schema{refs: refs}
-	if err := json.Unmarshal(raw, s); err != nil {
-		return nil, problem(path, describeError(err))
-	}
-	if s.Const != nil {
-		s.Enum = []any{s.Const}
-	}
-	s.Nullable = s.Nullable || slices.Contains(s.Type, "null") || slices.Contains(s.Enum, nil)
-	if len(s.Type) > 1 {
-		s.Type = slices.DeleteFunc(s.Type, func(name string) bool { return name == "null" })
-	}
-	var variants []*schema
-	for _, name := range s.Type {
-		variants = append(variants, &schema{Type: typeList{name}})
-	}
-	if len(variants) > 1 {
-		merged, err := mergeVariants(variants, path)
-		if err != nil {
-			return nil, err
-		}
-		s.Type = merged.Type
-	}
-	switch union := slices.Concat(s.AnyOf, s.OneOf); {
-	case s.Ref != "":
-		return r.resolveRef(s, path)
-	case len(s.AllOf) > 0:
-		return r.resolveAllOf(s, path)
-	case len(union) > 0 && len(s.Properties) == 0:
-		return r.resolveUnion(s, union, path)
-	}
-	return s, nil
-}
-
-func describeError(err error) string {
-	var mismatch *json.UnmarshalTypeError
-	switch {
-	case !errors.As(err, &mismatch):
-		return err.Error()
-	case mismatch.Field == "":
-		return `expected a schema such as {"type": "string"}`
-	}
-	return fmt.Sprintf("%q has an invalid value: check it against the JSON Schema specification", mismatch.Field)
-}
-
-// withAnnotations returns target with the title and the description of s, the schema that refers to it.
-func withAnnotations(target, s *schema) *schema {
-	target.Title, target.Description = cmp.Or(s.Title, target.Title), cmp.Or(s.Description, target.Description)
-	target.Format, target.Pattern = cmp.Or(s.Format, target.Format), cmp.Or(s.Pattern, target.Pattern)
-	target.Nullable = target.Nullable || s.Nullable
-	return target
-}
-
-func (r *resolver) resolveRef(s *schema, path string) (*schema, error) {
-	if slices.Contains(s.refs, s.Ref) {
-		return nil, problem(path, fmt.Sprintf("the reference %q is recursive: remove the property", s.Ref))
-	}
-	raw, ok := r.lookup(s.Ref)
-	if !ok {
-		return nil, problem(path, fmt.Sprintf(`the reference %q is not in this file: copy its definition to "$defs"`, s.Ref))
-	}
-	target, err := r.resolve(raw, path, slices.Concat(s.refs, []string{s.Ref}))
-	if err != nil {
-		return nil, err
-	}
-	if path != "" {
-		target.Title = "" // the name of a class, not of the property
-	}
-	return withAnnotations(target, s), nil
-}
-
-// lookup returns the part of the document that a local reference points to. Other references are never fetched.
-func (r *resolver) lookup(ref string) (json.RawMessage, bool) {
-	if raw, ok := r.targets[ref]; ok {
-		return raw, true
-	}
-	pointer, err := url.PathUnescape(ref)
-	steps := strings.Split(pointer, "/")
-	if err != nil || steps[0] != "#" {
-		return nil, false
-	}
-	raw := r.root
-	for _, step := range steps[1:] {
-		var members map[string]json.RawMessage
-		if json.Unmarshal(raw, &members) != nil {
-			return nil, false
-		}
-		raw = members[strings.NewReplacer("~1", "/", "~0", "~").Replace(step)]
-	}
-	r.targets[ref] = raw
-	return raw, raw != nil
-}
-
-// resolveAllOf returns the only part of "allOf", or an object with the properties of all parts.
-func (r *resolver) resolveAllOf(s *schema, path string) (*schema, error) {
-	for _, raw := range s.AllOf {
-		part, err := r.resolve(raw, path, s.refs)
-		switch {
-		case err != nil:
-			return nil, err
-		case len(s.AllOf) == 1 && len(s.Properties) == 0:
-			return withAnnotations(part, s), nil
-		case part.kind() != "object" && part.kind() != "":
-			return nil, problem(path, `"allOf" can only combine objects: state one type`)
-		}
-		s.Properties, s.Required = slices.Concat(s.Properties, part.Properties), slices.Concat(s.Required, part.Required)
-		s.refs = part.refs
-	}
-	return s, nil
-}
-
-func (r *resolver) resolveUnion(s *schema, union []json.RawMessage, path string) (*schema, error) {
-	var variants []*schema
-	for _, raw := range union {
-		v, err := r.resolve(raw, path, s.refs)
-		if err != nil {
-			return nil, err
-		}
-		if s.Nullable = s.Nullable || v.Nullable; v.kind() != "null" {
+func describeUnion(s *object, union []*object) summary {
+	own := s.without("anyOf", "oneOf")
+	out, allListed := summary{body: own}, true
+	var variants []summary
+	for _, branch := range union {
+		v := describe(branch)
+		if out.nullable = out.nullable || v.nullable; v.kinds != 0 {
 			variants = append(variants, v)
+			out.kinds, out.declared = out.kinds|v.kinds, out.declared|v.declared
+			out.options, allListed = append(out.options, v.options...), allListed && len(v.options) > 0
 		}
-	}
-	merged, err := mergeVariants(variants, path)
-	if err != nil {
-		return nil, err
-	}
-	return withAnnotations(merged, s), nil
-}
-
-// mergeVariants returns one schema for the variants of a union other than null. A number or a string, as Pydantic
-// describes a Decimal, is a number.
-func mergeVariants(variants []*schema, path string) (*schema, error) {
-	if len(variants) == 1 {
-		return variants[0], nil
-	}
-	merged, allListed := &schema{Type: typeList{"string"}}, true
-	for _, v := range variants {
-		if !slices.Contains([]string{"string", "number", "integer"}, v.kind()) {
-			return nil, problem(path, "a choice between several types is not supported: keep one type, or one type and null")
-		}
-		if v.kind() == "number" {
-			merged.Type = v.Type
-		}
-		merged.Enum, allListed = append(merged.Enum, v.Enum...), allListed && len(v.Enum) > 0
 	}
 	if !allListed {
-		merged.Enum = nil
+		out.options = nil
 	}
-	return merged, nil
+	if k := kindsOfType(s); k != 0 {
+		out.kinds, out.nullable = cmp.Or(out.kinds&k, k&^kindNull), out.nullable && k&kindNull != 0
+	}
+	if out.isUnion = len(variants) > 1; len(variants) == 1 {
+		out.body, out.isUnion = variants[0].body.without(), variants[0].isUnion
+		for _, key := range own.names() {
+			out.body.set(key, own.get(key))
+		}
+	}
+	return out
+}
+
+// isScalar reports whether a value fits into an ordinary field. So does the value of an untyped property, which is
+// nearly always text.
+func (s summary) isScalar() bool { return s.kinds&(kindObject|kindArray) == 0 || s.kinds == kindAny }
+
+// isRecord reports whether the value is an object with a fixed set of properties.
+func (s summary) isRecord() bool {
+	return s.kinds == kindObject && !s.isUnion && !s.body.has("$ref") && len(s.body.child("properties").names()) > 0
+}
+
+// isList reports whether the value is an array with one schema for all items.
+func (s summary) isList() bool {
+	return s.kinds == kindArray && !s.isUnion && !s.body.hasAny("$ref", "prefixItems")
+}
+
+// isDictionary reports whether the value is an object whose keys are free.
+func (s summary) isDictionary() bool {
+	return s.kinds == kindObject && !s.isUnion && !s.body.hasAny("$ref", "required") && !s.isRecord()
 }
