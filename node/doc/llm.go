@@ -37,7 +37,8 @@ type LLMValue struct {
 	Confirmed bool `json:"confirmed,omitempty"`
 }
 
-// ConfirmationsSuffix follows the name of a model in Pick.Model if the pick is a value that the model confirmed.
+// ConfirmationsSuffix follows the name of a model in Pick.Model if the pick counts towards the model's accuracy: a
+// value that the model confirmed, or an amount with which it contradicted Recto.
 const ConfirmationsSuffix = "/confirmed"
 
 // Agreement records that local extraction and an independent language model agree on all required values of a

@@ -113,6 +113,9 @@ const (
 	WarnLLMValueOmitted  WarningCode = "llm_value_omitted"
 	WarnLLMSplit         WarningCode = "llm_split"
 	WarnLLMPagesOmitted  WarningCode = "llm_pages_omitted"
+	WarnLLMPageLimit     WarningCode = "llm_page_limit"
+	WarnLLMPagesUnread   WarningCode = "llm_pages_unread"
+	WarnLLMValueInvalid  WarningCode = "llm_value_invalid"
 )
 
 // Codes for texts that were stored without a code, and that match no other code.

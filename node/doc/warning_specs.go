@@ -330,6 +330,18 @@ var warningSpecs = map[WarningCode]warningSpec{
 		hold: noHold, params: []string{"model", "sent", "count"},
 		format: "%s received only %d of the %d pages, because the document is long",
 	},
+	WarnLLMPageLimit: {
+		hold: HoldIncomplete, params: []string{"model", "read", "count"},
+		format: "%s read only %d of the %d pages, because of the page limit: raise it with recto llm pages all, and reprocess the document",
+	},
+	WarnLLMPagesUnread: {
+		hold: HoldIncomplete, params: []string{"model", "read", "count"},
+		format: "%s read only %d of the %d pages, because a request failed: run recto llm retry, or check the other pages yourself",
+	},
+	WarnLLMValueInvalid: {
+		hold: HoldConflictingValues, params: []string{"model", "field", "value"},
+		format: "%s gave a value that does not fit the type of %s: enter the value if the document states it (the answer was %s)",
+	},
 
 	WarnIncomplete: {hold: HoldIncomplete},
 	WarnOther:      {hold: noHold},

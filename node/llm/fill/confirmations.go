@@ -13,6 +13,8 @@ type Confirmations struct {
 	Target float64 // share of accepted values that must be right
 	// Missed reports that too many values were wrong for a model that meets the target.
 	Missed bool
+	// Inherited reports that the model confirms values of the type because a release up to 0.10.0 validated it.
+	Inherited bool
 }
 
 // A model misses the target once minWrongConfirmations values were wrong, and a model that meets it would have had so

@@ -103,6 +103,12 @@ type Document struct {
 	Background bool
 	// Take, if not nil, receives the requests instead of the model.
 	Take func(Request)
+	// Await, if not nil, is called once before the first request of a whole reading is sent. If it returns false,
+	// nothing is sent, and the caller discards the result.
+	Await func(ctx context.Context, words doc.Reading) (proceed bool)
+	// Trial, if not nil, is the only provider that reads the document, for an evaluation. It may be disabled, and is
+	// treated as a model that confirms values.
+	Trial *doc.Provider
 }
 
 // Request is an LLM request that is ready to be sent to a provider.
@@ -120,12 +126,16 @@ func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 		a.cfg.Logger.Error("cannot read LLM settings; skipping LLM requests", "error", err)
 		return p.Result
 	}
+	if p.Trial != nil {
+		s.Providers = []doc.Provider{*p.Trial}
+		s.Providers[0].On, s.Providers[0].Confirms = true, true
+	}
 	c := &fillSession{Filler: a, document: p, settings: s, out: p.Result, tables: map[string]transcribedTable{}}
 	var readers, others []doc.Provider
 	for _, provider := range enabledProviders(s.Providers) {
 		if !c.isSecondReader(provider) {
 			others = append(others, provider)
-		} else if mayNeedReading(p) {
+		} else if p.Trial != nil || mayNeedReading(p) {
 			readers = append(readers, provider)
 		}
 	}
@@ -291,6 +301,12 @@ func (c *fillSession) fetchResponse(ctx context.Context, p doc.Provider, q doc.L
 		c.out.Pending = p.Name
 		return doc.LLMResponse{}, errDeferred
 	}
+	if await := c.document.Await; await != nil && p.Confirms {
+		if c.document.Await = nil; !await(ctx, c.words) {
+			return doc.LLMResponse{}, errDeferred
+		}
+	}
+	q.Sending.Trial = q.Sending.Trial || c.document.Trial != nil
 	timeout, release, err := c.turns.acquire(ctx, p)
 	if err != nil {
 		return doc.LLMResponse{}, doc.Errorf(doc.Unavailable, "the LLM request was cancelled")
