@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/base32"
 	"encoding/hex"
+	"encoding/json"
 	"strings"
 	"time"
 )
@@ -124,6 +125,9 @@ type Record struct {
 	// Duplicate reports that the uploaded file had been received before. It is set only in the response to an upload
 	// that waits, and is never stored.
 	Duplicate bool `json:"duplicate,omitempty"`
+	// Data holds the values of Result in the shape of the type's JSON Schema, if it has one. It is derived for each
+	// response and delivery, and is never stored.
+	Data json.RawMessage `json:"data,omitempty"`
 }
 
 // First makes revision 1 of the document that a delivers.

@@ -26,6 +26,8 @@ type Type struct {
 	TwoFromByCurrency map[string]string `json:"two_people_from_by_currency,omitempty"`
 	// Schema is the JSON Schema from which the type was imported. Results are also returned in its shape.
 	Schema json.RawMessage `json:"json_schema,omitempty"`
+	// OnRequest excludes the type from detection. A document gets it only if its sender or a reviewer chooses it.
+	OnRequest bool `json:"on_request,omitempty"`
 }
 
 // FieldSpec is one field of a type.

@@ -24,10 +24,12 @@ type eInvoices struct {
 }
 
 // parseEInvoices parses the file itself or its XML attachments as e-invoices. An attachment that looks like an
-// e-invoice but cannot be parsed yields a warning, and the pages are used instead. A standalone XML file that is
-// not an invoice is an error.
+// e-invoice but cannot be parsed yields a warning, and the pages are used instead. A standalone e-invoice that is
+// damaged or of an unsupported format is an error.
 func parseEInvoices(in Input, f *decode.File) (out eInvoices, err error) {
-	if f.Kind == decode.KindXML {
+	// Without types, only the words are requested. Another type than the invoice may read any XML as text.
+	expectsInvoice := len(in.Types) > 0 && (in.Type == "" || in.Type == typeInvoice)
+	if f.Kind == decode.KindXML || f.MayBeEInvoice && expectsInvoice {
 		return parseXMLFile(in)
 	}
 	for _, a := range f.Attachments {

@@ -30,6 +30,7 @@ import (
 	"context"
 	"image"
 	"io"
+	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
@@ -111,6 +112,11 @@ type Input struct {
 
 	// PictureOnly ignores text layers and attachments, to measure reading itself.
 	PictureOnly bool
+	// RefuseText refuses plain text, Markdown, HTML, CSV and XML other than e-invoices. It is for files that nobody chose
+	// one by one, where these formats usually only accompany documents.
+	RefuseText bool
+	// AllText also gives pages to an XML e-invoice, and to an e-mail without documents whose body has no amount.
+	AllText bool
 	// Whole keeps a file of several documents in one piece.
 	Whole bool
 	// Cut is how a person cut the file into documents: nobody looks for others. Pages that are
@@ -157,10 +163,10 @@ func (r *Reader) Recognisers() []string { return r.cfg.OCR.Digests() }
 // so that answers cached before are not taken for today's.
 const Revision = "reader@10"
 
-// Asked gives the types the document may be of: the one asked for, or all.
+// Asked gives the types the document may be of: the one asked for, or all that can be detected.
 func (q Question) Asked() ([]doc.Type, error) {
 	if q.Type == "" {
-		return q.Types, nil
+		return slices.DeleteFunc(slices.Clone(q.Types), func(t doc.Type) bool { return t.OnRequest }), nil
 	}
 	if t, ok := findType(q.Types, q.Type); ok {
 		return []doc.Type{t}, nil
@@ -169,7 +175,8 @@ func (q Question) Asked() ([]doc.Type, error) {
 }
 
 func (r *Reader) open(ctx context.Context, in Input) (*decode.File, error) {
-	return decode.Open(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password, Images: in.Regions}, r.cfg.Limits, r.cfg.PDF)
+	file := decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password, Images: in.Regions, RefuseText: in.RefuseText, AllText: in.AllText}
+	return decode.Open(ctx, file, r.cfg.Limits, r.cfg.PDF)
 }
 
 func (in Input) step(stage string, page, pages int) {

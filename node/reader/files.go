@@ -206,7 +206,7 @@ func (r *Reader) part(ctx context.Context, in extract.Input, parent string, p ex
 	if err != nil {
 		return []FileResult{{File: name, Error: UserError(err)}}
 	}
-	in.Reading = p.Reading
+	in.Reading, in.RefuseText = p.Reading, true
 	if p.Type != "" {
 		in.Type = p.Type
 	}

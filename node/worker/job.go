@@ -67,7 +67,7 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 			return err
 		}
 		var done func()
-		out, done, err = w.extractDocument(ctx, reading)
+		out, done, err = w.extractDocument(ctx, reading, isChosenByUser(job.Record))
 		defer done() // the parts of an archive are read from it
 	}
 	var wait *doc.Error
@@ -123,9 +123,16 @@ func appendErrorOutcome(err error) error {
 	return err
 }
 
+// isChosenByUser reports whether a user or a program chose the queued document r, by uploading it or by having it
+// reprocessed. Folders, buckets, mailboxes, scanners and archives also deliver files that only accompany documents.
+func isChosenByUser(r doc.Record) bool {
+	reprocessed := r.State == doc.StateQueued && r.Revision > 1
+	return r.Channel == fromUpload || r.Result != nil || reprocessed
+}
+
 // extractDocument runs extraction on a document, publishing its progress. The caller must call done when it no
-// longer needs the original.
-func (w *Worker) extractDocument(ctx context.Context, rec doc.Record) (out extract.Output, done func(), err error) {
+// longer needs the original. Text files are refused unless acceptText is set.
+func (w *Worker) extractDocument(ctx context.Context, rec doc.Record, acceptText bool) (out extract.Output, done func(), err error) {
 	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
 	defer cancel()
 	in, done, err := w.extractionInput(ctx, rec)
@@ -135,6 +142,7 @@ func (w *Worker) extractDocument(ctx context.Context, rec doc.Record) (out extra
 	in.Progress = func(stage string, page, pages int) {
 		w.cfg.Log.PublishProgress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stage, Page: page, Pages: pages, At: time.Now().UTC()})
 	}
+	in.RefuseText = !acceptText
 	in.Spare = w.load.tryAcquire
 	in.Share = func(pages int) []extract.Helper { return w.idlePeerReaders(in, pages) }
 	out, err = w.cfg.Reader.Read(ctx, in)
@@ -175,6 +183,9 @@ func (w *Worker) outcomeRevision(ctx context.Context, rec doc.Record, out extrac
 func isPermanent(c doc.Code) bool {
 	return c == doc.Invalid || c == doc.TooLarge || c == doc.NotFound
 }
+
+// fromUpload is the channel of documents that were sent to the API.
+const fromUpload = "http"
 
 // Channels of documents that were extracted from other documents.
 const (

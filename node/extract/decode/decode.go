@@ -2,8 +2,8 @@
 // words of a text layer where it can be trusted.
 //
 // It owns the knowledge of formats: PDF, JPEG, PNG, TIFF, WebP, HEIC, AVIF and JPEG 2000
-// become pages, ZIP and e-mail become parts, XML is only recognised. Texts of Office
-// programs and e-mails have no pages: package flow lays them out. It goes by content,
+// become pages, ZIP and e-mail become parts, e-invoices are only recognised. Text files and texts of Office
+// programs and e-mails have no pages: package office lays them out. It goes by content,
 // never by a file's name.
 //
 // It guarantees that no file can do more than fail: declared sizes are checked
@@ -52,6 +52,7 @@ const (
 	KindArchive Kind = "archive" // a ZIP: parts and no pages
 	KindMail    Kind = "mail"    // e-mail, Outlook message, winmail.dat or mbox: parts; or pages, if its body or a PDF with its XML is the only document
 	KindOffice  Kind = "office"  // a text or sheet of Word, Excel or LibreOffice
+	KindText    Kind = "text"    // plain text, Markdown, HTML, CSV, or XML that is not an e-invoice
 )
 
 // Input is a file to decode. R is read as long as the File or its Parts are used.
@@ -61,6 +62,10 @@ type Input struct {
 	Size     int64 // bytes
 	Password string
 	Images   ImageCache // may be nil
+	// RefuseText refuses files of KindText, which often only accompany documents.
+	RefuseText bool
+	// AllText also gives pages to an XML e-invoice, and to an e-mail without documents whose body has no amount.
+	AllText bool
 }
 
 // Limits says what one file may cost. A zero field means its default.
@@ -108,6 +113,8 @@ type File struct {
 	Incomplete bool
 	// WarningDetails has the code and parameters of each of Warnings.
 	WarningDetails []doc.Warning
+	// MayBeEInvoice reports that a file of KindText looks like an e-invoice of an unsupported format.
+	MayBeEInvoice bool
 
 	limits Limits
 	pages  pager
@@ -161,7 +168,11 @@ func Open(ctx context.Context, in Input, limits Limits, engine PDF) (*File, erro
 }
 
 func (f *File) open(ctx context.Context, in Input, engine PDF) (err error) {
-	if f.Kind, err = sniff(in.R, in.Size); err != nil {
+	f.Kind, err = sniff(in.R, in.Size)
+	if f.Kind == KindXML || doc.DetailOf(err) == doc.DetailUnsupported {
+		return f.openText(in, err)
+	}
+	if err != nil {
 		return err
 	}
 	switch f.Kind {
@@ -171,8 +182,6 @@ func (f *File) open(ctx context.Context, in Input, engine PDF) (err error) {
 		return f.openTIFF(in, engine)
 	case KindArchive, KindMail:
 		return f.openContainer(ctx, in, engine)
-	case KindXML:
-		return nil
 	case KindJPEG:
 		in = withDNLHeight(in)
 		fallthrough

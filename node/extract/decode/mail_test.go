@@ -138,7 +138,6 @@ func TestRefusalsNameTheCause(t *testing.T) {
 		"PowerPoint": zipOf(map[string][]byte{"[Content_Types].xml": []byte("<x/>"), "ppt/presentation.xml": []byte("<x/>")}),
 		"Beleg.rar":  mixed(attachment("Content-Type: application/octet-stream; name=Beleg.rar", []byte("Rar!\x1a\x07\x00rest"))),
 		"PostScript": []byte("%!PS-Adobe-3.0\n"),
-		"web page":   []byte("<!DOCTYPE html><html><body>Hello</body></html>"),
 		"RTF":        []byte(`{\rtf1\ansi Hello}`),
 	} {
 		if _, err := tryOpen(b, decode.Limits{}); err == nil || !strings.Contains(err.Error(), want) || doc.CodeOf(err) != doc.Invalid {

@@ -175,7 +175,6 @@ func TestErrorsSayWhatIsWrong(t *testing.T) {
 	}{
 		{"empty", nil, doc.DetailEmpty},
 		{"noise", []byte("\x00\x01\x02 nothing that is known"), doc.DetailUnsupported},
-		{"web page", []byte("<!doctype html><html><body>PDF</body></html>"), doc.DetailUnsupported},
 		{"gif", []byte("GIF89a.........."), doc.DetailUnsupported},
 		{"head of a pdf", []byte("%PDF-1.7\n"), doc.DetailDamaged},
 		{"too many pages", many, doc.DetailTooManyPgs},

@@ -20,8 +20,8 @@ type textPages struct {
 }
 
 // paginate lays out text blocks as pages and makes them the pages of f.
-func (f *File) paginate(blocks []office.Block) error {
-	pages, err := office.Pages(blocks)
+func (f *File) paginate(blocks []office.Block, layOut func([]office.Block) ([]office.Page, error)) error {
+	pages, err := layOut(blocks)
 	if err != nil {
 		return officeError(err)
 	}
@@ -41,7 +41,7 @@ func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 	for _, w := range from.Words {
 		words = append(words, PDFWord{Text: w.Text, Baseline: w.Y, Size: w.Size, Box: PDFRect{w.X, w.Y - w.Ascent, w.X + w.Width, w.Y + w.Bottom}})
 	}
-	width, height := office.Size(p.dpi)
+	width, height := from.Size(p.dpi)
 	return &Page{
 		Width: width, Height: height, DPI: p.dpi, TextOK: true, Blank: len(words) == 0,
 		Words: lines(words, placer{scale: p.dpi / 72, width: float64(width), height: float64(height)}),
@@ -65,7 +65,7 @@ func (f *File) openOffice(z *zip.Reader, kind office.Format) error {
 		return officeError(err)
 	}
 	f.Kind = KindOffice
-	return f.paginate(blocks)
+	return f.paginate(blocks, office.Pages)
 }
 
 // officeError maps an error from package flow to a doc.Error.
@@ -100,7 +100,7 @@ func (f *File) openMailBody(message letter, text string) error {
 			blocks = append(blocks, office.Block{Text: name + ": " + v})
 		}
 	}
-	return f.paginate(blocks)
+	return f.paginate(blocks, office.Pages)
 }
 
 // openContainer opens an archive, an e-mail or an Office document (which is a ZIP archive).
@@ -124,7 +124,7 @@ func (f *File) openContainer(ctx context.Context, in Input, engine PDF) error {
 	}
 	switch {
 	case len(u.parts) == 0:
-		err = f.openWithoutParts(u)
+		err = f.openWithoutParts(u, in.AllText)
 	case len(u.parts) == 1 && u.pair != nil && f.Kind == KindMail:
 		err = f.openInvoicePair(ctx, in, *u.pair, engine)
 	default:
@@ -151,15 +151,15 @@ func (f *File) openInvoicePair(ctx context.Context, in Input, pair invoicePair, 
 }
 
 // openWithoutParts opens a container in which u found no document. It uses the body of the e-mail if the body
-// contains an amount, and otherwise the images that look like logos.
-func (f *File) openWithoutParts(u *unpacker) error {
+// contains an amount or anyBody is set, and otherwise the images that look like logos.
+func (f *File) openWithoutParts(u *unpacker, anyBody bool) error {
 	text, err := u.outermost.text()
 	if err != nil {
 		return officeError(err)
 	}
 	var reasons []string
 	switch link := u.outermost.linksToInvoice(text); {
-	case len(amountsIn(text)) > 0 || !link && amountPattern.MatchString(text):
+	case anyBody && text != "" || len(amountsIn(text)) > 0 || !link && amountPattern.MatchString(text):
 		u.skipLogos(u.ornaments)
 		return f.openMailBody(u.outermost, text)
 	case link:

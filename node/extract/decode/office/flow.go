@@ -23,6 +23,7 @@ type Block struct {
 	// Widths are the relative column widths of a table. If empty, the content determines the widths.
 	Widths []float64
 
+	measured bool        // Widths are in points, and fit the content
 	exceeded *LimitError // set on a placeholder for content that is over a limit
 }
 

@@ -29,7 +29,10 @@ const (
 )
 
 // Page is a laid-out page. Word positions are in points from the top left corner.
-type Page struct{ Words []Word }
+type Page struct {
+	Words []Word
+	width float64
+}
 
 // Word is a word and its position on the page.
 type Word struct {
@@ -46,15 +49,20 @@ func Pages(blocks []Block) ([]Page, error) {
 	if !new(expansion).addBlocks(blocks) {
 		return nil, ErrLarge
 	}
+	return layOut(blocks, paperWidth)
+}
+
+// layOut lays out blocks on pages of the given width.
+func layOut(blocks []Block, width float64) ([]Page, error) {
 	l := &layout{}
-	l.placeBlocks(blocks, margin, paperWidth-margin, 0, 0)
+	l.placeBlocks(blocks, margin, width-margin, 0, 0)
 	if l.exceeded != nil {
 		return nil, l.exceeded
 	}
 	if len(l.words) >= maxWords {
 		return nil, ErrLarge
 	}
-	return l.paginate(), nil
+	return l.paginate(width), nil
 }
 
 // layout places words on one continuous page, which is split into pages at the end.
@@ -119,6 +127,9 @@ func (c Cell) columnSpan(col int) int { return max(1, min(c.Span, maxSpannedColu
 // fitColumns returns the column widths of the table t, scaled to the available width in points. It uses the
 // declared widths, or else each column's longest text.
 func fitColumns(t Block, available float64) []float64 {
+	if t.measured && sum(t.Widths) <= available {
+		return t.Widths
+	}
 	var need []float64
 	for _, row := range t.Rows {
 		col := 0
@@ -241,6 +252,7 @@ func (b Block) advanceTab(next *int, f face, size float64, text string, left, x,
 // alignLine shifts the most recently placed line of words horizontally to give it the alignment a. first is the
 // index of the line's first word in l.words. x is the position where the line ends, and right is the right margin.
 func (l *layout) alignLine(a Align, first int, x, right float64) {
+	placeRightToLeft(l.words[first:])
 	move := max(right-x, 0)
 	switch a {
 	case Left:
@@ -254,7 +266,7 @@ func (l *layout) alignLine(a Align, first int, x, right float64) {
 }
 
 // paginate splits the continuous layout into pages.
-func (l *layout) paginate() []Page {
+func (l *layout) paginate(width float64) []Page {
 	const room = paperHeight - 2*margin
 	var start, last float64
 	starts := []float64{start}
@@ -268,7 +280,7 @@ func (l *layout) paginate() []Page {
 		}
 		last = at
 	}
-	pages := make([]Page, len(starts))
+	pages := slices.Repeat([]Page{{width: width}}, len(starts))
 	for _, w := range l.words {
 		n, _ := slices.BinarySearch(starts[1:], w.Y)
 		w.Y += margin - starts[n]

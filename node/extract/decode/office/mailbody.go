@@ -1,6 +1,7 @@
 package office
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -65,7 +66,7 @@ type htmlConverter struct {
 func (w *htmlConverter) endParagraph() {
 	var lines []string
 	for l := range strings.SplitSeq(w.line.String(), "\n") {
-		if l = strings.Join(strings.Fields(l), " "); l != "" {
+		if l = strings.Join(strings.Fields(paddingJoiner.ReplaceAllString(l, "$1 $2")), " "); l != "" {
 			lines = append(lines, l)
 		}
 	}
@@ -88,8 +89,14 @@ func (w *htmlConverter) convertChildren(n *html.Node, depth int) {
 		case k.Type != html.ElementNode || isHiddenElement(k):
 		case k.Data == "br":
 			w.line.WriteByte('\n')
+		case k.Data == "input":
+			w.line.WriteString(inputText(k))
+		case k.Data == "pre":
+			w.endParagraph()
+			w.out = append(w.out, Plain(preformattedText(k))...)
 		case k.Data == "table":
 			w.endParagraph()
+			w.out = append(w.out, htmlCaptions(k, depth+1)...)
 			if t := htmlTable(k, depth+1); len(t.Rows) > 0 || t.exceeded != nil {
 				w.out = append(w.out, t)
 			}
@@ -104,7 +111,51 @@ func (w *htmlConverter) convertChildren(n *html.Node, depth int) {
 }
 
 // htmlSpaces replaces with spaces the characters that a browser shows as a space or not at all.
-var htmlSpaces = strings.NewReplacer("\n", " ", "\r", " ", "\t", " ", "\u200c", " ", "\u034f", " ", "\u00ad", " ")
+var htmlSpaces = strings.NewReplacer("\n", " ", "\r", " ", "\t", " ", "\u034f", " ", "\u00ad", "")
+
+// paddingJoiner matches zero-width non-joiners that are not part of a word in Persian or an Indian language.
+var paddingJoiner = regexp.MustCompile(`(^|[\x00-\x{5ff}])\x{200c}+|\x{200c}+([\x00-\x{5ff}]|$)`)
+
+// htmlCaptions converts the captions of the table n.
+func htmlCaptions(n *html.Node, depth int) (out []Block) {
+	for k := range n.ChildNodes() {
+		if k.Type == html.ElementNode && k.Data == "caption" && !isHiddenElement(k) {
+			out = append(out, htmlBlocks(k, depth+1)...)
+		}
+	}
+	return out
+}
+
+// inputText returns what a browser shows in the form control n.
+func inputText(n *html.Node) string {
+	find := func(key string) int {
+		return slices.IndexFunc(n.Attr, func(a html.Attribute) bool { return a.Key == key })
+	}
+	switch kind := attr(n, "type"); {
+	case kind == "checkbox" || kind == "radio":
+		return map[bool]string{true: " ☒ ", false: " ☐ "}[find("checked") >= 0]
+	case kind == "hidden" || kind == "password" || find("value") < 0:
+		return ""
+	}
+	return " " + n.Attr[find("value")].Val + " "
+}
+
+// preformattedText returns the visible text in n with its white space.
+func preformattedText(n *html.Node) string {
+	var text strings.Builder
+	for k := range n.ChildNodes() {
+		switch {
+		case k.Type == html.TextNode:
+			text.WriteString(k.Data)
+		case k.Type != html.ElementNode || isHiddenElement(k):
+		case k.Data == "br" || k.Data == "tr" || blockElements[k.Data]:
+			text.WriteString("\n" + preformattedText(k))
+		default:
+			text.WriteString(preformattedText(k))
+		}
+	}
+	return text.String()
+}
 
 // blockElements are the HTML elements that start a new paragraph.
 var blockElements = map[string]bool{
@@ -136,6 +187,7 @@ func attr(n *html.Node, key string) string {
 
 // htmlTable converts an HTML table to a table block, omitting empty and hidden rows.
 func htmlTable(n *html.Node, depth int) (t Block) {
+	spanned := map[int]int{}
 	var rows func(*html.Node)
 	rows = func(n *html.Node) {
 		for k := range n.ChildNodes() {
@@ -144,15 +196,7 @@ func htmlTable(n *html.Node, depth int) (t Block) {
 			case k.Data == "thead" || k.Data == "tbody" || k.Data == "tfoot":
 				rows(k)
 			case k.Data == "tr":
-				var row Row
-				for c := range k.ChildNodes() {
-					if c.Type != html.ElementNode || c.Data != "td" && c.Data != "th" || isHiddenElement(c) {
-						continue
-					}
-					span, _ := strconv.Atoi(attr(c, "colspan"))
-					row = append(row, Cell{Blocks: applyCellAlignment(htmlBlocks(c, depth+1), c), Span: min(span, maxColumns)})
-				}
-				if hasText(row) {
+				if row := htmlRow(k, depth, spanned); hasText(row) {
 					t.Rows = append(t.Rows, row)
 				}
 			}
@@ -162,6 +206,31 @@ func htmlTable(n *html.Node, depth int) (t Block) {
 		return overLimit(errRows)
 	}
 	return t
+}
+
+// htmlRow converts the table row n. spanned holds, by column, the number of rows that cells above still cover.
+func htmlRow(n *html.Node, depth int, spanned map[int]int) (row Row) {
+	column := 0
+	for c := range n.ChildNodes() {
+		if c.Type != html.ElementNode || c.Data != "td" && c.Data != "th" || isHiddenElement(c) {
+			continue
+		}
+		for ; spanned[column] > 0; column++ {
+			row = append(row, Cell{})
+		}
+		columns, _ := strconv.Atoi(attr(c, "colspan"))
+		rows, _ := strconv.Atoi(attr(c, "rowspan"))
+		row = append(row, Cell{Blocks: applyCellAlignment(htmlBlocks(c, depth+1), c), Span: min(columns, maxColumns)})
+		for end := column + min(max(columns, 1), maxColumns); column < end; column++ {
+			if rows > 1 && column < maxColumns {
+				spanned[column] = rows
+			}
+		}
+	}
+	for column := range spanned {
+		spanned[column]--
+	}
+	return row
 }
 
 // applyCellAlignment sets the alignment of the paragraphs in blocks to that of the HTML cell, and returns blocks.

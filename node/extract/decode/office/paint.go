@@ -53,14 +53,14 @@ func (f face) width(text string, size float64) float64 {
 	return width / em * size
 }
 
-// Size returns the size of a page in pixels at the given resolution.
-func Size(dpi float64) (w, h int) {
-	return int(math.Ceil(paperWidth * dpi / 72)), int(math.Ceil(paperHeight * dpi / 72))
+// Size returns the size of the page in pixels at the given resolution.
+func (p Page) Size(dpi float64) (w, h int) {
+	return int(math.Ceil(p.width * dpi / 72)), int(math.Ceil(paperHeight * dpi / 72))
 }
 
 // Paint renders the page as a greyscale image.
 func (p Page) Paint(dpi float64) (*image.Gray, error) {
-	w, h := Size(dpi)
+	w, h := p.Size(dpi)
 	img := image.NewGray(image.Rect(0, 0, w, h))
 	for i := range img.Pix {
 		img.Pix[i] = 0xff

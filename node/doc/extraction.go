@@ -1,0 +1,46 @@
+package doc
+
+import "encoding/json"
+
+// Extraction is the content of one document in the shape of a JSON Schema that the caller supplied.
+type Extraction struct {
+	// Data has the names, nesting and types of the schema.
+	Data json.RawMessage `json:"data"`
+	// Complete reports that Data is valid against the schema, and that every page was read, also by the language model
+	// if one is enabled. Otherwise Problems states why not.
+	Complete bool `json:"complete"`
+	// Values describes each string, number and boolean in Data, by its JSON pointer.
+	Values   map[string]ExtractedValue `json:"values"`
+	Problems []ExtractionProblem       `json:"problems,omitempty"`
+	// Warnings are remarks that do not make the result incomplete.
+	Warnings []string `json:"warnings,omitempty"`
+	Pages    int      `json:"pages"`
+	// DetectedType is the document type whose disclosure policy and spending limits applied.
+	DetectedType string `json:"detected_type"`
+	Usage        Usage  `json:"usage"`
+}
+
+// ExtractedValue describes where a value of an Extraction comes from, and whether it is accepted.
+type ExtractedValue struct {
+	Page       int     `json:"page,omitempty"`
+	Box        *Box    `json:"box,omitempty"`
+	Evidence   string  `json:"evidence,omitempty"` // the printed value, or the passage that supports it
+	Source     Source  `json:"source"`
+	Confidence float64 `json:"confidence"`
+	Accepted   bool    `json:"accepted"`
+}
+
+// ExtractionProblem is a reason why an Extraction is incomplete.
+type ExtractionProblem struct {
+	// Code is one of the Problem constants, or the code of a warning about content that was not read.
+	Code    string `json:"code"`
+	Pointer string `json:"pointer,omitempty"` // the JSON pointer of the value
+	Message string `json:"message"`
+}
+
+// Codes of an ExtractionProblem.
+const (
+	ProblemMissing = "missing"       // a required value was not found
+	ProblemInvalid = "invalid"       // a value breaks a constraint of the schema
+	ProblemNoModel = "llm_not_asked" // a language model is enabled, but received no request
+)

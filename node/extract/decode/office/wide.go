@@ -1,0 +1,135 @@
+package office
+
+import (
+	"slices"
+	"strings"
+)
+
+// Limits of WidePages, in points.
+const (
+	maxPaperWidth = 4000
+	maxLineWidth  = 1100 // of an unwrapped monospaced line: about 200 characters
+	maxCellWidth  = 220  // of a wrapped cell
+	cellGap       = 20   // wide enough to separate the cells of a row when the page is read
+)
+
+// RowsPerPage is the number of single-line table rows that fill a page.
+const RowsPerPage = 51
+
+// WidePages is like Pages, but widens the pages so that tables, monospaced lines and long words keep their shape. A
+// table that is too wide even so is written as one "heading: value" line for each cell.
+func WidePages(blocks []Block) ([]Page, error) {
+	if !new(expansion).addBlocks(blocks) {
+		return nil, ErrLarge
+	}
+	var fitted []Block
+	width := paperWidth - 2*margin
+	for _, b := range blocks {
+		need := fitBlock(&b)
+		if len(b.Rows) > 0 && need > maxPaperWidth-2*margin {
+			fitted = append(fitted, listCells(b)...)
+			continue
+		}
+		fitted, width = append(fitted, b), max(width, need)
+	}
+	return layOut(fitted, min(width+2*margin, maxPaperWidth))
+}
+
+// fitBlock returns the width that b needs. It sets the column widths of a table, whose cells are wrapped only if the
+// table would not fit on the widest page otherwise.
+func fitBlock(b *Block) float64 {
+	if len(b.Rows) == 0 {
+		line, word := measureText(*b)
+		if b.Fixed && line <= maxLineWidth {
+			return line
+		}
+		return word
+	}
+	whole, wrapped := measureColumns(*b)
+	if b.Widths, b.measured = whole, true; len(whole) < 2 || sum(whole) > maxPaperWidth-2*margin {
+		b.Widths = wrapped
+	}
+	if len(whole) < 2 { // only a frame around other content
+		b.Widths = []float64{max(sum(wrapped), paperWidth-2*margin)}
+	}
+	return sum(b.Widths)
+}
+
+// measureText returns the widths of the longest line and of the longest word of the paragraph b.
+func measureText(b Block) (line, word float64) {
+	f, size := faceOf(b.Fixed), fontSize(b)
+	for text := range strings.SplitSeq(b.Text, "\n") {
+		width := -f.width(" ", size)
+		for part := range strings.SplitSeq(text, " ") {
+			w := f.width(part, size)
+			width, word = width+f.width(" ", size)+w, max(word, w)
+		}
+		line = max(line, width)
+	}
+	return line, word
+}
+
+// measureColumns returns the column widths of the table t without and with wrapping. It fits nested tables.
+func measureColumns(t Block) (whole, wrapped []float64) {
+	for _, row := range t.Rows {
+		col := 0
+		for _, c := range row {
+			span := c.columnSpan(col)
+			grow := make([]float64, max(0, col+span-len(whole)))
+			whole, wrapped = append(whole, grow...), append(wrapped, grow...)
+			line, least := measureCell(c)
+			if span > 1 {
+				line = least // a paragraph across the table is wrapped
+			}
+			for end := col + span; col < end; col++ {
+				whole[col] = max(whole[col], line/float64(span)+cellGap)
+				wrapped[col] = max(wrapped[col], least/float64(span)+cellGap)
+			}
+		}
+	}
+	return whole, wrapped
+}
+
+// measureCell returns the width of c without and with wrapping.
+func measureCell(c Cell) (whole, wrapped float64) {
+	for i, b := range c.Blocks {
+		line, word := measureText(b)
+		if len(b.Rows) > 0 {
+			word = fitBlock(&c.Blocks[i])
+		}
+		whole, wrapped = max(whole, line, word), max(wrapped, word, min(line, maxCellWidth))
+	}
+	return whole, wrapped
+}
+
+// listCells returns one paragraph for each cell of the table t, labelled with the text of the first row.
+func listCells(t Block) (out []Block) {
+	var headings []string
+	for _, c := range t.Rows[0] {
+		headings = append(headings, cellText(c))
+	}
+	out = append(out, Block{Text: strings.Join(headings, " | ")})
+	for _, row := range t.Rows[1:] {
+		if slices.EqualFunc(row, headings, func(c Cell, heading string) bool { return cellText(c) == heading }) {
+			continue // repeated at the top of a page
+		}
+		out = append(out, Block{})
+		for i, c := range row {
+			text := cellText(c)
+			if text != "" && i < len(headings) && headings[i] != "" {
+				text = headings[i] + ": " + text
+			}
+			if text != "" {
+				out = append(out, Block{Text: text})
+			}
+		}
+	}
+	return out
+}
+
+// cellText returns all text of c on one line.
+func cellText(c Cell) string {
+	var words []string
+	walkText(c.Blocks, func(text string) { words = append(words, strings.Fields(text)...) })
+	return strings.Join(words, " ")
+}
