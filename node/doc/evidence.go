@@ -44,3 +44,11 @@ const (
 	EffectWithdraws   Effect = "withdraws"   // an earlier check no longer applies, because its inputs changed
 	EffectEstimates   Effect = "estimates"   // a new confidence, or the confidence that acceptance requires
 )
+
+// TypeEvidence is one finding about the type of a document. docs/reference/detection.md lists the reasons.
+type TypeEvidence struct {
+	Reason     string  `json:"reason"`
+	Type       string  `json:"type,omitempty"`  // the type that the finding speaks for
+	Quote      string  `json:"quote,omitempty"` // the printed text
+	Confidence float64 `json:"confidence,omitempty"`
+}

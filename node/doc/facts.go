@@ -1,6 +1,7 @@
 package doc
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,7 +10,7 @@ import (
 // Facts holds the key values of a document regardless of its type, such as vendor, dates and amounts. All values
 // are in canonical form, and empty if absent.
 type Facts struct {
-	Vendor   string `json:"vendor,omitempty"`
+	Vendor   string `json:"vendor,omitempty"` // the seller, or else the document's main party
 	TaxID    string `json:"vendor_tax_id,omitempty"`
 	Number   string `json:"number,omitempty"`
 	Issued   string `json:"issued_on,omitempty"`
@@ -48,45 +49,58 @@ const FieldOpenAmount = "open_amount"
 // hold that value. fact is the JSON name of a field of Facts. For example, "vendor" yields seller_name,
 // vendor_name and so on. The names are in order of preference.
 func FactFields(fact string) []string {
-	return map[string][]string{
-		"vendor": vendorNames, "vendor_tax_id": taxIDNames, "number": numberNames, "issued_on": issuedNames, "due_on": dueNames,
-		"currency": currencyNames, "net": netNames, "tax": taxNames, "gross": grossNames,
-	}[fact]
+	return factFields[fact]
+}
+
+var factFields = map[string][]string{
+	factParty: vendorNames, "vendor_tax_id": taxIDNames, factNumber: numberNames, factDate: issuedNames, "due_on": dueNames,
+	"currency": currencyNames, "net": netNames, "tax": taxNames, "gross": grossNames,
 }
 
 // FactField returns the name of the extracted field in r that holds a summary value, such as the vendor or the
 // total. fact is the JSON name of a field of Facts: "vendor" may yield "seller_name". FactField returns "" if no
 // such field has a value.
 func (r *Result) FactField(fact string) string {
-	for _, n := range FactFields(fact) {
-		if f := r.Field(n); f != nil && f.Value != "" {
-			return n
-		}
+	if f := cmp.Or(r.firstValue(FactFields(fact)), r.firstValue(r.keyFieldNames(fact))); f != nil {
+		return f.Name
 	}
 	return ""
 }
 
-// Facts returns a summary of the extracted fields: vendor, number, dates and amounts. The summary is empty if the
-// document has neither a vendor nor a total. This keeps values such as a passport number out of widely visible
-// places.
+// firstValue returns the first of the named fields that has a value, or nil.
+func (r *Result) firstValue(names []string) *Field {
+	for _, n := range names {
+		if f := r.Field(n); f != nil && f.Value != "" {
+			return f
+		}
+	}
+	return nil
+}
+
+// SellerName returns the name of the seller or supplier, or "" if the document names none. Unlike Facts.Vendor, it is
+// never another party, such as the holder of an account.
+func (r *Result) SellerName() string {
+	if r == nil {
+		return ""
+	}
+	return cmp.Or(r.firstValue(vendorNames), &Field{}).Value
+}
+
+// Facts returns a summary of the extracted fields: party, number, dates and amounts. The summary of an invoice, an
+// identity document or a generic document is empty unless it has a vendor or a total. This keeps values such as a
+// passport number out of widely visible places.
 func (r *Result) Facts() Facts {
 	if r == nil {
 		return Facts{}
 	}
-	value := func(names []string) string {
-		for _, n := range names {
-			if f := r.Field(n); f != nil && f.Value != "" {
-				return f.Value
-			}
-		}
-		return ""
-	}
-	out := Facts{Vendor: value(vendorNames), Gross: value(grossNames)}
-	if out.Vendor == "" && !IsDecimal(out.Gross) {
+	value := func(names []string) string { return cmp.Or(r.firstValue(names), &Field{}).Value }
+	key := func(fact string) string { return value([]string{r.FactField(fact)}) }
+	out := Facts{Vendor: key(factParty), Gross: value(grossNames)}
+	if out.Vendor == "" && !IsDecimal(out.Gross) && !r.hasKeyFields() {
 		return Facts{}
 	}
-	out.TaxID, out.Number = value(taxIDNames), value(numberNames)
-	out.Issued, out.Due = value(issuedNames), value(dueNames)
+	out.TaxID, out.Number = value(taxIDNames), key(factNumber)
+	out.Issued, out.Due = cmp.Or(key(factDate), r.lastTransactionDate()), value(dueNames)
 	out.Net, out.Tax, out.Currency = value(netNames), value(taxNames), value(currencyNames)
 	for _, n := range slices.Concat(grossNames, netNames, []string{FieldOpenAmount}) {
 		if f := r.Field(n); out.Currency == "" && f != nil {

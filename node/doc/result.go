@@ -119,6 +119,12 @@ type Result struct {
 	Flags []ReviewReason `json:"flags,omitempty"`
 	// Attachments lists the files that are embedded in an e-invoice.
 	Attachments []Attachment `json:"attachments,omitempty"`
+	// TypeEvidence lists what speaks for each type, and TypeDecidedBy names the rule that chose Type from it. Results of
+	// earlier releases have neither.
+	TypeEvidence  []TypeEvidence `json:"type_evidence,omitempty"`
+	TypeDecidedBy string         `json:"type_decided_by,omitempty"`
+	// KeyFields is [Type.KeyFields] of a user-defined type.
+	KeyFields map[string]string `json:"key_fields,omitempty"`
 	// WarningDetails has the code and parameters of each of Warnings. It is nil in results of earlier releases, so read
 	// it with AllWarnings. AddWarnings, RemoveWarnings and SetWarnings change both lists.
 	WarningDetails []Warning `json:"warning_details,omitempty"`

@@ -90,6 +90,10 @@ var warningSpecs = map[WarningCode]warningSpec{
 		format: "the scan seems to be in a script that Recto cannot read, such as Greek, Cyrillic, Arabic or Chinese: " +
 			"only Latin script is supported, so check every value shown; others may be missing",
 	},
+	WarnReceiptRefund: {
+		hold: HoldNotPayable, params: []string{"quote"},
+		format: "the receipt shows a refund (%q), but its total is positive: if money was paid back, enter the total with a minus sign",
+	},
 	WarnSeveralReceipts: {
 		hold: HoldUnreliablePage,
 		format: "the page seems to hold several receipts: " +

@@ -138,6 +138,7 @@ func CheckAccounts(out *doc.Result, masterData *site.MasterData, supplier *site.
 // whatever sender name the LLM returned.
 func RecheckAccounts(out *doc.Result, masterData *site.MasterData) {
 	f := out.Facts()
+	f.Vendor = out.SellerName()
 	var supplier *site.Supplier
 	if out.Supplier != nil {
 		supplier = masterData.Supplier(out.Supplier.Number, out.Supplier.Name)

@@ -42,7 +42,7 @@ func (s *Service) reopenDependants(ctx context.Context, before, after doc.Record
 	for _, spec := range t.Fields {
 		u.corrected[spec.Name] = !slices.Equal(before.Result.Values(spec.Name), after.Result.Values(spec.Name))
 	}
-	ids, err := s.finishedSince(ctx, u, before.Result.Facts().Vendor, after.Result.Facts().Vendor)
+	ids, err := s.finishedSince(ctx, u, before.Result.SellerName(), after.Result.SellerName())
 	errs := []error{err}
 	for _, id := range ids {
 		errs = append(errs, s.reopenDependant(ctx, id, u, req))

@@ -22,8 +22,9 @@ import (
 // the indexes are valid is stored.
 var (
 	bucketSortKeys = []byte("sortkeys")
-	keySortKeys    = []byte("sortkeys")
-	sortIndexes    = []sortIndex{
+	// keySortKeys differs from the key of 0.10.0, whose rows lack the party, number and date of most types.
+	keySortKeys = []byte("sortkeys-2")
+	sortIndexes = []sortIndex{
 		{doc.ByAmount, 'a'}, {listing.ByDue, 'd'}, {doc.ByIssued, 'i'}, {listing.ByNumber, 'n'}, {bySignedAmount, 's'}, {doc.LeastSure, 'u'}, {doc.ByVendor, 'v'},
 	}
 	// bucketFormerSortKeys is where earlier versions keep their sort indexes, which cover fewer orders.

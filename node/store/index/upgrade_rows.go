@@ -13,8 +13,8 @@ import (
 // upgradeBatchRows is the number of rows that upgradeRows examines per transaction.
 const upgradeBatchRows = 5000
 
-// upgradeRows adds listing.Details to the rows that an earlier version wrote, and recounts the containers. It can
-// be interrupted and repeated.
+// upgradeRows adds listing.Details and the facts of all types to the rows that an earlier version wrote, and recounts
+// the containers. It can be interrupted and repeated.
 func upgradeRows(b *bbolt.DB, d *DB) error {
 	var containers uint64
 	for from := []byte{}; from != nil; {
@@ -24,7 +24,7 @@ func upgradeRows(b *bbolt.DB, d *DB) error {
 			k, v := c.Seek(from)
 			for n := 0; k != nil && n < upgradeBatchRows; n++ {
 				r, err := decodeRow(v)
-				if err == nil && !bytes.Contains(r.summary, statusMark) {
+				if err == nil && (!bytes.Contains(r.summary, statusMark) || mayLackFacts(r)) {
 					r.summary, err = currentSummary(tx, d, doc.ID(k[8:]))
 					upgraded[string(k)] = r.encode()
 				}
@@ -48,6 +48,12 @@ func upgradeRows(b *bbolt.DB, d *DB) error {
 		}
 	}
 	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketCounts), keyContainers, containers) })
+}
+
+// mayLackFacts reports whether an earlier version may have left the party, number or date out of a row.
+func mayLackFacts(r row) bool {
+	f, ok := decodeFacts(r.summary)
+	return ok && string(r.kind) != doc.TypeBooked && (f.Vendor == "" || f.Number == "" || f.Issued == "")
 }
 
 // currentSummary returns the JSON summary of an indexed document as this version writes it.

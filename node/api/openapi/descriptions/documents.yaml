@@ -129,6 +129,9 @@ schemas:
       pending: Name of the local model that has yet to read the document in the background.
       agreement: Present if an independent LLM agrees with all required values.
       supplier: The known supplier that issued the document, if any.
+      type_evidence: What speaks for each document type. Absent in results of Recto 0.10.0 and earlier.
+      type_decided_by: Code of the rule that chose the type from this evidence.
+      key_fields: For a user-defined type, the names of the fields that hold its party (vendor), its number and its date (issued_on).
       other_accounts: Bank accounts on an invoice besides the one in its iban field.
       payment_numbers: Long numbers on an invoice that nothing else explains. They are compared with the supplier's earlier invoices.
       company: Your organisation's company to which the document is addressed. Empty if unknown.
@@ -173,6 +176,13 @@ schemas:
       reason: A reason code such as total-confirmed, or the name of a check such as sum. A proposal has the reader's method. Later releases may add more.
       value: The value that the entry proposes, suggests or amends, in canonical form, or the new text on the page that it objects to.
       confidence: The reader's confidence in that value, or the figure that the reason refers to, such as the threshold. From 0 to 1.
+  doc.TypeEvidence:
+    description: One finding about the type of a document.
+    properties:
+      reason: A reason code such as title or model. Later releases may add more.
+      type: Name of the document type that the finding speaks for.
+      quote: The printed text on which the finding rests.
+      confidence: Confidence in that type, or the similarity to a confirmed layout. From 0 to 1.
   doc.Alternative:
     description: Another candidate for a field's value.
     properties:
@@ -294,7 +304,7 @@ schemas:
   doc.Facts:
     description: Key values of a document, independent of its type and in canonical form.
     properties:
-      vendor: Name of the issuer.
+      vendor: Name of the issuer, or else of the main party, such as the holder of an account.
       vendor_tax_id: VAT or tax number of the issuer.
       number: Document number, such as the invoice number.
       issued_on: Date of issue (YYYY-MM-DD).

@@ -1,0 +1,49 @@
+package index
+
+import (
+	"bytes"
+	"errors"
+	"path/filepath"
+	"testing"
+
+	"go.etcd.io/bbolt"
+
+	"github.com/recto-edge/recto/node/cache"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Release 0.10.0 indexed a delivery note without its number and date.
+func TestUpgrade_AddsFactsOfOtherTypes(t *testing.T) {
+	t.Parallel()
+	note := done(t, record(1), noon, doc.Field{Name: "delivery_note_number", Value: "70412"}, doc.Field{Name: "delivery_date", Value: "2026-04-14"})
+	note.Result.Type = "delivery_note"
+	path := filepath.Join(t.TempDir(), "cache.db")
+	d, err := Open(path, cache.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	applyRecords(t, d.Index(), []doc.Record{note})
+	err = d.Update(func(tx *bbolt.Tx) error {
+		rows, meta := tx.Bucket(bucketRows), tx.Bucket(bucketMeta)
+		r, err := decodeRow(rows.Get(rowKey(note)))
+		r.summary = bytes.Replace(r.summary, []byte(`{"number":"70412","issued_on":"2026-04-14"}`), []byte(`{}`), 1)
+		if f, _ := decodeFacts(r.summary); f != (doc.Facts{}) {
+			t.Errorf("the downgraded row has the facts %+v", f)
+		}
+		return errors.Join(err, rows.Put(rowKey(note), r.encode()), meta.Delete(keySortKeys), putUint(meta, []byte("sortkeys"), 1))
+	})
+	if err := errors.Join(err, d.Close()); err != nil {
+		t.Fatal(err)
+	}
+	if d, err = Open(path, cache.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = d.Close() }()
+	list, err := d.Index().List(doc.Query{ByFacts: doc.ByFacts{IssuedFrom: "2026-01-01"}})
+	if err != nil || len(list.Documents) != 1 || list.Documents[0].Facts.Number != "70412" {
+		t.Errorf("the filter by date yields %+v, %v; want the delivery note", list.Documents, err)
+	}
+	if found, err := d.Index().FindDuplicates(note.Result.Facts()); err != nil || len(found) > 0 {
+		t.Errorf("an invoice with the same number has the duplicates %+v, %v", found, err)
+	}
+}
