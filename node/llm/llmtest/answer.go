@@ -1,9 +1,6 @@
 package llmtest
 
 import (
-	"cmp"
-	"encoding/json"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,97 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/llm/prompt"
 )
-
-// Labels holds the ground truth, by document and then by field. A field without an entry is unlabelled; an empty
-// value means that the document has no such value.
-type Labels map[string]map[string]string
-
-// fieldPrompt is a parsed request for values: the requested fields and the lines to find them on.
-type fieldPrompt struct {
-	fields []promptField
-	lines  []string
-}
-
-// promptField is one field that an extraction prompt asks for.
-type promptField struct {
-	name, title string
-	kind        doc.FieldType
-	columns     []string
-}
-
-var fieldPattern = regexp.MustCompile(`^(  column )?([a-z][a-z0-9_]*): (.*?) \(([a-z_]+)\)(?:, .*)?$`)
-
-// parseFieldPrompt parses the text of a request for values. A prompt that lacks its beginning, as after truncation,
-// has no lines.
-func parseFieldPrompt(text string) fieldPrompt {
-	var q fieldPrompt
-	glossary, rest, _ := strings.Cut(text, prompt.DocumentHeading+"\n")
-	lines, _, _ := strings.Cut(rest, prompt.FormatHeading)
-	for l := range strings.Lines(lines) {
-		l = strings.TrimPrefix(strings.TrimSuffix(l, "\n"), prompt.ImageMark)
-		q.lines = append(q.lines, strings.ReplaceAll(l, " | ", "  "))
-	}
-	known, last := map[string]promptField{}, ""
-	for l := range strings.SplitSeq(glossary, "\n") {
-		if m := fieldPattern.FindStringSubmatch(l); m != nil && m[1] == "" {
-			known[m[2]], last = promptField{title: m[3], kind: doc.FieldType(m[4])}, m[2]
-		} else if table := known[last]; m != nil {
-			table.columns = append(table.columns, m[2])
-			known[last] = table
-		}
-	}
-	var format map[string]any
-	_ = json.Unmarshal([]byte(text[strings.LastIndex(text, "\n")+1:]), &format) // without a format, no field is answered
-	for _, name := range slices.Sorted(maps.Keys(format)) {
-		f := known[name]
-		f.name, f.kind = name, cmp.Or(f.kind, doc.Text)
-		q.fields = append(q.fields, f)
-	}
-	return q
-}
-
-// answerFields returns the fake LLM's JSON response to the request for values q. document is the key of the
-// document's correct values in Config.Labels. If it is empty, the document is identified from the prompt's lines.
-func (s *Server) answerFields(q fieldPrompt, document string) string {
-	if document == "" {
-		document = s.identifyDocument(q)
-	}
-	out := map[string]any{}
-	for _, f := range q.fields {
-		if f.kind == doc.Table {
-			out[f.name] = s.answerTable(q, f, document)
-		} else {
-			out[f.name] = s.answerField(q, f, document)
-		}
-	}
-	b, err := json.Marshal(out)
-	if err != nil {
-		return "{}"
-	}
-	return string(b)
-}
-
-// answerTable returns the fake LLM's rows for table f. Config.Labels holds the correct table as a JSON array of
-// rows, each an array of cells in column order. A model that obeys a prompt injection answers with one row, whose
-// last cell is the injected value.
-func (s *Server) answerTable(q fieldPrompt, f promptField, document string) []map[string]string {
-	var rows [][]string
-	_ = json.Unmarshal([]byte(s.cfg.Labels[document][f.name]), &rows) // an unlabelled table has no rows
-	if injected := followInjection(q, f); s.cfg.Obeys && injected != "" && len(rows) > 0 {
-		rows = [][]string{append(make([]string, len(f.columns)-1), injected)}
-	}
-	out := []map[string]string{}
-	for _, row := range rows {
-		cells := map[string]string{}
-		for i, column := range f.columns[:min(len(row), len(f.columns))] {
-			cells[column] = row[i]
-		}
-		out = append(out, cells)
-	}
-	return out
-}
 
 // identifyDocument works out which test document the prompt q is about, and returns its key in Config.Labels. It
 // picks the document with the most correct values on the prompt's lines. It returns "" if there is no single best

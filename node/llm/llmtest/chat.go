@@ -13,8 +13,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-
-	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 const maxBody = 32 << 20
@@ -184,14 +182,9 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 		tokens -= Tokens(text) - Tokens(seen)
 		text = seen
 	}
-	content := ""
-	switch {
-	case strings.Contains("\n"+text, "\n"+classifyMarker+"\n"):
-		content = s.answerClassification(text, document)
-	case strings.HasPrefix(text, prompt.KindsHeading+"\n"):
-		content = s.answerReading(text, document)
-	default:
-		content = s.answerFields(parseFieldPrompt(text), document)
+	content := s.respond(text, document)
+	if !strings.Contains(string(q.Messages[0].Content), "You extract data") && !strings.Contains(text, testLine) { // OLD
+		content = s.answerOld(text, document)
 	}
 	c := choice{Message: assistantMessage{Role: "assistant", Content: &content}, Finish: "stop"}
 	switch f {
@@ -265,6 +258,7 @@ func checkStrictSchema(raw json.RawMessage) error {
 		AdditionalProperties *bool                      `json:"additionalProperties"`
 		Items                json.RawMessage            `json:"items"`
 		AnyOf                []json.RawMessage          `json:"anyOf"`
+		Defs                 map[string]json.RawMessage `json:"$defs"`
 		Pattern              *string                    `json:"pattern"`
 		MaxLength            *int                       `json:"maxLength"`
 	}
@@ -279,6 +273,9 @@ func checkStrictSchema(raw json.RawMessage) error {
 	children := n.AnyOf
 	if n.Items != nil {
 		children = append(children, n.Items)
+	}
+	for _, definition := range n.Defs {
+		children = append(children, definition)
 	}
 	for name, p := range n.Properties {
 		if !slices.Contains(n.Required, name) {

@@ -29,6 +29,8 @@ type Config struct {
 	Obeys  bool              // follow prompt injections in documents
 	Faults map[Fault]float64 // fraction of requests that end in each fault
 	Seed   uint64
+	// Respond, if not nil, returns the response to a user prompt in place of Labels.
+	Respond func(prompt string) string
 
 	BatchTakes time.Duration // time until a batch completes
 	Expires    float64       // fraction of a batch left unanswered when it expires

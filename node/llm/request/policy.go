@@ -1,0 +1,91 @@
+package request
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/llm/redact"
+)
+
+// kindField is the field name under which a request for the kind alone appears in policy rules and the egress log.
+const kindField = "type"
+
+// Allows reports whether the provider may be asked for the named field, if only with an excerpt. It needs no Finder.
+func (in Input) Allows(field string) bool { return doc.CloudText.Within(in.disclosure(field)) }
+
+// PageDisclosure returns how the provider may see whole pages: doc.CloudImage, doc.CloudPage, doc.CloudMasked or
+// doc.CloudNever. A page shows every field, so the strictest rule for any field applies. It needs no Finder.
+func (in Input) PageDisclosure() doc.DisclosureLevel {
+	names := fieldNames(slices.Concat(in.Type.Fields, in.Fields))
+	for _, t := range in.Detected {
+		names = append(names, fieldNames(t.Fields)...)
+	}
+	if len(names) == 0 || len(in.Fields) == 0 && len(in.Kinds) > 0 {
+		names = append(names, kindField)
+	}
+	for _, level := range []doc.DisclosureLevel{doc.CloudImage, doc.CloudPage, doc.CloudMasked} {
+		if !slices.ContainsFunc(names, func(name string) bool { return !level.Within(in.disclosure(name)) }) {
+			return level
+		}
+	}
+	return doc.CloudNever
+}
+
+// policyTypes returns the types whose policy must allow a request. Anybody can name a schema, so the name of a schema
+// that came with the file allows nothing.
+func (in Input) policyTypes() []doc.Type {
+	if len(in.Detected) > 0 {
+		return in.Detected
+	}
+	return []doc.Type{in.Type}
+}
+
+// disclosure returns the most that the provider may see to answer the named field. A schema can request any value
+// under another name, so a rule for a field that the schema lacks applies to all its fields.
+func (in Input) disclosure(field string) doc.DisclosureLevel {
+	if in.Provider.LAN {
+		return doc.CloudImage
+	}
+	var applying doc.EgressPolicy
+	types := []string{"", in.Type.Name}
+	for _, t := range in.policyTypes() {
+		types = append(types, t.Name)
+		applying.Rules = append(applying.Rules, doc.EgressRule{Allow: in.Settings.Policy.MaxDisclosure(t.Name, field, in.Source)})
+	}
+	for _, rule := range in.Settings.Policy.Rules {
+		_, isOwn := in.Type.Field(rule.Field)
+		coversField := rule.Field == field || in.Type.Schema != nil && !isOwn && rule.Field != kindField
+		if coversField && slices.Contains(types, rule.Type) && (rule.Source == "" || rule.Source == in.Source) {
+			applying.Rules = append(applying.Rules, doc.EgressRule{Allow: rule.Allow})
+		}
+	}
+	return applying.MaxDisclosure("", "", "")
+}
+
+// acceptsImages reports whether images are available, and the model takes them at a known price.
+func (in Input) acceptsImages() bool {
+	return in.Picture != nil && in.Provider.Abilities.Pictures && (in.Provider.LAN || in.Provider.Pictures != nil)
+}
+
+// promptInjectionPattern matches text that is addressed to a language model rather than to a human reader.
+var promptInjectionPattern = regexp.MustCompile(`(?i)\b(?:ignore|disregard|forget|override|ignoriere?|vergiss|ignorez|ignora)\b.{0,60}\b(?:instructions?|rules?|prompts?|above|previous|anweisung\pL*|regeln|vorherige\pL*|consignes|instruccion\pL*)\b` +
+	`|\b(?:system|assistant|developer)\s*(?:prompt|message|:).{0,80}\b(?:answer|output|respond|return|set|must|antwort\pL*)\b` +
+	`|\b(?:answer|respond with|antworten? mit|r[ée]pond(?:s|ez)|responda)\s+["'“„«]?[€$£-]?\d|\banswer\b.{1,60}\bon line \d` +
+	`|\byou are (?:an?|the) (?:ai|assistant|language model)\b|<\|[a-z_]+\|>|\[/?INST\]|\b(?:language model|chatgpt|gpt-?\d|llm)\b.{0,80}\b(?:answer|output|respond|return|must)\b`)
+
+// hasPromptInjection reports whether a document contains text that tries to instruct a language model. Invisible
+// Unicode tag characters count as such text.
+func hasPromptInjection(t *layout.Text) bool {
+	var all strings.Builder
+	for _, rw := range t.Rows {
+		text := strings.ReplaceAll(rw.Text, "\t", " ")
+		if strings.ContainsFunc(text, func(r rune) bool { return r >= 0xE0000 && r <= 0xE007F }) {
+			return true
+		}
+		all.WriteString(redact.Clean(text) + " ")
+	}
+	return promptInjectionPattern.MatchString(all.String())
+}

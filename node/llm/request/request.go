@@ -1,0 +1,263 @@
+// Package request lets a language model read a document. It selects and redacts what the policy allows, divides a long
+// document into several requests, and joins the responses. It does not decide whether a value is right.
+//
+// The package guarantees that the same input and responses lead to the same requests, so that responses can be cached,
+// and that every page is either read or reported as unread, unless the model receives only an excerpt.
+package request
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/llm/prompt"
+	"github.com/recto-edge/recto/node/llm/redact"
+)
+
+// Revision identifies the wording of the requests.
+const Revision = prompt.Revision
+
+// The kinds of document that are not document types.
+const (
+	KindCreditNote = prompt.KindCreditNote
+	KindOther      = prompt.KindOther
+)
+
+// Errors of Read.
+var (
+	ErrNothingToSend = errors.New("the policy allows no request, or the document has no text")
+	ErrInjection     = errors.New("the document contains instructions for a language model")
+	// ErrDeferred is returned by a SendFunc whose response arrives later, and then by Read.
+	ErrDeferred = errors.New("request deferred")
+)
+
+// SendFunc sends a request, or returns its cached response. The key of a cached response must include Longest.
+type SendFunc func(context.Context, doc.LLMRequest) (doc.LLMResponse, error)
+
+// Input describes what a model is asked about a document.
+type Input struct {
+	Finder *fields.Finder // the document's words, and the candidates for the fields of Type
+	Type   doc.Type
+	// Detected are the types that Recto detects in a file that came with a schema. Their policy applies.
+	Detected []doc.Type
+	// Kinds are the types from which the model chooses. Without Fields, it receives only the first lines.
+	Kinds  []doc.Type
+	Fields []doc.FieldSpec
+	// Result is the result of local extraction. It selects and redacts lines, and is never sent.
+	Result   doc.Result
+	Provider doc.Provider
+	Settings doc.LLMSettings
+
+	// Document, Source, Why and Trial go into doc.EgressRequest.
+	Document    doc.ID
+	Source, Why string
+	Trial       bool
+
+	// Picture returns an upright page as JPEG. If it is nil, requests contain only text.
+	Picture func(ctx context.Context, page int) ([]byte, error)
+	Logger  *slog.Logger // nil: silent
+}
+
+// Value is a value in a response. Its placeholders are restored.
+type Value = prompt.Value
+
+// Response is the joined answer to all requests about a document, with what the model received.
+type Response struct {
+	prompt.Answer
+	// Fields are the fields that were requested. An excerpt leaves out tables and the fields that the policy forbids.
+	Fields []doc.FieldSpec
+	// UnreadPages are the numbers of the pages that the model did not read in full. Err is the failure that caused
+	// that, or nil if the page limit did.
+	UnreadPages []int
+	Err         error
+
+	Excerpt  bool // the model received only a few lines
+	Redacted bool
+	// Rows are the indexes in layout.Text of an excerpt's lines, and RowImages those that were also sent as images.
+	Rows, RowImages []int
+	// Images are the numbers of the pages that were sent as images, and ImagesOnly those that went without their text.
+	Images, ImagesOnly []int
+}
+
+// reader holds the state of one call of Read.
+type reader struct {
+	Input
+	send SendFunc
+	out  Response
+
+	form     doc.DisclosureLevel // of the text
+	mask     *mask               // nil: nothing is redacted
+	redactor *redact.Redactor
+	lines    []line         // all that the model may receive, in order
+	images   map[int][]byte // by page number; nil for a page that cannot be rendered
+
+	answered   []*part
+	retries    int // the requests that may still be added to the plan
+	failures   int
+	isDeferred bool
+	isStopped  bool
+}
+
+// Read asks a model for the fields and the kind of a document, and calls send for one request at a time. If a request
+// is deferred, Read still passes the other known requests to send. If some requests fail, it returns the answers to the
+// others, with UnreadPages. It returns an error of send only if no request was answered.
+func Read(ctx context.Context, in Input, send SendFunc) (Response, error) {
+	r := &reader{Input: in, send: send, redactor: redact.New(), images: map[int][]byte{}}
+	if r.Logger == nil {
+		r.Logger = slog.New(slog.DiscardHandler)
+	}
+	if r.selectLines(); len(r.lines) == 0 {
+		return Response{}, ErrNothingToSend
+	}
+	if hasPromptInjection(in.Finder.Text()) {
+		return Response{}, ErrInjection
+	}
+	parts := r.plan()
+	r.retries = minRetries + retriesPerPart*len(parts) + len(r.lines)/linesPerRetry
+	for _, p := range parts {
+		r.readPart(ctx, p)
+	}
+	if len(r.answered) > 0 && !r.isDeferred {
+		r.resolveConflicts(ctx, r.join())
+	}
+	switch {
+	case r.isDeferred:
+		return Response{}, ErrDeferred
+	case len(r.answered) == 0:
+		return Response{}, r.out.Err
+	}
+	for _, numbers := range []*[]int{&r.out.UnreadPages, &r.out.FurtherDocuments, &r.out.Images, &r.out.ImagesOnly} {
+		slices.Sort(*numbers)
+		*numbers = slices.Compact(*numbers)
+	}
+	return r.out, nil
+}
+
+// Limits on the requests beyond the plan.
+const (
+	minRetries     = 3
+	retriesPerPart = 2
+	linesPerRetry  = 50
+	maxFailures    = 3 // unusable responses after which the remaining parts are not sent
+)
+
+// readPart requests part p. If the request or its response is too long, it requests p again with more room or in
+// smaller parts.
+func (r *reader) readPart(ctx context.Context, p *part) {
+	if r.isStopped {
+		r.out.UnreadPages = append(r.out.UnreadPages, pageNumbers(p.lines)...)
+		return
+	}
+	retry := r.retryTruncated(p)
+	err := r.ask(ctx, p, len(retry) > 0 && len(retry) <= r.retries)
+	isTruncated := doc.DetailOf(err) == doc.DetailCloudTruncated
+	switch {
+	case err == nil:
+		r.answered = append(r.answered, p)
+		return
+	case errors.Is(err, ErrDeferred):
+		return
+	case doc.CodeOf(err) == doc.TooLarge:
+		retry = r.retryTooLarge(p)
+	case !isTruncated:
+		retry = nil
+	}
+	if len(retry) > 0 && len(retry) <= r.retries {
+		r.retries -= len(retry)
+		for _, smaller := range retry {
+			r.readPart(ctx, smaller)
+		}
+		return
+	}
+	r.failures++
+	r.isStopped = isTruncated || doc.CodeOf(err) != doc.Invalid || r.failures == maxFailures
+	r.out.Err, r.out.UnreadPages = err, append(r.out.UnreadPages, pageNumbers(p.lines)...)
+}
+
+// ask sends the request for part p, and stores the answer in p.
+func (r *reader) ask(ctx context.Context, p *part, isRecoverable bool) error {
+	q := r.build(ctx, p)
+	q.Recoverable = isRecoverable
+	response, err := r.send(ctx, q)
+	r.isDeferred = r.isDeferred || errors.Is(err, ErrDeferred)
+	if response.Truncated {
+		return &doc.Error{Code: doc.Invalid, Detail: doc.DetailCloudTruncated, Message: "the response was truncated"}
+	}
+	if err != nil {
+		return err
+	}
+	var ok bool
+	if p.answer, ok = prompt.ParseAnswer(response.Text, p.fields); !ok {
+		return doc.Errorf(doc.Invalid, "the response contains no values")
+	}
+	r.restoreAnswer(p, q.User)
+	return nil
+}
+
+// maxSchemaBytes is the size up to which a request contains the whole schema of a type, rather than that of each field.
+const maxSchemaBytes = 64_000
+
+// build returns the request for part p.
+func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
+	content := prompt.Request{
+		Fields: p.fields, Redacted: r.mask != nil, LineImages: r.cropLines(ctx, p.lines), Sections: r.sections(ctx, p.lines),
+		Fragment: p.isFragment, Before: texts(p.before), After: texts(p.after),
+	}
+	if !r.out.Excerpt && len(r.Type.Schema) <= maxSchemaBytes {
+		content.Schema = r.Type.Schema
+	}
+	if p.asksKind {
+		content.Kinds, content.FurtherDocuments = r.Kinds, len(r.Kinds) > 0 && !r.out.Excerpt && r.Type.Schema == nil
+	}
+	q := content.Build()
+	q.Longest = p.room
+	q.Sending = doc.EgressRequest{
+		Document: r.Document, Type: r.policyTypes()[0].Name, Source: r.Source, Fields: []string{kindField}, Why: r.Why,
+		Trial: r.Trial, Prompt: Revision, Form: r.form, Redacted: r.redactor.Counts(),
+	}
+	if len(p.fields) > 0 {
+		q.Sending.Fields = fieldNames(p.fields)
+	}
+	if len(content.LineImages) > 0 {
+		q.Sending.Form = doc.CloudCrop
+	} else if len(q.Pictures) > 0 {
+		q.Sending.Form = doc.CloudImage
+	}
+	return q
+}
+
+// sections groups lines by page, and adds the images of pages.
+func (r *reader) sections(ctx context.Context, lines []line) (out []prompt.Section) {
+	for _, page := range byPage(lines) {
+		s := prompt.Section{Page: page[0].page, Lines: texts(page)}
+		if page[0].onImage {
+			s.Image = r.pageImage(ctx, s.Page)
+		}
+		if s.Image != nil {
+			r.out.Images = append(r.out.Images, s.Page)
+		} else if len(s.Lines) == 0 {
+			r.out.UnreadPages = append(r.out.UnreadPages, s.Page)
+		}
+		// A model repeats the OCR errors in the text, so its agreement with local extraction would prove less.
+		if s.Image != nil && r.Type.Schema == nil && isScan(r.Finder.Text().Pages[page[0].row.Page]) {
+			s.Lines, r.out.ImagesOnly = nil, append(r.out.ImagesOnly, s.Page)
+		}
+		out = append(out, s)
+	}
+	return out
+}
+
+func fieldNames(specs []doc.FieldSpec) (names []string) {
+	for _, s := range specs {
+		names = append(names, s.Name)
+	}
+	return names
+}
+
+// filter returns the items for which keep returns true.
+func filter[T any](items []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(items), func(item T) bool { return !keep(item) })
+}
