@@ -42,6 +42,7 @@ type LLMSettings struct {
 	Types   []Option // document types that rules can apply to
 	// Currency is that of all limits. MonthlyLimit is the overall monthly limit as a decimal, or empty.
 	Currency, MonthlyLimit string
+	MaxPages               int // as in doc.LLMSettings
 	// spending limits
 	Caps []SpendingLimit
 	Left []Departure // the latest outbound requests

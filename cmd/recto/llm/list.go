@@ -39,15 +39,20 @@ func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJS
 	printProviders(printLine, status)
 	printLine("policy for external models")
 	for _, r := range settings.Policy.Rules {
-		printLine("  %s=%s", formatSelector(r.Type, r.Field, r.Source), r.Allow)
+		printLine("  %s=%s", formatSelector(r.Type, r.Field, r.Source), r.Allow.Name())
 	}
 	if len(settings.Policy.Rules) == 0 {
-		printLine("  nothing may be sent; add a rule with recto llm policy invoice=text")
+		printLine("  nothing may be sent; add a rule with recto llm policy invoice=redacted")
 	}
+	printLine("page limit\n  %s", describePageLimit(settings.MaxPages))
 	printLine("spending limits")
 	for _, u := range status.Caps {
 		name := strings.Replace(formatSelector(u.Per, u.Type, u.Source), "all", "", 1)
-		printLine("  %s=%s, at most %s of it spent", name, formatMicros(u.Micros, settings.Currency), formatMicros(u.Spent, settings.Currency))
+		reached := ""
+		if u.Reached {
+			reached = "; REACHED: the rest does not cover a request"
+		}
+		printLine("  %s=%s, %s of it spent%s", name, formatMicros(u.Micros, settings.Currency), formatMicros(u.Spent, settings.Currency), reached)
 	}
 	if len(status.Caps) == 0 {
 		printLine("  none, so no external requests are sent; set one with recto llm limits month=10")
@@ -150,7 +155,14 @@ func printProviderNextSteps(ctx context.Context, s cli.Session, c *client.Client
 	if provider, ok := status.Settings.Candidate(name); ok && !provider.LAN && !status.Keys[provider.Name] {
 		first = "recto llm key " + name + ", then " + first
 	}
-	_, err = terminal.Fprintf(s.Out, "next: %s, then recto llm on %s; or evaluate it first on reviewed documents: recto llm evaluate %s\n", first, name, name)
+	enable := "on"
+	if slices.ContainsFunc(status.Settings.Trying, func(p doc.Provider) bool { return p.Name == name }) {
+		enable = "approve"
+	} else if provider, _ := status.Settings.Provider(name); provider.On {
+		_, err = terminal.Fprintf(s.Out, "the change is in effect; to test it, run: %s\n", first)
+		return err
+	}
+	_, err = terminal.Fprintf(s.Out, "next: %s, then recto llm %s %s; or evaluate it first on reviewed documents: recto llm evaluate %[3]s\n", first, enable, name)
 	return err
 }
 

@@ -56,8 +56,8 @@ func (f *llmFlags) register(fs *flag.FlagSet) {
 	fs.BoolVar(&f.provider.Abilities.Pictures, "images", false, "add: the model accepts images")
 	fs.BoolVar(&f.provider.Abilities.Schema, "schema", false, "add: the model supports structured output with a JSON schema")
 	fs.BoolVar(&f.provider.Abilities.Batch, "batch", false, "add: the provider has a batch API")
-	fs.BoolVar(&f.provider.Abilities.Reasoning, "reasoning", false, "add: the model takes max_completion_tokens and reasoning_effort")
-	fs.StringVar(&f.provider.Abilities.Effort, "effort", "", "add, with --reasoning: reasoning effort, such as low, for models that always reason (default: none)")
+	fs.BoolVar(&f.provider.Abilities.Reasoning, "reasoning", false, "add, setup: the model takes max_completion_tokens and reasoning_effort")
+	fs.StringVar(&f.provider.Abilities.Effort, "effort", "", "add, setup: reasoning effort, such as low, for a model that always reasons; implies --reasoning (default: none, or what the test of setup finds)")
 	fs.StringVar(&f.provider.Ends, "retires", "", "add: date on which the provider retires the model, such as 2027-01-14")
 	fs.StringVar(&f.provider.Successor, "successor", "", "add: name of the model that replaces this one")
 	fs.DurationVar(&f.timeout, "timeout", 0, "add, setup: time limit for one request, such as 20m (default: 10m for a local model, 2m after setup or for a large preset, otherwise 30s)")
@@ -124,9 +124,14 @@ func runLLM(ctx context.Context, s cli.Session, args []string) error {
 		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error { return setSpendingLimits(settings, rest) })
 	case subcommand == "defer" && len(rest) > 0:
 		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error { return setDeferralRules(settings, rest) })
+	case subcommand == "pages" && len(rest) == 1:
+		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) (err error) {
+			settings.MaxPages, err = parsePageLimit(rest[0])
+			return err
+		})
 	case subcommand == "forecast" && (len(rest) == 1 || len(rest) == 2):
 		return printCostForecast(ctx, s, c, rest, f.asJSON)
-	case subcommand == "policy", subcommand == "limits", subcommand == "defer":
+	case subcommand == "policy", subcommand == "limits", subcommand == "defer", subcommand == "pages" && len(rest) == 0:
 		return printLLMSettings(ctx, s, c, f.asJSON)
 	case len(rest) == 1:
 		return f.runProviderCommand(ctx, s, c, subcommand, rest[0])
@@ -223,9 +228,8 @@ func (f *llmFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, se
 	return f.applyAll(&settings.Providers[i])
 }
 
-// updateEnabledProvider applies the command-line flags to settings.Providers[i], an enabled LLM provider. Some
-// changes, such as a new model or URL, could affect the provider's responses. Such a change does not take effect,
-// but is stored separately until it is approved.
+// updateEnabledProvider applies the command-line flags to settings.Providers[i], an enabled LLM provider. A change
+// to another model or server does not take effect, but is stored separately until it is approved.
 func (f *llmFlags) updateEnabledProvider(settings *doc.LLMSettings, i int) error {
 	p, _ := settings.Candidate(settings.Providers[i].Name)
 	if p.Prices != nil {
@@ -237,7 +241,8 @@ func (f *llmFlags) updateEnabledProvider(settings *doc.LLMSettings, i int) error
 	}
 	settings.Trying = slices.DeleteFunc(settings.Trying, func(o doc.Provider) bool { return o.Name == p.Name })
 	old := settings.Providers[i]
-	if p.URL == old.URL && p.Model == old.Model && p.Kind == old.Kind && p.LAN == old.LAN && p.Abilities == old.Abilities {
+	if p.URL == old.URL && p.Model == old.Model && p.Kind == old.Kind && p.LAN == old.LAN {
+		p.On = true
 		settings.Providers[i] = p
 		return nil
 	}
@@ -298,6 +303,7 @@ func (f *llmFlags) applyFlag(p *doc.Provider, name string) error {
 		p.Abilities.Reasoning = f.provider.Abilities.Reasoning
 	case "effort":
 		p.Abilities.Effort = f.provider.Abilities.Effort
+		p.Abilities.Reasoning = p.Abilities.Reasoning || p.Abilities.Effort != ""
 	case "timeout":
 		p.TimeoutSeconds = int(math.Ceil(f.timeout.Seconds()))
 	case "retires":

@@ -41,15 +41,15 @@ func formatSelector(docType, field, source string) string {
 	return out
 }
 
-// setEgressRules applies arguments such as invoice=text to the rules for what may be sent to an LLM. An empty
+// setEgressRules applies arguments such as invoice=redacted to the rules for what may be sent to an LLM. An empty
 // value removes the rule.
 func setEgressRules(settings *doc.LLMSettings, args []string) error {
 	for _, arg := range args {
 		selector, form, ok := strings.Cut(arg, "=")
 		if !ok {
-			return fmt.Errorf("invalid rule %q: use the form invoice=text", arg)
+			return fmt.Errorf("invalid rule %q: use the form invoice=redacted", arg)
 		}
-		r := doc.EgressRule{Allow: doc.DisclosureLevel(form)}
+		r := doc.EgressRule{Allow: doc.ParseDisclosure(form)}
 		r.Type, r.Field, r.Source = parseSelector(selector)
 		rules := &settings.Policy.Rules
 		*rules = slices.DeleteFunc(*rules, func(other doc.EgressRule) bool {
@@ -60,6 +60,29 @@ func setEgressRules(settings *doc.LLMSettings, args []string) error {
 		}
 	}
 	return nil
+}
+
+// parsePageLimit returns the value of doc.LLMSettings.MaxPages for a number of pages, or for "all".
+func parsePageLimit(text string) (int, error) {
+	if text == "all" {
+		return doc.AllPages, nil
+	}
+	n, err := strconv.Atoi(text)
+	if err != nil || n < 1 {
+		return 0, fmt.Errorf("invalid page limit %q: use a number above zero, or all", text)
+	}
+	return n, nil
+}
+
+// describePageLimit describes a value of doc.LLMSettings.MaxPages.
+func describePageLimit(maxPages int) string {
+	switch maxPages {
+	case doc.AllPages:
+		return "documents are read whole"
+	case 0:
+		return "of a long document, only the pages that fit into one request are read; to read all, run: recto llm pages all"
+	}
+	return fmt.Sprintf("at most %d pages of a document are read; to read all, run: recto llm pages all", maxPages)
 }
 
 // setSpendingLimits applies arguments such as month=10 to the LLM spending limits. An empty amount removes the

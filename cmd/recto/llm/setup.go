@@ -18,13 +18,14 @@ import (
 )
 
 // setupFlags holds the flags that only "recto llm setup" has.
-type setupFlags struct{ provider, limit, send string }
+type setupFlags struct{ provider, limit, send, pages string }
 
 // register defines the flags on flags.
 func (f *setupFlags) register(flags *flag.FlagSet) {
 	flags.StringVar(&f.provider, "provider", "", "setup: openai, azure, or compatible for any other server with OpenAI's API (default: openai)")
 	flags.StringVar(&f.limit, "limit", "", "setup: monthly spending limit, such as 10 (default: the current limit, at first 10 USD)")
-	flags.StringVar(&f.send, "send", "", "setup: what the model may receive, one of redacted (text), text, or images (text and page images)")
+	flags.StringVar(&f.send, "send", "", "setup: what the model may receive, one of redacted (text), unredacted (text), or images (unredacted text and page images)")
+	flags.StringVar(&f.pages, "pages", "", "setup: how many pages of a document the model may receive, or all (default: the current limit, at first all)")
 }
 
 // isSet reports whether the command line has the named flag.
@@ -45,7 +46,7 @@ func (f *llmFlags) setUpModel(ctx context.Context, s cli.Session, c *client.Clie
 		f.confirms = &f.provider.Confirms
 	}
 	if f.setup.send == "" && !prompter.Interactive() {
-		return s.UsageError("nothing is sent without your consent: add --send redacted, --send text or --send images")
+		return s.UsageError("nothing is sent without your consent: add --send redacted, --send unredacted or --send images")
 	}
 	if f.setup.send == "" {
 		status, err := c.LLMStatus(ctx)
@@ -78,10 +79,19 @@ func (f *llmFlags) setUpModel(ctx context.Context, s cli.Session, c *client.Clie
 func (f *llmFlags) parseSetup() (setup doc.LLMSetup, err error) {
 	setup = doc.LLMSetup{
 		Provider: cmp.Or(doc.ProviderKind(f.setup.provider), doc.ProviderOpenAI), URL: f.provider.URL, Model: f.provider.Model, LAN: f.provider.LAN,
-		Send: doc.LLMConsent(f.setup.send), Confirms: f.confirms, TimeoutSeconds: int(math.Ceil(f.timeout.Seconds())),
+		Confirms: f.confirms, TimeoutSeconds: int(math.Ceil(f.timeout.Seconds())), Effort: f.provider.Abilities.Effort,
 	}
-	if !slices.Contains(doc.LLMConsents, setup.Send) {
-		return setup, errors.New("--send must be redacted, text or images")
+	if f.provider.Abilities.Reasoning {
+		setup.Effort = cmp.Or(setup.Effort, "low")
+	}
+	var known bool
+	if setup.Send, known = doc.ParseConsent(f.setup.send); !known {
+		return setup, errors.New("--send must be redacted, unredacted or images")
+	}
+	if f.setup.pages != "" {
+		if setup.MaxPages, err = parsePageLimit(f.setup.pages); err != nil {
+			return setup, err
+		}
 	}
 	if f.setup.limit != "" {
 		if setup.MonthlyLimit, err = cli.ParseMicros(f.setup.limit); err != nil || setup.MonthlyLimit == 0 {
@@ -100,9 +110,9 @@ const (
   lan         such a server in your own network
 `
 	consentMenu = `What may the model receive, from documents of all types?
-  redacted  text with names and numbers hidden; the model only suggests values
-  text      the text of the pages; values on which the model and Recto agree are accepted
-  images    the text and page images, which also helps with scans and photographs
+  redacted    text with names and numbers hidden; the model only suggests values
+  unredacted  the text of the pages; values on which the model and Recto agree are accepted
+  images      unredacted text and page images, which also helps with scans and photographs
 `
 )
 
@@ -128,7 +138,7 @@ func (f *llmFlags) askSetup(ctx context.Context, prompter *cli.Prompter, status 
 			f.confirms = new(bool)
 			*f.confirms = large == "yes"
 		}
-		q.choose(ctx, &f.setup.send, "May the model receive only text, or also page images?\n", "", "text", "images")
+		q.choose(ctx, &f.setup.send, "May the model receive only text, or also page images?\n", "", "unredacted", "images")
 		return q.err
 	}
 	currency := status.Settings.Currency
@@ -145,7 +155,7 @@ func (f *llmFlags) askSetup(ctx context.Context, prompter *cli.Prompter, status 
 		}
 	}
 	q.amount(ctx, &f.setup.limit, "Monthly limit, in "+currency, current)
-	q.choose(ctx, &f.setup.send, consentMenu, "", "redacted", "text", "images")
+	q.choose(ctx, &f.setup.send, consentMenu, "", "redacted", "unredacted", "images")
 	return q.err
 }
 
@@ -177,11 +187,14 @@ func (q *questions) choose(ctx context.Context, answer *string, menu, fallback s
 	if *answer == "" && q.err == nil {
 		_, _ = fmt.Fprint(q.prompter.Out, menu)
 	}
-	q.ask(ctx, answer, "Type "+strings.Join(choices, ", "), fallback, func(text string) bool { return slices.Contains(choices, text) })
+	q.ask(ctx, answer, "Type "+strings.Join(choices, ", "), fallback, func(text string) bool {
+		consent, isConsent := doc.ParseConsent(text) // also by a former name
+		return slices.Contains(choices, text) || isConsent && slices.Contains(choices, consent.Name())
+	})
 }
 
 // consentTexts describe the choices of consent.
-var consentTexts = map[doc.LLMConsent]string{doc.SendRedacted: "redacted text", doc.SendText: "text", doc.SendImages: "text and page images"}
+var consentTexts = map[doc.LLMConsent]string{doc.SendRedacted: "redacted text", doc.SendText: "unredacted text", doc.SendImages: "unredacted text and page images"}
 
 // printSetup prints what a setup has changed, and what limits its effect.
 func printSetup(w io.Writer, result doc.LLMSetupResult) error {
@@ -201,12 +214,18 @@ func printSetup(w io.Writer, result doc.LLMSetupResult) error {
 	default:
 		lines = append(lines, "it only suggests values; to let a large model confirm them, run: recto llm confirms "+p.Name+" on")
 	}
+	if result.MaxPages != doc.AllPages {
+		lines = append(lines, "! "+describePageLimit(result.MaxPages))
+	}
+	if p.LAN {
+		lines = append(lines, "no policy or spending limit applies to a local model, so make sure that its server does not forward requests to a cloud")
+	}
 	for _, name := range result.Disabled {
 		lines = append(lines, fmt.Sprintf("! %s was disabled, because your consent does not cover it; to use it too, run: recto llm on %s", name, name))
 	}
 	for _, r := range result.Stricter {
 		selector := formatSelector(r.Type, r.Field, r.Source)
-		lines = append(lines, fmt.Sprintf("! the stricter rule %s=%s still applies; to remove it, run: recto llm policy %s=", selector, r.Allow, selector))
+		lines = append(lines, fmt.Sprintf("! the stricter rule %s=%s still applies; to remove it, run: recto llm policy %s=", selector, r.Allow.Name(), selector))
 	}
 	for _, warning := range result.Warnings {
 		lines = append(lines, "! "+warning)

@@ -75,6 +75,7 @@ func (h handlers) pageRoutes() []api.Route {
 		form("/models/:name/off", "cloud.set", "Disable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, false) }),
 		form("/models/:name/remove", "cloud.set", "Remove an LLM provider", h.removeModel),
 		form("/rules", "cloud.set", "Set a disclosure rule", h.setEgressRule),
+		form("/pages", "cloud.set", "Set the page limit of LLM requests", h.setPageLimit),
 		form("/caps", "cloud.set", "Set the monthly spending limit", h.setMonthlyLimit),
 	}
 }
@@ -240,6 +241,20 @@ func (h handlers) setEgressRule(r *api.Request, form url.Values) error {
 		if rule.Allow != "" {
 			settings.Policy.Rules = append(settings.Policy.Rules, rule)
 		}
+		return nil
+	})
+}
+
+// setPageLimit sets how many pages of a document a model may receive. An empty field means all pages.
+func (h handlers) setPageLimit(r *api.Request, form url.Values) (err error) {
+	pages := doc.AllPages
+	if text := strings.TrimSpace(form.Get("pages")); text != "" {
+		if pages, err = strconv.Atoi(text); err != nil || pages < 1 {
+			return doc.Errorf(doc.Invalid, "%q is not a valid page limit: enter a number above zero, or nothing for all pages", text)
+		}
+	}
+	return h.updateSettings(r, func(settings *doc.LLMSettings) error {
+		settings.MaxPages = pages
 		return nil
 	})
 }

@@ -19,6 +19,9 @@ func (h handlers) runSetup(r *api.Request, setup doc.LLMSetup) (doc.LLMSetupResu
 		return out, err
 	}
 	detail := fmt.Sprintf("endpoint=%s send=%s confirms=%t", out.Provider.URL, out.Send, out.Provider.Confirms)
+	if setup.MaxPages != 0 {
+		detail += fmt.Sprintf(" max_pages=%d", setup.MaxPages)
+	}
 	if out.MonthlyLimit > 0 {
 		detail += " limit=" + formatMicros(out.MonthlyLimit, out.Currency)
 	}

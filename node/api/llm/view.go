@@ -104,7 +104,7 @@ func defaultTimeoutSeconds(local bool) int {
 
 // addRulesAndLimits adds the disclosure rules and the spending limits to view.
 func addRulesAndLimits(view *ui.LLMSettings, st doc.LLMStatus, names titles) {
-	view.Currency = st.Settings.Currency
+	view.Currency, view.MaxPages = st.Settings.Currency, st.Settings.MaxPages
 	for _, rule := range st.Settings.Policy.Rules {
 		view.Rules = append(view.Rules, ui.EgressRule{LLMSelector: names.selector(rule.Type, rule.Field, rule.Source), Form: string(rule.Allow)})
 	}

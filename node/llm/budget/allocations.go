@@ -21,6 +21,10 @@ const (
 type allocations struct {
 	Day   string                      `json:"day"`   // the current budget day in UTC, such as 2026-12-20
 	Drawn map[string]map[string]int64 `json:"drawn"` // allocated amounts in millionths of the currency unit, by limit key and then node ID
+	// Spent holds how much of Drawn each node has reported as spent. Nodes of release 0.10.0 drop Spent and Reached.
+	Spent map[string]map[string]int64 `json:"spent,omitempty"`
+	// Reached holds, by limit key, the amount that a limit had when it refused the latest request.
+	Reached map[string]int64 `json:"reached,omitempty"`
 }
 
 // month returns the current budget month, such as "2026-12".
@@ -69,7 +73,15 @@ func (b *allocations) advanceDay(today string) bool {
 	}
 	b.Day = today
 	maps.DeleteFunc(b.Drawn, func(name string, _ map[string]int64) bool { return b.isExpired(name) })
+	maps.DeleteFunc(b.Spent, func(name string, _ map[string]int64) bool { return b.isExpired(name) })
+	maps.DeleteFunc(b.Reached, func(name string, _ int64) bool { return b.isExpired(name) })
 	return true
+}
+
+// isReached reports whether the limit c refused the latest request, and has not been raised since.
+func (b allocations) isReached(c doc.SpendingLimit) bool {
+	amount, ok := b.Reached[b.limitKey(c)]
+	return ok && c.Micros <= amount
 }
 
 // isExpired reports whether the spending limit with the given key belongs to a day or month before the table's
@@ -100,6 +112,12 @@ func (p *Budget) loadAllocations() (allocations, uint64, error) {
 	b, version, err := p.storedAllocations().Get()
 	if b.Drawn == nil {
 		b.Drawn = map[string]map[string]int64{}
+	}
+	if b.Spent == nil {
+		b.Spent = map[string]map[string]int64{}
+	}
+	if b.Reached == nil {
+		b.Reached = map[string]int64{}
 	}
 	return b, version, err
 }

@@ -182,9 +182,15 @@ func (p *Budget) tryReserve(ctx context.Context, caps doc.SpendingLimits, micros
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	enough, err := p.extendAllocation(b, caps, micros)
-	if err != nil {
-		return nil, err
+	if p.ended {
+		return nil, doc.Errorf(doc.Unavailable, "this node is shutting down")
+	}
+	enough, reached := p.extendAllocation(b, caps, micros)
+	if reached != nil {
+		p.mu.Unlock()
+		defer p.mu.Lock()
+		p.markReached(ctx, *reached)
+		return nil, b.limitReachedError(*reached)
 	}
 	if !enough {
 		p.mu.Unlock() // requests in flight may finish in the meantime
@@ -203,12 +209,9 @@ func (p *Budget) tryReserve(ctx context.Context, caps doc.SpendingLimits, micros
 
 // extendAllocation makes sure that this node's share of each spending limit in caps can pay for one more LLM
 // request. micros is the request's cost, in millionths of the currency unit. table holds the shares of all nodes.
-// If enough is true, the shares already sufficed. Otherwise table was updated, and the caller must store it. It
-// returns an error if a limit is exhausted.
-func (p *Budget) extendAllocation(table allocations, caps doc.SpendingLimits, micros int64) (enough bool, err error) {
-	if p.ended {
-		return false, doc.Errorf(doc.Unavailable, "this node is shutting down")
-	}
+// If enough is true, the shares already sufficed. Otherwise table was updated, and the caller must store it.
+// reached is the limit that cannot pay for the request, if there is one.
+func (p *Budget) extendAllocation(table allocations, caps doc.SpendingLimits, micros int64) (enough bool, reached *doc.SpendingLimit) {
 	if !p.synced && !p.resumed {
 		for name, byNode := range table.Drawn {
 			p.spent[name] = byNode[p.cfg.Member]
@@ -224,7 +227,11 @@ func (p *Budget) extendAllocation(table allocations, caps doc.SpendingLimits, mi
 		shortfall := spent + micros - allocated
 		remaining := c.Micros - table.totalAllocated(name)
 		if remaining < shortfall { // also if a lowered limit is below what is already allocated
-			return false, table.limitReachedError(c)
+			return false, &c
+		}
+		if _, ok := table.Reached[name]; ok {
+			delete(table.Reached, name)
+			enough = false
 		}
 		if shortfall <= 0 {
 			continue
@@ -233,6 +240,18 @@ func (p *Budget) extendAllocation(table allocations, caps doc.SpendingLimits, mi
 		enough = false
 	}
 	return enough, nil
+}
+
+// markReached records for all nodes that the limit c has refused a request.
+func (p *Budget) markReached(ctx context.Context, c doc.SpendingLimit) {
+	b, version, err := p.loadAllocations()
+	if b.Day == "" {
+		b.advanceDay(utcDate(p.cfg.Now()))
+	}
+	if err == nil && !b.isReached(c) {
+		b.Reached[b.limitKey(c)] = c.Micros
+		_ = p.storedAllocations().Put(ctx, b, version) // the next refusal tries again
+	}
 }
 
 // limitReachedError returns the Forbidden error for the exhausted limit c, including when it resets.

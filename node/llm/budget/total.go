@@ -1,6 +1,7 @@
 package budget
 
 import (
+	"context"
 	"math"
 	"slices"
 
@@ -22,8 +23,7 @@ func withTrackingLimits(caps doc.SpendingLimits) doc.SpendingLimits {
 	return caps
 }
 
-// Spent returns the cost of all LLM requests today and this month: exact for this node, and an upper bound for
-// other nodes.
+// Spent returns the cost of all LLM requests today and this month, as far as the other nodes have reported it.
 func (p *Budget) Spent() (doc.LLMSpending, error) {
 	b, _, err := p.loadAllocations()
 	if err != nil {
@@ -35,15 +35,36 @@ func (p *Budget) Spent() (doc.LLMSpending, error) {
 	return doc.LLMSpending{Today: of(doc.CapDay), Month: of(doc.CapMonth)}, nil
 }
 
-// spentUnderLimit returns the most that the cluster may have spent under one spending limit, in millionths of the
-// currency unit. key identifies the limit, and table holds each node's share of it. This node's exact spending is
-// used. The other nodes are assumed to have spent their whole shares.
+// spentUnderLimit returns what the cluster has spent under the limit with the given key, in millionths of the currency
+// unit. A node that has reported nothing is assumed to have spent its whole allocation.
 func (p *Budget) spentUnderLimit(table allocations, key string) (total int64) {
-	for nodeID, allocated := range table.Drawn[key] {
+	for nodeID, amount := range table.Drawn[key] {
 		if spent, ok := p.spent[key]; ok && nodeID == p.cfg.Member {
-			allocated = spent
+			amount = spent
+		} else if reported, ok := table.Spent[key][nodeID]; ok {
+			amount = reported
 		}
-		total += allocated
+		total += amount
 	}
 	return total
+}
+
+// ReportSpending publishes this node's spending to the other nodes, if it has changed. The limits do not depend on it.
+func (p *Budget) ReportSpending(ctx context.Context) error {
+	b, version, err := p.loadAllocations()
+	changed := false
+	p.mu.Lock()
+	for key, spent := range p.spent {
+		if reported, ok := b.Spent[key][p.cfg.Member]; b.Drawn[key] != nil && (!ok || reported != spent) {
+			if b.Spent[key] == nil {
+				b.Spent[key] = map[string]int64{}
+			}
+			b.Spent[key][p.cfg.Member], changed = spent, true
+		}
+	}
+	p.mu.Unlock()
+	if err != nil || !changed {
+		return err
+	}
+	return p.storedAllocations().Put(ctx, b, version)
 }

@@ -85,8 +85,7 @@ func (p *Budget) releaseAllocations(ctx context.Context, match func(b allocation
 }
 
 // LimitUsage reports the usage of each spending limit in caps. For each limit it returns how much is allocated to all
-// nodes together, and an upper bound on how much is spent. The bound assumes that other nodes have spent their
-// whole allocations.
+// nodes together, how much is spent, and whether the limit is reached.
 func (p *Budget) LimitUsage(caps doc.SpendingLimits) ([]doc.SpendingLimitUsage, error) {
 	b, _, err := p.loadAllocations()
 	if err != nil {
@@ -96,7 +95,8 @@ func (p *Budget) LimitUsage(caps doc.SpendingLimits) ([]doc.SpendingLimitUsage, 
 	defer p.mu.Unlock()
 	var out []doc.SpendingLimitUsage
 	for _, c := range caps {
-		out = append(out, doc.SpendingLimitUsage{CloudCap: c, Drawn: b.totalAllocated(b.limitKey(c)), Spent: p.spentUnderLimit(b, b.limitKey(c))})
+		key := b.limitKey(c)
+		out = append(out, doc.SpendingLimitUsage{CloudCap: c, Drawn: b.totalAllocated(key), Spent: p.spentUnderLimit(b, key), Reached: b.isReached(c)})
 	}
 	return out, nil
 }

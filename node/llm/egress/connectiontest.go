@@ -9,13 +9,11 @@ import (
 	"image/jpeg"
 	"net/http"
 	"reflect"
-	"slices"
 	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // The fixed request of the connection test. It contains no document data, so it may be sent before the policy
@@ -31,13 +29,14 @@ const (
 
 // testRequest returns a request of the connection test, in which the amount is followed by filler lines.
 func testRequest(fillerLines int) doc.LLMRequest {
-	q := prompt.Values{
-		Fields: []doc.FieldSpec{{Name: "gross_total", Title: "Gross total", Type: doc.Money}},
-		Lines: append([]string{"MwSt 19 %\t237,50 EUR", "Gesamtbetrag\t" + trialAnswer + " EUR"},
-			slices.Repeat([]string{"Ohne Berechnung geliefert wie am Vortag vereinbart"}, fillerLines)...),
-	}.Request()
-	q.Sending = doc.EgressRequest{Source: trialSource, Why: "connection test without a document", Form: doc.CloudText}
-	return q
+	return doc.LLMRequest{
+		Sending: doc.EgressRequest{Source: trialSource, Why: "connection test without a document", Form: doc.CloudText},
+		System:  "You extract fields from a business document. Copy each value exactly as printed, without its label. Answer with one line of JSON.",
+		User: "--- document\nMwSt 19 %\t237,50 EUR\nGesamtbetrag\t" + trialAnswer + " EUR\n" +
+			strings.Repeat("Ohne Berechnung geliefert wie am Vortag vereinbart\n", fillerLines) + "--- answer format\n" + `{"gross_total":""}`,
+		Schema:  []byte(`{"type":"object","properties":{"gross_total":{"type":"string"}},"required":["gross_total"],"additionalProperties":false}`),
+		Longest: 80,
+	}
 }
 
 // ConnectionTestRequest returns the fixed LLM request that tests the connection to a provider. It contains no

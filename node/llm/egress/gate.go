@@ -32,8 +32,9 @@ type Budget interface {
 	// ReleaseExcess returns the allowance drawn from limits that have since been lowered below that amount.
 	ReleaseExcess(ctx context.Context, caps doc.SpendingLimits) error
 	LimitUsage(caps doc.SpendingLimits) ([]doc.SpendingLimitUsage, error)
-	// Spent returns an upper bound on the spending today and this month.
+	// Spent returns the cluster's spending today and this month, and ReportSpending publishes this node's part.
 	Spent() (doc.LLMSpending, error)
+	ReportSpending(ctx context.Context) error
 }
 
 // Metrics counts LLM requests by provider and outcome.
@@ -107,6 +108,7 @@ func Open(cfg Config) *Gate {
 		}
 	})
 	g.work.Every(headPublishInterval, g.ledger.PublishEnd)
+	g.work.Every(spendingReportPeriod, g.reportSpending)
 	g.work.Every(upkeepPeriod, g.upkeep)
 	return g
 }

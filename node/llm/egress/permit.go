@@ -1,12 +1,12 @@
 package egress
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"io"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -88,7 +88,7 @@ func readRequestBody(r *http.Request, form doc.DisclosureLevel) ([]byte, error) 
 		return nil, err
 	}
 	if int64(len(body)) > limit {
-		return nil, refusalError(doc.DetailCloudPolicy, "the LLM request exceeds %d bytes, the limit for the disclosure level %s", limit, form)
+		return nil, refusalError(doc.DetailCloudPolicy, "the LLM request exceeds %d bytes, the limit for the disclosure level %s", limit, form.Name())
 	}
 	return body, nil
 }
@@ -124,21 +124,17 @@ func (p permit) checkPolicy() error {
 	}
 	for _, f := range s.Fields {
 		if allowed := p.settings.Policy.MaxDisclosure(s.Type, f, s.Source); !s.Form.Within(allowed) {
-			return refusalError(doc.DetailCloudPolicy, "for the field %s of %s from %s, the policy allows: %s; the request would send: %s. To change it: recto llm policy", f, s.Type, s.Source, allowed, s.Form)
+			return refusalError(doc.DetailCloudPolicy, "for the field %s of %s from %s, the policy allows: %s; the request would send: %s. To change it: recto llm policy", f, s.Type, s.Source, allowed.Name(), s.Form.Name())
 		}
 	}
 	return nil
 }
 
-// containsImage reports whether a request body contains a marker of an embedded or linked image.
-func containsImage(body []byte) bool {
-	for _, marker := range []string{"image_url", "input_image", "data:image/"} {
-		if bytes.Contains(body, []byte(marker)) {
-			return true
-		}
-	}
-	return false
-}
+// imagePattern matches an embedded or linked image. A schema's property that is merely named image_url does not match.
+var imagePattern = regexp.MustCompile(`"type"\s*:\s*"(image_url|input_image)"|"image_url"\s*:\s*("|\{\s*"url")|data:image/`)
+
+// containsImage reports whether a request body contains an embedded or linked image.
+func containsImage(body []byte) bool { return imagePattern.Match(body) }
 
 // setMaxCost calculates the most that the LLM request can cost from its body, and stores the amount in p. A higher
 // maximum that is already stored is kept.

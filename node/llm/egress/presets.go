@@ -2,6 +2,7 @@ package egress
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"time"
 
@@ -45,11 +46,18 @@ func Presets() []doc.Provider { return presets }
 // retirementNotice is how long before a model's retirement the warnings begin.
 const retirementNotice = 45 * 24 * time.Hour
 
-// Warnings returns advice about configured models that are retired or about to be. An upcoming retirement is
-// reported for disabled models too, so that nobody starts using them.
+// hostedModelPattern matches the names of models that run only in a cloud: those that Ollama forwards, the closed
+// models of the large providers, and the routes of gateways such as LiteLLM.
+var hostedModelPattern = regexp.MustCompile(`(?i)[:-]cloud$|(^|/)(gpt-[3-9]|o[1-9]($|-)|claude-|gemini-)|^(anthropic|azure|bedrock|openrouter|vertex_ai)/`)
+
+// Warnings returns advice about configured models that are retired or about to be, and about local servers that
+// seem to forward to a cloud. Disabled models are included, so that nobody starts using them.
 func Warnings(s doc.LLMSettings, now time.Time) []string {
 	var out []string
 	for _, p := range s.Providers {
+		if p.LAN && hostedModelPattern.MatchString(p.Model) {
+			out = append(out, fmt.Sprintf("the local server of %s probably forwards documents to a cloud, where no policy or spending limit protects them: set up %s as an external model instead", p.Name, p.Model))
+		}
 		ends, err := time.Parse(time.DateOnly, p.Ends)
 		if err != nil || now.Add(retirementNotice).Before(ends) {
 			continue

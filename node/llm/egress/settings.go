@@ -76,6 +76,9 @@ func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.
 		if err := change(&current); err != nil {
 			return current, err
 		}
+		for i, r := range current.Policy.Rules { // earlier releases know only the stored values
+			current.Policy.Rules[i].Allow = doc.ParseDisclosure(string(r.Allow))
+		}
 		return current, Validate(current)
 	})
 	if err != nil {

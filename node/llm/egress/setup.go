@@ -31,6 +31,9 @@ func NewProvider(current doc.LLMSettings, setup doc.LLMSetup) (doc.Provider, err
 	if setup.Confirms != nil {
 		p.Confirms = *setup.Confirms
 	}
+	if setup.Effort != "" {
+		p.Abilities.Reasoning, p.Abilities.Effort = true, setup.Effort
+	}
 	// The policy alone would not do: it does not apply on the LAN, and doc.CloudPage allows images of single lines.
 	if p.Abilities.Pictures = setup.Send == doc.SendImages; p.Abilities.Pictures {
 		p.Pictures = cmp.Or(p.Pictures, &imageTokenBound)
@@ -48,15 +51,17 @@ func validateSetup(setup doc.LLMSetup) error {
 	case !compatible && setup.Provider != doc.ProviderOpenAI && setup.Provider != doc.ProviderAzure:
 		return doc.Errorf(doc.Invalid, "%q is not a known provider: use openai, azure or compatible", setup.Provider)
 	case !slices.Contains(doc.LLMConsents, setup.Send):
-		return doc.Errorf(doc.Invalid, "the data that the model may receive has not been chosen: choose redacted, text or images")
+		return doc.Errorf(doc.Invalid, "the data that the model may receive has not been chosen: choose redacted, unredacted or images")
 	case setup.LAN && !compatible:
 		return doc.Errorf(doc.Invalid, "only a compatible server can be in your own network: choose that provider")
 	case setup.LAN && setup.Send == doc.SendRedacted:
-		return doc.Errorf(doc.Invalid, "text is not redacted for a model in your own network: choose text or images")
+		return doc.Errorf(doc.Invalid, "text is not redacted for a model in your own network: choose unredacted or images")
 	case setup.Provider != doc.ProviderOpenAI && strings.TrimSpace(setup.URL) == "":
 		return doc.Errorf(doc.Invalid, "the server address is missing: enter the endpoint of the model")
 	case compatible && strings.TrimSpace(setup.Model) == "":
 		return doc.Errorf(doc.Invalid, "the model name is missing: enter the name under which the server lists the model")
+	case setup.MaxPages < doc.AllPages:
+		return doc.Errorf(doc.Invalid, "the page limit must be a positive number, or -1 for all pages")
 	case setup.MonthlyLimit < 0:
 		return doc.Errorf(doc.Invalid, "a spending limit cannot be negative")
 	}
@@ -121,7 +126,10 @@ func baseURL(p doc.Provider, address string) string {
 // For an external provider it also replaces the overall monthly limit and the rule for all documents. All other
 // limits and rules stay. Other external providers are disabled, because the new rule would apply to them too.
 func ApplySetup(settings *doc.LLMSettings, p doc.Provider, setup doc.LLMSetup) (doc.LLMSetupResult, error) {
-	out := doc.LLMSetupResult{Provider: p, Send: setup.Send, Currency: settings.Currency}
+	if settings.MaxPages = cmp.Or(setup.MaxPages, settings.MaxPages); settings.MaxPages == 0 && len(settings.Providers) == 0 {
+		settings.MaxPages = doc.AllPages
+	}
+	out := doc.LLMSetupResult{Provider: p, Send: setup.Send, Currency: settings.Currency, MaxPages: settings.MaxPages}
 	sameName := func(o doc.Provider) bool { return o.Name == p.Name }
 	settings.Trying = slices.DeleteFunc(slices.Clone(settings.Trying), sameName)
 	settings.Providers = slices.Clone(settings.Providers)

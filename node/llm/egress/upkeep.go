@@ -15,6 +15,8 @@ const (
 	upkeepPeriod = 10 * time.Second
 	sweepPeriod  = time.Hour
 	closeTimeout = 2 * time.Second
+
+	spendingReportPeriod = 2 * time.Second
 )
 
 // upkeep runs the gate's periodic maintenance. On the node with the leader task it also starts the next budget day
@@ -52,6 +54,13 @@ func (g *Gate) applyLoweredCaps(ctx context.Context) {
 	}
 }
 
+// reportSpending publishes this node's spending. After a failure, the next call tries again.
+func (g *Gate) reportSpending(ctx context.Context) {
+	if err := g.cfg.Purse.ReportSpending(ctx); err != nil {
+		g.cfg.Logger.Debug("cannot report LLM spending to other nodes", "error", err)
+	}
+}
+
 // Close cancels the requests in flight, stops the background work and returns this node's unspent allowance.
 func (g *Gate) Close() {
 	g.cancelAll()
@@ -59,6 +68,7 @@ func (g *Gate) Close() {
 	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
 	g.ledger.PublishEnd(ctx)
+	g.reportSpending(ctx)
 	if err := g.cfg.Purse.ReleaseUnspent(ctx); err != nil {
 		g.cfg.Logger.Info("cannot release this node's unspent budget; it is unavailable until the spending limits reset", "error", err)
 	}

@@ -31,7 +31,7 @@ func Validate(s doc.LLMSettings) error {
 	}
 	for _, r := range s.Policy.Rules {
 		if !slices.Contains(doc.CloudForms, r.Allow) {
-			return doc.Errorf(doc.Invalid, "a rule cannot allow %q: use never, text, masked, crop, page or image", r.Allow)
+			return doc.Errorf(doc.Invalid, "a rule cannot allow %q: use never, redacted-excerpt, redacted-crops, redacted, unredacted or images", r.Allow)
 		}
 	}
 	for _, c := range s.Caps {
@@ -47,7 +47,9 @@ func Validate(s doc.LLMSettings) error {
 			return doc.Errorf(doc.Invalid, "the proxy %q is not a URL such as http://proxy.example:3128", s.Proxy)
 		}
 	}
-
+	if s.MaxPages < doc.AllPages {
+		return doc.Errorf(doc.Invalid, "the page limit must be a positive number, or -1 for all pages")
+	}
 	if s.TeachPerVendor < 0 || s.KeepBodiesDays < 0 {
 		return doc.Errorf(doc.Invalid, "teach_per_vendor and keep_bodies_days cannot be negative")
 	}

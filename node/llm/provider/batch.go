@@ -36,7 +36,7 @@ func NewBatches(gate BatchGate) Batches { return Batches{gate} }
 
 // RequestBody returns the JSON chat completion request for q.
 func RequestBody(p doc.Provider, q doc.LLMRequest) ([]byte, error) {
-	return json.Marshal(buildChatRequest(p, q, false))
+	return json.Marshal(buildChatRequest(p, q, tuning{}))
 }
 
 // Batch is the status of a batch job as the provider reports it.
@@ -208,14 +208,10 @@ func parseResponseLine(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int
 		}
 		return i, a, o, true
 	}
-	o.Cost = doc.Cost{TokensIn: resp.Usage.PromptTokens, TokensOut: resp.Usage.CompletionTokens}
-	schema, err := json.Marshal(map[string][]string{"required": lines[i].Sending.Fields})
-	if err != nil {
-		return 0, a, o, false
-	}
-	text, failure := extractJSON(p, resp, schema)
+	o.Cost = usedTokens(resp.Usage)
+	text, failure := extractJSON(p, resp, []byte("{}"), tuning{}.reasoningRoom(p))
 	if failure != nil {
-		a.None, o.Error = failure.err.Message, failure.err.Message
+		a.None, a.Truncated, o.Error = failure.err.Message, failure.is(causeTruncates), failure.err.Message
 		return i, a, o, true
 	}
 	a.Text = text

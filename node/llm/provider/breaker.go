@@ -72,7 +72,7 @@ type breaker struct {
 	badResponses int       // consecutive unusable responses
 	until        time.Time // open until this time; zero if closed
 	pausedUntil  time.Time // end of a Retry-After of up to maxLocalPause
-	plain        bool      // the model rejects the effort parameter; see buildChatRequest
+	tuning       tuning
 }
 
 // allowRequest returns an error if the circuit breaker is blocking requests to a failing LLM provider. outage is
@@ -109,18 +109,18 @@ func (b *breaker) remainingPause(outage Outage, now time.Time) time.Duration {
 	return max(b.pausedUntil.Sub(now), outage.Until.Sub(now), 0)
 }
 
-// rejectsEffort reports whether the model has rejected the reasoning effort parameter.
-func (b *breaker) rejectsEffort() bool {
+// currentTuning returns what earlier responses have shown about the model.
+func (b *breaker) currentTuning() tuning {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.plain
+	return b.tuning
 }
 
-// setRejectsEffort records whether the model rejects the reasoning effort parameter in requests.
-func (b *breaker) setRejectsEffort(rejects bool) {
+// tune changes the tuning for later requests.
+func (b *breaker) tune(change func(*tuning)) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.plain = rejects
+	change(&b.tuning)
 }
 
 // recordResult updates the circuit breaker after an attempt to send an LLM request. f is the failure, or nil on
@@ -130,7 +130,7 @@ func (b *breaker) recordResult(f *fault, now time.Time) (outage, healthy bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	switch {
-	case f == nil || f.cause == nil && f.err.Code == doc.Invalid: // the model is reachable
+	case f == nil || f.cause == nil && (f.err.Code == doc.Invalid || f.err.Code == doc.TooLarge): // the model is reachable
 		b.fails, b.badResponses, b.until = 0, 0, time.Time{}
 		return false, true
 	case f.needsAdmin:

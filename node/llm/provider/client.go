@@ -49,7 +49,8 @@ const maxSends = 2
 
 // Send sends q to the provider's model and returns the response. Errors are *doc.Error with a user-facing reason:
 // Forbidden if the gate blocked the request, Unavailable if the provider did not respond, Invalid if the response
-// is unusable. Ask retries where that may help, so callers need not.
+// is unusable. A truncated response comes with an error of doc.DetailCloudTruncated. Send retries where
+// that may help, so callers need not.
 func (c *Client) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	outage, hasOutage := c.outages.Read(OutageKey(p))
 	if pause := c.breakerOf(p).remainingPause(outage, time.Now()); pause > 0 {
@@ -62,17 +63,21 @@ func (c *Client) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (do
 		return doc.LLMResponse{}, err
 	}
 	response, f := c.sendWithRetry(ctx, p, q)
-	if f != nil {
-		return doc.LLMResponse{Cost: response.Cost}, f.err
+	switch {
+	case f == nil:
+		return response, nil
+	case f.is(causeTruncates):
+		response.Truncated = true
+		return response, f.err
 	}
-	return response, nil
+	return doc.LLMResponse{Cost: response.Cost}, f.err
 }
 
 // Test sends a test request that belongs to no document, bypassing the circuit breaker. A response that does not
 // match the schema is returned unchanged.
 func (c *Client) Test(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	response, f := c.sendWithRetry(ctx, p, q)
-	if f != nil && !(f.schemaMismatch && response.Text != "") {
+	if f != nil && !(f.is(causeFormat) && response.Text != "") {
 		return doc.LLMResponse{Cost: response.Cost}, f.testError()
 	}
 	if outage, ok := c.CurrentOutage(p); ok && f == nil && !outage.Until.IsZero() {
@@ -81,24 +86,26 @@ func (c *Client) Test(ctx context.Context, p doc.Provider, q doc.LLMRequest) (do
 	return response, nil
 }
 
+// Reasons reports whether a response has shown that the model of p reasons.
+func (c *Client) Reasons(p doc.Provider) bool { return c.breakerOf(p).currentTuning().room > 0 }
+
 // sendWithRetry sends q, retries once if that may help, and updates the model's health. The returned cost covers
 // all attempts.
 func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, *fault) {
 	q.Sending.Provider, q.Sending.Model = p.Name, p.Model
 	var spent doc.Cost
+	t := c.breakerOf(p).currentTuning()
 	for q.Sending.Attempt = 1; ; q.Sending.Attempt++ {
-		omitEffort := c.breakerOf(p).rejectsEffort()
-		response, f := c.sendOnce(ctx, p, q, omitEffort)
+		response, f := c.sendOnce(ctx, p, q, t)
 		spent.TokensIn += response.Cost.TokensIn
 		spent.TokensOut += response.Cost.TokensOut
 		spent.Micros += response.Cost.Micros
 		response.Cost = spent
-		if f != nil && f.status == http.StatusBadRequest && p.LAN && !p.Abilities.Reasoning && !omitEffort && q.Sending.Attempt < maxSends {
-			c.breakerOf(p).setRejectsEffort(true) // some servers reject the reasoning effort parameter or its value
+		if c.retune(p, &t, f) && q.Sending.Attempt < maxSends {
 			continue
 		}
-		if f != nil && f.status == http.StatusBadRequest && omitEffort {
-			c.breakerOf(p).setRejectsEffort(false) // the effort parameter was not the cause
+		if q.Recoverable && (f.is(causeTruncates) || f.is(causeContext)) {
+			return response, f // the caller's next request shows whether the model works
 		}
 		c.updateHealth(ctx, p, f)
 		if f == nil {
@@ -109,6 +116,22 @@ func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.LLMReq
 			return response, f
 		}
 	}
+}
+
+// retune changes t after the failure f, and reports whether the request may succeed with that change.
+func (c *Client) retune(p doc.Provider, t *tuning, f *fault) bool {
+	switch {
+	case f.is(causeReasons):
+		_, isFailing := c.CurrentOutage(p) // then more room would only cost more
+		room := t.reasoningRoom(p)
+		t.room = min(max(4*room, minRetryRoom), maxRetryRoom)
+		return t.room > room && !isFailing
+	case f != nil && f.status == http.StatusBadRequest && p.LAN && !p.Abilities.Reasoning && !f.is(causeContext):
+		t.omitEffort = !t.omitEffort // some servers reject the reasoning effort parameter or its value
+		c.breakerOf(p).tune(func(kept *tuning) { kept.omitEffort = t.omitEffort })
+		return t.omitEffort
+	}
+	return false
 }
 
 // breakerOf returns the circuit breaker of the provider's model, creating it if needed.
@@ -147,24 +170,24 @@ func (f *gatedRequest) Do(r *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
-// sendOnce makes one attempt at the LLM request q and reports its outcome to the egress gate. omitEffort leaves
-// out the reasoning effort parameter. The fault is nil on success.
-func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest, omitEffort bool) (doc.LLMResponse, *fault) {
+// sendOnce makes one attempt at the LLM request q and reports its outcome to the egress gate. The fault is nil on
+// success.
+func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning) (doc.LLMResponse, *fault) {
 	f := &gatedRequest{gate: c.gate, sending: q.Sending}
 	cfg := openai.DefaultConfig("") // the gate adds the key
 	cfg.BaseURL, cfg.HTTPClient = p.URL, f
-	resp, err := openai.NewClientWithConfig(cfg).CreateChatCompletion(ctx, buildChatRequest(p, q, omitEffort))
-	out := doc.LLMResponse{Cost: doc.Cost{TokensIn: resp.Usage.PromptTokens, TokensOut: resp.Usage.CompletionTokens}}
-	if d := resp.Usage.PromptTokensDetails; d != nil {
-		out.Cost.Cached = d.CachedTokens
-	}
+	resp, err := openai.NewClientWithConfig(cfg).CreateChatCompletion(ctx, buildChatRequest(p, q, t))
+	out := doc.LLMResponse{Cost: usedTokens(resp.Usage)}
 	failure := f.classifyError(ctx, p, err)
 	finish := ""
 	if failure == nil {
 		if len(resp.Choices) > 0 {
 			finish = string(resp.Choices[0].FinishReason)
 		}
-		out.Text, failure = extractJSON(p, resp, q.Schema)
+		out.Text, failure = extractJSON(p, resp, q.Schema, t.reasoningRoom(p))
+		if _, reasoning := responseText(resp); failure == nil { // other documents may need several times as much
+			c.breakerOf(p).tune(func(kept *tuning) { kept.room = max(kept.room, min(3*reasoning, maxRetryRoom)) })
+		}
 		if p.LAN && wasPromptTruncated(q, out.Cost.TokensIn) { // regardless of the response
 			failure = contextOverflowFault(p)
 		}

@@ -31,9 +31,10 @@ type fault struct {
 	unbilled bool
 	// pause is how long the provider has requested that no requests be sent.
 	pause time.Duration
-	// schemaMismatch is set if the model responded, but not in the requested format.
-	schemaMismatch bool
 }
+
+// is reports whether f is a failure with the cause of the given code.
+func (f *fault) is(code string) bool { return f != nil && f.cause != nil && f.cause.Code == code }
 
 // testError converts the failure f to the error that a user sees after a connection test. If the cause of the
 // failure is known, the message includes advice on fixing it.
@@ -83,8 +84,9 @@ func TimeoutCause(p doc.Provider) *doc.Cause {
 
 // contextOverflowFault returns the fault for a prompt that exceeds the context window of a LAN server.
 func contextOverflowFault(p doc.Provider) *fault {
-	f := invalidFault("the LLM request exceeds the model's context window")
-	f.cause = doc.NewCause("model_context", "the context window of %[1]s is too small for a document of several pages", "increase the server's context window; for Ollama, set OLLAMA_CONTEXT_LENGTH=16384", p.Name)
+	f := unusableFault("the LLM request exceeds the model's context window",
+		doc.NewCause(causeContext, "the context window of %[1]s is too small for a document of several pages", "increase the server's context window; for Ollama, set OLLAMA_CONTEXT_LENGTH=16384", p.Name))
+	f.err.Code = doc.TooLarge
 	return f
 }
 
@@ -191,7 +193,7 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault 
 		failed.pause = retryAfter(f.header, time.Now())
 		return failed
 	case f.status == http.StatusRequestEntityTooLarge, slices.Contains(tooLongCodes, code):
-		return invalidFault("the LLM request exceeds the model's context window")
+		return &fault{err: &doc.Error{Code: doc.TooLarge, Message: "the LLM request exceeds the model's context window"}}
 	}
 	rejection := rejectionFault(p, reason)
 	if slices.Contains(parameterCodes, code) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/base64"
 	"encoding/json"
-	"strings"
 	"unicode"
 
 	openai "github.com/sashabaranov/go-openai"
@@ -20,11 +19,31 @@ const nearZeroTemperature = 0.0001
 // effort.
 var reasoningTokenBudget = map[string]int{"minimal": 1000, "low": 2000, "medium": 8000, "high": 25000, "xhigh": 32000, "max": 32000}
 
+// Bounds on the tokens for reasoning when a request is repeated because reasoning used up the limit.
+const (
+	minRetryRoom = 8000
+	maxRetryRoom = 32000
+)
+
+// tuning holds what earlier responses have shown about a model, beyond its settings.
+type tuning struct {
+	omitEffort bool // the server rejects the parameters that turn reasoning off
+	room       int  // tokens that the model needs for reasoning
+}
+
+// reasoningRoom returns the number of tokens that the model of p may use for reasoning.
+func (t tuning) reasoningRoom(p doc.Provider) int {
+	if p.Abilities.Reasoning {
+		return max(t.room, reasoningTokenBudget[p.Abilities.Effort])
+	}
+	return t.room
+}
+
 // buildChatRequest converts the LLM request q to the chat completions API format, using only features that the
 // model of p supports. For a server on the local network it turns reasoning off, because reasoning is on by
-// default there and uses up the token limit. Some servers reject the parameters that do so; omitEffort leaves them
+// default there and uses up the token limit. Some servers reject the parameters that do so; t.omitEffort leaves them
 // out.
-func buildChatRequest(p doc.Provider, q doc.LLMRequest, omitEffort bool) openai.ChatCompletionRequest {
+func buildChatRequest(p doc.Provider, q doc.LLMRequest, t tuning) openai.ChatCompletionRequest {
 	user := openai.ChatCompletionMessage{Role: openai.ChatMessageRoleUser, Content: q.User}
 	if len(q.Pictures) > 0 {
 		user.Content = ""
@@ -39,10 +58,10 @@ func buildChatRequest(p doc.Provider, q doc.LLMRequest, omitEffort bool) openai.
 	r := openai.ChatCompletionRequest{Model: p.Model, Messages: []openai.ChatCompletionMessage{{Role: openai.ChatMessageRoleSystem, Content: q.System}, user}}
 	if p.Abilities.Reasoning {
 		r.ReasoningEffort = cmp.Or(p.Abilities.Effort, openai.ReasoningEffortNone)
-		r.MaxCompletionTokens = q.Longest + reasoningTokenBudget[r.ReasoningEffort]
+		r.MaxCompletionTokens = q.Longest + t.reasoningRoom(p)
 	} else {
-		r.MaxTokens, r.Temperature = q.Longest, nearZeroTemperature //nolint:staticcheck // servers on the network know no other limit
-		if p.LAN && !omitEffort {
+		r.MaxTokens, r.Temperature = q.Longest+t.reasoningRoom(p), nearZeroTemperature //nolint:staticcheck // servers on the network know no other limit
+		if p.LAN && !t.omitEffort {
 			// Ollama reads the first parameter; llama.cpp and vLLM read the second.
 			r.ReasoningEffort, r.ChatTemplateKwargs = openai.ReasoningEffortNone, map[string]any{"enable_thinking": false}
 		}
@@ -89,58 +108,4 @@ func minTokenCount(text string) int {
 		prev = r
 	}
 	return n
-}
-
-// extractJSON returns the JSON object in a model's response, or a fault. If the response does not match the
-// schema, it returns the raw text with the fault.
-func extractJSON(p doc.Provider, r openai.ChatCompletionResponse, schema []byte) (string, *fault) {
-	if len(r.Choices) == 0 {
-		return "", notModelServerFault(p)
-	}
-	c := r.Choices[0]
-	text := c.Message.Content
-	if _, after, ok := strings.Cut(text, "</think>"); ok {
-		text = after
-	}
-	switch {
-	case c.FinishReason == openai.FinishReasonContentFilter:
-		return "", invalidFault("the provider's content filter blocked the response")
-	case c.Message.Refusal != "":
-		return "", invalidFault("the model refused to answer")
-	case c.FinishReason == openai.FinishReasonLength && (strings.TrimSpace(text) == "" || strings.HasPrefix(strings.TrimSpace(text), "<think>")):
-		f := invalidFault("the model used all its output tokens for reasoning")
-		f.cause = doc.NewCause("model_thinks", "%[1]s used all its output tokens for reasoning", "use a model without reasoning, or disable reasoning on the server; for llama-server, add --reasoning off", p.Name)
-		if p.Abilities.Reasoning {
-			f.cause = doc.NewCause("model_effort", "%[1]s used all its output tokens for reasoning", "allow more tokens with recto llm add %[1]s --effort medium", p.Name)
-		}
-		return "", f
-	case c.FinishReason == openai.FinishReasonLength:
-		return "", invalidFault("the response was truncated")
-	}
-	// Servers that do not enforce a schema may wrap the object in prose or a code fence.
-	from, to := strings.IndexByte(text, '{'), strings.LastIndexByte(text, '}')
-	if from < 0 || to < from || !hasRequiredFields([]byte(text[from:to+1]), schema) {
-		f := invalidFault("the response does not match the requested schema")
-		f.schemaMismatch = true
-		f.cause = doc.NewCause("model_form", "%[1]s does not respond in the requested format", "use another model", p.Name)
-		return text, f
-	}
-	return text[from : to+1], nil
-}
-
-// hasRequiredFields reports whether text is a JSON object with all the properties that schema requires.
-func hasRequiredFields(text, schema []byte) bool {
-	var parsed struct {
-		Required []string `json:"required"`
-	}
-	var got map[string]json.RawMessage
-	if json.Unmarshal(schema, &parsed) != nil || json.Unmarshal(text, &got) != nil {
-		return false
-	}
-	for _, name := range parsed.Required {
-		if _, ok := got[name]; !ok {
-			return false
-		}
-	}
-	return true
 }

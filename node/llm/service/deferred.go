@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -197,18 +198,23 @@ func (s *Service) readyForRelease(ctx context.Context, round *deferralRound, r d
 		return false, nil
 	}
 	round.inspectionsLeft--
-	q, err := s.pendingRequest(ctx, r)
-	if q == nil || err != nil {
+	requests, err := s.pendingRequests(ctx, r)
+	if len(requests) == 0 || err != nil {
 		return err == nil, err
 	}
-	maxCost, err := s.maxRequestCost(*q)
-	if err != nil || !withinBudget(round.st.Caps, r, maxCost) {
-		return false, err
+	var total int64
+	for _, q := range requests {
+		maxCost, err := s.maxRequestCost(q)
+		if total += maxCost; err != nil || !withinBudget(round.st.Caps, r, total) {
+			return false, err
+		}
 	}
-	if !supportsBatches(q.Provider) {
+	if !supportsBatches(requests[0].Provider) {
 		return true, nil
 	}
-	round.toBatch[q.Provider.Name] = append(round.toBatch[q.Provider.Name], deferredRequest{*q, r.ID})
+	for _, q := range requests {
+		round.toBatch[q.Provider.Name] = append(round.toBatch[q.Provider.Name], deferredRequest{q, r.ID})
+	}
 	return false, nil
 }
 
@@ -233,17 +239,21 @@ func withinBudget(caps []doc.SpendingLimitUsage, r doc.Record, micros int64) boo
 // supportsBatches reports whether p is an external provider with a batch API.
 func supportsBatches(p doc.Provider) bool { return p.Abilities.Batch && !p.LAN }
 
-// pendingRequest returns the LLM request that document r is waiting for, or nil if the response is already cached
-// or the document cannot be loaded.
-func (s *Service) pendingRequest(ctx context.Context, r doc.Record) (*fill.Request, error) {
+// pendingRequests returns the LLM requests that document r is waiting for, which all go to one provider. There are none
+// if the responses are cached or the document cannot be loaded.
+func (s *Service) pendingRequests(ctx context.Context, r doc.Record) (requests []fill.Request, err error) {
 	p, err := s.loadDocument(ctx, r.ID)
 	if err != nil {
 		return nil, nil // the type or document was deleted; processing reports that
 	}
-	var first *fill.Request
-	p.Take = func(q fill.Request) { first = &q }
+	var mu sync.Mutex // the parts of a long document may be requested concurrently
+	p.Take = func(q fill.Request) {
+		mu.Lock()
+		defer mu.Unlock()
+		requests = append(requests, q)
+	}
 	s.filler.Complete(ctx, p)
-	return first, ctx.Err()
+	return requests, ctx.Err()
 }
 
 // requeueDocument queues the document r to be processed again. It is extracted again, at no cost, and its LLM

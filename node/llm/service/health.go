@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/provider"
 	"github.com/recto-edge/recto/node/store/setting"
@@ -66,13 +67,27 @@ func (a previewClient) Send(ctx context.Context, p doc.Provider, q doc.LLMReques
 // same. The exception is problems that only this node has detected, with its own requests and probes.
 func (s *Service) Now(ctx context.Context) []doc.Connection {
 	out := s.availability(ctx)
-	if settings, err := s.Settings().Get(); err == nil {
+	if st, err := s.Gate.Status(); err == nil {
 		for i := range out {
-			p, _ := settings.Provider(out[i].Name)
+			p, _ := st.Settings.Provider(out[i].Name)
 			s.addRevocationAlert(&out[i], p)
+			addLimitAlert(&out[i], p, st)
 		}
 	}
 	return out
+}
+
+// addLimitAlert marks c, the connection to the model of p, as failing while a spending limit refuses requests. Any other
+// failure takes precedence.
+func addLimitAlert(c *doc.Connection, p doc.Provider, st doc.LLMStatus) {
+	i := slices.IndexFunc(st.Caps, func(u doc.SpendingLimitUsage) bool { return u.Reached })
+	if i < 0 || p.LAN || c.State != doc.ConnectionOK {
+		return
+	}
+	c.State = doc.ConnectionTrouble
+	c.Cause = doc.NewCause("model_limit", "the spending limit of %[1]s has been reached, so documents are not sent to %[2]s",
+		"raise it with recto llm limits, then run recto llm retry", budget.FormatMicros(st.Caps[i].Micros)+" "+st.Settings.Currency, p.Name)
+	c.Text = c.String()
 }
 
 // availability is like Now, but reports only whether each model can be sent requests.
@@ -145,7 +160,7 @@ func missingSetup(st doc.LLMStatus, p doc.Provider) *doc.Cause {
 	case p.LAN:
 		return nil
 	case !slices.ContainsFunc(st.Settings.Policy.Rules, allows):
-		return doc.NewCause("model_no_rule", "%[1]s is enabled, but no policy rule allows sending data", "set one with recto llm policy invoice=text", p.Name)
+		return doc.NewCause("model_no_rule", "%[1]s is enabled, but no policy rule allows sending data", "set one with recto llm policy invoice=redacted", p.Name)
 	case !slices.ContainsFunc(st.Settings.Caps, forAll):
 		return doc.NewCause("model_no_cap", "%[1]s is enabled, but no overall spending limit is set", "set one with recto llm limits month=10", p.Name)
 	}

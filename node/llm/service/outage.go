@@ -113,6 +113,15 @@ func (s *Service) countUnanswered(ctx context.Context) int {
 // RetryUnanswered retries, in the background and a few at a time, all unreviewed documents that got no LLM response, and
 // returns their number. It returns Conflict if no model is available or a retry is already running.
 func (s *Service) RetryUnanswered(ctx context.Context) (out doc.LLMRetryResult, err error) {
+	settings, err := s.Settings().Get()
+	if err != nil {
+		return out, err
+	}
+	for _, p := range settings.Providers {
+		if t, ok := s.models.CurrentOutage(p); ok && t.HasUnusableResponses() { // the retry shows whether that has been fixed
+			s.models.ClearOutage(ctx, p)
+		}
+	}
 	reason := "no model is enabled: see recto llm"
 	for _, c := range s.availability(ctx) {
 		if c.State == doc.ConnectionOK {

@@ -18,6 +18,7 @@ import (
 // changes.
 func (s *Service) Setup(ctx context.Context, setup doc.LLMSetup) (doc.LLMSetupResult, error) {
 	var out doc.LLMSetupResult
+	setup.Send, _ = doc.ParseConsent(string(setup.Send)) // NewProvider reports an unknown choice
 	current, err := s.Settings().Get()
 	if err != nil {
 		return out, err
@@ -37,7 +38,7 @@ func (s *Service) Setup(ctx context.Context, setup doc.LLMSetup) (doc.LLMSetupRe
 	if setup.Key == "" && p.Kind != doc.ProviderCompatible && !s.HasKey(p) {
 		return out, doc.Errorf(doc.Invalid, "the API key is missing: enter the key of your account at the provider")
 	}
-	p, test, err := s.testSetup(egress.WithDraft(ctx, current, setup.Key), p, setup.Send)
+	p, test, err := s.testSetup(egress.WithDraft(ctx, current, setup.Key), p, setup)
 	if err != nil {
 		message := fmt.Sprintf("the connection test failed, so the model was not set up: %s", setupAdvice(p, err))
 		return out, &doc.Error{Code: doc.Invalid, Detail: doc.DetailOf(err), Message: message}
@@ -63,10 +64,10 @@ func (s *Service) Setup(ctx context.Context, setup doc.LLMSetup) (doc.LLMSetupRe
 }
 
 // testSetup runs the connection test for Setup, and returns p with the request parameters that its server accepts.
-func (s *Service) testSetup(ctx context.Context, p doc.Provider, send doc.LLMConsent) (doc.Provider, doc.LLMTestResult, error) {
+func (s *Service) testSetup(ctx context.Context, p doc.Provider, setup doc.LLMSetup) (doc.Provider, doc.LLMTestResult, error) {
 	client := provider.New(s.Gate, nil, s.cfg.Logger) // a mistyped key is no outage of the model in use
 	result, err := testModel(ctx, client, p)
-	for _, abilities := range otherAbilities(p.Abilities) {
+	for _, abilities := range otherAbilities(p.Abilities, setup.Effort) {
 		if !provider.IsRejection(err) {
 			break
 		}
@@ -76,12 +77,19 @@ func (s *Service) testSetup(ctx context.Context, p doc.Provider, send doc.LLMCon
 			p, result, err = other, otherResult, otherErr
 		}
 	}
+	if p.Abilities.Effort == "" && (client.Reasons(p) || causeOf(err).Code == "model_thinks") { // it cannot stop reasoning
+		other := p
+		other.Abilities.Reasoning, other.Abilities.Effort = true, "low"
+		if otherResult, otherErr := testModel(ctx, client, other); otherErr == nil {
+			p, result, err = other, otherResult, nil
+		}
+	}
 	switch {
 	case err != nil:
 		return p, result, err
 	case !result.Right:
 		return p, result, fmt.Errorf("%s did not find the amount in the test document: choose a larger model", p.Model)
-	case send != doc.SendImages:
+	case setup.Send != doc.SendImages:
 		return p, result, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, p.RequestTimeout())
@@ -93,9 +101,13 @@ func (s *Service) testSetup(ctx context.Context, p doc.Provider, send doc.LLMCon
 	return p, result, err
 }
 
-// otherAbilities returns the usual sets of request parameters, apart from those of tried.
-func otherAbilities(tried doc.ModelCapabilities) []doc.ModelCapabilities {
+// otherAbilities returns the usual sets of request parameters, apart from those of tried. They keep the
+// effort that an administrator chose, if any.
+func otherAbilities(tried doc.ModelCapabilities, effort string) []doc.ModelCapabilities {
 	all := []doc.ModelCapabilities{{Schema: true}, {Schema: true, Reasoning: true}, {Schema: true, Reasoning: true, Effort: "low"}, {}}
+	if effort != "" {
+		all = []doc.ModelCapabilities{{Reasoning: true, Effort: effort}}
+	}
 	for i := range all {
 		all[i].Pictures, all[i].Batch = tried.Pictures, tried.Batch
 	}
@@ -119,6 +131,8 @@ func setupAdvice(p doc.Provider, err error) string {
 		return fmt.Sprintf("%s has no model %s: check the model name and the address", p.URL, p.Model)
 	case "model_strange":
 		return fmt.Sprintf("no language model responds at %s: check the address, which often ends in /v1", p.URL)
+	case "model_thinks":
+		return fmt.Sprintf("%s used all its output tokens for reasoning: choose another model", p.Model)
 	case "model_away":
 		return fmt.Sprintf("%s is unreachable: check the address, the network connection and the server's certificate", p.URL)
 	}
