@@ -107,14 +107,9 @@ func (w LLMWeekUsage) Share() float64 { return float64(w.Asked) / float64(max(1,
 // ModelProof shows how far reviews confirm the accuracy of an LLM's responses for a document type.
 type ModelProof struct {
 	Model, Type string
-	// Answers is the number of LLM values that were reviewed, and Right is how many of them were correct. Vendors
-	// is the number of suppliers that they cover. Missing is the minimum number of further suppliers to review.
-	Answers, Right, Vendors, Missing int
-	// Confirms is true if Answers and Right count the values that the LLM confirmed as a second reader.
-	Confirms bool
-	// the LLM's values may be accepted without review
-	Holds    bool
-	Accepted int // how many of 100 LLM values are accepted without review
+	// Answers is the number of reviewed values that the LLM confirmed, and Right is how many of them were correct.
+	Answers, Right int
+	Holds          bool // the LLM may confirm values
 }
 
 // TrialPlan is the estimated size and cost of evaluating an LLM on reviewed documents.

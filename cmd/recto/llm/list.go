@@ -113,8 +113,8 @@ func printProviders(printLine func(format string, args ...any), status doc.LLMSt
 	}
 }
 
-// printModelValidation prints, for each LLM provider and document type, how many of its responses reviewers found
-// correct. It also prints whether the responses are accepted without review.
+// printModelValidation prints, for each LLM provider and document type, how many of its confirmations reviewers
+// found correct, and whether it may confirm values.
 func printModelValidation(ctx context.Context, s cli.Session, c *client.Client, asJSON bool) error {
 	validations, err := c.LLMValidations(ctx)
 	if err != nil {
@@ -124,21 +124,12 @@ func printModelValidation(ctx context.Context, s cli.Session, c *client.Client, 
 		return cli.PrintJSON(s.Out, validations)
 	}
 	if len(validations) == 0 {
-		_, err = fmt.Fprintln(s.Out, "no enabled model has responded for a document that was then reviewed")
+		_, err = fmt.Fprintln(s.Out, "no enabled model has confirmed a value on a document that was then reviewed")
 		return err
 	}
 	for _, validation := range validations {
-		next := validation.Why
-		reviewed := fmt.Sprintf("reviewed answers right, %d suppliers", validation.Vendors)
-		switch {
-		case validation.Confirms:
-			reviewed = "reviewed confirmations right"
-		case validation.Holds:
-			next = fmt.Sprintf("%.0f of 100 answers are accepted without review", 100*validation.Accepted)
-		case validation.Missing > 0:
-			next = fmt.Sprintf("answers are suggestions until documents of %d more suppliers are reviewed, if all answers are right", validation.Missing)
-		}
-		if _, err = terminal.Fprintf(s.Out, "%s, %s: %d of %d %s; %s\n", validation.Provider, validation.Type, validation.Right, validation.Answers, reviewed, next); err != nil {
+		line := "%s, %s: %d of %d reviewed confirmations right; %s\n"
+		if _, err = terminal.Fprintf(s.Out, line, validation.Provider, validation.Type, validation.Right, validation.Answers, validation.Why); err != nil {
 			return err
 		}
 	}

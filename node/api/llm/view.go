@@ -49,11 +49,7 @@ func (h handlers) renderPage(r *api.Request, view ui.LLMSettings) error {
 		return err
 	}
 	for _, p := range proofs {
-		const hundred = 100
-		view.Proofs = append(view.Proofs, ui.ModelProof{
-			Model: p.Provider, Type: names.ofType(p.Type), Answers: p.Answers, Right: p.Right, Vendors: p.Vendors, Missing: p.Missing, Holds: p.Holds, Accepted: int(hundred * p.Accepted),
-			Confirms: p.Confirms,
-		})
+		view.Proofs = append(view.Proofs, ui.ModelProof{Model: p.Provider, Type: names.ofType(p.Type), Answers: p.Answers, Right: p.Right, Holds: p.Holds})
 	}
 	if view.Share, err = h.usageTable(r, names); err != nil {
 		return err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
 // What a day and a month cost is known whatever caps there are: exactly where it was
@@ -50,5 +51,28 @@ func TestPurse_KnowsWhatADayAndAMonthCost(t *testing.T) {
 	there.catchUp(len(w.log))
 	if got, err := New(Config{Member: "b", State: there, Now: now}).Spent(); err != nil || got.Today < 50 || got.Month < 750 || got.Month > 40_000 {
 		t.Errorf("another member says %+v, %v", got, err)
+	}
+}
+
+func TestOtherNodesSeeTrueSpendingAndReachedLimit(t *testing.T) {
+	t.Parallel()
+	state, caps := settingtest.New(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1_000_000}}
+	a, b := New(Config{Member: "a", State: state}), New(Config{Member: "b", State: state})
+	settle, err := a.Reserve(t.Context(), caps, "invoice", "http", 1000)
+	if err != nil {
+		t.Fatal(err)
+	}
+	settle(300)
+	if err := a.ReportSpending(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if got, err := b.Spent(); err != nil || got != (doc.LLMSpending{Today: 300, Month: 300}) {
+		t.Errorf("the other node reports %+v, %v", got, err)
+	}
+	for _, micros := range []int64{2_000_000, 1000} { // a later request that fits ends the alert
+		_, refusal := a.Reserve(t.Context(), caps, "invoice", "http", micros)
+		if got, err := b.LimitUsage(caps); err != nil || got[0].Reached != (micros > 1000) || got[0].Reached != (refusal != nil) {
+			t.Errorf("after reserving %d (%v): %+v, %v", micros, refusal, got, err)
+		}
 	}
 }

@@ -77,8 +77,12 @@ func (q *localQueue) pop() (next doc.ID) {
 	return next
 }
 
-// ObserveRevision tracks whether a document awaits a local model. Call it for each new revision in the log.
-func (s *Service) ObserveRevision(r doc.Record) { s.local.update(r) }
+// ObserveRevision tracks whether a document awaits a local model, and wakes the documents that wait for its reading.
+// Call it for each new revision in the log, after the learner has received the revision.
+func (s *Service) ObserveRevision(r doc.Record) {
+	s.local.update(r)
+	s.bursts.ObserveRevision(r)
+}
 
 // runLocalQueue sends the queued documents to the local models whenever this node is the leader, until ctx ends.
 func (s *Service) runLocalQueue(ctx context.Context) {
@@ -148,6 +152,11 @@ func (s *Service) readWithLocalModel(ctx context.Context, id doc.ID) error {
 		return err
 	}
 	result := *r.Result
+	if r.Review == nil && result.Split == nil { // an earlier document in the queue may have taught the layout
+		if again := s.extractAgain(ctx, r, result); !slices.Equal(again.Models, result.Models) {
+			result = again
+		}
+	}
 	result.Pending = ""
 	t, err := s.cfg.Types.Get(ctx, result.Type)
 	if err == nil {

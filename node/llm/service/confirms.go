@@ -2,10 +2,14 @@ package service
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -101,4 +105,84 @@ func (s *Service) addRevocationAlert(c *doc.Connection, p doc.Provider) {
 		"choose another model, or decide with recto llm confirms %[1]s on|off",
 		p.Name, strconv.Itoa(r.Wrong[r.Type]), strconv.Itoa(r.Reviewed), r.Type)
 	c.Text = c.String()
+}
+
+// measureConfirmingModels stops each model from confirming values if reviews show that it misses an accuracy target.
+func (s *Service) measureConfirmingModels(ctx context.Context) error {
+	settings, err := s.Settings().Get()
+	confirming := slices.DeleteFunc(settings.Providers, func(p doc.Provider) bool { return !p.On || !p.Confirms })
+	if err != nil || len(confirming) == 0 {
+		return err
+	}
+	types, err := s.cfg.Types.List(ctx)
+	if err != nil {
+		return err
+	}
+	for _, p := range confirming {
+		if r, missed := s.measureConfirmations(p, types); missed {
+			err = errors.Join(err, s.revokeConfirms(ctx, p, r))
+		} else {
+			err = errors.Join(err, s.acknowledgeRevocation(ctx, p)) // switched on again in the settings
+		}
+	}
+	return err
+}
+
+// measureConfirmations compares the values that the model of p has confirmed with their reviews. It reports whether
+// they miss the accuracy target of one of the types, with more wrong values than at the last revocation.
+func (s *Service) measureConfirmations(p doc.Provider, types []doc.Type) (r revocation, missed bool) {
+	last, _ := s.lastRevocation(p)
+	r = revocation{Model: p.Model, At: time.Now().UTC().Truncate(time.Second), Wrong: map[string]int{}}
+	for _, t := range types {
+		measured := fill.MeasureConfirmations(combinedReviews{s.cfg.Learner, s}, p, t.Name)
+		if measured.Wrong > 0 {
+			r.Wrong[t.Name] = measured.Wrong
+		}
+		if !missed && measured.Missed && measured.Wrong > last.Wrong[t.Name] {
+			r.Type, r.Reviewed, missed = t.Name, measured.Values, true
+		}
+	}
+	return r, missed
+}
+
+// revokeConfirms stops the model of p from confirming values, and raises the alert.
+func (s *Service) revokeConfirms(ctx context.Context, p doc.Provider, r revocation) error {
+	// The setting comes first: a stored revocation would hide its wrong values from the next measurement.
+	if _, err := s.storeConfirms(ctx, p.Name, false); err != nil {
+		return err
+	}
+	s.cfg.Logger.Warn("model missed the accuracy target and no longer confirms values",
+		"provider", p.Name, "type", r.Type, "wrong", r.Wrong[r.Type], "reviewed", r.Reviewed)
+	if s.cfg.Audit != nil {
+		s.cfg.Audit(ctx, ActionRevokeConfirms, p.Name, fmt.Sprintf("type=%s wrong=%d reviewed=%d", r.Type, r.Wrong[r.Type], r.Reviewed))
+	}
+	return s.revocationOf(p).Overwrite(context.WithoutCancel(ctx), r)
+}
+
+// Proofs returns what reviews show about the values that each enabled model has confirmed, for each document type in
+// which it has confirmed any.
+func (s *Service) Proofs(ctx context.Context) ([]doc.ModelValidation, error) {
+	settings, err := s.Settings().Get()
+	if err != nil {
+		return nil, err
+	}
+	types, err := s.cfg.Types.List(ctx)
+	out := []doc.ModelValidation{}
+	for _, p := range settings.Providers {
+		for _, t := range types {
+			c := fill.MeasureConfirmations(combinedReviews{s.cfg.Learner, s}, p, t.Name)
+			if !p.On || c.Values == 0 && !c.Inherited {
+				continue
+			}
+			v := doc.ModelValidation{Provider: p.Name, Type: t.Name, Confirms: true, Answers: c.Values, Right: c.Values - c.Wrong}
+			v.Holds, v.Why = p.Confirms || c.Inherited && !c.Missed, "the model only suggests values"
+			if p.Confirms {
+				v.Why = "the model may confirm values"
+			} else if v.Holds {
+				v.Why = "the model may confirm values, because an earlier release validated it"
+			}
+			out = append(out, v)
+		}
+	}
+	return out, err
 }

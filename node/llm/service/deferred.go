@@ -54,6 +54,9 @@ func (s *Service) runLeaderTask(ctx context.Context) {
 	if err := s.measureConfirmingModels(leaderCtx); err != nil && leaderCtx.Err() == nil {
 		s.cfg.Logger.Warn("cannot apply the measured accuracy of a confirming model; retrying", "error", err)
 	}
+	if err := s.bursts.DeleteExpired(leaderCtx); err != nil {
+		s.cfg.Logger.Debug("cannot delete expired layout claims; retrying", "error", err)
+	}
 	waiting, err := s.nextDeferred(leaderCtx)
 	if err == nil {
 		err = s.advanceDeferred(leaderCtx, waiting)

@@ -6,13 +6,15 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/trust"
+	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/store/setting"
@@ -22,7 +24,7 @@ const (
 	trialKind = "model-trial" // shared state, keyed by provider name
 
 	defaultEvalDocuments = 50
-	maxEvalDocuments     = 200 // the results must fit into the shared state
+	maxEvalDocuments     = 200
 	maxScannedDocuments  = 20_000
 	priceSampleSize      = 3 // documents used to estimate the price
 	evalConcurrency      = 4 // concurrent requests
@@ -31,18 +33,8 @@ const (
 	heartbeatTimeout  = time.Minute     // after which the node is presumed dead
 )
 
-// evaluation is the shared state record of a model evaluation on reviewed documents.
-type evaluation struct {
-	doc.Evaluation
-	Answers []evaluationSample `json:"answers,omitempty"`
-}
-
-// evaluationSample is the score and correctness of one evaluated response, with its document type. It does not
-// contain the field's value.
-type evaluationSample struct {
-	Type string `json:"t"`
-	trust.Sample
-}
+// An evaluation sends reviewed documents through the usual path, and compares the model's values with the reviewers'.
+// It only informs an administrator's choice, and grants the model nothing.
 
 // providerDigest returns a hash of the settings of p that affect its responses.
 func providerDigest(p doc.Provider) string {
@@ -56,12 +48,12 @@ func providerDigest(p doc.Provider) string {
 
 // evaluations returns the handle for the results of testing LLMs on reviewed documents, in the cluster's shared
 // state. It holds the latest evaluation of each model, keyed by provider name.
-func (s *Service) evaluations() setting.Group[evaluation] {
-	return setting.NewGroup[evaluation](s.cfg.Gate.State, trialKind)
+func (s *Service) evaluations() setting.Group[doc.Evaluation] {
+	return setting.NewGroup[doc.Evaluation](s.cfg.Gate.State, trialKind)
 }
 
 // loadEvaluation returns the latest evaluation of the named provider and reports whether there is one.
-func (s *Service) loadEvaluation(name string) (evaluation, bool) {
+func (s *Service) loadEvaluation(name string) (doc.Evaluation, bool) {
 	return s.evaluations().At(name).Lookup()
 }
 
@@ -77,7 +69,7 @@ func (s *Service) Evaluations() ([]doc.Evaluation, error) {
 		if !t.Ended && time.Since(t.Seen) > heartbeatTimeout {
 			t.Ended, t.Error = true, "the node running the evaluation has stopped: start it again; responses already received are not charged again"
 		}
-		out = append(out, t.Evaluation)
+		out = append(out, t)
 	}
 	slices.SortFunc(out, func(a, b doc.Evaluation) int { return cmp.Compare(a.Provider, b.Provider) })
 	return out, nil
@@ -122,10 +114,7 @@ func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.Eval
 	}
 	out.Of = len(all)
 	if out.Of == 0 {
-		out.Why = "there are no reviewed documents to evaluate this model on: approve it, and its values remain suggestions until reviews confirm its accuracy"
-		if p.Confirms {
-			out.Why = "there are no reviewed documents to evaluate this model on: approve it, and reviews will measure the values that it confirms"
-		}
+		out.Why = "there are no reviewed documents to evaluate this model on: approve it, and reviews will measure the values that it confirms"
 		return out, nil, nil
 	}
 	all = all[:min(len(all), cmp.Or(opts.Documents, defaultEvalDocuments))]
@@ -134,17 +123,18 @@ func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.Eval
 		if seen == priceSampleSize {
 			break
 		}
-		bodies, err := egress.Preview(ctx, func(ctx context.Context) error { _, _, err := s.evaluateDocument(ctx, p, all[i], true); return err })
+		bodies, err := egress.Preview(ctx, func(ctx context.Context) error { _, err := s.readReviewed(ctx, p, all[i], true); return err })
 		if err != nil && doc.CodeOf(err) != doc.Forbidden {
 			return out, nil, err
 		}
+		var most int64
 		for _, b := range bodies {
 			if b.Refused != "" {
 				return out, nil, doc.Errorf(doc.Forbidden, "%s", b.Refused)
 			}
-			seen++
-			out.Most = max(out.Most, b.Most.Micros)
+			most += b.Most.Micros
 		}
+		seen, out.Most = seen+min(1, len(bodies)), max(out.Most, most)
 	}
 	if seen == 0 {
 		out.Why = "the policy allows no LLM requests for the reviewed documents: change it with recto llm policy"
@@ -194,31 +184,29 @@ func (s *Service) evaluationDocuments(ctx context.Context, model string) ([]doc.
 	return out, ctx.Err()
 }
 
-// evaluateDocument tests the LLM of provider p on the reviewed document r. It returns one result per field and the
-// cost. The document is first extracted as if its supplier were new, ignoring what earlier reviews taught. If
-// fresh is true, the response cache is bypassed.
-func (s *Service) evaluateDocument(ctx context.Context, p doc.Provider, r doc.Record, fresh bool) ([]fill.FieldEvaluation, doc.Cost, error) {
-	labels := r.Review.Labels
+// readReviewed lets the model of p read the reviewed document r, and returns the result. The document is first extracted
+// as if its supplier were new. If fresh is true, the response cache is bypassed.
+func (s *Service) readReviewed(ctx context.Context, p doc.Provider, r doc.Record, fresh bool) (doc.Result, error) {
 	r.Type, r.Model, r.Review = r.Review.Type, "", nil
 	t, err := s.cfg.Types.Get(ctx, r.Type)
 	if err != nil {
-		return nil, doc.Cost{}, nil // the type has been deleted
+		return doc.Result{}, nil // the type has been deleted
 	}
 	words, err := s.cfg.Reader.PageText(ctx, r)
 	if err != nil {
-		return nil, doc.Cost{}, nil // its password is gone or it is damaged; use the others
+		return doc.Result{}, nil // its password is gone or it is damaged; use the others
 	}
 	knowledge, err := s.cfg.Learner.With(ctx, r.Type, doc.AsLive, false)
 	if err != nil {
-		return nil, doc.Cost{}, err
+		return doc.Result{}, err
 	}
 	results, err := s.cfg.Reader.Answers(ctx, r, words, []lesson.Knowledge{knowledge})
 	if err != nil {
-		return nil, doc.Cost{}, err
+		return doc.Result{}, err
 	}
-	return s.filler.Evaluate(ctx, fill.Document{
-		Record: r, Type: t, Result: results[0], Fresh: fresh, Words: func(context.Context) (doc.Reading, error) { return words, nil },
-	}, p, labels)
+	d := s.storedDocument(r, t)
+	d.Record.Result, d.Result, d.Fresh, d.Trial = nil, results[0], fresh, &p
+	return s.filler.Complete(ctx, d), nil
 }
 
 // StartEvaluation starts testing the named LLM on reviewed documents in the background, and returns the evaluation's
@@ -226,7 +214,7 @@ func (s *Service) evaluateDocument(ctx context.Context, p doc.Provider, r doc.Re
 // evaluation is already running or no document can be used.
 func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc.EvaluationOptions) (doc.Evaluation, error) {
 	if old, ok := s.loadEvaluation(name); ok && !old.Ended && time.Since(old.Seen) < heartbeatTimeout {
-		return old.Evaluation, doc.Errorf(doc.Conflict, "%s is already being evaluated: %d of %d documents", name, old.Asked, old.Documents)
+		return old, doc.Errorf(doc.Conflict, "%s is already being evaluated: %d of %d documents", name, old.Asked, old.Documents)
 	}
 	plan, documents, err := s.planEvaluation(ctx, name, opts)
 	if err != nil {
@@ -240,11 +228,14 @@ func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc
 		return doc.Evaluation{}, err
 	}
 	now := time.Now().UTC()
-	t := evaluation{Evaluation: doc.Evaluation{
+	t := doc.Evaluation{
 		Provider: name, Model: plan.Model, Tried: providerDigest(p), Member: s.cfg.Gate.Member, By: by, At: now, Seen: now, Documents: len(documents), Most: plan.Most,
-	}}
+	}
+	if err := s.deleteEvaluation(ctx, name); err != nil {
+		return t, err
+	}
 	if err := s.saveEvaluation(ctx, t, true); err != nil {
-		return t.Evaluation, err
+		return t, err
 	}
 	s.work.Go(func(ctx context.Context) {
 		ctx, cancel := context.WithCancel(ctx)
@@ -252,19 +243,100 @@ func (s *Service) StartEvaluation(ctx context.Context, name, by string, opts doc
 		s.mu.Lock()
 		s.trials[name] = cancel
 		s.mu.Unlock()
-		s.runEvaluation(ctx, &evaluationRun{trial: t, provider: p}, documents)
+		s.runEvaluation(ctx, t, p, documents)
 	})
-	return t.Evaluation, nil
+	return t, nil
 }
 
 // saveEvaluation stores t, the state of a test of an LLM on reviewed documents, in the cluster's shared state.
 // create must be true for the first save. Otherwise, if the evaluation has been deleted in the meantime, it
 // returns errDropped and stores nothing.
-func (s *Service) saveEvaluation(ctx context.Context, t evaluation, create bool) error {
-	return s.evaluations().At(t.Provider).Update(ctx, func(_ evaluation, version uint64, _ error) (evaluation, error) {
+func (s *Service) saveEvaluation(ctx context.Context, t doc.Evaluation, create bool) error {
+	return s.evaluations().At(t.Provider).Update(ctx, func(_ doc.Evaluation, version uint64, _ error) (doc.Evaluation, error) {
 		if version == 0 && !create {
 			return t, errDropped
 		}
 		return t, nil
 	})
+}
+
+// errDropped indicates that the evaluation to be updated has been deleted.
+var errDropped = errors.New("the entry has been deleted")
+
+// runEvaluation evaluates the model of p on the documents, a few at a time, while the cost stays within the estimate.
+// It saves the progress and the result.
+func (s *Service) runEvaluation(ctx context.Context, t doc.Evaluation, p doc.Provider, documents []doc.Record) {
+	save := func() {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), heartbeatInterval)
+		defer cancel()
+		t.Seen = time.Now().UTC()
+		if err := s.saveEvaluation(ctx, t, false); err != nil && !errors.Is(err, errDropped) {
+			s.cfg.Logger.Warn("cannot save the model evaluation", "model", p.Name, "error", err)
+		}
+	}
+	var mu sync.Mutex
+	for group := range slices.Chunk(documents, evalConcurrency) {
+		if ctx.Err() != nil || t.Error != "" || t.Cost.Micros+int64(len(group))*(t.Most/int64(t.Documents)) > t.Most {
+			break
+		}
+		var wg sync.WaitGroup
+		for _, r := range group {
+			wg.Go(func() {
+				result, err := s.readReviewed(ctx, p, r, false)
+				mu.Lock()
+				defer mu.Unlock()
+				if addToEvaluation(&t, *r.Review, result); err != nil {
+					t.Error = err.Error()
+				}
+			})
+		}
+		wg.Wait()
+		if time.Since(t.Seen) > heartbeatInterval {
+			save()
+		}
+	}
+	if t.Ended = true; ctx.Err() != nil {
+		t.Error = "the evaluation was cancelled before all documents were processed"
+	}
+	slices.SortFunc(t.Fields, func(a, b doc.EvaluationField) int {
+		return cmp.Or(cmp.Compare(a.Type, b.Type), cmp.Compare(a.Field, b.Field))
+	})
+	save()
+}
+
+// addToEvaluation adds the cost of a result to t, and compares the model's values with those of the review.
+func addToEvaluation(t *doc.Evaluation, review doc.Review, result doc.Result) {
+	t.Asked++
+	t.Cost.TokensIn, t.Cost.TokensOut = t.Cost.TokensIn+result.Usage.TokensIn, t.Cost.TokensOut+result.Usage.TokensOut
+	t.Cost.Micros += result.Usage.Micros
+	if result.Unanswered != "" && result.Usage.Questions == 0 { // the next request would fail too
+		t.Error = "the model did not respond: see recto llm"
+	}
+	for name, right := range review.Labels {
+		field := result.Field(name)
+		if right == "" || result.Usage.Questions == 0 || field != nil && field.Type == doc.Table {
+			continue
+		}
+		i := slices.IndexFunc(t.Fields, func(f doc.EvaluationField) bool { return f.Type == review.Type && f.Field == name })
+		if i < 0 {
+			i, t.Fields = len(t.Fields), append(t.Fields, doc.EvaluationField{Type: review.Type, Field: name})
+		}
+		counts := &t.Fields[i]
+		k := slices.IndexFunc(result.Asked, func(v doc.LLMValue) bool { return v.Field == name })
+		if k < 0 || field == nil {
+			counts.None++
+			continue
+		}
+		isRight := value.Equal(field.Type, result.Asked[k].Value, right)
+		if isRight {
+			counts.Right++
+		} else {
+			counts.Wrong++
+		}
+		if result.Asked[k].Confirmed {
+			if counts.Accepted++; !isRight {
+				counts.Missed++
+			}
+		}
+	}
 }

@@ -2,6 +2,7 @@ package service
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -14,7 +15,7 @@ func (s *site) ended(name string) doc.Evaluation {
 	s.t.Helper()
 	for limit := time.Now().Add(5 * time.Minute); time.Now().Before(limit); time.Sleep(10 * time.Millisecond) {
 		if t, ok := s.loadEvaluation(name); ok && t.Ended {
-			return t.Evaluation
+			return t
 		}
 	}
 	s.t.Fatal("the trial does not end")
@@ -36,55 +37,63 @@ func reviewedSite(t *testing.T, n int) *site {
 	return s
 }
 
-// A new model is tried on reviewed documents for no more than was said before, and its answers are
-// worth something only once somebody has approved it; one step back undoes that.
+// An evaluation costs no more than its plan, and neither it nor the approval lets the model confirm values.
 func TestTrial_BeforeAModelIsSwitchedOn(t *testing.T) {
 	t.Parallel()
-	s := reviewedSite(t, 120)
-	s.change(func(c *doc.LLMSettings) { c.Providers[0].On = false })
+	s := reviewedSite(t, 12)
+	s.change(func(c *doc.LLMSettings) { c.Providers[0].On, c.Policy.Rules[0].Allow = false, doc.CloudPage })
 	ctx := t.Context()
-	plan, err := s.PlanEvaluation(ctx, "far", doc.EvaluationOptions{Documents: 110})
-	if err != nil || plan.Documents != 110 || plan.Of != 120 || plan.Most == 0 {
-		t.Fatalf("plan %+v, %v", plan, err)
+	plan, err := s.PlanEvaluation(ctx, "far", doc.EvaluationOptions{Documents: 10})
+	if err != nil || plan.Documents != 10 || plan.Of != 12 || plan.Most == 0 || len(s.standin.Requests()) != 0 {
+		t.Fatalf("plan %+v after %d requests, %v", plan, len(s.standin.Requests()), err)
 	}
-	if got := len(s.standin.Requests()); got != 0 {
-		t.Errorf("a plan asked %d questions", got)
-	}
-	if _, err := s.ApproveModel(ctx, "far"); doc.CodeOf(err) != doc.Conflict {
-		t.Errorf("approved without a trial: %v", err)
-	}
-	if _, err := s.StartEvaluation(ctx, "far", "anna", doc.EvaluationOptions{Documents: 110}); err != nil {
+	if _, err := s.StartEvaluation(ctx, "far", "anna", doc.EvaluationOptions{Documents: 10}); err != nil {
 		t.Fatal(err)
 	}
 	got := s.ended("far")
-	if got.Asked != 110 || got.Error != "" || got.Cost.Micros == 0 || got.Cost.Micros > plan.Most {
-		t.Errorf("trial %+v, planned at most %d", got, plan.Most)
+	if got.Asked != 10 || got.Error != "" || got.Cost.Micros == 0 || got.Cost.Micros > plan.Most {
+		t.Errorf("evaluation %+v, planned at most %d", got, plan.Most)
 	}
 	accepted := 0
 	for _, f := range got.Fields {
-		if f.Right+f.Wrong+f.None != 110 || f.Right < 100 {
+		if accepted += f.Accepted; f.Right != 10 || f.Wrong+f.None+f.Missed != 0 {
 			t.Errorf("%+v", f)
 		}
-		accepted += f.Accepted
 	}
-	if len(got.Fields) == 0 || accepted == 0 {
+	if len(got.Fields) != 3 || accepted == 0 {
 		t.Errorf("%d would have been accepted of %+v", accepted, got.Fields)
 	}
 
-	s.add(999, "10.50") // of a vendor that nobody knows
-	id := doc.ID(fmt.Sprintf("%026d", 999))
+	id := s.add(999, "10.50").ID
 	if r := s.read(id); r.Result.Usage.Questions != 0 {
-		t.Error("it was asked before it was approved")
+		t.Error("the model received a request before it was approved")
 	}
-	if now, err := s.ApproveModel(ctx, "far"); err != nil || !now.Providers[0].On {
+	if now, err := s.ApproveModel(ctx, "far"); err != nil || !now.Providers[0].On || now.Providers[0].Confirms {
 		t.Fatalf("%+v, %v", now.Providers, err)
 	}
-	r := s.read(id)
-	if r.State != doc.StateDone || r.Result.Route != doc.RouteLLMCloud || r.Result.Usage.Micros == 0 || r.Result.Usage.Currency != "USD" {
+	if r := s.read(id); r.State != doc.StateReview || r.Result.Usage.Micros == 0 || r.Result.Usage.Currency != "USD" {
 		t.Errorf("%s by %s for %+v, warnings %v", r.State, r.Result.Route, r.Result.Usage, r.Result.Warnings)
 	}
 	if now, err := s.RollBack(ctx); err != nil || now.Providers[0].On {
-		t.Errorf("after the step back %+v, %v", now.Providers, err)
+		t.Errorf("after the rollback %+v, %v", now.Providers, err)
+	}
+}
+
+func TestEarlierValidationOutlastsNewEvaluations(t *testing.T) {
+	t.Parallel()
+	s := reviewedSite(t, 1)
+	s.state.Seed(trialKind, "far", []byte(`{"provider":"far","model":"gpt-4o/prompt@12","ended":true,"approved":true,"answers":[{"t":"receipt","field":"total","right":true}]}`))
+	for round := range 3 {
+		if got, _ := (combinedReviews{learner{}, s.Service}).ReviewSamples("receipt", "gpt-4o/prompt@12"); len(got) != 1 || !got[0].Right {
+			t.Fatalf("after %d evaluations, the samples are %+v", round, got)
+		}
+		if _, err := s.StartEvaluation(t.Context(), "far", "anna", doc.EvaluationOptions{}); err != nil {
+			t.Fatal(err)
+		}
+		s.ended("far")
+		if _, err := s.ApproveModel(t.Context(), "far"); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 
@@ -101,7 +110,7 @@ func TestTrial_OfAChangedModel(t *testing.T) {
 	if _, err := s.StartEvaluation(t.Context(), "far", "anna", doc.EvaluationOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	if got := s.ended("far"); got.Asked != 4 || got.Model != "gpt-6-luna/prompt@12" || got.Error != "" {
+	if got := s.ended("far"); got.Asked != 4 || !strings.HasPrefix(got.Model, "gpt-6-luna/") || got.Error != "" {
 		t.Errorf("%+v", got)
 	}
 	now, err := s.RejectModel(t.Context(), "far")

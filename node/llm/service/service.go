@@ -2,20 +2,20 @@
 // of unverified fields, the evaluation of models before they are enabled, and documents whose LLM requests are
 // deferred.
 //
-// It guarantees that a deferred document continues at its deadline, whatever the provider does, and that the
-// results of an evaluation count only after a user has approved the model.
+// It guarantees that a deferred document continues at its deadline, whatever the provider does.
 package service
 
 import (
 	"context"
-	"errors"
 	"log/slog"
+	"runtime"
 	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/llm/budget"
+	"github.com/recto-edge/recto/node/llm/burst"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/provider"
@@ -37,6 +37,8 @@ type Documents interface {
 // Reader runs OCR, extraction and page rendering on stored documents.
 type Reader interface {
 	PageText(ctx context.Context, r doc.Record) (doc.Reading, error)
+	// Extract repeats the local extraction of a document, with everything that has been learned by now.
+	Extract(ctx context.Context, r doc.Record) (doc.Result, error)
 	// ExtractWithType extracts a document as type t, which need not be a stored type.
 	ExtractWithType(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error)
 	// Answers extracts the words of a document as r.Type, once with each element of known.
@@ -90,12 +92,14 @@ type Service struct {
 	releasePoll   time.Duration // interval between checks whether released documents are processed
 	work          *background.Group
 	local         *localQueue
+	bursts        *burst.Coordinator
+	extracting    chan struct{} // semaphore: limits repeated extractions, which hold no worker slot
 
 	reprocessing sync.Mutex // held while a reprocessJob runs
 
 	mu              sync.Mutex
 	trials          map[string]context.CancelFunc // evaluations running on this node, by provider
-	approved        map[string]approvedEvaluation // results of approved evaluations, by provider
+	inherited       map[string]inheritedSamples   // cache, by shared state entry
 	waiting         map[string]float64            // number of deferred documents, by reason
 	released        map[doc.ID]uint64             // documents queued again after waiting for an LLM, with the revision that queued each
 	retrying        bool                          // unanswered documents are being retried
@@ -107,7 +111,9 @@ type Service struct {
 
 // New returns a Service. No data leaves the network until an administrator allows it.
 func New(c Config) *Service {
-	s := &Service{cfg: c, work: background.New(), local: newLocalQueue(), trials: map[string]context.CancelFunc{}, approved: map[string]approvedEvaluation{}, released: map[doc.ID]uint64{}, batchPoll: batchPollInterval, releasePoll: releasePollInterval, deferredScan: newHeldScan(), lastProbe: map[string]time.Time{}}
+	s := &Service{cfg: c, work: background.New(), local: newLocalQueue(), trials: map[string]context.CancelFunc{}, inherited: map[string]inheritedSamples{}, released: map[doc.ID]uint64{}, batchPoll: batchPollInterval, releasePoll: releasePollInterval, deferredScan: newHeldScan(), lastProbe: map[string]time.Time{}}
+	s.bursts = burst.New(c.Gate.State, s.latestRevision)
+	s.extracting = make(chan struct{}, runtime.GOMAXPROCS(0))
 	c.Gate.Purse = budget.New(budget.Config{Member: c.Gate.Member, State: c.Gate.State})
 	c.Gate.Ask, c.Gate.Trouble = s.preview, s.errorSummary
 	s.Gate = egress.Open(c.Gate)
@@ -131,18 +137,30 @@ func (s *Service) Close() {
 // local extraction, and out is the updated result. words loads the page text if it is needed. beforeWait is called
 // before anything that blocks. If wait is not nil, the LLM requests were postponed, and wait explains why and
 // until when. If beforeWait is nil, a user is waiting for the result. Otherwise no request is sent to a local model:
-// out.Pending then names the model that will read the document in the background.
+// out.Pending then names the model that will read the document in the background. While a model reads
+// another document of the same layout, Complete waits, and then extracts r again with what that reading taught.
 func (s *Service) Complete(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error), beforeWait func()) (out doc.Result, wait *doc.Error) {
-	t, err := s.cfg.Types.Get(ctx, extracted.Type)
-	if err != nil {
-		return extracted, nil // the type has been deleted
+	d := fill.Document{Record: r, Words: words, Waits: func(reason *doc.Error) { wait = reason }, Background: beforeWait != nil || s.hasSlowLocalModel()}
+	turn := s.bursts.NewTurn(r)
+	if beforeWait != nil {
+		d.Rest = sync.OnceFunc(beforeWait)
+		d.Await = func(ctx context.Context, words doc.Reading) bool { return turn.Claim(ctx, extracted, words) }
 	}
-	processed := r
-	processed.Result = &extracted // pages are turned upright only for a document that has a result
-	out = s.classifyAndFill(ctx, s.filler, fill.Document{
-		Record: r, Type: t, Result: extracted, Words: words, Picture: s.pageRenderer(processed), Rest: beforeWait,
-		Waits: func(reason *doc.Error) { wait = reason }, Background: beforeWait != nil || s.hasSlowLocalModel(),
-	})
+	for {
+		var err error
+		if d.Type, err = s.cfg.Types.Get(ctx, extracted.Type); err != nil {
+			return extracted, nil // the type has been deleted
+		}
+		processed := r
+		processed.Result = &extracted // pages are turned upright only for a document that has a result
+		d.Result, d.Picture, wait = extracted, s.pageRenderer(processed), nil
+		if out = s.classifyAndFill(ctx, s.filler, d); !turn.MustWait() {
+			break
+		}
+		if turn.Wait(ctx) {
+			extracted = s.extractAgain(ctx, r, extracted)
+		}
+	}
 	if out.Pending != "" { // the background task starts again from the extracted result
 		extracted.Pending = out.Pending
 		return extracted, crossCheckHold(r, out.Pending)
@@ -151,6 +169,26 @@ func (s *Service) Complete(ctx context.Context, r doc.Record, extracted doc.Resu
 		s.recordOutage(ctx)
 	}
 	return out, wait
+}
+
+// latestRevision is like Documents.Get, but tells an erased document from one that this node has not indexed yet.
+func (s *Service) latestRevision(ctx context.Context, id doc.ID) (doc.Record, error) {
+	if gone := s.cfg.Gate.Gone; gone != nil && gone(id) {
+		return doc.Record{State: doc.StateErased}, nil
+	}
+	return s.cfg.Documents.Get(ctx, id)
+}
+
+// extractAgain returns the local extraction of r with everything that has been learned by now, or earlier if that fails.
+func (s *Service) extractAgain(ctx context.Context, r doc.Record, earlier doc.Result) doc.Result {
+	s.extracting <- struct{}{}
+	defer func() { <-s.extracting }()
+	result, err := s.cfg.Reader.Extract(ctx, r)
+	if err != nil {
+		s.cfg.Logger.Info("cannot extract the document again; continuing with its earlier result", "id", r.ID, "error", err)
+		return earlier
+	}
+	return result
 }
 
 // preview builds the LLM requests that document id would cause now, bypassing the response cache, so that the
@@ -203,6 +241,3 @@ func (s *Service) Status() (doc.LLMStatus, error) {
 	out.Models, out.Unanswered = s.Now(context.Background()), s.countUnanswered(context.Background())
 	return out, nil
 }
-
-// errDropped indicates that the shared state entry to be updated has been deleted.
-var errDropped = errors.New("the entry has been deleted")

@@ -276,3 +276,7 @@ func (s *site) StoreLLMResult(ctx context.Context, r doc.Record, result doc.Resu
 	_, err := documents{s}.Append(ctx, r)
 	return err
 }
+
+func (s *site) Extract(ctx context.Context, r doc.Record) (doc.Result, error) {
+	return s.ExtractWithType(ctx, r, receipt)
+}

@@ -39,7 +39,8 @@ schemas:
       caps: Spending limits. External providers are used only if one limit covers all requests.
       wait: Time windows to which requests are deferred.
       currency: ISO 4217 currency code of all prices and limits.
-      teach_per_vendor: Number of a vendor's documents that must be reviewed before an LLM may complete one without review.
+      teach_per_vendor: Number of a vendor's documents that must be reviewed before an LLM may complete one without review. It applies only to a model that release 0.10.0 or earlier validated.
+      max_pages: Number of a document's pages that a model may receive, or -1 for all. Without it, only the pages that fit into one request are sent.
       keep_bodies_days: Number of days for which request bodies are retained in the egress log. With 0 they are not stored.
       proxy: URL of the HTTP proxy for external providers. Environment variables are ignored.
       revision: Revision of the settings. A PUT request must send the current revision, or it fails with 409.
@@ -69,14 +70,17 @@ schemas:
       key: API key. If it is absent, the key that is stored for this address is kept.
       prices: Prices. Required for an external model that has no preset.
       monthly_limit: "Monthly spending limit in millionths of the configured currency. Default: the current limit."
-      send: "What the model may receive: redacted (the level masked), text (page) or images (image)."
+      send: "What the model may receive: redacted, unredacted or images (unredacted text and page images). The former name text means unredacted."
+      effort: Reasoning effort, such as low, for a model that always reasons. By default the test finds out.
+      max_pages: "Number of a document's pages that the model may receive, or -1 for all. Default: the current limit, or all for the first model."
       confirms: "Whether the model may confirm values. Default: true for an external model, unless it has missed the accuracy target."
       timeout_seconds: "Time limit for one request. Default: 120 for an external model, 600 for one in your network."
   doc.LLMSetupResult:
     description: The LLM that a setup has enabled.
     properties:
       provider: The model's stored settings.
-      send: "What the model may receive: redacted, text or images."
+      send: "What the model may receive: redacted, text (which stands for unredacted) or images."
+      max_pages: The page limit, as in the settings.
       monthly_limit: Monthly spending limit in millionths of the currency. Absent for a model in your network.
       currency: ISO 4217 currency code of the limit.
       test: Result of the connection test.
@@ -121,7 +125,7 @@ schemas:
       type: Document type. Empty matches all.
       field: Field name. Empty matches all.
       source: Channel, such as http or folder. Empty matches all.
-      allow: "Disclosure level: never, text (lines around unverified values), masked (all lines, with names and identifying numbers redacted), crop (text and an image of those lines), page (the text of whole pages) or image (also the page images of scans and photographs)."
+      allow: "Disclosure level. Responses have the code in brackets, and requests may have either: never, redacted-excerpt (text), redacted-crops (crop), redacted (masked), unredacted (page) or images (image)."
   doc.SpendingLimit:
     description: A spending limit for the whole cluster. Every limit that matches a request applies.
     properties:
@@ -156,14 +160,15 @@ schemas:
       presets: Predefined settings of known models.
       trials: The latest evaluation of each model.
       models: Health of each enabled model.
-      unanswered: Number of unreviewed documents that got no response during an outage.
+      unanswered: Number of unreviewed documents that got no usable response, during an outage or at a spending limit.
   doc.SpendingLimitUsage:
     description: A spending limit and its usage.
     properties:
       drawn: "Amount that the nodes have reserved, in millionths of the currency: the spending plus a small allowance."
-      spent: Upper bound of the spending, in millionths of the currency.
+      spent: The spending, in millionths of the currency. It includes the maximum cost of open requests.
+      reached: True if the limit refused the latest request, and has not been raised since.
   doc.LLMSpending:
-    description: Upper bounds of LLM spending.
+    description: The LLM spending of all nodes.
     properties:
       today: Spending today, in millionths of the configured currency.
       month: Spending this month, in millionths of the configured currency.
@@ -189,15 +194,15 @@ schemas:
   doc.ModelProof:
     description: How far reviews confirm an LLM's values for one document type.
     properties:
-      confirms: True if answers and right count the values that the model confirmed as a second reader. Vendors is then 0.
+      confirms: Always true, because answers and right count the values that the model confirmed.
       provider: Name of the provider.
       type: Name of the document type.
       answers: Number of the model's values that were reviewed.
       right: Number of those values that are correct.
-      vendors: Number of vendors among the reviewed documents.
+      vendors: Always 0.
       holds: True if the model's values can be accepted without review.
-      accepted: Share of the model's values that are accepted, from 0 to 1.
-      missing: Minimum number of further vendors whose documents must be reviewed.
+      accepted: No longer set.
+      missing: No longer set.
       why: Explanation for people.
   doc.AskedAgain:
     description: The result of retrying LLM requests.
@@ -300,7 +305,7 @@ schemas:
       provider: Name of the provider.
       model: Model name.
       prompt: Revision of the prompt.
-      form: "Disclosure level of the request: text, masked, crop, page or image."
+      form: "Disclosure level of the request: text (redacted-excerpt), crop (redacted-crops), masked (redacted), page (unredacted) or image (images)."
       redacted: Number of redacted identifiers, by kind.
       most: Maximum cost of the request.
       attempt: Number of the attempt, counted from 1.

@@ -1,0 +1,162 @@
+// Package burst lets the documents of a new layout share one LLM request. The first document claims the layout in the
+// replicated state. The others wait for its result, which teaches the layout, and are then extracted again.
+//
+// A claim needs no release: it ends with the next revision of its document, or at its deadline. A waiting document
+// stays in its job, so the queue redelivers it if the node dies. Any failure here only costs a request.
+package burst
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
+)
+
+const (
+	claimKind     = "layout-reading" // shared state: the recent claims, by groupOf
+	claimLifetime = 3 * time.Minute  // longer than a request usually may take
+	claimTimeout  = 5 * time.Second  // for storing a claim
+	maxClaims     = 16               // in one group
+	// maxWaits is the number of readings that a document waits for. A user-defined type needs two agreements.
+	maxWaits = 2
+)
+
+// claim records that a model is reading a document.
+type claim struct {
+	Document doc.ID    `json:"document"`
+	Revision uint64    `json:"revision"` // in which the document is being processed
+	Layout   signature `json:"layout"`
+	Until    time.Time `json:"until"`
+}
+
+// isOver reports whether r, a revision of the claim's document, holds the outcome of the reading.
+func (c claim) isOver(r doc.Record) bool {
+	return r.State == doc.StateErased || r.Revision > c.Revision && r.State != doc.StateReading
+}
+
+func (c claim) isExpired() bool { return time.Now().After(c.Until) }
+
+// Coordinator decides which documents wait for the reading of another. It is safe for concurrent use.
+type Coordinator struct {
+	claims setting.Group[[]claim]
+	load   func(context.Context, doc.ID) (doc.Record, error)
+
+	mu       sync.Mutex
+	watchers map[chan doc.Record]claim
+}
+
+// New returns a Coordinator. load returns the latest revision of a document that this node has indexed.
+func New(state setting.Store, load func(context.Context, doc.ID) (doc.Record, error)) *Coordinator {
+	return &Coordinator{claims: setting.NewGroup[[]claim](state, claimKind), load: load, watchers: map[chan doc.Record]claim{}}
+}
+
+// ObserveRevision wakes the documents that wait for r. Call it for each new revision, after the learner has received it.
+func (c *Coordinator) ObserveRevision(r doc.Record) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for ended, watched := range c.watchers {
+		if watched.Document == r.ID && watched.isOver(r) {
+			ended <- r
+			delete(c.watchers, ended)
+		}
+	}
+}
+
+// DeleteExpired deletes the groups whose claims have all expired. One node calls it periodically.
+func (c *Coordinator) DeleteExpired(ctx context.Context) (err error) {
+	for _, group := range c.claims.List("") {
+		if len(slices.DeleteFunc(group.Value, claim.isExpired)) == 0 {
+			err = errors.Join(err, c.claims.At(group.Key).Delete(ctx))
+		}
+	}
+	return err
+}
+
+// Turn tracks one document while it is being processed.
+type Turn struct {
+	c       *Coordinator
+	record  doc.Record
+	ahead   []claim         // the readings to wait for
+	awaited map[doc.ID]bool // the documents that it has waited for
+	waits   int
+}
+
+// NewTurn returns the Turn of r, which is the revision that a worker is processing.
+func (c *Coordinator) NewTurn(r doc.Record) *Turn {
+	return &Turn{c: c, record: r, awaited: map[doc.ID]bool{}}
+}
+
+var errClaimed = errors.New("another document has claimed the layout")
+
+// Claim reports whether the document may be sent to a model now. If not, the caller must call Wait. extracted is the
+// result of local extraction.
+func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Reading) bool {
+	if t.waits >= maxWaits {
+		return true
+	}
+	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
+	defer cancel()
+	own := claim{t.record.ID, t.record.Revision, signatureOf(words), time.Now().Add(claimLifetime).UTC()}
+	var ahead []claim
+	err := t.c.claims.At(groupOf(extracted)).Update(ctx, func(claims []claim, _ uint64, _ error) ([]claim, error) {
+		claims = slices.DeleteFunc(claims, claim.isExpired)
+		// After a redelivery, other documents may already be waiting for this one.
+		if !slices.ContainsFunc(claims, func(o claim) bool { return o.Document == own.Document }) {
+			ahead = slices.DeleteFunc(slices.Clone(claims), func(o claim) bool { return t.awaited[o.Document] || !o.Layout.resembles(own.Layout) })
+			if len(ahead) > 0 {
+				return nil, errClaimed
+			}
+		}
+		return append(claims[max(0, len(claims)+1-maxClaims):], own), nil
+	})
+	if errors.Is(err, errClaimed) {
+		t.ahead = ahead
+	}
+	return !t.MustWait()
+}
+
+// MustWait reports whether Claim has refused the document since the last Wait.
+func (t *Turn) MustWait() bool { return len(t.ahead) > 0 }
+
+// Wait waits for the readings that made Claim refuse the document, and reports whether any of them taught its layout.
+// If none did, further waiting would not pay, so Claim refuses the document no more.
+func (t *Turn) Wait(ctx context.Context) (taught bool) {
+	for _, other := range t.ahead {
+		t.awaited[other.Document] = true
+		r := t.c.awaitOutcome(ctx, other)
+		taught = taught || r.IsAgreed() || r.Review != nil
+	}
+	if t.ahead, t.waits = nil, t.waits+1; !taught {
+		t.waits = maxWaits
+	}
+	return taught
+}
+
+// awaitOutcome returns the revision that ends a claim, or the zero value if the claim expires or ctx ends first.
+func (c *Coordinator) awaitOutcome(ctx context.Context, watched claim) doc.Record {
+	ended := make(chan doc.Record, 1)
+	c.mu.Lock()
+	c.watchers[ended] = watched
+	c.mu.Unlock()
+	defer func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		delete(c.watchers, ended)
+	}()
+	if r, err := c.load(ctx, watched.Document); err == nil && watched.isOver(r) {
+		return r
+	}
+	deadline := time.NewTimer(min(time.Until(watched.Until), claimLifetime)) // the other node's clock may be wrong
+	defer deadline.Stop()
+	select {
+	case r := <-ended:
+		return r
+	case <-deadline.C:
+	case <-ctx.Done():
+	}
+	return doc.Record{}
+}
