@@ -253,7 +253,7 @@ func TestAsk_SeesAll(t *testing.T) {
 }
 
 // TestAsk_ModelsThatThink: a server on the network is told that the model need not think, and asked without that where
-// it does not know it; one that thinks all the same says so.
+// it does not know it; one that reasons all the same gets room for that, and keeps it.
 func TestAsk_ModelsThatThink(t *testing.T) {
 	t.Parallel()
 	s, _, client, p := setUp(t)
@@ -261,13 +261,12 @@ func TestAsk_ModelsThatThink(t *testing.T) {
 	for _, x := range []struct {
 		model       string
 		first, next int // questions that arrive for the first answer, and for the next one
-		says        string
-	}{{"thinks-local", 1, 1, ""}, {"plain-local", 2, 1, ""}, {"thinks-always", 1, 1, "used all its output tokens for reasoning"}} {
+	}{{"thinks-local", 1, 1}, {"plain-local", 2, 1}, {"thinks-always", 2, 1}} {
 		p.Model = x.model
 		for i, want := range []int{x.first, x.next} {
 			before := len(s.Requests())
 			got, err := client.Send(t.Context(), p, question())
-			if n := len(s.Requests()) - before; n != want || x.says == "" && got.Text != right || x.says != "" && (err == nil || !strings.Contains(err.Error(), x.says)) {
+			if n := len(s.Requests()) - before; n != want || got.Text != right {
 				t.Errorf("%s, question %d: %d arrived; %q, %v", x.model, i, n, got.Text, err)
 			}
 		}
@@ -275,5 +274,23 @@ func TestAsk_ModelsThatThink(t *testing.T) {
 	p.LAN, p.Model, p.Abilities = false, "gpt-6-astra", doc.ModelCapabilities{Schema: true, Reasoning: true, Effort: "low"}
 	if got, err := client.Send(t.Context(), p, question()); err != nil || got.Text != right {
 		t.Errorf("a model that takes no less than a little effort: %q, %v", got.Text, err)
+	}
+}
+
+func TestOnlyUnrecoveredTruncationsAreAnOutage(t *testing.T) {
+	t.Parallel()
+	s, _, client, p := setUp(t)
+	for _, recoverable := range []bool{true, false} {
+		for range 3 {
+			s.QueueFaults(llmtest.Cut)
+			q := question()
+			q.Recoverable = recoverable
+			if got, err := client.Send(t.Context(), p, q); doc.DetailOf(err) != doc.DetailCloudTruncated || !got.Truncated || got.Cost.TokensOut == 0 {
+				t.Fatalf("got %+v, %v", got, err)
+			}
+		}
+		if outage, ok := client.CurrentOutage(p); ok == recoverable {
+			t.Errorf("recoverable is %t, and the outage is %+v", recoverable, outage)
+		}
 	}
 }

@@ -2,6 +2,7 @@ package service
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -71,8 +72,9 @@ func TestTrial_BeforeAModelIsSwitchedOn(t *testing.T) {
 	if now, err := s.ApproveModel(ctx, "far"); err != nil || !now.Providers[0].On || now.Providers[0].Confirms {
 		t.Fatalf("%+v, %v", now.Providers, err)
 	}
-	if r := s.read(id); r.State != doc.StateReview || r.Result.Usage.Micros == 0 || r.Result.Usage.Currency != "USD" {
-		t.Errorf("%s by %s for %+v, warnings %v", r.State, r.Result.Route, r.Result.Usage, r.Result.Warnings)
+	r := s.read(id).Result
+	if slices.ContainsFunc(r.Asked, func(v doc.LLMValue) bool { return v.Confirmed }) || r.Usage.Micros == 0 || r.Usage.Currency != "USD" {
+		t.Errorf("the model's values are %+v, for %+v", r.Asked, r.Usage)
 	}
 	if now, err := s.RollBack(ctx); err != nil || now.Providers[0].On {
 		t.Errorf("after the rollback %+v, %v", now.Providers, err)
