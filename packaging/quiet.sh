@@ -54,7 +54,7 @@ echo "a name asked for on purpose: $seen packets"
 
 recto llm remove outside >/dev/null
 model near --endpoint http://$far/v1
-recto llm policy all=text >/dev/null
+recto llm policy all=redacted-excerpt >/dev/null
 recto llm on near >/dev/null
 mkdir "$dir/again"
 for f in "$@"; do # with one more byte they are other documents, and look the same
