@@ -75,28 +75,44 @@ func ParseAnswer(text string, fields []doc.FieldSpec) (Answer, bool) {
 func (a *Answer) parseField(s doc.FieldSpec, raw json.RawMessage) {
 	items, isList := Items(raw)
 	isEmpty := isList && len(items) == 0 && !s.Structured
-	if s.Type == doc.Table {
-		if isList || typeOf(raw) == "null" {
-			a.Tables[s.Name] = parseRows(s, items)
+	switch {
+	case s.Type != doc.Table:
+		a.Values[s.Name] = parseValues(s, raw)
+		if v := a.Values[s.Name]; len(v) == 1 && string(v[0].JSON) == `""` && !s.Repeated && !s.Structured {
+			a.Values[s.Name], isEmpty = nil, true
 		}
-	} else {
-		if !isList || s.Structured && !s.Repeated {
-			items = []json.RawMessage{raw}
-		}
-		a.Values[s.Name] = nil
-		for r, i := newResolver(s), 0; i < len(items); i++ {
-			switch v := r.parseValue(s, items[i]); {
-			case string(v.JSON) == `""` && !s.Repeated && !s.Structured:
-				isEmpty = true
-			case v.JSON != nil:
-				a.Values[s.Name] = append(a.Values[s.Name], v)
-			}
-		}
+	case isList || typeOf(raw) == "null":
+		a.Tables[s.Name] = parseRows(s, items)
 	}
 	if isEmpty && isImported(s) {
 		a.Empty = append(a.Empty, s.Name)
 	}
 }
+
+// parseValues parses the value of field s, or its list of values. Null is an item only if the schema allows it.
+func parseValues(s doc.FieldSpec, raw json.RawMessage) (values []Value) {
+	r := newResolver(s)
+	items, isList := Items(raw)
+	if !isList || !s.Repeated && r.accepts(raw) {
+		items = []json.RawMessage{raw}
+	}
+	for _, item := range items {
+		members, _ := Members(item)
+		v := r.parseValue(s, item, Lookup(members, "printed") != nil)
+		if v.JSON == nil && isList && s.Repeated && r.accepts(null) {
+			v.JSON = null
+		}
+		if v.JSON != nil {
+			values = append(values, v)
+		}
+	}
+	return values
+}
+
+var null = json.RawMessage("null")
+
+// accepts reports whether the field's schema allows values of the type of raw.
+func (r *resolver) accepts(raw json.RawMessage) bool { return allows(r.variants(r.root), raw) }
 
 // parseRows parses the rows of table s. It keeps a row without values only if the table is imported.
 func parseRows(s doc.FieldSpec, items []json.RawMessage) (rows [][]Value) {
@@ -113,7 +129,7 @@ func parseRows(s doc.FieldSpec, items []json.RawMessage) (rows [][]Value) {
 			if len(cells) == len(row) {
 				raw = cells[i]
 			}
-			row[i] = resolvers[i].parseValue(column, raw)
+			row[i] = resolvers[i].parseValue(column, raw, false)
 		}
 		if isObject && isImported(s) || slices.ContainsFunc(row, func(v Value) bool { return v.JSON != nil }) {
 			rows = append(rows, row)
@@ -122,16 +138,16 @@ func parseRows(s doc.FieldSpec, items []json.RawMessage) (rows [][]Value) {
 	return rows
 }
 
-// parseValue parses one value of field s, with or without its print.
-func (r *resolver) parseValue(s doc.FieldSpec, raw json.RawMessage) (v Value) {
-	if pair, _ := Members(raw); Lookup(pair, "printed") != nil || !s.Structured && pair != nil {
+// parseValue parses one value of field s, with or without its print. isPair means that raw has one.
+func (r *resolver) parseValue(s doc.FieldSpec, raw json.RawMessage, isPair bool) (v Value) {
+	if pair, _ := Members(raw); isPair || Lookup(pair, "value") != nil && !r.accepts(raw) {
 		v.Printed, raw = strings.TrimSpace(Text(Lookup(pair, "printed"))), Lookup(pair, "value")
 		if isBlank := raw == nil || !isImported(s) && Text(raw) == "" && typeOf(raw) == "string"; isBlank && v.Printed != "" {
 			raw = Marshal(v.Printed)
 		}
 	}
 	switch kind := typeOf(raw); {
-	case kind == "null", !s.Structured && (kind == "object" || kind == "array"):
+	case kind == "null", !s.Structured && (kind == "object" || kind == "array") && !r.accepts(raw):
 		return Value{}
 	case kind == "string" && !isImported(s):
 		if raw = Marshal(strings.TrimSpace(Text(raw))); Text(raw) == "" {
@@ -188,7 +204,7 @@ func (r *resolver) decodeObject(v variant, members []Member) json.RawMessage {
 	var out []Member
 	add := func(name string, schema, raw json.RawMessage) {
 		if Lookup(out, name) == nil {
-			out = append(out, Member{name, r.decode(schema, either(raw, []byte("null")))})
+			out = append(out, Member{name, r.decode(schema, either(raw, null))})
 		}
 	}
 	for _, m := range members {

@@ -37,7 +37,7 @@ func (r *reader) render(rows []*layout.Row) (lines []line) {
 		if r.mask != nil {
 			text = r.redactRow(rw)
 		} else {
-			cells := plainCells(rw, r.Finder.Text().Pages[rw.Page].Ticks, isRightToLeft[rw.Page])
+			cells := plainCells(rw, isRightToLeft[rw.Page])
 			if keepsColumns {
 				cells = columns.align(rw, cells)
 			}
@@ -84,22 +84,11 @@ func (r *reader) redactRow(rw *layout.Row) string {
 	return b.String()
 }
 
-// plainCells returns the text of each cell of a row, with the words in reading order and the tick boxes beside them.
-func plainCells(rw *layout.Row, ticks []doc.Tick, isRightToLeft bool) []string {
+// plainCells returns the text of each cell of a row, with the words in reading order.
+func plainCells(rw *layout.Row, isRightToLeft bool) []string {
 	words := make([]string, len(rw.Tokens))
 	for i, t := range rw.Tokens {
 		words[i] = redact.Clean(t.Text)
-	}
-	for _, tick := range ticks {
-		if layout.Overlap(tick.Box, rw.Box) <= 0.5 || len(words) == 0 {
-			continue
-		}
-		mark := map[bool]string{true: "☒", false: "☐"}[tick.On]
-		if i := slices.IndexFunc(rw.Tokens, func(t layout.Token) bool { return t.Box[2] > tick.Box[2] }); i >= 0 {
-			words[i] = mark + " " + words[i]
-		} else {
-			words[len(words)-1] += " " + mark
-		}
 	}
 	cells := make([]string, len(rw.Cells))
 	for i, cell := range rw.Cells {

@@ -3,6 +3,7 @@ package request
 import (
 	"bytes"
 	"encoding/json"
+	"regexp"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -38,10 +39,12 @@ func (r *reader) restoreAnswer(p *part, shown string) {
 	}
 }
 
+var isoDatePattern = regexp.MustCompile(`^"\d{4}-\d\d-\d\d`)
+
 // restoreValue returns the value v of field s without placeholders, or the zero Value if one is unknown. A number or
 // date that comes back as printed is converted.
 func (r *reader) restoreValue(s doc.FieldSpec, v Value, shown string, pages []int) Value {
-	answered, isKnown := v.JSON, true
+	isKnown := true
 	restore := func(text string) string {
 		text, ok := r.redactor.Restore(text, shown)
 		isKnown = isKnown && ok
@@ -53,9 +56,8 @@ func (r *reader) restoreValue(s doc.FieldSpec, v Value, shown string, pages []in
 	if v.Pages = pages; !isKnown || v.JSON == nil {
 		return Value{}
 	}
-	wasHidden := !bytes.Equal(answered, v.JSON)
 	wantsNumber := (s.Type == doc.Money || s.Type == doc.Number || s.Type == doc.Percent) && !bytes.Contains(s.Schema, []byte(`"string"`))
-	wantsDate := s.Type == doc.Date && wasHidden && (s.Schema == nil || bytes.Contains(s.Schema, []byte(`"date"`)))
+	wantsDate := s.Type == doc.Date && !isoDatePattern.Match(v.JSON) && (s.Schema == nil || bytes.Contains(s.Schema, []byte(`"date"`)))
 	if v.JSON[0] != '"' || !wantsNumber && !wantsDate {
 		return v
 	}
