@@ -28,6 +28,8 @@ type TypeEdit struct {
 	Examples  []Link            // documents available as examples
 	Describe  bool              // the type can be created from a description
 	Schema    string            // the JSON Schema that was entered
+	Imported  string            // the JSON Schema from which the type was imported
+	OnRequest bool              // the type is never detected
 	Described string            // the description that was entered
 }
 

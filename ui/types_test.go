@@ -120,7 +120,7 @@ func TestATypeFromAnExample(t *testing.T) {
 	}
 }
 
-// A schema from a file keeps its property names and descriptions, and may replace the built-in delivery note.
+// A schema from a file keeps its property names and descriptions, and its shape.
 func TestATypeFromAJSONSchema(t *testing.T) {
 	t.Parallel()
 	browser := openBrowser(t)
@@ -136,7 +136,7 @@ func TestATypeFromAJSONSchema(t *testing.T) {
 	b.expect("400")
 	b.shot("type-schema-error")
 	file := filepath.Join(t.TempDir(), "schema.json")
-	schema := `{"title": "DeliveryNote", "properties": {"ref": {"title": "Our reference", "type": "string", "description": "At the top"},
+	schema := `{"title": "GoodsSlip", "properties": {"ref": {"title": "Our reference", "type": "string", "description": "At the top"},
 		"goods": {"type": "array", "items": {"properties": {"qty": {"title": "Quantity", "type": "number"}}}}}}`
 	if err := os.WriteFile(file, []byte(schema), 0o600); err != nil {
 		t.Fatal(err)
@@ -145,11 +145,11 @@ func TestATypeFromAJSONSchema(t *testing.T) {
 	b.until("the type can be saved", `document.documentElement.dataset.started !== undefined && !!document.querySelector('.form-foot [value=save]')`)
 	b.shot("type-schema")
 	b.do("save it", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)))
-	b.until("the type's page is shown", `location.pathname === '/types/delivery_note' && document.readyState === 'complete'`)
+	b.until("the type's page is shown", `location.pathname === '/types/goods_slip' && document.readyState === 'complete'`)
 	b.shot("type-schema-saved")
-	made, err := s.types.Get(t.Context(), "delivery_note")
+	made, err := s.types.Get(t.Context(), "goods_slip")
 	if err != nil || len(made.Fields) != 2 || made.Fields[0].Name != "ref" || made.Fields[0].Description != "At the top" ||
-		made.Fields[1].Columns[0].Name != "qty" {
+		made.Fields[1].Columns[0].Name != "qty" || made.Schema == nil || made.Fields[0].Pointer != "/ref" {
 		t.Errorf("stored %+v, %v", made, err)
 	}
 }

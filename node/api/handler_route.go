@@ -22,6 +22,7 @@ type Route struct {
 	Body    any                 // a zero value of the JSON body; nil: none
 	NoBody  bool                // the body is optional
 	Upload  string              // content type of a file sent as the body; see Request.File
+	Form    *openapi3.Schema    // the parts of a multipart Upload; nil: those of an upload of documents
 	Answer  any                 // a zero value of the JSON response; nil: see Media
 	Media   string              // content type of a non-JSON response, or several separated by ", "
 	Status  int                 // status on success; 0 means 200
@@ -46,7 +47,7 @@ type Query struct {
 // toInternal converts r to an entry of the server's routing table.
 func (r Route) toInternal() route {
 	out := route{
-		method: r.Method, path: r.Path, perm: r.Perm, action: r.Action, sees: r.Sees, of: r.Of, summary: r.Summary, body: r.Body, noBody: r.NoBody, upload: r.Upload,
+		method: r.Method, path: r.Path, perm: r.Perm, action: r.Action, sees: r.Sees, of: r.Of, summary: r.Summary, body: r.Body, noBody: r.NoBody, upload: r.Upload, form: r.Form,
 		answer: r.Answer, media: r.Media, status: r.Status, long: r.Long, page: r.Page, bulk: r.Bulk, prefetch: r.Prefetch, others: r.OtherResponses,
 		handler: func(c *call) error { return r.Handle(&Request{c}) },
 	}

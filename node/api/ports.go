@@ -227,6 +227,9 @@ type Ports struct {
 	// if that cannot be determined. It may be nil.
 	ResolveDocument func(ctx context.Context, id doc.ID) error
 
+	// SchemaData returns the values of a document in the shape of its type's JSON Schema, or nil. It may be nil.
+	SchemaData func(ctx context.Context, r doc.Record) []byte
+
 	// Health returns the results of the health checks, without blocking. It may be nil.
 	Health func() health.Report
 

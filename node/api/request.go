@@ -249,20 +249,29 @@ func (c *call) lasting() context.Context { return sight.NewContext(c.s.open, sig
 
 // JSON answers with v. Of a document's record it leaves out other documents that who asks may not see.
 func (c *call) JSON(v any) error {
-	if sight.FromContext(c.ctx).IsRestricted() {
-		switch records := v.(type) {
-		case doc.Record:
-			v = c.alone(records)
-		case []doc.Record:
-			for i, r := range records {
-				records[i] = c.alone(r)
-			}
+	switch records := v.(type) {
+	case doc.Record:
+		v = c.forResponse(records)
+	case []doc.Record:
+		for i, r := range records {
+			records[i] = c.forResponse(r)
 		}
 	}
 	if list := reflect.ValueOf(v); list.Kind() == reflect.Slice && list.IsNil() {
 		v = []any{} // the OpenAPI document declares an array, not null
 	}
 	return c.Ctx.JSON(v)
+}
+
+// forResponse returns r with its data, and without the documents that the caller may not see.
+func (c *call) forResponse(r doc.Record) doc.Record {
+	if c.s.ports.SchemaData != nil {
+		r.Data = c.s.ports.SchemaData(c.ctx, r)
+	}
+	if sight.FromContext(c.ctx).IsRestricted() {
+		return c.alone(r)
+	}
+	return r
 }
 
 func (c *call) alone(r doc.Record) doc.Record {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/url"
 
+	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/api/openapi"
@@ -33,6 +34,7 @@ type route struct {
 	body    any                 // a zero value of the JSON body; nil: none
 	noBody  bool                // with body: may be left out
 	upload  string              // description of a body the handler streams itself; "" otherwise
+	form    *openapi3.Schema    // the parts of a multipart upload; nil: those of an upload of documents
 	answer  any                 // a zero value of the JSON answer; nil: see media
 	media   string              // content type of an answer that is not JSON
 	status  int                 // of success; 0 means 200
@@ -104,7 +106,7 @@ func (s *Server) describe() (err error) {
 		if !r.page {
 			api.Operations = append(api.Operations, openapi.Operation{
 				Method: r.method, Path: r.path, AliasOf: r.originalPath(), ReplacedBy: aliasPath(r.path), Perm: r.perm, Summary: r.summary, Params: r.params,
-				Body: r.body, BodyOptional: r.noBody, Upload: r.upload, Response: r.answer, Media: r.media, Status: r.status,
+				Body: r.body, BodyOptional: r.noBody, Upload: r.upload, Form: r.form, Response: r.answer, Media: r.media, Status: r.status,
 				OtherResponses: r.others,
 			})
 		}

@@ -8,6 +8,7 @@ import (
 	"io"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
 
 // Documents is the interface through which an export reads stored documents.
@@ -37,12 +38,15 @@ func Open(ctx context.Context, docs interface {
 			return nil, err
 		}
 	}
-	if !req.Readable {
-		return New(docs, req, typ)
-	}
 	all, err := types.List(ctx)
 	if err != nil {
 		return nil, err
+	}
+	if !req.Readable {
+		if f, err = New(docs, req, typ); err == nil && req.Format == doc.ExportLines && req.Table == "" {
+			f.types = all
+		}
+		return f, err
 	}
 	titles := map[string]string{}
 	for _, t := range all {
@@ -76,6 +80,7 @@ type File struct {
 	// next returns the page of documents at cursor ("" for the first page) and the next cursor ("" at the end).
 	next  func(ctx context.Context, cursor string) (found []doc.Record, nextCursor string, err error)
 	style workbookStyle // for Excel files
+	types []doc.Type    // for JSON Lines, whose documents have data if their type has a JSON Schema
 }
 
 // New prepares a machine-readable export with one column per field of typ. If typ is the zero value, documents of
@@ -182,7 +187,9 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 				row.unverifiedTables = []string{t.name} // the file has no document row that would show this
 			}
 			row.finishRow(t.columns, f.request.Sure)
-			row.reference, row.metadata = r.Reference, r.Metadata
+			if row.reference, row.metadata = r.Reference, r.Metadata; i == 0 {
+				row.data = jsonschema.DataOf(f.types, r, f.request.Sure)
+			}
 			if err := out.writeRow(i, row); err != nil {
 				return err
 			}

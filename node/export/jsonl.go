@@ -53,25 +53,28 @@ func (l *jsonlWriter) writeRow(tableIndex int, r row) error {
 	return err
 }
 
-// writeUpload adds the caller's reference and metadata to the object of r, which already has a member.
+// writeUpload adds the caller's reference and metadata, and the data, to the object of r, which already has a member.
 func (l *jsonlWriter) writeUpload(r row) error {
 	if r.reference != "" {
 		l.buf.WriteByte(',')
-		if err := l.writeMembers([]column{{l.uploadKey("reference"), kindText}}, []string{r.reference}); err != nil {
+		if err := l.writeMembers([]column{{l.freeKey("upload_", "reference"), kindText}}, []string{r.reference}); err != nil {
 			return err
 		}
 	}
 	if r.metadata != "" {
-		l.buf.WriteString(`,"` + l.uploadKey("metadata") + `":` + string(r.metadata))
+		l.buf.WriteString(`,"` + l.freeKey("upload_", "metadata") + `":` + string(r.metadata))
+	}
+	if r.data != nil {
+		l.buf.WriteString(`,"` + l.freeKey("schema_", "data") + `":` + string(r.data))
 	}
 	return nil
 }
 
-// uploadKey returns name, with the prefix upload_ if a field or table of the document type has that name.
-func (l *jsonlWriter) uploadKey(name string) string {
+// freeKey returns name, with the prefix if a field or table of the document type has that name.
+func (l *jsonlWriter) freeKey(prefix, name string) string {
 	for slices.ContainsFunc(l.tables[0].columns, func(c column) bool { return c.name == name }) ||
 		slices.ContainsFunc(l.tables[1:], func(t table) bool { return t.name == name }) {
-		name = "upload_" + name
+		name = prefix + name
 	}
 	return name
 }

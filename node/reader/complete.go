@@ -13,6 +13,10 @@ type Document struct {
 	SHA256  string
 	Result  doc.Result
 	Reading doc.Reading
+	// Type and Detected are set only with FileOptions.Schema. Type is that schema's type. Detected has the type that the
+	// document would have had otherwise, followed by the types of the documents into which it would have been split.
+	Type     doc.Type
+	Detected []doc.Type
 	// PageImage returns an upright page as JPEG. The first page is 1.
 	PageImage func(ctx context.Context, page int) ([]byte, error)
 	// ExtractAs extracts the document again as another type.
@@ -22,7 +26,17 @@ type Document struct {
 // completeResult returns the result that complete makes of out, the extraction of in. As on a node, that settles
 // values, but neither a hold nor an unknown bank account.
 func (r *Reader) completeResult(ctx context.Context, in extract.Input, out extract.Output, complete func(context.Context, Document) doc.Result) doc.Result {
-	result := complete(ctx, Document{
+	result := complete(ctx, r.document(in, out))
+	if out.Result.Route == doc.RouteReview || result.Route == doc.RouteReview {
+		extract.RecheckAccounts(&result, in.Site)
+		result.AddHolds(result.AllHolds()...) // the holds decide the route, whatever complete returned
+	}
+	return result
+}
+
+// document returns out, the extraction of in, as a Document.
+func (r *Reader) document(in extract.Input, out extract.Output) Document {
+	return Document{
 		SHA256: in.SHA256, Result: out.Result, Reading: out.Reading,
 		PageImage: func(ctx context.Context, page int) ([]byte, error) {
 			if page < 1 || page > len(out.Reading.Pages) {
@@ -40,10 +54,5 @@ func (r *Reader) completeResult(ctx context.Context, in extract.Input, out extra
 			extracted, err := r.ExtractFields(words, again.Question)
 			return extracted.Result, err
 		},
-	})
-	if out.Result.Route == doc.RouteReview || result.Route == doc.RouteReview {
-		extract.RecheckAccounts(&result, in.Site)
-		result.AddHolds(result.AllHolds()...) // the holds decide the route, whatever complete returned
 	}
-	return result
 }

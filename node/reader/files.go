@@ -23,6 +23,9 @@ type FileOptions struct {
 	Password string
 	Workers  int  // files read at the same time; 0: one a core
 	Words    bool // give the words of every page too
+	// Schema, if not nil, is a type that was converted from a JSON Schema. Each file is then extracted as this type,
+	// whole and unsplit, and Type is ignored.
+	Schema *doc.Type
 	SiteFiles
 	// Progress is told of each finished step of a file; may be nil.
 	Progress func(file, stage string, n, of int)
@@ -40,6 +43,8 @@ type FileResult struct {
 	*doc.Result
 	Reading *doc.Reading `json:"reading,omitempty"`
 	Error   *doc.Error   `json:"error,omitempty"`
+	// DetectedType is the type that the document would have had without FileOptions.Schema.
+	DetectedType string `json:"-"`
 }
 
 // gcBallast is the size of an allocation that is never touched, and so uses no memory itself. It lets this many more
@@ -128,7 +133,7 @@ func InOrder[T, R any](ctx context.Context, items []T, n int, fn func(context.Co
 }
 
 // File reads one file as in says, whose bytes and name are taken from path. Of o only
-// Words, Progress and Complete count.
+// Words, Schema, Progress and Complete count.
 func (r *Reader) File(ctx context.Context, in extract.Input, path string, o FileOptions) []FileResult {
 	f, err := os.Open(path)
 	if err != nil {
@@ -141,6 +146,12 @@ func (r *Reader) File(ctx context.Context, in extract.Input, path string, o File
 	}
 	if err != nil {
 		return []FileResult{{File: path, Error: UserError(err)}}
+	}
+	if o.Schema != nil {
+		if in.Name, in.R, in.Size, in.Type = path, f, info.Size(), ""; o.Progress != nil {
+			in.Progress = func(stage string, n, of int) { o.Progress(path, stage, n, of) }
+		}
+		return r.readWithSchema(ctx, in, o, false, 0)
 	}
 	return r.bytes(ctx, in, path, f, info.Size(), o, 0)
 }
@@ -194,15 +205,7 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 
 func (r *Reader) part(ctx context.Context, in extract.Input, parent string, p extract.Part, o FileOptions, depth int) []FileResult {
 	name := parent + "/" + p.Name
-	body, err := p.Open()
-	if err != nil {
-		return []FileResult{{File: name, Error: UserError(err)}}
-	}
-	defer body.Close()
-	b, err := io.ReadAll(io.LimitReader(body, r.limits.MaxBytes+1))
-	if err == nil && int64(len(b)) > r.limits.MaxBytes {
-		err = doc.Errorf(doc.TooLarge, "the file inside is larger than %d bytes", r.limits.MaxBytes)
-	}
+	b, err := r.readPart(p)
 	if err != nil {
 		return []FileResult{{File: name, Error: UserError(err)}}
 	}
@@ -211,4 +214,18 @@ func (r *Reader) part(ctx context.Context, in extract.Input, parent string, p ex
 		in.Type = p.Type
 	}
 	return r.bytes(ctx, in, name, bytes.NewReader(b), int64(len(b)), o, depth)
+}
+
+// readPart returns the content of a file inside another file.
+func (r *Reader) readPart(p extract.Part) ([]byte, error) {
+	body, err := p.Open()
+	if err != nil {
+		return nil, err
+	}
+	defer body.Close()
+	b, err := io.ReadAll(io.LimitReader(body, r.limits.MaxBytes+1))
+	if err == nil && int64(len(b)) > r.limits.MaxBytes {
+		err = doc.Errorf(doc.TooLarge, "the file inside is larger than %d bytes", r.limits.MaxBytes)
+	}
+	return b, err
 }

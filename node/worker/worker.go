@@ -147,6 +147,7 @@ type Worker struct {
 	cleanup   *background.Group
 
 	awaitingLLM chan struct{} // one token per document that awaits an LLM response
+	adHocSlots  chan struct{} // one token per file that ReadWithSchema is reading
 	passwords   sync.Map      // of encrypted documents, by ID
 
 	taking struct {
@@ -161,6 +162,7 @@ func New(c Config) *Worker {
 	w := &Worker{
 		cfg: c, log: c.Logger, sources: newSources(), load: slotUsage{slots: c.Slots, documents: map[doc.ID]int{}},
 		files: openFileCache{store: c.Store}, viewLocks: newKeyedMutex(), cleanup: background.New(), awaitingLLM: make(chan struct{}, maxAwaitingLLM),
+		adHocSlots: make(chan struct{}, max(1, c.Slots)),
 	}
 	w.cleanup.Every(keepOpen, func(context.Context) {
 		w.files.expire(time.Now())

@@ -16,6 +16,7 @@ import (
 func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	var o reader.FileOptions
 	fs := s.Flags()
+	schema := fs.String("schema", "", "JSON Schema `file`: print one JSON value in its shape for each document; exit code 3 if a result is incomplete")
 	fs.StringVar(&o.Type, "type", "", "document type, such as invoice, receipt, identity, generic or a type from --types (default: detected)")
 	fs.StringVar(&o.TypesDir, "types", "", "`folder` with additional document type definitions (*.json)")
 	fs.StringVar(&o.Password, "password", "", "password for encrypted files")
@@ -24,7 +25,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	fs.StringVar(&o.Site, "site", "", "JSON `file` with your own companies, which are never taken for the seller and whose country is the default")
 	fs.StringVar(&o.Suppliers, "suppliers", "", "`file` with the supplier list exported from your ERP system (CSV, Excel or .ods)")
 	explain := fs.String("explain", "", explainUsage)
-	fs.Bool("json", false, "print one JSON object per line")
+	fs.Bool("json", false, "print one JSON object per line; with --schema, it has each value's page, box, evidence and acceptance")
 	var llm modelFlags
 	llm.register(fs)
 	paths, err := s.Parse(fs, args, 1, -1)
@@ -32,6 +33,9 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		return err
 	}
 	setup, err := llm.parse(fs)
+	if err == nil && *schema != "" {
+		err = checkSchemaFlags(fs)
+	}
 	if err != nil {
 		return s.UsageError(err.Error())
 	}
@@ -39,19 +43,27 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	if len(files) == 0 {
 		return errors.New("there is no file to read: name a file, a folder that contains files, or - for standard input")
 	}
-	inputs := []*string{&o.Site, &o.Suppliers}
+	inputs := []*string{&o.Site, &o.Suppliers, schema}
 	for i := range files {
 		inputs = append(inputs, &files[i])
 	}
 	if err := s.InputPath(inputs...); err != nil {
 		return err
 	}
+	if *schema != "" {
+		if o.Schema, err = loadSchema(s, *schema); err != nil {
+			return err
+		}
+	}
 	if setup != nil {
 		model, openErr := llm.open(ctx, s, *setup, &o)
 		if openErr != nil {
 			return openErr
 		}
-		defer func() { err = errors.Join(err, closeModel(model)) }()
+		defer func() { err = closeModel(model, err) }()
+	}
+	if o.Schema != nil {
+		return (&schemaPrinter{s: s, options: o, files: files, failed: failed}).run(ctx)
 	}
 	return printExtracted(ctx, s, o, files, *explain, failed)
 }

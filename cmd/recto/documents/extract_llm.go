@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
@@ -20,28 +21,44 @@ import (
 // llmKeyVariable is the environment variable that holds the API key for "recto extract --llm".
 const llmKeyVariable = "RECTO_LLM_KEY"
 
+// assumedPrices apply to an external model whose prices are unknown, so that the spending limit still bounds a run.
+const assumedPrices = "5/25"
+
+// slowModelTimeout is the default time limit of a request to a compatible server, which may run on a CPU.
+const slowModelTimeout = 10 * time.Minute
+
 // modelFlags holds the flags with which "recto extract" uses a language model.
 type modelFlags struct {
 	provider, send, endpoint, model, keyFile, limit, prices, proxy string
+	timeout                                                        time.Duration
 	confirms                                                       bool
 }
 
 // register defines the flags on fs.
 func (f *modelFlags) register(fs *flag.FlagSet) {
 	fs.StringVar(&f.provider, "llm", "", "use a language model from this provider: openai, azure, compatible, or lan for a compatible server in your network")
-	fs.StringVar(&f.send, "llm-send", "", "required with --llm: what the model may receive, one of redacted (text), text, or images (text and page images)")
+	fs.StringVar(&f.send, "llm-send", "", "what the model may receive: redacted, unredacted or images; required, except with --llm lan, where the default is unredacted")
 	fs.StringVar(&f.endpoint, "llm-endpoint", "", "base URL of the model's API; required, except for openai")
 	fs.StringVar(&f.model, "llm-model", "", "name of the model, or of the Azure deployment (default: "+doc.DefaultLLM+")")
-	fs.StringVar(&f.keyFile, "llm-key-file", "", "`file` with the provider's API key (default: the key in $"+llmKeyVariable+")")
+	fs.StringVar(&f.keyFile, "llm-key-file", "", "`file` with the provider's API key (default: the key in $"+llmKeyVariable+", or for openai in $OPENAI_API_KEY)")
 	fs.StringVar(&f.limit, "llm-limit", "", "spending limit of this run, in USD (default: 10)")
-	fs.StringVar(&f.prices, "llm-prices", "", "USD per million input and output tokens, such as 2.50/10; required for an external model without a preset")
+	fs.StringVar(&f.prices, "llm-prices", "", "USD per million input and output tokens, such as 2.50/10 (default: those of the preset, or "+assumedPrices+")")
 	fs.StringVar(&f.proxy, "llm-proxy", "", "URL of a proxy for an external model; proxy environment variables are ignored")
+	fs.DurationVar(&f.timeout, "llm-timeout", 0, "time limit of one request (default: 10m for compatible and lan)")
 	fs.BoolVar(&f.confirms, "llm-confirms", false, "accept values on which the model and Recto agree (default: on, except with --llm lan)")
 }
 
 // parse returns the setup that the flags in fs describe, without its API key, or nil if no model is to be used.
 func (f *modelFlags) parse(fs *flag.FlagSet) (*doc.LLMSetup, error) {
-	setup := &doc.LLMSetup{Provider: doc.ProviderKind(f.provider), URL: f.endpoint, Model: f.model, Send: doc.LLMConsent(f.send)}
+	setup := &doc.LLMSetup{Provider: doc.ProviderKind(f.provider), URL: f.endpoint, Model: f.model}
+	if f.provider == "lan" { // nothing leaves your network
+		f.send = cmp.Or(f.send, doc.SendText.Name())
+	}
+	if f.provider == "lan" || setup.Provider == doc.ProviderCompatible {
+		f.timeout = cmp.Or(f.timeout, slowModelTimeout)
+	}
+	setup.Send, _ = doc.ParseConsent(f.send)
+	setup.TimeoutSeconds = int(f.timeout.Seconds())
 	var given []string
 	fs.Visit(func(set *flag.Flag) { given = append(given, set.Name) })
 	i := slices.IndexFunc(given, func(name string) bool { return strings.HasPrefix(name, "llm-") })
@@ -51,7 +68,7 @@ func (f *modelFlags) parse(fs *flag.FlagSet) (*doc.LLMSetup, error) {
 	case f.provider == "":
 		return nil, nil
 	case !slices.Contains(doc.LLMConsents, setup.Send):
-		return nil, errors.New("nothing is sent without your consent: add --llm-send redacted, --llm-send text or --llm-send images")
+		return nil, errors.New("nothing is sent without your consent: add --llm-send redacted, --llm-send unredacted or --llm-send images")
 	case slices.Contains(given, "password"):
 		return nil, errors.New("encrypted files are never sent to a model: use either --password or --llm")
 	case f.provider == "lan":
@@ -74,6 +91,9 @@ func (f *modelFlags) parse(fs *flag.FlagSet) (*doc.LLMSetup, error) {
 // open tests the model of setup, and makes o use it.
 func (f *modelFlags) open(ctx context.Context, s cli.Session, setup doc.LLMSetup, o *reader.FileOptions) (*standalone.Model, error) {
 	setup.Key = os.Getenv(llmKeyVariable)
+	if setup.Provider == doc.ProviderOpenAI {
+		setup.Key = cmp.Or(setup.Key, os.Getenv("OPENAI_API_KEY"))
+	}
 	if f.keyFile != "" {
 		key, err := s.ReadFile(f.keyFile)
 		if err != nil {
@@ -83,6 +103,11 @@ func (f *modelFlags) open(ctx context.Context, s cli.Session, setup doc.LLMSetup
 	}
 	if strings.TrimSpace(setup.Key) == "" && (setup.Provider == doc.ProviderOpenAI || setup.Provider == doc.ProviderAzure) {
 		return nil, fmt.Errorf("the API key is missing: set %s, or add --llm-key-file", llmKeyVariable)
+	}
+	if !standalone.HasPrices(setup) {
+		input, output, _ := strings.Cut(assumedPrices, "/")
+		setup.Prices, _ = cli.ParsePrices(input, output) // a valid constant
+		_, _ = fmt.Fprintf(s.Err, "The model's prices are unknown, so the spending limit assumes --llm-prices %s.\n", assumedPrices)
 	}
 	known, err := types.WithFolder(o.TypesDir)
 	if err != nil {
@@ -96,11 +121,14 @@ func (f *modelFlags) open(ctx context.Context, s cli.Session, setup doc.LLMSetup
 	return model, nil
 }
 
-// closeModel closes model, and returns an error if any of its requests failed.
-func closeModel(model *standalone.Model) error {
+// closeModel closes model. It returns outcome, the result of the run, with an error if any request failed.
+func closeModel(model *standalone.Model, outcome error) error {
 	err := model.Close()
 	if n := model.FailedRequests(); n > 0 {
-		return errors.Join(fmt.Errorf("%s to the model failed: the notes on the affected files give the reason", cli.Plural(n, "request")), err)
+		err = errors.Join(fmt.Errorf("%s to the model failed: the notes on the affected files give the reason", cli.Plural(n, "request")), err)
 	}
-	return err
+	if err != nil && errors.Is(outcome, exitIncomplete) {
+		return err
+	}
+	return errors.Join(outcome, err)
 }

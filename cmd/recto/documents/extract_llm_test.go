@@ -42,6 +42,7 @@ func TestExtractSendsNothingWithoutConsent(t *testing.T) {
 		{"mistyped", "--llm openai --llm-send text", cli.ExitFailed, "rejected the API key"},
 	} {
 		t.Setenv(llmKeyVariable, c.key)
+		t.Setenv("OPENAI_API_KEY", "")
 		if code, out := runCommand(append(append(args, scannedInvoice), strings.Fields(c.flags)...)...); code != c.code || !strings.Contains(out, c.want) {
 			t.Errorf("%s: exit code %d, want %d and %q in:\n%s", c.flags, code, c.code, c.want, out)
 		}

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
@@ -57,6 +58,12 @@ func (w *folderWalk) addFolder(dir string) {
 	if err != nil {
 		w.fail(dir, err)
 	}
+	stems := map[string]bool{} // the names of the files that are not text, with and without their extension
+	for _, entry := range entries {
+		if name := entry.Name(); !entry.IsDir() && !textFileName.MatchString(name) {
+			stems[name], stems[strings.TrimSuffix(name, filepath.Ext(name))] = true, true
+		}
+	}
 	for _, entry := range entries {
 		if strings.HasPrefix(entry.Name(), ".") {
 			continue
@@ -70,12 +77,22 @@ func (w *folderWalk) addFolder(dir string) {
 			w.addFolder(path)
 		case info.IsDir():
 			_, _ = terminal.Fprintf(w.warnings, "%s: skipped, because it is a link to a folder; to include it, name it as an argument\n", path)
+		case isSidecar(entry.Name(), stems):
+			_, _ = terminal.Fprintf(w.warnings, "%s: skipped, because it accompanies a file of the same name; to include it, name it as an argument\n", path)
 		case !info.Mode().IsRegular():
 			w.fail(path, errors.New("not a regular file"))
 		default:
 			w.files = append(w.files, path)
 		}
 	}
+}
+
+// textFileName matches the names of text files, except XML, which may be an e-invoice.
+var textFileName = regexp.MustCompile(`(?i)\.(txt|md|csv|tsv|json|html?|log|ini|idx|md5|sha256)$`)
+
+// isSidecar reports whether name is a text file that belongs to another file, as scan.txt belongs to scan.pdf.
+func isSidecar(name string, stems map[string]bool) bool {
+	return textFileName.MatchString(name) && stems[strings.TrimSuffix(name, filepath.Ext(name))]
 }
 
 // fail reports that path is left out because of err.

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
+	"slices"
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
@@ -18,10 +19,11 @@ import (
 
 // runTypes implements "recto types": it lists, shows, saves and deletes document types.
 func runTypes(ctx context.Context, s cli.Session, args []string) error {
-	var asJSON bool
+	var asJSON, detect bool
 	var name string
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
 		fs.StringVar(&name, "name", "", "with put: the `name` of the type, in place of the name or title in the file")
+		fs.BoolVar(&detect, "detect", false, "with put: detect the type even if it resembles another type, whose new documents it may then take")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -41,7 +43,7 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 		enc.SetEscapeHTML(false)
 		return enc.Encode(t)
 	case rest[0] == "put":
-		return putType(ctx, s, c, rest[1], name)
+		return putType(ctx, s, c, rest[1], name, detect)
 	case rest[0] == "delete":
 		if err := c.DeleteType(ctx, rest[1]); err != nil {
 			return err
@@ -68,8 +70,9 @@ func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool
 }
 
 // putType reads a document type definition or a JSON Schema from the file at path and saves it on the node. name, if
-// not empty, replaces the name that the file gives.
-func putType(ctx context.Context, s cli.Session, c *client.Client, path, name string) error {
+// not empty, replaces the name that the file gives. Unless detect is set, a schema that resembles another type is
+// excluded from detection.
+func putType(ctx context.Context, s cli.Session, c *client.Client, path, name string, detect bool) error {
 	raw, err := s.ReadFile(path)
 	if err != nil {
 		return err
@@ -78,14 +81,27 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path, name st
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
+	rival := ""
+	if detect {
+		t.OnRequest = false
+	} else if jsonschema.IsSchema(raw) {
+		all, err := c.Types(ctx)
+		if err != nil {
+			return err
+		}
+		t, rival = jsonschema.ProtectOtherTypes(t, all)
+	}
 	if err := c.PutType(ctx, t); err != nil {
 		return err
+	}
+	if rival != "" {
+		_, _ = terminal.Fprintf(s.Err, "%[1]s resembles the type %[2]s, so it is used only on request, as with recto submit --type %[1]s.\n"+
+			"To let it take new documents from %[2]s, repeat the command with --detect.\n", t.Name, rival)
 	}
 	return s.Report(t, "%s was saved with %s; no restart is needed\n", t.Name, cli.Plural(len(t.Fields), "field"))
 }
 
-// parseTypeFile parses a type definition or a JSON Schema. The title of a schema alone never replaces a built-in type
-// that has its own rules.
+// parseTypeFile parses a type definition or a JSON Schema. The title of a schema alone never replaces a built-in type.
 func parseTypeFile(raw []byte, name string) (t doc.Type, err error) {
 	if !jsonschema.IsSchema(raw) {
 		if err := json.Unmarshal(raw, &t); err != nil {
@@ -99,8 +115,9 @@ func parseTypeFile(raw []byte, name string) (t doc.Type, err error) {
 		return t, err
 	case t.Name == "":
 		return t, doc.Errorf(doc.Invalid, "the JSON Schema has no title: name the type with --name")
-	case name == "" && !types.ReliesOnLayouts(t.Name):
-		return t, doc.Errorf(doc.Invalid, "the JSON Schema would replace the built-in type %s: name the type with --name", t.Name)
+	case name == "" && slices.ContainsFunc(types.Shipped(), func(builtIn doc.Type) bool { return builtIn.Name == t.Name }):
+		return t, doc.Errorf(doc.Invalid,
+			"the JSON Schema would replace the built-in type %[1]s: name the type with --name, or replace that type with --name %[1]s", t.Name)
 	}
 	return t, nil
 }

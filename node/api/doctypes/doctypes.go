@@ -25,6 +25,7 @@ const dryRunTimeout = 20 * time.Second
 
 // Types stores document types and their history.
 type Types interface {
+	List(ctx context.Context) ([]doc.Type, error)
 	Get(ctx context.Context, name string) (doc.Type, error)
 	Put(ctx context.Context, t doc.Type, by string) error
 	Delete(ctx context.Context, name, by string) error

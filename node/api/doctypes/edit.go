@@ -66,10 +66,13 @@ func (h handlers) submitForm(r *api.Request) error {
 		r.SetAuditAction("type.try")
 		return h.importSchema(r, form)
 	}
-	if !isNew {
-		if base, err = h.types.Get(r.Context(), name); err != nil {
-			return err
-		}
+	if isNew {
+		base, err = importedBase(form)
+	} else {
+		base, err = h.types.Get(r.Context(), name)
+	}
+	if err != nil {
+		return err
 	}
 	draft := parseTypeForm(form, base)
 	action, position, _ := strings.Cut(form.Get("do"), ":")
@@ -86,7 +89,7 @@ func (h handlers) submitForm(r *api.Request) error {
 		return h.renderDraft(r, draft, isNew, ui.TypeEdit{})
 	}
 	if isNew {
-		if err := h.checkNameIsFree(r, draft.Name); err != nil {
+		if err := h.checkNameIsFree(r, draft); err != nil {
 			return h.renderDraftError(r, draft, isNew, err)
 		}
 	}

@@ -35,6 +35,7 @@ func fieldTypeOptions(selected doc.FieldType, inTable bool) []ui.Option {
 func typeFormView(docType doc.Type) ui.TypeEdit {
 	return ui.TypeEdit{
 		Name: docType.Name, Caption: docType.Title, Keywords: strings.Join(docType.Keywords, ", "), Checks: strings.Join(docType.Checks, "\n"),
+		Imported: string(docType.Schema), OnRequest: docType.OnRequest,
 		Fields: fieldFormViews(docType.Fields, "", func(name string) bool { return !isNothingNeeded(docType) && docType.RequiresVerified(name) }),
 	}
 }
@@ -72,7 +73,7 @@ func parseTypeForm(form url.Values, base doc.Type) doc.Type {
 		t.Name = slug(t.Title, nil)
 	}
 	t.Keywords = parseWordList(form.Get("keywords"), base.Keywords)
-	t.Checks = nil
+	t.OnRequest, t.Checks = form.Has("on_request"), nil
 	for _, line := range strings.Split(form.Get("checks"), "\n") {
 		if line = strings.Join(strings.Fields(line), ""); line != "" {
 			t.Checks = append(t.Checks, line)

@@ -106,7 +106,7 @@ func (h handlers) suggestType(r *api.Request, draft doc.Type, example doc.ID) (d
 	suggested.Title = cmp.Or(draft.Title, suggested.Title)
 	suggested.Name = slug(suggested.Title, nil)
 	nameFields(suggested.Fields)
-	if err := h.checkNameIsFree(r, suggested.Name); err != nil || len(suggested.Fields) == 0 {
+	if err := h.checkNameIsFree(r, suggested); err != nil || len(suggested.Fields) == 0 {
 		return suggested, err
 	}
 	trial, err := h.dryRun(r, suggested, "", r.NameCode, []doc.ID{example})

@@ -12,18 +12,22 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// maxSchemaSize is the size limit of a JSON Schema, in bytes.
-const maxSchemaSize = 1 << 20
-
 // putSchema converts the JSON Schema in the body to the type named in the path, stores it and responds with it.
 func (s *server) putSchema(c *api.Request) error {
-	_, content, err := c.File(maxSchemaSize)
+	_, content, err := c.File(jsonschema.MaxSize)
 	if err != nil {
 		return err
 	}
 	t, err := jsonschema.Convert(content, c.RawParam("type"))
 	if err != nil {
 		return err
+	}
+	all, err := s.ports.Types.List(c.Context())
+	if err != nil {
+		return err
+	}
+	if c.Query("detect") != "true" {
+		t, _ = jsonschema.ProtectOtherTypes(t, all)
 	}
 	return s.saveType(c, t)
 }
@@ -42,19 +46,36 @@ func (h handlers) importSchema(r *api.Request, form url.Values) error {
 	}
 	draft.Title = cmp.Or(strings.TrimSpace(draft.Title), title)
 	draft.Keywords = parseWordList(strings.Join(append(draft.Keywords, keywords), ","), nil)
+	all, err := h.types.List(r.Context())
+	if err != nil {
+		return err
+	}
+	draft.Name = "" // it never replaces a type
+	draft, _ = jsonschema.ProtectOtherTypes(draft, all)
 	if draft.Fields = normaliseLikeForm(draft.Fields); draft.Title == "" {
 		return h.renderDraft(r, draft, true, ui.TypeEdit{})
 	}
 	draft.Name = slug(draft.Title, nil)
-	if err := h.checkNameIsFree(r, draft.Name); err != nil {
+	if err := h.checkNameIsFree(r, draft); err != nil {
 		return h.renderDraftError(r, draft, true, err)
 	}
 	return h.renderDryRun(r, draft, true, nil)
 }
 
-// checkNameIsFree returns a Conflict error if a new type cannot have the name. It may replace the built-in purchase order
-// or delivery note, as long as nobody has edited that.
-func (h handlers) checkNameIsFree(r *api.Request, name string) error {
+// importedBase returns the type that the form for a new type was imported from, without its name, or the zero value.
+func importedBase(form url.Values) (doc.Type, error) {
+	if !form.Has("imported") {
+		return doc.Type{}, nil
+	}
+	t, err := jsonschema.Convert([]byte(form.Get("imported")), "")
+	t.Name, t.Fields = "", normaliseLikeForm(t.Fields)
+	return t, err
+}
+
+// checkNameIsFree returns a Conflict error if the new type draft cannot have its name. Unless it is imported, it may
+// replace the built-in purchase order or delivery note, as long as nobody has edited that.
+func (h handlers) checkNameIsFree(r *api.Request, draft doc.Type) error {
+	name := draft.Name
 	t, err := h.types.Get(r.Context(), name)
 	if doc.CodeOf(err) == doc.NotFound {
 		return nil
@@ -62,7 +83,7 @@ func (h handlers) checkNameIsFree(r *api.Request, name string) error {
 	if err != nil {
 		return err
 	}
-	if builtIn, err := types.Find(types.Shipped(), name); err == nil && types.IsPlainBuiltIn(t) && builtIn.Revision() == t.Revision() {
+	if builtIn, err := types.Find(types.Shipped(), name); err == nil && draft.Schema == nil && types.IsPlainBuiltIn(t) && builtIn.Revision() == t.Revision() {
 		return nil
 	}
 	return doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", name)

@@ -3,6 +3,7 @@ package doctypes
 import (
 	"slices"
 
+	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/api"
@@ -28,7 +29,14 @@ func (s *server) typeRoutes() []api.Route {
 		{Method: "GET", Path: base, Perm: auth.TypesRead, Handle: s.types, Summary: "List document types", Answer: []doc.Type{}},
 		{Method: "GET", Path: base + "/:type", Perm: auth.TypesRead, Handle: s.getType, Summary: "Get a document type", Answer: doc.Type{}},
 		{Method: "PUT", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putType, Summary: "Create or replace a document type", Body: doc.Type{}, Answer: doc.Type{}},
-		{Method: "PUT", Path: base + "/:type/schema", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putSchema, Summary: "Create or replace a document type from a JSON Schema", Upload: "application/schema+json", Answer: doc.Type{}},
+		{
+			Method: "PUT", Path: base + "/:type/schema", Perm: auth.TypesWrite, Action: "type.put", Handle: s.putSchema,
+			Summary: "Create or replace a document type from a JSON Schema", Upload: "application/schema+json", Answer: doc.Type{},
+			Query: []api.Query{{
+				Name: "detect", About: "The value true has the type detected even if it resembles another type, whose new documents it may then take.",
+				Schema: openapi3.NewStringSchema().WithEnum("true", "false"),
+			}},
+		},
 		{Method: "DELETE", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.delete", Handle: s.deleteType, Summary: "Delete a document type", Status: fiber.StatusNoContent},
 	}
 }

@@ -36,10 +36,11 @@ type Operation struct {
 	Params       []Parameter
 	Body         any // a zero value of the JSON request body; nil: none
 	BodyOptional bool
-	Upload       string // content type of a streamed request body
-	Response     any    // a zero value of the JSON response; nil: see Media
-	Media        string // content type of a response that is not JSON, or several separated by ", "
-	Status       int    // on success; 0 means 200
+	Upload       string           // content type of a streamed request body
+	Form         *openapi3.Schema // the parts of a multipart Upload; nil: those of an upload of documents
+	Response     any              // a zero value of the JSON response; nil: see Media
+	Media        string           // content type of a response that is not JSON, or several separated by ", "
+	Status       int              // on success; 0 means 200
 
 	OtherResponses []Response
 }
@@ -236,7 +237,7 @@ func (g generator) addRequestBody(op *openapi3.Operation, r *Operation) error {
 			if err != nil {
 				return err
 			}
-			content = openapi3.Content{r.Upload: openapi3.NewMediaType().WithSchema(form)}
+			content = openapi3.Content{r.Upload: openapi3.NewMediaType().WithSchema(cmp.Or(r.Form, form))}
 		}
 		body := openapi3.NewRequestBody().WithContent(content).WithRequired(true)
 		op.RequestBody = &openapi3.RequestBodyRef{Value: body}

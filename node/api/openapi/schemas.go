@@ -1,6 +1,7 @@
 package openapi
 
 import (
+	"encoding/json"
 	"fmt"
 	"path"
 	"reflect"
@@ -77,6 +78,8 @@ func (d *Descriptions) customize(_ string, t reflect.Type, _ reflect.StructTag, 
 		schema.Enum = Enum(doc.States)
 	case reflect.TypeFor[doc.Metadata]():
 		*schema = *openapi3.NewObjectSchema().WithAdditionalProperties(openapi3.NewStringSchema())
+	case reflect.TypeFor[json.RawMessage]():
+		*schema = openapi3.Schema{Nullable: true} // any JSON value
 	case reflect.TypeFor[doc.Priority]():
 		schema.Enum = Enum(doc.Priorities)
 	case reflect.TypeFor[doc.NodeState]():

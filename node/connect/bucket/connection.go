@@ -101,7 +101,8 @@ func (a siteAdapter) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (d
 
 // Get implements Documents.
 func (a siteAdapter) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
-	return a.site.Document(ctx, id)
+	r, err := a.site.Document(ctx, id)
+	return a.site.WithData(ctx, r, false), err
 }
 
 // AcceptingNodes implements Members.

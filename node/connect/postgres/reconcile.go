@@ -258,7 +258,7 @@ func (c *comparison) findDifferences(ctx context.Context, docs []doc.Record, sto
 	if len(same) == 0 {
 		return out, nil
 	}
-	content, err := buildBatchRows(asRevisions(same))
+	content, err := c.p.buildRows(ctx, asRevisions(same))
 	if err != nil {
 		return nil, err
 	}

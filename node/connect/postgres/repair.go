@@ -84,7 +84,7 @@ func (c *comparison) repair(ctx context.Context, docs []doc.Record, stored map[d
 // versions read during the comparison. A row that has changed since then is not deleted, and is overwritten only
 // by a later revision.
 func (c *comparison) rewrite(ctx context.Context, docs []doc.Record, stored map[doc.ID]storedRow) error {
-	content, err := buildBatchRows(asRevisions(docs))
+	content, err := c.p.buildRows(ctx, asRevisions(docs))
 	if err != nil {
 		return &dbError{kindBadData, err.Error()}
 	}

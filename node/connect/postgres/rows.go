@@ -2,9 +2,11 @@ package postgres
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/store/record"
 )
 
@@ -13,8 +15,21 @@ type batchRows struct {
 	headers, records, fields, items, revisions *tableRows
 }
 
+// buildRows is buildBatchRows with the current document types.
+func (p *targetDB) buildRows(ctx context.Context, revs []record.Revision) (batchRows, error) {
+	if p.types == nil {
+		return buildBatchRows(revs)
+	}
+	types, err := p.types(ctx)
+	if err != nil {
+		return batchRows{}, fmt.Errorf("list the document types: %w", err)
+	}
+	return buildBatchRows(revs, types...)
+}
+
 // buildBatchRows returns the rows for the latest revision of each document, plus a history row for every revision.
-func buildBatchRows(revs []record.Revision) (batchRows, error) {
+// A document whose type is in types and has a JSON Schema gets its data.
+func buildBatchRows(revs []record.Revision, types ...doc.Type) (batchRows, error) {
 	c := batchRows{headers.newRows(), records.newRows(), fields.newRows(), items.newRows(), revisions.newRows()}
 	last := map[doc.ID]int{}
 	for i, r := range revs {
@@ -28,6 +43,7 @@ func buildBatchRows(revs []record.Revision) (batchRows, error) {
 		if last[r.Record.ID] != i {
 			continue
 		}
+		r.Record.Data = jsonschema.DataOf(types, r.Record, false)
 		if err := c.addDocument(r.Record); err != nil {
 			return c, err
 		}

@@ -35,6 +35,8 @@ type targetDB struct {
 	guard *passwordGuard
 	// cluster is the ID of this cluster.
 	cluster string
+	// types lists the document types. It is nil while a connection is only tested.
+	types func(context.Context) ([]doc.Type, error)
 
 	mu         sync.Mutex
 	session    context.Context // cancelled when copying must restart from the log position stored in the database

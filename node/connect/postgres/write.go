@@ -62,7 +62,7 @@ func (p *targetDB) writeBatch(ctx context.Context, b record.Batch) error {
 // writePart writes revs in one transaction. It first calls prepare in that transaction, to lock or advance the
 // stored log position.
 func (p *targetDB) writePart(ctx context.Context, revs []record.Revision, prepare func(pgx.Tx) error) error {
-	c, err := buildBatchRows(revs)
+	c, err := p.buildRows(ctx, revs)
 	if err != nil {
 		return &dbError{kindBadData, err.Error()}
 	}

@@ -38,6 +38,8 @@ type documentEvent struct {
 	Fields   map[string]string              `json:"fields,omitempty"`
 	Tables   map[string][]map[string]string `json:"tables,omitempty"`
 	Complete bool                           `json:"complete"`
+	// Data has the values in the shape of the type's JSON Schema, if it has one.
+	Data json.RawMessage `json:"data,omitempty"`
 	// InDoubt lists the values that were neither accepted automatically nor confirmed by a person, as in
 	// doc.Result.
 	InDoubt []string `json:"in_doubt"`
@@ -46,12 +48,15 @@ type documentEvent struct {
 }
 
 // buildMessage returns the JSON body of the webhook message for the document revision r. The same revision always
-// yields the same body. If the body is too large, it drops the tables, then the fields, then the key values such
-// as supplier and total. If acceptedOnly is set, values that are still unverified are left out, and only their
+// yields the same body. If the body is too large, it drops the tables, then the fields, then r.Data, then the key values
+// such as supplier and total. If acceptedOnly is set, values that are still unverified are left out, and only their
 // names are listed.
 func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	event := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
 	event.Reference, event.Metadata, event.ReviewDeferred = r.Reference, r.Metadata, r.IsReviewDeferred()
+	if event.Data = r.Data; len(r.Data) > maxMessageBytes { // it cannot fit, so nothing is dropped for its sake
+		event.Data, event.Complete = nil, false
+	}
 	if r.Reason != nil {
 		event.Reason = r.Reason.Message
 	}
@@ -76,12 +81,18 @@ func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 			}
 		}
 	}
+	return encodeWithinLimit(r, event)
+}
+
+// encodeWithinLimit encodes event, without as many of its members as the size limit requires.
+func encodeWithinLimit(r doc.Record, event documentEvent) ([]byte, error) {
 	for _, shrink := range []func(){
 		func() {
 			event.Tables = nil
 			event.InDoubt = slices.DeleteFunc(event.InDoubt, func(name string) bool { return strings.Contains(name, "[") })
 		},
 		func() { event.Fields, event.InDoubt = nil, []string{} },
+		func() { event.Data = nil },
 		func() { event.Reason, event.Facts = "", nil },
 	} {
 		raw, err := encodeEvent(r, event)

@@ -95,7 +95,7 @@ func (h *Hooks) Resend(ctx context.Context, name string, id doc.ID) (doc.Webhook
 		return doc.WebhookDelivery{}, err
 	}
 	defer c.CloseIdleConnections()
-	out, _ := sendRevision(ctx, c, s, rec, messageID(rec, strings.ToLower(rand.Text()))) // out includes the error
+	out, _ := sendRevision(ctx, c, s, h.site.WithData(ctx, rec, s.OnlySure), messageID(rec, strings.ToLower(rand.Text()))) // out includes the error
 	return out, nil
 }
 

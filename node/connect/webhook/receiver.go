@@ -209,7 +209,8 @@ func (r *dispatcher) startSend(sendCtx context.Context, msg pendingMessage, rec 
 		idSuffix = strconv.FormatInt(r.state.Anew.Unix(), 36)
 	}
 	go func() { // drainResults waits for this goroutine
-		d, err := sendRevision(sendCtx, r.http, r.currentSetting(), rec, messageID(rec, idSuffix))
+		s := r.currentSetting()
+		d, err := sendRevision(sendCtx, r.http, s, r.site.WithData(sendCtx, rec, s.OnlySure), messageID(rec, idSuffix))
 		r.results <- deliveryResult{d, err, msg.Seq, sendCtx.Err() != nil && err != nil}
 	}()
 }

@@ -67,7 +67,7 @@ func (l *ledger) lastEntryAfter(ctx context.Context, known hashchain.Last) (*has
 // logIntent writes the LLM request p to the egress log before the request is sent. It also stores the request body
 // if the settings retain bodies. It returns the number of the new log entry.
 func (l *ledger) logIntent(ctx context.Context, p permit) (uint64, error) {
-	if len(p.body) > 0 && p.settings.KeepBodiesDays > 0 {
+	if len(p.body) > 0 && p.settings.KeepBodiesDays > 0 && keepsBodies(ctx) {
 		if err := l.cfg.Store.Put(ctx, bodyKey(p.sent), bytes.NewReader(p.body), int64(len(p.body))); err != nil {
 			return 0, intentError(err)
 		}

@@ -32,7 +32,8 @@ func (s *Service) reprocessJobs() setting.Group[reprocessJob] {
 
 // Reprocess reprocesses unreviewed, waiting documents after the document type typeName was saved, so that they benefit
 // from the change. It covers the documents that have that type or the generic type, and returns their number. It also
-// covers documents of other types whose heading names the type. The documents in except are skipped. actor is recorded in
+// covers documents of other types whose heading names the type, unless the type was imported from a JSON Schema.
+// The documents in except are skipped. actor is recorded in
 // each document's history. The documents are processed in the background, a few at a time. If this node stops, the
 // leader continues.
 func (s *Service) Reprocess(ctx context.Context, typeName, actor string, except ...doc.ID) (int, error) {
@@ -43,7 +44,7 @@ func (s *Service) Reprocess(ctx context.Context, typeName, actor string, except 
 			return 0, err
 		}
 	}
-	if types.ReliesOnLayouts(typeName) {
+	if t, _ := s.cfg.Types.Get(ctx, typeName); types.ReliesOnLayouts(typeName) && t.Schema == nil && !t.OnRequest {
 		err := s.collectWaiting(ctx, "", job.Others, func(r doc.Record) bool { return skip(r) || r.Type != "" || job.Documents[r.ID] > 0 })
 		if err != nil {
 			return 0, err

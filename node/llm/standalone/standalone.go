@@ -4,6 +4,8 @@ package standalone
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
 	"errors"
 	"log/slog"
 	"os"
@@ -88,15 +90,33 @@ func (m *Model) FailedRequests() int { return int(m.failed.Load()) }
 
 // Complete returns the result of d after the model has read the document, if that is needed.
 func (m *Model) Complete(ctx context.Context, d reader.Document) doc.Result {
-	t, err := m.types.Get(ctx, d.Result.Type)
-	if err != nil {
+	document := Unstored(d, doc.Arrival{Channel: "cli"})
+	if d.Detected != nil {
+		return m.filler.Complete(ctx, document)
+	}
+	var err error
+	if document.Type, err = m.types.Get(ctx, d.Result.Type); err != nil {
 		return d.Result
 	}
-	record := doc.First(doc.Arrival{ID: doc.ID(d.SHA256), SHA256: d.SHA256, Channel: "cli", ReceivedAt: time.Now()})
-	return service.Classifier{Types: m.types, Extractor: extractor(d.ExtractAs), Logger: quiet}.Complete(ctx, m.filler, fill.Document{
-		Record: record, Type: t, Result: d.Result, Picture: d.PageImage,
+	return service.Classifier{Types: m.types, Extractor: extractor(d.ExtractAs), Logger: quiet}.Complete(ctx, m.filler, document)
+}
+
+// Unstored prepares a file that is not a stored document for a model. from has its channel and sender. The file has the
+// ID that it would have as a document.
+func Unstored(d reader.Document, from doc.Arrival) fill.Document {
+	var digest [sha256.Size]byte
+	_, _ = hex.Decode(digest[:], []byte(d.SHA256)) // the reader has computed it
+	from.ID, from.SHA256, from.ReceivedAt = doc.IDFromDigest(digest), d.SHA256, time.Now().UTC()
+	return fill.Document{
+		Record: doc.First(from), Type: d.Type, Result: d.Result, Picture: d.PageImage,
 		Words: func(context.Context) (doc.Reading, error) { return d.Reading, nil },
-	})
+	}
+}
+
+// HasPrices reports whether the prices of the model that setup describes are given or known.
+func HasPrices(setup doc.LLMSetup) bool {
+	p, err := egress.NewProvider(doc.LLMSettings{}, setup)
+	return err == nil || p.Model == "" || p.Prices != nil // Open reports other errors
 }
 
 // extractor implements service.Extractor for one document.

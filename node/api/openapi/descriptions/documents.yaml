@@ -9,6 +9,7 @@ tags:
 operations:
   POST /api/v1/documents: Send the files as multipart/form-data, with the fields type, priority, split, reference and metadata before them. The response is sent once all files are stored durably; processing continues in the background. The same bytes are always the same document, so an upload can be repeated safely.
   PUT /api/v1/documents/{id}: Send the bytes of one file as the request body. The last path segment is the file name. The response is sent once the file is stored durably, and its Location header names the document. If wait is given and processing ends in time, the response is 200 with a single record. Scan stations may authenticate with HTTP Basic.
+  POST /api/v1/extract: Send the parts file and schema as multipart/form-data. The file is read whole, as one document, and enabled language models are asked under the disclosure policy and spending limits of its detected type. The response is sent when it has been read, after at most 30 minutes. Neither the file nor the result is stored. Check complete before you use data.
   GET /api/v1/documents: Filters are combined with AND. To get the following page, pass next from the response as cursor.
   GET /api/v1/changes: Lists each changed document with its latest revision, in the order of the changes, including erasures. Store next after handling a page, and pass it as since. A position is valid on every node. If the document log was rebuilt, the response is 409 with the detail position_expired; then start again without since.
   GET /api/v1/documents/{id}: Returns the latest revision. The extracted values are in result.fields.
@@ -81,6 +82,33 @@ schemas:
       review_reasons: Why the document waits for review, the most serious reason first. Empty unless the document is in review or held for an LLM response.
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
       duplicate: The same file had been received before. Only in the response to an upload with wait.
+      data: The values in the shape of the JSON Schema from which the document's type was imported, with reviewers' corrections. Absent for other types.
+  doc.Extraction:
+    description: The content of a file in the shape of a JSON Schema.
+    properties:
+      data: The values, with the names, nesting and types of the schema. An absent value is null if the schema allows that, and is left out otherwise.
+      complete: True if data is valid against the schema and every page was read, also by the language model if one is enabled.
+      values: The origin of each string, number and boolean in data, by its JSON pointer.
+      problems: Why the result is not complete.
+      warnings: Remarks that do not make the result incomplete.
+      pages: Number of pages.
+      detected_type: The document type whose disclosure policy and spending limits applied.
+      usage: Requests to language models, and their cost.
+  doc.ExtractedValue:
+    description: The origin of one value.
+    properties:
+      page: Page of the value, counted from 1. Absent if it was not found on a page.
+      box: Position on the page, in pixels, as left, top, right and bottom.
+      evidence: The printed value, or the passage that supports it.
+      source: What read the value, as in a field.
+      confidence: Confidence from 0 to 1.
+      accepted: True if the value is verified.
+  doc.ExtractionProblem:
+    description: A reason why an extraction is not complete.
+    properties:
+      code: "missing (a required value), invalid (a value breaks a constraint), llm_not_asked, or the code of a warning about content that was not read."
+      pointer: JSON pointer of the value.
+      message: Description in English.
   doc.Error:
     description: Why a document could not be processed.
     properties:

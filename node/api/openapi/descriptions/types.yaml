@@ -5,7 +5,7 @@ tags:
 
 operations:
   DELETE /api/v1/types/{type}: Deleting a type that replaced a shipped type restores the shipped one. An unchanged shipped type cannot be deleted.
-  PUT /api/v1/types/{type}/schema: The body is a JSON Schema of an object, up to 1 MB. Its properties become fields, and an array of objects becomes a table. Waiting documents that the type may match are reprocessed.
+  PUT /api/v1/types/{type}/schema: The body is a JSON Schema of an object, up to 1 MB. Its properties become fields, and an array of objects becomes a table. A type that resembles another one, such as the invoice, gets on_request unless detect is true. Waiting documents of this type, or of no type, are reprocessed.
   GET /api/v1/types/{type}/changes: Newest first.
   POST /api/v1/types/{type}/try: Extracts existing documents with the draft definition and compares the results. Nothing is stored.
   POST /api/v1/types/{type}/train: Trains on all reviewed documents of the type, in the background. The list of models shows the progress.
@@ -21,6 +21,7 @@ schemas:
       fields: The fields to extract.
       needed: "Names of the fields that must be accepted for automatic approval. Default: all fields."
       checks: Cross-checks between fields, such as net+tax=gross.
+      on_request: If true, the type is never detected. A document gets it only if its sender or a reviewer chooses it.
       open_keys: If true, key-value pairs that match no field are reported too.
       two_people_from: Total from which two people must approve a document, as a decimal such as 5000. Applies to every currency that two_people_from_by_currency does not list.
       two_people_from_by_currency: Totals from which two people must approve a document, as decimals by ISO 4217 currency code. If two_people_from is empty, a document in any other currency always needs two approvals.

@@ -56,6 +56,11 @@ CREATE OR REPLACE VIEW recto.uploads AS
   FROM recto.records
   WHERE record ? 'reference' OR record ? 'metadata';
 
+CREATE OR REPLACE VIEW recto.schema_data AS
+  SELECT h.document, h.type, h.state, h.name AS file, r.record->'data' AS data
+  FROM recto.headers h JOIN recto.records r USING (document)
+  WHERE r.record ? 'data';
+
 CREATE OR REPLACE VIEW recto.deferred_reviews AS
   SELECT h.document, h.type, h.name AS file, h.done_at, r.record->'result'->'holds' AS holds
   FROM recto.headers h JOIN recto.records r USING (document)
@@ -92,6 +97,7 @@ DECLARE
     "versions": "The versions of these tables. Recto uses it.",
     "invoices": "Invoices and credit notes. Amounts of credit notes are negative.",
     "uploads": "Your own reference and metadata, for each document that was uploaded with them.",
+    "schema_data": "Documents whose type was imported from a JSON Schema, with their values in its shape.",
     "deferred_reviews": "Documents that were delivered with unverified values, and that nobody has approved yet.",
     "counted": "Documents that sums count: they are done, and one that arrived twice is here once.",
     "spend_by_vendor_month": "What was spent, by supplier and month of the invoice. An invoice that arrived twice counts once.",
@@ -115,6 +121,7 @@ DECLARE
     "parent": "ID of the e-mail, archive or batch that contained it.",
     "reference": "Your own identifier from the upload, such as an order number.",
     "metadata": "Your own keys and values from the upload.",
+    "data": "The values in the shape of the JSON Schema of the document type, with corrections.",
     "sha256": "SHA-256 of the original file.",
     "bytes": "Size of the original file.",
     "pages": "Number of pages.",

@@ -1,0 +1,132 @@
+package documents
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/sys/terminal"
+)
+
+// exitIncomplete is the exit code of "recto extract --schema" if all files were read, but a result lacks a required
+// value or a page.
+const exitIncomplete = cli.ExitCode(3)
+
+// checkSchemaFlags returns an error if a flag in fs cannot be combined with --schema.
+func checkSchemaFlags(fs *flag.FlagSet) (err error) {
+	fs.Visit(func(set *flag.Flag) {
+		if slices.Contains([]string{"type", "explain"}, set.Name) {
+			err = fmt.Errorf("--%s cannot be combined with --schema: remove one of them", set.Name)
+		}
+	})
+	return err
+}
+
+// loadSchema converts the JSON Schema in the file at path.
+func loadSchema(s cli.Session, path string) (*doc.Type, error) {
+	raw, err := s.ReadFile(path)
+	if err != nil {
+		return nil, fmt.Errorf("read the schema: %w", err)
+	}
+	t, err := jsonschema.Convert(raw, jsonschema.AdHocName)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", s.RestoreStdinName(path), err)
+	}
+	return &t, nil
+}
+
+// schemaResult is what "recto extract --schema --json" prints for a document.
+type schemaResult struct {
+	File   string `json:"file"`
+	SHA256 string `json:"sha256,omitempty"`
+	*doc.Extraction
+	Reading *doc.Reading `json:"reading,omitempty"`
+	Error   *doc.Error   `json:"error,omitempty"`
+}
+
+// schemaPrinter prints the results of "recto extract --schema", and counts those that failed or are incomplete.
+type schemaPrinter struct {
+	s                         cli.Session
+	options                   reader.FileOptions
+	files                     []string // the arguments, with folders expanded
+	lines, failed, incomplete int
+}
+
+// run extracts the files and prints one JSON value for each document.
+func (p *schemaPrinter) run(ctx context.Context) error {
+	bar := cli.NewProgressBar(p.s.Err)
+	defer bar.Done()
+	o := p.options
+	o.Progress = func(file, stage string, n, of int) {
+		bar.Show(filepath.Base(p.s.RestoreStdinName(file))+" "+stage, n, of)
+	}
+	o.Note = func(text string) { p.note("%s", text) }
+	err := reader.Extract(ctx, o, p.files, func(r reader.FileResult) error {
+		bar.Done()
+		return p.print(r)
+	})
+	switch {
+	case err != nil:
+		return err
+	case p.failed > 0:
+		return errors.New(cli.Plural(p.failed, "file") + " could not be read")
+	case p.incomplete > 0:
+		return exitIncomplete
+	}
+	return nil
+}
+
+// print prints the value of one document, or null if it failed, and its problems.
+func (p *schemaPrinter) print(r reader.FileResult) error {
+	out := schemaResult{File: p.s.RestoreStdinName(r.File), SHA256: r.SHA256, Reading: r.Reading, Error: r.Error}
+	if p.lines++; !slices.Contains(p.files, r.File) && !p.s.JSON() { // an archive or e-mail may shift the later lines
+		p.note("%s: is result %d", r.File, p.lines)
+	}
+	data := json.RawMessage("null")
+	if r.Error != nil {
+		p.failed++
+		p.note("%s: cannot be read: %s", r.File, r.Error.Message)
+	} else {
+		extraction, err := jsonschema.Extraction(*p.options.Schema, *r.Result, r.DetectedType, p.options.Complete != nil)
+		if err != nil {
+			return err
+		}
+		out.Extraction, data = &extraction, extraction.Data
+		p.noteProblems(r.File, extraction)
+	}
+	if p.s.JSON() {
+		return cli.PrintJSON(p.s.Out, out)
+	}
+	encoder := json.NewEncoder(p.s.Out)
+	if encoder.SetEscapeHTML(false); terminal.IsTerminal(p.s.Out) {
+		encoder.SetIndent("", "  ")
+	}
+	return encoder.Encode(data)
+}
+
+// noteProblems prints the problems and warnings of the extraction of a file.
+func (p *schemaPrinter) noteProblems(file string, e doc.Extraction) {
+	for _, problem := range e.Problems {
+		p.note("%s: %s", file, strings.TrimPrefix(problem.Pointer+": "+problem.Message, ": "))
+	}
+	for _, warning := range e.Warnings {
+		p.note("%s: warning: %s", file, warning)
+	}
+	if !e.Complete {
+		p.incomplete++
+	}
+}
+
+// note prints a line to standard error.
+func (p *schemaPrinter) note(format string, args ...any) {
+	_, _ = terminal.Fprintf(p.s.Err, "%s\n", p.s.RestoreStdinName(fmt.Sprintf(format, args...)))
+}

@@ -1,0 +1,148 @@
+package documents
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"mime"
+	"mime/multipart"
+	"time"
+
+	"github.com/getkin/kin-openapi/openapi3"
+	"github.com/gofiber/fiber/v2"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+)
+
+// Limits of the API call that extracts a file with a schema.
+const (
+	maxExtractions    = 64 // in progress on one node
+	extractionTimeout = 30 * time.Minute
+)
+
+// Spool is a temporary file that is gone once it is closed.
+type Spool interface {
+	io.WriteCloser
+	io.ReaderAt
+}
+
+// Extractor serves the API call that extracts a file with a JSON Schema and stores nothing.
+type Extractor struct {
+	// Extract returns the content of file as the type t. from has the channel and the sender.
+	Extract func(ctx context.Context, file *io.SectionReader, t doc.Type, from doc.Arrival) (doc.Extraction, error)
+	Spool   func() (Spool, error)
+}
+
+// Routes returns the API route of the call.
+func (e Extractor) Routes() []api.Route {
+	part := func(description string) *openapi3.Schema {
+		schema := openapi3.NewStringSchema().WithFormat("binary")
+		schema.Description = description
+		return schema
+	}
+	form := openapi3.NewObjectSchema().WithRequired([]string{"file", "schema"}).
+		WithProperty("file", part("The document.")).
+		WithProperty("schema", part("The JSON Schema, as a file or as text, up to 1 MB."))
+	running := make(chan struct{}, maxExtractions)
+	return []api.Route{{
+		Method: "POST", Path: api.Prefix + "/extract", Perm: auth.Submit, Of: api.ScopeAny, Action: "document.extract", Long: true,
+		Summary: "Extract a file with a JSON Schema", Upload: fiber.MIMEMultipartForm, Form: form, Answer: doc.Extraction{},
+		Handle: func(c *api.Request) error {
+			select {
+			case running <- struct{}{}:
+				defer func() { <-running }()
+				return e.extract(c)
+			default:
+				return doc.Errorf(doc.Unavailable, "this node is too busy to read the file: retry later")
+			}
+		},
+	}}
+}
+
+// extract responds with the content of the form's file in the shape of the form's schema.
+func (e Extractor) extract(c *api.Request) error {
+	spool, err := e.Spool()
+	if err != nil {
+		return err
+	}
+	defer func() { _ = spool.Close() }() // it was only read since the upload
+	form := extractionForm{spool: spool}
+	if err := form.receive(c); err != nil {
+		return err
+	}
+	c.SetAuditSubject(string(form.id))
+	ctx, cancel := context.WithTimeout(c.DetachedContext(), extractionTimeout)
+	defer cancel()
+	out, err := e.Extract(ctx, form.file, *form.schema, doc.Arrival{Channel: channelHTTP, Sender: c.Principal().String()})
+	if err != nil {
+		return err
+	}
+	c.SetAuditDetail(fmt.Sprintf("type %s, pages %d, LLM requests %d", out.DetectedType, out.Pages, out.Usage.Questions))
+	return c.JSON(out)
+}
+
+// extractionForm holds the parts of a request, which may come in any order.
+type extractionForm struct {
+	spool  Spool
+	file   *io.SectionReader
+	id     doc.ID // that the file would have as a document
+	schema *doc.Type
+}
+
+// errExtractionForm is the error for any other body than a form with one file and one schema.
+var errExtractionForm = doc.Errorf(doc.Invalid, "send a form with one part file and one part schema, as with curl -F file=@FILE -F schema=@SCHEMA")
+
+// receive reads the whole form.
+func (f *extractionForm) receive(c *api.Request) error {
+	media, params, err := mime.ParseMediaType(c.Header(fiber.HeaderContentType))
+	if err != nil || media != fiber.MIMEMultipartForm || params["boundary"] == "" {
+		return errExtractionForm
+	}
+	for parts := multipart.NewReader(c.Body(), params["boundary"]); ; {
+		part, err := parts.NextRawPart()
+		switch {
+		case errors.Is(err, io.EOF) && !c.BodyTruncated() && f.file != nil && f.schema != nil:
+			return nil
+		case errors.Is(err, io.EOF) && !c.BodyTruncated():
+			err = errExtractionForm
+		case err != nil:
+			err = c.UploadError(err)
+		case part.FormName() == "file" && f.file == nil:
+			err = f.receiveFile(c, part)
+		case part.FormName() == "schema" && f.schema == nil:
+			err = f.receiveSchema(c, part)
+		default:
+			err = errExtractionForm
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// receiveFile copies the document to the spool.
+func (f *extractionForm) receiveFile(c *api.Request, part io.Reader) error {
+	source, digest := &file{src: part, max: c.Config().MaxBytes}, sha256.New()
+	size, err := io.Copy(io.MultiWriter(f.spool, digest), source)
+	if source.err != nil && !errors.Is(source.err, io.EOF) {
+		return c.UploadError(source.err)
+	}
+	f.file, f.id = io.NewSectionReader(f.spool, 0, size), doc.IDFromDigest([sha256.Size]byte(digest.Sum(nil)))
+	return err
+}
+
+// receiveSchema converts the schema.
+func (f *extractionForm) receiveSchema(c *api.Request, part io.Reader) error {
+	raw, err := io.ReadAll(io.LimitReader(part, jsonschema.MaxSize+1))
+	if err != nil {
+		return c.UploadError(err)
+	}
+	t, err := jsonschema.Convert(raw, jsonschema.AdHocName)
+	f.schema = &t
+	return err
+}

@@ -1,0 +1,45 @@
+package client
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// extractionWait is the longest time that a node takes to extract a file.
+const extractionWait = 30 * time.Minute
+
+// Extract returns the content of a file in the shape of a JSON Schema. The file is size bytes of r, or all of r if
+// size is -1. The node stores neither the file nor the result. A result that lacks required values or pages is not an
+// error: see [doc.Extraction].
+func (c *Client) Extract(ctx context.Context, r io.Reader, size int64, schema []byte) (doc.Extraction, error) {
+	const part = "--%s\r\nContent-Disposition: form-data; name=%q; filename=%[2]q\r\n\r\n"
+	boundary := rand.Text()
+	head := fmt.Appendf(nil, part, boundary, "schema")
+	head = fmt.Appendf(append(head, schema...), "\r\n"+part, boundary, "file")
+	tail := "\r\n--" + boundary + "--\r\n"
+	file, once := beginnings(r, size)
+	req := request{
+		method: http.MethodPost, path: prefix + "/extract", media: "multipart/form-data; boundary=" + boundary, size: -1, once: once, wait: extractionWait,
+		body: func() io.Reader {
+			content := file()
+			if size >= 0 {
+				content = io.LimitReader(content, size)
+			}
+			return io.MultiReader(bytes.NewReader(head), content, strings.NewReader(tail))
+		},
+	}
+	if size >= 0 {
+		req.size = int64(len(head)+len(tail)) + size
+	}
+	var out doc.Extraction
+	err := c.call(ctx, req, &out)
+	return out, err
+}

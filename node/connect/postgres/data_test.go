@@ -1,0 +1,30 @@
+package postgres
+
+import (
+	"context"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+)
+
+func TestViews_ShowSchemaDataUntilErasure(t *testing.T) {
+	t.Parallel()
+	ticket, err := jsonschema.Convert([]byte(`{"properties": {"load": {"properties": {"netWeight": {"type": "number"}}}}}`), "ticket")
+	if err != nil {
+		t.Fatal(err)
+	}
+	name := db(t).CreateDatabase(t)
+	s := at(t, db(t).DSN(name))
+	s.db.Load().types = func(context.Context) ([]doc.Type, error) { return []doc.Type{ticket}, nil }
+	const query = "SELECT type, data::text FROM recto.schema_data"
+	r := numbered(t, 1, 2)
+	for _, weight := range []string{"12.5", "125"} { // the second is a correction
+		r.Revision, r.Result = r.Revision+1, &doc.Result{Type: "ticket", Fields: []doc.Field{{Name: "load_net_weight", Type: doc.Number, Value: weight}}}
+		write(t, s, revs(r, numbered(t, 2, 2))...)
+		same(t, name, query, `ticket {"load": {"netWeight": `+weight+`}}`)
+	}
+	r.Revision, r.State = r.Revision+1, doc.StateErased
+	write(t, s, revs(r)...)
+	same(t, name, query, "")
+}

@@ -1,0 +1,42 @@
+package node
+
+import (
+	"context"
+	"io"
+
+	documentsapi "github.com/recto-edge/recto/node/api/documents"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/llm/standalone"
+	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/store/blob"
+)
+
+// extractor returns the handlers of the API call that extracts a file with a schema.
+func (n *Node) extractor() documentsapi.Extractor {
+	return documentsapi.Extractor{Extract: n.extractWithSchema, Spool: func() (documentsapi.Spool, error) {
+		if n.members.DiskLow() {
+			return nil, doc.Errorf(doc.Full, "this node has too little free disk space to receive the file: free some space, or use another node")
+		}
+		return blob.NewSpoolFile(n.cfg.Data)
+	}}
+}
+
+// extractWithSchema extracts a file as the type t, without storing anything. from has its channel and sender.
+func (n *Node) extractWithSchema(ctx context.Context, file *io.SectionReader, t doc.Type, from doc.Arrival) (doc.Extraction, error) {
+	hasModel := false
+	out, err := n.worker.ReadWithSchema(ctx, file, t, func(ctx context.Context, d reader.Document) (result doc.Result) {
+		result, hasModel = n.gate.CompleteUnstored(ctx, standalone.Unstored(d, from))
+		return result
+	})
+	if err != nil {
+		return doc.Extraction{}, err
+	}
+	return jsonschema.Extraction(t, *out.Result, out.DetectedType, hasModel)
+}
+
+// schemaData returns the values of r in the shape of its type's JSON Schema, or nil.
+func (n *Node) schemaData(ctx context.Context, r doc.Record) []byte {
+	all, _ := n.types.List(ctx) // without the types, the record has no data
+	return jsonschema.DataOf(all, r, false)
+}
