@@ -25,7 +25,7 @@ const module = "github.com/recto-edge/recto/"
 var layers = map[string][]string{
 	"cmd":                        {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/sys/container", "node/store/backup", "node/sys/terminal", "node/health"},
 	"cmd/recto/learning":         {"node", "node/config", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/types", "node/doctypes/jsonschema", "node/learn/training", "node/learn/eval", "node/learn/replay", "node/connect", "node/sys/terminal"},
-	"cmd/recto/documents":        {"node/doctypes/jsonschema", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/accept", "node/extract/types", "node/llm/standalone", "node/sys/terminal"},
+	"cmd/recto/documents":        {"node/doctypes/jsonschema", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/accept", "node/extract/detect", "node/extract/types", "node/llm/standalone", "node/sys/terminal"},
 	"cmd/recto/llm":              {"node/client", "cmd/recto/cli", "node/doc", "node/llm/local", "node/sys/terminal"},
 	"cluster":                    {},
 	"embedded":                   {"embedded/durable", "embedded/wasmcode"},

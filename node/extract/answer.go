@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/detect"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/ocr/legible"
@@ -17,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 	"github.com/recto-edge/recto/node/extract/structured/mrz"
 	"github.com/recto-edge/recto/node/extract/structured/symbol"
+	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -54,7 +56,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		warnings = append(warnings, doc.NewWarning(doc.WarnScanEmpty))
 	}
 	known.mrz, _ = mrz.Read(zones(w.Reading.Pages))
-	t, verdict, err := choose(q, known, w.Reading.Pages)
+	t, verdict, err := detectType(q, known, w.Reading.Pages)
 	if err != nil {
 		return Output{}, err
 	}
@@ -62,7 +64,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	if !known.answer(t) {
 		learned = q.knowledge().Of(t.Name)
 	}
-	picked, notes := pick(t, known, w.Reading.Pages, learned, q.Site)
+	picked, notes := pick(t, known, withoutInserts(w.Reading.Pages, w.plan), learned, q.Site)
 	fs, unbalanced := withTransactions(t, picked.Fields, w.Reading.Pages)
 	flags := flagsOf(t, fs, known.xml, w.Reading.Pages)
 	fs = withPaymentDetails(t, fs, requestsAdvance(flags), q, w.Reading.Pages)
@@ -73,6 +75,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	res := doc.Result{Type: t.Name, TypeRevision: t.Revision(), Pages: w.pages, Fields: check.Fields(t, fs), Attachments: w.attachments}
 	res.AddHolds(flagHolds(flags)...)
 	res.SetWarnings(append(warnings, notes...))
+	holdUnpaidReceipt(&res, flags, w.Reading.Pages)
 	recordPaymentDetails(t, &res, w.Reading, q.Site)
 	ApplyMasterData(t, &res, q.Site, picked.Sender)
 	if res.Company == "" && t.Name == typeInvoice {
@@ -82,18 +85,22 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	res.Fields = withNoticeKind(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
 	res.AddWarnings(doubtUnreliablePages(t, res.Fields, w.Reading.Pages)...)
 	res.Fields = orEmpty(accept.Decide(t, res.Fields))
-	if verdict.Confidence < classify.Sure && !t.Open(res.Fields, nil) && fieldsConfirmType(t, res.Fields, w.Reading) {
-		verdict.Confidence = classify.Sure
+	if !verdict.IsSure() && !t.Open(res.Fields, nil) {
+		verdict = verdict.WithFields(res.Fields, w.Reading.Pages)
 	}
 	w.plan = withoutUsualPages(w.plan, picked.Match)
 	booking := bookingWarnings(q, t, res.Fields, w.Reading.Pages, picked.Match.UsualRemarks())
-	res.AddWarnings(slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), unbalanced, booking)...)
+	res.AddWarnings(slices.Concat(verdict.Warnings(), splitInDoubt(w.plan), unbalanced, booking)...)
 	res.AddHolds(picked.Holds...)
 	res.DeriveRoute(t, nil, doc.RouteLocal)
 	locateHolds(t, &res, w.Reading.Pages)
 	calibrateUnverified(res.Fields)
 	stop()
 	res.TypeConfidence, res.Split, res.TimingsMS = verdict.Confidence, proposed(w.plan), sw.milliseconds(w.spent)
+	res.TypeEvidence, res.TypeDecidedBy = verdict.Evidence, verdict.Rule
+	if types.IsCustom(t) {
+		res.KeyFields = t.KeyFields()
+	}
 	res.Models = slices.Concat(r.modelsUsed(w.Reading), q.knowledge().Models(t.Name), templateUsed(picked))
 	return Output{Reading: w.Reading, Parts: w.Parts, Result: res}, nil
 }
@@ -112,51 +119,53 @@ func (f facts) answer(t doc.Type) bool {
 	return t.Name == typeInvoice && len(f.xml) > 0 || t.Name == typeIdentity
 }
 
-// Names of the shipped types that exact sources recognise by themselves.
+// Names of built-in types.
 const (
 	typeInvoice  = "invoice"
 	typeIdentity = "identity"
+	typeReceipt  = "receipt"
 	typeGeneric  = classify.Generic
 )
 
-const typeDeliveryNote = types.DeliveryNote
-
-// choose gives the type a document is read as, and how sure that is.
-func choose(q Question, f facts, pages []doc.Page) (doc.Type, classify.Classification, error) {
-	types, err := q.Asked()
+// detectType returns the type as which a document is read, and the decision that led to it.
+func detectType(q Question, f facts, pages []doc.Page) (doc.Type, detect.Decision, error) {
+	asked, err := q.Asked()
 	if err != nil {
-		return doc.Type{}, classify.Classification{}, err
+		return doc.Type{}, detect.Decision{}, err
 	}
-	v := classify.Classification{Type: q.Type, Confidence: 1}
+	var evidence []doc.TypeEvidence
 	switch {
 	case q.Type != "":
+		evidence = []doc.TypeEvidence{{Reason: detect.Requested, Type: q.Type, Confidence: 1}}
 	case len(f.xml) > 0:
-		v.Type = typeInvoice
+		evidence = []doc.TypeEvidence{{Reason: detect.EInvoice, Type: typeInvoice, Confidence: 1}}
 	case len(f.mrz) > 0:
-		v.Type, v.Confidence = typeIdentity, sureZone
+		evidence = []doc.TypeEvidence{{Reason: detect.MachineZone, Type: typeIdentity, Confidence: sureZone}}
 	default:
-		v = classifyByFields(classify.Classify(doc.Reading{Pages: pages}, types), types, pages)
-		v = classifyByHeading(reclassifyAsBankStatement(v, types, pages), types, pages)
-		v = classifyByLayout(q, reclassifyAsNotice(v, types, pages), types, pages)
-		v = classifyBySupplier(q, v, types, pages)
+		evidence = detect.Gather(pages, asked, func(name string) *lesson.Memory { return q.knowledge().Of(name).Memory })
 	}
-	t, ok := findType(types, v.Type)
+	decision := detect.Decide(evidence)
+	t, ok := findType(asked, decision.Type)
 	if !ok {
-		return doc.Type{}, v, doc.Errorf(doc.Internal, "there is no document type %s", v.Type)
+		return doc.Type{}, decision, doc.Errorf(doc.Internal, "there is no document type %s", decision.Type)
 	}
-	return t, v, nil
+	return t, decision, nil
 }
 
-// typeInDoubt says in a person's words why a recognised type needs a look; nothing
-// when it needs none.
-func typeInDoubt(v classify.Classification) []doc.Warning {
-	switch {
-	case v.Type == typeGeneric && v.Closest != "":
-		return []doc.Warning{doc.NewWarning(doc.WarnNoTypeFits, v.Closest, 100*v.Closeness)}
-	case v.Confidence < classify.Sure:
-		return []doc.Warning{doc.NewWarning(doc.WarnTypeUncertain, v.Type, 100*v.Confidence)}
+// IsHeadedAs reports whether the heading of a document names the type t.
+func IsHeadedAs(t doc.Type, reading doc.Reading) bool { return detect.IsHeadedAs(t, reading.Pages) }
+
+// templateUsed returns the entries of Result.Models for the confirmed documents by which a document was read or accepted.
+func templateUsed(picked fields.Extraction) (models []string) {
+	if picked.Template == nil {
+		return nil
 	}
-	return nil
+	for _, s := range slices.Concat([]*template.Sample{picked.Template.Source}, picked.Template.Witnesses) {
+		if model := template.ModelPrefix + s.Digest(); !slices.Contains(models, model) {
+			models = append(models, model)
+		}
+	}
+	return models
 }
 
 // pick gives the fields of a document as type t: exact sources first, then what

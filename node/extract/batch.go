@@ -102,6 +102,16 @@ func withoutUsualPages(plan split.Plan, match *template.Match) split.Plan {
 	return plan
 }
 
+// withoutInserts returns pages without the words of those that show another bill, such as a specimen, so that no value
+// is taken from them.
+func withoutInserts(pages []doc.Page, plan split.Plan) []doc.Page {
+	pages = slices.Clone(pages)
+	for _, n := range plan.Inserts {
+		pages[n-1].Words = nil
+	}
+	return pages
+}
+
 // proposed gives the boundaries that a person may want to split at; nil for none.
 func proposed(plan split.Plan) *doc.Split {
 	if len(plan.Proposed) == 0 {

@@ -22,6 +22,20 @@ func flagsOf(t doc.Type, fs, xml []doc.Field, pages []doc.Page) []doc.ReviewReas
 	return finding.Find(pages, slices.Concat(xml, fs))
 }
 
+// holdUnpaidReceipt holds res if it is a receipt for a refund or for a payment that was declined.
+func holdUnpaidReceipt(res *doc.Result, flags []doc.ReviewReason, pages []doc.Page) {
+	if res.Type != typeReceipt {
+		return
+	}
+	refund, declined := finding.FindOnReceipt(pages, res.Fields)
+	if refund != "" {
+		res.AddWarnings(doc.NewWarning(doc.WarnReceiptRefund, refund))
+	}
+	if declined != "" && !slices.ContainsFunc(flags, func(f doc.ReviewReason) bool { return f.Code == doc.ReasonCancelled }) {
+		res.AddHolds(flagHolds([]doc.ReviewReason{{Code: doc.ReasonCancelled, Value: declined}})...)
+	}
+}
+
 // requestsAdvance reports whether the review reasons in flags include a request for an advance payment.
 func requestsAdvance(flags []doc.ReviewReason) bool {
 	return slices.ContainsFunc(flags, func(f doc.ReviewReason) bool { return f.Code == doc.ReasonAdvancePayment })

@@ -76,6 +76,8 @@ func quoteOf(code doc.WarningCode, params map[string]string, pages []doc.Page) s
 		}
 	case doc.WarnKindUnclear:
 		return params["heading"]
+	case doc.WarnReceiptRefund:
+		return params["quote"]
 	case doc.WarnEInvoiceDiffers:
 		return params["shown"]
 	}

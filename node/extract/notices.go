@@ -14,32 +14,11 @@ import (
 // noticeKindField is the field of a notice that holds its kind, such as reminder.
 const noticeKindField = "paper"
 
-// headingConfidence is the confidence of a classification by the document's heading.
-const headingConfidence = 0.97
-
-// reclassifyAsNotice corrects a classification by looking at the document's heading. An invoice or generic
-// document that is headed as a reminder, statement or the like gets the type notice, which is filed but not booked.
-// A delivery note gets its own type. A custom type that has the heading as a keyword takes precedence. In all other cases
-// verdict, the earlier classification, is returned unchanged.
-func reclassifyAsNotice(verdict classify.Classification, types []doc.Type, pages []doc.Page) classify.Classification {
-	if verdict.Type != typeInvoice && verdict.Type != typeGeneric || !slices.ContainsFunc(types, classify.IsFiledOnly) {
-		return verdict
-	}
-	found, ok := classify.DetectNonInvoice(pages)
-	if !ok {
-		if classify.IsBillHeadedStatement(pages) && verdict.Type == typeGeneric && slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == typeInvoice }) {
-			return classifiedByRule(typeInvoice, unverifiedConfidence)
-		}
-		return verdict
-	}
-	if own, ok := findCustomType(types, func(t doc.Type) bool { return namesHeading(t, found.Raw) }); ok {
-		return own
-	}
-	if _, ok := findType(types, typeDeliveryNote); ok && found.Name == classify.DeliveryNote {
-		return classifiedByRule(typeDeliveryNote, headingConfidence)
-	}
-	return classifiedByRule(classify.Notice, headingConfidence)
-}
+// Confidence in the kind of a notice, by whether the rest of the document bears out its heading.
+const (
+	headingConfidence          = 0.97
+	uncertainHeadingConfidence = 0.5
+)
 
 // withNoticeKind prepends a field to fs that states which kind of notice the document is, according to its
 // heading. A notice is a document that is filed but not booked, such as a reminder or a statement. advance means
@@ -58,7 +37,7 @@ func withNoticeKind(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) 
 	}
 	f := doc.Field{Name: noticeKindField, Value: p.Name, Raw: p.Raw, Type: doc.Text, Confidence: headingConfidence, Page: p.Page, Box: &p.Box, Source: doc.FromText, Method: "heading"}
 	if p.Uncertain {
-		f.Confidence = labelOnlyConfidence
+		f.Confidence = uncertainHeadingConfidence
 	} else {
 		accept.Record(&f, accept.Heading)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/detect"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
@@ -19,7 +20,11 @@ import (
 
 // explainUsage is the help text of the flag --explain.
 const explainUsage = "print the candidates, the evidence and the deciding rule for this `field` instead of all values, " +
-	"such as --explain gross_total, or --explain 'line_items[0].line_total' for a cell in the first row"
+	"such as --explain gross_total, or --explain 'line_items[0].line_total' for a cell in the first row; " +
+	"--explain type shows how the document type was detected"
+
+// typeField is the argument of --explain that asks for the document type.
+const typeField = "type"
 
 // fieldReport is the output of --explain for one document.
 type fieldReport struct {
@@ -30,6 +35,8 @@ type fieldReport struct {
 	Field string    `json:"field"` // an alias is resolved
 	// Explanations has one entry for each value. It is empty if the field was not found in the document.
 	Explanations []explainedValue `json:"explanations"`
+	// Detection is set for --explain type.
+	Detection *detect.Explanation `json:"detection,omitempty"`
 	// HoldsDocument reports that the document needs review because of the field.
 	HoldsDocument bool               `json:"holds_document"`
 	ReviewReasons []doc.ReviewReason `json:"review_reasons,omitempty"` // of the whole document
@@ -54,13 +61,17 @@ type explainer struct {
 // explainResult completes and prints the report for a result of type t.
 func (e *explainer) explainResult(report fieldReport, t doc.Type, result *doc.Result) error {
 	name, values, err := explainField(t, result.Fields, e.field)
-	if report.Type = result.Type; err != nil {
+	report.Type, report.Field, report.Explanations = result.Type, name, values
+	if e.field == typeField { // a field of that name is explained as well
+		x := detect.Explain(*result)
+		report.Field, report.Explanations, report.Detection = typeField, append([]explainedValue{}, values...), &x
+	} else if err != nil {
 		return e.printError(report, err)
 	}
 	e.explained++
-	report.Field, report.Explanations = name, values
-	table, _, _ := strings.Cut(name, "[") // a cell holds a document only through its table
-	report.HoldsDocument = slices.ContainsFunc(report.ReviewReasons, func(r doc.ReviewReason) bool { return r.Field == table })
+	table, _, _ := strings.Cut(report.Field, "[") // a cell holds a document only through its table
+	report.HoldsDocument = slices.ContainsFunc(report.ReviewReasons, func(r doc.ReviewReason) bool { return r.Field == table }) ||
+		report.Detection != nil && len(report.ReviewReasons) > 0 && result.IsTypeUncertain()
 	if e.s.JSON() {
 		return cli.PrintJSON(e.s.Out, report)
 	}

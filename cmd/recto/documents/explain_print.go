@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/detect"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
@@ -27,7 +28,9 @@ func (w *textWriter) printf(format string, args ...any) {
 func printReport(out io.Writer, r fieldReport) error {
 	var w textWriter
 	w.printf("%s  %s\n", r.File, strings.TrimSpace(strings.Join([]string{string(r.ID), string(r.State), r.Type}, "  ")))
-	if len(r.Explanations) == 0 {
+	if r.Detection != nil {
+		w.printDetection(*r.Detection)
+	} else if len(r.Explanations) == 0 {
 		w.printf("\n%s was not found in the document.\n", r.Field)
 	}
 	for _, value := range r.Explanations {
@@ -51,6 +54,26 @@ func printReport(out io.Writer, r fieldReport) error {
 		return err
 	}
 	return aligned.Flush()
+}
+
+// printDetection prints the evidence about a document's type. Tabs separate the columns.
+func (w *textWriter) printDetection(x detect.Explanation) {
+	w.printf("\ntype: %s\n  confidence %s\n", x.Type, formatPercent(x.Confidence))
+	if len(x.Evidence) == 0 {
+		w.printf("  No evidence was recorded: the file only contains other documents, or an earlier release read it.\n")
+		return
+	}
+	w.printf("  Evidence:\n")
+	for _, f := range x.Evidence {
+		note := ""
+		if f.Quote != "" {
+			note = fmt.Sprintf(" (%q)", f.Quote)
+		} else if f.Confidence > 0 {
+			note = " (" + formatPercent(f.Confidence) + ")"
+		}
+		w.printf("    %s\t%s\t%s%s\n", f.Type, f.Reason, f.Text, note)
+	}
+	w.printf("  Rule %s: %s\n", x.Rule.Code, x.Rule.Text)
 }
 
 // printValue prints the explanation of one value. Tabs separate the columns.

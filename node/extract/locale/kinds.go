@@ -141,6 +141,15 @@ var Kinds = map[Kind]string{
 	"invoice details":       "words that turn the word for an invoice into the label of a detail: date, address",
 	"invoice abbreviations": "short forms of the word for an invoice in the label of its number: inv",
 	"own charges":           "labels of the charges that a bill adds to an account: current charges",
+	"receipt headings":      "headings of till receipts",
+	"order titles":          "headings of purchase orders, besides the keywords of the type",
+	"order headings":        "words that head both a purchase order and a shop's confirmation: order",
+	"delivery titles":       "headings of delivery notes, besides the keywords of the type and the delivery papers",
+	"section headings":      "headings of a part of an invoice, which are never its title: details, thank you",
+	"drafts":                "words that mark a document as not yet valid: draft, sample",
+	"refunds":               "words for money that is paid back: refund",
+	"declined payments":     "messages of a till or a card terminal that a payment failed: declined",
+	"cashiers":              "labels of the cashier or the till",
 	"appendices":            "headings of pages that belong to the document before them: terms and conditions",
 
 	// Findings that hold a document for review. The first three kinds are plain words, without the pattern notation.

@@ -40,6 +40,7 @@ const (
 	Reminder          = "reminder"
 	OrderConfirmation = "order confirmation"
 	DeliveryNote      = "delivery note"
+	PaymentProof = "proof of payment"
 )
 
 // nonInvoiceHeadings lists the headings of documents that are not invoices. A combined kind counts as an invoice
@@ -50,7 +51,7 @@ var nonInvoiceHeadings = []struct {
 	combined bool
 }{
 	{AccountStatement, "statements", false},
-	{"proof of payment", "payment proofs", false},
+	{PaymentProof, "payment proofs", false},
 	{"quote", "offers", true},
 	{OrderConfirmation, "order confirmations", true},
 	{DeliveryNote, "delivery papers", true},

@@ -1,6 +1,7 @@
 package fields
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -65,6 +66,9 @@ func (r *reader) withDocumentKind(t doc.Type, fs []doc.Field, read *template.Rea
 func (r *reader) kindOnPage(i int, fs []doc.Field, known heading.Known) (code string, doubt *heading.Line, understood bool) {
 	headings := r.choices.Headings()
 	title, kind := headings.Title, heading.Unknown
+	if title == nil || !title.IsProminent() && title.Kind <= heading.Invoice {
+		title = cmp.Or(headings.DisplacedTitle(), title)
+	}
 	if title != nil {
 		kind = title.Kind
 	}
@@ -81,6 +85,11 @@ func (r *reader) kindOnPage(i int, fs []doc.Field, known heading.Known) (code st
 		return kind.Code(), doubts[0], false
 	}
 	label := r.numberLabelKind(fs)
+	if title != nil && title.Kind == heading.Invoice && label == heading.Unknown {
+		if _, ok := title.Number(); ok { // "Facture n° 4711" names the kind, even if another number was extracted
+			label = heading.Invoice
+		}
+	}
 	switch {
 	case kind == heading.Correction: // a positive total may replace the invoice, or refund it
 		return kind.Code(), nil, minorUnits(r.totalIn(fs)) < 0

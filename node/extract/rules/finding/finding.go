@@ -27,13 +27,19 @@ func Find(pages []doc.Page, fields []doc.Field) []doc.ReviewReason {
 	d := document{layout.Arrange(doc.Reading{Pages: pages}), &doc.Result{Fields: fields}}
 	var out []doc.ReviewReason
 	add := func(code doc.ReasonCode, evidence string) {
-		if text := []rune(strings.Join(strings.Fields(evidence), " ")); len(text) > 0 {
-			out = append(out, doc.ReviewReason{Code: code, Value: string(text[:min(len(text), maxEvidence)])})
+		if text := clip(evidence); text != "" {
+			out = append(out, doc.ReviewReason{Code: code, Value: text})
 		}
 	}
 	add(doc.ReasonCancelled, d.cancellation())
 	add(doc.ReasonAdvancePayment, d.advanceRequest())
 	return out
+}
+
+// clip returns evidence with single spaces, and no longer than maxEvidence.
+func clip(evidence string) string {
+	text := []rune(strings.Join(strings.Fields(evidence), " "))
+	return string(text[:min(len(text), maxEvidence)])
 }
 
 // field returns the value of the first of the named fields that has one.

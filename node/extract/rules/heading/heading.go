@@ -45,8 +45,9 @@ type Line struct {
 	Size float64
 	wording
 
-	inBody bool // at or below the second amount on the page
-	inLogo bool // read by OCR from an image on a page of text
+	words  []word // cached by Find
+	inBody bool   // at or below the second amount on the page
+	inLogo bool   // read by OCR from an image on a page of text
 	// setApart means that the line is alone in its row, below a blank line.
 	setApart bool
 }
@@ -92,6 +93,7 @@ type Page struct {
 	Lines []*Line
 
 	rows   []*layout.Row
+	ruler  ruler
 	height int
 	isScan bool
 }
@@ -107,7 +109,7 @@ func Read(text *layout.Text) *Page {
 		p.rows = p.rows[:end]
 	}
 	page, ruler, seen := text.Pages[index], newRuler(p.rows), 0
-	p.height, p.isScan = page.Height, layout.SourceOf(page) != doc.FromText
+	p.ruler, p.height, p.isScan = ruler, page.Height, layout.SourceOf(page) != doc.FromText
 	for i, row := range p.rows {
 		if page.Height > 0 && float64(row.Box[1]) > headerShare*float64(page.Height) {
 			continue
@@ -141,6 +143,8 @@ func newLine(row *layout.Row, cell layout.Span, r ruler) *Line {
 
 func (p *Page) add(l *Line) {
 	switch {
+	case l.namesKind() && locale.Is("buyers", l.Text): // "Facturé à"
+		l.Kind = Unknown
 	case l.namesKind():
 		if p.Title == nil || l.outranks(p.Title) {
 			p.Title = l
@@ -241,12 +245,21 @@ func (l *Line) outranks(other *Line) bool {
 func (p *Page) Doubts(known Known) (out []*Line) {
 	known = known.withDomains(p.rows)
 	for _, l := range p.Lines {
-		if l == p.Title && (l.Mixed || !known.explainsAll(l.unknown)) || l != p.Title && (p.contradicts(l) || p.rivals(l) && !known.Explains(l)) {
+		if l == p.Title && !l.isUnderstood(known) || l != p.Title && (p.contradicts(l) || p.rivals(l) && !known.Explains(l)) {
 			out = append(out, l)
 		}
 	}
 	slices.SortStableFunc(out, func(a, b *Line) int { return int(100 * (b.Size - a.Size)) })
 	return out
+}
+
+// isUnderstood reports whether the title l names one kind, and has no unknown word that may change it. Words after the
+// document's number are its subject.
+func (l *Line) isUnderstood(known Known) bool {
+	if l.number > 0 && !warns(l.Text) {
+		return !l.Mixed && known.explainsAll(l.unknown[:l.qualifiers])
+	}
+	return !l.Mixed && known.explainsAll(l.unknown)
 }
 
 // contradicts reports whether l is a second title that names the opposite of the first.
@@ -260,30 +273,6 @@ func (p *Page) contradicts(l *Line) bool {
 		return l.IsProminent() || asLarge && !t.IsProminent()
 	}
 	return asLarge && l.isBare() && l.IsLarge() // a credit note cites the invoice
-}
-
-// rivals reports whether l, which names no kind, is more likely the main heading than the title.
-func (p *Page) rivals(l *Line) bool {
-	switch t := p.Title; {
-	case l.Kind != Unknown:
-		return false
-	case t == nil:
-		return true
-	case float64(l.Box[1]-t.Box[1]) > maxDropShare*float64(p.height) && (p.isScan || !t.IsProminent()):
-		return false // too far below the title: on a scan, a signature or a note by hand
-	case !t.IsProminent(), p.isSubtitle(l):
-		return true
-	case p.isScan && float64(l.Box[3]) < logoShare*float64(p.height) && t.Row.Index-l.Row.Index > minRowsToLogo:
-		return false // a logo, which OCR rarely reads as the supplier's name
-	default:
-		return l.Size >= muchLarger && l.Size >= muchLarger*t.Size || l.IsLarge() && l.Size >= similarSizeMin*t.Size && l.adjoins(t)
-	}
-}
-
-// adjoins reports whether l stands directly above or below other, as a second line of the same heading does.
-func (l *Line) adjoins(other *Line) bool {
-	gap := max(l.Box[1]-other.Box[3], other.Box[1]-l.Box[3])
-	return layout.InColumn(l.Box, other.Box) && (gap <= 2*max(l.Box.H(), other.Box.H()) || l.Row.Index == other.Row.Index-1)
 }
 
 // Large returns the lines that stand out as much as a heading does, and that known does not explain.

@@ -20,8 +20,8 @@ type Known struct {
 	IsLabel func(*Line) bool
 }
 
-// partyLists are the word lists for the labels and lines of an address block.
-var partyLists = []locale.Kind{"sellers", "buyers", "other addresses", "address heads", "areas", "paid stamps", "payment slips"}
+// partyLists are the word lists for the labels and lines of an address block, and for the headings of sections.
+var partyLists = []locale.Kind{"sellers", "buyers", "other addresses", "address heads", "areas", "paid stamps", "payment slips", "section headings"}
 
 // Explains reports whether l is a name, an address, a value or a label.
 func (k Known) Explains(l *Line) bool {
@@ -33,7 +33,8 @@ func (k Known) Explains(l *Line) bool {
 		}
 	}
 	return len(l.unknown) == 0 || 2*named > len(words) || slices.ContainsFunc(k.Boxes, l.Box.Overlaps) || k.IsLabel != nil && k.IsLabel(l) ||
-		slices.ContainsFunc(partyLists, func(list locale.Kind) bool { return locale.Is(list, l.Text) }) || locale.Has("legal forms", l.Text)
+		slices.ContainsFunc(partyLists, func(list locale.Kind) bool { return locale.Is(list, l.Text) }) ||
+		locale.Has("legal forms", l.Text) || locale.HasPrefix("salutations", l.Text)
 }
 
 // explainsAll reports whether each of the squashed words is part of a name.
@@ -52,10 +53,17 @@ func (k Known) resemblesName(word string) bool {
 	})
 }
 
-// withDomains adds the web and e-mail domains in rows to the names, because a logo often shows the brand only.
+// withDomains adds the companies and the web and e-mail domains in rows to the names, because a logo often shows the
+// brand only.
 func (k Known) withDomains(rows []*layout.Row) Known {
 	k.Names = slices.Clone(k.Names)
+	const maxNameWords = 6
 	for _, row := range rows {
+		for _, cell := range row.Cells {
+			if text := row.TextOf(cell); cell.To-cell.From <= maxNameWords && locale.Has("legal forms", text) {
+				k.Names = append(k.Names, text)
+			}
+		}
 		for _, t := range row.Tokens {
 			for _, mark := range []string{"@", "www."} {
 				if _, domain, ok := strings.Cut(t.Text, mark); ok {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -25,10 +26,7 @@ const maxRowsAbove = 12
 
 // Candidates returns the lines of the page that are printed like a heading: in large type, or alone in their row.
 func (p *Page) Candidates() (out []*Line) {
-	if len(p.rows) == 0 {
-		return nil
-	}
-	ruler := newRuler(p.rows)
+	ruler := p.ruler
 	for i, row := range p.rows {
 		if p.height > 0 && float64(row.Box[1]) > headerShare*float64(p.height) {
 			continue
@@ -56,8 +54,14 @@ func isFollowedByValue(row *layout.Row, cell layout.Span) bool {
 // Find reports whether the words of l include phrase. A phrase in the plural also matches its singular. A line in
 // body type must consist of the phrase.
 func (l *Line) Find(phrase string) (Named, bool) {
-	want, words := value.Squash(phrase), wordsOf(l.Row, l.At)
+	if l.words == nil {
+		l.words = wordsOf(l.Row, l.At)
+	}
+	want, words := value.Squash(phrase), l.words
 	for from := range words {
+		if !strings.HasPrefix(want, words[from].text) {
+			continue
+		}
 		joined := ""
 		for to := from; to < len(words) && len(joined) < len(want); to++ {
 			if joined += words[to].text; !isSingularOf(joined, want) {
@@ -69,6 +73,14 @@ func (l *Line) Find(phrase string) (Named, bool) {
 		}
 	}
 	return Named{}, false
+}
+
+// IsOneOf reports whether l is a phrase of the word list, with at most a number, a date and words such as "copy".
+func (l *Line) IsOneOf(list locale.Kind) bool {
+	return locale.Has(list, l.Text) && slices.ContainsFunc(locale.Words(list), func(phrase string) bool {
+		named, ok := l.Find(phrase)
+		return ok && named.Exact
+	})
 }
 
 // isSingularOf reports whether the squashed text is want, or want without a plural ending.

@@ -138,10 +138,11 @@ type wording struct {
 	// Mixed means that the line names both an invoice and a credit note.
 	Mixed bool
 
-	unknown  []string // words that may change the meaning of Kind
-	numbered bool     // a number, or a word that announces a number, follows the kind
-	number   int      // the token of the first number that directly follows the kind, or 0
-	isLabel  bool     // the kind belongs to a label such as "Invoice date", or to a reference
+	unknown    []string // words that may change the meaning of Kind
+	qualifiers int      // how many of the unknown words precede the number
+	numbered   bool     // a number, or a word that announces a number, follows the kind
+	number     int      // the token of the first number that directly follows the kind, or 0
+	isLabel    bool     // the kind belongs to a label such as "Invoice date", or to a reference
 }
 
 // Limits on the words of a heading.
@@ -167,7 +168,7 @@ func readWording(words []word) (w wording) {
 			w.isLabel = w.isLabel || len(at.text) > maxOrdinalLength
 		case at.isNumber:
 			if w.number == 0 && !linked {
-				w.number, w.numbered = at.token, true
+				w.number, w.numbered, w.qualifiers = at.token, true, len(w.unknown)
 			}
 		case m.role == linkWord:
 			linked, w.isLabel = true, w.isLabel || w.Kind == Unknown || i == len(words)
@@ -212,7 +213,15 @@ func stems(lists ...locale.Kind) func() []string {
 var (
 	creditStems  = stems("credit notes", "credit headings", "corrected invoices")
 	invoiceStems = stems("invoices", "bill headings")
+	strictStems  = stems("invoices")
 )
+
+// NamesInvoice reports whether a label has a word for an invoice, also in a compound or a declined form. Unlike
+// LabelKind, it does not count general words such as "bill" and "receipt".
+func NamesInvoice(label string) bool {
+	squashed := value.Squash(label)
+	return slices.ContainsFunc(strictStems(), func(stem string) bool { return strings.Contains(squashed, stem) })
+}
 
 // LabelKind returns the kind of document that the label of a number names, also in a compound or a declined form:
 // CreditNote for "Gutschriftsnummer", Invoice for "Číslo faktury", and Unknown for "Document no.". Only the part

@@ -2,10 +2,10 @@ package split
 
 import (
 	"math"
-	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/detect"
 	"github.com/recto-edge/recto/node/extract/learning/linear"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
@@ -35,8 +35,6 @@ type side struct {
 }
 
 var (
-	pageOf    = locale.NewPattern(`(?i)(?:{pages-}|\b[ps]\.)\s*:?\s*(?:{-numbers-}\.?\s*)?(\d{1,3})(?:\s*(?:/|{-page of-})\s*(\d{1,3}))?\b`)
-	bareOf    = locale.NewPattern(`^\W*(\d{1,3})\s*(?:/|{-page of-})\s*(\d{1,3})\W*$`)
 	dateForms = pattern.New(`\b\d{1,2}[./-]\d{1,2}[./-]\d{2,4}\b|\b\d{4}-\d{2}-\d{2}\b|\b\d{1,2}\.?\s+\p{L}{3,9}\.?,?\s+\d{4}\b|\b\p{L}{3,9}\s+\d{1,2},?\s+\d{4}\b`)
 )
 
@@ -53,14 +51,8 @@ const (
 func newSide(p doc.Page) *side {
 	s := &side{page: p, head: map[string]bool{}, foot: map[string]bool{}, all: map[string]bool{}, ids: map[string][2]float64{}, top: 1, left: 1}
 	w, h := max(float64(p.Width), 1), max(float64(p.Height), 1)
-	lines := map[int][]string{}
-	var order []int
 	var heights, letters, digits, right float64
 	for _, word := range p.Words {
-		if _, ok := lines[word.Line]; !ok {
-			order = append(order, word.Line)
-		}
-		lines[word.Line] = append(lines[word.Line], word.Text)
 		key := strings.ToLower(strings.TrimFunc(word.Text, func(r rune) bool { return !value.IsAlnum(r) }))
 		y := float64(word.Box[1]+word.Box[3]) / 2 / h
 		s.top, s.bottom = min(s.top, y), max(s.bottom, y)
@@ -84,36 +76,17 @@ func newSide(p doc.Page) *side {
 	}
 	s.tall = h / w
 	s.width, s.height, s.digits = max(right-s.left, 0), heights/max(float64(len(p.Words)), 1), digits/max(letters, 1)
-	for i, n := range order {
-		text := strings.Join(lines[n], " ")
-		s.numbered(text)
-		if i < 12 {
-			s.dated = s.dated || dateForms.MatchString(text)
-			s.titled = s.titled || title.MatchString(text)
-		}
+	at, lines := detect.ReadPosition(p), detect.Lines(p)
+	s.number, s.of = at.Number, at.Of
+	for _, text := range lines[:min(len(lines), 12)] {
+		s.dated = s.dated || dateForms.MatchString(text)
+		s.titled = s.titled || title.MatchString(text)
 	}
 	return s
 }
 
 // title is what a document calls itself, alone on a line.
 var title = locale.NewPattern(`(?i)^[ .:#]*(?:{invoices}|{credit notes}|{offers}|{order confirmations}|{delivery papers}|{statements}|{reminders}|{other papers})[ .:#]*$`)
-
-// numbered takes the page's number from a line that has one.
-func (s *side) numbered(text string) {
-	m := pageOf.FindStringSubmatch(text)
-	if m == nil {
-		m = bareOf.FindStringSubmatch(strings.TrimSpace(text))
-	}
-	if m == nil {
-		return
-	}
-	number, _ := strconv.Atoi(m[1])
-	of, _ := strconv.Atoi(m[2])
-	if number == 0 || of != 0 && number > of || s.of > 0 && of == 0 {
-		return
-	}
-	s.number, s.of = number, of
-}
 
 // features gives what pages a and b, one after the other, say.
 func features(a, b *side) []float64 {

@@ -8,9 +8,9 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/detect"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
-	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/rules/heading"
@@ -33,6 +33,9 @@ const (
 	maybeOwnInvoice = unsure
 )
 
+// minNumberDigits is the length from which a document number is no fragment or ordinal.
+const minNumberDigits = 3
+
 // maxTextBytes bounds the text that is kept of a document's earlier pages.
 const maxTextBytes = 1 << 20
 
@@ -46,6 +49,7 @@ type identity struct {
 	date     string
 	issuer   string // the squashed VAT ID or account
 	position int    // the printed page number, or 0
+	of       int    // the printed page count, or 0
 	notice   string // the kind of notice that the heading names, such as a reminder
 	appendix bool   // headed as terms, a timesheet or the like
 	text     string // the squashed words, each between spaces
@@ -55,10 +59,10 @@ type identity struct {
 }
 
 // identify reads the identity of a page.
-func identify(s *side) identity {
-	id := identity{position: s.number}
-	reading, _ := layout.Deskew(doc.Reading{Pages: []doc.Page{s.page}})
-	text := layout.Arrange(reading)
+func identify(p doc.Page) identity {
+	page := detect.ReadPage(p)
+	id, text, headings := identity{position: page.Position.Number, of: page.Position.Of, appendix: page.IsAppendix()}, page.Text, page.Headings
+	reading := doc.Reading{Pages: text.Pages}
 	var words strings.Builder
 	for _, row := range text.Rows {
 		id.hasAmount = id.hasAmount || heading.HasAmount(row.Text)
@@ -67,13 +71,9 @@ func identify(s *side) identity {
 		}
 	}
 	id.text = " " + words.String()
-	headings := heading.Read(text)
-	if title := headings.Title; title != nil && title.IsProminent() {
-		id.kind = title.Kind
+	if page.Title != nil {
+		id.kind = page.Title.Kind
 	}
-	id.appendix = slices.ContainsFunc(headings.Lines, func(l *heading.Line) bool {
-		return locale.Has("appendices", l.Text) && (id.kind == heading.Unknown || l.Size > headings.Title.Size || l == headings.Title)
-	})
 	for _, l := range headings.Lines {
 		if l.IsLarge() {
 			id.headings = append(id.headings, value.Squash(l.Text))
@@ -100,12 +100,11 @@ func (id *identity) readValues(text *layout.Text, fs []doc.Field) {
 	if f := cmp.Or(result.Field("seller_vat_id"), result.Field("iban")); f != nil {
 		id.issuer = value.Squash(f.Raw)
 	}
-	const minDigits = 3 // of a number that no total accompanies
 	f := result.Field("invoice_number")
 	if f == nil || f.Box == nil {
 		return
 	}
-	if digits, _ := value.Counts(f.Value); digits < minDigits && id.total == 0 {
+	if digits, _ := value.Counts(f.Value); digits < minNumberDigits && id.total == 0 {
 		return
 	}
 	for _, row := range text.Rows {
@@ -124,7 +123,6 @@ func (id *identity) readValues(text *layout.Text, fs []doc.Field) {
 
 // prints reports whether the text of id has a squashed number, in one word or in several.
 func (id identity) prints(number string) bool {
-	const minDistinctive = 5 // a shorter number may be part of any other
 	if len(number) < minDistinctive {
 		return number != "" && strings.Contains(id.text, " "+number+" ")
 	}

@@ -30,6 +30,8 @@ type Plan struct {
 	Proposed  []doc.Boundary // boundaries that are likely, and not split at
 	// Invoices holds the numbers of the proposed pages that are an invoice or a credit note of their own.
 	Invoices []int
+	// Inserts holds the numbers of pages that belong to the document around them, but show another bill, such as a specimen.
+	Inserts []int
 }
 
 // Whole says whether the file is to stay as it is: one document without a sheet,
@@ -97,46 +99,6 @@ func By(cut []doc.SplitDocument, pages int) Plan {
 			plan.Sheets = append(plan.Sheets, n)
 		}
 	}
-	return plan
-}
-
-// atBoundaries splits a file where a page is an invoice of its own, or where the learned model is sure that a
-// document ends. Blank pages stay with the page before them.
-func atBoundaries(pages []doc.Page) Plan {
-	var plan Plan
-	cur := Document{Confidence: 1}
-	var before *side
-	var current identity // of the pages since the last boundary
-	for i, p := range pages {
-		if len(p.Words) > 0 {
-			here, sure := newSide(p), 0.0
-			id := identify(here)
-			if before != nil {
-				sure = current.weigh(id, shippedBoundaries().between(before, here))
-				if before.number < before.of && here.number != before.number+1 { // pages are missing or out of order
-					sure = min(sure, unsure)
-				}
-			}
-			switch {
-			case sure >= SplitAt:
-				plan.Documents = append(plan.Documents, cur)
-				cur = Document{Confidence: sure}
-			case sure >= ProposeAt:
-				plan.Proposed = append(plan.Proposed, doc.Boundary{Page: i + 1, Confidence: sure})
-				if current.isOtherInvoice(id) {
-					plan.Invoices = append(plan.Invoices, i+1)
-				}
-			}
-			if before == nil || sure >= SplitAt || sure >= ProposeAt && id.number != "" {
-				current = id
-			} else {
-				current.extend(id)
-			}
-			before = here
-		}
-		cur.Pages = append(cur.Pages, i+1)
-	}
-	plan.Documents = append(plan.Documents, cur)
 	return plan
 }
 

@@ -1,4 +1,4 @@
-package extract
+package detect
 
 import (
 	"cmp"
@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/learning/linear"
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -23,28 +22,47 @@ type typeHeading struct {
 	isTitle  bool // the phrase is the type's title or name, and not a keyword
 }
 
-// classifyByHeading returns the type whose title, name or keyword is the heading of the first page, or else verdict.
-// Only the types that rely on layouts are recognised in this way. If several types fit equally well, the confidence
-// is too low for automatic approval.
-func classifyByHeading(verdict classify.Classification, all []doc.Type, pages []doc.Page) classify.Classification {
-	found := findTypeHeadings(all, pages)
-	if verdict.Type == typeReceipt && verdict.Confidence >= classify.Sure { // tills print "Bestellung 45" in large type
-		found = slices.DeleteFunc(found, func(h typeHeading) bool { return !h.isCustom })
+// addTitles records the titles of the first page that name a type.
+func (g *gatherer) addTitles() {
+	lines := g.first.Headings.Candidates()
+	g.addTypeTitle(findTypeHeadings(g.types, g.first.Headings, lines))
+	switch title := cmp.Or(g.first.Title, g.first.Headings.DisplacedTitle()); {
+	case title == nil || title.Kind == heading.Proforma:
+	case title.Kind > heading.Bill:
+		g.add(InvoiceTitle, invoice, title.Text, 0)
+	case title.IsLarge() && !locale.Has("receipt headings", title.Text):
+		g.add(BillTitle, invoice, title.Text, 0)
 	}
-	if len(found) == 0 {
-		return verdict
-	}
-	best := slices.MaxFunc(found, compareHeadings)
-	var tied []string
-	for _, h := range found {
-		if compareHeadings(h, best) == 0 && !slices.Contains(tied, h.typeName) {
-			tied = append(tied, h.typeName)
+	for _, l := range lines {
+		switch {
+		case !g.has(ReceiptTitle) && l.IsOneOf("receipt headings"):
+			g.add(ReceiptTitle, receipt, l.Text, 0)
+		case !g.has(OrderTitle, Title) && l.IsOneOf("order headings") && g.hasLabel("sellers"):
+			g.add(OrderTitle, types.PurchaseOrder, l.Text, titleConfidence)
 		}
 	}
-	if t, _ := findType(all, verdict.Type); types.IsCustom(t) && verdict.Confidence >= classify.Sure && (!best.isCustom || len(tied) > 1) {
-		return verdict // the type's labels settle what the heading leaves open
+}
+
+// addTypeTitle records the best of the headings found. If it fits several types equally well, each has too little
+// confidence for automatic approval.
+func (g *gatherer) addTypeTitle(found []typeHeading) {
+	if len(found) == 0 {
+		return
 	}
-	return classifiedByRule(best.typeName, value.RoundConfidence(headingConfidence/float64(len(tied))))
+	best := slices.MaxFunc(found, compareHeadings)
+	tied := []typeHeading{best}
+	for _, h := range found {
+		if compareHeadings(h, best) == 0 && !slices.ContainsFunc(tied, func(o typeHeading) bool { return o.typeName == h.typeName }) {
+			tied = append(tied, h)
+		}
+	}
+	for _, h := range tied {
+		reason := Title
+		if h.isCustom {
+			reason = OwnTitle
+		}
+		g.add(reason, h.typeName, h.Text, value.RoundConfidence(titleConfidence/float64(len(tied))))
+	}
 }
 
 // compareHeadings orders headings by how well they identify their type, the best last.
@@ -60,21 +78,20 @@ func compareHeadings(a, b typeHeading) int {
 func compareFlags(a, b bool) int { return cmp.Compare(linear.Flag(a), linear.Flag(b)) }
 
 // IsHeadedAs reports whether the heading of a document names the type t.
-func IsHeadedAs(t doc.Type, reading doc.Reading) bool {
-	return len(findTypeHeadings([]doc.Type{t}, reading.Pages)) > 0
+func IsHeadedAs(t doc.Type, pages []doc.Page) bool {
+	page := ReadPage(firstWithWords(pages)).Headings
+	return len(findTypeHeadings([]doc.Type{t}, page, page.Candidates())) > 0
 }
 
-// findTypeHeadings returns the headings of the first page that name one of the types.
-func findTypeHeadings(all []doc.Type, pages []doc.Page) (found []typeHeading) {
-	first, _ := layout.Deskew(doc.Reading{Pages: pages[:min(len(pages), 1)]})
-	page := heading.Read(layout.Arrange(first))
-	lines := page.Candidates()
+// findTypeHeadings returns the lines that name one of the types without a model. lines are all possible headings of
+// the page.
+func findTypeHeadings(all []doc.Type, page *heading.Page, lines []*heading.Line) (found []typeHeading) {
 	for _, t := range all {
 		if !types.ReliesOnLayouts(t.Name) {
 			continue
 		}
 		titles, isCustom := []string{t.Title, strings.ReplaceAll(t.Name, "_", " ")}, types.IsCustom(t)
-		for _, phrase := range slices.Concat(titles, distinctiveKeywords(t)) {
+		for _, phrase := range slices.Concat(titles, distinctiveKeywords(t), localTitles(t)) {
 			for _, l := range lines {
 				named, ok := l.Find(phrase)
 				if h := (typeHeading{named, t.Name, isCustom, slices.Contains(titles, phrase)}); ok && h.identifies(page, lines) {
@@ -84,6 +101,18 @@ func findTypeHeadings(all []doc.Type, pages []doc.Page) (found []typeHeading) {
 		}
 	}
 	return found
+}
+
+// localTitles returns the headings of a built-in order or delivery note in all languages. They are not among the
+// type's keywords, because these tell an edited built-in type from a user's own.
+func localTitles(t doc.Type) []string {
+	switch {
+	case !types.IsPlainBuiltIn(t):
+		return nil
+	case t.Name == types.PurchaseOrder:
+		return locale.Words("order titles")
+	}
+	return locale.Words("delivery titles")
 }
 
 // distinctiveKeywords returns the keywords of t without the plain words for an invoice or a receipt, unless t has no
