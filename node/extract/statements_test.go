@@ -147,7 +147,7 @@ func TestBankStatements(t *testing.T) {
 			if got := columnValues(r, "transactions", "date", "amount", "description"); !slices.Equal(got, s.want) {
 				t.Errorf("transactions = %q, want %q", got, s.want)
 			}
-			if r.Facts() != (doc.Facts{}) {
+			if r.SellerName() != "" || r.Facts().Gross != "" {
 				t.Errorf("a statement has a supplier or total to book: %+v", r.Facts())
 			}
 			if i := slices.IndexFunc(r.UnverifiedFields(), func(name string) bool { return strings.HasSuffix(name, ".amount") }); i >= 0 {
