@@ -53,21 +53,24 @@ func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 // monthAndYear matches a month such as 12.2024, which resembles an amount with four decimals.
 var monthAndYear = pattern.New(`^\W*[01]?\d\.(?:19|20)\d\d\W*$`)
 
-// markLongTotals treats labelled amounts with four decimals, which some programs print, as amounts with cents.
-// Their values are already rounded to cents. Unit prices and quantities have no such label and stay unchanged. It
-// modifies all in place and returns it.
-func (r *Page) markLongTotals(all []Candidate) []Candidate {
+// markOddTotals treats labelled amounts with one or four decimals, which some programs print, as amounts with cents.
+// Their values are already rounded to cents. Unit prices and quantities have no such label and stay unchanged, and so
+// does a tax rate before an amount. It modifies all in place and returns it.
+func (r *Page) markOddTotals(all []Candidate) []Candidate {
 	const longDecimals = 4
+	isOdd := func(c Candidate) bool {
+		return c.Type == doc.Money && (c.Decimals == longDecimals || c.Decimals == 1 && c.At.To == len(r.Layout.Rows[c.Row].Tokens))
+	}
 	totals := map[string]bool{}
 	for _, c := range all {
-		if c.Type == doc.Money && c.Decimals == longDecimals && slices.ContainsFunc(r.rowLabels[c.Row], func(m LabelMatch) bool {
+		if isOdd(c) && slices.ContainsFunc(r.rowLabels[c.Row], func(m LabelMatch) bool {
 			return r.Fields[m.Field].Type == doc.Money && m.Sim == 1 && m.At.From == m.cell().From && m.At.To <= c.At.From
 		}) {
 			totals[c.Value] = true
 		}
 	}
 	for i, c := range all {
-		if c.Type == doc.Money && c.Decimals == longDecimals && totals[c.Value] {
+		if isOdd(c) && totals[c.Value] {
 			all[i].Decimals = 2
 		}
 	}

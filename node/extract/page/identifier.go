@@ -27,10 +27,17 @@ func (r *Page) identifierCandidate(row *layout.Row, s layout.Span, spec doc.Fiel
 		word := row.Tokens[s.From-1].Text
 		ok = ok && !(s.To-s.From == 1 && len(c.Raw) == len("2026") && value.IsMonth(word)) && !(dayOrMonth.MatchString(c.Raw) && value.HasLetters(word, 2) && !isNumberMark(word))
 	}
-	if !ok || strings.HasSuffix(c.Raw, "%") || spec.Pattern == "" && !value.LooksLikeIdentifier(c.Value) && !isDigitlessReference(row, s) && !r.isMonthlySequenceNumber(c.Raw) {
+	if !ok || r.isPartOfOtherValue(row, s) || strings.HasSuffix(c.Raw, "%") || spec.Pattern == "" && !value.LooksLikeIdentifier(c.Value) && !isDigitlessReference(row, s) && !r.isMonthlySequenceNumber(c.Raw) {
 		return Candidate{}, false
 	}
 	return c, true
+}
+
+// isPartOfOtherValue reports whether the span s of row covers some, but not all, of the words of an IBAN or a VAT ID.
+func (r *Page) isPartOfOtherValue(row *layout.Row, s layout.Span) bool {
+	return slices.ContainsFunc(r.ByRow[row.Index], func(c Candidate) bool {
+		return (c.Type == doc.IBAN || c.Type == doc.VATID) && s.Within(c.At) && s != c.At
+	})
 }
 
 var (

@@ -20,7 +20,6 @@ import (
 // candidate.
 const (
 	minDateConfidence       = 0.9 // for a date's words, and for a date without a label
-	minNumberConfidence     = 0.95
 	minAddedTotalConfidence = 0.6 // for a total that the amounts above it add up to
 )
 

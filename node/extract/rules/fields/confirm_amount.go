@@ -75,6 +75,8 @@ func (r *reader) crossCheckTotal(f doc.Field) (evidence totalEvidence) {
 		return amount(c) && c.Minor() > n && r.page.Tender[c.Minor()] != -1 && !(invoice && r.page.IsRounding(n, c.Minor()))
 	}
 	for _, c := range r.choices.Candidates(i) {
+		endsColumn := c.Relation == page.RightOf && c.Label >= exactLabelMatch && c.Between == 0 && c.Strength >= own.Strength && isBelow(c.Candidate, f)
+		evidence.rival = evidence.rival || own.Relation == page.Below && endsColumn && c.Minor() > n+page.MaxTwin // f is a line item
 		if value.Abs(c.Minor()-n) > page.MaxTwin && c.Relation != page.NoLabel && c.Label >= exactLabelMatch && c.Between == 0 && amount(c.Candidate) {
 			evidence.totalAbove = evidence.totalAbove || invoice && c.Minor() < n && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
 			evidence.rival = evidence.rival || evidence.labelled && r.isSecondReceiptTotal(own, c) || c.Strength >= own.Strength && larger(c.Candidate)

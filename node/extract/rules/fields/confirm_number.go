@@ -17,8 +17,7 @@ import (
 // numberConfirmed reports whether the page confirms the extracted document number f, by its label, by the heading
 // or by the payment reference.
 func (r *reader) numberConfirmed(f doc.Field) bool {
-	return !isVAT(f.Value) && r.isInHeader(f) && !r.maybeMisread(f) &&
-		(f.Confidence >= minNumberConfidence && r.isLabelledNumber(f) || r.followsTitle(f) || r.matchesPaymentReference(f))
+	return !isVAT(f.Value) && r.isInHeader(f) && !r.maybeMisread(f) && (r.isLabelledNumber(f) || r.followsTitle(f) || r.matchesPaymentReference(f))
 }
 
 // followsTitle reports whether the number f completes the heading of an invoice, as in "Fee note 204711", and no other
@@ -98,42 +97,10 @@ func isVAT(number string) bool {
 	return valid && known && value.HasLetters(number[:min(2, len(number))], 2)
 }
 
-// isLabelledNumber reports whether the extracted document number f is clearly identified by a label, such as
-// "Invoice no.". The number must be directly beside or below a label that is specific to its field. It must not be
-// cut short, and no other number may have such a label.
-func (r *reader) isLabelledNumber(f doc.Field) bool {
-	i := r.fieldIndex(f.Name)
-	if i < 0 || !hasEnoughDigits(f.Value) || strings.Contains(f.Value, ":") {
-		return false
-	}
-	c, others := r.findAtLabel(i, f.Value, hasEnoughDigits)
-	return c != nil && !others && isCompleteNumber(r.page.Layout.Rows[c.Row], c.At) && !r.hasInterveningLabel(i, *c)
-}
-
 // hasEnoughDigits reports whether s has enough digits to be a document number.
 func hasEnoughDigits(s string) bool {
 	digits, _ := value.Counts(s)
 	return digits >= minNumberDigits
-}
-
-// hasInterveningLabel reports whether extra words between a field's label and the candidate value c show that c
-// belongs to something else. field is an index into the document type's fields. Examples are "KSeF:" in "Number
-// KSeF: …", and "Cust. No.:" in "Cust. No.: 4711" below the label "Invoice 08.26".
-func (r *reader) hasInterveningLabel(field int, c page.Scored) bool {
-	if c.Relation != page.RightOf {
-		return c.Relation == page.Below && c.At.From > r.cellOf(c.Candidate).From
-	}
-	rw, end := r.page.Layout.Rows[c.Row], -1
-	for _, m := range r.page.LabelsOnRow(rw) {
-		if m.Field == field && m.At.To <= c.At.From {
-			end = max(end, m.At.To)
-		}
-	}
-	if end < 0 {
-		return false
-	}
-	between := rw.TextOf(layout.Span{From: end, To: c.At.From})
-	return value.HasLetters(between, 3) && strings.Contains(between, ":") && !locale.Is("numbers", between)
 }
 
 // confusableRuns match the parts of a number where letters and digits mix, so that neither print nor OCR reliably

@@ -161,6 +161,7 @@ func (r *reader) refersBack(at page.Candidate) bool {
 // rankNumbers takes from the numbers of an invoice those for the tax, and those of other invoices where one is left. The first
 // gets the code that ends its cell, unless that is a caption.
 func (r *reader) rankNumbers(spec doc.FieldSpec, list []page.Scored) []page.Scored {
+	list = r.rankByLabel(r.fieldIndex(spec.Name), list)
 	if r.page.FieldWithRole(doc.RoleSellerVAT) >= 0 {
 		list = slices.DeleteFunc(list, func(c page.Scored) bool { return isVAT(c.Value) })
 		list = butNotAll(list, func(c page.Scored) bool { return r.refersBack(c.Candidate) })
