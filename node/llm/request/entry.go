@@ -181,11 +181,16 @@ func findOrigins(entries []*entry) []origin {
 		text := strings.Join(slices.Collect(maps.Values(e.leaves)), " ")
 		words := slices.Sorted(maps.Keys(toWords(text)))
 		inPart, outside := bestMatch(words, own), bestMatch(words, context)
+		row := p.lines[inPart.line].row
 		seen[string(e.JSON)]++
 		switch isPrintedInBoth := slices.Equal(inPart.words, outside.words) && seen[string(e.JSON)] <= inPart.count; {
 		case len(outside.words) >= max(1, len(inPart.words)) && !isPrintedInBoth:
 			origins[i] = inContext
-		case len(inPart.words) == 0 && loadOf(p.lines).images > 0, len(inPart.words) > 0 && isTableRow(p.lines[inPart.line].row):
+		case len(inPart.words) == 0:
+			if !value.HasDigit(text) && loadOf(p.lines).images == 0 { // in the model's own words
+				origins[i] = mentioned
+			}
+		case len(row.Cells) > 1 || isTableRow(row):
 		case !value.HasDigit(text) || len(own[inPart.line]) > 2*len(inPart.words)+proseWords:
 			origins[i] = mentioned
 		}
