@@ -14,13 +14,17 @@ var eInvoiceColumns = []column{
 	{"invoice_series", kindText}, {"account_number", kindText},
 }
 
-// addedInvoiceFields are the fields that the built-in invoice type gained after version 0.9.0, in the order of their columns.
-var addedInvoiceFields = []string{"previous_balance"}
+// addedFields lists the fields that built-in types gained after their first release, in the order of their columns.
+var addedFields = map[string][]string{
+	doc.TypeBooked:   {"previous_balance"},
+	"bank_statement": {"account_number", "account_holder", "period_start", "period_end"},
+}
 
-// splitAddedFields returns t without its addedInvoiceFields, and those fields, whose columns come last.
+// splitAddedFields returns t without its addedFields, and those fields, whose columns come last. A user's own type of the
+// same name has keywords, and keeps its order.
 func splitAddedFields(t doc.Type) (rest doc.Type, added []doc.FieldSpec) {
-	for _, name := range addedInvoiceFields {
-		if f, ok := t.Field(name); ok && t.Name == doc.TypeBooked && f.Type != doc.Table {
+	for _, name := range addedFields[t.Name] {
+		if f, ok := t.Field(name); ok && (t.Name == doc.TypeBooked || len(t.Keywords) == 0) && f.Type != doc.Table {
 			added = append(added, f)
 			t.Fields = slices.DeleteFunc(slices.Clone(t.Fields), func(o doc.FieldSpec) bool { return o.Name == name })
 		}

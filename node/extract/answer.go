@@ -65,7 +65,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		learned = q.knowledge().Of(t.Name)
 	}
 	picked, notes := pick(t, known, withoutInserts(w.Reading.Pages, w.plan), learned, q.Site)
-	fs, unbalanced := withTransactions(t, picked.Fields, w.Reading.Pages)
+	fs, unbalanced := withTransactions(t, picked.Fields, w.Reading.Pages, q.Site)
 	flags := flagsOf(t, fs, known.xml, w.Reading.Pages)
 	fs = withPaymentDetails(t, fs, requestsAdvance(flags), q, w.Reading.Pages)
 	if t.OpenKeys && len(fs) > maxOpen {

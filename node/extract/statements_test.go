@@ -150,7 +150,7 @@ func TestBankStatements(t *testing.T) {
 			if r.SellerName() != "" || r.Facts().Gross != "" {
 				t.Errorf("a statement has a supplier or total to book: %+v", r.Facts())
 			}
-			if i := slices.IndexFunc(r.UnverifiedFields(), func(name string) bool { return strings.HasSuffix(name, ".amount") }); i >= 0 {
+			if i := slices.IndexFunc(r.UnverifiedFields(), func(name string) bool { return strings.HasSuffix(name, ".amount") || strings.HasSuffix(name, "date") }); i >= 0 {
 				t.Errorf("%s is unverified", r.UnverifiedFields()[i])
 			}
 		})
@@ -254,4 +254,30 @@ func FuzzStatement(f *testing.F) {
 			t.Errorf("accepted without a sum check: %+v", r.Fields)
 		}
 	})
+}
+
+func TestStatementHeaderIgnoresTransactions(t *testing.T) {
+	t.Parallel()
+	text := strings.Replace(britishStatement, "Page 1 of 1", "Sort code 40-71-93     Account number 61830247", 1)
+	text = strings.Replace(text, "03 Aug    Direct debit\n", "03 Aug    Direct debit\n          IBAN NL30 RABO 0318 2744 60\n          USD 40.00 at rate 1.282\n", 1)
+	r := answerText(t, text)
+	var got []string
+	for _, name := range []string{"account_iban", "account_number", "period_start", "period_end"} {
+		got = append(got, papertest.Field(r.Fields, name).Value)
+	}
+	if want := []string{"", "61830247", "2026-08-01", "2026-08-31"}; !slices.Equal(got, want) || r.Route != doc.RouteLocal {
+		t.Errorf("got %q, want %q; route %s, warnings %q", got, want, r.Route, r.Warnings)
+	}
+	if i := slices.IndexFunc(r.Fields, func(f doc.Field) bool { return f.Value == "USD" || f.Currency == "USD" }); i >= 0 {
+		t.Errorf("%s has the currency of a transaction", r.Fields[i].Name)
+	}
+}
+
+func TestStatementWithOnlyRunningBalancesWaits(t *testing.T) {
+	t.Parallel()
+	lines := slices.DeleteFunc(strings.Split(britishStatement, "\n"), func(line string) bool { return strings.Contains(line, "forward") })
+	r := answerText(t, strings.Join(lines, "\n")+"09 Aug    Fee                              4.35               1,780.00")
+	if closing := papertest.Field(r.Fields, "closing_balance"); r.Type != "bank_statement" || r.Route != doc.RouteReview || closing.Value != "1780.00" || closing.Accepted {
+		t.Errorf("type %s, route %s, closing balance %+v", r.Type, r.Route, closing)
+	}
 }

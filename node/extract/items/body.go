@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -42,36 +43,21 @@ var (
 	namedTax = locale.NewPattern(`(?i)^(?:\pL+ ){1,2}(?:{half taxes}|{kinds of taxes} ?{taxes})\W*$`)
 	// taxService matches a line for tax services, which is an ordinary line item.
 	taxService = locale.NewPattern(`(?i)^\W*(?:{kinds of taxes} ?)?{taxes-}[- ]?{-tax work}`)
-	figureForm = pattern.New(`^[\p{Sc}(<+=±–−-]*\d[\d.,'’]*[)>%\p{Sc}–−-]*$`)
 )
 
-// piece returns the tokens [from, to) of row, with their joined text.
-func piece(row *layout.Row, from, to int) layout.Piece {
-	at := layout.Span{From: from, To: to}
-	return layout.Piece{Row: row, At: at, Text: row.TextOf(at)}
-}
-
-// isFigure reports whether s is a number, optionally with a sign, brackets, a currency symbol or a percent sign.
-func isFigure(s string) bool { return figureForm.MatchString(s) }
-
-// countFigures returns the number of tokens in rw that are figures.
-func countFigures(rw *layout.Row) int {
-	return count(rw.Tokens, func(t layout.Token) bool { return isFigure(t.Text) })
-}
-
 // hasFigures reports whether rw has at least two figures, enough for a line item.
-func hasFigures(rw *layout.Row) bool { return countFigures(rw) >= 2 }
+func hasFigures(rw *layout.Row) bool { return grid.CountFigures(rw) >= 2 }
 
 // bodyRows returns the rows of a line item table, from below the header h down to the totals. The rows may span
 // several pages. next is the row index at which to look for another table.
 func (r *Reader) bodyRows(h *tableHeader) (rows []*layout.Row, next int) {
-	all, paid := r.page.Layout.Rows, slices.IndexFunc(h.columns, column.isPaymentsColumn)
-	for next = h.last + 1; next < len(all); next++ {
+	all, paid := r.page.Layout.Rows, slices.IndexFunc(h.Columns, isPaymentsColumn)
+	for next = h.Last + 1; next < len(all); next++ {
 		rw, prev := all[next], all[max(next-1, 0)] // items may start a page that has no header
 		if rw.Page != prev.Page && !r.continuesOnPage(h, rw) || rw.Page == prev.Page && rw.Box[1]-prev.Box[3] > 10*r.page.Layout.Heights[rw.Page] {
 			break
 		}
-		if paid >= 0 && r.allAmountsInColumn(h.columns[paid], rw) {
+		if paid >= 0 && r.allAmountsInColumn(h.Columns[paid], rw) {
 			continue
 		}
 		ends := r.tableEnds(rw)
@@ -79,7 +65,7 @@ func (r *Reader) bodyRows(h *tableHeader) (rows []*layout.Row, next int) {
 			break
 		}
 		heading := sectionHead.MatchString(rw.Text) || r.page.AmountsOn(rw) == 0 && (deliveryNoteHeading.MatchString(rw.Text) || r.isParentPosition(rw))
-		if !ends && !heading && !(locale.Has("carried over", rw.Text) && countFigures(rw) < 3) && len(rw.Tokens) <= 3*maxHeaderWords {
+		if !ends && !heading && !(locale.Has("carried over", rw.Text) && grid.CountFigures(rw) < 3) && len(rw.Tokens) <= 3*grid.MaxHeaderWords {
 			rows = append(rows, rw)
 		}
 	}
@@ -87,8 +73,8 @@ func (r *Reader) bodyRows(h *tableHeader) (rows []*layout.Row, next int) {
 }
 
 // allAmountsInColumn reports whether rw has amounts and all of them are below the heading of col.
-func (r *Reader) allAmountsInColumn(col column, rw *layout.Row) bool {
-	under := count(r.page.CandidatesOnRow(rw.Index, doc.Money), func(c page.Candidate) bool { return c.Decimals > 0 && c.Box[2] > col.x0 && c.Box[0] < col.x1 })
+func (r *Reader) allAmountsInColumn(col grid.Column, rw *layout.Row) bool {
+	under := count(r.page.CandidatesOnRow(rw.Index, doc.Money), func(c page.Candidate) bool { return c.Decimals > 0 && c.Box[2] > col.Box[0] && c.Box[0] < col.Box[2] })
 	return under > 0 && under == r.page.AmountsOn(rw)
 }
 
@@ -96,15 +82,15 @@ func (r *Reader) allAmountsInColumn(col column, rw *layout.Row) bool {
 // header. top is the first row of that page. The table continues if one of the page's first rows has figures in
 // the table's columns. A repeated header is treated as the start of a new table.
 func (r *Reader) continuesOnPage(h *tableHeader, top *layout.Row) bool {
-	if top.Page > h.page+maxTablePages {
+	if top.Page > h.Page+maxTablePages {
 		return false
 	}
-	last := h.columns[len(h.columns)-1]
+	last := h.Columns[len(h.Columns)-1]
 	for _, rw := range append([]*layout.Row{top}, r.page.Layout.Below(top, maxLetterheadRows)...) {
 		if r.tableEnds(rw) || h.isOtherHeader(rw) {
 			return false
 		}
-		if r.page.AmountsOn(rw) > 0 && hasFigures(rw) && rw.Box[2] > last.x0 && rw.Box[0] < h.columns[max(0, len(h.columns)-2)].x0 {
+		if r.page.AmountsOn(rw) > 0 && hasFigures(rw) && rw.Box[2] > last.Box[0] && rw.Box[0] < h.Columns[max(0, len(h.Columns)-2)].Box[0] {
 			return true
 		}
 	}
@@ -136,10 +122,10 @@ func (r *Reader) startsTotals(rw *layout.Row) bool {
 	if taxStart.MatchString(rw.Text) && (amounts > 1 || len(r.page.CandidatesOnRow(rw.Index, doc.Percent)) > 0 || len(r.taxes.BareRates(rw)) > 0) {
 		return true
 	}
-	if countFigures(rw) == 1 && (locale.Is("taxes", rw.TextOf(rw.Cells[0])) || namedTax.MatchString(rw.TextOf(rw.Cells[0]))) {
+	if grid.CountFigures(rw) == 1 && (locale.Is("taxes", rw.TextOf(rw.Cells[0])) || namedTax.MatchString(rw.TextOf(rw.Cells[0]))) {
 		return true
 	}
-	few := countFigures(rw) <= 3
+	few := grid.CountFigures(rw) <= 3
 	for _, m := range r.page.LabelsOnRow(rw) {
 		if r.page.Fields[m.Field].Type != doc.Money || m.Sim < 1 || strings.HasPrefix(rw.Tokens[m.At.From].Text, "(") {
 			continue // a bracketed label only qualifies a price
@@ -173,7 +159,7 @@ func (h *tableHeader) isOtherHeader(rw *layout.Row) bool {
 	if value.HasDigit(rw.Text) || len(rw.Cells) < 3 || len(rw.Tokens) > min(len(rw.Cells), 5)*len(rw.Cells)*9/10 || strings.HasSuffix(rw.Tokens[0].Text, ":") {
 		return false
 	}
-	left, right := h.columns[0].x0, h.columns[len(h.columns)-1].x1
+	left, right := h.Columns[0].Box[0], h.Columns[len(h.Columns)-1].Box[2]
 	return rw.Box.W() > (right-left)*2/3
 }
 
@@ -220,7 +206,7 @@ func (r *Reader) isParentPosition(rw *layout.Row) bool {
 		return false
 	}
 	first, next := rw.Tokens[0].Text, r.page.Layout.Rows[rw.Index+1].Tokens[0].Text
-	return isPosition(first) && isPosition(next) && strings.HasPrefix(next, strings.TrimRight(first, ".")+".")
+	return grid.IsPosition(first) && grid.IsPosition(next) && strings.HasPrefix(next, strings.TrimRight(first, ".")+".")
 }
 
 // isSubtotal reports whether totalRow is only a subtotal, with more line items below it. It looks in the next few
@@ -236,7 +222,7 @@ func (r *Reader) isSubtotal(totalRow *layout.Row) bool {
 			return false
 		}
 		bottom = rw.Box[3]
-		if value.HasLetters(rw.Text, 4) && countFigures(rw) >= 3 && r.page.AmountsOn(rw) >= 2 && value.Abs(rw.Box[2]-totalRow.Box[2]) < height {
+		if value.HasLetters(rw.Text, 4) && grid.CountFigures(rw) >= 3 && r.page.AmountsOn(rw) >= 2 && value.Abs(rw.Box[2]-totalRow.Box[2]) < height {
 			return true
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -100,6 +101,9 @@ func (r *Reader) descriptionStartsAbove(above []tableLine, amountLine tableLine,
 	return false
 }
 
+// minOverlap is the vertical overlap, relative to the smaller row, at which two rows are one line.
+const minOverlap = 0.3
+
 // maxItemLines is the maximum number of lines from the start of an item to its amount.
 const maxItemLines = 40
 
@@ -146,5 +150,5 @@ func (r *Reader) startsNextItem(before []tableLine, l tableLine, roles columnRol
 // hasPositionNumber reports whether the column at index col of any of the table lines starts with a line item
 // number such as "1" or "2.1".
 func hasPositionNumber(col int, lines ...tableLine) bool {
-	return slices.ContainsFunc(lines, func(l tableLine) bool { return len(l.piecesIn(col)) > 0 && isPosition(l.piecesIn(col)[0].Text) })
+	return slices.ContainsFunc(lines, func(l tableLine) bool { return len(l.piecesIn(col)) > 0 && grid.IsPosition(l.piecesIn(col)[0].Text) })
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -215,7 +216,7 @@ func (m *rowBuilder) isAdjustedProduct(quantity, price, total *big.Rat) bool {
 		}
 		v, ok := value.CanonicalPercent(strings.Trim(tok.Text, "()[]-–−"), m.r.page.Hints)
 		percent := parseRat(v)
-		if !ok || !isFigure(tok.Text) || percent == nil || percent.Sign() <= 0 || percent.Cmp(hundred) >= 0 || percent.Cmp(quantity) == 0 && !strings.Contains(tok.Text, "%") {
+		if !ok || !grid.IsFigure(tok.Text) || percent == nil || percent.Sign() <= 0 || percent.Cmp(hundred) >= 0 || percent.Cmp(quantity) == 0 && !strings.Contains(tok.Text, "%") {
 			continue
 		}
 		part := mulRat(price, divRat(percent, hundred))
@@ -248,7 +249,7 @@ func (m *rowBuilder) labelledPrice() []cellNumber {
 	for _, l := range m.it.lines {
 		for _, c := range l.row.Cells {
 			if key, text, ok := splitKey(l.row.TextOf(c)); ok && locale.Has("prices", key) && m.r.parseFigure(text) != nil {
-				return []cellNumber{{m.r.parseFigure(text), piece(l.row, c.From, c.To)}}
+				return []cellNumber{{m.r.parseFigure(text), grid.Piece(l.row, c.From, c.To)}}
 			}
 		}
 	}

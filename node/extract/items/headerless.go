@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -22,7 +23,7 @@ func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, adjustmentRows map[int]
 	found, lastRow := 0, -1
 	for _, rw := range r.page.Layout.Rows {
 		boxes, ok := r.productRow(rw)
-		if r.tableEnds(rw) || ok && found > 0 && (rw.Page != h.page || rw.Index-lastRow > 6 || !h.alignsWithColumns(boxes, r.page.Layout.Heights[rw.Page])) {
+		if r.tableEnds(rw) || ok && found > 0 && (rw.Page != h.Page || rw.Index-lastRow > 6 || !h.alignsWithColumns(boxes, r.page.Layout.Heights[rw.Page])) {
 			if found > 1 {
 				break
 			}
@@ -32,20 +33,20 @@ func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, adjustmentRows map[int]
 			continue
 		}
 		if found == 0 {
-			h = &tableHeader{spec: spec, page: rw.Page, last: rw.Index - 1}
+			h = &tableHeader{Header: r.finderFor(spec).NewHeader(rw.Page, rw.Index-1), spec: spec}
 			for i, name := range append(slices.Clip(figureColumns), "description") {
-				h.columns = append(h.columns, column{x0: boxes[i][0], named: map[string]float64{name: 1}})
+				h.Columns = append(h.Columns, grid.Column{Box: boxes[i], Names: map[string]float64{name: 1}})
 			}
 		}
 		for i, b := range boxes {
-			h.columns[i].x0, h.columns[i].x1 = min(h.columns[i].x0, b[0]), max(h.columns[i].x1, b[2])
+			h.Columns[i].Box = h.Columns[i].Box.Union(b)
 		}
 		found, lastRow = found+1, rw.Index
 	}
 	if found < 2 {
 		return nil
 	}
-	h.sortColumns()
+	h.Sort()
 	body, _ := r.bodyRows(h)
 	rows := r.tableRows(h, r.parseItems(h, body), adjustmentRows)
 	return slices.DeleteFunc(rows, func(row []doc.Field) bool { return !check.HasField(row, "quantity") })
@@ -56,7 +57,7 @@ func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, adjustmentRows map[int]
 // align at its left edge. The tolerance is twice height, the text height.
 func (h *tableHeader) alignsWithColumns(boxes [4]doc.Box, height int) bool {
 	for i, b := range boxes {
-		if value.Abs(b[0]-h.columns[i].x0) > 2*height && (i == 3 || value.Abs(b[2]-h.columns[i].x1) > 2*height) {
+		if value.Abs(b[0]-h.Columns[i].Box[0]) > 2*height && (i == 3 || value.Abs(b[2]-h.Columns[i].Box[2]) > 2*height) {
 			return false
 		}
 	}
@@ -67,7 +68,7 @@ func (h *tableHeader) alignsWithColumns(boxes [4]doc.Box, height int) bool {
 // so, boxes holds the positions of the quantity, the unit price, their product and the longest text, in that
 // order.
 func (r *Reader) productRow(rw *layout.Row) (boxes [4]doc.Box, ok bool) {
-	if len(rw.Tokens) > maxHeaderWords || countFigures(rw) < 3 || r.page.AmountsOn(rw) < 2 {
+	if len(rw.Tokens) > grid.MaxHeaderWords || grid.CountFigures(rw) < 3 || r.page.AmountsOn(rw) < 2 {
 		return boxes, false
 	}
 	var ns []cellNumber
@@ -76,7 +77,7 @@ func (r *Reader) productRow(rw *layout.Row) (boxes [4]doc.Box, ok bool) {
 		if _, n := value.Counts(rw.TextOf(c)); n > letters {
 			letters, boxes[3] = n, rw.BoxOf(c)
 		}
-		ns = append(ns, r.cellNumbers([]layout.Piece{piece(rw, c.From, c.To)})...)
+		ns = append(ns, r.cellNumbers([]layout.Piece{grid.Piece(rw, c.From, c.To)})...)
 	}
 	values := toFloats(ns[:min(len(ns), maxFigureColumns)])
 	for t := len(values) - 1; t > 1 && letters > 3; t-- {

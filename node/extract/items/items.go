@@ -1,7 +1,7 @@
 // Package items extracts line item tables: quantities, prices, descriptions and amounts.
 //
-// Table finds a table's header by its column labels (head.go), the rows below it (body.go) and the column edges
-// (columnedges.go). It then splits the rows into items (cut.go) and assigns each column a role, by its heading or
+// Table finds a table's header (head.go) and the rows below it (body.go), which package grid divides into
+// columns. It then splits the rows into items (cut.go) and assigns each column a role, by its heading or
 // else by which products match (roles.go). A table without a header is found by its arithmetic (headerless.go),
 // and a list without columns by the total that its amounts add up to (summed.go).
 package items
@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -25,15 +26,15 @@ type Reader struct {
 	page *page.Page
 
 	taxes          *taxes.Reader
-	entries        *[][]doc.Field                   // cached result of Entries
-	ends           map[*layout.Row]bool             // cached results of tableEnds, by row
-	headings       map[indexedRow][]page.LabelMatch // cached results of reliableLabels
-	labelledTotals func() map[int64]bool            // cached set of the amounts labelled as totals
+	entries        *[][]doc.Field             // cached result of Entries
+	ends           map[*layout.Row]bool       // cached results of tableEnds, by row
+	finders        map[finderKey]*grid.Finder // see finderFor
+	labelledTotals func() map[int64]bool      // cached set of the amounts labelled as totals
 }
 
 // New returns a Reader for page p.
 func New(p *page.Page, t *taxes.Reader) *Reader {
-	return &Reader{page: p, taxes: t, ends: map[*layout.Row]bool{}, headings: map[indexedRow][]page.LabelMatch{}, labelledTotals: sync.OnceValue(p.LabelledAmounts)}
+	return &Reader{page: p, taxes: t, ends: map[*layout.Row]bool{}, finders: map[finderKey]*grid.Finder{}, labelledTotals: sync.OnceValue(p.LabelledAmounts)}
 }
 
 // Entries returns the line item rows, including discounts and charges that look like items.
@@ -57,11 +58,11 @@ func (r *Reader) Table(spec doc.FieldSpec, adjustmentRows map[int]bool) (doc.Fie
 	if spec.Role() == doc.RoleTaxBreakdown {
 		return r.taxes.Table(spec)
 	}
-	labels := page.IndexFields(spec.Columns)
+	finder := r.finderFor(spec)
 	var tables [][][]doc.Field
 	var previous []item
 	for i := 0; i < len(r.page.Layout.Rows); i++ {
-		if h, ok := r.headerAt(spec, labels, i); ok {
+		if h, ok := r.headerAt(spec, finder, r.page.Layout.Rows[i]); ok {
 			body, next := r.bodyRows(h)
 			if n := len(tables); n > 0 && len(tables[n-1]) > 0 {
 				body = r.continueDescription(tables[n-1], previous, body)
@@ -238,7 +239,7 @@ func (r *Reader) cutAtTaxes(items []item, roles columnRoles) []item {
 	sum := int64(0)
 	for k, it := range items {
 		rw, amount := it.anchorLine().row, r.sumItems(items[k:k+1], roles)
-		if sum > 0 && amount == sum && !value.HasLetters(rw.Text, 3) && countFigures(rw) == 1 {
+		if sum > 0 && amount == sum && !value.HasLetters(rw.Text, 3) && grid.CountFigures(rw) == 1 {
 			continue // a subtotal without a label
 		}
 		if amount > 0 && taxes.HasKeyword(rw.Text) && !r.hasFigureIn(roles.quantity, it.anchorLine()) &&

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -24,17 +25,17 @@ type columnRoles struct {
 // rolesFromHeader determines from the headings which table columns hold the position, description, quantity,
 // price, tax rate and total. A numeric column must also contain numbers in lines.
 func (r *Reader) rolesFromHeader(h *tableHeader, lines []tableLine) columnRoles {
-	lines = lines[:min(len(lines), maxBandRows)]
+	lines = lines[:min(len(lines), grid.MaxSampleRows)]
 	figures := func(c int) int { return count(lines, func(l tableLine) bool { return r.hasFigureIn(c, l) }) }
 	amounts := func(c int) int { return count(lines, func(l tableLine) bool { return r.hasAmount(l, c) }) }
 	taken := map[int]bool{}
 	best := func(name string, share func(c int) float64) int {
 		found, bestScore := -1, 0.0
-		for c, col := range h.columns {
-			if col.named[name] == 0 || taken[c] {
+		for c, col := range h.Columns {
+			if col.Names[name] == 0 || taken[c] {
 				continue
 			}
-			if w := col.named[name] * share(c); w > 0 && w >= bestScore {
+			if w := col.Names[name] * share(c); w > 0 && w >= bestScore {
 				found, bestScore = c, w
 			}
 		}
@@ -52,7 +53,7 @@ func (r *Reader) rolesFromHeader(h *tableHeader, lines []tableLine) columnRoles 
 		})
 		return float64(rates) / float64(max(figures(c), rates, 1))
 	})
-	for c := len(h.columns) - 1; roles.total < 0 && c >= 0; c-- { // no heading for the totals: take the rightmost amounts
+	for c := len(h.Columns) - 1; roles.total < 0 && c >= 0; c-- { // no heading for the totals: take the rightmost amounts
 		if !taken[c] && amounts(c) > 0 {
 			roles.total = c
 		}
@@ -84,8 +85,8 @@ func (r *Reader) rolesFromArithmetic(h *tableHeader, items []item, roles columnR
 	}
 	items = items[:min(len(items), maxSampledItems)]
 	var columns []int
-	values := make([][][]float64, len(h.columns)) // by column and item
-	for c := range h.columns {
+	values := make([][][]float64, len(h.Columns)) // by column and item
+	for c := range h.Columns {
 		for _, it := range items {
 			values[c] = append(values[c], toFloats(r.cellNumbers(it.columnPieces(c, true))))
 		}
@@ -113,12 +114,12 @@ func (r *Reader) rolesFromArithmetic(h *tableHeader, items []item, roles columnR
 // rolesFromTotal corrects the column of the line totals if its amounts do not add up to a labelled total, and those of
 // a column further right with a like heading do. That is so where charges in foreign currencies are converted.
 func (r *Reader) rolesFromTotal(h *tableHeader, lines []tableLine, items []item, roles columnRoles) columnRoles {
-	if roles.total < 0 || len(lines) > maxBandRows || r.addUpToTotal(items, roles) {
+	if roles.total < 0 || len(lines) > grid.MaxSampleRows || r.addUpToTotal(items, roles) {
 		return roles
 	}
-	for c := len(h.columns) - 1; c > roles.total; c-- {
+	for c := len(h.Columns) - 1; c > roles.total; c-- {
 		other := columnRoles{pos: roles.pos, text: roles.text, quantity: -1, price: -1, rate: roles.rate, total: c}
-		if found := r.splitIntoItems(lines, other); h.columns[c].named["line_total"] > 0 && len(found) > 1 && r.addUpToTotal(found, other) {
+		if found := r.splitIntoItems(lines, other); h.Columns[c].Names["line_total"] > 0 && len(found) > 1 && r.addUpToTotal(found, other) {
 			if roles.quantity != c && roles.price != c {
 				other.quantity, other.price = roles.quantity, roles.price
 			}
@@ -141,12 +142,12 @@ func (r *Reader) findDiscountedColumn(h *tableHeader, items []item, roles column
 		}
 		return 0
 	}
-	for d, col := range h.columns {
-		if roles.total < 0 || d == roles.total || !discountKey.MatchString(col.words) ||
+	for d, col := range h.Columns {
+		if roles.total < 0 || d == roles.total || !discountKey.MatchString(col.Heading()) ||
 			!slices.ContainsFunc(items, func(it item) bool { return figure(it, d) > 0 }) {
 			continue
 		}
-		for c := max(d, roles.total) + 1; c < len(h.columns); c++ {
+		for c := max(d, roles.total) + 1; c < len(h.Columns); c++ {
 			if c != roles.quantity && c != roles.price && !slices.ContainsFunc(items, func(it item) bool {
 				before, discount := figure(it, roles.total), figure(it, d)
 				off := before - figure(it, c)
@@ -173,7 +174,7 @@ func (h *tableHeader) scoreRoles(values [][][]float64, roles columnRoles) (score
 		if c < 0 {
 			continue
 		}
-		named := h.columns[c].named
+		named := h.Columns[c].Names
 		if w := named[figureColumns[i]]; w > 0 {
 			score += w
 		} else if len(named) > 0 { // the heading names a different column
@@ -237,8 +238,8 @@ func isPercentColumn(items []item, col int) bool {
 // numeric columns are taken from roles. The remaining columns are assigned by how well their heading and their
 // content in items match, best first.
 func (r *Reader) assignRoles(h *tableHeader, items []item, roles columnRoles) {
-	for c, col := range slices.Backward(h.columns) {
-		if roles.rate < 0 && c != roles.quantity && c != roles.price && c != roles.total && len(col.named) == 0 && isPercentColumn(items, c) && !discountKey.MatchString(col.words) {
+	for c, col := range slices.Backward(h.Columns) {
+		if roles.rate < 0 && c != roles.quantity && c != roles.price && c != roles.total && len(col.Names) == 0 && isPercentColumn(items, c) && !discountKey.MatchString(col.Heading()) {
 			roles.rate = c
 		}
 	}
@@ -248,18 +249,19 @@ func (r *Reader) assignRoles(h *tableHeader, items []item, roles columnRoles) {
 		fit    float64
 	}
 	var others []option
-	for c, col := range h.columns {
+	for c, col := range h.Columns {
 		for _, spec := range h.spec.Columns {
-			if w := col.named[spec.Name]; w > 0 {
+			if w := col.Names[spec.Name]; w > 0 {
 				others = append(others, option{c, spec.Name, w * r.scoreContent(spec, items, c)})
 			}
 		}
 	}
 	slices.SortStableFunc(others, func(a, b option) int { return cmp.Compare(b.fit, a.fit) })
 	given := map[string]bool{}
+	h.roles = make([]string, len(h.Columns))
 	for _, o := range append([]option{{roles.quantity, "quantity", 0}, {roles.price, "unit_price", 0}, {roles.total, "line_total", 0}, {roles.rate, "tax_rate", 0}}, others...) {
-		if o.column >= 0 && h.columns[o.column].role == "" && !given[o.role] && check.Column(h.spec, o.role) >= 0 {
-			h.columns[o.column].role, given[o.role] = o.role, true
+		if o.column >= 0 && h.roles[o.column] == "" && !given[o.role] && check.Column(h.spec, o.role) >= 0 {
+			h.roles[o.column], given[o.role] = o.role, true
 		}
 	}
 }
@@ -279,7 +281,7 @@ func (r *Reader) scoreContent(col doc.FieldSpec, items []item, printedCol int) f
 	fit := count(cells, func(ps []layout.Piece) bool {
 		switch text := ps[0].Text; {
 		case col.Name == "pos":
-			return isPosition(text)
+			return grid.IsPosition(text)
 		case col.Type == doc.Identifier:
 			return slices.ContainsFunc(ps, func(p layout.Piece) bool { return value.HasDigit(p.Text) })
 		case col.Name == "unit":

@@ -8,17 +8,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-var (
-	positionPattern = pattern.New(`^#?\d{1,4}([.)]|([.\-]\d{1,3}){1,3})?$`)
-	keyThenValue    = pattern.New(`^([\p{L}#][\p{L}\d ._/\-]{0,30}?)\s?[:：;]\s*(.*)$`)
-)
-
-// isPosition reports whether s is a line item's position number, such as "3", "3." or "2.1".
-func isPosition(s string) bool { return positionPattern.MatchString(strings.TrimSpace(s)) }
+var keyThenValue = pattern.New(`^([\p{L}#][\p{L}\d ._/\-]{0,30}?)\s?[:：;]\s*(.*)$`)
 
 // splitKey splits text of the form "key: rest".
 func splitKey(s string) (key, rest string, ok bool) {
@@ -63,11 +58,11 @@ func (m *rowBuilder) addCell(name, cellValue string, source layout.Piece, confid
 // itemRow converts an item to the cells of a row, in the column order of the document type.
 func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 	m := &rowBuilder{r: r, spec: h.spec, it: it}
-	byColumn, heads := map[string][]layout.Piece{}, map[string]column{}
-	for c, col := range h.columns {
-		if k := check.Column(h.spec, col.role); k >= 0 {
+	byColumn, heads := map[string][]layout.Piece{}, map[string]grid.Column{}
+	for c, col := range h.Columns {
+		if k := check.Column(h.spec, h.roles[c]); k >= 0 {
 			t := h.spec.Columns[k].Type
-			byColumn[col.role], heads[col.role] = it.columnPieces(c, t == doc.Money || t == doc.Number || t == doc.Percent), col
+			byColumn[h.roles[c]], heads[h.roles[c]] = it.columnPieces(c, t == doc.Money || t == doc.Number || t == doc.Percent), col
 		}
 	}
 	if len(byColumn["tax_rate"]) == 0 {
@@ -83,21 +78,21 @@ func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 		m.addCell("tax_rate", r.parseTaxRate(p.Text), p, check.CellSure)
 	}
 	m.addPosition(byColumn["pos"], h)
-	if ps := byColumn["article_no"]; heads["article_no"].named["description"] > 0 && len(byColumn["description"]) == 0 && len(ps) > 1 && ps[0].Row != ps[1].Row {
+	if ps := byColumn["article_no"]; heads["article_no"].Names["description"] > 0 && len(byColumn["description"]) == 0 && len(ps) > 1 && ps[0].Row != ps[1].Row {
 		byColumn["article_no"], byColumn["description"] = ps[:1:1], ps[1:] // one heading names both
 	}
 	splitArticle(byColumn)
 	m.addArticleNumber(byColumn["article_no"])
 	m.addDescription(byColumn["description"])
-	for c, col := range h.columns { // the description may be in another column, such as that of service dates
+	for c := range h.Columns { // the description may be in another column, such as that of service dates
 		for _, p := range it.anchorLine().cells[c] {
-			if col.role == "" && value.HasLetters(p.Text, 4) && !check.HasField(m.out, "description") {
+			if h.roles[c] == "" && value.HasLetters(p.Text, 4) && !check.HasField(m.out, "description") {
 				m.addDescription([]layout.Piece{p})
 			}
 		}
 	}
 	if check.HasField(m.out, "quantity") {
-		m.addUnit(slices.Concat(byColumn["unit"], byColumn["quantity"]), byColumn["description"], heads["quantity"].words)
+		m.addUnit(slices.Concat(byColumn["unit"], byColumn["quantity"]), byColumn["description"], heads["quantity"].Heading())
 	}
 	for _, col := range h.spec.Columns { // additional columns of custom types
 		if ps := byColumn[col.Name]; len(ps) > 0 && !slices.Contains(knownColumns, col.Name) {
@@ -116,7 +111,7 @@ var knownColumns = []string{"pos", "article_no", "description", "quantity", "uni
 // heading for it, the number at the start of the line is then used.
 func (m *rowBuilder) addPosition(ps []layout.Piece, h *tableHeader) {
 	put := func(p layout.Piece, confidence float64) {
-		if isPosition(p.Text) {
+		if grid.IsPosition(p.Text) {
 			m.addCell("pos", strings.TrimRight(strings.TrimPrefix(p.Text, "#"), ".)"), p, confidence)
 		}
 	}
@@ -124,8 +119,8 @@ func (m *rowBuilder) addPosition(ps []layout.Piece, h *tableHeader) {
 		put(p, check.CellSure)
 	}
 	rw := m.it.anchorLine().row
-	if box := rw.BoxOf(rw.Cells[0]); h.hasHeading("pos") && len(rw.Cells) > 1 && !slices.ContainsFunc(m.out, func(f doc.Field) bool { return f.Box.Union(box) == *f.Box }) {
-		put(piece(rw, 0, rw.Cells[0].To), check.CellDerived)
+	if box := rw.BoxOf(rw.Cells[0]); h.HasHeading("pos") && len(rw.Cells) > 1 && !slices.ContainsFunc(m.out, func(f doc.Field) bool { return f.Box.Union(box) == *f.Box }) {
+		put(grid.Piece(rw, 0, rw.Cells[0].To), check.CellDerived)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -81,10 +82,10 @@ func leadingText(rw *layout.Row, c page.Candidate) (text layout.Span, left int) 
 	if endsTextLine(rw, c) {
 		text.To = c.At.From
 	}
-	if len(rw.Cells) > 1 && isFigure(rw.TextOf(text)) {
+	if len(rw.Cells) > 1 && grid.IsFigure(rw.TextOf(text)) {
 		text.To = rw.Cells[1].To
 	}
-	if text.To-text.From > 1 && isFigure(rw.Tokens[text.From].Text) {
+	if text.To-text.From > 1 && grid.IsFigure(rw.Tokens[text.From].Text) {
 		return text, rw.Tokens[text.From+1].Box[0]
 	}
 	return text, rw.Tokens[text.From].Box[0]

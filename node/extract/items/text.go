@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -50,7 +51,7 @@ func splitArticle(byColumn map[string][]layout.Piece) {
 // splitPiece splits p after its first n words.
 func splitPiece(p layout.Piece, n int) (first, rest layout.Piece) {
 	at := min(p.At.From+n, p.At.To)
-	return piece(p.Row, p.At.From, at), piece(p.Row, at, p.At.To)
+	return grid.Piece(p.Row, p.At.From, at), grid.Piece(p.Row, at, p.At.To)
 }
 
 // addArticleNumber adds the article number to the line item being built. pieces is the item's text in the article

@@ -85,6 +85,7 @@ func extractFields(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, 
 	lesson.MarkReliable(match, fs)
 	r.confirmByLayout(t, fs, read)
 	r.verifyPrinted(fs, read)
+	r.confirmQuantities(t, fs)
 	fs = r.withDueDateFromTerms(t, fs)
 	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, match, r.layoutHolds(rotation)}
 }

@@ -26,6 +26,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/trees"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -151,7 +152,11 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 // table reads a table: one of line items or taxes by its sums too, any other by the heads of its columns alone.
 func (r *reader) table(spec doc.FieldSpec, changes map[int]bool) (doc.Field, bool) {
 	if spec.Role() != doc.RoleNone {
-		return r.items.Table(spec, changes)
+		// An order may list its goods without prices.
+		if f, ok := r.items.Table(spec, changes); ok || !types.IsPlainBuiltIn(r.page.Type) {
+			return f, ok
+		}
+		return forms.Reader{Page: r.page}.Table(spec)
 	}
 	f, found := forms.Reader{Page: r.page}.Table(spec)
 	if slices.ContainsFunc(spec.Columns, func(c doc.FieldSpec) bool { return c.Name == "line_total" }) {

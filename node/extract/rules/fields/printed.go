@@ -32,6 +32,9 @@ const (
 // and sets the printed unit of a number.
 func (f *Finder) Verify(field *doc.Field) { f.r.verify(field, 0) }
 
+// VerifyMarked is like Verify for a reader that has interpreted the column of a value and the marks beside it.
+func (f *Finder) VerifyMarked(field *doc.Field) { f.r.verify(field, settledByLayout) }
+
 // verifyPrinted verifies all of fs. reading is nil if no template was used.
 func (r *reader) verifyPrinted(fs []doc.Field, reading *template.Reading) {
 	for i, f := range fs {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -129,7 +130,7 @@ func stackedLabels(text *layout.Text, rw *layout.Row, cell layout.Span) []printe
 		}
 		at, more := next.BoxOf(below[0]), next.TextOf(below[0])
 		words += below[0].To - below[0].From
-		if len(below) > 1 || !centred(at, box) || float64(at[1]-box[3]) > maxStackedGap*h || value.HasDigit(more) || words > maxStackedWords {
+		if len(below) > 1 || !grid.IsCentred(at, box) || float64(at[1]-box[3]) > maxStackedGap*h || value.HasDigit(more) || words > maxStackedWords {
 			break
 		}
 		label, box = label+" "+more, box.Union(at)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -102,7 +103,7 @@ func (f *pairFinder) figuresBelowHeadings() (out []Pair) {
 func (f *pairFinder) figureBelow(l line) (line, bool) {
 	box := l.box()
 	for _, row := range f.text.Below(l.row, neighbourRows) {
-		if i := slices.IndexFunc(row.Cells, func(c layout.Span) bool { return centred(row.BoxOf(c), box) }); i >= 0 {
+		if i := slices.IndexFunc(row.Cells, func(c layout.Span) bool { return grid.IsCentred(row.BoxOf(c), box) }); i >= 0 {
 			next := line{row, row.Cells[i]}
 			return next, isBareFigure(next) && float64(next.box()[1]-box[3]) <= maxFigureGap*float64(f.text.Heights[row.Page])
 		}

@@ -10,20 +10,47 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// column is a printed table column: the position of its heading and the column of the document type that it maps
-// to.
+// column is a printed table column, and the column of the document type that it maps to.
 type column struct {
-	box   doc.Box
-	spec  int      // index in the type's columns, or -1
-	unit  string   // unit named in the heading
-	lines []string // lines of the heading
+	grid.Column
+	spec int    // index in the type's columns, or -1
+	unit string // unit named in the heading
 }
 
-func newColumn(l line) column {
-	return column{box: l.box(), spec: -1, unit: value.UnitFromLabel(l.text()), lines: []string{l.text()}}
+// table is the header of a printed table, with its columns mapped to the document type.
+type table struct {
+	*grid.Header
+	columns []column
+}
+
+// newTable maps the columns of h, which may be nil.
+func newTable(h *grid.Header) table {
+	t := table{Header: h}
+	if h == nil {
+		return t
+	}
+	for k, spec := range h.Assign() {
+		c := column{Column: h.Columns[k], spec: spec}
+		for _, text := range c.Lines {
+			c.unit = cmp.Or(c.unit, value.UnitFromLabel(text))
+		}
+		t.columns = append(t.columns, c)
+	}
+	return t
+}
+
+// countMapped returns how many of columns are mapped to a column of the document type.
+func countMapped(columns []column) int {
+	return count(columns, func(c column) bool { return c.spec >= 0 })
+}
+
+// hasColumn reports whether one of columns is mapped to the column at specIndex of the table's definition.
+func hasColumn(columns []column, specIndex int) bool {
+	return slices.ContainsFunc(columns, func(c column) bool { return c.spec == specIndex })
 }
 
 // isFigureColumn reports whether the printed table column c holds figures, such as amounts or dates, instead of
@@ -46,7 +73,7 @@ func anyFilledColumn(parts [][]line, match func(c int) bool) bool {
 const (
 	maxTableRows     = 2000
 	maxRowGap        = 4.5 // maximum word heights between two rows
-	maxHeaderLines   = 2   // maximum continuation lines of a header
+	maxRowsSkipped   = 2   // rows below a subtotal in which the table may continue
 	maxTableOverhang = 4   // text heights beyond the last heading where the table ends
 	innerGapRatio    = 0.7 // maximum line gap within a row, relative to the gap above the row
 	minLineOverlap   = 0.1 // overlap, in word heights, of a cell centred beside a two-line cell
@@ -67,43 +94,66 @@ var qualifiedTotal = locale.NewPattern(`(?i)^\W*(?:{sums}|{subtotals})\b[^0-9]{0
 // Table finds the header rows that best match those columns and reads the rows below each. If there is no header,
 // it looks for a table without one. The bool is false if no rows are found.
 func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
-	labels := page.IndexFields(spec.Columns)
-	var all [][]doc.Field
+	if rows, _ := r.readTables(spec); len(rows) > 0 {
+		return check.Table(spec, rows, "table", check.CellSure)
+	}
+	return check.Table(spec, r.readHeaderlessTable(spec), "table", check.CellDerived)
+}
+
+// readTables returns the rows below the headers that best match spec, and those headers.
+func (r Reader) readTables(spec doc.FieldSpec) (all [][]doc.Field, headers []table) {
+	finder := grid.NewFinder(r.Page.Layout, r.Page.Hints, spec.Columns)
 	best := min(2, len(spec.Columns)) // columns that a header must match
 	for i := 0; i < len(r.Page.Layout.Rows) && len(all) < maxTableRows; i++ {
-		columns, under := r.headerAt(labels, i)
-		pair, both := r.twoRowHeaderAt(labels, i)
-		n := max(countMapped(columns), both)
-		if n < best {
+		t := newTable(finder.HeaderAt(r.Page.Layout.Rows[i]))
+		pair, both := r.twoRowHeaderAt(finder, i)
+		n := max(countMapped(t.columns), both)
+		if n < best || n == 0 || r.isExcluded(spec, t, i) {
 			continue
 		}
-		if countMapped(columns) > 1 {
-			mapRemainingColumns(spec, columns)
+		if countMapped(t.columns) > 1 {
+			mapRemainingColumns(spec, t.columns)
 		}
 		var rows [][]doc.Field
 		var next int
 		if both == n {
 			rows, next = r.readTwoRowEntries(spec, pair, i+1)
 		}
-		if len(rows) == 0 {
-			rows, next = r.readTableRows(spec, columns, under)
+		if len(rows) == 0 && t.Header != nil {
+			rows, next = r.readTableRows(spec, t)
+		} else {
+			t = pair[0]
 		}
 		if len(rows) > 0 && n > best { // a better header than the earlier ones
-			best, all = n, nil
+			best, all, headers = n, nil, nil
+		}
+		if len(rows) > 0 {
+			headers = append(headers, t)
 		}
 		all, i = append(all, rows...), max(next-1, i)
 	}
-	if len(all) == 0 {
-		return check.Table(spec, r.readHeaderlessTable(spec), "table", check.CellDerived)
-	}
-	return check.Table(spec, all, "table", check.CellSure)
+	return all, headers
 }
 
-// readTableRows reads the body of a table and returns the cells of each row. spec is the table's definition, and
-// columns are the columns found in its header. headerEnd is the row index of the header's last line. next is the
-// index of the first row after the table.
-func (r Reader) readTableRows(spec doc.FieldSpec, columns []column, headerEnd int) (out [][]doc.Field, next int) {
-	head := r.Page.Layout.Rows[headerEnd]
+// fitColumns sets the edges of the columns of t from the rows below its header.
+func (r Reader) fitColumns(spec doc.FieldSpec, t table) {
+	last := r.Page.Layout.Rows[t.Last]
+	rows := r.Page.Layout.Below(last, grid.MaxSampleRows)
+	for i, row := range rows {
+		if !r.isCloseBelow(last, last.Box, row, maxRowGap) || i > 0 && r.endsTable(spec, t, row, len(t.columns)) {
+			rows = rows[:i]
+			break
+		}
+		last = row
+	}
+	t.Fit(rows, func(row *layout.Row) bool { return len(row.Cells) > 1 || grid.CountFigures(row) > 1 })
+}
+
+// readTableRows reads the rows below the header t and returns the cells of each. spec is the table's definition. next
+// is the index of the first row after the table.
+func (r Reader) readTableRows(spec doc.FieldSpec, t table) (out [][]doc.Field, next int) {
+	r.fitColumns(spec, t)
+	head, columns := r.Page.Layout.Rows[t.Last], t.columns
 	h := float64(r.Page.Layout.Heights[head.Page])
 	last := head.Box
 	var cells [][]line           // the current table row, by column
@@ -114,18 +164,18 @@ func (r Reader) readTableRows(spec doc.FieldSpec, columns []column, headerEnd in
 		}
 		cells = nil
 	}
-	for next = headerEnd + 1; next < len(r.Page.Layout.Rows); next++ {
+	for next = t.Last + 1; next < len(r.Page.Layout.Rows); next++ {
 		row := r.Page.Layout.Rows[next]
 		gap := float64(row.Box[1] - last[3])
-		parts := splitIntoColumns(row, columns)
+		parts := t.split(row)
 		if row.Page == head.Page && !anyFilledColumn(parts, func(c int) bool { return columns[c].spec >= 0 }) {
 			continue // text beside the table
 		}
-		if !r.isCloseBelow(head, last, row, maxRowGap) {
+		if !r.isCloseBelow(head, last, row, maxRowGap) || r.isExcludingTitle(spec, t, row) {
 			break
 		}
-		ends := r.endsTable(spec, columns, row, maxCells)
-		if ends && !r.tableContinues(spec, columns, next, max(maxCells, countFilledCells(cells))) || !ends && len(columns) > 1 && gap >= lineGap*h && isLabelledLine(row) {
+		ends := r.endsTable(spec, t, row, maxCells)
+		if ends && !r.tableContinues(spec, t, next, max(maxCells, countFilledCells(cells))) || !ends && len(columns) > 1 && gap >= lineGap*h && isLabelledLine(row) {
 			break
 		}
 		// Two lines with figures in the same column are separate rows. Otherwise a line continues the row above if
@@ -135,8 +185,6 @@ func (r Reader) readTableRows(spec doc.FieldSpec, columns []column, headerEnd in
 		switch {
 		case ends:
 			flush() // a subtotal or section title ends the current row
-		case cells == nil && len(out) == 0 && gap < lineGap*h/3 && !value.HasDigit(row.Text) && next-headerEnd <= maxHeaderLines && countFilledCells(parts) < len(columns):
-			widenColumns(columns, parts) // the header continues
 		case cells != nil && gap < lineGap*h && gap < innerGapRatio*gapAbove && r.cellStartsAbove(spec, columns, cells, parts, next),
 			cells != nil && !twice && (gap < lineGap*h && shorter || gap < -minLineOverlap*h):
 			for c := range parts {
@@ -164,15 +212,15 @@ func isTextType(t doc.FieldType) bool { return t == doc.Text || t == doc.Name ||
 // tableContinues reports whether a table has more entries below the subtotal or section title at rowIndex.
 // maxCells is the largest number of cells in any entry so far. The table continues if one of the next rows has at
 // least two thirds of that number of cells.
-func (r Reader) tableContinues(spec doc.FieldSpec, columns []column, rowIndex, maxCells int) bool {
+func (r Reader) tableContinues(spec doc.FieldSpec, t table, rowIndex, maxCells int) bool {
 	if maxCells < 2 {
 		return false
 	}
-	for _, next := range r.Page.Layout.Below(r.Page.Layout.Rows[rowIndex], maxHeaderLines) {
+	for _, next := range r.Page.Layout.Below(r.Page.Layout.Rows[rowIndex], maxRowsSkipped) {
 		if len(next.Cells) > 2 && !value.HasDigit(next.Text) {
 			return false // the header of another table
 		}
-		if !r.endsTable(spec, columns, next, maxCells) && len(r.parseRowCells(spec, columns, splitIntoColumns(next, columns))) >= max(2, maxCells*2/3) {
+		if !r.endsTable(spec, t, next, maxCells) && len(r.parseRowCells(spec, t.columns, t.split(next))) >= max(2, maxCells*2/3) {
 			return true
 		}
 	}
@@ -180,21 +228,26 @@ func (r Reader) tableContinues(spec doc.FieldSpec, columns []column, rowIndex, m
 }
 
 // endsTable reports whether row marks the end of a table because it is a form label, a total or running text. spec
-// and columns describe the table. maxCells is the largest number of cells in any of its rows so far.
-func (r Reader) endsTable(spec doc.FieldSpec, columns []column, row *layout.Row, maxCells int) bool {
-	first := row.Cells[0]
+// and t describe the table. maxCells is the largest number of cells in any of its rows so far.
+func (r Reader) endsTable(spec doc.FieldSpec, t table, row *layout.Row, maxCells int) bool {
+	first, columns := row.Cells[0], t.columns
 	isTotal := startsWithTotalWord(row) && len(row.Cells) < len(columns) ||
 		len(row.Cells) < maxCells && slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return qualifiedTotal.MatchString(row.TextOf(c)) })
 	if isTotal || strings.HasSuffix(row.TextOf(first), ":") {
 		return true
 	}
-	if len(row.Cells) == 1 && len(columns) > 1 && (row.Box[0] < columns[0].box[0]-r.Page.Layout.Heights[row.Page] || len(row.Tokens) > maxCellLineWords && row.Box[2] > columns[1].box[2]) {
+	if len(row.Cells) == 1 && len(columns) > 1 && !t.IsSpacedEntry(row) && (row.Box[0] < columns[0].Box[0]-r.Page.Layout.Heights[row.Page] || len(row.Tokens) > maxCellLineWords && row.Box[2] > columns[1].Box[2]) {
 		return true
 	}
 	return slices.ContainsFunc(r.Page.LabelsOnRow(row), func(m page.LabelMatch) bool {
 		f := r.Page.Fields[m.Field]
 		return f.Name != spec.Name && m.Sim == 1 && m.At.From == first.From && (m.Edge || len(row.Cells) < len(columns))
 	})
+}
+
+// cellsUnder returns the cells of row that overlap box horizontally.
+func cellsUnder(row *layout.Row, box doc.Box) []layout.Span {
+	return slices.DeleteFunc(slices.Clone(row.Cells), func(c layout.Span) bool { return !layout.InColumn(row.BoxOf(c), box) })
 }
 
 // countFilledCells returns the number of non-empty columns in parts, which holds the text of a table row by
@@ -213,58 +266,24 @@ func count[T any](list []T, match func(T) bool) (n int) {
 	return n
 }
 
-// widenColumns updates a table's columns with a further line of the header. parts holds the text of that line, by
-// column. Each column's box grows to include its text. A column without a unit takes any unit that the text names.
-func widenColumns(columns []column, parts [][]line) {
-	for c := range parts {
-		for _, l := range parts[c] {
-			columns[c].box, columns[c].unit = columns[c].box.Union(l.box()), cmp.Or(columns[c].unit, value.UnitFromLabel(l.text()))
-		}
-	}
-}
-
-// splitIntoColumns distributes the text of row over columns. A cell that spans several columns is split between
-// words, where the next column begins.
-func splitIntoColumns(row *layout.Row, columns []column) [][]line {
-	out := make([][]line, len(columns))
+// split distributes the text of row over the columns, apart from the text beside the table.
+func (t table) split(row *layout.Row) [][]line {
+	out, last := make([][]line, len(t.columns)), len(t.columns)-1
 	var left []line
-	for _, cell := range row.Cells {
-		if b := row.BoxOf(cell); b[2] < columns[0].box[0]-b.H() || b[0] > columns[len(columns)-1].box[2]+maxTableOverhang*b.H() {
-			if b[2] < columns[0].box[0] {
-				left = append(left, line{row, cell})
+	for c, pieces := range t.Split(row).Cells {
+		for _, p := range pieces {
+			switch b := row.BoxOf(row.CellOf(p.At.From)); {
+			case b[2] < t.columns[0].Box[0]-b.H():
+				left = append(left, line{row, p.At})
+			case b[0] <= t.columns[last].Box[2]+maxTableOverhang*b.H() || c < last || len(pieces) == 1 && countFilledCells(out) == last && last > 0:
+				out[c] = append(out[c], line{row, p.At})
 			}
-			continue // text beside the table
-		}
-		from := cell.From
-		for from < cell.To {
-			c := nearestColumn(row.BoxOf(layout.Span{From: from, To: cell.To}), columns)
-			to := from + 1
-			for to < cell.To && !(c+1 < len(columns) && row.Tokens[to].Box[0] >= columns[c+1].box[0]-row.Tokens[to].Box.H()/2 && row.Tokens[to].Box[0]-row.Tokens[to-1].Box[2] > row.Tokens[to].Box.H()/2) {
-				to++
-			}
-			out[c] = append(out[c], lineOf(row, from, to))
-			from = to
 		}
 	}
 	if len(left) == 1 && len(out[0]) == 0 && countFilledCells(out) > 0 {
 		out[0] = left // the heading is centred over a wide column
 	}
 	return out
-}
-
-// nearestColumn returns the index of the column whose heading is closest to b by left edge, right edge or centre.
-func nearestColumn(b doc.Box, columns []column) int {
-	best, minOffset := 0, 1<<30
-	for i, c := range columns {
-		off := min(value.Abs(b[0]-c.box[0]), value.Abs(b[2]-c.box[2]), value.Abs((b[0]+b[2])/2-(c.box[0]+c.box[2])/2))
-		if !layout.InColumn(b, c.box) {
-			off = 2*off + 1
-		}
-		if off < minOffset {
-			best, minOffset = i, off
-		}
-	}
-	return best
 }
 
 // parseRowCells parses the text of one table row into typed cells. parts holds the text by printed column, and

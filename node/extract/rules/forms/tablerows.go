@@ -2,12 +2,11 @@ package forms
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -17,9 +16,9 @@ import (
 const maxHeaderRowGap = 1.2
 
 // twoRowHeaderAt tries to read rows i and i+1 as the header of a table in which each entry takes two rows. In such
-// a table, two headings above each other name different values. labels holds the expected headings. pair holds the
+// a table, two headings above each other name different values. pair holds the
 // columns of each row. total is the number of columns in both, or 0 if the rows are not such a header.
-func (r Reader) twoRowHeaderAt(labels *page.LabelIndex, i int) (pair [2][]column, total int) {
+func (r Reader) twoRowHeaderAt(finder *grid.Finder, i int) (pair [2]table, total int) {
 	rows := r.Page.Layout.Rows
 	if i+1 >= len(rows) || !r.isCloseBelow(rows[i], rows[i].Box, rows[i+1], maxHeaderRowGap) {
 		return pair, 0
@@ -27,21 +26,21 @@ func (r Reader) twoRowHeaderAt(labels *page.LabelIndex, i int) (pair [2][]column
 	under := false
 	for k := range pair {
 		row := rows[i+k]
-		if len(row.Text) > maxRowChars || value.HasDigit(row.Text) {
+		if value.HasDigit(row.Text) {
 			return pair, 0
 		}
-		pair[k] = headerColumns(row, labels.InCells(row))
-		if n := countMapped(pair[k]); n == 0 || n < len(pair[k]) {
+		pair[k] = newTable(finder.HeaderOf(row))
+		if n := countMapped(pair[k].columns); n == 0 || n < len(pair[k].columns) {
 			return pair, 0
 		}
-		total += len(pair[k])
+		total += len(pair[k].columns)
 	}
-	for _, a := range pair[0] {
-		for _, b := range pair[1] {
+	for _, a := range pair[0].columns {
+		for _, b := range pair[1].columns {
 			if a.spec == b.spec {
 				return pair, 0
 			}
-			under = under || layout.InColumn(a.box, b.box)
+			under = under || layout.InColumn(a.Box, b.Box)
 		}
 	}
 	if !under {
@@ -53,11 +52,15 @@ func (r Reader) twoRowHeaderAt(labels *page.LabelIndex, i int) (pair [2][]column
 // readTwoRowEntries reads the body of a table in which each entry takes two rows, and returns the cells of each
 // entry. pair holds the columns of the upper and the lower row. i is the index of the header's last row. next is
 // the index of the first row after the table.
-func (r Reader) readTwoRowEntries(spec doc.FieldSpec, pair [2][]column, i int) (out [][]doc.Field, next int) {
+func (r Reader) readTwoRowEntries(spec doc.FieldSpec, pair [2]table, i int) (out [][]doc.Field, next int) {
 	rows := r.Page.Layout.Rows
+	body := r.Page.Layout.Below(rows[i], grid.MaxSampleRows)
+	for k, t := range pair {
+		t.Fit(body, func(row *layout.Row) bool { return (row.Index-i-1)%2 == k && len(row.Cells) == len(t.columns) })
+	}
 	for next = i + 1; next+1 < len(rows); next += 2 {
 		last, first, second := rows[next-1], rows[next], rows[next+1]
-		above, below := r.parseRowCells(spec, pair[0], splitIntoColumns(first, pair[0])), r.parseRowCells(spec, pair[1], splitIntoColumns(second, pair[1]))
+		above, below := r.parseRowCells(spec, pair[0].columns, pair[0].split(first)), r.parseRowCells(spec, pair[1].columns, pair[1].split(second))
 		if second.Page != last.Page || !r.isCloseBelow(last, last.Box, first, maxRowGap) || r.endsTable(spec, pair[0], first, 0) || len(above) == 0 || len(below) == 0 {
 			break
 		}
@@ -79,7 +82,7 @@ func (r Reader) cellStartsAbove(spec doc.FieldSpec, columns []column, above, par
 func (r Reader) hasOnlyWordsBelow(i int, c column) bool {
 	row := r.Page.Layout.Rows[i]
 	return slices.ContainsFunc(r.Page.Layout.Below(row, 1), func(b *layout.Row) bool {
-		return r.isCloseBelow(row, row.Box, b, lineGap) && len(b.Cells) == 1 && layout.InColumn(b.Box, c.box) && !value.HasDigit(b.Text)
+		return r.isCloseBelow(row, row.Box, b, lineGap) && len(b.Cells) == 1 && layout.InColumn(b.Box, c.Box) && !value.HasDigit(b.Text)
 	})
 }
 
@@ -88,18 +91,22 @@ func (r Reader) hasOnlyWordsBelow(i int, c column) bool {
 // Rate". If exactly one printed column and one defined column are then left, they are paired. It updates columns
 // in place.
 func mapRemainingColumns(spec doc.FieldSpec, columns []column) {
+	isFree := func(c column) bool { return c.spec < 0 && !c.Excluded }
 	var unmapped []int // unmapped columns of spec
 	for k := range spec.Columns {
 		if !hasColumn(columns, k) {
 			unmapped = append(unmapped, k)
 		}
 	}
-	if i := bestTextColumn(spec, unmapped, strings.Join(columns[0].lines, " ")); i >= 0 && columns[0].spec < 0 {
+	if i := bestTextColumn(spec, unmapped, columns[0].Heading()); i >= 0 && isFree(columns[0]) {
 		columns[0].spec = unmapped[i]
 		unmapped = slices.Delete(unmapped, i, i+1)
 	}
-	if len(unmapped) == 1 && countMapped(columns) == len(columns)-1 {
-		columns[slices.IndexFunc(columns, func(c column) bool { return c.spec < 0 })].spec = unmapped[0]
+	if len(unmapped) == 1 && countMapped(columns) == len(columns)-1 && slices.ContainsFunc(columns, isFree) {
+		columns[slices.IndexFunc(columns, isFree)].spec = unmapped[0]
+	}
+	if !slices.ContainsFunc(columns, isFree) {
+		mapOnlyQuantity(spec, columns)
 	}
 }
 
@@ -118,14 +125,14 @@ func bestTextColumn(spec doc.FieldSpec, unmapped []int, heading string) int {
 	return best
 }
 
-// minFullRowCells is the number of cells that most rows of a table must have for single-cell rows to count as
+// minFullRowCells is the number of cells that half the rows of a table must have for single-cell rows to count as
 // titles or totals.
 const minFullRowCells = 3
 
 // dropTitleRows removes section titles from the extracted rows of a table. A row with a single cell counts as a
-// title, provided that most rows have at least minFullRowCells cells.
+// title, provided that half of the rows have at least minFullRowCells cells.
 func dropTitleRows(rows [][]doc.Field) [][]doc.Field {
-	if 2*count(rows, func(row []doc.Field) bool { return len(row) >= minFullRowCells }) <= len(rows) {
+	if 2*count(rows, func(row []doc.Field) bool { return len(row) >= minFullRowCells }) < len(rows) {
 		return rows
 	}
 	return slices.DeleteFunc(rows, func(row []doc.Field) bool { return len(row) == 1 })

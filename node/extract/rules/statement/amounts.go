@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -21,55 +22,104 @@ type amount struct {
 	cents int64 // signed, once the sign is known
 	// sign is -1 or 1 if a mark, a column or a label gives the sign, and otherwise 0.
 	sign int64
+	// bySymbol means that the sign is a plus, a minus or brackets, whose meaning depends on the kind of account.
+	bySymbol bool
+	// isDerived means that the amount follows from the amounts at its place.
+	isDerived bool
 }
 
 // found reports whether the amount was printed.
 func (a amount) found() bool { return a.row != nil }
 
-// withSign returns the amount with the sign -1 or 1.
+// withSign returns the amount as a debit (-1) or a credit (1).
 func (a amount) withSign(sign int64) amount {
-	a.cents, a.sign = sign*value.Abs(a.cents), sign
+	a.cents, a.sign, a.bySymbol = sign*value.Abs(a.cents), sign, false
 	return a
 }
 
-const currencyMark = `(?:[€£$]|EUR|GBP|USD|CHF)`
+const currencyMark = `(?:[€£$₹]|[A-Z]{1,2}\$|Rs\.?|R|EUR|GBP|USD|CHF|CAD|AUD|INR)`
 
-// amountForm matches an amount with two decimals, with its currency and signs. Its groups are the amount and a letter
-// mark after it. A mark may stand in the next cell, but a dash there is an empty cell.
-var amountForm = pattern.New(`((?:[-+−–(] ?)?(?:` + currencyMark + ` ?(?:[-+−–] ?)?)?` +
-	`(?:\d{1,3}(?:[.,'’ \x{a0}\x{202f}]\d{3}){1,4}|\d{0,13})[.,]\d\d` +
-	`(?: ?` + currencyMark + `)?(?: ?[-+−–)])?)([ \t]?(?:S|H|DR|Dr|DB|CR|Cr|OD|D|C)\b)?(?: ` + currencyMark + `)?`)
+// amountForm matches an amount with two decimals, with its currency and signs. The group is its digits.
+var amountForm = pattern.New(`(?:[-+−–(] ?)?(?:` + currencyMark + ` ?(?:[-+−–(] ?)?)?` +
+	`((?:\d{1,3}(?:[.,'’ \x{a0}\x{202f}]\d{3}){1,4}|\d\d?(?:,\d\d){1,4},\d{3}|\d{0,13})[.,]\d\d)` +
+	`(?: ?(?:[€£$]|EUR|GBP|USD|CHF))?(?: ?[-+−–)])?`)
 
 // findAmounts returns the amounts in a row, from left to right. Unlike elsewhere, a credit is positive.
 func findAmounts(row *layout.Row) []amount {
 	var out []amount
 	for _, m := range amountForm.FindAllStringSubmatchIndex(row.Text, maxColumns) {
-		if !isBoundary(row.Text, m[0]-1) || !isBoundary(row.Text, m[1]) {
+		digits := row.Text[m[2]:m[3]]
+		if !value.IsDigit(rune(digits[0])) {
+			digits = "0" + digits
+		}
+		attached, _, _ := strings.Cut(strings.ReplaceAll(row.Text[m[1]:], "\t", " "), " ")
+		if !isBoundary(row.Text, m[0]-1) || signOfMark(attached) == 0 && strings.Trim(attached, "*") != "" {
 			continue
 		}
-		text, mark := row.Text[m[2]:m[3]], strings.TrimSpace(row.Text[max(m[4], 0):max(m[5], 0)])
-		money, ok := value.ParseMoney(text, value.Hints{})
-		cents, valid := value.Minor(money.Value)
-		if !ok || !valid {
-			continue
+		if a, ok := newAmount(place{row, row.SpanAt(m[0], m[1])}, digits, row.Text[m[0]:m[2]]+row.Text[m[3]:m[1]]); ok {
+			out = append(out, a.withMark(attached))
 		}
-		a := amount{place: place{row, row.SpanAt(m[0], m[1])}, cents: cents}
-		switch isCredit := slices.Contains([]string{"H", "C", "CR", "Cr"}, mark); {
-		case cents < 0 || mark != "" && !isCredit:
-			a = a.withSign(-1)
-		case isCredit || strings.Contains(text, "+"):
-			a = a.withSign(1)
-		}
-		out = append(out, a)
 	}
 	return out
+}
+
+// newAmount returns the amount with the given digits. symbols is the text around them.
+func newAmount(at place, digits, symbols string) (amount, bool) {
+	money, ok := value.ParseMoney(digits, value.Hints{})
+	cents, valid := value.Minor(money.Value)
+	a := amount{place: at, cents: cents}
+	if strings.ContainsAny(symbols, "-−–") || strings.Contains(symbols, "(") && strings.Contains(symbols, ")") {
+		a = a.withSign(-1)
+	} else if strings.Contains(symbols, "+") {
+		a = a.withSign(1)
+	}
+	a.bySymbol = a.sign != 0
+	return a, ok && valid
+}
+
+// withMark returns a signed by a mark such as CR. The mark is attached to the amount, or is the next token. A word that
+// begins a text in another cell is no mark.
+func (a amount) withMark(attached string) amount {
+	if sign := signOfMark(attached); sign != 0 {
+		return a.withSign(sign)
+	}
+	if next := a.span.To; next < len(a.row.Tokens) {
+		cell := a.row.CellOf(next)
+		if sign := signOfMark(a.row.Tokens[next].Text); sign != 0 && (cell.From < next || allFiller(a.row.Tokens[next+1:cell.To])) {
+			a.span.To++
+			return a.withSign(sign)
+		}
+	}
+	return a
+}
+
+// signOfMark returns -1 for the mark of a debit, 1 for that of a credit, and 0 for any other word.
+func signOfMark(word string) int64 {
+	switch roleOf(value.Squash(word), roleDebitMark, roleCreditMark) {
+	case roleDebitMark:
+		return -1
+	case roleCreditMark:
+		return 1
+	}
+	return 0
+}
+
+// parseRoundAmount returns the amount in a cell that has nothing but a figure with fewer than two decimals.
+func parseRoundAmount(p layout.Piece) (amount, bool) {
+	if !p.IsWholeCell() || !grid.IsFigure(p.Text) || strings.ContainsAny(p.Text, "%<>=±") {
+		return amount{}, false
+	}
+	digits := strings.TrimFunc(p.Text, func(r rune) bool { return !value.IsDigit(r) && r != '.' })
+	a, ok := newAmount(place{p.Row, p.At}, digits, strings.Replace(p.Text, digits, "", 1))
+	return a.withMark(""), ok
 }
 
 // isBoundary reports whether s has white space, or no byte, at index i.
 func isBoundary(s string, i int) bool { return i < 0 || i >= len(s) || s[i] == ' ' || s[i] == '\t' }
 
 // inferSigns signs the transactions that have neither a mark nor a debit or credit column. The running balance
-// decides where it can. Otherwise a statement that marks only its credits has unmarked debits.
+// decides where it can. Otherwise unmarked amounts are the opposite of the marked amounts. A sum is no evidence,
+// because it also holds if every sign is inverted.
 func (s *Statement) inferSigns() {
 	marked := map[int64]bool{}
 	for _, t := range s.transactions {
@@ -78,14 +128,38 @@ func (s *Statement) inferSigns() {
 	previous := s.opening
 	for _, t := range s.chronological() {
 		switch change := t.balance.cents - previous.cents; {
-		case t.amount.sign != 0:
+		case t.amount.sign != 0, t.amount.cents == 0:
 		case t.balance.found() && previous.found() && value.Abs(change) == t.amount.cents:
 			t.amount.cents = change
 		case marked[1] && !marked[-1]:
 			t.amount = t.amount.withSign(-1)
+		case !marked[-1] || marked[1]:
+			s.signsUnclear = true
 		}
+		s.signsUnclear = s.signsUnclear || t.hasUnknownMark
 		if previous.cents += t.amount.cents; t.balance.found() {
 			previous = t.balance
+		}
+	}
+}
+
+// invertCardSigns gives a card statement the signs of a bank account. Most issuers print the debt and the purchases as
+// positive amounts, and a repayment with a minus. Others print a minus after the debt and the purchases.
+func (s *Statement) invertCardSigns() {
+	if s.opening.cents <= 0 && s.closing.cents <= 0 && (s.opening.bySymbol || s.closing.bySymbol) {
+		s.signsUnclear = slices.ContainsFunc(s.transactions, func(t *transaction) bool { return t.amount.sign == 0 })
+		return
+	}
+	amounts := []*amount{&s.opening, &s.closing}
+	for _, t := range s.transactions {
+		amounts = append(amounts, &t.amount, &t.balance)
+	}
+	for _, a := range amounts {
+		switch {
+		case a.bySymbol:
+			*a = a.withSign(-a.sign)
+		case a.found() && a.sign == 0:
+			*a = a.withSign(-1)
 		}
 	}
 }

@@ -1,109 +1,180 @@
 package statement
 
 import (
-	"math"
 	"slices"
+	"strings"
+	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// column is a heading of the table of transactions. Its role is empty if the heading is unknown.
-type column struct {
-	role role
-	box  doc.Box
+// table is the header of a table of transactions.
+type table struct {
+	*grid.Header
+	roles  []role // by column; empty for an unknown heading
+	blocks []block
 }
 
-// columns are the headings of a table, from left to right.
-type columns []column
+const maxColumns = 20
 
-const (
-	maxColumns = 20
-	// maxOffset is how far an amount may stand from the heading of its column, in text heights.
-	maxOffset = 4
-)
+// columnSpecs defines the columns of a table of transactions for package grid. Each is named by its role.
+var columnSpecs = sync.OnceValue(func() (specs []doc.FieldSpec) {
+	for _, r := range columnRoles {
+		spec := doc.FieldSpec{Name: string(r), Type: doc.Text}
+		switch {
+		case r.isMoney():
+			spec.Type = doc.Money
+		case r.isDate():
+			spec.Type = doc.Date
+		case r == roleReference:
+			spec.Type = doc.Identifier
+		}
+		spec.Labels = slices.DeleteFunc(slices.Sorted(slices.Values(wordsOf(r)())), func(w string) bool { return roleOf(w, roleFiller) != "" })
+		specs = append(specs, spec)
+	}
+	return specs
+})
 
-// parseHeader returns the columns of a row that heads a table of transactions, or nil for any other row.
-func parseHeader(row *layout.Row) columns {
-	if len(row.Cells) < 2 || len(row.Cells) > maxColumns || value.HasDigit(row.Text) {
+// parseHeader returns the table that row heads, or nil. The table may lack a column for amounts, as a list of daily
+// balances does.
+func parseHeader(finder *grid.Finder, row *layout.Row) *table {
+	if value.HasDigit(row.Text) || !finder.NamesSeveralColumns(row) || slices.ContainsFunc(row.Cells, func(c layout.Span) bool {
+		r, _ := matchPhrase(row.Tokens[c.From:c.To], roleOpening) // the labels of a summary
+		return r != ""
+	}) {
 		return nil
 	}
-	var out columns
-	for _, cell := range row.Cells {
-		if r, _ := matchPhrase(row.Tokens[cell.From:cell.To], roleOpening); r != "" { // the labels of a summary
-			return nil
-		}
-		out = append(out, parseHeadings(row, cell)...)
-	}
-	known := 0
-	for i, c := range out {
-		if c.role == roleDate && out[:i].has(roleDate) { // the lower line of "Date | Date" may say "valeur"
-			out[i].role = roleValueDate
-		}
-		if c.role != "" {
-			known++
-		}
-	}
-	if known < 2 || len(out) > maxColumns || !out.has(roleAmount, roleDebit, roleCredit) {
+	t := &table{Header: finder.HeaderAt(row)}
+	if t.Header == nil || len(t.Columns) > maxColumns {
 		return nil
 	}
-	return out
+	exact := 0
+	for _, c := range t.Columns {
+		r, isExact := roleOfHeading(c)
+		if isExact {
+			exact++
+		}
+		t.roles = append(t.roles, r)
+	}
+	isSentence := len(row.Cells) == 1 && exact < len(t.Columns) || 3*exact < len(t.Columns)
+	if isSentence || !t.has(roleDate, roleValueDate, roleDescription) || !slices.ContainsFunc(t.roles, role.isMoney) {
+		return nil
+	}
+	t.blocks = findBlocks(t.roles)
+	t.assignDates()
+	return t
 }
 
-// parseHeadings returns the columns that one cell of a header names. Closely set headings share a cell.
-func parseHeadings(row *layout.Row, cell layout.Span) columns {
-	var out columns
-	for at := cell.From; at < cell.To; {
-		r, n := matchPhrase(row.Tokens[at:cell.To], columnRoles...)
-		switch last := len(out) - 1; {
-		case last >= 0 && n <= 1 && isFiller(row.Tokens[at]) && (n == 0 || out[last].role == roleAmount || out[last].role == roleBalance):
-			out[last].box, n = out[last].box.Union(row.Tokens[at].Box), 1 // as in "Betrag in EUR"
-		case n > 0 && last >= 0 && r == out[last].role: // "Withdrawals / Debits"
-			out[last].box = out[last].box.Union(row.BoxOf(layout.Span{From: at, To: at + n}))
-		case n > 0:
-			out = append(out, column{r, row.BoxOf(layout.Span{From: at, To: at + n})})
-		case last >= 0 && !out[last].role.isMoney():
-			out[last].box = out[last].box.Union(row.BoxOf(layout.Span{From: at, To: cell.To}))
-			return out
-		default: // other text, such as "Debit card"
-			return columns{{box: row.BoxOf(cell)}}
+// roleOfHeading returns the role of a column. isExact is false if its heading has other words too.
+func roleOfHeading(c grid.Column) (_ role, isExact bool) {
+	for n := len(c.Lines); n >= min(2, len(c.Lines)); n-- { // the title of a section may stand above or below
+		for from := 0; from+n <= len(c.Lines); from++ {
+			if r := roleOfLabel(strings.Join(c.Lines[from:from+n], " "), columnRoles...); r != "" {
+				return r, true
+			}
 		}
-		at += n
 	}
-	return out
+	named := slices.DeleteFunc(slices.Clone(columnRoles), func(r role) bool { return c.Names[string(r)] == 0 })
+	for _, r := range named {
+		if slices.ContainsFunc(c.Lines, func(text string) bool { return roleOfLabel(text, r) != "" }) {
+			return r, true
+		}
+	}
+	if len(named) == 0 {
+		return "", false
+	}
+	return named[0], false
+}
+
+// assignDates makes the first column of dates in each block that of the transaction, unless its heading names the value
+// date and another does not.
+func (t *table) assignDates() {
+	for _, b := range t.blocks {
+		roles := t.roles[b.from:b.to]
+		first := slices.Index(roles, roleDate)
+		if first < 0 {
+			first = slices.Index(roles, roleValueDate)
+		}
+		for i, r := range roles {
+			if i == first {
+				roles[i] = roleDate
+			} else if r.isDate() {
+				roles[i] = roleValueDate
+			}
+		}
+	}
+}
+
+// block is the range [from, to) of the columns that hold one transaction.
+type block struct{ from, to int }
+
+// findBlocks returns the tables that stand side by side below a header with the given roles, as lists of cheques do.
+// Usually there is one.
+func findBlocks(roles []role) (out []block) {
+	from := 0
+	for k, r := range roles {
+		if r == roles[from] && r != "" && !r.isMoney() && slices.ContainsFunc(roles[from:k], role.isMovement) && slices.ContainsFunc(roles[k:], role.isMovement) {
+			out, from = append(out, block{from, k}), k
+		}
+	}
+	return append(out, block{from, len(roles)})
 }
 
 // has reports whether a column has one of roles.
-func (cs columns) has(roles ...role) bool {
-	return slices.ContainsFunc(cs, func(c column) bool { return slices.Contains(roles, c.role) })
+func (t *table) has(roles ...role) bool {
+	return slices.ContainsFunc(t.roles, func(r role) bool { return slices.Contains(roles, r) })
 }
 
-// roleAt returns the role of the column in which a box stands: the column whose heading the box overlaps most, or
-// else the nearest column to the left.
-func (cs columns) roleAt(b doc.Box) role {
-	found, most := role(""), 0
-	for _, c := range cs {
-		if overlap := min(b[2], c.box[2]) - max(b[0], c.box[0]); overlap > most {
-			found, most = c.role, overlap
-		} else if most == 0 && c.box[2] <= b[0] {
-			found = c.role
-		}
+// roleAt returns the role of the column in which the amount a ends, or "" if t is nil.
+func (t *table) roleAt(a amount) role {
+	if t == nil {
+		return ""
 	}
-	return found
+	last := a.span.To - 1
+	for last > a.span.From && !value.HasDigit(a.row.Tokens[last].Text) {
+		last--
+	}
+	return t.roles[t.Split(a.row).ColumnOf(last)]
 }
 
-// moneyRoleAt returns the role of the money column that holds the amount in a box, or "" if the amount is part of
-// a text. height is the text height. An amount that fills its cell may stand somewhat left of its heading.
-func (cs columns) moneyRoleAt(b doc.Box, fillsCell bool, height int) role {
-	if r := cs.roleAt(b); r.isMoney() {
-		return r
+// inferTable returns the columns of a table without headings, from its row: a date, a description, an amount and
+// perhaps a balance. It returns nil if row has another form.
+func inferTable(finder *grid.Finder, row *layout.Row, years map[string]bool) *table {
+	d, isDated := parseDate(row, 0, years)
+	amounts := findAmounts(row)
+	if !isDated || len(amounts) == 0 || len(amounts) > 2 || amounts[len(amounts)-1].span.To < len(row.Tokens) {
+		return nil
 	}
-	found, nearest := role(""), math.MaxInt
-	for _, c := range cs {
-		if gap := max(c.box[0]-b[2], b[0]-c.box[2]); fillsCell && c.role.isMoney() && gap < min(nearest, maxOffset*height) {
-			found, nearest = c.role, gap
+	text := layout.Span{From: d.span.To, To: amounts[0].span.From}
+	if !value.HasLetters(row.TextOf(text), 3) {
+		return nil
+	}
+	t := &table{Header: finder.NewHeader(row.Page, row.Index-1)}
+	add := func(r role, at layout.Span) {
+		t.Columns = append(t.Columns, grid.Column{Box: row.BoxOf(at), Lines: []string{string(r)}, Names: map[string]float64{string(r): 1}})
+		t.roles = append(t.roles, r)
+	}
+	add(roleDate, d.span)
+	add(roleDescription, text)
+	for i, a := range amounts {
+		add([]role{roleAmount, roleBalance}[i], a.span)
+	}
+	t.blocks = findBlocks(t.roles)
+	return t
+}
+
+// roleOfLabel returns the role, one of roles, of a label that may end with words such as "in EUR".
+func roleOfLabel(label string, roles ...role) role {
+	for words := strings.Fields(label); len(words) > 0; words = words[:len(words)-1] {
+		if r := roleOf(value.Squash(strings.Join(words, "")), roles...); r != "" {
+			return r
+		}
+		if last := words[len(words)-1]; !isFiller(layout.Token{Text: last, Squash: value.Squash(last)}) {
+			break
 		}
 	}
-	return found
+	return ""
 }

@@ -3,6 +3,7 @@ package statement
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
@@ -24,6 +25,7 @@ const maxRows = 1500
 // Schema maps the parts of a statement to the fields of a document type.
 type Schema struct {
 	opening, closing doc.FieldSpec
+	start, end       doc.FieldSpec // of the period; may be missing
 	table            doc.FieldSpec
 	columns          map[role]doc.FieldSpec
 }
@@ -41,6 +43,13 @@ func SchemaOf(t doc.Type) (Schema, bool) {
 				s.opening = f
 			case roleClosing:
 				s.closing = f
+			}
+		case doc.Date:
+			switch f.Role() {
+			case doc.RolePeriodStart:
+				s.start = f
+			case doc.RolePeriodEnd:
+				s.end = f
 			}
 		case doc.Table:
 			if columns := mapColumns(f); columns != nil && s.columns == nil {
@@ -78,33 +87,52 @@ func mapColumns(table doc.FieldSpec) map[role]doc.FieldSpec {
 	return out
 }
 
-// Apply returns the extracted fields fs of a document with the statement's balances and transactions in the fields
-// that the schema names. Columns that the schema does not map keep their cells. The warnings say why the statement
+// Verifier compares values with the page on which they are printed.
+type Verifier interface {
+	// Hints returns the conventions of the document.
+	Hints() value.Hints
+	// VerifyMarked records the doubts about a value whose marks and sign the caller has interpreted.
+	VerifyMarked(*doc.Field)
+}
+
+// Apply returns the extracted fields fs of a document with the statement's period, balances and transactions in the
+// fields that the schema names. Columns that the schema does not map keep their cells. The warnings say why the statement
 // needs review.
-func (s *Statement) Apply(schema Schema, fs []doc.Field) (out []doc.Field, warnings []doc.Warning) {
-	var own []doc.Field
-	for _, b := range []struct {
-		spec   doc.FieldSpec
-		amount amount
-	}{{schema.opening, s.opening}, {schema.closing, s.closing}} {
-		if b.amount.found() {
-			own = append(own, s.field(b.spec, value.FromMinor(b.amount.cents), b.amount.place))
-		}
+func (s *Statement) Apply(schema Schema, fs []doc.Field, page Verifier) ([]doc.Field, []doc.Warning) {
+	if s.text == nil {
+		return fs, nil
 	}
-	if table, ok := check.Table(schema.table, s.rows(schema), method, check.CellSure); ok {
-		if slices.ContainsFunc(table.Rows, hasInexactCell) {
-			accept.Record(&table, accept.Inexact)
-		}
-		own = append(own, table)
-	}
-	if warnings = s.warnings(); s.opening.found() && s.closing.found() {
+	own, warnings := s.ownFields(schema), s.warnings()
+	isPrinted := s.opening.found() && s.closing.found() && !s.opening.isDerived && !s.closing.isDerived
+	if isPrinted {
 		check.RecordSum(own, s.balances())
-		if len(warnings) == 0 {
-			confirm(own)
+	}
+	own = s.transform.MapToOriginal(append(own, s.periodFields(schema)...))
+	isOrderKnown := !s.orderUnclear || page.Hints().Order != value.Guessed
+	for i := range own {
+		if isPrinted && len(warnings) == 0 {
+			confirm(&own[i], isOrderKnown)
+		}
+		verify(&own[i], page)
+		if own[i].Type == doc.Table && !isOrderKnown {
+			accept.Record(&own[i], accept.TwoReadings)
 		}
 	}
-	out = slices.Clone(fs)
-	for _, f := range s.transform.MapToOriginal(own) {
+	return s.merge(schema, fs, own), warnings
+}
+
+// merge returns the fields fs of the general rules, replaced or completed by own. Those rules know no signs, so their
+// balances remain unverified and their transactions are dropped.
+func (s *Statement) merge(schema Schema, fs, own []doc.Field) []doc.Field {
+	out := slices.DeleteFunc(slices.Clone(fs), func(f doc.Field) bool {
+		return s.isCard && f.Type == doc.IBAN || f.Name == schema.table.Name && len(s.transactions) == 0 // the IBAN is the issuer's
+	})
+	for i, f := range out {
+		if f.Name == schema.opening.Name || f.Name == schema.closing.Name {
+			accept.Record(&out[i], accept.Inferred)
+		}
+	}
+	for _, f := range own {
 		i := slices.IndexFunc(out, func(o doc.Field) bool { return o.Name == f.Name })
 		if i < 0 {
 			out = append(out, f)
@@ -114,7 +142,55 @@ func (s *Statement) Apply(schema Schema, fs []doc.Field) (out []doc.Field, warni
 		f.Currency = out[i].Currency
 		out[i] = f
 	}
-	return out, warnings
+	return out
+}
+
+// ownFields returns the balances and the table.
+func (s *Statement) ownFields(schema Schema) (out []doc.Field) {
+	specs := []doc.FieldSpec{schema.opening, schema.closing}
+	for i, a := range []amount{s.opening, s.closing} {
+		if !a.found() {
+			continue
+		}
+		f := s.field(specs[i], value.FromMinor(a.cents), a.place)
+		if a.isDerived { // nothing shows that no transaction is missing
+			accept.Record(&f, accept.Inferred)
+		}
+		out = append(out, f)
+	}
+	if table, ok := check.Table(schema.table, s.rows(schema), method, check.CellSure); ok {
+		out = append(out, table)
+	}
+	return out
+}
+
+// periodFields returns the printed limits of the period.
+func (s *Statement) periodFields(schema Schema) (out []doc.Field) {
+	specs := []doc.FieldSpec{schema.start, schema.end}
+	for i, l := range []limit{s.period.start, s.period.end} {
+		if l.found() && specs[i].Name != "" {
+			out = append(out, s.field(specs[i], l.value, l.place))
+		}
+	}
+	return out
+}
+
+// verify compares the amounts and dates in f with the page. A table fails if one of its cells does. A period's limit is
+// part of a range, and has already been compared with the transactions.
+func verify(f *doc.Field, page Verifier) {
+	if f.Type == doc.Money {
+		page.VerifyMarked(f)
+	}
+	isExact := true
+	accept.ForCells(f, func(cell *doc.Field) {
+		if cell.Type == doc.Money || cell.Type == doc.Date {
+			page.VerifyMarked(cell)
+			isExact = isExact && !accept.Has(*cell, accept.Inexact)
+		}
+	})
+	if !isExact {
+		accept.Record(f, accept.Inexact)
+	}
 }
 
 // rows returns the cells of each transaction.
@@ -160,41 +236,22 @@ func (s *Statement) field(spec doc.FieldSpec, v string, at ...place) doc.Field {
 			box = box.Union(x.row.BoxOf(x.span))
 		}
 	}
-	f := doc.Field{
+	return doc.Field{
 		Name: spec.Name, Type: spec.Type, Value: v, Raw: textOf(at), Confidence: check.CellSure,
 		Page: p.Number, Box: &box, Source: layout.SourceOf(p), Method: method,
 	}
-	if spec.Type == doc.Money && at[0].isQualified() {
-		accept.Record(&f, accept.Inexact)
+}
+
+// confirm marks f and its cells as confirmed by the page: amounts by their sum, and dates by the period.
+func confirm(f *doc.Field, withDates bool) {
+	switch {
+	case f.Type == doc.Money || f.Type == doc.Table:
+		accept.Check(f, check.Sum, true)
+		accept.RecordFigure(f, accept.BalanceConfirmed, confirmedConfidence)
+	case f.Type == doc.Date && withDates:
+		accept.RecordFigure(f, accept.DateConfirmed, confirmedConfidence)
 	}
-	return f
-}
-
-// isQualified reports whether the cell of the amount at p makes it a limit or an estimate, as in "ca. 5.00". The sum of
-// the statement settles every other doubt about an amount.
-func (p place) isQualified() bool {
-	const standIn = "1.00" // for the amount, whose marks findAmounts has read
-	before := p.row.TextOf(layout.Span{From: p.row.CellOf(p.span.From).From, To: p.span.From})
-	after := p.row.TextOf(layout.Span{From: p.span.To, To: p.row.CellOf(p.span.To - 1).To})
-	printed := value.Printed{Before: before + " ", Raw: standIn, After: " " + after}
-	return value.Verify(doc.Money, standIn, printed, value.Hints{}).Doubts&value.Qualified != 0
-}
-
-// hasInexactCell reports whether a cell of row differs from its printed text.
-func hasInexactCell(row []doc.Field) bool {
-	return slices.ContainsFunc(row, func(cell doc.Field) bool { return accept.Has(cell, accept.Inexact) })
-}
-
-// confirm marks the balances, the table and the amounts in its rows as confirmed by the page.
-func confirm(fs []doc.Field) {
-	for i := range fs {
-		if f := &fs[i]; f.Type == doc.Money || f.Type == doc.Table {
-			accept.RecordFigure(f, accept.BalanceConfirmed, confirmedConfidence)
-			for _, row := range f.Rows {
-				confirm(row)
-			}
-		}
-	}
+	accept.ForCells(f, func(cell *doc.Field) { confirm(cell, withDates) })
 }
 
 // keepOtherCells copies the cells of the columns that the schema does not map from former, an earlier extraction
@@ -229,8 +286,8 @@ var pageCount = locale.NewPattern(`(?i){pages}\W{0,2}\d{1,3} ?(?:/|\pL{2,3}) ?(\
 // warnings returns the reasons not to trust the transactions. A missing balance needs no warning, because it is a
 // missing field.
 func (s *Statement) warnings() (out []doc.Warning) {
-	if s.text == nil {
-		return nil
+	if s.hasSeveralAccounts {
+		return []doc.Warning{doc.NewWarning(doc.WarnStatementSeveralAccounts)}
 	}
 	if s.opening.found() && s.closing.found() && !s.balances() {
 		out = append(out, doc.NewWarning(doc.WarnStatementUnbalanced,
@@ -238,8 +295,13 @@ func (s *Statement) warnings() (out []doc.Warning) {
 	} else if p, ok := s.findWrongBalance(); ok {
 		out = append(out, doc.NewWarning(doc.WarnStatementRunningBalance, p))
 	}
-	if slices.ContainsFunc(s.transactions, func(t *transaction) bool { return t.date.value == "" }) {
+	if slices.ContainsFunc(s.transactions, func(t *transaction) bool { return t.date.value == "" }) || s.isYearGuessed() {
 		out = append(out, doc.NewWarning(doc.WarnStatementDateMissing))
+	} else if outside := s.findDateOutside(); outside != "" {
+		out = append(out, doc.NewWarning(doc.WarnStatementOutsidePeriod, outside, s.period.from.Format(time.DateOnly), s.period.to.Format(time.DateOnly)))
+	}
+	if s.signsUnclear {
+		out = append(out, doc.NewWarning(doc.WarnStatementSignsUnclear))
 	}
 	if len(s.transactions) > maxRows {
 		out = append(out, doc.NewWarning(doc.WarnValuesTruncated, maxRows, len(s.transactions)))

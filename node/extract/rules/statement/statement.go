@@ -1,7 +1,10 @@
 // Package statement extracts bank statements: the opening and closing balances, and the transactions between them.
 //
-// It reads tables over several pages, with signs, marks such as S and H, debit and credit columns, or running
-// balances. The words of each language are in words.json. It corrects no amount: a statement whose transactions do
+// It reads the statements of accounts and cards. A scanner classifies the rows (scan.go) below the headers that package
+// grid finds (columns.go), and joins them into transactions (lines.go). The dates take their year from the period
+// (dates.go, period.go), and the signs need evidence of their own (amounts.go).
+//
+// The words of each language are in words.json. It corrects no amount: a statement whose transactions do
 // not lead from the opening to the closing balance is reported as such.
 package statement
 
@@ -13,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -25,6 +29,13 @@ type Statement struct {
 	transform        layout.Transform
 	opening, closing amount
 	transactions     []*transaction
+	period           period
+	outside          []*layout.Row // rows that are no part of a transaction
+	isCard           bool
+	// signsUnclear and orderUnclear mean that the statement leaves open the signs, or the order of day and month.
+	signsUnclear, orderUnclear bool
+	// hasSeveralAccounts means that the transactions belong to more than one account or statement.
+	hasSeveralAccounts bool
 	// labelled is true if labels name both balances as opening and closing. Other balances may be those of a page.
 	labelled bool
 }
@@ -38,25 +49,123 @@ func Read(pages []doc.Page, monthFirst bool) *Statement {
 	}
 	reading, transform := layout.Deskew(doc.Reading{Pages: pages})
 	s.text, s.transform = layout.Arrange(reading), transform
-	scanner := scanner{text: s.text}
-	for _, row := range s.text.Rows {
-		if len(row.Tokens) > 0 {
-			scanner.scan(row)
-		}
+	s.isCard = isCardStatement(s.text)
+	blank := scanner{text: s.text, finder: grid.NewFinder(s.text, value.Hints{}, columnSpecs()), years: findYears(s.text), isCard: s.isCard}
+	scanner := blank
+	if scanner.scanAll(); len(scanner.transactions) == 0 {
+		scanner = blank
+		scanner.infersTables = true
+		scanner.scanAll()
 	}
-	scanner.endEntry()
-	s.transactions, s.Title = scanner.transactions, s.findTitle()
-	s.resolveDates(scanner.references, monthFirst)
-	s.chooseBalances(scanner.balances)
+	s.transactions, s.outside = scanner.transactions, scanner.outside
+	s.Title = s.findTitle()
+	s.chooseBalances(scanner.balances) // the period needs their rows, and their order needs the dates
+	s.resolveDates(monthFirst)
+	if s.isNewestFirst() {
+		s.opening, s.closing = amount{}, amount{}
+		s.chooseBalances(scanner.balances)
+		s.resolveDates(monthFirst)
+	}
+	s.hasSeveralAccounts = s.opensTwice(scanner.balances) || s.namesSeveralAccounts()
+	if s.isCard {
+		s.invertCardSigns()
+	}
 	s.inferSigns()
+	s.deriveBalances()
 	return s
 }
 
-// mentionsBalance reports whether pages contain a word for a balance. It spares most documents the full analysis.
+// mentionsBalance reports whether pages contain a word for a balance, or the label of a card's minimum payment. It spares
+// most documents the full analysis.
 func mentionsBalance(pages []doc.Page) bool {
 	return slices.ContainsFunc(pages, func(p doc.Page) bool {
-		return slices.ContainsFunc(p.Words, func(w doc.Word) bool { return containsAny(strings.ToLower(w.Text), balanceWords()) })
+		previous := ""
+		return slices.ContainsFunc(p.Words, func(w doc.Word) bool {
+			word := strings.ToLower(w.Text)
+			pair := previous + strings.TrimSuffix(word, ":")
+			previous = word
+			return containsAny(word, balanceWords()) || roleOf(pair, roleCard) != ""
+		})
 	})
+}
+
+// isCardStatement reports whether the first page has a phrase of a card statement, outside its transactions.
+func isCardStatement(text *layout.Text) bool {
+	for _, row := range text.Rows {
+		if row.Page > 0 {
+			break
+		}
+		if len(row.Tokens) == 0 || len(row.Tokens) > maxRowTokens {
+			continue
+		}
+		if _, isDated := parseDate(row, 0, nil); !isDated && slices.ContainsFunc(row.Cells, func(c layout.Span) bool {
+			const maxLead = 2 // words before the phrase: "Total minimum payment due"
+			return c.To-c.From <= 2*maxPhraseTokens && slices.ContainsFunc([]int{0, 1, maxLead}, func(lead int) bool {
+				r, _ := matchPhrase(row.Tokens[min(c.From+lead, c.To):c.To], roleCard)
+				return r != ""
+			})
+		}) {
+			return true
+		}
+	}
+	return false
+}
+
+// deriveBalances sets a balance that has no label from the running balances.
+func (s *Statement) deriveBalances() {
+	all := s.chronological()
+	if len(all) == 0 {
+		return
+	}
+	if first := all[0]; !s.opening.found() && first.balance.found() {
+		s.opening = amount{place: first.balance.place, cents: first.balance.cents - first.amount.cents, isDerived: true}
+	}
+	if last := all[len(all)-1]; !s.closing.found() && last.balance.found() {
+		s.closing = amount{place: last.balance.place, cents: last.balance.cents, isDerived: true}
+	}
+}
+
+// opensTwice reports whether an opening balance among lines neither repeats nor continues the balances before it.
+func (s *Statement) opensTwice(lines []balanceLine) bool {
+	known := map[int64]bool{}
+	for _, t := range s.transactions {
+		known[t.balance.cents] = known[t.balance.cents] || t.balance.found()
+	}
+	isOpen := false
+	for _, l := range lines {
+		if l.role == roleOpening && isOpen && !known[l.cents] {
+			return true
+		}
+		isOpen, known[l.cents] = isOpen || l.role == roleOpening, true
+	}
+	return false
+}
+
+// namesSeveralAccounts reports whether the same label precedes different account numbers, before and after a
+// transaction.
+func (s *Statement) namesSeveralAccounts() bool {
+	const significantDigits = 4 // the others may be masked
+	first := map[string]string{}
+	for _, row := range s.outside {
+		for _, cell := range row.Cells {
+			r, n := matchPhrase(row.Tokens[cell.From:cell.To], roleAccount)
+			if r == "" || s.isCard { // each cardholder has a number
+				continue
+			}
+			label, digits := value.Squash(row.TextOf(layout.Span{From: cell.From, To: cell.From + n})), ""
+			for i := cell.From + n; i < len(row.Tokens) && !value.HasLetters(row.Tokens[i].Text, 2) && (digits == "" || row.CellOf(i).From < i); i++ {
+				digits += row.Tokens[i].Squash
+			}
+			switch number := digits[max(0, len(digits)-significantDigits):]; {
+			case len(digits) < significantDigits:
+			case row.Index < s.headEnd() || first[label] == "":
+				first[label] += number + " "
+			case !strings.Contains(first[label], number):
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // chooseBalances sets the opening and closing balance. Labels that say which is which come first. Otherwise the
@@ -67,7 +176,7 @@ func (s *Statement) chooseBalances(lines []balanceLine) {
 		switch {
 		case l.role == roleOpening && !s.opening.found():
 			s.opening = l.amount
-		case l.role == roleClosing:
+		case l.role == roleClosing && (!s.closing.found() || l.before > 0):
 			s.closing = l.amount
 		case l.role != roleBalance:
 		case l.before == 0 && (len(s.transactions) > 0 || !above.found()):
@@ -110,32 +219,51 @@ func (s *Statement) SpansAllPages() bool {
 	return min(first, s.opening.row.Page) == 0 && max(last, s.closing.row.Page) == len(s.text.Pages)-1
 }
 
-// IsBankStatement reports whether the document is a statement of a bank account. An invoice with a previous
-// balance is not one, and neither is a supplier's statement, which lists invoices.
+// IsBankStatement reports whether the document is a statement of a bank account or a card, whether or not it adds up.
+// An invoice with a previous balance is not one, and neither is a supplier's statement, which lists invoices.
 func (s *Statement) IsBankStatement() bool {
 	hasTable, both := len(s.transactions) > 0, s.opening.found() && s.closing.found()
+	isCreditors := both && !s.balances() && s.opening.cents-s.total() == s.closing.cents // a creditor adds debits
 	switch {
+	case s.text == nil || s.hasInvoiceHeading():
+		return false
+	case s.isCard:
+		isIssuers := s.Title != "" || s.hasBankLetterhead() || slices.ContainsFunc(s.outside, func(row *layout.Row) bool { return hasPhrase(row, roleCardTerm) })
+		return isIssuers && (hasTable || both) && !s.listsInvoices()
 	case !s.opening.found() && !s.closing.found():
 		return false
-	case s.Title == "":
-		return len(s.transactions) > 1 && s.balances() && !s.listsInvoices() && !s.hasInvoiceHeading()
-	case s.listsInvoices() || s.hasInvoiceHeading():
-		return false
-	case s.hasBankLetterhead():
+	case s.listsInvoices():
+		return s.hasBankLetterhead() && !isCreditors && s.hasBankTerm()
+	case s.hasBankLetterhead() && (s.Title != "" || s.hasBankTerm()):
 		return hasTable || both
+	case s.Title == "":
+		return len(s.transactions) > 1 && (s.balances() || s.hasBankTerm() && both && !isCreditors) || s.labelled && s.hasBankTerm() && !hasTable
 	}
-	return hasTable && (s.balances() || both && s.opening.cents-s.total() != s.closing.cents) // a creditor adds debits
+	return hasTable && both && !isCreditors
+}
+
+// hasBankTerm reports whether a row up to the first table's header has a phrase that only banks use.
+func (s *Statement) hasBankTerm() bool {
+	return slices.ContainsFunc(s.headRows(), func(row *layout.Row) bool { return hasPhrase(row, roleBankTerm) })
+}
+
+// headEnd returns the index of the first row that is part of a transaction, or else the end of the first page.
+func (s *Statement) headEnd() int {
+	if len(s.transactions) > 0 {
+		for i, row := range s.outside {
+			if row.Index != i {
+				return i
+			}
+		}
+		return len(s.outside)
+	}
+	return count(s.text.Rows, func(r *layout.Row) bool { return r.Page == 0 })
 }
 
 // headRows returns the rows of the first page above the first transaction.
 func (s *Statement) headRows() []*layout.Row {
-	end := slices.IndexFunc(s.text.Rows, func(r *layout.Row) bool {
-		return r.Page > 0 || len(s.transactions) > 0 && (r == s.transactions[0].amount.row || r == s.transactions[0].date.row)
-	})
-	if end < 0 {
-		return s.text.Rows
-	}
-	return s.text.Rows[:end]
+	rows := s.text.Rows[:s.headEnd()]
+	return rows[:count(rows, func(r *layout.Row) bool { return r.Page == 0 })]
 }
 
 // findTitle returns the first cell above the transactions that starts with a title such as "Bank statement".

@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/papertest"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
-const longHeader = "Date          Description       Amount\n"
+const longHeader = "Date          Description       Credit\n"
 
 // longStatement returns a statement that adds up, with 50 transactions on each of 41 pages.
 func longStatement() *Statement {
@@ -19,12 +21,18 @@ func longStatement() *Statement {
 	return Read(papertest.Pages(pages...).Pages, false)
 }
 
+// trustingPage is a Verifier that has no doubts.
+type trustingPage struct{}
+
+func (trustingPage) Hints() value.Hints      { return value.Hints{} }
+func (trustingPage) VerifyMarked(*doc.Field) {}
+
 func TestLongStatementIsCutWithAWarning(t *testing.T) {
 	schema, ok := SchemaOf(papertest.Type(t, "bank_statement"))
 	if !ok {
 		t.Fatal("the built-in type is no statement")
 	}
-	fs, warnings := longStatement().Apply(schema, nil)
+	fs, warnings := longStatement().Apply(schema, nil, trustingPage{})
 	table := papertest.Field(fs, "transactions")
 	if len(table.Rows) != maxRows || slices.Contains(table.Checks, page.Proven) || len(warnings) != 1 || !strings.Contains(warnings[0].Text, "1500 of 2050") {
 		t.Errorf("%d rows, checks %q, warnings %q", len(table.Rows), table.Checks, warnings)

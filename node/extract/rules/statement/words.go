@@ -18,27 +18,48 @@ var wordsJSON []byte
 type role string
 
 const (
-	roleTitle     role = "title"
-	roleBank      role = "bank" // part of a bank's name
-	roleOpening   role = "opening"
-	roleClosing   role = "closing"
-	roleBalance   role = "balance" // a balance at any point, or the column of running balances
-	roleCarry     role = "carry"   // an amount carried to or from another page
-	roleTotal     role = "total"
-	roleOverdrawn role = "overdrawn" // makes a balance negative
-	roleFiller    role = "filler"    // may follow the label of a balance
-	roleDaily     role = "daily"     // heads a table of daily balances
+	roleTitle      role = "title"
+	roleBank       role = "bank" // part of a bank's name
+	roleOpening    role = "opening"
+	roleClosing    role = "closing"
+	roleBalance    role = "balance" // a balance at any point, or the column of running balances
+	roleCarry      role = "carry"   // an amount carried to or from another page
+	roleTotal      role = "total"
+	roleOverdrawn  role = "overdrawn"  // makes a balance negative
+	roleFiller     role = "filler"     // may follow the label of a balance
+	rolePossessive role = "possessive" // may precede the label of a balance
+	rolePeriod     role = "period"     // labels the period, or its first date
+	rolePeriodEnd  role = "period_end" // labels the last date of the period
+	roleUntil      role = "until"      // stands between the dates of a period
+	roleAccount    role = "account"    // labels the number of the account
+	roleCard       role = "card"       // marks the statement of a card
+	roleCardTerm   role = "card_term"  // distinguishes a card from a bill with a minimum payment
+	roleBankTerm   role = "bank_term"  // occurs on a bank's statement, but not on a supplier's
+
+	roleDebitMark  role = "debit_mark"
+	roleCreditMark role = "credit_mark"
+
+	// Headings of sections, besides roleDebit and roleCredit.
+	roleOther     role = "other"     // a table that repeats transactions, or lists balances or future transactions
+	roleSummary   role = "summary"   // ends the table above it
+	roleActivity  role = "activity"  // both debits and credits
+	roleCharge    role = "charge"    // debits; unlike roleDebit, never the heading of a column
+	roleRepayment role = "repayment" // debits on an account, but credits on a card
 
 	roleDate        role = "date"
 	roleValueDate   role = "value_date"
 	roleDescription role = "description"
+	roleReference   role = "reference"
 	roleAmount      role = "amount"
 	roleDebit       role = "debit"
 	roleCredit      role = "credit"
 )
 
-// columnRoles are the roles of table columns.
-var columnRoles = []role{roleDate, roleValueDate, roleDescription, roleAmount, roleDebit, roleCredit, roleBalance}
+// columnRoles are the roles of table columns. If a heading names several, the first applies.
+var columnRoles = []role{roleValueDate, roleDate, roleReference, roleBalance, roleDescription, roleDebit, roleCredit, roleAmount}
+
+// isDate reports whether a column with the role holds dates.
+func (r role) isDate() bool { return r == roleDate || r == roleValueDate }
 
 // isMoney reports whether a column with the role holds amounts.
 func (r role) isMoney() bool { return r.isMovement() || r == roleBalance }
@@ -103,6 +124,16 @@ func wordsOf(r role) func() []string {
 
 var bankWords, balanceWords = wordsOf(roleBank), wordsOf(roleBalance)
 
+// hasPhrase reports whether a phrase with the role r begins at any token of row.
+func hasPhrase(row *layout.Row, r role) bool {
+	for i, t := range row.Tokens {
+		if found, _ := matchPhrase(row.Tokens[i:row.Cells[t.Cell].To], r); found != "" {
+			return true
+		}
+	}
+	return false
+}
+
 // containsAny reports whether s contains one of words.
 func containsAny(s string, words []string) bool {
 	return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(s, w) })
@@ -114,6 +145,11 @@ func isFiller(t layout.Token) bool {
 	if t.Squash == "" || value.HasDigit(t.Squash) || value.IsMonth(t.Text) || roleOf(t.Squash, roleFiller, roleOverdrawn) != "" {
 		return true
 	}
+	return isCurrency(t)
+}
+
+// isCurrency reports whether a token is the code of a currency.
+func isCurrency(t layout.Token) bool {
 	rest, currency := value.CutCurrency(strings.ToUpper(t.Squash)+" 1", value.Hints{})
 	return currency != "" && rest == "1"
 }
