@@ -112,7 +112,7 @@ func (r *Reader) letterheadCandidates(field int, spec doc.FieldSpec) []page.Scor
 // next to labels, and for a party that a contract defines, as in: Ash Motors (the “Advertiser”). Failing that, it
 // uses the addressee. field is the field's index in the document type, and spec is its definition.
 func (r *Reader) customerCandidates(field int, spec doc.FieldSpec) []page.Scored {
-	out, terms := r.Page.Rank(field), spec
+	out, terms := r.Party.RankRecipientNames(field, r.Page.Rank(field)), spec
 	terms.Labels = slices.DeleteFunc(slices.Clone(spec.Labels), func(l string) bool { return !page.IsDefinedTerm(l) })
 	for _, a := range r.prose.FindLabels(field, terms) {
 		out = append(out, r.prose.NameAt(spec, a)...)

@@ -28,10 +28,17 @@ func (r *Reader) Proven(name string, _ float64) bool { return r.ConfirmsSellerNa
 // Deprecated: Use [Reader.ConfirmsSellerName].
 func (r *Reader) ConfirmsSenderName(name string, _ float64) bool { return r.ConfirmsSellerName(name) }
 
-// Vouched is the former name of [Reader.RerankByEvidence].
+// Vouched is a former name of [Reader.RankSellerNames].
 //
-// Deprecated: Use [Reader.RerankByEvidence].
-func (r *Reader) Vouched(ranked []page.Scored) []page.Scored { return r.RerankByEvidence(ranked) }
+// Deprecated: Use [Reader.RankSellerNames].
+func (r *Reader) Vouched(ranked []page.Scored) []page.Scored { return r.RankSellerNames(ranked) }
+
+// RerankByEvidence is a former name of [Reader.RankSellerNames].
+//
+// Deprecated: Use [Reader.RankSellerNames].
+func (r *Reader) RerankByEvidence(ranked []page.Scored) []page.Scored {
+	return r.RankSellerNames(ranked)
+}
 
 // HeadLines is the former name of [Reader.LetterheadLines].
 //

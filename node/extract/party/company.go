@@ -136,7 +136,7 @@ func endOfName(head []Line, i int) int {
 // must be short, or else be in large type and no wider than the first line.
 func (r *Reader) endOfShopSign(head []Line, i int) int {
 	fits := func(l Line) bool {
-		return l.kind == plainLine && (isShort(l) || r.isLarge(l.Row.Box.H()) && l.Row.Box.W() <= head[i].Row.Box.W())
+		return l.kind == plainLine && (isShort(l.Text) || r.isLarge(l.Row.Box.H()) && l.Row.Box.W() <= head[i].Row.Box.W())
 	}
 	last := i
 	for last+1 < min(len(head), i+signLines) && fits(head[last]) && fits(head[last+1]) && inSameBanner(head[last], head[last+1]) {

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -61,10 +63,13 @@ func (r *Reader) readLabelledBlocks(ps *parties) (nameOnly []*party) {
 // name.
 func (r *Reader) labelledBlock(m page.LabelMatch) []piece {
 	label := pieceAt(m.Row, m.At).cell()
-	lines, loose := r.linesAfterLabel(label), 0
+	lines, loose := r.linesAfterLabel(label, m.Form), 0
+	if form := r.linesOfForm(label); form != nil && isRoleLabel(label.Text) {
+		return form
+	}
 	if len(lines) > 0 && lines[0].Row != label.Row {
 		loose = lines[0].gapTo(label) // lines may be as far apart as the first is from the label
-		if lines[0].isSecondaryLine() {
+		if lines[0].isSecondaryLine() || isNameCaption(lines[0].Text) && len(lines[0].Row.Cells) == len(label.Row.Cells) {
 			lines = lines[1:]
 		}
 	}
@@ -79,20 +84,39 @@ func (r *Reader) labelledBlock(m page.LabelMatch) []piece {
 	return lines
 }
 
+// linesOfForm returns the values of a form below the address label, if its first entry has the label of a name:
+// "Supplier", then "Name: Ash Ltd". Otherwise it returns nil.
+func (r *Reader) linesOfForm(label piece) []piece {
+	h := r.page.Layout.Heights[label.Row.Page]
+	for _, rw := range r.page.Layout.Below(label.Row, 1) {
+		k := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return alignments[0].aligns(rw.BoxOf(c), label.box(), h) })
+		if k < 0 || k+1 == len(rw.Cells) || rw.Box[1]-label.box()[3] > blockGap*h || !isNameCaption(rw.TextOf(rw.Cells[k])) {
+			return nil
+		}
+		first := pieceAt(rw, rw.Cells[k+1]).afterLabel()
+		isOtherColumn := slices.ContainsFunc(label.Row.Cells, func(c layout.Span) bool { return c != label.At && inColumn(label.Row.BoxOf(c), first.box()) })
+		if !isOtherColumn && r.canStartBlock(first, label) {
+			return slices.Insert(r.followColumn(first, down, linesAbove), 0, first)
+		}
+	}
+	return nil
+}
+
 // maxBlockOffset is the maximum distance, in text heights, from a label to a block on its right.
 const maxBlockOffset = 12
 
 // linesAfterLabel returns the lines of the address block that follows a label such as "Bill to". The block starts
 // to the right of the label or below it. Lines below are preferred if they contain a company name or an address.
 // Otherwise they may be the next label of a form, so text to the right is used, provided that the label has a
-// colon.
-func (r *Reader) linesAfterLabel(label piece) []piece {
+// colon. form is the normalised label.
+func (r *Reader) linesAfterLabel(label piece, form string) []piece {
 	from := func(first piece) []piece { return slices.Insert(r.followColumn(first, down, linesAbove), 0, first) }
-	if role, _ := cutRoleLabel(label.Text); role != doc.PartyNone {
-		return from(label.afterLabel())
-	}
-	if !isRoleLabel(label.Text) {
+	before, after, _ := strings.Cut(label.Text, ":")
+	if value.Squash(before) != form && !isRoleLabel(before) {
 		return nil
+	}
+	if strings.TrimSpace(after) != "" {
+		return from(label.afterLabel())
 	}
 	under, rw := r.followColumn(label, down, linesAbove+1), label.Row
 	if label.At.To == len(rw.Tokens) {
@@ -148,6 +172,26 @@ func countryNamed(s string) string {
 // isFieldLabel reports whether p is exactly a field label.
 func (r *Reader) isFieldLabel(p piece) bool {
 	return slices.ContainsFunc(r.page.LabelsOnRow(p.Row), func(m page.LabelMatch) bool { return m.Sim == 1 && m.At == p.At })
+}
+
+// isNameCaption reports whether s is nothing but the label of a name, such as "Company name".
+func isNameCaption(s string) bool { return locale.IsExactly("name labels", value.Squash(s)) }
+
+// isWordOfType reports whether s is a title or a column heading of the document type.
+func (r *Reader) isWordOfType(s string) bool {
+	if r.typeWords == nil {
+		words := slices.Clone(r.page.Type.Keywords)
+		for _, f := range r.page.Type.Fields {
+			for _, column := range f.Columns {
+				words = append(words, column.Labels...)
+			}
+		}
+		r.typeWords = map[string]bool{}
+		for _, w := range words {
+			r.typeWords[value.Squash(w)] = true
+		}
+	}
+	return r.typeWords[value.Squash(s)]
 }
 
 // leadingName returns the name at the start of block, the lines of an address from top to bottom, and the number

@@ -59,10 +59,10 @@ func (p piece) name() piece {
 		text = text[:cut[0]]
 	}
 	first, rest, more := strings.Cut(text, " ")
-	if digits, letters := value.Counts(first); more && digits > 3 && letters == 0 {
+	if digits, letters := value.Counts(first); more && digits > 3 && letters == 0 && !isNumberedCompany(text) {
 		text = rest
 	}
-	return p.narrowTo(strings.TrimLeft(strings.TrimRight(text, ",:;-–*|=_~ "), "*-=_~|.:,;'\"`«»• "))
+	return p.narrowTo(strings.TrimLeft(strings.TrimRight(text, ",:;-–*|=_~•· "), "*-=_~|.:,;'\"`«»• "))
 }
 
 // endsInLogo reports whether rest, the last words of p, is at least twice as tall as the first word: a logo that
@@ -171,8 +171,9 @@ func hasOnlyGenericWords(s string) bool {
 // the forms that are ordinary words elsewhere in a line.
 func isLegalName(s string) bool {
 	words := strings.Fields(s)
-	if n := len(words) - 1; n > 0 && !endsInComma(words[n-1]) && !hasOnlyGenericWords(s) && unicode.IsUpper([]rune(s)[0]) &&
-		(isWeakLegalForm(words[n]) || isWeakLegalForm(words[0]) && value.AllUpper(words[0]) && len(words[0]) > len("EI")) {
+	if n := len(words) - 1; n > 0 && (!endsInComma(words[n-1]) || strings.Count(words[n], ".") > 1) &&
+		!hasOnlyGenericWords(s) && unicode.IsUpper([]rune(s)[0]) &&
+		(isWeakLegalForm(words[n]) || isWeakLegalForm(words[0]) && value.AllUpper(words[0]) && len(words[0]) > len("EI") && !isNameCaption(words[0])) {
 		return true
 	}
 	return isCompany(s) && slices.ContainsFunc(value.LegalForm.FindAllStringIndex(s, -1), func(at []int) bool { return isClearLegalForm(s, at) })

@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -36,11 +37,21 @@ func beginsWithProperNoun(s string) bool {
 	return unicode.IsUpper(first) && value.HasLetters(s, leastName)
 }
 
+// isNumberedCompany reports whether s is a company that is named after its registration, such as "1234567 Ontario Inc.".
+func isNumberedCompany(s string) bool {
+	number, rest, _ := strings.Cut(s, " ")
+	if digits, letters := value.Counts(number); digits < site.LeastDigits || letters > 0 || !hasLegalForm(rest) {
+		return false
+	}
+	return beginsWithKeyword(rest, "numbered companies")
+}
+
 // mayIncludeAddress reports whether name ends in a house number, contains a postcode, or continues after its legal
 // form with a comma and a proper noun, which may be a street or a town.
 func mayIncludeAddress(name string) bool {
 	rest := textAfterLegalForm(name)
-	return housed.MatchString(name) || !hasLegalForm(name) && hasPostcode(name) || strings.HasPrefix(rest, ",") && beginsWithProperNoun(rest)
+	beginsWithDigit := isLegalName(name) && !value.HasDigit(rest) && !hasStreetWord(name) && !strings.Contains(name, ",") // "3M GmbH"
+	return housed.MatchString(name) && !beginsWithDigit || !hasLegalForm(name) && hasPostcode(name) || strings.HasPrefix(rest, ",") && beginsWithProperNoun(rest)
 }
 
 // neighbourLine returns the line directly above or below name, in the given direction, if that line may be another

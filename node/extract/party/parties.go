@@ -192,7 +192,8 @@ func (r *Reader) parseSingleCellAddress(cell piece) *party {
 	p := r.partyAt(line, a.place)
 	p.street, p.oneLine, p.headed, p.registered = line.withText(a.street), a.name != "", a.name == "", registered != nil
 	if p.oneLine {
-		p.role, a.name = cutBareRoleLabel(a.name)
+		role, name := cutBareRoleLabel(a.name)
+		p.role, a.name = r.roleOnDocument(strings.TrimSuffix(a.name, name), role), name
 		p.name = line.withText(a.name)
 		return p
 	}

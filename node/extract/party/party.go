@@ -7,14 +7,10 @@
 // receipt has one address, often without a postcode, so its header is read downwards (head.go, company.go,
 // address.go).
 //
-// The two approaches are separate because their evidence differs. On a letter the postcode line fixes the street
-// and the name by position, whatever their words, so a name is scored by the role of its address (Part). On a
-// receipt the postcode line may be missing, misread or printed first, so the words of each line decide, and a name
-// is scored by its own words and typography.
-//
-// The name of a receipt is then cross-checked against the rest of the page, and extended or trimmed (refine.go).
-// Package weight holds these scores. The seller of an invoice is chosen among all names on the document
-// (seller_mentions.go), and accepted, by one table of evidence (seller_evidence.go, seller_rank.go).
+// The two searches only propose names, and the score of a proposal is one kind of evidence. For every type, the issuer
+// is chosen among all names on the document (seller_mentions.go), and accepted, by one table of evidence
+// (seller_evidence.go, seller_rank.go, seller_sole.go). This package calls the issuer the seller and the recipient the
+// buyer, also on an order (roles.go). Names are compared by package site.
 package party
 
 import (
@@ -40,9 +36,10 @@ type Reader struct {
 	domains []string // cached result of domainNames
 	sender  *Sender  // cached result of Sender
 
-	labelledSeller *piece       // cached result of labelledSellerName
-	names          []*contender // cached result of contenders
-	ownDomains     []string     // cached result of sellerDomains
+	typeWords      map[string]bool // cached by isWordOfType
+	labelledSeller *piece          // cached result of labelledSellerName
+	names          []*contender    // cached result of contenders
+	ownDomains     []string        // cached result of sellerDomains
 }
 
 // New returns a Reader for p.
@@ -92,6 +89,23 @@ func (r *Reader) cells() []piece {
 // candidate returns p as a candidate value with the given type and score.
 func (r *Reader) candidate(ft doc.FieldType, p piece, score float64) page.Scored {
 	return r.page.LineValue(ft, p.Row, p.At, withoutBoxes(p.Text), score)
+}
+
+// pieceOf returns the row, span and value of the candidate c.
+func (r *Reader) pieceOf(c page.Scored) piece { return piece{r.page.Layout.Rows[c.Row], c.At, c.Value} }
+
+// rowsWith returns the rows whose normalised text contains name, which must be normalised too.
+func (r *Reader) rowsWith(name string) []*layout.Row {
+	var out []*layout.Row
+	for i, rw := range r.page.Layout.Rows {
+		if i == len(r.forms) {
+			r.forms = append(r.forms, value.Squash(rw.Text))
+		}
+		if strings.Contains(r.forms[i], name) {
+			out = append(out, rw)
+		}
+	}
+	return out
 }
 
 // isOuterPage reports whether the page with the given index is one of the document's first n pages or its last

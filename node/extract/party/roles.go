@@ -58,6 +58,29 @@ func roleInLabel(s string) doc.Party {
 	return roleOfLabel(s)
 }
 
+// roleOf returns the role that the address label in s denotes on this document, or PartyNone.
+func (r *Reader) roleOf(s string) doc.Party { return r.roleOnDocument(s, roleInLabel(s)) }
+
+// roleOnDocument converts role, the meaning of label on an invoice, to its meaning on this document. In this package,
+// PartySeller is the issuer of a document and PartyBuyer is its recipient. On an order, "Vendor" therefore denotes
+// PartyBuyer and "Bill to" only another address, whereas "From" and "To" keep their meaning.
+func (r *Reader) roleOnDocument(label string, role doc.Party) doc.Party {
+	switch {
+	case role == doc.PartyNone || !r.isIssuedByBuyer() || !value.HasLetters(label, leastLeading) || locale.Is("correspondents", label):
+		return role
+	case role == doc.PartySeller:
+		return doc.PartyBuyer
+	}
+	return doc.PartyOther
+}
+
+// isIssuedByBuyer reports whether documents of the type are addressed to a seller, as orders are. The first label of
+// the field for the addressee shows that.
+func (r *Reader) isIssuedByBuyer() bool {
+	i := r.page.FieldWithRole(doc.RoleCustomer)
+	return i >= 0 && len(r.page.Fields[i].Labels) > 0 && roleOfLabel(r.page.Fields[i].Labels[0]) == doc.PartySeller
+}
+
 // cutRoleLabel splits "label: name" into the label's role and the name. Without an address label it returns
 // PartyNone and s.
 func cutRoleLabel(s string) (role doc.Party, name string) {
@@ -98,6 +121,7 @@ func (r *Reader) findRoleLabels() []page.LabelMatch {
 		if m.Sim < 1 || !m.Edge || m.At.From != pieceAt(m.Row, m.At).cell().At.From {
 			continue
 		}
+		m.Field = slices.Index(roles, r.roleOnDocument(m.Form, roles[m.Field]))
 		if m.Form == "to" && slices.ContainsFunc(r.cells(), func(c piece) bool {
 			return isWithinRowsAbove(c.Row, m.Row, slipRows) && beginsWithKeyword(c.Text, "payment slips")
 		}) {

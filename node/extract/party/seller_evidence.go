@@ -28,6 +28,7 @@ const (
 	accountHolderName
 	returnAddress
 	registerEntry
+	soleParty
 	ownDomain
 	similarDomain
 	taxNumber
@@ -70,6 +71,7 @@ var sellerEvidence = []struct {
 	{accountHolderName, 2.5, 2}, // the account holder or the payee of cheques, who may also be a factor
 	{returnAddress, 3, 2},       // in the small line above the recipient's address
 	{registerEntry, 2.5, 2},     // beside the details of a company register
+	{soleParty, 3, 3},           // the only party besides the stated buyer
 	{ownDomain, 3, 3},           // a web or e-mail domain spells the name
 	{similarDomain, 1.5, 2},     // a domain spells the name's first words or initials
 	{repeated, 1, 2},            // printed in two parts of a page
@@ -110,16 +112,25 @@ func (s signSet) weight() (sum float64) {
 
 // proof returns how much independent evidence s holds for accepting a name, or 0 if s rules that out.
 func (s signSet) proof() (sum int) {
+	if s.isRuledOut() {
+		return 0
+	}
 	for _, e := range sellerEvidence {
-		switch {
-		case !s.has(e.sign):
-		case e.proof < 0:
-			return 0
-		default:
+		if s.has(e.sign) {
 			sum += e.proof
 		}
 	}
 	return sum
+}
+
+// isRuledOut reports whether s has evidence that prevents accepting a name.
+func (s signSet) isRuledOut() bool {
+	for _, e := range sellerEvidence {
+		if s.has(e.sign) && e.proof < 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // blockLines is the number of lines above and below a name that are examined.
@@ -135,7 +146,7 @@ func (r *Reader) collectSigns(m mention) signSet {
 	}
 	above := r.linesOfBlock(m.piece, up)
 	if label := m.labelBefore(); value.HasLetters(label, leastLeading) && !locale.Is("payees", label) && !s.has(accountHolderName|sellerLabel) {
-		set(namedAsSeller, roleInLabel(label) == doc.PartySeller && (legal || !locale.Is("sellers", label)))
+		set(namedAsSeller, r.roleOf(label) == doc.PartySeller && (legal || !locale.Is("sellers", label)))
 	}
 	introduced := s.has(sellerLabel | sellerBlock | signature | namedAsSeller | accountHolderName | selfReference)
 	if !introduced && !s.has(returnAddress) && r.isInBuyerBlock(m.piece, above) {
@@ -160,10 +171,12 @@ func (r *Reader) collectSigns(m mention) signSet {
 		return otherLabel | inSentence | openEnded // m is a label itself
 	}
 	set(inSentence, r.page.AmountsOn(m.Row) > 0 && !s.has(headsAddress|registerEntry))
+	set(addressPart, !isCompany(m.Text) && (r.isStreetOrTown(m.piece) || legal && beginsWithPlace(m.cell().Text))) // "Aurora CO" seems to have a legal form
 	if !legal {
 		set(inSentence, len(m.Row.Cells) >= tableCells && !s.has(inFooter))
 		set(otherLabel, r.labelsNumber(m.piece) && !s.has(headsAddress))
-		set(addressPart, r.isStreetOrTown(m.piece) || beginsWithKeyword(m.Text, "streets before") || endsInStreet(m.Text))
+		set(addressPart, beginsWithKeyword(m.Text, "streets before") || endsInStreet(m.Text) ||
+			m.At.From == m.cell().At.From+1 && houseNumber.MatchString(m.Row.Tokens[m.At.From-1].Text))
 	}
 	if !legal && len(above) > 0 {
 		set(addressPart, slices.ContainsFunc(above[:min(2, len(above))], func(l piece) bool { return isStreet(l.Text) || looksLikeStreet(l.Text) }))
@@ -221,17 +234,17 @@ func (r *Reader) isInBuyerBlock(p piece, above []piece) bool {
 	}) {
 		return true
 	}
-	role := cmp.Or(roleInLabel(p.labelBefore()), roleOfLabel(p.label()))
+	role := cmp.Or(r.roleOf(p.labelBefore()), r.roleOnDocument(p.label(), roleOfLabel(p.label())))
 	if role == doc.PartyNone && len(above) > 0 {
 		if slices.ContainsFunc(above[1:], func(l piece) bool { return beginsWithPlace(l.Text) }) && isLegalName(p.Text) {
 			return false // the labelled address has ended
 		}
 		label, _, _ := strings.Cut(above[len(above)-1].cell().Text, ":")
-		if role = roleInLabel(label); hasKeyword(label, "banks") {
+		if role = r.roleOf(label); hasKeyword(label, "banks") {
 			return false // the account holder may follow
 		}
 	}
-	return role == doc.PartyBuyer || role == doc.PartyOther
+	return role == doc.PartyBuyer || role == doc.PartyOther && !r.isIssuedByBuyer() // goods are delivered to the issuer of an order
 }
 
 // signsOfDetails returns the evidence in the company details that follow m, in its cell and on the lines below. The

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -30,6 +31,7 @@ var cues = []struct {
 	{locale.NewPattern(`(?i){account holders}`), accountHolderName},
 	{locale.NewPattern(`(?i){cheque payees}`), accountHolderName},
 	{locale.NewPattern(`(?i){sold by}|{operators}`), namedAsSeller},
+	{locale.NewPattern(`(?i){principals}`), namedAsSeller},
 	{locale.NewPattern(`(?i){self references}(?:\W*(?:19|20)\d\d)*`), selfReference},
 	{locale.NewPattern(`(?i){intermediaries}`), thirdParty},
 }
@@ -96,6 +98,9 @@ func (r *Reader) findNamesOfAddresses() (out []mention) {
 	}
 	return out
 }
+
+// captionWithin is the maximum number of rows between a label and the name that it announces.
+const captionWithin = 3
 
 // isPayeeAddress reports whether the address p follows a label such as "Remit to".
 func (r *Reader) isPayeeAddress(p *party) bool {
@@ -326,11 +331,15 @@ func (r *Reader) joinWithNextLine(m mention) (mention, bool) {
 	if isComplete || !value.HasLetters(next.Text, 2) || !r.looksLikeName(whole) {
 		return m, false
 	}
-	isLogo := r.isLarge(min(last.textHeight(), next.textHeight())) && r.isSameType(last, next) && !isLegalName(next.Text) &&
-		!value.HasDigit(whole.Text) && last.At.To-last.At.From <= signWords && next.At.To-next.At.From <= signWords && r.looksLikeName(next)
 	core := coreName(whole.Text)
 	isSpelledTogether := len(r.rowsWith(core)) > 0 || slices.Contains(r.sellerDomains(), core)
-	return mention{whole, next, m.signs}, r.continuesName(m, next) || isLogo || isSpelledTogether
+	return mention{whole, next, m.signs}, r.continuesName(m, next) || r.isOneLogo(last, next) || isSpelledTogether
+}
+
+// isOneLogo reports whether the lines upper and lower are short and in the same large type, as on a shop sign.
+func (r *Reader) isOneLogo(upper, lower piece) bool {
+	return r.isLarge(min(upper.textHeight(), lower.textHeight())) && r.isSameType(upper, lower) && !value.HasDigit(upper.Text+lower.Text) &&
+		isShort(upper.Text) && isShort(lower.Text) && r.looksLikeName(lower) && !site.RelatedNames(upper.Text, lower.Text)
 }
 
 // continuesName reports whether the wording of the line next shows that it continues the name m.
@@ -340,7 +349,8 @@ func (r *Reader) continuesName(m mention, next piece) bool {
 	if nameContinues(m.Text, next.Text) && (isNameSuffix(m.Text) || !next.isTradeDescription(last) || isLargeWord) {
 		return true
 	}
-	cannotBegin := hasLegalForm(strings.Fields(next.Text)[0]) || unicode.IsLower([]rune(next.Text)[0])
+	first := strings.Fields(next.Text)[0]
+	cannotBegin := hasLegalForm(first) && !value.HasLetters(withoutLegalForm(first), 1) || unicode.IsLower([]rune(next.Text)[0])
 	return isLegalName(next.Text) && (endsInComma(last.Row.TextOf(last.At)) || cannotBegin && r.isSameType(last, next))
 }
 
@@ -348,8 +358,11 @@ func (r *Reader) continuesName(m mention, next piece) bool {
 func (r *Reader) looksLikeName(p piece) bool {
 	s := p.Text
 	digits, letters := value.Counts(s)
-	if letters < 2 || digits > 4 || digits >= letters || strings.Count(withoutLegalForm(s), " ") >= maxNameWords ||
+	if letters < 2 || (digits > 4 || digits >= letters) && !isNumberedCompany(s) || strings.Count(withoutLegalForm(s), " ") >= maxNameWords ||
 		strings.ContainsAny(s, ":@%#=?€$£") || coreName(s) == "" || hasKeyword(s, "registers", "software credits") || linked.MatchString(s) {
+		return false
+	}
+	if r.isWordOfType(s) || isNameCaption(s) {
 		return false
 	}
 	if isLegalName(s) {
@@ -369,7 +382,7 @@ func (r *Reader) looksLikeName(p piece) bool {
 		!hasKeyword(s, "invoices", "credit notes", "signatories", "closings", "company officers") && !careOf.MatchString(s) &&
 		!beginsWithKeyword(s, "pages", "reached by", "tax numbers", "company numbers", "account holders") &&
 		!locale.Is("paid stamps", s) && !locale.Is("copies", s) && !locale.Is("headings", s) && !locale.Is("areas", s) &&
-		!locale.IsExactly("name labels", value.Squash(s))
+		!(digits > 1 && !strings.Contains(s, " ") && value.AllUpper(s) && p.Row.Index >= logoRows) // an article number
 }
 
 // startsWithFieldLabel reports whether p is the label of a field followed by a number.

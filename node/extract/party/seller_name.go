@@ -36,7 +36,7 @@ func isStatusNote(s string) bool {
 // name or labelled contact details.
 func (r *Reader) isNoSellerName(c page.Scored) bool {
 	label, _, labelled := strings.Cut(c.Value, ":")
-	return r.pieceOf(c).isSoftwareCredit() || isStatusNote(c.Value) || locale.Is("paid stamps", c.Value) || locale.IsExactly("name labels", value.Squash(c.Value)) ||
+	return r.pieceOf(c).isSoftwareCredit() || isStatusNote(c.Value) || locale.Is("paid stamps", c.Value) || isNameCaption(c.Value) ||
 		labelled && beginsWithKeyword(label, "reached by")
 }
 
@@ -63,7 +63,7 @@ func (r *Reader) findLabelledSellerName() (piece, bool) {
 		if len(block) == 0 {
 			continue
 		}
-		if first := block[0]; locale.IsExactly("name labels", value.Squash(first.Text)) && first.At.To < len(first.Row.Tokens) { // a form
+		if first := block[0]; isNameCaption(first.Text) && first.At.To < len(first.Row.Tokens) { // a form
 			first = pieceAt(first.Row, first.Row.CellOf(first.At.To))
 			block = slices.Insert(r.followColumn(first, down, linesAbove), 0, first)
 		}

@@ -12,7 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// This file ranks the names on an invoice by the evidence that each is the seller's, and decides whether the evidence
+// This file ranks the names on a document by the evidence that each is the seller's, and decides whether the evidence
 // confirms a name.
 
 // contender is a name that may be the seller's, with all of its mentions.
@@ -22,6 +22,8 @@ type contender struct {
 	signs    signSet
 	// name is the mention with the best spelling.
 	name mention
+	// parts holds the names that are short forms of this name.
+	parts []*contender
 }
 
 // Groups of evidence.
@@ -40,18 +42,18 @@ func (r *Reader) contenders() []*contender {
 		return r.names
 	}
 	r.names = []*contender{}
-	byCore := map[string]*contender{}
+	byKey := map[string]*contender{}
 	for _, m := range r.findMentions() {
 		if r.issuingOwnCompany() == nil && r.namesOwnCompany(m.Text) {
 			continue
 		}
 		m.signs = r.collectSigns(m)
-		core := coreName(m.Text)
-		if byCore[core] == nil {
-			byCore[core] = &contender{core: core}
-			r.names = append(r.names, byCore[core])
+		key := site.NameKey(m.Text)
+		if byKey[key] == nil {
+			byKey[key] = &contender{core: coreName(m.Text)}
+			r.names = append(r.names, byKey[key])
 		}
-		byCore[core].mentions = append(byCore[core].mentions, m)
+		byKey[key].mentions = append(byKey[key].mentions, m)
 	}
 	for _, c := range r.names {
 		r.mergeMentions(c)
@@ -60,6 +62,7 @@ func (r *Reader) contenders() []*contender {
 	const inContention = identifying | accountHolderName | ownDomain | legalForm | headsAddress | headsContacts | branding
 	r.names = slices.DeleteFunc(r.names, func(c *contender) bool { return !c.signs.has(inContention) && !r.isInHead(c.name.piece) })
 	r.relateNames()
+	r.markSoleParty()
 	return r.names
 }
 
@@ -170,12 +173,14 @@ func (r *Reader) relateNames() {
 			case long.spans(short):
 				long.signs |= short.signs & branding
 				short.signs |= fragment | shortForm
+				long.parts = append(long.parts, short)
 			case !short.signs.has(legalForm) && (long.signs.has(legalForm) || long.signs.has(headsAddress) && !short.signs.has(headsAddress|identifying)):
 				long.signs |= short.signs & branding
 				if short.signs.has(ownDomain) && !long.signs.has(ownDomain) {
 					long.signs |= similarDomain
 				}
 				short.signs |= shortForm
+				long.parts = append(long.parts, short)
 			}
 		}
 	}
@@ -254,35 +259,21 @@ func (r *Reader) isForeignVATIn(l piece) func(page.Candidate) bool {
 
 // Constants of the ranking.
 const (
-	priorWeight   = 2.5  // weight of the score that the field model, or the rules, gave to a name
-	maxRunnersUp  = 5    // names after the best one that are returned
-	runnerUpScore = 0.11 // minimum score of a runner-up, so that a reviewer is offered it
-	scoreSpread   = 3.0  // difference in weight that lowers a runner-up's score by the factor e
+	priorWeight = 2.5 // weight of the score that the field model, or the rules, gave to a name
+	// headerPriorWeight replaces priorWeight for a type that takes the name from the top of the page. A till receipt has
+	// little other evidence.
+	headerPriorWeight = 10.0
+	maxRunnersUp      = 5    // names after the best one that are returned
+	runnerUpScore     = 0.11 // minimum score of a runner-up, so that a reviewer is offered it
+	scoreSpread       = 3.0  // difference in weight that lowers a runner-up's score by the factor e
 )
 
-// RankSellerNames returns the names on the whole document that may be the seller's, best first. ranked holds the
+// RankSellerNames returns the names on the whole document that may be its issuer's, best first. ranked holds the
 // candidates that the field model or the rules scored by their position. Their scores are one kind of evidence.
 func (r *Reader) RankSellerNames(ranked []page.Scored) []page.Scored {
-	var out []page.Scored
-	for _, c := range r.contenders() {
-		s := r.candidate(doc.Name, c.name.piece, 0)
-		s.Box, s.Score = s.Box.Union(c.name.last.box()), c.signs.weight()
-		if k := slices.IndexFunc(ranked, func(o page.Scored) bool { return coreName(o.Raw) == c.core }); k >= 0 {
-			s.Score += priorWeight * ranked[k].Score
-		}
-		if s.Score > 0 || c.signs.has(legalForm) {
-			out = append(out, s)
-		}
-	}
-	for _, o := range ranked { // names that only their position suggests
-		if !slices.ContainsFunc(r.contenders(), func(c *contender) bool { return c.core == coreName(o.Raw) }) && r.looksLikeName(r.pieceOf(o)) &&
-			!strings.HasSuffix(r.page.Layout.Rows[o.Row].TextOf(o.At), ":") {
-			o.Score *= priorWeight
-			out = append(out, o)
-		}
-	}
-	slices.SortStableFunc(out, func(a, b page.Scored) int { return cmp.Compare(b.Score, a.Score) })
-	if len(out) == 0 || out[0].Score <= 0 {
+	isHeader := r.page.FieldWithRole(doc.RoleSellerName) < 0 && !r.isIssuedByBuyer()
+	out := r.weighNames(ranked, isHeader)
+	if len(out) == 0 || out[0].Score <= 0 || isHeader && len(ranked) > 0 && out[0].Value == ranked[0].Value {
 		return ranked
 	}
 	out = out[:min(len(out), 1+maxRunnersUp)]
@@ -292,10 +283,52 @@ func (r *Reader) RankSellerNames(ranked []page.Scored) []page.Scored {
 	}
 	top.Score = max(top.Score, page.MinScore, min(best/20, 0.5))
 	for k, s := range out {
-		out[k] = inheritScore(top, s)
+		out[k].Method, out[k].Rule = top.Method, top.Rule
 		out[k].Score = max(runnerUpScore, top.Score*math.Exp((s.Score-best)/scoreSpread))
 	}
 	return out
+}
+
+// weighNames returns the document's names with the weight of their evidence as their score, best first. isHeader is
+// true if ranked comes from the top of the page; see headerPriorWeight.
+func (r *Reader) weighNames(ranked []page.Scored, isHeader bool) (out []page.Scored) {
+	prior := priorWeight
+	if isHeader {
+		prior = headerPriorWeight
+	}
+	for _, c := range r.contenders() {
+		s := r.candidate(doc.Name, c.name.piece, 0)
+		s.Box, s.Score = s.Box.Union(c.name.last.box()), c.signs.weight()
+		if k := slices.IndexFunc(ranked, func(o page.Scored) bool { return c.isNamed(o.Raw) || c.hasPart(o.Raw) }); k >= 0 {
+			s.Score += prior * ranked[k].Score
+		}
+		if r.isConfirmed(c) {
+			s.Score += priorWeight // on an invoice, no score in ranked outweighs a confirmation
+		}
+		if s.Score > 0 || c.signs.has(legalForm) {
+			out = append(out, s)
+		}
+	}
+	for k, o := range ranked { // names that only their position suggests
+		isName := k == 0
+		if !isHeader {
+			p := r.pieceOf(o)
+			isName = r.looksLikeName(p) && !strings.HasSuffix(p.Row.TextOf(p.At), ":") && !r.isWordOfType(p.cell().Text) && len(p.Row.Cells) < tableCells
+		}
+		if isName && !slices.ContainsFunc(r.contenders(), func(c *contender) bool { return c.isNamed(o.Raw) }) {
+			o.Score *= prior
+			out = append(out, o)
+		}
+	}
+	slices.SortStableFunc(out, func(a, b page.Scored) int { return cmp.Compare(b.Score, a.Score) })
+	return out
+}
+
+func (c *contender) isNamed(name string) bool { return site.SameName(c.name.Text, name) }
+
+// hasPart reports whether name is a short form of c, and a legal form or a second place shows that c is one name.
+func (c *contender) hasPart(name string) bool {
+	return (c.signs.has(legalForm|ownDomain) || len(c.mentions) > 1) && slices.ContainsFunc(c.parts, func(part *contender) bool { return part.isNamed(name) })
 }
 
 // Limits for accepting a name.
@@ -309,28 +342,37 @@ const (
 // ConfirmsSellerName reports whether independent evidence on the document confirms that name is the seller's whole
 // name, and no other name has comparable evidence.
 func (r *Reader) ConfirmsSellerName(name string) bool {
-	all := r.contenders()
-	k := slices.IndexFunc(all, func(c *contender) bool { return equalNormalised(c.name.Text, name) })
-	if k < 0 || mayIncludeAddress(name) || r.contradictsSellerLabel(name) {
-		return false
-	}
-	c, needed := all[k], minProof
-	if !c.signs.has(legalForm | sellerLabel | sellerBlock | signature) {
+	return slices.ContainsFunc(r.contenders(), func(c *contender) bool { return equalNormalised(c.name.Text, name) && r.isConfirmed(c) })
+}
+
+// isConfirmed implements ConfirmsSellerName for one of the document's names.
+func (r *Reader) isConfirmed(c *contender) bool {
+	needed, clarity := minProof, clearName
+	if !c.signs.has(legalForm | sellerLabel | sellerBlock | signature | soleParty) {
 		needed = minPlainProof
 	}
-	clear := c.signs.has(repeated|ownDomain) || cmp.Or(c.name.Row.ConfOf(c.name.At), 1) >= clearName
-	return clear && c.signs.proof() >= needed && !slices.ContainsFunc(all, func(o *contender) bool { return o != c && c.isRivalledBy(o) })
+	if (c.signs &^ soleParty).proof() < needed {
+		clarity = value.CertainWord
+	}
+	clear := c.signs.has(repeated|ownDomain) || cmp.Or(c.name.Row.ConfOf(c.name.At), 1) >= clarity
+	onlyPayee := c.signs.has(accountHolderName) && !c.signs.has(identifying|repeated|ownDomain|similarDomain|taxNumber|soleParty)
+	return clear && c.signs.proof() >= needed && !onlyPayee && !mayIncludeAddress(c.name.Text) && !r.contradictsSellerLabel(c.name.Text) &&
+		!slices.ContainsFunc(r.names, func(o *contender) bool { return o != c && c.isRivalledBy(o) })
 }
 
 // isRivalledBy reports whether the evidence for the name o casts doubt on c.
 func (c *contender) isRivalledBy(o *contender) bool {
-	if o.signs.has(shortForm | padded | misread | buyerBlock | thirdParty | bankName) {
+	// An unqualified "From" may also head the sender of a shipment, so sellerBlock is not in this set.
+	const ofIssuer = identifying&^sellerBlock | ownDomain | similarDomain | letterhead | soleParty
+	isLetterhead := o.signs.has(letterhead) && !o.signs.has(addressee|slogan)
+	switch {
+	case o.signs.has(shortForm | padded | misread | thirdParty | bankName):
 		return false
-	}
-	if o.signs.has(legalForm) && o.signs.has(identifying) && !o.signs.has(addressee|otherLabel) && !c.signs.has(sellerLabel) {
+	case o.signs.has(buyerBlock): // if the letterhead is the labelled buyer's, the labels may be swapped
+		return isLetterhead && o.signs.has(headsAddress) && !c.signs.has(ofIssuer&^(sellerLabel|namedAsSeller|soleParty)|repeated|taxNumber)
+	case o.signs.has(legalForm) && o.signs.has(identifying) && !o.signs.has(addressee|otherLabel) && !c.signs.has(sellerLabel):
 		return true
-	}
-	if !c.signs.has(identifying|ownDomain|similarDomain|letterhead) && o.signs.has(letterhead) && o.signs.has(headsAddress) && !o.signs.has(addressee) {
+	case !c.signs.has(ofIssuer) && isLetterhead && o.signs.has(headsAddress|largestType):
 		return true // c may be only the payee
 	}
 	return c.signs.weight()-o.signs.weight() < minLead

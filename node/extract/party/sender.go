@@ -261,6 +261,15 @@ func (r *Reader) dropOwnCompanies(ranked [][]page.Scored) {
 	}
 }
 
+// onlyInBuyerAddress reports whether rw crosses the buyer's address and has name in no cell outside that address.
+func (r *Reader) onlyInBuyerAddress(rw *layout.Row, name string) bool {
+	b := r.parties().buyer
+	return b != nil && rw.Page == b.page && inRow(rw.Box, b.box) &&
+		!slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
+			return !inColumn(rw.BoxOf(c), b.box) && containsNormalised(rw.TextOf(c), name)
+		})
+}
+
 // namesOtherCompany reports whether the document mentions a company other than name and the buyer. Only a bank
 // account holder or a name with a legal form counts. If there is such a company, name may be only a brand and not
 // the sender of the invoice.

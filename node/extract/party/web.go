@@ -107,7 +107,7 @@ func (r *Reader) signsOfDomains(name string) (s signSet) {
 	}
 	for _, domain := range r.sellerDomains() {
 		switch {
-		case domain == core || domain == coreName(name) || domain == value.Squash(name):
+		case domain == core || domain == coreName(name) || domain == value.Squash(name) || domain == coreName(strings.ReplaceAll(name, "&", "and")):
 			return ownDomain
 		case domain == initials, containsWords(name, domain) && !hasOnlyGenericWords(domain),
 			min(len(core), len(domain)) >= minPrefix && (strings.Contains(domain, core) || strings.HasPrefix(core, domain)),

@@ -201,12 +201,10 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Predictio
 	r.issuedBeforeDue(ranked)
 	for i, spec := range t.Fields {
 		switch {
-		case spec.Role() == doc.RoleSellerName && isSenderName(spec):
+		case isSenderName(spec):
 			if !r.numbersOnly && (len(ranked[i]) == 0 || !ranked[i][0].Recalled) {
 				ranked[i] = r.party.RankSellerNames(ranked[i])
 			}
-		case vendor == nil && isSenderName(spec):
-			ranked[i] = r.party.RerankByEvidence(ranked[i])
 		case isDay(spec):
 			ranked[i] = r.rankDays(i, ranked[i])
 		case isTotal(spec):

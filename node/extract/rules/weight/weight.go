@@ -78,14 +78,16 @@ const (
 
 // Weights for unlabelled values and for alternative boundaries of a value.
 const (
-	Variant     = 0.03 // Penalty for a name joined with the next line or stripped of a trailing code.
-	Unfinished  = 0.06 // A line that ends in "and" or a comma continues.
-	Addressee   = 0.4  // If no label names the customer, it is the addressee.
-	Payment     = 0.6  // "Cash" before the total gives the payment method, less reliably than a label.
-	LastToPay   = 0.85 // "Net" after a date makes it the due date, ahead of any labelled date.
-	Heading     = 0.6  // The heading gives the kind of invoice.
-	OwnNumber   = 1.0  // The number of a credit note follows the word for a credit note.
-	KindPrinted = 0.9  // A code in brackets after the heading is conclusive.
+	Variant            = 0.03 // Penalty for a name joined with the next line or stripped of a trailing code.
+	Unfinished         = 0.06 // A line that ends in "and" or a comma continues.
+	LabelledBlock      = 0.98 // The name heads an address under one of the field's labels.
+	LabelledBlockOrder = 0.1  // The field's last label counts this much less than its first.
+	Addressee          = 0.4  // If no label names the customer, it is the addressee.
+	Payment            = 0.6  // "Cash" before the total gives the payment method, less reliably than a label.
+	LastToPay          = 0.85 // "Net" after a date makes it the due date, ahead of any labelled date.
+	Heading            = 0.6  // The heading gives the kind of invoice.
+	OwnNumber          = 1.0  // The number of a credit note follows the word for a credit note.
+	KindPrinted        = 0.9  // A code in brackets after the heading is conclusive.
 )
 
 // Default adjustments to a candidate's log odds from supplier memory, used until they have been learned.
@@ -118,7 +120,6 @@ const (
 	ImprintOnLetter = 0.68 // On a letter it outranks only an address not labelled as the seller's.
 	Operator        = 0.05 // The page names the operator of the business.
 	SenderLine      = 0.82 // A name in a single-line address is the sender's.
-	NameInSite      = 0.8  // It is above an address and also in a web address.
 	AccountHolder   = 0.65 // The account holder is usually the seller.
 )
 
@@ -167,10 +168,4 @@ const (
 	OwnBlock   = 0.19 // Another line of the party's own block.
 	OtherBlock = 0.14 // The same part of another party.
 	AnyCompany = 0.12 // Any line of the document that names a company.
-)
-
-// Minimum fractions of the top name's score at which cross-checking may rank another name first.
-const (
-	VouchedFrom  = 0.25 // A company with a legal form, where the top name has none.
-	OutvotedFrom = 0.1  // Any name found in two more kinds of location.
 )
