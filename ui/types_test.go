@@ -130,7 +130,7 @@ func TestATypeFromAJSONSchema(t *testing.T) {
 	b.size(1440, 900)
 	b.open("/new-type")
 	b.do("paste an invalid schema", chromedp.Click(chromedp.CSS(`.schema-import summary`)),
-		chromedp.SetValue(chromedp.CSS(`[name=schema]`), `{"properties": {"load": {"type": "object"}}}`),
+		chromedp.SetValue(chromedp.CSS(`[name=schema]`), `{"properties": {"load": {"type": "weight"}}}`),
 		chromedp.Click(chromedp.CSS(`.schema-import .form-acts button:first-child`)))
 	b.until("the error names the property", `document.documentElement.dataset.started !== undefined && document.body.innerText.includes('property load of')`)
 	b.expect("400")

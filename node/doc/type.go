@@ -94,7 +94,10 @@ func (t Type) Validate() error {
 			return Errorf(Invalid, "type %s: \"needed\" names %q, and there is no such field", t.Name, name)
 		}
 	}
-	return validateFields("type "+t.Name, t.Fields, true)
+	if err := validateFields("type "+t.Name, t.Fields, true); err != nil {
+		return err
+	}
+	return t.validateSchema()
 }
 
 func validateFields(where string, specs []FieldSpec, tables bool) error {

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/detect"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/mapping"
 	"github.com/recto-edge/recto/node/extract/ocr/legible"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
@@ -64,7 +65,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	if !known.answer(t) {
 		learned = q.knowledge().Of(t.Name)
 	}
-	picked, notes := pick(t, known, withoutInserts(w.Reading.Pages, w.plan), learned, q.Site)
+	picked, notes := pick(mapping.WithoutStructured(t), known, withoutInserts(w.Reading.Pages, w.plan), learned, q.Site)
 	fs, unbalanced := withTransactions(t, picked.Fields, w.Reading.Pages, q.Site)
 	flags := flagsOf(t, fs, known.xml, w.Reading.Pages)
 	fs = withPaymentDetails(t, fs, requestsAdvance(flags), q, w.Reading.Pages)
@@ -76,6 +77,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	res.AddHolds(flagHolds(flags)...)
 	res.SetWarnings(append(warnings, notes...))
 	holdUnpaidReceipt(&res, flags, w.Reading.Pages)
+	r.fillFromBuiltIn(&res, t, w, q)
 	recordPaymentDetails(t, &res, w.Reading, q.Site)
 	ApplyMasterData(t, &res, q.Site, picked.Sender)
 	if res.Company == "" && t.Name == typeInvoice {

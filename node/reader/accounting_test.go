@@ -9,8 +9,8 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // Folders of the fixtures.
@@ -81,7 +81,7 @@ func TestAccountingFiles(t *testing.T) {
 		{file: m + "outlook.msg", want: "invoice_number=KB-2026-4717 gross_total=7627.90"},
 		{file: m + "sideways-receipt-beside-pdf.eml", want: "total=12.40"},
 	} {
-		all, err := types.WithFolder(c.types)
+		all, err := jsonschema.LoadTypes(c.types)
 		if err != nil {
 			t.Fatal(err)
 		}

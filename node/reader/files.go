@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/types"
 )
@@ -55,7 +56,7 @@ const gcBallast = 48 << 20
 // of files, from one goroutine. A file that cannot be read is an answer with an
 // error, and the others go on. Archives and e-mails answer for each file in them.
 func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileResult) error) error {
-	all, err := types.WithFolder(o.TypesDir)
+	all, err := jsonschema.LoadTypes(o.TypesDir)
 	if err != nil {
 		return err
 	}

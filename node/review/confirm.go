@@ -82,7 +82,11 @@ func confirm(fs []doc.Field, t doc.Type, spec doc.FieldSpec, label string, finde
 	if label != "" && len(read) > 0 && !spec.Repeated {
 		read, more = read[:1], read[1:]
 	}
-	for _, value := range spec.Values(label) {
+	values := spec.Values(label)
+	if current := (&doc.Result{Fields: read}).Values(spec.Name); label != "" && doc.JoinValues(current) == label {
+		values = current // a value may contain line breaks
+	}
+	for _, value := range values {
 		if i := slices.IndexFunc(read, func(f doc.Field) bool { return f.Value == value }); i >= 0 {
 			f := read[i]
 			accept.Check(&f, checkApproved, true)
@@ -129,7 +133,7 @@ func locate(f *doc.Field, t doc.Type, finder *fields.Finder) {
 	if !ok {
 		spec = doc.FieldSpec{Name: f.Name, Type: f.Type}
 	}
-	if spec.Role() == doc.RoleDocumentKind { // follows from the heading, and is not printed
+	if spec.Role() == doc.RoleDocumentKind || spec.Structured { // neither the code of a heading nor JSON is printed
 		accept.Record(f, accept.Inferred)
 		return
 	}

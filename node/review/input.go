@@ -51,7 +51,7 @@ func settledDoubts(ft doc.FieldType, text, v string) (settled value.Doubts) {
 // readInput is like canonical, but returns a text that is among the current values as it is. Such a text is canonical,
 // and in the notation of a German document 1.125 would become 1125.
 func readInput(spec doc.FieldSpec, text string, current []string, h value.Hints) (string, error) {
-	if slices.Contains(current, text) && (spec.Type == doc.Number || spec.Type == doc.Money) && text != "" {
+	if slices.Contains(current, text) && (spec.Type == doc.Number || spec.Type == doc.Money || spec.Schema != nil) && text != "" {
 		return text, checkPattern(spec, text)
 	}
 	return canonical(spec, text, h)

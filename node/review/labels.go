@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -111,7 +112,7 @@ func canonicals(spec doc.FieldSpec, values, current []string, h value.Hints) (st
 		if err != nil {
 			return "", err
 		}
-		if !slices.Contains(out, value) {
+		if spec.Schema != nil || !slices.Contains(out, value) { // a JSON array may repeat a value
 			out = append(out, value)
 		}
 	}
@@ -143,7 +144,19 @@ var forms = map[doc.FieldType]string{
 	doc.Duration: "a duration, such as 18 months",
 }
 
-func canonical(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
+// canonical returns the value for a reviewer's text. The value of an imported field must match the field's JSON Schema.
+func canonical(spec doc.FieldSpec, text string, h value.Hints) (string, error) {
+	v, isParsed, err := jsonschema.ParseInput(spec, text)
+	if err == nil && !isParsed {
+		v, err = parseByType(spec, text, h)
+	}
+	if err != nil {
+		return "", err
+	}
+	return v, jsonschema.Check(spec, v)
+}
+
+func parseByType(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
 	form := forms[spec.Type]
 	if form == "" {
 		form = "a text"

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
@@ -71,7 +71,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 // printExtracted extracts and prints files. explain is the field to explain instead, or empty. failed is the number
 // of paths that have already failed.
 func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, files []string, explain string, failed int) (err error) {
-	known, err := types.WithFolder(o.TypesDir)
+	known, err := jsonschema.LoadTypes(o.TypesDir)
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/llm/standalone"
 	"github.com/recto-edge/recto/node/reader"
 )
@@ -109,7 +109,7 @@ func (f *modelFlags) open(ctx context.Context, s cli.Session, setup doc.LLMSetup
 		setup.Prices, _ = cli.ParsePrices(input, output) // a valid constant
 		_, _ = fmt.Fprintf(s.Err, "The model's prices are unknown, so the spending limit assumes --llm-prices %s.\n", assumedPrices)
 	}
-	known, err := types.WithFolder(o.TypesDir)
+	known, err := jsonschema.LoadTypes(o.TypesDir)
 	if err != nil {
 		return nil, err
 	}

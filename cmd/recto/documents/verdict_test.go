@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/types"
 )
@@ -32,7 +33,7 @@ func TestVerdictNamesEachReasonOnce(t *testing.T) {
 
 func TestExplainNamesMissingEvidence(t *testing.T) {
 	t.Parallel()
-	all, err := types.WithFolder("")
+	all, err := jsonschema.LoadTypes("")
 	if err != nil {
 		t.Fatal(err)
 	}

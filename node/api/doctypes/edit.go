@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -79,6 +80,9 @@ func (h handlers) submitForm(r *api.Request) error {
 	if action == "up" || action == "drop" {
 		draft.Fields = moveOrDropField(draft.Fields, action, positionAmongTicked(form, position))
 		draft.Needed = existingNeeded(draft)
+	}
+	if draft, err = jsonschema.Adapt(base, draft); err != nil {
+		return h.renderDraftError(r, draft, isNew, err)
 	}
 	saves := action == "save" && (form.Get("tried") == draft.Revision() || isNew && form.Get("tried") != "")
 	if !saves {

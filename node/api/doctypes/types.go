@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
 
 // server holds the services that the handlers of CoreRoutes call.
@@ -73,7 +74,12 @@ func (s *server) putType(c *api.Request) error {
 	if t.Name != name {
 		return doc.Errorf(doc.Invalid, "the type is named %q in the body but %q in the URL", t.Name, name)
 	}
-	return s.saveType(c, *t)
+	before, _ := s.ports.Types.Get(c.Context(), name) // a new type has no earlier version
+	adapted, err := jsonschema.Adapt(before, *t)
+	if err != nil {
+		return err
+	}
+	return s.saveType(c, adapted)
 }
 
 // saveType validates and stores t, and responds with it. If t has changed and the caller may reprocess documents, the

@@ -22,7 +22,7 @@ type viewBuilder struct {
 // field's definition in the document type.
 func (b *viewBuilder) valueView(key string, field doc.Field, spec doc.FieldSpec) ui.Value {
 	value := ui.Value{
-		Key: key, Name: field.Name, Title: fieldTitle(spec), Kind: string(cmp.Or(spec.Type, field.Type)), Value: field.Value, Currency: field.Currency,
+		Key: key, Name: field.Name, Title: fieldTitle(spec), Kind: cmp.Or(kindOf(spec), string(field.Type)), Value: field.Value, Currency: field.Currency,
 		Repeated: spec.Repeated, Required: spec.Required, Page: field.Page,
 	}
 	if types.IsCustom(b.docType) {
@@ -38,6 +38,14 @@ func (b *viewBuilder) valueView(key string, field doc.Field, spec doc.FieldSpec)
 	value.Unverified = !field.Accepted || field.Passed
 	b.addBox(key, value.Title, field, false)
 	return value
+}
+
+// kindOf returns the name of the format in which the review screen shows and parses the values of a field or column.
+func kindOf(spec doc.FieldSpec) string {
+	if spec.Structured {
+		return "json"
+	}
+	return string(spec.Type)
 }
 
 // addBox records the box that highlights an extracted value on the page image. It does nothing if the value has no

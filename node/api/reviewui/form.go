@@ -92,7 +92,7 @@ func correctionFromForm(result doc.Result, form url.Values, action review.Action
 			}
 		}
 		switch extracted := result.Values(name); {
-		case slices.Equal(entered, extracted), !repeated && len(extracted) > 1 && len(entered) > 0 && entered[0] == extracted[0]:
+		case slices.EqualFunc(entered, extracted, isSameInput), !repeated && len(extracted) > 1 && len(entered) > 0 && entered[0] == extracted[0]:
 		case repeated:
 			correction.Values[name] = entered
 		case len(entered) == 0:
@@ -102,4 +102,10 @@ func correctionFromForm(result doc.Result, form url.Values, action review.Action
 		}
 	}
 	return correction
+}
+
+// isSameInput reports whether entered is what a browser submits for an input with the value extracted. An input drops
+// line breaks.
+func isSameInput(entered, extracted string) bool {
+	return entered == strings.TrimSpace(strings.NewReplacer("\r", "", "\n", "").Replace(extracted))
 }

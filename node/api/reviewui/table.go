@@ -24,7 +24,7 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 	for _, c := range columns {
 		sheet.Columns = append(sheet.Columns, ui.Column{Name: c.Name, Title: fieldTitle(c), Numeric: slices.Contains([]doc.FieldType{doc.Money, doc.Number, doc.Percent}, c.Type),
 			TakesUnit: slices.ContainsFunc(withUnits, func(o doc.FieldSpec) bool { return o.Name == c.Name })})
-		sheet.Kinds = append(sheet.Kinds, string(c.Type))
+		sheet.Kinds = append(sheet.Kinds, kindOf(c))
 	}
 	for n, row := range field.Rows {
 		cells := make([]ui.Field, len(columns))
@@ -35,6 +35,9 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 			}
 			k := fmt.Sprintf("%sr%dc%d", key, n, column)
 			cells[column] = ui.Field{Key: k, Name: cell.Name, Kind: string(cell.Type), Value: cell.Value, Unit: cell.Unit, Page: cell.Page, Failed: cell.FailedChecks, Confidence: cell.Confidence}
+			if columns[column].Structured {
+				cells[column].Kind = kindOf(columns[column])
+			}
 			b.addBox(k, fieldTitle(columns[column]), cell, true)
 		}
 		sheet.Rows, sheet.Factors = append(sheet.Rows, cells), append(sheet.Factors, review.PriceFactor(row))

@@ -167,7 +167,7 @@ func addMissingFields(view *ui.Review, docType doc.Type, rec doc.Record, b *view
 			view.Tables = append(view.Tables, b.tableView(key, doc.Field{Name: spec.Name, Type: doc.Table}, spec, result, waiting && expected))
 			continue
 		}
-		value := ui.Value{Key: key, Name: spec.Name, Title: fieldTitle(spec), Kind: string(spec.Type), Repeated: spec.Repeated, Required: spec.Required, Missing: true}
+		value := ui.Value{Key: key, Name: spec.Name, Title: fieldTitle(spec), Kind: kindOf(spec), Repeated: spec.Repeated, Required: spec.Required, Missing: true}
 		nothingFound := len(result.Fields) == 0 && rec.Review == nil && !docType.OpenKeys
 		if !waiting || !expected && !isAnomalous(rec, spec.Name) && !isHeld(rec, spec.Name) && !nothingFound {
 			view.Absent = append(view.Absent, value)

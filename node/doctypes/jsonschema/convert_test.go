@@ -1,12 +1,17 @@
 package jsonschema
 
 import (
+	"encoding/json"
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // pydanticSchema has the form that Pydantic 2 writes.
@@ -89,4 +94,122 @@ func TestConvertNamesTheProblem(t *testing.T) {
 			t.Errorf("%s: error %v", schema, err)
 		}
 	}
+}
+
+// Documents and corrections refer to fields by name, so importing a schema again must give the same fields.
+func TestConvertKeepsTheFieldsOfRelease10(t *testing.T) {
+	t.Parallel()
+	data, err := os.ReadFile("testdata/fields-0.10.0.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	all, titles := samples(t), regexp.MustCompile(` "[^"]*"`)
+	for line := range strings.Lines(string(data)) {
+		name, want, _ := strings.Cut(strings.TrimSpace(line), "\t")
+		s := all[slices.IndexFunc(all, func(s sample) bool { return s.Name == name })]
+		got := titles.ReplaceAllString(summarise(mustConvert(t, string(s.Schema)).Fields), "")
+		if got != want && !strings.HasPrefix(got, want+"; ") { // properties that were ignored now have fields
+			t.Errorf("%s: got %s, want %s", name, got, want)
+		}
+	}
+}
+
+// repeat joins n copies of format with commas. %[1]d is the number of a copy, and %[2]d that of the next.
+func repeat(format string, n int) string {
+	parts := make([]string, n)
+	for i := range parts {
+		parts[i] = fmt.Sprintf(format+"%.0[3]s", i, i+1, "")
+	}
+	return strings.Join(parts, ",")
+}
+
+// oversized maps schemas that are too large to the limit that each breaks.
+func oversized() map[string]string {
+	chain := func(definition string, n int) string {
+		return fmt.Sprintf(`{"properties":{"a":{"$ref":"#/$defs/0"}},"$defs":{%s,"%d":{"type":"string"}}}`, repeat(`"%[1]d":`+definition, n), n)
+	}
+	const next = `{"$ref":"#/$defs/%[2]d"}`
+	options := `"$defs":{"e":{"enum":[` + repeat(`"option %[1]d"`, 20_000) + `]}}`
+	return map[string]string{
+		`{"description":"` + strings.Repeat("x", MaxSize) + `"}`:                        "1 MiB",
+		strings.Repeat(`{"properties":{"a":`, 3000) + "{}" + strings.Repeat("}}", 3000): "200 levels",
+		strings.Repeat(`{"properties":{"a":`, 9000) + "{}" + strings.Repeat("}}", 9000): "200 levels",
+		strings.Repeat(`{"properties":{"a":`, 70) + "{}" + strings.Repeat("}}", 70):     "64 levels",
+		chain(next, 2000): "64 levels",
+		chain(`{"properties":{"a":`+next+`,"b":`+next+`}}`, 40):                                                                   "5000 subschemas",
+		chain(`{"anyOf":[`+next+`,`+next+`]}`, 40):                                                                                "5000 subschemas",
+		chain(`{"allOf":[{"properties":{"a":`+next+`,"b":`+next+`}},`+next+`]}`, 40):                                              "5000 subschemas",
+		`{"properties":{` + repeat(`"p%[1]d":{"type":"string"}`, 501) + `}}`:                                                      "500 properties",
+		`{"properties":{` + repeat(`"p%[1]d":{"$ref":"#/$defs/e"}`, 400) + `},` + options + `}`:                                   "2 MiB",
+		`{"properties":{` + repeat(`"p%[1]d":{"$ref":"#/$defs/%[1]d"}`, 2000) + `},"$defs":{` + repeat(`"%[1]d":{}`, 2000) + `}}`: "1000 definitions",
+	}
+}
+
+func TestConvertNamesTheLimit(t *testing.T) {
+	t.Parallel()
+	for schema, want := range oversized() {
+		if _, err := Convert([]byte(schema), "x"); doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), want) {
+			t.Errorf("%.80s: error %v, want %s", schema, err, want)
+		}
+	}
+}
+
+func BenchmarkRefuseOversized(b *testing.B) {
+	for schema, limit := range oversized() {
+		b.Run(limit, func(b *testing.B) {
+			for b.Loop() {
+				Convert([]byte(schema), "x")
+			}
+		})
+	}
+}
+
+func TestConvertTakesLargeSchemas(t *testing.T) {
+	t.Parallel()
+	long := strings.Repeat("Long text ", 1000)
+	got := mustConvert(t, `{"title":"`+long+`","properties":{"`+long+`":{"description":"`+long+`"},"ticketNumber":{"title":"Ticketnumber"},`+
+		`"country":{"enum":[`+repeat(`"country %[1]d"`, 250)+`]},`+repeat(`"p%[1]d":{"enum":[`+repeat(`"option %[1]d"`, 30)+`]}`, 400)+`}}`)
+	if len(got.Fields) != 403 || got.Fields[1].Title != "Ticket number" {
+		t.Errorf("%d fields, title %q", len(got.Fields), got.Fields[1].Title)
+	}
+	if Check(got.Fields[2], "Country 249") != nil || Check(got.Fields[2], "country 250") == nil {
+		t.Error("the options of a long enumeration are not checked")
+	}
+}
+
+func TestLoadTypesTakesSchemas(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	for name, title := range map[string]string{"a.json": "LeaseAgreement", "invoice.schema.json": "Invoice", "payslip.json": ""} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(`{"title":"`+title+`","properties":{"a":{}}}`), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	all, err := LoadTypes(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var names []string
+	for _, typ := range all[len(types.Shipped()):] {
+		names = append(names, typ.Name)
+	}
+	if want := []string{"lease_agreement", "invoice_schema", "payslip"}; !slices.Equal(names, want) {
+		t.Errorf("got %v, want %v", names, want)
+	}
+}
+
+func FuzzConvert(f *testing.F) {
+	f.Add([]byte(pydanticSchema))
+	for _, s := range samples(f) {
+		f.Add([]byte(s.Schema))
+	}
+	f.Fuzz(func(t *testing.T, schema []byte) {
+		typ, err := Convert(schema, "x")
+		if err != nil {
+			return
+		}
+		if got, err := Shape(typ, doc.Result{}); err != nil || !json.Valid(got.Data) {
+			t.Errorf("an empty result gives %s, %v", got.Data, err)
+		}
+	})
 }

@@ -18,7 +18,7 @@ const (
 	maxSubschemas   = 5000
 	maxDefinitions  = 1000 // that are referred to
 	maxDepth        = 64   // levels of subschemas
-	maxSteps        = 500_000
+	maxSteps        = 150_000
 )
 
 // document is a schema in normal form: draft 2020-12 with only the keywords that describe or constrain a value.

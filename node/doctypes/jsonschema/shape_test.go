@@ -17,7 +17,7 @@ type sample struct {
 	Schema, Value json.RawMessage
 }
 
-func samples(t *testing.T) (out []sample) {
+func samples(t testing.TB) (out []sample) {
 	t.Helper()
 	for _, name := range []string{"generated", "handwritten"} {
 		data, err := os.ReadFile("testdata/" + name + ".jsonl")
@@ -111,5 +111,74 @@ func TestShapeReturnsTheAnswer(t *testing.T) {
 				t.Errorf("values %v, want %v", got.Values, pointers)
 			}
 		})
+	}
+}
+
+func TestShapeOfAbsentValues(t *testing.T) {
+	t.Parallel()
+	typ := mustConvert(t, `{"required":["id","list","map","party","maybe"],"properties":{
+		"id":{"type":"string","default":"none"},"note":{"type":["string","null"]},"optional":{"type":"string","default":"x"},
+		"list":{"type":"array"},"map":{"additionalProperties":{"type":"number"}},"maybe":{"type":["array","null"]},
+		"party":{"required":["name"],"properties":{"name":{"type":"string"},"city":{"type":["string","null"]}}},
+		"agent":{"required":["name"],"properties":{"name":{"type":"string"}}}}}`)
+	got := mustShape(t, typ, doc.Result{})
+	if want := `{"note":null,"list":[],"map":{},"maybe":null,"party":{"city":null}}`; string(got.Data) != want {
+		t.Errorf("got %s, want %s", got.Data, want)
+	}
+	want := []Problem{{"/id", missingValue, true}, {"/party/name", missingValue, true}}
+	if !slices.Equal(got.Problems, want) {
+		t.Errorf("problems %v, want %v", got.Problems, want)
+	}
+}
+
+func TestShapeConvertsWhatTheRulesRead(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ schema, value, want string }{
+		{`{"enum":["bank_transfer","card"]}`, "Bank transfer", `"bank_transfer"`},
+		{`{"enum":["A-","A"]}`, "a-", `"A-"`},
+		{`{"enum":["A-","B"]}`, "A", ``},
+		{`{"type":"boolean"}`, "no", `false`},
+		{`{"type":"integer"}`, "3.00", `3`},
+		{`{"type":"integer"}`, "3.5", ``},
+		{`{"type":["integer","string"]}`, "007", `"007"`},
+		{`{"type":"string","format":"money"}`, "12.50", `"12.50"`},
+		{`{"type":"string","format":"date-time"}`, "2026-03-04", `"2026-03-04T00:00:00Z"`},
+		{`{"type":"string","format":"duration"}`, "18 months", `"P18M"`},
+		{`{"type":"string","pattern":"^(?!0[(])\\d+\\u0041$"}`, "12A", `"12A"`},
+		{`{"type":"string","pattern":"^(?!0)\\d+$"}`, "x", ``},
+		{`{"type":"object"}`, "text from an earlier release", ``},
+	} {
+		typ := mustConvert(t, `{"properties":{"a":`+c.schema+`}}`)
+		got := mustShape(t, typ, doc.Result{Fields: []doc.Field{{Name: "a", Value: c.value, Source: doc.FromText}}})
+		want := map[bool]string{true: `{}`, false: `{"a":` + c.want + `}`}[c.want == ""]
+		if string(got.Data) != want || len(got.Problems) > 0 {
+			t.Errorf("%s as %s: got %s %v, want %s", c.value, c.schema, got.Data, got.Problems, want)
+		}
+	}
+}
+
+func TestShapeKeepsAndLocatesAnInvalidAnswer(t *testing.T) {
+	t.Parallel()
+	typ := mustConvert(t, `{"properties":{"rows":{"items":{"properties":{"sizes":{"anyOf":[{"type":"null"},{"type":"array","items":{"maximum":9}}]}}}}}}`)
+	cell := doc.Field{Name: "sizes", Value: "[1,20]", Source: doc.FromLLMCloud, Page: 1, Parts: []doc.Field{{Name: "/0", Page: 2, Raw: "one", Accepted: true}}}
+	got := mustShape(t, typ, doc.Result{Fields: []doc.Field{{Name: "rows", Type: doc.Table, Rows: [][]doc.Field{{cell}}}}})
+	if string(got.Data) != `{"rows":[{"sizes":[1,20]}]}` || len(got.Problems) != 1 || got.Problems[0].Pointer != "/rows/0/sizes/1" {
+		t.Errorf("got %s %v", got.Data, got.Problems)
+	}
+	first, second := got.Values["/rows/0/sizes/0"], got.Values["/rows/0/sizes/1"]
+	if first != (Value{Field: "rows", Page: 2, Evidence: "one", Source: doc.FromLLMCloud, Accepted: true}) || second.Accepted || second.Page != 1 {
+		t.Errorf("values %+v", got.Values)
+	}
+}
+
+func BenchmarkShape(b *testing.B) {
+	typ, err := Convert([]byte(pydanticSchema), "")
+	if err != nil {
+		b.Fatal(err)
+	}
+	row := []doc.Field{{Name: "material", Value: "Sand"}, {Name: "net_weight", Value: "1200"}}
+	r := doc.Result{Fields: []doc.Field{{Name: "ticket_number", Value: "T-1"}, {Name: "loads", Rows: slices.Repeat([][]doc.Field{row}, 20)}}}
+	for b.Loop() {
+		Shape(typ, r)
 	}
 }

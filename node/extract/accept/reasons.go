@@ -95,6 +95,10 @@ var (
 		Text: "A payment code states the amount to pay, but the page confirms the total."})
 	CompletedByPage = define(Reason{Code: "completed-by-page", By: doc.ByRules, Effect: doc.EffectAmends,
 		Text: "The printed text completes the value in the machine-readable zone."})
+	ReadByBuiltIn = define(Reason{Code: "read-by-built-in", By: doc.ByRules, Effect: doc.EffectAmends,
+		Text: "The built-in reader of invoices and receipts read the value for this property."})
+	BuiltInAccepted = define(Reason{Code: "built-in-accepted", By: doc.ByCheck, Effect: doc.EffectSupports,
+		Text: "The document is an invoice or a receipt, on which the built-in rules accept the value."})
 )
 
 // Evidence from the supplier's confirmed documents and from the supplier list.

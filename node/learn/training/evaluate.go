@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/reader"
@@ -71,7 +71,7 @@ type cellMatchers = []func(cell doc.Field, label string) bool
 
 // Evaluate extracts every labelled document in dir and scores the results against the labels.
 func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Report, err error) {
-	docTypes, err := types.WithFolder(o.TypesDir)
+	docTypes, err := jsonschema.LoadTypes(o.TypesDir)
 	if err != nil {
 		return report, err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
@@ -51,7 +52,7 @@ type TrainResult struct {
 // Train trains a model for a document type from labelled directories and writes it to o.Out, if set. An existing
 // file is replaced atomically.
 func Train(ctx context.Context, dirs []string, o TrainOptions) (TrainResult, error) {
-	all, err := types.WithFolder(o.TypesDir)
+	all, err := jsonschema.LoadTypes(o.TypesDir)
 	if err != nil {
 		return TrainResult{}, err
 	}

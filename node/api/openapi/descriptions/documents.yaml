@@ -155,6 +155,7 @@ schemas:
       guess: An LLM's classification, if the type was uncertain.
       unanswered: Name of the LLM provider that did not respond and may be tried again.
       pending: Name of the local model that has yet to read the document in the background.
+      empty: Names of the fields that an LLM answered with an empty string or list rather than null.
       agreement: Present if an independent LLM agrees with all required values.
       supplier: The known supplier that issued the document, if any.
       type_evidence: What speaks for each document type. Absent in results of Recto 0.10.0 and earlier.
@@ -196,6 +197,7 @@ schemas:
       rows: Rows of a table, each a list of its cells.
       evidence: The record from which the value, its confidence, its checks and its acceptance are derived, in chronological order. Absent for table cells and for results of releases up to 0.9.0.
       decided_by: "Code of the rule that accepted the value or left it unverified, such as exact-source, cross-checked, above-threshold, reviewed, failed-check or unconfirmed. The manual lists all rules under Acceptance of values; later releases may add more. Absent where evidence is absent."
+      parts: The strings, numbers and booleans within a structured value, each named by its relative JSON pointer.
   doc.Evidence:
     description: One entry in the record of why a field has its value and whether that value is accepted. It concerns the value that was chosen at that point.
     properties:

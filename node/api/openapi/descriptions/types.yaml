@@ -25,6 +25,7 @@ schemas:
       open_keys: If true, key-value pairs that match no field are reported too.
       two_people_from: Total from which two people must approve a document, as a decimal such as 5000. Applies to every currency that two_people_from_by_currency does not list.
       two_people_from_by_currency: Totals from which two people must approve a document, as decimals by ISO 4217 currency code. If two_people_from is empty, a document in any other currency always needs two approvals.
+      json_schema: The JSON Schema from which the type was imported. Saving the type adapts it to added, removed and retyped fields. If it is omitted, the stored schema is kept; null removes it.
   doc.FieldSpec:
     description: The definition of one field of a document type.
     properties:
@@ -40,6 +41,9 @@ schemas:
       pattern: Regular expression (RE2) that the canonical value must match.
       columns: Columns of a table.
       description: What the value is, in words, for people and LLMs.
+      pointer: JSON pointer of the field's property in the type's JSON Schema. The pointer of a column is relative to its row.
+      json_schema: JSON Schema of one value of the field, derived from the type's JSON Schema.
+      structured: True if the value is JSON text that matches json_schema, such as a dictionary or a list within a row.
   doc.TypeChange:
     description: An entry in the history of a document type.
     properties:

@@ -258,6 +258,7 @@ function onKey(e) {
   if (cell) return grid.onGridKey(e, cell); // a key that changes rows raises recto:taken
   if (e.key === 'Enter' && e.target.matches?.('[data-table], [data-several], [data-hold]')) { confirm(e.target); return true; }
   if (e.key === 'Enter' && e.target.matches?.('.before, [name=acknowledge], [name=remember_buyer]')) { goOn(); return true; }
+  if (e.target.matches?.('textarea') && (e.shiftKey || e.key.startsWith('Arrow'))) return false; // they edit the lines of JSON
   const at = e.target.matches?.('[data-entry]') && rowAt(e.target);
   return Boolean(at && keys[e.key] && !e.altKey && !e.ctrlKey && !e.metaKey) && keys[e.key](e, at) !== false;
 }

@@ -55,14 +55,19 @@ export function submittedValue(row) {
 // format returns the text for a canonical value. In a table, a unit has its name and a price at least two decimals.
 function format(row, value) {
   const { kind, cell } = row.dataset;
+  if (kind === 'json' && cell) return value; // a cell has one line
   if (kind === 'number' && cell?.endsWith('unit_price') && /^-?\d+(\.\d)?$/.test(value)) return show(kind, value + (value.includes('.') ? '0' : '.00'), how);
   return unitsFor(row).find(([code]) => code === value)?.[1] ?? show(kind, value, how);
 }
+
+// isDateTime reports whether a text is a date with a time, which a field that was imported from a JSON Schema may hold.
+const isDateTime = (typed) => /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d/.test(typed) && !Number.isNaN(Date.parse(typed));
 
 // parse returns the canonical value of a text, or null. It is the inverse of format.
 function parse(row, typed) {
   if (typed === stateOf(row).shown) return row.dataset.was;
   const { kind, cell } = row.dataset;
+  if (kind === 'date' && row.dataset.was.includes('T') && isDateTime(typed.trim())) return typed.trim();
   const value = read(kind, withoutUnit(row, typed)[0], how);
   if (!cell || !value) return value;
   if (kind === 'number' || kind === 'percent') return value.includes('.') ? value.replace(/\.?0*$/, '') : value;

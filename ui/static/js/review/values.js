@@ -31,7 +31,32 @@ export function show(kind, value, how) {
     return (value[0] === '-' ? '-' : '') + whole.replace(/\B(?=(\d{3})+$)/g, how.group) + (part ? how.decimal + part : '');
   }
   if (kind === 'iban') return value.replace(/.{4}(?=.)/g, '$& '); // as on paper
-  return value;
+  return kind === 'json' ? indentJSON(value) : value.replace(/\s*[\r\n]\s*/g, ' ');
+}
+
+// jsonTokens matches a string, an empty object or array, a punctuation mark or a literal. JSON.parse would round long numbers.
+const jsonTokens = /"(?:[^"\\]|\\.)*"|\{\}|\[\]|[{}[\],:]|[^\s{}[\],:"]+/g;
+
+// indentJSON returns JSON with one member or item on each line.
+function indentJSON(json) {
+  let depth = 0;
+  const newLine = (by) => `\n${'  '.repeat(depth = Math.max(0, depth + by))}`;
+  return json.replace(jsonTokens, (token) => {
+    if (token === '{' || token === '[') return token + newLine(1);
+    if (token === '}' || token === ']') return newLine(-1) + token;
+    if (token === ',') return token + newLine(0);
+    return token === ':' ? ': ' : token;
+  });
+}
+
+// readJSON returns JSON without white space between its tokens, or null if the text is not JSON.
+function readJSON(typed) {
+  try {
+    JSON.parse(typed);
+  } catch {
+    return null;
+  }
+  return typed.match(jsonTokens).join('');
 }
 
 // The time that some tills print behind or before a date.
@@ -41,6 +66,7 @@ const clock = /(^|[\s,;/T-]+)\d{1,2}(:\d{2}){1,2}(\s?[ap]\.?m\.?|\s?uhr|\s?h|z)?
 export function read(kind, typed, how) {
   const s = typed.trim().replace(/\s+/g, ' ');
   if (s === '') return '';
+  if (kind === 'json') return readJSON(typed);
   if (kind === 'date') return readDate(s.replace(clock, ' ').trim(), how);
   if (kind in decimals) return readNumber(s, how, kind === 'money');
   if (kind === 'iban' || kind === 'vat_id' || kind === 'identifier') return s.replace(/ /g, '').toUpperCase();
@@ -135,6 +161,7 @@ function day(year, month, date) {
 
 // spell says a value so that nobody can take it for another: with day and month in words.
 export function spell(kind, value, how) {
+  if (kind === 'json') return '';
   if (kind === 'date') return new Intl.DateTimeFormat(how.language, { dateStyle: 'full', timeZone: 'UTC' }).format(Date.parse(value));
   return show(kind, value, how);
 }

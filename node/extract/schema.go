@@ -1,0 +1,75 @@
+package extract
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
+	"github.com/recto-edge/recto/node/extract/mapping"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/types"
+)
+
+// fillFromBuiltIn adds to res, the result for a type that was imported from a JSON Schema, the values that the document
+// has as an invoice or a receipt. They are accepted as they would be there, provided that the document certainly is one.
+func (r *Reader) fillFromBuiltIn(res *doc.Result, t doc.Type, w Words, q Question) {
+	if !mapping.Applies(t) {
+		return
+	}
+	isForInvoices := mapping.IsForInvoices(t)
+	if !isForInvoices && IsHeadedAs(t, w.Reading) {
+		return // a lease or a payslip has totals of its own
+	}
+	q.Type, q.Types = "", builtInTypes(q.Types)
+	out, err := r.Answer(w, q)
+	isBill := out.Result.Type == mapping.Invoice || out.Result.Type == mapping.Receipt
+	isCertain := isBill && out.Result.TypeConfidence >= classify.Sure && !hasOtherHeading(out.Result)
+	if !isBill && isForInvoices {
+		q.Type = mapping.Invoice
+		out, err = r.Answer(w, q)
+	}
+	if err != nil || !isBill && !isForInvoices { // Answer fails only for a type that q lacks
+		return
+	}
+	fs, names := mapping.Fill(t, res.Fields, out.Result, isCertain)
+	if res.Fields = check.Fields(t, fs); isBill && len(names) > 0 {
+		copyHolds(res, out.Result, names)
+	}
+}
+
+// builtInTypes returns the built-in types, with the changes that an administrator made to them in all.
+func builtInTypes(all []doc.Type) []doc.Type {
+	out := types.Shipped()
+	for i := range out {
+		if edited, ok := findType(all, out[i].Name); ok && len(edited.Schema) == 0 {
+			out[i] = edited
+		}
+	}
+	return out
+}
+
+// hasOtherHeading reports whether r, an invoice, is not clearly headed as one. It may be a contract, or a credit note,
+// which a schema has no way to show.
+func hasOtherHeading(r doc.Result) bool {
+	kind := r.Field("type_code")
+	return kind != nil && (!kind.Accepted || doc.IsCreditCode(kind.Value))
+}
+
+// copyHolds adds to res the findings about the document that hold builtIn, such as a cancellation stamp, so that accepted
+// values do not release it. names maps the field names of builtIn to those of res.
+func copyHolds(res *doc.Result, builtIn doc.Result, names map[string]string) {
+	isFinding := func(h doc.ReviewHold) bool {
+		reason := h.Code.Reason()
+		return reason != doc.ReasonUncertainType && reason != doc.ReasonPossibleSplit && reason != doc.ReasonLayoutChanged
+	}
+	for _, warning := range builtIn.AllWarnings() {
+		if h, ok := warning.Hold(); ok && isFinding(h) && !slices.ContainsFunc(res.AllWarnings(), warning.Equal) {
+			res.AddWarnings(warning)
+		}
+	}
+	for _, h := range builtIn.AllHolds() {
+		if h.Field, h.Covers = names[h.Field], nil; h.Warning == "" && isFinding(h) {
+			res.AddHolds(h)
+		}
+	}
+}

@@ -1,0 +1,116 @@
+package extract
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/accept"
+)
+
+const invoiceForSchema = `Anker Tools Ltd
+1 Quay Street
+
+Invoice
+
+Invoice number: 4711
+Invoice date: 2026-03-14
+Due date: 2026-04-13
+Project: Harbour wall
+Extras: none
+
+Description              Quantity     Unit price       Amount
+Hammer                          2          31.50        63.00
+Saw                             4          11.00        44.00
+
+                                      Subtotal         107.00
+                                      VAT 20 %          21.40
+                                      Total EUR        128.40
+
+Please pay this invoice within 30 days by bank transfer.`
+
+const purchaseSchema = `{"title":"Purchase","properties":{"vendor":{"properties":{"name":{"type":"string"}}},"total":{"type":"number"},
+	"project":{"type":"string"},"extras":{"type":"object"},
+	"items":{"items":{"properties":{"name":{"type":"string"},"amount":{"type":"number"},"unitPrice":{"type":"array"}}}}}}`
+
+// readAsSchema extracts a page as the type of a schema.
+func readAsSchema(t *testing.T, schema string, page doc.Reading) (doc.Result, jsonschema.Shaped) {
+	t.Helper()
+	typ, err := jsonschema.Convert([]byte(schema), "own")
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(page), Question{Type: typ.Name, Types: []doc.Type{typ}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	shaped, err := jsonschema.Shape(typ, out.Result)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return out.Result, shaped
+}
+
+func TestSchemaGetsTheValuesOfAnInvoice(t *testing.T) {
+	t.Parallel()
+	r, got := readAsSchema(t, purchaseSchema, enlarged(invoiceForSchema, "Invoice"))
+	const want = `{"vendor":{"name":"Anker Tools Ltd"},"total":128.4,"project":"Harbour wall","items":[{"name":"Hammer","amount":63},{"name":"Saw","amount":44}]}`
+	if string(got.Data) != want {
+		t.Errorf("got %s, want %s", got.Data, want)
+	}
+	for pointer, isAccepted := range map[string]bool{"/total": true, "/items/1/amount": true, "/project": false} {
+		if v := got.Values[pointer]; v.Accepted != isAccepted || v.Box == nil || v.Evidence == "" {
+			t.Errorf("%s: %+v", pointer, v)
+		}
+	}
+	if !accept.Has(*r.Field("total"), accept.TotalConfirmed) || r.Field("extras") != nil {
+		t.Errorf("fields %+v", r.Fields)
+	}
+}
+
+func TestSchemaKeepsTheHoldsOfAnInvoice(t *testing.T) {
+	t.Parallel()
+	const schema = `{"properties":{"total":{"type":"number"}}}`
+	if r, _ := readAsSchema(t, schema, enlarged(invoiceForSchema, "Invoice")); r.Route != doc.RouteLocal {
+		t.Errorf("a confirmed total has the route %s: %v", r.Route, r.Holds)
+	}
+	r, _ := readAsSchema(t, schema, enlarged(invoiceForSchema+"\n\nThis invoice has been cancelled. Please do not pay.", "Invoice"))
+	if !r.HasHold(doc.HoldCancelled) {
+		t.Errorf("a cancelled invoice has the holds %v", r.Holds)
+	}
+}
+
+func TestInvoiceRulesAcceptNothingElse(t *testing.T) {
+	t.Parallel()
+	headed := func(heading string) doc.Reading {
+		text := strings.NewReplacer("Invoice number", "Reference", "Invoice date", "Date", "Invoice", heading).Replace(invoiceForSchema)
+		return enlarged(text, strings.Fields(heading)...)
+	}
+	const properties = `"properties":{"total":{"type":"number"},"items":{"items":{"properties":{"amount":{"type":"number"}}}}}}`
+	for _, c := range []struct {
+		schema string
+		page   doc.Reading
+	}{
+		{`{"title":"Lease",` + properties, headed("Lease agreement")},
+		{`{"title":"LeaseAgreement",` + properties, headed("Lease agreement")},
+		{`{` + properties, headed("Lease agreement")},
+		{`{"title":"Invoice",` + properties, headed("Quotation")},
+		{`{"title":"Invoice",` + properties, headed("Credit note")},
+		{`{"properties":{"total":{"type":"number","description":"The total before tax"}}}`, enlarged(invoiceForSchema, "Invoice")},
+	} {
+		r, got := readAsSchema(t, c.schema, c.page)
+		if r.Field("total") == nil || slices.ContainsFunc(r.Fields, func(f doc.Field) bool { return f.Accepted }) || got.Values["/items/0/amount"].Accepted {
+			t.Errorf("%.40s on %q: %+v", c.schema, c.page.Pages[0].Words[6].Text, got.Values)
+		}
+	}
+}
+
+func TestSchemaWithOnlyAStructuredField(t *testing.T) {
+	t.Parallel()
+	r, got := readAsSchema(t, `{"additionalProperties":{"type":"string"}}`, enlarged(invoiceForSchema))
+	if string(got.Data) != `{}` || r.Route != doc.RouteReview {
+		t.Errorf("got %s, route %s", got.Data, r.Route)
+	}
+}
