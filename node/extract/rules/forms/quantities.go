@@ -42,7 +42,9 @@ func (r Reader) isExcluded(spec doc.FieldSpec, t table, i int) bool {
 func mapOnlyQuantity(spec doc.FieldSpec, columns []column) {
 	k := check.Column(spec, QuantityColumn)
 	namesQuantity := func(c column) bool {
-		return slices.ContainsFunc(strings.Fields(c.Heading()), func(word string) bool { return slices.Contains(spec.Columns[k].Labels, value.Squash(word)) })
+		return slices.ContainsFunc(strings.Fields(c.Heading()), func(word string) bool {
+			return slices.Contains(spec.Columns[k].Labels, value.Squash(word))
+		})
 	}
 	if k < 0 || hasColumn(columns, k) || count(columns, namesQuantity) != 1 {
 		return

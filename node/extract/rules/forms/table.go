@@ -175,7 +175,8 @@ func (r Reader) readTableRows(spec doc.FieldSpec, t table) (out [][]doc.Field, n
 			break
 		}
 		ends := r.endsTable(spec, t, row, maxCells)
-		if ends && !r.tableContinues(spec, t, next, max(maxCells, countFilledCells(cells))) || !ends && len(columns) > 1 && gap >= lineGap*h && isLabelledLine(row) {
+		if ends && !r.tableContinues(spec, t, next, max(maxCells, countFilledCells(cells))) ||
+			!ends && len(columns) > 1 && gap >= lineGap*h && isLabelledLine(row) {
 			break
 		}
 		// Two lines with figures in the same column are separate rows. Otherwise a line continues the row above if
@@ -236,7 +237,8 @@ func (r Reader) endsTable(spec doc.FieldSpec, t table, row *layout.Row, maxCells
 	if isTotal || strings.HasSuffix(row.TextOf(first), ":") {
 		return true
 	}
-	if len(row.Cells) == 1 && len(columns) > 1 && !t.IsSpacedEntry(row) && (row.Box[0] < columns[0].Box[0]-r.Page.Layout.Heights[row.Page] || len(row.Tokens) > maxCellLineWords && row.Box[2] > columns[1].Box[2]) {
+	if len(row.Cells) == 1 && len(columns) > 1 && !t.IsSpacedEntry(row) &&
+		(row.Box[0] < columns[0].Box[0]-r.Page.Layout.Heights[row.Page] || len(row.Tokens) > maxCellLineWords && row.Box[2] > columns[1].Box[2]) {
 		return true
 	}
 	return slices.ContainsFunc(r.Page.LabelsOnRow(row), func(m page.LabelMatch) bool {

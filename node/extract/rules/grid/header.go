@@ -39,6 +39,9 @@ func (f *Finder) labelsIn(row *layout.Row) []page.LabelMatch {
 	return matches
 }
 
+// isLabel reports whether text is a label, which may be negative.
+func (f *Finder) isLabel(text string) bool { return len(f.labels.Exact[value.Squash(text)]) > 0 }
+
 // NamesSeveralColumns reports whether row has the labels of more than one column.
 func (f *Finder) NamesSeveralColumns(row *layout.Row) bool {
 	matches := f.labelsIn(row)
@@ -224,7 +227,7 @@ func (h *Header) continuesByPosition(row *layout.Row, gap int) bool {
 			isBelowHeadings = false
 			continue
 		}
-		if len(h.finder.labels.Exact[value.Squash(h.Columns[k].Heading()+row.TextOf(cell))]) > 0 && value.HasAlnum(row.TextOf(cell)) {
+		if h.finder.isLabel(h.Columns[k].Heading()+row.TextOf(cell)) && value.HasAlnum(row.TextOf(cell)) {
 			return true
 		}
 		isEntry = isEntry && (h.holdsText(k) || h.typeOf(k) == doc.Identifier || h.spansColumns(row.BoxOf(cell), k))
@@ -240,7 +243,7 @@ func (h *Header) mergeBelow(row *layout.Row, matches []page.LabelMatch, interlea
 	if interleaved {
 		h.Columns = slices.DeleteFunc(h.Columns, func(c Column) bool {
 			under := slices.DeleteFunc(slices.Clone(headings), func(o Column) bool { return !layout.InColumn(o.Box, c.Box) })
-			isReplaced := len(c.Names) == 0 || slices.ContainsFunc(under, func(o Column) bool { return len(h.finder.labels.Exact[value.Squash(o.Heading())]) > 0 })
+			isReplaced := len(c.Names) == 0 || slices.ContainsFunc(under, func(o Column) bool { return h.finder.isLabel(o.Heading()) })
 			return isReplaced && len(c.Lines) < 2 && (len(under) > 1 || len(under) == 1 && !IsCentred(c.Box, under[0].Box))
 		})
 	}

@@ -84,7 +84,8 @@ func (h *Header) splitAroundText(row *layout.Row) []layout.Span {
 	}
 	for k := len(h.Columns) - 1; k > text && from < to; k-- {
 		spans[k] = layout.Span{From: to - 1, To: to}
-		if h.holdsFigures(k) && to-2 > from && (!value.HasDigit(row.Tokens[to-1].Text) || isCurrencySign(row.Tokens[to-2].Text) && h.finder.hints.Decimal != ',') {
+		if h.holdsFigures(k) && to-2 > from &&
+			(!value.HasDigit(row.Tokens[to-1].Text) || isCurrencySign(row.Tokens[to-2].Text) && h.finder.hints.Decimal != ',') {
 			spans[k].From-- // with its currency or unit
 		}
 		to = spans[k].From

@@ -1,7 +1,6 @@
 package statement
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -116,50 +115,3 @@ func parseRoundAmount(p layout.Piece) (amount, bool) {
 
 // isBoundary reports whether s has white space, or no byte, at index i.
 func isBoundary(s string, i int) bool { return i < 0 || i >= len(s) || s[i] == ' ' || s[i] == '\t' }
-
-// inferSigns signs the transactions that have neither a mark nor a debit or credit column. The running balance
-// decides where it can. Otherwise unmarked amounts are the opposite of the marked amounts. A sum is no evidence,
-// because it also holds if every sign is inverted.
-func (s *Statement) inferSigns() {
-	marked := map[int64]bool{}
-	for _, t := range s.transactions {
-		marked[t.amount.sign] = true
-	}
-	previous := s.opening
-	for _, t := range s.chronological() {
-		switch change := t.balance.cents - previous.cents; {
-		case t.amount.sign != 0, t.amount.cents == 0:
-		case t.balance.found() && previous.found() && value.Abs(change) == t.amount.cents:
-			t.amount.cents = change
-		case marked[1] && !marked[-1]:
-			t.amount = t.amount.withSign(-1)
-		case !marked[-1] || marked[1]:
-			s.signsUnclear = true
-		}
-		s.signsUnclear = s.signsUnclear || t.hasUnknownMark
-		if previous.cents += t.amount.cents; t.balance.found() {
-			previous = t.balance
-		}
-	}
-}
-
-// invertCardSigns gives a card statement the signs of a bank account. Most issuers print the debt and the purchases as
-// positive amounts, and a repayment with a minus. Others print a minus after the debt and the purchases.
-func (s *Statement) invertCardSigns() {
-	if s.opening.cents <= 0 && s.closing.cents <= 0 && (s.opening.bySymbol || s.closing.bySymbol) {
-		s.signsUnclear = slices.ContainsFunc(s.transactions, func(t *transaction) bool { return t.amount.sign == 0 })
-		return
-	}
-	amounts := []*amount{&s.opening, &s.closing}
-	for _, t := range s.transactions {
-		amounts = append(amounts, &t.amount, &t.balance)
-	}
-	for _, a := range amounts {
-		switch {
-		case a.bySymbol:
-			*a = a.withSign(-a.sign)
-		case a.found() && a.sign == 0:
-			*a = a.withSign(-1)
-		}
-	}
-}

@@ -108,6 +108,15 @@ func (t *table) assignDates() {
 	}
 }
 
+// creditRepayments makes a column of payments one of credits, as it is on a card statement.
+func (t *table) creditRepayments() {
+	for k, c := range t.Columns {
+		if t.roles[k] == roleDebit && roleOfLabel(c.Heading(), roleRepayment) != "" {
+			t.roles[k] = roleCredit
+		}
+	}
+}
+
 // block is the range [from, to) of the columns that hold one transaction.
 type block struct{ from, to int }
 
@@ -116,7 +125,8 @@ type block struct{ from, to int }
 func findBlocks(roles []role) (out []block) {
 	from := 0
 	for k, r := range roles {
-		if r == roles[from] && r != "" && !r.isMoney() && slices.ContainsFunc(roles[from:k], role.isMovement) && slices.ContainsFunc(roles[k:], role.isMovement) {
+		repeatsFirst := r == roles[from] && r != "" && !r.isMoney()
+		if repeatsFirst && slices.ContainsFunc(roles[from:k], role.isMovement) && slices.ContainsFunc(roles[k:], role.isMovement) {
 			out, from = append(out, block{from, k}), k
 		}
 	}

@@ -110,7 +110,8 @@ func (s *Statement) readCalendar(dates []*date, monthFirst bool) calendar {
 		if len(found) == 0 {
 			continue
 		}
-		if c.values[i], orders = found[0].Value, append(orders, found[0].Order); monthFirst && strings.Count(d.text, ".") == 2 && !value.HasLetters(d.text, 1) {
+		c.values[i], orders = found[0].Value, append(orders, found[0].Order)
+		if monthFirst && strings.Count(d.text, ".") == 2 && !value.HasLetters(d.text, 1) {
 			c.misfit++ // a date with full stops begins with the day
 		}
 	}
@@ -150,6 +151,18 @@ func (s *Statement) findDateOutside() string {
 		}
 	}
 	return ""
+}
+
+// minDateConfidence is the OCR confidence from which a date counts as legible. No sum shows a misread day.
+const minDateConfidence = 0.9
+
+// isLegible reports whether d needed no OCR, or OCR is confident of it.
+func (d date) isLegible() bool {
+	if d.row == nil {
+		return true
+	}
+	confidence := d.row.ConfOf(d.span)
+	return confidence == 0 || confidence >= minDateConfidence
 }
 
 // count returns the number of elements of list for which match returns true.

@@ -108,13 +108,14 @@ func (s *Statement) Apply(schema Schema, fs []doc.Field, page Verifier) ([]doc.F
 		check.RecordSum(own, s.balances())
 	}
 	own = s.transform.MapToOriginal(append(own, s.periodFields(schema)...))
-	isOrderKnown := !s.orderUnclear || page.Hints().Order != value.Guessed
+	hasClearDates := (!s.orderUnclear || page.Hints().Order != value.Guessed) &&
+		!slices.ContainsFunc(s.transactions, func(t *transaction) bool { return !t.date.isLegible() || !t.valueDate.isLegible() })
 	for i := range own {
 		if isPrinted && len(warnings) == 0 {
-			confirm(&own[i], isOrderKnown)
+			confirm(&own[i], hasClearDates)
 		}
 		verify(&own[i], page)
-		if own[i].Type == doc.Table && !isOrderKnown {
+		if own[i].Type == doc.Table && !hasClearDates {
 			accept.Record(&own[i], accept.TwoReadings)
 		}
 	}

@@ -21,6 +21,8 @@ type transaction struct {
 type line struct {
 	transaction
 	row *layout.Row
+	// hasUnreadDate means that the column of dates has digits that form no date.
+	hasUnreadDate bool
 }
 
 const (
@@ -64,6 +66,7 @@ func (s *scanner) parseValue(l *line, i int, r role, amounts []amount) int {
 		return amounts[k].span.To
 	}
 	last := len(l.description) - 1
+	l.hasUnreadDate = l.hasUnreadDate || r == roleDate && value.HasDigit(t.Text) && !numberAndYear.MatchString(t.Text)
 	followsAmount := l.amount.found() && l.amount.span.To == i || l.balance.found() && l.balance.span.To == i
 	switch {
 	case r.isDate() && last < 0 && numberAndYear.MatchString(t.Text): // the year, wrapped
@@ -117,7 +120,8 @@ func (s *scanner) addRoundAmounts(l *line, cells [][]layout.Piece, roles []role)
 // dateAt returns the date at token i of l, if the token stands where the table has dates. r is the role of its column.
 func (s *scanner) dateAt(l *line, i int, r role) (date, bool) {
 	follows := l.date.row != nil && l.date.span.To == i && (s.table.has(roleValueDate) || s.infersTables)
-	inColumn := r.isDate() && (l.row.CellOf(i).From == i || l.amount.found() && l.amount.span.To == i || len(l.description) > 0 && s.table.roles[0] != roleDate)
+	followsOther := l.amount.found() && l.amount.span.To == i || len(l.description) > 0 && s.table.roles[0] != roleDate
+	inColumn := r.isDate() && (l.row.CellOf(i).From == i || followsOther)
 	if !follows && !inColumn || l.valueDate.row != nil && l.date.row != nil {
 		return date{}, false
 	}
@@ -126,8 +130,8 @@ func (s *scanner) dateAt(l *line, i int, r role) (date, bool) {
 
 // addAmount stores an amount in l according to r, the role of its column.
 func (s *scanner) addAmount(l *line, a amount, r role) {
-	if r == roleAmount && a.sign == 0 {
-		r = cmp.Or(s.section, r)
+	if r == roleAmount && a.sign == 0 && s.section != "" {
+		r, s.usesSections = s.section, true
 	}
 	switch {
 	case r == roleBalance:
@@ -164,7 +168,7 @@ func (g *grouper) group(all []*transaction, lines []line, height int) []*transac
 				t.date, t.valueDate, t.description = p.date, cmp.Or(p.valueDate, t.valueDate), append(p.description, t.description...)
 				g.pending, g.amountLast = nil, true
 			}
-			if n := len(all); t.date.row == nil && n > 0 { // some banks print each day once
+			if n := len(all); t.date.row == nil && n > 0 && !l.hasUnreadDate { // some banks print each day once
 				t.date = all[n-1].date
 			}
 			all, g.current = append(all, &t), &t

@@ -25,6 +25,8 @@ type limit struct {
 
 func (l limit) found() bool { return l.row != nil }
 
+const day = 24 * time.Hour
+
 // parseDay returns the time of an ISO 8601 date, or the zero time.
 func parseDay(iso string) time.Time {
 	t, _ := time.Parse(time.DateOnly, iso)
@@ -37,7 +39,7 @@ func (p period) daysOutside(iso string) int {
 	if t.IsZero() || p.from.IsZero() {
 		return 0
 	}
-	return int(max(0, p.from.Sub(t), t.Sub(p.to)) / (24 * time.Hour))
+	return int(max(0, p.from.Sub(t), t.Sub(p.to)) / day)
 }
 
 // addYear returns the date with the month and day "-MM-DD" that is nearest to p, or "" if no single year fits.
@@ -81,8 +83,10 @@ func (s *Statement) findPeriod(hints value.Hints) period {
 		}
 	}
 	for _, p := range []period{labelled, bare, separate, s.findMonth()} {
-		if p.start.found() && p.end.found() && p.start.value <= p.end.value {
-			p.from, p.to = parseDay(p.start.value), parseDay(p.end.value)
+		p.from, p.to = parseDay(p.start.value), parseDay(p.end.value)
+		// A range that ends long before or after the closing balance is that of an interest rate or a fee.
+		fitsClosing := separate.end.row != s.closing.row || !separate.end.found() || p.to.Sub(parseDay(separate.end.value)).Abs() <= maxValueDays*day
+		if p.start.found() && p.end.found() && p.start.value <= p.end.value && fitsClosing {
 			return p
 		}
 	}
@@ -214,7 +218,7 @@ func (s *Statement) findLastDay(hints value.Hints, newYear bool) (last time.Time
 
 // isYearGuessed reports whether a date has no year, and neither the period nor a date shortly after it supplies one.
 func (s *Statement) isYearGuessed() bool {
-	const maxAge = 100 * 24 * time.Hour // a quarter
+	const maxAge = 100 * day // a quarter
 	isNumbered := slices.ContainsFunc(s.headRows(), func(row *layout.Row) bool {
 		return hasPhrase(row, roleTitle) && numberAndYear.MatchString(row.Text)
 	})

@@ -2,9 +2,9 @@
 //
 // It reads the statements of accounts and cards. A scanner classifies the rows (scan.go) below the headers that package
 // grid finds (columns.go), and joins them into transactions (lines.go). The dates take their year from the period
-// (dates.go, period.go), and the signs need evidence of their own (amounts.go).
+// (dates.go, period.go), and the signs need evidence of their own (signs.go).
 //
-// The words of each language are in words.json. It corrects no amount: a statement whose transactions do
+// The words of each language are in words.json. The package corrects no amount: a statement whose transactions do
 // not lead from the opening to the closing balance is reported as such.
 package statement
 
@@ -32,6 +32,7 @@ type Statement struct {
 	period           period
 	outside          []*layout.Row // rows that are no part of a transaction
 	isCard           bool
+	usesSections     bool // the heading of a section signed an amount
 	// signsUnclear and orderUnclear mean that the statement leaves open the signs, or the order of day and month.
 	signsUnclear, orderUnclear bool
 	// hasSeveralAccounts means that the transactions belong to more than one account or statement.
@@ -43,21 +44,34 @@ type Statement struct {
 // Read finds the balances and transactions on pages. monthFirst means that 02/03 is 3 February, unless the
 // transactions show otherwise.
 func Read(pages []doc.Page, monthFirst bool) *Statement {
-	s := &Statement{}
 	if !mentionsBalance(pages) {
-		return s
+		return &Statement{}
 	}
 	reading, transform := layout.Deskew(doc.Reading{Pages: pages})
-	s.text, s.transform = layout.Arrange(reading), transform
-	s.isCard = isCardStatement(s.text)
-	blank := scanner{text: s.text, finder: grid.NewFinder(s.text, value.Hints{}, columnSpecs()), years: findYears(s.text), isCard: s.isCard}
-	scanner := blank
-	if scanner.scanAll(); len(scanner.transactions) == 0 {
-		scanner = blank
-		scanner.infersTables = true
-		scanner.scanAll()
+	text := layout.Arrange(reading)
+	blank := scanner{text: text, finder: grid.NewFinder(text, value.Hints{}, columnSpecs()), years: findYears(text)}
+	blank.isCard = blank.isCardStatement()
+	s := newStatement(blank, monthFirst)
+	if len(s.transactions) == 0 {
+		blank.infersTables = true
+		s = newStatement(blank, monthFirst)
 	}
-	s.transactions, s.outside = scanner.transactions, scanner.outside
+	if s.usesSections && s.opening.found() && s.closing.found() && !s.balances() { // the heading may belong to other text
+		blank.ignoresSections = true
+		if other := newStatement(blank, monthFirst); other.balances() {
+			s = other
+		}
+	}
+	s.transform = transform
+	return s
+}
+
+// newStatement returns the statement that an unused scanner finds.
+func newStatement(scanner scanner, monthFirst bool) *Statement {
+	scanner.scanAll()
+	s := &Statement{
+		text: scanner.text, transactions: scanner.transactions, outside: scanner.outside, isCard: scanner.isCard, usesSections: scanner.usesSections,
+	}
 	s.Title = s.findTitle()
 	s.chooseBalances(scanner.balances) // the period needs their rows, and their order needs the dates
 	s.resolveDates(monthFirst)
@@ -71,6 +85,7 @@ func Read(pages []doc.Page, monthFirst bool) *Statement {
 		s.invertCardSigns()
 	}
 	s.inferSigns()
+	s.signsUnclear = s.signsUnclear || s.mayBeInverted()
 	s.deriveBalances()
 	return s
 }
@@ -87,58 +102,6 @@ func mentionsBalance(pages []doc.Page) bool {
 			return containsAny(word, balanceWords()) || roleOf(pair, roleCard) != ""
 		})
 	})
-}
-
-// isCardStatement reports whether the first page has a phrase of a card statement, outside its transactions.
-func isCardStatement(text *layout.Text) bool {
-	for _, row := range text.Rows {
-		if row.Page > 0 {
-			break
-		}
-		if len(row.Tokens) == 0 || len(row.Tokens) > maxRowTokens {
-			continue
-		}
-		if _, isDated := parseDate(row, 0, nil); !isDated && slices.ContainsFunc(row.Cells, func(c layout.Span) bool {
-			const maxLead = 2 // words before the phrase: "Total minimum payment due"
-			return c.To-c.From <= 2*maxPhraseTokens && slices.ContainsFunc([]int{0, 1, maxLead}, func(lead int) bool {
-				r, _ := matchPhrase(row.Tokens[min(c.From+lead, c.To):c.To], roleCard)
-				return r != ""
-			})
-		}) {
-			return true
-		}
-	}
-	return false
-}
-
-// deriveBalances sets a balance that has no label from the running balances.
-func (s *Statement) deriveBalances() {
-	all := s.chronological()
-	if len(all) == 0 {
-		return
-	}
-	if first := all[0]; !s.opening.found() && first.balance.found() {
-		s.opening = amount{place: first.balance.place, cents: first.balance.cents - first.amount.cents, isDerived: true}
-	}
-	if last := all[len(all)-1]; !s.closing.found() && last.balance.found() {
-		s.closing = amount{place: last.balance.place, cents: last.balance.cents, isDerived: true}
-	}
-}
-
-// opensTwice reports whether an opening balance among lines neither repeats nor continues the balances before it.
-func (s *Statement) opensTwice(lines []balanceLine) bool {
-	known := map[int64]bool{}
-	for _, t := range s.transactions {
-		known[t.balance.cents] = known[t.balance.cents] || t.balance.found()
-	}
-	isOpen := false
-	for _, l := range lines {
-		if l.role == roleOpening && isOpen && !known[l.cents] {
-			return true
-		}
-		isOpen, known[l.cents] = isOpen || l.role == roleOpening, true
-	}
-	return false
 }
 
 // namesSeveralAccounts reports whether the same label precedes different account numbers, before and after a
@@ -166,35 +129,6 @@ func (s *Statement) namesSeveralAccounts() bool {
 		}
 	}
 	return false
-}
-
-// chooseBalances sets the opening and closing balance. Labels that say which is which come first. Otherwise the
-// balances are those next to the first and the last transaction.
-func (s *Statement) chooseBalances(lines []balanceLine) {
-	var above, below amount
-	for _, l := range lines {
-		switch {
-		case l.role == roleOpening && !s.opening.found():
-			s.opening = l.amount
-		case l.role == roleClosing && (!s.closing.found() || l.before > 0):
-			s.closing = l.amount
-		case l.role != roleBalance:
-		case l.before == 0 && (len(s.transactions) > 0 || !above.found()):
-			above = l.amount
-		case l.before == len(s.transactions) && !below.found():
-			below = l.amount
-		}
-	}
-	s.labelled = s.opening.found() && s.closing.found()
-	if s.isNewestFirst() {
-		above, below = below, above
-	}
-	if !s.opening.found() {
-		s.opening = above
-	}
-	if !s.closing.found() {
-		s.closing = below
-	}
 }
 
 // total returns the sum of the transactions, in hundredths.
@@ -228,14 +162,15 @@ func (s *Statement) IsBankStatement() bool {
 	case s.text == nil || s.hasInvoiceHeading():
 		return false
 	case s.isCard:
-		isIssuers := s.Title != "" || s.hasBankLetterhead() || slices.ContainsFunc(s.outside, func(row *layout.Row) bool { return hasPhrase(row, roleCardTerm) })
-		return isIssuers && (hasTable || both) && !s.listsInvoices()
+		return (s.Title != "" || s.hasBankLetterhead() || s.hasCardTerm()) && (hasTable || both) && !s.listsInvoices()
 	case !s.opening.found() && !s.closing.found():
 		return false
 	case s.listsInvoices():
 		return s.hasBankLetterhead() && !isCreditors && s.hasBankTerm()
 	case s.hasBankLetterhead() && (s.Title != "" || s.hasBankTerm()):
 		return hasTable || both
+	case s.opening.isDerived || s.closing.isDerived: // every ledger has running balances
+		return len(s.transactions) > 1 && s.hasBankTerm()
 	case s.Title == "":
 		return len(s.transactions) > 1 && (s.balances() || s.hasBankTerm() && both && !isCreditors) || s.labelled && s.hasBankTerm() && !hasTable
 	}
@@ -245,6 +180,29 @@ func (s *Statement) IsBankStatement() bool {
 // hasBankTerm reports whether a row up to the first table's header has a phrase that only banks use.
 func (s *Statement) hasBankTerm() bool {
 	return slices.ContainsFunc(s.headRows(), func(row *layout.Row) bool { return hasPhrase(row, roleBankTerm) })
+}
+
+// hasCardTerm reports whether a row outside the transactions has a phrase that is typical of a card's statement.
+func (s *Statement) hasCardTerm() bool {
+	return slices.ContainsFunc(s.outside, func(row *layout.Row) bool { return hasPhrase(row, roleCardTerm) })
+}
+
+// isCardStatement reports whether a short cell above the first table has a phrase that marks the statement of a card.
+func (s *scanner) isCardStatement() bool {
+	const maxLead = 2 // words before the phrase: "Total minimum payment due"
+	for _, row := range s.text.Rows {
+		if row.Page > 0 || parseHeader(s.finder, row) != nil {
+			break
+		}
+		for _, c := range row.Cells {
+			for from := c.From; from < min(c.From+maxLead+1, c.To) && c.To-c.From <= 2*maxPhraseTokens; from++ {
+				if r, _ := matchPhrase(row.Tokens[from:c.To], roleCard); r != "" {
+					return true
+				}
+			}
+		}
+	}
+	return false
 }
 
 // headEnd returns the index of the first row that is part of a transaction, or else the end of the first page.

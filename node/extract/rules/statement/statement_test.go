@@ -34,7 +34,8 @@ func TestLongStatementIsCutWithAWarning(t *testing.T) {
 	}
 	fs, warnings := longStatement().Apply(schema, nil, trustingPage{})
 	table := papertest.Field(fs, "transactions")
-	if len(table.Rows) != maxRows || slices.Contains(table.Checks, page.Proven) || len(warnings) != 1 || !strings.Contains(warnings[0].Text, "1500 of 2050") {
+	if len(table.Rows) != maxRows || slices.Contains(table.Checks, page.Proven) ||
+		len(warnings) != 1 || !strings.Contains(warnings[0].Text, "1500 of 2050") {
 		t.Errorf("%d rows, checks %q, warnings %q", len(table.Rows), table.Checks, warnings)
 	}
 }

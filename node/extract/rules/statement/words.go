@@ -34,6 +34,7 @@ const (
 	roleAccount    role = "account"    // labels the number of the account
 	roleCard       role = "card"       // marks the statement of a card
 	roleCardTerm   role = "card_term"  // distinguishes a card from a bill with a minimum payment
+	roleRepaid     role = "repaid"     // describes the repayment of a card
 	roleBankTerm   role = "bank_term"  // occurs on a bank's statement, but not on a supplier's
 
 	roleDebitMark  role = "debit_mark"
