@@ -59,6 +59,8 @@ func TestTextFormats(t *testing.T) {
 		"{\"a\":\"x\",\"b\":2}\n{\"a\":\"y\",\"b\":3}\n":             "{\"a\":\"x\",\"b\":2}\n{\"a\":\"y\",\"b\":3}",
 		"\ufeffBMW part,Price\n\"Nut, large\",\"1,200.00\"\n\n7,8\n": "BMW part\tPrice\nNut, large\t1,200.00\n7\t8",
 		"Liste\nTeil;Preis;Menge\nRohr 5\";1,50;2\nMutter;0,20;3\n":  "Liste\nTeil\tPreis\tMenge\nRohr 5\"\t1,50\t2\nMutter\t0,20\t3",
+		"a, b, c\n1, \"x, y\", 3\n4, 5, 6\n":                         "a\tb\tc\n1\tx, y\t3\n4\t5\t6",
+		"```csv\na,b\n\x1b[1m**x**\x1b[0m,2\n```\n":                  "a\tb\n**x**\t2",
 		"a\tb c\n1\t2\n": "a\tb c\n1\t2",
 		"<!-- x -->\n# Lease\n\n**Rent:** 12\n\n| a | b |\n|--|-:|\n|1|x\\|y|\n": "<!-- x -->\nLease\nRent: 12\na\tb\n1\tx|y",
 		`<!doctype html><script>no</script><img src="x.png"><p>Name: <input value="Ann"><pre>a` + "\n" + `b</pre>` +

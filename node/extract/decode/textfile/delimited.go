@@ -12,6 +12,9 @@ import (
 // fieldComma matches a comma that is neither punctuation nor part of a number.
 var fieldComma = regexp.MustCompile(`[^\d\s],\S|\S,[^\d\s]`)
 
+// emptyRow matches white space, or the fence of a code block around a table.
+var emptyRow = regexp.MustCompile("^\\s*(```\\w*\\s*)?$")
+
 // parseDelimited returns the rows of a CSV or TSV file, or nil if text is not one. Empty rows are left out.
 func parseDelimited(text string) [][]string {
 	for _, delimiter := range "\t;|," {
@@ -24,12 +27,30 @@ func parseDelimited(text string) [][]string {
 		if err != nil && !strings.ContainsAny(strings.TrimSpace(text)[:1], "{[") { // not JSON
 			rows = splitUnquoted(text, delimiter)
 		}
-		rows = slices.DeleteFunc(rows, func(row []string) bool { return strings.TrimSpace(strings.Join(row, "")) == "" })
-		if isTable(rows, delimiter) {
+		rows = slices.DeleteFunc(rows, func(row []string) bool { return emptyRow.MatchString(strings.Join(row, "")) })
+		if spaced := parseSpaced(text, delimiter); spaced != nil {
+			return spaced
+		} else if isTable(rows, delimiter) {
 			return rows
 		}
 	}
 	return nil
+}
+
+// parseSpaced returns the rows of a table whose delimiters are all followed by a space, or nil. Sentences look alike, so
+// the table must have at least three rows with the same number of fields, which is three or more.
+func parseSpaced(text string, delimiter rune) [][]string {
+	const least = 3
+	if delimiter == '\t' || strings.Count(text, string(delimiter)) > 2*strings.Count(text, string(delimiter)+" ") {
+		return nil
+	}
+	r := csv.NewReader(strings.NewReader(text))
+	r.Comma, r.TrimLeadingSpace = delimiter, true
+	rows, err := r.ReadAll()
+	if err != nil || len(rows) < least || len(rows[0]) < least || strings.Count(text, string(delimiter)+" ") < len(rows)*(len(rows[0])-1) {
+		return nil
+	}
+	return rows
 }
 
 // splitUnquoted splits a file whose quotation marks are text, such as inch marks. It returns nil if a field begins

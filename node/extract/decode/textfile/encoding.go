@@ -20,6 +20,9 @@ const sampleBytes = 64 << 10
 func Decode(file []byte) (text string, ok bool) {
 	decoded, err := detectEncoding(file).NewDecoder().Bytes(file)
 	text = strings.TrimRight(strings.TrimPrefix(string(decoded), "\ufeff"), "\x00")
+	if strings.Contains(text, "\x1b[") {
+		text = colourCode.ReplaceAllString(text, "")
+	}
 	// A few control characters, such as a printer's escape codes, do not make a file binary.
 	controls := 0
 	cleaned := strings.Map(func(r rune) rune {
@@ -34,6 +37,10 @@ func Decode(file []byte) (text string, ok bool) {
 	return cleaned, err == nil && !strings.Contains(text, "\x00") && 100*controls <= len(text)
 }
 
+// colourCode matches an escape sequence with which a terminal colours text.
+var colourCode = regexp.MustCompile(`\x1b\[[\d;]*m`)
+
+// declaration captures the encoding that an XML or HTML file declares.
 var declaration = regexp.MustCompile(`(?i)(?:^\s*<\?xml[^>]*encoding|<meta[^<>]*charset)\s*=\s*["']?([\w.:-]+)`)
 
 // detectEncoding returns the encoding of file by its byte order mark, its validity as UTF-8, its declaration or its

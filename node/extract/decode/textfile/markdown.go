@@ -18,8 +18,13 @@ var (
 
 // isMarkdown reports whether text has a Markdown heading, table or bold text.
 func isMarkdown(text string) bool {
-	text = text[:min(len(text), 64<<10)]
-	return titleLine.MatchString(text) || tableRule.MatchString(text) || bold.MatchString(text)
+	return hasMarkdownStructure(text) || bold.MatchString(text[:min(len(text), sampleBytes)])
+}
+
+// hasMarkdownStructure reports whether text has a Markdown heading or table.
+func hasMarkdownStructure(text string) bool {
+	text = text[:min(len(text), sampleBytes)]
+	return titleLine.MatchString(text) || tableRule.MatchString(text)
 }
 
 // markdownBlocks converts headings and tables, and removes the marks of bold text. Everything else stays as it is

@@ -50,11 +50,13 @@ func Blocks(text string, isHTML bool) ([]office.Block, error) {
 		blocks, err := office.HTML(text)
 		return splitLongWords(blocks), err
 	}
+	if !hasMarkdownStructure(text) { // a cell may contain bold text
+		if rows := parseDelimited(text); rows != nil {
+			return []office.Block{table(repeatHeader(rows))}, nil
+		}
+	}
 	if isMarkdown(text) {
 		return splitLongWords(markdownBlocks(text)), nil
-	}
-	if rows := parseDelimited(text); rows != nil {
-		return []office.Block{table(repeatHeader(rows))}, nil
 	}
 	return splitLongWords(office.Plain(text)), nil
 }
