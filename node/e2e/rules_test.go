@@ -107,7 +107,7 @@ var layers = map[string][]string{
 	"node/review/ledger":         {"node/doc", "node/review/decision", "node/review/ledger"},
 	"node/review/suppliers/list": {"node/doc", "node/extract"},
 	"node/learn":                 {"node/doc", "node/store/setting", "node/extract"},
-	"node/doctypes/jsonschema":   {"node/doc", "node/extract/types", "node/extract/value"},
+	"node/doctypes/jsonschema":   {"node/doc", "node/extract/locale", "node/extract/types", "node/extract/value"},
 	"node/doctypes":              {"node/doc", "node/store/setting", "node/extract/types"},
 	"node/review":                {"node/doc", "node/doctypes/jsonschema", "node/store/setting", "node/review/decision", "node/extract"},
 	"node/llm/provider":          {"node/doc"},

@@ -48,6 +48,7 @@ func (e Extractor) Routes() []api.Route {
 	form := openapi3.NewObjectSchema().WithRequired([]string{"file", "schema"}).
 		WithProperty("file", part("The document.")).
 		WithProperty("schema", part("The JSON Schema, as a file or as text, up to 1 MB."))
+	form.Description = "A document, and the schema to whose shape it is extracted."
 	running := make(chan struct{}, maxExtractions)
 	return []api.Route{{
 		Method: "POST", Path: api.Prefix + "/extract", Perm: auth.Submit, Of: api.ScopeAny, Action: "document.extract", Long: true,

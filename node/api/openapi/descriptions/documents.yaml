@@ -2,6 +2,7 @@ title: Documents
 
 tags:
   documents: Upload, list, download, review and erase documents.
+  extract: Extract a file with a JSON Schema, without storing it.
   export: Export documents as files.
   changes: List the documents that changed since a position.
   events: Follow changes to documents as server-sent events.
