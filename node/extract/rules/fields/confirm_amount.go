@@ -3,14 +3,11 @@ package fields
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/sums"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -266,130 +263,6 @@ func (r *reader) sumConfirms(field int, terms []check.Term) bool {
 		}
 	}
 	return sum == 0 && parts > 2 && (len(printed) > 2 || othersConfirmed)
-}
-
-// amountDueConfirmed reports whether the extracted amount due is consistent with the total. The total must already
-// be confirmed. due must equal total minus paid, or total minus the deductions printed below it. If due equals
-// total, nothing below the total may suggest a payment or a withheld amount.
-func (r *reader) amountDueConfirmed(total, paid, due doc.Field) bool {
-	switch {
-	case !isConfirmed(total) || r.sums.Payment == sums.Inferred:
-		return false
-	case r.sums.Account != nil && r.sums.Account.Separated:
-		return r.sums.Payment == sums.Unpaid && !r.hasUnexplainedAmountBelow(due) && !r.hasOtherDue(due)
-	case minorUnits(paid) != 0:
-		return (minorUnits(total)-minorUnits(paid) == minorUnits(due) || r.dueIsRounded()) && paid.Box != nil && len(paid.FailedChecks) == 0
-	case minorUnits(total) != minorUnits(due) && !r.dueIsRounded():
-		return r.isRemainder(total, due)
-	case due.Box != nil && total.Box != nil && due.Page == total.Page && due.Box[1] > total.Box[1] && r.hasUnexplainedAmountBelow(due) &&
-		!slices.ContainsFunc(r.sums.LabelledDue(), func(c page.Scored) bool { return c.Value == due.Value && isBelow(c.Candidate, due) }):
-		return false // the amount due stands in another column than the total
-	}
-	return r.sums.Payment == sums.Unpaid && !r.hasZeroBalance(total) && !r.hasUnexplainedAmountBelow(r.closingAmount(total)) && !r.hasOtherDue(due)
-}
-
-// closingAmount returns total at the position where the invoice last repeats it as the amount due, or unchanged if
-// there is no such position. Amounts above that position have not been deducted.
-func (r *reader) closingAmount(total doc.Field) doc.Field {
-	if dues := r.sums.LabelledDue(); len(dues) > 0 {
-		if last := dues[len(dues)-1]; last.Value == total.Value && isBelow(last.Candidate, total) {
-			total.Box = &last.Box
-		}
-	}
-	return total
-}
-
-// dueIsRounded reports whether an invoice's amount due is printed at its label and is the rounded difference
-// between the total and the prepaid amount.
-func (r *reader) dueIsRounded() bool {
-	total, paid, due := r.extractedField(r.checks.Total), r.extractedField(r.checks.Paid), r.extractedField(r.checks.Due)
-	return r.isInvoice() && total.Name != "" && r.page.IsRounding(minorUnits(total)-minorUnits(paid), minorUnits(due)) &&
-		slices.ContainsFunc(r.sums.LabelledDue(), func(c page.Scored) bool { return c.Value == due.Value })
-}
-
-// minDueLabel is the length of the shortest label that is specific to the amount due, unlike "due" or "Saldo".
-const minDueLabel = 7
-
-// hasOtherDue reports whether specific labels of the amount due are followed by amounts, none of which is due.
-func (r *reader) hasOtherDue(due doc.Field) bool {
-	labelled := slices.DeleteFunc(r.sums.LabelledDue(), func(c page.Scored) bool {
-		return c.Value != due.Value && (c.LabelLen < minDueLabel || c.Decimals == 0 && c.Currency == "" || c.Currency != "" && c.Currency != due.Currency)
-	})
-	return (len(labelled) > 0 || r.sums.HasDiscountedDue()) && !slices.ContainsFunc(labelled, func(c page.Scored) bool { return c.Value == due.Value })
-}
-
-// isRemainder reports whether the amount rest is what remains of total after deductions. The deductions are the
-// amounts printed between the two. Each of them must be negative or marked as withheld.
-func (r *reader) isRemainder(total, rest doc.Field) bool {
-	if total.Box == nil || rest.Box == nil || total.Page != rest.Page {
-		return false
-	}
-	left := minorUnits(total)
-	for _, c := range taxes.WithCents(r.page.Candidates) {
-		if !isBelow(c, total) || c.Box[3] > rest.Box[1] {
-			continue
-		}
-		if c.Minor() >= 0 && !sums.MentionsWithholding(r.text(c)) {
-			return false
-		}
-		left -= value.Abs(c.Minor())
-	}
-	return left == minorUnits(rest)
-}
-
-// informationalAmount matches sentences below a total whose amounts do not change the total.
-var informationalAmount = locale.NewPattern(`(?i){converted}|{cash discounts}|{discounts}|{thereof}|{late fees}|{stated capital}|{taxes}`)
-
-// orderThreshold matches the text before an amount from which an offer applies: "free delivery on orders over".
-var orderThreshold = locale.NewPattern(`(?i){thresholds}\s*$`)
-
-// hasUnexplainedAmountBelow reports whether an amount that belongs to no extracted field is printed below total.
-// It looks in the total's column and in sentences. Such an amount may have been paid, withheld or credited.
-// Instalments that add up to the total do not count.
-func (r *reader) hasUnexplainedAmountBelow(total doc.Field) bool {
-	known := map[string]bool{"0.00": true}
-	for _, f := range r.found {
-		known[f.Value] = true
-	}
-	for _, x := range r.taxes.Find() {
-		known[x.Amount.Value], known[x.Basis.Value], known[value.FromMinor(x.Basis.Minor()+x.Amount.Minor())] = true, true, true
-	}
-	for _, n := range r.page.RoundedBy {
-		known[value.FromMinor(n)] = true
-	}
-	rows, instalments := r.page.Layout.Rows, int64(0)
-	for _, c := range taxes.WithCents(r.page.Candidates) {
-		switch cell := r.cellOf(c); {
-		case known[c.Value] || !isBelow(c, total) || r.page.IsRounding(c.Minor(), minorUnits(total)) || r.sums.Account.Explains(c):
-		case c.Currency == "" && strings.Contains(c.Raw, ", ") && cell.To-cell.From >= minSentenceWords: // a list: "sections 13, 14"
-		case c.Minor() > 0 && r.taxes.IsRateRow(c.Row) && !sums.MentionsAdvance(r.text(c)):
-		case orderThreshold.MatchString(rows[c.Row].TextOf(layout.Span{From: cell.From, To: c.At.From})) && cell.To-cell.From >= minSentenceWords:
-		case cell.To-cell.From >= minSentenceWords:
-			if value.Abs(c.Minor()) < minorUnits(total) && !informationalAmount.MatchString(r.text(c)) && !(r.continuesSentence(rows[c.Row]) && informationalAmount.MatchString(rows[c.Row-1].Text)) {
-				return true
-			}
-		case value.Abs(c.Box[2]-total.Box[2]) > 2*r.page.Layout.Heights[c.Page] || locale.Has("converted", r.text(c)):
-		case r.sums.LaterThan(r.fieldWithRole(doc.RoleIssueDate).Value, c):
-			instalments += c.Minor()
-		default:
-			return true
-		}
-	}
-	return instalments != 0 && instalments != minorUnits(total)
-}
-
-// maxBalanceDistance is the maximum distance, in text heights, from a total down to its balance.
-const maxBalanceDistance = 5
-
-// hasZeroBalance reports whether the document shows its total as already paid. This is the case if a line just
-// below the total reads 0.00 and is not a tax, a rounding or a payment. The total must not be repeated further down.
-func (r *reader) hasZeroBalance(total doc.Field) bool {
-	return r.anyAmount(func(c page.Candidate) bool {
-		return isBelow(c, total) && c.Value == "0.00" && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.HasKeywordNear(c.Row, 0) &&
-			len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 && !sums.IsZeroEntry(r.text(c))
-	}) && !r.anyAmount(func(c page.Candidate) bool {
-		return isBelow(c, total) && c.Value == total.Value && len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 // a tax line repeats its base amount
-	})
 }
 
 // isServiceCharge reports whether the extracted amount f is really a service charge. This is the case if it is

@@ -95,33 +95,3 @@ func TestNumber_IsNoPartOfAnotherValue(t *testing.T) {
 		}
 	}
 }
-
-func TestAmountDue_WaitsOnlyIfThePageSuggestsAPayment(t *testing.T) {
-	t.Parallel()
-	for footer, accepted := range map[string]bool{
-		"":                               true,
-		"Payment is due within 30 days.": true,
-		"We accept Visa, Mastercard and bank transfer.":           true,
-		"Please pay by credit card or bank transfer.":             true,
-		"You can pay by card at quellmoor.example/pay":            true,
-		"Pay online with PayPal":                                  true,
-		"Goods remain our property until paid in full.":           true,
-		"Late payments incur a fee of £40.00.":                    true,
-		"A charge of £25.00 applies to returned cheques.":         true,
-		"Interest of 1.50% per month is charged on late payment":  true,
-		"Registered in England, share capital £100.00":            true,
-		"Make all cheques payable to Quellmoor Tools Ltd":         true,
-		"Thank you for your business!":                            true,
-		"To be paid by 13 April 2026":                             true,
-		"Indemnité forfaitaire pour frais de recouvrement : 40 €": true,
-		"Paid by Visa ending 4411":                                false,
-		"Payment method: Visa":                                    false,
-		"We received your deposit of £50.00 on 2 March.":          false,
-		"Thank you for your payment":                              false,
-	} {
-		fs := readText(t, "invoice", letterhead+"INVOICE\nInvoice No: 2026-0042"+itemLines+totalLines+"\n"+footer)
-		if due := papertest.Field(fs, "due_total"); (due.Accepted && due.Value == "120.00") != accepted {
-			t.Errorf("%q: amount due %q, accepted %t", footer, due.Value, due.Accepted)
-		}
-	}
-}

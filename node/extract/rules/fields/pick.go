@@ -209,6 +209,8 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Predictio
 			ranked[i] = r.rankDays(i, ranked[i])
 		case isTotal(spec):
 			ranked[i] = slices.DeleteFunc(ranked[i], r.onlyWhere(doc.Money, r.speaksOfOther))
+		case i == r.checks.Due:
+			ranked[i] = slices.DeleteFunc(ranked[i], r.onlyWhere(doc.Money, r.isLateFee))
 		case isNumber(spec):
 			ranked[i] = r.rankNumbers(spec, ranked[i])
 		case spec.Name == orderReferenceField:

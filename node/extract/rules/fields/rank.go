@@ -133,7 +133,7 @@ func (r *reader) itemDays() map[int]bool {
 // row one of a table, though its only one.
 func (r *reader) datedAbove(row int) bool {
 	return slices.ContainsFunc(r.page.Matches, func(m page.LabelMatch) bool {
-		return m.Row.Index < row && m.Sim == 1 && len(m.Form) > maxGenericDateLabel && isDay(r.page.Fields[m.Field]) &&
+		return m.Row.Index < row && m.Sim == 1 && (len(m.Form) > maxGenericDateLabel || r.isInvoice()) && isDay(r.page.Fields[m.Field]) &&
 			slices.ContainsFunc(r.page.CandidatesOnRow(m.Row.Index, doc.Date), func(c page.Candidate) bool { return c.At.From >= m.At.To })
 	})
 }
