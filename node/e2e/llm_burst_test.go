@@ -26,6 +26,8 @@ func TestBurstOfNewLayoutsIsReadOnce(t *testing.T) {
 			name := fmt.Sprintf("%c%d.pdf?type=invoice", supplier[0], n)
 			files[name], labels[name] = chandlerInvoice(supplier, n)
 		}
+	}
+	for n := range sheetsOfKind {
 		name := fmt.Sprintf("letter%d.pdf?type=insurance_letters", n)
 		files[name], labels[name] = insuranceLetter(n)
 	}
@@ -58,7 +60,11 @@ func TestBurstOfNewLayoutsIsReadOnce(t *testing.T) {
 	respond()
 	p.settled(len(files))
 	for _, d := range p.all() {
-		if r := p.record(d.ID); r.State != doc.StateDone {
+		r := p.record(d.ID)
+		if r.Result.Usage.Questions > 0 {
+			t.Logf("%s of %q was sent, with the models %q", r.Name, r.Result.Facts().Vendor, r.Result.Models)
+		}
+		if r.State != doc.StateDone {
 			t.Errorf("%s is %s: %v %q", r.Name, r.State, r.ReviewReasons, r.Result.Warnings)
 		}
 	}
