@@ -62,7 +62,7 @@ func TestBurstOfNewLayoutsIsReadOnce(t *testing.T) {
 	for _, d := range p.all() {
 		r := p.record(d.ID)
 		if r.Result.Usage.Questions > 0 {
-			t.Logf("%s of %q was sent, with the models %q", r.Name, r.Result.Facts().Vendor, r.Result.Models)
+			t.Logf("%s of %q was sent, with the models %q", r.Name, r.Result.SellerName(), r.Result.Models)
 		}
 		if r.State != doc.StateDone {
 			t.Errorf("%s is %s: %v %q", r.Name, r.State, r.ReviewReasons, r.Result.Warnings)

@@ -14,7 +14,7 @@ import (
 // groupOf returns a key that the documents of one type and supplier share. A layout is learned for each supplier, so
 // suppliers who use the same software must not wait for each other. The key is too short to identify a supplier.
 func groupOf(extracted doc.Result) string {
-	return fmt.Sprintf("%s/%03x", extracted.Type, crc32.ChecksumIEEE([]byte(value.Squash(extracted.Facts().Vendor)))&0xfff)
+	return fmt.Sprintf("%s/%03x", extracted.Type, crc32.ChecksumIEEE([]byte(value.Squash(extracted.SellerName())))&0xfff)
 }
 
 // signature is a set of bits, one for each of the first words of a document in its part of the page. The replicated
