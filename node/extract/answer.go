@@ -141,10 +141,13 @@ func detectType(q Question, f facts, pages []doc.Page) (doc.Type, detect.Decisio
 		evidence = []doc.TypeEvidence{{Reason: detect.Requested, Type: q.Type, Confidence: 1}}
 	case len(f.xml) > 0:
 		evidence = []doc.TypeEvidence{{Reason: detect.EInvoice, Type: typeInvoice, Confidence: 1}}
-	case len(f.mrz) > 0:
+	case len(f.mrz) > 0 && !value.HasDigit(fieldOrZero(f.mrz, "country").Value):
 		evidence = []doc.TypeEvidence{{Reason: detect.MachineZone, Type: typeIdentity, Confidence: sureZone}}
 	default:
 		evidence = detect.Gather(pages, asked, func(name string) *lesson.Memory { return q.knowledge().Of(name).Memory })
+		if len(f.mrz) > 0 { // part numbers may pass the check digits by chance
+			evidence = append(evidence, doc.TypeEvidence{Reason: detect.DoubtfulZone, Type: typeIdentity, Confidence: sureZone})
+		}
 	}
 	decision := detect.Decide(evidence)
 	t, ok := findType(asked, decision.Type)

@@ -10,7 +10,7 @@
 //  1. File formats: decode.
 //  2. OCR: ocr.
 //  3. Exact sources: structured.
-//  4. Rules: rules, with layout, page, value, locale, party, site, taxes, items, sums and choices.
+//  4. Rules: rules and detect, with layout, page, value, locale, party, site, taxes, items, sums and choices.
 //  5. Learning: learning, with template, lesson, trees and trust.
 //  6. Acceptance: accept.
 //

@@ -33,14 +33,18 @@ func serveBills(t *testing.T) string {
 	accept.Check(&fields[1], accept.FoundOnPage, true)
 	accept.RecordFigure(&fields[1], accept.Threshold, 0.95)
 	old := []doc.Field{{Name: "total", Value: "5.00", Confidence: 0.9, Accepted: true, Checks: []string{accept.Proven}}}
+	guessed := doc.Result{Type: "bill", TypeConfidence: 0.485, TypeDecidedBy: "ambiguous-title",
+		TypeEvidence: []doc.TypeEvidence{{Reason: "own-title", Type: "bill", Quote: "Bill", Confidence: 0.485}}}
+	guessed.AddWarnings(doc.NewWarning(doc.WarnTypeUncertain, "bill", 48.5))
 	bodies := map[string]any{
-		"bill":   bill,
-		"new":    doc.Record{Arrival: doc.Arrival{ID: "new"}, State: doc.StateReview, Result: &doc.Result{Type: "bill", Fields: accept.Decide(bill, fields)}},
-		"old":    doc.Record{Arrival: doc.Arrival{ID: "old"}, State: doc.StateDone, Result: &doc.Result{Type: "bill", Fields: old}},
-		"queued": doc.Record{Arrival: doc.Arrival{ID: "queued"}, State: doc.StateQueued},
-		"failed": doc.Record{Arrival: doc.Arrival{ID: "failed"}, State: doc.StateFailed, Reason: &doc.Error{Message: "the file is damaged"}},
-		"erased": doc.Record{Arrival: doc.Arrival{ID: "erased"}, State: doc.StateErased},
-		"zip":    doc.Record{Arrival: doc.Arrival{ID: "zip"}, State: doc.StateDone, Children: []doc.ID{"queued", "old", "new"}},
+		"guessed": doc.Record{Arrival: doc.Arrival{ID: "guessed"}, State: doc.StateReview, Result: &guessed},
+		"bill":    bill,
+		"new":     doc.Record{Arrival: doc.Arrival{ID: "new"}, State: doc.StateReview, Result: &doc.Result{Type: "bill", Fields: accept.Decide(bill, fields)}},
+		"old":     doc.Record{Arrival: doc.Arrival{ID: "old"}, State: doc.StateDone, Result: &doc.Result{Type: "bill", Fields: old}},
+		"queued":  doc.Record{Arrival: doc.Arrival{ID: "queued"}, State: doc.StateQueued},
+		"failed":  doc.Record{Arrival: doc.Arrival{ID: "failed"}, State: doc.StateFailed, Reason: &doc.Error{Message: "the file is damaged"}},
+		"erased":  doc.Record{Arrival: doc.Arrival{ID: "erased"}, State: doc.StateErased},
+		"zip":     doc.Record{Arrival: doc.Arrival{ID: "zip"}, State: doc.StateDone, Children: []doc.ID{"queued", "old", "new"}},
 	}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if err := json.NewEncoder(w).Encode(bodies[path.Base(r.URL.Path)]); err != nil {
@@ -83,6 +87,9 @@ func TestShow_Explain(t *testing.T) {
 		{"new totl", 1, []string{`no field "totl"; the fields are: items, net, note, number, party, total`}},
 		{"new total --json", 0, []string{`"holds_document":true`, `"rule":{"code":"failed-check"`}},
 		{"old total", 0, []string{"accepted, confidence 90.0 %", "Rule stored:", "stored without evidence"}},
+		{"old type", 0, []string{"type: bill", "No evidence was recorded"}},
+		{"guessed type", 0, []string{"bill own-title", `("Bill")`, "Rule ambiguous-title:", "type holds the document"}},
+		{"guessed type --json", 0, []string{`"detection":{"type":"bill"`, `"reason":"own-title"`}},
 		{"queued total", 1, []string{"no values yet (queued)"}},
 		{"queued total --json", 1, []string{`"explanations":[]`, `"error":{`}},
 		{"failed total", 1, []string{"the file is damaged"}},
@@ -102,6 +109,9 @@ func TestShow_Explain(t *testing.T) {
 func TestExtract_Explain(t *testing.T) {
 	const invoice = "../../../packaging/samples/e-invoice-zugferd.pdf"
 	if code, out := runCommand("extract", "--explain", "gross_total", invoice); code != 0 || !strings.Contains(out, "Rule exact-source:") {
+		t.Errorf("exit code %d:\n%s", code, out)
+	}
+	if code, out := runCommand("extract", "--explain", "type", invoice); code != 0 || !strings.Contains(out, "invoice e-invoice") {
 		t.Errorf("exit code %d:\n%s", code, out)
 	}
 }

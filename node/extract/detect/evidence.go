@@ -11,11 +11,14 @@ const (
 	Requested         = "requested"
 	EInvoice          = "e-invoice"
 	MachineZone       = "machine-zone"
+	DoubtfulZone      = "doubtful-zone"
 	Model             = "model"
 	Keywords          = "keywords"
 	Closest           = "closest"
 	OwnTitle          = "own-title"
 	Title             = "title"
+	PartialTitle      = "partial-title"
+	Outline           = "outline"
 	OrderTitle        = "order-title"
 	NoticeTitle       = "notice-title"
 	InvoiceTitle      = "invoice-title"
@@ -41,11 +44,14 @@ var reasonTexts = map[string]string{
 	Requested:         "The sender, a reviewer or a language model named the type.",
 	EInvoice:          "The file has e-invoice data.",
 	MachineZone:       "The page has a machine-readable zone.",
+	DoubtfulZone:      "The page has lines like a machine-readable zone, but without a country code.",
 	Model:             "The words and the shape of the page suggest this type.",
 	Keywords:          "The page has the keywords and labels of this type.",
 	Closest:           "No type fits, but this type is the closest.",
 	OwnTitle:          "The title is the title or a keyword of one of your types.",
 	Title:             "The title names an order or a delivery note.",
+	PartialTitle:      "The title names an order or a delivery note among other words.",
+	Outline:           "The page has no title, but an order number at its top, or a delivery address and no amounts.",
 	OrderTitle:        "The title is a word for an order, and a label introduces the supplier.",
 	NoticeTitle:       "The title or the entries show a reminder, a quote, a statement or the like.",
 	InvoiceTitle:      "The title names an invoice or a credit note.",

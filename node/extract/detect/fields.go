@@ -23,14 +23,14 @@ const (
 	maxReceiptWords  = 160
 )
 
-// addFields reads a short document as an invoice and as a receipt, and records the type whose values it has. An invoice
-// has a number and taxes that add up. A receipt has a paid total and a date.
+// addFields reads a short document that the model does not recognise as an invoice and as a receipt, and records the
+// type whose values it has. An invoice has a number and taxes that add up. A receipt has a paid total and a date.
 func (g *gatherer) addFields() {
 	words := 0
 	for _, p := range g.pages {
 		words += len(p.Words)
 	}
-	if len(g.pages) > maxFallbackPages || words == 0 || words > maxFallbackWords || g.hasRow(classify.HasNonInvoiceHeading) {
+	if g.model().Type != classify.Generic || len(g.pages) > maxFallbackPages || words == 0 || words > maxFallbackWords || g.hasRow(classify.HasNonInvoiceHeading) {
 		return
 	}
 	headed := g.hasRow(func(s string) bool { return locale.Has("invoices", s) })

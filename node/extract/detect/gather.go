@@ -43,7 +43,8 @@ func Gather(pages []doc.Page, all []doc.Type, memory func(typeName string) *less
 	g.addLabels()
 	g.addTransactions()
 	g.addNotice()
-	if !Decide(g.record).IsSure() && g.model().Type == classify.Generic {
+	if !Decide(g.record).IsSure() {
+		g.addOutline()
 		g.addFields()
 	}
 	g.addLayouts(Decide(g.record))

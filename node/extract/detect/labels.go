@@ -5,6 +5,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/heading"
@@ -88,12 +89,48 @@ func leadingLabel(row *layout.Row, cell layout.Span) (label string, hasNumber bo
 	return strings.TrimSpace(label), end < cell.To && value.HasDigit(row.Tokens[end].Text)
 }
 
-// hasLabel reports whether a cell of the first page begins with a label from the given word list.
-func (g *gatherer) hasLabel(list locale.Kind) bool {
-	return slices.ContainsFunc(g.first.Text.Rows, func(row *layout.Row) bool {
+// addOutline records that a page without a title has the outline of an order or of a delivery note.
+func (g *gatherer) addOutline() {
+	const headRows = 3
+	rows := g.first.Text.Rows
+	switch {
+	case g.first.Headings.Title != nil || g.has(Title, OwnTitle):
+	case hasLabel(rows, inList("other addresses")) && hasLabel(rows, isQuantityLabel) &&
+		!slices.ContainsFunc(rows, func(r *layout.Row) bool { return heading.HasAmount(r.Text) }):
+		g.add(Outline, types.DeliveryNote, "", guessConfidence)
+	case hasLabel(rows[:min(len(rows), headRows)], isOrderNumberLabel):
+		g.add(Outline, types.PurchaseOrder, "", guessConfidence)
+	}
+}
+
+func isOrderNumberLabel(label string) bool {
+	return locale.HasPrefix("order headings", label) && isLabelOf(types.PurchaseOrder, label, func(f doc.FieldSpec) bool { return f.Name == "order_number" })
+}
+
+func isQuantityLabel(label string) bool {
+	return isLabelOf(types.DeliveryNote, label, func(f doc.FieldSpec) bool { return f.Name == "quantity" })
+}
+
+// isLabelOf reports whether label ends with a label of a field or column of the named built-in type that matches.
+func isLabelOf(typeName, label string, matches func(doc.FieldSpec) bool) bool {
+	t, _ := types.Find(types.Shipped(), typeName) // a built-in type
+	label = value.Squash(label)
+	has := func(f doc.FieldSpec) bool {
+		return matches(f) && slices.ContainsFunc(f.Labels, func(l string) bool { return l[0] != '!' && strings.HasSuffix(label, value.Squash(l)) })
+	}
+	return slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool { return has(f) || slices.ContainsFunc(f.Columns, has) })
+}
+
+func inList(list locale.Kind) func(string) bool {
+	return func(label string) bool { return locale.Is(list, label) }
+}
+
+// hasLabel reports whether a cell in rows begins with a label that matches.
+func hasLabel(rows []*layout.Row, matches func(string) bool) bool {
+	return slices.ContainsFunc(rows, func(row *layout.Row) bool {
 		return slices.ContainsFunc(row.Cells, func(cell layout.Span) bool {
 			label, _ := leadingLabel(row, cell)
-			return label != "" && locale.Is(list, label)
+			return label != "" && matches(label)
 		})
 	})
 }

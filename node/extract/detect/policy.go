@@ -6,6 +6,7 @@
 package detect
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -55,7 +56,8 @@ var policy = []rule{
 	{"confirmed-layout", "The layout is that of confirmed documents of one type.", byLayout},
 	{"confirmed-supplier", "A reviewer confirmed an invoice of this supplier with the same layout.", bySupplier},
 	{"ambiguous-title", "The title or the contents fit several types equally well.", record.named},
-	{"order-title", "The page is headed as an order and addresses a supplier.", byOrderTitle},
+	{"doubtful-zone", "Lines resemble a machine-readable zone, and no title names another type.", byDoubtfulZone},
+	{"order-or-delivery", "The page resembles an order or a delivery note, and does not call itself an invoice.", byResemblance},
 	{"invoice-title", "The document calls itself an invoice or a credit note, and is not from a till.", byInvoiceTitle},
 	{"receipt-title", "The document calls itself a receipt, and has none of the labels of an invoice.", byReceiptTitle},
 	{"fields", "The model recognised no type, but the page has the typical values of one.", func(r record) doc.TypeEvidence { return r.get(Charges, Fields) }},
@@ -200,9 +202,15 @@ func byLayout(r record) doc.TypeEvidence {
 	return when(best.Confidence > next.Confidence && !r.has(ModelLayout), verdict(best.Type, layoutConfidence))
 }
 
-func byOrderTitle(r record) doc.TypeEvidence {
-	isOther := r.isSpecialised() || r.isTillReceipt() || r.has(InvoiceTitle, ReceiptTitle, NumberLabel)
-	return when(!isOther, r.get(OrderTitle))
+func byDoubtfulZone(r record) doc.TypeEvidence {
+	return when(!r.has(InvoiceTitle), r.get(DoubtfulZone))
+}
+
+func byResemblance(r record) doc.TypeEvidence {
+	if r.isSpecialised() || r.isTillReceipt() || r.has(InvoiceTitle, BillTitle, ReceiptTitle, NumberLabel) {
+		return doc.TypeEvidence{}
+	}
+	return cmp.Or(r.get(OrderTitle, PartialTitle), when(!r.isModelSure(), r.get(Outline)))
 }
 
 // byInvoiceTitle weighs a title and the labels of an invoice against the signs of a till, because tills print
@@ -214,12 +222,12 @@ func byInvoiceTitle(r record) doc.TypeEvidence {
 	case r.isSpecialised(), r.has(Till):
 		return doc.TypeEvidence{}
 	case m.Type == invoice:
-		return when(titled || numbered && isForm || r.has(BillTitle), verdict(invoice, max(m.Confidence, titleConfidence)))
+		return when(titled || r.has(BillTitle) || numbered && (isForm || !r.has(Payment)), verdict(invoice, max(m.Confidence, titleConfidence)))
 	case !titled && !(numbered && isForm):
 		return doc.TypeEvidence{}
 	case r.has(Payment):
 		return when(titled && numbered && r.has(BuyerLabel), verdict(invoice, titleConfidence))
-	case numbered || isForm:
+	case titled && (numbered || isForm), m.Type == receipt && numbered:
 		return verdict(invoice, titleConfidence)
 	}
 	return verdict(invoice, likelyConfidence)

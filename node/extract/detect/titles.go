@@ -22,10 +22,17 @@ type typeHeading struct {
 	isTitle  bool // the phrase is the type's title or name, and not a keyword
 }
 
+// isPartial reports whether h names a built-in type among other words, which may make it another document.
+func (h typeHeading) isPartial() bool { return !h.isCustom && !h.Exact }
+
 // addTitles records the titles of the first page that name a type.
 func (g *gatherer) addTitles() {
 	lines := g.first.Headings.Candidates()
-	g.addTypeTitle(findTypeHeadings(g.types, g.first.Headings, lines))
+	found := findTypeHeadings(g.types, g.first.Headings, lines)
+	g.addTypeTitle(slices.DeleteFunc(slices.Clone(found), typeHeading.isPartial))
+	if len(found) > 0 && !g.has(Title, OwnTitle) {
+		g.add(PartialTitle, found[0].typeName, found[0].Text, likelyConfidence)
+	}
 	switch title := cmp.Or(g.first.Title, g.first.Headings.DisplacedTitle()); {
 	case title == nil || title.Kind == heading.Proforma:
 	case title.Kind > heading.Bill:
@@ -37,7 +44,7 @@ func (g *gatherer) addTitles() {
 		switch {
 		case !g.has(ReceiptTitle) && l.IsOneOf("receipt headings"):
 			g.add(ReceiptTitle, receipt, l.Text, 0)
-		case !g.has(OrderTitle, Title) && l.IsOneOf("order headings") && g.hasLabel("sellers"):
+		case !g.has(OrderTitle, Title) && l.IsOneOf("order headings") && hasLabel(g.first.Text.Rows, inList("sellers")):
 			g.add(OrderTitle, types.PurchaseOrder, l.Text, titleConfidence)
 		}
 	}
@@ -80,7 +87,7 @@ func compareFlags(a, b bool) int { return cmp.Compare(linear.Flag(a), linear.Fla
 // IsHeadedAs reports whether the heading of a document names the type t.
 func IsHeadedAs(t doc.Type, pages []doc.Page) bool {
 	page := ReadPage(firstWithWords(pages)).Headings
-	return len(findTypeHeadings([]doc.Type{t}, page, page.Candidates())) > 0
+	return len(slices.DeleteFunc(findTypeHeadings([]doc.Type{t}, page, page.Candidates()), typeHeading.isPartial)) > 0
 }
 
 // findTypeHeadings returns the lines that name one of the types without a model. lines are all possible headings of
@@ -132,13 +139,14 @@ func distinctiveKeywords(t doc.Type) []string {
 func (h typeHeading) identifies(page *heading.Page, lines []*heading.Line) bool {
 	isKnownKind := !h.isCustom || classify.HasNonInvoiceHeading(h.Phrase)
 	switch {
-	case !h.isCustom && !h.Exact, h.NamesInvoice && (isKnownKind || !h.isTitle):
+	case h.NamesInvoice && (isKnownKind || !h.isTitle):
 		return false
 	case classify.HasNonInvoiceHeading(h.Text) && !classify.HasNonInvoiceHeading(h.Phrase) && !h.Exact: // such as "Order confirmation"
 		return false
 	}
 	rivals := slices.DeleteFunc(slices.Clone(lines), func(l *heading.Line) bool { return !classify.IsNonInvoiceTitle(l.Text) })
-	if page.Title != nil && page.Title.Kind > heading.Bill {
+	inCapitals := h.Exact && isKnownKind && value.AllUpper(h.Text) && !value.HasDigit(h.Text) // outweighs the label "Invoice No."
+	if page.Title != nil && page.Title.Kind > heading.Bill && (page.Title.IsProminent() || !inCapitals) {
 		rivals = append(rivals, page.Title)
 	}
 	return !slices.ContainsFunc(rivals, func(l *heading.Line) bool {

@@ -17,7 +17,7 @@ CREATE OR REPLACE VIEW recto.possible_duplicates AS
          array_agg(document ORDER BY received_at) AS documents, array_agg(name ORDER BY received_at) AS files
   FROM (
     SELECT *, count(*) OVER (PARTITION BY lower(vendor), number, issued_on, gross, currency) AS alike
-    FROM recto.headers WHERE state IN ('done', 'review') AND vendor IS NOT NULL AND number IS NOT NULL) h
+    FROM recto.headers WHERE state IN ('done', 'review') AND vendor IS NOT NULL AND number IS NOT NULL AND (gross IS NOT NULL OR type = 'invoice')) h
   WHERE CASE WHEN alike = 1 THEN false
     ELSE NOT coalesce((SELECT r.record->'twins' @> '[{"answer": "another"}]' FROM recto.records r WHERE r.document = h.document), false) END
   GROUP BY lower(vendor), number, issued_on, gross, currency

@@ -40,7 +40,7 @@ const (
 	Reminder          = "reminder"
 	OrderConfirmation = "order confirmation"
 	DeliveryNote      = "delivery note"
-	PaymentProof = "proof of payment"
+	PaymentProof      = "proof of payment"
 )
 
 // nonInvoiceHeadings lists the headings of documents that are not invoices. A combined kind counts as an invoice

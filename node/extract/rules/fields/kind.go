@@ -177,6 +177,7 @@ func (r *reader) knownText(fs []doc.Field) heading.Known {
 			return m.At == l.At && !isNumber(spec) && spec.Role() != doc.RoleDocumentKind
 		})
 	}}
+	known.HasInvoiceNumber = r.numberLabelKind(fs) == heading.Invoice
 	first := r.page.PageNumber(r.page.Layout.Rows[0].Page)
 	for _, f := range fs {
 		spec := r.specOf(f)

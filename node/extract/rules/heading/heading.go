@@ -254,12 +254,28 @@ func (p *Page) Doubts(known Known) (out []*Line) {
 }
 
 // isUnderstood reports whether the title l names one kind, and has no unknown word that may change it. Words after the
-// document's number are its subject.
+// document's number are its subject. So are the further words of an invoice's title, as in "Hosting invoice", if the
+// page has an invoice number and the language has a list of the words that do matter.
 func (l *Line) isUnderstood(known Known) bool {
-	if l.number > 0 && !warns(l.Text) {
-		return !l.Mixed && known.explainsAll(l.unknown[:l.qualifiers])
+	switch {
+	case l.Mixed:
+		return false
+	case known.explainsAll(l.unknown):
+		return true
+	case warns(l.Text) || locale.Has("title warnings", l.withoutNumberMarks()):
+		return false
 	}
-	return !l.Mixed && known.explainsAll(l.unknown)
+	return l.number > 0 && known.explainsAll(l.unknown[:l.qualifiers]) || l.Kind == Invoice && known.HasInvoiceNumber && l.hasTitleWarnings()
+}
+
+// withoutNumberMarks returns the text of l without words such as "No.", which may also be a negation.
+func (l *Line) withoutNumberMarks() string {
+	return strings.Join(slices.DeleteFunc(strings.Fields(l.Text), func(w string) bool { return l.numbered && locale.Is("numbers", strings.Trim(w, ".:")) }), " ")
+}
+
+// hasTitleWarnings reports whether the word for an invoice in l is from a language that has the list "title warnings".
+func (l *Line) hasTitleWarnings() bool {
+	return slices.ContainsFunc(wordsOf(l.Row, l.At), func(w word) bool { return guardedInvoiceWords()[w.text] })
 }
 
 // contradicts reports whether l is a second title that names the opposite of the first.

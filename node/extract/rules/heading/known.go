@@ -16,6 +16,8 @@ type Known struct {
 	Names []string
 	// Boxes are the places of extracted values other than the document's number.
 	Boxes []doc.Box
+	// HasInvoiceNumber means that a label calls the document's number an invoice number.
+	HasInvoiceNumber bool
 	// IsLabel reports whether a line is the label of a field or a column. It may be nil.
 	IsLabel func(*Line) bool
 }

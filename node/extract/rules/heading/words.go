@@ -87,6 +87,17 @@ var vocabulary = sync.OnceValue(func() map[string]meaning {
 	return out
 })
 
+// guardedInvoiceWords holds the squashed words for an invoice of the languages that have the list "title warnings".
+var guardedInvoiceWords = sync.OnceValue(func() map[string]bool {
+	out := map[string]bool{}
+	for _, entry := range locale.All() {
+		for _, w := range entry.Words["invoices"] {
+			out[value.Squash(w)] = out[value.Squash(w)] || len(entry.Words["title warnings"]) > 0
+		}
+	}
+	return out
+})
+
 // word is a run of letters, or a whole number such as "RE-4711", with the index of its token.
 type word struct {
 	text     string // squashed

@@ -105,6 +105,6 @@ func (id identity) findContinuation(pages []printedPage, from int) int {
 func (id identity) isContradictedBy(page identity) bool {
 	own := id.compare(page)
 	digits, _ := value.Counts(page.number)
-	return own.kind || page.notice != "" && page.notice != id.notice || own.number && digits >= minNumberDigits ||
-		own.date && own.total && !page.appendix
+	isFragment := digits < minNumberDigits && len(id.number) >= minDistinctive // such as the number of an annex
+	return own.kind || page.notice != "" && page.notice != id.notice || own.number && !isFragment || own.date && own.total && !page.appendix
 }
