@@ -29,18 +29,26 @@ type Location struct {
 	Page  int    // index in layout.Text
 	Row   int    // index in layout.Text of the first line
 	Box   doc.Box
-	Taken bool // another value was already found at this location
 }
+
+// spot identifies the words of a Location.
+type spot struct {
+	row int
+	box doc.Box
+}
+
+func (p Location) spot() spot { return spot{p.Row, p.Box} }
 
 // Finder locates the values of an LLM response in one document. It is not safe for concurrent use.
 type Finder struct {
 	text  *layout.Text
 	hints value.Hints
 	typed map[doc.FieldType]map[string][]Location // locations by canonical value, for types with several printed formats
-	taken map[doc.Box]int                         // number of values found at each location
+	taken map[spot]int                            // number of values found at each location
+	index *wordIndex
 }
 
 // New returns a Finder for the words of a document. The hints describe the document's number and date formats.
 func New(text *layout.Text, hints value.Hints) *Finder {
-	return &Finder{text: text, hints: hints, typed: map[doc.FieldType]map[string][]Location{}, taken: map[doc.Box]int{}}
+	return &Finder{text: text, hints: hints, typed: map[doc.FieldType]map[string][]Location{}, taken: map[spot]int{}}
 }

@@ -11,37 +11,32 @@ import (
 
 // Limits on the extent of one value.
 const (
-	maxValueWords = 6 // of a date or an amount: 1 January 2026, CHF 1 234 567.50
-	maxValueLines = 8 // of a text
-	maxLineGap    = 3 // to the next line of a text; lines of other columns may lie between
+	maxValueWords = 6  // of a date or an amount: 1 January 2026, CHF 1 234 567.50
+	maxValueLines = 8  // of a table row
+	maxTextLines  = 60 // of a text, such as a clause
+	maxLineGap    = 3  // to the next line of a text; lines of other columns may lie between
 )
 
-// findText returns all locations, top to bottom, of the text that a model gave for field s.
-func (f *Finder) findText(s doc.FieldSpec, text string) []Location {
-	if hasMultipleFormats(s.Type) {
-		return f.findByValue(s.Type, text)
+// findText returns all locations, top to bottom, of the text that a model gave for a value of type t. Callers must
+// not modify the result.
+func (f *Finder) findText(t doc.FieldType, text string) []Location {
+	if hasMultipleFormats(t) {
+		return f.findByValue(t, text)
 	}
 	want := value.Squash(text)
 	if want == "" {
 		return nil
 	}
 	var out []Location
-	for _, rw := range f.text.Rows {
-		for from := range rw.Tokens {
-			if p, ok := f.matchWords(s.Type, rw, from, want); ok {
-				if p.Value, ok = value.Canonical(s.Type, p.Raw, f.hints); ok && !ContradictsSigns(s.Type, p.Raw, text) {
-					out = append(out, p)
-				}
+	for _, at := range f.words().candidates(want) {
+		if p, ok := f.matchWords(t, f.text.Rows[at.row], at.token, want); ok {
+			// Letters and digits alone do not locate a text with other signs, such as "AA-" beside "AA+".
+			if p.Value, ok = value.Canonical(t, p.Raw, f.hints); ok && (t != doc.Text || !value.LacksSigns(p.Raw, text)) {
+				out = append(out, p)
 			}
 		}
 	}
 	return out
-}
-
-// ContradictsSigns reports whether the text that a model gave for a field of type t has signs that the printed text lacks,
-// as "AA-" has beside "AA+". The letters and digits alone do not locate such a value.
-func ContradictsSigns(t doc.FieldType, printed, text string) bool {
-	return t == doc.Text && value.LacksSigns(printed, text)
 }
 
 // findByValue returns the locations whose canonical value of type t equals that of text, whatever their format: a
@@ -93,9 +88,8 @@ func (f *Finder) valueIndex(t doc.FieldType) map[string][]Location {
 // addTightest adds p, a location of a value on the page, to the list places and returns the list. If p and an
 // existing location on the same row lie one inside the other, only the smaller is kept.
 func addTightest(places []Location, p Location) []Location {
-	for i := range places {
+	for i := firstFrom(places, p.Row); i < len(places); i++ {
 		switch {
-		case places[i].Row != p.Row:
 		case inside(places[i].Box, p.Box):
 			return places
 		case inside(p.Box, places[i].Box):
@@ -115,7 +109,7 @@ func inside(small, large doc.Box) bool {
 // its location. want must be normalised with value.Squash. Only whole words match. The text may wrap onto the
 // lines below. A value of type Text includes the signs beside it, as in "< 5 %".
 func (f *Finder) matchWords(t doc.FieldType, rw *layout.Row, from int, want string) (Location, bool) {
-	words, box, ok := f.matchWrapped(rw, from, want, rw.Tokens[from].Box, maxValueLines)
+	words, box, ok := f.matchWrapped(rw, from, want, rw.BoxOf(rw.CellOf(from)), maxTextLines)
 	if ok && t == doc.Text {
 		to, rest := layout.MatchTokens(rw, from, want)
 		signed := rw.WithSigns(layout.Span{From: from, To: to})
@@ -138,21 +132,24 @@ func (f *Finder) matchWrapped(rw *layout.Row, from int, want string, column doc.
 		return nil, doc.Box{}, false
 	}
 	span := layout.Span{From: from, To: to}
-	words, box := strings.Fields(rw.TextOf(span)), rw.BoxOf(span)
+	box := rw.BoxOf(span)
 	if rest == "" {
-		return words, box, true
+		return strings.Fields(rw.TextOf(span)), box, true
 	}
 	if maxLines == 1 || to < len(rw.Tokens) && rw.Tokens[to].Cell == rw.Tokens[to-1].Cell {
 		return nil, doc.Box{}, false
 	}
 	column = column.Union(box)
-	for _, next := range f.text.Below(rw, maxLineGap) {
+	for _, next := range f.text.Rows[rw.Index+1 : min(len(f.text.Rows), rw.Index+1+maxLineGap)] {
 		for k, t := range next.Tokens {
+			if next.Page != rw.Page {
+				break
+			}
 			if t.Squash == "" || !strings.HasPrefix(rest, t.Squash) || t.Box[0] > column[2] || t.Box[2] < column[0] {
 				continue
 			}
 			if more, below, ok := f.matchWrapped(next, k, rest, column, maxLines-1); ok {
-				return append(words, more...), box.Union(below), true
+				return append(strings.Fields(rw.TextOf(span)), more...), box.Union(below), true
 			}
 		}
 	}
@@ -179,19 +176,13 @@ func (f *Finder) InProse(p Location) bool {
 			at.To = i + 1
 		}
 	}
-	return at.To > 0 && InSentence(rw, at)
+	return at.To > 0 && inSentence(rw, at)
 }
 
-// OccursInProse reports whether the text that a model gave for field s is part of a sentence anywhere in the
-// document. The model may have taken it from there.
-func (f *Finder) OccursInProse(s doc.FieldSpec, text string) bool {
-	return slices.ContainsFunc(f.findText(s, text), f.InProse)
-}
-
-// InSentence reports whether the words in span at are part of a sentence: other words follow them in their cell,
+// inSentence reports whether the words in span at are part of a sentence: other words follow them in their cell,
 // or many precede them. Forms and tables put a value at the end of a cell, whereas a prompt injection puts it in a
 // sentence.
-func InSentence(rw *layout.Row, at layout.Span) bool {
+func inSentence(rw *layout.Row, at layout.Span) bool {
 	before, after := 0, 0
 	for i, t := range rw.Tokens {
 		switch {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // Table finds on the page the cells of a table that an LLM returned. s defines the table field, and rows holds the
@@ -23,7 +22,7 @@ func (f *Finder) Table(s doc.FieldSpec, rows []Row) [][]*Location {
 			key := cellKey{c, r.Cells[c]}
 			all, ok := known[key]
 			if !ok {
-				all = f.findText(spec, r.Cells[c])
+				all = f.findText(spec.Type, r.Cells[c])
 				known[key] = all
 			}
 			t.found[i][c] = all
@@ -55,59 +54,86 @@ const (
 	takenFactor     = 0.5 // applied where a value was already found, as similar tables may follow each other
 )
 
-// alignRows works out where each table row from an LLM's response is in the document. For each row it returns the
-// index of the text line on which the row begins, or -1 if it is not found. It uses dynamic programming to match
-// as many cells as well as possible while keeping the rows in page order.
+// maxCandidates is the number of a cell's locations that are tried as the line of its row.
+const maxCandidates = 32
+
+// match places one row on a line. It ends a chain of rows in page order.
+type match struct {
+	row, line int
+	score     float64 // of the whole chain
+	previous  *match
+}
+
+// betterMatch returns the chain with the higher score, or in a tie the chain that ends first. Either may be nil.
+func betterMatch(a, b *match) *match {
+	if a == nil || b != nil && (b.score > a.score || b.score == a.score && b.line < a.line) {
+		return b
+	}
+	return a
+}
+
+// alignRows returns the text line on which each row begins, or -1 if the row is not found. It matches as many cells as
+// possible while keeping the rows in page order: a heaviest increasing subsequence of each row's candidate lines.
 func (t *tableMatcher) alignRows() []int {
-	lines := len(t.text.Rows)
-	best := make([][]float64, len(t.rows)+1) // best score for the first i rows on lines before j
-	from := make([][]int, len(t.rows)+1)     // the line of row i in that solution; -1: skipped
-	best[0] = make([]float64, lines+1)
+	tree := make([]*match, len(t.text.Rows)+1) // Fenwick tree of the best chains, by their last line
+	var best *match
 	for i := range t.rows {
-		score := t.lineScores(i)
-		best[i+1], from[i+1] = make([]float64, lines+1), make([]int, lines+1)
-		best[i+1][0], from[i+1][0] = best[i][0], -1
-		for j := 1; j <= lines; j++ {
-			best[i+1][j], from[i+1][j] = best[i+1][j-1], from[i+1][j-1]
-			if best[i][j] > best[i+1][j] {
-				best[i+1][j], from[i+1][j] = best[i][j], -1
+		var matches []*match
+		for _, line := range t.candidateLines(i, best) {
+			m := &match{row: i, line: line, score: t.scoreLine(i, line)}
+			for k := line; k > 0; k -= k & -k {
+				m.previous = betterMatch(m.previous, tree[k])
 			}
-			if on := score[j-1]; on > 0 && best[i][j-1]+on > best[i+1][j] {
-				best[i+1][j], from[i+1][j] = best[i][j-1]+on, j-1
+			if m.previous != nil {
+				m.score += m.previous.score
 			}
+			matches = append(matches, m)
+		}
+		for _, m := range matches {
+			for k := m.line + 1; k < len(tree); k += k & -k {
+				tree[k] = betterMatch(tree[k], m)
+			}
+			best = betterMatch(best, m)
 		}
 	}
-	out := make([]int, len(t.rows))
-	for i, j := len(t.rows), lines; i > 0; i-- {
-		if out[i-1] = from[i][j]; out[i-1] >= 0 {
-			j = out[i-1]
-		}
+	out := slices.Repeat([]int{-1}, len(t.rows))
+	for m := best; m != nil; m = m.previous {
+		out[m.row] = m.line
 	}
 	return out
 }
 
-// lineScores rates how well each text line of the document matches row i of the table that an LLM returned. The
-// result has one score per line; higher is better.
-func (t *tableMatcher) lineScores(i int) []float64 {
-	out := make([]float64, len(t.text.Rows))
-	for c, places := range t.found[i] {
-		weight := weightShortCell
-		if len(value.Squash(t.cellText(i, c))) >= longCell {
-			weight = weightLongCell
+// candidateLines returns the lines on which a cell of row i is printed. Of a frequent text, only the locations around
+// the end of the chain so far count. That chain may be nil.
+func (t *tableMatcher) candidateLines(i int, soFar *match) (lines []int) {
+	for _, places := range t.found[i] {
+		if len(places) > maxCandidates && soFar != nil {
+			places = places[max(0, firstFrom(places, soFar.line)-maxCandidates/4):]
 		}
-		on := map[int]float64{}
-		for _, p := range places {
-			score := weight
-			if t.taken[p.Box] > 0 {
-				score *= takenFactor
-			}
-			on[p.Row] = max(on[p.Row], score)
-		}
-		for row, score := range on {
-			out[row] += score
+		for _, p := range places[:min(len(places), maxCandidates)] {
+			lines = append(lines, p.Row)
 		}
 	}
-	return out
+	slices.Sort(lines)
+	return slices.Compact(lines)
+}
+
+// scoreLine rates how well a text line matches row i. Higher is better.
+func (t *tableMatcher) scoreLine(i, line int) (score float64) {
+	for c, places := range t.found[i] {
+		on, weight := onLines(places, line, line+1), weightShortCell
+		if len(on) == 0 {
+			continue
+		}
+		if len(t.cellText(i, c)) >= longCell {
+			weight = weightLongCell
+		}
+		if !slices.ContainsFunc(on, func(p Location) bool { return t.taken[p.spot()] == 0 }) {
+			weight *= takenFactor
+		}
+		score += weight
+	}
+	return score
 }
 
 // placeCells chooses the location on the page of each cell in a table that an LLM returned. n is the number of
@@ -127,7 +153,7 @@ func (t *tableMatcher) placeCells(n int) [][]*Location {
 					return cmp.Or(cmp.Compare(t.lineDistance(i, a), t.lineDistance(i, b)), cmp.Compare(edges.distance(a), edges.distance(b)))
 				})
 				out[i][c] = &best
-				t.taken[best.Box]++
+				t.taken[best.spot()]++
 			} else if i > 0 && t.cellText(i, c) == t.cellText(i-1, c) {
 				out[i][c] = out[i-1][c] // printed once for several rows
 			}
@@ -155,7 +181,7 @@ func (t *tableMatcher) nearbyPlaces(i, c int) []Location {
 	if i > 0 && t.lines[i-1] == first {
 		first = line
 	}
-	return slices.DeleteFunc(slices.Clone(t.found[i][c]), func(p Location) bool { return p.Row < first || p.Row >= next })
+	return slices.Clone(onLines(t.found[i][c], first, next))
 }
 
 // cellText returns the text that the model gave for row i and column c, or "".

@@ -17,6 +17,7 @@ type TableValidation struct {
 	Totals  []bool   // by row: it contains the sums of the rows above
 	Whole   [][]bool // by row and column: the value covers all the text of its cell
 	More    bool     // the table continues below the last row, perhaps after a subtotal
+	Gaps    bool     // the page has text in the table's columns that may be an omitted row or cell
 }
 
 // Thresholds that distinguish real arithmetic relations from coincidences.
@@ -32,7 +33,7 @@ const (
 // their completeness.
 func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Location) TableValidation {
 	numbers := make([][]float64, len(rows))
-	p := TableValidation{Product: make([][]bool, len(rows)), Sum: make([]bool, len(s.Columns)), Totals: make([]bool, len(rows)), Whole: make([][]bool, len(rows))}
+	p := TableValidation{Product: make([][]bool, len(rows)), Sum: make([]bool, len(s.Columns)), Whole: make([][]bool, len(rows))}
 	for i, row := range rows {
 		numbers[i], p.Product[i], p.Whole[i] = make([]float64, len(row)), make([]bool, len(row)), make([]bool, len(row))
 		next := len(f.text.Rows)
@@ -56,10 +57,7 @@ func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Location) TableValidat
 			p.Sum[c] = f.appearsOutsideTable(sum, rows)
 		}
 	}
-	for i := range rows {
-		p.Totals[i] = isTotalsRow(numbers, i)
-	}
-	p.More = f.tableContinues(s, rows)
+	p.Totals, p.More, p.Gaps = findTotalsRows(numbers), f.tableContinues(s, rows), f.hasGaps(rows)
 	return p
 }
 
@@ -215,28 +213,33 @@ func (f *Finder) appearsOutsideTable(sum float64, rows [][]*Location) bool {
 	return false
 }
 
-// isTotalsRow reports whether row i of a table holds the totals of the rows above it. numbers holds the cell
-// values by row and column. Each number in the row must be the sum of two or more numbers directly above it.
-// Numbers that could match by chance, such as small integers, are ignored; at least one other number is needed.
-func isTotalsRow(numbers [][]float64, i int) bool {
-	sums := 0
-	for c, n := range numbers[i] {
-		if math.IsNaN(n) || !isDistinctive(n) {
-			continue
-		}
-		sum, parts, ok := 0.0, 0, false
-		for k := i - 1; k >= 0 && !ok; k-- {
-			if !math.IsNaN(numbers[k][c]) {
-				sum, parts = sum+numbers[k][c], parts+1
-				ok = parts > 1 && math.Abs(sum-n) < roundingTolerance
+// findTotalsRows reports for each row whether it holds the totals of the rows above it. numbers holds the cell values
+// by row and column. Each number in such a row is the sum of two or more numbers directly above it. Numbers that could
+// match by chance, such as small integers, are ignored; at least one other number is needed.
+func findTotalsRows(numbers [][]float64) []bool {
+	isTotals, isItem := make([]bool, len(numbers)), make([]bool, len(numbers))
+	for c := 0; len(numbers) > 0 && c < len(numbers[0]); c++ {
+		var sum, previous int64         // running totals in hundredths, after the last row and before it
+		earlier := map[int64]struct{}{} // the running totals before those
+		count := 0
+		for i, row := range numbers {
+			if math.IsNaN(row[c]) {
+				continue
 			}
+			n := int64(math.Round(row[c] * 100))
+			if _, isSum := earlier[sum-n]; isDistinctive(row[c]) {
+				isTotals[i], isItem[i] = isTotals[i] || isSum, isItem[i] || !isSum
+			}
+			if count++; count > 1 {
+				earlier[previous] = struct{}{}
+			}
+			previous, sum = sum, sum+n
 		}
-		if !ok {
-			return false
-		}
-		sums++
 	}
-	return sums > 0
+	for i := range isTotals {
+		isTotals[i] = isTotals[i] && !isItem[i]
+	}
+	return isTotals
 }
 
 // coversCell reports whether the value located at p is the complete text of its table cell, so that the LLM did

@@ -13,7 +13,7 @@ import (
 // the text occurs several times, it prefers cited.Line. Next it prefers a location beside or below the field's label, and then one where no other value was
 // found.
 func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Location, bool) {
-	all := f.findText(s, cited.Text)
+	all := f.findText(s.Type, cited.Text)
 	if len(all) == 0 {
 		return Location{}, false
 	}
@@ -22,17 +22,13 @@ func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Location, bool) {
 		return cmp.Or(
 			compareBool(a.Row+1 == cited.Line, b.Row+1 == cited.Line),
 			cmp.Compare(f.labelScore(a, labels), f.labelScore(b, labels)),
-			cmp.Compare(f.taken[b.Box], f.taken[a.Box]),
+			cmp.Compare(f.taken[b.spot()], f.taken[a.spot()]),
 			cmp.Compare(b.Row, a.Row), // the topmost wins a tie
 		)
 	})
-	best.Taken = f.taken[best.Box] > 0
-	f.taken[best.Box]++
+	f.taken[best.spot()]++
 	return best, true
 }
-
-// Count returns how often text is printed as a value of field s.
-func (f *Finder) Count(s doc.FieldSpec, text string) int { return len(f.findText(s, text)) }
 
 // compareBool compares two booleans like cmp.Compare, with false before true.
 func compareBool(a, b bool) int {
