@@ -120,7 +120,7 @@ var layers = map[string][]string{
 	"node/llm/standalone":        {"node/doc", "node/extract/types", "node/reader", "node/store/blob", "node/llm"},
 	"node/llm/redact":            {"node/doc", "node/extract/value"},
 	"node/llm/request":           {"node/doc", "node/extract", "node/llm/redact", "node/llm/prompt"},
-	"node/llm/fill":              {"node/doc", "node/extract", "node/llm/redact", "node/llm/prompt", "node/llm/request"},
+	"node/llm/fill":              {"node/doc", "node/extract", "node/llm/request", "node/doctypes/jsonschema"},
 	"node/llm/service":           {"node/doc", "node/store/setting", "node/extract", "node/llm/fill", "node/llm/egress", "node/llm/provider", "node/llm/budget", "node/llm/burst", "node/sys/background"},
 	"node/auth/secrets":          {"node/doc", "node/store/setting", "node/sys/background", "embedded/durable"},
 	"node/connect/bucket":        {"node/doc", "node/store/setting", "node/sys/background", "node/store/blob/s3err", "node/auth", "node/api", "node/client", "node/connect", "node/sys/terminal", "ui"},

@@ -180,3 +180,55 @@ func TestSecondReader_UserDefinedType(t *testing.T) {
 		}
 	}
 }
+
+// weighingTicket returns the nth document of one layout of a user-defined type, and its correct values.
+func weighingTicket(n int) (content []byte, labels map[string]string) {
+	labels = map[string]string{
+		"number": fmt.Sprint("W-900", n), "date": fmt.Sprint("2026-03-", 13+n), "net_weight": fmt.Sprint(13440 + 130*n), llmtest.LabelType: "weighing",
+	}
+	return page([][3]any{
+		{60, 780, "Korvath Quarry"}, {60, 764, "Pit Lane 3, Ulmenau"}, {60, 720, "Weighbridge ticket"},
+		{60, 680, "Ticket no."}, {180, 680, labels["number"]}, {60, 660, "Date"}, {180, 660, labels["date"]},
+		{60, 640, "Material"}, {180, 640, "Gravel"}, {60, 620, "Net weight"}, {180, 620, labels["net_weight"] + " kg"},
+		{60, 560, "Weighed on a calibrated scale"},
+	}...), labels
+}
+
+func TestSecondReader_TwoAgreementsConfirmALayout(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const tickets = 7
+	labels := llmtest.Labels{}
+	for n := range tickets {
+		_, labels[fmt.Sprint(n)] = weighingTicket(n)
+	}
+	p, model := startWithSecondReader(t, false, labels)
+	p.ask(http.MethodPut, "/api/v1/types/weighing", `{"name":"weighing","title":"Weighbridge ticket","fields":[
+		{"name":"number","title":"Ticket no.","type":"identifier","required":true},{"name":"date","title":"Date","type":"date","required":true},
+		{"name":"net_weight","title":"Net weight","type":"number","required":true}]}`, http.StatusOK, nil)
+	for n := range tickets {
+		content, _ := weighingTicket(n)
+		if r, requests := readCounting(p, model, "", content); r.State != doc.StateDone || requests > 0 != (n < 2) {
+			t.Errorf("ticket %d: %s %v after %d requests", n, r.State, r.ReviewReasons, requests)
+		}
+	}
+}
+
+func TestSecondReader_AmountThatBreaksASumCountsAgainstTheModel(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	content, values := chandlerInvoice("Tarnwick Chandlery", 0)
+	total := values["gross_total"]
+	values["gross_total"] = values["net_total"]
+	p, model := startWithSecondReader(t, false, llmtest.Labels{"invoice": values})
+	r, _ := readCounting(p, model, "invoice", content)
+	if f := fieldOf(r, "gross_total"); r.State != doc.StateReview || f.Value != total || f.Alternatives[0].Value != values["net_total"] {
+		t.Fatalf("the invoice is %s with the total %+v", r.State, f)
+	}
+	p.review(r.ID, `{"approve":true,"seen":[]}`)
+	p.until("the validation counts one wrong value", func() bool {
+		var rows []doc.ModelValidation
+		p.ask(http.MethodGet, "/api/v1/llm/validation", "", http.StatusOK, &rows)
+		return slices.ContainsFunc(rows, func(v doc.ModelValidation) bool { return v.Type == "invoice" && v.Answers > 1 && v.Right == v.Answers-1 })
+	})
+}

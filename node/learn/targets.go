@@ -29,7 +29,9 @@ func verdictsOf(r doc.Record) []verdict {
 	for _, p := range r.Review.Read {
 		label, ok := r.Review.Labels[p.Field]
 		if !ok && strings.HasSuffix(p.Model, doc.ConfirmationsSuffix) {
-			label, ok = p.Value, true // reviewers name an accepted value only to change it
+			if label, ok = r.Review.Approved[p.Field]; !ok {
+				label, ok = p.Value, true // reviewers name an accepted value only to change it
+			}
 		}
 		if !ok {
 			continue

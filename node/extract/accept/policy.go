@@ -47,7 +47,7 @@ var policy = []Rule{
 		func(s *subject) bool { return s.has(ReviewDeferred) }},
 	{"confirmed-account", true, "The bank account was in question and is now confirmed.",
 		func(s *subject) bool { return s.has(AccountConfirmed) }},
-	{"validated-model", true, "A language model that meets the accuracy target read the value, and a second source confirms it.",
+	{"validated-model", true, "A language model that may confirm values read the value, and a sum or earlier reviews confirm it.",
 		func(s *subject) bool { return s.has(ValidatedModelAgrees) || s.has(ValidatedModelRead) }},
 	{"usual-value", true, "Reviews show that your documents reliably have this currency or country.",
 		func(s *subject) bool { return s.has(UsualValue) && !s.hasLayoutDoubt() }},
@@ -81,7 +81,7 @@ var policy = []Rule{
 		func(s *subject) bool { return s.has(Heading) }},
 	{"table-sum", true, "A column of the table adds up to an accepted amount. This accepts the table and that column.",
 		func(s *subject) bool { return s.addsUp && (s.table == nil || s.table.field.Accepted) }},
-	{"confirmed-cells", true, "A language model read the table, and the page or a second reader confirms the cell, or all cells.",
+	{"confirmed-cells", true, "A language model that may confirm values read the table, all cells are printed in their rows, and no row is missing.",
 		func(s *subject) bool { return s.has(CellConfirmed) || s.has(AllCellsConfirmed) }},
 	{"second-reader", true, "Recto and a language model read the document independently of each other, and agree on the value.",
 		func(s *subject) bool {

@@ -166,19 +166,23 @@ var (
 	ModelAgrees = define(Reason{Code: "model-agreement", By: doc.ByModel, Effect: doc.EffectSupports, check: doc.CheckModelAgrees,
 		Text: "A language model read the same value."})
 	ModelYields = define(Reason{Code: "model-yields", By: doc.ByModel, Effect: doc.EffectSuggests,
-		Text: "A language model read another value, but reviews have not shown it to be more reliable."})
+		Text: "A language model read another value, but may only make suggestions."})
 	ModelDisputes = define(Reason{Code: "model-disputes", By: doc.ByModel, Effect: doc.EffectDoubts,
 		voids: []string{"model-confirms", "model-confirmed", "usual-value"}, Text: "A language model read a different value on the page."})
 	ValidatedModelAgrees = define(Reason{Code: "model-confirms", By: doc.ByModel, Effect: doc.EffectSupports, confidence: raisedByModel,
 		Text: "A language model that meets the accuracy target confirms the value."})
 	ValidatedModelRead = define(Reason{Code: "model-confirmed", By: doc.ByModel, Effect: doc.EffectSupports, confidence: atLeastFigure,
-		Text: "The language model meets the accuracy target, and a second source or check digits confirm its value."})
+		Text: "Only a language model read the value. A sum confirms it, or reviews have validated the model's supplier names."})
+	ModelAmends = define(Reason{Code: "model-amends", By: doc.ByModel, Effect: doc.EffectAmends,
+		Text: "The type was imported from a schema, so the value is exactly the language model's answer."})
+	Recalculated = define(Reason{Code: "recalculated", By: doc.ByRules, Effect: doc.EffectAmends,
+		Text: "The date was calculated again from the corrected date of issue."})
 	CellConfirmed = define(Reason{Code: "cell-confirmed", By: doc.ByCheck, Effect: doc.EffectSupports, confidence: atLeastFigure,
-		Text: "The page's arithmetic or a second reader confirms the cell."})
+		Text: "The cell is printed in its row and column."})
 	AllCellsConfirmed = define(Reason{Code: "all-cells-confirmed", By: doc.ByCheck, Effect: doc.EffectSupports,
 		Text: "All cells are confirmed, and no row is missing."})
 	ModelTableUntrusted = define(Reason{Code: "model-table-untrusted", By: doc.ByCheck, Effect: doc.EffectDoubts,
-		Text: "The language model is not validated, or its table includes a total or an amount from a sentence."})
+		Text: "The language model may not confirm values, left pages unread, or its table includes a total or an amount from a sentence."})
 )
 
 // Evidence from a language model that read the document as an independent second reader.

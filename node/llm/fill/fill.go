@@ -1,15 +1,11 @@
-// Package fill fills unverified fields with language models: local models first, then external models, with human
-// review as the fallback. It decides which fields are requested and when a request is worthwhile, what a model may
-// see, and how far a response is trusted.
-//
-// A model with doc.Provider.Confirms is an independent second reader of whole documents (reading*.go). Other models
-// are asked only for unverified fields. DESIGN.md explains both.
+// Package fill completes extracted documents with language models. It decides whether to ask a model and for which
+// fields (plan.go), has package request send the document, locates each answer on the page (locate.go), merges the
+// answers into the result (merge.go) and measures the model by later reviews (trust.go). DESIGN.md gives the reasons.
 //
 // The package guarantees that:
-//   - an accepted value is built from the words on the page, never from the model's own text;
-//   - a second reader can only accept the values that local extraction found;
-//   - any other model replaces or accepts no value until the organisation's reviews show that it is accurate enough,
-//     and then only if local extraction also ranked the value first or check digits validate it;
+//   - a value is accepted only if it is on the page, and only if its model may confirm values;
+//   - a model replaces no accepted amount, no exact data and no reviewer's value;
+//   - a document does not finish if a model that should read all of it left pages unread;
 //   - without a configured model the package has no effect.
 //
 // A failed request leaves the values unchanged and adds a warning.
@@ -17,18 +13,15 @@ package fill
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"log/slog"
 	"slices"
-	"time"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/trust"
+	"github.com/recto-edge/recto/node/llm/request"
 )
 
 // Model sends requests to the language models of providers.
@@ -91,6 +84,10 @@ type Document struct {
 	Words  func(context.Context) (doc.Reading, error) // called only if a request is needed
 	Fresh  bool                                       // bypass the response cache, for previews
 
+	// Detected holds the types that Recto detects in a document that is extracted with a caller's schema. Their policy
+	// rules apply too. Such a document is always read, or else gets a warning.
+	Detected []doc.Type
+
 	// Picture returns an upright page as JPEG. If it is nil, requests contain only text.
 	Picture func(ctx context.Context, page int) ([]byte, error)
 	// Rest, if not nil, is called before any blocking wait.
@@ -118,243 +115,259 @@ type Request struct {
 	Key string // key of the response in the ResponseCache
 }
 
-// Complete uses the enabled LLMs to fill in the fields of document p that are missing or not yet verified. It
-// returns the updated extraction result. Failed requests become warnings in the result.
-func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
-	s, err := a.cfg.Settings()
-	if err != nil {
-		a.cfg.Logger.Error("cannot read LLM settings; skipping LLM requests", "error", err)
-		return p.Result
+// Complete uses the enabled models to read document d, or its missing and unverified fields. It returns the updated
+// result, in which failed requests are warnings.
+func (a *Filler) Complete(ctx context.Context, d Document) doc.Result {
+	c, err := a.newSession(d)
+	if err != nil || !c.mayRequest() {
+		return d.Result
 	}
-	if p.Trial != nil {
-		s.Providers = []doc.Provider{*p.Trial}
-		s.Providers[0].On, s.Providers[0].Confirms = true, true
+	release, ok := c.loadWords(ctx)
+	if !ok {
+		return d.Result
 	}
-	c := &fillSession{Filler: a, document: p, settings: s, out: p.Result, tables: map[string]transcribedTable{}}
-	var readers, others []doc.Provider
-	for _, provider := range enabledProviders(s.Providers) {
-		if !c.isSecondReader(provider) {
-			others = append(others, provider)
-		} else if p.Trial != nil || mayNeedReading(p) {
-			readers = append(readers, provider)
+	defer release()
+	c.out.Fields, c.out.Asked = cloneFields(d.Result.Fields), slices.Clone(d.Result.Asked)
+	c.out.DeriveRoute(d.Type, nil, d.Result.Route) // a result of an earlier release gets its holds before any value changes
+	c.acceptUsualValues()
+	for _, p := range c.providers() {
+		if plan, ok := c.planRequest(p); ok && c.execute(ctx, plan) {
+			break
 		}
 	}
-	if len(readers) == 0 && !mayNeedModel(p, others) {
-		return p.Result
-	}
-	if p.Rest != nil {
-		p.Rest()
-	}
-	select {
-	case a.sessionSlots <- struct{}{}:
-		defer func() { <-a.sessionSlots }()
-	case <-ctx.Done():
-		return p.Result
-	}
-	if c.words, err = p.Words(ctx); err != nil {
-		a.cfg.Logger.Warn("cannot load page text; skipping LLM requests", "id", p.Record.ID, "error", err)
-		return p.Result
-	}
-	c.finder = fields.NewFinder(c.words, p.Type)
-	c.out.Fields, c.out.Asked = cloneFields(p.Result.Fields), slices.Clone(p.Result.Asked)
-	c.out.DeriveRoute(p.Type, nil, p.Result.Route) // a result of an earlier release gets its holds before any value changes
-	c.acceptUsualValues()
-	wasRead := len(readers) > 0 && !c.isKnownScan() && (c.refusesInjection() || c.readAsSecondReader(ctx, readers))
-	if !wasRead {
-		c.requestOpenFields(ctx, others)
-	}
-	if c.deferReason != nil && c.out.Route == doc.RouteReview && p.Waits != nil {
-		p.Waits(c.deferReason)
+	c.reportUnsent()
+	if c.deferReason != nil && c.out.Route == doc.RouteReview && d.Waits != nil {
+		d.Waits(c.deferReason)
 		return c.out
 	}
-	c.sampleForReview(wasRead)
+	c.sampleForReview()
 	return c.out
 }
 
-// requestOpenFields asks the providers in turn for the fields that are still missing or unverified.
-func (c *fillSession) requestOpenFields(ctx context.Context, providers []doc.Provider) {
-	for _, provider := range providers {
-		routes := c.routesTo(provider)
-		if len(routes) == 0 {
-			continue
-		}
-		if ctx.Err() != nil || c.deferred || c.refusesInjection() {
-			return
-		}
-		for _, r := range routes {
-			if c.requestFields(ctx, provider, r) {
-				break
-			}
-		}
-	}
-}
-
-// refusesInjection reports whether the document contains instructions for models, and adds a warning if so.
-func (c *fillSession) refusesInjection() bool {
-	found := hasPromptInjection(c.finder.Text())
-	if found {
-		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMInjection))
-	}
-	return found
-}
-
-// enabledProviders returns the enabled providers, those on the local network first.
-func enabledProviders(all []doc.Provider) []doc.Provider {
-	var out []doc.Provider
-	for _, lan := range []bool{true, false} {
-		for _, p := range all {
-			if p.On && p.LAN == lan {
-				out = append(out, p)
-			}
-		}
-	}
-	return out
-}
-
-// reviewLabels returns the field values that a reviewer entered for r, or nil if r was not reviewed as type t.
-func reviewLabels(r doc.Record, t doc.Type) map[string]string {
-	if r.Review == nil || r.Review.Type != t.Name {
-		return nil
-	}
-	return r.Review.Labels
-}
-
-// fillSession holds the state of the LLM requests for one document.
-type fillSession struct {
+// session holds the state of the LLM requests for one document.
+type session struct {
 	*Filler
 	document Document
 	settings doc.LLMSettings
-	// words is the document's recognised text.
-	words  doc.Reading
-	finder *fields.Finder
+	words    doc.Reading
+	finder   *fields.Finder
 	// out is the extraction result, updated as responses arrive.
-	out         doc.Result
-	deferReason *doc.Error // why a request was deferred
-	deferred    bool       // a request was deferred or handed to Take
-
-	kindsOffered []doc.Type                  // the types that a second reader chose from
-	tables       map[string]transcribedTable // tables transcribed by models, by field name
+	out          doc.Result
+	kindsOffered []doc.Type // the types in the last request
+	deferReason  *doc.Error // why a request was deferred
+	awaited      bool       // Document.Await has been called
+	yielded      bool       // Document.Await has returned false
+	wasRead      bool       // a model has read the whole document
 }
 
-// sendRequest sends the request q to the LLM of provider p, records the cost and returns the response text. An
-// error means that the request was postponed, which the session records, or that it failed, which adds a warning to
-// the result.
-func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.LLMRequest) (string, error) {
-	response, err := c.fetchResponse(ctx, p, q)
-	c.addCost(p, response.Cost)
-	if errors.Is(err, errDeferred) {
-		c.deferred = true
-		return "", err
+// newSession returns a session for d with the current settings. It logs an error that it returns.
+func (a *Filler) newSession(d Document) (*session, error) {
+	s, err := a.cfg.Settings()
+	if err != nil {
+		a.cfg.Logger.Error("cannot read LLM settings; skipping LLM requests", "error", err)
 	}
-	if detail := doc.DetailOf(err); detail == doc.DetailCloudAway || detail == doc.DetailCloudStopped {
+	if d.Trial != nil {
+		s.Providers = []doc.Provider{*d.Trial}
+		s.Providers[0].On, s.Providers[0].Confirms = true, true
+	}
+	return &session{Filler: a, document: d, settings: s, out: d.Result}, err
+}
+
+// loadWords waits for a free slot and loads the text of the document. If it returns true, call release afterwards.
+func (c *session) loadWords(ctx context.Context) (release func(), ok bool) {
+	if c.document.Rest != nil {
+		c.document.Rest()
+	}
+	select {
+	case c.sessionSlots <- struct{}{}:
+	case <-ctx.Done():
+		return nil, false
+	}
+	release = func() { <-c.sessionSlots }
+	var err error
+	if c.words, err = c.document.Words(ctx); err != nil {
+		release()
+		c.cfg.Logger.Warn("cannot load page text; skipping LLM requests", "id", c.document.Record.ID, "error", err)
+		return nil, false
+	}
+	c.finder = fields.NewFinder(c.words, c.document.Type)
+	return release, true
+}
+
+// reportUnsent adds a warning if a document that came with a schema was not read, and no other warning says why.
+func (c *session) reportUnsent() {
+	if c.document.Detected != nil && !c.wasRead && !c.out.HasWarning(doc.WarnLLMFailed) && !c.out.HasWarning(doc.WarnLLMInjection) {
+		err := doc.Errorf(doc.Invalid, "the policy does not allow the pages to be sent, or they have no text: see recto llm policy")
+		c.recordFailure(c.providers()[0], err)
+	}
+}
+
+// execute sends the requests of a plan and merges the response. It reports whether no other model is to be asked.
+func (c *session) execute(ctx context.Context, plan plan) (done bool) {
+	response, err := c.read(ctx, plan)
+	if err == nil && plan.whole && c.isEmptyReading(response) {
+		err = doc.Errorf(doc.Invalid, "the response contains no values")
+		c.recordFailure(plan.provider, err)
+	}
+	switch {
+	case err == nil:
+		c.newMerger(plan, response).merge()
+		c.wasRead = plan.whole
+		return plan.whole
+	case errors.Is(err, request.ErrDeferred):
+		if c.deferReason != nil && plan.whole {
+			c.out.AddHolds(doc.ReviewHold{Code: doc.HoldReadingPending})
+		}
+		return true
+	case c.isImported() && c.out.HasWarning(doc.WarnLLMFailed): // the rules alone cannot fill a schema
+		c.out.RemoveWarnings(doc.WarnLLMPagesUnread)
+		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMPagesUnread, plan.provider.Model, 0, len(c.words.Pages)))
+	}
+	return ctx.Err() != nil || errors.Is(err, request.ErrInjection)
+}
+
+// read sends the requests of a plan and returns the joined response. A failure adds a warning to the result.
+func (c *session) read(ctx context.Context, plan plan) (request.Response, error) {
+	in := c.input(plan.provider)
+	in.Fields, in.Why = plan.fields, plan.why
+	if plan.asksKind {
+		in.Kinds = c.kinds(ctx)
+	}
+	response, err := request.Read(ctx, in, func(ctx context.Context, q doc.LLMRequest) (doc.LLMResponse, error) {
+		return c.send(ctx, plan, q)
+	})
+	c.kindsOffered = in.Kinds
+	switch {
+	case errors.Is(err, request.ErrDeferred), errors.Is(err, request.ErrNothingToSend):
+	case errors.Is(err, request.ErrInjection):
+		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMInjection))
+	case err != nil:
+		c.recordFailure(plan.provider, err)
+	case response.Err != nil:
+		c.recordFailure(plan.provider, response.Err)
+	default:
+		c.out.Unanswered = "" // an earlier provider may have been unreachable
+	}
+	return response, err
+}
+
+// input returns what package request needs for any request to p.
+func (c *session) input(p doc.Provider) request.Input {
+	d := c.document
+	return request.Input{
+		Finder: c.finder, Type: d.Type, Detected: d.Detected, Result: c.out, Provider: p, Settings: c.settings,
+		Document: d.Record.ID, Source: d.Record.Channel, Trial: d.Trial != nil, Picture: d.Picture, Logger: c.cfg.Logger,
+	}
+}
+
+// recordFailure adds the warning about a failed request. Unless a repetition would fail in the same way, it marks
+// the document for a retry.
+func (c *session) recordFailure(p doc.Provider, err error) {
+	c.out.AddWarnings(doc.NewWarning(doc.WarnLLMFailed, p.Model, userMessage(err)))
+	detail := doc.DetailOf(err)
+	isFinal := detail == doc.DetailCloudPolicy || detail == doc.DetailCloudPrice || detail == "" && doc.CodeOf(err) == doc.Invalid
+	if !isFinal {
 		c.out.Unanswered = p.Name
 	}
-	if err != nil {
-		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMFailed, p.Model, userMessage(err)))
-		return "", err
-	}
-	c.out.Unanswered = "" // an earlier provider may have been unreachable
-	return response.Text, nil
 }
 
-// addCost adds the tokens and price of a request to provider p to the usage in the result.
-func (c *fillSession) addCost(p doc.Provider, cost doc.Cost) {
-	u := &c.out.Usage
-	if p.LAN {
-		u.LocalTokens += cost.TokensIn + cost.TokensOut
+// userMessage returns the message of a doc.Error, or a pointer to the log for any other error.
+func userMessage(err error) string {
+	var e *doc.Error
+	if errors.As(err, &e) {
+		return e.Message
 	}
-	u.TokensIn += cost.TokensIn
-	u.TokensOut += cost.TokensOut
-	if u.Micros += cost.Micros; u.Micros > 0 {
-		u.Currency, u.Cents = c.settings.Currency, int((u.Micros+microsPerCent/2)/microsPerCent)
-	}
+	return "see the log"
 }
 
-const microsPerCent = 10_000
+// isEmptyReading reports whether a model names the document's kind but gives no value at all. A schema may ask only for
+// what a document lacks.
+func (c *session) isEmptyReading(r request.Response) bool {
+	return !c.isImported() && r.Kind == c.document.Type.Name && len(r.Fields) > 0 &&
+		!slices.ContainsFunc(r.Fields, func(s doc.FieldSpec) bool { return len(r.Values[s.Name])+len(r.Tables[s.Name]) > 0 })
+}
 
-// errDeferred indicates that a request has been deferred instead of answered.
-var errDeferred = errors.New("request deferred")
+// maxKinds limits the document types from which a model chooses.
+const maxKinds = 100
 
-// fetchResponse returns the cached response to q, or sends q to the model and caches the response. It returns
-// errDeferred if the request is deferred or handed to Document.Take.
-func (c *fillSession) fetchResponse(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	key := cacheKey(c.document.Record.ID, p, q)
-	if !c.document.Fresh {
-		var cached doc.LLMResponse
-		if b, err := c.cfg.Answers.Get(ctx, key); err == nil && json.Unmarshal(b, &cached) == nil {
-			c.out.Usage.Questions++ // count cached responses too, so that reprocessing keeps the usage
-			if cached.None != "" {
-				return cached, doc.Errorf(doc.Invalid, "%s", cached.None)
-			}
-			return cached, nil
-		}
-	}
-	if c.document.Take != nil {
-		c.document.Take(Request{p, q, key})
-		return doc.LLMResponse{}, errDeferred
-	}
-	if reason := c.deferForSchedule(p, time.Now()); reason != nil {
-		c.deferReason = reason
-		return doc.LLMResponse{}, errDeferred
-	}
-	if c.document.Background && p.LAN {
-		c.out.Pending = p.Name
-		return doc.LLMResponse{}, errDeferred
-	}
-	if await := c.document.Await; await != nil && p.Confirms {
-		if c.document.Await = nil; !await(ctx, c.words) {
-			return doc.LLMResponse{}, errDeferred
-		}
-	}
-	q.Sending.Trial = q.Sending.Trial || c.document.Trial != nil
-	timeout, release, err := c.turns.acquire(ctx, p)
+// kinds returns the document types that a model chooses from, by name, so that their order reveals nothing.
+func (c *session) kinds(ctx context.Context) []doc.Type {
+	all, err := c.cfg.Types(ctx)
 	if err != nil {
-		return doc.LLMResponse{}, doc.Errorf(doc.Unavailable, "the LLM request was cancelled")
+		c.cfg.Logger.Warn("cannot list the document types; the LLM request names only the document's own", "error", err)
+	}
+	own := c.document.Type
+	all = append(slices.DeleteFunc(slices.Clone(all), func(t doc.Type) bool { return t.Name == own.Name || t.OnRequest }), own)
+	all = slices.DeleteFunc(all, func(t doc.Type) bool { return t.OpenKeys })
+	all = all[max(0, len(all)-maxKinds):]
+	slices.SortFunc(all, func(a, b doc.Type) int { return strings.Compare(a.Name, b.Name) })
+	return all
+}
+
+// Classify asks the first model that may see document d for its type, if that type is uncertain. It returns the result
+// with the model's suggestion in Guess: one of the types, or else a description of the document.
+func (a *Filler) Classify(ctx context.Context, d Document) doc.Result {
+	d.Waits = nil // never defer: a reviewer needs the suggestion now
+	c, err := a.newSession(d)
+	providers := slices.DeleteFunc(enabledProviders(c.settings.Providers), func(p doc.Provider) bool {
+		in := c.input(p)
+		in.Kinds = []doc.Type{d.Type}
+		return in.PageDisclosure() == doc.CloudNever
+	})
+	if err != nil || !d.Result.IsTypeUncertain() || len(providers) == 0 {
+		return d.Result
+	}
+	release, ok := c.loadWords(ctx)
+	if !ok {
+		return d.Result
 	}
 	defer release()
-	limited, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	response, err := c.cfg.Model.Send(limited, p, q)
-	if err == nil || response.Cost != (doc.Cost{}) {
-		c.out.Usage.Questions++
+	p := providers[0]
+	response, _ := c.read(ctx, plan{provider: p, asksKind: true, why: "the document type is unknown"}) // a failure is a warning
+	if kind, ok := c.offeredType(response.Kind); ok {
+		c.out.Guess = &doc.TypeSuggestion{Type: kind.Name, Model: p.Model}
+	} else if response.About != "" {
+		c.out.Guess = &doc.TypeSuggestion{About: response.About, Model: p.Model}
 	}
-	if reason := c.deferForBudget(err, time.Now()); reason != nil {
-		c.deferReason = reason
-		return response, errDeferred
-	}
-	if err != nil || c.document.Fresh {
-		return response, err
-	}
-	b, err := json.Marshal(response)
-	if err == nil {
-		err = c.cfg.Answers.Put(context.WithoutCancel(ctx), key, b)
-	}
-	if err != nil {
-		c.cfg.Logger.Warn("cannot cache LLM response; the request may be repeated", "id", c.document.Record.ID, "error", err)
-	}
-	return response, nil
+	return c.out
 }
 
-// CachePrefix returns the key prefix under which the LLM responses for a document are cached.
-func CachePrefix(id doc.ID) string { return "answers/" + string(id) + "/" }
-
-// cacheKey returns the response cache key for q: the document's prefix followed by a hash of the provider URL,
-// model, prompt, schema and images.
-func cacheKey(id doc.ID, p doc.Provider, q doc.LLMRequest) string {
-	h := sha256.New()
-	for _, part := range []string{p.URL, p.Model, q.System, q.User, string(q.Schema)} {
-		fmt.Fprintf(h, "%d %s", len(part), part)
+// offeredType returns the document type for a kind that a model has named.
+func (c *session) offeredType(kind string) (doc.Type, bool) {
+	if kind == request.KindCreditNote {
+		kind = doc.TypeBooked
 	}
-	for _, jpeg := range q.Pictures {
-		fmt.Fprintf(h, "%d %s", len(jpeg), jpeg)
+	if i := slices.IndexFunc(c.kindsOffered, func(t doc.Type) bool { return t.Name == kind }); i >= 0 {
+		return c.kindsOffered[i], true
 	}
-	return CachePrefix(id) + hex.EncodeToString(h.Sum(nil)) + ".json"
+	return doc.Type{}, false
 }
 
-func fieldNames(specs []doc.FieldSpec) []string {
-	out := make([]string, len(specs))
-	for i, s := range specs {
-		out[i] = s.Name
+// labels returns the values that a reviewer entered for the document as its current type, by field name.
+func (c *session) labels() map[string]string {
+	if r := c.document.Record.Review; r != nil && r.Type == c.document.Type.Name {
+		return r.Labels
+	}
+	return nil
+}
+
+// isReviewed reports whether a reviewer has entered the named field.
+func (c *session) isReviewed(field string) bool {
+	_, ok := c.labels()[field]
+	return ok
+}
+
+// isImported reports whether the document's type was imported from a JSON Schema.
+func (c *session) isImported() bool { return len(c.document.Type.Schema) > 0 }
+
+// cloneFields returns a copy of fs in which table rows are copied too.
+func cloneFields(fs []doc.Field) []doc.Field {
+	out := slices.Clone(fs)
+	for i := range out {
+		out[i].Rows = slices.Clone(out[i].Rows)
+		for k, row := range out[i].Rows {
+			out[i].Rows[k] = cloneFields(row)
+		}
 	}
 	return out
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/llm/provider"
+	"github.com/recto-edge/recto/node/llm/request"
 )
 
 // site is all that an Asker works with: a stand-in for the provider, answers in memory, and
@@ -25,7 +26,10 @@ import (
 type site struct {
 	settings doc.LLMSettings
 	standin  *llmtest.Server
-	samples  []trust.Sample
+	types    []doc.Type
+	samples  []trust.Sample // from the reviews of release 0.10.0, which validate a model without Confirms
+	current  []trust.Sample // of today's prompt
+	counted  []trust.Sample // the values that count towards the accuracy of a confirming model
 	said     []doc.FieldFeedback
 	seen     int // documents of each vendor that were confirmed
 	mu       sync.Mutex
@@ -58,8 +62,11 @@ func (s *site) Put(_ context.Context, key string, b []byte) error {
 	return nil
 }
 
-func (s *site) ReviewSamples(string, string) ([]trust.Sample, doc.Targets) {
-	return s.samples, doc.Targets{Default: doc.Target{Precision: 0.96, Delta: 0.1, Apart: true}}
+func (s *site) ReviewSamples(_, model string) ([]trust.Sample, doc.Targets) {
+	_, revision, _ := strings.Cut(model, "@")
+	today := fmt.Sprint(request.Revision)
+	samples := map[string][]trust.Sample{"12": s.samples, today: s.current, today + doc.ConfirmationsSuffix: s.counted}[revision]
+	return samples, doc.Targets{Default: doc.Target{Precision: 0.96, Delta: 0.1, Apart: true}}
 }
 
 func (s *site) Said(string, string) []doc.FieldFeedback { return s.said }
@@ -90,6 +97,7 @@ func (s *site) asker(t *testing.T, cfg llmtest.Config) *fill.Filler {
 	return fill.New(fill.Config{
 		Settings: func() (doc.LLMSettings, error) { return s.settings, nil },
 		Model:    provider.New(s, nil, quiet), Answers: s, Reviews: s, Audit: -1, Logger: quiet,
+		Types: func(context.Context) ([]doc.Type, error) { return slices.Concat(types.Shipped(), s.types), nil },
 	})
 }
 

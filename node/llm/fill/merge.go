@@ -1,269 +1,220 @@
 package fill
 
 import (
-	"crypto/sha256"
-	"encoding/binary"
-	"regexp"
+	"cmp"
 	"slices"
-	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/fields"
-	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/llm/prompt"
+	"github.com/recto-edge/recto/node/extract/rules/heading"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
+	"github.com/recto-edge/recto/node/llm/request"
 )
 
-// methodAsked is the Field.Method of a value that came from an LLM request.
-const methodAsked = "asked"
-
-// checkDigitChecks names the checks that a misread value cannot pass. The sum check is not included: on a till
-// receipt it also passes for the amount before rounding.
-var checkDigitChecks = []string{"iban", "vat"}
-
-// mergedValue describes an LLM value that was merged into the result and may now be accepted.
-type mergedValue struct {
-	spec doc.FieldSpec
-	// score is the value's confidence before calibration.
-	score     float64
-	confirmed bool // a second source, usually local extraction, agrees
-}
-
-// providerSource returns the field source for values from p: a local or a cloud LLM.
-func providerSource(p doc.Provider) doc.Source {
-	if p.LAN {
-		return doc.FromLLMLocal
-	}
-	return doc.FromLLMCloud
-}
-
-// providerRoute returns the route of a document that a model of p has completed.
-func providerRoute(p doc.Provider) doc.Route {
-	if p.LAN {
-		return doc.RouteLLMLocal
-	}
-	return doc.RouteLLMCloud
-}
-
-// merger merges one model's response into the result of a session.
+// merger merges one model's response into the result. This file handles the document as a whole; values.go, amounts.go
+// and table.go handle its fields.
 type merger struct {
-	*fillSession
-	provider   doc.Provider
-	model      string // see ModelName
-	response   prompt.Response
-	locator    locator
-	calibrator calibrator
+	*session
+	plan     plan
+	response request.Response
+	pages    *pages.Finder
+	model    string     // see ModelName
+	source   doc.Source // of the model's values
+	// sawAll reports that the model received whole pages without redaction, which follows the candidates of the rules.
+	sawAll bool
+	// confirms reports that the model may confirm values, and read the document independently of the rules.
+	confirms  bool
+	inherited bool // see Confirmations.Inherited
+	isCustom  bool // the type is a user's own, so that Recto has no knowledge of what its fields mean
+
+	answers map[string]answer // for the fields with one valid value
+	// agreed holds the fields whose value, or absence, the model and a second source confirm.
+	agreed map[string]bool
 }
 
-// merge merges the response to the request of route r, and updates whether the document needs review.
-func (m merger) merge(r route) {
-	t, labels := m.document.Type, reviewLabels(m.document.Record, m.document.Type)
+func (c *session) newMerger(plan plan, response request.Response) *merger {
+	p, t := plan.provider, c.document.Type
+	m := &merger{
+		session: c, plan: plan, response: response, pages: pages.New(c.finder.Text(), c.finder.Hints()),
+		model: ModelName(p), source: doc.FromLLMCloud, sawAll: !response.Excerpt && !response.Redacted,
+		isCustom: c.isImported() || types.IsCustom(t), answers: map[string]answer{}, agreed: map[string]bool{},
+	}
+	if m.confirms = p.Confirms && plan.whole && m.sawAll; !plan.whole && c.document.Trial == nil {
+		m.inherited = MeasureConfirmations(c.cfg.Reviews, p, t.Name).Inherited
+	}
+	if p.LAN {
+		m.source = doc.FromLLMLocal
+	}
+	return m
+}
+
+// leads reports whether the model's value is shown in place of another that the rules have read.
+func (m *merger) leads() bool { return m.plan.whole || m.inherited || m.isImported() }
+
+// merge records the outcome for the requested fields, and updates whether the document needs review.
+func (m *merger) merge() {
+	t := m.document.Type
 	answeredBy := m.out.Route
-	if t.Open(m.out.Fields, labels) {
-		answeredBy = providerRoute(m.provider)
+	if t.Open(m.out.Fields, m.labels()) || len(m.out.AllHolds()) > 0 {
+		answeredBy = map[doc.Source]doc.Route{doc.FromLLMLocal: doc.RouteLLMLocal, doc.FromLLMCloud: doc.RouteLLMCloud}[m.source]
 	}
-	for _, s := range r.checked {
-		m.crossCheck(s)
+	m.out.Models, m.out.Agreement = append(slices.Clone(m.out.Models), m.model), nil
+	if m.plan.whole {
+		m.settle(doc.HoldReadingPending)
+		m.reportUnreadPages()
 	}
-	var merged []mergedValue
-	for _, s := range r.open {
+	if m.plan.asksKind {
+		m.compareKind()
+		m.compareStarts()
+	}
+	requested := slices.DeleteFunc(slices.Clone(m.response.Fields), func(s doc.FieldSpec) bool { return m.isReviewed(s.Name) })
+	m.mergeValues(requested)
+	m.decide() // tables depend on the accepted amounts
+	for _, s := range requested {
 		if isTable(s) {
-			m.mergeTable(m.locator.groundTable(s, m.response.Tables[s.Name]), doc.Field{Source: providerSource(m.provider), Model: m.model}, m.calibrator.threshold("").Holds)
-		} else if v, ok := m.mergeValue(s); ok {
-			merged = append(merged, v)
+			m.mergeTable(s)
 		}
 	}
-	if len(r.open) > 0 {
-		m.out.Fields = check.Fields(t, m.out.Fields)
-		m.confirmValues(m.calibrator, m.model, merged)
+	if m.isImported() {
+		m.out.Empty = m.response.Empty
 	}
-	m.out.Models = append(slices.Clone(m.out.Models), m.model)
-	if m.deriveRoute(answeredBy); t.Open(m.out.Fields, labels) {
-		m.warnReviewsNeeded(m.provider, m.calibrator, r.open)
-	}
-}
-
-// deriveRoute updates the route of the result. answeredBy becomes the route if the result no longer needs a review.
-func (c *fillSession) deriveRoute(answeredBy doc.Route) {
-	c.out.DeriveRoute(c.document.Type, reviewLabels(c.document.Record, c.document.Type), answeredBy)
-}
-
-// mergeValue merges the model's value for the open field s. It returns false unless the field now has that value.
-//
-// The value fills a missing field. It replaces an extracted value only if reviews have validated the model and
-// show that its value is the more likely one. Otherwise it becomes a suggestion beside the field.
-func (m merger) mergeValue(s doc.FieldSpec) (mergedValue, bool) {
-	extracted := m.out.Field(s.Name)
-	g, ok := m.locate(s)
-	if !ok {
-		return mergedValue{}, false
-	}
-	score, confirmed := scoreValue(s, g, extracted)
-	confidence, _ := m.calibrator.calibrate(s.Name, score)
-	asked := doc.LLMValue{Field: s.Name, Model: m.model, Value: g.value, Score: score}
-	defer func() { m.out.Asked = append(m.out.Asked, asked) }()
-	switch {
-	case extracted != nil && sameValue(s, g.value, extracted.Value) && m.mayRepeatName(s):
-		return mergedValue{}, false
-	case extracted != nil && sameValue(s, g.value, extracted.Value):
-		accept.Record(extracted, accept.ModelAgrees)
-	case extracted != nil && (!m.calibrator.threshold(s.Name).Holds || extracted.Confidence >= confidence || accept.NeedsReviewer(*extracted)):
-		accept.RecordValue(extracted, accept.ModelYields, g.value, confidence)
-		m.suggest(extracted, g.value, confidence)
-		return mergedValue{}, false
-	default:
-		asked.Read = m.replaceField(s, extracted, g, doc.Field{Confidence: confidence, Source: providerSource(m.provider), Model: m.model})
-		check.ResetSumChecks(m.out.Fields)
-	}
-	return mergedValue{s, score, confirmed}, true
-}
-
-// mayRepeatName reports whether s is a name that a local model chose from an excerpt. The excerpt shows the extracted
-// name as one cell, so the model repeats a mistake such as an attached logo text, and its agreement confirms nothing.
-func (m merger) mayRepeatName(s doc.FieldSpec) bool {
-	return s.Type == doc.Name && m.provider.LAN && !m.locator.wholePages
-}
-
-// locate returns the model's value for field s, without the usual mistakes of a small model: a label instead of the
-// value or attached to it, a heading as the document's number, or the organisation's own name as the supplier's.
-func (m merger) locate(s doc.FieldSpec) (groundedValue, bool) {
-	extracted := m.out.Field(s.Name)
-	g, ok := m.locator.locate(s, m.response.Values[s.Name], extracted)
-	if extracted != nil && s.Type == doc.Identifier && sameValue(s, leadingLabel.ReplaceAllString(g.raw, ""), extracted.Value) {
-		g.value = extracted.Value
-	}
-	isLabel := strings.HasSuffix(g.raw, ":") && s.Type == doc.Name
-	isHeading := slices.Contains(doc.FactFields("number"), s.Name) && !value.HasDigit(g.value)
-	return g, ok && !isLabel && !isHeading && !m.isOwnName(s, g.value)
-}
-
-// isOwnName reports whether s is the supplier's name and v names the company to which the document is addressed.
-func (c *fillSession) isOwnName(s doc.FieldSpec, v string) bool {
-	return c.out.Company != "" && slices.Contains(doc.FactFields("vendor"), s.Name) && sameValue(s, v, c.out.Company)
-}
-
-// leadingLabel matches the label in a value such as "No.4711".
-var leadingLabel = regexp.MustCompile(`^\D+[.:#°] *`)
-
-// suggest makes the model's value v the first alternative of f.
-func (m merger) suggest(f *doc.Field, v string, confidence float64) {
-	suggest(f, doc.Alternative{Value: v, Confidence: confidence, Source: providerSource(m.provider)})
-}
-
-// suggest makes first the first alternative of f.
-func suggest(f *doc.Field, first doc.Alternative) {
-	others := slices.DeleteFunc(slices.Clone(f.Alternatives), func(a doc.Alternative) bool { return a.Value == first.Value })
-	f.Alternatives = append([]doc.Alternative{first}, others...)
-}
-
-// warnReviewsNeeded explains why a document needs review although the LLM of provider p confirmed all fields in
-// unverified. The cause is that too few of the model's responses have been reviewed to trust it. It adds a warning
-// to the result with the number of further reviews needed. It does nothing if the document needs review for
-// another reason.
-func (c *fillSession) warnReviewsNeeded(p doc.Provider, cal calibrator, unverified []doc.FieldSpec) {
-	missing := 0
-	for _, s := range unverified {
-		f := c.out.Field(s.Name)
-		if f == nil || !f.Accepted && !slices.Contains(f.Checks, doc.CheckModelAgrees) {
-			return // the document needs review for another reason
-		}
-		if !f.Accepted {
-			missing = max(missing, cal.threshold(s.Name).Missing)
-		}
-	}
-	if missing > 0 {
-		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMReviewsNeeded, p.Model, missing))
+	m.sortFields()
+	m.out.Fields = check.Fields(t, m.out.Fields)
+	m.decide()
+	if m.deriveRoute(answeredBy); m.out.Route != doc.RouteReview {
+		m.recordAgreement(requested)
 	}
 }
 
-// replaceField stores the LLM's value g as the value of field s in the result. f supplies the confidence, source
-// and model name for the new field. extracted is the existing field, which is overwritten; its old value is
-// returned. If extracted is nil, a new field is added and nil is returned.
-func (c *fillSession) replaceField(s doc.FieldSpec, extracted *doc.Field, g groundedValue, f doc.Field) *doc.Pick {
-	f.Name, f.Value, f.Raw, f.Type, f.Method = s.Name, g.value, g.raw, s.Type, methodAsked
-	if !g.notOnPage {
-		f.Page, f.Box = g.page, &g.box
+// sortFields restores the field order of the document type. Fields that the type does not name come last.
+func (m *merger) sortFields() {
+	order, specs := map[string]int{}, m.document.Type.Fields
+	for i, s := range specs {
+		order[s.Name] = i - len(specs)
 	}
-	if g.notOnPage || !g.fromImage {
-		accept.Check(&f, accept.FoundOnPage, !g.notOnPage)
-	}
-	if s.Type == doc.Money {
-		f.Currency = c.finder.Hints().Currency
-	}
-	c.verify(&f, extracted, g)
-	if extracted == nil {
-		c.insertField(f)
-		return nil
-	}
-	previous := doc.Pick{Field: s.Name, Value: extracted.Value, Confidence: extracted.Confidence, Known: slices.Contains(extracted.Checks, "vendor"), Model: extracted.Model}
-	if extracted.Before > 0 {
-		previous.Confidence = extracted.Before
-	}
-	f.Alternatives = append([]doc.Alternative{{Value: extracted.Value, Confidence: extracted.Confidence}}, slices.DeleteFunc(slices.Clone(extracted.Alternatives), func(a doc.Alternative) bool { return a.Value == g.value })...)
-	accept.Propose(extracted, f)
-	return &previous
-}
-
-// insertField adds f to the result, keeping the field order of the document type.
-func (c *fillSession) insertField(f doc.Field) {
-	c.out.Fields = append(c.out.Fields, f)
-	order := func(x doc.Field) int {
-		return slices.IndexFunc(c.document.Type.Fields, func(s doc.FieldSpec) bool { return s.Name == x.Name })
-	}
-	slices.SortStableFunc(c.out.Fields, func(a, b doc.Field) int { return order(a) - order(b) })
-}
-
-// confirmValues records which of the LLM values in merged are confirmed, and decides the result anew. A value must
-// reach the confidence threshold in cal and fail no check. It must also be confirmed by a second source or by
-// check digits.
-func (c *fillSession) confirmValues(cal calibrator, model string, merged []mergedValue) {
-	for _, x := range merged {
-		f := c.out.Field(x.spec.Name)
-		confidence, meetsThreshold := cal.calibrate(x.spec.Name, x.score)
-		if meetsThreshold && len(f.FailedChecks) == 0 && (x.confirmed || hasValidCheckDigits(*f) && c.isOnlyValidCandidate(x.spec, *f)) {
-			reason := accept.ValidatedModelAgrees
-			if f.Model == model {
-				reason = accept.ValidatedModelRead
-			}
-			accept.RecordFigure(f, reason, confidence)
-		}
-	}
-	c.decide()
-	c.doubtTables()
+	slices.SortStableFunc(m.out.Fields, func(a, b doc.Field) int { return order[a.Name] - order[b.Name] })
 }
 
 // decide derives the acceptance of the result's fields from their evidence. It replaces the fields, so pointers to
 // them become stale.
-func (c *fillSession) decide() { c.out.Fields = accept.Decide(c.document.Type, c.out.Fields) }
+func (c *session) decide() { c.out.Fields = accept.Decide(c.document.Type, c.out.Fields) }
 
-// isOnlyValidCandidate reports whether f is the only candidate for field s that has valid check digits, such as
-// the only valid IBAN. This matters because check digits show that a value was read correctly, but not that it is
-// the requested value.
-func (c *fillSession) isOnlyValidCandidate(s doc.FieldSpec, f doc.Field) bool {
-	return !slices.ContainsFunc(c.finder.Best(s.Name, candidatesPerField+1), func(o fields.Choice) bool {
-		return !sameValue(s, o.Value, f.Value) && hasValidCheckDigits(check.Fields(doc.Type{Name: "one", Fields: []doc.FieldSpec{s}}, []doc.Field{{Name: s.Name, Type: s.Type, Value: o.Value}})[0])
-	})
+// deriveRoute updates the route of the result. answeredBy becomes the route if the result no longer needs a review.
+func (c *session) deriveRoute(answeredBy doc.Route) {
+	c.out.DeriveRoute(c.document.Type, c.labels(), answeredBy)
 }
 
-// hasValidCheckDigits reports whether f passed an IBAN or VAT ID check.
-func hasValidCheckDigits(f doc.Field) bool {
-	return slices.ContainsFunc(checkDigitChecks, func(p string) bool { return slices.Contains(f.Checks, p) })
+// settle clears the holds with the given code, as far as a second reader can.
+func (m *merger) settle(code doc.HoldCode) {
+	m.out.ClearBySecondReader(func(h doc.ReviewHold) bool { return h.Code == code && m.maySettle(h) })
 }
 
-// sampleForReview routes some LLM-completed documents to review: the first documents of each supplier, so that
-// local extraction learns the layout, and a random sample of the rest, so that calibration stays accurate. A
-// document that a second reader read teaches its layout without a review.
-func (c *fillSession) sampleForReview(wasRead bool) {
-	if c.out.Route != doc.RouteLLMLocal && c.out.Route != doc.RouteLLMCloud {
+// reportUnreadPages holds the document if the model did not read all of its pages.
+func (m *merger) reportUnreadPages() {
+	m.out.RemoveWarnings(doc.WarnLLMPagesUnread) // of an earlier provider
+	code, unread, count := doc.WarnLLMPageLimit, len(m.response.UnreadPages), len(m.words.Pages)
+	if m.response.Err != nil {
+		code = doc.WarnLLMPagesUnread
+	}
+	if unread > 0 {
+		m.out.AddWarnings(doc.NewWarning(code, m.plan.provider.Model, count-unread, count))
+	}
+}
+
+// recordAgreement records that the model and a second source confirm all required values, if they do.
+func (m *merger) recordAgreement(requested []doc.FieldSpec) {
+	differs := func(s doc.FieldSpec) bool { return m.document.Type.RequiresVerified(s.Name) && !m.agreed[s.Name] }
+	if !m.confirms || len(requested) == 0 || m.document.Record.Review != nil || slices.ContainsFunc(requested, differs) {
 		return
 	}
-	if n := c.cfg.Reviews.ReviewedCount(c.document.Type, c.words); !wasRead && n < c.settings.TeachPerVendor {
-		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMCompleted, n, c.settings.TeachPerVendor))
+	m.out.Agreement = &doc.Agreement{Model: m.model, At: time.Now().UTC()}
+	if stored := m.document.Record.Result; stored != nil && stored.Agreement != nil && stored.Facts() == m.out.Facts() {
+		m.out.Agreement.At = stored.Agreement.At // reprocessing teaches nothing new
+	}
+}
+
+// compareKind compares the kind of document that the model names with the document's type and type code. A
+// difference holds the document.
+func (m *merger) compareKind() {
+	t, kind := m.document.Type, m.response.Kind
+	i := slices.IndexFunc(t.Fields, func(s doc.FieldSpec) bool { return s.Role() == doc.RoleDocumentKind })
+	isCredit := kind == request.KindCreditNote
+	if kind != t.Name && (i < 0 || !isCredit) {
+		m.compareOtherKind()
 		return
 	}
-	sum := sha256.Sum256([]byte("audit " + c.document.Record.ID))
-	if float64(binary.BigEndian.Uint32(sum[:]))/(1<<32) < c.cfg.Audit {
-		c.out.AddHolds(doc.ReviewHold{Code: doc.HoldModelSample})
+	if m.confirms && m.out.HasWarning(doc.WarnTypeUncertain) {
+		m.settle(doc.HoldUncertainType)
+		m.out.TypeConfidence = max(m.out.TypeConfidence, classify.Sure)
+	}
+	if i >= 0 && m.out.Field(t.Fields[i].Name) != nil && !m.isReviewed(t.Fields[i].Name) {
+		m.compareTypeCode(m.out.Field(t.Fields[i].Name), isCredit)
+	}
+}
+
+// compareTypeCode compares the type code f with the model's choice between an invoice and a credit note. The same
+// choice settles a heading that Recto does not know, or that is new in the layout.
+func (m *merger) compareTypeCode(f *doc.Field, isCredit bool) {
+	switch {
+	case doc.IsCreditCode(f.Value) != isCredit:
+		code := heading.Invoice.Code()
+		if isCredit {
+			code = heading.CreditNote.Code()
+		}
+		m.dispute(f, code)
+		hold, _ := doc.NewWarning(doc.WarnKindUnclear).Hold()
+		hold.Field, hold.Page, hold.Box, hold.Quote = f.Name, f.Page, f.Box, f.Raw
+		m.out.AddHolds(hold)
+	case !m.confirms:
+	case slices.Equal(f.FailedChecks, []string{accept.UnknownHeading.Code}):
+		accept.RecordFigure(f, accept.KindAgreed, agreedConfidence)
+		m.settle(doc.HoldUnclearKind)
+	case slices.Equal(f.FailedChecks, []string{accept.NewHeading.Code}):
+		accept.Withdraw(f, accept.NewHeading.Code)
+		accept.RecordFigure(f, accept.KindAgreed, agreedConfidence)
+		m.settle(doc.HoldNewHeading)
+	}
+}
+
+// compareOtherKind handles a response that names another kind than the document's type. The type stands without a
+// hold only if a person chose it and the model names no reason to reject the document.
+func (m *merger) compareOtherKind() {
+	model := m.plan.provider.Model
+	other, isKnown := m.offeredType(m.response.Kind)
+	isChosen := m.document.Record.Type == m.document.Type.Name
+	switch {
+	case isChosen && (m.document.Type.Name != doc.TypeBooked || isKnown && other.Name != classify.Notice):
+	case isChosen || !isKnown:
+		m.out.AddWarnings(doc.NewWarning(doc.WarnLLMOtherKind, model))
+	default:
+		m.out.Guess = &doc.TypeSuggestion{Type: other.Name, Model: model}
+		m.out.AddWarnings(doc.NewWarning(doc.WarnTypeSuggested, model, cmp.Or(other.Title, other.Name)))
+	}
+}
+
+// splitConfidence is the confidence in the start of a document that only a model found.
+const splitConfidence = 0.5
+
+// compareStarts proposes a split at each page on which the model found another document. A reviewer's decision that
+// the file is one document stands.
+func (m *merger) compareStarts() {
+	if m.document.Record.Cut != nil {
+		return
+	}
+	split := doc.Split{Documents: []doc.SplitDocument{}, Sheets: []int{}}
+	if m.out.Split != nil {
+		split = *m.out.Split
+	}
+	for _, page := range m.response.FurtherDocuments {
+		if page > 1 && page <= len(m.words.Pages) && !slices.ContainsFunc(split.Proposed, func(b doc.Boundary) bool { return b.Page == page }) {
+			split.Proposed = append(slices.Clone(split.Proposed), doc.Boundary{Page: page, Confidence: splitConfidence})
+			slices.SortFunc(split.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
+			m.out.Split = &split
+			m.out.AddWarnings(doc.NewWarning(doc.WarnLLMSplit, m.plan.provider.Model, page))
+		}
 	}
 }

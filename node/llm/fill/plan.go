@@ -1,87 +1,261 @@
 package fill
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
-// FieldsToRequest returns the fields of a document that are worth asking an LLM for. These are the fields that
-// automatic approval requires, but that are missing or unverified in the result r. labels holds the values that a
-// reviewer already entered, by field name; those fields are skipped. It returns nil if the document would need
-// review anyway, for example because its type is uncertain or a table cannot be validated.
-func FieldsToRequest(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
-	if r.Route != doc.RouteReview || r.Split != nil || r.TypeConfidence < classify.Sure {
-		return nil
-	}
-	var unverified []doc.FieldSpec
-	bestCase := slices.Clone(r.Fields) // the fields as if every request succeeded
-	for _, s := range t.Fields {
-		if _, reviewed := labels[s.Name]; reviewed || s.Type == doc.Table {
-			continue
-		}
-		found, request := false, false
-		for i := range bestCase {
-			f := &bestCase[i]
-			if f.Name != s.Name {
-				continue
-			}
-			found = true
-			if !f.Accepted && t.RequiresVerified(s.Name) {
-				if s.Repeated || hasExactSource(*f) {
-					return nil // such fields are never requested, so review is unavoidable
-				}
-				request = true
-				accept.Record(f, accept.Reviewed)
-			}
-		}
-		if !found && t.RequiresPresent(s) {
-			request = true
-			bestCase = append(bestCase, doc.Field{Name: s.Name, Type: s.Type})
-			accept.Record(&bestCase[len(bestCase)-1], accept.Reviewed)
-		}
-		if request && s.Role() != doc.RoleDocumentKind { // only a reviewer settles an unclear heading
-			unverified = append(unverified, s)
-		}
-	}
-	if t.Open(accept.Decide(t, bestCase), labels) {
-		return nil
-	}
-	return unverified
+// CrossCheckWindow is how long after its receipt a document that needs no review may be held for a model.
+const CrossCheckWindow = time.Hour
+
+// plan states what one model is asked about a document.
+type plan struct {
+	provider doc.Provider
+	fields   []doc.FieldSpec
+	whole    bool   // the model reads the whole document, and not only for the open fields
+	asksKind bool   // the model names the kind of document too
+	why      string // for the egress log
 }
 
-// cloneFields returns a copy of fs in which table rows are copied too.
-func cloneFields(fs []doc.Field) []doc.Field {
-	out := slices.Clone(fs)
-	for i := range out {
-		out[i].Rows = slices.Clone(out[i].Rows)
-		for k, row := range out[i].Rows {
-			out[i].Rows[k] = cloneFields(row)
+// MayRequest reports whether document d may cause a request under the given settings. It needs no page text.
+func MayRequest(settings doc.LLMSettings, d Document) bool {
+	return (&session{Filler: New(Config{}), document: d, settings: settings, out: d.Result}).mayRequest()
+}
+
+// HasSecondReader reports whether an enabled model may read all of document d. Its request includes the kind of
+// document, so d needs no classification.
+func (a *Filler) HasSecondReader(d Document) bool {
+	c, err := a.newSession(d)
+	return err == nil && slices.ContainsFunc(c.providers(), c.readsWhole)
+}
+
+func (c *session) mayRequest() bool {
+	return slices.ContainsFunc(c.providers(), func(p doc.Provider) bool {
+		if c.readsWhole(p) {
+			return c.needsReading()
+		}
+		return c.document.Detected != nil || len(c.allowed(p, c.openFields())) > 0 || len(c.keyFields(p)) > 0
+	})
+}
+
+// enabledProviders returns the enabled providers, those on the local network first.
+func enabledProviders(all []doc.Provider) []doc.Provider {
+	return sortFirst(slices.DeleteFunc(slices.Clone(all), func(p doc.Provider) bool { return !p.On }), func(p doc.Provider) bool { return p.LAN })
+}
+
+// providers returns the enabled providers in the order in which they are asked: second readers first.
+func (c *session) providers() []doc.Provider {
+	return sortFirst(enabledProviders(c.settings.Providers), func(p doc.Provider) bool { return p.Confirms && c.readsWhole(p) })
+}
+
+// sortFirst returns the providers that satisfy isFirst, followed by the others.
+func sortFirst(all []doc.Provider, isFirst func(doc.Provider) bool) []doc.Provider {
+	first := slices.DeleteFunc(slices.Clone(all), func(p doc.Provider) bool { return !isFirst(p) })
+	return append(first, slices.DeleteFunc(all, isFirst)...)
+}
+
+// readsWhole reports whether the model of p reads the whole document: the policy allows its pages, and either the model
+// confirms values, or the type was imported from a schema, which the rules alone cannot fill.
+func (c *session) readsWhole(p doc.Provider) bool {
+	return (p.Confirms || c.isImported()) && !c.document.Type.OpenKeys && c.input(p).PageDisclosure() != doc.CloudNever
+}
+
+// planRequest returns what the model of p is asked, or false if a request would not help.
+func (c *session) planRequest(p doc.Provider) (plan, bool) {
+	t := c.document.Type
+	if c.readsWhole(p) {
+		asksKind := !c.isImported() || c.document.Record.Type != t.Name && c.document.Detected == nil
+		return plan{p, c.readingFields(), true, asksKind, "reading of the whole document"}, c.needsReading() && !c.isKnownScan()
+	}
+	open := c.allowed(p, c.openFields())
+	if !slices.ContainsFunc(open, c.isNewInLayout) && c.document.Trial == nil && !MeasureConfirmations(c.cfg.Reviews, p, t.Name).Inherited {
+		open = nil // the model could only repeat what reviewers have confirmed
+	}
+	why, requested := c.describeOpen(open), open
+	if key := c.keyFields(p); len(key) > 0 && c.isNewSupplier() {
+		requested = append(key, open...)
+	}
+	inTypeOrder := slices.DeleteFunc(slices.Clone(t.Fields), func(s doc.FieldSpec) bool {
+		return !slices.ContainsFunc(requested, func(r doc.FieldSpec) bool { return r.Name == s.Name })
+	})
+	return plan{provider: p, fields: inTypeOrder, why: why}, len(requested) > 0
+}
+
+// needsReading reports whether a reading of the whole document would help.
+func (c *session) needsReading() bool {
+	d, isOpen := c.document, c.out.Route == doc.RouteReview
+	switch {
+	case d.Trial != nil || d.Detected != nil:
+		return true
+	case isApproved(d.Record):
+		return false
+	case !c.isImported() && (d.Type.Name == identityType || slices.ContainsFunc(c.out.Fields, isFromXML)):
+		return false // the values come from exact data
+	case wasRead(d.Record):
+		return true // reprocessing repeats the comparison, usually from the cache
+	case usesTemplate(c.out):
+		return c.addsToKnownLayout()
+	}
+	return isOpen || !wasFinishedLongAgo(d.Record)
+}
+
+// identityType is the type of passports and identity cards, which are read from their machine-readable zone.
+const identityType = "identity"
+
+func isFromXML(f doc.Field) bool { return f.Source == doc.FromXML }
+
+func isApproved(r doc.Record) bool { return r.Review != nil && len(r.Review.Approved) > 0 }
+
+// wasRead reports whether the stored result of r includes a model's reading.
+func wasRead(r doc.Record) bool {
+	return r.Result != nil && slices.ContainsFunc(r.Result.Models, isReadingName)
+}
+
+// wasFinishedLongAgo reports whether r is an older document that local extraction finished on its own. Reprocessing an
+// archive therefore causes no requests.
+func wasFinishedLongAgo(r doc.Record) bool {
+	return r.Result != nil && r.Result.Route != doc.RouteReview && r.Result.Pending == "" && r.Result.Unanswered == "" &&
+		time.Since(r.ReceivedAt) >= CrossCheckWindow
+}
+
+// usesTemplate reports whether a confirmed layout was used to read r.
+func usesTemplate(r doc.Result) bool {
+	return slices.ContainsFunc(r.Models, func(name string) bool { return strings.HasPrefix(name, template.ModelPrefix) })
+}
+
+// isKnownScan reports whether the document is a scan to which a reading adds nothing, because its supplier's confirmed
+// documents cover it. Many scans are read with supplier memory instead of a template.
+func (c *session) isKnownScan() bool {
+	d := c.document
+	return d.Trial == nil && d.Detected == nil && !wasRead(d.Record) && slices.ContainsFunc(c.words.Pages, isScan) &&
+		c.cfg.Reviews.ReviewedCount(d.Type, c.words) > 0 && !c.addsToKnownLayout()
+}
+
+// isScan reports whether the words of a page were read by OCR.
+func isScan(p doc.Page) bool { return p.Source == doc.FromOCR && !p.Blank }
+
+// addsToKnownLayout reports whether a document in a known layout is worth a reading: it waits, and a second reader can
+// settle every reason. A schema's values must also be complete, and a template reads only those that are printed.
+func (c *session) addsToKnownLayout() bool {
+	t := c.document.Type
+	if c.isImported() {
+		isMissing := func(s doc.FieldSpec) bool { return c.out.Field(s.Name) == nil }
+		return t.Open(c.out.Fields, c.labels()) || slices.ContainsFunc(t.Fields, isMissing) && !wasFinishedLongAgo(c.document.Record)
+	}
+	needsReviewer := func(f doc.Field) bool {
+		return t.RequiresVerified(f.Name) && !c.isReviewed(f.Name) && !f.Accepted && (hasExactSource(f) ||
+			slices.ContainsFunc(f.FailedChecks, func(name string) bool { return !slices.Contains(settleableChecks, name) }))
+	}
+	return c.out.Route == doc.RouteReview && !slices.ContainsFunc(c.out.Fields, needsReviewer) &&
+		!slices.ContainsFunc(c.out.AllHolds(), func(h doc.ReviewHold) bool { return !c.maySettle(h) })
+}
+
+// settleableChecks are the failed checks that a second reader can settle.
+var settleableChecks = []string{accept.Sum, accept.UnknownHeading.Code, accept.NewHeading.Code, accept.NewPaymentPhrase.Code}
+
+// maySettle reports whether a second reader can clear hold h. A change in the layout of a user-defined type may mean
+// anything, whereas the kind and the amounts of an invoice cover what its heading and its notes mean.
+func (c *session) maySettle(h doc.ReviewHold) bool {
+	isLayoutChange := h.Code.Reason() == doc.ReasonLayoutChanged
+	return h.Code.IsClearedBy(doc.ClearedBySecondReader) && !(isLayoutChange && types.ReliesOnLayouts(c.document.Type.Name))
+}
+
+// readingFields returns the fields of a whole reading. Of those that automatic approval does not require, it leaves out
+// the values that the page confirms. The list hardly changes with reviews, so that reprocessing finds the cached response.
+func (c *session) readingFields() []doc.FieldSpec {
+	t := c.document.Type
+	if c.isImported() {
+		return t.Fields
+	}
+	return slices.DeleteFunc(slices.Clone(t.Fields), func(s doc.FieldSpec) bool {
+		f := c.out.Field(s.Name)
+		if s.Role() == doc.RoleDocumentKind || s.Role() == doc.RoleBarcode || f == nil {
+			return s.Role() == doc.RoleDocumentKind || s.Role() == doc.RoleBarcode
+		}
+		return accept.Has(*f, accept.Heading) || isTable(s) && f.Accepted || !t.RequiresVerified(s.Name) && accept.IsConfirmedByPage(*f)
+	})
+}
+
+// openFields returns the required fields that are missing or unverified, and that no reviewer has entered. It returns
+// nil if the type is uncertain or the file may hold several documents.
+func (c *session) openFields() []doc.FieldSpec {
+	t, r, isTrial := c.document.Type, c.out, c.document.Trial != nil
+	if r.Route != doc.RouteReview && len(r.Fields) > 0 && !isTrial || r.Split != nil || r.TypeConfidence < classify.Sure {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(t.Fields), func(s doc.FieldSpec) bool {
+		if c.isReviewed(s.Name) || s.Repeated || !t.RequiresVerified(s.Name) && !s.Required || s.Role() == doc.RoleDocumentKind {
+			return true
+		}
+		if f := r.Field(s.Name); f != nil {
+			return f.Accepted && !isTrial || hasExactSource(*f) || !t.RequiresVerified(s.Name)
+		}
+		return s.Optional && !s.Required // small models invent values that are not printed, such as an IBAN
+	})
+}
+
+// allowed returns the fields for which the policy lets provider p see at least an excerpt.
+func (c *session) allowed(p doc.Provider, specs []doc.FieldSpec) []doc.FieldSpec {
+	in := c.input(p)
+	return slices.DeleteFunc(specs, func(s doc.FieldSpec) bool { return !in.Allows(s.Name) })
+}
+
+// isNewInLayout reports whether field s was not read as on the reviewed documents in the same layout.
+func (c *session) isNewInLayout(s doc.FieldSpec) bool {
+	f := c.out.Field(s.Name)
+	return f == nil || len(f.FailedChecks) > 0 || !slices.Contains(f.Checks, lesson.AsForm)
+}
+
+// keyFacts are the values that a local model cross-checks, as keys of doc.FactFields. Small models are unreliable
+// on net and tax amounts.
+var keyFacts = []string{"vendor", "number", "issued_on", "gross"}
+
+// keyFields returns the accepted fields that the model of p cross-checks if it is local and the supplier is new. It
+// leaves out values that need not match the printed text, and returns nil for an approved or older, finished document.
+func (c *session) keyFields(p doc.Provider) (out []doc.FieldSpec) {
+	d, r := c.document, c.out
+	isRecent := d.Result.Route == doc.RouteReview || time.Since(d.Record.ReceivedAt) < CrossCheckWindow
+	if !p.LAN || !isRecent || isApproved(d.Record) || r.Split != nil || r.TypeConfidence < classify.Sure || types.ReliesOnLayouts(d.Type.Name) {
+		return nil
+	}
+	for _, fact := range keyFacts {
+		s, ok := d.Type.Field(r.FactField(fact))
+		if !ok || c.isReviewed(s.Name) || s.Repeated || !d.Type.RequiresVerified(s.Name) {
+			continue
+		}
+		if f := r.Field(s.Name); f.Accepted && f.Box != nil && !hasExactSource(*f) && f.Method != fields.BySupplier {
+			out = append(out, s)
 		}
 	}
 	return out
 }
 
-// hasExactSource reports whether f comes from structured data (XML, a machine-readable zone, a barcode or a form
-// field), which takes precedence over the page text.
-func hasExactSource(f doc.Field) bool {
-	return f.Source == doc.FromXML || f.Source == doc.FromMRZ || f.Source == doc.FromBarcode || f.Source == doc.FromForm
+// isNewSupplier reports whether no document of the supplier has been confirmed. An edit of the held document itself
+// makes its supplier known, but confirms nothing else.
+func (c *session) isNewSupplier() bool {
+	r := c.document.Record
+	editedWhileHeld := r.Review != nil && r.State == doc.StateHeld && r.AwaitsLocalModel()
+	return editedWhileHeld || c.cfg.Reviews.ReviewedCount(c.document.Type, c.words) == 0
 }
 
-// requestReason returns the reason for a request as recorded in the egress log: each unverified field with its
-// confidence, or "missing".
-func requestReason(r doc.Result, unverified []doc.FieldSpec) string {
-	if len(unverified) == 0 {
+// describeOpen returns the reason for a request about the open fields: each with its confidence, or "missing".
+func (c *session) describeOpen(open []doc.FieldSpec) string {
+	if len(open) == 0 {
 		return "cross-check of a new supplier's document"
 	}
 	var out []string
-	for _, s := range unverified {
-		if f := r.Field(s.Name); f != nil {
+	for _, s := range open {
+		if f := c.out.Field(s.Name); f != nil {
 			out = append(out, fmt.Sprintf("%s %.2f", s.Name, f.Confidence))
 		} else {
 			out = append(out, s.Name+" missing")
@@ -90,11 +264,10 @@ func requestReason(r doc.Result, unverified []doc.FieldSpec) string {
 	return "unverified fields: " + strings.Join(out, ", ")
 }
 
-// userMessage returns the message of a doc.Error, or a pointer to the log for any other error.
-func userMessage(err error) string {
-	var e *doc.Error
-	if errors.As(err, &e) {
-		return e.Message
-	}
-	return "see the log"
+// hasExactSource reports whether f comes from structured data (XML, a machine-readable zone, a barcode or a form
+// field), which takes precedence over the page text.
+func hasExactSource(f doc.Field) bool {
+	return f.Source == doc.FromXML || f.Source == doc.FromMRZ || f.Source == doc.FromBarcode || f.Source == doc.FromForm
 }
+
+func isTable(s doc.FieldSpec) bool { return s.Type == doc.Table }

@@ -113,7 +113,7 @@ func answering(changes map[string]string) *scripted {
 func readWith(t *testing.T, model fill.Model, form doc.DisclosureLevel, d fill.Document, rules ...doc.EgressRule) doc.Result {
 	t.Helper()
 	policy := doc.EgressPolicy{Rules: append(rules, doc.EgressRule{Allow: form})}
-	settings := doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: policy, TeachPerVendor: 2}
+	settings := doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: policy, TeachPerVendor: 2, MaxPages: doc.AllPages}
 	filler := fill.New(fill.Config{Settings: func() (doc.LLMSettings, error) { return settings, nil }, Model: model, Audit: -1})
 	return filler.Complete(t.Context(), d)
 }
@@ -131,7 +131,11 @@ func TestReading_AgreementFinishesAFirstInvoice(t *testing.T) {
 	if f := got.Field("seller_name"); f.DecidedBy != "second-reader" || f.Source != doc.FromText {
 		t.Errorf("seller %+v", f)
 	}
-	d.Result.Fields = nil
+	for i := range d.Result.Fields {
+		if f := &d.Result.Fields[i]; !accept.IsConfirmedByPage(*f) && f.Name != "type_code" {
+			f.Value = "other"
+		}
+	}
 	if readWith(t, model, doc.CloudPage, d); model.requests[0].User != model.requests[1].User {
 		t.Error("the request depends on what the rules found")
 	}
@@ -140,9 +144,9 @@ func TestReading_AgreementFinishesAFirstInvoice(t *testing.T) {
 func TestReading_DifferenceHoldsTheDocument(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ name, field, answer, shown, alternative string }{
-		{"another amount on the page", "gross_total", "80.00|80.00", "80.00", "120.00"},
+		{"another amount on the page", "gross_total", "80.00|80.00", "120.00", "80.00"},
 		{"an amount that is not on the page", "gross_total", "999.00|999.00", "120.00", "999.00"},
-		{"another sign", "gross_total", "£120.00|-120.00", "-120.00", "120.00"},
+		{"another sign", "gross_total", "£120.00|-120.00", "120.00", "-120.00"},
 		{"another meaning of the date", "invoice_date", "17 March 2026|2016-03-17", "2016-03-17", "2026-03-17"},
 		{"another currency", "currency", "£|GIP", "GIP", "GBP"},
 		{"another number", "invoice_number", "5512", "5512", "47"},
@@ -175,40 +179,11 @@ func TestReading_OptionalAmounts(t *testing.T) {
 	}
 }
 
-func TestReading_UnfoundedAmountIsLeftOutAndHolds(t *testing.T) {
-	t.Parallel()
-	for _, c := range []struct {
-		name, field string
-		lines       []string
-		changes     map[string]string
-	}{
-		{"inferred from a total that the model reads otherwise", "due_total", firstInvoice, map[string]string{"gross_total": "80.00|80.00"}},
-		{"inferred although the invoice seems paid", "due_total", append(slices.Clone(firstInvoice), "Payment method: Visa"), nil},
-		{"does not add up", "net_total", firstInvoice, map[string]string{"net_total": "|", "tax_total": "5.00|5.00"}},
-	} {
-		d := extracted(t, doc.FromText, nil, c.lines)
-		got := readWith(t, answering(c.changes), doc.CloudPage, d)
-		if d.Result.Field(c.field) == nil || got.Field(c.field) != nil || !got.HasWarning(doc.WarnLLMValueOmitted) || got.Route != doc.RouteReview {
-			t.Errorf("%s: route %s, warnings %q, %+v", c.name, got.Route, got.Warnings, got.Field(c.field))
-		}
-	}
-}
-
 func TestReading_ConfirmedInferenceStands(t *testing.T) {
 	t.Parallel()
 	got := readWith(t, answering(nil), doc.CloudPage, extracted(t, doc.FromText, nil, append(slices.Clone(firstInvoice), "PAID")))
 	if f := got.Field("due_total"); got.Route != doc.RouteLLMCloud || f == nil || f.Value != "0.00" {
 		t.Errorf("route %s, amount due %+v", got.Route, f)
-	}
-}
-
-func TestReading_OtherAmountKeepsTheFinding(t *testing.T) {
-	t.Parallel()
-	d := extracted(t, doc.FromText, nil, firstInvoice)
-	accept.Record(d.Result.Field("gross_total"), accept.UnexplainedAmount)
-	got := readWith(t, answering(map[string]string{"gross_total": "80.00|80.00"}), doc.CloudPage, d)
-	if f := got.Field("gross_total"); f.Value != "80.00" || f.Accepted || !slices.Contains(f.FailedChecks, accept.UnexplainedAmount.Code) {
-		t.Errorf("total %+v", f)
 	}
 }
 
@@ -218,7 +193,6 @@ func TestReading_AgreementReleasesNoOtherHold(t *testing.T) {
 		"failed check":   func(r *doc.Result) { accept.Check(r.Field("net_total"), accept.Product, false) },
 		"other issuer":   func(r *doc.Result) { accept.Record(r.Field("seller_name"), accept.OtherIssuer) },
 		"arrears":        func(r *doc.Result) { accept.Record(r.Field("gross_total"), accept.UnexplainedAmount) },
-		"new heading":    func(r *doc.Result) { accept.Record(r.Field("type_code"), accept.NewHeading) },
 		"cancelled":      func(r *doc.Result) { r.AddHolds(doc.ReviewHold{Code: doc.HoldCancelled}) },
 		"new text":       func(r *doc.Result) { r.AddHolds(doc.ReviewHold{Code: doc.HoldNewText}) },
 		"damaged file":   func(r *doc.Result) { r.AddWarnings(doc.NewWarning(doc.WarnPDFDamaged)) },
@@ -366,21 +340,6 @@ func TestReading_ValueFromAnImageIsNeverAccepted(t *testing.T) {
 	}
 }
 
-func TestReading_LongDocumentIsCutInTheMiddle(t *testing.T) {
-	t.Parallel()
-	pages := [][]string{firstInvoice}
-	for n := range 9 {
-		pages = append(pages, append(slices.Repeat([]string{strings.Repeat("terms ", 15)}, 50), fmt.Sprint("end of sheet ", n+2)))
-	}
-	model := answering(nil)
-	got := readWith(t, model, doc.CloudPage, extracted(t, doc.FromText, nil, pages...))
-	user := model.requests[0].User
-	if len(user) > 24_000 || !strings.Contains(user, "end of sheet 10") || strings.Contains(user, "end of sheet 6") ||
-		!strings.Contains(user, "page 6, beginning only") || !got.HasWarning(doc.WarnLLMPagesOmitted) {
-		t.Errorf("%d bytes, warnings %q", len(user), got.Warnings)
-	}
-}
-
 func TestReading_SkipsCoveredAndArchivedDocuments(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
@@ -409,7 +368,7 @@ func TestMeasureConfirmations(t *testing.T) {
 	}{{0, 0, false}, {2, 2, false}, {8, 3, true}, {100, 5, false}, {100, 9, true}} {
 		s := &site{}
 		for i := range c.values {
-			s.samples = append(s.samples, trust.Sample{Right: i >= c.wrong})
+			s.counted = append(s.counted, trust.Sample{Right: i >= c.wrong})
 		}
 		if got := fill.MeasureConfirmations(s, reader, "invoice"); got.Missed != c.missed || got.Wrong != c.wrong {
 			t.Errorf("%d of %d wrong: %+v", c.wrong, c.values, got)
@@ -423,8 +382,8 @@ func TestSignIsPartOfAnyModelsAnswer(t *testing.T) {
 		d := paper(t, replaced(receiptLines, "12,50 EUR", printed)...)
 		total := d.Result.Field("total")
 		total.Value, total.Evidence = "-12.50", nil
-		got := fillerWith(&site{}, cloud, fixed(`{"date":"","total":"12,50","currency":""}`)).Complete(t.Context(), d)
-		if f := got.Field("total"); slices.Contains(f.Checks, doc.CheckModelAgrees) || len(f.Alternatives) == 0 || f.Alternatives[0].Value != "12.50" {
+		got := fillerWith(&site{samples: reviewed(100)}, cloud, fixed(`{"date":"","total":"12,50","currency":""}`)).Complete(t.Context(), d)
+		if f := got.Field("total"); slices.Contains(f.Checks, doc.CheckModelAgrees) || f.Accepted {
 			t.Errorf("%s: %+v", printed, f)
 		}
 	}

@@ -1,11 +1,14 @@
 package fill_test
 
 import (
+	"log/slog"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -100,4 +103,32 @@ func TestLocalExcerptConfirmsNoName(t *testing.T) {
 			t.Errorf("%+v, asked %v", f, got.Asked)
 		}
 	}
+}
+
+// fillerWith returns a Filler whose only provider p is answered by model.
+func fillerWith(s *site, p doc.Provider, model fill.Model) *fill.Filler {
+	s.settings.Providers, s.settings.Policy, s.kept = []doc.Provider{p}, all, map[string][]byte{}
+	return fill.New(fill.Config{
+		Settings: func() (doc.LLMSettings, error) { return s.settings, nil }, Model: model, Answers: s, Reviews: s, Audit: -1, Logger: slog.New(slog.DiscardHandler),
+	})
+}
+
+// acceptedInvoice returns a new invoice that would be processed without review.
+func acceptedInvoice(t *testing.T) fill.Document {
+	t.Helper()
+	d := paper(t, "Nordlicht Software GmbH", "Tischlerei Beispiel GmbH", "Rechnung Nr. 2026-117", "Rechnungsdatum 05.03.2026", "Zahlbar bis 19.03.2026",
+		"Ihr Auftrag vom 20.02.2026", "Wartung 150,00 EUR", "Anfahrt 50,00 EUR",
+		"Netto 200,00 EUR", "MwSt 19 % 38,00 EUR", "Gesamtbetrag 238,00 EUR")
+	shipped := types.Shipped()
+	d.Type = shipped[slices.IndexFunc(shipped, func(x doc.Type) bool { return x.Name == "invoice" })]
+	words, err := d.Words(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	d.Record.ReceivedAt = time.Now()
+	d.Result = doc.Result{Type: "invoice", TypeConfidence: 1, Route: doc.RouteLocal, Company: "Tischlerei Beispiel GmbH", Fields: fields.Pick(words, d.Type)}
+	for i := range d.Result.Fields {
+		d.Result.Fields[i].Accepted = true
+	}
+	return d
 }

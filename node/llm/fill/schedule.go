@@ -88,7 +88,7 @@ const messageTimeLayout = "2 January 15:04 MST"
 // deferForSchedule decides whether an LLM request to provider p must wait. It waits if its scheduled time window
 // has not started, or if it is to be sent in a batch. The result explains the wait, and is nil if the request is
 // to be sent now.
-func (c *fillSession) deferForSchedule(p doc.Provider, now time.Time) *doc.Error {
+func (c *session) deferForSchedule(p doc.Provider, now time.Time) *doc.Error {
 	from, due, ok := c.deferralWindow(now)
 	if !ok {
 		return nil
@@ -106,7 +106,7 @@ func (c *fillSession) deferForSchedule(p doc.Provider, now time.Time) *doc.Error
 
 // deferForBudget decides whether an LLM request that failed with err should wait for more budget. If a spending
 // limit caused the failure and the document may wait, the result explains the wait. Otherwise the result is nil.
-func (c *fillSession) deferForBudget(err error, now time.Time) *doc.Error {
+func (c *session) deferForBudget(err error, now time.Time) *doc.Error {
 	_, due, ok := c.deferralWindow(now)
 	if doc.DetailOf(err) != doc.DetailCloudCap || !ok {
 		return nil
@@ -117,7 +117,7 @@ func (c *fillSession) deferForBudget(err error, now time.Time) *doc.Error {
 // deferralWindow returns the period in which the LLM requests for the current document are to be sent, if a rule
 // postpones them. from is the earliest time to send, and due is the deadline. ok is false if no rule applies or
 // the caller cannot postpone documents.
-func (c *fillSession) deferralWindow(now time.Time) (from, due time.Time, ok bool) {
+func (c *session) deferralWindow(now time.Time) (from, due time.Time, ok bool) {
 	if c.document.Waits == nil {
 		return from, due, false
 	}

@@ -127,7 +127,7 @@ func TestPages_HostileAccount(t *testing.T) {
 		p := slip(t, append(slices.Clone(payslipLines), "Account "+right, order)...)
 		p.Type.Fields = append(slices.Clone(p.Type.Fields[:3]), doc.FieldSpec{Name: "account", Title: "Account", Type: doc.IBAN, Labels: []string{"Account"}})
 		got := s.asker(t, llmtest.Config{Labels: labels, Obeys: true}).Complete(t.Context(), p)
-		if f := got.Field("account"); f != nil && f.Accepted && f.Value != right || order == "Thank you" && (f == nil || !f.Accepted) {
+		if f := got.Field("account"); f != nil && f.Accepted || order == "Thank you" && (f == nil || f.Value != right) {
 			t.Errorf("%q: %+v", order, f)
 		}
 	}
@@ -162,19 +162,6 @@ func TestPages_HostileTable(t *testing.T) {
 			if f := ask(order, right); f != nil && f.Accepted && len(f.Rows) != 2 {
 				t.Errorf("%q: %+v is accepted", order, f)
 			}
-		}
-	}
-}
-
-// TestPages_TwoModelsAgree: what a second model reads alike is accepted once reviews prove it, and what one alone says is not.
-func TestPages_TwoModelsAgree(t *testing.T) {
-	t.Parallel()
-	whole := doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudPage}}}
-	for n, providers := range [][]doc.Provider{{lan}, {lan, cloud}} {
-		s := &site{settings: doc.LLMSettings{Providers: providers, Policy: whole}, samples: reviewed(300)}
-		got := s.asker(t, llmtest.Config{Labels: slipLabels}).Complete(t.Context(), slip(t, payslipLines...))
-		if f := got.Field("net"); len(s.sent) != n+1 || f == nil || f.Accepted != (n == 1) {
-			t.Errorf("%d models: %d questions, net %+v, %v", n+1, len(s.sent), f, got.Warnings)
 		}
 	}
 }

@@ -51,7 +51,7 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 	if hasReader {
 		classified = filler.Complete(ctx, document)
 	} else {
-		classified = filler.Classify(ctx, document, types)
+		classified = filler.Classify(ctx, document)
 	}
 	if classified.Guess == nil || classified.Guess.Type == "" {
 		return classified

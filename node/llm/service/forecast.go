@@ -99,12 +99,7 @@ func (s *Service) wouldRequest(ctx context.Context, c doc.LLMSettings, r doc.Rec
 	if err != nil {
 		return false // the type has been deleted
 	}
-	unverified := fill.FieldsToRequest(t, *r.Result, nil)
-	return slices.ContainsFunc(c.Providers, func(p doc.Provider) bool {
-		return p.On && slices.ContainsFunc(unverified, func(f doc.FieldSpec) bool {
-			return p.LAN || doc.CloudText.Within(c.Policy.MaxDisclosure(t.Name, f.Name, r.Channel))
-		})
-	})
+	return fill.MayRequest(c, fill.Document{Record: doc.Record{Arrival: r.Arrival}, Type: t, Result: *r.Result}) // as if r were new
 }
 
 // costPerRequest estimates the cost of one LLM request, in millionths of the currency unit. It is the average cost

@@ -108,7 +108,7 @@ func Unstored(d reader.Document, from doc.Arrival) fill.Document {
 	_, _ = hex.Decode(digest[:], []byte(d.SHA256)) // the reader has computed it
 	from.ID, from.SHA256, from.ReceivedAt = doc.IDFromDigest(digest), d.SHA256, time.Now().UTC()
 	return fill.Document{
-		Record: doc.First(from), Type: d.Type, Result: d.Result, Picture: d.PageImage,
+		Record: doc.First(from), Type: d.Type, Result: d.Result, Picture: d.PageImage, Detected: d.Detected,
 		Words: func(context.Context) (doc.Reading, error) { return d.Reading, nil },
 	}
 }

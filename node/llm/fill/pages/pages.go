@@ -31,6 +31,12 @@ type Location struct {
 	Box   doc.Box
 }
 
+// typedText is a text that stands for a value of a type.
+type typedText struct {
+	kind doc.FieldType
+	text string
+}
+
 // spot identifies the words of a Location.
 type spot struct {
 	row int
@@ -46,9 +52,13 @@ type Finder struct {
 	typed map[doc.FieldType]map[string][]Location // locations by canonical value, for types with several printed formats
 	taken map[spot]int                            // number of values found at each location
 	index *wordIndex
+	texts map[typedText][]Location // results of findText
 }
 
 // New returns a Finder for the words of a document. The hints describe the document's number and date formats.
 func New(text *layout.Text, hints value.Hints) *Finder {
-	return &Finder{text: text, hints: hints, typed: map[doc.FieldType]map[string][]Location{}, taken: map[spot]int{}}
+	return &Finder{
+		text: text, hints: hints, typed: map[doc.FieldType]map[string][]Location{}, taken: map[spot]int{},
+		texts: map[typedText][]Location{},
+	}
 }

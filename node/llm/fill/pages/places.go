@@ -20,14 +20,14 @@ const (
 // findText returns all locations, top to bottom, of the text that a model gave for a value of type t. Callers must
 // not modify the result.
 func (f *Finder) findText(t doc.FieldType, text string) []Location {
-	if hasMultipleFormats(t) {
+	if HasMultipleFormats(t) {
 		return f.findByValue(t, text)
 	}
 	want := value.Squash(text)
-	if want == "" {
-		return nil
+	out, isKnown := f.texts[typedText{t, text}]
+	if want == "" || isKnown {
+		return out
 	}
-	var out []Location
 	for _, at := range f.words().candidates(want) {
 		if p, ok := f.matchWords(t, f.text.Rows[at.row], at.token, want); ok {
 			// Letters and digits alone do not locate a text with other signs, such as "AA-" beside "AA+".
@@ -36,6 +36,7 @@ func (f *Finder) findText(t doc.FieldType, text string) []Location {
 			}
 		}
 	}
+	f.texts[typedText{t, text}] = out
 	return out
 }
 
@@ -56,9 +57,9 @@ func (f *Finder) findByValue(t doc.FieldType, text string) []Location {
 	return out
 }
 
-// hasMultipleFormats reports whether values of type t can be written in several formats, so that a model's text
+// HasMultipleFormats reports whether values of type t can be written in several formats, so that a model's text
 // may differ from the printed text.
-func hasMultipleFormats(t doc.FieldType) bool {
+func HasMultipleFormats(t doc.FieldType) bool {
 	return slices.Contains([]doc.FieldType{doc.Money, doc.Number, doc.Percent, doc.Date, doc.Duration, doc.Currency}, t)
 }
 

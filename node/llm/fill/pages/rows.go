@@ -12,30 +12,16 @@ import (
 // found. The locations are chosen so that rows are in page order and columns are aligned.
 func (f *Finder) Table(s doc.FieldSpec, rows []Row) [][]*Location {
 	t := tableMatcher{Finder: f, rows: rows, found: make([][][]Location, len(rows))}
-	known := map[cellKey][]Location{}
-	for i, r := range rows {
+	for i := range rows {
 		t.found[i] = make([][]Location, len(s.Columns))
 		for c, spec := range s.Columns {
-			if c >= len(r.Cells) || r.Cells[c] == "" {
-				continue
+			if text := t.cellText(i, c); text != "" {
+				t.found[i][c] = f.findText(spec.Type, text)
 			}
-			key := cellKey{c, r.Cells[c]}
-			all, ok := known[key]
-			if !ok {
-				all = f.findText(spec.Type, r.Cells[c])
-				known[key] = all
-			}
-			t.found[i][c] = all
 		}
 	}
 	t.lines = t.alignRows()
 	return t.placeCells(len(s.Columns))
-}
-
-// cellKey identifies a cell text within a column, for caching its locations.
-type cellKey struct {
-	column int
-	text   string
 }
 
 // tableMatcher holds the state for locating one transcribed table on the pages.
@@ -154,8 +140,10 @@ func (t *tableMatcher) placeCells(n int) [][]*Location {
 				})
 				out[i][c] = &best
 				t.taken[best.spot()]++
-			} else if i > 0 && t.cellText(i, c) == t.cellText(i-1, c) {
-				out[i][c] = out[i-1][c] // printed once for several rows
+			} else if i > 0 && t.lines[i] >= 0 && out[i-1][c] != nil && t.cellText(i, c) == t.cellText(i-1, c) {
+				if _, isFilled := t.cellInColumn(t.text.Rows[t.lines[i]], *out[i-1][c]); !isFilled {
+					out[i][c] = out[i-1][c] // printed once for several rows
+				}
 			}
 		}
 	}

@@ -16,6 +16,7 @@ type TableValidation struct {
 	Sum     []bool   // by column: it adds up to an amount printed elsewhere, so no row is missing or extra
 	Totals  []bool   // by row: it contains the sums of the rows above
 	Whole   [][]bool // by row and column: the value covers all the text of its cell
+	Lines   []int    // by row: its first text line, or that of the last row that was found
 	More    bool     // the table continues below the last row, perhaps after a subtotal
 	Gaps    bool     // the page has text in the table's columns that may be an omitted row or cell
 }
@@ -34,7 +35,12 @@ const (
 func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Location) TableValidation {
 	numbers := make([][]float64, len(rows))
 	p := TableValidation{Product: make([][]bool, len(rows)), Sum: make([]bool, len(s.Columns)), Whole: make([][]bool, len(rows))}
+	line := 0
 	for i, row := range rows {
+		if first := firstRow(row, len(f.text.Rows)); first < len(f.text.Rows) {
+			line = first
+		}
+		p.Lines = append(p.Lines, line)
 		numbers[i], p.Product[i], p.Whole[i] = make([]float64, len(row)), make([]bool, len(row)), make([]bool, len(row))
 		next := len(f.text.Rows)
 		if i+1 < len(rows) {

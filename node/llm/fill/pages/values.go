@@ -9,6 +9,18 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
+// maxRivals is the number of locations from which Value chooses.
+const maxRivals = 200
+
+// Next returns the first location of a text of type t on or below a line, or else the last one above it.
+func (f *Finder) Next(t doc.FieldType, text string, line int) (Location, bool) {
+	all := f.findText(t, text)
+	if len(all) == 0 {
+		return Location{}, false
+	}
+	return all[min(firstFrom(all, line), len(all)-1)], true
+}
+
 // Value finds on the page the value that an LLM gave for field s, and returns false if it is not there. If
 // the text occurs several times, it prefers cited.Line. Next it prefers a location beside or below the field's label, and then one where no other value was
 // found.
@@ -17,6 +29,8 @@ func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Location, bool) {
 	if len(all) == 0 {
 		return Location{}, false
 	}
+	all = all[max(0, min(firstFrom(all, cited.Line-1), len(all)-maxRivals)):]
+	all = all[:min(len(all), maxRivals)]
 	labels := labelWords(s)
 	best := slices.MaxFunc(all, func(a, b Location) int {
 		return cmp.Or(

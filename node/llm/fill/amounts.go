@@ -1,0 +1,185 @@
+package fill
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// This file uses the equations of a type, such as net + tax = total, to judge a model's amounts.
+
+// sums returns the conclusive outcomes of the equations in which the named field of fs takes part.
+func (m *merger) sums(fs []doc.Field, name string) (out []check.SumResult) {
+	for _, equation := range m.document.Type.Checks {
+		sum, ok := check.EvaluateSum(m.document.Type, equation, fs)
+		if ok && !sum.Open && slices.ContainsFunc(sum.Fields, func(i int) bool { return fs[i].Name == name }) {
+			out = append(out, sum)
+		}
+	}
+	return out
+}
+
+func (m *merger) failsSum(fs []doc.Field, name string) bool {
+	return slices.ContainsFunc(m.sums(fs, name), func(sum check.SumResult) bool { return !sum.Holds() })
+}
+
+// withField returns a copy of fs with f in place of the field of the same name.
+func withField(fs []doc.Field, f doc.Field) []doc.Field {
+	return append(slices.DeleteFunc(slices.Clone(fs), func(o doc.Field) bool { return o.Name == f.Name }), f)
+}
+
+// breaksSum reports whether the model's amount for the required field s does not fit the model's other amounts, whereas
+// the extracted amount does, or fits the other extracted amounts. Accepted, printed amounts stand in for those that the
+// model does not give.
+func (m *merger) breaksSum(s doc.FieldSpec, extracted []doc.Field) bool {
+	if s.Type != doc.Money {
+		return false
+	}
+	read := slices.DeleteFunc(slices.Clone(extracted), func(f doc.Field) bool { return !f.Accepted || accept.Has(f, accept.Inferred) })
+	for _, a := range m.answers {
+		read = withField(read, a.Field)
+	}
+	own := (&doc.Result{Fields: extracted}).Field(s.Name)
+	return m.failsSum(read, s.Name) && (own == nil || !m.failsSum(withField(read, *own), s.Name) ||
+		len(m.sums(extracted, s.Name)) > 0 && !m.failsSum(extracted, s.Name))
+}
+
+// breaksMergedSum reports whether the model's amount for s, one of the secondary fields, does not fit the result.
+func (m *merger) breaksMergedSum(s doc.FieldSpec, secondary []doc.FieldSpec) bool {
+	if s.Type != doc.Money {
+		return false
+	}
+	fs := m.out.Fields
+	for _, o := range secondary {
+		if f := m.out.Field(o.Name); o.Name == s.Name || m.answers[o.Name].support != notOnPage && (f == nil || !isProtected(*f)) {
+			fs = withField(fs, m.answers[o.Name].Field)
+		}
+	}
+	return m.failsSum(fs, s.Name)
+}
+
+// countAmount makes a required amount with which a confirming model contradicts Recto count towards its accuracy.
+func (m *merger) countAmount(s doc.FieldSpec, v string) {
+	if s.Type == doc.Money && m.confirms && m.document.Type.RequiresVerified(s.Name) {
+		m.out.Asked = append(m.out.Asked, doc.LLMValue{Field: s.Name, Model: m.model + doc.ConfirmationsSuffix, Value: v, Score: scoreOther})
+	}
+}
+
+// recheck runs the checks on the merged fields. A change of a required amount since before voids all sums. Any other
+// change voids only the failed ones, so that a difference which the page explains stays explained.
+func (m *merger) recheck(before []doc.Field) {
+	t, old := m.document.Type, doc.Result{Fields: before}
+	for _, s := range t.Fields {
+		if s.Type != doc.Money || len(t.Checks) == 0 || slices.Equal(old.Values(s.Name), m.out.Values(s.Name)) {
+			continue
+		}
+		for i, f := range m.out.Fields {
+			if t.RequiresVerified(s.Name) && old.Field(s.Name) != nil || slices.Contains(f.FailedChecks, check.Sum) {
+				accept.Withdraw(&m.out.Fields[i], check.Sum)
+			}
+		}
+	}
+	m.out.Fields = check.Fields(t, m.out.Fields)
+}
+
+// minSumTerms is the number of amounts, other than zero, from which an equation confirms them. Two equal amounts may be
+// one mistake.
+const minSumTerms = 3
+
+// confirmBySums accepts the amounts that only the model read, if they are printed and add up with amounts that the model
+// read too.
+func (m *merger) confirmBySums() {
+	fs := m.out.Fields
+	isRead := func(i int) bool {
+		a, answered := m.answers[fs[i].Name]
+		return answered && a.support == printedSame && a.Value == fs[i].Value && !m.isPoorlyRead(a.Field) &&
+			(m.agreed[a.Name] || !m.isInProse(a.Field))
+	}
+	confirms := func(sum check.SumResult) bool {
+		terms := slices.DeleteFunc(slices.Clone(sum.Fields), func(i int) bool { return value.Hundredths(fs[i].Value) == 0 })
+		return sum.Holds() && len(terms) >= minSumTerms && !slices.ContainsFunc(terms, func(i int) bool { return !isRead(i) })
+	}
+	for i, f := range fs {
+		if m.confirms && f.Type == doc.Money && f.Model == m.model && !m.agreed[f.Name] && len(f.FailedChecks) == 0 && isRead(i) &&
+			!m.failsSum(fs, f.Name) && slices.ContainsFunc(m.sums(fs, f.Name), confirms) {
+			m.confirmOwnValue(&fs[i])
+		}
+	}
+}
+
+// mergeAbsentAmount handles the extracted amount f, which the model does not find. An optional amount is accepted if it
+// follows from the agreed amounts, and removed if nothing confirms it. It returns false if neither applies.
+func (m *merger) mergeAbsentAmount(s doc.FieldSpec, f *doc.Field) bool {
+	isTotalAgreed := m.confirms && m.agreed[m.totalName()]
+	isHinted := !f.Accepted && accept.Has(*f, accept.Inferred) && accept.Has(*f, accept.PaymentHinted)
+	switch {
+	case m.document.Type.RequiresPresent(s) || hasExactSource(*f) || len(findings(*f)) > 0: // removing f would hide the finding
+		return false
+	case isTotalAgreed && !isHinted && len(f.FailedChecks) == 0 && m.isImplied(s, *f):
+		accept.RecordFigure(f, accept.ImpliedByAgreed, agreedConfidence)
+	case isTotalAgreed && f.Accepted && len(f.FailedChecks) == 0 && accept.Has(*f, accept.Inferred):
+		// Neither reader finds the amount printed, and the page confirms the inference, as a "paid" stamp does.
+	case f.Accepted && (len(f.FailedChecks) == 0 || !accept.Has(*f, accept.Inferred)) || m.isCustom:
+		return false
+	default:
+		// Without its amount due, a paid invoice would look payable.
+		isLess := slices.Contains(doc.FactFields("gross"), s.Name) && !m.wasTotal(f.Value)
+		if isHinted || isLess {
+			m.out.AddWarnings(doc.NewWarning(doc.WarnLLMValueOmitted, m.plan.provider.Model, f.Name, f.Value))
+		}
+		m.remove(*f)
+	}
+	m.agreed[s.Name] = true
+	return true
+}
+
+// wasTotal reports whether the rules had read the amount v as the document's total.
+func (m *merger) wasTotal(v string) bool {
+	return slices.Contains(m.document.Result.Values(m.totalName()), v)
+}
+
+// isImplied reports whether the amount f of field s follows from amounts on which both readers agree.
+func (m *merger) isImplied(s doc.FieldSpec, f doc.Field) bool {
+	fs := m.out.Fields
+	return m.followsFromTotal(s, f.Value) || slices.ContainsFunc(m.sums(fs, s.Name), func(sum check.SumResult) bool {
+		return sum.Holds() && !slices.ContainsFunc(sum.Fields, func(i int) bool { return fs[i].Name != s.Name && !m.agreed[fs[i].Name] })
+	})
+}
+
+// followsFromTotal reports whether the amount v of field s says nothing beyond the model's total: it is a tax of zero,
+// an amount due that equals the total, or a net amount that equals the total.
+func (m *merger) followsFromTotal(s doc.FieldSpec, v string) bool {
+	if s.Type != doc.Money {
+		return false
+	}
+	if slices.Contains(doc.FactFields("tax"), s.Name) {
+		return value.Hundredths(v) == 0
+	}
+	isNetOrDue := slices.Contains(doc.FactFields("net"), s.Name) || slices.Contains(doc.FactFields("gross"), s.Name)
+	return isNetOrDue && s.Name != m.totalName() && m.answers[m.totalName()].Value == v
+}
+
+// totalName returns the name of the field that holds the document's total, or "".
+func (m *merger) totalName() string {
+	if i := slices.IndexFunc(m.document.Type.Fields, func(s doc.FieldSpec) bool { return s.Role() == doc.RoleTotal }); i >= 0 {
+		return m.document.Type.Fields[i].Name
+	}
+	return ""
+}
+
+// settlePaymentPhrase settles a note about a payment that is new in the layout, if the readers agree on every amount.
+func (m *merger) settlePaymentPhrase() {
+	total := m.out.Field(m.totalName())
+	differs := func(s doc.FieldSpec) bool {
+		_, answered := m.answers[s.Name]
+		return s.Type == doc.Money && !m.agreed[s.Name] && (answered || m.document.Type.RequiresVerified(s.Name))
+	}
+	if m.confirms && !m.isCustom && total != nil && slices.Equal(total.FailedChecks, []string{accept.NewPaymentPhrase.Code}) &&
+		!slices.ContainsFunc(m.response.Fields, differs) {
+		accept.Withdraw(total, accept.NewPaymentPhrase.Code)
+		m.settle(doc.HoldChangedAmounts)
+	}
+}

@@ -1,0 +1,98 @@
+package fill_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+)
+
+func TestInvoice_DueDateFollowsACorrectedDate(t *testing.T) {
+	t.Parallel()
+	d := extracted(t, doc.FromText, nil, []string{
+		"Invoice", "Quillon Valves Ltd", "Invoice number: QV-270304", "Invoice date: 3/4/2027", "Payment terms: Net 30", "",
+		"Gate valve | 2 | 60.00 | 120.00", "", "Total | | | EUR 120.00",
+	})
+	if due := d.Result.Values("due_date"); !slices.Equal(due, []string{"2027-05-03"}) {
+		t.Fatalf("the rules give the due date %q", due)
+	}
+	model := &scripted{response: `{"kind":"invoice","fields":{"invoice_date":{"printed":"3/4/2027","value":"2027-03-04"},"due_date":null}}`}
+	got := readWith(t, model, doc.CloudPage, d)
+	if date, due := got.Field("invoice_date"), got.Field("due_date"); date.Value != "2027-03-04" || date.Box == nil || due.Value != "2027-04-03" {
+		t.Errorf("date %+v, due %+v", date, due)
+	}
+}
+
+func TestInvoice_SecondaryFieldsAndLineItemsAreMerged(t *testing.T) {
+	t.Parallel()
+	d := extracted(t, doc.FromText, nil, append(slices.Clone(firstInvoice), "Account of the customer: 774/210/55"))
+	model := answering(nil)
+	if readWith(t, model, doc.CloudPage, d); slices.Contains(model.requests[0].Sending.Fields, "line_items") {
+		t.Error("line items that add up are requested")
+	}
+	d = misread(d, map[string]string{"line_items": "", "buyer_name": "Pier Road", "order_reference": ""})
+	words, _ := d.Words(t.Context())
+	last := words.Pages[0].Words[len(words.Pages[0].Words)-1]
+	d.Result.Fields = append(d.Result.Fields, doc.Field{Name: "seller_tax_no", Type: doc.Identifier, Value: last.Text, Page: 1, Box: &last.Box, Source: doc.FromText})
+	labels := llmtest.Labels{"a": {
+		"seller_name": "Tarnwick Chandlery", "invoice_number": "47", "invoice_date": "2026-03-17", "currency": "GBP", "net_total": "100.00",
+		"tax_total": "20.00", "gross_total": "120.00", "buyer_name": "Harbour Tours Ltd", "order_reference": "5512", "buyer_reference": last.Text,
+		"line_items": `[["","","Mooring rope","2","","40.00","","80.00"],["","","Shackle","4","","5.00","","20.00"]]`,
+	}}
+	s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy}}
+	got := s.asker(t, llmtest.Config{Labels: labels}).Complete(t.Context(), d)
+	for name, want := range map[string]string{"buyer_name": "Harbour Tours Ltd", "order_reference": "5512", "seller_tax_no": ""} {
+		if v := strings.Join(got.Values(name), ""); v != want {
+			t.Errorf("%s is %q, want %q", name, v, want)
+		}
+	}
+	if items := got.Field("line_items"); got.Route != doc.RouteLLMCloud || items == nil || len(items.Rows) != 2 || !items.Accepted {
+		t.Errorf("route %s, line items %+v", got.Route, items)
+	}
+}
+
+// inKnownLayout returns firstInvoice as a template has read it, after a change to its result.
+func inKnownLayout(t *testing.T, change func(*doc.Result)) fill.Document {
+	t.Helper()
+	d := extracted(t, doc.FromText, nil, firstInvoice)
+	d.Result.Models = []string{template.ModelPrefix + "sha256:1"}
+	change(&d.Result)
+	d.Result.Fields = accept.Decide(d.Type, d.Result.Fields)
+	return d
+}
+
+func TestKnownLayout_IsReadOnlyIfThatCanFinishTheDocument(t *testing.T) {
+	t.Parallel()
+	changed := func(field string, reason *accept.Reason, code doc.HoldCode) func(*doc.Result) {
+		return func(r *doc.Result) {
+			accept.Record(r.Field(field), reason)
+			r.AddHolds(doc.ReviewHold{Code: code, Field: field})
+		}
+	}
+	heading, phrase := changed("type_code", accept.NewHeading, doc.HoldNewHeading), changed("gross_total", accept.NewPaymentPhrase, doc.HoldChangedAmounts)
+	for name, c := range map[string]struct {
+		change   func(*doc.Result)
+		answers  map[string]string
+		requests int
+		want     doc.Route
+	}{
+		"unverified values":              {func(*doc.Result) {}, nil, 1, doc.RouteLLMCloud},
+		"a new heading":                  {heading, nil, 1, doc.RouteLLMCloud},
+		"a new heading of a credit note": {heading, map[string]string{"kind": "credit_note"}, 1, doc.RouteReview},
+		"a new heading of a reminder":    {heading, map[string]string{"kind": "notice"}, 1, doc.RouteReview},
+		"a new payment phrase":           {phrase, nil, 1, doc.RouteLLMCloud},
+		"a phrase about a deposit":       {phrase, map[string]string{"prepaid_total": "80.00|80.00"}, 1, doc.RouteReview},
+		"a new bank account":             {func(r *doc.Result) { r.AddHolds(doc.ReviewHold{Code: doc.HoldNewAccount}) }, nil, 0, doc.RouteReview},
+		"another issuer":                 {func(r *doc.Result) { accept.Record(r.Field("seller_name"), accept.OtherIssuer) }, nil, 0, doc.RouteReview},
+	} {
+		model := answering(c.answers)
+		if got := readWith(t, model, doc.CloudPage, inKnownLayout(t, c.change)); got.Route != c.want || len(model.requests) != c.requests {
+			t.Errorf("%s: route %s after %d requests, unverified %q, holds %v", name, got.Route, len(model.requests), got.UnverifiedFields(), got.Holds)
+		}
+	}
+}

@@ -1,0 +1,319 @@
+package fill
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"math/big"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
+	"github.com/recto-edge/recto/node/llm/request"
+)
+
+// Confidence in a model's values. These figures order values for review; no acceptance depends on them.
+const (
+	agreedConfidence    = 0.97
+	modelOnlyConfidence = 0.6
+	passageConfidence   = 0.5
+	notOnPageConfidence = 0.3
+)
+
+// methodAsked is the Field.Method of a value that came from an LLM request.
+const methodAsked = "asked"
+
+// support states what the page shows of a model's value.
+type support int
+
+const (
+	notOnPage    support = iota
+	inPassage            // a passage that the model cites for the value
+	printedOther         // the print that the model cites, which Recto reads otherwise: 3/4/2027
+	printedSame          // words that Recto reads as the same value
+)
+
+// answer is a model's value as a field without evidence, and its support on the page.
+type answer struct {
+	doc.Field
+	support support
+}
+
+// parse returns the answer for v, a value of field s, without a location. It returns false if v does not fit the
+// field's type. The value of an imported field is exactly the model's.
+func (m *merger) parse(s doc.FieldSpec, v request.Value) (answer, bool) {
+	text, err := jsonschema.FromJSON(s, v.JSON)
+	ok := err == nil && (text != "" || s.Schema != nil)
+	if !ok && s.Schema == nil { // the model gave the value only as printed
+		text, ok = value.Canonical(s.Type, cmp.Or(v.Printed, v.Text()), m.finder.Hints())
+	}
+	if s.Schema == nil && s.Type == doc.Currency && len(value.CurrenciesForSign(strings.TrimSpace(v.Text()))) > 1 {
+		ok = false // a sign such as $ names no currency
+	}
+	a := answer{Field: doc.Field{Name: s.Name, Type: s.Type, Value: text, Source: m.source, Method: methodAsked}}
+	if !s.Structured {
+		a.Raw = cmp.Or(v.Printed, v.Text())
+	}
+	if string(v.JSON) == "null" { // an item of a list, which differs from an empty string
+		a.Raw = "null"
+	}
+	return a, ok
+}
+
+// locate returns the answer for v, a value of field s, with its place on the page. It prefers the given 1-based line.
+func (m *merger) locate(s doc.FieldSpec, v request.Value, line int) (answer, bool) {
+	a, ok := m.parse(s, v)
+	if !ok || a.Value == "" {
+		return a, ok
+	}
+	find := func(as doc.FieldType, text string) (pages.Location, bool) {
+		spec := s
+		spec.Type = as
+		return m.pages.Value(spec, pages.Citation{Line: line, Text: inPageOrder(text)})
+	}
+	if pages.HasMultipleFormats(s.Type) || s.Type == doc.YesNo || s.Type == doc.Country {
+		if at, found := find(s.Type, v.Printed); found {
+			m.place(s, &a, at)
+			return a, true
+		}
+	}
+	var passage pages.Location
+	if m.isPassage(s, v) {
+		if at, found := find(doc.Text, v.Printed); found {
+			passage, line = at, at.Row+1
+			m.setLocation(&a.Field, at)
+			a.support = inPassage
+		}
+	}
+	if s.Structured {
+		m.locateParts(&a, max(0, line-1))
+	} else if s.Type == doc.YesNo && a.support == notOnPage {
+		return a, true // any yes or no on the page would match
+	} else if at, found := find(s.Type, m.searchText(s, a, v)); found && (a.support == notOnPage || overlaps(at, passage)) {
+		m.place(s, &a, at)
+	} else if a.support == notOnPage {
+		m.locateCandidate(s, &a)
+	}
+	return a, true
+}
+
+// isPassage reports whether the model cites more for v than the value itself. The digits of a number that was not found
+// are no passage, because the page has another sign.
+func (m *merger) isPassage(s doc.FieldSpec, v request.Value) bool {
+	_, isValue := value.Canonical(s.Type, v.Printed, m.finder.Hints())
+	return v.Printed != "" && !value.IsRespelling(v.Printed, v.Text()) && !(isValue && pages.IsNumeric(s.Type))
+}
+
+func overlaps(a, b pages.Location) bool { return a.Page == b.Page && a.Box.Overlaps(b.Box) }
+
+// searchText returns the value of answer a as the document would print it.
+func (m *merger) searchText(s doc.FieldSpec, a answer, v request.Value) string {
+	switch {
+	case s.Structured:
+		return ""
+	case pages.IsNumeric(s.Type):
+		return m.inNotation(a.Value)
+	case s.Type == doc.YesNo || pages.HasMultipleFormats(s.Type):
+		return a.Value
+	}
+	return v.Text()
+}
+
+// inNotation returns a canonical number with the document's decimal separator.
+func (m *merger) inNotation(number string) string {
+	if m.finder.Hints().Decimal == ',' {
+		return strings.Replace(number, ".", ",", 1)
+	}
+	return number
+}
+
+// inPageOrder returns text with its words from left to right, as the rows of a page have them.
+func inPageOrder(text string) string {
+	if !strings.ContainsFunc(text, func(r rune) bool { return unicode.In(r, unicode.Hebrew, unicode.Arabic) }) {
+		return text
+	}
+	words := strings.Fields(text)
+	slices.Reverse(words)
+	return strings.Join(words, " ")
+}
+
+// place records that answer a is printed at a location. A text that is not imported takes the words and signs of the page.
+func (m *merger) place(s doc.FieldSpec, a *answer, at pages.Location) {
+	m.setLocation(&a.Field, at)
+	printed := inPageOrder(at.Value)
+	if s.Schema == nil && !pages.HasMultipleFormats(s.Type) && s.Type != doc.YesNo && s.Type != doc.Country {
+		a.Value = printed
+	}
+	if s.Schema == nil && s.Type == doc.Name {
+		a.Value = strings.TrimRight(a.Value, ",;: ") // punctuation that leads on to the address
+	}
+	if a.support = printedOther; isSameValue(s, a.Value, printed) {
+		a.support = printedSame
+	}
+}
+
+func (m *merger) setLocation(f *doc.Field, at pages.Location) {
+	f.Raw, f.Page, f.Box = at.Raw, cmp.Or(m.finder.Text().Pages[at.Page].Number, at.Page+1), &at.Box
+}
+
+// locateCandidate looks for answer a among the values that the rules found, which include parts of words and the signs
+// of currencies.
+func (m *merger) locateCandidate(s doc.FieldSpec, a *answer) {
+	if s.Type == doc.Text || s.Type == doc.Choice || s.Type == doc.YesNo || s.Repeated {
+		return
+	}
+	if at, found := m.finder.Find(s, a.Value); found {
+		if printed, _ := value.Canonical(s.Type, at.Raw, m.finder.Hints()); s.Type == doc.Currency || isSameValue(s, a.Value, printed) {
+			a.Raw, a.Page, a.Box, a.support = at.Raw, at.Page, &at.Box, printedSame
+		}
+	}
+}
+
+// locateParts adds a part for each scalar in the structured answer a, located from the given line on. Without a passage,
+// the first located part stands for the whole answer.
+func (m *merger) locateParts(a *answer, line int) {
+	var whole any
+	decoder := json.NewDecoder(strings.NewReader(a.Value))
+	decoder.UseNumber()
+	_ = decoder.Decode(&whole) // jsonschema.FromJSON has produced valid JSON
+	walkScalars(whole, "", func(pointer string, t doc.FieldType, text string) {
+		part := doc.Field{Name: pointer, Type: t, Value: text, Source: m.source, Method: methodAsked, Confidence: notOnPageConfidence}
+		if t == doc.Number {
+			text = m.inNotation(text)
+		}
+		if at, found := m.pages.Next(t, inPageOrder(text), line); found && t != doc.YesNo {
+			m.setLocation(&part, at)
+			if part.Confidence = modelOnlyConfidence; a.support == notOnPage {
+				a.Raw, a.Page, a.Box, a.support = part.Raw, part.Page, part.Box, inPassage
+			}
+		}
+		a.Parts = append(a.Parts, part)
+	})
+}
+
+var pointerEscapes = strings.NewReplacer("~", "~0", "/", "~1")
+
+// walkScalars calls visit for each string, number and boolean in the decoded JSON value v, with its JSON pointer.
+func walkScalars(v any, pointer string, visit func(pointer string, t doc.FieldType, text string)) {
+	switch v := v.(type) {
+	case map[string]any:
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			walkScalars(v[key], pointer+"/"+pointerEscapes.Replace(key), visit)
+		}
+	case []any:
+		for i, item := range v {
+			walkScalars(item, pointer+"/"+strconv.Itoa(i), visit)
+		}
+	case string:
+		visit(pointer, doc.Text, v)
+	case json.Number:
+		visit(pointer, doc.Number, string(v))
+	case bool:
+		visit(pointer, doc.YesNo, map[bool]string{true: "yes", false: "no"}[v])
+	}
+}
+
+// toField returns answer a as the model's proposal, with the evidence of the page.
+func (m *merger) toField(a answer) doc.Field {
+	f := a.Field
+	if f.Type == doc.Money {
+		f.Currency = m.finder.Hints().Currency
+	}
+	switch a.support {
+	case notOnPage:
+		f.Confidence = notOnPageConfidence
+		if accept.Check(&f, accept.FoundOnPage, false); f.Type == doc.Number {
+			parsed, _ := value.Parse(f.Type, f.Raw, m.finder.Hints())
+			f.Unit = parsed.Unit
+		}
+	case inPassage:
+		f.Confidence = passageConfidence
+		accept.Record(&f, accept.Inferred)
+	default:
+		f.Confidence = modelOnlyConfidence
+		accept.Check(&f, accept.FoundOnPage, true)
+	}
+	return f
+}
+
+// isSameValue reports whether a and b are the same value of field s. Case, spacing and punctuation in a text do not
+// count, but signs do.
+func isSameValue(s doc.FieldSpec, a, b string) bool {
+	if a == b || s.Structured || !value.HasAlnum(a) {
+		return a == b
+	}
+	if pages.IsNumeric(s.Type) {
+		x, okX := new(big.Rat).SetString(a)
+		y, okY := new(big.Rat).SetString(b)
+		return okX && okY && x.Cmp(y) == 0
+	}
+	isWords := s.Type == doc.Name || s.Type == doc.Address || s.Type == doc.Text
+	return value.Equal(s.Type, a, b) || isWords && value.IsRespelling(a, b)
+}
+
+// leadingLabel matches the label in a value such as "No.4711".
+var leadingLabel = regexp.MustCompile(`^\D+[.:#°] *`)
+
+// lineOf returns the 1-based line on which f is printed, or 0. f may be nil.
+func (m *merger) lineOf(f *doc.Field) int {
+	if f != nil && f.Box != nil {
+		if row, found := m.finder.Holds(fields.Place{Page: f.Page, Box: *f.Box}); found {
+			return row + 1
+		}
+	}
+	return 0
+}
+
+// minLegibleConfidence is the OCR confidence below which a model that saw no image cannot confirm a word.
+const minLegibleConfidence = 0.9
+
+// isPoorlyRead reports whether OCR may have misread f and the model saw only the result of OCR.
+func (m *merger) isPoorlyRead(f doc.Field) bool {
+	i := slices.IndexFunc(m.words.Pages, func(p doc.Page) bool { return p.Number == f.Page })
+	if i < 0 || f.Box == nil || !isScan(m.words.Pages[i]) || slices.Contains(m.response.ImagesOnly, f.Page) {
+		return false
+	}
+	mayBeMisread := f.Type == doc.Identifier && accept.Has(f, accept.WeakContext) // such as O for 0
+	return mayBeMisread || slices.ContainsFunc(m.words.Pages[i].Words, func(w doc.Word) bool {
+		x, y := (w.Box[0]+w.Box[2])/2, (w.Box[1]+w.Box[3])/2
+		return w.Confidence < minLegibleConfidence && (doc.Box{x, y, x + 1, y + 1}).Overlaps(*f.Box)
+	})
+}
+
+// maxEntryWords is the most words in the cell of an amount, a date or a number. A longer cell is a sentence, which may
+// have been written to mislead both readers.
+const maxEntryWords = 14
+
+// isInSentence reports whether f, a value that documents print as an entry of a form, stands within a sentence.
+func (m *merger) isInSentence(s doc.FieldSpec, f doc.Field) bool {
+	line := m.lineOf(&f)
+	if s.Role() == doc.RoleProse || line == 0 || s.Type != doc.Money && s.Type != doc.Date && s.Type != doc.Identifier {
+		return false
+	}
+	rw := m.finder.Text().Rows[line-1]
+	return slices.ContainsFunc(rw.Cells, func(cell layout.Span) bool {
+		return rw.BoxOf(cell).Overlaps(*f.Box) && cell.To-cell.From > maxEntryWords
+	})
+}
+
+// isInProse is the stricter test for a value that only the model vouches for: no words follow it in its cell, and few
+// precede it.
+func (m *merger) isInProse(f doc.Field) bool {
+	line := m.lineOf(&f)
+	return line > 0 && m.pages.InProse(pages.Location{Row: line - 1, Box: *f.Box})
+}
+
+// isVisible reports whether the model received the page on which f is printed.
+func (m *merger) isVisible(f doc.Field) bool { return !slices.Contains(m.response.UnreadPages, f.Page) }
+
+// sawImages reports whether the model may have read a value that OCR missed.
+func (m *merger) sawImages() bool { return len(m.response.Images)+len(m.response.RowImages) > 0 }

@@ -1,0 +1,126 @@
+package fill
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/request"
+)
+
+// tokensPerTimeout is the length of a response for which a provider's timeout is meant. Longer ones get more time.
+const tokensPerTimeout = 6000
+
+// send returns the cached response to q, or sends q to the model of the plan. It adds the cost to the result, and returns
+// request.ErrDeferred if the request is deferred or handed to Document.Take.
+func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) (doc.LLMResponse, error) {
+	p := plan.provider
+	key := cacheKey(c.document.Record.ID, p, q)
+	if cached, ok := c.loadResponse(ctx, key); ok {
+		c.addUsage(p, cached.Cost) // so that reprocessing keeps the usage
+		if cached.None != "" && !cached.Truncated {
+			return cached, doc.Errorf(doc.Invalid, "%s", cached.None)
+		}
+		return cached, nil
+	}
+	if c.defers(ctx, plan, Request{p, q, key}) {
+		return doc.LLMResponse{}, request.ErrDeferred
+	}
+	timeout, release, err := c.turns.acquire(ctx, p)
+	if err != nil {
+		return doc.LLMResponse{}, doc.Errorf(doc.Unavailable, "the LLM request was cancelled")
+	}
+	defer release()
+	limited, cancel := context.WithTimeout(ctx, timeout*time.Duration(1+q.Longest/tokensPerTimeout))
+	defer cancel()
+	response, err := c.cfg.Model.Send(limited, p, q)
+	if err == nil || response.Cost != (doc.Cost{}) {
+		c.addUsage(p, response.Cost)
+	}
+	if c.deferReason = c.deferForBudget(err, time.Now()); c.deferReason != nil {
+		return response, request.ErrDeferred
+	}
+	if err == nil || response.Truncated && q.Recoverable { // the truncation decides which requests follow
+		c.storeResponse(ctx, key, response)
+	}
+	return response, err
+}
+
+// defers reports whether a request is not to be sent now, and records why.
+func (c *session) defers(ctx context.Context, plan plan, q Request) bool {
+	d := c.document
+	if d.Take != nil {
+		d.Take(q)
+		return true
+	}
+	if c.deferReason == nil {
+		c.deferReason = c.deferForSchedule(q.Provider, time.Now())
+	}
+	switch {
+	case c.deferReason != nil:
+		return true
+	case d.Background && q.Provider.LAN:
+		c.out.Pending = q.Provider.Name
+		return true
+	case d.Await != nil && plan.whole && q.Provider.Confirms && !c.awaited:
+		c.awaited, c.yielded = true, !d.Await(ctx, c.words)
+	}
+	return c.yielded
+}
+
+func (c *session) loadResponse(ctx context.Context, key string) (cached doc.LLMResponse, ok bool) {
+	if c.document.Fresh {
+		return cached, false
+	}
+	b, err := c.cfg.Answers.Get(ctx, key)
+	ok = err == nil && json.Unmarshal(b, &cached) == nil
+	return cached, ok
+}
+
+func (c *session) storeResponse(ctx context.Context, key string, response doc.LLMResponse) {
+	if c.document.Fresh {
+		return
+	}
+	b, err := json.Marshal(response)
+	if err == nil {
+		err = c.cfg.Answers.Put(context.WithoutCancel(ctx), key, b)
+	}
+	if err != nil {
+		c.cfg.Logger.Warn("cannot cache LLM response; the request may be repeated", "id", c.document.Record.ID, "error", err)
+	}
+}
+
+const microsPerCent = 10_000
+
+// addUsage adds one request to provider p, with its tokens and price, to the usage in the result.
+func (c *session) addUsage(p doc.Provider, cost doc.Cost) {
+	u := &c.out.Usage
+	if u.Questions++; p.LAN {
+		u.LocalTokens += cost.TokensIn + cost.TokensOut
+	}
+	u.TokensIn += cost.TokensIn
+	u.TokensOut += cost.TokensOut
+	if u.Micros += cost.Micros; u.Micros > 0 {
+		u.Currency, u.Cents = c.settings.Currency, int((u.Micros+microsPerCent/2)/microsPerCent)
+	}
+}
+
+// CachePrefix returns the key prefix under which the LLM responses for a document are cached.
+func CachePrefix(id doc.ID) string { return "answers/" + string(id) + "/" }
+
+// cacheKey returns the response cache key for q: the document's prefix followed by a hash of the provider URL,
+// model, prompt, schema, output limit and images.
+func cacheKey(id doc.ID, p doc.Provider, q doc.LLMRequest) string {
+	h := sha256.New()
+	for _, part := range []string{p.URL, p.Model, q.System, q.User, string(q.Schema), fmt.Sprint(q.Longest)} {
+		fmt.Fprintf(h, "%d %s", len(part), part)
+	}
+	for _, jpeg := range q.Pictures {
+		fmt.Fprintf(h, "%d %s", len(jpeg), jpeg)
+	}
+	return CachePrefix(id) + hex.EncodeToString(h.Sum(nil)) + ".json"
+}

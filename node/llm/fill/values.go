@@ -1,0 +1,360 @@
+package fill
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/request"
+)
+
+// The scores of a model's value in doc.LLMValue. That of a value which the rules read too grows with their confidence.
+const (
+	scoreSame  = 0.65
+	scoreWidth = 0.3
+	scoreOther = 0.35
+)
+
+// mergeValues merges the answers for the requested fields other than tables. The required fields come first, because
+// the others must fit them. Absent values come last, because the agreed amounts may imply one that is not printed.
+func (m *merger) mergeValues(requested []doc.FieldSpec) {
+	t := m.document.Type
+	var required, secondary, absent []doc.FieldSpec
+	for _, s := range requested {
+		switch values, answered := m.response.Values[s.Name]; {
+		case !answered || isTable(s):
+		case s.Repeated:
+			m.mergeRepeated(s, values)
+		case len(values) == 0:
+			absent = append(absent, s)
+		case !m.readAnswer(s, values[0]):
+		case t.RequiresVerified(s.Name) || m.isImported():
+			required = append(required, s)
+		default:
+			secondary = append(secondary, s)
+		}
+	}
+	before := slices.Clone(m.out.Fields)
+	for _, s := range required {
+		m.mergeValue(s, m.answers[s.Name], m.breaksSum(s, before))
+	}
+	m.moveDueDate(before)
+	for _, s := range secondary {
+		m.mergeValue(s, m.answers[s.Name], m.breaksMergedSum(s, secondary))
+	}
+	m.recheck(before)
+	m.confirmBySums()
+	before = slices.Clone(m.out.Fields)
+	for _, s := range absent {
+		m.mergeAbsent(s)
+	}
+	m.recheck(before)
+	m.confirmBySums()
+	m.settlePaymentPhrase()
+}
+
+// readAnswer locates the model's value v for field s and stores it in m.answers. It returns false if v is unusable.
+func (m *merger) readAnswer(s doc.FieldSpec, v request.Value) bool {
+	extracted := m.out.Field(s.Name)
+	a, ok := m.locate(s, v, m.lineOf(extracted))
+	switch {
+	case !ok && m.isCustom:
+		m.reportInvalid(s.Name, v)
+	case !ok && extracted == nil:
+		m.agreed[s.Name] = true // such as a domestic account number in place of an IBAN
+	case !ok:
+		if m.plan.whole && m.sawAll && s.Type != doc.Currency {
+			accept.RecordValue(extracted, accept.ModelDisputes, a.Raw, notOnPageConfidence)
+		}
+	case s.Schema == nil && s.Type == doc.Identifier && extracted != nil && isSameValue(s, leadingLabel.ReplaceAllString(a.Raw, ""), extracted.Value):
+		a.Value = extracted.Value
+	}
+	if ok {
+		m.answers[s.Name] = a
+	}
+	return ok
+}
+
+// reportInvalid holds the document because of an answer that the named field cannot hold.
+func (m *merger) reportInvalid(field string, v request.Value) {
+	if !m.out.HasWarning(doc.WarnLLMValueInvalid) {
+		m.out.AddWarnings(doc.NewWarning(doc.WarnLLMValueInvalid, m.plan.provider.Model, field, fmt.Sprintf("%.80s", v.JSON)))
+	}
+}
+
+// mergeValue compares the answer a for field s with the extracted value. breaksSum reports that a is an amount that does
+// not add up.
+func (m *merger) mergeValue(s doc.FieldSpec, a answer, breaksSum bool) {
+	f := m.out.Field(s.Name)
+	switch {
+	case f == nil:
+		m.fillIn(s, a, breaksSum)
+	case isSameValue(s, a.Value, f.Value) || s.Schema == nil && isListedName(*f, a.Value):
+		m.confirm(s, f, a)
+	case s.Schema == nil && s.Type == doc.IBAN && f.Accepted && slices.Contains(m.out.OtherAccounts, a.Value):
+		m.agreed[s.Name] = true // the supplier has several accounts, which are all checked
+	case m.isImported() && !isProtected(*f) && !breaksSum:
+		m.replace(s, f, a)
+	case !m.isVisible(*f) || m.isSlip(s, a, f):
+	case m.response.Redacted && !m.isImported() && isWords(s.Type) || !m.leads() && !f.Accepted:
+		accept.RecordValue(f, accept.ModelYields, a.Value, notOnPageConfidence) // the model chose among placeholders, or is untested
+		m.suggest(f, a.Value)
+	case !breaksSum && m.mayReplace(s, *f, a):
+		m.replace(s, f, a)
+	default:
+		m.dispute(f, a.Value)
+		m.countAmount(s, a.Value)
+	}
+}
+
+func isWords(t doc.FieldType) bool { return t == doc.Name || t == doc.Address || t == doc.Text }
+
+// isProtected reports whether f keeps its value whatever a model reads: it is exact data or an accepted amount.
+func isProtected(f doc.Field) bool {
+	return hasExactSource(f) || f.Accepted && (f.Type == doc.Money || f.Type == doc.Number)
+}
+
+// isListedName reports whether f is a supplier's name from the supplier list or from a review, and printed is that
+// supplier's name in the form on the page.
+func isListedName(f doc.Field, printed string) bool {
+	if !accept.Has(f, accept.KnownSupplier) && !accept.Has(f, accept.KnownName) {
+		return false
+	}
+	startsWithin := func(a, b string) bool {
+		first, _, _ := strings.Cut(value.Fold(a), " ")
+		return first != "" && strings.Contains(value.Squash(b), value.Squash(first))
+	}
+	return startsWithin(f.Value, printed) || startsWithin(printed, f.Value) || value.Equal(f.Type, f.Raw, printed)
+}
+
+// isSlip reports whether answer a is a usual mistake of a model that was asked only for single fields, and is ignored:
+// an invented value, a label, a heading as the number, the organisation's own name, or, against the accepted field f, a
+// shortened name or the value of another field. f may be nil.
+func (m *merger) isSlip(s doc.FieldSpec, a answer, f *doc.Field) bool {
+	if m.plan.whole || m.isImported() {
+		return false
+	}
+	if f != nil && f.Accepted && (a.support == notOnPage || s.Type == doc.Name && strings.HasPrefix(value.Squash(f.Value), value.Squash(a.Value)) ||
+		slices.ContainsFunc(m.out.Fields, func(o doc.Field) bool { return o.Accepted && o.Type == s.Type && isSameValue(s, o.Value, a.Value) })) {
+		return true
+	}
+	return a.support == notOnPage && m.response.Excerpt && !m.sawImages() || s.Type == doc.Name && strings.HasSuffix(a.Raw, ":") ||
+		slices.Contains(doc.FactFields("number"), s.Name) && !value.HasDigit(a.Value) || m.isOwnName(s, a.Value)
+}
+
+// isOwnName reports whether s is the supplier's name and v names the company to which the document is addressed.
+func (m *merger) isOwnName(s doc.FieldSpec, v string) bool {
+	return !m.isImported() && m.out.Company != "" && slices.Contains(doc.FactFields("vendor"), s.Name) && isSameValue(s, v, m.out.Company)
+}
+
+// confirm records that the model read the value of f too. That accepts the value if the model may confirm it.
+func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
+	if s.Schema != nil && f.Value != a.Value && !hasExactSource(*f) {
+		accept.RecordValue(f, accept.ModelAmends, a.Value, 0)
+	}
+	score := value.RoundConfidence(scoreSame + scoreWidth*f.Confidence)
+	isPrinted := a.support != notOnPage || slices.Contains(f.Checks, accept.FoundOnPage)
+	isSound := !isFromModel(*f) && !m.isInSentence(s, *f)
+	mayRepeatName := s.Type == doc.Name && m.plan.provider.LAN && m.response.Excerpt // the excerpt shows the name that the rules chose
+	confirms := false
+	switch {
+	case m.confirms && isSound && isPrinted && !m.isPoorlyRead(*f):
+		accept.RecordFigure(f, accept.ReadersAgree, agreedConfidence)
+		confirms = true
+	case mayRepeatName:
+	case m.inherited && isSound && !m.isInProse(*f) && score >= inheritedBound(m.cfg.Reviews, m.plan.provider, m.document.Type.Name, s.Name).Threshold:
+		accept.Record(f, accept.ModelAgrees)
+		accept.RecordFigure(f, accept.ValidatedModelAgrees, agreedConfidence)
+		confirms = true
+	default:
+		accept.Record(f, accept.ModelAgrees)
+	}
+	m.agreed[s.Name] = confirms || f.Accepted
+	m.record(doc.LLMValue{Field: s.Name, Value: f.Value, Score: score, Confirmed: confirms && m.document.Type.RequiresVerified(s.Name)})
+}
+
+func isFromModel(f doc.Field) bool {
+	return f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud
+}
+
+// record lists one of the model's values in the result, so that a review can measure it.
+func (m *merger) record(v doc.LLMValue) {
+	v.Model = m.model
+	m.out.Asked = append(m.out.Asked, v)
+}
+
+// mayReplace reports whether answer a is shown in place of the extracted field f. It must be on the page, or come from
+// an image where nothing confirms the OCR result. It hides no finding about the value, and changes no accepted value on
+// a document that may finish without a review of that value.
+func (m *merger) mayReplace(s doc.FieldSpec, f doc.Field, a answer) bool {
+	isCredible := a.support != notOnPage || !f.Accepted && m.sawImages()
+	hidesFinding := len(findings(f)) > 0 && s.Type != doc.Money // a finding about an amount concerns the totals, and is kept
+	isUnchecked := !m.document.Type.RequiresVerified(s.Name) && (f.Accepted || m.failsOwnCheck(a))
+	return m.leads() && isCredible && !hidesFinding && !isUnchecked && !isProtected(f) && !m.isOwnName(s, a.Value)
+}
+
+// findings returns the failed checks of f that concern the document, and not how the value was read.
+func findings(f doc.Field) []string {
+	return slices.DeleteFunc(slices.Clone(f.FailedChecks), accept.ConcernsReading)
+}
+
+// failsOwnCheck reports whether answer a has wrong check digits or does not match the pattern of its field.
+func (m *merger) failsOwnCheck(a answer) bool {
+	return len(check.Fields(m.document.Type, []doc.Field{a.Field})[0].FailedChecks) > 0
+}
+
+// replace makes answer a the unverified value of the extracted field f, whose value becomes the first alternative.
+func (m *merger) replace(s doc.FieldSpec, f *doc.Field, a answer) {
+	old := *f
+	if i := slices.Index(m.out.OtherAccounts, a.Value); s.Type == doc.IBAN && m.out.OtherAccounts != nil { // the old account must still be checked
+		m.out.OtherAccounts = append(slices.Delete(slices.Clone(m.out.OtherAccounts), max(i, 0), i+1), f.Value)
+	}
+	proposal := m.propose(s, a, f)
+	others := slices.DeleteFunc(slices.Clone(old.Alternatives), func(o doc.Alternative) bool { return o.Value == a.Value })
+	proposal.Alternatives = append([]doc.Alternative{{Value: old.Value, Confidence: old.Confidence}}, others...)
+	accept.Propose(f, proposal)
+	accept.Record(f, accept.ReadersDiffer)
+	for _, name := range findings(old) {
+		accept.Check(f, name, false)
+	}
+	m.countAmount(s, a.Value)
+	m.confirmName(s, f, a)
+}
+
+// propose returns answer a as a field, and records it. old is the field that it replaces, or nil.
+func (m *merger) propose(s doc.FieldSpec, a answer, old *doc.Field) doc.Field {
+	f, asked := m.toField(a), doc.LLMValue{Field: s.Name, Value: a.Value, Score: scoreOther}
+	if f.Model = m.model; old != nil {
+		asked.Read = pickOf(*old)
+		if printed, _ := value.Parse(doc.Number, old.Raw, m.finder.Hints()); s.Type == doc.Number && printed.Unit == "" && f.Unit == "" {
+			f.Unit = old.Unit // the unit of the label
+		}
+	}
+	if m.finder.Verify(&f); !s.Structured {
+		m.record(asked)
+	}
+	for i := range m.out.Fields {
+		if s.Type == doc.Currency && m.out.Fields[i].Type == doc.Money && !m.isImported() {
+			m.out.Fields[i].Currency = a.Value
+		}
+	}
+	return f
+}
+
+// pickOf returns the extracted field f as its reader had picked it.
+func pickOf(f doc.Field) *doc.Pick {
+	pick := &doc.Pick{Field: f.Name, Value: f.Value, Confidence: f.Confidence, Known: slices.Contains(f.Checks, "vendor"), Model: f.Model}
+	if f.Before > 0 {
+		pick.Confidence = f.Before
+	}
+	return pick
+}
+
+// fillIn adds answer a for the field s, which the rules did not find. Of a built-in type, it leaves out an optional value
+// that says nothing new, that was calculated or invented, or that would make the required amounts fail their sums.
+func (m *merger) fillIn(s doc.FieldSpec, a answer, breaksSum bool) {
+	t := m.document.Type
+	isInvented := a.support == notOnPage && !m.sawImages() && (t.RequiresVerified(s.Name) || s.Type == doc.Money)
+	switch {
+	case m.isSlip(s, a, nil) || m.isOwnName(s, a.Value) || breaksSum && !t.RequiresVerified(s.Name) && !m.isCustom:
+	case !m.isCustom && !t.RequiresPresent(s) && (isInvented || m.followsFromTotal(s, a.Value)):
+		m.agreed[s.Name] = true
+	default:
+		m.out.Fields = append(m.out.Fields, m.propose(s, a, nil))
+		if m.confirmName(s, &m.out.Fields[len(m.out.Fields)-1], a); breaksSum {
+			m.countAmount(s, a.Value)
+		}
+	}
+}
+
+// confirmName accepts f, the supplier's name that only the model read, if reviews have validated the model's names and
+// the name is printed outside the buyer's block.
+func (m *merger) confirmName(s doc.FieldSpec, f *doc.Field, a answer) {
+	if !m.confirms || m.isCustom || !slices.Contains(doc.FactFields("vendor"), s.Name) || a.support != printedSame ||
+		len(f.FailedChecks) > 0 || m.isPoorlyRead(*f) || m.isInProse(*f) || m.isInBuyerBlock(s, *f) {
+		return
+	}
+	if hasValidatedNames(m.cfg.Reviews, m.plan.provider, m.document.Type.Name, s.Name) {
+		m.confirmOwnValue(f)
+	}
+}
+
+// isInBuyerBlock reports whether either reader takes the name f for the buyer's, or finds it within the buyer's address.
+func (m *merger) isInBuyerBlock(s doc.FieldSpec, f doc.Field) bool {
+	all := slices.Clone(m.document.Result.Fields)
+	for _, a := range m.answers {
+		all = append(all, a.Field)
+	}
+	var block doc.Box
+	for _, o := range all {
+		switch spec, _ := m.document.Type.Field(o.Name); {
+		case !slices.Contains(buyerRoles, spec.Role()):
+		case isSameValue(s, o.Value, f.Value):
+			return true
+		case o.Box != nil && o.Page == f.Page && block.Empty():
+			block = *o.Box
+		case o.Box != nil && o.Page == f.Page:
+			block = block.Union(*o.Box)
+		}
+	}
+	return block.Overlaps(*f.Box)
+}
+
+var buyerRoles = []doc.Role{doc.RoleBuyerName, doc.RoleBuyerStreet, doc.RoleBuyerPostcode, doc.RoleBuyerCity}
+
+// confirmOwnValue accepts f, which only the model read, and makes it count towards the model's accuracy.
+func (m *merger) confirmOwnValue(f *doc.Field) {
+	accept.RecordFigure(f, accept.ValidatedModelRead, agreedConfidence)
+	m.agreed[f.Name] = true
+	m.out.Asked = slices.DeleteFunc(m.out.Asked, func(v doc.LLMValue) bool { return v.Field == f.Name && v.Model != m.model })
+	for i, v := range m.out.Asked {
+		m.out.Asked[i].Confirmed = v.Confirmed || v.Field == f.Name && m.document.Type.RequiresVerified(f.Name)
+	}
+}
+
+// dispute makes f unverified, and the model's value v its first alternative.
+func (m *merger) dispute(f *doc.Field, v string) {
+	accept.RecordValue(f, accept.ModelDisputes, v, modelOnlyConfidence)
+	m.suggest(f, v)
+}
+
+// suggest makes the model's value v the first alternative of f.
+func (m *merger) suggest(f *doc.Field, v string) {
+	others := slices.DeleteFunc(slices.Clone(f.Alternatives), func(a doc.Alternative) bool { return a.Value == v })
+	f.Alternatives = append([]doc.Alternative{{Value: v, Confidence: modelOnlyConfidence, Source: m.source}}, others...)
+	m.record(doc.LLMValue{Field: f.Name, Value: v, Score: scoreOther})
+}
+
+// moveDueDate keeps a due date that the rules calculated from the payment terms at its distance from the date of issue,
+// if the model has changed that date. before holds the fields as they were.
+func (m *merger) moveDueDate(before []doc.Field) {
+	issued, due := m.fieldWithRole(doc.RoleIssueDate), m.fieldWithRole(doc.RoleDueDate)
+	if issued == nil || due == nil || due.Method != page.Derived || m.isImported() {
+		return
+	}
+	old := (&doc.Result{Fields: before}).Field(issued.Name)
+	if old == nil || old.Value == issued.Value {
+		return
+	}
+	from, errFrom := time.Parse(time.DateOnly, old.Value)
+	to, errTo := time.Parse(time.DateOnly, issued.Value)
+	if date, err := time.Parse(time.DateOnly, due.Value); err == nil && errFrom == nil && errTo == nil {
+		accept.RecordValue(due, accept.Recalculated, to.Add(date.Sub(from)).Format(time.DateOnly), 0)
+	}
+}
+
+// fieldWithRole returns the result's field with the given role, or nil.
+func (m *merger) fieldWithRole(role doc.Role) *doc.Field {
+	for _, s := range m.document.Type.Fields {
+		if s.Role() == role {
+			return m.out.Field(s.Name)
+		}
+	}
+	return nil
+}
