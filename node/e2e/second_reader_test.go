@@ -93,7 +93,7 @@ func TestSecondReader_AgreementTeachesUntilWithdrawn(t *testing.T) {
 	for i := range suppliers {
 		var requests int
 		if first[i], requests = read(i, 0); !first[i].IsAgreed() || requests != 1 || first[i].Result.Usage.Micros > 10_000 {
-			t.Fatalf("first invoice: %s %v after %d requests, %+v", first[i].State, first[i].ReviewReasons, requests, first[i].Result)
+			t.Fatalf("first invoice: %s %v after %d requests, %+v", first[i].State, first[i].ReviewReasons, requests, first[i].Result.Usage)
 		}
 		if second[i], requests = read(i, 1); second[i].State != doc.StateDone || requests != 0 || !isReadWith(second[i], first[i].ID) {
 			t.Fatalf("second invoice: %s %v after %d requests, %+v", second[i].State, second[i].ReviewReasons, requests, second[i].Result)
@@ -172,10 +172,10 @@ func TestSecondReader_UserDefinedType(t *testing.T) {
 		p.review(r.ID, `{"approve":true}`)
 	}
 	letters := firstKind{name: "insurance_letters", sheet: insuranceLetter}
-	for n := range 3 { // both readers agree on the first letter
+	for n := range 3 { // two agreements confirm the layout
 		content, want := insuranceLetter(n)
 		r, requests := readCounting(p, model, letters.name, content)
-		if right(t, letters, r, want); requests != max(0, 1-n) || r.IsAgreed() != (n == 0) {
+		if right(t, letters, r, want); r.State != doc.StateDone || requests != min(1, 2-n) || r.IsAgreed() != (n < 2) {
 			t.Errorf("letter %d: %s after %d requests: %s", n, r.State, requests, unknownOf(r))
 		}
 	}
@@ -208,7 +208,7 @@ func TestSecondReader_TwoAgreementsConfirmALayout(t *testing.T) {
 		{"name":"net_weight","title":"Net weight","type":"number","required":true}]}`, http.StatusOK, nil)
 	for n := range tickets {
 		content, _ := weighingTicket(n)
-		if r, requests := readCounting(p, model, "", content); r.State != doc.StateDone || requests > 0 != (n < 2) {
+		if r, requests := readCounting(p, model, "weighing", content); r.State != doc.StateDone || requests > 0 != (n < 2) {
 			t.Errorf("ticket %d: %s %v after %d requests", n, r.State, r.ReviewReasons, requests)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/trust"
+	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
@@ -19,7 +20,7 @@ type confirmationReviews struct {
 
 func (r confirmationReviews) ReviewSamples(typeName, model string) ([]trust.Sample, doc.Targets) {
 	samples, targets := r.learner.ReviewSamples(typeName, model)
-	if strings.HasSuffix(model, doc.ConfirmationsSuffix) {
+	if strings.HasSuffix(model, fill.ModelName(doc.Provider{})+doc.ConfirmationsSuffix) {
 		samples = append(slices.Repeat([]trust.Sample{{Right: true}}, r.right), make([]trust.Sample, r.wrong)...)
 	}
 	return samples, targets

@@ -16,7 +16,7 @@ import (
 func TestOutage_NoDocumentFails(t *testing.T) {
 	t.Parallel()
 	free := []llmtest.Fault{llmtest.Busy, llmtest.NoQuota, llmtest.NoKey}
-	twice := []llmtest.Fault{llmtest.Busy, llmtest.Broken, llmtest.Overload, llmtest.Reset}
+	twice := []llmtest.Fault{llmtest.Busy, llmtest.Broken, llmtest.Overload, llmtest.Reset, llmtest.Cut}
 	for _, f := range llmtest.Faults() {
 		t.Run(string(f), func(t *testing.T) {
 			t.Parallel()
