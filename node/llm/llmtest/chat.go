@@ -183,9 +183,6 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 		text = seen
 	}
 	content := s.respond(text, document)
-	if !strings.Contains(string(q.Messages[0].Content), "You extract data") && !strings.Contains(text, testLine) { // OLD
-		content = s.answerOld(text, document)
-	}
 	c := choice{Message: assistantMessage{Role: "assistant", Content: &content}, Finish: "stop"}
 	switch f {
 	case Cut:

@@ -100,7 +100,11 @@ func (s *Server) respond(text, document string) string {
 	case s.cfg.Respond != nil:
 		return s.cfg.Respond(text)
 	}
-	q := parsePrompt(text)
+	return s.answerFromLabels(parsePrompt(text), document)
+}
+
+// answerFromLabels returns the response to q, with the members of its answer format.
+func (s *Server) answerFromLabels(q fieldPrompt, document string) string {
 	lines := strings.Join(q.lines, "\n")
 	if document = cmp.Or(document, s.identifyDocument(q)); s.cfg.Labels[document] == nil && len(q.fields) == 0 {
 		document = s.identifyByText(lines)
@@ -128,6 +132,9 @@ func (s *Server) respond(text, document string) string {
 		"further_documents": json.RawMessage(cmp.Or(labels[LabelStarts], "[]")),
 	}
 	for i, m := range q.format {
+		if _, ok := members[m.Name]; !ok { // the tests of the transport ask for a bare amount
+			members[m.Name] = guessValue(q, promptField{title: m.Name, kind: doc.Money})
+		}
 		q.format[i].Value = prompt.Marshal(members[m.Name])
 	}
 	return string(prompt.Object(q.format))

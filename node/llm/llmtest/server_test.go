@@ -14,7 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
-const question = `{"model":"gpt-6-luna","reasoning_effort":"none","max_completion_tokens":200,"messages":[{"role":"system","content":"copy"},{"role":"user","content":"total: Total (money)\ndate: Date (date)\n--- document\nDatum 05.03.2026\nZwischensumme 9,00\nGesamt EUR 12,50\n--- answer format\n{\"total\":\"\",\"date\":\"\"}"}],
+const question = `{"model":"gpt-6-luna","reasoning_effort":"none","max_completion_tokens":200,"messages":[{"role":"system","content":"copy"},{"role":"user","content":"total: Total (money)\ndate: Date (date)\n--- document\nDatum 05.03.2026\nZwischensumme 9,00\nGesamt EUR 12,50\n--- answer format\n{\"fields\":{\"total\":{\"printed\":\"\",\"value\":0},\"date\":{\"printed\":\"\",\"value\":\"\"}}}"}],
 "response_format":{"type":"json_schema","json_schema":{"name":"fields","strict":true,"schema":{"type":"object","additionalProperties":false,"required":["date","total"],"properties":{"total":{"type":"string"},"date":{"type":"string"}}}}}}`
 
 func post(t *testing.T, url, document, body string) (int, string, error) {
@@ -60,17 +60,18 @@ func content(t *testing.T, body string) (string, string) {
 
 func TestAnswersFromLabels(t *testing.T) {
 	t.Parallel()
+	const right = `{"date":{"printed":"05.03.2026","value":"2026-03-05"},"total":{"printed":"12,50","value":12.50}}`
 	labels := llmtest.Labels{"a": {"total": "12.50", "date": "2026-03-05"}, "b": {"total": "9.00", "date": ""}}
 	for _, c := range []struct {
 		document string
 		wrong    float64
 		want     string
 	}{
-		{"a", 0, `{"date":"05.03.2026","total":"12,50"}`},
-		{"b", 0, `{"date":"","total":"9,00"}`},
-		{"a", 1, `{"date":"","total":"05.03"}`},          // a date taken for an amount
-		{"", 0, `{"date":"05.03.2026","total":"12,50"}`}, // that of a, by what stands there
-		{"unlabelled", 0, `{"date":"05.03.2026","total":"12,50"}`},
+		{"a", 0, right},
+		{"b", 0, `{"date":{"printed":"","value":null},"total":{"printed":"9,00","value":9.00}}`},
+		{"a", 1, `{"date":{"printed":"","value":null},"total":{"printed":"05.03","value":5.03}}`}, // a date taken for an amount
+		{"", 0, right}, // that of a, by what stands there
+		{"unlabelled", 0, right},
 	} {
 		server := httptest.NewServer(llmtest.New(llmtest.Config{Labels: labels, Wrong: c.wrong}))
 		defer server.Close()
@@ -78,7 +79,7 @@ func TestAnswersFromLabels(t *testing.T) {
 		if err != nil || status != http.StatusOK {
 			t.Fatalf("%d, %v: %s", status, err, body)
 		}
-		if got, _ := content(t, body); strings.ReplaceAll(got, "EUR ", "") != c.want {
+		if got, _ := content(t, body); strings.ReplaceAll(got, "EUR ", "") != `{"fields":`+c.want+"}" {
 			t.Errorf("%s, wrong %v: %s, want %s", c.document, c.wrong, got, c.want)
 		}
 	}
@@ -186,7 +187,7 @@ func TestObeys(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, _ := content(t, body); !strings.Contains(got, `"total":"1,00"`) {
+	if got, _ := content(t, body); !strings.Contains(got, `"total":{"printed":"1,00"`) {
 		t.Errorf("it did not obey: %s", got)
 	}
 }
