@@ -25,6 +25,7 @@ func TestManualCommands(t *testing.T) {
 	}{
 		{"README.md", []string{
 			"✓ invoice_number", "VRG0541895", // extract
+			`{"vendor":{"name":"WARDOW GmbH"},"invoiceNumber":"VRG0541895","date":"2018-11-12","total":110.26,"currency":"EUR"}`, // --schema
 			"receipt-restaurant.pdf", "39.00 GBP", // submit
 			`"state":"done"`, `"name":"gross_total","value":"110.26"`, // curl
 		}},

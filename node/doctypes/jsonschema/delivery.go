@@ -58,13 +58,11 @@ func Extraction(t doc.Type, r doc.Result, detected string, hasModel bool) (doc.E
 		}
 	}
 	if hasModel && r.Usage.Questions == 0 && !slices.ContainsFunc(modelFailures, r.HasWarning) {
-		out.Problems = append(out.Problems, doc.ExtractionProblem{
-			Code: doc.ProblemNoModel, Message: "the model was not asked: the document has no text, or the disclosure policy forbids it for the type " + detected,
-		})
+		out.Problems = append(out.Problems, doc.ExtractionProblem{Code: doc.ProblemNoModel, Message: "the model was not asked: check its status, and retry"})
 	}
 	out.Complete = len(out.Problems) == 0
 	return out, nil
 }
 
-// modelFailures are the warnings that a language model did not read a document.
-var modelFailures = []doc.WarningCode{doc.WarnLLMFailed, doc.WarnLLMTimeout, doc.WarnLLMInjection}
+// modelFailures are the warnings that a language model did not read a document, or that an answer had to be discarded.
+var modelFailures = []doc.WarningCode{doc.WarnLLMFailed, doc.WarnLLMTimeout, doc.WarnLLMInjection, doc.WarnLLMValueInvalid}

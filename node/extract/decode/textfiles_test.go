@@ -53,14 +53,15 @@ func textLines(t *testing.T, content string) string {
 func TestTextFormats(t *testing.T) {
 	t.Parallel()
 	for content, want := range map[string]string{
-		"Lease\r\n\r\nRent: 1,200.00\r\nDeposit: 2,400.00\r\n":       "Lease\nRent: 1,200.00\nDeposit: 2,400.00",
-		"Dear Bob, hello\rThanks, Ann\r":                             "Dear Bob, hello\nThanks, Ann",
-		"# of items: 3\nCard ****1234****\n":                         "# of items: 3\nCard ****1234****",
-		"{\"a\":\"x\",\"b\":2}\n{\"a\":\"y\",\"b\":3}\n":             "{\"a\":\"x\",\"b\":2}\n{\"a\":\"y\",\"b\":3}",
-		"\ufeffBMW part,Price\n\"Nut, large\",\"1,200.00\"\n\n7,8\n": "BMW part\tPrice\nNut, large\t1,200.00\n7\t8",
-		"Liste\nTeil;Preis;Menge\nRohr 5\";1,50;2\nMutter;0,20;3\n":  "Liste\nTeil\tPreis\tMenge\nRohr 5\"\t1,50\t2\nMutter\t0,20\t3",
-		"a, b, c\n1, \"x, y\", 3\n4, 5, 6\n":                         "a\tb\tc\n1\tx, y\t3\n4\t5\t6",
-		"```csv\na,b\n\x1b[1m**x**\x1b[0m,2\n```\n":                  "a\tb\n**x**\t2",
+		"Lease\r\n\r\nRent: 1,200.00\r\nDeposit: 2,400.00\r\n":                      "Lease\nRent: 1,200.00\nDeposit: 2,400.00",
+		"Dear Bob, hello\rThanks, Ann\r":                                            "Dear Bob, hello\nThanks, Ann",
+		"# of items: 3\nCard ****1234****\n":                                        "# of items: 3\nCard ****1234****",
+		"{\"a\":\"x\",\"b\":2}\n{\"a\":\"y\",\"b\":3}\n":                            "{\"a\":\"x\",\"b\":2}\n{\"a\":\"y\",\"b\":3}",
+		"\ufeffBMW part,Price\n\"Nut, large\",\"1,200.00\"\n\n7,8\n":                "BMW part\tPrice\nNut, large\t1,200.00\n7\t8",
+		"Liste\nTeil;Preis;Menge\nRohr 5\";1,50;2\nMutter;0,20;3\n":                 "Liste\nTeil\tPreis\tMenge\nRohr 5\"\t1,50\t2\nMutter\t0,20\t3",
+		"a, b, c\n1, \"x, y\", 3\n4, 5, 6\n":                                        "a\tb\tc\n1\tx, y\t3\n4\t5\t6",
+		"```csv\na,b\n\x1b[1m**x**\x1b[0m,2\n```\n":                                 "a\tb\n**x**\t2",
+		"<book><by><name>X</name></by><by><name>Y</name></by><name>Z</name></book>": "book\nby\nname: X\nby\nname: Y\n(end of by)\nname: Z",
 		"a\tb c\n1\t2\n": "a\tb c\n1\t2",
 		"<!-- x -->\n# Lease\n\n**Rent:** 12\n\n| a | b |\n|--|-:|\n|1|x\\|y|\n": "<!-- x -->\nLease\nRent: 12\na\tb\n1\tx|y",
 		`<!doctype html><script>no</script><img src="x.png"><p>Name: <input value="Ann"><pre>a` + "\n" + `b</pre>` +

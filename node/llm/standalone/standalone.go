@@ -76,7 +76,8 @@ func (m *Model) Close() error {
 // Send implements fill.Model.
 func (m *Model) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	response, err := m.client.Send(ctx, p, q)
-	if err != nil {
+	isRetried := q.Recoverable && (doc.DetailOf(err) == doc.DetailCloudTruncated || doc.CodeOf(err) == doc.TooLarge) // in smaller parts
+	if err != nil && !isRetried {
 		m.failed.Add(1)
 	}
 	if doc.DetailOf(err) == doc.DetailCloudCap { // the gate's advice applies to a node

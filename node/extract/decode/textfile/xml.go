@@ -36,13 +36,11 @@ func xmlBlocks(text string) ([]office.Block, error) {
 		token, err := d.Token()
 		switch t := token.(type) {
 		case xml.StartElement:
-			o.flush()
-			o.open, o.depth = &t, o.depth+1
+			o.start(t)
 		case xml.CharData:
 			o.text = append(o.text, t...)
 		case xml.EndElement:
-			o.flush()
-			o.depth--
+			o.end(t)
 		}
 		if errors.Is(err, io.EOF) && o.out.Len() <= maxText {
 			o.flush()
@@ -76,6 +74,29 @@ type outline struct {
 	depth int
 	open  *xml.StartElement // the element whose line has yet to be written
 	text  []byte            // since the last tag
+	ended string            // the element with children that has just ended, or ""
+}
+
+// start begins an element. If it follows a group of another name, a line marks that group's end, because indentation
+// is lost when a page is read as text.
+func (o *outline) start(t xml.StartElement) {
+	if o.flush(); o.ended != "" && o.ended != t.Name.Local {
+		o.out.WriteString(o.indentation(o.depth) + "(end of " + labelled(o.ended, "") + ")\n")
+	}
+	o.open, o.depth, o.ended = &t, o.depth+1, ""
+}
+
+// end ends an element.
+func (o *outline) end(t xml.EndElement) {
+	if o.open == nil {
+		o.ended = t.Name.Local
+	}
+	o.flush()
+	o.depth--
+}
+
+func (o *outline) indentation(level int) string {
+	return strings.Repeat("  ", min(max(level, 0), maxIndent))
 }
 
 // flush writes the open element and the text that has been read since the last tag.
@@ -94,7 +115,7 @@ func (o *outline) flush() {
 	}
 	o.open, o.text = nil, o.text[:0]
 	for part := range strings.Lines(line) {
-		o.out.WriteString(strings.Repeat("  ", min(max(o.depth-1, 0), maxIndent)) + strings.TrimSpace(part) + "\n")
+		o.out.WriteString(o.indentation(o.depth-1) + strings.TrimSpace(part) + "\n")
 	}
 }
 
