@@ -90,7 +90,7 @@ func (r *Reader) MayBeOwnCustomer(name string) bool {
 	}
 	theirs := r.countNameMarks(ps, name)
 	for _, p := range ps.list {
-		if p.page == 0 && p.name.Row != nil && eitherContainsOther(p.name.Text, name) {
+		if p.page == 0 && p.name.Row != nil && site.RelatedNames(p.name.Text, name) {
 			theirs = max(theirs, r.countIssuerMarks(ps, p))
 		}
 	}

@@ -160,8 +160,8 @@ func containsNormalised(s, part string) bool {
 // equalNormalised reports whether a and b are equal, ignoring spaces, punctuation and case.
 func equalNormalised(a, b string) bool { return value.Squash(a) == value.Squash(b) }
 
-// eitherContainsOther reports whether one of two names or streets contains the other after normalisation. Very
-// short texts never match.
+// eitherContainsOther reports whether one of two printed texts contains the other after normalisation. Very short
+// texts never match. Unlike site.RelatedNames, it does not ignore legal forms.
 func eitherContainsOther(a, b string) bool {
 	return min(len(value.Squash(a)), len(value.Squash(b))) >= leastName && (containsNormalised(a, b) || containsNormalised(b, a))
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -78,7 +79,8 @@ func (r *Reader) roleOnDocument(label string, role doc.Party) doc.Party {
 // the field for the addressee shows that.
 func (r *Reader) isIssuedByBuyer() bool {
 	i := r.page.FieldWithRole(doc.RoleCustomer)
-	return i >= 0 && len(r.page.Fields[i].Labels) > 0 && roleOfLabel(r.page.Fields[i].Labels[0]) == doc.PartySeller
+	return i >= 0 && r.page.FieldWithRole(doc.RoleSellerName) < 0 &&
+		len(r.page.Fields[i].Labels) > 0 && roleOfLabel(r.page.Fields[i].Labels[0]) == doc.PartySeller
 }
 
 // cutRoleLabel splits "label: name" into the label's role and the name. Without an address label it returns
@@ -230,7 +232,7 @@ func (r *Reader) guessRoles(ps *parties) {
 		ps.seller = head // of two unidentified addresses, the letterhead comes first
 	}
 	ps.buyer = cmp.Or(ps.buyer, first(func(p *party) bool {
-		return !p.footer && !p.oneLine && !p.sameAddress(ps.seller) && (ps.seller == nil || !eitherContainsOther(p.name.Text, ps.seller.name.Text))
+		return !p.footer && !p.oneLine && !p.sameAddress(ps.seller) && (ps.seller == nil || !site.RelatedNames(p.name.Text, ps.seller.name.Text))
 	}))
 	ps.seller = cmp.Or(ps.seller, first(func(p *party) bool { return !p.sameAddress(ps.buyer) }))
 }
@@ -265,7 +267,7 @@ var shortStreet = locale.NewPattern(`(?i){street}`)
 // sameAddress reports whether p and o are the same address printed twice.
 func (p *party) sameAddress(o *party) bool {
 	return o != nil && equalNormalised(p.postcode, o.postcode) && equalNormalised(p.town, o.town) &&
-		(eitherContainsOther(shortStreet.ReplaceAllString(p.street.Text, "str"), shortStreet.ReplaceAllString(o.street.Text, "str")) || eitherContainsOther(p.name.Text, o.name.Text))
+		(eitherContainsOther(shortStreet.ReplaceAllString(p.street.Text, "str"), shortStreet.ReplaceAllString(o.street.Text, "str")) || site.RelatedNames(p.name.Text, o.name.Text))
 }
 
 // preferPhysicalSellerAddress replaces a seller address that is a PO box or registered office with the seller's
@@ -276,7 +278,7 @@ func (ps *parties) preferPhysicalSellerAddress() {
 	}
 	elsewhere := func(p *party) bool { return p.registered || beginsWithKeyword(p.street.Text, "post boxes") }
 	for _, p := range ps.list {
-		if elsewhere(ps.seller) && !elsewhere(p) && p != ps.buyer && eitherContainsOther(p.name.Text, ps.seller.name.Text) {
+		if elsewhere(ps.seller) && !elsewhere(p) && p != ps.buyer && site.RelatedNames(p.name.Text, ps.seller.name.Text) {
 			ps.seller = p
 		}
 	}

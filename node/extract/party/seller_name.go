@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/weight"
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -149,5 +150,5 @@ func (r *Reader) labelledCandidates(spec doc.FieldSpec) []page.Scored {
 // contradictsSellerLabel reports whether the seller label names somebody other than name.
 func (r *Reader) contradictsSellerLabel(name string) bool {
 	labelled, ok := r.labelledSellerName()
-	return ok && !eitherContainsOther(value.RepairName(labelled.Text), name) && !eitherContainsOther(labelled.Text, name)
+	return ok && !site.RelatedNames(value.RepairName(labelled.Text), name) && !site.RelatedNames(labelled.Text, name)
 }

@@ -17,6 +17,7 @@ import (
 
 // contender is a name that may be the seller's, with all of its mentions.
 type contender struct {
+	key      string // see site.NameKey
 	core     string // see coreName
 	mentions []mention
 	signs    signSet
@@ -50,7 +51,7 @@ func (r *Reader) contenders() []*contender {
 		m.signs = r.collectSigns(m)
 		key := site.NameKey(m.Text)
 		if byKey[key] == nil {
-			byKey[key] = &contender{core: coreName(m.Text)}
+			byKey[key] = &contender{key: key, core: coreName(m.Text)}
 			r.names = append(r.names, byKey[key])
 		}
 		byKey[key].mentions = append(byKey[key].mentions, m)
@@ -117,7 +118,16 @@ func (r *Reader) rateSpelling(c *contender, m mention) float64 {
 	if r.isPicture(m.piece) {
 		rating--
 	}
+	if slices.ContainsFunc(c.mentions, m.transliterates) {
+		rating--
+	}
 	return rating
+}
+
+// transliterates reports whether m writes an umlaut of the mention o with two letters, as bank details do.
+func (m mention) transliterates(o mention) bool {
+	const umlauts = "äöüÄÖÜ"
+	return !strings.ContainsAny(m.Text, umlauts) && strings.ContainsAny(o.Text, umlauts) && coreName(m.Text) != coreName(o.Text)
 }
 
 // completes reports whether m adds to the legal form of short, as "GmbH & Co. KG" does to "GmbH".
@@ -296,10 +306,14 @@ func (r *Reader) weighNames(ranked []page.Scored, isHeader bool) (out []page.Sco
 	if isHeader {
 		prior = headerPriorWeight
 	}
+	keys := make([]string, len(ranked))
+	for k, o := range ranked {
+		keys[k] = site.NameKey(o.Raw)
+	}
 	for _, c := range r.contenders() {
 		s := r.candidate(doc.Name, c.name.piece, 0)
 		s.Box, s.Score = s.Box.Union(c.name.last.box()), c.signs.weight()
-		if k := slices.IndexFunc(ranked, func(o page.Scored) bool { return c.isNamed(o.Raw) || c.hasPart(o.Raw) }); k >= 0 {
+		if k := slices.IndexFunc(keys, c.hasKey); k >= 0 {
 			s.Score += prior * ranked[k].Score
 		}
 		if r.isConfirmed(c) {
@@ -315,7 +329,7 @@ func (r *Reader) weighNames(ranked []page.Scored, isHeader bool) (out []page.Sco
 			p := r.pieceOf(o)
 			isName = r.looksLikeName(p) && !strings.HasSuffix(p.Row.TextOf(p.At), ":") && !r.isWordOfType(p.cell().Text) && len(p.Row.Cells) < tableCells
 		}
-		if isName && !slices.ContainsFunc(r.contenders(), func(c *contender) bool { return c.isNamed(o.Raw) }) {
+		if isName && !slices.ContainsFunc(r.contenders(), func(c *contender) bool { return c.key == keys[k] }) {
 			o.Score *= prior
 			out = append(out, o)
 		}
@@ -324,11 +338,11 @@ func (r *Reader) weighNames(ranked []page.Scored, isHeader bool) (out []page.Sco
 	return out
 }
 
-func (c *contender) isNamed(name string) bool { return site.SameName(c.name.Text, name) }
-
-// hasPart reports whether name is a short form of c, and a legal form or a second place shows that c is one name.
-func (c *contender) hasPart(name string) bool {
-	return (c.signs.has(legalForm|ownDomain) || len(c.mentions) > 1) && slices.ContainsFunc(c.parts, func(part *contender) bool { return part.isNamed(name) })
+// hasKey reports whether key is the site.NameKey of c. The key of a short form counts too, if a legal form or a second
+// place shows that c is one name.
+func (c *contender) hasKey(key string) bool {
+	isOneName := c.signs.has(legalForm|ownDomain) || len(c.mentions) > 1
+	return key == c.key || isOneName && slices.ContainsFunc(c.parts, func(part *contender) bool { return part.key == key })
 }
 
 // Limits for accepting a name.

@@ -101,7 +101,7 @@ func (r *Reader) mayBeOtherSender(s site.Sender, identifiers []site.Identifier) 
 	}
 	head := r.parties().seller.component(doc.PartName).Text
 	own := s.MatchesName(head)
-	if !own && hasLegalForm(head) && len(coreName(head)) >= leastName && !eitherContainsOther(coreName(head), coreName(s.Name)) &&
+	if !own && hasLegalForm(head) && len(coreName(head)) >= leastName && !site.RelatedNames(head, s.Name) &&
 		!r.namesOwnCompany(head) && !hasKeyword(head, "banks") {
 		return true
 	}
@@ -274,7 +274,7 @@ func (r *Reader) onlyInBuyerAddress(rw *layout.Row, name string) bool {
 // account holder or a name with a legal form counts. If there is such a company, name may be only a brand and not
 // the sender of the invoice.
 func (r *Reader) namesOtherCompany(name string) bool {
-	if slices.ContainsFunc(r.accountHolders(doc.FieldSpec{Type: doc.Name}), func(c page.Scored) bool { return !eitherContainsOther(c.Value, name) }) {
+	if slices.ContainsFunc(r.accountHolders(doc.FieldSpec{Type: doc.Name}), func(c page.Scored) bool { return !site.RelatedNames(c.Value, name) }) {
 		return true
 	}
 	b := r.parties().buyer
@@ -282,6 +282,6 @@ func (r *Reader) namesOtherCompany(name string) bool {
 		other := c.extractCompanyName().Text
 		return len(c.Text) <= longestName && len(coreName(other)) >= leastName && !eitherContainsOther(other, name) && !hasKeyword(other, "banks") && !c.isSoftwareCredit() &&
 			!r.onlyInBuyerAddress(c.Row, coreName(other)) && r.page.Site.CompanyByName(other) == nil &&
-			!(b != nil && b.role == doc.PartyBuyer && eitherContainsOther(b.name.Text, other))
+			!(b != nil && b.role == doc.PartyBuyer && site.RelatedNames(b.name.Text, other))
 	})
 }
