@@ -1,0 +1,130 @@
+package e2e_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"math/big"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+)
+
+// otherTypeCase is a line of cases.jsonl. The node imports Schema, a reviewer approves the files in Approve unchanged,
+// and then File is submitted.
+type otherTypeCase struct {
+	Kind, File, Schema, Type string
+	Approve                  []string
+	// Values maps a field to its value, or "table.column" to the values of all rows. "~text" stands for any value that
+	// contains the text.
+	Values map[string]any
+	// Period holds the first and the last date of an export that must contain the document.
+	Period          []string
+	MayWait         bool `json:"may_wait"` // a document that waits for review also passes
+	Finishes, Waits bool
+}
+
+// TestOtherTypes submits statements, orders, delivery notes, receipts and documents of user-defined types to one node,
+// without naming their type.
+func TestOtherTypes(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := &seriesReplay{t: t, m: nodetest.Start(t, 1).Members[0], folder: "testdata/other-types"}
+	prepared := map[string]bool{"": true}
+	for line := range bytes.Lines(s.read("cases.jsonl")) {
+		var c otherTypeCase
+		if err := json.Unmarshal(line, &c); err != nil {
+			t.Fatal(err)
+		}
+		t.Run(c.Kind+"/"+c.File, func(t *testing.T) {
+			s.t = t
+			for _, name := range append([]string{c.Schema}, c.Approve...) {
+				if !prepared[name] {
+					prepared[name] = true
+					s.prepare(name)
+				}
+			}
+			r := s.submit(c.File)
+			c.check(t, r)
+			if len(c.Period) > 0 {
+				s.wantExported(r, doc.ByFacts{IssuedFrom: c.Period[0], IssuedTo: c.Period[1]})
+			}
+		})
+	}
+}
+
+// prepare imports the named schema, or submits and approves the named document.
+func (s *seriesReplay) prepare(name string) {
+	if !strings.HasSuffix(name, ".json") {
+		s.approve(s.submit(name), doc.Correction{})
+		return
+	}
+	typ, err := jsonschema.Convert(s.read(name), "")
+	if err == nil {
+		err = s.m.PutType(s.t.Context(), typ)
+	}
+	if err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func (s *seriesReplay) wantExported(r doc.Record, period doc.ByFacts) {
+	file, err := s.m.Export(s.t.Context(), doc.Export{Format: doc.ExportCSV, Query: doc.Query{Type: r.Result.Type, ByFacts: period}})
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	defer file.Close()
+	if rows, err := io.ReadAll(file); err != nil || !bytes.Contains(rows, []byte(r.ID)) {
+		s.t.Errorf("the export by date lacks the document with the facts %+v: %v", r.Result.Facts(), err)
+	}
+}
+
+func (c otherTypeCase) check(t *testing.T, r doc.Record) {
+	if c.MayWait && r.State == doc.StateReview {
+		return
+	}
+	if c.Finishes && r.State != doc.StateDone || c.Waits && r.State != doc.StateReview {
+		t.Errorf("the document is in the state %s", r.State)
+	}
+	if c.Type != "" && r.Result.Type != c.Type {
+		t.Errorf("the type is %s by the rule %s, want %s: %+v", r.Result.Type, r.Result.TypeDecidedBy, c.Type, r.Result.TypeEvidence)
+	}
+	for path, value := range c.Values {
+		want, isList := value.([]any)
+		if !isList {
+			want = []any{value}
+		}
+		if got := valuesAt(r.Result, path); !slices.EqualFunc(got, want, isExpectedValue) {
+			t.Errorf("%s is %q, want %q", path, got, want)
+		}
+	}
+}
+
+// valuesAt returns the value of a field, or the values of "table.column". A missing value is empty.
+func valuesAt(r *doc.Result, path string) (values []string) {
+	name, column, inTable := strings.Cut(path, ".")
+	if !inTable {
+		return []string{strings.Join(r.Values(name), "")}
+	}
+	if table := r.Field(name); table != nil {
+		for _, row := range table.Rows {
+			values = append(values, valuesAt(&doc.Result{Fields: row}, column)...)
+		}
+	}
+	return values
+}
+
+func isExpectedValue(got string, expected any) bool {
+	want, _ := expected.(string)
+	if part, ok := strings.CutPrefix(want, "~"); ok {
+		return strings.Contains(got, part)
+	}
+	a, isNumber := new(big.Rat).SetString(got)
+	b, wantsNumber := new(big.Rat).SetString(want)
+	return got == want || isNumber && wantsNumber && a.Cmp(b) == 0
+}
