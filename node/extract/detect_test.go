@@ -89,6 +89,7 @@ func TestKind_LargeTextBesideTheTitle(t *testing.T) {
 		{[]string{name, street, "^Invoice 58211 Harbour works", columns}, true},
 		{[]string{"^Goodwill Voucher", name, street, "", number, columns}, false},
 		{[]string{name, street, "^Berthing Invoice", "Document No: 58211", columns}, false},
+		{[]string{"^Goodwill Voucher: | 58211", name, street, "^Invoice", number, columns}, false},
 		{[]string{name, street, "^Chargeback Invoice", number, columns}, false},
 		{[]string{name, street, "^Invoice 58211 withdrawn", columns}, false},
 	} {

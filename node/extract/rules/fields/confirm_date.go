@@ -71,6 +71,7 @@ func (r *reader) gradeDate(field int, c page.Candidate) dateEvidence {
 	_, letters := value.Counts(labelText)
 	f := r.page.FeaturesOf(c)
 	otherDateLabel = otherDateLabel || r.isInvoice() && r.page.IsExcludedLabel(labelText)
+	others = others && (r.isInvoice() || rw.Index == c.Row || !f.Clock) // the title "Receipt" is also the label of its number
 	switch {
 	case own && rw.Index != c.Row && r.datesOtherReference(field, rw, at):
 		return dateUnrelated

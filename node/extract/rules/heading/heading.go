@@ -149,7 +149,7 @@ func (p *Page) add(l *Line) {
 		if p.Title == nil || l.outranks(p.Title) {
 			p.Title = l
 		}
-	case l.hasHeadingShape() && p.standsOut(l):
+	case l.hasHeadingShape() && p.standsOut(l), p.introducesOwnNumber(l):
 		l.Kind = Unknown
 	default:
 		return

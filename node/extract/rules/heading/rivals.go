@@ -28,7 +28,7 @@ func (p *Page) rivals(l *Line) bool {
 		return false // too far below the title: on a scan, a signature or a note by hand
 	case !t.IsProminent():
 		return !p.isLogo(l)
-	case p.isSubtitle(l):
+	case p.isSubtitle(l), l.Size >= sameSizeMin*t.Size && l.Row.Index < t.Row.Index && p.introducesOwnNumber(l):
 		return true
 	case p.isScan && float64(l.Box[3]) < logoShare*float64(p.height) && t.Row.Index-l.Row.Index > minRowsToLogo:
 		return false // a logo, which OCR rarely reads as the supplier's name
@@ -37,6 +37,21 @@ func (p *Page) rivals(l *Line) bool {
 	default: // a title that may be a label yields to much larger text
 		return !t.isUnmistakable() && l.Size >= muchLarger && l.Size >= muchLarger*t.Size && !p.isLogo(l)
 	}
+}
+
+// introducesOwnNumber reports whether l may be a title in the form of a label: unknown words in large type at the top of
+// the page, before a number that the page repeats.
+func (p *Page) introducesOwnNumber(l *Line) bool {
+	const minDigits = 5
+	if !l.IsLarge() || l.Kind != Unknown || l.numbered || len(l.unknown) == 0 || !strings.HasSuffix(l.Text, ":") ||
+		l.At.To == len(l.Row.Tokens) || float64(l.Box[1]) > logoShare*float64(p.height) {
+		return false
+	}
+	number := l.Row.Tokens[l.At.To].Text
+	digits, _ := value.Counts(number)
+	return digits >= minDigits && slices.ContainsFunc(p.rows, func(r *layout.Row) bool {
+		return r != l.Row && strings.Contains(r.Text, number) && LabelKind(r.Text) == Invoice
+	})
 }
 
 // isUnmistakable reports whether l is a title and cannot be a label: a kind without a number, in large type or in
