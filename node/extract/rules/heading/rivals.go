@@ -40,7 +40,7 @@ func (p *Page) rivals(l *Line) bool {
 }
 
 // introducesOwnNumber reports whether l may be a title in the form of a label: unknown words in large type at the top of
-// the page, before a number that the page repeats.
+// the page, before a number that another line calls an invoice.
 func (p *Page) introducesOwnNumber(l *Line) bool {
 	const minDigits = 5
 	if !l.IsLarge() || l.Kind != Unknown || l.numbered || len(l.unknown) == 0 || !strings.HasSuffix(l.Text, ":") ||
@@ -50,7 +50,7 @@ func (p *Page) introducesOwnNumber(l *Line) bool {
 	number := l.Row.Tokens[l.At.To].Text
 	digits, _ := value.Counts(number)
 	return digits >= minDigits && slices.ContainsFunc(p.rows, func(r *layout.Row) bool {
-		return r != l.Row && strings.Contains(r.Text, number) && LabelKind(r.Text) == Invoice
+		return r != l.Row && strings.Contains(r.Text, number) && NamesInvoice(r.Text)
 	})
 }
 
