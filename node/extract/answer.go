@@ -77,7 +77,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	res.AddHolds(flagHolds(flags)...)
 	res.SetWarnings(append(warnings, notes...))
 	holdUnpaidReceipt(&res, flags, w.Reading.Pages)
-	r.fillFromBuiltIn(&res, t, w, q)
+	r.completeImported(&res, t, w, q)
 	recordPaymentDetails(t, &res, w.Reading, q.Site)
 	ApplyMasterData(t, &res, q.Site, picked.Sender)
 	if res.Company == "" && t.Name == typeInvoice {

@@ -10,6 +10,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
+// completeImported completes res if its type t was imported from a JSON Schema.
+func (r *Reader) completeImported(res *doc.Result, t doc.Type, w Words, q Question) {
+	if len(t.Schema) > 0 {
+		r.fillFromBuiltIn(res, t, w, q)
+		mapping.AddTimes(t.Fields, res.Fields, w.Reading.Pages)
+	}
+}
+
 // fillFromBuiltIn adds to res, the result for a type that was imported from a JSON Schema, the values that the document
 // has as an invoice or a receipt. They are accepted as they would be there, provided that the document certainly is one.
 func (r *Reader) fillFromBuiltIn(res *doc.Result, t doc.Type, w Words, q Question) {

@@ -220,8 +220,11 @@ func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope
 		s.problems = append(s.problems, Problem{Pointer: pointer, Message: err.Error()})
 		return nil, false
 	}
-	if allowed, _ := summaryOf(spec); f.Value == "" && !spec.Repeated && allowed.kinds&kindString != 0 {
+	switch allowed, _ := summaryOf(spec); {
+	case f.Value == "" && !spec.Repeated && allowed.kinds&kindString != 0:
 		v = "" // a model's null leaves no field or cell
+	case !byModel && allowed.body.text("format") == "date-time" && isoDate.MatchString(f.Value):
+		v = f.Value + timeIn(f.Raw)
 	}
 	name, parts := f.Name, groupByName(f.Parts)
 	if in.table != nil {

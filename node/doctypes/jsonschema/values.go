@@ -1,7 +1,9 @@
 package jsonschema
 
 import (
+	"cmp"
 	"encoding/json"
+	"fmt"
 	"math/big"
 	"regexp"
 	"slices"
@@ -135,7 +137,7 @@ func toScalar(s doc.FieldSpec, allowed summary, text string) any {
 	}
 	switch format := allowed.body.text("format"); {
 	case format == "date-time" && isoDate.MatchString(text):
-		return text + "T00:00:00Z"
+		return text + timeIn("")
 	case format == "duration" && s.Type == doc.Duration:
 		return isoDuration(text)
 	}
@@ -147,6 +149,22 @@ var (
 	plainDecimal = regexp.MustCompile(`^-?(0|[1-9]\d*)(\.\d+)?$`)
 	durationForm = regexp.MustCompile(`^(\d+) (year|month|week|day|hour|minute|second)s?$`)
 )
+
+var timeOfDay = regexp.MustCompile(`(?i)(?:^|[^\d:+])(\d{1,2}):([0-5]\d)(?:(:[0-5]\d)([+-]\d\d:\d\d)?)?(?: ?([ap])\.?m\b)?`)
+
+// timeIn returns the time of day in the printed text of a date, as the end of an RFC 3339 timestamp. Midnight and UTC
+// stand in for what the text omits, because the format requires both.
+func timeIn(printed string) string {
+	m := timeOfDay.FindStringSubmatch(printed)
+	if m == nil || value.Int(m[1]) > 23 {
+		return "T00:00:00Z"
+	}
+	hour := value.Int(m[1])
+	if m[5] != "" {
+		hour = hour%12 + map[string]int{"p": 12}[strings.ToLower(m[5])]
+	}
+	return fmt.Sprintf("T%02d:%s%s%s", hour, m[2], cmp.Or(m[3], ":00"), cmp.Or(m[4], "Z"))
+}
 
 // isoDuration returns a canonical duration such as "18 months" in ISO 8601, and other text unchanged.
 func isoDuration(text string) string {

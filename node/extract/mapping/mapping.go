@@ -92,9 +92,9 @@ func (s synonym) field(typeName string) string {
 	return map[string]string{Invoice: s.Invoice, Receipt: s.Receipt}[typeName]
 }
 
-// Applies reports whether t was imported from a schema, and has a property that a built-in reader can fill.
+// Applies reports whether the imported type t has a property that a built-in reader can fill.
 func Applies(t doc.Type) bool {
-	return len(t.Schema) > 0 && slices.ContainsFunc(t.Fields, func(spec doc.FieldSpec) bool {
+	return slices.ContainsFunc(t.Fields, func(spec doc.FieldSpec) bool {
 		return slices.ContainsFunc(loadSynonyms().Properties, func(s synonym) bool { return s.matches(spec) })
 	})
 }
