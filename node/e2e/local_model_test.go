@@ -20,7 +20,7 @@ func slowModel(t *testing.T, totals <-chan string) string {
 		_, _ = io.Copy(io.Discard, r.Body) // otherwise a closed connection is not noticed
 		select {
 		case total := <-totals:
-			content, _ := json.Marshal(map[string]string{"invoice_number": "", "invoice_date": "", "seller_name": "", "gross_total": total})
+			content, _ := json.Marshal(map[string]any{"fields": map[string]string{"invoice_number": "", "invoice_date": "", "seller_name": "", "gross_total": total}})
 			_, _ = fmt.Fprintf(w, `{"choices":[{"finish_reason":"stop","message":{"content":%q}}],"usage":{"prompt_tokens":200,"completion_tokens":40}}`, content)
 		case <-r.Context().Done():
 		}

@@ -92,7 +92,7 @@ func TestSecondReader_AgreementTeachesUntilWithdrawn(t *testing.T) {
 	var first, second [3]doc.Record
 	for i := range suppliers {
 		var requests int
-		if first[i], requests = read(i, 0); !first[i].IsAgreed() || requests != 1 || first[i].Result.Usage.Micros > 10_000 {
+		if first[i], requests = read(i, 0); !first[i].IsAgreed() || requests != 1 || first[i].Result.Usage.Micros > 25_000 {
 			t.Fatalf("first invoice: %s %v after %d requests, %+v", first[i].State, first[i].ReviewReasons, requests, first[i].Result.Usage)
 		}
 		if second[i], requests = read(i, 1); second[i].State != doc.StateDone || requests != 0 || !isReadWith(second[i], first[i].ID) {

@@ -28,7 +28,7 @@ var reader = doc.Provider{
 	Abilities: doc.ModelCapabilities{Schema: true, Pictures: true}, Pictures: &doc.ImageTokenRule{Base: 85},
 }
 
-// firstInvoice is read correctly by the rules, but nothing on it confirms the supplier's name or the number.
+// firstInvoice is read correctly by the rules.
 var firstInvoice = []string{
 	"Tarnwick Chandlery", "4 Quay Street", "Whitby YO21 1DN", "Tel 01632 960871", "Bill to:", "Harbour Tours Ltd", "9 Pier Road",
 	"Filey YO14 9LA", "Invoice", "Invoice No: 47", "Date: 17 March 2026", "Your order: 5512",
@@ -42,7 +42,8 @@ var firstInvoiceValues = map[string]string{
 	"net_total": "100.00|100.00", "tax_total": "20.00|20.00", "gross_total": "£120.00|120.00", "due_total": "|", "iban": "",
 }
 
-// extracted returns a document with the given pages as the rules read it. docType may be nil.
+// extracted returns a document with the given pages as the rules read it. If docType is nil, it is an invoice on which
+// nothing confirms the supplier's name or the number.
 func extracted(t *testing.T, source doc.Source, docType *doc.Type, pages ...[]string) fill.Document {
 	t.Helper()
 	var words doc.Reading
@@ -66,6 +67,9 @@ func extracted(t *testing.T, source doc.Source, docType *doc.Type, pages ...[]st
 	if err != nil {
 		t.Fatal(err)
 	}
+	if docType == nil {
+		leaveUnconfirmed(own, &out.Result, "seller_name", "invoice_number")
+	}
 	return fill.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: "a", Channel: "http"}}, Type: own, Result: out.Result,
 		Words: func(context.Context) (doc.Reading, error) { return words, nil },
@@ -75,6 +79,16 @@ func extracted(t *testing.T, source doc.Source, docType *doc.Type, pages ...[]st
 			return b.Bytes(), err
 		},
 	}
+}
+
+// leaveUnconfirmed removes what confirms the named fields, so that the tests do not depend on how good the rules are.
+func leaveUnconfirmed(t doc.Type, r *doc.Result, names ...string) {
+	for _, name := range names {
+		if f := r.Field(name); f != nil {
+			f.Evidence, f.Accepted, f.DecidedBy, f.Checks = nil, false, "", []string{accept.FoundOnPage}
+		}
+	}
+	r.DeriveRoute(t, nil, doc.RouteLocal)
 }
 
 // replaced returns lines with one text replaced.

@@ -156,6 +156,17 @@ func TestSchema_LongDocumentIsReadWholeOrHeld(t *testing.T) {
 	}
 }
 
+func TestSchema_ExactTableKeepsItsCellsAndGainsTheOthers(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, stockSchema, []string{"Stock list", "K-1 | Steel shelf | 20.00"})
+	cell := doc.Field{Name: "book_value", Type: doc.Money, Value: "20.00", Source: doc.FromXML, Confidence: 1}
+	d.Result.Fields = []doc.Field{{Name: "assets", Type: doc.Table, Source: doc.FromXML, Confidence: 1, Rows: [][]doc.Field{{cell}}}}
+	got := readOverHTTP(t, d, doc.AllPages, func(string) object { return object{"assets": []object{{"asset_tag": "K-1", "book_value": 2}}} })
+	if expectShape(t, d, got, []byte(`{"assets":[{"asset_tag":"K-1","book_value":20}]}`)); got.Route != doc.RouteReview {
+		t.Errorf("route %s", got.Route)
+	}
+}
+
 const stockSchema = `{"type":"object","properties":{"auditor":{"type":"string"},"assets":{"type":"array","items":{"type":"object","properties":{
 	"asset_tag":{"type":"string"},"description":{"type":"string"},"storage_place":{"type":"string"},"units_counted":{"type":"number"},"book_value":{"type":"number"}}}}}}`
 

@@ -41,7 +41,10 @@ func (m *merger) mergeTable(s doc.FieldSpec) {
 			m.confirmTable(extracted, accept.ReadersAgree, accept.ReadersAgree)
 		}
 	case extracted != nil && !m.mayReplaceTable(table, *extracted):
-		if m.plan.whole {
+		if m.isImported() {
+			addMissingCells(s, extracted, table.Field)
+		}
+		if m.plan.whole && !isSame {
 			accept.Record(extracted, accept.ModelDisputes)
 		}
 	default:
@@ -58,6 +61,14 @@ func (m *merger) mergeTable(s doc.FieldSpec) {
 		} else {
 			accept.Propose(extracted, shown)
 		}
+	}
+}
+
+// addMissingCells adds the cells of the model's table that f lacks, if both have the same number of rows.
+func addMissingCells(s doc.FieldSpec, f *doc.Field, table doc.Field) {
+	for i := 0; i < len(f.Rows) && len(f.Rows) == len(table.Rows); i++ {
+		missing := slices.DeleteFunc(slices.Clone(table.Rows[i]), func(cell doc.Field) bool { return check.HasField(f.Rows[i], cell.Name) })
+		f.Rows[i] = check.SortCells(s, slices.Concat(f.Rows[i], missing))
 	}
 }
 
