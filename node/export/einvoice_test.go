@@ -36,3 +36,23 @@ func TestInvoiceExportExplainsWithholding(t *testing.T) {
 		}
 	}
 }
+
+func TestAddedStatementColumnsComeLast(t *testing.T) {
+	t.Parallel()
+	typ := doc.Type{Name: "bank_statement", Fields: []doc.FieldSpec{
+		{Name: "currency", Type: doc.Currency}, {Name: "account_number", Type: doc.Identifier}, {Name: "period_end", Type: doc.Date},
+	}}
+	r := bill(0)
+	r.Result = &doc.Result{Type: typ.Name, Fields: []doc.Field{
+		{Name: "account_number", Value: "4411", Accepted: true}, {Name: "period_end", Value: "2026-03-31", Accepted: true},
+	}}
+	rows, err := csv.NewReader(bytes.NewReader(write(t, shelf{r}, doc.Export{Format: doc.ExportCSV, Type: typ.Name}, typ))).ReadAll()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, want := range [][]string{{"in_doubt", "account_number", "period_end"}, {"", "4411", "2026-03-31"}} {
+		if got := rows[i][len(rows[i])-len(want):]; !slices.Equal(got, want) {
+			t.Errorf("row %d ends with %q, want %q", i, got, want)
+		}
+	}
+}

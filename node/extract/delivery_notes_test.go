@@ -25,7 +25,8 @@ func TestDeliveredQuantities(t *testing.T) {
 		"only ordered":         {"SKU    Description    Qty ordered\nB-7    Post bases     8", []string{"8"}, false},
 		"an unknown column":    {"Description    Quantity    Loaded\nPost bases     8           3", []string{"8"}, false},
 		"a row without figure": {plain + "CF-902      Post bases       n/a", []string{"25", "10", ""}, false},
-		"a row far below":      {plain + "\n\n\n\n\nCF-902      Post bases       8", []string{"25", "10"}, false},
+		"a tall row":           {plain + "\n\n\n\nCF-902      Post bases       8", []string{"25", "10", "8"}, true},
+		"a row far below":      {plain + "\n\n\n\n\n\n\n\nCF-902      Post bases       8", []string{"25", "10"}, false},
 	} {
 		r := answerText(t, head+c.table)
 		table := papertest.Field(r.Fields, "line_items")

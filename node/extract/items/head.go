@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/taxes"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -27,7 +28,10 @@ func (r *Reader) headerAt(spec doc.FieldSpec, finder *grid.Finder, rw *layout.Ro
 		return nil, false
 	}
 	h := &tableHeader{Header: finder.HeaderAt(rw), spec: spec}
-	return h, h.Header != nil && h.matchesSpec()
+	if h.Header == nil || types.IsPlainBuiltIn(r.page.Type) && !h.HasHeading("unit_price") && !h.HasHeading("line_total") {
+		return nil, false // the figures of an order without prices are weights or lengths
+	}
+	return h, h.matchesSpec()
 }
 
 // finderFor returns the finder of the table that spec defines. Finders are shared, because they cache their labels.

@@ -73,6 +73,7 @@ func anyFilledColumn(parts [][]line, match func(c int) bool) bool {
 const (
 	maxTableRows     = 2000
 	maxRowGap        = 4.5 // maximum word heights between two rows
+	maxEntryGap      = 10  // the same between two rows that are alike, as entries with images are
 	maxRowsSkipped   = 2   // rows below a subtotal in which the table may continue
 	maxTableOverhang = 4   // text heights beyond the last heading where the table ends
 	innerGapRatio    = 0.7 // maximum line gap within a row, relative to the gap above the row
@@ -157,6 +158,7 @@ func (r Reader) readTableRows(spec doc.FieldSpec, t table) (out [][]doc.Field, n
 	h := float64(r.Page.Layout.Heights[head.Page])
 	last := head.Box
 	var cells [][]line           // the current table row, by column
+	var entry *layout.Row        // its first line
 	maxCells, gapAbove := 0, 0.0 // most cells in a row so far; gap above the current row
 	flush := func() {
 		if row := r.parseRowCells(spec, columns, cells); len(row) > 0 {
@@ -171,7 +173,8 @@ func (r Reader) readTableRows(spec doc.FieldSpec, t table) (out [][]doc.Field, n
 		if row.Page == head.Page && !anyFilledColumn(parts, func(c int) bool { return columns[c].spec >= 0 }) {
 			continue // text beside the table
 		}
-		if !r.isCloseBelow(head, last, row, maxRowGap) || r.isExcludingTitle(spec, t, row) {
+		isAlike := entry != nil && r.isCloseBelow(head, last, row, maxEntryGap) && t.isAlike(spec, entry, row)
+		if !r.isCloseBelow(head, last, row, maxRowGap) && !isAlike || r.isExcludingTitle(spec, t, row) {
 			break
 		}
 		ends := r.endsTable(spec, t, row, maxCells)
@@ -193,12 +196,19 @@ func (r Reader) readTableRows(spec doc.FieldSpec, t table) (out [][]doc.Field, n
 			}
 		default:
 			flush()
-			cells, gapAbove = parts, gap
+			cells, gapAbove, entry = parts, gap, row
 		}
 		last = row.Box
 	}
 	flush()
 	return dropTitleRows(out), next
+}
+
+// isAlike reports whether the rows a and b have aligned cells, and a figure in one of the table's columns of figures.
+func (t table) isAlike(spec doc.FieldSpec, a, b *layout.Row) bool {
+	parts := t.split(b)
+	return len(a.Cells) > 1 && slices.EqualFunc(a.Cells, b.Cells, func(x, y layout.Span) bool { return layout.InColumn(a.BoxOf(x), b.BoxOf(y)) }) &&
+		anyFilledColumn(parts, func(c int) bool { return t.columns[c].isFigureColumn(spec) && isFigure(parts[c][0].text()) })
 }
 
 // isLabelledLine reports whether row is just a label and its value: "Next visit: 3 May".
