@@ -46,7 +46,7 @@ func TestAddedStatementColumnsComeLast(t *testing.T) {
 	r.Result = &doc.Result{Type: typ.Name, Fields: []doc.Field{
 		{Name: "account_number", Value: "4411", Accepted: true}, {Name: "period_end", Value: "2026-03-31", Accepted: true},
 	}}
-	rows, err := csv.NewReader(bytes.NewReader(write(t, shelf{r}, doc.Export{Format: doc.ExportCSV, Type: typ.Name}, typ))).ReadAll()
+	rows, err := csv.NewReader(bytes.NewReader(write(t, shelf{r}, doc.Export{Format: doc.ExportCSV}, typ))).ReadAll()
 	if err != nil {
 		t.Fatal(err)
 	}

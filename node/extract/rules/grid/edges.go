@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // MaxSampleRows limits the number of rows from which the edges of columns are found.
@@ -84,6 +85,9 @@ func (h *Header) findColumnEdge(k int, rows []*layout.Row, isEntry func(*layout.
 		if box, ok := h.findFigureBetween(row, k); ok {
 			addCost(from, box[2])
 		}
+		if box, ok := h.findTextBefore(row, k); ok {
+			addCost(box[0]+1, to)
+		}
 	}
 	return from + cheapestCut(cost, a.Box[2]-from, b.Box[0]-from)
 }
@@ -98,6 +102,19 @@ func (h *Header) findFigureBetween(row *layout.Row, k int) (doc.Box, bool) {
 	}
 	box := row.BoxOf(row.Cells[i])
 	return box, box[0] >= a[2] && box[2] <= b[0] && IsFigure(row.TextOf(row.Cells[i]))
+}
+
+// findTextBefore returns a text of row that stands between the headings of the columns k-1 and k, if only column k holds
+// text and row has nothing below its heading. That heading is then centred over a wide column.
+func (h *Header) findTextBefore(row *layout.Row, k int) (doc.Box, bool) {
+	const minLetters = 2
+	a, b := h.Columns[k-1].Box, h.Columns[k].Box
+	i := count(row.Cells, func(c layout.Span) bool { return row.BoxOf(c)[0] < b[2] }) - 1
+	if i < 0 || h.holdsText(k-1) || !h.holdsText(k) || h.Columns[k].Names["unit"] > 0 {
+		return doc.Box{}, false
+	}
+	box := row.BoxOf(row.Cells[i])
+	return box, box[0] >= a[2] && box[2] <= b[0] && value.HasLetters(row.TextOf(row.Cells[i]), minLetters)
 }
 
 // isOnlyUnderColumn reports whether b overlaps the heading of column k horizontally, and no other heading.

@@ -66,6 +66,9 @@ B-22 Printer paper 1 3.00 3.00`, []string{"code|item|count|price|total", "A-1|La
 Item      Qty        Qty       Unit
           ordered              price
 Desk      4          2         80.00`, []string{"item|?|count|price", "Desk|4|2|80.00"}},
+		"a heading that is centred over a wide column": {`
+Qty   Initials                   Item          Amount
+2                Oak desk                      160.00`, []string{"count|?|item|total", "2||Oak desk|160.00"}},
 		"the better label wins": {`
 Item      Qty    Delivered
 Desk      4      2`, []string{"item|?|count", "Desk|4|2"}},
