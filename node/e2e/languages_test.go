@@ -33,7 +33,8 @@ func noEnglish(t *testing.T, s *nodetest.Site) {
 		t.Fatal(err)
 	}
 	for name, body := range map[string][]byte{
-		"rechnung.pdf": invoice, "kaputt.pdf": []byte("%PDF-1.4\nnichts"), "notiz.txt": []byte("Bitte Herrn Meier anrufen"), "leer.xml": []byte("<?xml version=\"1.0\"?><leer/>"),
+		"rechnung.pdf": invoice, "kaputt.pdf": []byte("%PDF-1.4\nnichts"), "notiz.txt": []byte("Bitte Herrn Meier anrufen"),
+		"daten.bin": []byte("\x00\x01"), "fremd.xml": []byte("<?xml version=\"1.0\"?><Finvoice/>"),
 	} {
 		r, err := m.Submit(t.Context(), name, bytes.NewReader(body), int64(len(body)), client.SubmitOptions{})
 		if err != nil {

@@ -200,7 +200,7 @@ func TestImportedSchemaTakesNoInvoices(t *testing.T) {
 	const schema = `{"title": "Invoice", "type": "object", "properties": {"invoice_id": {"type": "string"}, "total": {"type": "number"}}}`
 	s := startSchemaSite(t, nil)
 	invoice := func(n int) string { content, _ := chandlerInvoice("Oxbow Ropes", n); return string(content) }
-	waiting := s.process(invoice(0), "")
+	waiting := s.process(strings.Replace(invoice(0), "120.00 GBP", "190.00 GBP", 1), "") // the sum fails
 	if imported := s.importSchema("my_invoice/schema", schema); !imported.OnRequest || waiting.State != doc.StateReview {
 		t.Fatalf("the invoice is %s, and the type is %+v", waiting.State, imported)
 	}
