@@ -268,7 +268,7 @@ func TestStrictSchemaLimitsEnums(t *testing.T) {
 }
 
 func FuzzParse(f *testing.F) {
-	fields := append(slices.Clone(payslip), doc.FieldSpec{Name: "tree", Structured: true, Schema: []byte(`{"additionalProperties":{"$ref":"#"}}`)})
+	fields := append(slices.Clone(payslip), doc.FieldSpec{Name: "tree", Structured: true, Schema: []byte(`{"$ref":"#/$defs/a","$defs":{"a":{"additionalProperties":{"$ref":"#/$defs/a"}}}}`)})
 	f.Add(`{"fields":{"net_pay":"5,00","deductions":[{"what":"Tax","amount":1},null],"tree":{"value":{"_entries":[{"key":"a"}]},"printed":""}}}`)
 	f.Fuzz(func(t *testing.T, text string) {
 		a, _ := prompt.ParseAnswer(text, fields)

@@ -4,9 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
-	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -113,7 +111,7 @@ const maxVariants = 1000
 
 var anySchema = json.RawMessage(`{}`)
 
-// resolver resolves the schemas within the schema of one field.
+// resolver resolves the schemas within the schema of one field, which the import has normalised to draft 2020-12.
 type resolver struct {
 	root  json.RawMessage
 	known map[string][]variant // by the text of a schema
@@ -183,26 +181,15 @@ func (r *resolver) flatten(schema json.RawMessage) []variant {
 			out = intersect(out, enumVariants(branches))
 		}
 	}
-	if string(Lookup(keywords, "nullable")) == "true" {
-		out = append(out, variant{kind: "null"})
-	}
 	r.known[string(schema)] = out
 	return out
 }
 
-// resolve returns the schema that a local reference names, or nil, which allows any value.
+// resolve returns the definition that a reference names, or nil, which allows any value.
 func (r *resolver) resolve(reference string) json.RawMessage {
-	at := r.root
-	reference, _ = url.PathUnescape(reference)
-	for _, step := range strings.Split(reference, "/")[1:] {
-		members, _ := Members(at)
-		items, _ := Items(at)
-		at = Lookup(members, strings.NewReplacer("~1", "/", "~0", "~").Replace(step))
-		if i, err := strconv.Atoi(step); err == nil && i >= 0 && i < len(items) {
-			at = items[i]
-		}
-	}
-	return at
+	keywords, _ := Members(r.root)
+	definitions, _ := Members(Lookup(keywords, "$defs"))
+	return Lookup(definitions, strings.TrimPrefix(reference, "#/$defs/"))
 }
 
 // ownVariants returns a variant for each type that the keywords of a schema name.
@@ -216,11 +203,7 @@ func ownVariants(keywords []Member) (out []variant) {
 		entries = append(entries, p.Value)
 	}
 	items, _ := Items(Lookup(keywords, "prefixItems"))
-	tuple, isTuple := Items(Lookup(keywords, "items"))
-	if items = append(items, tuple...); !isTuple {
-		items = append(items, Lookup(keywords, "items"))
-	}
-	v.entries, v.items = unite(entries), unite(items)
+	v.entries, v.items = unite(entries), unite(append(items, Lookup(keywords, "items")))
 	types, isList := Items(Lookup(keywords, "type"))
 	if !isList {
 		types = []json.RawMessage{Lookup(keywords, "type")}
