@@ -32,6 +32,7 @@ func TestDetect_TypeAndRule(t *testing.T) {
 		"a till's tax invoice":   {tillReceipt("TAX INVOICE | Invoice No: 30417", "Cash 40.00 | Change 1.60"), "receipt", "", true},
 		"a till's order number":  {tillReceipt("^Bestellung 45", "Cash 40.00 | Change 1.60"), "receipt", "", true},
 		"an order":               {chandlerBill(500, "^Order", "Order no: 48213", "Supplier: Calder Fixings Ltd"), "purchase_order", "order-or-delivery", true},
+		"a shop's order summary": {chandlerBill(500, "^Order 48213", "Sold by: Tarnwick Chandlery Ltd", "Bill to: Wexcombe Ltd"), "invoice", "", true},
 		"a Hungarian order":      {chandlerBill(500, "^Megrendelés"), "purchase_order", "title", true},
 		"an invoice of an order": {chandlerBill(500, "^Purchase Order 7741", "Invoice no: 3391", "Invoice date: 17 March 2026"), "invoice", "invoice-labels", false},
 		"a delivery note":        {narrow("DELIVERY NOTE", "Invoice No: 1220"), "delivery_note", "title", true},

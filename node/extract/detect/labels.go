@@ -95,7 +95,7 @@ func (g *gatherer) addOutline() {
 	rows := g.first.Text.Rows
 	switch {
 	case g.first.Headings.Title != nil || g.has(Title, OwnTitle):
-	case hasLabel(rows, inList("other addresses")) && hasLabel(rows, isQuantityLabel) &&
+	case hasLabel(rows, isDeliveryLabel) && hasLabel(rows, isQuantityLabel) &&
 		!slices.ContainsFunc(rows, func(r *layout.Row) bool { return heading.HasAmount(r.Text) }):
 		g.add(Outline, types.DeliveryNote, "", guessConfidence)
 	case hasLabel(rows[:min(len(rows), headRows)], isOrderNumberLabel):
@@ -121,8 +121,12 @@ func isLabelOf(typeName, label string, matches func(doc.FieldSpec) bool) bool {
 	return slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool { return has(f) || slices.ContainsFunc(f.Columns, has) })
 }
 
-func inList(list locale.Kind) func(string) bool {
-	return func(label string) bool { return locale.Is(list, label) }
+func isDeliveryLabel(label string) bool { return locale.Is("other addresses", label) }
+
+// isSupplierLabel reports whether label introduces a seller, but not in the way in which a shop names itself on the
+// summary of an order: "From", "Sold by".
+func isSupplierLabel(label string) bool {
+	return locale.Is("sellers", label) && value.HasLetters(label, minPartyLetters+1) && !locale.Is("sold by", label)
 }
 
 // hasLabel reports whether a cell in rows begins with a label that matches.

@@ -44,7 +44,7 @@ func (g *gatherer) addTitles() {
 		switch {
 		case !g.has(ReceiptTitle) && l.IsOneOf("receipt headings"):
 			g.add(ReceiptTitle, receipt, l.Text, 0)
-		case !g.has(OrderTitle, Title) && l.IsOneOf("order headings") && hasLabel(g.first.Text.Rows, inList("sellers")):
+		case !g.has(OrderTitle, Title) && l.IsOneOf("order headings") && hasLabel(g.first.Text.Rows, isSupplierLabel):
 			g.add(OrderTitle, types.PurchaseOrder, l.Text, titleConfidence)
 		}
 	}
