@@ -82,7 +82,7 @@ func (a *asked) Entries(context.Context, doc.ID, int) ([]doc.EgressEntry, error)
 }
 
 func (a *asked) Proofs(context.Context) ([]doc.ModelValidation, error) {
-	return []doc.ModelValidation{{Provider: "far", Type: "receipt", Answers: 12, Right: 11, Vendors: 7, Missing: 13}}, nil
+	return []doc.ModelValidation{{Provider: "far", Type: "receipt", Answers: 12, Right: 11, Confirms: true}}, nil
 }
 
 func (a *asked) Share(context.Context, int) (doc.LLMUsage, error) {
@@ -249,7 +249,7 @@ func TestCloud_AfterAnOutage(t *testing.T) {
 	if text := eval[string](b, `document.querySelector('[data-why]').textContent`); !containsAll(text, "rejected the API key", "since") {
 		t.Errorf("the model says %q", text)
 	}
-	if text := eval[string](b, `document.querySelector('#proof').textContent`); !containsAll(text, "11 of 12 correct, from 7 suppliers", "13 more suppliers") {
+	if text := eval[string](b, `document.querySelector('#proof').textContent`); !containsAll(text, "11 of 12 confirmed values correct", "Only suggests values") {
 		t.Errorf("the proof says %q", text)
 	}
 	b.shot("cloud-outage")
@@ -257,4 +257,14 @@ func TestCloud_AfterAnOutage(t *testing.T) {
 	if text := eval[string](b, `document.querySelector('[role=status]').textContent`); !containsAll(text, "being retried: 1\u202f204") {
 		t.Errorf("it says %q", text)
 	}
+}
+
+func TestCloud_PageLimitOfEarlierSettings(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, openBrowser(t), openSite(t, true))
+	b.signIn()
+	b.open("/cloud")
+	b.until("the former limit is explained", `document.querySelector('#pages-hint').textContent.includes('one request')`)
+	b.do("set a limit", chromedp.SendKeys(chromedp.CSS(`[name=pages]`), "40"), chromedp.Click(chromedp.CSS(`form[action="/cloud/pages"] button`)))
+	b.until("the limit is stored", `document.querySelector('[name=pages]')?.defaultValue === '40'`)
 }
