@@ -46,7 +46,7 @@ type activeRequest struct {
 // it with.
 func (f *activeRequest) register(ctx context.Context) context.Context {
 	ctx, f.cancel = context.WithCancelCause(ctx)
-	f.limit = time.AfterFunc(max(minRequestTimeout, 2*f.p.provider.RequestTimeout()), func() { f.cancel(context.DeadlineExceeded) })
+	f.limit = time.AfterFunc(max(minRequestTimeout, 4*f.p.provider.RequestTimeout()), func() { f.cancel(context.DeadlineExceeded) })
 	f.g.mu.Lock()
 	f.g.active[f] = f.cancel
 	f.g.mu.Unlock()
