@@ -51,9 +51,13 @@ func (c *Catalogue) parseCached(name string, raw []byte) (doc.Type, error) {
 	if known, ok := c.parsed[name]; ok && bytes.Equal(known.raw, raw) {
 		return known.Type, nil
 	}
-	var t doc.Type
-	if err := json.Unmarshal(raw, &t); err != nil {
-		return t, fmt.Errorf("document type %s: %w", name, err)
+	var stored storedType
+	if err := json.Unmarshal(raw, &stored); err != nil {
+		return doc.Type{}, fmt.Errorf("document type %s: %w", name, err)
+	}
+	t, err := stored.unpack()
+	if err != nil {
+		return t, err
 	}
 	c.parsed[name] = parsedType{raw, t}
 	return t, nil
@@ -95,13 +99,17 @@ func (c *Catalogue) Put(ctx context.Context, t doc.Type, user string) error {
 	if err := t.Validate(); err != nil {
 		return err
 	}
+	stored, err := pack(t)
+	if err != nil {
+		return err
+	}
 	before, version, ok := c.state.Get(typeKind, t.Name)
 	if ok && len(c.changeKeys(t.Name)) == 0 { // the stored type has no history yet
 		if old, err := c.parseCached(t.Name, before); err == nil {
 			c.recordChange(ctx, doc.TypeChange{Type: old})
 		}
 	}
-	if err := setting.New[doc.Type](c.state, typeKind, t.Name).Put(ctx, t, version); err != nil {
+	if err := setting.New[storedType](c.state, typeKind, t.Name).Put(ctx, stored, version); err != nil {
 		return err
 	}
 	c.recordChange(ctx, doc.TypeChange{By: user, Type: t})

@@ -2,9 +2,11 @@ package doctypes
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -49,5 +51,26 @@ func TestTypes_AreParsedOnceAChange(t *testing.T) {
 	put("Parking permit", 1)
 	if got, err := types.Get(t.Context(), "permit"); err != nil || got.Title != "Parking permit" {
 		t.Errorf("after a change: %q, %v", got.Title, err)
+	}
+}
+
+// An imported type holds each description three times, and must still fit into a setting.
+func TestLargeImportedTypeIsStoredWhole(t *testing.T) {
+	properties := make([]string, 300)
+	for i := range properties {
+		properties[i] = fmt.Sprintf(`"p%d":{"type":"string","description":%q}`, i, strings.Repeat(fmt.Sprint("word ", i), 60))
+	}
+	large, err := jsonschema.Convert([]byte(`{"properties":{`+strings.Join(properties, ",")+`}}`), "large")
+	state := settingtest.New()
+	if err != nil || New(state).Put(t.Context(), large, "anna") != nil {
+		t.Fatalf("the type was not stored: %v", err)
+	}
+	if raw, _, _ := state.Get(typeKind, "large"); len(raw) > maxStoredType {
+		t.Errorf("%d bytes are stored", len(raw))
+	}
+	got, err := New(state).Get(t.Context(), "large")
+	changes, _ := New(state).Changes(t.Context(), "large")
+	if err != nil || got.Revision() != large.Revision() || changes[0].Type.Revision() != large.Revision() {
+		t.Errorf("the type or its history has changed: %v", err)
 	}
 }

@@ -16,8 +16,8 @@ import (
 const kindChange = "type_change"
 
 // history returns the stored changes of all types.
-func (c *Catalogue) history() setting.Group[doc.TypeChange] {
-	return setting.NewGroup[doc.TypeChange](c.state, kindChange)
+func (c *Catalogue) history() setting.Group[storedChange] {
+	return setting.NewGroup[storedChange](c.state, kindChange)
 }
 
 // maxChanges is the number of history entries kept per type.
@@ -27,7 +27,9 @@ const maxChanges = 30
 // the change itself has already been made.
 func (c *Catalogue) recordChange(ctx context.Context, change doc.TypeChange) {
 	change.At, change.Digest = time.Now().UTC(), change.Type.Revision()
-	_ = c.history().At(fmt.Sprintf("%s/%020d", change.Type.Name, change.At.UnixNano())).Put(ctx, change, 0)
+	stored, _ := pack(change.Type)
+	change.Type = stored.Type
+	_ = c.history().At(fmt.Sprintf("%s/%020d", change.Type.Name, change.At.UnixNano())).Put(ctx, storedChange{change, stored.Packed}, 0)
 	keys := c.changeKeys(change.Type.Name)
 	for _, key := range keys[:max(0, len(keys)-maxChanges)] {
 		_ = c.history().At(key).Delete(ctx)
@@ -46,7 +48,11 @@ func (c *Catalogue) Changes(_ context.Context, name string) ([]doc.TypeChange, e
 		if e.Err != nil {
 			return nil, e.Err
 		}
-		out = append(out, e.Value)
+		change, err := e.Value.TypeChange, error(nil)
+		if change.Type, err = (storedType{change.Type, e.Value.Packed}).unpack(); err != nil {
+			return nil, err
+		}
+		out = append(out, change)
 	}
 	slices.Reverse(out)
 	if t, err := types.Find(types.Shipped(), name); err == nil {

@@ -24,7 +24,7 @@ func Adapt(before, after doc.Type) (doc.Type, error) {
 		if len(before.Schema) == 0 || !slices.ContainsFunc(after.Fields, isImported) {
 			return after, nil
 		}
-		after.Schema = before.Schema
+		after.Schema, after.OnRequest = before.Schema, after.OnRequest || before.OnRequest // such a client drops both
 	}
 	c, err := compile(after.Schema)
 	if err != nil || len(after.Fields) == 0 { // Validate reports a type without fields

@@ -228,7 +228,7 @@ func Check(s doc.FieldSpec, text string) error {
 	if len(problems) == 0 {
 		return err
 	}
-	return doc.Errorf(doc.Invalid, "field %s: %s", s.Name+problems[0].Pointer, problems[0].Message)
+	return doc.Errorf(doc.Invalid, "%s: %s", s.Name+problems[0].Pointer, problems[0].Message)
 }
 
 // summaryOf describes the JSON values of a field or column.

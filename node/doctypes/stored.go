@@ -1,0 +1,68 @@
+package doctypes
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// maxStoredType is the size limit of a stored type in bytes. It leaves room below the limit of a setting, 256 KiB, for
+// the other members of a history entry.
+const maxStoredType = 255 << 10
+
+// storedType is the form in which a type is stored. A type that is too large because of its JSON Schemas is stored without
+// them, which is what earlier releases read, and also whole in Packed.
+type storedType struct {
+	doc.Type
+	Packed []byte `json:"packed,omitempty"` // JSON, compressed with gzip
+}
+
+// storedChange is the form in which a history entry is stored.
+type storedChange struct {
+	doc.TypeChange
+	Packed []byte `json:"packed,omitempty"` // as in storedType
+}
+
+// pack returns the stored form of t. Errors: TooLarge, for an imported type.
+func pack(t doc.Type) (storedType, error) {
+	raw, err := json.Marshal(t)
+	if err != nil || len(raw) <= maxStoredType || len(t.Schema) == 0 {
+		return storedType{Type: t}, err
+	}
+	var packed bytes.Buffer
+	w := gzip.NewWriter(&packed)
+	_, _ = w.Write(raw) // a buffer takes everything
+	_ = w.Close()
+	t.Schema, t.Fields = nil, withoutSchemas(t.Fields)
+	out := storedType{t, packed.Bytes()}
+	if raw, err = json.Marshal(out); len(raw) > maxStoredType {
+		err = doc.Errorf(doc.TooLarge, "type %s is larger than %d KiB when stored: shorten the descriptions in its JSON Schema, or remove properties", t.Name, maxStoredType>>10)
+	}
+	return out, err
+}
+
+func withoutSchemas(specs []doc.FieldSpec) []doc.FieldSpec {
+	out := slices.Clone(specs)
+	for i := range out {
+		out[i].Schema, out[i].Pointer, out[i].Structured, out[i].Columns = nil, "", false, withoutSchemas(out[i].Columns)
+	}
+	return out
+}
+
+func (s storedType) unpack() (t doc.Type, err error) {
+	if s.Packed == nil {
+		return s.Type, nil
+	}
+	r, err := gzip.NewReader(bytes.NewReader(s.Packed))
+	if err == nil {
+		err = json.NewDecoder(r).Decode(&t)
+	}
+	if err != nil {
+		return t, fmt.Errorf("document type %s: %w", s.Name, err)
+	}
+	return t, nil
+}
