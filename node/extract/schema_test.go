@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
 const invoiceForSchema = `Anker Tools Ltd
@@ -129,4 +130,22 @@ func TestSchemaGetsTheTimeAfterADate(t *testing.T) {
 			t.Errorf("%s: got %s, want %s", printed, got.Data, want)
 		}
 	}
+}
+
+// Reviewers may mean something else by "total" than the name suggests.
+func TestReviewsOutrankTheBuiltInReader(t *testing.T) {
+	t.Parallel()
+	typ, err := jsonschema.Convert([]byte(`{"title":"Invoice","properties":{"invoice_number":{"type":"string"},"total":{"type":"number"}}}`), "own")
+	if err != nil {
+		t.Fatal(err)
+	}
+	page := func(number string) doc.Reading {
+		return enlarged(strings.Replace(invoiceForSchema, "4711", number, 1), "Invoice")
+	}
+	memory := &lesson.Memory{}
+	for _, number := range []string{"4711", "4712"} {
+		memory.Remember(typ, lesson.Lesson{ID: number, Reading: page(number),
+			Labels: map[string]string{"invoice_number": number, "total": "107"}, Read: map[string]string{"invoice_number": number, "total": "128.4"}})
+	}
+	wantValues(t, answerWithMemory(t, typ, memory, page("4713")), "own", "invoice_number", "4713", "total", "107")
 }

@@ -72,6 +72,7 @@ func TestDecide_AppliesTheFirstMatchingRule(t *testing.T) {
 		{"exact-source", []doc.Field{amount(doc.FromBarcode, 0.99)}},
 		{"valid-zone", []doc.Field{zone("surname", "ERIKSSON", 0.95), number, birth}},
 		{"cross-checked", []doc.Field{printed(fails(Sum), reason(SumExplained), proven)}},
+		{"built-in-type", []doc.Field{printed(reason(BuiltInAccepted))}},
 		{"above-threshold", []doc.Field{printed(threshold)}},
 		{"above-threshold", []doc.Field{printed(threshold, fails(Sum), withdrawn(Sum))}},
 		{"heading", []doc.Field{amount(doc.FromText, 0.97, reason(Heading))}},
