@@ -221,8 +221,8 @@ func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope
 		return nil, false
 	}
 	switch allowed, _ := summaryOf(spec); {
-	case f.Value == "" && !spec.Repeated && allowed.kinds&kindString != 0:
-		v = "" // a model's null leaves no field or cell
+	case f.Value == "" && (!spec.Repeated || f.Raw != "null") && allowed.kinds&kindString != 0:
+		v = "" // a model's null leaves no field or cell, and an item with the printed text "null"
 	case !byModel && allowed.body.text("format") == "date-time" && isoDate.MatchString(f.Value):
 		v = f.Value + timeIn(f.Raw)
 	}

@@ -86,6 +86,9 @@ func answer(t *testing.T, specs []doc.FieldSpec, data any, inRow bool) (r doc.Re
 		}
 		for _, item := range items {
 			var err error
+			if f.Raw = ""; item == nil {
+				f.Raw = "null"
+			}
 			if f.Value, err = FromJSON(spec, encode(item)); err != nil {
 				t.Fatal(err)
 			}
