@@ -85,6 +85,7 @@ func TestKind_LargeTextBesideTheTitle(t *testing.T) {
 		{[]string{"^ropeWorks", name, street, "", number, columns}, true},
 		{[]string{name, "^Ropes and Sails", street, "", number, columns}, true},
 		{[]string{name, street, "", number, "^" + columns}, true},
+		{[]string{name, street, "", number, "^Date | Description | Debit | Credit"}, true},
 		{[]string{name, street, "", number, "^Payment details", columns}, true},
 		{[]string{name, street, "^Berthing Invoice", number, columns}, true},
 		{[]string{name, street, "^Invoice 58211 Harbour works", columns}, true},

@@ -230,7 +230,7 @@ func byInvoiceTitle(r record) doc.TypeEvidence {
 	case titled && (numbered || isForm), m.Type == receipt && numbered:
 		return verdict(invoice, titleConfidence)
 	}
-	return verdict(invoice, likelyConfidence)
+	return when(!r.isModelSure(), verdict(invoice, likelyConfidence)) // a photo may have lost the signs of a till
 }
 
 func byReceiptTitle(r record) doc.TypeEvidence {

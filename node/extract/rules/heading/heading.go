@@ -163,6 +163,8 @@ func (l *Line) namesKind() bool {
 	switch {
 	case l.Kind == Unknown || l.isLabel || len(l.unknown) > maxUnknownWords+1 || countWords(l.Text) > maxTitleWords:
 		return false
+	case len(l.Row.Cells) > maxCells && locale.Is("credit headings", l.Text): // the column beside "Debit"
+		return false
 	case l.IsLarge():
 		return !l.inBody || len(l.unknown) == 0
 	case l.Kind.reverses() && (l.inBody || l.isBare() && value.HasDigit(l.Text)), l.isBare() && len(l.Row.Cells) > maxCells:
