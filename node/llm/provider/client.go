@@ -185,7 +185,11 @@ func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest,
 			finish = string(resp.Choices[0].FinishReason)
 		}
 		out.Text, failure = extractJSON(p, resp, q.Schema, t.reasoningRoom(p))
-		if _, reasoning := responseText(resp); failure == nil { // other documents may need several times as much
+		_, reasoning := responseText(resp)
+		if t.room > 0 { // the model is known to reason, but some servers do not report how much
+			reasoning = max(reasoning, out.Cost.TokensOut-len(out.Text))
+		}
+		if failure == nil { // other documents may need several times as much
 			c.breakerOf(p).tune(func(kept *tuning) { kept.room = max(kept.room, min(3*reasoning, maxRetryRoom)) })
 		}
 		if p.LAN && wasPromptTruncated(q, out.Cost.TokensIn) { // regardless of the response

@@ -39,7 +39,7 @@ func responseText(r openai.ChatCompletionResponse) (text string, reasoning int) 
 	if d := r.Usage.CompletionTokensDetails; d != nil {
 		reasoning = max(reasoning, d.ReasoningTokens)
 	}
-	if showsReasoning || r.Choices[0].FinishReason != openai.FinishReasonLength { // a token has at least one byte
+	if showsReasoning { // a token has at least one byte
 		reasoning = max(reasoning, used-len(text))
 	}
 	return text, reasoning
