@@ -3,6 +3,8 @@ package training
 import (
 	"context"
 	"encoding/json"
+	"maps"
+	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
@@ -82,11 +84,12 @@ func labelsFor(t doc.Type, c eval.Case, labelled map[string]bool) map[string]str
 	for name := range labelled {
 		out[name] = ""
 	}
-	for name, raw := range c.Labels {
+	for _, name := range slices.Sorted(maps.Keys(c.Labels)) { // in order, because two aliases may label one field
 		f, ok := t.Meant(name)
-		if !ok || !labelled[f.Name] {
+		if _, hasOwnName := c.Labels[f.Name]; !ok || !labelled[f.Name] || hasOwnName && name != f.Name {
 			continue
 		}
+		raw := c.Labels[name]
 		var text string
 		var number json.Number
 		values, list := eval.Values(raw)
