@@ -200,7 +200,8 @@ func (r *Reader) applyLabelledPayment() {
 	for _, c := range r.labelled(r.checks.Paid) {
 		paid := withoutSign(c.Candidate)
 		rest := r.total.minor() - paid.Minor()
-		leadsToDue := r.due.isConfident() && r.due.best().Relation != page.NoLabel && r.sameAfterRounding(rest, r.due.minor())
+		leadsToDue := (r.due.isConfident() || r.due.best().Label == 1) && r.due.best().Relation != page.NoLabel &&
+			r.sameAfterRounding(rest, r.due.minor())
 		if paid.Minor() >= leastPaid && c.Label == 1 && (leadsToDue || !r.due.isConfident() && rest < 0 && r.page.LastAmount(rest) != nil) {
 			r.setExactly(r.paid, paid)
 			return
