@@ -7,7 +7,5 @@ out=node/extract/types/models
 [ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
 train() { echo; echo "\$ recto train $*"; "$bin" train --rasterise ${READINGS:+--readings "$READINGS"} "$@"; }
 train --type receipt --licence "CC BY 4.0 (SROIE, ICDAR 2019),CC0" --out $out/receipt.model "$data/sroie" "$data/my_receipts"
-# A candidate only: the model card says when it may replace the built-in model.
-mkdir -p .cache
-train --type invoice --licence "Apache-2.0,MIT,BSD" --out .cache/invoice.model "$data/einvoice" "$data/parsee_invoices" "$data/invoice2data"
+train --type invoice --licence "Apache-2.0,MIT,BSD" --out $out/invoice.model "$data/einvoice" "$data/parsee_invoices" "$data/invoice2data"
 train --type order --licence "public record, labels MIT" --out $out/order.model "$data/vrdu_adbuy"
