@@ -41,7 +41,7 @@ func (r *Reader) fillFromBuiltIn(res *doc.Result, t doc.Type, w Words, q Questio
 	}
 	fs, names := mapping.Fill(t, res.Fields, out.Result, isCertain)
 	if res.Fields = check.Fields(t, fs); isBill && len(names) > 0 {
-		copyHolds(res, out.Result, names)
+		copyHolds(res, out.Result, names, isForInvoices || isCertain)
 	}
 }
 
@@ -64,9 +64,13 @@ func hasOtherHeading(r doc.Result) bool {
 }
 
 // copyHolds adds to res the findings about the document that hold builtIn, such as a cancellation stamp, so that accepted
-// values do not release it. names maps the field names of builtIn to those of res.
-func copyHolds(res *doc.Result, builtIn doc.Result, names map[string]string) {
+// values do not release it. names maps the field names of builtIn to those of res. Doubts about the kind of
+// invoice are findings only if expectsInvoice is true.
+func copyHolds(res *doc.Result, builtIn doc.Result, names map[string]string, expectsInvoice bool) {
 	isFinding := func(h doc.ReviewHold) bool {
+		if h.Code == doc.HoldUnclearKind || h.Code == doc.HoldNotPayable {
+			return expectsInvoice
+		}
 		reason := h.Code.Reason()
 		return reason != doc.ReasonUncertainType && reason != doc.ReasonPossibleSplit && reason != doc.ReasonLayoutChanged
 	}

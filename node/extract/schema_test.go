@@ -149,3 +149,14 @@ func TestReviewsOutrankTheBuiltInReader(t *testing.T) {
 	}
 	wantValues(t, answerWithMemory(t, typ, memory, page("4713")), "own", "invoice_number", "4713", "total", "107")
 }
+
+func TestOnlyASchemaForInvoicesAsksForTheKindOfInvoice(t *testing.T) {
+	t.Parallel()
+	page := enlarged(strings.Replace(invoiceForSchema, "Invoice", "Zorblat", 1), "Zorblat")
+	for title, want := range map[string]bool{"Invoice": true, "Form1040": false} {
+		r, _ := readAsSchema(t, `{"title":"`+title+`","properties":{"total":{"type":"number"}}}`, page)
+		if r.HasWarning(doc.WarnKindUnclear) != want || r.Field("total").Accepted || r.Route != doc.RouteReview {
+			t.Errorf("%s: route %s, warnings %v, %+v", title, r.Route, r.Warnings, r.Field("total"))
+		}
+	}
+}

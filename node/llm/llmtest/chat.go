@@ -26,9 +26,8 @@ type chatRequest struct {
 	Temperature         *float64  `json:"temperature"`
 	ReasoningEffort     string    `json:"reasoning_effort"`
 	Stream              bool      `json:"stream"`
-	ResponseFormat      *struct {
-		Type       string `json:"type"`
-		JSONSchema *struct {
+	ResponseFormat      struct {
+		JSONSchema struct {
 			Name   string          `json:"name"`
 			Strict bool            `json:"strict"`
 			Schema json.RawMessage `json:"schema"`
@@ -171,18 +170,16 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 		}
 		tokens += 4 + Tokens(t)
 	}
-	if q.ResponseFormat != nil && q.ResponseFormat.JSONSchema != nil {
-		schema := q.ResponseFormat.JSONSchema
-		if err := checkStrictSchema(schema.Schema); err != nil && schema.Strict {
-			return http.StatusBadRequest, out, fmt.Errorf("invalid schema for response_format %q: %w", schema.Name, err)
-		}
-		tokens += Tokens(string(schema.Schema))
+	schema := q.ResponseFormat.JSONSchema
+	if err := checkStrictSchema(schema.Schema); err != nil && schema.Strict {
+		return http.StatusBadRequest, out, fmt.Errorf("invalid schema for response_format %q: %w", schema.Name, err)
 	}
+	tokens += Tokens(string(schema.Schema))
 	if seen := m.truncateToContext(text); seen != text {
 		tokens -= Tokens(text) - Tokens(seen)
 		text = seen
 	}
-	content := s.respond(text, document)
+	content := s.respond(text, schema.Schema, document)
 	c := choice{Message: assistantMessage{Role: "assistant", Content: &content}, Finish: "stop"}
 	switch f {
 	case Cut:

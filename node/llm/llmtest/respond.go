@@ -41,13 +41,15 @@ type promptField struct {
 	kind        doc.FieldType
 	columns     []promptField
 	isRepeated  bool
-	blank       string // its value in the answer format, which shows the JSON type
+	isNumber    bool // in JSON
+	isString    bool
 }
 
 var fieldPattern = regexp.MustCompile(`^(  column )?([a-z][a-z0-9_]*): (.*?) \(([a-z_]+|see schema)\)(?:, .*)?$`)
 
-// parsePrompt parses the text of a request. A prompt that lacks its beginning, as after truncation, has no lines.
-func parsePrompt(text string) (q fieldPrompt) {
+// parsePrompt parses the text of a request and its response schema, which may be nil. A prompt that lacks its
+// beginning, as after truncation, has no lines.
+func parsePrompt(text string, schema json.RawMessage) (q fieldPrompt) {
 	q.format, _ = prompt.Members([]byte(text[strings.LastIndex(text, "\n")+1:]))
 	known, section, last := map[string]promptField{}, "", ""
 	for l := range strings.SplitSeq(text, "\n") {
@@ -67,24 +69,39 @@ func parsePrompt(text string) (q fieldPrompt) {
 	}
 	fields, _ := prompt.Members(prompt.Lookup(q.format, "fields"))
 	for _, m := range fields {
-		f := known[m.Name]
+		f, own := known[m.Name], descend(schema, "properties", "fields", "properties", m.Name)
 		if items, isList := prompt.Items(m.Value); isList {
-			m.Value, f.isRepeated = items[0], true
+			branches, _ := prompt.Items(descend(own, "anyOf"))
+			m.Value, f.isRepeated, own = items[0], true, descend(append(branches, nil)[0], "items")
 		}
 		members, _ := prompt.Members(m.Value)
 		for _, column := range members {
-			f.columns = append(f.columns, known[m.Name+"."+column.Name].with(column.Name, column.Value))
+			f.columns = append(f.columns, known[m.Name+"."+column.Name].with(column.Name, descend(own, "properties", column.Name)))
 		}
-		q.fields = append(q.fields, f.with(m.Name, prompt.Lookup(members, "value")))
+		q.fields = append(q.fields, f.with(m.Name, descend(own, "properties", "value")))
 	}
 	return q
 }
 
-// with returns f with a name and a blank value, from which an imported field takes its type.
-func (f promptField) with(name string, blank json.RawMessage) promptField {
-	if f.name, f.blank = name, string(blank); f.kind == "" || f.kind == "see schema" {
-		f.kind = cmp.Or(map[string]doc.FieldType{"0": doc.Number, "false": doc.YesNo}[f.blank], doc.Text)
+// descend returns the value at a path of member names, or nil.
+func descend(raw json.RawMessage, path ...string) json.RawMessage {
+	for _, name := range path {
+		members, _ := prompt.Members(raw)
+		raw = prompt.Lookup(members, name)
 	}
+	return raw
+}
+
+var jsonTypePattern = regexp.MustCompile(`"(string|number|integer|boolean|\$ref)"`)
+
+// with returns f with a name and the first type in the schema of its value, from which an imported field takes its kind.
+func (f promptField) with(name string, schema json.RawMessage) promptField {
+	jsonType := strings.Trim(string(jsonTypePattern.Find(schema)), `"`)
+	if f.name = name; f.kind == "" || f.kind == "see schema" {
+		f.kind = cmp.Or(map[string]doc.FieldType{"number": doc.Number, "integer": doc.Number, "boolean": doc.YesNo}[jsonType], doc.Text)
+	}
+	f.isNumber = f.kind == doc.Money || f.kind == doc.Number || f.kind == doc.Percent
+	f.isString = !f.isNumber && f.kind != doc.YesNo && jsonType != "$ref"
 	return f
 }
 
@@ -93,14 +110,14 @@ const testLine = "Gesamtbetrag\t1.487,50"
 
 // respond returns the fake LLM's response to a prompt. document is the key of the correct values in Config.Labels. If
 // it is empty, the document is identified from the prompt's lines.
-func (s *Server) respond(text, document string) string {
+func (s *Server) respond(text string, schema json.RawMessage, document string) string {
 	switch {
 	case strings.Contains(text, testLine):
 		return `{"gross_total":"1.487,50"}`
 	case s.cfg.Respond != nil:
 		return s.cfg.Respond(text)
 	}
-	return s.answerFromLabels(parsePrompt(text), document)
+	return s.answerFromLabels(parsePrompt(text, schema), document)
 }
 
 // answerFromLabels returns the response to q, with the members of its answer format.
@@ -175,12 +192,12 @@ func (f promptField) typed(text string) any {
 	switch {
 	case text == "":
 		return nil
-	case f.blank != `""` && json.Valid([]byte(text)):
+	case !f.isString && json.Valid([]byte(text)):
 		return json.RawMessage(text)
 	case f.kind == doc.YesNo:
 		return text == "yes"
 	case placeholderPattern.MatchString(text) || !isValid:
-	case f.blank == "0" && json.Valid([]byte(canonical)):
+	case f.isNumber && json.Valid([]byte(canonical)):
 		return json.RawMessage(canonical)
 	case f.kind == doc.Date || f.kind == doc.Currency || f.kind == doc.Country:
 		return canonical

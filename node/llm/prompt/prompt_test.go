@@ -36,7 +36,7 @@ func TestBuildExplainsTheFields(t *testing.T) {
 	}{
 		{prompt.Request{Fields: payslip}, []string{
 			"net_pay: Net pay (money), what the employee gets\n", "  column amount: amount (money)\n",
-			`{"fields":{"net_pay":{"printed":"","value":0},"paid":{"printed":"","value":false},"signer":[{"printed":"","value":""}],"deductions":[{"what":"","amount":0}]}}`,
+			`{"fields":{"net_pay":{"printed":"","value":null},"paid":{"printed":"","value":null},"signer":[{"printed":"","value":null}],"deductions":[{"what":null,"amount":null}]}}`,
 		}},
 		{prompt.Request{Fields: typ.Fields, Schema: typ.Schema}, []string{"Permit", "Issued on site", "The planned job", "#/work/hazardClass", "confined_space", `"format":"date"`}},
 		{prompt.Request{Fields: typ.Fields}, []string{"The planned job", "#/work/hazardClass", "confined_space", `"format":"date"`}},

@@ -79,18 +79,11 @@ func (e *encoder) field(s doc.FieldSpec) form {
 	return f
 }
 
-var blanks = map[string]string{"number": "0", "integer": "0", "boolean": "false", "array": "[]", "object": "{}", "string": `""`}
-
-// value returns the form of one value of field s, which may always be null.
+// value returns the form of one value of field s, which may always be null. The blank is null too, because a weak model
+// copies any other blank as if it were a value.
 func (e *encoder) value(s doc.FieldSpec) form {
 	e.resolver, e.defined = newResolver(s), map[string]int{}
-	f := form{blank: "null", schema: e.convert(e.resolver.root, true)}
-	for _, v := range slices.Backward(e.resolver.variants(e.resolver.root)) {
-		if blank, ok := blanks[v.kind]; ok {
-			f.blank = blank
-		}
-	}
-	return f
+	return form{blank: "null", schema: e.convert(e.resolver.root, true)}
 }
 
 // convert returns the strict form of a schema within the current field.
@@ -106,7 +99,7 @@ func (e *encoder) convert(schema json.RawMessage, nullable bool) string {
 		switch {
 		case v.kind == "object" || v.kind == "array":
 			add(&branches, e.define(v))
-		case blanks[v.kind] == "":
+		case v.kind == "null":
 			nullable = true
 		case v.enum != nil && e.enumBytes+len(options)+2*len(v.enum) <= maxEnumBytes:
 			e.enumBytes += len(options) + 2*len(v.enum)
@@ -114,7 +107,7 @@ func (e *encoder) convert(schema json.RawMessage, nullable bool) string {
 		default:
 			add(&types, v.kind)
 		}
-		if e.redacted && blanks[v.kind] == "0" {
+		if e.redacted && (v.kind == "number" || v.kind == "integer") {
 			add(&types, "string")
 		}
 	}

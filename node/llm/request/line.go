@@ -6,7 +6,6 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/prompt"
@@ -29,18 +28,21 @@ func (r *reader) pageNumber(page int) int { return cmp.Or(r.Finder.Text().Pages[
 
 // render returns the lines for the rows that have text.
 func (r *reader) render(rows []*layout.Row) (lines []line) {
-	var columns grid
-	keepsColumns := !r.out.Excerpt && (r.Type.Schema != nil || slices.ContainsFunc(r.Fields, isTable))
+	var aligned map[*layout.Row][]layout.Span
+	if r.mask == nil && !r.out.Excerpt && (r.Type.Schema != nil || slices.ContainsFunc(r.Fields, isTable)) {
+		aligned, r.hasIrregularTable = alignTables(rows)
+	}
 	isRightToLeft, perRow := rightToLeftPages(rows), tokensOfKeys(r.Fields)
 	for _, rw := range rows {
 		var text string
 		if r.mask != nil {
 			text = r.redactRow(rw)
 		} else {
-			cells := plainCells(rw, isRightToLeft[rw.Page])
-			if keepsColumns {
-				cells = columns.align(rw, cells)
+			spans, ok := aligned[rw]
+			if !ok {
+				spans = rw.Cells
 			}
+			cells := plainCells(rw, spans, isRightToLeft[rw.Page])
 			if isRightToLeft[rw.Page] {
 				slices.Reverse(cells)
 			}
@@ -84,14 +86,14 @@ func (r *reader) redactRow(rw *layout.Row) string {
 	return b.String()
 }
 
-// plainCells returns the text of each cell of a row, with the words in reading order.
-func plainCells(rw *layout.Row, isRightToLeft bool) []string {
+// plainCells returns the text of the given cells of a row, with the words in reading order.
+func plainCells(rw *layout.Row, spans []layout.Span, isRightToLeft bool) []string {
 	words := make([]string, len(rw.Tokens))
 	for i, t := range rw.Tokens {
 		words[i] = redact.Clean(t.Text)
 	}
-	cells := make([]string, len(rw.Cells))
-	for i, cell := range rw.Cells {
+	cells := make([]string, len(spans))
+	for i, cell := range spans {
 		cells[i] = strings.Join(inReadingOrder(words[cell.From:cell.To], isRightToLeft), " ")
 	}
 	return cells
@@ -139,36 +141,6 @@ func inReadingOrder(words []string, isRightToLeft bool) []string {
 		from = to
 	}
 	return words
-}
-
-// minColumns is the number of cells from which a row defines the columns of a table.
-const minColumns = 3
-
-// grid holds the horizontal positions of the columns of the current table.
-type grid []doc.Box
-
-// align returns the cells of a row with an empty cell for each column that the row skips. Without them, a model
-// cannot tell a debit from a credit. A heading or a full row sets the columns for the rows that follow.
-func (g *grid) align(rw *layout.Row, cells []string) []string {
-	boxes := make([]doc.Box, len(rw.Cells))
-	for i, cell := range rw.Cells {
-		boxes[i] = rw.BoxOf(cell)
-	}
-	aligned, previous, fits := make([]string, len(*g)), -1, len(cells) > 1 && len(cells) < len(*g)
-	for i := 0; fits && i < len(cells); i++ {
-		overlap := func(column doc.Box) int { return min(column[2], boxes[i][2]) - max(column[0], boxes[i][0]) }
-		nearest := slices.MaxFunc(*g, func(a, b doc.Box) int { return overlap(a) - overlap(b) })
-		column := slices.Index(*g, nearest)
-		fits = column > previous && overlap(nearest) > -3*rw.Box.H()
-		aligned[column], previous = cells[i], column
-	}
-	if fits {
-		return aligned
-	}
-	if len(cells) >= minColumns && (len(cells) >= len(*g) || !value.HasDigit(rw.Text)) {
-		*g = boxes
-	}
-	return cells
 }
 
 // isTableRow reports whether rw looks like a row of a table.

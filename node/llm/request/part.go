@@ -129,10 +129,16 @@ func (r *reader) roomFor(p *part) int {
 	return min(room, r.maxRoom())
 }
 
-// plan returns the parts in which the selected lines are read: one, if they and the expected answer fit.
+// fitsOneRequest reports whether lines of the given load may be read with one request. The estimate of the rows includes
+// forms and tables that nobody asked for, so only an estimate beyond the largest response rules that out.
+func (r *reader) fitsOneRequest(size load) bool {
+	return size.fitsRequest(r.limits()) && (size.tokens <= r.maxRoom() || !slices.ContainsFunc(r.Fields, isTable))
+}
+
+// plan returns the parts in which the selected lines are read.
 func (r *reader) plan() []*part {
 	parts := []*part{{lines: r.lines, fields: r.out.Fields, asksKind: true}}
-	if limit := r.limits(); !r.out.Excerpt {
+	if limit := r.limits(); !r.out.Excerpt && !r.fitsOneRequest(loadOf(r.lines)) {
 		if !slices.ContainsFunc(r.Fields, isTable) {
 			limit.tokens = math.MaxInt
 		}

@@ -78,7 +78,8 @@ type Response struct {
 	Redacted bool
 	// Rows are the indexes in layout.Text of an excerpt's lines, and RowImages those that were also sent as images.
 	Rows, RowImages []int
-	// Images are the numbers of the pages that were sent as images, and ImagesOnly those that went without their text.
+	// Images are the numbers of the pages that were sent as images because their text may be incomplete, and ImagesOnly
+	// those that went without their text.
 	Images, ImagesOnly []int
 }
 
@@ -94,6 +95,9 @@ type reader struct {
 	lines    []line         // all that the model may receive, in order
 	images   map[int][]byte // by page number; nil for a page that cannot be rendered
 
+	// These are by page index. An image that only shows the structure of a table adds no value to the text.
+	hasIrregularTable, isTableImage map[int]bool
+
 	answered   []*part
 	retries    int // the requests that may still be added to the plan
 	failures   int
@@ -105,7 +109,7 @@ type reader struct {
 // is deferred, Read still passes the other known requests to send. If some requests fail, it returns the answers to the
 // others, with UnreadPages. It returns an error of send only if no request was answered.
 func Read(ctx context.Context, in Input, send SendFunc) (Response, error) {
-	r := &reader{Input: in, send: send, redactor: redact.New(), images: map[int][]byte{}}
+	r := &reader{Input: in, send: send, redactor: redact.New(), images: map[int][]byte{}, isTableImage: map[int]bool{}}
 	if r.Logger == nil {
 		r.Logger = slog.New(slog.DiscardHandler)
 	}
@@ -236,7 +240,7 @@ func (r *reader) sections(ctx context.Context, lines []line) (out []prompt.Secti
 		if page[0].onImage {
 			s.Image = r.pageImage(ctx, s.Page)
 		}
-		if s.Image != nil {
+		if s.Image != nil && !r.isTableImage[page[0].row.Page] {
 			r.out.Images = append(r.out.Images, s.Page)
 		} else if len(s.Lines) == 0 {
 			r.out.UnreadPages = append(r.out.UnreadPages, s.Page)

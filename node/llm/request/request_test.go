@@ -135,12 +135,13 @@ func stockPages(pageCount, rowsPerPage int) (pages [][]string, rows []string) {
 // that began earlier.
 func stockRows(lines, next []string, remnants bool) (rows []object) {
 	for i, l := range slices.Concat(lines, next[:min(len(next), 1)]) {
+		isRemnant := strings.Trim(l, " |") == "with wheels"
 		if cells := strings.Split(l, " | "); strings.HasPrefix(l, "K-") && i < len(lines) {
 			rows = append(rows, object{"tag": cells[0], "text": cells[1], "price": json.RawMessage(cells[2])})
-		} else if l == "with wheels" && len(rows) > 0 {
+		} else if isRemnant && len(rows) > 0 {
 			rows[len(rows)-1]["text"] = "Steel shelf with wheels"
-		} else if l == "with wheels" && remnants {
-			rows = append(rows, object{"text": l})
+		} else if isRemnant && remnants {
+			rows = append(rows, object{"text": "with wheels"})
 		}
 	}
 	return rows
@@ -197,7 +198,7 @@ func TestLongTableArrivesWhole(t *testing.T) {
 
 func TestPartsFollowTheSizeOfTheAnswer(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct{ pages, rows, requests int }{{3, 40, 1}, {1, 400, 3}} {
+	for _, c := range []struct{ pages, rows, requests int }{{3, 40, 1}, {1, 400, 1}, {1, 900, 4}} {
 		pages, rows := stockPages(c.pages, c.rows)
 		m := &model{answer: answerStock}
 		if checkRows(t, m.read(t, input(typeOf(t, stockList), reading(pages...), doc.CloudPage)), rows); len(m.requests) != c.requests {
@@ -229,7 +230,7 @@ func TestLongRequestsAndResponsesAreRetried(t *testing.T) {
 
 func TestFailedPartsAreUnread(t *testing.T) {
 	t.Parallel()
-	pages, _ := stockPages(12, 60)
+	pages, _ := stockPages(12, 80)
 	in := input(typeOf(t, stockList), reading(pages...), doc.CloudPage)
 	for code, readsOn := range map[doc.Code]bool{doc.Invalid: true, doc.Unavailable: false} {
 		m := &model{answer: answerStock, fail: func(q doc.LLMRequest) error {
@@ -239,7 +240,7 @@ func TestFailedPartsAreUnread(t *testing.T) {
 			return nil
 		}}
 		got := m.read(t, in)
-		if !slices.Contains(got.UnreadPages, 6) || slices.Contains(got.UnreadPages, 12) == readsOn || got.Err == nil || len(got.Tables["assets"]) != 60*(12-len(got.UnreadPages)) {
+		if !slices.Contains(got.UnreadPages, 6) || slices.Contains(got.UnreadPages, 12) == readsOn || got.Err == nil || len(got.Tables["assets"]) != 80*(12-len(got.UnreadPages)) {
 			t.Errorf("%s: unread %v, %v, %d rows", code, got.UnreadPages, got.Err, len(got.Tables["assets"]))
 		}
 	}
@@ -247,7 +248,7 @@ func TestFailedPartsAreUnread(t *testing.T) {
 
 func TestDeferredRequestsAreCollectedAtOnce(t *testing.T) {
 	t.Parallel()
-	pages, _ := stockPages(12, 60)
+	pages, _ := stockPages(12, 80)
 	in := input(typeOf(t, stockList), reading(pages...), doc.CloudMasked)
 	batch, direct := &model{fail: func(doc.LLMRequest) error { return request.ErrDeferred }}, &model{}
 	if _, err := request.Read(t.Context(), in, batch.send); !errors.Is(err, request.ErrDeferred) {
@@ -345,7 +346,7 @@ func TestLinesKeepColumnsTicksAndReadingOrder(t *testing.T) {
 	words.Pages[0].Ticks = []doc.Tick{{Box: doc.Box{0, 120, 16, 140}, On: true}}
 	m := &model{}
 	m.read(t, input(typeOf(t, stockList), words, doc.CloudPage))
-	want := []string{"Date | Text | Debit | Credit", "1 May | Rent | 900.00 | ", "2 May | Wages |  | 2,000.00", "☒ Urgent", " --- fields", " |  | שם הלקוח | דנה כהן", "מחיר של Blue Box"}
+	want := []string{"Date | Text | Debit | Credit", "1 May | Rent | 900.00 | ", "2 May | Wages |  | 2,000.00", "☒ Urgent", " --- fields", "שם הלקוח | דנה כהן", "מחיר של Blue Box"}
 	if got := sentLines(m.requests[0]); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -178,13 +178,29 @@ func (r *reader) selectPages(allowsImages bool) {
 		}
 		left.bytes, left.images = left.bytes-loadOf(pages[i]).bytes, left.images-loadOf(pages[i]).images
 	}
+	if allowsImages && r.Settings.MaxPages != 0 {
+		r.addTableImages(pages)
+	}
 	r.lines = slices.Concat(pages...)
 }
+
+// addTableImages adds the images of the pages whose tables have empty or merged cells, as long as the document still
+// fits into one request.
+func (r *reader) addTableImages(pages [][]line) {
+	size := loadOf(slices.Concat(pages...))
+	for i, page := range pages {
+		if r.hasIrregularTable[i] && len(page) > 0 && !page[0].onImage && r.fitsOneRequest(size.plus(imageLoad)) {
+			pages[i], r.isTableImage[i], size = r.addImage(page, i), true, size.plus(imageLoad)
+		}
+	}
+}
+
+var imageLoad = load{images: 1, tokens: tokensPerImage, lines: 1}
 
 // addImage returns the lines of the page with the given index, marked to be sent with its image. An additional line
 // without text carries the load of the image.
 func (r *reader) addImage(lines []line, page int) []line {
-	first := line{row: &layout.Row{Page: page}, page: r.pageNumber(page), load: load{images: 1, tokens: tokensPerImage, lines: 1}}
+	first := line{row: &layout.Row{Page: page}, page: r.pageNumber(page), load: imageLoad}
 	lines = append([]line{first}, lines...)
 	for i := range lines {
 		lines[i].onImage = true
