@@ -193,7 +193,7 @@ func resultOf(t *testing.T, specs []doc.FieldSpec, a prompt.Answer) doc.Result {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return append(fields, doc.Field{Name: s.Name, Type: s.Type, Value: text, Source: doc.FromLLMLocal})
+		return append(fields, doc.Field{Name: s.Name, Type: s.Type, Value: text, Raw: string(v.JSON), Source: doc.FromLLMLocal})
 	}
 	for _, s := range specs {
 		for _, v := range a.Values[s.Name] {
