@@ -2,6 +2,7 @@ package value
 
 import (
 	"cmp"
+	"math/big"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -22,6 +23,7 @@ func isMinus(r rune) bool { return strings.ContainsRune(minusSigns, r) }
 // scanNumber returns the number with the digits text[start:end], extended over all that belongs to it within its cell.
 func scanNumber(ft doc.FieldType, text string, start, end int, h Hints) number {
 	n := number{kind: ft, hints: h, text: text, digits: text[start:end], start: start, end: end, signed: [2]int{start, end}}
+	n.takeExponent()
 	n.takeDashForCents()
 	for more := true; more; {
 		more = n.takePrefix() || n.takeSuffix() || n.takeBrackets()
@@ -61,6 +63,22 @@ func (n *number) extendRight(mark string) {
 }
 
 func (n *number) addSign(isNegative bool) { n.signs, n.negative = n.signs+1, n.negative || isNegative }
+
+// exponentNotation matches a number such as 2.45E+01 or 1e-05 as a whole word. "1e5" may be a code.
+var exponentNotation = pattern.New(`^(\d[.,]\d+[eE][-+]?\d{1,3}|\d[eE][-+]\d{2,3})(?:$|[^\pL\d])`)
+
+// takeExponent adds the exponent after the digits of n.
+func (n *number) takeExponent() {
+	if next := firstRune(n.text[n.end:]); next != 'e' && next != 'E' {
+		return
+	}
+	if match := exponentNotation.FindStringSubmatch(n.text[n.start:]); match != nil {
+		exact, _ := new(big.Rat).SetString(strings.Replace(match[1], ",", ".", 1)) // the pattern ensures a valid number
+		places, _ := exact.FloatPrec()
+		n.expanded, n.end = exact.FloatString(places), n.start+len(match[1])
+		n.signed[1] = n.end
+	}
+}
 
 // dashForCents matches what follows a whole amount in "12,-", "45.--" and "450/-".
 var dashForCents = pattern.New(`^(?:[.,][-–—=]{1,2}|/[-=])`)

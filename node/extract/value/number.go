@@ -31,6 +31,7 @@ type number struct {
 	signs        int    // the number of marks that give a sign
 	centsMark    string // the separator before a dash in place of the cents: the comma of "12,-"
 	factor       int64  // of a multiplier, or 0
+	expanded     string // the decimal digits of a number in exponent notation
 	hasCurrency  bool
 	hasUnit      bool
 	otherReading string // the value with the other decimal separator, if that differs
@@ -153,6 +154,14 @@ func startsWithLookalike(s string) bool { return IsDigit(AsDigit(firstRune(s))) 
 
 // convert sets the value of n from its digits, sign and multiplier. It reports whether they make a valid value.
 func (n *number) convert() bool {
+	if n.expanded != "" {
+		var isRounded bool
+		if n.Value, isRounded = n.format(n.expanded); isRounded {
+			n.Doubts |= ExtraDecimals
+		}
+		n.Decimals = DecimalsIn(n.expanded)
+		return n.Value != ""
+	}
 	digits := n.digits
 	if n.centsMark != "" {
 		digits += n.centsMark + "00"
