@@ -32,7 +32,7 @@ func testRequest(fillerLines int) doc.LLMRequest {
 	return doc.LLMRequest{
 		Sending: doc.EgressRequest{Source: trialSource, Why: "connection test without a document", Form: doc.CloudText},
 		System:  "You extract fields from a business document. Copy each value exactly as printed, without its label. Answer with one line of JSON.",
-		User: "--- fields\ngross_total: Gross total (money)\n--- document\nMwSt 19 %\t237,50 EUR\nGesamtbetrag\t" + trialAnswer + " EUR\n" +
+		User: "--- fields\ngross_total: Gross total (money)\n--- document\nMwSt 19 % | 237,50 EUR\nGesamtbetrag | " + trialAnswer + " EUR\n" +
 			strings.Repeat("Ohne Berechnung geliefert wie am Vortag vereinbart\n", fillerLines) + "--- answer format\n" + `{"gross_total":""}`,
 		Schema:  []byte(`{"type":"object","properties":{"gross_total":{"type":"string"}},"required":["gross_total"],"additionalProperties":false}`),
 		Longest: 80,

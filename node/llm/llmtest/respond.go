@@ -106,7 +106,7 @@ func (f promptField) with(name string, schema json.RawMessage) promptField {
 }
 
 // testLine is in the request of the connection test, which has a format of its own.
-const testLine = "Gesamtbetrag\t1.487,50"
+const testLine = "Gesamtbetrag | 1.487,50"
 
 // respond returns the fake LLM's response to a prompt. document is the key of the correct values in Config.Labels. If
 // it is empty, the document is identified from the prompt's lines.
