@@ -35,8 +35,8 @@ func (n *Node) extractWithSchema(ctx context.Context, file *io.SectionReader, t 
 	return jsonschema.Extraction(t, *out.Result, out.DetectedType, hasModel)
 }
 
-// schemaData returns the values of r in the shape of its type's JSON Schema, or nil.
-func (n *Node) schemaData(ctx context.Context, r doc.Record) []byte {
+// withData returns r with its values in the shape of its type's JSON Schema, if it has one.
+func (n *Node) withData(ctx context.Context, r doc.Record) doc.Record {
 	all, _ := n.types.List(ctx) // without the types, the record has no data
-	return jsonschema.DataOf(all, r, false)
+	return jsonschema.WithData(all, r, false)
 }

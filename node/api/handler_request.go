@@ -7,9 +7,11 @@ import (
 	"mime"
 	"mime/multipart"
 	"net/url"
+	"time"
 
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api/listener"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -99,6 +101,27 @@ func (r *Request) UploadError(err error) error { return r.c.broken(err) }
 // DetachedContext returns a context for work that continues after the handler has returned. It carries the caller's
 // access scope and ends when the server begins to shut down.
 func (r *Request) DetachedContext() context.Context { return r.c.lasting() }
+
+// disconnectPollInterval is how often WhileConnected checks the connection.
+const disconnectPollInterval = 250 * time.Millisecond
+
+// WhileConnected returns a context that also ends when the client disconnects. Read the body first, and call cancel
+// before the handler returns.
+func (r *Request) WhileConnected(parent context.Context) (ctx context.Context, cancel context.CancelFunc) {
+	ctx, cancel = context.WithCancel(parent)
+	conn := listener.Unwrap(r.c.Context().Conn())
+	go func() {
+		defer cancel()
+		for ticks := time.Tick(disconnectPollInterval); conn == nil || !conn.IsClosedByPeer(); {
+			select {
+			case <-ctx.Done():
+				return
+			case <-ticks:
+			}
+		}
+	}()
+	return ctx, cancel
+}
 
 // Config returns the server's configuration, with defaults filled in.
 func (r *Request) Config() Config { return r.c.s.cfg }

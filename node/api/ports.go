@@ -227,8 +227,8 @@ type Ports struct {
 	// if that cannot be determined. It may be nil.
 	ResolveDocument func(ctx context.Context, id doc.ID) error
 
-	// SchemaData returns the values of a document in the shape of its type's JSON Schema, or nil. It may be nil.
-	SchemaData func(ctx context.Context, r doc.Record) []byte
+	// WithData returns r with its values in the shape of its type's JSON Schema, if it has one. It may be nil.
+	WithData func(ctx context.Context, r doc.Record) doc.Record
 
 	// Health returns the results of the health checks, without blocking. It may be nil.
 	Health func() health.Report

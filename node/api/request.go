@@ -265,8 +265,8 @@ func (c *call) JSON(v any) error {
 
 // forResponse returns r with its data, and without the documents that the caller may not see.
 func (c *call) forResponse(r doc.Record) doc.Record {
-	if c.s.ports.SchemaData != nil {
-		r.Data = c.s.ports.SchemaData(c.ctx, r)
+	if c.s.ports.WithData != nil {
+		r = c.s.ports.WithData(c.ctx, r)
 	}
 	if sight.FromContext(c.ctx).IsRestricted() {
 		return c.alone(r)

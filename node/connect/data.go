@@ -7,11 +7,11 @@ import (
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
 
-// WithData returns r with its values in the shape of its type's JSON Schema, if it has one; see jsonschema.DataOf.
+// WithData returns r with its values in the shape of its type's JSON Schema, if it has one; see jsonschema.WithData.
 func (s Site) WithData(ctx context.Context, r doc.Record, acceptedOnly bool) doc.Record {
 	if s.Types != nil {
 		all, _ := s.Types(ctx) // without the types, the record has no data
-		r.Data = jsonschema.DataOf(all, r, acceptedOnly)
+		r = jsonschema.WithData(all, r, acceptedOnly)
 	}
 	return r
 }

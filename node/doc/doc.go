@@ -128,6 +128,8 @@ type Record struct {
 	// Data holds the values of Result in the shape of the type's JSON Schema, if it has one. It is derived for each
 	// response and delivery, and is never stored.
 	Data json.RawMessage `json:"data,omitempty"`
+	// DataProblems lists the first reasons why Data is incomplete. It is derived like Data.
+	DataProblems []ExtractionProblem `json:"data_problems,omitempty"`
 }
 
 // First makes revision 1 of the document that a delivers.

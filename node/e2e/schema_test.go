@@ -152,6 +152,29 @@ func TestExtractCall(t *testing.T) {
 	}
 }
 
+func TestExtractCallEndsWhenTheClientDisconnects(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	call, disconnect := context.WithCancel(t.Context())
+	defer disconnect()
+	abandoned := make(chan bool, 1)
+	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		_, _ = io.Copy(io.Discard, r.Body)
+		disconnect()
+		<-r.Context().Done()
+		abandoned <- true
+	}))
+	t.Cleanup(server.Close)
+	s, settings := startSchemaSite(t, nil), secondReaderSettings(server.URL, false)
+	settings.Providers[0].TimeoutSeconds = 600
+	_, err := s.SetLLMSettings(t.Context(), settings)
+	s.check(err)
+	if _, err := s.Extract(call, strings.NewReader(repairTicket), -1, []byte(repairSchema)); err == nil {
+		t.Fatal("the call ended without a request to the model")
+	}
+	s.site.Until("the request to the model is cancelled", func(context.Context) bool { return len(abandoned) > 0 })
+}
+
 func TestImportedTypeDeliversItsShape(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -177,7 +200,7 @@ func TestImportedTypeDeliversItsShape(t *testing.T) {
 		s.check(file.Close())
 		return string(lines)
 	}
-	if lines := export(true); !strings.Contains(lines, `"data":{`) || strings.Contains(lines, "Quenborough") {
+	if lines := export(true); !strings.Contains(lines, `"data_problems":[{"code":"missing"`) || strings.Contains(lines, "Quenborough") {
 		t.Errorf("accepted values only: %s", lines)
 	}
 	r, err = s.Review(ctx, r.ID, doc.Correction{Approve: true, Fields: map[string]*string{"customer_city": new("Leeds"), "payment": new("card")}})
@@ -191,6 +214,40 @@ func TestImportedTypeDeliversItsShape(t *testing.T) {
 	})
 	if stored := s.filesWith(corrected); len(stored) > 0 {
 		t.Errorf("the data is stored in %q", stored)
+	}
+	r = s.process(strings.Replace(repairTicket, "4471", "4472", 1), "repair_ticket")
+	r, err = s.Review(ctx, r.ID, doc.Correction{Approve: true, Fields: map[string]*string{"ticket_number": nil}})
+	if s.check(err); len(r.DataProblems) != 1 || r.DataProblems[0].Pointer != "/ticketNumber" {
+		t.Errorf("approved without a required value: %+v", r.DataProblems)
+	}
+	s.site.Until("the webhook names the missing value", func(context.Context) bool {
+		return len(messages) > 0 && bytes.Contains(<-messages, []byte(`"data_problems":[{"code":"missing","pointer":"/ticketNumber"`))
+	})
+}
+
+func TestReprocessingKeepsTheApprovedAnswerOfAModel(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	server := httptest.NewServer(llmtest.New(llmtest.Config{Respond: func(string) string {
+		return `{"fields": {"paid": {"printed": "Settled", "value": true}, "notes": [], "parts": [{"name": "Valve", "sizes": [4, 6]}]}}`
+	}}))
+	t.Cleanup(server.Close)
+	s, ctx := startSchemaSite(t, nil), t.Context()
+	_, err := s.SetLLMSettings(ctx, secondReaderSettings(server.URL, false))
+	s.check(err)
+	s.importSchema("repair/schema", `{"properties": {"paid": {"type": "boolean"}, "urgent": {"type": "boolean"},
+		"notes": {"type": "array", "items": {"type": "string"}},
+		"parts": {"type": "array", "items": {"properties": {"name": {"type": "string"}, "sizes": {"type": "array", "items": {"type": "number"}}}}}}}`)
+	r := s.process(repairTicket+"We fitted a Valve in sizes 4 and 6.\n", "repair")
+	r, err = s.Review(ctx, r.ID, doc.Correction{Approve: true, Fields: map[string]*string{"urgent": new("false")}})
+	s.check(err)
+	_, err = s.Retry(ctx, r.ID, "", "")
+	s.check(err)
+	again, err := s.Wait(ctx, r.ID, nil)
+	s.check(err)
+	const want = `{"paid":true,"urgent":false,"notes":[],"parts":[{"name":"Valve","sizes":[4,6]}]}`
+	if string(r.Data) != want || string(again.Data) != want || again.Revision <= r.Revision || again.State != doc.StateDone {
+		t.Errorf("approved %s; reprocessed %s, %s", r.Data, again.Data, again.State)
 	}
 }
 

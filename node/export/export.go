@@ -188,7 +188,8 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 			}
 			row.finishRow(t.columns, f.request.Sure)
 			if row.reference, row.metadata = r.Reference, r.Metadata; i == 0 {
-				row.data = jsonschema.DataOf(f.types, r, f.request.Sure)
+				r = jsonschema.WithData(f.types, r, f.request.Sure)
+				row.data, row.dataProblems = r.Data, r.DataProblems
 			}
 			if err := out.writeRow(i, row); err != nil {
 				return err

@@ -67,7 +67,12 @@ func (l *jsonlWriter) writeUpload(r row) error {
 	if r.data != nil {
 		l.buf.WriteString(`,"` + l.freeKey("schema_", "data") + `":` + string(r.data))
 	}
-	return nil
+	if len(r.dataProblems) == 0 {
+		return nil
+	}
+	problems, err := json.Marshal(r.dataProblems)
+	l.buf.WriteString(`,"` + l.freeKey("schema_", "data_problems") + `":` + string(problems))
+	return err
 }
 
 // freeKey returns name, with the prefix if a field or table of the document type has that name.

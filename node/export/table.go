@@ -49,8 +49,9 @@ type row struct {
 	// The caller's own values from the upload. They have no columns, so only JSON Lines has them.
 	reference string
 	metadata  doc.Metadata
-	// data has the values in the shape of the type's JSON Schema. Only JSON Lines has it.
-	data []byte
+	// data has the values in the shape of the type's JSON Schema. Only JSON Lines has it, and its problems.
+	data         []byte
+	dataProblems []doc.ExtractionProblem
 
 	kinds []columnKind // of each value; if nil, those of the columns apply
 }

@@ -126,8 +126,8 @@ func TestSchemaGetsTheTimeAfterADate(t *testing.T) {
 		"2026-11-11              09:00":  "2026-11-11T00:00:00Z",
 	} {
 		_, got := readAsSchema(t, `{"properties":{"receivedAt":{"type":"string","format":"date-time"}}}`, enlarged("Repair ticket\n\nReceived at: "+printed))
-		if string(got.Data) != `{"receivedAt":"`+want+`"}` {
-			t.Errorf("%s: got %s, want %s", printed, got.Data, want)
+		if string(got.Data) != `{"receivedAt":"`+want+`"}` || len(got.Assumptions) != 1 {
+			t.Errorf("%s: got %s with %q, want %s with one assumption", printed, got.Data, got.Assumptions, want)
 		}
 	}
 }

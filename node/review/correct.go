@@ -163,6 +163,25 @@ func updateNotFoundWarnings(r *doc.Result) {
 	r.SetWarnings(warnings)
 }
 
+// withModelValues returns r, the new result of an approved document, with the values and tables that a language model
+// gave in the approved result, because no model reads such a document again. Once a model has read an imported type,
+// all its tables stay as they were approved, also the absent ones.
+func withModelValues(r, approved doc.Result, t doc.Type) doc.Result {
+	keepsTables := len(t.Schema) > 0 && (len(approved.Asked) > 0 || slices.ContainsFunc(approved.Fields, isFromModel))
+	r.Fields, r.Empty = slices.Clone(r.Fields), approved.Empty
+	for _, spec := range t.Fields {
+		fs := slices.DeleteFunc(slices.Clone(approved.Fields), func(f doc.Field) bool { return f.Name != spec.Name || f.Type != spec.Type })
+		if slices.ContainsFunc(fs, isFromModel) || keepsTables && spec.Type == doc.Table {
+			r.Fields = put(r.Fields, t, spec.Name, fs...)
+		}
+	}
+	return r
+}
+
+func isFromModel(f doc.Field) bool {
+	return f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud
+}
+
 // keep puts what a person said of a document, and the tables a person made, over
 // what was read again since.
 func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {

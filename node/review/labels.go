@@ -141,7 +141,7 @@ var forms = map[doc.FieldType]string{
 	doc.Date: "a date, such as 2026-11-23", doc.Identifier: "a number or code", doc.IBAN: "an IBAN, such as DE89370400440532013000",
 	doc.VATID: "a VAT number with its country, such as DE123456789", doc.Currency: "a currency, such as EUR", doc.Country: "a country, such as DE",
 	doc.Email: "an e-mail address", doc.Phone: "a phone number",
-	doc.Duration: "a duration, such as 18 months",
+	doc.Duration: "a duration, such as 18 months", doc.YesNo: "yes or no",
 }
 
 // canonical returns the value for a reviewer's text. The value of an imported field must match the field's JSON Schema.

@@ -188,6 +188,9 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 	if before.Result != nil {
 		tables = before.Result.Fields
 	}
+	if before.IsApproved() {
+		next.Result = new(withModelValues(*next.Result, *before.Result, t))
+	}
 	keep(next, t, words, tables)
 }
 

@@ -79,6 +79,8 @@ func (e Extractor) extract(c *api.Request) error {
 	c.SetAuditSubject(string(form.id))
 	ctx, cancel := context.WithTimeout(c.DetachedContext(), extractionTimeout)
 	defer cancel()
+	ctx, stop := c.WhileConnected(ctx) // nobody could fetch the result later
+	defer stop()
 	out, err := e.Extract(ctx, form.file, *form.schema, doc.Arrival{Channel: channelHTTP, Sender: c.Principal().String()})
 	if err != nil {
 		return err

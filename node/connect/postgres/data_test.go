@@ -10,7 +10,7 @@ import (
 
 func TestViews_ShowSchemaDataUntilErasure(t *testing.T) {
 	t.Parallel()
-	ticket, err := jsonschema.Convert([]byte(`{"properties": {"load": {"properties": {"netWeight": {"type": "number"}}}}}`), "ticket")
+	ticket, err := jsonschema.Convert([]byte(`{"properties": {"load": {"properties": {"netWeight": {"type": "number", "maximum": 99}}}}}`), "ticket")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,6 +24,7 @@ func TestViews_ShowSchemaDataUntilErasure(t *testing.T) {
 		write(t, s, revs(r, numbered(t, 2, 2))...)
 		same(t, name, query, `ticket {"load": {"netWeight": `+weight+`}}`)
 	}
+	same(t, name, "SELECT problems->0->>'pointer' FROM recto.schema_data", "/load/netWeight")
 	r.Revision, r.State = r.Revision+1, doc.StateErased
 	write(t, s, revs(r)...)
 	same(t, name, query, "")

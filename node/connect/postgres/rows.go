@@ -43,8 +43,7 @@ func buildBatchRows(revs []record.Revision, types ...doc.Type) (batchRows, error
 		if last[r.Record.ID] != i {
 			continue
 		}
-		r.Record.Data = jsonschema.DataOf(types, r.Record, false)
-		if err := c.addDocument(r.Record); err != nil {
+		if err := c.addDocument(jsonschema.WithData(types, r.Record, false)); err != nil {
 			return c, err
 		}
 	}

@@ -40,6 +40,8 @@ type documentEvent struct {
 	Complete bool                           `json:"complete"`
 	// Data has the values in the shape of the type's JSON Schema, if it has one.
 	Data json.RawMessage `json:"data,omitempty"`
+	// DataProblems lists why Data is incomplete, as in doc.Record.
+	DataProblems []doc.ExtractionProblem `json:"data_problems,omitempty"`
 	// InDoubt lists the values that were neither accepted automatically nor confirmed by a person, as in
 	// doc.Result.
 	InDoubt []string `json:"in_doubt"`
@@ -54,7 +56,7 @@ type documentEvent struct {
 func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	event := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
 	event.Reference, event.Metadata, event.ReviewDeferred = r.Reference, r.Metadata, r.IsReviewDeferred()
-	if event.Data = r.Data; len(r.Data) > maxMessageBytes { // it cannot fit, so nothing is dropped for its sake
+	if event.Data, event.DataProblems = r.Data, r.DataProblems; len(r.Data) > maxMessageBytes { // it cannot fit, so nothing is dropped for its sake
 		event.Data, event.Complete = nil, false
 	}
 	if r.Reason != nil {
@@ -92,7 +94,7 @@ func encodeWithinLimit(r doc.Record, event documentEvent) ([]byte, error) {
 			event.InDoubt = slices.DeleteFunc(event.InDoubt, func(name string) bool { return strings.Contains(name, "[") })
 		},
 		func() { event.Fields, event.InDoubt = nil, []string{} },
-		func() { event.Data = nil },
+		func() { event.Data, event.DataProblems = nil, nil },
 		func() { event.Reason, event.Facts = "", nil },
 	} {
 		raw, err := encodeEvent(r, event)

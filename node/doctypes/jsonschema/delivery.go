@@ -1,7 +1,6 @@
 package jsonschema
 
 import (
-	"encoding/json"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -10,13 +9,16 @@ import (
 // AdHocName is the name of the type that a schema has if it is sent with a file instead of being imported.
 const AdHocName = "schema"
 
-// DataOf returns the current values of r, with reviewers' corrections, in the shape of its type's JSON Schema. It
-// returns nil if r has no result, or if its type is not in all or has no usable schema. If acceptedOnly is set,
+// maxDataProblems limits doc.Record.DataProblems, so that they always fit into a webhook message.
+const maxDataProblems = 10
+
+// WithData returns r with Data, its current values in the shape of its type's JSON Schema, and with DataProblems. It
+// returns r unchanged if r has no result, or if its type is not in all or has no schema. If acceptedOnly is set,
 // unverified values count as absent, and so does a table that may lack rows.
-func DataOf(all []doc.Type, r doc.Record, acceptedOnly bool) json.RawMessage {
+func WithData(all []doc.Type, r doc.Record, acceptedOnly bool) doc.Record {
 	i := slices.IndexFunc(all, func(t doc.Type) bool { return r.Result != nil && t.Name == r.Result.Type && len(t.Schema) > 0 })
 	if i < 0 || len(r.Children) > 0 && r.Result.Split != nil {
-		return nil
+		return r
 	}
 	result := *r.Result
 	if acceptedOnly {
@@ -25,9 +27,42 @@ func DataOf(all []doc.Type, r doc.Record, acceptedOnly bool) json.RawMessage {
 	}
 	shaped, err := Shape(all[i], result)
 	if err != nil {
-		return nil
+		shaped = Shaped{Problems: []Problem{{Message: err.Error()}}}
 	}
-	return shaped.Data
+	problems := schemaProblems(shaped)
+	if acceptedOnly {
+		problems = append(problems, withheldLists(all[i], *r.Result, result)...)
+	}
+	r.Data, r.DataProblems = shaped.Data, problems[:min(len(problems), maxDataProblems)]
+	return r
+}
+
+// withheldLists returns a problem for each list that has fewer items in kept than in all. Such a list is still valid,
+// and would look complete.
+func withheldLists(t doc.Type, all, kept doc.Result) (out []doc.ExtractionProblem) {
+	count := func(r doc.Result, s doc.FieldSpec) int {
+		if f := r.Field(s.Name); f != nil && s.Type == doc.Table {
+			return len(f.Rows)
+		}
+		return len(r.Values(s.Name))
+	}
+	for _, s := range t.Fields {
+		if (s.Type == doc.Table || s.Repeated) && count(kept, s) < count(all, s) {
+			out = append(out, doc.ExtractionProblem{Code: doc.ProblemMissing, Pointer: s.Pointer, Message: "unverified items were left out"})
+		}
+	}
+	return out
+}
+
+func schemaProblems(shaped Shaped) (out []doc.ExtractionProblem) {
+	for _, p := range shaped.Problems {
+		problem := doc.ExtractionProblem{Code: doc.ProblemInvalid, Pointer: p.Pointer, Message: p.Message}
+		if p.Missing {
+			problem.Code = doc.ProblemMissing
+		}
+		out = append(out, problem)
+	}
+	return out
 }
 
 // Extraction returns the result r of the type t in the shape of its schema, with everything that makes it incomplete.
@@ -43,13 +78,7 @@ func Extraction(t doc.Type, r doc.Result, detected string, hasModel bool) (doc.E
 			Page: v.Page, Box: v.Box, Evidence: v.Evidence, Source: v.Source, Confidence: v.Confidence, Accepted: v.Accepted,
 		}
 	}
-	for _, p := range shaped.Problems {
-		problem := doc.ExtractionProblem{Code: doc.ProblemInvalid, Pointer: p.Pointer, Message: p.Message}
-		if p.Missing {
-			problem.Code = doc.ProblemMissing
-		}
-		out.Problems = append(out.Problems, problem)
-	}
+	out.Problems, out.Warnings = schemaProblems(shaped), shaped.Assumptions
 	for _, w := range r.AllWarnings() {
 		if w.Code.Hold() == doc.HoldIncomplete || slices.Contains(modelFailures, w.Code) {
 			out.Problems = append(out.Problems, doc.ExtractionProblem{Code: string(w.Code), Message: w.Text})

@@ -15,6 +15,8 @@ type Shaped struct {
 	Values map[string]Value `json:"values"`
 	// Problems lists the required values that are missing from Data, and the values that break a constraint.
 	Problems []Problem `json:"problems,omitempty"`
+	// Assumptions describes each value that had to be completed to match its format.
+	Assumptions []string `json:"assumptions,omitempty"`
 }
 
 // Value describes where a value comes from, and whether it is accepted.
@@ -51,14 +53,15 @@ func Shape(t doc.Type, r doc.Result) (Shaped, error) {
 	if data == nil && len(problems) > 0 {
 		problems = []Problem{{Message: missingValue, Missing: true}}
 	}
-	return Shaped{Data: encode(data), Values: s.values, Problems: append(s.problems, problems...)}, err
+	return Shaped{Data: encode(data), Values: s.values, Problems: append(s.problems, problems...), Assumptions: s.assumptions}, err
 }
 
 // shaper builds one Shaped.
 type shaper struct {
-	specs    map[*node]doc.FieldSpec
-	values   map[string]Value
-	problems []Problem
+	specs       map[*node]doc.FieldSpec
+	values      map[string]Value
+	problems    []Problem
+	assumptions []string
 }
 
 // scope holds the values of a document, or of one row of a table.
@@ -223,8 +226,15 @@ func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope
 	switch allowed, _ := summaryOf(spec); {
 	case f.Value == "" && (!spec.Repeated || f.Raw != "null") && allowed.kinds&kindString != 0:
 		v = "" // a model's null leaves no field or cell, and an item with the printed text "null"
-	case !byModel && allowed.body.text("format") == "date-time" && isoDate.MatchString(f.Value):
-		v = f.Value + timeIn(f.Raw)
+	case allowed.body.text("format") == "date-time" && isoDate.MatchString(f.Value):
+		printed := f.Raw
+		if byModel {
+			printed = "" // the passage may have other times
+		}
+		timestamp, assumed := timeIn(printed)
+		if v = f.Value + timestamp; assumed != "" {
+			s.assumptions = append(s.assumptions, pointer+": "+assumed)
+		}
 	}
 	name, parts := f.Name, groupByName(f.Parts)
 	if in.table != nil {

@@ -137,7 +137,7 @@ func toScalar(s doc.FieldSpec, allowed summary, text string) any {
 	}
 	switch format := allowed.body.text("format"); {
 	case format == "date-time" && isoDate.MatchString(text):
-		return text + timeIn("")
+		return text + midnight
 	case format == "duration" && s.Type == doc.Duration:
 		return isoDuration(text)
 	}
@@ -150,20 +150,25 @@ var (
 	durationForm = regexp.MustCompile(`^(\d+) (year|month|week|day|hour|minute|second)s?$`)
 )
 
+const midnight = "T00:00:00Z"
+
 var timeOfDay = regexp.MustCompile(`(?i)(?:^|[^\d:+])(\d{1,2}):([0-5]\d)(?:(:[0-5]\d)([+-]\d\d:\d\d)?)?(?: ?([ap])\.?m\b)?`)
 
 // timeIn returns the time of day in the printed text of a date, as the end of an RFC 3339 timestamp. Midnight and UTC
-// stand in for what the text omits, because the format requires both.
-func timeIn(printed string) string {
+// stand in for what the text omits, because the format requires both; assumed then says so.
+func timeIn(printed string) (timestamp, assumed string) {
 	m := timeOfDay.FindStringSubmatch(printed)
 	if m == nil || value.Int(m[1]) > 23 {
-		return "T00:00:00Z"
+		return midnight, "no time was found, so midnight UTC is assumed"
 	}
 	hour := value.Int(m[1])
 	if m[5] != "" {
 		hour = hour%12 + map[string]int{"p": 12}[strings.ToLower(m[5])]
 	}
-	return fmt.Sprintf("T%02d:%s%s%s", hour, m[2], cmp.Or(m[3], ":00"), cmp.Or(m[4], "Z"))
+	if m[4] == "" {
+		assumed = "no UTC offset was found, so UTC is assumed"
+	}
+	return fmt.Sprintf("T%02d:%s%s%s", hour, m[2], cmp.Or(m[3], ":00"), cmp.Or(m[4], "Z")), assumed
 }
 
 // isoDuration returns a canonical duration such as "18 months" in ISO 8601, and other text unchanged.

@@ -84,6 +84,7 @@ schemas:
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
       duplicate: The same file had been received before. Only in the response to an upload with wait.
       data: The values in the shape of the JSON Schema from which the document's type was imported, with reviewers' corrections. Absent for other types.
+      data_problems: Up to ten reasons why data does not match the schema, such as a missing required value. Absent if data is valid.
   doc.Extraction:
     description: The content of a file in the shape of a JSON Schema.
     properties:

@@ -57,7 +57,7 @@ CREATE OR REPLACE VIEW recto.uploads AS
   WHERE record ? 'reference' OR record ? 'metadata';
 
 CREATE OR REPLACE VIEW recto.schema_data AS
-  SELECT h.document, h.type, h.state, h.name AS file, r.record->'data' AS data
+  SELECT h.document, h.type, h.state, h.name AS file, r.record->'data' AS data, r.record->'data_problems' AS problems
   FROM recto.headers h JOIN recto.records r USING (document)
   WHERE r.record ? 'data';
 
