@@ -21,7 +21,6 @@ var otherWrites = map[string][]string{
 	"node/health/health.go":     {"r.Checks"},
 	"node/learn/curve.go":       {"step.Accepted"},
 	"node/learn/eval/score.go":  {"m.Accepted"},
-	"node/llm/fill/accuracy.go": {"out.Accepted"},
 }
 
 func TestOnlyPackageAcceptDecidesAboutValues(t *testing.T) {

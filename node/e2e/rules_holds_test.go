@@ -21,7 +21,6 @@ var otherRouteWrites = map[string][]string{
 	"node/api/procedure/procedure.go": {"data.Holds"},
 	"node/api/retention/retention.go": {"view.Holds"},
 	"node/learn/curve.go":             {"step.Holds"},
-	"node/llm/fill/accuracy.go":       {"out.Holds"},
 }
 
 func TestOnlyHoldsDecideTheRoute(t *testing.T) {

@@ -66,17 +66,6 @@ func MaxCost(p doc.Provider, body []byte) (doc.Cost, error) {
 	return out, nil
 }
 
-// MaxCost returns an upper bound on the cost of sending the LLM request body to provider, or an error if the cost
-// cannot be bounded; see MaxCost.
-func (p *Budget) MaxCost(provider doc.Provider, body []byte) (doc.Cost, error) {
-	return MaxCost(provider, body)
-}
-
-// ActualCost returns the cost of the tokens that a provider reports; see ActualCost.
-func (p *Budget) ActualCost(provider doc.Provider, used doc.Cost) doc.Cost {
-	return ActualCost(provider, used)
-}
-
 // ActualCost returns used with Micros set to the price of the tokens that the provider reported.
 func ActualCost(p doc.Provider, used doc.Cost) doc.Cost {
 	used.Micros = 0
@@ -118,10 +107,11 @@ func FindImages(body []byte) ([]Image, error) {
 	var out []Image
 	d := json.NewDecoder(bytes.NewReader(body))
 	d.UseNumber()
-	var all any
+	var all map[string]any
 	if err := d.Decode(&all); err != nil {
 		return nil, unknownPriceError("the LLM request is not valid JSON: %v", err)
 	}
+	delete(all, "response_format") // a user's schema may have a property named image_url
 	var walk func(v any) error
 	walk = func(v any) error {
 		switch v := v.(type) {

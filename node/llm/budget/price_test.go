@@ -87,3 +87,11 @@ func TestMoney(t *testing.T) {
 		}
 	}
 }
+
+func TestPropertyNamedImageURLIsNoImage(t *testing.T) {
+	t.Parallel()
+	const body = `{"max_tokens":5,"response_format":{"json_schema":{"schema":{"properties":{"image_url":{"type":"string"}}}}}}`
+	if _, err := budget.MaxCost(fourO, []byte(body)); err != nil {
+		t.Error(err)
+	}
+}

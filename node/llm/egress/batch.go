@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
 )
 
 // This file implements batched LLM requests. Each request is authorised, charged and logged as if it were sent
@@ -113,17 +114,11 @@ func (g *Gate) admitBatchLine(ctx context.Context, p doc.Provider, l *doc.BatchL
 	if err != nil {
 		return err
 	}
-	s := allowed.sent.Sending
-	commit, err := g.cfg.Purse.Reserve(ctx, allowed.settings.Caps, s.Type, s.Source, s.Most.Micros)
+	number, commit, err := g.reserveAndLog(ctx, allowed)
 	if err != nil {
 		return err
 	}
-	number, err := g.ledger.logIntent(ctx, allowed)
-	if err != nil {
-		commit(0)
-		return err
-	}
-	l.Sending, l.Member, l.Number = s, g.cfg.Member, number
+	l.Sending, l.Member, l.Number = allowed.sent.Sending, g.cfg.Member, number
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.batched[number] = commit
@@ -226,7 +221,7 @@ func providerErrorCode(raw []byte, status int) string {
 // reservation was made by another node or before a restart, the budget stays charged with the maximum cost.
 func (g *Gate) RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.EgressOutcome) (doc.Cost, error) {
 	if o.Cost.TokensIn > 0 || o.Cost.TokensOut > 0 {
-		o.Cost = g.cfg.Purse.ActualCost(withBatchPrices(p, true), o.Cost)
+		o.Cost = budget.ActualCost(withBatchPrices(p, true), o.Cost)
 	}
 	if l.Member != g.cfg.Member || l.Number == 0 {
 		return o.Cost, nil

@@ -13,29 +13,11 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
-
-// Budget prices LLM requests and enforces the spending limits.
-type Budget interface {
-	// MaxCost returns an upper bound on a request's cost, or an error if no bound is known.
-	MaxCost(p doc.Provider, body []byte) (doc.Cost, error)
-	ActualCost(p doc.Provider, used doc.Cost) doc.Cost
-	Reserve(ctx context.Context, caps doc.SpendingLimits, docType, source string, micros int64) (settle func(micros int64), err error)
-	// Account returns a snapshot of this node's spending, and Resume restores it after a restart.
-	Account() []byte
-	Resume(account []byte) error
-	StartNextDay(ctx context.Context) error   // run by one node for the cluster
-	ReleaseUnspent(ctx context.Context) error // returns this node's unspent allowance
-	// ReleaseExcess returns the allowance drawn from limits that have since been lowered below that amount.
-	ReleaseExcess(ctx context.Context, caps doc.SpendingLimits) error
-	LimitUsage(caps doc.SpendingLimits) ([]doc.SpendingLimitUsage, error)
-	// Spent returns the cluster's spending today and this month, and ReportSpending publishes this node's part.
-	Spent() (doc.LLMSpending, error)
-	ReportSpending(ctx context.Context) error
-}
 
 // Metrics counts LLM requests by provider and outcome.
 type Metrics interface {
@@ -48,8 +30,8 @@ type Config struct {
 	Dir    string // directory for this node's local state
 	State  setting.Store
 	Store  blob.Store
-	// Purse prices the requests and enforces the spending limits.
-	Purse   Budget
+	// Purse enforces the spending limits.
+	Purse   *budget.Budget
 	Silence func() time.Duration         // time since the last contact with the leader
 	Key     func(provider string) string // API key from this node's configuration
 	Secrets setting.Store                // the cluster's encrypted settings; may be nil
@@ -188,14 +170,8 @@ func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_
 	if err := g.ledger.LoadHead(ctx); err != nil {
 		return nil, nil, err
 	}
-	s := p.sent.Sending
-	commit, err := g.cfg.Purse.Reserve(ctx, p.settings.Caps, s.Type, s.Source, s.Most.Micros)
-	if err != nil {
-		return nil, nil, err
-	}
-	f := &activeRequest{g: g, p: p, settleBudget: commit, began: time.Now()}
-	if f.number, err = g.ledger.logIntent(ctx, p); err != nil {
-		commit(0)
+	f := &activeRequest{g: g, p: p, began: time.Now()}
+	if f.number, f.settleBudget, err = g.reserveAndLog(ctx, p); err != nil {
 		return nil, nil, err
 	}
 	ctx = f.register(ctx)
@@ -208,4 +184,16 @@ func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_
 		return nil, nil, errors.Join(err, logErr)
 	}
 	return resp, f.finish, nil
+}
+
+// reserveAndLog reserves the maximum cost of a request and writes it to the egress log. It returns the number of the
+// log entry, and the function that replaces the reservation with the actual cost.
+func (g *Gate) reserveAndLog(ctx context.Context, p permit) (number uint64, commit func(micros int64), err error) {
+	if commit, err = g.cfg.Purse.Reserve(ctx, p.settings.Caps, p.sent.Type, p.sent.Source, p.sent.Most.Micros); err != nil {
+		return 0, nil, err
+	}
+	if number, err = g.ledger.logIntent(ctx, p); err != nil {
+		commit(0)
+	}
+	return number, commit, err
 }

@@ -317,7 +317,7 @@ func TestGate_StopEndsWhatIsUnderWay(t *testing.T) {
 	answer := make(chan error, 1)
 	go func() { answer <- s.ask(question(), body(1)) }()
 	<-arrived
-	if err := s.gate.Settings().Stop(t.Context(), "ada"); err != nil {
+	if err := s.gate.Stop(t.Context(), "ada"); err != nil {
 		t.Fatal(err)
 	}
 	if err := <-answer; doc.DetailOf(err) != doc.DetailCloudStopped {
@@ -326,7 +326,7 @@ func TestGate_StopEndsWhatIsUnderWay(t *testing.T) {
 	if err := s.ask(question(), body(2)); doc.DetailOf(err) != doc.DetailCloudStopped || !strings.Contains(err.Error(), "ada") {
 		t.Errorf("after the stop: %v", err)
 	}
-	if err := s.gate.Settings().Resume(t.Context()); err != nil {
+	if err := s.gate.Resume(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	s.out.setAnswer(nil)

@@ -2,6 +2,7 @@ package egress
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -38,7 +39,7 @@ func newLedger(cfg Config) *ledger {
 	l := &ledger{cfg: cfg}
 	l.Writer = hashchain.New(hashchain.Config{
 		Member: cfg.Member, File: filepath.Join(cfg.Dir, "last.json"), Store: cfg.Store, State: cfg.State, Ends: ledgerHeads, Name: "the egress log",
-		Later: l.lastEntryAfter, Account: func() []byte { return cfg.Purse.Account() }, Resume: func(account []byte) error { return cfg.Purse.Resume(account) }, Logger: cfg.Logger,
+		Later: l.lastEntryAfter, Account: cfg.Purse.Account, Resume: cfg.Purse.Resume, Logger: cfg.Logger,
 	})
 	return l
 }
@@ -100,12 +101,7 @@ func bodyKey(s doc.SentRequest) string {
 }
 
 // documentSegment returns the part of a blob key that names a document: its ID, or noDocument.
-func documentSegment(id doc.ID) string {
-	if id == "" {
-		return noDocument
-	}
-	return string(id)
-}
+func documentSegment(id doc.ID) string { return cmp.Or(string(id), noDocument) }
 
 // entryKey returns the blob store key of one entry in the egress log, which records outbound LLM requests. number
 // is the entry's sequence number on the node nodeID. id is the document concerned, if any. digest is the hash of

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
 )
 
 // Size limits of request and response bodies, in bytes.
@@ -69,7 +70,7 @@ func (g *Gate) authorise(s doc.EgressRequest, r *http.Request) (permit, error) {
 	if err := p.checkPolicy(); err != nil {
 		return p, err
 	}
-	return p, p.setMaxCost(g.cfg.Purse)
+	return p, p.setMaxCost()
 }
 
 // readRequestBody reads and closes the whole body of an LLM request, so that it can be checked before any of it is
@@ -138,8 +139,8 @@ func containsImage(body []byte) bool { return imagePattern.Match(body) }
 
 // setMaxCost calculates the most that the LLM request can cost from its body, and stores the amount in p. A higher
 // maximum that is already stored is kept.
-func (p *permit) setMaxCost(pricer Budget) error {
-	maxCost, err := pricer.MaxCost(withBatchPrices(p.provider, p.sent.Batch), p.body)
+func (p *permit) setMaxCost() error {
+	maxCost, err := budget.MaxCost(withBatchPrices(p.provider, p.sent.Batch), p.body)
 	if err != nil {
 		return err
 	}

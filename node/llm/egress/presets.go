@@ -40,9 +40,6 @@ var presets = []doc.Provider{
 	},
 }
 
-// Presets returns the initial settings for commonly used models.
-func Presets() []doc.Provider { return presets }
-
 // retirementNotice is how long before a model's retirement the warnings begin.
 const retirementNotice = 45 * 24 * time.Hour
 

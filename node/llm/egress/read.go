@@ -105,7 +105,7 @@ func (g *Gate) Entry(ctx context.Context, requestID string) (doc.EgressEntry, []
 	if e.Sent == nil {
 		return doc.EgressEntry{}, nil, errNotFound
 	}
-	all, err := g.readRequests(ctx, nodePrefix(nodeID), fmt.Sprintf("%s%012d", nodePrefix(nodeID), number), documentSegmentID(e.Sent.Document))
+	all, err := g.readRequests(ctx, nodePrefix(nodeID), fmt.Sprintf("%s%012d", nodePrefix(nodeID), number), cmp.Or(e.Sent.Document, noDocument))
 	if err != nil || len(all) == 0 {
 		return doc.EgressEntry{}, nil, cmp.Or(err, error(errNotFound))
 	}
@@ -115,10 +115,6 @@ func (g *Gate) Entry(ctx context.Context, requestID string) (doc.EgressEntry, []
 	}
 	return all[0], body, err
 }
-
-// documentSegmentID returns the text that stands for the document id in the blob keys of egress log entries. That
-// is id itself, or noDocument if id is empty. It is used to filter entries by document.
-func documentSegmentID(id doc.ID) doc.ID { return doc.ID(documentSegment(id)) }
 
 // VerifyLog verifies the whole egress log and reports missing or altered entries.
 func (g *Gate) VerifyLog(ctx context.Context) (doc.EgressLogCheck, error) {

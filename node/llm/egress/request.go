@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
 )
 
 // activeRequest holds the state of one outbound LLM request, from when it is written to the egress log until its
@@ -121,7 +122,7 @@ func (f *activeRequest) finish(o doc.EgressOutcome) (doc.Cost, error) {
 		case o.Cost.TokensIn == 0 && o.Cost.TokensOut == 0:
 			o.Cost = f.p.sent.Most // it may have been billed
 		default:
-			o.Cost = f.g.cfg.Purse.ActualCost(withBatchPrices(f.p.provider, f.p.sent.Batch), o.Cost)
+			o.Cost = budget.ActualCost(withBatchPrices(f.p.provider, f.p.sent.Batch), o.Cost)
 		}
 		f.settleBudget(o.Cost.Micros)
 		*f.p.outcome = o

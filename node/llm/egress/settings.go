@@ -89,13 +89,13 @@ func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.
 
 // Stop activates the emergency stop, which blocks outbound LLM requests on all nodes until Resume is called. by
 // names the user who activated it.
-func (s Settings) Stop(ctx context.Context, by string) error {
-	return s.emergencyStop().Overwrite(ctx, doc.EmergencyStop{By: by, At: time.Now().UTC()})
+func (g *Gate) Stop(ctx context.Context, by string) error {
+	return g.settings.emergencyStop().Overwrite(ctx, doc.EmergencyStop{By: by, At: time.Now().UTC()})
 }
 
 // Resume lifts the emergency stop.
-func (s Settings) Resume(ctx context.Context) error {
-	return s.emergencyStop().Delete(ctx)
+func (g *Gate) Resume(ctx context.Context) error {
+	return g.settings.emergencyStop().Delete(ctx)
 }
 
 // Stopped returns the active emergency stop, or nil if there is none.
@@ -120,10 +120,3 @@ func (g *Gate) Set(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, err
 		return nil
 	})
 }
-
-// Stop activates the emergency stop, which blocks outbound LLM requests on all nodes. by names the user who
-// activated it.
-func (g *Gate) Stop(ctx context.Context, by string) error { return g.settings.Stop(ctx, by) }
-
-// Resume lifts the emergency stop.
-func (g *Gate) Resume(ctx context.Context) error { return g.settings.Resume(ctx) }

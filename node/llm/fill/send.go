@@ -109,9 +109,6 @@ func (c *session) addUsage(p doc.Provider, cost doc.Cost) {
 	}
 }
 
-// CachePrefix returns the key prefix under which the LLM responses for a document are cached.
-func CachePrefix(id doc.ID) string { return "answers/" + string(id) + "/" }
-
 // cacheKey returns the response cache key for q: the document's prefix followed by a hash of the provider URL,
 // model, prompt, schema, output limit and images.
 func cacheKey(id doc.ID, p doc.Provider, q doc.LLMRequest) string {
@@ -122,5 +119,5 @@ func cacheKey(id doc.ID, p doc.Provider, q doc.LLMRequest) string {
 	for _, jpeg := range q.Pictures {
 		fmt.Fprintf(h, "%d %s", len(jpeg), jpeg)
 	}
-	return CachePrefix(id) + hex.EncodeToString(h.Sum(nil)) + ".json"
+	return "answers/" + string(id) + "/" + hex.EncodeToString(h.Sum(nil)) + ".json"
 }

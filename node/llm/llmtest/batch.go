@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -17,8 +18,6 @@ type batchStore struct {
 	mu sync.Mutex
 	// files holds the content of each file, by file ID.
 	files map[string][]byte
-	// names holds the name of each file, by file ID.
-	names map[string]string
 	all   []*batchJob
 	// next is the counter from which new IDs are made.
 	next    int
@@ -42,27 +41,21 @@ type batchJob struct {
 		Completed int `json:"completed"`
 		Failed    int `json:"failed"`
 	} `json:"request_counts"`
-	Refused *batchErrors `json:"errors"` // why the whole batch failed
+	Refused object `json:"errors"` // why the whole batch failed
 	// began is when the batch was created.
 	began time.Time
 	ends  time.Time // when cancellation completes
 }
 
-// batchErrors is the list of errors of a failed batch.
-type batchErrors struct {
-	Object string              `json:"object"`
-	Data   []map[string]string `json:"data"`
-}
-
 func (s *Server) registerBatchRoutes() {
-	s.batches.files, s.batches.names = map[string][]byte{}, map[string]string{}
+	s.batches.files = map[string][]byte{}
 	s.mux.HandleFunc("POST /v1/files", s.handleUpload)
 	s.mux.HandleFunc("GET /v1/files/{id}/content", s.handleFileContent)
 	s.mux.HandleFunc("DELETE /v1/files/{id}", s.handleDeleteFile)
 	s.mux.HandleFunc("POST /v1/batches", s.handleCreateBatch)
 	s.mux.HandleFunc("GET /v1/batches", s.handleListBatches)
-	s.mux.HandleFunc("GET /v1/batches/{id}", s.handleGetBatch)
-	s.mux.HandleFunc("POST /v1/batches/{id}/cancel", s.handleCancelBatch)
+	s.mux.HandleFunc("GET /v1/batches/{id}", s.handleBatch(s.advanceBatch))
+	s.mux.HandleFunc("POST /v1/batches/{id}/cancel", s.handleBatch(s.cancelBatch))
 }
 
 // Files returns the number of files currently stored.
@@ -80,10 +73,10 @@ func (s *Server) Uploads() int {
 }
 
 // addFile stores a file and returns its new ID. The caller must hold b.mu.
-func (b *batchStore) addFile(name string, content []byte) string {
+func (b *batchStore) addFile(content []byte) string {
 	b.next++
 	id := "file-" + strconv.Itoa(b.next)
-	b.files[id], b.names[id] = content, name
+	b.files[id] = content
 	return id
 }
 
@@ -104,7 +97,7 @@ func (s *Server) handleUpload(w http.ResponseWriter, r *http.Request) {
 	s.batches.mu.Lock()
 	defer s.batches.mu.Unlock()
 	s.batches.uploads++
-	writeJSON(w, http.StatusOK, map[string]any{"id": s.batches.addFile(h.Filename, content), "object": "file", "bytes": len(content), "filename": h.Filename, "purpose": "batch"})
+	writeJSON(w, http.StatusOK, map[string]any{"id": s.batches.addFile(content), "object": "file", "bytes": len(content), "filename": h.Filename, "purpose": "batch"})
 }
 
 // handleFileContent returns the content of a file stored in the fake provider.
@@ -141,7 +134,7 @@ func (s *Server) handleCreateBatch(w http.ResponseWriter, r *http.Request) {
 	s.batches.all = append(s.batches.all, b)
 	writeJSON(w, http.StatusOK, b) // like a real provider, report a rejection only later
 	if s.cfg.NoBatches != "" {
-		b.Status, b.Refused = "failed", &batchErrors{"list", []map[string]string{{"code": s.cfg.NoBatches, "message": "The batch was refused."}}}
+		b.Status, b.Refused = "failed", object{"object": "list", "data": []object{{"code": s.cfg.NoBatches, "message": "The batch was refused."}}}
 	}
 }
 
@@ -151,25 +144,23 @@ func (s *Server) handleListBatches(w http.ResponseWriter, _ *http.Request) {
 	writeJSON(w, http.StatusOK, map[string]any{"object": "list", "data": s.batches.all, "has_more": false})
 }
 
-// findBatch returns the batch named in the request's path, or nil. The caller must hold s.batches.mu.
-func (s *Server) findBatch(r *http.Request) *batchJob {
-	for _, b := range s.batches.all {
-		if b.ID == r.PathValue("id") {
-			return b
+// handleBatch returns the handler that applies change to the batch in the request's path, and returns its status.
+func (s *Server) handleBatch(change func(*batchJob)) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		s.batches.mu.Lock()
+		defer s.batches.mu.Unlock()
+		i := slices.IndexFunc(s.batches.all, func(b *batchJob) bool { return b.ID == r.PathValue("id") })
+		if i < 0 {
+			writeAPIError(w, http.StatusNotFound, "invalid_request_error", "", "No such batch.")
+			return
 		}
+		change(s.batches.all[i])
+		writeJSON(w, http.StatusOK, s.batches.all[i])
 	}
-	return nil
 }
 
-// handleGetBatch returns the status of a batch, first finishing the batch if its configured duration has elapsed.
-func (s *Server) handleGetBatch(w http.ResponseWriter, r *http.Request) {
-	s.batches.mu.Lock()
-	defer s.batches.mu.Unlock()
-	b := s.findBatch(r)
-	if b == nil {
-		writeAPIError(w, http.StatusNotFound, "invalid_request_error", "", "No such batch.")
-		return
-	}
+// advanceBatch finishes a batch or its cancellation if the configured time has elapsed.
+func (s *Server) advanceBatch(b *batchJob) {
 	if b.Status == "in_progress" && time.Since(b.began) >= s.cfg.BatchTakes {
 		s.runBatch(b, 1-s.cfg.Expires)
 		if b.Status = "completed"; s.cfg.Expires > 0 {
@@ -179,22 +170,13 @@ func (s *Server) handleGetBatch(w http.ResponseWriter, r *http.Request) {
 	if b.Status == "cancelling" && time.Now().After(b.ends) {
 		b.Status = "cancelled"
 	}
-	writeJSON(w, http.StatusOK, b)
 }
 
-func (s *Server) handleCancelBatch(w http.ResponseWriter, r *http.Request) {
-	s.batches.mu.Lock()
-	defer s.batches.mu.Unlock()
-	b := s.findBatch(r)
-	if b == nil {
-		writeAPIError(w, http.StatusNotFound, "invalid_request_error", "", "No such batch.")
-		return
-	}
+func (s *Server) cancelBatch(b *batchJob) {
 	if b.Status == "in_progress" {
 		s.runBatch(b, min(1, time.Since(b.began).Seconds()/max(0.001, s.cfg.BatchTakes.Seconds())))
 		b.Status, b.ends = "cancelling", time.Now().Add(s.cfg.Cancelling)
 	}
-	writeJSON(w, http.StatusOK, b)
 }
 
 // runBatch answers the given fraction (0 to 1) of a batch's requests, from the start. The remaining requests, and
@@ -237,18 +219,13 @@ func (s *Server) runBatch(b *batchJob, fraction float64) {
 		}
 	}
 	if out.Len() > 0 {
-		id := s.batches.addFile("output", out.Bytes())
+		id := s.batches.addFile(out.Bytes())
 		b.Output = &id
 	}
 	if errFile.Len() > 0 {
-		id := s.batches.addFile("errors", errFile.Bytes())
+		id := s.batches.addFile(errFile.Bytes())
 		b.Errors = &id
 	}
 }
 
-func writeJSONLine(to *bytes.Buffer, line any) {
-	raw, err := json.Marshal(line)
-	if err == nil {
-		to.Write(append(raw, '\n'))
-	}
-}
+func writeJSONLine(to *bytes.Buffer, line any) { _ = json.NewEncoder(to).Encode(line) } // maps of JSON values always encode

@@ -10,7 +10,6 @@ import (
 	"io"
 	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 )
@@ -88,10 +87,6 @@ func (s *Server) handleChat(w http.ResponseWriter, r *http.Request) {
 	if injectHTTPFault(w, r, f) {
 		return
 	}
-	w.Header().Set("X-Ratelimit-Limit-Requests", "5000")
-	w.Header().Set("X-Ratelimit-Remaining-Requests", strconv.Itoa(4999))
-	w.Header().Set("X-Ratelimit-Reset-Requests", "12ms")
-	w.Header().Set("X-Request-Id", "req_"+strconv.FormatUint(uint64(s.seededFraction("id", string(body))*(1<<53)), 16))
 	var q chatRequest
 	if err := json.Unmarshal(body, &q); err != nil {
 		writeAPIError(w, http.StatusBadRequest, "invalid_request_error", "", "We could not parse the JSON body of your request.")
@@ -111,41 +106,13 @@ func (s *Server) handleChat(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// usage holds the token counts of a chat completion response.
-type usage struct {
-	Prompt     int `json:"prompt_tokens"`
-	Completion int `json:"completion_tokens"`
-	Total      int `json:"total_tokens"`
-}
-
-// assistantMessage is the model's message in a chat completion response.
-type assistantMessage struct {
-	Role    string  `json:"role"`
-	Content *string `json:"content"`
-	Refusal *string `json:"refusal"`
-}
-
-// choice is one generated answer in a chat completion response.
-type choice struct {
-	Index   int              `json:"index"`
-	Message assistantMessage `json:"message"`
-	Finish  string           `json:"finish_reason"`
-}
-
-// completion is the response body of the chat completions API.
-type completion struct {
-	ID      string   `json:"id"`
-	Object  string   `json:"object"`
-	Created int64    `json:"created"`
-	Model   string   `json:"model"`
-	Choices []choice `json:"choices"`
-	Usage   usage    `json:"usage"`
-}
+// object is a JSON object in a response.
+type object = map[string]any
 
 // completeChat produces the fake LLM's response to the chat request q. document is the key of the correct values
 // in Config.Labels, or "" if unknown. f is the failure to simulate, if any. For a request that a real provider
 // would reject, it returns that provider's HTTP status and error.
-func (s *Server) completeChat(q chatRequest, document string, f Fault) (status int, out completion, err error) {
+func (s *Server) completeChat(q chatRequest, document string, f Fault) (status int, out object, err error) {
 	m, ok := s.findModel(q.Model)
 	if !ok || !m.Ends.IsZero() && time.Now().After(m.Ends) {
 		return http.StatusNotFound, out, fmt.Errorf("the model %q does not exist or you do not have access to it", q.Model)
@@ -179,32 +146,30 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 		tokens -= Tokens(text) - Tokens(seen)
 		text = seen
 	}
-	content := s.respond(text, schema.Schema, document)
-	c := choice{Message: assistantMessage{Role: "assistant", Content: &content}, Finish: "stop"}
-	switch f {
-	case Cut:
-		*c.Message.Content, c.Finish = content[:len(content)/2], "length"
-	case Refusal:
-		refusal := "I'm sorry, but I can't help with that."
-		c.Message = assistantMessage{Role: "assistant", Refusal: &refusal}
-	case Schema:
-		*c.Message.Content = `The answer is {"value": "12.00"}.`
-	default:
+	message, finish, used := m.generate(q, s.respond(text, schema.Schema, document), f)
+	return http.StatusOK, object{
+		"id": "chatcmpl-1", "object": "chat.completion", "created": time.Now().Unix(), "model": m.ID,
+		"choices": []object{{"index": 0, "message": message, "finish_reason": finish}},
+		"usage":   object{"prompt_tokens": tokens, "completion_tokens": used, "total_tokens": tokens + used},
+	}, nil
+}
+
+// generate returns the message in which the model answers q with content, or fails with f, the reason why the message
+// ends, and its tokens.
+func (m Model) generate(q chatRequest, content string, f Fault) (message object, finish string, tokens int) {
+	message, finish = object{"role": "assistant", "content": content, "refusal": nil}, "stop"
+	limit, reasoning := max(q.MaxTokens, q.MaxCompletionTokens), m.reasoningTokens(q)
+	switch tokens = Tokens(content) + reasoning; {
+	case f == Refusal:
+		message["content"], message["refusal"] = nil, "I'm sorry, but I can't help with that."
+	case limit > 0 && tokens > limit: // reasoning may have used up all output tokens
+		message["content"], finish, tokens = content[:len(content)*max(0, limit-reasoning)/max(1, Tokens(content))], "length", limit
+	case f == Cut:
+		message["content"], finish = content[:len(content)/2], "length"
+	case f == Schema:
+		message["content"] = `The answer is {"value": "12.00"}.`
 	}
-	used := usage{Prompt: tokens, Completion: Tokens(content)}
-	maxTokens := max(q.MaxTokens, q.MaxCompletionTokens)
-	reasoning := m.reasoningTokens(q)
-	switch {
-	case maxTokens > 0 && reasoning >= maxTokens: // reasoning used up all output tokens
-		empty := ""
-		c.Message.Content, c.Finish, used.Completion = &empty, "length", maxTokens
-	case maxTokens > 0 && used.Completion > maxTokens-reasoning:
-		*c.Message.Content, c.Finish, used.Completion = content[:len(content)*(maxTokens-reasoning)/used.Completion], "length", maxTokens
-	default:
-		used.Completion += reasoning
-	}
-	used.Total = used.Prompt + used.Completion
-	return http.StatusOK, completion{ID: "chatcmpl-" + strconv.FormatUint(uint64(s.seededFraction("answer", text)*(1<<53)), 36), Object: "chat.completion", Created: time.Now().Unix(), Model: m.ID, Choices: []choice{c}, Usage: used}, nil
+	return message, finish, tokens
 }
 
 // truncateToContext returns the end of text that fits in the model's context window.

@@ -22,7 +22,6 @@ type Labels map[string]map[string]string
 const (
 	LabelType    = "@type"    // the name of the document's type
 	LabelAbout   = "@about"   // the description of a document that has no type
-	LabelStarts  = "@starts"  // the pages on which further documents begin, as a JSON array
 	LabelPrinted = "@printed" // follows a field's name: the passage that supports a value that is not printed
 )
 
@@ -135,18 +134,14 @@ func (s *Server) answerFromLabels(q fieldPrompt, document string) string {
 	for _, f := range q.fields {
 		fields[f.name] = s.answerMember(q, f, document)
 	}
-	about := labels[LabelAbout]
-	if labels == nil {
-		about = describeDocument(lines)
-	}
-	title, printed, _ := strings.Cut(about, ": ")
+	title, printed, _ := strings.Cut(labels[LabelAbout], ": ")
 	kind := cmp.Or(labels[LabelType], guessKind(q, labels))
 	if !slices.Contains(q.kinds, kind) {
 		kind = prompt.KindOther
 	}
 	members := map[string]any{
 		"title": title, "labels": slices.Collect(strings.Lines(printed)), "kind": kind, "fields": fields,
-		"further_documents": json.RawMessage(cmp.Or(labels[LabelStarts], "[]")),
+		"further_documents": []int{},
 	}
 	for i, m := range q.format {
 		if _, ok := members[m.Name]; !ok { // the tests of the transport ask for a bare amount

@@ -1,5 +1,5 @@
 // Package llmtest implements a fake LLM provider for tests and experiments. It is an HTTP handler that serves the
-// chat completions protocol, including images, strict schemas, usage, rate limit headers, batch files and retired
+// chat completions protocol, including images, strict schemas, usage, batch files and retired
 // models, and it can fail in the ways that real providers do. It has no language model: it answers from
 // ground-truth labels, with a configurable error rate, so measurements made with it test the request pipeline and
 // say nothing about any model.
@@ -141,26 +141,14 @@ func (s *Server) findModel(id string) (Model, bool) {
 
 // handleModels serves GET /v1/models, including each model's shutdown date if known.
 func (s *Server) handleModels(w http.ResponseWriter, _ *http.Request) {
-	type entry struct {
-		ID       string  `json:"id"`
-		Object   string  `json:"object"`
-		Created  int64   `json:"created"`
-		OwnedBy  string  `json:"owned_by"`
-		Shutdown *string `json:"shutdown_date,omitempty"`
-	}
-	list := struct {
-		Object string  `json:"object"`
-		Data   []entry `json:"data"`
-	}{Object: "list", Data: []entry{}}
+	var data []object
 	for _, m := range s.cfg.Models {
-		e := entry{ID: m.ID, Object: "model", Created: 1767225600, OwnedBy: "stand-in"}
-		if !m.Ends.IsZero() {
-			date := m.Ends.Format(time.DateOnly)
-			e.Shutdown = &date
+		entry := object{"id": m.ID, "object": "model", "created": 1767225600, "owned_by": "stand-in"}
+		if data = append(data, entry); !m.Ends.IsZero() {
+			entry["shutdown_date"] = m.Ends.Format(time.DateOnly)
 		}
-		list.Data = append(list.Data, e)
 	}
-	writeJSON(w, http.StatusOK, list)
+	writeJSON(w, http.StatusOK, object{"object": "list", "data": data})
 }
 
 func writeJSON(w http.ResponseWriter, status int, body any) {
@@ -176,11 +164,5 @@ func writeJSON(w http.ResponseWriter, status int, body any) {
 // writeAPIError writes a JSON error response in the format of the OpenAI API. kind is the error's "type" member,
 // and code is its machine-readable code.
 func writeAPIError(w http.ResponseWriter, status int, kind, code, message string) {
-	type problem struct {
-		Message string  `json:"message"`
-		Type    string  `json:"type"`
-		Param   *string `json:"param"`
-		Code    string  `json:"code"`
-	}
-	writeJSON(w, status, map[string]problem{"error": {Message: message, Type: kind, Code: code}})
+	writeJSON(w, status, object{"error": object{"message": message, "type": kind, "param": nil, "code": code}})
 }

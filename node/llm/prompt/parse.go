@@ -17,8 +17,6 @@ type Value struct {
 	JSON json.RawMessage
 	// Printed is the value as printed, or the passage that supports it. It is empty for cells and inferred values.
 	Printed string
-	// Pages are the numbers of the pages in the request that gave the value. ParseAnswer leaves it nil.
-	Pages []int
 }
 
 // Text returns the value as text, without the quotes of a string.

@@ -5,9 +5,11 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // Outage records why a provider's model is currently unusable, and since when.
@@ -18,41 +20,14 @@ type Outage struct {
 	Until time.Time `json:"until,omitzero"`
 }
 
-// OutageStore shares model outages between nodes, so that all nodes see a model in the same state.
-type OutageStore interface {
-	// Read returns the recorded outage of a model, or false if there is none.
-	Read(model string) (Outage, bool)
-	// Write records the outage of a model. A nil t clears it.
-	Write(ctx context.Context, model string, t *Outage)
-}
+// outageKind is the shared state kind under which outages are stored, so that all nodes see a model in the same state.
+const outageKind = "model-trouble"
 
-// OutageKey returns the key of a provider's model in an OutageStore. The key changes with the URL or model name,
+// OutageKey returns the key of a provider's model in the shared state. The key changes with the URL or model name,
 // so a reconfigured provider starts without an outage.
 func OutageKey(p doc.Provider) string {
 	sum := sha256.Sum256([]byte(p.URL + "\n" + p.Model))
 	return p.Name + "-" + hex.EncodeToString(sum[:4])
-}
-
-// memoryOutageStore is an OutageStore local to one process.
-type memoryOutageStore struct {
-	mu sync.Mutex
-	// by holds the outages, keyed by model.
-	by map[string]Outage
-}
-
-func (m *memoryOutageStore) Read(model string) (Outage, bool) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	t, ok := m.by[model]
-	return t, ok
-}
-
-func (m *memoryOutageStore) Write(_ context.Context, model string, t *Outage) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if delete(m.by, model); t != nil {
-		m.by[model] = *t
-	}
 }
 
 // Parameters of the circuit breaker.
@@ -73,6 +48,8 @@ type breaker struct {
 	until        time.Time // open until this time; zero if closed
 	pausedUntil  time.Time // end of a Retry-After of up to maxLocalPause
 	tuning       tuning
+
+	outage atomic.Pointer[Outage] // of a Client without shared state
 }
 
 // allowRequest returns an error if the circuit breaker is blocking requests to a failing LLM provider. outage is
@@ -160,10 +137,10 @@ func (b *breaker) recordResult(f *fault, now time.Time) (outage, healthy bool) {
 func (c *Client) updateHealth(ctx context.Context, p doc.Provider, f *fault) {
 	now := time.Now()
 	isOutage, healthy := c.breakerOf(p).recordResult(f, now)
-	recorded, hasOutage := c.outages.Read(OutageKey(p))
+	recorded, hasOutage := c.CurrentOutage(p)
 	switch {
 	case healthy && hasOutage && !now.Before(recorded.Until): // a request may have been in flight when the pause began
-		c.outages.Write(context.WithoutCancel(ctx), OutageKey(p), nil)
+		c.ClearOutage(context.WithoutCancel(ctx), p)
 		c.log.Info("LLM provider recovered", "provider", p.Name)
 	case isOutage && (!hasOutage || recorded.Cause.Code != f.cause.Code || f.pause > maxLocalPause):
 		t := Outage{Since: now.UTC().Truncate(time.Second), Cause: *f.cause, Until: recorded.Until}
@@ -173,15 +150,47 @@ func (c *Client) updateHealth(ctx context.Context, p doc.Provider, f *fault) {
 		if hasOutage {
 			t.Since = recorded.Since // the outage has been continuous
 		}
-		c.outages.Write(context.WithoutCancel(ctx), OutageKey(p), &t)
+		c.storeOutage(context.WithoutCancel(ctx), p, &t)
 	}
 }
 
 // CurrentOutage returns the recorded outage of a provider's model, or false if there is none.
-func (c *Client) CurrentOutage(p doc.Provider) (Outage, bool) { return c.outages.Read(OutageKey(p)) }
+func (c *Client) CurrentOutage(p doc.Provider) (Outage, bool) {
+	if c.state != nil {
+		return SharedOutage(c.state, p).Lookup()
+	}
+	if outage := c.breakerOf(p).outage.Load(); outage != nil {
+		return *outage, true
+	}
+	return Outage{}, false
+}
+
+// SharedOutage returns the entry in state that records why the model of p is unusable.
+func SharedOutage(state setting.Store, p doc.Provider) setting.Setting[Outage] {
+	return setting.New[Outage](state, outageKind, OutageKey(p))
+}
 
 // ClearOutage clears the recorded outage of a provider's model, which also closes its circuit breaker. Call it
 // after the problem has been fixed.
-func (c *Client) ClearOutage(ctx context.Context, p doc.Provider) {
-	c.outages.Write(ctx, OutageKey(p), nil)
+func (c *Client) ClearOutage(ctx context.Context, p doc.Provider) { c.storeOutage(ctx, p, nil) }
+
+const outageWriteTimeout = 5 * time.Second
+
+// storeOutage records the outage of a model, or clears it if outage is nil. A failed write is only logged, because the
+// next request detects the outage again.
+func (c *Client) storeOutage(ctx context.Context, p doc.Provider, outage *Outage) {
+	ctx, cancel := context.WithTimeout(ctx, outageWriteTimeout)
+	defer cancel()
+	var err error
+	switch {
+	case c.state == nil:
+		c.breakerOf(p).outage.Store(outage)
+	case outage == nil:
+		err = SharedOutage(c.state, p).Delete(ctx)
+	default:
+		err = SharedOutage(c.state, p).Overwrite(ctx, *outage)
+	}
+	if err != nil {
+		c.log.Info("cannot share model outage with other nodes", "error", err)
+	}
 }

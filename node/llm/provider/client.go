@@ -18,6 +18,8 @@ import (
 	openai "github.com/sashabaranov/go-openai"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Gate is the egress gate, the only path by which requests reach a provider; see doc.Sending.
@@ -27,21 +29,18 @@ type Gate interface {
 
 // Client sends requests to language models. It is safe for concurrent use.
 type Client struct {
-	gate    Gate
-	outages OutageStore
-	log     *slog.Logger
+	gate  Gate
+	state setting.Store // nil: outages are not shared
+	log   *slog.Logger
 
 	mu       sync.Mutex
 	breakers map[string]*breaker // by OutageKey
 }
 
-// New returns a Client that sends LLM requests through gate and records provider outages in outages. If outages is
-// nil, the Client tracks them in memory.
-func New(gate Gate, outages OutageStore, log *slog.Logger) *Client {
-	if outages == nil {
-		outages = &memoryOutageStore{by: map[string]Outage{}}
-	}
-	return &Client{gate: gate, outages: outages, log: log, breakers: map[string]*breaker{}}
+// New returns a Client that sends LLM requests through gate and records provider outages in state. If state is nil, the
+// Client tracks them in memory.
+func New(gate Gate, state setting.Store, log *slog.Logger) *Client {
+	return &Client{gate: gate, state: state, log: log, breakers: map[string]*breaker{}}
 }
 
 // maxSends is the maximum number of attempts per request. Each attempt may be billed.
@@ -52,12 +51,12 @@ const maxSends = 2
 // is unusable. A truncated response comes with an error of doc.DetailCloudTruncated. Send retries where
 // that may help, so callers need not.
 func (c *Client) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	outage, hasOutage := c.outages.Read(OutageKey(p))
+	outage, hasOutage := c.CurrentOutage(p)
 	if pause := c.breakerOf(p).remainingPause(outage, time.Now()); pause > 0 {
 		if !waitBeforeSending(ctx, pause) {
 			return doc.LLMResponse{}, pausedError(p.Name + " is rate-limiting requests")
 		}
-		outage, hasOutage = c.outages.Read(OutageKey(p))
+		outage, hasOutage = c.CurrentOutage(p)
 	}
 	if err := c.breakerOf(p).allowRequest(outage, hasOutage, time.Now()); err != nil {
 		return doc.LLMResponse{}, err
@@ -218,12 +217,5 @@ func waitBeforeSending(ctx context.Context, d time.Duration) bool {
 	if deadline, ok := ctx.Deadline(); ok && time.Until(deadline)*2/3 <= d {
 		return false
 	}
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
+	return background.Sleep(ctx, d)
 }

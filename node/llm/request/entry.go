@@ -45,9 +45,7 @@ func (e *entry) addLeaves(path string, raw json.RawMessage) {
 
 // absorb replaces the value of e with joined, which includes that of other, and drops other.
 func (e *entry) absorb(other *entry, joined json.RawMessage) {
-	pages := slices.Concat(e.Pages, other.Pages)
-	slices.Sort(pages)
-	*e = *newEntry(Value{JSON: joined, Printed: e.Printed, Pages: slices.Compact(pages)}, e.from)
+	*e = *newEntry(Value{JSON: joined, Printed: e.Printed}, e.from)
 	other.isDropped = true
 }
 

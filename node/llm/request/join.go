@@ -121,7 +121,6 @@ func joinTable(s doc.FieldSpec, parts []*part) (rows [][]Value) {
 	}
 	var entries []*entry
 	for _, p := range parts {
-		pages := pageNumbers(p.lines)
 		for _, row := range p.answer.Tables[s.Name] {
 			var members []prompt.Member
 			for i, cell := range row {
@@ -129,16 +128,14 @@ func joinTable(s doc.FieldSpec, parts []*part) (rows [][]Value) {
 					members = append(members, prompt.Member{Name: s.Columns[i].Name, Value: cell.JSON})
 				}
 			}
-			entries = append(entries, newEntry(Value{JSON: prompt.Object(members), Pages: pages}, p))
+			entries = append(entries, newEntry(Value{JSON: prompt.Object(members)}, p))
 		}
 	}
 	for _, v := range joinEntries(entries) {
 		members, _ := prompt.Members(v.JSON)
 		row := make([]Value, len(s.Columns))
 		for i, column := range s.Columns {
-			if cell := prompt.Lookup(members, column.Name); cell != nil {
-				row[i] = Value{JSON: cell, Pages: v.Pages}
-			}
+			row[i].JSON = prompt.Lookup(members, column.Name)
 		}
 		rows = append(rows, row)
 	}

@@ -1,6 +1,7 @@
 package request
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -38,29 +39,10 @@ type redactedSpan struct {
 // maskedCandidates is the number of candidates per field that each get a single placeholder.
 const maskedCandidates = 4
 
-// placeholderKind returns the kind of placeholder that replaces a value of field type t.
-func placeholderKind(t doc.FieldType) redact.Kind {
-	switch t {
-	case doc.Name:
-		return redact.Name
-	case doc.Address:
-		return redact.Address
-	case doc.IBAN:
-		return redact.IBAN
-	case doc.VATID:
-		return redact.Tax
-	case doc.Phone:
-		return redact.Phone
-	case doc.Email:
-		return redact.Email
-	case doc.Date:
-		return redact.Date
-	case doc.Money:
-		return redact.Amount
-	case doc.Text:
-		return redact.Text
-	}
-	return redact.Number
+// placeholderKinds holds the kind of placeholder for a value of each field type. Any other type is a number.
+var placeholderKinds = map[doc.FieldType]redact.Kind{
+	doc.Name: redact.Name, doc.Address: redact.Address, doc.IBAN: redact.IBAN, doc.VATID: redact.Tax, doc.Phone: redact.Phone,
+	doc.Email: redact.Email, doc.Date: redact.Date, doc.Money: redact.Amount, doc.Text: redact.Text,
 }
 
 // newMask returns a mask that decides which words of a document are redacted when the requested fields are sent to
@@ -92,11 +74,12 @@ func isParty(s doc.FieldSpec) bool { return s.Type == doc.Name || s.Type == doc.
 // addValues marks the possible values of the field that spec defines for redaction. These are the value extracted
 // in r and the best other candidates. Each is replaced by a single placeholder in the text sent to an LLM.
 func (m *mask) addValues(f *fields.Finder, r doc.Result, spec doc.FieldSpec) {
+	kind := cmp.Or(placeholderKinds[spec.Type], redact.Number)
 	if row, at, ok := fieldSpan(f, r.Field(spec.Name)); ok {
-		m.values[row] = append(m.values[row], redactedSpan{at, placeholderKind(spec.Type)})
+		m.values[row] = append(m.values[row], redactedSpan{at, kind})
 	}
 	for _, c := range f.Best(spec.Name, maskedCandidates) {
-		m.values[c.Row] = append(m.values[c.Row], redactedSpan{c.At, placeholderKind(spec.Type)})
+		m.values[c.Row] = append(m.values[c.Row], redactedSpan{c.At, kind})
 	}
 }
 

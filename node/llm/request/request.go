@@ -76,8 +76,8 @@ type Response struct {
 
 	Excerpt  bool // the model received only a few lines
 	Redacted bool
-	// Rows are the indexes in layout.Text of an excerpt's lines, and RowImages those that were also sent as images.
-	Rows, RowImages []int
+	// RowImages are the indexes in layout.Text of an excerpt's lines that were also sent as images.
+	RowImages []int
 	// Images are the numbers of the pages that were sent as images because their text may be incomplete, and ImagesOnly
 	// those that went without their text.
 	Images, ImagesOnly []int

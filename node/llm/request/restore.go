@@ -15,21 +15,21 @@ import (
 // maxAboutRunes limits a model's description of a document.
 const maxAboutRunes = 600
 
-// restoreAnswer replaces the placeholders in the answer of p, and adds the pages to its values. shown is the prompt.
+// restoreAnswer replaces the placeholders in the answer of p. shown is the prompt.
 // A value with a placeholder that the model was not shown counts as unanswered.
 func (r *reader) restoreAnswer(p *part, shown string) {
-	a, pages := &p.answer, pageNumbers(p.lines)
+	a := &p.answer
 	about, _ := r.redactor.Restore(redact.Clean(a.About), shown)
 	a.About = string([]rune(about)[:min(len([]rune(about)), maxAboutRunes)])
 	for _, s := range p.fields {
 		for _, row := range a.Tables[s.Name] {
 			for i, column := range s.Columns {
-				row[i] = r.restoreValue(column, row[i], shown, pages)
+				row[i] = r.restoreValue(column, row[i], shown)
 			}
 		}
 		values := a.Values[s.Name]
 		for i, v := range values {
-			values[i] = r.restoreValue(s, v, shown, pages)
+			values[i] = r.restoreValue(s, v, shown)
 		}
 		if kept := slices.DeleteFunc(values, func(v Value) bool { return v.JSON == nil }); len(kept) > 0 {
 			a.Values[s.Name] = kept
@@ -43,7 +43,7 @@ var isoDatePattern = regexp.MustCompile(`^"\d{4}-\d\d-\d\d`)
 
 // restoreValue returns the value v of field s without placeholders, or the zero Value if one is unknown. A number or
 // date that comes back as printed is converted.
-func (r *reader) restoreValue(s doc.FieldSpec, v Value, shown string, pages []int) Value {
+func (r *reader) restoreValue(s doc.FieldSpec, v Value, shown string) Value {
 	isKnown := true
 	restore := func(text string) string {
 		text, ok := r.redactor.Restore(text, shown)
@@ -53,7 +53,7 @@ func (r *reader) restoreValue(s doc.FieldSpec, v Value, shown string, pages []in
 	if r.mask != nil {
 		v.JSON, v.Printed = mapStrings(v.JSON, restore), restore(v.Printed)
 	}
-	if v.Pages = pages; !isKnown || v.JSON == nil {
+	if !isKnown || v.JSON == nil {
 		return Value{}
 	}
 	wantsNumber := (s.Type == doc.Money || s.Type == doc.Number || s.Type == doc.Percent) && !bytes.Contains(s.Schema, []byte(`"string"`))

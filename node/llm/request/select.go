@@ -106,7 +106,7 @@ func (r *reader) selectExcerpt() {
 	}
 	r.lines = r.render(filter(rows, func(rw *layout.Row) bool { return slices.Contains(selected, rw.Index) }))
 	for i, l := range r.lines {
-		r.lines[i].isCropped, r.out.Rows = slices.Contains(imageRows, l.row.Index), append(r.out.Rows, l.row.Index)
+		r.lines[i].isCropped = slices.Contains(imageRows, l.row.Index)
 	}
 }
 

@@ -18,8 +18,7 @@ import (
 // queue; localQueue only avoids searching them.
 
 const (
-	localQueuePoll     = time.Second // between checks for leadership, and after an error
-	localQueueScanPage = 500
+	localQueuePoll = time.Second // between checks for leadership, and after an error
 	// maxInteractiveLatency is the usual latency up to which a user waits for a local model.
 	maxInteractiveLatency = 10 * time.Second
 )
@@ -123,19 +122,14 @@ func (s *Service) drainLocalQueue(ctx context.Context) error {
 // loadLocalQueue adds the stored documents that await a local model to the queue.
 func (s *Service) loadLocalQueue(ctx context.Context) error {
 	for _, state := range []doc.State{doc.StateHeld, doc.StateReview} {
-		for after := doc.ID(""); ; {
-			found, next, err := s.cfg.Documents.Select(ctx, doc.Query{State: state}, after, localQueueScanPage)
-			if err != nil {
-				return err
+		err := s.scan(ctx, doc.Query{State: state}, func(r doc.Record) bool {
+			if r.AwaitsLocalModel() { // an outdated record must not remove a document
+				s.local.update(r)
 			}
-			for _, r := range found {
-				if r.AwaitsLocalModel() { // an outdated record must not remove a document
-					s.local.update(r)
-				}
-			}
-			if after = next; next == "" {
-				break
-			}
+			return true
+		})
+		if err != nil {
+			return err
 		}
 	}
 	return nil

@@ -41,18 +41,6 @@ type batchJob struct {
 	Lines []doc.BatchLine `json:"lines"`
 }
 
-// submitBatches submits requests for a single provider in batches of at most maxBatchRequests.
-func (s *Service) submitBatches(ctx context.Context, qs []deferredRequest, settings doc.LLMSettings) error {
-	for len(qs) > 0 {
-		n := min(len(qs), maxBatchRequests)
-		if err := s.submitBatch(ctx, qs[:n], settings); err != nil {
-			return err
-		}
-		qs = qs[n:]
-	}
-	return nil
-}
-
 // submitBatch sends postponed LLM requests to their provider as one batch job. It records the job in the cluster's
 // shared state first. It does nothing if the earliest deadline of the documents is too close for a batch.
 func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, settings doc.LLMSettings) error {
@@ -76,7 +64,7 @@ func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, s
 		return nil // too late for a batch: each request is sent at its deadline
 	}
 	tag := rand.Text()
-	if err := s.saveBatch(ctx, tag, b); err != nil {
+	if err := s.batches().At(tag).Overwrite(ctx, b); err != nil {
 		return err
 	}
 	id, err := s.batchAPI.Submit(ctx, requests[0].Provider, tag, b.Lines)
@@ -84,25 +72,20 @@ func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, s
 		return errors.Join(s.recordBatchRejection(ctx, requests[0].Provider, doc.DetailOf(err)), s.batches().At(tag).Delete(ctx))
 	}
 	if err != nil {
-		return errors.Join(err, s.saveBatch(ctx, tag, b)) // it may have started; see recoverBatch
+		return errors.Join(err, s.batches().At(tag).Overwrite(ctx, b)) // it may have started; see recoverBatch
 	}
 	if id == "" {
 		return s.batches().At(tag).Delete(ctx)
 	}
 	b.ID, b.Seen = id, time.Now().UTC()
 	s.cfg.Logger.Info("LLM batch submitted", "model", b.Provider, "documents", len(b.Lines), "due", b.Due)
-	return s.saveBatch(ctx, tag, b)
+	return s.batches().At(tag).Overwrite(ctx, b)
 }
 
 // batches returns the handle for the records of submitted LLM batch jobs in the cluster's shared state. Each
 // record is keyed by the job's unique tag.
 func (s *Service) batches() setting.Group[batchJob] {
 	return setting.NewGroup[batchJob](s.cfg.Gate.State, batchKind)
-}
-
-// saveBatch stores the record of an LLM batch job in the shared state under its unique tag.
-func (s *Service) saveBatch(ctx context.Context, tag string, b batchJob) error {
-	return s.batches().At(tag).Overwrite(ctx, b)
 }
 
 // pollBatches checks the status of every submitted LLM batch job. It returns the set of documents that are still
@@ -163,7 +146,7 @@ func (s *Service) pollBatch(ctx context.Context, tag string, b batchJob) (ended 
 		b.Ends = true
 	}
 	b.Seen = now.UTC()
-	return false, s.saveBatch(ctx, tag, b)
+	return false, s.batches().At(tag).Overwrite(ctx, b)
 }
 
 // recoverBatch finds out whether the LLM batch job b reached the provider p. The job's record has no provider ID,
@@ -181,7 +164,7 @@ func (s *Service) recoverBatch(ctx context.Context, tag string, b batchJob, p do
 		return true, s.batches().At(tag).Delete(ctx)
 	}
 	b.ID, b.Seen = found.ID, time.Now().UTC()
-	return false, s.saveBatch(ctx, tag, b)
+	return false, s.batches().At(tag).Overwrite(ctx, b)
 }
 
 // collectBatch downloads the responses of the finished LLM batch job b and stores them in the response cache. The

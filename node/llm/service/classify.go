@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"slices"
@@ -61,7 +62,7 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 		return classified // the type has been deleted
 	}
 	suggested := types[i]
-	suggestion := doc.NewWarning(doc.WarnTypeSuggested, classified.Guess.Model, typeTitle(suggested))
+	suggestion := doc.NewWarning(doc.WarnTypeSuggested, classified.Guess.Model, cmp.Or(suggested.Title, suggested.Name))
 	if !adoptsType(document, suggested, hasReader) {
 		classified.RemoveWarnings(doc.WarnTypeSuggested)
 		classified.AddWarnings(suggestion)
@@ -92,12 +93,4 @@ func adoptsType(d fill.Document, suggested doc.Type, isSecondReader bool) bool {
 		return d.Type.Name != doc.TypeBooked && d.Type.Name != classify.Notice || d.Result.IsTypeUncertain()
 	}
 	return d.Type.OpenKeys || suggested.Name == d.Type.Name
-}
-
-// typeTitle returns the title of t, or its name if it has no title.
-func typeTitle(t doc.Type) string {
-	if t.Title != "" {
-		return t.Title
-	}
-	return t.Name
 }

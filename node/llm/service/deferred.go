@@ -167,8 +167,10 @@ func (s *Service) advanceDeferred(ctx context.Context, waiting []doc.Record) err
 		}
 	}
 	for _, qs := range rd.toBatch {
-		if err := s.submitBatches(ctx, qs, st.Settings); err != nil {
-			return err
+		for batch := range slices.Chunk(qs, maxBatchRequests) {
+			if err := s.submitBatch(ctx, batch, st.Settings); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

@@ -102,7 +102,7 @@ func TestWait_ABatchOfADeadMember(t *testing.T) {
 		raw, _, _ := s.state.Get(batchKind, mark)
 		b := decode(t, raw)
 		b.ID, b.Seen, b.At = "", time.Time{}, b.At.Add(-time.Hour)
-		if err := s.saveBatch(t.Context(), mark, b); err != nil {
+		if err := s.batches().At(mark).Overwrite(t.Context(), b); err != nil {
 			t.Fatal(err)
 		}
 	}

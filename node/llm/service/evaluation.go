@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -147,41 +146,19 @@ func (s *Service) planEvaluation(ctx context.Context, name string, opts doc.Eval
 // evaluationDocuments returns the reviewed documents that are suitable for testing the named LLM. They must have
 // confirmed values, none of which came from that model. The list has one document from each supplier first, then a
 // second from each, and so on.
-func (s *Service) evaluationDocuments(ctx context.Context, model string) ([]doc.Record, error) {
-	bySupplier := map[string][]doc.Record{}
-	after, scanned := doc.ID(""), 0
-	for {
-		found, next, err := s.cfg.Documents.Select(ctx, doc.Query{Reviewed: true}, after, maxEvalDocuments)
-		if err != nil {
-			return nil, err
+func (s *Service) evaluationDocuments(ctx context.Context, model string) (out []doc.Record, err error) {
+	perSupplier, turn, scanned := map[string]int{}, map[doc.ID]int{}, 0
+	err = s.scan(ctx, doc.Query{Reviewed: true}, func(r doc.Record) bool {
+		usedModel := r.Review != nil && slices.ContainsFunc(r.Review.Read, func(p doc.Pick) bool { return p.Model == model })
+		if r.Review != nil && r.Result != nil && r.Result.Split == nil && len(r.Review.Labels) > 0 && !usedModel {
+			perSupplier[r.Review.Vendor]++
+			out, turn[r.ID] = append(out, r), perSupplier[r.Review.Vendor]
 		}
-		for _, r := range found {
-			usedModel := r.Review != nil && slices.ContainsFunc(r.Review.Read, func(p doc.Pick) bool { return p.Model == model })
-			if r.Review != nil && r.Result != nil && r.Result.Split == nil && len(r.Review.Labels) > 0 && !usedModel {
-				bySupplier[r.Review.Vendor] = append(bySupplier[r.Review.Vendor], r)
-			}
-		}
-		if scanned += len(found); next == "" || scanned >= maxScannedDocuments || ctx.Err() != nil {
-			break
-		}
-		after = next
-	}
-	type turn struct {
-		n int
-		r doc.Record
-	}
-	var ranked []turn
-	for _, rs := range bySupplier {
-		for n, r := range rs {
-			ranked = append(ranked, turn{n, r})
-		}
-	}
-	slices.SortFunc(ranked, func(a, b turn) int { return cmp.Or(a.n-b.n, strings.Compare(string(a.r.ID), string(b.r.ID))) })
-	out := make([]doc.Record, len(ranked))
-	for i := range ranked {
-		out[i] = ranked[i].r
-	}
-	return out, ctx.Err()
+		scanned++
+		return scanned < maxScannedDocuments
+	})
+	slices.SortFunc(out, func(a, b doc.Record) int { return cmp.Or(turn[a.ID]-turn[b.ID], cmp.Compare(a.ID, b.ID)) })
+	return out, err
 }
 
 // readReviewed lets the model of p read the reviewed document r, and returns the result. The document is first extracted

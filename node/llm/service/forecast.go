@@ -33,23 +33,15 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 	}
 	out.Currency = st.Settings.Currency
 	var l recentUsage
-	for after := doc.ID(""); out.Seen < forecastSample; {
-		found, next, err := s.cfg.Documents.Select(ctx, doc.Query{Type: docType, Since: time.Now().AddDate(0, 0, -forecastDays)}, after, forecastSample-out.Seen)
-		if err != nil {
-			return out, err
+	err = s.scan(ctx, doc.Query{Type: docType, Since: time.Now().AddDate(0, 0, -forecastDays)}, func(r doc.Record) bool {
+		if r.Result != nil {
+			out.Seen++
+			l.add(r, s.wouldRequest(ctx, st.Settings, r))
 		}
-		for _, r := range found {
-			if r.Result != nil {
-				out.Seen++
-				l.add(r, s.wouldRequest(ctx, st.Settings, r))
-			}
-		}
-		if after = next; next == "" || ctx.Err() != nil {
-			break
-		}
-	}
-	if out.Seen == 0 {
-		return out, ctx.Err()
+		return out.Seen < forecastSample
+	})
+	if err != nil || out.Seen == 0 {
+		return out, err
 	}
 	all := int64(documents)
 	out.Questions = int(all * int64(l.questions+len(l.wanted)) / int64(out.Seen))

@@ -3,7 +3,6 @@ package service
 import (
 	"cmp"
 	"context"
-	"log/slog"
 	"slices"
 	"strings"
 	"time"
@@ -12,46 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/provider"
-	"github.com/recto-edge/recto/node/store/setting"
 )
-
-// troubleKind is the shared state kind under which model errors are stored.
-const troubleKind = "model-trouble"
-
-// modelErrorStore implements provider.OutageStore by storing the current outage of each model in the state that
-// all nodes share.
-type modelErrorStore struct {
-	state setting.Store
-	log   *slog.Logger
-}
-
-// errorOf returns the handle for the shared state entry that records why the given LLM is currently unusable.
-func (n modelErrorStore) errorOf(model string) setting.Setting[provider.Outage] {
-	return setting.New[provider.Outage](n.state, troubleKind, model)
-}
-
-// Read returns the recorded outage of a model, or false if there is none. It implements provider.OutageStore.
-func (n modelErrorStore) Read(model string) (outage provider.Outage, ok bool) {
-	return n.errorOf(model).Lookup()
-}
-
-const errorWriteTimeout = 5 * time.Second
-
-// Write records the outage of a model, or clears it if outage is nil. A failed write is only logged, because the
-// next request detects the outage again. It implements provider.OutageStore.
-func (n modelErrorStore) Write(ctx context.Context, model string, outage *provider.Outage) {
-	ctx, cancel := context.WithTimeout(ctx, errorWriteTimeout)
-	defer cancel()
-	var err error
-	if outage == nil {
-		err = n.errorOf(model).Delete(ctx)
-	} else {
-		err = n.errorOf(model).Overwrite(ctx, *outage)
-	}
-	if err != nil {
-		n.log.Info("cannot share model outage with other nodes", "error", err)
-	}
-}
 
 // previewClient is the LLM client used to preview requests, which are built but never sent. Unlike the normal
 // client, it does not skip models that are currently failing. It implements fill.Model.
@@ -143,7 +103,7 @@ func (s *Service) errorSummary() string {
 	}
 	var out []string
 	for _, p := range settings.Providers {
-		if t, ok := (modelErrorStore{s.cfg.Gate.State, s.cfg.Logger}).Read(provider.OutageKey(p)); ok && p.On {
+		if t, ok := provider.SharedOutage(s.cfg.Gate.State, p).Lookup(); ok && p.On {
 			out = append(out, t.Cause.Error())
 		}
 	}

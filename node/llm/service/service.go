@@ -9,6 +9,7 @@ import (
 	"context"
 	"log/slog"
 	"runtime"
+	"slices"
 	"sync"
 	"time"
 
@@ -118,7 +119,7 @@ func New(c Config) *Service {
 	c.Gate.Ask, c.Gate.Trouble = s.preview, s.errorSummary
 	s.Gate = egress.Open(c.Gate)
 	s.batchAPI = provider.NewBatches(s.Gate)
-	s.models = timedClient{provider.New(s.Gate, modelErrorStore{c.Gate.State, c.Logger}, c.Logger.With("component", "llm")), newLatencyTracker()}
+	s.models = timedClient{provider.New(s.Gate, c.Gate.State, c.Logger.With("component", "llm")), newLatencyTracker()}
 	fillCfg := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: combinedReviews{c.Learner, s}, Logger: c.Logger}
 	fillCfg.Types = func(ctx context.Context) ([]doc.Type, error) { return c.Types.List(ctx) }
 	s.filler = fill.New(fillCfg)
@@ -240,4 +241,16 @@ func (s *Service) Status() (doc.LLMStatus, error) {
 	}
 	out.Models, out.Unanswered = s.Now(context.Background()), s.countUnanswered(context.Background())
 	return out, nil
+}
+
+// scan calls visit for the documents that match q, in ID order, until it returns false.
+func (s *Service) scan(ctx context.Context, q doc.Query, visit func(doc.Record) bool) error {
+	const pageSize = 200
+	for after := doc.ID(""); ctx.Err() == nil; {
+		found, next, err := s.cfg.Documents.Select(ctx, q, after, pageSize)
+		if after = next; err != nil || slices.ContainsFunc(found, func(r doc.Record) bool { return !visit(r) }) || next == "" {
+			return err
+		}
+	}
+	return ctx.Err()
 }
