@@ -15,7 +15,7 @@ func (f *File) addAttachment(a Attachment) {
 	name := clean(a.Name)
 	kind := kindOf(a.Data[:min(len(a.Data), 4096)])
 	switch {
-	case kind == KindXML || len(a.Data) == 0 || decorates(a.Data, kind):
+	case kind == KindXML || len(a.Data) == 0 || isProvenance(a.Data) || decorates(a.Data, kind):
 		return
 	case kind == "" || kind == KindArchive && !strings.EqualFold(path.Ext(name), ".zip"):
 		if kind != "" || !harmless.MatchString(name) {
@@ -26,6 +26,14 @@ func (f *File) addAttachment(a Attachment) {
 	f.Parts = append(f.Parts, Part{Name: name, Size: int64(len(a.Data)), Kind: kind, open: func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(a.Data)), nil
 	}})
+}
+
+// isProvenance reports whether data is a C2PA manifest store (Content Credentials), which records how the PDF was made.
+// It is a JUMBF box whose description has the type "c2pa".
+func isProvenance(data []byte) bool {
+	const typeAt, descriptionTypeAt = 4, 16
+	return len(data) > descriptionTypeAt && bytes.HasPrefix(data[typeAt:], []byte("jumb")) &&
+		bytes.HasPrefix(data[descriptionTypeAt:], []byte("c2pa"))
 }
 
 // maxCoverWords is the maximum number of words on the cover page that programs add to a PDF portfolio for viewers

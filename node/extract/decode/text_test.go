@@ -193,3 +193,15 @@ func TestAttachmentsAndFields(t *testing.T) {
 		t.Errorf("check box: %+v", paid)
 	}
 }
+
+func TestContentCredentialsAreNoUnreadAttachment(t *testing.T) {
+	for content, warnings := range map[string]int{"\x00\x00\x01\x00jumb\x00\x00\x00\x1ejumdc2pa\x00\x11": 0, "\x00\x00\x01\x00something else entirely": 1} {
+		f := open(t, pdfWith("/Names <</EmbeddedFiles <</Names [(Content Credentials) 14 0 R]>>>>", []string{
+			"<</Type /Filespec /F (Content Credentials) /UF (Content Credentials) /EF <</F 15 0 R>>>>",
+			fmt.Sprintf("<</Type /EmbeddedFile /Length %d>>\nstream\n%s\nendstream", len(content), content),
+		}, page{text: visible}))
+		if len(f.Warnings) != warnings {
+			t.Errorf("%q: got the warnings %q", content, f.Warnings)
+		}
+	}
+}
