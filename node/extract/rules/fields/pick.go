@@ -209,6 +209,8 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Predictio
 			ranked[i] = r.rankDays(i, ranked[i])
 		case isTotal(spec):
 			ranked[i] = slices.DeleteFunc(ranked[i], r.onlyWhere(doc.Money, r.speaksOfOther))
+		case i == r.checks.Paid: // a model would take a line item that happens to fit; package sums finds unlabelled payments
+			ranked[i] = slices.DeleteFunc(ranked[i], func(c page.Scored) bool { return c.Relation == page.NoLabel && !c.Recalled })
 		case i == r.checks.Due:
 			ranked[i] = slices.DeleteFunc(ranked[i], r.onlyWhere(doc.Money, r.isLateFee))
 		case isNumber(spec):
