@@ -122,12 +122,14 @@ func TestSchemaGetsTheTimeAfterADate(t *testing.T) {
 		"11 November 2026 14:35":         "2026-11-11T14:35:00Z",
 		"11 November 2026 at 12:05 a.m.": "2026-11-11T00:05:00Z",
 		"2026-11-11 2:35:10 PM":          "2026-11-11T14:35:10Z",
+		"2026-11-11T10:00:00.5+01:00":    "2026-11-11T10:00:00.5+01:00",
+		"2026-11-11T10:00:00Z":           "2026-11-11T10:00:00Z",
 		"2026-11-11 10:00-11:00":         "2026-11-11T10:00:00Z",
 		"2026-11-11              09:00":  "2026-11-11T00:00:00Z",
 	} {
 		_, got := readAsSchema(t, `{"properties":{"receivedAt":{"type":"string","format":"date-time"}}}`, enlarged("Repair ticket\n\nReceived at: "+printed))
-		if string(got.Data) != `{"receivedAt":"`+want+`"}` || len(got.Assumptions) != 1 {
-			t.Errorf("%s: got %s with %q, want %s with one assumption", printed, got.Data, got.Assumptions, want)
+		if string(got.Data) != `{"receivedAt":"`+want+`"}` || (len(got.Assumptions) == 0) != (printed == want) {
+			t.Errorf("%s: got %s with the assumptions %q, want %s", printed, got.Data, got.Assumptions, want)
 		}
 	}
 }

@@ -20,7 +20,8 @@ func TestViews_ShowSchemaDataUntilErasure(t *testing.T) {
 	const query = "SELECT type, data::text FROM recto.schema_data"
 	r := numbered(t, 1, 2)
 	for _, weight := range []string{"12.5", "125"} { // the second is a correction
-		r.Revision, r.Result = r.Revision+1, &doc.Result{Type: "ticket", Fields: []doc.Field{{Name: "load_net_weight", Type: doc.Number, Value: weight}}}
+		field := doc.Field{Name: "load_net_weight", Type: doc.Number, Value: weight, Source: doc.FromPerson}
+		r.Revision, r.Result = r.Revision+1, &doc.Result{Type: "ticket", Fields: []doc.Field{field}}
 		write(t, s, revs(r, numbered(t, 2, 2))...)
 		same(t, name, query, `ticket {"load": {"netWeight": `+weight+`}}`)
 	}

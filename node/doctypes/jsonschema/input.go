@@ -7,8 +7,8 @@ import (
 )
 
 // ParseInput returns the doc.Field.Value for a reviewer's text, if the text has a form that only the field's schema
-// defines: the JSON of a structured field, true or false, a date with a time, or a duration in ISO 8601. It returns false
-// if the text is to be parsed by the field's type. Errors: Invalid.
+// defines: the JSON of a structured field, a date with a time, or a duration in ISO 8601. It returns false if the text is
+// to be parsed by the field's type. Errors: Invalid.
 func ParseInput(s doc.FieldSpec, text string) (string, bool, error) {
 	text = strings.TrimSpace(text)
 	switch {
@@ -20,9 +20,6 @@ func ParseInput(s doc.FieldSpec, text string) (string, bool, error) {
 		if err == nil && v == "" {
 			err = doc.Errorf(doc.Invalid, "%s: to remove the value, leave it empty", s.Name)
 		}
-		return v, true, err
-	case s.Type == doc.YesNo && s.Schema != nil && (text == "true" || text == "false"):
-		v, err := FromJSON(s, []byte(text))
 		return v, true, err
 	case s.Type == doc.Date && strings.Contains(text, "T"), s.Type == doc.Duration && strings.HasPrefix(text, "P"):
 		allowed, err := summaryOf(s)

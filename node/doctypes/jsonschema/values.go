@@ -152,7 +152,7 @@ var (
 
 const midnight = "T00:00:00Z"
 
-var timeOfDay = regexp.MustCompile(`(?i)(?:^|[^\d:+])(\d{1,2}):([0-5]\d)(?:(:[0-5]\d)([+-]\d\d:\d\d)?)?(?: ?([ap])\.?m\b)?`)
+var timeOfDay = regexp.MustCompile(`(?i)(?:^|[^\d:+])(\d{1,2}):([0-5]\d)(?:(:[0-5]\d(?:\.\d+)?)((?-i:Z)|[+-]\d\d:\d\d)?)?(?: ?([ap])\.?m\b)?`)
 
 // timeIn returns the time of day in the printed text of a date, as the end of an RFC 3339 timestamp. Midnight and UTC
 // stand in for what the text omits, because the format requires both; assumed then says so.

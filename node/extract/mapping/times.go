@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -23,9 +24,19 @@ func AddTimes(specs []doc.FieldSpec, fs []doc.Field, pages []doc.Page) {
 		}
 		k := slices.IndexFunc(pages, func(p doc.Page) bool { return p.Number == f.Page })
 		if f.Type == doc.Date && f.Box != nil && k >= 0 && bytes.Contains(spec.Schema, []byte(`"date-time"`)) {
-			f.Raw += timeAfterDate.FindString(textAfter(*f.Box, pages[k].Words))
+			f.Raw += cmp.Or(attachedTime(*f, pages[k].Words), timeAfterDate.FindString(textAfter(*f.Box, pages[k].Words)))
 		}
 	}
+}
+
+// attachedTime returns the rest of the ISO 8601 timestamp with which the date f begins, or "".
+func attachedTime(f doc.Field, words []doc.Word) string {
+	for _, w := range words {
+		if _, rest, found := strings.Cut(w.Text, f.Raw+"T"); found && w.Box.Overlaps(*f.Box) {
+			return "T" + rest
+		}
+	}
+	return ""
 }
 
 // textAfter returns the words that continue the line of box without a wide gap, each preceded by a space.

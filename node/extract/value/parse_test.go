@@ -24,6 +24,7 @@ func TestParseAccountsForEveryCharacter(t *testing.T) {
 		{doc.Number, "5-7", "5", "", Unexplained}, {doc.Number, "1e5", "1", "", Unexplained}, {doc.Number, "-60 CR", "-60", "", Unexplained},
 		{doc.Number, "2.45E+01", "24.5", "", 0}, {doc.Number, "-1,234e3 kg", "-1234", "kg", 0}, {doc.Number, "1e-05", "0.00001", "", 0},
 		{doc.Money, "1.2345E+03", "1234.50", "", 0}, {doc.Money, "2.45EUR", "2.45", "", 0},
+		{doc.YesNo, "TRUE", "yes", "", 0}, {doc.YesNo, "false", "no", "", 0},
 		{doc.Number, "60+", "60", "", Qualified}, {doc.Number, "5k", "5", "k", Qualified}, {doc.Number, "≤ 5", "5", "", Qualified | Unexplained},
 		{doc.Money, "12,-", "12.00", "", 0}, {doc.Money, "1.234,- €", "1234.00", "", 0}, {doc.Money, "450/-", "450.00", "", 0},
 		{doc.Money, "$1.2 million", "1200000.00", "", 0}, {doc.Money, "0.125", "0.13", "", ExtraDecimals},

@@ -85,9 +85,9 @@ func UnitFromLabel(label string) string {
 // canonicalYesNo returns "yes" or "no" for a word with that meaning in any supported language.
 func canonicalYesNo(s string) (string, bool) {
 	switch s = strings.TrimFunc(s, func(r rune) bool { return !unicode.IsLetter(r) }); {
-	case locale.Is("assents", s):
+	case locale.Is("assents", s), strings.EqualFold(s, "true"):
 		return "yes", true
-	case locale.Is("denials", s):
+	case locale.Is("denials", s), strings.EqualFold(s, "false"):
 		return "no", true
 	}
 	return "", false

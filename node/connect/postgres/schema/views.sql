@@ -122,6 +122,7 @@ DECLARE
     "reference": "Your own identifier from the upload, such as an order number.",
     "metadata": "Your own keys and values from the upload.",
     "data": "The values in the shape of the JSON Schema of the document type, with corrections.",
+    "problems": "Why data does not match its JSON Schema. Null if data is valid.",
     "sha256": "SHA-256 of the original file.",
     "bytes": "Size of the original file.",
     "pages": "Number of pages.",
