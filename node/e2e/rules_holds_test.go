@@ -21,6 +21,7 @@ var otherRouteWrites = map[string][]string{
 	"node/api/procedure/procedure.go": {"data.Holds"},
 	"node/api/retention/retention.go": {"view.Holds"},
 	"node/learn/curve.go":             {"step.Holds"},
+	"node/llm/service/confirms.go":    {"v.Holds"},
 }
 
 func TestOnlyHoldsDecideTheRoute(t *testing.T) {
