@@ -36,6 +36,8 @@ func TestDetect_TypeAndRule(t *testing.T) {
 		"a Hungarian order":      {chandlerBill(500, "^Megrendelés"), "purchase_order", "title", true},
 		"an invoice of an order": {chandlerBill(500, "^Purchase Order 7741", "Invoice no: 3391", "Invoice date: 17 March 2026"), "invoice", "invoice-labels", false},
 		"a delivery note":        {narrow("DELIVERY NOTE", "Invoice No: 1220"), "delivery_note", "title", true},
+		"a dispatch number":      {headedPage("Selwick Supplies Ltd", "^WH/OUT/00012", "Product | Quantity", "Desk lamp | 7.00 Units"), "delivery_note", "title", true},
+		"a draft order":          {chandlerBill(500, "^Purchase Order", "^DRAFT", "PO no: 48213", "Order date: 17 March 2026"), "purchase_order", "", false},
 		"a receipt of few words": {headedPage("TANKHOF WEBER", "14.02.2024 07:31", "SUPER E10 | 73,76", "GESAMTBETRAG EUR | 73,76", "VISA | 73,76"), "receipt", "", true},
 		"a letter":               {headedPage("Dear Anna,", "we met on 14.02.2024 and it was fine.", "Yours, Tom"), "generic", "model", false},
 	} {
@@ -49,6 +51,16 @@ func TestDetect_TypeAndRule(t *testing.T) {
 		x := detect.Explain(r)
 		if x.Rule.Text == "" || slices.ContainsFunc(x.Evidence, func(f detect.Finding) bool { return f.Text == "" }) {
 			t.Errorf("%s: a text is missing in %+v", name, x)
+		}
+	}
+}
+
+func TestDetect_AcknowledgementIsNoOrder(t *testing.T) {
+	t.Parallel()
+	for _, title := range [][]string{{"^Purchase Order Acknowledgement"}, {"^Purchase Order", "^Acknowledgement"}} {
+		r := answerKind(t, chandlerBill(500, append(title, "PO no: 48213", "Order date: 17 March 2026")...), extract.Question{})
+		if r.Type == "purchase_order" && !r.IsTypeUncertain() {
+			t.Errorf("%q: %s at %v, route %s", title, r.Type, r.TypeConfidence, r.Route)
 		}
 	}
 }

@@ -75,7 +75,7 @@ func Decide(evidence []doc.TypeEvidence) Decision {
 		if e.Type == "" {
 			continue
 		}
-		if e.Confidence < classify.Sure && r.get(ConfirmedFields).Type == e.Type {
+		if e.Confidence < classify.Sure && r.get(ConfirmedFields).Type == e.Type && !r.has(PartialTitle) { // "Purchase order cancellation"
 			return Decision{e.Type, classify.Sure, confirmedRule.code, evidence}
 		}
 		return Decision{e.Type, e.Confidence, rule.code, evidence}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/learning/linear"
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -25,11 +26,22 @@ type typeHeading struct {
 // isPartial reports whether h names a built-in type among other words, which may make it another document.
 func (h typeHeading) isPartial() bool { return !h.isCustom && !h.Exact }
 
+// wholeText returns the text of h with its second line, if there is one among lines.
+func (h typeHeading) wholeText(lines []*heading.Line) string {
+	for _, l := range lines {
+		if l.IsLarge() && l.Box[1] > h.Box[1] && l.Box[1]-h.Box[3] < l.Box.H() && layout.InColumn(l.Box, h.Box) {
+			return h.Text + " " + l.Text
+		}
+	}
+	return h.Text
+}
+
 // addTitles records the titles of the first page that name a type.
 func (g *gatherer) addTitles() {
 	lines := g.first.Headings.Candidates()
 	found := findTypeHeadings(g.types, g.first.Headings, lines)
-	g.addTypeTitle(slices.DeleteFunc(slices.Clone(found), typeHeading.isPartial))
+	isDraft := slices.ContainsFunc(lines, func(l *heading.Line) bool { return l.IsOneOf("drafts") })
+	g.addTypeTitle(slices.DeleteFunc(slices.Clone(found), func(h typeHeading) bool { return h.isPartial() || isDraft && !h.isCustom }))
 	if len(found) > 0 && !g.has(Title, OwnTitle) {
 		g.add(PartialTitle, found[0].typeName, found[0].Text, likelyConfidence)
 	}
@@ -44,6 +56,8 @@ func (g *gatherer) addTitles() {
 		switch {
 		case !g.has(ReceiptTitle) && l.IsOneOf("receipt headings"):
 			g.add(ReceiptTitle, receipt, l.Text, 0)
+		case g.first.Title == nil && !g.has(Title, OwnTitle) && l.IsLarge() && locale.Is("dispatch numbers", l.Text):
+			g.add(Title, types.DeliveryNote, l.Text, titleConfidence)
 		case !g.has(OrderTitle, Title) && l.IsOneOf("order headings") && hasLabel(g.first.Text.Rows, isSupplierLabel):
 			g.add(OrderTitle, types.PurchaseOrder, l.Text, titleConfidence)
 		}
@@ -140,6 +154,8 @@ func (h typeHeading) identifies(page *heading.Page, lines []*heading.Line) bool 
 	isKnownKind := !h.isCustom || classify.HasNonInvoiceHeading(h.Phrase)
 	switch {
 	case h.NamesInvoice && (isKnownKind || !h.isTitle):
+		return false
+	case !h.isCustom && locale.Has("order confirmations", h.wholeText(lines)):
 		return false
 	case classify.HasNonInvoiceHeading(h.Text) && !classify.HasNonInvoiceHeading(h.Phrase) && !h.Exact: // such as "Order confirmation"
 		return false

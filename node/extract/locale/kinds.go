@@ -145,6 +145,7 @@ var Kinds = map[Kind]string{
 	"order titles":          "headings of purchase orders, besides the keywords of the type",
 	"order headings":        "words that head both a purchase order and a shop's confirmation: order",
 	"delivery titles":       "headings of delivery notes, besides the keywords of the type and the delivery papers",
+	"dispatch numbers":      "document numbers that head a delivery note in place of a title",
 	"section headings":      "headings of a part of an invoice, which are never its title: details, thank you",
 	"title warnings":        "words beside the word for an invoice that may change its meaning; without this list, any unknown word of the language may",
 	"drafts":                "words that mark a document as not yet valid: draft, sample",

@@ -33,10 +33,12 @@ func (r *Page) identifierCandidate(row *layout.Row, s layout.Span, spec doc.Fiel
 	return c, true
 }
 
-// isPartOfOtherValue reports whether the span s of row covers some, but not all, of the words of an IBAN or a VAT ID.
+// isPartOfOtherValue reports whether the span s of row covers some, but not all, of the words of an IBAN or a VAT ID,
+// or the day of a date that fills its cell.
 func (r *Page) isPartOfOtherValue(row *layout.Row, s layout.Span) bool {
 	return slices.ContainsFunc(r.ByRow[row.Index], func(c Candidate) bool {
-		return (c.Type == doc.IBAN || c.Type == doc.VATID) && s.Within(c.At) && s != c.At
+		isDay := c.Type == doc.Date && c.At == row.CellOf(s.From) && s.From == c.At.From && len(row.TextOf(s)) <= len("31")
+		return (c.Type == doc.IBAN || c.Type == doc.VATID || isDay) && s.Within(c.At) && s != c.At
 	})
 }
 

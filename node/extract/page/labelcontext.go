@@ -50,6 +50,15 @@ func qualifiesPreviousLabel(m LabelMatch, all []LabelMatch) bool {
 	return m.followsInclExcl() && m.At.From-1 > m.cell().From && slices.ContainsFunc(all, func(o LabelMatch) bool { return o.Row == m.Row && o.At.To == m.At.From-1 })
 }
 
+// beginsNumber reports whether m is the series of a number that has a label of its own, as in "Invoice No: INV 4711".
+// all holds the label matches to compare with.
+func beginsNumber(m LabelMatch, all []LabelMatch) bool {
+	first := m.Row.Tokens[m.At.From]
+	return !m.Edge && m.At.To == m.At.From+1 && isSeries(first) && !isNumberMark(first.Text) && slices.ContainsFunc(all, func(o LabelMatch) bool {
+		return o.Row == m.Row && o.Field == m.Field && o.Edge && o.At.To == m.At.From && o.At.To > o.At.From+1
+	})
+}
+
 // FollowsLabel reports whether the company or person name is printed after a field label somewhere in the document.
 // Such a label states the party's role, as "Agency" does for the agency that a letter is addressed to.
 func (r *Page) FollowsLabel(name string) bool {

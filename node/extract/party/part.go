@@ -127,10 +127,20 @@ func (r *Reader) addressPart(field int, spec doc.FieldSpec, role doc.Party, part
 	return r.page.BestPerValue(append(ranked, c))
 }
 
+// bankStatement is the name of the built-in type whose issuer is a bank.
+const bankStatement = "bank_statement"
+
 // Addressee returns the name in the buyer's address as the only candidate for the field that spec defines. It
 // returns nil if there is no such name, or if the text in its place is only a label.
 func (r *Reader) Addressee(spec doc.FieldSpec) []page.Scored {
 	name := r.parties().buyer.component(doc.PartName)
+	if r.page.Type.Name == bankStatement && hasKeyword(name.Text, "banks") { // the bank's own address
+		others := slices.DeleteFunc(slices.Clone(r.parties().list), func(p *party) bool { return p.page > 0 || p.name.Row == nil || hasKeyword(p.name.Text, "banks") })
+		if len(others) != 1 {
+			return nil
+		}
+		name = others[0].name
+	}
 	if name.Row == nil || r.page.FollowsLabel(name.Text) {
 		return nil
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/weight"
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -15,7 +16,8 @@ import (
 func (r *Reader) RankRecipientNames(field int, ranked []page.Scored) []page.Scored {
 	spec := r.page.Fields[field]
 	out := slices.DeleteFunc(slices.Clone(ranked), func(c page.Scored) bool {
-		return startsWithRoleLabel(c.Value) || isNameCaption(c.Value) || r.consistsOfLabels(c) || strings.Contains(c.Value, "___")
+		digits, letters := value.Counts(c.Value) // a supplier's code has the same label as its name
+		return digits > letters && !isLegalName(c.Value) || startsWithRoleLabel(c.Value) || isNameCaption(c.Value) || r.consistsOfLabels(c) || strings.Contains(c.Value, "___")
 	})
 	for _, rw := range r.page.Layout.Rows {
 		if rw.Page > 0 {
@@ -40,6 +42,27 @@ func (r *Reader) RankRecipientNames(field int, ranked []page.Scored) []page.Scor
 		}
 	}
 	return r.page.BestPerValue(out)
+}
+
+// ConfirmsRecipientName reports whether the page confirms name for the field at the given index. The name must head the
+// block of one of the field's labels or of a label such as "To". Otherwise it must be a company that stands beside its
+// label, or is the addressee of a confirmed issuer.
+func (r *Reader) ConfirmsRecipientName(field int, name string) bool {
+	isLabelled := slices.ContainsFunc(r.page.Matches, func(m page.LabelMatch) bool {
+		if m.Field != field || m.Sim < 1 || !m.Edge {
+			return false
+		}
+		block := r.labelledBlock(m)
+		head, ok := nameOfBlock(block)
+		return ok && equalNormalised(head.Text, name) || isLegalName(name) && len(block) > 0 && equalNormalised(block[0].Text, name)
+	})
+	to := r.parties().buyer
+	if isLabelled || to == nil || !equalNormalised(to.name.Text, name) {
+		return isLabelled
+	}
+	return to.labelled || isLegalName(name) && slices.ContainsFunc(r.contenders(), func(c *contender) bool {
+		return !site.SameName(c.name.Text, name) && r.isConfirmed(c)
+	})
 }
 
 // nameOfBlock returns the name of the address whose lines are block: the first company, or else the first line. It

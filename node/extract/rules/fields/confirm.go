@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/sums"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -102,7 +103,7 @@ func (r *reader) isDoubtful(f doc.Field) bool {
 		net, tax, _ := r.netTaxGross()
 		return tax.Name != "" && (f.Name == net.Name || f.Name == tax.Name) && tax.Value != "0.00" && !r.isTotalTax(tax) // two prices rather than net and tax
 	default:
-		return isNumber(spec) && r.maybeMisread(f)
+		return isNumber(spec) && (r.maybeMisread(f) || isWrapped(f.Value))
 	}
 }
 
@@ -131,6 +132,8 @@ func (r *reader) pageConfirms(f doc.Field) (*accept.Reason, bool) {
 		return accept.NumberConfirmed, r.numberConfirmed(f)
 	case spec.Role() == doc.RoleSellerName:
 		return accept.SellerConfirmed, r.party.ConfirmsSellerName(f.Value)
+	case spec.Role() == doc.RoleCustomer && r.page.Type.Name == types.PurchaseOrder:
+		return accept.SellerConfirmed, r.hasClearWords(f) && r.party.ConfirmsRecipientName(r.fieldIndex(f.Name), f.Value)
 	}
 	return nil, false
 }

@@ -153,6 +153,8 @@ func (r *reader) unexplainedAmountsBelow(total doc.Field) (amounts []page.Candid
 	rows, instalments, scheduled := r.page.Layout.Rows, []page.Candidate(nil), int64(0)
 	for _, c := range taxes.WithCents(r.page.Candidates) {
 		switch cell := r.cellOf(c); {
+		case c.Minor() != 0 && c.Value == r.extractedField(r.checks.Tax).Value && isBelow(c, total) && locale.Has("kept back", r.text(c)):
+			amounts = append(amounts, c) // tax is often withheld at the rate of the VAT
 		case known[c.Value] || !isBelow(c, total) || r.page.IsRounding(c.Minor(), minorUnits(total)) || r.sums.Account.Explains(c):
 		case c.Currency == "" && strings.Contains(c.Raw, ", ") && cell.To-cell.From >= minSentenceWords: // a list: "sections 13, 14"
 		case c.Minor() > 0 && r.taxes.IsRateRow(c.Row) && !sums.MentionsAdvance(r.text(c)):

@@ -17,7 +17,13 @@ import (
 // numberConfirmed reports whether the page confirms the extracted document number f, by its label, by the heading
 // or by the payment reference.
 func (r *reader) numberConfirmed(f doc.Field) bool {
-	return !isVAT(f.Value) && r.isInHeader(f) && !r.maybeMisread(f) && (r.isLabelledNumber(f) || r.followsTitle(f) || r.matchesPaymentReference(f))
+	return !isVAT(f.Value) && r.isInHeader(f) && !r.maybeMisread(f) && !isWrapped(f.Value) &&
+		(r.isLabelledNumber(f) || r.followsTitle(f) || r.matchesPaymentReference(f) || r.isDispatchNumber(f))
+}
+
+// isWrapped reports whether number ends with a separator, and so continues on the next line.
+func isWrapped(number string) bool {
+	return strings.HasSuffix(number, "-") || strings.HasSuffix(number, "/")
 }
 
 // followsTitle reports whether the number f completes the heading of an invoice, as in "Fee note 204711", and no other

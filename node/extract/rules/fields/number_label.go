@@ -86,7 +86,8 @@ func (r *reader) gradeNumberLabel(m page.LabelMatch, c page.Scored) numberLabel 
 	switch isMark := isNumberMark(label); {
 	case isMark && r.followsOtherLabel(m.Row, m.At.From), c.Relation == page.Below && r.followsOtherLabel(row, c.At.From):
 		return labelOfOther
-	case c.Between > 0 || c.Label < exactLabelMatch || c.Unfit || locale.HasPrefix("less", row.Text) || r.hasInterveningLabel(m, c):
+	case c.Between > 0 || c.Label < exactLabelMatch || c.Unfit || locale.HasPrefix("less", row.Text) || r.hasInterveningLabel(m, c),
+		c.Relation == page.Below && addressLine.MatchString(row.TextOf(r.cellOf(c.Candidate))):
 		return labelUnclear
 	case isMark:
 		return impliedIf(m.At.From == m.Row.CellOf(m.At.From).From && restOfCell(row, c.At) == "" && r.isHeaderLabel(m))
@@ -129,10 +130,12 @@ var (
 	gluedMark = locale.NewPattern(`(?i)^(?:#|№|n[°º]|(?:{numbers})[.:#]?)\s*\d|^#`)
 	// dashOrDate matches the text that may follow a number in its cell: a remark after a dash, or the date.
 	dashOrDate = pattern.New(`^[-–] |^(?:\pL{1,5} )?\d{1,4}[./-]\d{1,2}[./-]\d`)
+	// addressLine matches a street or a town, which may stand below a label whose value was left blank.
+	addressLine = pattern.New(`^\d{1,5},? \p{Lu}\p{Ll}{2,}\D*$`)
 	// yearOrMonth matches the period that may follow a title: "Invoice 2026", "Invoice 03/2026".
 	yearOrMonth = pattern.New(`^(?:(?:0?[1-9]|1[0-2])[./-])?20\d\d$`)
 	// codeWithLetters matches a series and a running number, which no postcode or telephone number resembles.
-	codeWithLetters = pattern.New(`^[A-Z]{2,}[-/]?\d{3,}[\d/-]*$`)
+	codeWithLetters = pattern.New(`^[A-Z]{2,}(?:[-/][A-Z]+)*[-/]?\d{3,}[\d/-]*$`)
 )
 
 // isNumberMark reports whether text only announces a number: "No.", "Number:", "#".

@@ -5,8 +5,10 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -36,6 +38,41 @@ func (r *reader) findNumberBesideTitle() []page.Scored {
 		}
 	}
 	return nil
+}
+
+// findNumberInHeading returns the number in the heading of an order or a delivery note, whatever its label, or nil.
+func (r *reader) findNumberInHeading() []page.Scored {
+	if !types.IsPlainBuiltIn(r.page.Type) {
+		return nil
+	}
+	for _, l := range r.choices.Headings().Candidates() {
+		last := layout.Span{From: l.At.To - 1, To: l.At.To}
+		text := strings.TrimPrefix(l.Row.TextOf(last), "#")
+		isHeading := l.IsOneOf("order titles") || l.IsOneOf("delivery titles") || locale.Is("dispatch numbers", text) ||
+			slices.ContainsFunc(r.page.Type.Keywords, func(k string) bool { _, ok := l.Find(k); return ok })
+		if isHeading && hasEnoughDigits(text) && value.LooksLikeIdentifier(text) && !yearOrMonth.MatchString(text) {
+			return []page.Scored{r.page.LineValue(doc.Identifier, l.Row, last, text, overTitleScore)}
+		}
+	}
+	return nil
+}
+
+// joinWrappedNumber appends to the number c its second line, if that stands alone directly below c.
+func (r *reader) joinWrappedNumber(c *page.Scored) {
+	for _, next := range r.page.Layout.Below(r.page.Layout.Rows[c.Row], 2) {
+		for _, cell := range next.Cells {
+			box, text := next.BoxOf(cell), next.TextOf(cell)
+			if cell.To-cell.From == 1 && layout.InColumn(box, c.Box) && box[1]-c.Box[3] < box.H() && value.HasDigit(text) && !page.BeginsWithDate(text) {
+				c.Raw, c.Value, c.Box = c.Raw+text, c.Value+text, c.Box.Union(box)
+				return
+			}
+		}
+	}
+}
+
+// isDispatchNumber reports whether f heads a delivery note, and has the form in which ERP systems number dispatches.
+func (r *reader) isDispatchNumber(f doc.Field) bool {
+	return locale.Is("dispatch numbers", f.Value) && slices.ContainsFunc(r.findNumberInHeading(), func(c page.Scored) bool { return c.Value == f.Value })
 }
 
 // paymentReferences returns the labelled candidates for the payment reference of an invoice, best first.

@@ -171,12 +171,16 @@ func (r *reader) rankNumbers(spec doc.FieldSpec, list []page.Scored) []page.Scor
 		}
 	}
 	if !likelyEnough(spec, list) {
-		list = slices.Concat(r.overTitle(), r.referenceAsNumber(), r.orderAsNumber(), list)
+		list = slices.Concat(r.findNumberInHeading(), r.overTitle(), r.referenceAsNumber(), r.orderAsNumber(), list)
 	}
 	if spec.Pattern != "" || len(list) == 0 || list[0].At.To == 0 {
 		return list
 	}
 	c, rw := &list[0], r.page.Layout.Rows[list[0].Row]
+	if isWrapped(c.Value) && restOfCell(rw, c.At) == "" {
+		r.joinWrappedNumber(c)
+		return list
+	}
 	if rest := restOfCell(rw, c.At); numberSuffix.MatchString(rest) && !slices.ContainsFunc(r.page.LabelsOnRow(rw), func(m page.LabelMatch) bool { return m.At.From == c.At.To }) {
 		c.At.To = rw.CellOf(c.At.To - 1).To
 		c.Raw, c.Value, c.Box = c.Raw+" "+rest, c.Value+" "+rest, rw.BoxOf(c.At)

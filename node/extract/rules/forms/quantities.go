@@ -16,6 +16,24 @@ import (
 // QuantityColumn is the name of the column that CheckQuantities examines.
 const QuantityColumn = "quantity"
 
+// hasQuantities reports whether the table that spec defines has the column QuantityColumn.
+func hasQuantities(spec doc.FieldSpec) bool { return check.Column(spec, QuantityColumn) >= 0 }
+
+// quantityBonus returns what lets a header whose columns include the quantities outrank every other header. A box of
+// references also has headings such as "No." and "Reference".
+func quantityBonus(spec doc.FieldSpec, columns []column) int {
+	if hasQuantities(spec) && hasColumn(columns, check.Column(spec, QuantityColumn)) {
+		return len(spec.Columns)
+	}
+	return 0
+}
+
+// isUnitOfQuantity reports whether column k of spec is the unit of its quantities. Most documents omit that column, so
+// a column with an unknown heading is something else.
+func isUnitOfQuantity(spec doc.FieldSpec, k int) bool {
+	return spec.Columns[k].Name == "unit" && hasQuantities(spec)
+}
+
 // hasExcludingPhrase reports whether text contains a negative label of the table that spec defines, such as "to follow".
 func hasExcludingPhrase(spec doc.FieldSpec, text string) bool {
 	return slices.ContainsFunc(spec.Labels, func(label string) bool {

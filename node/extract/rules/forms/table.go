@@ -104,16 +104,20 @@ func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 // readTables returns the rows below the headers that best match spec, and those headers.
 func (r Reader) readTables(spec doc.FieldSpec) (all [][]doc.Field, headers []table) {
 	finder := grid.NewFinder(r.Page.Layout, r.Page.Hints, spec.Columns)
-	best := min(2, len(spec.Columns)) // columns that a header must match
+	best, consumed := 0, 0 // the rank of the best header, and the end of its rows
 	for i := 0; i < len(r.Page.Layout.Rows) && len(all) < maxTableRows; i++ {
 		t := newTable(finder.HeaderAt(r.Page.Layout.Rows[i]))
 		pair, both := r.twoRowHeaderAt(finder, i)
 		n := max(countMapped(t.columns), both)
-		if n < best || n == 0 || r.isExcluded(spec, t, i) {
+		if n < min(2, len(spec.Columns)) || n == 0 || r.isExcluded(spec, t, i) {
 			continue
 		}
 		if countMapped(t.columns) > 1 {
 			mapRemainingColumns(spec, t.columns)
+		}
+		rank := n + quantityBonus(spec, slices.Concat(t.columns, pair[0].columns, pair[1].columns))
+		if rank < best || rank == best && i < consumed {
+			continue
 		}
 		var rows [][]doc.Field
 		var next int
@@ -125,13 +129,15 @@ func (r Reader) readTables(spec doc.FieldSpec) (all [][]doc.Field, headers []tab
 		} else {
 			t = pair[0]
 		}
-		if len(rows) > 0 && n > best { // a better header than the earlier ones
-			best, all, headers = n, nil, nil
+		if len(rows) > 0 && rank > best { // a better header than the earlier ones
+			best, all, headers = rank, nil, nil
 		}
 		if len(rows) > 0 {
 			headers = append(headers, t)
 		}
-		all, i = append(all, rows...), max(next-1, i)
+		if all, consumed = append(all, rows...), max(consumed, next); rank > n || !hasQuantities(spec) {
+			i = max(next-1, i) // otherwise the rows may include the real header
+		}
 	}
 	return all, headers
 }
@@ -242,7 +248,7 @@ func (r Reader) tableContinues(spec doc.FieldSpec, t table, rowIndex, maxCells i
 // and t describe the table. maxCells is the largest number of cells in any of its rows so far.
 func (r Reader) endsTable(spec doc.FieldSpec, t table, row *layout.Row, maxCells int) bool {
 	first, columns := row.Cells[0], t.columns
-	isTotal := startsWithTotalWord(row) && len(row.Cells) < len(columns) ||
+	isTotal := startsWithTotalWord(row) && (len(row.Cells) < len(columns) || hasQuantities(spec)) ||
 		len(row.Cells) < maxCells && slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return qualifiedTotal.MatchString(row.TextOf(c)) })
 	if isTotal || strings.HasSuffix(row.TextOf(first), ":") {
 		return true

@@ -102,7 +102,7 @@ func mapRemainingColumns(spec doc.FieldSpec, columns []column) {
 		columns[0].spec = unmapped[i]
 		unmapped = slices.Delete(unmapped, i, i+1)
 	}
-	if len(unmapped) == 1 && countMapped(columns) == len(columns)-1 && slices.ContainsFunc(columns, isFree) {
+	if len(unmapped) == 1 && !isUnitOfQuantity(spec, unmapped[0]) && countMapped(columns) == len(columns)-1 && slices.ContainsFunc(columns, isFree) {
 		columns[slices.IndexFunc(columns, isFree)].spec = unmapped[0]
 	}
 	if !slices.ContainsFunc(columns, isFree) {

@@ -121,7 +121,7 @@ func (s *scanner) addRoundAmounts(l *line, cells [][]layout.Piece, roles []role)
 func (s *scanner) dateAt(l *line, i int, r role) (date, bool) {
 	follows := l.date.row != nil && l.date.span.To == i && (s.table.has(roleValueDate) || s.infersTables)
 	followsOther := l.amount.found() && l.amount.span.To == i || len(l.description) > 0 && s.table.roles[0] != roleDate
-	inColumn := r.isDate() && (l.row.CellOf(i).From == i || followsOther)
+	inColumn := r.isDate() && (l.row.CellOf(i).From == i || followsOther) || i == 0 && !s.table.has(roleDate, roleValueDate)
 	if !follows && !inColumn || l.valueDate.row != nil && l.date.row != nil {
 		return date{}, false
 	}

@@ -49,7 +49,8 @@ func (s *scanner) startsTable(row *layout.Row) bool {
 // "Other electronic withdrawals". On a card statement, payments are credits.
 func (s *scanner) roleOfSection(tokens []layout.Token) role {
 	const maxHeadingWords = 8
-	if len(tokens) > maxHeadingWords || roleOf(tokens[0].Squash, roleFiller, roleTotal) != "" {
+	summary, _ := matchPhrase(tokens, roleSummary)
+	if len(tokens) > maxHeadingWords || summary == "" && roleOf(tokens[0].Squash, roleFiller, roleTotal) != "" {
 		return ""
 	}
 	var found []role

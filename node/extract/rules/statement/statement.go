@@ -62,6 +62,12 @@ func Read(pages []doc.Page, monthFirst bool) *Statement {
 			s = other
 		}
 	}
+	if !blank.infersTables && s.labelled && !s.balances() { // the first section may have no column headings
+		blank.infersTables, blank.ignoresSections = true, false
+		if other := newStatement(blank, monthFirst); other.balances() {
+			s = other
+		}
+	}
 	s.transform = transform
 	return s
 }
@@ -90,8 +96,8 @@ func newStatement(scanner scanner, monthFirst bool) *Statement {
 	return s
 }
 
-// mentionsBalance reports whether pages contain a word for a balance, or the label of a card's minimum payment. It spares
-// most documents the full analysis.
+// mentionsBalance reports whether pages contain a word for a balance, a statement's title or the label of a card's minimum
+// payment. It spares most documents the full analysis.
 func mentionsBalance(pages []doc.Page) bool {
 	return slices.ContainsFunc(pages, func(p doc.Page) bool {
 		previous := ""
@@ -99,7 +105,7 @@ func mentionsBalance(pages []doc.Page) bool {
 			word := strings.ToLower(w.Text)
 			pair := previous + strings.TrimSuffix(word, ":")
 			previous = word
-			return containsAny(word, balanceWords()) || roleOf(pair, roleCard) != ""
+			return containsAny(word, balanceWords()) || roleOf(pair, roleCard, roleTitle) != ""
 		})
 	})
 }
@@ -163,8 +169,8 @@ func (s *Statement) IsBankStatement() bool {
 		return false
 	case s.isCard:
 		return (s.Title != "" || s.hasBankLetterhead() || s.hasCardTerm()) && (hasTable || both) && !s.listsInvoices()
-	case !s.opening.found() && !s.closing.found():
-		return false
+	case !s.opening.found() && !s.closing.found(): // only a title such as "Bank statement" rules out a ledger
+		return len(s.transactions) > 1 && containsAny(value.Squash(s.Title), bankWords())
 	case s.listsInvoices():
 		return s.hasBankLetterhead() && !isCreditors && s.hasBankTerm()
 	case s.hasBankLetterhead() && (s.Title != "" || s.hasBankTerm()):
@@ -191,7 +197,7 @@ func (s *Statement) hasCardTerm() bool {
 func (s *scanner) isCardStatement() bool {
 	const maxLead = 2 // words before the phrase: "Total minimum payment due"
 	for _, row := range s.text.Rows {
-		if row.Page > 0 || parseHeader(s.finder, row) != nil {
+		if row.Page > 0 {
 			break
 		}
 		for _, c := range row.Cells {
@@ -200,6 +206,9 @@ func (s *scanner) isCardStatement() bool {
 					return true
 				}
 			}
+		}
+		if parseHeader(s.finder, row) != nil { // last, because "Due date" and "Credit limit" resemble a header
+			break
 		}
 	}
 	return false
