@@ -120,5 +120,8 @@ func (r *Reader) customerCandidates(field int, spec doc.FieldSpec) []page.Scored
 	if len(out) == 0 {
 		out = r.Party.Addressee(spec)
 	}
+	if len(out) == 0 {
+		out = r.Party.GuessSupplier(spec)
+	}
 	return r.Page.BestPerValue(out)
 }

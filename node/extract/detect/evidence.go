@@ -50,7 +50,7 @@ var reasonTexts = map[string]string{
 	Closest:           "No type fits, but this type is the closest.",
 	OwnTitle:          "The title is the title or a keyword of one of your types.",
 	Title:             "The title names an order or a delivery note.",
-	PartialTitle:      "The title names an order or a delivery note among other words.",
+	PartialTitle:      "The title names an order or a delivery note among other words, or is printed like a label.",
 	Outline:           "The page has no title, but an order number at its top, or a delivery address and no amounts.",
 	OrderTitle:        "The title is a word for an order, and a label introduces the supplier.",
 	NoticeTitle:       "The title or the entries show a reminder, a quote, a statement or the like.",

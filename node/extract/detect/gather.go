@@ -41,6 +41,7 @@ func Gather(pages []doc.Page, all []doc.Type, memory func(typeName string) *less
 	g.addModel()
 	g.addTitles()
 	g.addLabels()
+	g.addTitleLabel()
 	g.addTransactions()
 	g.addNotice()
 	if !Decide(g.record).IsSure() {

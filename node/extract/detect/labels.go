@@ -111,6 +111,14 @@ func isQuantityLabel(label string) bool {
 	return isLabelOf(types.DeliveryNote, label, func(f doc.FieldSpec) bool { return f.Name == "quantity" })
 }
 
+func isItemLabel(label string) bool {
+	return isLabelOf(types.DeliveryNote, label, func(f doc.FieldSpec) bool { return f.Name == "quantity" || f.Name == "description" })
+}
+
+func isDueLabel(label string) bool {
+	return isLabelOf(invoice, label, func(f doc.FieldSpec) bool { return f.Name == "due_date" || f.Name == "due_total" })
+}
+
 // isLabelOf reports whether label ends with a label of a field or column of the named built-in type that matches.
 func isLabelOf(typeName, label string, matches func(doc.FieldSpec) bool) bool {
 	t, _ := types.Find(types.Shipped(), typeName) // a built-in type

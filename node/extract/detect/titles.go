@@ -112,9 +112,10 @@ func findTypeHeadings(all []doc.Type, page *heading.Page, lines []*heading.Line)
 			continue
 		}
 		titles, isCustom := []string{t.Title, strings.ReplaceAll(t.Name, "_", " ")}, types.IsCustom(t)
-		for _, phrase := range slices.Concat(titles, distinctiveKeywords(t), localTitles(t)) {
+		local, companions := types.Titles(t)
+		for _, phrase := range slices.Concat(titles, distinctiveKeywords(t), local) {
 			for _, l := range lines {
-				named, ok := l.Find(phrase)
+				named, ok := l.Find(phrase, companions...)
 				if h := (typeHeading{named, t.Name, isCustom, slices.Contains(titles, phrase)}); ok && h.identifies(page, lines) {
 					found = append(found, h)
 				}
@@ -124,16 +125,25 @@ func findTypeHeadings(all []doc.Type, page *heading.Page, lines []*heading.Line)
 	return found
 }
 
-// localTitles returns the headings of a built-in order or delivery note in all languages. They are not among the
-// type's keywords, because these tell an edited built-in type from a user's own.
-func localTitles(t doc.Type) []string {
-	switch {
-	case !types.IsPlainBuiltIn(t):
-		return nil
-	case t.Name == types.PurchaseOrder:
-		return locale.Words("order titles")
+// addTitleLabel records a title that is printed like a label or a value, on a page that has no other title: "Delivery
+// note no: 4711". Bills cite orders and deliveries in the same way, so the page must have no due date or amount due.
+func (g *gatherer) addTitleLabel() {
+	rows := g.first.Text.Rows
+	if g.first.Headings.Title != nil || g.has(Title, OwnTitle, PartialTitle, OrderTitle, NumberLabel, DateLabel, Till) {
+		return
 	}
-	return locale.Words("delivery titles")
+	for _, l := range g.first.Headings.Cells() {
+		for _, c := range []struct {
+			typeName string
+			label    func(string) bool
+		}{{types.PurchaseOrder, isSupplierLabel}, {types.DeliveryNote, isItemLabel}} {
+			t, _ := g.findType(c.typeName)
+			if l.FindExact(types.Titles(t)) && hasLabel(rows, c.label) && !hasLabel(rows, isDueLabel) {
+				g.add(PartialTitle, t.Name, l.Text, likelyConfidence)
+				return
+			}
+		}
+	}
 }
 
 // distinctiveKeywords returns the keywords of t without the plain words for an invoice or a receipt, unless t has no

@@ -41,14 +41,19 @@ func (r *Reader) RankRecipientNames(field int, ranked []page.Scored) []page.Scor
 			}
 		}
 	}
-	return r.page.BestPerValue(out)
+	return r.page.BestPerValue(r.rankSuppliers(field, out))
 }
 
 // ConfirmsRecipientName reports whether the page confirms name for the field at the given index. The name must head the
 // block of one of the field's labels or of a label such as "To". Otherwise it must be a company that stands beside its
 // label, or is the addressee of a confirmed issuer.
 func (r *Reader) ConfirmsRecipientName(field int, name string) bool {
-	isLabelled := slices.ContainsFunc(r.page.Matches, func(m page.LabelMatch) bool {
+	suppliers := r.findLabelledSuppliers(field)
+	if slices.ContainsFunc(suppliers, func(s labelledSupplier) bool { return s.isClear && !site.SameName(s.name.Text, name) }) {
+		return false
+	}
+	isClear := slices.ContainsFunc(suppliers, func(s labelledSupplier) bool { return s.isClear && equalNormalised(s.name.Text, name) })
+	isLabelled := isClear || slices.ContainsFunc(r.page.Matches, func(m page.LabelMatch) bool {
 		if m.Field != field || m.Sim < 1 || !m.Edge {
 			return false
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // The built-in types that are plain data, like a user's type: they have no trained model and no rules of their own.
@@ -34,3 +35,18 @@ func IsPlainBuiltIn(t doc.Type) bool {
 
 // IsCustom reports whether t was defined by a user, and is not a variant of a built-in type.
 func IsCustom(t doc.Type) bool { return ReliesOnLayouts(t.Name) && !IsPlainBuiltIn(t) }
+
+// Titles returns the headings of a built-in order or delivery note in all languages, and the phrases that may accompany
+// one of them. It returns nil for other types. Most headings are not among the type's keywords, because these tell an
+// edited built-in type from a user's own.
+func Titles(t doc.Type) (titles, companions []string) {
+	switch {
+	case !IsPlainBuiltIn(t):
+		return nil, nil
+	case t.Name == PurchaseOrder:
+		titles = slices.Concat(t.Keywords, locale.Words("order titles"))
+	default:
+		titles = slices.Concat(t.Keywords, locale.Words("delivery titles"), locale.Words("delivery papers"))
+	}
+	return titles, slices.Concat(titles, locale.Words("title qualifiers"))
+}

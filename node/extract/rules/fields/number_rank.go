@@ -40,18 +40,31 @@ func (r *reader) findNumberBesideTitle() []page.Scored {
 	return nil
 }
 
-// findNumberInHeading returns the number in the heading of an order or a delivery note, whatever its label, or nil.
+// findNumberInHeading returns the number that follows the title of an order or a delivery note, in its cell or alone in
+// the next cell, whatever its label. It returns nil if there is none.
 func (r *reader) findNumberInHeading() []page.Scored {
-	if !types.IsPlainBuiltIn(r.page.Type) {
+	titles, companions := types.Titles(r.page.Type)
+	if titles == nil {
 		return nil
 	}
-	for _, l := range r.choices.Headings().Candidates() {
-		last := layout.Span{From: l.At.To - 1, To: l.At.To}
-		text := strings.TrimPrefix(l.Row.TextOf(last), "#")
-		isHeading := l.IsOneOf("order titles") || l.IsOneOf("delivery titles") || locale.Is("dispatch numbers", text) ||
-			slices.ContainsFunc(r.page.Type.Keywords, func(k string) bool { _, ok := l.Find(k); return ok })
-		if isHeading && hasEnoughDigits(text) && value.LooksLikeIdentifier(text) && !yearOrMonth.MatchString(text) {
-			return []page.Scored{r.page.LineValue(doc.Identifier, l.Row, last, text, overTitleScore)}
+	for _, l := range r.choices.Headings().Cells() {
+		if !locale.Is("dispatch numbers", l.Row.Tokens[l.At.To-1].Text) && !l.FindExact(titles, companions) {
+			continue
+		}
+		at := l.At
+		if !value.HasDigit(l.Text) && at.To < len(l.Row.Tokens) {
+			if at = l.Row.CellOf(at.To); at.To-at.From > 1 && !isNumberMark(l.Row.Tokens[at.From].Text) {
+				continue
+			}
+		}
+		k := at.From + slices.IndexFunc(l.Row.Tokens[at.From:at.To], func(t layout.Token) bool { return value.HasDigit(t.Text) })
+		if k < at.From {
+			continue
+		}
+		text := strings.TrimPrefix(l.Row.Tokens[k].Text, "#")
+		isMarked := k > 0 && isNumberMark(l.Row.Tokens[k-1].Text)
+		if (isMarked || hasEnoughDigits(text) && value.LooksLikeIdentifier(text) && !yearOrMonth.MatchString(text)) && !page.BeginsWithDate(text) {
+			return []page.Scored{r.page.LineValue(doc.Identifier, l.Row, layout.Span{From: k, To: k + 1}, text, overTitleScore)}
 		}
 	}
 	return nil

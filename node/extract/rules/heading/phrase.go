@@ -26,19 +26,25 @@ const maxRowsAbove = 12
 
 // Candidates returns the lines of the page that are printed like a heading: in large type, or alone in their row.
 func (p *Page) Candidates() (out []*Line) {
-	ruler := p.ruler
-	for i, row := range p.rows {
+	for _, l := range p.Cells() {
+		row, isNearTop := l.Row, l.Row.Index-p.rows[0].Index <= maxRowsAbove
+		isLabel := strings.Contains(l.Text, ":") || strings.HasSuffix(l.Text, ",") || value.HasDigit(l.Text) && !isNearTop
+		standsAlone := len(row.Cells) == 1 || value.AllUpper(l.Text) && !value.HasDigit(l.Text) && !isFollowedByValue(row, l.At) && isNearTop
+		if l.IsLarge() && !p.ruler.isTableHead(row) || !isLabel && standsAlone {
+			out = append(out, l)
+		}
+	}
+	return out
+}
+
+// Cells returns all short cells in the upper part of the page, however they are printed.
+func (p *Page) Cells() (out []*Line) {
+	for _, row := range p.rows {
 		if p.height > 0 && float64(row.Box[1]) > headerShare*float64(p.height) {
 			continue
 		}
 		for _, cell := range row.Cells {
-			l := newLine(row, cell, ruler)
-			if l == nil || countWords(l.Text) > maxTitleWords {
-				continue
-			}
-			isLabel := strings.Contains(l.Text, ":") || strings.HasSuffix(l.Text, ",") || value.HasDigit(l.Text) && i > maxRowsAbove
-			standsAlone := len(row.Cells) == 1 || value.AllUpper(l.Text) && !value.HasDigit(l.Text) && !isFollowedByValue(row, cell) && i <= maxRowsAbove
-			if l.IsLarge() && !ruler.isTableHead(row) || !isLabel && standsAlone {
+			if l := newLine(row, cell, p.ruler); l != nil && countWords(l.Text) <= maxTitleWords {
 				out = append(out, l)
 			}
 		}
@@ -52,8 +58,8 @@ func isFollowedByValue(row *layout.Row, cell layout.Span) bool {
 }
 
 // Find reports whether the words of l include phrase. A phrase in the plural also matches its singular. A line in
-// body type must consist of the phrase.
-func (l *Line) Find(phrase string) (Named, bool) {
+// body type must consist of the phrase and of its companions, such as translations.
+func (l *Line) Find(phrase string, companions ...string) (Named, bool) {
 	if l.words == nil {
 		l.words = wordsOf(l.Row, l.At)
 	}
@@ -67,7 +73,7 @@ func (l *Line) Find(phrase string) (Named, bool) {
 			if joined += words[to].text; !isSingularOf(joined, want) {
 				continue
 			}
-			before, after := readRest(words[:from]), readRest(words[to+1:])
+			before, after := readRest(words[:from], companions), readRest(words[to+1:], companions)
 			n := Named{l, phrase, before.isNeutral && after.isNeutral && !before.hasLink, before.namesInvoice || after.namesInvoice}
 			return n, n.Exact || l.IsLarge() && !before.hasLink
 		}
@@ -77,10 +83,7 @@ func (l *Line) Find(phrase string) (Named, bool) {
 
 // IsOneOf reports whether l is a phrase of the word list, with at most a number, a date and words such as "copy".
 func (l *Line) IsOneOf(list locale.Kind) bool {
-	return locale.Has(list, l.Text) && slices.ContainsFunc(locale.Words(list), func(phrase string) bool {
-		named, ok := l.Find(phrase)
-		return ok && named.Exact
-	})
+	return locale.Has(list, l.Text) && l.FindExact(locale.Words(list), nil)
 }
 
 // isSingularOf reports whether the squashed text is want, or want without a plural ending.
@@ -92,11 +95,34 @@ func isSingularOf(text, want string) bool {
 // rest describes the words of a heading on one side of a phrase.
 type rest struct{ isNeutral, hasLink, namesInvoice bool }
 
-func readRest(words []word) rest {
+// FindExact reports whether l is one of the titles, with at most its companions, a number and a date.
+func (l *Line) FindExact(titles, companions []string) bool {
+	return slices.ContainsFunc(titles, func(title string) bool {
+		named, ok := l.Find(title, companions...)
+		return ok && named.Exact
+	})
+}
+
+// countSpelling returns the largest number of leading words that spell one of the phrases, or 0.
+func countSpelling(words []word, phrases []string) (count int) {
+	joined := ""
+	for i, w := range words {
+		joined += w.text
+		if slices.ContainsFunc(phrases, func(p string) bool { return value.Squash(p) == joined }) {
+			count = i + 1
+		}
+	}
+	return count
+}
+
+func readRest(words []word, companions []string) rest {
 	r := rest{isNeutral: true}
 	for i := 0; i < len(words); {
 		w := words[i]
 		m, length := longestPhrase(words[i:])
+		if n := countSpelling(words[i:], companions); n >= length {
+			m, length = meaning{role: neutralWord}, n
+		}
 		i += length
 		switch {
 		case w.isNumber, m.role == numberMark, m.role == neutralWord:

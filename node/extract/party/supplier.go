@@ -1,0 +1,110 @@
+package party
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/weight"
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// This file finds the supplier on a document that the buyer issues, such as an order.
+
+// guessedSupplierScore is low enough that the document waits for review.
+const guessedSupplierScore = 0.5
+
+// labelledSupplier is the name after or below a label such as "Vendor".
+type labelledSupplier struct {
+	name    piece
+	isClear bool // the name is whole, and is not that of a contact
+}
+
+// findLabelledSuppliers returns the names that the labels of the field at the given index introduce on the first page.
+func (r *Reader) findLabelledSuppliers(field int) (out []labelledSupplier) {
+	if !r.isIssuedByBuyer() {
+		return nil
+	}
+	for _, cell := range r.cells() {
+		label, _, _ := strings.Cut(cell.Text, ":")
+		if cell.Row.Page > 0 || !isSupplierLabel(label, r.page.Fields[field].Labels) {
+			continue
+		}
+		block := r.labelledBlock(page.LabelMatch{Label: page.Label{Form: value.Squash(label)}, Row: cell.Row, At: cell.At})
+		if len(block) == 0 {
+			continue
+		}
+		name, isClear := nameOfBlock(block)
+		if !isClear {
+			var lines int
+			name, lines = leadingName(block)
+			isAlone := lines == len(block) || strings.Contains(block[lines].cell().Text, ":")
+			isClear = isAlone && name.Row == cell.Row && strings.Contains(name.Text, " ") && !strings.ContainsAny(name.Text, ",(") &&
+				beginsWithProperNoun(name.Text) && !locale.HasPrefix("salutations", name.Text)
+		}
+		if canBeSupplier(name.Text) {
+			out = append(out, labelledSupplier{name, isClear && !strings.ContainsAny(name.cell().Text, "[<") && !locale.Is("supplier placeholders", name.Text)})
+		}
+	}
+	return out
+}
+
+// isSupplierLabel reports whether text is one of labels, with at most an ending such as "name and address" and a second
+// label in brackets or after a slash: "Supplier (Bill from)".
+func isSupplierLabel(text string, labels []string) bool {
+	isLabel := func(part string) bool {
+		form := value.Squash(part)
+		return slices.ContainsFunc(labels, func(l string) bool {
+			ending, ok := strings.CutPrefix(form, value.Squash(l))
+			return ok && !strings.HasPrefix(l, "!") && (ending == "" || locale.Is("party label endings", ending))
+		})
+	}
+	parts := strings.FieldsFunc(text, func(c rune) bool { return strings.ContainsRune("()/", c) })
+	return isLabel(text) || len(parts) == 2 && slices.ContainsFunc(parts, isLabel) &&
+		!slices.ContainsFunc(parts, func(p string) bool { return !isLabel(p) && !isRoleLabel(p) })
+}
+
+// canBeSupplier reports whether s is more than a label, an ordinary word or a legal form.
+func canBeSupplier(s string) bool {
+	return !strings.Contains(s, ":") && !isNameCaption(s) && !startsWithRoleLabel(s) && !hasOnlyGenericWords(s) && !locale.Is("invoice details", s)
+}
+
+// rankSuppliers adds the labelled suppliers to ranked, the other candidates for the field at the given index. It removes
+// labels and fragments of names.
+func (r *Reader) rankSuppliers(field int, ranked []page.Scored) []page.Scored {
+	if !r.isIssuedByBuyer() {
+		return ranked
+	}
+	ranked = slices.DeleteFunc(ranked, func(c page.Scored) bool { return !canBeSupplier(c.Value) })
+	for _, s := range r.findLabelledSuppliers(field) {
+		c := r.candidate(r.page.Fields[field].Type, s.name, guessedSupplierScore)
+		if s.isClear {
+			c.Score = weight.LabelledBlock - weight.LabelledBlockOrder
+		}
+		ranked = slices.DeleteFunc(ranked, func(o page.Scored) bool {
+			return o.Value != c.Value && o.Row == c.Row && strings.HasSuffix(c.Value, o.Value)
+		})
+		if !slices.ContainsFunc(ranked, func(o page.Scored) bool { return o.Score >= page.MinScore && strings.HasPrefix(o.Value, c.Value) }) {
+			ranked = append(ranked, c)
+		}
+	}
+	return ranked
+}
+
+// GuessSupplier returns an unverified candidate for the supplier of an order that neither labels nor addresses one. If
+// the page has two parties, the candidate is the first without a label, as on a seller's own order form.
+func (r *Reader) GuessSupplier(spec doc.FieldSpec) []page.Scored {
+	if !r.isIssuedByBuyer() {
+		return nil
+	}
+	named := slices.DeleteFunc(slices.Clone(r.parties().list), func(p *party) bool { return p.page > 0 || p.name.Row == nil })
+	for _, p := range named {
+		if !p.labelled && canBeSupplier(p.name.Text) && slices.ContainsFunc(named, func(o *party) bool { return !site.SameName(o.name.Text, p.name.Text) }) {
+			return []page.Scored{r.candidate(spec.Type, p.name.name(), guessedSupplierScore)}
+		}
+	}
+	return nil
+}
