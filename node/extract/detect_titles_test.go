@@ -17,7 +17,7 @@ func TestDetect_TitlesOfOrdersAndDeliveryNotes(t *testing.T) {
 		{[]string{"^SURAT JALAN"}, "delivery_note"},
 		{[]string{"DELIVERY ORDER - PHIẾU GIAO HÀNG", "Invoice No: 1220"}, "delivery_note"},
 		{[]string{"Lieferschein / Delivery note"}, "delivery_note"},
-		{[]string{"Albarán de cliente número: 318 | Cliente: Talleres Roca"}, "delivery_note"},
+		{[]string{"Albarán de cliente número: 318", "Cliente: Talleres Roca"}, "delivery_note"},
 		{[]string{"Tipo documento | Numero | Data", "Documento di trasporto | 4 | 17/03/2026"}, "delivery_note"},
 		{[]string{"Purchase order: 48213 | Date: 17 March 2026", "Supplier: Calder Fixings Ltd"}, "purchase_order"},
 		{[]string{"^Invoice", "Delivery note: 4711 | Purchase order: 48213"}, "invoice"},

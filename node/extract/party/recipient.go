@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/weight"
 	"github.com/recto-edge/recto/node/extract/site"
@@ -49,7 +50,7 @@ func (r *Reader) RankRecipientNames(field int, ranked []page.Scored) []page.Scor
 // label, or is the addressee of a confirmed issuer.
 func (r *Reader) ConfirmsRecipientName(field int, name string) bool {
 	suppliers := r.findLabelledSuppliers(field)
-	if slices.ContainsFunc(suppliers, func(s labelledSupplier) bool { return s.isClear && !site.SameName(s.name.Text, name) }) {
+	if locale.Is("supplier placeholders", name) || slices.ContainsFunc(suppliers, func(s labelledSupplier) bool { return s.isClear && !site.SameName(s.name.Text, name) }) {
 		return false
 	}
 	isClear := slices.ContainsFunc(suppliers, func(s labelledSupplier) bool { return s.isClear && equalNormalised(s.name.Text, name) })

@@ -33,7 +33,7 @@ func (r *Reader) findLabelledSuppliers(field int) (out []labelledSupplier) {
 		if cell.Row.Page > 0 || !isSupplierLabel(label, r.page.Fields[field].Labels) {
 			continue
 		}
-		block := r.labelledBlock(page.LabelMatch{Label: page.Label{Form: value.Squash(label)}, Row: cell.Row, At: cell.At})
+		block := r.findSupplierBlock(cell, value.Squash(label))
 		if len(block) == 0 {
 			continue
 		}
@@ -46,10 +46,23 @@ func (r *Reader) findLabelledSuppliers(field int) (out []labelledSupplier) {
 				beginsWithProperNoun(name.Text) && !locale.HasPrefix("salutations", name.Text)
 		}
 		if canBeSupplier(name.Text) {
-			out = append(out, labelledSupplier{name, isClear && !strings.ContainsAny(name.cell().Text, "[<") && !locale.Is("supplier placeholders", name.Text)})
+			out = append(out, labelledSupplier{name, isClear && !strings.ContainsAny(name.cell().Text, "[<")})
 		}
 	}
 	return out
+}
+
+// findSupplierBlock returns the lines that the label in cell introduces. form is the normalised label. A name directly
+// beside its label may have a word that is also common in addresses, such as "Industrial".
+func (r *Reader) findSupplierBlock(cell piece, form string) []piece {
+	if block := r.labelledBlock(page.LabelMatch{Label: page.Label{Form: form}, Row: cell.Row, At: cell.At}); block != nil {
+		return block
+	}
+	lines := r.linesAfterLabel(cell, form)
+	if len(lines) == 0 || lines[0].Row != cell.Row || !canBeName(lines[0].Text) || value.HasDigit(lines[0].Text) || r.isFieldLabel(lines[0]) {
+		return nil
+	}
+	return lines[:min(len(lines), 2)]
 }
 
 // isSupplierLabel reports whether text is one of labels, with at most an ending such as "name and address" and a second
