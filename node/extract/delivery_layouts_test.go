@@ -41,6 +41,7 @@ PURCHASE ORDER
 
 PO number     PO-%d
 Date          %d May 2026
+Supplier:     Calder Fixings Ltd
 
 Description      Qty    Unit price     Amount
 Coach screws     %d          10.00     %d.00

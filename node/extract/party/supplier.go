@@ -41,7 +41,7 @@ func (r *Reader) findLabelledSuppliers(field int) (out []labelledSupplier) {
 		if !isClear {
 			var lines int
 			name, lines = leadingName(block)
-			isAlone := lines == len(block) || strings.Contains(block[lines].cell().Text, ":")
+			isAlone := lines == len(block) || block[lines].isLabelled()
 			isClear = isAlone && name.Row == cell.Row && strings.Contains(name.Text, " ") && !strings.ContainsAny(name.Text, ",(") &&
 				beginsWithProperNoun(name.Text) && !locale.HasPrefix("salutations", name.Text)
 		}
@@ -50,6 +50,12 @@ func (r *Reader) findLabelledSuppliers(field int) (out []labelledSupplier) {
 		}
 	}
 	return out
+}
+
+// isLabelled reports whether the cell of p has a colon, or follows one.
+func (p piece) isLabelled() bool {
+	cell := p.cell()
+	return strings.Contains(cell.Text, ":") || cell.At.From > 0 && strings.HasSuffix(p.Row.Tokens[cell.At.From-1].Text, ":")
 }
 
 // findSupplierBlock returns the lines that the label in cell introduces. form is the normalised label. A name directly
@@ -86,7 +92,7 @@ func canBeSupplier(s string) bool {
 }
 
 // rankSuppliers adds the labelled suppliers to ranked, the other candidates for the field at the given index. It removes
-// labels and fragments of names.
+// labels, fragments of names, and the text beside "Supplier" in the terms on later pages.
 func (r *Reader) rankSuppliers(field int, ranked []page.Scored) []page.Scored {
 	if !r.isIssuedByBuyer() {
 		return ranked
@@ -98,7 +104,7 @@ func (r *Reader) rankSuppliers(field int, ranked []page.Scored) []page.Scored {
 			c.Score = weight.LabelledBlock - weight.LabelledBlockOrder
 		}
 		ranked = slices.DeleteFunc(ranked, func(o page.Scored) bool {
-			return o.Value != c.Value && o.Row == c.Row && strings.HasSuffix(c.Value, o.Value)
+			return o.Page > c.Page || o.Value != c.Value && o.Row == c.Row && strings.HasSuffix(c.Value, o.Value)
 		})
 		if !slices.ContainsFunc(ranked, func(o page.Scored) bool { return o.Score >= page.MinScore && strings.HasPrefix(o.Value, c.Value) }) {
 			ranked = append(ranked, c)

@@ -170,8 +170,11 @@ func (r *reader) rankNumbers(spec doc.FieldSpec, list []page.Scored) []page.Scor
 			list = slices.Concat(r.findNumberBesideTitle(), list)
 		}
 	}
+	if !likelyEnough(spec, list) || r.isWeaklyLabelled(spec, list) {
+		list = slices.Concat(r.findNumberInHeading(), list)
+	}
 	if !likelyEnough(spec, list) {
-		list = slices.Concat(r.findNumberInHeading(), r.overTitle(), r.referenceAsNumber(), r.orderAsNumber(), list)
+		list = slices.Concat(r.overTitle(), r.referenceAsNumber(), r.orderAsNumber(), list)
 	}
 	if spec.Pattern != "" || len(list) == 0 || list[0].At.To == 0 {
 		return list
