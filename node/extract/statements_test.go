@@ -281,3 +281,22 @@ func TestStatementWithOnlyRunningBalancesWaits(t *testing.T) {
 		t.Errorf("type %s, route %s, closing balance %+v", r.Type, r.Route, closing)
 	}
 }
+
+func TestStatementNumberAndHolder(t *testing.T) {
+	t.Parallel()
+	const table = "\n\nDate          Details        Debit     Credit    Balance\n" +
+		"2026-05-03    Wages                    900.00     900.00\n2026-05-14    Bakery         12.00                888.00"
+	for _, c := range []struct{ head, number, holder string }{
+		{"Account 07 3100 4455 6677\n\nNora Quill\n7 Mill Lane\nEastwick", "07 3100 4455 6677", "Nora Quill"},
+		{"Card number (masked): **** **** **** 4417\nMrs Nora Quill", "**** **** **** 4417", "Mrs Nora Quill"},
+		{"Account number: XXXX XXXX XXXX 4417", "XXXX XXXX XXXX 4417", ""},
+		{"\nYour Details\n7 Mill Lane\nLeeds LS1 4AP", "", ""},
+		{"\nEastwick Branch\n7 Mill Lane\nEastwick", "", ""},
+	} {
+		r := answerText(t, "Pinecrest Bank\nAccount statement\n"+c.head+table)
+		got := []string{r.Type, string(r.Route), papertest.Field(r.Fields, "account_number").Raw, papertest.Field(r.Fields, "account_holder").Value}
+		if want := []string{"bank_statement", "review", c.number, c.holder}; !slices.Equal(got, want) {
+			t.Errorf("%q: got %q, want %q", c.head, got, want)
+		}
+	}
+}

@@ -36,17 +36,30 @@ func (a amount) withSign(sign int64) amount {
 	return a
 }
 
-const currencyMark = `(?:[€£$₹]|[A-Z]{1,2}\$|Rs\.?|R|EUR|GBP|USD|CHF|CAD|AUD|INR)`
+// currencyMark includes the square that replaces a sign which the font lacks.
+const currencyMark = `(?:[\p{Sc}■]|[A-Z]{1,2}\$|Rs\.?|R|EUR|GBP|USD|CHF|CAD|AUD|INR)`
 
-// amountForm matches an amount with two decimals, with its currency and signs. The group is its digits.
-var amountForm = pattern.New(`(?:[-+−–(] ?)?(?:` + currencyMark + ` ?(?:[-+−–(] ?)?)?` +
+// wholeMark must precede an amount without decimals.
+const wholeMark = `[-+−–]?(?:[\p{Sc}■]|Rs\.? ?)`
+
+// amountForm matches an amount with its currency and signs. Its groups are the digits of a whole amount with
+// thousands, of an amount with two decimals, and of any other whole amount.
+var amountForm = pattern.New(wholeMark + `(\d{1,3}(?:,\d\d)*(?:,\d{3})+)(?:\s|$)|` +
+	`(?:[-+−–(] ?)?(?:` + currencyMark + ` ?(?:[-+−–(] ?)?)?` +
 	`((?:\d{1,3}(?:[.,'’ \x{a0}\x{202f}]\d{3}){1,4}|\d\d?(?:,\d\d){1,4},\d{3}|\d{0,13})[.,]\d\d)` +
-	`(?: ?(?:[€£$]|EUR|GBP|USD|CHF))?(?: ?[-+−–)])?`)
+	`(?: ?(?:[€£$]|EUR|GBP|USD|CHF))?(?: ?[-+−–)])?|` + wholeMark + `(\d{1,9})`)
 
 // findAmounts returns the amounts in a row, from left to right. Unlike elsewhere, a credit is positive.
 func findAmounts(row *layout.Row) []amount {
 	var out []amount
 	for _, m := range amountForm.FindAllStringSubmatchIndex(row.Text, maxColumns) {
+		if m[2] >= 0 {
+			m[1] = m[3] // without the white space
+		}
+		m[2], m[3] = max(m[2], m[4], m[6]), max(m[3], m[5], m[7]) // only one group matches
+		if space := strings.IndexByte(row.Text[m[2]:m[3]], ' '); space > 0 && m[2] > 0 && value.IsDigit(rune(row.Text[m[2]-1])) {
+			m[0], m[2] = m[2]+space+1, m[2]+space+1 // the end of a reference is no group of thousands: "TX4711 500.00"
+		}
 		digits := row.Text[m[2]:m[3]]
 		if !value.IsDigit(rune(digits[0])) {
 			digits = "0" + digits

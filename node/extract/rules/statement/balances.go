@@ -136,6 +136,28 @@ func (s *Statement) chooseBalances(lines []balanceLine) {
 	}
 }
 
+// inferClosing sets a missing closing balance from the current balance or a card's amount due, unless the last
+// transaction has a running balance. Neither need be the balance at the end of the period.
+func (s *Statement) inferClosing(scanner scanner) {
+	if all := s.chronological(); s.closing.found() || len(all) > 0 && all[len(all)-1].balance.found() {
+		return
+	}
+	scanner.table = nil
+	for _, row := range s.outside {
+		for _, c := range row.Cells {
+			r, n := matchPhrase(row.Tokens[c.From:c.To], roleCurrent, roleCardDebt)
+			if r == "" || r == roleCardDebt && !s.isCard {
+				continue
+			}
+			if a := scanner.balanceAfter(row, layout.Span{From: c.From, To: c.From + n}, findAmounts(row)); a.found() {
+				a.isDerived = true
+				s.closing = a
+				return
+			}
+		}
+	}
+}
+
 // deriveBalances sets a balance that has no label from the running balances.
 func (s *Statement) deriveBalances() {
 	all := s.chronological()

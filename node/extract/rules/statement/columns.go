@@ -63,6 +63,9 @@ func parseHeader(finder *grid.Finder, row *layout.Row) *table {
 	if isSentence || !t.has(roleDate, roleValueDate, roleDescription) || !slices.ContainsFunc(t.roles, role.isMoney) {
 		return nil
 	}
+	if last := len(t.roles) - 1; t.roles[last] == roleAmount && t.has(roleDebit) && t.has(roleCredit) && !t.has(roleBalance) {
+		t.roles[last] = roleBalance // "Deposits, Withdrawals, Amount"
+	}
 	t.blocks = findBlocks(t.roles)
 	t.assignDates()
 	return t
@@ -148,6 +151,16 @@ func (t *table) roleAt(a amount) role {
 		last--
 	}
 	return t.roles[t.Split(a.row).ColumnOf(last)]
+}
+
+// roleAmong returns the role of the amount with index k among those of a row. The amount directly before the running
+// balance is that of the transaction, even if the columns of plain text are out of line.
+func (t *table) roleAmong(amounts []amount, k int) role {
+	if k == len(amounts)-2 && amounts[k].span.To == amounts[k+1].span.From && t.roleAt(amounts[k+1]) == roleBalance &&
+		t.has(roleAmount) && !t.has(roleDebit, roleCredit) && (k == 0 || t.roleAt(amounts[k-1]) != roleAmount) {
+		return roleAmount
+	}
+	return t.roleAt(amounts[k])
 }
 
 // inferTable returns the columns of a table without headings, from its row: a date, a description, an amount and

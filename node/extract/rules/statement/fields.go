@@ -26,6 +26,7 @@ const maxRows = 1500
 type Schema struct {
 	opening, closing doc.FieldSpec
 	start, end       doc.FieldSpec // of the period; may be missing
+	number, holder   doc.FieldSpec // of the account; may be missing
 	table            doc.FieldSpec
 	columns          map[role]doc.FieldSpec
 }
@@ -50,6 +51,14 @@ func SchemaOf(t doc.Type) (Schema, bool) {
 				s.start = f
 			case doc.RolePeriodEnd:
 				s.end = f
+			}
+		case doc.Identifier:
+			if roleOfField(f, roleAccount) != "" {
+				s.number = f
+			}
+		case doc.Name:
+			if f.Role() == doc.RoleCustomer {
+				s.holder = f
 			}
 		case doc.Table:
 			if columns := mapColumns(f); columns != nil && s.columns == nil {
@@ -119,7 +128,7 @@ func (s *Statement) Apply(schema Schema, fs []doc.Field, page Verifier) ([]doc.F
 			accept.Record(&own[i], accept.TwoReadings)
 		}
 	}
-	return s.merge(schema, fs, own), warnings
+	return s.withAccount(schema, s.merge(schema, fs, own)), warnings
 }
 
 // merge returns the fields fs of the general rules, replaced or completed by own. Those rules know no signs, so their

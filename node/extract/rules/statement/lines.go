@@ -61,8 +61,8 @@ func (s *scanner) parseValue(l *line, i int, r role, amounts []amount) int {
 		}
 		return d.span.To
 	}
-	if k := slices.IndexFunc(amounts, func(a amount) bool { return a.span.From == i }); k >= 0 && s.table.roleAt(amounts[k]).isMoney() {
-		s.addAmount(l, s.withMarkBefore(l, amounts[k]), s.table.roleAt(amounts[k]))
+	if k := slices.IndexFunc(amounts, func(a amount) bool { return a.span.From == i }); k >= 0 && s.table.roleAmong(amounts, k).isMoney() {
+		s.addAmount(l, s.withMarkBefore(l, amounts[k]), s.table.roleAmong(amounts, k))
 		return amounts[k].span.To
 	}
 	last := len(l.description) - 1

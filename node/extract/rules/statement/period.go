@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -140,22 +141,45 @@ func (s *Statement) labelOf(row *layout.Row, at layout.Span) role {
 	return roleOfLabel(s.text.TextAbove(row, at), roles...)
 }
 
-// findMonth returns the month that follows the title or the label of the period, as in "Kontoauszug März 2026".
-func (s *Statement) findMonth() period {
+// findMonth returns the month or the range of months that follows the title or the label of the period, as in
+// "Kontoauszug März 2026".
+func (s *Statement) findMonth() (p period) {
 	for _, row := range s.headRows() {
 		if !hasPhrase(row, rolePeriod) && !hasPhrase(row, roleTitle) || len(value.FindDates(row.Text, value.Hints{})) > 0 {
 			continue
 		}
 		for i := 1; i < len(row.Tokens); i++ {
-			at := place{row, layout.Span{From: i - 1, To: i + 1}}
-			found := value.FindDates("1 "+row.TextOf(at.span), value.Hints{})
-			if len(found) > 0 && value.IsMonth(row.Tokens[i-1].Text) && numberAndYear.MatchString(row.Tokens[i].Text) {
-				last := parseDay(found[0].Value).AddDate(0, 1, -1).Format(time.DateOnly)
-				return period{start: limit{place: at, value: found[0].Value}, end: limit{place: at, value: last}}
+			first := monthAt(row, i-1, i)
+			if !first.found() || p.start.found() && !isRange(p.start, first) {
+				continue
 			}
+			p.start, p.end = cmp.Or(p.start, first), first
+			if from := monthAt(row, i-3, i); p.start == first && from.found() && isRange(from, first) { // "January to March 2026"
+				p.start = from
+			}
+			p.end.value = parseDay(first.value).AddDate(0, 1, -1).Format(time.DateOnly)
+		}
+		if p.start.found() {
+			break
 		}
 	}
-	return period{}
+	return p
+}
+
+// monthAt returns the first day of the month that the tokens month and year of row name, or a zero value.
+func monthAt(row *layout.Row, month, year int) limit {
+	if month < 0 || !value.IsMonth(row.Tokens[month].Text) || !numberAndYear.MatchString(row.Tokens[year].Text) {
+		return limit{}
+	}
+	found := value.FindDates("1 "+row.Tokens[month].Text+" "+row.Tokens[year].Text, value.Hints{})
+	if len(found) == 0 {
+		return limit{}
+	}
+	at := layout.Span{From: month, To: month + 1}
+	if year == at.To {
+		at.To++
+	}
+	return limit{place: place{row, at}, value: found[0].Value}
 }
 
 // guessBounds returns the bounds of the transactions of a statement that does not state its whole period p. They follow

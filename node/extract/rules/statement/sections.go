@@ -21,7 +21,7 @@ func (s *scanner) scanSection(row *layout.Row, adjacent bool) bool {
 	}
 	r := s.roleOfSection(tokens)
 	switch {
-	case r == "", r != roleSummary && value.HasDigit(row.Text), s.isDated(row):
+	case r == "", r != roleSummary && value.HasDigit(row.Text), s.isDated(row), r.isMovement() && hasPhrase(row, roleTitle): // "Credit card statement"
 		return false
 	case s.startsTable(row):
 	case adjacent && len(s.lines) > 0 && s.table.roles[0] == roleDescription: // a further line of a description

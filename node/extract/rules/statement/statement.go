@@ -87,6 +87,7 @@ func newStatement(scanner scanner, monthFirst bool) *Statement {
 		s.resolveDates(monthFirst)
 	}
 	s.hasSeveralAccounts = s.opensTwice(scanner.balances) || s.namesSeveralAccounts()
+	s.inferClosing(scanner)
 	if s.isCard {
 		s.invertCardSigns()
 	}
@@ -94,20 +95,6 @@ func newStatement(scanner scanner, monthFirst bool) *Statement {
 	s.signsUnclear = s.signsUnclear || s.mayBeInverted()
 	s.deriveBalances()
 	return s
-}
-
-// mentionsBalance reports whether pages contain a word for a balance, a statement's title or the label of a card's minimum
-// payment. It spares most documents the full analysis.
-func mentionsBalance(pages []doc.Page) bool {
-	return slices.ContainsFunc(pages, func(p doc.Page) bool {
-		previous := ""
-		return slices.ContainsFunc(p.Words, func(w doc.Word) bool {
-			word := strings.ToLower(w.Text)
-			pair := previous + strings.TrimSuffix(word, ":")
-			previous = word
-			return containsAny(word, balanceWords()) || roleOf(pair, roleCard, roleTitle) != ""
-		})
-	})
 }
 
 // namesSeveralAccounts reports whether the same label precedes different account numbers, before and after a
@@ -159,30 +146,6 @@ func (s *Statement) SpansAllPages() bool {
 	return min(first, s.opening.row.Page) == 0 && max(last, s.closing.row.Page) == len(s.text.Pages)-1
 }
 
-// IsBankStatement reports whether the document is a statement of a bank account or a card, whether or not it adds up.
-// An invoice with a previous balance is not one, and neither is a supplier's statement, which lists invoices.
-func (s *Statement) IsBankStatement() bool {
-	hasTable, both := len(s.transactions) > 0, s.opening.found() && s.closing.found()
-	isCreditors := both && !s.balances() && s.opening.cents-s.total() == s.closing.cents // a creditor adds debits
-	switch {
-	case s.text == nil || s.hasInvoiceHeading():
-		return false
-	case s.isCard:
-		return (s.Title != "" || s.hasBankLetterhead() || s.hasCardTerm()) && (hasTable || both) && !s.listsInvoices()
-	case !s.opening.found() && !s.closing.found(): // only a title such as "Bank statement" rules out a ledger
-		return len(s.transactions) > 1 && containsAny(value.Squash(s.Title), bankWords())
-	case s.listsInvoices():
-		return s.hasBankLetterhead() && !isCreditors && s.hasBankTerm()
-	case s.hasBankLetterhead() && (s.Title != "" || s.hasBankTerm()):
-		return hasTable || both
-	case s.opening.isDerived || s.closing.isDerived: // every ledger has running balances
-		return len(s.transactions) > 1 && s.hasBankTerm()
-	case s.Title == "":
-		return len(s.transactions) > 1 && (s.balances() || s.hasBankTerm() && both && !isCreditors) || s.labelled && s.hasBankTerm() && !hasTable
-	}
-	return hasTable && both && !isCreditors
-}
-
 // hasBankTerm reports whether a row up to the first table's header has a phrase that only banks use.
 func (s *Statement) hasBankTerm() bool {
 	return slices.ContainsFunc(s.headRows(), func(row *layout.Row) bool { return hasPhrase(row, roleBankTerm) })
@@ -231,18 +194,6 @@ func (s *Statement) headEnd() int {
 func (s *Statement) headRows() []*layout.Row {
 	rows := s.text.Rows[:s.headEnd()]
 	return rows[:count(rows, func(r *layout.Row) bool { return r.Page == 0 })]
-}
-
-// findTitle returns the first cell above the transactions that starts with a title such as "Bank statement".
-func (s *Statement) findTitle() string {
-	for _, row := range s.headRows() {
-		for _, cell := range row.Cells {
-			if r, _ := matchPhrase(row.Tokens[cell.From:cell.To], roleTitle); r != "" {
-				return row.TextOf(cell)
-			}
-		}
-	}
-	return ""
 }
 
 // letterheadRows is the number of rows at the top in which the bank's name is expected.

@@ -37,6 +37,12 @@ const (
 	roleRepaid     role = "repaid"     // describes the repayment of a card
 	roleBankTerm   role = "bank_term"  // occurs on a bank's statement, but not on a supplier's
 
+	roleDemand      role = "demand"       // occurs on a bill or a supplier's statement
+	roleCurrent     role = "current"      // labels the balance on the day of printing
+	roleCardDebt    role = "card_debt"    // labels the amount that is due on a card
+	roleAccountWord role = "account_word" // may precede the number of an account or a card
+	roleHeading     role = "heading"      // occurs in headings, but not in the name of a holder
+
 	roleDebitMark  role = "debit_mark"
 	roleCreditMark role = "credit_mark"
 
