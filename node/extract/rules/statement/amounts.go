@@ -56,8 +56,11 @@ func findAmounts(row *layout.Row) []amount {
 		if m[2] >= 0 {
 			m[1] = m[3] // without the white space
 		}
+		if m[4] < 0 && isInSentence(row.Text[:m[0]], row.Text[m[1]:]) {
+			continue
+		}
 		m[2], m[3] = max(m[2], m[4], m[6]), max(m[3], m[5], m[7]) // only one group matches
-		if space := strings.IndexByte(row.Text[m[2]:m[3]], ' '); space > 0 && m[2] > 0 && value.IsDigit(rune(row.Text[m[2]-1])) {
+		if space := strings.IndexByte(row.Text[m[2]:m[3]], ' '); space > 0 && m[0] == m[2] && endsReference(row.Text[:m[2]], row.Text[m[1]:]) {
 			m[0], m[2] = m[2]+space+1, m[2]+space+1 // the end of a reference is no group of thousands: "TX4711 500.00"
 		}
 		digits := row.Text[m[2]:m[3]]
@@ -73,6 +76,22 @@ func findAmounts(row *layout.Row) []amount {
 		}
 	}
 	return out
+}
+
+var (
+	sentenceBefore, sentenceAfter = pattern.New(`\p{Ll} $`), pattern.New(`^ \p{Ll}`)
+	codeBefore, amountAfter       = pattern.New(`[A-Z]$`), pattern.New(`^\s+[\d,.]+\d$`)
+)
+
+// isInSentence reports whether the texts before and after an amount continue a sentence.
+func isInSentence(before, after string) bool {
+	return sentenceBefore.MatchString(before) || sentenceAfter.MatchString(after)
+}
+
+// endsReference reports whether the digits between the texts before and after begin within a reference. A letter may be
+// a currency instead, unless a balance without one follows.
+func endsReference(before, after string) bool {
+	return before != "" && value.IsDigit(rune(before[len(before)-1])) || codeBefore.MatchString(before) && amountAfter.MatchString(after)
 }
 
 // newAmount returns the amount with the given digits. symbols is the text around them.

@@ -97,7 +97,7 @@ func (s *scanner) balanceBelow(row *layout.Row, label layout.Span) amount {
 		i := slices.IndexFunc(amounts, func(a amount) bool {
 			return layout.InColumn(below.BoxOf(a.span), row.BoxOf(label)) && !value.HasLetters(below.TextOf(below.CellOf(a.span.From)), minLabelLetters)
 		})
-		if i >= 0 && !s.isDated(below) {
+		if i >= 0 && !s.isDated(below) && !value.IsMonth(below.Tokens[0].Text) {
 			return amounts[i]
 		}
 		if len(amounts) > 0 {

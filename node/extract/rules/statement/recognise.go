@@ -82,7 +82,9 @@ func (s *Statement) addsDebits() bool {
 // demandsPayment reports whether a label on the first page, or a third of the transactions, has a term of a bill.
 func (s *Statement) demandsPayment() bool {
 	n := count(s.transactions, func(t *transaction) bool {
-		return slices.ContainsFunc(t.amount.row.Tokens, func(w layout.Token) bool { return roleOf(strings.TrimRight(w.Squash, "0123456789"), roleDemand) != "" })
+		return slices.ContainsFunc(t.amount.row.Tokens, func(w layout.Token) bool {
+			return roleOf(strings.TrimRight(w.Squash, "0123456789"), roleDemand) != "" // "INV-201"
+		})
 	})
 	return n > 0 && 3*n >= len(s.transactions) || slices.ContainsFunc(s.outside, func(row *layout.Row) bool {
 		return row.Page == 0 && len(row.Tokens) <= maxPhraseTokens*len(row.Cells) && hasPhrase(row, roleDemand)
