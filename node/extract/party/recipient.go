@@ -50,7 +50,8 @@ func (r *Reader) RankRecipientNames(field int, ranked []page.Scored) []page.Scor
 // label, or is the addressee of a confirmed issuer.
 func (r *Reader) ConfirmsRecipientName(field int, name string) bool {
 	suppliers := r.findLabelledSuppliers(field)
-	if locale.Is("supplier placeholders", name) || slices.ContainsFunc(suppliers, func(s labelledSupplier) bool { return s.isClear && !site.SameName(s.name.Text, name) }) {
+	_, isCut := r.findLongerName(name)
+	if isCut || locale.Is("supplier placeholders", name) || slices.ContainsFunc(suppliers, func(s labelledSupplier) bool { return s.isClear && !site.SameName(s.name.Text, name) }) {
 		return false
 	}
 	isClear := slices.ContainsFunc(suppliers, func(s labelledSupplier) bool { return s.isClear && equalNormalised(s.name.Text, name) })

@@ -45,11 +45,24 @@ func (r *Reader) findLabelledSuppliers(field int) (out []labelledSupplier) {
 			isClear = isAlone && name.Row == cell.Row && strings.Contains(name.Text, " ") && !strings.ContainsAny(name.Text, ",(") &&
 				beginsWithProperNoun(name.Text) && !locale.HasPrefix("salutations", name.Text)
 		}
+		if whole, ok := r.findLongerName(name.Text); ok {
+			name, isClear = whole, false
+		}
 		if canBeSupplier(name.Text) {
 			out = append(out, labelledSupplier{name, isClear && !strings.ContainsAny(name.cell().Text, "[<")})
 		}
 	}
 	return out
+}
+
+// findLongerName returns a company on the first page whose name continues name, unless name has a legal form itself.
+func (r *Reader) findLongerName(name string) (piece, bool) {
+	for _, cell := range r.cells() {
+		if p := cell.afterLabel(); p.Row.Page == 0 && strings.HasPrefix(p.Text, name+" ") && !isLegalName(name) && isLegalName(p.Text) {
+			return p, true
+		}
+	}
+	return piece{}, false
 }
 
 // isLabelled reports whether the cell of p has a colon, or follows one.
@@ -65,6 +78,10 @@ func (r *Reader) findSupplierBlock(cell piece, form string) []piece {
 		return block
 	}
 	lines := r.linesAfterLabel(cell, form)
+	if cells := cell.Row.Cells; lines == nil && len(cells) == 2 && cells[0] == cell.At && strings.HasSuffix(cell.Text, ":") { // a wide form
+		first := pieceAt(cell.Row, cells[1])
+		lines = slices.Insert(r.followColumn(first, down, linesAbove), 0, first)
+	}
 	if len(lines) == 0 || lines[0].Row != cell.Row || !canBeName(lines[0].Text) || value.HasDigit(lines[0].Text) || r.isFieldLabel(lines[0]) {
 		return nil
 	}
@@ -104,7 +121,7 @@ func (r *Reader) rankSuppliers(field int, ranked []page.Scored) []page.Scored {
 			c.Score = weight.LabelledBlock - weight.LabelledBlockOrder
 		}
 		ranked = slices.DeleteFunc(ranked, func(o page.Scored) bool {
-			return o.Page > c.Page || o.Value != c.Value && o.Row == c.Row && strings.HasSuffix(c.Value, o.Value)
+			return o.Page > c.Page || o.Row == c.Row && strings.HasSuffix(c.Value, " "+o.Value) || strings.HasPrefix(c.Value, o.Value+" ")
 		})
 		if !slices.ContainsFunc(ranked, func(o page.Scored) bool { return o.Score >= page.MinScore && strings.HasPrefix(o.Value, c.Value) }) {
 			ranked = append(ranked, c)
