@@ -206,10 +206,15 @@ func (r *Reader) applyLabelledPayment() {
 			r.setExactly(r.paid, paid)
 			return
 		}
-		if paid.Minor() < leastPaid || rest <= 0 || paid.Row+1 == len(r.page.ByRow) || len(r.LabelledDue()) > 0 {
+		if paid.Minor() < leastPaid || paid.Row+1 == len(r.page.ByRow) {
 			continue
 		}
-		if next, ok := r.lastAmountOnRow(paid.Row + 1); ok && next.Minor() == rest && !r.LaterThan(r.fieldWithRole(doc.RoleIssueDate).best().Value, next) {
+		next, ok := r.lastAmountOnRow(paid.Row + 1)
+		if ok && rest < 0 && next.Minor() == rest { // deriveCredit sets the amount due
+			r.setExactly(r.paid, paid)
+			return
+		}
+		if ok && rest > 0 && next.Minor() == rest && len(r.LabelledDue()) == 0 && !r.LaterThan(r.fieldWithRole(doc.RoleIssueDate).best().Value, next) {
 			r.setExactly(r.paid, paid)
 			r.setExactly(r.due, next)
 			r.Payment = Inferred

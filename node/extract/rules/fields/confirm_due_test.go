@@ -41,3 +41,12 @@ func TestAmountDue_WaitsOnlyIfThePageSuggestsAPayment(t *testing.T) {
 		}
 	}
 }
+
+func TestAmountDue_IsNegativeAfterAnOverpayment(t *testing.T) {
+	t.Parallel()
+	const footer = "| Deducted deposit | £150.00\n| Result | -£30.00\nYour next instalment\nAmount due | £45.00"
+	fs := readText(t, "invoice", letterhead+"INVOICE\nInvoice No: 2026-0042"+itemLines+totalLines+footer)
+	if paid, due := papertest.Field(fs, "prepaid_total"), papertest.Field(fs, "due_total"); paid.Value != "150.00" || due.Value != "-30.00" {
+		t.Errorf("prepaid %q, due %q", paid.Value, due.Value)
+	}
+}

@@ -53,6 +53,7 @@ func TestNumber_IsConfirmedByThePageWithoutAModel(t *testing.T) {
 		{"invoice", "INVOICE\nCustomer No. 553100", "", false},
 		{"invoice", "INVOICE\nNo. 12 Harbour Road", "", false},
 		{"invoice", "INVOICE\nNo. 214, Harbour Road", "", false},
+		{"invoice", "INVOICE\nSC123456", "", false},
 		{"invoice", "Invoice 1 of 3", "", false},
 		{"invoice", "Invoice 2026", "", false},
 		{"invoice", "Invoice\n120 Harbour Road", "", false},

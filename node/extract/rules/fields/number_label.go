@@ -112,7 +112,8 @@ func (r *reader) gradeTitle(m page.LabelMatch, c page.Scored) numberLabel {
 	before, rest := row.TextOf(layout.Span{From: cell.From, To: c.At.From}), restOfCell(row, c.At)
 	standsAlone := (before == "" || isNumberMark(before)) && (rest == "" || dashOrDate.MatchString(rest))
 	if c.Relation == page.Below {
-		return impliedIf(standsAlone && (isMarked || c.At.To-c.At.From == 1 && codeWithLetters.MatchString(c.Value)))
+		isCode := c.At.To-c.At.From == 1 && codeWithLetters.MatchString(c.Value) && !registerNumber.MatchString(c.Value)
+		return impliedIf(standsAlone && (isMarked || isCode))
 	}
 	return impliedIf(standsAlone && !yearOrMonth.MatchString(c.Value) && !page.BareNumber.MatchString(c.Raw))
 }
@@ -134,6 +135,8 @@ var (
 	addressLine = pattern.New(`^\d{1,5},? \p{Lu}\p{Ll}{2,}\D*$`)
 	// yearOrMonth matches the period that may follow a title: "Invoice 2026", "Invoice 03/2026".
 	yearOrMonth = pattern.New(`^(?:(?:0?[1-9]|1[0-2])[./-])?20\d\d$`)
+	// registerNumber matches the shape of many company and tax numbers, such as "SC123456".
+	registerNumber = pattern.New(`^[A-Z]{2}\d{6,}$`)
 	// codeWithLetters matches a series and a running number, which no postcode or telephone number resembles.
 	codeWithLetters = pattern.New(`^[A-Z]{2,}(?:[-/][A-Z]+)*[-/]?\d{3,}[\d/-]*$`)
 )
