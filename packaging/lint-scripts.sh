@@ -15,7 +15,7 @@ fi
 added=$(git diff --name-only --find-renames -l0 --diff-filter=A "$since" && git ls-files --others --exclude-standard)
 mapfile -t js < <(grep -E '\.m?js$' <<<"$added" || true)
 mapfile -t py < <(grep -E '\.py$' <<<"$added" || true)
-mapfile -t typed < <(grep -E '\.py$' <<<"$added" | grep -Ev '(^|/)test_[^/]*$|_test\.py$' || true)
+mapfile -t typed < <(grep -E '\.py$' <<<"$added" | grep -Ev '(^|/)testdata/|(^|/)test_[^/]*$|_test\.py$' || true)
 mapfile -t sh < <(grep -E '\.sh$' <<<"$added" || true)
 
 status=0

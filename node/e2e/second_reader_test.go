@@ -230,6 +230,8 @@ func TestSecondReader_AmountThatBreaksASumCountsAgainstTheModel(t *testing.T) {
 	p.until("the validation counts one wrong value", func() bool {
 		var rows []doc.ModelValidation
 		p.ask(http.MethodGet, "/api/v1/llm/validation", "", http.StatusOK, &rows)
-		return slices.ContainsFunc(rows, func(v doc.ModelValidation) bool { return v.Type == "invoice" && v.Answers > 1 && v.Right == v.Answers-1 })
+		return slices.ContainsFunc(rows, func(v doc.ModelValidation) bool {
+			return v.Type == "invoice" && v.Answers > 1 && v.Right == v.Answers-1
+		})
 	})
 }

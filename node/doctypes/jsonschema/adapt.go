@@ -30,14 +30,14 @@ func Adapt(before, after doc.Type) (doc.Type, error) {
 	if err != nil || len(after.Fields) == 0 { // Validate reports a type without fields
 		return after, err
 	}
-	root, layout := c.root, c.layout
+	layout := c.layout
 	if after.Fields = cloneFields(after.Fields); layout.form != formRecord {
-		root, layout = wrap(layout, after.Fields)
+		layout = wrap(layout, after.Fields)
 	}
 	if err := checkPointers(layout, after.Fields); err != nil {
 		return after, err
 	}
-	if root = rebuild(layout, before.Fields, after.Fields); root != c.root {
+	if root := rebuild(layout, before.Fields, after.Fields); root != c.root {
 		root = new(normaliser).merge(newObject("$schema", "https://json-schema.org/draft/2020-12/schema"), c.standalone(root))
 		after.Schema = encode(root)
 		if c, err = compile(after.Schema); err != nil {
@@ -74,19 +74,19 @@ func indexOf(specs []doc.FieldSpec, pointer string) int {
 	return slices.IndexFunc(specs, func(f doc.FieldSpec) bool { return isImported(f) && f.Pointer == pointer })
 }
 
-// wrap returns the schema and layout for specs if the top level of the schema, top, is not a record. top stays while it
+// wrap returns the layout for specs if the top level of the schema, top, is not a record. top stays while it
 // is the only field. Otherwise it becomes a property of a new object, and wrap sets its pointer in specs.
-func wrap(top *node, specs []doc.FieldSpec) (*object, *node) {
+func wrap(top *node, specs []doc.FieldSpec) *node {
 	properties := newObject()
 	switch i := indexOf(specs, ""); {
 	case i >= 0 && len(specs) == 1 && formOf(specs[i]) == top.form:
-		return top.schema, top
+		return top
 	case i >= 0:
 		specs[i].Pointer = childPointer("", specs[i].Name)
 		properties.set(specs[i].Name, top.schema)
 	}
 	root := newObject("type", "object", "properties", properties, "required", uniqueStrings(anys(properties.names())))
-	return root, &node{summary: describe(root), schema: root, form: formRecord, children: layOutProperties(root, "", false)}
+	return &node{summary: describe(root), schema: root, form: formRecord, children: layOutProperties(root, "", false)}
 }
 
 func anys(names []string) (out []any) {

@@ -4,10 +4,18 @@ import json
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from enum import Enum
-from typing import Annotated, Any, Literal, Optional
+from typing import Annotated, Any, Literal
 from uuid import UUID
 
-from pydantic import BaseModel, ConfigDict, EmailStr, Field, HttpUrl, TypeAdapter, create_model
+from pydantic import (
+    BaseModel,
+    ConfigDict,
+    EmailStr,
+    Field,
+    HttpUrl,
+    TypeAdapter,
+    create_model,
+)
 
 Pay = Enum("Pay", {"transfer": "bank_transfer", "card": "card"}, type=str)
 Grade = Enum("Grade", {"low": 1, "high": 2}, type=int)
@@ -17,12 +25,12 @@ class Party(BaseModel):
     """A company or person."""
 
     name: str
-    city: Optional[str] = None
+    city: str | None = None
 
 
 class Line(BaseModel):
     text: str
-    party: Optional[Party]
+    party: Party | None
     tags: list[str]
 
 
@@ -63,11 +71,11 @@ CASES = {
     "uuid": (UUID, "0b9f1c1e-8d1f-4c57-9a39-0f1f6f1d2a11"),
     "email": (EmailStr, "Ann@example.org"),
     "url": (HttpUrl, "https://example.org/a"),
-    "optional": (Optional[int], None),
+    "optional": (int | None, None),
     "enum": (Pay, "bank_transfer"),
-    "int-enum": (Optional[Grade], 2),
+    "int-enum": (Grade | None, 2),
     "literal": (Literal["A-"], "A-"),
-    "mixed-literal": (Literal["1", 1, True, None], "1"),
+    "mixed-literal": (Literal["1", 1, True, None], "1"),  # noqa: PYI061 (the construct under test)
     "constrained": (Annotated[str, Field(pattern=r"^[A-Z]\d+$", max_length=5)], "A12"),
     "limits": (Annotated[float, Field(gt=0, multiple_of=0.5)], 1.5),
     "str-or-int": (str | int, "12"),
@@ -76,10 +84,10 @@ CASES = {
     "str-or-list": (str | list[str], ["a"]),
     "any": (Any, {"a": [1, None]}),
     "nested": (Party, PARTY),
-    "optional-nested": (Optional[Party], None),
+    "optional-nested": (Party | None, None),
     "list": (list[str], ["a", "", "a"]),
-    "optional-list": (Optional[list[int]], []),
-    "list-with-null": (list[Optional[float]], [1.5, None]),
+    "optional-list": (list[int] | None, []),
+    "list-with-null": (list[float | None], [1.5, None]),
     "set": (set[Pay], ["card"]),
     "table": (list[Party], [PARTY, {"name": "", "city": "Leeds"}]),
     "list-in-row": (list[Line], [{"text": "a", "party": None, "tags": []}, {"text": "b", "party": PARTY, "tags": ["x"]}]),
