@@ -282,6 +282,23 @@ func TestStatementWithOnlyRunningBalancesWaits(t *testing.T) {
 	}
 }
 
+func TestStatementHolderIsNoClosingNote(t *testing.T) {
+	t.Parallel()
+	r := answerText(t, `Pinecrest Bank
+Account statement
+
+Date          Details        Debit     Credit    Balance
+2026-05-03    Wages                    900.00     900.00
+2026-05-14    Bakery         12.00                888.00
+
+Remarks
+4 Mill Lane
+Leeds LS1 4AP`)
+	if holder := papertest.Field(r.Fields, "account_holder"); r.Type != "bank_statement" || holder.Value != "" {
+		t.Errorf("got the type %s and the holder %q", r.Type, holder.Value)
+	}
+}
+
 func TestStatementNumberAndHolder(t *testing.T) {
 	t.Parallel()
 	const table = "\n\nDate          Details        Debit     Credit    Balance\n" +

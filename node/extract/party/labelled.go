@@ -191,7 +191,7 @@ func (r *Reader) isWordOfType(s string) bool {
 			r.typeWords[value.Squash(w)] = true
 		}
 	}
-	return r.typeWords[value.Squash(s)]
+	return r.typeWords[value.Squash(s)] || locale.Is("delivery titles", s) || locale.Is("order titles", s)
 }
 
 // leadingName returns the name at the start of block, the lines of an address from top to bottom, and the number

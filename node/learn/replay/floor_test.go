@@ -14,7 +14,7 @@ import (
 )
 
 // floor is the worst result that the replay of the real invoices may have. Raise it when the result improves.
-var floor = Counts{Documents: 90, Right: 87, StraightThrough: 68, StraightThroughWrong: 0}
+var floor = Counts{Documents: 90, Right: 88, StraightThrough: 70, StraightThroughWrong: 0}
 
 // outcomesFile has the outcome of each document when the floor was last raised, to explain a difference. It contains
 // nothing that is printed on the documents. RECTO_OUTCOMES=write rewrites the file, unless the test fails.

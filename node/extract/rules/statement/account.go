@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -20,7 +21,7 @@ var (
 )
 
 // withAccount returns fs with the number and the holder of the account where the general rules found none, only a part
-// of a masked number, or a heading for the addressee. The added values are unverified.
+// of a masked number, or a heading or a closing note for the addressee. The added values are unverified.
 func (s *Statement) withAccount(schema Schema, fs []doc.Field) []doc.Field {
 	number := s.findNumber()
 	fs = slices.DeleteFunc(fs, func(f doc.Field) bool {
@@ -28,7 +29,7 @@ func (s *Statement) withAccount(schema Schema, fs []doc.Field) []doc.Field {
 			whole := textOf([]place{number})
 			return strings.ContainsAny(whole, "Xx*•") && whole != f.Raw && strings.HasSuffix(whole, f.Raw)
 		}
-		return f.Name == schema.holder.Name && f.Method == "layout" && isHeading(f.Value)
+		return f.Name == schema.holder.Name && f.Method == "layout" && (isHeading(f.Value) || !s.isAboveTransactions(f.Raw))
 	})
 	specs := []doc.FieldSpec{schema.number, schema.holder}
 	for i, at := range []place{number, s.findHolder()} {
@@ -42,6 +43,12 @@ func (s *Statement) withAccount(schema Schema, fs []doc.Field) []doc.Field {
 		}
 	}
 	return fs
+}
+
+// isAboveTransactions reports whether the first word of text is printed above the transactions.
+func (s *Statement) isAboveTransactions(text string) bool {
+	word, _, _ := strings.Cut(text, " ")
+	return slices.ContainsFunc(s.headRows(), func(row *layout.Row) bool { return strings.Contains(row.Text, word) })
 }
 
 // findNumber returns the first number above the transactions that follows a word for an account or a card.
