@@ -28,14 +28,24 @@ func (r *reader) holdUnexplainedAmounts(fs []doc.Field, reading *template.Readin
 		near = r.match.AmountsNear(fs[i].Value, r.extractedField(r.checks.Due).Value)
 	}
 	switch {
-	case r.doubtsAccount(fs[i], near, reading), r.includesUnpricedAmount(fs[i], near), r.isOneOfSeveralItems(fs[i]):
+	case r.doubtsAccount(fs[i], near, reading), r.includesUnpricedAmount(fs[i], near), r.isOneOfSeveralItems(fs[i]), r.includesUnlikelyTax(fs[i]):
 		accept.Record(&fs[i], accept.UnexplainedAmount)
 	case slices.ContainsFunc(near, func(a template.Amount) bool { return a.New && !r.explainsAmount(a, near, fs[i]) }):
 		accept.Record(&fs[i], accept.NewAmount)
-	case r.ignoresDeduction(fs[i], near), r.ignoresLargerTotal(fs[i], reading),
+	case r.ignoresDeduction(fs[i], near), r.ignoresLargerTotal(fs[i], reading), r.deductsFromTotal(fs[i]),
 		slices.ContainsFunc(r.possibleReductions(fs[i]), func(c page.Candidate) bool { return !isKnownAmount(c, near) }):
 		accept.Record(&fs[i], accept.OtherAmountDue)
 	}
+}
+
+// includesUnlikelyTax reports whether the tax in total exceeds every usual rate, and its row does not name a tax. Such an
+// amount is something else, such as arrears.
+func (r *reader) includesUnlikelyTax(total doc.Field) bool {
+	const maxPercent = 35
+	_, tax, _ := r.netTaxGross()
+	at, isPrinted := r.sourceAmount(tax)
+	return isPrinted && minorUnits(tax) > 0 && 100*minorUnits(tax) > maxPercent*(minorUnits(total)-minorUnits(tax)) &&
+		!r.taxes.HasKeywordNear(at.Row, 0)
 }
 
 // isKnownAmount reports whether a confirmed invoice had an amount under the label of c, which is among near.
