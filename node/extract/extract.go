@@ -163,7 +163,7 @@ func (r *Reader) Recognisers() []string { return r.cfg.OCR.Digests() }
 // so that answers cached before are not taken for today's.
 const Revision = "reader@11"
 
-// Asked gives the types the document may be of: the one asked for, or all that can be detected.
+// Asked returns the possible types of the document: the requested type, or all that can be detected.
 func (q Question) Asked() ([]doc.Type, error) {
 	if q.Type == "" {
 		return slices.DeleteFunc(slices.Clone(q.Types), func(t doc.Type) bool { return t.OnRequest }), nil

@@ -122,7 +122,7 @@ func TestSchema_GuessOfTheRulesBecomesAnAlternative(t *testing.T) {
 		}
 	}
 	if !got.HasWarning(doc.WarnLLMValueInvalid) || !got.HasHold(doc.HoldConflictingValues) {
-		t.Errorf("an answer that is no number is dropped silently: %q", got.Warnings)
+		t.Errorf("a non-numeric answer is dropped silently: %q", got.Warnings)
 	}
 }
 

@@ -25,7 +25,7 @@ var payslip = []doc.FieldSpec{
 
 func TestBuildExplainsTheFields(t *testing.T) {
 	t.Parallel()
-	typ, err := jsonschema.Convert([]byte(`{"title":"Permit","description":"Issued on site","properties":{"work":{"description":"The planned job",
+	typ, err := jsonschema.Convert([]byte(`{"title":"Permit","description":"Issued on site","properties":{"job":{"description":"The planned job",
 		"properties":{"hazardClass":{"enum":["hot_work","confined_space"]},"until":{"type":"string","format":"date"}}}}}`), "")
 	if err != nil {
 		t.Fatal(err)
@@ -38,8 +38,8 @@ func TestBuildExplainsTheFields(t *testing.T) {
 			"net_pay: Net pay (money), what the employee gets\n", "  column amount: amount (money)\n",
 			`{"fields":{"net_pay":{"printed":"","value":null},"paid":{"printed":"","value":null},"signer":[{"printed":"","value":null}],"deductions":[{"what":null,"amount":null}]}}`,
 		}},
-		{prompt.Request{Fields: typ.Fields, Schema: typ.Schema}, []string{"Permit", "Issued on site", "The planned job", "#/work/hazardClass", "confined_space", `"format":"date"`}},
-		{prompt.Request{Fields: typ.Fields}, []string{"The planned job", "#/work/hazardClass", "confined_space", `"format":"date"`}},
+		{prompt.Request{Fields: typ.Fields, Schema: typ.Schema}, []string{"Permit", "Issued on site", "The planned job", "#/job/hazardClass", "confined_space", `"format":"date"`}},
+		{prompt.Request{Fields: typ.Fields}, []string{"The planned job", "#/job/hazardClass", "confined_space", `"format":"date"`}},
 		{prompt.Request{Kinds: []doc.Type{typ}}, []string{"permit: Permit (", `{"title":"","labels":[""],"kind":""}`}},
 	} {
 		q := c.request.Build()

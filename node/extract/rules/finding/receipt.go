@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// FindOnReceipt returns the texts which show that a receipt is no expense: a refund although the total is positive, and
+// FindOnReceipt returns the texts which show that a receipt is not an expense: a refund although the total is positive, and
 // a payment that was declined. A text is empty if the receipt does not show it.
 func FindOnReceipt(pages []doc.Page, fields []doc.Field) (refund, declined string) {
 	d := document{layout.Arrange(doc.Reading{Pages: pages}), &doc.Result{Fields: fields}}

@@ -33,7 +33,7 @@ const (
 	maybeOwnInvoice = unsure
 )
 
-// minNumberDigits is the length from which a document number is no fragment or ordinal.
+// minNumberDigits is the length from which a document number cannot be a fragment or an ordinal.
 const minNumberDigits = 3
 
 // maxTextBytes bounds the text that is kept of a document's earlier pages.
