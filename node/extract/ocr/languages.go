@@ -13,7 +13,17 @@ import (
 // in Config count, or else those for which the page itself speaks.
 
 // packs are the marked letters of each language, as small letters.
-var packs = alphabet.Diacritics
+var packs = latinPacks()
+
+func latinPacks() map[string]string {
+	out := map[string]string{}
+	for _, l := range alphabet.Languages {
+		if l.Script == alphabet.Latin {
+			out[l.Code] = l.Diacritics
+		}
+	}
+	return out
+}
 
 // plains gives each marked letter the plain one that it is taken for. The
 // typographic apostrophe counts as one: on tills it is a worn plain one.
@@ -64,7 +74,7 @@ func settle(lines []line, given []string) {
 	if len(marked) == 0 {
 		return
 	}
-	weights := speak(marked, given)
+	weights := speak(marked, alphabet.Latin.Select(given))
 	for _, c := range marked {
 		prior := 0.0
 		for code, w := range weights {

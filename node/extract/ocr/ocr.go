@@ -39,7 +39,11 @@ type Config struct {
 	// Languages are the codes of the languages whose marked letters (ä, ç, ž) are
 	// to be expected; see CheckLanguages. None: the letters of each page decide.
 	// A marked letter that is clear beyond doubt is always read.
+	// Languages in scripts that are not built in are read by External.
 	Languages []string
+
+	// External reads the scripts that are not built in. It may be nil.
+	External LineRecogniser
 
 	// DetectorSide is the longest side, in pixels, of the image that the
 	// detector sees. 0: DefaultDetectorSide. More finds smaller print and takes
@@ -130,6 +134,9 @@ func (e *Engine) readImage(ctx context.Context, r raster, orient func(*page, con
 	}
 	e.spelling().proofread(lines)
 	settle(lines, e.cfg.Languages)
+	if err := p.readScripts(ctx, lines); err != nil {
+		return nil, 0, err
+	}
 	w, h := p.r.size()
 	for i, row := range rows(lines) {
 		for _, l := range row {
