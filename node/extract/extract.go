@@ -15,7 +15,7 @@
 //  6. Acceptance: accept.
 //
 // The packages after "with" stay outside their stage's folder, because this package exposes their types.
-// docs/architecture.md lists what each one does.
+// docs/architecture.md follows a document through them.
 //
 // Reading is two calls. Words opens a file and reads what stands on its pages; that
 // takes nearly all the time. Answer says what the words mean, as often as somebody
