@@ -66,6 +66,7 @@ var layers = map[string][]string{
 	"node/export/batches":        {"node/doc", "node/extract/site", "node/store/setting", "node/store/blob", "node/export"},
 	"node/doc/invoiceno":         {"node/doc"},
 	"node/export/templates":      {"node/doc", "node/extract/site", "node/store/setting", "node/export", "node/extract/types"},
+	"node/export/rendition":      {"node/doc", "node/extract", "node/export/rendition"},
 	"node/export/identity":       {"node/doc", "node/extract/site", "node/extract/value"},
 	"node/export/datev":          {"node/doc", "node/extract/site", "node/store/setting", "node/export/invoicekind", "node/export/identity"},
 	"node/doc/accounting":        {"node/doc"},
@@ -129,7 +130,7 @@ var layers = map[string][]string{
 	"node/members/plan":          {"node/doc"},
 	"node/sys/telemetry":         {},
 	"node/sys/terminal":          {},
-	"node/reader":                {"node/doc", "node/doctypes/jsonschema", "node/extract", "node/review/suppliers/list", "node/cache", "embedded"},
+	"node/reader":                {"node/doc", "node/doctypes/jsonschema", "node/extract", "node/review/suppliers/list", "node/cache", "node/export/rendition", "embedded"},
 	"node/extract/types":         {"node/doc", "node/extract/locale"},
 	"node/worker":                {"node/doc", "node/review/decision", "node/extract", "node/reader", "node/store/queue", "node/store/blob", "node/cache", "node/sys/background"},
 	"lab/chaos":                  {"node/doc", "node/client", "lab/chaos"},                                                                                                                          // breaks clusters from outside

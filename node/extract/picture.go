@@ -54,3 +54,8 @@ func pagePicture(ctx context.Context, f *decode.File, n int, render pageRenderer
 	}
 	return render(p, ctx)
 }
+
+// OpenFile opens a file with the reader's engines and limits. The caller closes the file.
+func (r *Reader) OpenFile(ctx context.Context, in Input) (*decode.File, error) {
+	return r.open(ctx, in)
+}

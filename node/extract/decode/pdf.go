@@ -29,6 +29,7 @@ type pdfPages struct {
 	d      PDFDocument
 	limits Limits
 	images ImageCache // may be nil
+	source Input
 }
 
 func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
@@ -42,7 +43,7 @@ func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 	if mended || isTruncatedPDF(in) || hasDamagedSource(in) {
 		f.addWarning(doc.NewWarning(doc.WarnPDFDamaged))
 	}
-	f.pages = &pdfPages{d: d, limits: f.limits, images: in.Images}
+	f.pages = &pdfPages{d: d, limits: f.limits, images: in.Images, source: in}
 	f.NumPages = d.NumPages()
 	switch {
 	case f.NumPages == 0:

@@ -12,30 +12,39 @@ import (
 // tags, and w and h are its size in pixels. It uses the PDF engine, because x/image/tiff does not support that
 // compression.
 func (p *tiffPages) decodeFax(ctx context.Context, d directory, w, h int) (image.Image, error) {
+	strips, err := p.readStrips(d)
+	if err != nil {
+		return nil, err
+	}
+	packed, invert := bytes.Join(strips, nil), ""
+	if d.uint(tagPhotometric) == 1 {
+		invert = " /Decode [1 0]"
+	}
+	dict := fmt.Sprintf("/Filter /CCITTFaxDecode /DecodeParms <</K 1 /EndOfLine true /Columns %d /Rows %d>> /BitsPerComponent 1 /ColorSpace /DeviceGray%s", w, h, invert)
+	return paint(ctx, p.engine, Input{R: bytes.NewReader(packed), Size: int64(len(packed))}, dict, w, h, true)
+}
+
+// readStrips returns the compressed strips of a page, with the most significant bit of each byte first.
+func (p *tiffPages) readStrips(d directory) (strips [][]byte, err error) {
 	offsets, counts := d.uints(tagStripOffsets), d.uints(tagStripCounts)
 	if len(offsets) == 0 || len(counts) < len(offsets) {
 		return nil, fmt.Errorf("%w: %d strips with %d lengths", errTIFF, len(offsets), len(counts))
 	}
-	var packed []byte
+	var total int64
 	for i, off := range offsets {
-		if int64(len(packed))+int64(counts[i]) > p.t.size {
+		if total += int64(counts[i]); total > p.t.size {
 			return nil, fmt.Errorf("%w: overlapping strips", errTIFF)
 		}
 		b, err := p.block(off, counts[i])
 		if err != nil {
 			return nil, err
 		}
-		packed = append(packed, b...)
-	}
-	if d.uint(tagFillOrder) == 2 {
-		for i, b := range packed {
-			packed[i] = bits.Reverse8(b)
+		if d.uint(tagFillOrder) == 2 {
+			for k := range b {
+				b[k] = bits.Reverse8(b[k])
+			}
 		}
+		strips = append(strips, b)
 	}
-	invert := ""
-	if d.uint(tagPhotometric) == 1 {
-		invert = " /Decode [1 0]"
-	}
-	dict := fmt.Sprintf("/Filter /CCITTFaxDecode /DecodeParms <</K 1 /EndOfLine true /Columns %d /Rows %d>> /BitsPerComponent 1 /ColorSpace /DeviceGray%s", w, h, invert)
-	return paint(ctx, p.engine, Input{R: bytes.NewReader(packed), Size: int64(len(packed))}, dict, w, h, true)
+	return strips, nil
 }

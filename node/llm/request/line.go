@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/layout/columns"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/prompt"
 	"github.com/recto-edge/recto/node/llm/redact"
@@ -30,7 +31,7 @@ func (r *reader) pageNumber(page int) int { return cmp.Or(r.Finder.Text().Pages[
 func (r *reader) render(rows []*layout.Row) (lines []line) {
 	var aligned map[*layout.Row][]layout.Span
 	if r.mask == nil && !r.out.Excerpt && (r.Type.Schema != nil || slices.ContainsFunc(r.Fields, isTable)) {
-		aligned, r.hasIrregularTable = alignTables(rows)
+		aligned, r.hasIrregularTable = columns.Align(rows)
 	}
 	isRightToLeft, perRow := rightToLeftPages(rows), tokensOfKeys(r.Fields)
 	for _, rw := range rows {
@@ -146,7 +147,7 @@ func inReadingOrder(words []string, isRightToLeft bool) []string {
 // isTableRow reports whether rw looks like a row of a table.
 func isTableRow(rw *layout.Row) bool {
 	numbers := len(filter(rw.Tokens, func(t layout.Token) bool { return value.HasDigit(t.Text) }))
-	return len(rw.Cells) >= minColumns || len(rw.Cells) > 1 && numbers > 0 || numbers > 1 && 3*numbers >= len(rw.Tokens)
+	return len(rw.Cells) >= columns.MinCells || len(rw.Cells) > 1 && numbers > 0 || numbers > 1 && 3*numbers >= len(rw.Tokens)
 }
 
 // texts returns the text of the lines that have any.

@@ -34,6 +34,10 @@ func newRuler(rows []*layout.Row) (best ruler) {
 	return best
 }
 
+// NewSizer returns a function that measures the type size of tokens on the page with the given rows. Body text has size 1,
+// and tokens without letters have size 0.
+func NewSizer(rows []*layout.Row) func([]layout.Token) float64 { return newRuler(rows).size }
+
 // size returns the type size of tokens. Body text has size 1.
 func (r ruler) size(tokens []layout.Token) float64 { return median(r.pixels(tokens)) / r.body }
 

@@ -1,4 +1,7 @@
-package request
+// Package columns aligns the cells of rows by their positions alone, without knowing a table's headings.
+//
+// It finds the empty cells of tables, without which a reader cannot tell a debit from a credit.
+package columns
 
 import (
 	"slices"
@@ -8,13 +11,11 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// This file finds the empty cells of tables, without which a model cannot tell a debit from a credit. A false empty
-// cell misleads more than a missing one, so a row that does not clearly fit the columns stays as it is.
+// MinCells is the number of cells from which a row is taken for a row of a table.
+const MinCells = 3
 
-const (
-	minColumns = 3 // the number of cells from which a row is taken for a row of a table
-	nearLines  = 3 // the distance, in line heights, up to which text belongs to a column or a table
-)
+// nearLines is the distance, in line heights, up to which text belongs to a column or a table.
+const nearLines = 3
 
 // column is the horizontal extent of the cells in a column.
 type column struct {
@@ -25,16 +26,17 @@ type column struct {
 // grid holds the columns of a table, from left to right.
 type grid []column
 
-// alignTables returns the cells of the rows that fit a table, with an empty span for each column that a row skips.
-// It also reports, by page index, whether a table has empty or merged cells.
-func alignTables(rows []*layout.Row) (cells map[*layout.Row][]layout.Span, isIrregular map[int]bool) {
+// Align returns the cells of the rows that fit a table, with an empty span for each column that a row skips.
+// It also reports, by page index, whether a table has empty or merged cells. A false empty cell misleads more than a
+// missing one, so a row that does not clearly fit the columns is left out.
+func Align(rows []*layout.Row) (cells map[*layout.Row][]layout.Span, isIrregular map[int]bool) {
 	cells, isIrregular = map[*layout.Row][]layout.Span{}, map[int]bool{}
 	var previous grid
 	for len(rows) > 0 {
-		table := rows[:tableLength(rows)]
+		table := rows[:TableLength(rows)]
 		rows = rows[len(table):]
 		g := findColumns(table, previous)
-		if len(g) >= len(previous) || len(g) >= minColumns && !value.HasDigit(table[0].Text) {
+		if len(g) >= len(previous) || len(g) >= MinCells && !value.HasDigit(table[0].Text) {
 			previous = g
 		}
 		for _, rw := range table {
@@ -42,7 +44,7 @@ func alignTables(rows []*layout.Row) (cells map[*layout.Row][]layout.Span, isIrr
 			if spans != nil {
 				cells[rw] = spans
 			}
-			if len(table) > 2 && len(rw.Cells) >= minColumns && !slices.Equal(spans, rw.Cells) {
+			if len(table) > 2 && len(rw.Cells) >= MinCells && !slices.Equal(spans, rw.Cells) {
 				isIrregular[rw.Page] = true
 			}
 		}
@@ -50,9 +52,9 @@ func alignTables(rows []*layout.Row) (cells map[*layout.Row][]layout.Span, isIrr
 	return cells, isIrregular
 }
 
-// tableLength returns how many of the first rows belong together. A table ends with its page, or before a single cell
+// TableLength returns how many of the first rows belong together. A table ends with its page, or before a single cell
 // that stands apart or extends below several cells.
-func tableLength(rows []*layout.Row) int {
+func TableLength(rows []*layout.Row) int {
 	last := rows[0] // the last row with several cells
 	for i := 1; i < len(rows); i++ {
 		rw, gap := rows[i], rows[i].Box[1]-rows[i-1].Box[3]
@@ -78,11 +80,19 @@ func findColumns(table []*layout.Row, previous grid) (g grid) {
 	if len(rows) == 0 {
 		return nil
 	}
-	wide := filter(rows, func(rw *layout.Row) bool { return len(rw.Cells) >= minColumns })
-	if n := len(rows[0].Cells); n >= max(minColumns, len(previous)/2) && n < len(previous) && value.HasDigit(rows[0].Text) &&
+	wide := filter(rows, func(rw *layout.Row) bool { return len(rw.Cells) >= MinCells })
+	if n := len(rows[0].Cells); n >= max(MinCells, len(previous)/2) && n < len(previous) && value.HasDigit(rows[0].Text) &&
 		!slices.ContainsFunc(wide, previous.misfits) {
 		return previous
 	}
+	if g = mergeCells(rows); 3*len(filter(wide, g.misfits)) > len(wide) { // a form, or several tables
+		return nil
+	}
+	return g
+}
+
+// mergeCells returns the columns that the cells of rows form. The first row has the most cells.
+func mergeCells(rows []*layout.Row) (g grid) {
 	for _, rw := range rows {
 		spans, columns := g.place(rw)
 		for i, k := range columns {
@@ -94,13 +104,39 @@ func findColumns(table []*layout.Row, previous grid) (g grid) {
 		}
 		slices.SortFunc(g, func(a, b column) int { return a.box[0] - b.box[0] })
 	}
-	g = filter(g, func(c column) bool { // a stray cell, such as a heading above two columns, makes no column
+	return filter(g, func(c column) bool { // a stray cell, such as a heading above two columns, makes no column
 		return c.cells > 1 || slices.ContainsFunc(rows[0].Cells, func(s layout.Span) bool { return rows[0].BoxOf(s) == c.box })
 	})
-	if 3*len(filter(wide, g.misfits)) > len(wide) { // a form, or several tables
-		return nil
+}
+
+// Fit divides each of rows into the same columns, and returns one span for each column. No token is left out: a cell that
+// spans several columns is placed in the first. misfits counts the rows with such a cell, or with a cell between the columns.
+func Fit(rows []*layout.Row) (cells [][]layout.Span, misfits int) {
+	g := mergeCells(slices.SortedStableFunc(slices.Values(rows), func(a, b *layout.Row) int { return len(b.Cells) - len(a.Cells) }))
+	for _, rw := range rows {
+		spans, columns := g.place(rw)
+		if columns == nil || slices.Contains(columns, -1) || !slices.IsSorted(columns) {
+			spans, columns, misfits = rw.Cells, nil, misfits+1
+			for _, s := range spans {
+				before := filter(g, func(c column) bool { return c.box[2] <= rw.BoxOf(s)[0] })
+				columns = append(columns, max(0, min(len(before), len(g)-1)))
+			}
+			slices.Sort(columns)
+		}
+		row := make([]layout.Span, max(1, len(g)))
+		for i, k := range columns {
+			if row[k].To == 0 {
+				row[k] = spans[i]
+			}
+			row[k].To = spans[i].To
+		}
+		cells = append(cells, row)
 	}
-	return g
+	return cells, misfits
+}
+
+func filter[T any](items []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(items), func(item T) bool { return !keep(item) })
 }
 
 func (g grid) misfits(rw *layout.Row) bool { return g.align(rw) == nil }

@@ -1,0 +1,110 @@
+package rendition
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+
+	"github.com/recto-edge/recto/node/export/rendition/blocks"
+	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
+	"github.com/recto-edge/recto/node/export/rendition/textlayer"
+)
+
+// amend writes the original with text layers on its scanned pages. It keeps all else, such as attachments, forms and
+// bookmarks, but no claim of conformance.
+func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Info, error) {
+	file, pages, err := s.copyFile(ctx)
+	if err != nil {
+		return Info{}, explainPDFError(ctx, err)
+	}
+	taken, changed := s.filterPages(ctx, pages)
+	if ctx.Err() != nil {
+		return Info{}, context.Cause(ctx)
+	}
+	info := Info{Note: noteUnreadPages(s.Reading)}
+	if !changed && !gainsText {
+		return s.copyOriginal(w, info.Note)
+	}
+	out := pdf.NewWriter(w)
+	var font textlayer.Font
+	fontID := out.Reserve()
+	for _, i := range slices.Sorted(maps.Keys(taken)) {
+		page, target := s.Reading.Pages[i], pages[i]
+		page.Words = withoutWordsAt(page.Words, slices.Concat(taken[i].visible, taken[i].hidden))
+		toUnit, _, _ := measurePage(target, page.Rotation)
+		text := font.Content(blocks.Arrange(page, s.Result), page.Height, fromPixels(page).Then(toUnit.Inverse()))
+		resources := withEntry(target["Resources"], "Font", withEntry(pdf.As[pdf.Dict](target["Resources"])["Font"], textlayer.FontName, fontID))
+		// The text comes first, because the page's content may leave the graphics state changed.
+		target["Contents"] = append(pdf.Array{out.Add(&pdf.Stream{Data: text})}, pdf.List(target["Contents"])...)
+		target["Resources"], target["Rotate"] = resources, (readRotation(target)+page.Rotation)%360
+	}
+	font.Write(out, fontID)
+	removeConformanceClaims(pdf.As[pdf.Dict](file.Trailer["Root"]))
+	if err := out.Close(file.Trailer["Root"], file.Trailer["Info"]); err != nil {
+		return Info{}, err
+	}
+	if file.Err() != nil {
+		return Info{}, explainPDFError(ctx, file.Err())
+	}
+	if gainsText {
+		info.Note = cmp.Or(info.Note, "the PDF is searchable, but not PDF/A, because it holds more than scanned images")
+	}
+	return info, nil
+}
+
+// filterPages removes the hidden text of scanned pages, and the unused resources of a part. It returns the scans with the
+// words that remain on them.
+func (s *sourcePDF) filterPages(ctx context.Context, pages []pdf.Dict) (remaining map[int]scan, changed bool) {
+	remaining = map[int]scan{}
+	for i, page := range pages {
+		found, isScan := s.scans[i]
+		isScan = isScan && len(s.Reading.Pages[i].Words) > 0
+		if !isScan && !s.Part || ctx.Err() != nil {
+			continue
+		}
+		f := contentFilter{budget: maxContentBytes, removesHidden: isScan, removesAll: isScan && found.isAllHidden}
+		if contents, resources, err := f.filter(page["Contents"], page["Resources"], false, 0); err == nil { // otherwise the page stays as it is
+			page["Contents"], page["Resources"], changed = contents, resources, changed || f.droppedGraphics
+			if !f.keptHidden {
+				found.hidden = nil
+			}
+		}
+		if isScan {
+			remaining[i] = found
+		}
+	}
+	return remaining, changed
+}
+
+// withEntry returns a copy of a dictionary, which other pages may share, with one more entry.
+func withEntry(dict pdf.Object, key pdf.Name, value pdf.Object) pdf.Dict {
+	out := pdf.Dict{}
+	maps.Copy(out, pdf.As[pdf.Dict](dict))
+	out[key] = value
+	return out
+}
+
+// claimNamespace matches the declaration of a namespace that identifies PDF/A, PDF/UA or PDF/X.
+var claimNamespace = regexp.MustCompile(`xmlns:([\w.-]+)\s*=\s*["']http://www\.(?:aiim\.org/pdf(?:a|ua)|npes\.org/pdfx)/ns/id/`)
+
+// removeConformanceClaims removes the properties that declare a standard from the metadata of a catalogue.
+func removeConformanceClaims(root pdf.Dict) {
+	metadata := pdf.As[*pdf.Stream](root["Metadata"])
+	if metadata == nil {
+		return
+	}
+	packet, err := metadata.Decode(maxContentBytes)
+	if err != nil || slices.Contains(packet, 0) { // unreadable, or in UTF-16
+		delete(root, "Metadata")
+		return
+	}
+	const maxDeclarations = 16
+	for _, m := range claimNamespace.FindAllSubmatch(packet, maxDeclarations) {
+		name := regexp.QuoteMeta(string(m[1])) + `:\w+`
+		packet = regexp.MustCompile(`<`+name+`[^>]*>[^<]*</`+name+`>|\s`+name+`\s*=\s*["'][^"']*["']`).ReplaceAll(packet, nil)
+	}
+	root["Metadata"] = newMetadata(packet)
+}

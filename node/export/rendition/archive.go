@@ -1,0 +1,98 @@
+package rendition
+
+import (
+	"context"
+	"fmt"
+	"html"
+	"io"
+	"strings"
+	"unicode"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/rendition/blocks"
+	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
+	"github.com/recto-edge/recto/node/export/rendition/pdfimage"
+	"github.com/recto-edge/recto/node/export/rendition/textlayer"
+)
+
+// The limits of PDF/A for the sides of a page, in points.
+const (
+	minPageSide = 3
+	maxPageSide = 14400
+)
+
+// archive writes a PDF/A-2b file page by page.
+type archive struct {
+	Document
+	w              *pdf.Writer
+	font           textlayer.Font
+	fontID, treeID pdf.ID
+	pages          pdf.Array
+}
+
+// pageBody is the visible content of a page. It conforms to PDF/A, and uses no font.
+type pageBody struct {
+	content   []byte
+	resources pdf.Dict
+	toUnit    pdf.Matrix // maps the content's coordinates to the upright unit square
+}
+
+func newArchive(w io.Writer, d Document) *archive {
+	out := pdf.NewWriter(w)
+	return &archive{Document: d, w: out, fontID: out.Reserve(), treeID: out.Reserve()}
+}
+
+// addPage adds a page of the given size in points, with body and the words of page.
+func (a *archive) addPage(ctx context.Context, page doc.Page, body pageBody, width, height float64) error {
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	shrink := min(1, maxPageSide/max(width, height))
+	width, height = max(minPageSide, width*shrink), max(minPageSide, height*shrink)
+	toPage := scaleBy(width, height)
+	content := fmt.Appendf(nil, "q %s cm\n%sQ\n", body.toUnit.Then(toPage), body.content)
+	content = append(content, a.font.Content(blocks.Arrange(page, a.Result), page.Height, fromPixels(page).Then(toPage))...)
+	body.resources["Font"] = pdf.Dict{textlayer.FontName: a.fontID}
+	a.pages = append(a.pages, a.w.Add(pdf.Dict{
+		"Type": pdf.Name("Page"), "Parent": a.treeID, "MediaBox": pdf.Array{0, 0, width, height},
+		"Resources": body.resources, "Contents": &pdf.Stream{Data: content},
+	}))
+	return a.w.Flush()
+}
+
+func (a *archive) close() error {
+	a.font.Write(a.w, a.fontID)
+	a.w.Set(a.treeID, pdf.Dict{"Type": pdf.Name("Pages"), "Kids": a.pages, "Count": len(a.pages)})
+	info, titleXML := pdf.Dict{"Producer": pdf.Literal("(Recto)")}, ""
+	if title := cleanTitle(a.Title); title != "" {
+		info["Title"], titleXML = pdf.TextString(title), fmt.Sprintf(xmpTitle, html.EscapeString(title))
+	}
+	intent := pdf.Dict{
+		"Type": pdf.Name("OutputIntent"), "S": pdf.Name("GTS_PDFA1"), "OutputConditionIdentifier": pdf.Literal("(sRGB IEC61966-2.1)"),
+		"DestOutputProfile": &pdf.Stream{Dict: pdf.Dict{"N": 3}, Data: pdfimage.SRGBProfile()},
+	}
+	root := pdf.Dict{"Type": pdf.Name("Catalog"), "Pages": a.treeID, "OutputIntents": pdf.Array{intent}, "Metadata": newMetadata(fmt.Appendf(nil, xmp, titleXML))}
+	return a.w.Close(a.w.Add(root), a.w.Add(info))
+}
+
+func newMetadata(packet []byte) *pdf.Stream {
+	return &pdf.Stream{Dict: pdf.Dict{"Type": pdf.Name("Metadata"), "Subtype": pdf.Name("XML")}, Data: packet}
+}
+
+// cleanTitle shortens a title, and removes the characters that XML does not allow.
+func cleanTitle(title string) string {
+	const maxRunes = 500
+	runes := []rune(strings.Join(strings.FieldsFunc(title, func(r rune) bool { return unicode.IsControl(r) || r == 0xfffe || r == 0xffff }), " "))
+	return strings.TrimSpace(string(runes[:min(len(runes), maxRunes)]))
+}
+
+const (
+	xmpTitle = `<dc:title><rdf:Alt><rdf:li xml:lang="x-default">%s</rdf:li></rdf:Alt></dc:title>`
+	xmp      = `<?xpacket begin="` + "\ufeff" + `" id="W5M0MpCehiHzreSzNTczkc9d"?>
+<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+<rdf:Description rdf:about="" xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/"
+ xmlns:pdf="http://ns.adobe.com/pdf/1.3/" xmlns:dc="http://purl.org/dc/elements/1.1/">
+<pdfaid:part>2</pdfaid:part><pdfaid:conformance>B</pdfaid:conformance><pdf:Producer>Recto</pdf:Producer>%s
+</rdf:Description></rdf:RDF></x:xmpmeta>
+<?xpacket end="w"?>`
+)

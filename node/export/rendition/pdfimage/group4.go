@@ -1,0 +1,111 @@
+package pdfimage
+
+import (
+	"image"
+	"math/bits"
+)
+
+// The codes of ITU-T T.4 and T.6. Each has a leading 1 bit, which marks its length and is not written.
+const (
+	codePass       = 0b1_0001
+	codeHorizontal = 0b1_001
+	codeEndOfLine  = 0b1_000000000001
+)
+
+// verticalCodes holds the codes for the offsets -3 to 3.
+var verticalCodes = [...]uint16{0b1_0000010, 0b1_000010, 0b1_010, 0b1_1, 0b1_011, 0b1_000011, 0b1_0000011}
+
+// runCodes holds, for white and for black, the codes of the lengths 0 to 63, and then of the multiples of 64 up to 2560.
+var runCodes = [2][104]uint16{
+	{
+		0x135, 0x47, 0x17, 0x18, 0x1b, 0x1c, 0x1e, 0x1f, 0x33, 0x34, 0x27, 0x28, 0x48, 0x43, 0x74, 0x75, 0x6a, 0x6b, 0xa7, 0x8c, 0x88, 0x97, 0x83,
+		0x84, 0xa8, 0xab, 0x93, 0xa4, 0x98, 0x102, 0x103, 0x11a, 0x11b, 0x112, 0x113, 0x114, 0x115, 0x116, 0x117, 0x128, 0x129, 0x12a, 0x12b, 0x12c,
+		0x12d, 0x104, 0x105, 0x10a, 0x10b, 0x152, 0x153, 0x154, 0x155, 0x124, 0x125, 0x158, 0x159, 0x15a, 0x15b, 0x14a, 0x14b, 0x132, 0x133, 0x134,
+		0x3b, 0x32, 0x57, 0xb7, 0x136, 0x137, 0x164, 0x165, 0x168, 0x167, 0x2cc, 0x2cd, 0x2d2, 0x2d3, 0x2d4, 0x2d5, 0x2d6, 0x2d7, 0x2d8, 0x2d9,
+		0x2da, 0x2db, 0x298, 0x299, 0x29a, 0x58, 0x29b, 0x808, 0x80c, 0x80d, 0x1012, 0x1013, 0x1014, 0x1015, 0x1016, 0x1017, 0x101c, 0x101d, 0x101e,
+		0x101f,
+	},
+	{
+		0x437, 0xa, 0x7, 0x6, 0xb, 0x13, 0x12, 0x23, 0x45, 0x44, 0x84, 0x85, 0x87, 0x104, 0x107, 0x218, 0x417, 0x418, 0x408, 0x867, 0x868, 0x86c,
+		0x837, 0x828, 0x817, 0x818, 0x10ca, 0x10cb, 0x10cc, 0x10cd, 0x1068, 0x1069, 0x106a, 0x106b, 0x10d2, 0x10d3, 0x10d4, 0x10d5, 0x10d6, 0x10d7,
+		0x106c, 0x106d, 0x10da, 0x10db, 0x1054, 0x1055, 0x1056, 0x1057, 0x1064, 0x1065, 0x1052, 0x1053, 0x1024, 0x1037, 0x1038, 0x1027, 0x1028,
+		0x1058, 0x1059, 0x102b, 0x102c, 0x105a, 0x1066, 0x1067, 0x40f, 0x10c8, 0x10c9, 0x105b, 0x1033, 0x1034, 0x1035, 0x206c, 0x206d, 0x204a,
+		0x204b, 0x204c, 0x204d, 0x2072, 0x2073, 0x2074, 0x2075, 0x2076, 0x2077, 0x2052, 0x2053, 0x2054, 0x2055, 0x205a, 0x205b, 0x2064, 0x2065,
+		0x808, 0x80c, 0x80d, 0x1012, 0x1013, 0x1014, 0x1015, 0x1016, 0x1017, 0x101c, 0x101d, 0x101e, 0x101f,
+	},
+}
+
+// bitWriter appends codes to data, with the most significant bit first.
+type bitWriter struct {
+	data []byte
+	free int // bits in the last byte
+}
+
+func (w *bitWriter) writeCode(code uint16) {
+	for i := bits.Len16(code) - 2; i >= 0; i-- {
+		if w.free == 0 {
+			w.data, w.free = append(w.data, 0), 8
+		}
+		w.free--
+		w.data[len(w.data)-1] |= byte(code>>i&1) << w.free
+	}
+}
+
+func (w *bitWriter) writeRun(colour, length int) {
+	for length >= 64 {
+		multiple := min(length/64, 40)
+		w.writeCode(runCodes[colour][63+multiple])
+		length -= 64 * multiple
+	}
+	w.writeCode(runCodes[colour][length])
+}
+
+// encodeGroup4 compresses a black-and-white image with CCITT Group 4. golang.org/x/image/ccitt only decodes.
+func encodeGroup4(img *image.Gray) []byte {
+	var w bitWriter
+	width := img.Rect.Dx()
+	above := findChanges(nil, width)
+	for y := range img.Rect.Dy() {
+		row := findChanges(img.Pix[y*img.Stride:][:width], width)
+		w.writeRow(row, above, width)
+		above = row
+	}
+	w.writeCode(codeEndOfLine)
+	w.writeCode(codeEndOfLine)
+	return w.data
+}
+
+// findChanges returns the positions at which a row turns black and white in turn, followed by its width several times.
+func findChanges(row []byte, width int) (changes []int) {
+	previous := byte(255)
+	for x, v := range row {
+		if v != previous {
+			changes, previous = append(changes, x), v
+		}
+	}
+	return append(changes, width, width, width)
+}
+
+// writeRow encodes the changes of a row relative to those of the row above. The variables are named as in T.6.
+func (w *bitWriter) writeRow(row, above []int, width int) {
+	for a0, i, k := -1, 0, 0; a0 < width; {
+		for above[k] <= a0 {
+			k++
+		}
+		colour, opposite := i&1, k+(k^i)&1
+		a1, a2, b1, b2 := row[i], row[i+1], above[opposite], above[opposite+1]
+		switch {
+		case b2 < a1:
+			w.writeCode(codePass)
+			a0 = b2
+		case a1-b1 >= -3 && a1-b1 <= 3:
+			w.writeCode(verticalCodes[a1-b1+3])
+			a0, i = a1, i+1
+		default:
+			w.writeCode(codeHorizontal)
+			w.writeRun(colour, a1-max(a0, 0))
+			w.writeRun(1-colour, a2-a1)
+			a0, i = a2, i+2
+		}
+	}
+}

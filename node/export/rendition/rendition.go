@@ -1,0 +1,75 @@
+// Package rendition derives a searchable PDF, plain text or Markdown from a document and its recognised words.
+//
+// The same input always gives the same bytes. The package stores nothing and checks no permissions.
+// docs/reference/renditions.md describes the formats.
+package rendition
+
+import (
+	"context"
+	"io"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/decode"
+)
+
+// Format is the file format of a rendition.
+type Format string
+
+// The formats.
+const (
+	PDF      Format = "pdf"
+	Text     Format = "text"
+	Markdown Format = "markdown"
+)
+
+// ParseFormat returns the format with the given name or file extension.
+func ParseFormat(name string) (Format, error) {
+	for _, f := range []Format{PDF, Text, Markdown} {
+		if strings.EqualFold(name, string(f)) || strings.EqualFold("."+name, f.Extension()) {
+			return f, nil
+		}
+	}
+	return "", doc.Errorf(doc.Invalid, "unknown format %q: use pdf, text or markdown", name)
+}
+
+// Extension returns the extension of file names, with its dot.
+func (f Format) Extension() string {
+	return map[Format]string{PDF: ".pdf", Text: ".txt", Markdown: ".md"}[f]
+}
+
+// ContentType returns the media type.
+func (f Format) ContentType() string {
+	return map[Format]string{PDF: "application/pdf", Text: "text/plain; charset=utf-8", Markdown: "text/markdown; charset=utf-8"}[f]
+}
+
+// Document is what was read from an original.
+type Document struct {
+	Reading doc.Reading
+	Result  *doc.Result // locates tables; may be nil
+	Title   string      // for the metadata of a PDF/A file; may be empty
+	// Part reports that the original was split from a batch, and may therefore hold unused resources of other pages.
+	Part bool
+}
+
+// Info describes a rendition that was written.
+type Info struct {
+	PDFA      bool   // the file conforms to PDF/A-2b, and declares it
+	Unchanged bool   // the file is a copy of the original PDF
+	Note      string // why a PDF differs from what a user may expect; usually empty
+}
+
+// Write writes a rendition of d. original is the opened file that d was read from; it may be nil unless f is PDF.
+// After an error, the caller must discard what was written.
+func Write(ctx context.Context, w io.Writer, f Format, original *decode.File, d Document) (Info, error) {
+	if len(d.Reading.Pages) == 0 {
+		return Info{}, doc.Errorf(doc.Invalid, "the file has no pages to convert: download the original or export its data instead")
+	}
+	switch f {
+	case PDF:
+		return writePDF(ctx, w, original, d)
+	case Text, Markdown:
+		return writeText(ctx, w, f, d)
+	}
+	return Info{}, doc.Errorf(doc.Invalid, "unknown format %q: use pdf, text or markdown", f)
+}

@@ -1,0 +1,228 @@
+package rendition
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
+	"github.com/recto-edge/recto/node/extract/decode"
+)
+
+// sourcePDF is an original in PDF. There are three outcomes: a pure scan is rebuilt as PDF/A, other files with scanned
+// pages are amended, and all remaining files are copied.
+type sourcePDF struct {
+	Document
+	engine         decode.CopyablePDF
+	file           *io.SectionReader
+	hasAttachments bool
+
+	scans  map[int]scan // by page index
+	copied []pdf.Dict   // all pages, if copying them one by one is too expensive
+}
+
+// scan describes a page whose text is mostly in images or outlines.
+type scan struct {
+	visible, hidden []doc.Box // the usable words that the page already has, in the pixels of its upright image
+	isAllHidden     bool      // the page has text, and shows none of it
+}
+
+func (s *sourcePDF) write(ctx context.Context, w io.Writer) (Info, error) {
+	if err := s.findScans(ctx); err != nil {
+		return Info{}, err
+	}
+	gainsText := slices.ContainsFunc(s.Reading.Pages, func(p doc.Page) bool { _, ok := s.scans[p.Number-1]; return ok && len(p.Words) > 0 })
+	isPureScan := len(s.scans) == len(s.Reading.Pages) && !s.hasAttachments
+	if !gainsText && !isPureScan && !s.Part {
+		return s.copyOriginal(w, noteUnreadPages(s.Reading))
+	}
+	signed, err := s.engine.IsSigned(ctx)
+	if err != nil {
+		return Info{}, explainPDFError(ctx, err)
+	}
+	if signed {
+		return s.copyOriginal(w, "the PDF is unchanged, because a text layer would invalidate its digital signature")
+	}
+	if isPureScan {
+		err := s.forEachBody(ctx, func(doc.Page, pageBody, float64, float64) error { return nil })
+		if err == nil {
+			a := newArchive(w, s.Document)
+			err = s.forEachBody(ctx, func(p doc.Page, b pageBody, width, height float64) error { return a.addPage(ctx, p, b, width, height) })
+			if err != nil {
+				return Info{}, err
+			}
+			return Info{PDFA: true}, a.close()
+		}
+		if !errors.Is(err, errNotArchivable) {
+			return Info{}, err
+		}
+	}
+	return s.amend(ctx, w, gainsText)
+}
+
+func (s *sourcePDF) copyOriginal(w io.Writer, note string) (Info, error) {
+	_, err := io.Copy(w, s.file)
+	return Info{Unchanged: true, Note: note}, err
+}
+
+// explainPDFError returns the error for a PDF that PDFium could read, but not write again.
+func explainPDFError(ctx context.Context, err error) error {
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	return doc.Unreadable(doc.DetailDamaged, "the PDF is too large or too damaged to add a text layer: download the original instead", err)
+}
+
+// findScans sets s.scans. A page that OCR has read is no scan if its visible text already holds most of the words.
+func (s *sourcePDF) findScans(ctx context.Context) error {
+	s.scans = map[int]scan{}
+	for i, page := range s.Reading.Pages {
+		if page.Source != doc.FromOCR {
+			continue
+		}
+		source, err := s.engine.Page(ctx, i)
+		if err != nil {
+			return explainPDFError(ctx, err)
+		}
+		found := scan{isAllHidden: len(source.Words) > 0}
+		for _, w := range source.Words {
+			found.isAllHidden = found.isAllHidden && w.Invisible
+			switch box := toPixels(w.Box, source, page); {
+			case w.Broken > 0 || w.Garbled || w.Misplaced:
+			case w.Invisible:
+				found.hidden = append(found.hidden, box)
+			default:
+				found.visible = append(found.visible, box)
+			}
+		}
+		if len(found.visible) == 0 || 2*len(withoutWordsAt(page.Words, found.visible)) > len(page.Words) {
+			s.scans[i] = found
+		}
+	}
+	return nil
+}
+
+// toPixels returns the place of a rectangle of source on the upright image of page.
+func toPixels(r decode.PDFRect, source *decode.PDFPage, page doc.Page) doc.Box {
+	m := pdf.Matrix{1 / source.Width, 0, 0, -1 / source.Height, 0, 1}.Then(rotate(page.Rotation))
+	m = m.Then(pdf.Matrix{float64(page.Width), 0, 0, -float64(page.Height), 0, float64(page.Height)})
+	a, b := pdf.Matrix{4: r.X0, 5: r.Y0}.Then(m), pdf.Matrix{4: r.X1, 5: r.Y1}.Then(m)
+	return doc.Box{int(min(a[4], b[4])), int(min(a[5], b[5])), int(max(a[4], b[4])) + 1, int(max(a[5], b[5])) + 1}
+}
+
+// withoutWordsAt returns the words that do not coincide with one of the boxes.
+func withoutWordsAt(words []doc.Word, boxes []doc.Box) []doc.Word {
+	return slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool {
+		return slices.ContainsFunc(boxes, func(b doc.Box) bool {
+			common := doc.Box{max(b[0], w.Box[0]), max(b[1], w.Box[1]), min(b[2], w.Box[2]), min(b[3], w.Box[3])}
+			return !common.Empty() && 2*common.W() > min(b.W(), w.Box.W()) && 2*common.H() > min(b.H(), w.Box.H()) && b.H() < 3*w.Box.H()
+		})
+	})
+}
+
+// forEachBody calls visit with the PDF/A content of each page, and its upright size in points.
+func (s *sourcePDF) forEachBody(ctx context.Context, visit func(page doc.Page, body pageBody, width, height float64) error) error {
+	for i, page := range s.Reading.Pages {
+		source, err := s.copyPage(ctx, i)
+		if err != nil {
+			return explainPDFError(ctx, err)
+		}
+		body, err := conformPage(source, s.scans[i].isAllHidden)
+		if err != nil {
+			return err
+		}
+		var width, height float64
+		body.toUnit, width, height = measurePage(source, page.Rotation)
+		if err := visit(page, body, width, height); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// copyPage returns the page with index i. Pages are copied one by one, so that memory does not grow with the file.
+// If all pages share their resources, each copy would hold the whole file, so they are copied together.
+func (s *sourcePDF) copyPage(ctx context.Context, i int) (pdf.Dict, error) {
+	if s.copied != nil {
+		return s.copied[i], nil
+	}
+	data, err := s.engine.Extract(ctx, []int{i}, s.copyLimit())
+	if err != nil {
+		return nil, err
+	}
+	if count := len(s.Reading.Pages); count > 8 && int64(len(data)) > s.file.Size()/2 {
+		if _, s.copied, err = s.copyFile(ctx); err != nil {
+			return nil, err
+		}
+		return s.copied[i], nil
+	}
+	_, pages, err := parsePages(data, 1)
+	if err != nil {
+		return nil, err
+	}
+	return pages[0], nil
+}
+
+// copyLimit returns the size limit of a copy, in which PDFium has expanded the object streams.
+func (s *sourcePDF) copyLimit() int { return int(2*s.file.Size()) + 64<<20 }
+
+func (s *sourcePDF) copyFile(ctx context.Context) (*pdf.File, []pdf.Dict, error) {
+	data, err := s.engine.Copy(ctx, s.copyLimit())
+	if err != nil {
+		return nil, nil, err
+	}
+	return parsePages(data, len(s.Reading.Pages))
+}
+
+func parsePages(data []byte, count int) (*pdf.File, []pdf.Dict, error) {
+	file, err := pdf.Parse(data)
+	if err != nil {
+		return nil, nil, err
+	}
+	pages := file.Pages()
+	if len(pages) != count {
+		return nil, nil, fmt.Errorf("the copy has %d pages instead of %d", len(pages), count)
+	}
+	return file, pages, nil
+}
+
+// measurePage returns the transformation from the visible area of a page to the upright unit square, and the upright size
+// in points. rotation adds to the page's own.
+func measurePage(page pdf.Dict, rotation int) (toUnit pdf.Matrix, width, height float64) {
+	box, ok := readRectangle(page["MediaBox"])
+	if !ok {
+		box = [4]float64{0, 0, 612, 792} // as PDFium assumes
+	}
+	if crop, ok := readRectangle(page["CropBox"]); ok {
+		box = [4]float64{max(box[0], crop[0]), max(box[1], crop[1]), min(box[2], crop[2]), min(box[3], crop[3])}
+	}
+	width, height, rotation = box[2]-box[0], box[3]-box[1], rotation+readRotation(page)
+	toUnit = pdf.Matrix{width, 0, 0, height, box[0], box[1]}.Inverse().Then(rotate(rotation))
+	if rotation%180 != 0 {
+		width, height = height, width
+	}
+	unit, _ := pdf.Number(page["UserUnit"])
+	unit = cmp.Or(max(unit, 0), 1)
+	return toUnit, width * unit, height * unit
+}
+
+func readRotation(page pdf.Dict) int {
+	degrees, _ := pdf.Number(page["Rotate"])
+	return int(degrees) / 90 & 3 * 90
+}
+
+func readRectangle(o pdf.Object) (r [4]float64, ok bool) {
+	corners := pdf.As[pdf.Array](o)
+	if len(corners) != len(r) {
+		return r, false
+	}
+	for i := range r {
+		r[i], _ = pdf.Number(corners[i])
+	}
+	r = [4]float64{min(r[0], r[2]), min(r[1], r[3]), max(r[0], r[2]), max(r[1], r[3])}
+	return r, r[0] < r[2] && r[1] < r[3]
+}

@@ -1,0 +1,104 @@
+package rendition
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/rendition/blocks"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// writeText writes d as plain text or Markdown.
+func writeText(ctx context.Context, w io.Writer, f Format, d Document) (Info, error) {
+	format, pageBreak := formatPlain, "\f"
+	if f == Markdown {
+		format, pageBreak = formatMarkdown, "\n---\n\n"
+	}
+	out := bufio.NewWriter(w)
+	for i, page := range d.Reading.Pages {
+		if ctx.Err() != nil {
+			return Info{}, context.Cause(ctx)
+		}
+		var texts []string
+		for _, b := range blocks.Arrange(page, d.Result) {
+			texts = append(texts, format(b)+"\n")
+		}
+		if i > 0 {
+			fmt.Fprint(out, pageBreak)
+		}
+		fmt.Fprint(out, strings.Join(texts, "\n"))
+	}
+	return Info{Note: noteUnreadPages(d.Reading)}, out.Flush()
+}
+
+// noteUnreadPages returns a note about the first page whose text is missing, or "".
+func noteUnreadPages(r doc.Reading) string {
+	if i := slices.IndexFunc(r.Pages, func(p doc.Page) bool { return p.HasWarning(doc.WarnPageUnreadable) }); i >= 0 {
+		return fmt.Sprintf("page %d could not be read, so its text is missing", i+1)
+	}
+	return ""
+}
+
+// joinCells returns the lines of b, whose cells are passed through escape and joined with separator.
+func joinCells(b blocks.Block, separator string, escape func(string) string) (lines []string) {
+	for _, line := range b.Lines {
+		cells := make([]string, len(line))
+		for i, cell := range line {
+			cells[i] = escape(cell.Text())
+		}
+		lines = append(lines, strings.Join(cells, separator))
+	}
+	return lines
+}
+
+func formatPlain(b blocks.Block) string {
+	return strings.Join(joinCells(b, "\t", func(s string) string { return s }), "\n")
+}
+
+func formatMarkdown(b blocks.Block) string {
+	if b.Table {
+		return formatTable(b)
+	}
+	lines := joinCells(b, " ", escapeInline)
+	if b.Heading > 0 {
+		return strings.Repeat("#", b.Heading) + " " + strings.Join(lines, " ")
+	}
+	for i, line := range lines {
+		lines[i] = blockMarker.ReplaceAllString(line, `$1\$2$3`)
+	}
+	return strings.Join(lines, "  \n")
+}
+
+// formatTable returns a table of GitHub Flavored Markdown. Its header is empty if the first line holds values.
+func formatTable(b blocks.Block) string {
+	columns := len(b.Lines[0])
+	lines := joinCells(b, " | ", escapeInline)
+	figures := slices.DeleteFunc(slices.Clone(b.Lines[0]), func(c blocks.Cell) bool { return !value.HasDigit(c.Text()) })
+	if 3*len(figures) >= columns {
+		lines = slices.Insert(lines, 0, strings.Repeat(" | ", columns-1))
+	}
+	lines = slices.Insert(lines, 1, strings.Repeat("--- | ", columns-1)+"---")
+	return "| " + strings.Join(lines, " |\n| ") + " |"
+}
+
+var (
+	// inlineMarkup matches the characters of inline markup, entities, and the starts of automatic links.
+	inlineMarkup = regexp.MustCompile("(?i)[\\\\`*_\\[\\]<>|~#$@]|&#?\\w+;|www\\.|:/")
+	// blockMarker matches the start of a line that would be a list item, a rule, an underline or the delimiter row of a table.
+	blockMarker = regexp.MustCompile(`^(?:(\d+)([.)](?: |$))|([-+=:](?:[-=: ]|$)))`)
+)
+
+func escapeInline(s string) string {
+	return inlineMarkup.ReplaceAllStringFunc(s, func(m string) string {
+		if m[0] == '&' {
+			return `\&` + escapeInline(m[1:])
+		}
+		return m[:len(m)-1] + `\` + m[len(m)-1:]
+	})
+}

@@ -1,0 +1,182 @@
+// Package textlayer writes recognised words as invisible PDF text, in any script.
+//
+// Each word is stretched over its box. It is level even in a skewed line, because text extractors break a word whose
+// baseline slopes.
+package textlayer
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/rendition/blocks"
+	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
+)
+
+// FontName is the name under which a page's resources must list the Font.
+const FontName pdf.Name = "RectoText"
+
+// Content returns the operations that show the words of a page. toPage maps the pixels of the page image, counted from
+// its bottom left corner, to the page's user space. height is that of the page image.
+func (f *Font) Content(page []blocks.Block, height int, toPage pdf.Matrix) []byte {
+	if len(page) == 0 {
+		return nil
+	}
+	t := textObject{font: f, height: height, direction: -1, data: fmt.Appendf(nil, "q %s cm BT 3 Tr\n", toPage)}
+	for _, b := range page {
+		for _, line := range b.Lines {
+			for _, cell := range line {
+				t.showCell(cell)
+			}
+		}
+	}
+	return append(t.data, "ET Q\n"...)
+}
+
+// direction is the way in which a line runs.
+type direction int
+
+const (
+	level direction = iota
+	upwards
+	downwards
+)
+
+// textObject is a text object and its state. Coordinates are pixels along and across the current direction.
+type textObject struct {
+	font      *Font
+	height    int
+	data      []byte
+	direction direction
+	x, y      int
+	size      int
+}
+
+// placedWord is a word in the coordinates of its direction.
+type placedWord struct {
+	text                      string
+	start, end, bottom, upper int
+}
+
+func directionOf(cell blocks.Cell) direction {
+	isTall := func(w doc.Word) bool { return utf8.RuneCountInString(w.Text) >= 4 && w.Box.H() > 2*w.Box.W() }
+	switch {
+	case !slices.ContainsFunc(cell, isTall):
+		return level
+	case cell[0].Box[1] < cell[len(cell)-1].Box[1]:
+		return downwards
+	}
+	return upwards
+}
+
+func (t *textObject) showCell(cell blocks.Cell) {
+	d := directionOf(cell)
+	if d != t.direction {
+		t.direction, t.x, t.y = d, 0, 0
+		t.data = fmt.Appendf(t.data, "%s 0 0 Tm\n", [...]string{"1 0 0 1", "0 1 -1 0", "0 -1 1 0"}[d])
+	}
+	words := make([]placedWord, len(cell))
+	for i, w := range cell {
+		left, right, bottom, top := w.Box[0], w.Box[2], t.height-w.Box[3], t.height-w.Box[1]
+		words[i] = [...]placedWord{{w.Text, left, right, bottom, top}, {w.Text, bottom, top, -right, -left}, {w.Text, -top, -bottom, left, right}}[d]
+	}
+	slices.SortStableFunc(words, func(a, b placedWord) int { return a.start - b.start })
+	for len(words) > 0 {
+		n := alignRun(words)
+		for i, w := range words[:n] {
+			if i+1 < len(words) {
+				w.end = leaveGap(w, words[i+1])
+			}
+			t.showWord(w)
+		}
+		words = words[n:]
+	}
+}
+
+// alignRun gives the first words a common height, as far as that does not displace them, and returns their number. Words
+// on one baseline and in one size are extracted as a line.
+func alignRun(words []placedWord) (n int) {
+	bottom, upper, least := words[0].bottom, words[0].upper, words[0].upper-words[0].bottom
+	for n = 1; n < len(words); n++ {
+		w := words[n]
+		if least = min(least, w.upper-w.bottom); 2*(max(upper, w.upper)-min(bottom, w.bottom)) > 3*least {
+			break
+		}
+		bottom, upper = min(bottom, w.bottom), max(upper, w.upper)
+	}
+	for i := range n {
+		words[i].bottom, words[i].upper = bottom, upper
+	}
+	return n
+}
+
+// leaveGap returns the end of w. Some extractors ignore space characters, and join words that are too close. They expect a
+// wider gap between single characters, which might be a word with letter spacing.
+func leaveGap(w, next placedWord) int {
+	percent := 18
+	if utf8.RuneCountInString(w.text) == 1 {
+		percent = 42
+	}
+	return min(w.end, max(next.start-(w.upper-w.bottom)*percent/100-1, (w.start+w.end+1)/2))
+}
+
+// showWord shows a word and a space.
+func (t *textObject) showWord(w placedWord) {
+	size, runes := max(1, w.upper-w.bottom), inVisualOrder(w.text)
+	if size != t.size {
+		t.size, t.data = size, fmt.Appendf(t.data, "/%s %d Tf ", FontName, size)
+	}
+	baseline := w.bottom - (size*descent-em/2)/em
+	scale := 100 * float64(max(1, w.end-w.start)*em) / float64(len(runes)*size*advance)
+	decimals := 0
+	if scale < 50 || len(runes) > 12 {
+		decimals = 2
+	}
+	t.data = fmt.Appendf(t.data, "%d %d Td %.*f Tz(", w.start-t.x, baseline-t.y, decimals, scale)
+	t.x, t.y = w.start, baseline
+	for _, r := range append(runes, ' ') {
+		code := t.font.encode(r)
+		for _, c := range []byte{byte(code >> 8), byte(code)} {
+			switch c {
+			case '(', ')', '\\':
+				t.data = append(t.data, '\\', c)
+			case '\r':
+				t.data = append(t.data, `\r`...)
+			default:
+				t.data = append(t.data, c)
+			}
+		}
+	}
+	t.data = append(t.data, ")Tj\n"...)
+}
+
+func isRightToLeft(r rune) bool {
+	return !unicode.IsDigit(r) && unicode.In(r, unicode.Hebrew, unicode.Arabic, unicode.Syriac, unicode.Thaana, unicode.Nko) && r != '٫' && r != '٬'
+}
+
+// inVisualOrder returns the characters of a word from left to right, which is how PDF stores them. Numbers and
+// left-to-right letters within a right-to-left word keep their order.
+func inVisualOrder(word string) []rune {
+	const maxRunes = 8000 // a string of PDF/A has at most 32,767 bytes
+	runes := []rune(word)
+	runes = runes[:min(len(runes), maxRunes)]
+	if !strings.ContainsFunc(word, isRightToLeft) {
+		return runes
+	}
+	slices.Reverse(runes)
+	isLeftToRight := func(r rune) bool { return unicode.IsDigit(r) || unicode.IsLetter(r) && r != 'ـ' && !isRightToLeft(r) }
+	for from := 0; from < len(runes); from++ {
+		to := from
+		for i := from; isLeftToRight(runes[from]) && i < len(runes) && !isRightToLeft(runes[i]); i++ {
+			if isLeftToRight(runes[i]) {
+				to = i
+			}
+		}
+		slices.Reverse(runes[from : to+1])
+		from = to
+	}
+	return runes
+}
