@@ -50,12 +50,16 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 	}, nil
 }
 
-// collectLocalFacts examines this node's disk, certificate, audit log and archive.
+// collectLocalFacts examines this node's disk, certificate, audit log, archive and languages.
 func (n *Node) collectLocalFacts(ctx context.Context) health.NodeFacts {
 	facts := health.NodeFacts{CertificateExpiry: n.server.CertificateExpiry()}
 	facts.Store, facts.Bucket, facts.MissingOriginals = n.storeGuard.Own.String(), n.bucket != nil, len(n.originals.Missing())
 	if p := n.learner.Progress(); p.Behind && n.parts.ok(partWorkers) { // before that, the node reports that it is starting
 		facts.Relearning, facts.Relearned, facts.ToRelearn = true, p.Done, p.Total
+	}
+	if n.parts.ok(partModels) {
+		s := n.reader.LanguageStatus()
+		facts.Languages = &health.LanguageFacts{Configured: s.Configured, Missing: s.Missing, Packages: s.Packages}
 	}
 	if cluster, differs := n.storeGuard.Status(); differs {
 		facts.ClusterStore, facts.ClusterStoreID = cluster.String(), cluster.ID

@@ -124,6 +124,7 @@ type Reading struct {
 	// Languages are codes (ISO 639-1: de, en, fr) of the languages that the site's
 	// documents are written in: of marked letters (ä, ç, ž) theirs are expected, and
 	// others only where they are clear beyond doubt. None: each page decides for itself.
+	// Scans in a script that needs Tesseract are read only if one of its languages is listed.
 	Languages []string `toml:"languages"`
 }
 

@@ -34,6 +34,8 @@ type WorkerMachine struct {
 	Version string `json:"version"`
 	Slots   int    `json:"slots"` // documents that it reads at once
 	Busy    int    `json:"busy"`  // of these, working
+	// MissingPackages lists, separated by spaces, the Debian packages that the worker lacks for the configured languages.
+	MissingPackages string `json:"missing_packages,omitempty"`
 }
 
 // Unsettled says what is not as it should be yet; empty: all members are there and

@@ -30,6 +30,7 @@ const (
 	WarnScanCutLeft       WarningCode = "scan_cut_left"
 	WarnScanCutRight      WarningCode = "scan_cut_right"
 	WarnUnsupportedScript WarningCode = "unsupported_script"
+	WarnRecogniserFailed  WarningCode = "recogniser_failed"
 	WarnReceiptRefund     WarningCode = "receipt_refund"
 	WarnSeveralReceipts   WarningCode = "several_receipts"
 )

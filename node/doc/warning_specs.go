@@ -94,6 +94,10 @@ var warningSpecs = map[WarningCode]warningSpec{
 		hold: HoldNotPayable, params: []string{"quote"},
 		format: "the receipt shows a refund (%q), but its total is positive: if money was paid back, enter the total with a minus sign",
 	},
+	WarnRecogniserFailed: {
+		hold: HoldUnreliablePage, params: []string{"reason"},
+		format: "some lines of the scan were not read (%s): run recto doctor, and then reprocess the document",
+	},
 	WarnSeveralReceipts: {
 		hold: HoldUnreliablePage,
 		format: "the page seems to hold several receipts: " +

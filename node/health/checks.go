@@ -53,6 +53,8 @@ type NodeFacts struct {
 	Relearning bool `json:"relearning,omitempty"`
 	Relearned  int  `json:"relearned,omitempty"`
 	ToRelearn  int  `json:"to_relearn,omitempty"`
+
+	Languages *LanguageFacts `json:"languages,omitempty"` // nil while the node starts, and from earlier versions
 }
 
 // Facts is everything that the checks examine, apart from the connections.
@@ -121,6 +123,7 @@ func evaluate(f Facts) []Problem {
 	l.checkCopies(f.Cluster)
 	l.checkBackupAges(f.BackupAges)
 	l.checkQueue(f.Documents)
+	l.checkLanguages(f)
 	return l
 }
 

@@ -27,10 +27,11 @@ const (
 	Connections  Check = "connections"  // connections to external systems work
 	AuditLog     Check = "audit_log"    // every node can write the audit log
 	Queue        Check = "queue"        // queued documents are being processed
+	Languages    Check = "languages"    // every node and remote worker can read the configured languages
 )
 
 // Checks lists all checks, in the order in which they are shown.
-var Checks = []Check{Nodes, Quorum, Copies, Integrity, Disk, Certificates, Backups, Connections, AuditLog, Queue}
+var Checks = []Check{Nodes, Quorum, Copies, Integrity, Disk, Certificates, Backups, Connections, AuditLog, Queue, Languages}
 
 // Status is the result of a check, or the severity of a problem.
 type Status string

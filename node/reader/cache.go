@@ -34,6 +34,7 @@ func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, er
 	if len(out.Parts) == 0 && in.Progress != nil {
 		in.Progress("fields", out.Result.Pages, out.Result.Pages)
 	}
+	cacheable = cacheable && !slices.ContainsFunc(words.Reading.Pages, hasRecogniserFailure)
 	if cacheable && in.Password == "" && len(out.Parts) == 0 { // not if split: the parts must be returned each time
 		if err := r.cache.PutResult(key, out.Result); err != nil {
 			r.log.Warn("cannot cache extraction result; it will be recomputed", "error", err)
@@ -62,11 +63,14 @@ func (r *Reader) Words(ctx context.Context, in extract.Input) (extract.Words, er
 			in.Reading = &cached
 		}
 	}
+	key := r.WordsKey(in.SHA256)
 	words, err := r.engine.Words(ctx, r.withRegionCache(in))
 	switch {
 	case err != nil || in.Reading != nil || len(words.Reading.Pages) == 0:
+	case slices.ContainsFunc(words.Reading.Pages, hasRecogniserFailure):
+	case key != r.WordsKey(in.SHA256): // a language was installed or removed meanwhile
 	case in.Password != "":
-		r.decrypted.put(r.WordsKey(in.SHA256), words.Reading)
+		r.decrypted.put(key, words.Reading)
 	default:
 		r.CachePages(in.SHA256, words.Reading)
 	}
@@ -90,15 +94,18 @@ func (r *Reader) CachedPagesAnyModel(digest string) (pages doc.Reading, found bo
 	if r.cache == nil {
 		return pages, false
 	}
+	if pages, found = r.cache.Reading(r.WordsKey(digest)); found { // an earlier reading may lack a language
+		return pages, true
+	}
 	raw, found := r.cache.Any(cache.Readings, digest+"/")
 	return pages, found && json.Unmarshal(raw, &pages) == nil
 }
 
 // CachePages caches the page text of a file, so that the file need not be read again. digest is the file's SHA-256.
 // It is used for pages that were read elsewhere, and for pages that were read as part of a larger file before that
-// file was split.
+// file was split. It ignores a reading in which Tesseract failed.
 func (r *Reader) CachePages(digest string, pages doc.Reading) {
-	if r.cache == nil {
+	if r.cache == nil || slices.ContainsFunc(pages.Pages, hasRecogniserFailure) {
 		return
 	}
 	if err := r.cache.PutReading(r.WordsKey(digest), pages); err != nil {
@@ -142,5 +149,5 @@ func (r *Reader) resultKey(in extract.Input) string {
 // the different entries of one file, such as its page text and its extraction results. The key begins with the
 // digest, so that all entries of a file can be deleted together.
 func (r *Reader) cacheKey(digest, variant string) string {
-	return digest + "/" + cache.Key(digest, r.settingsKey+variant, r.engine.Models()...)
+	return digest + "/" + cache.Key(digest, r.settingsKey()+variant, r.engine.Models()...)
 }

@@ -22,8 +22,10 @@ type FileOptions struct {
 	Type     string // document type; empty: recognised
 	TypesDir string // folder with further types; empty: none
 	Password string
-	Workers  int  // files read at the same time; 0: one a core
-	Words    bool // give the words of every page too
+	// Languages are the codes of the languages expected in images; see Config.
+	Languages []string
+	Workers   int  // files read at the same time; 0: one a core
+	Words     bool // give the words of every page too
 	// Schema, if not nil, is a type that was converted from a JSON Schema. Each file is then extracted as this type,
 	// whole and unsplit, and Type is ignored.
 	Schema *doc.Type
@@ -71,7 +73,7 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 	}
 	defer runtime.KeepAlive(make([]byte, gcBallast))
 	workers := Workers(o.Workers)
-	r, err := Open(Config{Parallel: workers})
+	r, err := Open(Config{Parallel: workers, Languages: o.Languages})
 	if err != nil {
 		return err
 	}

@@ -11,8 +11,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/embedded/onnx"
@@ -22,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/extract/ocr"
+	"github.com/recto-edge/recto/node/extract/ocr/tesseract"
 	"github.com/recto-edge/recto/node/reader/limits"
 )
 
@@ -47,7 +46,7 @@ func callTimeout(l Limits) time.Duration { return 10 * l.PageTimeout }
 type Config struct {
 	EngineDir string   // directory for the engines' compiled code; empty: in the user's cache directory
 	Limits    Limits   // zero: DefaultLimits
-	Languages []string // codes of the languages expected in images; none: detected per page
+	Languages []string // codes of the languages expected in images; scripts that need Tesseract are read only if named here
 	Parallel  int      // number of PDFs open at the same time
 	// Cache stores page text and extraction results. If nil, they are recomputed each time.
 	Cache *cache.Values
@@ -58,14 +57,17 @@ type Config struct {
 
 // Reader extracts text and fields from documents. It is safe for concurrent use.
 type Reader struct {
-	engine      *extract.Reader
-	limits      Limits
-	cache       *cache.Values // nil: no caching
-	decrypted   decryptedPageCache
-	saved       *savedWords // set only where labelled documents are read repeatedly
-	settingsKey string      // cache key part for settings that affect OCR; "" by default
-	log         *slog.Logger
-	close       func() error
+	engine    *extract.Reader
+	limits    Limits
+	cache     *cache.Values // nil: no caching
+	decrypted decryptedPageCache
+	saved     *savedWords // set only where labelled documents are read repeatedly
+	log       *slog.Logger
+	close     func() error
+
+	tesseract         *tesseract.Recogniser
+	externalLanguages []string // the configured languages that need Tesseract
+	languagesKey      string   // see settingsKey
 }
 
 // Open sets up the engines. Libraries and models are loaded when a document first needs them.
@@ -82,7 +84,8 @@ func Open(c Config) (*Reader, error) {
 	if c.Logger == nil {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}
-	r := &Reader{limits: c.Limits, cache: c.Cache, decrypted: decryptedPageCache{max: maxDecryptedBytes}, settingsKey: languagesKey(c.Languages), log: c.Logger}
+	r := &Reader{limits: c.Limits, cache: c.Cache, decrypted: decryptedPageCache{max: maxDecryptedBytes}, log: c.Logger}
+	r.tesseract, r.externalLanguages, r.languagesKey = tesseract.New(c.Limits.PageTimeout), selectExternal(c.Languages), languagesKey(c.Languages)
 	if c.SavedWords != "" {
 		var err error
 		if r.saved, err = openSavedWords(c.SavedWords); err != nil {
@@ -106,8 +109,11 @@ func Open(c Config) (*Reader, error) {
 		return nil, errors.Join(err, r.close())
 	}
 	r.engine = extract.New(extract.Config{
-		PDF:    pdfEngine{pdf, photos},
-		OCR:    ocr.New(ocr.Config{Detector: detector, Recogniser: recogniser, Charset: onnx.Charset(), Spelling: onnx.Spelling(), Languages: c.Languages}),
+		PDF: pdfEngine{pdf, photos},
+		OCR: ocr.New(ocr.Config{
+			Detector: detector, Recogniser: recogniser, Charset: onnx.Charset(), Spelling: onnx.Spelling(),
+			Languages: c.Languages, External: r.tesseract,
+		}),
 		Codes:  codes,
 		Limits: decodeLimits(c.Limits),
 	})
@@ -135,16 +141,6 @@ func defaultEngineDir() string {
 		dir = os.TempDir()
 	}
 	return filepath.Join(dir, "recto")
-}
-
-// languagesKey returns the cache key part for the OCR languages, independent of their order.
-func languagesKey(languages []string) string {
-	if len(languages) == 0 {
-		return ""
-	}
-	sorted := slices.Clone(languages)
-	slices.Sort(sorted)
-	return "languages " + strings.Join(slices.Compact(sorted), ",") + ";"
 }
 
 // PageImage renders page n (1-based) as JPEG, with the given rotation and width in pixels; see

@@ -25,7 +25,7 @@ func (r *Reader) withRegionCache(in extract.Input) extract.Input {
 
 // key adds the models and settings to the digest of a region.
 func (c regionCache) key(region [sha256.Size]byte) string {
-	return cache.Key(hex.EncodeToString(region[:]), c.r.settingsKey, c.r.engine.Models()...)
+	return cache.Key(hex.EncodeToString(region[:]), c.r.settingsKey(), c.r.engine.Models()...)
 }
 
 // Get implements extract.RegionCache.

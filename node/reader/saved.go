@@ -11,6 +11,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 
 	"github.com/klauspost/compress/zstd"
@@ -98,7 +99,7 @@ func (r *Reader) loadOrSaveWords(ctx context.Context, in extract.Input) (extract
 	if in.PictureOnly && isPDF(in) { // other formats contain only images
 		variant = "pictures"
 	}
-	key := cache.Key(in.SHA256, r.settingsKey+variant, r.engine.Recognisers()...)
+	key := cache.Key(in.SHA256, r.settingsKey()+variant, r.engine.Recognisers()...)
 	saved, ok := r.saved.get(key)
 	if ok {
 		if saved.Alone && in.Whole {
@@ -107,6 +108,9 @@ func (r *Reader) loadOrSaveWords(ctx context.Context, in extract.Input) (extract
 		in.Reading = &saved.Reading
 	}
 	words, err := r.engine.Words(ctx, in)
+	if slices.ContainsFunc(words.Reading.Pages, hasRecogniserFailure) {
+		return words, err
+	}
 	if err == nil && len(words.Parts) == 0 && (!ok || words.IsTextOnly() && !saved.Alone) {
 		err = r.saved.put(key, savedReading{words.Reading, words.IsTextOnly()})
 	}

@@ -2,6 +2,7 @@ package worker
 
 import (
 	"context"
+	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/queue"
@@ -36,7 +37,7 @@ func (w *Worker) readPagesRemotely(ctx context.Context, rec doc.Record, onStart 
 		return queue.Snooze(0)
 	case err != nil:
 		return err // the document may be the cause, so the attempt counts
-	case len(pages.Pages) > 0:
+	case len(pages.Pages) > 0 && !slices.ContainsFunc(pages.Pages, w.cfg.Reader.ShouldReread):
 		w.cfg.Reader.CachePages(rec.SHA256, pages)
 	}
 	return nil

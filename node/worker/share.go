@@ -2,6 +2,8 @@ package worker
 
 import (
 	"context"
+	"errors"
+	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
@@ -12,6 +14,8 @@ const (
 	maxPagesPerRequest = 16       // pages per request
 	maxPeerResponse    = 64 << 20 // bytes per response
 )
+
+var errPeerLacksLanguage = errors.New("the node cannot read the script of the document")
 
 // Routes for requests between nodes. The paths must stay the same across versions.
 const (
@@ -42,6 +46,9 @@ func (w *Worker) idlePeerReaders(in extract.Input, pages int) []extract.Helper {
 		out = append(out, func(ctx context.Context, pages []int) ([]doc.Page, error) {
 			var got []doc.Page
 			err := w.cfg.Members.Post(ctx, id, PathPages, PagesRequest{SHA256: in.SHA256, Name: in.Name, Whole: in.Whole, Pages: pages}, maxPeerResponse, &got)
+			if err == nil && slices.ContainsFunc(got, w.cfg.Reader.ShouldReread) {
+				return nil, errPeerLacksLanguage
+			}
 			return got, err
 		})
 	}

@@ -181,6 +181,9 @@ func (w *Worker) Close() error {
 // forgets erased documents.
 func (w *Worker) ObserveRevision(r doc.Record) {
 	w.sources.hear(r)
+	if r.State == doc.StateQueued { // a language may have been installed since the document was viewed
+		w.viewed.remove(r.SHA256)
+	}
 	if r.State == doc.StateErased {
 		w.Forget(r)
 	}

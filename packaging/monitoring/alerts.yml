@@ -65,6 +65,12 @@ groups:
         annotations:
           summary: Documents are waiting and none is being finished
           description: Run recto health, or open Needs attention, for the cause and the remedy.
+      - alert: RectoLanguages
+        expr: max by (job, check, severity) (recto_health_problems{check="languages"}) > 0
+        for: 15s
+        annotations:
+          summary: A node or remote worker cannot read a configured language
+          description: Run recto health, or open Needs attention, for the cause and the remedy.
       - alert: RectoDown
         expr: up{job="recto"} == 0
         for: 30s

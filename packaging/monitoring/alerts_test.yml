@@ -133,6 +133,20 @@ tests:
               description: *description
   - interval: 10s
     input_series:
+      - {series: 'recto_health_problems{job="recto", instance="a", check="languages", severity="warning"}', values: *lasting}
+      - {series: 'recto_health_problems{job="recto", instance="a", check="languages", severity="critical"}', values: 0x9}
+    alert_rule_test:
+      - {eval_time: 15s, alertname: RectoLanguages}
+      - {eval_time: 90s, alertname: RectoLanguages}
+      - eval_time: 60s
+        alertname: RectoLanguages
+        exp_alerts:
+          - exp_labels: {job: recto, check: languages, severity: warning}
+            exp_annotations:
+              summary: A node or remote worker cannot read a configured language
+              description: *description
+  - interval: 10s
+    input_series:
       - {series: 'recto_health_problems{job="recto", instance="a", check="audit_log", severity="critical"}', values: *lasting}
       - {series: 'recto_health_problems{job="recto", instance="b", check="audit_log", severity="critical"}', values: *lasting}
       - {series: 'recto_health_problems{job="recto", instance="a", check="audit_log", severity="warning"}', values: 0x9}

@@ -24,6 +24,7 @@ overrides:
   deb:
     depends: ["libc6 (>= ${MIN_GLIBC})", libstdc++6 (>= 7), libgcc-s1 | libgcc1]
     recommends: [ca-certificates]
+    suggests: [tesseract-ocr, fonts-noto-cjk]
   rpm:
     depends: # symbols and files, because Red Hat and SUSE name the packages differently
       - libc.so.6(GLIBC_${MIN_GLIBC})(64bit)
@@ -32,6 +33,7 @@ overrides:
       - libgcc_s.so.1()(64bit)
       - /usr/sbin/groupadd
     recommends: [ca-certificates]
+    suggests: [tesseract, google-noto-sans-cjk-fonts]
 scripts:
   preinstall: packaging/package/installing.sh
   postinstall: packaging/package/installed.sh

@@ -81,6 +81,7 @@ func RunChecks(ctx context.Context, cfg config.Config, files []string) []Finding
 		out = append(out, checkHealth(ctx, cfg)...)
 	}
 	checkOCRModels(ctx, cfg, report)
+	checkLanguages(ctx, cfg, report)
 	for _, f := range cfg.Folder {
 		if err := checkWritable(f.Path); err != nil {
 			report("folder", Bad, "%s: %v: create the folder and give this user write access", f.Path, err)

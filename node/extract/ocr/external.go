@@ -32,8 +32,10 @@ type ExternalWord struct {
 // readExternally reads lines with the LineRecogniser, and replaces their words with the result of mergeExternal.
 func (p *page) readExternally(ctx context.Context, script alphabet.Script, languages []string, lines []*line) error {
 	images := make([]*image.Gray, len(lines))
+	strips := make([]strip, len(lines))
 	for i, l := range lines {
-		images[i] = cut(p.r, l.quad, 1).grey()
+		s := cut(p.r, l.quad, 1)
+		images[i], strips[i] = s.grey(), strip{w: s.w, ink: s.ink} // without the colours, which take twelve times the memory
 	}
 	read, err := p.e.cfg.External.Recognise(ctx, languages, images)
 	if err != nil {
@@ -43,8 +45,9 @@ func (p *page) readExternally(ctx context.Context, script alphabet.Script, langu
 		return fmt.Errorf("recognise %s script: got %d lines for %d images", script, len(read), len(lines))
 	}
 	for i, l := range lines {
-		scale := l.quad.w / l.unit / float64(images[i].Rect.Dx())
-		l.words = mergeExternal(script, l.words, read[i], scale)
+		if l.words, err = p.mergeExternal(ctx, script, *l, strips[i], read[i]); err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -2,21 +2,126 @@ package ocr
 
 import (
 	"cmp"
+	"context"
+	"math"
 	"slices"
 
 	"github.com/recto-edge/recto/node/extract/ocr/alphabet"
 )
 
-// mergeExternal returns the words of a line, from left to right, given the words that the built-in recogniser and a
-// LineRecogniser read. scale converts the positions of external to pixels of the strip.
-func mergeExternal(_ alphabet.Script, _ []word, external ExternalLine, scale float64) []word {
+// The built-in recogniser drops or invents characters next to letters that it does not know, but reads a number or a
+// Latin word well in isolation. A line is therefore divided at the edges of the external words, and each segment that
+// may be a number or a Latin word is read again on its own.
+
+// Distances in pixels of the strip.
+const (
+	segmentMargin = 6  // of paper on each side of a segment that is read again
+	edgeTolerance = 4  // by which the two recognisers may differ about the edge of a word
+	minSkipped    = 10 // width of ink that is more than the rule of a table
+)
+
+// certainWord is the confidence from which a word of the built-in recogniser is not read again.
+const certainWord = 0.99
+
+// segment is a part of a line. Its text is empty if the external recogniser skipped the ink there.
+type segment struct {
+	word
+	from, to float64 // the part with its margins
+}
+
+// mergeExternal returns the words of l from left to right, given the words that a LineRecogniser read on its strip s.
+func (p *page) mergeExternal(ctx context.Context, script alphabet.Script, l line, s strip, external ExternalLine) ([]word, error) {
+	unit := l.quad.w / float64(s.w) // l.unit is smaller if the line was stretched
+	first := moveWords(l.words, 0, l.unit/unit)
 	var out []word
-	for _, w := range external.Words {
-		out = append(out, word{
-			text: w.Text, conf: w.Confidence,
-			x0: float64(w.X0) * scale, x1: float64(w.X1) * scale, y0: stripHeight / 8, y1: stripHeight - stripHeight/8,
-		})
+	for _, seg := range divideLine(s, external) {
+		own, isSettled := ownWordsIn(first, seg)
+		if !isSettled {
+			q := l.quad
+			centre := q.at((seg.from+seg.to)/2*unit, q.h/2)
+			q.cx, q.cy, q.w = centre.x, centre.y, (seg.to-seg.from)*unit
+			again, err := p.e.readLine(ctx, p.r, q)
+			if err != nil {
+				return nil, err
+			}
+			own = moveWords(again.words, seg.from, again.unit/unit)
+		}
+		out = append(out, chooseWords(script, own, seg.word)...)
 	}
-	slices.SortStableFunc(out, func(a, b word) int { return cmp.Compare(a.x0, b.x0) })
+	for i := range out {
+		out[i].chars = nil
+	}
+	return moveWords(out, 0, unit/l.unit), nil
+}
+
+// moveWords returns a copy of words whose positions along the line are scaled, and then shifted by offset.
+func moveWords(words []word, offset, scale float64) []word {
+	out := slices.Clone(words)
+	for i := range out {
+		w := &out[i]
+		w.x0, w.x1, w.chars = offset+w.x0*scale, offset+w.x1*scale, slices.Clone(w.chars)
+		for k := range w.chars {
+			w.chars[k].x = offset + w.chars[k].x*scale
+		}
+	}
 	return out
+}
+
+// divideLine returns the segments of s from left to right: the external words, fitted to their ink, and the ink between them.
+func divideLine(s strip, external ExternalLine) []segment {
+	words := slices.Clone(external.Words)
+	slices.SortStableFunc(words, func(a, b ExternalWord) int { return cmp.Compare(a.X0+a.X1, b.X0+b.X1) })
+	cols := columns(s.ink, s.w)
+	var out []segment
+	end := 0 // of the last word
+	addSkipped := func(to int) {
+		if w := fitToInk(s, end+edgeTolerance, to-edgeTolerance); w.x1-w.x0 >= minSkipped && slices.Max(cols[int(w.x0):int(w.x1)]) > 1 {
+			out = append(out, segment{word: w})
+		}
+	}
+	for i, w := range words {
+		if i+1 < len(words) && w.X1 > words[i+1].X0 { // boxes overlap where a word's strokes reach over or under its neighbour
+			next := &words[i+1]
+			from, to := gap(cols, float64(max(next.X0-minSkipped, (w.X0+w.X1)/2)), float64(min(w.X1+minSkipped, (next.X0+next.X1)/2)))
+			w.X1, next.X0 = int(from), int(to)
+		}
+		addSkipped(w.X0)
+		fitted := fitToInk(s, max(end, w.X0), w.X1)
+		fitted.text, fitted.conf = w.Text, w.Confidence
+		out, end = append(out, segment{word: fitted}), int(fitted.x1)
+	}
+	addSkipped(s.w)
+	for i := range out {
+		left, right := 0.0, float64(s.w)
+		if i > 0 {
+			left = out[i-1].x1
+		}
+		if i+1 < len(out) {
+			right = out[i+1].x0
+		}
+		out[i].from, out[i].to = max(left, out[i].x0-segmentMargin), min(right, out[i].x1+segmentMargin)
+	}
+	return out
+}
+
+// fitToInk returns a word without text around the ink of s between left and right.
+func fitToInk(s strip, left, right int) word {
+	left = min(left, s.w-1)
+	return measure(nil, s.ink, s.w, float64(left), float64(max(left+1, min(right, s.w))))
+}
+
+// ownWordsIn returns the words of the first reading that lie in seg. isSettled reports that reading seg again would not help.
+func ownWordsIn(first []word, seg segment) (own []word, isSettled bool) {
+	mayBeOwn := seg.text == "" || seg.conf < reliableExternal || hasDigit(seg.text) || !hasForeignRune(seg.text)
+	for _, w := range first {
+		if w.x0 >= seg.x0-edgeTolerance && w.x1 <= seg.x1+edgeTolerance {
+			own = append(own, w)
+		}
+		mayBeOwn = mayBeOwn || w.conf >= clearLatin && hasDigit(w.text) && w.x0 < seg.x1 && seg.x0 < w.x1
+	}
+	whole := joinWords(own)
+	if len(own) == 0 || math.Abs(whole.x0-seg.x0) > edgeTolerance || math.Abs(whole.x1-seg.x1) > edgeTolerance {
+		return nil, !mayBeOwn
+	}
+	return own, !mayBeOwn || whole.text == seg.text || whole.conf >= certainWord && coversInk(whole)
 }

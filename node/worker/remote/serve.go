@@ -116,7 +116,7 @@ func (p *Pool) handlePoll(w http.ResponseWriter, r *http.Request) {
 	var q pollRequest
 	err := json.NewDecoder(io.LimitReader(r.Body, 1<<16)).Decode(&q)
 	switch {
-	case err != nil || q.Name == "" || len(q.Name) > 255:
+	case err != nil || q.Name == "" || len(q.Name) > 255 || len(q.MissingPackages) > 4096:
 		err = doc.Errorf(doc.Invalid, "invalid worker request")
 	case !p.cfg.Takes():
 		err = doc.Errorf(doc.Unavailable, "this node is not accepting documents")

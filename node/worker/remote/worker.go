@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -133,6 +134,7 @@ func (s *session) pollAndProcess(pollCtx, workCtx context.Context, nodeIndex *in
 	baseURL := s.c.nodeURL(*nodeIndex)
 	var job jobOffer
 	q := pollRequest{Setup: s.setup.fingerprint(), WorkerMachine: doc.WorkerMachine{Name: s.Name, Version: s.Version, Slots: s.Slots}}
+	q.MissingPackages = strings.Join(s.reader.LanguageStatus().Packages, " ")
 	reqCtx, cancel := context.WithTimeout(pollCtx, pollTimeout+heartbeatTimeout)
 	defer cancel()
 	err := s.c.post(reqCtx, baseURL+pathWorker, q, &job)

@@ -49,7 +49,7 @@ schemas:
   health.Result:
     description: The status of one health check.
     properties:
-      name: One of nodes, quorum, copies, integrity, disk, certificates, backups, connections, audit_log and queue. Later versions may add checks.
+      name: One of nodes, quorum, copies, integrity, disk, certificates, backups, connections, audit_log, queue and languages. Later versions may add checks.
       status: One of ok, warning and critical, or unknown if the node has collected no facts in the last minute.
   health.Problem:
     description: A fault that a health check found.
@@ -254,6 +254,7 @@ schemas:
       version: Version of Recto.
       slots: Number of documents that it can process at once.
       busy: Number of documents that it is processing.
+      missing_packages: The Debian packages that it lacks for the configured languages, separated by spaces.
   doc.Member:
     description: A node of the cluster.
     properties:
