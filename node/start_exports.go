@@ -58,7 +58,14 @@ type exportAdapter struct{ n *Node }
 // function that writes the file's content. translate returns the translation of one label in the file, given the
 // label's group and key in the translation catalogue.
 func (x exportAdapter) Export(ctx context.Context, req doc.Export, translate func(group, word string) string) (doc.File, func(context.Context, io.Writer) error, error) {
-	f, err := export.Open(ctx, x.n.record, x.n.types, req, translate)
+	if req.Readable {
+		b, err := x.n.templates.NewWorkbook(ctx, req, translate)
+		if err != nil {
+			return doc.File{}, nil, err
+		}
+		return b.File, b.Write, nil
+	}
+	f, err := export.Open(ctx, x.n.record, x.n.types, req)
 	if err != nil {
 		return doc.File{}, nil, err
 	}

@@ -66,6 +66,7 @@ type TemplateColumn struct {
 	Index                                 int
 	Heading, Source, Key, Fallback, Value string
 	Required, Unique                      bool
+	MaxLength                             int
 }
 
 // NewColumn returns the column that the editor's script adds.

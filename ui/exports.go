@@ -11,6 +11,8 @@ const (
 // Exports is the data of the page that previews the next export batch and lists the existing ones.
 type Exports struct {
 	Frame
+	Type      string // name of the selected document type
+	Types     []ExportType
 	Format    string // a file format, or "template:" and the ID of a template
 	Templates []ExportTemplate
 	Template  *ExportTemplate // the selected one, if any
@@ -27,6 +29,9 @@ type Exports struct {
 	Error                      string
 }
 
+// ExportType is a document type of which the user may create batches.
+type ExportType struct{ Name, Title string }
+
 // ExportBatchPage is the data of the page of one export batch.
 type ExportBatchPage struct {
 	Frame
@@ -40,6 +45,7 @@ type ExportBatchPage struct {
 // ExportBatch is the summary of an export batch.
 type ExportBatch struct {
 	Number            int
+	Type              string
 	Format, CreatedBy string
 	Template          string // name; empty if the batch has none
 	All               bool

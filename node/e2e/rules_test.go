@@ -68,7 +68,9 @@ var layers = map[string][]string{
 	"node/export/templates":      {"node/doc", "node/extract/site", "node/store/setting", "node/export", "node/extract/types"},
 	"node/export/rendition":      {"node/doc", "node/extract", "node/export/rendition"},
 	"node/export/identity":       {"node/doc", "node/extract/site", "node/extract/value"},
-	"node/export/datev":          {"node/doc", "node/extract/site", "node/store/setting", "node/export/invoicekind", "node/export/identity"},
+	"node/export/datev":          {"node/doc", "node/extract/site", "node/store/setting", "node/export/booking", "node/export/identity"},
+	"node/export/booking":        {"node/doc", "node/export/invoicekind", "node/export/identity"},
+	"node/export/ubl":            {"node/doc", "node/export/booking"},
 	"node/doc/accounting":        {"node/doc"},
 	"node/export":                {"node/doctypes/jsonschema", "node/doc", "node/store/setting", "node/export/invoicekind", "node/extract/types"},
 	"node/connect":               {"node/doctypes/jsonschema", "node/doc", "node/store/setting", "node/compliance/audit", "node/store/record", "node/sys/background", "node/auth", "node/api", "node/client", "node/connect", "node/sys/terminal", "ui", "node/health"},
@@ -326,7 +328,7 @@ func TestLibrariesHaveOneHome(t *testing.T) {
 // TestOnlyTheDecisionFinishesDocuments fails if another package assigns, returns or moves to the state done.
 func TestOnlyTheDecisionFinishesDocuments(t *testing.T) {
 	t.Parallel()
-	exempt := []string{"node/review/decision", "lab", "node/export/datev", "node/export/templates"} // exports only query by state
+	exempt := []string{"node/review/decision", "lab", "node/export/booking", "node/export/datev", "node/export/templates"} // exports only query by state
 	for _, s := range sources(t) {
 		if s.test || slices.ContainsFunc(exempt, func(folder string) bool { return within(s.pkg, folder) }) {
 			continue

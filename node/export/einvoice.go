@@ -20,9 +20,9 @@ var addedFields = map[string][]string{
 	"bank_statement": {"account_number", "account_holder", "period_start", "period_end"},
 }
 
-// splitAddedFields returns t without its addedFields, and those fields, whose columns come last. A user's own type of the
+// SplitAddedFields returns t without its addedFields, and those fields, whose columns come last. A user's own type of the
 // same name has keywords, and keeps its order.
-func splitAddedFields(t doc.Type) (rest doc.Type, added []doc.FieldSpec) {
+func SplitAddedFields(t doc.Type) (rest doc.Type, added []doc.FieldSpec) {
 	for _, name := range addedFields[t.Name] {
 		if f, ok := t.Field(name); ok && (t.Name == doc.TypeBooked || len(t.Keywords) == 0) && f.Type != doc.Table {
 			added = append(added, f)

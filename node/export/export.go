@@ -25,39 +25,18 @@ type Types interface {
 	List(ctx context.Context) ([]doc.Type, error)
 }
 
-// Open prepares the export file that req describes. By default the file is meant for other programs. If
-// req.Readable is set, it is an Excel file for people, and translate translates its headings. Errors: Invalid,
-// NotFound (no such type).
-func Open(ctx context.Context, docs interface {
-	Documents
-	Lists
-}, types Types, req doc.Export, translate Translator) (f *File, err error) {
+// Open is like New, but looks up the type that req names. Errors: Invalid, NotFound (no such type).
+func Open(ctx context.Context, docs Documents, types Types, req doc.Export) (f *File, err error) {
 	var typ doc.Type
 	if req.Query.Type != "" {
 		if typ, err = types.Get(ctx, req.Query.Type); err != nil {
 			return nil, err
 		}
 	}
-	all, err := types.List(ctx)
-	if err != nil {
-		return nil, err
+	if f, err = New(docs, req, typ); err == nil && req.Format == doc.ExportLines && req.Table == "" {
+		f.types, err = types.List(ctx)
 	}
-	if !req.Readable {
-		if f, err = New(docs, req, typ); err == nil && req.Format == doc.ExportLines && req.Table == "" {
-			f.types = all
-		}
-		return f, err
-	}
-	titles := map[string]string{}
-	for _, t := range all {
-		titles[t.Name] = t.Title
-	}
-	return NewReadable(docs, req, typ, func(group, word string) string {
-		if title := titles[word]; group == "type" && title != "" {
-			return translate("excel_title", title)
-		}
-		return translate(group, word)
-	})
+	return f, err
 }
 
 // pageSize is the number of documents held in memory at a time.
@@ -77,10 +56,8 @@ type File struct {
 	doc.File
 	request doc.Export
 	tables  []table
-	// next returns the page of documents at cursor ("" for the first page) and the next cursor ("" at the end).
-	next  func(ctx context.Context, cursor string) (found []doc.Record, nextCursor string, err error)
-	style workbookStyle // for Excel files
-	types []doc.Type    // for JSON Lines, whose documents have data if their type has a JSON Schema
+	docs    Documents
+	types   []doc.Type // for JSON Lines, whose documents have data if their type has a JSON Schema
 }
 
 // New prepares a machine-readable export with one column per field of typ. If typ is the zero value, documents of
@@ -89,10 +66,7 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	if err := req.Query.Validate(); err != nil {
 		return nil, err
 	}
-	f := &File{request: req, style: machineStyle, next: func(ctx context.Context, cursor string) ([]doc.Record, string, error) {
-		found, last, err := docs.Select(ctx, req.Query, doc.ID(cursor), pageSize)
-		return found, string(last), err
-	}}
+	f := &File{request: req, docs: docs}
 	baseName := "documents"
 	if typ.Name != "" {
 		baseName = typ.Name
@@ -156,11 +130,11 @@ type detachableWriter struct{ io.Writer }
 
 // writeDocuments writes all selected documents to out.
 func (f *File) writeDocuments(ctx context.Context, out formatWriter) error {
-	for cursor, more := string(f.request.After), true; more; more = cursor != "" {
+	for cursor, more := f.request.After, true; more; more = cursor != "" {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		found, nextCursor, err := f.next(ctx, cursor)
+		found, nextCursor, err := f.docs.Select(ctx, f.request.Query, cursor, pageSize)
 		if err != nil {
 			return err
 		}
@@ -203,7 +177,7 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 func (f *File) newFormatWriter(w io.Writer) (formatWriter, error) {
 	switch f.request.Format {
 	case doc.ExportXLSX:
-		return newXLSXWriter(w, f.tables, f.style)
+		return newXLSXWriter(w, f.tables, machineStyle)
 	case doc.ExportLines:
 		return newJSONLWriter(w, f.tables), nil
 	case doc.ExportParquet:

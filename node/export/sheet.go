@@ -2,7 +2,6 @@ package export
 
 import (
 	"cmp"
-	"context"
 	"encoding/csv"
 	"io"
 	"strings"
@@ -99,6 +98,12 @@ func (l Layout) excelStyles() string {
 	return strings.ReplaceAll(styleSheet, `yyyy\-mm\-dd`, escapeXML(code))
 }
 
+// localDateStyles is the style sheet that formats dates and times in the reader's locale.
+var localDateStyles = strings.NewReplacer(`<xf numFmtId="164"`, `<xf numFmtId="14"`, `<xf numFmtId="165"`, `<xf numFmtId="22"`).Replace(styleSheet)
+
+// Translator translates a word into the language of an export. group is a group of the web interface's messages.
+type Translator func(group, word string) string
+
 // Sheet streams the rows of a file with a Layout.
 type Sheet struct {
 	layout Layout
@@ -106,16 +111,21 @@ type Sheet struct {
 	out    formatWriter
 }
 
-// NewSheet starts a file on w. The caller must call Close or Abort.
-func NewSheet(w io.Writer, l Layout) (*Sheet, error) {
+// NewSheet starts a file on w. An Excel file has a further worksheet for the title and headings of each of more. The
+// caller must call Close or Abort.
+func NewSheet(w io.Writer, l Layout, more ...Layout) (*Sheet, error) {
 	s := &Sheet{layout: l, sink: &detachableWriter{w}}
-	t := table{name: "documents", title: l.Title}
-	for _, heading := range l.Headings {
-		t.columns = append(t.columns, column{heading, kindText})
+	var tables []table
+	for _, l := range append([]Layout{l}, more...) {
+		t := table{name: "documents", title: l.Title}
+		for _, heading := range l.Headings {
+			t.columns = append(t.columns, column{heading, kindText})
+		}
+		tables = append(tables, t)
 	}
 	var err error
 	if l.Format == doc.ExportXLSX {
-		s.out, err = newXLSXWriter(s.sink, []table{t}, workbookStyle{styles: l.excelStyles(), note: l.Note, autoFilter: true})
+		s.out, err = newXLSXWriter(s.sink, tables, workbookStyle{styles: l.excelStyles(), note: l.Note, autoFilter: true})
 		return s, err
 	}
 	if l.BOM {
@@ -123,7 +133,7 @@ func NewSheet(w io.Writer, l Layout) (*Sheet, error) {
 			return nil, err
 		}
 	}
-	out := &csvWriter{csv.NewWriter(s.sink), t.columns}
+	out := &csvWriter{csv.NewWriter(s.sink), tables[0].columns}
 	out.out.Comma, s.out = cmp.Or(l.Separator, ','), out
 	if !l.NoHeadings {
 		err = out.writeRow(0, row{values: append([]string(nil), l.Headings...)})
@@ -131,17 +141,17 @@ func NewSheet(w io.Writer, l Layout) (*Sheet, error) {
 	return s, err
 }
 
-// WriteRows appends rows, which have one cell for each heading.
-func (s *Sheet) WriteRows(rows [][]Cell) error {
+// WriteRows appends rows, which have one cell for each heading, to the worksheet with the given index.
+func (s *Sheet) WriteRows(worksheet int, rows [][]Cell) error {
 	for _, cells := range rows {
-		if err := s.writeRow(cells); err != nil {
+		if err := s.writeRow(worksheet, cells); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s *Sheet) writeRow(cells []Cell) error {
+func (s *Sheet) writeRow(worksheet int, cells []Cell) error {
 	var r row
 	for _, c := range cells {
 		kind := columnKind(c.Kind)
@@ -156,7 +166,7 @@ func (s *Sheet) writeRow(cells []Cell) error {
 		r.add(c.Value, c.Unverified)
 		r.kinds = append(r.kinds, kind)
 	}
-	return s.out.writeRow(0, r)
+	return s.out.writeRow(worksheet, r)
 }
 
 // Close completes the file.
@@ -166,16 +176,6 @@ func (s *Sheet) Close() error { return s.out.close() }
 func (s *Sheet) Abort() {
 	s.sink.Writer = io.Discard
 	_ = s.out.close() // only releases buffers
-}
-
-// Pages returns a function that reads the documents of a download page by page. The function takes a cursor, "" for the
-// first page, and returns the next cursor, "" at the end. The documents are those of ids if there are any, and otherwise
-// those that match q, in the order of the document list.
-func Pages(docs Lists, q doc.Query, ids []doc.ID) func(context.Context, string) ([]doc.Record, string, error) {
-	if len(ids) > 0 {
-		return pagerForIDs(docs, ids)
-	}
-	return pagerForQuery(docs, q)
 }
 
 // ExtraFields returns the values that documents of type t may have although t does not define them.

@@ -23,12 +23,12 @@ func hasKindColumns(t doc.Type) bool {
 	return t.Name == "" || hasCode
 }
 
-// kindCell is the cellFunc for the kind of an invoice, such as "credit_note".
+// kindCell returns the kind of an invoice, such as "credit_note", and whether it is unverified.
 func kindCell(r doc.Record, unverified map[string]bool) (string, bool) {
 	return string(invoicekind.Of(r.Result)), unverified[invoicekind.CodeField]
 }
 
-// signedGrossCell is the cellFunc for invoicekind.SignedBookedTotal.
+// signedGrossCell returns invoicekind.SignedBookedTotal, and whether it is unverified.
 func signedGrossCell(r doc.Record, unverified map[string]bool) (string, bool) {
 	total := invoicekind.SignedBookedTotal(r.Result)
 	if total == "" {
@@ -36,18 +36,4 @@ func signedGrossCell(r doc.Record, unverified map[string]bool) (string, bool) {
 	}
 	negated := total != invoicekind.BookedTotal(r.Result)
 	return total, unverified[r.Result.FactField("gross")] || negated && unverified[invoicekind.CodeField]
-}
-
-// readableKindColumns returns kindColumns with translated headings and kinds.
-func readableKindColumns(translate Translator) []readableColumn {
-	return []readableColumn{
-		{column{translate("excel", "kind"), kindText}, func(r doc.Record, unverified map[string]bool) (string, bool) {
-			kind, isUnverified := kindCell(r, unverified)
-			if kind == "" {
-				return "", false
-			}
-			return translate("excel", "kind_"+kind), isUnverified
-		}},
-		{column{translate("excel", "signed_gross"), kindMoney}, signedGrossCell},
-	}
 }

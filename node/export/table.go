@@ -186,7 +186,7 @@ func tablesOf(t doc.Type) []table {
 	docs := table{name: "documents", columns: slices.Clone(commonColumns)}
 	var single []string
 	var inner []table
-	original, added := splitAddedFields(t)
+	original, added := SplitAddedFields(t)
 	for _, f := range original.Fields {
 		if f.Type == doc.Table {
 			inner = append(inner, nestedTable(f))

@@ -46,8 +46,3 @@ func appendUnitColumns(columns []column, numbers, fields []doc.FieldSpec) []colu
 	}
 	return columns
 }
-
-// readableUnitColumn returns the column for the unit of f in an export meant for people.
-func readableUnitColumn(f doc.FieldSpec, translate Translator) column {
-	return column{fieldTitle(f, translate) + " (" + translate("excel", "unit") + ")", kindText}
-}

@@ -33,14 +33,15 @@ func runBatches(ctx context.Context, s cli.Session, args []string) error {
 	var format, datevFile string
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
 		fs.StringVar(&format, "format", "", "preview, create: datev, csv, xlsx, jsonl or parquet (default: datev with --datev, or else the extension of FILE)")
+		fs.StringVar(&b.query.Type, "type", "", "preview, create: document type of the batch (default: the type of the template, or else invoice)")
 		fs.StringVar(&b.request.Template, "template", "", "preview, create: use the export template with this ID or name, such as default, xero or quickbooks")
 		fs.StringVar(&b.request.Language, "language", "", "preview, create: language of the template's default headings, en, de or fr (default: en)")
 		fs.StringVar(&datevFile, "datev", "", "preview, create: use the DATEV settings in this JSON `file` instead of those stored on the node")
-		fs.BoolVar(&b.request.All, "all", false, "preview, create: also include invoices that an earlier batch of this format contains")
-		fs.StringVar(&b.query.IssuedFrom, "issued-from", "", "preview, create: only invoices dated on or after this date (YYYY-MM-DD)")
-		fs.StringVar(&b.query.IssuedTo, "issued-to", "", "preview, create: only invoices dated on or before this date")
-		fs.StringVar(&b.query.Vendor, "vendor", "", "preview, create: only invoices whose issuer's name contains this text")
-		fs.StringVar(&b.query.Tag, "tag", "", "preview, create: only invoices with this tag")
+		fs.BoolVar(&b.request.All, "all", false, "preview, create: also include documents that an earlier batch of this format contains")
+		fs.StringVar(&b.query.IssuedFrom, "issued-from", "", "preview, create: only documents dated on or after this date (YYYY-MM-DD)")
+		fs.StringVar(&b.query.IssuedTo, "issued-to", "", "preview, create: only documents dated on or before this date")
+		fs.StringVar(&b.query.Vendor, "vendor", "", "preview, create: only documents whose issuer's name contains this text")
+		fs.StringVar(&b.query.Tag, "tag", "", "preview, create: only documents with this tag")
 		fs.BoolVar(&b.asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {

@@ -24,21 +24,21 @@ func printBatchList(w io.Writer, all []accounting.Batch) {
 		terminal.Fprintf(w, "No export batches yet.\n")
 		return
 	}
-	terminal.Fprintf(w, "%6s  %-7s  %-19s  %8s  %s\n", "NUMBER", "FORMAT", "CREATED", "INVOICES", "TOTALS")
+	terminal.Fprintf(w, "%6s  %-7s  %-19s  %9s  %s\n", "NUMBER", "FORMAT", "CREATED", "DOCUMENTS", "TOTALS")
 	for _, b := range all {
-		terminal.Fprintf(w, "%6d  %-7s  %s  %8d  %s\n", b.Number, b.Format, b.CreatedAt.Local().Format(time.DateTime), b.Documents,
-			strings.TrimSpace(formatTotals(b.Totals)+"  "+b.TemplateName))
+		terminal.Fprintf(w, "%6d  %-7s  %s  %9d  %s\n", b.Number, b.Format, b.CreatedAt.Local().Format(time.DateTime), b.Documents,
+			strings.TrimSpace(formatTotals(b.Totals)+"  "+cmp.Or(b.TemplateName, b.Type)))
 	}
 }
 
 // printPreview prints a preview. all reports whether the request includes invoices that were already exported.
 func printPreview(w io.Writer, p accounting.BatchPreview, all bool) {
-	terminal.Fprintf(w, "Ready to export: %s, total %s\n", cli.Plural(len(p.Invoices), "invoice"), formatTotals(p.Totals))
+	terminal.Fprintf(w, "Ready to export: %s\n", formatCount(p.Type, len(p.Invoices), p.Totals))
 	switch {
 	case p.AlreadyExported > 0 && all:
-		terminal.Fprintf(w, "Warning: the selection includes %s already exported.\n", cli.Plural(p.AlreadyExported, "invoice"))
+		terminal.Fprintf(w, "Warning: the selection includes %s already exported.\n", cli.Plural(p.AlreadyExported, nounFor(p.Type)))
 	case p.AlreadyExported > 0:
-		terminal.Fprintf(w, "Already exported: %s\n", cli.Plural(p.AlreadyExported, "invoice"))
+		terminal.Fprintf(w, "Already exported: %s\n", cli.Plural(p.AlreadyExported, nounFor(p.Type)))
 	}
 	printChanges(w, p.Changes)
 	printOmissions(w, p.Omitted)
@@ -46,7 +46,7 @@ func printPreview(w io.Writer, p accounting.BatchPreview, all bool) {
 }
 
 func printBatch(w io.Writer, b accounting.BatchDetails) {
-	terminal.Fprintf(w, "Batch %d (%s): %s, total %s\n", b.Number, cmp.Or(b.TemplateName, string(b.Format)), cli.Plural(b.Documents, "invoice"), formatTotals(b.Totals))
+	terminal.Fprintf(w, "Batch %d (%s): %s\n", b.Number, cmp.Or(b.TemplateName, string(b.Format)), formatCount(b.Type, b.Documents, b.Totals))
 	terminal.Fprintf(w, "File: %s, SHA-256 %s\n", b.FileName, b.SHA256)
 	if b.FileDeleted {
 		terminal.Fprintf(w, "The file was deleted because one of its documents was erased.\n")
@@ -92,10 +92,28 @@ func formatInvoice(i accounting.Invoice) string {
 	return id
 }
 
+// nounFor returns the word for a document of a batch's type, which is empty for invoices.
+func nounFor(docType string) string {
+	if docType == "" {
+		return "invoice"
+	}
+	return "document"
+}
+
+// formatCount returns the number of a batch's documents, and their totals if they have amounts.
+func formatCount(docType string, documents int, totals []accounting.Total) string {
+	return strings.TrimSuffix(cli.Plural(documents, nounFor(docType))+", total "+formatTotals(totals), ", total ")
+}
+
 func formatTotals(totals []accounting.Total) string {
 	var parts []string
 	for _, t := range totals {
-		parts = append(parts, strings.TrimSpace(t.Amount+" "+t.Currency))
+		if t.Amount != "" {
+			parts = append(parts, strings.TrimSpace(t.Amount+" "+t.Currency))
+		}
 	}
-	return cmp.Or(strings.Join(parts, ", "), "0")
+	if len(totals) == 0 {
+		return "0"
+	}
+	return strings.Join(parts, ", ")
 }

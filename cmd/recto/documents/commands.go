@@ -55,11 +55,11 @@ var Export = cli.Command{
 var Batches = cli.Command{
 	Name:    "batches",
 	Args:    "[SUBCOMMAND]",
-	Summary: "export each invoice once, in numbered batches for accounting",
+	Summary: "export each invoice or other document once, in numbered batches",
 	Subcommands: []cli.Subcommand{
 		{Usage: "ls", Summary: "list the batches, newest first (default)"},
 		{Usage: "preview", Summary: "show the totals, omissions and warnings of the next batch"},
-		{Usage: "create [FILE]", Summary: "create a batch of the invoices that are new, and save its file"},
+		{Usage: "create [FILE]", Summary: "create a batch of the documents that are new, and save its file"},
 		{Usage: "show NUMBER", Summary: "show a batch, and which of its documents have changed since"},
 		{Usage: "download NUMBER FILE", Summary: "save the file of a batch again; - writes it to standard output"},
 	},

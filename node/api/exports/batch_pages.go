@@ -9,7 +9,9 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/export/batches"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/ui"
 )
@@ -20,11 +22,12 @@ const maxPageRows = 500
 // templateChoice precedes the ID of a template among the formats of the form.
 const templateChoice = "template:"
 
-// defaultChoice returns the format or template of the latest batch, or else DATEV if that is set up, or else the default
-// template. offered lists the templates that still exist.
-func (h Batches) defaultChoice(existing []accounting.Batch, offered []accounting.ExportTemplate) string {
+// defaultChoice returns the format or template of the latest batch of a type, or else DATEV if that is set up, or else the
+// default template. offered lists the templates that still exist.
+func (h Batches) defaultChoice(docType string, existing []accounting.Batch, offered []accounting.ExportTemplate) string {
+	existing = slices.DeleteFunc(slices.Clone(existing), func(b accounting.Batch) bool { return batches.TypeOf(b) != docType })
 	switch {
-	case len(existing) == 0 && h.Service.HasDatevSettings():
+	case len(existing) == 0 && docType == doc.TypeBooked && h.Service.HasDatevSettings():
 		return string(accounting.FormatDatev)
 	case len(existing) == 0:
 	case existing[0].Template == "":
@@ -32,7 +35,35 @@ func (h Batches) defaultChoice(existing []accounting.Batch, offered []accounting
 	case slices.ContainsFunc(offered, func(t accounting.ExportTemplate) bool { return t.ID == existing[0].Template }):
 		return templateChoice + existing[0].Template
 	}
-	return templateChoice + templates.DefaultID(doc.TypeBooked)
+	return templateChoice + templates.DefaultID(docType)
+}
+
+// batchTypes returns the document types of which the user may create batches. The default template has the title of its type.
+func batchTypes(r *api.Request, all []accounting.ExportTemplate) (types []ui.ExportType) {
+	for _, t := range all {
+		if t.ID == templates.DefaultID(t.Type) && sight.FromContext(r.Context()).CoversType(t.Type) {
+			types = append(types, ui.ExportType{Name: t.Type, Title: t.Name})
+		}
+	}
+	return types
+}
+
+// selectedType returns the requested type, or else that of the chosen template, or else the first of types. It also returns
+// choice, unless that format or template is for another type, as when the user has just changed the type.
+func selectedType(types []ui.ExportType, all []accounting.ExportTemplate, requested, choice string) (docType, validChoice string) {
+	choiceType := ""
+	if i := slices.IndexFunc(all, func(t accounting.ExportTemplate) bool { return templateChoice+t.ID == choice }); i >= 0 {
+		choiceType = all[i].Type
+	} else if choice == string(accounting.FormatDatev) {
+		choiceType = doc.TypeBooked
+	}
+	if docType = cmp.Or(requested, choiceType); docType == "" && len(types) > 0 {
+		docType = types[0].Name
+	}
+	if choiceType != "" && choiceType != docType {
+		choice = ""
+	}
+	return cmp.Or(docType, doc.TypeBooked), choice
 }
 
 // parseSelection reads the form that selects the invoices of a batch. value returns one of its fields, and choice is the
@@ -42,7 +73,7 @@ func parseSelection(r *api.Request, value func(string) string, choice string) (d
 	if id, ok := strings.CutPrefix(choice, templateChoice); ok {
 		req.Format, req.Template = "", id
 	}
-	return doc.Query{ByFacts: doc.ByFacts{IssuedFrom: value("issued_from"), IssuedTo: value("issued_to")}}, req
+	return doc.Query{Type: value("type"), ByFacts: doc.ByFacts{IssuedFrom: value("issued_from"), IssuedTo: value("issued_to")}}, req
 }
 
 // listPage renders the preview of the next batch and the list of existing batches.
@@ -50,7 +81,7 @@ func (h Batches) listPage(r *api.Request) error { return h.renderList(r, r.Query
 
 // renderList renders the list page for the selection in value, with an optional error message.
 func (h Batches) renderList(r *api.Request, value func(string) string, message string) error {
-	existing, err := h.Service.List()
+	existing, err := h.Service.List(r.Context())
 	if err != nil {
 		return err
 	}
@@ -58,18 +89,27 @@ func (h Batches) renderList(r *api.Request, value func(string) string, message s
 	if err != nil {
 		return err
 	}
-	offered = slices.DeleteFunc(offered, func(t accounting.ExportTemplate) bool { return t.Type != doc.TypeBooked })
-	choice := cmp.Or(value("format"), h.defaultChoice(existing, offered))
+	types := batchTypes(r, offered)
+	docType, choice := selectedType(types, offered, value("type"), value("format"))
+	offered = slices.DeleteFunc(offered, func(t accounting.ExportTemplate) bool { return t.Type != docType })
+	choice = cmp.Or(choice, h.defaultChoice(docType, existing, offered))
 	q, req := parseSelection(r, value, choice)
-	view := ui.Exports{Frame: r.Frame("documents"), Format: choice, From: q.IssuedFrom, To: q.IssuedTo, All: req.All, Error: message}
+	q.Type = docType
+	view := ui.Exports{Frame: r.Frame("documents"), Type: docType, Types: types, Format: choice, Error: message}
+	view.From, view.To, view.All = q.IssuedFrom, q.IssuedTo, req.All
 	view.Templates, view.Template = templatesView(offered, req.Template)
 	for _, b := range existing {
-		view.Batches = append(view.Batches, h.batchView(b))
+		if batches.TypeOf(b) == docType {
+			view.Batches = append(view.Batches, h.batchView(b))
+		}
 	}
 	if view.NeedsSettings = req.Format == accounting.FormatDatev && !h.Service.HasDatevSettings(); view.NeedsSettings {
 		return r.Render(ui.PageExports, view)
 	}
 	p, err := h.Service.Preview(r.Context(), q, req)
+	if doc.CodeOf(err) == doc.Forbidden && !sight.FromContext(r.Context()).CoversType(docType) {
+		return err
+	}
 	if err != nil {
 		view.Error = r.ShowError(err)
 		return r.Render(ui.PageExports, view)
@@ -111,7 +151,7 @@ func (h Batches) batchPage(r *api.Request) error {
 
 func (h Batches) batchView(b accounting.Batch) ui.ExportBatch {
 	return ui.ExportBatch{
-		Number: b.Number, Format: string(b.Format), All: b.All, CreatedAt: b.CreatedAt, CreatedBy: h.DisplayName(b.CreatedBy),
+		Type: batches.TypeOf(b), Number: b.Number, Format: string(b.Format), All: b.All, CreatedAt: b.CreatedAt, CreatedBy: h.DisplayName(b.CreatedBy),
 		Documents: b.Documents, Totals: totalsView(b.Totals), FileName: b.FileName, Size: b.Size, SHA256: b.SHA256, Template: b.TemplateName,
 	}
 }
@@ -130,7 +170,7 @@ func invoicesView(invoices []accounting.Invoice) ui.ExportRows {
 // omissionKey returns the message key of the reason why an export leaves out an invoice. The API has one reason for
 // all rejected invoices, whereas a page names those that were rejected as duplicates.
 func omissionKey(reason string, duplicate bool) string {
-	if duplicate && reason == string(datev.Rejected) {
+	if duplicate && reason == string(booking.Rejected) {
 		return "rejected_duplicate"
 	}
 	return reason

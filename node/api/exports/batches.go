@@ -30,31 +30,35 @@ type Batches struct {
 	DisplayName func(principal string) string
 }
 
-// Routes returns the routes of export batches. A batch reveals totals over all invoices, so its routes require an
-// access scope that covers them.
+// Routes returns the routes of export batches. The service checks that the access scope covers the type of a batch.
 func (h Batches) Routes() []api.Route {
-	filters := slices.DeleteFunc(api.Filters(), func(q api.Query) bool { return q.Name == "state" || q.Name == "type" })
+	filters := slices.DeleteFunc(api.Filters(), func(q api.Query) bool { return q.Name == "state" })
+	for i, q := range filters {
+		if q.Name == "type" {
+			filters[i].About = "Document type of the batch. Default: the type of the template, or else invoice."
+		}
+	}
 	number := []openapi.Parameter{{Name: "batch", In: openapi3.ParameterInPath, About: "Number of an export batch.", Schema: openapi3.NewIntegerSchema().WithMin(1)}}
 	return []api.Route{{
-		Method: "POST", Path: batchesPath + "/preview", Perm: auth.Read, Of: doc.TypeBooked, Long: true, Query: filters,
+		Method: "POST", Path: batchesPath + "/preview", Perm: auth.Read, Long: true, Query: filters,
 		Summary: "Preview an export batch", Body: accounting.BatchRequest{}, Answer: accounting.BatchPreview{}, Handle: h.preview,
 	}, {
-		Method: "POST", Path: batchesPath, Perm: auth.Review, Of: doc.TypeBooked, Action: actionCreate, Long: true, Query: filters, Status: http.StatusCreated,
+		Method: "POST", Path: batchesPath, Perm: auth.Review, Action: actionCreate, Long: true, Query: filters, Status: http.StatusCreated,
 		Summary: "Create an export batch", Body: accounting.BatchRequest{}, Answer: accounting.BatchDetails{}, Handle: h.create,
 	}, {
-		Method: "GET", Path: batchesPath, Perm: auth.Read, Of: doc.TypeBooked,
+		Method: "GET", Path: batchesPath, Perm: auth.Read,
 		Summary: "List export batches", Answer: []accounting.Batch{}, Handle: func(r *api.Request) error {
-			all, err := h.Service.List()
+			all, err := h.Service.List(r.Context())
 			return respond(r, all, err)
 		},
 	}, {
-		Method: "GET", Path: batchesPath + "/:batch", Perm: auth.Read, Of: doc.TypeBooked, Long: true, Params: number,
+		Method: "GET", Path: batchesPath + "/:batch", Perm: auth.Read, Long: true, Params: number,
 		Summary: "Get an export batch with its documents and warnings", Answer: accounting.BatchDetails{}, Handle: func(r *api.Request) error {
 			b, err := h.Service.Get(r.Context(), batchNumber(r))
 			return respond(r, b, err)
 		},
 	}, {
-		Method: "GET", Path: batchesPath + "/:batch/file", Perm: auth.Read, Of: doc.TypeBooked, Sees: "export.download", Long: true, Params: number,
+		Method: "GET", Path: batchesPath + "/:batch/file", Perm: auth.Read, Sees: "export.download", Long: true, Params: number,
 		Summary: "Download the file of an export batch", Media: exportMediaTypes, Handle: h.download,
 	}, {
 		Method: "GET", Path: "/api/v1/documents/:id/exports", Perm: auth.Read,
@@ -66,9 +70,9 @@ func (h Batches) Routes() []api.Route {
 		Method: "POST", Path: "/api/v1/export/datev/omissions", Perm: auth.Read, Long: true, Query: api.Filters(),
 		Summary: "List the invoices that a DATEV export leaves out", Body: doc.Datev{}, Answer: []accounting.Omission{}, Handle: h.datevOmissions,
 	},
-		{Method: "GET", Path: "/exports", Perm: auth.Read, Of: doc.TypeBooked, Page: true, Long: true, Summary: "Preview and list export batches", Handle: h.listPage},
-		{Method: "POST", Path: "/exports", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Long: true, Action: actionCreate, Summary: "Create an export batch", Handle: h.createFromPage},
-		{Method: "GET", Path: "/exports/:batch", Perm: auth.Read, Of: doc.TypeBooked, Page: true, Long: true, Summary: "Show an export batch", Handle: h.batchPage},
+		{Method: "GET", Path: "/exports", Perm: auth.Read, Page: true, Long: true, Summary: "Preview and list export batches", Handle: h.listPage},
+		{Method: "POST", Path: "/exports", Perm: auth.Review, Page: true, Long: true, Action: actionCreate, Summary: "Create an export batch", Handle: h.createFromPage},
+		{Method: "GET", Path: "/exports/:batch", Perm: auth.Read, Page: true, Long: true, Summary: "Show an export batch", Handle: h.batchPage},
 	}
 }
 

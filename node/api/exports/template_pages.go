@@ -135,7 +135,8 @@ func (h Templates) saveFromPage(r *api.Request) error {
 	}
 	path, rawQuery, _ := strings.Cut(form.Get("back"), "?")
 	query, _ := url.ParseQuery(rawQuery) // keeps the valid parameters
-	if path == "/exports" && t.Type == doc.TypeBooked {
+	if path == "/exports" {
+		query.Set("type", t.Type)
 		query.Set("format", templateChoice+t.ID)
 		return r.Redirect("/exports?" + query.Encode())
 	}
@@ -172,9 +173,13 @@ func parseTemplate(form url.Values) (t accounting.ExportTemplate, err error) {
 		if source == templates.MetadataPrefix {
 			source += strings.TrimSpace(at("key", i))
 		}
+		maxLength, err := strconv.Atoi(cmp.Or(strings.TrimSpace(at("max_length", i)), "0"))
+		if err != nil {
+			maxLength = -1 // which validation reports
+		}
 		t.Columns = append(t.Columns, accounting.TemplateColumn{
 			Heading: at("heading", i), Source: source, Fallback: at("fallback", i), Value: at("value", i),
-			Required: at("rule", i) == "required", Unique: at("rule", i) == "unique",
+			Required: at("rule", i) == "required", Unique: at("rule", i) == "unique", MaxLength: maxLength,
 		})
 	}
 	if text := strings.TrimSpace(form.Get("max_rows")); text != "" {
@@ -240,6 +245,7 @@ func (h Templates) renderEditor(r *api.Request, t accounting.ExportTemplate, vie
 	}
 	for i, c := range t.Columns {
 		column := ui.TemplateColumn{Index: i, Heading: c.Heading, Source: c.Source, Fallback: c.Fallback, Value: c.Value, Required: c.Required, Unique: c.Unique}
+		column.MaxLength = c.MaxLength
 		if key, ok := strings.CutPrefix(c.Source, templates.MetadataPrefix); ok {
 			column.Source, column.Key = templates.MetadataPrefix, key
 		}

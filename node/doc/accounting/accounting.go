@@ -17,7 +17,7 @@ const DetailEmptyBatch = "empty_batch"
 type BatchRequest struct {
 	// Format may be empty if Template is set.
 	Format doc.ExportFormat `json:"format,omitempty"`
-	// Template is the ID or name of an export template for invoices, and Language that of its default headings.
+	// Template is the ID or name of an export template, and Language that of its default headings.
 	Template string `json:"template,omitempty"`
 	Language string `json:"language,omitempty"`
 	// All also includes the invoices that an earlier batch of the same format or destination contains.
@@ -92,6 +92,8 @@ type BatchPreview struct {
 	AlreadyExported int `json:"already_exported"`
 	// Digest identifies the invoices and their values, for BatchRequest.Expect.
 	Digest string `json:"digest"`
+	// Type is the type of the documents. It is empty for invoices.
+	Type string `json:"type,omitempty"`
 }
 
 // Batch is the summary of a stored export batch.
@@ -110,6 +112,8 @@ type Batch struct {
 	Template     string `json:"template,omitempty"`
 	TemplateName string `json:"template_name,omitempty"`
 	Destination  string `json:"destination,omitempty"`
+	// Type is the type of the batch's documents. It is empty for invoices.
+	Type string `json:"type,omitempty"`
 }
 
 // BatchDetails is a stored batch with its documents and warnings.

@@ -59,6 +59,8 @@ type TemplateColumn struct {
 	// document of the file has.
 	Required bool `json:"required,omitempty"`
 	Unique   bool `json:"unique,omitempty"`
+	// MaxLength leaves out a document whose value has more characters. Zero means no limit.
+	MaxLength int `json:"max_length,omitempty"`
 }
 
 // TemplateSource is a value that a column can show.

@@ -1,4 +1,4 @@
-// Package batches implements numbered export batches of invoices.
+// Package batches implements numbered export batches. Each batch holds documents of one type.
 //
 // A batch consists of a file and a manifest in the blob store, and a header in the replicated state. The manifest
 // lists the documents with a fingerprint of their values, but holds no values. The header is written last, under
@@ -13,6 +13,7 @@
 package batches
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -44,9 +45,7 @@ type Config struct {
 	State     setting.Store
 	Store     blob.Store
 	Documents Documents
-	Types     interface {
-		Get(ctx context.Context, name string) (doc.Type, error)
-	}
+	Types     export.Types
 	// CatchUp waits until State, Documents and MasterData reflect everything that the cluster has acknowledged.
 	CatchUp func(context.Context) error
 	// MasterData returns the organisation's companies and the shared numbers. It may be nil.
@@ -56,8 +55,8 @@ type Config struct {
 	Translator func(language string) export.Translator
 }
 
-// Service creates and reads export batches. It is safe for concurrent use. Except for Marks, its callers must check
-// that the user's access scope covers all invoices.
+// Service creates and reads export batches. It is safe for concurrent use. A batch reveals totals over all documents
+// of its type, so the caller's access scope must cover that type.
 type Service struct {
 	cfg    Config
 	ledger ledger
@@ -81,17 +80,30 @@ func (s *Service) masterData() *site.MasterData {
 	return s.cfg.MasterData()
 }
 
-// List returns all batches, newest first.
-func (s *Service) List() ([]accounting.Batch, error) {
+// TypeOf returns the type of the documents in b.
+func TypeOf(b accounting.Batch) string { return cmp.Or(b.Type, doc.TypeBooked) }
+
+// checkScope fails with Forbidden unless the caller's access scope includes all documents of a type.
+func checkScope(ctx context.Context, docType string) error {
+	if !sight.FromContext(ctx).CoversType(docType) {
+		return doc.Errorf(doc.Forbidden, "this requires access to all of the documents concerned")
+	}
+	return nil
+}
+
+// List returns the batches in the caller's access scope, newest first.
+func (s *Service) List(ctx context.Context) ([]accounting.Batch, error) {
 	headers, err := s.ledger.headers()
 	out := make([]accounting.Batch, 0, len(headers))
 	for _, h := range slices.Backward(headers) {
-		out = append(out, h.Batch)
+		if checkScope(ctx, TypeOf(h.Batch)) == nil {
+			out = append(out, h.Batch)
+		}
 	}
 	return out, err
 }
 
-// Get returns a batch with its documents and warnings. Errors: NotFound.
+// Get returns a batch with its documents and warnings. Errors: NotFound, Forbidden.
 func (s *Service) Get(ctx context.Context, number int) (accounting.BatchDetails, error) {
 	b, err := s.ledger.batch(ctx, number)
 	if err != nil {
@@ -140,7 +152,7 @@ func (s *Service) Open(ctx context.Context, number int) (accounting.Batch, io.Re
 		case err != nil:
 			return b.Batch, nil, err
 		case r.State == doc.StateErased:
-			return b.Batch, nil, doc.Errorf(doc.NotFound, "the file of batch %d was deleted because one of its documents was erased: create a batch that includes already exported invoices", number)
+			return b.Batch, nil, doc.Errorf(doc.NotFound, "the file of batch %d was deleted because one of its documents was erased: create a batch that includes already exported documents", number)
 		case invoice.ID == "":
 			return b.Batch, nil, doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who has access to all of them")
 		}
@@ -187,7 +199,7 @@ func (s *Service) DatevOmissions(ctx context.Context, q doc.Query, settings doc.
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, newOmission(invoice, o.Why))
+		out = append(out, templates.Refusal{Reason: o.Why}.Omission(invoice))
 	}
 	return out, nil
 }
@@ -213,8 +225,4 @@ func (s *Service) lookUp(ctx context.Context, id doc.ID) (doc.Record, accounting
 		return r, accounting.Invoice{ID: id}, nil
 	}
 	return r, accounting.Invoice{}, err
-}
-
-func newOmission(invoice accounting.Invoice, reason datev.Reason) accounting.Omission {
-	return accounting.Omission{Invoice: invoice, Reason: string(reason), Message: reason.Explanation()}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/identity"
 )
 
@@ -46,6 +47,7 @@ func (b *bookings) add(ctx context.Context, m member, r doc.Record) error {
 // candidate is an invoice that may go into a batch.
 type candidate struct {
 	member
+	entry    *booking.Entry
 	identity storedIdentity
 	// probe finds the invoice under all keys.
 	probe identity.Probe

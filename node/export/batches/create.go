@@ -30,7 +30,7 @@ const (
 )
 
 // errOutdated means that a plan must be made again, and that nothing of it remains stored.
-var errOutdated = doc.Errorf(doc.Conflict, "the batch was not created because its invoices kept changing: try again")
+var errOutdated = doc.Errorf(doc.Conflict, "the batch was not created because its documents kept changing: try again")
 
 // Create stores the next batch and returns it once it is durable. by identifies the caller. Errors: Invalid,
 // TooLarge, Conflict (nothing to export, or req.Expect does not match), Unavailable (the batch may exist).
@@ -59,11 +59,11 @@ func (s *Service) tryCreate(ctx context.Context, q doc.Query, req accounting.Bat
 	case err != nil:
 		return out, err
 	case len(p.Invoices) == 0:
-		return out, &doc.Error{Code: doc.Conflict, Detail: accounting.DetailEmptyBatch, Message: "no batch was created because there is no invoice to export: the preview lists what is left out"}
+		return out, &doc.Error{Code: doc.Conflict, Detail: accounting.DetailEmptyBatch, Message: "no batch was created because there is no document to export: the preview lists what is left out"}
 	case req.Expect != "" && req.Expect != p.Digest:
-		return out, doc.Errorf(doc.Conflict, "no batch was created because the invoices have changed since the preview: check the new preview")
+		return out, doc.Errorf(doc.Conflict, "no batch was created because the documents have changed since the preview: check the new preview")
 	}
-	file, err := s.render(ctx, p, p.format)
+	file, err := s.render(ctx, p)
 	if err != nil {
 		return out, err
 	}
@@ -71,6 +71,9 @@ func (s *Service) tryCreate(ctx context.Context, q doc.Query, req accounting.Bat
 		Number: p.number, Format: p.format, All: req.All, CreatedAt: time.Now().UTC().Truncate(time.Second), CreatedBy: by,
 		Documents: len(p.Invoices), Totals: p.Totals, FileName: downloadName(p.format, p.number), Size: int64(len(file)), SHA256: hexDigest(file),
 	}}
+	if p.Type != "" {
+		h.Type, h.FileName = p.Type, fmt.Sprintf("%s-%04d.%s", p.Type, p.number, p.format)
+	}
 	if t := p.manifest.TemplateDefinition; t != nil {
 		h.Template, h.TemplateName, h.Destination = t.ID, t.Name, t.Destination
 		h.FileName = fmt.Sprintf("%s-%04d.%s", templates.FileStem(*t), p.number, t.Format)
@@ -125,18 +128,15 @@ func (s *Service) commit(ctx context.Context, h header, m manifest, file []byte)
 }
 
 // render returns the file of a planned batch.
-func (s *Service) render(ctx context.Context, p *plan, format doc.ExportFormat) ([]byte, error) {
-	if format == accounting.FormatDatev {
-		return p.planner.File(), nil
+func (s *Service) render(ctx context.Context, p *plan) ([]byte, error) {
+	if p.datev != nil {
+		return p.file, nil
 	}
 	if p.template != nil {
 		return s.renderTemplate(ctx, p)
 	}
-	invoiceType, err := s.cfg.Types.Get(ctx, doc.TypeBooked)
-	if err != nil {
-		return nil, err
-	}
-	f, err := export.New(plannedDocuments{s.cfg.Documents, p.manifest.Members}, doc.Export{Format: format}, invoiceType)
+	planned := plannedDocuments{s.cfg.Documents, p.manifest.Members}
+	f, err := export.Open(ctx, planned, s.cfg.Types, doc.Export{Format: p.format, Query: doc.Query{Type: cmp.Or(p.Type, doc.TypeBooked)}})
 	if err != nil {
 		return nil, err
 	}
@@ -181,7 +181,7 @@ func (b *boundedBuffer) Write(p []byte) (int, error) {
 	return b.content.Write(p)
 }
 
-// downloadName returns the file name of a batch. DATEV imports only files whose name begins with EXTF_.
+// downloadName returns the file name of a batch of invoices. DATEV imports only files whose name begins with EXTF_.
 func downloadName(format doc.ExportFormat, number int) string {
 	if format == accounting.FormatDatev {
 		return fmt.Sprintf("EXTF_Buchungsstapel_%04d.csv", number)

@@ -11,7 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting"
 )
@@ -53,9 +53,9 @@ type member struct {
 
 // omitted is a document that a batch left out.
 type omitted struct {
-	ID     doc.ID       `json:"id"`
-	Reason datev.Reason `json:"reason"`
-	Column string       `json:"column,omitempty"` // heading of the template's column that Reason concerns
+	ID     doc.ID         `json:"id"`
+	Reason booking.Reason `json:"reason"`
+	Column string         `json:"column,omitempty"` // heading of the template's column that Reason concerns
 }
 
 // reportedChange is a change to a document of an earlier batch. Fingerprint identifies the changed values.
@@ -78,14 +78,14 @@ func (m manifest) member(id doc.ID) (member, bool) {
 // replaces reports whether the batch left out a document because a correction was booked in its place.
 func (m manifest) replaces(id doc.ID) bool {
 	i, ok := slices.BinarySearchFunc(m.Omitted, id, func(o omitted, id doc.ID) int { return cmp.Compare(o.ID, id) })
-	return ok && m.Omitted[i].Reason == datev.Replaced
+	return ok && m.Omitted[i].Reason == booking.Replaced
 }
 
 // replacedIDs returns the documents for which replaces is true.
 func (m manifest) replacedIDs() []doc.ID {
 	var ids []doc.ID
 	for _, o := range m.Omitted {
-		if o.Reason == datev.Replaced {
+		if o.Reason == booking.Replaced {
 			ids = append(ids, o.ID)
 		}
 	}
@@ -142,7 +142,7 @@ func (l *ledger) load(ctx context.Context) ([]storedBatch, error) {
 	return out, nil
 }
 
-// batch returns the batch with the given number. It fails if the manifest is lost. Errors: NotFound.
+// batch returns the batch with the given number. It fails if the manifest is lost. Errors: NotFound, Forbidden.
 func (l *ledger) batch(ctx context.Context, number int) (storedBatch, error) {
 	headers, err := l.headers()
 	if err != nil {
@@ -151,6 +151,9 @@ func (l *ledger) batch(ctx context.Context, number int) (storedBatch, error) {
 	i := slices.IndexFunc(headers, func(h header) bool { return h.Number == number })
 	if i < 0 {
 		return storedBatch{}, doc.Errorf(doc.NotFound, "there is no export batch %d", number)
+	}
+	if err := checkScope(ctx, TypeOf(headers[i].Batch)); err != nil {
+		return storedBatch{}, err
 	}
 	b, err := l.withManifest(ctx, headers[i])
 	return b, cmp.Or(err, b.lost)

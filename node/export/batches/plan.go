@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/templates"
 )
@@ -36,12 +37,12 @@ type lastExport struct {
 	batch int
 }
 
-// historyFor returns the history of the requested format or template. It fails if only new invoices are requested but the
-// contents of an earlier batch are unknown.
-func historyFor(req accounting.BatchRequest, template *templateState, all []storedBatch) (history, error) {
+// historyFor returns the history of a document type in the requested format or template. It fails if only new documents are
+// requested but the contents of an earlier batch are unknown.
+func historyFor(docType string, req accounting.BatchRequest, template *templateState, all []storedBatch) (history, error) {
 	h := history{map[doc.ID]lastExport{}, map[doc.ID]bool{}, map[doc.ID]reportedChange{}}
 	for _, b := range all {
-		if !template.sharesMarks(req.Format, b.Batch) {
+		if TypeOf(b.Batch) != docType || !template.sharesMarks(req.Format, b.Batch) {
 			continue
 		}
 		if b.lost != nil && !req.All {
@@ -65,7 +66,9 @@ type plan struct {
 	accounting.BatchPreview
 	manifest manifest
 	number   int
-	planner  *datev.Planner
+	planner  *booking.Planner
+	datev    *datev.Writer // nil for other formats
+	file     []byte        // of a DATEV batch
 	format   doc.ExportFormat
 	template *templateState // nil without a template
 	// candidates holds the invoices that were offered to the planner, and described their descriptions.
@@ -82,11 +85,18 @@ func (s *Service) Preview(ctx context.Context, q doc.Query, req accounting.Batch
 	return p.BatchPreview, nil
 }
 
-// newPlan plans the next batch from the invoices that match q, in any state. persistent is set if the plan is to be
-// stored.
+// newPlan plans the next batch from the documents that match q, in any state. Their type is that of q, or else that of the
+// template, or else invoice. persistent is set if the plan is to be stored.
 func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.BatchRequest, persistent bool) (*plan, error) {
-	template, err := s.openTemplate(ctx, &req)
+	template, err := s.openTemplate(ctx, &q, &req)
 	if err != nil {
+		return nil, err
+	}
+	q.Type, q.State = cmp.Or(q.Type, doc.TypeBooked), ""
+	if err := checkScope(ctx, q.Type); err != nil {
+		return nil, err
+	}
+	if _, err := s.cfg.Types.Get(ctx, q.Type); err != nil {
 		return nil, err
 	}
 	for {
@@ -100,7 +110,7 @@ func (s *Service) newPlan(ctx context.Context, q doc.Query, req accounting.Batch
 
 // planOnce plans a batch without the invoices that template has refused so far.
 func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.BatchRequest, template *templateState, persistent bool) (*plan, error) {
-	planner, err := s.newPlanner(q, req)
+	writer, err := s.newDatevWriter(q, req)
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +118,7 @@ func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.Batc
 	if err != nil {
 		return nil, err
 	}
-	past, err := historyFor(req, template, all)
+	past, err := historyFor(q.Type, req, template, all)
 	if err != nil {
 		return nil, err
 	}
@@ -116,7 +126,13 @@ func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.Batc
 	if err != nil {
 		return nil, err
 	}
-	p := &plan{number: 1, planner: planner, format: req.Format, template: template}
+	p := &plan{number: 1, planner: &booking.Planner{Period: q.ByFacts}, datev: writer, format: req.Format, template: template}
+	if q.Type != doc.TypeBooked {
+		p.Type = q.Type
+	}
+	if writer != nil {
+		p.planner = writer.NewPlanner()
+	}
 	p.manifest.Identities = &identitySet{KeyID: booked.keyID, Documents: map[doc.ID]storedIdentity{}}
 	p.Invoices, p.Omitted, p.Changes = []accounting.Invoice{}, []accounting.Omission{}, []accounting.Change{}
 	if len(all) > 0 {
@@ -131,8 +147,12 @@ func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.Batc
 		}
 	}
 	p.applyTemplate()
-	p.decide(req.Format)
-	return p, nil
+	decided := p.planner.Decide()
+	p.divide(decided)
+	if writer != nil {
+		p.file, err = writer.File(decided)
+	}
+	return p, err
 }
 
 // newBookings returns empty bookings with the stored identities of the batches all.
@@ -152,7 +172,6 @@ func (s *Service) newBookings(ctx context.Context, req accounting.BatchRequest, 
 // enters the exported ones in booked.
 func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repeat bool, past history, booked *bookings) error {
 	unselected := maps.Clone(past.exported)
-	q.Type, q.State = doc.TypeBooked, ""
 	err := forEach(ctx, s.cfg.Documents, q, func(r doc.Record) error {
 		last, exported := past.exported[r.ID]
 		if exported {
@@ -171,9 +190,10 @@ func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repea
 		if err != nil {
 			return err
 		}
+		c.entry = p.planner.Add(r, c.identity.Hashes, past.replaced[r.ID] && !repeat)
 		p.candidates, p.described = append(p.candidates, c), append(p.described, templates.Describe(r))
 		p.template.offer(r)
-		return p.planner.Add(r, c.identity.Hashes, past.replaced[r.ID] && !repeat)
+		return nil
 	})
 	if err != nil {
 		return err
@@ -219,16 +239,18 @@ func (s *Service) markRepeated(ctx context.Context, p *plan, past history, booke
 			return err
 		}
 		p.candidates[i].original = original.ID // empty outside the caller's access scope
-		p.planner.MarkRepeated(i)
+		c.entry.LeaveOut(booking.OriginalExported)
 	}
 	return nil
 }
 
-// newPlanner validates a request and returns the planner for its format.
-func (s *Service) newPlanner(q doc.Query, req accounting.BatchRequest) (*datev.Planner, error) {
+// newDatevWriter validates a request, and returns its DATEV writer, or nil for another format.
+func (s *Service) newDatevWriter(q doc.Query, req accounting.BatchRequest) (*datev.Writer, error) {
 	switch {
+	case req.Format == accounting.FormatDatev && q.Type != doc.TypeBooked:
+		return nil, doc.Errorf(doc.Invalid, "a DATEV batch holds only invoices: choose another format for the type %s", q.Type)
 	case req.Format == accounting.FormatDatev && req.Datev != nil:
-		return datev.NewPlanner(q.ByFacts, req.Datev)
+		return datev.NewWriter(q.ByFacts, *req.Datev)
 	case req.Format == accounting.FormatDatev:
 		settings, err := datev.Settings{State: s.cfg.State, MasterData: s.cfg.MasterData}.Load()
 		if err != nil {
@@ -238,17 +260,16 @@ func (s *Service) newPlanner(q doc.Query, req accounting.BatchRequest) (*datev.P
 			return nil, doc.Errorf(doc.Invalid, "no DATEV settings are stored: enter them on the DATEV page, or pass them with the request (--datev FILE)")
 		}
 		date, err := time.Parse(time.DateOnly, cmp.Or(q.IssuedFrom, q.IssuedTo))
-		if err != nil { // no period, or an invalid one that the planner reports
+		if err != nil { // no period, or an invalid one that the writer reports
 			date = time.Now()
 		}
-		settings = datev.ForFinancialYear(settings, date)
-		return datev.NewPlanner(q.ByFacts, &settings)
+		return datev.NewWriter(q.ByFacts, datev.ForFinancialYear(settings, date))
 	case !slices.Contains(doc.ExportFormats, req.Format):
 		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use datev, csv, xlsx, jsonl or parquet", req.Format)
 	case req.Datev != nil:
 		return nil, doc.Errorf(doc.Invalid, "DATEV settings do not apply to the format %s: omit them, or use the format datev", req.Format)
 	}
-	return datev.NewPlanner(q.ByFacts, nil)
+	return nil, q.ByFacts.Validate()
 }
 
 // noteChange adds a warning if the record r differs from its last export in a way that no batch has reported.
@@ -267,26 +288,26 @@ func (p *plan) noteChange(past history, last lastExport, r doc.Record, invoice a
 	}
 }
 
-// decide divides the candidates into members and omissions.
-func (p *plan) decide(format doc.ExportFormat) {
+// divide divides the candidates into members and omissions.
+func (p *plan) divide(decided []*booking.Entry) {
 	digest := sha256.New()
 	digest.Write(p.template.encoded())
-	for i, reason := range p.planner.Decide() {
-		c, invoice := p.candidates[i], p.described[i]
+	for i, e := range decided {
+		c, invoice, reason := p.candidates[i], p.described[i], e.Why
 		m := c.member
-		if reason == "" || reason == datev.Replaced {
+		if reason == "" || reason == booking.Replaced {
 			p.manifest.Identities.Documents[m.ID] = c.identity
 		}
 		if reason != "" {
 			refusal := p.template.explain(m.ID, reason)
 			omission := refusal.Omission(invoice)
-			if reason == datev.OriginalExported {
+			if reason == booking.OriginalExported {
 				omission.Original = c.original
 			}
 			p.manifest.Omitted, p.Omitted = append(p.manifest.Omitted, omitted{m.ID, reason, refusal.Column}), append(p.Omitted, omission)
 			continue
 		}
-		if format == accounting.FormatDatev {
+		if p.datev != nil {
 			invoice.Currency = "EUR" // also if the invoice states none
 		}
 		p.manifest.Members, p.Invoices = append(p.manifest.Members, m), append(p.Invoices, invoice)

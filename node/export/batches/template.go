@@ -7,7 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
-	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/templates"
 )
 
@@ -19,21 +19,19 @@ type templateState struct {
 	footprints map[doc.ID]templates.Footprint
 }
 
-// openTemplate returns the template that req names, if any, and sets the format of req to the template's.
-func (s *Service) openTemplate(ctx context.Context, req *accounting.BatchRequest) (*templateState, error) {
+// openTemplate returns the template that req names, if any, and sets the type of q and the format of req to the template's.
+func (s *Service) openTemplate(ctx context.Context, q *doc.Query, req *accounting.BatchRequest) (*templateState, error) {
 	if req.Template == "" {
 		return nil, nil
 	}
-	x, err := s.cfg.Templates.Open(ctx, req.Template, "", s.cfg.Translator(req.Language))
+	x, err := s.cfg.Templates.Open(ctx, req.Template, q.Type, s.cfg.Translator(req.Language))
 	switch {
 	case err != nil:
 		return nil, err
-	case x.Template.Type != doc.TypeBooked:
-		return nil, doc.Errorf(doc.Invalid, "a batch holds only invoices, but the template %q is for the type %s: download a file instead", x.Template.Name, x.Template.Type)
 	case req.Format != "" && req.Format != x.Template.Format:
 		return nil, doc.Errorf(doc.Invalid, "the template %q writes %s, not %s: omit the format", x.Template.Name, x.Template.Format, req.Format)
 	}
-	req.Format = x.Template.Format
+	q.Type, req.Format = x.Template.Type, x.Template.Format
 	return &templateState{x, map[doc.ID]templates.Refusal{}, map[doc.ID]templates.Footprint{}}, nil
 }
 
@@ -65,9 +63,9 @@ func (p *plan) applyTemplate() {
 		return
 	}
 	p.manifest.TemplateDefinition = &p.template.renderer.Template
-	for i, c := range p.candidates {
+	for _, c := range p.candidates {
 		if refusal, refused := p.template.refusals[c.ID]; refused {
-			p.planner.LeaveOut(i, refusal.Reason)
+			c.entry.LeaveOut(refusal.Reason)
 		}
 	}
 }
@@ -87,7 +85,7 @@ func (t *templateState) admitAll(members []member) bool {
 }
 
 // explain returns the planner's reason for leaving out a document, with the column that it concerns.
-func (t *templateState) explain(id doc.ID, reason datev.Reason) templates.Refusal {
+func (t *templateState) explain(id doc.ID, reason booking.Reason) templates.Refusal {
 	if t != nil && t.refusals[id].Reason == reason {
 		return t.refusals[id]
 	}
@@ -115,7 +113,7 @@ func (s *Service) renderTemplate(ctx context.Context, p *plan) ([]byte, error) {
 		if refusal.Reason != "" { // a tag or another property has changed since the plan
 			return errOutdated
 		}
-		return sheet.WriteRows(rows)
+		return sheet.WriteRows(0, rows)
 	})
 	if err != nil {
 		sheet.Abort()

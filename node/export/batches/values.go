@@ -1,6 +1,7 @@
 package batches
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"maps"
@@ -19,19 +20,23 @@ func fingerprint(r *doc.Result) string {
 	if r == nil {
 		return ""
 	}
-	sum := sha256.Sum256([]byte(r.Type + "\x00" + r.Facts().Currency + "\x00" + strings.Join(valueLines("", r.Fields), "\x00")))
+	lines := valueLines("", r.Fields, r.Type != doc.TypeBooked) // the stored fingerprints of invoices lack units
+	sum := sha256.Sum256([]byte(r.Type + "\x00" + r.Facts().Currency + "\x00" + strings.Join(lines, "\x00")))
 	return hex.EncodeToString(sum[:12])
 }
 
 // valueLines returns a sorted "name=value" line for each value in fields, including table cells.
-func valueLines(prefix string, fields []doc.Field) []string {
+func valueLines(prefix string, fields []doc.Field, withUnits bool) []string {
 	var lines []string
 	for _, f := range fields {
 		if f.Value != "" && len(f.Rows) == 0 {
 			lines = append(lines, prefix+f.Name+"="+f.Value)
 		}
+		if f.Unit != "" && withUnits {
+			lines = append(lines, prefix+f.Name+" unit="+f.Unit)
+		}
 		for i, row := range f.Rows {
-			lines = append(lines, valueLines(prefix+f.Name+"["+strconv.Itoa(i)+"].", row)...)
+			lines = append(lines, valueLines(prefix+f.Name+"["+strconv.Itoa(i)+"].", row, withUnits)...)
 		}
 	}
 	slices.Sort(lines)
@@ -57,22 +62,23 @@ func (m member) hasValuesOf(r doc.Record) bool {
 	return r.Result != nil && fingerprint(r.Result) == m.Fingerprint
 }
 
-// sumByCurrency returns the exact totals of invoices, sorted by currency.
+// sumByCurrency returns the exact totals of invoices, sorted by currency. A total has no amount if none of its documents has.
 func sumByCurrency(invoices []accounting.Invoice) []accounting.Total {
 	sums, counts := map[string]*big.Rat{}, map[string]int{}
 	for _, invoice := range invoices {
-		if sums[invoice.Currency] == nil {
-			sums[invoice.Currency] = new(big.Rat)
-		}
-		if amount, ok := new(big.Rat).SetString(invoice.Amount); ok {
-			sums[invoice.Currency].Add(sums[invoice.Currency], amount)
+		if amount, ok := new(big.Rat).SetString(invoice.Amount); ok && doc.IsDecimal(invoice.Amount) {
+			sums[invoice.Currency] = amount.Add(amount, cmp.Or(sums[invoice.Currency], new(big.Rat)))
 		}
 		counts[invoice.Currency]++
 	}
 	totals := []accounting.Total{}
-	for _, currency := range slices.Sorted(maps.Keys(sums)) {
-		decimals, _ := sums[currency].FloatPrec() // a sum of decimals is always exact
-		totals = append(totals, accounting.Total{Currency: currency, Amount: sums[currency].FloatString(max(decimals, 2)), Documents: counts[currency]})
+	for _, currency := range slices.Sorted(maps.Keys(counts)) {
+		total := accounting.Total{Currency: currency, Documents: counts[currency]}
+		if sum := sums[currency]; sum != nil {
+			decimals, _ := sum.FloatPrec() // a sum of decimals is always exact
+			total.Amount = sum.FloatString(max(decimals, 2))
+		}
+		totals = append(totals, total)
 	}
 	return totals
 }

@@ -41,12 +41,12 @@ func buyerOf(r doc.Record) buyer {
 // empty, the invoices must all be addressed to one company. Otherwise checkCompanies leaves out all of them and
 // returns the companies' names.
 func checkCompanies(entries []*entry, chosen string) (ambiguous []string) {
-	entries = slices.DeleteFunc(slices.Clone(entries), (*entry).isVoid)
+	entries = slices.DeleteFunc(slices.Clone(entries), (*entry).IsVoid)
 	byVATID, names := addressedCompanies(entries)
 	company := chosen
 	if company == "" && len(names) > 1 {
 		for _, e := range entries {
-			e.why = NoCompanyChosen
+			e.Why = NoCompanyChosen
 		}
 		return names
 	}
@@ -58,12 +58,12 @@ func checkCompanies(entries []*entry, chosen string) (ambiguous []string) {
 		addressee := cmp.Or(b.company, byVATID[b.vatID], b.name)
 		switch {
 		case b.foreign && (chosen == "" || !sameName(b.name, chosen)):
-			e.why = OtherCompany
+			e.Why, e.Foreign = OtherCompany, true
 		case b.foreign || sameName(addressee, company) || b.company == "" && sameName(b.name, company):
 		case b.company != "":
-			e.why = SisterCompany
+			e.Why, e.Foreign = SisterCompany, true
 		case chosen != "" || b.exact && company != "":
-			e.why = OtherCompany
+			e.Why, e.Foreign = OtherCompany, true
 		}
 	}
 	return nil

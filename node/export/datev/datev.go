@@ -1,10 +1,11 @@
 // Package datev writes DATEV booking batches (Buchungsstapel: EXTF 700, category 21). It books only incoming
 // invoices, and only for vendors whose account was set by a bookkeeper or comes from the supplier list. It never
-// guesses an account or a tax key: an invoice that cannot be booked with certainty is left out, with a Reason.
+// guesses an account or a tax key: an invoice that cannot be booked with certainty is left out, with a reason.
 package datev
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/identity"
 )
 
@@ -44,9 +46,9 @@ func Batch(ctx context.Context, docs Documents, q doc.Query, settings doc.Datev)
 		return nil, doc.Errorf(doc.Invalid, "the invoices are addressed to several companies (%s), but a batch belongs to one: set \"company\" to its name", strings.Join(b.companies[:min(maxReported, len(b.companies))], ", "))
 	}
 	// A sister company's invoices belong in its own batch. They are an error only if nothing else is booked, which
-	// suggests that the company's name is misspelt.
+	// suggests that the company's name is misspelt. A replaced invoice is no error, because its correction is booked.
 	if b.rows > 0 {
-		b.skipped = slices.DeleteFunc(b.skipped, func(s Skipped) bool { return s.Why == SisterCompany })
+		b.skipped = slices.DeleteFunc(b.skipped, func(s Skipped) bool { return s.Why == SisterCompany || s.Why == booking.Replaced })
 	}
 	if len(b.skipped) > 0 && !settings.Skip {
 		var reasons []string
@@ -70,35 +72,17 @@ func Preview(ctx context.Context, docs Documents, q doc.Query, settings doc.Date
 }
 
 // buildBatch books all invoices that match q and collects those that are left out.
-func buildBatch(ctx context.Context, docs Documents, q doc.Query, settings doc.Datev) (*batch, error) {
-	b := &batch{set: settings}
-	if err := b.prepare(&q); err != nil {
-		return nil, err
-	}
-	entries, err := b.selectEntries(ctx, docs, q)
+func buildBatch(ctx context.Context, docs Documents, q doc.Query, settings doc.Datev) (*Writer, error) {
+	b, err := NewWriter(q.ByFacts, settings)
 	if err != nil {
 		return nil, err
 	}
-	b.companies = checkCompanies(entries, b.set.Company)
-	checkRelatedInvoices(entries)
-	checkAutomaticAccounts(entries, b.set.Digits)
-	for _, e := range entries {
-		if f := e.facts; e.why != "" {
-			b.skipped = append(b.skipped, Skipped{Document: e.id, Why: e.why, Vendor: f.Vendor, TaxID: f.TaxID, Currency: f.Currency, Supplier: f.Supplier})
-			continue
-		}
-		b.rows += len(e.rows)
-		for _, row := range e.rows {
-			b.writeBooking(row)
-		}
+	q.Type, q.State, q.IssuedFrom, q.IssuedTo = doc.TypeBooked, cmp.Or(q.State, doc.StateDone), b.period.IssuedFrom, b.period.IssuedTo
+	if err := q.Validate(); err != nil {
+		return nil, err
 	}
-	return b, nil
-}
-
-// selectEntries returns an entry for each invoice that matches q, in ID order.
-func (b *batch) selectEntries(ctx context.Context, docs Documents, q doc.Query) ([]*entry, error) {
-	var entries []*entry
-	rows, hasher := 0, identity.NewHasher(nil)
+	planner, hasher := b.NewPlanner(), identity.NewHasher(nil)
+	planner.AlsoState = q.State
 	for after, more := doc.ID(""), true; more; more = after != "" {
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
@@ -108,24 +92,22 @@ func (b *batch) selectEntries(ctx context.Context, docs Documents, q doc.Query) 
 			return nil, err
 		}
 		for _, r := range found {
-			if r.Channel == sample.Channel {
-				continue
+			if r.Channel != sample.Channel {
+				planner.Add(r, hasher.Of(r), false)
 			}
-			e := b.newEntry(r)
-			e.identity = hasher.Of(r)
-			if rows += len(e.rows); rows > maxBookings {
-				return nil, errTooManyBookings
-			}
-			entries = append(entries, e)
 		}
 		after = last
 	}
-	return entries, nil
+	_, err = b.File(planner.Decide())
+	return b, err
 }
 
-// batch is a DATEV file being built, with its settings, row count and skipped invoices.
-type batch struct {
-	set     doc.Datev
+// Writer is the booking.Format of a DATEV file, and writes that file.
+type Writer struct {
+	set doc.Datev
+	// period is the part of the financial year that the file covers.
+	period  doc.ByFacts
+	entries map[*booking.Entry]*entry
 	out     bytes.Buffer
 	rows    int
 	skipped []Skipped
@@ -133,13 +115,38 @@ type batch struct {
 	automatic bool
 	// companies lists the invoices' addressees if there are several and the settings choose none.
 	companies []string
-	// withoutBookings is set if the invoices are selected for another file format, which needs no accounts.
-	withoutBookings bool
 }
 
-// prepare validates the settings and applies their defaults, restricts q to the invoices of the financial year,
-// and writes the file header.
-func (b *batch) prepare(q *doc.Query) error {
+// NewWriter returns a writer for the invoices of a period within the financial year of settings. Errors: Invalid.
+func NewWriter(period doc.ByFacts, settings doc.Datev) (*Writer, error) {
+	b := &Writer{set: settings, entries: map[*booking.Entry]*entry{}}
+	return b, b.prepare(period)
+}
+
+// NewPlanner returns the planner that chooses the invoices of the file.
+func (b *Writer) NewPlanner() *booking.Planner { return &booking.Planner{Period: b.period, Format: b} }
+
+// File returns the file for the entries that the planner has decided. Call it once. Errors: TooLarge.
+func (b *Writer) File(decided []*booking.Entry) ([]byte, error) {
+	for _, planned := range decided {
+		e := b.entries[planned]
+		if f := e.facts; e.Why != "" {
+			b.skipped = append(b.skipped, Skipped{Document: e.ID, Why: e.Why, Vendor: f.Vendor, TaxID: f.TaxID, Currency: f.Currency, Supplier: f.Supplier})
+			continue
+		}
+		if b.rows += len(e.rows); b.rows > maxBookings {
+			return nil, errTooManyBookings
+		}
+		for _, row := range e.rows {
+			b.writeBooking(row)
+		}
+	}
+	return b.out.Bytes(), nil
+}
+
+// prepare validates the settings and applies their defaults, restricts the period q to the financial year, and writes
+// the file header.
+func (b *Writer) prepare(q doc.ByFacts) error {
 	year, err := time.Parse(time.DateOnly, b.set.Year)
 	if err != nil || b.set.Consultant < 1 || b.set.Client < 1 {
 		return doc.Errorf(doc.Invalid, "specify consultant, client and year (the first day of the financial year, such as 2026-01-01)")
@@ -163,14 +170,11 @@ func (b *batch) prepare(q *doc.Query) error {
 	if err := q.Validate(); err != nil {
 		return err
 	}
-	q.Type = "invoice"
-	if q.State == "" {
-		q.State = doc.StateDone
-	}
 	q.IssuedFrom = max(q.IssuedFrom, b.set.Year)
 	if end := year.AddDate(1, 0, -1).Format(time.DateOnly); q.IssuedTo == "" || q.IssuedTo > end {
 		q.IssuedTo = end
 	}
+	b.period = doc.ByFacts{IssuedFrom: q.IssuedFrom, IssuedTo: q.IssuedTo}
 	compact := func(date string) string { return strings.ReplaceAll(date, "-", "") }
 	// Use the last requested date as the creation time, so that the same request yields the same file.
 	fmt.Fprintf(&b.out, `"EXTF";700;21;"Buchungsstapel";13;%s000000000;;"RE";"";"";%d;%d;%s;%d;%s;%s;"Recto";"";1;0;0;"EUR";;"";;;"";;;"";""`+"\r\n",

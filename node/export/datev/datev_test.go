@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -118,7 +119,7 @@ func TestSettings(t *testing.T) {
 		invoice("Apex", "9", "2025-11-03", "1.00", "0.19", ""),
 	}
 	n, left, err := Preview(t.Context(), docs, doc.Query{}, set)
-	if err != nil || n != 1 || len(left) != 2 || left[0].Why != NoAccount || left[0].Vendor != "Birch" || left[1].Why != NoAmount {
+	if err != nil || n != 1 || len(left) != 2 || left[0].Why != NoAccount || left[0].Vendor != "Birch" || left[1].Why != booking.NoAmount {
 		t.Errorf("%d, %+v, %v", n, left, err)
 	}
 }

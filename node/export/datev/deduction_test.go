@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 )
@@ -52,6 +53,13 @@ func ublWithholding(category, withholding, total, prepaid, due string) string {
 		`<PrepaidAmount>` + prepaid + `</PrepaidAmount><PayableAmount>` + due + `</PayableAmount></LegalMonetaryTotal></Invoice>`
 }
 
+// bookAlone returns the booked total of r, and the reason why an export of only r leaves it out.
+func bookAlone(r doc.Record) (int64, booking.Reason) {
+	var p booking.Planner
+	p.Add(r, nil, false)
+	return booking.Of(booking.NewInvoice(r.Result)).Total, p.Decide()[0].Why
+}
+
 func TestWithheldTaxIsNoDeposit(t *testing.T) {
 	t.Parallel()
 	const (
@@ -67,7 +75,7 @@ func TestWithheldTaxIsNoDeposit(t *testing.T) {
 	for _, c := range []struct {
 		name, xml string
 		cents     int64
-		why       Reason
+		why       booking.Reason
 	}{
 		{"total before withholding", fixtureText(t, before), 146400, ""},
 		{"total after withholding", fixtureText(t, after), 146400, ""},
@@ -78,29 +86,29 @@ func TestWithheldTaxIsNoDeposit(t *testing.T) {
 		{"split payment", fixtureText(t, split), 146400, ""},
 		{"total after split payment", fixtureText(t, split, "1464.00", "1200.00"), 146400, ""},
 		{"total after both", fixtureText(t, after, "1224.00", "960.00", "</Imposta>", "</Imposta><EsigibilitaIVA>S</EsigibilitaIVA>"), 146400, ""},
-		{"withholding and a deposit", fixtureText(t, before, "1224.00", "724.00"), 146400, DepositDeducted},
+		{"withholding and a deposit", fixtureText(t, before, "1224.00", "724.00"), 146400, booking.DepositDeducted},
 		{"Facturae", fixtureText(t, "facturae", spanish...), 145200, ""},
-		{"Facturae with an equal deposit", fixtureText(t, "facturae", append(spanish, "<TotalExecutableAmount>1272.00", onAccount)...), 145200, DepositDeducted},
+		{"Facturae with an equal deposit", fixtureText(t, "facturae", append(spanish, "<TotalExecutableAmount>1272.00", onAccount)...), 145200, booking.DepositDeducted},
 		{"CFDI", fixtureText(t, "cfdi", mexican...), 139200, ""},
 		{"KSeF deduction", fixtureText(t, "cases/pl-deduction"), 147600, ""},
 		{"KSeF overpaid", fixtureText(t, "cases/pl-overpaid"), 147600, ""},
-		{"KSeF partly paid", fixtureText(t, "cases/pl-deduction", "1466.00", "966.00", "</Rozliczenie>", partPayment), 147600, DepositDeducted},
+		{"KSeF partly paid", fixtureText(t, "cases/pl-deduction", "1466.00", "966.00", "</Rozliczenie>", partPayment), 147600, booking.DepositDeducted},
 		{"UBL before withholding", ublWithholding("S", "240.00", "1464.00", "", "1224.00"), 146400, ""},
 		{"UBL after withholding", ublWithholding("S", "240.00", "1224.00", "", "1224.00"), 146400, ""},
 		{"UBL withholding as a prepayment", ublWithholding("S", "240.00", "1464.00", "240.00", "1224.00"), 146400, ""},
 		{"UBL split payment as a prepayment", ublWithholding("B", "", "1464.00", "264.00", "1200.00"), 146400, ""},
 		{"UBL paid in full", ublWithholding("S", "240.00", "1464.00", "1224.00", "0.00"), 146400, ""},
-		{"UBL with a deposit", ublWithholding("S", "240.00", "1464.00", "240.00", "984.00"), 146400, DepositDeducted},
+		{"UBL with a deposit", ublWithholding("S", "240.00", "1464.00", "240.00", "984.00"), 146400, booking.DepositDeducted},
 	} {
 		records := map[string]doc.Record{"current": parsedInvoice(t, c.xml)}
 		if !strings.HasPrefix(c.name, "UBL") { // 0.9.0 did not read these taxes from UBL
 			records["0.9.0"] = parsedInvoice(t, c.xml, "gross_withholding", "split_payment_total")
 		}
 		for version, r := range records {
-			e := (&batch{withoutBookings: true}).newEntry(r)
+			cents, why := bookAlone(r)
 			signed, _ := doc.Cents(invoicekind.SignedBookedTotal(r.Result))
-			if e.cents != c.cents || signed != c.cents || e.why != c.why {
-				t.Errorf("%s, %s: booked %d, signed %d, reason %q; want %d, %q", c.name, version, e.cents, signed, e.why, c.cents, c.why)
+			if cents != c.cents || signed != c.cents || why != c.why {
+				t.Errorf("%s, %s: booked %d, signed %d, reason %q; want %d, %q", c.name, version, cents, signed, why, c.cents, c.why)
 			}
 		}
 	}
@@ -110,8 +118,8 @@ func TestCorrectedTotalIsBookedAsEntered(t *testing.T) {
 	t.Parallel()
 	r := parsedInvoice(t, fixtureText(t, "cases/it-withholding-net-total"))
 	r.Result.Field("gross_total").Value = "1464.00"
-	if e := (&batch{withoutBookings: true}).newEntry(r); e.cents != 146400 || e.why != "" {
-		t.Errorf("booked %d, reason %q", e.cents, e.why)
+	if cents, why := bookAlone(r); cents != 146400 || why != "" {
+		t.Errorf("booked %d, reason %q", cents, why)
 	}
 }
 
@@ -132,7 +140,7 @@ func TestDeductionsAfterDeposit(t *testing.T) {
 		eInvoice("2", "380", at19(1000), "due_total=1071.00", "due_adjustment=-119.00"),
 		eInvoice("3", "380", at19(2000), "due_total=1980.00", "due_adjustment=-400.00", "withholding_total=400.00"),
 	}, doc.Query{}, monthSettings())
-	if len(left) != 1 || left["2"] != DepositDeducted {
+	if len(left) != 1 || left["2"] != booking.DepositDeducted {
 		t.Errorf("left out: %v", left)
 	}
 }

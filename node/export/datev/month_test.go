@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 const (
@@ -65,7 +66,7 @@ func monthSettings() doc.Datev {
 }
 
 // export returns the rows of a batch and the reasons for the invoices that it leaves out.
-func export(t *testing.T, docs shelf, q doc.Query, set doc.Datev) (rows [][]string, left map[doc.ID]Reason) {
+func export(t *testing.T, docs shelf, q doc.Query, set doc.Datev) (rows [][]string, left map[doc.ID]booking.Reason) {
 	t.Helper()
 	raw, err := Batch(t.Context(), docs, q, set)
 	if err != nil {
@@ -80,7 +81,7 @@ func export(t *testing.T, docs shelf, q doc.Query, set doc.Datev) (rows [][]stri
 	if err != nil || n != len(rows)-2 {
 		t.Fatalf("the preview has %d bookings, the file %d: %v", n, len(rows)-2, err)
 	}
-	left = map[doc.ID]Reason{}
+	left = map[doc.ID]booking.Reason{}
 	for _, s := range skipped {
 		if left[s.Document] = s.Why; strings.HasSuffix(s.String(), " ") {
 			t.Errorf("the reason %q has no text", s.Why)
@@ -118,7 +119,7 @@ type monthItem struct {
 	record  doc.Record
 	account string
 	owed    int64 // what the document adds to the debt, in cents
-	why     Reason
+	why     booking.Reason
 }
 
 // mixedMonth returns a month with documents of every kind, and the settings to export it with.
@@ -129,15 +130,15 @@ func mixedMonth() ([]monthItem, doc.Datev) {
 		{eInvoice("R2", "380", []string{"19 100.00 19.00 S", "7 50.00 3.50 S"}), "70001", 17250, ""},
 		{eInvoice("R3", "381", at19(6260)), "70001", -744940, ""},
 		{eInvoice("R4", "384", at19(-200)), "70001", -23800, ""},
-		{eInvoice("R5", "384", at19(6300)), "70001", -749700, Correction}, // a Rechnungskorrektur without a minus
-		{eInvoice("R6", "380", at19(6310)), "70001", 0, Replaced},
+		{eInvoice("R5", "384", at19(6300)), "70001", -749700, booking.Correction}, // a Rechnungskorrektur without a minus
+		{eInvoice("R6", "380", at19(6310)), "70001", 0, booking.Replaced},
 		{eInvoice("R7", "384", at19(6320), "preceding_invoice=R6"), "70001", 752080, ""},
-		{eInvoice("R8", "384", at19(110), "preceding_invoice=October"), "70001", 1190, Correction},
+		{eInvoice("R8", "384", at19(110), "preceding_invoice=October"), "70001", 1190, booking.Correction},
 		{eInvoice("R9", "386", at19(1000)), "70001", 119000, ""},
-		{eInvoice("R10", "380", at19(3000), "prepaid_total=1190.00", "preceding_invoice=R9"), "70001", 238000, DepositDeducted},
-		{eInvoice("R11", "380", at19(1000), "prepaid_total=1190.00"), "70001", 0, DepositDeducted},
-		{eInvoice("R12", "325", at19(6350)), "70001", 0, NotPayable},
-		{eInvoice("R13", "935", at19(50)), "70001", 0, NotPayable},
+		{eInvoice("R10", "380", at19(3000), "prepaid_total=1190.00", "preceding_invoice=R9"), "70001", 238000, booking.DepositDeducted},
+		{eInvoice("R11", "380", at19(1000), "prepaid_total=1190.00"), "70001", 0, booking.DepositDeducted},
+		{eInvoice("R12", "325", at19(6350)), "70001", 0, booking.NotPayable},
+		{eInvoice("R13", "935", at19(50)), "70001", 0, booking.NotPayable},
 		{addressedTo(eInvoice("R14", "380", at19(6360)), "", "Bäckerei Morgenrot KG", "DE999643214"), "70001", 0, OtherCompany},
 		{addressedTo(eInvoice("R15", "380", at19(6500)), south, south, "DE999121210"), "70001", 0, SisterCompany},
 		{eInvoice("R16", "380", []string{"0 6370.00 0.00 AE"}, reiger...), "70002", 637000, ""},

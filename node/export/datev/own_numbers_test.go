@@ -19,7 +19,7 @@ func TestOwnNumberSelectsNoAccount(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := batch{set: set}
+	b := Writer{set: set}
 	for vendor, want := range map[string]string{"Eva Malá": "70001", "Jan Kovář": ""} {
 		if got := b.accountsFor(doc.Facts{Vendor: vendor, TaxID: "71339698"}).Account; got != want {
 			t.Errorf("%s has the account %q, want %q", vendor, got, want)

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/identity"
 )
 
@@ -24,35 +25,37 @@ func newBooks(set doc.Datev) *books {
 }
 
 // exportNew adds a batch of those docs that are new, and returns the reasons for the ones that it leaves out.
-func (b *books) exportNew(t *testing.T, docs ...doc.Record) map[doc.ID]Reason {
+func (b *books) exportNew(t *testing.T, docs ...doc.Record) map[doc.ID]booking.Reason {
 	t.Helper()
-	p, err := NewPlanner(doc.ByFacts{}, &b.set)
+	w, err := NewWriter(doc.ByFacts{}, b.set)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var candidates []doc.ID
+	p := w.NewPlanner()
 	for _, r := range docs {
 		if b.exported[r.ID] {
 			p.AddExported(r, true)
 			continue
 		}
-		if err := p.Add(r, identity.NewHasher(nil).Of(r), b.replaced[r.ID]); err != nil {
-			t.Fatal(err)
-		}
-		candidates = append(candidates, r.ID)
+		p.Add(r, identity.NewHasher(nil).Of(r), b.replaced[r.ID])
 	}
-	left := map[doc.ID]Reason{}
-	for i, why := range p.Decide() {
-		id := candidates[i]
-		b.exported[id], b.replaced[id] = why == "", why == Replaced
+	left := map[doc.ID]booking.Reason{}
+	decided := p.Decide()
+	for _, e := range decided {
+		id, why := e.ID, e.Why
+		b.exported[id], b.replaced[id] = why == "", why == booking.Replaced
 		if why == "" {
 			continue
 		}
-		if left[id] = why; why.Explanation() == "" {
+		if left[id] = why; Explain(why) == "" {
 			t.Errorf("the reason %q has no text", why)
 		}
 	}
-	r := csv.NewReader(strings.NewReader(string(p.File())))
+	file, err := w.File(decided)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := csv.NewReader(strings.NewReader(string(file)))
 	r.Comma, r.FieldsPerRecord = ';', -1
 	rows, err := r.ReadAll()
 	if err != nil {
@@ -65,7 +68,7 @@ func (b *books) exportNew(t *testing.T, docs ...doc.Record) map[doc.ID]Reason {
 // The balances hold in whatever order the documents arrive and wherever the month is cut into batches.
 func TestMonthBalancesInSeveralBatches(t *testing.T) {
 	t.Parallel()
-	reasonsSeen := map[Reason]bool{}
+	reasonsSeen := map[booking.Reason]bool{}
 	for seed := range uint64(100) {
 		month, set := mixedMonth()
 		random := rand.New(rand.NewPCG(seed, 1))
@@ -92,7 +95,7 @@ func TestMonthBalancesInSeveralBatches(t *testing.T) {
 			if reasonsSeen[why] = true; why == "" {
 				want[m.account] += owed[m.record.ID]
 			}
-			if why != "" && m.why == "" && why != OriginalExported && why != FinalExported {
+			if why != "" && m.why == "" && why != booking.OriginalExported && why != booking.FinalExported {
 				t.Errorf("seed %d: %s is left out as %q", seed, m.record.ID, why)
 			}
 		}
@@ -100,7 +103,7 @@ func TestMonthBalancesInSeveralBatches(t *testing.T) {
 			t.Fatalf("seed %d: %s", seed, d)
 		}
 	}
-	for _, why := range []Reason{OriginalExported, FinalExported, Replaced, DepositDeducted} {
+	for _, why := range []booking.Reason{booking.OriginalExported, booking.FinalExported, booking.Replaced, booking.DepositDeducted} {
 		if !reasonsSeen[why] {
 			t.Errorf("no seed produced the reason %q", why)
 		}
@@ -113,7 +116,7 @@ func TestInvoicesRelatedToEarlierBatches(t *testing.T) {
 		return eInvoice(id, "380", at19(euros), fields...)
 	}
 	type docs = []doc.Record
-	type reasons = map[doc.ID]Reason
+	type reasons = map[doc.ID]booking.Reason
 	a, correction := invoice("A", 100), eInvoice("C", "384", at19(200), "preceding_invoice=A")
 	refund := eInvoice("G", "381", at19(100), "preceding_invoice=A")
 	for name, c := range map[string]struct {
@@ -121,13 +124,13 @@ func TestInvoicesRelatedToEarlierBatches(t *testing.T) {
 		want          reasons
 	}{
 		"credit note":            {docs{a}, docs{a, refund}, reasons{}},
-		"correction":             {docs{a}, docs{a, correction}, reasons{"C": OriginalExported}},
-		"correction erased":      {docs{a, correction}, docs{a}, reasons{"A": Replaced}},
-		"second correction":      {docs{a, correction}, docs{a, eInvoice("D", "384", at19(300), "preceding_invoice=A")}, reasons{"A": Replaced, "D": Correction}},
-		"refund of the replaced": {docs{a, correction}, docs{a, correction, refund}, reasons{"A": Replaced, "G": Correction}},
-		"refund exported first":  {docs{refund}, docs{a, correction, refund}, reasons{"C": Correction}},
+		"correction":             {docs{a}, docs{a, correction}, reasons{"C": booking.OriginalExported}},
+		"correction erased":      {docs{a, correction}, docs{a}, reasons{"A": booking.Replaced}},
+		"second correction":      {docs{a, correction}, docs{a, eInvoice("D", "384", at19(300), "preceding_invoice=A")}, reasons{"A": booking.Replaced, "D": booking.Correction}},
+		"refund of the replaced": {docs{a, correction}, docs{a, correction, refund}, reasons{"A": booking.Replaced, "G": booking.Correction}},
+		"refund exported first":  {docs{refund}, docs{a, correction, refund}, reasons{"C": booking.Correction}},
 		"another company":        {docs{a}, docs{a, addressedTo(invoice("B", 200), south, south, "DE999121210")}, reasons{"B": NoCompanyChosen}},
-		"another year":           {nil, docs{invoice("B", 1, "invoice_date=2025-12-31"), invoice("D", 1, "invoice_date=")}, reasons{"B": OutsideYear, "D": OutsideYear}},
+		"another year":           {nil, docs{invoice("B", 1, "invoice_date=2025-12-31"), invoice("D", 1, "invoice_date=")}, reasons{"B": booking.OutsideYear, "D": booking.OutsideYear}},
 	} {
 		b := newBooks(monthSettings())
 		b.exportNew(t, c.first...)

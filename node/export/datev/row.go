@@ -44,7 +44,7 @@ const (
 )
 
 // writeBooking appends a booking to the file as one row.
-func (b *batch) writeBooking(r booking) {
+func (b *Writer) writeBooking(r posting) {
 	side, cents := "H", r.cents // credit: owed to the vendor
 	if cents < 0 {
 		side, cents = "S", -cents

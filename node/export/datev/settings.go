@@ -61,8 +61,7 @@ func (s Settings) Change(ctx context.Context, change func(set *doc.Datev)) error
 		return err
 	}
 	change(&set)
-	b := batch{set: set}
-	if err := b.prepare(&doc.Query{}); err != nil {
+	if _, err := NewWriter(doc.ByFacts{}, set); err != nil {
 		return err
 	}
 	return s.stored().Put(ctx, set, version)

@@ -7,12 +7,11 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
-// The entries of the settings' tax keys that are not tax rates. The first two are tax categories (UNTDID 5305).
+// The entries of the settings' tax keys that are neither tax rates nor tax categories.
 const (
-	keyReverseCharge  = "AE"
-	keyIntraCommunity = "K"
 	keyForeign        = "foreign"
 	keyForeignUntaxed = "foreign_untaxed"
 )
@@ -30,123 +29,50 @@ var germanRates = []string{standardRate, reducedRate, "16", "5", "0"}
 // their tax rate.
 var automaticRates = map[string]string{"330": reducedRate, "340": standardRate, "530": reducedRate, "540": standardRate}
 
-// taxPart is the share of an invoice that has one tax rate.
-type taxPart struct {
-	rate     string // such as "19"; empty if unknown
-	category string // UNTDID 5305; empty if unknown
-	cents    int64  // including tax
-	taxed    bool   // the supplier charges tax
-}
-
-// taxParts splits an invoice's total gross by tax rate. If the tax table does not add up to gross, it returns a
-// single part with the rate that the totals imply.
-func taxParts(r *doc.Result, f doc.Facts, gross int64) []taxPart {
-	var parts []taxPart
-	var total int64
-	tax, _ := doc.Cents(f.Tax)
-	whole := taxPart{rate: impliedTaxRate(f), cents: gross, taxed: tax != 0}
-	for _, row := range fieldOf(r, "taxes").Rows {
-		p := parseTaxRow(row)
-		if p.cents != 0 {
-			parts, total = append(parts, p), total+p.cents
-		}
-		if whole.taxed = whole.taxed || p.taxed; p.buyerOwesTax() {
-			whole.category = p.category
-		}
-	}
-	if total == gross {
-		return parts
-	}
-	return []taxPart{whole}
-}
-
-// parseTaxRow converts a row of an invoice's tax table.
-func parseTaxRow(row []doc.Field) taxPart {
-	var p taxPart
-	for _, c := range row {
-		n, _ := doc.Cents(c.Value)
-		switch c.Name {
-		case "rate":
-			if p.rate = c.Value; strings.Contains(c.Value, ".") {
-				p.rate = strings.TrimSuffix(strings.TrimRight(c.Value, "0"), ".")
-			}
-		case "category":
-			p.category = c.Value
-		case "basis":
-			p.cents += n
-		case "amount":
-			p.cents, p.taxed = p.cents+n, n != 0
-		}
-	}
-	return p
-}
-
-// buyerOwesTax reports whether the part is a reverse charge or an intra-community purchase.
-func (p taxPart) buyerOwesTax() bool {
-	return p.category == keyReverseCharge || p.category == keyIntraCommunity
-}
-
-// impliedTaxRate derives an invoice's tax rate from its net and tax amounts, as a whole percentage such as "19".
-// It returns "" if no whole percentage reproduces the tax within two cents.
-func impliedTaxRate(f doc.Facts) string {
-	net, ok := doc.Cents(f.Net)
-	tax, ok2 := doc.Cents(f.Tax)
-	if !ok || !ok2 || net == 0 {
-		return ""
-	}
-	rate := (tax*100 + net/2) / net
-	if d := net*rate/100 - tax; d < -2 || d > 2 {
-		return ""
-	}
-	return strconv.FormatInt(rate, 10)
-}
-
-// chooseTaxKey returns the DATEV tax key for a part of invoice r, or the reason why the part cannot be booked. If
-// the settings leave the tax to the expense account, automaticRate is the rate that the account must apply.
-func (b *batch) chooseTaxKey(r *doc.Result, p taxPart) (key, automaticRate string, why Reason) {
-	require := func(name string, missing Reason) (string, string, Reason) {
+// chooseTaxKey returns the DATEV tax key for a line of the booking of v, or the reason why the line cannot be booked.
+// If the settings leave the tax to the expense account, automaticRate is the rate that the account must apply.
+func (b *Writer) chooseTaxKey(v booking.Invoice, booked booking.Booking, l booking.Line) (key, automaticRate string, why booking.Reason) {
+	require := func(name string, missing booking.Reason) (string, string, booking.Reason) {
 		if configured, ok := b.set.Keys[name]; ok {
 			return configured, "", ""
 		}
 		return "", "", missing
 	}
-	key, hasKey := b.set.Keys[p.rate]
-	seller := countryOf(r, "seller")
+	if !booked.StatesTax {
+		l.Rate = ""
+	}
+	_, tax := booked.NetAndTax()
+	key, hasKey := b.set.Keys[l.Rate]
+	seller := countryOf(v, "seller")
 	// A client outside Germany has keys for its own country's rates.
-	domestic := seller == homeCountry || hasKey && seller == countryOf(r, "buyer") && !slices.Contains(germanRates, p.rate)
+	domestic := seller == homeCountry || hasKey && seller == countryOf(v, "buyer") && !slices.Contains(germanRates, l.Rate)
 	switch {
-	case p.buyerOwesTax() && p.taxed: // an incomplete tax table hides which share is taxed
-		return "", "", NoTaxKey
-	case p.buyerOwesTax():
-		return require(p.category, ReverseCharge)
-	case !domestic && p.taxed:
+	case l.BuyerOwesTax():
+		return require(l.Category, ReverseCharge)
+	case !domestic && l.Tax != 0:
 		return require(keyForeign, ForeignTax)
-	case !domestic && chargesNoTax(r):
+	case !domestic && tax == 0:
 		return require(keyForeignUntaxed, ForeignUntaxed)
 	case hasKey:
 		return key, "", ""
-	case b.automatic && slices.Contains(germanRates, p.rate):
-		return "", p.rate, ""
-	case p.taxed:
+	case b.automatic && slices.Contains(germanRates, l.Rate):
+		return "", l.Rate, ""
+	case l.Tax != 0 && l.Rate == "":
+		return "", "", UnknownRate
+	case l.Tax != 0:
 		return "", "", NoTaxKey
 	}
 	return "", "", ""
 }
 
-// chargesNoTax reports whether the invoice as a whole states no tax.
-func chargesNoTax(r *doc.Result) bool {
-	tax, _ := doc.Cents(r.Facts().Tax)
-	return tax == 0
-}
-
 // countryOf returns the country in which a party ("seller" or "buyer") is taxed: that of its VAT number, or else
 // that of its address, or else Germany.
-func countryOf(r *doc.Result, party string) string {
-	id := strings.ToUpper(fieldOf(r, party+"_vat_id").Value)
+func countryOf(v booking.Invoice, party string) string {
+	id := strings.ToUpper(v.Value(party + "_vat_id"))
 	if len(id) > 2 && strings.Trim(id[:2], "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == "" {
 		return id[:2]
 	}
-	return cmp.Or(fieldOf(r, party+"_country").Value, homeCountry)
+	return cmp.Or(v.Value(party+"_country"), homeCountry)
 }
 
 // hasRateKeys reports whether keys has an entry for any tax rate. If not, the expense accounts are automatic.
@@ -166,7 +92,7 @@ func checkAutomaticAccounts(entries []*entry, ledgerDigits int) {
 	highest := map[string]int{}
 	for _, e := range entries {
 		for _, row := range e.rows {
-			if rate, err := strconv.Atoi(row.automaticRate); err == nil && e.why == "" {
+			if rate, err := strconv.Atoi(row.automaticRate); err == nil && e.Why == "" {
 				highest[row.expense] = max(highest[row.expense], rate)
 			}
 		}
@@ -178,7 +104,7 @@ func checkAutomaticAccounts(entries []*entry, ledgerDigits int) {
 				rate = cmp.Or(automaticRates[row.expense[:3]], rate)
 			}
 			if row.automaticRate != "" && row.automaticRate != rate {
-				e.leaveOut(AccountRate)
+				e.LeaveOut(AccountRate)
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"unicode"
@@ -16,7 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
@@ -27,6 +28,7 @@ const (
 	previewDocuments = 5  // included documents in a preview
 	previewExamined  = 25 // included and omitted documents
 	previewRows      = 30
+	previewCompared  = 200 // invoices among which a preview looks for corrections and duplicates
 )
 
 // errEnough ends a walk early.
@@ -40,6 +42,8 @@ type Download struct {
 	documents export.Lists
 	// omitsSamples reports whether sample documents are left out.
 	omitsSamples func(context.Context) (bool, error)
+	// decided caches the result of compareInvoices for the whole selection.
+	decided decisions
 }
 
 // NewDownload prepares the file of the documents that req selects. It uses the fields Query, IDs, Sure and
@@ -53,7 +57,7 @@ func (s *Service) NewDownload(x *Renderer, req doc.Export) (*Download, error) {
 	}
 	x.acceptedOnly, req.Query.Type = req.Sure, x.Template.Type
 	file := doc.File{Name: FileStem(x.Template) + "." + string(x.Template.Format), Media: export.MediaType(x.Template.Format)}
-	return &Download{file, x, req, s.cfg.Documents, func(ctx context.Context) (bool, error) {
+	return &Download{File: file, Renderer: x, selection: req, documents: s.cfg.Documents, omitsSamples: func(ctx context.Context) (bool, error) {
 		if !hasBillLines(x.Template) || req.Query.Channel == sample.Channel {
 			return false, nil
 		}
@@ -88,6 +92,12 @@ func Describe(r doc.Record) accounting.Invoice {
 	if f.Credit && doc.IsDecimal(amount) && amount[0] != '-' && strings.Trim(amount, "0.") != "" {
 		amount = "-" + amount
 	}
+	if r.Kind() == doc.TypeBooked && amount != "" {
+		b := booking.Of(booking.NewInvoice(r.Result))
+		if stated, _ := doc.Cents(amount); b.Problem == "" && b.Total != stated { // the amount due is rounded
+			amount = booking.FormatCents(b.Total)
+		}
+	}
 	return accounting.Invoice{
 		ID: r.ID, Name: r.Name, Vendor: f.Vendor, Number: f.Number, Issued: f.Issued, Amount: amount, Currency: f.Currency,
 		Duplicate: listing.StatusOf(r) == listing.Duplicate,
@@ -104,83 +114,81 @@ func awaitsReview(r doc.Record) bool {
 
 // reasonUnfinished returns the reason why the state of r keeps it out of the file, or "" if r is finished or the
 // selection asks for its state.
-func (d *Download) reasonUnfinished(r doc.Record) datev.Reason {
+func (d *Download) reasonUnfinished(r doc.Record) booking.Reason {
 	switch status := listing.StatusOf(r); {
 	case status == listing.Container || r.Replaced:
-		return Container
+		return booking.Container
 	case r.State == doc.StateDone, r.State == d.selection.Query.State, d.selection.Unreviewed && awaitsReview(r):
 		return ""
 	case status == listing.Rejected || status == listing.Duplicate:
-		return datev.Rejected
+		return booking.Rejected
 	case r.State == doc.StateFailed:
-		return datev.Failed
+		return booking.Failed
 	}
-	return datev.Waiting
+	return booking.Waiting
 }
 
-// render returns the rows of r, or the reason why the file leaves it out regardless of the other documents.
-func (d *Download) render(r doc.Record) ([][]export.Cell, Refusal, error) {
+// render returns the rows of r, or the reason why the file leaves it out regardless of its limits.
+func (d *Download) render(r doc.Record, decided decisions) ([][]export.Cell, Refusal) {
 	if r.Kind() != d.Template.Type {
-		return nil, Refusal{Reason: OtherType}, nil
+		return nil, Refusal{Reason: OtherType}
 	}
+	reason := d.reasonUnfinished(r)
 	if hasBillLines(d.Template) { // the file will be posted
-		if reason, err := datev.ReasonNotToPost(r); err != nil || reason != "" {
-			return nil, Refusal{Reason: reason}, err
-		}
-	} else if reason := d.reasonUnfinished(r); reason != "" {
-		return nil, Refusal{Reason: reason}, nil
+		reason = decided.reasonFor(r)
+	} else if reason == "" && decided[revision{r.ID, r.Revision}] == booking.Replaced {
+		reason = booking.Replaced
 	}
-	rows, refusal := d.Rows(r)
-	return rows, refusal, nil
+	if reason != "" {
+		return nil, Refusal{Reason: reason}
+	}
+	return d.Rows(r)
 }
 
 // isFailure reports whether a refusal fails a download that does not allow omissions. Unfinished documents are left out
-// without an error, except from a file that will be posted.
+// without an error, except from a file that will be posted. A replaced invoice is no error: its correction is in the file.
 func (d *Download) isFailure(refusal Refusal) bool {
-	unfinished := slices.Contains([]datev.Reason{datev.Waiting, datev.Rejected, datev.Failed, Container}, refusal.Reason)
-	return refusal.Reason != "" && (!unfinished || hasBillLines(d.Template))
+	unfinished := slices.Contains([]booking.Reason{booking.Waiting, booking.Rejected, booking.Failed, booking.Container}, refusal.Reason)
+	return refusal.Reason != "" && refusal.Reason != booking.Replaced && (!unfinished || hasBillLines(d.Template))
 }
 
-// walk calls visit for each selected document that matches q, with its rows or the reason why it is left out.
-func (d *Download) walk(ctx context.Context, q doc.Query, visit func(doc.Record, [][]export.Cell, Refusal) error) error {
-	limits, nextPage := d.NewLimits(), export.Pages(d.documents, q, d.selection.IDs)
+// visitor receives a selected document with its rows or the reason why it is left out.
+type visitor func(doc.Record, [][]export.Cell, Refusal) error
+
+// walkAll visits all selected documents.
+func (d *Download) walkAll(ctx context.Context, visit visitor) (err error) {
+	if d.decided == nil {
+		if d.decided, err = d.compareInvoices(ctx, d.selection.Query, math.MaxInt); err != nil {
+			return err
+		}
+	}
+	return d.walk(ctx, d.selection.Query, d.decided, visit)
+}
+
+// walk visits the selected documents that match q.
+func (d *Download) walk(ctx context.Context, q doc.Query, decided decisions, visit visitor) error {
+	limits := d.NewLimits()
 	omitsSamples, err := d.omitsSamples(ctx)
 	if err != nil {
 		return err
 	}
-	for cursor, more := "", true; more; more = cursor != "" {
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
+	return export.ForEach(ctx, d.documents, q, d.selection.IDs, func(r doc.Record) error {
+		rows, refusal := d.render(r, decided)
+		if omitsSamples && r.Channel == sample.Channel {
+			refusal = Refusal{Reason: Sample}
 		}
-		found, next, err := nextPage(ctx, cursor)
-		if err != nil {
-			return err
+		if refusal.Reason == "" {
+			refusal = limits.Admit(d.Footprint(rows))
 		}
-		for _, r := range found {
-			rows, refusal, err := d.render(r)
-			if err != nil {
-				return err
-			}
-			if omitsSamples && r.Channel == sample.Channel {
-				refusal = Refusal{Reason: Sample}
-			}
-			if refusal.Reason == "" {
-				refusal = limits.Admit(d.Footprint(rows))
-			}
-			if err := visit(r, rows, refusal); err != nil {
-				return err
-			}
-		}
-		cursor = next
-	}
-	return nil
+		return visit(r, rows, refusal)
+	})
 }
 
 // Report reads all selected documents, and returns which of them the file contains.
 func (d *Download) Report(ctx context.Context) (accounting.TemplateReport, error) {
 	report := accounting.TemplateReport{Omitted: []accounting.Omission{}}
-	err := d.walk(ctx, d.selection.Query, func(r doc.Record, _ [][]export.Cell, refusal Refusal) error {
-		if refusal.Reason == datev.Waiting && awaitsReview(r) && AllowsUnreviewed(d.Template) {
+	err := d.walkAll(ctx, func(r doc.Record, _ [][]export.Cell, refusal Refusal) error {
+		if refusal.Reason == booking.Waiting && awaitsReview(r) && AllowsUnreviewed(d.Template) {
 			report.UnreviewedCount++
 		}
 		if refusal.Reason == "" {
@@ -193,20 +201,21 @@ func (d *Download) Report(ctx context.Context) (accounting.TemplateReport, error
 	return report, err
 }
 
+// mayRefuse reports whether the template has a rule that can leave out a finished document.
+func (d *Download) mayRefuse() bool {
+	t, hasRule := d.Template, func(c accounting.TemplateColumn) bool { return c.Required || c.Unique || c.MaxLength > 0 }
+	return hasBillLines(t) || t.NoCreditNotes || t.MaxRows > 0 || slices.ContainsFunc(t.Columns, hasRule)
+}
+
 // CheckComplete returns an error that names the first documents that the template cannot represent, if there are any.
 // Errors: Invalid, with the detail accounting.DetailOmissions.
 func (d *Download) CheckComplete(ctx context.Context) error {
-	t := d.Template
-	mayRefuse := hasBillLines(t) || t.NoCreditNotes || t.MaxRows > 0
-	for _, c := range t.Columns {
-		mayRefuse = mayRefuse || c.Required || c.Unique
-	}
-	if !mayRefuse {
+	if !d.mayRefuse() {
 		return nil
 	}
 	var reasons []string
 	included, failed := 0, 0
-	err := d.walk(ctx, d.selection.Query, func(r doc.Record, _ [][]export.Cell, refusal Refusal) error {
+	err := d.walkAll(ctx, func(r doc.Record, _ [][]export.Cell, refusal Refusal) error {
 		if refusal.Reason == "" {
 			included++
 		} else if d.isFailure(refusal) {
@@ -231,9 +240,9 @@ func (d *Download) Write(ctx context.Context, w io.Writer, skip bool) error {
 	if err != nil {
 		return err
 	}
-	err = d.walk(ctx, d.selection.Query, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
+	err = d.walkAll(ctx, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
 		if refusal.Reason == "" {
-			return sheet.WriteRows(rows)
+			return sheet.WriteRows(0, rows)
 		}
 		if skip || !d.isFailure(refusal) {
 			return nil
@@ -255,7 +264,11 @@ func (d *Download) Preview(ctx context.Context) (accounting.TemplatePreview, err
 	if q.State == "" && !d.selection.Unreviewed { // a long inbox must not crowd out the documents of the file
 		q.State = doc.StateDone
 	}
-	err := d.walk(ctx, q, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
+	decided, err := d.compareInvoices(ctx, q, previewCompared)
+	if err != nil {
+		return p, err
+	}
+	err = d.walk(ctx, q, decided, func(r doc.Record, rows [][]export.Cell, refusal Refusal) error {
 		if refusal.Reason == "" {
 			included++
 			p.Documents = append(p.Documents, r.ID)

@@ -90,3 +90,57 @@ func TestColumnsFollowTheRows(t *testing.T) {
 	template.Columns[2].Heading = "Net"
 	change(accounting.RowsDocument, "", "field.seller_name line.net document.file")
 }
+
+func TestDownloadsLeaveOutReplacedInvoices(t *testing.T) {
+	t.Parallel()
+	correction := func(values ...string) doc.Record {
+		return invoice("b", append(values, "type_code=384", "preceding_invoice=No-a", "net_total=50.00", "tax_total=10.00", "gross_total=60.00")...)
+	}
+	waiting := correction()
+	waiting.State = doc.StateReview
+	for name, c := range map[string]struct {
+		correction    doc.Record
+		posted, sheet string // the omissions
+	}{
+		"replaced":          {correction(), "a:replaced", "a:replaced"},
+		"same number":       {correction("invoice_number=No-a"), "a:replaced", "a:replaced"},
+		"another original":  {correction("preceding_invoice=No-z"), "b:correction", ""},
+		"not approved":      {waiting, "b:waiting", "b:waiting"},
+		"refused by a rule": {correction("invoice_date="), "b:missing_value", "a:replaced"},
+	} {
+		f := newFixture(t, invoice("a"), c.correction)
+		for id, want := range map[string]string{"xero": c.posted, "quickbooks": c.posted, "default": c.sheet} {
+			d := f.download(f.builtIn(id))
+			if _, omitted := f.file(d.Template); omitted != want {
+				t.Errorf("%s, %s: left out %q, want %q", name, id, omitted, want)
+			}
+			p, err := d.Preview(t.Context())
+			if want == "a:replaced" && (err != nil || len(p.Rows) != 1 || len(p.Omitted) != 1 || d.CheckComplete(t.Context()) != nil) {
+				t.Errorf("%s, %s: the download fails, or its preview is %+v: %v", name, id, p, err)
+			}
+		}
+	}
+}
+
+func TestPaymentColumns(t *testing.T) {
+	t.Parallel()
+	otherAccount := invoice("c", "type_code=381")
+	otherAccount.Result.OtherAccounts = []string{"CZ6508000000192000145399"}
+	f := newFixture(t, invoice("a", "iban=DE02120300000000202051", "due_total=0.00"), invoice("b", "account_number=19/0800", "prepaid_total=20.00"),
+		otherAccount, invoice("d", "withholding_total=15.00"), invoice("e", "previous_balance=50.00", "due_total=170.00"))
+	columns := f.builtIn("default").Columns
+	file, _ := f.file(csvOf("", columns[len(columns)-2].Source, columns[len(columns)-1].Source))
+	if want := "0.00,DE02120300000000202051\n100.00,19/0800\n-120.00,CZ6508000000192000145399\n105.00,\n120.00,\n"; file != want {
+		t.Errorf("got %q, want %q", file, want)
+	}
+}
+
+func TestBillsShowSeriesAndWithheldTax(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, invoice("a", "invoice_number=100", "invoice_series=A", "withholding_total=15.00"),
+		invoice("b", "invoice_number=100", "invoice_series=B"), invoice("c", "invoice_number="+strings.Repeat("7", 22)), invoice("d", "gross_total=120.005"))
+	file, omitted := f.file(f.builtIn("quickbooks"))
+	if !strings.Contains(file, `"Kranich A-100 (withheld 15.00, payable 105.00)",120.00`) || !strings.Contains(file, "\nB-100,") || omitted != "c:too_long d:precision" {
+		t.Errorf("got %s without %q", file, omitted)
+	}
+}

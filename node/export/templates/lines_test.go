@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 func TestBillLines(t *testing.T) {
@@ -61,9 +62,9 @@ func TestBillLinesAddUp(t *testing.T) {
 	random, itemised := rand.New(rand.NewPCG(1, 2)), 0
 	damaged := func(cents int64) string {
 		if random.IntN(12) == 0 {
-			return []string{"", "n/a", formatCents(-cents), formatCents(cents + 1), formatCents(cents * 10)}[random.IntN(5)]
+			return []string{"", "n/a", booking.FormatCents(-cents), booking.FormatCents(cents + 1), booking.FormatCents(cents * 10)}[random.IntN(5)]
 		}
-		return formatCents(cents)
+		return booking.FormatCents(cents)
 	}
 	for range 3000 {
 		var values []string
@@ -80,14 +81,14 @@ func TestBillLinesAddUp(t *testing.T) {
 		}
 		code, want := []string{"380", "381"}[random.IntN(2)], net+tax
 		if code == "381" {
-			want = -abs(want)
+			want = min(want, -want)
 		}
-		values = append(values, "type_code="+code, "net_total="+damaged(net), "tax_total="+damaged(tax), "gross_total="+formatCents(net+tax))
+		values = append(values, "type_code="+code, "net_total="+damaged(net), "tax_total="+damaged(tax), "gross_total="+booking.FormatCents(net+tax))
 		lines, refused := billLines(newDocumentData(invoice("a", values...)), true, untranslated)
 		var sum int64
 		for _, l := range lines {
 			hundredths, _ := doc.Cents(l.quantity)
-			sum += hundredths*l.price + 100*l.tax
+			sum += hundredths*l.price + 100*l.Tax
 		}
 		if refused == "" && sum != 100*want {
 			t.Fatalf("the lines %+v of %q do not add up to %d", lines, values, want)

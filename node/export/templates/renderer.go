@@ -8,48 +8,48 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/datev"
 )
 
 // The reasons why a template leaves out a document.
 const (
-	OtherType     datev.Reason = "other_type"
-	MissingValue  datev.Reason = "missing_value"
-	RepeatedValue datev.Reason = "repeated_value"
-	TotalsDiffer  datev.Reason = "totals"
-	CreditNote    datev.Reason = "credit_note"
-	NoTaxCode     datev.Reason = "tax_code"
-	Sample        datev.Reason = "sample"
-	FileFull      datev.Reason = "file_full"
-	Container     datev.Reason = "container"
+	OtherType     booking.Reason = "other_type"
+	MissingValue  booking.Reason = "missing_value"
+	RepeatedValue booking.Reason = "repeated_value"
+	TooLong       booking.Reason = "too_long"
+	CreditNote    booking.Reason = "credit_note"
+	NoTaxCode     booking.Reason = "tax_code"
+	Sample        booking.Reason = "sample"
+	FileFull      booking.Reason = "file_full"
 )
 
 // Refusal is the reason why a document is left out, with the heading of the column that it concerns, if any. The zero
 // value means that the document is included.
 type Refusal struct {
-	Reason datev.Reason
+	Reason booking.Reason
 	Column string
 }
 
 // Omission returns the refusal as an omission of invoice.
 func (r Refusal) Omission(invoice accounting.Invoice) accounting.Omission {
-	message := map[datev.Reason]string{
+	message := map[booking.Reason]string{
 		OtherType:     "is not of the template's document type",
 		MissingValue:  fmt.Sprintf("has no value for the required column %q", r.Column),
 		RepeatedValue: fmt.Sprintf("has the same value as another document in the column %q: export it in another file", r.Column),
-		TotalsDiffer:  "has a net total and tax that do not add up to its total: correct the amounts, or post it manually",
+		TooLong:       fmt.Sprintf("has a value that is too long for the column %q: post it manually", r.Column),
 		CreditNote:    "is a credit note, which the template excludes: post it manually",
 		NoTaxCode:     "has a tax rate without a tax code: add the code to the template",
 		Sample:        "is a sample document",
-		Container:     "was split into separate documents",
 		FileFull:      "exceeds the template's maximum number of rows: export it in another file",
 	}[r.Reason]
-	return accounting.Omission{Invoice: invoice, Reason: string(r.Reason), Column: r.Column, Message: cmp.Or(message, r.Reason.Explanation())}
+	return accounting.Omission{Invoice: invoice, Reason: string(r.Reason), Column: r.Column, Message: cmp.Or(message, datev.Explain(r.Reason))}
 }
 
 // Renderer turns documents into the rows of a template. It is not safe for concurrent use.
@@ -86,23 +86,12 @@ func (s *Service) Prepare(ctx context.Context, t accounting.ExportTemplate, tran
 	if err != nil {
 		return nil, err
 	}
-	x, all := &Renderer{Template: t, layout: layoutOf(t), translate: translate}, s.newCatalogue(t, typ, translate)
-	x.layout.Note = translate("excel", "note")
-	needsSuppliers := false
-	for i, c := range t.Columns {
-		var sources []source
-		for _, name := range slices.DeleteFunc([]string{c.Source, c.Fallback}, func(name string) bool { return name == "" }) {
-			found, ok := all.find(name)
-			if !ok {
-				return nil, errNoSource(t, i+1, name)
-			}
-			sources, needsSuppliers = append(sources, found), needsSuppliers || strings.HasPrefix(name, supplierPrefix)
-			t.Columns[i].Heading = cmp.Or(t.Columns[i].Heading, found.Title)
-		}
-		x.sources, x.layout.Headings = append(x.sources, sources), append(x.layout.Headings, t.Columns[i].Heading)
-	}
-	if !needsSuppliers {
-		return x, nil
+	x, err := newRenderer(t, s.newCatalogue(t, typ, translate))
+	needsSuppliers := slices.ContainsFunc(t.Columns, func(c accounting.TemplateColumn) bool {
+		return strings.HasPrefix(c.Source, supplierPrefix) || strings.HasPrefix(c.Fallback, supplierPrefix)
+	})
+	if err != nil || !needsSuppliers {
+		return x, err
 	}
 	if !sight.FromContext(ctx).CoversType(doc.TypeBooked) {
 		return nil, doc.Errorf(doc.Forbidden, "the template %q uses the supplier list, which requires access to all invoices", t.Name)
@@ -113,6 +102,24 @@ func (s *Service) Prepare(ctx context.Context, t accounting.ExportTemplate, tran
 	}
 	x.suppliers.datev, err = datev.Settings{State: s.cfg.State, MasterData: s.cfg.MasterData}.Load()
 	return x, err
+}
+
+// newRenderer returns a renderer that takes the columns of t from all. It fills in the headings of t.
+func newRenderer(t accounting.ExportTemplate, all *catalogue) (*Renderer, error) {
+	x := &Renderer{Template: t, layout: layoutOf(t), translate: all.translate}
+	x.layout.Note = all.translate("excel", "note")
+	for i, c := range t.Columns {
+		var sources []source
+		for _, name := range slices.DeleteFunc([]string{c.Source, c.Fallback}, func(name string) bool { return name == "" }) {
+			found, ok := all.find(name)
+			if !ok {
+				return nil, errNoSource(t, i+1, name)
+			}
+			sources, t.Columns[i].Heading = append(sources, found), cmp.Or(t.Columns[i].Heading, found.Title)
+		}
+		x.sources, x.layout.Headings = append(x.sources, sources), append(x.layout.Headings, t.Columns[i].Heading)
+	}
+	return x, nil
 }
 
 // errNoSource returns the error for a column, counted from 1, whose source does not exist.
@@ -131,7 +138,10 @@ func (x *Renderer) Rows(r doc.Record) ([][]export.Cell, Refusal) {
 	if r.Kind() != x.Template.Type {
 		return nil, Refusal{Reason: OtherType}
 	}
-	d := newDocumentData(r)
+	return x.render(newDocumentData(r))
+}
+
+func (x *Renderer) render(d *documentData) ([][]export.Cell, Refusal) {
 	if x.Template.NoCreditNotes && (d.facts.Credit || strings.HasPrefix(d.facts.Gross, "-")) {
 		return nil, Refusal{Reason: CreditNote}
 	}
@@ -149,6 +159,9 @@ func (x *Renderer) Rows(r doc.Record) ([][]export.Cell, Refusal) {
 			if cell.Value == "" && (c.Required || c.Unique) {
 				return nil, Refusal{MissingValue, c.Heading}
 			}
+			if c.MaxLength > 0 && utf8.RuneCountInString(cell.Value) > c.MaxLength {
+				return nil, Refusal{TooLong, c.Heading}
+			}
 			rows[i] = append(rows[i], cell)
 		}
 	}
@@ -156,9 +169,9 @@ func (x *Renderer) Rows(r doc.Record) ([][]export.Cell, Refusal) {
 }
 
 // split returns the data of each row of d.
-func (x *Renderer) split(d *documentData) (rows []rowData, refused datev.Reason) {
+func (x *Renderer) split(d *documentData) (rows []rowData, refused booking.Reason) {
 	if x.Template.Rows == accounting.RowsTable {
-		for i, cells := range d.tableRows(x.Template.Table) {
+		for i, cells := range d.invoice.Rows(x.Template.Table) {
 			rows = append(rows, rowData{documentData: d, index: i, cells: cells})
 		}
 	}

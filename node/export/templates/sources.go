@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 	"github.com/recto-edge/recto/node/extract/types"
 )
@@ -49,6 +50,8 @@ type rowData struct {
 type documentData struct {
 	doc.Record
 	facts      doc.Facts
+	invoice    booking.Invoice
+	booked     *booking.Booking // nil until it is needed
 	unverified map[string]bool
 	supplier   supplier
 }
@@ -58,7 +61,8 @@ func newDocumentData(r doc.Record) *documentData {
 	if r.Result == nil {
 		r.Result = &doc.Result{Type: r.Type}
 	}
-	d := &documentData{Record: r, facts: r.Result.Facts(), unverified: map[string]bool{}}
+	invoice := booking.NewInvoice(r.Result)
+	d := &documentData{Record: r, facts: invoice.Facts, invoice: invoice, unverified: map[string]bool{}}
 	for _, name := range r.Result.UnverifiedFields() {
 		d.unverified[name] = r.Review == nil || !slices.Contains(r.Review.Confirmed, name) || r.Review.Approved[name] != d.value(name)
 	}
@@ -68,43 +72,45 @@ func newDocumentData(r doc.Record) *documentData {
 // value returns a field's value, with the values of a repeated field on separate lines.
 func (d *documentData) value(field string) string { return doc.JoinValues(d.Result.Values(field)) }
 
-// tableRows returns the rows of a table field.
-func (d *documentData) tableRows(table string) (rows [][]doc.Field) {
-	for _, f := range d.Result.Fields {
-		if f.Name == table {
-			rows = append(rows, f.Rows...)
+// booking returns the booking of an invoice.
+func (d *documentData) booking() booking.Booking {
+	if d.booked == nil {
+		d.booked = new(booking.Of(d.invoice))
+	}
+	return *d.booked
+}
+
+// amountDue returns what remains payable on an invoice, and the field on which that depends most.
+func (d *documentData) amountDue() (amount, field string) {
+	if d.Kind() != doc.TypeBooked {
+		return "", ""
+	}
+	for _, field = range []string{"due_total", "prepaid_total", "gross_total"} {
+		if d.value(field) != "" {
+			break
 		}
 	}
-	return rows
+	if b := d.booking(); b.Problem == "" || b.Problem == booking.TotalsDiffer {
+		return booking.FormatCents(b.Due()), field
+	}
+	if field == "prepaid_total" {
+		return "", ""
+	}
+	return d.invoice.Signed(field, d.value(field)), field
 }
 
-// negates reports whether the document is a credit note that prints its amounts without a minus sign.
-func (d *documentData) negates() bool {
-	return d.facts.Credit && !strings.HasPrefix(d.facts.Gross, "-")
-}
-
-// signed returns an amount of the document with the sign that it has in the accounts. Some credit notes print a minus
-// sign only on the total, or only on the other amounts; all amounts then follow the sign of the net total.
-func (d *documentData) signed(field, amount string) string {
-	negate := d.negates()
-	if doc.IsDecimal(d.facts.Net) && field != d.Result.FactField("gross") && field != "due_total" && field != "prepaid_total" {
-		negate = (d.facts.Credit || strings.HasPrefix(d.facts.Gross, "-")) && !strings.HasPrefix(d.facts.Net, "-")
+// bankAccount returns the account to which an invoice is paid, and its field. If neither field for an account has a
+// value, it returns all other accounts on the invoice.
+func (d *documentData) bankAccount() (account, field string) {
+	if d.Kind() != doc.TypeBooked {
+		return "", ""
 	}
-	if !negate || !doc.IsDecimal(amount) || strings.Trim(amount, "-0.") == "" {
-		return amount
+	for _, field := range []string{"iban", "account_number"} {
+		if account := d.value(field); account != "" {
+			return account, field
+		}
 	}
-	if positive, ok := strings.CutPrefix(amount, "-"); ok {
-		return positive
-	}
-	return "-" + amount
-}
-
-// cellValue returns the value of a column in a table row.
-func cellValue(cells []doc.Field, column string) string {
-	if i := slices.IndexFunc(cells, func(f doc.Field) bool { return f.Name == column }); i >= 0 {
-		return cells[i].Value
-	}
-	return ""
+	return doc.JoinValues(d.Result.OtherAccounts), ""
 }
 
 // catalogue builds the list of the sources of a template.
@@ -149,7 +155,25 @@ func (c *catalogue) add(name, title string, kind export.CellKind, read func(*row
 
 // addComputed adds a source that is not an extracted value, and whose title is among the messages of the web interface.
 func (c *catalogue) addComputed(name string, kind export.CellKind, read func(*rowData) string) {
-	c.add(name, c.translate("template_source", strings.ReplaceAll(name, ".", "_")), kind, func(r *rowData) (string, string) { return read(r), "" })
+	c.addDerived(name, kind, func(r *rowData) (string, string) { return read(r), "" })
+}
+
+// addDerived is like addComputed for a source that is unverified if the field that read returns is.
+func (c *catalogue) addDerived(name string, kind export.CellKind, read func(*rowData) (value, field string)) {
+	c.add(name, c.translate("template_source", strings.ReplaceAll(name, ".", "_")), kind, read)
+}
+
+// addPayment adds the sources that say how to pay an invoice.
+func (c *catalogue) addPayment() {
+	c.addDerived(documentPrefix+"amount_due", export.Money, (*rowData).amountDue)
+	c.addDerived(documentPrefix+"bank_account", export.Text, (*rowData).bankAccount)
+	c.addDerived(documentPrefix+"withheld_tax", export.Money, func(r *rowData) (string, string) {
+		if withheld := r.booking().Withheld; withheld != 0 {
+			return booking.FormatCents(withheld), "withholding_total"
+		}
+		return "", ""
+	})
+	c.addDerived(documentPrefix+"full_number", export.Text, func(r *rowData) (string, string) { return r.invoice.Number(), r.Result.FactField("number") })
 }
 
 func (c *catalogue) title(f doc.FieldSpec) string {
@@ -174,7 +198,7 @@ func (c *catalogue) addFields(typ doc.Type) {
 	}
 	for _, f := range fields {
 		if export.CellKindOf(f) == export.Money && hasCreditNotes(typ) {
-			c.add(signedPrefix+f.Name, c.title(f), export.Money, func(r *rowData) (string, string) { return r.signed(f.Name, r.value(f.Name)), f.Name })
+			c.add(signedPrefix+f.Name, c.title(f), export.Money, func(r *rowData) (string, string) { return r.invoice.Signed(f.Name, r.value(f.Name)), f.Name })
 		}
 	}
 }
@@ -190,9 +214,9 @@ func (c *catalogue) addUnits(prefix string, specs []doc.FieldSpec, fieldsOf func
 func (c *catalogue) addTable(table doc.FieldSpec) {
 	read := func(r *rowData, column string) (string, string) {
 		if r.unverified[table.Name] {
-			return cellValue(r.cells, column), table.Name
+			return booking.Cell(r.cells, column), table.Name
 		}
-		return cellValue(r.cells, column), fmt.Sprintf("%s[%d].%s", table.Name, r.index, column)
+		return booking.Cell(r.cells, column), fmt.Sprintf("%s[%d].%s", table.Name, r.index, column)
 	}
 	for _, f := range table.Columns {
 		c.add(rowPrefix+f.Name, c.title(f), export.CellKindOf(f), func(r *rowData) (string, string) { return read(r, f.Name) })
@@ -201,7 +225,7 @@ func (c *catalogue) addTable(table doc.FieldSpec) {
 		if f.Type == doc.Money || f.Type == doc.Number {
 			c.add(signedRowPrefix+f.Name, c.title(f), export.CellKindOf(f), func(r *rowData) (string, string) {
 				value, field := read(r, f.Name)
-				return r.signed("", value), field
+				return r.invoice.Signed("", value), field
 			})
 		}
 	}
@@ -211,11 +235,11 @@ func (c *catalogue) addLines(taxCodes map[string]string) {
 	c.addComputed(linePrefix+"description", export.Text, func(r *rowData) string { return r.line.description })
 	c.addComputed(linePrefix+"article", export.Text, func(r *rowData) string { return r.line.article })
 	c.addComputed(linePrefix+"quantity", export.Number, func(r *rowData) string { return r.line.quantity })
-	c.addComputed(linePrefix+"unit_price", export.Money, func(r *rowData) string { return formatCents(r.line.price) })
-	c.addComputed(linePrefix+"net", export.Money, func(r *rowData) string { return formatCents(r.line.net) })
-	c.addComputed(linePrefix+"tax", export.Money, func(r *rowData) string { return formatCents(r.line.tax) })
-	c.addComputed(linePrefix+"gross", export.Money, func(r *rowData) string { return formatCents(r.line.net + r.line.tax) })
-	c.addComputed(linePrefix+"tax_rate", export.Number, func(r *rowData) string { return r.line.rate })
+	c.addComputed(linePrefix+"unit_price", export.Money, func(r *rowData) string { return booking.FormatCents(r.line.price) })
+	c.addComputed(linePrefix+"net", export.Money, func(r *rowData) string { return booking.FormatCents(r.line.Net) })
+	c.addComputed(linePrefix+"tax", export.Money, func(r *rowData) string { return booking.FormatCents(r.line.Tax) })
+	c.addComputed(linePrefix+"gross", export.Money, func(r *rowData) string { return booking.FormatCents(r.line.Net + r.line.Tax) })
+	c.addComputed(linePrefix+"tax_rate", export.Number, func(r *rowData) string { return r.line.Rate })
 	c.addComputed(linePrefix+"tax_label", export.Text, func(r *rowData) string { return r.line.taxLabel() })
 	c.addComputed(linePrefix+"tax_code", export.Text, func(r *rowData) string { return taxCodes[r.line.taxKey()] })
 }
@@ -225,13 +249,11 @@ func (c *catalogue) addProperties(typ doc.Type, displayName func(string) string)
 		c.addComputed(documentPrefix+name, kind, read)
 	}
 	if hasCreditNotes(typ) {
-		add("kind", export.Text, func(r *rowData) string {
-			if kind := invoicekind.Of(r.Result); kind != "" && len(r.Result.Fields) > 0 {
-				return c.translate("excel", "kind_"+string(kind))
-			}
-			return ""
-		})
+		add("kind", export.Text, c.kindOf)
 		add("signed_total", export.Money, func(r *rowData) string { return invoicekind.SignedBookedTotal(r.Result) })
+	}
+	if typ.Name == doc.TypeBooked || typ.Name == "" {
+		c.addPayment()
 	}
 	add("currency", export.Text, func(r *rowData) string { return r.currency() })
 	add("company", export.Text, func(r *rowData) string { return r.Result.Company })
@@ -256,22 +278,33 @@ func (c *catalogue) addProperties(typ doc.Type, displayName func(string) string)
 	add("tags", export.Text, func(r *rowData) string { return strings.Join(r.Tags, ", ") })
 	add("pages", export.Number, func(r *rowData) string { return strconv.Itoa(r.Result.Pages) })
 	add("row", export.Number, func(r *rowData) string { return strconv.Itoa(r.index + 1) })
-	add("unverified", export.Text, func(r *rowData) string {
-		var titles []string
-		for _, f := range typ.Fields {
-			for name, unverified := range r.unverified {
-				if field, _, _ := strings.Cut(name, "["); unverified && field == f.Name {
-					titles = append(titles, c.title(f))
-					break
-				}
-			}
-		}
-		return strings.Join(titles, ", ")
-	})
+	add("unverified", export.Text, func(r *rowData) string { return c.unverifiedTitles(r, typ.Fields) })
 	if typ.OpenKeys {
 		c.add(documentPrefix+"other_values", c.translate("excel", "other_values"), export.Text, func(r *rowData) (string, string) { return r.otherValues(typ) })
 	}
 	add("id", export.Text, func(r *rowData) string { return string(r.ID) })
+}
+
+// kindOf returns the translated kind of an invoice, or "".
+func (c *catalogue) kindOf(r *rowData) string {
+	if kind := invoicekind.Of(r.Result); kind != "" && len(r.Result.Fields) > 0 {
+		return c.translate("excel", "kind_"+string(kind))
+	}
+	return ""
+}
+
+// unverifiedTitles lists the titles of those fields that are unverified or have an unverified cell.
+func (c *catalogue) unverifiedTitles(r *rowData, fields []doc.FieldSpec) string {
+	var titles []string
+	for _, f := range fields {
+		for name, unverified := range r.unverified {
+			if field, _, _ := strings.Cut(name, "["); unverified && field == f.Name {
+				titles = append(titles, c.title(f))
+				break
+			}
+		}
+	}
+	return strings.Join(titles, ", ")
 }
 
 // currency returns the currency of the document's totals, or else that of its first amount.

@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // The limits of a template, which every node holds in memory.
@@ -57,6 +58,8 @@ func normalise(t accounting.ExportTemplate) (accounting.ExportTemplate, error) {
 		return t, doc.Errorf(doc.Invalid, "a template needs between 1 and %d columns", MaxColumns)
 	case len(encoded) > maxSize || utf8.RuneCountInString(t.Notes) > maxText:
 		return t, doc.Errorf(doc.Invalid, "the template is too large: shorten its texts")
+	case slices.ContainsFunc(t.Columns, func(c accounting.TemplateColumn) bool { return c.MaxLength < 0 }):
+		return t, doc.Errorf(doc.Invalid, "the maximum length of a column must be a positive whole number")
 	case t.MaxRows < 0:
 		return t, doc.Errorf(doc.Invalid, "the maximum number of rows must be a positive whole number")
 	case t.DateFormat != "" && !isDateFormat(t.DateFormat):
@@ -87,7 +90,7 @@ func normaliseTaxCodes(codes map[string]string) (map[string]string, error) {
 	for written, code := range codes {
 		key := written
 		if key != "AE" && key != "K" && key != otherRate {
-			key = shortestDecimal(strings.Replace(strings.Trim(key, " %"), ",", ".", 1))
+			key = booking.ShortestDecimal(strings.Replace(strings.Trim(key, " %"), ",", ".", 1))
 		}
 		if _, repeated := out[key]; key == "" || repeated || !isLine(code, maxText) {
 			return nil, doc.Errorf(doc.Invalid, "invalid tax code for %q: name each rate once, as a number, AE, K or other", written)

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/xml"
 	"strings"
+
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // xmlElement is an XML element under construction. An element without any text in its subtree is omitted from the
@@ -65,7 +67,7 @@ func (n xmlElement) write(out *bytes.Buffer, indent string) {
 
 // amountElement returns an element with an amount in the invoice's currency.
 func (b *invoiceBuilder) amountElement(name string, cents int64) xmlElement {
-	return textElement(name, formatCents(cents), [2]string{"currencyID", b.currency})
+	return textElement(name, booking.FormatCents(cents), [2]string{"currencyID", b.currency})
 }
 
 // optionalAmount is like amountElement but returns an empty element for zero.
@@ -88,17 +90,21 @@ func (b *invoiceBuilder) rootElement() xmlElement {
 	if b.summed {
 		note = "The lines are the sums by tax rate: see the original for the items."
 	}
-	if due == "" && b.sums.due > 0 {
+	if b.booked.Withheld != 0 { // EN 16931 has no withholding tax
+		note = strings.TrimSpace(note + " The prepaid amount includes " + booking.FormatCents(b.orient(b.booked.Withheld)) + " of withheld tax.")
+	}
+	if due == "" && b.orient(b.booked.Due()) > 0 {
 		terms = "No due date was found on the invoice."
 	}
 	root := parentElement(kind,
 		textElement("cbc:CustomizationID", "urn:cen.eu:en16931:2017"),
-		textElement("cbc:ID", b.fieldValue("invoice_number")), textElement("cbc:IssueDate", b.fieldValue("invoice_date")))
+		textElement("cbc:ID", b.invoice.Number()), textElement("cbc:IssueDate", b.fieldValue("invoice_date")))
 	if !b.facts.Credit {
 		root.children = append(root.children, textElement("cbc:DueDate", due))
 	}
 	root.children = append(root.children, code, textElement("cbc:Note", note), textElement("cbc:DocumentCurrencyCode", b.currency),
 		textElement("cbc:BuyerReference", b.fieldValue("buyer_reference")), parentElement("cac:OrderReference", textElement("cbc:ID", b.fieldValue("order_reference"))),
+		parentElement("cac:BillingReference", parentElement("cac:InvoiceDocumentReference", textElement("cbc:ID", b.fieldValue("preceding_invoice")))),
 		parentElement("cac:AccountingSupplierParty", b.partyElement("seller", b.seller)), parentElement("cac:AccountingCustomerParty", b.partyElement("buyer", b.buyer)),
 		b.deliveryElement(), b.paymentMeansElement(due), parentElement("cac:PaymentTerms", textElement("cbc:Note", terms)))
 	root.children = append(root.children, b.allowanceChargeElements()...)
@@ -118,7 +124,7 @@ func taxSchemeElement(id string) xmlElement {
 // country code.
 func (b *invoiceBuilder) partyElement(role, country string) xmlElement {
 	vat, taxNo, id := b.fieldValue(role+"_vat_id"), "", ""
-	if b.taxes[0].category == "O" { // category O forbids a VAT number
+	if b.taxes[0].Category == "O" { // category O forbids a VAT number
 		vat = ""
 	}
 	if role == "seller" {
@@ -138,7 +144,7 @@ func (b *invoiceBuilder) partyElement(role, country string) xmlElement {
 	if vat != "" {
 		out.children = append(out.children, parentElement("cac:PartyTaxScheme", textElement("cbc:CompanyID", vat), taxSchemeElement("VAT")))
 	}
-	if taxNo != "" && b.taxes[0].category != "O" {
+	if taxNo != "" && b.taxes[0].Category != "O" {
 		out.children = append(out.children, parentElement("cac:PartyTaxScheme", textElement("cbc:CompanyID", taxNo), taxSchemeElement("FC")))
 	}
 	out.children = append(out.children, parentElement("cac:PartyLegalEntity", textElement("cbc:RegistrationName", b.fieldValue(role+"_name"))))
@@ -150,7 +156,7 @@ func (b *invoiceBuilder) partyElement(role, country string) xmlElement {
 func (b *invoiceBuilder) deliveryElement() xmlElement {
 	date, country := b.fieldValue("delivery_date"), ""
 	for _, g := range b.taxes {
-		if g.category == "K" { // intra-community supply requires country and date
+		if g.Category == "K" { // intra-community supply requires country and date
 			country = b.buyer
 			if date == "" {
 				date = b.fieldValue("invoice_date")
@@ -182,13 +188,13 @@ func (b *invoiceBuilder) paymentMeansElement(due string) xmlElement {
 
 // taxCategoryElement returns a UBL element with the tax category and tax rate of g. name is the element's XML
 // name. If withReason is set, the element also states the reason for a tax exemption.
-func (b *invoiceBuilder) taxCategoryElement(name string, g taxGroup, withReason bool) xmlElement {
-	out := parentElement(name, textElement("cbc:ID", g.category))
-	if g.category != "O" {
-		out.children = append(out.children, textElement("cbc:Percent", g.rate))
+func (b *invoiceBuilder) taxCategoryElement(name string, g booking.TaxClass, withReason bool) xmlElement {
+	out := parentElement(name, textElement("cbc:ID", g.Category))
+	if g.Category != "O" {
+		out.children = append(out.children, textElement("cbc:Percent", g.Rate))
 	}
 	if withReason {
-		out.children = append(out.children, textElement("cbc:TaxExemptionReasonCode", exemptionReasons[g.category][0]), textElement("cbc:TaxExemptionReason", exemptionReasons[g.category][1]))
+		out.children = append(out.children, textElement("cbc:TaxExemptionReasonCode", exemptionReasons[g.Category][0]), textElement("cbc:TaxExemptionReason", exemptionReasons[g.Category][1]))
 	}
 	out.children = append(out.children, taxSchemeElement("VAT"))
 	return out
@@ -203,7 +209,7 @@ func (b *invoiceBuilder) allowanceChargeElements() []xmlElement {
 	}{{"false", "Discount", b.allowance}, {"true", "Charges", b.charge}} {
 		if c.cents != 0 {
 			out = append(out, parentElement("cac:AllowanceCharge", textElement("cbc:ChargeIndicator", c.charge), textElement("cbc:AllowanceChargeReason", c.reason),
-				b.amountElement("cbc:Amount", c.cents), b.taxCategoryElement("cac:TaxCategory", b.taxes[0], false)))
+				b.amountElement("cbc:Amount", c.cents), b.taxCategoryElement("cac:TaxCategory", b.taxes[0].TaxClass, false)))
 		}
 	}
 	return out
@@ -211,20 +217,25 @@ func (b *invoiceBuilder) allowanceChargeElements() []xmlElement {
 
 // taxTotalElement returns the cac:TaxTotal element with one subtotal per tax group.
 func (b *invoiceBuilder) taxTotalElement() xmlElement {
-	out := parentElement("cac:TaxTotal", b.amountElement("cbc:TaxAmount", b.sums.tax))
+	_, tax := b.booked.NetAndTax()
+	out := parentElement("cac:TaxTotal", b.amountElement("cbc:TaxAmount", b.orient(tax)))
 	for _, g := range b.taxes {
-		out.children = append(out.children, parentElement("cac:TaxSubtotal", b.amountElement("cbc:TaxableAmount", g.basis), b.amountElement("cbc:TaxAmount", g.tax),
-			b.taxCategoryElement("cac:TaxCategory", g, true)))
+		out.children = append(out.children, parentElement("cac:TaxSubtotal", b.amountElement("cbc:TaxableAmount", g.Net), b.amountElement("cbc:TaxAmount", g.Tax),
+			b.taxCategoryElement("cac:TaxCategory", g.TaxClass, true)))
 	}
 	return out
 }
 
 // monetaryTotalElement returns the cac:LegalMonetaryTotal element.
 func (b *invoiceBuilder) monetaryTotalElement() xmlElement {
+	net, _ := b.booked.NetAndTax()
+	net = b.orient(net + b.booked.Other)
 	return parentElement("cac:LegalMonetaryTotal",
-		b.amountElement("cbc:LineExtensionAmount", b.sums.net+b.allowance-b.charge), b.amountElement("cbc:TaxExclusiveAmount", b.sums.net), b.amountElement("cbc:TaxInclusiveAmount", b.sums.gross),
-		b.optionalAmount("cbc:AllowanceTotalAmount", b.allowance), b.optionalAmount("cbc:ChargeTotalAmount", b.charge), b.optionalAmount("cbc:PrepaidAmount", b.sums.prepaid),
-		b.optionalAmount("cbc:PayableRoundingAmount", b.sums.rounding), b.amountElement("cbc:PayableAmount", b.sums.due))
+		b.amountElement("cbc:LineExtensionAmount", net+b.allowance-b.charge), b.amountElement("cbc:TaxExclusiveAmount", net),
+		b.amountElement("cbc:TaxInclusiveAmount", b.orient(b.booked.Total-b.booked.Rounding)),
+		b.optionalAmount("cbc:AllowanceTotalAmount", b.allowance), b.optionalAmount("cbc:ChargeTotalAmount", b.charge),
+		b.optionalAmount("cbc:PrepaidAmount", b.orient(b.booked.Prepaid+b.booked.Withheld)),
+		b.optionalAmount("cbc:PayableRoundingAmount", b.orient(b.booked.Rounding)), b.amountElement("cbc:PayableAmount", b.orient(b.booked.Due())))
 }
 
 // lineElement returns the element for one line. kind is "Invoice" or "CreditNote".

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // invoiceLine is a line item of the e-invoice. Its total is in cents.
@@ -15,7 +15,7 @@ type invoiceLine struct {
 	quantity, unit    string
 	price             string
 	total             int64
-	tax               taxGroup
+	tax               booking.TaxClass
 }
 
 // chooseLines sets the line items of the e-invoice. It uses the extracted line items if they add up to the taxable
@@ -24,19 +24,18 @@ type invoiceLine struct {
 func (b *invoiceBuilder) chooseLines() {
 	lines, ok := b.extractedLines()
 	if ok {
-		b.allowance, _ = doc.Cents(b.fieldValue("allowance_total"))
-		b.charge, _ = doc.Cents(b.fieldValue("charge_total"))
+		b.allowance, b.charge = b.orient(b.invoice.Amount("allowance_total")), b.orient(b.invoice.Amount("charge_total"))
 		if len(b.taxes) > 1 && (b.allowance != 0 || b.charge != 0) || b.allowance < 0 || b.charge < 0 { // their tax rate is unknown
 			b.allowance, b.charge = 0, 0
 		}
 		for _, g := range b.taxes {
 			sum := b.charge - b.allowance
 			for _, l := range lines {
-				if l.tax == g {
+				if l.tax == g.TaxClass {
 					sum += l.total
 				}
 			}
-			ok = ok && sum == g.basis
+			ok = ok && sum == g.Net
 		}
 	}
 	if ok {
@@ -46,11 +45,22 @@ func (b *invoiceBuilder) chooseLines() {
 	b.summed, b.allowance, b.charge = true, 0, 0
 	for i, g := range b.taxes {
 		name := "Total without tax"
-		if g.rate != "0" {
-			name = "Total taxed at " + g.rate + " %"
+		if g.Rate != "0" {
+			name = "Total taxed at " + g.Rate + " %"
 		}
-		b.lines = append(b.lines, withConsistentPrice(invoiceLine{id: strconv.Itoa(i + 1), name: name, total: g.basis, tax: g}))
+		b.lines = append(b.lines, withConsistentPrice(invoiceLine{id: strconv.Itoa(i + 1), name: name, total: g.Net, tax: g.TaxClass}))
 	}
+}
+
+// addOtherAmounts adds the untaxed amounts that follow the tax as a line, because EN 16931 has no other place for them.
+func (b *invoiceBuilder) addOtherAmounts() {
+	other := b.orient(b.booked.Other)
+	if other == 0 {
+		return
+	}
+	class := b.withCategory(booking.TaxClass{Rate: booking.ZeroRate})
+	b.taxes = booking.Merge(b.taxes, booking.Line{TaxClass: class, Net: other})
+	b.lines = append(b.lines, withConsistentPrice(invoiceLine{id: strconv.Itoa(len(b.lines) + 1), name: "Other amounts", total: other, tax: class}))
 }
 
 // extractedLines converts the extracted line items. It returns false if there are none, or if one lacks a total, a
@@ -58,24 +68,24 @@ func (b *invoiceBuilder) chooseLines() {
 func (b *invoiceBuilder) extractedLines() ([]invoiceLine, bool) {
 	var out []invoiceLine
 	for _, row := range b.tableRows("line_items") {
-		total, ok := doc.Cents(row["line_total"])
+		total, ok := b.invoice.Cents(row["line_total"])
 		if !ok {
 			return nil, false
 		}
 		l := invoiceLine{
 			id: strconv.Itoa(len(out) + 1), name: row["description"], article: row["article_no"],
-			quantity: row["quantity"], unit: unitCode(row["unit"]), price: row["unit_price"], total: total, tax: b.taxes[0],
+			quantity: row["quantity"], unit: unitCode(row["unit"]), price: row["unit_price"], total: b.orient(total), tax: b.taxes[0].TaxClass,
 		}
 		if l.name == "" {
 			l.name = l.article
 		}
 		if len(b.taxes) > 1 {
-			rate, _ := normaliseRate(row["tax_rate"])
-			i := slices.IndexFunc(b.taxes, func(g taxGroup) bool { return g.rate == rate })
+			rate := booking.ShortestDecimal(row["tax_rate"])
+			i := slices.IndexFunc(b.taxes, func(g booking.Line) bool { return g.Rate == rate })
 			if i < 0 {
 				return nil, false
 			}
-			l.tax = b.taxes[i]
+			l.tax = b.taxes[i].TaxClass
 		}
 		if l.name == "" {
 			return nil, false
@@ -95,9 +105,9 @@ func withConsistentPrice(l invoiceLine) invoiceLine {
 		return l
 	}
 	l.unit = "C62"
-	l.quantity, l.price = "1", formatCents(l.total)
+	l.quantity, l.price = "1", booking.FormatCents(l.total)
 	if l.total < 0 {
-		l.quantity, l.price = "-1", formatCents(-l.total)
+		l.quantity, l.price = "-1", booking.FormatCents(-l.total)
 	}
 	return l
 }

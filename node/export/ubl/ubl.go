@@ -4,11 +4,11 @@
 package ubl
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // Media is the content type of the output of Write.
@@ -34,21 +34,22 @@ func Write(r doc.Record) ([]byte, error) {
 			return nil, missingFieldError(name)
 		}
 	}
-	sums, err := v.readTotals()
+	b := invoiceBuilder{extractedValues: v, invoice: booking.NewInvoice(r.Result), facts: r.Result.Facts()}
+	err := b.setAmounts(booking.Of(b.invoice))
 	if err != nil {
 		return nil, err
 	}
-	b := invoiceBuilder{extractedValues: v, facts: r.Result.Facts(), sums: sums}
 	if b.currency = b.facts.Currency; b.currency == "" {
 		return nil, missingFieldError("currency")
 	}
 	if b.seller, b.buyer, err = v.countries(); err != nil {
 		return nil, err
 	}
-	if err := b.groupTaxes(); err != nil {
+	if err := b.checkTaxNumbers(); err != nil {
 		return nil, err
 	}
 	b.chooseLines()
+	b.addOtherAmounts()
 	return b.rootElement().marshal(), nil
 }
 
@@ -83,57 +84,6 @@ func (v extractedValues) tableRows(name string) []map[string]string {
 		out = append(out, cells)
 	}
 	return out
-}
-
-// invoiceTotals holds the totals of an invoice in cents.
-type invoiceTotals struct{ net, tax, gross, prepaid, rounding, due int64 }
-
-// readTotals returns the invoice's totals, deriving any of net, tax and gross that is missing. It fails if the
-// totals are inconsistent.
-func (v extractedValues) readTotals() (s invoiceTotals, err error) {
-	net, hasNet := doc.Cents(v.fieldValue("net_total"))
-	tax, hasTax := doc.Cents(v.fieldValue("tax_total"))
-	gross, hasGross := doc.Cents(v.fieldValue("gross_total"))
-	if !hasGross && !hasNet {
-		if gross, hasGross = doc.Cents(v.fieldValue("due_total")); !hasGross {
-			return s, missingFieldError("gross_total")
-		}
-	}
-	switch {
-	case !hasNet && !hasTax:
-		net = gross // no tax is shown
-	case !hasNet:
-		net = gross - tax
-	case !hasGross:
-		gross = net + tax
-	case !hasTax:
-		tax = gross - net
-	}
-	if net+tax != gross {
-		return s, doc.Errorf(doc.Invalid, "net_total %s and tax_total %s do not add up to gross_total %s: correct the value that was misread", formatCents(net), formatCents(tax), formatCents(gross))
-	}
-	s = invoiceTotals{net: net, tax: tax, gross: gross, due: gross}
-	s.prepaid, _ = doc.Cents(v.fieldValue("prepaid_total"))
-	s.due -= s.prepaid
-	balance, _ := doc.Cents(v.fieldValue("previous_balance")) // earlier invoices are payable on their own
-	if due, ok := doc.Cents(v.fieldValue("due_total")); ok && due-balance != s.due {
-		due -= balance
-		if d := due - s.due; d > -100 && d < 100 {
-			s.rounding = d // cash rounding
-		} else { // a prepayment is not always printed
-			s.prepaid = gross - due
-		}
-		s.due = due
-	}
-	return s, nil
-}
-
-func formatCents(cents int64) string {
-	sign := ""
-	if cents < 0 {
-		sign, cents = "-", -cents
-	}
-	return fmt.Sprintf("%s%d.%02d", sign, cents/100, cents%100)
 }
 
 // countries returns the country codes of seller and buyer, from the address, the VAT number or, for the seller,
@@ -171,10 +121,11 @@ func (v extractedValues) countries() (seller, buyer string, err error) {
 type invoiceBuilder struct {
 	extractedValues
 	facts         doc.Facts
-	sums          invoiceTotals
+	invoice       booking.Invoice
+	booked        booking.Booking
 	currency      string
 	seller, buyer string // countries
-	taxes         []taxGroup
+	taxes         []booking.Line
 	lines         []invoiceLine
 	// allowance is the document-level discount, in cents.
 	allowance int64

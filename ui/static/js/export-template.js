@@ -141,10 +141,11 @@ export function startTemplates() {
   const form = document.querySelector('[data-template-editor]');
   if (form) startEditor(form);
   // A choice with the pointer applies at once. Arrow keys change a closed select too, and must not reload the page.
-  const choice = document.querySelector('[data-template-choice]');
   let byKeyboard = false;
-  choice?.addEventListener('keydown', () => { byKeyboard = true; });
-  choice?.addEventListener('pointerdown', () => { byKeyboard = false; });
-  choice?.addEventListener('change', () => { if (!byKeyboard) choice.form.requestSubmit(); });
+  for (const choice of document.querySelectorAll('[data-template-choice]')) {
+    choice.addEventListener('keydown', () => { byKeyboard = true; });
+    choice.addEventListener('pointerdown', () => { byKeyboard = false; });
+    choice.addEventListener('change', () => { if (!byKeyboard) choice.form.requestSubmit(); });
+  }
   document.querySelector('[data-unreviewed]')?.addEventListener('change', (e) => e.target.form.requestSubmit());
 }

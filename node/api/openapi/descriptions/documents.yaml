@@ -410,7 +410,7 @@ schemas:
     description: Options of an export batch.
     properties:
       format: "File format: datev, csv, xlsx, jsonl or parquet. Required unless template is set."
-      template: ID or name of an export template for invoices.
+      template: ID or name of an export template.
       language: "Language of the template's default headings: en, de or fr. Default: the user's language or the Accept-Language header."
       all: If true, invoices that an earlier batch of this format contains are included again.
       datev: "DATEV settings for this batch. Default: those stored on the DATEV page. The setting skip is implied."
@@ -441,21 +441,23 @@ schemas:
     description: The total of a batch in one currency.
     properties:
       currency: Currency code (ISO 4217). Empty for invoices that state none.
-      amount: Sum of the gross totals, less credit notes.
+      amount: Sum of the gross totals, less credit notes. Empty if none of the documents has a total.
       documents: Number of documents in this currency.
   accounting.BatchPreview:
     description: The batch that a request would create.
     properties:
-      invoices: The invoices that would be exported.
+      invoices: The documents that would be exported, of whatever type.
       totals: Totals by currency.
       omitted: The selected invoices that would be left out.
       changes: Changes to exported documents that no batch of this format has reported yet, regardless of the filters.
       already_exported: Number of selected invoices that an earlier batch of this format contains.
+      type: Type of the documents. Absent for invoices.
       digest: Identifies this preview. Pass it as expect when creating the batch.
   accounting.Batch:
     description: A stored export batch.
     properties:
-      number: Batch number, counted from 1 across all formats.
+      number: Batch number, counted from 1 across all formats and types.
+      type: Type of the documents. Absent for invoices.
       format: File format.
       all: True if already exported invoices were included.
       created_at: When the batch was created.

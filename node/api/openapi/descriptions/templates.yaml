@@ -40,6 +40,7 @@ schemas:
       value: Constant text, or the text to use if the sources are empty.
       required: If true, a document without a value is left out.
       unique: If true, a document without a value, or with the value of another document in the file, is left out.
+      max_length: A document whose value has more characters is left out. Zero means no limit.
   accounting.TemplateSource:
     description: A value that a column can show.
     properties:

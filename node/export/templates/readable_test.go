@@ -1,41 +1,15 @@
-package export
+package templates
 
 import (
 	"bytes"
-	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
-
-func (s shelf) Get(_ context.Context, id doc.ID) (doc.Record, error) {
-	i := slices.IndexFunc(s, func(r doc.Record) bool { return r.ID == id })
-	if i < 0 {
-		return doc.Record{}, doc.Errorf(doc.NotFound, "there is no document %s", id)
-	}
-	return s[i], nil
-}
-
-// List gives two documents at a time, the last one first.
-func (s shelf) List(_ context.Context, q doc.Query) (doc.List, error) {
-	var out doc.List
-	from := len(s)
-	if q.Cursor != "" {
-		from = slices.IndexFunc(s, func(r doc.Record) bool { return string(r.ID) == q.Cursor })
-	}
-	for i := from - 1; i >= 0 && i >= from-2; i-- {
-		out.Documents = append(out.Documents, doc.Summary{ID: s[i].ID})
-		if out.Next = string(s[i].ID); i == 0 {
-			out.Next = ""
-		}
-	}
-	return out, nil
-}
 
 // german says some words; what it does not know stays.
 func german(group, word string) string {
@@ -71,19 +45,27 @@ assert [c.value for c in lines[2]][:5] == ["Müller & Söhne <GmbH>", "0012E5", 
 // An accountant's file: in the order of the list, or of what was ticked, with headings in words.
 func TestReadable_IsForPeople(t *testing.T) {
 	t.Parallel()
-	typ, docs := invoice, some(5)
-	typ.Title = "Bill"
-	for i := range docs {
-		docs[i].Result.Field("total").Accepted = false
+	bill := doc.Type{Name: "bill", Title: "Bill", Fields: append(specs("number:identifier seller_name:name date:date total:money"),
+		doc.FieldSpec{Name: "line_items", Type: doc.Table, Columns: specs("description:text quantity:number row:identifier")},
+		doc.FieldSpec{Name: "taxes", Type: doc.Table, Columns: specs("rate:percent")})}
+	var docs []doc.Record
+	for _, id := range []doc.ID{"a", "b", "c", "d", "e"} {
+		r := record(id, "bill", "number=0012E5", "seller_name=Müller & Söhne <GmbH>", "date=2026-11-02", "total=-1234.50",
+			"line_items:description=@home,quantity=0.333,row=A")
+		r.Result.Field("total").Accepted = false
+		docs = append(docs, r)
 	}
+	docs[2].State = doc.StateReview
+	s := newFixture(t, docs...)
+	s.types = append(s.types, bill)
 	python := "/usr/bin/python3"
 	testenv.Require(t, "openpyxl", exec.CommandContext(t.Context(), python, "-c", "import openpyxl").Run())
 	ticked := []doc.ID{docs[3].ID, docs[0].ID, docs[4].ID, docs[1].ID, docs[2].ID}
 	for name, c := range map[string]struct {
 		ids   []doc.ID
 		order []int
-	}{"as listed": {nil, []int{4, 3, 2, 1, 0}}, "as ticked": {ticked, []int{3, 0, 4, 1, 2}}} {
-		f, err := NewReadable(docs, doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: c.ids}, typ, german)
+	}{"as listed": {nil, []int{0, 1, 2, 3, 4}}, "as ticked": {ticked, []int{3, 0, 4, 1, 2}}} {
+		f, err := s.NewWorkbook(t.Context(), doc.Export{Format: doc.ExportXLSX, Query: doc.Query{Type: "bill"}, IDs: c.ids}, german)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -104,7 +86,7 @@ func TestReadable_IsForPeople(t *testing.T) {
 			t.Errorf("%s: %v\n%s", name, err, said)
 		}
 	}
-	if _, err := NewReadable(docs, doc.Export{Format: doc.ExportCSV}, typ, german); doc.CodeOf(err) != doc.Invalid {
+	if _, err := s.NewWorkbook(t.Context(), doc.Export{Format: doc.ExportCSV}, german); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("a readable CSV file: %v", err)
 	}
 }

@@ -1,4 +1,4 @@
-package datev
+package booking
 
 import (
 	"github.com/recto-edge/recto/node/doc"
@@ -17,25 +17,22 @@ const (
 	fullyPaid
 )
 
-// maxRoundingCents is the largest difference between the total and the amount due that counts as rounding.
-const maxRoundingCents = 100
-
-// deductionOf returns what the invoice r deducts. booked is its total before withheld taxes, in cents.
-func deductionOf(r *doc.Result, booked int64) deduction {
+// deductionOf returns what the invoice v deducts. booked is its total before withheld taxes, in cents.
+func deductionOf(v Invoice, booked int64) deduction {
 	cents := func(name string) int64 {
-		n, _ := doc.Cents(fieldOf(r, name).Value)
+		n, _ := doc.Cents(v.field(name).Value)
 		return n
 	}
-	stated, _ := doc.Cents(r.Facts().Gross)
+	stated, _ := doc.Cents(v.Facts.Gross)
 	withholding, split, adjustment := cents("withholding_total"), cents("split_payment_total"), cents("due_adjustment")
 	withheld := max(withholding+split-(booked-stated), 0) // the taxes that the stated total does not deduct
 
 	paid := max(cents("prepaid_total"), -cents("prepaid_total"))
-	if due, ok := doc.Cents(fieldOf(r, "due_total").Value); paid == 0 && ok && fieldOf(r, "due_total").Accepted {
+	if due, ok := doc.Cents(v.field("due_total").Value); paid == 0 && ok && v.field("due_total").Accepted {
 		if payments := cents("paid_total"); payments > 0 && stated-due >= payments {
 			adjustment = 0 // it includes these payments
 		}
-		if gap := stated + adjustment + cents("previous_balance") - due; gap > maxRoundingCents {
+		if gap := stated + adjustment + cents("previous_balance") - due; gap > maxRounding {
 			paid = gap
 		}
 	}
@@ -48,7 +45,7 @@ func deductionOf(r *doc.Result, booked int64) deduction {
 		return fullyPaid
 	case paid != 0:
 		return partPaid
-	case other > maxRoundingCents && other != cents("tax_total"):
+	case other > maxRounding && other != cents("tax_total"):
 		return itemised
 	}
 	return noDeduction

@@ -1,4 +1,4 @@
-package datev
+package booking
 
 import (
 	"slices"
@@ -13,22 +13,22 @@ import (
 type invoiceKey struct{ supplier, number string }
 
 // precedingKey returns the key of the invoice that e refers to. Its number is empty if e refers to none.
-func (e *entry) precedingKey() invoiceKey {
+func (e *Entry) precedingKey() invoiceKey {
 	if fiscalID := identity.FiscalKey(e.preceding); fiscalID != "" {
 		return invoiceKey{number: fiscalID}
 	}
-	return invoiceKey{e.supplier, doc.NumberKey(e.preceding)}
+	return invoiceKey{e.Supplier, doc.NumberKey(e.preceding)}
 }
 
 // keys returns the keys by which another invoice can refer to e. A correction often repeats the number of its
 // original, so it has only its fiscal ID.
-func (e *entry) keys() []invoiceKey {
+func (e *Entry) keys() []invoiceKey {
 	var keys []invoiceKey
 	if e.fiscalID != "" {
 		keys = append(keys, invoiceKey{number: e.fiscalID})
 	}
 	for _, number := range []string{e.number.Text, e.number.String()} {
-		key := invoiceKey{e.supplier, doc.NumberKey(number)}
+		key := invoiceKey{e.Supplier, doc.NumberKey(number)}
 		if fiscalID := identity.FiscalKey(number); fiscalID != "" {
 			key = invoiceKey{number: fiscalID}
 		}
@@ -40,7 +40,7 @@ func (e *entry) keys() []invoiceKey {
 }
 
 // isReplacement reports whether e is a correction that states a new total. One with a negative total is a refund.
-func (e *entry) isReplacement() bool { return e.kind == invoicekind.Correction && e.cents >= 0 }
+func (e *Entry) isReplacement() bool { return e.kind == invoicekind.Correction && e.cents >= 0 }
 
 // refund is an amount that a supplier has credited.
 type refund struct {
@@ -50,14 +50,14 @@ type refund struct {
 
 // references records how the invoices of a batch refer to each other.
 type references struct {
-	targets map[invoiceKey][]*entry
+	targets map[invoiceKey][]*Entry
 	// referrers counts the corrections and refunds that name each key.
 	referrers map[invoiceKey]int
 	refunds   map[refund]bool
 }
 
-func newReferences(entries []*entry) references {
-	refs := references{map[invoiceKey][]*entry{}, map[invoiceKey]int{}, map[refund]bool{}}
+func newReferences(entries []*Entry) references {
+	refs := references{map[invoiceKey][]*Entry{}, map[invoiceKey]int{}, map[refund]bool{}}
 	for _, e := range entries {
 		if e.kind == invoicekind.Invoice || e.kind == invoicekind.Advance || e.isReplacement() {
 			for _, key := range e.keys() {
@@ -68,7 +68,7 @@ func newReferences(entries []*entry) references {
 			refs.referrers[e.precedingKey()]++
 		}
 		if e.cents < 0 {
-			refs.refunds[refund{e.supplier, -e.cents}] = true
+			refs.refunds[refund{e.Supplier, -e.cents}] = true
 		}
 	}
 	return refs
@@ -76,17 +76,17 @@ func newReferences(entries []*entry) references {
 
 // replacedBy returns the invoice that the correction e replaces and the corrections in between, or else the reason
 // why e cannot be booked in their place.
-func (refs references) replacedBy(e *entry) (replaced []*entry, why Reason) {
+func (refs references) replacedBy(e *Entry) (replaced []*Entry, why Reason) {
 	for e.isReplacement() {
 		key := e.precedingKey()
 		found := refs.targets[key]
 		switch {
-		case slices.ContainsFunc(found, func(o *entry) bool { return o.exported || o.why == OriginalExported }):
+		case slices.ContainsFunc(found, func(o *Entry) bool { return o.exported || o.Why == OriginalExported }):
 			return nil, OriginalExported
 		case len(found) == 0 && key.number != "" && e.replacedInReview && refs.referrers[key] == 1:
 			return replaced, "" // the reviewer's answer has rejected the original
 		case len(found) != 1 || refs.referrers[key] != 1 || found[0].replacedEarlier || slices.Contains(replaced, found[0]),
-			refs.refunds[refund{found[0].supplier, found[0].cents}]:
+			refs.refunds[refund{found[0].Supplier, found[0].cents}]:
 			return nil, Correction
 		}
 		e = found[0]
@@ -98,23 +98,23 @@ func (refs references) replacedBy(e *entry) (replaced []*entry, why Reason) {
 // checkCorrections books a correction with a positive total in place of the invoice that it names, if that invoice
 // is in the batch and nothing else corrects or refunds it. Any other such correction is left out: it may be a
 // refund, or its original may have been booked already.
-func checkCorrections(entries []*entry) {
+func checkCorrections(entries []*Entry) {
 	refs := newReferences(entries)
 	for _, e := range entries {
-		if !e.isReplacement() || e.why != "" || e.exported {
+		if !e.isReplacement() || e.Why != "" || e.exported {
 			continue
 		}
-		var replaced []*entry
-		replaced, e.why = refs.replacedBy(e)
+		var replaced []*Entry
+		replaced, e.Why = refs.replacedBy(e)
 		for _, original := range replaced {
-			original.why = Replaced
+			original.Why = Replaced
 		}
 	}
 }
 
 // checkRefundsOfReplaced leaves out the refunds of invoices that an exported correction replaces. They would reverse
 // a booking that was never made.
-func checkRefundsOfReplaced(entries []*entry) {
+func checkRefundsOfReplaced(entries []*Entry) {
 	replaced := map[invoiceKey]bool{}
 	for _, e := range entries {
 		if e.exported && e.isReplacement() {
@@ -128,7 +128,7 @@ func checkRefundsOfReplaced(entries []*entry) {
 	}
 	for _, e := range entries {
 		if key := e.precedingKey(); e.cents < 0 && key.number != "" && replaced[key] {
-			e.leaveOut(Correction)
+			e.LeaveOut(Correction)
 		}
 	}
 }

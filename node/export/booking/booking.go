@@ -1,0 +1,201 @@
+// Package booking decides what an invoice adds to the accounts. Of derives the amounts of one invoice, and a Planner
+// decides which of several invoices are booked. The accounting formats only render the result.
+package booking
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/invoiceno"
+	"github.com/recto-edge/recto/node/export/invoicekind"
+)
+
+// maxRounding is the largest difference, in cents, that counts as rounding. Some countries round totals to whole units.
+const maxRounding = 99
+
+// Booking holds the amounts of an invoice in cents. They are negative for a credit note.
+type Booking struct {
+	// Total is what the invoice adds to the supplier's account. It includes Withheld and Prepaid.
+	Total int64
+	// Lines has one line for each tax class, and at least one. Lines, Other and Rounding add up exactly to Total.
+	Lines []Line
+	// Other is the untaxed sum of the charges, allowances and duties that follow the tax.
+	Other int64
+	// Rounding is the untaxed difference by which the supplier rounded the total or the amount due.
+	Rounding int64
+	// Withheld is the tax that the buyer pays to the state, and Prepaid what else is no longer payable.
+	Withheld, Prepaid int64
+	// StatesTax is false if the invoice has a total but says nothing about tax.
+	StatesTax bool
+	// Problem is the reason why the invoice cannot be booked, or "". With TotalsDiffer, Lines holds the stated net total
+	// and tax, which do not add up to Total. With any other problem, all amounts are zero.
+	Problem Reason
+}
+
+// Due returns the amount that remains payable to the supplier, without the balance of earlier invoices.
+func (b Booking) Due() int64 { return b.Total - b.Withheld - b.Prepaid }
+
+// NetAndTax returns the sums of the lines.
+func (b Booking) NetAndTax() (net, tax int64) { return sumLines(b.Lines) }
+
+// Invoice reads the values of an invoice with the signs that they have in the accounts.
+type Invoice struct {
+	*doc.Result
+	Facts doc.Facts
+}
+
+// NewInvoice returns the Invoice for r, which may be nil.
+func NewInvoice(r *doc.Result) Invoice {
+	if r == nil {
+		r = &doc.Result{}
+	}
+	return Invoice{r, r.Facts()}
+}
+
+// Number returns the invoice number with its series.
+func (v Invoice) Number() string { return invoiceno.Of(v.Result).String() }
+
+// Value returns the value of the named field, or "".
+func (v Invoice) Value(field string) string { return strings.TrimSpace(v.field(field).Value) }
+
+func (v Invoice) field(name string) doc.Field {
+	if f := v.Field(name); f != nil {
+		return *f
+	}
+	return doc.Field{}
+}
+
+// Rows returns the rows of a table field.
+func (v Invoice) Rows(table string) (rows [][]doc.Field) {
+	for _, f := range v.Fields {
+		if f.Name == table {
+			rows = append(rows, f.Rows...)
+		}
+	}
+	return rows
+}
+
+// Cell returns the value of a column in a table row, or "".
+func Cell(row []doc.Field, column string) string {
+	for _, f := range row {
+		if f.Name == column {
+			return f.Value
+		}
+	}
+	return ""
+}
+
+// Signed returns the amount of a field with the sign that it has in the accounts. field is empty for a table cell. Some
+// credit notes print a minus sign only on the total, or only on the other amounts; these then follow the net total.
+func (v Invoice) Signed(field, amount string) string {
+	negativeTotal := strings.HasPrefix(v.Facts.Gross, "-")
+	negate := v.Facts.Credit && !negativeTotal
+	if doc.IsDecimal(v.Facts.Net) && field != v.FactField("gross") && field != "due_total" && field != "prepaid_total" {
+		negate = (v.Facts.Credit || negativeTotal) && !strings.HasPrefix(v.Facts.Net, "-")
+	}
+	if !negate || !doc.IsDecimal(amount) || strings.Trim(amount, "-0.") == "" {
+		return amount
+	}
+	if positive, ok := strings.CutPrefix(amount, "-"); ok {
+		return positive
+	}
+	return "-" + amount
+}
+
+// Cents returns a net amount or a tax in cents, with the sign that it has in the accounts.
+func (v Invoice) Cents(amount string) (int64, bool) { return doc.Cents(v.Signed("", amount)) }
+
+// Amount is like Cents for the value of a field. It returns 0 if the field holds no amount.
+func (v Invoice) Amount(field string) int64 {
+	n, _ := v.Cents(v.Value(field))
+	return n
+}
+
+// Of returns the booking of the invoice v.
+func Of(v Invoice) Booking {
+	total, problem := v.total()
+	if problem != "" {
+		return Booking{Problem: problem}
+	}
+	net, tax := v.netAndTax(total)
+	b := Booking{Total: total, Lines: v.splitTax(net, tax), StatesTax: tax != 0 || v.Facts.Tax != "" || len(v.Rows("taxes")) > 0}
+	if rest := total - net - tax; abs(rest) > maxRounding {
+		if b.Other = rest; !v.explainsRest(rest) {
+			b.Problem, b.Lines = TotalsDiffer, []Line{{Net: net, Tax: tax}}
+		}
+	}
+	net, tax = b.NetAndTax() // the tax table may be rounded differently from the net total
+	b.Rounding = total - net - tax - b.Other
+	b.settle(v)
+	return b
+}
+
+// total returns the signed total before withheld taxes, or the reason why there is none.
+func (v Invoice) total() (int64, Reason) {
+	stated := v.Signed(v.FactField("gross"), invoicekind.BookedTotal(v.Result))
+	if total, ok := doc.Cents(stated); ok {
+		return total, ""
+	}
+	if doc.IsDecimal(stated) {
+		return 0, Precision
+	}
+	net, hasNet := v.Cents(v.Facts.Net)
+	tax, hasTax := v.Cents(v.Facts.Tax)
+	if stated != "" || !hasNet || !hasTax {
+		return 0, NoAmount
+	}
+	return net + tax, ""
+}
+
+// explainsRest reports whether the invoice states why its total differs by rest from net plus tax: charges or allowances
+// after the tax, or the adjustment of an e-invoice, such as stamp duty.
+func (v Invoice) explainsRest(rest int64) bool {
+	charge, allowance, adjustment := v.Amount("charge_total"), v.Amount("allowance_total"), v.Amount("gross_adjustment")
+	if adjustment != 0 && v.Amount("net_total")+v.Amount("tax_total")+adjustment == v.Amount("gross_total") {
+		return true
+	}
+	return rest == charge || rest == -allowance || rest == charge-allowance
+}
+
+// settle divides the total into what is withheld, prepaid and due. A stated amount due takes precedence, because a
+// prepayment is not always printed. If the supplier rounded that amount instead of the total, the total follows it.
+func (b *Booking) settle(v Invoice) {
+	sign := int64(1)
+	if b.Total < 0 {
+		sign = -1
+	}
+	size := func(field string) int64 { return abs(v.Amount(field)) }
+	stated, hasStated := doc.Cents(v.Facts.Gross)
+	withheld := size("withholding_total") + size("split_payment_total")
+	if hasStated {
+		withheld = max(withheld, abs(b.Total)-abs(stated))
+	}
+	b.Withheld, b.Prepaid = sign*withheld, sign*size("prepaid_total")
+	due, hasDue := doc.Cents(v.Value("due_total"))
+	if !hasDue {
+		return
+	}
+	balance, _ := doc.Cents(v.Value("previous_balance")) // earlier invoices are payable on their own
+	if due -= balance; sign < 0 {
+		due = -abs(due)
+	}
+	d := due - b.Due()
+	isRounding := b.Rounding == 0 && (due != 0 || b.Prepaid != 0) && size("due_adjustment") == 0 || abs(d) == size("rounding")
+	if abs(d) <= maxRounding && isRounding && b.Problem == "" {
+		b.Total, b.Rounding = b.Total+d, b.Rounding+d
+	}
+	b.Withheld = sign * min(withheld, max(sign*(b.Total-due), 0)) // some amounts due do not deduct the withheld tax
+	b.Prepaid = b.Total - b.Withheld - due
+}
+
+// FormatCents returns an amount in canonical form.
+func FormatCents(n int64) string {
+	text := fmt.Sprintf("%d.%02d", abs(n)/100, abs(n)%100)
+	if n < 0 {
+		return "-" + text
+	}
+	return text
+}
+
+func abs(n int64) int64 { return max(n, -n) }

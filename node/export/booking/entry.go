@@ -1,0 +1,91 @@
+package booking
+
+import (
+	"cmp"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/invoiceno"
+	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/export/identity"
+	"github.com/recto-edge/recto/node/export/invoicekind"
+)
+
+// Entry is a document that was selected for an export, reduced to what is needed to compare it with the others. Only
+// invoices have a kind, an amount and references.
+type Entry struct {
+	ID doc.ID
+	// Why is the reason why the document is left out, or "" if it is booked.
+	Why Reason
+	// Supplier identifies the supplier within the export. It is the name, unless the format knows an account.
+	Supplier string
+	// Foreign is set if the invoice belongs in the books of another company, and so affects no other invoice.
+	Foreign bool
+
+	kind   invoicekind.Kind
+	issued string
+	// cents is the gross amount. It is negative for a credit note.
+	cents int64
+	// number and fiscalID are what a correction may refer to.
+	number   invoiceno.Number
+	fiscalID string
+	// preceding is the number or fiscal ID of the earlier invoice that an e-invoice refers to.
+	preceding string
+	// prepaid is set if the invoice deducts a payment.
+	prepaid bool
+	// identity finds the invoice's copies in the export, and distinct lists those that a reviewer found to differ.
+	identity identity.Identity
+	distinct []doc.ID
+	// replacedInReview is set if a reviewer answered that the invoice corrects another one, which was then rejected.
+	replacedInReview bool
+	// exported is set if an earlier batch contains the invoice.
+	exported bool
+	// replacedEarlier is set if an earlier batch contains a correction in place of the invoice.
+	replacedEarlier bool
+}
+
+// IsVoid reports whether the document was rejected or has failed, and so must not affect other documents.
+func (e *Entry) IsVoid() bool { return e.Why == Rejected || e.Why == Failed }
+
+// LeaveOut records why the document is not booked, unless it already has a reason or has been exported.
+func (e *Entry) LeaveOut(why Reason) {
+	if !e.exported {
+		e.Why = cmp.Or(e.Why, why)
+	}
+}
+
+// newEntry returns the entry of r, with any reason not to book it that depends neither on other documents nor on the format.
+func newEntry(r doc.Record) *Entry {
+	e := &Entry{ID: r.ID, distinct: identity.Answered(r, doc.TwinAnother), issued: r.Result.Facts().Issued}
+	switch status := listing.StatusOf(r); {
+	case status == listing.Status(doc.StateFailed):
+		e.Why = Failed
+	case r.State == doc.StateFailed:
+		e.Why = Rejected
+	case r.HasUnresolvedDuplicate():
+		e.Why = SuspectedDuplicate
+	case status == listing.Container && r.Kind() != doc.TypeBooked:
+		e.Why = Container
+	}
+	if r.Kind() == doc.TypeBooked {
+		e.describeInvoice(r)
+	}
+	return e
+}
+
+func (e *Entry) describeInvoice(r doc.Record) {
+	v := NewInvoice(r.Result)
+	e.kind, e.Supplier, e.number = invoicekind.Of(r.Result), v.Facts.Vendor, invoiceno.Of(v.Result)
+	e.fiscalID, e.preceding = identity.FiscalKey(v.Value("fiscal_id")), v.Value("preceding_invoice")
+	e.replacedInReview = len(identity.Answered(r, doc.TwinCorrection)) > 0
+	e.cents, _ = v.total()
+	deducted := deductionOf(v, e.cents)
+	e.prepaid = e.cents > 0 && deducted != noDeduction
+	switch {
+	case !e.kind.Payable():
+		e.LeaveOut(NotPayable)
+	case !doc.IsDecimal(v.Facts.Gross):
+		e.LeaveOut(NoAmount)
+	case e.prepaid && (deducted == partPaid || deducted == fullyPaid && e.preceding != ""): // an invoice that was simply paid in full is booked
+		e.LeaveOut(DepositDeducted)
+	}
+}

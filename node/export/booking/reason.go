@@ -1,0 +1,46 @@
+package booking
+
+// Reason is the reason why an export leaves out a document. Its values are stable codes, which batches store.
+type Reason string
+
+// The reasons that apply to every format. A format may define further reasons.
+const (
+	Rejected           Reason = "rejected"          // rejected, or confirmed as a duplicate
+	Failed             Reason = "failed"            // could not be processed
+	Container          Reason = "container"         // split into separate documents
+	Waiting            Reason = "waiting"           // not done yet
+	SuspectedDuplicate Reason = "doubled"           // undecided duplicate
+	Duplicate          Reason = "duplicate"         // the export already books the same invoice
+	NotPayable         Reason = "not_payable"       // a pro forma invoice, or a type code that requests no payment
+	NoAmount           Reason = "amount"            // no gross amount
+	Precision          Reason = "precision"         // the total is no whole number of cents
+	TotalsDiffer       Reason = "totals"            // net and tax do not add up to the total
+	Correction         Reason = "correction"        // a correction that cannot be matched with the invoice that it replaces
+	Replaced           Reason = "replaced"          // a correction takes its place
+	DepositDeducted    Reason = "deposit"           // a final invoice that deducts earlier payments
+	OutsideYear        Reason = "outside_year"      // no invoice date in the period
+	OriginalExported   Reason = "original_exported" // repeats, corrects or replaces an invoice of an earlier batch
+	FinalExported      Reason = "final_exported"    // a deposit that an invoice of an earlier batch may include
+)
+
+var explanations = map[Reason]string{
+	Rejected:           "was rejected or is a duplicate",
+	Failed:             "could not be processed: open the document to see why",
+	Container:          "was split into separate documents",
+	Waiting:            "is waiting for review or still being processed",
+	SuspectedDuplicate: "is a suspected duplicate: review it",
+	Duplicate:          "repeats another invoice: reject one of them",
+	NotPayable:         "is a pro forma invoice or another document that is not payable",
+	NoAmount:           "has no gross amount",
+	Precision:          "has a total with more than two decimal places or too many digits: post it manually",
+	TotalsDiffer:       "has a net total and tax that do not add up to its total: correct the amounts, or post it manually",
+	Correction:         "corrects or cancels another invoice: set its type code to 381 if it is a refund, or book it manually",
+	Replaced:           "is replaced by a correction, which is booked instead",
+	DepositDeducted:    "deducts a deposit or an earlier payment: book it manually",
+	OutsideYear:        "has no invoice date in the financial year of this batch",
+	OriginalExported:   "repeats, corrects or replaces an invoice that was already exported: book any difference manually",
+	FinalExported:      "is a deposit that a paid invoice in an earlier batch may include: book it manually",
+}
+
+// Explanation returns an English phrase that follows the name of the document, or "" for the reason of a format.
+func (r Reason) Explanation() string { return explanations[r] }
