@@ -14,24 +14,29 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
+var errUnavailable = errors.New("the store is unavailable")
+
+// failingShelf fails after its first page.
+type failingShelf struct{}
+
+func (failingShelf) Select(_ context.Context, _ doc.Query, after doc.ID, _ int) ([]doc.Record, doc.ID, error) {
+	if after != "" {
+		return nil, "", errUnavailable
+	}
+	return []doc.Record{bill(1)}, "more", nil
+}
+
 func TestFailedExportReleasesFilesAndStaysUnfinished(t *testing.T) {
 	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // the collector would close leaked files
 	dir := t.TempDir()
 	t.Setenv("TMPDIR", dir)
-	f, err := New(shelf{}, doc.Export{Format: doc.ExportXLSX}, invoice)
+	f, err := New(failingShelf{}, doc.Export{Format: doc.ExportXLSX}, invoice)
 	if err != nil {
 		t.Fatal(err)
 	}
-	failure := errors.New("the store is unavailable")
-	f.next = func(_ context.Context, cursor string) ([]doc.Record, string, error) {
-		if cursor != "" {
-			return nil, "", failure
-		}
-		return []doc.Record{bill(1)}, "more", nil
-	}
 	var out bytes.Buffer
-	if err := f.Write(t.Context(), &out); !errors.Is(err, failure) {
-		t.Fatalf("error %v, want %v", err, failure)
+	if err := f.Write(t.Context(), &out); !errors.Is(err, errUnavailable) {
+		t.Fatalf("error %v, want %v", err, errUnavailable)
 	}
 	if _, err := zip.NewReader(bytes.NewReader(out.Bytes()), int64(out.Len())); err == nil {
 		t.Error("the failed export is a valid workbook")
