@@ -24,8 +24,8 @@ type Source struct {
 type Document struct {
 	e   *Engine
 	src Source
-	// fallbackNames are the names under which the fallback fonts are installed; see RenderForDisplay.
-	fallbackNames []string
+	// fontFolders are the folders of fontFS that replace the default; see RenderForDisplay.
+	fontFolders []string
 
 	mu     sync.Mutex // held during a call
 	pages  int
@@ -142,8 +142,8 @@ func (d *Document) do(ctx context.Context, fn func(*instance) error) error {
 
 // load opens the document in a fresh instance.
 func (d *Document) load(ctx context.Context, in *instance) error {
-	if len(d.fallbackNames) > 0 {
-		if err := in.installFallbackFonts(ctx, d.fallbackNames); err != nil {
+	if len(d.fontFolders) > 0 {
+		if err := in.installFallbackFonts(ctx, d.fontFolders); err != nil {
 			return err
 		}
 	}

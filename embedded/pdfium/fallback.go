@@ -15,7 +15,7 @@ import (
 // that needs more characters, Recto therefore installs the fallback fonts under the names of the page's fonts.
 //
 // Other fonts have other character boxes, so only images for people are rendered this way. Text extraction and its
-// checks always see the built-in fonts.
+// checks always see the built-in fonts and the placeholder font.
 
 // maxFallbackNames limits how many fonts of a page get a fallback font under their own name.
 const maxFallbackNames = 16
@@ -28,21 +28,21 @@ var standardFamilies = []string{"Arial", "Times New Roman", "Courier New"}
 
 // RenderForDisplay is like Render, but draws characters that PDFium's built-in fonts lack with the fallback fonts.
 func (d *Document) RenderForDisplay(ctx context.Context, i, width, height int, gray bool) (image.Image, error) {
-	var names []string
+	var folders []string
 	err := d.do(ctx, func(in *instance) (err error) {
 		if err = d.open(ctx, in, i); err == nil {
-			names, err = d.incompleteFonts(ctx, in)
+			folders, err = d.displayFonts(ctx, in)
 		}
 		return err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("render page %d: %w", i+1, err)
 	}
-	if len(names) == 0 {
+	if len(folders) == 0 {
 		return d.Render(ctx, i, width, height, gray)
 	}
 	// If no instance is free, the engine takes that of d, which is idle.
-	withFonts := &Document{e: d.e, src: d.src, index: -1, pages: d.pages, form: d.form, fallbackNames: slices.Concat(standardFamilies, names)}
+	withFonts := &Document{e: d.e, src: d.src, index: -1, pages: d.pages, form: d.form, fontFolders: folders}
 	defer func() { _ = withFonts.Close() }() // never fails
 	return withFonts.Render(ctx, i, width, height, gray)
 }
@@ -53,8 +53,8 @@ func needsFallback(c rune) bool {
 		(c == '№' || unicode.In(c, unicode.Latin, unicode.Greek, unicode.Cyrillic, unicode.Sc))
 }
 
-// incompleteFonts returns the names of the fonts on the current page that are not embedded and may lack a character.
-func (d *Document) incompleteFonts(ctx context.Context, in *instance) ([]string, error) {
+// displayFonts returns the folders of fontFS with which the current page is displayed, or nil if it needs no other fonts.
+func (d *Document) displayFonts(ctx context.Context, in *instance) ([]string, error) {
 	substituted := map[uint32]string{} // by font; the name is empty if the font is embedded
 	var names []string
 	add := func(font uint64) {
@@ -85,23 +85,35 @@ func (d *Document) incompleteFonts(ctx context.Context, in *instance) ([]string,
 	if err := s.page(); err != nil || !anySubstituted {
 		return nil, err
 	}
-	err := d.visitFallbackChars(ctx, in, add)
-	return names, err
+	cjkNames, variant, err := d.visitFallbackChars(ctx, in, add)
+	names = slices.DeleteFunc(names, func(name string) bool { return slices.Contains(cjkNames, name) })
+	folders := []string{placeholderFolder}
+	if len(cjkNames) > 0 && HasCJKFont() {
+		folders[0] = systemFontFolder + string(variant)
+	} else if len(names) == 0 {
+		return nil, err
+	}
+	for _, name := range slices.Concat(standardFamilies, names) {
+		folders = append(folders, fontFolder(name))
+	}
+	return folders, err
 }
 
 // visitFallbackChars calls visit with the font of each character of the current page for which needsFallback is true.
-func (d *Document) visitFallbackChars(ctx context.Context, in *instance, visit func(font uint64)) error {
+// It returns the results of substitutedCJKFonts and cjkVariant for the page.
+func (d *Document) visitFallbackChars(ctx context.Context, in *instance, visit func(font uint64)) (cjkNames []string, variant rune, err error) {
 	text, err := in.long(ctx, "FPDFText_LoadPage", uint64(d.page))
 	if err != nil || uint32(text) == 0 {
-		return err
+		return nil, 0, err
 	}
 	n, err := in.quick("FPDFText_CountChars", text)
 	if err != nil {
-		return err
+		return nil, 0, err
 	}
-	chars, err := (&textReader{in: in, page: text}).chars(ctx, min(max(int(int32(n)), 0), maxChars))
+	r := &textReader{in: in, page: text}
+	chars, err := r.chars(ctx, min(max(int(int32(n)), 0), maxChars))
 	if err != nil {
-		return err
+		return nil, 0, err
 	}
 	for i, c := range chars {
 		if !needsFallback(c) {
@@ -109,12 +121,14 @@ func (d *Document) visitFallbackChars(ctx context.Context, in *instance, visit f
 		}
 		font, err := in.fontAt(text, i)
 		if err != nil {
-			return err
+			return nil, 0, err
 		}
 		visit(font)
 	}
-	_, err = in.long(ctx, "FPDFText_ClosePage", text)
-	return err
+	if cjkNames, err = r.substitutedCJKFonts(chars); err == nil {
+		_, err = in.long(ctx, "FPDFText_ClosePage", text)
+	}
+	return cjkNames, cjkVariant(chars), err
 }
 
 // fontAt returns the font of character i of a text page, or 0 if PDFium generated the character.
@@ -141,12 +155,12 @@ func (in *instance) substitutedFontName(font uint64) (string, error) {
 	return strings.ReplaceAll(string(name), " ", ""), err
 }
 
-// installFallbackFonts restarts PDFium with the fallback fonts installed under each of names. It must precede the
+// installFallbackFonts restarts PDFium with the fonts in the given folders of fontFS. It must precede the
 // loading of a document. The fonts last until the instance's memory is reset for the next document.
-func (in *instance) installFallbackFonts(ctx context.Context, names []string) error {
+func (in *instance) installFallbackFonts(ctx context.Context, paths []string) error {
 	var folders []byte // a list of pointers that ends with null
-	for _, name := range names {
-		p, err := in.put(ctx, append([]byte(fontFolder(name)), 0))
+	for _, path := range paths {
+		p, err := in.put(ctx, append([]byte("/"+path), 0))
 		if err != nil {
 			return err
 		}

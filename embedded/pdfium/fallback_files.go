@@ -1,11 +1,10 @@
 package pdfium
 
 import (
-	"bytes"
-	"encoding/binary"
 	"encoding/hex"
 	"io"
 	"io/fs"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -47,66 +46,72 @@ func fontsLike(name string) [][]byte {
 	return sansFonts
 }
 
-// fontFolder returns the folder of fontFS that holds the fallback fonts under the given family name.
-func fontFolder(name string) string { return "/" + hex.EncodeToString([]byte(name)) }
+// Folders of fontFS.
+const (
+	placeholderFolder = "usr/share/fonts" // one of PDFium's default folders
+	systemFontFolder  = "system-"         // followed by a result of cjkVariant
+)
 
-// fontFS is the only file system that PDFium sees. It exists in memory only, and has a folder for every font name,
-// with one file for each of fontStyles. PDFium's default font folders do not exist in it.
+// fontFolder returns the folder of fontFS that holds the fallback fonts under the given family name.
+func fontFolder(name string) string { return hex.EncodeToString([]byte(name)) }
+
+// fontFS is the only file system that PDFium sees. It has a folder for every font name, with one file for each of
+// fontStyles, and a folder for each CJK font. The system's CJK font is the only file of the host that it reads.
 type fontFS struct{}
 
 // Open implements fs.FS.
-func (fontFS) Open(path string) (fs.File, error) {
-	if path == "." {
-		return &fontFile{name: path, dir: true}, nil
+func (fontFS) Open(name string) (fs.File, error) {
+	folder, file := name, ""
+	if path.Ext(name) == ".ttf" {
+		folder, file = path.Dir(name), path.Base(name)
 	}
-	folder, file, isFile := strings.Cut(path, "/")
-	name, err := hex.DecodeString(folder)
-	style := slices.Index(fontStyles, strings.TrimSuffix(file, ".ttf"))
+	variant, isSystem := strings.CutPrefix(folder, systemFontFolder)
+	family, err := hex.DecodeString(folder)
+	styles := fontStyles
+	if name == "." || name == path.Dir(placeholderFolder) || folder == placeholderFolder || isSystem && len(variant) == 1 {
+		styles, err = fontStyles[:1], nil
+	}
+	style := slices.Index(styles, strings.TrimSuffix(file, ".ttf"))
+	f := &fontFile{name: path.Base(name), dir: file == "", SectionReader: inMemoryFont(nil)}
 	switch {
-	case err != nil || isFile && style < 0:
-		return nil, &fs.PathError{Op: "open", Path: path, Err: fs.ErrNotExist}
-	case isFile:
-		return &fontFile{name: file, Reader: *bytes.NewReader(withName(fontsLike(string(name))[style], string(name), fontStyles[style]))}, nil
-	}
-	dir := &fontFile{name: folder, dir: true}
-	for _, style := range fontStyles {
-		dir.entries = append(dir.entries, fs.FileInfoToDirEntry(&fontFile{name: style + ".ttf"}))
-	}
-	return dir, nil
-}
-
-// withName returns a copy of a TrueType font with a naming table that has only the given family and style.
-func withName(font []byte, family, style string) []byte {
-	const headerSize, entrySize, recordSize = 12, 16, 12
-	var table []byte
-	for _, n := range []int{
-		0, 2, 6 + 2*recordSize, // format, number of records, offset of the strings
-		1, 0, 0, 1, len(family), 0, // Macintosh Roman, English, family name: PDFium reads no other platform
-		1, 0, 0, 2, len(style), len(family),
-	} {
-		table = binary.BigEndian.AppendUint16(table, uint16(n))
-	}
-	table = append(table, family+style...)
-	out := slices.Concat(font, table)
-	for i := range int(binary.BigEndian.Uint16(font[4:])) {
-		if entry := out[headerSize+i*entrySize:]; string(entry[:4]) == "name" {
-			binary.BigEndian.PutUint32(entry[8:], uint32(len(font)))
-			binary.BigEndian.PutUint32(entry[12:], uint32(len(table)))
+	case err != nil || !f.dir && style < 0:
+		err = fs.ErrNotExist
+	case f.dir:
+		for _, style := range styles {
+			f.entries = append(f.entries, fs.FileInfoToDirEntry(&fontFile{name: style + ".ttf", SectionReader: f.SectionReader}))
 		}
+	case isSystem:
+		f.SectionReader, f.host, err = openSystemFont(rune(variant[0]))
+	case folder == placeholderFolder:
+		if f.SectionReader, err = placeholderFont(); err == nil {
+			f.SectionReader = io.NewSectionReader(f.Outer()) // with a position of its own
+		}
+	default:
+		f.SectionReader, err = withTables(inMemoryFont(fontsLike(string(family))[style]), 0, trueType{"name": namingTable(string(family), styles[style])})
 	}
-	return out
+	if err != nil {
+		return nil, &fs.PathError{Op: "open", Path: name, Err: err}
+	}
+	return f, nil
 }
 
 // fontFile is a file or folder of fontFS, and its own fs.FileInfo.
 type fontFile struct {
-	bytes.Reader
+	*io.SectionReader
+	host    io.Closer // may be nil
 	name    string
 	dir     bool
 	entries []fs.DirEntry // not read yet
 }
 
+func (f *fontFile) Close() error {
+	if f.host == nil {
+		return nil
+	}
+	return f.host.Close()
+}
+
 func (f *fontFile) Stat() (fs.FileInfo, error) { return f, nil }
-func (f *fontFile) Close() error               { return nil }
 func (f *fontFile) Name() string               { return f.name }
 func (f *fontFile) ModTime() time.Time         { return time.Time{} }
 func (f *fontFile) IsDir() bool                { return f.dir }

@@ -23,6 +23,9 @@ const (
 // direction, so that rotated text can be grouped into words in the same way as horizontal text.
 type positionedChar struct {
 	char     rune
+	cluster  []rune // all characters of the glyph, from left to right; may be nil if char is the only one
+	unmapped bool
+	origin   float64 // in the writing direction
 	from, to float64 // where the character starts and ends, in the writing direction
 	base     float64 // position of the baseline, at right angles to the writing direction
 	// size is the font size.
@@ -32,6 +35,37 @@ type positionedChar struct {
 	order int  // drawing order among the page's objects
 	// line is the number of the text line that the character was assigned to.
 	line int
+}
+
+func (c positionedChar) runes() []rune {
+	if c.cluster == nil {
+		return []rune{c.char}
+	}
+	return c.cluster
+}
+
+// sortKey returns the position by which c is ordered in its line. Shaped glyphs overlap, and may share their origin.
+func (c positionedChar) sortKey() float64 {
+	if !c.style.Visual {
+		return c.from
+	}
+	c.setPosition(c.box, 0, 0)
+	return (c.from + c.to) / 2
+}
+
+// setPosition sets the position of c from the box that it occupies and its origin x, y on the page.
+func (c *positionedChar) setPosition(box Rect, x, y float64) {
+	c.style.Baseline = y
+	switch c.style.Angle {
+	case 90:
+		c.from, c.to, c.origin, c.base = box.Y0, box.Y1, y, -x
+	case 180:
+		c.from, c.to, c.origin, c.base = -box.X1, -box.X0, -x, -y
+	case 270:
+		c.from, c.to, c.origin, c.base = -box.Y1, -box.Y0, -y, x
+	default:
+		c.from, c.to, c.origin, c.base = box.X0, box.X1, x, y
+	}
 }
 
 // looksScrambled reports whether words show signs of out-of-order or repeated drawing: mostly single characters,
@@ -81,7 +115,7 @@ func (r *textReader) rebuildWords(ctx context.Context, chars []rune) error {
 		if i%512 == 0 && ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		if c == 0x200b || unicode.IsSpace(c) {
+		if isBlank(c) {
 			continue
 		}
 		l, ok, err := r.readChar(uint64(i), c)
@@ -94,26 +128,34 @@ func (r *textReader) rebuildWords(ctx context.Context, chars []rune) error {
 	}
 	r.words = r.words[:0]
 	for _, run := range groupIntoWords(positioned) {
-		w := run[0].style
-		text := make([]rune, 0, len(run))
-		missing := w.Broken > 0
-		w.Broken, w.Box = 0, Rect{}
-		for _, l := range run {
-			w.Box = w.Box.Union(l.box)
-			c, bad := meaning(l.char)
-			if bad || missing {
-				w.Broken++
-			}
-			text = append(text, c)
-			if c >= '0' && c <= '9' && w.Angle == 0 {
-				w.Digits = append(w.Digits, Digit{c, l.box})
-			}
-		}
-		w.Text, w.Garbled = string(text), w.Broken > 0
-		r.place(&w, run[0].order)
-		r.words = append(r.words, w)
+		r.addRun(run)
 	}
 	return nil
+}
+
+// addRun adds the word that consists of the characters of run.
+func (r *textReader) addRun(run []positionedChar) {
+	w := run[0].style
+	text := make([]rune, 0, len(run))
+	missing := w.Broken > 0
+	w.Broken, w.Box = 0, Rect{}
+	for _, l := range run {
+		w.Box = w.Box.Union(l.box)
+		for _, c := range l.runes() {
+			c, bad := meaning(c)
+			if bad || missing || l.unmapped && w.Visual {
+				w.Broken++
+			}
+			w.Garbled = w.Garbled || bad || missing || l.unmapped
+			text = append(text, c)
+		}
+		if l.char >= '0' && l.char <= '9' && len(l.cluster) <= 1 && w.Angle == 0 {
+			w.Digits = append(w.Digits, Digit{l.char, l.box})
+		}
+	}
+	w.Text = string(text)
+	r.place(&w, run[0].order)
+	r.words = append(r.words, w)
 }
 
 // readChar returns the position and drawing style of one character of a PDF page. i is the character's index in
@@ -134,7 +176,7 @@ func (r *textReader) readChar(i uint64, c rune) (l positionedChar, ok bool, err 
 	if err != nil || got == 0 {
 		return l, false, err
 	}
-	l = positionedChar{char: c, style: r.style, size: math.Max(r.style.Size, 1), order: r.s.order[uint32(obj)]}
+	l = positionedChar{char: c, unmapped: r.unmapped[int(i)], style: r.style, size: math.Max(r.style.Size, 1), order: r.s.order[uint32(obj)]}
 	l.box = r.g.rect(in.float64At(0), in.float64At(2), in.float64At(1), in.float64At(3))
 	if got, err = in.quick("FPDFText_GetLooseCharBox", r.page, i, in.out(0, 4)); err != nil {
 		return l, false, err
@@ -147,17 +189,7 @@ func (r *textReader) readChar(i uint64, c rune) (l positionedChar, ok bool, err 
 		return l, false, err
 	}
 	x, y := r.g.point(in.float64At(0), in.float64At(1))
-	l.style.Baseline = y
-	switch r.style.Angle {
-	case 90:
-		l.from, l.to, l.base = looseBox.Y0, looseBox.Y1, -x
-	case 180:
-		l.from, l.to, l.base = -looseBox.X1, -looseBox.X0, -y
-	case 270:
-		l.from, l.to, l.base = -looseBox.Y1, -looseBox.Y0, x
-	default:
-		l.from, l.to, l.base = looseBox.X0, looseBox.X1, y
-	}
+	l.setPosition(looseBox, x, y)
 	return l, true, nil
 }
 
@@ -177,7 +209,7 @@ func groupIntoWords(chars []positionedChar) (words [][]positionedChar) {
 		}
 	}
 	slices.SortStableFunc(chars, func(a, b positionedChar) int {
-		return cmp.Or(cmp.Compare(a.line, b.line), cmp.Compare(a.from, b.from))
+		return cmp.Or(cmp.Compare(a.line, b.line), cmp.Compare(a.sortKey(), b.sortKey()))
 	})
 	var word []positionedChar
 	spacing := findLetterSpacing(chars)
@@ -185,10 +217,13 @@ func groupIntoWords(chars []positionedChar) (words [][]positionedChar) {
 		if isOverprint(word, l) {
 			continue
 		}
-		if n := len(word); n > 0 && (word[n-1].line != l.line || l.from-word[n-1].to > (wordGap+spacing[l.run()])*math.Max(l.size, word[n-1].size)) {
+		blank := isBlank(l.char) && len(l.cluster) <= 1
+		if n := len(word); n > 0 && (blank || word[n-1].line != l.line || l.from-word[n-1].to > (wordGap+spacing[l.run()])*math.Max(l.size, word[n-1].size)) {
 			words, word = append(words, word), nil
 		}
-		word = append(word, l)
+		if !blank {
+			word = append(word, l)
+		}
 	}
 	if len(word) > 0 {
 		words = append(words, word)

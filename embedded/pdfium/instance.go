@@ -284,6 +284,25 @@ func (in *instance) utf16Text(ctx context.Context, limit int, ask func(buf, size
 	return string(utf16.Decode(units)), nil
 }
 
+// blob calls a function that copies bytes into a buffer and stores their number, such as FPDFFont_GetFontData. args
+// precede these three parameters. It returns nil if there are more than limit bytes.
+func (in *instance) blob(ctx context.Context, limit uint32, name string, args ...uint64) ([]byte, error) {
+	ok, err := in.quick(name, append(args, 0, 0, in.out(0, 4))...)
+	size := in.uint32At(0)
+	if err != nil || uint32(ok) == 0 || size == 0 || size > limit {
+		return nil, err
+	}
+	p, err := in.alloc(ctx, uint64(size))
+	if err != nil {
+		return nil, err
+	}
+	defer in.free(p)
+	if _, err = in.quick(name, append(args, uint64(p), uint64(size), in.out(0, 4))...); err != nil {
+		return nil, err
+	}
+	return in.take(p, int(size))
+}
+
 // finite replaces what no coordinate can be by 0.
 func finite(v float64) float64 {
 	if math.IsNaN(v) || math.IsInf(v, 0) {

@@ -50,6 +50,7 @@ type Page struct {
 	InkedBlanks   []Rect // where the text says a blank, and its font draws something
 	Annotations   []Annotation
 	Truncated     bool // the page has more than 200,000 characters, and Words lacks the rest
+	MissingFont   bool // the page has Chinese, Japanese or Korean text that RenderForDisplay has no font for
 }
 
 // geometry turns PDF user space into the upright page: the visible box, the
@@ -163,7 +164,7 @@ func (d *Document) Page(ctx context.Context, i int) (*Page, error) {
 		if p.Annotations, err = d.annotations(ctx, in, g); err != nil {
 			return err
 		}
-		p.Words, p.InkedBlanks, err = d.words(ctx, in, g, s)
+		err = d.readText(ctx, in, g, s, p)
 		p.Truncated, d.canPark = s.truncated, !d.form && p.isSmall()
 		return err
 	})

@@ -32,6 +32,7 @@ type Word struct {
 	Hidden   Hidden  // 0: nothing speaks against it being seen
 	Broken   int     // characters whose meaning the font does not tell
 	Garbled  bool    // at least one character is wrong or has no meaning; checked more thoroughly than Broken
+	Visual   bool    // the characters of Text are ordered from left to right, even in a right-to-left script
 	Digits   []Digit // of upright text, with the ink of each
 }
 
@@ -44,11 +45,11 @@ type Digit struct {
 // maxChars is how many characters of a page are read.
 const maxChars = 200_000
 
-// words reads the text layer of the current page, and where blanks in it are painted.
-func (d *Document) words(ctx context.Context, in *instance, g geometry, s *survey) (words []Word, inked []Rect, err error) {
+// readText reads the text layer of the current page into p.
+func (d *Document) readText(ctx context.Context, in *instance, g geometry, s *survey, p *Page) error {
 	tp, err := in.long(ctx, "FPDFText_LoadPage", uint64(d.page))
 	if err != nil || uint32(tp) == 0 {
-		return nil, nil, err
+		return err
 	}
 	r := &textReader{in: in, g: g, s: s, page: tp}
 	r.width, r.height = g.size()
@@ -62,7 +63,8 @@ func (d *Document) words(ctx context.Context, in *instance, g geometry, s *surve
 			err = closeErr
 		}
 	}
-	return r.words, r.inked, err
+	p.Words, p.InkedBlanks, p.MissingFont = r.words, r.inked, r.missingFont
+	return err
 }
 
 // textReader cuts the characters of a page into words. Every call into the
@@ -82,6 +84,10 @@ type textReader struct {
 
 	// glyphCodes is set if a character without a Unicode mapping has a code that is probably a glyph index.
 	glyphCodes bool
+	unmapped   map[int]bool // by index of a character; see findUnmapped
+
+	spans       map[uint32]*span // by text object; nil unless the page has shaped text
+	missingFont bool
 }
 
 func (r *textReader) read(ctx context.Context) error {
@@ -94,9 +100,34 @@ func (r *textReader) read(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := r.examineFonts(ctx, chars); err != nil {
+		return err
+	}
+	for i, c := range chars {
+		if isShapedLetter(c) && !r.unmapped[i] { // a glyph index may look like an Arabic letter
+			return r.readShaped(ctx, chars)
+		}
+	}
+	return r.readPlain(ctx, chars)
+}
+
+// examineFonts sets r.unmapped and r.missingFont.
+func (r *textReader) examineFonts(ctx context.Context, chars []rune) error {
+	if err := r.findUnmapped(ctx, chars); err != nil {
+		return err
+	}
+	substituted, err := r.substitutedCJKFonts(chars)
+	r.missingFont = len(substituted) > 0 && !HasCJKFont()
+	return err
+}
+
+func isBlank(c rune) bool { return c == 0x200b || unicode.IsSpace(c) }
+
+// readPlain divides chars into words at the blanks.
+func (r *textReader) readPlain(ctx context.Context, chars []rune) error {
 	first := -1
 	for i := range len(chars) + 1 {
-		blank := i == len(chars) || chars[i] == 0x200b || unicode.IsSpace(chars[i])
+		blank := i == len(chars) || isBlank(chars[i])
 		if first >= 0 && (blank || chars[i-1] == lastHyphen) {
 			if len(r.words)%512 == 0 && ctx.Err() != nil {
 				return context.Cause(ctx)
@@ -284,19 +315,15 @@ func (r *textReader) add(chars []rune, first, end int, box Rect) error {
 	text := make([]rune, 0, end-first)
 	missing := w.Broken > 0 // the font says so of the word's first character
 	w.Broken = 0
-	for _, c := range chars[first:end] {
+	for i, c := range chars[first:end] {
 		c, bad := meaning(c)
 		if bad || missing {
 			w.Broken++
 		}
+		w.Garbled = w.Garbled || bad || missing || r.unmapped[first+i]
 		text = append(text, c)
 	}
 	w.Text = string(text)
-	if w.Garbled = w.Broken > 0; !w.Garbled {
-		if w.Garbled, err = r.hasUnmapped(chars, first, end); err != nil {
-			return err
-		}
-	}
 	r.place(&w, r.s.order[uint32(obj)])
 	if w.Angle == 0 && w.Hidden == 0 {
 		if w.Digits, err = r.digits(chars, first, end); err != nil {
@@ -327,17 +354,12 @@ func (r *textReader) paint(i, obj uint64) error {
 		return err
 	}
 	_, w.Baseline = r.g.point(in.float64At(0), in.float64At(1))
-	bad, err := in.quick("FPDFText_HasUnicodeMapError", r.page, i)
+	unmapped, err := r.isUnmapped(i)
 	if err != nil {
 		return err
 	}
-	if bad == 1 {
+	if unmapped {
 		w.Broken = 1
-		code, err := in.quick("FPDFText_GetUnicode", r.page, i)
-		if err != nil {
-			return err
-		}
-		r.glyphCodes = r.glyphCodes || !isLatinExtendedA(rune(uint32(code)))
 	}
 	if err := r.direction(w, i); err != nil {
 		return err

@@ -98,6 +98,8 @@ type Page struct {
 	// WarningDetails has the code and parameters of each of Warnings. It is nil in pages that an earlier release read,
 	// so read it with AllWarnings.
 	WarningDetails []Warning `json:"warning_details,omitempty"`
+	// Mirrored is set while the extraction rules work on a right-to-left page whose boxes are flipped horizontally.
+	Mirrored bool `json:"-"`
 }
 
 // Reading is everything read from a document before fields are picked: derived

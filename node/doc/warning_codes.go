@@ -20,6 +20,7 @@ const (
 	WarnPageUnreadable    WarningCode = "page_unreadable"
 	WarnFormDamaged       WarningCode = "form_damaged"
 	WarnHiddenText        WarningCode = "hidden_text"
+	WarnFontMissing       WarningCode = "font_missing"
 	WarnInvisibleWords    WarningCode = "invisible_words"
 	WarnTextLayerDiffers  WarningCode = "text_layer_differs"
 	WarnResolutionReduced WarningCode = "resolution_reduced"

@@ -52,6 +52,11 @@ var warningSpecs = map[WarningCode]warningSpec{
 	WarnPageUnreadable: {hold: HoldIncomplete, params: []string{"reason"}, format: "could not be read: %s"},
 	WarnFormDamaged:    {hold: HoldIncomplete, format: "the form on this page is damaged; its fields were not read"},
 	WarnHiddenText:     {hold: noHold, params: []string{"count"}, format: "%d words of hidden text were ignored"},
+	WarnFontMissing: {
+		hold: noHold,
+		format: "the page image shows bars in place of Chinese, Japanese or Korean text, because the PDF does not contain its font: " +
+			"install the package fonts-noto-cjk on every node",
+	},
 	WarnInvisibleWords: {
 		hold: noHold, params: []string{"count"},
 		format: "%d words of the text layer cannot be seen on the page and were left out",

@@ -14,6 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
+	"github.com/recto-edge/recto/node/extract/direction"
 )
 
 const (
@@ -231,6 +232,7 @@ func mergeIntoLines(words, found []doc.Word) []doc.Word {
 		p.w.Line = line
 		out[i] = p.w
 	}
+	direction.Order(out)
 	return out
 }
 

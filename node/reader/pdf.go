@@ -78,7 +78,7 @@ func (p pdfDocument) Page(ctx context.Context, i int) (*decode.PDFPage, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &decode.PDFPage{Width: page.Width, Height: page.Height, Objects: page.Objects, Truncated: page.Truncated}
+	out := &decode.PDFPage{Width: page.Width, Height: page.Height, Objects: page.Objects, Truncated: page.Truncated, MissingFont: page.MissingFont}
 	for _, a := range page.Annotations {
 		out.Annotations = append(out.Annotations, decode.PDFAnnotation{Box: decode.PDFRect(a.Box), Texts: a.Texts})
 	}
@@ -97,7 +97,7 @@ func (p pdfDocument) Page(ctx context.Context, i int) (*decode.PDFPage, error) {
 			Text: w.Text, Box: decode.PDFRect(w.Box), Baseline: w.Baseline, Size: w.Size, Angle: w.Angle, Slanted: w.Slanted, Luma: w.Luma,
 			Invisible: w.Hidden&(pdfium.Invisible|pdfium.Covered) != 0,
 			Misplaced: w.Hidden&(pdfium.Tiny|pdfium.OffPage) != 0,
-			Broken:    w.Broken, Garbled: w.Garbled, Digits: digits,
+			Broken:    w.Broken, Garbled: w.Garbled, Visual: w.Visual, Digits: digits,
 		})
 	}
 	return out, nil

@@ -81,7 +81,7 @@ func (p *pdfPages) agree(ctx context.Context, n int, src *PDFPage, fields []PDFF
 		l.blank = blank
 	}
 	l.hidden = hidden
-	l.angle = direction(l.words)
+	l.angle = mainAngle(l.words)
 	return l, nil
 }
 
@@ -113,8 +113,8 @@ func readable(words []PDFWord) bool {
 	return chars >= minChars && float64(broken) <= maxBroken*float64(chars+broken)
 }
 
-// direction gives the angle that most characters have.
-func direction(words []PDFWord) int {
+// mainAngle returns the angle that most characters have.
+func mainAngle(words []PDFWord) int {
 	var count [4]int
 	for _, w := range words {
 		count[w.Angle/90%4] += len(w.Text)

@@ -3,6 +3,8 @@ package decode
 import (
 	"strings"
 	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/extract/direction"
 )
 
 // maxFormLineHeight is the maximum height, in points, of the ink of one line in a form field.
@@ -44,7 +46,9 @@ func (v *view) formFieldWords(fields []PDFField) (words []PDFWord) {
 func spreadWords(line string, rect PDFRect) (words []PDFWord) {
 	charWidth := (rect.X1 - rect.X0) / float64(utf8.RuneCountInString(line))
 	x := rect.X0
-	for i, text := range strings.Split(line, " ") {
+	texts := strings.Split(line, " ")
+	direction.Reorder(texts, func(text string) string { return text }, direction.HasRightToLeft(texts[0]))
+	for i, text := range texts {
 		if i > 0 {
 			x += charWidth
 		}

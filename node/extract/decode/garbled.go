@@ -26,7 +26,7 @@ func splitGarbled(words []PDFWord) (intact, garbled []PDFWord) {
 			intact = append(intact, w)
 		}
 	}
-	turned := direction(words) != 0 || slices.ContainsFunc(garbled, func(w PDFWord) bool { return w.Angle != 0 || w.Slanted })
+	turned := mainAngle(words) != 0 || slices.ContainsFunc(garbled, func(w PDFWord) bool { return w.Angle != 0 || w.Slanted })
 	if turned || len(garbled) > maxGarbledWords || float64(len(garbled)) > maxGarbledShare*float64(len(words)) {
 		return words, nil
 	}
@@ -44,7 +44,7 @@ func locateGarbled(garbled []PDFWord, words []doc.Word, place placer) (out []Gar
 	const beside, above, below = 0.2, 1.05, 0.4 // from the ink and the baseline, in font sizes
 	for _, g := range garbled {
 		box := place.box(g.Box)
-		if i := slices.IndexFunc(words, func(w doc.Word) bool { return w.Box == box && w.Text == g.Text }); i >= 0 {
+		if i := slices.IndexFunc(words, func(w doc.Word) bool { return w.Box == box && (g.Visual || w.Text == normalise(g.Text)) }); i >= 0 {
 			strip := PDFRect{g.Box.X0 - beside*g.Size, g.Baseline - above*g.Size, g.Box.X1 + beside*g.Size, g.Baseline + below*g.Size}
 			out = append(out, GarbledWord{i, place.box(strip).Union(box)})
 		}

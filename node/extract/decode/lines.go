@@ -4,12 +4,17 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/direction"
 )
 
-// lines puts words into reading order: words on one baseline are a line, lines
-// go from top to bottom and words from left to right.
+// lines puts words into reading order: words on one baseline are a line, and
+// lines go from top to bottom.
 func lines(words []PDFWord, place placer) []doc.Word {
 	type placed struct {
 		w        doc.Word
@@ -18,7 +23,11 @@ func lines(words []PDFWord, place placer) []doc.Word {
 		line     int
 	}
 	all := make([]placed, 0, len(words))
+	visual := slices.ContainsFunc(words, func(w PDFWord) bool { return w.Visual })
 	for _, w := range words {
+		if visual && !w.Visual { // the value of a form field
+			w.Text = direction.Flip(w.Text)
+		}
 		b := place.box(w.Box)
 		_, base := place.point(w.Box.X0, w.Baseline)
 		if place.turn != 0 {
@@ -49,5 +58,46 @@ func lines(words []PDFWord, place placer) []doc.Word {
 		w.w.Line = w.line
 		out[i] = w.w
 	}
+	if visual {
+		direction.FromVisual(out)
+	}
+	for i := range out {
+		out[i].Text = normalise(out[i].Text)
+	}
+	out = slices.DeleteFunc(out, func(w doc.Word) bool { return w.Text == "" })
+	direction.Order(out)
 	return out
+}
+
+// normalise returns text in NFC, without direction marks, and with letters in place of the code points that fonts use
+// for their glyphs: presentation forms and radicals.
+func normalise(text string) string {
+	if !strings.ContainsFunc(text, func(c rune) bool { return c >= 0x300 }) {
+		return text
+	}
+	var b strings.Builder
+	for _, c := range text {
+		switch {
+		case unicode.Is(unicode.Bidi_Control, c):
+		case radicals[c] != 0:
+			b.WriteRune(radicals[c])
+		case unicode.Is(unicode.Radical, c) || c >= 0xfb1d && unicode.IsLetter(c) && unicode.In(c, unicode.Hebrew, unicode.Arabic):
+			b.WriteString(strings.ReplaceAll(norm.NFKC.String(string(c)), " ", ""))
+		default:
+			b.WriteRune(c)
+		}
+	}
+	return norm.NFC.String(saraAm.Replace(b.String()))
+}
+
+// saraAm joins the two glyphs with which Thai fonts draw the vowel sara am.
+var saraAm = strings.NewReplacer("\u0e4d\u0e32", "\u0e33", "\u0e33\u0e32", "\u0e33")
+
+// radicals maps the supplementary CJK radicals that share their glyph with an ideograph to that ideograph. Unicode
+// normalisation covers only the Kangxi radicals.
+var radicals = map[rune]rune{
+	0x2ea0: '民', 0x2ec1: '虎', 0x2ec4: '西', 0x2ec5: '见', 0x2ec6: '角', 0x2ec9: '贝', 0x2ecb: '车', 0x2ed1: '長',
+	0x2ed3: '长', 0x2ed4: '门', 0x2ed8: '青', 0x2ed9: '韦', 0x2eda: '页', 0x2edb: '风', 0x2edc: '飞', 0x2edd: '食',
+	0x2ee2: '马', 0x2ee3: '骨', 0x2ee4: '鬼', 0x2ee5: '鱼', 0x2ee6: '鸟', 0x2ee7: '卤', 0x2ee8: '麦', 0x2ee9: '黄',
+	0x2eea: '黾', 0x2eeb: '斉', 0x2eec: '齐', 0x2eed: '歯', 0x2eee: '齿', 0x2eef: '竜', 0x2ef0: '龙', 0x2ef2: '亀',
 }

@@ -112,6 +112,9 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	if layer.hidden > 0 {
 		pg.addWarning(doc.NewWarning(doc.WarnHiddenText, layer.hidden))
 	}
+	if src.MissingFont {
+		pg.addWarning(doc.NewWarning(doc.WarnFontMissing))
+	}
 	if pg.TextOK {
 		turned = (360 - layer.angle) % 360
 		pg.Rotation = turned

@@ -44,6 +44,7 @@ type PDFPage struct {
 	InkedBlanks   []PDFRect // where the text says a blank, and its font draws something
 	Annotations   []PDFAnnotation
 	Truncated     bool // the text layer is too long, and Words lacks its end
+	MissingFont   bool // the engine has no font to display some of the text
 }
 
 // PDFAnnotation is a comment, stamp or other markup that was added to a page.
@@ -73,6 +74,7 @@ type PDFWord struct {
 	Misplaced bool    // too small to read, or outside the page
 	Broken    int     // characters whose meaning the font does not tell
 	Garbled   bool    // at least one character is wrong, which Broken may not count
+	Visual    bool    // the characters of Text are ordered from left to right, even in a right-to-left script
 	Digits    []PDFDigit
 }
 

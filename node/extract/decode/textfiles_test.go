@@ -69,7 +69,7 @@ func TestTextFormats(t *testing.T) {
 		"<html><p>می\u200cخواهم</p><p>&zwnj;&nbsp;Rech&shy;nung</p>": "می\u200cخواهم\nRechnung",
 		`<?xml version="1.0"?><!DOCTYPE o [<!ENTITY co "Acme"><!ENTITY ext SYSTEM "other.txt">]>` +
 			`<o xmlns="urn:x" orderId="7"><UnitPrice currency="EUR">2.50</UnitPrice><n><![CDATA[a<b]]> &co; &ext;</n></o>`: "o\torder Id: 7\nUnit Price: 2.50\tcurrency: EUR\nn: a<b Acme &ext;",
-		"שם הלקוח: Acme Ltd 12\n": "12 Acme Ltd הלקוח: שם",
+		"שם הלקוח: Acme Ltd 12\n": "שם הלקוח: Acme Ltd 12",
 	} {
 		if got := textLines(t, content); got != want {
 			t.Errorf("%q:\n got %q\nwant %q", content, got, want)

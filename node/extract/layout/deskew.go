@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/direction"
 )
 
 // In a skewed photograph, rows and columns are displaced. A page that slopes more than row grouping can follow is
@@ -40,7 +38,7 @@ func Deskew(r doc.Reading) (doc.Reading, Transform) {
 	t := Transform{map[int]pageTransform{}}
 	r.Pages = slices.Clone(r.Pages)
 	for i, p := range r.Pages {
-		skew, mirrored := 0.0, isRightToLeft(p.Words)
+		skew, mirrored := 0.0, !p.Mirrored && direction.IsRightToLeft(p.Words)
 		if SourceOf(p) != doc.FromText {
 			skew = estimateSkew(p.Words)
 		}
@@ -64,6 +62,7 @@ func Deskew(r doc.Reading) (doc.Reading, Transform) {
 		for k := range marks {
 			marks[k].Box = transform.toStraight(marks[k].Box)
 		}
+		r.Pages[i].Mirrored = p.Mirrored || mirrored
 		r.Pages[i].Words, r.Pages[i].Ticks, r.Pages[i].Marks, t.pages[p.Number] = words, ticks, marks, transform
 	}
 	return r, t
@@ -161,18 +160,4 @@ func (t pageTransform) mirror(b doc.Box) doc.Box {
 	}
 	edges := int(2 * t.x)
 	return doc.Box{edges - b[2], b[1], edges - b[0], b[3]}
-}
-
-// isRightToLeft reports whether most words are in Hebrew or Arabic script.
-func isRightToLeft(words []doc.Word) bool {
-	n, all := 0, 0
-	for _, w := range words {
-		if i := strings.IndexFunc(w.Text, unicode.IsLetter); i >= 0 {
-			all++
-			if r, _ := utf8.DecodeRuneInString(w.Text[i:]); unicode.In(r, unicode.Hebrew, unicode.Arabic) {
-				n++
-			}
-		}
-	}
-	return 2*n > all
 }

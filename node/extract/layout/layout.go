@@ -22,7 +22,8 @@ type Text struct {
 	Heights []int // median word height of each page, in pixels
 }
 
-// Row is one horizontal line of text on a page, split into cells at gaps wider than a space.
+// Row is one horizontal line of text on a page, split into cells at gaps wider than a space. The cells are ordered by
+// their boxes from left to right, and the tokens of a cell are in reading order.
 type Row struct {
 	Page   int // index of the page
 	Index  int // index in Text.Rows
@@ -53,12 +54,13 @@ func Arrange(r doc.Reading) *Text {
 		h := medianHeight(p.Words)
 		l.Heights = append(l.Heights, h)
 		level, edge := uprights(p.Words)
+		order := cellOrder(p)
 		add := func(rw *Row) {
 			rw.Index = len(l.Rows)
 			l.Rows = append(l.Rows, rw)
 		}
 		for _, w := range groupIntoRows(level, h, SourceOf(p) == doc.FromText) {
-			add(newRow(i, w, h))
+			add(newRow(i, w, h, order))
 		}
 		for _, w := range edge {
 			add(uprightRow(i, w, h))

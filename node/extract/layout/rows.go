@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/direction"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -123,14 +124,21 @@ func splitIntoSegments(words []doc.Word, wordHeight int) []segment {
 }
 
 // newRow builds a Row on the page with the given index from words, splitting them into tokens and cells.
-// wordHeight is the page's median.
-func newRow(page int, words []doc.Word, wordHeight int) *Row {
+// wordHeight is the page's median. order is the result of cellOrder.
+func newRow(page int, words []doc.Word, wordHeight int, order func(cell []doc.Word)) *Row {
 	slices.SortStableFunc(words, leftToRight)
 	r := &Row{Page: page, Tokens: make([]Token, 0, len(words)), Starts: make([]int, 0, len(words))}
 	var b strings.Builder
 	var parts []Token
-	for i, w := range words {
-		wide := i > 0 && w.Box[0]-words[i-1].Box[2] > max(wordHeight, w.Box.H())*maxGapAfter(words[i-1].Text)/10
+	end := 0 // of the current cell
+	for i := range words {
+		wide := i == end
+		if wide {
+			if end = i + cellLength(words[i:], wordHeight); order != nil {
+				order(words[i:end])
+			}
+		}
+		w := words[i]
 		parts = splitWord(parts[:0], w)
 		for j, t := range parts {
 			switch {
@@ -152,6 +160,30 @@ func newRow(page int, words []doc.Word, wordHeight int) *Row {
 	}
 	r.Text = b.String()
 	return r
+}
+
+// cellLength returns how many of words, which are ordered from left to right, precede the first wide gap.
+func cellLength(words []doc.Word, wordHeight int) int {
+	n := 1
+	for n < len(words) && words[n].Box[0]-words[n-1].Box[2] <= max(wordHeight, words[n].Box.H())*maxGapAfter(words[n-1].Text)/10 {
+		n++
+	}
+	return n
+}
+
+// cellOrder returns a function that puts the words of a cell of p, which are ordered by their boxes, into reading order.
+// It returns nil if p has no right-to-left text.
+func cellOrder(p doc.Page) func(cell []doc.Word) {
+	if !direction.AnyRightToLeft(p.Words) {
+		return nil
+	}
+	rightToLeft := direction.IsRightToLeft(p.Words)
+	return func(cell []doc.Word) {
+		if p.Mirrored {
+			slices.Reverse(cell)
+		}
+		direction.Reorder(cell, func(w doc.Word) string { return w.Text }, rightToLeft)
+	}
 }
 
 // maxGapAfter returns the widest gap after word that stays within a cell, in tenths of the text height. The gap is

@@ -50,7 +50,7 @@ func uprightRow(page int, line []doc.Word, h int) *Row {
 	for i := range line {
 		line[i].Box = turned(line[i].Box, down)
 	}
-	rw := newRow(page, line, h)
+	rw := newRow(page, line, h, nil)
 	rw.Box = doc.Box{}
 	for i := range rw.Tokens {
 		t := &rw.Tokens[i]

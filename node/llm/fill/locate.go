@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -78,7 +77,7 @@ func (m *merger) locate(s doc.FieldSpec, v request.Value, line int) (answer, boo
 	find := func(as doc.FieldType, text string) (pages.Location, bool) {
 		spec := s
 		spec.Type = as
-		return m.pages.Value(spec, pages.Citation{Line: line, Text: inPageOrder(text)})
+		return m.pages.Value(spec, pages.Citation{Line: line, Text: text})
 	}
 	if pages.HasMultipleFormats(s.Type) || s.Type == doc.YesNo || s.Type == doc.Country {
 		if at, found := find(s.Type, v.Printed); found {
@@ -136,20 +135,10 @@ func (m *merger) inNotation(number string) string {
 	return number
 }
 
-// inPageOrder returns text with its words from left to right, as the rows of a page have them.
-func inPageOrder(text string) string {
-	if !strings.ContainsFunc(text, func(r rune) bool { return unicode.In(r, unicode.Hebrew, unicode.Arabic) }) {
-		return text
-	}
-	words := strings.Fields(text)
-	slices.Reverse(words)
-	return strings.Join(words, " ")
-}
-
 // place records that answer a is printed at a location. A text that is not imported takes the words and signs of the page.
 func (m *merger) place(s doc.FieldSpec, a *answer, at pages.Location) {
 	m.setLocation(&a.Field, at)
-	printed := inPageOrder(at.Value)
+	printed := at.Value
 	if s.Schema == nil && !pages.HasMultipleFormats(s.Type) && s.Type != doc.YesNo && s.Type != doc.Country {
 		a.Value = printed
 	}
@@ -190,7 +179,7 @@ func (m *merger) locateParts(a *answer, line int) {
 		if t == doc.Number {
 			text = m.inNotation(text)
 		}
-		if at, found := m.pages.Next(t, inPageOrder(text), line); found && t != doc.YesNo {
+		if at, found := m.pages.Next(t, text, line); found && t != doc.YesNo {
 			m.setLocation(&part, at)
 			if part.Confidence = modelOnlyConfidence; a.support == notOnPage {
 				a.Raw, a.Page, a.Box, a.support = part.Raw, part.Page, part.Box, inPassage

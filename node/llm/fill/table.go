@@ -136,7 +136,7 @@ func (m *merger) parseCells(s doc.FieldSpec, rows [][]request.Value) ([][]*answe
 				continue
 			}
 			if a, ok := m.parse(s.Columns[c], v); ok {
-				cells[i][c], texts[i].Cells[c] = &a, inPageOrder(m.searchText(s.Columns[c], a, v))
+				cells[i][c], texts[i].Cells[c] = &a, m.searchText(s.Columns[c], a, v)
 			} else if m.isCustom {
 				m.reportInvalid(s.Name, v)
 			}

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"unicode"
 
+	"github.com/recto-edge/recto/node/extract/direction"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/layout/columns"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -33,22 +33,23 @@ func (r *reader) render(rows []*layout.Row) (lines []line) {
 	if r.mask == nil && !r.out.Excerpt && (r.Type.Schema != nil || slices.ContainsFunc(r.Fields, isTable)) {
 		aligned, r.hasIrregularTable = columns.Align(rows)
 	}
-	isRightToLeft, perRow := rightToLeftPages(rows), tokensOfKeys(r.Fields)
+	perRow, isRightToLeft := tokensOfKeys(r.Fields), map[int]bool{}
 	for _, rw := range rows {
-		var text string
+		var cells []string
 		if r.mask != nil {
-			text = r.redactRow(rw)
+			cells = strings.Split(r.redactRow(rw), prompt.CellSeparator)
+		} else if spans, ok := aligned[rw]; ok {
+			cells = plainCells(rw, spans)
 		} else {
-			spans, ok := aligned[rw]
-			if !ok {
-				spans = rw.Cells
-			}
-			cells := plainCells(rw, spans, isRightToLeft[rw.Page])
-			if isRightToLeft[rw.Page] {
-				slices.Reverse(cells)
-			}
-			text = strings.Join(cells, prompt.CellSeparator)
+			cells = plainCells(rw, rw.Cells)
 		}
+		if _, known := isRightToLeft[rw.Page]; !known {
+			isRightToLeft[rw.Page] = direction.IsRightToLeft(r.Finder.Text().Pages[rw.Page].Words)
+		}
+		if isRightToLeft[rw.Page] {
+			slices.Reverse(cells)
+		}
+		text := strings.Join(cells, prompt.CellSeparator)
 		if runes := []rune(text); r.out.Excerpt && len(runes) > maxExcerptRunes {
 			text = string(runes[:maxExcerptRunes])
 		}
@@ -87,61 +88,13 @@ func (r *reader) redactRow(rw *layout.Row) string {
 	return b.String()
 }
 
-// plainCells returns the text of the given cells of a row, with the words in reading order.
-func plainCells(rw *layout.Row, spans []layout.Span, isRightToLeft bool) []string {
-	words := make([]string, len(rw.Tokens))
-	for i, t := range rw.Tokens {
-		words[i] = redact.Clean(t.Text)
-	}
+// plainCells returns the text of the given cells of a row.
+func plainCells(rw *layout.Row, spans []layout.Span) []string {
 	cells := make([]string, len(spans))
 	for i, cell := range spans {
-		cells[i] = strings.Join(inReadingOrder(words[cell.From:cell.To], isRightToLeft), " ")
+		cells[i] = redact.Clean(rw.TextOf(cell))
 	}
 	return cells
-}
-
-// direction returns -1 for a word in Hebrew or Arabic script, 1 for a word in another script, and 0 without letters.
-func direction(word string) int {
-	for _, r := range word {
-		if unicode.IsLetter(r) && unicode.In(r, unicode.Hebrew, unicode.Arabic) {
-			return -1
-		} else if unicode.IsLetter(r) {
-			return 1
-		}
-	}
-	return 0
-}
-
-// rightToLeftPages reports, by page index, whether most words run from right to left.
-func rightToLeftPages(rows []*layout.Row) map[int]bool {
-	balance, out := map[int]int{}, map[int]bool{}
-	for _, rw := range rows {
-		for _, t := range rw.Tokens {
-			balance[rw.Page] += direction(t.Text)
-		}
-		out[rw.Page] = balance[rw.Page] < 0
-	}
-	return out
-}
-
-// inReadingOrder reorders the words of a cell, which are given from left to right.
-func inReadingOrder(words []string, isRightToLeft bool) []string {
-	opposite := -1
-	if isRightToLeft && slices.ContainsFunc(words, func(w string) bool { return direction(w) < 0 }) {
-		slices.Reverse(words)
-		opposite = 1
-	}
-	for from := 0; from < len(words); from++ {
-		to := from
-		for i := from; direction(words[from]) == opposite && i < len(words) && direction(words[i]) != -opposite; i++ {
-			if direction(words[i]) == opposite {
-				to = i
-			}
-		}
-		slices.Reverse(words[from : to+1])
-		from = to
-	}
-	return words
 }
 
 // isTableRow reports whether rw looks like a row of a table.
