@@ -15,12 +15,20 @@ const (
 var (
 	headingPattern = regexp.MustCompile(`(?i)\b` + headingWords)
 	// headingEnd matches what may follow a heading in its cell: at most the invoice number with its label.
-	headingEnd  = regexp.MustCompile(`(?i)^:?(?: ?(?:č\.|číslo|no\.?|number|nr\.|#):?)?(?: \S*\d\S*)*(?:\t|$)`)
-	pageNumbers = regexp.MustCompile(`(?i)\b(?:stran\pL*|str\.|page|seite|list)[ :\t]+\d|(?:^|\t)\d ?/ ?\d(?:$|\t)`)
+	headingEnd   = regexp.MustCompile(`(?i)^:?(?: ?(?:č\.|číslo|no\.?|number|nr\.|#):?)?(?: \S*\d\S*)*(?:\t|$)`)
+	titleSubject = regexp.MustCompile(`^ (?:ZA|FOR|FÜR) \pL`)
+	pageNumbers  = regexp.MustCompile(`(?i)\b(?:stran\pL*|str\.|page|seite|list)[ :\t]+\d|(?:^|\t)\d ?/ ?\d(?:$|\t)`)
 )
 
 func (m match) isHeading() bool {
 	return (m.before == "" || strings.HasSuffix(m.before, "\t")) && headingEnd.MatchString(m.after)
+}
+
+// opensTitle reports whether the match begins a title in capitals that goes on to name a subject, as in "INVOICE FOR GAS".
+func (m match) opensTitle() bool {
+	rest, _, _ := strings.Cut(m.after, "\t")
+	title := m.text + rest
+	return (m.before == "" || strings.HasSuffix(m.before, "\t")) && titleSubject.MatchString(rest) && title == strings.ToUpper(title)
 }
 
 // heading returns the largest heading in the upper half of the first page.
@@ -46,6 +54,8 @@ func (m *mutation) setHeading(text string) bool {
 	neutral, keepLabels := m.phrase("document"), m.coin()
 	m.pages.replace(headingPattern, func(x match) string {
 		switch alone := x.after == "" || x.after[0] == '\t'; {
+		case x.opensTitle():
+			return strings.ToUpper(text)
 		case !x.isHeading():
 			return x.text
 		case alone || x.box.H()*10 >= main.box.H()*9 && x.text == main.text:
