@@ -6,14 +6,18 @@ import _ "embed"
 // from, under which licence, what was changed and how they measure.
 const (
 	Detector   = "det" // finds lines of text: image 1×3×H×W → probability map 1×1×H×W
-	Recogniser = "rec" // reads a line: strip 1×3×32×W → classes 1×(W/8)×C, blank first
+	Recogniser = "rec" // reads a line: strip 1×3×32×W → 1×(W/8)×N, the classes with the blank first, features and scripts
+	Han        = "han" // reads Chinese and Japanese: features 1×T×120 → 1×T×3, best class, its posterior, that of the space
 )
 
-// Names of the input and output tensor of both models. Asking ONNX Runtime for them would load each model twice.
-const (
-	inputName  = "x"
-	outputName = "fetch_name_0"
-)
+// inputName names the input tensor of all models. Asking ONNX Runtime for the names would load each model twice.
+const inputName = "x"
+
+// model is a shipped model.
+type model struct {
+	parts  [][]byte // concatenated Protocol Buffers merge, so a later part adds nodes to the graph of the first
+	output string
+}
 
 //go:embed models/det.onnx
 var detector []byte
@@ -27,7 +31,23 @@ var charset string
 //go:embed models/rec.spelling.txt
 var spelling string
 
-var models = map[string][]byte{Detector: detector, Recogniser: recogniser}
+//go:embed models/scripts.onnx
+var scriptHead []byte
+
+//go:embed models/han.onnx
+var han []byte
+
+//go:embed models/han.charset.txt
+var hanCharset string
+
+var models = map[string]model{
+	Detector:   {[][]byte{detector}, "fetch_name_0"},
+	Recogniser: {[][]byte{recogniser, scriptHead}, "steps"},
+	Han:        {[][]byte{han}, "steps"},
+}
+
+// HanCharset is like Charset for the classes of Han.
+func HanCharset() string { return hanCharset }
 
 // Charset is what the classes of the Recogniser after the blank stand for, one
 // character a class; the last is the space.

@@ -13,6 +13,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 
 	ort "github.com/yalue/onnxruntime_go"
@@ -46,7 +47,7 @@ func Open(cfg Config) (*Runtime, error) {
 }
 
 // Net gives the model called name; all callers share it. The known names are
-// the keys of the shipped models: Detector and Recogniser.
+// the keys of the shipped models: Detector, Recogniser and Han.
 func (rt *Runtime) Net(name string) (*Net, error) {
 	rt.mu.Lock()
 	defer rt.mu.Unlock()
@@ -60,8 +61,11 @@ func (rt *Runtime) Net(name string) (*Net, error) {
 	if !ok {
 		return nil, fmt.Errorf("onnx: unknown model %q", name)
 	}
-	sum := sha256.Sum256(model)
-	n := &Net{rt: rt, model: model, digest: name + "@sha256:" + hex.EncodeToString(sum[:8])}
+	hash := sha256.New()
+	for _, part := range model.parts {
+		hash.Write(part)
+	}
+	n := &Net{rt: rt, model: model, digest: name + "@sha256:" + hex.EncodeToString(hash.Sum(nil)[:8])}
 	rt.nets[name] = n
 	return n, nil
 }
@@ -87,7 +91,7 @@ func (rt *Runtime) Close() error {
 // Net is one model with one input and one output, both float32 tensors.
 type Net struct {
 	rt     *Runtime
-	model  []byte
+	model  model
 	digest string
 
 	mu      sync.RWMutex // read: a run is under way; write: loading or closing
@@ -172,7 +176,7 @@ func (n *Net) close() error {
 // on several pages at once, which uses the cores better than threads within a
 // net. Pages and lines differ in size each time, so a plan of memory per shape
 // would only pile up.
-func newSession(model []byte) (*ort.DynamicAdvancedSession, error) {
+func newSession(m model) (*ort.DynamicAdvancedSession, error) {
 	opts, err := ort.NewSessionOptions()
 	if err != nil {
 		return nil, fmt.Errorf("make options: %w", err)
@@ -187,5 +191,5 @@ func newSession(model []byte) (*ort.DynamicAdvancedSession, error) {
 	); err != nil {
 		return nil, fmt.Errorf("set options: %w", err)
 	}
-	return ort.NewDynamicAdvancedSessionWithONNXData(model, []string{inputName}, []string{outputName}, opts)
+	return ort.NewDynamicAdvancedSessionWithONNXData(slices.Concat(m.parts...), []string{inputName}, []string{m.output}, opts)
 }

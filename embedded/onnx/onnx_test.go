@@ -60,7 +60,7 @@ func TestNetsAnswerInTheirShapes(t *testing.T) {
 		t.Fatal(err)
 	}
 	classes := utf8.RuneCountInString(onnx.Charset()) + 1
-	if len(shape) != 3 || shape[1] != 20 || shape[2] != int64(classes) {
+	if len(shape) != 3 || shape[1] != 20 || shape[2] <= int64(classes) {
 		t.Errorf("recogniser answers with shape %v, charset has %d characters", shape, classes-1)
 	}
 	var sum float64
@@ -69,6 +69,14 @@ func TestNetsAnswerInTheirShapes(t *testing.T) {
 	}
 	if sum < 0.99 || sum > 1.01 {
 		t.Errorf("posteriors of the first step add up to %v", sum)
+	}
+	han, err := rt.Net(onnx.Han)
+	if err != nil {
+		t.Fatal(err)
+	}
+	best, shape, err := han.Run(t.Context(), out[classes:][:120], []int64{1, 1, 120})
+	if err != nil || len(best) != 3 || int(best[0]) > utf8.RuneCountInString(onnx.HanCharset()) || best[1] <= 0 || best[1] > 1 {
+		t.Errorf("the layer for Chinese and Japanese returned %v with shape %v, error %v", best, shape, err)
 	}
 }
 
@@ -90,14 +98,18 @@ func TestDigestNamesTheBytes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range []string{onnx.Detector, onnx.Recogniser} {
+	for name, files := range map[string][]string{onnx.Detector: {"det"}, onnx.Recogniser: {"rec", "scripts"}, onnx.Han: {"han"}} {
 		n, err := rt.Net(name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		raw, err := os.ReadFile("models/" + name + ".onnx")
-		if err != nil {
-			t.Fatal(err)
+		var raw []byte
+		for _, file := range files {
+			part, err := os.ReadFile("models/" + file + ".onnx")
+			if err != nil {
+				t.Fatal(err)
+			}
+			raw = append(raw, part...)
 		}
 		sum := sha256.Sum256(raw)
 		if want := name + "@sha256:" + hex.EncodeToString(sum[:8]); n.Digest() != want {

@@ -32,6 +32,7 @@ const (
 	WarnScanCutRight      WarningCode = "scan_cut_right"
 	WarnUnsupportedScript WarningCode = "unsupported_script"
 	WarnRecogniserFailed  WarningCode = "recogniser_failed"
+	WarnScriptSkipped     WarningCode = "script_skipped"
 	WarnReceiptRefund     WarningCode = "receipt_refund"
 	WarnSeveralReceipts   WarningCode = "several_receipts"
 )

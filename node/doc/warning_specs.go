@@ -91,9 +91,12 @@ var warningSpecs = map[WarningCode]warningSpec{
 		format: "the text is cut off at the right edge: move the paper, and scan the page again",
 	},
 	WarnUnsupportedScript: {
-		hold: HoldUnreliablePage,
-		format: "the scan seems to be in a script that Recto cannot read, such as Greek, Cyrillic, Arabic or Chinese: " +
-			"only Latin script is supported, so check every value shown; others may be missing",
+		hold: HoldUnreliablePage, params: []string{"script", "remedy"},
+		format: "the text in %s script was not read: %s",
+	},
+	WarnScriptSkipped: { // a logo or the name of a dish; values beside such words are doubted instead
+		hold: noHold, params: []string{"script", "remedy"},
+		format: "a few words in %s script were left out: %s",
 	},
 	WarnReceiptRefund: {
 		hold: HoldNotPayable, params: []string{"quote"},

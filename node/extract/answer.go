@@ -75,7 +75,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	}
 	res := doc.Result{Type: t.Name, TypeRevision: t.Revision(), Pages: w.pages, Fields: check.Fields(t, fs), Attachments: w.attachments}
 	res.AddHolds(flagHolds(flags)...)
-	res.SetWarnings(append(warnings, notes...))
+	res.SetWarnings(withoutUnreadText(t, append(warnings, notes...)))
 	holdUnpaidReceipt(&res, flags, w.Reading.Pages)
 	r.completeImported(&res, t, w, q)
 	recordPaymentDetails(t, &res, w.Reading, q.Site)

@@ -1,7 +1,9 @@
 package extract
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"image"
 	"slices"
@@ -22,6 +24,7 @@ type scannedPage struct {
 	shown    []doc.Word // on img
 	words    []doc.Word // shown, and those that are printed over img
 	rotation int        // that makes img upright
+	unread   []doc.Warning
 }
 
 // readPageImage runs OCR on a whole page.
@@ -49,15 +52,35 @@ func (r *Reader) scan(ctx context.Context, src pageSource, prepare func() (decod
 	if page.img, err = r.identifyImage(ctx, src, prepare); page.img == nil {
 		return page, err
 	}
-	read, err := cachedByDigest(r.regions, "page", page.img, func(img image.Image) (read ocrResult, err error) {
+	read, err := cachedByDigest(r.regions, "page", page.img, func(img image.Image) (read ocr.Page, err error) {
 		defer src.sw.stage("ocr")()
-		if read.Words, read.Rotation, err = r.readImage(ctx, img); err != nil {
+		if read, err = r.recognisePage(ctx, img); err != nil {
 			return read, fmt.Errorf("recognise page %d: %w", src.Number, err)
 		}
 		return read, nil
 	})
-	page.shown, page.words, page.rotation = read.Words, read.Words, read.Rotation
+	if errors.Is(err, ocr.ErrIncomplete) { // a warning in read holds the document
+		err = nil
+	}
+	page.shown, page.words, page.rotation, page.unread = read.Words, read.Words, read.Rotation, read.Warnings
 	return page, err
+}
+
+// pageRecogniser is a Recogniser that reports the text that it could not read; see ocr.Engine.ReadPage.
+type pageRecogniser interface {
+	ReadPage(ctx context.Context, img image.Image) (ocr.Page, error)
+}
+
+// recognisePage runs OCR on the image of a whole page. Results are cached, but not one that comes with ocr.ErrIncomplete.
+func (r *Reader) recognisePage(ctx context.Context, img image.Image) (ocr.Page, error) {
+	return cached(r.regions, "whole page", img, func() (page ocr.Page, err error) {
+		if engine, ok := r.cfg.OCR.(pageRecogniser); ok {
+			page, err = engine.ReadPage(ctx, img)
+			return page, cmp.Or(err, page.Failure())
+		}
+		page.Words, page.Rotation, err = r.cfg.OCR.Read(ctx, img)
+		return page, err
+	})
 }
 
 // analyseScan sets the words of a scanned page, turns the page upright, and adds its check boxes, defects and stamps.
@@ -68,7 +91,8 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 	}
 	out.Rotation = (out.Rotation + page.rotation) % 360
 	out.Turned = page.rotation
-	out.Blank = out.Blank || len(page.words) == 0
+	out.Blank = out.Blank || len(page.words)+len(page.unread) == 0
+	out.AddWarnings(page.unread...)
 	type findings struct {
 		Ticks    []doc.Tick
 		Defects  []doc.Warning

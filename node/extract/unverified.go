@@ -2,32 +2,98 @@ package extract
 
 import (
 	"slices"
+	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/ocr/legible"
+	"github.com/recto-edge/recto/node/extract/ocr/alphabet"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/rules/split"
 )
 
-// doubtUnreliablePages records a doubt about the values in fs that were read from an unreliable page: a
-// scan in a script that OCR cannot read, or a sheet with several receipts. It returns a warning for each such page.
-// t is the document's type.
+// doubtUnreliablePages records a doubt about the values in fs that were read from an unreliable page: a scan with
+// unread text or look-alike letters, or a sheet with several receipts. It returns a warning for each such sheet; a scan
+// already has its own. t is the document's type.
 func doubtUnreliablePages(t doc.Type, fs []doc.Field, pages []doc.Page) (warnings []doc.Warning) {
+	if t.Name == typeIdentity { // it is read from its machine-readable zone
+		return nil
+	}
 	for _, p := range pages {
-		var code doc.WarningCode
 		switch {
-		case t.Name != typeIdentity && legible.HasUnsupportedScript(p): // a passport is read from its machine-readable zone
-			code = doc.WarnUnsupportedScript
+		case p.HasWarning(doc.WarnUnsupportedScript) || p.HasWarning(doc.WarnRecogniserFailed):
+			doubtPage(fs, p.Number)
 		case t.Name == typeReceipt && holdsSeveralReceipts(t, p):
-			code = doc.WarnSeveralReceipts
-		default:
-			continue
+			warnings = append(warnings, doc.NewWarning(doc.WarnSeveralReceipts).OnPage(p.Number))
+			doubtPage(fs, p.Number)
+		case hasLookalikeScript(p):
+			doubtLookalikes(fs, p)
 		}
-		warnings = append(warnings, doc.NewWarning(code).OnPage(p.Number))
-		doubtPage(fs, p.Number)
+		if p.HasWarning(doc.WarnScriptSkipped) {
+			doubtPartialNames(fs, p)
+		}
 	}
 	return warnings
+}
+
+// doubtPartialNames records a doubt about the names and addresses in fs that stand beside unread words on p.
+func doubtPartialNames(fs []doc.Field, p doc.Page) {
+	for i, f := range fs {
+		if f.Page == p.Number && (f.Type == doc.Name || f.Type == doc.Address) && lowestConfidence(f, p) <= alphabet.BesideUnread {
+			accept.Record(&fs[i], accept.UnreliablePage)
+		}
+	}
+}
+
+// lowestConfidence returns the lowest confidence of the words of p from which f was read.
+func lowestConfidence(f doc.Field, p doc.Page) float64 {
+	lowest := 1.0
+	for _, w := range p.Words {
+		if f.Box != nil && boxesOverlap(w.Box, *f.Box) {
+			lowest = min(lowest, w.Confidence)
+		}
+	}
+	return lowest
+}
+
+// withoutUnreadText removes the warnings about unread scripts if a document of type t does not depend on its text.
+func withoutUnreadText(t doc.Type, warnings []doc.Warning) []doc.Warning {
+	return slices.DeleteFunc(warnings, func(w doc.Warning) bool {
+		return t.Name == typeIdentity && (w.Code == doc.WarnUnsupportedScript || w.Code == doc.WarnScriptSkipped)
+	})
+}
+
+// hasLookalikeScript reports whether p is a scan with Greek or Cyrillic text, whether or not that text was read.
+func hasLookalikeScript(p doc.Page) bool {
+	if p.Source != doc.FromOCR {
+		return false
+	}
+	isLetter := func(r rune) bool { return alphabet.Greek.HasLetter(r) || alphabet.Cyrillic.HasLetter(r) }
+	return slices.ContainsFunc(p.Words, func(w doc.Word) bool { return strings.ContainsFunc(w.Text, isLetter) }) ||
+		slices.ContainsFunc(p.AllWarnings(), func(w doc.Warning) bool { return alphabet.Script(w.Params["script"]).HasLookalikes() })
+}
+
+// doubtLookalikes records a doubt about the identifiers in fs that were read from p and could be in another script.
+func doubtLookalikes(fs []doc.Field, p doc.Page) {
+	for i := range fs {
+		f := &fs[i]
+		if f.Page == p.Number && f.Source == doc.FromOCR && f.Type == doc.Identifier && !isSpellingConfirmed(*f, p) {
+			accept.Record(f, accept.LookalikeLetters)
+		}
+		for _, row := range f.Rows {
+			doubtLookalikes(row, p)
+		}
+	}
+}
+
+// isSpellingConfirmed reports whether the letters of the identifier f on the page p are certain. They are if a barcode
+// repeats them, or if OCR read them reliably and their shapes fit only one script.
+func isSpellingConfirmed(f doc.Field, p doc.Page) bool {
+	inBarcode := slices.ContainsFunc(p.Symbols, func(s doc.Symbol) bool { return strings.Contains(s.Text, f.Value) })
+	if inBarcode || !strings.ContainsFunc(f.Value, unicode.IsLetter) {
+		return true
+	}
+	return alphabet.IsUnambiguous(f.Value) && lowestConfidence(f, p) >= alphabet.ConfirmedSpelling
 }
 
 // doubtPage records a doubt about the values and cells in fs that were read from the words of the given page.

@@ -7,6 +7,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/ocr/alphabet"
 	"github.com/recto-edge/recto/node/extract/papertest"
 	"github.com/recto-edge/recto/node/extract/types"
 )
@@ -30,32 +32,65 @@ func hasAcceptedField(r doc.Result) bool {
 	return slices.ContainsFunc(r.Fields, func(f doc.Field) bool { return f.Accepted })
 }
 
-func TestUnsupportedScript(t *testing.T) {
+// scannedInvoice returns a clearly read scan of an invoice with the given first line and number.
+func scannedInvoice(seller, number string) doc.Reading {
+	reading := papertest.Lines(seller, "4 Mill Road, York", "VAT number: GB 980 7806 84", "", "Invoice", "Invoice number: "+number,
+		"Invoice date | 2026-03-14", "", "Net total | 100.00", "VAT 19 % | 19.00", "Total | 119.00 EUR")
+	reading.Pages[0].Source = doc.FromOCR
+	for i := range reading.Pages[0].Words {
+		reading.Pages[0].Words[i].Confidence = 1
+	}
+	return reading
+}
+
+func TestUnreadScript(t *testing.T) {
 	t.Parallel()
-	lines := []string{"Etaipeía / Anker Tools Ltd", "", "Tipoóyio / Invoice", "Apiuóç | Invoice number: TNY-0552", "Huepa / Invoice date | 2026-03-14", "",
-		"Kaapý / Net total | 100.00", "Popoç / VAT 19 % | 19.00", "Zúvoo / Total | 119.00 EUR"}
-	for name, c := range map[string]struct {
-		garbled              []string
-		numbers              float64 // OCR confidence
-		warned, takesNumbers bool
-	}{
-		"clear scan":                 {nil, 1, false, true},
-		"another script":             {[]string{"Etaipeía", "Tipoóyio", "Apiuóç", "Huepa", "Kaapý", "Zúvoo"}, 1, true, false},
-		"poor scan":                  {[]string{"Etaipeía", "Tipoóyio", "Huepa", "Kaapý", "Zúvoo"}, 0.93, false, true},
-		"only the label of a number": {[]string{"Apiuóç"}, 1, false, false},
-	} {
-		reading := papertest.Lines(lines...)
-		for i := range reading.Pages[0].Words {
-			if w := &reading.Pages[0].Words[i]; slices.Contains(c.garbled, w.Text) {
-				w.Confidence = 0.5
-			} else if strings.HasSuffix(w.Text, ".00") {
-				w.Confidence = c.numbers
-			}
-			reading.Pages[0].Words[i].Line = reading.Pages[0].Words[i].Box[1]
+	for code, waits := range map[doc.WarningCode]bool{doc.WarnUnsupportedScript: true, doc.WarnScriptSkipped: false} {
+		reading := scannedInvoice("Anker Tools Ltd", "2026-0552")
+		reading.Pages[0].AddWarnings(doc.NewWarning(code, "Thai", "enter the missing values"))
+		if r := answerAs(t, "invoice", reading); asksAbout(r, "Thai script") != waits || hasAcceptedField(r) == waits {
+			t.Errorf("%s: warnings %q, fields %+v", code, r.Warnings, r.Fields)
 		}
+		if r := answerAs(t, "identity", reading); r.HasWarning(code) {
+			t.Errorf("%s: an identity document has the warnings %q", code, r.Warnings)
+		}
+	}
+}
+
+func TestNameBesideUnreadWordsIsNotAccepted(t *testing.T) {
+	t.Parallel()
+	reading := scannedInvoice("Anker Tools Ltd", "2026-0552")
+	reading.Pages[0].AddWarnings(doc.NewWarning(doc.WarnScriptSkipped, "Vietnamese", "enter the missing values"))
+	reading.Pages[0].Words[0].Confidence = alphabet.BesideUnread
+	r := answerAs(t, "invoice", reading)
+	if seller := r.Field("seller_name"); seller.Accepted || !accept.Has(*seller, accept.UnreliablePage) {
+		t.Errorf("got %+v", seller)
+	}
+}
+
+func TestLookalikeIdentifiers(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		seller, number string
+		confidence     float64
+		accepted       bool
+	}{
+		"Latin page":                  {"Anker Tools Ltd", "TAA-0412", 1, true},
+		"Latin look-alikes":           {"Άγκυρα Tools Ltd", "TAA-0412", 1, false},
+		"Cyrillic look-alikes":        {"Якорь Tools Ltd", "АВ-1234", 1, false},
+		"mixed alphabets":             {"Άγκυρα Tools Ltd", "TΔA-0412", 1, false},
+		"Greek, one reader":           {"Άγκυρα Tools Ltd", "ΤΔΑ-0412", 0.8, false},
+		"Greek, two readers":          {"Άγκυρα Tools Ltd", "ΤΔΑ-0412", 0.99, true},
+		"a letter that is only Latin": {"Άγκυρα Tools Ltd", "INV-0412", 1, true},
+		"digits":                      {"Άγκυρα Tools Ltd", "2026-0412", 1, true},
+	} {
+		reading := scannedInvoice(c.seller, c.number)
+		words := reading.Pages[0].Words
+		words[slices.IndexFunc(words, func(w doc.Word) bool { return w.Text == c.number })].Confidence = c.confidence
 		r := answerAs(t, "invoice", reading)
-		if asksAbout(r, "only Latin script") != c.warned || hasAcceptedField(r) == c.warned || r.Field("invoice_number").Accepted != c.takesNumbers {
-			t.Errorf("%s: warnings %q, fields %+v", name, r.Warnings, r.Fields)
+		f := r.Field("invoice_number")
+		if f == nil || f.Value != c.number || f.Accepted != c.accepted || accept.Has(*f, accept.LookalikeLetters) == c.accepted {
+			t.Errorf("%s: got %+v", name, f)
 		}
 	}
 }

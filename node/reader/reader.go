@@ -108,11 +108,15 @@ func Open(c Config) (*Reader, error) {
 	if err != nil {
 		return nil, errors.Join(err, r.close())
 	}
+	han, err := runtime.Net(onnx.Han)
+	if err != nil {
+		return nil, errors.Join(err, r.close())
+	}
 	r.engine = extract.New(extract.Config{
 		PDF: pdfEngine{pdf, photos},
 		OCR: ocr.New(ocr.Config{
 			Detector: detector, Recogniser: recogniser, Charset: onnx.Charset(), Spelling: onnx.Spelling(),
-			Languages: c.Languages, External: r.tesseract,
+			Han: han, HanCharset: onnx.HanCharset(), Languages: c.Languages, External: r.tesseract,
 		}),
 		Codes:  codes,
 		Limits: decodeLimits(c.Limits),

@@ -75,6 +75,9 @@ var (
 	WeakContext    = doubt("weak-context", "The value is printed, but may belong to another field.")
 	OnlyPayee      = doubt("only-payee", "Only a payment code supports the value, and its payee need not be the supplier.")
 	UnreliablePage = doubt("unreliable-page", "The page is in an unsupported script or holds several receipts.")
+
+	LookalikeLetters = doubt("lookalike-letters",
+		"The page has Greek or Cyrillic text, and the letters of the value could belong to more than one alphabet.")
 )
 
 // Other evidence from the page and from exact sources.

@@ -81,6 +81,9 @@ func layoutOf(chars []char, cols []int) layout {
 
 // parted says whether a blank stands between a and the next character b.
 func (l layout) parted(a, b char) bool {
+	if isHan(a.r) || isHan(b.r) {
+		return l.partedHan(a, b)
+	}
 	sum := blankBias
 	for i, v := range l.features(a, b) {
 		sum += blankWeights[i] * v

@@ -9,7 +9,8 @@ import (
 )
 
 // ReadBoxes recognises the level text in each of boxes, without detecting lines. The boxes are relative to the top left
-// corner of img. The result has one word for each box, which may contain spaces, and is empty if nothing is legible.
+// corner of img. The result has one word for each box, which may contain spaces, and is empty if nothing is legible
+// or the text is not Latin.
 func (e *Engine) ReadBoxes(ctx context.Context, img image.Image, boxes []doc.Box) ([]doc.Word, error) {
 	lines := make([]line, len(boxes))
 	for i, b := range boxes {
@@ -26,7 +27,7 @@ func (e *Engine) ReadBoxes(ctx context.Context, img image.Image, boxes []doc.Box
 	settle(lines, e.cfg.Languages)
 	words := make([]doc.Word, len(boxes))
 	for i, l := range lines {
-		if l.conf < poor {
+		if l.conf < poor || l.isStray() {
 			continue
 		}
 		var texts []string

@@ -76,10 +76,11 @@ func exportLines(b *testing.B, e *Engine, file string, offset int, strips *bufio
 			continue
 		}
 		q = q.along(false)
-		s, chars, err := e.look(ctx, p.r, q)
+		got, err := e.look(ctx, p.r, q)
 		if err != nil {
 			b.Fatal(err)
 		}
+		s, chars := got.strip, got.chars
 		words, conf := spell(s, chars)
 		rec := exported{Page: file, Offset: offset, Width: s.w, Turn: p.r.turn, Size: [2]int{w, h}, Confidence: conf}
 		for i, c := range [4][2]float64{{0, 0}, {q.w, 0}, {q.w, q.h}, {0, q.h}} {

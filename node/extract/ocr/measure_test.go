@@ -145,8 +145,8 @@ func text(words []doc.Word) string {
 	return sb.String()
 }
 
-// nets gives the shipped detector and recogniser.
-func nets(tb testing.TB) (det, rec ocr.Net) {
+// shipped returns a configuration with the shipped models.
+func shipped(tb testing.TB) ocr.Config {
 	tb.Helper()
 	rt, err := onnx.Open(onnx.Config{CacheDir: tb.TempDir()})
 	if err != nil {
@@ -164,13 +164,15 @@ func nets(tb testing.TB) (det, rec ocr.Net) {
 		}
 		return n
 	}
-	return net(onnx.Detector), net(onnx.Recogniser)
+	return ocr.Config{
+		Detector: net(onnx.Detector), Recogniser: net(onnx.Recogniser), Charset: onnx.Charset(), Spelling: onnx.Spelling(),
+		Han: net(onnx.Han), HanCharset: onnx.HanCharset(),
+	}
 }
 
 func engine(tb testing.TB) *ocr.Engine {
 	tb.Helper()
-	det, rec := nets(tb)
-	return ocr.New(ocr.Config{Detector: det, Recogniser: rec, Charset: onnx.Charset(), Spelling: onnx.Spelling()})
+	return ocr.New(shipped(tb))
 }
 
 // warm loads the models, which is paid once a process and not a page.

@@ -1,6 +1,6 @@
 // Package ocr reads the words on a page image: it finds lines of text, turns
 // the page upright, reads each line and says where every word stands. It owns
-// the geometry and the decoding; the two neural nets are given to it as ports.
+// the geometry and the decoding; the neural nets are given to it as ports.
 //
 // It guarantees that boxes are in pixels of the upright image, that the order
 // of words is the reading order, and that memory beyond the image itself stays
@@ -8,6 +8,7 @@
 package ocr
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,6 +20,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/direction"
 )
 
 // Net is a neural net with one input and one output. Run may be called from
@@ -32,9 +34,14 @@ type Net interface {
 // Config says what to read with.
 type Config struct {
 	Detector   Net    // image 1×3×H×W → map 1×1×H×W of text probabilities
-	Recogniser Net    // strip 1×3×32×W → posteriors 1×T×C, class 0 blank
+	Recogniser Net    // strip 1×3×32×W → 1×T×N: the posteriors of the characters, class 0 blank, then see splitOutput
 	Charset    string // the characters of classes 1, 2, …; the last must be the space
 	Spelling   string // which letters follow which how often, as lab/models/spelling.py counts them
+
+	// Han is the output layer for Chinese and Japanese: features 1×T×120 → 1×T×3, the best class, its posterior and
+	// that of the space. HanCharset is like Charset for its classes. If Han is nil, such text is not read.
+	Han        Net
+	HanCharset string
 
 	// Languages are the codes of the languages whose marked letters (ä, ç, ž) are
 	// to be expected; see CheckLanguages. None: the letters of each page decide.
@@ -60,6 +67,8 @@ type Engine struct {
 	charset  []rune
 	spelling func() *spelling // read for the first page: a document may need none of it
 	digests  []string
+
+	hanCharset func() []rune
 }
 
 // New makes an Engine. It panics when a net is missing, the charset does not
@@ -78,8 +87,13 @@ func New(cfg Config) *Engine {
 	if cfg.DetectorSide <= 0 {
 		cfg.DetectorSide = DefaultDetectorSide
 	}
+	digests := []string{cfg.Detector.Digest(), cfg.Recogniser.Digest(), spellingDigest(cfg.Spelling)}
+	if cfg.Han != nil {
+		digests = append(digests, cfg.Han.Digest())
+	}
 	return &Engine{
-		cfg: cfg, charset: []rune(cfg.Charset),
+		cfg: cfg, charset: []rune(cfg.Charset), digests: digests,
+		hanCharset: sync.OnceValue(func() []rune { return []rune(cfg.HanCharset) }),
 		spelling: sync.OnceValue(func() *spelling {
 			usual, err := newSpelling(cfg.Spelling)
 			if err != nil {
@@ -87,7 +101,6 @@ func New(cfg Config) *Engine {
 			}
 			return usual
 		}),
-		digests: []string{cfg.Detector.Digest(), cfg.Recogniser.Digest(), spellingDigest(cfg.Spelling)},
 	}
 }
 
@@ -101,6 +114,30 @@ func (e *Engine) Digests() []string {
 // pixels of the upright image, whose upper left corner is 0,0 (see Upright).
 // A page without text gives no words and no error.
 func (e *Engine) Read(ctx context.Context, img image.Image) (words []doc.Word, rotation int, err error) {
+	page, err := e.ReadPage(ctx, img)
+	return page.Words, page.Rotation, cmp.Or(err, page.Failure())
+}
+
+// Page is the result of reading an image. Read describes Words and Rotation.
+type Page struct {
+	Words    []doc.Word
+	Rotation int
+	Warnings []doc.Warning // about text in a script that could not be read, which Words lacks
+}
+
+// ErrIncomplete is wrapped by the error about a LineRecogniser that failed, so that lines are missing.
+var ErrIncomplete = errors.New("ocr: lines are missing")
+
+// Failure returns an error if the LineRecogniser failed on p. Another attempt may succeed, so p must not be cached.
+func (p Page) Failure() error {
+	if i := slices.IndexFunc(p.Warnings, func(w doc.Warning) bool { return w.Code == doc.WarnRecogniserFailed }); i >= 0 {
+		return fmt.Errorf("%w: %s", ErrIncomplete, p.Warnings[i].Params["reason"])
+	}
+	return nil
+}
+
+// ReadPage is like Read, but reports the text that it could not read, and a failed LineRecogniser, as warnings.
+func (e *Engine) ReadPage(ctx context.Context, img image.Image) (Page, error) {
 	return e.readImage(ctx, raster{img: img}, (*page).upright)
 }
 
@@ -112,40 +149,43 @@ func (e *Engine) ReadRegion(ctx context.Context, img image.Image, upright bool) 
 	if upright {
 		orient = (*page).dropSideways
 	}
-	words, _, err := e.readImage(ctx, raster{img: img, coarse: true}, orient)
-	return words, err
+	region, err := e.readImage(ctx, raster{img: img, coarse: true}, orient)
+	return region.Words, cmp.Or(err, region.Failure())
 }
 
 // readImage detects the lines of r, calls orient to turn the page upright, and recognises the lines.
-func (e *Engine) readImage(ctx context.Context, r raster, orient func(*page, context.Context) error) (words []doc.Word, rotation int, err error) {
+func (e *Engine) readImage(ctx context.Context, r raster, orient func(*page, context.Context) error) (Page, error) {
 	if r.img == nil || r.img.Bounds().Empty() {
-		return nil, 0, errors.New("ocr: image is empty")
+		return Page{}, errors.New("ocr: image is empty")
 	}
 	p := &page{e: e, r: r}
 	if err := p.find(ctx); err != nil {
-		return nil, 0, err
+		return Page{}, err
 	}
 	if err := orient(p, ctx); err != nil {
-		return nil, 0, err
+		return Page{}, err
 	}
 	lines, err := p.read(ctx)
 	if err != nil {
-		return nil, 0, err
+		return Page{}, err
 	}
-	e.spelling().proofread(lines)
-	settle(lines, e.cfg.Languages)
-	if err := p.readScripts(ctx, lines); err != nil {
-		return nil, 0, err
+	latin := legibleLines(lines) // these share their words with lines
+	e.spelling().proofread(latin)
+	settle(latin, e.cfg.Languages)
+	out := Page{Rotation: p.r.turn}
+	if out.Warnings, err = p.readScripts(ctx, lines); err != nil {
+		return Page{}, err
 	}
 	w, h := p.r.size()
-	for i, row := range rows(lines) {
+	for i, row := range rows(legibleLines(lines)) {
 		for _, l := range row {
 			for _, x := range l.words {
-				words = append(words, doc.Word{Text: x.text, Box: l.box(x, w, h), Confidence: x.conf, Line: i})
+				out.Words = append(out.Words, doc.Word{Text: x.text, Box: l.box(x, w, h), Confidence: x.conf, Line: i})
 			}
 		}
 	}
-	return words, p.r.turn, nil
+	direction.Order(out.Words)
+	return out, nil
 }
 
 // box is where word x of l stands on the page of w×h pixels.
@@ -158,43 +198,51 @@ func (l line) box(x word, w, h int) doc.Box {
 	}
 }
 
-// readLine reads one line, q being as read.
+// readLine reads one line with the Latin output layer, q being as read.
 func (e *Engine) readLine(ctx context.Context, r raster, q quad) (line, error) {
-	s, chars, err := e.look(ctx, r, q)
+	got, err := e.look(ctx, r, q)
 	if err != nil {
 		return line{}, err
 	}
-	l := line{quad: q, n: len(chars)}
-	l.unit = q.w / float64(s.w)
-	l.words, l.conf = spell(s, chars)
+	l := line{quad: q, n: len(got.chars), unit: q.w / float64(got.strip.w), stretch: got.stretch, head: got.head, features: got.features}
+	l.words, l.conf = spell(got.strip, got.chars)
 	return l, nil
 }
 
-// look gives the strip on which the line is read best, and its characters.
-func (e *Engine) look(ctx context.Context, r raster, q quad) (strip, []char, error) {
-	s := cut(r, q, 1)
-	chars, steps, err := e.recognise(ctx, s)
-	if err != nil || !crowded(chars, steps) {
-		return s, chars, err
-	}
-	s = cut(r, q, airy)
-	chars, _, err = e.recognise(ctx, s)
-	return s, chars, err
+// recognition is the recogniser's result for one strip.
+type recognition struct {
+	strip    strip
+	stretch  float64
+	chars    []char
+	head     steps
+	features []float32
 }
 
-// recognise gives the characters on s and the number of steps of the net's answer.
-func (e *Engine) recognise(ctx context.Context, s strip) (chars []char, steps int, err error) {
+// look recognises the line q, and stretches it for a second attempt if it is crowded.
+func (e *Engine) look(ctx context.Context, r raster, q quad) (recognition, error) {
+	got, err := e.recognise(ctx, r, q, 1)
+	if err != nil || !crowded(got.chars, len(got.head)) {
+		return got, err
+	}
+	return e.recognise(ctx, r, q, airy)
+}
+
+// recognise runs the recogniser on the line q, stretched along the text.
+func (e *Engine) recognise(ctx context.Context, r raster, q quad, stretch float64) (recognition, error) {
 	if err := ctx.Err(); err != nil {
-		return nil, 0, err
+		return recognition{}, err
 	}
-	post, shape, err := e.cfg.Recogniser.Run(ctx, s.snug(), []int64{1, 3, netHeight, int64(s.w)})
+	s, classes := cut(r, q, stretch), len(e.charset)+1
+	out, shape, err := e.cfg.Recogniser.Run(ctx, s.snug(), []int64{1, 3, netHeight, int64(s.w)})
 	if err != nil {
-		return nil, 0, fmt.Errorf("recognise line: %w", err)
+		return recognition{}, fmt.Errorf("recognise line: %w", err)
 	}
-	if len(shape) != 3 || int(shape[2]) != len(e.charset)+1 || int(shape[1]*shape[2]) != len(post) || shape[1] == 0 {
-		return nil, 0, fmt.Errorf("recognise line: the network returned shape %v, but the charset has %d characters", shape, len(e.charset))
+	if len(shape) != 3 || int(shape[2]) != classes+headWidth() || int(shape[1]*shape[2]) != len(out) || shape[1] == 0 {
+		return recognition{}, fmt.Errorf("recognise line: the network returned shape %v, but the charset has %d characters", shape, len(e.charset))
 	}
-	return decode(post, int(shape[2]), e.charset, float64(s.w)/float64(shape[1])), int(shape[1]), nil
+	posteriors, features, head := splitOutput(out, classes)
+	chars := decode(posteriors, classes, e.charset, float64(s.w)/float64(len(head)))
+	return recognition{strip: s, stretch: stretch, chars: chars, head: head, features: features}, nil
 }
 
 const (

@@ -17,7 +17,6 @@ import (
 	"golang.org/x/image/draw"
 	"golang.org/x/image/math/f64"
 
-	"github.com/recto-edge/recto/embedded/onnx"
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/ocr"
@@ -253,10 +252,11 @@ func TestEmptyPages(t *testing.T) {
 
 func TestCancelledBetweenLines(t *testing.T) {
 	t.Parallel()
-	det, rec := nets(t)
+	cfg := shipped(t)
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	e := ocr.New(ocr.Config{Detector: det, Recogniser: &counted{Net: rec, after: 3, do: cancel}, Charset: onnx.Charset(), Spelling: onnx.Spelling()})
+	cfg.Recogniser = &counted{Net: cfg.Recogniser, after: 3, do: cancel}
+	e := ocr.New(cfg)
 	_, _, err := e.Read(ctx, receipt(t))
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v, want context.Canceled", err)
@@ -304,7 +304,7 @@ func TestSeveralAtOnce(t *testing.T) {
 func TestDigestsNameAllModels(t *testing.T) {
 	t.Parallel()
 	for i, d := range engine(t).Digests() {
-		name := []string{"det", "rec", "spelling"}[i]
+		name := []string{"det", "rec", "spelling", "han"}[i]
 		if len(d) != len(name)+len("@sha256:")+16 || !strings.HasPrefix(d, name+"@sha256:") {
 			t.Errorf("digest %q", d)
 		}

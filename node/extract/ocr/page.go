@@ -43,7 +43,7 @@ func (p *page) upright(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if mean(up) >= sure || len(sample) == 0 {
+	if _, foreign := scriptDirection(up); mean(up) >= sure && !foreign || len(sample) == 0 {
 		p.keep(sample, up)
 		return nil
 	}
@@ -51,7 +51,7 @@ func (p *page) upright(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if mean(down) <= mean(up) {
+	if !isUpsideDown(up, down) {
 		p.keep(sample, up)
 		return nil
 	}
@@ -66,6 +66,28 @@ func (p *page) upright(ctx context.Context) error {
 	}
 	p.keep(sample, down)
 	return nil
+}
+
+// isUpsideDown reports whether a page is upside down, given the same lines as they stand and turned around. The
+// confidence in Latin letters says nothing about lines in other scripts, so the script head decides on those.
+func isUpsideDown(up, down []line) bool {
+	asIs, foreign := scriptDirection(up)
+	turned, foreignTurned := scriptDirection(down)
+	if foreign || foreignTurned {
+		return turned > asIs
+	}
+	return mean(up) < sure && mean(down) > mean(up)
+}
+
+// scriptDirection returns by how many steps upright text in other scripts than Latin outweighs upside-down text on
+// lines, and whether such text is a considerable part of them.
+func scriptDirection(lines []line) (balance int, foreign bool) {
+	const minShare = 0.2
+	upright, inverted, all := 0, 0, 0
+	for _, l := range lines {
+		upright, inverted, all = upright+l.head.foreign(certain), inverted+l.head.count(upsideDown, certain), all+len(l.head)
+	}
+	return upright - inverted, upright+inverted >= minStraySteps && float64(upright+inverted) >= minShare*float64(all)
 }
 
 // dropSideways discards all lines if most of the text runs up or down.
@@ -140,7 +162,7 @@ func mean(lines []line) float64 {
 	return sum / float64(max(1, n))
 }
 
-// read reads all lines that were not read yet and drops what is not text.
+// read reads all lines that were not read yet. It also returns the illegible lines, which may be in another script.
 func (p *page) read(ctx context.Context) ([]line, error) {
 	var out []line
 	for i, q := range p.quads {
@@ -160,9 +182,7 @@ func (p *page) read(ctx context.Context) ([]line, error) {
 				}
 			}
 		}
-		if l.n > 0 && l.conf >= poor {
-			out = append(out, l)
-		}
+		out = append(out, l)
 	}
 	return out, nil
 }

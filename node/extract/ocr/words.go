@@ -1,6 +1,9 @@
 package ocr
 
-import "math"
+import (
+	"math"
+	"slices"
+)
 
 // line is a line of text as read.
 type line struct {
@@ -9,6 +12,19 @@ type line struct {
 	words []word
 	conf  float64 // mean of its characters' posteriors, 0..1
 	n     int     // characters
+
+	stretch  float64   // with which the strip was cut
+	head     steps     // the scripts along the line
+	features []float32 // neckFeatures for each step, for another output layer
+	external bool      // a LineRecogniser read the words, whose confidence may be low although they are right
+}
+
+// isLegible reports whether l was read as text, unlike a logo, a stamp or a stroke.
+func (l line) isLegible() bool { return l.n > 0 && (l.conf >= poor || l.external) }
+
+// legibleLines returns a copy of lines without the illegible ones.
+func legibleLines(lines []line) []line {
+	return slices.DeleteFunc(slices.Clone(lines), func(l line) bool { return !l.isLegible() })
 }
 
 // word is a word within a line; x and y are pixels of the strip.

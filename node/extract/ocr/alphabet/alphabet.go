@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Script is a writing system that OCR distinguishes. Its value is its English name.
+// Script is a writing system that OCR distinguishes. Its value is its English name, as in "text in Greek script".
 type Script string
 
 // The scripts. Vietnamese is separate from Latin because the built-in recogniser lacks most of its letters.
@@ -22,7 +22,7 @@ const (
 	Hebrew     Script = "Hebrew"
 	Arabic     Script = "Arabic"
 	Vietnamese Script = "Vietnamese"
-	Other      Script = "Other" // Devanagari, Georgian, Tamil and others, which are detected but not read
+	Other      Script = "another" // Devanagari, Georgian, Tamil and others, which are detected but not read
 )
 
 // BuiltIn reports whether Recto reads the script without other software.

@@ -1,0 +1,65 @@
+package alphabet
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// Confidences by which OCR passes its findings about a word on to the acceptance of values.
+const (
+	ConfirmedSpelling = 0.9 // from here on, the letters of an identifier count as read reliably
+	BesideUnread      = 0.6 // the most for a word on a line whose other words could not be read
+)
+
+// lookalikes holds the sets of Latin, Greek and Cyrillic letters that have the same shape.
+var lookalikes = strings.Fields("AΑА BΒВ CС EΕЕ HΗН IΙІ JЈ KΚК MΜМ NΝ OΟО PΡР SЅ TΤТ XΧХ YΥУ ZΖ ΓГ ΛЛ ΠП ΦФ ΔД aа cс eе iі oοо pρр vν xх yу")
+
+var letters = map[Script]*unicode.RangeTable{Latin: unicode.Latin, Greek: unicode.Greek, Cyrillic: unicode.Cyrillic}
+
+// HasLookalikes reports whether letters of the script, which is not Latin, look like Latin letters.
+func (s Script) HasLookalikes() bool { return s == Greek || s == Cyrillic }
+
+// HasLetter reports whether r belongs to the script, which must be Latin, Greek or Cyrillic.
+func (s Script) HasLetter(r rune) bool { return letters[s] != nil && unicode.Is(letters[s], r) }
+
+// Letter returns the letter of the script that is r or looks like r.
+func (s Script) Letter(r rune) (rune, bool) {
+	if s.HasLetter(r) {
+		return r, true
+	}
+	if i := slices.IndexFunc(lookalikes, func(set string) bool { return strings.ContainsRune(set, r) }); i >= 0 {
+		for _, other := range lookalikes[i] {
+			if s.HasLetter(other) {
+				return other, true
+			}
+		}
+	}
+	return r, false
+}
+
+// Spell returns text with each letter replaced by the letter of the script that looks like it, if there is one.
+func (s Script) Spell(text string) string {
+	return strings.Map(func(r rune) rune {
+		r, _ = s.Letter(r)
+		return r
+	}, text)
+}
+
+// CouldSpell reports whether text has letters, and each of them is or looks like a letter of the script.
+func (s Script) CouldSpell(text string) bool {
+	return strings.ContainsFunc(text, unicode.IsLetter) &&
+		!strings.ContainsFunc(s.Spell(text), func(r rune) bool { return unicode.IsLetter(r) && !s.HasLetter(r) })
+}
+
+// IsUnambiguous reports whether the letters of text are all Latin, all Greek or all Cyrillic, and whether their shapes
+// rule out the confusion of Latin with either of the others.
+func IsUnambiguous(text string) bool {
+	all := func(s Script) bool {
+		return !strings.ContainsFunc(text, func(r rune) bool { return unicode.IsLetter(r) && !s.HasLetter(r) })
+	}
+	if all(Latin) {
+		return !Greek.CouldSpell(text) && !Cyrillic.CouldSpell(text)
+	}
+	return (all(Greek) || all(Cyrillic)) && !Latin.CouldSpell(text)
+}
