@@ -96,3 +96,4 @@ include node/connect/oidc/provider.mk
 include node/connect/oidc/keycloak.mk
 include node/export/ubl/rules.mk
 include node/e2e/axe.mk
+include node/export/rendition/testdata/verapdf/verapdf.mk

@@ -24,3 +24,9 @@ GROWTH ?= 1000000
 .PHONY: bench-growth
 bench-growth: build ## Compare a three-year-old installation with a new one (GROWTH=1000000 documents, of which the last FILES have files; 30 GB below /var/tmp/growth)
 	$(GO) run ./lab/growth -documents $(GROWTH) $(if $(FILES),-files $(FILES))
+
+.PHONY: bench-searchable
+bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure memory at 20 and 200 pages (needs RECTO_DATA)
+	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+	$(call debian,ocrmypdf poppler-utils)
+	/usr/bin/python3 lab/searchable/benchmark.py $(CURDIR)/$(BIN) $(RECTO_DATA)

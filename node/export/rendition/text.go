@@ -65,7 +65,7 @@ func formatMarkdown(b blocks.Block) string {
 	if b.Table {
 		return formatTable(b)
 	}
-	lines := joinCells(b, " ", escapeInline)
+	lines := joinCells(b, "\t", escapeInline)
 	if b.Heading > 0 {
 		return strings.Repeat("#", b.Heading) + " " + strings.Join(lines, " ")
 	}
@@ -89,15 +89,15 @@ func formatTable(b blocks.Block) string {
 
 var (
 	// inlineMarkup matches the characters of inline markup, entities, and the starts of automatic links.
-	inlineMarkup = regexp.MustCompile("(?i)[\\\\`*_\\[\\]<>|~#$@]|&#?\\w+;|www\\.|:/")
+	inlineMarkup = regexp.MustCompile("(?i)[\\\\`*_\\[\\]<>|~#$@]|&#?\\w+;|www\\.|://")
 	// blockMarker matches the start of a line that would be a list item, a rule, an underline or the delimiter row of a table.
-	blockMarker = regexp.MustCompile(`^(?:(\d+)([.)](?: |$))|([-+=:](?:[-=: ]|$)))`)
+	blockMarker = regexp.MustCompile(`^(?:(\d+)([.)](?:\s|$))|([-+=:](?:[-=:\s]|$)))`)
 )
 
 func escapeInline(s string) string {
 	return inlineMarkup.ReplaceAllStringFunc(s, func(m string) string {
-		if m[0] == '&' {
-			return `\&` + escapeInline(m[1:])
+		if m[0] == '&' || m[0] == ':' {
+			return `\` + m[:1] + escapeInline(m[1:])
 		}
 		return m[:len(m)-1] + `\` + m[len(m)-1:]
 	})

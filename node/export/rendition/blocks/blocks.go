@@ -43,6 +43,7 @@ type arranger struct {
 	original, straight doc.Page
 	index              map[wordKey]int
 	tables             []doc.Box // the extents of the result's tables on the straightened page
+	values             []doc.Box // the cells of those tables
 	size               func([]layout.Token) float64
 	height             int // of a typical word
 }
@@ -58,7 +59,7 @@ func Arrange(page doc.Page, result *doc.Result) []Block {
 		a.index[wordKey{w.Box, w.Text}] = i
 	}
 	if result != nil {
-		a.tables = locateTables(result.Fields, page.Number, transform)
+		a.tables, a.values = locateTables(result.Fields, page.Number, transform)
 	}
 	return a.arrangeColumns(text.Rows, 0)
 }
@@ -73,13 +74,14 @@ func cleanWords(words []doc.Word) (clean []doc.Word) {
 	return clean
 }
 
-func locateTables(fields []doc.Field, page int, transform layout.Transform) (tables []doc.Box) {
+func locateTables(fields []doc.Field, page int, transform layout.Transform) (tables, values []doc.Box) {
 	for _, f := range fields {
 		var extent doc.Box
 		for _, row := range f.Rows {
 			for _, cell := range row {
 				if cell.Page == page && cell.Box != nil {
-					extent = extent.Union(transform.ToStraight(doc.Place{Page: page, Box: *cell.Box}).Box)
+					box := transform.ToStraight(doc.Place{Page: page, Box: *cell.Box}).Box
+					extent, values = extent.Union(box), append(values, box)
 				}
 			}
 		}
@@ -87,7 +89,7 @@ func locateTables(fields []doc.Field, page int, transform layout.Transform) (tab
 			tables = append(tables, extent)
 		}
 	}
-	return tables
+	return tables, values
 }
 
 // wordIndexes returns the indexes of the words that tokens were made from. Package layout splits some words into several tokens.
@@ -118,12 +120,8 @@ func (a *arranger) cells(row *layout.Row, spans []layout.Span) []Cell {
 			}
 			continue
 		}
-		words := a.original.Words
-		if !slices.ContainsFunc(indexes, func(k int) bool { return words[k].Line != words[indexes[0]].Line }) {
-			slices.Sort(indexes) // the words of a line are in logical order, also where directions are mixed
-		}
 		for _, k := range indexes {
-			cells[i] = append(cells[i], words[k])
+			cells[i] = append(cells[i], a.original.Words[k])
 		}
 	}
 	return cells
@@ -134,7 +132,7 @@ func (a *arranger) arrangeRows(rows []*layout.Row) (out []Block) {
 	for len(rows) > 0 {
 		n := a.knownTableLength(rows)
 		if n > 1 {
-			if table, _ := a.fitTable(rows[:n]); len(table.Lines[0]) > 1 {
+			if table, _ := a.fitTable(a.separateValues(rows[:n])); len(table.Lines[0]) > 1 {
 				out, rows = append(out, table), rows[n:]
 				continue
 			}
@@ -190,6 +188,29 @@ func isTableHeader(row *layout.Row, first bool) bool {
 	return 3*len(figures) < len(row.Cells) && (!first || len(row.Cells) > 1)
 }
 
+// separateValues returns copies of rows in which no cell holds two values of the result.
+func (a *arranger) separateValues(rows []*layout.Row) (out []*layout.Row) {
+	for _, row := range rows {
+		divided := *row
+		divided.Cells = nil
+		for _, cell := range row.Cells {
+			previous := -1
+			for i := cell.From; i < cell.To; i++ {
+				b := row.Tokens[i].Box
+				x, y := (b[0]+b[2])/2, (b[1]+b[3])/2
+				owner := slices.IndexFunc(a.values, doc.Box{x, y, x + 1, y + 1}.Overlaps)
+				if owner >= 0 && previous >= 0 && owner != previous && b[0] > row.Tokens[i-1].Box[2] {
+					divided.Cells, cell.From = append(divided.Cells, layout.Span{From: cell.From, To: i}), i
+				}
+				previous = owner
+			}
+			divided.Cells = append(divided.Cells, cell)
+		}
+		out = append(out, &divided)
+	}
+	return out
+}
+
 func (a *arranger) fitTable(rows []*layout.Row) (table Block, misfits int) {
 	spans, misfits := columns.Fit(rows)
 	table.Table = true
@@ -236,20 +257,23 @@ func isTabular(rows []*layout.Row) bool {
 	return (wide > 1 || divided > 2) && 3*divided >= len(rows) && len(rows) <= maxRows
 }
 
-// headingLevel returns the level of a cell in large type, or 0.
+// headingLevel returns the level of a cell in large type, or 0. Sizes are estimates, so type that is only slightly larger
+// counts only in a text layer, and only for a short phrase that is not part of a sentence.
 func (a *arranger) headingLevel(row *layout.Row, cell layout.Span) int {
-	const maxWords, title = 14, 1.7
-	least := 1.2
-	if layout.SourceOf(a.original) == doc.FromOCR {
-		least = 1.45 // the heights of recognised words vary more
-	}
-	switch size := a.size(row.Tokens[cell.From:cell.To]); {
-	case size < least || cell.To-cell.From > maxWords || isVertical(row) || !value.HasLetters(row.TextOf(cell), 2) || row.ConfOf(cell) < 0.7:
+	const slightlyLarger, larger, title = 1.2, 1.45, 1.7
+	const maxWords, minConfidence = 14, 0.7
+	text, words := row.TextOf(cell), cell.To-cell.From
+	if words > maxWords || isVertical(row) || !value.HasLetters(text, 2) || row.ConfOf(cell) < minConfidence {
 		return 0
-	case size < title:
+	}
+	isPhrase := 2*words <= maxWords && strings.IndexFunc(text, unicode.IsLower) != 0 && strings.TrimRight(text, ".,;") == text
+	switch size := a.size(row.Tokens[cell.From:cell.To]); {
+	case size >= title:
+		return 1
+	case size >= larger, size >= slightlyLarger && isPhrase && a.original.Source == doc.FromText:
 		return 2
 	}
-	return 1
+	return 0
 }
 
 // hasHeading reports whether row has a heading. Large type beside an amount is the label of a total.

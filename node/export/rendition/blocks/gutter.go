@@ -104,7 +104,7 @@ func (a *arranger) splitAt(rows []*layout.Row, x int) (left, right []*layout.Row
 		if prose[i] < minProseLines || 5*prose[i] < 3*cells[i] {
 			return nil, nil, false
 		}
-		side.Source = a.straight.Source
+		side.Source, side.Mirrored = a.straight.Source, a.straight.Mirrored
 		split[i] = layout.Arrange(doc.Reading{Pages: []doc.Page{side}}).Rows
 	}
 	return split[0], split[1], true

@@ -7,13 +7,12 @@ package textlayer
 import (
 	"fmt"
 	"slices"
-	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition/blocks"
 	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
+	"github.com/recto-edge/recto/node/extract/direction"
 )
 
 // FontName is the name under which a page's resources must list the Font.
@@ -25,7 +24,7 @@ func (f *Font) Content(page []blocks.Block, height int, toPage pdf.Matrix) []byt
 	if len(page) == 0 {
 		return nil
 	}
-	t := textObject{font: f, height: height, direction: -1, data: fmt.Appendf(nil, "q %s cm BT 3 Tr\n", toPage)}
+	t := textObject{font: f, height: height, orientation: -1, data: fmt.Appendf(nil, "q %s cm BT 3 Tr\n", toPage)}
 	for _, b := range page {
 		for _, line := range b.Lines {
 			for _, cell := range line {
@@ -36,32 +35,32 @@ func (f *Font) Content(page []blocks.Block, height int, toPage pdf.Matrix) []byt
 	return append(t.data, "ET Q\n"...)
 }
 
-// direction is the way in which a line runs.
-type direction int
+// orientation is the way in which a line runs.
+type orientation int
 
 const (
-	level direction = iota
+	level orientation = iota
 	upwards
 	downwards
 )
 
-// textObject is a text object and its state. Coordinates are pixels along and across the current direction.
+// textObject is a text object and its state. Coordinates are pixels along and across the current orientation.
 type textObject struct {
-	font      *Font
-	height    int
-	data      []byte
-	direction direction
-	x, y      int
-	size      int
+	font        *Font
+	height      int
+	data        []byte
+	orientation orientation
+	x, y        int
+	size        int
 }
 
-// placedWord is a word in the coordinates of its direction.
+// placedWord is a word in the coordinates of its orientation.
 type placedWord struct {
 	text                      string
 	start, end, bottom, upper int
 }
 
-func directionOf(cell blocks.Cell) direction {
+func orientationOf(cell blocks.Cell) orientation {
 	isTall := func(w doc.Word) bool { return utf8.RuneCountInString(w.Text) >= 4 && w.Box.H() > 2*w.Box.W() }
 	switch {
 	case !slices.ContainsFunc(cell, isTall):
@@ -73,9 +72,9 @@ func directionOf(cell blocks.Cell) direction {
 }
 
 func (t *textObject) showCell(cell blocks.Cell) {
-	d := directionOf(cell)
-	if d != t.direction {
-		t.direction, t.x, t.y = d, 0, 0
+	d := orientationOf(cell)
+	if d != t.orientation {
+		t.orientation, t.x, t.y = d, 0, 0
 		t.data = fmt.Appendf(t.data, "%s 0 0 Tm\n", [...]string{"1 0 0 1", "0 1 -1 0", "0 -1 1 0"}[d])
 	}
 	words := make([]placedWord, len(cell))
@@ -123,9 +122,11 @@ func leaveGap(w, next placedWord) int {
 	return min(w.end, max(next.start-(w.upper-w.bottom)*percent/100-1, (w.start+w.end+1)/2))
 }
 
-// showWord shows a word and a space.
+// showWord shows a word and a space. PDF stores characters from left to right in every script.
 func (t *textObject) showWord(w placedWord) {
-	size, runes := max(1, w.upper-w.bottom), inVisualOrder(w.text)
+	const maxRunes = 8000 // a string of PDF/A has at most 32,767 bytes
+	size, runes := max(1, w.upper-w.bottom), []rune(direction.Flip(w.text))
+	runes = runes[:min(len(runes), maxRunes)]
 	if size != t.size {
 		t.size, t.data = size, fmt.Appendf(t.data, "/%s %d Tf ", FontName, size)
 	}
@@ -151,32 +152,4 @@ func (t *textObject) showWord(w placedWord) {
 		}
 	}
 	t.data = append(t.data, ")Tj\n"...)
-}
-
-func isRightToLeft(r rune) bool {
-	return !unicode.IsDigit(r) && unicode.In(r, unicode.Hebrew, unicode.Arabic, unicode.Syriac, unicode.Thaana, unicode.Nko) && r != '٫' && r != '٬'
-}
-
-// inVisualOrder returns the characters of a word from left to right, which is how PDF stores them. Numbers and
-// left-to-right letters within a right-to-left word keep their order.
-func inVisualOrder(word string) []rune {
-	const maxRunes = 8000 // a string of PDF/A has at most 32,767 bytes
-	runes := []rune(word)
-	runes = runes[:min(len(runes), maxRunes)]
-	if !strings.ContainsFunc(word, isRightToLeft) {
-		return runes
-	}
-	slices.Reverse(runes)
-	isLeftToRight := func(r rune) bool { return unicode.IsDigit(r) || unicode.IsLetter(r) && r != 'ـ' && !isRightToLeft(r) }
-	for from := 0; from < len(runes); from++ {
-		to := from
-		for i := from; isLeftToRight(runes[from]) && i < len(runes) && !isRightToLeft(runes[i]); i++ {
-			if isLeftToRight(runes[i]) {
-				to = i
-			}
-		}
-		slices.Reverse(runes[from : to+1])
-		from = to
-	}
-	return runes
 }

@@ -110,13 +110,17 @@ func mergeCells(rows []*layout.Row) (g grid) {
 }
 
 // Fit divides each of rows into the same columns, and returns one span for each column. No token is left out: a cell that
-// spans several columns is placed in the first. misfits counts the rows with such a cell, or with a cell between the columns.
+// spans several columns is placed in the first, or divided if it is in the first row.
+// misfits counts the rows with such a cell, or with a cell between the columns.
 func Fit(rows []*layout.Row) (cells [][]layout.Span, misfits int) {
 	g := mergeCells(slices.SortedStableFunc(slices.Values(rows), func(a, b *layout.Row) int { return len(b.Cells) - len(a.Cells) }))
-	for _, rw := range rows {
+	for n, rw := range rows {
 		spans, columns := g.place(rw)
 		if columns == nil || slices.Contains(columns, -1) || !slices.IsSorted(columns) {
 			spans, columns, misfits = rw.Cells, nil, misfits+1
+			if n == 0 {
+				spans = g.splitHeadings(rw)
+			}
 			for _, s := range spans {
 				before := filter(g, func(c column) bool { return c.box[2] <= rw.BoxOf(s)[0] })
 				columns = append(columns, max(0, min(len(before), len(g)-1)))
@@ -133,6 +137,21 @@ func Fit(rows []*layout.Row) (cells [][]layout.Span, misfits int) {
 		cells = append(cells, row)
 	}
 	return cells, misfits
+}
+
+// splitHeadings divides the cells of rw before each word that lies in a later column than the words before it.
+func (g grid) splitHeadings(rw *layout.Row) (spans []layout.Span) {
+	for _, cell := range rw.Cells {
+		for i := cell.From + 1; i < cell.To; i++ {
+			before := layout.Span{From: cell.From, To: i}
+			_, last := g.overlapped(rw.BoxOf(before))
+			if next, _ := g.overlapped(rw.Tokens[i].Box); last >= 0 && next > last {
+				spans, cell.From = append(spans, before), i
+			}
+		}
+		spans = append(spans, cell)
+	}
+	return spans
 }
 
 func filter[T any](items []T, keep func(T) bool) []T {

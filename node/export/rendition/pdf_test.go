@@ -1,0 +1,221 @@
+package rendition_test
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/rendition"
+	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
+	"github.com/recto-edge/recto/node/extract/decode"
+)
+
+const (
+	typedText = "BT /F 12 Tf 50 400 Td (A typed page with its own text) Tj ET"
+	formats   = "../../extract/decode/testdata/"
+)
+
+var total = line(100, 100, "Total 12.50")
+
+// checkArchive writes the PDF of a scan, and checks its text, its first page's image and that it is reproducible.
+func checkArchive(t *testing.T, original []byte, d rendition.Document) []byte {
+	t.Helper()
+	file, info := write(t, rendition.PDF, input(original), d)
+	if again, _ := write(t, rendition.PDF, input(original), d); !info.PDFA || info.Unchanged || !bytes.Equal(file, again) {
+		t.Errorf("got %+v; equal when repeated: %v", info, bytes.Equal(file, again))
+	}
+	checkSameImage(t, render(t, file, 1, 0), render(t, original, 1, d.Reading.Pages[0].Turned))
+	checkWords(t, file, d.Reading, 0)
+	return file
+}
+
+// checkWords checks that file has each word of r once, and the given number of other words.
+func checkWords(t *testing.T, file []byte, r doc.Reading, others int) {
+	t.Helper()
+	for _, p := range r.Pages {
+		others += len(p.Words)
+	}
+	if missing, found := findMissingWords(t, file, r); len(missing) > 0 || found != others {
+		t.Errorf("pdftotext found %d words, want %d; missing: %q", found, others, missing)
+	}
+}
+
+// pageOfImage returns a page as large as the upright image of the file's first page.
+func pageOfImage(t *testing.T, file []byte, turned int) doc.Page {
+	size := render(t, file, 1, turned).Bounds().Size()
+	return doc.Page{Width: size.X, Height: size.Y, Turned: turned, Source: doc.FromOCR, Words: line(10, 10, "Total")}
+}
+
+func TestScansBecomePDFA(t *testing.T) {
+	testenv.Slow(t)
+	files := map[string][]byte{}
+	for orientation := 1; orientation <= 8; orientation++ {
+		name, original := fmt.Sprint("orientation", orientation), newJPEG("", orientation)
+		t.Run(name, func(t *testing.T) {
+			files[name] = checkArchive(t, original, documentOf(pageOfImage(t, original, orientation/2%4*90)))
+			if !bytes.Contains(files[name], original) {
+				t.Error("the JPEG was recompressed")
+			}
+		})
+	}
+	for name := range strings.FieldsSeq("cmyk.jpg fax.tif fax3.tif fax3-lsb.tif jpeg.tif packbits.tif tiled.tif small.jp2 small.png small.webp") {
+		t.Run(name, func(t *testing.T) {
+			original := must(os.ReadFile(filepath.Join(formats, name)))
+			pages := must(decode.Open(t.Context(), decode.Input{R: bytes.NewReader(original), Size: int64(len(original))}, decode.Limits{}, nil)).NumPages
+			files[name] = checkArchive(t, original, documentOf(slices.Repeat([]doc.Page{pageOfImage(t, original, 0)}, pages)...))
+		})
+	}
+	for name, content := range map[string]string{
+		"image only": paintScan, "unbalanced states": "Q q q " + paintScan, "hidden layer": paintScan + "BT 3 Tr /F 10 Tf 50 742 Td (Tota1) Tj ET",
+		"layer in a form": paintScan + "/Layer Do", "text below the image": "BT /F 10 Tf 50 742 Td (Tota1) Tj ET " + paintScan,
+	} {
+		t.Run(name, func(t *testing.T) {
+			files[name] = checkArchive(t, buildPDF(nil, nil, content), documentOf(scannedPage(total)))
+			if !bytes.Contains(files[name], newJPEG("image A", 1)) || bytes.Contains(files[name], []byte("image B")) {
+				t.Error("want the painted image as it was, and no other")
+			}
+		})
+	}
+	t.Run("rotated and cropped", func(t *testing.T) {
+		original := buildPDF(pdf.Dict{"Rotate": -270, "CropBox": pdf.Array{30, 40, 600, 800}}, nil, paintScan)
+		page := pageOfImage(t, original, 180)
+		page.Rotation = 180
+		files["rotated"] = checkArchive(t, original, documentOf(page))
+	})
+	t.Run("shared resources", func(t *testing.T) {
+		original := buildPDF(nil, nil, slices.Repeat([]string{paintScan}, 9)...)
+		files["shared"] = checkArchive(t, original, documentOf(slices.Repeat([]doc.Page{scannedPage(total)}, 9)...))
+		if n := bytes.Count(files["shared"], []byte("image A")); n != 1 {
+			t.Errorf("the image is stored %d times", n)
+		}
+	})
+	t.Run("veraPDF", func(t *testing.T) { validatePDFA(t, files) })
+}
+
+func TestTextLayerHoldsAnyScript(t *testing.T) {
+	words := slices.Concat(
+		line(100, 100, "Größe (netto) a\\b 1 2 3 Σύνολο Итого"), line(100, 200, "合計 𠮷野家 합계 รวม कुल"),
+		[]doc.Word{{Text: "Margin", Box: doc.Box{20, 900, 40, 1000}, Line: 900}, {Text: "note", Box: doc.Box{20, 820, 40, 890}, Line: 900}},
+	)
+	for i, w := range line(100, 400, "these words slope down the page") {
+		w.Box[1], w.Box[3] = w.Box[1]+6*i, w.Box[3]+6*i
+		words = append(words, w)
+	}
+	d := documentOf(scannedPage(words))
+	file, _ := write(t, rendition.PDF, input(newJPEG("", 1)), d)
+	checkWords(t, file, d.Reading, 0)
+
+	for _, phrase := range []string{"חשבונית מס מקור", "فاتورة ضريبية مبسطة"} {
+		words := line(100, 100, phrase)
+		for i, w := range words {
+			words[i].Box[0], words[i].Box[2] = 1200-w.Box[2], 1200-w.Box[0]
+		}
+		file, _ := write(t, rendition.PDF, input(newJPEG("", 1)), documentOf(scannedPage(words)))
+		if text := runTool(t, "pdftotext", file, "-", "-"); !strings.Contains(text, phrase) {
+			t.Errorf("got %q, want %q", text, phrase)
+		}
+	}
+}
+
+func TestMixedPDFGainsTextWithoutClaimingConformance(t *testing.T) {
+	packet := `<x:xmpmeta xmlns:x="adobe:ns:meta/" xmlns:id="http://www.aiim.org/pdfa/ns/id/" id:part="3"><id:conformance>B</id:conformance>kept</x:xmpmeta>`
+	attachment := pdf.Dict{"Type": pdf.Name("Filespec"), "F": pdf.Literal("(terms.txt)"), "EF": pdf.Dict{"F": &pdf.Stream{Data: []byte("terms")}}}
+	original := buildPDF(nil, pdf.Dict{
+		"Metadata": &pdf.Stream{Dict: pdf.Dict{"Type": pdf.Name("Metadata"), "Subtype": pdf.Name("XML")}, Data: []byte(packet)},
+		"Names":    pdf.Dict{"EmbeddedFiles": pdf.Dict{"Names": pdf.Array{pdf.Literal("(terms.txt)"), attachment}}},
+	}, typedText, paintScan+"/Layer Do 2 0 0 2 0 0 cm", paintScan+"BT /F 10 Tf 300 42 Td (Stamp) Tj ET", paintScan)
+	turned := doc.Page{Width: 1600, Height: 1200, Rotation: 90, Turned: 90, Source: doc.FromOCR, Words: total}
+	stamped := scannedPage(slices.Concat(total, line(600, 1500, "Stamp")))
+	d := documentOf(doc.Page{Width: 1200, Height: 1600, Source: doc.FromText}, scannedPage(total), stamped, turned)
+	file, info := write(t, rendition.PDF, input(original), d)
+	if info.PDFA || info.Unchanged || bytes.Contains(file, []byte("id:part")) || bytes.Contains(file, []byte("id:conformance")) {
+		t.Errorf("got %+v, or a claim in the metadata", info)
+	}
+	if !bytes.Contains(file, []byte("kept")) || !bytes.Contains(file, []byte("terms.txt")) {
+		t.Error("the metadata or the attachment is lost")
+	}
+	checkWords(t, file, d.Reading, 7)
+	checkSameImage(t, render(t, file, 4, 0), render(t, original, 4, 90))
+}
+
+func TestUncheckedContentIsNotClaimedAsPDFA(t *testing.T) {
+	note := pdf.Literal("[<</Type /Annot /Subtype /Text /Rect [0 0 20 20] /Contents (remark)>>]")
+	for name, original := range map[string][]byte{
+		"annotation":   buildPDF(pdf.Dict{"Annots": note}, nil, paintScan),
+		"inline image": buildPDF(nil, nil, paintScan+"BI /W 1 /H 1 /BPC 8 /CS /G ID x EI /Layer Do"),
+		"deep nesting": buildPDF(nil, nil, strings.Repeat("q ", 30)+paintScan),
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := documentOf(scannedPage(total))
+			file, info := write(t, rendition.PDF, input(original), d)
+			if info.PDFA || info.Note == "" || bytes.Contains(file, []byte("pdfaid")) {
+				t.Errorf("got %+v", info)
+			}
+			checkWords(t, file, d.Reading, 0)
+		})
+	}
+}
+
+func TestPDFsThatStayUnchanged(t *testing.T) {
+	typed := doc.Page{Source: doc.FromText}
+	signature := pdf.Literal("<</Fields [<</FT /Sig /T (s) /V <</Type /Sig /ByteRange [0 1 2 3] /Contents <3082>>>>>]>>")
+	for name, c := range map[string]struct {
+		original []byte
+		d        rendition.Document
+	}{
+		"born-digital":      {buildPDF(nil, nil, typedText), documentOf(typed)},
+		"with a blank page": {buildPDF(nil, nil, typedText, ""), documentOf(typed, scannedPage(nil))},
+		"read again by OCR": {buildPDF(nil, nil, typedText), documentOf(scannedPage(slices.Concat(line(100, 782, "A typed page"), line(0, 0, "Logo"))))},
+		"signed":            {buildPDF(nil, pdf.Dict{"AcroForm": signature}, paintScan), documentOf(scannedPage(total))},
+	} {
+		file, info := write(t, rendition.PDF, input(c.original), c.d)
+		if !info.Unchanged || info.PDFA || !bytes.Equal(file, c.original) || (info.Note != "") != (name == "signed") {
+			t.Errorf("%s: got %+v", name, info)
+		}
+	}
+}
+
+func TestPartOmitsImagesOfOtherPages(t *testing.T) {
+	d := documentOf(doc.Page{Source: doc.FromText})
+	d.Part = true
+	file, _ := write(t, rendition.PDF, input(buildPDF(nil, nil, "/A Do /Layer Do "+typedText)), d)
+	if !bytes.Contains(file, []byte("image A")) || bytes.Contains(file, []byte("image B")) {
+		t.Error("want the painted image, and no other")
+	}
+	if text := runTool(t, "pdftotext", file, "-", "-"); !strings.Contains(text, "A typed page") {
+		t.Errorf("got %q", text)
+	}
+}
+
+func TestEncryptedScanNeedsItsPassword(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "scan.pdf")
+	if err := os.WriteFile(path, buildPDF(nil, nil, paintScan), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	encrypt := exec.CommandContext(t.Context(), testenv.Tool(t, "qpdf"), "--object-streams=generate", "--encrypt", "secret", "owner", "256", "--", path, "-")
+	in, d := input(must(encrypt.Output())), documentOf(scannedPage(total))
+	if _, err := must(openEngines()).WriteRendition(t.Context(), io.Discard, rendition.PDF, in, d); doc.DetailOf(err) != doc.DetailPassword {
+		t.Errorf("without the password: %v", err)
+	}
+	in.Password = "secret"
+	file, info := write(t, rendition.PDF, in, d)
+	if !info.PDFA || !bytes.Contains(file, newJPEG("image A", 1)) {
+		t.Errorf("got %+v, or not the original image", info)
+	}
+}
+
+func TestRefusals(t *testing.T) {
+	for want, d := range map[doc.Code]rendition.Document{doc.Invalid: {}, doc.Conflict: documentOf(scannedPage(nil), scannedPage(nil))} {
+		if _, err := must(openEngines()).WriteRendition(t.Context(), io.Discard, rendition.PDF, input(newJPEG("", 1)), d); doc.CodeOf(err) != want {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}

@@ -1,0 +1,70 @@
+package pdfimage
+
+import (
+	"bytes"
+	"image"
+	"image/jpeg"
+	"math/rand/v2"
+	"testing"
+
+	"golang.org/x/image/ccitt"
+
+	"github.com/recto-edge/recto/node/extract/decode"
+)
+
+func TestGroup4RoundTrip(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for _, width := range []int{1, 7, 64, 1728, 6000} {
+		img := image.NewGray(image.Rect(0, 0, width, 60))
+		for i, colour := 0, byte(0); i < len(img.Pix); colour = ^colour {
+			for end := min(len(img.Pix), i+1+random.IntN(1<<random.IntN(14))); i < end; i++ {
+				img.Pix[i] = colour
+			}
+		}
+		got := image.NewGray(img.Rect)
+		if err := ccitt.DecodeIntoGray(got, bytes.NewReader(encodeGroup4(img)), ccitt.MSB, ccitt.Group4, nil); err != nil || !bytes.Equal(got.Pix, img.Pix) {
+			t.Errorf("width %d: the decoded image differs: %v", width, err)
+		}
+	}
+}
+
+func encodeStrip(t testing.TB, height int, shade byte) []byte {
+	var b bytes.Buffer
+	strip := &image.RGBA{Pix: bytes.Repeat([]byte{shade, shade, shade, 255}, 40*height), Stride: 160, Rect: image.Rect(0, 0, 40, height)}
+	if err := jpeg.Encode(&b, strip, nil); err != nil {
+		t.Fatal(err)
+	}
+	return b.Bytes()
+}
+
+func TestJoinJPEGs(t *testing.T) {
+	var strips [][]byte
+	for i := range 10 {
+		strips = append(strips, encodeStrip(t, 16-i/9*5, byte(20*i)))
+	}
+	img, err := jpeg.Decode(bytes.NewReader(joinJPEGs(strips)))
+	if err != nil || img.Bounds().Dy() != 155 {
+		t.Fatalf("got an error or another height: %v", err)
+	}
+	for i := range strips {
+		if r, _, _, _ := img.At(30, 16*i+3).RGBA(); int(r>>8) < 20*i-2 || int(r>>8) > 20*i+2 {
+			t.Errorf("strip %d has the shade %d", i, r>>8)
+		}
+	}
+	if joinJPEGs([][]byte{strips[9], strips[9]}) != nil {
+		t.Error("joined strips that end within a coded unit")
+	}
+}
+
+func FuzzWrap(f *testing.F) {
+	f.Add(encodeStrip(f, 16, 0), encodeStrip(f, 8, 0))
+	f.Fuzz(func(t *testing.T, a, b []byte) {
+		for _, encoding := range []decode.Encoding{decode.EncodingJPEG, decode.EncodingPNG, decode.EncodingJPEG2000} {
+			for _, strips := range [][][]byte{{a}, {a, b}} {
+				if img := Wrap(decode.StoredImage{Encoding: encoding, Strips: strips}); img != nil && len(img.Data) > len(a)+len(b)+6 {
+					t.Errorf("the image has %d bytes", len(img.Data))
+				}
+			}
+		}
+	})
+}

@@ -1,0 +1,13 @@
+# veraPDF validates PDF/A in the tests of node/export/rendition. Its version is in pom.xml.
+
+VERAPDF_POM := node/export/rendition/testdata/verapdf/pom.xml
+
+.PHONY: verapdf
+verapdf: $(CACHE)/verapdf/pom.xml
+
+$(CACHE)/verapdf/pom.xml: $(VERAPDF_POM)
+	$(if $(and $(shell command -v javac),$(shell command -v mvn)),@:,$(call debian,default-jdk-headless maven))
+	@echo "installing veraPDF in .cache for the tests"
+	@rm -rf $(@D)
+	@mvn --quiet --batch-mode --strict-checksums --file $< dependency:copy-dependencies -DoutputDirectory=$(abspath $(@D))
+	@cp $< $@
