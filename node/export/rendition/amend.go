@@ -1,7 +1,6 @@
 package rendition
 
 import (
-	"cmp"
 	"context"
 	"io"
 	"maps"
@@ -24,9 +23,8 @@ func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Inf
 	if ctx.Err() != nil {
 		return Info{}, context.Cause(ctx)
 	}
-	info := Info{Note: noteUnreadPages(s.Reading)}
 	if !changed && !gainsText {
-		return s.copyOriginal(w, info.Note)
+		return s.copyOriginal(w, "")
 	}
 	out := pdf.NewWriter(w)
 	var font textlayer.Font
@@ -50,9 +48,9 @@ func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Inf
 		return Info{}, explainPDFError(ctx, file.Err())
 	}
 	if gainsText {
-		info.Note = cmp.Or(info.Note, "the PDF is searchable, but not PDF/A, because it holds more than scanned images")
+		return Info{Note: "the PDF is searchable, but not PDF/A, because it holds more than scanned images"}, nil
 	}
-	return info, nil
+	return Info{}, nil
 }
 
 // filterPages removes the hidden text of scanned pages, and the unused resources of a part. It returns the scans with the

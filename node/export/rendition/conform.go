@@ -32,7 +32,7 @@ var (
 type conformer struct {
 	budget  int // bytes of content that may still be parsed
 	objects int // that were copied
-	images  int
+	data    int // bytes of the streams that were copied
 	err     error
 }
 
@@ -162,9 +162,6 @@ func (c *conformer) rebuildForm(form *pdf.Stream, depth int) *pdf.Stream {
 }
 
 func (c *conformer) rebuildImage(img *pdf.Stream, isMask bool) *pdf.Stream {
-	const maxImages = 4096 // on one page
-	c.images++
-	c.require(c.images <= maxImages, "too many images")
 	out := c.copyStream(img, true)
 	maps.Copy(out.Dict, c.copyEntries(img.Dict, "Width Height BitsPerComponent ImageMask Decode Matte SMaskInData"))
 	out.Dict["Type"], out.Dict["Subtype"] = pdf.Name("XObject"), pdf.Name("Image")
@@ -191,7 +188,9 @@ func (c *conformer) rebuildImage(img *pdf.Stream, isMask bool) *pdf.Stream {
 
 // copyStream returns the data of a stream with its filters. Only an image may refer to a further stream.
 func (c *conformer) copyStream(s *pdf.Stream, isImage bool) *pdf.Stream {
-	c.require(s.Dict["F"] == nil, "an external stream")
+	const maxData, overhead = 1 << 29, 1 << 14 // content may paint an image again and again
+	c.data += len(s.Data) + overhead
+	c.require(s.Dict["F"] == nil && c.data < maxData, "an external stream, or too many images")
 	var filters, parameters pdf.Array
 	given := pdf.List(s.Dict["DecodeParms"])
 	for i, o := range pdf.List(s.Dict["Filter"]) {

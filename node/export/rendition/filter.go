@@ -81,14 +81,13 @@ func (f *contentFilter) selectResources(resources pdf.Dict, operations []pdf.Ope
 	}
 	used := withEntry(resources, "ProcSet", nil)
 	for _, kind := range []pdf.Name{"XObject", "Pattern", "Font", "Shading", "ExtGState"} {
-		entries := pdf.Dict{}
-		for name, o := range pdf.As[pdf.Dict](resources[kind]) {
-			if named[name] {
-				entries[name] = o
-			} else if kind == "XObject" || kind == "Pattern" {
-				f.droppedGraphics = true
+		all, entries := pdf.As[pdf.Dict](resources[kind]), pdf.Dict{}
+		for name := range named {
+			if all[name] != nil {
+				entries[name] = all[name]
 			}
 		}
+		f.droppedGraphics = f.droppedGraphics || len(entries) < len(all) && (kind == "XObject" || kind == "Pattern")
 		if delete(used, kind); len(entries) > 0 {
 			used[kind] = entries
 		}

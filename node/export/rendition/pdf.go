@@ -41,7 +41,6 @@ func writePDF(ctx context.Context, w io.Writer, original *decode.File, d Documen
 			return Info{}, err
 		}
 	}
-	info.Note = cmp.Or(noteUnreadPages(d.Reading), info.Note)
 	return info, a.close()
 }
 

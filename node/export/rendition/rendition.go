@@ -5,8 +5,11 @@
 package rendition
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -30,7 +33,7 @@ func ParseFormat(name string) (Format, error) {
 			return f, nil
 		}
 	}
-	return "", doc.Errorf(doc.Invalid, "unknown format %q: use pdf, text or markdown", name)
+	return "", unknownFormat(name)
 }
 
 // Extension returns the extension of file names, with its dot.
@@ -56,20 +59,45 @@ type Document struct {
 type Info struct {
 	PDFA      bool   // the file conforms to PDF/A-2b, and declares it
 	Unchanged bool   // the file is a copy of the original PDF
-	Note      string // why a PDF differs from what a user may expect; usually empty
+	Note      string // why the file differs from what a user may expect; usually empty
 }
 
 // Write writes a rendition of d. original is the opened file that d was read from; it may be nil unless f is PDF.
 // After an error, the caller must discard what was written.
-func Write(ctx context.Context, w io.Writer, f Format, original *decode.File, d Document) (Info, error) {
+func Write(ctx context.Context, w io.Writer, f Format, original *decode.File, d Document) (info Info, err error) {
 	if len(d.Reading.Pages) == 0 {
 		return Info{}, doc.Errorf(doc.Invalid, "the file has no pages to convert: download the original or export its data instead")
 	}
 	switch f {
 	case PDF:
-		return writePDF(ctx, w, original, d)
+		info, err = writePDF(ctx, w, original, d)
 	case Text, Markdown:
-		return writeText(ctx, w, f, d)
+		err = writeText(ctx, w, f, d)
+	default:
+		err = unknownFormat(string(f))
 	}
-	return Info{}, doc.Errorf(doc.Invalid, "unknown format %q: use pdf, text or markdown", f)
+	if err != nil {
+		return Info{}, err
+	}
+	info.Note = cmp.Or(describeLoss(d), info.Note)
+	return info, nil
+}
+
+func unknownFormat(name string) error {
+	return doc.Errorf(doc.Invalid, "unknown format %q: use pdf, text or markdown", name)
+}
+
+// describeLoss returns a note about content that a rendition of d may lack, or "".
+func describeLoss(d Document) string {
+	for i, p := range d.Reading.Pages {
+		if p.HasWarning(doc.WarnPageUnreadable) || p.HasWarning(doc.WarnUnsupportedScript) || p.HasWarning(doc.WarnRecogniserFailed) {
+			return fmt.Sprintf("page %d could not be read completely, so some text is missing", i+1)
+		}
+	}
+	if d.Result != nil && slices.ContainsFunc(d.Result.AllWarnings(), func(w doc.Warning) bool {
+		return w.Code == doc.WarnPDFDamaged || w.Code == doc.WarnPageListDamaged || w.Code == doc.WarnPageListLoop
+	}) {
+		return "the original is damaged, so pages or text may be missing"
+	}
+	return ""
 }

@@ -21,8 +21,9 @@ type sourcePDF struct {
 	file           *io.SectionReader
 	hasAttachments bool
 
-	scans  map[int]scan // by page index
-	copied []pdf.Dict   // all pages, if copying them one by one is too expensive
+	scans      map[int]scan // by page index
+	whole      *pdf.File    // the copy of all pages, if copying them one by one is too expensive
+	wholePages []pdf.Dict
 }
 
 // scan describes a page whose text is mostly in images or outlines.
@@ -38,7 +39,7 @@ func (s *sourcePDF) write(ctx context.Context, w io.Writer) (Info, error) {
 	gainsText := slices.ContainsFunc(s.Reading.Pages, func(p doc.Page) bool { _, ok := s.scans[p.Number-1]; return ok && len(p.Words) > 0 })
 	isPureScan := len(s.scans) == len(s.Reading.Pages) && !s.hasAttachments
 	if !gainsText && !isPureScan && !s.Part {
-		return s.copyOriginal(w, noteUnreadPages(s.Reading))
+		return s.copyOriginal(w, "")
 	}
 	signed, err := s.engine.IsSigned(ctx)
 	if err != nil {
@@ -47,7 +48,7 @@ func (s *sourcePDF) write(ctx context.Context, w io.Writer) (Info, error) {
 	if signed {
 		return s.copyOriginal(w, "the PDF is unchanged, because a text layer would invalidate its digital signature")
 	}
-	if isPureScan {
+	if isPureScan { // a dry run comes first, because nothing may be written before all pages are known to conform
 		err := s.forEachBody(ctx, func(doc.Page, pageBody, float64, float64) error { return nil })
 		if err == nil {
 			a := newArchive(w, s.Document)
@@ -127,13 +128,13 @@ func withoutWordsAt(words []doc.Word, boxes []doc.Box) []doc.Word {
 // forEachBody calls visit with the PDF/A content of each page, and its upright size in points.
 func (s *sourcePDF) forEachBody(ctx context.Context, visit func(page doc.Page, body pageBody, width, height float64) error) error {
 	for i, page := range s.Reading.Pages {
-		source, err := s.copyPage(ctx, i)
+		file, source, err := s.copyPage(ctx, i)
 		if err != nil {
-			return explainPDFError(ctx, err)
+			return errors.Join(errNotArchivable, err)
 		}
 		body, err := conformPage(source, s.scans[i].isAllHidden)
-		if err != nil {
-			return err
+		if err = cmp.Or(err, file.Err()); err != nil {
+			return errors.Join(errNotArchivable, err)
 		}
 		var width, height float64
 		body.toUnit, width, height = measurePage(source, page.Rotation)
@@ -144,27 +145,27 @@ func (s *sourcePDF) forEachBody(ctx context.Context, visit func(page doc.Page, b
 	return nil
 }
 
-// copyPage returns the page with index i. Pages are copied one by one, so that memory does not grow with the file.
+// copyPage returns the page with index i in a copy. Pages are copied one by one, so that memory does not grow with the file.
 // If all pages share their resources, each copy would hold the whole file, so they are copied together.
-func (s *sourcePDF) copyPage(ctx context.Context, i int) (pdf.Dict, error) {
-	if s.copied != nil {
-		return s.copied[i], nil
-	}
-	data, err := s.engine.Extract(ctx, []int{i}, s.copyLimit())
-	if err != nil {
-		return nil, err
-	}
-	if count := len(s.Reading.Pages); count > 8 && int64(len(data)) > s.file.Size()/2 {
-		if _, s.copied, err = s.copyFile(ctx); err != nil {
-			return nil, err
+func (s *sourcePDF) copyPage(ctx context.Context, i int) (*pdf.File, pdf.Dict, error) {
+	const fewPages = 8
+	if s.whole == nil {
+		data, err := s.engine.Extract(ctx, []int{i}, s.copyLimit())
+		if err != nil {
+			return nil, nil, err
 		}
-		return s.copied[i], nil
+		if len(s.Reading.Pages) <= fewPages || int64(len(data)) <= s.file.Size()/2 {
+			file, pages, err := parsePages(data, 1)
+			if err != nil {
+				return nil, nil, err
+			}
+			return file, pages[0], nil
+		}
+		if s.whole, s.wholePages, err = s.copyFile(ctx); err != nil {
+			return nil, nil, err
+		}
 	}
-	_, pages, err := parsePages(data, 1)
-	if err != nil {
-		return nil, err
-	}
-	return pages[0], nil
+	return s.whole, s.wholePages[i], nil
 }
 
 // copyLimit returns the size limit of a copy, in which PDFium has expanded the object streams.

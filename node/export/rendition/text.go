@@ -9,13 +9,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition/blocks"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // writeText writes d as plain text or Markdown.
-func writeText(ctx context.Context, w io.Writer, f Format, d Document) (Info, error) {
+func writeText(ctx context.Context, w io.Writer, f Format, d Document) error {
 	format, pageBreak := formatPlain, "\f"
 	if f == Markdown {
 		format, pageBreak = formatMarkdown, "\n---\n\n"
@@ -23,7 +22,7 @@ func writeText(ctx context.Context, w io.Writer, f Format, d Document) (Info, er
 	out := bufio.NewWriter(w)
 	for i, page := range d.Reading.Pages {
 		if ctx.Err() != nil {
-			return Info{}, context.Cause(ctx)
+			return context.Cause(ctx)
 		}
 		var texts []string
 		for _, b := range blocks.Arrange(page, d.Result) {
@@ -34,15 +33,7 @@ func writeText(ctx context.Context, w io.Writer, f Format, d Document) (Info, er
 		}
 		fmt.Fprint(out, strings.Join(texts, "\n"))
 	}
-	return Info{Note: noteUnreadPages(d.Reading)}, out.Flush()
-}
-
-// noteUnreadPages returns a note about the first page whose text is missing, or "".
-func noteUnreadPages(r doc.Reading) string {
-	if i := slices.IndexFunc(r.Pages, func(p doc.Page) bool { return p.HasWarning(doc.WarnPageUnreadable) }); i >= 0 {
-		return fmt.Sprintf("page %d could not be read, so its text is missing", i+1)
-	}
-	return ""
+	return out.Flush()
 }
 
 // joinCells returns the lines of b, whose cells are passed through escape and joined with separator.

@@ -93,3 +93,12 @@ func TestMarkdownShowsMarkupAsText(t *testing.T) {
 		}
 	}
 }
+
+func TestMissingTextIsNoted(t *testing.T) {
+	var unreadable doc.Page
+	unreadable.AddWarnings(doc.NewWarning(doc.WarnPageUnreadable, "damaged"))
+	info, err := rendition.Write(t.Context(), &bytes.Buffer{}, rendition.Text, nil, documentOf(scannedPage(total), unreadable))
+	if err != nil || !strings.Contains(info.Note, "page 2") {
+		t.Errorf("got %+v, %v", info, err)
+	}
+}
