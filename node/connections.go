@@ -5,15 +5,18 @@ import (
 	"crypto/tls"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/intake"
@@ -84,6 +87,13 @@ func (n *Node) connectorServices() connect.Site {
 		Original: func(ctx context.Context, id doc.ID) (io.ReadCloser, error) {
 			o, err := n.content().Original(ctx, id)
 			return o.Body, err
+		},
+		SearchablePDF: func(ctx context.Context, id doc.ID) (connect.TempFile, error) {
+			return n.files().Open(ctx, id, rendition.PDF)
+		},
+		Upgrading: func() bool {
+			all := n.members.Control().Members()
+			return slices.ContainsFunc(all, func(m cluster.Member) bool { return m.State != cluster.Removed && m.Version != n.build.String() })
 		},
 		Unlock: func(ctx context.Context, id doc.ID, password, by string) error {
 			_, err := documents{n}.Retry(ctx, id, api.RetryOptions{Password: password, By: by})

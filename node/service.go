@@ -9,6 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/api/content"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/export/files"
+	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/worker"
 )
@@ -75,6 +77,14 @@ func (d documents) Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (do
 // content is the way of the API to bytes and pages.
 func (n *Node) content() content.Content {
 	return content.Content{Get: n.record.Get, Store: n.store, Worker: n.worker}
+}
+
+// files returns the service that exports documents as searchable PDF, text and Markdown files.
+func (n *Node) files() files.Service {
+	render := func(ctx context.Context, r doc.Record, format rendition.Format) (files.Content, error) {
+		return n.worker.Rendition(ctx, r, format)
+	}
+	return files.Service{Documents: n.record, Types: n.types.List, Render: render}
 }
 
 // events is the way of the API to changes.

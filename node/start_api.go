@@ -52,6 +52,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			suppliersapi.Routes(n.books, suppliersapi.Layouts{Store: n.learner, Record: n.record.Get}),
 			exportsapi.Routes(exportAdapter{n}, n.templates),
 			exportsapi.Templates{Service: n.templates, Types: n.types.List}.Routes(),
+			exportsapi.Files{Service: n.files(), Templates: exportsapi.Templates{Service: n.templates}}.Routes(),
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.record}.Routes(),
 			exportsapi.Batches{Service: n.batches, Templates: n.templates, DisplayName: n.auth.DisplayName}.Routes(),
 			samples.Handlers{Documents: documents{n}, Erase: reviews{n.reviews, n}.Erase}.Routes(),

@@ -65,6 +65,10 @@ type FileInfo struct {
 	TypeConfidence                           float64
 	Timings                                  []Timing
 	Models                                   []string
+
+	HasPages  bool   // the file has been processed and has pages, so it can be downloaded in other formats
+	Reference string // of the upload
+	Metadata  map[string]string
 }
 
 // Event is one sentence in a document's history. Key is below "history" in the messages; its text takes By and then

@@ -99,6 +99,14 @@ type Download struct {
 	Omitted         ExportRows
 	Preview         TemplatePreview
 	Error           string
+	Files           FilesForm
+}
+
+// FilesForm is the form that exports documents as a ZIP file of PDF, text or Markdown files.
+type FilesForm struct {
+	Format, Name string // Name is the pattern of the file names
+	Placeholders string
+	Error        string
 }
 
 // FileLink returns the address of the file. It allows omissions only if the page lists some.

@@ -54,7 +54,7 @@ func (c *call) writeAuditEvents(startedAt time.Time, status int, failure error) 
 	}
 	for _, event := range c.readEvents(startedAt, status) {
 		if c.s.seen.AddIfAbsent(readDedupKey(event), startedAt) {
-			c.auditReadAsync(event)
+			c.s.auditReadAsync(event, c.id)
 		}
 	}
 	if !c.audited() {
@@ -223,15 +223,15 @@ func (c *call) auditReadsBeforeResponse() error {
 }
 
 // auditReadAsync writes a read event in the background, so that documents stay readable while the audit log is
-// unavailable.
-func (c *call) auditReadAsync(event doc.AuditEvent) {
-	log, id := c.s.log, c.id
-	c.s.streams.Add(1)
+// unavailable. id identifies the request.
+func (s *Server) auditReadAsync(event doc.AuditEvent, id string) {
+	log := s.log
+	s.streams.Add(1)
 	go func() { // bounded by asyncAuditTimeout; Shutdown waits for it
-		defer c.s.streams.Done()
+		defer s.streams.Done()
 		ctx, cancel := context.WithTimeout(context.Background(), asyncAuditTimeout)
 		defer cancel()
-		if err := c.s.cfg.Deed(ctx, event); err != nil {
+		if err := s.cfg.Deed(ctx, event); err != nil {
 			log.Error("audit log write failed; read access is recorded only here", slog.String("request_id", id), slog.String("by", event.By), slog.String("action", event.Action), slog.String("document", string(event.Document)), slog.Any("error", err))
 		}
 	}()

@@ -27,6 +27,7 @@ var filteredPaths = []string{
 	"/api/v1/export", "/api/v1/export/datev", "/api/v1/export/datev/omissions", "/reports", "/reports.csv", "/api/v1/reports",
 	"/download", "/api/v1/export/omissions", "/api/v1/export/sources", "/api/v1/export/templates", "/api/v1/export/templates/",
 	"/exports", "/exports/", "/api/v1/export/batches", "/api/v1/export/batches/",
+	"/download/files", "/api/v1/export/files",
 	"/audit", "/audit.csv", "/audit/check", "/api/v1/audit/entries", "/api/v1/audit/check",
 	"/retention", "/retention/find", "/retention/hold", "/retention/erased.csv", "/api/v1/keeping", "/api/v1/keeping/erased",
 	"/settings", "/manual/",

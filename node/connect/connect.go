@@ -101,6 +101,10 @@ type Site struct {
 	Documents func(ctx context.Context, q doc.Query) (doc.List, error)
 	// Original opens the file as it was uploaded. The caller must close it.
 	Original func(ctx context.Context, id doc.ID) (io.ReadCloser, error)
+	// SearchablePDF returns a processed document as a searchable PDF. The caller must close it.
+	SearchablePDF func(ctx context.Context, id doc.ID) (TempFile, error)
+	// Upgrading reports whether another node runs a different version.
+	Upgrading func() bool
 	// Unlock supplies the password for a held, encrypted document so that it is processed; by is the user who
 	// supplied it.
 	Unlock func(ctx context.Context, id doc.ID, password, by string) error
@@ -136,6 +140,13 @@ type Cluster interface {
 	Broadcast(ctx context.Context, path string, message any)
 	// Handle registers the handler for the messages that other nodes broadcast to path.
 	Handle(path string, handle func(ctx context.Context, message json.RawMessage) error)
+}
+
+// TempFile is a temporary file, which Close discards.
+type TempFile interface {
+	io.ReaderAt
+	io.Closer
+	Size() int64
 }
 
 // LocalStore is a key-value store that belongs to one node. It is not replicated or backed up.

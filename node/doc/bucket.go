@@ -43,8 +43,11 @@ type BucketSetting struct {
 	// Results is the key prefix under which result files are written to the bucket. It may also be one of the
 	// special values ResultsBeside and ResultsNone.
 	Results string `json:"results,omitempty"`
-	After   string `json:"after,omitempty"`   // what to do with an object after processing: keep, move or delete; empty means keep
-	MoveTo  string `json:"move_to,omitempty"` // prefix for processed objects
+	// ResultPDF adds a searchable PDF of each document to the result files.
+	ResultPDF bool `json:"result_pdf,omitempty"`
+
+	After  string `json:"after,omitempty"`   // what to do with an object after processing: keep, move or delete; empty means keep
+	MoveTo string `json:"move_to,omitempty"` // prefix for processed objects
 	// NoTags turns off tagging each object with its document ID, state and type.
 	NoTags bool `json:"no_tags,omitempty"`
 	Paused bool `json:"paused,omitempty"` // stop importing; results are still written

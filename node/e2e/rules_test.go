@@ -25,7 +25,7 @@ const module = "github.com/recto-edge/recto/"
 var layers = map[string][]string{
 	"cmd":                        {"node", "node/config", "node/client", "cmd/recto", "node/doc", "node/reader", "node/learn/training", "node/connect", "node/sys/telemetry", "node/sys/container", "node/store/backup", "node/sys/terminal", "node/health"},
 	"cmd/recto/learning":         {"node", "node/config", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/types", "node/doctypes/jsonschema", "node/learn/training", "node/learn/eval", "node/learn/replay", "node/connect", "node/sys/terminal"},
-	"cmd/recto/documents":        {"node/doctypes/jsonschema", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/accept", "node/extract/detect", "node/extract/types", "node/llm/standalone", "node/sys/terminal"},
+	"cmd/recto/documents":        {"node/doctypes/jsonschema", "node/client", "cmd/recto/cli", "node/doc", "node/reader", "node/extract/accept", "node/extract/detect", "node/extract/types", "node/llm/standalone", "node/sys/terminal", "node/export/filename", "node/export/files", "node/export/rendition"},
 	"cmd/recto/llm":              {"node/client", "cmd/recto/cli", "node/doc", "node/llm/local", "node/sys/terminal"},
 	"cluster":                    {},
 	"embedded":                   {"embedded/durable", "embedded/wasmcode"},
@@ -67,6 +67,8 @@ var layers = map[string][]string{
 	"node/doc/invoiceno":         {"node/doc"},
 	"node/export/templates":      {"node/doc", "node/extract/site", "node/store/setting", "node/export", "node/extract/types"},
 	"node/export/rendition":      {"node/doc", "node/extract", "node/export/rendition"},
+	"node/export/filename":       {"node/doc"},
+	"node/export/files":          {"node/doc", "node/export/filename", "node/export/rendition"},
 	"node/export/identity":       {"node/doc", "node/extract/site", "node/extract/value"},
 	"node/export/datev":          {"node/doc", "node/extract/site", "node/store/setting", "node/export/booking", "node/export/identity"},
 	"node/export/booking":        {"node/doc", "node/export/invoicekind", "node/export/identity"},
@@ -134,7 +136,7 @@ var layers = map[string][]string{
 	"node/sys/terminal":          {},
 	"node/reader":                {"node/doc", "node/doctypes/jsonschema", "node/extract", "node/review/suppliers/list", "node/cache", "node/export/rendition", "embedded"},
 	"node/extract/types":         {"node/doc", "node/extract/locale"},
-	"node/worker":                {"node/doc", "node/review/decision", "node/extract", "node/reader", "node/store/queue", "node/store/blob", "node/cache", "node/sys/background"},
+	"node/worker":                {"node/doc", "node/review/decision", "node/extract", "node/reader", "node/store/queue", "node/store/blob", "node/cache", "node/sys/background", "node/export/rendition"},
 	"lab/chaos":                  {"node/doc", "node/client", "lab/chaos"},                                                                                                                          // breaks clusters from outside
 	"lab/growth":                 {"lab/growth", "node/doc", "node/client", "node/sys/datadir", "node/intake", "node/store/blob", "node/cache", "node/store/index", "node/store/queue", "embedded"}, // makes data folders
 	"lab/layouts":                {"node/doc", "node/extract", "node/learn", "node/reader"},
@@ -167,7 +169,7 @@ var homes = map[string][]string{
 	"github.com/prometheus/client_golang": {"node/sys/telemetry", "node"},
 	"github.com/getkin/kin-openapi":       {"node/api"},
 	"github.com/chromedp/":                {"ui", "node/api", "node", "node/e2e/nodetest/browser"},
-	"golang.org/x/text/":                  {"node/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/store/search", "node/export/datev", "node/doctypes/jsonschema"},
+	"golang.org/x/text/":                  {"node/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/store/search", "node/export/datev", "node/doctypes/jsonschema", "node/export/filename"},
 	"github.com/santhosh-tekuri/":         {"node/doctypes/jsonschema"},
 	"github.com/fsnotify/":                {"node/intake"},
 	"github.com/BurntSushi/toml":          {"node/config"},

@@ -8,11 +8,13 @@ import (
 	"errors"
 	"io"
 	"os"
+	"path/filepath"
 	"runtime"
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/types"
 )
@@ -37,6 +39,12 @@ type FileOptions struct {
 	// Complete, if not nil, returns an improved result for a document, such as one that a language model has read.
 	// It is called concurrently.
 	Complete func(context.Context, Document) doc.Result
+	// Whole keeps each file in one piece, even if it is a batch of several documents.
+	Whole bool
+	// Save, if not nil, stores each document in Format: pdf for a searchable PDF, text or markdown. It calls write with
+	// a new file, and returns the file's path. It is called concurrently, and not with Schema.
+	Save   func(write func(io.Writer) error) (path string, err error)
+	Format string
 }
 
 // FileResult is the answer about one file: one JSON object a line.
@@ -48,6 +56,10 @@ type FileResult struct {
 	Error   *doc.Error   `json:"error,omitempty"`
 	// DetectedType is the type that the document would have had without FileOptions.Schema.
 	DetectedType string `json:"-"`
+	// Saved is the path that FileOptions.Save returned. It is empty for a file that only contains other documents.
+	Saved string `json:"-"`
+	// SavedNote explains why the saved file differs from what a user may expect. It is usually empty.
+	SavedNote string `json:"-"`
 }
 
 // gcBallast is the size of an allocation that is never touched, and so uses no memory itself. It lets this many more
@@ -82,6 +94,7 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 		return errors.Join(err, r.Close())
 	}
 	in := extract.Input{Question: extract.Question{Type: o.Type, Types: all, Knowledge: known, Site: at}, Password: o.Password, Parallel: max(1, workers/len(files))}
+	in.Whole = o.Whole
 	one := func(ctx context.Context, path string) []FileResult { return r.File(ctx, in, path, o) }
 	return errors.Join(InOrder(ctx, files, min(workers, len(files)), one, func(rs []FileResult) error {
 		for _, res := range rs {
@@ -197,6 +210,9 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 		if o.Words {
 			res.Reading = &out.Reading
 		}
+		if o.Save != nil && (len(out.Parts) == 0 || whole) {
+			r.save(ctx, &res, in, rendition.Document{Reading: out.Reading, Result: res.Result, Title: filepath.Base(name), Part: depth > 0 && in.Whole}, o)
+		}
 		all = append(all, res)
 	}
 	in.Whole = out.Result.Split != nil // a document of a batch is one already
@@ -204,6 +220,20 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 		all = append(all, r.part(ctx, in, name, p, o, depth+1)...)
 	}
 	return all
+}
+
+// save stores d, which was read from in, through o.Save, and records the outcome in res.
+func (r *Reader) save(ctx context.Context, res *FileResult, in extract.Input, d rendition.Document, o FileOptions) {
+	saved, err := o.Save(func(w io.Writer) error {
+		info, err := r.WriteRendition(ctx, w, rendition.Format(o.Format), in, d)
+		res.SavedNote = info.Note
+		return err
+	})
+	if err != nil {
+		res.Error = UserError(err)
+		return
+	}
+	res.Saved = saved
 }
 
 func (r *Reader) part(ctx context.Context, in extract.Input, parent string, p extract.Part, o FileOptions, depth int) []FileResult {

@@ -128,6 +128,7 @@ type Config struct {
 	Paused   func() bool           // reports that no jobs may be taken for now; may be nil
 	Before   func(context.Context) // called before each document; fault-injection runs block in it
 
+	SpoolDir    string        // folder for temporary files
 	Slots       int           // documents processed concurrently
 	FileTimeout time.Duration // per document
 	Drain       time.Duration // time for documents in progress to finish when the node stops taking jobs
@@ -150,6 +151,8 @@ type Worker struct {
 	adHocSlots  chan struct{} // one token per file that ReadWithSchema is reading
 	passwords   sync.Map      // of encrypted documents, by ID
 
+	renditionSlots chan struct{} // one token per rendition that is being written
+
 	taking struct {
 		sync.Mutex
 		open bool              // the log is up and the node is not stopping
@@ -162,7 +165,7 @@ func New(c Config) *Worker {
 	w := &Worker{
 		cfg: c, log: c.Logger, sources: newSources(), load: slotUsage{slots: c.Slots, documents: map[doc.ID]int{}},
 		files: openFileCache{store: c.Store}, viewLocks: newKeyedMutex(), cleanup: background.New(), awaitingLLM: make(chan struct{}, maxAwaitingLLM),
-		adHocSlots: make(chan struct{}, max(1, c.Slots)),
+		adHocSlots: make(chan struct{}, max(1, c.Slots)), renditionSlots: make(chan struct{}, max(1, c.Slots/slotsPerRendition)),
 	}
 	w.cleanup.Every(keepOpen, func(context.Context) {
 		w.files.expire(time.Now())

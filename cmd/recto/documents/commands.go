@@ -5,10 +5,11 @@ import "github.com/recto-edge/recto/cmd/recto/cli"
 
 // Extract is the command "recto extract".
 var Extract = cli.Command{
-	Name:    "extract",
-	Args:    "PATH…",
-	Summary: "extract fields from files, folders or standard input (-), without a node",
-	Run:     runExtract,
+	Name:        "extract",
+	Args:        "PATH…",
+	Summary:     "extract fields, text or a searchable PDF from files, folders or standard input (-), without a node",
+	FlagAliases: map[string]string{"o": "output"},
+	Run:         runExtract,
 }
 
 // Submit is the command "recto submit".
@@ -46,7 +47,7 @@ var Review = cli.Command{
 var Export = cli.Command{
 	Name:        "export",
 	Args:        "[FILE]",
-	Summary:     "export documents as CSV, Excel, JSON Lines, Parquet, DATEV or UBL",
+	Summary:     "export documents as CSV, Excel, JSON Lines, Parquet, DATEV or UBL, or as PDF, text or Markdown files",
 	FlagAliases: map[string]string{"sure": "accepted-only", "least": "min-amount", "most": "max-amount"},
 	Run:         runExport,
 }

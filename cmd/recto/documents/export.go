@@ -17,19 +17,23 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/filename"
+	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runExport implements "recto export": it writes a node's documents to a file or to standard output.
 func runExport(ctx context.Context, s cli.Session, args []string) error {
 	var request doc.Export
-	var format, state, after, from, to, order, invoiceID, datevFile, template string
+	var format, state, after, from, to, order, invoiceID, datevFile, template, name string
 	var skip bool
 	c, rest, err := s.Connect(args, 0, 1, func(fs *flag.FlagSet) {
-		fs.StringVar(&format, "format", "", "file format: csv, xlsx, jsonl or parquet (default: the extension of FILE, or else csv)")
+		fs.StringVar(&format, "format", "", "csv, xlsx, jsonl or parquet (default: the extension of FILE, or else csv); "+
+			"or pdf, text or markdown for one file per document, with a folder or ZIP file as FILE")
+		fs.StringVar(&name, "name", "", "with pdf, text or markdown: "+nameUsage+" (default: "+filename.ByValues+")")
 		fs.StringVar(&request.Query.Type, "type", "", "only documents of this type, with a column for each of its fields")
 		fs.StringVar(&template, "template", "", "use the export template with this ID or name, such as default, xero or quickbooks")
-		fs.BoolVar(&skip, "skip", false, "with --template: list and leave out the documents that the template cannot represent, instead of failing")
+		fs.BoolVar(&skip, "skip", false, "with --template, pdf, text or markdown: list and leave out the documents that cannot be exported, instead of failing")
 		fs.BoolVar(&request.Unreviewed, "unreviewed", false, "with --template: include the documents that wait for review")
 		fs.StringVar(&request.Table, "table", "", "write one row for each row of this table field, such as line_items")
 		fs.StringVar(&state, "state", "", "only documents in this state")
@@ -70,7 +74,15 @@ func runExport(ctx context.Context, s cli.Session, args []string) error {
 	if extension := doc.ExportFormat(strings.TrimPrefix(filepath.Ext(path), ".")); format == "" && slices.Contains(doc.ExportFormats, extension) {
 		request.Format = extension
 	}
+	filesFormat, notFiles := rendition.ParseFormat(format)
 	switch {
+	case format != "" && notFiles == nil:
+		if template+datevFile+invoiceID+order+request.Table+request.Language != "" || request.Sure || request.Readable || request.Unreviewed {
+			return s.UsageError("--format " + format + " writes whole documents: use it only with filters, --name, --skip and --after")
+		}
+		return exportFiles(ctx, s, c, client.FileExport{Format: string(filesFormat), Name: name, Query: request.Query, After: request.After}, path, skip)
+	case name != "":
+		return s.UsageError("--name needs --format pdf, text or markdown")
 	case template != "" && datevFile+invoiceID != "", template == "" && skip:
 		return s.UsageError("--skip needs --template, which cannot be combined with --datev or --ubl")
 	case template != "":

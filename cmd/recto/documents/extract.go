@@ -1,6 +1,7 @@
 package documents
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -33,6 +34,8 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	fs.Bool("json", false, "print one JSON object per line; with --schema, it has each value's page, box, evidence and acceptance")
 	var llm modelFlags
 	llm.register(fs)
+	var output outputFlags
+	output.register(fs)
 	paths, err := s.Parse(fs, args, 1, -1)
 	if err != nil {
 		return err
@@ -41,7 +44,8 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	if err == nil && *schema != "" {
 		err = checkSchemaFlags(fs)
 	}
-	if err != nil {
+	convert, outputErr := output.parse(s, fs, paths)
+	if err = cmp.Or(err, outputErr); err != nil {
 		return s.UsageError(err.Error())
 	}
 	files, failed := expandFolders(paths, s.Err)
@@ -66,6 +70,9 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 			return openErr
 		}
 		defer func() { err = closeModel(model, err) }()
+	}
+	if convert != nil {
+		return convert.run(ctx, o, files, failed)
 	}
 	if o.Schema != nil {
 		return (&schemaPrinter{s: s, options: o, files: files, failed: failed}).run(ctx)

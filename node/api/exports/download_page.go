@@ -19,11 +19,16 @@ const maxSelection = 500
 
 // downloadListPage renders the download of the documents that the list's filters select.
 func (h Templates) downloadListPage(r *api.Request) error {
+	return h.renderListDownload(r, ui.FilesForm{})
+}
+
+// renderListDownload is like downloadListPage, with the given input in the form of PDF and text files.
+func (h Templates) renderListDownload(r *api.Request, form ui.FilesForm) error {
 	q, err := r.DocumentQuery()
 	if err != nil {
 		return err
 	}
-	view := ui.Download{Frame: r.Frame("documents"), Filters: url.Values{}}
+	view := ui.Download{Frame: r.Frame("documents"), Filters: url.Values{}, Files: withDefaults(form)}
 	for _, f := range append(api.Filters(), api.Query{Name: "order"}) {
 		if value := r.Query(f.Name); value != "" {
 			view.Filters.Set(f.Name, value)
@@ -34,11 +39,16 @@ func (h Templates) downloadListPage(r *api.Request) error {
 
 // downloadSelectionPage renders the download of the documents that are ticked in the list.
 func (h Templates) downloadSelectionPage(r *api.Request) error {
+	return h.renderSelectionDownload(r, ui.FilesForm{})
+}
+
+// renderSelectionDownload is like downloadSelectionPage, with the given input in the form of PDF and text files.
+func (h Templates) renderSelectionDownload(r *api.Request, form ui.FilesForm) error {
 	name, selection, err := parseTicked(r)
 	if err != nil {
 		return err
 	}
-	view := ui.Download{Frame: r.Frame("documents")}
+	view := ui.Download{Frame: r.Frame("documents"), Files: withDefaults(form)}
 	for _, id := range selection.IDs {
 		view.IDs = append(view.IDs, string(id))
 	}

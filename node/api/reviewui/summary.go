@@ -95,10 +95,12 @@ func (h Handlers) exportMarks(ctx context.Context, id doc.ID) (out []ui.ExportMa
 func (h Handlers) fileInfo(r *api.Request, rec doc.Record) ui.FileInfo {
 	_, sender := describeSender(rec.Sender, h.displayName, r.ConnectionName)
 	info := ui.FileInfo{SHA256: rec.SHA256, Size: rec.Size, Channel: rec.Channel, Sender: sender, Priority: string(rec.Priority), Attempts: rec.Attempts}
+	info.Reference, info.Metadata = rec.Reference, rec.Metadata.Map()
 	result := rec.Result
 	if result == nil {
 		return info
 	}
+	info.HasPages = result.Pages > 0
 	info.Route, info.Cached, info.Models, info.TypeConfidence = string(result.Route), result.Cached, result.Models, result.TypeConfidence
 	for stage, ms := range result.TimingsMS {
 		info.Timings = append(info.Timings, ui.Timing{Stage: stage, MS: ms})

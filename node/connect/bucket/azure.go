@@ -131,9 +131,8 @@ func (z *azure) Open(ctx context.Context, o Object) (io.ReadCloser, string, erro
 }
 
 // Write stores body as a JSON blob under key.
-func (z *azure) Write(ctx context.Context, key string, body []byte) error {
-	media := "application/json"
-	_, err := z.c.NewBlockBlobClient(key).UploadBuffer(ctx, body, &blockblob.UploadBufferOptions{HTTPHeaders: &blob.HTTPHeaders{BlobContentType: &media}})
+func (z *azure) Write(ctx context.Context, key, contentType string, body *io.SectionReader) error {
+	_, err := z.c.NewBlockBlobClient(key).UploadStream(ctx, body, &blockblob.UploadStreamOptions{HTTPHeaders: &blob.HTTPHeaders{BlobContentType: &contentType}})
 	return z.translateError("write", err)
 }
 

@@ -63,8 +63,13 @@ type Config struct {
 	Members Members
 	// KnownType reports whether a document type with the given name exists.
 	KnownType func(name string) bool
-	MaxBytes  int64         // size limit per object
-	URL       func() string // base URL of this node's API
+	// SearchablePDF returns a processed document as a searchable PDF.
+	SearchablePDF func(ctx context.Context, id doc.ID) (connect.TempFile, error)
+	// Upgrading reports whether another node runs a different version. It may be nil.
+	Upgrading func() bool
+
+	MaxBytes int64         // size limit per object
+	URL      func() string // base URL of this node's API
 	// Ready reports whether this node has caught up with the existing documents.
 	Ready  func() bool
 	Look   time.Duration // polling interval for a small bucket without events; 0 means a minute

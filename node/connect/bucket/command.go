@@ -50,6 +50,7 @@ func (f *bucketFlags) register(fs *flag.FlagSet) {
 	fs.StringVar(&f.Type, "type", "", "add: document type of the imported files (default: detected)")
 	fs.BoolVar(&f.Batch, "batch", false, "add: process these documents after all others")
 	fs.StringVar(&f.Results, "results", "", "add: where to write results: beside (default; as FILE.recto.json), none, or a prefix such as results/")
+	fs.BoolVar(&f.ResultPDF, "result-pdf", false, "add: also write a searchable PDF of each document, as FILE.recto.pdf")
 	fs.StringVar(&f.After, "after", "", "add: what to do with an object after processing: keep (default), move or delete")
 	fs.StringVar(&f.MoveTo, "move-to", "", "add: prefix to which --after move moves objects")
 	fs.BoolVar(&f.NoTags, "no-tags", false, "add: do not tag objects with their document ID, state and type")

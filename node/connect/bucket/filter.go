@@ -27,7 +27,8 @@ func parseNamePatterns(s doc.BucketSetting) ([]string, error) {
 // or moved are excluded. If name patterns such as "*.pdf" are configured, one must match. A pattern that contains
 // a slash is matched against the path below the watched folder, and any other against the file name.
 func (w *watcher) isImportable(key string) bool {
-	if strings.HasSuffix(key, resultSuffix) || w.setting.After == doc.ObjectMoves && strings.HasPrefix(key, w.setting.MoveTo) {
+	isResult := strings.HasSuffix(key, resultSuffix) || strings.HasSuffix(key, pdfSuffix)
+	if isResult || w.setting.After == doc.ObjectMoves && strings.HasPrefix(key, w.setting.MoveTo) {
 		return false
 	}
 	for _, p := range w.only {

@@ -34,6 +34,8 @@ type objectRecord struct {
 	Gone    bool   `json:"g,omitempty"` // the object was moved or deleted as configured
 	Moved   string `json:"n,omitempty"` // the object's key after the move
 
+	PDFs []writtenPDF `json:"p,omitempty"` // the result PDFs in the bucket
+
 	At time.Time `json:"at"` // when it was imported
 }
 
@@ -117,6 +119,7 @@ func (b objectIndex) recordImport(bucketURL, key string, rec objectRecord, pendi
 	case old.At.After(rec.At):
 		return nil
 	}
+	rec.PDFs = old.PDFs // the next result replaces or removes them
 	return b.putRecord(bucketURL, key, rec, pending && rec.Doc != "")
 }
 
@@ -209,7 +212,7 @@ func (b objectIndex) pruneRecords(bucketURL, prefix string, exists func(key stri
 		}
 		drop := map[string][]byte{}
 		for i, e := range records {
-			if key := gone[i].Key; e.At.Before(before) {
+			if key := gone[i].Key; e.At.Before(before) && len(e.PDFs) == 0 { // erasure must still find the PDFs
 				drop[objectRecordKey(bucketURL, key)], drop[documentLinkKey(e.Doc, bucketURL, key)], drop[pendingKey(bucketURL, key)] = nil, nil, nil
 			}
 		}

@@ -62,3 +62,24 @@ func TestBook_ForgetsWhatIsLongGone(t *testing.T) {
 		t.Errorf("notes: %q, %v", left, err)
 	}
 }
+
+// Erasure finds a result PDF through the record, even long after the object was replaced or deleted.
+func TestIndex_KeepsResultPDFs(t *testing.T) {
+	t.Parallel()
+	b, old := newBook(t), time.Now().Add(-time.Hour)
+	written := []writtenPDF{{Key: "k.recto.pdf", Version: "1"}}
+	for _, e := range []objectRecord{{Mark: "1", Doc: "a", At: old}, {Mark: "2", Doc: "b", At: old.Add(time.Minute)}} {
+		if err := b.recordImport("p", "k", e, true); err != nil {
+			t.Fatal(err)
+		}
+		if err := b.recordProgress("p", "k", objectRecord{Mark: "1", Doc: "a", At: old, PDFs: written}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := b.pruneRecords("p", "", func(string) bool { return false }, time.Now()); err != nil {
+		t.Fatal(err)
+	}
+	if e, err := b.getRecord("p", "k"); err != nil || e.Doc != "b" || !slices.Equal(e.PDFs, written) {
+		t.Errorf("%+v, %v", e, err)
+	}
+}

@@ -54,13 +54,13 @@ type formValues struct {
 	Name, URL, Key, Type, MoveTo, CA string
 	Only                             string // file name patterns
 	// After lists the choices of what to do with an object after processing.
-	After            []ui.Option
-	NoResults, Batch bool
+	After                       []ui.Option
+	NoResults, ResultPDF, Batch bool
 }
 
 // More reports whether any field in the collapsed part of the form has a non-default value.
 func (t formValues) More() bool {
-	return t.Only+t.Type+t.MoveTo+t.CA != "" || t.NoResults || t.Batch || len(t.After) > 0 && !t.After[0].Selected
+	return t.Only+t.Type+t.MoveTo+t.CA != "" || t.NoResults || t.ResultPDF || t.Batch || len(t.After) > 0 && !t.After[0].Selected
 }
 
 // testResult is the result of a bucket connection test.
@@ -121,7 +121,7 @@ func (p pageHandlers) routes() []api.Route {
 func parseBucketForm(v url.Values) doc.BucketSetting {
 	s := doc.BucketSetting{
 		URL: connect.NormaliseURL(v.Get("url")), Key: v.Get("key"), Secret: v.Get("secret"), CA: v.Get("ca"), Only: v.Get("only"), Type: v.Get("type"), Batch: v.Get("batch") != "",
-		After: v.Get("after"), MoveTo: v.Get("move_to"), Anyway: v.Get("anyway") != "",
+		After: v.Get("after"), MoveTo: v.Get("move_to"), Anyway: v.Get("anyway") != "", ResultPDF: v.Get("result_pdf") != "",
 	}
 	if v.Get("no_results") != "" {
 		s.Results, s.NoTags = doc.ResultsNone, true
@@ -132,6 +132,7 @@ func parseBucketForm(v url.Values) doc.BucketSetting {
 // bucketFormView converts a bucket setting to the values of its form, without the secret.
 func bucketFormView(s doc.BucketSetting, name string) formValues {
 	out := formValues{Name: name, URL: s.URL, Key: s.Key, Only: s.Only, Type: s.Type, MoveTo: s.MoveTo, CA: s.CA, Batch: s.Batch, NoResults: s.Results == doc.ResultsNone}
+	out.ResultPDF = s.ResultPDF
 	for _, after := range []string{doc.ObjectStays, doc.ObjectMoves, doc.ObjectDeleted} {
 		out.After = append(out.After, ui.Option{Value: after, Selected: after == s.After || after == doc.ObjectStays && s.After == ""})
 	}

@@ -1,7 +1,6 @@
 package bucket
 
 import (
-	"bytes"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -125,9 +124,9 @@ func (s *s3) Open(ctx context.Context, o Object) (io.ReadCloser, string, error) 
 }
 
 // Write stores body as a JSON object under key.
-func (s *s3) Write(ctx context.Context, key string, body []byte) error {
+func (s *s3) Write(ctx context.Context, key, contentType string, body *io.SectionReader) error {
 	// Buckets with Object Lock require a checksum.
-	_, err := s.c.PutObject(ctx, s.a.bucket, key, bytes.NewReader(body), int64(len(body)), minio.PutObjectOptions{ContentType: "application/json", SendContentMd5: true})
+	_, err := s.c.PutObject(ctx, s.a.bucket, key, body, body.Size(), minio.PutObjectOptions{ContentType: contentType, SendContentMd5: true})
 	return s.translateError("write", err)
 }
 

@@ -113,7 +113,7 @@ func probeWriteAccess(ctx context.Context, s Source, a address, setting doc.Buck
 		return nil
 	}
 	probe := Object{Key: resultKey(a, setting, a.prefix+"recto-test")}
-	err := s.Write(ctx, probe.Key, []byte("{}\n"))
+	err := writeJSON(ctx, s, probe.Key, []byte("{}"))
 	write := probeResult("write", "results are written beside the objects", err)
 	write.Need = setting.Results != doc.ResultsNone
 	if write.OK && setting.Results != "" && setting.Results != doc.ResultsBeside {

@@ -27,8 +27,8 @@ type Source interface {
 	// Open returns the content of o as it was listed, and its version if the bucket is versioned. It returns
 	// errGone if the object was deleted or replaced.
 	Open(ctx context.Context, o Object) (body io.ReadCloser, version string, err error)
-	// Write creates or replaces a small object.
-	Write(ctx context.Context, key string, body []byte) error
+	// Write creates or replaces an object.
+	Write(ctx context.Context, key, contentType string, body *io.SectionReader) error
 	// Tag adds tags to an object's existing tags. An empty value removes that tag.
 	Tag(ctx context.Context, o Object, version string, tags map[string]string) error
 	// Copy copies an object within the bucket.

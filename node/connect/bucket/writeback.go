@@ -1,11 +1,13 @@
 package bucket
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -30,6 +32,8 @@ const (
 type Result struct {
 	doc.Record
 	Documents []doc.Record `json:"documents,omitempty"`
+	// PDFs lists the searchable PDFs, which are written before the JSON file.
+	PDFs []ResultPDF `json:"pdfs,omitempty"`
 }
 
 // resultKey returns the bucket key for the JSON file with an imported object's extraction result. key is the
@@ -65,8 +69,12 @@ func (w *watcher) writeBack(ctx context.Context, key string) error {
 		return nil //nolint:nilerr // the log does not know the document yet; it is looked for again
 	}
 	if revisions != "" && revisions != e.Told {
-		if err := w.writeResult(ctx, key, &e, result); err != nil {
-			return err
+		if result.PDFs, err = w.syncPDFs(ctx, key, &e, result); err == nil {
+			err = w.writeResult(ctx, key, &e, result)
+		}
+		if err != nil {
+			e.Owed = true // stays pending, but with the PDFs that were written
+			return cmp.Or(w.b.index.recordProgress(bucketURL, key, e), err)
 		}
 		e.Told, e.Owed = revisions, true
 	}
@@ -113,9 +121,10 @@ func (w *watcher) loadResult(ctx context.Context, id doc.ID) (out Result, revisi
 // file is deleted instead.
 func (w *watcher) writeResult(ctx context.Context, key string, e *objectRecord, r Result) error {
 	if r.State == doc.StateErased {
-		if e.Result == "" {
+		if e.Result == "" && w.setting.Results == doc.ResultsNone {
 			return nil
 		}
+		e.Result = cmp.Or(e.Result, resultKey(w.addr, w.setting, key)) // another node may have written it
 		err := w.src.Remove(ctx, Object{Key: e.Result})
 		if err != nil && !errors.Is(err, errGone) {
 			return err
@@ -133,7 +142,13 @@ func (w *watcher) writeResult(ctx context.Context, key string, e *objectRecord, 
 	if err != nil {
 		return fmt.Errorf("write result: %w", err)
 	}
-	return w.src.Write(ctx, e.Result, append(body, '\n'))
+	return writeJSON(ctx, w.src, e.Result, body)
+}
+
+// writeJSON writes body, followed by a line break, as the object key.
+func writeJSON(ctx context.Context, to Source, key string, body []byte) error {
+	content := bytes.NewReader(append(body, '\n'))
+	return to.Write(ctx, key, "application/json", io.NewSectionReader(content, 0, content.Size()))
 }
 
 // applyAfterActions tags an imported bucket object and then moves or deletes it, as configured. It is called once

@@ -151,6 +151,7 @@ schemas:
       results: Prefix under which results are written, or beside (next to the object, as NAME.recto.json), or none.
       after: "What happens to a processed object: keep, move or delete. Default: keep."
       move_to: Prefix to which processed objects are moved.
+      result_pdf: If true, a searchable PDF of each document is written with the result, as NAME.recto.pdf.
       no_tags: If true, objects are not tagged.
       paused: If true, nothing is imported. Results are still written.
       anyway: If true, the settings are saved even if the connection test fails.

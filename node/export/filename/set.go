@@ -1,0 +1,43 @@
+package filename
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"strings"
+
+	"golang.org/x/text/cases"
+)
+
+// numberSuffix matches the number that Claim adds to a name.
+var numberSuffix = regexp.MustCompile(` \(\d+\)$`)
+
+// Set holds the names of the files of one export. Names that differ only in case count as the same, as they do on
+// Windows and macOS. The zero value is empty.
+type Set struct {
+	taken map[string]bool
+	last  map[string]int // the highest number that was tried for each requested name
+}
+
+// Claim adds name to s and returns it. If name is taken, Claim returns the first free one of "name (2).pdf",
+// "name (3).pdf" and so on. A name that already has such a number continues the series of its base name.
+func (s *Set) Claim(name string) string {
+	if s.taken == nil {
+		s.taken, s.last = map[string]bool{}, map[string]int{}
+	}
+	fold, extension := cases.Fold().String, path.Ext(name)
+	stem := strings.TrimSuffix(name, extension)
+	if base := numberSuffix.ReplaceAllString(stem, ""); s.last[fold(base+extension)] > 0 {
+		stem = base
+	}
+	for key := fold(stem + extension); ; {
+		candidate := stem + extension
+		if s.last[key]++; s.last[key] > 1 {
+			candidate = fmt.Sprintf("%s (%d)%s", stem, s.last[key], extension)
+		}
+		if !s.taken[fold(candidate)] {
+			s.taken[fold(candidate)] = true
+			return candidate
+		}
+	}
+}
