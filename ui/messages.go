@@ -68,7 +68,19 @@ func (m messages) text(key string, args ...any) (string, error) {
 	if len(args) == 0 {
 		return s, nil
 	}
-	return fmt.Sprintf(s, args...), nil
+	return sprintfIsolated(s, args), nil
+}
+
+// sprintfIsolated is like fmt.Sprintf, but encloses each argument with right-to-left text in Unicode isolates. Otherwise
+// a name in Arabic or Hebrew would change places with the numbers and punctuation beside it.
+func sprintfIsolated(format string, args []any) string {
+	isRightToLeft := func(r rune) bool { return r >= 0x590 && r < 0x900 }
+	for i, arg := range args {
+		if text, ok := arg.(string); ok && strings.ContainsFunc(text, isRightToLeft) {
+			args[i] = "\u2068" + text + "\u2069"
+		}
+	}
+	return fmt.Sprintf(format, args...)
 }
 
 // first returns the text of the first key that has one, or "".

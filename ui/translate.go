@@ -127,7 +127,7 @@ func (t messageTranslator) translate(text string) string {
 		if !argumentPattern.MatchString(s.text) {
 			return strings.ReplaceAll(s.text, "%%", "%")
 		}
-		return fmt.Sprintf(s.text, args...)
+		return sprintfIsolated(s.text, args)
 	}
 	return text
 }

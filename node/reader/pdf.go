@@ -73,6 +73,14 @@ func (p pdfDocument) RenderTextMask(ctx context.Context, i, width, height int, r
 	return mask, err
 }
 
+// DisplayFonts identifies the system fonts that DisplayImage uses, for the keys of cached images.
+func DisplayFonts() string {
+	if pdfium.HasCJKFont() {
+		return "+cjk"
+	}
+	return ""
+}
+
 func (p pdfDocument) Page(ctx context.Context, i int) (*decode.PDFPage, error) {
 	page, err := p.d.Page(ctx, i)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/reader"
 )
 
 // PageText returns the text of a document's pages, from this or another node's cache or by reading them again. It
@@ -153,7 +154,7 @@ func (w *Worker) DisplayImage(ctx context.Context, r doc.Record, page, width int
 func (w *Worker) pageImage(ctx context.Context, r doc.Record, page, width int, display bool) ([]byte, error) {
 	key, render := fmt.Sprintf("%s/%d/%d", r.SHA256, page, width), w.cfg.Reader.PageImage
 	if display {
-		key, render = key+"/display", w.cfg.Reader.DisplayImage
+		key, render = key+"/display"+reader.DisplayFonts(), w.cfg.Reader.DisplayImage
 	}
 	_, encrypted := w.passwords.Load(r.ID)
 	if !encrypted {

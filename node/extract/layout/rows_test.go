@@ -155,3 +155,16 @@ func TestLineOfATextLayerStaysOneRowAmongSlopingLines(t *testing.T) {
 		t.Errorf("the first row is %q", got)
 	}
 }
+
+func TestCellsAreInReadingOrderWithAndWithoutMirroring(t *testing.T) {
+	t.Parallel()
+	reading := papertest.Pages("1 488.00      HP Laser 410 שחור למדפסת טונר")
+	const description = "טונר למדפסת שחור HP Laser 410"
+	if got := layout.Arrange(reading).Rows[0].Text; got != "1 488.00\t"+description {
+		t.Errorf("as printed: %q", got)
+	}
+	mirrored, _ := layout.Deskew(reading)
+	if got := layout.Arrange(mirrored).Rows[0].Text; got != description+"\t1 488.00" {
+		t.Errorf("mirrored: %q", got)
+	}
+}
