@@ -85,7 +85,8 @@ func scriptDirection(lines []line) (balance int, foreign bool) {
 	const minShare = 0.2
 	upright, inverted, all := 0, 0, 0
 	for _, l := range lines {
-		upright, inverted, all = upright+l.head.foreign(certain), inverted+l.head.count(upsideDown, certain), all+len(l.head)
+		_, n := l.script()
+		upright, inverted, all = upright+n, inverted+l.head.count(upsideDown, certain), all+len(l.head)
 	}
 	return upright - inverted, upright+inverted >= minStraySteps && float64(upright+inverted) >= minShare*float64(all)
 }

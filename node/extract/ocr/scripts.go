@@ -14,9 +14,10 @@ import (
 // A letter is two to four steps wide. The shares refer to the steps of all lines of text on a page.
 const (
 	minLineSteps  = 4    // certain steps from which a line counts towards a script
-	minStraySteps = 8    // the same for a line on an otherwise Latin page
+	minStraySteps = 18   // the same on an otherwise Latin page, where handwriting and ornaments resemble a few foreign letters
+	minPurity     = 0.8  // of the certain steps of a line that must agree on the script
 	minLines      = 3    // lines from which a script is not a logo or the name of a dish,
-	minShare      = 0.08 // if they have this share of the page
+	minShare      = 0.12 // if they have this share of the page
 	majorShare    = 0.3  // the share from which fewer lines suffice
 	minorScript   = 4    // a script that is this many times rarer than another one is taken for the other one
 )
@@ -25,9 +26,26 @@ const (
 type tally struct{ lines, steps int }
 
 func (t *tally) add(l *line) {
-	if n := l.head.foreign(certain); n >= minLineSteps {
+	if _, n := l.script(); n > 0 {
 		t.lines, t.steps = t.lines+1, t.steps+n
 	}
+}
+
+// script returns the script other than Latin in which l certainly has letters, and their number of steps, or 0 if there
+// is none. On handwriting, dotted rules and noise, the script head is certain of several classes in turn.
+func (l line) script() (best alphabet.Script, n int) {
+	for _, s := range headClasses {
+		if k := l.head.count(s, certain); k > n && s != arabicDigits && s != upsideDown {
+			best, n = s, k
+		}
+	}
+	if best.HasLookalikes() { // these share too many shapes to be told apart word by word
+		n = l.head.count(alphabet.Greek, certain) + l.head.count(alphabet.Cyrillic, certain)
+	}
+	if n < minLineSteps || float64(n) < minPurity*float64(l.head.foreign(certain)+l.head.count(upsideDown, certain)) {
+		return "", 0
+	}
+	return best, n
 }
 
 // isSubstantial reports whether the counted lines are more than stray words on a page with the given number of steps.
@@ -63,22 +81,18 @@ func groupByScript(lines []line) []scriptGroup {
 	var foreign tally
 	all, counts := 0, map[alphabet.Script]int{}
 	for i := range lines {
-		l, before := &lines[i], foreign
-		if foreign.add(l); foreign != before {
-			for _, s := range headClasses {
-				counts[s] += l.head.count(s, certain)
-			}
+		script, n := lines[i].script()
+		counts[script] += n
+		foreign.add(&lines[i])
+		if n > 0 || lines[i].isLegible() {
+			all += len(lines[i].head)
 		}
-		if foreign != before || l.isLegible() {
-			all += len(l.head)
-		}
-	}
-	groups := mainScripts(counts)
-	if len(groups) == 0 {
-		return nil
 	}
 	stray := !foreign.isSubstantial(all)
-	if stray && !slices.ContainsFunc(lines, line.isStray) {
+	groups := slices.DeleteFunc(mainScripts(counts), func(g scriptGroup) bool {
+		return stray && !slices.ContainsFunc(lines, func(l line) bool { return l.isStray() && l.hasScript(g.script) })
+	})
+	if len(groups) == 0 {
 		return nil
 	}
 	for i := range lines {
@@ -89,7 +103,7 @@ func groupByScript(lines []line) []scriptGroup {
 				best = k
 			}
 		}
-		if g := &groups[best]; stray && l.hasScript() || !stray && l.mayBeIn(g.script) {
+		if g := &groups[best]; stray && l.hasScript(g.script) || !stray && l.mayBeIn(g.script) {
 			g.lines = append(g.lines, l)
 		}
 	}
@@ -98,12 +112,10 @@ func groupByScript(lines []line) []scriptGroup {
 
 // mainScripts returns an empty group for each script that is frequent among counts, the most frequent first.
 func mainScripts(counts map[alphabet.Script]int) []scriptGroup {
-	counts[alphabet.Arabic] += counts[arabicDigits]
-	scripts := slices.DeleteFunc(slices.Clone(headClasses), func(s alphabet.Script) bool { return counts[s] == 0 || s == arabicDigits || s == upsideDown })
+	scripts := slices.DeleteFunc(slices.Clone(headClasses), func(s alphabet.Script) bool { return counts[s] == 0 })
 	slices.SortStableFunc(scripts, func(a, b alphabet.Script) int { return cmp.Compare(counts[b], counts[a]) })
 	var groups []scriptGroup
 	for _, s := range scripts {
-		// Greek and Cyrillic share too many shapes to be told apart line by line.
 		similar := s.HasLookalikes() && slices.ContainsFunc(groups, func(g scriptGroup) bool { return g.script.HasLookalikes() })
 		if minorScript*counts[s] >= counts[scripts[0]] && !similar {
 			groups = append(groups, scriptGroup{script: s})
@@ -112,21 +124,16 @@ func mainScripts(counts map[alphabet.Script]int) []scriptGroup {
 	return groups
 }
 
-// isStray reports whether l is certainly not Latin, judging by the line alone. A word that the Latin output layer reads
-// completely and with certainty does not count.
+// isStray reports whether l is certainly not Latin, judging by the line alone.
 func (l line) isStray() bool {
-	n := l.head.foreign(certain)
-	for _, w := range l.words {
-		if w.conf >= certainWord && coversInk(w) {
-			n -= l.head.between(w.x0, w.x1).foreign(certain)
-		}
-	}
-	return n >= minStraySteps || n >= minLineSteps && slices.ContainsFunc(l.head, step.hasClearCapital)
+	script, n := l.script()
+	return n >= minStraySteps || script.HasLookalikes() && slices.ContainsFunc(l.head, step.hasClearCapital)
 }
 
-// hasScript reports whether l has letters of another script, on a Latin page on which some line certainly has.
-func (l *line) hasScript() bool {
-	return l.head.foreign(certain) >= minLineSteps || slices.ContainsFunc(l.head, step.hasClearCapital)
+// hasScript reports whether l has letters of a script that is certainly on its otherwise Latin page.
+func (l line) hasScript(script alphabet.Script) bool {
+	own, _ := l.script()
+	return own == script || script.HasLookalikes() && (own.HasLookalikes() || slices.ContainsFunc(l.head, step.hasClearCapital))
 }
 
 func (s step) hasClearCapital() bool { return s.capitalP >= certain && s.foreign >= likely }
@@ -141,7 +148,9 @@ func (l *line) mayBeIn(script alphabet.Script) bool {
 	case script == alphabet.Vietnamese && l.hasWord(word.hasLetter):
 		return true
 	}
-	return l.hasWord(func(w word) bool { return w.conf < clearLatin || !coversInk(w) || script.CouldSpell(w.text) })
+	return l.hasWord(func(w word) bool {
+		return w.conf < clearLatin || !coversInk(w) || script.CouldSpell(w.text) || signedAmount.MatchString(w.text)
+	})
 }
 
 func (l *line) hasWord(match func(word) bool) bool { return slices.ContainsFunc(l.words, match) }

@@ -82,6 +82,14 @@ func TestReadPage_IdentifiersOnLatinPages(t *testing.T) {
 	}
 }
 
+func TestReadPage_OrnamentsAreNoScript(t *testing.T) {
+	t.Parallel()
+	page, err := engine(t).ReadPage(t.Context(), picture(t, "testdata/scripts/dotted.jpg"))
+	if err != nil || len(page.Warnings) > 0 || !slices.Contains(texts(page.Words), "TOTAL") {
+		t.Errorf("words %q, warnings %+v, error %v", texts(page.Words), page.Warnings, err)
+	}
+}
+
 // fakeRecogniser is a LineRecogniser that finds no words, or fails.
 type fakeRecogniser struct {
 	installed string
