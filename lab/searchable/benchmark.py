@@ -66,14 +66,18 @@ def compare(recto: str, data: pathlib.Path, folder: pathlib.Path) -> None:
             ("Recto", [recto, "extract", "--format", "pdf", str(path)]),
             ("OCRmyPDF", ["ocrmypdf", "--quiet", "--output-type", "pdfa-2", *resolution, str(path), "-"]),
         ):
-            totals[name]["CPU seconds"] += run(command, output)[0]
-            totals[name]["word errors"] += count_errors(output, truth)
+            seconds, errors = run(command, output)[0], count_errors(output, truth)
+            print(f"{path.name} {name}: {seconds:.2f} s, {errors} errors in {len(truth.split())} words, {output.stat().st_size} bytes", flush=True)
+            totals[name]["CPU seconds"] += seconds
+            totals[name]["word errors"] += errors
             totals[name]["KB"] += output.stat().st_size / 1000
             totals[name]["files above 1.2 times the original plus 50 KB"] += output.stat().st_size > 1.2 * path.stat().st_size + 50_000
     words, size = sum(len(truth.split()) for truth in scans.values()), sum(path.stat().st_size for path in scans)
     print(f"{len(scans)} scans, {words} words, {size / 1000:.0f} KB")
     for name, figures in totals.items():
         print(f"{name}: " + ", ".join(f"{value:.0f} {unit}" for unit, value in figures.items()), flush=True)
+    seconds, _ = run([recto, "extract", "--format", "pdf", "--output", f"{folder}/all/", *map(str, scans)], output)
+    print(f"Recto, one command for all scans: {seconds:.0f} CPU seconds", flush=True)
 
 
 def measure_memory(recto: str, data: pathlib.Path, folder: pathlib.Path) -> None:
