@@ -22,6 +22,7 @@ type contentFilter struct {
 	removesHidden bool // remove text in invisibleMode
 	removesAll    bool // remove all text, because images cover it
 
+	sawText         bool
 	keptHidden      bool // hidden text remains, because visible text depends on its position
 	droppedGraphics bool // an unused image, form or pattern was removed
 }
@@ -107,6 +108,7 @@ func (f *contentFilter) removeText(operations []pdf.Operation, invisible bool) (
 	var start, visible, hidden int // of the current text object
 	indexes := map[pdf.Name]int{}
 	for _, op := range operations {
+		f.sawText = f.sawText || showsText(op)
 		switch kept = append(kept, op); {
 		case op.Operator == "q":
 			saved = append(saved, invisible)

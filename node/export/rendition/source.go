@@ -85,6 +85,10 @@ func (s *sourcePDF) findScans(ctx context.Context) error {
 		if page.Source != doc.FromOCR {
 			continue
 		}
+		if !s.mayHaveText(ctx, i) {
+			s.scans[i] = scan{}
+			continue
+		}
 		source, err := s.engine.Page(ctx, i)
 		if err != nil {
 			return explainPDFError(ctx, err)
@@ -105,6 +109,18 @@ func (s *sourcePDF) findScans(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// mayHaveText reports whether the page with index i may show text. It examines a copy, because the engine keeps the images
+// of each page that it loads from the original in memory.
+func (s *sourcePDF) mayHaveText(ctx context.Context, i int) bool {
+	_, page, err := s.copyPage(ctx, i)
+	if err != nil {
+		return true
+	}
+	f := contentFilter{budget: maxContentBytes}
+	_, _, err = f.filter(page["Contents"], page["Resources"], false, 0)
+	return err != nil || f.sawText
 }
 
 // toPixels returns the place of a rectangle of source on the upright image of page.
