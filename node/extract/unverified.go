@@ -3,7 +3,6 @@ package extract
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
@@ -89,8 +88,7 @@ func doubtLookalikes(fs []doc.Field, p doc.Page) {
 // isSpellingConfirmed reports whether the letters of the identifier f on the page p are certain. They are if a barcode
 // repeats them, or if OCR read them reliably and their shapes fit only one script.
 func isSpellingConfirmed(f doc.Field, p doc.Page) bool {
-	inBarcode := slices.ContainsFunc(p.Symbols, func(s doc.Symbol) bool { return strings.Contains(s.Text, f.Value) })
-	if inBarcode || !strings.ContainsFunc(f.Value, unicode.IsLetter) {
+	if slices.ContainsFunc(p.Symbols, func(s doc.Symbol) bool { return strings.Contains(s.Text, f.Value) }) {
 		return true
 	}
 	return alphabet.IsUnambiguous(f.Value) && lowestConfidence(f, p) >= alphabet.ConfirmedSpelling

@@ -2,6 +2,7 @@ package ocr
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 	"unicode"
@@ -40,7 +41,17 @@ type capital struct {
 	x0, x1 float64
 }
 
-func (c capital) covers(own char) bool { return own.x >= c.x0-stepWidth/2 && own.x <= c.x1+stepWidth/2 }
+// replace returns chars with c in the place of what the Latin output layer read there: the nearest character, and any
+// other letter, because a wide capital may have been read as two. A neighbouring digit stays.
+func (c capital) replace(chars []char) []char {
+	middle := (c.x0 + c.x1) / 2
+	nearest := slices.MinFunc(chars, func(a, b char) int { return cmp.Compare(math.Abs(a.x-middle), math.Abs(b.x-middle)) }).x
+	chars = slices.DeleteFunc(chars, func(own char) bool {
+		isCovered := own.x >= c.x0-stepWidth/2 && own.x <= c.x1+stepWidth/2
+		return isCovered && own.r != '-' && own.r != '/' && (own.x == nearest || unicode.IsLetter(own.r))
+	})
+	return append(chars, char{letter: c.letter, x: middle})
+}
 
 // capitals returns the capitals that the script head found, from left to right.
 func (s steps) capitals() []capital {
@@ -66,8 +77,7 @@ func respell(script alphabet.Script, w word, capitals []capital) (word, bool) {
 	chars, found := slices.Clone(w.chars), false
 	for _, c := range capitals {
 		if middle := (c.x0 + c.x1) / 2; middle >= w.x0 && middle <= w.x1 && c.p >= likely {
-			chars = slices.DeleteFunc(chars, func(own char) bool { return c.covers(own) && own.r != '-' && own.r != '/' })
-			chars, found = append(chars, char{letter: c.letter, x: middle}), true
+			chars, found = c.replace(chars), true
 		}
 	}
 	if !found || countDigits(chars) < 2 || strings.Contains(w.text, ",") { // an amount has a comma, an identifier has none
@@ -114,7 +124,8 @@ func (g scriptGroup) applyIdentifiers(identifiers [][]word) {
 		l := g.lines[i]
 		words := slices.Clone(l.words)
 		for k, w := range words {
-			if strings.ContainsFunc(w.text, unicode.IsDigit) && strings.ContainsFunc(w.text, g.script.HasLetter) {
+			startsWithLetter := l.head.between(w.x0+stepWidth, w.x0+stepWidth).foreign(certain) > 0 // such as З, read as 3
+			if hasDigit(w.text) && (strings.ContainsFunc(w.text, g.script.HasLetter) || startsWithLetter && hasDigit(w.text[:1])) {
 				words[k].conf = min(w.conf, unconfirmed)
 			}
 		}

@@ -53,7 +53,7 @@ func (s Script) CouldSpell(text string) bool {
 }
 
 // IsUnambiguous reports whether the letters of text are all Latin, all Greek or all Cyrillic, and whether their shapes
-// rule out the confusion of Latin with either of the others.
+// rule out the confusion of Latin with either of the others. A text without letters is unambiguous.
 func IsUnambiguous(text string) bool {
 	all := func(s Script) bool {
 		return !strings.ContainsFunc(text, func(r rune) bool { return unicode.IsLetter(r) && !s.HasLetter(r) })
