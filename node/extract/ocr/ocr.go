@@ -130,8 +130,10 @@ var ErrIncomplete = errors.New("ocr: lines are missing")
 
 // Failure returns an error if the LineRecogniser failed on p. Another attempt may succeed, so p must not be cached.
 func (p Page) Failure() error {
-	if i := slices.IndexFunc(p.Warnings, func(w doc.Warning) bool { return w.Code == doc.WarnRecogniserFailed }); i >= 0 {
-		return fmt.Errorf("%w: %s", ErrIncomplete, p.Warnings[i].Params["reason"])
+	for _, w := range p.Warnings {
+		if w.Code == doc.WarnRecogniserFailed {
+			return fmt.Errorf("%w: %s", ErrIncomplete, w.Params["reason"])
+		}
 	}
 	return nil
 }
