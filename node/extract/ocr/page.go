@@ -74,7 +74,7 @@ func isUpsideDown(up, down []line) bool {
 	asIs, foreign := scriptDirection(up)
 	turned, foreignTurned := scriptDirection(down)
 	if foreign || foreignTurned {
-		return turned > asIs
+		return turned > asIs && turned >= 0 // a script that the head was not trained on looks upside down either way
 	}
 	return mean(up) < sure && mean(down) > mean(up)
 }

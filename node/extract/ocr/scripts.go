@@ -89,6 +89,9 @@ func groupByScript(lines []line) []scriptGroup {
 		}
 	}
 	stray := !foreign.isSubstantial(all)
+	if g, ok := unknownScript(lines); ok && stray {
+		return []scriptGroup{g}
+	}
 	groups := slices.DeleteFunc(mainScripts(counts), func(g scriptGroup) bool {
 		return stray && !slices.ContainsFunc(lines, func(l line) bool { return l.isStray() && l.hasScript(g.script) })
 	})
@@ -108,6 +111,23 @@ func groupByScript(lines []line) []scriptGroup {
 		}
 	}
 	return slices.DeleteFunc(groups, func(g scriptGroup) bool { return len(g.lines) == 0 })
+}
+
+// unknownScript returns the lines that are not Latin, if they are a major part of the page. On a script that it was not
+// trained on, the script head is certain of that much, but takes the letters for various scripts or for upside down.
+func unknownScript(lines []line) (scriptGroup, bool) {
+	g, foreign := scriptGroup{script: alphabet.Other}, 0
+	for i := range lines {
+		l := &lines[i]
+		n := l.head.foreign(certain) + l.head.count(upsideDown, certain) - l.head.count(arabicDigits, certain)
+		if n >= minLineSteps {
+			g.lines, foreign = append(g.lines, l), foreign+n
+		}
+		if n >= minLineSteps || l.isLegible() {
+			g.all += len(l.head)
+		}
+	}
+	return g, len(g.lines) >= minLines && float64(foreign) >= majorShare*float64(g.all)
 }
 
 // mainScripts returns an empty group for each script that is frequent among counts, the most frequent first.

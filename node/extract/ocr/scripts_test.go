@@ -82,6 +82,16 @@ func TestReadPage_IdentifiersOnLatinPages(t *testing.T) {
 	}
 }
 
+// The script head was not trained on Ethiopic.
+func TestReadPage_UnknownScript(t *testing.T) {
+	t.Parallel()
+	page := readScan(t, engine(t), "am-lines", 0)
+	w := onlyWarning(t, page)
+	if w.Code != doc.WarnUnsupportedScript || w.Params["script"] != string(alphabet.Other) || strings.ContainsFunc(strings.Join(texts(page.Words), ""), unicode.IsLetter) {
+		t.Errorf("got %+v", page)
+	}
+}
+
 func TestReadPage_OrnamentsAreNoScript(t *testing.T) {
 	t.Parallel()
 	page, err := engine(t).ReadPage(t.Context(), picture(t, "testdata/scripts/dotted.jpg"))

@@ -68,7 +68,8 @@ var signedAmount = regexp.MustCompile(`^(\pL[\d.,]+[.,]\d\d|[\d.,]+[.,]\d\d\pL)$
 func (g scriptGroup) latinPart(l *line, w word) (word, bool) {
 	hasSign := !g.stray && signedAmount.MatchString(w.text)
 	chars := slices.DeleteFunc(slices.Clone(w.chars), func(c char) bool {
-		return l.head.between(c.x, c.x).foreign(likely) > 0 || hasSign && unicode.IsLetter(c.r)
+		at := l.head.between(c.x, c.x)
+		return at.foreign(likely) > 0 || g.script == alphabet.Other && at.count(upsideDown, likely) > 0 || hasSign && unicode.IsLetter(c.r)
 	})
 	digits := countDigits(chars)
 	switch {
