@@ -116,7 +116,7 @@ func (s *Service) Get(ctx context.Context, number int) (accounting.BatchDetails,
 		if err != nil {
 			return out, err
 		}
-		out.Invoices = append(out.Invoices, invoice)
+		out.Invoices = append(out.Invoices, b.withAmount(invoice, r))
 		if kind := m.changeIn(r); kind != "" {
 			out.Changes = append(out.Changes, accounting.Change{Invoice: invoice, Batch: number, Kind: kind})
 			out.FileDeleted = out.FileDeleted || kind == accounting.Erased

@@ -42,6 +42,8 @@ type manifest struct {
 	Identities *identitySet `json:"identities,omitempty"`
 	// TemplateDefinition is the template as it was when the batch was created, if it had one.
 	TemplateDefinition *accounting.ExportTemplate `json:"template,omitempty"`
+	// Booked is set if the file and the totals have the amounts of bookings. It is unset in the batches of 0.10.0 and before.
+	Booked bool `json:"booked,omitempty"`
 }
 
 // member is a document in a batch.

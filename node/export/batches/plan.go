@@ -133,6 +133,7 @@ func (s *Service) planOnce(ctx context.Context, q doc.Query, req accounting.Batc
 	if writer != nil {
 		p.planner = writer.NewPlanner()
 	}
+	p.manifest.Booked = writer != nil || template != nil && templates.HasBillLines(template.renderer.Template)
 	p.manifest.Identities = &identitySet{KeyID: booked.keyID, Documents: map[doc.ID]storedIdentity{}}
 	p.Invoices, p.Omitted, p.Changes = []accounting.Invoice{}, []accounting.Omission{}, []accounting.Change{}
 	if len(all) > 0 {
@@ -191,7 +192,7 @@ func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repea
 			return err
 		}
 		c.entry = p.planner.Add(r, c.identity.Hashes, past.replaced[r.ID] && !repeat)
-		p.candidates, p.described = append(p.candidates, c), append(p.described, templates.Describe(r))
+		p.candidates, p.described = append(p.candidates, c), append(p.described, p.manifest.withAmount(templates.Describe(r), r))
 		p.template.offer(r)
 		return nil
 	})

@@ -62,3 +62,15 @@ func TestScopeMustCoverTheTypeOfABatch(t *testing.T) {
 		}
 	}
 }
+
+func TestTotalsMatchTheFile(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, invoice("a", "119.12", "due_total=119.00"))
+	settings := doc.Datev{Consultant: 1001, Client: 1, Year: "2026-01-01", Expense: "4930", Vendors: []doc.DatevVendor{{Name: "Kranich", Account: "70001"}}}
+	for want, req := range map[string]accounting.BatchRequest{"119.12": newCSV, "119.00": {Format: accounting.FormatDatev, Datev: &settings}} {
+		b, err := f.otherNode().Get(t.Context(), f.create(req).Number)
+		if err != nil || b.Totals[0].Amount != want || b.Invoices[0].Amount != want {
+			t.Errorf("%s: got %+v, want the amount %s: %v", req.Format, b, want, err)
+		}
+	}
+}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // fingerprint returns a digest of a document's type and values. It ignores the order of fields, empty fields, and
@@ -60,6 +61,15 @@ func (m member) changeIn(r doc.Record) accounting.ChangeKind {
 // hasValuesOf reports whether the current record r has the values that were exported.
 func (m member) hasValuesOf(r doc.Record) bool {
 	return r.Result != nil && fingerprint(r.Result) == m.Fingerprint
+}
+
+// withAmount returns invoice, the description of r, with the amount that the totals of the batch count.
+func (m manifest) withAmount(invoice accounting.Invoice, r doc.Record) accounting.Invoice {
+	b := booking.Of(booking.NewInvoice(r.Result))
+	if stated, ok := doc.Cents(invoice.Amount); ok && m.Booked && b.Problem == "" && b.Total != stated { // the amount due is rounded
+		invoice.Amount = booking.FormatCents(b.Total)
+	}
+	return invoice
 }
 
 // sumByCurrency returns the exact totals of invoices, sorted by currency. A total has no amount if none of its documents has.

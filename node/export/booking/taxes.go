@@ -149,7 +149,8 @@ func (v Invoice) splitTax(net, tax int64) []Line {
 		}
 	}
 	listed, _ := sumLines(lines)
-	if rest := net - listed; len(lines) > 0 && abs(rest) > maxRounding && (rest > 0) == (net > 0) {
+	hasDeduction := slices.ContainsFunc(lines, func(l Line) bool { return l.Rate == ZeroRate && l.Net != 0 && (l.Net > 0) != (net > 0) })
+	if rest := net - listed; len(lines) > 0 && !hasDeduction && abs(rest) > maxRounding && (rest > 0) == (net > 0) {
 		lines = Merge(lines, Line{TaxClass: untaxed, Net: rest}) // many tax tables do not list untaxed amounts
 	}
 	if reconcile(lines, net, tax, maxRounding) {

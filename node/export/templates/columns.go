@@ -28,7 +28,7 @@ func (s *Service) ColumnsForRows(ctx context.Context, t accounting.ExportTemplat
 	var added []string
 	if table, ok := typ.Field(t.Table); ok && t.Rows == accounting.RowsTable {
 		added = tableSources(typ, table)
-	} else if hasBillLines(t) {
+	} else if HasBillLines(t) {
 		added = slices.Clone(defaultLineSources)
 	}
 	added = slices.DeleteFunc(added, func(source string) bool {

@@ -49,16 +49,16 @@ type Download struct {
 // NewDownload prepares the file of the documents that req selects. It uses the fields Query, IDs, Sure and
 // Unreviewed. Errors: Invalid.
 func (s *Service) NewDownload(x *Renderer, req doc.Export) (*Download, error) {
-	if req.Sure && hasBillLines(x.Template) {
+	if req.Sure && HasBillLines(x.Template) {
 		return nil, doc.Errorf(doc.Invalid, "unverified values cannot be omitted from bill lines, which must add up: the file contains only finished invoices")
 	}
-	if req.Unreviewed && hasBillLines(x.Template) {
+	if req.Unreviewed && HasBillLines(x.Template) {
 		return nil, doc.Errorf(doc.Invalid, "bill lines are posted, so they cannot include unreviewed invoices: approve the invoices first")
 	}
 	x.acceptedOnly, req.Query.Type = req.Sure, x.Template.Type
 	file := doc.File{Name: FileStem(x.Template) + "." + string(x.Template.Format), Media: export.MediaType(x.Template.Format)}
 	return &Download{File: file, Renderer: x, selection: req, documents: s.cfg.Documents, omitsSamples: func(ctx context.Context) (bool, error) {
-		if !hasBillLines(x.Template) || req.Query.Channel == sample.Channel {
+		if !HasBillLines(x.Template) || req.Query.Channel == sample.Channel {
 			return false, nil
 		}
 		return s.hasOwnDocuments(ctx)
@@ -92,12 +92,6 @@ func Describe(r doc.Record) accounting.Invoice {
 	if f.Credit && doc.IsDecimal(amount) && amount[0] != '-' && strings.Trim(amount, "0.") != "" {
 		amount = "-" + amount
 	}
-	if r.Kind() == doc.TypeBooked && amount != "" {
-		b := booking.Of(booking.NewInvoice(r.Result))
-		if stated, _ := doc.Cents(amount); b.Problem == "" && b.Total != stated { // the amount due is rounded
-			amount = booking.FormatCents(b.Total)
-		}
-	}
 	return accounting.Invoice{
 		ID: r.ID, Name: r.Name, Vendor: f.Vendor, Number: f.Number, Issued: f.Issued, Amount: amount, Currency: f.Currency,
 		Duplicate: listing.StatusOf(r) == listing.Duplicate,
@@ -105,7 +99,7 @@ func Describe(r doc.Record) accounting.Invoice {
 }
 
 // AllowsUnreviewed reports whether the file of t may contain documents that wait for review.
-func AllowsUnreviewed(t accounting.ExportTemplate) bool { return !hasBillLines(t) }
+func AllowsUnreviewed(t accounting.ExportTemplate) bool { return !HasBillLines(t) }
 
 // awaitsReview reports whether r has values that a reviewer can approve.
 func awaitsReview(r doc.Record) bool {
@@ -134,7 +128,7 @@ func (d *Download) render(r doc.Record, decided decisions) ([][]export.Cell, Ref
 		return nil, Refusal{Reason: OtherType}
 	}
 	reason := d.reasonUnfinished(r)
-	if hasBillLines(d.Template) { // the file will be posted
+	if HasBillLines(d.Template) { // the file will be posted
 		reason = decided.reasonFor(r)
 	} else if reason == "" && decided[revision{r.ID, r.Revision}] == booking.Replaced {
 		reason = booking.Replaced
@@ -149,7 +143,7 @@ func (d *Download) render(r doc.Record, decided decisions) ([][]export.Cell, Ref
 // without an error, except from a file that will be posted. A replaced invoice is no error: its correction is in the file.
 func (d *Download) isFailure(refusal Refusal) bool {
 	unfinished := slices.Contains([]booking.Reason{booking.Waiting, booking.Rejected, booking.Failed, booking.Container}, refusal.Reason)
-	return refusal.Reason != "" && refusal.Reason != booking.Replaced && (!unfinished || hasBillLines(d.Template))
+	return refusal.Reason != "" && refusal.Reason != booking.Replaced && (!unfinished || HasBillLines(d.Template))
 }
 
 // visitor receives a selected document with its rows or the reason why it is left out.
@@ -204,7 +198,7 @@ func (d *Download) Report(ctx context.Context) (accounting.TemplateReport, error
 // mayRefuse reports whether the template has a rule that can leave out a finished document.
 func (d *Download) mayRefuse() bool {
 	t, hasRule := d.Template, func(c accounting.TemplateColumn) bool { return c.Required || c.Unique || c.MaxLength > 0 }
-	return hasBillLines(t) || t.NoCreditNotes || t.MaxRows > 0 || slices.ContainsFunc(t.Columns, hasRule)
+	return HasBillLines(t) || t.NoCreditNotes || t.MaxRows > 0 || slices.ContainsFunc(t.Columns, hasRule)
 }
 
 // CheckComplete returns an error that names the first documents that the template cannot represent, if there are any.

@@ -32,7 +32,8 @@ func TestBillLines(t *testing.T) {
 		"items have rates": {
 			twoRates + "line_items:description=A,tax_rate=5,line_total=40.00 line_items:description=B,tax_rate=20,line_total=60.00", "A,1,40.00,2.00,5%|B,1,60.00,12.00,20%",
 		},
-		"untaxed part": {"net_total=150.00 gross_total=170.00 taxes:rate=20,basis=100.00,amount=20.00", "Kranich No-a (20%),1,100.00,20.00,20%|Kranich No-a (0%),1,50.00,0.00,0%"},
+		"untaxed part":         {"net_total=150.00 gross_total=170.00 taxes:rate=20,basis=100.00,amount=20.00", "Kranich No-a (20%),1,100.00,20.00,20%|Kranich No-a (0%),1,50.00,0.00,0%"},
+		"deposit in the table": {"taxes:rate=0,basis=-120.00,amount=0,category=Z taxes:rate=20,basis=100.00,amount=20.00", whole},
 		"two taxes on one amount": {
 			"tax_total=12.00 gross_total=112.00 taxes:rate=5,basis=100.00,amount=5.00 taxes:rate=7,basis=100.00,amount=7.00", "Kranich No-a,1,100.00,12.00,other",
 		},

@@ -175,7 +175,7 @@ func (x *Renderer) split(d *documentData) (rows []rowData, refused booking.Reaso
 			rows = append(rows, rowData{documentData: d, index: i, cells: cells})
 		}
 	}
-	if hasBillLines(x.Template) {
+	if HasBillLines(x.Template) {
 		lines, reason := billLines(d, x.Template.Rows == accounting.RowsBillLines, x.translate)
 		if reason != "" {
 			return nil, reason

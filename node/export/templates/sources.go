@@ -126,7 +126,7 @@ func (s *Service) newCatalogue(t accounting.ExportTemplate, typ doc.Type, transl
 		c.addTable(table)
 		c.addUnits(rowUnitPrefix, table.Columns, func(r *rowData) []doc.Field { return r.cells })
 	}
-	if hasBillLines(t) {
+	if HasBillLines(t) {
 		c.addLines(t.TaxCodes)
 	}
 	c.addFields(typ)

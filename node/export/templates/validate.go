@@ -34,8 +34,8 @@ var Separators = []string{",", ";", "\t", "|"}
 // dateFormatPattern matches three parts with separators, or three parts of fixed width without.
 var dateFormatPattern = regexp.MustCompile(`^((YYYY|YY|MM?|DD?)(\. |[-./ ])){2}(YYYY|YY|MM?|DD?)$|^(YYYY|YY|MM|DD){3}$`)
 
-// hasBillLines reports whether the rows of t add up to the totals of invoices.
-func hasBillLines(t accounting.ExportTemplate) bool {
+// HasBillLines reports whether the rows of t add up to the totals of invoices.
+func HasBillLines(t accounting.ExportTemplate) bool {
 	return t.Rows == accounting.RowsBillLines || t.Rows == accounting.RowsTaxRates
 }
 
@@ -120,9 +120,9 @@ func (s *Service) typeOf(ctx context.Context, t accounting.ExportTemplate) (doc.
 		return typ, err
 	case t.Rows == accounting.RowsTable && table.Type != doc.Table:
 		return typ, doc.Errorf(doc.Invalid, "the template %q uses the table %q, which the type %s does not have: edit the template", t.Name, t.Table, t.Type)
-	case hasBillLines(t) && t.Type != doc.TypeBooked:
+	case HasBillLines(t) && t.Type != doc.TypeBooked:
 		return typ, doc.Errorf(doc.Invalid, "only invoices have bill lines and tax rates: choose other rows")
-	case t.Rows != accounting.RowsTable && (t.Table != "" || t.Rows != "" && t.Rows != accounting.RowsDocument && !hasBillLines(t)):
+	case t.Rows != accounting.RowsTable && (t.Table != "" || t.Rows != "" && t.Rows != accounting.RowsDocument && !HasBillLines(t)):
 		return typ, doc.Errorf(doc.Invalid, "invalid rows %q: use document, bill_lines or tax_rates without a table, or table with the name of a table", t.Rows)
 	}
 	return typ, nil
