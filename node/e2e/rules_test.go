@@ -70,7 +70,7 @@ var layers = map[string][]string{
 	"node/export/filename":       {"node/doc"},
 	"node/export/files":          {"node/doc", "node/export/filename", "node/export/rendition"},
 	"node/export/identity":       {"node/doc", "node/extract/site", "node/extract/value"},
-	"node/export/datev":          {"node/doc", "node/extract/site", "node/store/setting", "node/export/booking", "node/export/identity"},
+	"node/export/datev":          {"node/doc", "node/extract/site", "node/store/setting", "node/export"},
 	"node/export/booking":        {"node/doc", "node/export/invoicekind", "node/export/identity"},
 	"node/export/ubl":            {"node/doc", "node/export/booking"},
 	"node/doc/accounting":        {"node/doc"},

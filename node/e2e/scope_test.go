@@ -29,6 +29,7 @@ func settingsNeedScope(t *testing.T, routes []api.Route) {
 	for _, r := range routes {
 		kind, _, _ := strings.Cut(r.Action, ".")
 		own := r.Perm == auth.Public || r.Perm == auth.Account || r.Action == "bucket.event"
+		own = own || r.Action == "export.create" // the scope depends on the type of the batch: see testBatches
 		if r.Of == api.ScopeAny && !own && !slices.Contains([]string{"", "document", "review"}, kind) {
 			t.Errorf("%s %s (%s) changes a setting and is open to every scope", r.Method, r.Path, r.Action)
 		}
@@ -105,6 +106,7 @@ func TestAccessScopes(t *testing.T) {
 	t.Run("containers", func(t *testing.T) { with(t).testContainers(batch) })
 	t.Run("names of parts", func(t *testing.T) { with(t).testPartNames(batch) })
 	t.Run("settings", func(t *testing.T) { with(t).testSettings() })
+	t.Run("batches", func(t *testing.T) { with(t).testBatches() })
 	t.Run("links", func(t *testing.T) { with(t).testLinks() })
 	t.Run("prefetch", func(t *testing.T) { with(t).testPrefetch(batch.Children[0]) })
 	t.Run("protected parts", func(t *testing.T) { with(t).testProtectedParts(batch) })
@@ -241,4 +243,21 @@ func (s scopedSite) testProtectedParts(batch doc.Record) {
 	if !s.settled(batch.Children[0]).Replaced {
 		s.t.Error("an unprotected part remains after the join")
 	}
+}
+
+// testBatches checks that the routes of export batches need a scope that includes the type of the batch.
+func (s scopedSite) testBatches() {
+	const batches, csv = "/api/v1/export/batches", `{"format": "csv"}`
+	submitDoneInvoice(s.t, s.member, "SCOPE-1")
+	s.send(s.admin, "POST", batches, csv, http.StatusCreated)
+	key := s.key("reviewer", "receipt")
+	for _, path := range []string{batches, batches + "/preview", batches + "?type=contract"} {
+		s.send(key, "POST", path, csv, http.StatusForbidden)
+	}
+	for _, path := range []string{batches + "/1", batches + "/1/file", "/exports/1", "/exports?type=invoice"} {
+		s.send(key, "GET", path, "", http.StatusForbidden)
+	}
+	s.send(key, "POST", batches+"/preview?type=receipt", csv, http.StatusOK)
+	s.lacks(key, "invoices-0001", batches)
+	s.lacks(key, "/exports/1", "/exports")
 }

@@ -117,7 +117,8 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := f.writeDocuments(ctx, out); err != nil {
+	write := func(r doc.Record) error { return f.writeDocument(out, r) }
+	if err := ForEachByID(ctx, f.docs, f.request.Query, f.request.After, write); err != nil {
 		sink.Writer = io.Discard
 		_ = out.close() // only releases temporary files and buffers; err is the cause
 		return err
@@ -127,26 +128,6 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 
 // detachableWriter is a writer whose destination can be replaced.
 type detachableWriter struct{ io.Writer }
-
-// writeDocuments writes all selected documents to out.
-func (f *File) writeDocuments(ctx context.Context, out formatWriter) error {
-	for cursor, more := f.request.After, true; more; more = cursor != "" {
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-		found, nextCursor, err := f.docs.Select(ctx, f.request.Query, cursor, pageSize)
-		if err != nil {
-			return err
-		}
-		for _, r := range found {
-			if err := f.writeDocument(out, r); err != nil {
-				return err
-			}
-		}
-		cursor = nextCursor
-	}
-	return nil
-}
 
 // writeDocument writes one document's rows to every table of the export. If the request excludes unverified
 // values, it skips each nested table, such as line items, that may have missing rows.

@@ -45,8 +45,19 @@ func Pages(docs Lists, q doc.Query, ids []doc.ID) func(context.Context, string) 
 
 // ForEach calls visit for each document that Pages returns, until visit fails.
 func ForEach(ctx context.Context, docs Lists, q doc.Query, ids []doc.ID, visit func(doc.Record) error) error {
-	nextPage := Pages(docs, q, ids)
-	for cursor, more := "", true; more; more = cursor != "" {
+	return forEachOfPages(ctx, "", Pages(docs, q, ids), visit)
+}
+
+// ForEachByID calls visit for each document that matches q and follows the ID after, in ID order, until visit fails.
+func ForEachByID(ctx context.Context, docs Documents, q doc.Query, after doc.ID, visit func(doc.Record) error) error {
+	nextPage := func(ctx context.Context, after doc.ID) ([]doc.Record, doc.ID, error) {
+		return docs.Select(ctx, q, after, pageSize)
+	}
+	return forEachOfPages(ctx, after, nextPage, visit)
+}
+
+func forEachOfPages[C ~string](ctx context.Context, cursor C, nextPage func(context.Context, C) ([]doc.Record, C, error), visit func(doc.Record) error) error {
+	for more := true; more; more = cursor != "" {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}

@@ -71,7 +71,8 @@ func (h Batches) Routes() []api.Route {
 		Summary: "List the invoices that a DATEV export leaves out", Body: doc.Datev{}, Answer: []accounting.Omission{}, Handle: h.datevOmissions,
 	},
 		{Method: "GET", Path: "/exports", Perm: auth.Read, Page: true, Long: true, Summary: "Preview and list export batches", Handle: h.listPage},
-		{Method: "POST", Path: "/exports", Perm: auth.Review, Page: true, Long: true, Action: actionCreate, Summary: "Create an export batch", Handle: h.createFromPage},
+		{Method: "POST", Path: "/exports", Perm: auth.Review, Page: true, Long: true, Action: actionCreate,
+			Summary: "Create an export batch", Handle: h.createFromPage},
 		{Method: "GET", Path: "/exports/:batch", Perm: auth.Read, Page: true, Long: true, Summary: "Show an export batch", Handle: h.batchPage},
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/ui"
 )
@@ -20,7 +21,7 @@ import (
 type DatevPages struct {
 	Settings  datev.Settings
 	Documents interface {
-		datev.Documents
+		export.Documents
 		Get(ctx context.Context, id doc.ID) (doc.Record, error)
 	}
 }

@@ -152,7 +152,8 @@ func (s *Service) Open(ctx context.Context, number int) (accounting.Batch, io.Re
 		case err != nil:
 			return b.Batch, nil, err
 		case r.State == doc.StateErased:
-			return b.Batch, nil, doc.Errorf(doc.NotFound, "the file of batch %d was deleted because one of its documents was erased: create a batch that includes already exported documents", number)
+			return b.Batch, nil, doc.Errorf(doc.NotFound,
+				"the file of batch %d was deleted because one of its documents was erased: create a batch that includes already exported documents", number)
 		case invoice.ID == "":
 			return b.Batch, nil, doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who has access to all of them")
 		}

@@ -59,7 +59,8 @@ func (s *Service) tryCreate(ctx context.Context, q doc.Query, req accounting.Bat
 	case err != nil:
 		return out, err
 	case len(p.Invoices) == 0:
-		return out, &doc.Error{Code: doc.Conflict, Detail: accounting.DetailEmptyBatch, Message: "no batch was created because there is no document to export: the preview lists what is left out"}
+		return out, &doc.Error{Code: doc.Conflict, Detail: accounting.DetailEmptyBatch,
+			Message: "no batch was created because there is no document to export: the preview lists what is left out"}
 	case req.Expect != "" && req.Expect != p.Digest:
 		return out, doc.Errorf(doc.Conflict, "no batch was created because the documents have changed since the preview: check the new preview")
 	}

@@ -18,9 +18,6 @@ import (
 	"github.com/recto-edge/recto/node/export/templates"
 )
 
-// pageSize is the number of records held in memory at a time.
-const pageSize = 200
-
 // history is what the earlier batches of one format contain.
 type history struct {
 	// exported holds the latest export of each document.
@@ -173,7 +170,7 @@ func (s *Service) newBookings(ctx context.Context, req accounting.BatchRequest, 
 // enters the exported ones in booked.
 func (s *Service) offerInvoices(ctx context.Context, p *plan, q doc.Query, repeat bool, past history, booked *bookings) error {
 	unselected := maps.Clone(past.exported)
-	err := forEach(ctx, s.cfg.Documents, q, func(r doc.Record) error {
+	err := export.ForEachByID(ctx, s.cfg.Documents, q, "", func(r doc.Record) error {
 		last, exported := past.exported[r.ID]
 		if exported {
 			delete(unselected, r.ID)
@@ -318,24 +315,4 @@ func (p *plan) divide(decided []*booking.Entry) {
 		digest.Write([]byte(string(c.ID) + string(c.Kind) + c.Fingerprint))
 	}
 	p.Totals, p.Digest = sumByCurrency(p.Invoices), hex.EncodeToString(digest.Sum(nil)[:12])
-}
-
-// forEach calls fn for each document that matches q, in ID order.
-func forEach(ctx context.Context, docs export.Documents, q doc.Query, fn func(doc.Record) error) error {
-	for after, more := doc.ID(""), true; more; more = after != "" {
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-		found, last, err := docs.Select(ctx, q, after, pageSize)
-		if err != nil {
-			return err
-		}
-		for _, r := range found {
-			if err := fn(r); err != nil {
-				return err
-			}
-		}
-		after = last
-	}
-	return nil
 }

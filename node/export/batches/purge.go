@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/store/blob"
 )
 
@@ -53,7 +54,7 @@ func (s *Service) deleteErasedFiles(ctx context.Context) error {
 		return err
 	}
 	erased := map[doc.ID]bool{}
-	err = forEach(sight.Unrestricted(ctx), s.cfg.Documents, doc.Query{State: doc.StateErased}, func(r doc.Record) error {
+	err = export.ForEachByID(sight.Unrestricted(ctx), s.cfg.Documents, doc.Query{State: doc.StateErased}, "", func(r doc.Record) error {
 		erased[r.ID] = r.State == doc.StateErased // the query also finds the former parts of a split file
 		return nil
 	})

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/templates"
 )
@@ -108,7 +109,7 @@ func (s *Service) renderTemplate(ctx context.Context, p *plan) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = forEach(ctx, plannedDocuments{s.cfg.Documents, p.manifest.Members}, doc.Query{}, func(r doc.Record) error {
+	err = export.ForEachByID(ctx, plannedDocuments{s.cfg.Documents, p.manifest.Members}, doc.Query{}, "", func(r doc.Record) error {
 		rows, refusal := p.template.renderer.Rows(r)
 		if refusal.Reason != "" { // a tag or another property has changed since the plan
 			return errOutdated

@@ -57,9 +57,10 @@ func NewInvoice(r *doc.Result) Invoice {
 func (v Invoice) Number() string { return invoiceno.Of(v.Result).String() }
 
 // Value returns the value of the named field, or "".
-func (v Invoice) Value(field string) string { return strings.TrimSpace(v.field(field).Value) }
+func (v Invoice) Value(field string) string { return strings.TrimSpace(v.FieldOrZero(field).Value) }
 
-func (v Invoice) field(name string) doc.Field {
+// FieldOrZero returns the named field, or the zero value if there is none.
+func (v Invoice) FieldOrZero(name string) doc.Field {
 	if f := v.Field(name); f != nil {
 		return *f
 	}

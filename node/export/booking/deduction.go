@@ -20,7 +20,7 @@ const (
 // deductionOf returns what the invoice v deducts. booked is its total before withheld taxes, in cents.
 func deductionOf(v Invoice, booked int64) deduction {
 	cents := func(name string) int64 {
-		n, _ := doc.Cents(v.field(name).Value)
+		n, _ := doc.Cents(v.FieldOrZero(name).Value)
 		return n
 	}
 	stated, _ := doc.Cents(v.Facts.Gross)
@@ -28,7 +28,7 @@ func deductionOf(v Invoice, booked int64) deduction {
 	withheld := max(withholding+split-(booked-stated), 0) // the taxes that the stated total does not deduct
 
 	paid := max(cents("prepaid_total"), -cents("prepaid_total"))
-	if due, ok := doc.Cents(v.field("due_total").Value); paid == 0 && ok && v.field("due_total").Accepted {
+	if due, ok := doc.Cents(v.FieldOrZero("due_total").Value); paid == 0 && ok && v.FieldOrZero("due_total").Accepted {
 		if payments := cents("paid_total"); payments > 0 && stated-due >= payments {
 			adjustment = 0 // it includes these payments
 		}

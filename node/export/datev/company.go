@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // buyer is the addressee of an invoice.
@@ -21,9 +22,9 @@ type buyer struct {
 }
 
 // buyerOf returns the addressee of an invoice.
-func buyerOf(r doc.Record) buyer {
-	name, vatID := fieldOf(r.Result, "buyer_name"), fieldOf(r.Result, "buyer_vat_id")
-	b := buyer{company: r.Result.Facts().Company, name: name.Value, vatID: vatID.Value, exact: name.Source == doc.FromXML && vatID.Source == doc.FromXML}
+func buyerOf(r doc.Record, v booking.Invoice) buyer {
+	name, vatID := v.FieldOrZero("buyer_name"), v.FieldOrZero("buyer_vat_id")
+	b := buyer{company: v.Facts.Company, name: name.Value, vatID: vatID.Value, exact: name.Source == doc.FromXML && vatID.Source == doc.FromXML}
 	if b.foreign = r.HasReason(doc.ReasonOtherCompany); b.foreign || r.Safeguards == nil {
 		return b
 	}

@@ -14,22 +14,15 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/identity"
 )
 
-// Documents is the interface through which the DATEV export reads stored documents.
-type Documents interface {
-	// Select returns the next documents that match q, in ID order, starting after the given ID. last is the last
-	// ID examined, to be passed as after in the next call. It is "" at the end.
-	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) (found []doc.Record, last doc.ID, err error)
-}
-
 const (
 	maxBookings   = 99_999 // per batch, a limit of the format
-	pageSize      = 200
-	maxReported   = 10 // skipped invoices named in an error
-	defaultDigits = 4  // length of an account number
+	maxReported   = 10     // skipped invoices named in an error
+	defaultDigits = 4      // length of an account number
 )
 
 var errTooManyBookings = doc.Errorf(doc.TooLarge, "a batch holds at most %d bookings: choose a shorter period with issued_from and issued_to", maxBookings)
@@ -37,7 +30,7 @@ var errTooManyBookings = doc.Errorf(doc.TooLarge, "a batch holds at most %d book
 // Batch returns the DATEV file with the bookings of the invoices that match q within the financial year. It fails
 // if an invoice cannot be booked, unless settings.Skip is set. It always fails if the invoices are addressed to
 // several companies and settings.Company chooses none.
-func Batch(ctx context.Context, docs Documents, q doc.Query, settings doc.Datev) ([]byte, error) {
+func Batch(ctx context.Context, docs export.Documents, q doc.Query, settings doc.Datev) ([]byte, error) {
 	b, err := buildBatch(ctx, docs, q, settings)
 	if err != nil {
 		return nil, err
@@ -63,7 +56,7 @@ func Batch(ctx context.Context, docs Documents, q doc.Query, settings doc.Datev)
 }
 
 // Preview returns the number of bookings that a batch would contain and the invoices that would be skipped.
-func Preview(ctx context.Context, docs Documents, q doc.Query, settings doc.Datev) (bookings int, skipped []Skipped, err error) {
+func Preview(ctx context.Context, docs export.Documents, q doc.Query, settings doc.Datev) (bookings int, skipped []Skipped, err error) {
 	b, err := buildBatch(ctx, docs, q, settings)
 	if err != nil {
 		return 0, nil, err
@@ -72,7 +65,7 @@ func Preview(ctx context.Context, docs Documents, q doc.Query, settings doc.Date
 }
 
 // buildBatch books all invoices that match q and collects those that are left out.
-func buildBatch(ctx context.Context, docs Documents, q doc.Query, settings doc.Datev) (*Writer, error) {
+func buildBatch(ctx context.Context, docs export.Documents, q doc.Query, settings doc.Datev) (*Writer, error) {
 	b, err := NewWriter(q.ByFacts, settings)
 	if err != nil {
 		return nil, err
@@ -83,20 +76,14 @@ func buildBatch(ctx context.Context, docs Documents, q doc.Query, settings doc.D
 	}
 	planner, hasher := b.NewPlanner(), identity.NewHasher(nil)
 	planner.AlsoState = q.State
-	for after, more := doc.ID(""), true; more; more = after != "" {
-		if ctx.Err() != nil {
-			return nil, context.Cause(ctx)
+	err = export.ForEachByID(ctx, docs, q, "", func(r doc.Record) error {
+		if r.Channel != sample.Channel {
+			planner.Add(r, hasher.Of(r), false)
 		}
-		found, last, err := docs.Select(ctx, q, after, pageSize)
-		if err != nil {
-			return nil, err
-		}
-		for _, r := range found {
-			if r.Channel != sample.Channel {
-				planner.Add(r, hasher.Of(r), false)
-			}
-		}
-		after = last
+		return nil
+	})
+	if err != nil {
+		return nil, err
 	}
 	_, err = b.File(planner.Decide())
 	return b, err

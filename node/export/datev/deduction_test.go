@@ -126,7 +126,7 @@ func TestCorrectedTotalIsBookedAsEntered(t *testing.T) {
 func TestWithheldTaxInDATEV(t *testing.T) {
 	t.Parallel()
 	net := eInvoice("1", "380", at19(1000), "gross_total=990.00", "withholding_total=200.00", "gross_adjustment=-200.00", "gross_withholding=200.00")
-	rows, left := export(t, shelf{net}, doc.Query{}, monthSettings())
+	rows, left := exportRows(t, shelf{net}, doc.Query{}, monthSettings())
 	if len(rows) != 1 || rows[0][colAmount] != "1190,00" || rows[0][colKey] != "9" {
 		t.Errorf("rows %q, left out %v", rows, left)
 	}
@@ -135,7 +135,7 @@ func TestWithheldTaxInDATEV(t *testing.T) {
 // A supplier's deposit invoice makes an itemised deduction suspect, but not a withheld tax.
 func TestDeductionsAfterDeposit(t *testing.T) {
 	t.Parallel()
-	_, left := export(t, shelf{
+	_, left := exportRows(t, shelf{
 		eInvoice("1", "386", at19(100)),
 		eInvoice("2", "380", at19(1000), "due_total=1071.00", "due_adjustment=-119.00"),
 		eInvoice("3", "380", at19(2000), "due_total=1980.00", "due_adjustment=-400.00", "withholding_total=400.00"),
@@ -147,7 +147,7 @@ func TestDeductionsAfterDeposit(t *testing.T) {
 
 func TestCreditBalanceIsNoDeposit(t *testing.T) {
 	t.Parallel()
-	_, left := export(t, shelf{
+	_, left := exportRows(t, shelf{
 		eInvoice("1", "386", at19(100)),
 		eInvoice("2", "380", at19(1000), "due_total=1071.00", "previous_balance=-119.00"),
 	}, doc.Query{}, monthSettings())

@@ -38,7 +38,7 @@ type entry struct {
 func (b *Writer) Prepare(planned *booking.Entry, r doc.Record) {
 	v := booking.NewInvoice(r.Result)
 	f, accounts, booked := v.Facts, b.accountsFor(v.Facts), booking.Of(v)
-	e := &entry{Entry: planned, facts: f, buyer: buyerOf(r)}
+	e := &entry{Entry: planned, facts: f, buyer: buyerOf(r, v)}
 	b.entries[planned], e.Supplier = e, cmp.Or(accounts.Account, e.Supplier)
 	switch {
 	case accounts.Account == "":
@@ -105,14 +105,4 @@ func (b *Writer) accountsFor(f doc.Facts) doc.DatevVendor {
 // more than a general ledger account.
 func isCreditorAccount(number string, ledgerDigits int) bool {
 	return number != "" && len(number) == ledgerDigits+1 && number[0] >= '7' && strings.Trim(number, "0123456789") == ""
-}
-
-// fieldOf returns the named field of r, or the zero value if there is none.
-func fieldOf(r *doc.Result, name string) doc.Field {
-	if r != nil {
-		if f := r.Field(name); f != nil {
-			return *f
-		}
-	}
-	return doc.Field{}
 }

@@ -65,8 +65,8 @@ func monthSettings() doc.Datev {
 	}}
 }
 
-// export returns the rows of a batch and the reasons for the invoices that it leaves out.
-func export(t *testing.T, docs shelf, q doc.Query, set doc.Datev) (rows [][]string, left map[doc.ID]booking.Reason) {
+// exportRows returns the rows of a batch and the reasons for the invoices that it leaves out.
+func exportRows(t *testing.T, docs shelf, q doc.Query, set doc.Datev) (rows [][]string, left map[doc.ID]booking.Reason) {
 	t.Helper()
 	raw, err := Batch(t.Context(), docs, q, set)
 	if err != nil {
@@ -93,7 +93,7 @@ func export(t *testing.T, docs shelf, q doc.Query, set doc.Datev) (rows [][]stri
 // outcomes returns, for each document, its reason or its bookings as "amount side key".
 func outcomes(t *testing.T, set doc.Datev, docs ...doc.Record) []string {
 	t.Helper()
-	rows, left := export(t, docs, doc.Query{State: docs[0].State}, set)
+	rows, left := exportRows(t, docs, doc.Query{State: docs[0].State}, set)
 	var out []string
 	for _, d := range docs {
 		text := string(left[d.ID])
@@ -176,7 +176,7 @@ func TestMonthBalances(t *testing.T) {
 		for _, m := range month {
 			docs = append(docs, m.record)
 		}
-		rows, left := export(t, docs, doc.Query{}, set)
+		rows, left := exportRows(t, docs, doc.Query{}, set)
 		got, want := balances(rows), map[string]int64{}
 		for _, m := range month {
 			if left[m.record.ID] != m.why {

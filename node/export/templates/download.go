@@ -87,11 +87,8 @@ func FileStem(t accounting.ExportTemplate) string {
 
 // Describe returns the values by which a user recognises a document.
 func Describe(r doc.Record) accounting.Invoice {
-	f := r.Result.Facts()
-	amount := invoicekind.BookedTotal(r.Result)
-	if f.Credit && doc.IsDecimal(amount) && amount[0] != '-' && strings.Trim(amount, "0.") != "" {
-		amount = "-" + amount
-	}
+	v := booking.NewInvoice(r.Result)
+	f, amount := v.Facts, v.Signed(v.FactField("gross"), invoicekind.BookedTotal(v.Result))
 	return accounting.Invoice{
 		ID: r.ID, Name: r.Name, Vendor: f.Vendor, Number: f.Number, Issued: f.Issued, Amount: amount, Currency: f.Currency,
 		Duplicate: listing.StatusOf(r) == listing.Duplicate,

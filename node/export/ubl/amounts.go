@@ -25,7 +25,7 @@ func (b *invoiceBuilder) setAmounts(booked booking.Booking) error {
 		return missingFieldError("gross_total")
 	case booking.TotalsDiffer:
 		return doc.Errorf(doc.Invalid, "net_total %s and tax_total %s do not add up to gross_total %s: correct the value that was misread",
-			booking.FormatCents(b.orient(net)), booking.FormatCents(b.orient(tax)), b.facts.Gross)
+			booking.FormatCents(b.orient(net)), booking.FormatCents(b.orient(tax)), b.Facts.Gross)
 	default:
 		return doc.Errorf(doc.Invalid, "the invoice %s", booked.Problem.Explanation())
 	}
@@ -41,14 +41,14 @@ func (b *invoiceBuilder) setAmounts(booked booking.Booking) error {
 
 // orient converts an amount from its sign in the accounts to its sign in the e-invoice, where a credit note is positive.
 func (b *invoiceBuilder) orient(cents int64) int64 {
-	if b.facts.Credit {
+	if b.Facts.Credit {
 		return -cents
 	}
 	return cents
 }
 
 func (b *invoiceBuilder) isSellerRegistered() bool {
-	return cmp.Or(b.fieldValue("seller_vat_id"), b.fieldValue("seller_tax_no")) != ""
+	return cmp.Or(b.Value("seller_vat_id"), b.Value("seller_tax_no")) != ""
 }
 
 // withCategory returns c with a category that EN 16931 allows. Any non-zero rate is standard-rated (S). A zero rate without
@@ -73,7 +73,7 @@ func (b *invoiceBuilder) checkTaxNumbers() error {
 		if !b.isSellerRegistered() && g.Category != "O" {
 			return missingFieldError("seller_vat_id")
 		}
-		if g.BuyerOwesTax() && b.fieldValue("buyer_vat_id") == "" {
+		if g.BuyerOwesTax() && b.Value("buyer_vat_id") == "" {
 			return missingFieldError("buyer_vat_id")
 		}
 	}

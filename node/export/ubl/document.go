@@ -82,8 +82,8 @@ const ublNamespacePrefix = "urn:oasis:names:specification:ubl:schema:xsd:"
 
 // rootElement returns the complete UBL Invoice or CreditNote, with its elements in schema order.
 func (b *invoiceBuilder) rootElement() xmlElement {
-	kind, due, code := "Invoice", b.fieldValue("due_date"), textElement("cbc:InvoiceTypeCode", b.typeCode())
-	if b.facts.Credit {
+	kind, due, code := "Invoice", b.Value("due_date"), textElement("cbc:InvoiceTypeCode", b.typeCode())
+	if b.Facts.Credit {
 		kind, code = "CreditNote", textElement("cbc:CreditNoteTypeCode", b.typeCode())
 	}
 	note, terms := "", ""
@@ -98,13 +98,13 @@ func (b *invoiceBuilder) rootElement() xmlElement {
 	}
 	root := parentElement(kind,
 		textElement("cbc:CustomizationID", "urn:cen.eu:en16931:2017"),
-		textElement("cbc:ID", b.invoice.Number()), textElement("cbc:IssueDate", b.fieldValue("invoice_date")))
-	if !b.facts.Credit {
+		textElement("cbc:ID", b.Number()), textElement("cbc:IssueDate", b.Value("invoice_date")))
+	if !b.Facts.Credit {
 		root.children = append(root.children, textElement("cbc:DueDate", due))
 	}
 	root.children = append(root.children, code, textElement("cbc:Note", note), textElement("cbc:DocumentCurrencyCode", b.currency),
-		textElement("cbc:BuyerReference", b.fieldValue("buyer_reference")), parentElement("cac:OrderReference", textElement("cbc:ID", b.fieldValue("order_reference"))),
-		parentElement("cac:BillingReference", parentElement("cac:InvoiceDocumentReference", textElement("cbc:ID", b.fieldValue("preceding_invoice")))),
+		textElement("cbc:BuyerReference", b.Value("buyer_reference")), parentElement("cac:OrderReference", textElement("cbc:ID", b.Value("order_reference"))),
+		parentElement("cac:BillingReference", parentElement("cac:InvoiceDocumentReference", textElement("cbc:ID", b.Value("preceding_invoice")))),
 		parentElement("cac:AccountingSupplierParty", b.partyElement("seller", b.seller)), parentElement("cac:AccountingCustomerParty", b.partyElement("buyer", b.buyer)),
 		b.deliveryElement(), b.paymentMeansElement(due), parentElement("cac:PaymentTerms", textElement("cbc:Note", terms)))
 	root.children = append(root.children, b.allowanceChargeElements()...)
@@ -123,15 +123,15 @@ func taxSchemeElement(id string) xmlElement {
 // partyElement returns the cac:Party element for role, which is "seller" or "buyer". country is that party's ISO
 // country code.
 func (b *invoiceBuilder) partyElement(role, country string) xmlElement {
-	vat, taxNo, id := b.fieldValue(role+"_vat_id"), "", ""
+	vat, taxNo, id := b.Value(role+"_vat_id"), "", ""
 	if b.taxes[0].Category == "O" { // category O forbids a VAT number
 		vat = ""
 	}
 	if role == "seller" {
-		taxNo = b.fieldValue("seller_tax_no")
+		taxNo = b.Value("seller_tax_no")
 		if vat == "" { // the standard requires an identifier: fall back to the name
 			if id = taxNo; id == "" {
-				id = strings.ToLower(b.fieldValue("seller_name"))
+				id = strings.ToLower(b.Value("seller_name"))
 			}
 		}
 	}
@@ -139,7 +139,7 @@ func (b *invoiceBuilder) partyElement(role, country string) xmlElement {
 		vat = country + vat
 	}
 	out := parentElement("cac:Party", parentElement("cac:PartyIdentification", textElement("cbc:ID", id)),
-		parentElement("cac:PostalAddress", textElement("cbc:StreetName", b.fieldValue(role+"_street")), textElement("cbc:CityName", b.fieldValue(role+"_city")), textElement("cbc:PostalZone", b.fieldValue(role+"_postcode")),
+		parentElement("cac:PostalAddress", textElement("cbc:StreetName", b.Value(role+"_street")), textElement("cbc:CityName", b.Value(role+"_city")), textElement("cbc:PostalZone", b.Value(role+"_postcode")),
 			parentElement("cac:Country", textElement("cbc:IdentificationCode", country))))
 	if vat != "" {
 		out.children = append(out.children, parentElement("cac:PartyTaxScheme", textElement("cbc:CompanyID", vat), taxSchemeElement("VAT")))
@@ -147,19 +147,19 @@ func (b *invoiceBuilder) partyElement(role, country string) xmlElement {
 	if taxNo != "" && b.taxes[0].Category != "O" {
 		out.children = append(out.children, parentElement("cac:PartyTaxScheme", textElement("cbc:CompanyID", taxNo), taxSchemeElement("FC")))
 	}
-	out.children = append(out.children, parentElement("cac:PartyLegalEntity", textElement("cbc:RegistrationName", b.fieldValue(role+"_name"))))
+	out.children = append(out.children, parentElement("cac:PartyLegalEntity", textElement("cbc:RegistrationName", b.Value(role+"_name"))))
 	return out
 }
 
 // deliveryElement returns the cac:Delivery element with the delivery date and, for an intra-community supply, the
 // country.
 func (b *invoiceBuilder) deliveryElement() xmlElement {
-	date, country := b.fieldValue("delivery_date"), ""
+	date, country := b.Value("delivery_date"), ""
 	for _, g := range b.taxes {
 		if g.Category == "K" { // intra-community supply requires country and date
 			country = b.buyer
 			if date == "" {
-				date = b.fieldValue("invoice_date")
+				date = b.Value("invoice_date")
 			}
 		}
 	}
@@ -171,7 +171,7 @@ func (b *invoiceBuilder) deliveryElement() xmlElement {
 // returns an empty element if the invoice has no IBAN. due is the due date, which this element includes only for
 // credit notes.
 func (b *invoiceBuilder) paymentMeansElement(due string) xmlElement {
-	iban := b.fieldValue("iban")
+	iban := b.Value("iban")
 	if iban == "" {
 		return xmlElement{}
 	}
@@ -179,11 +179,11 @@ func (b *invoiceBuilder) paymentMeansElement(due string) xmlElement {
 	if b.currency == "EUR" {
 		code = "58" // SEPA
 	}
-	if !b.facts.Credit {
+	if !b.Facts.Credit {
 		due = ""
 	}
-	return parentElement("cac:PaymentMeans", textElement("cbc:PaymentMeansCode", code), textElement("cbc:PaymentDueDate", due), textElement("cbc:PaymentID", b.fieldValue("payment_reference")),
-		parentElement("cac:PayeeFinancialAccount", textElement("cbc:ID", iban), parentElement("cac:FinancialInstitutionBranch", textElement("cbc:ID", b.fieldValue("bic")))))
+	return parentElement("cac:PaymentMeans", textElement("cbc:PaymentMeansCode", code), textElement("cbc:PaymentDueDate", due), textElement("cbc:PaymentID", b.Value("payment_reference")),
+		parentElement("cac:PayeeFinancialAccount", textElement("cbc:ID", iban), parentElement("cac:FinancialInstitutionBranch", textElement("cbc:ID", b.Value("bic")))))
 }
 
 // taxCategoryElement returns a UBL element with the tax category and tax rate of g. name is the element's XML
@@ -194,7 +194,8 @@ func (b *invoiceBuilder) taxCategoryElement(name string, g booking.TaxClass, wit
 		out.children = append(out.children, textElement("cbc:Percent", g.Rate))
 	}
 	if withReason {
-		out.children = append(out.children, textElement("cbc:TaxExemptionReasonCode", exemptionReasons[g.Category][0]), textElement("cbc:TaxExemptionReason", exemptionReasons[g.Category][1]))
+		reason := exemptionReasons[g.Category]
+		out.children = append(out.children, textElement("cbc:TaxExemptionReasonCode", reason[0]), textElement("cbc:TaxExemptionReason", reason[1]))
 	}
 	out.children = append(out.children, taxSchemeElement("VAT"))
 	return out

@@ -24,7 +24,7 @@ type invoiceLine struct {
 func (b *invoiceBuilder) chooseLines() {
 	lines, ok := b.extractedLines()
 	if ok {
-		b.allowance, b.charge = b.orient(b.invoice.Amount("allowance_total")), b.orient(b.invoice.Amount("charge_total"))
+		b.allowance, b.charge = b.orient(b.Amount("allowance_total")), b.orient(b.Amount("charge_total"))
 		if len(b.taxes) > 1 && (b.allowance != 0 || b.charge != 0) || b.allowance < 0 || b.charge < 0 { // their tax rate is unknown
 			b.allowance, b.charge = 0, 0
 		}
@@ -67,20 +67,21 @@ func (b *invoiceBuilder) addOtherAmounts() {
 // name or a known tax rate.
 func (b *invoiceBuilder) extractedLines() ([]invoiceLine, bool) {
 	var out []invoiceLine
-	for _, row := range b.tableRows("line_items") {
-		total, ok := b.invoice.Cents(row["line_total"])
+	for _, row := range b.Rows("line_items") {
+		cell := func(column string) string { return strings.TrimSpace(booking.Cell(row, column)) }
+		total, ok := b.Cents(cell("line_total"))
 		if !ok {
 			return nil, false
 		}
 		l := invoiceLine{
-			id: strconv.Itoa(len(out) + 1), name: row["description"], article: row["article_no"],
-			quantity: row["quantity"], unit: unitCode(row["unit"]), price: row["unit_price"], total: b.orient(total), tax: b.taxes[0].TaxClass,
+			id: strconv.Itoa(len(out) + 1), name: cell("description"), article: cell("article_no"),
+			quantity: cell("quantity"), unit: unitCode(cell("unit")), price: cell("unit_price"), total: b.orient(total), tax: b.taxes[0].TaxClass,
 		}
 		if l.name == "" {
 			l.name = l.article
 		}
 		if len(b.taxes) > 1 {
-			rate := booking.ShortestDecimal(row["tax_rate"])
+			rate := booking.ShortestDecimal(cell("tax_rate"))
 			i := slices.IndexFunc(b.taxes, func(g booking.Line) bool { return g.Rate == rate })
 			if i < 0 {
 				return nil, false

@@ -28,21 +28,21 @@ func Write(r doc.Record) ([]byte, error) {
 	if r.Result.Type != "invoice" {
 		return nil, doc.Errorf(doc.Invalid, "only invoices can be exported as e-invoices, and this document is of type %s", r.Result.Type)
 	}
-	v := extractedValues{r.Result}
+	v := booking.NewInvoice(r.Result)
 	for _, name := range []string{"invoice_number", "invoice_date", "seller_name", "buyer_name"} {
-		if v.fieldValue(name) == "" {
+		if v.Value(name) == "" {
 			return nil, missingFieldError(name)
 		}
 	}
-	b := invoiceBuilder{extractedValues: v, invoice: booking.NewInvoice(r.Result), facts: r.Result.Facts()}
-	err := b.setAmounts(booking.Of(b.invoice))
+	b := invoiceBuilder{Invoice: v}
+	err := b.setAmounts(booking.Of(v))
 	if err != nil {
 		return nil, err
 	}
-	if b.currency = b.facts.Currency; b.currency == "" {
+	if b.currency = b.Facts.Currency; b.currency == "" {
 		return nil, missingFieldError("currency")
 	}
-	if b.seller, b.buyer, err = v.countries(); err != nil {
+	if b.seller, b.buyer, err = countries(v); err != nil {
 		return nil, err
 	}
 	if err := b.checkTaxNumbers(); err != nil {
@@ -58,42 +58,14 @@ func missingFieldError(field string) error {
 	return doc.Errorf(doc.Invalid, "an e-invoice needs the value %s, which was not found: add it on the document's page, or with recto review ID %s=VALUE", field, field)
 }
 
-// extractedValues provides access to the fields of an extraction result by name.
-type extractedValues struct{ *doc.Result }
-
-// fieldValue returns the trimmed value of the named field, or "".
-func (v extractedValues) fieldValue(name string) string {
-	if f := v.Field(name); f != nil {
-		return strings.TrimSpace(f.Value)
-	}
-	return ""
-}
-
-// tableRows returns the rows of a table field as maps from column name to value.
-func (v extractedValues) tableRows(name string) []map[string]string {
-	var out []map[string]string
-	f := v.Field(name)
-	if f == nil {
-		return nil
-	}
-	for _, row := range f.Rows {
-		cells := map[string]string{}
-		for _, c := range row {
-			cells[c.Name] = strings.TrimSpace(c.Value)
-		}
-		out = append(out, cells)
-	}
-	return out
-}
-
 // countries returns the country codes of seller and buyer, from the address, the VAT number or, for the seller,
 // the IBAN. If only one is known, the invoice is assumed to be domestic.
-func (v extractedValues) countries() (seller, buyer string, err error) {
+func countries(v booking.Invoice) (seller, buyer string, err error) {
 	countryOf := func(party string) string {
-		if c := v.fieldValue(party + "_country"); len(c) == 2 {
+		if c := v.Value(party + "_country"); len(c) == 2 {
 			return c
 		}
-		if id := v.fieldValue(party + "_vat_id"); len(id) > 2 && strings.Trim(id[:2], "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == "" {
+		if id := v.Value(party + "_vat_id"); len(id) > 2 && strings.Trim(id[:2], "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == "" {
 			if id[:2] == "EL" {
 				return "GR"
 			}
@@ -102,7 +74,7 @@ func (v extractedValues) countries() (seller, buyer string, err error) {
 		return ""
 	}
 	seller, buyer = countryOf("seller"), countryOf("buyer")
-	if iban := v.fieldValue("iban"); seller == "" && len(iban) > 2 {
+	if iban := v.Value("iban"); seller == "" && len(iban) > 2 {
 		seller = iban[:2]
 	}
 	if seller == "" {
@@ -119,9 +91,7 @@ func (v extractedValues) countries() (seller, buyer string, err error) {
 
 // invoiceBuilder holds the values from which the UBL document is built.
 type invoiceBuilder struct {
-	extractedValues
-	facts         doc.Facts
-	invoice       booking.Invoice
+	booking.Invoice
 	booked        booking.Booking
 	currency      string
 	seller, buyer string // countries
@@ -136,8 +106,8 @@ type invoiceBuilder struct {
 
 // typeCode returns the UNTDID 1001 document type code, by default 380 (commercial invoice).
 func (b *invoiceBuilder) typeCode() string {
-	code := b.fieldValue("type_code")
-	if b.facts.Credit || slices.Contains(invoiceCodes, code) {
+	code := b.Value("type_code")
+	if b.Facts.Credit || slices.Contains(invoiceCodes, code) {
 		return code
 	}
 	return "380"
