@@ -22,12 +22,13 @@ const (
 // positionedChar is one character on a PDF page, with its position. Positions are relative to the writing
 // direction, so that rotated text can be grouped into words in the same way as horizontal text.
 type positionedChar struct {
-	char     rune
-	cluster  []rune // all characters of the glyph, from left to right; may be nil if char is the only one
-	unmapped bool
-	origin   float64 // in the writing direction
-	from, to float64 // where the character starts and ends, in the writing direction
-	base     float64 // position of the baseline, at right angles to the writing direction
+	char       rune
+	cluster    []rune // all characters of the glyph, from left to right; may be nil if char is the only one
+	unmapped   bool
+	isLigature bool    // cluster is in the order in which PDFium returned it
+	origin     float64 // in the writing direction
+	from, to   float64 // where the character starts and ends, in the writing direction
+	base       float64 // position of the baseline, at right angles to the writing direction
 	// size is the font size.
 	size  float64
 	box   Rect // ink bounds on the page
@@ -220,6 +221,9 @@ func groupIntoWords(chars []positionedChar) (words [][]positionedChar) {
 		blank := isBlank(l.char) && len(l.cluster) <= 1
 		if n := len(word); n > 0 && (blank || word[n-1].line != l.line || l.from-word[n-1].to > (wordGap+spacing[l.run()])*math.Max(l.size, word[n-1].size)) {
 			words, word = append(words, word), nil
+		}
+		if n := len(word); n > 0 && l.style.Visual { // a shaped glyph may lie within its neighbour
+			l.to = max(l.to, word[n-1].to)
 		}
 		if !blank {
 			word = append(word, l)

@@ -7,7 +7,11 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
 )
 
 // PDFium reverses some parts of a right-to-left line and not others, depending on how the generator drew them, and it
@@ -16,6 +20,7 @@ import (
 
 const (
 	markReach   = 24   // how many characters before and after a diacritic are searched for its letter
+	arabicGap   = 0.11 // replaces wordGap, because Arabic fonts have narrow spaces
 	sideBearing = 0.06 // × font size: assumed space after the ink of a span, whose advance PDFium does not return
 )
 
@@ -33,8 +38,26 @@ const saraAa, saraAm, nikhahit = '\u0e32', '\u0e33', '\u0e4d'
 var thaiVariants = []rune("\u0e10\u0e34\u0e35\u0e36\u0e37\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e0d" +
 	"\u0e31\u0e4d\u0e47\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e38\u0e39\u0e3a")
 
-// ligatures are the presentation forms that PDFium expands in logical order. It reverses the characters of other glyphs.
-var ligatures = []string{"لا", "لأ", "لإ", "لآ", "الله"}
+// ligatures returns the expansions of the Arabic presentation forms that have several letters.
+var ligatures = sync.OnceValue(func() map[string]bool {
+	all := map[string]bool{}
+	for c := rune(0xfc00); c <= 0xfefc; c++ {
+		if text := norm.NFKC.String(string(c)); isRightToLeft(c) && utf8.RuneCountInString(text) > 1 {
+			all[text] = true
+		}
+	}
+	return all
+})
+
+// orderLigature orders the characters of a glyph from left to right. PDFium has done so if the font maps the glyph to
+// several characters, but it expands a presentation form in logical order.
+func orderLigature(cluster []rune) {
+	if ligatures()[string(cluster)] {
+		if slices.Reverse(cluster); ligatures()[string(cluster)] {
+			slices.Reverse(cluster)
+		}
+	}
+}
 
 // readShaped reads the words of a page that has shaped text.
 func (r *textReader) readShaped(ctx context.Context, chars []rune) error {
@@ -58,8 +81,19 @@ func (r *textReader) readShaped(ctx context.Context, chars []rune) error {
 			glyphs = r.addGlyph(glyphs, g)
 		}
 	}
+	for _, g := range glyphs {
+		if g.isLigature {
+			orderLigature(g.cluster)
+		}
+	}
+	r.addShapedWords(attachMarks(glyphs))
+	return nil
+}
+
+// addShapedWords groups glyphs into words, and adds the words.
+func (r *textReader) addShapedWords(glyphs []positionedChar) {
 	layers := map[[2]uint8][]positionedChar{} // hidden text must not become part of visible words
-	for _, g := range attachMarks(glyphs) {
+	for _, g := range glyphs {
 		key := [2]uint8{uint8(g.style.Hidden), g.style.Luma / 64}
 		layers[key] = append(layers[key], g)
 	}
@@ -69,7 +103,6 @@ func (r *textReader) readShaped(ctx context.Context, chars []rune) error {
 			r.addRun(run)
 		}
 	}
-	return nil
 }
 
 // readGlyph is like readChar, for shaped text.
@@ -125,10 +158,12 @@ func (r *textReader) addGlyph(glyphs []positionedChar, g positionedChar) []posit
 	if n := len(glyphs) - 1; n >= 0 && glyphs[n].box == g.box && glyphs[n].origin == g.origin && glyphs[n].order == g.order {
 		last := &glyphs[n]
 		last.cluster = append(last.runes(), g.char)
-		if slices.Contains(ligatures, string(last.cluster)) {
-			slices.Reverse(last.cluster)
-		}
+		last.isLigature = true
 		return glyphs
+	}
+	g.from = g.origin // the ink may reach into the space before the glyph
+	if unicode.Is(unicode.Arabic, g.char) && unicode.IsLetter(g.char) {
+		g.to -= (wordGap - arabicGap) * g.size
 	}
 	return append(glyphs, g)
 }
