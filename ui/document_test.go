@@ -130,7 +130,7 @@ func TestPasswordAndReadAgain(t *testing.T) {
 	b.do("unlock", chromedp.SendKeys(chromedp.CSS(`.inline-form input`), "hunter2\r"))
 	b.until("in line again", `document.querySelector('[data-status]')?.dataset.state === 'queued'`)
 	b.open("/documents/" + string(s.ids[receiptName]))
-	b.do("read again", chromedp.Click(chromedp.CSS(`.menu summary`)), chromedp.Click(chromedp.CSS(`[href="#reprocess"]`)), chromedp.SetValue(chromedp.CSS(`[data-reprocess] select`), "invoice"),
+	b.do("read again", chromedp.Click(chromedp.CSS(`[data-more] summary`)), chromedp.Click(chromedp.CSS(`[href="#reprocess"]`)), chromedp.SetValue(chromedp.CSS(`[data-reprocess] select`), "invoice"),
 		chromedp.Click(chromedp.CSS(`[data-reprocess] .primary`)))
 	b.until("in line again", `document.querySelector('[data-status]')?.dataset.state === 'queued'`)
 	want := []api.RetryOptions{{Password: "hunter2", By: "user:anna"}, {Type: "invoice", By: "user:anna"}}
@@ -155,7 +155,7 @@ func TestReadFasterThanThePageListens(t *testing.T) {
 	}
 	s.mu.Unlock()
 	b.do("mark this page", chromedp.Evaluate[chromedp.Void](`void (window.old = true)`))
-	b.do("read again", chromedp.Click(chromedp.CSS(`.menu summary`)), chromedp.Click(chromedp.CSS(`[href="#reprocess"]`)), chromedp.Click(chromedp.CSS(`[data-reprocess] .primary`)))
+	b.do("read again", chromedp.Click(chromedp.CSS(`[data-more] summary`)), chromedp.Click(chromedp.CSS(`[href="#reprocess"]`)), chromedp.Click(chromedp.CSS(`[data-reprocess] .primary`)))
 	b.until("the page shows that it was read", `!window.old && document.querySelector('[data-status]')?.dataset.state === 'done' && !document.querySelector('[data-doc-progress]')`)
 }
 

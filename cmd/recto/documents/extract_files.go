@@ -177,7 +177,7 @@ func (c *converter) openFile(input string) (dir string, deliver func(write func(
 }
 
 // convert stages the file of each document in folder and calls save for it, in the order of files. It reports the
-// documents that fail, and the warnings of the others, because these may mean that text is missing.
+// documents that fail, and the warnings that pages or text may be missing.
 func (c *converter) convert(ctx context.Context, o reader.FileOptions, files []string, folder *outputFolder, save func(reader.FileResult) error) error {
 	bar := cli.NewProgressBar(c.s.Err)
 	defer bar.Done()
@@ -193,8 +193,10 @@ func (c *converter) convert(ctx context.Context, o reader.FileOptions, files []s
 			_, _ = terminal.Fprintf(c.s.Err, "%s: cannot be converted: %s\n", r.File, r.Error.Message)
 			return c.s.Report(cli.Result{"file": r.File, "error": r.Error}, "")
 		}
-		for _, warning := range r.Warnings {
-			_, _ = terminal.Fprintf(c.s.Err, "%s: warning: %s\n", r.File, warning)
+		for _, warning := range r.AllWarnings() {
+			if hold := warning.Code.Hold(); hold == doc.HoldIncomplete || hold == doc.HoldUnreliablePage {
+				_, _ = terminal.Fprintf(c.s.Err, "%s: warning: %s\n", r.File, warning.Text)
+			}
 		}
 		if r.SavedNote != "" {
 			_, _ = terminal.Fprintf(c.s.Err, "%s: note: %s\n", r.File, r.SavedNote)
