@@ -39,7 +39,7 @@ type positionedChar struct {
 }
 
 func (c positionedChar) runes() []rune {
-	if c.cluster == nil {
+	if len(c.cluster) == 0 {
 		return []rune{c.char}
 	}
 	return c.cluster

@@ -81,9 +81,10 @@ func (r *textReader) readShaped(ctx context.Context, chars []rune) error {
 			glyphs = r.addGlyph(glyphs, g)
 		}
 	}
-	for _, g := range glyphs {
+	for i, g := range glyphs {
 		if g.isLigature {
 			orderLigature(g.cluster)
+			glyphs[i].cluster = slices.DeleteFunc(g.cluster, isBlank) // the expansion of a diacritic starts with a space
 		}
 	}
 	r.addShapedWords(attachMarks(glyphs))
