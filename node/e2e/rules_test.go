@@ -169,7 +169,7 @@ var homes = map[string][]string{
 	"github.com/prometheus/client_golang": {"node/sys/telemetry", "node"},
 	"github.com/getkin/kin-openapi":       {"node/api"},
 	"github.com/chromedp/":                {"ui", "node/api", "node", "node/e2e/nodetest/browser"},
-	"golang.org/x/text/":                  {"node/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/store/search", "node/export/datev", "node/doctypes/jsonschema", "node/export/filename"},
+	"golang.org/x/text/":                  {"embedded/pdfium", "node/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/store/search", "node/export/datev", "node/doctypes/jsonschema", "node/export/filename"},
 	"github.com/santhosh-tekuri/":         {"node/doctypes/jsonschema"},
 	"github.com/fsnotify/":                {"node/intake"},
 	"github.com/BurntSushi/toml":          {"node/config"},
