@@ -42,6 +42,8 @@ type Token struct {
 	// Conf is the OCR confidence.
 	Conf float64
 	Cell int // index of its cell in the row
+	// Attached is true if the token continues the previous one without a space.
+	Attached bool
 }
 
 // Span is the token range [From, To) of a row.
@@ -53,7 +55,8 @@ func Arrange(r doc.Reading) *Text {
 	for i, p := range r.Pages {
 		h := medianHeight(p.Words)
 		l.Heights = append(l.Heights, h)
-		level, edge := uprights(p.Words)
+		words, vertical := prepareWords(p.Words)
+		level, edge := uprights(words)
 		order := cellOrder(p)
 		add := func(rw *Row) {
 			rw.Index = len(l.Rows)
@@ -62,7 +65,7 @@ func Arrange(r doc.Reading) *Text {
 		for _, w := range groupIntoRows(level, h, SourceOf(p) == doc.FromText) {
 			add(newRow(i, w, h, order))
 		}
-		for _, w := range edge {
+		for _, w := range append(edge, vertical...) {
 			add(uprightRow(i, w, h))
 		}
 	}
@@ -117,11 +120,14 @@ func (r *Row) TextOf(s Span) string {
 	if s.To-s.From == 1 {
 		return r.Tokens[s.From].Text
 	}
-	parts := make([]string, 0, s.To-s.From)
-	for _, t := range r.Tokens[s.From:s.To] {
+	parts := make([]string, 0, 2*(s.To-s.From))
+	for i, t := range r.Tokens[s.From:s.To] {
+		if i > 0 && !t.Attached {
+			parts = append(parts, " ")
+		}
 		parts = append(parts, t.Text)
 	}
-	return strings.Join(parts, " ")
+	return strings.Join(parts, "")
 }
 
 // BoxOf returns the bounding box of the tokens of s.

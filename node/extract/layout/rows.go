@@ -139,7 +139,7 @@ func newRow(page int, words []doc.Word, wordHeight int, order func(cell []doc.Wo
 			}
 		}
 		w := words[i]
-		parts = splitWord(parts[:0], w)
+		parts = cutUnspaced(splitWord(parts[:0], w))
 		for j, t := range parts {
 			switch {
 			case len(r.Tokens) == 0:
@@ -147,7 +147,7 @@ func newRow(page int, words []doc.Word, wordHeight int, order func(cell []doc.Wo
 			case wide && j == 0:
 				r.Cells = append(r.Cells, Span{From: len(r.Tokens)})
 				b.WriteByte('\t')
-			default:
+			case !t.Attached:
 				b.WriteByte(' ')
 			}
 			t.Cell = len(r.Cells) - 1

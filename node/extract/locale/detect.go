@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
@@ -17,6 +18,7 @@ type countryPatterns struct {
 	country         *Entry
 	shows, suggests *pattern.Pattern // shows matches text unique to the country; suggests matches its common words and towns
 	address         *pattern.Pattern // IBANs, with or without spaces, and region plus postcode: "TX 78701"
+	showsNonLatin   bool             // shows cannot match ASCII text
 }
 
 var allCountryPatterns = sync.OnceValue(func() (out []countryPatterns) {
@@ -26,6 +28,7 @@ var allCountryPatterns = sync.OnceValue(func() (out []countryPatterns) {
 			continue // its words are in worldWordIndex
 		}
 		m := countryPatterns{country: e, shows: wordsPattern(e.Shows), suggests: wordsPattern(e.Suggests)}
+		m.showsNonLatin = !slices.ContainsFunc(e.Shows, func(w string) bool { return !HasNonLatin(w) })
 		var forms []string
 		if e.IBAN != "" {
 			forms = append(forms, e.Code+`\d\d`+place.Replace(IBANFormat(e.Code)[len("DE00"):]))
@@ -142,8 +145,9 @@ func Shown(line string) (shown, suggested []*Entry) {
 			suggested = append(suggested, e)
 		}
 	}
+	isASCII := utf8.RuneCountInString(line) == len(line)
 	for _, m := range allCountryPatterns() {
-		if matchesPattern(m.shows, line) || matchesPattern(m.address, line) {
+		if !(isASCII && m.showsNonLatin) && matchesPattern(m.shows, line) || matchesPattern(m.address, line) {
 			shown = append(shown, m.country)
 		}
 		if matchesPattern(m.suggests, line) {
@@ -159,7 +163,7 @@ func Shown(line string) (shown, suggested []*Entry) {
 func CurrencyEvidence(line, currency string) []string {
 	var out []string
 	for _, m := range allCountryPatterns() {
-		if m.country.CurrencyCode() != currency {
+		if !m.country.Uses(currency) {
 			continue
 		}
 		if m.shows != nil {
@@ -214,6 +218,16 @@ func RoundingStep(currency string) int64 {
 		}
 	}
 	return 0
+}
+
+// IsWhole reports whether amounts in currency are usually printed without decimals.
+func IsWhole(currency string) bool {
+	return slices.ContainsFunc(All(), func(e *Entry) bool { return e.CurrencyCode() == currency && currency != "" && e.Currencies[0].Whole })
+}
+
+// Uses reports whether currency is the country's, or is a former currency that its invoices still print.
+func (e *Entry) Uses(currency string) bool {
+	return e.CurrencyCode() == currency || slices.ContainsFunc(e.Currencies, func(c Currency) bool { return c.Code == currency && c.Until > 0 })
 }
 
 // HasThreeDecimals reports whether amounts in currency have three decimal places.

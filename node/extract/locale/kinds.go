@@ -206,7 +206,17 @@ var Kinds = map[Kind]string{
 	"shares":            "words for percentages and shares",
 	"names":             "words for a name",
 
+	// Dates in other scripts.
+	"year marks":    "characters after the year of a date: 年",
+	"month marks":   "characters after the month of a date: 月",
+	"day marks":     "characters after the day of a date: 日",
+	"first years":   "words in place of the number of an era's first year: 元",
+	"before months": "words between the day and the month of a date: tháng",
+	"before years":  "words between a numeric month and the year of a date: năm",
+
 	// Names and addresses.
+	"honorifics":         "words after the name of the addressee, as plain words: 御中",
+	"after names":        "words in other scripts than Latin that end a company name on its line: a branch, the label of a number",
 	"conjunctions":       "the word for \"and\", in lower case",
 	"name links":         "particles within a name, at which a line may break, case-sensitive: of, von, della",
 	"name joints":        "name particles that do not precede a name in a sentence",

@@ -29,6 +29,7 @@
 //	place        the last line of an address, see below
 //	month first  true if 02/03 means 3 February
 //	year first   true if 26-01-12 is likely to mean 12 January 2026
+//	calendars    [{"eras": ["民國"], "offset": 1911, "years": [100, 145]}]; see Calendar
 //	shows        text found only on this country's documents, in the word notation
 //	suggests     common words and large towns, to choose among countries that share a symbol;
 //	             in world.json, shows and suggests are single words, as written or in capitals
@@ -103,6 +104,8 @@ type Entry struct {
 	MonthFirst bool `json:"month first"`
 	// YearFirst is true if 26-01-12 is likely to mean 12 January 2026.
 	YearFirst bool `json:"year first"`
+	// Calendars lists the ways of counting years that are used besides the Gregorian.
+	Calendars []Calendar `json:"calendars"`
 	// Suggests lists common words and large towns that hint at the country.
 	Suggests []string `json:"suggests"`
 	// Shows lists text that is found only on this country's documents.
@@ -124,6 +127,14 @@ type Entry struct {
 	fromWorldFile bool // defined in world.json rather than in its own file
 }
 
+// Calendar is a way of counting years from the start of an era.
+type Calendar struct {
+	Eras   []string `json:"eras"`   // the names of the era, as printed beside the year
+	Offset int      `json:"offset"` // added to a year, gives the Gregorian year
+	Years  [2]int   `json:"years"`  // the first and last year that is recognised without the era's name
+	Lunar  bool     `json:"lunar"`  // dates cannot be converted, and are ignored
+}
+
 // Currency is a current or former currency of a country.
 type Currency struct {
 	Code   string   `json:"code"`   // ISO 4217
@@ -134,6 +145,8 @@ type Currency struct {
 	Glued  []string `json:"glued"`  // single letters that are symbols only right before a digit: R100
 	Places int      `json:"places"` // decimal places, if not 2: 3 for a dinar
 	Step   int64    `json:"step"`   // the multiple of hundredths to which totals are customarily rounded: 100 for whole crowns
+	Whole  bool     `json:"whole"`  // amounts are usually printed without decimals
+	Until  int      `json:"until"`  // the last year of a former currency that invoices print beside its successor
 	Beside bool     `json:"beside"` // the currency code is recognised only beside an amount or in brackets
 	Word   bool     `json:"word"`   // the code is also an ordinary word: TOP, ALL
 }

@@ -32,11 +32,16 @@ func NewPattern(expr string) *Pattern {
 func Has(k Kind, s string) bool { return matchersFor(k).has.MatchString(s) }
 
 // HasPrefix reports whether s begins with a word from the word list k, such as "taxes", ignoring leading punctuation.
-func HasPrefix(k Kind, s string) bool { return matchersFor(k).begins.MatchString(s) }
+func HasPrefix(k Kind, s string) bool { return matchersFor(k).begins.matchesEitherScript(s) }
 
 // Is reports whether s consists of one word from the word list k, such as "taxes", ignoring surrounding
 // punctuation.
-func Is(k Kind, s string) bool { return matchersFor(k).is.MatchString(s) }
+func Is(k Kind, s string) bool { return matchersFor(k).is.matchesEitherScript(s) }
+
+// matchesEitherScript reports whether p matches s, or the other half of a bilingual text such as "发票 Invoice".
+func (p *Pattern) matchesEitherScript(s string) bool {
+	return p.MatchString(s) || strings.ContainsFunc(s, IsCaseless) && p.MatchString(withoutCaseless(s))
+}
 
 // IsExactly reports whether word is in the list k, matching case-sensitively: "de" links the parts of a name,
 // whereas "De" begins one.
@@ -49,7 +54,7 @@ type kindMatchers struct {
 }
 
 var matchersByKind = sync.OnceValue(func() map[Kind]*kindMatchers {
-	const marks = `[^\p{Latin}\p{Greek}\p{Cyrillic}\d]*` // also skips unsupported scripts, as in the bilingual "发票 Invoice"
+	const marks = `[^\p{Latin}\p{Greek}\p{Cyrillic}\p{Lo}\d]*`
 	out := map[Kind]*kindMatchers{}
 	for k := range Kinds {
 		word := "{" + string(k) + "}"
@@ -194,9 +199,11 @@ func (p *Pattern) FindStringIndex(s string) []int {
 	return nil
 }
 
-// withinWord reports whether the byte offset in s lies between a non-ASCII letter and another letter.
+// withinWord reports whether the byte offset in s lies between a non-ASCII letter and another letter, in a
+// script that separates its words.
 func withinWord(s string, offset int) bool {
 	before, _ := utf8.DecodeLastRuneInString(s[:offset])
 	next, _ := utf8.DecodeRuneInString(s[offset:])
-	return before >= utf8.RuneSelf && before != utf8.RuneError && unicode.IsLetter(before) && unicode.IsLetter(next)
+	return before >= utf8.RuneSelf && before != utf8.RuneError && unicode.IsLetter(before) && unicode.IsLetter(next) &&
+		!IsUnspaced(before) && !IsUnspaced(next)
 }

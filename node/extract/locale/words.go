@@ -17,6 +17,12 @@ var asciiSpellings = map[rune]string{
 	'ý': "y", 'ž': "z", 'ź': "z", 'ż': "z",
 }
 
+// letterVariants maps letters of other scripts to patterns for their spellings. Greek capitals have no accents.
+var letterVariants = map[rune]string{
+	'ά': "[άα]", 'έ': "[έε]", 'ή': "[ήη]", 'ί': "[ίι]", 'ό': "[όο]", 'ύ': "[ύυ]", 'ώ': "[ώω]", 'ϊ': "[ϊι]", 'ё': "[ёе]",
+	'أ': "[أا]", 'إ': "[إا]", 'آ': "[آا]", 'ة': "[ةه]", 'ي': "[يىی]", 'ى': "[يى]", '"': `["״”“'׳]{1,2}`,
+}
+
 // wordExpr is a word as a regular expression, without its word boundaries.
 type wordExpr struct {
 	expr         string
@@ -43,6 +49,8 @@ func parseWord(word string) (wordExpr, error) {
 	var b strings.Builder
 	for i, r := range letters {
 		switch bare := asciiSpellings[unicode.ToLower(r)]; {
+		case letterVariants[unicode.ToLower(r)] != "":
+			b.WriteString(letterVariants[unicode.ToLower(r)])
 		case r == '.':
 			b.WriteString(`(?:\. ?)?`)
 		case r == ' ' || r == '-':

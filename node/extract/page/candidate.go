@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -140,10 +141,13 @@ func findDatesInRow(r *layout.Row, h value.Hints) []Candidate {
 	return out
 }
 
+// longYear matches a date that spells out its year in another calendar: with three or four digits, or after an era's name.
+var longYear = pattern.New(`^(?:\d{3,4}\D|\pL+\s?\d\d?(?:[./-]\d\d?[./-]|\s?\p{Han}))|\D2[1-9]\d\d$`)
+
 // YearDigits returns the number of digits, 4 or 2, with which the printed text raw shows the year of isoDate
 // (YYYY-MM-DD).
 func YearDigits(raw, isoDate string) int {
-	if strings.Contains(strings.Map(value.AsDigit, raw), isoDate[:4]) {
+	if strings.Contains(strings.Map(value.AsDigit, raw), isoDate[:4]) || longYear.MatchString(raw) {
 		return 4
 	}
 	return 2

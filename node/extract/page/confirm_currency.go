@@ -36,7 +36,7 @@ func (r *Page) ConfirmsCurrency(currency string) bool {
 		}
 		shown, suggested := rw.countries()
 		for k, countries := range [kinds][]*locale.Entry{1: shown, locale.CountriesFromContacts(rw.Text), value.VATCountriesIn(rw.Text), suggested} {
-			matches := slices.ContainsFunc(countries, func(e *locale.Entry) bool { return e.CurrencyCode() == currency })
+			matches := slices.ContainsFunc(countries, func(e *locale.Entry) bool { return e.Uses(currency) })
 			supports[k], against[k] = supports[k] || matches, against[k] || !matches && len(countries) > 0
 		}
 		if len(shown) > 0 {

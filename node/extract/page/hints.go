@@ -38,6 +38,8 @@ func (o originEvidence) inferHints() value.Hints {
 	var h value.Hints
 	var n separatorCounts
 	h.YearFirst, h.YearUncertain = o.inferYearOrder()
+	h.Currency, h.Money = o.inferCurrency()
+	h.Calendar = o.inferCalendar(h.Currency)
 	dollars, order := 0, 0
 	years, short := map[int]int{}, map[int]int{} // by year: number of dates; date order of those with a two-digit year
 	for _, r := range o {
@@ -69,8 +71,10 @@ func (o originEvidence) inferHints() value.Hints {
 			order += short[y]
 		}
 	}
-	h.Currency, h.Money = o.inferCurrency()
 	h.Decimal, h.DollarSigns = n.decimalSeparator(h.Currency), dollars > 1
+	if h.Decimal == 0 && o.isNonLatin() && locale.IsWhole(h.Currency) {
+		h.Decimal = n.oppositeOfThousands()
+	}
 	if h.Decimal == 0 && n.cents['.']+n.cents[','] == 0 {
 		h.Decimal = o.decimalOfMeasurements()
 	}
@@ -95,6 +99,14 @@ func (n *separatorCounts) decimalSeparator(currency string) byte {
 	case !locale.HasThreeDecimals(currency):
 		return 0
 	case n.thousandths[','] > n.thousandths['.']:
+		return ','
+	}
+	return '.'
+}
+
+// oppositeOfThousands returns the decimal separator of a document whose amounts have only thousands separators.
+func (n *separatorCounts) oppositeOfThousands() byte {
+	if n.thousandths['.'] > n.thousandths[','] {
 		return ','
 	}
 	return '.'

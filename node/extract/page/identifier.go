@@ -129,7 +129,7 @@ func BeginsWithDate(s string) bool {
 
 // isSeries reports whether t is a short upper-case series prefix, as in "RE 2026-1".
 func isSeries(t layout.Token) bool {
-	return len(t.Squash) <= 4 && value.AllUpper(t.Text) && value.HasAlnum(t.Text)
+	return len(t.Squash) <= 4 && value.InCapitals(t.Text) && value.HasAlnum(t.Text)
 }
 
 // isDigitlessReference reports whether the span s of row is a reference code that has no digits. It must be a
@@ -141,7 +141,7 @@ func isDigitlessReference(row *layout.Row, s layout.Span) bool {
 	}
 	text := row.Tokens[s.From].Text
 	return personalReference.MatchString(text) ||
-		len(text) >= 4 && value.AllUpper(text) && !strings.ContainsAny(text, "0123456789:.") && strings.HasSuffix(row.Tokens[s.From-1].Text, ":")
+		len(text) >= 4 && value.InCapitals(text) && !strings.ContainsAny(text, "0123456789:.") && strings.HasSuffix(row.Tokens[s.From-1].Text, ":")
 }
 
 // isMonthlySequenceNumber reports whether raw, a text that looks like a date, is really an invoice number of the

@@ -26,8 +26,8 @@ func (r *Page) refersToOtherInvoice(m LabelMatch) bool {
 }
 
 // isStandaloneNumberLabel reports whether the label m, a colon and a value of at most two words are all that a
-// cell contains.
-func isStandaloneNumberLabel(m LabelMatch) bool {
+// cell contains. If colonOptional is true, a value of one word, or of a word and a date, needs no colon.
+func isStandaloneNumberLabel(m LabelMatch, colonOptional bool) bool {
 	cell := m.cell()
 	colon, words := strings.HasSuffix(m.Row.Tokens[m.At.To-1].Text, ":"), 0
 	end := cell.To
@@ -36,12 +36,12 @@ func isStandaloneNumberLabel(m LabelMatch) bool {
 	}
 	for _, t := range m.Row.Tokens[m.At.To:end] {
 		colon = colon || words == 0 && strings.HasPrefix(t.Text, ":")
-		if value.HasAlnum(t.Text) {
+		if value.HasAlnum(t.Text) && (!colonOptional || words == 0 || !BeginsWithDate(t.Text)) {
 			words++
 		}
 	}
 	begins := m.At.From == cell.From || value.HasDigit(m.Row.Tokens[m.At.From-1].Text) // or it follows another label's value
-	return begins && colon && words > 0 && words <= 2
+	return begins && (colon && words > 0 && words <= 2 || colonOptional && words == 1)
 }
 
 // qualifiesPreviousLabel reports whether the label m is only an addition to the label before it. For example,

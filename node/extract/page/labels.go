@@ -5,7 +5,6 @@ import (
 	"math/bits"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -21,6 +20,9 @@ type Label struct {
 	Form string
 	Rank int // position among the field's labels: earlier ones are stronger
 	Of   int // number of labels that the field has
+
+	// nonLatinOnly is true for a short label that would be another word on a page in Latin letters: Số is not SO.
+	nonLatinOnly bool
 }
 
 // LabelMatch is an occurrence of a label on a page.
@@ -49,7 +51,7 @@ func LabelsOf(specs []doc.FieldSpec) []Label {
 				out = append(out, Label{Field: -1, Form: value.Squash(s)})
 			} else if !IsDefinedTerm(s) || f.Role() == doc.RoleProse { // defined terms occur only in prose
 				g := rankGroup(s)
-				out = append(out, Label{Field: i, Form: value.Squash(s), Rank: rank[g], Of: total[g]})
+				out = append(out, Label{Field: i, Form: value.Squash(s), Rank: rank[g], Of: total[g], nonLatinOnly: g == 1 && len(value.Squash(s)) < minFuzzyLen})
 				rank[g]++
 			}
 		}
@@ -57,12 +59,10 @@ func LabelsOf(specs []doc.FieldSpec) []Label {
 	return slices.DeleteFunc(out, func(l Label) bool { return l.Form == "" })
 }
 
-// rankGroup returns 1 for a label in Cyrillic or an East Asian script, and otherwise 0. Each group is ranked on its
+// rankGroup returns 1 for a label in another script than Latin or in Vietnamese, and otherwise 0. Each group is ranked on its
 // own, so that adding a script does not change the strength of the labels on which the models were trained.
 func rankGroup(label string) int {
-	if strings.ContainsFunc(label, func(r rune) bool {
-		return r > unicode.MaxLatin1 && unicode.In(r, unicode.Cyrillic, unicode.Han, unicode.Hiragana, unicode.Katakana)
-	}) {
+	if locale.HasNonLatin(label) {
 		return 1
 	}
 	return 0
@@ -73,8 +73,9 @@ type LabelIndex struct {
 	// Exact holds the labels, keyed by their normalised text.
 	Exact  map[string][]Label
 	length map[int]fuzzyLabels // labels that allow fuzzy matches, by length
-	// maxFormLen is the length of the longest normalised label.
-	maxFormLen int
+	// maxFormLen is the length of the longest normalised label in Latin letters, and maxNonLatinLen that of the others.
+	maxFormLen, maxNonLatinLen int
+	nonLatin                   []Label // labels in other scripts
 }
 
 // fuzzyLabels holds field labels that may be matched despite a few OCR errors. letters and ends have an element for each
@@ -99,6 +100,10 @@ func IndexLabels(labels []Label) *LabelIndex {
 	x := &LabelIndex{Exact: make(map[string][]Label, len(labels)), length: map[int]fuzzyLabels{}}
 	for _, l := range labels {
 		x.Exact[l.Form] = append(x.Exact[l.Form], l)
+		if isNonLatinForm(l.Form) {
+			x.nonLatin, x.maxNonLatinLen = append(x.nonLatin, l), max(x.maxNonLatinLen, len(l.Form))
+			continue
+		}
 		if len(l.Form) >= minFuzzyLen {
 			same := x.length[len(l.Form)]
 			x.length[len(l.Form)] = fuzzyLabels{append(same.labels, l), append(same.letters, letterMask(l.Form)), append(same.ends, endShapes(l.Form))}
@@ -113,6 +118,9 @@ func IndexLabels(labels []Label) *LabelIndex {
 func (x *LabelIndex) lookup(s string) (found []Label, sim float64) {
 	if ls := x.Exact[s]; ls != nil {
 		return ls, 1
+	}
+	if isNonLatinForm(s) {
+		return x.lookupNonLatin(s)
 	}
 	if d, _ := value.Counts(s); len(s) < minFuzzyLen || d > len(s)/4 { // "vat 19" is not a misread "vat id"
 		return nil, 0
@@ -233,11 +241,15 @@ func (x *LabelIndex) findInSpan(r *layout.Row, span layout.Span) []LabelMatch {
 			continue
 		}
 		s, stroke, ended := "", false, false // ended: a sentence has ended
+		longest := x.maxFormLen
+		if isNonLatinForm(r.Tokens[i].Squash) {
+			longest = x.maxNonLatinLen
+		}
 		for j := i; j < min(span.To, i+7); j++ {
 			ended = ended || j > i && len(r.Tokens[j-1].Squash) > maxAbbreviationLen && strings.HasSuffix(r.Tokens[j-1].Text, ".")
 			t := r.Tokens[j]
 			apart := t.Cell != r.Tokens[i].Cell
-			if s += t.Squash; len(s) > x.maxFormLen+2 || apart && t.Box[0]-r.Tokens[j-1].Box[2] >= 2*t.Box.H() {
+			if s += t.Squash; len(s) > longest+2 || apart && t.Box[0]-r.Tokens[j-1].Box[2] >= 2*t.Box.H() {
 				break
 			}
 			if t.Squash == "" {
@@ -261,6 +273,7 @@ func (x *LabelIndex) findInSpan(r *layout.Row, span layout.Span) []LabelMatch {
 			}
 		}
 	}
+	all = withTranslations(r, all)
 	slices.SortStableFunc(all, func(a, b LabelMatch) int {
 		return cmp.Or(cmp.Compare(len(b.Form), len(a.Form)), cmp.Compare(b.Sim, a.Sim))
 	})
@@ -289,6 +302,9 @@ func (x *LabelIndex) findInSpan(r *layout.Row, span layout.Span) []LabelMatch {
 // "Sorszám/Invoice No.".
 func (x *LabelIndex) bilingualLabels(text string) (out []Label) {
 	first, second, _ := strings.Cut(text, "/")
+	if locale.HasNonLatin(first) && !locale.HasNonLatin(second) && value.HasLetters(second, 2) && !value.HasDigit(second) && strings.HasSuffix(second, ":") {
+		return x.Exact[value.Squash(first)] // see withTranslations
+	}
 	if strings.HasSuffix(first, " ") {
 		return nil // see bilingualLabelStart
 	}
@@ -341,7 +357,7 @@ func (r *Page) LabelsOnRow(rw *layout.Row) []LabelMatch { return r.rowLabels[rw.
 // where a label never spans two columns. Where matches overlap, an exact match wins over an approximate one.
 func (x *LabelIndex) InCells(rw *layout.Row) []LabelMatch {
 	var out []LabelMatch
-	exactly := &LabelIndex{Exact: x.Exact, maxFormLen: x.maxFormLen}
+	exactly := &LabelIndex{Exact: x.Exact, maxFormLen: x.maxFormLen, maxNonLatinLen: x.maxNonLatinLen}
 	for _, c := range rw.Cells {
 		found := exactly.findInSpan(rw, c)
 		for _, m := range x.findInSpan(rw, c) {

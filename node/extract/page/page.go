@@ -36,6 +36,7 @@ type Page struct {
 	Matches    []LabelMatch     // label matches of all fields, top to bottom
 
 	Wide          bool          // include candidates that the rules skip, for a trained ranker
+	NonLatin      bool          // the document has text in another script than Latin, or in Vietnamese
 	Largest       int64         // largest absolute amount, in hundredths
 	Tender        map[int64]int // by amount in hundredths: 1 for the amount due, -1 for the cash handed over
 	TenderRounded map[int64]int // like Tender, allowing for cash rounding
@@ -51,6 +52,8 @@ type Page struct {
 	last      map[doc.FieldType]int
 	// totalCurrencies holds the result of findTotalCurrencies.
 	totalCurrencies []string
+	// informative is the currency in which amounts are only repeated; see withChangeover.
+	informative string
 	// account describes the running account, if the document is one, such as a hotel bill.
 	account folio
 	// origin is the evidence for the document's currency and country.
@@ -69,9 +72,10 @@ func New(reading doc.Reading, t doc.Type, strength map[string]map[string]float64
 	}
 	l := layout.Arrange(joinCents(reading))
 	r := &Page{Layout: l, Type: t, Fields: t.Fields, Wide: wide, origin: findOriginEvidence(l), strength: strength, patterns: compileFieldPatterns(t), labels: IndexFields(t.Fields)}
+	r.NonLatin = r.origin.isNonLatin()
 	r.findLabels()
 	r.totalCurrencies = r.findTotalCurrencies()
-	return r.WithHints(r.withTotalCurrency(r.origin.inferHints())).withOrderOfDueDate()
+	return r.WithHints(r.withChangeover(r.withTotalCurrency(r.origin.inferHints()))).withOrderOfDueDate()
 }
 
 // At returns a copy of r that uses the organisation's master data (companies and suppliers).
@@ -92,6 +96,7 @@ func (r *Page) WithHints(h value.Hints) *Page {
 // findCandidates finds the typed candidates and computes the relations between them.
 func (r *Page) findCandidates() {
 	r.Candidates = r.markOddTotals(r.dropFalseAmounts(r.dropSpecimens(findCandidates(r.Layout, r.Hints))))
+	r.Candidates = r.markWholeAmounts(r.dropInformativeAmounts(r.Candidates))
 	r.Candidates = dropSuggestedTips(r.dropConvertedAmounts(r.dropLocalTaxSummary(r.Candidates)))
 	if slices.ContainsFunc(r.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.Duration }) { // search for durations only if a field needs them
 		for _, rw := range r.Layout.Rows {
@@ -123,7 +128,10 @@ func (r *Page) findLabels() {
 	found, boxes := r.labels.Matches(r.Layout.Rows), usesCheckboxes(r.Type)
 	r.rowLabels = make([][]LabelMatch, len(r.Layout.Rows))
 	for _, m := range found {
-		if !(locale.Is("bare number marks", m.Form) && !isStandaloneNumberLabel(m) || labelsOtherNumber(m) || isOrdinaryWord(m) || r.refersToOtherInvoice(m) ||
+		if m.nonLatinOnly && !r.NonLatin {
+			continue
+		}
+		if !(locale.Is("bare number marks", m.Form) && !isStandaloneNumberLabel(m, r.NonLatin) || labelsOtherNumber(m) || isOrdinaryWord(m) || r.refersToOtherInvoice(m) ||
 			qualifiesPreviousLabel(m, found) || beginsNumber(m, found) || boxes && r.isCheckboxOption(m)) {
 			r.Matches, r.rowLabels[m.Row.Index] = append(r.Matches, m), append(r.rowLabels[m.Row.Index], m)
 		}

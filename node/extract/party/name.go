@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/ocr/ticks"
+	"github.com/recto-edge/recto/node/extract/party/stated"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -41,7 +42,7 @@ func TrimName(l Line) (string, layout.Span) {
 // name returns the company name in p, without label, registration number, address and surrounding punctuation.
 func (p piece) name() piece {
 	_, text := cutRoleLabel(strings.TrimSpace(p.Text))
-	text = cutAddress(text)
+	text = cutAddress(stated.CutDetails(text))
 	if form := value.LegalForm.FindStringIndex(text); form != nil {
 		if rest := strings.TrimPrefix(text[form[1]:], "."); form[0] > 0 && isStreetAfterName(rest) {
 			text = strings.TrimSuffix(text, rest)
@@ -182,7 +183,7 @@ func isLegalName(s string) bool {
 // isClearLegalForm reports whether the legal form at the byte range at of s cannot be a short word or a state's code.
 func isClearLegalForm(s string, at []int) bool {
 	form := strings.TrimSpace(s[at[0]:at[1]])
-	if next, _ := utf8.DecodeRuneInString(s[at[1]:]); unicode.IsLetter(next) && utf8.RuneCountInString(form) <= len("AG") {
+	if next, _ := utf8.DecodeRuneInString(s[at[1]:]); unicode.IsLetter(next) && !locale.IsUnspaced(next) && utf8.RuneCountInString(form) <= len("AG") {
 		return false // patterns see a word boundary after any letter that is not ASCII
 	}
 	return len(form) > len("AG") || at[0] > 0 && value.AllUpper(form) && !endsInComma(s[:at[0]]) || at[0] == 0 && form == "SA"

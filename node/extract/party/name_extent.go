@@ -34,7 +34,7 @@ func textAfterLegalForm(name string) string {
 // beginsWithProperNoun reports whether s, after any separators, begins with a capitalised word.
 func beginsWithProperNoun(s string) bool {
 	first, _ := utf8.DecodeRuneInString(strings.TrimLeft(s, nameSeparators))
-	return unicode.IsUpper(first) && value.HasLetters(s, leastName)
+	return value.MayBeCapital(first) && value.HasLetters(s, leastName)
 }
 
 // isNumberedCompany reports whether s is a company that is named after its registration, such as "1234567 Ontario Inc.".

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/party/stated"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -40,6 +41,7 @@ type parties struct {
 	own           *party            // the own address with the most marks of an issuer, or nil; see countIssuerMarks
 	ownMarks      int               // the number of these marks
 	nameOnly      []*party          // the names under a buyer's label that have no address
+	stated        stated.Names      // see findStatedNames
 	marks         []page.LabelMatch // the address labels found, such as "Bill to"; Field is an index into roles
 }
 
@@ -48,7 +50,7 @@ func (r *Reader) parties() *parties {
 	if r.found != nil {
 		return r.found
 	}
-	r.found = &parties{marks: r.findRoleLabels()}
+	r.found = &parties{marks: r.findRoleLabels(), stated: r.findStatedNames()}
 	for _, c := range r.cells() {
 		if !value.HasDigit(c.Text) {
 			continue // no postcode
@@ -63,6 +65,7 @@ func (r *Reader) parties() *parties {
 	}
 	r.found.dropStreets()
 	r.found.nameOnly = r.readLabelledBlocks(r.found)
+	r.applyStatedBuyer(r.found)
 	r.assignRoles(r.found)
 	if r.found.buyer == nil && len(r.found.nameOnly) > 0 {
 		r.found.buyer = r.found.nameOnly[0]

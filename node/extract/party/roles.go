@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -43,6 +42,9 @@ func roleOfLabel(s string) doc.Party {
 
 // isRoleLabel reports whether s is an address label, in one language or two: "Vendu à / Sold to".
 func isRoleLabel(s string) bool {
+	if own, _, isTranslated := strings.Cut(s, "("); isTranslated && locale.HasNonLatin(own) && strings.HasSuffix(strings.TrimRight(s, ": "), ")") {
+		s = own
+	}
 	return !slices.ContainsFunc(strings.Split(s, "/"), func(half string) bool { return roleOfLabel(half) == doc.PartyNone })
 }
 
@@ -105,7 +107,7 @@ func cutBareRoleLabel(s string) (role doc.Party, name string) {
 	words := strings.Fields(s)
 	for n := min(leadingWords, len(words)-1); n > 0; n-- {
 		label := strings.Join(words[:n], " ")
-		if role := roleOfLabel(label); role != doc.PartyNone && value.HasLetters(label, leastLeading) && unicode.IsUpper([]rune(words[n])[0]) {
+		if role := roleOfLabel(label); role != doc.PartyNone && value.HasLetters(label, leastLeading) && value.MayBeCapital([]rune(words[n])[0]) {
 			return role, strings.Join(words[n:], " ")
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -229,7 +228,7 @@ func (r *Reader) followSingleCells(p piece, direction int) (out []piece) {
 // isInBuyerBlock reports whether p belongs to an address that a label gives to the buyer or a consignee. above holds
 // the lines of the block above p.
 func (r *Reader) isInBuyerBlock(p piece, above []piece) bool {
-	if slices.ContainsFunc(r.parties().list, func(a *party) bool {
+	if r.parties().stated.IsBuyer(p.Text) || slices.ContainsFunc(r.parties().list, func(a *party) bool {
 		return a.page == p.Row.Page && (a.role == doc.PartyBuyer || a.addressed) && a.box.Overlaps(p.box())
 	}) {
 		return true
@@ -330,7 +329,7 @@ func (r *Reader) isBelowLogo(p, upper piece) bool {
 func isWordedLikeSlogan(name string) bool {
 	lower, words := 0, strings.Fields(withoutLegalForm(name))
 	for _, w := range words {
-		if value.HasLetters(w, 3) && !strings.ContainsFunc(w, unicode.IsUpper) && !isConnectorWord(w) {
+		if value.HasLetters(w, 3) && !strings.ContainsFunc(w, value.MayBeCapital) && !isConnectorWord(w) {
 			lower++
 		}
 	}

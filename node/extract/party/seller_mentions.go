@@ -191,7 +191,7 @@ func (p piece) leadingProperName() piece {
 		if isNameConnector(word) && !isSeparator(word) || locale.IsExactly("name links", word) {
 			continue
 		}
-		if strings.HasSuffix(word, ":") && to == from || !strings.ContainsFunc(word, unicode.IsUpper) || hasKeyword(word, "reached by") {
+		if strings.HasSuffix(word, ":") && to == from || !strings.ContainsFunc(word, value.MayBeCapital) || hasKeyword(word, "reached by") {
 			break
 		}
 		if to = i + 1; strings.ContainsAny(word[len(word)-1:], ",;!") || len(word) > len("Bros.") && strings.HasSuffix(word, ".") {

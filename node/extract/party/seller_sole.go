@@ -79,6 +79,7 @@ func (r *Reader) standsAsIssuer(c *contender, m mention, buyer *party) bool {
 		return true
 	}
 	isFirst := m.box()[3] <= buyer.box[1] || buyer.labelled && m.box()[1] < buyer.box[3] && (len(above) == 0 || c.signs.has(letterhead))
+	isFirst = isFirst || r.page.NonLatin && buyer.labelled && !inColumn(m.box(), buyer.box) // East Asian letters name the sender lower, opposite
 	return isFirst && (c.signs.has(letterhead|ownDetails) || m.signs.has(headsAddress) && buyer.isComplete())
 }
 

@@ -2,12 +2,17 @@ package site
 
 import (
 	"cmp"
+	_ "embed" // for storedLegalForms
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -49,7 +54,10 @@ func CompareNames(a, b string) NameMatch {
 	if len(x.whole) > len(y.whole) {
 		x, y = y, x
 	}
-	maxTypos := max(len(x.key), len(y.key)) / lettersPerTypo
+	maxTypos := max(utf8.RuneCountInString(x.key), utf8.RuneCountInString(y.key)) / lettersPerTypo
+	if strings.ContainsFunc(x.key, locale.IsEastAsian) {
+		maxTypos = 0 // one character is a word
+	}
 	switch {
 	case x.key == "" || y.key == "", x.prefix != y.prefix && x.prefix != "" && y.prefix != "": // "AS Bau" is not "AB Bau"
 		return NamesDiffer
@@ -115,7 +123,21 @@ func NameKey(name string) string { return parseName(name).key }
 // StoredNameKey returns the form of a name from which supplier IDs and stored or exported hashes are computed. These
 // cannot be recomputed, so the result must never change. Use CompareNames or NameKey for everything else.
 func StoredNameKey(name string) string {
-	return cmp.Or(value.Squash(value.LegalForm.ReplaceAllString(name, "")), value.Squash(name))
+	return cmp.Or(storedSquash(storedLegalForm().ReplaceAllString(name, "")), storedSquash(name))
+}
+
+// storedLegalForms is a regular expression, broken into lines, for the legal forms that StoredNameKey removes. It is a
+// frozen copy, so that package locale can gain legal forms.
+//
+//go:embed stored-legal-forms.txt
+var storedLegalForms string
+
+var storedLegalForm = sync.OnceValue(func() *pattern.Pattern { return pattern.New(`(?i)` + strings.ReplaceAll(storedLegalForms, "\n", "")) })
+
+// storedSquash is the frozen form of value.Squash for StoredNameKey. It removes all marks, and keeps all digits as they are.
+func storedSquash(s string) string {
+	decomposed := norm.NFKD.String(strings.ReplaceAll(strings.ToLower(s), "ß", "ss"))
+	return strings.Join(strings.FieldsFunc(decomposed, func(r rune) bool { return !value.IsAlnum(r) }), "")
 }
 
 // HasLegalForm reports whether a name ends with a legal form.

@@ -85,6 +85,7 @@ func (r *Reader) Reconcile(t doc.Type, ranked [][]page.Scored) Reconciliation {
 	r.applyNewCharges() // again, because the steps above prefer the largest total
 	r.applyTotalsBlock()
 	r.applyDeductedAdvance()
+	r.deriveNetOfIncludedTax()
 	r.dropContradictedTax()
 	r.deriveUntaxed()
 	if r.Account != nil && r.Account.Separated {

@@ -23,9 +23,9 @@ func CompareForm(ft doc.FieldType, s string) string {
 	case doc.Name, doc.Address, doc.Table:
 		return Fold(s)
 	case doc.IBAN, doc.VATID, doc.Phone:
-		return Compact(s)
+		return Compact(Plain(s))
 	case doc.Identifier:
-		return Compact(s) + gradeSign(s)
+		return Compact(Plain(s)) + gradeSign(s)
 	case doc.Text, doc.Choice:
 	case doc.Number:
 		if v, ok := Canonical(ft, s, Hints{Decimal: '.'}); ok { // a canonical 7.125 is not 7125

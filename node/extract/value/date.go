@@ -31,7 +31,7 @@ type dateForm struct {
 
 // dateForms lists the date formats by precedence: of overlapping matches, the earlier format wins.
 var dateForms = []dateForm{
-	{pattern.New(`((?:19|20|2O)` + dg + `{2})\s?[-/.年]\s?` + dayPart + `\s?[-/.月]\s?` + dayPart), "ymd", false},
+	{pattern.New(`((?:19|20|2O)` + dg + `{2})\s?[-/.]\s?` + dayPart + `\s?[-/.]\s?` + dayPart), "ymd", false},
 	strictDate(`/`), strictDate(`\.`), strictDate(`-`),
 	{pattern.New(dayPart + `\s?[-/.,'’]\s?` + dayPart + `\s?[-/.,'’]\s?((?:19|2[0Oo])` + dg + `{2}|['’]?` + dg + `{2})`), "dmy", true},
 	{pattern.New(`(\d{2})\s(\d{2})[-/](20\d{2}|\d{2})`), "dmy", true},    // OCR missed a thin first separator
@@ -60,6 +60,8 @@ type DateSpan struct {
 	Found
 	Loose bool // the separators differ or have spaces around them
 	Order int  // +1 if valid only day first, -1 if only month first, otherwise 0
+
+	unclearCalendar bool // the year may belong to another calendar
 }
 
 // FindDates finds all dates in s.
@@ -68,6 +70,12 @@ func FindDates(s string, h Hints) []DateSpan {
 		return nil
 	}
 	out := findTwoDayDates(s)
+	if local := findLocalDates(s, h); local != nil {
+		out = slices.DeleteFunc(out, func(d DateSpan) bool {
+			return slices.ContainsFunc(local, func(o DateSpan) bool { return o.overlaps(d.Start, d.End) })
+		})
+		out = append(out, local...)
+	}
 	for _, form := range dateForms {
 		for m := findFrom(form, s, 0); m != nil; {
 			d, ok := form.parseMatch(s, m, h)
@@ -93,7 +101,7 @@ func (f dateForm) parseMatch(s string, m []int, h Hints) (d DateSpan, ok bool) {
 		return s[m[i]:m[i+1]]
 	}
 	year, month, day := part("y"), Int(part("mn")), Int(part("d"))
-	named := strings.Contains(f.parts, "n")
+	named, isShort := strings.Contains(f.parts, "n"), len(year) == 2
 	if named {
 		month = parseMonthName(part("n"))
 	}
@@ -103,10 +111,14 @@ func (f dateForm) parseMatch(s string, m []int, h Hints) (d DateSpan, ok bool) {
 	case len(year) == 2 && (named || f.loose) && noYear.MatchString(rest),
 		len(year) == 2 && f.parts == "ndy" && strings.ContainsAny(s[m[6]-1:m[6]], ".,"), // a price: "Big Mac 12.90"
 		f.parts == "dny" && m[0] > 0 && IsAlnum(rune(s[m[0]-1])),
+		isShort && isLunarDate(s[:m[0]], rest),
 		f.loose && (DigitsOnly(text) || markLost && LeadingDigits(rest) > 0): // an ordinary number
 		return d, false
 	}
-	d = DateSpan{Found: Found{formatISODate(year, month, day), m[0], m[1]}, Loose: f.loose}
+	if isShort && h.Calendar != "" {
+		year, _ = gregorianYear(year, "", h, false)
+	}
+	d = DateSpan{Found: Found{formatISODate(year, month, day), m[0], m[1]}, Loose: f.loose, unclearCalendar: isShort && !named && mayOmitEra(day, h)}
 	if f.parts != "dmy" {
 		return d, d.Value != ""
 	}
@@ -187,7 +199,7 @@ func canonicalDate(s string, h Hints) (string, bool) {
 	if ds := FindDates(t, h); len(ds) > 0 {
 		return ds[0].Value, true
 	}
-	return "", false
+	return parseUnmarkedDate(t)
 }
 
 // ParseCompactDate parses eight digits without separators as a date, with the year first or last.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // Found is a value found in a text, with its byte range.
@@ -66,6 +67,7 @@ func Find(ft doc.FieldType, s string, h Hints) []Found {
 func StandsAlone(s string, start, end int) bool {
 	if start > 0 {
 		switch c := s[start-1]; {
+		case locale.IsUnspaced(lastRune(s[:start])) && !DigitsOnly(s[start:end]):
 		case IsDigit(rune(c)), c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z', c >= 0x80 && !strings.HasSuffix(s[:start], "€") && !strings.HasSuffix(s[:start], "£"):
 			return false
 		case (c == '/' || c == '-' || c == '.' || c == ',') && start > 1 && IsAlnum(rune(s[start-2])):

@@ -3,6 +3,7 @@ package value
 import (
 	"strings"
 	"sync"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/extract/locale"
 )
@@ -56,7 +57,7 @@ func parseMonthName(name string) int {
 	if n := monthByPrefix(s); len(s) <= longestMonth()[n] {
 		return n
 	}
-	if len(s) < leastMonth {
+	if utf8.RuneCountInString(s) < leastMonth {
 		return 0
 	}
 	found := 0

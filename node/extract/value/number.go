@@ -44,7 +44,7 @@ func normalise(s string) string {
 		return s
 	}
 	var out strings.Builder
-	for _, r := range s {
+	for _, r := range Plain(s) {
 		switch {
 		case unicode.IsSpace(r) || unicode.Is(unicode.Co, r):
 			out.WriteByte(' ')

@@ -17,7 +17,7 @@ const (
 	ExtraDecimals                    // an amount has more than two decimals
 	Unclear                          // a mark or a word may or may not belong to the value: "Weight - 5", "12 void"
 	Unexplained                      // the text has more than the value: a range, a fraction, further words
-	Qualified                        // a comparison or an unclear multiplier changes the meaning: "< 5", "5k"
+	Qualified                        // a comparison, an unclear multiplier or an unclear calendar changes the meaning: "< 5", "5k"
 	OtherSign                        // an amount has the opposite of its printed sign
 )
 
@@ -43,7 +43,7 @@ func Parse(ft doc.FieldType, s string, h Hints) (Parsed, bool) {
 	}
 	v, ok := Canonical(ft, s, h)
 	if ok && ft == doc.Date {
-		return Parsed{Value: v, Doubts: dateDoubts(Tidy(s), h)}, true
+		return Parsed{Value: v, Doubts: dateDoubts(Tidy(Plain(s)), h)}, true
 	}
 	return Parsed{Value: v}, ok
 }
@@ -61,7 +61,7 @@ func Verify(ft doc.FieldType, v string, p Printed, h Hints) Parsed {
 	case isNumeric(ft):
 		return verifyNumber(ft, v, p, h)
 	case ft == doc.Date:
-		out.Doubts = dateDoubts(Tidy(p.Raw), h) | doubtsBeforeDate(p)
+		out.Doubts = dateDoubts(Tidy(Plain(p.Raw)), h) | doubtsBeforeDate(p)
 	case ft == doc.Text:
 		out.Doubts = textDoubts(v, p)
 	}
@@ -95,7 +95,7 @@ func verifyNumber(ft doc.FieldType, v string, p Printed, h Hints) Parsed {
 }
 
 // besideDate matches what may accompany a date without changing it: a weekday, an article and a time of day.
-var besideDate = locale.NewPattern(`(?i){weekdays}|{before days}|T?\d{1,2}[:.]\d\d(?::\d\d(?:\.\d+)?)?(?:\s?\pL{1,3}\b\.?)?|日`)
+var besideDate = locale.NewPattern(`(?i){weekdays}|{before days}|T?\d{1,2}[:.]\d\d(?::\d\d(?:\.\d+)?)?(?:\s?\pL{1,3}\b\.?)?`)
 
 // dateDoubts returns the doubts about the first date in s.
 func dateDoubts(s string, h Hints) (doubts Doubts) {
@@ -105,6 +105,9 @@ func dateDoubts(s string, h Hints) (doubts Doubts) {
 	}
 	if h.Order == Guessed && IsAmbiguousDate(s) {
 		doubts |= TwoReadings
+	}
+	if dates[0].unclearCalendar {
+		doubts |= Qualified
 	}
 	rest := besideDate.ReplaceAllString(s[:dates[0].Start]+" "+s[dates[0].End:], "")
 	if HasAlnum(rest) || strings.ContainsAny(rest, comparisonSigns+"?") {

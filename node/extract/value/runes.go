@@ -8,8 +8,15 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// HasLetters reports whether s has at least n letters.
-func HasLetters(s string, n int) bool { _, l := Counts(s); return l >= n }
+// HasLetters reports whether s has at least n Latin letters, or as much text in another script.
+func HasLetters(s string, n int) bool {
+	for _, r := range s {
+		if n -= letterWeight(r); n <= 0 {
+			break
+		}
+	}
+	return n <= 0
+}
 
 // HasDigit reports whether s contains an ASCII digit.
 func HasDigit(s string) bool { return strings.ContainsFunc(s, IsDigit) }
@@ -17,11 +24,11 @@ func HasDigit(s string) bool { return strings.ContainsFunc(s, IsDigit) }
 // IsAlnum reports whether r is a letter or digit of any script.
 func IsAlnum(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// IsDigit reports whether r is an ASCII digit.
+// IsDigit reports whether r is an ASCII digit. Plain converts the digits of other scripts.
 func IsDigit(r rune) bool { return r >= '0' && r <= '9' }
 
 // Squash returns only the letters and digits of s, in lower case and without accents. Labels and keywords are
-// compared in this form.
+// compared in this form. Digits become ASCII, and the marks that are part of a word's spelling stay.
 func Squash(s string) string {
 	var buffer [64]byte
 	out := buffer[:0]
@@ -57,7 +64,7 @@ var squashedLatin = sync.OnceValue(func() *[latinEnd]string {
 
 // squashUnicode implements Squash for any script, but slowly.
 func squashUnicode(s string) string {
-	return strings.Map(alnumOnly, norm.NFKD.String(strings.ReplaceAll(strings.ToLower(s), "ß", "ss")))
+	return composeSaraAm(norm.NFC.String(strings.Map(squashRune, norm.NFKD.String(strings.ReplaceAll(strings.ToLower(s), "ß", "ss")))))
 }
 
 // alnumOnly is a strings.Map function that drops everything but letters and digits.
@@ -116,14 +123,18 @@ func Counts(s string) (digits, letters int) {
 	return digits, letters
 }
 
-// Distance returns the Levenshtein distance between a and b, or limit+1 if it exceeds limit. Characters that OCR
-// confuses, such as '0' and 'o', count as equal.
+// Distance returns the Levenshtein distance between a and b in characters, or limit+1 if it exceeds limit. Characters
+// that OCR confuses, such as '0' and 'o', count as equal.
 func Distance(a, b string, limit int) int {
 	var buf [64]int
 	if a == b {
 		return 0
 	}
-	if Abs(len(a)-len(b)) > limit || len(b) >= len(buf) {
+	ok := true
+	if !isASCII(a) || !isASCII(b) {
+		a, b, ok = narrow(a, b)
+	}
+	if !ok || Abs(len(a)-len(b)) > limit || len(b) >= len(buf) {
 		return limit + 1
 	}
 	row := buf[:len(b)+1]

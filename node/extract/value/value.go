@@ -34,6 +34,9 @@ type Hints struct {
 	DollarSigns bool // amounts are preceded by a dollar sign
 	Year        int  // the year of most dates in the document
 
+	// Calendar is the code of the country whose calendars and date formats apply besides the usual ones, or "".
+	Calendar string
+
 	YearFirst     bool // 26-01-12 is 12 January 2026
 	YearUncertain bool // the document leaves open whether such a date begins or ends with the year
 }
@@ -54,6 +57,9 @@ const (
 // Canonical returns the canonical form of s as a value of type ft, and whether s is a valid value. Text, names and
 // addresses are valid unless empty.
 func Canonical(ft doc.FieldType, s string, h Hints) (value string, ok bool) {
+	if ft != doc.Text && ft != doc.Name && ft != doc.Address {
+		s = Plain(s)
+	}
 	switch ft {
 	case doc.Money, doc.Number, doc.Percent:
 		if n, ok := parseExactly(ft, s, h); ok {
@@ -90,7 +96,7 @@ func Canonical(ft doc.FieldType, s string, h Hints) (value string, ok bool) {
 // Tidy returns s in NFKC with white space collapsed and trimmed. Private-use characters, such as the bullets of
 // symbol fonts, count as white space. A power or a fraction after a digit is kept, since 10³ is not 103.
 func Tidy(s string) string {
-	return strings.Join(strings.FieldsFunc(toNFKC(s), func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Co, r) }), " ")
+	return strings.Join(strings.FieldsFunc(composeSaraAm(toNFKC(s)), func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Co, r) }), " ")
 }
 
 // toNFKC returns s in NFKC, apart from the superscripts and fractions that follow a digit.
@@ -110,9 +116,10 @@ func toNFKC(s string) string {
 }
 
 // Fold returns s in NFKC and upper case, with each run of characters other than letters and digits replaced by one
-// space.
+// space. Spelling marks stay, and scripts that need no spaces get none.
 func Fold(s string) string {
-	return strings.Join(strings.FieldsFunc(strings.ToUpper(norm.NFKC.String(s)), isNotAlnum), " ")
+	isSeparator := func(r rune) bool { return !IsAlnum(r) && !isSpellingMark(r) }
+	return joinUnspaced(strings.FieldsFunc(strings.ToUpper(withoutOptionalMarks(norm.NFKC.String(Plain(s)))), isSeparator))
 }
 
 // RoundConfidence rounds a confidence to three decimals, as results report it.

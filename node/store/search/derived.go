@@ -9,7 +9,7 @@ import (
 )
 
 // IndexVersion identifies the output of IndexText. An index that was built with another version must be rebuilt.
-const IndexVersion = 1
+const IndexVersion = 2
 
 // IndexText returns the text that queries are matched against: Fold(text), followed by other spellings of its words.
 //

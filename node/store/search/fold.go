@@ -1,13 +1,16 @@
 package search
 
 import (
+	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/recto-edge/recto/node/doc/digits"
 )
 
-// Fold normalises text for matching: letters become lower case without accents, digits are kept, and each run of
+// Fold normalises text for matching: letters become lower case without accents, digits become ASCII, and each run of
 // other characters becomes one space. The result begins and ends with a space.
 func Fold(text []byte) []byte { return AppendFold(make([]byte, 0, len(text)+2), text) }
 
@@ -43,8 +46,15 @@ func foldWithOffsets(out []byte, offsets []int, text []byte) ([]byte, []int) {
 		default:
 			r, size := utf8.DecodeRune(text[i:])
 			from := i
+			folded := ""
+			if isOtherScript(r) {
+				size = max(size, norm.NFKC.NextBoundary(text[i:], true))
+				folded = foldOtherScript(text[i : i+size])
+			} else {
+				folded = foldRune(r)
+			}
 			i += size
-			for _, b := range []byte(foldRune(r)) {
+			for _, b := range []byte(folded) {
 				if b == ' ' {
 					add(b, i)
 				} else {
@@ -60,7 +70,35 @@ func foldWithOffsets(out []byte, offsets []int, text []byte) ([]byte, []int) {
 }
 
 // transliterations maps letters that have no removable accent to their usual ASCII spelling.
-var transliterations = map[rune]string{'ß': "ss", 'ø': "o", 'æ': "ae", 'œ': "oe", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i"}
+var transliterations = map[rune]string{
+	'ß': "ss", 'ø': "o", 'æ': "ae", 'œ': "oe", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i",
+	'ς': "σ", 'ى': "ي", 'ی': "ي", 'ة': "ه", 'ک': "ك", 'ـ': "",
+}
+
+// isOtherScript reports whether r lies outside the blocks of Latin letters, punctuation and symbols.
+func isOtherScript(r rune) bool {
+	return r >= 0x370 && r < 0x1d00 || r >= 0x2e80 && r != utf8.RuneError
+}
+
+// unspacedScripts have no spaces between words, so each of their characters is indexed as a word.
+var unspacedScripts = []*unicode.RangeTable{unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar}
+
+// foldOtherScript returns the folded form of a character with its combining marks. Digits become ASCII, and widths and
+// presentation forms are unified. The vowel marks of Thai and of Indic scripts stay, as does Japanese voicing.
+func foldOtherScript(character []byte) string {
+	var out strings.Builder
+	for _, r := range norm.NFKC.String(string(character)) {
+		switch r = digits.ASCII(r); {
+		case unicode.In(r, unspacedScripts...) && (unicode.IsLetter(r) || unicode.IsMark(r)) || r == 'ー':
+			out.WriteString(" " + string(r) + " ")
+		case unicode.IsMark(r) && r >= '\u0900' && r <= '\u0dff':
+			out.WriteRune(r)
+		default:
+			out.WriteString(foldRune(r))
+		}
+	}
+	return out.String()
+}
 
 // foldRune returns the folded form of a non-ASCII rune.
 func foldRune(r rune) string {
@@ -73,9 +111,6 @@ func foldRune(r rune) string {
 	r = unicode.ToLower(r)
 	if s, ok := transliterations[r]; ok {
 		return s
-	}
-	if unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana) { // these scripts have no spaces between words
-		return " " + string(r) + " "
 	}
 	if parts := norm.NFD.PropertiesString(string(r)).Decomposition(); parts != nil {
 		r, _ = utf8.DecodeRune(parts)

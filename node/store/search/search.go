@@ -13,7 +13,10 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/text/width"
+
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/digits"
 )
 
 // Query is a parsed search. A document matches if it contains all terms. An empty Query has no conditions.
@@ -30,7 +33,7 @@ var quotes = strings.NewReplacer("„", `"`, "“", `"`, "”", `"`, "«", `"`, 
 // Parse parses a search string. Terms are sorted longest first, since the longest is usually the rarest.
 func Parse(text string) Query {
 	var q Query
-	for i, part := range strings.Split(quotes.Replace(text), `"`) {
+	for i, part := range strings.Split(quotes.Replace(strings.Map(digits.ASCII, width.Fold.String(text))), `"`) {
 		words := strings.Fields(strings.ToLower(part))
 		if i%2 == 1 && len(words) > 0 { // in quotes
 			phrase := strings.Join(words, " ")

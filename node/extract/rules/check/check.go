@@ -5,6 +5,8 @@ package check
 import (
 	"regexp"
 	"slices"
+	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
@@ -22,6 +24,8 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 		switch f.Type {
 		case doc.Table:
 			checkRows(f)
+		case doc.Date:
+			checkIssueDate(t, f, time.Now())
 		case doc.IBAN:
 			recordCheck(f, "iban", value.IsValidIBAN(value.Compact(f.Value)))
 		case doc.VATID:
@@ -42,6 +46,19 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 		checkColumnSum(c, out)
 	}
 	return out
+}
+
+// checkIssueDate records a failed check if f is the date of an invoice or a receipt and lies more than a year after now.
+// A two-digit year from 70 to 79 fails too: it is more likely Buddhist than from the 1970s.
+func checkIssueDate(t doc.Type, f *doc.Field, now time.Time) {
+	spec, _ := t.Field(f.Name)
+	date, err := time.Parse(time.DateOnly, f.Value)
+	if err != nil || spec.Role() != doc.RoleIssueDate || t.Name != doc.TypeBooked && t.Name != "receipt" || accept.Has(*f, accept.ImplausibleDate) {
+		return
+	}
+	if date.After(now.AddDate(1, 0, 0)) || strings.HasPrefix(f.Value, "197") && f.Raw != "" && !strings.Contains(f.Raw, "197") {
+		accept.Record(f, accept.ImplausibleDate)
+	}
 }
 
 // Names of checks. Sum means that amounts add up; Product means that a row's total is quantity times price.

@@ -40,7 +40,11 @@ func (r *reader) evidenceByDate(field int) map[string]dateEvidence {
 		for _, m := range datePattern.FindAllStringIndex(rw.Text, -1) {
 			at := rw.SpanAt(m[0], m[1])
 			if c := (page.Candidate{Type: doc.Date, Page: rw.Page, Row: rw.Index, At: at, Box: rw.BoxOf(at), Raw: rw.Text[m[0]:m[1]]}); !page.OverlapsAny(at, r.page.CandidatesOnRow(rw.Index, doc.Date)) {
-				out[c.Raw] = max(out[c.Raw], r.gradeDate(field, c))
+				grade := r.gradeDate(field, c)
+				if value.HasLunarYear(c.Raw) { // yields to the Gregorian date that has a label too
+					grade = min(grade, dateTaxPoint)
+				}
+				out[c.Raw] = max(out[c.Raw], grade)
 			}
 		}
 	}
@@ -244,13 +248,16 @@ func (r *reader) confirmDate(t doc.Type, fs []doc.Field, f doc.Field) (confirmed
 // endsInNumber matches text that ends in a number, as before the date on a receipt: "Bon 4711".
 var endsInNumber = pattern.New(`\d{2,}\W*$`)
 
+// boxedDate matches a date whose year, month and day stand in separate boxes of a form.
+var boxedDate = pattern.New(`^20\d\d \d\d? \d\d?$`)
+
 // isUnambiguousDate reports whether raw can only be a date: it names the month, or uses the same separator twice.
 // "1 -2.99" is a quantity and a price.
 func isUnambiguousDate(raw string) bool {
 	raw = strings.TrimRight(raw, "./- ")
 	marks := []int{strings.Count(raw, "."), strings.Count(raw, "/"), strings.Count(raw, "-")}
 	slices.Sort(marks)
-	return value.HasLetters(raw, 3) || slices.Equal(marks, []int{0, 0, 2})
+	return value.HasLetters(raw, 3) || boxedDate.MatchString(raw) || slices.Equal(marks, []int{0, 0, 2})
 }
 
 // isDueDate reports whether date is the due date among the extracted fields fs.

@@ -187,8 +187,7 @@ func isCompleteNumber(row *layout.Row, span layout.Span) bool {
 			return true
 		}
 	}
-	digits, letters := value.Counts(row.Tokens[next].Text)
-	return digits == 0 && letters > 1 && !numberSuffix.MatchString(restOfCell(row, span))
+	return !value.HasDigit(row.Tokens[next].Text) && value.HasLetters(row.Tokens[next].Text, 2) && !numberSuffix.MatchString(restOfCell(row, span))
 }
 
 // numberSuffix matches a branch or series code that follows a number and ends the cell: "0418 A", "12/2026 / KR".

@@ -43,9 +43,15 @@ func (r *reader) isLabelledNumber(f doc.Field) bool {
 	}
 	row := r.page.Layout.Rows[own.Row]
 	if !hasEnoughDigits(f.Value) {
-		return own.grade == labelExplicit && f.Source == doc.FromText && own.Relation == page.RightOf && restOfCell(row, own.At) == ""
+		return own.grade == labelExplicit && f.Source == doc.FromText && own.Relation == page.RightOf && r.endsNumber(restOfCell(row, own.At))
 	}
 	return isCompleteNumber(row, own.At)
+}
+
+// endsNumber reports whether rest, the text after a short number in its cell, is empty or is the document's date.
+func (r *reader) endsNumber(rest string) bool {
+	link, date, _ := strings.Cut(rest, " ")
+	return rest == "" || locale.HasNonLatin(link) && locale.Is("heading links", link) && len(value.FindDates(date, r.page.Hints)) > 0
 }
 
 // competes reports whether the label of another number casts doubt on the number own. A value below its label does not
@@ -90,7 +96,7 @@ func (r *reader) gradeNumberLabel(m page.LabelMatch, c page.Scored) numberLabel 
 		c.Relation == page.Below && addressLine.MatchString(row.TextOf(r.cellOf(c.Candidate))):
 		return labelUnclear
 	case isMark:
-		return impliedIf(m.At.From == m.Row.CellOf(m.At.From).From && restOfCell(row, c.At) == "" && r.isHeaderLabel(m))
+		return impliedIf(m.At.From == m.Row.CellOf(m.At.From).From && (restOfCell(row, c.At) == "" || r.page.NonLatin) && r.isHeaderLabel(m))
 	case !r.isTitle(label):
 		return labelExplicit
 	}
@@ -144,7 +150,7 @@ var (
 // isNumberMark reports whether text only announces a number: "No.", "Number:", "#".
 func isNumberMark(text string) bool {
 	text = strings.TrimRight(text, ": ")
-	return text == "#" || strings.EqualFold(text, "n°") || strings.EqualFold(text, "nº") || locale.Is("numbers", text)
+	return text == "#" || text == "№" || strings.EqualFold(text, "n°") || strings.EqualFold(text, "nº") || locale.Is("numbers", text)
 }
 
 // isTitle reports whether text only names a kind of document, without a word for its number.
@@ -175,7 +181,11 @@ func (r *reader) followsOtherLabel(row *layout.Row, token int) bool {
 // isHeaderLabel reports whether the number mark m belongs to the document's header, and not to a block with a heading
 // of its own, such as "Bank account". The text above must be a title or another labelled value, or be absent.
 func (r *reader) isHeaderLabel(m page.LabelMatch) bool {
+	const topRows = 6
 	above := r.page.Layout.TextAbove(m.Row, m.Row.CellOf(m.At.From))
+	if r.page.NonLatin && m.Row.Index < topRows && !otherNumbers.MatchString(above) {
+		return true // East Asian forms print the number in a corner, above the title or below the date
+	}
 	if above == "" {
 		return m.Row.Page == 0 && slices.ContainsFunc(r.page.Layout.Rows[max(0, m.Row.Index-maxLabelRowsAbove):m.Row.Index+1], func(row *layout.Row) bool {
 			return slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return r.isTitle(row.TextOf(c)) })

@@ -215,6 +215,8 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Predictio
 			ranked[i] = slices.DeleteFunc(ranked[i], r.onlyWhere(doc.Money, r.isLateFee))
 		case isNumber(spec):
 			ranked[i] = r.rankNumbers(spec, ranked[i])
+		case spec.Name == "seller_tax_no" && r.page.NonLatin:
+			ranked[i] = slices.DeleteFunc(ranked[i], r.party.IsBuyerDetail)
 		case spec.Name == orderReferenceField:
 			ranked[i] = r.rankOrderReferences(ranked[i])
 		case spec.Type == doc.Date && spec.Role() == doc.RoleNone && i > 0 && t.Fields[i-1].Type == doc.Date:

@@ -172,7 +172,7 @@ func (l *Line) namesKind() bool {
 	case l.isBare() && l.At.From > 0 && strings.HasSuffix(l.Row.Tokens[l.At.From-1].Text, ":"): // "Payment: Invoice"
 		return l.Kind.reverses() && len(l.unknown) == 0 && !locale.Is("credit headings", l.Text)
 	}
-	return len(l.unknown) == 0 || len(l.unknown) <= maxUnknownWords && !isSentence(l.Text) && (l.numbered || value.AllUpper(l.Text))
+	return len(l.unknown) == 0 || len(l.unknown) <= maxUnknownWords && !isSentence(l.Text) && (l.numbered || value.InCapitals(l.Text))
 }
 
 // hasHeadingShape reports whether l could be a heading in unknown words: a few words and at most a number after them.
@@ -197,7 +197,7 @@ func (p *Page) standsOut(l *Line) bool {
 		return true
 	case value.HasDigit(l.Text):
 		return false
-	case value.AllUpper(l.Text):
+	case value.InCapitals(l.Text):
 		return len(l.Row.Cells) == 1 || p.isSubtitle(l)
 	}
 	return l.setApart && p.Title == nil
@@ -206,7 +206,7 @@ func (p *Page) standsOut(l *Line) bool {
 // isSubtitle reports whether l is in capitals directly below the title. OCR boxes are too inexact to tell.
 func (p *Page) isSubtitle(l *Line) bool {
 	t := p.Title
-	return t != nil && !p.isScan && value.AllUpper(l.Text) && !value.HasDigit(l.Text) && l.Box[1] > t.Box[1] &&
+	return t != nil && !p.isScan && value.InCapitals(l.Text) && !value.HasDigit(l.Text) && l.Box[1] > t.Box[1] &&
 		l.Box[1]-t.Box[3] <= l.Box.H()*2 && layout.InColumn(l.Box, t.Box) && (len(l.Row.Cells) == 1 || l.At.To == len(l.Row.Tokens))
 }
 
