@@ -41,3 +41,14 @@ func TestStoredNameKeyNeverChanges(t *testing.T) {
 		}
 	}
 }
+
+// The keys are those of release 0.10.0, which knew fewer legal forms and removed all marks.
+func TestStoredNameKeyInOtherScripts(t *testing.T) {
+	for name, want := range map[string]string{
+		"青嵐紙業股份有限公司": "青嵐紙業股份", "ガス株式会社": "カス", "شركة النور": "شركةالنور", "ООО Журавль": "журавль", "บริษัท ปู": "บรษทป",
+	} {
+		if got := site.StoredNameKey(name); got != want {
+			t.Errorf("%s: got %q, want %q", name, got, want)
+		}
+	}
+}

@@ -61,12 +61,15 @@ var localForms = sync.OnceValue(func() []localForm {
 		{pattern.New(`(\d{1,2}) ?[-/.] ?(\d{1,2}) ?[-/.] ?` + era + `(\d{4})`), "dmey"},
 		{locale.NewPattern(`(?i)(\d{1,2})[»"”]?[\s\-/]*(?:{before months}\s*)?([^\x00-\x{36f}\x{2000}-\x{2bff}][^\d,/A-Za-z-]{1,16}?)[\s,،\-/]*` +
 			era + `(\d{4}|\d\d)`), "dney"},
+		{pattern.New(`(\d{1,2})[\s\-/]([A-Za-z]{3,9})\.?[\s,\-/]{1,2}(2[1-9]\d\d)`), "dny"},
 		{locale.NewPattern(`(?i)(\d{1,2})[\s,]*{before months}` + translation + `(\d{1,2})[\s,]*{before years}` + translation + `(\d{4})`), "dmy"},
 	}
 })
 
 // mayHaveLocalDate matches ASCII text that may hold a date of another calendar: a letter for an era, or a year.
-var mayHaveLocalDate = pattern.Lazy(func() string { return `\b` + eraNames(false) + `\s?\d|\b(?:2[1-9]\d\d[-/.]\d|\d\d?[-/.]2[1-9]\d\d\b)` })
+var mayHaveLocalDate = pattern.Lazy(func() string {
+	return `\b` + eraNames(false) + `\s?\d|\b2[1-9]\d\d[-/.]\d|(?:\d[-/.]|\d \pL{3,9} )2[1-9]\d\d\b`
+})
 
 // boxedDate matches a date whose year, month and day stand in separate boxes of a form.
 var boxedDate = localForm{pattern.New(`(20\d\d) (\d\d?) (\d\d?)(?: |$)`), "ymd"}
@@ -105,7 +108,7 @@ func (f localForm) parseMatch(s string, m []int, h Hints) DateSpan {
 	text := strings.TrimRight(s[m[0]:m[1]], " ")
 	start, end, month := m[0], m[0]+len(text), Int(part("m"))
 	if name := part("n"); name != "" {
-		month = months()[Squash(name)]
+		month = cmp.Or(months()[Squash(name)], monthPrefixes()[Squash(name)])
 		h.Calendar = cmp.Or(countryOfMonth(name), h.Calendar)
 	}
 	before := lastRune(s[:start])
@@ -115,7 +118,7 @@ func (f localForm) parseMatch(s string, m []int, h Hints) DateSpan {
 	}
 	hasWords := HasLetters(text, 1)
 	year, isOther := gregorianYear(part("y"), part("e"), h, hasWords)
-	if !isOther && (!hasWords && f.finder != boxedDate.finder || !isRecentYear(year)) {
+	if !isOther && (f.parts == "dny" || !hasWords && f.finder != boxedDate.finder || !isRecentYear(year)) {
 		return DateSpan{}
 	}
 	// A letter before two digits may also be a mark before an ordinary date.

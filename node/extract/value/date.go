@@ -66,7 +66,7 @@ type DateSpan struct {
 
 // FindDates finds all dates in s.
 func FindDates(s string, h Hints) []DateSpan {
-	if d, _ := Counts(s); d < 3 { // the shortest date is "5 Mai 9"
+	if d, _ := Counts(s); d < 2 || d < 3 && isASCII(s) { // the shortest dates are "5 Mai 9" and "令和元年5月1日"
 		return nil
 	}
 	out := findTwoDayDates(s)

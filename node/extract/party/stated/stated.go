@@ -100,7 +100,7 @@ func (f Finder) nameOfLabel(m page.LabelMatch, labels, captions []page.LabelMatc
 		if f.nearestLabel(c.Row.BoxOf(c.At), labels) != m {
 			continue
 		}
-		if name, ok := f.nameBeside(c); ok {
+		if name, ok := f.nameInNextBox(c); ok {
 			return name, true
 		}
 	}
@@ -121,6 +121,24 @@ func (f Finder) nameBeside(m page.LabelMatch) (layout.Piece, bool) {
 		return layout.Piece{}, false
 	}
 	return f.Trim(pieceAt(rw, layout.Span{From: from, To: rw.CellOf(from).To}))
+}
+
+// nameInNextBox is like nameBeside, but also finds a name that is centred beside a label of two lines.
+func (f Finder) nameInNextBox(m page.LabelMatch) (layout.Piece, bool) {
+	label, rows := m.Row.BoxOf(m.At), f.Page.Layout.Rows
+	nearest, left := layout.Piece{}, label[2]+maxGap*f.Page.Layout.Heights[0]
+	for _, rw := range rows[max(0, m.Row.Index-2):min(len(rows), m.Row.Index+3)] {
+		for _, cell := range rw.Cells {
+			b := rw.BoxOf(cell)
+			if rw.Page == 0 && b[0] >= label[2] && b[0] < left && value.Abs(b[1]+b[3]-label[1]-label[3]) <= b.H()+label.H() {
+				nearest, left = pieceAt(rw, cell), b[0]
+			}
+		}
+	}
+	if m.At.To < m.Row.CellOf(m.At.From).To || nearest.Row == nil {
+		return f.nameBeside(m)
+	}
+	return f.Trim(nearest)
 }
 
 // areaOf returns the area that the address label m may describe: beside and below the label, up to the next such label

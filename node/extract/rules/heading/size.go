@@ -69,6 +69,9 @@ func (r ruler) pixels(tokens []layout.Token) (out []float64) {
 	return out
 }
 
+// shortLetters holds the small Cyrillic and Greek letters that have no ascender. Many words consist only of them.
+const shortLetters = "авгдежзиклмнопрстухцчшщъыьэюяєαγεηικμνοπρςστυχω"
+
 // inkHeight estimates the height of the ink of a word, in units of the height of a capital.
 func inkHeight(text string) float64 {
 	const accent, descender = 0.25, 0.28
@@ -76,7 +79,10 @@ func inkHeight(text string) float64 {
 	if strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII && unicode.IsUpper(r) && unicode.Is(unicode.Latin, r) }) {
 		height += accent
 	}
-	if strings.ContainsAny(text, "gjpqyýçąę@()|") {
+	if strings.Trim(text, shortLetters+".,") == "" {
+		height -= accent
+	}
+	if strings.ContainsAny(text, "gjpqyýçąę@()|руфцщдγημρφχψ") {
 		height += descender
 	}
 	return height
