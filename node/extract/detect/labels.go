@@ -56,7 +56,7 @@ func (g *gatherer) addLabels() {
 				once(reason, invoice, label)
 			case hasAmount && locale.Has("payment methods", label) && !locale.Has("transfers", label):
 				once(Payment, receipt, label)
-			case value.HasLetters(label, minPartyLetters) && locale.Is("buyers", label):
+			case value.HasLetters(label, minPartyLetters) && locale.Is("buyers", label), g.addressesBuyer(row, cell, label):
 				once(BuyerLabel, invoice, label)
 			}
 		}
@@ -67,6 +67,17 @@ func (g *gatherer) addLabels() {
 	if at := g.first.Position; at.Of > 0 && locale.Has("pages", at.text) {
 		once(PageNumber, invoice, at.text)
 	}
+}
+
+// addressesBuyer reports whether cell, which begins with label, marks the buyer in a way of other scripts than Latin: by
+// a label with a translation, or on an invoice by an honorific. Receipts use honorifics too.
+func (g *gatherer) addressesBuyer(row *layout.Row, cell layout.Span, label string) bool {
+	if !locale.HasNonLatin(row.Text) {
+		return false
+	}
+	own, _, _ := strings.Cut(strings.ReplaceAll(label, "/", "("), "(")
+	isInvoice := g.first.Title != nil && g.first.Title.Kind > heading.Bill
+	return locale.HasNonLatin(own) && locale.Is("buyers", own) || isInvoice && locale.IsExactly("honorifics", row.Tokens[cell.To-1].Squash)
 }
 
 func (g *gatherer) isTitle(row *layout.Row, cell layout.Span) bool {

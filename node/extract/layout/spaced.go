@@ -43,7 +43,7 @@ var (
 	// triangle matches the minus sign of Japanese accounting before an amount: ▲1,200.
 	triangle = pattern.New(`(^|[^\d])[▲△]([¥₩\\]?\d[\d,]*(?:[^\d.,%]|$))`)
 	// closingDash matches the dash that closes an amount against additions, and is no minus sign: ¥12,000-.
-	closingDash = pattern.New(`([¥₩\\]\d[\d,]*|\d,\d{3})\.?[-−ー―–—‐]$`)
+	closingDash = pattern.New(`([¥₩\\]\d[\d,]*)\.?[-−ー―–—‐]$`)
 	// gluedMark matches the word for a number directly before the number: No.4711.
 	gluedMark = pattern.New(`^(?:N[Oo]\.?|№)[A-Z-]*\d`)
 )

@@ -23,7 +23,8 @@ func cutUnspaced(tokens []Token) []Token {
 		letters, from := []rune(t.Text), 0
 		isCode := value.HasDigit(t.Text) || strings.ContainsAny(t.Text, ".:")
 		for i := 1; i <= len(letters); i++ {
-			if i < len(letters) && !isTokenBoundary(letters[i-1], letters[i], isCode) {
+			endsMark := from > 0 && i-from == len("No.") && strings.EqualFold(string(letters[from:i]), "No.")
+			if i < len(letters) && !endsMark && !isTokenBoundary(letters[i-1], letters[i], isCode) {
 				continue
 			}
 			if ending := from + endingAt(letters[from:i]); ending > from {

@@ -29,6 +29,7 @@
 //	place        the last line of an address, see below
 //	month first  true if 02/03 means 3 February
 //	year first   true if 26-01-12 is likely to mean 12 January 2026
+//	invoice number  the statutory form of an invoice number, on pages in the country's script
 //	calendars    [{"eras": ["民國"], "offset": 1911, "years": [100, 145]}]; see Calendar
 //	shows        text found only on this country's documents, in the word notation
 //	suggests     common words and large towns, to choose among countries that share a symbol;
@@ -104,6 +105,8 @@ type Entry struct {
 	MonthFirst bool `json:"month first"`
 	// YearFirst is true if 26-01-12 is likely to mean 12 January 2026.
 	YearFirst bool `json:"year first"`
+	// InvoiceNumber is a regular expression for the statutory form of an invoice number, which needs no label.
+	InvoiceNumber string `json:"invoice number"`
 	// Calendars lists the ways of counting years that are used besides the Gregorian.
 	Calendars []Calendar `json:"calendars"`
 	// Suggests lists common words and large towns that hint at the country.

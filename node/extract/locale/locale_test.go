@@ -112,7 +112,7 @@ func faults(e Entry) []string {
 			out = append(out, what)
 		}
 	}
-	for _, expr := range []string{e.VAT.Form, e.VAT.Printed, e.Place.Postcode} {
+	for _, expr := range []string{e.VAT.Form, e.VAT.Printed, e.Place.Postcode, e.InvoiceNumber} {
 		_, err := regexp.Compile(expr)
 		must(err == nil, "the pattern "+expr+" does not compile")
 	}

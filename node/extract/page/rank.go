@@ -29,6 +29,7 @@ func (r *Page) Found(field int) []Scored {
 			}
 		}
 	}
+	out = append(out, r.statutoryNumbers(spec)...)
 	if spec.Role() == doc.RoleTotal {
 		out = append(out, r.settledTotalCandidates(spec)...)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -41,6 +42,25 @@ func (o originEvidence) inferCalendar(currency string) (country string) {
 		}
 	}
 	return country
+}
+
+// statutoryNumbers returns the cells that have the form that the document's country prescribes for invoice numbers, if
+// spec is the number of an invoice.
+func (r *Page) statutoryNumbers(spec doc.FieldSpec) (out []Scored) {
+	const score = 0.45 // less than with a label
+	e := locale.Country(r.Hints.Calendar)
+	if e == nil || e.InvoiceNumber == "" || !r.NonLatin || spec.Type != doc.Identifier || !spec.Required || r.FieldWithRole(doc.RoleDueDate) < 0 {
+		return nil
+	}
+	form := pattern.New(`^(?:` + e.InvoiceNumber + `)$`)
+	for _, rw := range r.Layout.Rows {
+		for _, cell := range rw.Cells {
+			if text := rw.TextOf(cell); form.MatchString(text) {
+				out = append(out, r.LineValue(spec.Type, rw, cell, text, score))
+			}
+		}
+	}
+	return out
 }
 
 // markWholeAmounts treats amounts in a currency without cents as amounts with cents, on which the cross-checks rely. An

@@ -120,6 +120,21 @@ func letterWeight(r rune) int {
 	return 0
 }
 
+// CountWords returns the number of words in s. For a script without spaces, it is an estimate from the length.
+func CountWords(s string) (n int) {
+	const lettersPerWord = 9
+	for word := range strings.FieldsSeq(s) {
+		letters := 0
+		for _, r := range word {
+			if locale.IsUnspaced(r) {
+				letters += letterWeight(r)
+			}
+		}
+		n += max(1, letters/lettersPerWord)
+	}
+	return n
+}
+
 // MayBeCapital reports whether r can begin a proper noun: it is a capital, or its script has no capitals.
 func MayBeCapital(r rune) bool { return unicode.IsUpper(r) || locale.IsCaseless(r) }
 

@@ -43,7 +43,7 @@ func extractFeatures(l *layout.Text) *features {
 		}
 		s.rows = append(s.rows, r)
 		before := ""
-		for _, w := range strings.FieldsFunc(r.Text, isWordSeparator) {
+		for _, w := range wordsOfRow(r) {
 			w = value.Squash(w)
 			text.WriteString(w + " ")
 			glued.WriteString(w)
@@ -70,6 +70,14 @@ func extractFeatures(l *layout.Text) *features {
 	slices.Sort(s.starts)
 	s.text, s.glued = text.String(), glued.String()
 	return s
+}
+
+// wordsOfRow returns the words of r. It splits the tokens, which also separate words that are printed without a space.
+func wordsOfRow(r *layout.Row) (out []string) {
+	for _, t := range r.Tokens {
+		out = slices.AppendSeq(out, strings.FieldsFuncSeq(t.Text, isWordSeparator))
+	}
+	return out
 }
 
 func isWordSeparator(r rune) bool { return !unicode.IsLetter(r) && !value.IsDigit(r) }

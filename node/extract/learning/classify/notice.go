@@ -113,7 +113,7 @@ func FindCopyMark(pages []doc.Page) (string, bool) {
 	for _, c := range firstPageCells(arrangeFirstPage(pages), true) {
 		text := strings.Trim(c.text, " .:-–*()")
 		at := copyMarker.FindStringIndex(text)
-		if at == nil || len(strings.Fields(text)) > maxCopyHeadingWords || locale.Has("originals", c.row.Text) { // "Original / copy" is printed on forms that serve as both
+		if at == nil || value.CountWords(text) > maxCopyHeadingWords || locale.Has("originals", c.row.Text) { // "Original / copy" is printed on forms that serve as both
 			continue
 		}
 		standalone := at[0] == 0 && at[1] == len(text) || at[0] > 0 && !strings.Contains(text[:at[0]], " ") // "Rechnungskopie"
@@ -171,7 +171,7 @@ func parseHeading(text string) (name string, alone bool) {
 func findNonInvoiceHeading(pages []doc.Page) (best NonInvoiceHeading, found bool) {
 	var tallest float64 // height of the tallest heading so far
 	for _, c := range firstPageCells(arrangeFirstPage(pages), true) {
-		if len(strings.Fields(c.text)) > headingWords {
+		if value.CountWords(c.text) > headingWords {
 			continue
 		}
 		name, alone := parseHeading(c.text)

@@ -1,10 +1,12 @@
 package classify_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/direction"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/locale"
 )
@@ -31,7 +33,11 @@ func TestPaperOf(t *testing.T) {
 		for k, name := range kinds {
 			for _, word := range e.Words[k] {
 				n++
-				p, ok := classify.DetectNonInvoice(page("Anker Werkzeuge KG", strings.TrimSuffix(word, "-"), "Rechnung | Datum | Betrag", "4711 | 1.3.2026 | 12,00", "Total | 12,00").Pages)
+				printed := strings.Fields(strings.TrimSuffix(word, "-"))
+				if direction.HasRightToLeft(word) { // fixtures are laid out from left to right
+					slices.Reverse(printed)
+				}
+				p, ok := classify.DetectNonInvoice(page("Anker Werkzeuge KG", strings.Join(printed, " "), "Rechnung | Datum | Betrag", "4711 | 1.3.2026 | 12,00", "Total | 12,00").Pages)
 				if !ok || p.Name != name {
 					t.Errorf("%s, %q: %q, want %s", e.Name, word, p.Name, name)
 				}
@@ -101,5 +107,17 @@ func TestPapersThatMayBeNoInvoices(t *testing.T) {
 	stamped := headed(headed(page("Anker Tools Ltd", "Invoice", "PRO FORMA", "Invoice number | 4711", "Date | 1.3.2026", "Total | 12.00"), 1), 2)
 	if p, ok := classify.DetectNonInvoice(stamped.Pages); !ok || p.Name != "pro forma invoice" {
 		t.Errorf("an invoice stamped as pro forma is %+v", p)
+	}
+}
+
+func TestCopyMarksInOtherScripts(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]bool{
+		"請求書（再発行）": true, "請求書(控)": true, "세금계산서 (사본)": true, "ใบกำกับภาษี/ใบแจ้งหนี้ (สำเนา)": true, "ΑΝΤΙΓΡΑΦΟ": true, "העתק": true,
+		"請求書の再発行はいたしかねますのでご了承ください": false, "ต้นฉบับ / สำเนา": false,
+	} {
+		if _, got := classify.FindCopyMark(page("Anker Werkzeuge KG", line, "Total | 12,00").Pages); got != want {
+			t.Errorf("%s: got %v, want %v", line, got, want)
+		}
 	}
 }
