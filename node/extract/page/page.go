@@ -128,10 +128,10 @@ func (r *Page) findLabels() {
 	found, boxes := r.labels.Matches(r.Layout.Rows), usesCheckboxes(r.Type)
 	r.rowLabels = make([][]LabelMatch, len(r.Layout.Rows))
 	for _, m := range found {
-		if m.nonLatinOnly && !r.NonLatin {
+		if m.nonLatinOnly && !r.NonLatin || locale.Is("bare number marks", m.Form) && !isStandaloneNumberLabel(m, r.NonLatin) {
 			continue
 		}
-		if !(locale.Is("bare number marks", m.Form) && !isStandaloneNumberLabel(m, r.NonLatin) || labelsOtherNumber(m) || isOrdinaryWord(m) || r.refersToOtherInvoice(m) ||
+		if !(labelsOtherNumber(m) || isOrdinaryWord(m) || r.refersToOtherInvoice(m) ||
 			qualifiesPreviousLabel(m, found) || beginsNumber(m, found) || boxes && r.isCheckboxOption(m)) {
 			r.Matches, r.rowLabels[m.Row.Index] = append(r.Matches, m), append(r.rowLabels[m.Row.Index], m)
 		}

@@ -113,7 +113,8 @@ func FindCopyMark(pages []doc.Page) (string, bool) {
 	for _, c := range firstPageCells(arrangeFirstPage(pages), true) {
 		text := strings.Trim(c.text, " .:-–*()")
 		at := copyMarker.FindStringIndex(text)
-		if at == nil || value.CountWords(text) > maxCopyHeadingWords || locale.Has("originals", c.row.Text) { // "Original / copy" is printed on forms that serve as both
+		// "Original / copy" is printed on forms that serve as both.
+		if at == nil || value.CountWords(text) > maxCopyHeadingWords || locale.Has("originals", c.row.Text) {
 			continue
 		}
 		standalone := at[0] == 0 && at[1] == len(text) || at[0] > 0 && !strings.Contains(text[:at[0]], " ") // "Rechnungskopie"

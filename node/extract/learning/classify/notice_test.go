@@ -37,7 +37,8 @@ func TestPaperOf(t *testing.T) {
 				if direction.HasRightToLeft(word) { // fixtures are laid out from left to right
 					slices.Reverse(printed)
 				}
-				p, ok := classify.DetectNonInvoice(page("Anker Werkzeuge KG", strings.Join(printed, " "), "Rechnung | Datum | Betrag", "4711 | 1.3.2026 | 12,00", "Total | 12,00").Pages)
+				p, ok := classify.DetectNonInvoice(page("Anker Werkzeuge KG", strings.Join(printed, " "),
+					"Rechnung | Datum | Betrag", "4711 | 1.3.2026 | 12,00", "Total | 12,00").Pages)
 				if !ok || p.Name != name {
 					t.Errorf("%s, %q: %q, want %s", e.Name, word, p.Name, name)
 				}
