@@ -97,6 +97,14 @@ func TestScansBecomePDFA(t *testing.T) {
 			t.Errorf("the image is stored %d times", n)
 		}
 	})
+	t.Run("part of a TIFF", func(t *testing.T) {
+		batch := must(os.ReadFile(formats + "fax.tif"))
+		part := decode.PagesOf(decode.Input{R: bytes.NewReader(batch), Size: int64(len(batch))}, decode.KindTIFF, decode.Limits{}, nil, "part", []int{1})
+		original := must(io.ReadAll(must(part.Open())))
+		d := documentOf(pageOfImage(t, original, 0))
+		d.Part = true
+		files["part"] = checkArchive(t, original, d)
+	})
 	t.Run("veraPDF", func(t *testing.T) { validatePDFA(t, files) })
 }
 
