@@ -18,15 +18,15 @@ EACH = 10  # scans in each format
 DPI = 200  # for scans that state no resolution, which OCRmyPDF requires
 
 
-def run(command: list[str], output: pathlib.Path) -> tuple[float, float]:
-    """Runs a command, and returns its CPU seconds and its peak memory in MB, including its children."""
+def run(command: list[str], output: pathlib.Path) -> float:
+    """Runs a command, and returns its CPU seconds, including those of its children."""
     with output.open("wb") as out, tempfile.TemporaryFile() as log:
         process = subprocess.Popen(command, stdout=out, stderr=log, env={**os.environ, "OMP_THREAD_LIMIT": "1"})
         _, status, usage = os.wait4(process.pid, 0)
         if status != 0:
             log.seek(0)
             sys.exit(f"{command} failed: {log.read().decode()}")
-    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
+    return usage.ru_utime + usage.ru_stime
 
 
 def prepare_scans(data: pathlib.Path, folder: pathlib.Path) -> dict[pathlib.Path, str]:
@@ -66,7 +66,7 @@ def compare(recto: str, data: pathlib.Path, folder: pathlib.Path) -> None:
             ("Recto", [recto, "extract", "--format", "pdf", str(path)]),
             ("OCRmyPDF", ["ocrmypdf", "--quiet", "--output-type", "pdfa-2", *resolution, str(path), "-"]),
         ):
-            seconds, errors = run(command, output)[0], count_errors(output, truth)
+            seconds, errors = run(command, output), count_errors(output, truth)
             print(f"{path.name} {name}: {seconds:.2f} s, {errors} errors in {len(truth.split())} words, {output.stat().st_size} bytes", flush=True)
             totals[name]["CPU seconds"] += seconds
             totals[name]["word errors"] += errors
@@ -76,7 +76,7 @@ def compare(recto: str, data: pathlib.Path, folder: pathlib.Path) -> None:
     print(f"{len(scans)} scans, {words} words, {size / 1000:.0f} KB")
     for name, figures in totals.items():
         print(f"{name}: " + ", ".join(f"{value:.0f} {unit}" for unit, value in figures.items()), flush=True)
-    seconds, _ = run([recto, "extract", "--format", "pdf", "--output", f"{folder}/all/", *map(str, scans)], output)
+    seconds = run([recto, "extract", "--format", "pdf", "--output", f"{folder}/all/", *map(str, scans)], output)
     print(f"Recto, one command for all scans: {seconds:.0f} CPU seconds", flush=True)
 
 
@@ -90,7 +90,9 @@ def measure_memory(recto: str, data: pathlib.Path, folder: pathlib.Path) -> None
     for count in (20, 200):
         scan, output = folder / "long.pdf", folder / "output.pdf"
         scan.write_bytes(img2pdf.convert([str(page) for page in pages[:count]]))
-        _, peak = run([recto, "extract", "--format", "pdf", str(scan)], output)
+        report = folder / "peak.txt"  # from GNU time, because a direct child would inherit this process's peak
+        run(["/usr/bin/time", "--format", "%M", "--output", str(report), recto, "extract", "--format", "pdf", str(scan)], output)
+        peak = int(report.read_text()) * 1024 / 1e6
         print(f"{count} pages: original {scan.stat().st_size / 1e6:.1f} MB, output {output.stat().st_size / 1e6:.1f} MB, peak {peak:.0f} MB", flush=True)
 
 
