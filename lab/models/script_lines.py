@@ -45,7 +45,8 @@ SCRIPTS = {
     "Hebrew": (7, "he", ("HEBREW",)),
     "Arabic": (9, "ar fa", ("ARABIC",)),
     "Vietnamese": (8, "vi", ("LATIN",)),
-    "Other": (10, "hi hi ka ta hy bn te kn ml gu km si", tuple("DEVANAGARI GEORGIAN TAMIL ARMENIAN BENGALI TELUGU KANNADA MALAYALAM GUJARATI KHMER SINHALA".split())),
+    "Other": (10, "hi hi ka ta hy bn te kn ml gu km si",
+              tuple("DEVANAGARI GEORGIAN TAMIL ARMENIAN BENGALI TELUGU KANNADA MALAYALAM GUJARATI KHMER SINHALA".split())),
 }
 ALPHABETS = {"Latin": string.ascii_uppercase, "Greek": "ΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩ", "Cyrillic": "АБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯ"}
 LOOKALIKES = set("ΑΒΕΖΗΙΚΜΝΟΡΤΥΧονАВЕЗКМНОРСТУХІЈЅаеорсухіјѕ")

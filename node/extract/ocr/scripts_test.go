@@ -87,7 +87,8 @@ func TestReadPage_UnknownScript(t *testing.T) {
 	t.Parallel()
 	page := readScan(t, engine(t), "am-lines", 0)
 	w := onlyWarning(t, page)
-	if w.Code != doc.WarnUnsupportedScript || w.Params["script"] != string(alphabet.Other) || strings.ContainsFunc(strings.Join(texts(page.Words), ""), unicode.IsLetter) {
+	hasLetters := strings.ContainsFunc(strings.Join(texts(page.Words), ""), unicode.IsLetter)
+	if w.Code != doc.WarnUnsupportedScript || w.Params["script"] != string(alphabet.Other) || hasLetters {
 		t.Errorf("got %+v", page)
 	}
 }
