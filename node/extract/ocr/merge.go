@@ -34,7 +34,7 @@ func (p *page) mergeExternal(ctx context.Context, script alphabet.Script, l line
 	unit := l.quad.w / float64(s.w) // l.unit is smaller if the line was stretched
 	first := moveWords(l.words, 0, l.unit/unit)
 	var out []word
-	for _, seg := range divideLine(s, external) {
+	for _, seg := range divideLine(s, joinCutNumbers(first, external.Words)) {
 		own, isSettled := ownWordsIn(first, seg)
 		if !isSettled {
 			q := l.quad
@@ -67,9 +67,33 @@ func moveWords(words []word, offset, scale float64) []word {
 	return out
 }
 
+// joinCutNumbers returns a copy of external in which each clear number of own lies within one word. The external
+// recogniser may have cut the number or skipped a part of it, and the parts would be read again as separate numbers.
+func joinCutNumbers(own []word, external []ExternalWord) []ExternalWord {
+	out := slices.Clone(external)
+	for _, w := range own {
+		if w.conf < clearDigit || !hasDigit(w.text) || !coversInk(w) {
+			continue
+		}
+		joined := ExternalWord{X0: int(w.x0), X1: int(w.x1), Confidence: 1}
+		var rest []ExternalWord
+		for _, x := range out {
+			if overlap := min(float64(x.X1), w.x1) - max(float64(x.X0), w.x0); 2*overlap < min(float64(x.X1-x.X0), w.x1-w.x0) {
+				rest = append(rest, x)
+				continue
+			}
+			joined = ExternalWord{Text: joined.Text + x.Text, X0: min(joined.X0, x.X0), X1: max(joined.X1, x.X1), Confidence: min(joined.Confidence, x.Confidence)}
+		}
+		// Several words with letters stay apart: own may be a misreading of them.
+		if parts := len(out) - len(rest); parts == 1 || parts > 1 && (!hasForeignRune(joined.Text) || joined.Confidence < reliableExternal) {
+			out = append(rest, joined)
+		}
+	}
+	return out
+}
+
 // divideLine returns the segments of s from left to right: the external words, fitted to their ink, and the ink between them.
-func divideLine(s strip, external ExternalLine) []segment {
-	words := slices.Clone(external.Words)
+func divideLine(s strip, words []ExternalWord) []segment {
 	slices.SortStableFunc(words, func(a, b ExternalWord) int { return cmp.Compare(a.X0+a.X1, b.X0+b.X1) })
 	cols := columns(s.ink, s.w)
 	var out []segment

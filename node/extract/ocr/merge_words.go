@@ -27,8 +27,8 @@ const maxAdvance = 34
 
 // imitations holds, by script, the Latin letters that the built-in recogniser confidently takes its letters for.
 var imitations = map[alphabet.Script]string{
-	alphabet.Greek:    "ABEHIKMNOPTXYZaeiknopqtuvwxyáéíóúöü",
-	alphabet.Cyrillic: "ABCEHIJKMNOPRSTWXYËÏabcehijkmnoprstuwxyëï",
+	alphabet.Greek:    "ABEHIKMNOPTXYZaeiknopqtuvwxy",
+	alphabet.Cyrillic: "ABCEHIJKMNOPRSTWXYabcehijkmnoprstuwxy",
 }
 
 // numberPattern matches digits with the separators of amounts, dates and times between them.
@@ -37,16 +37,22 @@ var numberPattern = regexp.MustCompile(`[0-9]+(?:[.,/:-][0-9]+)*`)
 // doubledZero matches a zero that Tesseract has also read as a letter.
 var doubledZero = regexp.MustCompile(`[OΟО]0|0[OΟО]`)
 
+// doubledSeparator matches a separator in a number that Tesseract has read twice.
+var doubledSeparator = regexp.MustCompile(`([0-9][.,])[.,]([0-9])`)
+
 // chooseWords returns the words of one segment of a line, which the built-in recogniser read as own and the external one
 // as external. Digits and Latin words come from own, and other letters from external. A word about whose digits the two
 // disagree gets at most disputedConfidence.
 func chooseWords(script alphabet.Script, own []word, external word) []word {
 	whole := joinWords(own)
 	switch {
-	case whole.text == external.text && external.text != "":
-		external.conf = max(external.conf, whole.conf)
-	case isLatinText(script, whole, external) || isOwnNumber(whole, external):
-		if contradicts(external, whole) {
+	case whole.text == external.text && len(own) > 0:
+		for i := range own {
+			own[i].conf = max(own[i].conf, external.conf)
+		}
+		return own
+	case isLatinText(script, whole, external) || isOwnNumber(script, whole, external):
+		if contradicts(script, external, whole) {
 			for i := range own {
 				if hasDigit(own[i].text) {
 					own[i].conf = min(own[i].conf, disputedConfidence)
@@ -57,7 +63,7 @@ func chooseWords(script alphabet.Script, own []word, external word) []word {
 	case external.text == "":
 		return nil
 	case hasDigit(external.text):
-		external = mergeDigits(whole, external)
+		external = mergeDigits(script, whole, external)
 	}
 	return []word{external}
 }
@@ -88,47 +94,51 @@ func coversInk(w word) bool {
 
 // isLatinText reports whether own is a Latin word or has a sign such as €, which the external recogniser cannot read.
 func isLatinText(script alphabet.Script, own, external word) bool {
-	if own.conf < clearNumber || !coversInk(own) {
-		return false
-	}
 	isForeign := hasForeignRune(external.text)
-	imitated, hasImitations := imitations[script]
-	if isForeign && (script == alphabet.Vietnamese || !hasImitations && external.conf >= reliableExternal) {
+	if own.conf < clearNumber || !coversInk(own) || isForeign && script == alphabet.Vietnamese {
 		return false
 	}
-	letters, distinct := 0, 0
-	for _, r := range own.text {
-		if unicode.IsLetter(r) {
-			letters++
-			if !strings.ContainsRune(imitated, r) && (r < utf8.RuneSelf || !hasImitations) {
-				distinct++
-			}
-		}
-	}
+	imitated, hasImitations := imitations[script]
+	letters, distinct := countLetters(own.text, ""), countLetters(own.text, imitated)
+	isWeak := !isForeign || external.conf < plausibleExternal
 	switch {
-	case !isForeign && hasDigit(own.text) && distinct > 0: // an identifier
+	case distinct > 0 && hasDigit(own.text) && (isWeak || letters > 1 && !hasImitations): // an identifier
 		return true
 	case own.conf < clearLatin:
-		return hasDigit(own.text) && distinct > 0 && external.conf < plausibleExternal
-	case letters == 0:
-		return strings.ContainsAny(own.text, "€$£¥%") && (!strings.ContainsFunc(external.text, isForeignSign) || external.conf < plausibleExternal)
+		return false
+	case letters == 0: // Greek and Cyrillic letters stand in for signs, whereas signs stand in for Hangul
+		return strings.ContainsAny(own.text, "€$£¥%") && (!isForeign || hasImitations && !strings.ContainsFunc(external.text, isForeignSign))
 	case distinct > 0:
-		return letters > 1 || hasDigit(own.text)
+		return (letters > 1 || hasDigit(own.text)) && (hasImitations || !isForeign || own.conf >= certainWord || external.conf < reliableExternal)
 	}
 	// Only lower-case letters show that a word is Latin, because capitals have identical twins.
-	return letters > 1 && external.conf < plausibleExternal && strings.ContainsFunc(own.text, unicode.IsLower)
+	return letters > 1 && strings.ContainsFunc(own.text, unicode.IsLower) && (isWeak || own.conf >= certainWord && external.conf < reliableExternal)
 }
 
-// isOwnNumber reports whether own is a clear number in which the external recogniser saw no letters.
-func isOwnNumber(own, external word) bool {
+// countLetters returns the number of ASCII letters in text that are not in except.
+func countLetters(text, except string) (n int) {
+	for _, r := range text {
+		if r < utf8.RuneSelf && unicode.IsLetter(r) && !strings.ContainsRune(except, r) {
+			n++
+		}
+	}
+	return n
+}
+
+// isOwnNumber reports whether own is a clear number in which the external recogniser saw no letters, or only doubtful ones.
+func isOwnNumber(script alphabet.Script, own, external word) bool {
 	switch {
 	case own.conf < clearNumber || !hasDigit(own.text) || strings.ContainsFunc(own.text, unicode.IsLetter) || !coversInk(own):
 		return false
-	case hasForeignRune(external.text):
-		return external.conf < plausibleExternal && own.conf >= clearLatin
+	case !hasForeignRune(external.text):
+		// If only the place of the punctuation around the number differs, external has it in logical order.
+		return !slices.Equal(numberPattern.FindAllString(own.text, -1), numberPattern.FindAllString(external.text, -1)) || !hasSameRunes(own, external)
+	case script == alphabet.Hangul && hasDigit(external.text): // an amount or a date with its unit
+		return false
+	case own.conf >= certainWord && external.conf < clearDigit && (len(own.text) == 1 || digitsOf(own.text) == digitsOf(external.text)):
+		return true // Tesseract takes 3 for з, and may return both
 	}
-	// If only the punctuation around the number differs, external has it in logical order.
-	return !slices.Equal(numberPattern.FindAllString(own.text, -1), numberPattern.FindAllString(external.text, -1)) || !hasSameRunes(own, external)
+	return external.conf < plausibleExternal && own.conf >= clearLatin
 }
 
 // hasSameRunes reports whether a and b have the same characters, in any order.
@@ -136,11 +146,12 @@ func hasSameRunes(a, b word) bool {
 	return slices.Equal(slices.Sorted(slices.Values([]rune(a.text))), slices.Sorted(slices.Values([]rune(b.text))))
 }
 
-// contradicts reports whether external has other digits than own. Two habits of Tesseract do not count: it drops the
-// beginning or the end of a number in right-to-left text, and takes signs and Latin letters for digits.
-func contradicts(external, own word) bool {
+// contradicts reports whether external has other digits than own. Two habits of Tesseract do not count: it drops digits
+// in right-to-left text, and takes signs and Latin letters for digits.
+func contradicts(script alphabet.Script, external, own word) bool {
 	ours, theirs := digitsOf(own.text), digitsOf(external.text)
-	if external.conf < plausibleExternal || strings.HasPrefix(ours, theirs) || strings.HasSuffix(ours, theirs) {
+	isWeak := external.conf < plausibleExternal || external.conf < reliableExternal && own.conf >= certainWord
+	if isWeak || theirs == "" || theirs == ours || script.RightToLeft() && len(theirs) < len(ours) {
 		return false
 	}
 	if !strings.ContainsFunc(own.text, func(r rune) bool { return unicode.IsLetter(r) || unicode.Is(unicode.Sc, r) || r == '%' }) {
@@ -156,7 +167,7 @@ func contradicts(external, own word) bool {
 }
 
 // mergeDigits returns external, a word with digits, with the numbers of own if own has them clearly.
-func mergeDigits(own, external word) word {
+func mergeDigits(script alphabet.Script, own, external word) word {
 	if utf8.RuneCountInString(external.text) == len(own.chars)+1 {
 		external.text = doubledZero.ReplaceAllString(external.text, "0")
 	}
@@ -166,12 +177,15 @@ func mergeDigits(own, external word) word {
 			clearText[i] = '?'
 		}
 	}
+	external.text = doubledSeparator.ReplaceAllString(external.text, "$1$2")
 	theirs, ours := numberPattern.FindAllString(external.text, -1), numberPattern.FindAllString(own.text, -1)
 	clearNumbers := numberPattern.FindAllString(string(clearText), -1)
 	switch {
 	case slices.Equal(theirs, ours) || slices.Equal(theirs, clearNumbers):
 		if !strings.ContainsFunc(external.text, unicode.IsLetter) {
 			external.conf = max(external.conf, own.conf)
+		} else if script == alphabet.Hangul && hasDigit(external.text[:1]) { // a number with its unit
+			external.conf = max(external.conf, clearDigit)
 		}
 		return external
 	case len(ours) == len(theirs) && slices.Equal(ours, clearNumbers) && !mayHideLetters(ours, external.text):

@@ -5,6 +5,7 @@ import (
 	"image"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -18,12 +19,17 @@ const (
 	levelPage, levelWord = "1", "5"
 )
 
+// minPunctuation is the confidence below which a word that consists of punctuation is a speck.
+const minPunctuation = 0.5
+
 // spelling replaces what Tesseract writes differently from text layers.
 var spelling = strings.NewReplacer(
 	"\u200e", "", "\u200f", "", // direction marks
 	"\u00b5", "\u03bc", // the micro sign for the Greek letter
 	"\u0e4d\u0e32", "\u0e33", // the two parts of Thai sara am
 	"\u0e4d\u0e48\u0e32", "\u0e48\u0e33", "\u0e4d\u0e49\u0e32", "\u0e49\u0e33", // the same around a tone mark
+	"\u0e49\u0e49\u0e32", "\u0e49\u0e33", // the same, with the circle read as a second tone mark
+	"\u0313", "", "\u0314", "", // the breathings of ancient Greek, which Tesseract sees in noise
 )
 
 // parseOutput returns the words of each of images from Tesseract's table. If fragmented is true, the plain text of each
@@ -91,13 +97,14 @@ func joinFragments(fragments []ocr.ExternalWord, text string) []ocr.ExternalWord
 	return words
 }
 
-// tidyWords normalises the text of words, limits them to an image of the given width, and drops the rules of tables.
+// tidyWords normalises the text of words, limits them to an image of the given width, and drops specks and the rules of tables.
 func tidyWords(words []ocr.ExternalWord, width int) []ocr.ExternalWord {
 	var out []ocr.ExternalWord
 	for _, w := range words {
-		w.Text = strings.Trim(norm.NFC.String(spelling.Replace(strings.ToValidUTF8(w.Text, ""))), "|")
+		w.Text = strings.Trim(norm.NFC.String(spelling.Replace(norm.NFD.String(strings.ToValidUTF8(w.Text, "")))), "| ")
 		w.X0, w.X1, w.Confidence = max(0, w.X0), min(width, w.X1), max(0, min(1, w.Confidence))
-		if w.Text != "" && w.X0 < w.X1 {
+		isSpeck := w.Confidence < minPunctuation && strings.TrimFunc(w.Text, unicode.IsPunct) == ""
+		if w.Text != "" && w.X0 < w.X1 && !isSpeck {
 			out = append(out, w)
 		}
 	}
