@@ -28,6 +28,9 @@ func doubtUnreliablePages(t doc.Type, fs []doc.Field, pages []doc.Page) (warning
 		case hasLookalikeScript(p):
 			doubtLookalikes(fs, p)
 		}
+		if hasExternalText(p) {
+			doubtUncertainWords(fs, p)
+		}
 		if p.HasWarning(doc.WarnScriptSkipped) {
 			doubtPartialNames(fs, p)
 		}

@@ -53,15 +53,12 @@ func (r *Reader) CheckTesseract(ctx context.Context) error {
 // ShouldReread reports whether r may read page better than the node or remote worker that read it, because Tesseract
 // failed there or may lack a language that r has.
 func (r *Reader) ShouldReread(page doc.Page) bool {
-	return hasRecogniserFailure(page) || hasWarning(page, doc.WarnUnsupportedScript) && r.tesseractKey() != ""
+	isUnread := page.HasWarning(doc.WarnUnsupportedScript) || page.HasWarning(doc.WarnScriptSkipped)
+	return hasRecogniserFailure(page) || isUnread && r.tesseractKey() != ""
 }
 
 // hasRecogniserFailure reports whether Tesseract failed on page. Nothing that was derived from such a page is cached.
-func hasRecogniserFailure(page doc.Page) bool { return hasWarning(page, doc.WarnRecogniserFailed) }
-
-func hasWarning(page doc.Page, code doc.WarningCode) bool {
-	return slices.ContainsFunc(page.AllWarnings(), func(w doc.Warning) bool { return w.Code == code })
-}
+func hasRecogniserFailure(page doc.Page) bool { return page.HasWarning(doc.WarnRecogniserFailed) }
 
 // settingsKey returns the part of cache keys that covers the languages and the software that reads them. It is empty by
 // default, and changes when a package is installed.

@@ -76,6 +76,8 @@ var (
 	OnlyPayee      = doubt("only-payee", "Only a payment code supports the value, and its payee need not be the supplier.")
 	UnreliablePage = doubt("unreliable-page", "The page is in an unsupported script or holds several receipts.")
 
+	UncertainWord = doubt("uncertain-word",
+		"Tesseract read a word of the value with a low confidence, or disagrees with the built-in recogniser about its digits.")
 	LookalikeLetters = doubt("lookalike-letters",
 		"The page has Greek or Cyrillic text, and the letters of the value could belong to more than one alphabet.")
 )

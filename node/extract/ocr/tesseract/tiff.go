@@ -7,7 +7,7 @@ import (
 )
 
 // margin is the number of background pixels that are added on each side of a line.
-const margin = 10
+const margin = 4
 
 // encodeTIFF returns an uncompressed TIFF file with one page for each line, which is the only way to pass several images
 // to Tesseract through a pipe.
