@@ -133,9 +133,10 @@ func isDueLabel(label string) bool {
 // isLabelOf reports whether label ends with a label of a field or column of the named built-in type that matches.
 func isLabelOf(typeName, label string, matches func(doc.FieldSpec) bool) bool {
 	t, _ := types.Find(types.Shipped(), typeName) // a built-in type
-	label = value.Squash(label)
+	label, isNonLatin := value.Squash(label), locale.HasNonLatin(label)
+	endsWith := func(l string) bool { return l[0] != '!' && (isNonLatin || !locale.HasNonLatin(l)) && strings.HasSuffix(label, value.Squash(l)) }
 	has := func(f doc.FieldSpec) bool {
-		return matches(f) && slices.ContainsFunc(f.Labels, func(l string) bool { return l[0] != '!' && strings.HasSuffix(label, value.Squash(l)) })
+		return matches(f) && slices.ContainsFunc(f.Labels, endsWith)
 	}
 	return slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool { return has(f) || slices.ContainsFunc(f.Columns, has) })
 }

@@ -23,9 +23,12 @@ var placeholder = pattern.New(`\{-?[a-z][a-z ]{2,}-?\}`)
 // "{-taxes}" also matches at the end of a word. The expression is compiled on first use, which panics if expr or a
 // list name is invalid.
 func NewPattern(expr string) *Pattern {
-	return &Pattern{pattern.Lazy(func() string {
-		return placeholder.ReplaceAllStringFunc(expr, func(s string) string { return Any(Kind(s[1 : len(s)-1])) })
-	})}
+	expand := func(latinOnly bool) func() string {
+		return func() string {
+			return placeholder.ReplaceAllStringFunc(expr, func(s string) string { return listExpr(Kind(s[1:len(s)-1]), latinOnly) })
+		}
+	}
+	return &Pattern{pattern.LazyByScript(expand(false), expand(true))}
 }
 
 // Has reports whether s contains a word from the word list k, such as "taxes", in any language.
@@ -84,7 +87,10 @@ func matchersFor(k Kind) *kindMatchers {
 // Two special lists are built from the currencies and match without word boundaries. "money signs" matches
 // currency codes and alphabetic currency symbols in upper case. "money letters" matches only the symbols, as
 // written.
-func Any(k Kind) string {
+func Any(k Kind) string { return listExpr(k, false) }
+
+// listExpr implements Any. If latinOnly is true, it omits the words that cannot occur in Latin text.
+func listExpr(k Kind, latinOnly bool) string {
 	switch {
 	case k == "money signs":
 		return currencySymbolExpr(func(c Currency) []string {
@@ -101,7 +107,10 @@ func Any(k Kind) string {
 	if Kinds[Kind(name)] == "" {
 		panic("locale: unknown word list " + name)
 	}
-	words := Words(Kind(name))
+	words := slices.DeleteFunc(Words(Kind(name)), func(w string) bool { return latinOnly && w[0] != '/' && HasNonLatin(w) })
+	if len(words) == 0 {
+		return `(?:\b\B)` // matches nothing
+	}
 	for i, w := range words {
 		if isSuffix && w[0] != '/' {
 			words[i] = "-" + strings.TrimPrefix(w, "-")

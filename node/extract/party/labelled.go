@@ -188,7 +188,9 @@ func (r *Reader) isWordOfType(s string) bool {
 		}
 		r.typeWords = map[string]bool{}
 		for _, w := range words {
-			r.typeWords[value.Squash(w)] = true
+			if r.page.NonLatin || !locale.HasNonLatin(w) { // normalising other scripts is slow
+				r.typeWords[value.Squash(w)] = true
+			}
 		}
 	}
 	return r.typeWords[value.Squash(s)] || locale.Is("delivery titles", s) || locale.Is("order titles", s)

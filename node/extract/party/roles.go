@@ -31,11 +31,8 @@ var roleLabelIndex = sync.OnceValue(func() *page.LabelIndex { return page.IndexL
 
 // roleOfLabel returns the role that the address label s denotes, or PartyNone if s is not an address label.
 func roleOfLabel(s string) doc.Party {
-	form := value.Squash(s)
-	for _, l := range slices.Backward(roleLabels()) {
-		if l.Form == form {
-			return roles[l.Field]
-		}
+	if labels := roleLabelIndex().Exact[value.Squash(s)]; labels != nil {
+		return roles[labels[len(labels)-1].Field]
 	}
 	return doc.PartyNone
 }

@@ -66,9 +66,9 @@ var localForms = sync.OnceValue(func() []localForm {
 	}
 })
 
-// mayHaveLocalDate matches ASCII text that may hold a date of another calendar: a letter for an era, or a year.
+// mayHaveLocalDate matches Latin text that may hold one of localForms: an era's letter, a word for "year", or a high year.
 var mayHaveLocalDate = pattern.Lazy(func() string {
-	return `\b` + eraNames(false) + `\s?\d|\b2[1-9]\d\d[-/.]\d|(?:\d[-/.]|\d \pL{3,9} )2[1-9]\d\d\b`
+	return `\b` + eraNames(false) + `\s?\d|\b2[1-9]\d\d[-/.]\d|(?:\d[-/.]|\d \pL{3,9} )2[1-9]\d\d\b|(?i:` + locale.Any("before years") + `)`
 })
 
 // boxedDate matches a date whose year, month and day stand in separate boxes of a form.
@@ -76,7 +76,7 @@ var boxedDate = localForm{pattern.New(`(20\d\d) (\d\d?) (\d\d?)(?: |$)`), "ymd"}
 
 // findLocalDates returns the dates in s that have one of localForms.
 func findLocalDates(s string, h Hints) (out []DateSpan) {
-	if h.Calendar == "" && isASCII(s) && !mayHaveLocalDate.MatchString(s) {
+	if h.Calendar == "" && !locale.HasNonLatin(s) && !mayHaveLocalDate.MatchString(s) {
 		return nil
 	}
 	forms := localForms()

@@ -60,6 +60,9 @@ func isFollowedByValue(row *layout.Row, cell layout.Span) bool {
 // Find reports whether the words of l include phrase. A phrase in the plural also matches its singular. A line in
 // body type must consist of the phrase and of its companions, such as translations.
 func (l *Line) Find(phrase string, companions ...string) (Named, bool) {
+	if locale.HasNonLatin(phrase) && !locale.HasNonLatin(l.Text) { // normalising other scripts is slow
+		return Named{}, false
+	}
 	if l.words == nil {
 		l.words = wordsOf(l.Row, l.At)
 	}

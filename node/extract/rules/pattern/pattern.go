@@ -15,11 +15,12 @@ type Pattern struct {
 	regexp    func() *regexp.Regexp
 	prefilter func() *lazyDFA
 	locator   func() *lazyDFA
+	latin     *Pattern // see LazyByScript; may be nil
 }
 
 func newPattern(expr func() string, re func() *regexp.Regexp) *Pattern {
 	prefilter := sync.OnceValue(func() *lazyDFA { return newLazyDFA(expr()) })
-	return &Pattern{re, prefilter, sync.OnceValue(func() *lazyDFA { return prefilter().newLocator() })}
+	return &Pattern{re, prefilter, sync.OnceValue(func() *lazyDFA { return prefilter().newLocator() }), nil}
 }
 
 // Compile parses a regular expression, like regexp.Compile.
@@ -45,8 +46,31 @@ func Lazy(build func() string) *Pattern {
 	return newPattern(expr, sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr()) }))
 }
 
+// LazyByScript is like Lazy, with a second expression for text that has no other letters than common Latin ones. The
+// expressions must agree on such text. Words of other scripts then cost nothing on most documents.
+func LazyByScript(build, buildLatin func() string) *Pattern {
+	p := Lazy(build)
+	p.latin = Lazy(buildLatin)
+	return p
+}
+
+// variantFor returns the pattern to run on s.
+func (p *Pattern) variantFor(s string) *Pattern {
+	const firstLead, symbolLead = 0xc6, 0xe2 // the first bytes of U+0180, and of punctuation and symbols
+	if p.latin == nil {
+		return p
+	}
+	for i := range len(s) {
+		if s[i] >= firstLead && s[i] != symbolLead {
+			return p
+		}
+	}
+	return p.latin
+}
+
 // MatchString reports whether s contains a match of p.
 func (p *Pattern) MatchString(s string) bool {
+	p = p.variantFor(s)
 	if found, ok := p.prefilter().tryMatch(s); ok {
 		return found
 	}
@@ -59,6 +83,7 @@ var neverMatches = regexp.MustCompile(`^\b\B`)
 // regexpFor returns the regular expression to run on s: one that fails at once if the DFA rules out a match, and
 // otherwise the expression of p.
 func (p *Pattern) regexpFor(s string) *regexp.Regexp {
+	p = p.variantFor(s)
 	if found, ok := p.prefilter().tryMatch(s); ok && !found {
 		return neverMatches
 	}
@@ -86,7 +111,7 @@ func (p *Pattern) FindStringSubmatch(s string) []string { return p.regexpFor(s).
 
 // FindStringSubmatchIndex is like regexp.Regexp.FindStringSubmatchIndex.
 func (p *Pattern) FindStringSubmatchIndex(s string) []int {
-	if p.prefilter().groups == 0 {
+	if p = p.variantFor(s); p.prefilter().groups == 0 {
 		return p.FindStringIndex(s)
 	}
 	return p.regexpFor(s).FindStringSubmatchIndex(s)
@@ -122,6 +147,7 @@ func (p *Pattern) SubexpIndex(name string) int { return p.regexp().SubexpIndex(n
 
 // FindAllStringIndex is like regexp.Regexp.FindAllStringIndex.
 func (p *Pattern) FindAllStringIndex(s string, n int) [][]int {
+	p = p.variantFor(s)
 	if found, ok := p.prefilter().tryMatch(s); ok && !found {
 		return nil
 	}
