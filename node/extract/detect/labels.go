@@ -134,7 +134,9 @@ func isDueLabel(label string) bool {
 func isLabelOf(typeName, label string, matches func(doc.FieldSpec) bool) bool {
 	t, _ := types.Find(types.Shipped(), typeName) // a built-in type
 	label, isNonLatin := value.Squash(label), locale.HasNonLatin(label)
-	endsWith := func(l string) bool { return l[0] != '!' && (isNonLatin || !locale.HasNonLatin(l)) && strings.HasSuffix(label, value.Squash(l)) }
+	endsWith := func(l string) bool {
+		return l[0] != '!' && (isNonLatin || !locale.HasNonLatin(l)) && strings.HasSuffix(label, value.Squash(l))
+	}
 	has := func(f doc.FieldSpec) bool {
 		return matches(f) && slices.ContainsFunc(f.Labels, endsWith)
 	}
