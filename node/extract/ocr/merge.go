@@ -17,6 +17,7 @@ import (
 const (
 	segmentMargin = 6  // of paper on each side of a segment that is read again
 	edgeTolerance = 4  // by which the two recognisers may differ about the edge of a word
+	minSpace      = 8  // between two words
 	minSkipped    = 10 // width of ink that is more than the rule of a table
 )
 
@@ -50,6 +51,10 @@ func (p *page) mergeExternal(ctx context.Context, script alphabet.Script, l line
 	}
 	for i := range out {
 		out[i].chars = nil
+		// Both recognisers may read the legal form ООО as zeros, with which no number begins.
+		if script == alphabet.Cyrillic && out[i].text == "000" && len(out) > 1 && (i == 0 || !hasDigit(out[i-1].text)) {
+			out[i].text = "ООО"
+		}
 	}
 	return moveWords(out, 0, unit/l.unit), nil
 }
@@ -115,6 +120,7 @@ func divideLine(s strip, words []ExternalWord) []segment {
 		out, end = append(out, segment{word: fitted}), int(fitted.x1)
 	}
 	addSkipped(s.w)
+	out = joinTouching(out)
 	for i := range out {
 		left, right := 0.0, float64(s.w)
 		if i > 0 {
@@ -124,6 +130,20 @@ func divideLine(s strip, words []ExternalWord) []segment {
 			right = out[i+1].x0
 		}
 		out[i].from, out[i].to = max(left, out[i].x0-segmentMargin), min(right, out[i].x1+segmentMargin)
+	}
+	return out
+}
+
+// joinTouching joins the segments without foreign letters that no space separates, which are parts of one number.
+func joinTouching(segments []segment) (out []segment) {
+	for _, s := range segments {
+		last := len(out) - 1
+		if last < 0 || s.x0-out[last].x1 >= minSpace || hasForeignRune(out[last].text+s.text) {
+			out = append(out, s)
+			continue
+		}
+		w := &out[last].word
+		w.text, w.conf, w.x1, w.y0, w.y1 = w.text+s.text, min(w.conf, s.conf), s.x1, min(w.y0, s.y0), max(w.y1, s.y1)
 	}
 	return out
 }
