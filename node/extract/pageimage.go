@@ -112,7 +112,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		f.Defects, f.Overlays, f.Marks = legible.Defects(upright, page.words), stamps.Overlays, stamps.Marks
 		return f, err
 	})
-	if err != nil {
+	if err := warnIfIncomplete(out, err); err != nil {
 		return err
 	}
 	out.Ticks, out.Overlays = ticks.DropLetters(found.Ticks, page.words, false), append(slices.Clip(out.Overlays), found.Overlays...)

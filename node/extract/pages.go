@@ -215,7 +215,9 @@ func (p *pageReader) fail(n int, err error) doc.Page {
 	p.failed++
 	p.first = cmp.Or(p.first, err)
 	page := doc.Page{Number: n, Words: []doc.Word{}}
-	page.AddWarnings(doc.NewWarning(doc.WarnPageUnreadable, errorMessage(err)))
+	if warnIfIncomplete(&page, err) != nil {
+		page.AddWarnings(doc.NewWarning(doc.WarnPageUnreadable, errorMessage(err)))
+	}
 	return page
 }
 

@@ -39,7 +39,7 @@ func (r *Reader) verifyTextLayer(ctx context.Context, in Input, src pageSource, 
 	if out.Words, trusted, err = r.repairGarbledWords(ctx, src); !trusted || in.exact {
 		return nil, trusted, err
 	}
-	if uncovered, err = r.readUncoveredText(ctx, src); err != nil {
+	if uncovered, err = r.readUncoveredText(ctx, src); warnIfIncomplete(out, err) != nil {
 		return nil, true, fmt.Errorf("read text outside the text layer of page %d: %w", src.Number, err)
 	}
 	if len(uncovered) > 0 {

@@ -81,7 +81,7 @@ func (r *Reader) readTextPage(ctx context.Context, in Input, src pageSource, out
 		}
 		return src.fromPreview(b, src.Preview())
 	}
-	return trusted, r.readStamps(ctx, unreadStamps(src, uncovered, out), toPage, out)
+	return trusted, warnIfIncomplete(out, r.readStamps(ctx, unreadStamps(src, uncovered, out), toPage, out))
 }
 
 // findCodes adds the barcodes and patch codes of a page with a text layer to out.

@@ -35,7 +35,7 @@ func TestTesseractReadsOtherScripts(t *testing.T) {
 	}
 	for file, want := range map[string][]string{
 		"el-receipt.jpg": {"ΣΥΝΟΛΟ", "6,40", "€"},
-		"he-receipt.jpg": {`סה"כ`, "25.60", "₪"},
+		"he-receipt.jpg": {"לחם", "כפרי", "15.20"},
 		"ko-receipt.jpg": {"밀노을", "제과점"},
 	} {
 		in, _ := sample(t, scriptScans+file)

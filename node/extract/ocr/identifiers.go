@@ -131,6 +131,10 @@ func (g scriptGroup) applyIdentifiers(identifiers [][]word) {
 		}
 		for _, id := range own {
 			overlaps := func(w word) bool { return 2*(min(w.x1, id.x1)-max(w.x0, id.x0)) > w.x1-w.x0 }
+			covered := slices.DeleteFunc(slices.Clone(words), func(w word) bool { return !overlaps(w) })
+			if len(covered) > 1 || isPartOf(id, covered) {
+				continue // the Latin output layer dropped letters, or the space between a word and a number
+			}
 			if !slices.ContainsFunc(words, func(w word) bool { return overlaps(w) && g.script.Spell(w.text) == id.text }) {
 				id.conf = min(id.conf, unconfirmed)
 			}
@@ -139,4 +143,12 @@ func (g scriptGroup) applyIdentifiers(identifiers [][]word) {
 		slices.SortStableFunc(words, func(a, b word) int { return cmp.Compare(a.x0, b.x0) })
 		l.setWords(words)
 	}
+}
+
+// isPartOf reports whether one of words is id with further letters before it.
+func isPartOf(id word, words []word) bool {
+	return slices.ContainsFunc(words, func(w word) bool {
+		prefix, found := strings.CutSuffix(w.text, id.text)
+		return found && prefix != "" && strings.TrimFunc(prefix, unicode.IsUpper) == ""
+	})
 }

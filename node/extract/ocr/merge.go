@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"math"
+	"regexp"
 	"slices"
 
 	"github.com/recto-edge/recto/node/extract/ocr/alphabet"
@@ -23,6 +24,9 @@ const (
 
 // certainWord is the confidence from which a word of the built-in recogniser is not read again.
 const certainWord = 0.99
+
+// cutThousands matches an amount in won, baht or the like that has a space beside a thousands separator.
+var cutThousands = regexp.MustCompile(`^[0-9][0-9,]*(, | ,)[0-9]{3}(\S*[,.\p{Hangul}\p{Thai}]\S*)$`)
 
 // segment is a part of a line. Its text is empty if the external recogniser skipped the ink there.
 type segment struct {
@@ -134,11 +138,18 @@ func divideLine(s strip, words []ExternalWord) []segment {
 	return out
 }
 
-// joinTouching joins the segments without foreign letters that no space separates, which are parts of one number.
+// isOneNumber reports whether a and its right neighbour b are parts of one number: they have no foreign letters and no
+// space between them, or a narrow gap at a thousands separator.
+func isOneNumber(a, b word) bool {
+	width := b.x0 - a.x1
+	return width < minSpace && !hasForeignRune(a.text+b.text) || width < 2*minSpace && cutThousands.MatchString(a.text+" "+b.text)
+}
+
+// joinTouching joins the segments that are parts of one number.
 func joinTouching(segments []segment) (out []segment) {
 	for _, s := range segments {
 		last := len(out) - 1
-		if last < 0 || s.x0-out[last].x1 >= minSpace || hasForeignRune(out[last].text+s.text) {
+		if last < 0 || !isOneNumber(out[last].word, s.word) {
 			out = append(out, s)
 			continue
 		}

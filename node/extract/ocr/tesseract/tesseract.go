@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 	"image"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -15,6 +16,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/ocr"
 	"github.com/recto-edge/recto/node/extract/ocr/alphabet"
 )
+
+// smallAlphabets names the language data that lacks letters of other languages in its script, the smallest last.
+var smallAlphabets = []string{"rus", "bul"}
 
 // Recogniser reads lines of text with the Tesseract in PATH. It detects when Tesseract or its language data is installed,
 // upgraded or removed. It is safe for concurrent use.
@@ -46,6 +50,8 @@ func (r *Recogniser) Recognise(ctx context.Context, languages []string, lines []
 		}
 		names, script = append(names, language.Tesseract), language.Script
 	}
+	// Tesseract keeps the first plausible reading, so a language whose letters are a subset of another's must come later.
+	slices.SortStableFunc(names, func(a, b string) int { return slices.Index(smallAlphabets, a) - slices.Index(smallAlphabets, b) })
 	// Tesseract's table has a row for each syllable of these scripts, and only its plain text shows the spaces.
 	fragmented := script == alphabet.Hangul || script == alphabet.Thai
 	// English is not added: it costs half as much time again, and Recto's own recogniser reads the Latin words.

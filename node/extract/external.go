@@ -1,12 +1,14 @@
 package extract
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/ocr"
 )
 
 // maxUncertainWord is the confidence up to which a word on a page that Tesseract read is uncertain. Most words that
@@ -35,4 +37,16 @@ func doubtUncertainWords(fs []doc.Field, p doc.Page) {
 			doubtUncertainWords(row, p)
 		}
 	}
+}
+
+// warnIfIncomplete returns err, unless err reports that Tesseract failed on a part of page. It then adds the warning that
+// holds the document and keeps the page out of the cache.
+func warnIfIncomplete(page *doc.Page, err error) error {
+	if !errors.Is(err, ocr.ErrIncomplete) {
+		return err
+	}
+	if !page.HasWarning(doc.WarnRecogniserFailed) {
+		page.AddWarnings(doc.NewWarning(doc.WarnRecogniserFailed, err.Error()))
+	}
+	return nil
 }
