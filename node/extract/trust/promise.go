@@ -78,7 +78,7 @@ type Promise struct {
 func Promised(samples []Sample, t Target) Promise {
 	t = t.defaults()
 	if err := cmp.Or(t.check(), check(samples)); err != nil {
-		return Promise{Threshold: Never, Bound: 1, Why: "Nothing is accepted: " + err.Error() + "."}
+		return Promise{Threshold: Never, Bound: 1, Why: "No value is accepted by confidence: " + err.Error() + "."}
 	}
 	stairs := descend(samples, t.Apart)
 	best := Promise{Threshold: Never, Bound: 1}
@@ -148,19 +148,22 @@ func explain(best Promise, failed *Promise, stairs []stair, t Target) (string, i
 	}
 	if len(stairs) == 0 {
 		n := max(needed(0, 1-t.Precision, t.Delta), t.MinGroups)
-		return fmt.Sprintf("Nothing is accepted yet: no document has been reviewed. A target of %s requires reviews of about %d %s, if every value is right.", aim, n, t.Unit), n
+		return fmt.Sprintf("No value is accepted by confidence yet: no document has been reviewed. "+
+			"A target of %s requires reviews of about %d %s, if every value is right.", aim, n, t.Unit), n
 	}
 	whole := stairs[len(stairs)-1]
 	least := float64(needed(0, 1-t.Precision, t.Delta)) * float64(whole.Groups) / whole.votes // in groups
 	if more := max(int(math.Ceil(least-1e-9)), t.MinGroups) - whole.Groups; more > 0 {
-		return fmt.Sprintf("Nothing is accepted yet: a target of %s requires reviews of at least %d %s, even if every value is right. There are %d: review %d more, or lower the target.",
+		return fmt.Sprintf("No value is accepted by confidence yet: a target of %s requires reviews of at least %d %s, even if every value is right. "+
+			"There are %d: review %d more, or lower the target.",
 			aim, whole.Groups+more, t.Unit, whole.Groups, more), more
 	}
 	if failed != nil {
-		return fmt.Sprintf("Nothing is accepted: among the %d most confident values, from %d %s, %d were wrong, which is too many for a target of %s. Review more documents, or lower the target.",
+		return fmt.Sprintf("No value is accepted by confidence: among the %d most confident values, from %d %s, %d were wrong, "+
+			"which is too many for a target of %s. Review more documents, or lower the target.",
 			failed.Accepted, failed.Groups, t.Unit, failed.Wrong, aim), 0
 	}
-	return fmt.Sprintf("Nothing is accepted: no subset of the samples could be tested against a target of %s.", aim), 0
+	return fmt.Sprintf("No value is accepted by confidence: no subset of the samples could be tested against a target of %s.", aim), 0
 }
 
 // number writes a figure with as many digits as it needs, two at most.

@@ -16,7 +16,8 @@ func Settle(shipped Promise, site []Sample, t Target) Promise {
 	t = t.defaults()
 	here := reach(site, shipped.Threshold, t.Apart)
 	if low := lowerShare(here.against, here.votes, t.Delta); low > 1-t.Precision {
-		own.Why = fmt.Sprintf("Nothing is accepted: on your own documents, %d of %d values that the shipped threshold accepts were wrong, so it misses the accuracy target. %s", here.Wrong, here.Accepted, own.Why)
+		own.Why = fmt.Sprintf("No value is accepted by confidence: on your own documents, %d of %d values that the shipped threshold accepts were wrong, "+
+			"so it misses the accuracy target. %s", here.Wrong, here.Accepted, own.Why)
 		return own
 	}
 	shipped.Missing = own.Missing
