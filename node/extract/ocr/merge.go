@@ -34,6 +34,11 @@ type segment struct {
 	from, to float64 // the part with its margins
 }
 
+// isCut reports whether no space separates s from a neighbour on a strip of the given width.
+func (s segment) isCut(width int) bool {
+	return s.from > 0 && s.x0-s.from < segmentMargin || s.to < float64(width) && s.to-s.x1 < segmentMargin
+}
+
 // mergeExternal returns the words of l from left to right, given the words that a LineRecogniser read on its strip s.
 func (p *page) mergeExternal(ctx context.Context, script alphabet.Script, l line, s strip, external ExternalLine) ([]word, error) {
 	unit := l.quad.w / float64(s.w) // l.unit is smaller if the line was stretched
@@ -51,7 +56,11 @@ func (p *page) mergeExternal(ctx context.Context, script alphabet.Script, l line
 			}
 			own = moveWords(again.words, seg.from, again.unit/unit)
 		}
-		out = append(out, chooseWords(script, own, seg.word)...)
+		words := chooseWords(script, own, seg.word)
+		if script.RightToLeft() && seg.isCut(s.w) { // Tesseract's box of the neighbour may hide some digits
+			disputeNumbers(words)
+		}
+		out = append(out, words...)
 	}
 	for i := range out {
 		out[i].chars = nil

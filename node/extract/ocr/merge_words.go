@@ -53,11 +53,7 @@ func chooseWords(script alphabet.Script, own []word, external word) []word {
 		return own
 	case isLatinText(script, whole, external) || isOwnNumber(script, whole, external):
 		if contradicts(script, external, whole) {
-			for i := range own {
-				if hasDigit(own[i].text) {
-					own[i].conf = min(own[i].conf, disputedConfidence)
-				}
-			}
+			disputeNumbers(own)
 		}
 		return own
 	case external.text == "":
@@ -66,6 +62,15 @@ func chooseWords(script alphabet.Script, own []word, external word) []word {
 		external = mergeDigits(script, whole, external)
 	}
 	return []word{external}
+}
+
+// disputeNumbers lowers the confidence of the words with digits.
+func disputeNumbers(words []word) {
+	for i := range words {
+		if hasDigit(words[i].text) {
+			words[i].conf = min(words[i].conf, disputedConfidence)
+		}
+	}
 }
 
 // joinWords returns words as one word, without spaces and with their lowest confidence.
