@@ -16,7 +16,6 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/intake"
@@ -89,7 +88,7 @@ func (n *Node) connectorServices() connect.Site {
 			return o.Body, err
 		},
 		SearchablePDF: func(ctx context.Context, id doc.ID) (connect.TempFile, error) {
-			return n.files().Open(ctx, id, rendition.PDF)
+			return n.files().OpenForStorage(ctx, id)
 		},
 		Upgrading: func() bool {
 			all := n.members.Control().Members()

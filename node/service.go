@@ -81,7 +81,7 @@ func (n *Node) content() content.Content {
 
 // files returns the service that exports documents as searchable PDF, text and Markdown files.
 func (n *Node) files() files.Service {
-	render := func(ctx context.Context, r doc.Record, format rendition.Format) (files.Content, error) {
+	render := func(ctx context.Context, r doc.Record, format rendition.Format) (files.Content, rendition.Info, error) {
 		return n.worker.Rendition(ctx, r, format)
 	}
 	return files.Service{Documents: n.record, Types: n.types.List, Render: render}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/extract"
 )
@@ -15,7 +16,12 @@ func (r *Reader) WriteRendition(ctx context.Context, w io.Writer, f rendition.Fo
 	if f != rendition.PDF || len(d.Reading.Pages) == 0 {
 		return rendition.Write(ctx, w, f, nil, d)
 	}
-	original, err := r.engine.OpenFile(ctx, in)
+	withoutPassword := in
+	withoutPassword.Password = ""
+	original, err := r.engine.OpenFile(ctx, withoutPassword)
+	if d.Encrypted = doc.DetailOf(err) == doc.DetailPassword; d.Encrypted {
+		original, err = r.engine.OpenFile(ctx, in)
+	}
 	if err != nil {
 		return rendition.Info{}, err
 	}

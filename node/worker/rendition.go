@@ -18,60 +18,60 @@ const slotsPerRendition = 4
 
 // Rendition returns a temporary file with a processed document as a searchable PDF, as text or as Markdown. The file is
 // complete, so a slow download holds no slot. The caller must close it.
-func (w *Worker) Rendition(ctx context.Context, r doc.Record, format rendition.Format) (blob.File, error) {
+func (w *Worker) Rendition(ctx context.Context, r doc.Record, format rendition.Format) (f blob.File, info rendition.Info, err error) {
 	select {
 	case w.renditionSlots <- struct{}{}:
 		defer func() { <-w.renditionSlots }()
 	case <-ctx.Done():
-		return nil, context.Cause(ctx)
+		return nil, info, context.Cause(ctx)
 	}
 	if _, encrypted := w.passwords.Load(r.ID); encrypted { // decrypted content never reaches the disk
 		var content bytes.Buffer
-		if err := w.writeRendition(ctx, &content, r, format); err != nil {
-			return nil, err
+		if info, err = w.writeRendition(ctx, &content, r, format); err != nil {
+			return nil, info, err
 		}
-		return memoryFile{bytes.NewReader(content.Bytes())}, nil
+		return memoryFile{bytes.NewReader(content.Bytes())}, info, nil
 	}
 	spool, err := blob.NewSpoolFile(w.cfg.SpoolDir)
 	if err != nil {
-		return nil, err
+		return nil, info, err
 	}
 	out := bufio.NewWriter(spool)
-	if err = w.writeRendition(ctx, out, r, format); err == nil {
+	if info, err = w.writeRendition(ctx, out, r, format); err == nil {
 		err = out.Flush()
 	}
 	if err == nil {
 		spool.Length, err = spool.Seek(0, io.SeekCurrent)
 	}
 	if err != nil {
-		return nil, errors.Join(err, spool.Close())
+		return nil, info, errors.Join(err, spool.Close())
 	}
-	return spool, nil
+	return spool, info, nil
 }
 
 // writeRendition writes a rendition from the original and its words, which are read again if no node has cached them.
-func (w *Worker) writeRendition(ctx context.Context, out io.Writer, r doc.Record, format rendition.Format) error {
+func (w *Worker) writeRendition(ctx context.Context, out io.Writer, r doc.Record, format rendition.Format) (info rendition.Info, err error) {
 	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
 	defer cancel()
 	defer w.cfg.Log.DropIfErased(r)
 	in, done, err := w.openInput(ctx, r)
 	if err != nil {
-		return err
+		return info, err
 	}
 	defer done()
 	words, err := w.PageText(ctx, r)
 	if err == nil {
 		document := rendition.Document{Reading: words, Result: r.Result, Title: r.Name, Part: r.Channel == fromBatch}
-		_, err = w.cfg.Reader.WriteRendition(ctx, out, format, in, document)
+		info, err = w.cfg.Reader.WriteRendition(ctx, out, format, in, document)
 	}
 	switch {
 	case doc.DetailOf(err) == doc.DetailPassword:
 		const message = "the file is encrypted, and this node does not have its password: reprocess the document with the password"
-		return &doc.Error{Code: doc.Conflict, Detail: doc.DetailPassword, Message: message}
+		return info, &doc.Error{Code: doc.Conflict, Detail: doc.DetailPassword, Message: message}
 	case errors.Is(err, context.DeadlineExceeded):
-		return doc.Unreadable(doc.DetailTimeout, "processing exceeded this node's time limit (limits.file_timeout); retry, or raise the limit", nil)
+		return info, doc.Unreadable(doc.DetailTimeout, "processing exceeded this node's time limit (limits.file_timeout); retry, or raise the limit", nil)
 	}
-	return err
+	return info, err
 }
 
 // memoryFile is a blob.File in memory.

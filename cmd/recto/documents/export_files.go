@@ -23,9 +23,10 @@ type filesOutcome struct {
 	Path    string         `json:"file"`
 	Files   int            `json:"files"`
 	Omitted []fileOmission `json:"omitted"`
+	Notes   []fileOmission `json:"notes,omitempty"`
 }
 
-// fileOmission is a document that an export of files left out.
+// fileOmission is a document that an export of files left out, or an exported file with a note.
 type fileOmission struct {
 	ID     string `json:"id"`
 	Name   string `json:"name"`
@@ -52,6 +53,9 @@ func exportFiles(ctx context.Context, s cli.Session, c *client.Client, request c
 	}
 	if err != nil {
 		return err
+	}
+	for _, o := range outcome.Notes {
+		_, _ = terminal.Fprintf(s.Err, "%s: note: %s\n", o.Name, o.Reason)
 	}
 	for _, o := range outcome.Omitted {
 		_, _ = terminal.Fprintf(s.Err, "Left out %s (%s): %s\n", o.Name, o.ID, o.Reason)
@@ -89,7 +93,7 @@ func (o *filesOutcome) saveFolder(in io.Reader) error {
 	}
 	defer folder.close()
 	return o.unpack(in, func(e files.Entry, content io.Reader) error {
-		if e.Name == files.ReportName { // it would outlive the next export into this folder
+		if e.Name == files.ReportName || e.Name == files.NotesName { // it would outlive the next export into this folder
 			return nil
 		}
 		staged, err := folder.stage(func(w io.Writer) error {
@@ -120,7 +124,8 @@ func (o *filesOutcome) unpack(in io.Reader, add func(files.Entry, io.Reader) err
 }
 
 func (o *filesOutcome) addEntry(e files.Entry, content io.Reader, add func(files.Entry, io.Reader) error) error {
-	if e.Name != files.ReportName {
+	list := map[string]*[]fileOmission{files.ReportName: &o.Omitted, files.NotesName: &o.Notes}[e.Name]
+	if list == nil {
 		o.Files++
 		return add(e, content)
 	}
@@ -131,7 +136,7 @@ func (o *filesOutcome) addEntry(e files.Entry, content io.Reader, add func(files
 	for line := range strings.Lines(string(report)) {
 		id, rest, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "\t")
 		name, reason, _ := strings.Cut(rest, "\t")
-		o.Omitted = append(o.Omitted, fileOmission{id, name, reason})
+		*list = append(*list, fileOmission{id, name, reason})
 	}
 	return add(e, strings.NewReader(string(report)))
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"io"
 	"path"
+	"strings"
 
 	"github.com/getkin/kin-openapi/openapi3"
 
@@ -80,7 +81,14 @@ func (h Files) download(r *api.Request) error {
 	}
 	r.SetHeader("Content-Type", export.Format.ContentType())
 	r.SetHeader("Content-Security-Policy", "default-src 'none'; sandbox")
-	r.SetDownloadName(path.Base(export.Pattern.Name(f.Record)))
+	name := path.Base(export.Pattern.Name(f.Record))
+	if f.Info.Decrypted && r.Query("name") == "" { // a browser shows no header
+		name = strings.TrimSuffix(name, ".pdf") + ".decrypted.pdf"
+	}
+	if f.Info.Note != "" {
+		r.SetHeader("Recto-Note", f.Info.Note)
+	}
+	r.SetDownloadName(name)
 	r.SendReader(struct {
 		io.Reader
 		io.Closer

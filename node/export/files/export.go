@@ -2,6 +2,7 @@ package files
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -16,6 +17,10 @@ import (
 // ReportName is the name of the last file of an export that left documents out. It has one line for each of them, with
 // the ID, the name of the original and the reason, separated by tabs.
 const ReportName = "_NOT-EXPORTED.txt"
+
+// NotesName is the name of a file like ReportName that lists the exported files with a note, such as that text may be
+// missing. Its lines have the name of the exported file.
+const NotesName = "_NOTES.txt"
 
 // pageSize is the number of records held in memory at a time.
 const pageSize = 50
@@ -39,7 +44,8 @@ type exporter struct {
 	service Service
 	out     Destination
 	names   filename.Set
-	report  strings.Builder
+
+	report, notes strings.Builder
 }
 
 // Write adds the file of each selected document to out, and closes out. A document without a file is listed in the
@@ -47,15 +53,22 @@ type exporter struct {
 func (s Service) Write(ctx context.Context, out Destination, export Export) error {
 	e := exporter{Export: export, service: s, out: out}
 	e.names.Claim(ReportName)
+	e.names.Claim(NotesName)
 	if err := e.addDocuments(ctx); err != nil {
 		return err
 	}
-	if report := e.report.String(); report != "" {
-		if err := out.Add(Entry{ReportName, int64(len(report)), time.Now()}, strings.NewReader(report)); err != nil {
-			return err
-		}
+	if err := errors.Join(e.addList(NotesName, e.notes.String()), e.addList(ReportName, e.report.String())); err != nil {
+		return err
 	}
 	return out.Close()
+}
+
+// addList adds a file with the given lines, if there are any.
+func (e *exporter) addList(name, lines string) error {
+	if lines == "" {
+		return nil
+	}
+	return e.out.Add(Entry{name, int64(len(lines)), time.Now()}, strings.NewReader(lines))
 }
 
 // addDocuments adds all selected documents. A query leaves out an archive, e-mail or split batch, whose parts are
@@ -99,7 +112,11 @@ func (e *exporter) addDocument(ctx context.Context, id doc.ID) error {
 	if err := e.Audit(ctx, id); err != nil {
 		return err
 	}
-	return e.out.Add(Entry{e.names.Claim(e.Pattern.Name(f.Record)), f.Size(), f.Record.ReceivedAt}, io.NewSectionReader(f, 0, f.Size()))
+	name := e.names.Claim(e.Pattern.Name(f.Record))
+	if f.Info.Note != "" {
+		fmt.Fprintf(&e.notes, "%s\t%s\t%s\n", id, name, f.Info.Note)
+	}
+	return e.out.Add(Entry{name, f.Size(), f.Record.ReceivedAt}, io.NewSectionReader(f, 0, f.Size()))
 }
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

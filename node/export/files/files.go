@@ -32,13 +32,14 @@ type Service struct {
 	Documents Documents
 	Types     func(context.Context) ([]doc.Type, error)
 	// Render derives the file of a processed document.
-	Render func(context.Context, doc.Record, rendition.Format) (Content, error)
+	Render func(context.Context, doc.Record, rendition.Format) (Content, rendition.Info, error)
 }
 
 // File is the exported file of a document. The caller must close it.
 type File struct {
 	Content
 	Record doc.Record
+	Info   rendition.Info
 }
 
 // ParsePattern parses a pattern of names for files in the given format. Errors: Invalid.
@@ -57,14 +58,25 @@ func (s Service) Open(ctx context.Context, id doc.ID, format rendition.Format) (
 	if err != nil {
 		return File{}, err
 	}
-	content, err := s.Render(ctx, rec, format)
+	content, info, err := s.Render(ctx, rec, format)
 	if _, gone := s.exportable(ctx, id); doc.CodeOf(gone) == doc.NotFound { // erased meanwhile
 		if err == nil {
 			_ = content.Close() // a temporary file
 		}
 		return File{}, gone
 	}
-	return File{content, rec}, err
+	return File{content, rec, info}, err
+}
+
+// OpenForStorage returns the searchable PDF of a document for a place that others can read, such as a bucket. It is like
+// Open, but returns Forbidden if the PDF would lack the password of the original.
+func (s Service) OpenForStorage(ctx context.Context, id doc.ID) (File, error) {
+	f, err := s.Open(ctx, id, rendition.PDF)
+	if err == nil && f.Info.Decrypted {
+		_ = f.Close() // held in memory
+		return File{}, doc.Errorf(doc.Forbidden, "the searchable PDF would lack the password of the original: download it from the document's page")
+	}
+	return f, err
 }
 
 // exportable returns the latest revision of a document, or the reason why the caller cannot have its file.

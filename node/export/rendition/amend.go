@@ -19,9 +19,13 @@ func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Inf
 	if err != nil {
 		return Info{}, explainPDFError(ctx, err)
 	}
-	taken, changed := s.filterPages(ctx, pages)
-	if ctx.Err() != nil {
-		return Info{}, context.Cause(ctx)
+	changed := false
+	if s.Part {
+		changed, err = pruneResources(ctx, file.Trailer["Root"])
+	}
+	taken := s.filterPages(ctx, pages)
+	if err != nil || ctx.Err() != nil {
+		return Info{}, explainPDFError(ctx, err)
 	}
 	if !changed && !gainsText {
 		return s.copyOriginal(w, "")
@@ -53,28 +57,24 @@ func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Inf
 	return Info{}, nil
 }
 
-// filterPages removes the hidden text of scanned pages, and the unused resources of a part. It returns the scans with the
-// words that remain on them.
-func (s *sourcePDF) filterPages(ctx context.Context, pages []pdf.Dict) (remaining map[int]scan, changed bool) {
-	remaining = map[int]scan{}
+// filterPages removes the hidden text of scanned pages. It returns the scans with the words that remain on them.
+func (s *sourcePDF) filterPages(ctx context.Context, pages []pdf.Dict) map[int]scan {
+	remaining := map[int]scan{}
 	for i, page := range pages {
 		found, isScan := s.scans[i]
-		isScan = isScan && len(s.Reading.Pages[i].Words) > 0
-		if !isScan && !s.Part || ctx.Err() != nil {
+		if !isScan || len(s.Reading.Pages[i].Words) == 0 || ctx.Err() != nil {
 			continue
 		}
-		f := contentFilter{budget: maxContentBytes, removesHidden: isScan, removesAll: isScan && found.isAllHidden}
+		f := contentFilter{budget: maxContentBytes, removesHidden: !found.keepsHidden, removesAll: found.isAllHidden}
 		if contents, resources, err := f.filter(page["Contents"], page["Resources"], false, 0); err == nil { // otherwise the page stays as it is
-			page["Contents"], page["Resources"], changed = contents, resources, changed || f.droppedGraphics
+			page["Contents"], page["Resources"] = contents, resources
 			if !f.keptHidden {
 				found.hidden = nil
 			}
 		}
-		if isScan {
-			remaining[i] = found
-		}
+		remaining[i] = found
 	}
-	return remaining, changed
+	return remaining
 }
 
 // withEntry returns a copy of a dictionary, which other pages may share, with one more entry.

@@ -22,9 +22,8 @@ type contentFilter struct {
 	removesHidden bool // remove text in invisibleMode
 	removesAll    bool // remove all text, because images cover it
 
-	sawText         bool
-	keptHidden      bool // hidden text remains, because visible text depends on its position
-	droppedGraphics bool // an unused image, form or pattern was removed
+	sawText    bool
+	keptHidden bool // hidden text remains, because visible text depends on its position
 }
 
 func showsText(op pdf.Operation) bool {
@@ -38,7 +37,7 @@ func (f *contentFilter) filter(contents, resources pdf.Object, invisible bool, d
 	if err != nil {
 		return nil, nil, err
 	}
-	used := f.selectResources(pdf.As[pdf.Dict](resources), operations)
+	used := selectResources(pdf.As[pdf.Dict](resources), collectNames(operations))
 	count := len(operations)
 	operations, forms := f.removeText(operations, invisible)
 	if len(operations) < count {
@@ -72,28 +71,15 @@ func (f *contentFilter) filterForm(form *pdf.Stream, inherited pdf.Object, invis
 	return &pdf.Stream{Dict: dict, Data: filtered.Data}, nil
 }
 
-// selectResources returns a copy of resources without the entries that no operation names.
-func (f *contentFilter) selectResources(resources pdf.Dict, operations []pdf.Operation) pdf.Dict {
+// collectNames returns the names among the operands of operations.
+func collectNames(operations []pdf.Operation) map[pdf.Name]bool {
 	named := map[pdf.Name]bool{}
 	for _, op := range operations {
 		for _, operand := range op.Operands {
 			named[pdf.As[pdf.Name](operand)] = true
 		}
 	}
-	used := withEntry(resources, "ProcSet", nil)
-	for _, kind := range []pdf.Name{"XObject", "Pattern", "Font", "Shading", "ExtGState"} {
-		all, entries := pdf.As[pdf.Dict](resources[kind]), pdf.Dict{}
-		for name := range named {
-			if all[name] != nil {
-				entries[name] = all[name]
-			}
-		}
-		f.droppedGraphics = f.droppedGraphics || len(entries) < len(all) && (kind == "XObject" || kind == "Pattern")
-		if delete(used, kind); len(entries) > 0 {
-			used[kind] = entries
-		}
-	}
-	return used
+	return named
 }
 
 // objectUse is an external object that content paints, and whether text is invisible wherever it does so.

@@ -2,6 +2,7 @@ package rendition_test
 
 import (
 	"bytes"
+	"compress/lzw"
 	"fmt"
 	"io"
 	"os"
@@ -203,6 +204,53 @@ func TestPartOmitsImagesOfOtherPages(t *testing.T) {
 	}
 }
 
+func TestPartOmitsImagesOfOtherPagesInAnySyntax(t *testing.T) {
+	d := documentOf(doc.Page{Source: doc.FromText})
+	d.Part = true
+	const content = "/A Do " + typedText
+	encoded := func(filter pdf.Name, data string) pdf.Dict {
+		return pdf.Dict{"Contents": &pdf.Stream{Dict: pdf.Dict{"Filter": filter}, Data: []byte(data)}}
+	}
+	var compressed bytes.Buffer
+	w := lzw.NewWriter(&compressed, lzw.MSB, 8) // the variants of LZW agree on short data
+	must(w.Write([]byte(content)))
+	must(0, w.Close())
+	const sharedResources = pdf.ID(1) // the first object of buildPDF
+	appearance := &pdf.Stream{Data: []byte("0 0 5 5 re f"), Dict: pdf.Dict{"BBox": pdf.Array{0, 0, 9, 9}, "Resources": sharedResources}}
+	heir := &pdf.Stream{Data: []byte(content), Dict: pdf.Dict{"Subtype": pdf.Name("Form"), "BBox": pdf.Array{0, 0, 600, 800}}}
+	image := func(comment string) *pdf.Stream {
+		return &pdf.Stream{Data: []byte(comment), Dict: pdf.Dict{"Subtype": pdf.Name("Image"), "Filter": pdf.Name("DCTDecode")}}
+	}
+	for name, original := range map[string][]byte{
+		"invalid number": buildPDF(nil, nil, content+" --0.5 w"),
+		"hexadecimal":    buildPDF(encoded("ASCIIHexDecode", fmt.Sprintf("% x>", content)), nil, ""),
+		"LZW":            buildPDF(encoded("LZWDecode", compressed.String()), nil, ""),
+		"annotation":     buildPDF(pdf.Dict{"Annots": pdf.Array{pdf.Dict{"Subtype": pdf.Name("Stamp"), "AP": pdf.Dict{"N": appearance}}}}, nil, content),
+		"inherited":      buildPDF(pdf.Dict{"Resources": pdf.Dict{"XObject": pdf.Dict{"A": image("image A"), "B": image("image B"), "X": heir}}}, nil, "/X Do"),
+	} {
+		if file, _ := write(t, rendition.PDF, input(original), d); !bytes.Contains(file, []byte("image A")) || bytes.Contains(file, []byte("image B")) {
+			t.Errorf("%s: want the painted image, and no other", name)
+		}
+	}
+	undecodable := input(buildPDF(encoded("RunLengthDecode", "\x00q\x80"), nil, ""))
+	if _, err := must(openEngines()).WriteRendition(t.Context(), io.Discard, rendition.PDF, undecodable, d); doc.DetailOf(err) != doc.DetailDamaged {
+		t.Errorf("a part whose images cannot be checked: %v", err)
+	}
+}
+
+func TestHiddenTextStaysWhereRectoCannotReadTheScript(t *testing.T) {
+	original := buildPDF(nil, nil, paintScan+"/Layer Do")
+	for name, words := range map[string][]doc.Word{"no words": nil, "the same words": line(100, 100, "Total"), "other words": line(100, 900, "12.50 EUR")} {
+		page := scannedPage(words)
+		page.AddWarnings(doc.NewWarning(doc.WarnRecogniserFailed, "stopped"))
+		file, _ := write(t, rendition.PDF, input(original), documentOf(page))
+		text := runTool(t, "pdftotext", file, "-", "-")
+		if !strings.Contains(text, "Tota1") || strings.Contains(text, "Total") || strings.Contains(text, "12.50") != (name == "other words") {
+			t.Errorf("%s: got %q", name, text)
+		}
+	}
+}
+
 func TestEncryptedScanNeedsItsPassword(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "scan.pdf")
 	if err := os.WriteFile(path, buildPDF(nil, nil, paintScan), 0o600); err != nil {
@@ -215,8 +263,19 @@ func TestEncryptedScanNeedsItsPassword(t *testing.T) {
 	}
 	in.Password = "secret"
 	file, info := write(t, rendition.PDF, in, d)
-	if !info.PDFA || !bytes.Contains(file, newJPEG("image A", 1)) {
+	if !info.PDFA || !info.Decrypted || !strings.Contains(info.Note, "password") || !bytes.Contains(file, newJPEG("image A", 1)) {
 		t.Errorf("got %+v, or not the original image", info)
+	}
+	in = input(buildPDF(nil, nil, paintScan))
+	in.Password = "not needed"
+	if _, info := write(t, rendition.PDF, in, d); info.Decrypted {
+		t.Error("a file without a password counts as decrypted")
+	}
+}
+
+func TestPanicBecomesAnError(t *testing.T) {
+	if _, err := rendition.Write(t.Context(), io.Discard, rendition.PDF, nil, documentOf(scannedPage(total))); doc.DetailOf(err) != doc.DetailDamaged {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -5,7 +5,6 @@
 package rendition
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -53,18 +52,26 @@ type Document struct {
 	Title   string      // for the metadata of a PDF/A file; may be empty
 	// Part reports that the original was split from a batch, and may therefore hold unused resources of other pages.
 	Part bool
+	// Encrypted reports that the original can be opened only with a password.
+	Encrypted bool
 }
 
 // Info describes a rendition that was written.
 type Info struct {
 	PDFA      bool   // the file conforms to PDF/A-2b, and declares it
 	Unchanged bool   // the file is a copy of the original PDF
+	Decrypted bool   // the original needs a password, and the PDF does not
 	Note      string // why the file differs from what a user may expect; usually empty
 }
 
 // Write writes a rendition of d. original is the opened file that d was read from; it may be nil unless f is PDF.
 // After an error, the caller must discard what was written.
 func Write(ctx context.Context, w io.Writer, f Format, original *decode.File, d Document) (info Info, err error) {
+	defer func() {
+		if p := recover(); p != nil { // a bucket's background task would otherwise crash the node, also after each restart
+			info, err = Info{}, doc.Unreadable(doc.DetailDamaged, damagedMessage, fmt.Errorf("panic: %v", p))
+		}
+	}()
 	if len(d.Reading.Pages) == 0 {
 		return Info{}, doc.Errorf(doc.Invalid, "the file has no pages to convert: download the original or export its data instead")
 	}
@@ -79,7 +86,11 @@ func Write(ctx context.Context, w io.Writer, f Format, original *decode.File, d 
 	if err != nil {
 		return Info{}, err
 	}
-	info.Note = cmp.Or(describeLoss(d), info.Note)
+	notes := []string{describeLoss(d), info.Note}
+	if info.Decrypted = d.Encrypted && f == PDF && !info.Unchanged; info.Decrypted {
+		notes = append(notes, "unlike the original, this PDF has no password")
+	}
+	info.Note = strings.Join(slices.DeleteFunc(notes, func(note string) bool { return note == "" }), "; ")
 	return info, nil
 }
 
@@ -87,11 +98,16 @@ func unknownFormat(name string) error {
 	return doc.Errorf(doc.Invalid, "unknown format %q: use pdf, text or markdown", name)
 }
 
+// isIncomplete reports whether a page has text that was not read.
+func isIncomplete(p doc.Page) bool {
+	return p.HasWarning(doc.WarnPageUnreadable) || p.HasWarning(doc.WarnUnsupportedScript) || p.HasWarning(doc.WarnRecogniserFailed)
+}
+
 // describeLoss returns a note about content that a rendition of d may lack, or "".
 func describeLoss(d Document) string {
 	for i, p := range d.Reading.Pages {
-		if p.HasWarning(doc.WarnPageUnreadable) || p.HasWarning(doc.WarnUnsupportedScript) || p.HasWarning(doc.WarnRecogniserFailed) {
-			return fmt.Sprintf("page %d could not be read completely, so some text is missing", i+1)
+		if isIncomplete(p) {
+			return fmt.Sprintf("page %d could not be read completely, so text may be missing", i+1)
 		}
 	}
 	if d.Result != nil && slices.ContainsFunc(d.Result.AllWarnings(), func(w doc.Warning) bool {

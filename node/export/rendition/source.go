@@ -30,6 +30,7 @@ type sourcePDF struct {
 type scan struct {
 	visible, hidden []doc.Box // the usable words that the page already has, in the pixels of its upright image
 	isAllHidden     bool      // the page has text, and shows none of it
+	keepsHidden     bool      // the hidden text may hold words that Recto could not read, so it counts as visible
 }
 
 func (s *sourcePDF) write(ctx context.Context, w io.Writer) (Info, error) {
@@ -70,12 +71,14 @@ func (s *sourcePDF) copyOriginal(w io.Writer, note string) (Info, error) {
 	return Info{Unchanged: true, Note: note}, err
 }
 
+const damagedMessage = "the PDF is too large or too damaged to add a text layer: download the original instead"
+
 // explainPDFError returns the error for a PDF that PDFium could read, but not write again.
 func explainPDFError(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	return doc.Unreadable(doc.DetailDamaged, "the PDF is too large or too damaged to add a text layer: download the original instead", err)
+	return doc.Unreadable(doc.DetailDamaged, damagedMessage, err)
 }
 
 // findScans sets s.scans. A page that OCR has read is no scan if its visible text already holds most of the words.
@@ -94,6 +97,7 @@ func (s *sourcePDF) findScans(ctx context.Context) error {
 			return explainPDFError(ctx, err)
 		}
 		found := scan{isAllHidden: len(source.Words) > 0}
+		isComplete := len(page.Words) > 0 && !isIncomplete(page) && !page.HasWarning(doc.WarnScriptSkipped)
 		for _, w := range source.Words {
 			found.isAllHidden = found.isAllHidden && w.Invisible
 			switch box := toPixels(w.Box, source, page); {
@@ -103,6 +107,9 @@ func (s *sourcePDF) findScans(ctx context.Context) error {
 			default:
 				found.visible = append(found.visible, box)
 			}
+		}
+		if !isComplete && len(found.hidden) > 0 {
+			found = scan{visible: slices.Concat(found.visible, found.hidden), keepsHidden: true}
 		}
 		if len(found.visible) == 0 || 2*len(withoutWordsAt(page.Words, found.visible)) > len(page.Words) {
 			s.scans[i] = found
@@ -145,7 +152,7 @@ func withoutWordsAt(words []doc.Word, boxes []doc.Box) []doc.Word {
 func (s *sourcePDF) forEachBody(ctx context.Context, visit func(page doc.Page, body pageBody, width, height float64) error) error {
 	for i, page := range s.Reading.Pages {
 		file, source, err := s.copyPage(ctx, i)
-		if err != nil {
+		if err != nil || s.scans[i].keepsHidden {
 			return errors.Join(errNotArchivable, err)
 		}
 		body, err := conformPage(source, s.scans[i].isAllHidden)

@@ -9,7 +9,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition/blocks"
+	"github.com/recto-edge/recto/node/extract/ocr/ticks"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -25,7 +27,10 @@ func writeText(ctx context.Context, w io.Writer, f Format, d Document) error {
 			return context.Cause(ctx)
 		}
 		var texts []string
-		for _, b := range blocks.Arrange(page, d.Result) {
+		if slices.ContainsFunc(page.Ticks, func(t doc.Tick) bool { return t.On }) { // the answers of a form
+			page = ticks.MergeIntoWords(doc.Reading{Pages: []doc.Page{page}}).Pages[0]
+		}
+		for _, b := range append(blocks.Arrange(page, d.Result), arrangeOverlays(page)...) {
 			texts = append(texts, format(b)+"\n")
 		}
 		if i > 0 {
@@ -34,6 +39,25 @@ func writeText(ctx context.Context, w io.Writer, f Format, d Document) error {
 		fmt.Fprint(out, strings.Join(texts, "\n"))
 	}
 	return out.Flush()
+}
+
+// arrangeOverlays returns a paragraph for each stamp, watermark and annotation that is legible and not among the page's words.
+func arrangeOverlays(page doc.Page) (out []blocks.Block) {
+	var known strings.Builder // without spaces, because OCR and a text layer divide words differently
+	for _, w := range page.Words {
+		known.WriteString(w.Text)
+	}
+	isUnclear := func(word string) bool {
+		return slices.ContainsFunc(page.Marks, func(m doc.Mark) bool { return slices.Contains(m.Unclear, word) })
+	}
+	for _, overlay := range page.Overlays {
+		words := slices.DeleteFunc(blocks.SplitWords(overlay), isUnclear)
+		if joined := strings.Join(words, ""); !strings.Contains(known.String(), joined) {
+			known.WriteString(joined)
+			out = append(out, blocks.Block{Lines: [][]blocks.Cell{{{{Text: strings.Join(words, " ")}}}}})
+		}
+	}
+	return out
 }
 
 // joinCells returns the lines of b, whose cells are passed through escape and joined with separator.

@@ -64,10 +64,14 @@ func Arrange(page doc.Page, result *doc.Result) []Block {
 	return a.arrangeColumns(text.Rows, 0)
 }
 
+// SplitWords returns the words of text in valid UTF-8, without control characters.
+func SplitWords(text string) []string {
+	return strings.FieldsFunc(strings.ToValidUTF8(text, "\ufffd"), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) })
+}
+
 func cleanWords(words []doc.Word) (clean []doc.Word) {
 	for _, w := range words {
-		fields := strings.FieldsFunc(strings.ToValidUTF8(w.Text, "\ufffd"), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) })
-		if w.Text = strings.Join(fields, " "); w.Text != "" {
+		if w.Text = strings.Join(SplitWords(w.Text), " "); w.Text != "" {
 			clean = append(clean, w)
 		}
 	}

@@ -4,43 +4,82 @@ import (
 	"bytes"
 	"compress/zlib"
 	"encoding/ascii85"
+	"encoding/hex"
+	"errors"
 	"fmt"
 	"io"
 	"regexp"
+
+	"golang.org/x/image/tiff/lzw"
 )
 
-// Decode returns the data of a stream without its Flate and ASCII85 filters. It returns an error for other filters, and
-// for more than limit bytes.
+// Decode returns the data of a stream without its Flate, LZW and ASCII filters. It returns an error for other filters, and
+// for more than limit bytes. Like PDF viewers, it accepts compressed data whose end or checksum is missing.
 func (s *Stream) Decode(limit int) ([]byte, error) {
 	for _, parameters := range List(s.Dict["DecodeParms"]) {
-		if As[int](As[Dict](parameters)["Predictor"]) > 1 {
-			return nil, fmt.Errorf("decode a stream with a predictor: %w", ErrSyntax)
+		if d := As[Dict](parameters); As[int](d["Predictor"]) > 1 || Resolve(d["EarlyChange"]) == Object(0) {
+			return nil, fmt.Errorf("decode a stream with unusual parameters: %w", ErrSyntax)
 		}
 	}
 	data := s.Data
 	for _, filter := range List(s.Dict["Filter"]) {
-		var r io.Reader
-		var err error
-		switch name := As[Name](filter); name {
-		case "FlateDecode":
-			r, err = zlib.NewReader(bytes.NewReader(data))
-		case "ASCII85Decode":
-			data, _, _ = bytes.Cut(data, []byte("~"))
-			r = ascii85.NewDecoder(bytes.NewReader(data))
-		default:
-			err = fmt.Errorf("filter %s: %w", name, ErrSyntax)
-		}
-		if err == nil {
+		r, err := newDecoder(As[Name](filter), data)
+		if data = nil; err == nil {
 			data, err = io.ReadAll(io.LimitReader(r, int64(limit)+1))
 		}
-		if err != nil {
+		if err != nil && !errors.Is(err, zlib.ErrChecksum) && !errors.Is(err, io.ErrUnexpectedEOF) {
 			return nil, fmt.Errorf("decode a stream: %w", err)
+		}
+		if len(data) > limit {
+			break
 		}
 	}
 	if len(data) > limit {
 		return nil, fmt.Errorf("decode a stream of more than %d bytes: %w", limit, ErrSyntax)
 	}
 	return data, nil
+}
+
+func newDecoder(filter Name, data []byte) (io.Reader, error) {
+	switch filter {
+	case "FlateDecode":
+		return zlib.NewReader(bytes.NewReader(data))
+	case "LZWDecode":
+		return lzw.NewReader(bytes.NewReader(data), lzw.MSB, 8), nil
+	case "ASCII85Decode":
+		data, _, _ = bytes.Cut(data, []byte("~"))
+		return ascii85.NewDecoder(bytes.NewReader(data)), nil
+	case "ASCIIHexDecode":
+		data, _, _ = bytes.Cut(data, []byte(">"))
+		return hex.NewDecoder(bytes.NewReader(append(bytes.Join(bytes.Fields(data), nil), '0'))), nil // the zero completes an odd number of digits
+	}
+	return nil, fmt.Errorf("filter %s: %w", filter, ErrSyntax)
+}
+
+// joinContent returns the decoded data of contents, a stream or an array of streams. It subtracts the decoded size from
+// budget, and returns an error if the size exceeds the budget.
+func joinContent(contents Object, budget *int) (content []byte, err error) {
+	for _, o := range List(contents) {
+		if s := As[*Stream](o); s != nil {
+			data, err := s.Decode(*budget)
+			if err != nil {
+				return nil, err
+			}
+			content, *budget = append(append(content, data...), '\n'), *budget-len(data)-1
+		}
+	}
+	return content, nil
+}
+
+// VisitNames calls visit for everything in contents that may be a name. Unlike ParseContent, it accepts any syntax.
+func VisitNames(contents Object, budget *int, visit func(Name)) (err error) {
+	var p parser
+	for p.data, err = joinContent(contents, budget); p.at < len(p.data); {
+		if p.at++; p.data[p.at-1] == '/' {
+			visit(unescapeName(p.word()))
+		}
+	}
+	return err
 }
 
 // Operation is an operator of a content stream with its operands. An inline image is the operator EI, with a Literal
@@ -64,14 +103,8 @@ var inlineImageEnd = regexp.MustCompile(`[\s>]EI(?:\s|$)`)
 // budget, and returns an error if the size exceeds the budget.
 func ParseContent(contents Object, budget *int) (operations []Operation, err error) {
 	var p parser
-	for _, o := range List(contents) {
-		if s := As[*Stream](o); s != nil {
-			data, err := s.Decode(*budget)
-			if err != nil {
-				return nil, err
-			}
-			p.data, *budget = append(append(p.data, data...), '\n'), *budget-len(data)-1
-		}
+	if p.data, err = joinContent(contents, budget); err != nil {
+		return nil, err
 	}
 	var operands Array
 	for {

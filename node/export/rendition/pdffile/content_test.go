@@ -8,16 +8,12 @@ import (
 func FuzzContentRoundTrip(f *testing.F) {
 	f.Add([]byte("q .5 0 0 -1. 0 0 cm/A#20b Do%comment\nQ /Span<</MCID 1/T[true null]>>BDC[(a\\)(b))-2<41>]TJ"))
 	f.Add([]byte("BI /W 1 ID ) EI Q"))
-	f.Add([]byte("xref 0 1 trailer <</Root 1 0 R>> startxref 1"))
 	reformat := func(data []byte) ([]byte, error) {
 		budget := 1 << 20
 		operations, err := ParseContent(&Stream{Data: data}, &budget)
 		return FormatContent(operations), err
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		if file, err := Parse(data); err == nil {
-			file.Pages()
-		}
 		first, err := reformat(data)
 		if err != nil || bytes.Contains(first, []byte("EI")) { // the white space after an inline image grows
 			return

@@ -76,14 +76,18 @@ func (f *File) load(number int) Object {
 // Pages returns the dictionaries of the pages. It moves the attributes that a page inherits into its dictionary.
 func (f *File) Pages() (pages []Dict) {
 	seen := map[Ref]bool{}
+	isRepeated := func(o Object) bool {
+		ref, isRef := o.(Ref)
+		repeated := isRef && seen[ref]
+		seen[ref] = true
+		return repeated
+	}
 	var visit func(o Object, parent Dict, depth int)
 	visit = func(o Object, parent Dict, depth int) {
-		ref, _ := o.(Ref)
 		node := As[Dict](o)
-		if node == nil || depth > maxNesting || seen[ref] && ref.file != nil {
+		if node == nil || depth > maxNesting || isRepeated(o) || isRepeated(node["Kids"]) {
 			return
 		}
-		seen[ref] = true
 		for _, key := range []Name{"Resources", "MediaBox", "CropBox", "Rotate"} {
 			if node[key] == nil && parent[key] != nil {
 				node[key] = parent[key]
