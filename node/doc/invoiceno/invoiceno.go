@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/lookalike"
 )
 
 // Number is an invoice number as a document states it. Only e-invoices state the series separately.
@@ -52,7 +53,7 @@ func (k Keys) Match(other Keys) bool {
 }
 
 // Keys returns the forms that match the same number with other separators, case or zero padding, or without its
-// series. Letters that OCR confuses with digits also match.
+// series. Letters that OCR confuses with digits also match, and so do letters of the same shape in other alphabets.
 func (n Number) Keys() Keys {
 	whole := n.String()
 	switch {
@@ -110,7 +111,12 @@ func spellings(number string) []string {
 	if flat == "" {
 		return nil
 	}
-	return appendKey([]string{flat}, Unpadded(number))
+	keys := appendKey([]string{flat}, Unpadded(number))
+	if upper := strings.ToUpper(number); lookalike.Fold(upper) != upper {
+		folded := lookalike.Fold(upper)
+		keys = appendKey(appendKey(keys, doc.NumberKey(folded)), Unpadded(folded))
+	}
+	return keys
 }
 
 func appendKey(keys []string, key string) []string {

@@ -22,6 +22,10 @@ func TestMatch(t *testing.T) {
 		{"RE20260077", "RE-2026-77", true, true},
 		{"RE0077", "RE-77", true, true},
 		{"RE-2O26-OO77", "RE-2026-0077", true, true},
+		{"HX-410", "НХ-410", true, true},  // Cyrillic
+		{"ΗΧ-0410", "нх 410", true, true}, // Greek and Cyrillic
+		{"СО-410", "C0410", true, true},
+		{"ΤΔΑ-410", "TAA-410", false, false},
 		{"RE-100", "RE-10", false, false},
 		{"RE-101", "RE-110", false, false},
 		{"7-01-12", "7-11-02", false, false},

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
+	"github.com/recto-edge/recto/node/doc/lookalike"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -103,6 +104,7 @@ func (p invoiceFacts) sameNumber(o invoiceFacts) bool {
 		return false
 	}
 	equal := func(a, b string) bool {
+		a, b = lookalike.Fold(strings.ToUpper(a)), lookalike.Fold(strings.ToUpper(b))
 		return stripNumber(a) == stripNumber(b) || invoiceno.Unpadded(a) == invoiceno.Unpadded(b)
 	}
 	return p.numberFromOCR || o.numberFromOCR || equal(p.Number, o.Number) || equal(p.number().String(), o.number().String())

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/doc/lookalike"
 )
 
 // IndexVersion identifies the output of IndexText. An index that was built with another version must be rebuilt.
@@ -17,6 +19,7 @@ const IndexVersion = 2
 //	Haft- pflicht          haftpflicht
 //	KB-2026-4400           kb20264400, 20264400
 //	0004711, RE4711        4711
+//	НХ-410 (Cyrillic)      hx 410
 //	Dachrinnenreinigung    the end of the word, reversed, so that a prefix search finds "reinigung"
 //
 // Two spaces precede each spelling, so no phrase matches across spellings.
@@ -100,6 +103,9 @@ func (d *deriver) deriveWord(word []byte, at span, isNew bool) {
 	d.deriveFolded(word, at, isNew)
 	if !slices.ContainsFunc(word, func(c byte) bool { return c >= utf8.RuneSelf }) {
 		return
+	}
+	if latin := lookalike.Fold(string(word)); latin != string(word) && bytes.ContainsAny(word, "0123456789") {
+		d.deriveFolded([]byte(latin), at, true)
 	}
 	lower := strings.ToLower(string(word))
 	if expanded := expandUmlauts.Replace(lower); expanded != lower {

@@ -1,9 +1,10 @@
 package alphabet
 
 import (
-	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/recto-edge/recto/node/doc/lookalike"
 )
 
 // Confidences by which OCR passes its findings about a word on to the acceptance of values.
@@ -11,9 +12,6 @@ const (
 	ConfirmedSpelling = 0.9 // from here on, the letters of an identifier count as read reliably
 	BesideUnread      = 0.6 // the most for a word on a line whose other words could not be read
 )
-
-// lookalikes holds the sets of Latin, Greek and Cyrillic letters that have the same shape.
-var lookalikes = strings.Fields("AΑА BΒВ CС EΕЕ HΗН IΙІ JЈ KΚК MΜМ NΝ OΟО PΡР SЅ TΤТ XΧХ YΥУ ZΖ ΓГ ΛЛ ΠП ΦФ ΔД aа cс eе iі oοо pρр vν xх yу")
 
 var letters = map[Script]*unicode.RangeTable{Latin: unicode.Latin, Greek: unicode.Greek, Cyrillic: unicode.Cyrillic}
 
@@ -28,11 +26,9 @@ func (s Script) Letter(r rune) (rune, bool) {
 	if s.HasLetter(r) {
 		return r, true
 	}
-	if i := slices.IndexFunc(lookalikes, func(set string) bool { return strings.ContainsRune(set, r) }); i >= 0 {
-		for _, other := range lookalikes[i] {
-			if s.HasLetter(other) {
-				return other, true
-			}
+	for _, other := range lookalike.Set(r) {
+		if s.HasLetter(other) {
+			return other, true
 		}
 	}
 	return r, false
