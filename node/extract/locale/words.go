@@ -17,10 +17,12 @@ var asciiSpellings = map[rune]string{
 	'ý': "y", 'ž': "z", 'ź': "z", 'ż': "z",
 }
 
-// letterVariants maps letters of other scripts to patterns for their spellings. Greek capitals have no accents.
+// letterVariants maps letters of other scripts to patterns for their spellings. Greek capitals have no accents, and
+// OCR misses Thai tone marks above vowels.
 var letterVariants = map[rune]string{
 	'ά': "[άα]", 'έ': "[έε]", 'ή': "[ήη]", 'ί': "[ίι]", 'ό': "[όο]", 'ύ': "[ύυ]", 'ώ': "[ώω]", 'ϊ': "[ϊι]", 'ё': "[ёе]",
 	'أ': "[أا]", 'إ': "[إا]", 'آ': "[آا]", 'ة': "[ةه]", 'ي': "[يىی]", 'ى': "[يى]", '"': `["״”“'׳]{1,2}`,
+	'\u0e48': "\u0e48?", '\u0e49': "\u0e49?", '\u0e4a': "\u0e4a?", '\u0e4b': "\u0e4b?",
 }
 
 // wordExpr is a word as a regular expression, without its word boundaries.

@@ -28,7 +28,7 @@ func IsAlnum(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 func IsDigit(r rune) bool { return r >= '0' && r <= '9' }
 
 // Squash returns only the letters and digits of s, in lower case and without accents. Labels and keywords are
-// compared in this form. Digits become ASCII, and the marks that are part of a word's spelling stay.
+// compared in this form. Digits become ASCII, and vowel and voicing marks stay.
 func Squash(s string) string {
 	var buffer [64]byte
 	out := buffer[:0]

@@ -62,6 +62,8 @@ func squashRune(r rune) rune {
 		return 'ك'
 	case 'ـ': // only stretches a word
 		return -1
+	case '\u0e48', '\u0e49', '\u0e4a', '\u0e4b': // Thai tone marks, which OCR misses above vowels
+		return -1
 	}
 	if IsAlnum(r) || isSpellingMark(r) {
 		return digits.ASCII(r)

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
@@ -176,20 +178,25 @@ func keySpan(rw *layout.Row, i int) layout.Span {
 	return layout.Span{From: from, To: i + 1}
 }
 
+// firstScriptMark is the first combining mark that belongs to one script, such as a Thai vowel.
+const firstScriptMark = '\u0483'
+
 // slugOf makes a field name of a key, or "" where the key can be none: its words in lower case, with
 // "_" between them, without the numbers before and behind.
 func slugOf(key string) string {
 	form := value.Squash(key)
 	d, l := value.Counts(form)
-	if l < 2 || len(form) > maxKey || d > l {
+	if l < 2 || utf8.RuneCountInString(form) > maxKey || d > l {
 		return ""
 	}
-	parts := strings.FieldsFunc(strings.ToLower(key), func(r rune) bool { return !value.IsAlnum(r) })
+	parts := strings.FieldsFunc(strings.ToLower(key), func(r rune) bool { return !value.IsAlnum(r) && (r < firstScriptMark || !unicode.IsMark(r)) })
 	for i, p := range parts {
-		parts[i] = value.Squash(p)
+		if first, _ := utf8.DecodeRuneInString(p); !unicode.Is(unicode.Thai, first) { // Squash removes tone marks
+			parts[i] = value.Squash(p)
+		}
 	}
 	s := strings.Trim(strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "_"), "_0123456789")
-	return s[:min(len(s), maxName)]
+	return string([]rune(s)[:min(utf8.RuneCountInString(s), maxName)])
 }
 
 // valueOf gives what stands right of the key up to the next key, else the cell below. What a typewriter put into a printed

@@ -19,3 +19,12 @@ func TestKeyBesideTypedValue(t *testing.T) {
 		t.Errorf("%+v", fs)
 	}
 }
+
+func TestKeysInOtherScripts(t *testing.T) {
+	t.Parallel()
+	for key, name := range map[string]string{"สีสินค้า": "สีสินค้า", "Наименование получателя платежа": "наименование_получателя_платежа"} {
+		if fs := fields.Pick(papertest.Lines(key+": A17"), doc.Type{OpenKeys: true}); papertest.Field(fs, name).Value != "A17" {
+			t.Errorf("no field %s in %+v", name, fs)
+		}
+	}
+}
