@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -22,10 +21,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	fs.StringVar(&o.Type, "type", "", "document type, such as invoice, receipt, identity, generic or a type from --types (default: detected)")
 	fs.StringVar(&o.TypesDir, "types", "", "`folder` with additional document type definitions (*.json)")
 	fs.StringVar(&o.Password, "password", "", "password for encrypted files")
-	fs.Func("languages", "`codes` of the languages of scans, such as el,en; some scripts need Tesseract (default: Latin, Chinese and Japanese)", func(list string) error {
-		o.Languages = append(o.Languages, strings.Fields(strings.ReplaceAll(list, ",", " "))...)
-		return nil
-	})
+	cli.LanguagesVar(fs, &o.Languages)
 	fs.IntVar(&o.Workers, "workers", 0, "number of files to process concurrently (default: one per core)")
 	fs.BoolVar(&o.Words, "words", false, "with --json: also print the words of every page")
 	fs.StringVar(&o.Site, "site", "", "JSON `file` with your own companies, which are never taken for the seller and whose country is the default")

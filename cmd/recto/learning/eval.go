@@ -19,6 +19,7 @@ func runEval(ctx context.Context, s cli.Session, args []string) error {
 	fs.BoolVar(&o.Rasterise, "rasterise", false, "use only OCR on the page images, ignoring text layers and attachments")
 	fs.IntVar(&o.Limit, "limit", 0, "process only the first N files")
 	fs.StringVar(&o.Only, "only", "", "score only documents whose label record matches KEY=VALUE; with --folds, the others are still used for training")
+	cli.LanguagesVar(fs, &o.Languages)
 	fs.IntVar(&o.Workers, "workers", 0, "number of files to process concurrently (default: one per core)")
 	fs.StringVar(&o.Readings, "readings", "", "`folder` in which to cache the recognised words for later runs")
 	fs.StringVar(&o.Answers, "answers", "", "write each document's result to this `file` as JSON Lines; builds with the same results write identical files")

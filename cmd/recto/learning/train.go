@@ -24,6 +24,7 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	fs.BoolVar(&o.Rasterise, "rasterise", false, "use only OCR on the page images, ignoring text layers and attachments")
 	fs.StringVar(&o.Group, "group", "", "key in the label records that names the supplier (default: vendor)")
 	fs.StringVar(&o.Readings, "readings", "", "`folder` in which to cache the recognised words for later runs")
+	cli.LanguagesVar(fs, &o.Languages)
 	fs.IntVar(&o.Workers, "workers", 0, "number of files to process concurrently (default: one per core)")
 	fs.StringVar(&o.Out, "out", "", "path of the model `file` to write (required)")
 	licences := fs.String("licence", "", "comma-separated licences of the training documents, for the model card")

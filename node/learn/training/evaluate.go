@@ -49,6 +49,8 @@ type EvalOptions struct {
 	// Readings is a directory that caches page text between runs, so that only field extraction is repeated while
 	// the OCR model is unchanged. If empty, nothing is cached.
 	Readings string
+	// Languages are the codes of the languages expected in scans; see reader.Config.
+	Languages []string
 	// Answers is an output file for each document's result, one JSON object per line in label order, for comparing
 	// two builds. If empty, none is written.
 	Answers string
@@ -98,7 +100,7 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 	if err != nil {
 		return report, err
 	}
-	r, err := reader.Open(reader.Config{Parallel: reader.Workers(o.Workers), SavedWords: o.Readings})
+	r, err := reader.Open(reader.Config{Parallel: reader.Workers(o.Workers), SavedWords: o.Readings, Languages: o.Languages})
 	if err != nil {
 		return report, err
 	}

@@ -29,6 +29,8 @@ type TrainOptions struct {
 	Readings  string // directory that caches page text; empty: none
 	Workers   int    // 0: one per core
 	Out       string // output file for the model
+	// Languages are the codes of the languages expected in scans; see reader.Config.
+	Languages []string
 	// Licences lists the licences to record in the model's metadata.
 	Licences []string
 	// MadeAt is the creation time to record in the model's metadata.
@@ -60,7 +62,7 @@ func Train(ctx context.Context, dirs []string, o TrainOptions) (TrainResult, err
 	if err != nil {
 		return TrainResult{}, err
 	}
-	r, err := reader.Open(reader.Config{Parallel: reader.Workers(o.Workers), SavedWords: o.Readings})
+	r, err := reader.Open(reader.Config{Parallel: reader.Workers(o.Workers), SavedWords: o.Readings, Languages: o.Languages})
 	if err != nil {
 		return TrainResult{}, err
 	}
