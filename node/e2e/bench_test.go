@@ -79,7 +79,7 @@ func TestP1(t *testing.T) {
 	for turn := range turns {
 		run := []func(){
 			func() {
-				took, worked := rectoReads(t, files)
+				took, worked := rectoReads(t, "", files)
 				recto, ours = append(recto, took), append(ours, worked)
 			},
 			func() {
@@ -157,10 +157,11 @@ func (p *process) worked() time.Duration {
 }
 
 // rectoReads gives the time from the first upload until the last document is
-// settled, on a fresh node that has read one document before, and its processor time.
-func rectoReads(t *testing.T, files []string) (took, worked time.Duration) {
+// settled, on a fresh node that has read one document before, and its processor time. For bin, see process.
+func rectoReads(t *testing.T, bin string, files []string) (took, worked time.Duration) {
 	t.Helper()
 	p := newProcess(t)
+	p.bin = bin
 	p.start()
 	p.ready()
 	warm, ok := p.upload("warm.pdf", mustRead(t, "../../packaging/samples/e-invoice.pdf"))

@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -24,6 +25,7 @@ import (
 // process is the built binary running as a node.
 type process struct {
 	t    *testing.T
+	bin  string // the binary to run; empty: this build
 	data string
 	addr string
 	peer string // address for other nodes; empty: as configured
@@ -110,7 +112,7 @@ func (p *process) start() {
 	if p.conf != "" {
 		args = append(args, "--config", p.conf)
 	}
-	p.cmd = exec.Command(bin, args...)
+	p.cmd = exec.Command(cmp.Or(p.bin, bin), args...)
 	p.cmd.Stdout, p.cmd.Stderr = p.log, p.log
 	if err := child.Start(p.cmd); err != nil {
 		p.t.Fatal(err)
