@@ -2,7 +2,10 @@ package pdfium
 
 import (
 	"context"
+	"errors"
 	"fmt"
+
+	"github.com/klippa-app/go-pdfium/requests"
 )
 
 // Copy returns the whole document as PDFium writes it: unencrypted, without object streams, and with a single
@@ -17,6 +20,17 @@ func (d *Document) Copy(ctx context.Context, limit int) ([]byte, error) {
 		return nil, fmt.Errorf("copy the file: %w", ErrMemory)
 	}
 	return out.Bytes(), err
+}
+
+// saveCopy writes the whole file to out, without encryption.
+func (d *Document) saveCopy(in *instance, out *bounded) error {
+	from, err := d.openAgain(in)
+	if err != nil {
+		return err
+	}
+	_, err = in.owner.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: from, FileWriter: out, Flags: requests.SaveFlagRemoveSecurity})
+	_, closeErr := in.owner.FPDF_CloseDocument(&requests.FPDF_CloseDocument{Document: from})
+	return errors.Join(err, closeErr)
 }
 
 // IsSigned reports whether the document has a digital signature. An empty signature field does not count.

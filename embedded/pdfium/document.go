@@ -32,9 +32,6 @@ type Document struct {
 	form   bool
 	closed bool
 
-	indexed bool         // see indexStreams
-	streams *streamIndex // may be nil
-
 	// The instance and what lives in it. Changed by the holder of mu, or by the
 	// engine while the document is idle and under the engine's lock.
 	in      *instance

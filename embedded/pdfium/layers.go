@@ -30,16 +30,9 @@ type View struct {
 	// ShiftX and ShiftY move the page's content by a fraction of a pixel. A shifted view shows the stored appearance
 	// of form fields only.
 	ShiftX, ShiftY float64
-	// Tiles, if not nil, saves decoding the large images that an earlier file showed in the same place. It applies only
-	// to a greyscale view of all objects of a whole page.
-	Tiles TileCache
 }
 
 func (v View) isShifted() bool { return v.ShiftX != 0 || v.ShiftY != 0 }
-
-func (v View) usesTiles() bool {
-	return v.Tiles != nil && v.Gray && v.Layer == AllObjects && !v.isShifted() && v.Region == image.Rect(0, 0, v.Width, v.Height)
-}
 
 func (v View) validate() error {
 	if v.Width < 1 || v.Height < 1 || v.Width > math.MaxInt32/4/v.Height || v.Region.Empty() || !v.Region.In(image.Rect(0, 0, v.Width, v.Height)) {

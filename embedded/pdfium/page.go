@@ -195,7 +195,6 @@ const (
 // Kinds of page objects, as PDFium numbers them.
 const (
 	objText  = 1
-	objPath  = 2
 	objImage = 3
 	objForm  = 5
 )
@@ -209,8 +208,6 @@ type survey struct {
 	pictures []Picture
 	seen     int
 	visit    func(obj, kind uint64, m matrix) error // called for each object that is not a group
-	groups   []uint64                               // that contain the visited object
-	skipped  bool                                   // a limit left objects out
 
 	lastText  int  // position of the last text object in painting order
 	truncated bool // the text layer has more than maxChars characters
@@ -242,7 +239,6 @@ func (s *survey) page() error {
 
 func (s *survey) walk(get string, parent uint32, n int, m matrix, depth int) error {
 	skipped := max(0, n-maxObjects)
-	defer func() { s.skipped = s.skipped || skipped > 0 || s.seen >= 2*maxObjects }()
 	for k := 0; k < n-skipped && s.seen < 2*maxObjects; k++ {
 		i := k
 		if k >= maxObjects/2 {
@@ -264,8 +260,6 @@ func (s *survey) walk(get string, parent uint32, n int, m matrix, depth int) err
 			err = s.visit(obj, kind, m)
 		} else if depth < maxDepth {
 			err = s.group(obj, m, depth)
-		} else {
-			s.skipped = true
 		}
 		if err != nil {
 			return err
@@ -294,8 +288,6 @@ func (s *survey) group(obj uint64, m matrix, depth int) error {
 	if err != nil {
 		return err
 	}
-	s.groups = append(s.groups, obj)
-	defer func() { s.groups = s.groups[:len(s.groups)-1] }()
 	return s.walk("FPDFFormObj_GetObject", uint32(obj), int(int32(n)), own.then(m), depth+1)
 }
 

@@ -33,10 +33,7 @@ func (d *Document) RenderRegion(ctx context.Context, i, width, height int, regio
 
 // RenderView renders a view of page i (0 for the first). The image has the bounds v.Region.
 func (d *Document) RenderView(ctx context.Context, i int, v View) (img image.Image, err error) {
-	if err = v.validate(); err == nil && v.usesTiles() {
-		err = d.indexStreams(ctx)
-	}
-	if err == nil {
+	if err = v.validate(); err == nil {
 		err = d.do(ctx, func(in *instance) (err error) {
 			if err = d.open(ctx, in, i); err == nil {
 				img, err = d.paintLayer(ctx, in, v)
@@ -58,12 +55,8 @@ func (d *Document) paint(ctx context.Context, in *instance, v View) (image.Image
 	} else if v.Gray {
 		format, flags = bitmapGray, drawAnnots
 	}
-	paintPage := d.paintObjects
-	if v.usesTiles() && d.streams != nil {
-		paintPage = d.paintWithTiles
-	}
 	return paintBitmap(ctx, in, v, format, func(bitmap uint64) error {
-		if err := paintPage(ctx, in, bitmap, v, flags); err != nil || !d.form || v.Layer == Text || v.isShifted() {
+		if err := d.paintObjects(ctx, in, bitmap, v, flags); err != nil || !d.form || v.Layer == Text || v.isShifted() {
 			return err
 		}
 		if err := d.forms(ctx, in); err != nil {

@@ -175,7 +175,7 @@ func (q Question) Asked() ([]doc.Type, error) {
 }
 
 func (r *Reader) open(ctx context.Context, in Input) (*decode.File, error) {
-	file := decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password, Images: in.Regions, RefuseText: in.RefuseText, AllText: in.AllText}
+	file := decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password, RefuseText: in.RefuseText, AllText: in.AllText}
 	return decode.Open(ctx, file, r.cfg.Limits, r.cfg.PDF)
 }
 

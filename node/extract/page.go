@@ -45,7 +45,7 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 		err = r.analyseScan(ctx, scanned, &out, sw)
 	}
 	if err == nil {
-		err = r.findScannedCodes(ctx, in, scanned, &out, sw)
+		r.findScannedCodes(ctx, in, scanned, &out, sw)
 	}
 	return out, err
 }
@@ -123,12 +123,9 @@ func (r *Reader) lookCloser(ctx context.Context, page scannedPage, out *doc.Page
 	if !ok || band.W() > smallZone {
 		return nil
 	}
-	img, err := page.img.render()
-	if err != nil {
-		return err
-	}
 	defer sw.stage("ocr")()
-	upright := ocr.Upright(img, page.rotation)
+	upright := ocr.Upright(page.img, page.rotation)
+	var err error
 	if out.Zone, err = r.ocrRegion(ctx, upright, around(band, 0, 0).Add(upright.Bounds().Min), closer); err != nil {
 		return fmt.Errorf("recognise the machine-readable zone of page %d at higher resolution: %w", out.Number, err)
 	}

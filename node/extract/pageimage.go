@@ -20,7 +20,7 @@ import (
 
 // scannedPage is the image of a whole page with the result of OCR.
 type scannedPage struct {
-	img      *lazyImage
+	img      image.Image
 	shown    []doc.Word // on img
 	words    []doc.Word // shown, and those that are printed over img
 	rotation int        // that makes img upright
@@ -33,7 +33,7 @@ type scannedPage struct {
 // invoice number. Such a page is read without those words, so that the result is found in the cache.
 func (r *Reader) readPageImage(ctx context.Context, in Input, src pageSource) (scannedPage, error) {
 	if len(src.Overprint) > 0 && !in.PictureOnly {
-		page, err := r.scan(ctx, src, func() (decode.LazyImage, error) { return src.Graphics(ctx) })
+		page, err := r.scan(ctx, src, src.Graphics)
 		if err != nil {
 			return page, err
 		}
@@ -44,26 +44,21 @@ func (r *Reader) readPageImage(ctx context.Context, in Input, src pageSource) (s
 			}
 		}
 	}
-	return r.scan(ctx, src, func() (decode.LazyImage, error) { return src.LazyPage(), nil })
+	return r.scan(ctx, src, func(context.Context) (decode.LazyImage, error) { return decode.LazyImage{Render: src.Image}, nil })
 }
 
 // scan runs OCR on the page image that prepare returns, if there is one.
-func (r *Reader) scan(ctx context.Context, src pageSource, prepare func() (decode.LazyImage, error)) (page scannedPage, err error) {
-	if page.img, err = r.identifyImage(ctx, src, prepare); page.img == nil {
+func (r *Reader) scan(ctx context.Context, src pageSource, prepare func(context.Context) (decode.LazyImage, error)) (page scannedPage, err error) {
+	if page.img, err = src.renderLazy(ctx, prepare); err != nil || page.img == nil {
 		return page, err
 	}
-	read, err := cachedByDigest(r.regions, "page", page.img, func(img image.Image) (read ocr.Page, err error) {
-		defer src.sw.stage("ocr")()
-		if read, err = r.recognisePage(ctx, img); err != nil {
-			return read, fmt.Errorf("recognise page %d: %w", src.Number, err)
-		}
-		return read, nil
-	})
-	if errors.Is(err, ocr.ErrIncomplete) { // a warning in read holds the document
-		err = nil
+	defer src.sw.stage("ocr")()
+	read, err := r.recognisePage(ctx, page.img)
+	if err != nil && !errors.Is(err, ocr.ErrIncomplete) { // if it is incomplete, a warning in read holds the document
+		return page, fmt.Errorf("recognise page %d: %w", src.Number, err)
 	}
 	page.shown, page.words, page.rotation, page.unread = read.Words, read.Words, read.Rotation, read.Warnings
-	return page, err
+	return page, nil
 }
 
 // pageRecogniser is a Recogniser that reports the text that it could not read; see ocr.Engine.ReadPage.
@@ -102,9 +97,9 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 	// Of the words printed over the image, only their number and their effect on the usual heights matter.
 	tickHeight, stampHeight := ticks.WordHeight(page.words), medianHeight(page.words)
 	operation := fmt.Sprintln("findings", len(page.words), tickHeight, stampHeight, out.Blank)
-	found, err := cachedByDigest(r.regions, operation, page.img, func(img image.Image) (f findings, err error) {
+	found, err := cached(r.regions, operation, page.img, func() (f findings, err error) {
 		defer sw.stage("ocr")()
-		upright, stamps := ocr.Upright(img, page.rotation), doc.Page{Number: out.Number}
+		upright, stamps := ocr.Upright(page.img, page.rotation), doc.Page{Number: out.Number}
 		if !out.Blank {
 			f.Ticks = ticks.Find(upright, tickHeight)
 		}
@@ -122,28 +117,19 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 }
 
 // findScannedCodes adds the barcodes and patch codes of a scanned page to out.
-func (r *Reader) findScannedCodes(ctx context.Context, in Input, page scannedPage, out *doc.Page, sw *stopwatch) error {
-	var failure error // of the barcode reader
-	symbols, err := cachedByDigest(r.regions, fmt.Sprint("page codes ", in.batch), page.img, func(img image.Image) (all []doc.Symbol, _ error) {
-		defer sw.stage("symbols")()
-		img = grey.Of(img) // once, for bars and for codes
-		if in.batch {
-			all = split.Patches(img)
-		}
-		var codes []doc.Symbol
-		codes, failure = r.readCodes(ctx, img)
-		all = append(all, codes...)
-		for i := range all {
-			all[i].Box = turn(all[i].Box, page.rotation, img.Bounds().Dx(), img.Bounds().Dy())
-		}
-		return all, failure
-	})
-	if err != nil && failure == nil {
-		return err
+func (r *Reader) findScannedCodes(ctx context.Context, in Input, page scannedPage, out *doc.Page, sw *stopwatch) {
+	defer sw.stage("symbols")()
+	var all []doc.Symbol
+	img := grey.Of(page.img) // once, for bars and for codes
+	if in.batch {
+		all = split.Patches(img)
 	}
-	out.Symbols = append(out.Symbols, symbols...)
-	warnOfCodeFailure(out, failure)
-	return nil
+	codes, err := r.readCodes(ctx, img)
+	for _, s := range append(all, codes...) {
+		s.Box = turn(s.Box, page.rotation, img.Bounds().Dx(), img.Bounds().Dy())
+		out.Symbols = append(out.Symbols, s)
+	}
+	warnOfCodeFailure(out, err)
 }
 
 // addOverprint returns the words of a page's graphics together with those of its text layer. ok is false if legible words

@@ -2,7 +2,6 @@ package extract
 
 import (
 	"bytes"
-	"context"
 	"crypto/aes"
 	"crypto/cipher"
 	"crypto/sha256"
@@ -10,65 +9,19 @@ import (
 	"fmt"
 	"image"
 	"sync"
-
-	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 // RegionCache stores what was read from parts of pages, because a supplier's logo, stamp or advertisement is the same on
-// every invoice. A key is a digest of the operation and of either the embedded images or the pixels, but not of the models.
-// A value may also be the rendering of an image. An implementation must be safe for concurrent use, and may drop entries
-// at any time.
+// every invoice. A key is a digest of the operation and of the pixels, but not of the models. An implementation must be
+// safe for concurrent use, and may drop entries at any time.
 type RegionCache interface {
 	Get(key [sha256.Size]byte) (value []byte, found bool)
 	Put(key [sha256.Size]byte, value []byte)
 }
 
-// lazyImage is an image that is rendered only if a result for it is not cached.
-type lazyImage struct {
-	digest []byte // see decode.LazyImage.Digest
-	render func() (image.Image, error)
-}
-
-// identifyImage calls prepare with the file locked, and computes the digest of the image that prepare returns. It
-// returns nil if prepare returns no image.
-func (r *Reader) identifyImage(ctx context.Context, src pageSource, prepare func() (decode.LazyImage, error)) (*lazyImage, error) {
-	src.file.Lock()
-	defer src.file.Unlock()
-	defer src.sw.stage("decode")()
-	lazy, err := prepare()
-	if err != nil || lazy.Render == nil {
-		return nil, err
-	}
-	img := &lazyImage{render: sync.OnceValues(func() (image.Image, error) {
-		return src.render(func() (image.Image, error) { return lazy.Render(ctx) })
-	})}
-	if r.regions != nil {
-		if img.digest, err = lazy.Digest(ctx); err != nil {
-			return nil, err
-		}
-	}
-	return img, nil
-}
-
-// cachedByDigest returns the result of read for img. It does not render img if c has the result of the same operation for
-// the same digest. The result must survive encoding as JSON. c may be nil.
-func cachedByDigest[T any](c RegionCache, operation string, img *lazyImage, read func(image.Image) (T, error)) (T, error) {
-	renderAndRead := func() (result T, err error) {
-		rendered, err := img.render()
-		if err != nil {
-			return result, err
-		}
-		return read(rendered)
-	}
-	if c == nil || img.digest == nil {
-		return renderAndRead()
-	}
-	return lookUp(c, sha256.Sum256(fmt.Appendf(nil, "view %x %s", img.digest, operation)), renderAndRead)
-}
-
 // cached returns the result of read for img, from c if the same operation was applied to the same pixels before. read
 // must depend on nothing else, not even the position of img, and its result must survive encoding as JSON. c may be nil.
-func cached[T any](c RegionCache, operation string, img image.Image, read func() (T, error)) (T, error) {
+func cached[T any](c RegionCache, operation string, img image.Image, read func() (T, error)) (result T, err error) {
 	if c == nil {
 		return read()
 	}
@@ -76,11 +29,6 @@ func cached[T any](c RegionCache, operation string, img image.Image, read func()
 	if !ok {
 		return read()
 	}
-	return lookUp(c, key, read)
-}
-
-// lookUp returns the value under key in c, after storing the result of read if there is none.
-func lookUp[T any](c RegionCache, key [sha256.Size]byte, read func() (T, error)) (result T, err error) {
 	value, found := c.Get(key)
 	if !found {
 		fresh, err := read()

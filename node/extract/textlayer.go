@@ -157,19 +157,16 @@ func (r *Reader) readRegion(ctx context.Context, img image.Image, upright bool) 
 // readUncoveredText runs OCR on the regions that the text layer does not cover and returns the words found there.
 func (r *Reader) readUncoveredText(ctx context.Context, src pageSource) (found []doc.Word, err error) {
 	for _, b := range src.Rest {
-		rest, err := r.identifyImage(ctx, src, func() (decode.LazyImage, error) { return src.RestImage(ctx, b) })
+		img, err := src.renderLazy(ctx, func(ctx context.Context) (decode.LazyImage, error) { return src.RestImage(ctx, b) })
 		if err != nil {
 			return nil, err
 		}
-		words, err := cachedByDigest(r.regions, "words", rest, func(img image.Image) ([]doc.Word, error) {
-			defer src.sw.stage("ocr")()
-			words, err := r.readRegion(ctx, img, true)
-			moveWords(words, img.Bounds().Min)
-			return words, err
-		})
-		if err != nil {
+		stop := src.sw.stage("ocr")
+		words, err := r.readRegion(ctx, img, true)
+		if stop(); err != nil {
 			return nil, err
 		}
+		moveWords(words, img.Bounds().Min)
 		for _, w := range words {
 			if w.Confidence >= minExtraConfidence && !slices.ContainsFunc(src.Words, func(t doc.Word) bool { return boxesOverlap(t.Box, w.Box) }) {
 				found = append(found, w)

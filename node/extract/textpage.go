@@ -2,7 +2,6 @@ package extract
 
 import (
 	"context"
-	"fmt"
 	"image"
 	"slices"
 	"sync"
@@ -29,18 +28,23 @@ func (s pageSource) render(paint func() (image.Image, error)) (image.Image, erro
 	return paint()
 }
 
+// renderLazy renders the image that prepare returns. It returns nil if prepare returns no image.
+func (s pageSource) renderLazy(ctx context.Context, prepare func(context.Context) (decode.LazyImage, error)) (image.Image, error) {
+	return s.render(func() (image.Image, error) {
+		lazy, err := prepare(ctx)
+		if err != nil || lazy.Render == nil {
+			return nil, err
+		}
+		return lazy.Render(ctx)
+	})
+}
+
 // region renders the part of the page within bounds. It returns nil if that part is too small to hold text or a code.
 func (s pageSource) region(ctx context.Context, bounds image.Rectangle, gray bool) (image.Image, error) {
-	if s.isTooSmall(bounds) {
+	if b := bounds.Intersect(s.bounds()); b.Dx() < minRegionSide || b.Dy() < minRegionSide {
 		return nil, nil
 	}
 	return s.render(func() (image.Image, error) { return s.Region(ctx, bounds, gray) })
-}
-
-// isTooSmall reports whether the part of the page within bounds is too small to hold text or a code.
-func (s pageSource) isTooSmall(bounds image.Rectangle) bool {
-	b := bounds.Intersect(s.bounds())
-	return b.Dx() < minRegionSide || b.Dy() < minRegionSide
 }
 
 func (s pageSource) bounds() image.Rectangle { return image.Rect(0, 0, s.Width, s.Height) }
@@ -95,32 +99,24 @@ func (r *Reader) findCodes(ctx context.Context, in Input, src pageSource, out *d
 		if isPicture && slices.ContainsFunc(marks, place.In) {
 			continue
 		}
-		if src.isTooSmall(place) {
+		img, err := src.region(ctx, place, true)
+		if err != nil {
+			return err
+		}
+		if img == nil {
 			continue
 		}
-		region, err := r.identifyImage(ctx, src, func() (decode.LazyImage, error) { return src.LazyGreyRegion(place), nil })
-		if err != nil {
-			return err
+		var found []doc.Symbol
+		stop := src.sw.stage("symbols")
+		if shades := grey.Of(img); !isPicture || twoToned(shades) {
+			found, err = r.readCodes(ctx, shades)
 		}
-		var failure error // of the barcode reader
-		found, err := cachedByDigest(r.regions, fmt.Sprint("codes ", isPicture), region, func(img image.Image) (found []doc.Symbol, _ error) {
-			defer src.sw.stage("symbols")()
-			if shades := grey.Of(img); !isPicture || twoToned(shades) {
-				found, failure = r.readCodes(ctx, shades)
-			}
-			for i := range found {
-				found[i].Box = placed(found[i].Box, 1, img.Bounds().Min)
-			}
-			return found, failure
-		})
-		if failure != nil {
-			warnOfCodeFailure(out, failure)
+		if stop(); err != nil {
+			warnOfCodeFailure(out, err)
 			break
 		}
-		if err != nil {
-			return err
-		}
 		for _, s := range found {
+			s.Box = placed(s.Box, 1, img.Bounds().Min)
 			if !slices.ContainsFunc(out.Symbols, func(o doc.Symbol) bool { return o.Text == s.Text && o.Box.Overlaps(s.Box) }) {
 				out.Symbols = append(out.Symbols, s)
 			}

@@ -43,27 +43,13 @@ func (p pdfDocument) RenderRegion(ctx context.Context, i, width, height int, reg
 	return p.d.RenderRegion(ctx, i, width, height, region, gray)
 }
 
-func shiftedView(width, height int, region image.Rectangle, dx, dy float64, text bool) pdfium.View {
+// RenderShifted implements decode.LayerRenderer.
+func (p pdfDocument) RenderShifted(ctx context.Context, i, width, height int, region image.Rectangle, dx, dy float64, text bool) (image.Image, error) {
 	v := pdfium.View{Width: width, Height: height, Region: region, ShiftX: dx, ShiftY: dy}
 	if !text {
 		v.Layer = pdfium.Graphics
 	}
-	return v
-}
-
-// RenderShifted implements decode.LayerRenderer.
-func (p pdfDocument) RenderShifted(ctx context.Context, i, width, height int, region image.Rectangle, dx, dy float64, text bool) (image.Image, error) {
-	return p.d.RenderView(ctx, i, shiftedView(width, height, region, dx, dy, text))
-}
-
-// DigestView implements decode.ViewDigester.
-func (p pdfDocument) DigestView(ctx context.Context, i, width, height int, region image.Rectangle, dx, dy float64, text bool) ([]byte, error) {
-	return p.d.DigestView(ctx, i, shiftedView(width, height, region, dx, dy, text))
-}
-
-// RenderCached implements decode.ViewDigester.
-func (p pdfDocument) RenderCached(ctx context.Context, i, width, height int, cache decode.ImageCache) (image.Image, error) {
-	return p.d.RenderView(ctx, i, pdfium.View{Width: width, Height: height, Region: image.Rect(0, 0, width, height), Gray: true, Tiles: cache})
+	return p.d.RenderView(ctx, i, v)
 }
 
 // RenderTextMask implements decode.LayerRenderer.

@@ -145,7 +145,7 @@ func (p *pdfPages) look(ctx context.Context, n int, src *PDFPage) (*view, error)
 	if digits {
 		w, h = 2*w, 2*h
 	}
-	img, err := p.renderGrey(ctx, n, src, w, h)
+	img, err := p.d.Render(ctx, n-1, w, h, true)
 	if err != nil {
 		return nil, err
 	}

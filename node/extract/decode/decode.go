@@ -61,7 +61,8 @@ type Input struct {
 	R        io.ReaderAt
 	Size     int64 // bytes
 	Password string
-	Images   ImageCache // may be nil
+	// Deprecated: Images is ignored.
+	Images ImageCache
 	// RefuseText refuses files of KindText, which often only accompany documents.
 	RefuseText bool
 	// AllText also gives pages to an XML e-invoice, and to an e-mail without documents whose body has no amount.

@@ -12,7 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// An image that has moved, or has no digest, is recognised by its pixels. This file renders a repeated image to the same
+// The cache of OCR results recognises an image by its pixels. This file renders a repeated image to the same
 // pixels on every invoice, wherever it stands and whatever text is printed over it. Anything else that is drawn over the
 // image, and any mask or colour setting of the image, changes the pixels and is therefore read.
 
@@ -108,7 +108,7 @@ func (p *Page) Graphics(ctx context.Context) (LazyImage, error) {
 		}
 		return img, nil
 	}
-	return LazyImage{render, p.digester(page, 0, 0, false, "graphics")}, nil
+	return LazyImage{render}, nil
 }
 
 // RestImage returns the part of the page image around rest, an element of Rest, without the words of the text layer
@@ -157,7 +157,7 @@ func (p *Page) RestImage(ctx context.Context, rest doc.Box) (LazyImage, error) {
 		}
 		return img, nil
 	}
-	return LazyImage{render, p.digester(view, dx, dy, !hideText, "rest", bounds, core, erased)}, nil
+	return LazyImage{render}, nil
 }
 
 // alignImages returns the shift that aligns the images within bounds with the pixel grid, and their bounds after that

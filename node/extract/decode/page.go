@@ -63,8 +63,6 @@ type Page struct {
 	regionRenders int
 	keptRegions   []image.Image // see Region
 	layers        *pageLayers   // nil if unsupported
-
-	digestView func(ctx context.Context, region image.Rectangle, dx, dy float64, text bool) ([]byte, error) // nil if unsupported
 }
 
 // Image gives the upright picture, Width x Height pixels, as *image.Gray,

@@ -28,7 +28,6 @@ const minDPI = 36
 type pdfPages struct {
 	d      PDFDocument
 	limits Limits
-	images ImageCache // may be nil
 	source Input
 }
 
@@ -43,7 +42,7 @@ func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 	if mended || isTruncatedPDF(in) || hasDamagedSource(in) {
 		f.addWarning(doc.NewWarning(doc.WarnPDFDamaged))
 	}
-	f.pages = &pdfPages{d: d, limits: f.limits, images: in.Images, source: in}
+	f.pages = &pdfPages{d: d, limits: f.limits, source: in}
 	f.NumPages = d.NumPages()
 	switch {
 	case f.NumPages == 0:
@@ -138,7 +137,6 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 			pg.Doubts = append(pg.Doubts, place.box(r))
 		}
 	}
-	p.attachDigester(pg, n, src)
 	p.attachLayers(pg, n, src, layer, fields)
 	fill(pg, n, fields, placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned})
 	return pg, nil

@@ -1,7 +1,6 @@
 package reader_test
 
 import (
-	"bytes"
 	"fmt"
 	"strings"
 	"testing"
@@ -14,31 +13,25 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// withDigests removes the unused blend mode from a onePagePDF. With it, images are recognised only by their pixels.
-func withDigests(file []byte) []byte {
-	return bytes.Replace(file, []byte("/BM/Multiply"), []byte("/BM/Normal  "), 1)
-}
-
-// readWithCache returns the first page of file, its words, overlays and codes as one text, and whether anything was
-// rendered for OCR or the barcode reader. It fails the test if the page differs from one that is read without cache.
-func readWithCache(t *testing.T, r *reader.Reader, cache *countingCache, file []byte) (page doc.Page, text string, rendered bool) {
+// readWithCache returns the first page of file, and its words, overlays and codes as one text. It fails the test if the
+// page differs from one that is read without cache.
+func readWithCache(t *testing.T, r *reader.Reader, cache *countingCache, file []byte) (page doc.Page, text string) {
 	t.Helper()
-	in := input(withDigests(file))
+	in := input(file)
 	in.Regions = cache
 	out, err := r.Read(t.Context(), in)
 	if err != nil {
 		t.Fatal(err)
 	}
 	page = out.Reading.Pages[0]
-	uncached, text := firstPageOf(t, r, withDigests(file))
+	uncached, text := firstPageOf(t, r, file)
 	if diff := cmp.Diff(uncached, page); diff != "" {
 		t.Errorf("the result depends on the cache:\n%s", diff)
 	}
-	_, rendered = out.Result.TimingsMS["render"]
-	return page, fmt.Sprint(text, page.Overlays, page.Symbols), rendered
+	return page, fmt.Sprint(text, page.Overlays, page.Symbols)
 }
 
-func TestKnownImageIsNotRendered(t *testing.T) {
+func TestChangedImageIsRead(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	const black = "0 0 0"
@@ -48,36 +41,35 @@ func TestKnownImageIsNotRendered(t *testing.T) {
 		name         string
 		file         []byte
 		want, absent string
-		rendered     bool
 	}{
-		{"first", invoiceWithSlip(t, slip, 100, ""), "4471902385", "", true},
-		{"other text elsewhere", invoiceWithSlip(t, slip, 100, stampText("Auftrag 12", black, 9, 0, 400, 700)), "4471902385", "", false},
-		{"text on the image", invoiceWithSlip(t, slip, 100, stampText("Betrag 416,50", black, 10, 0, 80, 125)), "416,50", "", true},
-		{"other text on the image", invoiceWithSlip(t, slip, 100, stampText("Betrag 77,10", black, 10, 0, 80, 125)), "4471902385", "", false},
-		{"another digit", invoiceWithSlip(t, paymentSlip(t, r, "4471902386"), 100, ""), "4471902386", "4471902385", true},
-		{"painted over", invoiceWithSlip(t, slip, 100, "1 g 143 150 200 25 re f\n"), "Kontonummer", "4471902385", true},
+		{"first", invoiceWithSlip(t, slip, 100, ""), "4471902385", ""},
+		{"other text elsewhere", invoiceWithSlip(t, slip, 100, stampText("Auftrag 12", black, 9, 0, 400, 700)), "4471902385", ""},
+		{"text on the image", invoiceWithSlip(t, slip, 100, stampText("Betrag 416,50", black, 10, 0, 80, 125)), "416,50", ""},
+		{"other text on the image", invoiceWithSlip(t, slip, 100, stampText("Betrag 77,10", black, 10, 0, 80, 125)), "4471902385", ""},
+		{"another digit", invoiceWithSlip(t, paymentSlip(t, r, "4471902386"), 100, ""), "4471902386", "4471902385"},
+		{"painted over", invoiceWithSlip(t, slip, 100, "1 g 143 150 200 25 re f\n"), "Kontonummer", "4471902385"},
 		{"stamp", onePagePDF{
 			content: "q 300 0 0 90 60 100 cm /I Do Q\n" + invoiceText(), image: slip,
 			annotation: "<</Subtype/Stamp/Rect[0 0 595 842]/AP<</N 6 0 R>>>>", appearance: stampText("BEZAHLT", "0.85 0.1 0.1", 20, 0, 200, 115),
-		}.bytes(t), "BEZAHLT", "", true},
+		}.bytes(t), "BEZAHLT", ""},
 	} {
-		_, text, rendered := readWithCache(t, r, cache, step.file)
-		if !strings.Contains(text, step.want) || step.absent != "" && strings.Contains(text, step.absent) || rendered != step.rendered {
-			t.Errorf("%s: rendered %v, text %q; want %v, with %q and without %q", step.name, rendered, text, step.rendered, step.want, step.absent)
+		_, text := readWithCache(t, r, cache, step.file)
+		if !strings.Contains(text, step.want) || step.absent != "" && strings.Contains(text, step.absent) {
+			t.Errorf("%s: text %q; want it with %q and without %q", step.name, text, step.want, step.absent)
 		}
 	}
 }
 
-func TestKnownPageOfTermsIsNotRendered(t *testing.T) {
+func TestTextOverKnownPageOfTermsIsRead(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	r, cache := openReader(t), &countingCache{}
 	terms := imageOf(t, r, invoiceText(), 595, 842)
 	for i, customer := range []string{"880123", "7754"} {
 		content := "q 595 0 0 842 0 0 cm /I Do Q\n" + stampText("Kundennummer "+customer, "0 0 0", 9, 0, 60, 60)
-		page, text, rendered := readWithCache(t, r, cache, onePagePDF{content: content, image: terms}.bytes(t))
-		if page.Source != doc.FromOCR || rendered != (i == 0) || !strings.Contains(text, "416,50") || !strings.Contains(text, customer) {
-			t.Errorf("page %d: source %s, rendered %v, text %q", i, page.Source, rendered, text)
+		page, text := readWithCache(t, r, cache, onePagePDF{content: content, image: terms}.bytes(t))
+		if page.Source != doc.FromOCR || !strings.Contains(text, "416,50") || !strings.Contains(text, customer) {
+			t.Errorf("page %d: source %s, text %q", i, page.Source, text)
 		}
 	}
 }
@@ -118,12 +110,9 @@ func TestChangedPaymentCodeIsRead(t *testing.T) {
 	} {
 		cache := &countingCache{}
 		for i, iban := range []string{usual, usual, other} {
-			page, _, rendered := readWithCache(t, r, cache, invoice(iban))
+			page, _ := readWithCache(t, r, cache, invoice(iban))
 			if len(page.Symbols) != 1 || !strings.Contains(page.Symbols[0].Text, iban) {
 				t.Errorf("%s, invoice %d: codes %v, want one with %s", name, i, page.Symbols, iban)
-			}
-			if i == 1 && rendered && strings.HasPrefix(name, "image") {
-				t.Errorf("%s: a known code is rendered again", name)
 			}
 		}
 	}
