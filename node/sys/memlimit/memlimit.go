@@ -11,18 +11,21 @@ import (
 )
 
 const (
-	// baseLimit is the heap size at which the collector starts to work harder. Page images come and go by tens of
+	// baseLimit is the memory at which the collector starts to work harder. Page images come and go by tens of
 	// megabytes, and the appliance shares its machine. The limit is soft: a larger page may still allocate what it
 	// needs.
-	baseLimit = 104 << 20 // bytes
-	// baseLiveHeap is how much of baseLimit may stay in use permanently. The log keeps a few hundred bytes per
-	// document, so large installations exceed it. The limit then rises, or the collector would run continuously.
-	baseLiveHeap = 40 << 20
+	baseLimit = 232 << 20 // bytes
+	// baseLiveHeap is how much of baseLimit may stay in use permanently: the rules and engines take that much from the
+	// first document on. The log keeps a few hundred bytes per document, so large installations exceed it. The limit
+	// then rises, or the collector would run continuously.
+	baseLiveHeap = 72 << 20
+	// idleLiveHeap is the most that a process uses before it has loaded the rules and engines.
+	idleLiveHeap = 40 << 20
 	// headroom is the minimum gap between the current live heap and the limit. Without it the collector would run
 	// continuously until growth counts as permanent, for example while a long log loads at start.
 	headroom = 48 << 20
-	// busyGarbage is the additional garbage that a heap above baseLiveHeap may hold. A heap has that size once the rules
-	// and engines are loaded, and would otherwise be collected for every document.
+	// busyGarbage is the additional garbage that a heap above idleLiveHeap may hold. It would otherwise be collected for
+	// every other document.
 	busyGarbage = 64 << 20
 )
 
@@ -59,14 +62,14 @@ func (w *Limiter) nextLimit(used uint64) int64 {
 	}
 	limit := int64(baseLimit)
 	if minLive > baseLiveHeap {
-		limit += int64(minLive-baseLiveHeap)*2 + busyGarbage
+		limit += int64(minLive-baseLiveHeap) * 2
 	}
 	return max(limit, int64(used)+headroom)
 }
 
 // gcPercent returns the garbage collector's target for a live heap of the given size; see debug.SetGCPercent.
 func gcPercent(live uint64) int {
-	if live <= baseLiveHeap {
+	if live <= idleLiveHeap {
 		return 100
 	}
 	return 100 + int(100*busyGarbage/live)

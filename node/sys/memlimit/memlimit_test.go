@@ -7,13 +7,13 @@ func TestHeapWatch(t *testing.T) {
 	const mb = 1 << 20
 	var w Limiter
 	for i, step := range []struct{ used, want int64 }{
-		{20, 104},
+		{20, 232},  // with room for the rules and engines, which the first document loads
 		{250, 298}, // a page is being read: it fits, with some air
-		{30, 104},
-		{100, 148}, {100, 148}, {100, 148}, {100, 148}, {100, 148}, // for long, but not for a minute
+		{30, 232},
+		{100, 232}, {100, 232}, {100, 232}, {100, 232}, {100, 232}, // for long, but not for a minute
 		{100, 288}, // it stays
 		{400, 448},
-		{60, 208}, // the log was begun anew
+		{60, 232}, // the log was begun anew
 	} {
 		if got := w.nextLimit(uint64(step.used * mb)); got != step.want*mb {
 			t.Errorf("look %d: the limit is %d MB with %d in use, want %d", i, got/mb, step.used, step.want)
