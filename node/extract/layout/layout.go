@@ -8,7 +8,6 @@ package layout
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -120,14 +119,14 @@ func (r *Row) TextOf(s Span) string {
 	if s.To-s.From == 1 {
 		return r.Tokens[s.From].Text
 	}
-	parts := make([]string, 0, 2*(s.To-s.From))
+	text := make([]byte, 0, 128)
 	for i, t := range r.Tokens[s.From:s.To] {
 		if i > 0 && !t.Attached {
-			parts = append(parts, " ")
+			text = append(text, ' ')
 		}
-		parts = append(parts, t.Text)
+		text = append(text, t.Text...)
 	}
-	return strings.Join(parts, "")
+	return string(text)
 }
 
 // BoxOf returns the bounding box of the tokens of s.

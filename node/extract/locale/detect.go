@@ -49,7 +49,7 @@ func wordsPattern(words []string) *pattern.Pattern {
 	if len(words) == 0 {
 		return nil
 	}
-	return pattern.New(`(?i)` + OneOf(words))
+	return pattern.Lazy(func() string { return `(?i)` + OneOf(words) })
 }
 
 // matchesPattern reports whether p is non-nil and matches line.

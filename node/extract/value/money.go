@@ -94,8 +94,12 @@ func digitGroups(s string) (groups []string, separators string) {
 // Minor parses a canonical amount as an integer in hundredths: 1250 for "12.50". It returns false if value is not
 // a number with a decimal point.
 func Minor(value string) (int64, bool) {
-	n, err := strconv.ParseInt(strings.Replace(value, ".", "", 1), 10, 64)
-	return n, err == nil && strings.Contains(value, ".")
+	if value == "" {
+		return 0, false
+	}
+	units, fraction, found := strings.Cut(value, ".")
+	n, err := strconv.ParseInt(units+fraction, 10, 64)
+	return n, err == nil && found
 }
 
 // FromMinor formats n hundredths as a canonical amount.

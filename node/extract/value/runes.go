@@ -38,6 +38,7 @@ func Squash(s string) string {
 			out = append(out, byte(r))
 		case r >= 'A' && r <= 'Z':
 			out = append(out, byte(r)+'a'-'A')
+		case r >= '‐' && r <= '‧', r == '€': // dashes, quotation marks and bullets
 		case r >= latinEnd:
 			return squashUnicode(s)
 		case r >= 0x80:

@@ -32,25 +32,42 @@ type typeWords struct {
 // phrases.
 var typeWordsCache atomic.Pointer[cachedTypeWords]
 
-// cachedTypeWords holds the phrases of a list of types, keyed by the types' revisions.
+// cachedTypeWords holds the phrases of a list of types, with copies of the parts of the types that they derive from.
 type cachedTypeWords struct {
-	revisions []string
-	words     []typeWords
+	types []doc.Type
+	words []typeWords
 }
 
 // wordsOfTypes returns the keywords and labels of each document type, weighted by how specific they are to it. The
 // result is cached and must not be modified.
 func wordsOfTypes(types []doc.Type) []typeWords {
-	revisions := make([]string, len(types))
-	for i, t := range types {
-		revisions[i] = t.Revision()
-	}
 	last := typeWordsCache.Load()
-	if last == nil || !slices.Equal(last.revisions, revisions) {
-		last = &cachedTypeWords{revisions, weighWords(types)}
+	if last == nil || !slices.EqualFunc(last.types, types, hasSameWords) {
+		last = &cachedTypeWords{words: weighWords(types)}
+		for _, t := range types {
+			last.types = append(last.types, doc.Type{Name: t.Name, Title: t.Title, Keywords: slices.Clone(t.Keywords), Fields: cloneLabels(t.Fields)})
+		}
 		typeWordsCache.Store(last)
 	}
 	return last.words
+}
+
+// hasSameWords reports whether two types are equal in everything that weighWords uses.
+func hasSameWords(a, b doc.Type) bool {
+	return a.Name == b.Name && a.Title == b.Title && slices.Equal(a.Keywords, b.Keywords) && slices.EqualFunc(a.Fields, b.Fields, hasSameLabels)
+}
+
+func hasSameLabels(a, b doc.FieldSpec) bool {
+	return a.Name == b.Name && a.Title == b.Title && a.Required == b.Required && slices.Equal(a.Labels, b.Labels) &&
+		slices.EqualFunc(a.Columns, b.Columns, hasSameLabels)
+}
+
+// cloneLabels returns a deep copy of what hasSameLabels compares.
+func cloneLabels(fields []doc.FieldSpec) (out []doc.FieldSpec) {
+	for _, f := range fields {
+		out = append(out, doc.FieldSpec{Name: f.Name, Title: f.Title, Required: f.Required, Labels: slices.Clone(f.Labels), Columns: cloneLabels(f.Columns)})
+	}
+	return out
 }
 
 // weighWords collects the keywords and labels of each type. A phrase that n types share has weight 1/n.

@@ -131,7 +131,7 @@ func (r *reader) pageConfirms(f doc.Field) (*accept.Reason, bool) {
 	case isNumber(spec):
 		return accept.NumberConfirmed, r.numberConfirmed(f)
 	case spec.Role() == doc.RoleSellerName:
-		return accept.SellerConfirmed, r.party.ConfirmsSellerName(f.Value)
+		return accept.SellerConfirmed, !r.numbersOnly && r.party.ConfirmsSellerName(f.Value)
 	case spec.Role() == doc.RoleCustomer && r.page.Type.Name == types.PurchaseOrder:
 		return accept.SellerConfirmed, r.hasClearWords(f) && r.party.ConfirmsRecipientName(r.fieldIndex(f.Name), f.Value)
 	}

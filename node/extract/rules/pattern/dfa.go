@@ -5,7 +5,6 @@ import (
 	"regexp/syntax"
 	"slices"
 	"sync"
-	"unicode/utf8"
 )
 
 // lazyDFA is a lazily built deterministic automaton that decides whether an expression matches a text, or, if it is a
@@ -19,12 +18,13 @@ type lazyDFA struct {
 	groups   int  // capturing groups in the expression
 	states   []dfaState
 	// the ID of each entry in states
-	ids   map[dfaState]stateID
-	ascii [][endOfText + 1]stateID // transitions on ASCII characters, by state
-	// The first accented Latin letters that occur get a column of latin each, which is much faster than the map others.
-	latin   [][latinColumns]stateID
-	columns [latinEnd - endOfText]uint8 // by character, from 1; 0: none yet
-	used    uint8                       // columns in use
+	ids map[dfaState]stateID
+	// next holds the transitions by state and column. Characters that the expression treats alike share a column, so that
+	// fewer transitions are computed and stored.
+	next       [][maxColumns]stateID
+	columns    [latinEnd]uint8  // by character; unassigned until the character occurs
+	signatures map[string]uint8 // the column of each result of signature
+	tests      []*syntax.Inst   // the different instructions that match a character
 	// transitions on other characters
 	others map[transition]stateID
 	size   int // bytes used by the cache
@@ -42,7 +42,7 @@ type dfaState struct {
 	matched bool   // a match ended before the previous character; only in a locating DFA
 }
 
-// transition is the cache key of a transition on a non-ASCII character.
+// transition is the cache key of a transition on a character without a column.
 type transition struct {
 	from, by int32 // without padding, which makes the map faster
 }
@@ -58,12 +58,19 @@ const (
 )
 
 const (
-	endOfText      = utf8.RuneSelf // pseudo-character for the end of the text
-	maxCacheBytes  = 640 << 10     // cache size above which a DFA is reset
-	latinEnd       = 0x180         // the first code point after Latin Extended-A
-	latinColumns   = 32
-	stateSize      = 2*(endOfText+1+latinColumns) + 80
+	maxCacheBytes  = 640 << 10 // cache size above which a DFA is reset
+	latinEnd       = 0x180     // the first code point after Latin Extended-A
+	maxColumns     = 80
+	stateSize      = 2*maxColumns + 80
 	transitionSize = 24
+)
+
+// Special columns of lazyDFA.next. The first two are never filled.
+const (
+	unassigned = iota
+	noColumn   // all columns were taken
+	endOfText
+	firstColumn
 )
 
 // newLazyDFA returns a DFA for expr with an empty cache. It panics if expr is invalid.
@@ -78,21 +85,22 @@ func newLazyDFA(expr string) *lazyDFA {
 		panic("pattern: " + err.Error())
 	}
 	s := &lazyDFA{prog: prog, groups: groups, anchored: prog.StartCond()&syntax.EmptyBeginText != 0, seen: make([]bool, len(prog.Inst))}
+	s.tests = characterTests(prog)
 	s.resetCache()
 	return s
 }
 
 // newLocator returns a locating DFA for the expression of s.
 func (s *lazyDFA) newLocator() *lazyDFA {
-	l := &lazyDFA{prog: s.prog, anchored: true, locating: true, seen: make([]bool, len(s.prog.Inst))}
+	l := &lazyDFA{prog: s.prog, tests: s.tests, anchored: true, locating: true, seen: make([]bool, len(s.prog.Inst))}
 	l.resetCache()
 	return l
 }
 
 // resetCache discards all cached states and transitions and recreates the start states.
 func (s *lazyDFA) resetCache() {
-	s.states, s.ascii, s.ids, s.others, s.size = make([]dfaState, start), make([][endOfText + 1]stateID, start), map[dfaState]stateID{}, map[transition]stateID{}, 0
-	s.latin, s.columns, s.used = make([][latinColumns]stateID, start), [latinEnd - endOfText]uint8{}, 0
+	s.states, s.ids, s.others, s.size = make([]dfaState, start), map[dfaState]stateID{}, map[transition]stateID{}, 0
+	s.next, s.columns, s.signatures = make([][maxColumns]stateID, start), [latinEnd]uint8{}, map[string]uint8{}
 	if !s.locating {
 		s.internState(dfaState{before: -1})
 		return
@@ -111,8 +119,8 @@ func (s *lazyDFA) tryMatch(text string) (found, ok bool) {
 	defer s.mu.Unlock()
 	state := start
 	for _, r := range text {
-		if r < endOfText && s.ascii[state][r] >= start { // the usual case, without a call
-			state = s.ascii[state][r]
+		if r < latinEnd && s.next[state][s.columns[r]] >= start { // the usual case, without a call
+			state = s.next[state][s.columns[r]]
 		} else if state = s.step(state, r); state < start {
 			return state == present, state != unknown
 		}
@@ -146,29 +154,24 @@ func (s *lazyDFA) step(from stateID, r rune) (next stateID) {
 
 // slot returns where the transition from a state on character r is cached, or nil if it belongs in s.others.
 func (s *lazyDFA) slot(from stateID, r rune) *stateID {
-	if r < endOfText {
-		return &s.ascii[from][r]
-	}
 	if r >= latinEnd {
 		return nil
 	}
-	column := &s.columns[r-endOfText]
-	if *column == 0 {
-		if s.used == latinColumns {
-			return nil
-		}
-		s.used++
-		*column = s.used
+	if s.columns[r] == unassigned {
+		s.columns[r] = s.assignColumn(r)
 	}
-	return &s.latin[from][*column-1]
+	if s.columns[r] == noColumn {
+		return nil
+	}
+	return &s.next[from][s.columns[r]]
 }
 
 // matchesAtEnd reports whether there is a match if the text ends in the given state.
 func (s *lazyDFA) matchesAtEnd(state stateID) bool {
-	if s.ascii[state][endOfText] == unknown {
-		s.ascii[state][endOfText] = s.nextState(state, -1)
+	if s.next[state][endOfText] == unknown {
+		s.next[state][endOfText] = s.nextState(state, -1)
 	}
-	return s.ascii[state][endOfText] == present
+	return s.next[state][endOfText] == present
 }
 
 // advance returns the instructions that wait for the next character after r was read in state was, by priority.
@@ -225,13 +228,7 @@ func (s *lazyDFA) nextState(from stateID, r rune) stateID {
 	for _, pc := range slices.Compact(open) {
 		key = binary.LittleEndian.AppendUint32(key, pc)
 	}
-	switch {
-	case syntax.IsWordChar(r):
-		r = 'a'
-	case r != '\n':
-		r = ' '
-	}
-	return s.internState(dfaState{string(key), r, matched})
+	return s.internState(dfaState{string(key), contextOf(r), matched})
 }
 
 // internState returns the ID of x, adding x to the cache if it is new.
@@ -239,8 +236,7 @@ func (s *lazyDFA) internState(x dfaState) stateID {
 	n, ok := s.ids[x]
 	if !ok {
 		n = stateID(len(s.states))
-		s.ids[x], s.states, s.ascii = n, append(s.states, x), append(s.ascii, [endOfText + 1]stateID{})
-		s.latin = append(s.latin, [latinColumns]stateID{})
+		s.ids[x], s.states, s.next = n, append(s.states, x), append(s.next, [maxColumns]stateID{})
 		s.size += stateSize + len(x.open)
 	}
 	return n

@@ -37,6 +37,14 @@ type Schema struct {
 func SchemaOf(t doc.Type) (Schema, bool) {
 	var s Schema
 	for _, f := range t.Fields {
+		if f.Type == doc.Table && s.columns == nil {
+			s.table, s.columns = f, mapColumns(f)
+		}
+	}
+	if s.columns == nil {
+		return Schema{}, false
+	}
+	for _, f := range t.Fields {
 		switch f.Type {
 		case doc.Money:
 			switch roleOfField(f, roleOpening, roleClosing) {
@@ -60,13 +68,9 @@ func SchemaOf(t doc.Type) (Schema, bool) {
 			if f.Role() == doc.RoleCustomer {
 				s.holder = f
 			}
-		case doc.Table:
-			if columns := mapColumns(f); columns != nil && s.columns == nil {
-				s.table, s.columns = f, columns
-			}
 		}
 	}
-	return s, s.opening.Name != "" && s.closing.Name != "" && s.columns != nil
+	return s, s.opening.Name != "" && s.closing.Name != ""
 }
 
 // roleOfField returns the role, one of roles, that the name, title or first fitting label of a field has.
@@ -81,6 +85,9 @@ func roleOfField(f doc.FieldSpec, roles ...role) role {
 
 // mapColumns returns the columns of a table by role, or nil if the table cannot hold transactions.
 func mapColumns(table doc.FieldSpec) map[role]doc.FieldSpec {
+	if !slices.ContainsFunc(table.Columns, func(c doc.FieldSpec) bool { return c.Type == doc.Date && roleOfField(c, roleDate) != "" }) {
+		return nil // without examining the many labels of an invoice's columns
+	}
 	roles := map[doc.FieldType][]role{
 		doc.Date: {roleDate, roleValueDate}, doc.Text: {roleDescription}, doc.Money: {roleAmount, roleDebit, roleCredit, roleBalance},
 	}
