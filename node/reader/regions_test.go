@@ -170,7 +170,7 @@ func TestImagesAreCachedWithTheirDocument(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer func() { _ = r.Close() }()
-		file := withDigests(invoiceWithSlip(t, slip, 100, stampText(fmt.Sprint("Auftrag ", count), "0 0 0", 9, 0, 400, 700)))
+		file := invoiceWithSlip(t, slip, 100, stampText(fmt.Sprint("Auftrag ", count), "0 0 0", 9, 0, 400, 700))
 		count++
 		in := input(file)
 		in.SHA256, in.Password = fmt.Sprintf("%x", sha256.Sum256(file)), password
