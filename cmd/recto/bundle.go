@@ -18,7 +18,8 @@ var built, maker string
 
 // bundleCommand is the command "recto bundle".
 var bundleCommand = cli.Command{
-	Name:    "bundle",
+	Name:    "tools bundle",
+	Former:  "bundle",
 	Args:    "SUBCOMMAND",
 	Summary: "verify or create a signed bundle for offline installation",
 	Subcommands: []cli.Subcommand{

@@ -14,8 +14,8 @@ var (
 )
 
 // splitExample returns the arguments that a shell would pass to the command in an example.
-func splitExample(line string) (args []string) {
-	for _, word := range shellWord.FindAllString(shellOperator.ReplaceAllString(line, ""), -1)[2:] {
+func splitExample(c cli.Command, line string) (args []string) {
+	for _, word := range shellWord.FindAllString(shellOperator.ReplaceAllString(strings.TrimPrefix(line, "recto "+c.Name), ""), -1) {
 		args = append(args, strings.Trim(word, `"'`))
 	}
 	return args
@@ -39,7 +39,10 @@ func TestReferenceExamples(t *testing.T) {
 		}
 		for _, line := range c.Examples {
 			used++
-			if err := c.CheckArguments(splitExample(line)); err != nil {
+			if !strings.HasPrefix(line, "recto "+c.Name) {
+				t.Errorf("the example %q does not use the name %q", line, c.Name)
+			}
+			if err := c.CheckArguments(splitExample(c, line)); err != nil {
 				t.Errorf("invalid example %q: %v", line, err)
 			}
 		}
@@ -56,7 +59,7 @@ func TestInvalidExamplesAreDetected(t *testing.T) {
 			continue
 		}
 		for _, line := range []string{"recto users add", "recto users add anna --rol admin", "recto users delete anna --role admin"} {
-			if c.CheckArguments(splitExample(line)) == nil {
+			if c.CheckArguments(splitExample(c, line)) == nil {
 				t.Errorf("%q passes the check", line)
 			}
 		}

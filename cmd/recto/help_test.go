@@ -32,7 +32,7 @@ func TestHelpDescribesEverything(t *testing.T) {
 		if c.Summary == "" {
 			t.Fatalf("recto %s has no summary", c.Name)
 		}
-		if strings.Contains(c.Args, "SUBCOMMAND") != (len(c.Subcommands) > 0) {
+		if strings.Contains(c.Args, "SUBCOMMAND") != (len(c.Subcommands) > 0) && len(c.Children) == 0 {
 			t.Errorf("recto %s: the usage line %q does not match its %d subcommands", c.Name, c.Args, len(c.Subcommands))
 		}
 		for _, sub := range c.Subcommands {
@@ -49,7 +49,7 @@ func TestHelpDescribesEverything(t *testing.T) {
 				continue
 			}
 			for name := range strings.SplitSeq(m[1], ", ") {
-				if !slices.ContainsFunc(c.Subcommands, func(sub cli.Subcommand) bool { return sub.Name() == name }) {
+				if !slices.ContainsFunc(slices.Concat(c.Subcommands, c.Hidden), func(sub cli.Subcommand) bool { return sub.Name() == name }) {
 					t.Errorf("recto %s --%s: the description starts with %s, which is not a subcommand", c.Name, f.Name, name)
 				}
 			}
@@ -59,8 +59,9 @@ func TestHelpDescribesEverything(t *testing.T) {
 
 func TestRequestedHelpGoesToStandardOutput(t *testing.T) {
 	t.Parallel()
-	check := func(usage string, args ...string) {
+	check := func(usage string, words ...string) {
 		t.Helper()
+		args := strings.Fields(strings.Join(words, " "))
 		if code, stdout, stderr := runWithInput("", args...); code != cli.ExitOK || stderr != "" || !strings.HasPrefix(stdout, "Usage: "+usage+"\n") {
 			t.Errorf("recto %q: exit code %d, stdout %.80q, stderr %.80q", args, code, stdout, stderr)
 		}
@@ -105,20 +106,26 @@ func TestUsageErrors(t *testing.T) {
 		"stauts":                 `recto: unknown command "stauts"; did you mean status?`,
 		"help sumbit":            `recto: unknown command "sumbit"; did you mean submit?`,
 		"frobnicate":             `recto: unknown command "frobnicate"`,
+		"webhok":                 `recto: unknown command "webhok"; did you mean connect webhook?`,
+		"connect mailbx ls":      `recto connect: unknown subcommand "mailbx"; did you mean mailbox?`,
+		"llm instal":             `recto llm: unknown subcommand "instal"; did you mean local install?`,
+		"llm add":                "recto llm models add: missing argument NAME",
+		"llm local":              "recto llm local: missing argument SUBCOMMAND",
+		"tools":                  "recto tools: missing argument SUBCOMMAND",
 		"users ad anna":          `recto users: unknown subcommand "ad"; did you mean add?`,
-		"help webhook delete":    `recto webhook: unknown subcommand "delete"; did you mean rm?`,
-		"models invoice trian":   `recto models: unknown subcommand "trian"; did you mean train?`,
+		"help webhook tset":      `recto connect webhook: unknown subcommand "tset"; did you mean test?`,
+		"models invoice trian":   `recto learning models: unknown subcommand "trian"; did you mean train?`,
 		"users add anna -rol x":  "recto users add: unknown flag --rol; did you mean --role?",
 		"users add":              "recto users add: missing argument NAME",
-		"webhooks add":           "recto webhook add: missing arguments NAME and URL",
+		"webhooks add":           "recto connect webhook add: missing arguments NAME and URL",
 		"user role anna":         "recto users role: missing argument ROLE",
 		"submit":                 "recto submit: missing argument PATH",
-		"nodes remove":           "recto remove: missing argument NODE",
-		"syslog rm a b":          `recto syslog rm: too many arguments, starting with "b"`,
+		"nodes remove":           "recto nodes rm: missing argument NODE",
+		"syslog rm a b":          `recto connect syslog rm: too many arguments, starting with "b"`,
 		"ls --state":             "recto ls: --state needs a value",
 		"ls -n many":             `recto ls: invalid value "many" for --n: parse error`,
-		"completion powershell":  `recto completion: unknown subcommand "powershell"`,
-		"separator -out - -json": "recto separator: --json and the file would both go to standard output: name a file, or omit --json",
+		"completion powershell":  `recto tools completion: unknown subcommand "powershell"`,
+		"separator -out - -json": "recto tools separator: --json and the file would both go to standard output: name a file, or omit --json",
 		"extract - --site -":     "recto extract: only one file can be read from standard input (-)",
 	} {
 		code, stdout, stderr := runWithInput("input", strings.Fields(commandLine)...)
@@ -131,11 +138,18 @@ func TestUsageErrors(t *testing.T) {
 func TestCompletion(t *testing.T) {
 	t.Parallel()
 	for line, want := range map[string]string{
-		"sta":                          "words station status",
+		"sta":                          "words status",
+		"connect s":                    "words station scanner syslog smb",
+		"connect webhook te":           "words test",
+		"help nodes r":                 "words rm ready rebuild recover",
+		"nodes --url x rm --f":         "words --force",
+		"export b":                     "words batches",
+		"export out":                   "files",
+		"export batches d":             "words download",
 		"help us":                      "words users",
 		"help users r":                 "words role reset-mfa",
-		"cloud re":                     "words remove retry resume",
-		"users --url add l":            "words list link",
+		"cloud re":                     "words resume requests",
+		"users --url add l":            "words ls link",
 		"users add --r":                "words --role",
 		"users delete --r":             "words",
 		"users mfa a":                  "words admins all",
@@ -168,7 +182,7 @@ func TestManPage(t *testing.T) {
 	for _, c := range cli.Commands(commands()) {
 		_, section, found := strings.Cut(strings.ReplaceAll(page, `\-`, "-"), `.SS "recto `+c.Name+" ")
 		section, _, _ = strings.Cut(section, "\n.S")
-		for _, f := range c.Flags(nil) {
+		for _, f := range c.ListedFlags() {
 			found = found && (f.Remote || strings.Contains(section, f.Syntax()))
 		}
 		if !found {
@@ -181,8 +195,8 @@ func TestHelpHidesAliases(t *testing.T) {
 	t.Parallel()
 	_, overview := runCommandLine("help")
 	for _, c := range cli.Commands(commands()) {
-		_, help := runCommandLine("help", c.Name)
-		hidden := []string{c.Alias}
+		_, help := runCommandLine(strings.Fields("help " + c.Name)...)
+		hidden := []string{c.Alias, c.Former}
 		for _, sub := range c.Subcommands {
 			hidden = append(hidden, sub.Alias)
 		}
@@ -191,7 +205,7 @@ func TestHelpHidesAliases(t *testing.T) {
 		}
 		for _, alias := range hidden {
 			entry := regexp.MustCompile(`(?m)^  ` + alias + `\s`)
-			if alias != "" && (entry.MatchString(help) || alias == c.Alias && entry.MatchString(overview)) {
+			if alias != "" && (entry.MatchString(help) || (alias == c.Alias || alias == c.Former) && entry.MatchString(overview)) {
 				t.Errorf("the help of recto %s shows the alias %s", c.Name, alias)
 			}
 		}

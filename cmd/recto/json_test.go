@@ -20,25 +20,26 @@ import (
 
 // withoutJSON lists the commands and subcommands that have no --json, with the reason.
 var withoutJSON = map[string]string{
-	"up": "runs until it is stopped", "worker": "runs until it is stopped", "llm serve": "runs until it is stopped",
-	"smb": "prints a script", "completion": "prints a script", "man": "prints roff", "audit procedure": "prints an HTML file",
-	"ready": "its result is the exit code",
+	"up": "runs until it is stopped", "nodes worker": "runs until it is stopped", "llm local serve": "runs until it is stopped",
+	"connect smb": "prints a script", "tools completion": "prints a script", "tools man": "prints roff", "audit procedure": "prints an HTML file",
+	"nodes ready": "its result is the exit code", "learning": "only contains other commands", "tools": "only contains other commands",
 }
 
 // notRun lists the commands whose --json TestJSONEverywhere does not run, with the reason.
 var notRun = map[string]string{
-	"extract": "loads the models", "eval": "loads the models", "train": "loads the models", "doctor": "loads the models",
-	"rebuild": "needs a node's data folder", "recover": "needs a node's data folder",
-	"llm install": "changes the system", "llm uninstall": "changes the system",
+	"extract": "loads the models", "learning eval": "loads the models", "learning train": "loads the models", "doctor": "loads the models",
+	"nodes rebuild": "needs a node's data folder", "nodes recover": "needs a node's data folder",
+	"llm local install": "changes the system", "llm local uninstall": "changes the system",
 }
 
 // exampleArguments holds the arguments of the commands that need more than a word for each placeholder.
 var exampleArguments = map[string]string{
-	"export": "out.csv", "backup": "backup.tar", "restore": "backup.tar", "submit": "in/type.json", "types put": "in/type.json",
-	"suppliers import": "in/type.json --yes", "batches preview": "--format csv", "batches create": "--format csv", "postgres set": "dsn",
-	"templates put": "in/type.json",
-	"llm setup":     "--send text", "llm confirms": "1 on",
-	"bundle new-key": "new", "bundle create": "in bundle.tar --key key", "bundle verify": "signed.tar --key key.pub",
+	"export": "out.csv", "backup": "backup.tar", "backup restore": "backup.tar", "submit": "in/type.json", "types add": "in/type.json",
+	"suppliers import": "in/type.json --yes", "export batches preview": "--format csv", "export batches create": "--format csv",
+	"connect postgres set": "dsn",
+	"export templates add": "in/type.json",
+	"llm setup":            "--send text", "llm models confirms": "1 on",
+	"tools bundle new-key": "new", "tools bundle create": "in bundle.tar --key key", "tools bundle verify": "signed.tar --key key.pub",
 }
 
 // cannedResponses maps requests to the responses that commands need; all other requests get "null".

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"os"
 	"strings"
 	"testing"
@@ -26,9 +27,10 @@ func TestCommandsAreLogged(t *testing.T) {
 	}
 	for _, c := range cli.Commands(commands()) {
 		var help strings.Builder
-		run(cli.Session{Out: &help, Err: &help}, []string{c.Name, "--help"})
-		why, silent := unlogged[c.Name]
+		run(cli.Session{Out: &help, Err: &help}, strings.Fields(c.Name+" --help"))
+		why, silent := unlogged[cmp.Or(c.Former, c.Name)]
 		switch {
+		case len(c.Children) > 0 && len(c.Flags(nil)) == 0: // only contains other commands
 		case silent && !strings.Contains(string(manual), "`"+c.Name+"`"):
 			t.Errorf("recto %s leaves no line in the audit log (%s), and docs/security.md does not say so", c.Name, why)
 		case !silent && !strings.Contains(help.String(), "\n  --url "): // only Session.Connect defines this flag

@@ -6,10 +6,8 @@ package main
 import (
 	"context"
 	_ "embed"
-	"maps"
 	"os"
 	"runtime"
-	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/admin"
@@ -20,97 +18,30 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/learning"
 	"github.com/recto-edge/recto/cmd/recto/licences"
 	"github.com/recto-edge/recto/cmd/recto/llm"
-	"github.com/recto-edge/recto/cmd/recto/smb"
 	"github.com/recto-edge/recto/cmd/recto/suppliers"
-	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 //go:embed examples.txt
 var examples string
 
-// commands returns all commands, grouped as "recto help" lists them.
+// commands returns the top-level commands, grouped as "recto help" lists them.
 func commands() []cli.Group {
+	connectCommand, backupSchedule := connectionCommands()
+	tools := cli.NewParent("tools", "create separator sheets, offline bundles, shell completion and the man page",
+		documents.Separator, bundleCommand, cli.Completion, cli.Man(built))
 	return cli.WithExamples(examples, []cli.Group{
 		{Title: "Documents", Commands: []cli.Command{
-			documents.Extract,
-			documents.Submit,
-			documents.List,
-			documents.Show,
-			documents.Review,
-			documents.Export,
-			documents.Batches,
-			documents.Templates,
-			documents.Erase,
-			documents.Separator,
+			documents.Extract, documents.Submit, documents.List, documents.Show, documents.Review, documents.Export, documents.Erase,
 		}},
-		{Title: "Extraction and learning", Commands: []cli.Command{
-			learning.Types,
-			suppliers.Companies,
-			suppliers.Suppliers,
-			learning.Models,
-			learning.Targets,
-			learning.Eval,
-			learning.Train,
-			llm.LLM,
-			llm.Egress,
+		{Title: "Extraction and connections", Commands: []cli.Command{
+			learning.Types, suppliers.Companies, suppliers.Suppliers, learning.Learning, llm.LLM, connectCommand,
 		}},
-		{Title: "Connections", Commands: append(connections(), smb.Setup)},
-		{Title: "Access and compliance", Commands: []cli.Command{
-			admin.Users,
-			admin.Keys,
-			admin.Audit,
-			admin.Retention,
-		}},
-		{Title: "Nodes and cluster", Commands: []cli.Command{
-			cluster.Up,
-			cluster.Worker,
-			cluster.Status,
-			cluster.Health,
-			cluster.Ready,
-			cluster.Nodes,
-			cluster.Token,
-			cluster.Drain,
-			cluster.Remove,
-			cluster.Upgrade,
-		}},
-		{Title: "Maintenance", Commands: []cli.Command{
-			cluster.Doctor,
-			backups.Backup,
-			backups.Restore,
-			cluster.Rebuild,
-			cluster.Recover,
-			bundleCommand,
-			versionCommand,
-			cli.Completion,
-			cli.Man(built),
+		{Title: "Access and compliance", Commands: []cli.Command{admin.Users, admin.Keys, admin.Audit, admin.Retention}},
+		{Title: "Operation", Commands: []cli.Command{
+			cluster.Up, cluster.Status, cluster.Health, cluster.Doctor, cluster.Nodes, backups.Backup.With(backupSchedule), tools, versionCommand,
 		}},
 	})
-}
-
-// connections returns the commands of all kinds of connection.
-func connections() (out []cli.Command) {
-	for _, k := range all.Kinds() {
-		out = append(out, connectionCommand(k.Name, k.Command))
-		for _, name := range slices.Sorted(maps.Keys(k.MoreCommands)) {
-			out = append(out, connectionCommand(name, k.MoreCommands[name]))
-		}
-	}
-	return out
-}
-
-// connectionCommand converts the command of a kind of connection to a command of recto.
-func connectionCommand(name string, c connect.Command) cli.Command {
-	return cli.Command{
-		Name: name, Args: c.Args, Summary: c.Summary, Subcommands: c.Subcommands, FlagAliases: c.FlagAliases,
-		Run: func(ctx context.Context, s cli.Session, args []string) error {
-			return c.Run(ctx, connect.Shell{
-				In: s.In, Out: s.Out, Err: s.Err, Talk: s.Connect, UnknownSubcommand: s.UnknownSubcommand, WantsJSON: s.JSON, ReadFile: s.ReadFile,
-				JSON: func(v any) error { return cli.PrintJSON(s.Out, v) },
-			}, args)
-		},
-	}
 }
 
 func main() {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"reflect"
 	"slices"
 	"strings"
@@ -17,19 +18,38 @@ const promiseFolder = "../../node/e2e/testdata/promise/"
 // TestPromise_Commands checks the commands, subcommands and flags, including the former names that help omits.
 func TestPromise_Commands(t *testing.T) {
 	t.Parallel()
+	record, err := os.ReadFile(promiseFolder + "commands.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
 	var lines []string
 	for _, c := range cli.Commands(commands()) {
-		parts := describeFlags(c, nil)
-		for _, sub := range c.Subcommands {
-			for _, name := range namesOf(sub.Name(), sub.Alias) {
-				parts = append(parts, prefixed(name, describeFlags(c, &sub))...)
-			}
+		if !strings.Contains(c.Name, " ") { // a child's hidden subcommands were never its own
+			c.Subcommands = slices.Concat(c.Subcommands, c.Hidden)
 		}
-		for _, name := range namesOf(c.Name, c.Alias) {
+		for _, name := range namesOf(c.Name, c.Former, c.Alias) {
+			parts := describeFlags(c, nil)
+			for _, word := range subcommandWords(c, name, string(record)) {
+				parts = append(parts, prefixed(word, describeFlags(c, c.FindSubcommand(word)))...)
+			}
 			lines = append(lines, prefixed("recto "+name, parts)...)
 		}
 	}
 	promise.Check(t, promiseFolder+"commands.txt", lines)
+}
+
+// subcommandWords returns the current and former names of the subcommands of c, and those synonyms that the record
+// lists for the command name.
+func subcommandWords(c cli.Command, name, record string) (words []string) {
+	for _, sub := range c.Subcommands {
+		words = append(words, namesOf(sub.Name(), sub.Alias)...)
+	}
+	for line := range strings.SplitSeq(record, "\n") {
+		if word, ok := strings.CutPrefix(line, "recto "+name+" "); ok && c.FindSubcommand(word) != nil {
+			words = append(words, word)
+		}
+	}
+	return words
 }
 
 // namesOf returns the names that are not empty.

@@ -100,19 +100,19 @@ func TestReferenceCommands(t *testing.T) {
 	flagTable(cluster.Status.Flags(nil), true)
 	for _, group := range commands() {
 		fmt.Fprintf(page, "\n## %s\n", group.Title)
-		for _, c := range group.Commands {
+		for _, c := range cli.Commands([]cli.Group{group}) {
 			fmt.Fprintf(page, "\n### recto %s\n\n    %s\n\n%s", c.Name, c.UsageLine(nil), cli.Sentence(c.Summary))
 			if slices.ContainsFunc(c.Flags(nil), func(f cli.Flag) bool { return f.Remote }) {
 				page.WriteString(" Needs a [running node](#selecting-the-node).")
 			}
 			page.WriteString("\n")
-			if len(c.Subcommands) > 0 {
+			if len(c.Entries()) > 0 {
 				page.table("subcommand", "description")
 			}
-			for _, sub := range c.Subcommands {
+			for _, sub := range c.Entries() {
 				page.row(codeSpan(sub.Usage), sub.Summary)
 			}
-			flagTable(c.Flags(nil), false)
+			flagTable(c.ListedFlags(), false)
 			fmt.Fprintf(page, "\nExamples:\n\n    %s\n", strings.Join(c.ExamplesOf(nil), "\n    "))
 		}
 	}
@@ -193,8 +193,8 @@ const environmentIntroduction = "## Environment variables\n\n" +
 	"- An invalid value stops the start, and the error names the variable. Empty and unknown variables are ignored.\n" +
 	"- The `RECTO_FOLDER_` variables describe one watched folder, in addition to those in the file. `--folder` replaces its path.\n" +
 	"- `RECTO_HOME`, `RECTO_S3_SECRET_KEY`, `RECTO_AZURE_KEY` and `RECTO_CLOUD_KEY_NAME` do not override the file.\n" +
-	"- `doctor`, `rebuild` and `recover` read the same variables, so run them with the node's environment.\n" +
-	"  The [flags of `worker`](commands.md#recto-worker) name their variables."
+	"- `doctor`, `nodes rebuild` and `nodes recover` read the same variables, so run them with the node's environment.\n" +
+	"  The [flags of `nodes worker`](commands.md#recto-nodes-worker) name their variables."
 
 // keyDescription is an entry of node/config/keys.toml.
 type keyDescription struct{ Description, Default, Environment string }

@@ -21,6 +21,14 @@ type Command struct {
 	Run         func(ctx context.Context, s Shell, args []string) error
 }
 
+// CommandName returns the words after "recto" that name the command of a kind of connection.
+func CommandName(kind string) string {
+	if kind == "backups" {
+		return "backup schedule"
+	}
+	return "connect " + kind
+}
+
 // Subcommand describes one subcommand of a command.
 type Subcommand struct {
 	// Usage is the name and the arguments, such as "add NAME URL". The number of arguments is checked against it:

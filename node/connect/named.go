@@ -203,7 +203,7 @@ func (s *namedConnection[S]) activeSettings() map[string]S { return s.Settings(s
 func (s *namedConnection[S]) loadEntry(name string) (e systemEntry[S], version uint64, err error) {
 	e, version, err = s.systems(s.site).At(name).Get()
 	if version == 0 {
-		return e, 0, doc.Errorf(doc.NotFound, "there is no %s %q: recto %s ls shows them", s.Name, name, s.Name)
+		return e, 0, doc.Errorf(doc.NotFound, "there is no %s %q: recto %s ls shows them", s.Name, name, CommandName(s.Name))
 	}
 	if err != nil {
 		err = doc.Errorf(doc.Unavailable, "its settings cannot be read on this node: add it again")

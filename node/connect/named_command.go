@@ -90,7 +90,7 @@ func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error 
 	case subcommand == "test":
 		return s.PrintIfOK(n.requestTest(ctx, c, rest[1]), Result{"name": rest[1], "works": true}, "it works")
 	case subcommand == "pause":
-		return s.PrintIfOK(call(http.MethodPost, "/pause"), Result{"name": rest[1], "paused": true}, rest[1]+" is paused; to resume, run: recto "+n.Name+" resume "+rest[1])
+		return s.PrintIfOK(call(http.MethodPost, "/pause"), Result{"name": rest[1], "paused": true}, rest[1]+" is paused; to resume, run: recto "+CommandName(n.Name)+" resume "+rest[1])
 	case subcommand == "resume":
 		return s.PrintIfOK(call(http.MethodPost, "/resume"), Result{"name": rest[1], "paused": false}, rest[1]+" was resumed")
 	case subcommand == "rm":

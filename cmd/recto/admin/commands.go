@@ -9,14 +9,14 @@ var Users = cli.Command{
 	Args:    "[SUBCOMMAND]",
 	Summary: "manage users, their roles, access scopes and second factors",
 	Subcommands: []cli.Subcommand{
-		{Usage: "list", Summary: "list all users (default)"},
+		{Usage: "ls", Summary: "list all users (default)"},
 		{Usage: "add NAME", Summary: "add a user and print a one-time link for choosing a password"},
 		{Usage: "link NAME", Summary: "print a new one-time link, to reset the password"},
 		{Usage: "role NAME ROLE", Summary: "change a user's role"},
 		{Usage: "scope NAME", Summary: "limit a user to the documents of --types or --sources; without these flags, allow all documents", Alias: "sees"},
 		{Usage: "mfa admins|all|nobody", Summary: "set who must sign in with a second factor", Alias: "second"},
 		{Usage: "reset-mfa NAME", Summary: "remove a user's second factors, for example after the loss of a phone", Alias: "lost"},
-		{Usage: "delete NAME", Summary: "delete a user"},
+		{Usage: "rm NAME", Summary: "delete a user"},
 	},
 	Run: runUsers,
 }
@@ -25,12 +25,12 @@ var Users = cli.Command{
 var Keys = cli.Command{
 	Name:    "keys",
 	Args:    "[SUBCOMMAND]",
-	Summary: "list, create or delete API keys",
+	Summary: "list, add or delete API keys",
 	Subcommands: []cli.Subcommand{
-		{Usage: "list", Summary: "list all API keys (default)"},
-		{Usage: "create NAME", Summary: "create an API key and print its secret once"},
+		{Usage: "ls", Summary: "list all API keys (default)"},
+		{Usage: "add NAME", Summary: "create an API key and print its secret once"},
 		{Usage: "scope ID", Summary: "limit a key to the documents of --types or --sources; without these flags, allow all documents", Alias: "sees"},
-		{Usage: "delete ID", Summary: "delete an API key"},
+		{Usage: "rm ID", Summary: "delete an API key"},
 	},
 	Run: runKeys,
 }

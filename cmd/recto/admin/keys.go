@@ -24,10 +24,10 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	var from string
 	var see scopeFlags
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&role, "role", "operator", "create: role of the key, one of station (upload only), reader, auditor, reviewer, operator or admin")
-		fs.DurationVar(&ttl, "ttl", 0, "create: lifetime of the key, such as 720h (default: no expiry)")
-		fs.StringVar(&from, "from", "", "create, with --role station: comma-separated IP addresses from which the device may send email without a password")
-		see.register(fs, "create, scope")
+		fs.StringVar(&role, "role", "operator", "add: role of the key, one of station (upload only), reader, auditor, reviewer, operator or admin")
+		fs.DurationVar(&ttl, "ttl", 0, "add: lifetime of the key, such as 720h (default: no expiry)")
+		fs.StringVar(&from, "from", "", "add, with --role station: comma-separated IP addresses from which the device may send email without a password")
+		see.register(fs, "add, scope")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -35,16 +35,16 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	}
 	defer c.Close()
 	switch {
-	case len(rest) == 0, len(rest) == 1 && rest[0] == "list":
+	case len(rest) == 0, len(rest) == 1 && rest[0] == "ls":
 		return listKeys(ctx, s.Out, c, asJSON)
-	case len(rest) == 2 && rest[0] == "create":
+	case len(rest) == 2 && rest[0] == "add":
 		return createKey(ctx, s, c, client.KeyRequest{Name: rest[1], Role: role, From: connect.SplitList(from), Sees: see.scope()}, ttl, asJSON)
 	case len(rest) == 2 && rest[0] == "scope":
 		if err := c.SetKeyScope(ctx, rest[1], see.scope()); err != nil {
 			return err
 		}
 		return s.Report(cli.Result{"id": rest[1], "scope": see.scope()}, "%s has access to %s\n", rest[1], describeScope(see.scope()))
-	case len(rest) == 2 && rest[0] == "delete":
+	case len(rest) == 2 && rest[0] == "rm":
 		if err := c.DeleteKey(ctx, rest[1]); err != nil {
 			return err
 		}

@@ -38,7 +38,7 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 		return s.Report(result, "%s\n", text)
 	}
 	switch {
-	case len(rest) == 0, len(rest) == 1 && rest[0] == "list":
+	case len(rest) == 0, len(rest) == 1 && rest[0] == "ls":
 		return listUsers(ctx, s.Out, c, asJSON)
 	case len(rest) == 2 && rest[0] == "add":
 		u, err := c.AddUser(ctx, rest[1], role)
@@ -65,7 +65,7 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 		return report(cli.Result{"mfa_required_for": rest[1]}, "two-step sign-in is required for "+rest[1], c.RequireMFA(ctx, group))
 	case len(rest) == 2 && rest[0] == "reset-mfa":
 		return report(cli.Result{"name": rest[1], "mfa_reset": true}, rest[1]+" has no second factor now", c.ResetMFA(ctx, rest[1]))
-	case len(rest) == 2 && rest[0] == "delete":
+	case len(rest) == 2 && rest[0] == "rm":
 		return report(cli.Result{"name": rest[1], "removed": true}, rest[1]+" removed", c.DeleteUser(ctx, rest[1]))
 	}
 	return s.UnknownSubcommand()

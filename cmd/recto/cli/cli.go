@@ -10,7 +10,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"strings"
 	"syscall"
 
 	"github.com/recto-edge/recto/node/connect"
@@ -27,11 +26,14 @@ const (
 
 // Command is a command of recto, such as "recto submit".
 type Command struct {
-	Name        string
-	Alias       string // former name, which still works but which help does not show
+	Name        string // all words after "recto", such as "nodes drain"
+	Former      string // name as a top-level command, before it became a child; still works, but help does not show it
+	Alias       string // other former name
 	Args        string // arguments in the usage line
 	Summary     string // purpose, as a lower-case sentence without a full stop
 	Subcommands []Subcommand
+	Hidden      []Subcommand      // subcommands that Run accepts, but that help omits or lists under another command
+	Children    []Command         // subcommands with their own flags and Run function
 	Examples    []string          // shell command lines; see WithExamples
 	FlagAliases map[string]string // maps former flag names, which help does not show, to the current names
 	NoJSON      bool              // the command has no result, and therefore no flag --json
@@ -65,6 +67,7 @@ type runState struct {
 	flags      *flag.FlagSet
 	describing bool        // Parse only records the flags
 	checking   bool        // Parse checks the arguments, and then stops the command
+	valid      bool        // Parse has checked the arguments and found no error
 	subcommand *Subcommand // nil if the arguments name none
 	stdinUsed  bool
 	stdinCopy  *os.File // see InputPath
@@ -95,24 +98,33 @@ func Run(groups []Group, s Session, args []string) int {
 		complete(groups, args[1:]).print(s.Out)
 		return ExitOK
 	}
-	if len(args) > 1 && (args[0] == "nodes" || args[0] == "node") && (args[1] == "remove" || args[1] == "drain") {
-		args = args[1:] // where users of other tools look for these commands
-	}
 	name := args[0]
 	if name == "--version" || name == "-version" {
 		name = "version"
 	}
-	var found bool
-	if s.command, found = findCommand(groups, name); !found {
+	named, found := findCommand(groups, name)
+	if !found {
 		return s.reportUnknownCommand(name)
 	}
+	s.command, args = named.resolve(args[1:])
+	if child, _, found := s.command.childIn(args); found {
+		_, _ = fmt.Fprintf(s.Err, "recto %s: %s is taken as a file name here; for the subcommand, see: recto help %s\n", s.command.Name, child.word(), child.Name)
+	}
+	if name = s.command.Name; name == named.Name && named.Former != "" {
+		name = named.Former // scripts may look for this prefix of errors
+	}
+	return s.execute(name, args)
+}
+
+// execute runs the session's command and returns the exit code. Errors are printed after the given name.
+func (s Session) execute(name string, args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	defer context.AfterFunc(ctx, func() {
 		fmt.Fprintln(s.Err, "recto: stopping; interrupt again to exit immediately") // training stops between two steps only
 		stop()
 	})()
-	err := s.command.Run(ctx, s, args[1:])
+	err := s.command.Run(ctx, s, args)
 	var code ExitCode
 	switch {
 	case errors.As(err, &code):
@@ -124,35 +136,8 @@ func Run(groups []Group, s Session, args []string) int {
 	case ctx.Err() != nil && errors.Is(err, context.Canceled):
 		return ExitSignal
 	}
-	fmt.Fprintln(s.Err, "recto "+s.command.Name+":", s.RestoreStdinName(err.Error()))
+	_, _ = fmt.Fprintln(s.Err, "recto "+name+":", s.RestoreStdinName(err.Error()))
 	return ExitFailed
-}
-
-// findCommand returns the command with the given current or former name. If there is none, it accepts the singular
-// of a plural name and the reverse, such as "buckets" for "bucket".
-func findCommand(groups []Group, name string) (Command, bool) {
-	for _, c := range Commands(groups) {
-		if c.Name == name || c.Alias != "" && c.Alias == name {
-			return c, true
-		}
-	}
-	for _, c := range Commands(groups) {
-		if len(c.Subcommands) > 0 && (isPlural(name, c.Name) || isPlural(c.Name, name)) {
-			return c, true
-		}
-	}
-	return Command{}, false
-}
-
-// isPlural reports whether plural is the English plural of singular.
-func isPlural(plural, singular string) bool {
-	if stem, ok := strings.CutSuffix(singular, "y"); ok && plural == stem+"ies" {
-		return true
-	}
-	if strings.HasSuffix(singular, "x") || strings.HasSuffix(singular, "ch") {
-		return plural == singular+"es"
-	}
-	return plural == singular+"s"
 }
 
 // reportUnknownCommand prints that no command has the given name, suggests similar names and returns ExitUsage.
@@ -163,13 +148,4 @@ func (s Session) reportUnknownCommand(name string) int {
 	}
 	_, _ = fmt.Fprintf(s.Err, "recto: unknown command %q%s\nRun recto help for the list of commands.\n", name, suggest(name, names, ""))
 	return ExitUsage
-}
-
-// Commands returns the commands of all groups.
-func Commands(groups []Group) []Command {
-	var commands []Command
-	for _, group := range groups {
-		commands = append(commands, group.Commands...)
-	}
-	return commands
 }

@@ -16,7 +16,8 @@ var completionScripts embed.FS
 
 // Completion is the command "recto completion".
 var Completion = Command{
-	Name:    "completion",
+	Name:    "tools completion",
+	Former:  "completion",
 	Args:    "SUBCOMMAND",
 	Summary: "print a script that completes commands, flags and file names in a shell",
 	Subcommands: []Subcommand{
@@ -83,7 +84,7 @@ func complete(groups []Group, words []string) completion {
 		words = words[1:]
 	}
 	if len(words) == 0 {
-		for _, c := range Commands(groups) {
+		for _, c := range topLevel(groups) {
 			out.add(c.Name, c.Summary)
 		}
 		if !forHelp {
@@ -92,19 +93,31 @@ func complete(groups []Group, words []string) completion {
 		return out
 	}
 	c, found := findCommand(groups, words[0])
+	c, words = c.descend(words[1:])
 	switch {
 	case found && !forHelp:
-		out.addArguments(c, words[1:])
-	case found && len(words) == 1:
+		out.addArguments(c, words)
+	case found && len(words) == 0:
 		out.addSubcommands(c)
 	}
 	return out
 }
 
 func (c *completion) addSubcommands(command Command) {
-	for _, sub := range command.Subcommands {
+	for _, sub := range command.Entries() {
 		c.add(sub.Name(), sub.Summary)
 	}
+}
+
+func (c *completion) addFlags(command Command, sub *Subcommand) {
+	flags := command.Flags(sub)
+	if sub == nil {
+		flags = command.ListedFlags()
+	}
+	for _, f := range flags {
+		c.add("--"+f.Name, f.Description)
+	}
+	c.add("--help", "show the help")
 }
 
 // addArguments adds the flags, values or subcommands that may follow words, the arguments of command so far.
@@ -138,12 +151,13 @@ func (c *completion) addArguments(command Command, words []string) {
 	case flagName(c.typed) != "" && strings.Contains(c.typed, "="):
 		c.addValues(valueOf[flagName(c.typed)])
 	case strings.HasPrefix(c.typed, "-"):
-		for _, f := range command.Flags(sub) {
-			c.add("--"+f.Name, f.Description)
-		}
-		c.add("--help", "show the help")
-	case len(command.Subcommands) > 0 && len(args) == command.subcommandIndex():
+		c.addFlags(command, sub)
+	case strings.Contains(command.Args, "SUBCOMMAND") && len(args) == command.subcommandIndex():
 		c.addSubcommands(command)
+	case len(command.Children) > 0 && len(args) == 0: // a child or a file, as in "recto export"
+		if c.addSubcommands(command); len(c.candidates) == 0 {
+			c.addValues(expected[0])
+		}
 	case len(args) <= last, last >= 0 && strings.HasSuffix(expected[last], "…"):
 		c.addValues(expected[min(len(args), last)])
 	}

@@ -29,7 +29,7 @@ func (c Command) Flags(sub *Subcommand) []Flag {
 	s.run.flags.VisitAll(func(f *flag.Flag) {
 		value, description := flag.UnquoteUsage(f)
 		if sub != nil {
-			if description = c.descriptionFor(sub, description); description == "" || sub.NoJSON && f.Name == jsonFlag {
+			if description = c.descriptionFor(description, *sub); description == "" || sub.NoJSON && f.Name == jsonFlag {
 				return
 			}
 		}
@@ -48,18 +48,35 @@ func (c Command) Flags(sub *Subcommand) []Flag {
 // condition: "add, set: " or "create, with --role station: ".
 var scopePattern = regexp.MustCompile(`^([a-z-]+(?:, [a-z-]+)*?)(?:, (with [^:]+))?: `)
 
-// descriptionFor returns the parts of a flag's description that apply to sub, or "" if none does.
-func (c Command) descriptionFor(sub *Subcommand, description string) string {
+// ListedFlags returns the flags that the help of the command lists: all but those of hidden subcommands.
+func (c Command) ListedFlags() []Flag {
+	flags := c.Flags(nil)
+	if len(c.Hidden) == 0 {
+		return flags
+	}
+	for i := range flags {
+		flags[i].Description = c.descriptionFor(flags[i].Description, c.Subcommands...)
+	}
+	return slices.DeleteFunc(flags, func(f Flag) bool { return f.Description == "" })
+}
+
+// descriptionFor returns the parts of a flag's description that apply to one of subs, or "" if none does. If there are
+// several subs, each part names those to which it applies.
+func (c Command) descriptionFor(description string, subs ...Subcommand) string {
 	var parts []string
 	applies := true
 	for part := range strings.SplitSeq(description, "; ") {
-		if m := scopePattern.FindStringSubmatch(part); m != nil {
-			if names := strings.Split(m[1], ", "); c.findSubcommand(names[0]) != nil {
-				applies, part = slices.Contains(names, sub.Name()), part[len(m[0]):]
-				if m[2] != "" {
-					part = m[2] + ": " + part
-				}
+		if m := scopePattern.FindStringSubmatch(part); m != nil && c.FindSubcommand(strings.Split(m[1], ", ")[0]) != nil {
+			scope := slices.DeleteFunc(strings.Split(m[1], ", "), func(name string) bool {
+				return !slices.ContainsFunc(subs, func(sub Subcommand) bool { return sub.Name() == name })
+			})
+			if applies = len(scope) > 0; len(subs) == 1 {
+				scope = nil
 			}
+			if m[2] != "" {
+				scope = append(scope, m[2])
+			}
+			part = strings.TrimPrefix(strings.Join(scope, ", ")+": "+part[len(m[0]):], ": ")
 		}
 		if applies {
 			parts = append(parts, part)
@@ -73,27 +90,17 @@ func (c Command) subcommandIndex() int {
 	return max(0, slices.IndexFunc(strings.Fields(c.Args), func(arg string) bool { return strings.Contains(arg, "SUBCOMMAND") }))
 }
 
-// findSubcommand returns the subcommand with the given current or former name, or nil.
-func (c Command) findSubcommand(name string) *Subcommand {
-	for i, sub := range c.Subcommands {
-		if name != "" && (sub.Name() == name || sub.Alias == name) {
-			return &c.Subcommands[i]
-		}
-	}
-	return nil
-}
-
 // subcommandIn returns the subcommand that the positional arguments name, or nil.
 func (c Command) subcommandIn(args []string) *Subcommand {
 	if at := c.subcommandIndex(); at < len(args) {
-		return c.findSubcommand(args[at])
+		return c.FindSubcommand(args[at])
 	}
 	return nil
 }
 
 // subcommandNames returns the current names of all subcommands.
 func (c Command) subcommandNames() (names []string) {
-	for _, sub := range c.Subcommands {
+	for _, sub := range c.Entries() {
 		if sub.Name() != "" {
 			names = append(names, sub.Name())
 		}

@@ -13,32 +13,46 @@ import (
 // maxExamples is the number of examples in the help of a command. Subcommands show the others.
 const maxExamples = 6
 
-// WithExamples adds each line of text that starts with "recto NAME" to the examples of the command NAME, and returns
-// groups.
+// WithExamples returns groups, in which each line of text that starts with "recto" is an example of the command that it
+// names.
 func WithExamples(text string, groups []Group) []Group {
 	byCommand := map[string][]string{}
 	for line := range strings.Lines(text) {
 		if words := strings.Fields(line); len(words) > 1 && words[0] == "recto" {
-			byCommand[words[1]] = append(byCommand[words[1]], strings.TrimSpace(line))
+			c, _ := findCommand(groups, words[1])
+			c, _ = c.descend(words[2:])
+			byCommand[c.Name] = append(byCommand[c.Name], strings.TrimSpace(line))
 		}
 	}
-	for _, group := range groups {
-		for i := range group.Commands {
-			group.Commands[i].Examples = byCommand[group.Commands[i].Name]
-		}
+	for i := range groups {
+		groups[i].Commands = withExamples(groups[i].Commands, byCommand)
 	}
 	return groups
 }
 
-// ExamplesOf returns the examples of a subcommand, or the first examples of the command if sub is nil.
-func (c Command) ExamplesOf(sub *Subcommand) []string {
-	if sub == nil {
-		return c.Examples[:min(len(c.Examples), maxExamples)]
+// withExamples returns a deep copy of commands with their examples.
+func withExamples(commands []Command, byCommand map[string][]string) (out []Command) {
+	for _, c := range commands {
+		c.Examples, c.Children = byCommand[c.Name], withExamples(c.Children, byCommand)
+		out = append(out, c)
 	}
-	return slices.DeleteFunc(slices.Clone(c.Examples), func(line string) bool {
-		named := c.subcommandIn(strings.Fields(line)[2:])
-		return named == nil || named.Name() != sub.Name()
-	})
+	return out
+}
+
+// ExamplesOf returns the examples of a subcommand. If sub is nil, it returns the first examples of the command, followed
+// by one of each child as far as there is room.
+func (c Command) ExamplesOf(sub *Subcommand) []string {
+	examples := slices.Clone(c.Examples)
+	if sub != nil {
+		return slices.DeleteFunc(examples, func(line string) bool {
+			named := c.subcommandIn(strings.Fields(strings.TrimPrefix(line, "recto "+c.Name)))
+			return named == nil || named.Name() != sub.Name()
+		})
+	}
+	for _, child := range c.Children {
+		examples = append(examples, child.Examples[:min(len(child.Examples), 1)]...)
+	}
+	return examples[:min(len(examples), maxExamples)]
 }
 
 // CheckArguments parses args without running the command. It returns the usage error that the command would print, or

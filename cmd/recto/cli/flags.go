@@ -26,7 +26,7 @@ func (s Session) Flags() *flag.FlagSet {
 
 // Parse parses the flags, which may stand anywhere in args, and returns the other arguments. Their number must be
 // between minArgs and maxArgs, and must suit the subcommand; a negative maxArgs means no limit. Parse accepts the
-// former names of flags and subcommands, and replaces them by the current names. It defines --json, unless fs has
+// former names of flags and subcommands, and synonyms, and replaces them by the current names. It defines --json, unless fs has
 // that flag or the command has no result. On --help it prints the help and returns flag.ErrHelp.
 //
 // A command must call Parse before it has any effect, because help and completion run it to find its flags.
@@ -59,6 +59,7 @@ func (s Session) Parse(fs *flag.FlagSet, args []string, minArgs, maxArgs int) ([
 		return nil, err
 	}
 	if s.run.checking {
+		s.run.valid = true
 		return nil, flag.ErrHelp
 	}
 	return rest, nil
@@ -122,9 +123,9 @@ func (s Session) explainFlagError(err error) string {
 func (s Session) checkSubcommand(args []string) error {
 	at, sub := s.command.subcommandIndex(), s.run.subcommand
 	switch {
-	case len(s.command.Subcommands) == 0, len(args) <= at, args[at] == "":
+	case !strings.Contains(s.command.Args, "SUBCOMMAND"), len(args) <= at, args[at] == "":
 		return nil
-	case len(args) == at+1 && slices.ContainsFunc(s.command.Subcommands, func(sub Subcommand) bool { return sub.Name() == "" }):
+	case len(args) == at+1 && slices.ContainsFunc(s.command.Hidden, func(sub Subcommand) bool { return sub.Name() == "" }):
 		return nil // not a subcommand, as in "recto types NAME"
 	case sub == nil:
 		return s.reportUnknownSubcommand(args[at])
@@ -163,12 +164,19 @@ func describeMissing(placeholders []string, given int) string {
 
 // reportUnknownSubcommand is UsageError for a name that no subcommand has. It suggests similar names.
 func (s Session) reportUnknownSubcommand(name string) error {
-	return s.UsageError(fmt.Sprintf("unknown subcommand %q%s", name, suggest(name, s.command.subcommandNames(), "")))
+	names := s.command.subcommandNames()
+	for _, sub := range s.command.Hidden {
+		if home := s.command.homeOf(&sub); home.Name != s.command.Name {
+			names = append(names, home.word()+" "+sub.Name())
+		}
+	}
+	return s.UsageError(fmt.Sprintf("unknown subcommand %q%s", name, suggest(name, names, "")))
 }
 
 // UsageError prints what is wrong with the command line, followed by the usage of the command or subcommand, and
 // returns ErrUsage.
 func (s Session) UsageError(problem string) error {
+	s.command = s.command.homeOf(s.run.subcommand)
 	topic := s.command.Name
 	if s.run.subcommand != nil {
 		topic += " " + s.run.subcommand.Name()
@@ -177,6 +185,14 @@ func (s Session) UsageError(problem string) error {
 	s.command.printUsage(s.Err, s.run.subcommand)
 	_, _ = fmt.Fprintf(s.Err, "\nRun recto help %s for the flags.\n", topic)
 	return ErrUsage
+}
+
+// Subcommand returns the name of the subcommand that Parse has found, or "".
+func (s Session) Subcommand() string {
+	if s.run.subcommand == nil {
+		return ""
+	}
+	return s.run.subcommand.Name()
 }
 
 // UnknownSubcommand is UsageError for arguments that match no subcommand.

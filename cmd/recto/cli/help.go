@@ -20,17 +20,18 @@ func (s Session) runHelp(args []string) int {
 		printOverview(s.Out, s.groups)
 		return ExitOK
 	}
-	var found bool
-	if s.command, found = findCommand(s.groups, args[0]); !found {
+	named, found := findCommand(s.groups, args[0])
+	if !found {
 		return s.reportUnknownCommand(args[0])
 	}
+	s.command, args = named.descend(args[1:])
 	var sub *Subcommand
-	if len(args) > 1 && len(s.command.Subcommands) > 0 && !isHelp(args[1]) {
-		if sub = s.command.subcommandIn(args[1:]); sub == nil {
-			sub = s.command.findSubcommand(args[1])
+	if len(args) > 0 && len(s.command.Entries()) > 0 && !isHelp(args[0]) {
+		if sub = s.command.subcommandIn(args); sub == nil {
+			sub = s.command.FindSubcommand(args[0])
 		}
-		if sub == nil {
-			_ = s.reportUnknownSubcommand(args[1])
+		if sub == nil && strings.Contains(s.command.Args, "SUBCOMMAND") {
+			_ = s.reportUnknownSubcommand(args[0])
 			return ExitUsage
 		}
 	}
@@ -38,7 +39,7 @@ func (s Session) runHelp(args []string) int {
 	return ExitOK
 }
 
-// printOverview prints the output of "recto help": all commands by group.
+// printOverview prints the output of "recto help": the top-level commands by group.
 func printOverview(w io.Writer, groups []Group) {
 	fmt.Fprint(w, "Recto extracts and validates data from business documents.\n\nUsage: recto COMMAND [flags] [arguments]\n")
 	for _, group := range groups {
@@ -52,9 +53,14 @@ func printOverview(w io.Writer, groups []Group) {
 
 // printHelp prints the usage and flags of a subcommand, or of the command if sub is nil.
 func (c Command) printHelp(w io.Writer, sub *Subcommand) {
+	c = c.homeOf(sub)
 	c.printUsage(w, sub)
+	flags := c.Flags(sub)
+	if sub == nil {
+		flags = c.ListedFlags()
+	}
 	var own, remote, text strings.Builder
-	for _, f := range c.Flags(sub) {
+	for _, f := range flags {
 		section := &own
 		if f.Remote {
 			section = &remote
@@ -70,7 +76,7 @@ func (c Command) printHelp(w io.Writer, sub *Subcommand) {
 	if remote.Len() > 0 {
 		text.WriteString("\nFlags that select the node:\n" + remote.String())
 	}
-	if sub == nil && len(c.Subcommands) > 1 {
+	if sub == nil && len(c.Entries()) > 1 {
 		fmt.Fprintf(&text, "\nRun recto help %s SUBCOMMAND for the help of one subcommand.\n", c.Name)
 	}
 	_, _ = io.WriteString(w, text.String())
@@ -85,13 +91,13 @@ func (c Command) printUsage(w io.Writer, sub *Subcommand) {
 	}
 	var text strings.Builder
 	fmt.Fprintf(&text, "Usage: %s\n\n%s\n", c.UsageLine(sub), wrap(Sentence(summary), 0))
-	if sub == nil && len(c.Subcommands) > 0 {
+	if sub == nil && len(c.Entries()) > 0 {
 		width := 0
-		for _, sub := range c.Subcommands {
+		for _, sub := range c.Entries() {
 			width = max(width, utf8.RuneCountInString(sub.Usage))
 		}
 		text.WriteString("\nSubcommands:\n")
-		for _, sub := range c.Subcommands {
+		for _, sub := range c.Entries() {
 			fmt.Fprintf(&text, "  %-*s  %s\n", width, sub.Usage, wrap(sub.Summary, width+4))
 		}
 	}

@@ -14,7 +14,8 @@ import (
 // empty if it is unknown.
 func Man(built string) Command {
 	return Command{
-		Name:    "man",
+		Name:    "tools man",
+		Former:  "man",
 		Summary: "print the man page; to read it, run: recto man | man -l -",
 		NoJSON:  true,
 		Run: func(_ context.Context, s Session, args []string) error {
@@ -107,13 +108,13 @@ func formatManPage(groups []Group, version string, date time.Time) string {
 	}
 	for _, group := range groups {
 		fmt.Fprintf(&p, ".SH \"COMMANDS: %s\"\n", strings.ToUpper(group.Title))
-		for _, c := range group.Commands {
+		for _, c := range withDescendants(group.Commands) {
 			fmt.Fprintf(&p, ".SS \"%s\"\n", escapeRoff(c.UsageLine(nil)))
 			p.text(Sentence(c.Summary))
-			for _, sub := range c.Subcommands {
+			for _, sub := range c.Entries() {
 				p.item(sub.Usage, sub.Summary)
 			}
-			p.flags(c.Flags(nil), false)
+			p.flags(c.ListedFlags(), false)
 			p.examples(c.ExamplesOf(nil))
 		}
 	}

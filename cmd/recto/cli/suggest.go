@@ -1,15 +1,9 @@
 package cli
 
-import (
-	"slices"
-	"strings"
-)
-
-// synonyms lists words that different commands use for the same action.
-var synonyms = [][]string{{"ls", "list"}, {"rm", "remove", "delete"}, {"add", "create", "put"}, {"up", "start", "serve"}, {"submit", "upload"}}
+import "strings"
 
 // suggest returns "; did you mean …?" with the names that are most similar to typed, each preceded by prefix. It
-// returns "" if no name is similar.
+// compares the last word of a name, and returns "" if no name is similar.
 func suggest(typed string, names []string, prefix string) string {
 	const maxSuggestions = 3
 	typed = strings.ToLower(typed)
@@ -17,13 +11,12 @@ func suggest(typed string, names []string, prefix string) string {
 	bestDistance := min(2, (len(typed)+1)/3) // short words differ too little to allow two mistakes
 	for _, name := range names {
 		distance := bestDistance + 1
+		word := name[strings.LastIndex(name, " ")+1:]
 		switch {
-		case slices.ContainsFunc(synonyms, func(words []string) bool { return slices.Contains(words, typed) && slices.Contains(words, name) }):
-			distance = 0
-		case len(typed) > 2 && strings.HasPrefix(name, typed):
+		case len(typed) > 2 && strings.HasPrefix(word, typed):
 			distance = 1
-		case len(typed) <= len(name)+bestDistance:
-			distance = editDistance(typed, name)
+		case len(typed) <= len(word)+bestDistance:
+			distance = editDistance(typed, word)
 		}
 		if distance < bestDistance {
 			best, bestDistance = nil, distance

@@ -62,7 +62,7 @@ func runToken(ctx context.Context, s cli.Session, args []string) error {
 func runNodes(ctx context.Context, s cli.Session, args []string) error {
 	var wait, asJSON bool
 	var members int
-	c, _, err := s.Connect(args, 0, 0, func(fs *flag.FlagSet) {
+	c, _, err := s.Connect(args, 0, 1, func(fs *flag.FlagSet) {
 		fs.BoolVar(&wait, "wait", false, "show progress until all nodes are ready and every file has all its replicas; only then is the exit code 0")
 		fs.IntVar(&members, "min-nodes", 0, "with --wait: wait until the cluster has at least this many nodes")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")

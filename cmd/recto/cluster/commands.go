@@ -13,7 +13,8 @@ var Up = cli.Command{
 
 // Worker is the command "recto worker".
 var Worker = cli.Command{
-	Name:    "worker",
+	Name:    "nodes worker",
+	Former:  "worker",
 	Summary: "start a remote worker, which processes documents for a cluster and stores none",
 	NoJSON:  true,
 	Run:     runWorker,
@@ -29,16 +30,20 @@ var Status = cli.Command{
 // Nodes is the command "recto nodes".
 var Nodes = cli.Command{
 	Name:        "nodes",
-	Summary:     "show the nodes of the cluster, its alarms and its running tasks",
+	Args:        "[SUBCOMMAND]",
+	Summary:     "list, add, drain, remove, upgrade or repair the nodes of a cluster",
+	Subcommands: []cli.Subcommand{{Usage: "ls", Summary: "show the nodes, the cluster's alarms and its running tasks (default)"}},
+	Children:    []cli.Command{Token, Drain, Remove, Upgrade, Worker, Ready, Rebuild, Recover},
 	FlagAliases: map[string]string{"members": "min-nodes"},
 	Run:         runNodes,
 }
 
 // Token is the command "recto token".
 var Token = cli.Command{
-	Name:    "token",
+	Name:    "nodes token",
+	Former:  "token",
 	Args:    "SUBCOMMAND",
-	Summary: "create a join token for a new node or for remote workers",
+	Summary: "create a join token, to add a node or remote workers",
 	Subcommands: []cli.Subcommand{
 		{Usage: "create", Summary: "print the command, including the token, to run on the new machine"},
 	},
@@ -47,7 +52,8 @@ var Token = cli.Command{
 
 // Drain is the command "recto drain".
 var Drain = cli.Command{
-	Name:    "drain",
+	Name:    "nodes drain",
+	Former:  "drain",
 	Args:    "NODE",
 	Summary: "stop sending new work to a node",
 	Run:     runDrain,
@@ -55,7 +61,8 @@ var Drain = cli.Command{
 
 // Remove is the command "recto remove".
 var Remove = cli.Command{
-	Name:    "remove",
+	Name:    "nodes rm",
+	Former:  "remove",
 	Args:    "NODE",
 	Summary: "remove a node from the cluster, even if it is down",
 	Run:     runRemove,
@@ -63,7 +70,8 @@ var Remove = cli.Command{
 
 // Upgrade is the command "recto upgrade".
 var Upgrade = cli.Command{
-	Name:    "upgrade",
+	Name:    "nodes upgrade",
+	Former:  "upgrade",
 	Args:    "SUBCOMMAND",
 	Summary: "complete a rolling upgrade",
 	Subcommands: []cli.Subcommand{
@@ -81,14 +89,16 @@ var Doctor = cli.Command{
 
 // Rebuild is the command "recto rebuild".
 var Rebuild = cli.Command{
-	Name:    "rebuild",
+	Name:    "nodes rebuild",
+	Former:  "rebuild",
 	Summary: "rebuild the document log, index and results of a stopped node from its files",
 	Run:     runRebuild,
 }
 
 // Recover is the command "recto recover".
 var Recover = cli.Command{
-	Name:    "recover",
+	Name:    "nodes recover",
+	Former:  "recover",
 	Summary: "turn a stopped node into a new cluster after most nodes are lost",
 	Run:     runRecover,
 }

@@ -19,7 +19,7 @@ import (
 // Health is the command "recto health".
 var Health = cli.Command{
 	Name:    "health",
-	Summary: "run the health checks for a monitoring system; exit with 0 (ok), 1 (warning), 2 (critical) or 3 (unknown)",
+	Summary: "run the health checks; exit with 0 (ok), 1 (warning), 2 (critical) or 3 (unknown)",
 	Run:     runHealth,
 }
 

@@ -13,7 +13,8 @@ import (
 
 // Ready is the command "recto ready".
 var Ready = cli.Command{
-	Name:    "ready",
+	Name:    "nodes ready",
+	Former:  "ready",
 	Summary: "exit with 0 if the node is ready and with 1 if not; the health check for containers",
 	NoJSON:  true,
 	Run:     runReady,

@@ -7,7 +7,7 @@ import "github.com/recto-edge/recto/cmd/recto/cli"
 var Extract = cli.Command{
 	Name:        "extract",
 	Args:        "PATH…",
-	Summary:     "extract fields, text or a searchable PDF from files, folders or standard input (-), without a node",
+	Summary:     "extract fields, text or a searchable PDF from files or folders, without a node",
 	FlagAliases: map[string]string{"o": "output"},
 	Run:         runExtract,
 }
@@ -47,18 +47,20 @@ var Review = cli.Command{
 var Export = cli.Command{
 	Name:        "export",
 	Args:        "[FILE]",
-	Summary:     "export documents as CSV, Excel, JSON Lines, Parquet, DATEV or UBL, or as PDF, text or Markdown files",
+	Summary:     "export documents as CSV, Excel, DATEV, UBL, PDF and more; manage batches and templates",
+	Children:    []cli.Command{Batches, Templates},
 	FlagAliases: map[string]string{"sure": "accepted-only", "least": "min-amount", "most": "max-amount"},
 	Run:         runExport,
 }
 
 // Batches is the command "recto batches".
 var Batches = cli.Command{
-	Name:    "batches",
-	Args:    "[SUBCOMMAND]",
+	Name:    "export batches",
+	Former:  "batches",
+	Args:    "SUBCOMMAND",
 	Summary: "export each invoice or other document once, in numbered batches",
 	Subcommands: []cli.Subcommand{
-		{Usage: "ls", Summary: "list the batches, newest first (default)"},
+		{Usage: "ls", Summary: "list the batches, newest first"},
 		{Usage: "preview", Summary: "show the totals, omissions and warnings of the next batch"},
 		{Usage: "create [FILE]", Summary: "create a batch of the documents that are new, and save its file"},
 		{Usage: "show NUMBER", Summary: "show a batch, and which of its documents have changed since"},
@@ -77,7 +79,8 @@ var Erase = cli.Command{
 
 // Separator is the command "recto separator".
 var Separator = cli.Command{
-	Name:    "separator",
+	Name:    "tools separator",
+	Former:  "separator",
 	Summary: "create a printable separator sheet for batch scans",
 	Run:     runSeparator,
 }

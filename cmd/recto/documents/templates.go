@@ -16,14 +16,15 @@ import (
 
 // Templates is the command "recto templates".
 var Templates = cli.Command{
-	Name:    "templates",
-	Args:    "[SUBCOMMAND]",
+	Name:    "export templates",
+	Former:  "templates",
+	Args:    "SUBCOMMAND",
 	Summary: "manage export templates: the columns and formats of CSV and Excel files",
 	Subcommands: []cli.Subcommand{
-		{Usage: "ls", Summary: "list the export templates (default)"},
+		{Usage: "ls", Summary: "list the export templates"},
 		{Usage: "show TEMPLATE", Summary: "print a template as JSON"},
 		{Usage: "sources TEMPLATE", Summary: "list the values that the columns of a template can show"},
-		{Usage: "put FILE", Summary: "add the template in a JSON file, or replace the template of the same name"},
+		{Usage: "add FILE", Summary: "add the template in a JSON file, or replace the template of the same name"},
 		{Usage: "rm TEMPLATE", Summary: "delete a template; its batches remain"},
 	},
 	Run: runTemplates,
@@ -40,7 +41,7 @@ func runTemplates(ctx context.Context, s cli.Session, args []string) error {
 		return listTemplates(ctx, s, c)
 	case len(rest) != 2:
 		return s.UnknownSubcommand()
-	case rest[0] == "put":
+	case rest[0] == "add":
 		return putTemplate(ctx, s, c, rest[1])
 	}
 	t, err := c.ExportTemplate(ctx, rest[1])

@@ -9,16 +9,22 @@ var Types = cli.Command{
 	Args:    "[SUBCOMMAND]",
 	Summary: "list, show, add or delete document types",
 	Subcommands: []cli.Subcommand{
-		{Usage: "NAME", Summary: "print the definition of a type as JSON; without NAME, list all types"},
-		{Usage: "put FILE", Summary: "add or replace the type that a type definition or a JSON Schema describes"},
-		{Usage: "delete NAME", Summary: "delete a type"},
+		{Usage: "ls", Summary: "list all types (default)"},
+		{Usage: "show NAME", Summary: "print the definition of a type as JSON"},
+		{Usage: "add FILE", Summary: "add or replace the type that a type definition or a JSON Schema describes"},
+		{Usage: "rm NAME", Summary: "delete a type"},
 	},
-	Run: runTypes,
+	Hidden: []cli.Subcommand{{Usage: "NAME"}}, // the former spelling of "show NAME"
+	Run:    runTypes,
 }
+
+// Learning is the command "recto learning".
+var Learning = cli.NewParent("learning", "set accuracy targets, measure accuracy, and train extraction models", Targets, Models, Eval, Train)
 
 // Models is the command "recto models".
 var Models = cli.Command{
-	Name:    "models",
+	Name:    "learning models",
+	Former:  "models",
 	Args:    "TYPE [SUBCOMMAND]",
 	Summary: "list, train or activate the extraction models of a document type",
 	Subcommands: []cli.Subcommand{
@@ -30,7 +36,8 @@ var Models = cli.Command{
 
 // Targets is the command "recto targets".
 var Targets = cli.Command{
-	Name:    "targets",
+	Name:    "learning targets",
+	Former:  "targets",
 	Args:    "TYPE [PRECISION | FIELD=PRECISION]…",
 	Summary: "show or set the review setting and accuracy targets of a document type",
 	Run:     runTargets,
@@ -38,7 +45,8 @@ var Targets = cli.Command{
 
 // Eval is the command "recto eval".
 var Eval = cli.Command{
-	Name:        "eval",
+	Name:        "learning eval",
+	Former:      "eval",
 	Args:        "DIR",
 	Summary:     "measure accuracy on a folder of documents with a labels.jsonl file",
 	FlagAliases: map[string]string{"deal": "seed"},
@@ -47,7 +55,8 @@ var Eval = cli.Command{
 
 // Train is the command "recto train".
 var Train = cli.Command{
-	Name:    "train",
+	Name:    "learning train",
+	Former:  "train",
 	Args:    "DIR…",
 	Summary: "train an extraction model on folders of documents with a labels.jsonl file",
 	Run:     runTrain,

@@ -22,8 +22,8 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON, detect bool
 	var name string
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&name, "name", "", "with put: the `name` of the type, in place of the name or title in the file")
-		fs.BoolVar(&detect, "detect", false, "with put: detect the type even if it resembles another type, whose new documents it may then take")
+		fs.StringVar(&name, "name", "", "with add: the `name` of the type, in place of the name or title in the file")
+		fs.BoolVar(&detect, "detect", false, "with add: detect the type even if it resembles another type, whose new documents it may then take")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -33,8 +33,11 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	switch {
 	case len(rest) == 0:
 		return listTypes(ctx, s, c, asJSON)
-	case len(rest) == 1:
-		t, err := c.Type(ctx, rest[0])
+	case len(rest) == 1, rest[0] == "show":
+		t, err := c.Type(ctx, rest[len(rest)-1])
+		if doc.CodeOf(err) == doc.NotFound && s.Subcommand() == "ls" { // "recto types NAME" may name a type called list
+			return listTypes(ctx, s, c, asJSON)
+		}
 		if err != nil {
 			return err
 		}
@@ -42,9 +45,9 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 		enc.SetIndent("", "  ")
 		enc.SetEscapeHTML(false)
 		return enc.Encode(t)
-	case rest[0] == "put":
+	case rest[0] == "add":
 		return putType(ctx, s, c, rest[1], name, detect)
-	case rest[0] == "delete":
+	case rest[0] == "rm":
 		if err := c.DeleteType(ctx, rest[1]); err != nil {
 			return err
 		}

@@ -1,21 +1,24 @@
 // Package llm implements the commands that configure language models and show the requests sent to them.
 package llm
 
-import "github.com/recto-edge/recto/cmd/recto/cli"
+import (
+	"context"
+	"slices"
 
-// LLM is the command "recto llm".
-var LLM = cli.Command{
-	Name:    "llm",
-	Alias:   "cloud",
-	Args:    "[SUBCOMMAND]",
-	Summary: "configure language models, what may be sent to them, and spending limits",
-	Subcommands: []cli.Subcommand{
+	"github.com/recto-edge/recto/cmd/recto/cli"
+)
+
+// The subcommands of "recto llm" and of its children.
+var (
+	generalSubcommands = []cli.Subcommand{
 		{Usage: "ls", Summary: "show the models, policy, spending limits and warnings (default)"},
 		{Usage: "setup", Summary: "choose a provider, API key, monthly limit and what may be sent, then test and enable the model. In a script, add --send and pipe the key into the command"},
-		{Usage: "confirms NAME on|off", Summary: "set whether values on which a model and Recto agree are accepted without review"},
-		{Usage: "install", Summary: "download a local model, run it with llama-server as a service, then test and enable it"},
-		{Usage: "serve", Summary: "run the installed local model in the foreground, instead of as a service", NoJSON: true},
-		{Usage: "uninstall", Summary: "remove the local model's service, files and settings"},
+		{Usage: "policy [TYPE.FIELD@SOURCE=LEVEL]…", Summary: "set what may be sent to external models: invoice=redacted all.iban=never all@folder=never. LEVEL is never, redacted-excerpt, redacted-crops, redacted, unredacted or images; an empty LEVEL removes the rule"},
+		{Usage: "limits [PERIOD.TYPE@SOURCE=AMOUNT]…", Summary: "set spending limits: month=10 day.receipt=0.50 month@folder=2. An empty AMOUNT removes the limit", Alias: "caps"},
+		{Usage: "stop", Summary: "stop all requests on all nodes immediately"},
+		{Usage: "resume", Summary: "allow requests again after stop"},
+	}
+	modelSubcommands = []cli.Subcommand{
 		{Usage: "add NAME", Summary: "add or change a model; gpt-4o, gpt-6-luna and ollama are presets"},
 		{Usage: "key NAME", Summary: "read the model's API key from standard input and store it for all nodes"},
 		{Usage: "test NAME", Summary: "test the connection, without sending document data"},
@@ -25,25 +28,56 @@ var LLM = cli.Command{
 		{Usage: "rollback", Summary: "restore the model settings from before the last approval", Alias: "back"},
 		{Usage: "on NAME", Summary: "enable a model"},
 		{Usage: "off NAME", Summary: "disable a model"},
-		{Usage: "remove NAME", Summary: "remove a model"},
-		{Usage: "policy [TYPE.FIELD@SOURCE=LEVEL]…", Summary: "set what may be sent to external models: invoice=redacted all.iban=never all@folder=never. LEVEL is never, redacted-excerpt, redacted-crops, redacted, unredacted or images; an empty LEVEL removes the rule"},
-		{Usage: "pages [N|all]", Summary: "set how many pages of a document a model may receive"},
-		{Usage: "limits [PERIOD.TYPE@SOURCE=AMOUNT]…", Summary: "set spending limits: month=10 day.receipt=0.50 month@folder=2. An empty AMOUNT removes the limit", Alias: "caps"},
-		{Usage: "defer [TYPE@SOURCE:PRIORITY=FROM-DUE]…", Summary: "defer requests to certain hours: invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule", Alias: "wait"},
-		{Usage: "forecast N [TYPE]", Summary: "estimate the cost of N documents"},
+		{Usage: "confirms NAME on|off", Summary: "set whether values on which a model and Recto agree are accepted without review"},
 		{Usage: "validation", Summary: "show how many of each model's confirmations reviewers found right", Alias: "proof"},
+		{Usage: "rm NAME", Summary: "remove a model"},
+	}
+	localSubcommands = []cli.Subcommand{
+		{Usage: "install", Summary: "download a local model, run it with llama-server as a service, then test and enable it"},
+		{Usage: "serve", Summary: "run the installed local model in the foreground, instead of as a service", NoJSON: true},
+		{Usage: "uninstall", Summary: "remove the local model's service, files and settings"},
+	}
+	requestSubcommands = []cli.Subcommand{
 		{Usage: "usage", Summary: "show how many documents needed a request, by type and week", Alias: "asked"},
+		{Usage: "forecast N [TYPE]", Summary: "estimate the cost of N documents"},
+		{Usage: "pages [N|all]", Summary: "set how many pages of a document a model may receive"},
+		{Usage: "defer [TYPE@SOURCE:PRIORITY=FROM-DUE]…", Summary: "defer requests to certain hours: invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule", Alias: "wait"},
 		{Usage: "retry", Summary: "repeat the requests that got no response because a model failed or a spending limit was reached", Alias: "again"},
-		{Usage: "stop", Summary: "stop all requests on all nodes immediately"},
-		{Usage: "resume", Summary: "allow requests again after stop"},
-	},
-	FlagAliases: map[string]string{"at": "endpoint", "picture": "image-tokens", "pictures": "images", "ends": "retires"},
-	Run:         runLLM,
+	}
+)
+
+// LLM is the command "recto llm".
+var LLM = func() cli.Command {
+	c := newCommand("llm", "[SUBCOMMAND]", "configure language models, what may be sent to them, and spending limits", generalSubcommands)
+	c.Alias = "cloud"
+	return c.With(
+		newCommand("llm models", "[SUBCOMMAND]", "add, test, evaluate, enable or remove models", slices.Concat(generalSubcommands[:1], modelSubcommands)),
+		newCommand("llm local", "SUBCOMMAND", "install and run a model on this machine", localSubcommands),
+		newCommand("llm requests", "SUBCOMMAND", "count, forecast, defer or retry requests, and limit their pages", requestSubcommands),
+		Egress,
+	)
+}()
+
+// newCommand returns a command whose help lists the given subcommands. It accepts the others too, because all of them
+// were once subcommands of "recto llm".
+func newCommand(name, args, summary string, listed []cli.Subcommand) cli.Command {
+	all := slices.Concat(generalSubcommands, modelSubcommands, localSubcommands, requestSubcommands)
+	minArgs := 0
+	if args == "SUBCOMMAND" {
+		minArgs = 1
+	}
+	return cli.Command{
+		Name: name, Args: args, Summary: summary, Subcommands: listed,
+		Hidden:      slices.DeleteFunc(all, func(sub cli.Subcommand) bool { return slices.Contains(listed, sub) }),
+		FlagAliases: map[string]string{"at": "endpoint", "picture": "image-tokens", "pictures": "images", "ends": "retires"},
+		Run:         func(ctx context.Context, s cli.Session, args []string) error { return runLLM(ctx, s, args, minArgs) },
+	}
 }
 
 // Egress is the command "recto egress".
 var Egress = cli.Command{
-	Name:    "egress",
+	Name:    "llm egress",
+	Former:  "egress",
 	Args:    "[SUBCOMMAND]",
 	Summary: "show or preview the requests sent to language models",
 	Subcommands: []cli.Subcommand{

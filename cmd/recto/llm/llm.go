@@ -68,9 +68,9 @@ func (f *llmFlags) register(fs *flag.FlagSet) {
 
 // runLLM implements "recto llm": it manages the LLM providers, the rules for what may be sent to them, and the
 // spending limits.
-func runLLM(ctx context.Context, s cli.Session, args []string) error {
+func runLLM(ctx context.Context, s cli.Session, args []string, minArgs int) error {
 	var f llmFlags
-	connect, rest, err := s.ParseRemote(args, 0, -1, f.register)
+	connect, rest, err := s.ParseRemote(args, minArgs, -1, f.register)
 	if err != nil {
 		return err
 	}
@@ -163,13 +163,13 @@ func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *cli
 			return err
 		}
 		return printProviderNextSteps(ctx, s.ForText(), c, name)
-	case "on", "off", "remove":
+	case "on", "off", "rm":
 		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error {
 			i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
 			if i < 0 {
 				return fmt.Errorf("there is no model named %s: list the models with recto llm ls, or add it with recto llm add %s", name, name)
 			}
-			if subcommand == "remove" {
+			if subcommand == "rm" {
 				settings.Providers = slices.Delete(settings.Providers, i, i+1)
 				return nil
 			}

@@ -5,7 +5,8 @@ import "github.com/recto-edge/recto/cmd/recto/cli"
 
 // Setup is the command "recto smb".
 var Setup = cli.Command{
-	Name:    "smb",
+	Name:    "connect smb",
+	Former:  "smb",
 	Args:    "SUBCOMMAND",
 	Summary: "set up a shared folder (SMB) for scanners and copiers",
 	Subcommands: []cli.Subcommand{

@@ -35,7 +35,7 @@ func runCompanies(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	switch {
-	case len(rest) == 0:
+	case len(rest) == 0, rest[0] == "ls":
 		return printCompanies(s, companies, asJSON)
 	case len(rest) == 2 && rest[0] == "set":
 		i := slices.IndexFunc(companies, func(company doc.Company) bool { return strings.EqualFold(company.Name, rest[1]) })

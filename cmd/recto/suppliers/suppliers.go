@@ -53,7 +53,7 @@ func runSuppliers(ctx context.Context, s cli.Session, args []string) error {
 		return restoreSupplierList(ctx, s, c, rest[1])
 	case subcommand == "add":
 		return changeSupplier(ctx, s, c, doc.SupplierDetail{Name: rest[1]}, flags, asJSON)
-	case subcommand == "show" || subcommand == "set" || subcommand == "delete":
+	case subcommand == "show" || subcommand == "set" || subcommand == "rm":
 		x, err := findSupplier(ctx, c, rest[1])
 		if err != nil {
 			return err

@@ -32,7 +32,7 @@ var texts embed.FS
 
 // Kind is the connection kind for scheduled backups.
 var Kind = connect.Named[Schedule]{
-	Name: "backups", Summary: "schedule daily backups to a folder or bucket; for one backup now, use recto backup", Texts: texts, Apart: true,
+	Name: "backups", Summary: "schedule daily backups to a folder or bucket", Texts: texts, Apart: true,
 	Listing: connect.Listing{Group: connect.Outputs, Icon: "archive", Manual: "operate.md#schedule-backups"},
 	Fields: []connect.Field{
 		{Name: "address", Example: "/mnt/backup", Form: connect.Text, About: "folder or bucket URL"},
