@@ -238,7 +238,7 @@ func busyWith(name string) error {
 	return &Refusal{
 		Err:    ErrJoinBusy,
 		Reason: name + " is joining the cluster at the moment",
-		Remedy: "wait until it is active; if it never started, remove it (recto nodes, recto remove), then repeat the join",
+		Remedy: "wait until it is active; if it never started, remove it (recto nodes, recto nodes rm), then repeat the join",
 	}
 }
 

@@ -67,12 +67,12 @@ func (c *Cluster) Authority() (string, error) {
 func splitToken(text string) (pin, secret string, err error) {
 	parts := strings.Split(strings.TrimSpace(text), ".")
 	if len(parts) != 3 || parts[0] != tokenForm || len(parts[1]) != 64 || parts[2] == "" {
-		return "", "", &Refusal{Err: ErrToken, Reason: "the join token is incomplete", Remedy: "copy it again, or create a new one on a cluster node: recto token create"}
+		return "", "", &Refusal{Err: ErrToken, Reason: "the join token is incomplete", Remedy: "copy it again, or create a new one on a cluster node: recto nodes token create"}
 	}
 	return parts[1], parts[2], nil
 }
 
-const newToken = "create a new token on a cluster node: recto token create"
+const newToken = "create a new token on a cluster node: recto nodes token create"
 
 // findToken gives the entry of a join token that may be used now.
 func (c *Cluster) findToken(secret string) (Entry, token, error) {

@@ -52,7 +52,7 @@ func (n *Node) openStoppedData(ctx context.Context) error {
 // requireSingleNode returns a Conflict error if the node belongs to a cluster.
 func (n *Node) requireSingleNode(context.Context) error {
 	if !n.members.IsSingleNode() {
-		return doc.Errorf(doc.Conflict, "this node belongs to a cluster, which repairs its log automatically: start the node; if a majority of the nodes is permanently lost, see recto recover")
+		return doc.Errorf(doc.Conflict, "this node belongs to a cluster, which repairs its log automatically: start the node; if a majority of the nodes is permanently lost, see recto nodes recover")
 	}
 	return nil
 }

@@ -2,10 +2,10 @@
 #
 # Originals in MinIO, results in Postgres: write RECTO_SECRET=… (a long random text) into a file .env beside this one, for
 # MinIO also RECTO_ORIGINALS=s3, and start with: docker compose --profile minio --profile postgres up -d
-# Then: docker compose exec recto recto postgres set "postgres://recto:SECRET@postgres/recto?sslmode=disable"
+# Then: docker compose exec recto recto connect postgres set "postgres://recto:SECRET@postgres/recto?sslmode=disable"
 #
 # A local language model: docker compose --profile llm up -d
-# Then: docker compose exec recto recto llm install --endpoint http://llm:8080/v1
+# Then: docker compose exec recto recto llm local install --endpoint http://llm:8080/v1
 name: recto
 
 services:

@@ -52,7 +52,7 @@ image: portable ## Build the container image in dist (ARCH=arm64)
 	$(call debian,jq)
 	packaging/image.sh $(SHIPPED) '$(PACKAGE_VERSION)' $(ARCH) $(IMAGE)
 
-# BUNDLE_KEY is the private signing key; the public key is BUNDLE_KEY.pub (recto bundle new-key FILE creates both).
+# BUNDLE_KEY is the private signing key; the public key is BUNDLE_KEY.pub (recto tools bundle new-key FILE creates both).
 .PHONY: bundle
 bundle: build packages image ## Build the signed offline bundle (BUNDLE_KEY=FILE)
 	@[ -n "$(BUNDLE_KEY)" ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) bundle new-key FILE makes one"; exit 1; }

@@ -240,7 +240,7 @@ func TestCloud_AfterAnOutage(t *testing.T) {
 	s.cloud.mu.Lock()
 	s.cloud.settings.Providers[0].On, s.cloud.unanswered = true, 1204
 	s.cloud.models = []doc.Connection{{
-		Kind: doc.KindModel, Name: "far", State: doc.ConnectionTrouble, Since: &since, Cause: doc.NewCause("model_key", "%[1]s rejected the API key", "set a new one with recto llm key %[1]s", "far"),
+		Kind: doc.KindModel, Name: "far", State: doc.ConnectionTrouble, Since: &since, Cause: doc.NewCause("model_key", "%[1]s rejected the API key", "set a new one with recto llm models key %[1]s", "far"),
 	}}
 	s.cloud.mu.Unlock()
 	b := openTab(t, browser, s)

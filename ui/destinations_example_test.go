@@ -18,7 +18,7 @@ func exampleNamed(frame Frame) SectionPage {
 	return SectionPage{
 		Frame: frame, Kind: "example", At: "/destinations/example", Error: "no", Tried: "logs",
 		Configured: []Connection{{At: "/srv/scans", Member: "box1", State: "ok"}},
-		Backups:    []BackupList{{Schedule: "new"}, {Schedule: "nightly", Restore: "recto restore x", Rows: []BackupRow{{File: "x", Full: true}, {File: "y"}, {Error: "no"}}}},
+		Backups:    []BackupList{{Schedule: "new"}, {Schedule: "nightly", Restore: "recto backup restore x", Rows: []BackupRow{{File: "x", Full: true}, {File: "y"}, {Error: "no"}}}},
 		Trouble:    "no answer", List: []Connection{{Name: "logs", State: "ok"}, {Name: "old", State: "paused"}},
 		Fields: []SectionField{{Name: "address", Form: "text"}, {Name: "key", Form: "secret"}, {Name: "trust", Form: "file"}},
 		Folds: []SectionFold{{Name: "more", Fields: []SectionField{

@@ -16,7 +16,7 @@ import (
 // bundles. The linker sets both; empty means unknown.
 var built, maker string
 
-// bundleCommand is the command "recto bundle".
+// bundleCommand is the command "recto tools bundle".
 var bundleCommand = cli.Command{
 	Name:    "tools bundle",
 	Former:  "bundle",
@@ -30,7 +30,7 @@ var bundleCommand = cli.Command{
 	Run: runBundle,
 }
 
-// runBundle implements "recto bundle": it verifies or creates a signed release bundle, or creates a signing key.
+// runBundle implements "recto tools bundle": it verifies or creates a signed release bundle, or creates a signing key.
 func runBundle(_ context.Context, s cli.Session, args []string) error {
 	fs := s.Flags()
 	key := fs.String("key", "", "verify: the publisher's public key, or a `file` that contains it (default: the key built into this program); create: the file with the secret key")
@@ -100,7 +100,7 @@ func verifyBundle(s cli.Session, path, key string, allowOlder bool) error {
 func createBundle(s cli.Session, dir, path, key, bundleVersion string) error {
 	secret, err := s.ReadFile(key)
 	if err != nil {
-		return fmt.Errorf("cannot read the secret key: %w; create one with recto bundle new-key FILE", err)
+		return fmt.Errorf("cannot read the secret key: %w; create one with recto tools bundle new-key FILE", err)
 	}
 	buildTime, err := time.Parse(time.RFC3339, built)
 	if err != nil {

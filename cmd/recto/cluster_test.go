@@ -75,7 +75,7 @@ func TestNodesShowsAllThatMatters(t *testing.T) {
 	if code != cli.ExitOK || errOut != "" {
 		t.Fatalf("%d: %s", code, errOut)
 	}
-	for _, want := range []string{"cellar *", "25% of 100 GB", "1/4", "whole", "7 behind", "down since", "10.0.0.5:8421", "critical attic: switch it on", "attic is not ready: models", "clock is off by -2.0 s", "log: 1 of 3 copies", "3 copies of each required, 12 waiting", "1 node removed", "recto upgrade finalise", "Any one may fail.", "Letting shed in (50 %)"} {
+	for _, want := range []string{"cellar *", "25% of 100 GB", "1/4", "whole", "7 behind", "down since", "10.0.0.5:8421", "critical attic: switch it on", "attic is not ready: models", "clock is off by -2.0 s", "log: 1 of 3 copies", "3 copies of each required, 12 waiting", "1 node removed", "recto nodes upgrade finalise", "Any one may fail.", "Letting shed in (50 %)"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("it does not say %q:\n%s", want, out)
 		}

@@ -2,7 +2,7 @@
 
     python lab/papers/embedded.py RECTO OUT FILE.pdf...     needs poppler's pdfdetach
 
-Then `recto eval --type invoice --rasterise OUT`, which leaves text and attachments out. Of files with the same seller and number the
+Then `recto learning eval --type invoice --rasterise OUT`, which leaves text and attachments out. Of files with the same seller and number the
 first counts. --known FOLDER (repeated) leaves out what another labelled folder has already.
 """
 import argparse

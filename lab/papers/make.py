@@ -2,7 +2,7 @@
 
     python lab/papers/make.py OUT [SEED] [COUNT]     needs chromium, pillow and numpy
 
-OUT/invoices and OUT/receipts become labelled folders for `recto eval`. Every third document goes to folders of the
+OUT/invoices and OUT/receipts become labelled folders for `recto learning eval`. Every third document goes to folders of the
 same names in OUT/aside: read these last, once.
 """
 import json

@@ -2,14 +2,14 @@
 
     python lab/papers/others.py OUT [--count 200] [--seed 1] [--half a|b|c|d|e|f|all] [--spoilt 0.35]
 
-OUT gets the papers, labels.jsonl as `recto eval` takes it, site.json and buyers.json (who they are sent to) and suppliers.csv (the list of
+OUT gets the papers, labels.jsonl as `recto learning eval` takes it, site.json and buyers.json (who they are sent to) and suppliers.csv (the list of
 the buyers' ERP, in which some senders are missing). Each half has layouts, wordings and goods that the others have not: mend with one, judge on
 another. a and b (together: all) divide one set; c, d, e and f have their own, with other firms and buyers, in folders of senders/. e and f have
 more papers from home, and their wordings stand in the order of how common they are.
 Labels have, beside the values, the kind of paper and its country. Values under `implied` follow from the paper without being printed on
 it, such as a tax of nothing, or a due date where only the days to pay are. To score the invoices and credit notes alone:
 
-    recto eval --type invoice --only type=invoice --site OUT/site.json --suppliers OUT/suppliers.csv OUT
+    recto learning eval --type invoice --only type=invoice --site OUT/site.json --suppliers OUT/suppliers.csv OUT
 
 Needs Chromium, poppler-utils and the Python packages jinja2, numpy, pillow and segno.
 Pages look as they should with these fonts of Debian, and alike without them: fonts-liberation fonts-crosextra-carlito fonts-crosextra-caladea

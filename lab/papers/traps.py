@@ -3,7 +3,7 @@ sums kept back, discounts for who pays soon, stamps, second dates, sums in anoth
 
     python lab/papers/traps.py OUT [SEED] [COUNT]     needs chromium and poppler-utils
 
-OUT/receipts and OUT/invoices become labelled folders for `recto eval`. Take another seed each time: nothing is to be mended with these in view.
+OUT/receipts and OUT/invoices become labelled folders for `recto learning eval`. Take another seed each time: nothing is to be mended with these in view.
 """
 import datetime
 import html

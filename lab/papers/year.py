@@ -1,7 +1,7 @@
 """Prints a site's year: invoices of 40 suppliers to one firm, and the supplier list of its ERP with the faults that such lists have.
 
 python lab/papers/year.py OUT [PAPERS_A_SUPPLIER]
-recto eval OUT --type invoice --site OUT/site.json --suppliers OUT/suppliers.csv --only list=right
+recto learning eval OUT --type invoice --site OUT/site.json --suppliers OUT/suppliers.csv --only list=right
 
 Layouts: the legal name at the head; a brand there, and the legal name over the window and at the foot, or at the foot alone; a
 brand alone; a name over two lines. `list` in the labels says what the list has of the supplier: right, missing, old account, misspelt, twice. OUT/complete.csv has all

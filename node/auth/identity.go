@@ -121,7 +121,7 @@ func (a *Auth) reserve(ctx context.Context, name string, known bool, ext Externa
 		return err
 	}
 	if found && !old.allows(ext) {
-		message := fmt.Sprintf("the user name %q belongs to another account: an admin has to remove that account first, with recto users delete", name)
+		message := fmt.Sprintf("the user name %q belongs to another account: an admin has to remove that account first, with recto users rm", name)
 		return &doc.Error{Code: doc.Conflict, Detail: "name_taken", Message: message, Err: errNameTaken}
 	}
 	next := owner{Identity: ext.identity(), From: ext.From, Login: ext.Name}

@@ -6,7 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// LLM holds LLM API keys for this node only, by provider name. Keys for all nodes are set with "recto llm key".
+// LLM holds LLM API keys for this node only, by provider name. Keys for all nodes are set with "recto llm models key".
 type LLM struct {
 	// Keys can also be set in the environment instead, for example as RECTO_CLOUD_KEY_GPT_4O.
 	Keys map[string]string `toml:"keys"`

@@ -22,7 +22,7 @@ type Cluster struct {
 	// Name is the node's display name. The default is its host name.
 	Name string `toml:"name"`
 	// Join is the comma-separated addresses (host:port) of the nodes to join at the first
-	// start, and Token the output of recto token create, or the path of a file with it. A
+	// start, and Token the output of recto nodes token create, or the path of a file with it. A
 	// node that belongs to a cluster ignores both. The node whose Advertise is the first
 	// address founds the cluster, unless it has a token or another node answers.
 	Join  string `toml:"join"`
@@ -50,7 +50,7 @@ func (c Cluster) validate() error {
 		return fmt.Errorf("cluster.name: %q is not a valid name: use at most 63 letters, digits, dots and hyphens", c.Name)
 	}
 	if (c.Join == "") != (c.Token == "") {
-		return fmt.Errorf("cluster.join and cluster.token: give both or neither; recto token create, run on a cluster node, prints them")
+		return fmt.Errorf("cluster.join and cluster.token: give both or neither; recto nodes token create, run on a cluster node, prints them")
 	}
 	if c.Join == "" {
 		return nil

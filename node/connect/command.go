@@ -12,7 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/dial"
 )
 
-// Command is the command of a Kind, such as "recto webhook".
+// Command is the command of a Kind, such as "recto connect webhook".
 type Command struct {
 	Args        string // arguments in the usage line
 	Summary     string // purpose, as a lower-case sentence without a full stop

@@ -23,10 +23,10 @@ type Kind struct {
 	Name         string             // such as webhook; names its command, shared state entries, audit actions and metrics
 	Path         string             // path of its page: /destinations/webhooks
 	Files        fs.FS              // translations (en.json, de.json, fr.json) and a template for each of its pages
-	Command      Command            // its subcommand: recto webhook
+	Command      Command            // its subcommand: recto connect webhook
 	Figures      map[string]string  // help texts of its metrics, such as recto_webhook_waiting{webhook="erp"}
 	Label        string             // label of its metrics; empty: Name
-	MoreCommands map[string]Command // further commands, by name: recto reconcile
+	MoreCommands map[string]Command // further commands, by name: recto connect postgres reconcile
 	Listing      Listing            // its place in the gallery
 	Open         func(Site) Connection
 	Stage        Stage  // when it starts

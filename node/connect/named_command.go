@@ -16,13 +16,13 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// Action is a subcommand without arguments that only one kind of integration has, such as "recto scanner find".
+// Action is a subcommand without arguments that only one kind of integration has, such as "recto connect scanner find".
 type Action struct {
 	Name, Summary string
 	Run           func(ctx context.Context, s Shell, c *client.Client) error
 }
 
-// command returns the CLI command that manages this kind of integration, such as "recto syslog".
+// command returns the CLI command that manages this kind of integration, such as "recto connect syslog".
 func (n Named[S]) command() Command {
 	c := Command{
 		Args: "[SUBCOMMAND]", Summary: n.Summary, Run: n.runCommand,

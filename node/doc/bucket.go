@@ -129,7 +129,7 @@ func (b Bucket) String() string {
 	case b.Waiting > 0:
 		return fmt.Sprintf("%d of %d objects are waiting to be imported", b.Waiting, b.Objects)
 	case b.Refused > 0:
-		return fmt.Sprintf("%d of %d objects cannot be imported: see recto bucket ls %s", b.Refused, b.Objects, b.Name)
+		return fmt.Sprintf("%d of %d objects cannot be imported: see recto connect bucket ls %s", b.Refused, b.Objects, b.Name)
 	}
 	return fmt.Sprintf("all %d objects are imported", b.Objects)
 }

@@ -17,7 +17,7 @@ var dialers = map[string]string{
 	"node/store/blob":        "the site's bucket",
 	"node/connect/dial":      "other systems, by addresses that an admin named",
 	"node/connect/bucket":    "buckets that an admin named",
-	"node/llm/local":         "a model hub and the model server, for recto llm install only",
+	"node/llm/local":         "a model hub and the model server, for recto llm local install only",
 	"node/client":            "a node, for the command line",
 	"node/worker/remote":     "members that lend documents to a worker",
 	"cmd/recto/doctor":       "this node",

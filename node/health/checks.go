@@ -239,7 +239,7 @@ func (l *problemList) checkQuorum(v doc.ClusterView) {
 	all, up := countVoters(v)
 	switch {
 	case up*2 <= all:
-		l.add(Quorum, Critical, "no_quorum", nil, "%d of %s are reachable: settings cannot be changed and results are delayed. Start the others. Only if they are permanently lost, stop recto on the node with the newest documents and run recto recover there.", up, formatNodes(all))
+		l.add(Quorum, Critical, "no_quorum", nil, "%d of %s are reachable: settings cannot be changed and results are delayed. Start the others. Only if they are permanently lost, stop recto on the node with the newest documents and run recto nodes recover there.", up, formatNodes(all))
 		return
 	case v.Leader == "":
 		l.add(Quorum, Warning, "no_leader", nil, "The nodes are electing a leader. If this takes more than a minute, check that they can reach each other on their cluster ports.")
@@ -273,7 +273,7 @@ func (l *problemList) checkCopies(v doc.ClusterView) {
 func (l *problemList) checkBackupAges(ages map[string]time.Duration) {
 	for _, name := range slices.Sorted(maps.Keys(ages)) {
 		if ages[name] > maxBackupAge {
-			l.add(Backups, Critical, "backup_old", nil, "The last backup of the schedule %s is %d hours old: check in recto backups ls whether the schedule is paused or failing.", name, int(ages[name].Hours())).ID += name
+			l.add(Backups, Critical, "backup_old", nil, "The last backup of the schedule %s is %d hours old: check in recto backup schedule ls whether the schedule is paused or failing.", name, int(ages[name].Hours())).ID += name
 		}
 	}
 }

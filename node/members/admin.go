@@ -94,7 +94,7 @@ func (m *Members) checkRemovable(id string, force bool) error {
 	case remaining == 0:
 		return doc.Errorf(doc.Conflict, "%s is the only node: stop it instead, or add another node first", target.Name)
 	case up*2 <= remaining:
-		return doc.Errorf(doc.Conflict, "only %d of the %d other nodes are reachable: start them first; if they are permanently lost, see recto recover", up, remaining)
+		return doc.Errorf(doc.Conflict, "only %d of the %d other nodes are reachable: start them first; if they are permanently lost, see recto nodes recover", up, remaining)
 	case m.isUp(id) && force:
 		return doc.Errorf(doc.Conflict, "%s is reachable: remove it without --force, so that data that only it holds is copied first", target.Name)
 	}

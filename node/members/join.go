@@ -58,7 +58,7 @@ func (m *Members) joinCluster(ctx context.Context, cfg cluster.Config) (joined b
 	case first && errors.Is(err, cluster.ErrToken) && m.lacksToken(token, readErr):
 		return false, m.checkNoCluster(ctx, cfg, peers)
 	case readErr != nil && errors.Is(err, cluster.ErrToken):
-		return false, fmt.Errorf("join %s: %w; run recto token create on a node of the cluster to get a token", m.cfg.Join, readErr)
+		return false, fmt.Errorf("join %s: %w; run recto nodes token create on a node of the cluster to get a token", m.cfg.Join, readErr)
 	case first && errors.Is(err, cluster.ErrUnreachable):
 		return false, fmt.Errorf("join %s: %w\nA node that has a join token does not found a cluster. Name the other nodes in --join or, for a new installation, delete the token", m.cfg.Join, err)
 	}
@@ -121,7 +121,7 @@ func (m *Members) checkNoCluster(ctx context.Context, cfg cluster.Config, peers 
 		return err
 	}
 	const refusal = "this node has an empty data folder and no join token, and does not found a second cluster"
-	remedy := fmt.Sprintf("On another node, run recto remove %s and recto token create, and give this node the token (--token)", cfg.Name)
+	remedy := fmt.Sprintf("On another node, run recto nodes rm %s and recto nodes token create, and give this node the token (--token)", cfg.Name)
 	if i := slices.Index(reachable, true); i >= 0 {
 		return fmt.Errorf("%s: a node is running at %s. %s", refusal, peers[i], remedy)
 	}

@@ -86,7 +86,7 @@ var unknownToken = "rct1." + strings.Repeat("0", 64) + ".secret"
 func TestJoin_OnlyTheFirstNodeFoundsACluster(t *testing.T) {
 	t.Parallel()
 	s, dir := newStatefulSet(t, "127.0.9."), t.TempDir()
-	s.mustRefuse(1, t.TempDir(), "recto token create")
+	s.mustRefuse(1, t.TempDir(), "recto nodes token create")
 	s.writeToken(0, unknownToken)
 	s.mustRefuse(0, dir, "does not found a cluster")
 	s.writeToken(0, unknownToken[:20])

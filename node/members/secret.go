@@ -129,7 +129,7 @@ func (m *Members) AcceptJoinSecret(audit func(ctx context.Context, actor, action
 	}
 	m.control.HandleJoinSecret(m.joinSecret, func(ctx context.Context, candidate cluster.Candidate) (string, error) {
 		if err := m.control.Barrier(ctx); err != nil {
-			return "", fmt.Errorf("%w; start the other nodes or, if most have lost their data, see recto recover", err)
+			return "", fmt.Errorf("%w; start the other nodes or, if most have lost their data, see recto nodes recover", err)
 		}
 		for _, old := range m.control.Members() {
 			if old.State == cluster.Removed || old.Peer != candidate.Peer || old.ID == candidate.ID {

@@ -45,7 +45,7 @@ ingress:
 # Needs the Prometheus operator.
 monitoring:
   enabled: false
-  secret: recto-prometheus  # with key (recto keys create prometheus --role reader)
+  secret: recto-prometheus  # with key (recto keys add prometheus --role reader)
   labels: {}                # by which your Prometheus selects monitors and rules
   tlsConfig: {}             # empty: do not verify the certificates, which the nodes generate themselves
   rules: ""                 # --set-file monitoring.rules=alerts.yml
@@ -60,7 +60,7 @@ networkPolicy:
 workers:
   most: 0                   # the maximum number of workers; 0: none
   waiting: 20               # queued documents for each worker
-  secret: recto-workers     # with token (recto token create --worker k8s) and key (recto keys create keda --role station)
+  secret: recto-workers     # with token (recto nodes token create --worker k8s) and key (recto keys add keda --role station)
 
 # A local language model for all nodes: docs/llm.md#set-up-a-local-model
 # It also takes podAnnotations, podLabels, priorityClassName, nodeSelector, tolerations and affinity.

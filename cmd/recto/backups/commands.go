@@ -12,7 +12,7 @@ var Backup = cli.Command{
 	Run:      runBackup,
 }
 
-// Restore is the command "recto restore".
+// Restore is the command "recto backup restore".
 var Restore = cli.Command{
 	Name:    "backup restore",
 	Former:  "restore",

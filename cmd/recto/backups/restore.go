@@ -17,7 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/store/backup"
 )
 
-// runRestore implements "recto restore": it uploads backup files to a node, oldest first.
+// runRestore implements "recto backup restore": it uploads backup files to a node, oldest first.
 func runRestore(ctx context.Context, s cli.Session, args []string) error {
 	var keyFile string
 	var opts recovery.RestoreOptions

@@ -14,16 +14,16 @@ const completeCommand = "__complete"
 //go:embed scripts
 var completionScripts embed.FS
 
-// Completion is the command "recto completion".
+// Completion is the command "recto tools completion".
 var Completion = Command{
 	Name:    "tools completion",
 	Former:  "completion",
 	Args:    "SUBCOMMAND",
 	Summary: "print a script that completes commands, flags and file names in a shell",
 	Subcommands: []Subcommand{
-		{Usage: "bash", Summary: "print the script for bash; to use it, add to ~/.bashrc: source <(recto completion bash)"},
-		{Usage: "zsh", Summary: "print the script for zsh; to use it, add to ~/.zshrc, after compinit: source <(recto completion zsh)"},
-		{Usage: "fish", Summary: "print the script for fish; to use it, add to ~/.config/fish/config.fish: recto completion fish | source"},
+		{Usage: "bash", Summary: "print the script for bash; to use it, add to ~/.bashrc: source <(recto tools completion bash)"},
+		{Usage: "zsh", Summary: "print the script for zsh; to use it, add to ~/.zshrc, after compinit: source <(recto tools completion zsh)"},
+		{Usage: "fish", Summary: "print the script for fish; to use it, add to ~/.config/fish/config.fish: recto tools completion fish | source"},
 	},
 	NoJSON: true,
 	Run: func(_ context.Context, s Session, args []string) error {

@@ -10,13 +10,13 @@ import (
 	"time"
 )
 
-// Man returns the command "recto man". built is the time of the program's source revision in RFC 3339 format, or
+// Man returns the command "recto tools man". built is the time of the program's source revision in RFC 3339 format, or
 // empty if it is unknown.
 func Man(built string) Command {
 	return Command{
 		Name:    "tools man",
 		Former:  "man",
-		Summary: "print the man page; to read it, run: recto man | man -l -",
+		Summary: "print the man page; to read it, run: recto tools man | man -l -",
 		NoJSON:  true,
 		Run: func(_ context.Context, s Session, args []string) error {
 			if _, err := s.Parse(s.Flags(), args, 0, 0); err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runToken implements "recto token create": it creates a token with which a new node or remote workers join the
+// runToken implements "recto nodes token create": it creates a token with which a new node or remote workers join the
 // cluster, and prints the command to run there.
 func runToken(ctx context.Context, s cli.Session, args []string) error {
 	var ttl time.Duration
@@ -179,7 +179,7 @@ func waitForCluster(ctx context.Context, s cli.Session, c *client.Client, minNod
 	}
 }
 
-// runDrain implements "recto drain": it makes a node finish its current work and accept no more. With --undo, the
+// runDrain implements "recto nodes drain": it makes a node finish its current work and accept no more. With --undo, the
 // node accepts work again.
 func runDrain(ctx context.Context, s cli.Session, args []string) error {
 	var undo bool
@@ -196,10 +196,10 @@ func runDrain(ctx context.Context, s cli.Session, args []string) error {
 	if undo {
 		return s.Report(cli.Result{"node": names[0], "draining": false}, "%s accepts work again\n", names[0])
 	}
-	return s.Report(cli.Result{"node": names[0], "draining": true}, "%s finishes its current work and accepts no more; it keeps its replicas and its vote. To undo: recto drain --undo %s\n", names[0], names[0])
+	return s.Report(cli.Result{"node": names[0], "draining": true}, "%s finishes its current work and accepts no more; it keeps its replicas and its vote. To undo: recto nodes drain --undo %s\n", names[0], names[0])
 }
 
-// runRemove implements "recto remove": it removes a node from the cluster. With --wait, it shows progress until
+// runRemove implements "recto nodes rm": it removes a node from the cluster. With --wait, it shows progress until
 // the node has left.
 func runRemove(ctx context.Context, s cli.Session, args []string) error {
 	var wait, force bool
@@ -257,7 +257,7 @@ func memberID(ctx context.Context, c *client.Client, name string) (string, error
 	return name, nil // the node says what is wrong with it
 }
 
-// runUpgrade implements "recto upgrade finalise": it enables the new features that all nodes support. Afterwards,
+// runUpgrade implements "recto nodes upgrade finalise": it enables the new features that all nodes support. Afterwards,
 // nodes can no longer be downgraded.
 func runUpgrade(ctx context.Context, s cli.Session, args []string) error {
 	c, rest, err := s.Connect(args, 1, 1, nil)

@@ -42,7 +42,7 @@ func TestUpTakesAMembersFlags(t *testing.T) {
 		t.Errorf("%+v, %v", cfg.Cluster, err)
 	}
 	var errOut bytes.Buffer
-	if code := cli.Run(commands, cli.Session{In: strings.NewReader(""), Out: &errOut, Err: &errOut}, []string{"up", "--join", "10.0.0.5:8421"}); code != cli.ExitFailed || !strings.Contains(errOut.String(), "recto token create") {
+	if code := cli.Run(commands, cli.Session{In: strings.NewReader(""), Out: &errOut, Err: &errOut}, []string{"up", "--join", "10.0.0.5:8421"}); code != cli.ExitFailed || !strings.Contains(errOut.String(), "recto nodes token create") {
 		t.Errorf("join without a token: %d %s", code, errOut.String())
 	}
 }

@@ -11,7 +11,7 @@ var Up = cli.Command{
 	Run:     runUp,
 }
 
-// Worker is the command "recto worker".
+// Worker is the command "recto nodes worker".
 var Worker = cli.Command{
 	Name:    "nodes worker",
 	Former:  "worker",
@@ -38,7 +38,7 @@ var Nodes = cli.Command{
 	Run:         runNodes,
 }
 
-// Token is the command "recto token".
+// Token is the command "recto nodes token".
 var Token = cli.Command{
 	Name:    "nodes token",
 	Former:  "token",
@@ -50,7 +50,7 @@ var Token = cli.Command{
 	Run: runToken,
 }
 
-// Drain is the command "recto drain".
+// Drain is the command "recto nodes drain".
 var Drain = cli.Command{
 	Name:    "nodes drain",
 	Former:  "drain",
@@ -59,7 +59,7 @@ var Drain = cli.Command{
 	Run:     runDrain,
 }
 
-// Remove is the command "recto remove".
+// Remove is the command "recto nodes rm".
 var Remove = cli.Command{
 	Name:    "nodes rm",
 	Former:  "remove",
@@ -68,7 +68,7 @@ var Remove = cli.Command{
 	Run:     runRemove,
 }
 
-// Upgrade is the command "recto upgrade".
+// Upgrade is the command "recto nodes upgrade".
 var Upgrade = cli.Command{
 	Name:    "nodes upgrade",
 	Former:  "upgrade",
@@ -87,7 +87,7 @@ var Doctor = cli.Command{
 	Run:     runDoctor,
 }
 
-// Rebuild is the command "recto rebuild".
+// Rebuild is the command "recto nodes rebuild".
 var Rebuild = cli.Command{
 	Name:    "nodes rebuild",
 	Former:  "rebuild",
@@ -95,7 +95,7 @@ var Rebuild = cli.Command{
 	Run:     runRebuild,
 }
 
-// Recover is the command "recto recover".
+// Recover is the command "recto nodes recover".
 var Recover = cli.Command{
 	Name:    "nodes recover",
 	Former:  "recover",

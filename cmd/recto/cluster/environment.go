@@ -38,14 +38,14 @@ func (f *configFlags) setPlain(text string) error {
 	return err
 }
 
-// workerVariables maps flags of "recto worker" to their environment variables. Where a node has the same setting,
+// workerVariables maps flags of "recto nodes worker" to their environment variables. Where a node has the same setting,
 // the variable is that of the node.
 var workerVariables = map[string]string{
 	"name": config.Variable("cluster.name"), "workers": config.Variable("workers"), "drain": config.Variable("drain_timeout"),
 	"log": config.Variable("log.level"), "log-format": config.Variable("log.format"), "cache": "RECTO_CACHE_DIR",
 }
 
-// applyWorkerEnvironment sets each flag of "recto worker" that the command line omits from its environment
+// applyWorkerEnvironment sets each flag of "recto nodes worker" that the command line omits from its environment
 // variable. It checks the values as a node does.
 func applyWorkerEnvironment(fs *flag.FlagSet, getenv func(string) string) error {
 	given := map[string]bool{}

@@ -64,7 +64,7 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 		terminal.Fprintf(out, "%s removed and barred from rejoining\n", cli.Plural(gone, "node"))
 	}
 	if v.LevelUp > v.Level {
-		fmt.Fprintln(out, "an upgrade is pending: recto upgrade finalise enables its features permanently")
+		fmt.Fprintln(out, "an upgrade is pending: recto nodes upgrade finalise enables its features permanently")
 	}
 	for _, text := range []string{v.Goal, v.Advice} {
 		if text != "" {

@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/container"
 )
 
-// Ready is the command "recto ready".
+// Ready is the command "recto nodes ready".
 var Ready = cli.Command{
 	Name:    "nodes ready",
 	Former:  "ready",
@@ -20,7 +20,7 @@ var Ready = cli.Command{
 	Run:     runReady,
 }
 
-// runReady implements "recto ready". Unlike "recto health", it ignores problems that do not stop the node from
+// runReady implements "recto nodes ready". Unlike "recto health", it ignores problems that do not stop the node from
 // serving requests, because a container engine may restart an unhealthy container.
 func runReady(ctx context.Context, s cli.Session, args []string) error {
 	var timeout time.Duration

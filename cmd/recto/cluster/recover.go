@@ -12,7 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runRecover implements "recto recover": it turns this node into a single-node cluster after the majority of nodes
+// runRecover implements "recto nodes recover": it turns this node into a single-node cluster after the majority of nodes
 // is lost. It first prints what may be lost and asks for confirmation.
 func runRecover(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags
@@ -45,10 +45,10 @@ func runRecover(ctx context.Context, s cli.Session, args []string) error {
 	if !agreed {
 		return s.Report(result, "Nothing was changed.\n")
 	}
-	return s.Report(result, "This node is now a single-node cluster. Start it with recto up, then add nodes with recto token create.\n")
+	return s.Report(result, "This node is now a single-node cluster. Start it with recto up, then add nodes with recto nodes token create.\n")
 }
 
-// printPlan prints what "recto recover" is about to do: which nodes it will remove from the cluster and which data
+// printPlan prints what "recto nodes recover" is about to do: which nodes it will remove from the cluster and which data
 // may be lost.
 func printPlan(s cli.Session, p node.RecoverPlan) {
 	terminal.Fprintf(s.Out, "%s (%s) will become a single-node cluster with the data that it stores, and continue as cluster %s.\n\n", p.Name, p.Node, p.Cluster)

@@ -95,7 +95,7 @@ func (f *configFlags) defineUpFlags(fs *flag.FlagSet) {
 	fs.StringVar(&f.station.FTPS, "ftps", "", "accept documents by FTPS at this address, such as 0.0.0.0:2121")
 	fs.StringVar(&f.logLevel, "log", "", "log level: debug, info, warn or error")
 	fs.StringVar(&f.cluster.Join, "join", "", "at the first start, join the cluster of the nodes at these comma-separated addresses (host:port)")
-	fs.StringVar(&f.cluster.Token, "token", "", "with --join: the token from recto token create, or the path of a file that contains it")
+	fs.StringVar(&f.cluster.Token, "token", "", "with --join: the token from recto nodes token create, or the path of a file that contains it")
 	fs.StringVar(&f.takeOver, "take-over", "", "take the bucket over from a cluster that is permanently lost; a refused node prints the owner's `ID`")
 	fs.StringVar(&f.cluster.Name, "name", "", "display name of this machine (default: its host name)")
 	fs.StringVar(&f.cluster.Listen, "peer-listen", "", "address for traffic from other nodes, which also use the next port (default: the host of --listen, port 8421)")
@@ -117,13 +117,13 @@ func runUp(ctx context.Context, s cli.Session, args []string) error {
 	return node.Run(ctx, cfg, node.Build{Version: s.Version, Commit: s.Commit}, s.Out, s.Err)
 }
 
-// runWorker implements "recto worker": it runs a remote worker, which processes documents for a cluster.
+// runWorker implements "recto nodes worker": it runs a remote worker, which processes documents for a cluster.
 func runWorker(ctx context.Context, s cli.Session, args []string) error {
 	w := node.Worker{Version: node.Build{Version: s.Version, Commit: s.Commit}.String()}
 	var level, format string
 	fs := s.Flags()
 	fs.StringVar(&w.Join, "join", os.Getenv("RECTO_JOIN"), "comma-separated cluster addresses (host:port) of nodes (default: $RECTO_JOIN)")
-	fs.StringVar(&w.Token, "token", "", "the token from recto token create --worker (default: $RECTO_TOKEN)")
+	fs.StringVar(&w.Token, "token", "", "the token from recto nodes token create --worker (default: $RECTO_TOKEN)")
 	fs.StringVar(&w.Name, "name", "", "display name of this machine (default: $RECTO_CLUSTER_NAME, or else its host name)")
 	fs.IntVar(&w.Slots, "workers", 0, "number of documents to process concurrently (default: $RECTO_WORKERS, or else one per core, fewer if memory is short)")
 	fs.DurationVar(&w.Drain, "drain", time.Minute, "how long shutdown waits for documents in progress; unfinished documents return to the queue (default: $RECTO_DRAIN_TIMEOUT, or else 1m)")
@@ -140,7 +140,7 @@ func runWorker(ctx context.Context, s cli.Session, args []string) error {
 		w.Token = os.Getenv("RECTO_TOKEN")
 	}
 	if w.Join == "" || w.Token == "" {
-		fmt.Fprintln(s.Err, "recto worker: --join and --token are required: recto token create --worker NAME prints both")
+		fmt.Fprintln(s.Err, "recto nodes worker: --join and --token are required: recto nodes token create --worker NAME prints both")
 		return cli.ErrUsage
 	}
 	w.Slots = config.Config{Workers: w.Slots}.WorkersOrCores()
@@ -193,7 +193,7 @@ func runDoctor(ctx context.Context, s cli.Session, args []string) error {
 	return nil
 }
 
-// runRebuild implements "recto rebuild": it rebuilds the index and results from the blob store, and restores
+// runRebuild implements "recto nodes rebuild": it rebuilds the index and results from the blob store, and restores
 // documents that are missing from the log.
 func runRebuild(ctx context.Context, s cli.Session, args []string) error {
 	var f configFlags

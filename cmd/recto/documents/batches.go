@@ -18,7 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/accounting"
 )
 
-// batchCommand is one run of "recto batches".
+// batchCommand is one run of "recto export batches".
 type batchCommand struct {
 	cli.Session
 	client  *client.Client
@@ -27,7 +27,7 @@ type batchCommand struct {
 	asJSON  bool
 }
 
-// runBatches implements "recto batches".
+// runBatches implements "recto export batches".
 func runBatches(ctx context.Context, s cli.Session, args []string) error {
 	b := batchCommand{Session: s}
 	var format, datevFile string
@@ -127,7 +127,7 @@ func (b batchCommand) create(ctx context.Context, path string) error {
 		return err
 	}
 	if _, err := b.download(ctx, created.Number, path); err != nil {
-		return fmt.Errorf("batch %d was created, but its file was not saved (run recto batches download %[1]d FILE): %w", created.Number, err)
+		return fmt.Errorf("batch %d was created, but its file was not saved (run recto export batches download %[1]d FILE): %w", created.Number, err)
 	}
 	return nil
 }

@@ -53,7 +53,7 @@ var Export = cli.Command{
 	Run:         runExport,
 }
 
-// Batches is the command "recto batches".
+// Batches is the command "recto export batches".
 var Batches = cli.Command{
 	Name:    "export batches",
 	Former:  "batches",
@@ -77,7 +77,7 @@ var Erase = cli.Command{
 	Run:     runErase,
 }
 
-// Separator is the command "recto separator".
+// Separator is the command "recto tools separator".
 var Separator = cli.Command{
 	Name:    "tools separator",
 	Former:  "separator",

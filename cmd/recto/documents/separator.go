@@ -7,7 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// runSeparator implements "recto separator": it writes a PDF of a separator sheet. Users print the sheet and place
+// runSeparator implements "recto tools separator": it writes a PDF of a separator sheet. Users print the sheet and place
 // it before each document in a batch to be scanned.
 func runSeparator(_ context.Context, s cli.Session, args []string) error {
 	fs := s.Flags()

@@ -14,7 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// Templates is the command "recto templates".
+// Templates is the command "recto export templates".
 var Templates = cli.Command{
 	Name:    "export templates",
 	Former:  "templates",
@@ -95,7 +95,7 @@ func printJSONUnless(err error, s cli.Session, v any) error {
 }
 
 // putTemplate stores the template in a file. Its name decides which template it replaces, so that the output of
-// "recto templates show" can be saved under another name, or on another node.
+// "recto export templates show" can be saved under another name, or on another node.
 func putTemplate(ctx context.Context, s cli.Session, c *client.Client, path string) error {
 	raw, err := s.ReadFile(path)
 	if err != nil {

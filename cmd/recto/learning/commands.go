@@ -21,7 +21,7 @@ var Types = cli.Command{
 // Learning is the command "recto learning".
 var Learning = cli.NewParent("learning", "set accuracy targets, measure accuracy, and train extraction models", Targets, Models, Eval, Train)
 
-// Models is the command "recto models".
+// Models is the command "recto learning models".
 var Models = cli.Command{
 	Name:    "learning models",
 	Former:  "models",
@@ -34,7 +34,7 @@ var Models = cli.Command{
 	Run: runModels,
 }
 
-// Targets is the command "recto targets".
+// Targets is the command "recto learning targets".
 var Targets = cli.Command{
 	Name:    "learning targets",
 	Former:  "targets",
@@ -43,7 +43,7 @@ var Targets = cli.Command{
 	Run:     runTargets,
 }
 
-// Eval is the command "recto eval".
+// Eval is the command "recto learning eval".
 var Eval = cli.Command{
 	Name:        "learning eval",
 	Former:      "eval",
@@ -53,7 +53,7 @@ var Eval = cli.Command{
 	Run:         runEval,
 }
 
-// Train is the command "recto train".
+// Train is the command "recto learning train".
 var Train = cli.Command{
 	Name:    "learning train",
 	Former:  "train",

@@ -9,7 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/learn/training"
 )
 
-// runEval implements "recto eval": it measures extraction accuracy on a folder of labelled documents and prints a
+// runEval implements "recto learning eval": it measures extraction accuracy on a folder of labelled documents and prints a
 // report.
 func runEval(ctx context.Context, s cli.Session, args []string) error {
 	var o training.EvalOptions

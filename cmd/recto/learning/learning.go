@@ -15,7 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runModels implements "recto models": it lists a document type's extraction models, starts training a new model,
+// runModels implements "recto learning models": it lists a document type's extraction models, starts training a new model,
 // or activates one.
 func runModels(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
@@ -101,7 +101,7 @@ func shortDigest(d string) string {
 	return d
 }
 
-// runTargets implements "recto targets": it shows or sets a document type's review mode and accuracy targets.
+// runTargets implements "recto learning targets": it shows or sets a document type's review mode and accuracy targets.
 func runTargets(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	var mode string
@@ -171,7 +171,7 @@ func setTargets(ctx context.Context, s cli.Session, c *client.Client, r doc.Targ
 		}
 		p, err := strconv.ParseFloat(value, 64)
 		if err != nil {
-			fmt.Fprintf(s.Err, "recto targets: invalid target %q: use PRECISION or FIELD=PRECISION, such as 0.99\n", a)
+			fmt.Fprintf(s.Err, "recto learning targets: invalid target %q: use PRECISION or FIELD=PRECISION, such as 0.99\n", a)
 			return r, cli.ErrUsage
 		}
 		target := t.Default

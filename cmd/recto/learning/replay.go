@@ -24,7 +24,7 @@ import (
 	"github.com/recto-edge/recto/node/learn/training"
 )
 
-// replayFlags lists the flags of "recto eval" that apply to a replay.
+// replayFlags lists the flags of "recto learning eval" that apply to a replay.
 var replayFlags = []string{"replay", "review-first", "site", "suppliers", "only", "limit", "languages", "json"}
 
 // checkReplayFlags returns an Invalid error if a flag that was set in fs does not apply to the chosen mode.

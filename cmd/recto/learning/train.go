@@ -14,7 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runTrain implements "recto train": it trains an extraction model on folders of labelled documents and writes the
+// runTrain implements "recto learning train": it trains an extraction model on folders of labelled documents and writes the
 // model to a file.
 func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	o := training.TrainOptions{MadeAt: time.Now()}
@@ -35,7 +35,7 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 	}
 	if o.Type == "" || o.Out == "" {
 		// Not a usage error, because earlier releases exit with code 1 here.
-		return errors.New("--type and --out are required, as in: recto train DIR --type invoice --out invoice.model")
+		return errors.New("--type and --out are required, as in: recto learning train DIR --type invoice --out invoice.model")
 	}
 	flush, err := s.OutputPath(cli.Binary, &o.Out)
 	if err != nil {

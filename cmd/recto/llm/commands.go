@@ -74,7 +74,7 @@ func newCommand(name, args, summary string, listed []cli.Subcommand) cli.Command
 	}
 }
 
-// Egress is the command "recto egress".
+// Egress is the command "recto llm egress".
 var Egress = cli.Command{
 	Name:    "llm egress",
 	Former:  "egress",

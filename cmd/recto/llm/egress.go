@@ -16,7 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runEgress implements "recto egress": it lists, shows and verifies the log of outbound LLM requests, and
+// runEgress implements "recto llm egress": it lists, shows and verifies the log of outbound LLM requests, and
 // previews what would be sent for a document.
 func runEgress(ctx context.Context, s cli.Session, args []string) error {
 	var limit int

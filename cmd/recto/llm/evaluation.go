@@ -73,6 +73,6 @@ func printEvaluation(w io.Writer, evaluation doc.Evaluation, currency string) er
 	for _, f := range evaluation.Fields {
 		terminal.Fprintf(w, "  %-28s %6d %6d %9d  %d (%d wrong)\n", f.Type+"."+f.Field, f.Right, f.Wrong, f.None, f.Accepted, f.Missed)
 	}
-	_, err := terminal.Fprintf(w, "next: recto llm approve %s, or recto llm discard %s\n", evaluation.Provider, evaluation.Provider)
+	_, err := terminal.Fprintf(w, "next: recto llm models approve %s, or recto llm models discard %s\n", evaluation.Provider, evaluation.Provider)
 	return err
 }

@@ -39,7 +39,7 @@ func (f *localFlags) register(flags *flag.FlagSet) {
 	flags.StringVar(&f.program, "server", "", "install, serve: `path` of llama-server (default: from $PATH)")
 	flags.IntVar(&f.port, "port", local.DefaultPort, "install, serve: port of llama-server on 127.0.0.1")
 	flags.BoolVar(&f.downloadOnly, "download-only", false, "install: only prepare the model file, for example to carry it to another machine")
-	flags.BoolVar(&f.noService, "no-service", false, "install, uninstall: do not use systemd; install waits for recto llm serve")
+	flags.BoolVar(&f.noService, "no-service", false, "install, uninstall: do not use systemd; install waits for recto llm local serve")
 	flags.StringVar(&f.root, "root", "", "install, uninstall: change the model file and service of the system image in this `folder`; start nothing and contact no node")
 }
 
@@ -133,7 +133,7 @@ func (l localSetup) printLine(format string, a ...any) {
 	terminal.Fprintf(l.session.Out, format+"\n", a...)
 }
 
-// install implements "recto llm install".
+// install implements "recto llm local install".
 func (l localSetup) install(ctx context.Context) error {
 	if l.downloadOnly {
 		return l.obtainModel(ctx)
@@ -230,7 +230,7 @@ func (l localSetup) serveCommand(server local.Server) string {
 	if l.digest != "" {
 		selection = "--sha256 " + l.digest
 	}
-	return fmt.Sprintf("recto llm serve %s --dir %s --server %s --port %d", selection, quote(l.dir), quote(server.Program), server.Port)
+	return fmt.Sprintf("recto llm local serve %s --dir %s --server %s --port %d", selection, quote(l.dir), quote(server.Program), server.Port)
 }
 
 // obtainModel puts the model's GGUF file into the store.
@@ -252,7 +252,7 @@ func (l localSetup) obtainModel(ctx context.Context) error {
 	return nil
 }
 
-// serve implements "recto llm serve".
+// serve implements "recto llm local serve".
 func (l localSetup) serve(ctx context.Context) error {
 	if l.root != "" || l.from != "" || l.endpoint != "" {
 		return l.session.UsageError("serve does not take --root, --from or --endpoint")
@@ -262,15 +262,15 @@ func (l localSetup) serve(ctx context.Context) error {
 		return err
 	}
 	if err := l.store.Verify(ctx, l.model); errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%s has no model %s: run recto llm install --download-only first, or name its folder with --dir", l.dir, l.model.Name)
+		return fmt.Errorf("%s has no model %s: run recto llm local install --download-only first, or name its folder with --dir", l.dir, l.model.Name)
 	} else if err != nil {
-		return fmt.Errorf("%w: replace the file with recto llm install --download-only", err)
+		return fmt.Errorf("%w: replace the file with recto llm local install --download-only", err)
 	}
 	l.printLine("starting %s at %s", l.model.Name, server.Endpoint())
 	return server.Run(ctx, terminal.ForFile(l.session.Err))
 }
 
-// uninstall implements "recto llm uninstall".
+// uninstall implements "recto llm local uninstall".
 func (l localSetup) uninstall(ctx context.Context) error {
 	if !l.noService {
 		installed, err := l.service.Remove(ctx)

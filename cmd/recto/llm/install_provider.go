@@ -46,7 +46,7 @@ func enableLocalProvider(ctx context.Context, s cli.Session, c *client.Client, e
 		return err
 	}
 	if !result.Right {
-		return fmt.Errorf("%s failed the connection test: install another model, or enable this one anyway with recto llm on %s", modelName, localProviderName)
+		return fmt.Errorf("%s failed the connection test: install another model, or enable this one anyway with recto llm models on %s", modelName, localProviderName)
 	}
 	if err := changeLLMSettings(ctx, c, func(settings *doc.LLMSettings) error { register(settings).On = true; return nil }); err != nil {
 		return err

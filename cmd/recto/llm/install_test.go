@@ -136,6 +136,6 @@ func TestInstallRepeatsTheServeCommand(t *testing.T) {
 	if err := errors.Join(os.WriteFile(file, content, 0o600), os.WriteFile(program, []byte(help), 0o700)); err != nil {
 		t.Fatal(err)
 	}
-	node.run(t, cli.ExitFailed, "start it with recto llm serve --sha256", "install", "--dir", t.TempDir(), "--from", file,
+	node.run(t, cli.ExitFailed, "start it with recto llm local serve --sha256", "install", "--dir", t.TempDir(), "--from", file,
 		"--sha256", fmt.Sprintf("%x", sha256.Sum256(content)), "--no-service", "--server", program)
 }

@@ -27,5 +27,5 @@ func setProviderKey(ctx context.Context, s cli.Session, c *client.Client, name s
 	if key == "" {
 		return s.Report(cli.Result{"name": name, "has_key": false}, "the API key of %s was removed\n", name)
 	}
-	return s.Report(cli.Result{"name": name, "has_key": true}, "all nodes have the API key of %s; next: recto llm test %s\n", name, name)
+	return s.Report(cli.Result{"name": name, "has_key": true}, "all nodes have the API key of %s; next: recto llm models test %s\n", name, name)
 }

@@ -33,7 +33,7 @@ func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJS
 		for _, preset := range status.Presets {
 			names = append(names, preset.Name)
 		}
-		printLine("no model is configured, so no requests are sent. Set one up with recto llm setup, or add one step by step with recto llm add NAME; the presets are %s", strings.Join(names, ", "))
+		printLine("no model is configured, so no requests are sent. Set one up with recto llm setup, or add one step by step with recto llm models add NAME; the presets are %s", strings.Join(names, ", "))
 		return nil
 	}
 	printProviders(printLine, status)
@@ -109,7 +109,7 @@ func printProviders(printLine func(format string, args ...any), status doc.LLMSt
 		}
 	}
 	if status.Unanswered > 0 {
-		printLine("! documents without an LLM response: %d; retry them with recto llm retry", status.Unanswered)
+		printLine("! documents without an LLM response: %d; retry them with recto llm requests retry", status.Unanswered)
 	}
 }
 
@@ -142,9 +142,9 @@ func printProviderNextSteps(ctx context.Context, s cli.Session, c *client.Client
 	if err != nil {
 		return err
 	}
-	first := "recto llm test " + name
+	first := "recto llm models test " + name
 	if provider, ok := status.Settings.Candidate(name); ok && !provider.LAN && !status.Keys[provider.Name] {
-		first = "recto llm key " + name + ", then " + first
+		first = "recto llm models key " + name + ", then " + first
 	}
 	enable := "on"
 	if slices.ContainsFunc(status.Settings.Trying, func(p doc.Provider) bool { return p.Name == name }) {
@@ -153,7 +153,7 @@ func printProviderNextSteps(ctx context.Context, s cli.Session, c *client.Client
 		_, err = terminal.Fprintf(s.Out, "the change is in effect; to test it, run: %s\n", first)
 		return err
 	}
-	_, err = terminal.Fprintf(s.Out, "next: %s, then recto llm %s %s; or evaluate it first on reviewed documents: recto llm evaluate %[3]s\n", first, enable, name)
+	_, err = terminal.Fprintf(s.Out, "next: %s, then recto llm %s %s; or evaluate it first on reviewed documents: recto llm models evaluate %[3]s\n", first, enable, name)
 	return err
 }
 

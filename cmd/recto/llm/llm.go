@@ -167,7 +167,7 @@ func (f *llmFlags) runProviderCommand(ctx context.Context, s cli.Session, c *cli
 		return updateLLMSettings(ctx, s, c, func(settings *doc.LLMSettings) error {
 			i := slices.IndexFunc(settings.Providers, func(p doc.Provider) bool { return p.Name == name })
 			if i < 0 {
-				return fmt.Errorf("there is no model named %s: list the models with recto llm ls, or add it with recto llm add %s", name, name)
+				return fmt.Errorf("there is no model named %s: list the models with recto llm ls, or add it with recto llm models add %s", name, name)
 			}
 			if subcommand == "rm" {
 				settings.Providers = slices.Delete(settings.Providers, i, i+1)

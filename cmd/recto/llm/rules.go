@@ -80,9 +80,9 @@ func describePageLimit(maxPages int) string {
 	case doc.AllPages:
 		return "documents are read whole"
 	case 0:
-		return "of a long document, only the pages that fit into one request are read; to read all, run: recto llm pages all"
+		return "of a long document, only the pages that fit into one request are read; to read all, run: recto llm requests pages all"
 	}
-	return fmt.Sprintf("at most %d pages of a document are read; to read all, run: recto llm pages all", maxPages)
+	return fmt.Sprintf("at most %d pages of a document are read; to read all, run: recto llm requests pages all", maxPages)
 }
 
 // setSpendingLimits applies arguments such as month=10 to the LLM spending limits. An empty amount removes the

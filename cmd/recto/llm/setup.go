@@ -212,7 +212,7 @@ func printSetup(w io.Writer, result doc.LLMSetupResult) error {
 	case p.Confirms:
 		lines = append(lines, "values on which the model and Recto agree are accepted without review")
 	default:
-		lines = append(lines, "it only suggests values; to let a large model confirm them, run: recto llm confirms "+p.Name+" on")
+		lines = append(lines, "it only suggests values; to let a large model confirm them, run: recto llm models confirms "+p.Name+" on")
 	}
 	if result.MaxPages != doc.AllPages {
 		lines = append(lines, "! "+describePageLimit(result.MaxPages))
@@ -221,7 +221,7 @@ func printSetup(w io.Writer, result doc.LLMSetupResult) error {
 		lines = append(lines, "no policy or spending limit applies to a local model, so make sure that its server does not forward requests to a cloud")
 	}
 	for _, name := range result.Disabled {
-		lines = append(lines, fmt.Sprintf("! %s was disabled, because your consent does not cover it; to use it too, run: recto llm on %s", name, name))
+		lines = append(lines, fmt.Sprintf("! %s was disabled, because your consent does not cover it; to use it too, run: recto llm models on %s", name, name))
 	}
 	for _, r := range result.Stricter {
 		selector := formatSelector(r.Type, r.Field, r.Source)
@@ -238,7 +238,7 @@ func printSetup(w io.Writer, result doc.LLMSetupResult) error {
 	return nil
 }
 
-// setConfirms implements "recto llm confirms".
+// setConfirms implements "recto llm models confirms".
 func setConfirms(ctx context.Context, s cli.Session, c *client.Client, name, state string) error {
 	if state != "on" && state != "off" {
 		return s.UsageError("the last argument must be on or off")

@@ -36,7 +36,7 @@ var (
 	plainUser = regexp.MustCompile(`^[a-z_][a-z0-9_-]{0,30}$`)
 )
 
-// runSetup implements "recto smb": it prints a shell script that sets up a Samba share for scanners.
+// runSetup implements "recto connect smb": it prints a shell script that sets up a Samba share for scanners.
 func runSetup(_ context.Context, s cli.Session, args []string) error {
 	fs := s.Flags()
 	share := sambaShare{Password: strings.ToLower(rand.Text()[:12])}
@@ -51,11 +51,11 @@ func runSetup(_ context.Context, s cli.Session, args []string) error {
 	}
 	if share.Host, share.Port, err = net.SplitHostPort(*listen); err != nil || rest[0] != "setup" || !plainPath.MatchString(share.Folder) || !plainPath.MatchString(share.Home) || !plainUser.MatchString(share.User) ||
 		share.Host != "" && net.ParseIP(share.Host) == nil || !regexp.MustCompile(`^\d+$`).MatchString(share.Port) {
-		fmt.Fprintln(s.Err, "recto smb: invalid arguments: use the subcommand setup, absolute paths of letters, digits, dots, hyphens and underscores, a lower-case user name, and an address such as 10.0.0.5:445")
+		fmt.Fprintln(s.Err, "recto connect smb: invalid arguments: use the subcommand setup, absolute paths of letters, digits, dots, hyphens and underscores, a lower-case user name, and an address such as 10.0.0.5:445")
 		return cli.ErrUsage
 	}
 	if terminal.IsTerminal(s.Out) {
-		fmt.Fprintln(s.Err, "# The script is only printed. To run it: recto smb setup | sudo sh")
+		fmt.Fprintln(s.Err, "# The script is only printed. To run it: recto connect smb setup | sudo sh")
 	}
 	return shareScript.Execute(s.Out, share)
 }

@@ -2,7 +2,7 @@
 # A shared folder for scanners and copiers: Samba beside Recto, with its own settings and password.
 # In a cluster run the same script on every node, so that all nodes have the same password.
 set -eu
-[ "$(id -u)" = 0 ] || { echo "run this as root: recto smb setup | sudo sh" >&2; exit 1; }
+[ "$(id -u)" = 0 ] || { echo "run this as root: recto connect smb setup | sudo sh" >&2; exit 1; }
 
 if ! command -v smbd >/dev/null; then
   if command -v apt-get >/dev/null; then

@@ -31,7 +31,7 @@ import (
 type faults struct{ documents, rounds, cuts int }
 
 // A node that is killed and a server that is shut down at once, again and again, over a
-// line that breaks all the time, end with a copy in which recto reconcile --check finds no
+// line that breaks all the time, end with a copy in which recto connect postgres reconcile --check finds no
 // difference.
 func TestFaults_LeaveNoDifference(t *testing.T) {
 	n, err := strconv.Atoi(os.Getenv("RECTO_POSTGRES_FAULTS"))

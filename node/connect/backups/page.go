@@ -68,7 +68,7 @@ func (s Schedule) restoreCommand(names []string) string {
 		if !isFullBackup(name) {
 			continue
 		}
-		lines := []string{"recto restore"}
+		lines := []string{"recto backup restore"}
 		if slices.ContainsFunc(names[i:], func(n string) bool { return strings.HasSuffix(n, encryptedSuffix) }) {
 			lines[0] += " --identity PRIVATE_KEY_FILE"
 		}

@@ -16,7 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// bucketCommand is the command "recto bucket".
+// bucketCommand is the command "recto connect bucket".
 var bucketCommand = connect.Command{
 	Args:    "[SUBCOMMAND]",
 	Summary: "import documents from buckets on S3, MinIO or Azure",
@@ -32,7 +32,7 @@ var bucketCommand = connect.Command{
 	Run: runBucket,
 }
 
-// bucketFlags holds the flags of "recto bucket".
+// bucketFlags holds the flags of "recto connect bucket".
 type bucketFlags struct {
 	doc.BucketSetting
 	secret, trust string // file names
@@ -59,7 +59,7 @@ func (f *bucketFlags) register(fs *flag.FlagSet) {
 	fs.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
 }
 
-// runBucket implements "recto bucket": it manages the buckets from which documents are imported.
+// runBucket implements "recto connect bucket": it manages the buckets from which documents are imported.
 func runBucket(ctx context.Context, s connect.Shell, args []string) error {
 	var f bucketFlags
 	c, rest, err := s.Talk(args, 0, 3, f.register)
@@ -93,7 +93,7 @@ func runBucket(ctx context.Context, s connect.Shell, args []string) error {
 		_, err = fmt.Fprint(s.Out, out.Text)
 		return err
 	case subcommand == "pause" && n == 2:
-		return s.PrintIfOK(c.PauseBucket(ctx, rest[1], true), connect.Result{"name": rest[1], "paused": true}, "importing is paused; to resume, run: recto bucket resume "+rest[1])
+		return s.PrintIfOK(c.PauseBucket(ctx, rest[1], true), connect.Result{"name": rest[1], "paused": true}, "importing is paused; to resume, run: recto connect bucket resume "+rest[1])
 	case subcommand == "resume" && n == 2:
 		return s.PrintIfOK(c.PauseBucket(ctx, rest[1], false), connect.Result{"name": rest[1], "paused": false}, "importing was resumed")
 	case subcommand == "events" && n == 2:
@@ -139,7 +139,7 @@ func addBucket(ctx context.Context, s connect.Shell, c *client.Client, name stri
 	if slices.ContainsFunc(t.Abilities, func(a doc.BucketCapability) bool { return a.Need && !a.OK }) {
 		when = "as soon as the bucket is accessible"
 	}
-	_, err = terminal.Fprintf(s.Out, "\ndocuments are imported from this bucket %s; see recto bucket ls %s\n", when, name)
+	_, err = terminal.Fprintf(s.Out, "\ndocuments are imported from this bucket %s; see recto connect bucket ls %s\n", when, name)
 	return err
 }
 
@@ -193,14 +193,14 @@ func listBuckets(ctx context.Context, s connect.Shell, c *client.Client, names [
 	if len(names) == 1 {
 		buckets = slices.DeleteFunc(buckets, func(b doc.Bucket) bool { return b.Name != names[0] })
 		if len(buckets) == 0 {
-			return fmt.Errorf("there is no bucket named %q: see recto bucket ls", names[0])
+			return fmt.Errorf("there is no bucket named %q: see recto connect bucket ls", names[0])
 		}
 	}
 	if asJSON {
 		return s.JSON(buckets)
 	}
 	if len(buckets) == 0 {
-		_, err := fmt.Fprintln(s.Out, "no bucket is configured: see recto bucket --help")
+		_, err := fmt.Fprintln(s.Out, "no bucket is configured: see recto connect bucket --help")
 		return err
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)

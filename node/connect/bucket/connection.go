@@ -84,7 +84,7 @@ func ConnectionStatus(b doc.Bucket) doc.Connection {
 			}
 		}
 	case b.Refused+b.Stuck > 0: // only a warning: the other files are still imported
-		c.Cause = doc.NewCause("files_skipped", "files that cannot be read: %[1]s", "recto bucket ls %[2]s lists them with the reasons", strconv.Itoa(b.Refused+b.Stuck), b.Name)
+		c.Cause = doc.NewCause("files_skipped", "files that cannot be read: %[1]s", "recto connect bucket ls %[2]s lists them with the reasons", strconv.Itoa(b.Refused+b.Stuck), b.Name)
 	}
 	if b.Waiting > 0 {
 		c.Waits = &doc.Backlog{Count: int64(b.Waiting), Of: "files"}

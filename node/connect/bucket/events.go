@@ -52,7 +52,7 @@ func (b *Buckets) ApplyEvents(ctx context.Context, name string) (doc.BucketEvent
 	case err == nil:
 		return doc.BucketEvents{Set: true, Text: fmt.Sprintf("No change was needed: %s already notifies its webhook target %q whenever an object is added to %s.\n", a.host, webhookTarget, where)}, nil
 	case errors.Is(err, errNoTarget):
-		return doc.BucketEvents{Text: fmt.Sprintf("%s has no webhook target %q yet. Its administrator must create one and restart the server:\n\n%s\nThen run this command again. None of this is needed if \"recto bucket test %s\" reports that the server sends notifications directly.\n", a.host, webhookTarget, targetCommands(b.eventsURL(name)), name)}, nil
+		return doc.BucketEvents{Text: fmt.Sprintf("%s has no webhook target %q yet. Its administrator must create one and restart the server:\n\n%s\nThen run this command again. None of this is needed if \"recto connect bucket test %s\" reports that the server sends notifications directly.\n", a.host, webhookTarget, targetCommands(b.eventsURL(name)), name)}, nil
 	}
 	return doc.BucketEvents{Text: fmt.Sprintf("Nothing was changed: %s.\n\n%s", messageOf(err), instructions)}, nil
 }
@@ -83,7 +83,7 @@ func (b *Buckets) EventInstructions(name string) (string, error) {
 For immediate imports, configure the server to send a POST request to any node whenever an object is added:
 
   %s
-  Authorization: Bearer KEY        create the key with: recto keys create bucket --role station
+  Authorization: Bearer KEY        create the key with: recto keys add bucket --role station
 
 The request body is ignored.
 `, b.eventsURL(name))
@@ -91,7 +91,7 @@ The request body is ignored.
 		return head, nil
 	}
 	return head + fmt.Sprintf(`
-MinIO can notify Recto directly; "recto bucket test %s" reports whether it does.
+MinIO can notify Recto directly; "recto connect bucket test %s" reports whether it does.
 If direct notifications are not permitted, configure a webhook with the MinIO client (mc):
 
 %s  mc event add SERVER/%s %s --event put --prefix %q

@@ -15,7 +15,7 @@ import (
 
 const (
 	objectCreatedEvent = "s3:ObjectCreated:*"
-	textNoEvents       = "the server does not stream notifications: new objects are found by polling at least once a minute, or see recto bucket events"
+	textNoEvents       = "the server does not stream notifications: new objects are found by polling at least once a minute, or see recto connect bucket events"
 )
 
 // Listen implements Source using the notification stream of MinIO and compatible servers.

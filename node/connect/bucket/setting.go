@@ -31,7 +31,7 @@ var validName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
 
 // bucketNotFoundError returns the NotFound error for a bucket name that is not configured.
 func bucketNotFoundError(name string) error {
-	return doc.Errorf(doc.NotFound, "there is no bucket named %q: see recto bucket ls", name)
+	return doc.Errorf(doc.NotFound, "there is no bucket named %q: see recto connect bucket ls", name)
 }
 
 // redactSetting returns a copy of the bucket setting s that is safe to display. It clears the secret, and also the

@@ -15,7 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// postgresCommand is the command "recto postgres".
+// postgresCommand is the command "recto connect postgres".
 var postgresCommand = connect.Command{
 	Args:    "[SUBCOMMAND]",
 	Summary: "replicate all results to a PostgreSQL database",
@@ -29,13 +29,13 @@ var postgresCommand = connect.Command{
 	Run: runPostgres,
 }
 
-// reconcileCommand is the command "recto reconcile".
+// reconcileCommand is the command "recto connect postgres reconcile".
 var reconcileCommand = connect.Command{
 	Summary: "compare the PostgreSQL replica with the documents, and repair it",
 	Run:     runReconcile,
 }
 
-// runPostgres implements "recto postgres": it configures, tests and shows the database to which documents are
+// runPostgres implements "recto connect postgres": it configures, tests and shows the database to which documents are
 // replicated.
 func runPostgres(ctx context.Context, s connect.Shell, args []string) error {
 	var anyway, asJSON bool
@@ -69,7 +69,7 @@ func runPostgres(ctx context.Context, s connect.Shell, args []string) error {
 		if err != nil {
 			return err
 		}
-		return show(p, "documents are copied to "+p.Place+" from now on, including existing documents; see recto postgres status")
+		return show(p, "documents are copied to "+p.Place+" from now on, including existing documents; see recto connect postgres status")
 	case subcommand == "test":
 		p, err := c.TestPostgres(ctx, dsn)
 		if err != nil {
@@ -144,7 +144,7 @@ func stopPostgresReplication(ctx context.Context, s connect.Shell, c *client.Cli
 		"replication is stopped. The copied data remains, even for documents that are erased later; to delete it, run DROP SCHEMA recto, recto_types CASCADE in "+p.Place)
 }
 
-// runReconcile implements "recto reconcile": it compares the Postgres replica with the documents, repairs it
+// runReconcile implements "recto connect postgres reconcile": it compares the Postgres replica with the documents, repairs it
 // unless --check is set, and prints the differences.
 func runReconcile(ctx context.Context, s connect.Shell, args []string) error {
 	var options doc.ReconcileSetting
@@ -176,7 +176,7 @@ func runReconcile(ctx context.Context, s connect.Shell, args []string) error {
 	case r.Error != "":
 		return errors.New(r.Error)
 	case !r.IsInSync() && options.Check:
-		return fmt.Errorf("%d documents differ: run recto reconcile without --check to repair them", r.Different)
+		return fmt.Errorf("%d documents differ: run recto connect postgres reconcile without --check to repair them", r.Different)
 	case !r.IsInSync():
 		return fmt.Errorf("%d documents still differ: use --prune to delete documents that exist only in the replica", r.Different-r.Repaired)
 	}

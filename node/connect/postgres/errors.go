@@ -84,11 +84,11 @@ func (p *targetDB) classifyError(err error) error {
 	case pg.Code == "53100":
 		return classified(kindDiskFull, "the disk of Postgres at %s is full: free some space there", p.name)
 	case pg.Code == "28P01" || pg.Code == "28000":
-		return classified(kindConfig, "Postgres at %s rejected the login of %s: correct the password with recto postgres set, or the server's pg_hba.conf", p.name, user)
+		return classified(kindConfig, "Postgres at %s rejected the login of %s: correct the password with recto connect postgres set, or the server's pg_hba.conf", p.name, user)
 	case pg.Code == "3D000":
 		return classified(kindConfig, "there is no database %s at %s: ask a DBA to run CREATE DATABASE %s", database, p.name, database)
 	case pg.Code == "42501":
-		return classified(kindConfig, "%s: ask a DBA to run, in database %s: GRANT recto_writer TO %s; if there are no tables yet or Recto was upgraded, first run: recto postgres sql | psql", pg.Message, database, user)
+		return classified(kindConfig, "%s: ask a DBA to run, in database %s: GRANT recto_writer TO %s; if there are no tables yet or Recto was upgraded, first run: recto connect postgres sql | psql", pg.Message, database, user)
 	case errors.As(err, &connecting) && (strings.HasPrefix(pg.Code, "42") || strings.HasPrefix(pg.Code, "22")):
 		return classified(kindConfig, "Postgres at %s refuses an option of the address: %s; set the address without it", p.name, pg.Message)
 	case strings.HasPrefix(pg.Code, "42"), strings.HasPrefix(pg.Code, "3F"), strings.HasPrefix(pg.Code, "0A"):

@@ -49,10 +49,10 @@ func (s *Sink) ReconcileStatus() (doc.ReconcileResult, error) {
 func (s *Sink) newComparison(opts doc.ReconcileSetting) (*comparison, error) {
 	p, log := s.db.Load(), s.log.Load()
 	if p == nil || log == nil {
-		return nil, doc.Errorf(doc.Invalid, "no database is configured: configure one with recto postgres set")
+		return nil, doc.Errorf(doc.Invalid, "no database is configured: configure one with recto connect postgres set")
 	}
 	if !s.comparing.TryLock() {
-		return nil, doc.Errorf(doc.Conflict, "a reconciliation is already running: see recto postgres status")
+		return nil, doc.Errorf(doc.Conflict, "a reconciliation is already running: see recto connect postgres status")
 	}
 	c := &comparison{p: p, log: *log, publish: func(r doc.ReconcileResult) { s.compared.Store(&r) }}
 	c.out = doc.ReconcileResult{ReconcileSetting: opts, At: time.Now().UTC(), Running: true}

@@ -164,7 +164,7 @@ func (c *comparison) waitForCatchUp(ctx context.Context) error {
 			last, moved = at, time.Now()
 		}
 		if time.Since(moved) > stallTimeout {
-			return doc.Errorf(doc.Unavailable, "replication to Postgres is behind and making no progress: see recto postgres status")
+			return doc.Errorf(doc.Unavailable, "replication to Postgres is behind and making no progress: see recto connect postgres status")
 		}
 		if !background.Sleep(ctx, catchUpPollInterval) {
 			return context.Cause(ctx)

@@ -192,7 +192,7 @@ func (s *Sink) Test(ctx context.Context, dsn string) (doc.Postgres, error) {
 	if dsn == "" {
 		p := s.db.Load()
 		if p == nil {
-			return doc.Postgres{}, doc.Errorf(doc.Invalid, "no database is configured: configure one with recto postgres set")
+			return doc.Postgres{}, doc.Errorf(doc.Invalid, "no database is configured: configure one with recto connect postgres set")
 		}
 		dsn = p.dsn
 	}
@@ -270,7 +270,7 @@ func (s *Sink) Status(ctx context.Context) doc.Postgres {
 	p.mu.Lock()
 	at, written, last := p.seen, p.written, p.last
 	if p.views.err != nil {
-		out.Detail = "the views of document types are out of date: ask a DBA to run recto postgres sql | psql"
+		out.Detail = "the views of document types are out of date: ask a DBA to run recto connect postgres sql | psql"
 	}
 	p.mu.Unlock()
 	queryCtx, cancel := context.WithTimeout(ctx, statusTimeout)

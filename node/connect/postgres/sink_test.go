@@ -301,7 +301,7 @@ func TestSink_WaitsForRights(t *testing.T) {
 	}
 }
 
-// Where Recto may make neither tables nor roles, a DBA does it with what recto postgres sql prints.
+// Where Recto may make neither tables nor roles, a DBA does it with what recto connect postgres sql prints.
 func TestSQL_IsAllADBANeeds(t *testing.T) {
 	name := db(t).CreateDatabase(t)
 	db(t).Exec(t, name, "CREATE ROLE plain LOGIN; CREATE ROLE asker LOGIN")
@@ -310,7 +310,7 @@ func TestSQL_IsAllADBANeeds(t *testing.T) {
 	})
 	s := at(t, strings.Replace(db(t).DSN(name), "user=postgres", "user=plain", 1))
 	_, err := s.Position(t.Context())
-	if err == nil || !strings.Contains(err.Error(), "recto postgres sql | psql") || !strings.Contains(err.Error(), `GRANT recto_writer TO "plain"`) {
+	if err == nil || !strings.Contains(err.Error(), "recto connect postgres sql | psql") || !strings.Contains(err.Error(), `GRANT recto_writer TO "plain"`) {
 		t.Fatalf("without rights: %v", err)
 	}
 	for range 2 { // again after each upgrade

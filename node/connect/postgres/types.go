@@ -150,7 +150,7 @@ func (s *Sink) syncTypeViews(ctx context.Context) {
 		return // unavailable: reported elsewhere and retried soon
 	}
 	if err != nil && !errors.Is(err, context.Canceled) {
-		s.cfg.Logger.Warn("the views of document types are out of date: ask a DBA to run recto postgres sql | psql", "error", err)
+		s.cfg.Logger.Warn("the views of document types are out of date: ask a DBA to run recto connect postgres sql | psql", "error", err)
 	}
 	p.mu.Lock()
 	p.views.digest, p.views.at, p.views.err = digest, time.Now(), err

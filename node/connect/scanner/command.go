@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// runFind implements "recto scanner find": it searches the node's local network for scanners.
+// runFind implements "recto connect scanner find": it searches the node's local network for scanners.
 func runFind(ctx context.Context, s connect.Shell, c *client.Client) error {
 	var found []Found
 	if err := c.Call(ctx, http.MethodPost, "/api/v1/"+kindName+"-search", nil, &found); err != nil {
@@ -21,7 +21,7 @@ func runFind(ctx context.Context, s connect.Shell, c *client.Client) error {
 		return s.JSON(append([]Found{}, found...))
 	}
 	if len(found) == 0 {
-		fmt.Fprintln(s.Err, "No scanner responded. Discovery uses multicast, which does not cross routers: add a scanner by its address with recto scanner add NAME ADDRESS")
+		fmt.Fprintln(s.Err, "No scanner responded. Discovery uses multicast, which does not cross routers: add a scanner by its address with recto connect scanner add NAME ADDRESS")
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "MODEL\tADD IT WITH\t")

@@ -17,12 +17,12 @@ import (
 var command = connect.Command{
 	Args: "[SUBCOMMAND]", Summary: "manage scanners and copiers that send documents by email, SFTP or FTPS", Run: runCommand,
 	Subcommands: []connect.Subcommand{
-		{Usage: "ls", Summary: "list the devices (default); add one with: recto keys create NAME --role station"},
+		{Usage: "ls", Summary: "list the devices (default); add one with: recto keys add NAME --role station"},
 		{Usage: "password NAME", Summary: "replace a device's password and print the new one"},
 	},
 }
 
-// runCommand implements "recto station", which lists stations or resets a station's password.
+// runCommand implements "recto connect station", which lists stations or resets a station's password.
 func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 	asJSON := false
 	c, rest, err := s.Talk(args, 0, 2, func(fs *flag.FlagSet) { fs.BoolVar(&asJSON, "json", false, "print the result as JSON") })
@@ -78,5 +78,5 @@ func resetPassword(ctx context.Context, s connect.Shell, c *client.Client, view 
 		_, err := fmt.Fprintln(s.Out, out.Password)
 		return err
 	}
-	return fmt.Errorf("there is no station %q: list the stations with recto station ls", name)
+	return fmt.Errorf("there is no station %q: list the stations with recto connect station ls", name)
 }

@@ -30,13 +30,13 @@ var command = connect.Command{
 	FlagAliases: map[string]string{"only-sure": "accepted-only"},
 }
 
-// commandFlags holds the flags of "recto webhook".
+// commandFlags holds the flags of "recto connect webhook".
 type commandFlags struct {
 	states, types, private, ca, since string
 	acceptedOnly, asJSON              bool
 }
 
-// runCommand implements "recto webhook" and its subcommands.
+// runCommand implements "recto connect webhook" and its subcommands.
 func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 	var f commandFlags
 	c, rest, err := s.Talk(args, 0, 3, func(fs *flag.FlagSet) {
@@ -70,7 +70,7 @@ func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 	case subcommand == "test":
 		return runTest(ctx, s, c, rest[1])
 	case subcommand == "pause":
-		return s.PrintIfOK(c.PauseWebhook(ctx, rest[1], true), connect.Result{"name": rest[1], "paused": true}, "delivery is paused; to resume, run: recto webhook resume "+rest[1])
+		return s.PrintIfOK(c.PauseWebhook(ctx, rest[1], true), connect.Result{"name": rest[1], "paused": true}, "delivery is paused; to resume, run: recto connect webhook resume "+rest[1])
 	case subcommand == "resume":
 		return s.PrintIfOK(c.PauseWebhook(ctx, rest[1], false), connect.Result{"name": rest[1], "paused": false}, "delivery was resumed, starting with the queued events")
 	case subcommand == "replay":
@@ -78,7 +78,7 @@ func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 		if err == nil {
 			err = c.ReplayWebhook(ctx, rest[1], doc.WebhookReplay{Since: since})
 		}
-		return s.PrintIfOK(err, connect.Result{"name": rest[1], "replaying": true}, "the events are being sent; see recto webhook ls")
+		return s.PrintIfOK(err, connect.Result{"name": rest[1], "replaying": true}, "the events are being sent; see recto connect webhook ls")
 	case subcommand == "secret":
 		w, err := c.RotateWebhook(ctx, rest[1])
 		return s.PrintIfOK(err, w, "new secret: "+w.Secret+"\nfor one day, messages are also signed with the old secret")

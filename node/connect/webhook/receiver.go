@@ -275,7 +275,7 @@ func (r *dispatcher) handleResult(result deliveryResult) {
 	case time.Since(w.Since) < retryWindow:
 		r.state.Waiting[i] = r.scheduleRetry(w)
 	case r.isUnreachable():
-		r.disable("the receiver has accepted no message for three days; resume with: recto webhook replay " + r.set.Name)
+		r.disable("the receiver has accepted no message for three days; resume with: recto connect webhook replay " + r.set.Name)
 	default:
 		r.state.GivenUp++
 		r.state.Waiting = slices.Delete(r.state.Waiting, i, i+1)

@@ -127,7 +127,7 @@ func (h *Hooks) update(ctx context.Context, in doc.WebhookSetting, by string) er
 func (h *Hooks) getSetting(name string) (storedSetting, uint64, error) {
 	s, version, err := h.settings().At(name).Get()
 	if version == 0 {
-		return storedSetting{}, 0, doc.Errorf(doc.NotFound, "there is no webhook %q: recto webhook ls shows them", name)
+		return storedSetting{}, 0, doc.Errorf(doc.NotFound, "there is no webhook %q: recto connect webhook ls shows them", name)
 	}
 	return s, version, err
 }

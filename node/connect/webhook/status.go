@@ -41,7 +41,7 @@ func connectionStatus(s storedSetting, state deliveryState) doc.Connection {
 		c.State, c.Cause = doc.ConnectionTrouble, state.Cause
 	case state.GivenUp > 0:
 		c.State = doc.ConnectionTrouble
-		c.Cause = doc.NewCause("messages_given_up", "messages abandoned after three days of failures: %[1]s", "send them again with recto webhook replay %[2]s --since DAY", strconv.Itoa(state.GivenUp), s.Name)
+		c.Cause = doc.NewCause("messages_given_up", "messages abandoned after three days of failures: %[1]s", "send them again with recto connect webhook replay %[2]s --since DAY", strconv.Itoa(state.GivenUp), s.Name)
 	}
 	backlog := doc.Backlog{Of: "messages"}
 	for _, w := range state.Waiting {

@@ -149,7 +149,7 @@ func (s *Site) StartAll(members ...*Member) {
 	}
 }
 
-// Recover makes a stopped member a cluster of its own, as recto recover does, and
+// Recover makes a stopped member a cluster of its own, as recto nodes recover does, and
 // gives what it said would be lost.
 func (m *Member) Recover() node.RecoverPlan {
 	m.site.t.Helper()

@@ -166,7 +166,7 @@ type Mark struct {
 func LoadReport(r io.Reader) (Report, error) {
 	out := Report{Part: Part{StraightThrough: -1}}
 	if err := json.NewDecoder(r).Decode(&out); err != nil {
-		return Report{}, doc.Errorf(doc.Invalid, "not a report from recto eval --json: %w", err)
+		return Report{}, doc.Errorf(doc.Invalid, "not a report from recto learning eval --json: %w", err)
 	}
 	if out.Version != ReportVersion {
 		return Report{}, doc.Errorf(doc.Invalid, "this report has format %d, but this program writes format %d: generate it again", out.Version, ReportVersion)

@@ -53,7 +53,7 @@ func TestRealInvoicesStayAboveTheFloor(t *testing.T) {
 	}
 }
 
-// replayWithCommand runs "recto eval --replay" with the binary that RECTO_BIN names, or else with the source.
+// replayWithCommand runs "recto learning eval --replay" with the binary that RECTO_BIN names, or else with the source.
 func replayWithCommand(t *testing.T, args ...string) (report Report) {
 	t.Helper()
 	program := []string{"go", "run", "../../../cmd/recto"}

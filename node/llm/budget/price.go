@@ -32,7 +32,7 @@ type completionLimits struct {
 // applicable rates. It returns an error if the cost cannot be bounded.
 func MaxCost(p doc.Provider, body []byte) (doc.Cost, error) {
 	if p.Prices == nil && !p.LAN {
-		return doc.Cost{}, unknownPriceError("the price of %s is unknown: set it with recto llm add %s --price-in … --price-out …", p.Model, p.Name)
+		return doc.Cost{}, unknownPriceError("the price of %s is unknown: set it with recto llm models add %s --price-in … --price-out …", p.Model, p.Name)
 	}
 	if len(body) == 0 {
 		return doc.Cost{}, nil // a status query, not a completion
@@ -166,7 +166,7 @@ func imageTokens(p doc.Provider, img Image) (int, error) {
 	case r == nil && p.Prices == nil:
 		return 0, nil // an unpriced provider on the LAN
 	case r == nil:
-		return 0, unknownPriceError("the token cost of images for %s is unknown: send text, or set it with recto llm add %s --image-tokens …", p.Model, p.Name)
+		return 0, unknownPriceError("the token cost of images for %s is unknown: send text, or set it with recto llm models add %s --image-tokens …", p.Model, p.Name)
 	case r.Side == 0:
 		return r.Base, nil
 	}

@@ -96,7 +96,7 @@ func statusAdvice(status int, p doc.Provider) string {
 	case http.StatusGone:
 		return "the provider has retired the model: choose another one with recto llm setup"
 	case http.StatusUnauthorized:
-		return "the API key is missing or wrong: set it with recto llm key " + p.Name
+		return "the API key is missing or wrong: set it with recto llm models key " + p.Name
 	case http.StatusNotFound:
 		return "the provider has no model " + p.Model + ", or the URL is wrong"
 	case http.StatusTooManyRequests:

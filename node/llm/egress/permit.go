@@ -62,7 +62,7 @@ func (g *Gate) authorise(s doc.EgressRequest, r *http.Request) (permit, error) {
 		return p, refusalError(doc.DetailCloudPolicy, "there is no provider %s: see recto llm ls", s.Provider)
 	}
 	if !p.provider.On && !p.trial && !s.Trial {
-		return p, refusalError(doc.DetailCloudPolicy, "%s is disabled: enable it with recto llm on %s", s.Provider, s.Provider)
+		return p, refusalError(doc.DetailCloudPolicy, "%s is disabled: enable it with recto llm models on %s", s.Provider, s.Provider)
 	}
 	if err := checkProviderURL(p.provider, r.URL); err != nil {
 		return p, err

@@ -62,9 +62,9 @@ func Warnings(s doc.LLMSettings, now time.Time) []string {
 		advice, replaced := successorAdvice(s, p)
 		switch ended := !now.Before(ends); {
 		case ended && p.On && replaced:
-			out = append(out, fmt.Sprintf("%s was retired on %s: disable it with recto llm off %s", p.Name, p.Ends, p.Name))
+			out = append(out, fmt.Sprintf("%s was retired on %s: disable it with recto llm models off %s", p.Name, p.Ends, p.Name))
 		case ended && p.On:
-			out = append(out, fmt.Sprintf("%s was retired on %s: %s, then recto llm off %s", p.Name, p.Ends, advice, p.Name))
+			out = append(out, fmt.Sprintf("%s was retired on %s: %s, then recto llm models off %s", p.Name, p.Ends, advice, p.Name))
 		case !ended && !replaced:
 			out = append(out, fmt.Sprintf("%s is only available until %s: %s", p.Name, ends.AddDate(0, 0, -1).Format(time.DateOnly), advice))
 		}
@@ -81,8 +81,8 @@ func successorAdvice(s doc.LLMSettings, p doc.Provider) (advice string, replaced
 	}
 	i := slices.IndexFunc(s.Providers, func(o doc.Provider) bool { return o.Name == p.Successor || o.Model == p.Successor })
 	if i < 0 {
-		return "add its successor: recto llm add " + p.Successor, false
+		return "add its successor: recto llm models add " + p.Successor, false
 	}
 	next := s.Providers[i]
-	return "enable its successor: recto llm on " + next.Name, next.On
+	return "enable its successor: recto llm models on " + next.Name, next.On
 }

@@ -89,7 +89,7 @@ func (g *Gate) listEntryKeys(ctx context.Context, prefix, startAfter string, id 
 // Entry returns the outbound LLM request with the given ID from the egress log, and its body if that is still
 // retained.
 func (g *Gate) Entry(ctx context.Context, requestID string) (doc.EgressEntry, []byte, error) {
-	errNotFound := doc.Errorf(doc.NotFound, "there is no logged LLM request with the ID %q: see recto egress ls", requestID)
+	errNotFound := doc.Errorf(doc.NotFound, "there is no logged LLM request with the ID %q: see recto llm egress ls", requestID)
 	nodeID, number, ok := doc.ParseEgressEntryID(requestID)
 	if !ok || strings.ContainsAny(nodeID, "/.") {
 		return doc.EgressEntry{}, nil, errNotFound

@@ -49,12 +49,12 @@ func TestWarnings_NameTheSuccessor(t *testing.T) {
 		have      []doc.Provider
 	}{
 		{"2026-10-01", "", []doc.Provider{on(old)}},
-		{"2026-12-20", "gpt-4o is only available until 2027-01-13: add its successor: recto llm add gpt-6-luna", []doc.Provider{on(old)}},
-		{"2026-12-20", "gpt-4o is only available until 2027-01-13: add its successor: recto llm add gpt-6-luna", []doc.Provider{old}},
-		{"2026-12-20", "gpt-4o is only available until 2027-01-13: enable its successor: recto llm on gpt-6-luna", []doc.Provider{on(old), next}},
+		{"2026-12-20", "gpt-4o is only available until 2027-01-13: add its successor: recto llm models add gpt-6-luna", []doc.Provider{on(old)}},
+		{"2026-12-20", "gpt-4o is only available until 2027-01-13: add its successor: recto llm models add gpt-6-luna", []doc.Provider{old}},
+		{"2026-12-20", "gpt-4o is only available until 2027-01-13: enable its successor: recto llm models on gpt-6-luna", []doc.Provider{on(old), next}},
 		{"2026-12-20", "", []doc.Provider{on(old), on(next)}},
-		{"2027-01-14", "gpt-4o was retired on 2027-01-14: add its successor: recto llm add gpt-6-luna, then recto llm off gpt-4o", []doc.Provider{on(old)}},
-		{"2027-01-14", "gpt-4o was retired on 2027-01-14: disable it with recto llm off gpt-4o", []doc.Provider{on(old), on(next)}},
+		{"2027-01-14", "gpt-4o was retired on 2027-01-14: add its successor: recto llm models add gpt-6-luna, then recto llm models off gpt-4o", []doc.Provider{on(old)}},
+		{"2027-01-14", "gpt-4o was retired on 2027-01-14: disable it with recto llm models off gpt-4o", []doc.Provider{on(old), on(next)}},
 		{"2027-01-14", "", []doc.Provider{old, on(next)}},
 	} {
 		if got := strings.Join(Warnings(doc.LLMSettings{Providers: c.have}, day(c.now)), "; "); got != c.want {

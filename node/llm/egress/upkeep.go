@@ -85,7 +85,7 @@ func (g *Gate) Status() (doc.LLMStatus, error) {
 		hasKey := g.apiKey(p) != ""
 		out.Keys[p.Name] = hasKey
 		if p.On && !p.LAN && !hasKey {
-			out.Warnings = append(out.Warnings, fmt.Sprintf("there is no API key for %s: set it with recto llm key %s", p.Name, p.Name))
+			out.Warnings = append(out.Warnings, fmt.Sprintf("there is no API key for %s: set it with recto llm models key %s", p.Name, p.Name))
 		}
 		allowsImages := slices.ContainsFunc(s.Policy.Rules, func(r doc.EgressRule) bool { return r.Allow == doc.CloudImage })
 		if p.On && !p.LAN && allowsImages && (!p.Abilities.Pictures || p.Pictures == nil) {

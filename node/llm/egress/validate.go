@@ -96,7 +96,7 @@ func validateProvider(p doc.Provider) error {
 	case err != nil || u.Host == "" || (u.Scheme != "https" && u.Scheme != "http"):
 		return doc.Errorf(doc.Invalid, "%s: %q is not a URL such as https://api.openai.com/v1", p.Name, p.URL)
 	case u.User != nil || u.RawQuery != "" || u.Fragment != "":
-		return doc.Errorf(doc.Invalid, "%s: the URL must contain only a host and a path; set an API key with recto llm key %s", p.Name, p.Name)
+		return doc.Errorf(doc.Invalid, "%s: the URL must contain only a host and a path; set an API key with recto llm models key %s", p.Name, p.Name)
 	}
 	if p.Prices != nil && (p.Prices.In < 0 || p.Prices.Out < 0 || p.Prices.Cached < 0 || p.Prices.Write < 0) {
 		return doc.Errorf(doc.Invalid, "%s: a price cannot be negative", p.Name)

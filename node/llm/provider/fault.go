@@ -79,7 +79,7 @@ func UnreachableCause(p doc.Provider) *doc.Cause {
 
 // TimeoutCause returns the outage cause for a model that does not respond in time.
 func TimeoutCause(p doc.Provider) *doc.Cause {
-	return doc.NewCause("model_slow", "%[1]s does not respond in time", "check its load, or raise its limit with recto llm add --timeout", p.Name)
+	return doc.NewCause("model_slow", "%[1]s does not respond in time", "check its load, or raise its limit with recto llm models add --timeout", p.Name)
 }
 
 // contextOverflowFault returns the fault for a prompt that exceeds the context window of a LAN server.
@@ -95,7 +95,7 @@ func contextOverflowFault(p doc.Provider) *fault {
 func notModelServerFault(p doc.Provider) *fault {
 	return &fault{
 		err:   &doc.Error{Code: doc.Invalid, Detail: doc.DetailCloudAway, Message: "the response is not from a language model: check that the URL is that of a model server"},
-		cause: doc.NewCause("model_strange", "no language model responds at the URL of %[1]s", "correct the URL, which often ends in /v1: recto llm add %[1]s --endpoint …", p.Name),
+		cause: doc.NewCause("model_strange", "no language model responds at the URL of %[1]s", "correct the URL, which often ends in /v1: recto llm models add %[1]s --endpoint …", p.Name),
 	}
 }
 
@@ -173,7 +173,7 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault 
 		return invalidFault("the provider's content filter blocked the request")
 	case f.status == http.StatusUnauthorized, code == "invalid_api_key":
 		return permanentFault("the provider rejected the API key: set a new one",
-			doc.NewCause("model_key", "%[1]s rejected the API key", "set a new one with recto llm key %[1]s", p.Name))
+			doc.NewCause("model_key", "%[1]s rejected the API key", "set a new one with recto llm models key %[1]s", p.Name))
 	case f.status == http.StatusForbidden:
 		return permanentFault("the provider denied access ("+reason+")", deniedCause(p, code, reason))
 	case f.status == http.StatusGone, slices.Contains(retiredCodes, code):
@@ -183,7 +183,7 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault 
 		return retired
 	case f.status == http.StatusNotFound:
 		return permanentFault("the provider has no such model or URL: check the model name and the URL",
-			doc.NewCause("model_unknown", "%[1]s has no model %[2]s, or its address is wrong", "correct it with recto llm add %[1]s --model … --endpoint …", p.Name, p.Model))
+			doc.NewCause("model_unknown", "%[1]s has no model %[2]s, or its address is wrong", "correct it with recto llm models add %[1]s --model … --endpoint …", p.Name, p.Model))
 	case f.status == http.StatusTooManyRequests:
 		busy := transientFault("the provider is busy", doc.NewCause("model_busy", "%[1]s is rate-limiting requests", "if this continues, raise the account's rate limit at the provider", p.Name))
 		busy.pause = retryAfter(f.header, time.Now())

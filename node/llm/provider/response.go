@@ -119,7 +119,7 @@ func refusalFault(p doc.Provider, message string) *fault {
 
 // reasoningFault returns the fault for a response whose tokens were used up by reasoning.
 func reasoningFault(p doc.Provider) *fault {
-	cause := doc.NewCause(causeReasons, "%[1]s used all its output tokens for reasoning", "limit its reasoning with recto llm add %[1]s --reasoning --effort low, then run recto llm retry", p.Name)
+	cause := doc.NewCause(causeReasons, "%[1]s used all its output tokens for reasoning", "limit its reasoning with recto llm models add %[1]s --reasoning --effort low, then run recto llm requests retry", p.Name)
 	if p.Abilities.Reasoning && p.Abilities.Effort == "low" {
 		cause = doc.NewCause(causeReasons, "%[1]s used all its output tokens for reasoning", "choose another model with recto llm setup", p.Name)
 	}

@@ -50,7 +50,7 @@ func (s *Service) RejectModel(ctx context.Context, name string) (doc.LLMSettings
 		case !known:
 			return doc.Errorf(doc.NotFound, "there is no model called %s: see recto llm ls", name)
 		case live.On:
-			return doc.Errorf(doc.Conflict, "%s is enabled and has no pending change: disable it with recto llm off %s, or undo the last approval with recto llm rollback", name, name)
+			return doc.Errorf(doc.Conflict, "%s is enabled and has no pending change: disable it with recto llm models off %s, or undo the last approval with recto llm models rollback", name, name)
 		default:
 			settings.Providers = withoutProvider(settings.Providers, name)
 		}

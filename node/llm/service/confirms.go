@@ -102,7 +102,7 @@ func (s *Service) addRevocationAlert(c *doc.Connection, p doc.Provider) {
 	c.State, c.Since = doc.ConnectionTrouble, &r.At
 	c.Cause = doc.NewCause("model_inaccurate",
 		"%[1]s no longer confirms values, because reviewers corrected %[2]s of the %[3]s confirmed values that they checked (%[4]s)",
-		"choose another model, or decide with recto llm confirms %[1]s on|off",
+		"choose another model, or decide with recto llm models confirms %[1]s on|off",
 		p.Name, strconv.Itoa(r.Wrong[r.Type]), strconv.Itoa(r.Reviewed), r.Type)
 	c.Text = c.String()
 }

@@ -46,7 +46,7 @@ func addLimitAlert(c *doc.Connection, p doc.Provider, st doc.LLMStatus) {
 	}
 	c.State = doc.ConnectionTrouble
 	c.Cause = doc.NewCause("model_limit", "the spending limit of %[1]s has been reached, so documents are not sent to %[2]s",
-		"raise it with recto llm limits, then run recto llm retry", budget.FormatMicros(st.Caps[i].Micros)+" "+st.Settings.Currency, p.Name)
+		"raise it with recto llm limits, then run recto llm requests retry", budget.FormatMicros(st.Caps[i].Micros)+" "+st.Settings.Currency, p.Name)
 	c.Text = c.String()
 }
 
@@ -80,10 +80,10 @@ func (s *Service) availability(ctx context.Context) []doc.Connection {
 			c.Cause = doc.NewCause("model_stopped", "%[1]s stopped all LLM requests", "resume them with recto llm resume", st.Stopped.By)
 		}
 		if c.State == doc.ConnectionOK && !p.LAN && !st.Keys[p.Name] { // some providers need no key
-			c.Cause = doc.NewCause("model_no_key", "there is no API key for %[1]s", "set it with recto llm key %[1]s", p.Name)
+			c.Cause = doc.NewCause("model_no_key", "there is no API key for %[1]s", "set it with recto llm models key %[1]s", p.Name)
 		}
 		if r, ok := s.recentBatchRejection(p); ok && c.State == doc.ConnectionOK {
-			c.Cause = doc.NewCause("model_singly", "%[1]s rejected a batch of requests (%[2]s); requests are now sent individually, at the full price", "to try batches again, test it with recto llm test %[1]s", p.Name, cmp.Or(r.Code, "no reason given"))
+			c.Cause = doc.NewCause("model_singly", "%[1]s rejected a batch of requests (%[2]s); requests are now sent individually, at the full price", "to try batches again, test it with recto llm models test %[1]s", p.Name, cmp.Or(r.Code, "no reason given"))
 		}
 		if waiting > 0 && c.State != doc.ConnectionOK {
 			c.Waits = &doc.Backlog{Count: waiting, Of: "documents"}

@@ -53,7 +53,7 @@ func TestNow_AKeyThatIsRefused(t *testing.T) {
 		if err != nil || len(p.Sendings) != 1 || p.Sendings[0].Refused != "" {
 			t.Errorf("the preview shows %+v, %v", p, err)
 		}
-		if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_key" || m.Since == nil || !strings.Contains(m.Text, "recto llm key far") {
+		if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_key" || m.Since == nil || !strings.Contains(m.Text, "recto llm models key far") {
 			t.Errorf("it says %+v", m)
 		}
 	}

@@ -108,7 +108,7 @@ func (g *Guard) foreignError(owner, id string) error {
 		stale = fmt.Sprintf(" The setting blob.take_over = %q does not name this owner.", g.cfg.TakeOver)
 	}
 	return fmt.Errorf("%w: %s is used by %s.%s To add this node to that cluster, start it with an empty data folder, --join and a token "+
-		"from recto token create. For a separate installation, such as a test system, configure another bucket or prefix. "+
+		"from recto nodes token create. For a separate installation, such as a test system, configure another bucket or prefix. "+
 		"Only if that cluster is permanently lost, take its store over: start this node with %s",
 		ErrForeign, g.cfg.Store, owner, stale, takeOverAdvice(id))
 }

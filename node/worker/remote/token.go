@@ -39,7 +39,7 @@ func (p *Pool) Invite(ctx context.Context, name, by string) (doc.JoinToken, erro
 func splitToken(text string) (pin, key string, err error) {
 	parts := strings.Split(strings.TrimSpace(text), ".")
 	if len(parts) != 3 || parts[0] != tokenPrefix || len(parts[1]) != 64 || parts[2] == "" {
-		return "", "", doc.Errorf(doc.Invalid, "this is not a worker token: create one with recto token create --worker NAME")
+		return "", "", doc.Errorf(doc.Invalid, "this is not a worker token: create one with recto nodes token create --worker NAME")
 	}
 	return parts[1], parts[2], nil
 }

@@ -187,7 +187,7 @@ func (m *merge) checkCoverage(cause error) error {
 			"objects cannot be listed without %s: bring it back online, or remove it from the cluster", m.v.names(m.silent))}
 	}
 	for _, id := range m.silent {
-		m.gaps.Add(fmt.Sprintf("node %s is unreachable and may hold the only copy of some files (start it, or remove it with recto remove --force)", m.v.name(id)))
+		m.gaps.Add(fmt.Sprintf("node %s is unreachable and may hold the only copy of some files (start it, or remove it with recto nodes rm --force)", m.v.name(id)))
 	}
 	return nil
 }
