@@ -19,7 +19,8 @@ func writePDF(ctx context.Context, w io.Writer, original *decode.File, d Documen
 		return Info{}, doc.Errorf(doc.Conflict, "the recognised text does not match the pages of the file: reprocess the document")
 	}
 	if engine, file := original.PDF(); engine != nil {
-		return (&sourcePDF{Document: d, engine: engine, file: file, hasAttachments: len(original.Attachments) > 0}).write(ctx, w)
+		hasAttachments := len(original.Attachments) > 0 || original.Incomplete // some may have been too large to list
+		return (&sourcePDF{Document: d, engine: engine, file: file, hasAttachments: hasAttachments}).write(ctx, w)
 	}
 	info := Info{PDFA: true}
 	if original.Kind == decode.KindOffice || original.Kind == decode.KindText || original.Kind == decode.KindMail {

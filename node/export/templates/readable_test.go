@@ -90,3 +90,14 @@ func TestReadable_IsForPeople(t *testing.T) {
 		t.Errorf("a readable CSV file: %v", err)
 	}
 }
+
+func TestAmountToPay(t *testing.T) {
+	t.Parallel()
+	rejected := invoice("c")
+	rejected.State = doc.StateFailed
+	for want, r := range map[string]doc.Record{"120.00": invoice("a"), "0.00": invoice("b", "prepaid_total=120.00"), "": rejected} {
+		if got, _ := newDocumentData(r).amountDue(); got != want {
+			t.Errorf("invoice %s: got %q, want %q", r.ID, got, want)
+		}
+	}
+}

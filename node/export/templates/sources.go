@@ -80,9 +80,10 @@ func (d *documentData) booking() booking.Booking {
 	return *d.booked
 }
 
-// amountDue returns what remains payable on an invoice, and the field on which that depends most.
+// amountDue returns what remains payable on an invoice, and the field on which that depends most. Nothing is payable
+// on a rejected invoice or a confirmed duplicate.
 func (d *documentData) amountDue() (amount, field string) {
-	if d.Kind() != doc.TypeBooked {
+	if d.Kind() != doc.TypeBooked || d.State == doc.StateFailed {
 		return "", ""
 	}
 	for _, field = range []string{"due_total", "prepaid_total", "gross_total"} {
