@@ -27,7 +27,7 @@ func writeText(ctx context.Context, w io.Writer, f Format, d Document) error {
 			return context.Cause(ctx)
 		}
 		var texts []string
-		if slices.ContainsFunc(page.Ticks, func(t doc.Tick) bool { return t.On }) { // the answers of a form
+		if len(page.Form) > 0 && len(page.Ticks) > 0 { // on other pages, parts of logos and tables pass for check boxes
 			page = ticks.MergeIntoWords(doc.Reading{Pages: []doc.Page{page}}).Pages[0]
 		}
 		for _, b := range append(blocks.Arrange(page, d.Result), arrangeOverlays(page)...) {

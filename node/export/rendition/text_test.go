@@ -106,6 +106,10 @@ func TestMissingTextIsNoted(t *testing.T) {
 func TestTextHasStampsAnnotationsAndTicks(t *testing.T) {
 	page := scannedPage(slices.Concat(line(0, 0, "Invoice 7"), line(30, 100, "Yes"), line(130, 100, "No")))
 	page.Ticks = []doc.Tick{{Box: doc.Box{0, 100, 20, 120}, On: true}, {Box: doc.Box{100, 100, 120, 120}}}
+	if got := writeText(t, rendition.Text, documentOf(page)); strings.Contains(got, "☒") {
+		t.Errorf("a page without form fields has a check box: %q", got)
+	}
+	page.Form = []doc.Field{{Name: "answer"}}
 	page.Overlays, page.Marks = []string{"Invoice 7", "CANCELLED", "CANCELLED", "PAID xq", "see\x1b <b>"}, []doc.Mark{{Unclear: []string{"xq"}}}
 	got := strings.Join(strings.Fields(writeText(t, rendition.Markdown, documentOf(page))), " ")
 	if want := `Invoice 7 ☒ Yes ☐ No CANCELLED PAID see \<b\>`; got != want {
