@@ -52,6 +52,10 @@ type SectionPage struct {
 	Folds          []SectionFold
 	Configured     []Connection // set in a node's configuration, and so read-only
 	Backups        []BackupList
+	SeparateEdit   bool // the form that edits a connection is submitted to At/NAME/edit
+	Unsaved        bool // the submitted settings were not saved, so the form stays open
+	// Outcome describes the action just performed, and Details the connections, for the section's own template.
+	Outcome, Details any
 }
 
 // AddField appends a field to the named collapsed section of the form, or to the visible fields if fold is empty.
@@ -80,9 +84,10 @@ func (f SectionFold) Filled() bool {
 
 // SectionField is one control of a connection's form.
 type SectionField struct {
-	// Name is the field's name, and the message key of its label in the kind's group or else in "connect_field".
+	Name string
+	// Label is the message key of the field's label in the kind's group or else in "connect_field"; empty: Name.
 	// The key with the suffix "_hint" holds an optional explanation.
-	Name    string
+	Label   string
 	Form    string // the kind of control, such as "secret"
 	Example string
 	Value   string

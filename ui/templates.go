@@ -66,6 +66,11 @@ func (p *templateSet) pageTemplate(name string) (*template.Template, error) {
 	t, err := p.base.Clone()
 	if err == nil {
 		t.Funcs(template.FuncMap{"help": func(urlPath string) string { return helpLink(p.helpTopics, name, urlPath) }})
+		if _, ok := p.sectionFiles[name]; ok { // a section's page may fill the blocks of the standard connection page
+			t, err = t.ParseFS(files, "templates/"+PageNamed+"*.html")
+		}
+	}
+	if err == nil {
 		parts, _ := fs.Glob(from, strings.TrimSuffix(file, "html")+"*.html") // a long page may span several files
 		t, err = t.ParseFS(from, append(parts, file)...)
 	}

@@ -104,7 +104,7 @@ func TestRefusedCredentialsAreNotRepeated(t *testing.T) {
 
 		save("wrong")
 		check("refused again", time.Minute, 1, doc.ConnectionTrouble)
-		if err := c.removeSystem(ctx, "in"); err != nil || len(site.State.List(refusalsKind)) > 0 {
+		if err := c.Remove(ctx, "in"); err != nil || len(site.State.List(refusalsKind)) > 0 {
 			t.Errorf("removal leaves %v: %v", site.State.List(refusalsKind), err)
 		}
 	})

@@ -1,36 +1,52 @@
 package connect
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"io/fs"
 	"maps"
-	"regexp"
+	"path"
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
-	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 	"github.com/recto-edge/recto/ui"
 )
 
 // Named defines a kind of integration, such as syslog, that can connect to several external systems. The
 // administrator gives each system a name and settings of type S. Named provides what all such integrations share:
-// the API routes, settings page, CLI command, connection test, pausing and metrics. The cluster's leader runs the
-// integration for every system, and by default feeds it the document log.
-type Named[S System] struct {
+// the API routes, settings page, CLI command, connection test, pausing and metrics. Unless Open is set, S implements
+// System, and the cluster's leader runs the integration for every system and by default feeds it the document log.
+type Named[S any] struct {
 	Name    string  // such as syslog
 	Summary string  // one-line description of the CLI command
 	Texts   fs.FS   // en.json etc., with a group Name: title, heading, lead, add and one text per field
 	Listing Listing // its place in the gallery
 	// Fields describes the settings in S, for the form and the CLI command.
 	Fields []Field
-	// Actions are further subcommands of the CLI command.
+	// Actions are further subcommands of the CLI command, and changes to the standard ones.
 	Actions []Action
-	Apart   bool // true if the external systems do not receive the document log
+	// FlagAliases maps former flag names to the current names.
+	FlagAliases map[string]string
+	// APIPath and PagePath are the path patterns of one system. The defaults are /api/v1/NAME/:name and
+	// /destinations/NAME/:name.
+	APIPath, PagePath string
+	// Template names a template in Texts that fills the blocks of the standard page. It may be empty.
+	Template string
+	// SeparateEdit gives the form that edits a system a route of its own, so that adding is audited as NAME.add.
+	SeparateEdit bool
+	// NoUnderscores makes the form replace the underscores in a new name.
+	NoUnderscores bool
+	Stage         Stage
+	// Figures holds the help texts of the kind's own metrics.
+	Figures map[string]string
+	// Open, if set, returns a connection that runs the systems itself. The connection stores them in Entries, and gets
+	// its routes from a Router. The members after Open then have no effect.
+	Open func(Site) Connection
+
+	Apart bool // true if the external systems do not receive the document log
 	// Besides, if set, is called once when a node starts and returns additional routes for the kind. Its argument
 	// get returns the configured, unpaused systems by name.
 	Besides func(site Site, get func() map[string]S) []api.Route
@@ -39,9 +55,7 @@ type Named[S System] struct {
 	CheckOnNode func(site Site, name string, all map[string]S) error
 	// ExtendPage, if set, adds content to the kind's page. It is called once, with the systems in order of name.
 	ExtendPage func(site Site, systems []SystemState[S], view *ui.SectionPage)
-	// Figures holds the help texts of the kind's additional metrics. Measure computes them from the state that a
-	// system saved with Task.SaveState.
-	Figures map[string]string
+	// Measure computes the metrics in Figures from the state that a system saved with Task.SaveState.
 	Measure func(state json.RawMessage) map[string]float64
 	// LastRuns, if set, returns the latest successful and the latest failed run of a system that works on a
 	// schedule, from the state that it saved with Task.SaveState. Either may be nil.
@@ -51,7 +65,7 @@ type Named[S System] struct {
 }
 
 // SystemState is a configured system with the state that it last saved with Task.SaveState.
-type SystemState[S System] struct {
+type SystemState[S any] struct {
 	Name    string
 	Setting S
 	State   json.RawMessage // nil if the system has saved none
@@ -65,11 +79,18 @@ type System interface {
 	Run(ctx context.Context, t *Task) error // runs until ctx is done; restarted after an error
 }
 
+// asSystem returns the settings of a kind without Named.Open as the System that they must be.
+func asSystem(settings any) System { return settings.(System) }
+
 // Field describes one setting of an integration, such as a server address, for its web form and its CLI command.
 // The command takes the first field as an argument and the others as flags.
 type Field struct {
 	Name, Example string // Name is the JSON key in S
 	About         string // help text for the command
+	// Flag is the name of the flag, if it is not Name with hyphens. NoFlag means that the command has none.
+	Flag string
+	// Label is the message key of the label in the web form, if it is not Name.
+	Label string
 	// Form is the kind of input, such as text, list or secret.
 	Form InputType
 	// Control is the control of the web form, if a text box is not enough.
@@ -77,9 +98,12 @@ type Field struct {
 	// Fold names the collapsed section of the web form that holds the field: a message key in "fold". Empty: none.
 	Fold string
 	// Choices are the values of the control Choice. The first is the default; each has the message NAME_VALUE, or
-	// NAME_default if it is empty.
+	// NAME_default if it is empty. For StateChoices, they are the states offered, which are all ticked by default.
 	Choices []string
 }
+
+// NoFlag is the Field.Flag of a setting that only the web form has.
+const NoFlag = "-"
 
 // Control is a control of the web form that spares the user a code or a syntax.
 type Control string
@@ -94,6 +118,10 @@ const (
 	GroupLines     Control = "lines"     // one group per line; stored with semicolons
 	MailboxChoices Control = "mailboxes" // any of the mailboxes, and mail received over SMTP
 	GroupScopes    Control = "scopes"    // the document types and sources that each group may see
+	TypeChoices    Control = "types"     // any of the document types
+	StateChoices   Control = "states"    // any of the document states in Field.Choices
+	WebAddress     Control = "url"       // https:// is added if the scheme is missing
+	NoControl      Control = "none"      // the form does not show the field
 )
 
 // InputType is how the value of a Field is entered.
@@ -104,7 +132,8 @@ const (
 	Text   InputType = "text"
 	Secret InputType = "secret"
 	List   InputType = "list"
-	File   InputType = "file" // the flag names a file that contains the value
+	File   InputType = "file"   // the flag names a file that contains the value
+	Switch InputType = "switch" // on or off: a Boolean flag and a checkbox
 )
 
 // Setup is the configuration of one external system, such as a syslog server, as the API returns it. Secrets are
@@ -134,22 +163,28 @@ type Trial struct {
 
 // Kind returns the Kind that n defines, for registration in the list of kinds.
 func (n Named[S]) Kind() Kind {
-	figures := map[string]string{"behind": "Items queued for the connection, such as document events that have not been sent."}
-	maps.Copy(figures, n.Figures)
-	return Kind{
-		Name: n.Name, Path: n.pagePath(), Files: n.Texts, Listing: n.Listing,
-		Command: n.command(),
-		Figures: figures,
-		Open:    func(s Site) Connection { return &namedConnection[S]{Named: n, site: s, workers: background.New()} },
+	k := Kind{Name: n.Name, Path: n.pagePath(), Files: n.Texts, Listing: n.Listing, Command: n.command(), Figures: n.Figures, Stage: n.Stage, Open: n.Open}
+	if k.Open == nil {
+		asSystem(*new(S)) // a mistake panics at start-up, not when the first system is added
+		k.Open = func(s Site) Connection { return &namedConnection[S]{Named: n, site: s, workers: background.New()} }
+		k.Figures = map[string]string{"behind": "Items queued for the connection, such as document events that have not been sent."}
+		maps.Copy(k.Figures, n.Figures)
 	}
+	return k
 }
 
 // pagePath returns the URL path of the settings page for this kind of integration.
-func (n Named[S]) pagePath() string { return Base + "/" + n.Name }
+func (n Named[S]) pagePath() string { return path.Dir(n.pagePattern()) }
+
+// pagePattern returns the path pattern below which the forms of one system are submitted.
+func (n Named[S]) pagePattern() string { return cmp.Or(n.PagePath, Base+"/"+n.Name+"/:name") }
+
+// apiPattern returns the path pattern of one system in the API.
+func (n Named[S]) apiPattern() string { return cmp.Or(n.APIPath, "/api/v1/"+n.Name+"/:name") }
 
 // systemEntry is the configuration of one external system, such as a syslog server, as stored in the cluster's
 // shared state.
-type systemEntry[S System] struct {
+type systemEntry[S any] struct {
 	Setting S    `json:"setting"`
 	Paused  bool `json:"paused,omitempty"`
 	// Made is when the system was added.
@@ -177,8 +212,8 @@ func (e systemEntry[S]) lastSaved() logTimestamp {
 }
 
 // namedConnection runs one kind of integration, such as syslog, on a node. It manages all the external systems
-// that are configured for that kind. It implements Connection.
-type namedConnection[S System] struct {
+// that are configured for that kind. It implements Connection and Service.
+type namedConnection[S any] struct {
 	Named[S]
 	site    Site
 	workers *background.Group
@@ -198,35 +233,26 @@ func (s *namedConnection[S]) Stop() { s.workers.Stop() }
 // activeSettings returns the settings of the configured, unpaused systems by name.
 func (s *namedConnection[S]) activeSettings() map[string]S { return s.Settings(s.site) }
 
-// loadEntry returns the stored configuration of the external system with the given name, and its version for a
-// later conditional update. Errors: NotFound, Unavailable if the configuration cannot be decoded.
-func (s *namedConnection[S]) loadEntry(name string) (e systemEntry[S], version uint64, err error) {
-	e, version, err = s.systems(s.site).At(name).Get()
-	if version == 0 {
-		return e, 0, doc.Errorf(doc.NotFound, "there is no %s %q: recto %s ls shows them", s.Name, name, CommandName(s.Name))
-	}
-	if err != nil {
-		err = doc.Errorf(doc.Unavailable, "its settings cannot be read on this node: add it again")
-	}
-	return e, version, err
+// Stored implements Service.
+func (s *namedConnection[S]) Stored(_ context.Context, name string) (S, error) {
+	e, _, err := s.systems(s.site).Load(name)
+	return e.Setting, err
 }
 
 // systems returns a handle for the stored configurations of all external systems of this kind, keyed by system
 // name. s supplies the cluster's shared state, in which they are stored.
-func (n Named[S]) systems(s Site) setting.Group[systemEntry[S]] {
-	return setting.NewGroup[systemEntry[S]](s.State, n.Name)
+func (n Named[S]) systems(s Site) Entries[systemEntry[S]] {
+	return NewEntries[systemEntry[S]](s.State, n.Name)
 }
-
-var systemNamePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9_-]{0,62}$`)
 
 // setSystem adds the external system with the given name, or updates it if it exists. in holds the settings, which
 // are validated first; a secret that is left empty keeps its stored value. by identifies the user who makes the
 // change.
 func (s *namedConnection[S]) setSystem(ctx context.Context, name string, in S, by string) error {
-	if !systemNamePattern.MatchString(name) {
-		return doc.Errorf(doc.Invalid, "name %q: use lower-case letters, digits, - and _", name)
+	if err := CheckName(name); err != nil {
+		return err
 	}
-	e, version, err := s.loadEntry(name)
+	e, version, err := s.systems(s.site).Load(name)
 	if err != nil { // missing or unreadable: create it
 		end, err := s.site.Log.End(ctx)
 		if err != nil {
@@ -244,7 +270,7 @@ func (s *namedConnection[S]) setSystem(ctx context.Context, name string, in S, b
 	if e.Setting, err = s.withSecrets(in, e.Setting); err != nil {
 		return err
 	}
-	if err := e.Setting.Check(); err != nil {
+	if err := asSystem(e.Setting).Check(); err != nil {
 		return err
 	}
 	if err := s.checkOnNode(name, e.Setting); err != nil {
@@ -264,37 +290,25 @@ func (s *namedConnection[S]) checkOnNode(name string, settings S) error {
 	return s.CheckOnNode(s.site, name, all)
 }
 
-// removeSystem deletes the named system and its saved progress. Errors: NotFound.
-func (s *namedConnection[S]) removeSystem(ctx context.Context, name string) error {
-	if !s.systems(s.site).At(name).Exists() {
-		_, _, err := s.loadEntry(name)
-		return err
-	}
-	if err := s.systems(s.site).At(name).Delete(ctx); err != nil {
-		return err
-	}
-	return errors.Join(s.site.checkpointOf(s.Name, name).Delete(ctx), s.site.clearRefusal(ctx, s.Name, name))
+// Remove implements Service.
+func (s *namedConnection[S]) Remove(ctx context.Context, name string) error {
+	return s.systems(s.site).Remove(ctx, name)
 }
 
-// setPaused pauses or resumes the named system.
-func (s *namedConnection[S]) setPaused(ctx context.Context, name string, paused bool) error {
-	e, version, err := s.loadEntry(name)
-	if err != nil {
-		return err
-	}
-	e.Paused = paused
-	return s.systems(s.site).At(name).Put(ctx, e, version)
+// Pause implements Service.
+func (s *namedConnection[S]) Pause(ctx context.Context, name string, paused bool) error {
+	return s.systems(s.site).Change(ctx, name, func(e *systemEntry[S]) { e.Paused = paused })
 }
 
 // testSystem runs the connection test of the named system. A failed test is reported in the result, not as an
 // error. A successful test ends the delay after refused credentials.
 func (s *namedConnection[S]) testSystem(ctx context.Context, name string) (Trial, error) {
-	e, _, err := s.loadEntry(name)
+	e, _, err := s.systems(s.site).Load(name)
 	if err != nil {
 		return Trial{}, err
 	}
 	if err = s.checkOnNode(name, e.Setting); err == nil {
-		err = e.Setting.Test(ctx)
+		err = asSystem(e.Setting).Test(ctx)
 	}
 	if err != nil {
 		return Trial{Trouble: err.Error(), Cause: CauseCode(err)}, nil

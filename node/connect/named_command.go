@@ -1,11 +1,13 @@
 package connect
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
 	"net/http"
 	"net/url"
+	"path"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -16,43 +18,82 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// Action is a subcommand without arguments that only one kind of integration has, such as "recto connect scanner find".
+// Action is a subcommand of a Named kind's command, such as "recto connect scanner find". An action with the name of a standard
+// subcommand (ls, add, test, pause, resume or rm) changes that subcommand: its empty members keep their defaults.
 type Action struct {
 	Name, Summary string
-	Run           func(ctx context.Context, s Shell, c *client.Client) error
+	Args          string              // in the usage line, such as "NAME URL"; [NAME] is optional
+	Flags         func(*flag.FlagSet) // defines further flags; may be nil
+	Run           func(ctx context.Context, c Call) error
+	// Done is the text that pause, resume or rm prints, in which NAME stands for the name of the system.
+	Done string
 }
+
+// Call is one invocation of an Action.
+type Call struct {
+	Shell
+	Client *client.Client
+	Args   []string // after the subcommand
+	flags  *flag.FlagSet
+	done   string
+}
+
+// Flag returns the value of a flag of the command.
+func (c Call) Flag(name string) string { return c.flags.Lookup(name).Value.String() }
 
 // command returns the CLI command that manages this kind of integration, such as "recto connect syslog".
 func (n Named[S]) command() Command {
-	c := Command{
-		Args: "[SUBCOMMAND]", Summary: n.Summary, Run: n.runCommand,
-		Subcommands: []Subcommand{
-			{Usage: "ls", Summary: "list the connections and their status (default)"},
-			{Usage: "add NAME ADDRESS", Summary: "add or replace a connection and test it; ADDRESS is the " + n.Fields[0].About + ", such as " + n.Fields[0].Example},
-			{Usage: "test NAME", Summary: "test a connection"},
-			{Usage: "pause NAME", Summary: "pause a connection"},
-			{Usage: "resume NAME", Summary: "resume a paused connection"},
-			{Usage: "rm NAME", Summary: "remove a connection"},
-		},
-	}
-	for _, action := range n.Actions {
-		c.Subcommands = append(c.Subcommands, Subcommand{Usage: action.Name, Summary: action.Summary})
+	c := Command{Args: "[SUBCOMMAND]", Summary: n.Summary, FlagAliases: n.FlagAliases, Run: n.runCommand}
+	for _, a := range n.actions() {
+		c.Subcommands = append(c.Subcommands, Subcommand{Usage: strings.TrimSpace(a.Name + " " + a.Args), Summary: a.Summary})
 	}
 	return c
 }
 
-// runCommand implements the kind's CLI command with its add, ls, test, pause, resume and rm subcommands.
-func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error {
-	values, files := map[string]*string{}, map[string]*string{}
-	c, rest, err := s.Talk(args, 0, 3, func(fs *flag.FlagSet) {
-		for _, f := range n.Fields[1:] {
-			flagName := strings.ReplaceAll(f.Name, "_", "-")
-			if f.Form == File || f.Form == Secret {
-				files[f.Name] = fs.String(flagName, "", "add: `file` that contains the "+f.About)
-				continue
+// actions returns the standard subcommands that the kind leaves unchanged, followed by Named.Actions.
+func (n Named[S]) actions() []Action {
+	address := n.Fields[0].About + ", such as " + n.Fields[0].Example
+	all := []Action{
+		{Name: "ls", Summary: "list the connections and their status (default)", Run: n.printSystems},
+		{Name: "add", Args: "NAME ADDRESS", Summary: "add or replace a connection and test it; ADDRESS is the " + address, Run: n.addSystem},
+		{Name: "test", Args: "NAME", Summary: "test a connection", Run: func(ctx context.Context, c Call) error {
+			return c.PrintIfOK(n.requestTest(ctx, c.Client, c.Args[0]), Result{"name": c.Args[0], "works": true}, "it works")
+		}},
+		{
+			Name: "pause", Args: "NAME", Summary: "pause a connection", Run: n.request(http.MethodPost, "/pause", "paused", true),
+			Done: "NAME is paused; to resume, run: recto " + CommandName(n.Name) + " resume NAME",
+		},
+		{Name: "resume", Args: "NAME", Summary: "resume a paused connection", Run: n.request(http.MethodPost, "/resume", "paused", false), Done: "NAME was resumed"},
+		{Name: "rm", Args: "NAME", Summary: "remove a connection", Run: n.request(http.MethodDelete, "", "removed", true), Done: "NAME was removed"},
+	}
+	for _, a := range n.Actions {
+		if i := slices.IndexFunc(all, func(standard Action) bool { return standard.Name == a.Name }); i >= 0 {
+			a.Args, a.Summary, a.Done = cmp.Or(a.Args, all[i].Args), cmp.Or(a.Summary, all[i].Summary), cmp.Or(a.Done, all[i].Done)
+			if a.Run == nil {
+				a.Run = all[i].Run
 			}
-			values[f.Name] = fs.String(flagName, "", "add: "+f.About)
+			all = slices.Delete(all, i, i+1)
 		}
+		all = append(all, a)
+	}
+	return all
+}
+
+// request returns the Run of an action that calls the API for one system. The JSON result has value under key.
+func (n Named[S]) request(method, suffix, key string, value bool) func(context.Context, Call) error {
+	return func(ctx context.Context, c Call) error {
+		name := c.Args[0]
+		err := c.Client.Call(ctx, method, n.apiPath(name)+suffix, nil, nil)
+		return c.PrintIfOK(err, Result{"name": name, key: value}, strings.ReplaceAll(c.done, "NAME", name))
+	}
+}
+
+// runCommand implements the kind's CLI command.
+func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error {
+	call := Call{Shell: s}
+	c, rest, err := s.Talk(args, 0, 3, func(fs *flag.FlagSet) {
+		call.flags = fs
+		n.defineFlags(fs)
 	})
 	if err != nil {
 		return err
@@ -61,53 +102,70 @@ func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error 
 	if len(rest) == 0 {
 		rest = []string{"ls"}
 	}
-	for _, action := range n.Actions {
-		if rest[0] == action.Name {
-			return action.Run(ctx, s, c)
+	call.Client, call.Args = c, rest[1:]
+	for _, a := range n.actions() {
+		omitted := len(strings.Fields(a.Args)) - len(call.Args)
+		if a.Name == rest[0] && omitted >= 0 && omitted <= strings.Count(a.Args, "[") {
+			call.done = a.Done
+			return a.Run(ctx, call)
 		}
-	}
-	call := func(method, suffix string) error { return c.Call(ctx, method, n.apiPath(rest[1])+suffix, nil, nil) }
-	switch subcommand := rest[0]; {
-	case subcommand == "ls" && len(rest) == 1:
-		return n.printSystems(ctx, s, c, s.WantsJSON())
-	case subcommand == "add" && len(rest) == 3:
-		in := url.Values{n.Fields[0].Name: {rest[2]}}
-		for name, v := range values {
-			in.Set(name, *v)
-		}
-		for name, file := range files {
-			if *file == "" {
-				continue
-			}
-			text, err := s.ReadFile(*file)
-			if err != nil {
-				return err
-			}
-			in.Set(name, strings.TrimRight(string(text), "\r\n")) // strip the trailing newline that editors and echo add
-		}
-		return n.addSystem(ctx, s, c, rest[1], in)
-	case len(rest) != 2:
-	case subcommand == "test":
-		return s.PrintIfOK(n.requestTest(ctx, c, rest[1]), Result{"name": rest[1], "works": true}, "it works")
-	case subcommand == "pause":
-		return s.PrintIfOK(call(http.MethodPost, "/pause"), Result{"name": rest[1], "paused": true}, rest[1]+" is paused; to resume, run: recto "+CommandName(n.Name)+" resume "+rest[1])
-	case subcommand == "resume":
-		return s.PrintIfOK(call(http.MethodPost, "/resume"), Result{"name": rest[1], "paused": false}, rest[1]+" was resumed")
-	case subcommand == "rm":
-		return s.PrintIfOK(call(http.MethodDelete, ""), Result{"name": rest[1], "removed": true}, rest[1]+" was removed")
 	}
 	return s.UnknownSubcommand()
 }
 
-// apiPath returns the path of the named system in the API.
-func (n Named[S]) apiPath(name string) string {
-	return "/api/v1/" + n.Name + "/" + url.PathEscape(name)
+// flagName returns the name of the field's flag, or NoFlag.
+func (f Field) flagName() string { return cmp.Or(f.Flag, strings.ReplaceAll(f.Name, "_", "-")) }
+
+// defineFlags defines the flags of the kind's fields and actions.
+func (n Named[S]) defineFlags(fs *flag.FlagSet) {
+	for _, f := range n.Fields[1:] {
+		switch {
+		case f.Flag == NoFlag:
+		case f.Form == Switch:
+			fs.Bool(f.flagName(), false, "add: "+f.About)
+		case (f.Form == File || f.Form == Secret) && !strings.Contains(f.About, "`file`"):
+			fs.String(f.flagName(), "", "add: `file` that contains the "+f.About)
+		default:
+			fs.String(f.flagName(), "", "add: "+f.About)
+		}
+	}
+	for _, a := range n.Actions {
+		if a.Flags != nil {
+			a.Flags(fs)
+		}
+	}
 }
 
-// addSystem saves the named system with the settings in form, and tests it. A failed test is reported but is not an
-// error, because the settings were saved.
-func (n Named[S]) addSystem(ctx context.Context, s Shell, c *client.Client, name string, form url.Values) error {
-	setting, err := n.parseSettings(form)
+// ReadSettings returns the settings that the arguments and flags of the subcommand add describe.
+func (n Named[S]) ReadSettings(c Call) (out S, err error) {
+	in := url.Values{n.Fields[0].Name: {c.Args[1]}}
+	for _, f := range n.Fields[1:] {
+		if f.Flag == NoFlag {
+			continue
+		}
+		value := c.Flag(f.flagName())
+		if value != "" && (f.Form == File || f.Form == Secret) {
+			text, err := c.ReadFile(value)
+			if err != nil {
+				return out, err
+			}
+			value = strings.TrimRight(string(text), "\r\n") // strip the trailing newline that editors and echo add
+		}
+		in.Set(f.Name, value)
+	}
+	return n.parseSettings(in)
+}
+
+// apiPath returns the path of the named system in the API.
+func (n Named[S]) apiPath(name string) string {
+	return path.Dir(n.apiPattern()) + "/" + url.PathEscape(name)
+}
+
+// addSystem saves the named system and tests it. A failed test is reported but is not an error, because
+// the settings were saved.
+func (n Named[S]) addSystem(ctx context.Context, call Call) error {
+	s, c, name := call.Shell, call.Client, call.Args[0]
+	setting, err := n.ReadSettings(call)
 	if err == nil {
 		err = c.Call(ctx, http.MethodPut, n.apiPath(name), setting, nil)
 	}
@@ -137,11 +195,12 @@ func (n Named[S]) requestTest(ctx context.Context, c *client.Client, name string
 }
 
 // printSystems lists the configured external systems of this kind on the command line. It prints their status as a
-// table or, if asJSON is set, their settings as JSON.
-func (n Named[S]) printSystems(ctx context.Context, s Shell, c *client.Client, asJSON bool) error {
+// table or, with --json, their settings as JSON.
+func (n Named[S]) printSystems(ctx context.Context, call Call) error {
+	s, c := call.Shell, call.Client
 	var list []Setup
-	err := c.Call(ctx, http.MethodGet, "/api/v1/"+n.Name, nil, &list)
-	if asJSON {
+	err := c.Call(ctx, http.MethodGet, path.Dir(n.apiPattern()), nil, &list)
+	if s.WantsJSON() {
 		if err != nil {
 			return err
 		}

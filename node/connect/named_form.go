@@ -22,8 +22,10 @@ func (n Named[S]) flagValues(form url.Values) url.Values {
 		switch f.Control {
 		case GroupLines:
 			value = strings.Join(splitTrimmed(value, "\n"), "; ")
-		case MailboxChoices:
+		case MailboxChoices, TypeChoices, StateChoices:
 			value = strings.Join(form[f.Name], ",")
+		case WebAddress:
+			value = NormaliseURL(value)
 		case GroupScopes:
 			value = cmp.Or(joinScopes(form, f.Name), value)
 		}
@@ -85,7 +87,7 @@ func SelectOptions(options []ui.Option, values []string) []ui.Option {
 
 // fieldView returns the form control of field f. value is in the notation of the command's flags.
 func (s Site) fieldView(ctx context.Context, f Field, value string) (ui.SectionField, error) {
-	view := ui.SectionField{Name: f.Name, Form: cmp.Or(string(f.Control), string(f.Form)), Example: f.Example}
+	view := ui.SectionField{Name: f.Name, Label: f.Label, Form: cmp.Or(string(f.Control), string(f.Form)), Example: f.Example}
 	if f.Form != Secret {
 		view.Value = value
 	}
@@ -108,7 +110,12 @@ func (s Site) fieldView(ctx context.Context, f Field, value string) (ui.SectionF
 			}
 		}
 		view.Options = SelectOptions(options, SplitList(value))
-	case TypeChoice:
+	case StateChoices:
+		for _, state := range f.Choices {
+			view.Options = append(view.Options, ui.Option{Value: state, Selected: value == ""})
+		}
+		view.Options = SelectOptions(view.Options, SplitList(value))
+	case TypeChoice, TypeChoices:
 		types, err := s.TypeOptions(ctx, "")
 		view.Options = SelectOptions(types, SplitList(value))
 		return view, err
@@ -124,13 +131,22 @@ func (s Site) fieldView(ctx context.Context, f Field, value string) (ui.SectionF
 	return view, nil
 }
 
+// renderOutcome renders the kind's page with the outcome of an action on the named system. After a failed connection
+// test, the form opens, so that the settings can be corrected.
+func (t Router[S]) renderOutcome(r *api.Request, view ui.SectionPage, name string) error {
+	if view.Trouble != "" {
+		return t.renderEditPage(r, view, name)
+	}
+	return t.renderPage(r, view, nil)
+}
+
 // renderEditPage renders the kind's page with the stored settings of the named system in the form.
-func (s *namedConnection[S]) renderEditPage(r *api.Request, view ui.SectionPage, name string) error {
-	e, _, err := s.loadEntry(name)
+func (t Router[S]) renderEditPage(r *api.Request, view ui.SectionPage, name string) error {
+	settings, err := t.service.Stored(r.Context(), name)
 	if err != nil {
 		return err
 	}
-	stored, err := toJSONMap(e.Setting)
+	stored, err := toJSONMap(settings)
 	if err != nil {
 		return err
 	}
@@ -149,20 +165,46 @@ func (s *namedConnection[S]) renderEditPage(r *api.Request, view ui.SectionPage,
 		values.Set(key, strings.Join(texts, ", "))
 	}
 	view.Editing = true
-	return s.renderPage(r, view, values)
+	return t.renderPage(r, view, values)
 }
 
 // renderPage renders the kind's page with its configured systems. It fills the form with values, except for secrets.
-func (s *namedConnection[S]) renderPage(r *api.Request, view ui.SectionPage, values url.Values) error {
-	view.Frame, view.Kind, view.At, view.Name = r.Frame(Menu), s.Name, s.pagePath(), values.Get("name")
-	view.Origin = r.Origin()
-	for _, f := range s.Fields {
-		field, err := s.site.fieldView(r.Context(), f, values.Get(f.Name))
+func (t Router[S]) renderPage(r *api.Request, view ui.SectionPage, values url.Values) error {
+	view.Frame, view.Kind, view.At, view.Name = r.Frame(Menu), t.named.Name, t.named.pagePath(), values.Get("name")
+	view.Origin, view.SeparateEdit = r.Origin(), t.named.SeparateEdit
+	for _, f := range t.named.Fields {
+		if f.Control == NoControl {
+			continue
+		}
+		field, err := t.site.fieldView(r.Context(), f, values.Get(f.Name))
 		if err != nil {
 			return err
 		}
 		view.AddField(f.Fold, field)
 	}
+	if err := t.service.ListOnPage(r, &view); err != nil {
+		return err
+	}
+	return r.Render(cmp.Or(t.named.Template, ui.PageNamed), view)
+}
+
+// SaveForm implements Service.
+func (s *namedConnection[S]) SaveForm(r *api.Request, name string, in S, view *ui.SectionPage) error {
+	if err := s.setSystem(r.Context(), name, in, r.Principal().String()); err != nil {
+		return err
+	}
+	return s.ShowTest(r, name, view)
+}
+
+// ShowTest implements Service.
+func (s *namedConnection[S]) ShowTest(r *api.Request, name string, view *ui.SectionPage) error {
+	result, err := s.testSystem(r.Context(), name)
+	view.Tried, view.Trouble = name, result.Trouble
+	return err
+}
+
+// ListOnPage implements Service.
+func (s *namedConnection[S]) ListOnPage(_ *api.Request, view *ui.SectionPage) error {
 	list, err := s.listSystems()
 	if err != nil {
 		return err
@@ -170,14 +212,14 @@ func (s *namedConnection[S]) renderPage(r *api.Request, view ui.SectionPage, val
 	var systems []SystemState[S]
 	for _, x := range list {
 		address := ""
-		if e, _, err := s.loadEntry(x.Name); err == nil {
-			address = e.Setting.DisplayAddress()
+		if e, _, err := s.systems(s.site).Load(x.Name); err == nil {
+			address = asSystem(e.Setting).DisplayAddress()
 			systems = append(systems, SystemState[S]{x.Name, e.Setting, s.site.loadCheckpoint(s.Name, x.Name, e.Made, e.From).Note})
 		}
 		view.List = append(view.List, s.site.StatusRow(s.Name, x.Name, address, x.Paused))
 	}
 	if s.ExtendPage != nil {
-		s.ExtendPage(s.site, systems, &view)
+		s.ExtendPage(s.site, systems, view)
 	}
-	return r.Render(ui.PageNamed, view)
+	return nil
 }

@@ -1,8 +1,11 @@
 package connect
 
 import (
+	"cmp"
+	"context"
 	"net/http"
 	"net/url"
+	"path"
 	"slices"
 
 	"github.com/recto-edge/recto/node/api"
@@ -11,106 +14,195 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
+// Service manages the systems of a Named kind for its routes and its page. Only a kind with Named.Open implements one.
+type Service[S any] interface {
+	// Pause pauses or resumes the named system. Errors: NotFound.
+	Pause(ctx context.Context, name string, paused bool) error
+	// Remove deletes the named system. Errors: NotFound.
+	Remove(ctx context.Context, name string) error
+	// Stored returns the settings of the named system, for the form that edits them. Errors: NotFound.
+	Stored(ctx context.Context, name string) (S, error)
+	// SaveForm saves and tests the settings of a submitted form, and puts the outcome on page. page.Editing reports
+	// whether the form changes an existing system.
+	SaveForm(r *api.Request, name string, in S, page *ui.SectionPage) error
+	// ShowTest tests the named system and puts the outcome on page.
+	ShowTest(r *api.Request, name string, page *ui.SectionPage) error
+	// ListOnPage puts all systems on page.
+	ListOnPage(r *api.Request, page *ui.SectionPage) error
+}
+
+// Router builds the routes of a Named kind on one node.
+type Router[S any] struct {
+	named   Named[S]
+	site    Site
+	service Service[S]
+}
+
+// Router returns the Router for the systems that service manages.
+func (n Named[S]) Router(site Site, service Service[S]) Router[S] { return Router[S]{n, site, service} }
+
+// Routes returns the kind's page with its forms, and the API routes that remove, pause and resume a system, followed by
+// more. more includes the API routes that list, save and test systems, whose responses depend on the service.
+func (t Router[S]) Routes(more ...api.Route) []api.Route {
+	kind := t.named.Name
+	pause := func(paused bool) func(*api.Request, string) (any, error) {
+		return func(r *api.Request, name string) (any, error) { return nil, t.service.Pause(r.Context(), name, paused) }
+	}
+	remove := func(r *api.Request, name string) (any, error) { return nil, t.service.Remove(r.Context(), name) }
+	return slices.Concat(t.pageRoutes(), []api.Route{
+		t.API(api.Route{Method: "DELETE", Action: kind + ".remove", Summary: "Delete the named " + kind + " connection"}, remove),
+		t.API(api.Route{Method: "POST", Path: "/pause", Action: kind + ".pause", Summary: "Pause the named " + kind + " connection"}, pause(true)),
+		t.API(api.Route{Method: "POST", Path: "/resume", Action: kind + ".resume", Summary: "Resume the named " + kind + " connection"}, pause(false)),
+	}, more)
+}
+
+// API completes an API route that acts on one system. route.Path is relative to the path of the system, and route.Perm
+// defaults to auth.Maintain. The result of do is sent as JSON if the route has an Answer.
+func (t Router[S]) API(route api.Route, do func(r *api.Request, name string) (any, error)) api.Route {
+	pattern := t.named.apiPattern()
+	route.Path, route.Perm = pattern+route.Path, cmp.Or(route.Perm, auth.Maintain)
+	if route.Answer == nil && route.Media == "" {
+		route.Status = http.StatusNoContent
+	}
+	route.Handle = func(r *api.Request) error {
+		name, err := r.Param(lastParameter(pattern))
+		if err != nil {
+			return err
+		}
+		out, err := do(r, name)
+		if err != nil || route.Answer == nil {
+			return err
+		}
+		return r.JSON(out)
+	}
+	return route
+}
+
+// Collection completes an API route at the path of the kind's list of systems, as API does for one system.
+func (t Router[S]) Collection(route api.Route, do func(r *api.Request) (any, error)) api.Route {
+	route.Path, route.Perm = path.Dir(t.named.apiPattern()), cmp.Or(route.Perm, auth.Maintain)
+	route.Handle = func(r *api.Request) error {
+		out, err := do(r)
+		if err != nil {
+			return err
+		}
+		return r.JSON(out)
+	}
+	return route
+}
+
+// lastParameter returns the name of the parameter with which a path pattern ends.
+func lastParameter(pattern string) string { return path.Base(pattern)[1:] }
+
+// FormAction handles a form that was submitted for the named system. It may put an outcome on page.
+type FormAction func(r *api.Request, name string, form url.Values, page *ui.SectionPage) error
+
+// Form returns the route of a form that acts on one system. suffix is relative to the path of the system. If do puts an
+// outcome on page, the page is rendered; otherwise the browser is redirected to it.
+func (t Router[S]) Form(suffix, action, summary string, do FormAction) api.Route {
+	pattern := t.named.pagePattern()
+	handle := func(r *api.Request, name string, form url.Values) (string, error) {
+		var page ui.SectionPage
+		if err := do(r, name, form, &page); err != nil || page.Tried == "" && page.Outcome == nil {
+			return t.named.pagePath(), err
+		}
+		return "", t.renderOutcome(r, page, name)
+	}
+	return FormRoute(pattern+suffix, lastParameter(pattern), action, summary, handle, func(r *api.Request, _ url.Values, errMsg string) error {
+		return t.renderPage(r, ui.SectionPage{Error: errMsg}, nil)
+	})
+}
+
+// pageRoutes returns the routes of the kind's settings page and its form actions.
+func (t Router[S]) pageRoutes() []api.Route {
+	kind, at := t.named.Name, t.named.pagePath()
+	redisplay := func(r *api.Request, form url.Values, errMsg string) error {
+		return t.renderPage(r, ui.SectionPage{Error: errMsg, Editing: form.Get("editing") != ""}, t.named.flagValues(form))
+	}
+	show := func(r *api.Request) error {
+		if name := r.Query("edit"); name != "" {
+			return t.renderEditPage(r, ui.SectionPage{}, name)
+		}
+		return t.renderPage(r, ui.SectionPage{}, nil)
+	}
+	pause := func(paused bool) FormAction {
+		return func(r *api.Request, name string, _ url.Values, _ *ui.SectionPage) error {
+			return t.service.Pause(r.Context(), name, paused)
+		}
+	}
+	routes := []api.Route{
+		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "List the connections of this kind", Handle: show},
+		t.Form("/test", kind+".test", "Test a connection", func(r *api.Request, name string, _ url.Values, page *ui.SectionPage) error {
+			return t.service.ShowTest(r, name, page)
+		}),
+		t.Form("/pause", kind+".pause", "Pause a connection", pause(true)),
+		t.Form("/resume", kind+".resume", "Resume a connection", pause(false)),
+		t.Form("/remove", kind+".remove", "Remove a connection", func(r *api.Request, name string, _ url.Values, _ *ui.SectionPage) error {
+			return t.service.Remove(r.Context(), name)
+		}),
+	}
+	save := forms.Form{Path: at, Action: kind + ".set", Summary: "Save a connection", Perm: auth.Maintain, Do: t.saveForm, Again: redisplay}
+	if !t.named.SeparateEdit {
+		return append(routes, save.Route())
+	}
+	save.Action, save.Do = kind+".add", func(r *api.Request, form url.Values) (string, error) {
+		form.Del("editing")
+		return t.saveForm(r, form)
+	}
+	edit := func(r *api.Request, name string, form url.Values) (string, error) {
+		form.Set("name", name)
+		form.Set("editing", "true")
+		return t.saveForm(r, form)
+	}
+	pattern := t.named.pagePattern()
+	return append(routes, save.Route(), FormRoute(pattern+"/edit", lastParameter(pattern), kind+".set", "Change a connection", edit, redisplay))
+}
+
+// saveForm adds or changes the system in a submitted form, and renders the outcome of its connection test.
+func (t Router[S]) saveForm(r *api.Request, form url.Values) (string, error) {
+	punctuation := "_"
+	if t.named.NoUnderscores {
+		punctuation = ""
+	}
+	name, editing := forms.NewName(form, punctuation), form.Get("editing") != ""
+	if _, err := t.service.Stored(r.Context(), name); err == nil && !editing {
+		return "", forms.NameTaken(name)
+	}
+	page, values := ui.SectionPage{Editing: editing}, t.named.flagValues(form)
+	in, err := t.named.parseSettings(values)
+	if err == nil {
+		err = t.service.SaveForm(r, name, in, &page)
+	}
+	if err != nil {
+		return "", err
+	}
+	r.SaveConnectionName(name, forms.TypedName(form))
+	if page.Unsaved {
+		return "", t.renderPage(r, page, values)
+	}
+	page.Editing = false
+	return "", t.renderOutcome(r, page, name)
+}
+
 // Routes returns the API and page routes that list, add, change, remove, test, pause and resume the external
 // systems of this kind.
 func (s *namedConnection[S]) Routes() []api.Route {
-	all := "/api/v1/" + s.Name
-	one := all + "/:name"
-	var body S
-	named := func(fn func(r *api.Request, name string) error) func(*api.Request) error {
-		return func(r *api.Request) error {
-			name, err := r.Param("name")
-			if err != nil {
-				return err
-			}
-			return fn(r, name)
-		}
-	}
-	pause := func(paused bool) func(*api.Request) error {
-		return named(func(r *api.Request, name string) error { return s.setPaused(r.Context(), name, paused) })
-	}
 	var extra []api.Route
 	if s.Besides != nil {
 		extra = s.Besides(s.site, s.activeSettings)
 	}
-	return slices.Concat(extra, []api.Route{
-		{Method: "GET", Path: all, Perm: auth.Maintain, Summary: "List the " + s.Name + " connections", Answer: []Setup{}, Handle: func(r *api.Request) error {
-			list, err := s.listSystems()
-			if err != nil {
-				return err
-			}
-			return r.JSON(list)
-		}},
-		{Method: "PUT", Path: one, Perm: auth.Maintain, Action: s.Name + ".set", Summary: "Create or update the named " + s.Name + " connection", Body: body, Status: http.StatusNoContent, Handle: named(func(r *api.Request, name string) error {
-			return s.setSystem(r.Context(), name, *r.Input().(*S), r.Principal().String())
-		})},
-		{Method: "DELETE", Path: one, Perm: auth.Maintain, Action: s.Name + ".remove", Summary: "Delete the named " + s.Name + " connection", Status: http.StatusNoContent, Handle: named(func(r *api.Request, name string) error {
-			return s.removeSystem(r.Context(), name)
-		})},
-		{Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: s.Name + ".test", Summary: "Test the named " + s.Name + " connection", Answer: Trial{}, Handle: named(func(r *api.Request, name string) error {
-			out, err := s.testSystem(r.Context(), name)
-			if err != nil {
-				return err
-			}
-			return r.JSON(out)
-		})},
-		{Method: "POST", Path: one + "/pause", Perm: auth.Maintain, Action: s.Name + ".pause", Summary: "Pause the named " + s.Name + " connection", Status: http.StatusNoContent, Handle: pause(true)},
-		{Method: "POST", Path: one + "/resume", Perm: auth.Maintain, Action: s.Name + ".resume", Summary: "Resume the named " + s.Name + " connection", Status: http.StatusNoContent, Handle: pause(false)},
-	}, s.pageRoutes())
-}
-
-// pageRoutes returns the routes of the kind's settings page and its form actions.
-func (s *namedConnection[S]) pageRoutes() []api.Route {
-	at, one := s.pagePath(), s.pagePath()+"/:name"
-	redisplay := func(r *api.Request, form url.Values, errMsg string) error {
-		return s.renderPage(r, ui.SectionPage{Error: errMsg, Editing: form.Get("editing") != ""}, s.flagValues(form))
-	}
-	show := func(r *api.Request) error {
-		if name := r.Query("edit"); name != "" {
-			return s.renderEditPage(r, ui.SectionPage{}, name)
-		}
-		return s.renderPage(r, ui.SectionPage{}, nil)
-	}
-	pause := func(paused bool) FormHandler {
-		return func(r *api.Request, name string, _ url.Values) (string, error) {
-			return at, s.setPaused(r.Context(), name, paused)
-		}
-	}
-	test := func(r *api.Request, name string, _ url.Values) (string, error) {
-		t, err := s.testSystem(r.Context(), name)
-		if err != nil {
-			return "", err
-		}
-		view := ui.SectionPage{Tried: name, Trouble: t.Trouble}
-		if t.Trouble == "" {
-			return "", s.renderPage(r, view, nil)
-		}
-		return "", s.renderEditPage(r, view, name) // so that the settings can be corrected
-	}
-	return []api.Route{
-		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "the systems of this kind that are set", Handle: show},
-		forms.Form{Path: at, Action: s.Name + ".set", Summary: "add a system, or change it", Perm: auth.Maintain, Again: redisplay, Do: func(r *api.Request, form url.Values) (string, error) {
-			name := forms.NewName(form, "_")
-			if _, _, err := s.loadEntry(name); err == nil && form.Get("editing") == "" {
-				return "", forms.NameTaken(name)
-			}
-			setting, err := s.parseSettings(s.flagValues(form))
-			if err == nil {
-				err = s.setSystem(r.Context(), name, setting, r.Principal().String())
-			}
-			if err != nil {
-				return "", err
-			}
-			r.SaveConnectionName(name, forms.TypedName(form))
-			return test(r, name, form)
-		}}.Route(),
-		FormRoute(one+"/test", "name", s.Name+".test", "try a system", test, redisplay),
-		FormRoute(one+"/pause", "name", s.Name+".pause", "tell it nothing for now", pause(true), redisplay),
-		FormRoute(one+"/resume", "name", s.Name+".resume", "go on, beginning with what waits", pause(false), redisplay),
-		FormRoute(one+"/remove", "name", s.Name+".remove", "remove a system", func(r *api.Request, name string, _ url.Values) (string, error) {
-			return at, s.removeSystem(r.Context(), name)
-		}, redisplay),
-	}
+	var body S
+	t, one := s.Router(s.site, s), " the named "+s.Name+" connection"
+	return append(extra, t.Routes(
+		t.Collection(api.Route{Method: "GET", Summary: "List the " + s.Name + " connections", Answer: []Setup{}},
+			func(*api.Request) (any, error) { return s.listSystems() }),
+		t.API(api.Route{Method: "PUT", Action: s.Name + ".set", Summary: "Create or update" + one, Body: body},
+			func(r *api.Request, name string) (any, error) {
+				return nil, s.setSystem(r.Context(), name, *r.Input().(*S), r.Principal().String())
+			}),
+		t.API(api.Route{Method: "POST", Path: "/test", Action: s.Name + ".test", Summary: "Test" + one, Answer: Trial{}},
+			func(r *api.Request, name string) (any, error) { return s.testSystem(r.Context(), name) }),
+	)...)
 }
 
 // parseSettings builds the settings of a system from form values or command-line flags.
@@ -121,6 +213,8 @@ func (n Named[S]) parseSettings(v url.Values) (S, error) {
 		case value == "":
 		case f.Form == List:
 			fields[f.Name] = SplitList(value)
+		case f.Form == Switch:
+			fields[f.Name] = value != "false"
 		default:
 			fields[f.Name] = value
 		}

@@ -33,11 +33,11 @@ func (s *namedConnection[S]) applyPreset(ctx context.Context) error {
 		return nil
 	}
 	preset, configured := s.Preset()
-	stored, _, err := s.loadEntry(presetName)
+	stored, _, err := s.systems(s.site).Load(presetName)
 	switch exists := err == nil; {
 	case exists && stored.By != presetName:
 	case exists && !configured:
-		return s.removeSystem(ctx, presetName)
+		return s.Remove(ctx, presetName)
 	case configured && (!exists || !reflect.DeepEqual(stored.Setting, preset)):
 		return s.setSystem(ctx, presetName, preset, presetName)
 	}

@@ -94,7 +94,7 @@ func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []b
 	defer func() { t.saveCheckpoint(ctx, true) }()
 	for backoff := time.Second; ctx.Err() == nil; backoff = min(2*backoff, maxRetryDelay) {
 		t.read, t.ahead, t.feed, t.lastAuditPoll, t.began = t.progress.At, nil, nil, time.Time{}, time.Now()
-		err := s.site.guardCredentials(ctx, s.Name, name, t.settingsSaved.At, func() error { return e.Setting.Run(ctx, t) })
+		err := s.site.guardCredentials(ctx, s.Name, name, t.settingsSaved.At, func() error { return asSystem(e.Setting).Run(ctx, t) })
 		t.failed = false
 		if ctx.Err() != nil {
 			return
@@ -298,14 +298,14 @@ func (s *namedConnection[S]) Statuses(ctx context.Context) []doc.Connection {
 	var out []doc.Connection
 	for _, name := range s.systems(s.site).Keys("") {
 		c := doc.Connection{Kind: s.Name, Name: name, State: doc.ConnectionOK}
-		e, _, err := s.loadEntry(name)
+		e, _, err := s.systems(s.site).Load(name)
 		if err != nil {
 			c.State, c.Cause = doc.ConnectionTrouble, CauseFromText(err.Error())
 			out = append(out, c)
 			continue
 		}
 		p := s.site.loadCheckpoint(s.Name, name, e.Made, e.From)
-		c.At, c.Cause = e.Setting.DisplayAddress(), p.Cause
+		c.At, c.Cause = asSystem(e.Setting).DisplayAddress(), p.Cause
 		switch {
 		case e.Paused:
 			c.State, c.Cause = doc.ConnectionPaused, nil
@@ -348,7 +348,7 @@ func (s *namedConnection[S]) measureSavedStates() map[string]map[string]float64 
 		return out
 	}
 	for _, name := range s.systems(s.site).Keys("") {
-		e, _, err := s.loadEntry(name)
+		e, _, err := s.systems(s.site).Load(name)
 		if err != nil {
 			continue // Statuses reports this
 		}

@@ -169,7 +169,7 @@ func (b *Buckets) HandlePeerMessage(_ context.Context, msg PeerMessage) error {
 	w := b.open[msg.Name]
 	b.mu.Unlock()
 	if w == nil {
-		return bucketNotFoundError(msg.Name)
+		return connect.NotFoundError(settingKind, msg.Name)
 	}
 	if len(msg.Taken) == 0 {
 		w.triggerListing()

@@ -13,15 +13,60 @@ import (
 )
 
 // Kind is the connection kind for the buckets from which documents are imported.
-var Kind = connect.Kind{
-	Name: doc.KindBucket, Path: pagePath, Files: pageFiles, Command: bucketCommand, Stage: connect.BeforeLog, Open: openConnection,
-	Listing: connect.Listing{Group: connect.Inputs, Icon: "bucket", Manual: "inputs.md#buckets"},
-	Figures: map[string]string{
-		"waiting":        "Objects in the bucket that are waiting to be imported.",
-		"taken":          "Objects in the bucket that have been imported.",
-		"refused":        "Objects in the bucket that cannot be imported.",
-		"listed_seconds": "Seconds since the bucket was last listed.",
+var Kind = definition().Kind()
+
+// definition describes buckets. It is a function because the routes and the command refer to it.
+func definition() connect.Named[formSetting] {
+	return connect.Named[formSetting]{
+		Name: settingKind, Summary: "import documents from buckets on S3, MinIO or Azure", Texts: pageFiles, Template: templateName,
+		Listing: connect.Listing{Group: connect.Inputs, Icon: "bucket", Manual: "inputs.md#buckets"},
+		APIPath: "/api/v1/buckets/:name", PagePath: connect.Base + "/buckets/:bucket", NoUnderscores: true,
+		Fields: fields, Actions: actions(), Stage: connect.BeforeLog, Open: openConnection,
+		Figures: map[string]string{
+			"waiting":        "Objects in the bucket that are waiting to be imported.",
+			"taken":          "Objects in the bucket that have been imported.",
+			"refused":        "Objects in the bucket that cannot be imported.",
+			"listed_seconds": "Seconds since the bucket was last listed.",
+		},
+	}
+}
+
+// formSetting is a bucket's setting as the form and the flags describe it.
+type formSetting struct {
+	doc.BucketSetting
+	NoResults bool `json:"no_results,omitempty"` // write neither results nor tags
+}
+
+// fields describes the settings of a bucket.
+var fields = []connect.Field{
+	{Name: "url", Label: "address", Example: "minio.example:9000/inbox/scans/", Form: connect.Text, Control: connect.WebAddress},
+	{
+		Name: "key", Flag: "access-key", Form: connect.Text,
+		About: "access key ID; you are prompted for its secret unless --secret is set. Azure needs only --secret",
 	},
+	{Name: "secret", Flag: connect.NoFlag, Form: connect.Secret}, // the subcommand add reads it, and can prompt for it
+	{Name: "type", Control: connect.TypeChoice, Fold: "more", About: "document type of the imported files (default: detected)"},
+	{
+		Name: "after", Control: connect.Choice, Choices: []string{doc.ObjectStays, doc.ObjectMoves, doc.ObjectDeleted}, Fold: "more",
+		About: "what to do with an object after processing: keep (default), move or delete",
+	},
+	{Name: "move_to", Example: "done/", Form: connect.Text, Fold: "more", About: "prefix to which --after move moves objects"},
+	{Name: "result_pdf", Form: connect.Switch, Fold: "more", About: "also write a searchable PDF of each document, as FILE.recto.pdf"},
+	{Name: "no_results", Flag: connect.NoFlag, Form: connect.Switch, Fold: "more"},
+	{
+		Name: "only", Example: "*.pdf, *.tif", Form: connect.Text, Fold: "more",
+		About: "import only objects whose names match these patterns, such as '*.pdf, *.tif' (default: all)",
+	},
+	{Name: "batch", Form: connect.Switch, Fold: "more", About: "process these documents after all others"},
+	{
+		Name: "ca", Flag: "trust", Label: "trust", Form: connect.File, Fold: "more",
+		About: "PEM `file` with the certificate of the server or of its certificate authority",
+	},
+	{Name: "kind", Control: connect.NoControl, About: "s3 or azure (default: detected from the URL)"},
+	{Name: "region", Control: connect.NoControl, About: "region of the bucket (default: requested from the server)"},
+	{Name: "results", Control: connect.NoControl, About: "where to write results: beside (default; as FILE.recto.json), none, or a prefix such as results/"},
+	{Name: "no_tags", Form: connect.Switch, Control: connect.NoControl, About: "do not tag objects with their document ID, state and type"},
+	{Name: "anyway", Form: connect.Switch, Control: connect.NoControl, About: "save the bucket even if the connection test fails"},
 }
 
 //go:embed *.json *.html

@@ -11,22 +11,10 @@ import (
 // webhookTarget is the name of Recto's webhook target in MinIO's configuration.
 const webhookTarget = "recto"
 
-// loadSetting returns the stored setting of the named bucket and its version.
-func (b *Buckets) loadSetting(name string) (s storedSetting, version uint64, err error) {
-	s, version, err = b.settings().At(name).Get()
-	if version == 0 {
-		return s, 0, bucketNotFoundError(name)
-	}
-	if err != nil {
-		return s, 0, doc.Errorf(doc.Unavailable, "the settings cannot be decrypted on this node: configure the bucket again, with its secret")
-	}
-	return s, version, nil
-}
-
 // ApplyEvents configures the bucket's server to send notifications of new objects, if the key is permitted to.
 // Otherwise the result describes the remaining manual steps, with their commands.
 func (b *Buckets) ApplyEvents(ctx context.Context, name string) (doc.BucketEvents, error) {
-	s, _, err := b.loadSetting(name)
+	s, _, err := b.settings().Load(name)
 	if err != nil {
 		return doc.BucketEvents{}, err
 	}
@@ -71,7 +59,7 @@ func targetCommands(endpoint string) string {
 
 // EventInstructions returns instructions for configuring the bucket's server to notify the API of new objects.
 func (b *Buckets) EventInstructions(name string) (string, error) {
-	s, _, err := b.loadSetting(name)
+	s, _, err := b.settings().Load(name)
 	if err != nil {
 		return "", err
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -14,21 +15,24 @@ func TestPageRendersInAllLanguages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	configured := pageView{
-		Error: "no", Away: true, Types: []ui.Option{{Value: "invoice", Text: "Invoice"}},
-		Typed: formValues{Name: "scans", After: []ui.Option{{Value: "keep"}, {Value: "move", Selected: true}, {Value: "delete"}}},
-		Trial: &testResult{Name: "scans", Why: "no right", Abilities: []abilityRow{{Name: "list", OK: true}, {Name: "write", Why: "no right"}, {Name: "versions"}}},
-		List: []bucketRow{
-			{Connection: ui.Connection{Name: "scans", State: "ok"}, Taken: 3, ListedAt: time.Now(), Notes: []string{"no tags"}, Unread: []skippedFile{{"a.pdf", "it is empty"}}},
-			{Connection: ui.Connection{Name: "old", State: "paused"}},
-			{Connection: ui.Connection{Name: "far", State: "trouble", Why: "no answer"}},
+	now := time.Now()
+	configured := ui.SectionPage{
+		Error: "no", Unsaved: true,
+		Outcome: &testResult{Name: "scans", Why: "no right", Abilities: []abilityRow{{Name: "list", OK: true}, {Name: "write", Why: "no right"}, {Name: "versions"}}},
+		List:    []ui.Connection{{Name: "scans", State: "ok"}, {Name: "old", State: "paused"}, {Name: "far", State: "trouble", Why: "no answer"}},
+		Details: map[string]bucketRow{
+			"scans": {doc.Bucket{ListedAt: &now, Notes: []string{"no tags"}, Unread: []doc.FailedImport{{Key: "a.pdf", Why: "it is empty"}}}, 3},
 		},
 	}
-	for _, view := range []pageView{configured, {}} {
+	for _, view := range []ui.SectionPage{configured, {}} {
+		view.Kind = settingKind
 		for _, language := range ui.Languages {
 			var out strings.Builder
 			if err := pages.In(language).Render(&out, templateName, view); err != nil || !strings.Contains(out.String(), `class="crumbs"><a href="/destinations"`) {
 				t.Errorf("%s: the page does not render with its link to the gallery: %v", language, err)
+			}
+			if view.Unsaved && !(strings.Contains(out.String(), "a.pdf") && strings.Contains(out.String(), `name="anyway"`)) {
+				t.Errorf("%s: the page lacks the skipped file or the choice to save anyway", language)
 			}
 		}
 	}

@@ -2,7 +2,6 @@ package bucket
 
 import (
 	"context"
-	"net/http"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
@@ -37,85 +36,29 @@ func (c connection) Routes() []api.Route { return Routes(c.Buckets, c.site) }
 
 // Routes returns the API routes and the page for the buckets of b. No response contains a secret.
 func Routes(b Manager, site connect.Site) []api.Route {
-	return append(apiRoutes(b), pageHandlers{b, site}.routes()...)
-}
-
-// apiRoutes returns the API routes for the buckets of b.
-func apiRoutes(b Manager) []api.Route {
-	const all, one = "/api/v1/buckets", "/api/v1/buckets/:name"
-	return []api.Route{
-		{
-			Method: "GET", Path: all, Perm: auth.StatusRead, Of: "*", Summary: "List import buckets", Answer: []doc.Bucket{},
-			Handle: func(r *api.Request) error { return r.JSON(b.List(r.Context())) },
-		},
-		{
-			Method: "PUT", Path: one, Perm: auth.Maintain, Action: "bucket.set", Summary: "Create or update an import bucket", Body: doc.BucketSetting{}, Answer: doc.BucketTestResult{},
-			Handle: withBucketName(func(r *api.Request, name string) error {
-				out, err := b.Set(r.Context(), name, *r.Input().(*doc.BucketSetting), r.Principal().String())
-				return sendTestResult(r, out, err)
+	t := definition().Router(site, service{b, site})
+	return t.Routes(
+		t.Collection(api.Route{Method: "GET", Perm: auth.StatusRead, Of: "*", Summary: "List import buckets", Answer: []doc.Bucket{}},
+			func(r *api.Request) (any, error) { return b.List(r.Context()), nil }),
+		t.API(api.Route{Method: "PUT", Action: "bucket.set", Summary: "Create or update an import bucket", Body: doc.BucketSetting{}, Answer: doc.BucketTestResult{}},
+			func(r *api.Request, name string) (any, error) {
+				return b.Set(r.Context(), name, *r.Input().(*doc.BucketSetting), r.Principal().String())
 			}),
-		},
-		{
-			Method: "DELETE", Path: one, Perm: auth.Maintain, Action: "bucket.remove", Status: http.StatusNoContent, Summary: "Stop importing from a bucket",
-			Handle: withBucketName(func(r *api.Request, name string) error { return b.Remove(r.Context(), name) }),
-		},
-		{
-			Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: "bucket.test", Summary: "Test the connection to a bucket", Answer: doc.BucketTestResult{},
-			Handle: withBucketName(func(r *api.Request, name string) error {
-				out, err := b.Test(r.Context(), name)
-				return sendTestResult(r, out, err)
-			}),
-		},
-		{
-			Method: "POST", Path: one + "/pause", Perm: auth.Maintain, Action: "bucket.pause", Status: http.StatusNoContent, Summary: "Pause importing from a bucket",
-			Handle: withBucketName(func(r *api.Request, name string) error { return b.Pause(r.Context(), name, true) }),
-		},
-		{
-			Method: "POST", Path: one + "/resume", Perm: auth.Maintain, Action: "bucket.resume", Status: http.StatusNoContent, Summary: "Resume importing from a bucket",
-			Handle: withBucketName(func(r *api.Request, name string) error { return b.Pause(r.Context(), name, false) }),
-		},
-		{
-			Method: "PUT", Path: one + "/events", Perm: auth.Maintain, Action: "bucket.events", Summary: "Enable a bucket's event notifications", Answer: doc.BucketEvents{},
-			Handle: withBucketName(func(r *api.Request, name string) error {
-				out, err := b.ApplyEvents(r.Context(), name)
-				if err != nil {
-					return err
-				}
-				return r.JSON(out)
-			}),
-		},
-		{
-			Method: "POST", Path: one + "/events", Perm: auth.Submit, Action: "bucket.event", Status: http.StatusNoContent, Summary: "Receive a bucket's event notification",
-			Handle: withBucketName(func(r *api.Request, name string) error { return b.ScanNow(r.Context(), name) }),
-		},
-		{
-			Method: "GET", Path: one + "/events", Perm: auth.StatusRead, Summary: "Get setup instructions for a bucket's event notifications", Media: "text/plain",
-			Handle: withBucketName(func(r *api.Request, name string) error {
-				text, err := b.EventInstructions(name)
-				if err != nil {
-					return err
-				}
-				return r.Send("text/plain; charset=utf-8", []byte(text))
-			}),
-		},
-	}
-}
-
-// withBucketName wraps fn in a handler that passes it the bucket name from the path.
-func withBucketName(fn func(r *api.Request, name string) error) func(*api.Request) error {
-	return func(r *api.Request) error {
-		name, err := r.Param("name")
-		if err != nil {
-			return err
-		}
-		return fn(r, name)
-	}
-}
-
-// sendTestResult responds with the result of a connection test as JSON, or returns err if it is non-nil.
-func sendTestResult(r *api.Request, out doc.BucketTestResult, err error) error {
-	if err != nil {
-		return err
-	}
-	return r.JSON(out)
+		t.API(api.Route{Method: "POST", Path: "/test", Action: "bucket.test", Summary: "Test the connection to a bucket", Answer: doc.BucketTestResult{}},
+			func(r *api.Request, name string) (any, error) { return b.Test(r.Context(), name) }),
+		t.API(api.Route{Method: "PUT", Path: "/events", Action: "bucket.events", Summary: "Enable a bucket's event notifications", Answer: doc.BucketEvents{}},
+			func(r *api.Request, name string) (any, error) { return b.ApplyEvents(r.Context(), name) }),
+		t.API(api.Route{Method: "POST", Path: "/events", Perm: auth.Submit, Action: "bucket.event", Summary: "Receive a bucket's event notification"},
+			func(r *api.Request, name string) (any, error) { return nil, b.ScanNow(r.Context(), name) }),
+		t.API(api.Route{
+			Method: "GET", Path: "/events", Perm: auth.StatusRead, Media: "text/plain",
+			Summary: "Get setup instructions for a bucket's event notifications",
+		}, func(r *api.Request, name string) (any, error) {
+			text, err := b.EventInstructions(name)
+			if err != nil {
+				return nil, err
+			}
+			return nil, r.Send("text/plain; charset=utf-8", []byte(text))
+		}),
+	)
 }

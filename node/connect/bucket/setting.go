@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/store/setting"
 )
 
 // settingKind is the kind under which bucket settings are stored in State, keyed by bucket name.
@@ -23,16 +23,11 @@ type storedSetting struct {
 }
 
 // settings returns the buckets' stored settings, by name.
-func (b *Buckets) settings() setting.Group[storedSetting] {
-	return setting.NewGroup[storedSetting](b.cfg.State, settingKind)
+func (b *Buckets) settings() connect.Entries[storedSetting] {
+	return connect.NewEntries[storedSetting](b.cfg.State, settingKind)
 }
 
 var validName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
-
-// bucketNotFoundError returns the NotFound error for a bucket name that is not configured.
-func bucketNotFoundError(name string) error {
-	return doc.Errorf(doc.NotFound, "there is no bucket named %q: see recto connect bucket ls", name)
-}
 
 // redactSetting returns a copy of the bucket setting s that is safe to display. It clears the secret, and also the
 // Anyway flag, which only asked to save the setting despite a failed connection test.
@@ -116,7 +111,7 @@ func sameServerAndKey(a, b doc.BucketSetting) bool {
 
 // Test runs a connection test on a configured bucket and returns the server's capabilities.
 func (b *Buckets) Test(ctx context.Context, name string) (doc.BucketTestResult, error) {
-	s, _, err := b.loadSetting(name)
+	s, _, err := b.settings().Load(name)
 	if err != nil {
 		return doc.BucketTestResult{}, err
 	}
@@ -149,12 +144,7 @@ func (b *Buckets) testConnection(ctx context.Context, name string, s doc.BucketS
 
 // Pause pauses or resumes the import from a bucket. Results are still written while it is paused.
 func (b *Buckets) Pause(ctx context.Context, name string, paused bool) error {
-	s, version, err := b.loadSetting(name)
-	if err != nil {
-		return err
-	}
-	s.Paused = paused
-	return b.settings().At(name).Put(ctx, s, version)
+	return b.settings().Change(ctx, name, func(s *storedSetting) { s.Paused = paused })
 }
 
 // Metrics returns this node's metrics for the buckets, by metric name and then bucket name.
@@ -172,10 +162,7 @@ func (b *Buckets) Metrics() map[string]map[string]float64 {
 
 // Remove stops importing from a bucket and deletes its setting. It deletes no objects.
 func (b *Buckets) Remove(ctx context.Context, name string) error {
-	if !b.settings().At(name).Exists() {
-		return bucketNotFoundError(name)
-	}
-	return b.settings().At(name).Delete(ctx)
+	return b.settings().Remove(ctx, name)
 }
 
 // List returns the status of all buckets as seen by this node, sorted by name.

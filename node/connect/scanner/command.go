@@ -6,15 +6,14 @@ import (
 	"net/http"
 	"text/tabwriter"
 
-	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runFind implements "recto connect scanner find": it searches the node's local network for scanners.
-func runFind(ctx context.Context, s connect.Shell, c *client.Client) error {
+func runFind(ctx context.Context, s connect.Call) error {
 	var found []Found
-	if err := c.Call(ctx, http.MethodPost, "/api/v1/"+kindName+"-search", nil, &found); err != nil {
+	if err := s.Client.Call(ctx, http.MethodPost, "/api/v1/"+kindName+"-search", nil, &found); err != nil {
 		return err
 	}
 	if s.WantsJSON() {
@@ -26,7 +25,7 @@ func runFind(ctx context.Context, s connect.Shell, c *client.Client) error {
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "MODEL\tADD IT WITH\t")
 	for _, f := range found {
-		terminal.Fprintf(w, "%s\trecto scanner add %s %s\t\n", f.Model, f.Name, f.Address)
+		terminal.Fprintf(w, "%s\trecto connect scanner add %s %s\t\n", f.Model, f.Name, f.Address)
 	}
 	return w.Flush()
 }

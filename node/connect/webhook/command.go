@@ -8,123 +8,83 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-var command = connect.Command{
-	Args: "[SUBCOMMAND]", Summary: "send document events to other systems as signed webhooks", Run: runCommand,
-	Subcommands: []connect.Subcommand{
-		{Usage: "ls", Summary: "list the webhooks and their delivery status (default)"},
-		{Usage: "add NAME URL", Summary: "add a webhook, print its signing secret and send a test message"},
-		{Usage: "test NAME", Summary: "send a test message"},
-		{Usage: "send NAME DOCUMENT", Summary: "send the current state of a document"},
-		{Usage: "pause NAME", Summary: "pause delivery; events are queued"},
-		{Usage: "resume NAME", Summary: "resume delivery, starting with the queued events"},
-		{Usage: "replay NAME", Summary: "continue after the webhook was disabled, or resend events with --since"},
-		{Usage: "secret NAME", Summary: "rotate the signing secret"},
-		{Usage: "rm NAME", Summary: "remove a webhook"},
-	},
-	FlagAliases: map[string]string{"only-sure": "accepted-only"},
-}
-
-// commandFlags holds the flags of "recto connect webhook".
-type commandFlags struct {
-	states, types, private, ca, since string
-	acceptedOnly, asJSON              bool
-}
-
-// runCommand implements "recto connect webhook" and its subcommands.
-func runCommand(ctx context.Context, s connect.Shell, args []string) error {
-	var f commandFlags
-	c, rest, err := s.Talk(args, 0, 3, func(fs *flag.FlagSet) {
-		fs.StringVar(&f.states, "state", "", "add: only documents in these comma-separated states (default: review,done,failed,held,erased)")
-		fs.StringVar(&f.types, "type", "", "add: only documents of these comma-separated types")
-		fs.StringVar(&f.private, "private", "", "add: comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16")
-		fs.StringVar(&f.ca, "receiver-ca", "", "add: PEM `file` with the certificate authority of the receiver")
-		fs.StringVar(&f.since, "since", "", "replay: resend the events since this date, time or duration ago: 2026-11-23, 2026-11-23T15:04:05Z or 48h")
-		fs.BoolVar(&f.acceptedOnly, "accepted-only", false, "add: omit values that were neither accepted by Recto nor confirmed by a reviewer")
-		fs.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
-	})
-	if err != nil {
-		return err
+// actions returns the subcommands of the webhook command.
+func actions() []connect.Action {
+	return []connect.Action{
+		{Name: "ls", Summary: "list the webhooks and their delivery status (default)", Run: runList},
+		{Name: "add", Args: "NAME URL", Summary: "add a webhook, print its signing secret and send a test message", Run: runAdd},
+		{Name: "test", Summary: "send a test message", Run: runTest},
+		{Name: "send", Args: "NAME DOCUMENT", Summary: "send the current state of a document", Run: runSend},
+		{Name: "pause", Summary: "pause delivery; events are queued", Done: "delivery is paused; to resume, run: recto connect webhook resume NAME"},
+		{Name: "resume", Summary: "resume delivery, starting with the queued events", Done: "delivery was resumed, starting with the queued events"},
+		{
+			Name: "replay", Args: "NAME", Summary: "continue after the webhook was disabled, or resend events with --since", Run: runReplay,
+			Flags: func(fs *flag.FlagSet) {
+				fs.String("since", "", "replay: resend the events since this date, time or duration ago: 2026-11-23, 2026-11-23T15:04:05Z or 48h")
+			},
+		},
+		{Name: "secret", Args: "NAME", Summary: "rotate the signing secret", Run: runRotate},
+		{Name: "rm", Summary: "remove a webhook"},
 	}
-	defer c.Close()
-	if len(rest) == 0 {
-		rest = []string{"ls"}
-	}
-	switch subcommand := rest[0]; {
-	case subcommand == "ls" && len(rest) == 1:
-		return runList(ctx, s, c, f.asJSON)
-	case subcommand == "add" && len(rest) == 3:
-		return runAdd(ctx, s, c, rest[1], rest[2], f)
-	case subcommand == "send" && len(rest) == 3:
-		d, err := c.SendWebhook(ctx, rest[1], doc.ID(rest[2]))
-		if err == nil && d.Trouble != "" {
-			err = errors.New("the receiver did not accept the message: " + d.Trouble)
-		}
-		return s.PrintIfOK(err, d, fmt.Sprintf("the receiver accepted the message: %d after %d ms", d.Status, d.TookMS))
-	case len(rest) != 2:
-	case subcommand == "test":
-		return runTest(ctx, s, c, rest[1])
-	case subcommand == "pause":
-		return s.PrintIfOK(c.PauseWebhook(ctx, rest[1], true), connect.Result{"name": rest[1], "paused": true}, "delivery is paused; to resume, run: recto connect webhook resume "+rest[1])
-	case subcommand == "resume":
-		return s.PrintIfOK(c.PauseWebhook(ctx, rest[1], false), connect.Result{"name": rest[1], "paused": false}, "delivery was resumed, starting with the queued events")
-	case subcommand == "replay":
-		since, err := parseSince(f.since, time.Now())
-		if err == nil {
-			err = c.ReplayWebhook(ctx, rest[1], doc.WebhookReplay{Since: since})
-		}
-		return s.PrintIfOK(err, connect.Result{"name": rest[1], "replaying": true}, "the events are being sent; see recto connect webhook ls")
-	case subcommand == "secret":
-		w, err := c.RotateWebhook(ctx, rest[1])
-		return s.PrintIfOK(err, w, "new secret: "+w.Secret+"\nfor one day, messages are also signed with the old secret")
-	case subcommand == "rm":
-		return s.PrintIfOK(c.RemoveWebhook(ctx, rest[1]), connect.Result{"name": rest[1], "removed": true}, rest[1]+" was removed")
-	}
-	return s.UnknownSubcommand()
 }
 
 // runAdd creates a webhook, prints its secret and, unless JSON output is requested, sends a test message.
-func runAdd(ctx context.Context, s connect.Shell, c *client.Client, name, url string, f commandFlags) error {
-	in := doc.WebhookSetting{Name: name, URL: url, Types: connect.SplitList(f.types), Private: connect.SplitList(f.private), OnlySure: f.acceptedOnly}
-	for _, state := range connect.SplitList(f.states) {
-		in.States = append(in.States, doc.State(state))
+func runAdd(ctx context.Context, c connect.Call) error {
+	in, err := definition().ReadSettings(c)
+	if err != nil {
+		return err
 	}
-	if f.ca != "" {
-		pem, err := s.ReadFile(f.ca)
-		if err != nil {
-			return err
-		}
-		in.CA = string(pem)
-	}
-	w, err := c.AddWebhook(ctx, in)
+	in.Name = c.Args[0]
+	w, err := c.Client.AddWebhook(ctx, in)
 	if err != nil {
 		return connect.NameFlag(err, "receiver-ca")
 	}
-	if f.asJSON {
-		return s.JSON(w)
+	if c.WantsJSON() {
+		return c.JSON(w)
 	}
-	terminal.Fprintf(s.Out, "%s receives document events from now on.\nsecret, shown this once: %s\n", name, w.Secret)
-	if err := runTest(ctx, s, c, name); err != nil {
-		fmt.Fprintln(s.Err, "the webhook was saved, and events are queued until it works:", err)
+	terminal.Fprintf(c.Out, "%s receives document events from now on.\nsecret, shown this once: %s\n", in.Name, w.Secret)
+	if err := runTest(ctx, c); err != nil {
+		fmt.Fprintln(c.Err, "the webhook was saved, and events are queued until it works:", err)
 	}
 	return nil
 }
 
 // runTest sends a test message to a webhook and prints the outcome.
-func runTest(ctx context.Context, s connect.Shell, c *client.Client, name string) error {
-	t, err := c.TestWebhook(ctx, name)
-	if err != nil {
-		return err
+func runTest(ctx context.Context, c connect.Call) error {
+	t, err := c.Client.TestWebhook(ctx, c.Args[0])
+	if err == nil && t.Trouble != "" {
+		err = connect.NameFlag(&doc.Cause{Code: t.Cause, Why: "the receiver did not accept the test message: " + t.Trouble}, "receiver-ca")
 	}
-	if t.Trouble != "" {
-		return connect.NameFlag(&doc.Cause{Code: t.Cause, Why: "the receiver did not accept the test message: " + t.Trouble}, "receiver-ca")
+	return c.PrintIfOK(err, t, fmt.Sprintf("the receiver accepted the test message: %d after %d ms", t.Status, t.TookMS))
+}
+
+// runSend sends the current state of a document to a webhook and prints the outcome.
+func runSend(ctx context.Context, c connect.Call) error {
+	d, err := c.Client.SendWebhook(ctx, c.Args[0], doc.ID(c.Args[1]))
+	if err == nil && d.Trouble != "" {
+		err = errors.New("the receiver did not accept the message: " + d.Trouble)
 	}
-	return s.PrintIfOK(nil, t, fmt.Sprintf("the receiver accepted the test message: %d after %d ms", t.Status, t.TookMS))
+	return c.PrintIfOK(err, d, fmt.Sprintf("the receiver accepted the message: %d after %d ms", d.Status, d.TookMS))
+}
+
+// runReplay makes a webhook continue, or resend the events since the time in the flag --since.
+func runReplay(ctx context.Context, c connect.Call) error {
+	since, err := parseSince(c.Flag("since"), time.Now())
+	if err == nil {
+		err = c.Client.ReplayWebhook(ctx, c.Args[0], doc.WebhookReplay{Since: since})
+	}
+	return c.PrintIfOK(err, connect.Result{"name": c.Args[0], "replaying": true}, "the events are being sent; see recto connect webhook ls")
+}
+
+// runRotate rotates a webhook's signing secret and prints the new secret.
+func runRotate(ctx context.Context, c connect.Call) error {
+	w, err := c.Client.RotateWebhook(ctx, c.Args[0])
+	return c.PrintIfOK(err, w, "new secret: "+w.Secret+"\nfor one day, messages are also signed with the old secret")
 }
 
 // parseSince parses a date, an RFC 3339 time or a duration before now. It returns nil for an empty string.
@@ -145,15 +105,15 @@ func parseSince(s string, now time.Time) (*time.Time, error) {
 }
 
 // runList prints all webhooks and their delivery status as a table or as JSON.
-func runList(ctx context.Context, s connect.Shell, c *client.Client, asJSON bool) error {
-	list, err := c.Webhooks(ctx)
+func runList(ctx context.Context, c connect.Call) error {
+	list, err := c.Client.Webhooks(ctx)
 	if err != nil {
 		return err
 	}
-	if asJSON {
-		return s.JSON(list)
+	if c.WantsJSON() {
+		return c.JSON(list)
 	}
-	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
+	w := tabwriter.NewWriter(c.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "NAME\tADDRESS\tSTATE\tBEHIND\tWAITING\tLAST DELIVERED\t")
 	for _, hook := range list {
 		state, delivered := "ok", "never"

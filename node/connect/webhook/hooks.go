@@ -17,14 +17,40 @@ import (
 )
 
 // Kind is the connection kind for webhooks.
-var Kind = connect.Kind{
-	Name: settingKind, Path: pagePath, Files: texts, Command: command,
-	Listing: connect.Listing{Group: connect.Outputs, Icon: "connect", Manual: "outputs.md#webhooks"},
-	Figures: map[string]string{
-		"waiting": "Messages that the receiver did not accept and that will be retried.", "failed": "Messages that failed and are no longer retried.",
-		"oldest_seconds": "Age of the oldest message that is waiting for a retry.",
+var Kind = definition().Kind()
+
+// definition describes webhooks. It is a function because the routes and the command refer to it.
+func definition() connect.Named[doc.WebhookSetting] {
+	return connect.Named[doc.WebhookSetting]{
+		Name: settingKind, Summary: "send document events to other systems as signed webhooks", Texts: texts, Template: templateName,
+		Listing: connect.Listing{Group: connect.Outputs, Icon: "connect", Manual: "outputs.md#webhooks"},
+		APIPath: "/api/v1/webhooks/:webhook", PagePath: connect.Base + "/webhooks/:webhook", SeparateEdit: true,
+		Fields: fields, Actions: actions(), FlagAliases: map[string]string{"only-sure": "accepted-only"},
+		Figures: map[string]string{
+			"waiting": "Messages that the receiver did not accept and that will be retried.", "failed": "Messages that failed and are no longer retried.",
+			"oldest_seconds": "Age of the oldest message that is waiting for a retry.",
+		},
+		Open: func(s connect.Site) connect.Connection { return New(s, nil) },
+	}
+}
+
+// fields describes the settings of a webhook.
+var fields = []connect.Field{
+	{Name: "url", Label: "address", Example: "erp.example/recto", Form: connect.Text, Control: connect.WebAddress},
+	{
+		Name: "private", Example: "10.0.0.5", Form: connect.List,
+		About: "comma-separated private IP addresses or ranges that Recto may connect to, such as 10.0.0.5,10.1.0.0/16",
 	},
-	Open: func(s connect.Site) connect.Connection { return New(s, nil) },
+	{
+		Name: "states", Flag: "state", Form: connect.List, Control: connect.StateChoices, Choices: []string{"held", "review", "done", "failed", "erased"},
+		Fold: "more", About: "only documents in these comma-separated states (default: review,done,failed,held,erased)",
+	},
+	{Name: "types", Flag: "type", Form: connect.List, Control: connect.TypeChoices, Fold: "more", About: "only documents of these comma-separated types"},
+	{
+		Name: "only_sure", Flag: "accepted-only", Form: connect.Switch, Fold: "more",
+		About: "omit values that were neither accepted by Recto nor confirmed by a reviewer",
+	},
+	{Name: "ca", Flag: "receiver-ca", Label: "trust", Form: connect.File, Fold: "more", About: "PEM `file` with the certificate authority of the receiver"},
 }
 
 //go:embed *.json *.html

@@ -535,7 +535,7 @@ func TestRunningDispatcherSignsWithTheRotatedSecret(t *testing.T) {
 	t.Parallel()
 	s := start(t)
 	s.add(t, "erp", receive(t, nil))
-	before, _, err := s.getSetting("erp")
+	before, _, err := s.settings().Load("erp")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,16 +15,21 @@ func TestPage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	v := pageView{
-		Frame: ui.Frame{User: "anna"}, Error: "no", New: &shownSecret{Name: "erp", Secret: "whsec_x", Rotated: true}, Trial: &deliveryRow{To: "erp", Status: 204, TookMS: 31}, Today: "2026-11-23",
-		States: []ui.Option{{Value: "done", Selected: true}}, Types: []ui.Option{{Value: "invoice", Text: "Invoice"}},
-		List: []webhookRow{
-			{Connection: ui.Connection{Name: "erp", State: "ok"}, TakenAt: time.Now()}, {Connection: ui.Connection{Name: "old", State: "paused"}},
-			{Connection: ui.Connection{Name: "gone", State: "off", Why: "410"}},
+	v := ui.SectionPage{
+		Frame: ui.Frame{User: "anna"}, Error: "no",
+		Outcome: outcome{New: &shownSecret{Name: "erp", Secret: "whsec_x", Rotated: true}, Trial: &deliveryRow{To: "erp", Status: 204, TookMS: 31}},
+		Fields: []ui.SectionField{
+			{Name: "states", Form: "states", Options: []ui.Option{{Value: "done", Selected: true}}},
+			{Name: "types", Form: "types", Options: []ui.Option{{Value: "invoice", Text: "Invoice"}}},
 		},
-		Latest: []deliveryRow{{To: "erp", Document: "x", State: "done", Status: 204, TookMS: 31}, {To: "erp", Document: "y", State: "failed", Why: "no answer"}},
+		List: []ui.Connection{{Name: "erp", State: "ok"}, {Name: "old", State: "paused"}, {Name: "gone", State: "off", Why: "410"}},
+		Details: pageDetails{
+			TakenAt: map[string]time.Time{"erp": time.Now()}, Today: "2026-11-23",
+			Latest: []deliveryRow{{To: "erp", Document: "x", State: "done", Status: 204, TookMS: 31}, {To: "erp", Document: "y", State: "failed", Why: "no answer"}},
+		},
 	}
-	for _, v := range []pageView{v, {Trial: &deliveryRow{To: "erp", Why: "no answer"}}} {
+	for _, v := range []ui.SectionPage{v, {Outcome: outcome{Trial: &deliveryRow{To: "erp", Why: "no answer"}}, Details: pageDetails{}}} {
+		v.Kind = settingKind
 		for _, language := range ui.Languages {
 			var out strings.Builder
 			if err := all.In(language).Render(&out, templateName, v); err != nil || !strings.Contains(out.String(), `class="crumbs"><a href="/destinations"`) {

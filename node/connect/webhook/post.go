@@ -82,7 +82,7 @@ func sendRevision(ctx context.Context, c *http.Client, s storedSetting, rec doc.
 // Resend resends a document's current revision to a webhook, once and from this node. A failed delivery is reported
 // in the result, not as an error.
 func (h *Hooks) Resend(ctx context.Context, name string, id doc.ID) (doc.WebhookDelivery, error) {
-	s, _, err := h.getSetting(name)
+	s, _, err := h.settings().Load(name)
 	if err != nil {
 		return doc.WebhookDelivery{}, err
 	}
@@ -118,7 +118,7 @@ func signMessage(secrets []signingSecret, id string, at time.Time, body []byte) 
 // Test sends one test message from this node. If the test succeeds for a webhook that was failing or disabled,
 // delivery resumes at once.
 func (h *Hooks) Test(ctx context.Context, name string) (doc.WebhookTestResult, error) {
-	s, _, err := h.getSetting(name)
+	s, _, err := h.settings().Load(name)
 	if err != nil {
 		return doc.WebhookTestResult{}, err
 	}

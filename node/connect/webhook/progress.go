@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	progressKind        = "webhook-progress" // kind in the shared state
+	progressKind        = "webhook-progress" // kind in the shared state; connect.Entries.Remove deletes from it
 	savePeriod          = 2 * time.Second
 	maxRecentDeliveries = 20 // deliveries kept for display
 )

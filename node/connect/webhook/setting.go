@@ -4,16 +4,14 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/base64"
-	"errors"
 	"net/url"
-	"regexp"
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
-	"github.com/recto-edge/recto/node/store/setting"
 )
 
 const (
@@ -51,8 +49,8 @@ type replayRequest struct {
 }
 
 // settings returns the webhooks' stored configurations, by name.
-func (h *Hooks) settings() setting.Group[storedSetting] {
-	return setting.NewGroup[storedSetting](h.site.State, settingKind)
+func (h *Hooks) settings() connect.Entries[storedSetting] {
+	return connect.NewEntries[storedSetting](h.site.State, settingKind)
 }
 
 // newSecret generates a random key for signing webhook messages.
@@ -67,13 +65,11 @@ func (s signingSecret) encoded() string {
 	return secretPrefix + base64.StdEncoding.EncodeToString(s.Key)
 }
 
-var namePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9_-]{0,62}$`)
-
 // validateSetting returns Invalid if a webhook's name, URL, states or network settings are invalid, or if it uses
 // plain HTTP without listing a private address.
 func validateSetting(in doc.WebhookSetting) error {
-	if !namePattern.MatchString(in.Name) {
-		return doc.Errorf(doc.Invalid, "name %q: use lower-case letters, digits, - and _", in.Name)
+	if err := connect.CheckName(in.Name); err != nil {
+		return err
 	}
 	u, err := url.Parse(in.URL)
 	if err != nil || u.Hostname() == "" || u.User != nil || u.Scheme != "https" && u.Scheme != "http" {
@@ -114,69 +110,44 @@ func (h *Hooks) update(ctx context.Context, in doc.WebhookSetting, by string) er
 	if err := validateSetting(in); err != nil {
 		return err
 	}
-	s, version, err := h.getSetting(in.Name)
-	if err != nil {
-		return err
-	}
-	in.Paused = s.Paused
-	s.WebhookSetting, s.By = in, by
-	return h.settings().At(s.Name).Put(ctx, s, version)
-}
-
-// getSetting returns a webhook's configuration and its version. Errors: NotFound.
-func (h *Hooks) getSetting(name string) (storedSetting, uint64, error) {
-	s, version, err := h.settings().At(name).Get()
-	if version == 0 {
-		return storedSetting{}, 0, doc.Errorf(doc.NotFound, "there is no webhook %q: recto connect webhook ls shows them", name)
-	}
-	return s, version, err
+	return h.settings().Change(ctx, in.Name, func(s *storedSetting) {
+		in.Paused = s.Paused
+		s.WebhookSetting, s.By = in, by
+	})
 }
 
 // Remove deletes a webhook and its delivery state.
-func (h *Hooks) Remove(ctx context.Context, name string) error {
-	if _, _, err := h.getSetting(name); err != nil {
-		return err
-	}
-	return errors.Join(h.settings().At(name).Delete(ctx), deliveryStateOf(h.site.State, name).Delete(ctx))
-}
+func (h *Hooks) Remove(ctx context.Context, name string) error { return h.settings().Remove(ctx, name) }
 
 // RotateSecret generates and returns a new secret. For one day, messages are also signed with the previous secret.
 func (h *Hooks) RotateSecret(ctx context.Context, name string) (doc.Webhook, error) {
-	s, version, err := h.getSetting(name)
+	var out doc.Webhook
+	err := h.settings().Change(ctx, name, func(s *storedSetting) {
+		old := s.Secrets[0]
+		old.Until = time.Now().UTC().Add(rotationOverlap)
+		s.Secrets = []signingSecret{newSecret(), old}
+		out = doc.Webhook{WebhookSetting: s.WebhookSetting, Secret: s.Secrets[0].encoded()}
+	})
 	if err != nil {
 		return doc.Webhook{}, err
 	}
-	old := s.Secrets[0]
-	old.Until = time.Now().UTC().Add(rotationOverlap)
-	s.Secrets = []signingSecret{newSecret(), old}
-	if err := h.settings().At(s.Name).Put(ctx, s, version); err != nil {
-		return doc.Webhook{}, err
-	}
-	return doc.Webhook{WebhookSetting: s.WebhookSetting, Secret: s.Secrets[0].encoded()}, nil
+	return out, nil
 }
 
 // Replay makes the named webhook send messages again. If in.Since is set, it resends the messages about all
 // document changes since that time. Otherwise it retries the queued messages at once, and enables the webhook
 // again if it was disabled.
 func (h *Hooks) Replay(ctx context.Context, name string, in doc.WebhookReplay) error {
-	s, version, err := h.getSetting(name)
-	if err != nil {
-		return err
-	}
-	s.Again = replayRequest{At: time.Now().UTC(), Since: in.Since}
-	return h.settings().At(s.Name).Put(ctx, s, version)
+	return h.settings().Change(ctx, name, func(s *storedSetting) { s.Again = replayRequest{At: time.Now().UTC(), Since: in.Since} })
 }
 
 // Pause pauses or resumes delivery. On resuming, queued messages are sent however old they are.
 func (h *Hooks) Pause(ctx context.Context, name string, paused bool) error {
-	s, version, err := h.getSetting(name)
-	if err != nil {
-		return err
-	}
-	if s.Paused = paused; !paused {
-		s.Again = replayRequest{At: time.Now().UTC()}
-	}
-	return h.settings().At(s.Name).Put(ctx, s, version)
+	return h.settings().Change(ctx, name, func(s *storedSetting) {
+		if s.Paused = paused; !paused {
+			s.Again = replayRequest{At: time.Now().UTC()}
+		}
+	})
 }
 
 // List returns all webhooks with their delivery status, sorted by name.

@@ -28,12 +28,27 @@ func TestStoredByEarlierVersions(t *testing.T) {
 	if w.URL != "http://10.0.0.5/recto?token=abc" || len(w.States) != 1 || len(w.Types) != 1 || w.OnlySure || w.Waiting != 1 || w.TakenAt == nil || w.Trouble == "" {
 		t.Errorf("%+v", w)
 	}
-	set, _, err := h.getSetting("erp")
+	set, _, err := h.settings().Load("erp")
 	if err != nil || set.Secrets[0].encoded() != "whsec_"+secret || set.From.Seq != 7 {
 		t.Errorf("%+v, %v", set, err)
 	}
 	c := h.Statuses(t.Context())[0]
 	if c.State != doc.ConnectionTrouble || c.At != "http://10.0.0.5" || c.Cause.Error() != w.Trouble || c.Waits.Count != 1 || c.Since.Format("15:04:05") != "11:00:01" {
 		t.Errorf("%+v", c)
+	}
+}
+
+// The status of a webhook whose settings cannot be decoded advises to remove it, so removal must work.
+func TestRemove_UnreadableSettings(t *testing.T) {
+	t.Parallel()
+	s := settingtest.New()
+	s.Seed(settingKind, "erp", []byte("encrypted with another key"))
+	s.Seed(progressKind, "erp", []byte("{}"))
+	h := New(connect.Site{State: s}, nil)
+	if err := h.Pause(t.Context(), "erp", true); doc.CodeOf(err) != doc.Unavailable {
+		t.Errorf("Pause returns %v, want Unavailable", err)
+	}
+	if err := h.Remove(t.Context(), "erp"); err != nil || len(s.List(settingKind))+len(s.List(progressKind)) > 0 {
+		t.Errorf("Remove returns %v, and leaves %v and %v", err, s.List(settingKind), s.List(progressKind))
 	}
 }

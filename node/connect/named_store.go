@@ -1,0 +1,72 @@
+package connect
+
+import (
+	"context"
+	"errors"
+	"regexp"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/setting"
+)
+
+// Entries holds the stored configurations of the systems of one Named kind, by system name. E is their stored form.
+type Entries[E any] struct {
+	setting.Group[E]
+	site Site
+	kind string
+}
+
+// NewEntries returns the configurations of the given kind in the cluster's shared state.
+func NewEntries[E any](state setting.Store, kind string) Entries[E] {
+	return Entries[E]{setting.NewGroup[E](state, kind), Site{State: state}, kind}
+}
+
+// Load returns the configuration of the named system, and its version for a later conditional update.
+// Errors: NotFound; Unavailable, together with the version, if the configuration cannot be decoded.
+func (g Entries[E]) Load(name string) (e E, version uint64, err error) {
+	e, version, err = g.At(name).Get()
+	if version == 0 {
+		return e, 0, NotFoundError(g.kind, name)
+	}
+	if err != nil {
+		err = doc.Errorf(doc.Unavailable, "its settings cannot be read on this node: add it again")
+	}
+	return e, version, err
+}
+
+// Change applies change to the configuration of the named system and stores the result. Errors: those of Load;
+// Conflict if another write comes first.
+func (g Entries[E]) Change(ctx context.Context, name string, change func(*E)) error {
+	e, version, err := g.Load(name)
+	if err != nil {
+		return err
+	}
+	change(&e)
+	return g.At(name).Put(ctx, e, version)
+}
+
+// Remove deletes the named system and its saved progress, even if they cannot be decoded. Errors: NotFound.
+func (g Entries[E]) Remove(ctx context.Context, name string) error {
+	if !g.At(name).Exists() {
+		return NotFoundError(g.kind, name)
+	}
+	if err := g.At(name).Delete(ctx); err != nil {
+		return err
+	}
+	return errors.Join(g.site.checkpointOf(g.kind, name).Delete(ctx), g.site.clearRefusal(ctx, g.kind, name))
+}
+
+// NotFoundError returns the error for a name under which no system of the given kind is configured.
+func NotFoundError(kind, name string) error {
+	return doc.Errorf(doc.NotFound, "there is no %s %q: recto %s ls shows them", kind, name, CommandName(kind))
+}
+
+var systemNamePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9_-]{0,62}$`)
+
+// CheckName returns Invalid if a system cannot have the given name.
+func CheckName(name string) error {
+	if !systemNamePattern.MatchString(name) {
+		return doc.Errorf(doc.Invalid, "name %q: use lower-case letters, digits, - and _", name)
+	}
+	return nil
+}
