@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"unicode"
 )
 
@@ -91,4 +92,49 @@ func isHan(r rune) bool { return r >= 0x2E80 }
 func (l layout) partedHan(a, b char) bool {
 	from, to := gap(l.cols, a.x, b.x)
 	return a.r == ':' || to-from >= hanGap && b.r != ':' || to-from >= hanSpaceGap && b.space >= hanSpace
+}
+
+// minRepeatedDigits is the length from which a number is unlikely to be part of another one by chance.
+const minRepeatedDigits = 8
+
+// splitJoinedNumbers divides each long number that begins or ends with another number of lines. Chinese tax invoices
+// repeat their code directly after the preprinted number, without a space.
+func splitJoinedNumbers(lines []*line) {
+	var numbers []string
+	for _, l := range lines {
+		for _, w := range l.words {
+			if len(w.text) >= minRepeatedDigits && digitsOf(w.text) == w.text {
+				numbers = append(numbers, w.text)
+			}
+		}
+	}
+	for _, l := range lines {
+		var words []word
+		for _, w := range l.words {
+			words = append(words, splitAtNumber(w, numbers)...)
+		}
+		l.words = words
+	}
+}
+
+// splitAtNumber returns w in two parts if w is one of numbers, and another one lies at either end of w.
+func splitAtNumber(w word, numbers []string) []word {
+	if !slices.Contains(numbers, w.text) || len(w.chars) != len(w.text) {
+		return []word{w}
+	}
+	for _, number := range numbers {
+		at := len(w.text) - len(number)
+		if at < minRepeatedDigits || !strings.HasPrefix(w.text, number) && !strings.HasSuffix(w.text, number) {
+			continue
+		}
+		if strings.HasPrefix(w.text, number) {
+			at = len(number)
+		}
+		left, right, middle := w, w, (w.chars[at-1].x+w.chars[at].x)/2
+		left.chars, left.x1, right.chars, right.x0 = w.chars[:at:at], middle-edgeTolerance, w.chars[at:], middle+edgeTolerance
+		left.spell()
+		right.spell()
+		return []word{left, right}
+	}
+	return []word{w}
 }

@@ -64,3 +64,13 @@ func TestChooseWords(t *testing.T) {
 		}
 	}
 }
+
+func TestSplitJoinedNumbers(t *testing.T) {
+	t.Parallel()
+	for other, want := range map[string]int{"00472703": 3, "5100191160": 3, "0047270": 2, "004727035100": 2, "20190614": 2} {
+		lines := []*line{{words: spacedWords("No 004727035100191160", 1)}, {words: spacedWords(other, 1)}}
+		if splitJoinedNumbers(lines); len(lines[0].words) != want || want == 3 && lines[0].words[1].text != "00472703" {
+			t.Errorf("beside %s: got %+v", other, lines[0].words)
+		}
+	}
+}

@@ -185,6 +185,7 @@ func (p *page) readGroup(ctx context.Context, g scriptGroup) ([]doc.Warning, err
 				return nil, err
 			}
 		}
+		splitJoinedNumbers(g.lines)
 		return nil, nil
 	}
 	defer g.applyIdentifiers(g.readIdentifiers()) // reads the Latin words now, and corrects the final words
