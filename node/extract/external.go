@@ -15,13 +15,13 @@ import (
 // Tesseract misreads are below it, and so is every word about whose digits Tesseract and Recto's recogniser disagree.
 const maxUncertainWord = 0.7
 
-// hasExternalText reports whether p is a scan with letters that only Tesseract reads.
+// hasExternalText reports whether OCR ran on p, and p has letters that only Tesseract reads.
 func hasExternalText(p doc.Page) bool {
 	isExternal := func(r rune) bool {
 		isVietnamese := r >= 'Ạ' && r <= 'ỹ'
 		return isVietnamese || unicode.IsLetter(r) && !unicode.In(r, unicode.Latin, unicode.Common, unicode.Han, unicode.Hiragana, unicode.Katakana)
 	}
-	return p.Source == doc.FromOCR && slices.ContainsFunc(p.Words, func(w doc.Word) bool { return strings.ContainsFunc(w.Text, isExternal) })
+	return hasRecognisedWords(p) && slices.ContainsFunc(p.Words, func(w doc.Word) bool { return strings.ContainsFunc(w.Text, isExternal) })
 }
 
 // doubtUncertainWords records a doubt about the values in fs that were read from an uncertain word of p, unless a sum
@@ -30,7 +30,7 @@ func doubtUncertainWords(fs []doc.Field, p doc.Page) {
 	for i := range fs {
 		f := &fs[i]
 		isChecked := slices.Contains(f.Checks, accept.Sum) || slices.Contains(f.Checks, accept.Product)
-		if f.Page == p.Number && f.Source == doc.FromOCR && len(f.Rows) == 0 && !isChecked && lowestConfidence(*f, p) <= maxUncertainWord {
+		if len(f.Rows) == 0 && !isChecked && isRecognised(*f, p) && lowestConfidence(*f, p) <= maxUncertainWord {
 			accept.Record(f, accept.UncertainWord)
 		}
 		for _, row := range f.Rows {

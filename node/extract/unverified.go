@@ -65,9 +65,19 @@ func withoutUnreadText(t doc.Type, warnings []doc.Warning) []doc.Warning {
 	})
 }
 
-// hasLookalikeScript reports whether p is a scan with Greek or Cyrillic text, whether or not that text was read.
+// hasRecognisedWords reports whether p is a scan, or a page of text with words that OCR read from an image.
+func hasRecognisedWords(p doc.Page) bool {
+	return p.Source == doc.FromOCR || slices.ContainsFunc(p.Words, func(w doc.Word) bool { return w.Confidence > 0 && w.Confidence < 1 })
+}
+
+// isRecognised reports whether OCR read f on p. A value from an image on a page of text has the source of its page.
+func isRecognised(f doc.Field, p doc.Page) bool {
+	return f.Page == p.Number && (f.Source == doc.FromOCR || f.Source == doc.FromText && lowestConfidence(f, p) < 1)
+}
+
+// hasLookalikeScript reports whether OCR ran on p, and p has Greek or Cyrillic text, whether or not that text was read.
 func hasLookalikeScript(p doc.Page) bool {
-	if p.Source != doc.FromOCR {
+	if !hasRecognisedWords(p) {
 		return false
 	}
 	isLetter := func(r rune) bool { return alphabet.Greek.HasLetter(r) || alphabet.Cyrillic.HasLetter(r) }
@@ -79,7 +89,7 @@ func hasLookalikeScript(p doc.Page) bool {
 func doubtLookalikes(fs []doc.Field, p doc.Page) {
 	for i := range fs {
 		f := &fs[i]
-		if f.Page == p.Number && f.Source == doc.FromOCR && f.Type == doc.Identifier && !isSpellingConfirmed(*f, p) {
+		if f.Type == doc.Identifier && isRecognised(*f, p) && !isSpellingConfirmed(*f, p) {
 			accept.Record(f, accept.LookalikeLetters)
 		}
 		for _, row := range f.Rows {
