@@ -81,7 +81,8 @@ func mayHaveFillers(l textLine) bool { return l.confidence < 1-1e-9 || strings.C
 
 // Band says where on a page a zone seems to be, so that the reader can look
 // there again with more pixels: all neighbouring lines that have a zone's
-// characters, with a margin. False when no line has.
+// characters, with a margin. False when no line has two fillers in a row, as every zone does:
+// single brackets and small letters, which count as fillers, occur in any text.
 func Band(p doc.Page) (doc.Box, bool) {
 	lines := candidates(p)
 	var band doc.Box
@@ -96,7 +97,7 @@ func Band(p doc.Page) (doc.Box, bool) {
 			height = max(height, l.box.H())
 		}
 	}
-	if height == 0 {
+	if !slices.ContainsFunc(lines, func(l textLine) bool { return strings.Contains(l.text, "<<") }) {
 		return doc.Box{}, false
 	}
 	side := max(band.W()/12, 2*height) // runs of fillers at the end are easily lost

@@ -170,6 +170,9 @@ func TestBand(t *testing.T) {
 	if _, ok := Band(printed("Invoice 4711", "Total 12.00")); ok {
 		t.Error("a band on an invoice")
 	}
+	if _, ok := Band(printed("AEON CO (M) BHD (126926-H) KUALA LUMPUR")); ok {
+		t.Error("a band around a name with brackets")
+	}
 }
 
 func TestDates(t *testing.T) {
