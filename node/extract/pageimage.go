@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/ocr/legible"
 	"github.com/recto-edge/recto/node/extract/ocr/ticks"
 	"github.com/recto-edge/recto/node/extract/rules/split"
+	"github.com/recto-edge/recto/node/extract/structured/symbol"
 )
 
 // scannedPage is the image of a whole page with the result of OCR.
@@ -124,12 +125,24 @@ func (r *Reader) findScannedCodes(ctx context.Context, in Input, page scannedPag
 	if in.batch {
 		all = split.Patches(img)
 	}
-	codes, err := r.readCodes(ctx, img)
+	codes, err := r.readScannedCodes(ctx, img, page)
 	for _, s := range append(all, codes...) {
 		s.Box = turn(s.Box, page.rotation, img.Bounds().Dx(), img.Bounds().Dy())
 		out.Symbols = append(out.Symbols, s)
 	}
 	warnOfCodeFailure(out, err)
+}
+
+// readScannedCodes returns the codes on img, the image of page before it was turned upright. Results are cached.
+func (r *Reader) readScannedCodes(ctx context.Context, img image.Image, page scannedPage) ([]doc.Symbol, error) {
+	words, w, h := slices.Clone(page.shown), img.Bounds().Dx(), img.Bounds().Dy()
+	if page.rotation%180 != 0 {
+		w, h = h, w
+	}
+	for i := range words {
+		words[i].Box = turn(words[i].Box, (360-page.rotation)%360, w, h)
+	}
+	return cached(r.regions, "codes outside words", img, func() ([]doc.Symbol, error) { return symbol.FindOutside(ctx, r.cfg.Codes, img, words) })
 }
 
 // addOverprint returns the words of a page's graphics together with those of its text layer. ok is false if legible words

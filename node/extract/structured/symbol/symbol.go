@@ -9,10 +9,9 @@ package symbol
 import (
 	"context"
 	"image"
+	"image/draw"
 	"slices"
 	"strings"
-
-	"golang.org/x/image/draw"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/ocr/grey"
@@ -42,14 +41,44 @@ const most = 6 << 20
 // gs1_ before it when the content is a GS1 element string. An error is the
 // decoder's, or that of ctx.
 func Find(ctx context.Context, decoder Decoder, img image.Image) ([]doc.Symbol, error) {
+	return FindOutside(ctx, decoder, img, nil)
+}
+
+// FindOutside is like Find for a page whose words are known, with boxes in pixels of img. It searches only the dense
+// print outside the words, of which most pages have little or none.
+func FindOutside(ctx context.Context, decoder Decoder, img image.Image, words []doc.Word) ([]doc.Symbol, error) {
 	gray, scale := prepare(img)
+	var codes []Code
+	for _, place := range searchPlaces(gray, scale, words) {
+		found, err := decode(ctx, decoder, grey.Of(gray.SubImage(place)))
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range found {
+			for n := range c.Corners {
+				c.Corners[n] = c.Corners[n].Add(place.Min)
+			}
+			codes = append(codes, c)
+		}
+	}
+	return symbolsOf(codes, scale, img.Bounds()), nil
+}
+
+// decode returns the codes in gray, in any direction.
+func decode(ctx context.Context, decoder Decoder, gray *image.Gray) ([]Code, error) {
 	codes, err := decoder.Decode(ctx, gray, true)
 	if err != nil {
 		return nil, err
 	}
 	var sideways []Code // linear codes along the edge of a page stand sideways
 	if !slices.ContainsFunc(codes, func(c Code) bool { return fillsImage(c, gray.Rect) }) {
-		if sideways, err = decoder.Decode(ctx, turned(gray), false); err != nil {
+		rest := turned(gray)
+		for _, c := range codes { // decoding them again would only take time
+			if b := box(c.Corners, 1, gray.Rect); c.Text != "" && !weak(c) {
+				draw.Draw(rest, image.Rect(gray.Rect.Dy()-b[3], b[0], gray.Rect.Dy()-b[1], b[2]), image.White, image.Point{}, draw.Src)
+			}
+		}
+		if sideways, err = decoder.Decode(ctx, rest, false); err != nil {
 			return nil, err
 		}
 	}
@@ -59,6 +88,11 @@ func Find(ctx context.Context, decoder Decoder, img image.Image) ([]doc.Symbol, 
 		}
 		codes = append(codes, c)
 	}
+	return codes, nil
+}
+
+// symbolsOf converts codes to symbols of an image that is scale times as large, without weak and repeated ones.
+func symbolsOf(codes []Code, scale int, bounds image.Rectangle) []doc.Symbol {
 	var out []doc.Symbol
 	for _, c := range codes {
 		if c.Text == "" || weak(c) {
@@ -68,12 +102,12 @@ func Find(ctx context.Context, decoder Decoder, img image.Image) ([]doc.Symbol, 
 		if c.GS1 && !strings.HasPrefix(format, "databar") {
 			format = "gs1_" + format
 		}
-		s := doc.Symbol{Format: format, Text: c.Text, Box: box(c.Corners, scale, img.Bounds())}
+		s := doc.Symbol{Format: format, Text: c.Text, Box: box(c.Corners, scale, bounds)}
 		if !slices.ContainsFunc(out, func(o doc.Symbol) bool { return o.Format == s.Format && o.Text == s.Text && o.Box.Overlaps(s.Box) }) {
 			out = append(out, s)
 		}
 	}
-	return out, nil
+	return out
 }
 
 // fillsImage reports whether c spans most of the width and height of an image, which leaves no room for another code.
@@ -104,12 +138,18 @@ func prepare(img image.Image) (*image.Gray, int) {
 	for (b.Dx()/scale)*(b.Dy()/scale) > most {
 		scale *= 2
 	}
+	full := grey.Of(img)
 	if scale == 1 {
-		return grey.Of(img), 1
+		return full, 1
 	}
 	gray := image.NewGray(image.Rect(0, 0, max(b.Dx()/scale, 1), max(b.Dy()/scale, 1)))
-	draw.Draw(gray, gray.Rect, image.White, image.Point{}, draw.Src)
-	draw.ApproxBiLinear.Scale(gray, gray.Rect, img, b, draw.Over, nil)
+	for y := range gray.Rect.Dy() { // the mean of the four pixels in the middle of each block
+		upper, lower := full.Pix[min(y*scale+scale/2-1, b.Dy()-1)*full.Stride:], full.Pix[min(y*scale+scale/2, b.Dy()-1)*full.Stride:]
+		for x := range gray.Rect.Dx() {
+			left, right := min(x*scale+scale/2-1, b.Dx()-1), min(x*scale+scale/2, b.Dx()-1)
+			gray.Pix[y*gray.Stride+x] = uint8((int(upper[left]) + int(upper[right]) + int(lower[left]) + int(lower[right]) + 2) / 4)
+		}
+	}
 	return gray, scale
 }
 
