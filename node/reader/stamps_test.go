@@ -106,6 +106,7 @@ func TestCancellationStamps(t *testing.T) {
 		"level":            stampText("UNG\\334LTIG", red, 30, 0, 350, 660),
 		"in the head":      stampText("STORNO", red, 26, 0, 400, 770),
 		"slanted":          stampText("ANNUL\\311E", black, 32, 20, 340, 620),
+		"upside down":      stampText("STORNIERT", red, 32, 170, 520, 660),
 		"across the table": stampText("STORNIERT", red, 54, 25, 130, 420),
 		"black across":     stampText("CANCELLED", black, 54, -15, 130, 570),
 		"watermark":        stampText("CANCELLED", faint, 90, 45, 110, 250),

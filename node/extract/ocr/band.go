@@ -34,9 +34,11 @@ func (s strip) snug() []float32 {
 // touches the strip's edge and not the line is the print of its neighbours.
 func (s strip) band() (from, to int) {
 	rows := make([]int, stripHeight+1) // a row of paper ends the last run
-	for i, ink := range s.ink {
-		if ink {
-			rows[i/s.w]++
+	for y := range stripHeight {
+		for _, ink := range s.ink[y*s.w:][:s.w] {
+			if ink {
+				rows[y]++
+			}
 		}
 	}
 	type run struct{ from, to, ink int }

@@ -66,10 +66,11 @@ func detectorInput(r raster, piece image.Rectangle, tw, th int) []float32 {
 		top, low := p.pix[row.i*p.w*3:][:p.w*3], p.pix[row.j*p.w*3:][:p.w*3]
 		for c := range 3 {
 			out := dst[(c*th+y)*tw:][:tw]
-			shift := 2 - c // blue first
+			upper, lower := top[2-c:], low[2-c:] // blue first
+			gain, offset := 1/(255*std[c]), mean[c]/std[c]
 			for x, col := range cols {
-				i, j := col.i*3+shift, col.j*3+shift
-				out[x] = (between(top[i], top[j], low[i], low[j], col.f, row.f)/255 - mean[c]) / std[c]
+				i, j := col.i*3, col.j*3
+				out[x] = between(upper[i], upper[j], lower[i], lower[j], col.f, row.f)*gain - offset
 			}
 		}
 	}
@@ -93,7 +94,10 @@ func tapAt(at float64, n int) tap {
 func quads(prob []float32, w, h int, sx, sy float64) []quad {
 	s := newScan(prob, w, h)
 	var out []quad
-	for at := range prob {
+	for at, p := range prob {
+		if p <= inkAt {
+			continue
+		}
 		edge := s.blob(at)
 		if edge == nil {
 			continue
@@ -136,9 +140,9 @@ func newScan(prob []float32, w, h int) *scan {
 }
 
 // blob gives the outermost pixels, row by row, of the text that touches pixel
-// at, or nil when there is none or it was given before.
+// at, or nil when it was given before.
 func (s *scan) blob(at int) []point {
-	if s.seen[at] || s.prob[at] <= inkAt {
+	if s.seen[at] {
 		return nil
 	}
 	s.seen[at] = true

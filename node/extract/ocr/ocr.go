@@ -145,9 +145,9 @@ func (e *Engine) ReadPage(ctx context.Context, img image.Image) (Page, error) {
 
 // ReadRegion is like Read for a small part of a page of about 200 dpi. It detects lines at down to half the resolution,
 // which is still more than Read uses for a whole page. If upright is true, ReadRegion does not try other orientations,
-// and returns no words if the text is sideways.
+// and returns no words if the text is sideways. Otherwise img is a possible stamp; see uprightStamp.
 func (e *Engine) ReadRegion(ctx context.Context, img image.Image, upright bool) ([]doc.Word, error) {
-	orient := (*page).upright
+	orient := (*page).uprightStamp
 	if upright {
 		orient = (*page).dropSideways
 	}

@@ -2,7 +2,9 @@ package ocr
 
 import (
 	"context"
+	"slices"
 	"sort"
+	"unicode"
 )
 
 // page is one page while it is read.
@@ -28,32 +30,94 @@ func (p *page) find(ctx context.Context) (err error) {
 // upright finds out which side is up and turns the page. On a page that is
 // upright already it costs nothing: the lines it tries have to be read anyway.
 func (p *page) upright(ctx context.Context) error {
-	lies, err := p.e.isLongPageSideways(ctx, p.r)
-	if err != nil {
+	if err := p.turnLevel(ctx); err != nil {
 		return err
-	}
-	if lies || sideways(p.quads) {
-		p.r.turn = 90
-		if err := p.find(ctx); err != nil {
-			return err
-		}
 	}
 	sample := p.sample()
 	up, err := p.try(ctx, sample, false)
 	if err != nil {
 		return err
 	}
-	if _, foreign := scriptDirection(up); mean(up) >= sure && !foreign || len(sample) == 0 {
-		p.keep(sample, up)
+	p.keep(sample, up)
+	if isClearlyUpright(up) {
 		return nil
 	}
-	down, err := p.try(ctx, sample, true)
+	return p.turnIfUpsideDown(ctx, sample, up)
+}
+
+// uprightStamp is like upright for the image of a possible stamp. Most such images show a signature, a logo or noise,
+// so it discards specks, and compares both directions only if the longest line is legible upside down.
+func (p *page) uprightStamp(ctx context.Context) error {
+	const minConfidence = 0.6
+	if err := p.turnLevel(ctx); err != nil {
+		return err
+	}
+	p.quads = slices.DeleteFunc(p.quads, quad.isSpeck)
+	sample := p.sample()
+	up, err := p.try(ctx, sample, false)
 	if err != nil {
 		return err
 	}
-	if !isUpsideDown(up, down) {
-		p.keep(sample, up)
+	p.keep(sample, up)
+	if isClearlyUpright(up) {
 		return nil
+	}
+	longest := slices.MaxFunc(sample, func(i, j int) int { return p.done[i].alphanumerics() - p.done[j].alphanumerics() })
+	if _, foreign := scriptDirection(up); !foreign {
+		if p.done[longest].alphanumerics() == 0 {
+			return nil
+		}
+		down, err := p.try(ctx, []int{longest}, true)
+		if _, foreign := scriptDirection(down); err != nil || !foreign && mean(down) < max(minConfidence, p.done[longest].conf) {
+			return err
+		}
+	}
+	return p.turnIfUpsideDown(ctx, sample, up)
+}
+
+// isSpeck reports whether q, on the image of a possible stamp, is too small to be legible or too short to be a word.
+func (q quad) isSpeck() bool {
+	const minHeight, minAspect = 12, 1.25 // with the margins; the print is then 7 pixels high
+	q = q.along(false)
+	return q.h < minHeight || q.w < minAspect*q.h
+}
+
+// alphanumerics returns the number of letters and digits in l.
+func (l line) alphanumerics() (n int) {
+	for _, w := range l.words {
+		for _, c := range w.chars {
+			if unicode.IsLetter(c.r) || unicode.IsDigit(c.r) {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// turnLevel turns the page by 90 degrees if its text runs up or down.
+func (p *page) turnLevel(ctx context.Context) error {
+	lies, err := p.e.isLongPageSideways(ctx, p.r)
+	if err != nil {
+		return err
+	}
+	if lies || sideways(p.quads) {
+		p.r.turn = 90
+		return p.find(ctx)
+	}
+	return nil
+}
+
+// isClearlyUpright reports whether lines need not be tried upside down.
+func isClearlyUpright(lines []line) bool {
+	_, foreign := scriptDirection(lines)
+	return mean(lines) >= sure && !foreign || len(lines) == 0
+}
+
+// turnIfUpsideDown reads the lines of sample, which were read as up, the other way round, and turns the page if they are better.
+func (p *page) turnIfUpsideDown(ctx context.Context, sample []int, up []line) error {
+	down, err := p.try(ctx, sample, true)
+	if err != nil || !isUpsideDown(up, down) {
+		return err
 	}
 	w, h := p.r.size()
 	p.r.turn = (p.r.turn + 180) % 360

@@ -3,6 +3,8 @@ package ocr
 import (
 	"image"
 	"image/color"
+
+	"github.com/recto-edge/recto/node/extract/ocr/rgb"
 )
 
 // raster is an image seen upright: turned by quarter turns without being
@@ -84,6 +86,12 @@ func shrink(img image.Image, rect image.Rectangle, by int) patch {
 	by = max(1, min(by, rect.Dx(), rect.Dy()))
 	p := patch{w: rect.Dx() / by, h: rect.Dy() / by}
 	p.pix = make([]uint8, p.w*p.h*3)
+	if by == 1 {
+		for y := range p.h {
+			rgb.Row(p.pix[y*p.w*3:][:p.w*3], img, rect.Min.X, rect.Min.Y+y, 1)
+		}
+		return p
+	}
 	sums := make([]uint32, p.w*3)
 	add, convert := adder(img)
 	n := uint32(by * by)
@@ -94,10 +102,7 @@ func shrink(img image.Image, rect image.Rectangle, by int) patch {
 		}
 		row := p.pix[y*p.w*3:][:p.w*3]
 		for i, s := range sums {
-			if n > 1 { // dividing takes longer than all the rest
-				s = (s + n/2) / n
-			}
-			row[i] = uint8(s)
+			row[i] = uint8((s + n/2) / n)
 		}
 		if convert {
 			for i := 0; i < len(row); i += 3 {
@@ -156,23 +161,17 @@ func addQuads(sums []uint32, row []uint8, by int) {
 // pixel took longer than adding.
 func addYCbCr(sums []uint32, m *image.YCbCr, x0, y, by int) {
 	luma := m.Y[m.YOffset(x0, y):]
-	half := 0 // by how many bits chroma is coarser from left to right
-	switch m.SubsampleRatio {
-	case image.YCbCrSubsampleRatio422, image.YCbCrSubsampleRatio420:
-		half = 1
-	case image.YCbCrSubsampleRatio411, image.YCbCrSubsampleRatio410:
-		half = 2
-	}
+	half := rgb.ChromaShift(m) & 3 // the mask spares a range check
 	base := m.COffset(m.Rect.Min.X, y) - m.Rect.Min.X>>half
-	i := 0
-	for c := 0; c < len(sums); c += 3 {
-		for range by {
-			o := base + (x0+i)>>half
-			sums[c] += uint32(luma[i])
-			sums[c+1] += uint32(m.Cb[o])
-			sums[c+2] += uint32(m.Cr[o])
-			i++
+	blue, red := m.Cb, m.Cr[:len(m.Cb)]
+	for ; len(sums) >= 3; sums, luma = sums[3:], luma[by:] {
+		var ys, cbs, crs uint32
+		for _, v := range luma[:by] {
+			o := base + x0>>half
+			ys, cbs, crs = ys+uint32(v), cbs+uint32(blue[o]), crs+uint32(red[o])
+			x0++
 		}
+		sums[0], sums[1], sums[2] = sums[0]+ys, sums[1]+cbs, sums[2]+crs
 	}
 }
 

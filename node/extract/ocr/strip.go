@@ -61,8 +61,7 @@ func cut(r raster, q quad, stretch float64) strip {
 
 // sample is the colour at x,y between pixel centres; outside, that of the edge.
 func (p patch) sample(x, y float64) (red, green, blue float32) {
-	x = max(0, min(x, float64(p.w-1)))
-	y = max(0, min(y, float64(p.h-1)))
+	x, y = clamp(x, float64(p.w-1)), clamp(y, float64(p.h-1))
 	ix, iy := int(x), int(y)
 	fx, fy := float32(x-float64(ix)), float32(y-float64(iy))
 	a := (iy*p.w + ix) * 3
@@ -80,13 +79,31 @@ func (p patch) sample(x, y float64) (red, green, blue float32) {
 		between(top[2], topNext[2], low[2], lowNext[2], fx, fy)
 }
 
+// clamp limits v to the range from 0 to limit. It is faster than min and max, which handle NaN and negative zero.
+func clamp(v, limit float64) float64 {
+	switch {
+	case v > limit:
+		return limit
+	case v > 0:
+		return v
+	}
+	return 0
+}
+
 // between is the value fx of the way from left to right and fy of the way down, among the
 // values of four pixels.
 func between(upperLeft, upperRight, lowerLeft, lowerRight uint8, fx, fy float32) float32 {
-	top := float32(upperLeft) + (float32(upperRight)-float32(upperLeft))*fx
-	low := float32(lowerLeft) + (float32(lowerRight)-float32(lowerLeft))*fx
-	return top + (low-top)*fy
+	top := levels[upperLeft] + (levels[upperRight]-levels[upperLeft])*fx
+	return top + (levels[lowerLeft]+(levels[lowerRight]-levels[lowerLeft])*fx-top)*fy
 }
+
+// levels holds each byte as a float. On amd64, a lookup is faster than a conversion.
+var levels = func() (table [256]float32) {
+	for i := range table {
+		table[i] = float32(i)
+	}
+	return table
+}()
 
 // inked says which pixels of a strip are print: darker than Otsu's threshold,
 // or lighter where light print stands on a dark ground.

@@ -4,9 +4,10 @@ import (
 	"bytes"
 	"encoding/binary"
 	"image"
-	"image/color"
 	"math"
 	"slices"
+
+	"github.com/recto-edge/recto/node/extract/ocr/rgb"
 )
 
 const (
@@ -43,14 +44,13 @@ func inkLayers(img image.Image, words []image.Rectangle) []*layer {
 	newLayer := func(thin bool) *layer {
 		return &layer{w: w, h: h, step: step, ink: make([]uint8, w*h), inked: make([]bool, h), known: known, thin: thin}
 	}
-	pixelAt := sampler(img, step)
-	background, dark := backgroundColour(pixelAt, w, h), newLayer(true)
-	layers := []*layer{dark}
+	dark := newLayer(true)
+	background, layers := dark.backgroundColour(img), []*layer{dark}
 	if gray, ok := img.(*image.Gray); ok {
 		dark.fillGray(gray, background[0])
 	} else {
 		layers = []*layer{newLayer(false), dark}
-		fillColour(layers[0], dark, pixelAt, background)
+		fillColour(layers[0], dark, img, background)
 	}
 	for _, l := range layers {
 		l.dropLongRuns()
@@ -87,60 +87,39 @@ func (l *layer) fillGray(img *image.Gray, background int) {
 	}
 }
 
-// fillColour fills two ink layers from a colour image. pixelAt returns the RGB value of a pixel, and background is
-// the paper's RGB colour. The layer coloured receives how much each pixel's hue differs from the paper. The layer
-// dark receives how much darker each pixel is than the paper.
-func fillColour(coloured, dark *layer, pixelAt func(x, y int) [3]int, background [3]int) {
+// fillColour fills two ink layers from a colour image, whose paper has the RGB colour background. The layer coloured
+// receives how much each pixel's hue differs from the paper. The layer dark receives how much darker each pixel is
+// than the paper.
+func fillColour(coloured, dark *layer, img image.Image, background [3]int) {
+	origin, row := img.Bounds().Min, make([]uint8, 3*dark.w)
 	for y := range dark.h {
-		for x := range dark.w {
-			c := pixelAt(x, y)
-			r, g, b := background[0]-c[0], background[1]-c[1], background[2]-c[2]
-			if d := (r + 2*g + b) / 4; d >= minDarkness {
-				dark.ink[y*dark.w+x], dark.inked[y] = uint8(d), true
+		rgb.Row(row, img, origin.X, origin.Y+y*dark.step, dark.step)
+		darkRow, colouredRow := dark.ink[y*dark.w:][:dark.w], coloured.ink[y*dark.w:][:dark.w]
+		for x := range darkRow {
+			c := row[3*x : 3*x+3 : 3*x+3]
+			r, g, b := background[0]-int(c[0]), background[1]-int(c[1]), background[2]-int(c[2])
+			if d := r + 2*g + b; d >= 4*minDarkness {
+				darkRow[x], dark.inked[y] = uint8(d/4), true
 			}
 			if d := max(r, g, b) - min(r, g, b); d >= minColour {
-				coloured.ink[y*dark.w+x], coloured.inked[y] = uint8(min(d, 255)), true
+				colouredRow[x], coloured.inked[y] = uint8(min(d, 255)), true
 			}
 		}
 	}
 }
 
-// sampler returns a function that returns the red, green and blue (0..255) of a pixel of img scaled down by the
-// factor step.
-func sampler(img image.Image, step int) func(x, y int) [3]int {
-	origin := img.Bounds().Min
-	switch src := img.(type) {
-	case *image.RGBA:
-		return func(x, y int) [3]int {
-			p := src.Pix[y*step*src.Stride+4*x*step:]
-			return [3]int{int(p[0]), int(p[1]), int(p[2])}
-		}
-	case *image.YCbCr:
-		return func(x, y int) [3]int {
-			c := src.YCbCrAt(origin.X+x*step, origin.Y+y*step)
-			r, g, b := color.YCbCrToRGB(c.Y, c.Cb, c.Cr)
-			return [3]int{int(r), int(g), int(b)}
-		}
-	}
-	return func(x, y int) [3]int {
-		r, g, b, _ := img.At(origin.X+x*step, origin.Y+y*step).RGBA()
-		return [3]int{int(r >> 8), int(g >> 8), int(b >> 8)}
-	}
-}
-
-// backgroundColour estimates the RGB background colour of a w×h image as the median of each channel on a coarse
-// grid of the pixels that pixelAt returns.
-func backgroundColour(pixelAt func(x, y int) [3]int, w, h int) (background [3]int) {
+// backgroundColour estimates the RGB background colour of img as the median of each channel on a coarse grid of the
+// pixels of l.
+func (l *layer) backgroundColour(img image.Image) (background [3]int) {
 	const grid = 20
-	var channels [3][]int
+	var channels [3][grid * grid]uint8
+	origin, pixel := img.Bounds().Min, make([]uint8, 3)
 	for i := range grid * grid {
-		for k, level := range pixelAt(i%grid*w/grid, i/grid*h/grid) {
-			channels[k] = append(channels[k], level)
-		}
+		rgb.Row(pixel, img, origin.X+i%grid*l.w/grid*l.step, origin.Y+i/grid*l.h/grid*l.step, 1)
+		channels[0][i], channels[1][i], channels[2][i] = pixel[0], pixel[1], pixel[2]
 	}
-	for k, levels := range channels {
-		slices.Sort(levels)
-		background[k] = levels[len(levels)/2]
+	for k := range channels {
+		background[k] = int(nthLevel(channels[k][:], grid*grid/2))
 	}
 	return background
 }
