@@ -67,7 +67,7 @@ func runConnect(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if s.JSON() || len(connections) == 0 {
-		return s.Report(connections, "there are no connections; for the kinds that you can add, run: recto help connect\n")
+		return s.Report(connections, "no connection has started; a new one takes a few seconds. To add one, see: recto help connect\n")
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	_, _ = fmt.Fprintln(w, "KIND\tNAME\tADDRESS\tSTATE")

@@ -110,6 +110,7 @@ func TestUsageErrors(t *testing.T) {
 		"connect mailbx ls":      `recto connect: unknown subcommand "mailbx"; did you mean mailbox?`,
 		"llm instal":             `recto llm: unknown subcommand "instal"; did you mean local install?`,
 		"llm add":                "recto llm models add: missing argument NAME",
+		"llm local stop":         `recto llm local: unknown subcommand "stop"`,
 		"llm local":              "recto llm local: missing argument SUBCOMMAND",
 		"tools":                  "recto tools: missing argument SUBCOMMAND",
 		"users ad anna":          `recto users: unknown subcommand "ad"; did you mean add?`,

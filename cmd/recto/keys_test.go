@@ -49,7 +49,7 @@ func TestKeys(t *testing.T) {
 	if code, out, _ := recto("keys", "delete", "k7"); code != cli.ExitOK || out != "k7 removed\n" {
 		t.Errorf("delete: %d, %q", code, out)
 	}
-	if code, _, errOut := recto("keys", "make", "x"); code != cli.ExitUsage || !strings.Contains(errOut, "create NAME") {
+	if code, _, errOut := recto("keys", "make", "x"); code != cli.ExitUsage || !strings.Contains(errOut, "add NAME") {
 		t.Errorf("nonsense: %d, %q", code, errOut)
 	}
 	if code, out, _ := recto("keys", "list"); code != cli.ExitOK || !strings.Contains(out, "ward 3") {

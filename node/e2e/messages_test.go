@@ -144,3 +144,18 @@ func TestMessagesAreTranslated(t *testing.T) {
 		}
 	}
 }
+
+// Documents store messages that name a command, and earlier releases spelt some commands without their group.
+func TestMessagesWithFormerCommandsAreTranslated(t *testing.T) {
+	t.Parallel()
+	pages, err := ui.New(all.Sections()...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const current = "far rejected the API key: set a new one with recto llm models key far"
+	german := pages.In("de")
+	got, want := german.Said(strings.Replace(current, "models ", "", 1)), german.Said(current)
+	if got != want || strings.Contains(got, "rejected") {
+		t.Errorf("the former message is shown as %q, and the current one as %q", got, want)
+	}
+}

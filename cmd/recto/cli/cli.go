@@ -32,7 +32,7 @@ type Command struct {
 	Args        string // arguments in the usage line
 	Summary     string // purpose, as a lower-case sentence without a full stop
 	Subcommands []Subcommand
-	Hidden      []Subcommand      // subcommands that Run accepts, but that help omits or lists under another command
+	Hidden      []Subcommand      // other subcommands that Run implements; help omits them, and only a top-level command accepts them
 	Children    []Command         // subcommands with their own flags and Run function
 	Examples    []string          // shell command lines; see WithExamples
 	FlagAliases map[string]string // maps former flag names, which help does not show, to the current names

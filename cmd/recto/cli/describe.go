@@ -64,12 +64,10 @@ func (c Command) ListedFlags() []Flag {
 // several subs, each part names those to which it applies.
 func (c Command) descriptionFor(description string, subs ...Subcommand) string {
 	var parts []string
-	applies := true
+	applies, all := true, slices.Concat(c.Subcommands, c.Hidden)
 	for part := range strings.SplitSeq(description, "; ") {
-		if m := scopePattern.FindStringSubmatch(part); m != nil && c.FindSubcommand(strings.Split(m[1], ", ")[0]) != nil {
-			scope := slices.DeleteFunc(strings.Split(m[1], ", "), func(name string) bool {
-				return !slices.ContainsFunc(subs, func(sub Subcommand) bool { return sub.Name() == name })
-			})
+		if m := scopePattern.FindStringSubmatch(part); m != nil && hasSubcommand(all, strings.Split(m[1], ", ")[0]) {
+			scope := slices.DeleteFunc(strings.Split(m[1], ", "), func(name string) bool { return !hasSubcommand(subs, name) })
 			if applies = len(scope) > 0; len(subs) == 1 {
 				scope = nil
 			}
@@ -83,6 +81,10 @@ func (c Command) descriptionFor(description string, subs ...Subcommand) string {
 		}
 	}
 	return strings.Join(parts, "; ")
+}
+
+func hasSubcommand(subs []Subcommand, name string) bool {
+	return slices.ContainsFunc(subs, func(sub Subcommand) bool { return sub.Name() == name })
 }
 
 // subcommandIndex returns the number of arguments before the subcommand: 1 for "TYPE [SUBCOMMAND]".

@@ -169,7 +169,10 @@ func (c Command) accepts(args []string) bool {
 
 // FindSubcommand returns the subcommand that has word as its name, former name or synonym, or nil.
 func (c Command) FindSubcommand(word string) *Subcommand {
-	all := slices.Concat(c.Subcommands, c.Hidden)
+	all := c.Subcommands
+	if c.Name == c.word() {
+		all = slices.Concat(all, c.Hidden)
+	}
 	for _, name := range meaningsOf(word) {
 		for i, sub := range all {
 			if name != "" && (sub.Name() == name || sub.Alias == name) {

@@ -31,7 +31,7 @@ var Status = cli.Command{
 var Nodes = cli.Command{
 	Name:        "nodes",
 	Args:        "[SUBCOMMAND]",
-	Summary:     "list, add, drain, remove, upgrade or repair the nodes of a cluster",
+	Summary:     "list, drain, remove, upgrade or repair the nodes of a cluster; create join tokens",
 	Subcommands: []cli.Subcommand{{Usage: "ls", Summary: "show the nodes, the cluster's alarms and its running tasks (default)"}},
 	Children:    []cli.Command{Token, Drain, Remove, Upgrade, Worker, Ready, Rebuild, Recover},
 	FlagAliases: map[string]string{"members": "min-nodes"},

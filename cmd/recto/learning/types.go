@@ -35,7 +35,11 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 		return listTypes(ctx, s, c, asJSON)
 	case len(rest) == 1, rest[0] == "show":
 		t, err := c.Type(ctx, rest[len(rest)-1])
-		if doc.CodeOf(err) == doc.NotFound && s.Subcommand() == "ls" { // "recto types NAME" may name a type called list
+		// A single argument is a subcommand only if no type has that name.
+		if doc.CodeOf(err) == doc.NotFound && len(rest) == 1 && s.Subcommand() != "" {
+			if s.Subcommand() != "ls" {
+				return s.UsageError("missing argument")
+			}
 			return listTypes(ctx, s, c, asJSON)
 		}
 		if err != nil {

@@ -58,8 +58,8 @@ var LLM = func() cli.Command {
 	)
 }()
 
-// newCommand returns a command whose help lists the given subcommands. It accepts the others too, because all of them
-// were once subcommands of "recto llm".
+// newCommand returns a command whose help lists the given subcommands. "recto llm" accepts the others too,
+// because all of them were once its own.
 func newCommand(name, args, summary string, listed []cli.Subcommand) cli.Command {
 	all := slices.Concat(generalSubcommands, modelSubcommands, localSubcommands, requestSubcommands)
 	minArgs := 0
