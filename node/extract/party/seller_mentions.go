@@ -372,7 +372,8 @@ func (r *Reader) looksLikeName(p piece) bool {
 		return false
 	}
 	joined := value.Squash(s) // a heading may be set in spaced letters
-	if locale.Is("reached by", joined) || locale.Is("headings", joined) || locale.Is("invoices", joined) {
+	if locale.Is("reached by", joined) || locale.Is("headings", joined) || locale.Is("invoices", joined) ||
+		locale.HasNonLatin(joined) && (locale.Is("receipt headings", joined) || locale.Is("credit notes", joined)) {
 		return false
 	}
 	if r.isFieldLabel(p) || r.page.IsExcludedLabel(s) || isRoleLabel(s) || isStatusNote(s) || countryNamed(s) != "" || !canBeName(s) {
