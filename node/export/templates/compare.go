@@ -32,7 +32,7 @@ func (decided decisions) reasonFor(r doc.Record) booking.Reason {
 
 // compareInvoices compares the first limit selected invoices that match q with each other, as a batch does.
 func (d *Download) compareInvoices(ctx context.Context, q doc.Query, limit int) (decisions, error) {
-	if d.Template.Type != doc.TypeBooked {
+	if d.Template.Type != doc.TypeBooked && d.Template.Type != "" { // a readable workbook may have all types
 		return decisions{}, nil
 	}
 	var planner booking.Planner

@@ -65,7 +65,7 @@ type recordList []doc.Record
 
 func (l *recordList) List(_ context.Context, q doc.Query) (list doc.List, _ error) {
 	i, _ := strconv.Atoi(q.Cursor)
-	if i < len(*l) && (*l)[i].Kind() == q.Type && (q.State == "" || q.State == (*l)[i].State) {
+	if i < len(*l) && (q.Type == "" || (*l)[i].Kind() == q.Type) && (q.State == "" || q.State == (*l)[i].State) {
 		list.Documents = []doc.Summary{{ID: (*l)[i].ID}}
 	}
 	if i+1 < len(*l) {

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
@@ -192,6 +194,11 @@ func (c *catalogue) addReadable(typ doc.Type, all []doc.Type) {
 
 // Write streams the workbook to w. After an error the file is unfinished.
 func (b *Workbook) Write(ctx context.Context, w io.Writer) error {
+	invoices := Download{Renderer: b.sheets[0], selection: b.selection, documents: b.documents}
+	decided, err := invoices.compareInvoices(ctx, b.selection.Query, math.MaxInt)
+	if err != nil {
+		return err
+	}
 	var more []export.Layout
 	for _, x := range b.sheets[1:] {
 		more = append(more, x.layout)
@@ -202,6 +209,7 @@ func (b *Workbook) Write(ctx context.Context, w io.Writer) error {
 	}
 	err = export.ForEach(ctx, b.documents, b.selection.Query, b.selection.IDs, func(r doc.Record) error {
 		d := newDocumentData(r)
+		d.superseded = decided[revision{r.ID, r.Revision}] == booking.Replaced
 		for name := range d.unverified {
 			d.unverified[name] = true // also if a reviewer has confirmed the value
 		}

@@ -101,3 +101,29 @@ func TestAmountToPay(t *testing.T) {
 		}
 	}
 }
+
+func TestReadable_AsksNoPaymentForReplacedInvoice(t *testing.T) {
+	t.Parallel()
+	python := "/usr/bin/python3"
+	testenv.Require(t, "openpyxl", exec.CommandContext(t.Context(), python, "-c", "import openpyxl").Run())
+	const script = `
+import io, sys, openpyxl
+sheet = openpyxl.load_workbook(io.BytesIO(sys.stdin.buffer.read())).worksheets[0]
+print([row[-2] for row in sheet.iter_rows(min_row=2, values_only=True)], end="")`
+	f := newFixture(t, invoice("a"), invoice("b", "type_code=384", "preceding_invoice=No-a", "net_total=50.00", "tax_total=10.00", "gross_total=60.00"))
+	for _, typ := range []string{"", doc.TypeBooked} {
+		book, err := f.NewWorkbook(t.Context(), doc.Export{Format: doc.ExportXLSX, Query: doc.Query{Type: typ}}, german)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var file bytes.Buffer
+		if err := book.Write(t.Context(), &file); err != nil {
+			t.Fatal(err)
+		}
+		cmd := exec.CommandContext(t.Context(), python, "-W", "ignore", "-c", script)
+		cmd.Stdin = &file
+		if got, err := cmd.CombinedOutput(); err != nil || string(got) != "[None, 60.0]" {
+			t.Errorf("type %q: the amounts to pay are %s: %v", typ, got, err)
+		}
+	}
+}

@@ -54,6 +54,7 @@ type documentData struct {
 	booked     *booking.Booking // nil until it is needed
 	unverified map[string]bool
 	supplier   supplier
+	superseded bool // a correction in the same file replaces the invoice
 }
 
 // newDocumentData prepares r. A value that was shown to the reviewer who approved r does not count as unverified.
@@ -81,9 +82,9 @@ func (d *documentData) booking() booking.Booking {
 }
 
 // amountDue returns what remains payable on an invoice, and the field on which that depends most. Nothing is payable
-// on a rejected invoice or a confirmed duplicate.
+// on a rejected or replaced invoice, or on a confirmed duplicate.
 func (d *documentData) amountDue() (amount, field string) {
-	if d.Kind() != doc.TypeBooked || d.State == doc.StateFailed {
+	if d.Kind() != doc.TypeBooked || d.State == doc.StateFailed || d.superseded {
 		return "", ""
 	}
 	for _, field = range []string{"due_total", "prepaid_total", "gross_total"} {
