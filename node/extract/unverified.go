@@ -104,7 +104,7 @@ func isSpellingConfirmed(f doc.Field, p doc.Page) bool {
 	if slices.ContainsFunc(p.Symbols, func(s doc.Symbol) bool { return strings.Contains(s.Text, f.Value) }) {
 		return true
 	}
-	return alphabet.IsUnambiguous(f.Value) && lowestConfidence(f, p) >= alphabet.ConfirmedSpelling
+	return alphabet.IsUnambiguous(f.Value) && !alphabet.HasLetterShapedPart(f.Value) && lowestConfidence(f, p) >= alphabet.ConfirmedSpelling
 }
 
 // doubtPage records a doubt about the values and cells in fs that were read from the words of the given page.

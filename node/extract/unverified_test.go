@@ -83,6 +83,7 @@ func TestLookalikeIdentifiers(t *testing.T) {
 		"Greek, two readers":          {"Άγκυρα Tools Ltd", "ΤΔΑ-0412", 0.99, true},
 		"a letter that is only Latin": {"Άγκυρα Tools Ltd", "INV-0412", 1, true},
 		"digits":                      {"Άγκυρα Tools Ltd", "2026-0412", 1, true},
+		"a digit like a letter":       {"Якорь Tools Ltd", "2041/3", 1, false},
 	} {
 		reading := scannedInvoice(c.seller, c.number)
 		words := reading.Pages[0].Words

@@ -1,6 +1,7 @@
 package alphabet
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -58,4 +59,11 @@ func IsUnambiguous(text string) bool {
 		return !Greek.CouldSpell(text) && !Cyrillic.CouldSpell(text)
 	}
 	return (all(Greek) || all(Cyrillic)) && !Latin.CouldSpell(text)
+}
+
+// HasLetterShapedPart reports whether a separator sets off a single digit of text that could be a series letter: 3 looks
+// like the Cyrillic Ze, and 0 like O.
+func HasLetterShapedPart(text string) bool {
+	parts := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	return len(parts) > 1 && (slices.Contains(parts, "3") || slices.Contains(parts, "0"))
 }
