@@ -94,17 +94,9 @@ func literal(allowed kinds, text string) (any, bool) {
 	return v, err == nil && allowed&kindOf(v)&^kindNumber != 0 && string(encode(v)) == text
 }
 
-// ToJSON returns the JSON value for a doc.Field.Value of a field or column. It reverses [FromJSON], and also converts
-// what the rules read: "Bank transfer" becomes the option "bank_transfer". An empty value is null, unless the field's
+// toValue returns the JSON value for a doc.Field.Value of a field or column. It reverses [FromJSON], and also converts
+// what the rules read: "Bank transfer" becomes the option "bank_transfer". An empty value is nil, unless the field's
 // schema requires a string. Errors: Invalid.
-func ToJSON(s doc.FieldSpec, text string) (json.RawMessage, error) {
-	v, err := toValue(s, text)
-	if err != nil {
-		return nil, err
-	}
-	return encode(v), nil
-}
-
 func toValue(s doc.FieldSpec, text string) (any, error) {
 	allowed, err := summaryOf(s)
 	switch {
