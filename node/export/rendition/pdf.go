@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
@@ -19,7 +20,9 @@ func writePDF(ctx context.Context, w io.Writer, original *decode.File, d Documen
 		return Info{}, doc.Errorf(doc.Conflict, "the recognised text does not match the pages of the file: reprocess the document")
 	}
 	if engine, file := original.PDF(); engine != nil {
-		hasAttachments := len(original.Attachments) > 0 || original.Incomplete // some may have been too large to list
+		hasAttachments := len(original.Attachments) > 0 || slices.ContainsFunc(original.WarningDetails, func(w doc.Warning) bool {
+			return w.Code == doc.WarnAttachmentsOmitted || w.Code == doc.WarnAttachmentListDamaged
+		})
 		return (&sourcePDF{Document: d, engine: engine, file: file, hasAttachments: hasAttachments}).write(ctx, w)
 	}
 	info := Info{PDFA: true}
