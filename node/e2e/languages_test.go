@@ -104,6 +104,9 @@ func (c crawler) visit(path string) {
 	if err := res.Body.Close(); err != nil {
 		c.t.Error(err)
 	}
+	if strings.HasPrefix(res.Header.Get("Content-Disposition"), "attachment") {
+		return // a download has the document's own text
+	}
 	page, errParse := html.Parse(bytes.NewReader(body))
 	if err != nil || errParse != nil {
 		c.t.Fatalf("%s: %v %v", path, err, errParse)

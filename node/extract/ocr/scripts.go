@@ -201,7 +201,19 @@ func (p *page) readGroup(ctx context.Context, g scriptGroup) ([]doc.Warning, err
 		g.withhold()
 		return []doc.Warning{doc.NewWarning(doc.WarnRecogniserFailed, err.Error())}, nil
 	}
+	g.restoreCurrencySigns()
 	return g.checkExternal(), nil
+}
+
+// restoreCurrencySigns replaces the Latin letter that was read for the script's currency sign before an amount.
+func (g scriptGroup) restoreCurrencySigns() {
+	for _, l := range g.lines {
+		for i, w := range l.words {
+			if signedAmount.MatchString(w.text) {
+				l.words[i].text = g.script.RestoreCurrencySign(w.text)
+			}
+		}
+	}
 }
 
 // installedLanguages returns the configured languages in the script that the LineRecogniser can read.

@@ -62,7 +62,7 @@ func (g scriptGroup) warning(substantial bool, remedy string) []doc.Warning {
 }
 
 // signedAmount matches an amount beside a currency sign, such as ₪ or ฿, that was read as a letter.
-var signedAmount = regexp.MustCompile(`^(\pL[\d.,]+[.,]\d\d|[\d.,]+[.,]\d\d\pL)$`)
+var signedAmount = regexp.MustCompile(`^(\pL[\d.,]+[.,]\d\d|\pL\d{1,3}(,\d{3})+|[\d.,]+[.,]\d\d\pL)$`)
 
 // latinPart returns w if it is a Latin word or a number, or else the number that adjoins the script's letters in w.
 func (g scriptGroup) latinPart(l *line, w word) (word, bool) {

@@ -67,3 +67,14 @@ func HasLetterShapedPart(text string) bool {
 	parts := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 	return len(parts) > 1 && (slices.Contains(parts, "3") || slices.Contains(parts, "0"))
 }
+
+// currencySigns has, by script, a Latin letter and the currency sign for which both recognisers return it.
+var currencySigns = map[Script]struct{ letter, sign string }{Thai: {"B", "฿"}, Hangul: {"W", "₩"}}
+
+// RestoreCurrencySign returns amount with the script's currency sign in place of a leading letter that looks like it.
+func (s Script) RestoreCurrencySign(amount string) string {
+	if digits, found := strings.CutPrefix(amount, currencySigns[s].letter); found {
+		return currencySigns[s].sign + digits
+	}
+	return amount
+}

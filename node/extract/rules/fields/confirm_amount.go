@@ -48,7 +48,7 @@ func (r *reader) totalConfirmed(f doc.Field) bool {
 		return false // without review, the prepaid part would be paid again
 	}
 	return p.count() >= minTotalChecks && len(r.possibleReductions(f)) == 0 && !p.rival && !cashBack && !r.sums.ContradictsTotal(minorUnits(f)) &&
-		!r.belongsToOtherInvoice(f) && (p.taxed || !p.totalAbove && !p.largerBelow)
+		!r.belongsToOtherInvoice(f) && (p.taxed || !p.totalAbove && !p.largerBelow && !r.isTaxBase(f))
 }
 
 // crossCheckTotal collects the evidence on the page for and against f being the document's total: its label, sums
@@ -213,6 +213,9 @@ func (r *reader) sumMismatchExplained(f doc.Field) bool {
 	}
 	if r.specOf(f).Role() != doc.RoleTotal {
 		return f.Type == doc.Money && r.isRemainder(r.fieldWithRole(doc.RoleTotal), f)
+	}
+	if r.isInvoice() && f.Value == net.Value && minorUnits(tax) > 0 && !r.isIncludedTax(tax, f) {
+		return false // the line items add up to the net total, and the gross total was not read
 	}
 	_, labelled := r.labelledAmount(r.fieldIndex(f.Name), f) // require a label: amounts also add up by chance
 	return f.Confidence >= minAddedTotalConfidence && labelled && r.columnAddsUp(f)

@@ -50,3 +50,12 @@ func TestAmountDue_IsNegativeAfterAnOverpayment(t *testing.T) {
 		t.Errorf("prepaid %q, due %q", paid.Value, due.Value)
 	}
 }
+
+func TestTotal_IsNotTheNetTotalIfTheGrossIsUnreadable(t *testing.T) {
+	t.Parallel()
+	const totals = "\nClamps | | 45.00\nFitting | | 55.00\n| Total | 100.00\n| VAT 20% | 20.00\n| Amount due | l2O.OO"
+	fs := readText(t, "invoice", letterhead+"INVOICE\nInvoice No: 2026-0042\nDescription | | Amount"+totals)
+	if gross := papertest.Field(fs, "gross_total"); gross.Accepted && gross.Value != "120.00" {
+		t.Errorf("the gross total %q is accepted", gross.Value)
+	}
+}

@@ -114,6 +114,17 @@ func (r *reader) taxesByRate() (out []page.Candidate) {
 	return out
 }
 
+// isTaxBase reports whether an invoice charges its tax on total, which is then the net total. The tax must be printed
+// below total, with its rate.
+func (r *reader) isTaxBase(total doc.Field) bool {
+	_, tax, _ := r.netTaxGross()
+	at, isPrinted := r.sourceAmount(tax)
+	return r.isInvoice() && isPrinted && minorUnits(tax) > page.MaxTwin && isBelow(at, total) && !r.isIncludedTax(tax, total) &&
+		slices.ContainsFunc(r.page.CandidatesOnRow(at.Row, doc.Percent), func(rate page.Candidate) bool {
+			return taxes.IsTaxOn(rate, minorUnits(total), minorUnits(tax))
+		})
+}
+
 // isIncludedTax reports whether the extracted tax is the tax contained in total, according to the rate printed
 // next to it. An example is "incl. 19 % VAT 1.90" below a total of 11.90.
 func (r *reader) isIncludedTax(tax, total doc.Field) bool {
