@@ -12,9 +12,13 @@ import (
 var (
 	generalSubcommands = []cli.Subcommand{
 		{Usage: "ls", Summary: "show the models, policy, spending limits and warnings (default)"},
-		{Usage: "setup", Summary: "choose a provider, API key, monthly limit and what may be sent, then test and enable the model. In a script, add --send and pipe the key into the command"},
-		{Usage: "policy [TYPE.FIELD@SOURCE=LEVEL]…", Summary: "set what may be sent to external models: invoice=redacted all.iban=never all@folder=never. LEVEL is never, redacted-excerpt, redacted-crops, redacted, unredacted or images; an empty LEVEL removes the rule"},
-		{Usage: "limits [PERIOD.TYPE@SOURCE=AMOUNT]…", Summary: "set spending limits: month=10 day.receipt=0.50 month@folder=2. An empty AMOUNT removes the limit", Alias: "caps"},
+		{Usage: "setup", Summary: "choose a provider, API key, monthly limit and what may be sent, then test and enable the model. " +
+			"In a script, add --send and pipe the key into the command"},
+		{Usage: "policy [TYPE.FIELD@SOURCE=LEVEL]…", Summary: "set what may be sent to external models: " +
+			"invoice=redacted all.iban=never all@folder=never. " +
+			"LEVEL is never, redacted-excerpt, redacted-crops, redacted, unredacted or images; an empty LEVEL removes the rule"},
+		{Usage: "limits [PERIOD.TYPE@SOURCE=AMOUNT]…", Summary: "set spending limits: month=10 day.receipt=0.50 month@folder=2. " +
+			"An empty AMOUNT removes the limit", Alias: "caps"},
 		{Usage: "stop", Summary: "stop all requests on all nodes immediately"},
 		{Usage: "resume", Summary: "allow requests again after stop"},
 	}
@@ -41,7 +45,8 @@ var (
 		{Usage: "usage", Summary: "show how many documents needed a request, by type and week", Alias: "asked"},
 		{Usage: "forecast N [TYPE]", Summary: "estimate the cost of N documents"},
 		{Usage: "pages [N|all]", Summary: "set how many pages of a document a model may receive"},
-		{Usage: "defer [TYPE@SOURCE:PRIORITY=FROM-DUE]…", Summary: "defer requests to certain hours: invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule", Alias: "wait"},
+		{Usage: "defer [TYPE@SOURCE:PRIORITY=FROM-DUE]…", Summary: "defer requests to certain hours: " +
+			"invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule", Alias: "wait"},
 		{Usage: "retry", Summary: "repeat the requests that got no response because a model failed or a spending limit was reached", Alias: "again"},
 	}
 )

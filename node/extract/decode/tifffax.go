@@ -20,7 +20,8 @@ func (p *tiffPages) decodeFax(ctx context.Context, d directory, w, h int) (image
 	if d.uint(tagPhotometric) == 1 {
 		invert = " /Decode [1 0]"
 	}
-	dict := fmt.Sprintf("/Filter /CCITTFaxDecode /DecodeParms <</K 1 /EndOfLine true /Columns %d /Rows %d>> /BitsPerComponent 1 /ColorSpace /DeviceGray%s", w, h, invert)
+	dict := fmt.Sprintf("/Filter /CCITTFaxDecode /DecodeParms <</K 1 /EndOfLine true /Columns %d /Rows %d>> /BitsPerComponent 1 /ColorSpace /DeviceGray%s",
+		w, h, invert)
 	return paint(ctx, p.engine, Input{R: bytes.NewReader(packed), Size: int64(len(packed))}, dict, w, h, true)
 }
 

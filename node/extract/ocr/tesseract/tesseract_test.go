@@ -95,7 +95,10 @@ func TestFragmentsAreJoinedAsInThePlainText(t *testing.T) {
 	const out = "1\t1\t0\t0\t0\t0\t0\t0\t228\t68\t-1\t\n" +
 		"5\t1\t1\t1\t1\t1\t17\t19\t26\t32\t50\t밀\n5\t1\t1\t1\t1\t2\t54\t19\t52\t32\t75\t노을\n5\t1\t1\t1\t1\t3\t119\t19\t90\t32\t75\t제과점\n" +
 		"밀노을 제과점\n"
-	want := []ocr.ExternalWord{{Text: "밀노을", X0: 17 - margin, X1: 106 - margin, Confidence: 0.5}, {Text: "제과점", X0: 119 - margin, X1: 209 - margin, Confidence: 0.75}}
+	want := []ocr.ExternalWord{
+		{Text: "밀노을", X0: 17 - margin, X1: 106 - margin, Confidence: 0.5},
+		{Text: "제과점", X0: 119 - margin, X1: 209 - margin, Confidence: 0.75},
+	}
 	if lines, err := parseOutput(out, emptyLine, true); err != nil || !slices.Equal(lines[0].Words, want) {
 		t.Errorf("got %+v, %v", lines, err)
 	}
