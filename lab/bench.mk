@@ -40,4 +40,4 @@ bench-growth: build ## Compare a three-year-old installation with a new one (GRO
 bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure memory at 20 and 200 pages (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
 	$(call debian,ocrmypdf poppler-utils time)
-	/usr/bin/python3 lab/searchable/benchmark.py $(CURDIR)/$(BIN) $(RECTO_DATA)
+	/usr/bin/python3 lab/searchable/compare.py $(CURDIR)/$(BIN) $(RECTO_DATA)

@@ -6,21 +6,22 @@
 The layer maps the 120 features of each step of rec.onnx to Chinese characters, kana and the characters of rec.charset.txt.
 The output has three values for each step: the most likely class, its posterior, and the posterior of the space.
 """
+# make.py has no annotations.
+# mypy: allow-untyped-calls
 import unicodedata
 
+import make
 import numpy as np
 import onnx
 from onnx import TensorProto, helper, numpy_helper
 
-import make
 
-
-def wanted(char):
+def wanted(char: str) -> bool:
     """Reports whether the character is Latin, Chinese or Japanese, or a sign that their business documents use."""
     return make.wanted(char) or len(char) == 1 and (unicodedata.east_asian_width(char) in "WF" and unicodedata.category(char) != "So" or char in "〒㈱※○△▲")
 
 
-def main():
+def main() -> None:
     source = onnx.load_from_string(make.fetch(*make.RECOGNISER))
     keys = [""] + next(p.value for p in source.metadata_props if p.key == "character").split("\n") + [" "]
     keep = [i for i, k in enumerate(keys) if i == 0 or wanted(k)]

@@ -10,38 +10,38 @@ from which they are computed, the posteriors of CLASSES, and those of no capital
 import pickle
 import random
 import sys
+from typing import Any
 
 import numpy as np
 import onnx
 import torch
+import truth
 from onnx import helper, numpy_helper
+from script_lines import CAPITALS, CLASSES, FEATURES, IGNORED, RECOGNISER
 from torch import nn
 from torch.nn import functional
-
-import truth
-from script_lines import CAPITALS, CLASSES, FEATURES, IGNORED, RECOGNISER
 
 WIDTH, DILATIONS, BATCH = 96, (1, 2, 4), 32
 ZERO, SPREAD = 98, 16  # of the 8-bit features
 NECK = "p2o.pd_op.squeeze.0.0"
 
 
-class Head(nn.Module):
-    def __init__(self):
+class Head(nn.Module):  # type: ignore[misc]  # the type checker runs without torch
+    def __init__(self) -> None:
         super().__init__()
         self.first = nn.Conv2d(192, WIDTH, 2, 2)
         self.context = nn.ModuleList(nn.Conv2d(WIDTH, WIDTH, (1, 3), padding=(0, d), dilation=(1, d)) for d in DILATIONS)
         self.last = nn.Conv2d(WIDTH, len(CLASSES) + 1 + len(CAPITALS), 1)
 
-    def forward(self, x, inside):
+    def forward(self, x: torch.Tensor, inside: torch.Tensor) -> tuple[torch.Tensor, ...]:
         x = torch.relu(self.first((x.float() - ZERO) / SPREAD)) * inside
         x = functional.dropout1d(x[:, :, 0], 0.05, self.training)[:, :, None]
         for conv in self.context:
             x = x + torch.relu(conv(x)) * inside
-        return self.last(x)[:, :, 0].split([len(CLASSES), 1 + len(CAPITALS)], 1)
+        return tuple(self.last(x)[:, :, 0].split([len(CLASSES), 1 + len(CAPITALS)], 1))
 
 
-def batches(lines):
+def batches(lines: list[tuple[np.ndarray, np.ndarray]]) -> list[tuple[torch.Tensor, ...]]:
     """Returns padded batches of lines of similar widths: features, labels, and which steps lie inside a line."""
     lines, out = sorted(lines, key=lambda l: l[1].shape[1]), []
     for i in range(0, len(lines), BATCH):
@@ -56,7 +56,7 @@ def batches(lines):
     return out
 
 
-def train(lines, epochs):
+def train(lines: list[tuple[np.ndarray, np.ndarray]], epochs: int) -> Head:
     head, training, held = Head(), batches(lines[400:]), batches(lines[:400])
     optimiser = torch.optim.AdamW(head.parameters(), weight_decay=0.1)
     schedule = torch.optim.lr_scheduler.OneCycleLR(optimiser, 3e-3, total_steps=epochs * len(training), pct_start=0.15)
@@ -79,19 +79,19 @@ def train(lines, epochs):
     return head
 
 
-def export(head):
+def export(head: Head) -> bytes:
     """Returns the nodes that rec.onnx lacks, as a serialised ModelProto."""
     graph = onnx.GraphProto()
 
-    def constant(value):
+    def constant(value: np.ndarray | np.generic) -> str:
         graph.initializer.append(numpy_helper.from_array(np.asarray(value), f"head.c{len(graph.initializer)}"))
-        return graph.initializer[-1].name
+        return str(graph.initializer[-1].name)
 
-    def node(op, *inputs, name=None, **attributes):
+    def node(op: str, *inputs: str, name: str | None = None, **attributes: Any) -> str:
         graph.node.append(helper.make_node(op, inputs, [name or f"head.n{len(graph.node)}"], **attributes))
-        return graph.node[-1].output[0]
+        return str(graph.node[-1].output[0])
 
-    def conv(x, layer, rows=slice(None)):
+    def conv(x: str, layer: nn.Conv2d, rows: slice = slice(None)) -> str:
         weight, bias = (constant(p.detach().numpy()[rows]) for p in (layer.weight, layer.bias))
         return node("Conv", x, weight, bias, strides=layer.stride, dilations=layer.dilation, pads=layer.padding * 2)
 
@@ -105,7 +105,7 @@ def export(head):
         outputs.append(node("Softmax", node("Transpose", logits, perm=[0, 2, 1]), axis=2))
     node("Concat", "fetch_name_0", node("Transpose", NECK, perm=[0, 2, 1]), *outputs, name="steps", axis=2)
     graph.output.append(helper.make_tensor_value_info("steps", onnx.TensorProto.FLOAT, None))
-    return onnx.ModelProto(graph=graph).SerializeToString()
+    return bytes(onnx.ModelProto(graph=graph).SerializeToString())
 
 
 if __name__ == "__main__":

@@ -7,6 +7,8 @@ The words come from the translations in /usr/share/locale. The fonts are those o
 .work/script-fonts, and Noto. Each step of the recogniser gets two labels: the script of the word at that position, and
 the Greek or Cyrillic capital there if it does not look like a Latin one.
 """
+# render.py and truth.py have no annotations.
+# mypy: allow-untyped-calls
 import gettext
 import glob
 import pickle
@@ -14,25 +16,28 @@ import random
 import string
 import sys
 import unicodedata
+from collections.abc import Iterator
 
 import cv2
 import numpy as np
 import onnx
 import onnxruntime
-from fontTools.ttLib import TTFont
-from PIL import Image, ImageDraw
-
 import render
 import truth
+from fontTools.ttLib import TTFont
+from PIL import Image, ImageDraw
 
 RECOGNISER = truth.ROOT / "embedded" / "onnx" / "models" / "rec.onnx"
 FEATURES = "Add.125_QuantizeLinear_Output"  # 1×192×2×(W/4)
 
 # node/extract/ocr/head.go lists the same classes in the same order. Digits, punctuation and paper count as Latin.
-CLASSES = "Latin Han Greek Cyrillic Hangul Thai Hebrew Arabic Vietnamese Other ArabicDigits UpsideDown".split()
+CLASSES = ["Latin", "Han", "Greek", "Cyrillic", "Hangul", "Thai", "Hebrew", "Arabic", "Vietnamese", "Other", "ArabicDigits", "UpsideDown"]
 CAPITALS = "ΓΔΘΛΞΠΣΦΨΩБДЖИЙЦЧШЩЪЫЬЭЮЯЛ"
 SAME_SHAPE = {"Г": "Γ", "П": "Π", "Ф": "Φ"}
 IGNORED = -100
+
+Font = tuple[str, frozenset[str]]  # the path and the characters
+Labelled = tuple[np.ndarray, np.ndarray]  # an image and the labels of its columns
 
 # script: share of the lines, locales, prefixes of the Unicode names of its letters
 SCRIPTS = {
@@ -46,7 +51,7 @@ SCRIPTS = {
     "Arabic": (9, "ar fa", ("ARABIC",)),
     "Vietnamese": (8, "vi", ("LATIN",)),
     "Other": (10, "hi hi ka ta hy bn te kn ml gu km si",
-              tuple("DEVANAGARI GEORGIAN TAMIL ARMENIAN BENGALI TELUGU KANNADA MALAYALAM GUJARATI KHMER SINHALA".split())),
+              ("DEVANAGARI", "GEORGIAN", "TAMIL", "ARMENIAN", "BENGALI", "TELUGU", "KANNADA", "MALAYALAM", "GUJARATI", "KHMER", "SINHALA")),
 }
 ALPHABETS = {"Latin": string.ascii_uppercase, "Greek": "ΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩ", "Cyrillic": "АБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯ"}
 LOOKALIKES = set("ΑΒΕΖΗΙΚΜΝΟΡΤΥΧονАВЕЗКМНОРСТУХІЈЅаеорсухіјѕ")
@@ -54,21 +59,21 @@ TEST_FONTS = ("DejaVu", "Liberation", "Garuda", "Naskh", "Nanum", "IPA", "wqy") 
 UNFIT = render.UNFIT + ("Nastaliq", "Rashi", "Thin", "Hairline", "_sample", "upper", "csur", "Pilgi", "KtavYad", "Stam", "Colored")
 
 
-def vocabulary(locale, prefixes):
+def vocabulary(locale: str, prefixes: tuple[str, ...]) -> list[str]:
     """Returns the words of a locale's translations that consist of letters of the script."""
-    found = set()
+    found: set[str] = set()
     for path in sorted(glob.glob(f"/usr/share/locale/{locale}/LC_MESSAGES/*.mo")):
         if "iso_639" in path or "iso_3166-2" in path or "iso_3166_2" in path:  # names in foreign spellings
             continue
         try:
             with open(path, "rb") as f:
-                found.update(w for text in gettext.GNUTranslations(f)._catalog.values() for w in text.split())
+                found.update(w for text in gettext.GNUTranslations(f)._catalog.values() for w in text.split())  # type: ignore[attr-defined]
         except (OSError, ValueError, IndexError, LookupError):
             continue
     return sorted(w for w in found if len(w) <= 16 and all(unicodedata.name(c, "").startswith(prefixes) for c in w))
 
 
-def load_fonts():
+def load_fonts() -> list[Font]:
     """Returns the path and the characters of each font."""
     paths = glob.glob(f"{truth.WORK}/script-fonts/**/*.[to]t[fc]", recursive=True)
     paths += glob.glob("/usr/share/fonts/*/noto/*.tt[fc]") + glob.glob("/usr/share/fonts/opentype/urw-base35/*.otf")
@@ -77,7 +82,7 @@ def load_fonts():
     return [(p, frozenset(map(chr, TTFont(p, lazy=True, fontNumber=0).getBestCmap() or {}))) for p in fit]
 
 
-def label(word, script):
+def label(word: str, script: str) -> int:
     """Returns the class of a word of the script's vocabulary."""
     if script == "Vietnamese" and not any("\u1ea0" <= c <= "\u1ef9" or c in "ơưƠƯ" for c in word):
         return 0 if word.isascii() else IGNORED
@@ -89,19 +94,19 @@ def label(word, script):
 class Lines(render.Lines):
     """Lines mixes words of one script with numbers, identifiers and Latin words."""
 
-    def __init__(self, seed):
+    def __init__(self, seed: int) -> None:
         self.r, self.np, self.loaded = random.Random(seed), np.random.default_rng(seed), {}
         self.fonts = load_fonts()
         self.words = {l: vocabulary(l, prefixes) for _, locales, prefixes in SCRIPTS.values() for l in locales.split()}
         self.latin = [f for f in self.fonts if render.NEEDED <= f[1]]
 
-    def number(self):
+    def number(self) -> str:
         r = self.r
         amount = f"{r.uniform(0, 10 ** r.randint(1, 5)):,.2f}"
         return r.choice([amount, amount.translate(str.maketrans(",.", ".,")), str(r.randrange(10 ** r.randint(1, 11))), f"{r.randint(1, 25)}%",
                          r.choice("./-").join([f"{r.randint(1, 28):02}", f"{r.randint(1, 12):02}", str(r.randint(2000, 2040))])])
 
-    def token(self, script, locale, upper):
+    def token(self, script: str, locale: str, upper: bool) -> tuple[str, int]:
         """Returns a word and its class."""
         r, k = self.r, self.r.random()
         if script == "Arabic" and k < 0.3:
@@ -124,7 +129,7 @@ class Lines(render.Lines):
             word = word.capitalize()
         return word + r.choice([""] * 8 + [":", ",", "."]), label(word, script)
 
-    def __call__(self):
+    def __call__(self) -> Labelled:
         """Returns a strip, and the two labels of each of its columns."""
         r = self.r
         script = r.choices(list(SCRIPTS), [s[0] for s in SCRIPTS.values()])[0]
@@ -146,7 +151,7 @@ class Lines(render.Lines):
         strip = self.strip(spoilt, at.min(0), at.max(0) + 1, size, clean)
         return self.sheet(strip) if clean else self.paper(strip), labels[:, source]
 
-    def compose(self, tokens, main, size, unspaced):
+    def compose(self, tokens: list[tuple[str, int]], main: Font, size: int, unspaced: bool) -> Labelled:
         """Draws the tokens side by side, and returns their coverage and the labels of its columns."""
         image, labels, x = Image.new("L", (70 * size, 4 * size), 0), np.zeros((2, 70 * size), np.int8), float(size)
         fallback, draw = self.r.choice(self.latin), ImageDraw.Draw(image)
@@ -166,7 +171,7 @@ class Lines(render.Lines):
         return np.asarray(image, np.float32)[:, :int(x) + size] / 255, labels
 
 
-def receipt_lines(r):
+def receipt_lines(r: random.Random) -> Iterator[Labelled]:
     """Yields real Latin lines, from the SROIE receipts of the training vendors."""
     rows = [row for row in truth.labels("sroie") if truth.fold(row["vendor"]) not in truth.HELD]
     while True:
@@ -181,7 +186,7 @@ def receipt_lines(r):
                 yield cv2.resize(crop, (width, 48), interpolation=cv2.INTER_AREA)[:, :400], np.zeros((2, min(width, 400)), np.int8)
 
 
-def snug(strip):
+def snug(strip: np.ndarray) -> np.ndarray:
     """Returns the rows that the recogniser sees, approximately as node/extract/ocr/band.go selects them."""
     _, ink = cv2.threshold(cv2.cvtColor(strip, cv2.COLOR_BGR2GRAY), 0, 1, cv2.THRESH_BINARY_INV + cv2.THRESH_OTSU)
     rows = np.flatnonzero((ink if ink.mean() <= 0.5 else 1 - ink).sum(1) >= 2)
@@ -192,7 +197,7 @@ def snug(strip):
     return cv2.resize(strip[top:bottom], (strip.shape[1], 32)).transpose(2, 0, 1)[None].astype(np.float32) / 127.5 - 1
 
 
-def main(count, seed):
+def main(count: int, seed: int) -> None:
     cv2.setNumThreads(1)
     model = onnx.load(RECOGNISER)
     model.graph.output.append(onnx.helper.make_tensor_value_info(FEATURES, onnx.TensorProto.UINT8, [1, 192, 2, "w"]))

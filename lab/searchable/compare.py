@@ -1,6 +1,6 @@
 """Compares Recto's searchable PDFs with those of OCRmyPDF, and measures Recto's memory for long scans.
 
-Usage: benchmark.py RECTO DATA [compare] [memory]. DATA is the folder of the labelled data sets.
+Usage: compare.py RECTO DATA [compare] [memory]. DATA is the folder of the labelled data sets.
 """
 
 import collections
