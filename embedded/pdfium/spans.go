@@ -16,7 +16,7 @@ const maxSpanBytes = 1 << 12
 type span struct {
 	text   []rune
 	box    Rect    // around the ink of all objects
-	x, y   float64 // origin of the widest object, which is no diacritic
+	x, y   float64 // origin of the widest object, which is not a diacritic
 	widest float64
 	used   bool
 }

@@ -13,7 +13,7 @@ const (
 	Duplicate          Reason = "duplicate"         // the export already books the same invoice
 	NotPayable         Reason = "not_payable"       // a pro forma invoice, or a type code that requests no payment
 	NoAmount           Reason = "amount"            // no gross amount
-	Precision          Reason = "precision"         // the total is no whole number of cents
+	Precision          Reason = "precision"         // the total is not a whole number of cents
 	TotalsDiffer       Reason = "totals"            // net and tax do not add up to the total
 	Correction         Reason = "correction"        // a correction that cannot be matched with the invoice that it replaces
 	Replaced           Reason = "replaced"          // a correction takes its place

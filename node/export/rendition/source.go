@@ -81,7 +81,7 @@ func explainPDFError(ctx context.Context, err error) error {
 	return doc.Unreadable(doc.DetailDamaged, damagedMessage, err)
 }
 
-// findScans sets s.scans. A page that OCR has read is no scan if its visible text already holds most of the words.
+// findScans sets s.scans. A page that OCR has read is not a scan if its visible text already holds most of the words.
 func (s *sourcePDF) findScans(ctx context.Context) error {
 	s.scans = map[int]scan{}
 	for i, page := range s.Reading.Pages {

@@ -42,7 +42,7 @@ func prepareWords(words []doc.Word) (level []doc.Word, vertical [][]doc.Word) {
 var (
 	// triangle matches the minus sign of Japanese accounting before an amount: ▲1,200.
 	triangle = pattern.New(`(^|[^\d])[▲△]([¥₩\\]?\d[\d,]*(?:[^\d.,%]|$))`)
-	// closingDash matches the dash that closes an amount against additions, and is no minus sign: ¥12,000-.
+	// closingDash matches the dash that closes an amount against additions, and is not a minus sign: ¥12,000-.
 	closingDash = pattern.New(`([¥₩\\]\d[\d,]*)\.?[-−ー―–—‐]$`)
 	// gluedMark matches the word for a number directly before the number: No.4711.
 	gluedMark = pattern.New(`^(?:N[Oo]\.?|№)[A-Z-]*\d`)

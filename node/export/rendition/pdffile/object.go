@@ -1,6 +1,6 @@
 // Package pdffile writes PDF files, and reads the objects of files that PDFium has written.
 //
-// It is no general PDF parser: PDFium decrypts and repairs an untrusted file in its sandbox, and writes a copy with a
+// It is not a general PDF parser: PDFium decrypts and repairs an untrusted file in its sandbox, and writes a copy with a
 // uniform syntax. Only content streams keep the syntax of their producer.
 package pdffile
 

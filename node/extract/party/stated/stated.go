@@ -24,7 +24,7 @@ type Finder struct {
 	// Labels finds the address labels, and Role returns the party that such a label denotes.
 	Labels *page.LabelIndex
 	Role   func(page.LabelMatch) doc.Party
-	// Trim returns the name with which a text begins, or false if the text is no name.
+	// Trim returns the name with which a text begins, or false if the text is not a name.
 	Trim func(layout.Piece) (layout.Piece, bool)
 	// IsCompany reports whether a name has a legal form.
 	IsCompany func(string) bool
