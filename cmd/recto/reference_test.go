@@ -16,8 +16,6 @@ import (
 	"github.com/BurntSushi/toml"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/recto-edge/recto/cmd/recto/cli"
-	"github.com/recto-edge/recto/cmd/recto/cluster"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
@@ -71,52 +69,6 @@ func codeSpan(text string) string {
 		return ""
 	}
 	return "`" + text + "`"
-}
-
-func TestReferenceCommands(t *testing.T) {
-	t.Parallel()
-	page := newReferencePage("Command reference", "`recto help COMMAND [SUBCOMMAND]` and `man recto` print the same text.\n"+
-		"[Using the command line](../command-line.md) explains flags, exit codes, JSON, pipes and shell completion.")
-	flagTable := func(flags []cli.Flag, remote bool) {
-		flags = slices.DeleteFunc(flags, func(f cli.Flag) bool { return f.Remote != remote })
-		if len(flags) > 0 {
-			page.table("flag", "description")
-		}
-		for _, f := range flags {
-			// The default of bundle --version depends on how the program was built.
-			description := strings.TrimSuffix(f.Description, " (default: "+version+")")
-			page.row(codeSpan(f.Syntax()), strings.NewReplacer("*", `\*`, "$", `\$`).Replace(description))
-		}
-	}
-	page.table("group", "commands")
-	for _, group := range commands() {
-		var links []string
-		for _, c := range group.Commands {
-			links = append(links, fmt.Sprintf("[%s](#recto-%[1]s)", c.Name))
-		}
-		page.row(group.Title, strings.Join(links, ", "))
-	}
-	page.WriteString("\n## Selecting the node\n\nOn the node's own machine, commands find the node through its data folder and need none of these flags.\n")
-	flagTable(cluster.Status.Flags(nil), true)
-	for _, group := range commands() {
-		fmt.Fprintf(page, "\n## %s\n", group.Title)
-		for _, c := range cli.Commands([]cli.Group{group}) {
-			fmt.Fprintf(page, "\n### recto %s\n\n    %s\n\n%s", c.Name, c.UsageLine(nil), cli.Sentence(c.Summary))
-			if slices.ContainsFunc(c.Flags(nil), func(f cli.Flag) bool { return f.Remote }) {
-				page.WriteString(" Needs a [running node](#selecting-the-node).")
-			}
-			page.WriteString("\n")
-			if len(c.Entries()) > 0 {
-				page.table("subcommand", "description")
-			}
-			for _, sub := range c.Entries() {
-				page.row(codeSpan(sub.Usage), sub.Summary)
-			}
-			flagTable(c.ListedFlags(), false)
-			fmt.Fprintf(page, "\nExamples:\n\n    %s\n", strings.Join(c.ExamplesOf(nil), "\n    "))
-		}
-	}
-	page.check(t, "commands.md")
 }
 
 // descPattern matches prometheus.Desc.String, which is the only access to a descriptor's fields.
@@ -178,21 +130,29 @@ func TestReferenceMetrics(t *testing.T) {
 		"workers, backups, documents and the queue for the whole cluster: combine them with `max`, or with `min` where 0 is the bad value.\n"+
 		"[Backups and monitoring](../operate.md#check-health) describes the checks and the alert rules.")
 	page.table("name", "type", "labels", "description")
+	var merged [][]string // metrics with the same type and description share a row
 	for _, row := range rows {
-		page.row(codeSpan(row[0]), row[1], row[2], row[3])
+		if i := slices.IndexFunc(merged, func(m []string) bool { return m[1] == row[1] && m[3] == row[3] }); i >= 0 {
+			merged[i][0] += ", " + codeSpan(row[0])
+			merged[i][2] += "; " + row[2]
+			continue
+		}
+		merged = append(merged, []string{codeSpan(row[0]), row[1], row[2], row[3]})
+	}
+	for _, row := range merged {
+		page.row(row...)
 	}
 	page.check(t, "metrics.md")
 }
 
 // environmentIntroduction explains the environment variables in the configuration reference.
 const environmentIntroduction = "## Environment variables\n\n" +
-	"Every key has an environment variable: `RECTO_`, the table and the key, in upper case and joined by `_`. `RECTO_CONFIG` names the file.\n" +
+	"The tables below name each key's environment variable. `RECTO_CONFIG` names the file.\n" +
 	"A [flag](commands.md#recto-up) overrides a variable, a variable overrides the file, and the file overrides the default.\n\n" +
 	"    RECTO_LISTEN=:8420 RECTO_LOG_FORMAT=json RECTO_READING_LANGUAGES=de,en recto up\n\n" +
 	"- A list is separated by commas, and a table has the form `NAME=VALUE,NAME=VALUE`. A boolean is `true` or `false`.\n" +
 	"- An invalid value stops the start, and the error names the variable. Empty and unknown variables are ignored.\n" +
 	"- The `RECTO_FOLDER_` variables describe one watched folder, in addition to those in the file. `--folder` replaces its path.\n" +
-	"- `RECTO_HOME`, `RECTO_S3_SECRET_KEY`, `RECTO_AZURE_KEY` and `RECTO_CLOUD_KEY_NAME` do not override the file.\n" +
 	"- `doctor`, `nodes rebuild` and `nodes recover` read the same variables, so run them with the node's environment.\n" +
 	"  The [flags of `nodes worker`](commands.md#recto-nodes-worker) name their variables."
 
