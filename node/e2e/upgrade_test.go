@@ -38,6 +38,7 @@ func TestUpgrade(t *testing.T) {
 		n.checkContents()
 		n.checkCredentials()
 		n.checkWorkContinues()
+		n.checkSchemaAndDeferredReview()
 	})
 }
 
@@ -58,6 +59,7 @@ func TestUpgrade_Rebuild(t *testing.T) {
 		n.ready()
 		n.checkContents()
 		n.checkWorkContinues()
+		n.checkSchemaAndDeferredReview()
 	})
 }
 
@@ -207,5 +209,28 @@ func (n upgradedNode) checkWorkContinues() {
 		if r := n.review(n.Documents[name], approval); r.State != doc.StateDone {
 			n.t.Errorf("after its approval, %s is %s with the reasons %v", name, r.State, r.ReviewReasons)
 		}
+	}
+}
+
+// checkSchemaAndDeferredReview checks that a stored JSON Schema still shapes corrections, and that a deferred review
+// can be completed. The folder of 0.10.0 has neither.
+func (n upgradedNode) checkSchemaAndDeferredReview() {
+	lease, recorded := n.Documents["review-lease.txt"]
+	if !recorded {
+		return
+	}
+	var data any
+	if err := json.Unmarshal(n.review(lease, `{"approve":true,"fields":{"rent":"900"}}`).Data, &data); err != nil {
+		n.t.Fatalf("the corrected lease has no data: %v", err)
+	}
+	for _, loss := range findLosses("data", map[string]any{"rent": 900.0, "petsAllowed": false, "keys": map[string]any{"door": 2.0}}, data) {
+		n.t.Error(loss)
+	}
+	ticket := n.Documents["done-ticket-deferred.pdf"]
+	if r := n.record(ticket); !r.IsReviewDeferred() {
+		n.t.Error("the ticket that was delivered before its review has lost that mark")
+	}
+	if r := n.review(ticket, `{"approve":true}`); r.IsReviewDeferred() {
+		n.t.Error("after its approval, the ticket is still marked as delivered before its review")
 	}
 }

@@ -5,6 +5,7 @@ Usage: record.py RECTO
 
 The result is VERSION.tar.gz beside this script. It contains the folder data, the file manifest.json with the API
 responses of the release, and two documents that the node has not seen. All documents and secrets are made up.
+The language model, the webhook and the bucket are switched off before the node stops, so the test contacts no server.
 """
 
 import gzip
@@ -16,8 +17,11 @@ import subprocess
 import sys
 import tarfile
 import tempfile
+import threading
 import time
+import urllib.parse
 import urllib.request
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
@@ -37,9 +41,32 @@ TEMPLATE = {"name": "Ledger", "type": "invoice", "format": "csv", "columns": [
     {"heading": "Number", "source": "field.invoice_number"},
     {"heading": "Total", "source": "field.gross_total"},
 ]}
+LEASE_SCHEMA = {"title": "Lease", "type": "object", "required": ["tenant", "rent"], "properties": {
+    "tenant": {"type": "object", "properties": {"name": {"type": "string"}}},
+    "rent": {"type": "number"},
+    "petsAllowed": {"type": "boolean"},
+    "guarantor": {"type": ["string", "null"]},
+    "rooms": {"type": "array", "items": {"type": "object", "properties": {"name": {"type": "string"}, "area": {"type": "number"}}}},
+    "keys": {"type": "object", "additionalProperties": {"type": "integer"}},
+}}
+LEASE = "Lease\n\nTenant: Berta Brook\nRent: 850\nNo pets may be kept.\nThe tenant receives 2 door keys.\n\nRoom     Area\nKitchen  12\nBedroom  18\n"
+# The fake model's answers about LEASE, by field name.
+LEASE_ANSWERS = {
+    "tenant_name": {"printed": "Berta Brook", "value": "Berta Brook"},
+    "rent": {"printed": "850", "value": 850},
+    "pets_allowed": {"printed": "No pets may be kept.", "value": False},
+    "guarantor": {"printed": "", "value": None},
+    "rooms": [{"name": "Kitchen", "area": 12}, {"name": "Bedroom", "area": 18}],
+    "keys": {"printed": "2 door keys", "value": {"_entries": [{"key": "door", "value": 2}]}},
+}
+DATEV_SETTINGS = {"consultant": "1001", "client": "1", "year": "2026-01-01", "expense": "3400"}
 # The responses that are recorded beside those about each document.
 PATHS = ("documents", "types/ticket", "types/ticket/changes", "suppliers", "companies", "retention", "users", "api-keys",
-         "export/batches", "export/batches/1", "export/templates/ledger")
+         "export/batches", "export/templates/ledger", "types/lease", "egress")
+# Responses of which only these members are recorded, because the others depend on the time or are advice.
+SETTINGS = {"llm": ("settings",), "types/ticket/targets": ("targets",), "buckets": ("name", "setting"),
+            "webhooks": ("name", "url", "states", "types", "private", "paused")}
+BATCHES = 4
 
 
 def pdf(*pages: list[Line]) -> bytes:
@@ -88,6 +115,35 @@ def ticket(day: int) -> list[Line]:
     return lines
 
 
+class FakeServer(BaseHTTPRequestHandler):
+    """FakeServer acts as a language model and as the receiver of a webhook. It refuses requests for a bucket."""
+
+    def do_POST(self) -> None:
+        request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if self.path == "/webhook":
+            self.respond(200, {})
+            return
+        answer: object = {"gross_total": "1.487,50"}  # the connection test
+        if "Berta Brook" in json.dumps(request):
+            answer = {"kind": "lease", "fields": LEASE_ANSWERS, "further_documents": []}
+        self.respond(200, {"choices": [{"message": {"role": "assistant", "content": json.dumps(answer)}, "finish_reason": "stop"}],
+                           "usage": {"prompt_tokens": 900, "completion_tokens": 90}})
+
+    def do_GET(self) -> None:
+        self.respond(403, {})
+
+    do_HEAD = do_PUT = do_DELETE = do_GET
+
+    def respond(self, status: int, body: object) -> None:
+        self.send_response(status)
+        self.send_header("Content-Type", "application/json")
+        self.end_headers()
+        self.wfile.write(json.dumps(body).encode())
+
+    def log_message(self, *_: object) -> None:
+        pass
+
+
 class Node:
     """Node runs the release on a data folder."""
 
@@ -100,7 +156,7 @@ class Node:
                                         stdout=subprocess.DEVNULL)
 
     def await_ready(self) -> None:
-        while subprocess.run([self.binary, "ready", "--url", self.url], capture_output=True, check=False).returncode != 0:
+        while subprocess.run([self.binary, "nodes", "ready", "--url", self.url], capture_output=True, check=False).returncode != 0:
             if self.process.poll() is not None:
                 sys.exit("the node did not start")
             time.sleep(1)
@@ -114,9 +170,11 @@ class Node:
 
     def request(self, path: str, body: object = None) -> bytes:
         """Sends a GET request to the API, or a POST request if there is a body."""
+        return self.send(f"/api/v1/{path}", None if body is None else json.dumps(body).encode(), "application/json")
+
+    def send(self, path: str, body: bytes | None, content_type: str) -> bytes:
         key = json.loads((self.data / "local.json").read_text())["key"]
-        request = urllib.request.Request(f"{self.url}/api/v1/{path}", None if body is None else json.dumps(body).encode(),
-                                         {"Authorization": "Bearer " + key, "Content-Type": "application/json"})
+        request = urllib.request.Request(self.url + path, body, {"Authorization": "Bearer " + key, "Content-Type": content_type})
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as response:
             return bytes(response.read())
 
@@ -151,35 +209,72 @@ def add_invoices(node: Node) -> None:
     # Releases differ in whether these two finish. An upgrade must not change the outcome.
     node.submit("any-damaged.pdf", truncated(invoice(11), invoice(12)))
     node.run("review", node.submit("any-edited-copy.pdf", pdf([*invoice(13), (17, 300, 620, "KOPIE")])), "buyer_city=Kassel")
-    node.run("templates", "put", "-", stdin=json.dumps(TEMPLATE).encode())
-    node.run("batches", "create", "--template", "Ledger", str(node.data.parent / "batch.csv"))
 
 
 def add_tickets(node: Node) -> None:
-    node.run("types", "put", "-", stdin=json.dumps(TICKET_TYPE).encode())
+    node.run("types", "add", "-", stdin=json.dumps(TICKET_TYPE).encode())
     for day in (13, 14, 15):
         node.run("review", node.submit(f"done-ticket-{day}.pdf", pdf(ticket(day)), "--type", "ticket"), "--approve")
     node.submit("done-ticket-straight-through.pdf", pdf(ticket(16)), "--type", "ticket")
     changed = [(size, x, y, words.replace("Net weight", "Gross weight")) for size, x, y, words in ticket(17)]
     node.submit("review-layout-change.pdf", pdf([*changed, (11, 60, 570, "Tare is not deducted from this load")]), "--type", "ticket")
+    node.run("learning", "targets", "ticket", "--review", "afterwards")
+    node.submit("done-ticket-deferred.pdf", pdf([*ticket(19), (11, 60, 570, "Delivered to the northern gate")]), "--type", "ticket")
     node.run("retention", "set", "ticket", "30")
+
+
+def add_batches(node: Node) -> None:
+    node.run("export", "templates", "add", "-", stdin=json.dumps(TEMPLATE).encode())
+    node.send("/datev", urllib.parse.urlencode(DATEV_SETTINGS).encode(), "application/x-www-form-urlencoded")
+    for i, flags in enumerate((("--template", "Ledger"), ("--template", "quickbooks"), ("--type", "ticket"), ("--format", "datev"))):
+        node.run("export", "batches", "create", *flags, "--issued-from", "2026-01-01", str(node.data.parent / f"batch-{i}.csv"))
+
+
+def add_lease(node: Node, server: str) -> None:
+    """Adds a type from a JSON Schema, and a text file that a language model reads."""
+    node.run("types", "add", "-", "--name", "lease", stdin=json.dumps(LEASE_SCHEMA).encode())
+    node.run("llm", "setup", "--lan", "--endpoint", server + "/v1", "--model", "fake", "--confirms", "--send", "unredacted", "--pages", "50")
+    node.run("llm", "policy", "invoice=redacted", "ticket=redacted-excerpt", "identity=never")
+    node.run("llm", "limits", "month=10", "day.receipt=0.50")
+    node.submit("review-lease.txt", LEASE.encode(), "--type", "lease")
+    node.run("llm", "models", "off", node.run("llm", "ls")["settings"]["providers"][0]["name"])
+
+
+def add_connections(node: Node, server: str) -> None:
+    node.run("connect", "webhook", "add", "erp", server + "/webhook", "--type", "invoice", "--state", "done", "--private", "127.0.0.1")
+    node.run("connect", "webhook", "pause", "erp")
+    node.run("connect", "bucket", "add", "scans", server + "/inbox/scans/", "--kind", "s3", "--region", "test", "--access-key", "recto",
+             "--secret", "-", "--result-pdf", "--anyway", stdin=b"made-up secret")
+    node.run("connect", "bucket", "pause", "scans")
+
+
+def select(response: Any, members: tuple[str, ...]) -> object:
+    """Returns the named members of an object, or of each object in a list."""
+    if isinstance(response, list):
+        return [select(item, members) for item in response]
+    return {name: response[name] for name in members}
 
 
 def describe(node: Node, key: str) -> dict[str, object]:
     """Returns the manifest. It exits if a document is not in the state that its name promises."""
-    paths, files = list(PATHS), ["export/batches/1/file"]
+    batches = [f"export/batches/{number}" for number in range(1, BATCHES + 1)]
+    paths, files = [*PATHS, *batches], [batch + "/file" for batch in batches]
     for name, document in node.documents.items():
         record = json.loads(node.request(f"documents/{document}"))
         print(name, record["state"], *(reason["code"] for reason in record.get("review_reasons", [])))
         if not name.startswith((record["state"], "any")):
             sys.exit(f"{name} is in the state {record['state']}: adapt the document to this release")
+        if record.get("data_problems"):
+            sys.exit(f"{name} does not match its schema: {record['data_problems']}")
         paths.append(f"documents/{document}")
         if record["state"] != "erased":
             paths += [f"documents/{document}/revisions", f"documents/{document}/exports"]
             files.append(f"documents/{document}/original")
+    responses = {path: json.loads(node.request(path)) for path in paths}
+    responses |= {path: select(json.loads(node.request(path)), members) for path, members in SETTINGS.items()}
     return {
         "user": "anna", "password": PASSWORD, "key": key, "documents": node.documents,
-        "responses": {path: json.loads(node.request(path)) for path in paths},
+        "responses": responses,
         "files": {path: hashlib.sha256(node.request(path)).hexdigest() for path in files},
         "audit_events": json.loads(node.request("audit?limit=100"))["deeds"],
     }
@@ -198,13 +293,18 @@ def main() -> None:
         sys.exit(f"{target} exists, and the folder of a release is never replaced")
     with tempfile.TemporaryDirectory() as temporary:
         folder = Path(temporary)
+        server = ThreadingHTTPServer(("127.0.0.1", 0), FakeServer)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
         node = Node(binary, folder / "data")
         try:
             node.await_ready()
             node.request("users", {"name": "anna", "role": "reviewer", "password": PASSWORD})
-            key = node.run("keys", "create", "erp", "--role", "reader", "--types", "invoice")["secret"]
+            key = node.run("keys", "add", "erp", "--role", "reader", "--types", "invoice")["secret"]
+            add_lease(node, f"http://127.0.0.1:{server.server_port}")
             add_invoices(node)
             add_tickets(node)
+            add_batches(node)
+            add_connections(node, f"http://127.0.0.1:{server.server_port}")
             time.sleep(10)  # learning and the supplier statistics follow in the background
             (folder / "manifest.json").write_text(json.dumps(describe(node, key)))
         finally:
