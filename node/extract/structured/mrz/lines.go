@@ -14,6 +14,15 @@ type textLine struct {
 	text       string // of A-Z, 0-9 and < only
 	box        doc.Box
 	confidence float64 // mean of its words
+	hasSign    bool    // a filler was read as one of fillerSigns, not only as a small letter or a bracket
+}
+
+// fillerSigns are the characters that OCR returns for fillers and that ordinary text rarely has.
+const fillerSigns = "<«≪《‹〈＜≤⟨≺˂ᐸ≲"
+
+// hasDoubleFiller reports whether l has two fillers in a row that are not just small letters, as in "Price" or "Check".
+func (l textLine) hasDoubleFiller() bool {
+	return l.hasSign && strings.Contains(l.text, "<<") || strings.Contains(l.text, "<<<<")
 }
 
 // maxCandidates bounds what is tried on one page: a zone has three lines at
@@ -78,6 +87,7 @@ func asZone(words []doc.Word) (textLine, bool) {
 		clean, n := clean(w.Text)
 		text.WriteString(clean)
 		odd += n
+		l.hasSign = l.hasSign || strings.ContainsAny(w.Text, fillerSigns)
 		l.box = l.box.Union(w.Box)
 		l.confidence += w.Confidence / float64(len(words))
 	}

@@ -97,7 +97,7 @@ func Band(p doc.Page) (doc.Box, bool) {
 			height = max(height, l.box.H())
 		}
 	}
-	if !slices.ContainsFunc(lines, func(l textLine) bool { return strings.Contains(l.text, "<<") }) {
+	if !slices.ContainsFunc(lines, textLine.hasDoubleFiller) {
 		return doc.Box{}, false
 	}
 	side := max(band.W()/12, 2*height) // runs of fillers at the end are easily lost

@@ -173,6 +173,12 @@ func TestBand(t *testing.T) {
 	if _, ok := Band(printed("AEON CO (M) BHD (126926-H) KUALA LUMPUR")); ok {
 		t.Error("a band around a name with brackets")
 	}
+	if _, ok := Band(printed("Check No 20180115 TABLE 0412 PAX 2", "Receipt 000112233445566778 POS 01")); ok {
+		t.Error("a band around words with small letters that resemble fillers")
+	}
+	if _, ok := Band(printed("PcUTOERIKSSONkcANNAcMARIAcccckccc")); !ok {
+		t.Error("no band around a zone whose fillers were all read as small letters")
+	}
 }
 
 func TestDates(t *testing.T) {
