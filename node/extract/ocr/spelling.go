@@ -54,8 +54,9 @@ type followers struct{ all, kinds float64 }
 // newSpelling reads what lab/models/spelling.py counted: a line has order letters and
 // how often they stand in a row.
 func newSpelling(counted string) (*spelling, error) {
-	s := &spelling{seen: map[gram]float64{}, after: map[gram]followers{}}
-	for i, line := range strings.Split(strings.TrimSuffix(counted, "\n"), "\n") {
+	lines := strings.Split(strings.TrimSuffix(counted, "\n"), "\n")
+	counts := make(map[gram]float64, len(lines))
+	for i, line := range lines {
 		var g gram
 		rest := line
 		for range order {
@@ -66,16 +67,17 @@ func newSpelling(counted string) (*spelling, error) {
 		if err != nil {
 			return nil, fmt.Errorf("line %d of the spelling model: %w", i+1, err)
 		}
-		for k := 1; k <= order; k++ {
-			part := g.last(k)
+		counts[g] += float64(n)
+	}
+	s := &spelling{seen: make(map[gram]float64, 2*len(lines)), after: make(map[gram]followers, len(lines))}
+	for k := order; k > 0; k-- { // counts holds the sequences of k letters
+		shorter := make(map[gram]float64, len(counts)/2)
+		for g, n := range counts {
 			before := s.after[g.before(k-1)]
-			if s.seen[part] == 0 {
-				before.kinds++
-			}
-			before.all += float64(n)
-			s.seen[part] += float64(n)
-			s.after[g.before(k-1)] = before
+			s.seen[g], s.after[g.before(k-1)] = n, followers{all: before.all + n, kinds: before.kinds + 1}
+			shorter[g.last(k-1)] += n
 		}
+		counts = shorter
 	}
 	return s, nil
 }
