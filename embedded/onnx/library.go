@@ -11,6 +11,8 @@ import (
 	"github.com/klauspost/compress/zstd"
 	ort "github.com/yalue/onnxruntime_go"
 	"golang.org/x/sys/unix"
+
+	"github.com/recto-edge/recto/embedded/onnx/qconv"
 )
 
 // loadOnce maps ONNX Runtime into the process. The C library keeps threads and
@@ -109,5 +111,5 @@ func initialise(path string) error {
 	if err := ort.DisableTelemetry(); err != nil {
 		return fmt.Errorf("disable ONNX Runtime telemetry: %w", err)
 	}
-	return nil
+	return qconv.Init(path)
 }

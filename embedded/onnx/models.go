@@ -6,7 +6,7 @@ import _ "embed"
 // from, under which licence, what was changed and how they measure.
 const (
 	Detector   = "det" // finds lines of text: image 1×3×H×W → probability map 1×1×H×W
-	Recogniser = "rec" // reads a line: strip 1×3×32×W → 1×(W/8)×N, the classes with the blank first, features and scripts
+	Recogniser = "rec" // reads a line: strip 1×3×32×W, W a multiple of 8 → 1×(W/8)×N, the classes with the blank first, features and scripts
 	Han        = "han" // reads Chinese and Japanese: features 1×T×120 → 1×T×3, best class, its posterior, that of the space
 )
 

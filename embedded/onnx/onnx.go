@@ -17,6 +17,8 @@ import (
 	"sync"
 
 	ort "github.com/yalue/onnxruntime_go"
+
+	"github.com/recto-edge/recto/embedded/onnx/qconv"
 )
 
 // Config says how to load the library.
@@ -132,7 +134,7 @@ func (n *Net) Run(ctx context.Context, in []float32, shape []int64) (out []float
 	if !ok {
 		return nil, nil, fmt.Errorf("run %s: output is not a float tensor", n.digest)
 	}
-	return append([]float32(nil), t.GetData()...), append([]int64(nil), t.GetShape()...), nil
+	return t.GetData(), t.GetShape(), nil // the binding has copied both to Go memory
 }
 
 // open loads the model once. A failure is not remembered, so that a transient
@@ -152,7 +154,7 @@ func (n *Net) open() error {
 	if err := load(n.rt.cfg.CacheDir); err != nil {
 		return err
 	}
-	s, err := newSession(n.model)
+	s, err := newSession(n.model, qconv.Preferred())
 	if err != nil {
 		return fmt.Errorf("load %s: %w", n.digest, err)
 	}
@@ -175,8 +177,8 @@ func (n *Net) close() error {
 // newSession loads a model for runs on the caller's thread alone: Recto works
 // on several pages at once, which uses the cores better than threads within a
 // net. Pages and lines differ in size each time, so a plan of memory per shape
-// would only pile up.
-func newSession(m model) (*ort.DynamicAdvancedSession, error) {
+// would only pile up. If ownKernel is true, package qconv computes the operators that it implements.
+func newSession(m model, ownKernel bool) (*ort.DynamicAdvancedSession, error) {
 	opts, err := ort.NewSessionOptions()
 	if err != nil {
 		return nil, fmt.Errorf("make options: %w", err)
@@ -190,6 +192,11 @@ func newSession(m model) (*ort.DynamicAdvancedSession, error) {
 		opts.AddSessionConfigEntry("session.inter_op.allow_spinning", "0"),
 	); err != nil {
 		return nil, fmt.Errorf("set options: %w", err)
+	}
+	if ownKernel {
+		if err := qconv.Register(opts); err != nil {
+			return nil, err
+		}
 	}
 	return ort.NewDynamicAdvancedSessionWithONNXData(slices.Concat(m.parts...), []string{inputName}, []string{m.output}, opts)
 }

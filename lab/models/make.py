@@ -4,10 +4,10 @@
     python3 -m venv lab/models/.venv && lab/models/.venv/bin/pip install -r lab/models/requirements.txt
     lab/models/.venv/bin/python lab/models/make.py [eight.onnx]
 
-det.onnx         PP-OCRv6 tiny detector, as published
+det.onnx         PP-OCRv6 tiny detector, as detector.py rewrites it
 rec.charset.txt  what the classes of the recogniser stand for
 rec.onnx         what eight.py has made of the recogniser, if it is given: its
-                 backbone stored and run as 8-bit integers
+                 backbone stored and run as 8-bit integers, with the operators of fuse.py
 
 The recogniser to start from, PP-OCRv6 small with its classes cut down to the Latin
 scripts, is left in lab/models/.work/latin.onnx for train.py.
@@ -23,6 +23,8 @@ import zipfile
 import onnx
 from onnx import numpy_helper, version_converter
 
+import detector
+import fuse
 import quantise
 import truth
 
@@ -85,7 +87,7 @@ def slice_latin(model):
 
 def main():
     OUT.mkdir(parents=True, exist_ok=True)
-    (OUT / "det.onnx").write_bytes(fetch(*DETECTOR))
+    onnx.save(detector.rewrite(fetch(*DETECTOR)), OUT / "det.onnx")
     with tempfile.TemporaryDirectory() as d:
         work = pathlib.Path(d)
         model = onnx.load_from_string(fetch(*RECOGNISER))
@@ -95,7 +97,8 @@ def main():
         quantise.fold(work / "latin.onnx", truth.WORK / "latin.onnx")
     if len(sys.argv) > 1:
         source = pathlib.Path(sys.argv[1])
-        quantise.quantise(source, OUT / "rec.onnx", json.loads(source.with_suffix(".json").read_text()))
+        quantise.quantise(source, truth.WORK / "quantised.onnx", json.loads(source.with_suffix(".json").read_text()))
+        onnx.save(fuse.fuse(onnx.load(truth.WORK / "quantised.onnx")), OUT / "rec.onnx")
     (OUT / "rec.charset.txt").write_text(charset, encoding="utf-8")
     for f in sorted(OUT.iterdir()):
         print(f.name, f.stat().st_size, hashlib.sha256(f.read_bytes()).hexdigest())

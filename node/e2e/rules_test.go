@@ -29,6 +29,7 @@ var layers = map[string][]string{
 	"cmd/recto/llm":              {"node/client", "cmd/recto/cli", "node/doc", "node/llm/local", "node/sys/terminal"},
 	"cluster":                    {},
 	"embedded":                   {"embedded/durable", "embedded/wasmcode"},
+	"embedded/onnx":              {"embedded/onnx/qconv"},
 	"embedded/precompile":        {"embedded/pdfium", "embedded/zxing"},
 	"embedded/brokertest":        {"embedded/broker"},
 	"ui":                         {},
