@@ -2,13 +2,19 @@
 package grey
 
 import (
+	"encoding/binary"
 	"image"
 	"image/color"
 	"image/draw"
+	"math"
 )
 
 // At returns the brightness of a pixel, from 0 to 255.
 func At(img image.Image, x, y int) int {
+	if fast, ok := img.(image.RGBA64Image); ok { // allocates nothing
+		c := fast.RGBA64At(x, y)
+		return int((19595*uint32(c.R) + 38470*uint32(c.G) + 7471*uint32(c.B) + 1<<15) >> 24)
+	}
 	return int(color.GrayModel.Convert(img.At(x, y)).(color.Gray).Y)
 }
 
@@ -41,4 +47,12 @@ func Of(img image.Image) *image.Gray {
 	draw.Draw(gray, rect, image.White, image.Point{}, draw.Src)
 	draw.Draw(gray, rect, img, b.Min, draw.Over)
 	return gray
+}
+
+// SkipWhite advances x in steps of eight for as long as the eight pixels of row at x are white, as most of a page is.
+func SkipWhite(row []uint8, x int) int {
+	for x+8 <= len(row) && binary.LittleEndian.Uint64(row[x:x+8]) == math.MaxUint64 {
+		x += 8
+	}
+	return x
 }

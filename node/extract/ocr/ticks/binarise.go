@@ -5,61 +5,70 @@ import (
 	"encoding/binary"
 	"image"
 	"math"
-	"sync"
 
 	"github.com/recto-edge/recto/node/extract/ocr/grey"
 )
 
 // inkMap is a binarised image: each pixel is ink or background.
 type inkMap struct {
-	w, h int
-	ink  []uint8 // 1 for ink, row by row
+	w, h   int
+	stride int      // words in a row, which ends with at least one bit of background
+	ink    []uint64 // a bit for each pixel, the lowest bit first
 }
 
-// inkMaps holds unused maps, which take megabytes each.
-var inkMaps = sync.Pool{New: func() any { return &inkMap{} }}
+func newInkMap(w, h int) *inkMap {
+	stride := w/64 + 1
+	return &inkMap{w: w, h: h, stride: stride, ink: make([]uint64, stride*h)}
+}
+
+func (p *inkMap) row(y int) []uint64 { return p.ink[y*p.stride:][:p.stride] }
+
+// fill marks the pixels of r as ink.
+func (p *inkMap) fill(r image.Rectangle) {
+	r = r.Intersect(image.Rect(0, 0, p.w, p.h))
+	for x := r.Min.X; x < r.Max.X; x = x&^63 + 64 {
+		mask := (uint64(1)<<min(64, r.Max.X-x) - 1) << (x & 63)
+		for y := r.Min.Y; y < r.Max.Y; y++ {
+			p.ink[y*p.stride+x/64] |= mask
+		}
+	}
+}
 
 // binarise converts img to an inkMap, comparing each pixel with the brightness of its surroundings.
 func binarise(img image.Image) *inkMap {
-	b, g := img.Bounds(), toGrey(img)
-	p := inkMaps.Get().(*inkMap)
-	p.w, p.h = b.Dx(), b.Dy()
-	p.ink = append(p.ink[:0], make([]uint8, p.w*p.h)...)
-	const cell = 32
-	columns := (p.w + cell - 1) / cell
-	below := make([]uint8, columns) // ink threshold of each tile
-	for y0 := 0; y0 < p.h; y0 += cell {
-		y1 := min(y0+cell, p.h)
-		for c := range below {
-			if below[c] = 0; isBlankRegion(g, c*cell, min((c+1)*cell, p.w), y0, y1) {
-				continue // blank, like most of a page
-			}
-			below[c] = uint8(math.Ceil(darker * float64(backgroundBrightness(g, c*cell, min((c+1)*cell, p.w), y0, y1))))
+	const tile = 32
+	g, p := toGrey(img), newInkMap(img.Bounds().Dx(), img.Bounds().Dy())
+	thresholds := make([]int, p.w/tile+1) // of a row of tiles, plus one; 0 until a tile has shown something
+	for y := range p.h {
+		if y%tile == 0 {
+			clear(thresholds)
 		}
-		for y := y0; y < y1; y++ {
-			for c, threshold := range below {
-				if threshold == 0 {
-					continue
-				}
-				from, to := c*cell, min((c+1)*cell, p.w)
-				markBelow(p.ink[y*p.w+from:y*p.w+to], g.Pix[y*g.Stride+from:y*g.Stride+to], threshold)
+		pixels, ink := g.Pix[y*g.Stride:][:p.w], p.row(y)
+		for x := grey.SkipWhite(pixels, 0); x < p.w; x = grey.SkipWhite(pixels, x+8) {
+			threshold := &thresholds[x/tile]
+			if *threshold == 0 {
+				x0, y0 := x-x%tile, y-y%tile
+				*threshold = 1 + int(math.Ceil(darker*float64(backgroundBrightness(g, x0, min(x0+tile, p.w), y0, min(y0+tile, p.h)))))
 			}
+			ink[x/64] |= bitsBelow(pixels[x:], uint8(*threshold-1)) << (x & 63)
 		}
 	}
 	return p
 }
 
-// markBelow sets each element of ink to 1 if the corresponding pixel is below threshold, and to 0 otherwise.
-func markBelow(ink, pixels []uint8, threshold uint8) {
-	const low, ones = 0x00ff00ff00ff00ff, 0x0001000100010001
-	x, limit := 0, (0xff+uint64(threshold))*ones // subtracting a pixel leaves bit 8 set if it is below threshold
-	for ; x+8 <= len(pixels); x += 8 {
-		v := binary.LittleEndian.Uint64(pixels[x:])
-		binary.LittleEndian.PutUint64(ink[x:], (limit-v&low)>>8&ones|(limit-v>>8&low)&(ones<<8))
+// bitsBelow returns a bit for each of the first eight pixels, which is set if the pixel is below threshold.
+func bitsBelow(pixels []uint8, threshold uint8) (bits uint64) {
+	const low, ones, gather = 0x00ff00ff00ff00ff, 0x0001000100010001, 0x0102040810204080
+	if len(pixels) >= 8 {
+		v, limit := binary.LittleEndian.Uint64(pixels), (0xff+uint64(threshold))*ones // subtracting a darker pixel leaves bit 8 set
+		return ((limit-v&low)>>8&ones | (limit-v>>8&low)&(ones<<8)) * gather >> 56
 	}
-	for ; x < len(pixels); x++ {
-		ink[x] = uint8((int(pixels[x]) - int(threshold)) >> 8 & 1)
+	for x, v := range pixels {
+		if v < threshold {
+			bits |= 1 << x
+		}
 	}
+	return bits
 }
 
 // toGrey returns img in greyscale. For an RGBA image it uses the green channel, in which pale red boxes show best.
@@ -79,26 +88,13 @@ func toGrey(img image.Image) *image.Gray {
 	return out
 }
 
-var whiteRow = bytes.Repeat([]byte{0xff}, 64)
-
-// isBlankRegion reports whether a region of g is pure white. The region must be no wider than whiteRow.
-func isBlankRegion(g *image.Gray, x0, x1, y0, y1 int) bool {
-	for y := y0; y < y1; y++ {
-		if !bytes.Equal(g.Pix[y*g.Stride+x0:y*g.Stride+x1], whiteRow[:x1-x0]) {
-			return false
-		}
-	}
-	return true
-}
-
 // backgroundBrightness returns the upper quartile of the brightness in a region of g.
 func backgroundBrightness(g *image.Gray, x0, x1, y0, y1 int) int {
 	white := 0
 	for y := y0; y < y1; y += 2 {
-		white += bytes.Count(g.Pix[y*g.Stride+x0:y*g.Stride+x1], whiteRow[:1])
-	}
-	if white > (y1-y0+1)/2*(x1-x0)/4 {
-		return 0xff
+		if white += bytes.Count(g.Pix[y*g.Stride+x0:y*g.Stride+x1], []byte{0xff}); white > (y1-y0+1)/2*(x1-x0)/4 {
+			return 0xff
+		}
 	}
 	var count [256]int
 	n := 0

@@ -6,9 +6,8 @@
 package ticks
 
 import (
-	"bytes"
-	"encoding/binary"
 	"image"
+	"math"
 	"math/bits"
 	"slices"
 
@@ -35,30 +34,18 @@ func FindOutside(img image.Image, wordHeight int, words []doc.Word) []doc.Tick {
 		return nil
 	}
 	p := binarise(img)
-	defer inkMaps.Put(p)
-	letters := letterRows(words, p.w, p.h)
+	letters := newInkMap(p.w, p.h)
+	for _, w := range words {
+		if isLettering(w.Text) {
+			letters.fill(image.Rect(w.Box[0], w.Box[1], w.Box[2], w.Box[3]))
+		}
+	}
 	minSide, maxSide := max(leastSide, wordHeight*72/100), max(2*leastSide, wordHeight*5/2)
 	var out []doc.Tick
-	level := make([]uint8, p.w)
+	level := make([]uint64, p.stride)
 	for y := 0; y+minSide < p.h; y++ {
-		if bytes.IndexByte(p.ink[y*p.w:][:2*p.w], 1) < 0 {
-			continue
-		}
-		p.markHorizontalInk(y, level)
-		for _, span := range letters[y] {
-			clear(level[span[0]:span[1]])
-		}
-		for x := 0; ; {
-			if x = nextInk(level, x); x == p.w {
-				break
-			}
-			from := x
-			for x+8 <= p.w && binary.LittleEndian.Uint64(level[x:]) == 0x0101010101010101 { // along a rule
-				x += 8
-			}
-			for x < p.w && (level[x] == 1 || x+1 < p.w && level[x+1] == 1) { // a one-pixel gap does not break a line
-				x++
-			}
+		p.markHorizontalInk(y, letters.row(y), level)
+		for from, x := nextRun(level, 0); from < x; from, x = nextRun(level, x) {
 			if n := x - from; n < minSide || n > maxSide {
 				continue
 			}
@@ -74,36 +61,24 @@ func FindOutside(img image.Image, wordHeight int, words []doc.Word) []doc.Tick {
 	return out
 }
 
-// letterRows returns, for each pixel row of a w×h image, the column ranges of the words that are not check boxes.
-func letterRows(words []doc.Word, w, h int) [][][2]int {
-	rows := make([][][2]int, h)
-	for _, word := range words {
-		if b := image.Rect(word.Box[0], word.Box[1], word.Box[2], word.Box[3]).Intersect(image.Rect(0, 0, w, h)); isLettering(word.Text) {
-			for y := b.Min.Y; y < b.Max.Y; y++ {
-				rows[y] = append(rows[y], [2]int{b.Min.X, b.Max.X})
-			}
-		}
-	}
-	return rows
-}
-
 // isLettering reports whether a word of a text layer is neither a box character nor a tick.
 func isLettering(word string) bool {
 	_, size := leadingBox(word, true)
 	return size == 0 && !isTickCharacter(word)
 }
 
-// nextInk returns the index of the first 1 in row from x on, or len(row).
-func nextInk(row []uint8, x int) int {
-	if x+8 <= len(row) { // within text, the next stroke is near
-		if v := binary.LittleEndian.Uint64(row[x:]); v != 0 {
-			return x + bits.TrailingZeros64(v)/8
+// nextRun returns the first run of set bits in row from x on, which is empty if there is none.
+func nextRun(row []uint64, x int) (from, to int) {
+	next := func(x int, invert uint64) int {
+		for ; x>>6 < len(row); x = x&^63 + 64 {
+			if v := (row[x>>6] ^ invert) >> (x & 63); v != 0 {
+				return x + bits.TrailingZeros64(v)
+			}
 		}
+		return x
 	}
-	if next := bytes.IndexByte(row[x:], 1); next >= 0 {
-		return x + next
-	}
-	return len(row)
+	from = next(x, 0)
+	return from, next(from, math.MaxUint64)
 }
 
 // DropLetters removes false check boxes, which are really letters inside a word, and returns the rest. found holds
@@ -152,23 +127,26 @@ func innerHalf(b doc.Box) doc.Box {
 
 // inkAt reports whether the pixel (x, y) is ink. Pixels outside the image are not.
 func (p *inkMap) inkAt(x, y int) bool {
-	return x >= 0 && y >= 0 && x < p.w && y < p.h && p.ink[y*p.w+x] == 1
+	return uint(x) < uint(p.w) && uint(y) < uint(p.h) && p.ink[y*p.stride+x>>6]>>(x&63)&1 == 1
 }
 
 // onHorizontalLine reports whether a horizontal line may pass through (x, y), allowing one pixel for skewed scans.
 func (p *inkMap) onHorizontalLine(x, y int) bool { return p.inkAt(x, y) || p.inkAt(x, y+1) }
 
-// markHorizontalInk prepares pixel row y for the search for horizontal lines. It sets mark[x] to 1 if column x has
-// ink in row y or in the row below, and to 0 otherwise. y must not be the last row.
-func (p *inkMap) markHorizontalInk(y int, mark []uint8) {
-	row, under := p.ink[y*p.w:][:p.w], p.ink[(y+1)*p.w:][:p.w]
-	x := 0
-	for ; x+8 <= p.w; x += 8 {
-		binary.LittleEndian.PutUint64(mark[x:], binary.LittleEndian.Uint64(row[x:])|binary.LittleEndian.Uint64(under[x:]))
+// markHorizontalInk prepares pixel row y for the search for horizontal lines. It sets the bit of a column in mark if
+// the column has ink in row y or in the row below and is not set in skip, or if it is a one-pixel gap between two such
+// columns. y must not be the last row.
+func (p *inkMap) markHorizontalInk(y int, skip, mark []uint64) {
+	row, under := p.row(y), p.row(y+1)
+	var left, v uint64
+	for i := range mark {
+		right := (row[i] | under[i]) &^ skip[i]
+		if i > 0 {
+			mark[i-1] = v | (v<<1|left>>63)&(v>>1|right<<63)
+		}
+		left, v = v, right
 	}
-	for ; x < p.w; x++ {
-		mark[x] = row[x] | under[x]
-	}
+	mark[len(mark)-1] = v | (v<<1|left>>63)&(v>>1)
 }
 
 // onVerticalLine reports whether a vertical line may pass through (x, y), allowing one pixel for skewed scans.
@@ -300,10 +278,12 @@ func (p *inkMap) inkFraction(b doc.Box) float64 {
 	if b.Empty() {
 		return 0
 	}
-	inked, inside := 0, image.Rect(b[0], b[1], b[2], b[3]).Intersect(image.Rect(0, 0, p.w, p.h))
-	for y := inside.Min.Y; y < inside.Max.Y; y++ {
-		for _, ink := range p.ink[y*p.w+inside.Min.X : y*p.w+inside.Max.X] {
-			inked += int(ink)
+	inked := 0
+	for y := b[1]; y < b[3]; y++ {
+		for x := b[0]; x < b[2]; x++ {
+			if p.inkAt(x, y) {
+				inked++
+			}
 		}
 	}
 	return float64(inked) / float64(b.W()*b.H())
