@@ -166,15 +166,19 @@ func halved(img *image.Gray) *image.Gray {
 		to := out.Pix[y*out.Stride : (y+1)*out.Stride]
 		a, b := img.Pix[2*y*img.Stride:][:2*len(to)], img.Pix[(2*y+1)*img.Stride:][:2*len(to)]
 		x := 0
-		for ; x+4 <= len(to); x += 4 { // four pixels at a time, each in 16 bits
+		for ; len(a) >= 8 && len(b) >= 8; x, a, b = x+4, a[8:], b[8:] { // four pixels at a time, each in 16 bits
 			const low = 0x00ff00ff00ff00ff
-			upper, lower := binary.LittleEndian.Uint64(a[2*x:]), binary.LittleEndian.Uint64(b[2*x:])
+			upper, lower := binary.LittleEndian.Uint64(a), binary.LittleEndian.Uint64(b)
+			if upper&lower == math.MaxUint64 {
+				binary.LittleEndian.PutUint32(to[x:x+4], math.MaxUint32)
+				continue
+			}
 			means := (upper&low + upper>>8&low + lower&low + lower>>8&low + 0x0002000200020002) >> 2 & low
 			means |= means >> 8
 			binary.LittleEndian.PutUint32(to[x:], uint32(means&0xffff|means>>16&0xffff0000))
 		}
-		for ; x < len(to); x++ {
-			to[x] = uint8((int(a[2*x]) + int(a[2*x+1]) + int(b[2*x]) + int(b[2*x+1]) + 2) / 4)
+		for ; x < len(to); x, a, b = x+1, a[2:], b[2:] {
+			to[x] = uint8((int(a[0]) + int(a[1]) + int(b[0]) + int(b[1]) + 2) / 4)
 		}
 	}
 	return out

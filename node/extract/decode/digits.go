@@ -2,6 +2,7 @@ package decode
 
 import (
 	_ "embed"
+	"encoding/binary"
 	"image"
 	"math"
 	"strings"
@@ -80,13 +81,24 @@ func sampleShape(img *image.Gray, x0, y0, x1, y1 float64) (s digitShape, ok bool
 	for i := range columns {
 		columns[i] = samplePointAt(x0+(float64(i)/2+0.25)*w/gridWide-0.5, img.Rect.Dx())
 	}
+	var rows [2][gridWide]float64 // two adjacent rows of pixels, each reduced to the columns of the grid
+	held := [2]int{-1, -1}
+	reduced := func(y int) *[gridWide]float64 {
+		if row := img.Pix[y*img.Stride:]; held[y&1] != y {
+			for gx := range gridWide {
+				rows[y&1][gx] = columns[2*gx].interpolate(row) + columns[2*gx+1].interpolate(row)
+			}
+			held[y&1] = y
+		}
+		return &rows[y&1]
+	}
 	for gy := range gridHigh {
 		var sums [gridWide]float64
 		for _, dy := range [2]float64{0.25, 0.75} {
 			row := samplePointAt(y0+(float64(gy)+dy)*h/gridHigh-0.5, img.Rect.Dy())
-			upper, lower := img.Pix[row.before*img.Stride:], img.Pix[row.after*img.Stride:]
-			for i, c := range &columns {
-				sums[i/2] += c.interpolate(upper)*(1-row.fraction) + c.interpolate(lower)*row.fraction
+			upper, lower := reduced(row.before), reduced(row.after)
+			for gx := range sums {
+				sums[gx] += upper[gx] + (lower[gx]-upper[gx])*row.fraction
 			}
 		}
 		for gx, sum := range sums {
@@ -123,15 +135,20 @@ func (s *digitShape) distanceTo(digit int, goodEnough float64) float64 {
 		}
 		limit := int((best-widthWeight*math.Abs(s.aspect-t.aspect))*255*float64(len(s.ink))) + 1
 		for row := 0; row < len(s.ink) && sum <= limit; row += gridWide {
-			theirs := (*[gridWide]uint8)(t.ink[row:])
-			for i, v := range (*[gridWide]uint8)(s.ink[row:]) {
-				d := int32(v) - int32(theirs[i])
-				sum += int((d ^ d>>31) - d>>31) // the absolute value, without a branch
-			}
+			sum += sumOfDifferences(binary.LittleEndian.Uint64(s.ink[row:]), binary.LittleEndian.Uint64(t.ink[row:]))
 		}
 		best = min(best, float64(sum)/float64(len(s.ink))/255+widthWeight*math.Abs(s.aspect-t.aspect))
 	}
 	return best
+}
+
+// sumOfDifferences returns the sum of the absolute differences between the eight bytes of a and those of b.
+func sumOfDifferences(a, b uint64) int {
+	const high, low = 0x8080808080808080, 0x00ff00ff00ff00ff
+	less := (^a&b | ^(a^b)&^((a|high)-b&^high)) & high // the high bit of each byte in which a is less than b
+	swap := (a ^ b) & (less >> 7 * 0xff)
+	d := (a ^ swap) - (b ^ swap)
+	return int((d&low + d>>8&low) * 0x0001000100010001 >> 48)
 }
 
 // resemblesOtherDigit reports whether s, which should show digit, clearly looks like a different digit.

@@ -87,3 +87,15 @@ func TestDigitShapes(t *testing.T) {
 		}
 	}
 }
+
+func TestSumOfDifferences(t *testing.T) {
+	t.Parallel()
+	const even, odd = 0x0001000100010001, 0x0100010001000100
+	for a := range uint64(256) {
+		for b := range uint64(256) {
+			if got, want := sumOfDifferences(a*even|b*odd, b*even|a*odd), 8*int(max(a, b)-min(a, b)); got != want {
+				t.Fatalf("bytes %d and %d: sum %d, want %d", a, b, got, want)
+			}
+		}
+	}
+}

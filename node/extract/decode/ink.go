@@ -7,6 +7,7 @@ import (
 	"image/draw"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/ocr/grey"
 )
 
 // uncovered gives the share of the ink on the page that lies in no word's box
@@ -134,8 +135,11 @@ func (v *view) inkIn(b image.Rectangle, out *image.Gray) {
 	}
 	ground := v.ground(b)
 	for y := b.Min.Y; y < b.Max.Y; y++ {
-		marks := out.Pix[y*out.Stride+b.Min.X:][:b.Dx()]
-		for x, g := range v.img.Pix[y*v.img.Stride+b.Min.X:][:len(marks)] {
+		marks, row := out.Pix[y*out.Stride+b.Min.X:][:b.Dx()], v.img.Pix[y*v.img.Stride+b.Min.X:][:b.Dx()]
+		if ground == 0xff && isWhite(row) {
+			continue
+		}
+		for x, g := range row {
 			var mark uint8 // assigned without a branch
 			if uint(int(g)-ground+2*contrast) > 4*contrast {
 				mark = 1
@@ -147,10 +151,16 @@ func (v *view) inkIn(b image.Rectangle, out *image.Gray) {
 
 var whiteRow = bytes.Repeat([]byte{0xff}, cell)
 
+// isWhite reports whether all pixels of row are white. It is fast for a multiple of eight pixels.
+func isWhite(row []uint8) bool {
+	x := grey.SkipWhite(row, 0)
+	return x == len(row) || len(row)-x < 8 && bytes.Equal(row[x:], whiteRow[:len(row)-x])
+}
+
 // white says whether nothing is on a cell.
 func (v *view) white(b image.Rectangle) bool {
 	for y := b.Min.Y; y < b.Max.Y; y++ {
-		if !bytes.Equal(v.img.Pix[y*v.img.Stride+b.Min.X:y*v.img.Stride+b.Max.X], whiteRow[:b.Dx()]) {
+		if !isWhite(v.img.Pix[y*v.img.Stride+b.Min.X : y*v.img.Stride+b.Max.X]) {
 			return false
 		}
 	}
