@@ -79,7 +79,8 @@ func codePlaces(page *decode.Page) []image.Rectangle {
 		if b.W() >= minCode && b.H() >= minCode/2 && 2*b.W()*b.H() <= page.Width*page.Height {
 			quiet := minCode / 4 // a code needs some white around it
 			place := around(b, quiet, quiet).Intersect(image.Rect(0, 0, page.Width, page.Height))
-			if box := (doc.Box{place.Min.X, place.Min.Y, place.Max.X, place.Max.Y}); page.DarkShare(box) >= minCodeDark && !page.Shaded(box) {
+			box := doc.Box{place.Min.X, place.Min.Y, place.Max.X, place.Max.Y}
+			if page.DarkShare(box) >= minCodeDark && !page.Shaded(box) && page.MayHoldCode(box) {
 				out = append(out, place)
 			}
 		}

@@ -152,5 +152,5 @@ func findSeparatorMarks(src pageSource, hasPictures bool, out *doc.Page) (marks 
 	if len(marks) > maxMarkRegions || len(marks) > 0 && len(patches) > 0 {
 		return []image.Rectangle{src.bounds()}
 	}
-	return marks
+	return slices.DeleteFunc(marks, func(r image.Rectangle) bool { return !src.MayHoldCode(doc.Box{r.Min.X, r.Min.Y, r.Max.X, r.Max.Y}) })
 }

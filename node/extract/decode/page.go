@@ -57,6 +57,7 @@ type Page struct {
 	renderForDisplay func(ctx context.Context) (image.Image, error) // nil if Image serves
 
 	darkShare     func(doc.Box) float64
+	mayHoldCode   func(doc.Box) bool
 	preview       func() image.Image
 	markRegions   func() []image.Rectangle
 	renderRegion  func(ctx context.Context, bounds image.Rectangle, gray bool) (image.Image, error) // nil if unsupported

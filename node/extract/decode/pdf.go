@@ -172,6 +172,7 @@ func (p *pdfPages) attachImages(pg *Page, n int, src *PDFPage, l layer, place pl
 	}
 	pg.shaded = func(b doc.Box) bool { return l.small.shaded(b, 1/place.scale) }
 	pg.darkShare = func(b doc.Box) float64 { return l.small.darkShare(b, 1/place.scale) }
+	pg.mayHoldCode = func(b doc.Box) bool { return l.small.mayHoldCode(b, 1/place.scale) }
 	if engine, ok := p.d.(RegionRenderer); ok {
 		pg.renderRegion = func(ctx context.Context, bounds image.Rectangle, gray bool) (image.Image, error) {
 			ctx, budget := withCPULimit(ctx, p.limits.PageTimeout)

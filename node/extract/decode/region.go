@@ -6,6 +6,8 @@ import (
 	"image/draw"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/ocr/codeshape"
+	"github.com/recto-edge/recto/node/extract/ocr/grey"
 )
 
 // RegionRenderer is a PDFDocument that can render part of a page.
@@ -100,6 +102,21 @@ func (v *view) darkShare(b doc.Box, points float64) float64 {
 	}
 	return float64(dark) / float64(max(1, r.Dx()*r.Dy()))
 }
+
+// MayHoldCode reports whether the page shows anything within b that could be a barcode or a two-dimensional code. It
+// renders nothing.
+func (p *Page) MayHoldCode(b doc.Box) bool { return p.mayHoldCode == nil || p.mayHoldCode(b) }
+
+// mayHoldCode implements [Page.MayHoldCode]. points is the size of a pixel of b.
+func (v *view) mayHoldCode(b doc.Box, points float64) bool {
+	const minArea = 1 << 13 // pixels; the smallest codes have too few modules to be told from letters
+	img, r := v.finest(b, points)
+	tooCoarse := v.fine == nil || 2*v.scale*points < minCodeScale
+	return tooCoarse || r.Dx()*r.Dy() < minArea || codeshape.In(grey.Of(img.SubImage(r)))
+}
+
+// minCodeScale is the size of a view, relative to the page image, at which it still shows the modules of a readable code.
+const minCodeScale = 0.7
 
 // finest returns the view's image with the highest resolution, and the pixels of b in it, without the image's
 // outermost ones. points is the size of a pixel of b.
