@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/ocr/stamp"
 	"github.com/recto-edge/recto/node/extract/ocr/ticks"
+	"github.com/recto-edge/recto/node/extract/rules/split"
 )
 
 // certainWord is the confidence from which a word needs no second reading as part of a stamp.
@@ -96,11 +97,20 @@ func unreadStamps(src pageSource, uncovered []doc.Word, out *doc.Page) (unread [
 	return unread
 }
 
-// isPartOfCode reports whether the mark at place lies within a QR code that was decoded. Its modules look like strokes,
-// and differ on every invoice.
+// isPartOfCode reports whether the mark at place lies within a code that was decoded. Its bars or modules look like
+// strokes, and differ on every invoice.
 func isPartOfCode(place doc.Box, s doc.Symbol) bool {
-	const slack = 6 // pixels; marks are located at a low resolution
-	return s.Format == "qr_code" && around(place, 0, 0).In(around(s.Box, slack, slack))
+	const slack, caption = 6, 30 // pixels; marks are located at a low resolution, and a barcode has a line of digits
+	x, y := slack, slack
+	switch {
+	case strings.HasPrefix(s.Format, split.PatchFormat):
+		return false
+	case s.Box.W() > 2*s.Box.H():
+		y += caption
+	case s.Box.H() > 2*s.Box.W():
+		x += caption
+	}
+	return around(place, 0, 0).In(around(s.Box, x, y))
 }
 
 // isSmallPrint reports whether w is one of several small lines in the mark at place, as in a company's address stamp.

@@ -93,6 +93,9 @@ func (v *view) stamps(src *PDFPage, words []PDFWord) []stamp.Mark {
 	height := float64(v.img.Rect.Dy())
 	return stamp.Find(v.img, known, func(m stamp.Mark) bool {
 		middle := float64(m.Bounds.Min.Y+m.Bounds.Max.Y) / 2 / height
-		return (middle < letterhead || middle > 1-letterfoot) && !m.Slanted() && !slices.ContainsFunc(added, m.Bounds.Overlaps)
+		if middle >= letterhead && middle <= 1-letterfoot || slices.ContainsFunc(added, m.Bounds.Overlaps) {
+			return false
+		}
+		return !m.Slanted() || !slices.ContainsFunc(known, m.Bounds.Overlaps) && m.FitsLevel()
 	})
 }

@@ -2,11 +2,9 @@ package stamp
 
 import (
 	"bytes"
-	"encoding/binary"
 	"image"
-	"math"
-	"slices"
 
+	"github.com/recto-edge/recto/node/extract/ocr/grey"
 	"github.com/recto-edge/recto/node/extract/ocr/rgb"
 )
 
@@ -78,9 +76,12 @@ func (l *layer) fillGray(img *image.Gray, background int) {
 	for y := range l.h {
 		row, ink := img.Pix[y*l.step*img.Stride:], l.ink[y*l.w:][:l.w]
 		for x := 0; x < len(ink); x++ {
-			if l.step == 1 && x%8 == 0 && x+8 <= len(ink) && binary.LittleEndian.Uint64(row[x:]) == math.MaxUint64 {
-				x += 7 // white, like most of a page
-			} else if d := background - int(row[x*l.step]); d >= minDarkness {
+			if l.step == 1 && x%8 == 0 {
+				if x = grey.SkipWhite(row[:len(ink)], x); x == len(ink) {
+					break
+				}
+			}
+			if d := background - int(row[x*l.step]); d >= minDarkness {
 				ink[x], l.inked[y] = uint8(d), true
 			}
 		}
@@ -175,7 +176,8 @@ func (l *layer) at(x, y int) float64 {
 	}
 	i := y*l.w + x
 	if l.thin && l.known[i] {
-		return float64(min(slices.Min(l.ink[i-l.w-1:][:3]), slices.Min(l.ink[i-1:][:3]), slices.Min(l.ink[i+l.w-1:][:3])))
+		a, b, c := l.ink[i-l.w-1:][:3], l.ink[i-1:][:3], l.ink[i+l.w-1:][:3]
+		return float64(min(a[0], a[1], a[2], b[0], b[1], b[2], c[0], c[1], c[2]))
 	}
 	return float64(l.ink[i])
 }

@@ -21,7 +21,7 @@ const (
 	minFill   = 0.04
 	maxFill   = 0.7
 
-	minStrokes = 3 // crossed by a line along the lettering; a shaded band or a rule has fewer
+	minStrokes = 5 // crossed by a line along a short word; bands, rules and most icons have fewer
 
 	maxMarks   = 3 // per page
 	cropHeight = 48
@@ -63,6 +63,18 @@ func area(r image.Rectangle) int { return r.Dx() * r.Dy() }
 
 // Slanted reports whether the mark is more than 4 degrees off the horizontal.
 func (m Mark) Slanted() bool { return math.Abs(m.sin) > math.Sin(4*math.Pi/180) }
+
+// FitsLevel reports whether a level rectangle encloses the ink at least as tightly as the mark's own does. A mark that
+// is Slanted then owes its direction to a symbol beside level lettering, as in a logo.
+func (m Mark) FitsLevel() bool {
+	xs, ys := make([]float64, len(m.points)), make([]float64, len(m.points))
+	for i, p := range m.points {
+		xs[i], ys[i] = float64(p.X), float64(p.Y)
+	}
+	_, width := extent(xs)
+	_, height := extent(ys)
+	return width >= height && width*height <= m.length*m.height
+}
 
 // Image returns the mark as an image for OCR: rotated to be horizontal, dark on white and scaled to a suitable
 // size.
@@ -108,6 +120,9 @@ func (l *layer) clusters(area image.Rectangle) [][]image.Point {
 	cells := make([][]image.Point, cols*rows)
 	side := cellSide * l.step
 	for row := area.Min.Y / side; row < rows && row*side < area.Max.Y; row++ {
+		if !slices.Contains(l.inked[row*cellSide:][:cellSide], true) {
+			continue
+		}
 		for col := area.Min.X / side; col < cols && col*side < area.Max.X; col++ {
 			cells[row*cols+col] = l.strokes(col*cellSide, row*cellSide)
 		}
@@ -140,24 +155,31 @@ func (l *layer) clusters(area image.Rectangle) [][]image.Point {
 func (l *layer) strokes(x0, y0 int) []image.Point {
 	const minLines = 4 // rows and columns with ink
 	var perRow, perColumn [cellSide]int
-	points := make([]image.Point, 0, cellSide*cellSide) // on the stack: most squares yield nothing
-	for y := y0; y < y0+cellSide; y++ {
-		row := l.ink[y*l.w+x0:][:cellSide]
-		if !l.inked[y] || [cellSide]uint8(row) == [cellSide]uint8{} {
+	var found [cellSide * cellSide][2]uint8
+	n := 0
+	for y := range cellSide {
+		i := (y0+y)*l.w + x0
+		row, known := (*[cellSide]uint8)(l.ink[i:]), (*[cellSide]bool)(l.known[i:])
+		if *row == [cellSide]uint8{} {
 			continue
 		}
 		for x, strength := range row {
-			if strength > 0 && !l.known[y*l.w+x0+x] {
-				perRow[y-y0]++
+			if !known[x] && strength > 0 {
+				perRow[y]++
 				perColumn[x]++
-				points = append(points, image.Pt(x0+x, y))
+				found[n] = [2]uint8{uint8(x), uint8(y)}
+				n++
 			}
 		}
 	}
-	if len(points) == 0 || partlyInked(perRow) < minLines || partlyInked(perColumn) < minLines {
+	if n == 0 || partlyInked(perRow) < minLines || partlyInked(perColumn) < minLines {
 		return nil
 	}
-	return append([]image.Point(nil), points...)
+	points := make([]image.Point, n)
+	for i, p := range found[:n] {
+		points[i] = image.Pt(x0+int(p[0]), y0+int(p[1]))
+	}
+	return points
 }
 
 // partlyInked helps to distinguish lettering from a ruled line in a small square of the image. counts holds the

@@ -40,6 +40,20 @@ func TestHasStrokes(t *testing.T) {
 	}
 }
 
+func TestFitsLevel(t *testing.T) {
+	logo := onlyMark(t, append(lettering(image.Rect(100, 300, 130, 340)), lettering(image.Rect(136, 320, 220, 340))...))
+	if !logo.Slanted() || !logo.FitsLevel() {
+		t.Errorf("level lettering beside a symbol: slanted %v, fits level %v; want both", logo.Slanted(), logo.FitsLevel())
+	}
+	ink := lettering(image.Rect(100, 300, 220, 330))
+	for i, r := range ink {
+		ink[i] = r.Add(image.Pt(0, r.Min.X/10))
+	}
+	if onlyMark(t, ink).FitsLevel() {
+		t.Error("lettering at 6 degrees fits a level rectangle")
+	}
+}
+
 func TestWithout(t *testing.T) {
 	large, small := image.Rect(100, 300, 260, 330), image.Rect(100, 336, 260, 350)
 	m := onlyMark(t, append(lettering(large), lettering(small)...))
