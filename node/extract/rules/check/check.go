@@ -3,13 +3,13 @@
 package check
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -36,7 +36,7 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 			}
 		}
 		if spec, ok := t.Field(f.Name); ok && spec.Pattern != "" {
-			if re, err := regexp.Compile(spec.Pattern); err == nil {
+			if re, err := pattern.Compile(spec.Pattern); err == nil {
 				recordCheck(f, "pattern", re.MatchString(f.Value))
 			}
 		}

@@ -1,12 +1,16 @@
 package pattern
 
-import "regexp/syntax"
+import (
+	"regexp/syntax"
+	"slices"
+	"unicode"
+)
 
 // characterTests returns the instructions of prog that match a character, without most repetitions.
 func characterTests(prog *syntax.Prog) (tests []*syntax.Inst) {
 	type identity struct {
-		class *rune // nil for a single character
-		first rune
+		class *rune // nil for a small class
+		first [8]rune
 		size  int
 		flags uint32
 	}
@@ -16,8 +20,8 @@ func characterTests(prog *syntax.Prog) (tests []*syntax.Inst) {
 		if len(in.Rune) == 0 {
 			continue
 		}
-		id := identity{first: in.Rune[0], size: len(in.Rune), flags: in.Arg}
-		if len(in.Rune) > 1 {
+		id := identity{size: len(in.Rune), flags: in.Arg}
+		if copy(id.first[:], in.Rune) < len(in.Rune) {
 			id.class = &in.Rune[0]
 		}
 		if !seen[id] {
@@ -38,12 +42,29 @@ func contextOf(r rune) rune {
 	return r
 }
 
+// otherCases appends the characters that equal r apart from their case to out.
+func otherCases(r rune, out []rune) []rune {
+	for other := unicode.SimpleFold(r); other != r; other = unicode.SimpleFold(other) {
+		out = append(out, other)
+	}
+	return out
+}
+
+// matchesRune is like in.MatchRune(r), which folds the case anew for each instruction. cases are the other cases of r.
+func matchesRune(in *syntax.Inst, r rune, cases []rune) bool {
+	if len(in.Rune) != 1 {
+		return in.MatchRune(r)
+	}
+	return in.Rune[0] == r || syntax.Flags(in.Arg)&syntax.FoldCase != 0 && slices.Contains(cases, in.Rune[0])
+}
+
 // signature returns a text that is equal for two characters only if the expression cannot distinguish them.
 func (s *lazyDFA) signature(r rune) string {
 	bits := make([]byte, 2+len(s.tests)/8)
 	bits[0] = byte(contextOf(r))
+	cases := otherCases(r, make([]rune, 0, 3))
 	for i, in := range s.tests {
-		if in.MatchRune(r) {
+		if matchesRune(in, r, cases) {
 			bits[1+i/8] |= 1 << (i % 8)
 		}
 	}

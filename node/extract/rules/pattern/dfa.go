@@ -13,9 +13,9 @@ import (
 type lazyDFA struct {
 	mu       sync.Mutex
 	prog     *syntax.Prog
-	anchored bool // the expression matches only at the start of the text
-	locating bool // states list their instructions by priority, and matching continues after the first match
-	groups   int  // capturing groups in the expression
+	anchored bool     // the expression matches only at the start of the text
+	locating bool     // states list their instructions by priority, and matching continues after the first match
+	groups   []string // the names of the capturing groups, after one element for the whole match
 	states   []dfaState
 	// the ID of each entry in states
 	ids map[dfaState]stateID
@@ -30,8 +30,9 @@ type lazyDFA struct {
 	size   int // bytes used by the cache
 
 	// scratch space of nextState
-	todo []uint32
-	seen []bool
+	todo, open []uint32
+	seen       []bool
+	key        []byte
 }
 
 // dfaState is one state of the automaton (lazyDFA) that tests a text against a regular expression. It records how
@@ -79,7 +80,7 @@ func newLazyDFA(expr string) *lazyDFA {
 	if err != nil {
 		panic("pattern: " + err.Error())
 	}
-	groups := re.MaxCap()
+	groups := re.CapNames()
 	prog, err := syntax.Compile(re.Simplify())
 	if err != nil {
 		panic("pattern: " + err.Error())
@@ -100,13 +101,13 @@ func (s *lazyDFA) newLocator() *lazyDFA {
 // resetCache discards all cached states and transitions and recreates the start states.
 func (s *lazyDFA) resetCache() {
 	s.states, s.ids, s.others, s.size = make([]dfaState, start), map[dfaState]stateID{}, map[transition]stateID{}, 0
-	s.next, s.columns, s.signatures = make([][maxColumns]stateID, start), [latinEnd]uint8{}, map[string]uint8{}
-	if !s.locating {
-		s.internState(dfaState{before: -1})
-		return
+	s.next, s.columns, s.signatures = make([][maxColumns]stateID, start, 2*(start+stateID(len(startContexts)))), [latinEnd]uint8{}, map[string]uint8{}
+	open := ""
+	if s.locating {
+		open = string(binary.LittleEndian.AppendUint32(nil, uint32(s.prog.Start)))
 	}
 	for _, before := range startContexts {
-		s.internState(dfaState{open: string(binary.LittleEndian.AppendUint32(nil, uint32(s.prog.Start))), before: before})
+		s.internState(dfaState{open: open, before: before})
 	}
 }
 
@@ -125,12 +126,24 @@ func (s *lazyDFA) tryMatch(text string) (found, ok bool) {
 			return state == present, state != unknown
 		}
 	}
-	return s.matchesAtEnd(state), true
+	return s.stateAtEnd(state) == present, true
 }
 
 // step returns the state reached from state from on character r, from the cache if possible. If the cache is full, step
 // resets it and returns unknown.
-func (s *lazyDFA) step(from stateID, r rune) (next stateID) {
+func (s *lazyDFA) step(from stateID, r rune) stateID {
+	if s.size > maxCacheBytes {
+		s.resetCache()
+		return unknown
+	}
+	return s.follow(from, r)
+}
+
+// follow is like step, but never resets the cache.
+func (s *lazyDFA) follow(from stateID, r rune) (next stateID) {
+	if r < 0 {
+		return s.stateAtEnd(from)
+	}
 	if slot := s.slot(from, r); slot != nil {
 		next = *slot
 	} else {
@@ -138,10 +151,6 @@ func (s *lazyDFA) step(from stateID, r rune) (next stateID) {
 	}
 	if next != unknown {
 		return next
-	}
-	if s.size > maxCacheBytes {
-		s.resetCache()
-		return unknown
 	}
 	next = s.nextState(from, r)
 	if slot := s.slot(from, r); slot != nil { // nextState may have moved the tables
@@ -166,22 +175,25 @@ func (s *lazyDFA) slot(from stateID, r rune) *stateID {
 	return &s.next[from][s.columns[r]]
 }
 
-// matchesAtEnd reports whether there is a match if the text ends in the given state.
-func (s *lazyDFA) matchesAtEnd(state stateID) bool {
+// stateAtEnd returns present if there is a match when the text ends in the given state, and otherwise absent.
+func (s *lazyDFA) stateAtEnd(state stateID) stateID {
 	if s.next[state][endOfText] == unknown {
-		s.next[state][endOfText] = s.nextState(state, -1)
+		end := s.nextState(state, -1)
+		s.next[state][endOfText] = end
 	}
-	return s.next[state][endOfText] == present
+	return s.next[state][endOfText]
 }
 
 // advance returns the instructions that wait for the next character after r was read in state was, by priority.
-// matched reports whether a match ends before r; instructions with a lower priority than that match are omitted.
+// matched reports whether a match ends before r; instructions with a lower priority than that match are omitted. The result
+// is valid until the next call.
 func (s *lazyDFA) advance(was dfaState, r rune) (open []uint32, matched bool) {
 	here := syntax.EmptyOpContext(was.before, r)
 	todo, seen := s.todo[:0], s.seen // a stack
-	defer func() { s.todo = todo }()
+	open, cases := s.open[:0], otherCases(r, make([]rune, 0, 3))
+	defer func() { s.todo, s.open = todo, open }()
 	clear(seen)
-	if !s.locating {
+	if was.open == "" { // nextState adds the matches that begin here to all other states
 		todo = append(todo, uint32(s.prog.Start))
 	}
 	for i := len(was.open) - 4; i >= 0; i -= 4 {
@@ -205,7 +217,7 @@ func (s *lazyDFA) advance(was dfaState, r rune) (open []uint32, matched bool) {
 				todo = append(todo, in.Out)
 			}
 		case syntax.InstRune, syntax.InstRune1, syntax.InstRuneAny, syntax.InstRuneAnyNotNL:
-			if in.MatchRune(r) {
+			if matchesRune(in, r, cases) {
 				open = append(open, in.Out)
 			}
 		}
@@ -215,7 +227,18 @@ func (s *lazyDFA) advance(was dfaState, r rune) (open []uint32, matched bool) {
 
 // nextState computes the state reached from state from on character r. An r of -1 means the end of the text.
 func (s *lazyDFA) nextState(from stateID, r rune) stateID {
-	open, matched := s.advance(s.states[from], r)
+	// A match can begin at any character. The start of a word list has many instructions, so their result is cached
+	// as the transition of the state that has no others.
+	was, begun := s.states[from], absent
+	if !s.anchored && was.open != "" {
+		if begun = s.follow(start+stateID(slices.Index(startContexts[:], was.before)), r); begun == present {
+			return present
+		}
+	}
+	open, matched := s.advance(was, r)
+	for rest := s.states[begun].open; rest != ""; rest = rest[4:] {
+		open = append(open, binary.LittleEndian.Uint32([]byte(rest[:4])))
+	}
 	switch {
 	case matched && (!s.locating || r < 0 || len(open) == 0):
 		return present
@@ -224,11 +247,11 @@ func (s *lazyDFA) nextState(from stateID, r rune) stateID {
 	case !s.locating: // priorities do not matter, and there are fewer states without them
 		slices.Sort(open)
 	}
-	var key []byte
+	s.key = s.key[:0]
 	for _, pc := range slices.Compact(open) {
-		key = binary.LittleEndian.AppendUint32(key, pc)
+		s.key = binary.LittleEndian.AppendUint32(s.key, pc)
 	}
-	return s.internState(dfaState{string(key), contextOf(r), matched})
+	return s.internState(dfaState{string(s.key), contextOf(r), matched})
 }
 
 // internState returns the ID of x, adding x to the cache if it is new.

@@ -8,7 +8,7 @@ import (
 // maxStepsPerByte bounds the work of locate, which starts again at every character and so could take quadratic time.
 const maxStepsPerByte = 16
 
-// startContexts are the classes of the character before a match. A locating DFA has a start state for each, in this
+// startContexts are the classes of the character before a match. A DFA has a start state for each, in this
 // order. -1 is the start of the text.
 var startContexts = [...]rune{-1, 'a', '\n', ' '}
 
@@ -53,14 +53,19 @@ func (s *lazyDFA) locate(text string, n int) (matches [][]int, ok bool) {
 func (s *lazyDFA) matchAt(text string, from int) (end, stopped int, ok bool) {
 	state, end := startStateAt(text, from), -1
 	for i, r := range text[from:] {
-		if state = s.step(state, r); state == present || s.states[state].matched {
+		if r < latinEnd && s.next[state][s.columns[r]] != unknown { // the usual case, without a call
+			state = s.next[state][s.columns[r]]
+		} else {
+			state = s.step(state, r)
+		}
+		if state == present || s.states[state].matched {
 			end = from + i
 		}
 		if state < start {
 			return end, from + i, state != unknown
 		}
 	}
-	if s.matchesAtEnd(state) {
+	if s.stateAtEnd(state) == present {
 		end = len(text)
 	}
 	return end, len(text), true

@@ -1,11 +1,12 @@
 // Package pattern wraps the regular expressions of the extraction rules. Each expression is run on every line of a
 // page and matches few lines, so a lazily built DFA checks a line first, in one step per character. A second DFA
-// locates the matches, and package regexp runs mainly to locate groups. Results are identical to those of package
-// regexp, and each DFA uses a bounded amount of memory.
+// locates the matches, and backtracking finds the groups within each. Package regexp runs only if a DFA is busy or a
+// text is too long. Results are identical to those of package regexp, and each DFA uses a bounded amount of memory.
 package pattern
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 )
@@ -23,19 +24,37 @@ func newPattern(expr func() string, re func() *regexp.Regexp) *Pattern {
 	return &Pattern{re, prefilter, sync.OnceValue(func() *lazyDFA { return prefilter().newLocator() }), nil}
 }
 
+// maxCompiled is the number of results of Compile that are cached.
+const maxCompiled = 64
+
+// compiled caches the results of Compile. The patterns of a document type's fields are needed for every document.
+var compiled = struct {
+	sync.Mutex
+	byExpr map[string]*Pattern
+}{byExpr: map[string]*Pattern{}}
+
 // Compile parses a regular expression, like regexp.Compile.
 func Compile(expr string) (*Pattern, error) {
+	compiled.Lock()
+	defer compiled.Unlock()
+	if p := compiled.byExpr[expr]; p != nil {
+		return p, nil
+	}
 	re, err := regexp.Compile(expr)
 	if err != nil {
 		return nil, err
 	}
-	return newPattern(func() string { return expr }, func() *regexp.Regexp { return re }), nil
+	if len(compiled.byExpr) == maxCompiled {
+		clear(compiled.byExpr)
+	}
+	compiled.byExpr[expr] = newPattern(func() string { return expr }, func() *regexp.Regexp { return re })
+	return compiled.byExpr[expr], nil
 }
 
 // New compiles expr and panics if it is invalid.
 func New(expr string) *Pattern {
 	p := Lazy(func() string { return expr })
-	p.regexp()
+	p.prefilter()
 	return p
 }
 
@@ -77,19 +96,6 @@ func (p *Pattern) MatchString(s string) bool {
 	return p.regexp().MatchString(s)
 }
 
-// neverMatches is an expression that fails immediately on any input.
-var neverMatches = regexp.MustCompile(`^\b\B`)
-
-// regexpFor returns the regular expression to run on s: one that fails at once if the DFA rules out a match, and
-// otherwise the expression of p.
-func (p *Pattern) regexpFor(s string) *regexp.Regexp {
-	p = p.variantFor(s)
-	if found, ok := p.prefilter().tryMatch(s); ok && !found {
-		return neverMatches
-	}
-	return p.regexp()
-}
-
 // FindString is like regexp.Regexp.FindString.
 func (p *Pattern) FindString(s string) string {
 	if at := p.FindStringIndex(s); at != nil {
@@ -107,43 +113,66 @@ func (p *Pattern) FindStringIndex(s string) []int {
 }
 
 // FindStringSubmatch is like regexp.Regexp.FindStringSubmatch.
-func (p *Pattern) FindStringSubmatch(s string) []string { return p.regexpFor(s).FindStringSubmatch(s) }
+func (p *Pattern) FindStringSubmatch(s string) []string {
+	return textsAt(s, p.FindStringSubmatchIndex(s))
+}
+
+// textsAt returns the parts of s at the given pairs of offsets, or nil if at is nil.
+func textsAt(s string, at []int) (texts []string) {
+	texts = slices.Grow(texts, len(at)/2)
+	for i := 0; i < len(at); i += 2 {
+		texts = append(texts, s[max(at[i], 0):max(at[i+1], 0)])
+	}
+	return texts
+}
 
 // FindStringSubmatchIndex is like regexp.Regexp.FindStringSubmatchIndex.
 func (p *Pattern) FindStringSubmatchIndex(s string) []int {
-	if p = p.variantFor(s); p.prefilter().groups == 0 {
-		return p.FindStringIndex(s)
+	if all := p.FindAllStringSubmatchIndex(s, 1); all != nil {
+		return all[0]
 	}
-	return p.regexpFor(s).FindStringSubmatchIndex(s)
+	return nil
 }
 
 // FindAllString is like regexp.Regexp.FindAllString.
-func (p *Pattern) FindAllString(s string, n int) []string { return p.regexpFor(s).FindAllString(s, n) }
+func (p *Pattern) FindAllString(s string, n int) (texts []string) {
+	for _, at := range p.FindAllStringIndex(s, n) {
+		texts = append(texts, s[at[0]:at[1]])
+	}
+	return texts
+}
 
 // ReplaceAllString is like regexp.Regexp.ReplaceAllString.
 func (p *Pattern) ReplaceAllString(s, repl string) string {
-	if strings.Contains(repl, "$") {
-		return p.regexpFor(s).ReplaceAllString(s, repl)
+	if strings.Contains(repl, "$") && p.MatchString(s) {
+		return p.variantFor(s).regexp().ReplaceAllString(s, repl)
 	}
-	var b strings.Builder
-	done := 0
-	for _, at := range p.FindAllStringIndex(s, -1) {
-		b.WriteString(s[done:at[0]])
-		b.WriteString(repl)
-		done = at[1]
-	}
-	if b.Len() == 0 {
-		return s[done:]
-	}
-	b.WriteString(s[done:])
-	return b.String()
+	return p.ReplaceAllStringFunc(s, func(string) string { return repl })
 }
 
 // Split is like regexp.Regexp.Split.
-func (p *Pattern) Split(s string, n int) []string { return p.regexpFor(s).Split(s, n) }
+func (p *Pattern) Split(s string, n int) (parts []string) {
+	if s == "" || n == 0 {
+		return p.variantFor(s).regexp().Split(s, n)
+	}
+	from, to := 0, 0
+	for _, at := range p.FindAllStringIndex(s, n) {
+		if len(parts) == n-1 {
+			break
+		}
+		if to = at[0]; at[1] != 0 {
+			parts = append(parts, s[from:to])
+		}
+		from = at[1]
+	}
+	if to != len(s) {
+		parts = append(parts, s[from:])
+	}
+	return parts
+}
 
-// SubexpIndex is like regexp.Regexp.SubexpIndex.
-func (p *Pattern) SubexpIndex(name string) int { return p.regexp().SubexpIndex(name) }
+// SubexpIndex is like regexp.Regexp.SubexpIndex for a name that is not empty.
+func (p *Pattern) SubexpIndex(name string) int { return slices.Index(p.prefilter().groups, name) }
 
 // FindAllStringIndex is like regexp.Regexp.FindAllStringIndex.
 func (p *Pattern) FindAllStringIndex(s string, n int) [][]int {
@@ -158,16 +187,38 @@ func (p *Pattern) FindAllStringIndex(s string, n int) [][]int {
 }
 
 // FindAllStringSubmatch is like regexp.Regexp.FindAllStringSubmatch.
-func (p *Pattern) FindAllStringSubmatch(s string, n int) [][]string {
-	return p.regexpFor(s).FindAllStringSubmatch(s, n)
+func (p *Pattern) FindAllStringSubmatch(s string, n int) (texts [][]string) {
+	for _, at := range p.FindAllStringSubmatchIndex(s, n) {
+		texts = append(texts, textsAt(s, at))
+	}
+	return texts
 }
 
 // FindAllStringSubmatchIndex is like regexp.Regexp.FindAllStringSubmatchIndex.
 func (p *Pattern) FindAllStringSubmatchIndex(s string, n int) [][]int {
-	return p.regexpFor(s).FindAllStringSubmatchIndex(s, n)
+	matches := p.FindAllStringIndex(s, n)
+	for i, at := range matches {
+		groups, ok := p.variantFor(s).prefilter().findGroups(s, at)
+		if !ok {
+			return p.variantFor(s).regexp().FindAllStringSubmatchIndex(s, n)
+		}
+		matches[i] = groups
+	}
+	return matches
 }
 
 // ReplaceAllStringFunc is like regexp.Regexp.ReplaceAllStringFunc.
 func (p *Pattern) ReplaceAllStringFunc(s string, repl func(string) string) string {
-	return p.regexpFor(s).ReplaceAllStringFunc(s, repl)
+	var b strings.Builder
+	done := 0
+	for _, at := range p.FindAllStringIndex(s, -1) {
+		b.WriteString(s[done:at[0]])
+		b.WriteString(repl(s[at[0]:at[1]]))
+		done = at[1]
+	}
+	if b.Len() == 0 {
+		return s[done:]
+	}
+	b.WriteString(s[done:])
+	return b.String()
 }

@@ -20,6 +20,10 @@ func alike(t *testing.T, p *Pattern, re *regexp.Regexp, s string) {
 		p.ReplaceAllString(s, "") != re.ReplaceAllString(s, "") || p.ReplaceAllString(s, "_") != re.ReplaceAllString(s, "_") || p.FindString(s) != re.FindString(s) {
 		t.Errorf("%q in %q: located %v, want %v", re, s, got, want)
 	}
+	if got, want := p.FindAllStringSubmatchIndex(s, -1), re.FindAllStringSubmatchIndex(s, -1); !slices.EqualFunc(got, want, slices.Equal) ||
+		!slices.Equal(p.FindStringSubmatch(s), re.FindStringSubmatch(s)) || !slices.Equal(p.Split(s, 2), re.Split(s, 2)) {
+		t.Errorf("%q in %q: groups %v, want %v", re, s, got, want)
+	}
 }
 
 func TestLocateGivesUpBeforeQuadraticTime(t *testing.T) {
@@ -43,7 +47,7 @@ func madeOf(r *rand.Rand, parts []string, most int) string {
 func TestAnswersAreThoseOfRegexp(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(1, 2))
-	parts := strings.Fields(`a k ü ß 1 \d \s \pL \W [^a] . (?s:.) \x{fffd} \x80 \b \B ^ $ (?m:^) (?m:$) (?i) (?i) ( ) (a|ü) (?:k|) | * + ? *? {2} {0,2}`)
+	parts := strings.Fields(`a k ü ß 1 \d \s \pL \W [^a] . (?s:.) \x{fffd} \x80 \b \B ^ $ (?m:^) (?m:$) (?i) (?i) ( ) (a|ü) (.*?) (\pL+) (k|) ((a)|(k))* (?:k|) | * + ? *? {2} {0,2}`)
 	letters := []string{"a", "A", "k", "K", "\u212a", "ü", "Ü", "ß", "1", " ", "\n", "_", "\xff", "\u0080", "\x00"}
 	for range 5000 {
 		expr := madeOf(r, parts, 6)
