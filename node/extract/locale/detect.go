@@ -7,7 +7,6 @@ import (
 	"strings"
 	"sync"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
@@ -18,7 +17,6 @@ type countryPatterns struct {
 	country         *Entry
 	shows, suggests *pattern.Pattern // shows matches text unique to the country; suggests matches its common words and towns
 	address         *pattern.Pattern // IBANs, with or without spaces, and region plus postcode: "TX 78701"
-	showsNonLatin   bool             // shows cannot match ASCII text
 }
 
 var allCountryPatterns = sync.OnceValue(func() (out []countryPatterns) {
@@ -28,7 +26,6 @@ var allCountryPatterns = sync.OnceValue(func() (out []countryPatterns) {
 			continue // its words are in worldWordIndex
 		}
 		m := countryPatterns{country: e, shows: wordsPattern(e.Shows), suggests: wordsPattern(e.Suggests)}
-		m.showsNonLatin = !slices.ContainsFunc(e.Shows, func(w string) bool { return !HasNonLatin(w) })
 		var forms []string
 		if e.IBAN != "" {
 			forms = append(forms, e.Code+`\d\d`+place.Replace(IBANFormat(e.Code)[len("DE00"):]))
@@ -37,12 +34,32 @@ var allCountryPatterns = sync.OnceValue(func() (out []countryPatterns) {
 			forms = append(forms, `(?:`+strings.Join(e.Place.Regions, `|`)+`)\b,?\s+(?:`+e.Place.Postcode+`)`)
 		}
 		if forms != nil {
-			m.address = pattern.New(`\b(?:` + strings.Join(forms, `|`) + `)\b`)
+			m.address = pattern.Lazy(func() string { return `\b(?:` + strings.Join(forms, `|`) + `)\b` })
 		}
 		out = append(out, m)
 	}
 	return out
 })
+
+// anyCountry returns a pattern for the words that list returns for any of allCountryPatterns. Most lines have none, and
+// are ruled out in one pass.
+func anyCountry(list func(*Entry) []string) *pattern.Pattern {
+	build := func(latinOnly bool) func() string {
+		return func() string {
+			var words []string
+			for _, m := range allCountryPatterns() {
+				words = append(words, list(m.country)...)
+			}
+			return `(?i)` + OneOf(wordsOfScript(words, latinOnly))
+		}
+	}
+	return pattern.LazyByScript(build(false), build(true))
+}
+
+var (
+	anyShows    = anyCountry(func(e *Entry) []string { return e.Shows })
+	anySuggests = anyCountry(func(e *Entry) []string { return e.Suggests })
+)
 
 // wordsPattern returns a case-insensitive pattern for words, or nil if there are none.
 func wordsPattern(words []string) *pattern.Pattern {
@@ -145,12 +162,13 @@ func Shown(line string) (shown, suggested []*Entry) {
 			suggested = append(suggested, e)
 		}
 	}
-	isASCII := utf8.RuneCountInString(line) == len(line)
+	shows, suggests := anyShows.MatchString(line), anySuggests.MatchString(line)
+	hasDigit := strings.ContainsAny(line, "0123456789") // as every IBAN and postcode has
 	for _, m := range allCountryPatterns() {
-		if !(isASCII && m.showsNonLatin) && matchesPattern(m.shows, line) || matchesPattern(m.address, line) {
+		if shows && matchesPattern(m.shows, line) || hasDigit && matchesPattern(m.address, line) {
 			shown = append(shown, m.country)
 		}
-		if matchesPattern(m.suggests, line) {
+		if suggests && matchesPattern(m.suggests, line) {
 			suggested = append(suggested, m.country)
 		}
 	}

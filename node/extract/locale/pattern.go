@@ -25,7 +25,7 @@ var placeholder = pattern.New(`\{-?[a-z][a-z ]{2,}-?\}`)
 func NewPattern(expr string) *Pattern {
 	expand := func(latinOnly bool) func() string {
 		return func() string {
-			return placeholder.ReplaceAllStringFunc(expr, func(s string) string { return listExpr(Kind(s[1:len(s)-1]), latinOnly) })
+			return placeholder.ReplaceAllStringFunc(expr, func(s string) string { return cachedListExpr(Kind(s[1:len(s)-1]), latinOnly) })
 		}
 	}
 	return &Pattern{pattern.LazyByScript(expand(false), expand(true))}
@@ -87,7 +87,21 @@ func matchersFor(k Kind) *kindMatchers {
 // Two special lists are built from the currencies and match without word boundaries. "money signs" matches
 // currency codes and alphabetic currency symbols in upper case. "money letters" matches only the symbols, as
 // written.
-func Any(k Kind) string { return listExpr(k, false) }
+func Any(k Kind) string { return cachedListExpr(k, false) }
+
+// listExprs holds the results of listExpr. Many patterns use the same word lists.
+var listExprs sync.Map
+
+func cachedListExpr(k Kind, latinOnly bool) string {
+	key := [2]any{k, latinOnly}
+	cached, _ := listExprs.Load(key)
+	expr, ok := cached.(string)
+	if !ok {
+		expr = listExpr(k, latinOnly)
+		listExprs.Store(key, expr)
+	}
+	return expr
+}
 
 // listExpr implements Any. If latinOnly is true, it omits the words that cannot occur in Latin text.
 func listExpr(k Kind, latinOnly bool) string {
@@ -107,7 +121,7 @@ func listExpr(k Kind, latinOnly bool) string {
 	if Kinds[Kind(name)] == "" {
 		panic("locale: unknown word list " + name)
 	}
-	words := slices.DeleteFunc(Words(Kind(name)), func(w string) bool { return latinOnly && w[0] != '/' && HasNonLatin(w) })
+	words := wordsOfScript(Words(Kind(name)), latinOnly)
 	if len(words) == 0 {
 		return `(?:\b\B)` // matches nothing
 	}
@@ -120,6 +134,11 @@ func listExpr(k Kind, latinOnly bool) string {
 		}
 	}
 	return OneOf(words)
+}
+
+// wordsOfScript removes the words that cannot occur in Latin text from words if latinOnly is true, and returns the rest.
+func wordsOfScript(words []string, latinOnly bool) []string {
+	return slices.DeleteFunc(words, func(w string) bool { return latinOnly && w[0] != '/' && HasNonLatin(w) })
 }
 
 // maxSymbolLen is the maximum length of an alphabetic currency symbol. A longer word such as "euros" is ordinary

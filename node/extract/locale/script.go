@@ -14,7 +14,14 @@ func IsNonLatin(r rune) bool {
 }
 
 // HasNonLatin reports whether s has a letter for which IsNonLatin is true.
-func HasNonLatin(s string) bool { return strings.ContainsFunc(s, IsNonLatin) }
+func HasNonLatin(s string) bool {
+	for i := range len(s) {
+		if s[i] >= "ơ"[0] {
+			return strings.ContainsFunc(s[i:], IsNonLatin)
+		}
+	}
+	return false
+}
 
 // IsCaseless reports whether r is a letter of a script without capitals, such as Arabic, Thai or Chinese.
 func IsCaseless(r rune) bool { return r >= firstNonLatin && unicode.In(r, unicode.Lo, unicode.Lm) }

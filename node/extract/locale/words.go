@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"regexp/syntax"
 	"slices"
 	"strings"
 	"unicode"
@@ -36,7 +37,7 @@ type wordExpr struct {
 func parseWord(word string) (wordExpr, error) {
 	if len(word) > 2 && word[0] == '/' && word[len(word)-1] == '/' {
 		expr := word[1 : len(word)-1]
-		if x, err := regexp.Compile(expr); err != nil || x.NumSubexp() > 0 {
+		if x, err := syntax.Parse(expr, syntax.Perl); err != nil || x.MaxCap() > 0 {
 			return wordExpr{}, fmt.Errorf("%s: expected a valid regular expression without capturing groups", word)
 		}
 		return wordExpr{expr: expr}, nil

@@ -29,13 +29,13 @@ var (
 	// currencyNames maps each currency code to a pattern for the currency's full names.
 	currencyNames = currencyTable(func(c locale.Currency, to map[string]*pattern.Pattern) {
 		if len(c.Names) > 0 {
-			to[c.Code] = pattern.New(`(?i)` + locale.OneOf(c.Names))
+			to[c.Code] = pattern.Lazy(func() string { return `(?i)` + locale.OneOf(c.Names) })
 		}
 	})
 	// currencyUnits maps each currency code to a pattern for the words for the currency's unit.
 	currencyUnits = currencyTable(func(c locale.Currency, to map[string]*pattern.Pattern) {
 		if len(c.Units) > 0 {
-			to[c.Code] = pattern.New(`(?i)` + locale.OneOf(c.Units))
+			to[c.Code] = pattern.Lazy(func() string { return `(?i)` + locale.OneOf(c.Units) })
 		}
 	})
 	// gluedSigns maps each currency code to a pattern for letters that are its sign only directly before a digit.
@@ -138,8 +138,22 @@ func FindCurrencies(s string, h Hints) []Found {
 	return out
 }
 
+// anyCurrencyName matches the full name of any currency, which few texts have.
+var anyCurrencyName = pattern.Lazy(func() string {
+	var names []string
+	for _, e := range locale.All() {
+		for _, c := range e.Currencies {
+			names = append(names, c.Names...)
+		}
+	}
+	return `(?i)` + locale.OneOf(names)
+})
+
 // FindCurrencyNames returns the currencies that s names in full, as in "all amounts in US dollars".
 func FindCurrencyNames(s string) []Found {
+	if !anyCurrencyName.MatchString(s) {
+		return nil
+	}
 	var out []Found
 	for code, name := range currencyNames() {
 		for _, m := range name.FindAllStringIndex(s, -1) {

@@ -77,7 +77,10 @@ func digitGroups(s string) (groups []string, separators string) {
 	if !mostlyDigits(s) {
 		return nil, ""
 	}
-	for s = strings.Map(AsDigit, plainMarks.Replace(strings.TrimSpace(s))); ; {
+	if strings.Trim(s, "0123456789.,") != "" {
+		s = strings.Map(AsDigit, plainMarks.Replace(strings.TrimSpace(s)))
+	}
+	for {
 		n := LeadingDigits(s)
 		rest := strings.TrimLeft(s[n:], "., '")
 		sep := cmp.Or(strings.Trim(s[n:len(s)-len(rest)], " "), " ")
@@ -94,12 +97,28 @@ func digitGroups(s string) (groups []string, separators string) {
 // Minor parses a canonical amount as an integer in hundredths: 1250 for "12.50". It returns false if value is not
 // a number with a decimal point.
 func Minor(value string) (int64, bool) {
-	if value == "" {
-		return 0, false
+	if n, ok := parsePlainMinor(value); ok || value == "" {
+		return n, ok
 	}
 	units, fraction, found := strings.Cut(value, ".")
 	n, err := strconv.ParseInt(units+fraction, 10, 64)
 	return n, err == nil && found
+}
+
+// parsePlainMinor is the fast path of Minor, for an unsigned amount with two decimals.
+func parsePlainMinor(value string) (n int64, ok bool) {
+	point := len(value) - len(".00")
+	if point < 0 || len(value) > maxDigits || value[point] != '.' {
+		return 0, false
+	}
+	for i := range len(value) {
+		if IsDigit(rune(value[i])) {
+			n = 10*n + int64(value[i]-'0')
+		} else if i != point {
+			return 0, false
+		}
+	}
+	return n, true
 }
 
 // FromMinor formats n hundredths as a canonical amount.

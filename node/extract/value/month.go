@@ -44,6 +44,23 @@ func monthByPrefix(s string) int {
 	return monthPrefixes()[s]
 }
 
+// monthsNearLength returns the month names by the lengths, in characters, that one wrong character can give them.
+var monthsNearLength = sync.OnceValue(func() map[int][]string {
+	out := map[int][]string{}
+	for name := range months() {
+		length := utf8.RuneCountInString(name)
+		for n := length - 1; n <= length+1; n++ {
+			out[n] = append(out[n], name)
+		}
+	}
+	return out
+})
+
+// sharesEnd reports whether a and b begin or end alike, as words do that differ in one of several characters.
+func sharesEnd(a, b string) bool {
+	return substitutionCost(firstRune(a), firstRune(b)) == 0 || substitutionCost(lastRune(a), lastRune(b)) == 0
+}
+
 // leastMonth is the minimum length of a month name for one misread letter to be tolerated.
 const leastMonth = 6
 
@@ -57,12 +74,16 @@ func parseMonthName(name string) int {
 	if n := monthByPrefix(s); len(s) <= longestMonth()[n] {
 		return n
 	}
-	if utf8.RuneCountInString(s) < leastMonth {
+	length := utf8.RuneCountInString(s)
+	if length < leastMonth {
 		return 0
 	}
 	found := 0
-	for full, n := range months() {
-		if n != found && Distance(s, full, 1) <= 1 {
+	for _, full := range monthsNearLength()[length] {
+		if !sharesEnd(s, full) || Distance(s, full, 1) > 1 {
+			continue
+		}
+		if n := months()[full]; n != found {
 			if found != 0 {
 				return 0
 			}

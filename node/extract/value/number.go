@@ -40,7 +40,7 @@ type number struct {
 // normalise returns s with compatibility characters, such as full-width digits, in their plain form, and all white space
 // as spaces. Unlike NFKC, it keeps superscripts and fractions, which would turn 10³ into 103.
 func normalise(s string) string {
-	if !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r >= utf8.RuneSelf }) {
+	if isPrintableASCII(s) {
 		return s
 	}
 	var out strings.Builder

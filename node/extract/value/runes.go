@@ -4,6 +4,7 @@ import (
 	"strings"
 	"sync"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -19,7 +20,14 @@ func HasLetters(s string, n int) bool {
 }
 
 // HasDigit reports whether s contains an ASCII digit.
-func HasDigit(s string) bool { return strings.ContainsFunc(s, IsDigit) }
+func HasDigit(s string) bool {
+	for i := range len(s) {
+		if IsDigit(rune(s[i])) {
+			return true
+		}
+	}
+	return false
+}
 
 // IsAlnum reports whether r is a letter or digit of any script.
 func IsAlnum(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
@@ -79,7 +87,12 @@ func alnumOnly(r rune) rune {
 func isNotAlnum(r rune) bool { return !IsAlnum(r) }
 
 // LeadingDigits returns the number of digits at the start of s.
-func LeadingDigits(s string) int { return len(s) - len(strings.TrimLeftFunc(s, IsDigit)) }
+func LeadingDigits(s string) (n int) {
+	for n < len(s) && IsDigit(rune(s[n])) {
+		n++
+	}
+	return n
+}
 
 // DigitsOnly reports whether s contains nothing but digits.
 func DigitsOnly(s string) bool { return LeadingDigits(s) == len(s) }
@@ -100,7 +113,12 @@ func Swap(r rune, from, to string) rune {
 }
 
 // AsDigit maps a letter that OCR confuses with a digit to that digit. It returns other runes unchanged.
-func AsDigit(r rune) rune { return Swap(r, "OoQDlI|i!SsBZz", "00001111155822") }
+func AsDigit(r rune) rune {
+	if r >= '0' && r <= '9' {
+		return r
+	}
+	return Swap(r, "OoQDlI|i!SsBZz", "00001111155822")
+}
 
 // asCapital maps a digit that OCR confuses with a capital letter to that letter. It returns other runes unchanged.
 func asCapital(r rune) rune { return Swap(r, "0158", "OISB") }
@@ -117,7 +135,7 @@ func Counts(s string) (digits, letters int) {
 		switch {
 		case IsDigit(r):
 			digits++
-		case unicode.IsLetter(r):
+		case r|0x20 >= 'a' && r|0x20 <= 'z', r > unicode.MaxASCII && unicode.IsLetter(r):
 			letters++
 		}
 	}
@@ -133,6 +151,9 @@ func Distance(a, b string, limit int) int {
 	}
 	ok := true
 	if !isASCII(a) || !isASCII(b) {
+		if Abs(utf8.RuneCountInString(a)-utf8.RuneCountInString(b)) > limit {
+			return limit + 1
+		}
 		a, b, ok = narrow(a, b)
 	}
 	if !ok || Abs(len(a)-len(b)) > limit || len(b) >= len(buf) {

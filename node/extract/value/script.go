@@ -172,3 +172,13 @@ func isASCII(s string) bool {
 	}
 	return true
 }
+
+// isPrintableASCII reports whether s is ASCII text without tabs, line breaks or other characters below the space.
+func isPrintableASCII(s string) bool {
+	for i := range len(s) {
+		if s[i] < ' ' || s[i] > unicode.MaxASCII {
+			return false
+		}
+	}
+	return true
+}

@@ -96,6 +96,9 @@ func Canonical(ft doc.FieldType, s string, h Hints) (value string, ok bool) {
 // Tidy returns s in NFKC with white space collapsed and trimmed. Private-use characters, such as the bullets of
 // symbol fonts, count as white space. A power or a fraction after a digit is kept, since 10³ is not 103.
 func Tidy(s string) string {
+	if isPrintableASCII(s) && !strings.Contains(s, "  ") {
+		return strings.TrimSpace(s)
+	}
 	return strings.Join(strings.FieldsFunc(composeSaraAm(toNFKC(s)), func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Co, r) }), " ")
 }
 

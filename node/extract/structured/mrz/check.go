@@ -44,7 +44,7 @@ var (
 	toDigit  = map[byte]byte{'O': '0', 'Q': '0', 'D': '0', 'U': '0', 'I': '1', 'L': '1', 'J': '1', 'Z': '2', 'A': '4', 'S': '5', 'G': '6', 'T': '7', 'B': '8'}
 	toLetter = map[byte]byte{'0': 'O', '1': 'I', '2': 'Z', '4': 'A', '5': 'S', '6': 'G', '7': 'T', '8': 'B'}
 	// lookalikes are what a character of a number may really be, likeliest first.
-	lookalikes = map[byte]string{
+	lookalikes = [256]string{
 		'O': "0QD", '0': "OQD", 'Q': "0O", 'D': "0O", 'U': "0", 'I': "1LT", '1': "ILT", 'L': "1I", 'J': "1", 'Z': "27", '2': "Z", 'S': "5", '5': "S",
 		'B': "8", '8': "B", 'G': "6", '6': "G", 'T': "7", '7': "TZ", 'A': "4", '4': "A", 'K': "<", 'C': "<G", 'E': "F", 'F': "E", 'M': "N", 'N': "M", 'V': "Y", 'Y': "V", '3': "8B", '9': "5",
 	}
@@ -100,9 +100,12 @@ func checkNumber(value string, digit byte) checked {
 			}
 			return c
 		}
+		if repairs == 2 {
+			break
+		}
 		var next []swap
 		for _, t := range one {
-			for _, u := range exchange(t.text) {
+			for _, u := range exchangeIf(t.text, func(changed []byte) bool { return holds(string(changed), digit) }) {
 				next = append(next, swap{u.text, t.cost + u.cost})
 			}
 		}
@@ -135,10 +138,17 @@ type swap struct {
 }
 
 // exchange gives every string that differs from s in one lookalike.
-func exchange(s string) []swap {
+func exchange(s string) []swap { return exchangeIf(s, func([]byte) bool { return true }) }
+
+// exchangeIf is like exchange, but returns only the strings for which keep returns true.
+func exchangeIf(s string, keep func(changed []byte) bool) []swap {
 	var out []swap
+	changed := []byte(s)
 	for i := range len(s) {
 		for rank, c := range []byte(lookalikes[s[i]]) {
+			if changed[i] = c; !keep(changed) {
+				continue
+			}
 			cost := 3 + rank
 			if strings.ContainsAny(s[i:i+1], "KCEFMNVY39AJU") {
 				cost += 2
@@ -146,8 +156,9 @@ func exchange(s string) []swap {
 			if i > 0 && !sameKind(s, i, s[i]) && sameKind(s, i, c) {
 				cost -= 2 // a digit among digits, a letter among letters
 			}
-			out = append(out, swap{s[:i] + string(c) + s[i+1:], cost})
+			out = append(out, swap{string(changed), cost})
 		}
+		changed[i] = s[i]
 	}
 	return out
 }
