@@ -100,6 +100,8 @@ type Page struct {
 	WarningDetails []Warning `json:"warning_details,omitempty"`
 	// Mirrored is set while the extraction rules work on a right-to-left page whose boxes are flipped horizontally.
 	Mirrored bool `json:"-"`
+	// Analysis is set while the extraction rules work on the page. It caches what they derive from the words.
+	Analysis any `json:"-"`
 }
 
 // Reading is everything read from a document before fields are picked: derived

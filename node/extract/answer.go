@@ -45,6 +45,8 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		return r.answerBatch(w, q, sw), nil
 	}
 	stop := sw.stage("fields")
+	out := Output{Reading: w.Reading, Parts: w.Parts}
+	w.Reading.Pages = w.takeAnalysis()
 	warnings, known := slices.Clone(w.warnings), facts{xml: w.invoice}
 	for _, p := range w.Reading.Pages {
 		for _, warning := range p.AllWarnings() {
@@ -104,7 +106,8 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		res.KeyFields = t.KeyFields()
 	}
 	res.Models = slices.Concat(r.modelsUsed(w.Reading), q.knowledge().Models(t.Name), templateUsed(picked))
-	return Output{Reading: w.Reading, Parts: w.Parts, Result: res}, nil
+	out.Result = res
+	return out, nil
 }
 
 // facts is what exact sources said about a document.

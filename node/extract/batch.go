@@ -1,13 +1,16 @@
 package extract
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/extract/rules/statement"
 	"github.com/recto-edge/recto/node/extract/template"
@@ -28,6 +31,23 @@ func batchOf(in Input, f *decode.File, pages []doc.Page, invoice []doc.Field) sp
 		return split.Plan{} // each page of a bank statement repeats the letterhead
 	}
 	return plan
+}
+
+// startAnalysis returns the pages of w with a new analysis, which the first call of Answer continues.
+func (w *Words) startAnalysis() []doc.Page {
+	analysis := &layout.Analysis{}
+	w.analysis = &atomic.Pointer[layout.Analysis]{}
+	w.analysis.Store(analysis)
+	return analysis.Attach(w.Reading.Pages)
+}
+
+// takeAnalysis returns the pages of w with an analysis that no other call shares.
+func (w Words) takeAnalysis() []doc.Page {
+	var started *layout.Analysis
+	if w.analysis != nil {
+		started = w.analysis.Swap(nil)
+	}
+	return cmp.Or(started, &layout.Analysis{}).Attach(w.Reading.Pages)
 }
 
 // partsOf gives the documents of a batch as files of their own.

@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 )
@@ -30,6 +32,8 @@ type Words struct {
 	unpacked bool       // an archive or e-mail: there is nothing but Parts
 	plan     split.Plan // how the pages are split into documents
 	warnings []doc.Warning
+	// analysis holds what splitting derived from the pages, until Answer takes it. It may be nil.
+	analysis *atomic.Pointer[layout.Analysis]
 	// spent is the time taken, keyed by processing stage.
 	spent map[string]time.Duration
 }
@@ -80,7 +84,7 @@ func (r *Reader) readContent(ctx context.Context, in Input, f *decode.File, sw *
 		chosen := einvoice.Choose(invoices, w.Reading.Pages)
 		w.invoice, w.warnings = chosen.Fields, append(w.warnings, chosen.Warnings...)
 	}
-	w.plan = batchOf(in, f, w.Reading.Pages, w.invoice)
+	w.plan = batchOf(in, f, w.startAnalysis(), w.invoice)
 	switch {
 	case w.isBatch():
 		w.Parts = r.partsOf(in, f, w.Reading, w.plan)

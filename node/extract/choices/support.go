@@ -85,8 +85,8 @@ func (r *Reader) topAmounts(field int) []page.Scored {
 		return nil
 	}
 	list := r.Candidates(field)
-	for k, c := range list {
-		if k == supportDepth || c.Score < supportScore {
+	for k := range list {
+		if k == supportDepth || list[k].Score < supportScore {
 			return list[:k]
 		}
 	}

@@ -3,7 +3,6 @@ package detect
 import (
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -24,7 +23,6 @@ type gatherer struct {
 	types  []doc.Type
 	memory func(typeName string) *lesson.Memory
 	first  *Page
-	text   func() *layout.Text // of all pages
 }
 
 // Gather returns the evidence that the pages of a document hold for each of the given types. memory returns the
@@ -32,12 +30,6 @@ type gatherer struct {
 // the decision.
 func Gather(pages []doc.Page, all []doc.Type, memory func(typeName string) *lesson.Memory) []doc.TypeEvidence {
 	g := &gatherer{pages: pages, types: all, memory: memory, first: ReadPage(firstWithWords(pages))}
-	g.text = sync.OnceValue(func() *layout.Text {
-		if len(pages) == 1 {
-			return g.first.Text
-		}
-		return arrange(pages)
-	})
 	g.addModel()
 	g.addTitles()
 	g.addLabels()
@@ -52,6 +44,9 @@ func Gather(pages []doc.Page, all []doc.Type, memory func(typeName string) *less
 	g.addSupplier(Decide(g.record))
 	return g.record
 }
+
+// text returns the rows of all pages.
+func (g *gatherer) text() *layout.Text { return arrange(g.pages) }
 
 func firstWithWords(pages []doc.Page) doc.Page {
 	if i := slices.IndexFunc(pages, func(p doc.Page) bool { return len(p.Words) > 0 }); i >= 0 {
@@ -107,10 +102,10 @@ func (g *gatherer) addTransactions() {
 	if _, ok := g.findType(classify.BankStatement); !ok {
 		return
 	}
-	s := statement.Read(g.pages, false)
-	if s.IsBankStatement() && !g.addOwn(Transactions, s.Title, func(t doc.Type) bool { return namesHeading(t, s.Title) }) &&
-		!g.addOwn(Transactions, s.Title, func(t doc.Type) bool { _, ok := statement.SchemaOf(t); return ok }) {
-		g.add(Transactions, classify.BankStatement, s.Title, titleConfidence)
+	title, isStatement := statement.Detect(g.pages)
+	if isStatement && !g.addOwn(Transactions, title, func(t doc.Type) bool { return namesHeading(t, title) }) &&
+		!g.addOwn(Transactions, title, func(t doc.Type) bool { _, ok := statement.SchemaOf(t); return ok }) {
+		g.add(Transactions, classify.BankStatement, title, titleConfidence)
 	}
 }
 

@@ -114,9 +114,8 @@ func findTypeHeadings(all []doc.Type, page *heading.Page, lines []*heading.Line)
 		titles, isCustom := []string{t.Title, strings.ReplaceAll(t.Name, "_", " ")}, types.IsCustom(t)
 		local, companions := types.Titles(t)
 		for _, phrase := range slices.Concat(titles, distinctiveKeywords(t), local) {
-			for _, l := range lines {
-				named, ok := l.Find(phrase, companions...)
-				if h := (typeHeading{named, t.Name, isCustom, slices.Contains(titles, phrase)}); ok && h.identifies(page, lines) {
+			for _, named := range heading.FindAll(lines, phrase, companions) {
+				if h := (typeHeading{named, t.Name, isCustom, slices.Contains(titles, phrase)}); h.identifies(page, lines) {
 					found = append(found, h)
 				}
 			}

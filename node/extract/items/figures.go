@@ -60,10 +60,16 @@ func (r *Reader) parseCellValue(t doc.FieldType, s string) (string, bool) {
 
 // parseFigure returns the number in the text of a cell, ignoring units and currency, or nil if there is none.
 func (r *Reader) parseFigure(s string) *big.Rat {
-	if v, ok := r.parseCellValue(doc.Number, s); ok {
-		return parseRat(v)
+	figure := r.figures.Get(s, func(string) string {
+		if v, ok := r.parseCellValue(doc.Number, s); ok {
+			return v
+		}
+		return ""
+	})
+	if figure == "" {
+		return nil
 	}
-	return nil
+	return parseRat(figure)
 }
 
 // parseRat parses a canonical number. It returns nil if s is invalid.
@@ -256,13 +262,15 @@ func (m *rowBuilder) labelledPrice() []cellNumber {
 	return nil
 }
 
+var withoutBrackets = strings.NewReplacer("(", "", ")", "").Replace
+
 // netPriceFirst orders the texts in a unit price cell so that the most likely price comes first. Given "Gross:
 // 65.00", "Discount: 5.00" and "Net: 60.00", it returns "60.00" and "65.00". Labels are stripped and discounts are
 // dropped. A quantity that the price refers to, such as "3 pcs", comes last.
 func netPriceFirst(prices []layout.Piece) []layout.Piece {
 	var net, rest, last []layout.Piece
 	for _, p := range prices {
-		key, text, ok := splitKey(strings.NewReplacer("(", "", ")", "").Replace(p.Text))
+		key, text, ok := splitKey(withoutBrackets(p.Text))
 		if ok {
 			p.Text = text
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/rules/grid"
+	"github.com/recto-edge/recto/node/extract/rules/memo"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -30,6 +31,9 @@ type Reader struct {
 	ends           map[*layout.Row]bool       // cached results of tableEnds, by row
 	finders        map[finderKey]*grid.Finder // see finderFor
 	labelledTotals func() map[int64]bool      // cached set of the amounts labelled as totals
+
+	tables  memo.Table[tableKey, parsedTable]
+	figures memo.Table[string, string] // see parseFigure
 }
 
 // New returns a Reader for page p.
@@ -67,7 +71,8 @@ func (r *Reader) Table(spec doc.FieldSpec, adjustmentRows map[int]bool) (doc.Fie
 			if n := len(tables); n > 0 && len(tables[n-1]) > 0 {
 				body = r.continueDescription(tables[n-1], previous, body)
 			}
-			previous = r.parseItems(h, body)
+			parsed := r.tables.Get(tableKey{finder, i, len(body)}, func(tableKey) parsedTable { return parsedTable{h, r.parseItems(h, body)} })
+			h, previous = parsed.header, parsed.items
 			tables, i = append(tables, r.tableRows(h, previous, adjustmentRows)), next-1
 		}
 	}
@@ -85,6 +90,19 @@ func (r *Reader) Table(spec doc.FieldSpec, adjustmentRows map[int]bool) (doc.Fie
 		r.deriveCells(spec, f.Rows)
 	}
 	return f, ok
+}
+
+// tableKey identifies a printed table by the index of its header's row and the number of rows in its body.
+type tableKey struct {
+	finder       *grid.Finder
+	header, rows int
+}
+
+// parsedTable is a header and its items after parseItems. It is cached, because a table is read both before and after
+// the document's discounts and charges are known.
+type parsedTable struct {
+	header *tableHeader
+	items  []item
 }
 
 // tableRows converts the items below the table header h to rows, skipping those on the text rows whose indexes are

@@ -1,7 +1,7 @@
 // Package layout arranges the words of a reading into rows of cells, in page order and from top to bottom. It
 // handles skewed pages and vertical text along the margins.
 //
-// Of builds the Text, which is read-only afterwards. Each token keeps its bounding box and OCR confidence, so that
+// Arrange builds the Text, which is read-only afterwards. Each token keeps its bounding box and OCR confidence, so that
 // extracted values can be shown on the page.
 package layout
 
@@ -31,6 +31,8 @@ type Row struct {
 	Text   string // tokens joined by spaces, cells by tabs
 	Starts []int  // byte offset of each token in Text
 	Box    doc.Box
+
+	cache *rowCache // nil if the page has no Analysis
 }
 
 // Token is a word, or part of a word in which a label and its value run together.
@@ -52,23 +54,37 @@ type Span struct{ From, To int }
 func Arrange(r doc.Reading) *Text {
 	l := &Text{Pages: r.Pages}
 	for i, p := range r.Pages {
-		h := medianHeight(p.Words)
-		l.Heights = append(l.Heights, h)
-		words, vertical := prepareWords(p.Words)
-		level, edge := uprights(words)
-		order := cellOrder(p)
-		add := func(rw *Row) {
-			rw.Index = len(l.Rows)
-			l.Rows = append(l.Rows, rw)
+		rows, height := rowsOf(p)
+		if l.Heights = append(l.Heights, height); i == 0 {
+			l.Rows = slices.Clone(rows)
+			continue
 		}
-		for _, w := range groupIntoRows(level, h, SourceOf(p) == doc.FromText) {
-			add(newRow(i, w, h, order))
-		}
-		for _, w := range append(edge, vertical...) {
-			add(uprightRow(i, w, h))
+		moved := make([]Row, len(rows))
+		for k, rw := range rows {
+			moved[k] = *rw
+			moved[k].Page, moved[k].Index = i, len(l.Rows)
+			l.Rows = append(l.Rows, &moved[k])
 		}
 	}
 	return l
+}
+
+// arrangePage returns the rows of p, indexed as those of a first page, and its median word height.
+func arrangePage(p doc.Page) (rows []*Row, height int) {
+	height = medianHeight(p.Words)
+	words, vertical := prepareWords(p.Words)
+	level, edge := uprights(words)
+	order := cellOrder(p)
+	for _, w := range groupIntoRows(level, height, SourceOf(p) == doc.FromText) {
+		rows = append(rows, newRow(w, height, order))
+	}
+	for _, w := range append(edge, vertical...) {
+		rows = append(rows, uprightRow(w, height))
+	}
+	for i, rw := range rows {
+		rw.Index = i
+	}
+	return rows, height
 }
 
 // SourceOf returns where the words of p come from: its text layer, or OCR by default.
@@ -119,6 +135,9 @@ func (r *Row) TextOf(s Span) string {
 	if s.To-s.From == 1 {
 		return r.Tokens[s.From].Text
 	}
+	if last := &r.Tokens[s.To-1]; last.Cell == r.Tokens[s.From].Cell && len(r.Starts) == len(r.Tokens) {
+		return r.Text[r.Starts[s.From] : r.Starts[s.To-1]+len(last.Text)]
+	}
 	text := make([]byte, 0, 128)
 	for i, t := range r.Tokens[s.From:s.To] {
 		if i > 0 && !t.Attached {
@@ -131,11 +150,16 @@ func (r *Row) TextOf(s Span) string {
 
 // BoxOf returns the bounding box of the tokens of s.
 func (r *Row) BoxOf(s Span) doc.Box {
-	var b doc.Box
-	for _, t := range r.Tokens[s.From:s.To] {
-		b = b.Union(t.Box)
+	var left, top, right, bottom int // as doc.Box.Union, which is several times slower because it copies arrays
+	for i := s.From; i < s.To; i++ {
+		switch b := &r.Tokens[i].Box; {
+		case right <= left || bottom <= top:
+			left, top, right, bottom = b[0], b[1], b[2], b[3]
+		case b[2] > b[0] && b[3] > b[1]:
+			left, top, right, bottom = min(left, b[0]), min(top, b[1]), max(right, b[2]), max(bottom, b[3])
+		}
 	}
-	return b
+	return doc.Box{left, top, right, bottom}
 }
 
 // ConfOf returns the lowest OCR confidence among the tokens of s.
@@ -170,6 +194,14 @@ func (r *Row) SpanAt(start, end int) Span {
 		}
 	}
 	return s
+}
+
+// datesKey is the key of the results of Dates.
+type datesKey struct{ hints value.Hints }
+
+// Dates returns the dates in r.Text. The result must not be modified.
+func (r *Row) Dates(h value.Hints) []value.DateSpan {
+	return Cached(r, datesKey{h}, func() []value.DateSpan { return value.FindDates(r.Text, h) })
 }
 
 // CellOf returns the cell that contains token i.

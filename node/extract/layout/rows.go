@@ -123,11 +123,11 @@ func splitIntoSegments(words []doc.Word, wordHeight int) []segment {
 	return out
 }
 
-// newRow builds a Row on the page with the given index from words, splitting them into tokens and cells.
+// newRow builds a Row from words, splitting them into tokens and cells.
 // wordHeight is the page's median. order is the result of cellOrder.
-func newRow(page int, words []doc.Word, wordHeight int, order func(cell []doc.Word)) *Row {
+func newRow(words []doc.Word, wordHeight int, order func(cell []doc.Word)) *Row {
 	slices.SortStableFunc(words, leftToRight)
-	r := &Row{Page: page, Tokens: make([]Token, 0, len(words)), Starts: make([]int, 0, len(words))}
+	r := &Row{Tokens: make([]Token, 0, len(words)), Starts: make([]int, 0, len(words))}
 	var b strings.Builder
 	var parts []Token
 	end := 0 // of the current cell

@@ -45,12 +45,12 @@ func turned(b doc.Box, down bool) doc.Box {
 }
 
 // uprightRow gives such a line as a row whose words are where they stand on the page.
-func uprightRow(page int, line []doc.Word, h int) *Row {
+func uprightRow(line []doc.Word, h int) *Row {
 	down := line[0].Box[1] < line[len(line)-1].Box[1]
 	for i := range line {
 		line[i].Box = turned(line[i].Box, down)
 	}
-	rw := newRow(page, line, h, nil)
+	rw := newRow(line, h, nil)
 	rw.Box = doc.Box{}
 	for i := range rw.Tokens {
 		t := &rw.Tokens[i]

@@ -31,28 +31,38 @@ type Candidate struct {
 // findCandidates returns every date, amount, percentage, IBAN, VAT number, phone number and e-mail address in the
 // text, parsed with the conventions in h. The same text can be a candidate of several types.
 func findCandidates(l *layout.Text, h value.Hints) []Candidate {
+	type key struct{ hints value.Hints }
 	var out []Candidate
 	for _, r := range l.Rows {
-		codes := func(ft doc.FieldType) []Candidate {
-			return candidatesFromMatches(r, ft, value.FindCodes(ft, r.Text, h))
-		}
-		if strings.ContainsRune(r.Text, '@') {
-			out = append(out, codes(doc.Email)...)
-		}
-		d, _ := value.Counts(r.Text)
-		if d == 0 {
-			continue
-		}
-		dates, rates := findDatesInRow(r, h), candidatesFromMatches(r, doc.Percent, value.Find(doc.Percent, r.Text, h))
-		out = append(out, slices.Concat(dates, rates, fixBracketedTaxBase(findAmounts(r, h, dates), rates))...)
-		if d >= minCodeDigits {
-			out = append(out, slices.Concat(codes(doc.IBAN), polishIBANs(r), codes(doc.VATID), nationalVATs(l, r), codes(doc.Phone))...)
+		for _, c := range layout.Cached(r, key{h}, func() []Candidate { return findCandidatesInRow(l, r, h) }) {
+			c.Page, c.Row = r.Page, r.Index
+			out = append(out, c)
 		}
 	}
 	markWrappedRanges(l, out)
 	for _, wrapped := range findWrappedIBANs(l) {
 		out = slices.DeleteFunc(out, func(c Candidate) bool { return c.Type == doc.IBAN && c.Row == wrapped.Row && c.At.Overlaps(wrapped.At) })
 		out = append(out, wrapped)
+	}
+	return out
+}
+
+// findCandidatesInRow implements findCandidates for the row r of l.
+func findCandidatesInRow(l *layout.Text, r *layout.Row, h value.Hints) (out []Candidate) {
+	codes := func(ft doc.FieldType) []Candidate {
+		return candidatesFromMatches(r, ft, value.FindCodes(ft, r.Text, h))
+	}
+	if strings.ContainsRune(r.Text, '@') {
+		out = codes(doc.Email)
+	}
+	d, _ := value.Counts(r.Text)
+	if d == 0 {
+		return out
+	}
+	dates, rates := findDatesInRow(r, h), candidatesFromMatches(r, doc.Percent, value.Find(doc.Percent, r.Text, h))
+	out = slices.Concat(out, dates, rates, fixBracketedTaxBase(findAmounts(r, h, dates), rates))
+	if d >= minCodeDigits {
+		out = append(out, slices.Concat(codes(doc.IBAN), polishIBANs(r), codes(doc.VATID), nationalVATs(l, r), codes(doc.Phone))...)
 	}
 	return out
 }

@@ -46,7 +46,7 @@ func (o originEvidence) inferHints() value.Hints {
 		if d, _ := value.Counts(r.Text); d < 3 {
 			continue
 		}
-		ds := value.FindDates(r.Text, h)
+		ds := r.Dates(h)
 		n.addText(withoutDates(r.Text, ds))
 		dollars += len(dollar.FindAllString(r.Text, -1))
 		for _, d := range ds {

@@ -2,7 +2,6 @@ package page
 
 import (
 	"cmp"
-	"math/bits"
 	"slices"
 	"strings"
 
@@ -72,32 +71,15 @@ func rankGroup(label string) int {
 type LabelIndex struct {
 	// Exact holds the labels, keyed by their normalised text.
 	Exact  map[string][]Label
-	length map[int]fuzzyLabels // labels that allow fuzzy matches, by length
+	length []fuzzyLabels // labels that allow fuzzy matches, by length
 	// maxFormLen is the length of the longest normalised label in Latin letters, and maxNonLatinLen that of the others.
 	maxFormLen, maxNonLatinLen int
 	nonLatin                   []Label // labels in other scripts
 }
 
-// fuzzyLabels holds field labels that may be matched despite a few OCR errors. letters and ends have an element for each
-// label, and rule out most labels without touching them.
-type fuzzyLabels struct {
-	labels  []Label
-	letters []uint64  // see letterMask
-	ends    [][2]byte // see endShapes
-}
-
-// letterMask returns a bit set of the characters in form, a normalised label. Characters that OCR confuses because
-// they look alike share one bit. Comparing two masks rules out most labels without computing an edit distance.
-func letterMask(form string) (set uint64) {
-	for i := range len(form) {
-		set |= 1 << (value.FoldLookalike(rune(form[i])) % 64)
-	}
-	return set
-}
-
 // IndexLabels returns an index for finding labels on a page, exactly or despite a few OCR errors.
 func IndexLabels(labels []Label) *LabelIndex {
-	x := &LabelIndex{Exact: make(map[string][]Label, len(labels)), length: map[int]fuzzyLabels{}}
+	x := &LabelIndex{Exact: make(map[string][]Label, len(labels))}
 	for _, l := range labels {
 		x.Exact[l.Form] = append(x.Exact[l.Form], l)
 		if isNonLatinForm(l.Form) {
@@ -105,8 +87,8 @@ func IndexLabels(labels []Label) *LabelIndex {
 			continue
 		}
 		if len(l.Form) >= minFuzzyLen {
-			same := x.length[len(l.Form)]
-			x.length[len(l.Form)] = fuzzyLabels{append(same.labels, l), append(same.letters, letterMask(l.Form)), append(same.ends, endShapes(l.Form))}
+			x.length = append(x.length, make([]fuzzyLabels, max(0, len(l.Form)+1-len(x.length)))...)
+			x.length[len(l.Form)].add(l)
 		}
 		x.maxFormLen = max(x.maxFormLen, len(l.Form))
 	}
@@ -122,18 +104,17 @@ func (x *LabelIndex) lookup(s string) (found []Label, sim float64) {
 	if isNonLatinForm(s) {
 		return x.lookupNonLatin(s)
 	}
-	if d, _ := value.Counts(s); len(s) < minFuzzyLen || d > len(s)/4 { // "vat 19" is not a misread "vat id"
+	if len(s) < minFuzzyLen || x.length == nil {
 		return nil, 0
 	}
-	limit, letters, ends := 1+len(s)/9, letterMask(s), endShapes(s)
-	best := limit + 1
-	for n := len(s) - limit; n <= min(len(s)+limit, x.maxFormLen); n++ {
-		sameLength := x.length[n]
-		for i, e := range sameLength.ends {
-			if e[0] != ends[0] && e[1] != ends[1] || bits.OnesCount64(sameLength.letters[i]^letters) > 2*limit {
-				continue
-			}
-			l := sameLength.labels[i]
+	if d, _ := value.Counts(s); d > len(s)/4 { // "vat 19" is not a misread "vat id"
+		return nil, 0
+	}
+	limit, shape := 1+len(s)/9, shapeOf(s)
+	best, buffer := limit+1, make([]int32, 0, 16)
+	for n := len(s) - limit; n <= len(s)+limit && n < len(x.length); n++ {
+		for _, i := range x.length[n].appendSimilar(buffer, shape, limit) {
+			l := x.length[n].labels[i]
 			switch d := value.Distance(s, l.Form, limit); {
 			case d > limit:
 			case d < best:
@@ -146,41 +127,10 @@ func (x *LabelIndex) lookup(s string) (found []Label, sim float64) {
 	if found != nil {
 		return found, 1 - float64(best)/float64(len(s))
 	}
-	sameLength := x.length[len(s)]
-	for i, e := range sameLength.ends {
-		if fadedForms[e[0]] == fadedForms[ends[0]] && equalIfFaded(sameLength.labels[i].Form, s) {
-			found = append(found, sameLength.labels[i])
-		}
+	if len(s) < len(x.length) {
+		found = x.length[len(s)].findFaded(s)
 	}
 	return found, weight.FaintCaption
-}
-
-// endShapes returns the first and last byte of form, in such a way that characters that OCR confuses are equal.
-func endShapes(form string) [2]byte {
-	return [2]byte{byte(value.FoldLookalike(rune(form[0]))), byte(value.FoldLookalike(rune(form[len(form)-1])))}
-}
-
-// minFuzzyLen is the minimum length of a label that allows fuzzy matches.
-const minFuzzyLen = 5
-
-// fadedForms maps each byte to the character that OCR reads if the top edge of the print has faded.
-var fadedForms = func() (forms [256]byte) {
-	for c := range forms {
-		forms[c] = byte(value.Swap(value.FoldLookalike(rune(c)), "tor", "luk"))
-	}
-	return forms
-}()
-
-// equalIfFaded reports whether the texts a and b could be the same word if the top edge of the print has faded.
-// OCR then reads T as I, O as U and R as K, so "TUIAL" matches "TOTAL". The usual OCR confusions are allowed too.
-// Both texts must be normalised and of equal length.
-func equalIfFaded(a, b string) bool {
-	for i := range len(a) {
-		if fadedForms[a[i]] != fadedForms[b[i]] {
-			return false
-		}
-	}
-	return true
 }
 
 // Matches returns the occurrences of labels in rows. A label inside a longer one is ignored, such as "total" in
@@ -192,11 +142,29 @@ func (x *LabelIndex) Matches(rows []*layout.Row) []LabelMatch {
 		if i > 0 && rows[i-1].Page == r.Page {
 			over = x.findTwoLineLabels(rows[i-1], r)
 		}
-		out = append(append(out, over...), slices.DeleteFunc(x.findInSpan(r, layout.Span{To: len(r.Tokens)}), func(m LabelMatch) bool {
+		out = append(append(out, over...), slices.DeleteFunc(x.inRow(r, false), func(m LabelMatch) bool {
 			return slices.ContainsFunc(over, func(o LabelMatch) bool { return m.At.Within(o.At) })
 		})...)
 	}
 	return slices.DeleteFunc(out, func(m LabelMatch) bool { return m.Field < 0 }) // "Meter" over "Number"
+}
+
+// inRow returns the labels in the row r. If byCell is true, each cell is searched separately; see InCells.
+func (x *LabelIndex) inRow(r *layout.Row, byCell bool) []LabelMatch {
+	type key struct {
+		index  *LabelIndex
+		byCell bool
+	}
+	out := slices.Clone(layout.Cached(r, key{x, byCell}, func() []LabelMatch {
+		if byCell {
+			return x.findInCells(r)
+		}
+		return x.findInSpan(r, layout.Span{To: len(r.Tokens)})
+	}))
+	for i := range out {
+		out[i].Row = r
+	}
+	return out
 }
 
 // stackedWords is the maximum number of words in each cell of a two-line label.
@@ -236,10 +204,13 @@ func (x *LabelIndex) findTwoLineLabels(upper, lower *layout.Row) []LabelMatch {
 // the longer and more exact one.
 func (x *LabelIndex) findInSpan(r *layout.Row, span layout.Span) []LabelMatch {
 	var all []LabelMatch
+	rest := squashSpan(r, span)
 	for i := span.From; i < span.To; i++ {
 		if r.Tokens[i].Squash == "" {
 			continue
 		}
+		text := rest // from token i on
+		rest = rest[len(r.Tokens[i].Squash):]
 		s, stroke, ended := "", false, false // ended: a sentence has ended
 		longest := x.maxFormLen
 		if isNonLatinForm(r.Tokens[i].Squash) {
@@ -247,9 +218,9 @@ func (x *LabelIndex) findInSpan(r *layout.Row, span layout.Span) []LabelMatch {
 		}
 		for j := i; j < min(span.To, i+7); j++ {
 			ended = ended || j > i && len(r.Tokens[j-1].Squash) > maxAbbreviationLen && strings.HasSuffix(r.Tokens[j-1].Text, ".")
-			t := r.Tokens[j]
+			t := &r.Tokens[j]
 			apart := t.Cell != r.Tokens[i].Cell
-			if s += t.Squash; len(s) > longest+2 || apart && t.Box[0]-r.Tokens[j-1].Box[2] >= 2*t.Box.H() {
+			if s = text[:len(s)+len(t.Squash)]; len(s) > longest+2 || apart && t.Box[0]-r.Tokens[j-1].Box[2] >= 2*t.Box.H() {
 				break
 			}
 			if t.Squash == "" {
@@ -296,6 +267,15 @@ func (x *LabelIndex) findInSpan(r *layout.Row, span layout.Span) []LabelMatch {
 			return o.Field < 0 && o.Sim == 1 && o.At != m.At && m.At.Within(o.At)
 		})
 	})
+}
+
+// squashSpan returns the normalised tokens of span, joined.
+func squashSpan(r *layout.Row, span layout.Span) string {
+	text := make([]byte, 0, 256)
+	for i := span.From; i < span.To; i++ {
+		text = append(text, r.Tokens[i].Squash...)
+	}
+	return string(text)
 }
 
 // bilingualLabels returns the labels that text states in two languages, separated by a slash without spaces:
@@ -355,7 +335,9 @@ func (r *Page) LabelsOnRow(rw *layout.Row) []LabelMatch { return r.rowLabels[rw.
 
 // InCells returns the labels found in the row rw, searching each cell separately. It is meant for table headers,
 // where a label never spans two columns. Where matches overlap, an exact match wins over an approximate one.
-func (x *LabelIndex) InCells(rw *layout.Row) []LabelMatch {
+func (x *LabelIndex) InCells(rw *layout.Row) []LabelMatch { return x.inRow(rw, true) }
+
+func (x *LabelIndex) findInCells(rw *layout.Row) []LabelMatch {
 	var out []LabelMatch
 	exactly := &LabelIndex{Exact: x.Exact, maxFormLen: x.maxFormLen, maxNonLatinLen: x.maxNonLatinLen}
 	for _, c := range rw.Cells {

@@ -45,19 +45,26 @@ var exchangeRate = pattern.New(`\b1(?:[.,]0+)?\s?([A-Z]{3})\s?=\s?\d[\d.,]*\s?([
 
 // findOriginEvidence collects the currency evidence of each row in l. Countries are detected lazily.
 func findOriginEvidence(l *layout.Text) originEvidence {
+	type key struct{}
 	o := make(originEvidence, len(l.Rows))
 	for i, rw := range l.Rows {
-		r := originRow{Row: rw, exchange: exchangeRate.FindStringSubmatch(rw.Text), inMiddle: rw.Page > 1 && rw.Page < len(l.Pages)-1}
-		r.countries = sync.OnceValues(func() (shown, suggested []*locale.Entry) { return locale.Shown(rw.Text) })
-		for _, c := range value.FindCurrencies(rw.Text, value.Hints{}) {
-			r.signs = append(r.signs, currencyMark{c, value.CurrenciesForSign(rw.Text[c.Start:c.End])})
-		}
-		if len(r.signs) > 0 {
-			r.named = value.FindCurrencyNames(rw.Text)
-		}
-		o[i] = r
+		o[i] = layout.Cached(rw, key{}, func() originRow { return readOrigin(rw.Text) })
+		o[i].Row, o[i].inMiddle = rw, rw.Page > 1 && rw.Page < len(l.Pages)-1
 	}
 	return o
+}
+
+// readOrigin returns the evidence in the text of a row.
+func readOrigin(text string) originRow {
+	r := originRow{exchange: exchangeRate.FindStringSubmatch(text)}
+	r.countries = sync.OnceValues(func() (shown, suggested []*locale.Entry) { return locale.Shown(text) })
+	for _, c := range value.FindCurrencies(text, value.Hints{}) {
+		r.signs = append(r.signs, currencyMark{c, value.CurrenciesForSign(text[c.Start:c.End])})
+	}
+	if len(r.signs) > 0 {
+		r.named = value.FindCurrencyNames(text)
+	}
+	return r
 }
 
 // Shown returns the countries that the row rw identifies by text unique to their documents, such as an IBAN or a

@@ -212,13 +212,23 @@ func (r *Page) Places(ft doc.FieldType, value string) []Candidate {
 
 // CandidatesOnRow returns the candidates of type ft in a row, from left to right.
 func (r *Page) CandidatesOnRow(row int, ft doc.FieldType) []Candidate {
-	var out []Candidate
-	for _, c := range r.ByRow[row] {
-		if c.Type == ft {
-			out = append(out, c)
+	all := r.ByRow[row]
+	out := slices.Grow([]Candidate(nil), countOfType(all, ft))
+	for i := range all {
+		if all[i].Type == ft {
+			out = append(out, all[i])
 		}
 	}
 	return out
+}
+
+func countOfType(all []Candidate, ft doc.FieldType) (n int) {
+	for i := range all {
+		if all[i].Type == ft {
+			n++
+		}
+	}
+	return n
 }
 
 // NewCell converts the candidate value c to an extracted table cell. spec defines the cell's column. confidence

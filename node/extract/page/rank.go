@@ -10,7 +10,7 @@ import (
 
 // Rank returns the candidate values for the field at the given index of the document type, best first, with each
 // value once.
-func (r *Page) Rank(field int) []Scored { return r.BestPerValue(r.Found(field)) }
+func (r *Page) Rank(field int) []Scored { return r.selectBest(r.Found(field)) }
 
 // Found returns the scored candidate values for the field at the given index of the document type, unordered. A
 // value appears once for each label or rule that yields it.
@@ -23,9 +23,10 @@ func (r *Page) Found(field int) []Scored {
 		}
 	}
 	if r.Wide && wideTypes[spec.Type] || spec.Role() != doc.RoleNone || spec.Type == doc.IBAN || spec.Type == doc.VATID || spec.Type == doc.Email {
-		for _, c := range r.Candidates {
-			if c.Type == spec.Type {
-				out = append(out, r.Score(spec, c, r.FeaturesOf(c)))
+		out = slices.Grow(out, countOfType(r.Candidates, spec.Type))
+		for i := range r.Candidates {
+			if c := &r.Candidates[i]; c.Type == spec.Type {
+				out = append(out, r.Score(spec, *c, r.FeaturesOf(*c)))
 			}
 		}
 	}

@@ -95,13 +95,27 @@ func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, span layout.Span, tex
 // zero score are kept only if r.Wide is set.
 func (r *Page) BestPerValue(candidates []Scored) []Scored {
 	slices.SortStableFunc(candidates, func(a, b Scored) int { return cmp.Compare(b.Score, a.Score) })
-	var out []Scored
-	seen := map[string]bool{}
-	for _, c := range candidates {
-		if (c.Score > 0 || r.Wide && !c.Unfit) && !seen[c.Value] {
-			seen[c.Value] = true
-			out = append(out, c)
+	return r.selectBest(candidates)
+}
+
+// selectBest is like BestPerValue, but does not move the candidates, which are large.
+func (r *Page) selectBest(candidates []Scored) []Scored {
+	order := make([]int, 0, len(candidates))
+	for i := range candidates {
+		if c := &candidates[i]; c.Score > 0 || r.Wide && !c.Unfit {
+			order = append(order, i)
 		}
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(candidates[b].Score, candidates[a].Score) })
+	seen, best := map[string]bool{}, order[:0]
+	for _, i := range order {
+		if v := candidates[i].Value; !seen[v] {
+			seen[v], best = true, append(best, i)
+		}
+	}
+	out := slices.Grow([]Scored(nil), len(best))
+	for _, i := range best {
+		out = append(out, candidates[i])
 	}
 	return out
 }

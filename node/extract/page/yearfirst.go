@@ -60,7 +60,7 @@ func (o originEvidence) findShortDates() []shortDate {
 	for _, r := range o {
 		for _, at := range shortDateShape.FindAllStringIndex(r.Text, -1) {
 			iso, ok := value.ParseYearFirst(r.Text[at[0]:at[1]])
-			if ok && slices.ContainsFunc(value.FindDates(r.Text, value.Hints{}), func(d value.DateSpan) bool { return d.Start == at[0] && !inLongerNumber(r.Text, d) }) {
+			if ok && slices.ContainsFunc(r.Dates(value.Hints{}), func(d value.DateSpan) bool { return d.Start == at[0] && !inLongerNumber(r.Text, d) }) {
 				out = append(out, shortDate{first: value.Int(iso[:4]), last: value.Int("20" + iso[8:]), month: iso[5:7]})
 			}
 		}

@@ -173,8 +173,8 @@ func hasOnlyGenericWords(s string) bool {
 func isLegalName(s string) bool {
 	words := strings.Fields(s)
 	if n := len(words) - 1; n > 0 && (!endsInComma(words[n-1]) || strings.Count(words[n], ".") > 1) &&
-		!hasOnlyGenericWords(s) && unicode.IsUpper([]rune(s)[0]) &&
-		(isWeakLegalForm(words[n]) || isWeakLegalForm(words[0]) && value.AllUpper(words[0]) && len(words[0]) > len("EI") && !isNameCaption(words[0])) {
+		(isWeakLegalForm(words[n]) || isWeakLegalForm(words[0]) && value.AllUpper(words[0]) && len(words[0]) > len("EI") && !isNameCaption(words[0])) &&
+		unicode.IsUpper([]rune(s)[0]) && !hasOnlyGenericWords(s) {
 		return true
 	}
 	return isCompany(s) && slices.ContainsFunc(value.LegalForm.FindAllStringIndex(s, -1), func(at []int) bool { return isClearLegalForm(s, at) })

@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/memo"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -40,6 +41,14 @@ type Reader struct {
 	labelledSeller *piece          // cached result of labelledSellerName
 	names          []*contender    // cached result of contenders
 	ownDomains     []string        // cached result of sellerDomains
+
+	// Each line is examined for every name near it, and each name is compared with every other.
+	nameLike   memo.Table[piece, bool]       // see looksLikeName
+	blocks     memo.Table[lineKey, []piece]  // see linesOfBlock
+	details    memo.Table[lineKey, details]  // see readDetails
+	labelRoles memo.Table[string, doc.Party] // see roleInLabel
+	cores      memo.Table[string, string]    // see coreName
+	bareNames  memo.Table[string, string]    // see containsWords
 }
 
 // New returns a Reader for p.

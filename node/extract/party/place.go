@@ -120,9 +120,11 @@ func isCodeAlone(s string) bool {
 
 // beginsWithPlace reports whether s is, or begins with, a postcode and town.
 func beginsWithPlace(s string) bool {
-	_, whole := parsePlace(s)
+	if _, whole := parsePlace(s); whole || !value.HasDigit(s) {
+		return whole
+	}
 	_, first := parsePlace(partSeparator.Split(s, 2)[0])
-	return whole || first
+	return first
 }
 
 // commaAfterPostcode matches a postcode that is printed in two groups and followed by a comma: "602 00, Brno".
@@ -198,6 +200,9 @@ type oneLineAddress struct {
 // parseOneLine parses a postal address written on one line, such as "Ash GmbH, Hundsberg 13, 97950 Ulm". The name
 // may be missing, as in a letterhead that prints it on the line above. It returns false if s is not an address.
 func parseOneLine(s string) (oneLineAddress, bool) {
+	if !value.HasDigit(s) {
+		return oneLineAddress{}, false
+	}
 	parts := partSeparator.Split(strings.TrimSpace(s), -1)
 	if len(parts) == 1 {
 		parts = splitUnseparatedAddress(parts[0])
@@ -239,9 +244,6 @@ var streetAndPlace = pattern.New(`^\s+(\pL.{2,40}\d\s?[a-z]?)\s+((?:[A-Z]{1,2}-)
 // Hundsberg 13 97950 Ulm". It cuts after the legal form ("GmbH") and before the postcode. It returns nil if s
 // cannot be cut that way.
 func splitUnseparatedAddress(s string) []string {
-	if !value.HasDigit(s) {
-		return nil
-	}
 	forms := value.LegalForm.FindAllStringIndex(s, -1)
 	if len(forms) == 0 {
 		return nil

@@ -59,7 +59,9 @@ func roleInLabel(s string) doc.Party {
 }
 
 // roleOf returns the role that the address label in s denotes on this document, or PartyNone.
-func (r *Reader) roleOf(s string) doc.Party { return r.roleOnDocument(s, roleInLabel(s)) }
+func (r *Reader) roleOf(s string) doc.Party {
+	return r.roleOnDocument(s, r.labelRoles.Get(s, roleInLabel))
+}
 
 // roleOnDocument converts role, the meaning of label on an invoice, to its meaning on this document. In this package,
 // PartySeller is the issuer of a document and PartyBuyer is its recipient. On an order, "Vendor" therefore denotes

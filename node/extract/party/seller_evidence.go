@@ -185,8 +185,18 @@ func (r *Reader) collectSigns(m mention) signSet {
 }
 
 // linesOfBlock returns the lines above or below p, nearest first, up to the next paragraph or address label. An
-// address label above p is included.
+// address label above p is included. The lines are cached, and must not be modified.
 func (r *Reader) linesOfBlock(p piece, direction int) []piece {
+	return r.blocks.Get(lineKey{p, direction}, func(lineKey) []piece { return slices.Clip(r.findLinesOfBlock(p, direction)) })
+}
+
+// lineKey is a line with a direction: up, down, or 0 for along its row.
+type lineKey struct {
+	line      piece
+	direction int
+}
+
+func (r *Reader) findLinesOfBlock(p piece, direction int) []piece {
 	lines, previous := r.followColumn(p.cell(), direction, blockLines), p
 	if len(lines) == 0 && p.At.From > p.cell().At.From {
 		lines = r.followColumn(p, direction, blockLines)
@@ -200,7 +210,7 @@ func (r *Reader) linesOfBlock(p piece, direction int) []piece {
 			upper, lower = l, previous
 		}
 		label, _, _ := strings.Cut(l.cell().Text, ":")
-		isLabel := roleInLabel(label) != doc.PartyNone
+		isLabel := r.labelRoles.Get(label, roleInLabel) != doc.PartyNone
 		switch gap := lower.box()[1] - upper.box()[3]; {
 		case isLabel && direction == up:
 			return lines[:k+1]
@@ -259,33 +269,14 @@ func (r *Reader) signsOfDetails(m mention) (s signSet) {
 	}
 	const maxLinesToAddress = 3
 	for k, l := range lines {
-		if l.Row != m.last.Row && r.page.AmountsOn(l.Row) > 0 && r.page.LabelsOnRow(l.Row) != nil && len(l.Row.Cells) < 3 &&
-			!hasKeyword(l.Text, "registers", "reached by") {
-			break // the totals
-		}
-		text := l.Text
-		if l.Row != m.last.Row {
-			text = l.cell().Text
-		}
-		if other := l.trimToName(); l.Row != m.last.Row && isLegalName(other.Text) && !hasKeyword(other.Text, "banks") && r.looksLikeName(other) {
+		d := r.details.Get(lineKey{l, cmp.Compare(l.Row.Index, m.last.Row.Index)}, r.readDetails)
+		if d.endsBlock || l.Row != m.last.Row && r.containsWords(l.Text, m.Text) { // or m is a logo above the name
 			break
 		}
-		if l.Row != m.last.Row && containsWords(l.Text, m.Text) {
-			break // m is a logo above the name
+		if k >= maxLinesToAddress {
+			d.signs &^= headsAddress
 		}
-		if k < maxLinesToAddress && (beginsWithPlace(l.Text) || isStreet(l.Text) ||
-			hasPostcode(l.Text) && !contact.MatchString(text) && value.HasLetters(l.Text, leastName)) {
-			s |= headsAddress
-		}
-		if hasKeyword(text, "registers") {
-			s |= registerEntry
-		}
-		if linked.MatchString(text) || isPhone(l.Text) || hasKeyword(text, "reached by") && !hasKeyword(text, "payment cues") {
-			s |= headsContacts
-		}
-		if slices.ContainsFunc(r.page.CandidatesOnRow(l.Row.Index, doc.VATID), r.isForeignVATIn(l)) {
-			s |= taxNumber
-		}
+		s |= d.signs
 	}
 	if !s.has(headsAddress) && !isLegalName(m.Text) {
 		return s & headsContacts

@@ -260,7 +260,11 @@ func (r *Reader) splitIntoNames(c piece) (out []mention) {
 	parts := r.splitIntoParts(c)
 	for i := 0; i < len(parts); i++ {
 		first := parts[i]
-		if !first.apart && !isLegalName(first.Text) || !r.looksLikeName(first.trimToName()) {
+		if !first.apart && !isLegalName(first.Text) {
+			continue
+		}
+		firstName := first.trimToName()
+		if !r.looksLikeName(firstName) {
 			continue
 		}
 		whole := first.piece
@@ -271,11 +275,15 @@ func (r *Reader) splitIntoNames(c piece) (out []mention) {
 			}
 			whole = pieceAt(c.Row, whole.At.Union(parts[i+1].At))
 		}
-		if name := whole.trimToName(); r.looksLikeName(name) {
+		name := firstName
+		if whole != first.piece {
+			name = whole.trimToName()
+		}
+		if r.looksLikeName(name) {
 			out = append(out, mention{piece: name, last: name})
 		}
-		if name := first.trimToName(); whole != first.piece && coreName(whole.trimToName().Text) != coreName(name.Text) {
-			out = append(out, mention{name, name, fragment})
+		if name != firstName && coreName(name.Text) != coreName(firstName.Text) {
+			out = append(out, mention{firstName, firstName, fragment})
 		}
 	}
 	return out
@@ -305,10 +313,12 @@ func (r *Reader) joinWithNextCell(m mention) (mention, bool) {
 		return m, false
 	}
 	next := pieceAt(rw, rw.CellOf(m.At.To))
+	if 2*(next.box()[0]-m.box()[2]) >= 3*max(m.textHeight(), next.textHeight()) {
+		return m, false
+	}
 	whole := pieceAt(rw, m.At.Union(next.At)).trimToName()
 	whole.Text = strings.ReplaceAll(whole.Text, "\t", " ")
-	near := 2*(next.box()[0]-m.box()[2]) < 3*max(m.textHeight(), next.textHeight())
-	return mention{whole, whole, m.signs}, near && whole.At.To > m.At.To && r.isSameType(m.piece, next) && r.looksLikeName(whole)
+	return mention{whole, whole, m.signs}, whole.At.To > m.At.To && r.isSameType(m.piece, next) && r.looksLikeName(whole)
 }
 
 // joinWithNextLine returns the name m together with the line below, if the lines may be one name: by their wording,
@@ -328,12 +338,12 @@ func (r *Reader) joinWithNextLine(m mention) (mention, bool) {
 	}
 	whole := m.withText(text + " " + next.Text)
 	isComplete := isLegalName(m.Text) && (coreName(next.Text) != "" || strings.HasPrefix(next.Text, "("))
-	if isComplete || !value.HasLetters(next.Text, 2) || !r.looksLikeName(whole) {
+	if isComplete || !value.HasLetters(next.Text, 2) {
 		return m, false
 	}
 	core := coreName(whole.Text)
 	isSpelledTogether := len(r.rowsWith(core)) > 0 || slices.Contains(r.sellerDomains(), core)
-	return mention{whole, next, m.signs}, r.continuesName(m, next) || r.isOneLogo(last, next) || isSpelledTogether
+	return mention{whole, next, m.signs}, (isSpelledTogether || r.continuesName(m, next) || r.isOneLogo(last, next)) && r.looksLikeName(whole)
 }
 
 // isOneLogo reports whether the lines upper and lower are short and in the same large type, as on a shop sign.
@@ -355,7 +365,9 @@ func (r *Reader) continuesName(m mention, next piece) bool {
 }
 
 // looksLikeName reports whether the text of p can be the name of a business.
-func (r *Reader) looksLikeName(p piece) bool {
+func (r *Reader) looksLikeName(p piece) bool { return r.nameLike.Get(p, r.isWordedLikeName) }
+
+func (r *Reader) isWordedLikeName(p piece) bool {
 	s := p.Text
 	digits, letters := value.Counts(s)
 	if letters < 2 || (digits > 4 || digits >= letters) && !isNumberedCompany(s) || strings.Count(withoutLegalForm(s), " ") >= maxNameWords ||

@@ -173,11 +173,11 @@ func (r *Reader) relateNames() {
 				long.signs |= short.signs & (identifying | branding | headsAddress)
 				short.signs |= misread
 			}
-			if long == short || !containsWords(long.name.Text, short.name.Text) && !long.hasLogo(short) {
+			if long == short || !r.containsWords(long.name.Text, short.name.Text) && !long.hasLogo(short) {
 				continue
 			}
 			switch {
-			case containsWords(long.name.Text, short.name.Text) && r.isPadded(long, short):
+			case r.containsWords(long.name.Text, short.name.Text) && r.isPadded(long, short):
 				long.signs |= padded
 			case long.signs.has(buyerBlock | thirdParty | bankName | slogan | otherLabel):
 			case long.spans(short):
@@ -205,8 +205,12 @@ func (r *Reader) relateNames() {
 }
 
 // containsWords reports whether the name long begins or ends with the words of the name short, apart from legal forms.
-func containsWords(long, short string) bool {
-	part, words := coreName(short), strings.Fields(withoutLegalForm(long))
+func (r *Reader) containsWords(long, short string) bool {
+	part, whole := r.cores.Get(short, coreName), r.bareNames.Get(long, func(s string) string { return value.Squash(withoutLegalForm(s)) })
+	if !strings.HasPrefix(whole, part) && !strings.HasSuffix(whole, part) {
+		return false
+	}
+	words := strings.Fields(withoutLegalForm(long))
 	for k := 1; k < len(words); k++ {
 		if value.Squash(strings.Join(words[:k], "")) == part || value.Squash(strings.Join(words[k:], "")) == part {
 			return true

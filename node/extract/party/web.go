@@ -107,9 +107,10 @@ func (r *Reader) signsOfDomains(name string) (s signSet) {
 	}
 	for _, domain := range r.sellerDomains() {
 		switch {
-		case domain == core || domain == coreName(name) || domain == value.Squash(name) || domain == coreName(strings.ReplaceAll(name, "&", "and")):
+		case domain == core || domain == r.cores.Get(name, coreName) || domain == value.Squash(name),
+			domain == r.cores.Get(strings.ReplaceAll(name, "&", "and"), coreName):
 			return ownDomain
-		case domain == initials, containsWords(name, domain) && !hasOnlyGenericWords(domain),
+		case domain == initials, r.containsWords(name, domain) && !hasOnlyGenericWords(domain),
 			min(len(core), len(domain)) >= minPrefix && (strings.Contains(domain, core) || strings.HasPrefix(core, domain)),
 			len(words) > 1 && len(words[0]) >= minPrefix && strings.HasPrefix(domain, value.Squash(words[0])):
 			s = similarDomain

@@ -133,10 +133,13 @@ func (b block) tailWithSum(amount int64) block {
 
 // addends returns at least two entries at the end of b that add up to amount, or nil. It passes over the details of
 // a subtotal, and over amounts that another includes. A deduction that is printed without a sign is returned negative.
-func (b block) addends(amount int64) block { return b.extendAddends(amount, nil) }
+func (b block) addends(amount int64) block {
+	return b.extendAddends(amount, make(block, maxTerms), maxTerms)
+}
 
-// extendAddends continues addends: terms are the entries taken so far, and rest is what they leave of the amount.
-func (b block) extendAddends(rest int64, terms block) block {
+// extendAddends continues addends: buffer[from:] are the entries taken so far, and rest is what they leave of the amount.
+func (b block) extendAddends(rest int64, buffer block, from int) block {
+	terms := buffer[from:]
 	if rest == 0 && len(terms) > 1 && !terms[0].unsigned {
 		return terms
 	}
@@ -147,17 +150,18 @@ func (b block) extendAddends(rest int64, terms block) block {
 		return nil
 	}
 	above, e := b[:len(b)-1], b[len(b)-1]
-	taken := slices.Concat(block{e}, terms)
+	from--
+	buffer[from] = e
 	if details := above.tailWithSum(e.Minor()); details != nil {
-		if found := above[:len(above)-len(details)].extendAddends(rest-e.Minor(), taken); found != nil {
+		if found := above[:len(above)-len(details)].extendAddends(rest-e.Minor(), buffer, from); found != nil {
 			return found
 		}
 	}
-	if found := above.extendAddends(rest-e.Minor(), taken); found != nil || e.Minor() < 0 {
+	if found := above.extendAddends(rest-e.Minor(), buffer, from); found != nil || e.Minor() < 0 {
 		return found
 	}
-	taken[0] = e.negated()
-	return above.extendAddends(rest+e.Minor(), taken)
+	buffer[from] = e.negated()
+	return above.extendAddends(rest+e.Minor(), buffer, from)
 }
 
 // negated returns e as a deduction that is printed without a sign.

@@ -1,6 +1,7 @@
 package classify
 
 import (
+	"iter"
 	"math"
 	"slices"
 	"strings"
@@ -25,15 +26,16 @@ type features struct {
 	words  map[string]bool // normalised words and word pairs
 	text   string          // all words in order, each surrounded by spaces
 	glued  string          // text without spaces inside rows, since OCR drops spaces
-	starts []string        // the first words of every cell, sorted
+	starts map[string]bool // the first word of every cell, its first two words, and so on
 	titles map[string]bool // short cells in the top half of the first page
 
-	zoneLines float64 // machine-readable zone lines on all pages, at most 2
+	trigrams  [1 << trigramBits]bool // of text; they rule out most phrases without a search
+	zoneLines float64                // machine-readable zone lines on all pages, at most 2
 }
 
 // extractFeatures computes the classifier's features from the text of a document.
 func extractFeatures(l *layout.Text) *features {
-	s := &features{l: l, words: map[string]bool{}, titles: map[string]bool{}, zoneLines: min(mrzLines(l), 2)}
+	s := &features{l: l, words: map[string]bool{}, starts: map[string]bool{}, titles: map[string]bool{}, zoneLines: min(mrzLines(l), 2)}
 	var text, glued strings.Builder
 	text.WriteByte(' ')
 	for _, r := range l.Rows {
@@ -61,14 +63,20 @@ func extractFeatures(l *layout.Text) *features {
 		top := r.Page == first && r.Box[3] < l.Pages[first].Height/2
 		for _, c := range r.Cells {
 			start := normalisePhrase(r.TextOf(layout.Span{From: c.From, To: min(c.To, c.From+labelWords)}))
-			s.starts = append(s.starts, start)
+			for end := 1; end < len(start); end++ {
+				if start[end] == ' ' {
+					s.starts[start[:end+1]] = true
+				}
+			}
 			if top && c.To-c.From <= labelWords {
 				s.titles[start] = true
 			}
 		}
 	}
-	slices.Sort(s.starts)
 	s.text, s.glued = text.String(), glued.String()
+	for t := range trigramsOf(s.text) {
+		s.trigrams[t] = true
+	}
 	return s
 }
 
@@ -107,11 +115,33 @@ func normalisePhrase(s string) string {
 	return b.String() + " "
 }
 
+const trigramBits = 15
+
+// trigramsOf yields a hash of each run of three bytes in s, ignoring spaces.
+func trigramsOf(s string) iter.Seq[uint32] {
+	return func(yield func(uint32) bool) {
+		var last uint32
+		for i := range len(s) {
+			if s[i] == ' ' {
+				continue
+			}
+			if last = (last<<8 | uint32(s[i])) & 0xffffff; last > 0xffff && !yield(last*0x9e3779b1>>(32-trigramBits)) {
+				return
+			}
+		}
+	}
+}
+
 // containsPhrase reports whether a normalised phrase occurs in the document. A phrase that is long enough to be
 // unambiguous also matches without its spaces.
 func (s *features) containsPhrase(phrase string) bool {
 	if phrase == "" {
 		return false
+	}
+	for t := range trigramsOf(phrase) {
+		if !s.trigrams[t] {
+			return false
+		}
 	}
 	if strings.Contains(s.text, phrase) {
 		return true
@@ -121,10 +151,7 @@ func (s *features) containsPhrase(phrase string) bool {
 }
 
 // startsCell reports whether a cell begins with phrase, as a label does.
-func (s *features) startsCell(phrase string) bool {
-	i, _ := slices.BinarySearch(s.starts, phrase)
-	return phrase != "" && i < len(s.starts) && strings.HasPrefix(s.starts[i], phrase)
-}
+func (s *features) startsCell(phrase string) bool { return s.starts[phrase] }
 
 // shapeNames names the values that shapeFeatures returns, in order.
 var shapeNames = []string{

@@ -170,20 +170,28 @@ func parseHeading(text string) (name string, alone bool) {
 // a quote. It returns the kind of document and the heading. found is false if there is no such heading. Words in a
 // sentence or in a row of references are ignored, because invoices cite their delivery note and order.
 func findNonInvoiceHeading(pages []doc.Page) (best NonInvoiceHeading, found bool) {
+	type key struct{}
+	text := arrangeFirstPage(pages)
+	best = layout.CachedForFirstPage(text, key{}, func() NonInvoiceHeading { return findTallestHeading(text) })
+	return best, best.Name != ""
+}
+
+// findTallestHeading implements findNonInvoiceHeading. The result has no name if the heading is that of an invoice.
+func findTallestHeading(text *layout.Text) (best NonInvoiceHeading) {
 	var tallest float64 // height of the tallest heading so far
-	for _, c := range firstPageCells(arrangeFirstPage(pages), true) {
+	for _, c := range firstPageCells(text, true) {
 		if value.CountWords(c.text) > headingWords {
 			continue
 		}
 		name, alone := parseHeading(c.text)
 		switch heading := (NonInvoiceHeading{Name: name, Page: 1, Box: c.box, Raw: c.text}); {
 		case name == Proforma && alone && c.relHeight > 1: // stamped on an invoice form
-			return heading, true
+			return heading
 		case c.relHeight <= tallest, name == "" && !invoiceHeading.MatchString(c.text):
 		case name != "" && c.relHeight == 1 && (!alone || len(c.row.Cells) > 1 && !(name == Proforma && namesInvoice(c.text))): // may be a payment term
 		default:
 			best, tallest = heading, c.relHeight
 		}
 	}
-	return best, best.Name != ""
+	return best
 }

@@ -116,7 +116,7 @@ func (r *reader) pageConfirms(f doc.Field) (*accept.Reason, bool) {
 		return accept.TotalConfirmed, printed && r.totalConfirmed(f)
 	case f.Type == doc.Money:
 		return accept.AmountConfirmed, r.amountConfirmed(f) && !r.isServiceCharge(f)
-	case f.Type == doc.Currency && r.page.HasEarlierTotalCurrency(f.Value):
+	case f.Type == doc.Currency && (r.numbersOnly || r.page.HasEarlierTotalCurrency(f.Value)):
 		return nil, false
 	case f.Type == doc.Currency:
 		return accept.CurrencyConfirmed, r.page.ConfirmsCurrency(f.Value) && !r.mayMeanUSD(f.Value) ||
@@ -131,7 +131,7 @@ func (r *reader) pageConfirms(f doc.Field) (*accept.Reason, bool) {
 	case isNumber(spec):
 		return accept.NumberConfirmed, r.numberConfirmed(f)
 	case spec.Role() == doc.RoleSellerName:
-		return accept.SellerConfirmed, !r.numbersOnly && r.party.ConfirmsSellerName(f.Value)
+		return accept.SellerConfirmed, r.party.ConfirmsSellerName(f.Value)
 	case spec.Role() == doc.RoleCustomer && r.page.Type.Name == types.PurchaseOrder:
 		return accept.SellerConfirmed, r.hasClearWords(f) && r.party.ConfirmsRecipientName(r.fieldIndex(f.Name), f.Value)
 	}

@@ -50,7 +50,8 @@ func Extract(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, master
 	return extractFields(reading, t, knowledge, masterData, false)
 }
 
-// PickNumbers is like Pick for a caller that uses no names. It omits the costly search for the seller's name.
+// PickNumbers is like Pick for a caller that uses no names or addresses. It omits the costly search for them,
+// and does not confirm the currency.
 func PickNumbers(reading doc.Reading, t doc.Type) []doc.Field {
 	return extractFields(reading, t, lesson.Knowledge{}, nil, true).Fields
 }

@@ -194,8 +194,10 @@ func Learn(t doc.Type, lessons []lesson.Lesson, o lesson.LearnOptions) (*lesson.
 func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Prediction, changes map[int]bool) {
 	vendor := r.recalledVendor(k)
 	ranked := make([][]page.Scored, len(t.Fields))
-	for i := range t.Fields {
-		ranked[i] = k.Model.Rank(r.lesson, i, vendor)
+	for i, spec := range t.Fields {
+		if part := spec.Role().Part(); !r.numbersOnly || part == doc.PartNone || part == doc.PartVAT {
+			ranked[i] = k.Model.Rank(r.lesson, i, vendor)
+		}
 	}
 	r.party.SeparateParties(ranked)
 	r.issuedBeforeDue(ranked)

@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,6 +25,9 @@ const (
 // vocabulary is a set of words and phrases, normalised by value.Squash so that case, spaces and punctuation do not
 // matter.
 type vocabulary map[string]bool
+
+// cancellations holds the words for a cancellation that count in every country.
+var cancellations = sync.OnceValue(func() vocabulary { return vocabulary{}.add(locale.Words("cancellations")) })
 
 // add inserts words into v, also with umlauts spelled as ae, oe and ue, and returns v.
 func (v vocabulary) add(words []string) vocabulary {
@@ -70,7 +74,7 @@ type stampReader struct {
 
 // cancellation returns the stamp or note that cancels the document, or "".
 func (d document) cancellation() string {
-	s := stampReader{vocabulary{}.add(locale.Words("cancellations")), value.Squash(d.field(doc.FactFields("number")...))}
+	s := stampReader{maps.Clone(cancellations()), value.Squash(d.field(doc.FactFields("number")...))}
 	country, currency := d.field("seller_country"), d.result.Facts().Currency
 	for _, e := range locale.All() {
 		if words := e.Words["local cancellations"]; len(words) > 0 && (e.Code == country || len(e.Currencies) > 0 && e.Currencies[0].Code == currency) {

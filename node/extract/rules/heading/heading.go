@@ -98,8 +98,13 @@ type Page struct {
 	isScan bool
 }
 
-// Read finds the headings on the first page of text that has words.
+// Read finds the headings on the first page of text that has words. The result may be shared, and must not be modified.
 func Read(text *layout.Text) *Page {
+	type key struct{}
+	return layout.CachedForFirstPage(text, key{}, func() *Page { return findHeadings(text) })
+}
+
+func findHeadings(text *layout.Text) *Page {
 	p := &Page{rows: text.Rows}
 	if len(p.rows) == 0 {
 		return p

@@ -54,7 +54,7 @@ func ReadLedger(text *layout.Text) (l Ledger) {
 			}
 			continue
 		}
-		last, dates := amounts[len(amounts)-1], value.FindDates(row.Text, value.Hints{})
+		last, dates := amounts[len(amounts)-1], row.Dates(value.Hints{})
 		if len(dates) == 0 {
 			l.OwnCharges = l.OwnCharges || last > 0 && locale.Has("taxes", row.Text)
 		} else {

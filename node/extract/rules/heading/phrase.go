@@ -60,13 +60,35 @@ func isFollowedByValue(row *layout.Row, cell layout.Span) bool {
 // Find reports whether the words of l include phrase. A phrase in the plural also matches its singular. A line in
 // body type must consist of the phrase and of its companions, such as translations.
 func (l *Line) Find(phrase string, companions ...string) (Named, bool) {
-	if locale.HasNonLatin(phrase) && !locale.HasNonLatin(l.Text) { // normalising other scripts is slow
-		return Named{}, false
+	if found := FindAll([]*Line{l}, phrase, companions); found != nil {
+		return found[0], true
 	}
+	return Named{}, false
+}
+
+// FindAll returns the results of Find for the lines that include phrase.
+func FindAll(lines []*Line, phrase string, companions []string) (out []Named) {
+	want, isNonLatin := "", locale.HasNonLatin(phrase)
+	for _, l := range lines {
+		if isNonLatin && !locale.HasNonLatin(l.Text) { // normalising other scripts is slow
+			continue
+		}
+		if want == "" {
+			want = value.Squash(phrase)
+		}
+		if named, ok := l.find(phrase, want, companions); ok {
+			out = append(out, named)
+		}
+	}
+	return out
+}
+
+// find implements Find. want is the normalised phrase.
+func (l *Line) find(phrase, want string, companions []string) (Named, bool) {
 	if l.words == nil {
 		l.words = wordsOf(l.Row, l.At)
 	}
-	want, words := value.Squash(phrase), l.words
+	words := l.words
 	for from := range words {
 		if !strings.HasPrefix(want, words[from].text) {
 			continue

@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -51,6 +52,15 @@ var amountForm = pattern.New(wholeMark + `(\d{1,3}(?:,\d\d)*(?:,\d{3})+)(?:\s|$)
 
 // findAmounts returns the amounts in a row, from left to right. Unlike elsewhere, a credit is positive.
 func findAmounts(row *layout.Row) []amount {
+	type key struct{}
+	amounts := slices.Clone(layout.Cached(row, key{}, func() []amount { return parseAmounts(row) }))
+	for i := range amounts {
+		amounts[i].row = row
+	}
+	return amounts
+}
+
+func parseAmounts(row *layout.Row) []amount {
 	var out []amount
 	for _, m := range amountForm.FindAllStringSubmatchIndex(row.Text, maxColumns) {
 		if m[2] >= 0 {

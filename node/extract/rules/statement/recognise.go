@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -23,10 +24,34 @@ func mentionsBalance(pages []doc.Page) bool {
 	})
 }
 
+// Detect reports whether pages are a bank statement, as Statement.IsBankStatement does, and returns its title.
+func Detect(pages []doc.Page) (title string, ok bool) {
+	if isHeadedAsInvoice(pages) {
+		return "", false
+	}
+	s := Read(pages, false)
+	return s.Title, s.IsBankStatement()
+}
+
+// isHeadedAsInvoice reports whether the first page has the heading of an invoice above anything that may start a table
+// of transactions. It spares most invoices the full analysis.
+func isHeadedAsInvoice(pages []doc.Page) bool {
+	reading, _ := layout.Deskew(doc.Reading{Pages: pages})
+	text := layout.Arrange(reading)
+	at := slices.IndexFunc(text.Rows, func(row *layout.Row) bool { return row.Page > 0 || hasInvoiceHeading(row) })
+	if at < 0 || text.Rows[at].Page > 0 {
+		return false
+	}
+	finder, years := grid.NewFinder(text, value.Hints{}, columnSpecs()), findYears(text)
+	return !slices.ContainsFunc(text.Rows[:at+1], func(row *layout.Row) bool {
+		return parseHeader(finder, row) != nil || inferTable(finder, row, years) != nil
+	})
+}
+
 // IsBankStatement reports whether the document is a statement of a bank account or a card, whether or not it adds up.
 // An invoice with a previous balance is not one, and neither is a supplier's statement, which lists invoices.
 func (s *Statement) IsBankStatement() bool {
-	if s.text == nil || s.hasInvoiceHeading() {
+	if s.text == nil || slices.ContainsFunc(s.headRows(), hasInvoiceHeading) {
 		return false
 	}
 	hasTable, both := len(s.transactions) > 0, s.opening.found() && s.closing.found()

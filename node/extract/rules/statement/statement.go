@@ -205,11 +205,9 @@ func (s *Statement) hasBankLetterhead() bool {
 	return slices.ContainsFunc(rows[:min(len(rows), letterheadRows)], func(r *layout.Row) bool { return containsAny(value.Squash(r.Text), bankWords()) })
 }
 
-// hasInvoiceHeading reports whether a cell above the transactions starts with a word for an invoice.
-func (s *Statement) hasInvoiceHeading() bool {
-	return slices.ContainsFunc(s.headRows(), func(r *layout.Row) bool {
-		return slices.ContainsFunc(r.Cells, func(c layout.Span) bool { return classify.IsInvoiceHeading(r.TextOf(c)) })
-	})
+// hasInvoiceHeading reports whether a cell of row starts with a word for an invoice.
+func hasInvoiceHeading(row *layout.Row) bool {
+	return slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return classify.IsInvoiceHeading(row.TextOf(c)) })
 }
 
 // listsInvoices reports whether at least a third of the transactions are described as invoices.
