@@ -33,8 +33,14 @@ func batchOf(in Input, f *decode.File, pages []doc.Page, invoice []doc.Field) sp
 	return plan
 }
 
+// maxAnalysedPages bounds the memory of the analysis that splitting leaves to Answer. Longer files are mostly batches.
+const maxAnalysedPages = 50
+
 // startAnalysis returns the pages of w with a new analysis, which the first call of Answer continues.
 func (w *Words) startAnalysis() []doc.Page {
+	if len(w.Reading.Pages) > maxAnalysedPages {
+		return w.Reading.Pages
+	}
 	analysis := &layout.Analysis{}
 	w.analysis = &atomic.Pointer[layout.Analysis]{}
 	w.analysis.Store(analysis)

@@ -47,7 +47,8 @@ func madeOf(r *rand.Rand, parts []string, most int) string {
 func TestAnswersAreThoseOfRegexp(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(1, 2))
-	parts := strings.Fields(`a k ü ß 1 \d \s \pL \W [^a] . (?s:.) \x{fffd} \x80 \b \B ^ $ (?m:^) (?m:$) (?i) (?i) ( ) (a|ü) (.*?) (\pL+) (k|) ((a)|(k))* (?:k|) | * + ? *? {2} {0,2}`)
+	parts := strings.Fields(`a k ü ß 1 \d \s \pL \W [^a] . (?s:.) \x{fffd} \x80 \b \B ^ $ (?m:^) (?m:$) (?i) (?i) ( ) ` +
+		`(a|ü) (.*?) (\pL+) (k|) ((a)|(k))* (?:k|) | * + ? *? {2} {0,2}`)
 	letters := []string{"a", "A", "k", "K", "\u212a", "ü", "Ü", "ß", "1", " ", "\n", "_", "\xff", "\u0080", "\x00"}
 	for range 5000 {
 		expr := madeOf(r, parts, 6)

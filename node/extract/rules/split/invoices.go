@@ -60,6 +60,9 @@ type identity struct {
 
 // identify reads the identity of a page.
 func identify(p doc.Page) identity {
+	if p.Analysis == nil {
+		p.Analysis = &layout.Analysis{}
+	}
 	page := detect.ReadPage(p)
 	id, text, headings := identity{position: page.Position.Number, of: page.Position.Of, appendix: page.IsAppendix()}, page.Text, page.Headings
 	reading := doc.Reading{Pages: text.Pages}
