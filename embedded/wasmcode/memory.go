@@ -13,6 +13,9 @@ import (
 type Memory struct {
 	limit uint64
 	bytes []byte
+	// The snapshot consists of the first mapped bytes, which the system restores, and tail, which Reset copies.
+	mapped int
+	tail   []byte
 }
 
 // WithMemory returns a context that makes the wazero runtime allocate WebAssembly memory through this package.
@@ -39,10 +42,15 @@ func (m *Memory) Reallocate(size uint64) []byte {
 func (m *Memory) Free() {}
 
 // Reset returns the memory's pages to the operating system. The addresses stay valid and then hold zeros, or the
-// content saved by Keep.
-func (m *Memory) Reset() { empty(m.bytes) }
+// content saved by SaveSnapshot.
+func (m *Memory) Reset() {
+	if m.bytes != nil {
+		empty(m.bytes)
+		copy(m.bytes[m.mapped:], m.tail)
+	}
+}
 
-// SaveSnapshot saves the first size bytes of the memory as a snapshot that Empty restores. It reports whether that
+// SaveSnapshot saves the first size bytes of the memory as a snapshot that Reset restores. It reports whether that
 // succeeded; not every system supports it.
 func (m *Memory) SaveSnapshot(size uint64) bool {
 	const page = 64 << 10 // WebAssembly page size, a multiple of the system's
@@ -50,7 +58,10 @@ func (m *Memory) SaveSnapshot(size uint64) bool {
 	for size > page && bytes.Equal(m.bytes[size-page:size], zeros[:]) {
 		size -= page
 	}
-	return keep(m.bytes[:size])
+	if m.mapped = keep(m.bytes[:size]); m.mapped > 0 {
+		m.tail = bytes.Clone(m.bytes[m.mapped:size])
+	}
+	return m.mapped > 0
 }
 
 // Bytes returns the whole reserved memory. It returns nil before first use and after Release.

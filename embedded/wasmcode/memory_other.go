@@ -7,4 +7,4 @@ package wasmcode
 func reserve(size uint64) []byte { return make([]byte, size) }
 func empty([]byte)               {}
 func release([]byte)             {}
-func keep([]byte) bool           { return false }
+func keep([]byte) int            { return 0 }
