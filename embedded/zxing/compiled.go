@@ -33,7 +33,7 @@ func Pack(w io.Writer) error {
 
 // openPacked is Open with machine code that came with the program; nil: none.
 func openPacked(ctx context.Context, dir string, packed *wasmcode.Pack) (*Engine, error) {
-	e := &Engine{}
+	e := &Engine{timeout: readTimeout}
 	release, err := wasmcode.Load(dir, packed, func(rc wazero.RuntimeConfig) error { return e.start(ctx, rc) })
 	if err != nil {
 		return nil, err
@@ -44,8 +44,7 @@ func openPacked(ctx context.Context, dir string, packed *wasmcode.Pack) (*Engine
 
 func (e *Engine) start(ctx context.Context, rc wazero.RuntimeConfig) (err error) {
 	// Not WithCloseOnContextDone: it leaves compiled code at every turn of a loop
-	// and made a page take 16 s instead of 0.1 s. What bounds a reading is the size
-	// of its image: the search is a fixed number of passes over the pixels.
+	// and made a page take 16 s instead of 0.1 s. The module has brakes instead.
 	r := wazero.NewRuntimeWithConfig(ctx, rc.WithMemoryLimitPages(maxPages))
 	defer func() {
 		if err != nil {

@@ -3,11 +3,12 @@
 //
 // It guarantees that an image, however made, can hurt nothing but its own
 // reading: each one runs in a fresh instance with bounded memory, which is
-// thrown away. How long it takes is bounded by the size of the image. It knows
+// thrown away. A reading ends with its context, or after 30 seconds. It knows
 // nothing of documents.
 package zxing
 
 import (
+	"cmp"
 	"context"
 	_ "embed"
 	"encoding/binary"
@@ -15,6 +16,9 @@ import (
 	"fmt"
 	"image"
 	"sync"
+	"sync/atomic"
+	"time"
+	"unsafe"
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
@@ -33,7 +37,13 @@ const (
 	maxPages = 4096
 	// maxCodes found in one image.
 	maxCodes = 64
+	// readTimeout limits the search of one image, which usually takes less than a second but is endless for some images.
+	readTimeout = 30 * time.Second
+	// stopFlagAddr is the address of the word that stops the module; see package brake. It is at the far end of the stack.
+	stopFlagAddr = 1016
 )
+
+var errTimeout = errors.New("the search exceeds the time limit")
 
 // Bits of the effort that reader.cpp knows. Its third, looking at turned linear
 // codes, takes ten seconds on a page of text: turn the image instead.
@@ -55,6 +65,7 @@ type Engine struct {
 	release func() error // the machine code
 	runtime wazero.Runtime
 	module  wazero.CompiledModule
+	timeout time.Duration
 	close   sync.Once
 	err     error
 }
@@ -108,6 +119,9 @@ func (e *Engine) Read(ctx context.Context, img *image.Gray, harder bool) ([]Code
 		return nil, fmt.Errorf("start barcode reader: %w", err)
 	}
 	defer m.Close(ctx)
+	ctx, cancel := context.WithTimeoutCause(ctx, e.timeout, errTimeout)
+	defer cancel()
+	defer stopWhenDone(ctx, memory)()
 	at, err := call(ctx, m, "allocate", uint64(w*h))
 	if err != nil {
 		return nil, fmt.Errorf("allocate %d pixels: %w", w*h, err)
@@ -137,10 +151,24 @@ func (e *Engine) Read(ctx context.Context, img *image.Gray, harder bool) ([]Code
 	return decode(raw)
 }
 
+// stopWhenDone stops the module that runs in memory when ctx ends. The caller must call unwatch before it releases memory.
+func stopWhenDone(ctx context.Context, memory *wasmcode.Memory) (unwatch func()) {
+	flag, stopped := (*uint32)(unsafe.Pointer(&memory.Bytes()[stopFlagAddr])), make(chan struct{})
+	stop := context.AfterFunc(ctx, func() {
+		atomic.StoreUint32(flag, 1)
+		close(stopped)
+	})
+	return func() {
+		if !stop() {
+			<-stopped
+		}
+	}
+}
+
 func call(ctx context.Context, m api.Module, name string, args ...uint64) (uint32, error) {
 	out, err := m.ExportedFunction(name).Call(ctx, args...)
 	if err != nil {
-		return 0, err
+		return 0, cmp.Or(context.Cause(ctx), err)
 	}
 	return uint32(out[0]), nil
 }

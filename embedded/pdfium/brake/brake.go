@@ -27,7 +27,10 @@ var look = []byte{0x41, 0xf8, 0x07, 0x28, 0x02, 0x00, 0x04, 0x40, 0x00, 0x0b}
 var errShort = errors.New("module ends within an instruction")
 
 // Fit gives the module with a brake in every loop, and how many loops it has.
-func Fit(module []byte) (out []byte, loops int, err error) {
+func Fit(module []byte) (out []byte, loops int, err error) { return insert(module, look) }
+
+// insert returns the module with the instructions of check at the head of every loop, and the number of loops.
+func insert(module, check []byte) (out []byte, loops int, err error) {
 	if len(module) < 8 || string(module[:4]) != "\x00asm" {
 		return nil, 0, errors.New("not a WebAssembly module")
 	}
@@ -39,7 +42,7 @@ func Fit(module []byte) (out []byte, loops int, err error) {
 			return nil, 0, errShort
 		}
 		if id == 10 {
-			if body, loops, err = code(body); err != nil {
+			if body, loops, err = code(body, check); err != nil {
 				return nil, 0, err
 			}
 		}
@@ -49,7 +52,7 @@ func Fit(module []byte) (out []byte, loops int, err error) {
 }
 
 // code rewrites the code section.
-func code(section []byte) (out []byte, loops int, err error) {
+func code(section, check []byte) (out []byte, loops int, err error) {
 	r := &reader{b: section}
 	n := r.uint()
 	out = appendUint(out, n)
@@ -58,7 +61,7 @@ func code(section []byte) (out []byte, loops int, err error) {
 		if r.short {
 			return nil, 0, errShort
 		}
-		fitted, found, err := function(body)
+		fitted, found, err := function(body, check)
 		if err != nil {
 			return nil, 0, fmt.Errorf("function %d: %w", f, err)
 		}
@@ -69,7 +72,7 @@ func code(section []byte) (out []byte, loops int, err error) {
 }
 
 // function rewrites one body: declarations of locals, then instructions.
-func function(body []byte) (out []byte, loops int, err error) {
+func function(body, check []byte) (out []byte, loops int, err error) {
 	r := &reader{b: body}
 	for range r.uint() {
 		r.uint()
@@ -82,7 +85,7 @@ func function(body []byte) (out []byte, loops int, err error) {
 			return nil, 0, err
 		}
 		if op == 0x03 { // loop
-			out = append(append(out, body[done:min(r.i, len(body))]...), look...)
+			out = append(append(out, body[done:min(r.i, len(body))]...), check...)
 			done = r.i
 			loops++
 		}

@@ -63,5 +63,7 @@ echo 'int main() { return 0; }' > empty.cpp
 "$zig" wasm-ld --allow-multiple-definition --gc-sections --strip-all --entry=_initialize --stack-first -z stack-size=1048576 \
 	$(find cache -name crt1-reactor.o | head -1) passing/*.o catching/*.o \
 	$(find cache -name 'libc++.a') $(find cache -name 'libc++abi.a') $(find cache -name libc.a) $(find cache -name libzigc.a) $(find cache -name libcompiler_rt.a) \
-	-o "$here/../zxing.wasm"
+	-o linked.wasm
+linked=$PWD/linked.wasm
+(cd "$here/.." && go test -run TestFitBrakes . -linked "$linked")
 sha256sum "$here/../zxing.wasm"
