@@ -13,8 +13,14 @@ const (
 	cellSide    = 8
 	cellLevels  = 4  // the cells double in size for codes with larger modules
 	minContrast = 40 // grey levels between the dark and the light modules
-	minBlocks   = 3  // of 2×2 dense cells, in the smallest code
+	minBlocks   = 3  // of 2×2 dense cells, in the smallest code whose modules are larger than a pixel or two
 	minQuiet    = 32 // margin around a dense area, which holds the quiet zone and the sparse parts of a code
+
+	// Edges are measured by measureEdges.
+	minFineEdges = 40 // of a code with fewer than minBlocks
+	minBarEdges  = 12 // across bars
+	minBarRatio  = 5  // of the edges across bars to those along them
+	barTiles     = 5  // of two cells each: shorter than the smallest EAN-13
 
 	minWords  = 10 // an image with fewer is searched whole: it may be a photograph of a code
 	maxPlaces = 8  // more are searched as one, because each search starts the decoder
@@ -49,9 +55,12 @@ func searchPlaces(gray *image.Gray, scale int, words []doc.Word) []image.Rectang
 	for _, w := range words {
 		g.markText(image.Rect(w.Box[0], w.Box[1], w.Box[2], w.Box[3]), scale)
 	}
+	if g.hasBars(gray) { // some linear codes can be read only on the whole page
+		return []image.Rectangle{gray.Rect}
+	}
 	var places []image.Rectangle
 	for range cellLevels {
-		for _, area := range g.denseAreas() {
+		for _, area := range g.denseAreas(gray) {
 			places = addPlace(places, area.Inset(-minQuiet-max(area.Dx(), area.Dy())/8).Intersect(gray.Rect))
 		}
 		g = g.halve()
@@ -133,8 +142,8 @@ func (g grid) halve() grid {
 	return out
 }
 
-// denseAreas returns the bounds, in pixels, of each group of at least minBlocks nearby blocks of dense cells.
-func (g grid) denseAreas() (areas []image.Rectangle) {
+// denseAreas returns the bounds, in pixels, of each group of nearby blocks of dense cells that may be a code.
+func (g grid) denseAreas(gray *image.Gray) (areas []image.Rectangle) {
 	const reach = 3 // cells
 	dense := make([]bool, len(g.cells))
 	for i := range max(0, len(g.cells)-g.cols-1) {
@@ -161,9 +170,63 @@ func (g grid) denseAreas() (areas []image.Rectangle) {
 				}
 			}
 		}
-		if len(group) >= minBlocks {
+		if len(group) >= minBlocks || g.side == cellSide && hasFineModules(gray, area) {
 			areas = append(areas, area)
 		}
 	}
 	return areas
+}
+
+// hasFineModules reports whether dark and light alternate in area about every second pixel, as in a code of a few cells and
+// unlike in a character.
+func hasFineModules(gray *image.Gray, area image.Rectangle) bool {
+	across, down := measureEdges(gray, area)
+	return min(across, down) >= minFineEdges
+}
+
+// hasBars reports whether gray, which g summarises, has parallel bars outside its words, upright or sideways.
+func (g grid) hasBars(gray *image.Gray) bool {
+	for i, c := range g.cells {
+		for offset := 0; offset < g.side && c.isDense(); offset += g.side / 2 { // a low code may cover no whole cell
+			if at := image.Pt(i%g.cols*g.side+offset, i/g.cols*g.side+offset); startsBars(gray, at, false) || startsBars(gray, at, true) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// startsBars reports whether a row of tiles, or a column if isSideways, begins at a point and has edges in only that direction.
+func startsBars(gray *image.Gray, at image.Point, isSideways bool) bool {
+	size, step := image.Pt(2*cellSide, cellSide), image.Pt(2*cellSide, 0)
+	if isSideways {
+		size, step = image.Pt(size.Y, size.X), image.Pt(step.Y, step.X)
+	}
+	for i := range barTiles {
+		tile := image.Rectangle{Max: size}.Add(at).Add(step.Mul(i))
+		if !tile.In(gray.Rect) {
+			return false
+		}
+		edges, others := measureEdges(gray, tile)
+		if isSideways {
+			edges, others = others, edges
+		}
+		if edges < max(minBarEdges, minBarRatio*others) {
+			return false
+		}
+	}
+	return true
+}
+
+// measureEdges returns the mean difference in grey levels between a pixel of area and its neighbours to the right and below.
+func measureEdges(gray *image.Gray, area image.Rectangle) (across, down int) {
+	for y := area.Min.Y; y < area.Max.Y-1; y++ {
+		row, below := gray.Pix[gray.PixOffset(area.Min.X, y):], gray.Pix[gray.PixOffset(area.Min.X, y+1):]
+		for x := range area.Dx() - 1 {
+			dx, dy := int(row[x+1])-int(row[x]), int(below[x])-int(row[x])
+			across, down = across+max(dx, -dx), down+max(dy, -dy)
+		}
+	}
+	pixels := (area.Dx() - 1) * (area.Dy() - 1)
+	return across / pixels, down / pixels
 }

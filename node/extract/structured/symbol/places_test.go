@@ -38,9 +38,9 @@ func printModules(page *image.Gray, area image.Rectangle, module image.Point) {
 func TestSearchPlaces(t *testing.T) {
 	for name, c := range map[string]struct{ size, module image.Point }{
 		"small modules": {image.Pt(50, 50), image.Pt(2, 2)},
-		"large modules": {image.Pt(400, 400), image.Pt(16, 16)},
-		"low bars":      {image.Pt(400, 24), image.Pt(2, 24)},
-		"sideways bars": {image.Pt(60, 400), image.Pt(60, 3)},
+		"large modules": {image.Pt(400, 400), image.Pt(25, 25)},
+		"tiny":          {image.Pt(19, 19), image.Pt(1, 1)},
+		"short bars":    {image.Pt(60, 24), image.Pt(2, 24)},
 	} {
 		page, words := printedPage()
 		code := image.Rectangle{Max: c.size}.Add(image.Pt(603, 901))
@@ -51,15 +51,30 @@ func TestSearchPlaces(t *testing.T) {
 	}
 }
 
+func TestSearchPlacesWithBars(t *testing.T) {
+	for name, c := range map[string]struct{ size, module image.Point }{
+		"low":      {image.Pt(400, 11), image.Pt(2, 11)},
+		"sideways": {image.Pt(60, 400), image.Pt(60, 3)},
+	} {
+		page, words := printedPage()
+		printModules(page, image.Rectangle{Max: c.size}.Add(image.Pt(603, 898)), c.module)
+		if got := searchPlaces(page, 1, words); len(got) != 1 || got[0] != page.Rect {
+			t.Errorf("%s: places %v, want the whole page", name, got)
+		}
+	}
+}
+
 func TestFindOutside(t *testing.T) {
 	page, words := printedPage()
-	f := &fake{looks: [][]Code{{{Format: "Code 128", Text: "4711", Corners: corners(70, 75, 90, 85)}}}}
+	misread := Code{Format: "EAN-13", Text: "9074932437075", Corners: corners(70, 75, 90, 85)}
+	onPage := Code{Format: "EAN-13", Text: "0023942431015", Corners: corners(100, 490, 400, 514)}
+	f := &fake{looks: [][]Code{{misread}, nil, {onPage}}}
 	if _, err := FindOutside(t.Context(), f, page, words); err != nil || len(f.shown) > 0 {
 		t.Fatalf("words and rules: %d searches, error %v", len(f.shown), err)
 	}
 	words[11].Text = "IIlI1II"
 	got, err := FindOutside(t.Context(), f, page, words)
-	if err != nil || len(got) != 1 || !got[0].Box.Overlaps(words[11].Box) {
-		t.Errorf("bars that were read as a word: %v, error %v; want a code at %v", got, err, words[11].Box)
+	if err != nil || len(got) != 1 || got[0].Text != onPage.Text || !got[0].Box.Overlaps(words[11].Box) {
+		t.Errorf("bars that were read as a word: %v, error %v; want the code of the whole page at %v", got, err, words[11].Box)
 	}
 }

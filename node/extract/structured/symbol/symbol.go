@@ -39,32 +39,38 @@ const most = 6 << 20
 // Find gives the codes on a page, each with its Box in pixels of img. Format is
 // ZXing's name in lower case with underscores (qr_code, code_128, ean_13), with
 // gs1_ before it when the content is a GS1 element string. An error is the
-// decoder's, or that of ctx.
+// decoder's, or that of ctx, and may come with some of the codes.
 func Find(ctx context.Context, decoder Decoder, img image.Image) ([]doc.Symbol, error) {
 	return FindOutside(ctx, decoder, img, nil)
 }
 
-// FindOutside is like Find for a page whose words are known, with boxes in pixels of img. It searches only the dense
-// print outside the words, of which most pages have little or none.
+// FindOutside is like Find for a page whose words are known, with boxes in pixels of img. It searches the page only if
+// the dense print outside the words holds a code, which is not so on most pages.
 func FindOutside(ctx context.Context, decoder Decoder, img image.Image, words []doc.Word) ([]doc.Symbol, error) {
 	gray, scale := prepare(img)
-	var codes []Code
-	for _, place := range searchPlaces(gray, scale, words) {
-		found, err := decode(ctx, decoder, grey.Of(gray.SubImage(place)))
-		if err != nil {
-			return nil, err
-		}
-		for _, c := range found {
-			for n := range c.Corners {
-				c.Corners[n] = c.Corners[n].Add(place.Min)
-			}
-			codes = append(codes, c)
-		}
+	if ok, err := mayHoldCode(ctx, decoder, gray, searchPlaces(gray, scale, words)); !ok {
+		return nil, err
 	}
-	return symbolsOf(codes, scale, img.Bounds()), nil
+	codes, err := decode(ctx, decoder, gray)
+	return symbolsOf(codes, scale, img.Bounds()), err
 }
 
-// decode returns the codes in gray, in any direction.
+// mayHoldCode reports whether one of places is the whole image or has a readable code. What is read there is not the result: the
+// decoder takes its thresholds and scales from the image, so that it misses and misreads other codes in a part than on the page.
+func mayHoldCode(ctx context.Context, decoder Decoder, gray *image.Gray, places []image.Rectangle) (bool, error) {
+	if slices.Contains(places, gray.Rect) {
+		return true, nil
+	}
+	for _, place := range places {
+		codes, err := decode(ctx, decoder, grey.Of(gray.SubImage(place)))
+		if found := slices.ContainsFunc(codes, func(c Code) bool { return !weak(c) }); found || err != nil {
+			return found, err
+		}
+	}
+	return false, nil
+}
+
+// decode returns the codes in gray, in any direction. With an error, it returns the codes that it found before.
 func decode(ctx context.Context, decoder Decoder, gray *image.Gray) ([]Code, error) {
 	codes, err := decoder.Decode(ctx, gray, true)
 	if err != nil {
@@ -79,7 +85,7 @@ func decode(ctx context.Context, decoder Decoder, gray *image.Gray) ([]Code, err
 			}
 		}
 		if sideways, err = decoder.Decode(ctx, rest, false); err != nil {
-			return nil, err
+			return codes, err
 		}
 	}
 	for _, c := range sideways {
