@@ -42,6 +42,7 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	review.By, review.At = by, at
 	result = Confirm(result, t, review.Labels, finder)
 	applyLocations(result.Fields, reading, c.Places)
+	applyPrintedUnits(result.Fields, finder)
 	applyUnits(result.Fields, c, finder.Hints())
 	approve(&result, t, c)
 	updateNotFoundWarnings(&result)

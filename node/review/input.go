@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -64,6 +65,17 @@ func enteredUnit(ft doc.FieldType, text string, h value.Hints) string {
 	}
 	parsed, _ := value.Parse(ft, text, h)
 	return parsed.Unit
+}
+
+// applyPrintedUnits gives, in place, each number that a reviewer entered and that has no unit the unit printed beside it.
+func applyPrintedUnits(fs []doc.Field, finder *fields.Finder) {
+	for i, f := range fs {
+		if f.Type == doc.Number && f.Source == doc.FromPerson && f.Unit == "" {
+			printed := doc.Field{Name: f.Name, Type: f.Type, Value: f.Value, Raw: f.Raw, Page: f.Page, Box: f.Box}
+			finder.Verify(&printed)
+			fs[i].Unit = printed.Unit
+		}
+	}
 }
 
 // applyUnits sets, in place, the units that the correction c enters with its numbers. Other numbers keep their units.

@@ -63,6 +63,23 @@ func TestCorrect_KeepsOrChangesTheUnit(t *testing.T) {
 	}
 }
 
+func TestCorrect_MissingNumberGetsThePrintedUnit(t *testing.T) {
+	t.Parallel()
+	typ := doc.Type{Name: "ticket", Fields: []doc.FieldSpec{{Name: "net_weight", Type: doc.Number}}}
+	words := papertest.Lines("Payload | 13440 kg", "Axles | 4")
+	for text, want := range map[string]string{"13440": "kg", "13440 lb": "lb", "4": "", "13.44": ""} {
+		rec := doc.Record{State: doc.StateReview, Result: &doc.Result{Type: typ.Name}}
+		next, err := Correct(rec, typ, words, doc.Correction{Fields: map[string]*string{"net_weight": &text}}, "anna", time.Now())
+		if err != nil {
+			t.Fatal(err)
+		}
+		keep(&next, typ, words, next.Result.Fields)
+		if f := next.Result.Field("net_weight"); f.Unit != want || !f.Accepted {
+			t.Errorf("%q has the unit %q (accepted: %v), want %q", text, f.Unit, f.Accepted, want)
+		}
+	}
+}
+
 func TestCorrect_SaysWhyAValueIsNotExact(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
