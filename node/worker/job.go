@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/store/queue"
@@ -230,9 +231,6 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Ou
 		if err != nil {
 			return doc.Record{}, fmt.Errorf("unpack: %w", err)
 		}
-		if part.Reading != nil {
-			w.cfg.Reader.CachePages(receipt.SHA256, *part.Reading)
-		}
 		next.Children = append(next.Children, receipt.ID)
 	}
 	if refused != nil {
@@ -257,12 +255,22 @@ func partID(part extract.Part) (doc.ID, error) {
 	return doc.IDFromDigest([sha256.Size]byte(digest.Sum(nil))), err
 }
 
-// submitPart submits one part of a container file as a new document.
+// submitPart submits one part of a container file as a new document, and caches its page text. If an earlier release
+// stored the same pages under another ID, the receipt has that ID: a part is neither duplicated nor restored after its erasure.
 func (w *Worker) submitPart(ctx context.Context, part extract.Part, d doc.Delivery) (doc.Receipt, error) {
 	r, err := part.Open()
 	if err != nil {
 		return doc.Receipt{}, err
 	}
 	defer r.Close()
-	return w.cfg.Log.Submit(ctx, r, d)
+	if pruned, ok := r.(decode.PrunedPart); ok {
+		if _, _, err := w.cfg.Log.Latest(ctx, pruned.FormerID); doc.CodeOf(err) != doc.NotFound {
+			return doc.Receipt{ID: pruned.FormerID}, err
+		}
+	}
+	receipt, err := w.cfg.Log.Submit(ctx, r, d)
+	if err == nil && part.Reading != nil {
+		w.cfg.Reader.CachePages(receipt.SHA256, *part.Reading)
+	}
+	return receipt, err
 }

@@ -30,6 +30,8 @@ type Log interface {
 	Work(ctx context.Context, cfg queue.WorkConfig, handle func(context.Context, queue.Job) error) error
 	// Append appends a document's next revision. Errors: Conflict, Full, Unavailable.
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
+	// Latest returns a document's latest revision, also after its erasure. Errors: NotFound, Unavailable.
+	Latest(ctx context.Context, id doc.ID) (r doc.Record, seq uint64, err error)
 	// Submit accepts a document that was extracted from another document.
 	Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error)
 	// PublishProgress publishes a document's progress to watchers.

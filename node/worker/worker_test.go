@@ -73,6 +73,9 @@ func (s *surroundings) Work(context.Context, queue.WorkConfig, func(context.Cont
 func (s *surroundings) Submit(context.Context, io.Reader, doc.Delivery) (doc.Receipt, error) {
 	return doc.Receipt{}, nil
 }
+func (s *surroundings) Latest(_ context.Context, id doc.ID) (doc.Record, uint64, error) {
+	return doc.Record{}, 0, doc.Errorf(doc.NotFound, "there is no document %s", id)
+}
 func (s *surroundings) PublishProgress(doc.Event)                {}
 func (s *surroundings) DropIfErased(doc.Record)                  {}
 func (s *surroundings) List(context.Context) ([]doc.Type, error) { return types.Shipped(), nil }

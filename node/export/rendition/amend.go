@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/export/rendition/blocks"
-	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
 	"github.com/recto-edge/recto/node/export/rendition/textlayer"
+	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 )
 
 // amend writes the original with text layers on its scanned pages. It keeps all else, such as attachments, forms and
@@ -21,7 +21,7 @@ func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Inf
 	}
 	changed := false
 	if s.Part {
-		changed, err = pruneResources(ctx, file.Trailer["Root"])
+		changed, err = file.PruneResources(ctx)
 	}
 	taken := s.filterPages(ctx, pages)
 	if err != nil || ctx.Err() != nil {

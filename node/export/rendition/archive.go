@@ -10,9 +10,9 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition/blocks"
-	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
 	"github.com/recto-edge/recto/node/export/rendition/pdfimage"
 	"github.com/recto-edge/recto/node/export/rendition/textlayer"
+	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 )
 
 // The limits of PDF/A for the sides of a page, in points.

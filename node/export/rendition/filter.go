@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
+	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 )
 
 // Limits for the content of one page, including its forms.
@@ -37,7 +37,7 @@ func (f *contentFilter) filter(contents, resources pdf.Object, invisible bool, d
 	if err != nil {
 		return nil, nil, err
 	}
-	used := selectResources(pdf.As[pdf.Dict](resources), collectNames(operations))
+	used := pdf.SelectResources(pdf.As[pdf.Dict](resources), collectNames(operations))
 	count := len(operations)
 	operations, forms := f.removeText(operations, invisible)
 	if len(operations) < count {

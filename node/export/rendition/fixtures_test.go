@@ -16,8 +16,8 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition"
-	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
 	"github.com/recto-edge/recto/node/extract"
+	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 	"github.com/recto-edge/recto/node/reader"
 )
 

@@ -9,9 +9,9 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
 	"github.com/recto-edge/recto/node/export/rendition/pdfimage"
 	"github.com/recto-edge/recto/node/extract/decode"
+	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 )
 
 // writePDF writes the searchable PDF of d.

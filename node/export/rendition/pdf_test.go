@@ -15,8 +15,8 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition"
-	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
 	"github.com/recto-edge/recto/node/extract/decode"
+	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 )
 
 const (
@@ -224,6 +224,7 @@ func TestPartOmitsImagesOfOtherPagesInAnySyntax(t *testing.T) {
 	for name, original := range map[string][]byte{
 		"invalid number": buildPDF(nil, nil, content+" --0.5 w"),
 		"hexadecimal":    buildPDF(encoded("ASCIIHexDecode", fmt.Sprintf("% x>", content)), nil, ""),
+		"run length":     buildPDF(encoded("RunLengthDecode", "\x00/\x00A\xfe \x01Do\x80"), nil, ""),
 		"LZW":            buildPDF(encoded("LZWDecode", compressed.String()), nil, ""),
 		"annotation":     buildPDF(pdf.Dict{"Annots": pdf.Array{pdf.Dict{"Subtype": pdf.Name("Stamp"), "AP": pdf.Dict{"N": appearance}}}}, nil, content),
 		"inherited":      buildPDF(pdf.Dict{"Resources": pdf.Dict{"XObject": pdf.Dict{"A": image("image A"), "B": image("image B"), "X": heir}}}, nil, "/X Do"),
@@ -232,7 +233,7 @@ func TestPartOmitsImagesOfOtherPagesInAnySyntax(t *testing.T) {
 			t.Errorf("%s: want the painted image, and no other", name)
 		}
 	}
-	undecodable := input(buildPDF(encoded("RunLengthDecode", "\x00q\x80"), nil, ""))
+	undecodable := input(buildPDF(encoded("CCITTFaxDecode", "q"), nil, ""))
 	if _, err := must(openEngines()).WriteRendition(t.Context(), io.Discard, rendition.PDF, undecodable, d); doc.DetailOf(err) != doc.DetailDamaged {
 		t.Errorf("a part whose images cannot be checked: %v", err)
 	}

@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
 	"github.com/recto-edge/recto/node/extract/decode"
+	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 )
 
 // sourcePDF is an original in PDF. There are three outcomes: a pure scan is rebuilt as PDF/A, other files with scanned

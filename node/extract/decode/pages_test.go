@@ -2,11 +2,14 @@ package decode_test
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"image"
 	"io"
 	"os"
+	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
 )
 
@@ -94,5 +97,37 @@ func TestPagesThatAreNotThere(t *testing.T) {
 	part := decode.PagesOf(decode.Input{R: bytes.NewReader(b), Size: int64(len(b))}, decode.KindPDF, decode.Limits{}, port{engine}, "x.pdf", []int{1})
 	if _, err := part.Open(); err == nil {
 		t.Error("pages of a damaged file were given")
+	}
+}
+
+// The IDs are fixed, because a part whose bytes change becomes a second document. The former IDs are those of release 0.10.0.
+func TestPartOmitsImagesOfOtherPages(t *testing.T) {
+	batch, err := os.ReadFile("testdata/shared-images.pdf")
+	if err != nil {
+		t.Fatal(err)
+	}
+	in := decode.Input{R: bytes.NewReader(batch), Size: int64(len(batch))}
+	for _, c := range []struct {
+		pages      []int
+		id, former doc.ID
+	}{
+		{[]int{1}, "6qd00yyhafbckbrdx6yn7hbr7e", "3r3rvkammbaqyrgtnh1fkzqvaa"},
+		{[]int{2}, "76ygyzzr7d625hg9s4hedqh3hg", "wrtf2q3d9yasj176ynf896a97k"},
+		{[]int{1, 2}, "yzk9fngjj1j62trx8yeej3rwjz", ""}, // nothing to remove
+	} {
+		r, err := decode.PagesOf(in, decode.KindPDF, decode.Limits{}, port{engine}, "part.pdf", c.pages).Open()
+		if err != nil {
+			t.Fatal(err)
+		}
+		part, _ := io.ReadAll(r)
+		for page, pixels := range map[int]string{1: "11 11 11 11", 2: "22 22 22 22"} {
+			if has := bytes.Contains(part, []byte(pixels)); has != slices.Contains(c.pages, page) {
+				t.Errorf("pages %v have the image of page %d: %v", c.pages, page, has)
+			}
+		}
+		pruned, _ := r.(decode.PrunedPart)
+		if id := doc.IDFromDigest(sha256.Sum256(part)); id != c.id || pruned.FormerID != c.former {
+			t.Errorf("pages %v have the ID %s and the former ID %q, want %s and %q", c.pages, id, pruned.FormerID, c.id, c.former)
+		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition/blocks"
-	pdf "github.com/recto-edge/recto/node/export/rendition/pdffile"
+	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 	"github.com/recto-edge/recto/node/extract/direction"
 )
 

@@ -39,7 +39,7 @@ func FuzzCopyFile(f *testing.F) {
 		for _, page := range file.Pages() {
 			budget := 1 << 20
 			_, _ = ParseContent(page["Contents"], &budget)
-			_ = VisitNames(page["Contents"], &budget, func(Name) {})
+			_ = visitNames(page["Contents"], &budget, func(Name) {})
 		}
 		if err := NewWriter(io.Discard).Close(file.Trailer["Root"], nil); err != nil {
 			t.Error(err)

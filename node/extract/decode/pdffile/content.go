@@ -13,9 +13,12 @@ import (
 	"golang.org/x/image/tiff/lzw"
 )
 
-// Decode returns the data of a stream without its Flate, LZW and ASCII filters. It returns an error for other filters, and
-// for more than limit bytes. Like PDF viewers, it accepts compressed data whose end or checksum is missing.
-func (s *Stream) Decode(limit int) ([]byte, error) {
+// Decode returns the data of a stream without its Flate, LZW, run-length and ASCII filters. It returns an error for other filters,
+// and for more than limit bytes. Like PDF viewers, it accepts compressed data whose end or checksum is missing.
+func (s *Stream) Decode(limit int) ([]byte, error) { return s.decode(limit, false) }
+
+// decode implements Decode. If isLenient is set, damaged data ends at the damage, without an error.
+func (s *Stream) decode(limit int, isLenient bool) ([]byte, error) {
 	for _, parameters := range List(s.Dict["DecodeParms"]) {
 		if d := As[Dict](parameters); As[int](d["Predictor"]) > 1 || Resolve(d["EarlyChange"]) == Object(0) {
 			return nil, fmt.Errorf("decode a stream with unusual parameters: %w", ErrSyntax)
@@ -27,7 +30,7 @@ func (s *Stream) Decode(limit int) ([]byte, error) {
 		if data = nil; err == nil {
 			data, err = io.ReadAll(io.LimitReader(r, int64(limit)+1))
 		}
-		if err != nil && !errors.Is(err, zlib.ErrChecksum) && !errors.Is(err, io.ErrUnexpectedEOF) {
+		if errors.Is(err, ErrSyntax) || err != nil && !isLenient && !errors.Is(err, zlib.ErrChecksum) && !errors.Is(err, io.ErrUnexpectedEOF) {
 			return nil, fmt.Errorf("decode a stream: %w", err)
 		}
 		if len(data) > limit {
@@ -42,26 +45,49 @@ func (s *Stream) Decode(limit int) ([]byte, error) {
 
 func newDecoder(filter Name, data []byte) (io.Reader, error) {
 	switch filter {
-	case "FlateDecode":
+	case "FlateDecode", "Fl":
 		return zlib.NewReader(bytes.NewReader(data))
-	case "LZWDecode":
+	case "LZWDecode", "LZW":
 		return lzw.NewReader(bytes.NewReader(data), lzw.MSB, 8), nil
-	case "ASCII85Decode":
+	case "RunLengthDecode", "RL":
+		return &runLengthReader{data: data}, nil
+	case "ASCII85Decode", "A85":
 		data, _, _ = bytes.Cut(data, []byte("~"))
 		return ascii85.NewDecoder(bytes.NewReader(data)), nil
-	case "ASCIIHexDecode":
+	case "ASCIIHexDecode", "AHx":
 		data, _, _ = bytes.Cut(data, []byte(">"))
 		return hex.NewDecoder(bytes.NewReader(append(bytes.Join(bytes.Fields(data), nil), '0'))), nil // the zero completes an odd number of digits
 	}
 	return nil, fmt.Errorf("filter %s: %w", filter, ErrSyntax)
 }
 
+// runLengthReader decodes data with the filter RunLengthDecode.
+type runLengthReader struct{ data, run []byte }
+
+// Read implements io.Reader.
+func (r *runLengthReader) Read(p []byte) (int, error) {
+	const endOfData = 128
+	switch {
+	case len(r.run) > 0:
+	case len(r.data) < 2 || r.data[0] == endOfData:
+		return 0, io.EOF
+	case r.data[0] < endOfData:
+		end := min(int(r.data[0])+2, len(r.data))
+		r.run, r.data = r.data[1:end], r.data[end:]
+	default:
+		r.run, r.data = bytes.Repeat(r.data[1:2], 257-int(r.data[0])), r.data[2:]
+	}
+	n := copy(p, r.run)
+	r.run = r.run[n:]
+	return n, nil
+}
+
 // joinContent returns the decoded data of contents, a stream or an array of streams. It subtracts the decoded size from
 // budget, and returns an error if the size exceeds the budget.
-func joinContent(contents Object, budget *int) (content []byte, err error) {
+func joinContent(contents Object, budget *int, isLenient bool) (content []byte, err error) {
 	for _, o := range List(contents) {
 		if s := As[*Stream](o); s != nil {
-			data, err := s.Decode(*budget)
+			data, err := s.decode(*budget, isLenient)
 			if err != nil {
 				return nil, err
 			}
@@ -71,10 +97,10 @@ func joinContent(contents Object, budget *int) (content []byte, err error) {
 	return content, nil
 }
 
-// VisitNames calls visit for everything in contents that may be a name. Unlike ParseContent, it accepts any syntax.
-func VisitNames(contents Object, budget *int, visit func(Name)) (err error) {
+// visitNames calls visit for everything in contents that may be a name. Unlike ParseContent, it accepts any syntax, and damaged data.
+func visitNames(contents Object, budget *int, visit func(Name)) (err error) {
 	var p parser
-	for p.data, err = joinContent(contents, budget); p.at < len(p.data); {
+	for p.data, err = joinContent(contents, budget, true); p.at < len(p.data); {
 		if p.at++; p.data[p.at-1] == '/' {
 			visit(unescapeName(p.word()))
 		}
@@ -103,7 +129,7 @@ var inlineImageEnd = regexp.MustCompile(`[\s>]EI(?:\s|$)`)
 // budget, and returns an error if the size exceeds the budget.
 func ParseContent(contents Object, budget *int) (operations []Operation, err error) {
 	var p parser
-	if p.data, err = joinContent(contents, budget); err != nil {
+	if p.data, err = joinContent(contents, budget, false); err != nil {
 		return nil, err
 	}
 	var operands Array
