@@ -62,16 +62,9 @@ type FileResult struct {
 	SavedNote string `json:"-"`
 }
 
-// newBallast returns allocations that are never touched, and so use no memory themselves. They let as many more bytes of
-// garbage accumulate between collections. Unlike a higher GOGC, the addition does not grow with large scans.
-//
-// The pieces are small because the runtime clears the whole of an allocation if any page of it was used before.
-func newBallast() (pieces [48][]byte) {
-	for i := range pieces {
-		pieces[i] = make([]byte, 1<<20)
-	}
-	return pieces
-}
+// gcBallast is the size of an allocation that is never touched, and so uses no memory itself. It lets this many more
+// bytes of garbage accumulate between collections. Unlike a higher GOGC, the addition does not grow with large scans.
+const gcBallast = 48 << 20
 
 // Extract reads files right here and calls emit with each answer, in the order
 // of files, from one goroutine. A file that cannot be read is an answer with an
@@ -90,7 +83,7 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 	if err != nil {
 		return err
 	}
-	defer runtime.KeepAlive(newBallast())
+	defer runtime.KeepAlive(make([]byte, gcBallast))
 	workers := Workers(o.Workers)
 	r, err := Open(Config{Parallel: workers, Languages: o.Languages})
 	if err != nil {
