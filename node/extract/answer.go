@@ -147,7 +147,7 @@ func detectType(q Question, f facts, pages []doc.Page) (doc.Type, detect.Decisio
 	case len(f.mrz) > 0 && !value.HasDigit(fieldOrZero(f.mrz, "country").Value):
 		evidence = []doc.TypeEvidence{{Reason: detect.MachineZone, Type: typeIdentity, Confidence: sureZone}}
 	default:
-		evidence = detect.Gather(pages, asked, func(name string) *lesson.Memory { return q.knowledge().Of(name).Memory })
+		evidence = detect.Gather(pages, asked, q.memoryOf)
 		if len(f.mrz) > 0 { // part numbers may pass the check digits by chance
 			evidence = append(evidence, doc.TypeEvidence{Reason: detect.DoubtfulZone, Type: typeIdentity, Confidence: sureZone})
 		}
@@ -158,6 +158,14 @@ func detectType(q Question, f facts, pages []doc.Page) (doc.Type, detect.Decisio
 		return doc.Type{}, decision, doc.Errorf(doc.Internal, "there is no document type %s", decision.Type)
 	}
 	return t, decision, nil
+}
+
+// memoryOf returns the confirmed layouts of a type, or nil. It avoids loading the type's model if the Knowledge allows that.
+func (q Question) memoryOf(typeName string) *lesson.Memory {
+	if k, ok := q.Knowledge.(interface{ MemoryOf(string) *lesson.Memory }); ok {
+		return k.MemoryOf(typeName)
+	}
+	return q.knowledge().Of(typeName).Memory
 }
 
 // IsHeadedAs reports whether the heading of a document names the type t.

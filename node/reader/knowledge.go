@@ -72,6 +72,9 @@ func (m modelSet) Of(typeName string) lesson.Knowledge {
 	return lesson.Knowledge{}
 }
 
+// MemoryOf returns nil, because a modelSet has no confirmed layouts. Type detection then loads no model.
+func (modelSet) MemoryOf(string) *lesson.Memory { return nil }
+
 // Models returns the digest of the extraction model for a document type without loading it, or nil if the type has
 // none. It implements extract.Knowledge.
 func (m modelSet) Models(typeName string) []string {

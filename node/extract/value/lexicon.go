@@ -164,6 +164,9 @@ func repairWord(w string, confident bool) string {
 	}
 	var near []string
 	for _, known := range spellings() {
+		if !sharesEnd(form, known) {
+			continue
+		}
 		switch d := Distance(form, known, 1); {
 		case d == 0:
 			return matchCase(w, known)
