@@ -159,8 +159,8 @@ AVX2 static inline __m256i to_bytes(__m256i first, __m256i second, uint8_t zero)
 	return _mm256_permutevar8x32_epi32(bytes, _mm256_setr_epi32(0, 4, 1, 5, 2, 6, 3, 7));
 }
 
-// run_tile computes block number n for one tile, given the energy of each of its steps.
-AVX2 static inline void run_tile(const qconv *c, int n, const uint8_t *x, const int32_t *energies, uint8_t *y) {
+// run_tile computes block number n for one tile of a span, given the energy of each of its steps.
+AVX2 static inline void run_tile(const qconv *c, int n, int tile, const uint8_t *x, const int32_t *energies, uint8_t *y) {
 	const size_t inputs = c->inputs, outputs = c->outputs, steps = inputs / DEPTH;
 	const block *b = &c->blocks[n];
 	const step *t = &c->steps[n * steps];
@@ -168,6 +168,9 @@ AVX2 static inline void run_tile(const qconv *c, int n, const uint8_t *x, const 
 	__m256i sums[TILE][2];
 	UNROLL for (int p = 0; p < TILE; p++) sums[p][0] = load(b->bias), sums[p][1] = load(b->bias + 8);
 	for (size_t i = 0; i < steps; i++, t++, x += DEPTH) {
+		const char *ahead = (const char *)(t + steps) + tile * 128; // each tile prefetches a part of the next block's weights
+		_mm_prefetch(ahead, _MM_HINT_T0);
+		_mm_prefetch(ahead + 64, _MM_HINT_T0);
 		if (energies[i] <= t->max_energy) add_step(t, x, inputs, sums);
 		else add_step_wide(c, t, x, sums);
 	}
@@ -206,7 +209,7 @@ AVX2 void qconv_run(const qconv *c, const uint8_t *x, int64_t pixels, uint8_t *y
 			for (int k = 0; k < c->inputs / DEPTH; k++) energies[i][k] = energy(c, x + i * in + k * DEPTH);
 		}
 		for (int n = 0; n < c->outputs / BLOCK; n++) {
-			for (int i = 0; i < tiles; i++) run_tile(c, n, x + i * in, energies[i], y + i * out + n * BLOCK);
+			for (int i = 0; i < tiles; i++) run_tile(c, n, i, x + i * in, energies[i], y + i * out + n * BLOCK);
 		}
 		if (c->has_table) look_up(c->table, y, tiles * out);
 	}
