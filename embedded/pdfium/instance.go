@@ -143,7 +143,7 @@ func (in *instance) quick(name string, args ...uint64) (uint64, error) {
 }
 
 // long calls a function that works through the file: it ends with ctx or after
-// the call timeout, at the next turn of a loop.
+// the call timeout, within 2^20 loop iterations.
 func (in *instance) long(ctx context.Context, name string, args ...uint64) (uint64, error) {
 	ctx, cancel := context.WithTimeout(ctx, in.timeout)
 	defer cancel()

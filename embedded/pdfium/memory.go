@@ -30,7 +30,7 @@ type mapping struct{ wasmcode.Memory }
 // Free implements experimental.LinearMemory.
 func (m *mapping) Free() { m.Reset() }
 
-// brake stops the module that runs in this memory, at its next turn of a loop. It
+// brake stops the module that runs in this memory, within 2^20 loop iterations. It
 // may be called while the module runs, but not after release.
 func (m *mapping) brake() {
 	if b := m.Bytes(); len(b) > brake.Address+4 {

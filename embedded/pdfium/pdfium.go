@@ -9,7 +9,7 @@
 //   - An instance has at most Config.MemoryPages of memory, reserved outside the
 //     Go heap and given back to the system the moment the instance ends.
 //   - A call ends when its context does, or after Config.CallTimeout: the module
-//     looks at a brake in every loop (package brake). A call that traps, runs out
+//     checks a brake in its loops (package brake). A call that traps, runs out
 //     of memory or is stopped costs its instance, never the process, and the
 //     document goes on in a new instance at its next call.
 //   - An instance serves one document at a time, and has its memory put back to how it

@@ -76,7 +76,7 @@ func TestEmbeddedModuleIsTheGeneratedOne(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want, loops, err := brake.Fit(upstream)
+	want, loops, err := brake.FitYielding(upstream)
 	if err != nil || loops < 1000 {
 		t.Fatalf("%d loops, %v", loops, err)
 	}

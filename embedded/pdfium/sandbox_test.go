@@ -2,10 +2,33 @@ package pdfium
 
 import (
 	"context"
+	"errors"
 	"math"
+	"runtime"
 	"strings"
 	"testing"
+	"time"
 )
+
+// A garbage collection stops all goroutines until PDFium yields, also the goroutine that applies the brake.
+func TestCallStopsDuringGarbageCollection(t *testing.T) {
+	d, err := start(t, Config{}).Open(t.Context(), pdf(1, "9 w "+strings.Repeat("0 0 m 200 100 l S ", 20_000)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer d.Close()
+	if _, _, err := d.Size(t.Context(), 0); err != nil { // loads the page, so that only the rendering remains
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	time.AfterFunc(200*time.Millisecond, func() {
+		runtime.GC()
+		cancel()
+	})
+	if _, err := d.Render(ctx, 0, 2000, 1000, false); !errors.Is(err, context.Canceled) {
+		t.Errorf("the rendering was not stopped: %v", err)
+	}
+}
 
 // The build compiles PDFium with a patched code generator. Its code must reach the last byte of the memory and no
 // byte beyond, although more addresses are mapped there.
