@@ -15,6 +15,9 @@ const (
 	matrixEdges  = 7  // consecutive edges that span the square to be tested
 	matrixProbes = 8  // lines across that square in each direction
 	minCrossings = 72 // edges on all those lines
+
+	timingEdges = 8 // evenly spaced, on the border of the smallest Data Matrix code or in the centre of an Aztec code
+	minModule   = 3 // pixels; smaller modules are spaced like the strokes of small print
 )
 
 // lines holds the positions of the edges between dark and light on each row, or on each column, of an image.
@@ -24,7 +27,7 @@ type lines [][]int
 func In(img *image.Gray) bool {
 	w, h := img.Rect.Dx(), img.Rect.Dy()
 	rows, columns := findEdges(img.Pix, h, img.Stride, w, 1), findEdges(img.Pix, w, 1, h, img.Stride)
-	return hasMatrix(rows, columns) || rows.hasBars() || columns.hasBars()
+	return hasMatrix(rows, columns) || rows.hasTimingPattern() && columns.hasTimingPattern() || rows.hasBars() || columns.hasBars()
 }
 
 // findEdges returns the edges on n lines of pix, each of length pixels. It places an edge at the steepest step between
@@ -78,6 +81,23 @@ func hasMatrix(rows, columns lines) bool {
 				}
 			}
 			if probe > matrixProbes && crossings >= minCrossings {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// hasTimingPattern reports whether dark and light modules of one size alternate on some line. It finds the codes that
+// have too few modules for hasMatrix.
+func (l lines) hasTimingPattern() bool {
+	for _, edges := range l {
+		for ; len(edges) >= timingEdges; edges = edges[1:] {
+			narrowest, widest := edges[1]-edges[0], 0
+			for i := 1; i < timingEdges; i++ {
+				narrowest, widest = min(narrowest, edges[i]-edges[i-1]), max(widest, edges[i]-edges[i-1])
+			}
+			if narrowest >= minModule && widest-narrowest <= 1+narrowest/10 {
 				return true
 			}
 		}

@@ -23,7 +23,9 @@ func whitePage(w, h int) *image.Gray {
 
 func TestCodesAtAnySizeAndAngle(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"aztec-1-Historico", "code128-1-1", "code39-2-wide", "microqrcode-1-M3-Mixed", "rssexpanded-3-104"} {
+	for _, name := range []string{
+		"aztec-1-Historico", "code128-1-1", "code39-2-wide", "datamatrix-1-abcd-18x8", "microqrcode-1-M3-Mixed", "rssexpanded-3-104",
+	} {
 		f, err := os.Open("../../../../embedded/zxing/testdata/" + name + ".png")
 		if err != nil {
 			t.Fatal(err)
