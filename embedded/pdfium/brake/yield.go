@@ -21,7 +21,7 @@ func FitYielding(module []byte) (out []byte, loops int, err error) {
 	}
 	get, set := appendUint([]byte{0x23}, counter), appendUint([]byte{0x24}, counter)
 	return insert(module, slices.Concat(
-		[]byte{0x02, 0x40, 0x03, 0x40}, // block, loop: as an if, the call below would cost the fast path its registers
+		[]byte{0x02, 0x40, 0x03, 0x40},           // block, loop: as an if, the call below would cost the fast path its registers
 		get, []byte{0x41, 0x80, 0x20, 0x6a}, set, // add 2^12
 		get, []byte{0x0d, 0x01}, // leave the block unless the sum has wrapped to zero
 		[]byte{0x41, 0x00, 0x40, 0x00, 0x1a}, // grow the memory by no pages, which wazero does in Go
