@@ -17,11 +17,6 @@ bench-pdf: build ## Compare only the CPU time for born-digital invoices with pdf
 	$(call debian,poppler-utils)
 	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run 'TestP0' -v ./node/e2e
 
-PREVIOUS_BIN := $(or $(PREVIOUS),$(CACHE)/release/recto-$(LAST_RELEASE))
-$(CACHE)/release/recto-%:
-	rm -rf $@.src && mkdir -p $@.src && git archive $* | tar -x -C $@.src
-	$(MAKE) -C $@.src build && mv $@.src/$(BIN) $@ && rm -rf $@.src
-
 .PHONY: bench-release
 bench-release: build $(PREVIOUS_BIN) ## Compare CPU time with the last release or PREVIOUS=path/to/recto, in one command and on a node (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))

@@ -121,6 +121,16 @@ soak-chaos-scenarios: build ## Test cluster growth, rolling upgrade, failover an
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
 	for s in growth rolling failover spread; do $(CACHE)/chaos-run -scenario $$s -out $(CHAOS_OUT) || exit 1; done
 
+PREVIOUS_BIN := $(or $(PREVIOUS),$(CACHE)/release/recto-$(LAST_RELEASE))
+$(CACHE)/release/recto-%:
+	rm -rf $@.src && mkdir -p $@.src && git archive $* | tar -x -C $@.src
+	$(MAKE) -C $@.src build && mv $@.src/$(BIN) $@ && rm -rf $@.src
+
+.PHONY: soak-upgrade
+soak-upgrade: build $(PREVIOUS_BIN) ## Upgrade three nodes under load from the last release or PREVIOUS=path/to/recto, and roll one back (root)
+	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
+	$(CACHE)/chaos-run -previous $(PREVIOUS_BIN) -bin $(BIN) -out $(CHAOS_OUT)
+
 SAFE_SEEDS ?= 10
 SAFE_FIRST ?= 1
 SAFE_BOXES ?= 3

@@ -133,9 +133,9 @@ func Growth(ctx context.Context, cfg Config, r *Recto) (Story, error) {
 	})
 }
 
-// Rolling upgrades three members from the build old to the build new, one after
-// the other, takes one of them back and forth, and finalises.
-func Rolling(ctx context.Context, cfg Config, r *Recto, newer string) (Story, error) {
+// Rolling upgrades three nodes from r.Bin to the binary newer, one at a time, rolls one of them back and upgrades it
+// again. It then finalises the upgrade, which must bring the cluster to the given feature level.
+func Rolling(ctx context.Context, cfg Config, r *Recto, newer string, level int) (Story, error) {
 	older := r.Bin
 	return tell(ctx, "rolling upgrade", cfg, r, 3, 5, func(s *story) error {
 		exchange := func(m *Member, bin, text string) error {
@@ -166,14 +166,10 @@ func Rolling(ctx context.Context, cfg Config, r *Recto, newer string) (Story, er
 			return err
 		}
 		return s.step("finalised", func(ctx context.Context) error {
-			before, err := s.r.View(ctx, s.c)
-			if err == nil {
-				err = s.r.client(first).Finalise(ctx)
-			}
-			if err != nil {
+			if err := s.r.client(first).Finalise(ctx); err != nil {
 				return err
 			}
-			return s.r.await(ctx, s.c.Members, "the level is raised", func(v doc.ClusterView) bool { return v.Level > before.Level })
+			return s.r.await(ctx, s.c.Members, "the level is raised", func(v doc.ClusterView) bool { return v.Level == level })
 		})
 	})
 }

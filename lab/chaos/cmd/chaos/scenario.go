@@ -13,6 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/lab/chaos"
 	"github.com/recto-edge/recto/lab/chaos/volume"
+	"github.com/recto-edge/recto/node/members"
 )
 
 // runScenario runs the named scenario and prints its result as JSON.
@@ -25,9 +26,9 @@ func runScenario(ctx context.Context, name, bin, out string, kills int, cfg chao
 	case "growth":
 		result, err = chaos.Growth(ctx, cfg, r)
 	case "rolling":
-		newer := bin + "-newer"
-		if err = (chaos.Build{Version: "newer", Level: 3}).Make(ctx, ".", newer); err == nil {
-			result, err = chaos.Rolling(ctx, cfg, r, newer)
+		newer, level := bin+"-newer", members.Levels[1]+1
+		if err = (chaos.Build{Version: "newer", Level: level}).Make(ctx, ".", newer); err == nil {
+			result, err = chaos.Rolling(ctx, cfg, r, newer, level)
 		}
 	case "failover":
 		r.Delay, r.Workers = 3*time.Second, 2
@@ -38,7 +39,31 @@ func runScenario(ctx context.Context, name, bin, out string, kills int, cfg chao
 	default:
 		return fmt.Errorf("there is no scenario %q: growth, rolling, failover or spread", name)
 	}
+	if story, ok := result.(chaos.Story); ok && err == nil {
+		err = failureOf(story)
+	}
 	return errors.Join(err, writeReport(result, name, out))
+}
+
+// runUpgrade upgrades a cluster under load from the released binary previous to bin.
+func runUpgrade(ctx context.Context, previous, bin, out string, cfg chaos.Config) error {
+	previous, err := filepath.Abs(previous)
+	if err != nil {
+		return err
+	}
+	story, err := chaos.Rolling(ctx, cfg, chaos.NewRecto(previous), bin, members.Levels[1])
+	return errors.Join(err, failureOf(story), writeReport(story, "upgrade", out))
+}
+
+// failureOf returns an error if a step of the scenario failed, or if the cluster lost or changed a document.
+func failureOf(s chaos.Story) error {
+	if s.Error != "" {
+		return fmt.Errorf("%s: %s", s.Name, s.Error)
+	}
+	if len(s.Violations) > 0 {
+		return fmt.Errorf("%s: %d violations; see the report", s.Name, len(s.Violations))
+	}
+	return nil
 }
 
 // runFirstNodeLoss runs chaos.LoseFirst once for each seed of campaign k, and returns an error that lists the
