@@ -16,7 +16,7 @@ import (
 )
 
 // disks looks at the files of every member, where they lie.
-func disks(c *Cluster, h history.History) []history.Disk {
+func (r *Recto) disks(c *Cluster, h history.History) []history.Disk {
 	var out []history.Disk
 	sent := h.Documents()
 	for _, m := range c.Members() {
@@ -31,7 +31,7 @@ func disks(c *Cluster, h history.History) []history.Disk {
 				_ = f.Close() // it was only read
 				d.Originals[s.SHA256] = err == nil && got == s.SHA256
 			}
-			d.Records[id] = recordsIn(filepath.Join(root, "records", string(id)))
+			d.Records[id] = r.recordsIn(filepath.Join(root, "records", string(id)))
 		}
 		out = append(out, d)
 	}
@@ -39,8 +39,8 @@ func disks(c *Cluster, h history.History) []history.Disk {
 }
 
 // recordsIn gives the digests under each revision, from names <revision>-<digest>.json
-// whose content has that digest.
-func recordsIn(dir string) map[uint64][]string {
+// whose content has that digest. With mixed releases, it returns each revision's time and author instead.
+func (r *Recto) recordsIn(dir string) map[uint64][]string {
 	out := map[uint64][]string{}
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -49,10 +49,26 @@ func recordsIn(dir string) map[uint64][]string {
 	for _, e := range entries {
 		number, rest, ok := strings.Cut(strings.TrimSuffix(e.Name(), ".json"), "-")
 		if n, err := strconv.ParseUint(number, 10, 64); ok && err == nil && intact(filepath.Join(dir, e.Name()), rest) {
+			if r.MixedReleases {
+				rest = originOf(filepath.Join(dir, e.Name()))
+			}
 			out[n] = append(out[n], rest)
 		}
 	}
 	return out
+}
+
+// originOf returns when and by whom the revision in a file was written, or the error that prevents reading it.
+func originOf(path string) string {
+	var r doc.Record
+	body, err := os.ReadFile(path)
+	if err == nil {
+		err = json.Unmarshal(body, &r)
+	}
+	if err != nil {
+		return err.Error()
+	}
+	return fmt.Sprintf("%s by %s at %d", r.State, r.By, r.UpdatedAt.UnixNano())
 }
 
 func intact(path, name string) bool {

@@ -38,7 +38,9 @@ func (r *Recto) Judge(ctx context.Context, c *Cluster, h history.History, before
 		stood = now
 		if why == "" || ctx.Err() != nil {
 			look := context.WithoutCancel(ctx)
-			final := history.Final{Views: r.details(look, c, r.lists(look, c, 0), h), Disks: disks(c, h), Copies: copies, Before: before, Anew: r.MadeAnew(look, c)}
+			final := history.Final{
+				Views: r.details(look, c, r.lists(look, c, 0), h), Disks: r.disks(c, h), Copies: copies, Before: before, Anew: r.MadeAnew(look, c),
+			}
 			found := history.Check(h, final)
 			if len(found) == 0 {
 				return nil

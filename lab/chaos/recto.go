@@ -30,6 +30,9 @@ type Recto struct {
 	Workers int           // documents read at once by a member; 0: 1
 	Delay   time.Duration // that reading takes longer; needs a binary made by Build
 
+	// MixedReleases is true if nodes run different releases, which archive one revision with different fields.
+	MixedReleases bool
+
 	mu      sync.Mutex
 	bins    map[*Member]string // of members that run another build
 	keys    map[*Cluster]string

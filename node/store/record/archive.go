@@ -86,9 +86,24 @@ func (a archive) revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
 		return nil, fmt.Errorf("read revisions: %w", err)
 	}
 	slices.SortStableFunc(out, func(x, y doc.Record) int {
+		if isSameRevision(x, y) {
+			return cmp.Compare(encodedSize(y), encodedSize(x))
+		}
 		return cmp.Or(cmp.Compare(x.Revision, y.Revision), x.UpdatedAt.Compare(y.UpdatedAt))
 	})
-	return out, nil
+	return slices.CompactFunc(out, isSameRevision), nil
+}
+
+// isSameRevision reports whether x and y are copies of one revision. During a rolling upgrade, an older node archives a
+// revision without the fields that its release lacks, and so under another key. The larger copy is the complete one.
+func isSameRevision(x, y doc.Record) bool {
+	return x.Revision == y.Revision && x.UpdatedAt.Equal(y.UpdatedAt) && x.By == y.By
+}
+
+// encodedSize returns the size of the object that archives r, which was decoded from such an object.
+func encodedSize(r doc.Record) int {
+	_, body, _ := encodeRevision(r)
+	return len(body)
 }
 
 func (a archive) read(ctx context.Context, key string) (doc.Record, error) {
@@ -181,7 +196,7 @@ func (a archive) latest(ctx context.Context, fn func(doc.Record) error) error {
 			if err != nil {
 				return err
 			}
-			if best.ID == "" || r.UpdatedAt.After(best.UpdatedAt) {
+			if best.ID == "" || r.UpdatedAt.After(best.UpdatedAt) || isSameRevision(r, best) && encodedSize(r) > encodedSize(best) {
 				best = r
 			}
 		}

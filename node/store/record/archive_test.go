@@ -79,3 +79,33 @@ func TestArchive_LatestOfEveryDocument(t *testing.T) {
 		t.Errorf("after damage: %v, %v; want the revision before", got, err)
 	}
 }
+
+// During a rolling upgrade, a node of an earlier release archives a revision without the fields that it lacks.
+func TestArchive_CopyByAnOlderNodeIsNoFurtherRevision(t *testing.T) {
+	t.Parallel()
+	store, err := blob.OpenFiles(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	a, ctx := archive{store}, t.Context()
+	want := map[doc.ID]doc.Record{}
+	for n := range byte(8) { // the order of two copies depends on their digests
+		id, at := doc.IDFromDigest([32]byte{n}), time.Date(2026, 12, 29, 12, 0, 0, 0, time.UTC)
+		partial := doc.Record{Arrival: doc.Arrival{ID: id}, Revision: 1, State: doc.StateDone, By: "worker", UpdatedAt: at}
+		complete := partial
+		complete.Name = "invoice.pdf"
+		want[id] = complete
+		if err := a.Write(ctx, Batch{Revisions: []Revision{{Record: partial}, {Record: complete}}}); err != nil {
+			t.Fatal(err)
+		}
+		got, err := a.revisions(ctx, id)
+		if diff := cmp.Diff([]doc.Record{complete}, got); err != nil || diff != "" {
+			t.Errorf("revisions: %v\n%s", err, diff)
+		}
+	}
+	got := map[doc.ID]doc.Record{}
+	err = a.latest(ctx, func(r doc.Record) error { got[r.ID] = r; return nil })
+	if diff := cmp.Diff(want, got); err != nil || diff != "" {
+		t.Errorf("latest: %v\n%s", err, diff)
+	}
+}

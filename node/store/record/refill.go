@@ -175,7 +175,7 @@ func (a archive) putMissing(ctx context.Context, r doc.Record) error {
 		return err
 	}
 	for _, h := range have {
-		if h.Revision == r.Revision && h.By == r.By && h.UpdatedAt.Equal(r.UpdatedAt) {
+		if isSameRevision(h, r) {
 			return nil
 		}
 	}

@@ -51,7 +51,9 @@ func runUpgrade(ctx context.Context, previous, bin, out string, cfg chaos.Config
 	if err != nil {
 		return err
 	}
-	story, err := chaos.Rolling(ctx, cfg, chaos.NewRecto(previous), bin, members.Levels[1])
+	r := chaos.NewRecto(previous)
+	r.MixedReleases = true
+	story, err := chaos.Rolling(ctx, cfg, r, bin, members.Levels[1])
 	return errors.Join(err, failureOf(story), writeReport(story, "upgrade", out))
 }
 
