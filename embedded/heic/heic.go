@@ -33,7 +33,7 @@ var packed []byte
 
 const (
 	maxPages      = 16384 // 64 KiB memory pages per instance
-	stopFlagAddr  = 1016  // setting this word stops the module at its next loop iteration
+	stopFlagAddr  = 1016  // setting this word stops the module when it next checks it; see package brake
 	outputPadding = 1 << 16
 )
 

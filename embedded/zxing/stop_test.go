@@ -27,7 +27,7 @@ func TestFitBrakes(t *testing.T) {
 	}
 	module, err := os.ReadFile(*linked)
 	if err == nil {
-		module, _, err = brake.FitYielding(module)
+		module, _, err = brake.Fit(module)
 	}
 	if err == nil {
 		err = os.WriteFile("zxing.wasm", module, 0o644)

@@ -1,8 +1,7 @@
 // Package brake rewrites a WebAssembly module so that it can be stopped from
-// outside at almost no cost: at the head of every loop it puts a look at one word
-// of the module's memory and a trap if that word is not zero. Whoever runs the
-// module stops it by writing there; recursion without loops ends by itself at the
-// limit of the stack.
+// outside at little cost: its loops regularly check one word of the module's memory,
+// and trap if that word is not zero. The caller stops the module by writing that
+// word. Recursion without loops ends at the limit of the stack.
 //
 // It exists because wazero's own way, WithCloseOnContextDone, leaves the compiled
 // code at every turn of every loop and starts a goroutine for every call, which
@@ -25,9 +24,6 @@ const Address = 1016
 var look = []byte{0x41, 0xf8, 0x07, 0x28, 0x02, 0x00, 0x04, 0x40, 0x00, 0x0b}
 
 var errShort = errors.New("module ends within an instruction")
-
-// Fit gives the module with a brake in every loop, and how many loops it has.
-func Fit(module []byte) (out []byte, loops int, err error) { return insert(module, look) }
 
 // insert returns the module with the instructions of check at the head of every loop, and the number of loops.
 func insert(module, check []byte) (out []byte, loops int, err error) {

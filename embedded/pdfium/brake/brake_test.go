@@ -17,11 +17,12 @@ import (
 
 var update = flag.Bool("update", false, "write the embedded module")
 
-// endless is (module (memory (export "m") 1) (func (export "f") loop br 0 end)).
+// endless is (module (memory (export "m") 1) (global i32 (i32.const 0)) (func (export "f") loop br 0 end)).
 var endless = []byte("\x00asm\x01\x00\x00\x00" +
 	"\x01\x04\x01\x60\x00\x00" + // a type without parameters and results
 	"\x03\x02\x01\x00" +
 	"\x05\x03\x01\x00\x01" +
+	"\x06\x06\x01\x7f\x00\x41\x00\x0b" +
 	"\x07\x09\x02\x01m\x02\x00\x01f\x00\x00" +
 	"\x0a\x09\x01\x07\x00\x03\x40\x0c\x00\x0b\x0b")
 
@@ -52,7 +53,7 @@ func TestBrakeStopsAnEndlessLoop(t *testing.T) {
 
 func TestBadModulesAreRefused(t *testing.T) {
 	for n := range len(endless) {
-		if n == 8 || n == 14 || n == 18 || n == 23 || n == 34 {
+		if n == 31 || n == 42 {
 			continue // ends between two sections: a smaller module, not a broken one
 		}
 		if _, _, err := brake.Fit(endless[:n]); err == nil {
@@ -76,7 +77,7 @@ func TestEmbeddedModuleIsTheGeneratedOne(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want, loops, err := brake.FitYielding(upstream)
+	want, loops, err := brake.Fit(upstream)
 	if err != nil || loops < 1000 {
 		t.Fatalf("%d loops, %v", loops, err)
 	}

@@ -11,10 +11,10 @@ const (
 	globalSection = 6
 )
 
-// FitYielding is like Fit for a module whose loops may never call the host. Go cannot preempt compiled code, so such a
-// loop would block the next garbage collection, and with it the goroutine that applies the brake. The module counts the
-// iterations of its loops, and after every 2^20 it returns to Go and checks the brake.
-func FitYielding(module []byte) (out []byte, loops int, err error) {
+// Fit returns the module with a brake in every loop, and the number of loops. The module counts the iterations of its
+// loops, and after every 2^20 it returns to Go and checks the brake. Go cannot preempt compiled code, so a loop that never
+// returned would block the next garbage collection, and with it the goroutine that applies the brake.
+func Fit(module []byte) (out []byte, loops int, err error) {
 	module, counter, err := addGlobal(module)
 	if err != nil {
 		return nil, 0, err
