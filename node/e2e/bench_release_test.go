@@ -29,14 +29,17 @@ func TestAgainstRelease(t *testing.T) {
 	}
 	invoices, receipts := sampleEvenly(bornDigitalInvoices(t), releaseInvoices), benchFiles(t, "sroie", "*.jpg", releaseReceipts)
 	bins := [2]string{previous, current}
+	caches := map[string]string{previous: t.TempDir(), current: t.TempDir()} // in one folder, each would replace the other's engines
 	for _, bin := range bins {
-		cost(t, bin, "extract", invoices[0], receipts[0]) // unpacks the engines on a new machine
+		t.Setenv("XDG_CACHE_HOME", caches[bin])
+		cost(t, bin, "extract", invoices[0], receipts[0]) // unpacks the engines
 	}
 	for _, set := range []struct {
 		name  string
 		files []string
 	}{{"born-digital invoices", invoices}, {"scanned receipts", receipts}} {
 		compareCPU(t, set.name+", recto extract", len(set.files), bins, func(bin string) time.Duration {
+			t.Setenv("XDG_CACHE_HOME", caches[bin])
 			cpu, _ := extractCosts(t, bin, set.files)
 			return cpu
 		})
