@@ -10,7 +10,7 @@ import (
 const (
 	minContrast = 24 // grey levels between a bar and a space
 
-	barEdges = 12 // consecutive edges that must run parallel; the shortest codes have twice as many
+	barEdges = 10 // consecutive edges that must run parallel; the stop pattern of PDF417 has no more
 
 	matrixEdges  = 7  // consecutive edges that span the square to be tested
 	matrixProbes = 8  // lines across that square in each direction

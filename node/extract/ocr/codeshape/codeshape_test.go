@@ -21,19 +21,38 @@ func whitePage(w, h int) *image.Gray {
 	return page
 }
 
+func readPNG(t *testing.T, path string) image.Image {
+	t.Helper()
+	f, err := os.Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	img, err := png.Decode(f)
+	if _ = f.Close(); err != nil {
+		t.Fatal(err)
+	}
+	return img
+}
+
+// In a PDF417 code with a short payload, only the start and stop patterns continue from row to row.
+func TestShortPDF417(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"pdf417-6-characters-turned", "pdf417-14-characters"} {
+		code := readPNG(t, "testdata/"+name+".png")
+		page := image.NewGray(code.Bounds())
+		draw.Draw(page, page.Rect, code, image.Point{}, draw.Src)
+		if !In(page) {
+			t.Errorf("%s is not recognised", name)
+		}
+	}
+}
+
 func TestCodesAtAnySizeAndAngle(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{
 		"aztec-1-Historico", "code128-1-1", "code39-2-wide", "datamatrix-1-abcd-18x8", "microqrcode-1-M3-Mixed", "rssexpanded-3-104",
 	} {
-		f, err := os.Open("../../../../embedded/zxing/testdata/" + name + ".png")
-		if err != nil {
-			t.Fatal(err)
-		}
-		code, err := png.Decode(f)
-		if _ = f.Close(); err != nil {
-			t.Fatal(err)
-		}
+		code := readPNG(t, "../../../../embedded/zxing/testdata/"+name+".png")
 		for _, side := range []float64{250, 500} {
 			for _, degrees := range []float64{0, 8, 90} {
 				page, w, h := whitePage(600, 600), float64(code.Bounds().Dx()), float64(code.Bounds().Dy())
