@@ -1,31 +1,62 @@
 package pattern
 
 import (
+	"math/bits"
 	"regexp/syntax"
 	"slices"
+	"sync"
 	"unicode"
 )
 
-// characterTests returns the instructions of prog that match a character, without most repetitions.
-func characterTests(prog *syntax.Prog) (tests []*syntax.Inst) {
-	type identity struct {
-		class *rune // nil for a small class
-		first [8]rune
-		size  int
-		flags uint32
+// charSet is a set of characters below latinEnd.
+type charSet [latinEnd / 64]uint64
+
+// add adds the characters from lo to hi, as far as they are below latinEnd.
+func (c *charSet) add(lo, hi rune) {
+	for hi = min(hi, latinEnd-1); lo <= hi; lo = (lo | 63) + 1 {
+		c[lo/64] |= ^uint64(0) >> (63 - min(hi, lo|63) + lo) << (lo % 64)
 	}
-	seen := map[identity]bool{}
+}
+
+func (c *charSet) has(r rune) bool { return c[r/64]&(1<<(r%64)) != 0 }
+
+// matchedBy returns the characters that the instruction in matches.
+func matchedBy(in *syntax.Inst) (set charSet) {
+	if len(in.Rune) != 1 {
+		for i := 0; i < len(in.Rune) && in.Rune[i] < latinEnd; i += 2 {
+			set.add(in.Rune[i], in.Rune[i+1])
+		}
+		return set
+	}
+	set.add(in.Rune[0], in.Rune[0])
+	if syntax.Flags(in.Arg)&syntax.FoldCase != 0 {
+		for _, r := range otherCases(in.Rune[0], make([]rune, 0, 3)) {
+			set.add(r, r)
+		}
+	}
+	return set
+}
+
+// contextSets returns the characters that tests for word and line boundaries distinguish.
+var contextSets = sync.OnceValue(func() []charSet {
+	return []charSet{matchedBy(&syntax.Inst{Rune: []rune("09AZ__az")}), matchedBy(&syntax.Inst{Rune: []rune{'\n'}})}
+})
+
+// characterTests returns the different sets of characters for which prog tests.
+func characterTests(prog *syntax.Prog) []charSet {
+	tests := slices.Clone(contextSets())
+	var literals [2]charSet // that were seen, by their FoldCase flag
 	for i := range prog.Inst {
 		in := &prog.Inst[i]
-		if len(in.Rune) == 0 {
-			continue
-		}
-		id := identity{size: len(in.Rune), flags: in.Arg}
-		if copy(id.first[:], in.Rune) < len(in.Rune) {
-			id.class = &in.Rune[0]
-		}
-		if !seen[id] {
-			seen[id], tests = true, append(tests, in)
+		if len(in.Rune) == 1 && in.Rune[0] < latinEnd {
+			if seen := &literals[in.Arg&uint32(syntax.FoldCase)]; !seen.has(in.Rune[0]) {
+				seen.add(in.Rune[0], in.Rune[0])
+				tests = append(tests, matchedBy(in))
+			}
+		} else if len(in.Rune) > 0 {
+			if set := matchedBy(in); set != (charSet{}) && !slices.Contains(tests, set) {
+				tests = append(tests, set)
+			}
 		}
 	}
 	return tests
@@ -58,29 +89,20 @@ func matchesRune(in *syntax.Inst, r rune, cases []rune) bool {
 	return in.Rune[0] == r || syntax.Flags(in.Arg)&syntax.FoldCase != 0 && slices.Contains(cases, in.Rune[0])
 }
 
-// signature returns a text that is equal for two characters only if the expression cannot distinguish them.
-func (s *lazyDFA) signature(r rune) string {
-	bits := make([]byte, 2+len(s.tests)/8)
-	bits[0] = byte(contextOf(r))
-	cases := otherCases(r, make([]rune, 0, 3))
-	for i, in := range s.tests {
-		if matchesRune(in, r, cases) {
-			bits[1+i/8] |= 1 << (i % 8)
+// addColumn adds a column to s.next for r and for all characters that the expression cannot distinguish from r.
+func (s *lazyDFA) addColumn(r rune) {
+	var different charSet
+	for i := range s.tests {
+		test := &s.tests[i]
+		invert := -(test[r/64] >> (r % 64) & 1)
+		for k := range different {
+			different[k] |= test[k] ^ invert
 		}
 	}
-	return string(bits)
-}
-
-// assignColumn returns the column of s.next for the character r, or noColumn.
-func (s *lazyDFA) assignColumn(r rune) uint8 {
-	signature := s.signature(r)
-	if column, ok := s.signatures[signature]; ok {
-		return column
+	for k, word := range different {
+		for alike := ^word; alike != 0; alike &= alike - 1 {
+			s.columns[64*k+bits.TrailingZeros64(alike)] = uint16(len(s.next))
+		}
 	}
-	column := uint8(firstColumn + len(s.signatures))
-	if column == maxColumns {
-		return noColumn
-	}
-	s.signatures[signature] = column
-	return column
+	s.next = append(s.next, nil)
 }

@@ -5,6 +5,7 @@ import (
 	"regexp/syntax"
 	"slices"
 	"sync"
+	"unicode/utf8"
 )
 
 // lazyDFA is a lazily built deterministic automaton that decides whether an expression matches a text, or, if it is a
@@ -17,14 +18,13 @@ type lazyDFA struct {
 	locating bool     // states list their instructions by priority, and matching continues after the first match
 	groups   []string // the names of the capturing groups, after one element for the whole match
 	states   []dfaState
-	// the ID of each entry in states
-	ids map[dfaState]stateID
-	// next holds the transitions by state and column. Characters that the expression treats alike share a column, so that
-	// fewer transitions are computed and stored.
-	next       [][maxColumns]stateID
-	columns    [latinEnd]uint8  // by character; unassigned until the character occurs
-	signatures map[string]uint8 // the column of each result of signature
-	tests      []*syntax.Inst   // the different instructions that match a character
+	// the ID of each entry in states, by its instructions followed by two bytes for its other fields
+	ids map[string]stateID
+	// next holds the transitions by column and state, so that a step needs a single dependent load. Characters that the
+	// expression treats alike share a column. A column ends before the states that have no transition in it yet.
+	next    [][]stateID
+	columns [latinEnd]uint16 // by character; unassigned until a character of the column occurs
+	tests   []charSet        // see characterTests
 	// transitions on other characters
 	others map[transition]stateID
 	size   int // bytes used by the cache
@@ -59,17 +59,16 @@ const (
 )
 
 const (
-	maxCacheBytes  = 640 << 10 // cache size above which a DFA is reset
-	latinEnd       = 0x180     // the first code point after Latin Extended-A
-	maxColumns     = 80
-	stateSize      = 2*maxColumns + 80
-	transitionSize = 24
+	maxCacheBytes   = 640 << 10 // cache size above which a DFA is reset
+	latinEnd        = 0x180     // the first code point after Latin Extended-A
+	stateSize       = 80        // without its instructions and transitions
+	transitionSize  = 24
+	minColumnGrowth = 16 // states
 )
 
-// Special columns of lazyDFA.next. The first two are never filled.
+// Special columns of lazyDFA.next. The first is always empty.
 const (
 	unassigned = iota
-	noColumn   // all columns were taken
 	endOfText
 	firstColumn
 )
@@ -100,15 +99,25 @@ func (s *lazyDFA) newLocator() *lazyDFA {
 
 // resetCache discards all cached states and transitions and recreates the start states.
 func (s *lazyDFA) resetCache() {
-	s.states, s.ids, s.others, s.size = make([]dfaState, start), map[dfaState]stateID{}, map[transition]stateID{}, 0
-	s.next, s.columns, s.signatures = make([][maxColumns]stateID, start, 2*(start+stateID(len(startContexts)))), [latinEnd]uint8{}, map[string]uint8{}
-	open := ""
+	s.states, s.ids, s.others, s.size = make([]dfaState, start), map[string]stateID{}, map[transition]stateID{}, 0
+	s.next, s.columns = make([][]stateID, firstColumn), [latinEnd]uint16{}
+	var open []uint32
 	if s.locating {
-		open = string(binary.LittleEndian.AppendUint32(nil, uint32(s.prog.Start)))
+		open = append(open, uint32(s.prog.Start))
 	}
 	for _, before := range startContexts {
-		s.internState(dfaState{open: open, before: before})
+		s.internState(open, before, false)
 	}
+}
+
+// cached returns the transition from a state on character r if a column has it, and otherwise unknown.
+func (s *lazyDFA) cached(from stateID, r rune) stateID {
+	if uint32(r) < latinEnd {
+		if column := s.next[s.columns[r]]; int(from) < len(column) {
+			return column[from]
+		}
+	}
+	return unknown
 }
 
 // tryMatch reports whether the expression matches text. It never blocks: ok is false, and found is meaningless, if
@@ -119,14 +128,33 @@ func (s *lazyDFA) tryMatch(text string) (found, ok bool) {
 	}
 	defer s.mu.Unlock()
 	state := start
-	for _, r := range text {
-		if r < latinEnd && s.next[state][s.columns[r]] >= start { // the usual case, without a call
-			state = s.next[state][s.columns[r]]
-		} else if state = s.step(state, r); state < start {
+	for text != "" {
+		var read int
+		if state, read = s.skipCached(state, text); read == len(text) {
+			break
+		}
+		r, size := utf8.DecodeRuneInString(text[read:])
+		if state, text = s.step(state, r), text[read+size:]; state < start {
 			return state == present, state != unknown
 		}
 	}
-	return s.stateAtEnd(state) == present, true
+	return s.follow(state, -1) == present, true
+}
+
+// skipCached follows the cached transitions on the ASCII characters at the start of text while they decide nothing. It
+// returns the state reached and the number of bytes read. The loop has no calls, so that its variables stay in registers.
+//
+//go:noinline
+func (s *lazyDFA) skipCached(from stateID, text string) (to stateID, read int) {
+	next, state := s.next, uint(from)
+	for ; read < len(text) && text[read] < utf8.RuneSelf; read++ {
+		column := next[s.columns[text[read]]]
+		if state >= uint(len(column)) || column[state] < start {
+			break
+		}
+		state = uint(column[state])
+	}
+	return stateID(state), read
 }
 
 // step returns the state reached from state from on character r, from the cache if possible. If the cache is full, step
@@ -139,49 +167,34 @@ func (s *lazyDFA) step(from stateID, r rune) stateID {
 	return s.follow(from, r)
 }
 
-// follow is like step, but never resets the cache.
-func (s *lazyDFA) follow(from stateID, r rune) (next stateID) {
-	if r < 0 {
-		return s.stateAtEnd(from)
-	}
-	if slot := s.slot(from, r); slot != nil {
-		next = *slot
-	} else {
-		next = s.others[transition{int32(from), r}]
-	}
-	if next != unknown {
+// follow is like step, but never resets the cache. An r of -1 means the end of the text, and leads to present or absent.
+func (s *lazyDFA) follow(from stateID, r rune) stateID {
+	if r >= latinEnd {
+		key := transition{int32(from), r}
+		next := s.others[key]
+		if next == unknown {
+			next = s.nextState(from, r)
+			s.others[key], s.size = next, s.size+transitionSize
+		}
 		return next
 	}
-	next = s.nextState(from, r)
-	if slot := s.slot(from, r); slot != nil { // nextState may have moved the tables
-		*slot = next
-	} else {
-		s.others[transition{int32(from), r}], s.size = next, s.size+transitionSize
+	column := uint16(endOfText)
+	if r >= 0 {
+		if s.columns[r] == unassigned {
+			s.addColumn(r)
+		}
+		column = s.columns[r]
 	}
-	return next
-}
-
-// slot returns where the transition from a state on character r is cached, or nil if it belongs in s.others.
-func (s *lazyDFA) slot(from stateID, r rune) *stateID {
-	if r >= latinEnd {
-		return nil
+	if length := len(s.next[column]); length <= int(from) {
+		grown := make([]stateID, len(s.states)+length/2+minColumnGrowth)
+		copy(grown, s.next[column])
+		s.next[column], s.size = grown, s.size+2*(len(grown)-length)
 	}
-	if s.columns[r] == unassigned {
-		s.columns[r] = s.assignColumn(r)
+	if s.next[column][from] == unknown {
+		next := s.nextState(from, r) // may move the column
+		s.next[column][from] = next
 	}
-	if s.columns[r] == noColumn {
-		return nil
-	}
-	return &s.next[from][s.columns[r]]
-}
-
-// stateAtEnd returns present if there is a match when the text ends in the given state, and otherwise absent.
-func (s *lazyDFA) stateAtEnd(state stateID) stateID {
-	if s.next[state][endOfText] == unknown {
-		end := s.nextState(state, -1)
-		s.next[state][endOfText] = end
-	}
-	return s.next[state][endOfText]
+	return s.next[column][from]
 }
 
 // advance returns the instructions that wait for the next character after r was read in state was, by priority.
@@ -247,20 +260,24 @@ func (s *lazyDFA) nextState(from stateID, r rune) stateID {
 	case !s.locating: // priorities do not matter, and there are fewer states without them
 		slices.Sort(open)
 	}
-	s.key = s.key[:0]
-	for _, pc := range slices.Compact(open) {
-		s.key = binary.LittleEndian.AppendUint32(s.key, pc)
-	}
-	return s.internState(dfaState{string(s.key), contextOf(r), matched})
+	return s.internState(slices.Compact(open), contextOf(r), matched)
 }
 
-// internState returns the ID of x, adding x to the cache if it is new.
-func (s *lazyDFA) internState(x dfaState) stateID {
-	n, ok := s.ids[x]
+// internState returns the ID of the dfaState with the given fields, adding the state to the cache if it is new.
+func (s *lazyDFA) internState(open []uint32, before rune, matched bool) stateID {
+	s.key = s.key[:0]
+	for _, pc := range open {
+		s.key = binary.LittleEndian.AppendUint32(s.key, pc)
+	}
+	if s.key = append(s.key, byte(before), 0); matched {
+		s.key[len(s.key)-1] = 1
+	}
+	n, ok := s.ids[string(s.key)]
 	if !ok {
+		key := string(s.key)
 		n = stateID(len(s.states))
-		s.ids[x], s.states, s.next = n, append(s.states, x), append(s.next, [maxColumns]stateID{})
-		s.size += stateSize + len(x.open)
+		s.ids[key], s.states = n, append(s.states, dfaState{key[:4*len(open)], before, matched})
+		s.size += stateSize + len(key)
 	}
 	return n
 }

@@ -35,6 +35,9 @@ func (s *lazyDFA) locate(text string, n int) (matches [][]int, ok bool) {
 	defer s.mu.Unlock()
 	steps, lastEnd := maxStepsPerByte*(len(text)+1), -1
 	for from := 0; from <= len(text) && len(matches) != n; {
+		for from < len(text) && text[from] < utf8.RuneSelf && s.cached(startStateAt(text, from), rune(text[from])) == absent {
+			from++ // no match begins with this character
+		}
 		end, stopped, ok := s.matchAt(text, from)
 		if steps -= stopped - from; !ok || steps < 0 {
 			return nil, false
@@ -53,8 +56,8 @@ func (s *lazyDFA) locate(text string, n int) (matches [][]int, ok bool) {
 func (s *lazyDFA) matchAt(text string, from int) (end, stopped int, ok bool) {
 	state, end := startStateAt(text, from), -1
 	for i, r := range text[from:] {
-		if r < latinEnd && s.next[state][s.columns[r]] != unknown { // the usual case, without a call
-			state = s.next[state][s.columns[r]]
+		if next := s.cached(state, r); next != unknown { // the usual case, without a call
+			state = next
 		} else {
 			state = s.step(state, r)
 		}
@@ -65,7 +68,7 @@ func (s *lazyDFA) matchAt(text string, from int) (end, stopped int, ok bool) {
 			return end, from + i, state != unknown
 		}
 	}
-	if s.stateAtEnd(state) == present {
+	if s.follow(state, -1) == present {
 		end = len(text)
 	}
 	return end, len(text), true
