@@ -45,6 +45,7 @@ func commands() []cli.Group {
 }
 
 func main() {
+	runtime.MemProfileRate = 0 // nothing reads the heap profile, and each sample unwinds a stack
 	os.Exit(run(cli.Session{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, os.Args[1:]))
 }
 

@@ -17,7 +17,11 @@ type countryPatterns struct {
 	country         *Entry
 	shows, suggests *pattern.Pattern // shows matches text unique to the country; suggests matches its common words and towns
 	address         *pattern.Pattern // IBANs, with or without spaces, and region plus postcode: "TX 78701"
+	hasRegions      bool             // address matches more than IBANs
 }
+
+// ibanStart matches the beginning of any country's IBAN.
+var ibanStart = pattern.New(`\b[A-Z]{2}\d\d`)
 
 var allCountryPatterns = sync.OnceValue(func() (out []countryPatterns) {
 	place := strings.NewReplacer("n", ` ?\d`, "a", ` ?[A-Z]`, "c", ` ?[\dA-Z]`)
@@ -30,7 +34,7 @@ var allCountryPatterns = sync.OnceValue(func() (out []countryPatterns) {
 		if e.IBAN != "" {
 			forms = append(forms, e.Code+`\d\d`+place.Replace(IBANFormat(e.Code)[len("DE00"):]))
 		}
-		if slices.Contains(e.Place.Lines, "town region postcode") {
+		if m.hasRegions = slices.Contains(e.Place.Lines, "town region postcode"); m.hasRegions {
 			forms = append(forms, `(?:`+strings.Join(e.Place.Regions, `|`)+`)\b,?\s+(?:`+e.Place.Postcode+`)`)
 		}
 		if forms != nil {
@@ -164,8 +168,10 @@ func Shown(line string) (shown, suggested []*Entry) {
 	}
 	shows, suggests := anyShows.MatchString(line), anySuggests.MatchString(line)
 	hasDigit := strings.ContainsAny(line, "0123456789") // as every IBAN and postcode has
+	hasIBAN := hasDigit && ibanStart.MatchString(line)
 	for _, m := range allCountryPatterns() {
-		if shows && matchesPattern(m.shows, line) || hasDigit && matchesPattern(m.address, line) {
+		mayHaveAddress := hasDigit && m.hasRegions || hasIBAN && strings.Contains(line, m.country.Code)
+		if shows && matchesPattern(m.shows, line) || mayHaveAddress && matchesPattern(m.address, line) {
 			shown = append(shown, m.country)
 		}
 		if suggests && matchesPattern(m.suggests, line) {

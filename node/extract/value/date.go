@@ -42,6 +42,11 @@ var dateForms = []dateForm{
 	{pattern.New(`(?i)((?:19|20)\d{2})[\s\-/.]{1,2}([\p{L}01]{3,10})\.?[\s\-/.]{1,2}(\d{1,2})`), "ynd", false},
 }
 
+// separatedForms is the number of leading dateForms whose matches all contain a match of twoSeparators.
+const separatedForms = 5
+
+var twoSeparators = pattern.New(dg + `\s?[-/.,'’]\s?` + dg + `{1,2}\s?[-/.,'’]\s?['’]?` + dg)
+
 // strictDate returns the format of a numeric date without spaces, such as 31.12.2026. sep is the regular
 // expression for both separators. The year comes last; either the day or the month may come first.
 func strictDate(sep string) dateForm {
@@ -76,7 +81,11 @@ func FindDates(s string, h Hints) []DateSpan {
 		})
 		out = append(out, local...)
 	}
-	for _, form := range dateForms {
+	forms := dateForms
+	if !twoSeparators.MatchString(s) {
+		forms = forms[separatedForms:]
+	}
+	for _, form := range forms {
 		for m := findFrom(form, s, 0); m != nil; {
 			d, ok := form.parseMatch(s, m, h)
 			follows := slices.ContainsFunc(out, func(o DateSpan) bool { return o.End == d.Start-1 }) // the second of a range

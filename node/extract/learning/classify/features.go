@@ -150,9 +150,6 @@ func (s *features) containsPhrase(phrase string) bool {
 	return len(phrase)-spaces >= 9 && spaces > 2 && strings.Contains(s.glued, strings.ReplaceAll(phrase, " ", ""))
 }
 
-// startsCell reports whether a cell begins with phrase, as a label does.
-func (s *features) startsCell(phrase string) bool { return s.starts[phrase] }
-
 // shapeNames names the values that shapeFeatures returns, in order.
 var shapeNames = []string{
 	"narrow", "row_chars", "words", "words_a_row", "prose_rows", "amount_rows", "amounts", "amount_words",

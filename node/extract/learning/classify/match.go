@@ -36,20 +36,41 @@ var typeWordsCache atomic.Pointer[cachedTypeWords]
 type cachedTypeWords struct {
 	types []doc.Type
 	words []typeWords
+	// fields lists the fields that have each label. A document has far fewer phrases than the types have labels.
+	fields map[string][]fieldOfType
 }
+
+// fieldOfType identifies the labels words[typ].labels[field].
+type fieldOfType struct{ typ, field int }
 
 // wordsOfTypes returns the keywords and labels of each document type, weighted by how specific they are to it. The
 // result is cached and must not be modified.
-func wordsOfTypes(types []doc.Type) []typeWords {
+func wordsOfTypes(types []doc.Type) *cachedTypeWords {
 	last := typeWordsCache.Load()
 	if last == nil || !slices.EqualFunc(last.types, types, hasSameWords) {
-		last = &cachedTypeWords{words: weighWords(types)}
-		for _, t := range types {
+		last = &cachedTypeWords{words: weighWords(types), fields: map[string][]fieldOfType{}}
+		for i, t := range types {
+			for j, set := range last.words[i].labels {
+				for p := range set {
+					last.fields[p] = append(last.fields[p], fieldOfType{i, j})
+				}
+			}
 			last.types = append(last.types, doc.Type{Name: t.Name, Title: t.Title, Keywords: slices.Clone(t.Keywords), Fields: cloneLabels(t.Fields)})
 		}
 		typeWordsCache.Store(last)
 	}
-	return last.words
+	return last
+}
+
+// labelWeights returns the highest weight of each field's labels that are among phrases.
+func (c *cachedTypeWords) labelWeights(phrases map[string]bool) map[fieldOfType]float64 {
+	best := map[fieldOfType]float64{}
+	for p := range phrases {
+		for _, f := range c.fields[p] {
+			best[f] = max(best[f], c.words[f.typ].labels[f.field][p])
+		}
+	}
+	return best
 }
 
 // hasSameWords reports whether two types are equal in everything that weighWords uses.
@@ -127,21 +148,23 @@ func matchVectors(s *features, types []doc.Type) [][]float64 {
 	out := make([][]float64, len(types))
 	words := make([]float64, len(types))
 	labels := make([]float64, len(types))
-	for i, o := range wordsOfTypes(types) {
+	known := wordsOfTypes(types)
+	found := known.labelWeights(s.starts)
+	for i, o := range known.words {
 		for p, share := range o.keywords {
 			if s.containsPhrase(p) {
 				words[i] += share * (1 + extraWordWeight*float64(min(strings.Count(p, " ")-2, 2)))
 			}
 		}
 		var labelled, required, wanted float64
-		for j, set := range o.labels {
-			best := maxFoundWeight(set, s.startsCell)
+		for j := range o.labels {
+			best := found[fieldOfType{i, j}]
 			labels[i] += best
 			labelled += linear.Flag(best > 0)
 			wanted += linear.Flag(o.required[j])
 			required += linear.Flag(o.required[j] && best > 0)
 		}
-		title := maxFoundWeight(o.keywords, func(p string) bool { return s.titles[p] })
+		title := maxFoundWeight(o.keywords, s.titles)
 		zone := linear.Flag(o.zone) * s.zoneLines
 		words[i], labels[i] = math.Log1p(words[i]), math.Log1p(labels[i])
 		out[i] = []float64{1, words[i], labels[i], labelled / max(float64(len(o.labels)), 1), required / max(wanted, 1), title, 0, 0, zone}
@@ -155,12 +178,10 @@ func matchVectors(s *features, types []doc.Type) [][]float64 {
 // extraWordWeight is the weight that the second and the third word each add to a keyword.
 const extraWordWeight = 0.5
 
-// maxFoundWeight returns the highest weight among the phrases that satisfy found, or 0.
-func maxFoundWeight(phrases map[string]float64, found func(string) bool) (best float64) {
-	for p, share := range phrases {
-		if share > best && found(p) {
-			best = share
-		}
+// maxFoundWeight returns the highest weight among the phrases that are in found, or 0.
+func maxFoundWeight(phrases map[string]float64, found map[string]bool) (best float64) {
+	for p := range found {
+		best = max(best, phrases[p])
 	}
 	return best
 }

@@ -27,7 +27,7 @@ var firstLooks = map[byte]string{'P': "PFR", 'D': "DO0", 'V': "VY", 'I': "I1LT",
 // readZone tries to read lines as a zone of layout l.
 func readZone(lines []textLine, l layout, page int) (zone, bool) {
 	first, ok := firstOf(l, lines[0].text)
-	if !ok {
+	if !ok || l.lines == 1 && !hasInOrder(lines[0].text, l.prefix[1:]) { // one line cannot make up for a missing prefix; see lineScore
 		return zone{}, false
 	}
 	options := make([][]aligned, l.lines)
@@ -63,6 +63,15 @@ func readZone(lines []textLine, l layout, page int) (zone, bool) {
 	combine(0, 0)
 	best.page, best.at = page, lines
 	return best, best.plausible()
+}
+
+// hasInOrder reports whether text contains the given characters in their order, possibly with others between them.
+func hasInOrder(text, characters string) bool {
+	found := true
+	for i := 0; i < len(characters) && found; i++ {
+		_, text, found = strings.Cut(text, characters[i:i+1])
+	}
+	return found
 }
 
 // firstOf gives the first character of a zone of layout l that text may begin with. No two of a layout look alike.
