@@ -75,7 +75,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		notes = append(notes, doc.NewWarning(doc.WarnValuesTruncated, maxOpen, len(fs)))
 		fs = fs[:maxOpen]
 	}
-	res := doc.Result{Type: t.Name, TypeRevision: t.Revision(), Pages: w.pages, Fields: check.Fields(t, fs), Attachments: w.attachments}
+	res := doc.Result{Type: t.Name, TypeRevision: types.Revision(t), Pages: w.pages, Fields: check.Fields(t, fs), Attachments: w.attachments}
 	res.AddHolds(flagHolds(flags)...)
 	res.SetWarnings(withoutUnreadText(t, append(warnings, notes...)))
 	holdUnpaidReceipt(&res, flags, w.Reading.Pages)

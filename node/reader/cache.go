@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // Read returns the extraction result for a file, from the cache if possible.
@@ -129,7 +130,7 @@ func (r *Reader) resultKey(in extract.Input) string {
 	revisions := make([]string, 0, len(in.Types))
 	for _, t := range in.Types {
 		if in.Type == "" || in.Type == t.Name {
-			revisions = append(revisions, t.Name+"@"+t.Revision()+"@"+known.Of(t.Name).Key())
+			revisions = append(revisions, t.Name+"@"+types.Revision(t)+"@"+known.Of(t.Name).Key())
 		}
 	}
 	slices.Sort(revisions)
