@@ -47,16 +47,35 @@ type Extraction struct {
 
 // Extract is like ExtractWithMasterData, and also reports which layout template was used.
 func Extract(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, masterData *site.MasterData) Extraction {
-	return extractFields(reading, t, knowledge, masterData, false)
+	r, rotation := prepareReader(reading, t, knowledge, masterData)
+	return r.extractFields(t, knowledge, rotation)
 }
 
 // PickNumbers is like Pick for a caller that uses no names or addresses. It omits the costly search for them,
 // and does not confirm the currency.
 func PickNumbers(reading doc.Reading, t doc.Type) []doc.Field {
-	return extractFields(reading, t, lesson.Knowledge{}, nil, true).Fields
+	r, rotation := prepareReader(reading, t, lesson.Knowledge{}, nil)
+	r.numbersOnly = true
+	return r.extractFields(t, lesson.Knowledge{}, rotation).Fields
 }
 
-func extractFields(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, masterData *site.MasterData, numbersOnly bool) Extraction {
+// PickNumberAndDate returns the document's number and date as PickNumbers does, but without their cross-checks. all
+// returns the whole result of PickNumbers, which takes several times as long.
+func PickNumberAndDate(reading doc.Reading, t doc.Type) (fs []doc.Field, all func() []doc.Field) {
+	var none lesson.Knowledge
+	r, rotation := prepareReader(reading, t, none, nil)
+	r.numbersOnly = true
+	ranked := r.rank(t, none, func(spec doc.FieldSpec) bool { return isNumber(spec) || isDay(spec) || spec.Role() == doc.RoleDueDate })
+	for i, spec := range t.Fields {
+		if (isNumber(spec) || isDay(spec)) && likelyEnough(spec, ranked[i]) {
+			fs = append(fs, r.field(spec, ranked[i], false))
+		}
+	}
+	return rotation.MapToOriginal(fs), func() []doc.Field { return r.extractFields(t, none, rotation).Fields }
+}
+
+// prepareReader returns a reader for the deskewed pages that applies the conventions of their sender.
+func prepareReader(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, masterData *site.MasterData) (*reader, layout.Transform) {
 	reading, rotation := layout.Deskew(reading)
 	r := newReader(lesson.NewWithLearnedLabels(reading, t, knowledge.WordingOf, knowledge.Model != nil).WithMasterData(masterData))
 	match := r.checkIssuer(knowledge.Memory.MatchWithMasterData(r.page.Layout, masterData))
@@ -68,7 +87,11 @@ func extractFields(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, 
 		r = newReader(r.lesson.WithVendorConventions(vendor))
 	}
 	r = newReader(r.lesson.WithSenderConventions())
-	r.match, r.numbersOnly = match, numbersOnly
+	r.match = match
+	return r, rotation
+}
+
+func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation layout.Transform) Extraction {
 	unaided := r.unaidedFields(t, knowledge)
 	fs := r.confirmFields(t, r.applyMasterData(t, r.pick(t, knowledge)))
 	if unaided == nil {
@@ -83,12 +106,12 @@ func extractFields(reading doc.Reading, t doc.Type, knowledge lesson.Knowledge, 
 	r.holdUnexplainedAmounts(fs, read)
 	fs = r.dropContradictedAdjustments(r.dropContradictedTaxTable(fs))
 	fs = r.withDocumentKind(t, fs, read)
-	lesson.MarkReliable(match, fs)
+	lesson.MarkReliable(r.match, fs)
 	r.confirmByLayout(t, fs, read)
 	r.verifyPrinted(fs, read)
 	r.confirmQuantities(t, fs)
 	fs = r.withDueDateFromTerms(t, fs)
-	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, match, r.layoutHolds(rotation)}
+	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, r.match, r.layoutHolds(rotation)}
 }
 
 // applyMasterData returns fs with the sender's name taken from the supplier list. If the page shows no seller

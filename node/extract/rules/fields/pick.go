@@ -189,13 +189,12 @@ func Learn(t doc.Type, lessons []lesson.Lesson, o lesson.LearnOptions) (*lesson.
 	})
 }
 
-// answers gives the fields of t that are no tables, with what the judge of confidence sees of them,
-// and the rows that a sum has proven to be discounts or charges: these are no line items.
-func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Prediction, changes map[int]bool) {
+// rank returns the candidates of each wanted field of t, best first, before the sums are reconciled.
+func (r *reader) rank(t doc.Type, k lesson.Knowledge, isWanted func(doc.FieldSpec) bool) [][]page.Scored {
 	vendor := r.recalledVendor(k)
 	ranked := make([][]page.Scored, len(t.Fields))
 	for i, spec := range t.Fields {
-		if part := spec.Role().Part(); !r.numbersOnly || part == doc.PartNone || part == doc.PartVAT {
+		if isWanted(spec) {
 			ranked[i] = k.Model.Rank(r.lesson, i, vendor)
 		}
 	}
@@ -203,6 +202,7 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Predictio
 	r.issuedBeforeDue(ranked)
 	for i, spec := range t.Fields {
 		switch {
+		case !isWanted(spec):
 		case isSenderName(spec):
 			if !r.numbersOnly && (len(ranked[i]) == 0 || !ranked[i][0].Recalled) {
 				ranked[i] = r.party.RankSellerNames(ranked[i])
@@ -225,6 +225,15 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Predictio
 			ranked[i] = r.shareDates(ranked[i-1], ranked[i])
 		}
 	}
+	return ranked
+}
+
+// answers gives the fields of t that are no tables, with what the judge of confidence sees of them,
+// and the rows that a sum has proven to be discounts or charges: these are no line items.
+func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Prediction, changes map[int]bool) {
+	ranked := r.rank(t, k, func(spec doc.FieldSpec) bool {
+		return !r.numbersOnly || spec.Role().Part() == doc.PartNone || spec.Role().Part() == doc.PartVAT
+	})
 	proof := r.sums.Reconcile(t, ranked)
 	r.currencyOfTotal(t, ranked)
 	for i, spec := range t.Fields {

@@ -106,5 +106,5 @@ func (id identity) isContradictedBy(page identity) bool {
 	own := id.compare(page)
 	digits, _ := value.Counts(page.number)
 	isFragment := digits < minNumberDigits && len(id.number) >= minDistinctive // such as the number of an annex
-	return own.kind || page.notice != "" && page.notice != id.notice || own.number && !isFragment || own.date && own.total && !page.appendix
+	return own.kind || page.notice != "" && page.notice != id.notice || own.number && !isFragment || own.date && !page.appendix && own.total()
 }

@@ -44,10 +44,7 @@ type identity struct {
 	kind     heading.Kind // that the title names
 	number   string       // squashed
 	labelled bool         // the label of the number names an invoice or a credit note
-	total    int64        // in hundredths, without its sign
-	addsUp   bool         // other amounts add up to the total
 	date     string
-	issuer   string // the squashed VAT ID or account
 	position int    // the printed page number, or 0
 	of       int    // the printed page count, or 0
 	notice   string // the kind of notice that the heading names, such as a reminder
@@ -56,11 +53,26 @@ type identity struct {
 
 	headings  []string // the squashed lines in large type
 	hasAmount bool
+
+	// details reads the values on first use. That is costly, and most pages are decided without them, so conditions
+	// test them last.
+	details func() details
 }
+
+// details holds the values of an identity that depend on the sums and addresses.
+type details struct {
+	total  int64  // in hundredths, without its sign
+	addsUp bool   // other amounts add up to the total
+	issuer string // the squashed VAT ID or account
+}
+
+func (id identity) total() int64 { return id.details().total }
+func (id identity) addsUp() bool { return id.details().addsUp }
 
 // identify reads the identity of a page.
 func identify(p doc.Page) identity {
-	if p.Analysis == nil {
+	keepsAnalysis := p.Analysis != nil
+	if !keepsAnalysis {
 		p.Analysis = &layout.Analysis{}
 	}
 	page := detect.ReadPage(p)
@@ -73,7 +85,7 @@ func identify(p doc.Page) identity {
 			words.WriteString(t.Squash + " ")
 		}
 	}
-	id.text = " " + words.String()
+	id.text, id.details = " "+words.String(), func() details { return details{} }
 	if page.Title != nil {
 		id.kind = page.Title.Kind
 	}
@@ -86,28 +98,37 @@ func identify(p doc.Page) identity {
 		if found, ok := classify.DetectNonInvoice(reading.Pages); ok {
 			id.notice = found.Name
 		}
-		id.readValues(text, fields.PickNumbers(reading, invoiceType()))
+		fs, all := fields.PickNumberAndDate(reading, invoiceType())
+		id.details = sync.OnceValue(func() details { return readDetails(doc.Result{Fields: all()}) })
+		id.readNumberAndDate(text, doc.Result{Fields: fs})
+	}
+	if !keepsAnalysis {
+		id.details() // releases the analysis of the page
 	}
 	return id
 }
 
-// readValues sets the number and the total from the fields fs that were extracted from text.
-func (id *identity) readValues(text *layout.Text, fs []doc.Field) {
-	result := doc.Result{Fields: fs}
+// readDetails returns the details among the fields of a page.
+func readDetails(result doc.Result) (d details) {
 	if f := result.Field("gross_total"); f != nil && (f.Method == "label" || f.Method == "sum") {
-		id.total, id.addsUp = value.Abs(value.Hundredths(f.Value)), slices.Contains(f.Checks, check.Sum)
-	}
-	if f := result.Field("invoice_date"); f != nil {
-		id.date = f.Value
+		d.total, d.addsUp = value.Abs(value.Hundredths(f.Value)), slices.Contains(f.Checks, check.Sum)
 	}
 	if f := cmp.Or(result.Field("seller_vat_id"), result.Field("iban")); f != nil {
-		id.issuer = value.Squash(f.Raw)
+		d.issuer = value.Squash(f.Raw)
+	}
+	return d
+}
+
+// readNumberAndDate sets the number and the date from the fields that were extracted from text.
+func (id *identity) readNumberAndDate(text *layout.Text, result doc.Result) {
+	if f := result.Field("invoice_date"); f != nil {
+		id.date = f.Value
 	}
 	f := result.Field("invoice_number")
 	if f == nil || f.Box == nil {
 		return
 	}
-	if digits, _ := value.Counts(f.Value); digits < minNumberDigits && id.total == 0 {
+	if digits, _ := value.Counts(f.Value); digits < minNumberDigits && id.total() == 0 {
 		return
 	}
 	for _, row := range text.Rows {
@@ -144,7 +165,7 @@ func (id identity) isInvoice() bool {
 }
 
 // isComplete reports whether id has everything that an invoice needs.
-func (id identity) isComplete() bool { return id.isInvoice() && id.number != "" && id.total > 0 }
+func (id identity) isComplete() bool { return id.isInvoice() && id.number != "" && id.total() > 0 }
 
 // extend adds a further page to the identity of a document.
 func (id *identity) extend(page identity) {
@@ -160,9 +181,14 @@ func (id *identity) extend(page identity) {
 	if id.kind == heading.Unknown {
 		id.kind = page.kind
 	}
-	if page.total > 0 && !id.addsUp {
-		id.total, id.addsUp = page.total, page.addsUp
-	}
+	before, next := id.details, page.details
+	id.details = sync.OnceValue(func() details {
+		d := before()
+		if !d.addsUp && next().total > 0 {
+			d.total, d.addsUp = next().total, next().addsUp
+		}
+		return d
+	})
 }
 
 // isSameNumber reports whether two numbers are equal, apart from characters that OCR confuses.
@@ -174,7 +200,8 @@ func isSameNumber(a, b string) bool {
 type difference struct {
 	cites bool // the page prints the document's number
 	// The page has its own:
-	kind, heading, number, date, total, issuer bool
+	kind, heading, number, date bool
+	total, issuer               func() bool // see identity.details
 }
 
 func (id identity) compare(page identity) difference {
@@ -183,8 +210,10 @@ func (id identity) compare(page identity) difference {
 		kind:   page.kind != heading.Unknown && id.isInvoice() && (page.kind == heading.CreditNote) != (id.kind == heading.CreditNote),
 		number: page.number != "" && id.number != "" && !isSameNumber(page.number, id.number),
 		date:   page.date != "" && page.date != id.date,
-		total:  page.total > 0 && id.total > 0 && page.total != id.total && !id.printsAmount(page.total),
-		issuer: page.issuer != "" && !id.prints(page.issuer),
+		total: func() bool {
+			return page.total() > 0 && id.total() > 0 && page.total() != id.total() && !id.printsAmount(page.total())
+		},
+		issuer: func() bool { return page.details().issuer != "" && !id.prints(page.details().issuer) },
 
 		heading: slices.ContainsFunc(page.headings, func(h string) bool { return !id.prints(h) }),
 	}
@@ -195,11 +224,11 @@ func (id identity) compare(page identity) difference {
 func (id identity) weigh(page identity, learned float64) float64 {
 	own := id.compare(page)
 	switch {
-	case page.appendix && id.isInvoice() && !(own.number && page.addsUp && !own.cites): // an invoice may print its terms too
+	case page.appendix && id.isInvoice() && !(own.number && !own.cites && page.addsUp()): // an invoice may print its terms too
 		return 0
 	case page.notice != "":
 		return id.weighNotice(page, own, learned)
-	case page.isComplete() && id.isComplete() && own.number && page.kind != heading.Unknown && (!own.cites || own.kind):
+	case own.number && page.kind != heading.Unknown && (!own.cites || own.kind) && page.isComplete() && id.isComplete():
 		return max(learned, ownInvoice)
 	case own.kind || id.suggestsOwnInvoice(page, own):
 		return max(learned, maybeOwnInvoice)
@@ -214,7 +243,7 @@ func (id identity) weigh(page identity, learned float64) float64 {
 func (id identity) isOtherInvoice(page identity) bool {
 	own := id.compare(page)
 	return own.kind || (page.isInvoice() || page.notice == classify.Proforma) &&
-		(own.number && !own.cites && page.total > 0 || own.total && own.date)
+		(own.number && !own.cites && page.total() > 0 || own.total() && own.date)
 }
 
 // suggestsOwnInvoice reports whether page has enough of its own to be another invoice.
@@ -222,23 +251,23 @@ func (id identity) suggestsOwnInvoice(page identity, own difference) bool {
 	hasTitle := page.kind != heading.Unknown
 	switch {
 	case id.notice != "":
-		return page.isInvoice() && page.number != "" && (hasTitle || page.total > 0 && id.notice == classify.Proforma)
+		return page.isInvoice() && page.number != "" && (hasTitle || page.total() > 0 && id.notice == classify.Proforma)
 	case own.number && page.isInvoice():
-		return !own.cites || page.total > 0 && page.labelled && id.labelled
-	case own.number && !own.cites && page.total > 0 && id.total > 0:
-		return id.isInvoice() || id.addsUp && page.addsUp
-	case own.cites && own.total && id.addsUp && page.addsUp && own.date && (own.heading || own.number): // a credit in unknown words
+		return !own.cites || page.labelled && id.labelled && page.total() > 0
+	case own.number && !own.cites && page.total() > 0 && id.total() > 0:
+		return id.isInvoice() || id.addsUp() && page.addsUp()
+	case own.cites && own.date && (own.heading || own.number) && own.total() && id.addsUp() && page.addsUp(): // a credit in unknown words
 		return true
 	case own.cites: // two suppliers may use the same number
-		return own.total && own.date && hasTitle && id.addsUp && page.addsUp && page.number == id.number && page.position <= 1
+		return own.date && hasTitle && page.number == id.number && page.position <= 1 && own.total() && id.addsUp() && page.addsUp()
 	case hasTitle || page.isInvoice():
-		return own.total || own.date && page.total > 0 && id.number != ""
+		return own.total() || own.date && page.total() > 0 && id.number != ""
 	}
-	if id.isInvoice() && own.date && (own.heading && page.total > 0 || (own.number || own.issuer) && page.hasAmount) {
+	if id.isInvoice() && own.date && (own.heading && page.total() > 0 || (own.number || own.issuer()) && page.hasAmount) {
 		return true
 	}
 	// A total alone may also be that of a section, so here the page number counts.
-	return own.total && id.isInvoice() && page.position <= 1 && (own.issuer || id.addsUp && page.date != "" && (own.date || page.addsUp))
+	return id.isInvoice() && page.position <= 1 && own.total() && (own.issuer() || id.addsUp() && page.date != "" && (own.date || page.addsUp()))
 }
 
 // weighNotice is weigh for a page that is headed as a notice. A delivery note or an order confirmation is a usual
@@ -247,7 +276,7 @@ func (id identity) weighNotice(page identity, own difference, learned float64) f
 	requestsPayment := page.notice == classify.Proforma || page.notice == classify.Reminder || page.notice == classify.AccountStatement
 	switch {
 	case requestsPayment && page.notice != id.notice && (id.isInvoice() || id.notice != ""),
-		page.notice == classify.Proforma && !own.cites && (own.number || own.total):
+		page.notice == classify.Proforma && !own.cites && (own.number || own.total()):
 		return max(learned, maybeOwnInvoice)
 	case own.cites && (id.isInvoice() || page.notice == id.notice && !own.number):
 		return 0
