@@ -12,6 +12,7 @@ import (
 // Release.
 type Memory struct {
 	limit uint64
+	size  uint64 // of the part that the module may use
 	bytes []byte
 	// The snapshot consists of the first mapped bytes, which the system restores, and tail, which Reset copies.
 	mapped int
@@ -34,6 +35,7 @@ func (m *Memory) Reallocate(size uint64) []byte {
 	if size > uint64(len(m.bytes)) {
 		return nil
 	}
+	m.size = size
 	return m.bytes[:size:len(m.bytes)]
 }
 
@@ -41,13 +43,34 @@ func (m *Memory) Reallocate(size uint64) []byte {
 // module.
 func (m *Memory) Free() {}
 
-// Reset returns the memory's pages to the operating system. The addresses stay valid and then hold zeros, or the
-// content saved by SaveSnapshot.
+// residentHeap is the size of the memory after the shared part of a snapshot that Reset overwrites instead of returning
+// it. Nearly every document uses that much, and clearing it costs less than faulting it in again.
+const residentHeap = 6 << 20
+
+// Reset returns the memory's pages to the operating system, but for residentHeap. The addresses stay valid and then
+// hold zeros, or the content saved by SaveSnapshot.
 func (m *Memory) Reset() {
-	if m.bytes != nil {
-		empty(m.bytes)
-		copy(m.bytes[m.mapped:], m.tail)
+	if m.bytes == nil {
+		return
 	}
+	end := 0
+	if m.mapped > 0 {
+		end = min(len(m.bytes), m.mapped+max(residentHeap, len(m.tail)))
+	}
+	empty(m.bytes[:m.mapped])
+	empty(m.bytes[end:])
+	resident := m.bytes[m.mapped:end]
+	clear(resident[copy(resident, m.tail):])
+}
+
+// Recycle zeroes a memory without a snapshot, so that another instance can use it. It reports false, and does nothing,
+// if the memory has grown too large to stay resident. No code may be running in the memory.
+func (m *Memory) Recycle() bool {
+	if m.size > residentHeap {
+		return false
+	}
+	clear(m.bytes[:m.size])
+	return true
 }
 
 // SaveSnapshot saves the first size bytes of the memory as a snapshot that Reset restores. It reports whether that

@@ -3,7 +3,7 @@
 //
 // It guarantees that an image, however made, can hurt nothing but its own
 // reading: each one runs in a fresh instance with bounded memory, which is
-// thrown away. A reading ends with its context, or after 30 seconds. It knows
+// then erased. A reading ends with its context, or after 30 seconds. It knows
 // nothing of documents.
 package zxing
 
@@ -66,6 +66,8 @@ type Engine struct {
 	runtime wazero.Runtime
 	module  wazero.CompiledModule
 	timeout time.Duration
+	spare   atomic.Pointer[wasmcode.Memory] // zeroed, for the next instance
+	closed  atomic.Bool
 	close   sync.Once
 	err     error
 }
@@ -86,6 +88,8 @@ func Open(ctx context.Context, cfg Config) (*Engine, error) {
 // Close releases the compiled code. Readings under way end with an error.
 func (e *Engine) Close() error {
 	e.close.Do(func() {
+		e.closed.Store(true)
+		e.replaceSpare(nil)
 		e.err = errors.Join(e.runtime.Close(context.Background()), e.release())
 	})
 	return e.err
@@ -105,14 +109,10 @@ func (e *Engine) Read(ctx context.Context, img *image.Gray, harder bool) ([]Code
 	}
 	var memory *wasmcode.Memory
 	own := wasmcode.WithMemory(ctx, func(m wasmcode.Memory) experimental.LinearMemory {
-		memory = &m
+		memory = cmp.Or(e.spare.Swap(nil), &m)
 		return memory
 	})
-	defer func() {
-		if memory != nil {
-			memory.Release()
-		}
-	}()
+	defer func() { e.recycle(memory) }()
 	// No name, no files, no clock, no environment: a fresh and empty world.
 	m, err := e.runtime.InstantiateModule(own, e.module, wazero.NewModuleConfig().WithName("").WithStartFunctions("_initialize"))
 	if err != nil {
@@ -149,6 +149,26 @@ func (e *Engine) Read(ctx context.Context, img *image.Gray, harder bool) ([]Code
 		return nil, errors.New("read barcodes: out of memory")
 	}
 	return decode(raw)
+}
+
+// recycle keeps memory for the next instance, which saves faulting it in, or releases it. memory may be nil.
+func (e *Engine) recycle(memory *wasmcode.Memory) {
+	if memory == nil {
+		return
+	}
+	if !memory.Recycle() {
+		memory.Release()
+		return
+	}
+	if e.replaceSpare(memory); e.closed.Load() {
+		e.replaceSpare(nil)
+	}
+}
+
+func (e *Engine) replaceSpare(memory *wasmcode.Memory) {
+	if old := e.spare.Swap(memory); old != nil {
+		old.Release()
+	}
 }
 
 // stopWhenDone stops the module that runs in memory when ctx ends. The caller must call unwatch before it releases memory.
