@@ -86,7 +86,7 @@ func loadFromDir(dir string) error {
 
 // unpack writes the library to w; its checksum is part of the compressed form.
 func unpack(w io.Writer) error {
-	d, err := zstd.NewReader(bytes.NewReader(packedLibrary))
+	d, err := zstd.NewReader(bytes.NewReader(packedLibrary), zstd.WithDecoderConcurrency(1))
 	if err != nil {
 		return fmt.Errorf("open packed library: %w", err)
 	}

@@ -1,6 +1,7 @@
 package pdfium
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"image"
@@ -143,11 +144,11 @@ func copyOut(in *instance, bitmap uint64, bounds image.Rectangle, format uint64)
 		return img, nil
 	}
 	if format == bitmapGray {
-		img := image.NewGray(bounds)
-		for y := range height {
-			copy(img.Pix[y*img.Stride:(y+1)*img.Stride], view[y*stride:])
+		rows := make([][]byte, height)
+		for y := range rows {
+			rows[y] = view[y*stride:][:bounds.Dx()]
 		}
-		return img, nil
+		return &image.Gray{Pix: bytes.Join(rows, nil), Stride: bounds.Dx(), Rect: bounds}, nil // Join does not clear its result first
 	}
 	img := image.NewRGBA(bounds)
 	for y := range height {
