@@ -1,0 +1,6 @@
+package reader
+
+import "golang.org/x/sys/unix"
+
+// requestHugePages asks the kernel to back b with huge pages. A refusal only costs time.
+func requestHugePages(b []byte) { _ = unix.Madvise(b, unix.MADV_HUGEPAGE) }
