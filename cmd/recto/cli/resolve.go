@@ -79,8 +79,15 @@ func withDescendants(commands []Command) (all []Command) {
 // findCommand returns the command that the first word of a command line names: a top-level command, or a command
 // that formerly was one.
 func findCommand(groups []Group, word string) (Command, bool) {
+	return commandFinder(groups)(word)
+}
+
+// commandFinder returns findCommand for repeated use with the same groups.
+func commandFinder(groups []Group) func(word string) (Command, bool) {
 	candidates := slices.DeleteFunc(Commands(groups), func(c Command) bool { return c.Former == "" && c.Name != c.word() })
-	return matchCommand(candidates, word, func(c Command) string { return cmp.Or(c.Former, c.Name) })
+	return func(word string) (Command, bool) {
+		return matchCommand(candidates, word, func(c Command) string { return cmp.Or(c.Former, c.Name) })
+	}
 }
 
 // matchCommand returns the candidate for which nameOf returns word, or which has word as an alias or synonym. If there
