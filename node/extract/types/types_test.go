@@ -100,3 +100,15 @@ func TestParseRefuses(t *testing.T) {
 		}
 	}
 }
+
+func TestRevisionFollowsChangesToAShippedType(t *testing.T) {
+	for _, x := range types.Shipped() {
+		if got, want := types.Revision(x), x.Revision(); got != want {
+			t.Errorf("%s: revision %s, want %s", x.Name, got, want)
+		}
+		x.Fields = append(slices.Clone(x.Fields), doc.FieldSpec{Name: "added", Type: doc.Text})
+		if got, want := types.Revision(x), x.Revision(); got != want {
+			t.Errorf("%s with another field: revision %s, want %s", x.Name, got, want)
+		}
+	}
+}
