@@ -23,7 +23,7 @@ test: build $(TESTRUN) ## Run the tests that need no server, browser or root; in
 
 .PHONY: test-all
 test-all: test-root test-deps lint-deps build $(TESTRUN) ## Run all tests and linters; installs servers and a browser (root)
-	@packaging/stages.sh $(TEST_LOGS) vet test-unit,lint,apidiff test-race,test-chaos test-system test-demo test-fuzz
+	@packaging/stages.sh $(TEST_LOGS) vet test-unit,lint,apidiff test-race,test-chaos test-system test-demo test-fuzz $(if $(WAZERO_PATCHED),test-wazero)
 
 .PHONY: test-root test-deps npm
 test-root:
