@@ -134,8 +134,8 @@ func Growth(ctx context.Context, cfg Config, r *Recto) (Story, error) {
 }
 
 // Rolling upgrades three nodes from r.Bin to the binary newer, one at a time, rolls one of them back and upgrades it
-// again. It then finalises the upgrade, which must bring the cluster to the given feature level.
-func Rolling(ctx context.Context, cfg Config, r *Recto, newer string, level int) (Story, error) {
+// again. It then finalises the upgrade, which must bring the cluster to the highest feature level of newer, at least minLevel.
+func Rolling(ctx context.Context, cfg Config, r *Recto, newer string, minLevel int) (Story, error) {
 	older := r.Bin
 	return tell(ctx, "rolling upgrade", cfg, r, 3, 5, func(s *story) error {
 		exchange := func(m *Member, bin, text string) error {
@@ -169,7 +169,7 @@ func Rolling(ctx context.Context, cfg Config, r *Recto, newer string, level int)
 			if err := s.r.client(first).Finalise(ctx); err != nil {
 				return err
 			}
-			return s.r.await(ctx, s.c.Members, "the level is raised", func(v doc.ClusterView) bool { return v.Level == level })
+			return s.r.await(ctx, s.c.Members, "the level is raised", func(v doc.ClusterView) bool { return v.Level >= max(minLevel, v.LevelUp) })
 		})
 	})
 }

@@ -13,7 +13,6 @@ import (
 
 	"github.com/recto-edge/recto/lab/chaos"
 	"github.com/recto-edge/recto/lab/chaos/volume"
-	"github.com/recto-edge/recto/node/members"
 )
 
 // runScenario runs the named scenario and prints its result as JSON.
@@ -26,7 +25,8 @@ func runScenario(ctx context.Context, name, bin, out string, kills int, cfg chao
 	case "growth":
 		result, err = chaos.Growth(ctx, cfg, r)
 	case "rolling":
-		newer, level := bin+"-newer", members.Levels[1]+1
+		const level = 3 // above that of any release
+		newer := bin + "-newer"
 		if err = (chaos.Build{Version: "newer", Level: level}).Make(ctx, ".", newer); err == nil {
 			result, err = chaos.Rolling(ctx, cfg, r, newer, level)
 		}
@@ -53,7 +53,7 @@ func runUpgrade(ctx context.Context, previous, bin, out string, cfg chaos.Config
 	}
 	r := chaos.NewRecto(previous)
 	r.MixedReleases = true
-	story, err := chaos.Rolling(ctx, cfg, r, bin, members.Levels[1])
+	story, err := chaos.Rolling(ctx, cfg, r, bin, 0)
 	return errors.Join(err, failureOf(story), writeReport(story, "upgrade", out))
 }
 
