@@ -9,11 +9,11 @@ import (
 	"time"
 )
 
-// The size of the comparison with an earlier release, which takes about three minutes.
+// The size of the comparison with an earlier release, which takes about five minutes.
 const (
 	releaseInvoices = 48
 	releaseReceipts = 10
-	releaseTurns    = 2 // even, so that each binary runs first equally often
+	releaseTurns    = 4 // even, so that each binary runs first equally often
 )
 
 // TestAgainstRelease compares the CPU time of this build with that of the binary RECTO_PREVIOUS on the same files.
