@@ -18,6 +18,9 @@ import (
 // copies at the same time without seeing each other. A document therefore claims its number, and its date and
 // total, before it is finished. A claim is removed once the next writer's index contains the document's outcome;
 // the slot then records the log position that an index must reach to contain it too.
+//
+// Claims only put similar invoices in order: the later one waits for the outcome of the earlier, and findDuplicates
+// compares the two. Hashes are too coarse for that comparison, and decide only if the outcome does not arrive.
 
 // slotValue is the JSON content of a slot.
 type slotValue struct {
@@ -73,9 +76,13 @@ func shortHash(s string) string {
 	return base64.RawStdEncoding.EncodeToString(digest[:9])
 }
 
-// duplicateSigns checks whether two claims appear to be for the same invoice. If so, it returns the names of the
-// attributes that match: number, date, total or seller. It returns nil if the evidence is too weak to ask a
-// reviewer.
+// sharesKeyWith reports whether two claims have the same number, or the same date and total.
+func (c claim) sharesKeyWith(other claim) bool {
+	return c.Number != "" && c.Number == other.Number || c.Sum != "" && c.Sum == other.Sum
+}
+
+// duplicateSigns checks whether two claims may be for the same invoice. If so, it returns the names of the
+// attributes that match: number, date, total or seller.
 func (c claim) duplicateSigns(other claim) []string {
 	number, total := c.Number != "" && c.Number == other.Number, c.Sum != "" && c.Sum == other.Sum
 	seller, differentTaxID := c.Seller != "" && c.Seller == other.Seller, c.Tax != "" && other.Tax != "" && c.Tax != other.Tax
@@ -116,9 +123,9 @@ func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Duplica
 }
 
 // claimSlot registers the invoice r as about to be finished, so that another node cannot finish a duplicate at the
-// same time. It adds ownClaim to the cluster-wide compare-and-swap slot number n, retrying on conflicts. If the
-// slot already holds pending claims for what looks like the same invoice, it adds nothing and returns those
-// documents as suspected duplicates.
+// same time. It adds ownClaim to the cluster-wide compare-and-swap slot number n, retrying on conflicts. If a
+// similar invoice has claimed the slot and has no outcome, it adds nothing and returns that document as a suspected
+// duplicate.
 func (b *Service) claimSlot(ctx context.Context, n int, ownClaim claim, r doc.Record) ([]doc.Duplicate, error) {
 	for range ledger.MaxCASAttempts {
 		raw, version, err := b.cfg.Slots.Slot(ctx, n)
@@ -129,16 +136,8 @@ func (b *Service) claimSlot(ctx context.Context, n int, ownClaim claim, r doc.Re
 		if version > 0 && json.Unmarshal(raw, &s) != nil {
 			s = slotValue{} // newer format or corrupt; the index still has the finished invoices
 		}
-		var duplicates []doc.Duplicate
-		for _, c := range s.Claims {
-			if c.ID != r.ID && duplicateAnswer(r, c.ID) == "" {
-				if signs := ownClaim.duplicateSigns(c); signs != nil && b.isClaimPending(ctx, c) {
-					duplicates = append(duplicates, doc.Duplicate{ID: c.ID, Signs: signs})
-				}
-			}
-		}
-		if len(duplicates) > 0 {
-			return duplicates, nil
+		if duplicates, err := b.awaitSimilarClaims(ctx, s.Claims, ownClaim, r); len(duplicates) > 0 || err != nil {
+			return duplicates, err
 		}
 		if err := ledger.WaitForIndex(ctx, b.cfg.Records, s.Known); err != nil {
 			return nil, err
@@ -156,6 +155,24 @@ func (b *Service) claimSlot(ctx context.Context, n int, ownClaim claim, r doc.Re
 		}
 	}
 	return nil, doc.Errorf(doc.Unavailable, "too many invoices are being recorded at the same time: try again")
+}
+
+// awaitSimilarClaims waits until this node has indexed the outcome of each claim that shares a key with ownClaim,
+// the claim of r. If an outcome does not arrive and the two claims match, it returns that suspected duplicate.
+func (b *Service) awaitSimilarClaims(ctx context.Context, claims []claim, ownClaim claim, r doc.Record) ([]doc.Duplicate, error) {
+	for _, c := range claims {
+		if !ownClaim.sharesKeyWith(c) || c.ID == r.ID || duplicateAnswer(r, c.ID) != "" || !b.isClaimPending(ctx, c) {
+			continue
+		}
+		indexed, err := ledger.WaitForRevision(ctx, b.cfg.Records, c.ID, c.Revision)
+		if err != nil {
+			return nil, fmt.Errorf("wait for a similar invoice: %w", err)
+		}
+		if signs := ownClaim.duplicateSigns(c); !indexed && signs != nil {
+			return []doc.Duplicate{{ID: c.ID, Signs: signs}}, nil
+		}
+	}
+	return nil, nil
 }
 
 // isClaimPending reports whether the invoice that made the duplicate-prevention claim c has yet to appear as

@@ -75,6 +75,7 @@ func TestAsksWhetherItCameBefore(t *testing.T) {
 		"sister companies":              {first(with("seller_vat_id", "DE136695976")), invoice(2, "Brise Kontor GmbH", "RE-2026-0311", "2026-03-11", "428.40", with("seller_vat_id", "DE811907980")), false},
 		"credit note with that number":  {first(), invoice(2, "Brise Kontor GmbH", "RE-2026-0311", "2026-03-11", "428.40", with("type_code", "381")), false},
 		"next month, same sum":          {first(), invoice(2, "Brise Kontor GmbH", "RE-2026-0411", "2026-04-11", "428.40"), false},
+		"I and L of two suppliers":      {invoice(1, "Inn KG", "I-4701", "2026-03-11", "1.00"), invoice(2, "Lahn GmbH", "L-4701", "2026-03-11", "1.00"), false},
 		"O and 0 in a file":             {invoice(1, "Brise GmbH", "AO-1", "2026-03-11", "1.00"), invoice(2, "Brise GmbH", "A0-1", "2026-03-12", "2.00"), false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -88,6 +89,42 @@ func TestAsksWhetherItCameBefore(t *testing.T) {
 				t.Errorf("%s, asked about %+v", got.State, got.Twins)
 			}
 		})
+		t.Run(name+", at the same time", func(t *testing.T) {
+			t.Parallel()
+			cluster := ledgertest.NewCluster()
+			cluster.Delay(claimOnAnotherNode(t, cluster, c.a))
+			b, m := newService(cluster)
+			got := settle(t, b, m, c.b)
+			if ask := got.State == doc.StateReview; ask != c.ask || ask != got.HasUnresolvedDuplicate() {
+				t.Errorf("%s, asked about %+v", got.State, got.Twins)
+			}
+		})
+	}
+}
+
+// claimOnAnotherNode returns the revision that finishes r, which has claimed its values but is not in the log yet.
+func claimOnAnotherNode(t *testing.T, cluster *ledgertest.Cluster, r doc.Record) doc.Record {
+	t.Helper()
+	b, _ := newService(cluster)
+	cluster.Log = append(cluster.Log, r)
+	next, err := r.Next(doc.StateReview, "worker", time.Now())
+	if err == nil {
+		err = b.cfg.Decider.Decide(t.Context(), r, &next, decision.Request{})
+	}
+	if err != nil || next.State != doc.StateDone {
+		t.Fatalf("the first invoice is %s, error %v", next.State, err)
+	}
+	return next
+}
+
+func TestClaimWithoutOutcomeHoldsItsCopy(t *testing.T) {
+	t.Parallel()
+	cluster := ledgertest.NewCluster()
+	first := claimOnAnotherNode(t, cluster, invoice(1, "Brise", "17", "2026-03-11", "5.00"))
+	b, m := newService(cluster)
+	got := settle(t, b, m, invoice(2, "Brise", "17", "2026-03-11", "5.00"))
+	if got.State != doc.StateReview || len(got.Twins) != 1 || got.Twins[0].ID != first.ID {
+		t.Errorf("the copy is %s with the duplicates %+v", got.State, got.Twins)
 	}
 }
 

@@ -8,12 +8,16 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Records is the store of document records.
 type Records interface {
 	// Get returns the latest revision of a document. Errors: NotFound, Unavailable.
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+	// Latest returns the latest revision of a document and its sequence number from the log itself, which may be ahead
+	// of this node's index. Errors: NotFound, Unavailable.
+	Latest(ctx context.Context, id doc.ID) (r doc.Record, seq uint64, err error)
 	// Append stores r as the latest revision of its document and returns its log sequence number.
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
 	// Wait blocks until this node has applied the log up to seq.
@@ -95,4 +99,30 @@ func WaitForIndex(ctx context.Context, records Records, seq uint64) error {
 		return doc.Errorf(doc.Unavailable, "this node has not yet indexed the latest finished invoices: try again")
 	}
 	return nil
+}
+
+const (
+	// revisionTimeout is how long a revision may take from its announcement in a slot to the log.
+	revisionTimeout = 3 * time.Second
+	revisionPoll    = 10 * time.Millisecond
+)
+
+// WaitForRevision waits until this node has indexed a revision that a slot has announced. It returns false if the
+// revision does not reach the log in time, as when its writer has died. Errors: Unavailable.
+func WaitForRevision(ctx context.Context, records Records, id doc.ID, revision uint64) (indexed bool, err error) {
+	for deadline := time.Now().Add(revisionTimeout); time.Now().Before(deadline); {
+		r, seq, err := records.Latest(ctx, id)
+		switch {
+		case doc.CodeOf(err) == doc.NotFound:
+			return false, nil // the log was recreated
+		case err != nil:
+			return false, err
+		case r.Revision >= revision:
+			err := WaitForIndex(ctx, records, seq)
+			return err == nil, err
+		case !background.Sleep(ctx, revisionPoll):
+			return false, context.Cause(ctx)
+		}
+	}
+	return false, nil
 }

@@ -6,11 +6,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review/ledger"
-	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Two invoices of a new supplier may be finished at the same moment, on one node or on two, before either is in the
@@ -25,17 +23,11 @@ type turn struct {
 	Revision uint64 `json:"rev"`
 }
 
-const (
-	// turnTimeout is how long an invoice may take from its turn to the log. After that it is assumed to have failed.
-	turnTimeout = 3 * time.Second
-	turnPoll    = 10 * time.Millisecond
-)
-
 // awaitSupplier waits until this node has seen every earlier finished invoice from the supplier of r, so that r
 // can be compared with them. Call it just before r is stored as done. It returns at once if this node already has
 // invoices from that supplier. Errors: Unavailable.
 func (b *Service) awaitSupplier(ctx context.Context, r doc.Record) error {
-	if b.cfg.Latest == nil || r.Result == nil || r.Result.Type != doc.TypeBooked {
+	if r.Result == nil || r.Result.Type != doc.TypeBooked {
 		return nil
 	}
 	var needed []int
@@ -70,7 +62,7 @@ func (b *Service) takeTurn(ctx context.Context, slot int, current turn) error {
 		}
 		var last turn
 		if version > 0 && json.Unmarshal(raw, &last) == nil && last.ID != current.ID {
-			if err := b.awaitTurn(ctx, last); err != nil {
+			if _, err := ledger.WaitForRevision(ctx, b.cfg.Records, last.ID, last.Revision); err != nil {
 				return err
 			}
 		}
@@ -79,23 +71,4 @@ func (b *Service) takeTurn(ctx context.Context, slot int, current turn) error {
 		}
 	}
 	return doc.Errorf(doc.Unavailable, "too many invoices are being recorded at the same time: try again")
-}
-
-// awaitTurn waits until this node has indexed the invoice revision that t names. After turnTimeout it assumes that
-// the revision was never written and returns nil.
-func (b *Service) awaitTurn(ctx context.Context, t turn) error {
-	for deadline := time.Now().Add(turnTimeout); time.Now().Before(deadline); {
-		r, seq, err := b.cfg.Latest(ctx, t.ID)
-		switch {
-		case doc.CodeOf(err) == doc.NotFound:
-			return nil // the log was renewed
-		case err != nil:
-			return err
-		case r.Revision >= t.Revision:
-			return ledger.WaitForIndex(ctx, b.cfg.Records, seq)
-		case !background.Sleep(ctx, turnPoll):
-			return context.Cause(ctx)
-		}
-	}
-	return nil
 }

@@ -326,19 +326,13 @@ func TestFirstInvoicesTakeTurns(t *testing.T) {
 	node := func() *Service {
 		b, m := newService(s, Config{})
 		b.cfg.Records = follower{m, b}
-		b.cfg.Latest = func(context.Context, doc.ID) (doc.Record, uint64, error) {
-			if len(s.Log) == 0 { // the first node appends only after the second has asked once
-				s.Log = append(s.Log, first)
-				return doc.Record{Revision: first.Revision - 1}, 0, nil
-			}
-			return first, 1, nil
-		}
 		return b
 	}
 	a, b := node(), node()
 	if err := a.awaitSupplier(t.Context(), first); err != nil {
 		t.Fatal(err)
 	}
+	s.Delay(first)
 	if err := b.awaitSupplier(t.Context(), second); err != nil {
 		t.Fatal(err)
 	}

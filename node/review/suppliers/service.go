@@ -48,8 +48,6 @@ type Config struct {
 	Logger  *slog.Logger
 	// Duplicates is required by Refresh, Reserve and UndoDecision.
 	Duplicates Duplicates
-	// Latest returns a document's newest revision and its position from the log itself, not from the index.
-	Latest func(ctx context.Context, id doc.ID) (doc.Record, uint64, error)
 	// OnLoaded, if set, is called once the suppliers and the history of invoices are loaded.
 	OnLoaded func()
 }

@@ -19,6 +19,7 @@ import (
 type Cluster struct {
 	mu       sync.Mutex
 	Log      []doc.Record
+	delayed  []doc.Record
 	slots    map[int][]byte
 	versions map[int]uint64
 }
@@ -51,6 +52,30 @@ func (m *Node) Get(_ context.Context, id doc.ID) (doc.Record, error) {
 	return doc.Record{}, doc.Errorf(doc.NotFound, "there is no document %s", id)
 }
 
+// Delay appends r only after a node has asked the log for it once, as if its writer were slow.
+func (s *Cluster) Delay(r doc.Record) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.delayed = append(s.delayed, r)
+}
+
+// Latest implements ledger.Records.
+func (m *Node) Latest(_ context.Context, id doc.ID) (doc.Record, uint64, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if i := slices.IndexFunc(m.delayed, func(r doc.Record) bool { return r.ID == id }); i >= 0 {
+		r := m.delayed[i]
+		m.Log, m.delayed = append(m.Log, r), slices.Delete(m.delayed, i, i+1)
+		return doc.Record{Arrival: r.Arrival, Revision: r.Revision - 1}, 0, nil
+	}
+	for i, r := range slices.Backward(m.Log) {
+		if r.ID == id {
+			return r, uint64(i) + 1, nil
+		}
+	}
+	return doc.Record{}, 0, doc.Errorf(doc.NotFound, "there is no document %s", id)
+}
+
 // Append implements ledger.Records.
 func (m *Node) Append(_ context.Context, r doc.Record) (uint64, error) {
 	m.mu.Lock()
@@ -81,9 +106,12 @@ func (m *Node) Applied() uint64 {
 func (m *Node) FindDuplicates(f doc.Facts) (out []doc.Summary, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	seen := map[doc.ID]bool{}
+	seen, latest := map[doc.ID]bool{}, map[doc.ID]*doc.Record{}
+	for i := range m.At {
+		latest[m.Log[i].ID] = &m.Log[i]
+	}
 	for _, r := range m.Log[:m.At] {
-		if last, _ := m.latest(r.ID, int(m.At)); !seen[r.ID] && last.Result != nil && last.Result.Type == doc.TypeBooked {
+		if last := latest[r.ID]; !seen[r.ID] && last.Result != nil && last.Result.Type == doc.TypeBooked {
 			facts := last.Result.Facts()
 			if (invoiceno.Number{Text: f.Number}).Keys().Match(invoiceno.Number{Text: facts.Number}.Keys()) || f.DateTotalKey() == facts.DateTotalKey() {
 				out = append(out, doc.Summary{ID: r.ID, State: last.State, Type: last.Result.Type, Facts: &facts})
