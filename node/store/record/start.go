@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/queue"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // sweepPeriod is how often intake is checked for accepted documents that are not in the log yet. The check is free
@@ -15,28 +16,10 @@ import (
 const sweepPeriod = 2 * time.Second
 
 // Start takes ownership of q, repairs the log from the archive if it is damaged, and only then allows appends. It
-// returns once the index has caught up with the log. The caller must call Stop even if Start fails.
+// returns once the index has caught up with the log, and waits while the log is unavailable. The caller must call
+// Stop even if Start fails.
 func (l *Log) Start(ctx context.Context, q *queue.Queue) error {
-	reason, err := l.repairReason(ctx, q)
-	if err != nil {
-		return errors.Join(err, q.Close())
-	}
-	l.consumeCheckpoint()
-	if reason != "" {
-		l.scheduleFullComparison()
-		l.log.Warn("log does not match this node's index; repairing from the archive", "why", reason)
-		l.cfg.Report(PartLog, Starting, "repairing from the archive")
-		var rep Report
-		if rep, err = l.repairFromArchive(ctx, q, nil); err == nil {
-			l.log.Info("log repaired", "documents", rep.Documents, "restored", rep.Restored)
-		}
-	} else {
-		err = l.markConsistent(ctx, q)
-	}
-	if err == nil {
-		err = l.setRebuildTarget(ctx, q)
-	}
-	if err != nil {
+	if err := l.checkAndRepair(ctx, q); err != nil {
 		return errors.Join(err, q.Close())
 	}
 	if err := l.startConsumers(ctx, q); err != nil {
@@ -58,6 +41,55 @@ func (l *Log) Start(ctx context.Context, q *queue.Queue) error {
 		}
 	})
 	return nil
+}
+
+// checkAndRepair compares the log with this node's index, and repairs it from the archive if they do not match.
+func (l *Log) checkAndRepair(ctx context.Context, q *queue.Queue) error {
+	var reason string
+	err := l.retryUnavailable(ctx, PartLog, func() (err error) {
+		reason, err = l.repairReason(ctx, q)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	l.consumeCheckpoint()
+	makeConsistent := func() error { return l.markConsistent(ctx, q) }
+	if reason != "" {
+		l.scheduleFullComparison()
+		l.log.Warn("log does not match this node's index; repairing from the archive", "why", reason)
+		makeConsistent = func() error {
+			l.cfg.Report(PartLog, Starting, "repairing from the archive")
+			rep, err := l.repairFromArchive(ctx, q, nil)
+			if err == nil {
+				l.log.Info("log repaired", "documents", rep.Documents, "restored", rep.Restored)
+			}
+			return err
+		}
+	}
+	if err := l.retryUnavailable(ctx, PartLog, makeConsistent); err != nil {
+		return err
+	}
+	return l.retryUnavailable(ctx, PartLog, func() error { return l.setRebuildTarget(ctx, q) })
+}
+
+// startRetryPeriod is the pause before a step of the start is repeated.
+const startRetryPeriod = time.Second
+
+// retryUnavailable repeats a step of the start while it returns Unavailable, and reports the cause as the status of
+// part. The log may elect a leader or gain replicas at any moment, particularly after a node has joined or died.
+func (l *Log) retryUnavailable(ctx context.Context, part Component, step func() error) error {
+	for {
+		err := step()
+		if doc.CodeOf(err) != doc.Unavailable || ctx.Err() != nil {
+			return err
+		}
+		l.log.Warn("cannot open the document log; retrying", "error", err)
+		l.cfg.Report(part, Starting, err.Error())
+		if !background.Sleep(ctx, startRetryPeriod) {
+			return err
+		}
+	}
 }
 
 // releaseMemoryPeriod is how often the memory that holds pages of the index file is released.
@@ -97,10 +129,13 @@ func (l *Log) startConsumers(ctx context.Context, q *queue.Queue) error {
 	for _, f := range l.feeds { // a repaired log is copied again, which is idempotent
 		f.start(q)
 	}
-	_, last, err := q.Bounds(ctx)
-	if err == nil {
-		err = l.Wait(ctx, last)
-	}
+	err := l.retryUnavailable(ctx, PartIndex, func() error {
+		_, last, err := q.Bounds(ctx)
+		if err != nil {
+			return err
+		}
+		return l.Wait(ctx, last)
+	})
 	if err != nil {
 		return err
 	}
