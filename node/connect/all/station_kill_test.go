@@ -40,6 +40,7 @@ type box struct {
 	peer string   // where the others find it, also after a restart
 	join []string // flags of the first start
 	cmd  *exec.Cmd
+	exit chan struct{} // closed when the process has ended
 
 	mu    sync.Mutex
 	ports map[string]int // of each way; nil while it is away
@@ -50,13 +51,21 @@ func (b *box) start() *client.Client {
 	b.t.Helper()
 	args := append([]string{
 		"up", "--data", b.dir, "--config", filepath.Join(b.dir, "..", "recto.toml"), "--listen", "127.0.0.1:0", "--peer-listen", b.peer,
-		"--smtp", "127.0.0.1:0", "--sftp", "127.0.0.1:0", "--ftps", "127.0.0.1:0", "--log", cmp.Or(os.Getenv("RECTO_LOG"), "error"),
+		"--smtp", "127.0.0.1:0", "--sftp", "127.0.0.1:0", "--ftps", "127.0.0.1:0", "--log", cmp.Or(os.Getenv("RECTO_LOG"), "info"),
 	}, b.join...)
 	b.cmd, b.join = exec.Command(os.Getenv("RECTO_BIN"), args...), nil
-	b.cmd.Stderr = os.Stderr
+	log, err := os.OpenFile(b.dir+".log", os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	defer log.Close()
+	b.cmd.Stderr = log
 	if err := child.Start(b.cmd); err != nil {
 		b.t.Fatal(err)
 	}
+	cmd, exit := b.cmd, make(chan struct{})
+	b.exit = exit
+	go func() { _ = cmd.Wait(); close(exit) }()
 	return b.waitReady()
 }
 
@@ -70,9 +79,35 @@ func (b *box) waitReady() *client.Client {
 		}
 		select {
 		case <-late:
-			b.t.Fatalf("%s does not answer", b.dir)
+			b.t.Fatalf("%s is not ready: %s", b.dir, b.notReadyReason())
+		case <-b.exit:
+			b.t.Fatalf("%s has ended: %s", b.dir, b.cmd.ProcessState)
 		case <-time.After(50 * time.Millisecond):
 		}
+	}
+}
+
+// notReadyReason returns what the node says about its readiness.
+func (b *box) notReadyReason() string {
+	access, err := node.LocalAccess(b.dir)
+	if err != nil {
+		return err.Error()
+	}
+	c, err := client.New(access.URL, access.Key, client.TLS{})
+	if err != nil {
+		return err.Error()
+	}
+	defer c.Close()
+	missing, err := c.Ready(b.t.Context())
+	return fmt.Sprintf("missing %q, error %v", missing, err)
+}
+
+// stop kills the node, and shows the end of its log if the test has failed.
+func (b *box) stop() {
+	b.kill()
+	if log, err := os.ReadFile(b.dir + ".log"); err == nil && b.t.Failed() {
+		lines := strings.Split(strings.TrimSpace(string(log)), "\n")
+		b.t.Logf("end of the log of %s:\n%s", b.dir, strings.Join(lines[max(0, len(lines)-15):], "\n"))
 	}
 }
 
@@ -112,7 +147,7 @@ func (b *box) kill() {
 	b.ports = nil
 	b.mu.Unlock()
 	_ = b.cmd.Process.Kill()
-	_ = b.cmd.Wait()
+	<-b.exit
 }
 
 // three starts a cluster of three members.
@@ -134,7 +169,7 @@ func three(t *testing.T) []*box {
 			first.Close()
 			b.join = []string{"--join", all[0].peer, "--token", token.Token}
 		}
-		t.Cleanup(b.kill)
+		t.Cleanup(b.stop)
 		b.start().Close()
 		all = append(all, b)
 	}

@@ -62,7 +62,7 @@ func TestStation_ManyAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	b := &box{t: t, dir: filepath.Join(dir, "box"), peer: "127.0.9.9:0"}
-	t.Cleanup(b.kill)
+	t.Cleanup(b.stop)
 	c := b.start()
 	defer c.Close()
 	var users []string

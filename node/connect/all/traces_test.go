@@ -262,7 +262,7 @@ func TestTraces_CostLittle(t *testing.T) {
 	nodes, clients := make([]*box, 2), make([]*client.Client, 2)
 	for i := range nodes {
 		nodes[i] = &box{t: t, dir: filepath.Join(dir, fmt.Sprint("box", i)), peer: porttest.Addr(t)}
-		t.Cleanup(func() { nodes[i].kill() })
+		t.Cleanup(nodes[i].stop)
 		clients[i] = nodes[i].start()
 		defer clients[i].Close()
 	}
