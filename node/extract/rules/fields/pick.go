@@ -228,8 +228,8 @@ func (r *reader) rank(t doc.Type, k lesson.Knowledge, isWanted func(doc.FieldSpe
 	return ranked
 }
 
-// answers gives the fields of t that are no tables, with what the judge of confidence sees of them,
-// and the rows that a sum has proven to be discounts or charges: these are no line items.
+// answers returns the predictions for the fields of t, except tables, with the features that the confidence model
+// uses. changes marks the rows that the totals confirm as discounts or charges, which are not line items.
 func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Prediction, changes map[int]bool) {
 	ranked := r.rank(t, k, func(spec doc.FieldSpec) bool {
 		return !r.numbersOnly || spec.Role().Part() == doc.PartNone || spec.Role().Part() == doc.PartVAT
