@@ -165,11 +165,6 @@ func (q *Queue) between(ctx context.Context, from, to uint64) (out []entry, err 
 	return out, nil
 }
 
-type batchRequest struct {
-	getRequest
-	Batch int `json:"batch"`
-}
-
 // read gives up to readBatch revisions from sequence from on, as one copy has them.
 // With an error come those that were read before it.
 func (q *Queue) read(ctx context.Context, from uint64) ([]entry, error) {
@@ -179,7 +174,7 @@ func (q *Queue) read(ctx context.Context, from uint64) ([]entry, error) {
 		return nil, unavailable(err)
 	}
 	defer sub.Unsubscribe()
-	request, err := json.Marshal(batchRequest{getRequest{Seq: from, Next: allSubjects}, readBatch})
+	request, err := json.Marshal(directRequest{getRequest{Seq: from, Next: allSubjects}, readBatch, maxDirectBytes})
 	if err != nil {
 		return nil, fmt.Errorf("encode request: %w", err)
 	}

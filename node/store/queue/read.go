@@ -29,11 +29,22 @@ type getRequest struct {
 	Last string `json:"last_by_subj,omitempty"`
 }
 
+// directRequest is a request that any replica answers.
+type directRequest struct {
+	getRequest
+	Batch    int `json:"batch,omitempty"`
+	MaxBytes int `json:"max_bytes"`
+}
+
+// maxDirectBytes is the broker's default limit for the response to a directRequest. Requests state it, because
+// nats-server 2.15.2 reads that default without a lock, which races with a change of peers.
+const maxDirectBytes = 64 << 20
+
 // hint asks any copy for one message of a stream.
 func (q *Queue) hint(ctx context.Context, stream string, request getRequest) (entry, error) {
 	ctx, cancel := context.WithTimeout(ctx, q.cfg.Timeout)
 	defer cancel()
-	body, err := json.Marshal(request)
+	body, err := json.Marshal(directRequest{getRequest: request, MaxBytes: maxDirectBytes})
 	if err != nil {
 		return entry{}, fmt.Errorf("encode request: %w", err)
 	}
