@@ -110,7 +110,7 @@ var layers = map[string][]string{
 	"node/review/decision":       {"node/doc", "node/extract/accept"},
 	"node/review/suppliers":      {"node/doc", "node/store/setting", "node/review/decision", "node/review/ledger", "node/extract", "node/sys/background"},
 	"node/review/duplicates":     {"node/doc", "node/review/decision", "node/review/ledger", "node/extract/site", "node/extract/value", "node/sys/background"},
-	"node/review/ledger":         {"node/doc", "node/review/decision", "node/review/ledger"},
+	"node/review/ledger":         {"node/doc", "node/review/decision", "node/review/ledger", "node/sys/background"},
 	"node/review/suppliers/list": {"node/doc", "node/extract"},
 	"node/learn":                 {"node/doc", "node/store/setting", "node/extract"},
 	"node/doctypes/jsonschema":   {"node/doc", "node/extract/locale", "node/extract/types", "node/extract/value"},
