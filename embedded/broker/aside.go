@@ -54,7 +54,7 @@ func OpenStandalone(ctx context.Context, dir string, log *slog.Logger) (*Standal
 	}
 	serverLog := newLogger(log)
 	a.server.SetLogger(serverLog, false, false)
-	run := &running{server: a.server, quit: make(chan struct{})}
+	run := &running{server: a.server, cfg: Config{Dir: dir}, quit: make(chan struct{})}
 	run.starter.Go(a.server.Start)
 	if err := run.await(ctx, serverLog, func() bool { return a.server.ReadyForConnections(time.Millisecond) && a.server.JetStreamEnabled() }); err != nil {
 		run.stop()

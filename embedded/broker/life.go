@@ -114,6 +114,10 @@ func (r *running) stop() {
 		return
 	}
 	close(r.quit)
+	if replicates(r.cfg.Dir) {
+		// Shutdown alone would leave the store of a Raft group open if the group is just being created.
+		r.server.LameDuckShutdown()
+	}
 	r.server.Shutdown()
 	r.server.WaitForShutdown()
 	if r.anchor != nil {

@@ -45,6 +45,7 @@ func options(cfg Config, creds credentials, gate *gate, peers []Peer) (*server.O
 	o.NoSigs = true // signals belong to main
 	o.DisableJetStreamBanner = true
 	o.MaxPayload = MaxPayload
+	o.LameDuckGracePeriod, o.LameDuckDuration = time.Millisecond, 2*time.Millisecond // clients have no other server
 
 	// Without a client listener the routes never start and Shutdown hangs; its
 	// users are good for in-process connections only.

@@ -116,6 +116,13 @@ func grouped(dir string) bool {
 	return err == nil && len(peers) >= 4 && binary.LittleEndian.Uint32(peers) > 1
 }
 
+// replicates reports whether the broker in dir has, or may be about to create, Raft groups besides the meta group.
+// The last survivor of a cluster has them until its streams are reduced to one replica.
+func replicates(dir string) bool {
+	groups, err := os.ReadDir(filepath.Dir(metaDir(dir)))
+	return grouped(dir) || err == nil && len(groups) > 1
+}
+
 // putAside moves JetStream's files out of dir, into a folder beside it, and gives
 // its name.
 func putAside(dir string) (string, error) {
