@@ -2,7 +2,6 @@ package decode
 
 import (
 	"context"
-	"fmt"
 	"image"
 	"math"
 	"strings"
@@ -19,10 +18,6 @@ const scanPixels = 18_000_000
 // hugeImage is how many times the pixel limit an image within a page may have:
 // it is reduced while it is painted, but every pixel costs time.
 const hugeImage = 8
-
-// minDPI is the coarsest picture worth reading; a page that needs a coarser one
-// to stay within the pixel limit is refused.
-const minDPI = 36
 
 // pdfPages reads the pages of a PDF.
 type pdfPages struct {
@@ -75,10 +70,9 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 		return nil, err
 	}
 	pg := &Page{}
-	dpi, gray := p.resolution(src, pg)
-	if dpi < minDPI {
-		return nil, doc.Unreadable(doc.DetailTooManyPx, fmt.Sprintf(
-			"the page measures %.0f x %.0f cm, which is too large to be read", src.Width/72*2.54, src.Height/72*2.54), nil)
+	dpi, gray := p.resolution(src)
+	if dpi, err = p.limits.fitResolution(pg, src.Width, src.Height, dpi); err != nil {
+		return nil, err
 	}
 	width, height := pixels(src.Width, dpi), pixels(src.Height, dpi)
 	pg.DPI = dpi
@@ -206,8 +200,8 @@ func pixels(points, dpi float64) int { return max(1, int(math.Ceil(points*dpi/72
 
 // resolution decides how finely a page is painted: a scan at its own
 // resolution, since painting it finer adds nothing, and anything else at the
-// usual one; both within the pixel limit.
-func (p *pdfPages) resolution(src *PDFPage, pg *Page) (dpi float64, gray bool) {
+// usual one.
+func (p *pdfPages) resolution(src *PDFPage) (dpi float64, gray bool) {
 	dpi = p.limits.DPI
 	area := src.Width * src.Height / 72 / 72
 	if pic, ok := scan(src); ok && (pic.dpi() >= poorScan || src.Objects < 2) {
@@ -217,10 +211,6 @@ func (p *pdfPages) resolution(src *PDFPage, pg *Page) (dpi float64, gray bool) {
 		}
 		dpi = math.Max(math.Min(math.Min(pic.dpi(), most), math.Sqrt(scanPixels/area)), minDPI)
 		gray = pic.Bits == 1 && src.Objects == 1
-	}
-	if most := math.Sqrt(float64(p.limits.MaxPixels) * 0.99 / area); dpi > most {
-		dpi = most
-		pg.addWarning(doc.NewWarning(doc.WarnResolutionReduced, dpi))
 	}
 	return dpi, gray
 }

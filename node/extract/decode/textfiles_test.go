@@ -140,6 +140,46 @@ func TestWideAndLongTextLosesNothing(t *testing.T) {
 	}
 }
 
+func TestTextPagesKeepThePixelLimit(t *testing.T) {
+	const limit = 1 << 20
+	for name, content := range map[string]string{
+		"text":       "Invoice 7\nTotal 12.00\n",
+		"wide table": strings.Repeat("heading,", 29) + "Total\n" + strings.Repeat(strings.Repeat("value,", 29)+"12.00\n", 3),
+		"e-mail":     "From: a@example.com\r\nTo: b@example.com\r\nSubject: Invoice\r\n\r\nTotal 12.00\r\n",
+	} {
+		t.Run(name, func(t *testing.T) {
+			firstPage := func(maxPixels int) (*decode.Page, error) {
+				f, err := tryOpen([]byte(content), decode.Limits{MaxPixels: maxPixels})
+				if err != nil {
+					t.Fatal(err)
+				}
+				t.Cleanup(func() { _ = f.Close() })
+				return f.Page(t.Context(), 1)
+			}
+			full, err := firstPage(0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			reduced, err := firstPage(limit)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if pixels := reduced.Width * reduced.Height; pixels > limit || pixels < limit*9/10 {
+				t.Errorf("the page has %d x %d pixels, want just under %d", reduced.Width, reduced.Height, limit)
+			}
+			if len(full.Words) == 0 || len(reduced.Words) != len(full.Words) {
+				t.Errorf("the page has %d words, and %d at full resolution", len(reduced.Words), len(full.Words))
+			}
+			if len(full.Warnings) != 0 || len(reduced.Warnings) != 1 || reduced.WarningDetails[0].Code != doc.WarnResolutionReduced {
+				t.Errorf("the warnings are %v, and %v at full resolution", reduced.Warnings, full.Warnings)
+			}
+			if _, err := firstPage(1000); err == nil || !strings.Contains(err.Error(), "too large to be read") {
+				t.Errorf("with a limit of 1,000 pixels: %v", err)
+			}
+		})
+	}
+}
+
 func TestTextRefusals(t *testing.T) {
 	t.Parallel()
 	for content, want := range map[string]string{

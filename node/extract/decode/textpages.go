@@ -15,8 +15,8 @@ import (
 
 // textPages are pages laid out from unpaginated text. Their words come from the file, without OCR.
 type textPages struct {
-	all []office.Page
-	dpi float64
+	all    []office.Page
+	limits Limits
 }
 
 // paginate lays out text blocks as pages and makes them the pages of f.
@@ -28,7 +28,7 @@ func (f *File) paginate(blocks []office.Block, layOut func([]office.Block) ([]of
 	if office.Empty(blocks) {
 		return noPages()
 	}
-	f.pages, f.NumPages = &textPages{pages, f.limits.DPI}, len(pages)
+	f.pages, f.NumPages = &textPages{pages, f.limits}, len(pages)
 	return nil
 }
 
@@ -41,18 +41,23 @@ func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 	for _, w := range from.Words {
 		words = append(words, PDFWord{Text: w.Text, Baseline: w.Y, Size: w.Size, Box: PDFRect{w.X, w.Y - w.Ascent, w.X + w.Width, w.Y + w.Bottom}})
 	}
-	width, height := from.Size(p.dpi)
-	return &Page{
-		Width: width, Height: height, DPI: p.dpi, TextOK: true, Blank: len(words) == 0,
-		Words: lines(words, placer{scale: p.dpi / 72, width: float64(width), height: float64(height)}),
-		render: func(context.Context, bool) (image.Image, error) {
-			img, err := from.Paint(p.dpi)
-			if err != nil {
-				return nil, err
-			}
-			return img, nil
-		},
-	}, nil
+	pg := &Page{TextOK: true, Blank: len(words) == 0}
+	paperWidth, paperHeight := from.Points()
+	dpi, err := p.limits.fitResolution(pg, paperWidth, paperHeight, p.limits.DPI)
+	if err != nil {
+		return nil, err
+	}
+	pg.DPI = dpi
+	pg.Width, pg.Height = from.Size(dpi)
+	pg.Words = lines(words, placer{scale: dpi / 72, width: float64(pg.Width), height: float64(pg.Height)})
+	pg.render = func(context.Context, bool) (image.Image, error) {
+		img, err := from.Paint(dpi)
+		if err != nil {
+			return nil, err
+		}
+		return img, nil
+	}
+	return pg, nil
 }
 
 // openOffice reads an Office document. For an unsupported format it returns an error that names the format.

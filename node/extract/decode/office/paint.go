@@ -53,6 +53,9 @@ func (f face) width(text string, size float64) float64 {
 	return width / em * size
 }
 
+// Points returns the size of the page in points.
+func (p Page) Points() (width, height float64) { return p.width, paperHeight }
+
 // Size returns the size of the page in pixels at the given resolution.
 func (p Page) Size(dpi float64) (w, h int) {
 	return int(math.Ceil(p.width * dpi / 72)), int(math.Ceil(paperHeight * dpi / 72))
