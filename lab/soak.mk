@@ -19,12 +19,11 @@ soak-safeguards: build ## SEEDS=30 random request sequences against approvals, a
 soak-race: test-deps build ## The tests under the race detector
 	$(GO) test $(TEST_LDFLAGS) -race -p 1 -timeout 120m ./...
 
-# Inputs are not shortened, because slow targets would spend all their time on that.
 FUZZTIME ?= 30s
 FUZZ     ?= Fuzz
 .PHONY: soak-fuzz
 soak-fuzz: compiler ## Run each fuzz target for FUZZTIME=30s (FUZZ=regexp selects targets); failing inputs are saved in the package's testdata/fuzz
-	@$(call fuzz,$(FUZZTIME),$(FUZZ),1x)
+	@$(call fuzz,$(FUZZTIME),$(FUZZ))
 
 .PHONY: soak-robust
 soak-robust: test-deps build ## Upload every malformed file of the development data to a node

@@ -69,17 +69,18 @@ RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./n
 test-race: $(TESTRUN)
 	@$(TEST_ENV) $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) -race -short -p=3 $(RACE)
 
-# fuzz DURATION,REGEXP,MINIMISE: run each matching fuzz target, and spend at most MINIMISE on shortening an input.
+# fuzz DURATION,REGEXP: run each matching fuzz target.
+# Inputs are not shortened, because slow targets would spend nearly all their time on that.
 define fuzz
 	failed=""; for found in $$(git grep --untracked -oE '^func Fuzz\w*' -- '*_test.go' | sed 's/:func /:/' | grep -E ':.*($(2))'); do \
 		package=./$$(dirname $${found%:*}); target=$${found#*:}; echo "== $$package $$target"; \
-		$(TEST_ENV) $(GO) test $(TEST_LDFLAGS) -vet=off -run '^$$' -fuzz "^$$target\$$" -fuzztime $(1) -fuzzminimizetime $(3) $$package || failed="$$failed $$package:$$target"; \
+		$(TEST_ENV) $(GO) test $(TEST_LDFLAGS) -vet=off -run '^$$' -fuzz "^$$target\$$" -fuzztime $(1) -fuzzminimizetime 1x $$package || failed="$$failed $$package:$$target"; \
 	done; [ -z "$$failed" ] || { echo "failed:$$failed"; exit 1; }
 endef
 
 # A number of inputs instead of a duration does the same work on every machine.
 test-fuzz:
-	@$(call fuzz,500x,Fuzz,2s)
+	@$(call fuzz,500x,Fuzz)
 
 # Only code added since these commits is linted; see packaging/lint.sh.
 LINT_SINCE   := 6101a9e0121ac9030035031f8c16badab316b448
