@@ -17,6 +17,7 @@ import (
 
 	"golang.org/x/net/html"
 
+	"github.com/recto-edge/recto/internal/sourcetest"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/all"
@@ -147,11 +148,11 @@ func TestSentencesAreKnown(t *testing.T) {
 	}
 	verbs := strings.NewReplacer("%%", "%", "%d", "7", "%.0f", "7", "%q", `"x"`, "%s", "x", "%v", "x", "%w", "x")
 	german := pages.In("de")
-	for _, s := range sources(t) {
-		if s.test || s.path != warningCatalogue && !slices.Contains([]string{"node/extract", "node/extract/decode", "node/extract/structured/einvoice", "node/review/suppliers", "node/review/duplicates", "node/review/ledger", "node/review", "node/auth", "node/worker"}, s.pkg) {
+	for _, s := range sourcetest.Files(t) {
+		if s.IsTest || s.Path != "node/doc/warning_specs.go" && !slices.Contains([]string{"node/extract", "node/extract/decode", "node/extract/structured/einvoice", "node/review/suppliers", "node/review/duplicates", "node/review/ledger", "node/review", "node/auth", "node/worker"}, s.Package) {
 			continue
 		}
-		ast.Inspect(s.file, func(n ast.Node) bool {
+		ast.Inspect(s.Syntax, func(n ast.Node) bool {
 			switch n := n.(type) {
 			case *ast.Field:
 				return false // a tag
@@ -170,7 +171,7 @@ func TestSentencesAreKnown(t *testing.T) {
 					return true
 				}
 				if sample := verbs.Replace(text); strings.HasPrefix(german.Said(sample), "Technische Meldung") {
-					t.Errorf("%s: no entry in ui/messages/en.server.json for %q", s.fset.Position(n.Pos()), text)
+					t.Errorf("%s: no entry in ui/messages/en.server.json for %q", s.Fset.Position(n.Pos()), text)
 				}
 			}
 			return true

@@ -14,6 +14,7 @@ import (
 	"unicode"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/sourcetest"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/ui"
 )
@@ -52,11 +53,11 @@ func messageGroup(t *testing.T, language, group string) map[string]string {
 func sourceLiterals(t *testing.T) [][]string {
 	t.Helper()
 	var literals [][]string
-	for _, s := range sources(t) {
-		if s.test || within(s.pkg, "lab") {
+	for _, s := range sourcetest.Files(t) {
+		if s.IsTest || sourcetest.Within(s.Package, "lab") {
 			continue
 		}
-		for n := range ast.Preorder(s.file) {
+		for n := range ast.Preorder(s.Syntax) {
 			if lit, ok := n.(*ast.BasicLit); ok && lit.Kind == token.STRING {
 				text, _ := strconv.Unquote(lit.Value)
 				literals = append(literals, formatVerb.Split(text, -1))

@@ -19,6 +19,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/sourcetest"
 	"github.com/recto-edge/recto/node/e2e/nodetest/promise"
 )
 
@@ -170,13 +171,13 @@ func TestPromise_Status(t *testing.T) {
 // TestPromise_Go holds what a Go program that imports node/client can write.
 func TestPromise_Go(t *testing.T) {
 	t.Parallel()
-	var client, domain []source
-	for _, s := range sources(t) {
+	var client, domain []sourcetest.File
+	for _, s := range sourcetest.Files(t) {
 		switch {
-		case s.test:
-		case s.pkg == "node/client":
+		case s.IsTest:
+		case s.Package == "node/client":
 			client = append(client, s)
-		case s.pkg == "node/doc":
+		case s.Package == "node/doc":
 			domain = append(domain, s)
 		}
 	}
@@ -214,10 +215,10 @@ var ofDomain = regexp.MustCompile(`\bdoc\.([A-Z]\w*)`)
 
 // typeAliases maps the current name of each renamed type in the files of node/doc to its former name, which the
 // recorded interface uses. Either of the two names may be the declared one.
-func typeAliases(files []source) map[string]string {
+func typeAliases(files []sourcetest.File) map[string]string {
 	aliases := map[string]string{}
 	for _, s := range files {
-		for n := range ast.Preorder(s.file) {
+		for n := range ast.Preorder(s.Syntax) {
 			decl, ok := n.(*ast.GenDecl)
 			if !ok || decl.Tok != token.TYPE {
 				continue
@@ -236,7 +237,7 @@ func typeAliases(files []source) map[string]string {
 
 // exported gives what a package lets others use, a line each, and the types of node/doc that occur
 // there. With only, it gives what belongs to these types.
-func exported(files []source, only map[string]bool, aliases map[string]string) (lines []string, names map[string]bool) {
+func exported(files []sourcetest.File, only map[string]bool, aliases map[string]string) (lines []string, names map[string]bool) {
 	names = map[string]bool{}
 	isSelected := func(name string) bool { return only[name] || only[strings.TrimPrefix(aliases["doc."+name], "doc.")] }
 	say := func(fset *token.FileSet, what string, node any) {
@@ -259,7 +260,7 @@ func exported(files []source, only map[string]bool, aliases map[string]string) (
 		lines = append(lines, strings.TrimSpace(what+" "+text))
 	}
 	for _, s := range files {
-		for _, d := range s.file.Decls {
+		for _, d := range s.Syntax.Decls {
 			switch d := d.(type) {
 			case *ast.FuncDecl:
 				of := ""
@@ -267,14 +268,14 @@ func exported(files []source, only map[string]bool, aliases map[string]string) (
 					of = typeName(d.Recv.List[0].Type)
 				}
 				if d.Name.IsExported() && (only == nil && (of == "" || ast.IsExported(of)) || isSelected(of)) {
-					say(s.fset, strings.TrimPrefix(of+"."+d.Name.Name, "."), &ast.FuncType{Params: unnamed(d.Type.Params), Results: unnamed(d.Type.Results)})
+					say(s.Fset, strings.TrimPrefix(of+"."+d.Name.Name, "."), &ast.FuncType{Params: unnamed(d.Type.Params), Results: unnamed(d.Type.Results)})
 				}
 			case *ast.GenDecl:
 				for _, spec := range d.Specs {
 					switch spec := spec.(type) {
 					case *ast.ValueSpec:
 						if spec.Names[0].IsExported() && (only == nil || spec.Type != nil && isSelected(typeName(spec.Type))) && len(spec.Values) > 0 {
-							say(s.fset, spec.Names[0].Name+" =", spec.Values[0])
+							say(s.Fset, spec.Names[0].Name+" =", spec.Values[0])
 						}
 					case *ast.TypeSpec:
 						if !spec.Name.IsExported() || only != nil && (spec.Assign.IsValid() || !isSelected(spec.Name.Name)) {
@@ -282,17 +283,17 @@ func exported(files []source, only map[string]bool, aliases map[string]string) (
 						}
 						fields, ok := spec.Type.(*ast.StructType)
 						if !ok {
-							say(s.fset, spec.Name.Name, spec.Type)
+							say(s.Fset, spec.Name.Name, spec.Type)
 							continue
 						}
-						say(s.fset, spec.Name.Name+" struct", nil)
+						say(s.Fset, spec.Name.Name+" struct", nil)
 						for _, f := range fields.Fields.List {
 							if len(f.Names) == 0 {
-								say(s.fset, spec.Name.Name+" has", f.Type)
+								say(s.Fset, spec.Name.Name+" has", f.Type)
 							}
 							for _, n := range f.Names {
 								if n.IsExported() {
-									say(s.fset, spec.Name.Name+"."+n.Name, f.Type)
+									say(s.Fset, spec.Name.Name+"."+n.Name, f.Type)
 								}
 							}
 						}

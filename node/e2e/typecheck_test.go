@@ -15,6 +15,8 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"github.com/recto-edge/recto/internal/sourcetest"
 )
 
 // TestExcludedTestFilesCompile type-checks the test files that build constraints leave out of make test: benchmarks,
@@ -25,9 +27,9 @@ func TestExcludedTestFilesCompile(t *testing.T) {
 	core.BuildTags, all.BuildTags = []string{"core"}, []string{"bench"}
 	packages := map[string]*build.Package{}
 	var imports []string
-	for _, s := range sources(t) {
-		dir, name := filepath.Join("..", "..", s.pkg), filepath.Base(s.path)
-		if included, _ := core.MatchFile(dir, name); !s.test || included {
+	for _, s := range sourcetest.Files(t) {
+		dir, name := filepath.Join("..", "..", s.Package), filepath.Base(s.Path)
+		if included, _ := core.MatchFile(dir, name); !s.IsTest || included {
 			continue
 		}
 		p, err := all.ImportDir(dir, 0)
@@ -35,9 +37,9 @@ func TestExcludedTestFilesCompile(t *testing.T) {
 			t.Fatal(err)
 		}
 		if slices.Contains(p.IgnoredGoFiles, name) {
-			t.Errorf("%s is never checked: add its build tag to this test", s.path)
+			t.Errorf("%s is never checked: add its build tag to this test", s.Path)
 		}
-		packages[module+s.pkg], imports = p, slices.Concat(imports, p.Imports, p.TestImports, p.XTestImports)
+		packages[sourcetest.Module+s.Package], imports = p, slices.Concat(imports, p.Imports, p.TestImports, p.XTestImports)
 	}
 	fset, listed := token.NewFileSet(), listCompiled(t, imports)
 	compiled := importer.ForCompiler(fset, "gc", func(path string) (io.ReadCloser, error) { return os.Open(listed[path].Export) })

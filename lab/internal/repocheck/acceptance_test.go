@@ -1,4 +1,4 @@
-package e2e_test
+package repocheck_test
 
 import (
 	"go/ast"
@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/internal/sourcetest"
 )
 
 // derivedMembers are the members of doc.Field that package accept derives from evidence, and the evidence itself.
@@ -26,14 +28,14 @@ var otherWrites = map[string][]string{
 
 func TestOnlyPackageAcceptDecidesAboutValues(t *testing.T) {
 	t.Parallel()
-	for _, s := range sources(t) {
-		if s.test || strings.HasSuffix(s.pkg, "/ledgertest") || s.pkg == "node/extract/accept" {
+	for _, s := range sourcetest.Files(t) {
+		if s.IsTest || strings.HasSuffix(s.Package, "/ledgertest") || s.Package == "node/extract/accept" {
 			continue
 		}
-		ast.Inspect(s.file, func(n ast.Node) bool {
+		ast.Inspect(s.Syntax, func(n ast.Node) bool {
 			for _, write := range derivedWrites(n) {
-				if !slices.Contains(otherWrites[s.path], write) {
-					t.Errorf("%s writes %s; record evidence and call accept.Decide instead", s.fset.Position(n.Pos()), write)
+				if !slices.Contains(otherWrites[s.Path], write) {
+					t.Errorf("%s writes %s; record evidence and call accept.Decide instead", s.Fset.Position(n.Pos()), write)
 				}
 			}
 			return true

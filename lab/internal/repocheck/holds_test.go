@@ -1,4 +1,4 @@
-package e2e_test
+package repocheck_test
 
 import (
 	"go/ast"
@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/internal/sourcetest"
 )
 
 // routeMembers are the members of doc.Result that the files node/doc/hold*.go derive from the holds, and the holds.
@@ -26,15 +28,15 @@ var otherRouteWrites = map[string][]string{
 
 func TestOnlyHoldsDecideTheRoute(t *testing.T) {
 	t.Parallel()
-	for _, s := range sources(t) {
-		if s.test || strings.HasSuffix(s.pkg, "/ledgertest") || strings.HasPrefix(s.path, "node/doc/hold") {
+	for _, s := range sourcetest.Files(t) {
+		if s.IsTest || strings.HasSuffix(s.Package, "/ledgertest") || strings.HasPrefix(s.Path, "node/doc/hold") {
 			continue
 		}
-		handlesResults := s.pkg == "node/doc" ||
-			slices.ContainsFunc(s.file.Imports, func(i *ast.ImportSpec) bool { return strings.HasSuffix(i.Path.Value, `/node/doc"`) })
-		for _, write := range routeWrites(s.file) {
-			if (handlesResults || strings.HasSuffix(write, ".Route")) && !slices.Contains(otherRouteWrites[s.path], write) {
-				t.Errorf("%s writes %s; call AddHolds or DeriveRoute of doc.Result instead", s.path, write)
+		handlesResults := s.Package == "node/doc" ||
+			slices.ContainsFunc(s.Syntax.Imports, func(i *ast.ImportSpec) bool { return strings.HasSuffix(i.Path.Value, `/node/doc"`) })
+		for _, write := range routeWrites(s.Syntax) {
+			if (handlesResults || strings.HasSuffix(write, ".Route")) && !slices.Contains(otherRouteWrites[s.Path], write) {
+				t.Errorf("%s writes %s; call AddHolds or DeriveRoute of doc.Result instead", s.Path, write)
 			}
 		}
 	}

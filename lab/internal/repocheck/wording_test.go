@@ -1,4 +1,4 @@
-package e2e_test
+package repocheck_test
 
 import (
 	"go/ast"
@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"testing"
+
+	"github.com/recto-edge/recto/internal/sourcetest"
 )
 
 var (
@@ -74,12 +76,12 @@ func TestNoBehaviourDependsOnWording(t *testing.T) {
 		"node/doc/warning.go", // pairs each text with the details that were stored with it
 		"ui/document.go",      // looks for punctuation in the translated reason, to lay out the page
 	}
-	for _, s := range sources(t) {
-		if s.test || slices.Contains(exempt, s.path) {
+	for _, s := range sourcetest.Files(t) {
+		if s.IsTest || slices.Contains(exempt, s.Path) {
 			continue
 		}
-		for _, pos := range findTextMatches(s.file) {
-			t.Errorf("%s: use a doc.WarningCode or a doc.Rejection instead of matching the text", s.fset.Position(pos))
+		for _, pos := range findTextMatches(s.Syntax) {
+			t.Errorf("%s: use a doc.WarningCode or a doc.Rejection instead of matching the text", s.Fset.Position(pos))
 		}
 	}
 }
@@ -112,14 +114,14 @@ func TestWarningsGetTheirParameters(t *testing.T) {
 	t.Parallel()
 	counts := warningParameterCounts(t)
 	creates := regexp.MustCompile(`\.(NewWarning|warn|omit)$`)
-	for _, s := range sources(t) {
-		ast.Inspect(s.file, func(n ast.Node) bool {
+	for _, s := range sourcetest.Files(t) {
+		ast.Inspect(s.Syntax, func(n ast.Node) bool {
 			call, ok := n.(*ast.CallExpr)
 			if !ok || len(call.Args) == 0 || call.Ellipsis.IsValid() || !creates.MatchString(types.ExprString(call.Fun)) {
 				return true
 			}
 			if want, ok := counts[types.ExprString(call.Args[0])]; ok && !slices.Contains(want, len(call.Args)-1) {
-				t.Errorf("%s: %d parameters, want %v", s.fset.Position(call.Pos()), len(call.Args)-1, want)
+				t.Errorf("%s: %d parameters, want %v", s.Fset.Position(call.Pos()), len(call.Args)-1, want)
 			}
 			return true
 		})
@@ -132,9 +134,9 @@ const warningCatalogue = "node/doc/warning_specs.go"
 // warningParameterCounts returns the permitted numbers of parameters by the qualified name of each warning code.
 func warningParameterCounts(t *testing.T) map[string][]int {
 	t.Helper()
-	all := sources(t)
+	all := sourcetest.Files(t)
 	counts := map[string][]int{}
-	ast.Inspect(all[slices.IndexFunc(all, func(s source) bool { return s.path == warningCatalogue })].file, func(n ast.Node) bool {
+	ast.Inspect(all[slices.IndexFunc(all, func(s sourcetest.File) bool { return s.Path == warningCatalogue })].Syntax, func(n ast.Node) bool {
 		entry, ok := n.(*ast.KeyValueExpr)
 		if !ok {
 			return true

@@ -1,12 +1,13 @@
-package e2e_test
+package repocheck_test
 
 import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"path/filepath"
 	"slices"
 	"testing"
+
+	"github.com/recto-edge/recto/internal/sourcetest"
 )
 
 // hintHomes lists the files and packages that may read FieldSpec.Hint.
@@ -19,12 +20,12 @@ var hintHomes = []string{
 // TestCodeUsesRolesInsteadOfHints fails if other code reads a field's hint, or sets it to a string literal.
 func TestCodeUsesRolesInsteadOfHints(t *testing.T) {
 	t.Parallel()
-	for _, s := range sources(t) {
-		if s.test || slices.ContainsFunc(hintHomes, func(home string) bool { return within(filepath.ToSlash(s.path), home) }) {
+	for _, s := range sourcetest.Files(t) {
+		if s.IsTest || slices.ContainsFunc(hintHomes, func(home string) bool { return sourcetest.Within(s.Path, home) }) {
 			continue
 		}
-		for _, use := range hintUses(s.file) {
-			t.Errorf("%s: use FieldSpec.Role and the doc.Role constants instead of the hint string", s.fset.Position(use.Pos()))
+		for _, use := range hintUses(s.Syntax) {
+			t.Errorf("%s: use FieldSpec.Role and the doc.Role constants instead of the hint string", s.Fset.Position(use.Pos()))
 		}
 	}
 }

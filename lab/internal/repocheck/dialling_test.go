@@ -1,4 +1,4 @@
-package e2e_test
+package repocheck_test
 
 import (
 	"go/ast"
@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/recto-edge/recto/internal/sourcetest"
 )
 
 // dialers are the packages that may open connections, and to whom. What documents hold
@@ -45,15 +47,15 @@ var diallingHomes = map[string]string{"node/llm/provider": "github.com/sashabara
 
 func TestOnlyNamedPackagesDial(t *testing.T) {
 	t.Parallel()
-	for _, s := range sources(t) {
-		if s.test {
+	for _, s := range sourcetest.Files(t) {
+		if s.IsTest {
 			continue
 		}
-		if _, ok := longest(dialers, s.pkg); ok {
+		if _, ok := longest(dialers, s.Package); ok {
 			continue
 		}
 		imported := map[string]string{}
-		for _, imp := range s.file.Imports {
+		for _, imp := range s.Syntax.Imports {
 			from, err := strconv.Unquote(imp.Path.Value)
 			if err != nil {
 				t.Fatal(err)
@@ -64,7 +66,7 @@ func TestOnlyNamedPackagesDial(t *testing.T) {
 			}
 			imported[name] = from
 		}
-		ast.Inspect(s.file, func(n ast.Node) bool {
+		ast.Inspect(s.Syntax, func(n ast.Node) bool {
 			if _, pointer := n.(*ast.StarExpr); pointer {
 				return false
 			}
@@ -78,8 +80,8 @@ func TestOnlyNamedPackagesDial(t *testing.T) {
 			}
 			from := imported[x.Name]
 			for _, name := range dialling[from] {
-				if sel.Sel.Name == name && diallingHomes[s.pkg] != from {
-					t.Errorf("%s:%d: %s.%s: this package may open no connection; ask node/llm/egress, or name it and its destination in dialers", s.path, s.fset.Position(n.Pos()).Line, x.Name, name)
+				if sel.Sel.Name == name && diallingHomes[s.Package] != from {
+					t.Errorf("%s:%d: %s.%s: this package may open no connection; ask node/llm/egress, or name it and its destination in dialers", s.Path, s.Fset.Position(n.Pos()).Line, x.Name, name)
 				}
 			}
 			return true
@@ -89,7 +91,7 @@ func TestOnlyNamedPackagesDial(t *testing.T) {
 
 func longest(of map[string]string, pkg string) (string, bool) {
 	for folder, why := range of {
-		if within(pkg, folder) {
+		if sourcetest.Within(pkg, folder) {
 			return why, true
 		}
 	}

@@ -1,0 +1,85 @@
+package repocheck_test
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/sourcetest"
+)
+
+// homes says which packages may import a library.
+var homes = map[string][]string{
+	"github.com/nats-io/nats-server/":     {"embedded/broker", "lab/chaos"},
+	"github.com/nats-io/nats.go":          {"node/store/queue", "lab/chaos"},
+	"github.com/hashicorp/raft":           {"cluster"},
+	"go.etcd.io/bbolt":                    {"node/cache", "node/store/index", "node/store/search/pages", "node/store/wipe", "cluster"},
+	"github.com/minio/minio-go/":          {"node/store/blob", "node/connect/bucket", "node/connect/backups", "lab/demo"},
+	"github.com/Azure/azure-sdk-for-go/":  {"node/connect/bucket", "node/store/blob/azure"},
+	"github.com/klippa-app/go-pdfium":     {"embedded/pdfium"},
+	"codeberg.org/go-fonts/":              {"embedded/pdfium"},
+	"github.com/tetratelabs/wazero":       {"embedded"},
+	"github.com/yalue/onnxruntime_go":     {"embedded/onnx"},
+	"github.com/jackc/pgx/":               {"node/connect/postgres"},
+	"github.com/sashabaranov/go-openai":   {"node/llm/provider"},
+	"github.com/parquet-go/":              {"node/export"},
+	"github.com/gofiber/fiber/":           {"node/api"},
+	"github.com/prometheus/client_golang": {"node/sys/telemetry", "node"},
+	"github.com/getkin/kin-openapi":       {"node/api"},
+	"github.com/chromedp/":                {"ui", "node/api", "node", "node/e2e/nodetest/browser"},
+	"golang.org/x/text/":                  {"embedded/pdfium", "node/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/store/search", "node/export/datev", "node/doctypes/jsonschema", "node/export/filename"},
+	"github.com/santhosh-tekuri/":         {"node/doctypes/jsonschema"},
+	"github.com/fsnotify/":                {"node/intake"},
+	"github.com/BurntSushi/toml":          {"node/config"},
+	"golang.org/x/crypto/argon2":          {"node/auth"},
+	"github.com/emersion/":                {"node/connect/station", "node/connect/mailbox"},
+	"github.com/wneessen/go-mail":         {"node/connect/alarm"},
+	"github.com/pkg/sftp":                 {"node/connect/station"},
+	"github.com/fclairamb/":               {"node/connect/station"},
+	"golang.org/x/crypto/ssh":             {"node/connect/station"},
+	"github.com/go-ldap/":                 {"node/connect/directory", "node"},
+	"github.com/coreos/go-oidc/":          {"node/connect/oidc"},
+	"github.com/pquerna/otp":              {"node/auth", "node"},
+	"github.com/go-webauthn/":             {"node/auth/passkey"},
+	"go.opentelemetry.io/":                {"node/connect/traces", "node/connect/all"},
+	"filippo.io/age":                      {"cmd", "node/connect/backups"},
+	"github.com/yuin/goldmark":            {"node/api/manual"},
+	"github.com/miekg/dns":                {"node/connect/scanner"},
+}
+
+func TestLibrariesHaveOneHome(t *testing.T) {
+	t.Parallel()
+	for _, s := range sourcetest.Files(t) {
+		if s.IsTest {
+			continue
+		}
+		for _, path := range s.Imports() {
+			for lib, where := range homes {
+				if strings.HasPrefix(path, lib) && !slices.ContainsFunc(where, func(h string) bool { return s.Package == h || (h != "node" && sourcetest.Within(s.Package, h)) }) {
+					t.Errorf("%s imports %s, which lives in %v", s.Path, path, where)
+				}
+			}
+		}
+	}
+}
+
+// A connection is a folder that knows no other one, and whose engine knows neither pages nor commands.
+func TestConnectionsStandAlone(t *testing.T) {
+	t.Parallel()
+	const home = sourcetest.Module + "node/connect/"
+	for _, s := range sourcetest.Files(t) {
+		own, kind := strings.CutPrefix(s.Package+"/", "node/connect/")
+		if !kind || s.IsTest || own == "" || own == "all/" {
+			continue
+		}
+		for _, from := range s.Imports() {
+			if other, ok := strings.CutPrefix(from, home); ok && other != "dial" {
+				t.Errorf("%s imports another connection: %s", s.Path, other)
+			}
+			if face := slices.Contains([]string{"node/api", "node/api/forms", "node/client", "ui"}, strings.TrimPrefix(from, sourcetest.Module)); face && !slices.Contains([]string{"routes.go", "page.go", "command.go"}, filepath.Base(s.Path)) {
+				t.Errorf("%s imports %s: that is for routes.go, page.go and command.go", s.Path, from)
+			}
+		}
+	}
+}

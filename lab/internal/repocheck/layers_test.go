@@ -1,0 +1,143 @@
+package repocheck_test
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/sourcetest"
+)
+
+// layer is a row of the table of layers in docs/architecture.md.
+type layer struct {
+	name    string
+	folders []string
+	imports []string // the names of the other layers that this layer may import
+}
+
+// layers lists the layers from the top down.
+type layers []layer
+
+var (
+	layerRow   = regexp.MustCompile(`(?m)^\| \*\*(\w+)\*\* \|[^|]*\|([^|]*)\|([^|]*)\|$`)
+	codeSpan   = regexp.MustCompile("`([^`]+)`")
+	testHelper = regexp.MustCompile(`test(/|$)`)
+)
+
+// readLayers returns the layers that docs/architecture.md defines.
+func readLayers(t *testing.T) layers {
+	t.Helper()
+	page, err := os.ReadFile(filepath.Join(sourcetest.Root(t), "docs", "architecture.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows := layerRow.FindAllStringSubmatch(string(page), -1)
+	if len(rows) == 0 {
+		t.Fatal("docs/architecture.md has no table of layers")
+	}
+	var all layers
+	for i, row := range rows {
+		l := layer{name: row[1]}
+		for _, span := range codeSpan.FindAllStringSubmatch(row[2], -1) {
+			l.folders = append(l.folders, span[1])
+		}
+		var below []string
+		for _, lower := range rows[i+1:] {
+			below = append(below, lower[1])
+		}
+		switch cell := strings.TrimSpace(row[3]); cell {
+		case "nothing":
+		case "all below":
+			l.imports = below
+		default:
+			l.imports = strings.Split(cell, ", ")
+		}
+		for _, name := range l.imports {
+			if !slices.Contains(below, name) {
+				t.Fatalf("docs/architecture.md: layer %s may import %q, which is not a layer below it", l.name, name)
+			}
+		}
+		all = append(all, l)
+	}
+	return all
+}
+
+// of returns the layer of a package, or nil if no layer lists the package. The longest listed folder decides. The
+// folder node stands only for itself, so that each new folder in it must be given a layer.
+func (all layers) of(pkg string) *layer {
+	if testHelper.MatchString(pkg) {
+		return &all[0]
+	}
+	var found *layer
+	longest := 0
+	for i, l := range all {
+		for _, folder := range l.folders {
+			if len(folder) > longest && (pkg == folder || folder != "node" && sourcetest.Within(pkg, folder)) {
+				found, longest = &all[i], len(folder)
+			}
+		}
+	}
+	return found
+}
+
+// permit reports whether the package from may import the package to.
+func (all layers) permit(from, to string) bool {
+	upper, lower := all.of(from), all.of(to)
+	return upper != nil && lower != nil && (upper == lower || slices.Contains(upper.imports, lower.name))
+}
+
+func TestImportsFollowTheLayers(t *testing.T) {
+	t.Parallel()
+	all := readLayers(t)
+	for _, s := range sourcetest.Files(t) {
+		if s.IsTest {
+			continue
+		}
+		own := all.of(s.Package)
+		if own == nil {
+			t.Errorf("%s: package %s is in no layer; add it to the table in docs/architecture.md", s.Path, s.Package)
+			continue
+		}
+		for _, path := range s.Imports() {
+			if pkg, ours := strings.CutPrefix(path, sourcetest.Module); ours && all.of(pkg) != nil && !all.permit(s.Package, pkg) {
+				t.Errorf("%s imports %s, but layer %s may not import layer %s (docs/architecture.md)", s.Path, pkg, own.name, all.of(pkg).name)
+			}
+		}
+	}
+}
+
+func TestLayersListOnlyExistingFolders(t *testing.T) {
+	t.Parallel()
+	files := sourcetest.Files(t)
+	for _, l := range readLayers(t) {
+		for _, folder := range l.folders {
+			if !slices.ContainsFunc(files, func(s sourcetest.File) bool { return sourcetest.Within(s.Package, folder) }) {
+				t.Errorf("docs/architecture.md: layer %s lists %s, which has no Go files", l.name, folder)
+			}
+		}
+	}
+}
+
+func TestLayersForbidImports(t *testing.T) {
+	t.Parallel()
+	all := readLayers(t)
+	for _, forbidden := range [][2]string{
+		{"node/doc", "node/extract"},
+		{"node/client", "node/store/blob"},
+		{"node/extract/party", "node/store/setting"},
+		{"node/extract", "embedded/onnx"},
+		{"cluster", "node/doc"},
+		{"node/review", "node/api"},
+		{"node/api/documents", "cluster"},
+		{"node", "lab/chaos"},
+		{"node/llm/service", "node/llm/llmtest"},
+		{"node/unlisted", "node/doc"},
+	} {
+		if all.permit(forbidden[0], forbidden[1]) {
+			t.Errorf("%s may import %s", forbidden[0], forbidden[1])
+		}
+	}
+}
