@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Starts a node on embedded defaults, reads the sample documents, prints their
-# fields and leaves the UI up. Stop it with: make demo-stop
+# Starts a node on embedded defaults, reads the sample documents, prints one in full
+# and a line for each of the others, and leaves the UI up. Stop it with: make demo-stop
 set -euo pipefail
 bin=$1
 home=${RECTO_DEMO_DIR:-.cache/demo}
@@ -23,10 +23,22 @@ for _ in $(seq 1 150); do
   sleep 0.2
 done
 
-"$bin" submit --data "$home/data" --wait packaging/samples/*.pdf packaging/samples/*.jpg
+shown=receipt-restaurant.pdf
+echo "Reading the sample documents. A tick marks a value that Recto accepts."
+if ! "$bin" submit --data "$home/data" --wait packaging/samples/*.pdf packaging/samples/*.jpg >"$home/results.txt"; then
+  cat "$home/results.txt"; exit 1
+fi
 
+# The results are separated by empty lines, and each begins with its file's name.
 echo
-"$bin" ls --data "$home/data"
+awk -v RS= -v shown="$shown" '$1 == shown' "$home/results.txt"
+echo
+echo "The other documents (all values are in $home/results.txt):"
+"$bin" ls --data "$home/data" | awk -v shown="$shown" 'NR > 1 && $7 != shown {
+  line = sprintf("  %-7s %-9s %-25s", $2, $3, $7)
+  for (i = 8; i <= NF; i++) line = line " " $i
+  print line
+}'
 echo
 echo "The UI is up at http://$addr (process $(cat "$home/pid"), data in $home/data)."
 grep -ho 'http[^ ]*/setup?token=[^ ]*' "$log" | tail -1 | sed 's/^/Create your account with this one-time link: /' || true
