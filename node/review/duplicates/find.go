@@ -3,7 +3,6 @@ package duplicates
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
@@ -11,6 +10,10 @@ import (
 
 // maxSuspectedDuplicates is the maximum number of suspected duplicates that are listed for one document at a time.
 const maxSuspectedDuplicates = 3
+
+// maxLoadedMatches limits the work for a supplier that prints one number on all its invoices. Beyond that many matches,
+// only invoices of the same date are loaded, because dropReusedNumbers may keep only those.
+const maxLoadedMatches = 500
 
 // findDuplicates returns the finished documents that appear to be the same invoice as r.
 func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicateMatch, error) {
@@ -22,6 +25,9 @@ func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicate
 	var out []duplicateMatch
 	for _, s := range similar {
 		if s.ID == r.ID || s.State != doc.StateDone || s.Facts == nil || s.Channel == sample.Channel {
+			continue
+		}
+		if len(out) >= maxLoadedMatches && s.Facts.Issued != own.Issued {
 			continue
 		}
 		// A finished document's number counts as accepted. The indexed facts rule out most candidates.
@@ -64,8 +70,12 @@ func (b *Service) findSimilar(own invoiceFacts) ([]doc.Summary, error) {
 		return similar, err
 	}
 	more, err := b.cfg.Records.FindDuplicates(doc.Facts{Number: other})
+	found := make(map[doc.ID]bool, len(similar))
+	for _, s := range similar {
+		found[s.ID] = true
+	}
 	for _, s := range more {
-		if !slices.ContainsFunc(similar, func(found doc.Summary) bool { return found.ID == s.ID }) {
+		if !found[s.ID] {
 			similar = append(similar, s)
 		}
 	}

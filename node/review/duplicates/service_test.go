@@ -102,6 +102,36 @@ func TestAsksWhetherItCameBefore(t *testing.T) {
 	}
 }
 
+func TestFindDuplicates_KeepsTheSameDateAmongManyMatches(t *testing.T) {
+	t.Parallel()
+	cluster := ledgertest.NewCluster()
+	const invoices = maxLoadedMatches + 20
+	for n := 1; n <= invoices; n++ {
+		date := "2026-03-11"
+		if n == 1 || n == invoices {
+			date = "2026-02-01"
+		}
+		r := invoice(n, "Brise Kontor GmbH", "CONTRACT-7", date, fmt.Sprintf("%d.00", n))
+		r.State = doc.StateDone
+		cluster.Log = append(cluster.Log, r)
+	}
+	b, node := newService(cluster)
+	node.At = invoices
+	matches, err := b.findDuplicates(t.Context(), invoice(invoices+1, "Brise Kontor GmbH", "CONTRACT-7", "2026-02-01", "9999.00"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	sameDate := 0
+	for _, m := range matches {
+		if m.Result.Facts().Issued == "2026-02-01" {
+			sameDate++
+		}
+	}
+	if sameDate != 2 || len(matches) > maxLoadedMatches+2 {
+		t.Errorf("loaded %d matches, %d of the same date; want at most %d, and 2", len(matches), sameDate, maxLoadedMatches+2)
+	}
+}
+
 // claimOnAnotherNode returns the revision that finishes r, which has claimed its values but is not in the log yet.
 func claimOnAnotherNode(t *testing.T, cluster *ledgertest.Cluster, r doc.Record) doc.Record {
 	t.Helper()

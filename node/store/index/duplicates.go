@@ -34,9 +34,10 @@ const (
 	duplicateHashSize = 8 // bytes
 )
 
-// maxDuplicateCandidates limits, per kind of key, the documents that one lookup examines, newest first. Very many
-// documents may share a date and total, but few share a number.
-var maxDuplicateCandidates = map[byte]int{byNumber: 500, bySum: 100}
+// maxSameDateAndTotal limits the documents with one date and total that a lookup examines, newest first, because a
+// mass mailing can share both. Documents with the same number have no limit: many suppliers use a number such as
+// 2026-001, and their invoices must not hide a duplicate.
+const maxSameDateAndTotal = 100
 
 // duplicateKeys returns the keys under which a document is entered in the index that finds duplicate invoices. They
 // are derived from the invoice number, and from the date and total. facts holds those values, and
@@ -95,9 +96,9 @@ func recordDuplicateKeys(r doc.Record) [][]byte {
 	return duplicateKeys(rowKey(r), r.Result.Type, &f)
 }
 
-// FindDuplicates finds possible duplicates of the invoice whose key values are f. It returns the most recently received
-// invoices that have the same number, or the same date and total, whatever their state. Only the ID, state, type
-// and facts of each summary are set.
+// FindDuplicates finds possible duplicates of the invoice whose key values are f. It returns all invoices
+// that have the same number, and the most recently received invoices that have the same date and total, whatever
+// their state. Only the ID, state, type and facts of each summary are set.
 func (x *Index) FindDuplicates(f doc.Facts) ([]doc.Summary, error) {
 	var out []doc.Summary
 	err := x.db.View(func(tx *bbolt.Tx) error {
@@ -105,7 +106,7 @@ func (x *Index) FindDuplicates(f doc.Facts) ([]doc.Summary, error) {
 		seen := map[doc.ID]bool{}
 		for _, prefix := range duplicateKeyPrefixes(f) {
 			n := 0
-			for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix) && n < maxDuplicateCandidates[prefix[0]]; k, _ = c.Next() {
+			for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix) && (prefix[0] == byNumber || n < maxSameDateAndTotal); k, _ = c.Next() {
 				n++
 				key := complement(k[len(prefix):])
 				encodedRow, id := rows.Get(key), doc.ID(key[8:])

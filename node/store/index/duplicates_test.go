@@ -114,6 +114,24 @@ func TestAlike(t *testing.T) {
 	check("after the upgrade", "RE-1", "", "", id(1))
 }
 
+func TestFindDuplicates_ReturnsEveryInvoiceWithTheNumber(t *testing.T) {
+	t.Parallel()
+	db, err := Open(filepath.Join(t.TempDir(), "cache.db"), cache.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	const suppliers = 600
+	for n := 1; n <= suppliers; n++ {
+		if err := db.Index().Apply(uint64(n), bill(n, "2026-001", "2026-01-05", fmt.Sprintf("%d.00", n))); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got := alike(t, db.Index(), "2026-001", "2026-02-01", "1.00"); len(got) != suppliers {
+		t.Errorf("found %d of the %d invoices with the number", len(got), suppliers)
+	}
+}
+
 // withoutFacts gives a row as the first versions wrote it.
 func withoutFacts(t *testing.T, line []byte) []byte {
 	t.Helper()
