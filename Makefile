@@ -3,13 +3,31 @@ SHELL      := bash
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
 
-CACHE   := $(CURDIR)/.cache
+ifneq ($(shell uname -s),Linux)
+$(error Recto builds and runs only on Linux. On macOS or Windows, run make in a Linux virtual machine, a container or WSL 2)
+endif
+ifeq ($(wildcard cmd/recto/VERSION),)
+$(error The current folder is not a checkout of Recto. Run make in the checkout, or use make -C CHECKOUT)
+endif
+
+# Rules for all makefiles, which the tests in lab/internal/makecheck enforce:
+# - Make splits names at spaces, so all paths are relative. A recipe that needs an absolute path uses "$$PWD/...".
+# - A recipe deletes through $(REMOVE), which refuses paths outside .cache, bin and dist.
+# - A variable that users may set is assigned with ?=. If it holds a path, it is no target, and recipes quote it.
+# - make -n runs each line that contains $(MAKE), so such a line does nothing else.
+REMOVE := packaging/remove.sh
+# quote TEXT: TEXT as one word for the shell. absolute PATH: the same for PATH made absolute.
+quote    = '$(subst ','\'',$(1))'
+absolute = "$$(realpath -ms -- $(call quote,$(1)))"
+override SOURCES = Makefile $(filter %.mk,$(MAKEFILE_LIST))
+
+CACHE   := .cache
 BIN     := bin/recto
 GO      ?= go
 VERSION := $(file <cmd/recto/VERSION)
 COMMIT  := $(shell git describe --always --dirty --abbrev=8 --exclude '*' 2>/dev/null)
 BUNDLE_KEY ?=
-LDFLAGS := -s -w -X main.version=$(VERSION) -X main.commit=$(COMMIT) -X main.built=$(shell git log -1 --format=%cI 2>/dev/null) $(if $(BUNDLE_KEY),-X main.maker=$(shell tail -n 1 $(BUNDLE_KEY).pub))
+LDFLAGS := -s -w -X main.version=$(VERSION) -X main.commit=$(COMMIT) -X main.built=$(shell git log -1 --format=%cI 2>/dev/null) $(if $(BUNDLE_KEY),-X main.maker=$(shell tail -n 1 $(call quote,$(BUNDLE_KEY).pub)))
 GOFLAGS_BUILD := -ldflags '$(LDFLAGS)'
 export CGO_ENABLED := 1
 # The build, the tests and the linters share compiled packages only if all of them use the same flags.
@@ -24,7 +42,7 @@ include embedded/compiled.mk
 
 # list PATTERN: print the targets that match an awk pattern, with their descriptions.
 define list
-awk -F':.*## ' '/^[a-z-]+:.*## / && $(1) { sub(/^(soak|bench)-/, "", $$1); printf "  %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+awk -F':.*## ' '/^[a-z-]+:.*## / && $(1) { sub(/^(soak|bench)-/, "", $$1); printf "  %-16s %s\n", $$1, $$2 }' $(SOURCES)
 endef
 
 .PHONY: help
@@ -56,7 +74,7 @@ eval: build ## Measure accuracy on the labelled data in RECTO_DATA
 OUT ?= $(CACHE)/answers
 .PHONY: answers
 answers: build ## Write all results for RECTO_DATA to OUT, to compare builds
-	@packaging/answers.sh $(BIN) $(OUT)
+	@packaging/answers.sh $(BIN) $(call quote,$(OUT))
 
 RULES ?=
 .PHONY: rules
@@ -71,7 +89,7 @@ train: build ## Train the built-in field models on RECTO_DATA
 licences: ## Collect the licence texts after go.mod has changed
 	@mkdir -p $(CACHE)
 	$(GO) run ./cmd/recto/licences/collect > $(CACHE)/texts.zst
-	mv $(CACHE)/texts.zst cmd/recto/licences/texts.zst
+	cp $(CACHE)/texts.zst cmd/recto/licences/texts.zst
 
 .PHONY: fmt
 fmt: ## Format all Go files
@@ -79,7 +97,7 @@ fmt: ## Format all Go files
 
 .PHONY: clean
 clean: ## Remove build output, but keep downloads
-	rm -rf bin dist
+	$(REMOVE) bin dist
 
 include packaging/demo.mk
 include lab/test.mk
@@ -97,3 +115,18 @@ include node/connect/oidc/keycloak.mk
 include node/export/ubl/rules.mk
 include node/e2e/axe.mk
 include node/export/rendition/testdata/verapdf/verapdf.mk
+
+# The checks below need all makefiles, and stop make before it runs a recipe.
+
+# Installers empty the folders that they are given, so a variable assigned with := or = cannot be set from outside.
+override SETTABLE := BIN VERSION COMMIT LDFLAGS LAST_RELEASE
+override FIXED    := $(filter-out $(SETTABLE),$(shell sed -nE 's/^([A-Za-z0-9_]+) *[:+]?=.*/\1/p' $(SOURCES)))
+$(foreach name,$(FIXED),$(if $(filter command override,$(origin $(name))),\
+	$(error $(name) cannot be set, because the makefiles rely on its value. To keep downloads on another disk, make .cache a symbolic link)))
+
+# The targets in NEED_PLAIN_PATH use tools that fail in a path with spaces or punctuation.
+ifneq ($(filter $(NEED_PLAIN_PATH),$(MAKECMDGOALS)),)
+ifneq ($(shell pwd -P | grep '[^[:alnum:]/._-]'),)
+$(error $(filter $(NEED_PLAIN_PATH),$(MAKECMDGOALS)) cannot run here, because its tools fail in a path with spaces or punctuation. Use a checkout in another folder)
+endif
+endif

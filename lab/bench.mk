@@ -4,27 +4,27 @@ RAPIDOCR_VERSION := 3.10.0
 RAPIDOCR         := $(CACHE)/rapidocr/$(RAPIDOCR_VERSION)
 $(RAPIDOCR)/ready:
 	$(call debian,python3-venv)
-	python3 -m venv $(@D) && $(@D)/bin/pip install -q rapidocr==$(RAPIDOCR_VERSION) onnxruntime==1.32.0
+	python3 -m venv $(@D) && $(@D)/bin/python -m pip install -q rapidocr==$(RAPIDOCR_VERSION) onnxruntime==1.32.0
 	@touch $@
 
 .PHONY: bench-peers bench-pdf bench-review
 bench-peers: test-deps build $(RAPIDOCR)/ready ## Compare speed with other tools, as in docs/benchmarks.md
 	$(call debian,tesseract-ocr tesseract-ocr-eng tesseract-ocr-deu)
-	RECTO_RAPIDOCR=$(RAPIDOCR)/bin/python RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e
+	RECTO_RAPIDOCR="$$PWD/$(RAPIDOCR)/bin/python" RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e
 	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./node/extract/ocr
 
 bench-pdf: build ## Compare only the CPU time for born-digital invoices with pdftotext's, in one command and in a running node
 	$(call debian,poppler-utils)
-	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run 'TestP0' -v ./node/e2e
+	RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run 'TestP0' -v ./node/e2e
 
 .PHONY: bench-release
-bench-release: build $(PREVIOUS_BIN) ## Compare CPU time with the last release or PREVIOUS=path/to/recto, in one command and on a node (needs RECTO_DATA)
+bench-release: build $(LAST_RELEASE_BIN) ## Compare CPU time with the last release or PREVIOUS=path/to/recto, in one command and on a node (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
-	RECTO_PREVIOUS=$(abspath $(PREVIOUS_BIN)) RECTO_BIN=$(CURDIR)/$(BIN) \
+	RECTO_PREVIOUS=$(PREVIOUS_BIN) RECTO_BIN="$$PWD/$(BIN)" \
 		$(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestAgainstRelease -v ./node/e2e
 
 bench-review: test-deps build ## Measure only the time to display the next document in review, over 200 documents (needs an idle machine)
-	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node/e2e
+	RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node/e2e
 
 GROWTH ?= 1000000
 .PHONY: bench-growth
@@ -35,4 +35,4 @@ bench-growth: build ## Compare a three-year-old installation with a new one (GRO
 bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure memory at 20 and 200 pages (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
 	$(call debian,ocrmypdf poppler-utils time)
-	/usr/bin/python3 lab/searchable/compare.py $(CURDIR)/$(BIN) $(RECTO_DATA)
+	/usr/bin/python3 lab/searchable/compare.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA))

@@ -9,7 +9,7 @@ client-generators: npm
 	$(call debian,python3-venv)
 	@dir='$(CLIENT_GENERATORS)/python'; grep -qsFx '$(PYTHON_GENERATOR)' "$$dir/installed" || { \
 		echo "installing $(PYTHON_GENERATOR) in .cache for the tests (once)"; \
-		python3 -m venv --clear "$$dir" && "$$dir/bin/pip" install --quiet --disable-pip-version-check '$(PYTHON_GENERATOR)' && \
+		$(REMOVE) $(CLIENT_GENERATORS)/python && python3 -m venv "$$dir" && "$$dir/bin/python" -m pip install --quiet --disable-pip-version-check '$(PYTHON_GENERATOR)' && \
 		echo '$(PYTHON_GENERATOR)' >"$$dir/installed"; }
 	@dir='$(CLIENT_GENERATORS)/typescript'; grep -qsFx '$(TYPESCRIPT_GENERATOR)' "$$dir/installed" || { \
 		echo "installing $(TYPESCRIPT_GENERATOR) in .cache for the tests (once)"; \

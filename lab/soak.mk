@@ -12,7 +12,7 @@ soak-safeguards: build ## SEEDS=30 random request sequences against approvals, a
 	$(GO) test $(TEST_LDFLAGS) -vet=off -c -o $(CACHE)/e2e.test ./node/e2e
 	@cd node/e2e && for ((done = 0; done < $(SEEDS); done += 5)); do \
 		export RECTO_FIRST_SEED=$$(($(RECTO_FIRST_SEED) + done)) RECTO_SEEDS=$$(($(SEEDS) - done < 5 ? $(SEEDS) - done : 5)); \
-		echo "$$RECTO_SEEDS seeds from $$RECTO_FIRST_SEED"; $(CACHE)/e2e.test -test.timeout 30m -test.run HoldUnderRandomActions || exit 1; \
+		echo "$$RECTO_SEEDS seeds from $$RECTO_FIRST_SEED"; ../../$(CACHE)/e2e.test -test.timeout 30m -test.run HoldUnderRandomActions || exit 1; \
 	done
 
 .PHONY: soak-race
@@ -38,7 +38,7 @@ WORKERS ?= 10m
 .PHONY: soak-workers
 soak-workers: test-deps build ## Test three nodes under load for WORKERS=10m while ten remote workers join, leave and are killed
 	$(GO) build -tags chaos $(GOFLAGS_BUILD) -o $(CACHE)/recto-slow ./cmd/recto
-	RECTO_CHAOS_DELAY=5s RECTO_TEST_WORKERS=$(WORKERS) RECTO_BIN=$(CACHE)/recto-slow $(GO) test -tags chaos $(TEST_LDFLAGS) -count=1 -timeout 60m -run TestWorkers_ -v ./node/e2e
+	RECTO_CHAOS_DELAY=5s RECTO_TEST_WORKERS=$(WORKERS) RECTO_BIN="$$PWD/$(CACHE)/recto-slow" $(GO) test -tags chaos $(TEST_LDFLAGS) -count=1 -timeout 60m -run TestWorkers_ -v ./node/e2e
 
 TRACES ?= 1000
 .PHONY: soak-traces
@@ -61,14 +61,14 @@ TASKS := Review_(Tasks|TwoClicks|TheLineBreaks|NothingTyped|ReloadInMid|SignedOu
 soak-tasks: test-deps build ## Test common reviewer and admin tasks in a browser: every language, light and dark, 1440 and 390 pixels (half an hour)
 	RECTO_KINDS=all $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run TestFirstPaper ./node/e2e
 	$(GO) test -c -o $(CACHE)/ui.test ./ui
-	@cd ui && failed=0; for language in en de fr; do for scheme in light dark; do for width in 1440 390; do \
-		RECTO_WAY="$$language $$scheme $$width" $(CACHE)/ui.test -test.run '$(TASKS)' -test.v > $(CACHE)/tasks.log 2>&1 || failed=1; \
-		echo "$$language $$scheme $$width: $$(grep -c '^--- PASS' $(CACHE)/tasks.log) pass"; grep -A3 -E '^--- FAIL|^panic' $(CACHE)/tasks.log; \
+	@cd ui || exit; failed=0; for language in en de fr; do for scheme in light dark; do for width in 1440 390; do \
+		RECTO_WAY="$$language $$scheme $$width" ../$(CACHE)/ui.test -test.run '$(TASKS)' -test.v > ../$(CACHE)/tasks.log 2>&1 || failed=1; \
+		echo "$$language $$scheme $$width: $$(grep -c '^--- PASS' ../$(CACHE)/tasks.log) pass"; grep -A3 -E '^--- FAIL|^panic' ../$(CACHE)/tasks.log; \
 	done; done; done; exit $$failed
 
 .PHONY: soak-mixed
 soak-mixed: test-deps build ## Upload the documents in PAPERS=FOLDER and review them in a browser; RECTO_SCREENSHOTS=FOLDER saves screenshots
-	RECTO_PAPERS=$(abspath $(PAPERS)) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run MixedPapers -v ./node/e2e
+	RECTO_PAPERS=$(if $(PAPERS),$(call absolute,$(PAPERS))) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run MixedPapers -v ./node/e2e
 
 .PHONY: soak-connections
 soak-connections: test-deps build ## Break connections to real servers in various ways; check that each failure is reported within ten seconds
@@ -77,7 +77,8 @@ soak-connections: test-deps build ## Break connections to real servers in variou
 # Debian's package is unpacked and not installed, because installing it would start a service.
 PROMETHEUS = $(CACHE)/prometheus/usr/bin
 $(PROMETHEUS)/promtool:
-	mkdir -p $(CACHE)/prometheus && cd $(CACHE)/prometheus && rm -f *.deb && \
+	$(REMOVE) $(CACHE)/prometheus
+	mkdir -p $(CACHE)/prometheus && cd $(CACHE)/prometheus && \
 		{ apt-get download -qq prometheus || { apt-get update -qq && apt-get download -qq prometheus; }; } && dpkg -x prometheus_*.deb .
 
 .PHONY: alert-rules soak-health
@@ -85,11 +86,12 @@ alert-rules: $(PROMETHEUS)/promtool
 	$(PROMETHEUS)/promtool test rules packaging/monitoring/alerts_test.yml
 
 soak-health: alert-rules build ## Induce ten failures on three nodes; check that the page, the commands and a Prometheus alert report each within a minute
-	RECTO_PROMETHEUS=$(abspath $(PROMETHEUS))/prometheus $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run TestHealth_TenFailures -v ./node/e2e
+	RECTO_PROMETHEUS="$$PWD/$(PROMETHEUS)/prometheus" $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run TestHealth_TenFailures -v ./node/e2e
 
+NEED_PLAIN_PATH += soak-keycloak
 .PHONY: soak-keycloak
 soak-keycloak: test-deps build $(KEYCLOAK)/ready ## Test single sign-on against a real Keycloak (Java; downloads 180 MB once)
-	RECTO_KEYCLOAK=$(KEYCLOAK) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 15m -run Keycloak -v ./node/e2e
+	RECTO_KEYCLOAK="$$PWD/$(KEYCLOAK)" $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 15m -run Keycloak -v ./node/e2e
 
 DELIVERIES ?= 1000
 .PHONY: soak-deliveries
@@ -109,27 +111,29 @@ CHAOS_OUT   ?= $(CACHE)/chaos
 .PHONY: soak-chaos
 soak-chaos: test-deps build ## Inject seeded faults into clusters of real processes (root; CHAOS_SEEDS=1000; CHAOS_ARGS=-changes adds membership changes)
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
-	$(CACHE)/chaos-run -seeds $(CHAOS_SEEDS) -parallel $(CHAOS_LANES) -out $(CHAOS_OUT) $(CHAOS_ARGS)
+	$(CACHE)/chaos-run -seeds $(CHAOS_SEEDS) -parallel $(CHAOS_LANES) -out $(call quote,$(CHAOS_OUT)) $(CHAOS_ARGS)
 
 .PHONY: soak-chaos-plain
 soak-chaos-plain: ## Run the same seeds against plain JetStream, to check that data loss is detected
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
-	$(CACHE)/chaos-run -system jetstream -seeds $(CHAOS_SEEDS) -parallel $(CHAOS_LANES) -out $(CHAOS_OUT)
+	$(CACHE)/chaos-run -system jetstream -seeds $(CHAOS_SEEDS) -parallel $(CHAOS_LANES) -out $(call quote,$(CHAOS_OUT))
 
 .PHONY: soak-chaos-scenarios
 soak-chaos-scenarios: build ## Test cluster growth, rolling upgrade, failover and load distribution on real processes (root)
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
-	for s in growth rolling failover spread; do $(CACHE)/chaos-run -scenario $$s -out $(CHAOS_OUT) || exit 1; done
+	for s in growth rolling failover spread; do $(CACHE)/chaos-run -scenario $$s -out $(call quote,$(CHAOS_OUT)) || exit 1; done
 
-PREVIOUS_BIN := $(or $(PREVIOUS),$(CACHE)/release/recto-$(LAST_RELEASE))
+# The last release is built unless PREVIOUS names a binary.
+PREVIOUS         ?=
+LAST_RELEASE_BIN := $(if $(PREVIOUS),,$(CACHE)/release/recto-$(LAST_RELEASE))
+PREVIOUS_BIN     := $(call absolute,$(or $(PREVIOUS),$(LAST_RELEASE_BIN)))
 $(CACHE)/release/recto-%:
-	rm -rf $@.src && mkdir -p $@.src && git archive $* | tar -x -C $@.src
-	$(MAKE) -C $@.src build && mv $@.src/$(BIN) $@ && rm -rf $@.src
+	packaging/build-release.sh $* $@
 
 .PHONY: soak-upgrade
-soak-upgrade: build $(PREVIOUS_BIN) ## Upgrade three nodes under load from the last release or PREVIOUS=path/to/recto, and roll one back (root)
+soak-upgrade: build $(LAST_RELEASE_BIN) ## Upgrade three nodes under load from the last release or PREVIOUS=path/to/recto, and roll one back (root)
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
-	$(CACHE)/chaos-run -previous $(PREVIOUS_BIN) -bin $(BIN) -out $(CHAOS_OUT)
+	$(CACHE)/chaos-run -previous $(PREVIOUS_BIN) -bin $(BIN) -out $(call quote,$(CHAOS_OUT))
 
 SAFE_SEEDS ?= 10
 SAFE_FIRST ?= 1
@@ -138,7 +142,7 @@ SAFE_MB ?= 64
 .PHONY: soak-safe
 soak-safe: build ## Grow a cluster under load from one node with SAFE_MB=64 of data, kill that node at SAFE_SEEDS=10 moments, remove it and verify a backup (SAFE_BOXES=3 or 2 nodes; SAFE_FIRST=4 resumes at that seed)
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
-	@mkdir -p $(CHAOS_OUT) && $(CACHE)/chaos-run -scenario safe -bin $(BIN) -members $(SAFE_BOXES) -mb $(SAFE_MB) -first $(SAFE_FIRST) -seeds $(SAFE_SEEDS) -out $(CHAOS_OUT)
+	$(CACHE)/chaos-run -scenario safe -bin $(BIN) -members $(SAFE_BOXES) -mb $(SAFE_MB) -first $(SAFE_FIRST) -seeds $(SAFE_SEEDS) -out $(call quote,$(CHAOS_OUT))
 
 MUTATIONS ?= 5000
 READINGS  ?= $(CACHE)/readings
@@ -146,6 +150,6 @@ READINGS  ?= $(CACHE)/readings
 soak-mutations: compiler ## Make MUTATIONS=5000 harmful edits to forms, then to the real invoices in RECTO_DATA; none may finish wrongly (EDIT=regexp selects edits, SEED=n prints one)
 	RECTO_MUTATIONS=$(MUTATIONS) RECTO_SEED=$(SEED) \
 		$(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 90m -run 'TestMutationsOfForms/./$(EDIT)' -v ./node/reader
-	@test -d "$(RECTO_DATA)/real_invoices" || { echo "The forms passed. For the invoices, RECTO_DATA must name a folder with real_invoices (docs/benchmarks.md)." >&2; exit 1; }
-	RECTO_DATA=$(abspath $(RECTO_DATA)) RECTO_READINGS=$(abspath $(READINGS)) RECTO_MUTATIONS=$(MUTATIONS) RECTO_SEED=$(SEED) \
+	@test -d $(call quote,$(RECTO_DATA)/real_invoices) || { echo "The forms passed. For the invoices, RECTO_DATA must name a folder with real_invoices (docs/benchmarks.md)." >&2; exit 1; }
+	RECTO_DATA=$(call absolute,$(RECTO_DATA)) RECTO_READINGS=$(call absolute,$(READINGS)) RECTO_MUTATIONS=$(MUTATIONS) RECTO_SEED=$(SEED) \
 		$(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 90m -run 'TestMutationsOfRealInvoices/$(EDIT)' -v ./node/reader

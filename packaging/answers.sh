@@ -10,9 +10,8 @@ readings=${READINGS:-.cache/readings}
 mkdir -p "$out" "$readings"
 run() { # name, then as recto eval
 	echo "$1"
-	"$bin" eval --json --readings "$readings" --answers "$out/$1.jsonl" "${@:2}" >"$out/$1.report.json" 2>/dev/null ||
+	"$bin" eval --json --readings "$readings" --answers "$out/$1.jsonl" "${@:2}" >/dev/null 2>&1 ||
 		{ echo "recto eval ${*:2} failed"; exit 1; }
-	rm "$out/$1.report.json"
 }
 run receipts "$data/sroie"
 run receipts-rules --type receipt --model none "$data/sroie"

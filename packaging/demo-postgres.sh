@@ -28,7 +28,7 @@ unpack() {
 	apt-get "${options[@]}" update 2>&1 | grep -v 'Permission denied' || true # hooks that clean the system's cache fail
 	apt-get "${options[@]}" install --yes --download-only --no-install-recommends postgresql
 	for package in "$folder"/cache/archives/*.deb; do dpkg --extract "$package" "$folder/root"; done
-	rm -rf "$folder/lists" "$folder/cache"
+	"$(dirname "$0")/remove.sh" "$folder/lists" "$folder/cache"
 }
 
 if print_server; then exit; fi

@@ -13,9 +13,17 @@ belongs_to() {
 	grep -qsaF -e "$(basename "$2")/" -e /recto-demo- "/proc/$1/cmdline"
 }
 
-pids=()
+# Only a demo's own folder is touched: one in .cache, or one with the marker that lab/demo writes.
+folders=()
 for folder in "$@"; do
-	for file in "$folder"/*pid; do
+	if [ -z "$folder" ]; then continue; fi
+	if [[ -e $folder/.recto-demo || $(realpath -m -- "$folder") == "$(realpath -m .cache)"/* ]]; then folders+=("$folder"); fi
+done
+
+pids=()
+for folder in "${folders[@]}"; do
+	for file in "$folder"/pid "$folder"/*.pid; do
+		[ -f "$file" ] || continue
 		pid=$(<"$file")
 		if belongs_to "$pid" "$folder" && kill "$pid"; then pids+=("$pid"); fi
 		rm "$file"
@@ -30,9 +38,11 @@ for pid in "${pids[@]}"; do
 	done
 done
 
-for folder in "$@"; do
-	for link in "$folder"/*.tmp; do
-		rm -rf "$(readlink "$link")" "$link"
-	done
+for folder in "${folders[@]}"; do
+	link=$folder/postgres.tmp
+	if [ -L "$link" ]; then
+		temporary=$(readlink "$link")
+		if [[ ${temporary##*/} == recto-demo-* ]]; then rm -rf -- "$temporary" "$link"; fi
+	fi
 done
 if ((${#pids[@]})); then echo "Stopped the demo."; fi

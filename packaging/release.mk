@@ -12,16 +12,17 @@ SHIPPED   := bin/recto-$(ARCH)
 MIN_GLIBC   := 2.28
 ZIG_VERSION := 0.15.2
 ZIG         := $(CACHE)/tools/zig-$(ZIG_VERSION)/ziglang/zig
-ZIG_CC      := $(ZIG) cc -target $(MACHINE)-linux-gnu.$(MIN_GLIBC)
+ZIG_CC      := zig cc -target $(MACHINE)-linux-gnu.$(MIN_GLIBC)
 $(ZIG):
 	$(call debian,python3-pip)
-	pip3 install -q --disable-pip-version-check --no-compile --upgrade --target $(dir $(@D)) ziglang==$(ZIG_VERSION)
+	$(REMOVE) $(dir $(@D))
+	pip3 install -q --disable-pip-version-check --no-compile --target $(dir $(@D)) ziglang==$(ZIG_VERSION)
 
 .PHONY: portable
 portable: compiler $(WASM_COMPILED) $(ZIG)
 	$(call debian,binutils zstd)
-	GOARCH=$(ARCH) $(if $(filter $(HOST_ARCH),$(ARCH)),,CC='$(ZIG_CC)') $(GO) build -o $(SHIPPED) \
-		-ldflags '$(LDFLAGS) -linkmode=external -extld "$(ZIG_CC)" -extldflags "-s $(CURDIR)/packaging/package/res_search.c"' ./cmd/recto
+	PATH="$$PWD/$(dir $(ZIG)):$$PATH" GOARCH=$(ARCH) $(if $(filter $(HOST_ARCH),$(ARCH)),,CC='$(ZIG_CC)') $(GO) build -o $(SHIPPED) \
+		-ldflags '$(LDFLAGS) -linkmode=external -extld "$(ZIG_CC)" -extldflags "-s packaging/package/res_search.c"' ./cmd/recto
 	packaging/package/symbols.sh $(MIN_GLIBC) $(SHIPPED) embedded/onnx/lib/*-$(ARCH).so.zst
 
 NFPM_VERSION    := v2.48.0
@@ -34,7 +35,7 @@ STAGED := dist/staged
 .PHONY: staged
 staged: build
 	$(call debian,python3)
-	rm -rf $(STAGED)
+	$(REMOVE) $(STAGED)
 	packaging/package/manual.py $(STAGED)/manual
 	$(BIN) man > $(STAGED)/recto.1 && gzip -9n $(STAGED)/recto.1
 	for shell in bash zsh fish; do $(BIN) completion $$shell > $(STAGED)/recto.$$shell || exit 1; done
@@ -42,7 +43,7 @@ staged: build
 .PHONY: packages
 packages: staged portable ## Build the .deb and .rpm in dist (ARCH=arm64)
 	packaging/package/describe.sh $(STAGED) '$(PACKAGE_VERSION)'
-	for p in deb rpm; do PACKAGE_ARCH=$(ARCH) PACKAGE_PROGRAM=$(SHIPPED) PACKAGE_VERSION='$(PACKAGE_VERSION)' MIN_GLIBC=$(MIN_GLIBC) RPM_KEY='$(RPM_KEY)' \
+	for p in deb rpm; do PACKAGE_ARCH=$(ARCH) PACKAGE_PROGRAM=$(SHIPPED) PACKAGE_VERSION='$(PACKAGE_VERSION)' MIN_GLIBC=$(MIN_GLIBC) RPM_KEY=$(call quote,$(RPM_KEY)) \
 		$(GO) run github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION) package -f $(STAGED)/nfpm.yaml -p $$p -t dist/ || exit 1; done
 
 IMAGE  = dist/recto-image-$(ARCH).tar
@@ -55,12 +56,12 @@ image: portable ## Build the container image in dist (ARCH=arm64)
 # BUNDLE_KEY is the private signing key; the public key is BUNDLE_KEY.pub (recto tools bundle new-key FILE creates both).
 .PHONY: bundle
 bundle: build packages image ## Build the signed offline bundle (BUNDLE_KEY=FILE)
-	@[ -n "$(BUNDLE_KEY)" ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) bundle new-key FILE makes one"; exit 1; }
-	rm -rf $(CACHE)/bundle && mkdir -p $(CACHE)/bundle
+	@[ -n $(call quote,$(BUNDLE_KEY)) ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) bundle new-key FILE makes one"; exit 1; }
+	$(REMOVE) $(CACHE)/bundle && mkdir -p $(CACHE)/bundle
 	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(MACHINE).rpm $(IMAGE) packaging/compose.yml LICENSE $(CACHE)/bundle/
 	cp -r packaging/chart packaging/compose packaging/monitoring $(STAGED)/manual $(CACHE)/bundle/
 	$(BIN) version --sbom > $(CACHE)/bundle/parts.cdx.json
-	$(BIN) bundle create $(CACHE)/bundle '$(BUNDLE)' --key $(BUNDLE_KEY) --version '$(PACKAGE_VERSION)'
+	$(BIN) bundle create $(CACHE)/bundle '$(BUNDLE)' --key $(call quote,$(BUNDLE_KEY)) --version '$(PACKAGE_VERSION)'
 
 # The fresh Debian runs systemd in a container of its own. OLDER is a package to upgrade from, and
 # DEBIAN the folder that keeps the fresh system between runs.
@@ -69,14 +70,16 @@ DEBIAN ?= $(CACHE)/debian
 .PHONY: soak-bare
 soak-bare: ## Install dist/recto-*.bundle in a fresh offline Debian, process documents, recover a cluster, upgrade from OLDER=FILE under load, roll back and purge (root)
 	$(call debian,debootstrap systemd-container)
-	packaging/package/bare.sh "$$(ls -t dist/*-$(HOST_ARCH).bundle | head -n 1)" $(BUNDLE_KEY).pub $(OLDER) $(DEBIAN)
+	packaging/package/bare.sh "$$(ls -t dist/*-$(HOST_ARCH).bundle | head -n 1)" $(call quote,$(BUNDLE_KEY).pub) $(call quote,$(OLDER)) $(call quote,$(DEBIAN))
 
 # conda_install PACKAGE... : install programs that Debian lacks from conda-forge, into the folder of the target.
 define conda_install
 	@command -v micromamba >/dev/null || { echo "This test needs micromamba to install $(1). Install it: https://mamba.readthedocs.io"; exit 1; }
-	rm -rf $(@D) && micromamba create -q -y -p $(@D) --override-channels -c conda-forge $(1)
+	$(REMOVE) $(@D) && micromamba create -q -y -p "$$PWD/$(@D)" --override-channels -c conda-forge $(1)
 	@touch $@
 endef
+
+NEED_PLAIN_PATH += soak-packages soak-container soak-kubernetes
 
 OLD_LIBRARIES := $(CACHE)/tools/glibc-$(MIN_GLIBC)
 $(OLD_LIBRARIES)/ready:
@@ -86,7 +89,7 @@ $(OLD_LIBRARIES)/ready:
 soak-packages: $(OLD_LIBRARIES)/ready packages ## Run the binary on glibc 2.28; install both packages under systemd (root, micromamba; OLDER_PACKAGES="RPM DEB")
 	$(call debian,debootstrap systemd-container rpm rpmlint cpio)
 	packaging/package/check.sh dist/recto-'$(PACKAGE_VERSION)'-1.$(MACHINE).rpm dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb \
-		$(OLD_LIBRARIES) $(DEBIAN)-rpm $(OLDER_PACKAGES)
+		$(OLD_LIBRARIES) $(call quote,$(DEBIAN)-rpm) $(OLDER_PACKAGES)
 
 COMPOSE_VERSION := 5.5.1
 COMPOSE_TOOLS   := $(CACHE)/tools/compose-$(COMPOSE_VERSION)
@@ -96,16 +99,16 @@ $(COMPOSE_TOOLS)/ready:
 .PHONY: soak-container
 soak-container: $(COMPOSE_TOOLS)/ready minio image ## Run and recreate the image and the Compose file with Podman (root, micromamba; PREVIOUS=BINARY)
 	$(call debian,podman runc netavark aardvark-dns iptables iproute2 curl $(if $(wildcard /usr/lib/postgresql/*/bin/postgres),,postgresql))
-	packaging/containertest/main.sh $(IMAGE) $(COMPOSE_TOOLS)/bin/docker-compose $(CACHE)/bin/minio $(PREVIOUS)
+	packaging/containertest/main.sh $(IMAGE) $(COMPOSE_TOOLS)/bin/docker-compose $(CACHE)/bin/minio $(call quote,$(PREVIOUS))
 
 HELM_VERSION    := v3.22.1
 HELM            := $(CACHE)/tools/$(HELM_VERSION)/helm
 SCHEMAS         := $(CACHE)/schemas/bin
 $(HELM):
-	GOBIN=$(@D) nice -n 10 $(GO) install helm.sh/helm/v3/cmd/helm@$(HELM_VERSION)
+	GOBIN="$$PWD/$(@D)" nice -n 10 $(GO) install helm.sh/helm/v3/cmd/helm@$(HELM_VERSION)
 $(SCHEMAS):
 	$(call debian,python3-venv)
-	python3 -m venv $(@D) && $@/pip install -q kubernetes-validate==1.37.0
+	python3 -m venv $(@D) && $@/python -m pip install -q kubernetes-validate==1.37.0
 
 .PHONY: charts
 charts: $(HELM) $(SCHEMAS) ## Check the Helm chart and the Compose file against their schemas
@@ -120,6 +123,6 @@ $(KUBERNETES_TOOLS)/ready:
 .PHONY: soak-kubernetes
 soak-kubernetes: $(KUBERNETES_TOOLS)/ready image ## Test the chart against a real Kubernetes control plane (root, micromamba; KUBERNETES_CASES="install volumes" selects cases; PREVIOUS=FILE is a binary to upgrade from)
 	$(call debian,python3 iproute2 openssl)
-	rm -rf $(CACHE)/kubernetes
-	PATH="$(KUBERNETES_TOOLS)/bin:$$PATH" unshare --net --mount --pid --mount-proc --kill-child \
-		python3 -B packaging/kubetest/main.py --image $(IMAGE) --logs $(CACHE)/kubernetes $(if $(PREVIOUS),--previous $(PREVIOUS)) $(KUBERNETES_CASES)
+	$(REMOVE) $(CACHE)/kubernetes
+	PATH="$$PWD/$(KUBERNETES_TOOLS)/bin:$$PATH" unshare --net --mount --pid --mount-proc --kill-child \
+		python3 -B packaging/kubetest/main.py --image $(IMAGE) --logs $(CACHE)/kubernetes $(if $(PREVIOUS),--previous $(call quote,$(PREVIOUS))) $(KUBERNETES_CASES)

@@ -69,6 +69,9 @@ func (d *demo) run(ctx context.Context) error {
 
 // prepareFolder creates an empty folder for the demo. It deletes only a folder that an earlier demo has created.
 func (d *demo) prepareFolder() error {
+	if d.dir == "" {
+		return errors.New("no folder is named: set DEMO_CLUSTER, or leave it out")
+	}
 	marker := filepath.Join(d.dir, ".recto-demo")
 	if _, err := os.Stat(marker); err == nil {
 		if err := os.RemoveAll(d.dir); err != nil {

@@ -18,6 +18,9 @@ import (
 	"time"
 )
 
+// folderPrefix marks the folders that this program creates, and may therefore delete, in the folder that the user names.
+const folderPrefix = "recto-growth-"
+
 type options struct {
 	bin, dir  string
 	few, many int
@@ -46,7 +49,7 @@ func main() {
 // run generates the small and the large data directory, measures a node on each and prints the comparison.
 func run(ctx context.Context, o options) error {
 	both := []int{o.few, o.many}
-	dir := func(documents int) string { return filepath.Join(o.dir, fmt.Sprint(documents)) }
+	dir := func(documents int) string { return filepath.Join(o.dir, fmt.Sprint(folderPrefix, documents)) }
 	for _, n := range both {
 		if !o.keep {
 			defer os.RemoveAll(dir(n))

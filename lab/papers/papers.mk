@@ -9,21 +9,21 @@ FONTS   := liberation crosextra-carlito crosextra-caladea lato open-sans roboto-
 	sil-gentiumplus urw-base35
 
 .PHONY: papers print-deps
-papers: $(addprefix $(PRINTED)/,$(HALVES) aged traps $(if $(wildcard $(CASES)/cases.jsonl),cases)) ## Generate labelled documents in .cache/papers
+papers: $(addprefix $(PRINTED)/,$(HALVES) aged traps $(shell test -f $(call quote,$(CASES)/cases.jsonl) && echo cases)) ## Generate labelled documents in .cache/papers
 
 print-deps:
 	$(call debian,chromium poppler-utils python3-jinja2 python3-numpy python3-pil python3-segno $(addprefix fonts-,$(FONTS)))
 
 # A set gets its final name only when it is complete.
 define print
-	rm -rf $@.part && mkdir -p $@.part && $(PRINT)/$(1) && mv $@.part $@
+	$(REMOVE) $@.part && mkdir -p $@.part && $(PRINT)/$(1) && mv $@.part $@
 endef
 
 $(addprefix $(PRINTED)/,$(HALVES)): | print-deps
-	$(call print,others.py $@.part --half $(@F) --count 100 $(if $(filter b d f,$(@F)),&& rm $@.part/site.json $@.part/suppliers.csv))
+	$(call print,others.py $@.part --half $(@F) --count 100 $(if $(filter b d f,$(@F)),&& $(REMOVE) $@.part/site.json $@.part/suppliers.csv))
 $(PRINTED)/aged: | print-deps
-	$(call print,make.py $@.part 1 66 && rm -r $@.part/aside)
+	$(call print,make.py $@.part 1 66 && $(REMOVE) $@.part/aside)
 $(PRINTED)/traps: | print-deps
 	$(call print,traps.py $@.part 1)
 $(PRINTED)/cases:
-	$(call print,cases.py $(CASES) $@.part)
+	$(call print,cases.py $(call quote,$(CASES)) $@.part)

@@ -1,7 +1,7 @@
 # axe-core (MPL-2.0), only for the accessibility test, which loads it into the browser. It is never linked or shipped.
 AXE_VERSION := 4.14.1
 AXE_SHA256  := e6b0ce02b84d892e2e33e403485e7f3d6c29e2be6df65daf44d89ba564139745
-AXE_DIR     := $(CURDIR)/.cache/axe/$(AXE_VERSION)
+AXE_DIR     := $(CACHE)/axe/$(AXE_VERSION)
 
 .PHONY: axe
 axe: $(AXE_DIR)/axe.min.js

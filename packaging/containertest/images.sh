@@ -3,7 +3,7 @@
 # They have only the behaviour of the published images that compose.yml relies on.
 # usage: images.sh MINIO FOLDER
 set -euo pipefail
-minio=$(realpath "$1") work=$2
+minio=$(realpath "$1") work=$(mktemp -d -p "${2:?}")
 
 # add_programs copies programs to /usr/bin of the image in $root, with the libraries that they need.
 add_programs() {

@@ -16,6 +16,7 @@ mount -t tmpfs tmpfs /run
 mount -t tmpfs tmpfs /dev/shm # Podman's locks
 
 export CONTAINERS_CONF=$work/containers.conf CONTAINERS_STORAGE_CONF=$work/storage.conf DOCKER_HOST=unix://$work/podman.sock
+unset CONTAINER_HOST CONTAINER_CONNECTION # they would select the containers of another Podman
 export DISABLE_HC_SYSTEMD=true # see is_healthy
 # Podman's default limits are higher than a process without CAP_SYS_RESOURCE may set.
 cat >"$CONTAINERS_CONF" <<END

@@ -3,15 +3,16 @@
 # a cluster, upgrades from an older package during uploads, rolls back, removes and purges.
 # usage: bare.sh BUNDLE MAKER.pub OLDER.deb FOLDER   (root; FOLDER keeps the fresh Debian for the next time)
 set -euo pipefail
-bundle=$(realpath "$1") key=$(realpath "$2") older=$(realpath "$3") base=$4
+bundle=$(realpath "$1") key=$(realpath "$2") older=$(realpath "$3") base=${4:?the folder is empty: set DEBIAN=FOLDER}
 if [ ! -e "$base/ready" ]; then
-	rm -rf --one-file-system "$base"
+	[ ! -e "$base" ] || packaging/remove.sh "$base"
 	debootstrap --variant=minbase --include=systemd-sysv bookworm "$base" "$(apt-get indextargets --format '$(REPO_URI)' | head -n 1)" >/dev/null
 	umount -q "$base/proc" "$base/sys" || true # some machines keep them mounted
 	touch "$base/ready"
 fi
 root=$(mktemp -d)
 trap 'rm -rf --one-file-system "$root"' EXIT
+mkdir -p .cache
 cp -a "$base/." "$root"
 cp "$bundle" "$root/root/recto-new.bundle"
 cp "$key" "$root/root/maker.key.pub"
@@ -147,6 +148,6 @@ ExecStart=/bin/sh -c '/root/try >/root/said 2>&1; systemctl poweroff --no-block'
 IN
 mkdir -p "$root/etc/systemd/system/graphical.target.wants"
 ln -s ../try.service "$root/etc/systemd/system/graphical.target.wants/try.service"
-systemd-nspawn --quiet --boot --private-network --register=no --keep-unit --directory="$root" >"$base/../boot.log" 2>&1 || true
+systemd-nspawn --quiet --boot --private-network --register=no --keep-unit --directory="$root" >.cache/bare-boot.log 2>&1 || true
 cat "$root/root/said"
 grep -q 'ALL WELL' "$root/root/said"

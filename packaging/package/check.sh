@@ -3,7 +3,7 @@
 # and removes both packages under systemd in a fresh Debian. The OLDER packages are those of an earlier release.
 # usage: check.sh RPM DEB OLD_LIBRARIES FOLDER [OLDER_RPM OLDER_DEB]   (root; FOLDER keeps the fresh Debian for the next time)
 set -euo pipefail
-rpm=$(realpath "$1") deb=$(realpath "$2") libraries=$3 base=$4
+rpm=$(realpath "$1") deb=$(realpath "$2") libraries=$3 base=${4:?}
 root=$(mktemp -d)
 trap 'rm -rf --one-file-system "$root"' EXIT
 
@@ -20,7 +20,7 @@ in_old_root /usr/bin/recto extract invoice-scanned.pdf | grep -F 110.26
 rm -rf "$root/old"
 
 if [ ! -e "$base/ready" ]; then
-	rm -rf --one-file-system "$base"
+	[ ! -e "$base" ] || packaging/remove.sh "$base"
 	mirror=$(apt-get indextargets --format "\$(REPO_URI)" | sed -n 1p)
 	debootstrap --variant=minbase --include=systemd-sysv,rpm bookworm "$base" "$mirror" >/dev/null
 	umount -q "$base/proc" "$base/sys" || true # some machines keep them mounted
@@ -30,6 +30,7 @@ cp -a "$base/." "$root"
 cp "$rpm" "$root/root/new.rpm" && cp "$deb" "$root/root/new.deb"
 if [ $# = 6 ]; then cp "$5" "$root/root/older.rpm" && cp "$6" "$root/root/older.deb"; fi
 cp packaging/package/lifecycle.sh "$root/root/"
+touch "$root/.recto-disposable"
 cat >"$root/etc/systemd/system/lifecycle.service" <<'END'
 [Unit]
 Requires=multi-user.target
@@ -38,6 +39,6 @@ After=multi-user.target
 Type=oneshot
 ExecStart=/bin/sh -c '/root/lifecycle.sh >/root/log 2>&1; systemctl poweroff --no-block'
 END
-systemd-nspawn --quiet --boot --private-network --register=no --keep-unit --directory="$root" systemd.unit=lifecycle.service >"$base.log" 2>&1 || true
+systemd-nspawn --quiet --boot --private-network --register=no --keep-unit --directory="$root" systemd.unit=lifecycle.service >.cache/packages-boot.log 2>&1 || true
 cat "$root/root/log"
 grep -qx 'all cases pass' "$root/root/log"

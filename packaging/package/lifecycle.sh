@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The part of check.sh that runs inside the fresh Debian, beside new.rpm, new.deb and optionally older.rpm and older.deb.
 set -Eeuo pipefail
+[ -e /.recto-disposable ] || { echo "This script deletes /var/lib/recto, so it runs only in a disposable system. Run: make soak NAME=packages" >&2 && exit 1; }
 trap 'echo "FAILED in line $LINENO: $BASH_COMMAND"; journalctl -u recto --no-pager | tail -n 30' ERR
 cd /root
 export HOME=/root

@@ -7,7 +7,11 @@ set -e
 here=$(cd "$(dirname "$0")" && pwd)
 work=${1:-$(mktemp -d)}
 zxing=3.1.1 zig=0.17.1
-mkdir -p "$work/units" "$work/passing" "$work/catching" && cd "$work"
+mkdir -p "$work"
+cd "$work"
+work=$PWD
+[ -e .recto-zxing ] || [ -z "$(ls -A)" ] || { echo "$work holds files that are not from this script: choose another folder" >&2; exit 1; }
+mkdir -p .recto-zxing units passing catching
 [ -d "zxing_cpp-$zxing" ] || { pip download -q --no-deps --no-binary :all: "zxing-cpp==$zxing" && tar xzf "zxing_cpp-$zxing.tar.gz"; }
 [ -d zig ] || pip install -q --target zig "ziglang==$zig"
 core=$work/zxing_cpp-$zxing/core/src lib=$work/zig/ziglang/lib zig=$work/zig/ziglang/zig

@@ -1,12 +1,12 @@
 # Azurite, only for tests: Microsoft's emulator of Azure Blob Storage. It runs as a
 # separate process and is never linked or shipped.
 AZURITE_VERSION := 3.35.0
-AZURITE_DIR     := $(CURDIR)/.cache/azurite/$(AZURITE_VERSION)
+AZURITE_DIR     := $(CACHE)/azurite/$(AZURITE_VERSION)
 AZURITE_BIN     := $(AZURITE_DIR)/node_modules/.bin/azurite-blob
 
 .PHONY: azurite
 azurite: $(AZURITE_BIN)
-	@mkdir -p .cache/bin && ln -sfn $(AZURITE_BIN) .cache/bin/azurite
+	@mkdir -p $(CACHE)/bin && ln -sfn ../$(AZURITE_BIN:$(CACHE)/%=%) $(CACHE)/bin/azurite
 
 $(AZURITE_BIN): | npm
 	@echo "installing Azurite $(AZURITE_VERSION) for the tests (once; a minute)"

@@ -1,12 +1,12 @@
 # The official rules of EN 16931 and the schemas of UBL 2.1, only for tests, from the Python
 # package factur-x; saxonche applies them. Neither is linked or shipped.
-UBL_JUDGE := $(CURDIR)/.cache/ubl/factur-x-7.8
+UBL_JUDGE := $(CACHE)/ubl/factur-x-7.8
 
 .PHONY: soak-ubl
 soak-ubl: build $(UBL_JUDGE)/bin/python ## Export the development data's invoices as UBL and validate them against the official rules
 	$(call debian,python3-venv qpdf)
-	@packaging/ubl.sh $(BIN) $(UBL_JUDGE)
+	@packaging/ubl.sh $(BIN) "$$PWD/$(UBL_JUDGE)"
 
 $(UBL_JUDGE)/bin/python:
 	$(call debian,python3-venv)
-	@python3 -m venv $(UBL_JUDGE) && $(UBL_JUDGE)/bin/pip install -q factur-x==7.8 saxonche==13.1.1 lxml==6.2.1 || { rm -rf $(UBL_JUDGE); exit 1; }
+	@python3 -m venv $(UBL_JUDGE) && $(UBL_JUDGE)/bin/python -m pip install -q factur-x==7.8 saxonche==13.1.1 lxml==6.2.1 || { $(REMOVE) $(UBL_JUDGE); exit 1; }

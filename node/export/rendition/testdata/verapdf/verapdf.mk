@@ -8,6 +8,6 @@ verapdf: $(CACHE)/verapdf/pom.xml
 $(CACHE)/verapdf/pom.xml: $(VERAPDF_POM)
 	$(if $(and $(shell command -v javac),$(shell command -v mvn)),@:,$(call debian,default-jdk-headless maven))
 	@echo "installing veraPDF in .cache for the tests"
-	@rm -rf $(@D)
-	@mvn --quiet --batch-mode --strict-checksums --file $< dependency:copy-dependencies -DoutputDirectory=$(abspath $(@D))
+	@$(REMOVE) $(@D)
+	@mvn --quiet --batch-mode --strict-checksums --file $< dependency:copy-dependencies -DoutputDirectory="$$PWD/$(@D)"
 	@cp $< $@
