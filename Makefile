@@ -121,8 +121,10 @@ include node/export/rendition/testdata/verapdf/verapdf.mk
 # Installers empty the folders that they are given, so a variable assigned with := or = cannot be set from outside.
 override SETTABLE := BIN VERSION COMMIT LDFLAGS LAST_RELEASE
 override FIXED    := $(filter-out $(SETTABLE),$(shell sed -nE 's/^([A-Za-z0-9_]+) *[:+]?=.*/\1/p' $(SOURCES)))
-$(foreach name,$(FIXED),$(if $(filter command override,$(origin $(name))),\
-	$(error $(name) cannot be set, because the makefiles rely on its value. To keep downloads on another disk, make .cache a symbolic link)))
+override REFUSED  := $(sort $(foreach name,$(FIXED),$(if $(findstring command line,$(origin $(name)))$(findstring environment override,$(origin $(name))),$(name))))
+ifneq ($(REFUSED),)
+$(error $(REFUSED) cannot be set, because the makefiles rely on the value. To keep downloads on another disk, make .cache a symbolic link)
+endif
 
 # The targets in NEED_PLAIN_PATH use tools that fail in a path with spaces or punctuation.
 ifneq ($(filter $(NEED_PLAIN_PATH),$(MAKECMDGOALS)),)

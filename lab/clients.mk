@@ -13,5 +13,5 @@ client-generators: npm
 		echo '$(PYTHON_GENERATOR)' >"$$dir/installed"; }
 	@dir='$(CLIENT_GENERATORS)/typescript'; grep -qsFx '$(TYPESCRIPT_GENERATOR)' "$$dir/installed" || { \
 		echo "installing $(TYPESCRIPT_GENERATOR) in .cache for the tests (once)"; \
-		npm install --prefix "$$dir" --no-audit --no-fund --loglevel=error --save-exact $(TYPESCRIPT_GENERATOR) && \
+		npm install --prefix $(CLIENT_GENERATORS)/typescript --no-audit --no-fund --loglevel=error --save-exact $(TYPESCRIPT_GENERATOR) && \
 		echo '$(TYPESCRIPT_GENERATOR)' >"$$dir/installed"; }
