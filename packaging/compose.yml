@@ -28,7 +28,7 @@ services:
 
   minio:
     profiles: [minio]
-    image: quay.io/minio/minio:RELEASE.2025-09-07T16-13-09Z # MinIO no longer updates this image: publish none of its ports
+    image: docker.io/pgsty/silo:RELEASE.2026-10-26T00-00-00Z # a maintained fork of MinIO, whose own images were withdrawn
     command: [server, /data]
     environment: {MINIO_ROOT_USER: recto, MINIO_ROOT_PASSWORD: "${RECTO_SECRET:-}"}
     healthcheck: {test: [CMD, mc, ready, local], interval: 5s, timeout: 5s, start_period: 2m}
