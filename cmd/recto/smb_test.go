@@ -65,10 +65,7 @@ func TestShare_ScansBecomeDocuments(t *testing.T) {
 		c.Folder = []config.Folder{{Path: folder, Quiet: 200 * time.Millisecond, Delete: true}}
 	})
 	m := s.Add()
-	scan, err := filepath.Abs("../../packaging/samples/e-invoice.pdf")
-	if err != nil {
-		t.Fatal(err)
-	}
+	const scan = "../../packaging/samples/e-invoice.pdf" // relative, because smbclient splits its commands at spaces
 	client := func(who string, more ...string) (string, error) {
 		args := append([]string{"//127.0.0.1/scans", "-p", port, "-U", who, "-c", "put " + scan + " scan.tmp; rename scan.tmp scan.pdf"}, more...)
 		out, err := exec.CommandContext(t.Context(), "smbclient", args...).CombinedOutput()

@@ -1,9 +1,9 @@
 // Package testenv decides whether a test runs, skips or fails when it needs more than Go: an outside program,
-// root, labelled data or a long time.
+// root, a permission, labelled data or a long time.
 //
 // The environment variable RECTO_SUITE selects the policy:
 //
-//	value   set by         server, browser, root    tool              slow test
+//	value   set by         server, browser, root    tool, permission  slow test
 //	core    make test      skips, even if present   skips if missing  skips
 //	(none)  go test        skips if missing         skips if missing  skips, unless -run selects it
 //	all     make test-all  fails if missing         fails if missing  runs
@@ -79,6 +79,19 @@ func Root(t testing.TB) {
 		err = errors.New("this is an ordinary user")
 	}
 	Require(t, "root", err)
+}
+
+// Permission declares that the test needs something that the system may deny, such as "a mount". The error is the
+// result of trying. Unlike with Require, the test also runs in make test if the system permits it.
+func Permission(t testing.TB, what string, err error) {
+	t.Helper()
+	switch {
+	case err == nil:
+	case os.Getenv(SuiteVariable) == All:
+		t.Fatalf("the system denies %s: %v", what, err)
+	default:
+		t.Skipf("the system denies %s: %v", what, err)
+	}
 }
 
 // Slow declares that the test takes too long for make test and for a plain go test.

@@ -2,6 +2,7 @@ package testenv
 
 import (
 	"errors"
+	"os"
 	"testing"
 )
 
@@ -20,14 +21,16 @@ func TestPolicyOfEachSuite(t *testing.T) {
 		func(t testing.TB) { Require(t, "a missing server", errors.New("not found")) },
 		func(t testing.TB) { Tool(t, "go") },
 		func(t testing.TB) { Tool(t, "no-such-tool") },
+		func(t testing.TB) { Permission(t, "a permitted mount", nil) },
+		func(t testing.TB) { Permission(t, "a mount", os.ErrPermission) },
 	}
-	for suite, want := range map[string][4]string{
-		Core: {"skip", "skip", "run", "skip"},
-		"":   {"run", "skip", "run", "skip"},
-		All:  {"run", "fail", "run", "fail"},
+	for suite, want := range map[string][6]string{
+		Core: {"skip", "skip", "run", "skip", "run", "skip"},
+		"":   {"run", "skip", "run", "skip", "run", "skip"},
+		All:  {"run", "fail", "run", "fail", "run", "fail"},
 	} {
 		t.Setenv(SuiteVariable, suite)
-		var got [4]string
+		var got [6]string
 		for i, need := range needs {
 			r := &recorder{t, "run"}
 			need(r)

@@ -57,7 +57,19 @@ func needsMachines(t *testing.T) {
 	}
 	defer n.Close()
 	if !n.Links() {
-		testenv.Require(t, "network namespaces", wire.ErrNoLinks)
+		testenv.Permission(t, "a TUN device", wire.ErrNoLinks)
+	}
+	_, err = n.Host()
+	testenv.Permission(t, "a network namespace", err)
+	disk, err := volume.New(t.TempDir(), "disk", volume.Image, 8<<20)
+	if errors.Is(err, volume.ErrUnavailable) {
+		testenv.Permission(t, "a mount", err)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := disk.Close(); err != nil {
+		t.Fatal(err)
 	}
 }
 

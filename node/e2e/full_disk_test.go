@@ -24,7 +24,7 @@ func TestFullDisk_CostsNoDocument(t *testing.T) {
 		t.Fatal(err)
 	}
 	testenv.Root(t)
-	testenv.Require(t, "the right to mount", syscall.Mount("recto-test", p.data, "tmpfs", 0, "size=300m,mode=700"))
+	testenv.Permission(t, "a mount", syscall.Mount("recto-test", p.data, "tmpfs", 0, "size=300m,mode=700"))
 	t.Cleanup(func() {
 		p.kill()
 		if err := syscall.Unmount(p.data, 0); err != nil {

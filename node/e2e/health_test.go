@@ -172,8 +172,10 @@ func (h *healthCluster) startPrometheus() {
 	raw, err := os.ReadFile(filepath.Join(h.a.data, "local.json"))
 	h.must(err)
 	h.decode(raw, &local)
-	rules, err := filepath.Abs("../../packaging/monitoring/alerts.yml")
+	alerts, err := os.ReadFile("../../packaging/monitoring/alerts.yml")
 	h.must(err)
+	rules := filepath.Join(h.dir, "alerts.yml") // Prometheus would read the checkout's path as a pattern
+	h.must(os.WriteFile(rules, alerts, 0o600))
 	config, addr := filepath.Join(h.dir, "prometheus.yml"), porttest.Addr(h.t)
 	h.must(os.WriteFile(config, fmt.Appendf(nil, `{rule_files: [%q], scrape_configs: [{job_name: recto, scrape_interval: 10s,
   authorization: {credentials: %q}, static_configs: [{targets: [%q, %q]}]}]}`, rules, local.Key, h.a.addr, h.b.addr), 0o600))

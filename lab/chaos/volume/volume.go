@@ -37,7 +37,7 @@ const (
 )
 
 // ErrUnavailable says that this kind needs rights that are missing.
-var ErrUnavailable = errors.New("volume: mounting needs root")
+var ErrUnavailable = errors.New("volume: mounting needs root and the permission to mount")
 
 const prefix = "recto-chaos-"
 
@@ -82,7 +82,10 @@ func New(base, name string, kind Kind, size int64) (*Volume, error) {
 			return nil, err
 		}
 	}
-	return v, v.mount()
+	if err := v.mount(); err != nil {
+		return v, fmt.Errorf("%w: %w", ErrUnavailable, err)
+	}
+	return v, nil
 }
 
 // Kind says what the volume is made of.

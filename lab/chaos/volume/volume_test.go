@@ -32,8 +32,8 @@ func newVolume(t *testing.T, kind volume.Kind, size int64) *volume.Volume {
 		}
 	})
 	v, err := volume.New(base, "disk", kind, size)
-	if errors.Is(err, volume.ErrUnavailable) || errors.Is(err, unix.EPERM) {
-		testenv.Require(t, "the right to mount", err)
+	if errors.Is(err, volume.ErrUnavailable) {
+		testenv.Permission(t, "a mount", err)
 	}
 	if err != nil {
 		t.Fatal(err)

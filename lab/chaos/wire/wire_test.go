@@ -39,13 +39,12 @@ func newPair(t *testing.T) *pair {
 	}
 	t.Cleanup(n.Close)
 	if !n.Links() {
-		testenv.Require(t, "network namespaces", ErrNoLinks)
+		testenv.Permission(t, "a TUN device", ErrNoLinks)
 	}
 	p := &pair{net: n}
 	for _, h := range []**Host{&p.a, &p.b} {
-		if *h, err = n.Host(); err != nil {
-			t.Fatal(err)
-		}
+		*h, err = n.Host()
+		testenv.Permission(t, "a network namespace", err)
 	}
 	var l net.Listener
 	p.b.do(func() { l, err = net.Listen("tcp", netip.AddrPortFrom(p.b.Addr(), 7).String()) })

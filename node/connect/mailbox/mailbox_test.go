@@ -42,6 +42,7 @@ type server struct {
 const configuration = `base_dir = %[1]s/run
 log_path = %[1]s/log
 protocols = imap
+listen = 127.0.0.1
 ssl = required
 ssl_cert = <%[1]s/cert.pem
 ssl_key = <%[1]s/key.pem

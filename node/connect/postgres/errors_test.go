@@ -45,7 +45,7 @@ func TestSet_RefusesAPoolerWithoutTransactions(t *testing.T) {
 func TestSink_WaitsForRoom(t *testing.T) {
 	name, small := "small", t.TempDir()
 	testenv.Root(t)
-	testenv.Require(t, "the right to mount", syscall.Mount("recto-test", small, "tmpfs", 0, "size=24m,mode=777"))
+	testenv.Permission(t, "a mount", syscall.Mount("recto-test", small, "tmpfs", 0, "size=24m,mode=777"))
 	t.Cleanup(func() {
 		db(t).Exec(t, "postgres", "DROP DATABASE IF EXISTS small WITH (FORCE)")
 		db(t).Exec(t, "postgres", "DROP TABLESPACE IF EXISTS small")

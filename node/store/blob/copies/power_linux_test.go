@@ -10,8 +10,6 @@ import (
 	"sync"
 	"testing"
 
-	"golang.org/x/sys/unix"
-
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/lab/chaos/volume"
 	"github.com/recto-edge/recto/node/doc"
@@ -34,8 +32,8 @@ func TestNothingKeptIsLostWithThePower(t *testing.T) {
 		}
 	})
 	disk, err := volume.New(base, "disk", volume.Image, 96<<20)
-	if errors.Is(err, volume.ErrUnavailable) || errors.Is(err, unix.EPERM) {
-		testenv.Require(t, "the right to mount", err)
+	if errors.Is(err, volume.ErrUnavailable) {
+		testenv.Permission(t, "a mount", err)
 	}
 	if err != nil {
 		t.Fatal(err)
