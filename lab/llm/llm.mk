@@ -9,7 +9,7 @@ LLM_DATA     ?= $(RECTO_DATA)/real_invoices
 .PHONY: llama-server bench-llm
 # Sets up llama-server with libraries for this processor, and prints its path.
 llama-server:
-	$(if $(LLAMA_SERVER),,@lab/llm/install-server.sh $(call quote,$(LLAMA)) $(LLAMA_BUILD))
+	$(if $(LLAMA_SERVER),test -x $(LLAMA_BIN),@lab/llm/install-server.sh $(call quote,$(LLAMA)) $(LLAMA_BUILD))
 	@echo $(LLAMA_BIN)
 
 bench-llm: llama-server build ## Install and test the real local model (downloads 5 GB once), and compare review effort with and without it (40 minutes)
