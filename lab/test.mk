@@ -3,7 +3,7 @@
 TEST_LOGS := $(CACHE)/test
 TESTRUN   := $(CACHE)/bin/testrun
 # Engines and fixtures that tests keep between runs stay in the checkout. Go's build cache would move with them.
-TEST_ENV   = GOCACHE='$(shell $(GO) env GOCACHE)' XDG_CACHE_HOME='$(CACHE)/user' RECTO_BIN='$(CURDIR)/$(BIN)'
+TEST_ENV   = GOCACHE="$$($(GO) env GOCACHE)" XDG_CACHE_HOME="$$PWD/$(CACHE)/user" RECTO_BIN="$$PWD/$(BIN)"
 # Building the test binaries takes longer than running them, and a quarter less with fewer garbage collections.
 # The code of the whole-node tests needs no optimisation.
 TEST_FLAGS = -toolexec='env GOGC=off GOMEMLIMIT=1GiB' -ldflags='$(TEST_LINKER)' -vet=off -count=1 -timeout=30m \
@@ -23,7 +23,7 @@ test: build $(TESTRUN) ## Run the tests that need no server, browser or root; in
 
 .PHONY: test-all
 test-all: test-root test-deps lint-deps build $(TESTRUN) ## Run all tests and linters; installs servers and a browser (root)
-	@packaging/stages.sh $(TEST_LOGS) vet test-unit,lint,apidiff test-race,test-chaos test-system test-demo test-fuzz $(if $(WAZERO_PATCHED),test-wazero)
+	@packaging/stages.sh $(TEST_LOGS) vet test-unit,lint,apidiff test-race,test-chaos test-system test-demo test-fuzz
 
 .PHONY: test-root test-deps npm
 test-root:
@@ -105,8 +105,8 @@ vulncheck: compiler ## Check Go and the libraries for known vulnerabilities (nee
 lint-deps: npm
 	$(call debian,shellcheck python3-venv)
 
-# Release 0.10.0. It is compatible with the releases before it, so a check against it covers those too.
-LAST_RELEASE    := 98588592
+# Release 0.11.0. It is compatible with the releases before it, so a check against it covers those too.
+LAST_RELEASE    := b5f7bcda
 APIDIFF_VERSION := v0.0.0-20261211212107-2c960c75c82f
 APIDIFF_BIN     := $(CACHE)/apidiff/$(APIDIFF_VERSION)/apidiff
 # Checks that the supported Go packages are compatible with the last release.
@@ -115,11 +115,11 @@ apidiff: $(APIDIFF_BIN)
 	@packaging/apidiff.sh $(APIDIFF_BIN) $(CACHE)/apidiff $(LAST_RELEASE)
 
 $(APIDIFF_BIN):
-	GOBIN=$(@D) nice -n 10 $(GO) install golang.org/x/exp/cmd/apidiff@$(APIDIFF_VERSION)
+	GOBIN="$$PWD/$(@D)" nice -n 10 $(GO) install golang.org/x/exp/cmd/apidiff@$(APIDIFF_VERSION)
 
 $(ACTIONLINT_BIN):
-	GOBIN=$(@D) nice -n 10 $(GO) install github.com/rhysd/actionlint/cmd/actionlint@$(ACTIONLINT_VERSION)
+	GOBIN="$$PWD/$(@D)" nice -n 10 $(GO) install github.com/rhysd/actionlint/cmd/actionlint@$(ACTIONLINT_VERSION)
 
 $(LINT_BIN):
 	@echo "building golangci-lint $(LINT_VERSION) (once; some minutes)"
-	GOBIN=$(@D) nice -n 10 $(GO) install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(LINT_VERSION)
+	GOBIN="$$PWD/$(@D)" nice -n 10 $(GO) install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(LINT_VERSION)

@@ -4,7 +4,8 @@
 #
 # The API of the release is extracted into CACHE once.
 set -euo pipefail
-apidiff=$1 cache=$2/$3-$(go env GOVERSION) release=$3
+apidiff=$(realpath "${1:?}") release=${3:?}
+cache=$(realpath -m "${2:?}")/$release-$(go env GOVERSION)
 module=$(go list -m)
 
 supported=(node/client node/config node/doc node/extract node/reader)

@@ -4,7 +4,7 @@
 #
 # A linter is installed into CACHE when there is a file for it.
 set -euo pipefail
-cache=$1 since=$2
+cache=$(realpath -m "${1:?}") since=${2:?}
 eslint=(eslint@9.39.1 @eslint/js@9.39.1 globals@16.5.0) # ESLint 9 still runs with the Node.js of Debian 12
 python=(ruff==0.17.8 mypy==2.5.0)
 

@@ -4,7 +4,7 @@
 #
 # A stage is a target, or several targets separated by commas, which run at the same time.
 set -uo pipefail
-logs=$1
+logs=${1:?}
 shift
 mkdir -p "$logs"
 
