@@ -1,9 +1,14 @@
 // Command testrun runs go test, prints the output of the tests that fail, and ends with what was skipped and why.
 //
-//	testrun -log FILE [-after FILE] -- FLAGS... PACKAGES...
+//	testrun -log FILE [-keep] [-after FILE] -- FLAGS... PACKAGES... [+ FLAGS... PACKAGES...]...
 //
-// The log holds the events of go test -json. With -after, the tests that passed in that earlier log are left out,
-// so that make test-all does not repeat make test. Flags of go test must have the form -name or -name=value.
+// The log holds the events of go test -json. Flags of go test must have the form -name or -name=value.
+//
+// A plus sign starts another batch, which runs after the previous batch has ended and adds its flags to those before.
+// A package runs only in the last batch that names it.
+//
+// With -after, the tests that passed in that earlier log are left out, so that make test-all does not repeat make test.
+// If the earlier run had -keep, its test binaries are used again unless their sources or build flags have changed.
 package main
 
 import (
@@ -14,22 +19,34 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
-	"syscall"
 )
 
+// options holds the flags of testrun.
+type options struct {
+	log, after string
+	keep       bool
+}
+
 func main() {
-	log := flag.String("log", "", "write the events of go test -json to this `file`")
-	after := flag.String("after", "", "leave out the tests that passed in this earlier `log`")
+	var o options
+	flag.StringVar(&o.log, "log", "", "write the events of go test -json to this `file`")
+	flag.StringVar(&o.after, "after", "", "leave out the tests that passed in this earlier `log`")
+	flag.BoolVar(&o.keep, "keep", false, "keep the binaries of packages with skipped or failed tests for a run with -after")
 	patterns := flag.String("exec", "", "run a test binary with its skip pattern from this `folder` (go test calls this)")
+	tool := flag.Bool("tool", false, "run the compiler or linker (go test calls this)")
 	flag.Parse()
 
 	var err error
-	if *patterns != "" {
+	switch {
+	case *tool:
+		err = runTool(o, flag.Args())
+	case *patterns != "":
 		err = execTestBinary(*patterns, flag.Args())
-	} else {
-		err = run(*log, *after, flag.Args())
+	case o.log == "":
+		err = errors.New("the flag -log is required")
+	default:
+		err = run(o, flag.Args())
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "testrun:", err)
@@ -37,7 +54,7 @@ func main() {
 	}
 }
 
-func run(logPath, after string, args []string) error {
+func run(o options, args []string) error {
 	// Whatever a test leaves in the temporary folder is removed with it. Servers that run as other users write there too.
 	temp, err := os.MkdirTemp("", "rt")
 	if err != nil {
@@ -47,26 +64,52 @@ func run(logPath, after string, args []string) error {
 	if err := os.Chmod(temp, 0o777|os.ModeSticky); err != nil {
 		return err
 	}
-	if after != "" {
-		if args, err = leaveOutPassed(after, filepath.Join(temp, "skip"), args); err != nil {
-			return err
-		}
-		if !slices.ContainsFunc(args, isPackage) {
-			fmt.Println("all of these tests have passed already")
-			return nil
-		}
-	}
-	if err := os.MkdirAll(filepath.Dir(logPath), 0o777); err != nil {
+	batches, err := listBatches(args)
+	if err != nil {
 		return err
 	}
-	log, err := os.Create(logPath)
+	patterns := filepath.Join(temp, "skip")
+	if o.after != "" {
+		if err := leaveOutPassed(batches, o.after, patterns); err != nil {
+			return err
+		}
+	}
+	wrappers, err := wrapperFlags(o, patterns)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(os.RemoveAll(binariesFolder(o.log)), os.MkdirAll(filepath.Dir(o.log), 0o777)); err != nil {
+		return err
+	}
+	log, err := os.Create(o.log)
 	if err != nil {
 		return err
 	}
 	defer log.Close()
 
-	cmd := exec.Command("go", append([]string{"test", "-json"}, args...)...)
-	cmd.Env, cmd.Stderr = append(os.Environ(), "TMPDIR="+temp), os.Stderr
+	all := results{}
+	var errs []error
+	for _, b := range batches {
+		if len(b.packages) == 0 {
+			continue
+		}
+		cmd := exec.Command("go", b.testArgs(wrappers)...)
+		cmd.Env, cmd.Stderr = append(os.Environ(), "TMPDIR="+temp), os.Stderr
+		err := all.collect(cmd, log, func(name string) {
+			if o.keep && all[name].complete("") {
+				errs = append(errs, os.RemoveAll(keptFolder(o.log, name)))
+			}
+		})
+		errs = append(errs, err)
+	}
+	listPath := besideLog(o.log, "-skipped.txt")
+	errs = append(errs, os.WriteFile(listPath, []byte(all.listSkipped()), 0o666))
+	all.printSummary(os.Stdout, listPath)
+	return errors.Join(errs...)
+}
+
+// collect runs go test, adds its events to the results and the log, and calls ended after each package.
+func (r results) collect(cmd *exec.Cmd, log io.Writer, ended func(pkg string)) error {
 	events, err := cmd.StdoutPipe()
 	if err != nil {
 		return err
@@ -74,75 +117,47 @@ func run(logPath, after string, args []string) error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	results, readErr := readResults(io.TeeReader(events, log), os.Stdout)
-	waitErr := cmd.Wait()
-
-	listPath := strings.TrimSuffix(logPath, filepath.Ext(logPath)) + "-skipped.txt"
-	listErr := os.WriteFile(listPath, []byte(results.listSkipped()), 0o666)
-	results.printSummary(os.Stdout, listPath)
-	return errors.Join(readErr, waitErr, listErr)
+	readErr := r.read(io.TeeReader(events, log), os.Stdout, ended)
+	return errors.Join(readErr, cmd.Wait())
 }
 
-func isPackage(arg string) bool { return !strings.HasPrefix(arg, "-") }
-
-// leaveOutPassed rewrites the arguments of go test so that it runs only what did not pass in an earlier log. Test names
-// are unique only within a package, so each package's skip pattern is saved below the folder, for execTestBinary.
-func leaveOutPassed(logPath, folder string, args []string) ([]string, error) {
-	log, err := os.Open(logPath)
-	if err != nil {
-		return nil, fmt.Errorf("read the earlier results: %w; run make test first", err)
-	}
-	defer log.Close()
-	earlier, err := readResults(log, io.Discard)
-	if err != nil {
-		return nil, err
-	}
+// wrapperFlags returns the flags that make go test start its tools, and with -after the test binaries, through testrun.
+func wrapperFlags(o options, patterns string) ([]string, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
 	}
-	list := exec.Command("go", "list", "-f", "{{.ImportPath}} {{.Dir}}")
-	list.Stderr = os.Stderr
-	rest := []string{fmt.Sprintf("-exec=%q -exec %q --", self, folder)}
-	for _, arg := range args {
-		if isPackage(arg) {
-			list.Args = append(list.Args, arg)
-		} else {
-			rest = append(rest, arg)
-		}
-	}
-	listed, err := list.Output()
+	dir, err := os.Getwd()
 	if err != nil {
 		return nil, err
 	}
-	for line := range strings.Lines(string(listed)) {
-		name, dir, _ := strings.Cut(strings.TrimSuffix(line, "\n"), " ")
-		pkg := earlier.find(name)
-		if pkg.complete("") {
-			continue
+	absolute := func(path string) string {
+		if path == "" || filepath.IsAbs(path) {
+			return path
 		}
-		path := patternPath(folder, dir)
-		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, []byte(pkg.skipPattern()), 0o666)); err != nil {
-			return nil, err
-		}
-		rest = append(rest, name)
+		return filepath.Join(dir, path)
 	}
-	return rest, nil
+	flags := []string{"-toolexec=" + quoteWords(self, "-tool", fmt.Sprint("-keep=", o.keep), "-log="+absolute(o.log), "-after="+absolute(o.after), "--")}
+	if o.after != "" {
+		flags = append(flags, "-exec="+quoteWords(self, "-exec", patterns, "--"))
+	}
+	return flags, nil
 }
 
-func patternPath(folder, packageDir string) string {
-	return filepath.Join(folder, packageDir, "pattern.txt")
+// quoteWords returns a command line for a flag of the go command, which knows quotes but no escapes.
+func quoteWords(words ...string) string {
+	quoted := make([]string, len(words))
+	for i, word := range words {
+		quote := `"`
+		if strings.Contains(word, quote) {
+			quote = "'"
+		}
+		quoted[i] = quote + word + quote
+	}
+	return strings.Join(quoted, " ")
 }
 
-// execTestBinary replaces this process with a test binary, which go test has started in its package's directory.
-func execTestBinary(folder string, command []string) error {
-	dir, err := os.Getwd()
-	if err != nil {
-		return err
-	}
-	pattern, err := os.ReadFile(patternPath(folder, dir))
-	if err != nil {
-		return err
-	}
-	return syscall.Exec(command[0], append(command, "-test.skip="+string(pattern)), os.Environ())
+// besideLog returns the path of a log with the suffix in place of its extension.
+func besideLog(log, suffix string) string {
+	return strings.TrimSuffix(log, filepath.Ext(log)) + suffix
 }

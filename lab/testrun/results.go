@@ -30,21 +30,25 @@ type tests map[string]*test
 // results holds the results of a run by import path.
 type results map[string]tests
 
-// readResults reads events until the stream ends. It prints each package's result, and each failure, as it arrives.
-func readResults(events io.Reader, progress io.Writer) (results, error) {
-	all := results{}
+// read adds events until the stream ends. It prints each package's result, and each failure, as it arrives, and calls
+// ended after the last event of each package.
+func (r results) read(events io.Reader, progress io.Writer, ended func(pkg string)) error {
 	for decoder := json.NewDecoder(events); ; {
 		var e event
 		if err := decoder.Decode(&e); errors.Is(err, io.EOF) {
-			return all, nil
+			return nil
 		} else if err != nil {
 			_, _ = io.Copy(progress, events) // go test would block on a full pipe
-			return all, fmt.Errorf("read the events of go test: %w", err)
+			return fmt.Errorf("read the events of go test: %w", err)
 		}
 		if e.Action == "build-output" {
 			fmt.Fprint(progress, e.Output)
 		} else if e.Package != "" {
-			all.find(e.Package).record(e, progress)
+			pkg := r.find(e.Package)
+			pkg.record(e, progress)
+			if e.Test == "" && pkg[""].outcome != "" {
+				ended(e.Package)
+			}
 		}
 	}
 }

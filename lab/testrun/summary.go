@@ -48,10 +48,11 @@ func (r results) printSummary(w io.Writer, listPath string) {
 		}
 	})
 	for _, pkg := range slices.Sorted(maps.Keys(r)) {
-		hasFailedTest := slices.ContainsFunc(failed, func(f string) bool { return strings.HasPrefix(modulePath+f, pkg+" ") })
+		name := strings.TrimPrefix(pkg, modulePath)
+		hasFailedTest := slices.ContainsFunc(failed, func(f string) bool { return strings.HasPrefix(f, name+" ") })
 		if r[pkg][""].outcome == "fail" && !hasFailedTest {
 			counts["fail"]++
-			failed = append(failed, strings.TrimPrefix(pkg, modulePath)+" did not build, or ended outside a test")
+			failed = append(failed, name+" did not build, or ended outside a test")
 		}
 	}
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -8,7 +9,7 @@ import (
 	"testing"
 )
 
-// sample is a module whose packages both have a TestShared. With SECOND_RUN set, its skipped tests run.
+// sample is a module whose packages a and b both have a TestShared. With SECOND_RUN set, its skipped tests run.
 var sample = map[string]string{
 	"go.mod": "module sample\ngo 1.24\n",
 	"a/a_test.go": `package a
@@ -16,61 +17,133 @@ import ("os"; "testing")
 func later(t *testing.T) { if os.Getenv("SECOND_RUN") == "" { t.Skip("needs a server") } }
 func TestShared(t *testing.T) { later(t) }
 func TestPlain(t *testing.T) {}
-func TestPlainToo(t *testing.T) { later(t) }
+func TestPlainToo(t *testing.T) { later(t); if _, err := os.Stat("a_test.go"); err != nil { t.Error(err) } }
 func TestTable(t *testing.T) { t.Run("in (memory)/1", func(*testing.T) {}); t.Run("server", later) }
 `,
 	"b/b_test.go": `package b
 import "testing"
 func TestShared(t *testing.T) {}
 `,
-	"broken/broken_test.go": `package broken
+	"b/tagged_test.go": `//go:build !core
+
+package b
+import "testing"
+func TestTagged(t *testing.T) {}
+`,
+	"edited/edited_test.go": `package edited
+import "testing"
+func TestEdited(t *testing.T) { t.Fatal("the old source") }
+`,
+	"panics/panics_test.go": `package panics
 import "testing"
 func TestPanics(t *testing.T) { go panic("the cause"); select {} }
 `,
+	"invalid/invalid_test.go": `package invalid
+var _ = misspelt
+`,
 }
 
-func TestRunsEachTestOnceAndReportsTheRest(t *testing.T) {
-	dir := t.TempDir()
-	for name, text := range sample {
-		if err := os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o700); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	bin := filepath.Join(dir, "testrun")
-	if out, err := exec.Command("go", "build", "-o", bin, ".").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	t.Chdir(dir)
+// commandVariable makes the test binary act as the command, which saves building it.
+const commandVariable = "TESTRUN_AS_COMMAND"
 
-	out, err := exec.Command(bin, "-log=first.json", "--", "-vet=off", "./...").CombinedOutput()
-	if err == nil {
-		t.Errorf("a panic did not fail the run:\n%s", out)
+func TestMain(m *testing.M) {
+	if os.Getenv(commandVariable) != "" {
+		main()
+		return
 	}
-	for _, want := range []string{"panic: the cause", "3  needs a server  (sample/a)", "3 passed, 1 failed, 2 skipped"} {
-		if !strings.Contains(string(out), want) {
-			t.Errorf("the output lacks %q:\n%s", want, out)
+	m.Run()
+}
+
+func writeFile(t *testing.T, name, text string) {
+	t.Helper()
+	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// runCommand runs testrun, and checks its success and that its output has each of the wanted texts.
+func runCommand(t *testing.T, args string, succeeds bool, want ...string) string {
+	t.Helper()
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.Command(self, strings.Fields(args)...)
+	cmd.Env = append(os.Environ(), commandVariable+"=1")
+	out, err := cmd.CombinedOutput()
+	if (err == nil) != succeeds {
+		t.Fatalf("testrun %s: %v, want success: %v\n%s", args, err, succeeds, out)
+	}
+	for _, text := range want {
+		if !strings.Contains(string(out), text) {
+			t.Errorf("the output of testrun %s lacks %q:\n%s", args, text, out)
 		}
 	}
+	return string(out)
+}
 
-	t.Setenv("SECOND_RUN", "1")
-	if out, err := exec.Command(bin, "-log=second.json", "-after=first.json", "--", "-vet=off", "./a", "./b").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	log, err := os.Open("second.json")
+// listRun returns the names of the tests in a log.
+func listRun(t *testing.T, path string) string {
+	t.Helper()
+	log, err := os.Open(path)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer log.Close()
-	second, err := readResults(log, t.Output())
-	if err != nil {
+	all := results{}
+	if err := all.read(log, io.Discard, func(string) {}); err != nil {
 		t.Fatal(err)
 	}
 	var ran []string
-	second.each(func(_, name string, _ *test) { ran = append(ran, name) })
-	if got, want := strings.Join(ran, " "), "TestPlainToo TestShared TestTable TestTable/server"; got != want {
+	all.each(func(_, name string, _ *test) { ran = append(ran, name) })
+	return strings.Join(ran, " ")
+}
+
+// listKept returns the folders of the binaries that the run with first.json has kept.
+func listKept(t *testing.T) string {
+	t.Helper()
+	files, err := filepath.Glob("first-binaries/*/*")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, file := range files {
+		files[i] = filepath.Base(filepath.Dir(file))
+	}
+	return strings.Join(files, " ")
+}
+
+func TestRunsEachTestOnceAndReportsTheRest(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "Zoë's projects (1)")
+	for name, text := range sample {
+		writeFile(t, filepath.Join(dir, name), text)
+	}
+	t.Chdir(dir)
+
+	out := runCommand(t, "-log=first.json -keep -- -vet=off -count=1 -tags=core ./... + -p=1 ./a", false,
+		"panic: the cause", "undefined: misspelt", "FAIL\tsample/invalid did not build", "FAIL\tsample/edited TestEdited",
+		"3  needs a server  (sample/a)", "3 passed, 3 failed, 2 skipped")
+	if _, after, _ := strings.Cut(out, "ok  \tsample/a\t"); strings.Contains(after, "ok  \t") || strings.Contains(after, "the cause") {
+		t.Errorf("the second batch did not run last, and once:\n%s", out)
+	}
+	if got, want := listKept(t), "sample%2Fa sample%2Fedited sample%2Fpanics"; got != want {
+		t.Errorf("kept the binaries %s, want %s", got, want)
+	}
+
+	t.Setenv("SECOND_RUN", "1")
+	writeFile(t, "edited/edited_test.go", strings.ReplaceAll(sample["edited/edited_test.go"], "t.Fatal", "t.Log"))
+	runCommand(t, "-log=second.json -after=first.json -- -vet=off -count=1 -tags=core ./a ./edited + -tags= ./b", true, "5 passed, 0 failed")
+	if got, want := listRun(t, "second.json"), "TestPlainToo TestShared TestTable TestTable/server TestTagged TestEdited"; got != want {
 		t.Errorf("the second run had %s, want %s", got, want)
 	}
+	if got, want := listKept(t), "sample%2Fedited sample%2Fpanics"; got != want {
+		t.Errorf("the second run left the binaries %s unused, want %s", got, want)
+	}
+
+	runCommand(t, "-log=third.json -after=first.json -- -tags=core ./b", true, "0 passed, 0 failed")
+	runCommand(t, "-log=third.json -after=first.json -- ./missing", false, "0 passed, 1 failed")
+	runCommand(t, "-log=third.json -after=missing.json -- ./b", false, "run make test first")
+	runCommand(t, "-log=third.json -- -vet=off", false, "a batch has no packages")
 }

@@ -1,0 +1,83 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"syscall"
+)
+
+// leaveOutPassed removes from the batches the packages whose tests all passed in an earlier log. Test names are
+// unique only within a package, so each other package's skip pattern is saved below the folder, for execTestBinary.
+func leaveOutPassed(batches []*batch, logPath, folder string) error {
+	log, err := os.Open(logPath)
+	if err != nil {
+		return fmt.Errorf("read the earlier results: %w; run make test first", err)
+	}
+	defer log.Close()
+	earlier := results{}
+	if err := earlier.read(log, io.Discard, func(string) {}); err != nil {
+		return err
+	}
+	for _, b := range batches {
+		var rest []listedPackage
+		for _, p := range b.packages {
+			ran := earlier.find(p.ImportPath)
+			declared, err := p.listTests()
+			if err != nil {
+				return err
+			}
+			// A build tag may have hidden some of the tests from the earlier run.
+			if ran.complete("") && !slices.ContainsFunc(declared, func(name string) bool { return ran[name] == nil }) {
+				continue
+			}
+			path := patternPath(folder, p.Dir)
+			if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, []byte(ran.skipPattern()), 0o666)); err != nil {
+				return err
+			}
+			rest = append(rest, p)
+		}
+		b.packages = rest
+	}
+	return nil
+}
+
+var testDeclaration = regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Example)[^(\s]*)\(`)
+
+// listTests returns the names of the package's tests, fuzz targets and examples.
+func (p listedPackage) listTests() ([]string, error) {
+	var names []string
+	for _, file := range slices.Concat(p.TestGoFiles, p.XTestGoFiles) {
+		source, err := os.ReadFile(filepath.Join(p.Dir, file))
+		if err != nil {
+			return nil, err
+		}
+		for _, match := range testDeclaration.FindAllSubmatch(source, -1) {
+			if name := string(match[1]); name != "TestMain" {
+				names = append(names, name)
+			}
+		}
+	}
+	return names, nil
+}
+
+func patternPath(folder, packageDir string) string {
+	return filepath.Join(folder, packageDir, "pattern.txt")
+}
+
+// execTestBinary replaces this process with a test binary, which go test has started in its package's directory.
+func execTestBinary(folder string, command []string) error {
+	dir, err := os.Getwd()
+	if err != nil {
+		return err
+	}
+	pattern, err := os.ReadFile(patternPath(folder, dir))
+	if err != nil {
+		return err
+	}
+	return syscall.Exec(command[0], append(command, "-test.skip="+string(pattern)), os.Environ())
+}
