@@ -1,10 +1,10 @@
 # Every exclusion carries its reason. Run with: make lint, which looks at what is new.
+# govet is not enabled, because make vet runs it on all code.
 version: "2"
 linters:
   default: none
   enable:
     - errcheck
-    - govet
     - staticcheck
     - unused
     - ineffassign
@@ -38,7 +38,7 @@ linters:
         - name: receiver-naming
     depguard:
       rules:
-        # The full table of layers and homes is node/e2e/rules_test.go; this is the part an editor can show.
+        # The layers and the homes of libraries are in lab/internal/repocheck; this is the part an editor can show.
         no-copyleft:
           deny:
             - pkg: github.com/gen2brain/go-fitz
@@ -55,7 +55,7 @@ linters:
       - path: node/extract/locale/pattern\.go
         linters: [revive]
         text: exported method Pattern # they are those of regexp.Regexp, and say so once
-      - path: node/e2e/rules_test\.go
+      - path: lab/internal/repocheck/
         linters: [forbidigo] # it names what is forbidden
 issues:
   max-issues-per-linter: 0 # all of them

@@ -1,29 +1,62 @@
-# make test, and make test-all with its stages. Package embedded/testenv decides which tests belong to which.
+# make check, make test, and make test-all with its stages. Package embedded/testenv decides which tests belong to which.
 
 TEST_LOGS := $(CACHE)/test
 TESTRUN   := $(CACHE)/bin/testrun
 # Engines and fixtures that tests keep between runs stay in the checkout. Go's build cache would move with them.
 TEST_ENV   = GOCACHE="$$($(GO) env GOCACHE)" XDG_CACHE_HOME="$$PWD/$(CACHE)/user" RECTO_BIN="$$PWD/$(BIN)"
-# Building the test binaries takes longer than running them, and a quarter less with fewer garbage collections.
-# The code of the whole-node tests needs no optimisation.
-TEST_FLAGS = -toolexec='env GOGC=off GOMEMLIMIT=1GiB' -ldflags='$(TEST_LINKER)' -vet=off -count=1 -timeout=30m \
-	-gcflags='github.com/recto-edge/recto/node/e2e/...=-dwarf=false -N -l'
+# The whole-node tests and the browser protocol's generated code need no optimisation, and compile much faster without.
+TEST_GCFLAGS := '-gcflags=github.com/recto-edge/recto/node/e2e/...=-dwarf=false -N -l' '-gcflags=github.com/chromedp/...=-dwarf=false -N -l'
+# The tag core leaves out the test files for which Go would compile most of the program again. Build tags are part of a
+# binary, so all stages set this tag in order to share binaries, and test-system clears it for the packages with such files.
+TEST_FLAGS = $(TEST_GCFLAGS) -ldflags='$(TEST_LINKER)' -tags=core -vet=off -count=1 -timeout=30m
+LIST_NON_CORE = grep -rlsx --include='*_test.go' --exclude-dir='.?*' '//go:build !core' . | sort
+# Vet and the linters compile the tests too. With the tests' flags, each package is compiled only once.
+ANALYSIS_ENV = GOFLAGS="$$GOFLAGS $(TEST_GCFLAGS) '-toolexec=env GOGC=off GOMEMLIMIT=1GiB'"
+
+# Cluster tests depend on election timeouts, which other work on the machine can exceed. They run one package at a time.
+# The first group mostly waits, so more of its tests run at once. Chaos tests also add network devices, which makes
+# a browser drop requests.
+WAITING_CLUSTERS := ./cluster ./embedded/broker ./node/members ./node/store/queue
+BUSY_CLUSTERS    := ./node/e2e ./node/connect/all ./lab/chaos
+CLUSTER_BATCHES  := -p=1 -parallel=8 $(WAITING_CLUSTERS) + -parallel=4 $(BUSY_CLUSTERS)
+
+# CLUSTERS_ALONE=1 runs the cluster tests of make test last, instead of while the other tests are compiled.
+# KEEP_BINARIES=1 keeps the test binaries that make test-all SKIP_PASSED=1 needs for the tests that make test has skipped.
+CLUSTERS_ALONE ?=
+KEEP_BINARIES  ?=
+SKIP_PASSED    ?=
 
 .PHONY: $(TESTRUN)
 $(TESTRUN):
-	@$(GO) build -o $@ ./lab/testrun
+	@$(GO) build -ldflags='-s -w' -o $@ ./lab/testrun
+
+.PHONY: check check-format check-rules vet
+check: check-format check-rules lint vet ## Run the formatter check, the repository rules and the linters
+
+check-format:
+	@folders=$$(git ls-files --cached --others --exclude-standard '*.go' | cut -d/ -f1 | sort -u); files=$$(gofmt -l $${folders:?}) && \
+		{ [ -z "$$files" ] || { printf '%s\n' "These files are not formatted. Run make fmt." "$$files"; exit 1; }; }
+
+check-rules: compiler $(TESTRUN)
+	@$(TEST_ENV) RECTO_SUITE=core $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) ./lab/internal/...
+
+# Vet also type-checks the test files that make test leaves out. Only package node has a file for the tag chaos.
+vet: compiler $(WASM_COMPILED)
+	@$(ANALYSIS_ENV) $(GO) vet -tags=bench ./...
+	@$(ANALYSIS_ENV) $(GO) vet -tags=chaos ./node
+	@! $(GO) list -find -tags=bench -f '{{range .IgnoredGoFiles}}{{$$.ImportPath}}/{{println .}}{{end}}' ./... | grep '_test\.go$$' || \
+		{ echo "Build constraints hide these test files from vet. Add their tag to the target vet in lab/test.mk."; exit 1; }
 
 # The packages that take longest start first.
 .PHONY: test
 test: build $(TESTRUN) ## Run the tests that need no server, browser or root; installs nothing
-	@$(TEST_ENV) RECTO_SUITE=core GOGC=200 $(TESTRUN) -log $(TEST_LOGS)/core.json -- $(TEST_FLAGS) -tags=core -p=4 -parallel=4 \
-		./node/store/blob/copies ./node/store/queue ./node/e2e ./cluster ./...
-	@echo "Type-checked but not run, to save time (go test and make test-all run them):"
-	@grep -rlx --include='*_test.go' '//go:build !core' node | sort | sed 's/^/    /'
+	@echo "Left out to save time (go test and make test-all run them):" $$($(LIST_NON_CORE))
+	@$(TEST_ENV) RECTO_SUITE=core GOGC=200 $(TESTRUN) -log $(TEST_LOGS)/core.json $(if $(KEEP_BINARIES),-keep) -- $(TEST_FLAGS) -p=4 -parallel=4 \
+		./node/store/blob/copies ./node/store/queue ./node/e2e ./cluster ./... $(if $(CLUSTERS_ALONE),+ $(CLUSTER_BATCHES))
 
 .PHONY: test-all
-test-all: test-root test-deps lint-deps build $(TESTRUN) ## Run all tests and linters; installs servers and a browser (root)
-	@packaging/stages.sh $(TEST_LOGS) vet test-unit,lint,apidiff test-race,test-chaos test-system test-demo test-fuzz
+test-all: test-root ## Run all tests; installs servers and a browser (root)
+	@packaging/stages.sh $(TEST_LOGS) test-deps! build! test-unit,apidiff test-race test-system test-cluster test-demo
 
 .PHONY: test-root test-deps npm
 test-root:
@@ -41,24 +74,23 @@ npm:
 	$(if $(shell command -v npm),@:,$(call debian,nodejs npm))
 
 # Each stage is a target, and can be run alone after make test-deps. SKIP_PASSED=1 leaves out what the last make test passed.
-.PHONY: vet test-unit test-race test-chaos test-system test-fuzz
-RUN_STAGE    = $(TEST_ENV) RECTO_SUITE=all RECTO_LONG=1 $(TESTRUN) -log $(TEST_LOGS)/$@.json $(if $(SKIP_PASSED),-after $(TEST_LOGS)/core.json) -- $(TEST_FLAGS)
-LIST_IMPORTS = $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | sed 's|^[^/]*/[^/]*/[^/]*|.|'
-# System tests start nodes, clusters or a browser.
-IS_SYSTEM   := /nodetest(/browser)?[] ]|/brokertest[] ]|^\./(cluster|lab/chaos)[ ]
-
-vet:
-	$(GO) vet ./... && $(GO) vet -tags chaos ./node/e2e
+.PHONY: test-unit test-race test-system test-cluster
+RUN_STAGE = $(TEST_ENV) RECTO_SUITE=all RECTO_LONG=1 $(TESTRUN) -log $(TEST_LOGS)/$@.json $(if $(SKIP_PASSED),-after $(TEST_LOGS)/core.json) -- $(TEST_FLAGS)
+# LIST_IMPORTS prints a line for each package that is not a cluster test: its folder, and what its tests import.
+LIST_IMPORTS = $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./... | sed 's|^[^/]*/[^/]*/[^/]*|.|' | \
+	grep -v $(foreach package,$(WAITING_CLUSTERS) $(BUSY_CLUSTERS),-e '^$(package) ')
+# System tests start nodes, brokers or a browser.
+IS_SYSTEM := /nodetest(/browser)?[] ]|/brokertest[] ]
 
 test-unit: build $(TESTRUN)
 	@$(RUN_STAGE) -p=4 -parallel=4 ./node/store/blob/copies $$($(LIST_IMPORTS) | grep -vE '$(IS_SYSTEM)' | cut -d' ' -f1)
 
-# These tests add network devices, which makes Chromium drop requests. They must not run beside a browser.
-test-chaos: build $(TESTRUN)
-	@$(RUN_STAGE) -parallel=4 ./lab/chaos
-
 test-system: build $(TESTRUN)
-	@$(RUN_STAGE) -p=3 -parallel=4 ./node/e2e ./ui ./node/store/queue $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1 | grep -vx ./lab/chaos)
+	@$(RUN_STAGE) -p=3 -parallel=4 ./ui $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1) \
+		+ -tags= $$($(LIST_NON_CORE) | sed 's|/[^/]*$$||')
+
+test-cluster: build $(TESTRUN)
+	@$(RUN_STAGE) $(CLUSTER_BATCHES)
 
 # The packages that link neither the engines nor most libraries, which would double what is compiled for the race detector.
 RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./node/compliance/... ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \
@@ -66,7 +98,7 @@ RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./n
 	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup restore search/... setting wipe) \
 	$(addprefix ./node/extract/,accept decode/office items layout learning/classify lesson locale ocr/ticks page party rules/check rules/fields rules/finding \
 		rules/forms site sums taxes types value)
-test-race: $(TESTRUN)
+test-race: compiler $(TESTRUN)
 	@$(TEST_ENV) $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) -race -short -p=3 $(RACE)
 
 # fuzz DURATION,REGEXP: run each matching fuzz target.
@@ -78,9 +110,9 @@ define fuzz
 	done; [ -z "$$failed" ] || { echo "failed:$$failed"; exit 1; }
 endef
 
-# A number of inputs instead of a duration does the same work on every machine.
-test-fuzz:
-	@$(call fuzz,500x,Fuzz)
+.PHONY: fuzz-corpus
+fuzz-corpus: ## Add some of the inputs that make soak NAME=fuzz has found to the committed corpus
+	@packaging/fuzz-corpus.sh
 
 # Only code added since these commits is linted; see packaging/lint.sh.
 LINT_SINCE   := 6101a9e0121ac9030035031f8c16badab316b448
@@ -90,8 +122,8 @@ LINT_BIN     := $(CACHE)/golangci-lint/$(LINT_VERSION)/golangci-lint
 ACTIONLINT_VERSION := v1.7.12
 ACTIONLINT_BIN     := $(CACHE)/actionlint/$(ACTIONLINT_VERSION)/actionlint
 .PHONY: lint
-lint: lint-deps $(LINT_BIN) $(ACTIONLINT_BIN) ## Run the linters on new code
-	@packaging/lint.sh $(LINT_BIN) $(LINT_SINCE)
+lint: lint-deps compiler $(WASM_COMPILED) $(LINT_BIN) $(ACTIONLINT_BIN)
+	@$(ANALYSIS_ENV) packaging/lint.sh $(LINT_BIN) $(LINT_SINCE)
 	@packaging/lint-scripts.sh $(CACHE)/lint $(LINT_SCRIPTS_SINCE)
 	@$(ACTIONLINT_BIN)
 
@@ -111,7 +143,7 @@ APIDIFF_VERSION := v0.0.0-20261211212107-2c960c75c82f
 APIDIFF_BIN     := $(CACHE)/apidiff/$(APIDIFF_VERSION)/apidiff
 # Checks that the supported Go packages are compatible with the last release.
 .PHONY: apidiff
-apidiff: $(APIDIFF_BIN)
+apidiff: compiler $(WASM_COMPILED) $(APIDIFF_BIN)
 	@packaging/apidiff.sh $(APIDIFF_BIN) $(CACHE)/apidiff $(LAST_RELEASE)
 
 $(APIDIFF_BIN):

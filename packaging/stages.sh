@@ -1,25 +1,53 @@
 #!/usr/bin/env bash
-# Runs make targets one after the other, also after a failure, and ends with a summary of the failures:
+# Runs make targets one after the other, and ends with each stage's time, the failures and the number of tests:
 # packaging/stages.sh LOG-FOLDER STAGE...
 #
-# A stage is a target, or several targets separated by commas, which run at the same time.
+# A stage is a target, or several targets separated by commas, which run at the same time. The run continues after a
+# failure, unless the stage ends with "!". A target may call this script again: its stages then join the same summary.
 set -uo pipefail
-logs=${1:?}
+logs=${1:?usage: packaging/stages.sh LOG-FOLDER STAGE...}
 shift
-mkdir -p "$logs"
+mkdir -p "$logs" || exit
 
-status=0 summary=
-for stage in "$@"; do
-	IFS=, read -ra targets <<<"$stage"
-	echo "=== $stage"
-	began=$SECONDS result=ok
-	if ! "${MAKE:-make}" --no-print-directory --keep-going --jobs="${#targets[@]}" "${targets[@]}" 2>&1 | tee "$logs/$stage.log"; then
-		status=1 result=FAIL
+is_outermost=false
+if [ -z "${STAGE_SUMMARY:-}" ]; then
+	is_outermost=true
+	export STAGE_SUMMARY=$logs/summary.txt
+	: >"$STAGE_SUMMARY" || exit
+fi
+
+# run_stage STAGE runs the stage's targets, adds the result to the summary, and reports whether they succeeded.
+run_stage() {
+	local log=$logs/$1.log began=$SECONDS result=ok targets rows counts
+	IFS=, read -ra targets <<<"$1"
+	rows=$(wc -l <"$STAGE_SUMMARY")
+	echo "=== make ${targets[*]}"
+	"${MAKE:-make}" --no-print-directory --keep-going --jobs="${#targets[@]}" "${targets[@]}" 2>&1 | tee "$log" || result=FAIL
+	if [ "$(wc -l <"$STAGE_SUMMARY")" = "$rows" ]; then # otherwise the target's own stages are in the summary
+		counts=$(grep -aE '^[0-9]+ passed, [0-9]+ failed' "$log" | tail -n 1)
+		printf '%-4s %5d s  %-20s %s\n' "$result" $((SECONDS - began)) "$1" "$counts" >>"$STAGE_SUMMARY"
+		if [ "$result" = FAIL ]; then
+			grep -aE '^FAIL[[:space:]].+|^panic:|^[[:space:]]+Test[^ ]* \([0-9hms]+\)$|^make.*\*\*\*' "$log" | sed 's/^/    /' >>"$STAGE_SUMMARY"
+		fi
 	fi
-	summary+=$(printf '%-4s %5d s  %s' "$result" $((SECONDS - began)) "$stage")$'\n'
-	if [ "$result" = FAIL ]; then
-		summary+=$(grep -aE '^ *--- FAIL|^FAIL[[:space:]]|^panic:|^[[:space:]]+Test[^ ]* \([0-9hms]+\)$|^make.*\*\*\*' "$logs/$stage.log")$'\n'
+	[ "$result" = ok ]
+}
+
+# print_summary ends with the totals. A stage that failed without a failed test counts as one failure.
+print_summary() {
+	echo "=== summary (logs in $logs)"
+	cat "$STAGE_SUMMARY"
+	printf '%10d s  in total\n' "$SECONDS"
+	awk '/^(ok|FAIL) / { passed += $5; failed += ($1 == "FAIL" && $7 == 0) ? 1 : $7 }
+		END { printf "%d passed, %d failed\n", passed, failed }' "$STAGE_SUMMARY"
+}
+
+status=0
+for stage in "$@"; do
+	if ! run_stage "${stage%!}"; then
+		status=1
+		if [[ $stage == *! ]]; then break; fi
 	fi
 done
-printf '=== summary (logs in %s)\n%s' "$logs" "$summary"
+if $is_outermost; then print_summary; fi
 exit $status

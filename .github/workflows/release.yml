@@ -28,10 +28,10 @@ jobs:
       - name: Check that the tag names this version
         run: test "$GITHUB_REF_NAME" = "v$(cat cmd/recto/VERSION)"
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: make vulncheck test
+      - run: make vulncheck test CLUSTERS_ALONE=1
       - run: make packages image
       - run: cp bin/recto-${{ matrix.arch }} dist/recto-linux-${{ matrix.arch }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: recto-${{ matrix.arch }}
           path: dist/recto*
@@ -45,7 +45,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           path: dist
           merge-multiple: true

@@ -14,17 +14,9 @@ concurrency:
 
 jobs:
   check:
-    name: make ${{ matrix.target }}
+    name: make check
     runs-on: ubuntu-24.04
     timeout-minutes: 45
-    strategy:
-      fail-fast: false
-      matrix:
-        # Tests run with the oldest Go that go.mod allows, and govulncheck with the Go that builds releases.
-        include:
-          - {target: test, go: "1.26.8"}
-          - {target: vet lint apidiff, go: "1.26.8"}
-          - {target: vulncheck, go: "1.26.x"}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -32,6 +24,38 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: ${{ matrix.go }}
+          go-version-file: go.mod
+      - run: make check apidiff
+
+  test:
+    name: make test (${{ matrix.runner }})
+    needs: check
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm] # a release needs both
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: go.mod # the oldest Go that builds a checkout
+      - run: make build
+      - run: make test CLUSTERS_ALONE=1
+
+  vulncheck:
+    name: make vulncheck
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26.x" # the Go that builds releases
           check-latest: true
-      - run: make ${{ matrix.target }}
+      - run: make vulncheck
