@@ -38,7 +38,7 @@ print_summary() {
 	echo "=== summary (logs in $logs)"
 	cat "$STAGE_SUMMARY"
 	printf '%10d s  in total\n' "$SECONDS"
-	awk '/^(ok|FAIL) / { passed += $5; failed += ($1 == "FAIL" && $7 == 0) ? 1 : $7 }
+	awk '/^(ok|FAIL) / { passed += $5; failed += ($1 == "FAIL" && $7 + 0 == 0) ? 1 : $7 }
 		END { printf "%d passed, %d failed\n", passed, failed }' "$STAGE_SUMMARY"
 }
 
