@@ -11,30 +11,17 @@ TEST_LDFLAGS   := -ldflags '$(TEST_LINKER)'
 WASM_PLATFORM  := $(shell $(GO) env GOOS)-$(shell $(GO) env GOARCH)
 WASM_COMPILED  :=
 ifeq ($(WASM_PLATFORM),$(shell $(GO) env GOHOSTOS)-$(shell $(GO) env GOHOSTARCH))
-WASM_COMPILED  := $(foreach e,pdfium zxing,embedded/$(e)/compiled/$(e)-$(WASM_PLATFORM)-wazero-$(WAZERO_VERSION).pack)
+WASM_COMPILED  := $(foreach e,pdfium zxing,embedded/$(e)/precompiled/$(e)-$(WASM_PLATFORM)-wazero-$(WAZERO_VERSION).pack)
 
-# On amd64 the engines are compiled by a copy of wazero with a better code generator. The binary links the unmodified wazero.
-ifeq ($(notdir $(subst -,/,$(WASM_PLATFORM))),amd64)
-WAZERO_PATCHED   := .cache/wazero-$(WAZERO_VERSION)
-PRECOMPILE_FLAGS := -modfile=$(WAZERO_PATCHED).mod
-$(WASM_COMPILED): embedded/precompile/wazero-amd64.patch | $(WAZERO_PATCHED).mod
-$(WAZERO_PATCHED).mod: embedded/precompile/wazero-amd64.patch go.mod go.sum
-	@$(GO) mod download github.com/tetratelabs/wazero
-	@rm -rf $(WAZERO_PATCHED) && mkdir -p $(@D)
-	@cp -R "$$($(GO) list -m -f '{{.Dir}}' github.com/tetratelabs/wazero)" $(WAZERO_PATCHED) && chmod -R u+w $(WAZERO_PATCHED)
-	cd $(WAZERO_PATCHED) && GIT_DIR=/dev/null git apply '$(CURDIR)/$<'
-	@cp go.sum $(WAZERO_PATCHED).sum && cp go.mod $@
-	@$(GO) mod edit -replace=github.com/tetratelabs/wazero=./$(WAZERO_PATCHED) $@
+WASM_PDFIUM := $(filter embedded/pdfium/%,$(WASM_COMPILED))
+WASM_ZXING  := $(filter embedded/zxing/%,$(WASM_COMPILED))
+$(WASM_COMPILED): embedded/wasmcode/wasmcode.go embedded/wasmcode/pack.go embedded/wasmcode/folder.go | compiler
 
-.PHONY: test-wazero
-test-wazero: $(WAZERO_PATCHED).mod ## Run the WebAssembly specification's and wazero's tests on the patched code generator
-	$(GO) test $(PRECOMPILE_FLAGS) -vet=off -skip Interpreter \
-		$(addprefix github.com/tetratelabs/wazero/internal/integration_test/,spectest/... engine fuzzcases)
-endif
-
-$(filter embedded/pdfium/%,$(WASM_COMPILED)): embedded/pdfium/pdfium.wasm embedded/pdfium/runtime.go
-$(filter embedded/zxing/%,$(WASM_COMPILED)): embedded/zxing/zxing.wasm embedded/zxing/compiled.go
-$(WASM_COMPILED): embedded/wasmcode/wasmcode.go embedded/wasmcode/pack.go | compiler
-	@rm -f $(@D)/*.pack
-	$(GO) run $(PRECOMPILE_FLAGS) ./embedded/precompile -engine $(word 2,$(subst /, ,$@)) -out $@
+# Each recipe first deletes the code of other versions, and the code that builds up to 0.11.0 left in compiled/.
+$(WASM_PDFIUM): embedded/pdfium/pdfium.wasm embedded/pdfium/runtime.go
+	@rm -f embedded/pdfium/precompiled/*.pack embedded/pdfium/compiled/*.pack
+	$(GO) run ./embedded/precompile -engine pdfium -out $@
+$(WASM_ZXING): embedded/zxing/zxing.wasm embedded/zxing/compiled.go
+	@rm -f embedded/zxing/precompiled/*.pack embedded/zxing/compiled/*.pack
+	$(GO) run ./embedded/precompile -engine zxing -out $@
 endif

@@ -21,7 +21,7 @@ func packedHere(t *testing.T) *wasmcode.Pack {
 	if err := Pack(&b); err != nil {
 		t.Fatal(err)
 	}
-	name := "compiled/pdfium-" + runtime.GOOS + "-" + runtime.GOARCH + "-here.pack"
+	name := "precompiled/pdfium-" + runtime.GOOS + "-" + runtime.GOARCH + "-here.pack"
 	p := wasmcode.Find(fstest.MapFS{name: {Data: b.Bytes()}}, "pdfium")
 	if p == nil {
 		t.Fatal("what Pack writes is not found")
@@ -100,7 +100,7 @@ func TestMachineCode(t *testing.T) {
 	// What the build left in the source tree belongs to this module and processor.
 	ahead := wasmcode.Find(compiled, "pdfium")
 	if ahead == nil {
-		if packs, _ := filepath.Glob("compiled/*.pack"); len(packs) > 0 {
+		if packs, _ := filepath.Glob("precompiled/*.pack"); len(packs) > 0 {
 			t.Errorf("%v cannot be read, or is of another platform", packs)
 		}
 		return // built without make

@@ -16,7 +16,7 @@ import (
 // compiled holds what the build compiled ahead: nothing but a .gitignore when the
 // program was built without make.
 //
-//go:embed all:compiled
+//go:embed all:precompiled
 var compiled embed.FS
 
 // Pack compiles PDFium for this machine's platform and processor, and writes the

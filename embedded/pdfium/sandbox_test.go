@@ -30,8 +30,7 @@ func TestCallStopsDuringGarbageCollection(t *testing.T) {
 	}
 }
 
-// The build compiles PDFium with a patched code generator. Its code must reach the last byte of the memory and no
-// byte beyond, although more addresses are mapped there.
+// PDFium must reach the last byte of its memory and no byte beyond, although more addresses are mapped there.
 func TestAccessOutsideTheMemoryTraps(t *testing.T) {
 	ctx := context.Background()
 	d, err := start(t, Config{}).Open(ctx, pdf(1, hello))

@@ -15,10 +15,15 @@ import (
 	"time"
 )
 
+// cacheVersion names the subfolder that holds all machine code. Change it to stop using the code of earlier releases.
+// Release 0.11.0 stored the output of a modified compiler directly in the folder, under the same names as wazero's own
+// output. With a separate subfolder, a 0.11.0 process that shares the folder cannot replace a file after it was verified.
+const cacheVersion = "v2"
+
 const (
-	noteName   = "compiled.sha256" // what was compiled here, as sha256sum writes it
-	tempSuffix = ".tmp"            // of files being written, wazero's and ours
-	tempLife   = time.Hour         // after which nobody is writing them any more
+	noteName   = cacheVersion + "/compiled.sha256" // what was compiled here, as sha256sum writes it
+	tempSuffix = ".tmp"                            // of files being written, wazero's and ours
+	tempLife   = time.Hour                         // after which nobody is writing them any more
 )
 
 // folder is where wazero finds machine code. wazero checks the code of an entry by
@@ -104,7 +109,7 @@ func (f *folder) tidy() error {
 	}
 	f.known = found
 	for _, pattern := range []string{"*" + tempSuffix, "wazero-*/*" + tempSuffix, "wazero-*"} {
-		for _, path := range glob(f.dir, pattern) {
+		for _, path := range glob(filepath.Join(f.dir, cacheVersion), pattern) {
 			if info, err := os.Lstat(path); err == nil && time.Since(info.ModTime()) > tempLife {
 				_ = os.Remove(path) // a folder goes only when it is empty
 			}
@@ -149,12 +154,31 @@ func (f *folder) close() {
 	}
 }
 
+// removeUnversioned deletes the machine code that releases up to 0.11.0 stored in dir. It ignores errors, because
+// these files are never read.
+func removeUnversioned(dir string) {
+	if dir == "" {
+		return
+	}
+	anySum := strings.Repeat("[0-9a-f]", 2*sha256.Size)
+	for _, pattern := range []string{"compiled.sha256", "wazero-*/" + anySum, "wazero-*/*" + tempSuffix} {
+		for _, path := range glob(dir, pattern) {
+			_ = os.Remove(path)
+		}
+	}
+	for _, path := range glob(dir, "wazero-*") {
+		if info, err := os.Lstat(path); err == nil && info.IsDir() {
+			_ = os.Remove(path) // fails unless the folder is empty
+		}
+	}
+}
+
 // entries gives the names, from dir, of the files that wazero would take as
 // machine code: those named by a SHA-256 in a folder of its own.
 func entries(dir string) (names []string) {
-	for _, path := range glob(dir, "wazero-*/*") {
+	for _, path := range glob(filepath.Join(dir, cacheVersion), "wazero-*/*") {
 		if b, err := hex.DecodeString(filepath.Base(path)); err == nil && len(b) == sha256.Size {
-			names = append(names, filepath.Join(filepath.Base(filepath.Dir(path)), filepath.Base(path)))
+			names = append(names, filepath.Join(cacheVersion, filepath.Base(filepath.Dir(path)), filepath.Base(path)))
 		}
 	}
 	return names

@@ -28,10 +28,10 @@ type Pack struct {
 	path  string // in files: a line of SHA-256 and name, then the entry compressed
 }
 
-// Find gives the pack of a module for this platform from the folder compiled of
+// Find gives the pack of a module for this platform from the folder precompiled of
 // files, where the build put it; nil: there is none, or it cannot be read.
 func Find(files fs.FS, module string) *Pack {
-	names, err := fs.Glob(files, "compiled/"+module+"-"+runtime.GOOS+"-"+runtime.GOARCH+"-*.pack")
+	names, err := fs.Glob(files, "precompiled/"+module+"-"+runtime.GOOS+"-"+runtime.GOARCH+"-*.pack")
 	if err != nil || len(names) == 0 {
 		return nil
 	}
@@ -55,6 +55,9 @@ func (p *Pack) open() (io.Closer, io.Reader, error) {
 	sum, name, two := strings.Cut(strings.TrimSuffix(line, "\n"), "  ")
 	if err != nil || !two || len(sum) != 2*sha256.Size || !filepath.IsLocal(name) {
 		return nil, nil, errors.Join(errors.New("open machine code: it does not begin with its SHA-256 and name"), f.Close())
+	}
+	if !strings.HasPrefix(name, cacheVersion+"/") {
+		return nil, nil, errors.Join(errors.New("open machine code: it was compiled for an earlier release; run make build"), f.Close())
 	}
 	p.sum, p.Name = sum, name
 	return f, r, nil

@@ -15,6 +15,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
@@ -31,6 +32,7 @@ import (
 // nothing behind when it fails. The release that Load gives is to be called once,
 // after the runtime was closed; it is never nil when the error is.
 func Load(dir string, p *Pack, start func(wazero.RuntimeConfig) error) (release func() error, err error) {
+	removeUnversioned(dir)
 	f := openFolder(dir, p)
 	defer f.close()
 	if f.dir != "" {
@@ -48,7 +50,7 @@ func Load(dir string, p *Pack, start func(wazero.RuntimeConfig) error) (release 
 }
 
 func startIn(dir string, start func(wazero.RuntimeConfig) error) (release func() error, err error) {
-	cache, err := wazero.NewCompilationCacheWithDir(dir)
+	cache, err := wazero.NewCompilationCacheWithDir(filepath.Join(dir, cacheVersion))
 	if err != nil {
 		return nil, fmt.Errorf("open compilation cache: %w", err)
 	}

@@ -61,7 +61,7 @@ func content(t *testing.T) []byte {
 }
 
 func find(b []byte) *Pack {
-	return Find(fstest.MapFS{"compiled/answer-" + runtime.GOOS + "-" + runtime.GOARCH + "-x.pack": {Data: b}}, "answer")
+	return Find(fstest.MapFS{"precompiled/answer-" + runtime.GOOS + "-" + runtime.GOARCH + "-x.pack": {Data: b}}, "answer")
 }
 
 func here(t *testing.T) *Pack {
@@ -215,7 +215,7 @@ func TestOnlyKnownCodeStaysInTheFolder(t *testing.T) {
 	}
 	key := strings.Repeat("ab", 32)
 	write(p.Name, "not machine code", 0)
-	write("wazero-v1.0.0-amd64-linux/"+key, "of an older version", 0)
+	write(cacheVersion+"/wazero-v1.0.0-amd64-linux/"+key, "of an older version", 0)
 	write(filepath.Join(filepath.Dir(p.Name), key), "of an older module", 0)
 	write(filepath.Join(filepath.Dir(p.Name), key+".1.tmp"), "abandoned", 2*tempLife)
 	write(filepath.Join(filepath.Dir(p.Name), key+".2.tmp"), "being written", 0)
@@ -264,6 +264,9 @@ func TestUnusableFolderCostsNoDocument(t *testing.T) {
 	}
 	// A folder that fails under wazero's hands: its place is taken by a file.
 	dir := t.TempDir()
+	if err := os.Mkdir(filepath.Join(dir, cacheVersion), 0o700); err != nil {
+		t.Fatal(err)
+	}
 	if err := os.WriteFile(filepath.Join(dir, filepath.Dir(p.Name)), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -278,11 +281,11 @@ func TestFindRefusesOtherFiles(t *testing.T) {
 			t.Errorf("%q: %+v", bad, p)
 		}
 	}
-	if p := find([]byte(sum + "  x\nz")); p == nil || p.Name != "x" {
+	if p := find([]byte(sum + "  " + cacheVersion + "/x\nz")); p == nil || p.Name != cacheVersion+"/x" {
 		t.Errorf("%+v", p)
 	}
-	for _, name := range []string{"compiled/answer-plan9-arm-x.pack", "compiled/other-" + runtime.GOOS + "-" + runtime.GOARCH + "-x.pack", "compiled/.gitignore"} {
-		if p := Find(fstest.MapFS{name: {Data: []byte(sum + "  x\nz")}}, "answer"); p != nil {
+	for _, name := range []string{"precompiled/answer-plan9-arm-x.pack", "precompiled/other-" + runtime.GOOS + "-" + runtime.GOARCH + "-x.pack", "precompiled/.gitignore"} {
+		if p := Find(fstest.MapFS{name: {Data: []byte(sum + "  " + cacheVersion + "/x\nz")}}, "answer"); p != nil {
 			t.Errorf("%s: %+v", name, p)
 		}
 	}

@@ -20,7 +20,7 @@ func packedHere(t *testing.T) *wasmcode.Pack {
 	if err := Pack(&b); err != nil {
 		t.Fatal(err)
 	}
-	name := "compiled/zxing-" + runtime.GOOS + "-" + runtime.GOARCH + "-here.pack"
+	name := "precompiled/zxing-" + runtime.GOOS + "-" + runtime.GOARCH + "-here.pack"
 	p := wasmcode.Find(fstest.MapFS{name: {Data: b.Bytes()}}, "zxing")
 	if p == nil {
 		t.Fatal("what Pack writes is not found")
@@ -96,7 +96,7 @@ func TestMachineCode(t *testing.T) {
 	// What the build left in the source tree belongs to this module and processor.
 	ahead := wasmcode.Find(compiled, "zxing")
 	if ahead == nil {
-		if packs, _ := filepath.Glob("compiled/*.pack"); len(packs) > 0 {
+		if packs, _ := filepath.Glob("precompiled/*.pack"); len(packs) > 0 {
 			t.Errorf("%v cannot be read, or is of another platform", packs)
 		}
 		return // built without make
