@@ -13,7 +13,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"os"
 	"path/filepath"
 	"runtime/pprof"
 	"sync"
@@ -35,9 +34,7 @@ import (
 	"github.com/recto-edge/recto/node/review/duplicates"
 	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/record"
-	"github.com/recto-edge/recto/node/sys/background"
 	"github.com/recto-edge/recto/node/sys/datadir"
-	"github.com/recto-edge/recto/node/sys/memlimit"
 	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
@@ -153,11 +150,6 @@ func New(cfg config.Config, build Build, log *slog.Logger) (*Node, error) {
 
 // Run starts a node, says on out where it is, and stops it when ctx ends.
 func Run(ctx context.Context, cfg config.Config, build Build, out, errOut io.Writer) error {
-	if os.Getenv("GOMEMLIMIT") == "" {
-		heap := background.New()
-		defer heap.Stop()
-		heap.Every(memlimit.Period, new(memlimit.Limiter).Adjust)
-	}
 	log := telemetry.NewLogger(errOut, cfg.Log.Format, cfg.Log.Level)
 	n, err := New(cfg, build, log)
 	if err != nil {

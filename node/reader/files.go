@@ -9,7 +9,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -79,7 +78,6 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 	if err != nil {
 		return err
 	}
-	defer runtime.KeepAlive(prepareHeap())
 	workers := Workers(o.Workers)
 	r, err := Open(Config{Parallel: workers, Languages: o.Languages})
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/cmd/recto/doctor"
+	"github.com/recto-edge/recto/cmd/recto/internal/heap"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
@@ -114,6 +115,7 @@ func runUp(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
+	defer heap.Limit()()
 	return node.Run(ctx, cfg, node.Build{Version: s.Version, Commit: s.Commit}, s.Out, s.Err)
 }
 
@@ -151,6 +153,7 @@ func runWorker(ctx context.Context, s cli.Session, args []string) error {
 		}
 		w.Dir = filepath.Join(dir, "recto")
 	}
+	defer heap.Limit()()
 	return node.RunWorker(ctx, w, telemetry.NewLogger(s.Err, format, level))
 }
 

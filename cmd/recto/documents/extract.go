@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"runtime"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/cmd/recto/internal/heap"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
@@ -67,6 +69,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		}
 		defer func() { err = closeModel(model, err) }()
 	}
+	defer runtime.KeepAlive(heap.Prepare())
 	if convert != nil {
 		return convert.run(ctx, o, files, failed)
 	}

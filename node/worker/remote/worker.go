@@ -22,7 +22,6 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/sys/background"
-	"github.com/recto-edge/recto/node/sys/memlimit"
 )
 
 const (
@@ -56,11 +55,6 @@ func (w Worker) Run(ctx context.Context) error {
 	w.Name = cmp.Or(w.Name, "worker")
 	if err := os.MkdirAll(w.Dir, 0o700); err != nil {
 		return fmt.Errorf("create engine folder: %w", err)
-	}
-	heap := background.New()
-	defer heap.Stop()
-	if os.Getenv("GOMEMLIMIT") == "" {
-		heap.Every(memlimit.Period, new(memlimit.Limiter).Adjust)
 	}
 	c := newNodeClient(w.Join, pin, key, w.Slots)
 	defer c.http.CloseIdleConnections()

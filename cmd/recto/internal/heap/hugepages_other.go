@@ -1,5 +1,5 @@
 //go:build !linux
 
-package reader
+package heap
 
 func requestHugePages([]byte) {}

@@ -1,6 +1,6 @@
-// Package memlimit adjusts the Go runtime's soft memory limit to keep the process small without making the garbage
-// collector run continuously.
-package memlimit
+// Package heap tunes the garbage collector for the recto command. These settings apply to the whole process, so no
+// library package may change them.
+package heap
 
 import (
 	"context"
@@ -8,6 +8,8 @@ import (
 	"runtime/debug"
 	"runtime/metrics"
 	"time"
+
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (
@@ -29,8 +31,18 @@ const (
 	busyGarbage = 64 << 20
 )
 
-// Period is how often Limiter.Adjust should be called.
-const Period = 5 * time.Second
+// period is how often Limiter.Adjust is called.
+const period = 5 * time.Second
+
+// Limit adjusts the Go runtime's soft memory limit until stop is called. That keeps a long-running process small without
+// making the garbage collector run continuously. Limit does nothing if GOMEMLIMIT is set.
+func Limit() (stop func()) {
+	tasks := background.New()
+	if os.Getenv("GOMEMLIMIT") == "" {
+		tasks.Every(period, new(Limiter).Adjust)
+	}
+	return tasks.Stop
+}
 
 // An idle process runs no collections, so it would keep unused memory, about half as much again as it uses, until
 // there is work. Idleness is judged from the total over several samples: periodic tasks, such as compacting the log,

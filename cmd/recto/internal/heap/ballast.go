@@ -1,4 +1,4 @@
-package reader
+package heap
 
 import (
 	"runtime"
@@ -18,9 +18,10 @@ const (
 
 var heapPrepared atomic.Bool
 
-// prepareHeap returns the ballast. Its first call also requests huge pages for the addresses that the heap uses next,
-// which saves page faults and TLB misses. Most distributions provide them only on request, and the runtime makes none.
-func prepareHeap() (ballast []byte) {
+// Prepare tunes the heap for a command that reads files and exits. The caller must keep the ballast alive while it works.
+// The first call also requests huge pages for the addresses that the heap uses next, which saves page faults and TLB
+// misses. Most distributions provide them only on request, and the runtime makes none.
+func Prepare() (ballast []byte) {
 	if heapPrepared.Swap(true) {
 		return make([]byte, gcBallast)
 	}

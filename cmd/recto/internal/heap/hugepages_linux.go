@@ -1,4 +1,4 @@
-package reader
+package heap
 
 import "golang.org/x/sys/unix"
 
