@@ -30,6 +30,23 @@ Line = tuple[int, int, int, str]  # font size, x, y, text
 PASSWORD = "correct horse battery staple"
 TOTALS = (("Nettobetrag", "400,00"), ("Umsatzsteuer 19 %", "76,00"), ("Gesamtbetrag", "476,00"))
 WRONG_TOTALS = (*TOTALS[:2], ("Gesamtbetrag", "467,00"))
+TRANSPOSED_TOTALS = (TOTALS[0], ("Umsatzsteuer 20 %", "80,00"), ("Gesamtbetrag", "840,00"))
+CARD_STATEMENT = """Wexcombe Card Services
+
+Credit card statement
+Cardholder           Berta Stone
+Statement date       12 January 2026
+Previous balance     £100.00
+New balance           £45.20
+Minimum payment        £5.00
+
+Trans date    Post date    Description             Amount
+20 Dec        22 Dec       Harlow Fuels             45.20
+05 Jan        05 Jan       Payment received        100.00 CR
+"""
+GREEK_INVOICE = """<html><head><meta charset="utf-8"></head><body><h2>Αιγαίο Εργαλεία Α.Ε.</h2><p>Οδός Λιμένος 4, 18531 Πειραιάς</p>
+<h1>Τιμολόγιο</h1><p>Αριθμός τιμολογίου: 2041</p><p>Ημερομηνία: 21/10/2026</p><table><tr><td>Καθαρή αξία</td><td>100,00 €</td></tr>
+<tr><td>ΦΠΑ 24%</td><td>24,00 €</td></tr><tr><td>Σύνολο</td><td>124,00 €</td></tr></table></body></html>"""
 SUPPLIERS = "Lieferantennummer;Name;Ort;USt-IdNr.\n70011;Quellmoor Dichtungen GmbH;Oldenburg;DE999999995\n70012;Fuchsbau Logistik AG;Bonn;\n"
 TICKET_TYPE = {"name": "ticket", "title": "Weighing ticket", "fields": [
     {"name": "number", "type": "identifier", "labels": ["Ticket number"]},
@@ -230,6 +247,14 @@ def add_batches(node: Node) -> None:
         node.run("export", "batches", "create", *flags, "--issued-from", "2026-01-01", str(node.data.parent / f"batch-{i}.csv"))
 
 
+def add_unexported(node: Node) -> None:
+    """Adds documents that no batch contains, so that a later release may export them differently."""
+    node.submit("any-card-statement.txt", CARD_STATEMENT.encode())
+    node.submit("any-greek-invoice.html", GREEK_INVOICE.encode())
+    # 0.11.0 keeps the inferred amount due of 840.00 in this record.
+    node.run("review", node.submit("done-corrected-840-to-480.pdf", pdf(invoice(20, TRANSPOSED_TOTALS))), "gross_total=480.00", "--approve")
+
+
 def add_lease(node: Node, server: str) -> None:
     """Adds a type from a JSON Schema, and a text file that a language model reads."""
     node.run("types", "add", "-", "--name", "lease", stdin=json.dumps(LEASE_SCHEMA).encode())
@@ -304,6 +329,7 @@ def main() -> None:
             add_invoices(node)
             add_tickets(node)
             add_batches(node)
+            add_unexported(node)
             add_connections(node, f"http://127.0.0.1:{server.server_port}")
             time.sleep(10)  # learning and the supplier statistics follow in the background
             (folder / "manifest.json").write_text(json.dumps(describe(node, key)))
