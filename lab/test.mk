@@ -11,7 +11,9 @@ TEST_GCFLAGS := '-gcflags=github.com/recto-edge/recto/node/e2e/...=-dwarf=false 
 TEST_FLAGS = $(TEST_GCFLAGS) -ldflags='$(TEST_LINKER)' -tags=core -vet=off -count=1 -timeout=30m
 LIST_NON_CORE = grep -rlsx --include='*_test.go' --exclude-dir='.?*' '//go:build !core' . | sort
 # Vet and the linters compile the tests too. With the tests' flags, each package is compiled only once.
-ANALYSIS_ENV = GOFLAGS="$$GOFLAGS $(TEST_GCFLAGS) '-toolexec=env GOGC=off GOMEMLIMIT=1GiB'"
+# They open the absolute paths that cgo records, so an unused -D gives each checkout its own cache entry for qconv.
+CGO_PER_CHECKOUT = '-gcflags=github.com/recto-edge/recto/embedded/onnx/qconv=-dwarf=false -D=/$$(pwd -P | cksum | cut -d' ' -f1)'
+ANALYSIS_ENV = GOFLAGS="$$GOFLAGS $(TEST_GCFLAGS) $(CGO_PER_CHECKOUT) '-toolexec=env GOGC=off GOMEMLIMIT=1GiB'"
 
 # Cluster tests depend on election timeouts, which other work on the machine can exceed. They run one package at a time.
 # The first group mostly waits, so more of its tests run at once. Chaos tests also add network devices, which makes

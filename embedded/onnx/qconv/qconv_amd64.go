@@ -1,7 +1,6 @@
 package qconv
 
 /*
-// With -I, the build cache has an entry for each checkout. The linter needs that, because cgo records absolute paths.
 #cgo CFLAGS: -O2
 #cgo LDFLAGS: -ldl
 #include <stdbool.h>
