@@ -399,12 +399,13 @@ func TestSilentWorkerLosesItsJob(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, "a", "b", "c")
 	c.spread("a", 3)
+	const ackWait = 2 * time.Second
 	silent := c.other(c.leader())
 	other := c.other(silent)
 	c.append(other, record(1))
 	began, late := make(chan queue.Job, 1), make(chan error, 1)
 	release := make(chan struct{})
-	work(t, c.queues[silent], queue.WorkConfig{Drain: time.Millisecond}, func(_ context.Context, job queue.Job) error {
+	work(t, c.queues[silent], queue.WorkConfig{AckWait: ackWait, Drain: time.Millisecond}, func(_ context.Context, job queue.Job) error {
 		reading := next(t, job.Record, doc.StateReading, "silent")
 		c.append(silent, reading)
 		began <- job
@@ -420,7 +421,7 @@ func TestSilentWorkerLosesItsJob(t *testing.T) {
 	start := time.Now()
 	c.Isolate(t, silent)
 	again := make(chan queue.Job, 1)
-	work(t, c.queues[other], queue.WorkConfig{}, func(_ context.Context, job queue.Job) error {
+	work(t, c.queues[other], queue.WorkConfig{AckWait: ackWait}, func(_ context.Context, job queue.Job) error {
 		rec := next(t, job.Record, doc.StateReading, "other")
 		c.append(other, rec)
 		c.append(other, next(t, rec, doc.StateDone, "other"))
