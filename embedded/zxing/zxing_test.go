@@ -9,7 +9,6 @@ import (
 	"image/draw"
 	_ "image/jpeg"
 	_ "image/png"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -94,7 +93,7 @@ func TestBadImages(t *testing.T) {
 			t.Errorf("%v is read", r)
 		}
 	}
-	noise := rand.New(rand.NewPCG(1, 1))
+	noise := testenv.Rand(t, 1, 1)
 	for _, r := range []image.Rectangle{image.Rect(0, 0, 1, 1), image.Rect(0, 0, 3, 2000), image.Rect(0, 0, 2000, 3), image.Rect(0, 0, 300, 300)} {
 		img := image.NewGray(r)
 		for i := range img.Pix {

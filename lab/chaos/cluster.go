@@ -39,6 +39,8 @@ type Config struct {
 	// Patience is how long after the faults everything may take to be ready, and
 	// again to settle; longer counts as broken. 0: 90 s.
 	Patience time.Duration
+	// Seed selects the uploads of a scenario.
+	Seed uint64
 }
 
 // Cluster is members that belong together.

@@ -23,6 +23,7 @@ type Step struct {
 // Story is what came of a scenario under constant load.
 type Story struct {
 	Name       string              `json:"name"`
+	Seed       uint64              `json:"seed"`
 	Steps      []Step              `json:"steps"`
 	Sent       int                 `json:"sent"`
 	Acked      int                 `json:"acked"`
@@ -51,8 +52,8 @@ func tell(ctx context.Context, name string, cfg Config, r *Recto, members int, r
 	if err != nil {
 		return Story{Name: name, Error: err.Error()}, err
 	}
-	s := &story{ctx: ctx, r: r, c: c, out: Story{Name: name, Violations: []history.Violation{}}}
-	s.load = NewLoad(c, Plan{Seed: uint64(time.Now().Unix()), Rate: rate, Again: 0.05})
+	s := &story{ctx: ctx, r: r, c: c, out: Story{Name: name, Seed: cfg.Seed, Violations: []history.Violation{}}}
+	s.load = NewLoad(c, Plan{Seed: cfg.Seed, Rate: rate, Again: 0.05})
 	sending, stop := context.WithCancel(ctx)
 	sent := make(chan struct{})
 	go func() { defer close(sent); s.load.Run(sending) }()

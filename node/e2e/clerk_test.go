@@ -15,6 +15,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest/line"
 )
@@ -152,7 +153,7 @@ func TestClerk_LosesNothing(t *testing.T) {
 	p.start()
 	p.ready()
 	waiting(p, documents)
-	x := &trouble{p: p, line: line.Open(t, p.addr), random: rand.New(rand.NewPCG(3, uint64(documents)))}
+	x := &trouble{p: p, line: line.Open(t, p.addr), random: testenv.Rand(t, 3, uint64(documents))}
 	c := &clerk{b, p, "http://" + x.line.Addr()}
 	c.signUp(p, c.site)
 	c.start()

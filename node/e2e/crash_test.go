@@ -3,7 +3,6 @@ package e2e_test
 import (
 	"fmt"
 	"io/fs"
-	"math/rand/v2"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -33,7 +32,7 @@ func TestKilledTwentyTimes_LosesNothing(t *testing.T) {
 		count  atomic.Int64
 		wg     sync.WaitGroup
 		turns  = make(chan int)
-		random = rand.New(rand.NewPCG(1, 2))
+		random = testenv.Rand(t, 1, 2)
 	)
 	for range 4 {
 		wg.Go(func() {

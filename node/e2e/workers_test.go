@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"os/exec"
 	"strings"
@@ -107,12 +106,13 @@ func TestWorkers_ComeAndGo(t *testing.T) {
 	if os.Getenv("RECTO_CHAOS_DELAY") != "" {
 		measureWorkers(t, s, f)
 	}
-	for end := time.Now().Add(lasts); time.Now().Before(end); time.Sleep(time.Duration(200+rand.IntN(1500)) * time.Millisecond) { //nolint:gosec // chance
+	random := testenv.Rand(t, 1, 2)
+	for end := time.Now().Add(lasts); time.Now().Before(end); time.Sleep(time.Duration(200+random.IntN(1500)) * time.Millisecond) {
 		switch n := len(f.up); {
-		case n == 0 || n < most && rand.IntN(2) == 0: //nolint:gosec // chance
+		case n == 0 || n < most && random.IntN(2) == 0:
 			f.add()
 		default:
-			f.end(rand.IntN(n), []os.Signal{os.Kill, syscall.SIGTERM}[rand.IntN(2)]) //nolint:gosec // chance
+			f.end(random.IntN(n), []os.Signal{os.Kill, syscall.SIGTERM}[random.IntN(2)])
 		}
 	}
 	for len(f.up) < most {

@@ -8,7 +8,6 @@ import (
 	"image/color"
 	"image/jpeg"
 	"image/png"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
@@ -19,10 +18,11 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 )
 
-func picture() image.Image {
+func picture(t testing.TB) image.Image {
+	random := testenv.Rand(t, 1, 2)
 	m := image.NewGray(image.Rect(0, 0, 64, 48))
 	for i := range m.Pix {
-		m.Pix[i] = uint8(rand.IntN(256))
+		m.Pix[i] = uint8(random.IntN(256))
 	}
 	m.SetGray(0, 0, color.Gray{1})
 	return m
@@ -38,9 +38,9 @@ func wholeFiles(t *testing.T) map[string][]byte {
 		}
 	}
 	var pngs, jpegs, tiffs, inner, zips bytes.Buffer
-	must(png.Encode(&pngs, picture()))
-	must(jpeg.Encode(&jpegs, picture(), nil))
-	must(tiff.Encode(&tiffs, picture(), &tiff.Options{Compression: tiff.Deflate}))
+	must(png.Encode(&pngs, picture(t)))
+	must(jpeg.Encode(&jpegs, picture(t), nil))
+	must(tiff.Encode(&tiffs, picture(t), &tiff.Options{Compression: tiff.Deflate}))
 	z := zip.NewWriter(&inner)
 	w, err := z.Create("a.txt")
 	must(err)

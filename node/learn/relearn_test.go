@@ -81,7 +81,7 @@ func TestRelearn_EqualsLearningFromScratch(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for seed := range uint64(4) {
-		s, random := newSite(), rand.New(rand.NewPCG(seed, 75))
+		s, random := newSite(), testenv.Rand(t, seed, 75)
 		l := s.learner()
 		for step := range 40 {
 			for range 1 + random.IntN(3) {

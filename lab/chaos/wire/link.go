@@ -22,10 +22,11 @@ type pipe struct {
 	wake chan struct{}
 	gone chan struct{} // closed when one of the hosts is unplugged
 
-	mu    sync.Mutex
-	link  Link
-	held  []held
-	count Traffic
+	mu     sync.Mutex
+	link   Link
+	held   []held
+	count  Traffic
+	random *rand.Rand // decides which packets are lost
 }
 
 type held struct {
@@ -83,7 +84,7 @@ func (n *Net) pipe(from, to netip.Addr) *pipe {
 	defer n.mu.Unlock()
 	way := n.pipes[[2]netip.Addr{from, to}]
 	if dst := n.ports[to]; way == nil && dst != nil && n.ports[from] != nil {
-		way = &pipe{to: dst, wake: make(chan struct{}, 1), gone: make(chan struct{})}
+		way = &pipe{to: dst, wake: make(chan struct{}, 1), gone: make(chan struct{}), random: rand.New(rand.NewPCG(1, 2))}
 		n.pipes[[2]netip.Addr{from, to}] = way
 		n.wg.Go(way.release)
 	}
@@ -95,7 +96,7 @@ func (w *pipe) send(packet []byte) {
 	w.mu.Lock()
 	l := w.link
 	switch {
-	case l.Cut, l.Loss > 0 && rand.Float64() < l.Loss, len(w.held) >= maxHeld:
+	case l.Cut, l.Loss > 0 && w.random.Float64() < l.Loss, len(w.held) >= maxHeld:
 		w.count.Lost++
 		w.mu.Unlock()
 		return

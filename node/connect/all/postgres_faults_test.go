@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,6 +17,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/porttest"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
@@ -47,7 +47,7 @@ func TestFaults_LeaveNoDifference(t *testing.T) {
 	p.start()
 	p.run("postgres", "set", line.DSN(name), "--anyway")
 
-	seed := rand.New(rand.NewPCG(3, 4))
+	seed := testenv.Rand(t, 3, 4)
 	each := f.documents / f.rounds
 	there := func() int {
 		var n int

@@ -255,7 +255,7 @@ func TestStation_KillsAndCutsLoseNothing(t *testing.T) {
 		}
 		a := &address{Listener: l, way: way, members: members}
 		addresses = append(addresses, a)
-		a.lines.Go(func() { a.serve(rand.New(rand.NewPCG(1, uint64(n)))) })
+		a.lines.Go(func() { a.serve(testenv.Rand(t, 1, uint64(n))) })
 		working.Go(func() { d.deliver(ctx, way, l.Addr().String()) })
 	}
 	done := make(chan struct{})

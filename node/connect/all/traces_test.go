@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -200,7 +199,7 @@ func TestTraces_ThroughKills(t *testing.T) {
 	c.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute+time.Duration(documents)*time.Second)
 	defer cancel()
-	ids := map[doc.ID]bool{}
+	ids, random := map[doc.ID]bool{}, testenv.Rand(t, 1, 2)
 	for i := range documents {
 		b := paper(t, i)
 		for at := i; ; at++ {
@@ -217,7 +216,7 @@ func TestTraces_ThroughKills(t *testing.T) {
 			}
 		}
 		if every := documents / kills; i%every == every-1 { // at once, while what came last is read
-			b := members[rand.IntN(3)] //nolint:gosec // chance
+			b := members[random.IntN(3)]
 			b.kill()
 			b.start().Close()
 		}

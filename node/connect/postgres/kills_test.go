@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"os/exec"
 	"slices"
@@ -16,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/record"
@@ -109,7 +109,7 @@ func TestKills_LeaveNoDifference(t *testing.T) {
 	})
 	name := srv.CreateDatabase(t)
 	line := postgrestest.NewCutter(t, srv, 2000, 1.1e6)
-	chance := rand.New(rand.NewPCG(5, 6))
+	chance := testenv.Rand(t, 5, 6)
 	there := func() int {
 		out, err := srv.TryQuery(t.Context(), name, "SELECT sequence FROM recto.position")
 		n, nerr := strconv.Atoi(out)

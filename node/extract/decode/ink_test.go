@@ -2,16 +2,16 @@ package decode
 
 import (
 	"image"
-	"math/rand/v2"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // TestRules holds the lines that are found against looking at each pixel alone.
 func TestRules(t *testing.T) {
 	for n := range 200 {
-		r := rand.New(rand.NewPCG(1, uint64(n)))
+		r := testenv.Rand(t, 1, uint64(n))
 		ink := image.NewGray(image.Rect(0, 0, 1+r.IntN(150), 1+r.IntN(150)))
 		w, h := ink.Rect.Dx(), ink.Rect.Dy()
 		for range r.IntN(40) {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/extract/decode"
 )
 
@@ -273,7 +274,7 @@ func (r *randomMail) message(folder string, depth int, parts ...string) []byte {
 func TestEveryPartIsADocumentOrListed(t *testing.T) {
 	one, logo, outlook := textPDF("Total 7.00"), photo(t, 200, 60), fixture(t, "mail/outlook.msg")
 	for seed := range uint64(60) {
-		r := &randomMail{Rand: rand.New(rand.NewPCG(seed, 0)), pdf: one, logo: logo, outlook: outlook, documents: []string{"first.pdf"}}
+		r := &randomMail{Rand: testenv.Rand(t, seed, 0), pdf: one, logo: logo, outlook: outlook, documents: []string{"first.pdf"}}
 		got, f := unpackAll(t, "", r.message("", 1, namedPart("first.pdf", one)))
 		if len(got) != len(r.documents) {
 			t.Errorf("seed %d: documents %q, want %q", seed, documentNames(got), r.documents)

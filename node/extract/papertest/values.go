@@ -3,11 +3,11 @@ package papertest
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"strconv"
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -24,9 +24,7 @@ type PrintedValue struct {
 
 // PrintedValues returns n random values. The environment variable RECTO_SEED selects others than the usual ones.
 func PrintedValues(t testing.TB, n int) []PrintedValue {
-	seed, _ := strconv.ParseUint(os.Getenv("RECTO_SEED"), 10, 64) // 0 if unset
-	t.Logf("RECTO_SEED=%d", seed)
-	r := rand.New(rand.NewPCG(seed, 0))
+	r := testenv.Rand(t, 0, 0)
 	out := make([]PrintedValue, n)
 	for i := range out {
 		if ft := pick(r, doc.Number, doc.Number, doc.Number, doc.Money, doc.Money, doc.Text); ft == doc.Text {

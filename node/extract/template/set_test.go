@@ -2,15 +2,16 @@ package template
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 func TestWithSamples_EqualsANewSet(t *testing.T) {
 	t.Parallel()
-	random := rand.New(rand.NewPCG(1, 2))
+	random := testenv.Rand(t, 1, 2)
 	var all []*Sample
 	for i := range 60 { // cell 1 is on every sample, and the other posting lists are around their limit
 		cells := []hash{1, hash(10 + random.IntN(4)), hash(20 + random.IntN(12))}

@@ -3,12 +3,12 @@ package template
 import (
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/papertest"
@@ -174,7 +174,7 @@ func TestOrderOfSamplesHasNoEffect(t *testing.T) {
 	if !strings.HasSuffix(want, "doc58doc53doc48doc43doc38") {
 		t.Errorf("matched %s", want[len(want)-30:])
 	}
-	rand.New(rand.NewPCG(1, 2)).Shuffle(len(samples), func(i, j int) { samples[i], samples[j] = samples[j], samples[i] })
+	testenv.Rand(t, 1, 2).Shuffle(len(samples), func(i, j int) { samples[i], samples[j] = samples[j], samples[i] })
 	half := setOf(samples[:30]...)
 	before, whole := describe(half), half.Clone()
 	for _, s := range samples[30:] {

@@ -3,14 +3,15 @@ package eval
 import (
 	"math"
 	"math/big"
-	"math/rand/v2"
 	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 // TestNearestIsTheBestOfAllParts tries every part of short texts.
 func TestNearestIsTheBestOfAllParts(t *testing.T) {
 	t.Parallel()
-	rng := rand.New(rand.NewPCG(3, 4))
+	rng := testenv.Rand(t, 3, 4)
 	letters := []rune("ab c")
 	random := func(n int, barriers bool) []rune {
 		out := make([]rune, n)

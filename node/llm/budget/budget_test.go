@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cluster"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/setting"
 )
@@ -103,7 +104,7 @@ func TestPurse_NeverSpendsMoreThanItsCaps(t *testing.T) {
 	caps := doc.SpendingLimits{{Per: doc.CapDay, Micros: total}, {Per: doc.CapMonth, Micros: 3 * total}, {Per: doc.CapDay, Type: "receipt", Micros: total / 4}}
 	crashes, lost, puts, calls, used := 0, 0, 0, 0, 0.0
 	for run := range runs {
-		w := &world{r: rand.New(rand.NewPCG(uint64(run), 1)), head: cluster.NewState()}
+		w := &world{r: testenv.Rand(t, uint64(run), 1), head: cluster.NewState()}
 		clock := time.Date(2026, 12, 29, 12, 0, 0, 0, time.UTC)
 		now := func() time.Time { return clock }
 		paid := map[string]int64{}
@@ -208,7 +209,7 @@ func TestPurse_NeverSpendsMoreThanItsCaps(t *testing.T) {
 // can be spent.
 func TestPurse_ALoweredCapHoldsAtOnce(t *testing.T) {
 	t.Parallel()
-	w := &world{r: rand.New(rand.NewPCG(1, 1)), head: cluster.NewState()}
+	w := &world{r: testenv.Rand(t, 1, 1), head: cluster.NewState()}
 	shared := sure{&view{w: w, state: w.head}}
 	var purses []*Budget
 	for _, id := range []string{"a", "b", "c"} {

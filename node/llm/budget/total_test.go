@@ -1,11 +1,11 @@
 package budget
 
 import (
-	"math/rand/v2"
 	"testing"
 	"time"
 
 	"github.com/recto-edge/recto/cluster"
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
@@ -14,7 +14,7 @@ import (
 // spent, at most elsewhere; and the counting limits nothing.
 func TestPurse_KnowsWhatADayAndAMonthCost(t *testing.T) {
 	t.Parallel()
-	w := &world{r: rand.New(rand.NewPCG(1, 2)), head: cluster.NewState()}
+	w := &world{r: testenv.Rand(t, 1, 2), head: cluster.NewState()}
 	clock := time.Date(2026, 12, 20, 12, 0, 0, 0, time.UTC)
 	now := func() time.Time { return clock }
 	here := &view{w: w, state: cluster.NewState()}

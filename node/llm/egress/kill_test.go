@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"math/rand/v2"
 	"net/http"
 	"os"
 	"os/exec"
@@ -16,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/egress"
@@ -112,6 +112,7 @@ func TestGate_KilledAtAnyMoment(t *testing.T) {
 		}
 		_, _ = io.WriteString(w, `{"choices":[]}`) // whoever asked may be dead
 	})
+	random := testenv.Rand(t, 1, 2)
 	for n := range kills {
 		c := exec.CommandContext(t.Context(), os.Args[0])
 		c.Env = append(os.Environ(), childEnv+"="+dir+" "+out.URL+"/v1")
@@ -136,7 +137,7 @@ func TestGate_KilledAtAnyMoment(t *testing.T) {
 			case <-ended:
 			}
 		}
-		<-time.After(time.Duration(rand.IntN(60_000)) * time.Microsecond)
+		<-time.After(time.Duration(random.IntN(60_000)) * time.Microsecond)
 		_ = c.Process.Kill() // it may have ended with an error, which is seen below
 		<-ended
 		_ = c.Wait()

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/members/plan"
 )
@@ -243,7 +244,7 @@ func (w *world) move() {
 func TestEveryChangeComesToItsGoal(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(500) {
-		w := &world{t: t, rng: rand.New(rand.NewPCG(seed, 1)), facts: plan.Facts{Self: "m0", Replicas: 1, Settled: true, Members: []plan.Fact{member("m0", doc.MemberActive)}}}
+		w := &world{t: t, rng: testenv.Rand(t, seed, 1), facts: plan.Facts{Self: "m0", Replicas: 1, Settled: true, Members: []plan.Fact{member("m0", doc.MemberActive)}}}
 		next := 1
 		for range 6 {
 			switch w.rng.IntN(3) {

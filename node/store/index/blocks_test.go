@@ -71,7 +71,7 @@ func TestSearch_AfterChangesAndUpgrades(t *testing.T) {
 		return d
 	}
 	d := open()
-	vendors(t, d.Index(), rand.Perm(300))
+	vendors(t, d.Index(), testenv.Rand(t, 1, 2).Perm(300))
 	changed := done(t, record(5), noon, doc.Field{Name: "company", Type: doc.Name, Value: "Zweirad Quast"})
 	changed.Revision++
 	if err := d.Index().Apply(301, changed); err != nil {

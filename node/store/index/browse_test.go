@@ -182,7 +182,7 @@ func randomInvoice(t testing.TB, n int, random *rand.Rand) doc.Record {
 func TestBrowseBeyondTheLimit(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	x, random := openTest(t).Index(), rand.New(rand.NewPCG(1, 2))
+	x, random := openTest(t).Index(), testenv.Rand(t, 1, 2)
 	const documents = listing.MaxTotalled + 5
 	records, ids := make([]doc.Record, documents), make([]doc.ID, documents)
 	for n := range records {

@@ -1,10 +1,10 @@
 package index
 
 import (
-	"math/rand/v2"
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -13,7 +13,7 @@ import (
 func TestListsByFacts(t *testing.T) {
 	t.Parallel()
 	x := openTest(t).Index()
-	r := rand.New(rand.NewPCG(3, 4))
+	r := testenv.Rand(t, 3, 4)
 	const documents = 300
 	var all []doc.Record
 	var changes []Change

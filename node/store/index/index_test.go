@@ -8,7 +8,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	"go.etcd.io/bbolt"
 	"go.uber.org/goleak"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -201,7 +201,7 @@ func TestReset(t *testing.T) {
 func TestListAndOverviewAgreeWithAModel(t *testing.T) {
 	t.Parallel()
 	x := openTest(t).Index()
-	rng := rand.New(rand.NewPCG(1, 2))
+	rng := testenv.Rand(t, 1, 2)
 	model := map[doc.ID]doc.Record{}
 	channels, names := []string{"http", "folder", "cli"}, []string{"Müller GmbH", "ACME Corp", "Ärzte-Haus", "Café Olé"}
 	now := noon

@@ -68,7 +68,7 @@ func run(ctx context.Context) error {
 			r.Trial = *trial || *bin == ""
 			return r
 		},
-		Config: chaos.Config{Members: *members, Volume: volume.Kind(*disk), Size: 192 << 20},
+		Config: chaos.Config{Members: *members, Volume: volume.Kind(*disk), Size: 192 << 20, Seed: *first},
 		First:  *first, Seeds: *seeds, Lanes: *lanes, Within: *within, Fresh: *fresh, Only: chaos.FaultKind(*only), Changes: *changes, Keep: *out, Said: os.Stdout,
 	}
 	if *system == "jetstream" {

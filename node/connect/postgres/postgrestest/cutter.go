@@ -7,6 +7,8 @@ import (
 	"net"
 	"sync"
 	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 // Cutter is a TCP proxy for a Server that closes each connection after a random number of bytes, even in the
@@ -33,7 +35,7 @@ func NewCutter(t testing.TB, s *Server, minBytes, maxBytes float64) *Cutter {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &Cutter{listener: l, server: s, least: minBytes, most: maxBytes, rand: rand.New(rand.NewPCG(1, 2))}
+	c := &Cutter{listener: l, server: s, least: minBytes, most: maxBytes, rand: testenv.Rand(t, 1, 2)}
 	c.wg.Go(func() {
 		for {
 			conn, err := l.Accept()

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 // alike wants of a pattern the answers of package regexp.
@@ -46,7 +48,7 @@ func madeOf(r *rand.Rand, parts []string, most int) string {
 
 func TestAnswersAreThoseOfRegexp(t *testing.T) {
 	t.Parallel()
-	r := rand.New(rand.NewPCG(1, 2))
+	r := testenv.Rand(t, 1, 2)
 	parts := strings.Fields(`a k ü ß 1 \d \s \pL \W [^a] . (?s:.) \x{fffd} \x80 \b \B ^ $ (?m:^) (?m:$) (?i) (?i) ( ) ` +
 		`(a|ü) (.*?) (\pL+) (k|) ((a)|(k))* (?:k|) | * + ? *? {2} {0,2}`)
 	letters := []string{"a", "A", "k", "K", "\u212a", "ü", "Ü", "ß", "1", " ", "\n", "_", "\xff", "\u0080", "\x00"}
@@ -71,7 +73,7 @@ func TestSieveStaysSmallAndIsShared(t *testing.T) {
 	var wg sync.WaitGroup
 	for n := range uint64(4) {
 		wg.Go(func() {
-			r := rand.New(rand.NewPCG(n, 2))
+			r := testenv.Rand(t, n, 2)
 			for range 100 {
 				alike(t, p, re, madeOf(r, []string{"a", "b"}, 500)+"c")
 			}

@@ -112,7 +112,7 @@ func TestParts(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	s := open(t, filepath.Join(t.TempDir(), "pages.db"))
-	random := rand.New(rand.NewPCG(3, 4))
+	random := testenv.Rand(t, 3, 4)
 	words := strings.Fields("Müller Müllerstraße Dach 1 693 37 1.693,37 1693,37 37 370 6933 2026-11-23 23.11.2026 R-2041 a 東京 " + strings.Repeat("x", 40) + " " + strings.Repeat("x", 41))
 	texts := map[string]string{}
 	put := func(from, to int) {
