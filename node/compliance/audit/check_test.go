@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/hashchain"
@@ -111,7 +112,7 @@ func TestEveryChangeIsFound(t *testing.T) {
 		t.Errorf("past days stand in %d objects", len(store))
 	}
 	original := maps.Clone(store)
-	random := rand.New(rand.NewPCG(1, 2))
+	random := testenv.Rand(t, 1, 2)
 	changes := 10_000
 	if testing.Short() {
 		changes = 300

@@ -3,13 +3,13 @@ package datev
 import (
 	"encoding/csv"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/booking"
 )
@@ -171,7 +171,7 @@ func TestMonthBalances(t *testing.T) {
 	t.Parallel()
 	month, set := mixedMonth()
 	for seed := range uint64(20) {
-		rand.New(rand.NewPCG(seed, 0)).Shuffle(len(month), func(i, j int) { month[i], month[j] = month[j], month[i] })
+		testenv.Rand(t, seed, 0).Shuffle(len(month), func(i, j int) { month[i], month[j] = month[j], month[i] })
 		var docs shelf
 		for _, m := range month {
 			docs = append(docs, m.record)

@@ -2,12 +2,12 @@ package datev
 
 import (
 	"encoding/csv"
-	"math/rand/v2"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/identity"
@@ -71,7 +71,7 @@ func TestMonthBalancesInSeveralBatches(t *testing.T) {
 	reasonsSeen := map[booking.Reason]bool{}
 	for seed := range uint64(100) {
 		month, set := mixedMonth()
-		random := rand.New(rand.NewPCG(seed, 1))
+		random := testenv.Rand(t, seed, 1)
 		random.Shuffle(len(month), func(i, j int) { month[i], month[j] = month[j], month[i] })
 		b, owed := newBooks(set), map[doc.ID]int64{}
 		var arrived []doc.Record

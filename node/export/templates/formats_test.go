@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/datev"
@@ -242,7 +243,7 @@ func (g *generated) refusalBy(format string) string {
 // The files of all accounting formats book what the invoice was generated from, or refuse it for the flaw that it was given.
 func TestFormatsAgree(t *testing.T) {
 	t.Parallel()
-	random, f, seen := rand.New(rand.NewPCG(3, 4)), newFixture(t), map[string]int{}
+	random, f, seen := testenv.Rand(t, 3, 4), newFixture(t), map[string]int{}
 	for range 500 {
 		g, peculiarity := generate(random)
 		seen[peculiarity]++
@@ -270,7 +271,7 @@ func TestFormatsAgree(t *testing.T) {
 // Whatever was misread, the formats that book an invoice book the same amounts.
 func TestFormatsAgreeOnDamagedInvoices(t *testing.T) {
 	t.Parallel()
-	random, f, compared := rand.New(rand.NewPCG(5, 6)), newFixture(t), 0
+	random, f, compared := testenv.Rand(t, 5, 6), newFixture(t), 0
 	for range 500 {
 		g, _ := generate(random)
 		i := random.IntN(len(g.values) - 1)

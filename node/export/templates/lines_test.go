@@ -2,10 +2,10 @@ package templates
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/sample"
@@ -60,7 +60,7 @@ func TestBillLines(t *testing.T) {
 // Whatever was extracted, the lines of an invoice that is not refused add up to its total.
 func TestBillLinesAddUp(t *testing.T) {
 	t.Parallel()
-	random, itemised := rand.New(rand.NewPCG(1, 2)), 0
+	random, itemised := testenv.Rand(t, 1, 2), 0
 	damaged := func(cents int64) string {
 		if random.IntN(12) == 0 {
 			return []string{"", "n/a", booking.FormatCents(-cents), booking.FormatCents(cents + 1), booking.FormatCents(cents * 10)}[random.IntN(5)]

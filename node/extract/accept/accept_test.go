@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -171,7 +172,7 @@ func randomField(t *testing.T, random *rand.Rand) doc.Field {
 
 func TestDecide_IsRepeatableFromStoredRecords(t *testing.T) {
 	t.Parallel()
-	random := rand.New(rand.NewPCG(1, 2))
+	random := testenv.Rand(t, 1, 2)
 	for range 3000 {
 		f := randomField(t, random)
 		raw, err := json.Marshal(f)

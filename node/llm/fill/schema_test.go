@@ -351,7 +351,7 @@ func TestSchema_CorrectAnswerIsDeliveredExactly(t *testing.T) {
 	page := []string{"Record", "Name: Mara Quill", "Type: hot work", "Date: 3/4/2027", "Amount: 12,50", "Total: 1.250", "Currency: EUR",
 		"Value: < 0.5 mg/l", "", "Name | Unit price | Amount", "Rope | 1.25 | 7", "Shackle | 12.50 | 007"}
 	for seed := range uint64(60) {
-		schema, value := generator{rand.New(rand.NewPCG(seed, 77))}.record(3)
+		schema, value := generator{testenv.Rand(t, seed, 77)}.record(3)
 		d, answer := withSchema(t, string(marshal(t, schema)), page), value()
 		got := readOverHTTP(t, d, doc.AllPages, func(string) object { return asFields(d.Type.Fields, answer) })
 		if shaped := expectShape(t, d, got, marshal(t, answer)); len(shaped.Problems) > 0 || t.Failed() {

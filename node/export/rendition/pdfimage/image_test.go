@@ -4,16 +4,16 @@ import (
 	"bytes"
 	"image"
 	"image/jpeg"
-	"math/rand/v2"
 	"testing"
 
 	"golang.org/x/image/ccitt"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 func TestGroup4RoundTrip(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2))
+	random := testenv.Rand(t, 1, 2)
 	for _, width := range []int{1, 7, 64, 1728, 6000} {
 		img := image.NewGray(image.Rect(0, 0, width, 60))
 		for i, colour := 0, byte(0); i < len(img.Pix); colour = ^colour {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 )
@@ -264,7 +265,7 @@ func badKeys(t *testing.T, s blob.Store) {
 
 func list(t *testing.T, s blob.Store) {
 	keys := []string{"a-b/1", "a/1", "a/2/x", "a/2/y", "a0", "b/1", "intake/2026-11-23/p-1.json", "intake/2026-11-24/a-1.json"}
-	for _, i := range rand.Perm(len(keys)) {
+	for _, i := range testenv.Rand(t, 1, 2).Perm(len(keys)) {
 		if err := s.Put(t.Context(), keys[i], strings.NewReader("x"), 1); err != nil {
 			t.Fatal(err)
 		}

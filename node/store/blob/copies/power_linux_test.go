@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"net/http"
 	"path/filepath"
 	"sync"
@@ -62,7 +61,7 @@ func TestNothingKeptIsLostWithThePower(t *testing.T) {
 		var writers sync.WaitGroup
 		for w := range 8 {
 			writers.Go(func() {
-				r := rand.New(rand.NewPCG(uint64(round), uint64(w)))
+				r := testenv.Rand(t, uint64(round), uint64(w))
 				for i := range 20 {
 					body := bytes.Repeat(fmt.Appendf(nil, "%d.%d.%d ", round, w, i), 1+r.IntN(2000))
 					if r.IntN(10) == 0 {

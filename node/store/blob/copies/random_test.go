@@ -25,6 +25,9 @@ func TestCopiesAtRandom(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	first, n := 1, 6
+	if v, err := strconv.Atoi(os.Getenv("RECTO_FIRST_SEED")); err == nil {
+		first = v
+	}
 	if v, err := strconv.Atoi(os.Getenv("RECTO_SEEDS")); err == nil {
 		n = v
 	}
