@@ -4,8 +4,8 @@ TEST_LOGS := $(CACHE)/test
 TESTRUN   := $(CACHE)/bin/testrun
 # Engines and fixtures that tests keep between runs stay in the checkout. Go's build cache would move with them.
 TEST_ENV   = GOCACHE="$$($(GO) env GOCACHE)" XDG_CACHE_HOME="$$PWD/$(CACHE)/user" RECTO_BIN="$$PWD/$(BIN)"
-# The whole-node tests and the browser protocol's generated code need no optimisation, and compile much faster without.
-TEST_GCFLAGS := '-gcflags=github.com/recto-edge/recto/node/e2e/...=-dwarf=false -N -l' '-gcflags=github.com/chromedp/...=-dwarf=false -N -l'
+# The code of the whole-node tests needs no optimisation.
+TEST_GCFLAGS := '-gcflags=github.com/recto-edge/recto/node/e2e/...=-dwarf=false -N -l'
 # The tag core leaves out the test files for which Go would compile most of the program again. Build tags are part of a
 # binary, so all stages set this tag in order to share binaries, and test-system clears it for the packages with such files.
 TEST_FLAGS = $(TEST_GCFLAGS) -ldflags='$(TEST_LINKER)' -tags=core -vet=off -count=1 -timeout=30m
