@@ -70,13 +70,13 @@ func runVersion(_ context.Context, s cli.Session, args []string) error {
 	}
 	if *texts && s.JSON() {
 		var text strings.Builder
-		if err := licences.Write(&text); err != nil {
+		if err := licences.Write(&text, version); err != nil {
 			return err
 		}
 		return cli.PrintJSON(s.Out, cli.Result{"licences": text.String()})
 	}
 	if *texts {
-		return licences.Write(terminal.Raw(s.Out))
+		return licences.Write(terminal.Raw(s.Out), version)
 	}
 	if *parts {
 		return licences.WriteSBOM(s.Out, version)

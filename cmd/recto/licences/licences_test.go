@@ -9,7 +9,7 @@ import (
 
 func TestEveryModuleIsThere(t *testing.T) {
 	var all bytes.Buffer
-	if err := Write(&all); err != nil {
+	if err := Write(&all, "1.2.3"); err != nil {
 		t.Fatal(err)
 	}
 	list := exec.Command("go", "list", "-deps", "-f", "{{with .Module}}{{if not .Main}}{{.Path}} {{.Version}}{{end}}{{end}}", "..")

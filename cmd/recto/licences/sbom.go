@@ -1,10 +1,7 @@
 package licences
 
 import (
-	_ "embed"
-	"encoding/json"
-	"errors"
-	"fmt"
+	"cmp"
 	"io"
 	"runtime/debug"
 	"strings"
@@ -12,35 +9,62 @@ import (
 	cdx "github.com/CycloneDX/cyclonedx-go"
 )
 
-// enginesJSON lists the components that are not Go modules.
-//
-//go:embed parts.json
-var enginesJSON []byte
-
 // WriteSBOM writes a CycloneDX software bill of materials for the running program: the Go modules from its build
-// information, and its engines and models.
+// information, its engines with the libraries inside them, and its models and fonts. version is Recto's.
 func WriteSBOM(w io.Writer, version string) error {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
-		return errors.New("this program does not know its modules: it was built without them")
+		return errNoBuildInfo
 	}
-	var own []struct{ Name, Version, Licence string }
-	if err := json.Unmarshal(enginesJSON, &own); err != nil {
-		return fmt.Errorf("read the list of engines: %w", err)
+	return writeSBOM(w, info, version)
+}
+
+func writeSBOM(w io.Writer, info *debug.BuildInfo, version string) error {
+	components, err := listComponents(info, version)
+	if err != nil {
+		return err
 	}
-	all := []cdx.Component{{Type: cdx.ComponentTypeLibrary, BOMRef: "go", Name: "go", Version: strings.TrimPrefix(info.GoVersion, "go")}}
-	for _, e := range own {
-		all = append(all, cdx.Component{Type: cdx.ComponentTypeLibrary, BOMRef: e.Name, Name: e.Name, Version: e.Version, Licenses: &cdx.Licenses{{License: &cdx.License{ID: e.Licence}}}})
+	recto := component{
+		Name: "recto", Version: version, Licence: rectoLicence, PURL: moduleURL(rectoModule, "v"+version),
+		Type: string(cdx.ComponentTypeApplication), Contains: components,
 	}
-	for _, m := range info.Deps {
-		if m.Replace != nil {
-			m = m.Replace
+	// The list is flat, because some scanners ignore nested components. The dependencies say what contains what.
+	var all []cdx.Component
+	var dependencies []cdx.Dependency
+	var add func(c component, ref, prefix string)
+	add = func(c component, ref, prefix string) {
+		all = append(all, c.toCycloneDX(ref))
+		var refs []string
+		for _, inner := range c.Contains {
+			innerRef := prefix + inner.Name
+			if strings.HasPrefix(inner.PURL, "pkg:golang/"+inner.Name+"@") {
+				innerRef = inner.PURL
+			}
+			refs = append(refs, innerRef)
+			add(inner, innerRef, innerRef+"/")
 		}
-		url := "pkg:golang/" + m.Path + "@" + m.Version
-		all = append(all, cdx.Component{Type: cdx.ComponentTypeLibrary, BOMRef: url, Name: m.Path, Version: m.Version, PackageURL: url})
+		if len(refs) > 0 {
+			dependencies = append(dependencies, cdx.Dependency{Ref: ref, Dependencies: &refs})
+		}
 	}
-	bom := cdx.NewBOM()
-	bom.Metadata = &cdx.Metadata{Component: &cdx.Component{Type: cdx.ComponentTypeApplication, BOMRef: "recto", Name: "recto", Version: version}}
-	bom.Components = &all
+	add(recto, recto.Name, "")
+	bom, contents := cdx.NewBOM(), all[1:]
+	bom.Metadata, bom.Components, bom.Dependencies = &cdx.Metadata{Component: &all[0]}, &contents, &dependencies
 	return cdx.NewBOMEncoder(w, cdx.BOMFileFormatJSON).SetPretty(true).Encode(bom)
+}
+
+// toCycloneDX returns c without the components that it contains. ref must be unique in the bill of materials.
+func (c component) toCycloneDX(ref string) cdx.Component {
+	licence := cdx.LicenseChoice{License: &cdx.License{ID: c.Licence}}
+	if strings.Contains(c.Licence, " ") || strings.HasPrefix(c.Licence, "LicenseRef-") {
+		licence = cdx.LicenseChoice{Expression: c.Licence}
+	}
+	out := cdx.Component{
+		Type: cmp.Or(cdx.ComponentType(c.Type), cdx.ComponentTypeLibrary), BOMRef: ref,
+		Name: c.Name, Version: c.Version, PackageURL: c.PURL, Licenses: &cdx.Licenses{licence},
+	}
+	if c.Evidence != "" {
+		out.Properties = &[]cdx.Property{{Name: "recto:evidence", Value: c.Evidence}}
+	}
+	return out
 }

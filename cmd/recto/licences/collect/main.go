@@ -38,13 +38,22 @@ var nonModuleLicences = []struct{ title, file string }{
 	{"ONNX Runtime", "embedded/onnx/LICENCES.txt"},
 }
 
-// collect writes all licence texts to out, compressed with zstd.
+// collect writes the licences of the Go modules and all licence texts to out, compressed with zstd.
 func collect(out io.Writer) error {
 	z, err := zstd.NewWriter(out, zstd.WithEncoderLevel(zstd.SpeedBestCompression))
 	if err != nil {
 		return err
 	}
 	w := bufio.NewWriter(z)
+	files := map[string][]string{} // module and version to the paths of its texts
+	for _, arch := range []string{"amd64", "arm64"} {
+		if err := findLicenceFiles(arch, files); err != nil {
+			return err
+		}
+	}
+	if err := writeModuleIndex(w, files); err != nil {
+		return err
+	}
 	for _, o := range nonModuleLicences {
 		text, err := os.ReadFile(o.file)
 		if err != nil {
@@ -61,7 +70,7 @@ func collect(out io.Writer) error {
 		return err
 	}
 	writeSection(w, "Go, its library and runtime", string(text))
-	if err := writeModuleLicences(w); err != nil {
+	if err := writeModuleLicences(w, files); err != nil {
 		return err
 	}
 	return errors.Join(w.Flush(), z.Close())
@@ -74,18 +83,9 @@ func writeSection(w io.Writer, title, text string) {
 
 // writeModuleLicences writes each distinct licence text of the Go modules once, headed by all the modules that use
 // it.
-func writeModuleLicences(w io.Writer) error {
-	files := map[string][]string{} // module and version to the paths of its texts
-	for _, arch := range []string{"amd64", "arm64"} {
-		if err := findLicenceFiles(arch, files); err != nil {
-			return err
-		}
-	}
+func writeModuleLicences(w io.Writer, files map[string][]string) error {
 	owners := map[string][]string{} // text to modules
 	for _, m := range slices.Sorted(maps.Keys(files)) {
-		if len(files[m]) == 0 {
-			return fmt.Errorf("%s has no licence: it must not be shipped", m)
-		}
 		slices.Sort(files[m])
 		for _, f := range slices.Compact(files[m]) {
 			text, err := os.ReadFile(f)
@@ -138,6 +138,9 @@ func findLicenceFiles(arch string, files map[string][]string) error {
 			continue
 		}
 		m := p.Module.Path + " " + p.Module.Version
+		if _, listed := files[m]; !listed {
+			files[m] = nil // so that a module without a licence file is reported
+		}
 		for dir := p.Dir; strings.HasPrefix(dir, p.Module.Dir); dir = filepath.Dir(dir) {
 			entries, err := os.ReadDir(dir)
 			if err != nil {
