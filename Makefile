@@ -108,6 +108,7 @@ include lab/papers/papers.mk
 include lab/llm/llm.mk
 include packaging/release.mk
 include embedded/onnx/runtime.mk
+include embedded/onnx/qconv/sanitiser.mk
 include node/store/blob/minio.mk
 include node/connect/bucket/azurite.mk
 include node/connect/oidc/provider.mk

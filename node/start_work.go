@@ -27,7 +27,8 @@ type workParts struct {
 func (n *Node) startReading(context.Context) error {
 	reading := reader.Config{
 		EngineDir: filepath.Join(n.cfg.Data, "engines"), Limits: n.cfg.Limits.Reading(), Languages: n.cfg.Reading.Languages,
-		Parallel: n.cfg.WorkersOrCores() + 1, Cache: n.db.Values(), Logger: n.log.With("component", "reader"),
+		DisableAVX2Kernel: n.cfg.Reading.DisableAVX2Kernel,
+		Parallel:          n.cfg.WorkersOrCores() + 1, Cache: n.db.Values(), Logger: n.log.With("component", "reader"),
 	}
 	r, err := reader.Open(reading)
 	if err != nil {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"golang.org/x/sys/cpu"
+
 	"github.com/recto-edge/recto/embedded/onnx/qconv"
 )
 
@@ -75,6 +77,32 @@ func TestKernelRejectsPartialTiles(t *testing.T) {
 	const rows, width = 32, 20 // no multiple of 8
 	if _, _, err := netWith(t, models[Recogniser], true).Run(t.Context(), make([]float32, 3*rows*width), []int64{1, 3, rows, width}); err == nil {
 		t.Error("a strip that the kernel cannot divide into tiles gave no error")
+	}
+}
+
+// TestKernelCanBeDisabled tells the two implementations apart by a strip that only the kernel rejects.
+func TestKernelCanBeDisabled(t *testing.T) {
+	if !qconv.Supported() {
+		t.Skip("the kernel needs an x86 processor with AVX2")
+	}
+	features := cpu.X86
+	defer func() { cpu.X86 = features }()
+	cpu.X86.HasAVX512BW, cpu.X86.HasAVXVNNI = false, false // so that the kernel is preferred on any processor
+	const rows, width = 32, 20
+	for _, disabled := range []bool{false, true} {
+		rt, err := Open(Config{CacheDir: t.TempDir(), DisableAVX2Kernel: disabled})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer rt.Close()
+		net, err := rt.Net(Recogniser)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, _, err = net.Run(t.Context(), make([]float32, 3*rows*width), []int64{1, 3, rows, width})
+		if kernelRan := err != nil && strings.Contains(err.Error(), "qconv:"); kernelRan == disabled {
+			t.Errorf("DisableAVX2Kernel is %t, and the run gives the error %v", disabled, err)
+		}
 	}
 }
 

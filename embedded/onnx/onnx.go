@@ -27,7 +27,12 @@ type Config struct {
 	// executable anonymous files. It is created with mode 0700 when needed and
 	// must not be mounted noexec. Empty: no fallback.
 	CacheDir string
+	// DisableAVX2Kernel makes ONNX Runtime compute all operators itself, also where package qconv is faster.
+	DisableAVX2Kernel bool
 }
+
+// UsesAVX2Kernel reports whether a Runtime with this configuration runs package qconv on this processor.
+func (c Config) UsesAVX2Kernel() bool { return !c.DisableAVX2Kernel && qconv.Preferred() }
 
 // Runtime hands out nets. It is safe for concurrent use.
 type Runtime struct {
@@ -154,7 +159,7 @@ func (n *Net) open() error {
 	if err := load(n.rt.cfg.CacheDir); err != nil {
 		return err
 	}
-	s, err := newSession(n.model, qconv.Preferred())
+	s, err := newSession(n.model, n.rt.cfg.UsesAVX2Kernel())
 	if err != nil {
 		return fmt.Errorf("load %s: %w", n.digest, err)
 	}

@@ -126,6 +126,8 @@ type Reading struct {
 	// others only where they are clear beyond doubt. None: each page decides for itself.
 	// Scans in a script that needs Tesseract are read only if one of its languages is listed.
 	Languages []string `toml:"languages"`
+	// DisableAVX2Kernel turns off Recto's own native OCR kernel, so that ONNX Runtime computes the whole network.
+	DisableAVX2Kernel bool `toml:"disable_avx2_kernel"`
 }
 
 // Learn says when reviews are learned from in the background.

@@ -44,6 +44,8 @@ type FileOptions struct {
 	// a new file, and returns the file's path. It is called concurrently, and not with Schema.
 	Save   func(write func(io.Writer) error) (path string, err error)
 	Format string
+	// DisableAVX2Kernel turns off Recto's own native OCR kernel; see Config.
+	DisableAVX2Kernel bool
 }
 
 // FileResult is the answer about one file: one JSON object a line.
@@ -79,7 +81,7 @@ func Extract(ctx context.Context, o FileOptions, files []string, emit func(FileR
 		return err
 	}
 	workers := Workers(o.Workers)
-	r, err := Open(Config{Parallel: workers, Languages: o.Languages})
+	r, err := Open(Config{Parallel: workers, Languages: o.Languages, DisableAVX2Kernel: o.DisableAVX2Kernel})
 	if err != nil {
 		return err
 	}

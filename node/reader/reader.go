@@ -53,6 +53,26 @@ type Config struct {
 	// SavedWords is a directory that stores the page text of labelled documents. If empty, none is stored.
 	SavedWords string
 	Logger     *slog.Logger // nil: silent
+	// DisableAVX2Kernel turns off Recto's own native OCR kernel. OCR is then slower on x86 processors that have AVX2 but
+	// neither AVX-512 nor VNNI. Other processors never use the kernel.
+	DisableAVX2Kernel bool
+}
+
+// onnxConfig returns the settings of ONNX Runtime.
+func (c Config) onnxConfig() onnx.Config {
+	return onnx.Config{CacheDir: filepath.Join(c.EngineDir, "onnx"), DisableAVX2Kernel: c.DisableAVX2Kernel}
+}
+
+// AVX2KernelState describes, for logs and diagnostics, whether a Reader with this configuration uses the AVX2 kernel on
+// this processor: "in use", "disabled" or "not used on this processor".
+func (c Config) AVX2KernelState() string {
+	switch {
+	case c.onnxConfig().UsesAVX2Kernel():
+		return "in use"
+	case c.DisableAVX2Kernel:
+		return "disabled"
+	}
+	return "not used on this processor"
 }
 
 // Reader extracts text and fields from documents. It is safe for concurrent use.
@@ -92,10 +112,11 @@ func Open(c Config) (*Reader, error) {
 			return nil, err
 		}
 	}
-	runtime, err := onnx.Open(onnx.Config{CacheDir: filepath.Join(c.EngineDir, "onnx")})
+	runtime, err := onnx.Open(c.onnxConfig())
 	if err != nil {
 		return nil, err
 	}
+	c.Logger.Debug("opened the OCR engine", "avx2_kernel", c.AVX2KernelState())
 	pdf := pdfium.New(pdfium.Config{CacheDir: filepath.Join(c.EngineDir, "pdfium"), Instances: c.Parallel, CallTimeout: callTimeout(c.Limits)})
 	codes := &codeReader{dir: filepath.Join(c.EngineDir, "zxing")}
 	photos := newPhotoReader(c.EngineDir)

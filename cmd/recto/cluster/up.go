@@ -120,7 +120,7 @@ func runUp(ctx context.Context, s cli.Session, args []string) error {
 }
 
 // runWorker implements "recto nodes worker": it runs a remote worker, which processes documents for a cluster.
-func runWorker(ctx context.Context, s cli.Session, args []string) error {
+func runWorker(ctx context.Context, s cli.Session, args []string) (err error) {
 	w := node.Worker{Version: node.Build{Version: s.Version, Commit: s.Commit}.String()}
 	var level, format string
 	fs := s.Flags()
@@ -136,6 +136,9 @@ func runWorker(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	if err := applyWorkerEnvironment(fs, os.Getenv); err != nil {
+		return err
+	}
+	if w.DisableAVX2Kernel, err = cli.AVX2KernelDisabled(); err != nil {
 		return err
 	}
 	if w.Token == "" {

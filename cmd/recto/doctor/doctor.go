@@ -256,12 +256,19 @@ func checkOCRModels(ctx context.Context, cfg config.Config, report reportFunc) {
 		report("models", Bad, "%v", err)
 		return
 	}
-	report("models", Good, "loaded, and OCR ran on a test image")
+	report("models", Good, "loaded, and OCR ran on a test image; the AVX2 kernel is %s", readerConfig(cfg).AVX2KernelState())
+}
+
+// readerConfig returns the settings of the temporary readers that the checks open.
+func readerConfig(cfg config.Config) reader.Config {
+	return reader.Config{
+		Limits: cfg.Limits.Reading(), Languages: cfg.Reading.Languages, Parallel: 1, DisableAVX2Kernel: cfg.Reading.DisableAVX2Kernel,
+	}
 }
 
 // extractOnce opens a temporary reader and runs extraction on file, discarding the result.
 func extractOnce(ctx context.Context, cfg config.Config, file []byte) error {
-	r, err := reader.Open(reader.Config{Limits: cfg.Limits.Reading(), Languages: cfg.Reading.Languages, Parallel: 1})
+	r, err := reader.Open(readerConfig(cfg))
 	if err != nil {
 		return err
 	}

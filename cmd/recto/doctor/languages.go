@@ -10,7 +10,7 @@ import (
 
 // checkLanguages checks that Tesseract can read the configured languages that need it. If there are none, it reports nothing.
 func checkLanguages(ctx context.Context, cfg config.Config, report reportFunc) {
-	r, err := reader.Open(reader.Config{Limits: cfg.Limits.Reading(), Languages: cfg.Reading.Languages, Parallel: 1})
+	r, err := reader.Open(readerConfig(cfg))
 	if err != nil {
 		return // checkOCRModels reports the error
 	}

@@ -38,6 +38,9 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	if err != nil {
 		return err
 	}
+	if o.DisableAVX2Kernel, err = cli.AVX2KernelDisabled(); err != nil {
+		return err
+	}
 	setup, err := llm.parse(fs)
 	if err == nil && *schema != "" {
 		err = checkSchemaFlags(fs)

@@ -42,6 +42,9 @@ func runEval(ctx context.Context, s cli.Session, args []string) error {
 	if err != nil {
 		return err
 	}
+	if o.DisableAVX2Kernel, err = cli.AVX2KernelDisabled(); err != nil {
+		return err
+	}
 	if err := checkReplayFlags(fs, *replaying); err != nil {
 		return err
 	}

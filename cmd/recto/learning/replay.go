@@ -58,7 +58,8 @@ func replayFolder(ctx context.Context, s cli.Session, dir string, o training.Eva
 	if _, err := o.Open(nil); err != nil { // reports faulty files before the node starts
 		return report, err
 	}
-	err = withTemporaryNode(ctx, s.Version, o.Languages, func(n *node.Node, c *client.Client) error {
+	reading := config.Reading{Languages: o.Languages, DisableAVX2Kernel: o.DisableAVX2Kernel}
+	err = withTemporaryNode(ctx, s.Version, reading, func(n *node.Node, c *client.Client) error {
 		if err := errors.Join(setCompanies(ctx, c, o.Site), importSuppliers(ctx, c, o.Suppliers), c.SetSupplierSettings(ctx, settings)); err != nil {
 			return err
 		}
@@ -76,9 +77,9 @@ const stopTimeout = time.Minute
 
 // withTemporaryNode starts an empty node on free loopback ports and calls use. It then stops the node and deletes
 // its data.
-func withTemporaryNode(ctx context.Context, version string, languages []string, use func(*node.Node, *client.Client) error) (err error) {
+func withTemporaryNode(ctx context.Context, version string, reading config.Reading, use func(*node.Node, *client.Client) error) (err error) {
 	cfg := config.Default()
-	cfg.Reading.Languages = languages
+	cfg.Reading = reading
 	cfg.Listen = "127.0.0.1:0" // the other ports are then chosen freely too
 	if cfg.Data, err = os.MkdirTemp("", "recto-replay-"); err != nil {
 		return fmt.Errorf("create the folder of the temporary node: %w", err)

@@ -37,6 +37,9 @@ func runTrain(ctx context.Context, s cli.Session, args []string) error {
 		// Not a usage error, because earlier releases exit with code 1 here.
 		return errors.New("--type and --out are required, as in: recto learning train DIR --type invoice --out invoice.model")
 	}
+	if o.DisableAVX2Kernel, err = cli.AVX2KernelDisabled(); err != nil {
+		return err
+	}
 	flush, err := s.OutputPath(cli.Binary, &o.Out)
 	if err != nil {
 		return err

@@ -3,4 +3,7 @@
 //
 // The model defines the operators QConv, QConvGelu and QGate as functions of ONNX Runtime's own operators
 // (lab/models/fuse.py). ONNX Runtime runs those functions in a session for which Register was not called, with the same results.
+//
+// The C code is not sandboxed. The setting reading.disable_avx2_kernel turns it off, and make test-kernel runs it under
+// AddressSanitizer and UndefinedBehaviorSanitizer.
 package qconv

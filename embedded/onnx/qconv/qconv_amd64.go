@@ -3,6 +3,9 @@ package qconv
 /*
 #cgo CFLAGS: -O2
 #cgo LDFLAGS: -ldl
+// For make test-kernel. AddressSanitizer needs the C++ library to be loaded before ONNX Runtime throws an exception.
+#cgo sanitiser CFLAGS: -g -fsanitize=address,undefined
+#cgo sanitiser LDFLAGS: -fsanitize=address,undefined -Wl,--no-as-needed -l:libstdc++.so.6
 #include <stdbool.h>
 #include <stdlib.h>
 

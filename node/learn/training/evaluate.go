@@ -51,6 +51,8 @@ type EvalOptions struct {
 	Readings string
 	// Languages are the codes of the languages expected in scans; see reader.Config.
 	Languages []string
+	// DisableAVX2Kernel turns off Recto's own native OCR kernel; see reader.Config.
+	DisableAVX2Kernel bool
 	// Answers is an output file for each document's result, one JSON object per line in label order, for comparing
 	// two builds. If empty, none is written.
 	Answers string
@@ -100,7 +102,7 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 	if err != nil {
 		return report, err
 	}
-	r, err := reader.Open(reader.Config{Parallel: reader.Workers(o.Workers), SavedWords: o.Readings, Languages: o.Languages})
+	r, err := reader.Open(reader.Config{Parallel: reader.Workers(o.Workers), SavedWords: o.Readings, Languages: o.Languages, DisableAVX2Kernel: o.DisableAVX2Kernel})
 	if err != nil {
 		return report, err
 	}

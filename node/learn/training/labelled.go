@@ -26,7 +26,7 @@ func ReadLabelled(ctx context.Context, dir string, o EvalOptions, emit func(eval
 		return err
 	}
 	workers := reader.Workers(o.Workers)
-	r, err := reader.Open(reader.Config{Parallel: workers, SavedWords: o.Readings, Languages: o.Languages})
+	r, err := reader.Open(reader.Config{Parallel: workers, SavedWords: o.Readings, Languages: o.Languages, DisableAVX2Kernel: o.DisableAVX2Kernel})
 	if err != nil {
 		return err
 	}

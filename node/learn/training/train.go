@@ -31,6 +31,8 @@ type TrainOptions struct {
 	Out       string // output file for the model
 	// Languages are the codes of the languages expected in scans; see reader.Config.
 	Languages []string
+	// DisableAVX2Kernel turns off Recto's own native OCR kernel; see reader.Config.
+	DisableAVX2Kernel bool
 	// Licences lists the licences to record in the model's metadata.
 	Licences []string
 	// MadeAt is the creation time to record in the model's metadata.
@@ -62,7 +64,7 @@ func Train(ctx context.Context, dirs []string, o TrainOptions) (TrainResult, err
 	if err != nil {
 		return TrainResult{}, err
 	}
-	r, err := reader.Open(reader.Config{Parallel: reader.Workers(o.Workers), SavedWords: o.Readings, Languages: o.Languages})
+	r, err := reader.Open(reader.Config{Parallel: reader.Workers(o.Workers), SavedWords: o.Readings, Languages: o.Languages, DisableAVX2Kernel: o.DisableAVX2Kernel})
 	if err != nil {
 		return TrainResult{}, err
 	}

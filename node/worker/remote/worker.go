@@ -40,6 +40,8 @@ type Worker struct {
 	Version string                // of the program
 	Before  func(context.Context) // optional hook before each document is read, for fault injection
 	Logger  *slog.Logger
+	// DisableAVX2Kernel turns off Recto's own native OCR kernel; see reader.Config.
+	DisableAVX2Kernel bool
 }
 
 // Run reads documents for the cluster until ctx ends, reconnecting as needed. It then finishes the documents in
@@ -90,7 +92,10 @@ type session struct {
 // runSession opens a reader for setup and processes documents in w.Slots goroutines until ctx ends, the cluster's
 // Setup changes or a node rejects the key.
 func (w Worker) runSession(ctx context.Context, c *nodeClient, setup Setup) error {
-	r, err := reader.Open(reader.Config{EngineDir: filepath.Join(w.Dir, "engines"), Limits: setup.Limits, Languages: setup.Languages, Parallel: w.Slots + 1, Logger: w.Logger})
+	r, err := reader.Open(reader.Config{
+		EngineDir: filepath.Join(w.Dir, "engines"), Limits: setup.Limits, Languages: setup.Languages,
+		Parallel: w.Slots + 1, Logger: w.Logger, DisableAVX2Kernel: w.DisableAVX2Kernel,
+	})
 	if err != nil {
 		return err
 	}
