@@ -154,9 +154,9 @@ func (f *folder) close() {
 	}
 }
 
-// removeUnversioned deletes the machine code that releases up to 0.11.0 stored in dir. It ignores errors, because
-// these files are never read.
-func removeUnversioned(dir string) {
+// RemoveUnversioned deletes the machine code that releases up to 0.11.0 stored in dir. It ignores errors, because
+// these files are never read. Load calls it too.
+func RemoveUnversioned(dir string) {
 	if dir == "" {
 		return
 	}
