@@ -2,7 +2,7 @@
 # Copies inputs that go test -fuzz has found from Go's cache to each target's testdata/fuzz folder, where go test
 # replays them. To keep the repository small, one run adds only a few short inputs for each target.
 set -euo pipefail
-max_inputs=16 max_input_bytes=4096 max_target_bytes=20000
+max_inputs=16 max_target_bytes=50000
 
 found=$(go env GOCACHE)/fuzz/$(go list -m)
 git grep --untracked -oE '^func Fuzz\w*' -- '*_test.go' | while IFS=: read -r file declaration; do
@@ -12,7 +12,7 @@ git grep --untracked -oE '^func Fuzz\w*' -- '*_test.go' | while IFS=: read -r fi
 	for input in "$found/$package/$target"/*; do
 		if [ ! -f "$input" ] || [ -e "$corpus/${input##*/}" ]; then continue; fi
 		size=$(wc -c <"$input")
-		if ((size > max_input_bytes || bytes + size > max_target_bytes)); then continue; fi
+		if ((bytes + size > max_target_bytes)); then continue; fi
 		mkdir -p "$corpus"
 		cp "$input" "$corpus/"
 		inputs=$((inputs + 1)) bytes=$((bytes + size))
