@@ -46,6 +46,9 @@ type Budget struct {
 // identifies a limit and its day or month. Amounts are in millionths of the currency unit.
 type Account map[string]int64
 
+// unknownSpending is the only key in the saved Account of a node that does not know yet what it has spent.
+const unknownSpending = "unknown"
+
 // New returns the Budget of a starting node. Unless Resume is called, all of the node's earlier allocations count
 // as spent.
 func New(cfg Config) *Budget {
@@ -62,6 +65,9 @@ func (p *Budget) Resume(account []byte) error {
 	if err := json.Unmarshal(account, &a); err != nil {
 		return fmt.Errorf("decode saved spending: %w", err)
 	}
+	if _, ok := a[unknownSpending]; ok {
+		return nil
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.spent, p.resumed = a, true
@@ -73,7 +79,11 @@ func (p *Budget) Resume(account []byte) error {
 func (p *Budget) Account() []byte {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	raw, err := json.Marshal(p.spent)
+	account := p.spent
+	if !p.synced && !p.resumed { // p.spent is empty, or comes from a table that may be outdated
+		account = Account{unknownSpending: 0}
+	}
+	raw, err := json.Marshal(account)
 	if err != nil {
 		panic("budget: cannot marshal account: " + err.Error()) // strings and numbers always marshal
 	}
@@ -217,7 +227,9 @@ func (p *Budget) extendAllocation(table allocations, caps doc.SpendingLimits, mi
 			p.spent[name] = byNode[p.cfg.Member]
 		}
 	}
-	maps.DeleteFunc(p.spent, func(name string, _ int64) bool { return table.isExpired(name) })
+	if p.synced { // until then, the table's day may come from this node's clock instead of the cluster
+		maps.DeleteFunc(p.spent, func(name string, _ int64) bool { return table.isExpired(name) })
+	}
 	enough = p.synced
 	for _, c := range caps {
 		name := table.limitKey(c)

@@ -205,6 +205,59 @@ func TestPurse_NeverSpendsMoreThanItsCaps(t *testing.T) {
 	}
 }
 
+// emptyUntilWritten is the state of a node that catches up with the cluster only when it writes.
+type emptyUntilWritten struct {
+	setting.Store
+	caughtUp bool
+}
+
+func (s *emptyUntilWritten) Get(kind, key string) ([]byte, uint64, bool) {
+	if !s.caughtUp {
+		return nil, 0, false
+	}
+	return s.Store.Get(kind, key)
+}
+
+func (s *emptyUntilWritten) Put(ctx context.Context, kind, key string, value []byte, expect uint64) error {
+	s.caughtUp = true
+	return s.Store.Put(ctx, kind, key, value, expect)
+}
+
+func TestBudget_RestartDoesNotForgetSpending(t *testing.T) {
+	t.Parallel()
+	limits := doc.SpendingLimits{{Per: doc.CapDay, Micros: 1000}}
+	today := time.Date(2026, 12, 29, 23, 59, 0, 0, time.UTC)
+	start := func(t *testing.T, state setting.Store, now time.Time, account []byte) *Budget {
+		b := New(Config{Member: "a", State: state, Now: func() time.Time { return now }})
+		if account != nil {
+			if err := b.Resume(account); err != nil {
+				t.Fatal(err)
+			}
+		}
+		return b
+	}
+	for name, restart := range map[string]func(t *testing.T, current setting.Store, account []byte) *Budget{
+		"an account that was saved after a disk was lost": func(t *testing.T, current setting.Store, _ []byte) *Budget {
+			return start(t, current, today, start(t, current, today, nil).Account())
+		},
+		"an empty view and a clock past midnight": func(t *testing.T, current setting.Store, account []byte) *Budget {
+			return start(t, &emptyUntilWritten{Store: current}, today.Add(time.Hour), account)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			current := sure{&view{state: cluster.NewState()}}
+			first := start(t, current, today, nil)
+			if _, err := first.Reserve(t.Context(), limits, "invoice", "http", 1000); err != nil {
+				t.Fatal(err)
+			}
+			_, err := restart(t, current, first.Account()).Reserve(t.Context(), limits, "invoice", "http", 1000)
+			if doc.DetailOf(err) != doc.DetailCloudCap {
+				t.Errorf("a request after the whole limit was spent: got %v, want the limit to be reached", err)
+			}
+		})
+	}
+}
+
 // A lowered cap holds at once on all members, though they have drawn more; once they have given that back, all of it
 // can be spent.
 func TestPurse_ALoweredCapHoldsAtOnce(t *testing.T) {
