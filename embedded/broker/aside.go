@@ -33,7 +33,7 @@ type Standalone struct {
 // moved the files. The files are converted in place: afterwards OpenStandalone can open them again, but a Broker
 // cannot.
 func OpenStandalone(ctx context.Context, dir string, log *slog.Logger) (*Standalone, error) {
-	streams, err := filepath.Glob(filepath.Join(dir, "jetstream", account, "streams", "*"))
+	streams, err := durable.Glob(dir, filepath.Join("jetstream", account, "streams", "*"))
 	if err != nil {
 		return nil, fmt.Errorf("open set-aside broker files: %w", err)
 	}

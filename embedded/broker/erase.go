@@ -36,7 +36,7 @@ const (
 // If it is killed in between, the message is gone but its content stays on the disk, and no request can reach it.
 // The stream is locked during both steps, so the tombstone is then the last record of the stream.
 func finishErasures(storeDir string) error {
-	streams, err := filepath.Glob(filepath.Join(storeDir, "jetstream", account, "streams", "*"))
+	streams, err := durable.Glob(storeDir, filepath.Join("jetstream", account, "streams", "*"))
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func finishErasure(streamDir string) error {
 // listBlocks returns the numbers of the block files in dir in ascending order. It deletes the temporary file of an
 // interrupted rewrite, which holds a copy of the block's other messages.
 func listBlocks(dir string) ([]int, error) {
-	paths, err := filepath.Glob(filepath.Join(dir, "*.blk*"))
+	paths, err := durable.Glob(dir, "*.blk*")
 	if err != nil {
 		return nil, err
 	}

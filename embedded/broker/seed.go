@@ -34,7 +34,7 @@ func seedMeta(dir, serverName string, members []string) (orphans bool, err error
 	if _, err := os.Stat(meta); err == nil || !errors.Is(err, fs.ErrNotExist) {
 		return false, err
 	}
-	streams, err := filepath.Glob(filepath.Join(dir, "jetstream", account, "streams", "*"))
+	streams, err := durable.Glob(dir, filepath.Join("jetstream", account, "streams", "*"))
 	if err != nil {
 		return false, err
 	}

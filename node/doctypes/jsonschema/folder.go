@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/types"
 )
@@ -19,7 +20,7 @@ func LoadTypes(dir string) ([]doc.Type, error) {
 	if dir == "" {
 		return all, nil
 	}
-	files, err := filepath.Glob(filepath.Join(dir, "*.json"))
+	files, err := durable.Glob(dir, "*.json")
 	if err != nil {
 		return nil, fmt.Errorf("find types: %w", err)
 	}

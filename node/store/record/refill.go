@@ -112,7 +112,7 @@ func (l *Log) mergeLocalRevisions(ctx context.Context, q *queue.Queue) (count in
 // broker was reset. It merges them into the current log and the archive. *count is increased by the number of
 // revisions that the log lacked. Each old copy is then deleted, unless it is unreadable.
 func (l *Log) mergeOldLogs(ctx context.Context, q *queue.Queue, count *int) error {
-	dirs, err := filepath.Glob(filepath.Join(l.cfg.Dir, "broker.aside-*"))
+	dirs, err := durable.Glob(l.cfg.Dir, "broker.aside-*")
 	if err != nil {
 		return err
 	}

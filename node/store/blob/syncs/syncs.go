@@ -58,7 +58,7 @@ func (j *Journal) Open(cfg Config) error {
 
 // Recover replays and closes any leftover journal, for a store that runs without one.
 func Recover(cfg Config) error {
-	left, err := filepath.Glob(filepath.Join(cfg.Dir, "*"))
+	left, err := durable.Glob(cfg.Dir, "*")
 	if err != nil || !slices.ContainsFunc(left, func(path string) bool {
 		info, err := os.Stat(path)
 		return err != nil || info.Size() > 0
