@@ -58,7 +58,7 @@ test: build $(TESTRUN) ## Run the tests that need no server, browser or root; in
 
 .PHONY: test-all
 test-all: test-root ## Run all tests; installs servers and a browser (root)
-	@packaging/stages.sh $(TEST_LOGS) test-deps! build! test-unit,apidiff test-race test-system test-cluster test-demo
+	@packaging/stages.sh $(TEST_LOGS) test-deps! build! test-unit,apidiff test-race,test-kernel test-system test-cluster test-demo
 
 .PHONY: test-root test-deps npm
 test-root:

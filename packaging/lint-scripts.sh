@@ -26,10 +26,10 @@ if ((${#js[@]})); then
 fi
 if ((${#py[@]})); then
 	dir=$cache/${python[0]}-${python[1]}
-	[ -x "$dir/bin/mypy" ] || { python3 -m venv "$dir" && "$dir/bin/pip" install --quiet "${python[@]}"; }
+	[ -x "$dir/bin/mypy" ] || { python3 -m venv "$dir" && "$dir/bin/python" -m pip install --quiet "${python[@]}"; }
 	"$dir/bin/ruff" check --no-cache "${py[@]}" || status=1
 	if ((${#typed[@]})); then
-		"$dir/bin/mypy" --strict --follow-imports=silent --ignore-missing-imports --cache-dir "$dir/cache" "${typed[@]}" || status=1
+		"$dir/bin/python" -m mypy --strict --follow-imports=silent --ignore-missing-imports --cache-dir "$dir/cache" "${typed[@]}" || status=1
 	fi
 fi
 if ((${#sh[@]})); then
