@@ -90,6 +90,8 @@ var (
 		Text: "No heading shows clearly whether this is an invoice or a credit note."})
 	ImplausibleDate = define(Reason{Code: "implausible-date", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "implausible-date",
 		voids: []string{Proven}, Text: "The date is more than a year in the future, or its year may belong to another calendar."})
+	TaxSign = define(Reason{Code: "tax-sign", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "tax-sign",
+		voids: []string{Proven}, Text: "The tax would reduce the net amount. The difference may be a discount or another deduction."})
 	SumExplained = define(Reason{Code: "sum-explained", By: doc.ByCheck, Effect: doc.EffectSupports, check: Sum, clears: Sum,
 		Text: "The page explains the difference in the sum, for example by rounding."})
 	Incomplete = define(Reason{Code: "incomplete", By: doc.ByCheck, Effect: doc.EffectDoubts, confidence: atMostFigure,

@@ -24,7 +24,7 @@ const (
 )
 
 // addFields reads a short document that the model does not recognise as an invoice and as a receipt, and records the
-// type whose values it has. An invoice has a number and taxes that add up. A receipt has a paid total and a date.
+// type whose values it has. An invoice has a number and a confirmed total. A receipt has a paid total and a date.
 func (g *gatherer) addFields() {
 	words := 0
 	for _, p := range g.pages {
@@ -39,7 +39,7 @@ func (g *gatherer) addFields() {
 		return (total.Method == "label" || total.Method == "sum") && other.Method == "label"
 	}
 	switch total := asInvoice("gross_total"); {
-	case asInvoice("invoice_number").Value != "" && asInvoice("invoice_date").Value != "" && slices.Contains(total.Checks, "sum"):
+	case asInvoice("invoice_number").Value != "" && asInvoice("invoice_date").Value != "" && (slices.Contains(total.Checks, "sum") || isConfirmed(total)):
 		g.add(Fields, invoice, "", likelyConfidence)
 	case g.isPaidReceipt(asReceipt, headed):
 		g.add(Fields, receipt, "", likelyConfidence)

@@ -143,7 +143,8 @@ func (r *Reader) findAdjustments() (out []adjustment) {
 			carriage := taxes.IsFreight(text) || taxes.IsFreight(rw.Tokens[cell.To-1].Text) // a note may precede the keyword in its cell
 			added := carriage || taxes.AddedStart.MatchString(text) || isNamedFee(text) && r.followsLineItems(amount)
 			bracketed := strings.HasPrefix(text, "(") // a note on a discount already in the price
-			if (added || taxes.TakenStart.MatchString(text)) && !bracketed && cell.From < amount.At.From {
+			taken := taxes.TakenStart.MatchString(text) || taxes.IsNamedDiscount(text) && r.followsLineItems(amount)
+			if (added || taken) && !bracketed && cell.From < amount.At.From {
 				out = append(out, adjustment{withoutSign(amount), added, carriage})
 				break
 			}

@@ -101,7 +101,7 @@ func (f *amountField) minSumScore() float64 {
 // chance. chosen holds the amounts picked for the equation's terms. All of the following must hold:
 //   - At least three amounts are non-zero, and they are not all equal.
 //   - No printed amount is used twice.
-//   - A tax is a plausible percentage of its net amount.
+//   - A tax is a plausible percentage of its net amount, and has the same sign.
 //   - The ranking model's first choices are not overridden needlessly.
 func isPlausibleSum(terms []check.Term, chosen []termChoice) bool {
 	var values []string
@@ -114,7 +114,11 @@ func isPlausibleSum(terms []check.Term, chosen []termChoice) bool {
 			values = append(values, a.Value)
 		}
 	}
-	if len(values) < 3 || len(slices.Compact(values)) < 2 || check.IsNetTaxGross(terms) && !taxes.IsPlausible(chosen[1].amount().Minor(), chosen[0].amount().Minor()) {
+	if len(values) < 3 || len(slices.Compact(values)) < 2 {
+		return false
+	}
+	if net, tax := chosen[0].amount().Minor(), chosen[1].amount().Minor(); check.IsNetTaxGross(terms) &&
+		(!taxes.IsPlausible(tax, net) || check.ReducesAmount(tax, net)) {
 		return false
 	}
 	return (!check.IsTotalPaidDue(terms) || !chosen[1].negated || isCredibleBalance(chosen[0].amount(), chosen[1].amount(), chosen[2].amount())) && respectsModel(chosen)

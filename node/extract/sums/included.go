@@ -28,7 +28,8 @@ func (r *Reader) deriveNetOfIncludedTax() {
 		if tax.Relation != page.NoLabel && tax.Minor() > 0 && (isStated || slices.ContainsFunc(rates, isIncluded)) {
 			r.setExactly(r.tax, tax.Candidate)
 			r.setExactly(r.net, gross, entry{Candidate: tax.Candidate}.negated().Candidate)
-			r.base.list = nil // the line items include the tax
+			r.tax.proven, r.net.proven, r.TaxMatchesRate = !isStated, !isStated, !isStated // without a rate, nothing tests the tax
+			r.base.list = nil                                                              // the line items include the tax
 			return
 		}
 	}

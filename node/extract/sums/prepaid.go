@@ -33,7 +33,8 @@ func (r *Reader) dropCashDiscounts() {
 		items[c.Row] = c.Value
 	}
 	r.tax.removeCandidates(func(c page.Scored) bool {
-		return mentionsCashDiscount(r.rowText(c.Candidate)) || r.isNonTaxAmount(c.Candidate) || c.Minor() != 0 && items[c.Row] == c.Value && !r.taxes.HasKeywordNear(c.Row, 0)
+		return mentionsCashDiscount(r.rowText(c.Candidate)) || r.isNonTaxAmount(c.Candidate) || r.isDeduction(c.Candidate) ||
+			c.Minor() != 0 && items[c.Row] == c.Value && !r.taxes.HasKeywordNear(c.Row, 0)
 	})
 	r.paid.removeCandidates(func(c page.Scored) bool {
 		return mentionsCashDiscount(r.rowText(c.Candidate)) || MentionsWithholding(r.rowText(c.Candidate))

@@ -49,6 +49,8 @@ type Reader struct {
 	Account *Account
 	// LocalTaxes is the sum, in hundredths, of the taxes if some are named only by place and rate. It is set by Reconcile.
 	LocalTaxes int64
+	// TaxMatchesRate is set by Reconcile if it calculated the net amount from a tax that the total includes at a printed rate.
+	TaxMatchesRate bool
 }
 
 // New returns a Reader for p that uses the given tax and line item readers.
@@ -116,7 +118,7 @@ func (r *Reader) Reconcile(t doc.Type, ranked [][]page.Scored) Reconciliation {
 func (r *Reader) initFields(t doc.Type, ranked [][]page.Scored) {
 	s := check.SumsOf(t)
 	r.checks, r.fields, r.Payment = s, make([]amountField, len(ranked)), Unpaid
-	r.discounted, r.Account, r.LocalTaxes = map[string]bool{}, nil, 0
+	r.discounted, r.Account, r.LocalTaxes, r.TaxMatchesRate = map[string]bool{}, nil, 0, false
 	for i := range ranked {
 		r.fields[i].list = ranked[i]
 	}
@@ -221,7 +223,7 @@ func (r *Reader) setToSum(f *amountField, parts ...page.Candidate) {
 func (r *Reader) setFromParts(f *amountField, parts ...page.Candidate) {
 	c, method := parts[0], "sum"
 	for _, p := range parts[1:] {
-		c.Raw, c.Conf, method = c.Raw+" + "+p.Raw, min(c.Conf, p.Conf), page.Derived
+		c.Raw, c.Conf, method = c.Raw+check.PartSeparator+p.Raw, min(c.Conf, p.Conf), page.Derived
 		if p.Page == c.Page {
 			c.Box = c.Box.Union(p.Box)
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -142,10 +143,18 @@ func (r *Reader) deriveTaxFromDifference() bool {
 }
 
 // isNonTaxAmount reports whether c is not a tax even if it adds up with the net amount to the total: c is a
-// service charge, freight, or an item's price on a row that also has the unit price.
+// service charge, freight, a fee, a discount, or an item's price on a row that also has the unit price.
 func (r *Reader) isNonTaxAmount(c page.Candidate) bool {
 	price := func(o page.Candidate) bool { return o.At.To <= c.At.From && o.Minor() > 0 && o.Minor() <= c.Minor() }
-	return taxes.IsServiceCharge(r.rowText(c)) || !r.taxes.HasKeywordFor(c) && (taxes.IsFreight(r.textBefore(c)) || slices.ContainsFunc(taxes.WithCents(r.page.ByRow[c.Row]), price))
+	label := r.entryAt(c).label
+	return taxes.IsServiceCharge(r.rowText(c)) || (taxes.IsNamedDiscount(label) || isNamedFee(label)) && !r.taxes.HasKeywordNear(c.Row, 0) ||
+		!r.taxes.HasKeywordFor(c) && (taxes.IsFreight(r.textBefore(c)) || slices.ContainsFunc(taxes.WithCents(r.page.ByRow[c.Row]), price))
+}
+
+// isDeduction reports whether c, a candidate for the tax, reduces the total and its label does not name only a tax.
+func (r *Reader) isDeduction(c page.Candidate) bool {
+	label := r.textBefore(c)
+	return check.ReducesAmount(c.Minor(), r.gross.minor()) && (!r.taxes.HasKeywordFor(c) || locale.Has("discounts", label))
 }
 
 // deriveNetFromTax sets the net amount to the gross total minus a labelled tax, if that amount is printed. It

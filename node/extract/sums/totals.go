@@ -104,12 +104,9 @@ func (r *Reader) readTotalsBlock(above block, total int64) (t totalsBlock, ok bo
 	return t, false
 }
 
-// namedFee matches a short label that ends in a word for a fee, with an optional rate.
-var namedFee = locale.NewPattern(`(?i)^(?:\S+ ){0,2}{fees}\PL*$`)
-
 // isNamedFee reports whether label names a surcharge on this invoice. A fee for late payment concerns an earlier one.
 func isNamedFee(label string) bool {
-	return namedFee.MatchString(label) && !locale.Has("late fees", label) && !locale.Has("overdue", label) &&
+	return taxes.EndsInFee(label) && !locale.Has("late fees", label) && !locale.Has("overdue", label) &&
 		!locale.Has("other invoices", label) && !locale.Has("left to pay", label) && !locale.Has("sums", label) && !isPayment(label)
 }
 

@@ -194,7 +194,7 @@ func (r *Reader) printedRates() []int64 {
 	if r.rates == nil {
 		r.rates = []int64{}
 		for _, c := range r.page.Candidates {
-			if c.Type == doc.Percent && !exceedsMaxRate(c) && !isOtherCharge(r.page.Layout.Rows[c.Row].Text) {
+			if c.Type == doc.Percent && !exceedsMaxRate(c) && !r.hasOtherRate(r.page.Layout.Rows[c.Row]) {
 				r.rates = append(r.rates, value.Hundredths(c.Value))
 			}
 		}
@@ -212,7 +212,7 @@ func (r *Reader) summaryAmounts() [][]page.Candidate {
 		for i, rw := range r.page.Layout.Rows {
 			rates := r.page.CandidatesOnRow(i, doc.Percent)
 			on := slices.DeleteFunc(r.page.CandidatesOnRow(i, doc.Money), func(c page.Candidate) bool { return c.Minor() <= 0 || page.OverlapsAny(c.At, rates) })
-			if len(on) > 0 && len(on) <= maxRowAmounts && !isOtherCharge(rw.Text) {
+			if len(on) > 0 && len(on) <= maxRowAmounts && !r.hasOtherRate(rw) {
 				r.amounts[i] = on
 			}
 		}
@@ -220,7 +220,7 @@ func (r *Reader) summaryAmounts() [][]page.Candidate {
 	return r.amounts
 }
 
-// isOtherCharge reports whether a row's text is about a discount, surcharge or tip, which has a rate like a tax.
-func isOtherCharge(text string) bool {
-	return IsAdjustment(text) || IsServiceCharge(text) || locale.Has("cash discounts", text)
+// hasOtherRate reports whether a rate on rw is that of a discount, surcharge, tip or early payment.
+func (r *Reader) hasOtherRate(rw *layout.Row) bool {
+	return r.isOtherCharge(rw) || locale.Has("cash discounts", rw.Text)
 }

@@ -110,7 +110,7 @@ func (r *Reader) Find() []Row {
 	var near []Row
 	for _, rw := range r.page.Layout.Rows {
 		amounts := r.page.CandidatesOnRow(rw.Index, doc.Money)
-		if len(amounts) == 0 || IsAdjustment(rw.Text) || IsServiceCharge(rw.Text) {
+		if len(amounts) == 0 || r.isOtherCharge(rw) {
 			continue
 		}
 		r.addRows(r.taxesUnder(rw)...)

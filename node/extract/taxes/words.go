@@ -23,6 +23,9 @@ var (
 	denied = locale.NewPattern(`(?i)(?:{reverse charge}|{tax free})[^\t\d]{0,25}[\s:?–-](?:{denials}|n)\.?(?:\t|$)`)
 	// serviceCharge matches the start of a tip or service charge row, which has a rate like a tax.
 	serviceCharge = locale.NewPattern(`(?i)^\W*(?:` + RateForm + `\s?)?{tips}`)
+	// namedFee and namedDiscount match a short label that ends in a word for a fee or a discount, with an optional rate.
+	namedFee      = locale.NewPattern(`(?i)^(?:\S+ ){0,2}{fees}\PL*$`)
+	namedDiscount = locale.NewPattern(`(?i)^(?:\S+ ){0,2}{discounts}\PL*$`)
 )
 
 // HasKeyword reports whether text contains a word for a sales tax or VAT.
@@ -41,6 +44,25 @@ func IsServiceCharge(text string) bool { return serviceCharge.MatchString(text) 
 // IsAdjustment reports whether text starts like a discount or surcharge.
 func IsAdjustment(text string) bool {
 	return TakenStart.MatchString(text) || AddedStart.MatchString(text)
+}
+
+// EndsInFee reports whether label is short and ends in a word for a fee, as "Handling fee" does.
+func EndsInFee(label string) bool { return namedFee.MatchString(label) }
+
+// IsNamedDiscount reports whether label names a discount on this invoice, as "Quantity discount" does. "Total after
+// discount" and "Early payment discount" do not.
+func IsNamedDiscount(label string) bool {
+	return namedDiscount.MatchString(label) && !locale.Has("sums", label) && !locale.Has("cash discounts", label) &&
+		!locale.Has("with or without", label)
+}
+
+// isOtherCharge reports whether rw states a discount, surcharge or tip, which may have a rate like a tax.
+func (r *Reader) isOtherCharge(rw *layout.Row) bool {
+	if IsAdjustment(rw.Text) || IsServiceCharge(rw.Text) {
+		return true
+	}
+	return r.page.AmountsOn(rw) == 1 && len(r.page.CandidatesOnRow(rw.Index, doc.Percent)) == 1 && !r.HasKeywordNear(rw.Index, 0) &&
+		(EndsInFee(rw.Text) || IsNamedDiscount(rw.Text) || IsFreight(rw.Text))
 }
 
 // Line is a row that contains a tax keyword, with its rates and amounts.

@@ -55,7 +55,7 @@ func (m *merger) mergeAbsent(s doc.FieldSpec) {
 	switch {
 	case f == nil:
 		m.agreed[s.Name] = true
-	case !m.plan.whole || !m.sawAll || !m.isVisible(*f): // the model may not have seen the value
+	case !m.sawPlaceOf(*f):
 	case m.isImported() && !isProtected(*f):
 		m.clear(f)
 	case m.isImported():
@@ -71,6 +71,9 @@ func (m *merger) mergeAbsent(s doc.FieldSpec) {
 		m.disputeAbsent(f)
 	}
 }
+
+// sawPlaceOf reports whether the model saw the place of f, so that its not finding the value is evidence.
+func (m *merger) sawPlaceOf(f doc.Field) bool { return m.plan.whole && m.sawAll && m.isVisible(f) }
 
 // isAnswerToOther reports whether the model gives the words of f for another field, as when the rules take the buyer's
 // tax number for the seller's.

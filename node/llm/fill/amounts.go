@@ -12,14 +12,8 @@ import (
 // This file uses the equations of a type, such as net + tax = total, to judge a model's amounts.
 
 // sums returns the conclusive outcomes of the equations in which the named field of fs takes part.
-func (m *merger) sums(fs []doc.Field, name string) (out []check.SumResult) {
-	for _, equation := range m.document.Type.Checks {
-		sum, ok := check.EvaluateSum(m.document.Type, equation, fs)
-		if ok && !sum.Open && slices.ContainsFunc(sum.Fields, func(i int) bool { return fs[i].Name == name }) {
-			out = append(out, sum)
-		}
-	}
-	return out
+func (m *merger) sums(fs []doc.Field, name string) []check.SumResult {
+	return check.SumsWith(m.document.Type, fs, name)
 }
 
 func (m *merger) failsSum(fs []doc.Field, name string) bool {
@@ -44,21 +38,78 @@ func (m *merger) breaksSum(s doc.FieldSpec, extracted []doc.Field) bool {
 	}
 	own := (&doc.Result{Fields: extracted}).Field(s.Name)
 	return m.failsSum(read, s.Name) && (own == nil || !m.failsSum(withField(read, *own), s.Name) ||
-		len(m.sums(extracted, s.Name)) > 0 && !m.failsSum(extracted, s.Name))
+		slices.ContainsFunc(m.sums(extracted, s.Name), check.SumResult.Confirms) && !m.failsSum(extracted, s.Name))
 }
 
 // breaksMergedSum reports whether the model's amount for s, one of the secondary fields, does not fit the result.
+// Unverified amounts that the model does not find are no evidence against it.
 func (m *merger) breaksMergedSum(s doc.FieldSpec, secondary []doc.FieldSpec) bool {
 	if s.Type != doc.Money {
 		return false
 	}
-	fs := m.out.Fields
+	fs := slices.DeleteFunc(slices.Clone(m.out.Fields), func(f doc.Field) bool {
+		values, isAnswered := m.response.Values[f.Name]
+		return isAnswered && len(values) == 0 && !f.Accepted && m.sawPlaceOf(f) && m.document.Type.RequiresVerified(f.Name)
+	})
 	for _, o := range secondary {
 		if f := m.out.Field(o.Name); o.Name == s.Name || m.answers[o.Name].support != notOnPage && (f == nil || !isProtected(*f)) {
 			fs = withField(fs, m.answers[o.Name].Field)
 		}
 	}
-	return m.failsSum(fs, s.Name)
+	return (m.failsSum(fs, s.Name) || m.missesTotal(fs, s.Name)) && !slices.Contains(m.adjustmentsAfterNet(), s.Name)
+}
+
+// missesTotal reports whether the named field is a discount or a charge among fs, which lack a net amount, and does not
+// lead from the sum of the line items to the total, with or without its tax.
+func (m *merger) missesTotal(fs []doc.Field, name string) bool {
+	t, sums, read := m.document.Type, check.SumsOf(m.document.Type), doc.Result{Fields: fs}
+	if sums.Base < 0 || sums.Adjusted != sums.Net || name != t.Fields[sums.Taken].Name && name != t.Fields[sums.Added].Name {
+		return false
+	}
+	net, gross := t.Fields[sums.Net].Name, read.Field(t.Fields[sums.Gross].Name)
+	if read.Field(net) != nil || gross == nil {
+		return false
+	}
+	failsWithNet := func(amount int64) bool {
+		return m.failsSum(withField(fs, doc.Field{Name: net, Value: value.FromMinor(amount)}), name)
+	}
+	total := value.Hundredths(gross.Value)
+	tax := read.Field(t.Fields[sums.Tax].Name)
+	return failsWithNet(total) && (tax == nil || failsWithNet(total-value.Hundredths(tax.Value)))
+}
+
+// adjustmentsAfterNet returns the names of the model's printed discounts and charges if they lead from the result's net
+// amount to its total. The net amount is then only the sum of the line items, and the difference is no tax.
+func (m *merger) adjustmentsAfterNet() (names []string) {
+	t, sums := m.document.Type, check.SumsOf(m.document.Type)
+	if sums.Base < 0 || sums.Adjusted != sums.Net || value.Hundredths(m.answers[t.Fields[sums.Tax].Name].Value) != 0 {
+		return nil
+	}
+	net, gross := m.out.Field(t.Fields[sums.Net].Name), m.out.Field(t.Fields[sums.Gross].Name)
+	if net == nil || gross == nil || net.Value == gross.Value {
+		return nil
+	}
+	rest := value.Hundredths(gross.Value) - value.Hundredths(net.Value)
+	for field, sign := range map[int]int64{sums.Taken: -1, sums.Added: 1} {
+		if a := m.answers[t.Fields[field].Name]; a.support != notOnPage {
+			names, rest = append(names, a.Name), rest-sign*value.Hundredths(a.Value)
+		}
+	}
+	if rest != 0 {
+		return nil
+	}
+	return names
+}
+
+// disputeSubtotal makes the net amount unverified if it precedes the model's discounts and charges.
+func (m *merger) disputeSubtotal() {
+	if len(m.adjustmentsAfterNet()) > 0 {
+		t, sums := m.document.Type, check.SumsOf(m.document.Type)
+		if net := m.out.Field(t.Fields[sums.Net].Name); !hasExactSource(*net) && !m.isReviewed(net.Name) {
+			m.dispute(net, m.out.Field(t.Fields[sums.Gross].Name).Value)
+			m.agreed[net.Name] = false
+		}
+	}
 }
 
 // countAmount makes a required amount with which a confirming model contradicts Recto count towards its accuracy.
@@ -100,7 +151,7 @@ func (m *merger) confirmBySums() {
 	}
 	confirms := func(sum check.SumResult) bool {
 		terms := slices.DeleteFunc(slices.Clone(sum.Fields), func(i int) bool { return value.Hundredths(fs[i].Value) == 0 })
-		return sum.Holds() && len(terms) >= minSumTerms && !slices.ContainsFunc(terms, func(i int) bool { return !isRead(i) })
+		return sum.Confirms() && len(terms) >= minSumTerms && !slices.ContainsFunc(terms, func(i int) bool { return !isRead(i) })
 	}
 	for i, f := range fs {
 		if m.confirms && f.Type == doc.Money && f.Model == m.model && !m.agreed[f.Name] && len(f.FailedChecks) == 0 && isRead(i) &&
@@ -124,9 +175,11 @@ func (m *merger) mergeAbsentAmount(s doc.FieldSpec, f *doc.Field) bool {
 		// Neither reader finds the amount printed, and the page confirms the inference, as a "paid" stamp does.
 	case f.Accepted && (len(f.FailedChecks) == 0 || !accept.Has(*f, accept.Inferred)) || m.isCustom:
 		return false
+	case m.isUnexplainedDifference(s, *f):
+		return false
 	default:
 		// Without its amount due, a paid invoice would look payable.
-		isLess := slices.Contains(doc.FactFields("gross"), s.Name) && !m.wasTotal(f.Value)
+		isLess := slices.Contains(doc.FactFields("gross"), s.Name) && (!m.wasTotal(f.Value) || m.failsSumWithAnswer(s.Name))
 		if isHinted || isLess {
 			m.out.AddWarnings(doc.NewWarning(doc.WarnLLMValueOmitted, m.plan.provider.Model, f.Name, f.Value))
 		}
@@ -141,12 +194,53 @@ func (m *merger) wasTotal(v string) bool {
 	return slices.Contains(m.document.Result.Values(m.totalName()), v)
 }
 
-// isImplied reports whether the amount f of field s follows from amounts on which both readers agree.
-func (m *merger) isImplied(s doc.FieldSpec, f doc.Field) bool {
+// failsSumWithAnswer reports whether the named field takes part in a failed sum with an amount that only the model read.
+func (m *merger) failsSumWithAnswer(name string) bool {
 	fs := m.out.Fields
-	return m.followsFromTotal(s, f.Value) || slices.ContainsFunc(m.sums(fs, s.Name), func(sum check.SumResult) bool {
-		return sum.Holds() && !slices.ContainsFunc(sum.Fields, func(i int) bool { return fs[i].Name != s.Name && !m.agreed[fs[i].Name] })
+	return slices.ContainsFunc(m.sums(fs, name), func(sum check.SumResult) bool {
+		return !sum.Holds() && slices.ContainsFunc(sum.Fields, func(i int) bool { return isFromModel(fs[i]) && fs[i].Name != m.totalName() })
 	})
+}
+
+// isImplied reports whether the amount f of field s follows from amounts that both readers read. An amount that was only
+// implied implies no other. The difference between a net amount and the total is a tax only if the page names it so.
+func (m *merger) isImplied(s doc.FieldSpec, f doc.Field) bool {
+	if m.followsFromTotal(s, f.Value) {
+		return true
+	}
+	if slices.Contains(doc.FactFields("tax"), s.Name) && !f.Accepted && accept.Has(f, accept.WeakContext) {
+		return false
+	}
+	return m.completesSum(s.Name) && !m.failsSum(m.out.Fields, s.Name) && !m.leavesDifference(s.Name)
+}
+
+// completesSum reports whether the named field takes part in a sum that holds, and whose other terms both readers read.
+func (m *merger) completesSum(name string) bool {
+	fs := m.out.Fields
+	return slices.ContainsFunc(m.sums(fs, name), func(sum check.SumResult) bool {
+		return sum.Holds() && !slices.ContainsFunc(sum.Fields, func(i int) bool {
+			_, isAnswered := m.answers[fs[i].Name]
+			return fs[i].Name != name && (!isAnswered || !m.agreed[fs[i].Name])
+		})
+	})
+}
+
+// leavesDifference reports whether the named field is a net amount that differs from the total by other than a tax that
+// the model read or the page confirms.
+func (m *merger) leavesDifference(name string) bool {
+	t, sums := m.document.Type, check.SumsOf(m.document.Type)
+	if sums.Net < 0 || name != t.Fields[sums.Net].Name {
+		return false
+	}
+	tax := m.out.Field(t.Fields[sums.Tax].Name)
+	return tax == nil || !tax.Accepted && !m.agreed[tax.Name]
+}
+
+// isUnexplainedDifference reports whether f is a tax that the model does not find, although f leads from the net amount
+// to the total that both readers read. Without f, the document would finish with a net amount that lacks a charge.
+func (m *merger) isUnexplainedDifference(s doc.FieldSpec, f doc.Field) bool {
+	return slices.Contains(doc.FactFields("tax"), s.Name) && value.Hundredths(f.Value) != 0 && m.completesSum(s.Name) &&
+		len(m.adjustmentsAfterNet()) == 0
 }
 
 // followsFromTotal reports whether the amount v of field s says nothing beyond the model's total: it is a tax of zero,

@@ -56,6 +56,7 @@ func (m *merger) mergeValues(requested []doc.FieldSpec) {
 	}
 	m.recheck(before)
 	m.confirmBySums()
+	m.disputeSubtotal()
 	m.settlePaymentPhrase()
 }
 

@@ -41,10 +41,12 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 			}
 		}
 	}
+	balanced := map[int]bool{}
 	for _, c := range t.Checks {
-		checkSum(t, c, out)
+		checkSum(t, c, out, balanced)
 		checkColumnSum(c, out)
 	}
+	checkTaxSign(t, out)
 	return out
 }
 
@@ -83,13 +85,18 @@ func recordCheck(f *doc.Field, name string, passed bool) {
 }
 
 // checkSum evaluates an equation between amount fields, such as net plus tax equals gross, and records the outcome
-// on each field involved. It records nothing if a term is missing or the check is inconclusive.
-func checkSum(t doc.Type, check string, fs []doc.Field) {
+// on each field involved. It records nothing if a term is missing, the check is inconclusive or the equation holds by
+// construction. balanced collects the indexes of the fields in equations that hold: a later failure is recorded only
+// on its other terms.
+func checkSum(t doc.Type, check string, fs []doc.Field, balanced map[int]bool) {
 	sum, ok := EvaluateSum(t, check, fs)
 	if !ok || sum.Open {
 		return
 	}
 	for _, i := range sum.Fields {
-		recordCheck(&fs[i], Sum, sum.Holds())
+		if sum.Confirms() || !sum.Holds() && !balanced[i] {
+			recordCheck(&fs[i], Sum, sum.Holds())
+		}
+		balanced[i] = balanced[i] || sum.Holds()
 	}
 }

@@ -30,10 +30,26 @@ type SumResult struct {
 	Cash   bool   // the equation tolerates cash rounding; see ParseSum
 	// Open reports that the check is inconclusive, because the difference may be cash rounding.
 	Open bool
+	// Circular reports that a term was not read independently of the others; see DependentTerms.
+	Circular bool
 }
 
 // Holds reports whether the extracted amounts satisfy the equation, that is, whether both sides are equal.
 func (a SumResult) Holds() bool { return a.Left == a.Right }
+
+// Confirms reports whether the equation is evidence for its amounts: it holds, and not by construction.
+func (a SumResult) Confirms() bool { return a.Holds() && !a.Circular }
+
+// SumsWith returns the conclusive outcomes of the equations of t in which the named field of fs takes part.
+func SumsWith(t doc.Type, fs []doc.Field, name string) (out []SumResult) {
+	for _, equation := range t.Checks {
+		sum, ok := EvaluateSum(t, equation, fs)
+		if ok && !sum.Open && slices.ContainsFunc(sum.Fields, func(i int) bool { return fs[i].Name == name }) {
+			out = append(out, sum)
+		}
+	}
+	return out
+}
 
 // EvaluateSum evaluates an equation such as "net+tax=total", given as check, on the extracted amounts in fs. ok is
 // false if check is not an equation between amount fields of t, or if a required amount is missing.
@@ -46,6 +62,7 @@ func EvaluateSum(t doc.Type, check string, fs []doc.Field) (result SumResult, ok
 		return result, false
 	}
 	result.Cash = strings.Contains(check, "~=")
+	var found []doc.Field
 	for _, x := range terms {
 		i := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == t.Fields[x.Field].Name })
 		if i < 0 {
@@ -63,7 +80,9 @@ func EvaluateSum(t doc.Type, check string, fs []doc.Field) (result SumResult, ok
 		}
 		result.Left, result.Right = result.Left+x.Sign*n, n
 		result.Terms, result.Fields = append(result.Terms, x), append(result.Fields, i)
+		found = append(found, fs[i])
 	}
+	result.Circular = len(DependentTerms(found...)) > 0
 	result.Left += result.Right // the loop subtracted the last term
 	result.Left += statedAdjustments(t.Fields[terms[len(terms)-1].Field].Name, fs)
 	result.Open = result.Cash && !result.Holds() && isCashRounding(result.Left, result.Right)

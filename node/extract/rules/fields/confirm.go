@@ -37,7 +37,7 @@ func (r *reader) confirmFields(t doc.Type, fs []doc.Field) []doc.Field {
 			accept.Record(&fs[i], accept.SumExplained)
 		}
 	}
-	for range 2 { // twice: the amount due depends on a confirmed total
+	for range 3 { // the net amount and the amount due depend on a confirmed total, and discounts on the net amount
 		for i, f := range fs {
 			if len(f.FailedChecks) > 0 || isConfirmed(f) {
 				continue

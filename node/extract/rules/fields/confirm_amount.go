@@ -242,11 +242,11 @@ func (r *reader) amountConfirmed(f doc.Field) bool {
 // sumConfirms reports whether an equation between amounts, such as net + tax = total, confirms one of its amounts.
 // terms describes the equation, and field is the index of the field to confirm.
 //
-// The equation must hold and involve at least three amounts that are not negligible. These must be printed at
-// separate positions, unless all the other amounts are already confirmed. A discount or charge counts only if its
+// The equation must hold and involve at least three amounts that are not negligible. It must not be circular,
+// unless the calculated amounts, or all the other amounts, are already confirmed. A discount or charge counts only if its
 // line is labelled as one, because subtotals add up too.
 func (r *reader) sumConfirms(field int, terms []check.Term) bool {
-	sum, printed, othersConfirmed, parts := int64(0), map[doc.Box]bool{}, true, 0
+	sum, amounts, othersConfirmed, parts := int64(0), []doc.Field(nil), true, 0
 	for _, x := range terms {
 		f := r.extractedField(x.Field)
 		if f.Name == "" && x.Optional {
@@ -254,18 +254,21 @@ func (r *reader) sumConfirms(field int, terms []check.Term) bool {
 		}
 		n, ok := value.Minor(f.Value)
 		c, found := r.sourceAmount(f)
-		if !ok || len(f.FailedChecks) > 0 || x.Optional && found && !taxes.IsAdjustment(r.text(c)) && !taxes.IsFreight(r.text(c)) {
+		if !ok || len(f.FailedChecks) > 0 || x.Optional && found && !isAdjustmentRow(r.text(c)) {
 			return false
 		}
 		sum, othersConfirmed = sum+x.Sign*n, othersConfirmed && (x.Field == field || isConfirmed(f))
 		if value.Abs(n) > page.MaxTwin {
 			parts++
 		}
-		if f.Box != nil {
-			printed[*f.Box] = true
-		}
+		amounts = append(amounts, f)
 	}
-	return sum == 0 && parts > 2 && (len(printed) > 2 || othersConfirmed)
+	isCircular := slices.ContainsFunc(check.DependentTerms(amounts...), func(f doc.Field) bool { return !isConfirmed(f) })
+	return sum == 0 && parts > 2 && (!isCircular || othersConfirmed)
+}
+
+func isAdjustmentRow(text string) bool {
+	return taxes.IsAdjustment(text) || taxes.IsFreight(text) || taxes.IsNamedDiscount(text)
 }
 
 // isServiceCharge reports whether the extracted amount f is really a service charge. This is the case if it is

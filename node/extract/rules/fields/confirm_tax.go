@@ -6,6 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -16,20 +17,24 @@ func (r *reader) netTaxGross() (net, tax, gross doc.Field) {
 }
 
 // inValidTaxSum reports whether the named field takes part in a valid equation net + tax = total. A difference
-// that a rounding line explains is allowed. The three amounts must be printed at separate positions. The tax must
-// be non-zero and labelled as the tax of the whole document (see isTotalTax). Otherwise any two prices that add up
-// to the total would pass.
+// that a rounding line explains is allowed. The equation must not be circular, unless a printed rate confirms the tax.
+// The tax must be non-zero and labelled as the tax of the whole document (see isTotalTax). Otherwise any two prices
+// that add up to the total would pass.
 func (r *reader) inValidTaxSum(name string) bool {
 	net, tax, gross := r.netTaxGross()
-	part, printed := false, map[doc.Box]bool{}
+	part := false
 	for _, f := range []doc.Field{net, tax, gross} {
 		if f.Box == nil || len(f.FailedChecks) > 0 || value.Abs(minorUnits(f)) <= page.MaxTwin {
 			return false
 		}
-		part, printed[*f.Box] = part || f.Name == name, true
+		part = part || f.Name == name
 	}
-	return part && len(printed) > 2 && (minorUnits(net)+minorUnits(tax) == minorUnits(gross) || r.differsByRounding()) && r.isTotalTax(tax)
+	return part && (!r.isTaxSumCircular() || r.sums.TaxMatchesRate) &&
+		(minorUnits(net)+minorUnits(tax) == minorUnits(gross) || r.differsByRounding()) && r.isTotalTax(tax)
 }
+
+// isTaxSumCircular reports whether the net amount, the tax or the total was calculated from the other two.
+func (r *reader) isTaxSumCircular() bool { return len(check.DependentTerms(r.netTaxGross())) > 0 }
 
 // differsByRounding reports whether net plus tax differs from the total only by rounding. Without a
 // rounding line, the tax must agree with its rate, because a misread digit makes a small difference too.

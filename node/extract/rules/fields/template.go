@@ -266,7 +266,7 @@ func recheckAmounts(t doc.Type, fs []doc.Field, reading *template.Reading, chang
 		if changed {
 			accept.Withdraw(&fs[i], accept.Proven)
 		}
-		if balanced {
+		if balanced && !check.HoldsByConstruction(t, fs, fs[i].Name) {
 			fs[i] = withChecks(fs[i], check.Sum)
 		}
 	}

@@ -96,7 +96,7 @@ func (r *reader) ignoresLargerTotal(total doc.Field, reading *template.Reading) 
 func (r *reader) isDiscountedItem(amount int64, total doc.Field) bool {
 	net, tax, _ := r.netTaxGross()
 	places := r.page.Places(doc.Money, value.FromMinor(amount))
-	return minorUnits(tax) != 0 && minorUnits(net)+minorUnits(tax) == minorUnits(total) && len(places) > 0 &&
+	return minorUnits(tax) != 0 && minorUnits(net)+minorUnits(tax) == minorUnits(total) && !r.isTaxSumCircular() && len(places) > 0 &&
 		!slices.ContainsFunc(places, func(c page.Candidate) bool { return !r.sums.IsLineItem(c) })
 }
 
@@ -139,7 +139,7 @@ func (r *reader) explainsAmount(a template.Amount, near []template.Amount, total
 		return true
 	}
 	net, tax, _ := r.netTaxGross()
-	taxed := minorUnits(tax) != 0 && value.Abs(minorUnits(net)+minorUnits(tax)-minorUnits(total)) < currencyUnit
+	taxed := minorUnits(tax) != 0 && value.Abs(minorUnits(net)+minorUnits(tax)-minorUnits(total)) < currencyUnit && !r.isTaxSumCircular()
 	return !a.Below && (taxed || !a.Additional)
 }
 

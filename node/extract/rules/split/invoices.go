@@ -62,7 +62,7 @@ type identity struct {
 // details holds the values of an identity that depend on the sums and addresses.
 type details struct {
 	total  int64  // in hundredths, without its sign
-	addsUp bool   // other amounts add up to the total
+	addsUp bool   // the total fits the other amounts, even calculated ones: a missed split is worse than a proposed one
 	issuer string // the squashed VAT ID or account
 }
 
@@ -111,7 +111,8 @@ func identify(p doc.Page) identity {
 // readDetails returns the details among the fields of a page.
 func readDetails(result doc.Result) (d details) {
 	if f := result.Field("gross_total"); f != nil && (f.Method == "label" || f.Method == "sum") {
-		d.total, d.addsUp = value.Abs(value.Hundredths(f.Value)), slices.Contains(f.Checks, check.Sum)
+		d.total, d.addsUp = value.Abs(value.Hundredths(f.Value)), slices.Contains(f.Checks, check.Sum) ||
+			check.HoldsByConstruction(invoiceType(), result.Fields, f.Name)
 	}
 	if f := cmp.Or(result.Field("seller_vat_id"), result.Field("iban")); f != nil {
 		d.issuer = value.Squash(f.Raw)
