@@ -245,7 +245,7 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 		return append(fs, exact)
 	}
 	switch same, weak := picked.Value == exact.Value, exact.Confidence < accept.MinExactConfidence; {
-	case weak && !same && slices.Contains(picked.Checks, "sum"):
+	case weak && !same && (slices.Contains(picked.Checks, "sum") || isPageConfirmed(*picked)):
 		accept.RecordValue(picked, accept.PageOutweighs, exact.Value, exact.Confidence)
 		return fs // a code for payment says what is due, which is less than the total where something was paid
 	case weak && same && isPageConfirmed(*picked):

@@ -45,11 +45,12 @@ func (r *reader) isStrayAmount(spec doc.FieldSpec, f doc.Field, reading *templat
 	return false
 }
 
-// findsOtherDue reports whether old is an amount due that the rules calculated from a deduction or a previous balance,
-// while the template only repeats the total because the two were equal on its sample.
+// findsOtherDue reports whether old is an amount due that the rules calculated from a deduction, a previous balance
+// or a "paid" stamp, while the template only repeats the total because the two were equal on its sample.
 func (r *reader) findsOtherDue(spec doc.FieldSpec, old doc.Field, reading *template.Reading) bool {
 	total := r.fieldName(r.checks.Total)
-	return spec.Name == r.fieldName(r.checks.Due) && old.Box != nil && isConfirmed(old) && slices.Contains(old.Checks, check.Sum) &&
+	return spec.Name == r.fieldName(r.checks.Due) && old.Box != nil && isConfirmed(old) &&
+		(slices.Contains(old.Checks, check.Sum) || check.HoldsByConstruction(r.page.Type, r.found, old.Name)) &&
 		reading.Source.Value(spec.Name) == reading.Source.Value(total) && reading.Values[spec.Name].Value == reading.Values[total].Value &&
 		value.Abs(minorUnits(old)-value.Hundredths(reading.Values[total].Value)) >= currencyUnit
 }
