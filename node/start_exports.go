@@ -21,12 +21,12 @@ const batchSweepInterval = 10 * time.Minute
 // openBatches creates the services for export templates and numbered batches, and starts the periodic sweep.
 func (n *Node) openBatches() {
 	n.templates = templates.New(templates.Config{
-		State: n.members.State(), Types: n.types, Documents: n.record, MasterData: n.masterData,
+		State: n.members.State(), Types: n.types, Documents: n.exportSource(), MasterData: n.masterData,
 		DisplayName: func(principal string) string { return n.auth.DisplayName(principal) },
 	})
 	n.batches = batches.New(batches.Config{
 		Templates: n.templates, Translator: func(language string) export.Translator { return n.labels(language) },
-		State: n.members.State(), Store: n.store, Documents: n.record, Types: n.types, MasterData: n.masterData,
+		State: n.members.State(), Store: n.store, Documents: n.exportSource(), Types: n.types, MasterData: n.masterData,
 		CatchUp: func(ctx context.Context) error {
 			if err := n.members.Reach(ctx, doc.Position{Log: math.MaxUint64, Control: math.MaxUint64}); err != nil {
 				return err
@@ -51,6 +51,9 @@ func (n *Node) openBatches() {
 	n.onStop("export batches", func(context.Context) error { sweeper.Stop(); return nil })
 }
 
+// exportSource returns the documents as all exports read them.
+func (n *Node) exportSource() export.Source { return export.Source{Store: n.record, Types: n.types} }
+
 // exportAdapter provides document exports to the API: tabular files, UBL and DATEV batches.
 type exportAdapter struct{ n *Node }
 
@@ -65,7 +68,7 @@ func (x exportAdapter) Export(ctx context.Context, req doc.Export, translate fun
 		}
 		return b.File, b.Write, nil
 	}
-	f, err := export.Open(ctx, x.n.record, x.n.types, req)
+	f, err := export.Open(ctx, x.n.exportSource(), x.n.types, req)
 	if err != nil {
 		return doc.File{}, nil, err
 	}
@@ -74,7 +77,7 @@ func (x exportAdapter) Export(ctx context.Context, req doc.Export, translate fun
 
 // UBL returns a document as UBL XML. It fails with Conflict if the document was rejected or is a duplicate.
 func (x exportAdapter) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
-	r, err := x.n.record.Get(ctx, id)
+	r, err := x.n.exportSource().Get(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -86,5 +89,5 @@ func (x exportAdapter) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
 
 // Datev returns the documents that match q as a DATEV booking batch.
 func (x exportAdapter) Datev(ctx context.Context, q doc.Query, settings doc.Datev) ([]byte, error) {
-	return datev.Batch(ctx, x.n.record, q, settings)
+	return datev.Batch(ctx, x.n.exportSource(), q, settings)
 }

@@ -232,3 +232,50 @@ func TestReview_UndoOfAFinishedDocument(t *testing.T) {
 		t.Errorf("%v: %s %+v", err, rec.State, rec.Review)
 	}
 }
+
+// An amount due that is not printed follows the total on the screen, also after a reload, and is stored as shown.
+func TestReview_AmountDueFollowsTheTotal(t *testing.T) {
+	t.Parallel()
+	s, c := openDesk(t, func(r *doc.Result, _ []doc.Page) {
+		r.Fields = slices.Clone(r.Fields)
+		total, due := r.Field("gross_total"), r.Field("due_total")
+		total.Value, total.Accepted, total.FailedChecks = "414.59", false, []string{"sum"}
+		due.Value, due.Method, due.Source = "414.59", "derived", doc.FromText
+	})
+	enter := func(field, text string) {
+		t.Helper()
+		c.do("select "+field, chromedp.Evaluate[chromedp.Void](`void (`+entry(field)+`.focus(), `+entry(field)+`.select())`))
+		c.key("type over it", text)
+	}
+	shows := func(amount string) string { return entry("due_total") + `.value.replace(',', '.') === '` + amount + `'` }
+	approve := func(want string, source doc.Source) {
+		t.Helper()
+		id := c.current()
+		c.approve(id)
+		c.until("it is saved", saved)
+		rec, err := records{documents{s}}.Get(t.Context(), id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if due := rec.Result.Field("due_total"); rec.State != doc.StateDone || due.Value != want || due.Source != source {
+			t.Errorf("the document is %s with the amount due %s from %s, want %s from %s", rec.State, due.Value, due.Source, want, source)
+		}
+		c.settle()
+	}
+
+	enter("gross_total", "150.00")
+	c.until("the amount due follows", shows("150.00"))
+	c.kept("150.00")
+	c.open("/review/" + string(c.current()))
+	c.until("it follows the restored total", shows("150.00"))
+	c.settle()
+	enter("gross_total", "144.59")
+	c.until("it follows again, and all sums hold", shows("144.59")+` && !document.querySelector('[data-sum-check]:not([hidden])')`)
+	approve("144.59", doc.FromText)
+
+	enter("gross_total", "500.00")
+	enter("due_total", "414.59")
+	enter("gross_total", "600.00")
+	c.until("a typed amount stays, and its sum fails", shows("414.59")+` && document.querySelector('[data-sum-check]:not([hidden]) [data-term=due_total]')`)
+	approve("414.59", doc.FromPerson)
+}

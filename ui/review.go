@@ -70,6 +70,7 @@ type Review struct {
 	Stack    string   // file whose pages can be split and merged; empty: none
 	Proposed []int    // pages on which other documents may begin
 	Holds    []Hold   // the holds that have no other question on the page
+	Formulas string   // how the derived values follow the others, as JSON; empty: none
 	Notes    []string // notes about the file that need no action
 
 	// TemplateID and TemplateNumber identify the confirmed document by whose layout the values were read, if any.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -97,6 +98,13 @@ func (s *Service) Reopen(ctx context.Context, id doc.ID, req ActionRequest) (doc
 		if old != nil {
 			next.Type, next.Result, next.Review, next.Cut, next.Assigned = old.Type, old.Result, old.Review, old.Cut, old.Assigned
 			next.Twins, next.Paid, next.Looks, next.Safeguards = old.Twins, old.Paid, old.Looks, old.Safeguards
+		}
+		if derive.MayBeStale(next) {
+			t, err := s.Types.Get(ctx, next.Result.Type)
+			if err != nil && doc.CodeOf(err) != doc.NotFound {
+				return current, err
+			}
+			next = derive.Repair(t, next)
 		}
 		// A document that was done before is done again only if it still qualifies for approval.
 		err = s.Decider.Decide(ctx, next, &next, decision.Request{Reopen: old == nil || old.State != doc.StateDone})

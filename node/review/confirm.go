@@ -7,14 +7,15 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/internal/derive"
 )
 
 // Confirm gives a result in which labelled fields are as a person said: the value
 // of a label, found again on the page where it can be, accepted and certain. What
 // was read instead stays as an alternative. finder may be nil: then new values
-// have no place.
+// have no place. Derived values follow the labelled ones, even if they have a label themselves.
 func Confirm(r doc.Result, t doc.Type, labels map[string]string, finder *fields.Finder) doc.Result {
-	return approved{}.confirm(r, t, labels, finder)
+	return approved{}.confirm(r, t, labels, finder, r.Fields)
 }
 
 // approved is what was approved with a document though nobody looked at it: the values by name, and the
@@ -25,7 +26,8 @@ type approved struct {
 }
 
 // confirm is Confirm, with the approved values in their fields: accepted, and no surer than they were read.
-func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, finder *fields.Finder) doc.Result {
+// original holds the fields of r before a reviewer's tables were put in.
+func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, finder *fields.Finder, original []doc.Field) doc.Result {
 	out := r
 	out.Fields = slices.Clone(r.Fields)
 	for _, name := range slices.Sorted(maps.Keys(a.values)) {
@@ -37,7 +39,7 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 		spec, _ := specOf(r, t, name)
 		out.Fields = put(out.Fields, t, name, confirm(out.Fields, t, spec, labels[name], finder)...)
 	}
-	out.Fields = recheck(t, out.Fields)
+	out.Fields = recheck(t, derive.Update(t, original, out.Fields))
 	for i := range out.Fields {
 		f := &out.Fields[i]
 		if _, ok := labels[f.Name]; ok {

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/internal/derive"
 )
 
 // Names of checks that a person's word leaves on a field.
@@ -26,6 +28,7 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	if rec.Result == nil || rec.State != doc.StateReview && rec.State != doc.StateDone && !rec.Reason.Answering() {
 		return doc.Record{}, notProcessedError(rec)
 	}
+	rec = derive.Repair(t, rec)
 	finder := fields.NewFinder(reading, t)
 	labels, err := labelsOf(*rec.Result, t, c, finder.Hints())
 	if err != nil {
@@ -40,7 +43,11 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 		return doc.Record{}, err
 	}
 	review.By, review.At = by, at
-	result = Confirm(result, t, review.Labels, finder)
+	confirmed := approved{}.confirm(result, t, review.Labels, finder, rec.Result.Fields)
+	if pinned, ok := pinEnteredValues(result, confirmed, t, labels, finder); ok {
+		confirmed = approved{}.confirm(pinned, t, review.Labels, finder, rec.Result.Fields)
+	}
+	result, review = confirmed, derive.Relabel(review, rec.Result.Fields, confirmed.Fields)
 	applyLocations(result.Fields, reading, c.Places)
 	applyPrintedUnits(result.Fields, finder)
 	applyUnits(result.Fields, c, finder.Hints())
@@ -142,11 +149,12 @@ func asked(r doc.Result) []doc.Pick {
 }
 
 // unfound names the labels that stand nowhere on the pages, as far as is known,
-// and cannot be inferred from what does.
+// and cannot be inferred from what does. A value that was derived again from an entered value is among them.
 func unfound(fs []doc.Field, labels map[string]string) []string {
 	var out []string
 	for _, f := range fs {
-		if _, ok := labels[f.Name]; ok && f.Box == nil && !derived(f) && !slices.Contains(out, f.Name) {
+		isInferred := derived(f) && !accept.Has(f, accept.Recalculated)
+		if _, ok := labels[f.Name]; ok && f.Box == nil && !isInferred && !slices.Contains(out, f.Name) {
 			out = append(out, f.Name)
 		}
 	}
@@ -188,12 +196,17 @@ func isFromModel(f doc.Field) bool {
 func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {
 	result := *r.Result
 	result.Fields = slices.Clone(result.Fields)
+	stands := r.Review.Stands()
 	for _, f := range before {
-		if f.Type == doc.Table && f.Source == doc.FromPerson {
+		// A label alone does not show whether its value is derived, and so whether it follows later corrections.
+		extracted := r.Result.Field(f.Name)
+		isDerived := derive.IsDerived(f) || extracted != nil && derive.IsDerived(*extracted)
+		if f.Type == doc.Table && f.Source == doc.FromPerson || isDerived && stands[f.Name] == f.Value {
 			result.Fields = put(result.Fields, t, f.Name, f)
 		}
 	}
-	result = approved{r.Review.Approved, before}.confirm(result, t, r.Review.Labels, fields.NewFinder(reading, t))
+	result = approved{r.Review.Approved, before}.confirm(result, t, r.Review.Labels, fields.NewFinder(reading, t), r.Result.Fields)
+	r.Review = new(derive.Relabel(*r.Review, before, result.Fields))
 	applyLocations(result.Fields, reading, r.Review.Places)
 	keepUnits(result.Fields, before, r.Review.Labels)
 	updateNotFoundWarnings(&result)

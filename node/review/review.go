@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -184,6 +185,8 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 		return // the type was deleted: keep the extracted values
 	}
 	words, _ := s.Reader.PageText(ctx, *next) // without the words, values get no location
+	before = derive.Repair(t, before)
+	next.Review = before.Review
 	var tables []doc.Field
 	if before.Result != nil {
 		tables = before.Result.Fields

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/internal/derive"
 )
 
 // applyRows returns result with the tables that the correction c replaces or removes. Each new row is checked; the
@@ -171,7 +172,7 @@ func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, 
 		}
 		row = append(row, f)
 	}
-	return row, nil
+	return derive.UpdateRow(origin, row), nil
 }
 
 // findCell returns the row's cell in the named column, or nil.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -48,6 +49,9 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 	default:
 		var rec doc.Record
 		if rec, err = h.Desk.Records.Get(r.Context(), id); err == nil && rec.Result != nil {
+			if t, err := h.Desk.Types.Get(r.Context(), rec.Kind()); err == nil {
+				rec = derive.Repair(t, rec) // as the form showed the document
+			}
 			rec, err = h.Desk.Review(r.Context(), id, correctionFromForm(*rec.Result, form, action), by)
 		}
 		if err == nil && (rec.State == doc.StateReview && len(h.Desk.Decider.OpenFindings(rec)) > 0 || hasContradiction(rec)) {

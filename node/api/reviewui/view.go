@@ -2,6 +2,7 @@ package reviewui
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -112,9 +114,19 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 		}
 	}
 	b.addHolds(&view, rec)
-	view.Sums = sumViews(docType, result, view.Check)
+	view.Sums, view.Formulas = sumViews(docType, result, view.Check), encodeFormulas(docType, result)
 	view.Pages = b.pageViews(view.Check)
 	return view
+}
+
+// encodeFormulas returns the formulas of the derived values of result as JSON, or "" if there are none.
+func encodeFormulas(docType doc.Type, result doc.Result) string {
+	formulas := derive.Formulas(docType, result.Fields)
+	encoded, err := json.Marshal(formulas)
+	if err != nil || len(formulas) == 0 {
+		return ""
+	}
+	return string(encoded)
 }
 
 // needsCheck reports whether the reviewer of the waiting document rec is asked about the value f.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/store/record"
 )
 
@@ -43,7 +44,7 @@ func buildBatchRows(revs []record.Revision, types ...doc.Type) (batchRows, error
 		if last[r.Record.ID] != i {
 			continue
 		}
-		if err := c.addDocument(jsonschema.WithData(types, r.Record, false)); err != nil {
+		if err := c.addDocument(jsonschema.WithData(types, derive.ForExport(types, r.Record), false)); err != nil {
 			return c, err
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/export/invoicekind"
+	"github.com/recto-edge/recto/node/internal/derive"
 )
 
 // maxRounding is the largest difference, in cents, that counts as rounding. Some countries round totals to whole units.
@@ -28,10 +29,15 @@ type Booking struct {
 	Withheld, Prepaid int64
 	// StatesTax is false if the invoice has a total but says nothing about tax.
 	StatesTax bool
-	// Problem is the reason why the invoice cannot be booked, or "". With TotalsDiffer, Lines holds the stated net total
-	// and tax, which do not add up to Total. With any other problem, all amounts are zero.
+	// Problem is the reason why the invoice cannot be booked, or "". With TotalsDiffer or NegativeTax, Lines holds the
+	// stated net total and tax, which must not be booked. With any other problem, all amounts are zero.
 	Problem Reason
+
+	deducted deduction
 }
+
+// HasTotal reports whether the total and the amount due are known, even if the invoice cannot be booked.
+func (b Booking) HasTotal() bool { return b.Problem != NoAmount && b.Problem != Precision }
 
 // Due returns the amount that remains payable to the supplier, without the balance of earlier invoices.
 func (b Booking) Due() int64 { return b.Total - b.Withheld - b.Prepaid }
@@ -126,6 +132,9 @@ func Of(v Invoice) Booking {
 			b.Problem, b.Lines = TotalsDiffer, []Line{{Net: net, Tax: tax}}
 		}
 	}
+	if derive.HasNegativeTax(v.Result) {
+		b.Problem, b.Lines = NegativeTax, []Line{{Net: net, Tax: tax}}
+	}
 	net, tax = b.NetAndTax() // the tax table may be rounded differently from the net total
 	b.Rounding = total - net - tax - b.Other
 	b.settle(v)
@@ -157,37 +166,6 @@ func (v Invoice) explainsRest(rest int64) bool {
 		return true
 	}
 	return rest == charge || rest == -allowance || rest == charge-allowance
-}
-
-// settle divides the total into what is withheld, prepaid and due. A stated amount due takes precedence, because a
-// prepayment is not always printed. If the supplier rounded that amount instead of the total, the total follows it.
-func (b *Booking) settle(v Invoice) {
-	sign := int64(1)
-	if b.Total < 0 {
-		sign = -1
-	}
-	size := func(field string) int64 { return abs(v.Amount(field)) }
-	stated, hasStated := doc.Cents(v.Facts.Gross)
-	withheld := size("withholding_total") + size("split_payment_total")
-	if hasStated {
-		withheld = max(withheld, abs(b.Total)-abs(stated))
-	}
-	b.Withheld, b.Prepaid = sign*withheld, sign*size("prepaid_total")
-	due, hasDue := doc.Cents(v.Value("due_total"))
-	if !hasDue {
-		return
-	}
-	balance, _ := doc.Cents(v.Value("previous_balance")) // earlier invoices are payable on their own
-	if due -= balance; sign < 0 {
-		due = -abs(due)
-	}
-	d := due - b.Due()
-	isRounding := b.Rounding == 0 && (due != 0 || b.Prepaid != 0) && size("due_adjustment") == 0 || abs(d) == size("rounding")
-	if abs(d) <= maxRounding && isRounding && b.Problem == "" {
-		b.Total, b.Rounding = b.Total+d, b.Rounding+d
-	}
-	b.Withheld = sign * min(withheld, max(sign*(b.Total-due), 0)) // some amounts due do not deduct the withheld tax
-	b.Prepaid = b.Total - b.Withheld - due
 }
 
 // FormatCents returns an amount in canonical form.

@@ -78,7 +78,7 @@ func (e *Entry) describeInvoice(r doc.Record) {
 	e.fiscalID, e.preceding = identity.FiscalKey(v.Value("fiscal_id")), v.Value("preceding_invoice")
 	e.replacedInReview = len(identity.Answered(r, doc.TwinCorrection)) > 0
 	e.cents, _ = v.total()
-	deducted := deductionOf(v, e.cents)
+	deducted := Of(v).deducted
 	e.prepaid = e.cents > 0 && deducted != noDeduction
 	switch {
 	case !e.kind.Payable():

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // The tax categories (UNTDID 5305) in which the buyer owes the tax.
@@ -153,6 +154,9 @@ func (v Invoice) splitTax(net, tax int64) []Line {
 	if rest := net - listed; len(lines) > 0 && !hasDeduction && abs(rest) > maxRounding && (rest > 0) == (net > 0) {
 		lines = Merge(lines, Line{TaxClass: untaxed, Net: rest}) // many tax tables do not list untaxed amounts
 	}
+	if len(lines) == 1 && abs(net-listed) <= maxRounding && v.isCorrected(v.FactField("net")) && !v.isCorrected("taxes") {
+		lines[0].Net = net // the table repeats the net total as it was read, and the difference is no rounding
+	}
 	if reconcile(lines, net, tax, maxRounding) {
 		return lines
 	}
@@ -166,6 +170,12 @@ func (v Invoice) splitTax(net, tax int64) []Line {
 		return lines
 	}
 	return []Line{withSingleRate(Line{Net: net, Tax: tax}, table)}
+}
+
+// isCorrected reports whether a reviewer entered the named field, or a value from which it was derived.
+func (v Invoice) isCorrected(name string) bool {
+	f := v.FieldOrZero(name)
+	return f.Source == doc.FromPerson || accept.Has(f, accept.Recalculated)
 }
 
 // linesFromItems returns the sums of the line items by their tax rate, or nil if an item has no total.

@@ -92,7 +92,7 @@ func (d *documentData) amountDue() (amount, field string) {
 			break
 		}
 	}
-	if b := d.booking(); b.Problem == "" || b.Problem == booking.TotalsDiffer {
+	if b := d.booking(); b.HasTotal() {
 		return booking.FormatCents(b.Due()), field
 	}
 	if field == "prepaid_total" {

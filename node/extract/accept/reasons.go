@@ -185,7 +185,7 @@ var (
 	ModelAmends = define(Reason{Code: "model-amends", By: doc.ByModel, Effect: doc.EffectAmends,
 		Text: "The type was imported from a schema, so the value is exactly the language model's answer."})
 	Recalculated = define(Reason{Code: "recalculated", By: doc.ByRules, Effect: doc.EffectAmends,
-		Text: "The date was calculated again from the corrected date of issue."})
+		Text: "The value was calculated again because one of its inputs changed."})
 	CellConfirmed = define(Reason{Code: "cell-confirmed", By: doc.ByCheck, Effect: doc.EffectSupports, confidence: atLeastFigure,
 		Text: "The cell is printed in its row and column."})
 	AllCellsConfirmed = define(Reason{Code: "all-cells-confirmed", By: doc.ByCheck, Effect: doc.EffectSupports,

@@ -189,9 +189,9 @@ func (m *merger) mergeAbsentAmount(s doc.FieldSpec, f *doc.Field) bool {
 	return true
 }
 
-// wasTotal reports whether the rules had read the amount v as the document's total.
+// wasTotal reports whether the rules had read the amount v as the document's total, or v is the total now.
 func (m *merger) wasTotal(v string) bool {
-	return slices.Contains(m.document.Result.Values(m.totalName()), v)
+	return slices.Contains(slices.Concat(m.document.Result.Values(m.totalName()), m.out.Values(m.totalName())), v)
 }
 
 // failsSumWithAnswer reports whether the named field takes part in a failed sum with an amount that only the model read.

@@ -96,3 +96,15 @@ func TestKnownLayout_IsReadOnlyIfThatCanFinishTheDocument(t *testing.T) {
 		}
 	}
 }
+
+func TestInvoice_AmountDueFollowsTheModelsTotal(t *testing.T) {
+	t.Parallel()
+	d := misread(extracted(t, doc.FromText, nil, firstInvoice), map[string]string{"gross_total": "80.00", "due_total": "80.00"})
+	d.Result.Field("due_total").Method = accept.Derived
+	for answer, want := range map[string]string{"|": "120.00", "80.00|80.00": "80.00"} {
+		got := readWith(t, answering(map[string]string{"due_total": answer}), doc.CloudPage, d)
+		if total, due := got.Values("gross_total"), got.Values("due_total"); answer == "|" && total[0] != "120.00" || !slices.Equal(due, []string{want}) {
+			t.Errorf("answer %q: total %q, amount due %q, want %s", answer, total, due, want)
+		}
+	}
+}

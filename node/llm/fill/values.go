@@ -4,11 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/request"
@@ -41,10 +39,11 @@ func (m *merger) mergeValues(requested []doc.FieldSpec) {
 		}
 	}
 	before := slices.Clone(m.out.Fields)
+	extracted := before
 	for _, s := range required {
 		m.mergeValue(s, m.answers[s.Name], m.breaksSum(s, before))
 	}
-	m.moveDueDate(before)
+	m.updateDerived(before)
 	for _, s := range secondary {
 		m.mergeValue(s, m.answers[s.Name], m.breaksMergedSum(s, secondary))
 	}
@@ -54,6 +53,7 @@ func (m *merger) mergeValues(requested []doc.FieldSpec) {
 	for _, s := range absent {
 		m.mergeAbsent(s)
 	}
+	m.updateDerived(extracted)
 	m.recheck(before)
 	m.confirmBySums()
 	m.disputeSubtotal()
@@ -330,32 +330,4 @@ func (m *merger) suggest(f *doc.Field, v string) {
 	others := slices.DeleteFunc(slices.Clone(f.Alternatives), func(a doc.Alternative) bool { return a.Value == v })
 	f.Alternatives = append([]doc.Alternative{{Value: v, Confidence: modelOnlyConfidence, Source: m.source}}, others...)
 	m.record(doc.LLMValue{Field: f.Name, Value: v, Score: scoreOther})
-}
-
-// moveDueDate keeps a due date that the rules calculated from the payment terms at its distance from the date of issue,
-// if the model has changed that date. before holds the fields as they were.
-func (m *merger) moveDueDate(before []doc.Field) {
-	issued, due := m.fieldWithRole(doc.RoleIssueDate), m.fieldWithRole(doc.RoleDueDate)
-	if issued == nil || due == nil || due.Method != page.Derived || m.isImported() {
-		return
-	}
-	old := (&doc.Result{Fields: before}).Field(issued.Name)
-	if old == nil || old.Value == issued.Value {
-		return
-	}
-	from, errFrom := time.Parse(time.DateOnly, old.Value)
-	to, errTo := time.Parse(time.DateOnly, issued.Value)
-	if date, err := time.Parse(time.DateOnly, due.Value); err == nil && errFrom == nil && errTo == nil {
-		accept.RecordValue(due, accept.Recalculated, to.Add(date.Sub(from)).Format(time.DateOnly), 0)
-	}
-}
-
-// fieldWithRole returns the result's field with the given role, or nil.
-func (m *merger) fieldWithRole(role doc.Role) *doc.Field {
-	for _, s := range m.document.Type.Fields {
-		if s.Role() == role {
-			return m.out.Field(s.Name)
-		}
-	}
-	return nil
 }

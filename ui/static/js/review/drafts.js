@@ -1,5 +1,6 @@
 // What is typed on a document, kept until it is decided: after a reload one goes on
 // where one was.
+import { derivedNames, updateDerived } from './derived.js';
 import { keep, kept } from './outbox.js';
 import { another, changed, entryOf, mark, placeOf, put, rowsOf } from './rows.js';
 import { restoreTables, snapshotTables } from './grid.js';
@@ -19,7 +20,18 @@ export function snapshot(desk) {
 // it is what somebody looked at or changed, by name.
 export function restore(desk, draft) {
   const same = draft.revision === Number(desk.dataset.revision);
-  for (const old of draft.rows) {
+  const derived = derivedNames(desk);
+  restoreRows(desk, draft.rows.filter((old) => !derived.has(old.name)), same);
+  if (draft.whole) setWhole(desk, true);
+  if (same) restoreTables(desk, draft.tables);
+  updateDerived(desk); // before a typed value is compared with the derived one
+  const following = draft.rows.filter((old) => derived.has(old.name));
+  restoreRows(desk, following.map((old) => (old.changed ? old : { ...old, typed: null })), same);
+}
+
+// restoreRows restores the values of a draft. same reports whether the draft is of the revision on the screen.
+function restoreRows(desk, rows, same) {
+  for (const old of rows) {
     const row = same ? desk.querySelector(`#${CSS.escape(old.id)}`) : rowsOf(desk).find((r) => r.dataset.item === old.name);
     if (!row && same && old.id.startsWith('field-more')) { // one more value of a repeated field
       const all = rowsOf(desk).filter((r) => r.dataset.item === old.name);
@@ -27,12 +39,10 @@ export function restore(desk, draft) {
       continue;
     }
     if (!row || changed(row) || (!same && !old.seen && !old.changed)) continue;
-    if (entryOf(row).value !== old.typed) put(row, old.typed, old.place);
+    if (old.typed !== null && entryOf(row).value !== old.typed) put(row, old.typed, old.place);
     if (old.seen) row.dataset.seen = '';
     mark(row);
   }
-  if (draft.whole) setWhole(desk, true);
-  if (same) restoreTables(desk, draft.tables);
 }
 
 const key = (desk) => `${desk.dataset.user}/${desk.dataset.doc}`;

@@ -115,6 +115,14 @@ export function prepare(row) {
   for (const chip of row.querySelectorAll('[data-reading]:not([data-reading=""])')) chip.textContent = show(kind, chip.dataset.reading, how);
 }
 
+// replaceExtracted shows value in a row as if the node had sent it, so that it does not count as a correction.
+export function replaceExtracted(row, value) {
+  if (value === row.dataset.was) return;
+  row.dataset.was = value;
+  entryOf(row).value = stateOf(row).shown = format(row, value);
+  mark(row);
+}
+
 // valueOf gives the canonical value of a row, or null when what is typed is none.
 export const valueOf = (row) => parse(row, entryOf(row).value);
 

@@ -1,5 +1,6 @@
 // The sums that a document's type checks. One that does not add up says with which figures, follows
 // each change, and is gone as soon as it holds.
+import { updateDerived } from './derived.js';
 import { refreshTables } from './grid.js';
 import { panelOf } from './panel.js';
 import { how, rowsOf, show, valueOf } from './rows.js';
@@ -36,6 +37,7 @@ function follow(rows, sum) {
 
 // showSums shows the sums that do not add up, and takes back what was said of values because of others.
 export function showSums(desk) {
+  updateDerived(desk);
   refreshTables(desk);
   const rows = rowsOf(desk);
   const wrong = new Set();

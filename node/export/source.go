@@ -1,0 +1,60 @@
+package export
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/derive"
+)
+
+// Store reads documents as they are stored.
+type Store interface {
+	Documents
+	Lists
+	// Revisions returns all revisions of a document, oldest first.
+	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
+}
+
+// Source is a Store whose Get and Select return documents as they may be exported; see derive.ForExport. Every export
+// of values reads through it, so that none contains a stale amount that an earlier release stored.
+type Source struct {
+	Store
+	Types Types
+}
+
+// Get returns the latest revision of a document. Errors: NotFound.
+func (s Source) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
+	r, err := s.Store.Get(ctx, id)
+	if err != nil {
+		return r, err
+	}
+	found := []doc.Record{r}
+	err = s.prepare(ctx, found)
+	return found[0], err
+}
+
+// Select implements Documents.
+func (s Source) Select(ctx context.Context, q doc.Query, after doc.ID, limit int) ([]doc.Record, doc.ID, error) {
+	found, last, err := s.Store.Select(ctx, q, after, limit)
+	if err != nil {
+		return nil, "", err
+	}
+	return found, last, s.prepare(ctx, found)
+}
+
+// prepare replaces each of records by its form for exports.
+func (s Source) prepare(ctx context.Context, records []doc.Record) error {
+	if !slices.ContainsFunc(records, derive.MayDifferInExport) {
+		return nil
+	}
+	all, err := s.Types.List(ctx)
+	if err != nil {
+		return fmt.Errorf("list the document types: %w", err)
+	}
+	for i, r := range records {
+		records[i] = derive.ForExport(all, r)
+	}
+	return nil
+}
