@@ -25,6 +25,7 @@ import (
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/datev"
+	"github.com/recto-edge/recto/node/internal/faults"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/sys/telemetry"
 )
@@ -53,7 +54,8 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			exportsapi.Routes(exportAdapter{n}, n.templates),
 			exportsapi.Templates{Service: n.templates, Types: n.types.List}.Routes(),
 			exportsapi.Files{Service: n.files(), Templates: exportsapi.Templates{Service: n.templates}}.Routes(),
-			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.record}.Routes(),
+			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State(), MasterData: n.masterData}, Documents: n.exportSource()}.Routes(),
+			exportsapi.Faults{Finder: faults.Finder{Documents: n.record, Types: n.types, Marks: n.batches.Marks}}.Routes(),
 			exportsapi.Batches{Service: n.batches, Templates: n.templates, DisplayName: n.auth.DisplayName}.Routes(),
 			samples.Handlers{Documents: documents{n}, Erase: reviews{n.reviews, n}.Erase}.Routes(),
 			n.connectorRoutes(),

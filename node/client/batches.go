@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"strconv"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -59,6 +60,18 @@ func (c *Client) BatchFile(ctx context.Context, number int) (io.ReadCloser, erro
 func (c *Client) ExportMarks(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error) {
 	var out []accounting.ExportMark
 	err := c.get(ctx, documents+"/"+segment(string(id))+"/exports", nil, &out)
+	return out, err
+}
+
+// Faults checks the next stored documents for wrong amounts. after is empty at first, and then the Next of the previous
+// page, until that is empty.
+func (c *Client) Faults(ctx context.Context, after string) (accounting.FaultPage, error) {
+	var out accounting.FaultPage
+	query := url.Values{}
+	if after != "" {
+		query.Set("after", after)
+	}
+	err := c.get(ctx, prefix+"/export/faults", query, &out)
 	return out, err
 }
 

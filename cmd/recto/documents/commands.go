@@ -48,7 +48,7 @@ var Export = cli.Command{
 	Name:        "export",
 	Args:        "[FILE]",
 	Summary:     "export documents as CSV, Excel, DATEV, UBL, PDF and more; manage batches and templates",
-	Children:    []cli.Command{Batches, Templates},
+	Children:    []cli.Command{Batches, Templates, Faults},
 	FlagAliases: map[string]string{"sure": "accepted-only", "least": "min-amount", "most": "max-amount"},
 	Run:         runExport,
 }
@@ -67,6 +67,17 @@ var Batches = cli.Command{
 		{Usage: "download NUMBER FILE", Summary: "save the file of a batch again; - writes it to standard output"},
 	},
 	Run: runBatches,
+}
+
+// Faults is the command "recto export faults".
+var Faults = cli.Command{
+	Name:    "export faults",
+	Args:    "SUBCOMMAND",
+	Summary: "find the invoices whose stored amounts are wrong",
+	Subcommands: []cli.Subcommand{
+		{Usage: "ls", Summary: "list them with the stored and the right values, and the batches that contain them"},
+	},
+	Run:     runFaults,
 }
 
 // Erase is the command "recto erase".

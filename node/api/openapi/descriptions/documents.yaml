@@ -479,6 +479,24 @@ schemas:
       earlier_changes: Changes to documents of earlier batches that this batch reported when it was created.
       file_deleted: True if the file was deleted because one of its documents was erased.
       template_definition: The template as it was when the batch was created.
+  accounting.FaultPage:
+    description: The documents with wrong stored amounts among the next 500.
+    properties:
+      documents: The documents that were found. The list may be empty although more pages follow.
+      next: Value of the parameter after for the next page. Absent on the last page.
+  accounting.FaultyDocument:
+    description: A document with wrong stored values.
+    properties:
+      state: State of the document. A document that is done may have been paid.
+      faults: The wrong values.
+      exports: The export batches that contain the document. Other exports leave no record.
+  accounting.Fault:
+    description: A stored value that is wrong.
+    properties:
+      kind: "stale_value: a derived value did not follow a correction. superseded_due: the printed amount due repeats the total before its correction. negative_tax: a deduction is stored as tax."
+      field: Name of the field.
+      stored: The stored value.
+      expected: The right value, or empty if the field should be empty. For negative_tax, it assumes an untaxed discount.
   accounting.ExportMark:
     description: An export batch that contains a document.
     properties:

@@ -1,0 +1,87 @@
+// Package faults finds the stored documents whose amounts are wrong in a way that exports have to work around, so that
+// an administrator can check what was paid and correct them.
+package faults
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/export/templates"
+	"github.com/recto-edge/recto/node/internal/derive"
+)
+
+// pageSize is the number of documents that one call of Find checks.
+const pageSize = 500
+
+// Finder checks the stored documents.
+type Finder struct {
+	// Documents must return the documents as they are stored, unlike export.Source.
+	Documents export.Documents
+	Types     export.Types
+	// Marks returns the export batches that contain a document.
+	Marks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
+}
+
+// Find checks the next documents in the caller's access scope, in ID order, starting after the given ID. It skips a
+// rejected document unless a batch contains it.
+func (f Finder) Find(ctx context.Context, after doc.ID) (accounting.FaultPage, error) {
+	all, err := f.Types.List(ctx)
+	if err != nil {
+		return accounting.FaultPage{}, fmt.Errorf("list the document types: %w", err)
+	}
+	records, last, err := f.Documents.Select(ctx, doc.Query{}, after, pageSize)
+	if err != nil {
+		return accounting.FaultPage{}, err
+	}
+	page := accounting.FaultPage{Documents: []accounting.FaultyDocument{}, Next: string(last)}
+	for _, r := range records {
+		faults := faultsOf(all, r)
+		if len(faults) == 0 {
+			continue
+		}
+		marks, err := f.Marks(ctx, r.ID)
+		if err != nil {
+			return accounting.FaultPage{}, fmt.Errorf("find the export batches of document %s: %w", r.ID, err)
+		}
+		if r.State != doc.StateFailed || len(marks) > 0 {
+			invoice := templates.Describe(derive.ForExport(all, r))
+			page.Documents = append(page.Documents, accounting.FaultyDocument{Invoice: invoice, State: string(r.State), Faults: faults, Exports: marks})
+		}
+	}
+	return page, nil
+}
+
+// faultsOf returns the faults of the stored revision r. all lists the document types.
+func faultsOf(all []doc.Type, r doc.Record) (faults []accounting.Fault) {
+	if r.Result == nil {
+		return nil
+	}
+	right := booking.NewInvoice(derive.ForExport(all, r).Result)
+	add := func(kind accounting.FaultKind, field, expected string) {
+		if stored := r.Result.Field(field); stored != nil && stored.Value != expected {
+			faults = append(faults, accounting.Fault{Kind: kind, Field: field, Stored: stored.Value, Expected: expected})
+		}
+	}
+	for _, f := range r.Result.Fields {
+		if derive.IsDerived(f) {
+			add(accounting.StaleValue, f.Name, right.Value(f.Name))
+		}
+	}
+	if right.HasSupersededDue() {
+		due := strings.TrimPrefix(booking.FormatCents(booking.Of(right).Due()), "-")
+		if strings.HasPrefix(right.Value("due_total"), "-") {
+			due = "-" + due
+		}
+		add(accounting.SupersededDue, "due_total", due)
+	}
+	if derive.HasNegativeTax(right.Result) {
+		add(accounting.NegativeTax, right.FactField("tax"), booking.FormatCents(0))
+		add(accounting.NegativeTax, right.FactField("net"), right.Facts.Gross)
+	}
+	return faults
+}
