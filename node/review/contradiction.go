@@ -6,6 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/internal/derive"
 )
 
 // IsContradiction reports whether a warning concerns a correction that the page or the settings contradict.
@@ -25,6 +26,9 @@ func (s *Service) warnAboutContradictions(t doc.Type, words doc.Reading, before 
 		return IsContradiction(w.Code) && !slices.Equal(before.Values(w.Params["field"]), after.Values(w.Params["field"]))
 	})
 	for _, spec := range t.Fields {
+		if f := after.Field(spec.Name); f != nil && derive.IsDerived(*f) {
+			continue // the reviewer changed only its inputs
+		}
 		old := before.Field(spec.Name)
 		switch c, shown := baseline.Check(spec.Name, after.Fields); {
 		case c == fields.OwnCompany:

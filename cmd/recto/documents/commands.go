@@ -77,7 +77,7 @@ var Faults = cli.Command{
 	Subcommands: []cli.Subcommand{
 		{Usage: "ls", Summary: "list them with the stored and the right values, and the batches that contain them"},
 	},
-	Run:     runFaults,
+	Run: runFaults,
 }
 
 // Erase is the command "recto erase".

@@ -1,0 +1,118 @@
+package faults
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/export"
+	"github.com/recto-edge/recto/node/export/booking"
+	"github.com/recto-edge/recto/node/extract/types"
+)
+
+// archive serves its records two at a time.
+type archive struct {
+	export.Store
+	records []doc.Record
+}
+
+func (a archive) Select(_ context.Context, _ doc.Query, after doc.ID, _ int) ([]doc.Record, doc.ID, error) {
+	rest := a.records[slices.IndexFunc(a.records, func(r doc.Record) bool { return r.ID == after })+1:]
+	if len(rest) <= 2 {
+		return slices.Clone(rest), "", nil
+	}
+	return slices.Clone(rest[:2]), rest[1].ID, nil
+}
+
+type shipped struct{ export.Types }
+
+func (shipped) List(context.Context) ([]doc.Type, error) { return types.Shipped(), nil }
+
+// storedByRelease returns five finished invoices as the binary of release 0.11.0 stored them. The totals of three were
+// corrected from 840.00 and 480.80 to 480.00, and from 480.00 to 600.00. The fourth prints its amount due, and its date
+// was corrected too. The fifth has a discount that became its tax.
+func storedByRelease(t *testing.T) archive {
+	t.Helper()
+	raw, err := os.ReadFile("testdata/0.11.0.jsonl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var a archive
+	for line := range strings.Lines(string(raw)) {
+		var r doc.Record
+		if err := json.Unmarshal([]byte(line), &r); err != nil {
+			t.Fatal(err)
+		}
+		a.records = append(a.records, r)
+	}
+	return a
+}
+
+func TestFind(t *testing.T) {
+	t.Parallel()
+	stored := storedByRelease(t)
+	finder := Finder{Documents: stored, Types: shipped{}, Marks: func(_ context.Context, id doc.ID) ([]accounting.ExportMark, error) {
+		if id == stored.records[0].ID {
+			return []accounting.ExportMark{{Batch: 1}}, nil
+		}
+		return nil, nil
+	}}
+	var got []string
+	for after, more := "", true; more; more = after != "" {
+		page, err := finder.Find(t.Context(), doc.ID(after))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, d := range page.Documents {
+			got = append(got, fmt.Sprintf("%s %v in %d batches", d.Amount, d.Faults, len(d.Exports)))
+		}
+		after = page.Next
+	}
+	want := []string{
+		"480.00 [{stale_value due_total 840.00 480.00}] in 1 batches",
+		"480.00 [{stale_value due_total 480.80 480.00}] in 0 batches",
+		"600.00 [{stale_value due_total 480.00 600.00}] in 0 batches",
+		"480.00 [{stale_value due_date 2026-11-13 2026-02-04} {superseded_due due_total 840.00 480.00}] in 0 batches",
+		"265.00 [{negative_tax tax_total -47.00 0.00} {negative_tax net_total 312.00 265.00}] in 0 batches",
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestExportsRepairStoredInvoices(t *testing.T) {
+	t.Parallel()
+	stored := storedByRelease(t)
+	var got []string
+	err := export.ForEachByID(t.Context(), export.Source{Store: stored, Types: shipped{}}, doc.Query{}, "", func(r doc.Record) error {
+		v := booking.NewInvoice(r.Result)
+		b := booking.Of(v)
+		got = append(got, fmt.Sprintf("due_total %s, books %d, pays %d, problem %q, tax unverified %v",
+			v.Value("due_total"), b.Total, b.Due(), b.Problem, slices.Contains(r.Result.UnverifiedFields(), "tax_total")))
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []string{
+		`due_total 480.00, books 48000, pays 48000, problem "", tax unverified false`,
+		`due_total 480.00, books 48000, pays 48000, problem "", tax unverified false`,
+		`due_total 600.00, books 60000, pays 60000, problem "", tax unverified false`,
+		`due_total 840.00, books 48000, pays 48000, problem "", tax unverified false`,
+		`due_total 265.00, books 26500, pays 26500, problem "negative_tax", tax unverified true`,
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+	if diff := cmp.Diff(storedByRelease(t).records, stored.records); diff != "" {
+		t.Errorf("the export changed the stored records: %s", diff)
+	}
+}
