@@ -14,7 +14,7 @@ type Faults struct{ Finder faults.Finder }
 // Routes returns the route of the list.
 func (h Faults) Routes() []api.Route {
 	return []api.Route{{
-		Method: "GET", Path: "/api/v1/export/faults", Perm: auth.Read, Long: true,
+		Method: "GET", Path: "/api/v1/export/faults", Perm: auth.Read, Sees: "document.export", Long: true,
 		Query:   []api.Query{{Name: "after", About: "Continue after the document with this ID: the member next of the previous page."}},
 		Summary: "List the documents whose stored amounts are wrong", Answer: accounting.FaultPage{}, Handle: h.list,
 	}}
