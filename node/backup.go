@@ -52,6 +52,9 @@ func (n *Node) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOp
 		}
 		return out, doc.Errorf(doc.Conflict, "only the leader can restore a backup: send it to %s", where)
 	}
+	if err := n.members.State().Sync(ctx); err != nil { // a deposed leader may lack holds, and a backup may erase documents
+		return out, err
+	}
 	target := restore.Target{
 		Store: n.store, State: n.members.State(), Control: n.members.Control(), CanDecrypt: n.secrets.CanDecrypt,
 		Erased: func(id doc.ID) bool { r, ok := n.db.Index().Get(id); return ok && r.State == doc.StateErased },

@@ -32,6 +32,15 @@ func (s State) List(kind string) map[string][]byte {
 	return out
 }
 
+// Sync waits until this node has every change that was committed before the call. It returns Unavailable if no
+// leader confirms that within a few seconds.
+func (s State) Sync(ctx context.Context) error {
+	if err := s.control.Barrier(ctx); err != nil {
+		return WrapControlError("read the leader's state", err)
+	}
+	return nil
+}
+
 // Put stores value under key in the collection named by kind, as a compare-and-swap. expect is the version that
 // the key must currently have; 0 means that the key must not exist.
 func (s State) Put(ctx context.Context, kind, key string, value []byte, expect uint64) error {

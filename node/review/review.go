@@ -74,7 +74,7 @@ type Service struct {
 	Decider *decision.Decider
 
 	// CheckHold returns a Conflict if a document is under legal hold. It may be nil.
-	CheckHold func(doc.ID) error
+	CheckHold func(context.Context, doc.ID) error
 
 	// Companies returns the organisation's own companies. It may be nil.
 	Companies func() []site.Company

@@ -272,7 +272,7 @@ func (s *Service) checkRemovals(ctx context.Context, file doc.Record) error {
 		if _, err := s.Records.Get(ctx, id); doc.CodeOf(err) == doc.NotFound {
 			return doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who has access to all of them")
 		}
-		if err := s.checkHold(id); err != nil {
+		if err := s.checkHold(ctx, id); err != nil {
 			return err
 		}
 	}
@@ -281,11 +281,11 @@ func (s *Service) checkRemovals(ctx context.Context, file doc.Record) error {
 
 // checkHold refuses to remove a part under legal hold. A retention period does not stop a reviewer from repairing a
 // wrong split: the removed part stays stored, and cannot be erased before its period ends.
-func (s *Service) checkHold(id doc.ID) error {
+func (s *Service) checkHold(ctx context.Context, id doc.ID) error {
 	if s.CheckHold == nil {
 		return nil
 	}
-	return s.CheckHold(id)
+	return s.CheckHold(ctx, id)
 }
 
 // changesPart reports whether the record of part must be updated after its file, parent, was split again. wanted
@@ -313,7 +313,7 @@ func (s *Service) syncPart(ctx context.Context, id doc.ID, parent doc.Record, wa
 	var next doc.Record
 	if wanted {
 		next, err = s.restorePart(ctx, part, parent.By)
-	} else if err = s.checkHold(id); err == nil { // a hold may have been placed since checkRemovals
+	} else if err = s.checkHold(ctx, id); err == nil { // a hold may have been placed since checkRemovals
 		next, err = part.Next(doc.StateFailed, parent.By, time.Now().UTC())
 		next.Replaced, next.Reason = true, doc.Rejection{Code: doc.RejectedResplit}.Reason(replacedMessage)
 	}

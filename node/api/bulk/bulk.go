@@ -7,12 +7,14 @@ package bulk
 
 import (
 	"context"
+	"errors"
 	"io"
 	"regexp"
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
@@ -213,8 +215,11 @@ func (h handlers) tagSelected(r *api.Request) error {
 
 // eraseSelected erases the selected documents.
 func (h handlers) eraseSelected(r *api.Request) error {
+	var err error
 	return h.applyAndRender(r, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) error {
-		_, err := h.Reviews.Erase(ctx, id, r.Principal().String())
+		if !errors.Is(err, retention.ErrNoLeader) { // every further document would wait for a leader again
+			_, err = h.Reviews.Erase(ctx, id, r.Principal().String())
+		}
 		return err
 	})
 }

@@ -2,12 +2,14 @@ package bulk
 
 import (
 	"cmp"
+	"errors"
 	"net/url"
 	"slices"
 	"strconv"
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/ui"
 )
@@ -59,6 +61,9 @@ func (h handlers) promptErase(r *api.Request) error {
 		name := cmp.Or(rec.Name, string(id))
 		if err == nil {
 			err = h.CheckErasure(r.Context(), rec)
+		}
+		if errors.Is(err, retention.ErrNoLeader) {
+			return err
 		}
 		if doc.CodeOf(err) == doc.Conflict {
 			view.Refused = append(view.Refused, failure(r, id, name, err))

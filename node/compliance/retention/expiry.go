@@ -112,10 +112,14 @@ func (k *Manager) sweepExpired(ctx context.Context, now time.Time) {
 // an outage, every further document would only add a failure to the audit log.
 const maxOutageFailures = 10
 
+// errRulesChanged ends a sweep, because the new rules may no longer erase automatically, or may restart the notice period.
+var errRulesChanged = errors.New("the retention rules changed during the run")
+
 // sweep is one run of automatic erasure.
 type sweep struct {
 	*Manager
 	settings doc.Retention
+	version  uint64 // of settings
 	now      time.Time
 
 	erased      int
@@ -128,8 +132,11 @@ type sweep struct {
 // returns their number. A document that cannot be erased is logged and left for the next run. It does not stop this
 // run, but makes it return an error.
 func (k *Manager) EraseExpired(ctx context.Context, now time.Time) (erased int, err error) {
-	stored, _, err := k.rules().Get()
-	s := &sweep{Manager: k, settings: stored.Retention, now: now}
+	if err := k.syncState(ctx); err != nil {
+		return 0, err
+	}
+	stored, version, err := k.rules().Get()
+	s := &sweep{Manager: k, settings: stored.Retention, version: version, now: now}
 	for _, r := range stored.Rules {
 		if err == nil && r.Erase && r.Years > 0 && !now.Before(stored.Since[r.Type].Add(noticePeriod)) {
 			err = s.applyRule(ctx, r)
@@ -175,6 +182,9 @@ func (s *sweep) visit(ctx context.Context, id doc.ID) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
+	if errors.Is(err, errRulesChanged) || errors.Is(err, ErrNoLeader) {
+		return err
+	}
 	if err != nil {
 		s.failed, s.firstErr = s.failed+1, cmp.Or(s.firstErr, err)
 		s.cfg.Logger.Warn("cannot erase expired document", "document", id, "error", err)
@@ -201,6 +211,9 @@ func (s *sweep) eraseAndAudit(ctx context.Context, id doc.ID) error {
 			return nil
 		}
 		return err
+	}
+	if s.rules().Version() != s.version {
+		return errRulesChanged
 	}
 	event := doc.AuditEvent{
 		At: time.Now().UTC(), By: automaticActor, Name: automaticActor, Action: "document.erase", Document: id, Status: http.StatusProcessing,

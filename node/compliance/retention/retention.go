@@ -9,6 +9,7 @@ import (
 	"context"
 	_ "embed"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -44,6 +45,8 @@ type Documents interface {
 type Config struct {
 	State     setting.Store
 	Documents Documents
+	// Sync waits until State has every change that the leader has committed. It fails if no leader is reachable.
+	Sync func(context.Context) error
 	// OnDuty reports whether this node currently runs the leader tasks.
 	OnDuty func(context.Context) (leaderCtx context.Context, done func(), isLeader bool)
 	// CheckStore, if set, returns an error while the store permits no erasure, such as after a takeover.
@@ -199,8 +202,31 @@ func (k *Manager) CheckErasure(ctx context.Context, r doc.Record) error {
 	return err
 }
 
-// CheckHold returns a Conflict if a document is under legal hold, and otherwise nil.
-func (k *Manager) CheckHold(id doc.ID) error {
+// ErrNoLeader is wrapped by the Unavailable error of a check that could not obtain the leader's state.
+var ErrNoLeader = errors.New("the leader's state is unavailable")
+
+// syncState brings this node's legal holds and retention periods up to date. Without it, a node that lags or is cut
+// off would overlook a hold that the cluster has already acknowledged.
+func (k *Manager) syncState(ctx context.Context) error {
+	if err := k.cfg.Sync(ctx); err != nil {
+		return &doc.Error{
+			Code: doc.Unavailable, Err: fmt.Errorf("%w: %w", ErrNoLeader, err),
+			Message: "legal holds and retention periods cannot be checked, because this node cannot reach the cluster's leader: run recto health, and try again",
+		}
+	}
+	return nil
+}
+
+// CheckHold returns a Conflict if a document is under legal hold, and Unavailable if no leader is reachable.
+func (k *Manager) CheckHold(ctx context.Context, id doc.ID) error {
+	if err := k.syncState(ctx); err != nil {
+		return err
+	}
+	return k.holdError(id)
+}
+
+// holdError returns a Conflict if this node's state has a legal hold on a document.
+func (k *Manager) holdError(id doc.ID) error {
 	if h, ok := k.loadHold(id); ok {
 		return doc.Errorf(doc.Conflict, "%s is on hold: %s", id, h.Reason)
 	}
@@ -208,14 +234,18 @@ func (k *Manager) CheckHold(id doc.ID) error {
 }
 
 // checkProtection returns a Conflict if a document is under legal hold or within a retention period. It also reports
-// whether erasing the document needs two people. Only a legal hold protects a sample document.
+// whether erasing the document needs two people. Only a legal hold protects a sample document. Every erasure passes
+// this check, which uses the leader's current state.
 func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
+	if err := k.syncState(ctx); err != nil {
+		return false, err
+	}
 	if k.cfg.CheckStore != nil {
 		if err := k.cfg.CheckStore(ctx); err != nil {
 			return false, err
 		}
 	}
-	if err := k.CheckHold(r.ID); err != nil || r.Channel == sample.Channel {
+	if err := k.holdError(r.ID); err != nil || r.Channel == sample.Channel {
 		return false, err
 	}
 	s, _, err := k.rules().Get()

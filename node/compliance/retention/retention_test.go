@@ -63,6 +63,7 @@ func site(t *testing.T) (*Manager, documents, *[]doc.AuditEvent) {
 	var told []doc.AuditEvent
 	k := Open(Config{
 		State: settingtest.New(), Documents: papers, Logger: slog.New(slog.DiscardHandler),
+		Sync:   func(context.Context) error { return nil },
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true },
 		Tell: func(_ context.Context, d doc.AuditEvent) error {
 			if d.Status != http.StatusProcessing {
