@@ -222,6 +222,11 @@ func checkBlobStore(ctx context.Context, cfg config.Config, report reportFunc) {
 		return
 	}
 	report("blobs", Good, "bucket %s at %s can be written and read", cfg.Blob.S3.Bucket, cfg.Blob.S3.Endpoint)
+	if bucket, ok := store.(*blob.S3); ok {
+		for _, permission := range bucket.MissingPermissions(ctx) {
+			report("blobs", Warn, "key id %s lacks %s, which erasure uses to find the versions that remain: add it to the key's policy", cfg.Blob.S3.AccessKey, permission)
+		}
+	}
 	if s3err.IsGoogle(cfg.Blob.S3.Endpoint) {
 		report("blobs", Good, "Google keeps erased files for 7 days unless soft delete is off: gcloud storage buckets update gs://%s --clear-soft-delete", cfg.Blob.S3.Bucket)
 	}

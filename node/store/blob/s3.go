@@ -100,7 +100,7 @@ func (s *S3) Prepare(ctx context.Context) error {
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("prepare bucket: %w", s.codes.TranslateError("", s.explainHeadError(ctx, err)))
+		return fmt.Errorf("prepare bucket: %w", s.codes.Needing(permList).TranslateError("", s.explainHeadError(ctx, err)))
 	}
 	return nil
 }
@@ -135,7 +135,7 @@ func (s *S3) PutOriginal(ctx context.Context, sum [sha256.Size]byte, body io.Rea
 	opts.PartSize = s3PartSize
 	up, err := s.c.PutObject(ctx, s.bucket, s.cfg.Prefix+key, io.NewSectionReader(body, 0, size), size, opts)
 	if err != nil {
-		return false, s.codes.TranslateError(key, err)
+		return false, s.codes.Needing(permPut).TranslateError(key, err)
 	}
 	if err := CheckStoredSize(up.Size, size); err != nil {
 		return false, err
@@ -170,7 +170,7 @@ func (s *S3) PutBytes(ctx context.Context, key string, body []byte, progress fun
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("put %s: %w", key, s.codes.TranslateError(key, err))
+		return fmt.Errorf("put %s: %w", key, s.codes.Needing(permPut).TranslateError(key, err))
 	}
 	return nil
 }
@@ -201,7 +201,7 @@ func (s *S3) Fetch(ctx context.Context, key string, progress func()) (File, erro
 		return nil, s.codes.TranslateError(key, err)
 	}
 	defer obj.Close()
-	return DownloadToSpool(s.cfg.Spool, key, obj, progress, func(err error) error { return s.codes.TranslateError(key, err) })
+	return DownloadToSpool(s.cfg.Spool, key, obj, progress, func(err error) error { return s.codes.Needing(permGet).TranslateError(key, err) })
 }
 
 // Stat returns the size and modification time of the object at key, or NotFound. It implements Store.
@@ -211,7 +211,7 @@ func (s *S3) Stat(ctx context.Context, key string) (Info, error) {
 	}
 	info, err := s.c.StatObject(ctx, s.bucket, s.cfg.Prefix+key, minio.StatObjectOptions{})
 	if err != nil {
-		return Info{}, s.codes.TranslateError(key, s.explainNotFound(ctx, s.explainHeadError(ctx, err)))
+		return Info{}, s.codes.Needing(permGet+" and "+permList).TranslateError(key, s.explainNotFound(ctx, s.explainHeadError(ctx, err)))
 	}
 	return Info{Key: key, Size: info.Size, Modified: info.LastModified}, nil
 }
@@ -230,7 +230,7 @@ func (s *S3) List(ctx context.Context, prefix, startAfter string, fn func(Info) 
 	}
 	for o := range s.c.ListObjectsIter(ctx, s.bucket, opts) {
 		if o.Err != nil {
-			return fmt.Errorf("list objects: %w", s.codes.TranslateError("", o.Err))
+			return fmt.Errorf("list objects: %w", s.codes.Needing(permList).TranslateError("", o.Err))
 		}
 		key := strings.TrimPrefix(o.Key, s.cfg.Prefix)
 		if CheckKey(key) != nil {

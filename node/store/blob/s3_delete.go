@@ -12,69 +12,31 @@ import (
 	"github.com/recto-edge/recto/node/store/blob/s3err"
 )
 
-// errLocked is wrapped in the error for an object that the bucket's object lock still protects from deletion.
-var errLocked = errors.New("blob: locked by the bucket")
-
-// Delete implements Store. In a versioned bucket, where a plain delete would only hide the object, it deletes
-// every version.
+// Delete implements Store. In a bucket that has versions, where a plain deletion would only hide the object, it deletes
+// every version. If a version remains, the error wraps ErrRetained, and the object is not hidden, so that a later
+// listing still finds it.
 func (s *S3) Delete(ctx context.Context, key string) error {
 	if err := CheckKey(key); err != nil {
 		return err
 	}
 	var versioned bool
-	err := s.codes.TranslateError(key, s.c.RemoveObject(s3err.WithVersionedFlag(ctx, &versioned), s.bucket, s.cfg.Prefix+key, minio.RemoveObjectOptions{}))
-	if doc.CodeOf(err) == doc.NotFound {
-		return nil
+	if !IsProbe(key) { // has no content, and is deleted every few seconds
+		var err error
+		if versioned, err = s.hasVersions(ctx, key); err != nil {
+			return err
+		}
 	}
-	if err == nil && !versioned && !IsProbe(key) { // some servers do not flag a bucket whose versioning is suspended
-		set, queryErr := s.c.GetBucketVersioning(ctx, s.bucket) // without permission for this call, rely on the response above
-		versioned = queryErr == nil && set.Status != ""
-	}
-	if err != nil || !versioned {
-		return err
+	if !versioned || s3err.IsGoogle(s.cfg.Endpoint) { // at Google, a plain deletion is all that Recto can do
+		var flagged bool
+		err := s.c.RemoveObject(s3err.WithVersionedFlag(ctx, &flagged), s.bucket, s.cfg.Prefix+key, minio.RemoveObjectOptions{})
+		if err = s.codes.Needing(permDelete).TranslateError(key, err); err != nil && doc.CodeOf(err) != doc.NotFound {
+			return err
+		}
+		if !versioned && !flagged {
+			return nil
+		}
 	}
 	return s.deleteVersions(ctx, key)
-}
-
-// deleteVersions deletes all versions of an object. It returns Conflict, wrapping errLocked, if a version is under
-// an object lock.
-func (s *S3) deleteVersions(ctx context.Context, key string) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel() // ends the client's listing
-	name := s.cfg.Prefix + key
-	for o := range s.c.ListObjectsIter(ctx, s.bucket, minio.ListObjectsOptions{Prefix: name, Recursive: true, WithVersions: true}) {
-		if o.Err != nil {
-			return s.versionsRemainError(key, o.Err)
-		}
-		if o.Key != name {
-			continue
-		}
-		err := s.c.RemoveObject(ctx, s.bucket, name, minio.RemoveObjectOptions{VersionID: o.VersionID})
-		if err == nil || doc.CodeOf(s.codes.TranslateError(key, err)) == doc.NotFound {
-			continue
-		}
-		if _, until, queryErr := s.c.GetObjectRetention(ctx, s.bucket, name, o.VersionID); queryErr == nil && until != nil && until.After(time.Now()) {
-			return &doc.Error{Code: doc.Conflict, Err: errors.Join(errLocked, err),
-				Message: "bucket " + s.bucket + " locks " + key + " until " + until.UTC().Format(time.DateTime) + " UTC: it will be removed then"}
-		}
-		return s.versionsRemainError(key, err)
-	}
-	return nil
-}
-
-// versionsRemainError translates a failure to list or delete the versions of an object. Unless the failure is
-// transient, it returns a Forbidden error that explains that earlier versions remain readable and how to remove
-// them.
-func (s *S3) versionsRemainError(key string, err error) error {
-	if s3err.IsGoogle(s.cfg.Endpoint) && minio.ToErrorResponse(err).StatusCode == http.StatusBadRequest { // Google has a different API for listing versions
-		return &doc.Error{Code: doc.Forbidden, Err: err, Message: "bucket " + s.bucket + " keeps earlier versions of " + key +
-			", which Recto cannot remove from Google Cloud Storage: run gcloud storage rm --all-versions gs://" + s.bucket + "/" + s.cfg.Prefix + key + ", and disable versioning"}
-	}
-	if errors.Is(err, context.Canceled) || doc.CodeOf(s.codes.TranslateError(key, err)) == doc.Unavailable && minio.ToErrorResponse(err).Code != minio.AccessDenied {
-		return s.codes.TranslateError(key, err)
-	}
-	return &doc.Error{Code: doc.Forbidden, Err: err, Message: "bucket " + s.bucket + " keeps earlier versions of " + key +
-		", and key id " + s.cfg.AccessKey + " may not remove them: allow it s3:ListBucketVersions and s3:DeleteObjectVersion"}
 }
 
 // Check verifies that objects can currently be written, read and deleted. If the bucket uses object lock, the

@@ -14,7 +14,7 @@ import (
 func TestStays_AtGoogle(t *testing.T) {
 	t.Parallel()
 	s := &S3{bucket: "papers", cfg: S3Config{Endpoint: "storage.googleapis.com", Prefix: "recto/"}}
-	err := s.versionsRemainError("originals/ab", minio.ErrorResponse{StatusCode: http.StatusBadRequest, Code: "InvalidArgument", Message: "unrecognized option:Marker"})
+	err := s.versionsRemainError("originals/ab", permListVersions, minio.ErrorResponse{StatusCode: http.StatusBadRequest, Code: "InvalidArgument", Message: "unrecognized option:Marker"})
 	if doc.CodeOf(err) != doc.Forbidden || !strings.Contains(err.Error(), "gs://papers/recto/originals/ab") {
 		t.Errorf("got %v", err)
 	}

@@ -237,7 +237,8 @@ func (s *Store) Delete(ctx context.Context, key string) error {
 	}
 	for _, b := range versions.Segment.BlobItems { // the exact name sorts before longer names
 		if b.Name != nil && *b.Name == name && b.VersionID != nil {
-			return doc.Errorf(doc.Forbidden, "container %s keeps earlier versions of %s: remove them in Azure, and disable versioning", s.container, name)
+			return &doc.Error{Code: doc.Forbidden, Err: blob.ErrRetained,
+				Message: fmt.Sprintf("container %s keeps earlier versions of %s: remove them in Azure, and disable versioning", s.container, name)}
 		}
 	}
 	return nil

@@ -11,6 +11,7 @@ import (
 	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/bloberror"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 // UnreachableError wraps err in the Unavailable error that reports an unreachable Azure server. It omits the URL, which may
@@ -42,7 +43,7 @@ func (s *Store) translateError(key string, err error) error {
 	case code == bloberror.ContainerNotFound, code == bloberror.ContainerBeingDeleted:
 		return errorf(doc.Unavailable, "container %q is missing on the object store at %s: create it, or set blob.azure.create", s.container, s.host)
 	case code == bloberror.BlobImmutableDueToPolicy:
-		return errorf(doc.Conflict, "container %s locks %s: it can be removed when the lock expires", s.container, key)
+		return &doc.Error{Code: doc.Conflict, Err: blob.ErrRetained, Message: fmt.Sprintf("container %s locks %s: it can be removed when the lock expires", s.container, key)}
 	case res.StatusCode == http.StatusForbidden, res.StatusCode == http.StatusUnauthorized:
 		return errorf(doc.Unavailable, "the object store at %s rejected the key (%s): check blob.azure.key and its permissions", s.host, res.ErrorCode)
 	case res.ErrorCode == "": // a proxy whose upstream server is down

@@ -3,6 +3,7 @@
 package s3err
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"errors"
@@ -30,6 +31,14 @@ const (
 type Server struct {
 	Endpoint, Bucket, Region string
 	KeyID                    string
+
+	permission string // see Needing
+}
+
+// Needing returns a Server that names permission in the error for a denied request.
+func (e Server) Needing(permission string) Server {
+	e.permission = permission
+	return e
 }
 
 // TranslateError converts err, from an operation on key, into a *doc.Error with advice for the operator. It returns nil,
@@ -81,7 +90,8 @@ func (e Server) translateResponse(key string, resp minio.ErrorResponse, err erro
 	case minio.SignatureDoesNotMatch:
 		return coded(doc.Unavailable, "the object store at %s does not accept the secret of key id %q: check blob.s3.secret_key", e.Endpoint, e.KeyID)
 	case minio.AccessDenied, minio.AllAccessDisabled:
-		return coded(doc.Unavailable, "the object store at %s denies key id %q access to bucket %q: check blob.s3.access_key, blob.s3.secret_key and the key's policy (it needs to get, put, delete and list)", e.Endpoint, e.KeyID, e.Bucket)
+		return coded(doc.Unavailable, "the object store at %s denies key id %q access to bucket %q: check blob.s3.access_key, blob.s3.secret_key and the key's policy (it needs %s)",
+			e.Endpoint, e.KeyID, e.Bucket, cmp.Or(e.permission, "to get, put, delete and list"))
 	case minio.RequestTimeTooSkewed:
 		return coded(doc.Unavailable, "the clocks of this machine and of the object store at %s differ too much: synchronise them", e.Endpoint)
 	case minio.AuthorizationHeaderMalformed, minio.InvalidRegion, codePermanentRedirect:
@@ -114,6 +124,28 @@ func (e Server) translateResponse(key string, resp minio.ErrorResponse, err erro
 func IsGoogle(endpoint string) bool {
 	host, _, _ := strings.Cut(endpoint, ":")
 	return strings.HasSuffix(host, ".googleapis.com")
+}
+
+// IsDenied reports whether the server denied a request for lack of a permission.
+func IsDenied(err error) bool { return minio.ToErrorResponse(err).Code == minio.AccessDenied }
+
+// IsRefusal reports whether the server denied, rejected or does not implement this particular request. It is false
+// for nil, for transient failures, and for faults that affect all requests, such as a wrong key.
+func IsRefusal(err error) bool {
+	switch resp := minio.ToErrorResponse(err); resp.Code {
+	case minio.NoSuchBucket, minio.InvalidAccessKeyID, minio.SignatureDoesNotMatch, minio.RequestTimeTooSkewed,
+		minio.AllAccessDisabled, minio.AuthorizationHeaderMalformed, codeExpiredToken, "RequestTimeout":
+		return false
+	default:
+		return IsNotImplemented(err) || resp.StatusCode >= http.StatusBadRequest && resp.StatusCode <= http.StatusMethodNotAllowed
+	}
+}
+
+// IsObjectLock reports whether the server refused a deletion because of object lock. No error code is specific to
+// that: AWS and Ceph send AccessDenied, and MinIO sends InvalidRequest.
+func IsObjectLock(err error) bool {
+	text := strings.ToLower(minio.ToErrorResponse(err).Message)
+	return strings.Contains(text, "object lock") || strings.Contains(text, "worm protected")
 }
 
 // IsWriteConflict reports whether err was caused by a concurrent write to the same key. The write may be retried.
