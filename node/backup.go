@@ -76,7 +76,8 @@ func (n *Node) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOp
 	out.Documents, out.Returned = rep.Documents, rep.Restored
 	if err == nil {
 		n.learner.Load(ctx)
-		err = n.batches.Sweep(ctx)
+		lenient, _ := blob.AllowRetained(ctx) // a locked file is not served, and is deleted when its lock ends
+		err = n.batches.Sweep(lenient)
 	}
 	if err == nil {
 		report.MissingOriginals, err = restore.MissingOriginals(ctx, n.store, n.record.IsErased)

@@ -27,7 +27,11 @@ func (d documents) Submit(ctx context.Context, r io.Reader, dl doc.Delivery) (do
 }
 
 func (d documents) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
-	return d.n.record.Get(ctx, id)
+	r, err := d.n.record.Get(ctx, id)
+	if r.State == doc.StateErased {
+		r.Reason = d.n.record.PendingReason(id)
+	}
+	return r, err
 }
 
 func (d documents) List(ctx context.Context, q doc.Query) (doc.List, error) {

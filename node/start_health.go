@@ -46,7 +46,8 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 	return health.Facts{
 		HoldsMissing: suspension == owner.AfterTakeover, FolderCopied: suspension == owner.AfterCopy,
 		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState,
-		Removed: n.members.Control().Status().Removed != "",
+		Erasures: health.ErasureFacts(n.record.ErasureSummary()),
+		Removed:  n.members.Control().Status().Removed != "",
 	}, nil
 }
 

@@ -3,7 +3,9 @@ package node
 import (
 	"context"
 	"errors"
+	"net/http"
 	"path/filepath"
+	"time"
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
@@ -75,8 +77,8 @@ func (n *Node) startRecord(context.Context) error {
 			MaxBytes: n.cfg.Limits.MaxBytes, MinFree: n.cfg.Limits.MinFree, KnownType: n.types.Has,
 			Logger: n.log.With("component", "intake"),
 		},
-		Applying:  func(r doc.Record) { n.books.Changed(r); n.duplicates.Changed(r) },
-		Purge:     n.purgeDerived,
+		Applying: func(r doc.Record) { n.books.Changed(r); n.duplicates.Changed(r) },
+		Purge:    n.purgeDerived, ErasureCompleted: n.auditErasureCompleted,
 		OpenAside: n.members.OpenOldLog, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
 	})
 	n.openBatches()
@@ -87,6 +89,16 @@ func (n *Node) startRecord(context.Context) error {
 // purgeDerived deletes the export files, LLM requests, LLM responses and stored words of an erased document.
 func (n *Node) purgeDerived(ctx context.Context, id doc.ID) error {
 	return errors.Join(n.batches.Purge(ctx, id), egress.DeleteBodies(ctx, n.store, id), n.learner.DeleteWords(ctx, id))
+}
+
+// auditErasureCompleted records that the bucket no longer retains anything of an erased document.
+func (n *Node) auditErasureCompleted(ctx context.Context, id doc.ID) error {
+	if n.journal == nil { // while the index is rebuilt offline
+		return doc.Errorf(doc.Unavailable, "the audit log is not open")
+	}
+	return n.journal.Write(ctx, doc.AuditEvent{
+		At: time.Now().UTC(), By: "recto", Name: "recto", Action: "document.erase_complete", Document: id, Status: http.StatusOK,
+	})
 }
 
 // startLog opens the document log and starts the document store on it.

@@ -15,6 +15,8 @@ type BulkAction struct {
 	Count   int      // documents affected, or that would be
 	Pending int      // approved documents that wait for a second approval
 	Refused []BulkFailure
+	// Incomplete lists the erased documents of which some data remains.
+	Incomplete []BulkFailure
 }
 
 // BulkFailure is a document for which a bulk action failed, with the reason.

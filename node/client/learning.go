@@ -15,7 +15,8 @@ func (c *Client) Review(ctx context.Context, id doc.ID, correction doc.Correctio
 	return out, err
 }
 
-// Erase removes a document for good and gives the tombstone that stays.
+// Erase removes a document for good and gives the tombstone that stays. While some of the
+// document's data remains, as in a bucket with object lock, the tombstone's Reason says what and until when.
 func (c *Client) Erase(ctx context.Context, id doc.ID) (doc.Record, error) {
 	var out doc.Record
 	err := c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id))}, &out)

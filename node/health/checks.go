@@ -68,6 +68,16 @@ type Facts struct {
 	// HoldsMissing and FolderCopied are the reasons for which erasure is suspended: the cluster has taken its store
 	// over without the legal holds, or runs on a copy of its data folder.
 	HoldsMissing, FolderCopied bool
+	Erasures                   ErasureFacts
+}
+
+// ErasureFacts counts the erasures that are not complete, because the bucket retains objects.
+type ErasureFacts struct {
+	Locked int       // wait for the end of a lock, which is no fault
+	Until  time.Time // the end of the last of those locks
+	// Blocked is the number that have no known end, and Cause is the cause and remedy for one of them.
+	Blocked int
+	Cause   string
 }
 
 // DiskStatus classifies a disk with the given free bytes. Uploads are refused once only minFree bytes are left.

@@ -92,6 +92,7 @@ type Report struct {
 	CheckedAt time.Time `json:"checked_at,omitzero"` // when the facts about the nodes were collected
 	Checks    []Result  `json:"checks"`              // in the order of Checks
 	Problems  []Problem `json:"problems"`            // critical problems first
+	Notes     []string  `json:"notes,omitempty"`     // facts that need no action and affect no status
 }
 
 // maxFactAge is the age beyond which facts no longer show that a check passes.

@@ -105,12 +105,14 @@ func countFinished(documents map[doc.State]int) (n int) {
 // Report returns the current results of all checks.
 func (m *Monitor) Report() Report {
 	m.mu.Lock()
-	problems, backupAges, checkedAt := m.problems, m.facts.BackupAges, m.checkedAt
+	problems, facts, checkedAt := m.problems, m.facts, m.checkedAt
 	m.mu.Unlock()
 	if len(problems) == 0 || problems[0].Code != codeRemoved {
-		problems = slices.Concat(problems, CheckConnections(m.connections(), backupAges))
+		problems = slices.Concat(problems, CheckConnections(m.connections(), facts.BackupAges))
 	}
-	return NewReport(problems, checkedAt, m.now())
+	report := NewReport(problems, checkedAt, m.now())
+	report.Notes = notes(facts)
+	return report
 }
 
 // Facts returns the facts that were collected last. The caller must not modify them.

@@ -1,7 +1,9 @@
 package health
 
 import (
+	"fmt"
 	"slices"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -38,7 +40,8 @@ func (l *problemList) checkStore(node *doc.Node, f Facts) {
 	}
 }
 
-// checkErasure reports that erasure is suspended because legal holds may be missing.
+// checkErasure reports that erasure is suspended because legal holds may be missing, or that erasures cannot
+// complete.
 func (l *problemList) checkErasure(f Facts) {
 	switch {
 	case f.HoldsMissing:
@@ -47,5 +50,16 @@ func (l *problemList) checkErasure(f Facts) {
 	case f.FolderCopied:
 		l.add(Integrity, Warning, "erasure_suspended", nil, "Erasure is suspended, because the data folder is a copy and may lack legal holds. "+
 			"If the original node still runs, stop this one. Otherwise waive the missing holds under Settings, Retention or with recto retention waive-holds.")
+	case f.Erasures.Blocked > 0:
+		l.add(Integrity, Warning, "erasure_blocked", nil, "Some erasures (%d) are not complete: %s", f.Erasures.Blocked, f.Erasures.Cause)
 	}
+}
+
+// notes returns the facts that an administrator should know, although they are no problems.
+func notes(f Facts) []string {
+	if f.Erasures.Locked == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("The bucket locks objects of erased documents (%d). Recto deletes them as the locks end, the last on %s UTC.",
+		f.Erasures.Locked, f.Erasures.Until.UTC().Format(time.DateTime))}
 }

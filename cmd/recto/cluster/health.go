@@ -65,6 +65,9 @@ func runHealth(ctx context.Context, s cli.Session, args []string) error {
 	default:
 		terminal.Fprintf(s.Out, "%s: %s\n", strings.ToUpper(string(report.Status)), summariseHealth(report))
 		printProblems(s.Out, report.Problems)
+		for _, note := range report.Notes {
+			terminal.Fprintf(s.Out, "  note: %s\n", note)
+		}
 	}
 	return cli.ExitCode(result.Status.Code())
 }

@@ -72,14 +72,24 @@ func runErase(ctx context.Context, s cli.Session, args []string) error {
 		return err
 	}
 	defer c.Close()
-	erased := []string{}
+	erased, incomplete := []string{}, map[string]*doc.Error{}
 	for _, id := range ids {
-		if _, err = c.Erase(ctx, doc.ID(id)); err != nil {
+		var tombstone doc.Record
+		if tombstone, err = c.Erase(ctx, doc.ID(id)); err != nil {
 			err = fmt.Errorf("%s: %w", id, err)
 			break
+		}
+		if tombstone.Reason != nil {
+			incomplete[id] = tombstone.Reason
+			_, _ = terminal.Fprintf(s.ForText().Out, "%s is removed from Recto, but %s\n", id, tombstone.Reason.Message)
+			continue
 		}
 		erased = append(erased, id)
 		_, _ = terminal.Fprintf(s.ForText().Out, "%s is erased\n", id)
 	}
-	return errors.Join(err, s.Report(cli.Result{"erased": erased}, ""))
+	result := cli.Result{"erased": erased}
+	if len(incomplete) > 0 {
+		result["incomplete"] = incomplete
+	}
+	return errors.Join(err, s.Report(result, ""))
 }

@@ -213,13 +213,29 @@ func (h handlers) tagSelected(r *api.Request) error {
 	})
 }
 
-// eraseSelected erases the selected documents.
+// eraseSelected erases the selected documents, and lists those of which some data remains.
 func (h handlers) eraseSelected(r *api.Request) error {
-	var err error
-	return h.applyAndRender(r, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) error {
-		if !errors.Is(err, retention.ErrNoLeader) { // every further document would wait for a leader again
-			_, err = h.Reviews.Erase(ctx, id, r.Principal().String())
+	var noLeader error
+	var incomplete []ui.BulkFailure
+	view, err := h.apply(r, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) error {
+		if noLeader != nil { // every further document would wait for a leader again
+			return noLeader
+		}
+		r.SetAuditDetail("")
+		name := h.documentName(ctx, id)
+		rec, err := h.Reviews.Erase(ctx, id, r.Principal().String())
+		if errors.Is(err, retention.ErrNoLeader) {
+			noLeader = err
+		}
+		if err == nil && rec.Reason != nil {
+			r.SetAuditDetail(rec.Reason.Message)
+			incomplete = append(incomplete, failure(r, id, name, rec.Reason))
 		}
 		return err
 	})
+	if err != nil {
+		return err
+	}
+	view.Incomplete = incomplete
+	return r.Render(ui.PageMany, view)
 }

@@ -76,5 +76,8 @@ func (s *server) erase(c *api.Request) error {
 	if err != nil {
 		return err
 	}
+	if rec.Reason != nil { // some of its data remains
+		c.SetAuditDetail(rec.Reason.Message)
+	}
 	return c.JSON(rec)
 }

@@ -31,6 +31,8 @@ type Pages struct {
 	Keeper *retention.Manager
 	Store  *owner.Guard // suspends erasure while legal holds may be missing
 	Types  func(ctx context.Context) ([]doc.Type, error)
+	// Incomplete returns the documents whose erasure is not complete, with the end of their lock if that is known.
+	Incomplete func(ctx context.Context) (map[doc.ID]time.Time, error)
 	// Documents lists the documents that match a query and that the caller may see.
 	Documents func(ctx context.Context, q doc.Query) (doc.List, error)
 	Named     func(by string) string // returns a principal's display name
@@ -319,18 +321,43 @@ func (h Pages) exportErasures(r *api.Request) error {
 		}
 		*day.into = when.AddDate(0, 0, day.add)
 	}
-	var out bytes.Buffer
-	w := csv.NewWriter(&out)
-	if err := w.Write([]string{"document", "sha256", "bytes", "received", "erased", "by", "person"}); err != nil {
-		return err
-	}
-	err := h.Keeper.ForEachErased(r.Context(), from, to, func(e doc.Tombstone) error {
-		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.EscapeFormula(e.By), api.EscapeFormula(h.AccountName(e.By))})
-	})
+	rows, err := h.erasureRows(r.Context(), from, to)
 	if err != nil {
 		return err
 	}
-	w.Flush()
+	var out bytes.Buffer
+	if err := csv.NewWriter(&out).WriteAll(rows); err != nil {
+		return err
+	}
 	r.SetHeader("Content-Disposition", `attachment; filename="recto-erased.csv"`)
 	return r.Send("text/csv; charset=utf-8", out.Bytes())
+}
+
+// erasureRows returns the header and the rows of the proof of erasure. The column remains_until exists only if one of
+// the erasures is not complete, so the format is unchanged wherever the store retains nothing.
+func (h Pages) erasureRows(ctx context.Context, from, to time.Time) ([][]string, error) {
+	incomplete, err := h.Incomplete(ctx)
+	if err != nil {
+		return nil, err
+	}
+	rows, allComplete := [][]string{{"document", "sha256", "bytes", "received", "erased", "by", "person", "remains_until"}}, true
+	err = h.Keeper.ForEachErased(ctx, from, to, func(e doc.Tombstone) error {
+		var remains string
+		if until, pending := incomplete[e.Document]; pending {
+			if remains, allComplete = "unknown", false; !until.IsZero() {
+				remains = until.UTC().Format(time.RFC3339)
+			}
+		}
+		rows = append(rows, []string{
+			string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339),
+			api.EscapeFormula(e.By), api.EscapeFormula(h.AccountName(e.By)), remains,
+		})
+		return nil
+	})
+	if allComplete {
+		for i, row := range rows {
+			rows[i] = row[:len(row)-1]
+		}
+	}
+	return rows, err
 }

@@ -23,6 +23,9 @@ func (h Handlers) addDocumentInfo(r *api.Request, view *ui.Review, rec doc.Recor
 	rows := doclist.Builder{Request: r, Documents: h.Documents, Types: []doc.Type{docType}}
 	view.Summary, view.Settled, view.Again = rows.Row(rec), rec.State.Settled(), r.QueryInt("again")
 	view.Parent, view.HiddenParts, view.File = r.DocumentLink(rec.Parent), !r.CanSeeParts(rec), h.fileInfo(r, rec)
+	if rec.State == doc.StateErased && rec.Reason != nil { // some of its data remains
+		view.Summary.Reason = r.ErrorMessage(rec.Reason)
+	}
 	if rec.Reason != nil {
 		view.ReasonDetail, view.Reference = rec.Reason.Detail, h.referenceTo(r.Context(), rec.Reason.AsRejection().Document)
 	}

@@ -221,13 +221,16 @@ func (s *sweep) eraseAndAudit(ctx context.Context, id doc.ID) error {
 	if err := s.cfg.Tell(ctx, event); err != nil { // nothing is erased without an audit event
 		return err
 	}
-	switch _, err = s.cfg.Documents.Erase(ctx, id, automaticActor); {
+	switch rec, err = s.cfg.Documents.Erase(ctx, id, automaticActor); {
 	case errors.Is(err, outcome.ErrUnknown):
 		return err
 	case err != nil:
 		event.Status = http.StatusInternalServerError
 	default:
 		event.Status = http.StatusOK
+		if rec.Reason != nil { // some of its data remains
+			event.Detail = rec.Reason.Message
+		}
 		s.erased++
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outcomeTimeout) // this node may have ceased to lead

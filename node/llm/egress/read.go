@@ -109,6 +109,9 @@ func (g *Gate) Entry(ctx context.Context, requestID string) (doc.EgressEntry, []
 	if err != nil || len(all) == 0 {
 		return doc.EgressEntry{}, nil, cmp.Or(err, error(errNotFound))
 	}
+	if g.cfg.Gone != nil && g.cfg.Gone(e.Sent.Document) { // a locked bucket still has the body
+		return all[0], nil, nil
+	}
 	body, err := blob.ReadAll(ctx, g.cfg.Store, bodyKey(*e.Sent), maxImageBytes)
 	if doc.CodeOf(err) == doc.NotFound {
 		err = nil // the body expired, or its document was erased

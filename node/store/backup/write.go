@@ -119,7 +119,7 @@ func (b *writer) finish(control []byte) error {
 // copyListed copies an object that the store has listed. The object may have been erased since; complete finds out
 // whether a document needed it.
 func (b *writer) copyListed(ctx context.Context, i blob.Info) error {
-	if blob.IsProbe(i.Key) || i.Modified.Before(b.since) {
+	if blob.IsBookkeeping(i.Key) || i.Modified.Before(b.since) {
 		return nil
 	}
 	_, err := b.copyObject(ctx, i.Key, i.Modified)

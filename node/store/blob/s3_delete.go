@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/minio/minio-go/v7"
@@ -20,7 +21,7 @@ func (s *S3) Delete(ctx context.Context, key string) error {
 		return err
 	}
 	var versioned bool
-	if !IsProbe(key) { // has no content, and is deleted every few seconds
+	if !IsBookkeeping(key) { // has no content, so it is hidden first
 		var err error
 		if versioned, err = s.hasVersions(ctx, key); err != nil {
 			return err
@@ -36,7 +37,11 @@ func (s *S3) Delete(ctx context.Context, key string) error {
 			return nil
 		}
 	}
-	return s.deleteVersions(ctx, key)
+	err := s.deleteVersions(ctx, key)
+	if errors.Is(err, ErrRetained) && strings.HasPrefix(key, PendingErasures) {
+		return nil
+	}
+	return err
 }
 
 // Check verifies that objects can currently be written, read and deleted. If the bucket uses object lock, the

@@ -84,12 +84,12 @@ func (f fence) Delete(ctx context.Context, key string) error {
 		return err
 	}
 	suspension, suspended := f.guard.Suspension()
-	if !suspended || strings.HasPrefix(key, auditPrefix) {
+	if !suspended || strings.HasPrefix(key, auditPrefix) || strings.HasPrefix(key, blob.PendingErasures) {
 		return f.bucket.Delete(ctx, key)
 	}
 	switch _, err := f.bucket.Stat(ctx, key); doc.CodeOf(err) {
 	case "":
-		return suspension.err()
+		return errors.Join(suspension.err(), blob.ErrRetained)
 	case doc.NotFound:
 		return nil
 	default:

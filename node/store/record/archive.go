@@ -278,16 +278,18 @@ func arrivalPrefixes(id doc.ID, first time.Time) []string {
 // forgetRepeated removes all intake records of erased documents. Earlier versions kept one of each
 // delivery, and the same bytes may have come on any day; so all are looked at, once for all
 // documents that are erased together.
-func (a archive) forgetRepeated(ctx context.Context, erased map[string]bool) error {
-	var gone []string
-	err := blob.WalkKeys(ctx, a.store, arrivalsPrefix, func(key string) error {
-		if id, _, _ := strings.Cut(path.Base(key), "-"); erased[id] {
-			gone = append(gone, key)
+func (l *Log) forgetRepeated(ctx context.Context, tombstones map[doc.ID]doc.Record) error {
+	gone := map[doc.ID][]string{}
+	err := blob.WalkKeys(ctx, l.cfg.Store, arrivalsPrefix, func(key string) error {
+		name, _, _ := strings.Cut(path.Base(key), "-")
+		if r, erased := tombstones[doc.ID(name)]; erased {
+			gone[r.ID] = append(gone[r.ID], key)
 		}
 		return nil
 	})
-	for _, key := range gone {
-		err = errors.Join(err, a.store.Delete(ctx, key))
+	for id, keys := range gone {
+		_, purgeErr := l.purgeStore(ctx, tombstones[id], keys...)
+		err = errors.Join(err, purgeErr)
 	}
 	return err
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/outcome"
-	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -23,9 +22,12 @@ const (
 // Erase permanently deletes a document. It succeeds if and only if the document's tombstone is confirmed to be in
 // the log. The remaining data is deleted here and by the archiver, which repeats the deletion until it succeeds. If
 // the log neither confirms nor rejects the tombstone, the error wraps outcome.ErrUnknown.
+//
+// While any data remains, the returned tombstone has a Reason, which is not stored. Erasing a document again repeats the
+// deletion, and so returns what remains now.
 func (l *Log) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
 	current, err := l.Get(ctx, id)
-	if err != nil || current.State == doc.StateErased {
+	if err != nil {
 		return current, err
 	}
 	erased, seq, err := l.appendTombstone(ctx, current, by)
@@ -35,10 +37,17 @@ func (l *Log) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, erro
 	indexCtx, cancel := context.WithTimeout(ctx, erasureIndexTimeout)
 	defer cancel()
 	indexErr := l.Wait(indexCtx, seq)
-	l.cfg.Listener.Erased(current)
+	if current.State != doc.StateErased {
+		l.cfg.Listener.Erased(current)
+	}
 	// The archived tombstone keeps the document erased even if the log is lost before the archiver reaches it.
-	if err := errors.Join(indexErr, l.archive.put(ctx, erased), l.purgeErased(ctx, seq, erased)); err != nil {
+	archiveErr := l.archive.put(ctx, erased)
+	rest, purgeErr := l.purgeErased(ctx, seq, erased)
+	if err := errors.Join(indexErr, archiveErr, purgeErr); err != nil {
 		l.log.Warn("document is erased; its remaining data is deleted in the background", "document", id, "error", err)
+	}
+	if erased.Reason = rest.reason(); purgeErr != nil {
+		erased.Reason = pendingReason(time.Time{}, "the erasure is not complete: some data could not be deleted yet, and Recto keeps trying; the node's log has the cause")
 	}
 	return erased, nil
 }
@@ -104,34 +113,23 @@ func tombstone(r doc.Record) doc.Record {
 	}
 }
 
-// purgeErased deletes all data of an erased document except its tombstone, which is at seq in the log. It is
-// idempotent.
-func (l *Log) purgeErased(ctx context.Context, seq uint64, r doc.Record) error {
-	original, err := blob.OriginalKeyHex(r.SHA256)
-	if err != nil {
-		return err
-	}
-	err = errors.Join(
-		l.cfg.Store.Delete(ctx, original),
-		l.archive.Forget(ctx, r),
-		l.dropDerived(r.SHA256),
-	)
-	if l.cfg.Purge != nil {
-		err = errors.Join(err, l.cfg.Purge(ctx, r.ID))
-	}
-	if err != nil {
-		return fmt.Errorf("erase document %s: %w", r.ID, err)
+// purgeErased deletes all data of an erased document except its tombstone, which is at seq in the log, and except
+// what the bucket retains, which it returns. It is idempotent.
+func (l *Log) purgeErased(ctx context.Context, seq uint64, r doc.Record) (remainder, error) {
+	rest, err := l.purgeStore(ctx, r)
+	if err = errors.Join(err, l.dropDerived(r.SHA256)); err != nil {
+		return rest, fmt.Errorf("erase document %s: %w", r.ID, err)
 	}
 	q, err := l.currentQueue()
 	if err != nil {
-		return err
+		return rest, err
 	}
 	l.erasing.Lock()
 	defer l.erasing.Unlock()
 	if err := q.Erase(ctx, r.ID, seq); err != nil {
-		return err
+		return rest, err
 	}
-	return l.markConsistent(ctx, q) // record that these gaps are not damage
+	return rest, l.markConsistent(ctx, q) // record that these gaps are not damage
 }
 
 // DropIfErased removes a document's cache entries if the document was erased while it was being processed.
@@ -160,6 +158,7 @@ func (l *Log) purgeAllErased(ctx context.Context) error {
 		if err != nil || rec.State != doc.StateErased {
 			return err
 		}
-		return l.purgeErased(ctx, seq, rec)
+		_, err = l.purgeErased(ctx, seq, rec)
+		return err
 	})
 }

@@ -66,8 +66,8 @@ func TestErase_SucceedsOnceTheTombstoneIsDurable(t *testing.T) {
 		return errors.New("the store deletes nothing")
 	}}
 	l, id := startWithDocument(t, s)
-	if r, err := l.Erase(t.Context(), id, "anna"); err != nil || r.State != doc.StateErased {
-		t.Fatalf("the erasure returned %q, %v", r.State, err)
+	if r, err := l.Erase(t.Context(), id, "anna"); err != nil || r.State != doc.StateErased || r.Reason == nil {
+		t.Fatalf("the erasure returned %q with the reason %v: %v", r.State, r.Reason, err)
 	}
 	within(t, "the unfinished deletion is reported", func() bool { return l.archiveFeed.unhealthy.Load() })
 	healed.Store(true)

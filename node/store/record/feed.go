@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -112,7 +113,7 @@ func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
 	if err := f.sink.Write(ctx, b); err != nil {
 		return err
 	}
-	erased := map[string]bool{}
+	erased := map[doc.ID]doc.Record{}
 	for _, r := range b.Revisions {
 		if r.Record.State != doc.StateErased {
 			if err := f.forgetIfErased(ctx, r.Record.ID); err != nil {
@@ -120,17 +121,20 @@ func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
 			}
 			continue
 		}
-		erased[string(r.Record.ID)] = true
+		erased[r.Record.ID] = r.Record
 		forget := f.sink.Forget
 		if f == f.l.archiveFeed {
-			forget = func(ctx context.Context, tombstone doc.Record) error { return f.l.purgeErased(ctx, r.Seq, tombstone) }
+			forget = func(ctx context.Context, tombstone doc.Record) error {
+				_, err := f.l.purgeErased(ctx, r.Seq, tombstone)
+				return err
+			}
 		}
 		if err := forget(ctx, r.Record); err != nil {
 			return err
 		}
 	}
 	if len(erased) > 0 && f == f.l.archiveFeed {
-		return f.l.archive.forgetRepeated(ctx, erased)
+		return f.l.forgetRepeated(ctx, erased)
 	}
 	return nil
 }
@@ -141,10 +145,15 @@ func (f *feed) forgetIfErased(ctx context.Context, id doc.ID) error {
 	if f != f.l.archiveFeed {
 		return nil
 	}
-	if tombstone, erased := f.l.Tombstone(id); erased {
-		return f.l.archive.Forget(ctx, tombstone)
+	tombstone, erased := f.l.Tombstone(id)
+	if !erased {
+		return nil
 	}
-	return nil
+	err := f.l.archive.Forget(ctx, tombstone)
+	if errors.Is(err, blob.ErrRetained) {
+		_, err = f.l.purgeStore(ctx, tombstone)
+	}
+	return err
 }
 
 // needsBackfill reports whether the sink lacks revisions of the document whose latest revision is r, or whether the
@@ -153,7 +162,11 @@ func (f *feed) needsBackfill(held StoredRevisions, r doc.Record) bool {
 	if held.lacks(r) {
 		return true
 	}
-	return f == f.l.archiveFeed && r.State == doc.StateErased && uint64(len(held.Missing)) < min(r.Revision-1, missingMost)
+	if f != f.l.archiveFeed || r.State != doc.StateErased {
+		return false
+	}
+	_, pending := f.l.pending.get(r.ID) // left to completeErasures
+	return !pending && uint64(len(held.Missing)) < min(r.Revision-1, missingMost)
 }
 
 // reportHealth reports the health of the feed's sink to Config.Report. problem describes a current failure, or is

@@ -83,7 +83,7 @@ func (l *Log) refuseErased(ctx context.Context, id doc.ID) error {
 	}
 	rec, seq, err := l.Latest(ctx, id)
 	if err == nil {
-		err = l.purgeErased(ctx, seq, rec)
+		_, err = l.purgeErased(ctx, seq, rec)
 	}
 	return errors.Join(refused, err)
 }

@@ -3,6 +3,7 @@ package record
 import (
 	"context"
 	"log/slog"
+	"sync/atomic"
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/broker"
@@ -35,6 +36,8 @@ type site struct {
 	dir    string
 	broker *broker.Broker
 	store  blob.Store
+
+	completed atomic.Int64 // erasures
 }
 
 func newSite(t *testing.T) *site {
@@ -60,7 +63,8 @@ func (s *site) open(sinks ...Sink) (*Log, *queue.Queue) {
 	}
 	l := New(Config{
 		Dir: s.dir, Cache: db, Store: s.store, Sinks: sinks, Members: alone{}, Listener: deaf{},
-		Report: func(Component, State, string) {}, Logger: slog.New(slog.DiscardHandler),
+		ErasureCompleted: func(context.Context, doc.ID) error { s.completed.Add(1); return nil },
+		Report:           func(Component, State, string) {}, Logger: slog.New(slog.DiscardHandler),
 	})
 	q, err := queue.Open(s.t.Context(), queue.Config{Broker: s.broker, Name: "n1", Logger: l.log})
 	if err != nil {

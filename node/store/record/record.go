@@ -77,7 +77,11 @@ type Config struct {
 	// Applying, if set, receives each new revision just before the index shows it. It may receive one twice.
 	Applying func(doc.Record)
 	// Purge, if set, deletes what other packages store about an erased document. It is repeated until it succeeds.
-	Purge  func(context.Context, doc.ID) error
+	Purge func(context.Context, doc.ID) error
+	// ErasureCompleted is called when the last object that the bucket retained of an erased document is deleted. It is
+	// repeated until it succeeds.
+	ErasureCompleted func(context.Context, doc.ID) error
+
 	Report func(part Component, s State, detail string) // receives health changes of the log, the index and the sinks
 	Logger *slog.Logger
 	// OpenAside starts a broker on the files of an old log that were moved aside to dir. Calling done stops it.
@@ -96,6 +100,7 @@ type Log struct {
 	archiveFeed *feed   // the archive's feed
 	feeds       []*feed // one per sink, the archive's first
 	refused     *refusedList
+	pending     *pendingErasures
 	intake      *intake.Intake
 	accepted    sync.Map    // records of accepted documents that are not indexed yet, by ID
 	swept       atomic.Bool // the uploads that were accepted before this start are in the log
@@ -118,7 +123,7 @@ type Log struct {
 func New(cfg Config) *Log {
 	l := &Log{
 		cfg: cfg, log: cfg.Logger, archive: archive{cfg.Store}, watchers: newWatchers(), readers: background.New(), made: time.Now(),
-		indexPaused: make(chan func()), waiting: newPendingDocs(),
+		indexPaused: make(chan func()), waiting: newPendingDocs(), pending: newPendingErasures(),
 	}
 	l.intake = intake.New(l.intakeConfig())
 	var err error

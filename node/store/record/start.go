@@ -34,6 +34,9 @@ func (l *Log) Start(ctx context.Context, q *queue.Queue) error {
 	l.readers.Every(redeliveryPeriod, l.redeliverOrphanedJobs)
 	l.readers.Every(clockPeriod, l.watchClock)
 	l.readers.Go(l.compactLoop)
+	if l.hasBucket() {
+		l.readers.Go(l.followPendingErasures)
+	}
 	l.readers.Go(l.intake.RunAppender)
 	l.readers.Every(releaseMemoryPeriod, func(context.Context) {
 		if err := l.cfg.Cache.GiveBack(); err != nil && !errors.Is(err, cache.ErrDamaged) { // damage is reported elsewhere

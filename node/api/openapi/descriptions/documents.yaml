@@ -64,7 +64,7 @@ schemas:
     properties:
       revision: Revision number, counted from 1 without gaps.
       state: Processing state. received, queued and reading are in progress; review waits for a person; done is finished; held waits for a password or an LLM response; failed can be reprocessed; erased is a tombstone.
-      reason: Why the document is held or failed.
+      reason: Why the document is held or failed. An erased document has a reason, with the detail erasure_pending, while the bucket retains some of its data; until is then the end of the lock, if known.
       attempts: Number of processing attempts.
       updated_at: Time at which this revision was created.
       by: "Who created this revision: intake, worker, a user or an API key."

@@ -46,6 +46,7 @@ schemas:
       checked_at: When the facts about the nodes were collected. Absent while the node starts.
       checks: The status of every check.
       problems: The current problems, critical ones first.
+      notes: Facts that need no action, such as erasures that wait for the end of a bucket lock.
   health.Result:
     description: The status of one health check.
     properties:

@@ -228,7 +228,7 @@ func (s *Store) Delete(ctx context.Context, key string) error {
 	if err = s.translateError(key, err); err != nil && doc.CodeOf(err) != doc.NotFound {
 		return err
 	}
-	if blob.IsProbe(key) {
+	if blob.IsBookkeeping(key) {
 		return nil
 	}
 	versions, err := s.c.NewListBlobsFlatPager(&container.ListBlobsFlatOptions{Prefix: &name, Include: container.ListBlobsInclude{Versions: true}}).NextPage(ctx)

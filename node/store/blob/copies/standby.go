@@ -276,7 +276,8 @@ func (s *Standby) Delete(ctx context.Context, key string) error {
 	if err := s.backup.Delete(ctx, key); err != nil {
 		return err
 	}
-	return s.try(ctx, 0, func(ctx context.Context, _ func()) error { return s.primary.Delete(ctx, key) })
+	err := s.try(ctx, 0, func(ctx context.Context, _ func()) error { return s.primary.Delete(ctx, key) })
+	return blob.NoteRetained(ctx, key, err)
 }
 
 // List implements Store: what is in either, each key once.
