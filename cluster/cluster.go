@@ -9,6 +9,7 @@ package cluster
 
 import (
 	"context"
+	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -134,6 +135,10 @@ type Cluster struct {
 	contacts   contacts
 	addresses  *addressBook
 
+	instance   string // random ID of this process; see duplicate.go
+	duplicates duplicates
+	displaced  chan error
+
 	remove      sync.Once
 	removed     chan struct{}
 	removedText atomic.Pointer[string]
@@ -153,7 +158,8 @@ type Cluster struct {
 // cluster of one, made at the first start. One alone waits until it leads, or ctx
 // ends. A joined one waits a few seconds for a leader, then goes on without:
 // reads are answered from what it knew, and it keeps looking. It answers ErrInUse
-// when another process has Dir open, ErrRemoved when the cluster keeps this member
+// when another process has Dir open, ErrDuplicate when another process runs on a
+// copy of Dir, ErrRemoved when the cluster keeps this member
 // out, ErrLevel when the cluster uses features that this build cannot, and
 // ErrOtherCluster when Dir is of another cluster than ClusterID.
 func Open(ctx context.Context, cfg Config) (*Cluster, error) {
@@ -165,10 +171,11 @@ func Open(ctx context.Context, cfg Config) (*Cluster, error) {
 	c := &Cluster{
 		cfg: cfg, log: cfg.Logger, store: st, fsm: newFSM(), open: newConns(), mux: http.NewServeMux(),
 		notify: make(chan bool, 8), joining: make(chan struct{}, 1), removed: make(chan struct{}), addresses: newAddressBook(),
+		instance: rand.Text(), duplicates: duplicates{byID: map[string]Duplicate{}}, displaced: make(chan error, 1),
 	}
 	c.life, c.end = context.WithCancel(context.Background())
 	c.http = c.newHTTP()
-	led, err := c.start()
+	led, err := c.start(ctx)
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open cluster: %w", err), c.Close())
 	}
@@ -193,7 +200,7 @@ func openDir(dir string) (*store, error) {
 }
 
 // start brings everything up; led is closed when this member leads for the first time.
-func (c *Cluster) start() (led chan struct{}, err error) {
+func (c *Cluster) start(ctx context.Context) (led chan struct{}, err error) {
 	if c.id, err = c.store.nodeID(c.cfg.NodeID); err != nil {
 		return nil, err
 	}
@@ -203,6 +210,11 @@ func (c *Cluster) start() (led chan struct{}, err error) {
 	me, err := c.identify()
 	if err != nil {
 		return nil, err
+	}
+	if len(me.Cert) > 0 {
+		if err := c.claimAtStart(ctx); err != nil {
+			return nil, err
+		}
 	}
 	if err := c.listen(me); err != nil {
 		return nil, err
@@ -228,6 +240,7 @@ func (c *Cluster) start() (led chan struct{}, err error) {
 	c.owned.Go(c.upkeep)
 	c.owned.Go(c.pulse)
 	c.owned.Go(c.introduce)
+	c.owned.Go(c.watchIdentity)
 	return led, nil
 }
 

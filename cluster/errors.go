@@ -13,6 +13,7 @@ var (
 	ErrClosed    = errors.New("the cluster is closed")
 	ErrNoMember  = errors.New("no such node")
 	ErrRemoved   = errors.New("this node was removed from the cluster")
+	ErrDuplicate = errors.New("another process has this node's identity")
 	ErrLevel     = errors.New("the feature levels are incompatible")
 )
 
@@ -40,6 +41,7 @@ var refusals = []struct {
 	{"busy", ErrJoinBusy}, {"member", ErrMember}, {"not_empty", ErrNotEmpty}, {"level", ErrLevel},
 	{"removed", ErrRemoved}, {"no_quorum", ErrNoQuorum}, {"not_leader", ErrNotLeader},
 	{"too_large", ErrTooLarge}, {"fenced", ErrFenced}, {"closed", ErrClosed}, {"no_member", ErrNoMember},
+	{"duplicate", ErrDuplicate},
 }
 
 // Refusal says in words for an admin why something was not done, and what to do

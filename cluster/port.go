@@ -68,6 +68,7 @@ func (c *Cluster) routes() {
 	c.Handle("POST /cluster/propose", answerJSON(c.proposed))
 	c.Handle("POST /cluster/index", answerJSON(c.readIndex))
 	c.Handle("POST /cluster/pulse", answerJSON(c.felt))
+	c.Handle("POST /cluster/claim", http.HandlerFunc(c.serveClaim))
 	c.Handle("POST /cluster/reach", answerJSON(c.reach))
 	c.Handle("POST /cluster/join", answerJSON(c.admitJoin))
 	c.mux.Handle("GET /join", answerGreeting(c))

@@ -20,6 +20,8 @@ type beat struct {
 	Leader  string    `json:"leader"`
 	Term    uint64    `json:"term"`
 	Applied uint64    `json:"applied"` // index of the last command applied there
+	// Instance identifies the responding process. Releases up to 0.11.0 omit it.
+	Instance string `json:"instance,omitempty"`
 }
 
 // contact is what this member knows of another by asking it.
@@ -109,7 +111,7 @@ func (c *Cluster) feel(m Member) {
 func (c *Cluster) felt(ctx context.Context, q pulseRequest) (beat, error) {
 	c.addresses.announce(callerOf(ctx), q.Peer)
 	_, leader := c.raft.LeaderWithID()
-	return beat{Time: c.now(), Leader: string(leader), Term: c.raft.CurrentTerm(), Applied: c.fsm.at()}, nil
+	return beat{Time: c.now(), Leader: string(leader), Term: c.raft.CurrentTerm(), Applied: c.fsm.at(), Instance: c.instance}, nil
 }
 
 // Status is how this member stands.

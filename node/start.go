@@ -33,6 +33,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 	}{
 		{"data folder", n.openData},
 		{partControl, n.startControl},
+		{"identity", n.exitWhenDisplaced},
 		{partBlobs, n.startBlobs},
 		{"store location", n.startStoreSync},
 		{partIndex, n.startRecord},
@@ -58,7 +59,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 	} {
 		from := time.Now()
 		if err := step.fn(ctx); err != nil {
-			if why := context.Cause(ctx); errors.Is(why, cluster.ErrRemoved) {
+			if why := context.Cause(ctx); errors.Is(why, cluster.ErrRemoved) || errors.Is(why, cluster.ErrDuplicate) {
 				err = why
 			}
 			n.parts.set(step.name, partDown, err.Error())

@@ -68,6 +68,10 @@ func (n *Node) collectLocalFacts(ctx context.Context) health.NodeFacts {
 	if successor, lost := n.storeOwner.TakenOver(); lost {
 		facts.NewOwner, facts.NewOwnerID = successor.Cluster+", "+successor.Node, successor.ID
 	}
+	facts.Duplicates = map[string]string{}
+	for _, d := range n.members.Control().Duplicates() {
+		facts.Duplicates[d.ID] = d.Host
+	}
 	if free, err := durable.FreeBytes(n.cfg.Data); err == nil { // readiness reports a disk that cannot be used
 		facts.Disk = health.DiskStatus(free, n.cfg.Limits.MinFree)
 	}

@@ -46,6 +46,23 @@ func (n *Node) onRemoved(cause error) {
 	n.endStart(cause)
 }
 
+// exitWhenDisplaced ends the start, or else the process, once the leader reaches another process under this node's
+// identity. This process would receive no more changes.
+func (n *Node) exitWhenDisplaced(context.Context) error {
+	watch := background.New()
+	watch.Go(func(ctx context.Context) {
+		select {
+		case <-ctx.Done():
+		case cause := <-n.members.Control().Displaced():
+			n.parts.set(partControl, partDown, cause.Error())
+			n.endStart(cause)
+			n.requestExit(cause)
+		}
+	})
+	n.onStop("identity", func(context.Context) error { watch.Stop(); return nil })
+	return nil
+}
+
 // startPeers registers the handlers for requests from other nodes and starts polling their status.
 func (n *Node) startPeers(context.Context) error {
 	n.registerWorkerHandlers()

@@ -49,6 +49,9 @@ type NodeFacts struct {
 	// MissingOriginals is the number of sampled documents whose originals the node cannot find.
 	MissingOriginals int `json:"missing_originals,omitempty"`
 
+	// Duplicates holds, by node ID, the host of a second process with that identity that this node recently refused.
+	Duplicates map[string]string `json:"duplicates,omitempty"`
+
 	// Relearning means that the node processes no documents until it has learned ToRelearn documents.
 	Relearning bool `json:"relearning,omitempty"`
 	Relearned  int  `json:"relearned,omitempty"`
@@ -121,6 +124,7 @@ func evaluate(f Facts) []Problem {
 		case node.Up:
 			l.checkStore(&node, f)
 			l.checkNode(&node, f.Cluster)
+			l.checkDuplicate(&node, f)
 			l.checkStorage(&node, f.Nodes[node.ID])
 			l.checkLayouts(&node, f.Nodes[node.ID])
 			l.checkCertificates(&node, f.Nodes[node.ID], f.Cluster.At)
@@ -163,6 +167,17 @@ func (l *problemList) checkNode(node *doc.Node, v doc.ClusterView) {
 	}
 	if node.LogCopy && node.LogBehind > maxLogLag {
 		l.add(Copies, Warning, "replica_behind", node, "The replica of the document log on %s is %d messages behind.", node.Name, node.LogBehind)
+	}
+}
+
+// checkDuplicate reports a second process with a node's identity that any node has refused.
+func (l *problemList) checkDuplicate(node *doc.Node, f Facts) {
+	for _, reporter := range f.Cluster.Members {
+		if host, refused := f.Nodes[reporter.ID].Duplicates[node.ID]; refused && reporter.Up {
+			l.add(Nodes, Warning, "duplicate_node", node, "A second process with the identity of %s connected from %s and was refused: "+
+				"stop it, and delete its copy of the data folder. This warning ends 15 minutes after the last attempt.", node.Name, host)
+			return
+		}
 	}
 }
 
