@@ -23,8 +23,10 @@ func (h Handlers) addDocumentInfo(r *api.Request, view *ui.Review, rec doc.Recor
 	rows := doclist.Builder{Request: r, Documents: h.Documents, Types: []doc.Type{docType}}
 	view.Summary, view.Settled, view.Again = rows.Row(rec), rec.State.Settled(), r.QueryInt("again")
 	view.Parent, view.HiddenParts, view.File = r.DocumentLink(rec.Parent), !r.CanSeeParts(rec), h.fileInfo(r, rec)
-	if rec.State == doc.StateErased && rec.Reason != nil { // some of its data remains
-		view.Summary.Reason = r.ErrorMessage(rec.Reason)
+	if rec.State == doc.StateErased { // the stored tombstone does not say whether some of its data remains
+		if current, err := h.Documents.Get(r.Context(), rec.ID); err == nil && current.Reason != nil {
+			view.Summary.Reason = r.ErrorMessage(current.Reason)
+		}
 	}
 	if rec.Reason != nil {
 		view.ReasonDetail, view.Reference = rec.Reason.Detail, h.referenceTo(r.Context(), rec.Reason.AsRejection().Document)

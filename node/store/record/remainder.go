@@ -68,8 +68,8 @@ func (r remainder) reason() *doc.Error {
 		return pendingReason(r.Until, "the erasure is not complete: objects remain in the bucket (originals: %d, records: %d, derived files: %d): %s",
 			originals, records, derived, r.Cause)
 	}
-	return pendingReason(r.Until, "the erasure is not complete: the bucket locks objects (originals: %d, records: %d, derived files: %d) until %s UTC, and Recto deletes them then",
-		originals, records, derived, r.Until.Format(time.DateTime))
+	return pendingReason(r.Until, "the erasure is not complete until %s UTC: the bucket locks objects (originals: %d, records: %d, derived files: %d), and Recto deletes them then",
+		r.Until.Format(time.DateTime), originals, records, derived)
 }
 
 // pendingReason returns the reason for an incomplete erasure. until is zero if the time of completion is unknown.
