@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 	"unicode"
+
+	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // functions are what templates can call.
@@ -45,6 +47,7 @@ func functions(m messages) template.FuncMap {
 		"lower":          strings.ToLower,
 		"shown":          m.shown,
 		"amount":         m.amount,
+		"threeDecimals":  func() string { return strings.Join(locale.ThreeDecimalCurrencies(), " ") },
 		"money": func(v string) string {
 			sum, currency, _ := strings.Cut(v, " ")
 			return strings.TrimSpace(m.amount(sum) + " " + currency)

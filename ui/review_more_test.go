@@ -36,7 +36,7 @@ func TestReview_TypedValues(t *testing.T) {
 	}
 	c.do("load the module", chromedp.Evaluate[chromedp.Void](`void import(document.querySelector('script[type=module]').src.replace('app.js', 'review/values.js')).then((m) => { window.values = m; })`))
 	c.until("it is there", `window.values !== undefined`)
-	got := eval[[]*string](c, fmt.Sprintf(`(%s).map((x) => values.read(x.kind, x.typed, values.notation(x.language)))`, raw))
+	got := eval[[]*string](c, fmt.Sprintf(`(%s).map((x) => values.read(x.kind, x.typed, { ...values.notation(x.language), decimals: x.decimals }))`, raw))
 	for i, x := range cases {
 		if (got[i] == nil) != (x.Value == nil) || x.Value != nil && *got[i] != *x.Value {
 			t.Errorf("%s %q in %s is %v", x.Kind, x.Typed, x.Language, text(got[i]))

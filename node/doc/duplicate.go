@@ -125,8 +125,11 @@ func NumberKey(number string) string {
 // DateTotalKey returns a key for finding duplicate invoices, made of the issue date and the absolute total, such as
 // "2026-01-31 119.00". It returns "" if either is missing or the total is zero.
 func (f Facts) DateTotalKey() string {
-	cents, ok := Cents(f.Gross)
-	if !ok || cents == 0 || f.Issued == "" {
+	total, ok := Thousandths(f.Gross)
+	if !ok { // the largest amounts fit only as cents
+		total, ok = Cents(f.Gross)
+	}
+	if !ok || total == 0 || f.Issued == "" {
 		return ""
 	}
 	return f.Issued + " " + strings.TrimPrefix(f.Gross, "-")

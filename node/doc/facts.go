@@ -139,12 +139,17 @@ func IsDecimal(s string) bool {
 
 // Cents converts a canonical amount to hundredths. It returns false if s is not a decimal, has fractions of a cent
 // or is too large.
-func Cents(s string) (int64, bool) {
+func Cents(s string) (int64, bool) { return scaleAmount(s, 2) }
+
+// Thousandths is like [Cents] for a currency with three decimals, such as OMR. It converts amounts in any currency.
+func Thousandths(s string) (int64, bool) { return scaleAmount(s, 3) }
+
+func scaleAmount(s string, decimals int) (int64, bool) {
 	const limit = 1e18
 	units, fraction, _ := strings.Cut(s, ".")
-	if len(strings.TrimRight(fraction, "0")) > 2 || !IsDecimal(s) {
+	if len(strings.TrimRight(fraction, "0")) > decimals || !IsDecimal(s) {
 		return 0, false
 	}
-	n, err := strconv.ParseInt(units+(fraction + "00")[:2], 10, 64)
+	n, err := strconv.ParseInt(units+(fraction + "000")[:decimals], 10, 64)
 	return n, err == nil && n < limit && n > -limit
 }

@@ -3,6 +3,7 @@ package doc
 import (
 	"math/big"
 	"slices"
+	"strings"
 )
 
 // ColumnsAddingUpTo returns the names of the table's columns whose sum is one of the given amounts. Such a column
@@ -29,7 +30,7 @@ func hasFailedCheck(table Field) bool {
 // columnSum returns the total of a column of amounts. It returns false if a row has no amount in the column, or if
 // the total is zero, which would match any other zero.
 func columnSum(rows [][]Field, column string) (string, bool) {
-	sum := new(big.Rat)
+	sum, decimals := new(big.Rat), 2
 	for _, row := range rows {
 		i := slices.IndexFunc(row, func(f Field) bool { return f.Name == column && f.Type == Money })
 		if i < 0 {
@@ -40,8 +41,11 @@ func columnSum(rows [][]Field, column string) (string, bool) {
 			return "", false
 		}
 		sum.Add(sum, n)
+		if _, fraction, _ := strings.Cut(row[i].Value, "."); len(fraction) == 3 { // a currency with thousandths
+			decimals = 3
+		}
 	}
-	return sum.FloatString(2), sum.Sign() != 0
+	return sum.FloatString(decimals), sum.Sign() != 0
 }
 
 // AcceptTables marks the tables among fs that add up to an accepted amount as accepted, with the cells of that

@@ -18,7 +18,7 @@ const (
 	kindText columnKind = iota
 	kindInteger
 	kindNumber    // any decimal
-	kindMoney     // a decimal with at most two places
+	kindMoney     // a decimal with two or three places
 	kindDate      // 2026-11-23
 	kindTimestamp // RFC 3339, in UTC
 	kindNameList  // column and table names, joined by nameSeparator

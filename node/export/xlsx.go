@@ -65,6 +65,7 @@ const (
 	styleTimestamp
 	styleMoney
 	styleHead
+	styleThousandths      // an amount with three decimals
 	unverifiedStyleOffset // offset of the highlighted variants
 )
 
@@ -81,14 +82,16 @@ const (
 		`<Override PartName="/xl/styles.xml" ContentType="` + openXML + `officedocument.spreadsheetml.styles+xml"/>` +
 		`<Default Extension="vml" ContentType="` + openXML + `officedocument.vmlDrawing"/>`
 	rootRelations = xml.Header + `<Relationships xmlns="` + nsPackage + `relationships"><Relationship Id="rId1" Type="` + nsOfficeRels + `/officeDocument" Target="xl/workbook.xml"/></Relationships>`
-	styleSheet    = xml.Header + `<styleSheet xmlns="` + nsSpreadsheet + `"><numFmts count="2"><numFmt numFmtId="164" formatCode="yyyy\-mm\-dd"/><numFmt numFmtId="165" formatCode="yyyy\-mm\-dd\ hh:mm:ss"/></numFmts>` +
+	styleSheet    = xml.Header + `<styleSheet xmlns="` + nsSpreadsheet + `"><numFmts count="3"><numFmt numFmtId="164" formatCode="yyyy\-mm\-dd"/><numFmt numFmtId="165" formatCode="yyyy\-mm\-dd\ hh:mm:ss"/>` +
+		`<numFmt numFmtId="166" formatCode="#,##0.000"/></numFmts>` +
 		`<fonts count="2"><font><sz val="11"/><name val="Calibri"/></font><font><b/><sz val="11"/><name val="Calibri"/></font></fonts>` +
 		`<fills count="3"><fill><patternFill patternType="none"/></fill><fill><patternFill patternType="gray125"/></fill>` +
 		`<fill><patternFill patternType="solid"><fgColor rgb="FFFFE699"/></patternFill></fill></fills><borders count="1"><border/></borders>` +
-		`<cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="9"><xf/><xf numFmtId="164" applyNumberFormat="1"/><xf numFmtId="165" applyNumberFormat="1"/>` +
-		`<xf numFmtId="4" applyNumberFormat="1"/><xf fontId="1" applyFont="1"/>` +
+		`<cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="12"><xf/><xf numFmtId="164" applyNumberFormat="1"/><xf numFmtId="165" applyNumberFormat="1"/>` +
+		`<xf numFmtId="4" applyNumberFormat="1"/><xf fontId="1" applyFont="1"/><xf numFmtId="166" applyNumberFormat="1"/>` +
 		`<xf fillId="2" applyFill="1"/><xf numFmtId="164" applyNumberFormat="1" fillId="2" applyFill="1"/><xf numFmtId="165" applyNumberFormat="1" fillId="2" applyFill="1"/>` +
-		`<xf numFmtId="4" applyNumberFormat="1" fillId="2" applyFill="1"/></cellXfs></styleSheet>`
+		`<xf numFmtId="4" applyNumberFormat="1" fillId="2" applyFill="1"/><xf fontId="1" applyFont="1" fillId="2" applyFill="1"/>` +
+		`<xf numFmtId="166" applyNumberFormat="1" fillId="2" applyFill="1"/></cellXfs></styleSheet>`
 )
 
 // newXLSXWriter starts a workbook on w and creates a temporary file for each table but the first.
@@ -213,7 +216,9 @@ func (p *tableSheets) writeCell(col int, kind columnKind, styleOffset int, v str
 			p.writeTextCell(col, styleOffset, v)
 			return
 		}
-		if kind == kindMoney {
+		if _, fraction, _ := strings.Cut(v, "."); kind == kindMoney && len(fraction) > 2 {
+			style = styleThousandths
+		} else if kind == kindMoney {
 			style = styleMoney
 		}
 	default:

@@ -30,11 +30,12 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	}
 	rec = derive.Repair(t, rec)
 	finder := fields.NewFinder(reading, t)
-	labels, err := labelsOf(*rec.Result, t, c, finder.Hints())
+	hints := inputHints(*rec.Result, t, c, finder.Hints())
+	labels, err := labelsOf(*rec.Result, t, c, hints)
 	if err != nil {
 		return doc.Record{}, err
 	}
-	result, err := applyRows(*rec.Result, t, c, finder)
+	result, err := applyRows(*rec.Result, t, c, finder, hints)
 	if err != nil {
 		return doc.Record{}, err
 	}

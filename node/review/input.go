@@ -13,6 +13,36 @@ import (
 
 // This file reads the values that reviewers enter, with the parser that reads documents.
 
+// inputHints returns the document's hints h with the currency that the result r has after the correction c, if either
+// currency has three decimals.
+func inputHints(r doc.Result, t doc.Type, c doc.Correction, h value.Hints) value.Hints {
+	i := slices.IndexFunc(t.Fields, func(s doc.FieldSpec) bool { return s.Type == doc.Currency })
+	if i < 0 {
+		return h
+	}
+	corrected := h
+	if text := c.Fields[t.Fields[i].Name]; text != nil {
+		corrected.Currency, _ = value.Canonical(doc.Currency, *text, h)
+	} else if f := r.Field(t.Fields[i].Name); f != nil {
+		corrected.Currency = f.Value
+	}
+	if corrected.HasThreeDecimals() || h.HasThreeDecimals() {
+		return corrected
+	}
+	return h
+}
+
+// parseInput parses a reviewer's text. In an amount with three decimals, the document's notation does not apply: a point
+// is the decimal separator, as everywhere in the API, and 1,250 has two readings.
+func parseInput(ft doc.FieldType, text string, h value.Hints) (value.Parsed, bool) {
+	if ft == doc.Money && h.HasThreeDecimals() {
+		if h.Decimal = '.'; strings.Contains(text, ",") && !strings.Contains(text, ".") {
+			h.Decimal = 0
+		}
+	}
+	return value.Parse(ft, text, h)
+}
+
 // inputError returns the error for a reviewer's text that has no exact value of field spec, or nil. An unknown word after
 // a number is no error: it is the number's unit.
 func inputError(spec doc.FieldSpec, text string, parsed value.Parsed) error {
@@ -24,7 +54,7 @@ func inputError(spec doc.FieldSpec, text string, parsed value.Parsed) error {
 	case doubts&value.TwoReadings != 0:
 		return doc.Errorf(doc.Invalid, "%s: the separator in %q may mark decimals or thousands; enter a number such as 7125 or 7.1250", spec.Name, text)
 	case doubts&value.ExtraDecimals != 0:
-		return doc.Errorf(doc.Invalid, "%s: %q would be rounded; enter an amount with at most two decimals", spec.Name, text)
+		return doc.Errorf(doc.Invalid, "%s: %q would be rounded; enter an amount with no more decimals than its currency has", spec.Name, text)
 	}
 	return nil
 }
@@ -32,14 +62,14 @@ func inputError(spec doc.FieldSpec, text string, parsed value.Parsed) error {
 // maxFloatError is the largest difference from an amount that counts as an error of floating-point arithmetic.
 const maxFloatError = 1e-6
 
-// settledDoubts returns the doubts that do not apply to an entered amount whose most likely reading is v. An amount has
-// two decimals, so the comma in 1,250 separates thousands, and a program that sends 110.26000000000001 means 110.26.
+// settledDoubts returns the doubts that do not apply to an entered amount whose most likely reading is v. If an amount has
+// two decimals, the comma in 1,250 separates thousands. A program that sends 110.26000000000001 means 110.26.
 // 1.250 stays open, because a point is the decimal separator of the API.
 func settledDoubts(ft doc.FieldType, text, v string) (settled value.Doubts) {
 	if ft != doc.Money {
 		return 0
 	}
-	if !strings.Contains(text, ".") {
+	if !strings.Contains(text, ".") && value.DecimalsIn(v) == value.UsualDecimals {
 		settled |= value.TwoReadings
 	}
 	entered, enteredErr := strconv.ParseFloat(text, 64)

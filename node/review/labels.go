@@ -161,7 +161,7 @@ func parseByType(spec doc.FieldSpec, v string, h value.Hints) (string, error) {
 	if form == "" {
 		form = "a text"
 	}
-	parsed, ok := value.Parse(spec.Type, v, h)
+	parsed, ok := parseInput(spec.Type, v, h)
 	if !ok {
 		return "", doc.Errorf(doc.Invalid, "%s: invalid value, expected %s; use null when the document has none", spec.Name, form)
 	}

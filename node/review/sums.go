@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // Sum is the result of one of a document type's arithmetic checks on a document.
@@ -35,7 +36,7 @@ func Sums(t doc.Type, r doc.Result) []Sum {
 			continue
 		}
 		result, found := check.EvaluateSum(t, c, r.Fields)
-		sum := Sum{Wrong: found && !result.Holds() && !result.Open, Cash: result.Cash, Comes: big.NewRat(result.Left, 100).FloatString(2)}
+		sum := Sum{Wrong: found && !result.Holds() && !result.Open, Cash: result.Cash, Comes: value.FormatScaled(result.Left, result.Decimals)}
 		for _, x := range terms {
 			term := Term{Field: t.Fields[x.Field], Minus: x.Sign < 0, Optional: x.Optional}
 			if f := r.Field(term.Field.Name); f != nil {

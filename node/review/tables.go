@@ -9,12 +9,13 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/internal/derive"
 )
 
 // applyRows returns result with the tables that the correction c replaces or removes. Each new row is checked; the
 // tables' sums are checked later, by Confirm, because c may also change the totals.
-func applyRows(result doc.Result, t doc.Type, c doc.Correction, finder *fields.Finder) (doc.Result, error) {
+func applyRows(result doc.Result, t doc.Type, c doc.Correction, finder *fields.Finder, h value.Hints) (doc.Result, error) {
 	result.Fields = slices.Clone(result.Fields)
 	for _, name := range slices.Sorted(maps.Keys(c.Rows)) {
 		spec, ok := t.Field(name)
@@ -33,7 +34,7 @@ func applyRows(result doc.Result, t doc.Type, c doc.Correction, finder *fields.F
 		origins := matchRows(c.Rows[name], previous)
 		factors := make([]float64, len(origins))
 		for n, cells := range c.Rows[name] {
-			row, err := buildRow(spec, cells, origins[n], finder)
+			row, err := buildRow(spec, cells, origins[n], finder, h)
 			if err != nil {
 				return result, doc.Errorf(doc.Invalid, "%s, row %d: %w", name, n+1, err)
 			}
@@ -140,7 +141,7 @@ func countSameCells(cells map[string]string, row []doc.Field) (n int) {
 // buildRow converts the cells of a corrected row to fields. origin is the row before the correction, or nil. A cell
 // that did not change keeps its source and position, and is not parsed again: on a German invoice, the canonical
 // price 1.125 would become 1125.
-func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, finder *fields.Finder) ([]doc.Field, error) {
+func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, finder *fields.Finder, h value.Hints) ([]doc.Field, error) {
 	columns := doc.Type{Name: table.Name, Fields: table.Columns}
 	for name := range cells {
 		if _, err := specOf(doc.Result{}, columns, name); err != nil {
@@ -153,10 +154,10 @@ func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, 
 		if !ok {
 			continue
 		}
-		before, unit := findCell(origin, spec.Name), enteredUnit(spec.Type, v, finder.Hints())
+		before, unit := findCell(origin, spec.Name), enteredUnit(spec.Type, v, h)
 		if before == nil || before.Value != v {
 			var err error
-			if v, err = canonical(spec, v, finder.Hints()); err != nil {
+			if v, err = canonical(spec, v, h); err != nil {
 				return nil, err
 			}
 		}

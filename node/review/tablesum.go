@@ -91,20 +91,20 @@ func resolveTerms(terms []Term, t doc.Type, r doc.Result) bool {
 	return len(terms) > 0
 }
 
-// ColumnTotal returns the sum of a column of amounts in hundredths, and how many rows have an amount. It skips the
+// ColumnTotal returns the sum of a column of amounts in thousandths, and how many rows have an amount. It skips the
 // rows of an e-invoice that only group or describe other rows.
-func ColumnTotal(rows [][]doc.Field, column string) (cents int64, count int) {
+func ColumnTotal(rows [][]doc.Field, column string) (total int64, count int) {
 	for _, row := range rows {
 		if kind := findCell(row, "kind"); kind != nil && (kind.Value == "group" || kind.Value == "information") {
 			continue
 		}
 		if cell := findCell(row, column); cell != nil {
-			if n, ok := value.Minor(cell.Value); ok {
-				cents, count = cents+n, count+1
+			if n, ok := value.Scaled(cell.Value, value.MaxDecimals); ok {
+				total, count = total+n, count+1
 			}
 		}
 	}
-	return cents, count
+	return total, count
 }
 
 // maxRoundingCents limits the rounding difference between rows and their total, which is half a cent per row.
@@ -113,15 +113,17 @@ const maxRoundingCents = 5
 // evaluate reports whether rows add up to one of the targets. known is false if the rows have no amounts or the
 // document has none of the totals.
 func (s TableSum) evaluate(rows [][]doc.Field) (holds, known bool) {
-	cents, count := ColumnTotal(rows, s.Column)
+	total, count := ColumnTotal(rows, s.Column)
 	allowed := int64(min(count/2, maxRoundingCents))
 	if s.Exact {
 		allowed = 0
+	} else if check.CommonDecimals(slices.Concat(rows...)) == value.UsualDecimals {
+		allowed *= 10 // cents in thousandths
 	}
 	for _, terms := range s.Targets {
-		difference, complete := cents, count > 0
+		difference, complete := total, count > 0
 		for _, x := range terms {
-			n, ok := value.Minor(x.Value)
+			n, ok := value.Scaled(x.Value, value.MaxDecimals)
 			if complete = complete && (ok || x.Optional); ok && x.Minus {
 				difference += n
 			} else if ok {

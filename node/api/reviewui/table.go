@@ -85,13 +85,13 @@ func inferTableSum(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, res
 		if sum.Column == "" {
 			sum.Column = column.Name
 		}
-		cents, _ := review.ColumnTotal(rows, column.Name)
+		total, _ := review.ColumnTotal(rows, column.Name)
 		for _, amount := range docType.Fields {
 			f := result.Field(amount.Name)
 			if f == nil || amount.Type != doc.Money {
 				continue
 			}
-			if stated, ok := doc.Cents(f.Value); ok && cents != 0 && stated == cents {
+			if stated, ok := doc.Thousandths(f.Value); ok && total != 0 && stated == total {
 				return review.TableSum{Column: column.Name, Targets: [][]review.Term{{{Field: amount, Value: f.Value}}}}
 			}
 		}

@@ -9,12 +9,12 @@ import (
 // reducedAmountDue returns the amount due that r states, if part or all of payable is settled, and otherwise "". An
 // amount due above the total includes earlier invoices, which count on their own.
 func reducedAmountDue(r *doc.Result, payable string) string {
-	total, ok := doc.Cents(payable)
+	total, ok := doc.Thousandths(payable)
 	if !ok || r.Field("due_total") == nil {
 		return ""
 	}
 	stated := r.Field("due_total").Value
-	switch due, ok := doc.Cents(stated); {
+	switch due, ok := doc.Thousandths(stated); {
 	case !ok:
 		return ""
 	case due == 0 || due < 0 && total > 0:
@@ -29,7 +29,7 @@ func reducedAmountDue(r *doc.Result, payable string) string {
 // returns "" if the document is not payable or states that nothing is due.
 func (d Details) Outstanding() string {
 	amount := cmp.Or(d.AmountDue, d.Payable)
-	if cents, ok := doc.Cents(amount); ok && cents == 0 {
+	if n, ok := doc.Thousandths(amount); ok && n == 0 {
 		return ""
 	}
 	return amount

@@ -3,19 +3,21 @@
 package booking
 
 import (
-	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/export/invoicekind"
+	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/internal/derive"
 )
 
 // maxRounding is the largest difference, in cents, that counts as rounding. Some countries round totals to whole units.
 const maxRounding = 99
 
-// Booking holds the amounts of an invoice in cents. They are negative for a credit note.
+// Booking holds the amounts of an invoice in cents. They are negative for a credit note. If an amount has a third
+// decimal, all are in thousandths, and Problem is Precision.
 type Booking struct {
 	// Total is what the invoice adds to the supplier's account. It includes Withheld and Prepaid.
 	Total int64
@@ -30,14 +32,25 @@ type Booking struct {
 	// StatesTax is false if the invoice has a total but says nothing about tax.
 	StatesTax bool
 	// Problem is the reason why the invoice cannot be booked, or "". With TotalsDiffer or NegativeTax, Lines holds the
-	// stated net total and tax, which must not be booked. With any other problem, all amounts are zero.
+	// stated net total and tax, which must not be booked. With Precision, see HasTotal. With any other problem, all amounts are zero.
 	Problem Reason
 
-	deducted deduction
+	deducted      deduction
+	inThousandths bool
 }
 
 // HasTotal reports whether the total and the amount due are known, even if the invoice cannot be booked.
-func (b Booking) HasTotal() bool { return b.Problem != NoAmount && b.Problem != Precision }
+func (b Booking) HasTotal() bool {
+	return b.Problem != NoAmount && (b.Problem != Precision || b.inThousandths)
+}
+
+// Format returns one of the amounts of b in canonical form.
+func (b Booking) Format(n int64) string {
+	if b.inThousandths {
+		return value.FormatScaled(n, value.MaxDecimals)
+	}
+	return FormatCents(n)
+}
 
 // Due returns the amount that remains payable to the supplier, without the balance of earlier invoices.
 func (b Booking) Due() int64 { return b.Total - b.Withheld - b.Prepaid }
@@ -49,6 +62,8 @@ func (b Booking) NetAndTax() (net, tax int64) { return sumLines(b.Lines) }
 type Invoice struct {
 	*doc.Result
 	Facts doc.Facts
+
+	inThousandths bool
 }
 
 // NewInvoice returns the Invoice for r, which may be nil.
@@ -56,7 +71,23 @@ func NewInvoice(r *doc.Result) Invoice {
 	if r == nil {
 		r = &doc.Result{}
 	}
-	return Invoice{r, r.Facts()}
+	v := Invoice{Result: r, Facts: r.Facts()}
+	v.inThousandths = slices.ContainsFunc(slices.Concat(r.Fields, slices.Concat(v.Rows("taxes")...)), hasThirdDecimal)
+	return v
+}
+
+// hasThirdDecimal reports whether f is an amount that is a whole number of thousandths, but not of cents.
+func hasThirdDecimal(f doc.Field) bool {
+	n, ok := doc.Thousandths(f.Value)
+	return f.Type == doc.Money && ok && n%10 != 0
+}
+
+// parse returns an amount in the unit of the invoice's booking.
+func (v Invoice) parse(amount string) (int64, bool) {
+	if v.inThousandths {
+		return doc.Thousandths(amount)
+	}
+	return doc.Cents(amount)
 }
 
 // Number returns the invoice number with its series.
@@ -110,8 +141,8 @@ func (v Invoice) Signed(field, amount string) string {
 	return "-" + amount
 }
 
-// Cents returns a net amount or a tax in cents, with the sign that it has in the accounts.
-func (v Invoice) Cents(amount string) (int64, bool) { return doc.Cents(v.Signed("", amount)) }
+// Cents returns a net amount or a tax in the unit of the booking, with the sign that it has in the accounts.
+func (v Invoice) Cents(amount string) (int64, bool) { return v.parse(v.Signed("", amount)) }
 
 // Amount is like Cents for the value of a field. It returns 0 if the field holds no amount.
 func (v Invoice) Amount(field string) int64 {
@@ -137,14 +168,16 @@ func Of(v Invoice) Booking {
 	}
 	net, tax = b.NetAndTax() // the tax table may be rounded differently from the net total
 	b.Rounding = total - net - tax - b.Other
-	b.settle(v)
+	if b.settle(v); v.inThousandths { // no accounting format has a third decimal
+		b.Problem, b.inThousandths = Precision, true
+	}
 	return b
 }
 
 // total returns the signed total before withheld taxes, or the reason why there is none.
 func (v Invoice) total() (int64, Reason) {
 	stated := v.Signed(v.FactField("gross"), invoicekind.BookedTotal(v.Result))
-	if total, ok := doc.Cents(stated); ok {
+	if total, ok := v.parse(stated); ok {
 		return total, ""
 	}
 	if doc.IsDecimal(stated) {
@@ -169,12 +202,6 @@ func (v Invoice) explainsRest(rest int64) bool {
 }
 
 // FormatCents returns an amount in canonical form.
-func FormatCents(n int64) string {
-	text := fmt.Sprintf("%d.%02d", abs(n)/100, abs(n)%100)
-	if n < 0 {
-		return "-" + text
-	}
-	return text
-}
+func FormatCents(n int64) string { return value.FromMinor(n) }
 
 func abs(n int64) int64 { return max(n, -n) }

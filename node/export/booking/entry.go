@@ -77,7 +77,9 @@ func (e *Entry) describeInvoice(r doc.Record) {
 	e.kind, e.Supplier, e.number = invoicekind.Of(r.Result), v.Facts.Vendor, invoiceno.Of(v.Result)
 	e.fiscalID, e.preceding = identity.FiscalKey(v.Value("fiscal_id")), v.Value("preceding_invoice")
 	e.replacedInReview = len(identity.Answered(r, doc.TwinCorrection)) > 0
-	e.cents, _ = v.total()
+	if e.cents, _ = v.total(); v.inThousandths {
+		e.cents /= 10 // only to match refunds; such an invoice is never booked
+	}
 	deducted := Of(v).deducted
 	e.prepaid = e.cents > 0 && deducted != noDeduction
 	switch {

@@ -13,7 +13,7 @@ const (
 	Duplicate          Reason = "duplicate"         // the export already books the same invoice
 	NotPayable         Reason = "not_payable"       // a pro forma invoice, or a type code that requests no payment
 	NoAmount           Reason = "amount"            // no gross amount
-	Precision          Reason = "precision"         // the total is not a whole number of cents
+	Precision          Reason = "precision"         // an amount is not a whole number of cents
 	TotalsDiffer       Reason = "totals"            // net and tax do not add up to the total
 	NegativeTax        Reason = "negative_tax"      // a discount or another deduction was read as tax
 	Correction         Reason = "correction"        // a correction that cannot be matched with the invoice that it replaces
@@ -33,7 +33,7 @@ var explanations = map[Reason]string{
 	Duplicate:          "repeats another invoice: reject one of them",
 	NotPayable:         "is a pro forma invoice or another document that is not payable",
 	NoAmount:           "has no gross amount",
-	Precision:          "has a total with more than two decimal places or too many digits: post it manually",
+	Precision:          "has an amount with more than two decimal places or too many digits: post it manually",
 	TotalsDiffer:       "has a net total and tax that do not add up to its total: correct the amounts, or post it manually",
 	NegativeTax:        "has a negative tax, which is probably a discount: correct the tax and the net total, or post it manually",
 	Correction:         "corrects or cancels another invoice: set its type code to 381 if it is a refund, or book it manually",

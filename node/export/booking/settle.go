@@ -28,7 +28,7 @@ func (b *Booking) settle(v Invoice) {
 		sign = -1
 	}
 	withheld, inTotal := v.size("withholding_total")+v.size("split_payment_total"), int64(0)
-	if stated, ok := doc.Cents(v.Facts.Gross); ok {
+	if stated, ok := v.parse(v.Facts.Gross); ok {
 		inTotal = abs(b.Total) - abs(stated)
 		withheld = max(withheld, inTotal)
 	}
@@ -54,7 +54,7 @@ func (b *Booking) settle(v Invoice) {
 // classifyPrepaid returns what b.Prepaid consists of. withheld is the tax that only the amount due deducts.
 func (b *Booking) classifyPrepaid(v Invoice, withheld int64) deduction {
 	var other int64 // the part that an e-invoice lists apart from payments
-	adjustment, _ := doc.Cents(v.Value("due_adjustment"))
+	adjustment, _ := v.parse(v.Value("due_adjustment"))
 	if payments := v.size("paid_total"); adjustment != 0 && (payments == 0 || b.Prepaid < payments) {
 		other = -adjustment - withheld
 	}
@@ -79,11 +79,11 @@ func (v Invoice) size(field string) int64 { return abs(v.Amount(field)) }
 // statedDue returns the amount due that the invoice states, without the balance of earlier invoices, which are payable
 // on their own. A derived amount states nothing, unless it is zero because the invoice is marked as paid.
 func (v Invoice) statedDue() (int64, bool) {
-	due, ok := doc.Cents(v.Value("due_total"))
+	due, ok := v.parse(v.Value("due_total"))
 	if !ok || due != 0 && derive.IsDerived(v.FieldOrZero("due_total")) || v.HasSupersededDue() {
 		return 0, false
 	}
-	balance, _ := doc.Cents(v.Value("previous_balance"))
+	balance, _ := v.parse(v.Value("previous_balance"))
 	return due - balance, true
 }
 

@@ -93,7 +93,7 @@ func (d *documentData) amountDue() (amount, field string) {
 		}
 	}
 	if b := d.booking(); b.HasTotal() {
-		return booking.FormatCents(b.Due()), field
+		return b.Format(b.Due()), field
 	}
 	if field == "prepaid_total" {
 		return "", ""
@@ -171,7 +171,7 @@ func (c *catalogue) addPayment() {
 	c.addDerived(documentPrefix+"bank_account", export.Text, (*rowData).bankAccount)
 	c.addDerived(documentPrefix+"withheld_tax", export.Money, func(r *rowData) (string, string) {
 		if withheld := r.booking().Withheld; withheld != 0 {
-			return booking.FormatCents(withheld), "withholding_total"
+			return r.booking().Format(withheld), "withholding_total"
 		}
 		return "", ""
 	})

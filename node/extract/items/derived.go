@@ -131,11 +131,11 @@ func (r *Reader) unroundPrices(rows [][]doc.Field) {
 	}
 	for _, row := range rows {
 		q, p, t := rowFigures(row)
-		if p == nil || q == nil || t == nil || q.Sign() == 0 || isProduct(q, p, t) {
+		if p == nil || q == nil || t == nil || q.Sign() == 0 || r.isProduct(q, p, t) {
 			continue
 		}
 		price, full := check.Cell(row, "unit_price"), parseRat(divRat(t, q).FloatString(priceDigits))
-		if decimals, ok := value.DecimalsOf(price.Raw); ok && decimals < priceDigits && isProduct(q, full, t) && full.FloatString(decimals) == p.FloatString(decimals) {
+		if decimals, ok := value.DecimalsOf(price.Raw); ok && decimals < priceDigits && r.isProduct(q, full, t) && full.FloatString(decimals) == p.FloatString(decimals) {
 			price.Alternatives = append(price.Alternatives, doc.Alternative{Value: price.Value, Confidence: price.Confidence})
 			price.Value, price.Confidence, price.Method = formatRat(full), check.CellDerived, page.Derived
 		}

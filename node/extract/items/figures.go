@@ -81,9 +81,10 @@ func parseRat(s string) *big.Rat {
 // formatRat formats v with up to six decimals and no trailing zeros.
 func formatRat(v *big.Rat) string { return value.TrimZeros(v.FloatString(6)) }
 
-// isProduct reports whether quantity times price equals total, rounded to two decimals.
-func isProduct(quantity, price, total *big.Rat) bool {
-	return mulRat(quantity, price).FloatString(2) == total.FloatString(2)
+// isProduct reports whether quantity times price equals total, rounded to the decimals of the currency.
+func (r *Reader) isProduct(quantity, price, total *big.Rat) bool {
+	decimals := r.page.CurrencyDecimals()
+	return mulRat(quantity, price).FloatString(decimals) == total.FloatString(decimals)
 }
 
 func mulRat(a, b *big.Rat) *big.Rat { return new(big.Rat).Mul(a, b) }
@@ -157,7 +158,7 @@ func (m *rowBuilder) addFigures(byColumn map[string][]layout.Piece) {
 		}
 	}
 	if t := chosen[2]; t.v != nil {
-		if c := m.addCell("line_total", t.v.FloatString(2), t.p, confidence); confidence == check.CellProven && !isProduct(chosen[0].v, chosen[1].v, t.v) {
+		if c := m.addCell("line_total", t.v.FloatString(m.r.page.CurrencyDecimals()), t.p, confidence); confidence == check.CellProven && !m.r.isProduct(chosen[0].v, chosen[1].v, t.v) {
 			accept.Check(c, check.Product, true)
 		}
 	}
@@ -185,7 +186,7 @@ func (m *rowBuilder) findProduct(quantities, prices, totals []cellNumber) []cell
 	}
 	for _, q := range quantities {
 		for _, p := range prices {
-			if k := slices.IndexFunc(totals, func(t cellNumber) bool { return isProduct(q.v, p.v, t.v) }); k >= 0 {
+			if k := slices.IndexFunc(totals, func(t cellNumber) bool { return m.r.isProduct(q.v, p.v, t.v) }); k >= 0 {
 				return []cellNumber{q, p, totals[k]}
 			}
 		}
@@ -199,7 +200,7 @@ func (m *rowBuilder) findProduct(quantities, prices, totals []cellNumber) []cell
 		x := []cellNumber{quantities[0], prices[0], totals[0]}
 		digits, _ := value.Counts(x[i].p.Text)
 		for n := 0; n < priceDigits && digits > 2 && !strings.ContainsAny(x[i].p.Text, ".,"); n++ {
-			if x[i].v = divRat(x[i].v, big.NewRat(10, 1)); isProduct(x[0].v, x[1].v, x[2].v) {
+			if x[i].v = divRat(x[i].v, big.NewRat(10, 1)); m.r.isProduct(x[0].v, x[1].v, x[2].v) {
 				return x
 			}
 		}
@@ -213,10 +214,10 @@ func (m *rowBuilder) findProduct(quantities, prices, totals []cellNumber) []cell
 func (m *rowBuilder) isAdjustedProduct(quantity, price, total *big.Rat) bool {
 	hundred := big.NewRat(100, 1)
 	for _, tok := range m.it.anchorLine().row.Tokens {
-		if slices.Contains([]string{"10", "100", "1000"}, tok.Text) && isProduct(quantity, divRat(price, parseRat(tok.Text)), total) {
+		if slices.Contains([]string{"10", "100", "1000"}, tok.Text) && m.r.isProduct(quantity, divRat(price, parseRat(tok.Text)), total) {
 			return true
 		}
-		if off := m.r.parseFigure(tok.Text); off != nil && off.Sign() != 0 && isProduct(quantity, price, new(big.Rat).Add(total, off.Abs(off))) &&
+		if off := m.r.parseFigure(tok.Text); off != nil && off.Sign() != 0 && m.r.isProduct(quantity, price, new(big.Rat).Add(total, off.Abs(off))) &&
 			off.Cmp(total) != 0 && off.Cmp(price) != 0 && off.Cmp(quantity) != 0 {
 			return true
 		}
@@ -226,7 +227,7 @@ func (m *rowBuilder) isAdjustedProduct(quantity, price, total *big.Rat) bool {
 			continue
 		}
 		part := mulRat(price, divRat(percent, hundred))
-		if isProduct(quantity, new(big.Rat).Sub(price, part), total) || isProduct(quantity, new(big.Rat).Add(price, part), total) {
+		if m.r.isProduct(quantity, new(big.Rat).Sub(price, part), total) || m.r.isProduct(quantity, new(big.Rat).Add(price, part), total) {
 			return true
 		}
 	}
@@ -241,7 +242,7 @@ func (m *rowBuilder) splitPackSize(quantities []layout.Piece, prices, totals []c
 		return
 	}
 	count, size := splitPiece(quantities[0], 1)
-	if q, s := m.r.parseFigure(count.Text), packSize.FindStringSubmatch(size.Text); q != nil && s != nil && (isProduct(q, prices[0].v, totals[0].v) || m.isAdjustedProduct(q, prices[0].v, totals[0].v)) {
+	if q, s := m.r.parseFigure(count.Text), packSize.FindStringSubmatch(size.Text); q != nil && s != nil && (m.r.isProduct(q, prices[0].v, totals[0].v) || m.isAdjustedProduct(q, prices[0].v, totals[0].v)) {
 		if s[2] == "1" {
 			s[2] = "l"
 		}

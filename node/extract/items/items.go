@@ -307,7 +307,8 @@ func (it item) isNamedAsTax(roles columnRoles) bool {
 func (r *Reader) sumItems(items []item, roles columnRoles) (sum int64) {
 	for _, it := range items {
 		if ns := r.cellNumbers(it.columnPieces(roles.total, true)); len(ns) > 0 {
-			sum += value.Hundredths(ns[0].v.FloatString(2))
+			n, _ := value.Minor(ns[0].v.FloatString(r.page.CurrencyDecimals()))
+			sum += n
 		}
 	}
 	return sum

@@ -177,7 +177,7 @@ func (m *rowBuilder) trimPriceBasis(s string) string {
 		return s
 	}
 	if formatRat(n) != "1" {
-		if p == nil || t == nil || !isProduct(q, divRat(p, n), t) {
+		if p == nil || t == nil || !m.r.isProduct(q, divRat(p, n), t) {
 			return s
 		}
 		accept.Check(check.Cell(m.out, "line_total"), check.Product, true)

@@ -137,7 +137,7 @@ func (r *Reader) candidateFeatures(field int, list []page.Scored, k int, dates [
 	} else {
 		put(missingFeatures(3)...)
 	}
-	put(float32(list[0].Score), trees.Flag(strings.HasPrefix(c.Value, "-")), trees.Flag(c.Value == "0.00"), 0, 0, 0)
+	put(float32(list[0].Score), trees.Flag(strings.HasPrefix(c.Value, "-")), trees.Flag(value.IsZeroAmount(c.Value)), 0, 0, 0)
 	return x
 }
 

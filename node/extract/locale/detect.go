@@ -254,9 +254,20 @@ func (e *Entry) Uses(currency string) bool {
 	return e.CurrencyCode() == currency || slices.ContainsFunc(e.Currencies, func(c Currency) bool { return c.Code == currency && c.Until > 0 })
 }
 
-// HasThreeDecimals reports whether amounts in currency have three decimal places.
-func HasThreeDecimals(currency string) bool {
-	return slices.ContainsFunc(All(), func(e *Entry) bool {
-		return slices.ContainsFunc(e.Currencies, func(c Currency) bool { return c.Code == currency && c.Places == 3 })
-	})
-}
+// HasThreeDecimals reports whether amounts in currency have three decimal places, as ISO 4217 defines them.
+func HasThreeDecimals(currency string) bool { return slices.Contains(threeDecimals(), currency) }
+
+// ThreeDecimalCurrencies returns the codes of the currencies that have three decimal places.
+func ThreeDecimalCurrencies() []string { return slices.Clone(threeDecimals()) }
+
+var threeDecimals = sync.OnceValue(func() (codes []string) {
+	for _, e := range All() {
+		for _, c := range e.Currencies {
+			if c.Places == 3 {
+				codes = append(codes, c.Code)
+			}
+		}
+	}
+	slices.Sort(codes)
+	return slices.Compact(codes)
+})

@@ -21,6 +21,9 @@ func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 		}
 		if c := CandidateAt(r, doc.Money, start, end, a.Value); ok && !OverlapsAny(c.At, dates) {
 			c.Currency, c.Decimals = a.Currency, a.Decimals
+			if h.HasThreeDecimals() && a.Decimals == value.MaxDecimals {
+				c.Decimals = 2 // the cross-checks rely on amounts with cents
+			}
 			out = append(out, c)
 		}
 	}
@@ -33,7 +36,7 @@ func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 		}
 		raw := unpadded[start:end]
 		number := value.DigitsOnly(raw) && (len(raw) > 7 || len(raw) > 1 && raw[0] == '0') // an identifier, not an amount
-		if number || monthAndYear.MatchString(raw) || strings.Contains(raw, " ") && !value.HasValidAmountSpacing(raw) {
+		if number || monthAndYear.MatchString(raw) || strings.Contains(raw, " ") && !hasValidSpacing(raw, h) {
 			continue
 		}
 		if rest, ok := strings.CutPrefix(raw, "S"); ok && h.DollarSigns && !strings.HasPrefix(rest, "$") { // "S8.20"
@@ -48,6 +51,14 @@ func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 		}
 	}
 	return out
+}
+
+// hasValidSpacing is like value.HasValidAmountSpacing, and allows the third decimal of a currency that has one.
+func hasValidSpacing(raw string, h value.Hints) bool {
+	if last := strings.LastIndexAny(raw, ".,"); h.HasThreeDecimals() && value.DecimalsIn(raw) == value.MaxDecimals {
+		raw = raw[:last+1] + raw[last+2:]
+	}
+	return value.HasValidAmountSpacing(raw)
 }
 
 // monthAndYear matches a month such as 12.2024, which resembles an amount with four decimals.

@@ -21,7 +21,7 @@ type Candidate struct {
 	Row      int    // index of the row, counted across all pages
 	Box      doc.Box
 	Conf     float64 // lowest OCR confidence of its words
-	Decimals int     // for an amount, the number of decimals; for a date, the number of digits in the year, or 1 if doubtful
+	Decimals int     // for an amount, the number of decimals, or 2 for all those of its currency; for a date, the number of digits in the year, or 1 if doubtful
 	Range    int     // 1 for the first and 2 for the second date of a printed range
 
 	// At is the range of tokens within the row.
@@ -70,7 +70,7 @@ func findCandidatesInRow(l *layout.Text, r *layout.Row, h value.Hints) (out []Ca
 // minCodeDigits is the number of digits in the shortest account, VAT or phone number.
 const minCodeDigits = 6
 
-// Minor returns the value of c in hundredths, or 0 if it is not an amount.
+// Minor returns the value of c in minor units, or 0 if it is not an amount.
 func (c Candidate) Minor() int64 {
 	n, _ := value.Minor(c.Value)
 	return n

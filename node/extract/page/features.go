@@ -126,7 +126,7 @@ func moneyScore(spec doc.FieldSpec, c Candidate, f Features, score float64) floa
 				score -= weight.NotPaid
 			}
 		}
-		if c.Value == "0.00" || c.Value[0] == '-' {
+		if value.IsZeroAmount(c.Value) || c.Value[0] == '-' {
 			score -= weight.NoTotal
 		}
 	}

@@ -71,7 +71,7 @@ func (o originEvidence) inferHints() value.Hints {
 			order += short[y]
 		}
 	}
-	h.Decimal, h.DollarSigns = n.decimalSeparator(h.Currency), dollars > 1
+	h.Decimal, h.DollarSigns = n.decimalSeparator(), dollars > 1
 	if h.Decimal == 0 && o.isNonLatin() && locale.IsWhole(h.Currency) {
 		h.Decimal = n.oppositeOfThousands()
 	}
@@ -88,20 +88,15 @@ func (o originEvidence) inferHints() value.Hints {
 }
 
 // decimalSeparator infers a document's decimal separator, '.' or ',', from the counts in n. It picks the character
-// that clearly precedes two digits most often. Failing that, if currency has three decimal places, it does the
-// same for three digits. It returns 0 if there is no clear winner.
-func (n *separatorCounts) decimalSeparator(currency string) byte {
+// that clearly precedes two digits most often. It returns 0 if there is no clear winner.
+func (n *separatorCounts) decimalSeparator() byte {
 	switch {
 	case n.cents['.'] > 2*n.cents[',']:
 		return '.'
 	case n.cents[','] > 2*n.cents['.']:
 		return ','
-	case !locale.HasThreeDecimals(currency):
-		return 0
-	case n.thousandths[','] > n.thousandths['.']:
-		return ','
 	}
-	return '.'
+	return 0
 }
 
 // oppositeOfThousands returns the decimal separator of a document whose amounts have only thousands separators.

@@ -52,6 +52,8 @@ type Page struct {
 	last      map[doc.FieldType]int
 	// totalCurrencies holds the result of findTotalCurrencies.
 	totalCurrencies []string
+	// centsSeparator is the decimal separator that the text shows if its currency has two decimals, or 0.
+	centsSeparator byte
 	// informative is the currency in which amounts are only repeated; see withChangeover.
 	informative string
 	// account describes the running account, if the document is one, such as a hotel bill.
@@ -75,7 +77,9 @@ func New(reading doc.Reading, t doc.Type, strength map[string]map[string]float64
 	r.NonLatin = r.origin.isNonLatin()
 	r.findLabels()
 	r.totalCurrencies = r.findTotalCurrencies()
-	return r.WithHints(r.withChangeover(r.withTotalCurrency(r.origin.inferHints()))).withOrderOfDueDate()
+	hints := r.origin.inferHints()
+	r.centsSeparator = hints.Decimal
+	return r.WithHints(r.withChangeover(r.withTotalCurrency(hints))).withOrderOfDueDate()
 }
 
 // At returns a copy of r that uses the organisation's master data (companies and suppliers).
@@ -87,6 +91,9 @@ func (r *Page) At(masterData *site.MasterData) *Page {
 
 // WithHints returns a copy of r with its candidates parsed using the date and amount conventions h.
 func (r *Page) WithHints(h value.Hints) *Page {
+	if h.HasThreeDecimals() && !r.Hints.HasThreeDecimals() && h.Decimal == r.centsSeparator {
+		h.Decimal, h.UsualDecimal = r.origin.thousandthsSeparator()
+	}
 	w := *r
 	w.Hints, w.Largest, w.RoundedBy = h, 0, nil
 	w.findCandidates()

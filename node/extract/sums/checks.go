@@ -110,7 +110,7 @@ func isPlausibleSum(terms []check.Term, chosen []termChoice) bool {
 		if slices.ContainsFunc(chosen[:i], func(o termChoice) bool { return o.amount().Row == a.Row && o.amount().At.From == a.At.From }) {
 			return false
 		}
-		if a.Value != "0.00" {
+		if !value.IsZeroAmount(a.Value) {
 			values = append(values, a.Value)
 		}
 	}

@@ -87,7 +87,7 @@ func (r *Reader) isDiscountedFrom(full int64, c page.Candidate, offer *layout.Ro
 
 // isOtherDeduction reports whether amount, in hundredths, is printed as a payment or a withheld amount.
 func (r *Reader) isOtherDeduction(amount int64) bool {
-	places := slices.Concat(r.page.Places(doc.Money, value.FromMinor(amount)), r.page.Places(doc.Money, value.FromMinor(-amount)))
+	places := slices.Concat(r.page.Places(doc.Money, r.page.FormatAmount(amount)), r.page.Places(doc.Money, r.page.FormatAmount(-amount)))
 	return slices.ContainsFunc(places, func(c page.Candidate) bool {
 		text := r.textBefore(c)
 		return !mentionsCashDiscount(text) && !locale.Has("payment deadlines", text) && (MentionsAdvance(text) || MentionsWithholding(text) || locale.Has("paid stamps", text))

@@ -84,7 +84,7 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 	text, repeatsTotal, part := rw.Text, false, false
 	for _, c := range r.page.CandidatesOnRow(rw.Index, doc.Money) {
 		switch {
-		case c.Value == "0.00": // "Paid 0.00"
+		case value.IsZeroAmount(c.Value): // "Paid 0.00"
 			return Unpaid
 		case value.Abs(c.Minor()) == value.Abs(total.Minor()):
 			repeatsTotal = repeatsTotal || rw.Index > total.Row || rw.Index == total.Row && c.At != total.At

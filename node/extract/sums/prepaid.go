@@ -229,7 +229,7 @@ func (r *Reader) applyLabelledPayment() {
 func (r *Reader) deriveCredit() {
 	left := r.total.minor() - r.paid.minor()
 	if !r.due.proven && r.total.isConfident() && r.paid.hasValue() && r.total.minor() > 0 && left < 0 && (r.promoteAmount(r.due, left) || r.promoteAmount(r.due, -left)) {
-		r.due.list[0].Value = value.FromMinor(left)
+		r.due.list[0].Value = r.page.FormatAmount(left)
 		r.paid.proven, r.due.proven = true, true
 	}
 }

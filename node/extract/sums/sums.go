@@ -200,7 +200,7 @@ func (f *amountField) negate() { f.list[0].Value = value.Negate(f.list[0].Value)
 // promoteAmount makes amount, in hundredths, the first candidate of f if it is printed in the document, and
 // reports whether it is.
 func (r *Reader) promoteAmount(f *amountField, amount int64) bool {
-	if k := slices.IndexFunc(f.list, func(c page.Scored) bool { return c.Value == value.FromMinor(amount) }); k >= 0 {
+	if k := slices.IndexFunc(f.list, func(c page.Scored) bool { return c.Value == r.page.FormatAmount(amount) }); k >= 0 {
 		f.moveToFront(k, summedScore)
 		return true
 	}
@@ -228,7 +228,7 @@ func (r *Reader) setFromParts(f *amountField, parts ...page.Candidate) {
 			c.Box = c.Box.Union(p.Box)
 		}
 	}
-	c.Value = value.FromMinor(taxes.Sum(parts))
+	c.Value = r.page.FormatAmount(taxes.Sum(parts))
 	f.pushFront(page.Scored{Candidate: c, Features: r.page.FeaturesOf(c), Score: summedScore, Method: method})
 }
 
@@ -236,7 +236,7 @@ func (r *Reader) setFromParts(f *amountField, parts ...page.Candidate) {
 // is the byte range [from, to) of the text of row rw.
 func (r *Reader) derivedZero(rw *layout.Row, from, to int) page.Scored {
 	c := r.page.LineValue(doc.Money, rw, rw.SpanAt(from, to), rw.Text[from:to], ProvenScore)
-	c.Value, c.Method, c.Decimals = "0.00", page.Derived, 2
+	c.Value, c.Method, c.Decimals = r.page.FormatAmount(0), page.Derived, 2
 	return c
 }
 

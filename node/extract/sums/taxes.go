@@ -123,7 +123,7 @@ func (r *Reader) deriveTaxFromDifference() bool {
 	}
 	if k := slices.IndexFunc(r.tax.list, func(c page.Scored) bool { return value.Abs(c.Minor()) == value.Abs(d) }); k >= 0 {
 		r.tax.moveToFront(k, summedScore)
-		r.tax.list[0].Value = value.FromMinor(d) // the sign of a credit note's tax is often lost
+		r.tax.list[0].Value = r.page.FormatAmount(d) // the sign of a credit note's tax is often lost
 		return true
 	}
 	if c := r.page.LastAmount(d); d <= 0 || c != nil {
@@ -252,7 +252,7 @@ var untaxed = locale.NewPattern(`(?i){reverse charge}|{tax free}|{outside tax}`)
 // deriveUntaxed sets net to the gross total and tax to zero if the invoice states that no tax applies.
 func (r *Reader) deriveUntaxed() {
 	otherNet := len(r.net.list) > 0 && (r.net.proven || r.net.hasValue()) && r.net.minor() != r.gross.minor()
-	if r.tax.proven || !r.gross.isConfident() || otherNet || slices.ContainsFunc(r.tax.list, func(c page.Scored) bool { return c.Score >= page.MinScore && c.Value != "0.00" }) {
+	if r.tax.proven || !r.gross.isConfident() || otherNet || slices.ContainsFunc(r.tax.list, func(c page.Scored) bool { return c.Score >= page.MinScore && !value.IsZeroAmount(c.Value) }) {
 		return
 	}
 	for _, rw := range r.page.Layout.Rows {

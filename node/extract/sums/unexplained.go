@@ -44,7 +44,7 @@ func (r *Reader) UnpricedAmounts(total int64) []page.Candidate {
 
 // findSmallerTaxedTotal returns an amount shortly above total, in hundredths, that is a net amount with its tax, or nil.
 func (r *Reader) findSmallerTaxedTotal(total int64) []page.Candidate {
-	places := r.page.Places(doc.Money, value.FromMinor(total))
+	places := r.page.Places(doc.Money, r.page.FormatAmount(total))
 	for _, at := range places[max(0, len(places)-restWithin):] {
 		for row := max(0, at.Row-maxTerms); row < at.Row; row++ {
 			if c, ok := r.lastAmountOnRow(row); ok && c.Minor() > 0 && c.Minor() <= total-leastPaid && r.isTaxed(c.Minor()) {
@@ -80,7 +80,7 @@ func (r *Reader) findSubtractions(amount int64) (out []subtraction) {
 		return r.IsLineItem(c) || r.Account.Explains(c) || r.LaterThan(issued, c) || mentionsCashDiscount(text) || r.discounted[c.Value] ||
 			locale.Has("thereof", text)
 	}
-	places := r.page.Places(doc.Money, value.FromMinor(amount))
+	places := r.page.Places(doc.Money, r.page.FormatAmount(amount))
 	for _, from := range places[max(0, len(places)-maxDetails):] {
 		rest, column := amount, r.columnBelow(from)
 		for k, c := range column {

@@ -86,7 +86,7 @@ func (r *Reader) pairsNear(total int64) (out [][]taxedAmount) {
 // their sum form the totals row of a table with several rates.
 func (r *Reader) matchPair(net, tax page.Candidate) (taxedAmount, bool) {
 	sum, rates := net.Minor()+tax.Minor(), r.printedRates()
-	p := taxedAmount{net: net, tax: tax, exact: len(r.page.Places(doc.Money, value.FromMinor(sum))) > 0}
+	p := taxedAmount{net: net, tax: tax, exact: len(r.page.Places(doc.Money, r.page.FormatAmount(sum))) > 0}
 	if net.Row != tax.Row && !r.HasKeywordFor(tax) && len(r.page.CandidatesOnRow(tax.Row, doc.Percent)) == 0 {
 		return p, false
 	}

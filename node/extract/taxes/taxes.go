@@ -252,7 +252,7 @@ func (r *Reader) addRows(rows ...Row) {
 			continue
 		}
 		r.taxes, r.byBasis[t.Basis.Value] = append(r.taxes, t), append(r.byBasis[t.Basis.Value], t)
-		if t.Amount.Value != "0.00" { // zero fits any basis
+		if !value.IsZeroAmount(t.Amount.Value) { // zero fits any basis
 			r.byAmount[t.Amount.Value] = append(r.byAmount[t.Amount.Value], t)
 		}
 	}

@@ -88,7 +88,12 @@ func (m *Match) ReadValues(t doc.Type, h value.Hints, rules Rules) *Reading {
 	}
 	ballots := map[string]*ballot{}
 	r := &Reading{Source: samples[0], Values: map[string]Value{}, page: m.page, samples: samples, rules: rules, ballots: ballots}
+	// A template calculates in hundredths, so the rules read the totals in a currency with three decimals.
+	skipsAmounts := h.HasThreeDecimals() && amountFieldsOf(t).total != ""
 	for _, spec := range t.Fields {
+		if spec.Type == doc.Money && skipsAmounts {
+			continue
+		}
 		if b := m.vote(samples, spec, h); len(b.candidates) > 0 {
 			ballots[spec.Name] = b
 			r.Values[spec.Name] = b.choose(spec, rules[spec.Name])

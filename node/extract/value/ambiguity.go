@@ -32,6 +32,9 @@ func IsAmbiguousDate(raw string) bool {
 // amount is its known value. It returns '.' or ',', or 0 if raw does not show the separator or has another value. A
 // thousands separator shows that the other character marks decimals.
 func DecimalSeparatorOf(raw, amount string) byte {
+	if hasThirdDecimal(amount) {
+		amount = CompareForm(doc.Number, amount) // only a number is parsed with three decimals, whatever the currency
+	}
 	for _, ft := range []doc.FieldType{doc.Number, doc.Money} {
 		for _, decimal := range []byte(".,") {
 			n, ok := parseExactly(ft, raw, Hints{Decimal: decimal})
@@ -65,7 +68,7 @@ func DecimalShownBy(raw string) byte {
 // other character for decimals.
 func IsAmbiguousAmount(raw string, h Hints) bool {
 	n, ok := parseExactly(doc.Money, raw, h)
-	return ok && n.otherReading != "" && (h.Decimal == 0 || n.Decimals == groupLength)
+	return ok && n.otherReading != "" && (h.Decimal == 0 || n.Decimals == groupLength && !n.hasThreeDecimals())
 }
 
 // DateOrderCount counts the dates of one source, such as a column, that are valid in only one order of day and month.

@@ -84,6 +84,6 @@ var CentsForm = pattern.New(`\d[.,]\s?\d\d\b`)
 // Hundredths parses a decimal number, such as a percentage or an amount, as an integer in hundredths: 1950 for
 // "19.5". It returns 0 if v is not a number.
 func Hundredths(v string) int64 {
-	n, _ := Minor(roundToCents(v))
+	n, _ := Minor(roundDecimal(v, UsualDecimals))
 	return n
 }

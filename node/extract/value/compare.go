@@ -32,6 +32,9 @@ func CompareForm(ft doc.FieldType, s string) string {
 			return v
 		}
 	default:
+		if ft == doc.Money && hasThirdDecimal(s) { // 1.250 is 1.25, and not 1250
+			return strings.TrimSuffix(s, "0")
+		}
 		if v, ok := Canonical(ft, s, Hints{}); ok {
 			return v
 		}

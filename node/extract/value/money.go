@@ -2,7 +2,6 @@ package value
 
 import (
 	"cmp"
-	"fmt"
 	"math/big"
 	"strconv"
 	"strings"
@@ -12,7 +11,7 @@ import (
 
 // Amount is a parsed monetary amount.
 type Amount struct {
-	Value    string // decimal string with two decimals
+	Value    string // decimal string with the decimals of the currency; see CurrencyDecimals
 	Currency string // ISO 4217; empty if the text has no currency
 	Decimals int    // number of decimals as printed
 }
@@ -28,13 +27,13 @@ func ParseMoney(s string, h Hints) (Amount, bool) {
 	return Amount{n.Value, n.Currency, n.Decimals}, true
 }
 
-// roundToCents rounds a decimal string to two decimals, half away from zero. It returns "" if v is not a number.
-func roundToCents(v string) string {
-	if whole, frac, _ := strings.Cut(v, "."); len(frac) <= 2 && len(whole) > 0 && DigitsOnly(whole+frac) && (whole[0] != '0' || whole == "0") {
-		return whole + "." + (frac + "00")[:2] // fast path without math/big
+// roundDecimal rounds a decimal string to two or three decimals, half away from zero. It returns "" if v is not a number.
+func roundDecimal(v string, decimals int) string {
+	if whole, frac, _ := strings.Cut(v, "."); len(frac) <= decimals && len(whole) > 0 && DigitsOnly(whole+frac) && (whole[0] != '0' || whole == "0") {
+		return whole + "." + (frac + "000")[:decimals] // fast path without math/big
 	}
 	if r, ok := new(big.Rat).SetString(v); ok {
-		return r.FloatString(2)
+		return r.FloatString(decimals)
 	}
 	return ""
 }
@@ -94,8 +93,8 @@ func digitGroups(s string) (groups []string, separators string) {
 	}
 }
 
-// Minor parses a canonical amount as an integer in hundredths: 1250 for "12.50". It returns false if value is not
-// a number with a decimal point.
+// Minor parses a canonical amount as an integer in units of its last decimal: 1250 for "12.50". It returns false if value
+// is not a number with a decimal point. The amounts of one page have the same decimals; for others, use Scaled.
 func Minor(value string) (int64, bool) {
 	if n, ok := parsePlainMinor(value); ok || value == "" {
 		return n, ok
@@ -122,13 +121,7 @@ func parsePlainMinor(value string) (n int64, ok bool) {
 }
 
 // FromMinor formats n hundredths as a canonical amount.
-func FromMinor(n int64) string {
-	sign := ""
-	if n < 0 {
-		sign = "-"
-	}
-	return fmt.Sprintf("%s%d.%02d", sign, Abs(n)/100, Abs(n)%100)
-}
+func FromMinor(n int64) string { return FormatScaled(n, UsualDecimals) }
 
 // Negate returns the canonical amount v with the opposite sign. Zero stays unsigned.
 func Negate(v string) string {

@@ -180,6 +180,9 @@ func (n *number) convert() bool {
 			n.Doubts |= TwoReadings
 		}
 	}
+	if n.mayEndInThousandths() {
+		n.Doubts |= TwoReadings
+	}
 	var isRounded bool
 	if n.Value, isRounded = n.format(v); isRounded {
 		n.Doubts |= ExtraDecimals
@@ -194,10 +197,23 @@ func (n *number) decimalSeparator() byte {
 		return '.'
 	case n.kind == doc.Percent:
 		return ','
+	case n.hasThreeDecimals():
+		return cmp.Or(n.hints.Decimal, n.hints.UsualDecimal, '.')
 	case n.kind == doc.Money && n.factor == 0:
 		return n.hints.Decimal
 	}
 	return cmp.Or(n.hints.Decimal, n.hints.UsualDecimal)
+}
+
+// hasThreeDecimals reports whether n is an amount in a document whose currency has three decimals. A currency beside n
+// does not count, because all amounts of a document must have the same decimals to be added.
+func (n *number) hasThreeDecimals() bool { return n.kind == doc.Money && n.hints.HasThreeDecimals() }
+
+// mayEndInThousandths reports whether n was read as a whole amount, although its last group of digits may be its three
+// decimals. Some invoices separate them like thousands: 1.234.567 or 131 775.
+func (n *number) mayEndInThousandths() bool {
+	return n.hasThreeDecimals() && n.Decimals == 0 && !DigitsOnly(n.digits) &&
+		(n.hints.Decimal == 0 || strings.IndexByte(n.digits, n.hints.Decimal) >= 0)
 }
 
 // readOtherwise returns the reading of digits that differs from v, if there is one.
@@ -232,13 +248,14 @@ func (n *number) format(v string) (out string, isRounded bool) {
 	}
 	v = TrimZeros(v)
 	whole, fraction, _ := strings.Cut(v, ".")
+	decimals := CurrencyDecimals(n.hints.Currency)
 	switch {
-	case len(whole) > maxDigits, n.kind == doc.Money && len(whole) > maxDigits-2:
+	case len(whole) > maxDigits, n.kind == doc.Money && len(whole) > maxDigits-decimals:
 		return "", false
 	case n.kind == doc.Percent && len(whole) > maxPercentDigits && v != "1000":
 		return "", false
 	case n.kind == doc.Money:
-		v, isRounded = roundToCents(v), len(fraction) > 2
+		v, isRounded = roundDecimal(v, decimals), len(fraction) > decimals
 	}
 	if n.negative {
 		v = Negate(v)

@@ -14,7 +14,7 @@ type Doubts uint8
 const (
 	TwoReadings   Doubts = 1 << iota // a separator or the order of day and month is open: 7.125, 02/03/2026
 	Repaired                         // letters were read as digits, or a separator is irregular: 6O.3O, 10:05
-	ExtraDecimals                    // an amount has more than two decimals
+	ExtraDecimals                    // an amount has more decimals than its currency
 	Unclear                          // a mark or a word may or may not belong to the value: "Weight - 5", "12 void"
 	Unexplained                      // the text has more than the value: a range, a fraction, further words
 	Qualified                        // a comparison, an unclear multiplier or an unclear calendar changes the meaning: "< 5", "5k"

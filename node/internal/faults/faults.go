@@ -73,7 +73,8 @@ func faultsOf(all []doc.Type, r doc.Record) (faults []accounting.Fault) {
 		}
 	}
 	if right.HasSupersededDue() {
-		due := strings.TrimPrefix(booking.FormatCents(booking.Of(right).Due()), "-")
+		booked := booking.Of(right)
+		due := strings.TrimPrefix(booked.Format(booked.Due()), "-")
 		if strings.HasPrefix(right.Value("due_total"), "-") {
 			due = "-" + due
 		}

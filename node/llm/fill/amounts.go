@@ -20,6 +20,12 @@ func (m *merger) failsSum(fs []doc.Field, name string) bool {
 	return slices.ContainsFunc(m.sums(fs, name), func(sum check.SumResult) bool { return !sum.Holds() })
 }
 
+// thousandths returns the amount v in thousandths, which suit every currency, or 0 if v is empty.
+func thousandths(v string) int64 {
+	n, _ := value.Scaled(v, value.MaxDecimals)
+	return n
+}
+
 // withField returns a copy of fs with f in place of the field of the same name.
 func withField(fs []doc.Field, f doc.Field) []doc.Field {
 	return append(slices.DeleteFunc(slices.Clone(fs), func(o doc.Field) bool { return o.Name == f.Name }), f)
@@ -71,28 +77,28 @@ func (m *merger) missesTotal(fs []doc.Field, name string) bool {
 		return false
 	}
 	failsWithNet := func(amount int64) bool {
-		return m.failsSum(withField(fs, doc.Field{Name: net, Value: value.FromMinor(amount)}), name)
+		return m.failsSum(withField(fs, doc.Field{Name: net, Type: doc.Money, Value: value.FormatScaled(amount, value.MaxDecimals)}), name)
 	}
-	total := value.Hundredths(gross.Value)
+	total := thousandths(gross.Value)
 	tax := read.Field(t.Fields[sums.Tax].Name)
-	return failsWithNet(total) && (tax == nil || failsWithNet(total-value.Hundredths(tax.Value)))
+	return failsWithNet(total) && (tax == nil || failsWithNet(total-thousandths(tax.Value)))
 }
 
 // adjustmentsAfterNet returns the names of the model's printed discounts and charges if they lead from the result's net
 // amount to its total. The net amount is then only the sum of the line items, and the difference is no tax.
 func (m *merger) adjustmentsAfterNet() (names []string) {
 	t, sums := m.document.Type, check.SumsOf(m.document.Type)
-	if sums.Base < 0 || sums.Adjusted != sums.Net || value.Hundredths(m.answers[t.Fields[sums.Tax].Name].Value) != 0 {
+	if sums.Base < 0 || sums.Adjusted != sums.Net || thousandths(m.answers[t.Fields[sums.Tax].Name].Value) != 0 {
 		return nil
 	}
 	net, gross := m.out.Field(t.Fields[sums.Net].Name), m.out.Field(t.Fields[sums.Gross].Name)
 	if net == nil || gross == nil || net.Value == gross.Value {
 		return nil
 	}
-	rest := value.Hundredths(gross.Value) - value.Hundredths(net.Value)
+	rest := thousandths(gross.Value) - thousandths(net.Value)
 	for field, sign := range map[int]int64{sums.Taken: -1, sums.Added: 1} {
 		if a := m.answers[t.Fields[field].Name]; a.support != notOnPage {
-			names, rest = append(names, a.Name), rest-sign*value.Hundredths(a.Value)
+			names, rest = append(names, a.Name), rest-sign*thousandths(a.Value)
 		}
 	}
 	if rest != 0 {
@@ -150,7 +156,7 @@ func (m *merger) confirmBySums() {
 			(m.agreed[a.Name] || !m.isInProse(a.Field))
 	}
 	confirms := func(sum check.SumResult) bool {
-		terms := slices.DeleteFunc(slices.Clone(sum.Fields), func(i int) bool { return value.Hundredths(fs[i].Value) == 0 })
+		terms := slices.DeleteFunc(slices.Clone(sum.Fields), func(i int) bool { return thousandths(fs[i].Value) == 0 })
 		return sum.Confirms() && len(terms) >= minSumTerms && !slices.ContainsFunc(terms, func(i int) bool { return !isRead(i) })
 	}
 	for i, f := range fs {
@@ -239,7 +245,7 @@ func (m *merger) leavesDifference(name string) bool {
 // isUnexplainedDifference reports whether f is a tax that the model does not find, although f leads from the net amount
 // to the total that both readers read. Without f, the document would finish with a net amount that lacks a charge.
 func (m *merger) isUnexplainedDifference(s doc.FieldSpec, f doc.Field) bool {
-	return slices.Contains(doc.FactFields("tax"), s.Name) && value.Hundredths(f.Value) != 0 && m.completesSum(s.Name) &&
+	return slices.Contains(doc.FactFields("tax"), s.Name) && thousandths(f.Value) != 0 && m.completesSum(s.Name) &&
 		len(m.adjustmentsAfterNet()) == 0
 }
 
@@ -250,7 +256,7 @@ func (m *merger) followsFromTotal(s doc.FieldSpec, v string) bool {
 		return false
 	}
 	if slices.Contains(doc.FactFields("tax"), s.Name) {
-		return value.Hundredths(v) == 0
+		return thousandths(v) == 0
 	}
 	isNetOrDue := slices.Contains(doc.FactFields("net"), s.Name) || slices.Contains(doc.FactFields("gross"), s.Name)
 	return isNetOrDue && s.Name != m.totalName() && m.answers[m.totalName()].Value == v

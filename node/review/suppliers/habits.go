@@ -33,23 +33,23 @@ const (
 	dueKinds
 )
 
-// roundingCents is the difference below which two amounts count as equal. Totals are often rounded to whole units.
-const roundingCents = 100
+// maxRounding is the difference, in thousandths, below which two amounts count as equal. Totals are often rounded to whole units.
+const maxRounding = 1000
 
 // traitsOf returns the traits of the invoice r, which must have a result.
 func traitsOf(r doc.Record) traits {
 	facts := r.Result.Facts()
-	gross, ok := doc.Cents(facts.Gross)
+	gross, ok := doc.Thousandths(facts.Gross)
 	if !ok || gross == 0 || facts.Credit {
 		return traits{}
 	}
-	net, hasNet := doc.Cents(facts.Net)
-	tax, hasTax := doc.Cents(facts.Tax)
-	isGross := func(cents int64) bool { return max(cents-gross, gross-cents) < roundingCents }
+	net, hasNet := doc.Thousandths(facts.Net)
+	tax, hasTax := doc.Thousandths(facts.Tax)
+	isGross := func(amount int64) bool { return max(amount-gross, gross-amount) < maxRounding }
 	t := traits{compared: true, taxed: hasTax && tax != 0, balanced: hasNet && hasTax && isGross(net+tax)}
 	t.year, _, _ = strings.Cut(clip(facts.Issued), "-")
 	t.series = seriesOf(clip(facts.Number), t.year)
-	due, hasDue := doc.Cents(fieldValue(r.Result, dueField))
+	due, hasDue := doc.Thousandths(fieldValue(r.Result, dueField))
 	t.dueStated = hasDue && due != 0
 	t.dueRemoved = !hasDue && r.Review != nil && slices.ContainsFunc(r.Review.Read, func(p doc.Pick) bool { return p.Field == dueField })
 	switch {

@@ -14,14 +14,14 @@ var adjustments = map[string][]string{
 	"due_total":   {"rounding", "third_party_total", "due_adjustment"},
 }
 
-// statedAdjustments returns the sum, in minor units, of the e-invoice amounts in fs that adjust the field total.
-func statedAdjustments(total string, fs []doc.Field) int64 {
+// statedAdjustments returns the sum, with the given decimals, of the e-invoice amounts in fs that adjust the field total.
+func statedAdjustments(total string, fs []doc.Field, decimals int) int64 {
 	var sum int64
 	for _, f := range fs {
 		if f.Source != doc.FromXML || !slices.Contains(adjustments[total], f.Name) {
 			continue
 		}
-		if n, ok := value.Minor(f.Value); ok {
+		if n, ok := value.Scaled(f.Value, decimals); ok {
 			sum += n
 		}
 	}

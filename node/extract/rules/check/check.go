@@ -47,6 +47,7 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 		checkColumnSum(c, out)
 	}
 	checkTaxSign(t, out)
+	checkCurrencyDecimals(t, out)
 	return out
 }
 

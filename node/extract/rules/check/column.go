@@ -18,6 +18,10 @@ func checkColumnSum(equation string, fs []doc.Field) {
 	}
 	var total int64
 	var involved []int
+	decimals := CommonDecimals(fs)
+	for _, f := range fs {
+		decimals = max(decimals, CommonDecimals(slices.Concat(f.Rows...)))
+	}
 	for _, term := range strings.Split(strings.ReplaceAll(left, "-", "+-")+"+-"+right, "+") {
 		term, minus := strings.CutPrefix(term, "-")
 		term, optional := strings.CutSuffix(term, "?")
@@ -29,10 +33,10 @@ func checkColumnSum(equation string, fs []doc.Field) {
 		if i < 0 {
 			return
 		}
-		cents, _ := value.Minor(fs[i].Value)
+		cents, _ := value.Scaled(fs[i].Value, decimals)
 		for _, row := range fs[i].Rows {
 			if k := slices.IndexFunc(row, func(c doc.Field) bool { return c.Name == column }); k >= 0 {
-				n, _ := value.Minor(row[k].Value)
+				n, _ := value.Scaled(row[k].Value, decimals)
 				cents += n
 			}
 		}

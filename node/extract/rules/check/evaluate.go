@@ -21,13 +21,14 @@ func isCashRounding(left, right int64) bool {
 }
 
 // SumResult is the outcome of evaluating an equation between amount fields, such as "net+tax=total", on a
-// document. Amounts are in hundredths.
+// document. Amounts are integers with Decimals decimals.
 type SumResult struct {
-	Terms  []Term // the terms found; the last is the expected total
-	Fields []int  // field index of each term
-	Left   int64  // sum of all terms but the last
-	Right  int64  // value of the last term
-	Cash   bool   // the equation tolerates cash rounding; see ParseSum
+	Terms    []Term // the terms found; the last is the expected total
+	Fields   []int  // field index of each term
+	Left     int64  // sum of all terms but the last
+	Right    int64  // value of the last term
+	Decimals int    // of Left and Right
+	Cash     bool   // the equation tolerates cash rounding; see ParseSum
 	// Open reports that the check is inconclusive, because the difference may be cash rounding.
 	Open bool
 	// Circular reports that a term was not read independently of the others; see DependentTerms.
@@ -62,6 +63,7 @@ func EvaluateSum(t doc.Type, check string, fs []doc.Field) (result SumResult, ok
 		return result, false
 	}
 	result.Cash = strings.Contains(check, "~=")
+	result.Decimals = CommonDecimals(fs)
 	var found []doc.Field
 	for _, x := range terms {
 		i := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == t.Fields[x.Field].Name })
@@ -71,7 +73,7 @@ func EvaluateSum(t doc.Type, check string, fs []doc.Field) (result SumResult, ok
 			}
 			return result, false
 		}
-		n, ok := value.Minor(fs[i].Value)
+		n, ok := value.Scaled(fs[i].Value, result.Decimals)
 		if !ok {
 			return result, false
 		}
@@ -84,7 +86,7 @@ func EvaluateSum(t doc.Type, check string, fs []doc.Field) (result SumResult, ok
 	}
 	result.Circular = len(DependentTerms(found...)) > 0
 	result.Left += result.Right // the loop subtracted the last term
-	result.Left += statedAdjustments(t.Fields[terms[len(terms)-1].Field].Name, fs)
+	result.Left += statedAdjustments(t.Fields[terms[len(terms)-1].Field].Name, fs, result.Decimals)
 	result.Open = result.Cash && !result.Holds() && isCashRounding(result.Left, result.Right)
 	return result, len(result.Fields) > 1
 }

@@ -55,7 +55,7 @@ func checkRows(f *doc.Field) {
 		a, okA := new(big.Rat).SetString(q.Value)
 		b, okB := new(big.Rat).SetString(p.Value)
 		if okA && okB {
-			recordCheck(t, Product, new(big.Rat).Mul(a, b).FloatString(2) == t.Value)
+			recordCheck(t, Product, new(big.Rat).Mul(a, b).FloatString(CommonDecimals([]doc.Field{*t})) == t.Value)
 		}
 	}
 	f.Rows = rows

@@ -101,7 +101,7 @@ func (r *reader) isDoubtful(f doc.Field) bool {
 		return p.count() == 0
 	case f.Type == doc.Money:
 		net, tax, _ := r.netTaxGross()
-		return tax.Name != "" && (f.Name == net.Name || f.Name == tax.Name) && tax.Value != "0.00" && !r.isTotalTax(tax) // two prices rather than net and tax
+		return tax.Name != "" && (f.Name == net.Name || f.Name == tax.Name) && !value.IsZeroAmount(tax.Value) && !r.isTotalTax(tax) // two prices rather than net and tax
 	default:
 		return isNumber(spec) && (r.maybeMisread(f) || isWrapped(f.Value))
 	}

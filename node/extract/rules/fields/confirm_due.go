@@ -151,15 +151,15 @@ var orderThreshold = locale.NewPattern(`(?i){thresholds}\s*$`)
 // unexplainedAmountsBelow returns the amounts below total that belong to no extracted field. It looks in the total's
 // column and in sentences. Instalments that add up to the total do not count.
 func (r *reader) unexplainedAmountsBelow(total doc.Field) (amounts []page.Candidate) {
-	known := map[string]bool{"0.00": true}
+	known := map[string]bool{r.page.FormatAmount(0): true}
 	for _, f := range r.found {
 		known[f.Value] = true
 	}
 	for _, x := range r.taxes.Find() {
-		known[x.Amount.Value], known[x.Basis.Value], known[value.FromMinor(x.Basis.Minor()+x.Amount.Minor())] = true, true, true
+		known[x.Amount.Value], known[x.Basis.Value], known[r.page.FormatAmount(x.Basis.Minor()+x.Amount.Minor())] = true, true, true
 	}
 	for _, n := range r.page.RoundedBy {
-		known[value.FromMinor(n)] = true
+		known[r.page.FormatAmount(n)] = true
 	}
 	rows, instalments, scheduled := r.page.Layout.Rows, []page.Candidate(nil), int64(0)
 	for _, c := range taxes.WithCents(r.page.Candidates) {
@@ -194,7 +194,7 @@ const maxBalanceDistance = 5
 // below the total reads 0.00 and is not a tax, a rounding or a payment. The total must not be repeated further down.
 func (r *reader) hasZeroBalance(total doc.Field) bool {
 	return r.anyAmount(func(c page.Candidate) bool {
-		return isBelow(c, total) && c.Value == "0.00" && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.HasKeywordNear(c.Row, 0) &&
+		return isBelow(c, total) && value.IsZeroAmount(c.Value) && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.HasKeywordNear(c.Row, 0) &&
 			len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 && !sums.IsZeroEntry(r.text(c))
 	}) && !r.anyAmount(func(c page.Candidate) bool {
 		return isBelow(c, total) && c.Value == total.Value && len(r.page.CandidatesOnRow(c.Row, doc.Percent)) == 0 // a tax line repeats its base amount

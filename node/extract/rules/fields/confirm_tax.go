@@ -151,7 +151,7 @@ func (r *reader) isTaxFree() bool {
 		return f.Value
 	}
 	net, tax, gross := r.netTaxGross()
-	if r.checks.Tax < 0 || tax.Name != "" && tax.Value != "0.00" || validValue(net) != validValue(gross) {
+	if r.checks.Tax < 0 || tax.Name != "" && !value.IsZeroAmount(tax.Value) || validValue(net) != validValue(gross) {
 		return false
 	}
 	total, _ := value.Minor(validValue(gross))
@@ -169,7 +169,7 @@ func (r *reader) isTaxFree() bool {
 			return false
 		}
 		printsZero := r.isInvoice() && amounts == 1 && slices.ContainsFunc(r.page.CandidatesOnRow(rw.Index, doc.Money), func(c page.Candidate) bool {
-			return c.Value == "0.00" && tax.Box != nil && c.Box == *tax.Box
+			return value.IsZeroAmount(c.Value) && tax.Box != nil && c.Box == *tax.Box
 		})
 		none = none || exempt || len(rates) > 0 || printsZero
 	}

@@ -47,6 +47,21 @@ func (r *reader) verifyPrinted(fs []doc.Field, reading *template.Reading) {
 		}
 		r.verify(&fs[i], settled)
 	}
+	if r.page.Hints.HasThreeDecimals() {
+		doubtInferredAmounts(fs)
+	}
+}
+
+// doubtInferredAmounts records two readings on the inferred amounts of fs if a printed amount has two.
+func doubtInferredAmounts(fs []doc.Field) {
+	if !slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Type == doc.Money && accept.Has(f, accept.TwoReadings) }) {
+		return
+	}
+	for i, f := range fs {
+		if f.Type == doc.Money && !value.IsZeroAmount(f.Value) && accept.Has(f, accept.Inferred) {
+			accept.Record(&fs[i], accept.TwoReadings)
+		}
+	}
 }
 
 func (r *reader) verify(f *doc.Field, settled value.Doubts) {
@@ -54,13 +69,17 @@ func (r *reader) verify(f *doc.Field, settled value.Doubts) {
 		r.verifyTable(f, settled&settledByRules)
 		return
 	}
+	var confirmed value.Doubts
 	switch {
 	case slices.Contains(f.Checks, check.Sum):
-		settled = settledByArithmetic
+		confirmed = settledByArithmetic
 	case slices.Contains(f.Checks, accept.Proven):
-		settled = settledByCrossCheck
+		confirmed = settledByCrossCheck
 	}
-	RecordDoubts(f, r.findDoubts(f, true)&^settled)
+	if f.Type == doc.Money && value.DecimalsIn(f.Value) == value.MaxDecimals {
+		confirmed &^= value.TwoReadings // a sum also holds if all of its amounts are 1,000 times larger
+	}
+	RecordDoubts(f, r.findDoubts(f, true)&^(settled|confirmed))
 }
 
 // verifyTable verifies the cells of a table, and records their doubts on the table too.

@@ -95,7 +95,7 @@ func (r *reader) ignoresLargerTotal(total doc.Field, reading *template.Reading) 
 // and tax add up to total. Such an item exceeds the total if another item is a discount.
 func (r *reader) isDiscountedItem(amount int64, total doc.Field) bool {
 	net, tax, _ := r.netTaxGross()
-	places := r.page.Places(doc.Money, value.FromMinor(amount))
+	places := r.page.Places(doc.Money, r.page.FormatAmount(amount))
 	return minorUnits(tax) != 0 && minorUnits(net)+minorUnits(tax) == minorUnits(total) && !r.isTaxSumCircular() && len(places) > 0 &&
 		!slices.ContainsFunc(places, func(c page.Candidate) bool { return !r.sums.IsLineItem(c) })
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/pattern"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // builder collects the fields of one invoice.
@@ -73,16 +74,8 @@ func (b *builder) field(name string, t doc.FieldType, raw string) (doc.Field, bo
 	return f, true
 }
 
-// thousandths are the currencies (ISO 4217) whose smallest coin is a thousandth.
-const thousandths = "BHD IQD JOD KWD LYD OMR TND"
-
 // places is how many decimals amounts of the invoice have.
-func (b *builder) places() int {
-	if b.currency != "" && strings.Contains(thousandths, b.currency) {
-		return 3
-	}
-	return 2
-}
+func (b *builder) places() int { return value.CurrencyDecimals(b.currency) }
 
 // canonical gives raw in the canonical form of t, amounts with so many places, and
 // whether raw has that form.

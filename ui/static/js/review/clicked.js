@@ -14,11 +14,14 @@ export async function carryOverClicks() {
   const drafts = new Map(); // by document
   for (const { dataset, textContent } of list.querySelectorAll('[data-document]')) {
     const isFigure = ['money', 'number'].includes(dataset.kind);
-    const value = read(dataset.kind, isFigure ? textContent.replace(currencyOrUnit, (word) => (word === 'CR' ? word : '')) : textContent, how);
+    const printed = isFigure ? textContent.replace(currencyOrUnit, (word) => (word === 'CR' ? word : '')) : textContent;
+    const value = read(dataset.kind, printed, how);
     if (!value) continue;
     if (!drafts.has(dataset.document)) drafts.set(dataset.document, { revision: -1, rows: [] }); // applies to any revision, by field name
     const place = { page: Number(dataset.page), box: dataset.box.trim().split(' ').map(Number) };
-    drafts.get(dataset.document).rows.push({ name: dataset.name, typed: show(dataset.kind, value, how), changed: true, place });
+    const dependsOnCurrency = dataset.kind === 'money' && /^\D*\d{1,3}[.,]\d{3}\D*$/.test(printed); // 131.775 has three decimals in OMR
+    const typed = dependsOnCurrency ? printed.trim() : show(dataset.kind, value, how);
+    drafts.get(dataset.document).rows.push({ name: dataset.name, typed, changed: true, place });
   }
   await Promise.all([...drafts].map(([id, draft]) => putBack({ user: list.dataset.user, id, draft })));
   location.replace(document.querySelector('[data-continue]').href);

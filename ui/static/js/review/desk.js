@@ -23,7 +23,7 @@ import { letGo, startPointing } from './point.js';
 import { prepareDocument } from './prepare.js';
 import * as queue from './queue.js';
 import { guardClicks, isRepeatedKey, noteShown } from './repeat.js';
-import { another, changed, correction, entryOf, mark, reach, revert, rowsOf, turn, typedIn, valueOf } from './rows.js';
+import { another, changed, correction, entryOf, mark, reach, revert, rowsOf, setDisplayed, turn, typedIn, valueOf } from './rows.js';
 import * as several from './several.js';
 import { showSums } from './sums.js';
 import { addTags, removeTag } from './tags.js';
@@ -168,6 +168,7 @@ function show(found, left) {
 async function begin() {
   const now = desk = document.querySelector('[data-desk]');
   noteShown();
+  setDisplayed(desk);
   prepareDocument(desk);
   grid.watchWidths(desk);
   showSaved();

@@ -81,7 +81,7 @@ function totalAt(rows, example, how) {
     if (example[k].kind !== 'money' || !example[k].box) continue;
     let sum = 0;
     for (const [i, row] of rows.entries()) {
-      const cents = Math.round(Number(read('money', row[k].text, how)) * 100);
+      const cents = Math.round(Number(read('money', row[k].text, how)) * 1000);
       if (i > 1 && cents === sum && sum !== 0) return i;
       sum += cents;
     }

@@ -2,7 +2,7 @@
 import { showTimes } from '../times.js';
 import { prepareExplanations } from './explain.js';
 import { prepareTables } from './grid.js';
-import { prepare, rowsOf } from './rows.js';
+import { prepare, rowsOf, updateDecimals } from './rows.js';
 import { showSums } from './sums.js';
 
 const prepared = new WeakSet();
@@ -12,6 +12,7 @@ export function prepareDocument(desk) {
   if (prepared.has(desk)) return;
   prepared.add(desk);
   for (const row of rowsOf(desk)) prepare(row);
+  updateDecimals(desk);
   prepareTables(desk);
   prepareExplanations(desk);
   showTimes(desk);

@@ -5,7 +5,8 @@
 const maxImpliedDiscount = 49; // per cent; from 50 on, a wrong quantity is the likelier cause
 const maxRoundingCents = 5;
 
-export const toCents = (amount) => Math.sign(amount) * Math.round(Math.abs(amount) * 100 + 1e-6);
+// toCents returns an amount in the minor unit of a currency with the given decimals.
+export const toCents = (amount, decimals = 2) => Math.sign(amount) * Math.round(Math.abs(amount) * 10 ** decimals + 1e-6);
 
 // readFigures returns the line total that a row's other cells imply, or null without a quantity or unit price.
 function readFigures(row) {
@@ -30,7 +31,7 @@ function impliedAdjustment({ expected, total, matches, taxRate }) {
 
 // checkRows returns for each row {expected, wrong}, with the expected line total in cents, or null if the row has no
 // quantity or unit price. factors holds each row's confirmed ratio of line total to quantity × unit price.
-export function checkRows(rows, factors) {
+export function checkRows(rows, factors, decimals) {
   const all = rows.map(readFigures);
   const shared = new Map();
   let plain = 0;
@@ -41,16 +42,16 @@ export function checkRows(rows, factors) {
   }
   const isExplained = (adjustment) => (adjustment !== 0 && shared.get(adjustment) > 1) || (adjustment === 'tax' && plain === 0);
   return all.map((figures, i) => figures && {
-    expected: toCents(figures.expected * factors[i]),
+    expected: toCents(figures.expected * factors[i], decimals),
     wrong: figures.complete && !figures.matches(1) && !figures.matches(factors[i]) && !isExplained(impliedAdjustment(figures)),
   });
 }
 
 // sumColumn returns the sum of a column in cents and the number of its amounts. It skips the rows of an e-invoice
 // that only group or describe other rows.
-export function sumColumn(rows, column) {
+export function sumColumn(rows, column, decimals) {
   const counted = rows.filter((row) => row[column] && row.kind !== 'group' && row.kind !== 'information');
-  return { cents: counted.reduce((sum, row) => sum + toCents(Number(row[column])), 0), count: counted.length };
+  return { cents: counted.reduce((sum, row) => sum + toCents(Number(row[column]), decimals), 0), count: counted.length };
 }
 
 // addsUp reports whether a result of sumColumn equals a total in cents. Unless exact is set, each row may be off by

@@ -8,7 +8,21 @@ import { notation, read, show, spell, splitUnit } from './values.js';
 import { isWhole } from './several.js';
 export { show };
 
-export const how = notation(language);
+let displayed = null; // the document in which the reviewer types
+
+export const how = { ...notation(language), get decimals() { return displayed ? decimalsOf(displayed) : 2; } };
+export const setDisplayed = (desk) => { displayed = desk; };
+
+// decimalsOf returns the number of decimals of the amounts in the document that contains element.
+export const decimalsOf = (element) => Number(element.closest('[data-decimals]')?.dataset.decimals ?? 2);
+
+// updateDecimals records the number of decimals of a document's currency, as the reviewer has typed it.
+export function updateDecimals(desk) {
+  const panel = panelOf(desk);
+  const currency = panel.querySelector('[data-item][data-kind=currency] [data-entry]')?.value || panel.querySelector('[data-currency]')?.dataset.currency;
+  desk.dataset.decimals = panel.dataset.threeDecimals.split(' ').includes(currency?.trim().toUpperCase()) ? 3 : 2;
+}
+
 export const rowsOf = (desk) => [...panelOf(desk).querySelectorAll('[data-item]')];
 export const entryOf = (row) => row.querySelector('[data-entry]');
 

@@ -3,16 +3,16 @@
 import { updateDerived } from './derived.js';
 import { refreshTables } from './grid.js';
 import { panelOf } from './panel.js';
-import { how, rowsOf, show, valueOf } from './rows.js';
+import { decimalsOf, how, rowsOf, show, updateDecimals, valueOf } from './rows.js';
 
 // centsOf gives an amount of the document; null: it has none.
 function centsOf(rows, name) {
   const row = rows.find((one) => one.dataset.item === name);
   const value = row && valueOf(row);
-  return value ? Math.round(Number(value) * 100) : null;
+  return value ? Math.round(Number(value) * 10 ** decimalsOf(row)) : null;
 }
 
-const written = (cents) => show('money', (cents / 100).toFixed(2), how);
+const written = (cents, decimals) => show('money', (cents / 10 ** decimals).toFixed(decimals), how);
 const rounded = (a, b) => Math.abs(a - b) <= 2 && (a % 5 === 0 || b % 5 === 0); // to the coins of a till
 
 // follow brings a sum up to date, and says whether it holds or cannot be added up.
@@ -23,20 +23,21 @@ function follow(rows, sum) {
   terms.forEach((term, i) => {
     term.hidden = amounts[i] === null;
     if (amounts[i] === null) return;
-    const figure = written(amounts[i]);
+    const figure = written(amounts[i], decimalsOf(sum));
     term.querySelector('.figure').textContent = amounts[i] < 0 && 'minus' in term.dataset ? `(${figure})` : figure;
   });
   const total = amounts.pop();
   const parts = terms.filter((_, i) => i < amounts.length && amounts[i] !== null);
   const complete = total !== null && parts.length && terms.every((term) => !term.hidden || 'optional' in term.dataset);
   const comes = amounts.reduce((all, cents, i) => all + (cents ?? 0) * ('minus' in terms[i].dataset ? -1 : 1), 0);
-  sum.querySelector('[data-comes]').textContent = written(comes);
+  sum.querySelector('[data-comes]').textContent = written(comes, decimalsOf(sum));
   sum.querySelector('[data-equals]').hidden = parts.length < 2;
   return !complete || comes === total || (cash && rounded(comes, total));
 }
 
 // showSums shows the sums that do not add up, and takes back what was said of values because of others.
 export function showSums(desk) {
+  updateDecimals(desk);
   updateDerived(desk);
   refreshTables(desk);
   const rows = rowsOf(desk);

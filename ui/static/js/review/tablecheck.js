@@ -2,12 +2,12 @@
 import { text } from '../texts.js';
 import { panelOf } from './panel.js';
 import { addsUp, checkRows, sumColumn, toCents } from './rowcheck.js';
-import { cellsOf, currentRow, entryOf, how, readRow, show, tableRows, valueOf } from './rows.js';
+import { cellsOf, currentRow, decimalsOf, entryOf, how, readRow, show, tableRows, valueOf } from './rows.js';
 
 const originals = new WeakMap(); // editor to {rows, sum} as the server sent them
 const results = new WeakMap(); // editor to the last result of evaluate
 
-const formatCents = (cents) => show('money', (cents / 100).toFixed(2), how);
+const formatCents = (element, cents) => show('money', (cents / 10 ** decimalsOf(element)).toFixed(decimalsOf(element)), how);
 const cellNamed = (row, name) => cellsOf(row).find((cell) => cell.dataset.cell === name);
 // footerOf avoids searching the rows, of which there may be hundreds.
 const footerOf = (dock) => [...dock.children].find((child) => child.matches('footer'));
@@ -21,7 +21,7 @@ function setText(element, content) {
 // rememberOriginal records a table's rows before any edit.
 export function rememberOriginal(dock) {
   const rows = filledRows(dock);
-  originals.set(dock, { rows, sum: sumColumn(rows.map((row) => readRow(row).values), footerOf(dock).dataset.sumColumn) });
+  originals.set(dock, { rows, sum: sumColumn(rows.map((row) => readRow(row).values), footerOf(dock).dataset.sumColumn, decimalsOf(dock)) });
 }
 
 // isEdited reports whether a table differs from the one that the server sent.
@@ -43,7 +43,7 @@ function readTargets(dock) {
       if (!value && 'optional' in term.dataset) continue;
       if (!value) return [];
       const minus = 'minus' in term.dataset;
-      cents += toCents(Number(value)) * (minus ? -1 : 1);
+      cents += toCents(Number(value), decimalsOf(dock)) * (minus ? -1 : 1);
       title += (minus ? ' − ' : title && ' + ') + term.textContent;
     }
     return [{ title: title.trim(), cents }];
@@ -55,9 +55,9 @@ function readTargets(dock) {
 function evaluate(dock) {
   const rows = filledRows(dock);
   const values = rows.map((row) => readRow(row).values);
-  const checks = checkRows(values, rows.map((row) => Number(row.dataset.factor ?? 1)));
+  const checks = checkRows(values, rows.map((row) => Number(row.dataset.factor ?? 1)), decimalsOf(dock));
   const { sumColumn: column, exact } = footerOf(dock).dataset;
-  const sum = sumColumn(values, column);
+  const sum = sumColumn(values, column, decimalsOf(dock));
   const before = originals.get(dock).sum;
   const hasAmounts = sum.count + before.count > 0;
   const targets = hasAmounts ? readTargets(dock).sort((a, b) => Math.abs(a.cents - sum.cents) - Math.abs(b.cents - sum.cents)) : [];
@@ -77,8 +77,8 @@ function describeRow(row, expected) {
   const typed = (name) => entryOf(cellNamed(row, name)).value;
   const { quantity, unit_price: price } = readRow(row).values;
   const number = row.sectionRowIndex + 1;
-  if (toCents(quantity * price) !== expected) return text('js.lines_row_expected', number, formatCents(expected), typed('line_total'));
-  return text('js.lines_row_product', number, typed('quantity'), typed('unit_price'), formatCents(expected), typed('line_total'));
+  if (toCents(quantity * price, decimalsOf(row)) !== expected) return text('js.lines_row_expected', number, formatCents(row, expected), typed('line_total'));
+  return text('js.lines_row_product', number, typed('quantity'), typed('unit_price'), formatCents(row, expected), typed('line_total'));
 }
 
 // findProblem returns {message, cell} for what the reviewer must confirm, or null. cell is null if the sum is wrong.
@@ -89,7 +89,7 @@ function findProblem(dock) {
   const row = wrongRows.find((one) => all || readRow(one).figuresChanged);
   const messages = [];
   if (row) messages.push(describeRow(row, expected.get(row)));
-  if (sumWrong && (all || sumChanged)) messages.push(text('js.lines_sum_differs', formatCents(sum.cents), target.title, formatCents(target.cents)));
+  if (sumWrong && (all || sumChanged)) messages.push(text('js.lines_sum_differs', formatCents(dock, sum.cents), target.title, formatCents(dock, target.cents)));
   return messages.length ? { message: messages.join(' '), cell: row ? cellNamed(row, 'line_total') : null } : null;
 }
 
@@ -108,7 +108,7 @@ function markRows(dock, { expected, wrongRows }) {
   for (const row of tableRows(dock)) {
     const entry = readRow(row).totalEntry;
     if (!entry) return;
-    const suggestion = entry.value === '' && expected.get(row) !== undefined ? formatCents(expected.get(row)) : '';
+    const suggestion = entry.value === '' && expected.get(row) !== undefined ? formatCents(dock, expected.get(row)) : '';
     if (entry.placeholder !== suggestion) entry.placeholder = suggestion;
     if (wrong.has(row) === row.classList.contains('mismatch')) continue;
     row.classList.toggle('mismatch');
@@ -122,14 +122,14 @@ function showTotals(dock, { sum, hasAmounts, target, sumWrong }) {
   const part = (name) => totals.querySelector(`[data-${name}]`);
   totals.hidden = !hasAmounts;
   totals.classList.toggle('mismatch', sumWrong);
-  setText(part('sum'), formatCents(sum.cents));
+  setText(part('sum'), formatCents(dock, sum.cents));
   part('target-title').parentElement.hidden = part('difference-title').parentElement.hidden = !target;
   if (!target) return;
   const difference = sum.cents - target.cents;
   setText(part('target-title'), target.title);
-  setText(part('target-total'), formatCents(target.cents));
+  setText(part('target-total'), formatCents(dock, target.cents));
   setText(part('difference-title'), text(difference && !sumWrong ? 'js.lines_rounding' : 'js.lines_difference'));
-  setText(part('difference'), (difference > 0 ? '+' : '') + formatCents(difference));
+  setText(part('difference'), (difference > 0 ? '+' : '') + formatCents(dock, difference));
 }
 
 // suggestFix returns what the footer says about the rows, and what its button does: {message, label, cell, value}.
@@ -140,7 +140,7 @@ export function suggestFix(dock) {
   const invalid = current && readRow(current).invalid;
   if (invalid) return { message: text(`js.form_${invalid.dataset.kind}`) };
   if (wrongRows.includes(current)) {
-    const value = formatCents(expected.get(current));
+    const value = formatCents(dock, expected.get(current));
     return { message: describeRow(current, expected.get(current)), label: text('js.lines_use', value), cell: cellNamed(current, 'line_total'), value };
   }
   if (!wrongRows.length) return null;
@@ -171,7 +171,7 @@ export function showTableChecks(dock) {
   const entry = panelEntry(dock);
   const problem = findProblem(dock);
   if (entry) {
-    setText(entry.querySelector('[data-row-count]'), result.sum.count ? `${count} · ${formatCents(result.sum.cents)}` : count);
+    setText(entry.querySelector('[data-row-count]'), result.sum.count ? `${count} · ${formatCents(dock, result.sum.cents)}` : count);
     setText(entry.querySelector('[data-table-problem]'), problem?.message ?? '');
     entry.querySelector('[data-table-problem]').hidden = !problem;
     entry.classList.toggle('mismatch', Boolean(problem));

@@ -89,7 +89,8 @@ export function splitUnit(typed) {
 }
 
 // readNumber takes 1.234,5 and 1,234.5 alike. With one kind of separator, the
-// person's own notation says what it is; three digits after it are thousands.
+// person's own notation says what it is; three digits after it are thousands. If how.decimals is 3, they are
+// decimals after the person's decimal separator, and the other separator is refused as ambiguous.
 function readNumber(s, how, money) {
   const compact = s.replace(/\b[a-z]{3}$|(?<=\d)[a-z]{3}$|^[a-z]{3}(?![a-z])/gi, (code) => (currencies.has(code.toUpperCase()) ? '' : code))
     .replace(/[\p{Sc}%\s'’]/gu, '').replace(/[.,/][-–—]{1,2}$/, '');
@@ -100,13 +101,17 @@ function readNumber(s, how, money) {
   const kinds = new Set(text.replace(/\d/g, ''));
   const after = text.length - last - 1;
   const several = text.replace(/\d/g, '').length > 1;
-  let cut = last;
-  if (kinds.size === 1 && (several || (after === 3 && !/^0?[.,]/.test(text) && (money || text[last] !== how.decimal)))) cut = -1;
+  const places = how.decimals ?? 2;
+  const hasTwoReadings = kinds.size === 1 && !several && after === 3 && !/^0?[.,]/.test(text);
+  const isForeign = text[last] !== how.decimal;
+  if (money && places === 3 && kinds.size === 1 && (several ? !isForeign : hasTwoReadings && isForeign && last <= 3)) return null;
+  const isWhole = several || (hasTwoReadings && (money ? places === 2 : isForeign));
+  const cut = kinds.size === 1 && isWhole ? -1 : last;
   const whole = (cut < 0 ? text : text.slice(0, cut)).replace(/\D/g, '').replace(/^0+(?=\d)/, '') || '0';
   let part = cut < 0 ? '' : text.slice(cut + 1);
   if (money) {
-    if (part.length > 2) return null;
-    part = part.padEnd(2, '0');
+    if (part.length > places) return null;
+    part = part.padEnd(places, '0');
   }
   const value = part ? `${whole}.${part}` : whole;
   return negative && /[1-9]/.test(value) ? `-${value}` : value;
