@@ -17,7 +17,7 @@ import (
 var faultTexts = map[accounting.FaultKind]string{
 	accounting.StaleValue:    "did not follow a correction",
 	accounting.SupersededDue: "repeats the total before its correction",
-	accounting.NegativeTax:   "if the negative tax is a discount",
+	accounting.NegativeTax:   "if the total is below the net total because of a discount",
 }
 
 // runFaults implements "recto export faults". Without --json, it prints each page as it arrives.

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/templates"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/internal/derive"
 )
 
@@ -83,6 +84,19 @@ func faultsOf(all []doc.Type, r doc.Record) (faults []accounting.Fault) {
 	if derive.HasNegativeTax(right.Result) {
 		add(accounting.NegativeTax, right.FactField("tax"), booking.FormatCents(0))
 		add(accounting.NegativeTax, right.FactField("net"), right.Facts.Gross)
+	} else if impliesNegativeTax(right) {
+		add(accounting.NegativeTax, right.FactField("net"), right.Facts.Gross)
 	}
 	return faults
+}
+
+// impliesNegativeTax reports whether v has no tax, and an accepted net total that exceeds its total without an
+// explanation. Earlier releases took the subtotal before a discount for the net total.
+func impliesNegativeTax(v booking.Invoice) bool {
+	net := v.FieldOrZero(v.FactField("net"))
+	if v.Facts.Tax != "" || !net.Accepted || net.Source == doc.FromPerson || net.Source == doc.FromXML {
+		return false
+	}
+	b := booking.Of(v)
+	return b.Problem == booking.TotalsDiffer && check.ReducesAmount(b.Other, b.Total)
 }

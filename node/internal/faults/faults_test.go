@@ -88,6 +88,19 @@ func TestFind(t *testing.T) {
 	}
 }
 
+func TestFaultsOf_SubtotalAsNetTotalWithoutTax(t *testing.T) {
+	t.Parallel()
+	for net, want := range map[string]string{"312.00": "[{negative_tax net_total 312.00 265.00}]", "265.00": "[]", "200.00": "[]"} {
+		r := storedByRelease(t).records[4]
+		r.Result.Fields = slices.DeleteFunc(r.Result.Fields, func(f doc.Field) bool { return f.Name == "tax_total" })
+		r.Result.Field("net_total").Value = net
+		faults := slices.DeleteFunc(faultsOf(types.Shipped(), r), func(f accounting.Fault) bool { return f.Kind != accounting.NegativeTax })
+		if got := fmt.Sprint(faults); got != want {
+			t.Errorf("net total %s: got %s, want %s", net, got, want)
+		}
+	}
+}
+
 func TestExportsRepairStoredInvoices(t *testing.T) {
 	t.Parallel()
 	stored := storedByRelease(t)
