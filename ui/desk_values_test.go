@@ -247,7 +247,9 @@ func TestReview_AmountDueFollowsTheTotal(t *testing.T) {
 		c.do("select "+field, chromedp.Evaluate[chromedp.Void](`void (`+entry(field)+`.focus(), `+entry(field)+`.select())`))
 		c.key("type over it", text)
 	}
-	shows := func(amount string) string { return entry("due_total") + `.value.replace(',', '.') === '` + amount + `'` }
+	shows := func(amount string) string {
+		return entry("due_total") + `.value.replace(',', '.') === '` + amount + `'`
+	}
 	approve := func(want string, source doc.Source) {
 		t.Helper()
 		id := c.current()
