@@ -40,7 +40,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		Deed: n.journal.Write, CanTell: n.journal.Ready, StrictReads: n.cfg.Audit.Strict, Sections: all.Sections(),
 		Addr: n.cfg.Listen, CertFile: n.cfg.TLSCert, KeyFile: n.cfg.TLSKey, CertDir: filepath.Join(n.cfg.Data, "tls"),
 		PlainHTTP: n.cfg.PlainHTTP, Version: n.build.Version, MaxBytes: n.cfg.Limits.MaxBytes,
-		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}),
+		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}), Observe: n.metrics.ObserveRequest,
 	}, n.auth, api.Ports{
 		Documents: documents{n}, Content: n.content(), Types: n.types, TypeSaved: n.gate.Reprocess, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members, n.storeGuard}, Member: n.members, Connections: n.connections.All, Costs: llmapi.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
 		ResolveDocument: n.record.Resolve, Health: n.health.Report, Checklist: n.checklist, CountSamples: n.db.Index().CountSamples,

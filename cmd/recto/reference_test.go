@@ -85,6 +85,7 @@ func describeMetrics(t *testing.T) (described []metricDescription) {
 	t.Helper()
 	metrics := nodetest.New(t, nil).Add().Node().Metrics()
 	metrics.ObserveStage("total", 0) // Gather omits a histogram without samples
+	metrics.ObserveRequest("GET", "", 404, 0)
 	families, err := metrics.Registry.Gather()
 	if err != nil {
 		t.Fatal(err)

@@ -36,6 +36,7 @@ type Metrics struct {
 	questions *prometheus.CounterVec
 	tokens    *prometheus.CounterVec
 	money     *prometheus.CounterVec
+	requests  requestMetrics
 }
 
 // Gauges holds the callbacks that supply gauge values at each metrics scrape.
@@ -88,6 +89,7 @@ func NewMetrics() *Metrics {
 	}
 	m.Registry.MustRegister(m.documents, m.arrivals, m.stage, m.pages, m.questions, m.tokens, m.money,
 		collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	m.requests = newRequestMetrics(m.Registry)
 	return m
 }
 
