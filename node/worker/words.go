@@ -35,11 +35,7 @@ func (w *Worker) PageText(ctx context.Context, r doc.Record) (doc.Reading, error
 
 // loadWords returns a document's page text from the cache, from another node, or by reading the file.
 func (w *Worker) loadWords(ctx context.Context, r doc.Record) (doc.Reading, error) {
-	if words, ok := w.cfg.Reader.CachedPages(r.SHA256); ok {
-		return words, nil
-	}
-	if words, ok := w.fetchWordsFromPeers(ctx, w.cfg.Reader.WordsKey(r.SHA256)); ok {
-		w.cfg.Reader.CachePages(r.SHA256, words)
+	if words, ok := w.cachedWords(ctx, r); ok {
 		return words, nil
 	}
 	in, done, err := w.openInput(ctx, r)
@@ -49,6 +45,18 @@ func (w *Worker) loadWords(ctx context.Context, r doc.Record) (doc.Reading, erro
 	defer done()
 	words, err := w.cfg.Reader.Words(ctx, in)
 	return words.Reading, err
+}
+
+// cachedWords returns a document's page text from the cache of this node or of another.
+func (w *Worker) cachedWords(ctx context.Context, r doc.Record) (doc.Reading, bool) {
+	if words, ok := w.cfg.Reader.CachedPages(r.SHA256); ok {
+		return words, true
+	}
+	words, ok := w.fetchWordsFromPeers(ctx, w.cfg.Reader.WordsKey(r.SHA256))
+	if ok {
+		w.cfg.Reader.CachePages(r.SHA256, words)
+	}
+	return words, ok
 }
 
 // CachedPageText returns a document's page text if this node has it cached. The text of a password-protected file must

@@ -153,7 +153,7 @@ type Worker struct {
 	adHocSlots  chan struct{} // one token per file that ReadWithSchema is reading
 	passwords   sync.Map      // of encrypted documents, by ID
 
-	renditionSlots chan struct{} // one token per rendition that is being written
+	renditions renditionSlots
 
 	taking struct {
 		sync.Mutex
@@ -167,7 +167,7 @@ func New(c Config) *Worker {
 	w := &Worker{
 		cfg: c, log: c.Logger, sources: newSources(), load: slotUsage{slots: c.Slots, documents: map[doc.ID]int{}},
 		files: openFileCache{store: c.Store}, viewLocks: newKeyedMutex(), cleanup: background.New(), awaitingLLM: make(chan struct{}, maxAwaitingLLM),
-		adHocSlots: make(chan struct{}, max(1, c.Slots)), renditionSlots: make(chan struct{}, max(1, c.Slots/slotsPerRendition)),
+		adHocSlots: make(chan struct{}, max(1, c.Slots)), renditions: newRenditionSlots(c.Slots),
 	}
 	w.cleanup.Every(keepOpen, func(context.Context) {
 		w.files.expire(time.Now())
