@@ -22,6 +22,7 @@ import (
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
 // openConnector is a running integration with external systems, such as webhooks. Kind describes the integration,
@@ -72,6 +73,16 @@ func (n *Node) notifyFollowers(revision doc.Record) {
 	for _, k := range n.kinds {
 		if follower, ok := k.Connection.(connect.Follower); ok {
 			follower.Changed(revision)
+		}
+	}
+}
+
+// observeOperation passes an operation that ends now to each connector that implements connect.OperationObserver.
+func (n *Node) observeOperation(ctx context.Context, op connect.Operation) {
+	op.End, op.Traceparent = time.Now(), telemetry.Traceparent(ctx)
+	for _, k := range n.kinds {
+		if observer, ok := k.Connection.(connect.OperationObserver); ok {
+			observer.ObserveOperation(op)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/content"
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/export/files"
@@ -86,7 +87,10 @@ func (n *Node) content() content.Content {
 // files returns the service that exports documents as searchable PDF, text and Markdown files.
 func (n *Node) files() files.Service {
 	render := func(ctx context.Context, r doc.Record, format rendition.Format) (files.Content, rendition.Info, error) {
-		return n.worker.Rendition(ctx, r, format)
+		start := time.Now()
+		content, info, err := n.worker.Rendition(ctx, r, format)
+		n.observeOperation(ctx, connect.Operation{Name: "render " + string(format), Start: start, Document: &r, Err: err})
+		return content, info, err
 	}
 	return files.Service{Documents: n.record, Types: n.types.List, Render: render}
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
 // handle makes Fiber's handler of a route: everything that happens to every
@@ -99,6 +100,7 @@ func (s *Server) begin(fc *fiber.Ctx, r *route) (c *call, done func()) {
 		ctx, cancel := context.WithTimeoutCause(s.base, s.cfg.Handle, context.DeadlineExceeded)
 		c.ctx, done = ctx, cancel
 	}
+	c.ctx = telemetry.WithTraceparent(c.ctx, c.Get("traceparent"))
 	c.Set("X-Request-Id", c.id)
 	c.Set(fiber.HeaderXContentTypeOptions, "nosniff")
 	c.Set(fiber.HeaderXFrameOptions, "DENY")
@@ -245,7 +247,9 @@ func (c *call) param(name string) (string, error) {
 }
 
 // lasting is a context for what goes on after the handler: it ends with the server, and sees what who asked sees.
-func (c *call) lasting() context.Context { return sight.NewContext(c.s.open, sight.FromContext(c.ctx)) }
+func (c *call) lasting() context.Context {
+	return sight.NewContext(telemetry.WithTraceparent(c.s.open, telemetry.Traceparent(c.ctx)), sight.FromContext(c.ctx))
+}
 
 // JSON answers with v. Of a document's record it leaves out other documents that who asks may not see.
 func (c *call) JSON(v any) error {

@@ -83,6 +83,23 @@ type Follower interface {
 	Changed(now doc.Record)
 }
 
+// Operation is work for a caller that adds no revision to the document log, such as writing a rendition.
+type Operation struct {
+	Name        string
+	Start, End  time.Time
+	Traceparent string        // the caller's trace context, or ""
+	Document    *doc.Record   // the stored document that it concerns, or nil
+	Result      *doc.Result   // what it extracted, or nil
+	LLMTime     time.Duration // spent on LLM requests, which come last
+	Err         error
+}
+
+// OperationObserver is implemented by a Connection that reports the operations of its node.
+type OperationObserver interface {
+	// ObserveOperation is called when an operation has ended, and must not block.
+	ObserveOperation(Operation)
+}
+
 // Site holds the services that a node provides to its connectors, the integrations with external systems such as
 // webhooks and mailboxes.
 type Site struct {

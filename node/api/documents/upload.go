@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
 const (
@@ -27,17 +28,13 @@ const (
 	maxField    = 4 * doc.MaxMetadataBytes // bytes of a form field other than a file; JSON may be indented and escaped
 )
 
-var traceForm = regexp.MustCompile(`^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$`)
-
 // delivery is what the request says about all its files.
 func (s *server) delivery(c *api.Request) (d doc.Delivery, err error) {
 	d = doc.Delivery{
 		Channel: channelHTTP, Sender: c.Principal().String(),
 		Type: c.Query("type"), Priority: doc.Priority(cmp.Or(c.Query("priority"), string(doc.Normal))), Split: doc.Splitting(c.Query("split")),
 	}
-	if tp := c.Header("traceparent"); traceForm.MatchString(tp) {
-		d.Traceparent = tp
-	}
+	d.Traceparent = telemetry.Traceparent(c.Context())
 	d.Reference = c.Query("reference")
 	d.Metadata, err = doc.ParseMetadata(c.Query("metadata"))
 	return d, err

@@ -1,7 +1,8 @@
 // Package traces exports the processing of each document as OpenTelemetry traces (OTLP over HTTP).
 //
 // Spans are derived from the document log, which records each step and its time. A trace is therefore complete
-// even if nodes crashed, and tracing does not slow extraction. Spans never include document contents.
+// even if nodes crashed, and tracing does not slow extraction. Each node sends the spans of work that the log does not
+// record itself (operations.go). Spans never include document contents.
 package traces
 
 import (
@@ -24,7 +25,10 @@ import (
 var texts embed.FS
 
 // Kind is the connection kind for tracing systems.
-var Kind = connect.Named[Traces]{
+var Kind = withOperations(collectors.Kind())
+
+// collectors defines the settings of the connections.
+var collectors = connect.Named[Traces]{
 	Name: "traces", Summary: "send a trace of each document to a tracing system (OpenTelemetry)", Texts: texts,
 	Listing: connect.Listing{Group: connect.Monitoring, Icon: "status", Manual: "operate.md#send-logs-and-traces"},
 	Fields: []connect.Field{
@@ -34,7 +38,7 @@ var Kind = connect.Named[Traces]{
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, Fold: "network", About: "certificate (PEM) of the server's certificate authority"},
 	},
 	Preset: environment(os.Getenv).preset,
-}.Kind()
+}
 
 const (
 	batchSize = 200         // spans per export request
@@ -79,13 +83,16 @@ func (t Traces) Check() error {
 }
 
 // Test checks that the collector accepts an empty export request.
-func (t Traces) Test(ctx context.Context) error {
+func (t Traces) Test(ctx context.Context) error { return t.sendOnce(ctx, nil) }
+
+// sendOnce sends spans to the collector, without a retry.
+func (t Traces) sendOnce(ctx context.Context, spans []*trace.Span) error {
 	e, err := newExporter(t, os.Getenv)
 	if err != nil {
 		return err
 	}
 	defer e.client.CloseIdleConnections()
-	return e.send(ctx, nil)
+	return e.send(ctx, spans)
 }
 
 // exportMark is the end of the revisions whose spans have been exported. It is saved while the task's checkpoint
