@@ -3,8 +3,10 @@ package node
 import (
 	"context"
 	"io"
+	"time"
 
 	documentsapi "github.com/recto-edge/recto/node/api/documents"
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/llm/standalone"
@@ -14,7 +16,7 @@ import (
 
 // extractor returns the handlers of the API call that extracts a file with a schema.
 func (n *Node) extractor() documentsapi.Extractor {
-	return documentsapi.Extractor{Extract: n.extractWithSchema, Spool: func() (documentsapi.Spool, error) {
+	return documentsapi.Extractor{Extract: n.extractWithSchema, Permit: n.auth.PermitExtraction, Spool: func() (documentsapi.Spool, error) {
 		if n.members.DiskLow() {
 			return nil, doc.Errorf(doc.Full, "this node has too little free disk space to receive the file: free some space, or use another node")
 		}
@@ -24,11 +26,15 @@ func (n *Node) extractor() documentsapi.Extractor {
 
 // extractWithSchema extracts a file as the type t, without storing anything. from has its channel and sender.
 func (n *Node) extractWithSchema(ctx context.Context, file *io.SectionReader, t doc.Type, from doc.Arrival) (doc.Extraction, error) {
-	hasModel := false
+	hasModel, op := false, connect.Operation{Name: "extract", Start: time.Now()}
 	out, err := n.worker.ReadWithSchema(ctx, file, t, func(ctx context.Context, d reader.Document) (result doc.Result) {
+		start := time.Now()
 		result, hasModel = n.gate.CompleteUnstored(ctx, standalone.Unstored(d, from))
+		op.LLMTime = time.Since(start)
 		return result
 	})
+	op.Result, op.Err = out.Result, err
+	n.observeOperation(ctx, op)
 	if err != nil {
 		return doc.Extraction{}, err
 	}

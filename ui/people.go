@@ -72,6 +72,8 @@ type Keys struct {
 	Name    string
 	Error   string
 	New     *Secret // just created; shown only once
+
+	StationExtract bool // devices may extract files with a schema
 }
 
 // Key is an API key.

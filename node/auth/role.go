@@ -46,7 +46,7 @@ const (
 	Reviewer Role = "reviewer" // works on documents, cannot change types
 	Auditor  Role = "auditor"  // looks, also at who did what; changes nothing
 	Reader   Role = "reader"   // looks, changes nothing
-	Station  Role = "station"  // a copier or scanner: delivers and sees nothing else
+	Station  Role = "station"  // a copier or scanner: delivers, and sees no stored content; see KeyPolicy
 	Worker   Role = "worker"   // a machine that reads files for the cluster and keeps nothing
 )
 

@@ -196,6 +196,23 @@ func (c *Client) SetKeyScope(ctx context.Context, id string, s sight.Scope) erro
 	return c.send(ctx, http.MethodPut, prefix+"/api-keys/"+segment(id)+"/sees", s, nil)
 }
 
+// KeyPolicy holds the cluster's settings for what API keys may do within their roles.
+type KeyPolicy struct {
+	StationExtract bool `json:"station_extract"` // the role station may extract files with a schema
+}
+
+// KeyPolicy returns the policy for API keys.
+func (c *Client) KeyPolicy(ctx context.Context) (KeyPolicy, error) {
+	var out KeyPolicy
+	err := c.get(ctx, prefix+"/api-keys/policy", nil, &out)
+	return out, err
+}
+
+// SetKeyPolicy replaces the policy for API keys.
+func (c *Client) SetKeyPolicy(ctx context.Context, policy KeyPolicy) error {
+	return c.send(ctx, http.MethodPut, prefix+"/api-keys/policy", policy, nil)
+}
+
 // DeleteKey removes an API key.
 func (c *Client) DeleteKey(ctx context.Context, id string) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: prefix + "/api-keys/" + segment(id)}, nil)

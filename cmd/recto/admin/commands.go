@@ -30,6 +30,7 @@ var Keys = cli.Command{
 		{Usage: "ls", Summary: "list all API keys (default)"},
 		{Usage: "add NAME", Summary: "create an API key and print its secret once"},
 		{Usage: "scope ID", Summary: "limit a key to the documents of --types or --sources; without these flags, allow all documents", Alias: "sees"},
+		{Usage: "station-extract [allow|deny]", Summary: "show or set whether the role station may extract files with a schema, which can send paid LLM requests"},
 		{Usage: "rm ID", Summary: "delete an API key"},
 	},
 	Run: runKeys,

@@ -24,7 +24,7 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 	var from string
 	var see scopeFlags
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&role, "role", "operator", "add: role of the key, one of station (upload only), reader, auditor, reviewer, operator or admin")
+		fs.StringVar(&role, "role", "operator", "add: role of the key, one of station (upload, and extract with a schema), reader, auditor, reviewer, operator or admin")
 		fs.DurationVar(&ttl, "ttl", 0, "add: lifetime of the key, such as 720h (default: no expiry)")
 		fs.StringVar(&from, "from", "", "add, with --role station: comma-separated IP addresses from which the device may send email without a password")
 		see.register(fs, "add, scope")
@@ -44,6 +44,8 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 			return err
 		}
 		return s.Report(cli.Result{"id": rest[1], "scope": see.scope()}, "%s has access to %s\n", rest[1], describeScope(see.scope()))
+	case rest[0] == "station-extract":
+		return runStationExtract(ctx, s, c, rest[1:])
 	case len(rest) == 2 && rest[0] == "rm":
 		if err := c.DeleteKey(ctx, rest[1]); err != nil {
 			return err
@@ -51,6 +53,28 @@ func runKeys(ctx context.Context, s cli.Session, args []string) error {
 		return s.Report(cli.Result{"id": rest[1], "removed": true}, "%s removed\n", rest[1])
 	}
 	return s.UnknownSubcommand()
+}
+
+// runStationExtract shows whether the role station may extract files with a schema. An argument changes that first.
+func runStationExtract(ctx context.Context, s cli.Session, c *client.Client, args []string) error {
+	policy, err := c.KeyPolicy(ctx)
+	if err != nil {
+		return err
+	}
+	if len(args) > 0 {
+		if args[0] != "allow" && args[0] != "deny" {
+			return s.UnknownSubcommand()
+		}
+		policy.StationExtract = args[0] == "allow"
+		if err := c.SetKeyPolicy(ctx, policy); err != nil {
+			return err
+		}
+	}
+	verb := "may not"
+	if policy.StationExtract {
+		verb = "may"
+	}
+	return s.Report(cli.Result{"station_extract": policy.StationExtract}, "keys with the role station %s extract files with a schema\n", verb)
 }
 
 // createKey creates the API key that r describes and prints its secret. A positive ttl sets the key's lifetime.

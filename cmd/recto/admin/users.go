@@ -23,7 +23,7 @@ func runUsers(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	var access scopeFlags
 	c, rest, err := s.Connect(args, 0, 3, func(fs *flag.FlagSet) {
-		fs.StringVar(&role, "role", "reviewer", "add: role of the user, one of station (upload only), reader, auditor, reviewer, operator or admin")
+		fs.StringVar(&role, "role", "reviewer", "add: role of the user, one of station (upload, and extract with a schema), reader, auditor, reviewer, operator or admin")
 		access.register(fs, "add, scope")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})

@@ -35,6 +35,7 @@ type Spool interface {
 type Extractor struct {
 	// Extract returns the content of file as the type t. from has the channel and the sender.
 	Extract func(ctx context.Context, file *io.SectionReader, t doc.Type, from doc.Arrival) (doc.Extraction, error)
+	Permit  func(auth.Principal) error // returns Forbidden if the caller may not use the call
 	Spool   func() (Spool, error)
 }
 
@@ -54,6 +55,9 @@ func (e Extractor) Routes() []api.Route {
 		Method: "POST", Path: api.Prefix + "/extract", Perm: auth.Submit, Of: api.ScopeAny, Action: "document.extract", Long: true,
 		Summary: "Extract a file with a JSON Schema", Upload: fiber.MIMEMultipartForm, Form: form, Answer: doc.Extraction{},
 		Handle: func(c *api.Request) error {
+			if err := e.Permit(c.Principal()); err != nil {
+				return err
+			}
 			select {
 			case running <- struct{}{}:
 				defer func() { <-running }()

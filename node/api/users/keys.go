@@ -28,7 +28,7 @@ func (h handlers) renderKeys(r *api.Request, view ui.Keys) error {
 		return err
 	}
 	slices.Reverse(list)
-	view.Frame = r.Frame(menuSection)
+	view.Frame, view.StationExtract = r.Frame(menuSection), h.auth.KeyPolicy().StationExtract
 	if view.Roles == nil {
 		view.Roles, view.Periods = roleOptions(auth.Station), lifetimeOptions("")
 	}

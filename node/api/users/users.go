@@ -43,7 +43,7 @@ type handlers struct {
 // Routes returns the routes for users, API keys and accounts.
 func Routes(deps Site) []api.Route {
 	h := handlers{deps.Auth, deps}
-	return append(slices.Concat(h.scopeRoutes(), h.secondFactorRoutes(), h.savedViewRoutes()), []api.Route{
+	return append(slices.Concat(h.scopeRoutes(), h.secondFactorRoutes(), h.savedViewRoutes(), h.keyPolicyRoutes()), []api.Route{
 		{Method: "GET", Path: "/people", Perm: auth.Users, Page: true, Summary: "List users", Handle: h.usersPage},
 		forms.Form{Path: "/people", Perm: auth.Users, Action: "user.create", Summary: "Create a user", Do: h.addUser, Again: h.renderUsersWithError}.Route(),
 		forms.Form{Path: "/people/:user/role", Perm: auth.Users, Action: "user.change", Summary: "Change a role", Do: h.setRole, Again: h.renderUsersWithError}.Route(),

@@ -53,6 +53,7 @@ var rules = map[string]rule{
 	auth.KindFormerKey:                  {policy: union},
 	auth.KindIdentity:                   {policy: union},
 	auth.KindSetting + "/second_factor": {label: "mfa_policy", combine: stricterMFA},
+	auth.KindSetting + "/key_policy":    {label: "key_policy"},
 	auth.KindSetting + "/session_key":   {policy: nodeOnly}, // would revive sessions that ended after the backup
 	auth.KindSetting + "/setup":         {policy: nodeOnly},
 	auth.KindView:                       {policy: preferBackup},

@@ -66,6 +66,10 @@ schemas:
       expires_at: "Time at which the key expires. Default: never."
       from: "For a scan station: IP addresses from which it may send mail without a password."
       sees: "Access scope. Default: all documents."
+  auth.KeyPolicy:
+    description: What API keys may do within their roles, in the whole cluster.
+    properties:
+      station_extract: "Whether the role station may call POST /extract, which returns values and may send paid LLM requests. Default: true."
   users.NewKey:
     description: A new API key with its secret, which is shown only once.
     properties:
