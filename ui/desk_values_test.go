@@ -49,7 +49,7 @@ func TestReview_UnverifiedValueIsMarked(t *testing.T) {
 	c.approve(first)
 	c.until("it is saved", saved)
 	rec, err := records{documents{s}}.Get(t.Context(), first)
-	if f := rec.Result.Field("buyer_vat_id"); err != nil || !f.Accepted || !f.Passed || f.Confidence == 1 {
+	if f := rec.Result.Field("buyer_vat_id"); err != nil || f.Accepted || f.Passed || f.Confidence == 1 {
 		t.Errorf("%v: approved with the document, it is %+v", err, f)
 	}
 	c.open("/review/" + string(first))

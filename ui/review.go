@@ -73,6 +73,9 @@ type Review struct {
 	Formulas string   // how the derived values follow the others, as JSON; empty: none
 	Notes    []string // notes about the file that need no action
 
+	ReadingModel string // the language model that has yet to read the document, if any
+	ByModel      bool   // a language model made this revision
+
 	// TemplateID and TemplateNumber identify the confirmed document by whose layout the values were read, if any.
 	TemplateID, TemplateNumber string
 

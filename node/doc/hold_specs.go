@@ -49,6 +49,7 @@ const (
 	HoldDeferralLimit  HoldCode = "deferral_limit"
 	HoldReadingPending HoldCode = "reading_pending"
 	HoldModelSample    HoldCode = "model_sample"
+	HoldLateAnswer     HoldCode = "late_answer"
 	HoldUnmatched      HoldCode = "unmatched_notice"
 	HoldUnspecified    HoldCode = "unspecified"
 )
@@ -138,6 +139,8 @@ var holdSpecs = map[HoldCode]holdSpec{
 		sentence: "The second reader has not read the document yet. Wait for it, or check the values yourself."},
 	HoldModelSample: {reason: ReasonApprovalRequired, approval: true,
 		sentence: "A language model completed this document, and it was selected for review. Check the values against the page."},
+	HoldLateAnswer: {reason: ReasonWarning, approval: true,
+		sentence: "A language model changed the document while it was being reviewed. Check the changes, and approve the document."},
 	HoldUnmatched: {reason: ReasonApprovalRequired, approval: true,
 		sentence: "This document refers to an invoice. Check that the invoice was received."},
 	HoldUnspecified: {reason: ReasonApprovalRequired, approval: true,

@@ -30,11 +30,13 @@ type Correction struct {
 	// Whole says that the file is one document, although another one may begin in it. That holds whenever it
 	// is read again.
 	Whole bool `json:"whole,omitempty"`
-	// Revision is the one the person looked at; 0: whichever is newest.
+	// Revision is the revision that the reviewer saw, or 0 for the latest. If only language models have changed the
+	// document since, the correction is applied on top of their changes, and the approval does not cover them.
 	Revision uint64 `json:"revision,omitempty"`
 	// Seen names the fields that the reviewer checked one by one, besides the corrected fields. Only these
-	// measure accuracy. If Seen is nil, an approval counts the unverified fields as checked. An approval also
-	// confirms the other required values (see [Review.Confirmed]), unless it comes from an API key that sets Seen.
+	// measure accuracy. If Seen is nil, an approval counts the unverified fields as checked, except for optional
+	// ones that fail a check. An approval also confirms the other required values (see [Review.Confirmed]), unless it
+	// comes from an API key that sets Seen. The other unverified values stay unverified.
 	Seen []string `json:"seen,omitempty"`
 	// Places says where values stand by name, as the person pointed at them; left out: where the
 	// pages have them.

@@ -109,7 +109,9 @@ func TestEditDoesNotEndTheCrossCheck(t *testing.T) {
 		t.Fatalf("after the model's dispute the invoice is %s: %+v", r.State, r.Result.Fields)
 	}
 	stale := fmt.Sprintf(`{"fields":{"buyer_city":"Ulm"},"revision":%d}`, edited.Revision)
-	p.ask(http.MethodPost, "/api/v1/documents/"+string(held.ID)+"/review", stale, http.StatusConflict, nil)
+	if r := p.review(held.ID, stale); r.State != doc.StateReview || r.Result.Field("gross_total").Accepted || r.Result.Field("buyer_city").Value != "Ulm" {
+		t.Errorf("after an edit of the held revision the invoice is %s: %+v", r.State, r.Result.Fields)
+	}
 	if r := p.review(held.ID, `{"approve":true}`); r.State != doc.StateDone {
 		t.Errorf("after approval the invoice is %s", r.State)
 	}

@@ -44,7 +44,7 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 		f := &out.Fields[i]
 		if _, ok := labels[f.Name]; ok {
 			markReviewed(f)
-		} else if _, ok := a.values[f.Name]; ok {
+		} else if _, ok := a.values[f.Name]; ok && a.accepts(*f, t) {
 			markApproved(f)
 		}
 	}
@@ -52,12 +52,19 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 	return out
 }
 
+// accepts reports whether the earlier approval accepts f, which has been extracted again. An optional value that the
+// approval left unverified stays so.
+func (a approved) accepts(f doc.Field, t doc.Type) bool {
+	return t.RequiresVerified(f.Name) || len(f.FailedChecks) == 0 &&
+		slices.ContainsFunc(a.fields, func(old doc.Field) bool { return old.Name == f.Name && old.Value == f.Value && old.Accepted })
+}
+
 // standing gives the fields of a name with the values that were approved: as they are read now where
 // they are, else as they were read then.
 func (a approved) standing(now []doc.Field, name string) []doc.Field {
 	read := doc.Result{Fields: now}
 	if values := read.Values(name); len(values) > 0 && values[0] == a.values[name] || doc.JoinValues(values) == a.values[name] {
-		return slices.DeleteFunc(slices.Clone(now), func(f doc.Field) bool { return f.Name != name })
+		return fieldsNamed(now, name)
 	}
 	var out []doc.Field
 	for _, value := range doc.SplitValues(a.values[name]) {

@@ -25,6 +25,12 @@ const checkVendor = "vendor"
 // its canonical one. The revision is in review until its state is decided. Errors: Conflict (not read yet, or another revision is newer
 // than the one the person saw), Invalid (unknown field, a value of another form).
 func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, by string, at time.Time) (doc.Record, error) {
+	return edit{c, rec, rec}.apply(t, reading, by, at)
+}
+
+// apply is Correct for the base of e.
+func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (doc.Record, error) {
+	rec, c := e.base, e.Correction
 	if rec.Result == nil || rec.State != doc.StateReview && rec.State != doc.StateDone && !rec.Reason.Answering() {
 		return doc.Record{}, notProcessedError(rec)
 	}
@@ -39,7 +45,12 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	if err != nil {
 		return doc.Record{}, err
 	}
-	review, err := reviewOf(rec, t, c, labels)
+	var unseen []string
+	if e.isLate() {
+		unseen = changedFields(*derive.Repair(t, e.seen).Result, *rec.Result)
+	}
+	scope := scopeOf(e.seen, t, c, unseen, func() doc.Result { return Confirm(result, t, labels, nil) })
+	review, err := reviewOf(rec, t, c, labels, scope)
 	if err != nil {
 		return doc.Record{}, err
 	}
@@ -52,7 +63,7 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	applyLocations(result.Fields, reading, c.Places)
 	applyPrintedUnits(result.Fields, finder)
 	applyUnits(result.Fields, c, finder.Hints())
-	approve(&result, t, c)
+	approve(&result, t, c, scope)
 	updateNotFoundWarnings(&result)
 	result.Pending = ""
 	describeConfirmed(&review, result, t, reading)
@@ -70,15 +81,14 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	return next, nil
 }
 
-// approve accepts the tables through which a person looked, and with the whole document all the rest. Who does
-// not say what was looked at has looked through all tables.
-func approve(r *doc.Result, t doc.Type, c doc.Correction) {
-	looked := lookedAt(*r, t, c)
+// approve accepts the tables of r that the reviewer checked. If c is an approval, it also accepts the values about which
+// the reviewer was asked.
+func approve(r *doc.Result, t doc.Type, c doc.Correction, scope reviewScope) {
 	for i := range r.Fields {
 		f := &r.Fields[i]
-		if f.Type == doc.Table && (slices.Contains(looked, f.Name) || c.Approve && c.Seen == nil) {
+		if f.Type == doc.Table && slices.Contains(scope.checked, f.Name) {
 			markTableReviewed(f)
-		} else if c.Approve {
+		} else if c.Approve && slices.Contains(scope.asked, f.Name) {
 			markApproved(f)
 		}
 	}
@@ -86,8 +96,8 @@ func approve(r *doc.Result, t doc.Type, c doc.Correction) {
 }
 
 // reviewOf gives what is known of a document after a correction whose named fields have labels.
-func reviewOf(rec doc.Record, t doc.Type, c doc.Correction, labels map[string]string) (doc.Review, error) {
-	seen, unseen, err := standing(*rec.Result, t, c, labels)
+func reviewOf(rec doc.Record, t doc.Type, c doc.Correction, labels map[string]string, scope reviewScope) (doc.Review, error) {
+	seen, unseen, err := standing(*rec.Result, t, c, labels, scope)
 	if err != nil {
 		return doc.Review{}, err
 	}

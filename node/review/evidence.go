@@ -20,13 +20,13 @@ func markTableReviewed(f *doc.Field) {
 	accept.ForCells(f, markTableReviewed)
 }
 
-// markApproved records that f and its cells were approved with their document. A value that is already accepted
-// does not need the approval, and remains verified.
+// markApproved records that f and its cells were approved with their document. A value that is already accepted does
+// not need the approval. Nobody is asked about an accepted table, so its unverified cells stay unverified.
 func markApproved(f *doc.Field) {
 	if !f.Accepted {
 		accept.Record(f, accept.Approved)
+		accept.ForCells(f, markApproved)
 	}
-	accept.ForCells(f, markApproved)
 }
 
 // recheck returns fs with the checks repeated after a correction. A field whose sum check has the same outcome as
@@ -49,12 +49,12 @@ func sameElements(a, b []string) bool {
 	return len(a) == len(b) && !slices.ContainsFunc(a, func(s string) bool { return !slices.Contains(b, s) })
 }
 
-// decideValues derives the acceptance of fs after a review. A review withdraws no acceptance: the reviewer saw the sums,
-// and chose which values to correct.
+// decideValues derives the acceptance of fs after a review. The reviewer saw the sums and chose which values to correct,
+// so the other values stay accepted. The exception is an optional value that now fails a check.
 func decideValues(t doc.Type, fs []doc.Field) []doc.Field {
 	fs = slices.Clone(fs)
 	for i, f := range accept.Decide(t, fs) {
-		if fs[i].Accepted && !f.Accepted {
+		if fs[i].Accepted && !f.Accepted && (t.RequiresVerified(f.Name) || len(f.FailedChecks) == 0) {
 			accept.Record(&fs[i], accept.Kept)
 		}
 	}

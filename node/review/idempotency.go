@@ -8,8 +8,8 @@ import (
 )
 
 // loadForUpdate returns a document's latest revision for a change by a caller who saw the revision expected (0:
-// any). If a request with idempotencyKey was already applied, replayed is the revision that it created. Errors:
-// NotFound, Conflict (the document has changed).
+// any). Later revisions by language models are no conflict. If a request with idempotencyKey was already applied,
+// replayed is the revision that it created. Errors: NotFound, Conflict (the document has changed).
 func (s *Service) loadForUpdate(ctx context.Context, id doc.ID, expected uint64, idempotencyKey string) (current doc.Record, replayed *doc.Record, err error) {
 	current, err = s.Records.Get(ctx, id)
 	if err != nil {
@@ -20,38 +20,32 @@ func (s *Service) loadForUpdate(ctx context.Context, id doc.ID, expected uint64,
 			return current, replayed, err
 		}
 	}
-	if expected+1 == current.Revision && current.By == doc.ByModels && current.State.Settled() {
-		current, err = s.withoutModelRevision(ctx, current)
-		return current, nil, err
-	}
-	if expected != 0 && expected != current.Revision {
-		return current, nil, changedError(current)
-	}
-	return current, nil, nil
+	_, err = s.SeenRevision(ctx, current, expected)
+	return current, nil, err
 }
 
-// withoutModelRevision returns current, a revision that a local model added while the document was open in review,
-// with the values and reasons of the revision before it. The reviewer's work then applies to what the reviewer saw,
-// instead of causing a conflict. The model's answers are kept, so that the review still validates the model.
-func (s *Service) withoutModelRevision(ctx context.Context, current doc.Record) (doc.Record, error) {
+// SeenRevision returns the revision with the given number of the document whose latest revision is current, or current
+// if the number is 0. Errors: Conflict if anybody but a language model has changed the document since, Unavailable.
+func (s *Service) SeenRevision(ctx context.Context, current doc.Record, number uint64) (doc.Record, error) {
+	if number == 0 || number == current.Revision {
+		return current, nil
+	}
+	if number > current.Revision || current.By != doc.ByModels || !current.State.Settled() || current.Result == nil {
+		return doc.Record{}, changedError(current)
+	}
 	revisions, err := s.Records.Revisions(ctx, current.ID)
 	if err != nil {
-		return current, err
+		return doc.Record{}, err
 	}
-	i := slices.IndexFunc(revisions, func(r doc.Record) bool { return r.Revision == current.Revision-1 })
-	if i < 0 || revisions[i].Result == nil || current.Result == nil {
-		return current, changedError(current)
-	}
-	seen := *revisions[i].Result
-	seen.Pending, seen.Usage = "", current.Result.Usage
-	if seen.Type == current.Result.Type {
-		seen.Asked = slices.Clone(current.Result.Asked)
-		for k := range seen.Asked {
-			seen.Asked[k].Read = nil // the extracted value is in its field again
+	for n := current.Revision - 1; ; n-- {
+		i := slices.IndexFunc(revisions, func(r doc.Record) bool { return r.Revision == n })
+		if i >= 0 && n == number && revisions[i].Result != nil {
+			return revisions[i], nil
+		}
+		if i < 0 || n == number || revisions[i].By != doc.ByModels {
+			return doc.Record{}, changedError(current)
 		}
 	}
-	current.Result, current.ReviewReasons = &seen, revisions[i].ReviewReasons
-	return current, nil
 }
 
 // changedError returns the Conflict error for an update of a revision that is older than current.

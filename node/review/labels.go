@@ -50,15 +50,17 @@ func labelsOf(r doc.Result, t doc.Type, c doc.Correction, h value.Hints) (map[st
 
 // standing gives what a correction says of the fields that it does not name: those that the person
 // looked at are right as they stand, and where the document is approved, so are the others.
-func standing(r doc.Result, t doc.Type, c doc.Correction, named map[string]string) (seen, unseen map[string]string, err error) {
+func standing(r doc.Result, t doc.Type, c doc.Correction, named map[string]string, scope reviewScope) (seen, unseen map[string]string, err error) {
 	seen, unseen = map[string]string{}, map[string]string{}
-	looked := lookedAt(r, t, c)
-	for _, name := range looked {
+	for _, name := range c.Seen {
 		if _, err := specOf(r, t, name); err != nil {
 			return nil, nil, err
 		}
 	}
 	for _, spec := range t.Fields {
+		if slices.Contains(scope.unseen, spec.Name) {
+			continue
+		}
 		if spec.Type == doc.Table && c.Approve && r.Field(spec.Name) == nil {
 			unseen[spec.Name] = "" // there is none, or it would keep the document open
 		}
@@ -70,38 +72,13 @@ func standing(r doc.Result, t doc.Type, c doc.Correction, named map[string]strin
 			values = values[:min(len(values), 1)]
 		}
 		switch label := doc.JoinValues(values); {
-		case slices.Contains(looked, spec.Name):
+		case slices.Contains(scope.checked, spec.Name):
 			seen[spec.Name] = label
 		case c.Approve:
 			unseen[spec.Name] = label
 		}
 	}
 	return seen, unseen, nil
-}
-
-// lookedAt names the fields at which a person looked: who approves a document without saying that has looked
-// at those that were doubtful.
-func lookedAt(r doc.Result, t doc.Type, c doc.Correction) []string {
-	if c.Seen == nil && c.Approve {
-		return doubtful(r, t)
-	}
-	return c.Seen
-}
-
-// doubtful names the fields that ask for a look.
-func doubtful(r doc.Result, t doc.Type) []string {
-	var out []string
-	for _, f := range r.Fields {
-		if !f.Accepted {
-			out = append(out, f.Name)
-		}
-	}
-	for _, s := range t.Fields {
-		if t.RequiresPresent(s) && r.Field(s.Name) == nil {
-			out = append(out, s.Name)
-		}
-	}
-	return out
 }
 
 // canonicals gives the label of a repeated field: its values in canonical form, each once.

@@ -52,16 +52,16 @@ func TestCorrect_AFailedSumStaysInDoubt(t *testing.T) {
 	}
 }
 
-// TestApprove_KeepsApartWhatNobodySaw: what is approved unseen is accepted and marked, also when the document is
-// read again; who looks at it later takes the mark away.
+// An optional value that nobody checked stays unverified after an approval, also when the document is reprocessed, until
+// a reviewer checks it.
 func TestApprove_KeepsApartWhatNobodySaw(t *testing.T) {
 	t.Parallel()
 	done := correctBill(t, bill(), doc.Correction{Approve: true, Seen: []string{"net", "tax", "gross"}})
 	marks := func(r doc.Record, want map[string]bool) {
 		t.Helper()
-		for name, passed := range want {
-			if f := r.Result.Field(name); !f.Accepted || f.Passed != passed {
-				t.Errorf("%s: accepted %v, passed %v, want %v", name, f.Accepted, f.Passed, passed)
+		for name, unverified := range want {
+			if f := r.Result.Field(name); f.Accepted == unverified || f.Passed {
+				t.Errorf("%s: accepted %v, passed %v, want unverified: %v", name, f.Accepted, f.Passed, unverified)
 			}
 		}
 	}
@@ -84,7 +84,7 @@ func TestApprove_KeepsApartWhatNobodySaw(t *testing.T) {
 	if looked.Review.Labels["note"] != "thanks" || looked.Review.Approved["note"] != "" {
 		t.Errorf("labels %v, approved %v", looked.Review.Labels, looked.Review.Approved)
 	}
-	if program := correctBill(t, bill(), doc.Correction{Approve: true}); program.Result.Field("note").Passed {
+	if program := correctBill(t, bill(), doc.Correction{Approve: true}); !program.Result.Field("note").Accepted {
 		t.Error("a program that does not say what was seen has seen what was doubtful")
 	}
 }

@@ -82,10 +82,18 @@ type Service struct {
 	learned learnedCache
 }
 
-// Review applies a correction or an approval and returns the new revision. Errors: NotFound, Conflict (not
-// processed yet, or changed since the reviewer saw it), Invalid (unknown field, or a value that the field cannot
-// hold).
+// Review applies a correction or an approval and returns the new revision. If language models have changed the document
+// since c.Revision, c is applied on top of their changes. Errors: NotFound, Conflict (not processed yet, or changed by
+// somebody else since the reviewer saw it), Invalid (unknown field, or a value that the field cannot hold).
 func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by string) (doc.Record, error) {
+	next, err := s.review(ctx, id, c, by, nil)
+	if doc.CodeOf(err) != doc.Conflict || c.Revision == 0 {
+		return next, err
+	}
+	// A model's revision may have been stored while the correction was being applied.
+	if current, getErr := s.Records.Get(ctx, id); getErr != nil || current.By != doc.ByModels {
+		return next, err
+	}
 	return s.review(ctx, id, c, by, nil)
 }
 
@@ -100,11 +108,15 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if current.Result == nil {
 		return doc.Record{}, notProcessedError(current)
 	}
-	// The edit was made on a held revision, which the local model has disputed since. Only an approval overrules that.
-	if !c.Approve && c.Revision != 0 && c.Revision != current.Revision && current.State == doc.StateReview && len(current.ReviewReasons) == 0 {
+	seen, err := s.SeenRevision(ctx, current, c.Revision)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	e := edit{c, seen, current}
+	if e.isLate() && checkBulk != nil {
 		return doc.Record{}, changedError(current)
 	}
-	t, err := s.reviewedType(ctx, current, c.Type)
+	t, err := s.editedType(ctx, e)
 	if err != nil {
 		return doc.Record{}, err
 	}
@@ -113,16 +125,13 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 		return doc.Record{}, err
 	}
 	prev := current
-	if t.Name != current.Result.Type {
-		current.Type = t.Name
-		result, err := s.Reader.Answer(ctx, current)
-		if err != nil {
-			return doc.Record{}, err
-		}
-		current.Result = &result
-		c.Approve = false // the reviewer has not yet seen the values for the new type
+	if e, err = s.prepareEdit(ctx, e, t, words); err != nil {
+		return doc.Record{}, err
 	}
-	next, err := Correct(current, t, words, c, by, time.Now().UTC())
+	if c, current = e.Correction, e.base; c.Approve {
+		prev.ReviewReasons = seen.ReviewReasons // an approval acknowledges the findings that were shown
+	}
+	next, err := e.apply(t, words, by, time.Now().UTC())
 	if err != nil {
 		return doc.Record{}, err
 	}
@@ -154,6 +163,38 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	err = s.Records.Wait(ctx, seq)
 	s.learned.put(id, s.Learner.Reviewed(context.WithoutCancel(ctx), current, next, t, words))
 	return next, err
+}
+
+// editedType returns the document type to which e applies.
+func (s *Service) editedType(ctx context.Context, e edit) (doc.Type, error) {
+	t, err := s.reviewedType(ctx, e.base, e.Type)
+	if name := e.targetType(t); err == nil && name != e.Type {
+		return s.reviewedType(ctx, e.base, name)
+	}
+	return t, err
+}
+
+// prepareEdit returns e with the base to which its correction applies. If t is not the document's type, the base is
+// extracted again.
+func (s *Service) prepareEdit(ctx context.Context, e edit, t doc.Type, words doc.Reading) (edit, error) {
+	if e.isLate() {
+		e.Correction = e.withoutLateAnswers()
+	}
+	if t.Name == e.base.Result.Type {
+		if e.isLate() {
+			e = e.rebase(t, words)
+		}
+		return e, nil
+	}
+	isWithheld := e.Approve && t.Name == e.seen.Result.Type
+	e.base.Type = t.Name
+	result, err := s.Reader.Answer(ctx, e.base)
+	if isWithheld { // the model has changed the type, and the reviewer's values need the former type
+		result.AddHolds(doc.ReviewHold{Code: doc.HoldLateAnswer})
+	}
+	e.base.Result, e.Approve = &result, false // the reviewer has not yet seen the values for the new type
+	e.seen = e.base
+	return e, err
 }
 
 // notProcessedError returns the Conflict error for a document that has not been processed yet.

@@ -79,11 +79,7 @@ const matchWindow = 8
 func matchRows(corrected []map[string]string, previous [][]doc.Field) [][]doc.Field {
 	byContent := map[string][]int{}
 	for i, row := range previous {
-		cells := map[string]string{}
-		for _, cell := range row {
-			cells[cell.Name] = cell.Value
-		}
-		key := rowKey(cells)
+		key := rowKey(cellValues(row))
 		byContent[key] = append(byContent[key], i)
 	}
 	index, used := make([]int, len(corrected)), make([]bool, len(previous))
@@ -109,6 +105,15 @@ func matchRows(corrected []map[string]string, previous [][]doc.Field) [][]doc.Fi
 		}
 	}
 	return origins
+}
+
+// cellValues returns the values of a row by column.
+func cellValues(row []doc.Field) map[string]string {
+	cells := map[string]string{}
+	for _, cell := range row {
+		cells[cell.Name] = cell.Value
+	}
+	return cells
 }
 
 // rowKey returns a text that is equal for rows with equal cells.

@@ -135,19 +135,34 @@ func (s TableSum) evaluate(rows [][]doc.Field) (holds, known bool) {
 	return holds, known
 }
 
+// hasCorrectedTarget reports whether a reviewer has entered one of the amounts among fs with which s compares the rows.
+func (s TableSum) hasCorrectedTarget(fs []doc.Field) bool {
+	return slices.ContainsFunc(slices.Concat(s.Targets...), func(x Term) bool {
+		return slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Name == x.Field.Name && f.Source == doc.FromPerson })
+	})
+}
+
 // recordTableSums records on each corrected table among fs whether it adds up to the document's total. It removes
-// the e-invoice's own check of that sum, which concerned the rows before the correction.
+// the e-invoice's own check of that sum, which concerned the rows before the correction. An extracted table fails the
+// check if it does not add up after a correction of the totals.
 func recordTableSums(t doc.Type, fs []doc.Field) {
 	for i := range fs {
 		spec, ok := t.Field(fs[i].Name)
-		if !ok || fs[i].Type != doc.Table || fs[i].Source != doc.FromPerson {
+		if !ok || fs[i].Type != doc.Table {
 			continue
 		}
 		sum, ok := TableSumOf(t, spec, doc.Result{Fields: fs})
 		if !ok {
 			continue
 		}
-		if holds, known := sum.evaluate(fs[i].Rows); known {
+		holds, known := sum.evaluate(fs[i].Rows)
+		if fs[i].Source != doc.FromPerson {
+			if known && !holds && sum.hasCorrectedTarget(fs) {
+				check.RecordSum(fs[i:i+1], false)
+			}
+			continue
+		}
+		if known {
 			check.RecordSum(fs[i:i+1], holds)
 		}
 		for k := range fs {

@@ -1,7 +1,6 @@
 package reviewui
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/recto-edge/recto/node/api"
@@ -126,8 +125,9 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 		}
 	}
 	if rec.AwaitsLocalModel() {
-		view.Notes = append(view.Notes, r.Translate(fmt.Sprintf("%s has yet to read the document; you need not wait for it", rec.Result.Pending)))
+		view.ReadingModel = rec.Result.Pending
 	}
+	view.ByModel = rec.By == doc.ByModels
 	view.Sources = fieldSources(*rec.Result, docType)
 	if view.Sample = editable && filterFromQuery(r).Sample && rec.State == doc.StateDone; view.Sample {
 		prepareSampleReview(&view, *rec.Result, pages)

@@ -48,13 +48,9 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 	case "skip":
 	default:
 		var rec doc.Record
-		if rec, err = h.Desk.Records.Get(r.Context(), id); err == nil && rec.Result != nil {
-			if t, err := h.Desk.Types.Get(r.Context(), rec.Kind()); err == nil {
-				rec = derive.Repair(t, rec) // as the form showed the document
-			}
-			rec, err = h.Desk.Review(r.Context(), id, correctionFromForm(*rec.Result, form, action), by)
-		}
-		if err == nil && (rec.State == doc.StateReview && len(h.Desk.Decider.OpenFindings(rec)) > 0 || hasContradiction(rec)) {
+		rec, err = h.approveForm(r, form, action)
+		isInterrupted := action.Revision != 0 && rec.Revision > action.Revision+1 // a language model answered meanwhile
+		if err == nil && (rec.State == doc.StateReview && (isInterrupted || len(h.Desk.Decider.OpenFindings(rec)) > 0) || hasContradiction(rec)) {
 			return redirectBack(r, form)
 		}
 	}
@@ -66,6 +62,27 @@ func (h Handlers) submitReviewForm(r *api.Request) error {
 		return redirectBack(r, form)
 	}
 	return h.redirectToNext(r, filterFromForm(form, id))
+}
+
+// approveForm approves the document in the path with the values of a submitted review form.
+func (h Handlers) approveForm(r *api.Request, form url.Values, action review.ActionRequest) (doc.Record, error) {
+	ctx := r.Context()
+	rec, err := h.Desk.Records.Get(ctx, r.DocumentID())
+	if err != nil || rec.Result == nil {
+		return rec, err
+	}
+	if seen, err := h.Desk.SeenRevision(ctx, rec, action.Revision); err == nil {
+		rec = seen
+	} else if doc.CodeOf(err) != doc.Conflict { // Review tells a conflict from a repeated request
+		return rec, err
+	}
+	t, err := h.Desk.Types.Get(ctx, rec.Kind())
+	if err == nil {
+		rec = derive.Repair(t, rec) // as the form showed the document
+	}
+	correction := correctionFromForm(*rec.Result, form, action)
+	correction.Seen = review.Questions(rec, t)
+	return h.Desk.Review(ctx, rec.ID, correction, action.By)
 }
 
 // hasContradiction reports whether rec has a warning about a correction that the page or the settings contradict.

@@ -46,6 +46,8 @@ type historyBuilder struct {
 	name           func(principal string) string
 	connectionName func(id string) string
 	reason         func(doc.Record) string // explains why a revision is on hold or has failed
+	// superseded holds the values, by field name, of the revisions that only language models have changed since.
+	superseded []map[string][]string
 }
 
 // describeSender returns the key of the event that says where a file came from, and the name of the sender.
@@ -75,6 +77,11 @@ func (b historyBuilder) events(revisions []doc.Record, exports []ui.ExportMark) 
 		for _, e := range events {
 			e.At, e.By = rec.UpdatedAt, by
 			out = append(out, e)
+		}
+		if rec.By != doc.ByModels {
+			b.superseded = nil
+		} else if previous.Result != nil {
+			b.superseded = append(b.superseded, fieldValues(*previous.Result))
 		}
 		previous = rec
 	}
@@ -149,7 +156,8 @@ func reviewTime(rec doc.Record) time.Time {
 	return rec.Review.At
 }
 
-// correctionEvents describes a change of the document type or of values.
+// correctionEvents describes a change of the document type or of values. A value that returns because the reviewer had
+// not seen a language model's answer is no correction.
 func (b historyBuilder) correctionEvents(previous, rec doc.Record) []ui.Event {
 	if previous.Result == nil || rec.Result == nil {
 		return nil
@@ -158,7 +166,7 @@ func (b historyBuilder) correctionEvents(previous, rec doc.Record) []ui.Event {
 		return []ui.Event{{Key: "retyped"}}
 	}
 	before, after := fieldValues(*previous.Result), fieldValues(*rec.Result)
-	var changes []ui.FieldChange
+	var changes, kept []ui.FieldChange
 	for _, f := range slices.Concat(rec.Result.Fields, previous.Result.Fields) {
 		from, to := before[f.Name], after[f.Name]
 		if slices.Equal(from, to) {
@@ -171,12 +179,15 @@ func (b historyBuilder) correctionEvents(previous, rec doc.Record) []ui.Event {
 		if f.Type != doc.Table {
 			change.From, change.To = strings.Join(from, ", "), strings.Join(to, ", ")
 		}
-		changes = append(changes, change)
+		wasSeen := slices.ContainsFunc(b.superseded, func(values map[string][]string) bool { return slices.Equal(values[f.Name], to) })
+		if wasSeen && len(to) > 0 && f.Source != doc.FromPerson {
+			kept = append(kept, change)
+		} else {
+			changes = append(changes, change)
+		}
 	}
-	if len(changes) == 0 {
-		return nil
-	}
-	return []ui.Event{{Key: "corrected", Changes: changes}}
+	events := []ui.Event{{Key: "kept_seen", Changes: kept}, {Key: "corrected", Changes: changes}}
+	return slices.DeleteFunc(events, func(e ui.Event) bool { return len(e.Changes) == 0 })
 }
 
 // fieldValues returns the values of a result by field name. The values of a table are those of its cells.

@@ -132,7 +132,8 @@ func encodeFormulas(docType doc.Type, result doc.Result) string {
 // needsCheck reports whether the reviewer of the waiting document rec is asked about the value f.
 func needsCheck(rec doc.Record, docType doc.Type, f doc.Field) bool {
 	isOpen := !f.Accepted && docType.RequiresVerified(f.Name) && !rec.Result.IsCovered(f.Name, rec.OpenHolds())
-	return isOpen || isAnomalous(rec, f.Name) || isHeld(rec, f.Name)
+	breaksSum := !f.Accepted && slices.Contains(f.FailedChecks, accept.Sum) // also an optional amount, such as a prepayment
+	return isOpen || breaksSum || isAnomalous(rec, f.Name) || isHeld(rec, f.Name)
 }
 
 // isApprovedOnScreen reports whether field was accepted by a reviewer who was asked to check it, and who approved the

@@ -1,0 +1,56 @@
+package review
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func TestApprovalLeavesUnaskedValuesUnverified(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		seen       []string
+		unverified []string
+	}{
+		"browser":            {[]string{"invoice_number"}, []string{"line_items", "prepaid_total", "order_reference"}},
+		"checked one by one": {[]string{"line_items", "prepaid_total"}, []string{"order_reference"}},
+		"without seen":       {nil, []string{"line_items", "prepaid_total"}},
+	} {
+		o := newOpenInvoice(t, "", itemsOf("348.00", "348.00"),
+			doc.Field{Name: "prepaid_total", Type: doc.Money, Value: "-39.00", Source: doc.FromText, FailedChecks: []string{"sum"}},
+			doc.Field{Name: "order_reference", Type: doc.Identifier, Value: "K4711", Source: doc.FromText})
+		first := o.log.revisions[openID][0]
+		first.Result.Field("due_total").Method = "label"
+		approved := o.send(doc.Correction{Approve: true, Seen: c.seen}, "user:anna")
+		reprocessed := first
+		o.PreserveReview(t.Context(), approved, &reprocessed)
+		for when, r := range map[string]doc.Record{"approved": approved, "reprocessed": o.store(approved, reprocessed)} {
+			for _, field := range c.unverified {
+				if r.Result.Field(field).Accepted || !slices.Contains(r.Result.UnverifiedFields(), field) {
+					t.Errorf("%s, %s: %s is %+v", name, when, field, r.Result.Field(field))
+				}
+			}
+			if r.State != doc.StateDone {
+				t.Errorf("%s, %s: the invoice is %s for %v", name, when, r.State, r.ReviewReasons)
+			}
+		}
+		for _, f := range approved.Result.Fields {
+			if !f.Accepted && !slices.Contains(c.unverified, f.Name) {
+				t.Errorf("%s: %s is unverified", name, f.Name)
+			}
+		}
+	}
+}
+
+func TestCorrectedTotalsLeaveTheRowsUnverified(t *testing.T) {
+	t.Parallel()
+	rows := itemsOf("300.00", "400.00")
+	rows.Accepted = true
+	o := newOpenInvoice(t, "", rows)
+	totals := map[string]*string{"net_total": new("400.00"), "tax_total": new("80.00"), "gross_total": new("480.00")}
+	got := o.send(doc.Correction{Approve: true, Fields: totals}, "key:erp")
+	if table := got.Result.Field("line_items"); got.State != doc.StateDone || table.Accepted || !slices.Contains(table.FailedChecks, "sum") {
+		t.Errorf("the invoice is %s with the rows %+v", got.State, table)
+	}
+}
