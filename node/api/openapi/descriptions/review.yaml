@@ -25,8 +25,8 @@ schemas:
       acknowledge: Codes of the findings despite which the document is accepted, such as other_company. If omitted, a signed-in user's approval acknowledges the findings in review_reasons; an API key must name them.
       this_document_only: If true, an acknowledgement of other_company is not remembered. By default the buyer counts as your company on this invoice and on later invoices from the same supplier. Remembering needs access to all invoices.
       whole: If true, the file is one document and is not split, also when it is reprocessed.
-      revision: "Revision that was reviewed. The request fails with 409 if a newer one exists. Default: the latest."
-      seen: "Names of the fields that the reviewer checked. Only these and the corrected fields measure accuracy. Default: the fields that were unverified at approval. An approval also confirms the other required values for learning, unless an API key sends this property."
+      revision: "Revision that was reviewed. If only language models have changed the document since, the correction is applied on top of their changes. The approval does not cover these, so the document may stay in review: check state and review_reasons. After any other change, the request fails with 409. Default: the latest."
+      seen: "Names of the fields that the reviewer checked. Only these and the corrected fields measure accuracy. Default: the fields that were unverified at approval, except optional ones that fail a check. Other optional values stay unverified. An approval also confirms the other required values for learning, unless an API key sends this property."
       places: Positions of values as marked by the reviewer, by field name.
       once: Idempotency key. Repeating the request with the same key changes nothing and returns the first response.
   doc.Place:

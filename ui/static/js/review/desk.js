@@ -15,6 +15,7 @@ import { acknowledged, thisDocumentOnly } from './findings.js';
 import * as grid from './grid.js';
 import * as outbox from './outbox.js';
 import { lastOne, remember, takeBack } from './last.js';
+import { showLateAnswer } from './late.js';
 import { showLearned, tellLearned } from './learned.js';
 import { objection, sayAt } from './objection.js';
 import { onPainted } from './paint.js';
@@ -164,9 +165,9 @@ function show(found, left) {
   painted();
 }
 
-// begin takes up the document that the page holds.
-async function begin() {
-  const now = desk = document.querySelector('[data-desk]');
+// activate makes a review form respond, once it is on the page.
+function activate(next) {
+  desk = next;
   noteShown();
   setDisplayed(desk);
   prepareDocument(desk);
@@ -178,13 +179,35 @@ async function begin() {
   startPointing(desk);
   startPictures(desk);
   claims.begin(desk);
+}
+
+// followModel shows the revision that a language model has added to the open document, if there is one.
+function followModel(isOutdated) {
+  showLateAnswer(desk, (fresh) => {
+    const wasClaimed = claims.wanted();
+    fresh.dataset.left = desk.dataset.left;
+    fresh.querySelector('[data-left-count]')?.replaceWith(desk.querySelector('[data-left-count]'));
+    activate(fresh);
+    if (wasClaimed) claims.edited();
+    drafts.save(desk);
+    document.dispatchEvent(new CustomEvent('recto:swapped', { detail: { region: 'desk' } }));
+  }, isOutdated);
+}
+
+const awaitsModel = () => desk.querySelector('[data-model-reading]') !== null;
+
+// begin takes up the document that the page holds.
+async function begin() {
+  const now = document.querySelector('[data-desk]');
+  activate(now);
+  if (awaitsModel()) followModel(); // the answer may have arrived while the document was loading
   const start = () => { if (!stays() || (!desk.querySelector('.found') && desk.querySelector('[data-check], .before'))) goOn(null); };
   start(); // outside the queue, neither Approve nor a value takes the focus from a search result
   // The page goes to the place of the value as soon as it has its size.
   requestAnimationFrame(() => document.activeElement.dispatchEvent(new FocusEvent('focusin', { bubbles: true })));
   if (!stays()) queue.fill(desk.dataset.doc, wishOf(desk));
   const draft = await drafts.before(now);
-  if (draft && now === desk) { drafts.restore(desk, draft); note(); start(); }
+  if (draft && now.dataset.doc === desk.dataset.doc) { drafts.restore(desk, draft); note(); start(); }
 }
 
 // takeReading turns a value to one of its alternatives, from which the arrow keys then continue.
@@ -312,6 +335,11 @@ function onClick(e) {
   if (e.target.closest('[data-close-table]')) toggleTable();
 }
 
+// isInterrupted reports whether an approved document still needs its reviewer because a language model answered first.
+function isInterrupted({ entry, body }) {
+  return body?.revision > entry.body.revision + 1 && (body.review_reasons ?? []).some((reason) => reason.code !== 'second_approval');
+}
+
 // hear takes what became of a decision.
 async function hear(news) {
   showSaved();
@@ -325,6 +353,10 @@ async function hear(news) {
     ask(text('js.refused', news.entry.name, news.body?.error?.message ?? ''));
     if (!stays()) queue.again(news.entry.id, wishOf(desk));
   } else if (news.entry.path === 'review' && !stays()) {
+    if (isInterrupted(news)) {
+      ask(text('js.late_returned', news.entry.name));
+      await queue.again(news.entry.id, wishOf(desk));
+    }
     recordContradictions(news.entry, news.body);
     if (news.entry.id !== desk.dataset.doc) showContradictions(desk.dataset.doc);
     tellLearned(news.entry, () => desk);
@@ -350,6 +382,7 @@ export function startDesk() {
   // Alternatives stay open when the focus leaves: closing them would move the target of a click between press and release.
   document.addEventListener('focusin', (e) => e.target.closest?.('.sure-row')?.classList.add('visited'));
   document.addEventListener('click', onClick);
+  document.addEventListener('recto:outdated', () => followModel(true));
   addEventListener('beforeunload', (e) => { if (outbox.pending().length) { e.preventDefault(); e.returnValue = text('js.unsent_leave'); } });
   addEventListener('pagehide', () => { if (!stays() || claims.wanted()) queue.leave(desk.dataset.doc); });
   for (const kind of ['input', 'recto:taken']) document.addEventListener(kind, claims.edited);
@@ -358,6 +391,8 @@ export function startDesk() {
   onSessionChange(() => { showSaved(); if (!isSignedOut()) outbox.back(); });
   // The line is back: what waits is sent, and pictures that did not come are asked for again.
   onEvent((event) => {
+    const isNewer = event.kind === 'revision' && event.id === desk.dataset.doc && event.revision > Number(desk.dataset.revision);
+    if ((isNewer && !('decidedNow' in desk.dataset)) || (event.kind === 'hello' && awaitsModel())) followModel();
     if (event.kind !== 'hello') return;
     outbox.back();
     for (const img of desk.querySelectorAll('img[src]')) if (img.complete && !img.naturalWidth) img.src = img.getAttribute('src');

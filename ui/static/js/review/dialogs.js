@@ -1,7 +1,10 @@
 // What stands in the way of saving: somebody who was faster.
 import { text } from '../texts.js';
 import { rowsOf, show, how } from './rows.js';
+import * as drafts from './drafts.js';
 import * as outbox from './outbox.js';
+import * as queue from './queue.js';
+import { wishOf } from './way.js';
 
 // cell has the head of its column with it, which a phone shows beside it.
 function cell(value, head) {
@@ -16,9 +19,42 @@ function cell(value, head) {
 export async function settle(entry) {
   const answer = await fetch(`/api/v1/documents/${entry.id}`).catch(() => null);
   if (!answer?.ok) { outbox.again(entry); return ''; }
-  const said = await choose(entry, await answer.json());
+  const now = await answer.json();
+  const isRejected = entry.path === 'review' && now.state === 'failed' && now.reason?.detail === 'rejected' && !now.replaced;
+  const said = await (isRejected ? offerReopening(entry, now) : choose(entry, now));
   await outbox.chosen(entry);
   return said;
+}
+
+const authorOf = (record) => record.by.replace(/^\w+:/, '');
+
+// showModal shows a dialog, and returns the value of the button that closed it.
+async function showModal(dialog) {
+  const closed = new Promise((done) => { dialog.onclose = done; });
+  dialog.returnValue = '';
+  dialog.showModal();
+  await closed;
+  return dialog.returnValue;
+}
+
+// offerReopening says who has rejected the document and why. A rejected document cannot be approved, so the reviewer
+// can only accept the rejection, or reopen the document with the entries as a draft.
+async function offerReopening(entry, now) {
+  const dialog = document.querySelector('[data-rejected]');
+  const { code, note } = now.reason.rejection ?? {};
+  dialog.querySelector('h2').textContent = text('js.rejected', authorOf(now), entry.name);
+  for (const reason of dialog.querySelectorAll('[data-rejection]')) reason.hidden = reason.dataset.rejection !== code;
+  dialog.querySelector('[data-rejection-note]').textContent = code ? note ?? '' : now.reason.message;
+  if (await showModal(dialog) !== 'reopen') return '';
+  await drafts.putBack(entry);
+  const answer = await fetch(`/api/v1/documents/${entry.id}/reopen`, {
+    method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ revision: now.revision, once: outbox.name() }),
+  }).catch(() => null);
+  if (!answer?.ok) return text('js.not_reopened', entry.name, (await answer?.json().catch(() => null))?.error?.message ?? text('js.network_away'));
+  const desk = document.querySelector('[data-desk]');
+  if ('stay' in desk.dataset) return ''; // the page shows the document's new state
+  await queue.again(entry.id, wishOf(desk));
+  return text('js.reopened', entry.name);
 }
 
 // choose shows both answers field by field, and sends what the person chooses.
@@ -27,8 +63,12 @@ async function choose(entry, now) {
   const differ = Object.entries(entry.values ?? {}).filter(([name, mine]) => mine.join('\n') !== theirs(name).join('\n'));
   if (!differ.length && now.state === 'done') return ''; // both said the same
   if (entry.path !== 'review') return text('js.faster', entry.name);
+  if (!['review', 'done', 'held'].includes(now.state)) { // for example, the document is being reprocessed
+    await drafts.putBack(entry);
+    return text('js.faster', entry.name);
+  }
   const dialog = document.querySelector('[data-both]');
-  dialog.querySelector('[data-both-title]').textContent = text('js.both', now.by.replace(/^\w+:/, ''), entry.name);
+  dialog.querySelector('[data-both-title]').textContent = text('js.both', authorOf(now), entry.name);
   const body = dialog.querySelector('tbody');
   const [, ...heads] = dialog.querySelectorAll('thead th');
   body.replaceChildren(...differ.map(([name, mine]) => {
@@ -39,11 +79,7 @@ async function choose(entry, now) {
     line.append(head, ...[theirs(name), mine].map((list, i) => cell(list.map((v) => show(kind, v, how)).join(', '), heads[i])));
     return line;
   }));
-  const closed = new Promise((done) => { dialog.onclose = done; });
-  dialog.returnValue = '';
-  dialog.showModal();
-  await closed;
-  if (dialog.returnValue === 'mine') {
+  if (await showModal(dialog) === 'mine') {
     const fields = {};
     const values = {};
     for (const [name, mine] of differ) { if (entry.titles?.[name]?.repeated) values[name] = mine; else fields[name] = mine[0] ?? null; }

@@ -16,32 +16,49 @@ export function snapshot(desk) {
   };
 }
 
-// restore puts a snapshot back, but for what was typed since the page came. Of an older revision
-// it is what somebody looked at or changed, by name.
-export function restore(desk, draft) {
+// restore puts a snapshot back, except where the reviewer has typed since the page loaded. From a snapshot of an older
+// revision it restores the edits, and the confirmation of values that are still the same. unchangedTables names the
+// tables that have the same rows in both revisions.
+export function restore(desk, draft, unchangedTables = []) {
   const same = draft.revision === Number(desk.dataset.revision);
+  const restoreValues = same ? restoreRows : carryOverRows;
   const derived = derivedNames(desk);
-  restoreRows(desk, draft.rows.filter((old) => !derived.has(old.name)), same);
+  restoreValues(desk, draft.rows.filter((old) => !derived.has(old.name)));
   if (draft.whole) setWhole(desk, true);
-  if (same) restoreTables(desk, draft.tables);
+  restoreTables(desk, draft.tables, (name) => same || unchangedTables.includes(name));
   updateDerived(desk); // before a typed value is compared with the derived one
   const following = draft.rows.filter((old) => derived.has(old.name));
-  restoreRows(desk, following.map((old) => (old.changed ? old : { ...old, typed: null })), same);
+  restoreValues(desk, following.map((old) => (old.changed || !same ? old : { ...old, typed: null })));
 }
 
-// restoreRows restores the values of a draft. same reports whether the draft is of the revision on the screen.
-function restoreRows(desk, rows, same) {
+// restoreRows restores the values of a draft of the revision on the screen.
+function restoreRows(desk, rows) {
   for (const old of rows) {
-    const row = same ? desk.querySelector(`#${CSS.escape(old.id)}`) : rowsOf(desk).find((r) => r.dataset.item === old.name);
-    if (!row && same && old.id.startsWith('field-more')) { // one more value of a repeated field
+    const row = desk.querySelector(`#${CSS.escape(old.id)}`);
+    if (!row && old.id.startsWith('field-more')) { // one more value of a repeated field
       const all = rowsOf(desk).filter((r) => r.dataset.item === old.name);
       if (all.length) put(another(all.at(-1)), old.typed, old.place);
       continue;
     }
-    if (!row || changed(row) || (!same && !old.seen && !old.changed)) continue;
+    if (!row || changed(row)) continue;
     if (old.typed !== null && entryOf(row).value !== old.typed) put(row, old.typed, old.place);
     if (old.seen) row.dataset.seen = '';
     mark(row);
+  }
+}
+
+// carryOverRows restores the values of a draft of an older revision, by name. An edited field gets all its values back.
+function carryOverRows(desk, rows) {
+  for (const name of new Set(rows.map((old) => old.name))) {
+    const olds = rows.filter((old) => old.name === name);
+    const now = rowsOf(desk).filter((row) => row.dataset.item === name);
+    if (!now.length || now.some(changed)) continue;
+    const isEdited = olds.some((old) => old.changed);
+    while (isEdited && now.length < olds.length && 'repeated' in now[0].dataset) now.push(another(now.at(-1)));
+    now.forEach((row, i) => {
+      if (isEdited) put(row, olds[i]?.typed ?? '', olds[i]?.place);
+      if (olds[i]?.seen && entryOf(row).value === olds[i].typed) row.dataset.seen = '';
+    });
   }
 }
 

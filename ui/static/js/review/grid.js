@@ -5,9 +5,9 @@ import { wordsOf } from './point.js';
 import { clearRowMark, extractedPlace, followRow, locateRow, onSameLine } from './rowplace.js';
 import { cellsOf, currentRow, entryOf, formatTyped, how, placeOf, prepare, put, readRow, tableRows, submittedValue, valueOf } from './rows.js';
 import * as steps from './steps.js';
-import { isEdited, rememberOriginal, showRowProblem, showTableChecks, suggestFix, unconfirmedProblem } from './tablecheck.js';
+import { isEdited, originalValues, rememberOriginal, showRowProblem, showTableChecks, suggestFix, unconfirmedProblem } from './tablecheck.js';
 
-const docksOf = (desk) => [...desk.children].filter((child) => 'dock' in child.dataset);
+export const docksOf = (desk) => [...desk.children].filter((child) => 'dock' in child.dataset);
 const dockNamed = (desk, name) => docksOf(desk).find((dock) => dock.dataset.dock === name);
 const focusedColumn = () => document.activeElement.closest?.('[data-cell]')?.cellIndex ?? 0;
 
@@ -297,21 +297,30 @@ async function addSimilarRows(dock) {
   announceChange(dock);
 }
 
+const columnsOf = (dock) => [...dock.querySelectorAll('thead th')].map((head) => head.textContent).join('|');
+
+// hasSameRows reports whether the node sent the same rows for a table in desk, which shows another revision.
+export function hasSameRows(dock, desk) {
+  const other = dockNamed(desk, dock.dataset.dock);
+  return Boolean(other) && originalValues(other) === originalValues(dock);
+}
+
 // snapshotTables returns the edited tables for a draft. origins holds each row's index before the edits, if it had one.
 export function snapshotTables(desk) {
   return docksOf(desk).filter(isEdited).map((dock) => {
     const rows = tableRows(dock);
-    return { name: dock.dataset.dock, rows: rows.map((row) => readRow(row).typed), origins: rows.map((row) => row.dataset.origin) };
+    return { name: dock.dataset.dock, columns: columnsOf(dock), rows: rows.map((row) => readRow(row).typed), origins: rows.map((row) => row.dataset.origin) };
   });
 }
 
 // restoreTables restores the result of snapshotTables, except in tables that have been edited since the page loaded.
-export function restoreTables(desk, tables) {
-  for (const { name, rows, origins } of tables) {
+// isUnchanged reports whether the named table still has the rows that were edited. If not, the draft's rows replace them.
+export function restoreTables(desk, tables, isUnchanged) {
+  for (const { name, columns, rows, origins } of tables) {
     const dock = dockNamed(desk, name);
-    if (!dock || isEdited(dock)) continue;
+    if (!dock || isEdited(dock) || (!isUnchanged(name) && columns !== columnsOf(dock))) continue;
     removePreview(dock);
-    const originals = tableRows(dock);
+    const originals = isUnchanged(name) ? tableRows(dock) : [];
     dock.querySelector('tbody').replaceChildren();
     rows.forEach((typed, n) => {
       const original = originals[origins ? origins[n] : n]; // drafts of earlier releases have no origins

@@ -29,6 +29,8 @@ export function objection(desk, { checks, focus }) {
   const refused = rowsOf(desk).find((row) => valueOf(row) === null);
   if (refused) { mark(refused); focus(refused); return true; }
   if (grid.showInvalidCell(desk)) return true;
+  const late = desk.querySelector('[data-late]:not([data-seen])');
+  if (late && once(desk, 'late')) { focus(late); sayAt(desk, text('js.late_open')); return true; }
   const unseen = 'sample' in desk.dataset && checks.find((row) => 'item' in row.dataset && !('seen' in row.dataset));
   if (unseen) { focus(unseen); sayAt(desk, text('js.sample_all', titleOf(unseen))); return true; }
   const box = openBox(desk);

@@ -24,6 +24,9 @@ export function rememberOriginal(dock) {
   originals.set(dock, { rows, sum: sumColumn(rows.map((row) => readRow(row).values), footerOf(dock).dataset.sumColumn, decimalsOf(dock)) });
 }
 
+// originalValues returns the cells that the server sent, as one text.
+export const originalValues = (dock) => JSON.stringify(originals.get(dock).rows.map((row) => cellsOf(row).map((cell) => cell.dataset.was)));
+
 // isEdited reports whether a table differs from the one that the server sent.
 export function isEdited(dock) {
   const rows = filledRows(dock);

@@ -18,7 +18,9 @@ async function updateTags(desk, change, ask) {
   }).catch(() => null);
   const said = await answer?.json().catch(() => null);
   if (!answer?.ok) { ask(said?.error?.message ?? text('js.network_away')); return false; }
-  desk.dataset.revision = desk.elements.revision.value = said.revision;
+  // An approval must not name a revision that includes a language model's answer, unless the screen shows that answer.
+  if (said.revision > Number(desk.dataset.revision) + 1) document.dispatchEvent(new CustomEvent('recto:outdated'));
+  else desk.dataset.revision = desk.elements.revision.value = said.revision;
   const shown = desk.querySelector('[data-tags]');
   shown.replaceChildren(...(said.tags ?? []).map((tag) => chipFor(desk, tag)));
   shown.hidden = !said.tags?.length;
