@@ -11,12 +11,21 @@ type BulkAction struct {
 	Ask     string   // input that the user must give first: "erase", "type" or "person"
 	Asked   []Link   // the documents concerned
 	Options []Option // to choose from
-	Done    string   // the action that was carried out: "read", "approved", "assigned" or "erased"; empty: none yet
+	Done    string   // the action that was carried out: "read", "approved", "erased", "undone" and so on; empty: none yet
 	Count   int      // documents affected, or that would be
 	Pending int      // approved documents that wait for a second approval
 	Refused []BulkFailure
 	// Incomplete lists the erased documents of which some data remains.
 	Incomplete []BulkFailure
+	// Changes lists what the page offers to undo, and Undoes names the action that made these changes.
+	Changes []BulkChange
+	Undoes  string
+}
+
+// BulkChange is a revision of a document that a bulk action created.
+type BulkChange struct {
+	ID       string
+	Revision uint64
 }
 
 // BulkFailure is a document for which a bulk action failed, with the reason.

@@ -1,7 +1,7 @@
 package ui
 
 func exampleMany(frame Frame) BulkAction {
-	return BulkAction{Frame: frame, Done: "erased", Count: 2, Refused: []BulkFailure{{ID: "x", Name: "a.pdf", Why: "It is being read."}}}
+	return BulkAction{Frame: frame, Done: "erased", Count: 2, Changes: []BulkChange{{ID: "y", Revision: 4}}, Refused: []BulkFailure{{ID: "x", Name: "a.pdf", Why: "It is being read."}}}
 }
 
 func exampleReports(frame Frame) Reports {

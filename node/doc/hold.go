@@ -27,6 +27,8 @@ type ReviewHold struct {
 	Covers []string `json:"covers,omitempty"`
 	// Deferred reports that the document is delivered despite the hold, and is reviewed afterwards.
 	Deferred bool `json:"deferred,omitempty"`
+	// FormerType is the document type under which the hold was raised, if the hold has outlasted a change of type.
+	FormerType string `json:"former_type,omitempty"`
 	// ClearedBy is the reviewer's action that cleared the hold. It is empty while the hold is open.
 	ClearedBy Clearance `json:"cleared_by,omitempty"`
 }

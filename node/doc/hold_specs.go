@@ -1,6 +1,7 @@
 package doc
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 )
@@ -54,6 +55,27 @@ const (
 	HoldUnspecified    HoldCode = "unspecified"
 )
 
+// Holds that a node derives whenever it decides about a document: from its values, its supplier and other documents.
+// They appear in [Record.ReviewReasons], and are never stored in [Result.Holds].
+const (
+	HoldUnverifiedField    HoldCode = "unverified_field"
+	HoldMissingField       HoldCode = "missing_field"
+	HoldInconsistentRows   HoldCode = "inconsistent_rows"
+	HoldDuplicate          HoldCode = "duplicate"
+	HoldMissingInvoice     HoldCode = "missing_invoice"
+	HoldUnconfirmedAccount HoldCode = "unconfirmed_account"
+	HoldExpiredAccount     HoldCode = "expired_account"
+	HoldPaymentBlock       HoldCode = "payment_block"
+	HoldOtherCompany       HoldCode = "other_company"
+	HoldFirstInvoice       HoldCode = "first_invoice"
+	HoldMissingTax         HoldCode = "missing_tax"
+	HoldUnusualNumber      HoldCode = "unusual_number"
+	HoldUnusualAmounts     HoldCode = "unusual_amounts"
+	HoldSpotCheck          HoldCode = "spot_check"
+	HoldSecondApproval     HoldCode = "second_approval"
+	HoldReopened           HoldCode = "reopened"
+)
+
 // Clearance is an event that can clear a hold. A high confidence never does.
 type Clearance string
 
@@ -61,50 +83,78 @@ type Clearance string
 const (
 	// ClearedByCorrection means that a reviewer entered or confirmed the value of the hold's field.
 	ClearedByCorrection Clearance = "correction"
-	// ClearedByApproval means that a reviewer approved the document.
+	// ClearedByApproval means that a reviewer opened the document and approved it.
 	ClearedByApproval Clearance = "approval"
 	// ClearedByAnswer means that a reviewer answered the hold's question, for example by choosing the document type.
 	ClearedByAnswer Clearance = "answer"
 	// ClearedBySecondReader means that a language model read the document independently, and agrees with Recto.
 	ClearedBySecondReader Clearance = "second_reader"
+	// ClearedByBulkApproval means that a reviewer approved the document from the list, without opening it.
+	ClearedByBulkApproval Clearance = "bulk_approval"
+	// ClearedByTypeChange means that the document got another type, under which the hold is void.
+	ClearedByTypeChange Clearance = "type_change"
+)
+
+// holdClass groups the holds that the review screen and the API present in the same way.
+type holdClass uint8
+
+const (
+	classOther    holdClass = iota
+	classQuestion           // has several answers and a route of its own; the duplicate and supplier checks evaluate them
+	classAnomaly            // a difference from the supplier's finished invoices
 )
 
 // holdSpec defines one kind of hold.
 type holdSpec struct {
-	reason ReasonCode // the review reason that the hold yields
+	reason  ReasonCode // the review reason that the hold yields
+	derived bool       // a node derives the hold; no result stores it
+	class   holdClass
 
 	// What clears the hold. answer reports whether a record has the answer to the hold's question.
 	correction, approval, secondReader bool
 	answer                             func(Record, ReviewHold) bool
+	// bulk is only for holds that say nothing about the content of the document.
+	bulk bool
+	// typeChange is only for questions about the type, and about the fields or settings of the former type.
+	// typeChangeOf lists the warnings of that kind, if the hold has others too.
+	typeChange   bool
+	typeChangeOf []WarningCode
 
 	deferrable bool   // a type may deliver the document at once, and have the hold reviewed afterwards
 	sentence   string // what to check; a hold that a warning raises has the warning's text instead
 }
 
-// holdSpecs is the only definition of what each hold means for the review.
+// holdSpecs is the only definition of what clears each cause for a review. An event that a row does not name leaves the
+// hold open.
 var holdSpecs = map[HoldCode]holdSpec{
 	HoldIncomplete: {reason: ReasonWarning, approval: true,
+		typeChangeOf: []WarningCode{
+			WarnMRZMissing, WarnStatementDateMissing, WarnStatementSignsUnclear, WarnValuesTruncated, WarnLLMPageLimit, WarnLLMPagesUnread,
+		},
 		sentence: "Pages, attachments or values may be missing. Check that the document is complete."},
 	HoldUnreliablePage: {reason: ReasonWarning, approval: true,
 		sentence: "A page could not be read reliably. Check the values against the page."},
 	HoldPossibleSplit: {reason: ReasonPossibleSplit, approval: true, answer: isSplitAnswered,
 		sentence: "The file may contain several documents. Split the file, or confirm that it is one document."},
 
-	HoldUncertainType: {reason: ReasonUncertainType, approval: true, secondReader: true, answer: isTypeChosen,
+	HoldUncertainType: {reason: ReasonUncertainType, approval: true, secondReader: true, answer: isTypeChosen, typeChange: true,
 		sentence: "The document type is uncertain. Choose the type."},
-	HoldOtherType: {reason: ReasonUncertainType, approval: true, answer: isTypeChosen,
+	HoldOtherType: {reason: ReasonUncertainType, approval: true, answer: isTypeChosen, typeChange: true,
 		sentence: "The document may be of another type. Choose the type."},
 	HoldUnclearKind: {reason: ReasonWarning, correction: true, approval: true, secondReader: true,
 		sentence: "This may be an invoice or a credit note. Check the heading."},
-	HoldNotPayable: {reason: ReasonWarning, approval: true,
+	HoldNotPayable: {reason: ReasonWarning, approval: true, typeChangeOf: []WarningCode{WarnLLMOtherKind},
 		sentence: "This may not be an invoice to pay. Check the heading and the notes."},
 	HoldConflictingValues: {reason: ReasonWarning, correction: true, approval: true,
+		typeChangeOf: []WarningCode{
+			WarnStatementUnbalanced, WarnStatementRunningBalance, WarnStatementOutsidePeriod, WarnLLMValueOmitted, WarnLLMValueInvalid,
+		},
 		sentence: "Values in the document contradict each other. Check them against the page."},
-	HoldCancelled: {reason: ReasonCancelled, answer: isAcknowledged,
+	HoldCancelled: {reason: ReasonCancelled, answer: acknowledges(ReasonCancelled),
 		sentence: "The document is marked as cancelled. Check whether it is still valid."},
-	HoldAdvancePayment: {reason: ReasonAdvancePayment, answer: isAcknowledged,
+	HoldAdvancePayment: {reason: ReasonAdvancePayment, answer: acknowledges(ReasonAdvancePayment),
 		sentence: "The document requests an advance payment. Check whether it is to be paid."},
-	// On a node, the comparison with the supplier list adds a review reason of its own for these two.
+	// On a node, the comparison with the supplier list adds HoldUnconfirmedAccount or HoldPaymentBlock to these two.
 	HoldNewAccount: {reason: ReasonApprovalRequired, correction: true, approval: true, answer: isAccountAnswered,
 		sentence: "The bank account is not on file for the supplier. Confirm it with the supplier before you pay."},
 	HoldBlockedSupplier: {reason: ReasonApprovalRequired, approval: true, answer: isBlockAcknowledged,
@@ -116,7 +166,7 @@ var holdSpecs = map[HoldCode]holdSpec{
 		sentence: "This text differs from the approved documents in this layout. Check whether it affects the values."},
 	HoldMissingText: {reason: ReasonLayoutChanged, approval: true, deferrable: true,
 		sentence: "Text that the approved documents in this layout have is missing. Check whether that affects the values."},
-	HoldMissingValue: {reason: ReasonLayoutChanged, correction: true, approval: true,
+	HoldMissingValue: {reason: ReasonLayoutChanged, correction: true, approval: true, typeChange: true,
 		sentence: "A value that the approved documents in this layout have is missing. Enter it if the page shows it."},
 	HoldChangedValue: {reason: ReasonLayoutChanged, correction: true, approval: true,
 		sentence: "The label, unit or format of this value differs from the approved documents in this layout. Check the value."},
@@ -131,13 +181,13 @@ var holdSpecs = map[HoldCode]holdSpec{
 	HoldChangedIssuer: {reason: ReasonLayoutChanged, approval: true,
 		sentence: "The supplier's details differ from the approved documents in this layout. Check who issued the document."},
 
-	HoldReviewAll: {reason: ReasonApprovalRequired, approval: true,
+	HoldReviewAll: {reason: ReasonApprovalRequired, approval: true, bulk: true, typeChange: true,
 		sentence: "Every document of this type is reviewed. Check the values, and approve the document."},
-	HoldDeferralLimit: {reason: ReasonApprovalRequired, approval: true,
+	HoldDeferralLimit: {reason: ReasonApprovalRequired, approval: true, typeChange: true,
 		sentence: "Too many delivered documents of this type have not been checked yet. Check the change, and approve the document."},
-	HoldReadingPending: {reason: ReasonApprovalRequired, approval: true, secondReader: true,
+	HoldReadingPending: {reason: ReasonApprovalRequired, approval: true, secondReader: true, typeChange: true,
 		sentence: "The second reader has not read the document yet. Wait for it, or check the values yourself."},
-	HoldModelSample: {reason: ReasonApprovalRequired, approval: true,
+	HoldModelSample: {reason: ReasonApprovalRequired, approval: true, typeChange: true,
 		sentence: "A language model completed this document, and it was selected for review. Check the values against the page."},
 	HoldLateAnswer: {reason: ReasonWarning, approval: true,
 		sentence: "A language model changed the document while it was being reviewed. Check the changes, and approve the document."},
@@ -145,16 +195,61 @@ var holdSpecs = map[HoldCode]holdSpec{
 		sentence: "This document refers to an invoice. Check that the invoice was received."},
 	HoldUnspecified: {reason: ReasonApprovalRequired, approval: true,
 		sentence: "An earlier release requested a review without recording why. Check the values against the page."},
+
+	HoldUnverifiedField: {reason: ReasonUnverifiedField, derived: true, correction: true, approval: true, secondReader: true, typeChange: true,
+		sentence: "Some values are unverified. Check them against the page."},
+	HoldMissingField: {reason: ReasonMissingField, derived: true, correction: true, approval: true, secondReader: true, typeChange: true,
+		sentence: "A required value was not found. Enter it if the page shows it."},
+	HoldInconsistentRows: {reason: ReasonUnverifiedField, derived: true, correction: true, approval: true, typeChange: true,
+		sentence: "The corrected rows do not add up. Check them against the page."},
+
+	HoldDuplicate: {reason: ReasonDuplicate, derived: true, class: classQuestion,
+		sentence: "The document may be a duplicate. Compare it with the earlier document."},
+	HoldMissingInvoice: {reason: ReasonMissingInvoice, derived: true, class: classQuestion, typeChange: true,
+		sentence: "This reminder refers to an invoice that was never received. Book, file or reject it."},
+	HoldUnconfirmedAccount: {reason: ReasonNewAccount, derived: true, class: classQuestion,
+		sentence: "The payment details are new for this supplier. Confirm them with the supplier before you pay."},
+	HoldExpiredAccount: {reason: ReasonExpiredAccount, derived: true, class: classQuestion,
+		sentence: "The bank account is no longer valid according to your supplier list. Confirm it with the supplier before you pay."},
+	HoldPaymentBlock: {reason: ReasonBlockedSupplier, derived: true, answer: acknowledges(ReasonBlockedSupplier),
+		sentence: "The supplier is blocked. Check whether the invoice may be paid."},
+	HoldOtherCompany: {reason: ReasonOtherCompany, derived: true, answer: acknowledges(ReasonOtherCompany),
+		sentence: "The invoice is addressed to none of your companies. Check the buyer."},
+
+	HoldFirstInvoice: {reason: ReasonFirstInvoice, derived: true, class: classAnomaly, approval: true,
+		sentence: "This is the supplier's first invoice. Check the supplier, the amounts and the bank account."},
+	HoldMissingTax: {reason: ReasonMissingTax, derived: true, class: classAnomaly, correction: true, approval: true, typeChange: true,
+		sentence: "No tax was found, although the supplier's earlier invoices had tax. Enter it if the page shows it."},
+	HoldUnusualNumber: {reason: ReasonUnusualNumber, derived: true, class: classAnomaly, correction: true, approval: true, typeChange: true,
+		sentence: "The invoice number does not fit the supplier's earlier numbers. Check it against the page."},
+	HoldUnusualAmounts: {reason: ReasonUnusualAmounts, derived: true, class: classAnomaly, correction: true, approval: true, typeChange: true,
+		sentence: "The amounts do not add up as on the supplier's earlier invoices. Check the totals and the amount due."},
+
+	HoldSpotCheck: {reason: ReasonApprovalRequired, derived: true, correction: true, approval: true,
+		sentence: "The document was selected for a spot check. Check its values one by one."},
+	// Each approval, of either kind, counts as one of the two.
+	HoldSecondApproval: {reason: ReasonSecondApproval, derived: true, approval: true, bulk: true,
+		sentence: "The document needs two approvals. Another signed-in person has to approve it."},
+	HoldReopened: {reason: ReasonApprovalRequired, derived: true, approval: true, bulk: true, typeChange: true,
+		sentence: "The document was reopened. Approve it again."},
+}
+
+// reasonHolds has the code of the hold behind each review reason whose own code is not that of the hold.
+var reasonHolds = map[ReasonCode]HoldCode{
+	ReasonNewAccount: HoldUnconfirmedAccount, ReasonBlockedSupplier: HoldPaymentBlock, ReasonApprovalRequired: HoldReopened,
 }
 
 func isSplitAnswered(r Record, _ ReviewHold) bool   { return r.Cut != nil }
 func isAccountAnswered(r Record, _ ReviewHold) bool { return r.Paid != nil }
 func isTypeChosen(r Record, _ ReviewHold) bool      { return r.isReviewed() && r.Type == r.Result.Type }
 
-func isAcknowledged(r Record, h ReviewHold) bool {
-	return r.Safeguards != nil && slices.ContainsFunc(r.Safeguards.Acknowledged, func(a Acknowledgement) bool {
-		return string(a.Code) == string(h.Code) && a.Value == h.Quote
-	})
+// acknowledges returns the answer to a finding: an acknowledgement of its reason, with the same evidence.
+func acknowledges(reason ReasonCode) func(Record, ReviewHold) bool {
+	return func(r Record, h ReviewHold) bool {
+		return r.Safeguards != nil && slices.ContainsFunc(r.Safeguards.Acknowledged, func(a Acknowledgement) bool {
+			return a.Code == reason && a.Value == h.Quote
+		})
+	}
 }
 
 func isBlockAcknowledged(r Record, _ ReviewHold) bool {
@@ -162,7 +257,8 @@ func isBlockAcknowledged(r Record, _ ReviewHold) bool {
 		slices.ContainsFunc(r.Safeguards.Acknowledged, func(a Acknowledgement) bool { return a.Code == ReasonBlockedSupplier })
 }
 
-// spec returns the definition of c. An unknown code comes from a later release, and only an approval clears it.
+// spec returns the definition of c. An unknown code comes from a later release, and only an approval of the opened
+// document clears it.
 func (c HoldCode) spec() holdSpec {
 	if spec, known := holdSpecs[c]; known {
 		return spec
@@ -182,7 +278,26 @@ func (c HoldCode) Sentence() string { return c.spec().sentence }
 // IsDeferrable reports whether a document may be delivered despite the hold, and be reviewed afterwards.
 func (c HoldCode) IsDeferrable() bool { return c.spec().deferrable }
 
-// IsClearedBy reports whether the given event can clear a hold with this code.
+// IsDerived reports whether a node derives the hold whenever it decides about a document, so that no result stores it.
+func (c HoldCode) IsDerived() bool { return c.spec().derived }
+
+// IsQuestion reports whether the reviewer must choose one of several answers, as for a duplicate. An acknowledgement
+// clears such a hold only after a change of type, when its question can no longer be asked.
+func (c HoldCode) IsQuestion() bool { return c.spec().class == classQuestion }
+
+// IsAnomaly reports whether the hold comes from the comparison with the supplier's finished invoices.
+func (c HoldCode) IsAnomaly() bool { return c.spec().class == classAnomaly }
+
+// Hold returns the code of the hold behind a review reason that no hold of the document's result explains.
+func (c ReasonCode) Hold() HoldCode { return cmp.Or(reasonHolds[c], HoldCode(c)) }
+
+// IsClearedBy reports whether the given event can clear h. Unlike [HoldCode.IsClearedBy], it considers the warning that
+// raised h.
+func (h ReviewHold) IsClearedBy(event Clearance) bool {
+	return h.Code.IsClearedBy(event) || event == ClearedByTypeChange && slices.Contains(h.Code.spec().typeChangeOf, h.Warning)
+}
+
+// IsClearedBy reports whether the given event can clear every hold with this code.
 func (c HoldCode) IsClearedBy(event Clearance) bool {
 	switch spec := c.spec(); event {
 	case ClearedByCorrection:
@@ -190,9 +305,13 @@ func (c HoldCode) IsClearedBy(event Clearance) bool {
 	case ClearedByApproval:
 		return spec.approval
 	case ClearedByAnswer:
-		return spec.answer != nil
+		return spec.answer != nil || spec.class == classQuestion
 	case ClearedBySecondReader:
 		return spec.secondReader
+	case ClearedByBulkApproval:
+		return spec.bulk
+	case ClearedByTypeChange:
+		return spec.typeChange
 	}
 	return false
 }

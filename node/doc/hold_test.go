@@ -44,6 +44,23 @@ func TestEveryWarningDeclaresItsHold(t *testing.T) {
 	}
 }
 
+func TestEveryReasonHasAHold(t *testing.T) {
+	t.Parallel()
+	source, err := os.ReadFile("reason.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, m := range regexp.MustCompile(`ReasonCode = "(\w+)"`).FindAllStringSubmatch(string(source), -1) {
+		reason := ReasonCode(m[1])
+		if reason == ReasonWarning || reason == ReasonLayoutChanged { // these stand for several holds, which results store
+			continue
+		}
+		if spec, known := holdSpecs[reason.Hold()]; !known || spec.reason != reason {
+			t.Errorf("the review reason %s has no row in the table of holds", reason)
+		}
+	}
+}
+
 func TestHolds_EndOnlyAsTheTableSays(t *testing.T) {
 	t.Parallel()
 	for _, code := range append(HoldCodes(), "of_a_later_release") {
@@ -138,9 +155,16 @@ func TestHoldReferenceIsCurrent(t *testing.T) {
 	}
 	for _, code := range HoldCodes() {
 		var events []string
-		for _, event := range []Clearance{ClearedByCorrection, ClearedByApproval, ClearedByAnswer, ClearedBySecondReader} {
+		for _, event := range []Clearance{
+			ClearedByCorrection, ClearedByApproval, ClearedByAnswer, ClearedBySecondReader, ClearedByBulkApproval, ClearedByTypeChange,
+		} {
 			if code.IsClearedBy(event) {
 				events = append(events, strings.ReplaceAll(string(event), "_", " "))
+			}
+		}
+		for _, warning := range code.spec().typeChangeOf {
+			if warning.Hold() != code || !strings.Contains(string(page), "`"+string(warning)+"`") {
+				t.Errorf("the warning %s does not raise %s, or docs/reference/review.md does not say that a type change clears it", warning, code)
 			}
 		}
 		if code.IsDeferrable() {

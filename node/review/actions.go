@@ -79,6 +79,16 @@ func (s *Service) Assign(ctx context.Context, id doc.ID, req ActionRequest, assi
 // too. A document with no reviewer decision goes to review unchanged.
 // Errors: NotFound, Conflict.
 func (s *Service) Reopen(ctx context.Context, id doc.ID, req ActionRequest) (doc.Record, error) {
+	return s.restore(ctx, id, req, func(revisions []doc.Record, current doc.Record) (*doc.Record, error) {
+		return revisionBeforeDecision(revisions, current), nil
+	})
+}
+
+// restore appends a revision with the values, holds and decisions of the earlier revision that choose returns, and
+// withdraws the effects of the decisions since. If choose returns nil, the document goes to review with its values.
+func (s *Service) restore(
+	ctx context.Context, id doc.ID, req ActionRequest, choose func(revisions []doc.Record, current doc.Record) (*doc.Record, error),
+) (doc.Record, error) {
 	var before doc.Record
 	next, err := s.applyAction(ctx, id, req, func(current doc.Record) (doc.Record, error) {
 		if current.Result == nil {
@@ -89,12 +99,15 @@ func (s *Service) Reopen(ctx context.Context, id doc.ID, req ActionRequest) (doc
 		if err != nil {
 			return current, err
 		}
+		old, err := choose(revisions, current)
+		if err != nil {
+			return current, err
+		}
 		next, err := current.Next(doc.StateReview, req.By, time.Now().UTC())
 		if err != nil {
 			return current, err
 		}
 		clearDecisions(&next)
-		old := revisionBeforeDecision(revisions, current)
 		if old != nil {
 			next.Type, next.Result, next.Review, next.Cut, next.Assigned = old.Type, old.Result, old.Review, old.Cut, old.Assigned
 			next.Twins, next.Paid, next.Looks, next.Safeguards = old.Twins, old.Paid, old.Looks, old.Safeguards

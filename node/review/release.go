@@ -151,7 +151,8 @@ func (rl *Releaser) checkUnclaimed(id doc.ID) error {
 // user who has corrected, assigned or reopened it.
 func waitsOnlyForValues(r doc.Record) bool {
 	untouched := r.Review == nil && r.Assigned == nil && (r.By == releaseActor || r.By == doc.ByModels)
-	return r.State == doc.StateReview && r.Result != nil && untouched &&
+	isKept := func(h doc.ReviewHold) bool { return h.FormerType != "" && h.FormerType != r.Kind() } // reprocessing cannot end it
+	return r.State == doc.StateReview && r.Result != nil && untouched && !slices.ContainsFunc(r.OpenHolds(), isKept) &&
 		(r.HasReason(doc.ReasonUnverifiedField) || r.HasReason(doc.ReasonMissingField) || r.HasReason(doc.ReasonLayoutChanged)) &&
 		!slices.ContainsFunc(r.ReviewReasons, func(reason doc.ReviewReason) bool { return reason.Code.IsControl() })
 }

@@ -1,5 +1,5 @@
 // Package bulk implements bulk actions on the documents selected in the list: export, reprocess, approve, assign,
-// tag and erase.
+// tag and erase. It also undoes them.
 //
 // Erasing always asks for confirmation first. A failure for one document does not stop the others, and the result
 // page names each failed document and the reason.
@@ -10,6 +10,7 @@ import (
 	"errors"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
@@ -34,6 +35,8 @@ type Ports struct {
 	Desk *review.Service
 	// CheckErasure returns an error if a legal hold or a retention period forbids erasing a document.
 	CheckErasure func(ctx context.Context, r doc.Record) error
+	// ExportMarks returns the export batches that contain a document. It may be nil.
+	ExportMarks review.ExportMarks
 	// Export prepares an export file. It returns the file's description f, and a function that writes the content.
 	Export func(ctx context.Context, export doc.Export, translate func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
 }
@@ -53,6 +56,7 @@ func Routes(ports Ports) []api.Route {
 		{Method: "POST", Path: "/many/to", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Prompt for the reviewer of the selected documents", Handle: h.promptAssignee},
 		{Method: "POST", Path: "/many/mark", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "Prompt for the tags of the selected documents", Handle: h.promptTag},
 		{Method: "POST", Path: "/many/tag", Perm: auth.Review, Page: true, Long: true, Action: "document.tag", Summary: "Tag the selected documents", Handle: h.tagSelected},
+		{Method: "POST", Path: "/many/undo", Perm: auth.Review, Page: true, Long: true, Action: "document.undo", Summary: "Undo the last action on the selected documents", Handle: h.undoSelected},
 		{Method: "POST", Path: "/many/examples", Perm: auth.TypesWrite, Page: true, Action: "document.ask", Summary: "Create a document type from the selected documents", Handle: h.redirectToNewType},
 		{Method: "POST", Path: "/many/ask", Perm: auth.Erase, Page: true, Action: "document.ask", Summary: "Confirm erasing the selected documents", Handle: h.promptErase},
 		{Method: "POST", Path: "/many/erase", Perm: auth.Erase, Page: true, Long: true, Action: "document.erase", Summary: "Erase the selected documents", Handle: h.eraseSelected},
@@ -90,9 +94,13 @@ func selectedDocuments(r *api.Request) (ids []doc.ID, formValue func(name string
 	return ids, form.Get, r.ResolveDocuments(ids...)
 }
 
+// step applies a bulk action to one document. It can read other form fields through formValue. It returns the revision
+// that it created, or 0 if there is nothing that can be undone.
+type step func(ctx context.Context, id doc.ID, formValue func(string) string) (revision uint64, err error)
+
 // applyAndRender runs a bulk action and renders the result page. It calls do once for each document selected in
-// the form. do can read other form fields through formValue. outcome identifies the action on the result page.
-func (h handlers) applyAndRender(r *api.Request, outcome string, do func(ctx context.Context, id doc.ID, formValue func(string) string) error) error {
+// the form. outcome identifies the action on the result page.
+func (h handlers) applyAndRender(r *api.Request, outcome string, do step) error {
 	view, err := h.apply(r, outcome, do)
 	if err != nil {
 		return err
@@ -101,21 +109,29 @@ func (h handlers) applyAndRender(r *api.Request, outcome string, do func(ctx con
 }
 
 // apply runs a bulk action by calling do once for each document selected in the form. It returns the data for the
-// result page: the number of successes, and the reason for each failure. outcome identifies the action on that
-// page.
-func (h handlers) apply(r *api.Request, outcome string, do func(ctx context.Context, id doc.ID, formValue func(string) string) error) (ui.BulkAction, error) {
+// result page: the number of successes, the changes that can be undone, and the reason for each failure. outcome
+// identifies the action on that page.
+func (h handlers) apply(r *api.Request, outcome string, do step) (ui.BulkAction, error) {
 	ids, formValue, err := selectedDocuments(r)
 	if err != nil {
 		return ui.BulkAction{}, err
 	}
-	view := ui.BulkAction{Frame: r.Frame("documents"), Done: outcome}
+	view := ui.BulkAction{Frame: r.Frame("documents"), Done: outcome, Undoes: outcome}
 	for _, id := range ids {
 		name := h.documentName(r.Context(), id)
-		if err := r.ChangeDocument(id, func() error { return do(r.Context(), id, formValue) }); err != nil {
+		var revision uint64
+		err := r.ChangeDocument(id, func() (err error) {
+			revision, err = do(r.Context(), id, formValue)
+			return err
+		})
+		if err != nil {
 			view.Refused = append(view.Refused, failure(r, id, name, err))
 			continue
 		}
 		view.Count++
+		if revision != 0 {
+			view.Changes = append(view.Changes, ui.BulkChange{ID: string(id), Revision: revision})
+		}
 	}
 	return view, nil
 }
@@ -123,8 +139,23 @@ func (h handlers) apply(r *api.Request, outcome string, do func(ctx context.Cont
 // failure describes why an action is not possible for a document. The description has the document's name in place
 // of its ID.
 func failure(r *api.Request, id doc.ID, name string, err error) ui.BulkFailure {
-	why := regexp.MustCompile("(?i)"+string(id)).ReplaceAllLiteralString(r.ErrorMessage(err), name) // a sentence starts in upper case
+	why := regexp.MustCompile("(?i)"+string(id)).ReplaceAllLiteralString(explain(r, err), name) // a sentence starts in upper case
 	return ui.BulkFailure{ID: string(id), Name: name, Why: why}
+}
+
+// explain returns the message of err in the user's language. For a refused approval, it returns the texts of the holds.
+func explain(r *api.Request, err error) string {
+	var held *review.HeldError
+	if !errors.As(err, &held) {
+		return r.ErrorMessage(err)
+	}
+	texts := make([]string, len(held.Holds))
+	for i, h := range held.Holds {
+		if texts[i] = r.LabelTranslator("")("hold", string(h.Code)); h.Warning != "" || h.Code.Sentence() == "" {
+			texts[i] = r.Translate(h.Text)
+		}
+	}
+	return strings.Join(texts, " ")
 }
 
 // documentName returns a document's name, or its ID if the name is unavailable.
@@ -171,24 +202,32 @@ func (h handlers) allOfType(ctx context.Context, ids []doc.ID, typeName string) 
 	return true
 }
 
-// reprocessSelected reprocesses the selected documents, as the form's type if it names one.
+// reprocessSelected reprocesses the selected documents, as the form's type if it names one. Only a change of type
+// can be undone.
 func (h handlers) reprocessSelected(r *api.Request) error {
-	return h.applyAndRender(r, "read", func(ctx context.Context, id doc.ID, formValue func(string) string) error {
-		_, err := h.Documents.Retry(ctx, id, api.RetryOptions{Type: formValue("type"), By: r.Principal().String()})
-		return err
+	return h.applyAndRender(r, "read", func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
+		before, err := h.Documents.Get(ctx, id)
+		if err != nil {
+			return 0, err
+		}
+		rec, err := h.Documents.Retry(ctx, id, api.RetryOptions{Type: formValue("type"), By: r.Principal().String()})
+		if formValue("type") == "" || formValue("type") == before.Kind() {
+			return 0, err
+		}
+		return rec.Revision, err
 	})
 }
 
-// approveSelected approves the selected documents whose values need no review. It counts separately those that
+// approveSelected approves the selected documents whose holds allow it. It counts separately those that
 // then wait for a second approval.
 func (h handlers) approveSelected(r *api.Request) error {
 	pending := 0
-	view, err := h.apply(r, "approved", func(ctx context.Context, id doc.ID, _ func(string) string) error {
+	view, err := h.apply(r, "approved", func(ctx context.Context, id doc.ID, _ func(string) string) (uint64, error) {
 		rec, err := h.Desk.ApproveUnopened(ctx, id, r.Principal().String())
 		if err == nil && rec.State == doc.StateReview {
 			pending++
 		}
-		return err
+		return rec.Revision, err
 	})
 	if err != nil {
 		return err
@@ -199,17 +238,24 @@ func (h handlers) approveSelected(r *api.Request) error {
 
 // assignSelected assigns the selected documents to the form's reviewer.
 func (h handlers) assignSelected(r *api.Request) error {
-	return h.applyAndRender(r, "assigned", func(ctx context.Context, id doc.ID, formValue func(string) string) error {
-		_, err := h.Desk.Assign(ctx, id, review.ActionRequest{By: r.Principal().String()}, formValue("to"), "")
-		return err
+	return h.applyAndRender(r, "assigned", func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
+		rec, err := h.Desk.Assign(ctx, id, review.ActionRequest{By: r.Principal().String()}, formValue("to"), "")
+		return rec.Revision, err
 	})
 }
 
 // tagSelected adds the form's comma-separated tags to the selected documents.
 func (h handlers) tagSelected(r *api.Request) error {
-	return h.applyAndRender(r, "tagged", func(ctx context.Context, id doc.ID, formValue func(string) string) error {
-		_, err := h.Desk.Tag(ctx, id, review.ActionRequest{By: r.Principal().String()}, strings.Split(formValue("tag"), ","), nil)
-		return err
+	return h.applyAndRender(r, "tagged", func(ctx context.Context, id doc.ID, formValue func(string) string) (uint64, error) {
+		before, err := h.Documents.Get(ctx, id)
+		if err != nil {
+			return 0, err
+		}
+		rec, err := h.Desk.Tag(ctx, id, review.ActionRequest{By: r.Principal().String()}, strings.Split(formValue("tag"), ","), nil)
+		if slices.Equal(rec.Tags, before.Tags) {
+			return 0, err
+		}
+		return rec.Revision, err
 	})
 }
 
@@ -217,9 +263,9 @@ func (h handlers) tagSelected(r *api.Request) error {
 func (h handlers) eraseSelected(r *api.Request) error {
 	var noLeader error
 	var incomplete []ui.BulkFailure
-	view, err := h.apply(r, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) error {
+	view, err := h.apply(r, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) (uint64, error) {
 		if noLeader != nil { // every further document would wait for a leader again
-			return noLeader
+			return 0, noLeader
 		}
 		r.SetAuditDetail("")
 		name := h.documentName(ctx, id)
@@ -231,7 +277,7 @@ func (h handlers) eraseSelected(r *api.Request) error {
 			r.SetAuditDetail(rec.Reason.Message)
 			incomplete = append(incomplete, failure(r, id, name, rec.Reason))
 		}
-		return err
+		return 0, err
 	})
 	if err != nil {
 		return err

@@ -6,7 +6,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/review"
-	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -36,7 +35,7 @@ func (h Handlers) showFindings(ctx context.Context, view *ui.Review, rec doc.Rec
 		}
 	}
 	for _, reason := range rec.ReviewReasons {
-		if code := string(reason.Code); decision.IsAnomaly(reason.Code) && !slices.Contains(view.Anomalies, code) {
+		if code := string(reason.Code); reason.Code.Hold().IsAnomaly() && !slices.Contains(view.Anomalies, code) {
 			view.Anomalies = append(view.Anomalies, code)
 		}
 	}
@@ -47,5 +46,5 @@ var historyReason = ui.ReviewReason{Key: "history"}
 
 // isAnomalous reports whether rec waits for review because the named field differs from the supplier's history.
 func isAnomalous(rec doc.Record, field string) bool {
-	return slices.ContainsFunc(rec.ReviewReasons, func(r doc.ReviewReason) bool { return decision.IsAnomaly(r.Code) && r.Field == field })
+	return slices.ContainsFunc(rec.ReviewReasons, func(r doc.ReviewReason) bool { return r.Code.Hold().IsAnomaly() && r.Field == field })
 }

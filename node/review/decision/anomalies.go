@@ -11,13 +11,25 @@ import (
 // missing tax. It holds the invoice even if extraction accepted every value. Unlike a finding, it needs no
 // acknowledgement: it ends when a reviewer approves the invoice or enters the value.
 
-// OpenAnomalies returns the anomalies of r that no reviewer has resolved. r must have a result.
-// Errors: Unavailable.
-func (d *Decider) OpenAnomalies(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error) {
+// openAnomalies returns the anomalies of r that no reviewer has resolved, including those that have outlasted a change
+// of type. r must have a result. Errors: Unavailable.
+func (d *Decider) openAnomalies(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error) {
 	if !d.usesLedger(r) || isContainer(r) {
 		return nil, nil
 	}
-	anomalies := d.Ledger.Anomalies(r)
+	anomalies, err := d.unresolved(ctx, r, d.Ledger.Anomalies(r))
+	for _, former := range safeguardsOf(r).FormerTypes {
+		for _, f := range former.Findings {
+			if f.Code.Hold().IsAnomaly() && !r.IsApproved() && !containsFinding(anomalies, f) {
+				anomalies = append(anomalies, f)
+			}
+		}
+	}
+	return anomalies, err
+}
+
+// unresolved returns those of the given anomalies of r that its review has not cleared.
+func (d *Decider) unresolved(ctx context.Context, r doc.Record, anomalies []doc.ReviewReason) ([]doc.ReviewReason, error) {
 	if len(anomalies) == 0 || r.Review == nil || r.Review.Type != r.Result.Type {
 		return anomalies, nil
 	}
@@ -30,19 +42,12 @@ func (d *Decider) OpenAnomalies(ctx context.Context, r doc.Record) ([]doc.Review
 		_, ok := reviewed[field]
 		return ok
 	}
+	// Entering every required value counts as an approval.
 	allReviewed := !slices.ContainsFunc(t.Fields, func(s doc.FieldSpec) bool {
 		return s.Type != doc.Table && t.RequiresVerified(s.Name) && !isReviewed(s.Name)
 	})
-	// An anomaly without a field concerns the whole invoice.
-	return slices.DeleteFunc(anomalies, func(a doc.ReviewReason) bool { return allReviewed || isReviewed(a.Field) }), nil
-}
-
-// IsAnomaly reports whether a reason for review comes from the comparison with the supplier's history, and ends
-// with an approval.
-func IsAnomaly(code doc.ReasonCode) bool {
-	switch code {
-	case doc.ReasonFirstInvoice, doc.ReasonMissingTax, doc.ReasonUnusualNumber, doc.ReasonUnusualAmounts:
-		return true
-	}
-	return false
+	return slices.DeleteFunc(anomalies, func(a doc.ReviewReason) bool {
+		hold := a.Code.Hold()
+		return allReviewed && hold.IsClearedBy(doc.ClearedByApproval) || isReviewed(a.Field) && hold.IsClearedBy(doc.ClearedByCorrection)
+	}), nil
 }

@@ -72,7 +72,8 @@ type Request struct {
 	Acknowledge []doc.ReasonCode
 	// RememberBuyer means that an acknowledgement of the buyer also holds for later invoices.
 	RememberBuyer bool
-	// Dismiss means that the author files the document as it is: doubts about its type and values do not hold it.
+	// Dismiss means that the author files the document as it is. That settles its type, and so ends the same holds
+	// as a change of type.
 	Dismiss bool
 	// Reopen keeps the document in review even if no other reason applies.
 	Reopen bool
@@ -91,7 +92,9 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if err := d.recordSafeguards(ctx, prev, next); err != nil {
 		return err
 	}
-	keepFileHolds(prev, next)
+	if err := d.keepHolds(ctx, prev, next, req); err != nil {
+		return err
+	}
 	if d.Templates != nil && next.Review == nil {
 		result, err := d.Templates.DoubtUndone(ctx, next.Result)
 		if err != nil {
@@ -158,7 +161,7 @@ func (d *Decider) usesLedger(r doc.Record) bool {
 
 // reasons returns every reason that holds r for review, the most serious first, and updates the approvals of r.
 func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]doc.ReviewReason, error) {
-	anomalies, err := d.OpenAnomalies(ctx, *r)
+	anomalies, err := d.openAnomalies(ctx, *r)
 	if err != nil {
 		return nil, err
 	}
@@ -168,7 +171,7 @@ func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]do
 		return nil, err
 	}
 	for _, reason := range fromExtraction {
-		if !explained(reason, reasons) && !(req.Dismiss && isDismissible(reason.Code)) {
+		if !explained(reason, reasons) && !(req.Dismiss && isDismissible(*r, reason.Code)) {
 			reasons = append(reasons, reason)
 		}
 	}
@@ -195,14 +198,15 @@ func explained(reason doc.ReviewReason, others []doc.ReviewReason) bool {
 		return len(others) > 0
 	}
 	return slices.Contains(others, reason) || reason.Code == doc.ReasonUnverifiedField && slices.ContainsFunc(others, func(r doc.ReviewReason) bool {
-		return isQuestion(r.Code) && r.Field == reason.Field
+		return r.Code.Hold().IsQuestion() && r.Field == reason.Field
 	})
 }
 
-// isDismissible reports whether filing a document as it is ends a reason for review. A hold about the file, such as
-// missing pages, remains.
-func isDismissible(code doc.ReasonCode) bool {
-	return code != doc.ReasonWarning && code != doc.ReasonPossibleSplit
+// isDismissible reports whether filing r as it is ends all holds that yield the given reason.
+func isDismissible(r doc.Record, code doc.ReasonCode) bool {
+	return !slices.ContainsFunc(holdsBehind(r, doc.ReviewReason{Code: code}), func(h doc.ReviewHold) bool {
+		return !h.IsClearedBy(doc.ClearedByTypeChange)
+	})
 }
 
 // extractionReasons returns the reasons that follow from the open holds and the fields of r.

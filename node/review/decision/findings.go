@@ -8,17 +8,7 @@ import (
 
 // A finding holds a document although its values may all be right. Most findings end when a reviewer
 // acknowledges them. Duplicates and bank accounts are questions instead: each has several answers and a
-// route of its own.
-
-// isQuestion reports whether a reason for review requires the reviewer to choose an answer, as for duplicates and
-// bank accounts, rather than just acknowledge it.
-func isQuestion(code doc.ReasonCode) bool {
-	switch code {
-	case doc.ReasonDuplicate, doc.ReasonMissingInvoice, doc.ReasonNewAccount, doc.ReasonExpiredAccount:
-		return true
-	}
-	return false
-}
+// route of its own. The table of holds in package doc states which is which.
 
 // findings returns the reasons for reviewing r that do not concern the accuracy of its values, such as a duplicate
 // or a new bank account. It covers the current type of r, and includes acknowledged reasons.
@@ -52,7 +42,7 @@ func duplicateReasons(r doc.Record) []doc.ReviewReason {
 // questions returns the reasons for reviewing r that still need a reviewer's answer: duplicates, missing invoices,
 // and new or expired bank accounts.
 func (d *Decider) questions(r doc.Record) []doc.ReviewReason {
-	return slices.DeleteFunc(d.findings(r), func(f doc.ReviewReason) bool { return !isQuestion(f.Code) })
+	return slices.DeleteFunc(d.findings(r), func(f doc.ReviewReason) bool { return !f.Code.Hold().IsQuestion() })
 }
 
 // OpenFindings returns the findings about r that a reviewer has yet to acknowledge. They include the
@@ -62,11 +52,11 @@ func (d *Decider) OpenFindings(r doc.Record) []doc.ReviewReason {
 		return nil
 	}
 	current := d.findings(r)
-	open := slices.DeleteFunc(slices.Clone(current), func(f doc.ReviewReason) bool { return isQuestion(f.Code) })
+	open := slices.DeleteFunc(slices.Clone(current), func(f doc.ReviewReason) bool { return f.Code.Hold().IsQuestion() })
 	s := safeguardsOf(r)
 	for _, former := range s.FormerTypes {
 		for _, f := range former.Findings {
-			if !containsFinding(current, f) && !containsFinding(open, f) {
+			if !f.Code.Hold().IsAnomaly() && !containsFinding(current, f) && !containsFinding(open, f) {
 				open = append(open, f)
 			}
 		}

@@ -45,8 +45,13 @@ func (d *Decider) recordSafeguards(ctx context.Context, prev doc.Record, next *d
 		s.FormerCurrencies = nil
 	}
 	if prev.Result != nil && prev.Result.Type != next.Result.Type && !isContainer(prev) {
-		// A reminder that is booked as an invoice has answered the question about the missing invoice.
-		findings := slices.DeleteFunc(d.findings(prev), func(f doc.ReviewReason) bool { return f.Code == doc.ReasonMissingInvoice })
+		anomalies, err := d.openAnomalies(ctx, prev)
+		if err != nil {
+			return err
+		}
+		findings := slices.DeleteFunc(slices.Concat(d.findings(prev), anomalies), func(f doc.ReviewReason) bool {
+			return f.Code.Hold().IsClearedBy(doc.ClearedByTypeChange)
+		})
 		s.FormerTypes = append(withoutType(s.FormerTypes, prev.Result.Type), doc.FormerType{Type: prev.Result.Type, Findings: findings})
 	}
 	inherited, err := d.typesBeforeSplit(ctx, prev, *next)

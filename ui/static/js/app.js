@@ -12,9 +12,10 @@ import { startControls } from './controls.js';
 import { startDialogs } from './dialogs.js';
 import { startTarget } from './target.js';
 import { startMany } from './many.js';
+import { startUndo } from './undo.js';
 import { startExample } from './example.js';
 
-const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startExample };
+const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startUndo, startExample };
 for (const start of [startSession, startMenus, ...Object.values(parts)]) start();
 const startReview = async () => (await import('./review/desk.js')).startDesk();
 document.addEventListener('recto:editable', async () => {
@@ -24,6 +25,7 @@ document.addEventListener('recto:editable', async () => {
 });
 if (document.querySelector('[data-desk]')) await startReview();
 if (document.querySelector('[data-queue]')) (await import('./review/last.js')).startQueue();
+if (document.querySelector('[data-list-undo]')) (await import('./review/last.js')).startListUndo();
 if (document.querySelector('[data-stack-page]')) (await import('./review/last.js')).startStack();
 if (document.querySelector('[data-clicked-values]')) await (await import('./review/clicked.js')).carryOverClicks();
 if (document.querySelector('[data-limits]')) (await import('./limits.js')).startLimits();

@@ -2,6 +2,7 @@
 // works without scripts; this module shows them in a dialog and a notice, so that the list keeps its place.
 import { refresh } from './live.js';
 import { text } from './texts.js';
+import { lastOne, remember, rememberResult } from './undo.js';
 
 // post submits a form and returns the page that the server responds with, or null if the session has expired.
 async function post(action, form) {
@@ -81,8 +82,12 @@ export function startMany() {
     if (form.ariaBusy) return;
     form.ariaBusy = 'true';
     outcome.hidden = true;
+    const earlier = lastOne();
+    remember(null); // the action may take effect although its response never arrives
     try {
       const page = await post(e.submitter?.getAttribute('formaction') ?? form.getAttribute('action'), form);
+      if (page?.querySelector('[data-bulk-prompt]')) remember(earlier); // nothing has happened yet
+      else if (page) rememberResult(page);
       if (page) show(page); else location.reload();
     } catch {
       report(text('js.bulk_failed'));
@@ -92,6 +97,8 @@ export function startMany() {
   }
   bar.addEventListener('submit', submit);
   dialog.addEventListener('submit', submit);
+  outcome.addEventListener('submit', submit);
+  document.addEventListener('recto:undone', (e) => { e.preventDefault(); show(e.detail); });
   dialog.addEventListener('click', (e) => { if (e.target.closest('[data-cancel]')) { e.preventDefault(); dialog.close(); } });
   dismiss.addEventListener('click', () => { outcome.hidden = true; });
 }

@@ -95,7 +95,7 @@ async function decide(path, body) {
   desk.dataset.decidedNow = '';
   const { user, doc: id, revision } = desk.dataset;
   const entry = { id, user, path, name: desk.dataset.title, draft: drafts.snapshot(desk), ...answers(desk, valueOf), body: { revision: Number(revision), once: outbox.name(), ...body } };
-  if (!stays()) remember({ id, path, wish: wishOf(desk) });
+  remember({ id, path, revision: Number(revision) + 1, wish: wishOf(desk) });
   const was = desk;
   const kept = outbox.add(entry).then(() => drafts.forget(was));
   await (stays() ? showOutcome(kept) : goNext());

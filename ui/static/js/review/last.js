@@ -1,15 +1,17 @@
-// The last decision of this tab can be taken back, also after a reload and when nothing
-// waits any more.
+// Undo: it applies to the last action of this tab, also after a reload and when nothing waits any more.
 import { text } from '../texts.js';
+import { lastOne, remember, rememberResult } from '../undo.js';
 import { showContradictions } from './contradictions.js';
-import { name, pending } from './outbox.js';
+import { name, onSent, pending } from './outbox.js';
 import { addressOf, carryLater, parseFilter } from './way.js';
 
-const key = 'recto-last';
+export { lastOne, remember };
 
-// remember keeps what was decided last: {id, path, wish}.
-export function remember(decision) { try { sessionStorage.setItem(key, JSON.stringify(decision)); } catch { /* forbidden here: there is no way back after a reload */ } }
-export function lastOne() { try { return JSON.parse(sessionStorage.getItem(key)); } catch { return null; } }
+// A decision is remembered before the node has it. Its response has the revision that it really created.
+onSent((news) => {
+  const last = lastOne();
+  if (news?.ok && last?.id === news.entry.id && last.path === news.entry.path) remember({ ...last, revision: news.body?.revision });
+});
 
 const pause = (ms) => new Promise((done) => { setTimeout(done, ms); });
 
@@ -22,33 +24,77 @@ async function readAgain(id) {
   }
 }
 
-// takeBack opens the last document again. say is told how it goes.
-export async function takeBack(say) {
-  const last = lastOne();
-  if (!last?.id) return;
-  say(text('js.taking_back'));
-  while (pending().some((entry) => entry.id === last.id)) await pause(50);
-  const cut = last.path === 'parts';
-  const answer = await fetch(`/api/v1/documents/${last.id}/${cut ? 'parts' : 'reopen'}`, {
-    method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ once: name(), ...(cut && { undo: true }) }),
+// undoSplit joins the parts of a file again, and opens it.
+async function undoSplit(last, say) {
+  const answer = await fetch(`/api/v1/documents/${last.id}/parts`, {
+    method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ once: name(), undo: true }),
   }).catch(() => null);
   if (!answer?.ok) { say(text('js.not_back')); return; }
-  try { sessionStorage.removeItem(key); } catch { /* as above */ }
-  if (cut) await readAgain(last.id);
+  remember(null);
+  await readAgain(last.id);
   location.assign(addressOf(last.id, last.wish ?? {}));
 }
 
-// startQueue lets the page of what waits take the last decision back.
-export function startQueue() {
-  const button = document.querySelector('[data-undo]');
+// undoChanges undoes an action on one or several documents. It opens a single document again, and otherwise reports
+// what was undone and what was not.
+async function undoChanges(last, say) {
+  const body = new URLSearchParams(last.form ?? { id: last.id, [`revision.${last.id}`]: last.revision });
+  const answer = await fetch('/many/undo', { method: 'POST', headers: { Accept: 'text/html' }, body }).catch(() => null);
+  const page = new DOMParser().parseFromString(await answer?.text().catch(() => '') ?? '', 'text/html');
+  const result = page.querySelector('[data-bulk-result]');
+  if (!result) { say(page.querySelector('main h1 + p')?.textContent ?? text('js.bulk_failed')); return; } // it may be tried again
+  const refusals = [...result.querySelectorAll('[data-refused]')].map((item) => item.textContent);
+  if (!last.form && !refusals.length) {
+    remember(null);
+    location.assign(addressOf(last.id, last.wish ?? {}));
+    return;
+  }
+  if (last.form || !result.querySelector('[data-bulk-undo]')) rememberResult(page);
+  say([`${result.querySelector('h1').textContent}.`, ...refusals].join(' '));
+  const shownInList = !document.dispatchEvent(new CustomEvent('recto:undone', { detail: page, cancelable: true }));
+  if (shownInList) say('');
+  const open = document.querySelector('[data-desk]')?.dataset.doc;
+  if (body.getAll('id').includes(open) && !result.querySelector(`[data-refused="${open}"]`)) location.reload();
+}
+
+let undoing = false;
+
+// takeBack undoes the last action. say receives the progress and the outcome.
+export async function takeBack(say) {
+  if (undoing || !lastOne()) return;
+  undoing = true;
+  try {
+    say(text('js.taking_back'));
+    while (pending().some((entry) => entry.id === lastOne()?.id)) await pause(50);
+    const last = lastOne();
+    if (last) await (last.path === 'parts' ? undoSplit : undoChanges)(last, say);
+  } finally {
+    undoing = false;
+  }
+}
+
+// startListUndo lets the inbox and the document list undo the last action.
+export function startListUndo() {
+  const button = document.querySelector('[data-list-undo]');
   const said = document.querySelector('[data-said]');
   const act = () => takeBack((what) => { said.textContent = what; });
-  button.hidden = !lastOne();
-  showContradictions();
+  const update = () => { button.hidden = !lastOne(); };
+  update();
+  document.addEventListener('recto:action', update);
+  addEventListener('pageshow', update);
   button.addEventListener('click', act);
+  document.addEventListener('keydown', (e) => {
+    if (e.key.toLowerCase() !== 'z' || !(e.ctrlKey || e.metaKey) || e.target.matches('input:not([type=checkbox]), dialog *')) return;
+    e.preventDefault();
+    act();
+  });
+}
+
+// startQueue prepares the inbox.
+export function startQueue() {
+  showContradictions();
   // The forms are replaced whenever the filter or the inbox changes.
   document.addEventListener('submit', (e) => { if (e.target.matches('[method=post][action="/review"]')) carryLater([e.target]); });
-  document.addEventListener('keydown', (e) => { if (e.key.toLowerCase() === 'z' && (e.ctrlKey || e.metaKey) && !e.target.matches('input:not([type=checkbox])')) { e.preventDefault(); act(); } });
 }
 
 // startStack has a cut remembered, as any decision.
@@ -58,6 +104,6 @@ export function startStack() {
   for (const kind of ['keydown', 'keypress']) form.addEventListener(kind, (e) => { if (e.key === 'Enter' && e.target.matches('[name=begin]')) e.preventDefault(); }); // nothing is cut by it
   form.addEventListener('submit', (e) => {
     const said = new FormData(form, e.submitter);
-    if (!said.get('do')) remember({ id: location.pathname.split('/')[2], path: 'parts', wish: parseFilter(said.get('filter')) });
+    remember(said.get('do') ? null : { id: location.pathname.split('/')[2], path: 'parts', wish: parseFilter(said.get('filter')) });
   });
 }

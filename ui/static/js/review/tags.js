@@ -1,6 +1,8 @@
 // Adding and removing tags while a document is being edited, without leaving the page.
 import { text } from '../texts.js';
+import { remember } from '../undo.js';
 import { name } from './outbox.js';
+import { wishOf } from './way.js';
 
 // chipFor returns the element that shows a tag.
 function chipFor(desk, tag) {
@@ -24,6 +26,7 @@ async function updateTags(desk, change, ask) {
   const shown = desk.querySelector('[data-tags]');
   shown.replaceChildren(...(said.tags ?? []).map((tag) => chipFor(desk, tag)));
   shown.hidden = !said.tags?.length;
+  remember({ id: desk.dataset.doc, revision: said.revision, wish: wishOf(desk) });
   return true;
 }
 

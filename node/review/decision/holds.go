@@ -1,0 +1,156 @@
+package decision
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/extract/accept"
+)
+
+// OpenHolds returns every cause for which r needs a review, the most serious first: the open holds of its result, and
+// the holds that follow from its values, its supplier and other documents. It leaves out the count of approvals. r must
+// have a result. Errors: Unavailable.
+func (d *Decider) OpenHolds(ctx context.Context, r doc.Record) ([]doc.ReviewHold, error) {
+	ctx = sight.Unrestricted(ctx)
+	anomalies, err := d.openAnomalies(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	var holds []doc.ReviewHold
+	for _, reason := range slices.Concat(d.questions(r), d.OpenFindings(r), anomalies) {
+		holds = append(holds, HoldFor(reason))
+	}
+	stored := r.OpenHolds()
+	holds = append(holds, stored...)
+	fromExtraction, err := d.extractionReasons(ctx, r)
+	if err == nil && len(fromExtraction) == 0 && !isContainer(r) && (r.Review == nil || r.Review.Type != r.Result.Type) {
+		var t doc.Type // the type may require more fields than it did when r was routed
+		t, err = d.Types.Get(ctx, r.Result.Type)
+		fromExtraction = t.ReviewReasons(r.Result.Fields, nil)
+	}
+	for _, reason := range fromExtraction {
+		switch {
+		case slices.ContainsFunc(stored, func(h doc.ReviewHold) bool { return h.Code.Reason() == reason.Code }):
+		case reason.Code == doc.ReasonApprovalRequired: // an earlier release routed r to review
+			holds = append(holds, doc.ReviewHold{Code: doc.HoldUnspecified, Text: doc.HoldUnspecified.Sentence()})
+		default:
+			holds = append(holds, HoldFor(reason))
+		}
+	}
+	if r.ID.Sampled() && (r.Review == nil || r.Review.Unapproved && len(r.Review.Labels) == 0) {
+		holds = append(holds, doc.ReviewHold{Code: doc.HoldSpotCheck, Text: doc.HoldSpotCheck.Sentence()})
+	}
+	return holds, err
+}
+
+// HoldFor returns the hold behind a review reason that no hold of the document's result explains.
+func HoldFor(reason doc.ReviewReason) doc.ReviewHold {
+	code := reason.Code.Hold()
+	return doc.ReviewHold{Code: code, Field: reason.Field, Quote: reason.Value, Text: cmp.Or(code.Sentence(), reason.Value, string(code))}
+}
+
+// holdsBehind returns the open holds of r that yield a review reason.
+func holdsBehind(r doc.Record, reason doc.ReviewReason) []doc.ReviewHold {
+	holds := slices.DeleteFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return h.Code.Reason() != reason.Code })
+	if len(holds) == 0 {
+		return []doc.ReviewHold{HoldFor(reason)}
+	}
+	return holds
+}
+
+// keepHolds adds to next the open holds of prev that a change of type does not clear, if the type has changed now or
+// since they were raised. Extraction looks for most causes only under some types, so it would not raise them again.
+// Payment controls, such as a cancellation, are kept by recordSafeguards instead.
+func (d *Decider) keepHolds(ctx context.Context, prev doc.Record, next *doc.Record, req Request) error {
+	if prev.Result == nil || isContainer(prev) || isContainer(*next) {
+		return nil
+	}
+	result, changed := *next.Result, prev.Result.Type != next.Result.Type
+	holds, needsApproval := prev.OpenHolds(), false
+	if changed {
+		doubts, err := d.paymentDoubts(ctx, prev)
+		if err != nil {
+			return err
+		}
+		holds = append(holds, doubts...)
+	}
+	for _, h := range holds {
+		h.FormerType = raisedUnder(h, prev.Result.Type)
+		if !changed && h.FormerType == result.Type || h.IsClearedBy(doc.ClearedByTypeChange) || h.Code.Reason().IsControl() {
+			continue
+		}
+		needsApproval = true
+		if !slices.ContainsFunc(result.AllHolds(), func(own doc.ReviewHold) bool { return isSameCause(own, h) }) {
+			addHold(&result, *prev.Result, h)
+			next.Result = &result
+		}
+	}
+	needsApproval = needsApproval || slices.ContainsFunc(safeguardsOf(*next).FormerTypes, func(f doc.FormerType) bool {
+		return slices.ContainsFunc(f.Findings, func(r doc.ReviewReason) bool { return r.Code.Hold().IsAnomaly() })
+	})
+	if changed && needsApproval && !req.Approve && next.IsApproved() { // that approval is older than the holds
+		review := *next.Review
+		review.Unapproved, next.Review = true, &review
+	}
+	return nil
+}
+
+// dueField names an invoice's amount due.
+const dueField = "due_total"
+
+// paymentDoubts returns a hold if r waits for its amount due, because the page suggests that the total is not to be paid.
+// A note such as "Do not pay" has no other effect on an invoice, and other types have no amount due that could be in doubt.
+func (d *Decider) paymentDoubts(ctx context.Context, r doc.Record) ([]doc.ReviewHold, error) {
+	due := r.Result.Field(dueField)
+	if due == nil || due.Accepted {
+		return nil, nil
+	}
+	total := r.Result.Facts().Gross
+	if !accept.Has(*due, accept.PaymentHinted) && (total == "" || due.Value == total) {
+		return nil, nil
+	}
+	reasons, err := d.extractionReasons(ctx, r)
+	if !slices.Contains(reasons, doc.ReviewReason{Code: doc.ReasonUnverifiedField, Field: dueField}) {
+		return nil, err
+	}
+	return []doc.ReviewHold{{Code: doc.HoldNotPayable, Text: doc.HoldNotPayable.Sentence()}}, nil
+}
+
+// raisedUnder returns the type under which h, a hold of a document with the type current, was raised.
+func raisedUnder(h doc.ReviewHold, current string) string {
+	if h.FormerType == "" && h.Warning == doc.WarnInvoiceCopy { // 0.11.0 kept this hold without recording the type
+		return doc.TypeBooked
+	}
+	return cmp.Or(h.FormerType, current)
+}
+
+// isSameCause reports whether two holds, which may have been raised under different types, have the same cause.
+func isSameCause(a, b doc.ReviewHold) bool {
+	return a.Code == b.Code && a.Warning == b.Warning && a.Page == b.Page && (a.Warning != "" || a.Quote == b.Quote && a.Former == b.Former)
+}
+
+// addHold adds h, a hold of the earlier result from, to result, together with its warning and its proposed split.
+func addHold(result *doc.Result, from doc.Result, h doc.ReviewHold) {
+	h.Field, h.Covers, h.Deferred, h.ClearedBy = "", nil, false, "" // the fields and the delivery were those of the former type
+	if h.Code == doc.HoldPossibleSplit && result.Split == nil {
+		result.Split = from.Split
+	}
+	count := len(result.AllHolds())
+	for _, w := range from.AllWarnings() {
+		if w.Code == h.Warning && w.Text == h.Text && !slices.ContainsFunc(result.AllWarnings(), w.Equal) {
+			result.AddWarnings(w)
+		}
+	}
+	if len(result.AllHolds()) == count {
+		result.AddHolds(h)
+		return
+	}
+	result.DescribeHolds(func(added *doc.ReviewHold) {
+		if added.Code == h.Code && added.Text == h.Text {
+			*added = h // with its place on the page
+		}
+	})
+}

@@ -1,0 +1,130 @@
+package review
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+)
+
+// ErrStillProcessing is the Conflict that Undo returns until a document has been processed as its new type.
+var ErrStillProcessing = &doc.Error{Code: doc.Conflict, Message: "the document is still being processed: undo again when it has finished"}
+
+var errNotUndoable = &doc.Error{Code: doc.Conflict, Message: "this change cannot be undone"}
+
+// ExportMarks returns the export batches that contain a document.
+type ExportMarks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
+
+// Undo undoes one action of the reviewer req.By: the action that created the revision req.Revision of a document. That
+// may be an approval, a correction, a rejection, an answer, a change of type, an assignment or a change of tags. The
+// document gets the values and holds that it had before.
+//
+// Undo refuses if the document has been changed since. Except for tags and assignments, it also refuses if the document
+// has been exported since, according to marks, which may be nil. Errors: NotFound, Conflict, Unavailable.
+func (s *Service) Undo(ctx context.Context, id doc.ID, req ActionRequest, marks ExportMarks) (doc.Record, error) {
+	current, err := s.Records.Get(ctx, id)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	revisions, err := s.Records.Revisions(ctx, id)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	before, action, err := findAction(revisions, current, req)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	// checkUnchanged also refuses a revision that a language model has added just now.
+	checkUnchanged := func(latest doc.Record) error {
+		if latest.Revision != current.Revision {
+			return changedSinceError(latest)
+		}
+		return nil
+	}
+	req.Revision = 0
+	switch {
+	case isDecision(before, action) || isTypeChange(before, action) && len(current.Children) == 0:
+		if err := checkNotExported(ctx, action, marks); err != nil {
+			return doc.Record{}, err
+		}
+		return s.restore(ctx, id, req, func(_ []doc.Record, latest doc.Record) (*doc.Record, error) { return &before, checkUnchanged(latest) })
+	case action.State == before.State && (!slices.Equal(before.Tags, action.Tags) || !isSameAssignment(before.Assigned, action.Assigned)):
+		return s.applyAction(ctx, id, req, func(latest doc.Record) (doc.Record, error) {
+			if err := checkUnchanged(latest); err != nil {
+				return latest, err
+			}
+			next, err := latest.Next(latest.State, req.By, time.Now().UTC())
+			next.Tags, next.Assigned = before.Tags, before.Assigned
+			return next, err
+		})
+	}
+	return doc.Record{}, errNotUndoable
+}
+
+// findAction returns the revision that req names, and the revision before it. It returns Conflict unless req.By created
+// the revision, and the document has had no change since except for the processing that the revision requested.
+func findAction(revisions []doc.Record, current doc.Record, req ActionRequest) (before, action doc.Record, err error) {
+	i := slices.IndexFunc(revisions, func(r doc.Record) bool { return r.Revision == req.Revision })
+	if i < 1 || revisions[i].By != req.By || revisions[i-1].Revision+1 != req.Revision || current.State == doc.StateErased {
+		return before, action, errNotUndoable
+	}
+	before, action = revisions[i-1], revisions[i]
+	if before.Result == nil || !before.State.Settled() || before.State == doc.StateFailed {
+		return before, action, errNotUndoable
+	}
+	for _, later := range revisions[i+1:] {
+		if action.State != doc.StateQueued || later.By != releaseActor && later.By != doc.ByModels {
+			return before, action, changedSinceError(later)
+		}
+	}
+	if revisions[len(revisions)-1].Revision < current.Revision {
+		return before, action, changedSinceError(current)
+	}
+	if isTypeChange(before, action) && !current.State.Settled() {
+		return before, action, ErrStillProcessing
+	}
+	return before, action, nil
+}
+
+// changedSinceError returns the Conflict error for an undo that would also discard the revision later.
+func changedSinceError(later doc.Record) error {
+	if later.IsByPerson() {
+		return doc.Errorf(doc.Conflict, "the document has since been changed by %s", later.By[len("user:"):])
+	}
+	return doc.Errorf(doc.Conflict, "the document has been changed since")
+}
+
+// isDecision reports whether the revision action, which follows before, is a review, a rejection or an answer.
+func isDecision(before, action doc.Record) bool {
+	isNewAnswer := func(t doc.Duplicate) bool {
+		return t.At != nil && !slices.ContainsFunc(before.Twins, func(old doc.Duplicate) bool { return old.At != nil && old.At.Equal(*t.At) })
+	}
+	return action.State == doc.StateFailed || action.Review != nil && action.Review.At.Equal(action.UpdatedAt) ||
+		action.Paid != nil && (before.Paid == nil || action.Paid.At.After(before.Paid.At)) || slices.ContainsFunc(action.Twins, isNewAnswer)
+}
+
+// isTypeChange reports whether the revision action, which follows before, has a document processed as another type.
+func isTypeChange(before, action doc.Record) bool {
+	return action.State == doc.StateQueued && action.Type != "" && action.Type != before.Result.Type && len(before.Children) == 0
+}
+
+func isSameAssignment(a, b *doc.Assignment) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.At.Equal(b.At)
+}
+
+// checkNotExported returns Conflict if an export batch contains the revision action or a later one.
+func checkNotExported(ctx context.Context, action doc.Record, marks ExportMarks) error {
+	if marks == nil {
+		return nil
+	}
+	all, err := marks(ctx, action.ID)
+	if i := slices.IndexFunc(all, func(m accounting.ExportMark) bool { return m.Revision >= action.Revision }); i >= 0 {
+		return doc.Errorf(doc.Conflict, "the document has already been exported in batch %d", all[i].Batch)
+	}
+	return err
+}
