@@ -53,7 +53,7 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 	n.learner = learn.New(learn.Config{
 		State: n.members.State(), Objects: blob.ByteStore{Store: store}, Own: blob.ByteStore{Store: n.local},
 		Documents: learn.IndexSource{
-			Index: n.db.Index(), Complete: n.record.IsIndexComplete, Words: n.worker.PageText, CachedWords: n.cachedWords, Types: n.types,
+			Index: n.db.Index(), Digests: n.record.EachDigest, Complete: n.record.IsIndexComplete, Words: n.worker.PageText, CachedWords: n.cachedWords, Types: n.types,
 		},
 		Shipped: shipped, Parallel: n.cfg.WorkersOrCores(), TypeKind: doctypes.Kind,
 		Usual: doc.Target{Precision: reader.DefaultTarget.Precision, Delta: reader.DefaultTarget.Delta, MinGroups: reader.DefaultTarget.MinGroups, Apart: reader.DefaultTarget.Apart},

@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/intake"
+	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/duplicates"
@@ -55,7 +56,8 @@ func (n *Node) startRecord(context.Context) error {
 		return err
 	}
 	n.onStop("words of pages", func(context.Context) error { return n.pages.Close() })
-	db, err := index.Open(filepath.Join(n.cfg.Data, "cache.db"), cache.Options{MaxBytes: n.cfg.Cache.MaxBytes, Pages: n.pages, Log: n.log.With("component", "cache")})
+	db, err := index.Open(filepath.Join(n.cfg.Data, "cache.db"), cache.Options{MaxBytes: n.cfg.Cache.MaxBytes, Pages: n.pages, Log: n.log.With("component", "cache")},
+		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest})
 	if err != nil {
 		return err
 	}
@@ -85,6 +87,9 @@ func (n *Node) startRecord(context.Context) error {
 	n.openConnectors()
 	return n.openSuppliers()
 }
+
+// RecordsDecoded returns the number of full records that the node has read from its index since it started.
+func (n *Node) RecordsDecoded() uint64 { return n.db.RecordsDecoded() }
 
 // purgeDerived deletes the export files, LLM requests, LLM responses and stored words of an erased document.
 func (n *Node) purgeDerived(ctx context.Context, id doc.ID) error {
@@ -166,7 +171,7 @@ func (n *Node) openSuppliers() (err error) {
 		MasterData: n.masterData,
 	})
 	n.books, err = suppliers.New(suppliers.Config{
-		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.ByteStore{Store: n.store},
+		Records: n.record, List: n.record, Digests: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.ByteStore{Store: n.store},
 		Duplicates: n.duplicates, Ours: n.cfg.Site.Companies(), Logger: n.log.With("component", "books"),
 		OnLoaded: func() { n.parts.set(partSuppliers, partOK, "") },
 	})

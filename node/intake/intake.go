@@ -40,7 +40,7 @@ type Store interface {
 type Log interface {
 	// Append appends a revision; Conflict means that the document is there already.
 	Append(ctx context.Context, r doc.Record) (uint64, error)
-	// Known gives the newest revision that this node has heard of.
+	// Known returns the newest revision that this node has indexed. Only its state must be set.
 	Known(id doc.ID) (doc.Record, bool)
 }
 
@@ -62,6 +62,9 @@ type Config struct {
 	KnownType  func(name string) bool // nil: any document type may be asked for
 	Logger     *slog.Logger           // nil: silent
 	Now        func() time.Time       // nil: time.Now
+	// Listed, if set, receives the keys of the intake records that a sweep lists, in batches. It receives every key
+	// at least once before the sweep's position passes it.
+	Listed func(keys []string) error
 }
 
 // Intake is the door. Its methods may be called from many goroutines.

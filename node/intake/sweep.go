@@ -23,6 +23,7 @@ const (
 	sweepMargin   = 10 * time.Minute // clocks of members and of the object store may differ by this
 	sweepOpen     = 2                // newest days that are never called complete
 	sweepWriters  = 8                // appends at the same time, so that they share a sync
+	listedBatch   = 1000             // keys for each call of Config.Listed
 	sweepPatience = 10 * time.Second // for one append: a log that hangs is a log that is away
 )
 
@@ -128,11 +129,24 @@ func (in *Intake) compare(ctx context.Context, s *sweeper) (int, error) {
 	if s.day != "" {
 		after = arrivals + s.day + "/~" // behind every key of that day
 	}
+	var listed []string
+	flush := func() (err error) {
+		if in.cfg.Listed != nil && len(listed) > 0 {
+			err = in.cfg.Listed(listed)
+		}
+		listed = nil
+		return err
+	}
 	err := in.cfg.Store.Keys(ctx, arrivals, after, func(key string, stored time.Time) error {
 		id, ok := arrivalID(key)
 		seen := !s.last.IsZero() && stored.Before(s.last.Add(-sweepMargin))
 		if !ok || seen {
 			return nil
+		}
+		if listed = append(listed, key); len(listed) == listedBatch {
+			if err := flush(); err != nil {
+				return err
+			}
 		}
 		if _, known := in.cfg.Log.Known(id); known {
 			return nil
@@ -145,7 +159,9 @@ func (in *Intake) compare(ctx context.Context, s *sweeper) (int, error) {
 		}
 	})
 	close(keys)
-	wg.Wait()
+	if wg.Wait(); err == nil {
+		err = flush()
+	}
 	if cause := context.Cause(ctx); cause != nil {
 		err = cause
 	}

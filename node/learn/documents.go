@@ -19,6 +19,8 @@ type Index interface {
 // document's recognised words and the document types.
 type IndexSource struct {
 	Index Index
+	// Digests calls visit for every document that has a digest with the given name.
+	Digests func(ctx context.Context, name string, visit func(id doc.ID, digest []byte) error) error
 	// Words loads the recognised words of a document.
 	Words func(ctx context.Context, r doc.Record) (doc.Reading, error)
 	// CachedWords returns the words of a document from this node's disk. It finds none for a password-protected file.
@@ -32,7 +34,7 @@ type IndexSource struct {
 
 // Reviewed calls fn for every reviewed or agreed document except samples, newest first.
 func (x IndexSource) Reviewed(ctx context.Context, fn func(doc.Record) error) error {
-	q := doc.Query{Reviewed: true, OrAgreed: true, Limit: 500}
+	q := doc.Query{Reviewed: true, OrAgreed: true, Limit: 500, CountTo: 1}
 	for {
 		list, err := x.Index.List(q)
 		if err != nil {
@@ -54,6 +56,11 @@ func (x IndexSource) Reviewed(ctx context.Context, fn func(doc.Record) error) er
 			return nil
 		}
 	}
+}
+
+// Teachers calls fn with the digest of every document that teaches a type.
+func (x IndexSource) Teachers(ctx context.Context, fn func(id doc.ID, digest []byte) error) error {
+	return x.Digests(ctx, DigestName, fn)
 }
 
 // Reading returns the recognised words of a document.

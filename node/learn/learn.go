@@ -37,11 +37,13 @@ type Documents interface {
 	// Reviewed calls fn with the newest revision of every document that a person
 	// has looked at or that is agreed (see doc.Record.IsAgreed), the newest document first.
 	Reviewed(ctx context.Context, fn func(doc.Record) error) error
+	// Teachers calls fn with the result of Digest for every document that teaches a type.
+	Teachers(ctx context.Context, fn func(id doc.ID, digest []byte) error) error
 	// Reading gives the words of a document, reading it again if need be.
 	Reading(ctx context.Context, r doc.Record) (doc.Reading, error)
 	// CachedReading returns the words of a document if they are at hand and may be stored.
 	CachedReading(r doc.Record) (doc.Reading, bool)
-	// IsComplete reports whether Reviewed and Known cover all documents.
+	// IsComplete reports whether Reviewed, Teachers and Known cover all documents.
 	IsComplete() bool
 	Known(id doc.ID) (doc.Record, bool)
 	Type(ctx context.Context, name string) (doc.Type, error)

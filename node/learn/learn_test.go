@@ -110,6 +110,15 @@ func (s siteDocuments) Reviewed(_ context.Context, fn func(doc.Record) error) er
 	return nil
 }
 
+func (s siteDocuments) Teachers(ctx context.Context, fn func(doc.ID, []byte) error) error {
+	return s.Reviewed(ctx, func(r doc.Record) error {
+		if digest := Digest(r, nil); digest != nil {
+			return fn(r.ID, digest)
+		}
+		return nil
+	})
+}
+
 func (s siteDocuments) Reading(_ context.Context, r doc.Record) (doc.Reading, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

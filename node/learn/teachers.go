@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/codec"
 )
 
 // typeCache holds the document types for the duration of a catch-up.
@@ -49,25 +50,63 @@ func (l *Learner) updateTeachers(ctx context.Context, c changes, types typeCache
 			}
 		}
 		l.mu.Unlock()
-		err := l.cfg.Documents.Reviewed(ctx, func(r doc.Record) error {
-			delete(remaining, r.ID)
-			return l.updateTeacher(ctx, r, types)
+		err := l.cfg.Documents.Teachers(ctx, func(id doc.ID, digest []byte) error {
+			delete(remaining, id)
+			return l.restoreTeacher(id, digest)
 		})
+		if doc.CodeOf(err) == doc.Unavailable {
+			return errIndexIncomplete
+		}
 		if err != nil {
 			return fmt.Errorf("find reviewed documents: %w", err)
 		}
 	}
-	for id := range remaining {
-		r, _ := l.cfg.Documents.Known(id)
-		r.ID = id // an unknown document teaches nothing
-		if err := l.updateTeacher(ctx, r, types); err != nil {
-			return err
+	for ids := slices.Collect(maps.Keys(remaining)); ; {
+		for _, id := range ids {
+			r, _ := l.cfg.Documents.Known(id)
+			r.ID = id // an unknown document teaches nothing
+			if err := cmp.Or(ctx.Err(), l.updateTeacher(ctx, r, types)); err != nil {
+				return err
+			}
+		}
+		if ids = l.wantedWithoutInput(); len(ids) == 0 {
+			break
 		}
 	}
 	if !l.cfg.Documents.IsComplete() {
 		return errIndexIncomplete
 	}
 	return nil
+}
+
+// restoreTeacher records a teacher from the result of Digest. The teacher has no Input, which only the teachers that
+// are remembered need.
+func (l *Learner) restoreTeacher(id doc.ID, digest []byte) error {
+	var s teacherSummary
+	if err := codec.Decode(digest, s.code); err != nil {
+		return fmt.Errorf("document %s: %w", id, err)
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.putTeacher(s.typeName, teacher{ID: id, At: s.at, reviewed: s.reviewed}, s.verdicts)
+	return nil
+}
+
+// wantedWithoutInput returns the teachers that should be remembered, but whose records have not been read.
+func (l *Learner) wantedWithoutInput() (ids []doc.ID) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, s := range l.types {
+		if !s.stale {
+			continue
+		}
+		for _, x := range s.wantedTeachers(l.forgottenReviews()) {
+			if x.Input == "" {
+				ids = append(ids, x.ID)
+			}
+		}
+	}
+	return ids
 }
 
 // updateTeacher records whether and what the latest revision of a document teaches.
@@ -90,10 +129,16 @@ func (l *Learner) updateTeacher(ctx context.Context, r doc.Record, types typeCac
 // setTeacher records that r teaches the named type as x, and no other type. If name is "", r teaches nothing. The
 // caller holds mu.
 func (l *Learner) setTeacher(r doc.Record, name string, x teacher) {
+	x.ID = r.ID
+	l.putTeacher(name, x, summariseTeacher(r).verdicts)
+}
+
+// putTeacher is setTeacher for a caller that has the document's verdicts instead of its record.
+func (l *Learner) putTeacher(name string, x teacher, verdicts []verdict) {
 	for other, s := range l.types {
-		if _, ok := s.teachers[r.ID]; ok && other != name {
-			delete(s.teachers, r.ID)
-			delete(s.verdicts, r.ID)
+		if _, ok := s.teachers[x.ID]; ok && other != name {
+			delete(s.teachers, x.ID)
+			delete(s.verdicts, x.ID)
 			s.stale = true
 			s.updateKnowledge()
 		}
@@ -102,15 +147,15 @@ func (l *Learner) setTeacher(r doc.Record, name string, x teacher) {
 		return
 	}
 	s := l.stateOf(name)
-	old := s.teachers[r.ID]
-	if old.Input == x.Input {
+	old := s.teachers[x.ID]
+	if x.Input != "" && old.Input == x.Input {
 		return
 	}
 	x.Contribution = nil
-	s.teachers[r.ID], s.stale = x, true
-	delete(s.verdicts, r.ID)
+	s.teachers[x.ID], s.stale = x, true
+	delete(s.verdicts, x.ID)
 	if x.reviewed {
-		s.verdicts[r.ID] = verdictsOf(r)
+		s.verdicts[x.ID] = verdicts
 	}
 	if x.reviewed && !old.At.Equal(x.At) {
 		s.setUntrainedReviews(s.training.Reviews + 1)

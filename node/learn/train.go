@@ -163,17 +163,23 @@ func (l *Learner) train(ctx context.Context, name string) error {
 	return l.judge(ctx, t, candidate, set, g, lessons)
 }
 
+// errEnough ends the search for reviewed documents.
+var errEnough = errors.New("enough documents")
+
 // lessons gives the newest reviewed documents of a type as lessons. One without a
 // readable page is left out.
 func (l *Learner) lessons(ctx context.Context, t doc.Type) ([]lesson.Lesson, error) {
 	var recs []doc.Record
 	err := l.cfg.Documents.Reviewed(ctx, func(r doc.Record) error {
-		if r.Review != nil && teachingType(r) == t.Name && len(r.Review.ConfirmedValues()) > 0 && len(recs) < maxTrained {
+		if r.Review != nil && teachingType(r) == t.Name && len(r.Review.ConfirmedValues()) > 0 {
 			recs = append(recs, r)
+		}
+		if len(recs) == maxTrained {
+			return errEnough
 		}
 		return nil
 	})
-	if err != nil {
+	if err != nil && !errors.Is(err, errEnough) {
 		return nil, fmt.Errorf("find reviewed documents: %w", err)
 	}
 	var out []lesson.Lesson

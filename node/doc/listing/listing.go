@@ -150,6 +150,7 @@ type Selection struct {
 	State   doc.State // empty: any
 	Type    string    // empty: any
 	Since   time.Time // received then or later; zero: any
+	Until   time.Time // received before; zero: any
 	DueFrom string    // due on this date or later, such as 2026-11-23; empty: with or without a due date
 }
 

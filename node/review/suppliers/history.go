@@ -2,6 +2,7 @@ package suppliers
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -9,10 +10,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/listing"
-	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/internal/codec"
 )
 
 // observation holds the supplier details, such as name, VAT ID and bank accounts, that were extracted from one
@@ -156,7 +156,7 @@ func (p *profile) identify(organisation *site.MasterData) {
 }
 
 // history records the supplier and the accounts of every finished invoice. It is derived: each node builds it from
-// the index at start and then follows the log, so undo, rejection and erasure remove what an invoice contributed.
+// the index's digests at start and then follows the log, so undo, rejection and erasure remove what an invoice contributed.
 type history struct {
 	mu sync.RWMutex
 	// the organisation's own companies, and the shared numbers
@@ -183,29 +183,33 @@ func newHistory() *history {
 // follow updates the invoice history with the newest revision of a document from the log. It reports whether a
 // supplier profile was added or removed.
 func (h *history) follow(r doc.Record) bool {
-	if r.State == doc.StateQueued || r.State == doc.StateReading {
-		return false // a finished invoice still counts while it is reprocessed
+	if isBeingProcessed(r) {
+		return false
 	}
+	c := contributionOf(r)
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.followed != nil {
 		h.followed[r.ID] = true
 	}
 	before := h.version
-	h.set(r)
+	h.set(r.ID, c)
 	return h.version != before
 }
 
-// restore adds the records found by the start-up scan of finished invoices to the history. It skips a document if
-// the log has delivered a newer revision in the meantime.
-func (h *history) restore(all []doc.Record) {
+// restore adds an invoice to the history from the result of Digest. It skips the invoice if the log has delivered a
+// newer revision in the meantime.
+func (h *history) restore(id doc.ID, digest []byte) error {
+	var c contribution
+	if err := codec.Decode(digest, c.code); err != nil {
+		return fmt.Errorf("invoice %s: %w", id, err)
+	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	for _, r := range all {
-		if !h.followed[r.ID] {
-			h.set(r)
-		}
+	if !h.followed[id] {
+		h.set(id, &c)
 	}
+	return nil
 }
 
 // finishScan marks the end of the initial scan.
@@ -231,38 +235,32 @@ func (h *history) snapshot() []*profile {
 	return slices.Collect(maps.Values(h.profiles))
 }
 
-// set updates the invoice history with the document revision r. If r is a finished invoice, it is added to the
-// group of invoices with the same supplier details. The document is removed from any other group. The caller must
-// hold h.mu.
-func (h *history) set(r doc.Record) {
-	if old := h.byDoc[r.ID]; old != nil {
-		old.habits.count(old.invoices[r.ID].traits, -1)
-		h.setBuyerAnswer(r.ID, old.invoices[r.ID].buyer, nil)
+// set replaces the contribution of a document to the history by c, which may be nil. The invoice joins the group of
+// invoices with the same supplier details, and leaves any other group. The caller must hold h.mu.
+func (h *history) set(id doc.ID, c *contribution) {
+	old := h.byDoc[id]
+	if old != nil {
+		old.habits.count(old.invoices[id].traits, -1)
+		h.setBuyerAnswer(id, old.invoices[id].buyer, nil)
 	}
 	var p *profile
-	if r.State == doc.StateDone && r.Result != nil && r.Result.Type == doc.TypeBooked && r.Channel != sample.Channel {
-		o := observe(r)
-		payment := paymentDetailsOf(r, o)
-		if o.answered && r.Paid.Answer == doc.AccountOnce {
-			o.iban, o.others, payment = "", "", nil // right for this invoice only
-		}
-		if p = h.profiles[o]; p == nil {
-			p = &profile{observation: o, invoices: map[doc.ID]finished{}}
+	if c != nil {
+		if p = h.profiles[c.observation]; p == nil {
+			p = &profile{observation: c.observation, invoices: map[doc.ID]finished{}}
 			h.add(p)
 		}
-		facts, t := r.Result.Facts(), traitsOf(r)
-		p.invoices[r.ID] = finished{unixNano(r.ReceivedAt), clip(facts.Number), clip(facts.Issued), listing.DetailsOf(r).Payable, t, payment, buyerAnswerOf(r)}
-		h.setBuyerAnswer(r.ID, nil, p.invoices[r.ID].buyer)
-		p.habits.count(t, 1)
+		p.invoices[id] = c.finished
+		h.setBuyerAnswer(id, nil, c.buyer)
+		p.habits.count(c.traits, 1)
 	}
-	if old := h.byDoc[r.ID]; old != nil && old != p {
-		delete(h.byDoc, r.ID)
-		if delete(old.invoices, r.ID); len(old.invoices) == 0 {
+	if old != nil && old != p {
+		delete(h.byDoc, id)
+		if delete(old.invoices, id); len(old.invoices) == 0 {
 			h.remove(old)
 		}
 	}
 	if p != nil {
-		h.byDoc[r.ID] = p
+		h.byDoc[id] = p
 	}
 }
 

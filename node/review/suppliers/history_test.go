@@ -124,7 +124,9 @@ func TestHistoryFollowsStates(t *testing.T) {
 		stale := first
 		first.State = state
 		b.Changed(first)
-		b.history.restore([]doc.Record{stale}) // the initial scan read the index before that
+		if err := b.history.restore(stale.ID, Digest(stale, nil)); err != nil { // the initial scan read the index before that
+			t.Fatal(err)
+		}
 		if held := b.Account(bill(2, ankerName, "iban="+newAccount)) != nil; held != remembered || (names(t, b, "") != "") != remembered {
 			t.Errorf("%s: held is %v, suppliers %q", state, held, names(t, b, ""))
 		}

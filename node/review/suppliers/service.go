@@ -36,10 +36,17 @@ type Duplicates interface {
 	UndoDecision(ctx context.Context, before, after doc.Record) error
 }
 
+// Digests provides the results of Digest that the document index has stored.
+type Digests interface {
+	// EachDigest calls visit for every document that has a digest with the given name. Errors: Unavailable.
+	EachDigest(ctx context.Context, name string, visit func(id doc.ID, digest []byte) error) error
+}
+
 // Config holds the dependencies of a Service.
 type Config struct {
 	Records ledger.Records
 	List    ledger.List
+	Digests Digests
 	Slots   ledger.Slots
 	Decider ledger.Decider
 	State   setting.Store

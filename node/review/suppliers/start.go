@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -62,17 +61,10 @@ func (b *Service) Reload(ctx context.Context) error { return b.reloadSuppliers(c
 // Close stops the background tasks and waits for them.
 func (b *Service) Close() { b.work.Stop() }
 
-// loadHistory fills the history from all finished invoices in the index.
+// loadHistory fills the history from the digests of all finished invoices in the index.
 func (b *Service) loadHistory(ctx context.Context) error {
-	for after, more := doc.ID(""), true; more; more = after != "" {
-		found, last, err := b.cfg.List.Select(ctx, doc.Query{Type: doc.TypeBooked, State: doc.StateDone}, after, ledger.ScanBatch)
-		if err != nil {
-			return err
-		}
-		b.history.restore(found)
-		if after = last; ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
+	if err := b.cfg.Digests.EachDigest(ctx, DigestName, b.history.restore); err != nil {
+		return err
 	}
 	b.history.finishScan()
 	defer b.signalHistoryChanged() // waiting invoices are checked once the history is complete

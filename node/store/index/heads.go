@@ -13,10 +13,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// The heads index holds only the state and revision of each document, a few bytes each in ID order, so that all
-// documents can be compared with an external copy without reading their records:
+// The heads index holds the state and revision of each document in ID order, so that all documents can be compared
+// with an external copy without reading their records:
 //
-//	ID → state (1 byte: index in doc.States), revision (uvarint)
+//	ID → state (1 byte: index in doc.States), revision (uvarint), details (see digests.go)
 //
 // As for the state index, the log position up to which it is valid is stored.
 var (
@@ -24,10 +24,31 @@ var (
 	keyHeads    = []byte("heads")
 )
 
-// encodeHead encodes the state and revision number of document r for the heads index. That index stores only these
-// two values for every document.
+// encodeHead encodes the state and revision number of document r for the heads index.
 func encodeHead(r doc.Record) []byte {
 	return binary.AppendUvarint([]byte{byte(slices.Index(doc.States, r.State))}, r.Revision)
+}
+
+// decodeHead reverses encodeHead. Only the ID, revision and state of the record are set.
+func decodeHead(id doc.ID, entry []byte) (r doc.Record, err error) {
+	if len(entry) < 2 || int(entry[0]) >= len(doc.States) {
+		return r, fmt.Errorf("%w: truncated heads entry", ErrDamaged)
+	}
+	r.ID, r.State = id, doc.States[entry[0]]
+	r.Revision, _ = binary.Uvarint(entry[1:])
+	return r, nil
+}
+
+// Head is like Get, but much cheaper: only the ID, revision and state of the record are set.
+func (x *Index) Head(id doc.ID) (r doc.Record, found bool) {
+	err := x.db.View(func(tx *bbolt.Tx) (err error) {
+		if entry := tx.Bucket(bucketHeads).Get([]byte(id)); entry != nil {
+			r, err = decodeHead(id, entry)
+			found = true
+		}
+		return err
+	})
+	return r, found && err == nil
 }
 
 // prepareHeads rebuilds the heads index, which lists the state and revision of every document, if it is missing or
@@ -51,7 +72,7 @@ func prepareHeads(tx *bbolt.Tx, d *DB) error {
 		if err != nil {
 			return err
 		}
-		return heads.Put(k, encodeHead(r))
+		return heads.Put(k, d.encodeEntry(r, nil))
 	})
 	return errors.Join(err, putUint(meta, keyHeads, getUint(meta, keyApplied)))
 }
@@ -68,12 +89,10 @@ func (x *Index) Heads(prefix string, after doc.ID, limit int) ([]doc.Record, err
 			k, v = c.Next()
 		}
 		for ; k != nil && len(out) < limit && strings.HasPrefix(string(k), prefix); k, v = c.Next() {
-			if len(v) < 2 || int(v[0]) >= len(doc.States) {
-				return fmt.Errorf("%w: truncated heads entry", ErrDamaged)
+			r, err := decodeHead(doc.ID(k), v)
+			if err != nil {
+				return err
 			}
-			r := doc.Record{State: doc.States[v[0]]}
-			r.ID = doc.ID(k)
-			r.Revision, _ = binary.Uvarint(v[1:])
 			out = append(out, r)
 		}
 		return nil

@@ -273,7 +273,7 @@ func (t *indexTx) apply(r doc.Record) error {
 	key := rowKey(r)
 	t.counts.add(r, +1)
 	err = errors.Join(t.rows.Put(key, line), t.byState.Put(stateKey(r, key), nil), t.docs.Put([]byte(r.ID), t.db.Compress(body, key[:8:8])))
-	err = errors.Join(err, t.heads.Put([]byte(r.ID), encodeHead(r)), t.addToBlock(key, line, !known))
+	err = errors.Join(err, t.heads.Put([]byte(r.ID), t.db.encodeEntry(r, t.heads.Get([]byte(r.ID)))), t.addToBlock(key, line, !known))
 	if err == nil {
 		var now [][]byte
 		now, err = t.sortKeysOfRow(key)
@@ -299,6 +299,7 @@ func getRecord(docs *bbolt.Bucket, d *DB, id doc.ID) (doc.Record, bool, error) {
 	if len(v) < 8 {
 		return doc.Record{}, false, fmt.Errorf("%w: short record", ErrDamaged)
 	}
+	d.decoded.Add(1)
 	body, err := d.Decompress(v[8:])
 	if err != nil {
 		return doc.Record{}, false, fmt.Errorf("%w: record: %w", ErrDamaged, err)

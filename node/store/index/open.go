@@ -8,6 +8,7 @@ package index
 
 import (
 	"errors"
+	"sync/atomic"
 
 	"go.etcd.io/bbolt"
 
@@ -24,12 +25,15 @@ type DB struct {
 	*cache.DB
 	index *Index
 	pages *pages.Store // nil if there is no full-text search
+
+	digesters []Digester
+	decoded   atomic.Uint64 // records
 }
 
 // Open opens or creates the cache file at path, like cache.Open, and loads the index in it. After a damaged file
-// was replaced, Index.Applied is 0.
-func Open(path string, o cache.Options) (*DB, error) {
-	d := &DB{pages: o.Pages}
+// was replaced, Index.Applied is 0. The index stores a digest of every document for each of the digesters.
+func Open(path string, o cache.Options, digesters ...Digester) (*DB, error) {
+	d := &DB{pages: o.Pages, digesters: digesters}
 	d.index = newIndex(d)
 	_, err := cache.OpenExtended(path, o, func(file *cache.DB) cache.Extension {
 		d.DB = file
@@ -43,6 +47,9 @@ func Open(path string, o cache.Options) (*DB, error) {
 
 // Index returns the document index.
 func (d *DB) Index() *Index { return d.index }
+
+// RecordsDecoded returns the number of full records that have been read from the index since Open.
+func (d *DB) RecordsDecoded() uint64 { return d.decoded.Load() }
 
 // extension implements cache.Extension.
 type extension struct{ db *DB }

@@ -29,18 +29,18 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 	scanRows := func(tx *bbolt.Tx) error {
 		docs, rows := tx.Bucket(bucketDocs), tx.Bucket(bucketRows)
 		skipSamples := q.Channel != sample.Channel && !hasOnlySamples(tx)
-		c := docs.Cursor()
-		k, v := c.Seek([]byte(id))
-		if string(k) == string(id) {
-			k, v = c.Next()
-		}
+		c := tx.Bucket(bucketHeads).Cursor()
+		k, v := seekAfter(c, id)
 		for examined := 0; k != nil; k, v = c.Next() {
 			if len(found) == limit || examined == maxSelectRows {
 				return nil
 			}
 			examined++
 			last = doc.ID(k)
-			key := rowKeyOf(v, k)
+			if f.excludesEntry(v) {
+				continue
+			}
+			key := rowKeyOf(docs.Get(k), k)
 			r, err := decodeRow(rows.Get(key))
 			if err != nil {
 				return err

@@ -13,9 +13,13 @@ import (
 // Walk calls visit for each document that s selects, until visit returns false. It reads in short transactions and
 // calls visit between them, so a document that changes during the walk may be missed or seen twice.
 func (v View) Walk(s listing.Selection, visit func(listing.Entry) bool) error {
-	f := newFilter(doc.Query{State: s.State, Type: s.Type, Since: s.Since})
+	f := newFilter(doc.Query{State: s.State, Type: s.Type, Since: s.Since, Until: s.Until})
 	f.sight = v.sight
-	for position := []byte{}; position != nil; {
+	position := []byte{}
+	if s.DueFrom == "" {
+		position = append(position, f.until...)
+	}
+	for position != nil {
 		var batch []listing.Entry
 		err := v.x.db.View(func(tx *bbolt.Tx) (err error) {
 			batch, position, err = f.walkBatch(tx, v.x.db, s, position)

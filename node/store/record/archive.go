@@ -242,8 +242,7 @@ func documentOf(key string) string {
 	return id
 }
 
-// Forget implements Sink. With the revisions go the intake records of around the days when
-// the document came first, and of today; forgetRepeated has the others.
+// Forget implements Sink. It deletes the revisions; purgeStore deletes the intake records too.
 func (a archive) Forget(ctx context.Context, r doc.Record) error {
 	var gone []string
 	last := fmt.Sprintf("%s%s/%010d-", recordsPrefix, r.ID, r.Revision)
@@ -254,9 +253,6 @@ func (a archive) Forget(ctx context.Context, r doc.Record) error {
 		return nil
 	}
 	errs := []error{blob.WalkKeys(ctx, a.store, recordsPrefix+string(r.ID)+"/", note)}
-	for _, prefix := range arrivalPrefixes(r.ID, r.ReceivedAt) {
-		errs = append(errs, blob.WalkKeys(ctx, a.store, prefix, note))
-	}
 	for _, key := range gone {
 		errs = append(errs, a.store.Delete(ctx, key))
 	}
@@ -273,23 +269,4 @@ func arrivalPrefixes(id doc.ID, first time.Time) []string {
 	}
 	slices.Sort(prefixes)
 	return slices.Compact(prefixes)
-}
-
-// forgetRepeated removes all intake records of erased documents. Earlier versions kept one of each
-// delivery, and the same bytes may have come on any day; so all are looked at, once for all
-// documents that are erased together.
-func (l *Log) forgetRepeated(ctx context.Context, tombstones map[doc.ID]doc.Record) error {
-	gone := map[doc.ID][]string{}
-	err := blob.WalkKeys(ctx, l.cfg.Store, arrivalsPrefix, func(key string) error {
-		name, _, _ := strings.Cut(path.Base(key), "-")
-		if r, erased := tombstones[doc.ID(name)]; erased {
-			gone[r.ID] = append(gone[r.ID], key)
-		}
-		return nil
-	})
-	for id, keys := range gone {
-		_, purgeErr := l.purgeStore(ctx, tombstones[id], keys...)
-		err = errors.Join(err, purgeErr)
-	}
-	return err
 }

@@ -117,21 +117,11 @@ func (l *Log) isCompactable(r doc.Record) bool {
 // allSinksHave reports whether every enabled sink (the archive or an external database) is up to date with the
 // document whose latest revision is r.
 func (l *Log) allSinksHave(ctx context.Context, r doc.Record) (bool, error) {
-	for _, f := range l.feeds {
-		_, done, on := f.sinkEnabled(ctx)
-		done()
-		if !on {
-			continue
-		}
-		held, err := f.sink.Held(ctx, r.ID)
-		if err != nil && f != l.archiveFeed && ctx.Err() == nil {
-			return false, nil // unreachable: treated like a lagging sink, with the same timeout
-		}
-		if err != nil || held.lacks(r) {
-			return false, err
-		}
+	sink, err := l.LaggingSink(ctx, r)
+	if sink != ArchiveSink && ctx.Err() == nil {
+		err = nil // unreachable: treated like a lagging sink, with the same timeout
 	}
-	return true, nil
+	return sink == "", err
 }
 
 // dropSuperseded compacts the log by removing older revisions of some documents. latest holds the newest revision

@@ -175,7 +175,7 @@ func (l *Log) reindexFromArchive(ctx context.Context, q *queue.Queue, id doc.ID)
 	}
 	l.log.Warn("index missed an archived revision; restored from the archive", "document", id,
 		"archived", last.Revision, "index", before.Revision, "log", latest.Revision, "restored", restored)
-	if err := l.index().Amend(latest); err != nil {
+	if err := l.amendIndex(latest); err != nil {
 		return err
 	}
 	l.notifyChange(before, latest)

@@ -30,6 +30,12 @@ func (l *Log) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, erro
 	if err != nil {
 		return current, err
 	}
+	return l.EraseRevision(ctx, current, by)
+}
+
+// EraseRevision is like Erase, but returns Conflict if the document has changed since the revision current.
+func (l *Log) EraseRevision(ctx context.Context, current doc.Record, by string) (doc.Record, error) {
+	id := current.ID
 	erased, seq, err := l.appendTombstone(ctx, current, by)
 	if err != nil {
 		return doc.Record{}, err

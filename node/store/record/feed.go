@@ -113,7 +113,6 @@ func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
 	if err := f.sink.Write(ctx, b); err != nil {
 		return err
 	}
-	erased := map[doc.ID]doc.Record{}
 	for _, r := range b.Revisions {
 		if r.Record.State != doc.StateErased {
 			if err := f.forgetIfErased(ctx, r.Record.ID); err != nil {
@@ -121,7 +120,6 @@ func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
 			}
 			continue
 		}
-		erased[r.Record.ID] = r.Record
 		forget := f.sink.Forget
 		if f == f.l.archiveFeed {
 			forget = func(ctx context.Context, tombstone doc.Record) error {
@@ -132,9 +130,6 @@ func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
 		if err := forget(ctx, r.Record); err != nil {
 			return err
 		}
-	}
-	if len(erased) > 0 && f == f.l.archiveFeed {
-		return f.l.forgetRepeated(ctx, erased)
 	}
 	return nil
 }

@@ -74,6 +74,8 @@ func (l *Log) resetIndex(ctx context.Context, q *queue.Queue) error {
 		return fmt.Errorf("rebuild the index: %w", err)
 	}
 	l.completeAt.Store(last)
+	l.indexResets.Add(1)
+	defer l.indexResets.Add(1) // for a reader that begins between the two
 	return l.index().Reset()
 }
 
@@ -151,8 +153,10 @@ func (l *Log) applyToIndex(revs []Revision) error {
 	before, next := l.previousRecords(revs), l.index().Applied()+1
 	changes := make([]index.Change, 0, len(revs))
 	for i, r := range revs {
-		if l.cfg.Applying != nil && r.Record.Revision >= before[i].Revision {
-			l.cfg.Applying(r.Record)
+		if r.Record.Revision >= before[i].Revision {
+			if err := l.announce(r.Record); err != nil {
+				return err
+			}
 		}
 		if r.Seq != next {
 			l.scheduleFullComparison() // the missing messages were erased, or lost by the replicas queried
@@ -179,6 +183,30 @@ func (l *Log) applyToIndex(revs []Revision) error {
 		l.notifyChange(before[i], r.Record)
 	}
 	return nil
+}
+
+// announce does what must precede the indexing of the revision r. The caller must hold l.applying.
+func (l *Log) announce(r doc.Record) error {
+	if l.cfg.Applying != nil {
+		l.cfg.Applying(r)
+	}
+	if r.State == doc.StateErased {
+		return l.scheduleRepeatedIntakes(r)
+	}
+	return nil
+}
+
+// amendIndex adds a revision that this node did not receive from the log to the index, unless the index has a later one.
+func (l *Log) amendIndex(r doc.Record) error {
+	l.applying.Lock()
+	defer l.applying.Unlock()
+	if head, _ := l.index().Head(r.ID); head.Revision > r.Revision {
+		return nil
+	}
+	if err := l.announce(r); err != nil {
+		return err
+	}
+	return l.index().Amend(r)
 }
 
 // previousRecords returns, for each of revs, the document's record before that revision is applied.

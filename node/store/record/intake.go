@@ -18,7 +18,7 @@ import (
 func (l *Log) intakeConfig() intake.Config {
 	c := l.cfg.Intake
 	c.Store = intakeStore{blob.Plain{Store: l.cfg.Store}, l.cfg.Copies, l.cfg.Dir}
-	c.Log, c.Marks = intakeLog{l}, l.index()
+	c.Log, c.Marks, c.Listed = intakeLog{l}, sweepMarks{l}, l.noteIntakeKeys
 	return c
 }
 
@@ -97,7 +97,8 @@ func (l *Log) OnReplicated(key string) {
 	}
 }
 
-// sweepIntake appends to the log the documents that were accepted while the log was unavailable.
+// sweepIntake appends to the log the documents that were accepted while the log was unavailable, and deletes
+// the intake records that erasures have left.
 func (l *Log) sweepIntake(ctx context.Context) {
 	found, err := l.intake.Sweep(ctx)
 	if err == nil {
@@ -107,6 +108,9 @@ func (l *Log) sweepIntake(ctx context.Context) {
 		l.log.Warn("cannot compare intake records with the log; retrying", "error", err)
 	} else if found > 0 {
 		l.log.Info("documents added to the log from their intake records", "documents", found)
+	}
+	if err := l.deleteDueIntakes(ctx); err != nil && ctx.Err() == nil {
+		l.log.Warn("cannot delete the intake records of an erased document; retrying", "error", err)
 	}
 }
 
@@ -122,8 +126,8 @@ func (i intakeLog) Append(ctx context.Context, r doc.Record) (uint64, error) {
 	return seq, err
 }
 
-// Known returns the latest revision of a document in this node's index.
-func (i intakeLog) Known(id doc.ID) (doc.Record, bool) { return i.l.index().Get(id) }
+// Known returns the state and revision number of a document in this node's index.
+func (i intakeLog) Known(id doc.ID) (doc.Record, bool) { return i.l.index().Head(id) }
 
 // intakeStore adapts the blob store to the store interface of package intake.
 type intakeStore struct {

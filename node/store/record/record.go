@@ -107,6 +107,7 @@ type Log struct {
 	watchers    *watchers
 
 	completeAt  atomic.Uint64 // sequence number at which a rebuilding index is complete
+	indexResets atomic.Uint64 // counts how often the index was emptied
 	indexPaused chan func()   // jobs that run while the index has no writer
 	waiting     *pendingDocs
 

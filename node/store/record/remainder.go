@@ -84,15 +84,16 @@ func pendingReason(until time.Time, format string, args ...any) *doc.Error {
 // hasBucket reports whether the store can retain objects.
 func (l *Log) hasBucket() bool { return l.cfg.Copies == nil }
 
-// purgeStore deletes an erased document's objects, except its tombstone, and those with the keys in more. It returns
-// what the bucket retains, which is no error: completeErasures deletes it later.
-func (l *Log) purgeStore(ctx context.Context, tombstone doc.Record, more ...string) (remainder, error) {
+// purgeStore deletes an erased document's objects, except its tombstone. It returns what the bucket retains, which
+// is no error: completeErasures deletes it later.
+func (l *Log) purgeStore(ctx context.Context, tombstone doc.Record) (remainder, error) {
 	original, err := blob.OriginalKeyHex(tombstone.SHA256)
 	if err != nil {
 		return remainder{}, err
 	}
 	lenient, retained := blob.AllowRetained(ctx)
-	err = errors.Join(l.cfg.Store.Delete(lenient, original), l.archive.Forget(lenient, tombstone))
+	more, err := l.intakeKeys(ctx, tombstone)
+	err = errors.Join(err, l.cfg.Store.Delete(lenient, original), l.archive.Forget(lenient, tombstone))
 	if l.cfg.Purge != nil {
 		err = errors.Join(err, l.cfg.Purge(lenient, tombstone.ID))
 	}

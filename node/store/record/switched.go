@@ -3,6 +3,8 @@ package record
 import (
 	"context"
 	"time"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // SwitchableSink is a Sink that a user can enable, disable or point elsewhere at run time.
@@ -75,4 +77,19 @@ func (l *Log) Lag(ctx context.Context, at Position) (Lag, error) {
 		return Lag{}, err
 	}
 	return Lag{Revisions: last - at.Seq, Oldest: revs[0].Record.UpdatedAt}, nil
+}
+
+// LaggingSink returns the name of an enabled sink that lacks the revision r or cannot be queried, or "" if there is
+// none. The error is that of the query.
+func (l *Log) LaggingSink(ctx context.Context, r doc.Record) (string, error) {
+	for _, f := range l.feeds {
+		_, done, on := f.sinkEnabled(ctx)
+		if done(); !on || f.excludes(Revision{Record: r}) {
+			continue
+		}
+		if held, err := f.sink.Held(ctx, r.ID); err != nil || held.lacks(r) {
+			return f.sink.Name(), err
+		}
+	}
+	return "", nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/queue"
 )
 
@@ -15,6 +16,16 @@ func (l *Log) End(ctx context.Context) (Position, error) {
 	}
 	_, last, err := q.Bounds(ctx)
 	return Position{Log: q.LogID(), Seq: last}, err
+}
+
+// PositionOf returns the position of a document's latest revision in the log.
+func (l *Log) PositionOf(ctx context.Context, id doc.ID) (Position, error) {
+	q, err := l.currentQueue()
+	if err != nil {
+		return Position{}, err
+	}
+	_, seq, err := q.Latest(ctx, id)
+	return Position{Log: q.LogID(), Seq: seq}, err
 }
 
 // Behind returns the next batch of revisions for a reader that has reached the log position at. The batch is empty

@@ -131,6 +131,7 @@ func (s *Store) Close() error {
 	}
 	var err error
 	if s.backlog.isEmpty() {
+		s.bolt.NoFreelistSync = false // without a stored freelist, the next start reads the whole file
 		err = s.bolt.Update(func(tx *bbolt.Tx) error { return tx.Bucket(bucketMeta).Put(keyComplete, []byte{1}) })
 	}
 	err = errors.Join(err, s.bolt.Close())

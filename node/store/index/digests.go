@@ -1,0 +1,195 @@
+package index
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"slices"
+
+	"go.etcd.io/bbolt"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// A digest holds the few values of a record that a service needs of every document at start-up. Digests follow the
+// state and revision in a document's entry in the heads index:
+//
+//	head | checksum of the whole entry without it (4 bytes) | type | name, digest | name, digest | …
+//
+// with a uvarint length before the type and each name and digest.
+//
+// They need no log position of their own. Earlier releases ignore them, and replace the whole entry whenever they
+// change or erase the document. A digest is therefore either current or missing, and a missing one is derived again.
+
+// Digester derives one kind of digest.
+type Digester struct {
+	// Name identifies the digest and its version. It must change whenever Digest would return another result.
+	Name string
+	// Digest returns the digest of r, or nil if there is nothing to store. previous is the digest of the document's
+	// previous revision, if it is known. For a tombstone, Digest is not called.
+	Digest func(r doc.Record, previous []byte) []byte
+}
+
+// headDetails is the part of an entry in the heads index that follows the checksum.
+type headDetails []byte
+
+// appendPart appends part to b, preceded by its length.
+func appendPart(b, part []byte) []byte {
+	return append(binary.AppendUvarint(b, uint64(len(part))), part...)
+}
+
+// cutPart reverses appendPart. It returns nothing if b is truncated.
+func cutPart(b []byte) (part, rest []byte) {
+	n, size := binary.Uvarint(b)
+	if size <= 0 || n > uint64(len(b)-size) {
+		return nil, nil
+	}
+	return b[size : size+int(n)], b[size+int(n):]
+}
+
+// headChecksum returns the checksum of an entry in the heads index.
+func headChecksum(head, details []byte) uint32 {
+	return crc32.Update(crc32.Checksum(head, castagnoli), castagnoli, details)
+}
+
+// encodeEntry returns the entry of r in the heads index. previous is the entry that it replaces, or nil.
+func (d *DB) encodeEntry(r doc.Record, previous []byte) []byte {
+	details, before := appendPart(nil, []byte(r.Kind())), detailsOf(previous)
+	for _, digester := range d.digesters {
+		var digest []byte
+		if r.State != doc.StateErased {
+			old, _ := before.digest(digester.Name)
+			digest = digester.Digest(r, old)
+		}
+		details = appendPart(appendPart(details, []byte(digester.Name)), digest)
+	}
+	head := encodeHead(r)
+	return slices.Concat(head, binary.BigEndian.AppendUint32(nil, headChecksum(head, details)), details)
+}
+
+// detailsOf returns the details of an entry in the heads index, or nil if they are missing or damaged.
+func detailsOf(entry []byte) headDetails {
+	if len(entry) == 0 {
+		return nil
+	}
+	_, size := binary.Uvarint(entry[1:])
+	if size <= 0 || len(entry) <= 1+size+sumSize {
+		return nil
+	}
+	head, details := entry[:1+size], entry[1+size+sumSize:]
+	if binary.BigEndian.Uint32(entry[1+size:]) != headChecksum(head, details) {
+		return nil
+	}
+	return details
+}
+
+// digest returns the named digest, which may be empty, and reports whether it has been derived.
+func (h headDetails) digest(name string) (digest []byte, ok bool) {
+	for _, rest := cutPart(h); len(rest) > 0; {
+		var found []byte
+		found, rest = cutPart(rest)
+		if digest, rest = cutPart(rest); string(found) == name {
+			return digest, true
+		}
+	}
+	return nil, false
+}
+
+// excludesEntry reports whether a document's entry in the heads index shows that its state or type does not match f.
+func (f filter) excludesEntry(entry []byte) bool {
+	details := detailsOf(entry)
+	if details == nil {
+		return false
+	}
+	state := doc.States[entry[0]]
+	mayBeListedAsErased := state == doc.StateFailed && f.state == int(erasedState) // see doc.Record.Listed
+	kind, _ := cutPart(details)
+	return f.state >= 0 && int(entry[0]) != f.state && !mayBeListedAsErased || len(f.kind) > 0 && !bytes.Equal(f.kind, kind)
+}
+
+// Digest is a digest of the document ID.
+type Digest struct {
+	ID   doc.ID
+	Data []byte
+}
+
+// maxDerivedPerBatch is the number of missing digests that Digests derives in one transaction, during which the index
+// cannot follow the log.
+const maxDerivedPerBatch = 200
+
+// Digests returns the next non-empty digests with the given name, in ID order. It starts after the document after, and
+// returns the ID at which to continue, or "" at the end. It decodes a record only if its digest is missing, and then
+// stores the digest.
+func (x *Index) Digests(name string, after doc.ID) (found []Digest, last doc.ID, err error) {
+	if !slices.ContainsFunc(x.db.digesters, func(d Digester) bool { return d.Name == name }) {
+		return nil, "", fmt.Errorf("read digests: the index was opened without the digester %q", name)
+	}
+	var missing []doc.ID
+	add := func(id, digest []byte) {
+		if len(digest) > 0 {
+			found = append(found, Digest{doc.ID(id), bytes.Clone(digest)})
+		}
+	}
+	err = x.db.View(func(tx *bbolt.Tx) error {
+		c := tx.Bucket(bucketHeads).Cursor()
+		var lastKey []byte
+		k, v := seekAfter(c, after)
+		for n := 0; k != nil && n < maxSelectRows && len(missing) < maxDerivedPerBatch; n++ {
+			if digest, ok := detailsOf(v).digest(name); ok {
+				add(k, digest)
+			} else {
+				missing = append(missing, doc.ID(k))
+			}
+			lastKey = k
+			k, v = c.Next()
+		}
+		if k != nil {
+			last = doc.ID(lastKey)
+		}
+		return nil
+	})
+	if err == nil && len(missing) > 0 {
+		err = x.db.Update(func(tx *bbolt.Tx) error {
+			for _, id := range missing {
+				entry, err := x.db.rewriteEntry(tx, id)
+				if err != nil {
+					return err
+				}
+				digest, _ := detailsOf(entry).digest(name)
+				add([]byte(id), digest)
+			}
+			return nil
+		})
+		slices.SortFunc(found, func(a, b Digest) int { return bytes.Compare([]byte(a.ID), []byte(b.ID)) })
+	}
+	if err != nil {
+		return nil, "", fmt.Errorf("read digests: %w", err)
+	}
+	return found, last, nil
+}
+
+// rewriteEntry derives a document's entry in the heads index from its record, and stores and returns the entry. It
+// returns nil if the document is no longer indexed.
+func (d *DB) rewriteEntry(tx *bbolt.Tx, id doc.ID) ([]byte, error) {
+	heads := tx.Bucket(bucketHeads)
+	previous := heads.Get([]byte(id))
+	if previous == nil { // the index was reset
+		return nil, nil
+	}
+	r, found, err := getRecord(tx.Bucket(bucketDocs), d, id)
+	if err != nil || !found {
+		return nil, errors.Join(ErrDamaged, err)
+	}
+	entry := d.encodeEntry(r, previous)
+	return entry, heads.Put([]byte(id), entry)
+}
+
+// seekAfter moves c to the first key that follows id.
+func seekAfter(c *bbolt.Cursor, id doc.ID) (k, v []byte) {
+	if k, v = c.Seek([]byte(id)); k != nil && string(k) == string(id) {
+		return c.Next()
+	}
+	return k, v
+}
