@@ -157,6 +157,7 @@ func (n *Node) startConnectionMonitor(context.Context) error {
 	}
 	n.connections = connect.NewMonitor(n.members, parts...)
 	n.members.Handle("GET "+connect.Path, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { members.Answer(w, n.connections.Local()) }))
+	n.registerDeliveryHandler()
 	n.connections.Start()
 	n.onStop("state of connections", func(context.Context) error { n.connections.Stop(); return nil })
 	return nil

@@ -121,13 +121,14 @@ func (r reviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, e
 	if err != nil {
 		return doc.Record{}, err
 	}
-	return r.erase(ctx, id, by)
+	return r.erase(ctx, id, func() (doc.Record, error) { return r.n.record.Erase(ctx, id, by) })
 }
 
-func (r reviews) erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
+// erase prepares the erasure of the document id, and then performs it with do.
+func (r reviews) erase(ctx context.Context, id doc.ID, do func() (doc.Record, error)) (doc.Record, error) {
 	if err := r.n.batches.BeforeErase(ctx, id); err != nil {
 		return doc.Record{}, err
 	}
 	defer r.n.learner.Reviewing(id)()
-	return r.n.record.Erase(ctx, id, by)
+	return do()
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -45,8 +46,13 @@ type retentionDocuments struct {
 
 // Erase permanently deletes a document and returns the tombstone record that remains. by identifies who requested
 // the erasure. It implements retention.Documents.
-func (k retentionDocuments) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
-	return reviews{k.n.reviews, k.n}.erase(ctx, id, by)
+func (k retentionDocuments) Erase(ctx context.Context, r doc.Record, by string) (doc.Record, error) {
+	return reviews{k.n.reviews, k.n}.erase(ctx, r.ID, func() (doc.Record, error) { return k.n.record.EraseRevision(ctx, r, by) })
+}
+
+// Walk implements retention.Documents.
+func (k retentionDocuments) Walk(ctx context.Context, s listing.Selection, visit func(listing.Entry) bool) error {
+	return k.n.record.Walk(ctx, s, visit)
 }
 
 // EraseExpired runs the automatic erasure of expired documents once, as the leader does every hour, and returns the
@@ -59,7 +65,7 @@ func (n *Node) EraseExpired(ctx context.Context, now time.Time) (int, error) {
 func (n *Node) openRetention() {
 	n.keeper = retention.Open(retention.Config{
 		State: n.members.State(), Documents: retentionDocuments{documents{n}}, OnDuty: n.members.LeaderContext, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
-		CheckStore: n.storeOwner.CheckErasure, Sync: n.members.State().Sync,
+		CheckStore: n.storeOwner.CheckErasure, Sync: n.members.State().Sync, Undelivered: n.undelivered,
 	})
 	n.reviews.CheckHold = n.keeper.CheckHold
 	n.onStop("keeping", func(context.Context) error { n.keeper.Close(); return nil })

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/cache"
+	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/export/templates"
@@ -156,7 +157,10 @@ func (l logListener) Changed(before, after doc.Record) {
 func (l logListener) Erased(before doc.Record) {
 	l.n.learner.Forget(before)
 	l.n.books.OnErased(before)
-	l.n.duplicates.OnErased(before)
+	// An expired invoice was delivered and may have been paid, so its rejected duplicates must not return to review.
+	if tombstone, _ := l.n.record.Tombstone(before.ID); !retention.IsAutomaticErasure(tombstone) {
+		l.n.duplicates.OnErased(before)
+	}
 }
 
 // masterData returns this node's current view of the organisation's companies and suppliers.

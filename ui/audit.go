@@ -84,18 +84,23 @@ func (m messages) auditDetail(event AuditEvent) string {
 }
 
 // retentionRuleText returns one item of an audited retention policy in words. The item is "none", "two", or a rule
-// such as "invoice=8" or "invoice=8,erase".
+// such as "invoice=8" or "invoice=7d,erase".
 func (m messages) retentionRuleText(rule string) string {
 	name, period, ok := strings.Cut(rule, "=")
 	if !ok {
 		return cmp.Or(m["audit.detail_"+rule], rule)
 	}
-	years, erase := strings.CutSuffix(period, ",erase")
+	period, erase := strings.CutSuffix(period, ",erase")
+	number, inDays := strings.CutSuffix(period, "d")
+	unit := "audit.detail_years"
+	if inDays {
+		unit = "audit.detail_days"
+	}
 	title := m.title(m.known("", name))
 	if name == "*" {
 		title = m["retention.others"]
 	}
-	text, err := m.count("audit.detail_years", years)
+	text, err := m.count(unit, number)
 	if err != nil {
 		return rule
 	}

@@ -12,6 +12,7 @@ func TestAuditDetailIsShownInWords(t *testing.T) {
 		{"user.create", "reviewer", "Reviewer"},
 		{"key.sees", "invoice", "invoice"},
 		{"export.create", "invoices-0001.xlsx sha256:615b", "invoices-0001.xlsx"},
+		{"keeping.set", "invoice=7d,erase", "Invoice: 7 days, then erased automatically"},
 		{"keeping.set", "invoice=8 *=1,erase two", "Invoice: 8 years · All other types: 1 year, then erased automatically · Two-person erasure"},
 		{"keeping.set", "none", "No retention periods"},
 		{"type.put", "two_people_from=5000", "Amount for two-person approval: 5,000"},

@@ -1,6 +1,10 @@
 package ui
 
-import "time"
+import (
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
 
 // PageRetention is the name of the retention page.
 const PageRetention = "retention"
@@ -16,6 +20,7 @@ type Retention struct {
 	Types, Countries []Option
 	Holds            []HeldDocument
 	Waiting          []HeldDocument // erasures that await a second approval
+	Delayed          []doc.ErasureDelay
 
 	Search    string // text with which the user looks for a document to put on hold
 	Searched  bool
@@ -28,6 +33,7 @@ type RetentionRule struct {
 	Type  string
 	Title string
 	Years int
+	Days  int // if set, Years is 0, and Next counts the documents whose period ends within a day
 	// erase documents automatically when their period has ended
 	Erase            bool
 	Over, Next       int    // documents whose period has ended, and those whose period ends this year

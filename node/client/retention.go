@@ -16,6 +16,8 @@ type RetentionStatus struct {
 	Outlook []doc.RetentionForecast `json:"outlook"`
 	Holds   []doc.LegalHold         `json:"holds"`
 	Waiting []doc.ErasureRequest    `json:"waiting"` // erasures awaiting two-person approval
+	// Delayed lists why documents whose period in days has ended are not erased yet.
+	Delayed []doc.ErasureDelay `json:"delayed,omitempty"`
 	// ErasureSuspended is "takeover" or "copied_data_folder" while no document can be erased; see WaiveHolds.
 	ErasureSuspended string `json:"erasure_suspended,omitempty"`
 }

@@ -100,6 +100,14 @@ type OperationObserver interface {
 	ObserveOperation(Operation)
 }
 
+// Destination is implemented by a Connection that delivers documents and is no Replica. Automatic erasure after a
+// period in days waits for every Destination. One that is also a Follower is queried on every node.
+type Destination interface {
+	// Undelivered returns the name of a system that has yet to receive the revision r, or "" if there is none. at is the
+	// position of r in the document log.
+	Undelivered(ctx context.Context, r doc.Record, at record.Position) (system string, err error)
+}
+
 // Site holds the services that a node provides to its connectors, the integrations with external systems such as
 // webhooks and mailboxes.
 type Site struct {

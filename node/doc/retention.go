@@ -11,14 +11,15 @@ type Keeping struct {
 	Two bool `json:"two,omitempty"`
 }
 
-// KeepRule is the retention period of one document type. Years are counted from the end of the year in which a
-// document arrived.
+// KeepRule is the retention period of one document type, in years or in days. Years are counted from the end of the
+// year in which a document arrived, and days from the moment of its arrival.
 //
 // Deprecated: Use [RetentionRule].
 type KeepRule struct {
 	Type  string `json:"type"` // "*" for all types without their own rule
 	Years int    `json:"years"`
-	Erase bool   `json:"erase,omitempty"` // erase automatically one month after the period ends
+	Days  int    `json:"days,omitempty"`  // if set, Years must be 0
+	Erase bool   `json:"erase,omitempty"` // erase automatically: one month after a period in years, at once after one in days
 }
 
 // Hold is a legal hold, which prevents a document from being erased regardless of its retention period.
@@ -47,10 +48,29 @@ type Erasing struct {
 type KeepOutlook struct {
 	KeepRule
 	Over     int       `json:"over"`               // documents whose retention period has ended
-	Next     int       `json:"next"`               // further documents that expire at the end of this year
+	Next     int       `json:"next"`               // further documents that expire this year, or within a day if Days is set
 	OverTo   time.Time `json:"over_to"`            // documents that arrived before this date have expired
 	ErasedAt time.Time `json:"erased_at,omitzero"` // time of the next automatic erasure
 }
+
+// ErasureDelay counts the documents that automatic erasure keeps beyond their retention period for one reason.
+type ErasureDelay struct {
+	Reason      DelayReason `json:"reason"`
+	Destination string      `json:"destination,omitempty"` // for DelayDelivery: its kind and name, such as "webhook erp"
+	Documents   int         `json:"documents"`
+	Oldest      ID          `json:"oldest"` // the document that arrived first
+}
+
+// DelayReason is the reason why an expired document is not erased yet.
+type DelayReason string
+
+// Reasons for an ErasureDelay.
+const (
+	DelayProcessing DelayReason = "processing" // it is queued, is being processed or waits for a language model
+	DelayReview     DelayReason = "review"     // it waits for a reviewer or a password
+	DelayFailed     DelayReason = "failed"     // it could not be processed, so no values were delivered
+	DelayDelivery   DelayReason = "delivery"   // a destination has not received its latest revision
+)
 
 // Tombstone is the record that remains of an erased document, as proof of the erasure.
 type Tombstone struct {

@@ -57,7 +57,7 @@ var Retention = cli.Command{
 	Summary: "show or set retention periods and legal holds",
 	Subcommands: []cli.Subcommand{
 		{Usage: "ls", Summary: "show the retention periods, legal holds and pending erasures (default)"},
-		{Usage: "set TYPE YEARS", Summary: "keep documents of a type for YEARS after the year of their arrival; 0 removes the period"},
+		{Usage: "set TYPE PERIOD", Summary: "keep documents of a type for years after the year of their arrival (8), or for days (7d); 0 removes the period"},
 		{Usage: "hold ID REASON…", Summary: "place a legal hold on a document"},
 		{Usage: "release ID", Summary: "release a legal hold"},
 		{Usage: "waive-holds REASON…", Summary: "resume erasure without the legal holds that a takeover or a copied data folder may lack"},

@@ -20,7 +20,7 @@ import (
 func runRetention(ctx context.Context, s cli.Session, args []string) error {
 	var erase, asJSON bool
 	c, rest, err := s.Connect(args, 0, -1, func(fs *flag.FlagSet) {
-		fs.BoolVar(&erase, "erase", false, "set: erase documents of this type automatically, a month after their retention period ends")
+		fs.BoolVar(&erase, "erase", false, "set: erase documents of this type automatically, a month after a period in years, or after a period in days once they are delivered")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -39,18 +39,20 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 		printRetention(s.Out, status)
 		return nil
 	case len(rest) == 3 && words[0] == "set":
-		years, err := strconv.Atoi(words[2])
+		rule, err := parseRetentionRule(words[1], words[2])
 		if err != nil {
-			return fmt.Errorf("invalid number of years %q: use an integer", words[2])
+			return err
 		}
+		hasPeriod := rule.Years != 0 || rule.Days != 0
+		rule.Erase = erase && hasPeriod
 		status.Rules = slices.DeleteFunc(status.Rules, func(r doc.RetentionRule) bool { return r.Type == words[1] })
-		if years != 0 {
-			status.Rules = append(status.Rules, doc.RetentionRule{Type: words[1], Years: years, Erase: erase})
+		if hasPeriod {
+			status.Rules = append(status.Rules, rule)
 		}
 		if err := c.SetRetention(ctx, status.Keeping); err != nil {
 			return err
 		}
-		if err := s.Report(doc.RetentionRule{Type: words[1], Years: years, Erase: erase && years != 0}, ""); err != nil || years == 0 || words[1] == "*" {
+		if err := s.Report(rule, ""); err != nil || !hasPeriod || words[1] == "*" {
 			return err
 		}
 		types, err := c.Types(ctx)
@@ -77,6 +79,30 @@ func runRetention(ctx context.Context, s cli.Session, args []string) error {
 	return s.UnknownSubcommand()
 }
 
+// parseRetentionRule returns the rule for a document type and a period, which is in years ("8") or in days ("7d").
+func parseRetentionRule(docType, period string) (doc.RetentionRule, error) {
+	number, inDays := strings.CutSuffix(period, "d")
+	n, err := strconv.Atoi(number)
+	switch {
+	case err != nil:
+		return doc.RetentionRule{}, fmt.Errorf("invalid period %q: use a number of years, such as 8, or of days, such as 7d", period)
+	case inDays:
+		return doc.RetentionRule{Type: docType, Days: n}, nil
+	}
+	return doc.RetentionRule{Type: docType, Years: n}, nil
+}
+
+// describeDelay returns what the documents of d wait for.
+func describeDelay(d doc.ErasureDelay) string {
+	switch d.Reason {
+	case doc.DelayDelivery:
+		return "not delivered to " + d.Destination
+	case doc.DelayFailed:
+		return "failed; reprocess or erase them"
+	}
+	return "waiting for " + string(d.Reason)
+}
+
 // printRetention prints the retention periods with the numbers of documents due, the legal holds and the pending
 // erasures.
 func printRetention(out io.Writer, status client.RetentionStatus) {
@@ -91,7 +117,14 @@ func printRetention(out io.Writer, status client.RetentionStatus) {
 		if outlook.Erase {
 			erased = "  next erased on " + outlook.ErasedAt.Format(time.DateOnly)
 		}
+		if outlook.Days > 0 {
+			terminal.Fprintf(out, "%-16s %3d days   %6d expired  %6d more within a day%s\n", outlook.Type, outlook.Days, outlook.Over, outlook.Next, erased)
+			continue
+		}
 		terminal.Fprintf(out, "%-16s %3d years  %6d expired  %6d more at the end of this year%s\n", outlook.Type, outlook.Years, outlook.Over, outlook.Next, erased)
+	}
+	for _, d := range status.Delayed {
+		terminal.Fprintf(out, "expired but kept: %d, %s (oldest: %s)\n", d.Documents, describeDelay(d), d.Oldest)
 	}
 	if status.Two {
 		fmt.Fprintln(out, "erasing a document requires two-person approval")

@@ -122,6 +122,7 @@ type (
 	typeRetention struct {
 		Title string
 		Years int
+		Days  int
 		Erase bool
 		Two   string // threshold amount for two-person approval
 	}
@@ -221,7 +222,7 @@ func (s Site) addRetention(ctx context.Context, data *templateData, translate fu
 			rule = of[defaultRuleType]
 		}
 		data.titles[t.Name] = translate("title", cmp.Or(t.Title, t.Name))
-		data.Types = append(data.Types, typeRetention{Title: data.titles[t.Name], Years: rule.Years, Erase: rule.Erase, Two: t.ApprovalLimits()})
+		data.Types = append(data.Types, typeRetention{Title: data.titles[t.Name], Years: rule.Years, Days: rule.Days, Erase: rule.Erase, Two: t.ApprovalLimits()})
 	}
 	data.Others, data.Two, data.Holds = of[defaultRuleType].Years, rules.Two, len(s.Holds(ctx))
 	return nil

@@ -47,6 +47,8 @@ type Outlook struct {
 	Outlook []doc.RetentionForecast `json:"outlook"`
 	Holds   []doc.LegalHold         `json:"holds"`
 	Waiting []doc.ErasureRequest    `json:"waiting,omitempty"` // awaiting a second person's approval
+	// Delayed lists why documents whose period in days has ended are not erased yet.
+	Delayed []doc.ErasureDelay `json:"delayed,omitempty"`
 	// Suspended is the reason why no document can be erased, if there is one.
 	Suspended string `json:"erasure_suspended,omitempty"`
 }
@@ -141,6 +143,9 @@ func (h Pages) getRetention(r *api.Request) error {
 	if out.Outlook, err = h.visibleOutlook(r); err != nil {
 		return err
 	}
+	if out.Delayed, err = h.Keeper.Delays(r.Context()); err != nil {
+		return err
+	}
 	return r.JSON(out)
 }
 
@@ -166,7 +171,8 @@ func (h Pages) updateRules(r *api.Request, fn func(policy *doc.Retention)) error
 }
 
 // saveRules stores the retention rules and adds a summary of them to the request's audit event. In the summary
-// "invoice=8 receipt=8,erase two", the numbers are years and "two" means that erasures need two-person approval.
+// "invoice=8 receipt=7d,erase two", a number is years unless "d" follows, and "two" means that erasures need two-person
+// approval.
 func (h Pages) saveRules(r *api.Request, policy doc.Retention) error {
 	if err := h.Keeper.Set(r.Context(), policy); err != nil {
 		return err
@@ -174,6 +180,9 @@ func (h Pages) saveRules(r *api.Request, policy doc.Retention) error {
 	var descriptions []string
 	for _, rule := range policy.Rules {
 		text := rule.Type + "=" + strconv.Itoa(rule.Years)
+		if rule.Days > 0 {
+			text = rule.Type + "=" + strconv.Itoa(rule.Days) + "d"
+		}
 		if rule.Erase {
 			text += ",erase"
 		}
@@ -186,11 +195,11 @@ func (h Pages) saveRules(r *api.Request, policy doc.Retention) error {
 	return nil
 }
 
-// replaceRule replaces the retention rule for rule.Type in policy. A rule without a positive number of years only
-// removes the old rule.
+// replaceRule replaces the retention rule for rule.Type in policy. A rule without a positive period only removes
+// the old rule.
 func replaceRule(policy *doc.Retention, rule doc.RetentionRule) {
 	policy.Rules = slices.DeleteFunc(policy.Rules, func(old doc.RetentionRule) bool { return old.Type == rule.Type })
-	if rule.Years > 0 {
+	if rule.Years > 0 || rule.Days > 0 {
 		policy.Rules = append(policy.Rules, rule)
 	}
 }
@@ -202,6 +211,12 @@ func (h Pages) setRuleForm(r *api.Request, form url.Values) error {
 		var err error
 		if rule.Years, err = strconv.Atoi(years); err != nil {
 			return doc.Errorf(doc.Invalid, "%q is not a valid number of years", years)
+		}
+	}
+	if days := form.Get("days"); days != "" {
+		var err error
+		if rule.Days, err = strconv.Atoi(days); err != nil {
+			return doc.Errorf(doc.Invalid, "%q is not a valid number of days", days)
 		}
 	}
 	return h.updateRules(r, func(policy *doc.Retention) { replaceRule(policy, rule) })
@@ -278,9 +293,12 @@ func (h Pages) render(r *api.Request, view ui.Retention) error {
 	}
 	for _, o := range outlook {
 		view.Rules = append(view.Rules, ui.RetentionRule{
-			Type: o.Type, Title: cmp.Or(titles[o.Type], o.Type), Years: o.Years, Erase: o.Erase, Over: o.Over, Next: o.Next, ErasedAt: o.ErasedAt,
+			Type: o.Type, Title: cmp.Or(titles[o.Type], o.Type), Years: o.Years, Days: o.Days, Erase: o.Erase, Over: o.Over, Next: o.Next, ErasedAt: o.ErasedAt,
 			OverTo: o.OverTo.AddDate(0, 0, -1).Format(time.DateOnly), NextFrom: o.OverTo.Format(time.DateOnly), NextTo: o.OverTo.AddDate(1, 0, -1).Format(time.DateOnly),
 		})
+	}
+	if view.Delayed, err = h.Keeper.Delays(r.Context()); err != nil {
+		return err
 	}
 	countries, err := retention.StatutoryRules()
 	if err != nil {

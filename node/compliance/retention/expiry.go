@@ -9,24 +9,21 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/outcome"
 )
 
 // automaticActor is the actor named in records and audit events for automatic erasure.
 const automaticActor = "keeping"
 
+// IsAutomaticErasure reports whether tombstone records an erasure at the end of a retention period.
+func IsAutomaticErasure(tombstone doc.Record) bool { return tombstone.By == automaticActor }
+
 // noticePeriod is how long an automatic erasure is announced before it happens.
 const noticePeriod = 30 * 24 * time.Hour
 
-// expiryCutoff returns the date that separates expired from retained documents under the retention rule r. At the
-// time now, the retention period has ended for every document that arrived before that date. The date is always 1
-// January.
-func expiryCutoff(r doc.RetentionRule, now time.Time) time.Time {
-	return time.Date(now.UTC().Year()-r.Years, 1, 1, 0, 0, 0, 0, time.UTC)
-}
-
 // Forecast returns, for each retention rule, how many documents have expired, how many expire at the end of this
-// year, and when the next automatic erasure is due.
+// year or, for a period in days, within a day, and when the next automatic erasure is due.
 func (k *Manager) Forecast(ctx context.Context) ([]doc.RetentionForecast, error) {
 	return k.outlookAt(ctx, time.Now())
 }
@@ -41,15 +38,21 @@ func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.Retention
 	out := []doc.RetentionForecast{}
 	for _, r := range s.Rules {
 		o := doc.RetentionForecast{KeepRule: r, OverTo: expiryCutoff(r, now)}
-		if r.Years > 0 {
+		nextTo := o.OverTo.AddDate(1, 0, 0)
+		if r.Days > 0 {
+			nextTo = o.OverTo.Add(dayLength)
+		}
+		if hasPeriod(r) {
 			if o.Over, err = k.countDocuments(ctx, s.Retention, r.Type, time.Time{}, o.OverTo); err != nil {
 				return nil, err
 			}
-			if o.Next, err = k.countDocuments(ctx, s.Retention, r.Type, o.OverTo, o.OverTo.AddDate(1, 0, 0)); err != nil {
+			if o.Next, err = k.countDocuments(ctx, s.Retention, r.Type, o.OverTo, nextTo); err != nil {
 				return nil, err
 			}
 		}
-		if r.Erase {
+		if r.Erase && r.Days > 0 {
+			o.ErasedAt = nextErasureByDays(r, s.Since[r.Type], now)
+		} else if r.Erase {
 			o.ErasedAt = nextErasure(s.Since[r.Type], o.Over > 0, now)
 		}
 		out = append(out, o)
@@ -69,6 +72,15 @@ func nextErasure(since time.Time, due bool, now time.Time) time.Time {
 		year = year.AddDate(1, 0, 0)
 	}
 	return year.Add(noticePeriod)
+}
+
+// nextErasureByDays returns when a rule with a period in days, which took effect at since, may next erase a document.
+// Once it has begun, that is within one sweepInterval.
+func nextErasureByDays(r doc.RetentionRule, since, now time.Time) time.Time {
+	if first := since.Add(min(time.Duration(r.Days)*dayLength, noticePeriod)); first.After(now) {
+		return first
+	}
+	return now.UTC().Add(sweepInterval).Truncate(time.Minute)
 }
 
 // countDocuments counts the documents that one retention rule covers and that arrived in [since, until). typ is
@@ -126,6 +138,9 @@ type sweep struct {
 	failed      int
 	firstErr    error
 	unavailable int // consecutive documents that failed with Unavailable
+
+	delays      delayCounts
+	unreachable string // a destination that could not be queried, and is not queried again in this sweep
 }
 
 // EraseExpired erases the documents that have expired at the time now under a rule with automatic erasure, and
@@ -136,11 +151,14 @@ func (k *Manager) EraseExpired(ctx context.Context, now time.Time) (erased int, 
 		return 0, err
 	}
 	stored, version, err := k.rules().Get()
-	s := &sweep{Manager: k, settings: stored.Retention, version: version, now: now}
+	s := &sweep{Manager: k, settings: stored.Retention, version: version, now: now, delays: delayCounts{}}
 	for _, r := range stored.Rules {
-		if err == nil && r.Erase && r.Years > 0 && !now.Before(stored.Since[r.Type].Add(noticePeriod)) {
-			err = s.applyRule(ctx, r)
+		if due, ok := dueDocuments(r, stored.Since[r.Type], now); ok && err == nil {
+			err = s.applyRule(ctx, r, due)
 		}
+	}
+	if err == nil {
+		err = k.storeDelays(ctx, s.delays.list())
 	}
 	if s.failed > 0 {
 		err = errors.Join(err, fmt.Errorf("%d expired documents could not be erased; the first: %w", s.failed, s.firstErr))
@@ -150,35 +168,50 @@ func (k *Manager) EraseExpired(ctx context.Context, now time.Time) (erased int, 
 
 const listPageSize = 200
 
-// applyRule erases the expired documents that the retention rule r covers. A document is erased only once its
-// retention period has been over for noticePeriod (30 days). An error ends the sweep.
-func (s *sweep) applyRule(ctx context.Context, r doc.RetentionRule) error {
-	q := doc.Query{Until: expiryCutoff(r, s.now.Add(-noticePeriod)), Limit: listPageSize}
+// dueDocuments selects the documents that the rule r, which took effect at since, erases at the time now. ok is false
+// if it erases none.
+//
+// A period in years must have been over for noticePeriod. A period in days has no such delay, but the documents that
+// arrived before the rule are kept until it is noticePeriod old.
+func dueDocuments(r doc.RetentionRule, since, now time.Time) (due listing.Selection, ok bool) {
 	if r.Type != defaultRuleType {
-		q.Type = r.Type
+		due.Type = r.Type
 	}
-	for {
-		list, err := s.cfg.Documents.List(ctx, q)
-		if err != nil {
+	isNew := now.Before(since.Add(noticePeriod))
+	if r.Days == 0 {
+		due.Until = expiryCutoff(r, now.Add(-noticePeriod))
+		return due, r.Erase && r.Years > 0 && !isNew
+	}
+	if due.Until = expiryCutoff(r, now); isNew {
+		due.Since = since
+	}
+	return due, r.Erase
+}
+
+// applyRule erases the documents of due that the retention rule r covers. It lists them by state, so that its cost
+// does not grow with the number of tombstones. An error ends the sweep.
+func (s *sweep) applyRule(ctx context.Context, r doc.RetentionRule, due listing.Selection) error {
+	for _, due.State = range doc.States {
+		if due.State == doc.StateErased {
+			continue
+		}
+		var visitErr error
+		err := s.cfg.Documents.Walk(ctx, due, func(d listing.Entry) bool {
+			if own, _ := ruleForType(s.settings, d.Type); own == r {
+				visitErr = s.visit(ctx, d.ID, r)
+			}
+			return visitErr == nil
+		})
+		if err := cmp.Or(visitErr, err); err != nil {
 			return err
 		}
-		for _, d := range list.Documents {
-			if own, _ := ruleForType(s.settings, d.Type); own != r || d.State == doc.StateErased {
-				continue
-			}
-			if err := s.visit(ctx, d.ID); err != nil {
-				return err
-			}
-		}
-		if q.Cursor = list.Next; q.Cursor == "" {
-			return nil
-		}
 	}
+	return nil
 }
 
 // visit tries to erase one document and counts the result. It returns an error only if the sweep must end.
-func (s *sweep) visit(ctx context.Context, id doc.ID) error {
-	err := s.eraseAndAudit(ctx, id)
+func (s *sweep) visit(ctx context.Context, id doc.ID, rule doc.RetentionRule) error {
+	err := s.eraseAndAudit(ctx, id, rule)
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
@@ -200,11 +233,17 @@ func (s *sweep) visit(ctx context.Context, id doc.ID) error {
 // outcomeTimeout limits writing the audit event that follows an erasure.
 const outcomeTimeout = 20 * time.Second
 
-// eraseAndAudit erases one expired document, unless it is protected, and writes audit events before and after.
-func (s *sweep) eraseAndAudit(ctx context.Context, id doc.ID) error {
+// eraseAndAudit erases one expired document, unless it is protected or still needed, and writes audit events before
+// and after.
+func (s *sweep) eraseAndAudit(ctx context.Context, id doc.ID, rule doc.RetentionRule) error {
 	rec, err := s.cfg.Documents.Get(ctx, id)
 	if err != nil || rec.State == doc.StateErased {
 		return err
+	}
+	if rule.Days > 0 {
+		if needed, err := s.isStillNeeded(ctx, rec, rule); needed || err != nil {
+			return err
+		}
 	}
 	if err := s.authoriseErasureAt(ctx, rec, automaticActor, s.now); err != nil {
 		if doc.CodeOf(err) == doc.Conflict { // under legal hold, or its type has changed
@@ -221,7 +260,7 @@ func (s *sweep) eraseAndAudit(ctx context.Context, id doc.ID) error {
 	if err := s.cfg.Tell(ctx, event); err != nil { // nothing is erased without an audit event
 		return err
 	}
-	switch rec, err = s.cfg.Documents.Erase(ctx, id, automaticActor); {
+	switch rec, err = s.cfg.Documents.Erase(ctx, rec, automaticActor); {
 	case errors.Is(err, outcome.ErrUnknown):
 		return err
 	case err != nil:

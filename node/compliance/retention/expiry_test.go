@@ -18,11 +18,11 @@ type failingDocuments struct {
 	fail func(doc.ID) error
 }
 
-func (d failingDocuments) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
-	if err := d.fail(id); err != nil {
+func (d failingDocuments) Erase(ctx context.Context, r doc.Record, by string) (doc.Record, error) {
+	if err := d.fail(r.ID); err != nil {
 		return doc.Record{}, err
 	}
-	return d.documents.Erase(ctx, id, by)
+	return d.documents.Erase(ctx, r, by)
 }
 
 // eraseAutomatically makes all documents expire, under two rules.

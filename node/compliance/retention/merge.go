@@ -30,7 +30,8 @@ func MergeRules(present, backup []byte) ([]byte, error) {
 	for _, typ := range slices.Sorted(maps.Keys(types)) {
 		currentRule, _ := ruleForType(current.Retention, typ)
 		restoredRule, _ := ruleForType(restored.Retention, typ)
-		merged.Rules = append(merged.Rules, doc.RetentionRule{Type: typ, Years: max(currentRule.Years, restoredRule.Years), Erase: currentRule.Erase})
+		years, days := longerPeriod(currentRule, restoredRule)
+		merged.Rules = append(merged.Rules, doc.RetentionRule{Type: typ, Years: years, Days: days, Erase: currentRule.Erase})
 		if currentRule.Erase {
 			merged.Since[typ] = current.Since[currentRule.Type]
 		}

@@ -1,7 +1,8 @@
 // Package retention implements document retention: retention periods by document type, and legal holds.
 //
 // It guarantees that no role can erase a document within its retention period or under legal hold, and that
-// automatic erasure is announced 30 days in advance. The erasure itself is left to the document store.
+// automatic erasure under a new or shortened rule spares the existing documents for 30 days. A period in days never
+// erases a document that is unfinished or undelivered. The erasure itself is left to the document store.
 package retention
 
 import (
@@ -9,7 +10,6 @@ import (
 	"context"
 	_ "embed"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -19,7 +19,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doc/sample"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -31,6 +31,8 @@ const (
 	keyRules    = "rules"
 	kindHold    = "hold"    // legal holds, by document ID
 	kindErasing = "erasing" // first requests of two-person erasures, by document ID
+	kindStatus  = "retention-status"
+	keyDelays   = "delays" // the result of the last sweep
 )
 
 // Documents is the part of the document store that retention needs.
@@ -38,7 +40,10 @@ type Documents interface {
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 	List(ctx context.Context, q doc.Query) (doc.List, error)
 	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
-	Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error)
+	// Walk calls visit for each document that s selects, until visit returns false.
+	Walk(ctx context.Context, s listing.Selection, visit func(listing.Entry) bool) error
+	// Erase erases the document whose latest revision is r. It returns Conflict if the document has changed.
+	Erase(ctx context.Context, r doc.Record, by string) (doc.Record, error)
 }
 
 // Config holds the dependencies of a Manager.
@@ -51,6 +56,9 @@ type Config struct {
 	OnDuty func(context.Context) (leaderCtx context.Context, done func(), isLeader bool)
 	// CheckStore, if set, returns an error while the store permits no erasure, such as after a takeover.
 	CheckStore func(context.Context) error
+	// Undelivered returns a destination that has not received the revision r, or "" if all have. If it fails, it
+	// returns the destination that it could not query, if there is one.
+	Undelivered func(ctx context.Context, r doc.Record) (destination string, err error)
 	// Tell writes an audit event for an automatic erasure.
 	Tell   func(context.Context, doc.AuditEvent) error
 	Logger *slog.Logger
@@ -64,8 +72,8 @@ type Manager struct {
 
 const sweepInterval = time.Hour // between sweeps for expired documents
 
-// Open returns a Manager. Until Close, the Manager periodically erases documents whose retention period ended 30
-// days ago, if their rule enables automatic erasure.
+// Open returns a Manager. Until Close, the Manager periodically erases expired documents, if their rule enables
+// automatic erasure.
 func Open(cfg Config) *Manager {
 	k := &Manager{cfg: cfg, group: background.New()}
 	k.group.Every(sweepInterval, func(ctx context.Context) { k.sweepExpired(ctx, time.Now()) })
@@ -102,19 +110,11 @@ func (k *Manager) holds() setting.Group[doc.LegalHold] {
 	return setting.NewGroup[doc.LegalHold](k.cfg.State, kindHold)
 }
 
-// erasureRequests returns the stored erasure requests that wait for a second user's approval, by document ID.
-func (k *Manager) erasureRequests() setting.Group[erasureRequest] {
-	return setting.NewGroup[erasureRequest](k.cfg.State, kindErasing)
-}
-
 // Limits of a legal hold in characters: one reason, and all reasons of a document.
 const (
 	maxHoldReason  = 1000
 	maxHoldReasons = 10_000
 )
-
-// maxRetentionYears is the longest retention period that can be set.
-const maxRetentionYears = 100
 
 // Set validates and stores the retention settings. Errors: Invalid, Conflict (concurrent change), Unavailable.
 func (k *Manager) Set(ctx context.Context, s doc.Retention) error {
@@ -129,8 +129,8 @@ func (k *Manager) setRulesAt(ctx context.Context, s doc.Retention, now time.Time
 		if r.Type == "" || seen[r.Type] {
 			return doc.Errorf(doc.Invalid, "each document type needs exactly one retention period: %q has none or several", r.Type)
 		}
-		if r.Years < 0 || r.Years > maxRetentionYears || r.Erase && r.Years == 0 {
-			return doc.Errorf(doc.Invalid, "%s: use a number of years from 1 to %d", r.Type, maxRetentionYears)
+		if err := validatePeriod(r); err != nil {
+			return err
 		}
 		seen[r.Type] = true
 	}
@@ -146,7 +146,7 @@ func (k *Manager) setRulesAt(ctx context.Context, s doc.Retention, now time.Time
 			continue
 		}
 		oldRule, _ := ruleForType(old.Retention, r.Type)
-		if next.Since[r.Type] = old.Since[oldRule.Type]; !oldRule.Erase || r.Years < oldRule.Years || r.Type == defaultRuleType && dropped {
+		if next.Since[r.Type] = old.Since[oldRule.Type]; !oldRule.Erase || mayEndBefore(r, oldRule) || r.Type == defaultRuleType && dropped {
 			next.Since[r.Type] = now.UTC()
 		}
 	}
@@ -181,177 +181,6 @@ func ruleForType(s doc.Retention, typ string) (doc.RetentionRule, bool) {
 		}
 	}
 	return doc.RetentionRule{}, false
-}
-
-// retentionEnd returns the first date on which a document that arrived at the given time may be erased under r.
-// The period starts at the end of the year of arrival.
-func retentionEnd(r doc.RetentionRule, at time.Time) time.Time {
-	return time.Date(at.UTC().Year()+1+r.Years, 1, 1, 0, 0, 0, 0, time.UTC)
-}
-
-// AuthoriseErasure checks whether document r may be erased now. by identifies the user who requests the erasure.
-// It returns nil if so, and otherwise a Conflict with the reason. If two-person approval is required, the first
-// call records the request and returns a Conflict.
-func (k *Manager) AuthoriseErasure(ctx context.Context, r doc.Record, by string) error {
-	return k.authoriseErasureAt(ctx, r, by, time.Now())
-}
-
-// CheckErasure returns a Conflict if a legal hold or a retention period forbids erasing r. It changes nothing.
-func (k *Manager) CheckErasure(ctx context.Context, r doc.Record) error {
-	_, err := k.checkProtection(ctx, r, time.Now())
-	return err
-}
-
-// ErrNoLeader is wrapped by the Unavailable error of a check that could not obtain the leader's state.
-var ErrNoLeader = errors.New("the leader's state is unavailable")
-
-// syncState brings this node's legal holds and retention periods up to date. Without it, a node that lags or is cut
-// off would overlook a hold that the cluster has already acknowledged.
-func (k *Manager) syncState(ctx context.Context) error {
-	if err := k.cfg.Sync(ctx); err != nil {
-		return &doc.Error{
-			Code: doc.Unavailable, Err: fmt.Errorf("%w: %w", ErrNoLeader, err),
-			Message: "legal holds and retention periods cannot be checked, because this node cannot reach the cluster's leader: run recto health, and try again",
-		}
-	}
-	return nil
-}
-
-// CheckHold returns a Conflict if a document is under legal hold, and Unavailable if no leader is reachable.
-func (k *Manager) CheckHold(ctx context.Context, id doc.ID) error {
-	if err := k.syncState(ctx); err != nil {
-		return err
-	}
-	return k.holdError(id)
-}
-
-// holdError returns a Conflict if this node's state has a legal hold on a document.
-func (k *Manager) holdError(id doc.ID) error {
-	if h, ok := k.loadHold(id); ok {
-		return doc.Errorf(doc.Conflict, "%s is on hold: %s", id, h.Reason)
-	}
-	return nil
-}
-
-// checkProtection returns a Conflict if a document is under legal hold or within a retention period. It also reports
-// whether erasing the document needs two people. Only a legal hold protects a sample document. Every erasure passes
-// this check, which uses the leader's current state.
-func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
-	if err := k.syncState(ctx); err != nil {
-		return false, err
-	}
-	if k.cfg.CheckStore != nil {
-		if err := k.cfg.CheckStore(ctx); err != nil {
-			return false, err
-		}
-	}
-	if err := k.holdError(r.ID); err != nil || r.Channel == sample.Channel {
-		return false, err
-	}
-	s, _, err := k.rules().Get()
-	if err != nil {
-		return false, err
-	}
-	if last, retained := retainedUntil(s.Retention, r, now); retained {
-		return false, doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, last)
-	}
-	typeUncertain, err := k.checkEarlierTypes(ctx, s.Retention, r, now)
-	return s.Two || typeUncertain, err
-}
-
-// authoriseErasureAt checks whether document r may be erased at the time now. by identifies who requests the
-// erasure. It returns a Conflict if the document is under legal hold, is within its retention period, or still
-// needs a second user's approval. Automatic erasure needs no second approval.
-func (k *Manager) authoriseErasureAt(ctx context.Context, r doc.Record, by string, now time.Time) error {
-	if r.State == doc.StateErased {
-		return nil
-	}
-	needsTwoPeople, err := k.checkProtection(ctx, r, now)
-	if err != nil || by == automaticActor || !needsTwoPeople {
-		return err
-	}
-	return k.requireSecondApproval(ctx, r.ID, by, now)
-}
-
-// retainedUntil returns the last day (YYYY-MM-DD) on which document r must be kept, under the retention rule for
-// its document type. retained is true if the retention period is still running at the time now.
-func retainedUntil(settings doc.Retention, r doc.Record, now time.Time) (lastDay string, retained bool) {
-	rule, _ := ruleForType(settings, r.Kind())
-	end := retentionEnd(rule, r.ReceivedAt)
-	return end.AddDate(0, 0, -1).Format(time.DateOnly), rule.Years > 0 && now.Before(end)
-}
-
-// checkEarlierTypes stops users from erasing a document early by changing its document type. It looks for
-// revisions of r that had a type whose retention period is still running. If the document was completed with such
-// a type, it returns a Conflict, because other systems may have booked the document. If the document had the type
-// only before completion, the type may have been misread. Erasure is then allowed with two-person approval, and
-// needsTwoPeople is true.
-func (k *Manager) checkEarlierTypes(ctx context.Context, settings doc.Retention, r doc.Record, now time.Time) (needsTwoPeople bool, err error) {
-	if len(settings.Rules) == 0 {
-		return false, nil
-	}
-	revisions, err := k.cfg.Documents.Revisions(ctx, r.ID)
-	if err != nil {
-		return false, err
-	}
-	for _, rev := range revisions {
-		last, retained := retainedUntil(settings, rev, now)
-		if !retained || rev.Kind() == "" {
-			continue
-		}
-		if rev.State == doc.StateDone {
-			return false, doc.Errorf(doc.Conflict, "%s was completed as %s, and so must be kept until %s", r.ID, rev.Kind(), last)
-		}
-		needsTwoPeople = true
-	}
-	return needsTwoPeople, nil
-}
-
-// erasureRequest is the first request to erase a document, stored until a second user approves.
-type erasureRequest struct {
-	By string    `json:"by"`
-	At time.Time `json:"at"`
-}
-
-const erasureRequestTTL = 30 * 24 * time.Hour // after which an unapproved request expires
-
-// authenticatedIdentity returns the verified part of by, which identifies who made a request. An API client may
-// append a user name to its key, as in "key:4k2m/anna". That name is unverified and is removed, so that one key
-// counts as one person.
-func authenticatedIdentity(by string) string {
-	identity, _, _ := strings.Cut(by, "/")
-	return identity
-}
-
-// requireSecondApproval enforces two-person approval for erasing the document id. by identifies the user who
-// requests the erasure now. If a different user has already requested it, the earlier request is consumed and the
-// result is nil. Otherwise this request is recorded and the result is a Conflict.
-func (k *Manager) requireSecondApproval(ctx context.Context, id doc.ID, by string, now time.Time) error {
-	request := k.erasureRequests().At(string(id))
-	first, version, err := request.Get()
-	if version != 0 && err == nil && now.Sub(first.At) < erasureRequestTTL && authenticatedIdentity(first.By) != authenticatedIdentity(by) {
-		return request.Delete(ctx)
-	}
-	if err := request.Put(ctx, erasureRequest{By: by, At: now.UTC()}, version); err != nil {
-		return err
-	}
-	return doc.Errorf(doc.Conflict, "request recorded: %s will be erased when a second person also erases it", id)
-}
-
-// PendingErasures returns the erasure requests that await a second approval, newest first.
-func (k *Manager) PendingErasures(ctx context.Context) []doc.ErasureRequest {
-	out := []doc.ErasureRequest{}
-	for _, e := range k.erasureRequests().List("") {
-		first := e.Value
-		if e.Err != nil || time.Since(first.At) >= erasureRequestTTL {
-			continue
-		}
-		if r, err := k.cfg.Documents.Get(ctx, doc.ID(e.Key)); err == nil && r.State != doc.StateErased {
-			out = append(out, doc.ErasureRequest{Document: r.ID, Name: r.Name, By: first.By, At: first.At})
-		}
-	}
-	slices.SortFunc(out, func(a, b doc.ErasureRequest) int { return b.At.Compare(a.At) })
-	return out
 }
 
 // loadHold returns the legal hold on a document, if there is one.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 
@@ -44,10 +45,19 @@ func (d documents) List(_ context.Context, q doc.Query) (out doc.List, _ error) 
 	return out, nil
 }
 
-func (d documents) Erase(_ context.Context, id doc.ID, by string) (doc.Record, error) {
-	r := d[id]
+func (d documents) Walk(ctx context.Context, s listing.Selection, visit func(listing.Entry) bool) error {
+	list, err := d.List(ctx, doc.Query{State: s.State, Type: s.Type, Since: s.Since, Until: s.Until})
+	for _, summary := range list.Documents {
+		if !visit(listing.Entry{Summary: summary}) {
+			break
+		}
+	}
+	return err
+}
+
+func (d documents) Erase(_ context.Context, r doc.Record, by string) (doc.Record, error) {
 	r.State, r.By, r.UpdatedAt = doc.StateErased, by, time.Now()
-	d[id] = r
+	d[r.ID] = r
 	return r, nil
 }
 

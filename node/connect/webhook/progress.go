@@ -13,6 +13,7 @@ const (
 	progressKind        = "webhook-progress" // kind in the shared state; connect.Entries.Remove deletes from it
 	savePeriod          = 2 * time.Second
 	maxRecentDeliveries = 20 // deliveries kept for display
+	maxAbandoned        = 200
 )
 
 // deliveryState records how far one webhook has got through the document log, and which messages still have to be
@@ -33,6 +34,8 @@ type deliveryState struct {
 	TakenAt time.Time `json:"taken_at"`
 	// GivenUp is the number of messages abandoned after repeated failures.
 	GivenUp int `json:"given_up"`
+	// Abandoned holds the documents of the first maxAbandoned of those messages. Earlier releases do not record them.
+	Abandoned []doc.ID `json:"abandoned,omitempty"`
 	// Off is the reason why the webhook was disabled, or "" if it is enabled.
 	Off    string                `json:"off"`
 	Latest []doc.WebhookDelivery `json:"latest,omitempty"` // recent delivery attempts, newest first
@@ -61,7 +64,7 @@ func (r *dispatcher) loadState() {
 			r.state.Waiting[i].Next, r.state.Waiting[i].Since = time.Time{}, replay.At
 		}
 		if replay.Since != nil {
-			r.state.Anew = replay.At
+			r.state.Anew, r.state.Abandoned = replay.At, nil
 			r.state.At, r.state.Since, r.state.Waiting, r.state.Cause, r.state.GivenUp = record.Position{}, *replay.Since, nil, nil, 0
 		}
 		r.dirty = true

@@ -277,7 +277,9 @@ func (r *dispatcher) handleResult(result deliveryResult) {
 	case r.isUnreachable():
 		r.disable("the receiver has accepted no message for three days; resume with: recto connect webhook replay " + r.set.Name)
 	default:
-		r.state.GivenUp++
+		if r.state.GivenUp++; len(r.state.Abandoned) < maxAbandoned {
+			r.state.Abandoned = append(r.state.Abandoned, w.ID)
+		}
 		r.state.Waiting = slices.Delete(r.state.Waiting, i, i+1)
 		r.site.Logger.Error("message abandoned after three days of failures", "webhook", r.set.Name, "document", w.ID, "error", r.state.Trouble)
 	}

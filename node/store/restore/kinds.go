@@ -58,8 +58,9 @@ var rules = map[string]rule{
 	auth.KindSetting + "/setup":         {policy: nodeOnly},
 	auth.KindView:                       {policy: preferBackup},
 
-	kindHold:        {policy: union, label: recovery.KindLegalHold, combine: retention.MergeHolds},
-	"keeping/rules": {label: "retention", combine: retention.MergeRules},
+	kindHold:           {policy: union, label: recovery.KindLegalHold, combine: retention.MergeHolds},
+	"keeping/rules":    {label: "retention", combine: retention.MergeRules},
+	"retention-status": {policy: nodeOnly},
 
 	"type":         {policy: preferBackup, label: "document_type", combine: stricterType},
 	"type_change":  {policy: preferBackup},

@@ -51,15 +51,23 @@ schemas:
     description: The retention period of a document type.
     properties:
       type: Name of the document type, or * for all types without their own rule.
-      years: Retention period in years, counted from the end of the year of receipt.
-      erase: If true, documents are erased automatically one month after the period ends.
+      years: Retention period in years, counted from the end of the year of receipt. It is 0 if days is set.
+      days: Retention period in days, counted from the moment of receipt.
+      erase: If true, documents are erased automatically. After a period in years, that happens one month later. After a period in days, it happens once the document is finished, has been unchanged for that period and has reached every destination.
   doc.KeepOutlook:
     description: A retention rule with the number of documents that are due.
     properties:
       over: Number of documents whose retention period has ended.
-      next: Number of further documents whose period ends with this year.
+      next: Number of further documents whose period ends with this year or, for a period in days, within a day.
       over_to: The period has ended for documents received before this time.
       erased_at: Time of the next automatic erasure.
+  doc.ErasureDelay:
+    description: Documents that automatic erasure keeps for one reason, although their period in days has ended.
+    properties:
+      reason: What the documents wait for, which is processing, review, failed (a decision about a document that could not be processed) or delivery.
+      destination: For the reason delivery, the destination that has not received the documents, such as webhook erp.
+      documents: Number of documents.
+      oldest: ID of the document that arrived first.
   doc.Hold:
     description: A legal hold, which prevents a document from being erased.
     properties:
@@ -80,6 +88,7 @@ schemas:
       outlook: Documents that are due, by rule.
       holds: The legal holds.
       waiting: Erasures that await a second person's approval.
+      delayed: Why the last hourly run kept documents whose period in days had ended. Absent for callers with an access scope.
       erasure_suspended: Why no document can be erased until legal holds are restored or waived, either takeover or copied_data_folder. Normally absent.
   retention.WaiverRequest:
     description: A waiver of the legal holds that the cluster may lack.

@@ -1,0 +1,156 @@
+package all_test
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/accounting"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+)
+
+// passThrough is a cluster that erases all documents after one day.
+type passThrough struct {
+	*nodetest.Site
+	t *testing.T
+	m *nodetest.Member
+}
+
+func startPassThrough(t *testing.T, nodes int) passThrough {
+	s := nodetest.Start(t, nodes)
+	p := passThrough{s, t, s.Members[0]}
+	p.check(p.m.SetRetention(t.Context(), doc.Retention{Rules: []doc.RetentionRule{{Type: "*", Days: 1, Erase: true}}}))
+	return p
+}
+
+func (p passThrough) check(err error) {
+	p.t.Helper()
+	if err != nil {
+		p.t.Fatal(err)
+	}
+}
+
+// process submits a file, and returns its record once it is processed.
+func (p passThrough) process(body []byte) doc.Record {
+	p.t.Helper()
+	receipt, err := p.m.Submit(p.t.Context(), "invoice.xml", bytes.NewReader(body), int64(len(body)), client.SubmitOptions{})
+	p.check(err)
+	r, err := p.m.Wait(p.t.Context(), receipt.ID, nil)
+	p.check(err)
+	return r
+}
+
+// sweep runs the automatic erasure as of two days from now, and returns the first delay that the API then reports.
+func (p passThrough) sweep(ctx context.Context, id doc.ID) (erased bool, delay string) {
+	p.t.Helper()
+	_, sweepErr := p.m.Node().EraseExpired(ctx, time.Now().AddDate(0, 0, 2))
+	r, err := p.m.Get(ctx, id)
+	p.check(err)
+	status, err := p.m.Retention(ctx)
+	if p.check(err); len(status.Delayed) > 0 {
+		delay = fmt.Sprint(status.Delayed[0].Reason, " ", status.Delayed[0].Destination)
+	}
+	if sweepErr != nil {
+		p.t.Log(sweepErr)
+	}
+	return r.State == doc.StateErased, delay
+}
+
+// wantDelay waits until the document id is kept for the given reason, and fails if it is erased instead.
+func (p passThrough) wantDelay(id doc.ID, want string) {
+	p.t.Helper()
+	p.Until("erasure is delayed by "+want, func(ctx context.Context) bool {
+		erased, delay := p.sweep(ctx, id)
+		if erased {
+			p.t.Fatalf("the document was erased in spite of %s", want)
+		}
+		return delay == want
+	})
+}
+
+func (p passThrough) wantErased(id doc.ID) {
+	p.t.Helper()
+	p.Until("the document is erased", func(ctx context.Context) bool { erased, _ := p.sweep(ctx, id); return erased })
+}
+
+func TestRetentionInDays_WaitsForWebhooksAndBatches(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	p, ctx := startPassThrough(t, 1), t.Context()
+	e := &ear{heard: map[doc.ID]doc.Facts{}}
+	e.start(t)
+	_, err := p.m.AddWebhook(ctx, doc.WebhookSetting{Name: "erp", URL: "http://" + e.addr, Private: []string{"127.0.0.1"}, States: []doc.State{doc.StateDone}})
+	p.check(err)
+	p.check(e.server.Close())
+	first := p.process(nodetest.Invoice("R-1"))
+	p.wantDelay(first.ID, "delivery webhook erp")
+
+	copied := p.process(append(nodetest.Invoice("R-1"), '\n'))
+	_, err = p.m.ResolveDuplicate(ctx, copied.ID, doc.DuplicateResolution{Of: first.ID, Answer: doc.TwinSame})
+	p.check(err)
+	p.check(p.m.Hold(ctx, copied.ID, "lawsuit"))
+	_, err = p.m.CreateBatch(ctx, doc.Query{}, accounting.BatchRequest{Format: doc.ExportCSV})
+	p.check(err)
+	e.start(t)
+	p.check(p.m.ReplayWebhook(ctx, "erp", doc.WebhookReplay{}))
+	if p.wantErased(first.ID); e.vendor(first.ID) == "" {
+		t.Error("the document was erased before the receiver had it")
+	}
+	if r, err := p.m.Get(ctx, copied.ID); err != nil || r.State != doc.StateFailed {
+		t.Errorf("the rejected copy under legal hold is %s: %v", r.State, err)
+	}
+
+	second := p.process(nodetest.Invoice("R-2"))
+	p.wantDelay(second.ID, "delivery export batches")
+	_, err = p.m.CreateBatch(ctx, doc.Query{}, accounting.BatchRequest{Format: doc.ExportCSV})
+	p.check(err)
+	p.wantErased(second.ID)
+}
+
+func TestRetentionInDays_WaitsForPostgres(t *testing.T) {
+	srv := newPostgres(t)
+	p := startPassThrough(t, 1)
+	_, err := p.m.SetPostgres(t.Context(), doc.PostgresSetting{DSN: "host=" + srv.Dir + "/none user=u dbname=d", Anyway: true})
+	p.check(err)
+	r := p.process(nodetest.Invoice("R-1"))
+	p.wantDelay(r.ID, "delivery postgres")
+	_, err = p.m.SetPostgres(t.Context(), doc.PostgresSetting{DSN: srv.DSN(srv.CreateDatabase(t))})
+	p.check(err)
+	p.wantErased(r.ID)
+}
+
+func TestRetentionInDays_WaitsForABucketOnEveryNode(t *testing.T) {
+	srv := buckettest.NewServer(t)
+	p, ctx := startPassThrough(t, 3), t.Context()
+	_, err := p.m.SetBucket(ctx, "scans", srv.MakeBucketWithOptions("inbox", "scans/", minio.MakeBucketOptions{}))
+	p.check(err)
+	srv.Put("inbox", "scans/1.xml", string(nodetest.Invoice("B-1")))
+	var id doc.ID
+	p.Until("the object is processed", func(ctx context.Context) bool {
+		list, err := p.m.List(ctx, doc.Query{State: doc.StateDone})
+		if err == nil && len(list.Documents) > 0 {
+			id = list.Documents[0].ID
+		}
+		return id != ""
+	})
+	p.check(p.m.PauseBucket(ctx, "scans", true))
+	for _, m := range p.Members {
+		p.Until(m.Name+" has paused the bucket", func(ctx context.Context) bool {
+			b, err := m.Buckets(ctx)
+			return err == nil && len(b) == 1 && b[0].Setting.Paused
+		})
+	}
+	_, err = p.m.Tag(ctx, id, []string{"changes the result"}, nil)
+	p.check(err)
+	p.wantDelay(id, "delivery bucket scans")
+	p.check(p.m.PauseBucket(ctx, "scans", false))
+	p.wantErased(id)
+}
