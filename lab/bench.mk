@@ -31,6 +31,10 @@ GROWTH ?= 1000000
 bench-growth: build ## Compare a three-year-old installation with a new one (GROWTH=1000000 documents, of which the last FILES have files; 30 GB below /var/tmp/growth)
 	$(GO) run ./lab/growth -documents $(GROWTH) $(if $(FILES),-files $(FILES))
 
+.PHONY: bench-startup
+bench-startup: build ## Compare start-up and erasure with 1,000 and 100,000 invoices; fails above three times the CPU time (several GB below /var/tmp/growth)
+	$(GO) run ./lab/growth -documents 100000 -start-only
+
 .PHONY: bench-searchable
 bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure memory at 20 and 200 pages (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))

@@ -20,6 +20,8 @@ import (
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
+	"github.com/recto-edge/recto/node/learn"
+	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/queue"
@@ -81,8 +83,7 @@ func processSampleInvoice(ctx context.Context, bin, dir string) (doc.Record, err
 	if err != nil {
 		return doc.Record{}, err
 	}
-	p := site.Invoice{Vendor: "Muster GmbH", Number: "M-1", Day: "2020-01-01", Gross: "11.90"}
-	sent, err := node.Send(ctx, p)
+	sent, err := node.Send(ctx, site.Sample())
 	var r doc.Record
 	if err == nil {
 		r, err = node.Wait(ctx, sent.ID, nil)
@@ -111,7 +112,7 @@ func (f *dataGenerator) writeFiles(ctx context.Context, w, n int) error {
 		var all []doc.Record
 		for i := from; i < min(from+logBatchSize, n); i++ {
 			p := f.site.Invoice(i)
-			if i < f.withoutFiles {
+			if i < f.withoutFiles && !p.IsReviewed() { // learning reads the originals of reviewed documents
 				revs, err := f.site.History(p, p.Arrival())
 				if err != nil {
 					return err
@@ -202,7 +203,8 @@ func (f *dataGenerator) writeLogAndIndex(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, q.Close()) }()
-	db, err := index.Open(filepath.Join(f.dir, "cache.db"), cache.Options{})
+	db, err := index.Open(filepath.Join(f.dir, "cache.db"), cache.Options{},
+		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest})
 	if err != nil {
 		return err
 	}
@@ -210,7 +212,7 @@ func (f *dataGenerator) writeLogAndIndex(ctx context.Context) (err error) {
 	if err := f.appendChunks(ctx, q, db.Index()); err != nil {
 		return err
 	}
-	return f.writeProgressMarkers(ctx, q, db.Index())
+	return errors.Join(f.writeSearchIndex(ctx, db.Index()), f.writeProgressMarkers(ctx, q, db.Index()))
 }
 
 // appendChunks appends the records from f.chunks to the log and the index, and checks that both end at the same

@@ -7,6 +7,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"math"
@@ -26,6 +27,7 @@ type options struct {
 	few, many int
 	files     int
 	keep      bool
+	startOnly bool
 }
 
 func main() {
@@ -36,6 +38,7 @@ func main() {
 	flag.IntVar(&o.few, "few", 1000, "number of documents in the small installation that it is compared with")
 	flag.IntVar(&o.files, "files", math.MaxInt, "number of newest documents that get their files (default all); the files of a million take 24 GB")
 	flag.BoolVar(&o.keep, "keep", false, "keep the data folders, and reuse existing ones")
+	flag.BoolVar(&o.startOnly, "start-only", false, "measure only start-up and erasure, and fail if their CPU time grows more than threefold")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
 	defer stop()
@@ -65,13 +68,26 @@ func run(ctx context.Context, o options) error {
 	}
 	var sites []measurements
 	for _, n := range both {
-		f, err := measureNode(ctx, o.bin, dir(n), n)
+		f, err := measureNode(ctx, o.bin, dir(n), n, o.startOnly)
 		if err != nil {
 			return fmt.Errorf("measure an installation with %d documents: %w", n, err)
 		}
 		sites = append(sites, f)
 	}
-	return printComparison(sites[0], sites[1])
+	if err := printComparison(sites[0], sites[1]); err != nil || !o.startOnly {
+		return err
+	}
+	return checkTargets(sites[0], sites[1])
+}
+
+// checkTargets returns an error that names each measurement which has grown more than it may.
+func checkTargets(few, many measurements) (err error) {
+	for i, a := range few.rows {
+		if ratio := many.rows[i].value / a.value; a.maxRatio > 0 && ratio > a.maxRatio {
+			err = errors.Join(err, fmt.Errorf("%s has grown %.1f times, and may grow %.0f times", a.what, ratio, a.maxRatio))
+		}
+	}
+	return err
 }
 
 // logf prints a timestamped progress message to standard error.

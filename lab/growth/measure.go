@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +18,7 @@ type measurement struct {
 	what, unit string
 	value      float64
 	cpu        float64 // CPU time, which other load affects less; 0: not measured
+	maxRatio   float64 // of the value in the large installation to that in the small one; 0: no target
 }
 
 func (f measurement) text() string {
@@ -47,29 +49,33 @@ const (
 	memoryReleaseDelay = 45 * time.Second
 )
 
-// measureNode starts a node on dir and measures start-up, list queries, idle memory, new documents and an
-// incremental backup.
-func measureNode(ctx context.Context, bin, dir string, documents int) (f measurements, err error) {
+// measureNode starts a node on dir and measures start-up and erasure. Unless startOnly is set, it also measures list
+// queries, idle memory, new documents and an incremental backup.
+func measureNode(ctx context.Context, bin, dir string, documents int, startOnly bool) (f measurements, err error) {
 	f.documents = documents
-	n, err := site.Start(ctx, bin, dir)
+	n, err := site.Start(ctx, bin, dir) // the first start derives what the generator has left out, such as layouts
 	if err != nil {
+		return f, err
+	}
+	if _, err = waitUntilIdle(ctx, n); errors.Join(err, n.Stop()) != nil {
+		return f, fmt.Errorf("the first start failed: see %s.log", dir)
+	}
+	if n, err = site.Start(ctx, bin, dir); err != nil {
 		return f, err
 	}
 	defer func() { err = errors.Join(err, n.Stop()) }()
-	f.add("ready after a start", "s", n.Ready.Seconds())
-	starting, err := n.CPU()
-	if err != nil {
+	if err := f.measureStart(ctx, n); err != nil {
 		return f, err
 	}
-	f.rows[0].cpu = starting.Seconds()
+	if err := f.measureErasure(ctx, n); err != nil {
+		return f, err
+	}
+	if err := f.measureMemory(n, "after the erasures"); err != nil || startOnly {
+		return f, err
+	}
 	if err := f.measureListQueries(ctx, n); err != nil {
 		return f, err
 	}
-	busy, err := waitUntilIdle(ctx, n)
-	if err != nil {
-		return f, err
-	}
-	f.add("CPU of the consistency check after a start", "s", busy.Seconds())
 	if err := pause(ctx, memoryReleaseDelay); err != nil {
 		return f, err
 	}
@@ -80,6 +86,63 @@ func measureNode(ctx context.Context, bin, dir string, documents int) (f measure
 		return f, err
 	}
 	return f, f.measureBackup(ctx, n)
+}
+
+// maxGrowth is how many times the CPU time of the small installation start-up and erasure may take in one that is a
+// hundred times as large.
+const maxGrowth = 3
+
+// addTarget is like add for a measurement to which maxGrowth applies.
+func (f *measurements) addTarget(what string, cpu time.Duration) {
+	f.add(what, "ms", float64(cpu.Microseconds())/1000)
+	f.rows[len(f.rows)-1].maxRatio = maxGrowth
+}
+
+// measureStart records the cost of the start of n, which has just become ready.
+func (f *measurements) measureStart(ctx context.Context, n *site.Node) error {
+	ready, err := n.CPU()
+	if err != nil {
+		return err
+	}
+	f.add("ready after a start", "s", n.Ready.Seconds())
+	f.addTarget("CPU until ready", ready)
+	idle, err := waitUntilIdle(ctx, n)
+	f.addTarget("CPU until idle, with background work", idle)
+	return err
+}
+
+const (
+	erasureCount = 10
+	erasurePause = 3 * time.Second // so that each erasure has its own overwriting of free pages
+)
+
+// measureErasure records the CPU time of erasing one invoice from the middle of the archive, with the background work
+// that follows, but without what an idle node uses in the same time.
+func (f *measurements) measureErasure(ctx context.Context, n *site.Node) error {
+	list, err := n.List(ctx, doc.Query{State: doc.StateDone, Until: time.Now().AddDate(-1, -6, 0), Limit: erasureCount})
+	if err != nil || len(list.Documents) < erasureCount {
+		return errors.Join(err, errors.New("too few invoices to erase"))
+	}
+	var used [2]time.Duration // without and with erasures
+	for round := range used {
+		before, err := n.CPU()
+		for _, d := range list.Documents {
+			if round == 1 && err == nil {
+				_, err = n.Erase(ctx, d.ID)
+			}
+			err = cmp.Or(err, pause(ctx, erasurePause))
+		}
+		if err := cmp.Or(err, pause(ctx, followUpPeriod)); err != nil {
+			return err
+		}
+		after, err := n.CPU()
+		if err != nil {
+			return err
+		}
+		used[round] = after - before
+	}
+	f.addTarget("CPU of an erasure", (used[1]-used[0])/erasureCount)
+	return nil
 }
 
 // waitUntilIdle waits until the node uses almost no CPU, and returns its total CPU time so far.

@@ -101,11 +101,11 @@ func (n *Node) Stop() error {
 func Until(ctx context.Context, what string, ok func() bool) error {
 	ctx, cancel := context.WithTimeout(ctx, waitTimeout)
 	defer cancel()
-	for !ok() {
+	for began := time.Now(); !ok(); {
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("timed out waiting until %s: %w", what, ctx.Err())
-		case <-time.After(20 * time.Millisecond):
+		case <-time.After(20*time.Millisecond + time.Since(began)/10): // polling costs a slow node CPU time too
 		}
 	}
 	return nil

@@ -107,3 +107,22 @@ func BenchmarkLargestList(b *testing.B) {
 		}
 	})
 }
+
+// BenchmarkLoadHistory restores the history of 100,000 invoices from 3,000 suppliers, as a node does at start-up.
+func BenchmarkLoadHistory(b *testing.B) {
+	const invoices, sellers = 100_000, 3000
+	ids, digests := make([]doc.ID, invoices), make([][]byte, invoices)
+	for i := range invoices {
+		r := bill(i+1, fmt.Sprintf("Müller %d GmbH", i%sellers), "iban="+generatedIBAN(i%sellers))
+		r.Result.PaymentNumbers = []doc.PaymentNumber{{Number: generatedIBAN(i % sellers)}, {Number: fmt.Sprint("RE-", i)}}
+		ids[i], digests[i] = r.ID, Digest(r, nil)
+	}
+	measure(b, func(int) {
+		books, _, _ := officeBooks(b)
+		for i, id := range ids {
+			if err := books.history.restore(id, digests[i]); err != nil {
+				b.Fatal(err)
+			}
+		}
+	})
+}
