@@ -148,7 +148,7 @@ func TestRetentionInDays_WaitsForABucketOnEveryNode(t *testing.T) {
 			return err == nil && len(b) == 1 && b[0].Setting.Paused
 		})
 	}
-	_, err = p.m.Tag(ctx, id, []string{"changes the result"}, nil)
+	_, err = p.m.Tag(ctx, id, []string{"changed"}, []string{})
 	p.check(err)
 	p.wantDelay(id, "delivery bucket scans")
 	p.check(p.m.PauseBucket(ctx, "scans", false))
