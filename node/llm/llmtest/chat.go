@@ -3,6 +3,7 @@ package llmtest
 import (
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"image"
 	_ "image/jpeg" // pictures arrive in these forms
@@ -26,6 +27,7 @@ type chatRequest struct {
 	ReasoningEffort     string    `json:"reasoning_effort"`
 	Stream              bool      `json:"stream"`
 	ResponseFormat      struct {
+		Type       string `json:"type"`
 		JSONSchema struct {
 			Name   string          `json:"name"`
 			Strict bool            `json:"strict"`
@@ -93,7 +95,10 @@ func (s *Server) handleChat(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	status, answer, err := s.completeChat(q, r.Header.Get(DocumentHeader), f)
+	var rejected rejection
 	switch {
+	case errors.As(err, &rejected):
+		rejected.write(w)
 	case err != nil:
 		writeAPIError(w, status, "invalid_request_error", "", err.Error())
 	case f == Trickle:
@@ -120,7 +125,10 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 	if err := m.validateRequest(q); err != nil {
 		return http.StatusBadRequest, out, err
 	}
-	text, tokens := "", 3
+	if err := m.checkFormat(q); err != nil {
+		return http.StatusBadRequest, out, err
+	}
+	text, system, tokens := "", "", 3
 	for _, msg := range q.Messages {
 		t, images, err := msg.parseContent()
 		if err != nil {
@@ -134,6 +142,8 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 		}
 		if msg.Role == "user" {
 			text += t
+		} else {
+			system += t
 		}
 		tokens += 4 + Tokens(t)
 	}
@@ -141,14 +151,26 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 	if err := checkStrictSchema(schema.Schema); err != nil && schema.Strict {
 		return http.StatusBadRequest, out, fmt.Errorf("invalid schema for response_format %q: %w", schema.Name, err)
 	}
-	tokens += Tokens(string(schema.Schema))
-	if seen := m.truncateToContext(text); seen != text {
-		tokens -= Tokens(text) - Tokens(seen)
-		text = seen
+	if !m.isOllama() { // which turns the schema into a grammar
+		tokens += Tokens(string(schema.Schema))
 	}
-	message, finish, used := m.generate(q, s.respond(text, schema.Schema, document), f)
+	kept, err := m.fitToContext(tokens, m.outputLimit(q))
+	if err != nil {
+		return http.StatusBadRequest, out, err
+	}
+	if kept < tokens {
+		text, tokens = text[len(text)-len(text)*kept/max(kept, Tokens(text)):], kept
+	}
+	if schema.Schema == nil {
+		schema.Schema = schemaInPrompt(system)
+	}
+	message, finish, used := m.generate(q, s.responderFor(text).respond(text, schema.Schema, document), f)
+	fingerprint := "fp_1"
+	if m.isOllama() {
+		fingerprint = "fp_ollama"
+	}
 	return http.StatusOK, object{
-		"id": "chatcmpl-1", "object": "chat.completion", "created": time.Now().Unix(), "model": m.ID,
+		"id": "chatcmpl-1", "system_fingerprint": fingerprint, "object": "chat.completion", "created": time.Now().Unix(), "model": m.ID,
 		"choices": []object{{"index": 0, "message": message, "finish_reason": finish}},
 		"usage":   object{"prompt_tokens": tokens, "completion_tokens": used, "total_tokens": tokens + used},
 	}, nil
@@ -158,7 +180,7 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 // ends, and its tokens.
 func (m Model) generate(q chatRequest, content string, f Fault) (message object, finish string, tokens int) {
 	message, finish = object{"role": "assistant", "content": content, "refusal": nil}, "stop"
-	limit, reasoning := max(q.MaxTokens, q.MaxCompletionTokens), m.reasoningTokens(q)
+	limit, reasoning := m.outputLimit(q), m.reasoningTokens(q)
 	switch tokens = Tokens(content) + reasoning; {
 	case f == Refusal:
 		message["content"], message["refusal"] = nil, "I'm sorry, but I can't help with that."
@@ -170,14 +192,6 @@ func (m Model) generate(q chatRequest, content string, f Fault) (message object,
 		message["content"] = `The answer is {"value": "12.00"}.`
 	}
 	return message, finish, tokens
-}
-
-// truncateToContext returns the end of text that fits in the model's context window.
-func (m Model) truncateToContext(text string) string {
-	if m.Context == 0 || Tokens(text) <= m.Context {
-		return text
-	}
-	return text[len(text)-len(text)*m.Context/Tokens(text):]
 }
 
 // reasoningTokens returns the number of reasoning tokens that the model spends on a request.

@@ -44,9 +44,10 @@ type Model struct {
 	Ends  time.Time // shutdown date; zero: unknown
 	Plain bool      // accepts max_tokens and any temperature, like older models
 	Blind bool      // rejects images
-	// Context is the context window in tokens. The start of a longer prompt is silently dropped. Zero means
-	// unlimited.
+	// Context is the context window in tokens. Zero means unlimited. Service decides what happens to a longer prompt,
+	// and which response formats are rejected. Without one, the start of a longer prompt is silently dropped.
 	Context int
+	Service Service
 
 	// Thinks is the number of reasoning tokens, which count as output tokens. As in Ollama, the effort "none"
 	// disables reasoning for a plain model.

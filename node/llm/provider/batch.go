@@ -203,7 +203,9 @@ func parseResponseLine(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int
 	var resp openai.ChatCompletionResponse
 	if o.Status != http.StatusOK || json.Unmarshal(got.Response.Body, &resp) != nil {
 		o.Error = fmt.Sprintf("the provider returned status %d", o.Status)
-		if o.Status < http.StatusInternalServerError && o.Status != http.StatusTooManyRequests {
+		body := parseErrorBody(got.Response.Body)
+		o.Rejected = body.isTooLarge(o.Status) || body.rejectsFormat(o.Status) // sent individually, it is divided or simplified
+		if o.Status < http.StatusInternalServerError && o.Status != http.StatusTooManyRequests && !o.Rejected {
 			a.None = "the provider rejected the request (status " + strconv.Itoa(o.Status) + ")" // a retry would fail too
 		}
 		return i, a, o, true

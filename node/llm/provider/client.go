@@ -35,6 +35,7 @@ type Client struct {
 
 	mu       sync.Mutex
 	breakers map[string]*breaker // by OutageKey
+	facts    serverFacts
 }
 
 // New returns a Client that sends LLM requests through gate and records provider outages in state. If state is nil, the
@@ -95,7 +96,7 @@ func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.LLMReq
 	var spent doc.Cost
 	t := c.breakerOf(p).currentTuning()
 	for q.Sending.Attempt = 1; ; q.Sending.Attempt++ {
-		response, f := c.sendOnce(ctx, p, q, t)
+		response, f := c.sendWithFallback(ctx, p, q, t)
 		spent.TokensIn += response.Cost.TokensIn
 		spent.TokensOut += response.Cost.TokensOut
 		spent.Micros += response.Cost.Micros
@@ -191,7 +192,7 @@ func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest,
 		if failure == nil { // other documents may need several times as much
 			c.breakerOf(p).tune(func(kept *tuning) { kept.room = max(kept.room, min(3*reasoning, maxRetryRoom)) })
 		}
-		if p.LAN && wasPromptTruncated(q, out.Cost.TokensIn) { // regardless of the response
+		if c.wasPromptTruncated(ctx, p, q, t, resp) { // regardless of the response
 			failure = contextOverflowFault(p)
 		}
 	}

@@ -46,7 +46,7 @@ func (g *plainGate) Send(ctx context.Context, s doc.EgressRequest, r *http.Reque
 var schema = []byte(`{"type":"object","additionalProperties":false,"required":["total"],"properties":{"total":{"type":"string"}}}`)
 
 func question() doc.LLMRequest {
-	return doc.LLMRequest{System: "Copy.", User: "total: Total (money)\n--- document\nTotal 12.50\n--- answer format\n{\"total\":\"\"}", Schema: schema, Longest: 100, Sending: doc.EgressRequest{Form: doc.CloudText}}
+	return doc.LLMRequest{System: "Copy.", User: "total: Total (money)\n--- document\nTotal 12.50\n--- answer format\n{\"total\":\"\"}", Schema: schema, Longest: 100, Sending: doc.EgressRequest{Document: "a", Form: doc.CloudText}}
 }
 
 func setUp(t *testing.T) (*llmtest.Server, *plainGate, *provider.Client, doc.Provider) {

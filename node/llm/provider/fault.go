@@ -8,10 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
-
-	openai "github.com/sashabaranov/go-openai"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -29,6 +26,8 @@ type fault struct {
 	rejected bool
 	// unbilled is set if the provider rejected the request's parameters before the model ran.
 	unbilled bool
+	// These are set if the error may be about the response format, names the schema, or names the parameter max_tokens.
+	rejectsFormat, namesSchema, rejectsMaxTokens bool
 	// pause is how long the provider has requested that no requests be sent.
 	pause time.Duration
 }
@@ -48,12 +47,17 @@ func (f *fault) testError() error {
 	return &doc.Error{Code: doc.Unavailable, Detail: f.err.Detail, Message: f.cause.Error(), Err: f.cause}
 }
 
-// IsRejection reports whether err, from Client.Test, means that the server does not accept the request's parameters
+// IsRejection reports whether err means that the server does not accept the request's parameters
 // or content.
 func IsRejection(err error) bool {
 	var cause *doc.Cause
-	return errors.As(err, &cause) && cause.Code == causeRejects
+	return errors.As(err, &cause) && cause.Code == causeRejects || errors.As(err, new(rejectionError))
 }
+
+// rejectionError marks the error of a rejected request for IsRejection.
+type rejectionError string
+
+func (e rejectionError) Error() string { return string(e) }
 
 const causeRejects = "model_rejects"
 
@@ -82,9 +86,19 @@ func TimeoutCause(p doc.Provider) *doc.Cause {
 	return doc.NewCause("model_slow", "%[1]s does not respond in time", "check its load, or raise its limit with recto llm models add --timeout", p.Name)
 }
 
-// contextOverflowFault returns the fault for a prompt that exceeds the context window of a LAN server.
+// tooLargeFault returns the fault for a request that was rejected for its size. The caller can divide the request.
+func tooLargeFault(p doc.Provider) *fault {
+	f := &fault{err: &doc.Error{Code: doc.TooLarge, Message: "the LLM request exceeds the model's context window"}}
+	if p.LAN {
+		f = contextOverflowFault(p)
+	}
+	f.unbilled = true
+	return f
+}
+
+// contextOverflowFault returns the fault for a prompt that exceeds a context window which an administrator can raise.
 func contextOverflowFault(p doc.Provider) *fault {
-	f := unusableFault("the LLM request exceeds the model's context window",
+	f := unusableFault("the LLM request exceeds the model's context window: increase it at the server; for Ollama, set OLLAMA_CONTEXT_LENGTH=16384",
 		doc.NewCause(causeContext, "the context window of %[1]s is too small for a document of several pages", "increase the server's context window; for Ollama, set OLLAMA_CONTEXT_LENGTH=16384", p.Name))
 	f.err.Code = doc.TooLarge
 	return f
@@ -103,24 +117,17 @@ func notModelServerFault(p doc.Provider) *fault {
 // error text is never passed on.
 func (f *gatedRequest) classifyError(ctx context.Context, p doc.Provider, err error) *fault {
 	var gateErr *doc.Error
-	var apiErr *openai.APIError
-	var requestErr *openai.RequestError
 	var timeout interface{ Timeout() bool }
 	var syntax *json.SyntaxError
 	var typeErr *json.UnmarshalTypeError
+	body, isErrorResponse := errorBodyOf(err)
 	switch {
 	case err == nil:
 		return nil
 	case f.refused != nil && errors.As(f.refused, &gateErr) && gateErr.Code == doc.Forbidden:
 		return &fault{err: gateErr}
-	case errors.As(err, &apiErr):
-		code, _ := apiErr.Code.(string)
-		if p.LAN && f.status == http.StatusBadRequest && strings.Contains(apiErr.Message, "context") { // servers have no common code for it
-			return contextOverflowFault(p)
-		}
-		return f.classifyErrorResponse(p, code, apiErr.Type)
-	case errors.As(err, &requestErr):
-		return f.classifyErrorResponse(p, "", "")
+	case isErrorResponse:
+		return f.classifyErrorResponse(p, body)
 	case ctx.Err() != nil && !errors.Is(context.Cause(ctx), ctx.Err()): // the caller's deadline was shorter than the model's timeout
 		return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: "the request timed out"}}
 	case errors.Is(err, context.Canceled):
@@ -133,26 +140,35 @@ func (f *gatedRequest) classifyError(ctx context.Context, p doc.Provider, err er
 		page := notModelServerFault(p)
 		page.needsAdmin = true // stop sending prompts to a server that is not a model
 		return page
-	case f.refused == nil && f.status == 0:
-		return rejectionFault(p, err.Error()) // detected by the library before anything was sent
+	case f.refused == nil && f.status == 0: // detected by the library before anything was sent
+		rejection := rejectionFault(p, err.Error())
+		rejection.rejectsMaxTokens = maxTokensPattern.MatchString(err.Error())
+		return rejection
 	}
 	return transientFault("the connection to the provider failed", UnreachableCause(p))
 }
 
 // classifyErrorResponse converts an HTTP error response from the LLM provider p to a fault, which describes the
-// failure and whether to retry. code and kind are the error code and error type in the response body. The fault
-// includes the HTTP status.
-func (f *gatedRequest) classifyErrorResponse(p doc.Provider, code, kind string) *fault {
-	out := f.faultForStatus(p, code, kind)
+// failure and whether to retry. The fault includes the HTTP status.
+func (f *gatedRequest) classifyErrorResponse(p doc.Provider, body errorBody) (out *fault) {
+	if body.isTooLarge(f.status) {
+		if out = tooLargeFault(p); f.status == http.StatusTooManyRequests {
+			out.err.Message = "the LLM request exceeds the account's tokens per minute: raise the rate limit at the provider"
+		}
+	} else {
+		out = f.faultForStatus(p, body.code, body.kind)
+		out.rejectsFormat, out.namesSchema = body.rejectsFormat(f.status), out.rejected && body.namesSchema()
+		out.rejectsMaxTokens = out.rejected && maxTokensPattern.MatchString(body.text)
+		out.unbilled = out.unbilled || out.rejectsFormat
+	}
 	out.status = f.status
 	return out
 }
 
-// Error codes with which providers reject every request to a model, or only the request at hand.
+// Error codes with which providers reject every request to a model.
 var (
 	retiredCodes   = []string{"model_deprecated", "ModelDeprecated", "ModelRetired"}
 	parameterCodes = []string{"unsupported_parameter", "unsupported_value", "unknown_parameter", "OperationNotSupported"}
-	tooLongCodes   = []string{"context_length_exceeded", "string_above_max_length"}
 )
 
 // errorCodePattern matches the error codes that may be shown. Unlike a message, a code cannot echo the prompt.
@@ -192,13 +208,9 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault 
 		failed := transientFault("the provider failed", doc.NewCause("model_failed", "%[1]s returns errors (status %[2]s)", "check its log or status page", p.Name, strconv.Itoa(f.status)))
 		failed.pause = retryAfter(f.header, time.Now())
 		return failed
-	case f.status == http.StatusRequestEntityTooLarge, slices.Contains(tooLongCodes, code):
-		return &fault{err: &doc.Error{Code: doc.TooLarge, Message: "the LLM request exceeds the model's context window"}}
 	}
 	rejection := rejectionFault(p, reason)
-	if slices.Contains(parameterCodes, code) {
-		rejection.needsAdmin, rejection.unbilled = true, true
-	}
+	rejection.needsAdmin = slices.Contains(parameterCodes, code)
 	return rejection
 }
 
@@ -206,8 +218,9 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault 
 // request or in the model's settings, so only several rejections in a row are an outage.
 func rejectionFault(p doc.Provider, reason string) *fault {
 	f := invalidFault("the provider rejected the request (" + reason + ")")
-	f.err.Detail, f.rejected = doc.DetailCloudAway, true
+	f.err.Detail, f.rejected, f.unbilled = doc.DetailCloudAway, true, true
 	f.cause = doc.NewCause(causeRejects, "%[1]s rejects requests (%[2]s)", "check that its settings match the model", p.Name, reason)
+	f.err.Err = rejectionError(f.err.Message)
 	return f
 }
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/base64"
 	"encoding/json"
-	"unicode"
 
 	openai "github.com/sashabaranov/go-openai"
 
@@ -29,6 +28,10 @@ const (
 type tuning struct {
 	omitEffort bool // the server rejects the parameters that turn reasoning off
 	room       int  // tokens that the model needs for reasoning
+
+	// These apply to one request.
+	dialect
+	isProbe bool // only the prompt's token count is needed
 }
 
 // reasoningRoom returns the number of tokens that the model of p may use for reasoning.
@@ -56,56 +59,32 @@ func buildChatRequest(p doc.Provider, q doc.LLMRequest, t tuning) openai.ChatCom
 		}
 	}
 	r := openai.ChatCompletionRequest{Model: p.Model, Messages: []openai.ChatCompletionMessage{{Role: openai.ChatMessageRoleSystem, Content: q.System}, user}}
+	limit := q.Longest
+	if !t.isProbe {
+		limit += t.reasoningRoom(p)
+	}
 	if p.Abilities.Reasoning {
-		r.ReasoningEffort = cmp.Or(p.Abilities.Effort, openai.ReasoningEffortNone)
-		r.MaxCompletionTokens = q.Longest + t.reasoningRoom(p)
+		r.ReasoningEffort, r.MaxCompletionTokens = cmp.Or(p.Abilities.Effort, openai.ReasoningEffortNone), limit
+		if t.addsMaxTokens {
+			r.MaxTokens = limit //nolint:staticcheck // Ollama knows no other limit
+		}
 	} else {
-		r.MaxTokens, r.Temperature = q.Longest+t.reasoningRoom(p), nearZeroTemperature //nolint:staticcheck // servers on the network know no other limit
+		r.MaxTokens, r.Temperature = limit, nearZeroTemperature //nolint:staticcheck // servers on the network know no other limit
 		if p.LAN && !t.omitEffort {
 			// Ollama reads the first parameter; llama.cpp and vLLM read the second.
 			r.ReasoningEffort, r.ChatTemplateKwargs = openai.ReasoningEffortNone, map[string]any{"enable_thinking": false}
 		}
 	}
-	if p.Abilities.Schema {
+	if p.Abilities.Schema && t.format == formatSchema {
 		r.ResponseFormat = &openai.ChatCompletionResponseFormat{
 			Type:       openai.ChatCompletionResponseFormatTypeJSONSchema,
 			JSONSchema: &openai.ChatCompletionResponseFormatJSONSchema{Name: "fields", Strict: true, Schema: json.RawMessage(q.Schema)},
 		}
-	} else {
-		r.Messages[0].Content += "\nAnswer with one JSON object of this schema and nothing else:\n" + string(q.Schema)
+		return r
+	}
+	r.Messages[0].Content += "\nAnswer with one JSON object of this schema and nothing else:\n" + string(q.Schema)
+	if t.format == formatJSON {
+		r.ResponseFormat = &openai.ChatCompletionResponseFormat{Type: openai.ChatCompletionResponseFormatTypeJSONObject}
 	}
 	return r
-}
-
-// minTruncatedTokens is the fewest tokens that truncation leaves: half of the smallest context window. A lower
-// count may merely exclude a prefix that the server had cached.
-const minTruncatedTokens = 1000
-
-// wasPromptTruncated reports whether an LLM server dropped part of the prompt in q. tokens is the prompt's token
-// count as the server reported it; an impossibly low count reveals the loss. Some servers silently drop the start
-// of a prompt that exceeds the context window, and with it the instructions.
-func wasPromptTruncated(q doc.LLMRequest, tokens int) bool {
-	return tokens >= minTruncatedTokens && tokens < minTokenCount(q.System+"\n"+q.User)
-}
-
-// minTokenCount returns a lower bound on the number of LLM tokens in text. It assumes that a token covers at most
-// one word or three digits, and that punctuation can share a token only with the next word. For document pages the
-// bound is about two thirds of the real count. That is enough to detect a server's truncation of the prompt, which
-// leaves half.
-func minTokenCount(text string) int {
-	letter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsMark(r) }
-	punct := func(r rune) bool { return !letter(r) && !unicode.IsDigit(r) && !unicode.IsSpace(r) }
-	n, digits, prev := 0, 0, ' '
-	for _, r := range text + " " {
-		if punct(prev) && !punct(r) && !letter(r) || letter(r) && !letter(prev) {
-			n++
-		}
-		if !unicode.IsDigit(r) {
-			digits = 0
-		} else if digits++; digits%3 == 1 {
-			n++
-		}
-		prev = r
-	}
-	return n
 }

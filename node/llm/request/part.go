@@ -258,12 +258,15 @@ func (r *reader) retryTruncated(p *part) []*part {
 	return nil
 }
 
+// minDividedBytes is the text below which dividing a request hardly shortens it.
+const minDividedBytes = 600
+
 // retryTooLarge returns the parts that replace p if it exceeds the model's context window, or nil.
 func (r *reader) retryTooLarge(p *part) []*part {
 	size, limit := loadOf(p.lines), unlimited
 	limit.bytes, limit.images = size.bytes*3/5, (size.images+1)/2
 	parts := r.divide(*p, limit, func(doc.FieldSpec) bool { return true })
-	if r.out.Excerpt || len(parts) == 1 {
+	if r.out.Excerpt || len(parts) == 1 || size.bytes < minDividedBytes && size.images < 2 {
 		return nil
 	}
 	for _, smaller := range parts {

@@ -166,6 +166,7 @@ func (r *reader) readPart(ctx context.Context, p *part) {
 		return
 	case doc.CodeOf(err) == doc.TooLarge:
 		retry = r.retryTooLarge(p)
+		r.retries += len(retry) // minDividedBytes bounds these requests
 	case !isTruncated:
 		retry = nil
 	}

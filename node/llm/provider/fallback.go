@@ -1,0 +1,125 @@
+package provider
+
+import (
+	"context"
+	"crypto/sha256"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// responseFormat is how a request demands JSON. The later formats are simpler, and have the schema in the prompt.
+type responseFormat int
+
+const (
+	formatSchema responseFormat = iota // the server enforces the schema
+	formatJSON                         // the server enforces any JSON object
+	formatText                         // the server enforces nothing
+)
+
+// dialect holds the parameters that are adapted to what a server accepts.
+type dialect struct {
+	format responseFormat
+	// addsMaxTokens adds max_tokens to the request of a reasoning model, because Ollama ignores max_completion_tokens.
+	addsMaxTokens bool
+}
+
+// maxRememberedSchemas bounds the memory that callers' schemas can take. A forgotten schema costs one free request.
+const maxRememberedSchemas = 4096
+
+// serverFacts holds what responses have shown about the servers of models. The zero value is ready for use, and it is
+// safe for concurrent use.
+type serverFacts struct {
+	mu      sync.Mutex
+	models  map[string]modelFacts // by OutageKey
+	formats map[schemaKey]responseFormat
+}
+
+// schemaKey identifies a response schema at one model.
+type schemaKey struct {
+	model  string
+	schema [sha256.Size]byte
+}
+
+// modelFacts holds what is known about the server of one model.
+type modelFacts struct {
+	isOllama         bool
+	rejectsMaxTokens bool
+	window           contextWindow
+}
+
+// of returns the facts about the model of p.
+func (s *serverFacts) of(p doc.Provider) modelFacts {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.models[OutageKey(p)]
+}
+
+// update changes the facts about the model of p.
+func (s *serverFacts) update(p doc.Provider, change func(*modelFacts)) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.models == nil {
+		s.models = map[string]modelFacts{}
+	}
+	facts := s.models[OutageKey(p)]
+	change(&facts)
+	s.models[OutageKey(p)] = facts
+}
+
+// dialectFor returns the dialect in which a request with the given schema is first sent to the model of p.
+func (s *serverFacts) dialectFor(p doc.Provider, schema []byte) dialect {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	facts := s.models[OutageKey(p)]
+	d := dialect{
+		format:        s.formats[schemaKey{OutageKey(p), sha256.Sum256(schema)}],
+		addsMaxTokens: p.Abilities.Reasoning && (p.LAN || facts.isOllama) && !facts.rejectsMaxTokens,
+	}
+	if !p.Abilities.Schema {
+		d.format = formatText
+	}
+	return d
+}
+
+// rememberFormat records the format in which the model of p accepts a schema.
+func (s *serverFacts) rememberFormat(p doc.Provider, schema []byte, format responseFormat) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.formats == nil || len(s.formats) >= maxRememberedSchemas {
+		s.formats = map[schemaKey]responseFormat{}
+	}
+	s.formats[schemaKey{OutageKey(p), sha256.Sum256(schema)}] = format
+}
+
+// sendWithFallback makes one attempt at q. If the server rejects the form of the request, which costs nothing, it sends
+// a simpler form. A rejected schema affects neither other schemas nor the model's health.
+func (c *Client) sendWithFallback(ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning) (doc.LLMResponse, *fault) {
+	if !isTest(q) && c.facts.of(p).window.excludes(q, time.Now()) {
+		return doc.LLMResponse{}, tooLargeFault(p)
+	}
+	t.dialect = c.facts.dialectFor(p, q.Schema)
+	first := t.format
+	for {
+		response, f := c.sendOnce(ctx, p, q, t)
+		switch {
+		case f != nil && f.rejectsMaxTokens && t.addsMaxTokens:
+			t.addsMaxTokens = false
+			c.facts.update(p, func(facts *modelFacts) { facts.rejectsMaxTokens = true })
+			continue
+		case f != nil && f.rejectsFormat && t.format < formatText:
+			t.format++
+			continue
+		case f != nil && f.namesSchema && !isTest(q): // even in the prompt: the model still works for other schemas
+			return response, &fault{err: &doc.Error{Code: doc.Invalid, Message: f.err.Message}, status: f.status}
+		case t.format > first && (f == nil || !f.rejected && !f.rejectsFormat):
+			c.facts.rememberFormat(p, q.Schema, t.format)
+			c.log.Info("LLM provider rejected a response schema, which is now sent in the prompt", "provider", p.Name, "type", q.Sending.Type)
+		}
+		return response, f
+	}
+}
+
+// isTest reports whether q is a connection test, which belongs to no document.
+func isTest(q doc.LLMRequest) bool { return q.Sending.Document == "" }

@@ -1,0 +1,92 @@
+package provider
+
+import (
+	"encoding/json"
+	"errors"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	openai "github.com/sashabaranov/go-openai"
+)
+
+// Providers have no common error code for a request that is too large or for a schema that they do not accept, so this
+// file recognises their wording. The wording is only matched and never passed on, because it may echo the prompt.
+
+// errorBody is the content of an HTTP error response.
+type errorBody struct {
+	code, kind string // the error's "code" and "type"
+	text       string // all of its wording
+}
+
+// errorBodyOf returns the error response in err, which comes from the client library, or false if there was none.
+func errorBodyOf(err error) (errorBody, bool) {
+	var apiErr *openai.APIError
+	var requestErr *openai.RequestError
+	switch {
+	case errors.As(err, &requestErr): // vLLM has no member "error", LM Studio's is a string, and Gemini sends a list
+		return parseErrorBody(requestErr.Body), true
+	case errors.As(err, &apiErr):
+		return newErrorBody(apiErr), true
+	}
+	return errorBody{}, false
+}
+
+// parseErrorBody parses the body of an error response.
+func parseErrorBody(raw []byte) errorBody {
+	var response openai.ErrorResponse
+	if json.Unmarshal(raw, &response) == nil && response.Error != nil {
+		return newErrorBody(response.Error)
+	}
+	if !json.Valid(raw) { // a proxy's page may contain any word
+		return errorBody{}
+	}
+	return errorBody{text: string(raw)}
+}
+
+func newErrorBody(e *openai.APIError) errorBody {
+	code, _ := e.Code.(string)
+	out := errorBody{code: code, kind: e.Type, text: code + " " + e.Type + " " + e.Message}
+	if e.Param != nil {
+		out.text += " " + *e.Param
+	}
+	return out
+}
+
+var (
+	tooLongCodes = []string{"context_length_exceeded", "string_above_max_length"}
+	// contextPattern matches the errors about the context window of OpenAI, vLLM, SGLang, Mistral, llama-server and LM
+	// Studio, then those of Anthropic, Bedrock, Gemini and TGI, and then errors about the limit of the response.
+	contextPattern = regexp.MustCompile(`(?i)context[ _](length|size|window|limit)|maximum model length` +
+		`|(prompt|input) is too long|input token count.{0,40}exceeds|tokens \+ .max_new_tokens. must be` +
+		`|max_(completion_)?tokens.{0,40}(is too large|must be less than|maximum allowed)`)
+	// rateSizePattern matches OpenAI's status 429 for a request that alone exceeds the account's tokens per minute.
+	rateSizePattern = regexp.MustCompile(`(?i)request too large`)
+	// formatPattern matches errors about the response format. Gemini calls a complex schema only an invalid argument.
+	formatPattern = regexp.MustCompile(`(?i)schema|response_?format|grammar|structured output|guided.(json|decoding)|json.(object|mode)` +
+		`|request contains an invalid argument`)
+	// maxTokensPattern matches the name of the older output limit, in the API and in the client library.
+	maxTokensPattern = regexp.MustCompile(`max_tokens|MaxTokens`)
+)
+
+// mayBeRejection reports whether servers use an HTTP status for requests that they do not accept. Ollama and llama-server
+// also use 500.
+func mayBeRejection(status int) bool {
+	return status == http.StatusBadRequest || status == http.StatusUnprocessableEntity || status == http.StatusInternalServerError
+}
+
+// isTooLarge reports whether the error, which has the given status, means that only a smaller request can succeed.
+func (e errorBody) isTooLarge(status int) bool {
+	return status == http.StatusRequestEntityTooLarge || slices.Contains(tooLongCodes, e.code) ||
+		status == http.StatusTooManyRequests && rateSizePattern.MatchString(e.text) ||
+		mayBeRejection(status) && contextPattern.MatchString(e.text)
+}
+
+// rejectsFormat reports whether the error, which has the given status, is about the response format or its schema.
+func (e errorBody) rejectsFormat(status int) bool {
+	return mayBeRejection(status) && e.code != "content_filter" && formatPattern.MatchString(e.text)
+}
+
+// namesSchema reports whether the error blames a schema.
+func (e errorBody) namesSchema() bool { return strings.Contains(strings.ToLower(e.text), "schema") }
