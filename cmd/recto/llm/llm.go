@@ -359,15 +359,15 @@ func testProvider(ctx context.Context, s cli.Session, c *client.Client, name str
 
 // printProviderTest prints the result of an LLM provider's connection test.
 func printProviderTest(w io.Writer, result doc.LLMTestResult) error {
-	verdict := "answered right"
+	verdict := "read the sample invoice"
 	if !result.Right {
-		verdict = "answered incorrectly (the model may be too weak)"
+		verdict = "may be too weak: it did not find the total of the sample invoice"
 	}
 	usage := fmt.Sprintf("%d input tokens, %d output tokens", result.Cost.TokensIn, result.Cost.TokensOut)
 	if !result.Usage {
 		usage = "it reports no token usage, so each request is charged the maximum"
 	}
-	terminal.Fprintf(w, "%s %s in %.1f s (%s): %s\n", result.Provider, verdict, float64(result.TookMS)/1000, usage, cli.Clip(result.Answer, 80))
+	terminal.Fprintf(w, "%s %s in %.1f s (%s): %s\n", result.Provider, verdict, float64(result.TookMS)/1000, usage, cli.Clip(result.Answer, 240))
 	if warning := longPromptWarnings[result.Pages]; warning != "" {
 		terminal.Fprintf(w, "! %s %s\n", result.Provider, warning)
 	}
@@ -376,6 +376,6 @@ func printProviderTest(w io.Writer, result doc.LLMTestResult) error {
 
 // longPromptWarnings explain what is wrong with a model that can handle only short prompts.
 var longPromptWarnings = map[doc.LongContextResult]string{
-	doc.LongTrialCut:  "receives only the end of a multi-page document: set its context length to 16384 tokens, for Ollama with OLLAMA_CONTEXT_LENGTH=16384",
+	doc.LongTrialCut:  "must read a multi-page document in parts: set its context length to 16384 tokens, for Ollama with OLLAMA_CONTEXT_LENGTH=16384",
 	doc.LongTrialSlow: "is too slow to be tested with a multi-page document; documents are read in the background",
 }

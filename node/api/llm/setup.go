@@ -67,8 +67,9 @@ func (h handlers) setUpModelForm(r *api.Request) error {
 	for _, warning := range out.Warnings {
 		view.Warnings = append(view.Warnings, r.Translate(warning))
 	}
+	view.Trial = &ui.CloudTrial{Name: done.Name, Answer: out.Test.Answer, Right: true, Took: out.Test.TookMS}
 	if out.Test.Pages == doc.LongTrialCut {
-		view.Trial = &ui.CloudTrial{Name: done.Name, Right: true, Took: out.Test.TookMS, Pages: string(out.Test.Pages)}
+		view.Trial.Pages = string(out.Test.Pages)
 	}
 	return h.renderPage(r, view)
 }

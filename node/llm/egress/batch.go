@@ -183,6 +183,9 @@ func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, p
 	}
 	if outcome.Error != "" {
 		out := &doc.Error{Code: doc.Unavailable, Message: outcome.Error, Err: err}
+		if err == nil {
+			out.Err = &StatusError{resp.StatusCode, outcome.Error}
+		}
 		if err == nil && isPermanentStatus(resp.StatusCode) {
 			out.Code, out.Detail = doc.Invalid, providerErrorCode(raw, resp.StatusCode)
 		}
@@ -190,6 +193,14 @@ func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, p
 	}
 	return raw, nil
 }
+
+// StatusError is the cause of an error of CallBatchAPI if the provider responded with an HTTP error status.
+type StatusError struct {
+	Status  int
+	message string
+}
+
+func (e *StatusError) Error() string { return e.message }
 
 // isPermanentStatus reports whether an HTTP error status means that repeating the request would fail again.
 func isPermanentStatus(status int) bool {

@@ -33,12 +33,3 @@ func TestNewProvider(t *testing.T) {
 		}
 	}
 }
-
-func TestIsCorrectTestResponse(t *testing.T) {
-	t.Parallel()
-	for amount, want := range map[string]bool{"1.487,50": true, "1.487.50": true, "1487.50 EUR": true, "237,50": false, "": false} {
-		if got := IsCorrectTestResponse(`{"gross_total":"` + amount + `"}`); got != want {
-			t.Errorf("%q: got %t, want %t", amount, got, want)
-		}
-	}
-}

@@ -104,16 +104,10 @@ func (f promptField) with(name string, schema json.RawMessage) promptField {
 	return f
 }
 
-// testLine is in the request of the connection test, which has a format of its own.
-const testLine = "Gesamtbetrag | 1.487,50"
-
 // respond returns the fake LLM's response to a prompt. document is the key of the correct values in Config.Labels. If
 // it is empty, the document is identified from the prompt's lines.
 func (s *Server) respond(text string, schema json.RawMessage, document string) string {
-	switch {
-	case strings.Contains(text, testLine):
-		return `{"gross_total":"1.487,50"}`
-	case s.cfg.Respond != nil:
+	if s.cfg.Respond != nil {
 		return s.cfg.Respond(text)
 	}
 	return s.answerFromLabels(parsePrompt(text, schema), document)

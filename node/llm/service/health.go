@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/budget"
@@ -127,8 +126,8 @@ func missingSetup(st doc.LLMStatus, p doc.Provider) *doc.Cause {
 	return nil
 }
 
-// TestConnection tests the connection to the named LLM, whether or not it is enabled. It sends a fixed request that
-// contains no document data. If the model responds, its recorded error is cleared on all nodes. Batching is also
+// TestConnection tests the connection to the named LLM, whether or not it is enabled. The model reads a built-in
+// sample. If the model responds, its recorded error is cleared on all nodes. Batching is also
 // turned on again if the provider had rejected a batch.
 func (s *Service) TestConnection(ctx context.Context, name string) (doc.LLMTestResult, error) {
 	out := doc.LLMTestResult{Provider: name}
@@ -146,52 +145,6 @@ func (s *Service) TestConnection(ctx context.Context, name string) (doc.LLMTestR
 	}
 	return out, err
 }
-
-// testClient sends the requests of connection tests.
-type testClient interface {
-	Test(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error)
-}
-
-// testModel runs the connection test of p through client.
-func testModel(ctx context.Context, client testClient, p doc.Provider) (doc.LLMTestResult, error) {
-	out, began := doc.LLMTestResult{Provider: p.Name}, time.Now()
-	ctx, cancel := context.WithTimeout(ctx, p.RequestTimeout())
-	defer cancel()
-	response, err := client.Test(ctx, p, egress.ConnectionTestRequest())
-	if err != nil {
-		return out, err
-	}
-	const maxRunes = 200
-	text := []rune(response.Text)
-	out.Answer, out.Right = string(text[:min(len(text), maxRunes)]), egress.IsCorrectTestResponse(response.Text)
-	out.Cost, out.Usage, out.TookMS = response.Cost, response.Cost.TokensIn > 0, int(time.Since(began).Milliseconds())
-	switch {
-	case !out.Right || !p.LAN: // external models have enough context, and each request costs money
-	case time.Since(began) > slowServerLatency:
-		out.Pages = doc.LongTrialSlow // the long request would take many minutes
-	default:
-		out.Pages = testLongContext(ctx, client, p)
-	}
-	return out, nil
-}
-
-// testLongContext tests whether the model of p answers a request as long as a document of several pages, correctly
-// and in time.
-func testLongContext(ctx context.Context, client testClient, p doc.Provider) doc.LongContextResult {
-	ctx, cancel := context.WithTimeout(ctx, longContextTimeout)
-	defer cancel()
-	response, err := client.Test(ctx, p, egress.LongContextTestRequest())
-	switch {
-	case ctx.Err() != nil:
-		return doc.LongTrialSlow
-	case err != nil || !egress.IsCorrectTestResponse(response.Text):
-		return doc.LongTrialCut
-	}
-	return doc.LongTrialRight
-}
-
-// longContextTimeout limits the long-context test, for which a user is waiting.
-const longContextTimeout = 2 * time.Minute
 
 // SetKey stores the API key of a provider for all nodes and clears the model's error, so that requests resume
 // immediately.

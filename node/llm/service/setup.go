@@ -10,13 +10,30 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
+	"github.com/recto-edge/recto/node/llm/internal/sample"
 	"github.com/recto-edge/recto/node/llm/provider"
 )
 
-// Setup tests the model that setup describes, without document data, and enables it. It stores nothing unless the
+// Setup tests the model that setup describes with a built-in sample, and enables it. It stores nothing unless the
 // test passes, so a model that is already in use keeps its settings and API key. egress.ApplySetup describes what
 // changes.
 func (s *Service) Setup(ctx context.Context, setup doc.LLMSetup) (doc.LLMSetupResult, error) {
+	return s.setUp(ctx, setup, s.testSetup)
+}
+
+// EnableUntested is like Setup, but sends no request. It returns the enabled provider.
+func (s *Service) EnableUntested(ctx context.Context, setup doc.LLMSetup) (doc.Provider, error) {
+	out, err := s.setUp(ctx, setup, func(_ context.Context, p doc.Provider, _ doc.LLMSetup) (doc.Provider, doc.LLMTestResult, error) {
+		return p, doc.LLMTestResult{}, nil
+	})
+	return out.Provider, err
+}
+
+// setupTest tests the provider of a setup, and returns it with the request parameters that its server accepts.
+type setupTest func(context.Context, doc.Provider, doc.LLMSetup) (doc.Provider, doc.LLMTestResult, error)
+
+// setUp enables the model that setup describes if it passes runTest.
+func (s *Service) setUp(ctx context.Context, setup doc.LLMSetup, runTest setupTest) (doc.LLMSetupResult, error) {
 	var out doc.LLMSetupResult
 	setup.Send, _ = doc.ParseConsent(string(setup.Send)) // NewProvider reports an unknown choice
 	current, err := s.Settings().Get()
@@ -38,7 +55,7 @@ func (s *Service) Setup(ctx context.Context, setup doc.LLMSetup) (doc.LLMSetupRe
 	if setup.Key == "" && p.Kind != doc.ProviderCompatible && !s.HasKey(p) {
 		return out, doc.Errorf(doc.Invalid, "the API key is missing: enter the key of your account at the provider")
 	}
-	p, test, err := s.testSetup(egress.WithDraft(ctx, current, setup.Key), p, setup)
+	p, test, err := runTest(egress.WithDraft(ctx, current, setup.Key), p, setup)
 	if err != nil {
 		message := fmt.Sprintf("the connection test failed, so the model was not set up: %s", setupAdvice(p, err))
 		return out, &doc.Error{Code: doc.Invalid, Detail: doc.DetailOf(err), Message: message}
@@ -63,24 +80,24 @@ func (s *Service) Setup(ctx context.Context, setup doc.LLMSetup) (doc.LLMSetupRe
 	return out, nil
 }
 
-// testSetup runs the connection test for Setup, and returns p with the request parameters that its server accepts.
+// testSetup is the setupTest of Setup.
 func (s *Service) testSetup(ctx context.Context, p doc.Provider, setup doc.LLMSetup) (doc.Provider, doc.LLMTestResult, error) {
 	client := provider.New(s.Gate, nil, s.cfg.Logger) // a mistyped key is no outage of the model in use
-	result, err := testModel(ctx, client, p)
+	result, err := readSample(ctx, client, p)
 	for _, abilities := range otherAbilities(p.Abilities, setup.Effort) {
 		if !provider.IsRejection(err) {
 			break
 		}
 		other := p
 		other.Abilities = abilities
-		if otherResult, otherErr := testModel(ctx, client, other); !provider.IsRejection(otherErr) {
+		if otherResult, otherErr := readSample(ctx, client, other); !provider.IsRejection(otherErr) {
 			p, result, err = other, otherResult, otherErr
 		}
 	}
 	if p.Abilities.Effort == "" && (client.Reasons(p) || causeOf(err).Code == "model_thinks") { // it cannot stop reasoning
 		other := p
 		other.Abilities.Reasoning, other.Abilities.Effort = true, "low"
-		if otherResult, otherErr := testModel(ctx, client, other); otherErr == nil {
+		if otherResult, otherErr := readSample(ctx, client, other); otherErr == nil {
 			p, result, err = other, otherResult, nil
 		}
 	}
@@ -88,13 +105,14 @@ func (s *Service) testSetup(ctx context.Context, p doc.Provider, setup doc.LLMSe
 	case err != nil:
 		return p, result, err
 	case !result.Right:
-		return p, result, fmt.Errorf("%s did not find the amount in the test document: choose a larger model", p.Model)
-	case setup.Send != doc.SendImages:
+		return p, result, fmt.Errorf("%s did not find the amount in the test document (%s): choose a larger model", p.Model, result.Answer)
+	}
+	if result.Pages = testLongContext(ctx, client, p, result); setup.Send != doc.SendImages {
 		return p, result, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, p.RequestTimeout())
 	defer cancel()
-	_, err = client.Test(ctx, p, egress.ImageTestRequest())
+	_, err = client.Test(ctx, p, sample.Image.Request())
 	if provider.IsRejection(err) || causeOf(err).Code == "model_failed" { // some servers respond to an image with status 500
 		err = fmt.Errorf("%s does not accept images: allow only text, or choose another model", p.Model)
 	}

@@ -185,8 +185,8 @@ schemas:
     description: The result of an LLM connection test.
     properties:
       provider: Name of the provider.
-      answer: The model's raw response, truncated.
-      right: True if the response is correct.
+      answer: The values that the model read from the built-in sample invoice. A wrong value is followed by ≠ and the right one. If the response has no values, its beginning.
+      right: True if the model found the sample's total.
       cost: Cost of the test.
       usage: True if the provider reports token usage. Otherwise the maximum cost is charged for each request.
       took_ms: Response time in milliseconds.
