@@ -76,7 +76,7 @@ func TestCloud_ThreeMembersKeepOneCap(t *testing.T) {
 	t.Parallel()
 	s := nodetest.Start(t, 3)
 	const limit = 1_000_000
-	b := newBill(t, doc.Prices{In: 50_000_000, Out: 50_000_000})
+	b := newBill(t, doc.Prices{In: 4_000_000, Out: 4_000_000}) // a connection test reserves a twentieth of the limit
 	set := func(change func(*doc.LLMSettings)) {
 		t.Helper()
 		now, err := s.Members[0].LLMStatus(t.Context())

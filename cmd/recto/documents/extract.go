@@ -70,7 +70,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		if openErr != nil {
 			return openErr
 		}
-		defer func() { err = closeModel(model, err) }()
+		defer func() { err = closeModel(s, model, err) }()
 	}
 	defer runtime.KeepAlive(heap.Prepare())
 	if convert != nil {

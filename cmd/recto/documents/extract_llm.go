@@ -6,7 +6,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -17,9 +16,6 @@ import (
 	"github.com/recto-edge/recto/node/llm/standalone"
 	"github.com/recto-edge/recto/node/reader"
 )
-
-// llmKeyVariable is the environment variable that holds the API key for "recto extract --llm".
-const llmKeyVariable = "RECTO_LLM_KEY"
 
 // assumedPrices apply to an external model whose prices are unknown, so that the spending limit still bounds a run.
 const assumedPrices = "5/25"
@@ -32,13 +28,17 @@ type modelFlags struct {
 	provider, send, endpoint, model, keyFile, limit, prices, proxy string
 	timeout                                                        time.Duration
 	confirms                                                       bool
+
+	// selectProvider sets these.
+	key      string // from the environment
+	needsKey bool
 }
 
 // register defines the flags on fs.
 func (f *modelFlags) register(fs *flag.FlagSet) {
-	fs.StringVar(&f.provider, "llm", "", "use a language model from this provider: openai, azure, compatible, or lan for a compatible server in your network")
+	fs.StringVar(&f.provider, "llm", "", "use this language model, such as gpt-4o, or this provider: openai, azure, compatible, or lan for a compatible server in your network")
 	fs.StringVar(&f.send, "llm-send", "", "what the model may receive: redacted, unredacted or images; required, except with --llm lan, where the default is unredacted")
-	fs.StringVar(&f.endpoint, "llm-endpoint", "", "base URL of the model's API; required, except for openai")
+	fs.StringVar(&f.endpoint, "llm-endpoint", "", "base URL of the model's API; required, except for models of OpenAI (default: $OPENAI_BASE_URL, or else OpenAI), Anthropic and Google")
 	fs.StringVar(&f.model, "llm-model", "", "name of the model, or of the Azure deployment (default: "+doc.DefaultLLM+")")
 	fs.StringVar(&f.keyFile, "llm-key-file", "", "`file` with the provider's API key (default: the key in $"+llmKeyVariable+", or for openai in $OPENAI_API_KEY)")
 	fs.StringVar(&f.limit, "llm-limit", "", "spending limit of this run, in USD (default: 10)")
@@ -50,15 +50,6 @@ func (f *modelFlags) register(fs *flag.FlagSet) {
 
 // parse returns the setup that the flags in fs describe, without its API key, or nil if no model is to be used.
 func (f *modelFlags) parse(fs *flag.FlagSet) (*doc.LLMSetup, error) {
-	setup := &doc.LLMSetup{Provider: doc.ProviderKind(f.provider), URL: f.endpoint, Model: f.model}
-	if f.provider == "lan" { // nothing leaves your network
-		f.send = cmp.Or(f.send, doc.SendText.Name())
-	}
-	if f.provider == "lan" || setup.Provider == doc.ProviderCompatible {
-		f.timeout = cmp.Or(f.timeout, slowModelTimeout)
-	}
-	setup.Send, _ = doc.ParseConsent(f.send)
-	setup.TimeoutSeconds = int(f.timeout.Seconds())
 	var given []string
 	fs.Visit(func(set *flag.Flag) { given = append(given, set.Name) })
 	i := slices.IndexFunc(given, func(name string) bool { return strings.HasPrefix(name, "llm-") })
@@ -67,12 +58,23 @@ func (f *modelFlags) parse(fs *flag.FlagSet) (*doc.LLMSetup, error) {
 		return nil, fmt.Errorf("--%s has no effect without a provider: add --llm", given[i])
 	case f.provider == "":
 		return nil, nil
-	case !slices.Contains(doc.LLMConsents, setup.Send):
-		return nil, errors.New("nothing is sent without your consent: add --llm-send redacted, --llm-send unredacted or --llm-send images")
 	case slices.Contains(given, "password"):
 		return nil, errors.New("encrypted files are never sent to a model: use either --password or --llm")
-	case f.provider == "lan":
-		setup.Provider, setup.LAN = doc.ProviderCompatible, true
+	}
+	if err := f.selectProvider(); err != nil {
+		return nil, err
+	}
+	setup := &doc.LLMSetup{Provider: doc.ProviderKind(f.provider), URL: f.endpoint, Model: f.model}
+	if f.provider == lanProvider { // nothing leaves your network
+		setup.Provider, setup.LAN, f.send = doc.ProviderCompatible, true, cmp.Or(f.send, doc.SendText.Name())
+	}
+	if setup.Provider == doc.ProviderCompatible {
+		f.timeout = cmp.Or(f.timeout, slowModelTimeout)
+	}
+	setup.Send, _ = doc.ParseConsent(f.send)
+	setup.TimeoutSeconds = int(f.timeout.Seconds())
+	if err := f.checkComplete(*setup); err != nil {
+		return nil, err
 	}
 	if slices.Contains(given, "llm-confirms") {
 		setup.Confirms = &f.confirms
@@ -88,21 +90,17 @@ func (f *modelFlags) parse(fs *flag.FlagSet) (*doc.LLMSetup, error) {
 	return setup, nil
 }
 
-// open tests the model of setup, and makes o use it.
+// open connects to the model of setup, and makes o use it.
 func (f *modelFlags) open(ctx context.Context, s cli.Session, setup doc.LLMSetup, o *reader.FileOptions) (*standalone.Model, error) {
-	setup.Key = os.Getenv(llmKeyVariable)
-	if setup.Provider == doc.ProviderOpenAI {
-		setup.Key = cmp.Or(setup.Key, os.Getenv("OPENAI_API_KEY"))
-	}
-	if f.keyFile != "" {
+	if setup.Key = f.key; f.keyFile != "" {
 		key, err := s.ReadFile(f.keyFile)
 		if err != nil {
 			return nil, fmt.Errorf("read the API key: %w", err)
 		}
 		setup.Key = string(key)
 	}
-	if strings.TrimSpace(setup.Key) == "" && (setup.Provider == doc.ProviderOpenAI || setup.Provider == doc.ProviderAzure) {
-		return nil, fmt.Errorf("the API key is missing: set %s, or add --llm-key-file", llmKeyVariable)
+	if strings.TrimSpace(setup.Key) == "" && f.needsKey {
+		return nil, f.missingKeyError()
 	}
 	if !standalone.HasPrices(setup) {
 		input, output, _ := strings.Cut(assumedPrices, "/")
@@ -121,8 +119,11 @@ func (f *modelFlags) open(ctx context.Context, s cli.Session, setup doc.LLMSetup
 	return model, nil
 }
 
-// closeModel closes model. It returns outcome, the result of the run, with an error if any request failed.
-func closeModel(model *standalone.Model, outcome error) error {
+// closeModel closes model and prints its advice. It returns outcome, the result of the run, with an error if any request failed.
+func closeModel(s cli.Session, model *standalone.Model, outcome error) error {
+	if advice := model.Advice(); advice != "" {
+		_, _ = fmt.Fprintln(s.Err, advice)
+	}
 	err := model.Close()
 	if n := model.FailedRequests(); n > 0 {
 		err = errors.Join(fmt.Errorf("%s to the model failed: the notes on the affected files give the reason", cli.Plural(n, "request")), err)

@@ -41,8 +41,8 @@ func TestExtractSendsNothingWithoutConsent(t *testing.T) {
 		{"", "--llm openai --llm-send text", cli.ExitFailed, "set RECTO_LLM_KEY"},
 		{"mistyped", "--llm openai --llm-send text", cli.ExitFailed, "rejected the API key"},
 	} {
+		setOpenAIEnvironment(t, "", "")
 		t.Setenv(llmKeyVariable, c.key)
-		t.Setenv("OPENAI_API_KEY", "")
 		if code, out := runCommand(append(append(args, scannedInvoice), strings.Fields(c.flags)...)...); code != c.code || !strings.Contains(out, c.want) {
 			t.Errorf("%s: exit code %d, want %d and %q in:\n%s", c.flags, code, c.code, c.want, out)
 		}
@@ -62,12 +62,12 @@ func TestExtractWithModel(t *testing.T) {
 	for _, c := range []struct {
 		send     string
 		faults   []llmtest.Fault
-		requests int // including the connection tests
+		requests int
 		code     int
 		want     string
 	}{
-		{"images", nil, 3, cli.ExitOK, "confirmed by an LLM"},
-		{"text", []llmtest.Fault{llmtest.None, llmtest.NoQuota}, 2, cli.ExitFailed, "1 request to the model failed"},
+		{"images", nil, 1, cli.ExitOK, "confirmed by an LLM"},
+		{"text", []llmtest.Fault{llmtest.NoQuota}, 1, cli.ExitFailed, "1 request to the model failed"},
 	} {
 		model, args := startModel(t)
 		model.QueueFaults(c.faults...)

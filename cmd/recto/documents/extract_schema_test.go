@@ -73,8 +73,7 @@ func TestExtractWithSchema(t *testing.T) {
 func TestExtractWithSchemaAsksTheModel(t *testing.T) {
 	testenv.Slow(t)
 	enterLeaseFolder(t)
-	t.Setenv(llmKeyVariable, "")
-	t.Setenv("OPENAI_API_KEY", "secret")
+	setOpenAIEnvironment(t, "secret", "")
 	for _, flags := range []string{
 		"--llm openai --llm-send unredacted", "--llm compatible --llm-model big --llm-send redacted", "--llm lan --llm-model big",
 	} {

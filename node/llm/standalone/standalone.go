@@ -23,7 +23,7 @@ import (
 	"github.com/recto-edge/recto/node/store/blob"
 )
 
-// Model is a language model that has passed the connection test. It is safe for concurrent use.
+// Model is a language model for one run of a command. It is safe for concurrent use.
 type Model struct {
 	service *service.Service
 	client  *provider.Client
@@ -31,11 +31,14 @@ type Model struct {
 	types   typeList
 	dir     string // temporary folder of the egress log
 	failed  atomic.Int64
+
+	connection *connection
+	unanswered atomic.Int64 // documents with a failed request, which may be one that was too large to divide
 }
 
 var quiet = slog.New(slog.DiscardHandler) // failures are reported as errors or as warnings in the results
 
-// Open tests the model that setup describes, without document data. Its MonthlyLimit applies to this Model alone.
+// Open connects to the model that setup describes, and sends no document data. Its MonthlyLimit applies to this Model alone.
 // proxy is the URL of a proxy for an external model, or empty. documentTypes are the types that files may have.
 func Open(ctx context.Context, setup doc.LLMSetup, proxy string, documentTypes []doc.Type) (*Model, error) {
 	dir, err := os.MkdirTemp("", "recto-llm-")
@@ -57,7 +60,7 @@ func Open(ctx context.Context, setup doc.LLMSetup, proxy string, documentTypes [
 		return nil
 	})
 	if err == nil {
-		_, err = m.service.Setup(ctx, setup)
+		m.connection, err = connect(ctx, m.service, setup)
 	}
 	if err != nil {
 		return nil, errors.Join(err, m.Close())
@@ -75,8 +78,8 @@ func (m *Model) Close() error {
 
 // Send implements fill.Model.
 func (m *Model) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	response, err := m.client.Send(ctx, p, q)
-	isRetried := q.Recoverable && (doc.DetailOf(err) == doc.DetailCloudTruncated || doc.CodeOf(err) == doc.TooLarge) // in smaller parts
+	response, err := m.connection.send(ctx, m.client, p, q)
+	isRetried := q.Recoverable && doc.DetailOf(err) == doc.DetailCloudTruncated || doc.CodeOf(err) == doc.TooLarge // in smaller parts
 	if err != nil && !isRetried {
 		m.failed.Add(1)
 	}
@@ -87,10 +90,15 @@ func (m *Model) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc
 }
 
 // FailedRequests returns the number of requests that got no usable response. Each left a warning in its result.
-func (m *Model) FailedRequests() int { return int(m.failed.Load()) }
+func (m *Model) FailedRequests() int { return int(max(m.failed.Load(), m.unanswered.Load())) }
 
 // Complete returns the result of d after the model has read the document, if that is needed.
-func (m *Model) Complete(ctx context.Context, d reader.Document) doc.Result {
+func (m *Model) Complete(ctx context.Context, d reader.Document) (result doc.Result) {
+	defer func() {
+		if result.Unanswered != "" {
+			m.unanswered.Add(1)
+		}
+	}()
 	document := Unstored(d, doc.Arrival{Channel: "cli"})
 	if d.Detected != nil {
 		return m.filler.Complete(ctx, document)
