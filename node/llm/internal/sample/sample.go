@@ -41,10 +41,10 @@ const totalField = "gross_total"
 // expected holds the values of the sample that the test reports, in canonical form.
 var expected = map[string]string{"invoice_number": "KN-40417", "invoice_date": "2026-03-17", totalField: "1487.50"}
 
-// The filler of the long test, which then has about 7,000 tokens. Few documents need more.
+// The filler of the long test, which then has 5,000 to 8,000 tokens. Few documents need more.
 const (
 	fillerLine  = "Ohne Berechnung geliefert wie am Vortag vereinbart"
-	fillerLines = 330
+	fillerLines = 400
 )
 
 // Test is one of the connection tests.
