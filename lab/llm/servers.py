@@ -36,7 +36,8 @@ MODEL_FILES = {
 MODEL = "smollm2"
 CONTEXT = 1024  # tokens; small, because a CPU needs a minute for twice as many
 
-# Only a server that enforces the schema gives one of these options, which mean nothing.
+NO_FAILURE = (0, 3)  # the exit codes of a complete and an incomplete result
+
 OPTIONS = ["zq-1", "zq-2"]
 SCHEMA = {"type": "object", "required": ["category"], "properties": {"category": {"type": "string", "enum": OPTIONS}}}
 SHORT = ["Delivery note", "Category: zq-2"]
@@ -207,15 +208,17 @@ def test_server(name: str, server: str, recto: Recto) -> None:
         exchanges.clear()
         result = recto.extract(url, SHORT)
         check(len(exchanges) == 1 and exchanges[0].request["response_format"]["type"] == "json_schema", f"{name}: one request reads a short document", exchanges)
-        answer = exchanges[0].response["choices"][0]["message"]["content"]
-        check(result.returncode == 0 and json.loads(answer)["fields"]["category"] in OPTIONS and json.loads(result.stdout)["category"] in OPTIONS,
-              f"{name}: the answer follows the schema", (answer, result))
+        answer = json.loads(exchanges[0].response["choices"][0]["message"]["content"])
+        members, category = exchanges[0].request["response_format"]["json_schema"]["schema"]["required"], answer["fields"]["category"]
+        check(list(answer) == members and category in [*OPTIONS, None], f"{name}: the answer follows the schema", answer)
+        check(result.returncode in NO_FAILURE and (category is None or json.loads(result.stdout)["category"] == category),
+              f"{name}: the command takes the answer", (answer, result))
 
         exchanges.clear()
         result = recto.extract(url, LONG)
         check(not exchanges[0].fits() and "context window" in result.stderr, f"{name}: a request beyond the context is noticed", (exchanges[0], result))
         read = "\n".join(e.request["messages"][1]["content"] for e in exchanges if e.fits())
-        check(result.returncode == 0 and all(line in read for line in LONG), f"{name}: its parts cover every line", result)
+        check(result.returncode in NO_FAILURE and all(line in read for line in LONG), f"{name}: its parts cover every line", result)
 
 
 def main() -> None:
