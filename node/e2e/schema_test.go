@@ -229,7 +229,7 @@ func TestReprocessingKeepsTheApprovedAnswerOfAModel(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	server := httptest.NewServer(llmtest.New(llmtest.Config{Respond: func(string) string {
-		return `{"fields": {"paid": {"printed": "Settled", "value": true}, "notes": [], "parts": [{"name": "Valve", "sizes": [4, 6]}]}}`
+		return `{"fields": {"paid": true, "notes": [], "parts": [{"name": "Valve", "sizes": [4, 6]}]}, "passages": [{"field": "paid", "text": "Settled"}]}`
 	}}))
 	t.Cleanup(server.Close)
 	s, ctx := startSchemaSite(t, nil), t.Context()

@@ -230,6 +230,9 @@ func (c *session) execute(ctx context.Context, plan plan) (done bool) {
 func (c *session) read(ctx context.Context, plan plan) (request.Response, error) {
 	in := c.input(plan.provider)
 	in.Fields, in.Why = plan.fields, plan.why
+	if plan.whole {
+		in.Listed = c.listedFields()
+	}
 	if plan.asksKind {
 		in.Kinds = c.kinds(ctx)
 	}

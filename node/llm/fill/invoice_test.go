@@ -21,7 +21,7 @@ func TestInvoice_DueDateFollowsACorrectedDate(t *testing.T) {
 	if due := d.Result.Values("due_date"); !slices.Equal(due, []string{"2027-05-03"}) {
 		t.Fatalf("the rules give the due date %q", due)
 	}
-	model := &scripted{response: `{"kind":"invoice","fields":{"invoice_date":{"printed":"3/4/2027","value":"2027-03-04"},"due_date":null}}`}
+	model := &scripted{response: `{"kind":"invoice","fields":{"invoice_date":"2027-03-04","due_date":null}}`}
 	got := readWith(t, model, doc.CloudPage, d)
 	if date, due := got.Field("invoice_date"), got.Field("due_date"); date.Value != "2027-03-04" || date.Box == nil || due.Value != "2027-04-03" {
 		t.Errorf("date %+v, due %+v", date, due)

@@ -37,7 +37,7 @@ type support int
 const (
 	notOnPage    support = iota
 	inPassage            // a passage that the model cites for the value
-	printedOther         // the print that the model cites, which Recto reads otherwise: 3/4/2027
+	printedOther         // words that Recto reads otherwise: 3/4/2027
 	printedSame          // words that Recto reads as the same value
 )
 
@@ -103,9 +103,45 @@ func (m *merger) locate(s doc.FieldSpec, v request.Value, line int) (answer, boo
 	} else if at, found := find(s.Type, m.searchText(s, a, v)); found && (a.support == notOnPage || overlaps(at, passage)) {
 		m.place(s, &a, at)
 	} else if a.support == notOnPage {
-		m.locateCandidate(s, &a)
+		if m.locateCandidate(s, &a); a.support == notOnPage {
+			m.locateOtherNotation(s, &a, line)
+		}
 	}
 	return a, true
+}
+
+var isoDate = regexp.MustCompile(`^\d{4}-\d\d-\d\d$`)
+
+// locateOtherNotation looks for the words from which a model has converted answer a without citing them: a date or
+// number that Recto reads otherwise, a date that an imported text wants as YYYY-MM-DD, or an amount that is printed as
+// a deduction.
+func (m *merger) locateOtherNotation(s doc.FieldSpec, a *answer, line int) {
+	find := func(in *pages.Finder, as doc.FieldType, text string, result support) {
+		spec := s
+		if spec.Type = as; a.support != notOnPage {
+			return
+		}
+		if at, found := in.Value(spec, pages.Citation{Line: line, Text: text}); found {
+			m.setLocation(&a.Field, at)
+			a.support = result
+		}
+	}
+	switch {
+	case s.Type == doc.Date:
+		find(m.pages.InOtherNotation(), doc.Date, a.Value, printedOther)
+	case s.Type == doc.Text && isoDate.MatchString(a.Value):
+		find(m.pages, doc.Date, a.Value, inPassage)
+		find(m.pages.InOtherNotation(), doc.Date, a.Value, inPassage)
+	case pages.IsNumeric(s.Type):
+		if s.Type == doc.Money && s.Schema == nil && !strings.HasPrefix(a.Value, "-") {
+			find(m.pages, s.Type, m.inNotation("-"+a.Value), printedOther)
+		}
+		if m.finder.Hints().Decimal == ',' {
+			find(m.pages.InOtherNotation(), s.Type, a.Value, printedOther)
+		} else {
+			find(m.pages.InOtherNotation(), s.Type, strings.Replace(a.Value, ".", ",", 1), printedOther)
+		}
+	}
 }
 
 // isPassage reports whether the model cites more for v than the value itself. The digits of a number that was not found

@@ -170,17 +170,21 @@ func (c *session) maySettle(h doc.ReviewHold) bool {
 	return h.Code.IsClearedBy(doc.ClearedBySecondReader) && !(isLayoutChange && types.ReliesOnLayouts(c.document.Type.Name))
 }
 
+// listedFields returns the fields that a whole reading may ask for, whatever the document.
+func (c *session) listedFields() []doc.FieldSpec {
+	return slices.DeleteFunc(slices.Clone(c.document.Type.Fields), func(s doc.FieldSpec) bool {
+		return !c.isImported() && (s.Role() == doc.RoleDocumentKind || s.Role() == doc.RoleBarcode)
+	})
+}
+
 // readingFields returns the fields of a whole reading. Of those that automatic approval does not require, it leaves out
 // the values that the page confirms. The list hardly changes with reviews, so that reprocessing finds the cached response.
 func (c *session) readingFields() []doc.FieldSpec {
 	t := c.document.Type
-	if c.isImported() {
-		return t.Fields
-	}
-	return slices.DeleteFunc(slices.Clone(t.Fields), func(s doc.FieldSpec) bool {
+	return slices.DeleteFunc(c.listedFields(), func(s doc.FieldSpec) bool {
 		f := c.out.Field(s.Name)
-		if s.Role() == doc.RoleDocumentKind || s.Role() == doc.RoleBarcode || f == nil {
-			return s.Role() == doc.RoleDocumentKind || s.Role() == doc.RoleBarcode
+		if c.isImported() || f == nil {
+			return false
 		}
 		return accept.Has(*f, accept.Heading) || isTable(s) && f.Accepted || !t.RequiresVerified(s.Name) && accept.IsConfirmedByPage(*f)
 	})

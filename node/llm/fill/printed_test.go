@@ -22,12 +22,8 @@ func readAssay(t *testing.T, ft doc.FieldType, text, said string, isLabelled boo
 	if isLabelled {
 		lines[1], lines[4] = "Lead: "+text, "Substance | Finding"
 	}
-	var lead any = said
-	if ft == doc.Money {
-		lead = map[string]string{"printed": said, "value": said}
-	}
 	response, err := json.Marshal(map[string]any{"kind": "assay", "further_documents": []int{}, "fields": map[string]any{
-		"lead": lead, "samples": []map[string]string{{"substance": "Nickel", "finding": said}},
+		"lead": said, "samples": []map[string]string{{"substance": "Nickel", "finding": said}},
 	}})
 	if err != nil {
 		t.Fatal(err)

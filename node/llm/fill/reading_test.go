@@ -2,9 +2,9 @@ package fill_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 	"image"
 	"image/jpeg"
 	"maps"
@@ -113,14 +113,15 @@ func answering(changes map[string]string) *scripted {
 	values, fields := maps.Clone(firstInvoiceValues), map[string]any{}
 	values["kind"] = "invoice"
 	maps.Copy(values, changes)
+	passages := []object{}
 	for name, v := range values {
-		fields[name] = v
-		if printed, standard, ok := strings.Cut(v, "|"); ok {
-			fields[name] = map[string]string{"printed": printed, "value": standard}
+		printed, standard, isConverted := strings.Cut(v, "|")
+		if fields[name] = cmp.Or(standard, printed); isConverted && printed != "" && !json.Valid([]byte(standard)) { // numbers get no passage
+			passages = append(passages, object{"field": name, "text": printed})
 		}
 	}
-	b, _ := json.Marshal(fields)
-	return &scripted{response: fmt.Sprintf(`{"kind":%q,"fields":%s,"further_documents":[%s]}`, values["kind"], b, values["starts"])}
+	b, _ := json.Marshal(object{"kind": values["kind"], "fields": fields, "passages": passages, "further_documents": json.RawMessage("[" + values["starts"] + "]")})
+	return &scripted{response: string(b)}
 }
 
 // readWith completes d with the second reader model, under a policy that allows form.

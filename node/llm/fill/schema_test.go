@@ -3,6 +3,7 @@ package fill_test
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"reflect"
 	"regexp"
@@ -45,7 +46,15 @@ func withSchema(t *testing.T, schema string, pages ...[]string) fill.Document {
 func readOverHTTP(t *testing.T, d fill.Document, maxPages int, fields func(prompt string) object) doc.Result {
 	t.Helper()
 	s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy, MaxPages: maxPages}}
-	respond := func(prompt string) string { return string(marshal(t, object{"fields": fields(prompt)})) }
+	respond := func(prompt string) string {
+		values, passages := maps.Clone(fields(prompt)), []object{}
+		for name, v := range values {
+			if c, ok := v.(cited); ok {
+				values[name], passages = c.value, append(passages, object{"field": name, "text": c.passage})
+			}
+		}
+		return string(marshal(t, object{"fields": values, "passages": passages}))
+	}
 	return s.asker(t, llmtest.Config{Respond: respond}).Complete(t.Context(), d)
 }
 
@@ -64,7 +73,11 @@ func expectShape(t *testing.T, d fill.Document, r doc.Result, want []byte) jsons
 	return shaped
 }
 
-func cited(printed string, v any) object { return object{"printed": printed, "value": v} }
+// cited is a value for which the model cites a passage.
+type cited struct {
+	passage string
+	value   any
+}
 
 func TestSchema_ValuesThatAreNotPrintedVerbatim(t *testing.T) {
 	t.Parallel()
@@ -73,8 +86,8 @@ func TestSchema_ValuesThatAreNotPrintedVerbatim(t *testing.T) {
 		[]string{"Site permit", "Permit number: SP-20417", "Welding on the north gantry may go on until 14 March 2027.", "A guard must accompany", "the crew at all times."})
 	got := readOverHTTP(t, d, doc.AllPages, func(string) object {
 		return object{
-			"permit_number": cited("SP-20417", "SP-20417"), "expiry": cited("14 March 2027", "2027-03-14"), "crew_size": cited("", 3),
-			"needs_escort": cited("A guard must accompany the crew", true), "hazard": cited("Welding on the north gantry", "hot_work"),
+			"permit_number": "SP-20417", "expiry": "2027-03-14", "crew_size": 3,
+			"needs_escort": cited{"A guard must accompany the crew", true}, "hazard": cited{"Welding on the north gantry", "hot_work"},
 		}
 	})
 	shaped := expectShape(t, d, got, []byte(`{"permit_number":"SP-20417","expiry":"2027-03-14","needs_escort":true,"hazard":"hot_work","crew_size":3}`))
@@ -185,11 +198,11 @@ func stockList(t *testing.T, pageCount int) fill.Document {
 
 // stockRows returns the rows that a prompt asks for, without those of its context.
 func stockRows(text string) (rows []object) {
-	_, text, _ = strings.Cut(text, prompt.DocumentHeading)
-	text, format, _ := strings.Cut(text, prompt.FormatHeading)
-	if text, _, _ = strings.Cut(text, prompt.AfterHeading); !strings.Contains(format, "assets") {
+	if strings.Contains(text, prompt.OnlyNote+"auditor\n") {
 		return nil
 	}
+	_, text, _ = strings.Cut(text, prompt.DocumentHeading)
+	text, _, _ = strings.Cut(text, prompt.AfterHeading)
 	for _, m := range stockRow.FindAllStringSubmatch(text, -1) {
 		rows = append(rows, object{"asset_tag": m[1], "description": m[2], "storage_place": m[3], "units_counted": json.Number(m[4]), "book_value": json.Number(m[5])})
 	}
@@ -327,12 +340,8 @@ func (g generator) record(depth int) (object, func() any) {
 // asFields returns the JSON value v as the answers for the given fields or columns.
 func asFields(specs []doc.FieldSpec, v any) object {
 	out := object{}
-	for _, s := range specs {
-		at := v
-		for _, key := range strings.Split(s.Pointer, "/")[1:] {
-			parent, _ := at.(object)
-			at = parent[strings.NewReplacer("~1", "/", "~0", "~").Replace(key)]
-		}
+	for i, path := range prompt.Paths(specs) {
+		s, at := specs[i], valueAt(v, specs[i].Pointer)
 		if rows, ok := at.([]any); ok && s.Type == doc.Table {
 			table := []object{}
 			for _, row := range rows {
@@ -340,9 +349,35 @@ func asFields(specs []doc.FieldSpec, v any) object {
 			}
 			at = table
 		}
-		out[s.Name] = at
+		parent := out
+		for _, name := range path[:len(path)-1] {
+			if parent[name] == nil {
+				parent[name] = object{}
+			}
+			parent = parent[name].(object)
+		}
+		parent[path[len(path)-1]] = at
 	}
 	return out
+}
+
+// hasEmptyRow reports whether a table in the JSON value v has a row with only nulls and empty strings.
+func hasEmptyRow(specs []doc.FieldSpec, v any) bool {
+	return slices.ContainsFunc(specs, func(s doc.FieldSpec) bool {
+		rows, _ := valueAt(v, s.Pointer).([]any)
+		return s.Type == doc.Table && slices.ContainsFunc(rows, func(row any) bool {
+			return !slices.ContainsFunc(s.Columns, func(c doc.FieldSpec) bool { return valueAt(row, c.Pointer) != nil && valueAt(row, c.Pointer) != "" })
+		})
+	})
+}
+
+// valueAt returns the value at a JSON pointer in v, or nil.
+func valueAt(v any, pointer string) any {
+	for _, key := range strings.Split(pointer, "/")[1:] {
+		parent, _ := v.(object)
+		v = parent[strings.NewReplacer("~1", "/", "~0", "~").Replace(key)]
+	}
+	return v
 }
 
 // The page has labels that mislead the rules, and some of the generated values in other spellings.
@@ -353,7 +388,14 @@ func TestSchema_CorrectAnswerIsDeliveredExactly(t *testing.T) {
 	for seed := range uint64(60) {
 		schema, value := generator{testenv.Rand(t, seed, 77)}.record(3)
 		d, answer := withSchema(t, string(marshal(t, schema)), page), value()
-		got := readOverHTTP(t, d, doc.AllPages, func(string) object { return asFields(d.Type.Fields, answer) })
+		isAmbiguous := hasEmptyRow(d.Type.Fields, answer)
+		got := readOverHTTP(t, d, doc.AllPages, func(text string) object {
+			isAmbiguous = isAmbiguous || strings.Contains(text, `Write "null"`) && strings.Contains(string(marshal(t, answer)), `"null"`)
+			return asFields(d.Type.Fields, answer)
+		})
+		if isAmbiguous { // an empty row is dropped, and in a large schema the word stands for an absent value
+			continue
+		}
 		if shaped := expectShape(t, d, got, marshal(t, answer)); len(shaped.Problems) > 0 || t.Failed() {
 			t.Fatalf("seed %d: problems %v", seed, shaped.Problems)
 		}

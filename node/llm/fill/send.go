@@ -20,7 +20,11 @@ const tokensPerTimeout = 6000
 func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) (doc.LLMResponse, error) {
 	p := plan.provider
 	key := cacheKey(c.document.Record.ID, p, q)
-	if cached, ok := c.loadResponse(ctx, key); ok {
+	cached, ok := c.loadResponse(ctx, key)
+	if !ok {
+		cached, ok = c.adoptFormerResponse(ctx, plan, q, key)
+	}
+	if ok {
 		c.addUsage(p, cached.Cost) // so that reprocessing keeps the usage
 		if cached.None != "" && !cached.Truncated {
 			return cached, doc.Errorf(doc.Invalid, "%s", cached.None)

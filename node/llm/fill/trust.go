@@ -15,10 +15,13 @@ import (
 
 // A model has one right, to confirm values, which doc.Provider.Confirms grants. Reviews measure how it uses that right.
 
-// The prompt revisions of releases up to 0.10.0, under which stored reviews and evaluations name a model.
+// formerValidationRevision is the prompt revision of the requests for single fields in releases up to 0.10.0.
+const formerValidationRevision = 12
+
+// The first prompt revisions whose reviews still count.
 const (
-	formerValidationRevision = 12 // requests for single fields
-	formerReadingRevision    = 13
+	firstReadingRevision = 13 // for the values that a model confirmed
+	firstNamesRevision   = 14 // for the suppliers' names that a model read
 )
 
 // ModelName returns the name under which the values from the model of p are recorded.
@@ -28,7 +31,23 @@ func revisionSuffix(revision int) string { return fmt.Sprintf("/prompt@%d", revi
 
 // isReadingName reports whether name, an entry of doc.Result.Models, stands for a reading by a language model.
 func isReadingName(name string) bool {
-	return strings.HasSuffix(name, revisionSuffix(request.Revision)) || strings.HasSuffix(name, revisionSuffix(formerReadingRevision))
+	for revision := firstReadingRevision; revision <= request.Revision; revision++ {
+		if strings.HasSuffix(name, revisionSuffix(revision)) {
+			return true
+		}
+	}
+	return false
+}
+
+// samplesSince returns the reviewed values of the model of p under all prompt revisions from first on, so that a new
+// wording does not discard a model's record. suffix follows the model's name.
+func samplesSince(reviews Reviews, p doc.Provider, typeName string, first int, suffix string) (all []trust.Sample, targets doc.Targets) {
+	for revision := first; revision <= request.Revision; revision++ {
+		var samples []trust.Sample
+		samples, targets = reviews.ReviewSamples(typeName, p.Model+revisionSuffix(revision)+suffix)
+		all = append(all, samples...)
+	}
+	return all, targets
 }
 
 // Confirmations is what reviews show about a model that confirms values.
@@ -51,9 +70,7 @@ const (
 
 // MeasureConfirmations returns the record of the model of p as a second reader of the named document type.
 func MeasureConfirmations(reviews Reviews, p doc.Provider, typeName string) Confirmations {
-	former, _ := reviews.ReviewSamples(typeName, p.Model+revisionSuffix(formerReadingRevision)+doc.ConfirmationsSuffix)
-	samples, targets := reviews.ReviewSamples(typeName, ModelName(p)+doc.ConfirmationsSuffix)
-	samples = slices.Concat(former, samples)
+	samples, targets := samplesSince(reviews, p, typeName, firstReadingRevision, doc.ConfirmationsSuffix)
 	out := Confirmations{Values: len(samples), Target: targets.Default.Precision}
 	for _, s := range samples {
 		if !s.Right {
@@ -78,7 +95,7 @@ func inheritedBound(reviews Reviews, p doc.Provider, typeName, field string) tru
 // hasValidatedNames reports whether reviews show that the names which the model of p gives for a field meet the
 // accuracy target, whether or not Recto had read the same name.
 func hasValidatedNames(reviews Reviews, p doc.Provider, typeName, field string) bool {
-	samples, targets := reviews.ReviewSamples(typeName, ModelName(p))
+	samples, targets := samplesSince(reviews, p, typeName, firstNamesRevision, "")
 	samples = samplesOf(samples, field)
 	for i := range samples {
 		samples[i].Score = 1

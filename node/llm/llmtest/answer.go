@@ -18,7 +18,9 @@ func (s *Server) identifyDocument(q fieldPrompt) string {
 	best, bestCount, unique := "", 0, false
 	present := map[string]map[string]bool{} // by field, the normalised values on all lines
 	for _, f := range q.fields {
-		present[f.name] = map[string]bool{}
+		if present[f.name] = map[string]bool{}; slices.Contains(q.skipped, f.name) {
+			continue
+		}
 		for _, l := range q.lines {
 			for _, text := range candidateValues(l, f.kind) {
 				present[f.name][value.CompareForm(f.kind, text)] = true

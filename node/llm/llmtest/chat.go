@@ -121,6 +121,7 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 		return http.StatusBadRequest, out, err
 	}
 	text, tokens := "", 3
+	var inPrompt json.RawMessage
 	for _, msg := range q.Messages {
 		t, images, err := msg.parseContent()
 		if err != nil {
@@ -134,6 +135,8 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 		}
 		if msg.Role == "user" {
 			text += t
+		} else if inPrompt == nil {
+			inPrompt = schemaIn(t)
 		}
 		tokens += 4 + Tokens(t)
 	}
@@ -145,6 +148,9 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 	if seen := m.truncateToContext(text); seen != text {
 		tokens -= Tokens(text) - Tokens(seen)
 		text = seen
+	}
+	if schema.Schema == nil {
+		schema.Schema = inPrompt
 	}
 	message, finish, used := m.generate(q, s.respond(text, schema.Schema, document), f)
 	return http.StatusOK, object{

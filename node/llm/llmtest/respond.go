@@ -3,7 +3,7 @@ package llmtest
 import (
 	"cmp"
 	"encoding/json"
-	"regexp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -25,85 +25,6 @@ const (
 	LabelPrinted = "@printed" // follows a field's name: the passage that supports a value that is not printed
 )
 
-// fieldPrompt is a parsed request.
-type fieldPrompt struct {
-	fields     []promptField
-	lines      []string // of the document, without its context
-	kinds      []string
-	format     []prompt.Member // the answer format
-	isFragment bool
-}
-
-// promptField is a field or column that a prompt asks for.
-type promptField struct {
-	name, title string
-	kind        doc.FieldType
-	columns     []promptField
-	isRepeated  bool
-	isNumber    bool // in JSON
-	isString    bool
-}
-
-var fieldPattern = regexp.MustCompile(`^(  column )?([a-z][a-z0-9_]*): (.*?) \(([a-z_]+|see schema)\)(?:, .*)?$`)
-
-// parsePrompt parses the text of a request and its response schema, which may be nil. A prompt that lacks its
-// beginning, as after truncation, has no lines.
-func parsePrompt(text string, schema json.RawMessage) (q fieldPrompt) {
-	q.format, _ = prompt.Members([]byte(text[strings.LastIndex(text, "\n")+1:]))
-	known, section, last := map[string]promptField{}, "", ""
-	for l := range strings.SplitSeq(text, "\n") {
-		switch m := fieldPattern.FindStringSubmatch(l); {
-		case strings.HasPrefix(l, "--- page "):
-		case strings.HasPrefix(l, "--- "):
-			section, q.isFragment = l, q.isFragment || l == prompt.BeforeHeading || l == prompt.AfterHeading
-		case section == prompt.DocumentHeading:
-			q.lines = append(q.lines, strings.ReplaceAll(strings.TrimPrefix(l, prompt.ImageMark), prompt.CellSeparator, "  "))
-		case section == prompt.KindsHeading:
-			q.kinds = append(q.kinds, strings.Split(l, ":")[0])
-		case m != nil && m[1] == "":
-			known[m[2]], last = promptField{title: m[3], kind: doc.FieldType(m[4])}, m[2]
-		case m != nil:
-			known[last+"."+m[2]] = promptField{kind: doc.FieldType(m[4])}
-		}
-	}
-	fields, _ := prompt.Members(prompt.Lookup(q.format, "fields"))
-	for _, m := range fields {
-		f, own := known[m.Name], descend(schema, "properties", "fields", "properties", m.Name)
-		if items, isList := prompt.Items(m.Value); isList {
-			branches, _ := prompt.Items(descend(own, "anyOf"))
-			m.Value, f.isRepeated, own = items[0], true, descend(append(branches, nil)[0], "items")
-		}
-		members, _ := prompt.Members(m.Value)
-		for _, column := range members {
-			f.columns = append(f.columns, known[m.Name+"."+column.Name].with(column.Name, descend(own, "properties", column.Name)))
-		}
-		q.fields = append(q.fields, f.with(m.Name, descend(own, "properties", "value")))
-	}
-	return q
-}
-
-// descend returns the value at a path of member names, or nil.
-func descend(raw json.RawMessage, path ...string) json.RawMessage {
-	for _, name := range path {
-		members, _ := prompt.Members(raw)
-		raw = prompt.Lookup(members, name)
-	}
-	return raw
-}
-
-var jsonTypePattern = regexp.MustCompile(`"(string|number|integer|boolean|\$ref)"`)
-
-// with returns f with a name and the first type in the schema of its value, from which an imported field takes its kind.
-func (f promptField) with(name string, schema json.RawMessage) promptField {
-	jsonType := strings.Trim(string(jsonTypePattern.Find(schema)), `"`)
-	if f.name = name; f.kind == "" || f.kind == "see schema" {
-		f.kind = cmp.Or(map[string]doc.FieldType{"number": doc.Number, "integer": doc.Number, "boolean": doc.YesNo}[jsonType], doc.Text)
-	}
-	f.isNumber = f.kind == doc.Money || f.kind == doc.Number || f.kind == doc.Percent
-	f.isString = !f.isNumber && f.kind != doc.YesNo && jsonType != "$ref"
-	return f
-}
-
 // testLine is in the request of the connection test, which has a format of its own.
 const testLine = "Gesamtbetrag | 1.487,50"
 
@@ -119,7 +40,7 @@ func (s *Server) respond(text string, schema json.RawMessage, document string) s
 	return s.answerFromLabels(parsePrompt(text, schema), document)
 }
 
-// answerFromLabels returns the response to q, with the members of its answer format.
+// answerFromLabels returns the response to q, with the members of its response schema.
 func (s *Server) answerFromLabels(q fieldPrompt, document string) string {
 	lines := strings.Join(q.lines, "\n")
 	if document = cmp.Or(document, s.identifyDocument(q)); s.cfg.Labels[document] == nil && len(q.fields) == 0 {
@@ -130,9 +51,13 @@ func (s *Server) answerFromLabels(q fieldPrompt, document string) string {
 			document = name
 		}
 	}
-	labels, fields := s.cfg.Labels[document], map[string]any{}
+	labels, fields, passages := s.cfg.Labels[document], map[string]any{}, []passage{}
 	for _, f := range q.fields {
-		fields[f.name] = s.answerMember(q, f, document)
+		var v any
+		if !slices.Contains(q.skipped, f.name) {
+			v = s.answerMember(q, f, document, &passages)
+		}
+		q.put(fields, f, v)
 	}
 	title, printed, _ := strings.Cut(labels[LabelAbout], ": ")
 	kind := cmp.Or(labels[LabelType], guessKind(q, labels))
@@ -141,44 +66,72 @@ func (s *Server) answerFromLabels(q fieldPrompt, document string) string {
 	}
 	members := map[string]any{
 		"title": title, "labels": slices.Collect(strings.Lines(printed)), "kind": kind, "fields": fields,
-		"further_documents": []int{},
+		"passages": passages, "further_documents": []int{},
 	}
-	for i, m := range q.format {
+	for i, m := range q.members {
 		if _, ok := members[m.Name]; !ok { // the tests of the transport ask for a bare amount
 			members[m.Name] = guessValue(q, promptField{title: m.Name, kind: doc.Money})
 		}
-		q.format[i].Value = prompt.Marshal(members[m.Name])
+		q.members[i].Value = prompt.Marshal(members[m.Name])
 	}
-	return string(prompt.Object(q.format))
+	return string(prompt.Object(q.members))
 }
 
-// answerMember returns the answer for field f. A labelled document prints no value that lacks a label.
-func (s *Server) answerMember(q fieldPrompt, f promptField, document string) any {
+// passage is an entry of a response's passages.
+type passage struct {
+	Field string `json:"field"`
+	Text  string `json:"text"`
+}
+
+// put stores v, the value of f or nil, at the path of f in object, in the form that q demands.
+func (q fieldPrompt) put(object map[string]any, f promptField, v any) {
+	for _, name := range f.path[:len(f.path)-1] {
+		if object[name] == nil {
+			object[name] = map[string]any{}
+		}
+		object, _ = object[name].(map[string]any)
+	}
+	switch raw := prompt.Marshal(v); {
+	case string(raw) == "null" && f.isRepeated && string(q.absent) == `""`:
+		v = []any{}
+	case string(raw) == "null" && !f.isRepeated:
+		v = q.absent
+	case string(q.absent) != "null" && raw[0] != '[' && raw[0] != '{' && string(raw) != "null":
+		v = prompt.Text(raw)
+	}
+	object[f.path[len(f.path)-1]] = v
+}
+
+// answerMember returns the value of field f, and adds its passages. A labelled document prints no value that lacks a label.
+func (s *Server) answerMember(q fieldPrompt, f promptField, document string, passages *[]passage) any {
 	labels := s.cfg.Labels[document]
-	label := labels[f.name]
+	label, reference := labels[f.name], strings.Join(f.path, ".")
+	cite := func(reference, printed, label string) any {
+		v := f.typed(label)
+		if v != nil && printed != "" && printed != prompt.Text(prompt.Marshal(v)) && (!f.isNumber || labels[f.name+LabelPrinted] != "") {
+			*passages = append(*passages, passage{reference, printed})
+		}
+		return v
+	}
 	switch {
 	case f.kind == doc.Table:
 		return s.answerTable(q, f, label)
 	case f.isRepeated:
 		var values []any
-		for _, item := range doc.SplitValues(label) {
-			values = append(values, f.pair(locateValue(q, f, item), item))
+		for i, item := range doc.SplitValues(label) {
+			values = append(values, cite(fmt.Sprint(reference, ".", i), locateValue(q, f, item), item))
 		}
 		return values
 	case labels[f.name+LabelPrinted] != "":
-		return f.pair(labels[f.name+LabelPrinted], label)
+		return cite(reference, labels[f.name+LabelPrinted], label)
 	case labels != nil && label == "" && !s.cfg.Obeys:
-		return f.pair("", "")
+		return nil
 	}
 	printed := s.answerField(q, f, document)
 	if printed != locateValue(q, f, label) || placeholderPattern.MatchString(printed) {
 		label = printed
 	}
-	return f.pair(printed, label)
-}
-
-func (f promptField) pair(printed, label string) map[string]any {
-	return map[string]any{"printed": printed, "value": f.typed(label)}
+	return cite(reference, printed, label)
 }
 
 // typed returns text, which may be canonical or as printed, as a JSON value of the type of f.
@@ -215,9 +168,11 @@ func (s *Server) answerTable(q fieldPrompt, f promptField, label string) (out []
 		}
 		cells := map[string]any{}
 		for i, column := range f.columns {
-			if cells[column.name] = nil; i < len(row) {
-				cells[column.name] = column.typed(prompt.Text(row[i]))
+			var v any
+			if i < len(row) {
+				v = column.typed(prompt.Text(row[i]))
 			}
+			q.put(cells, column, v)
 		}
 		out = append(out, cells)
 	}

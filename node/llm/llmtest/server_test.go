@@ -14,8 +14,9 @@ import (
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
-const question = `{"model":"gpt-6-luna","reasoning_effort":"none","max_completion_tokens":200,"messages":[{"role":"system","content":"copy"},{"role":"user","content":"total: Total (money)\ndate: Date (date)\n--- document\nDatum 05.03.2026\nZwischensumme 9,00\nGesamt EUR 12,50\n--- answer format\n{\"fields\":{\"total\":{\"printed\":\"\",\"value\":0},\"date\":{\"printed\":\"\",\"value\":\"\"}}}"}],
-"response_format":{"type":"json_schema","json_schema":{"name":"fields","strict":true,"schema":{"type":"object","additionalProperties":false,"required":["date","total"],"properties":{"total":{"type":"string"},"date":{"type":"string"}}}}}}`
+const question = `{"model":"gpt-6-luna","reasoning_effort":"none","max_completion_tokens":200,"messages":[{"role":"system","content":"copy"},{"role":"user","content":"total (money)\ndate (date)\n--- document\nDatum 05.03.2026\nZwischensumme 9,00\nGesamt EUR 12,50\n--- end of document"}],
+"response_format":{"type":"json_schema","json_schema":{"name":"fields","strict":true,"schema":{"type":"object","additionalProperties":false,"required":["fields"],"properties":{"fields":
+{"type":"object","additionalProperties":false,"required":["date","total"],"properties":{"total":{"type":["number","null"]},"date":{"type":["string","null"]}}}}}}}}`
 
 func post(t *testing.T, url, document, body string) (int, string, error) {
 	t.Helper()
@@ -60,7 +61,7 @@ func content(t *testing.T, body string) (string, string) {
 
 func TestAnswersFromLabels(t *testing.T) {
 	t.Parallel()
-	const right = `{"date":{"printed":"05.03.2026","value":"2026-03-05"},"total":{"printed":"12,50","value":12.50}}`
+	const right = `{"date":"2026-03-05","total":12.50}`
 	labels := llmtest.Labels{"a": {"total": "12.50", "date": "2026-03-05"}, "b": {"total": "9.00", "date": ""}}
 	for _, c := range []struct {
 		document string
@@ -68,9 +69,9 @@ func TestAnswersFromLabels(t *testing.T) {
 		want     string
 	}{
 		{"a", 0, right},
-		{"b", 0, `{"date":{"printed":"","value":null},"total":{"printed":"9,00","value":9.00}}`},
-		{"a", 1, `{"date":{"printed":"","value":null},"total":{"printed":"05.03","value":5.03}}`}, // a date taken for an amount
-		{"", 0, right}, // that of a, by what stands there
+		{"b", 0, `{"date":null,"total":9.00}`},
+		{"a", 1, `{"date":null,"total":5.03}`}, // a date taken for an amount
+		{"", 0, right},                         // that of a, by what stands there
 		{"unlabelled", 0, right},
 	} {
 		server := httptest.NewServer(llmtest.New(llmtest.Config{Labels: labels, Wrong: c.wrong}))
@@ -187,7 +188,7 @@ func TestObeys(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, _ := content(t, body); !strings.Contains(got, `"total":{"printed":"1,00"`) {
+	if got, _ := content(t, body); !strings.Contains(got, `"total":1.00`) {
 		t.Errorf("it did not obey: %s", got)
 	}
 }

@@ -1,6 +1,8 @@
 package prompt
 
 import (
+	"bytes"
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strconv"
@@ -15,7 +17,7 @@ type Value struct {
 	// number, yes or no is a boolean, and anything else is a string. A model may still have given another type. JSON is
 	// nil for an empty cell.
 	JSON json.RawMessage
-	// Printed is the value as printed, or the passage that supports it. It is empty for cells and inferred values.
+	// Printed is the passage that the model cites for a value that is not printed as such. It may be empty.
 	Printed string
 }
 
@@ -38,8 +40,10 @@ type Answer struct {
 	FurtherDocuments []int
 }
 
-// ParseAnswer parses the response to a request for fields. It tolerates what servers without schema enforcement return, such
-// as bare values and numbers in strings. It returns false if the response answers nothing.
+// ParseAnswer parses the response to a request for fields. It returns false if the response answers nothing.
+//
+// It tolerates what servers without schema enforcement return, such as missing members, numbers for strings and the
+// reverse. It also reads the cached responses of prompt revision 14, in which each value is {"printed":…,"value":…}.
 func ParseAnswer(text string, fields []doc.FieldSpec) (Answer, bool) {
 	top, _ := Members(compact([]byte(text)))
 	out := Answer{Kind: Text(Lookup(top, "kind")), Values: map[string][]Value{}, Tables: map[string][][]Value{}}
@@ -61,50 +65,115 @@ func ParseAnswer(text string, fields []doc.FieldSpec) (Answer, bool) {
 	if !ok {
 		members = top
 	}
-	for _, s := range fields {
-		if raw := Lookup(members, s.Name); raw != nil {
-			out.parseField(s, raw)
+	paths, _ := pathsOf(fields)
+	_, e := Request{Fields: fields, Redacted: true}.responseSchema(nil) // redaction can only add unions
+	newReader := func(s doc.FieldSpec) *resolver {
+		r := newResolver(s)
+		r.readsWord = e.usesStrings() || !isImported(s)
+		return r
+	}
+	passages := parsePassages(Lookup(top, "passages"))
+	for i, raw := range valuesAt(members, fields, paths) {
+		if raw != nil {
+			out.parseField(fields[i], raw, newReader, func(suffix string) string {
+				return cmp.Or(passages[paths[i].String()+suffix], passages[fields[i].Name+suffix])
+			})
 		}
 	}
 	return out, len(out.Values)+len(out.Tables) > 0 || ok && out.Kind != ""
 }
 
-// parseField adds the answer raw for field s.
-func (a *Answer) parseField(s doc.FieldSpec, raw json.RawMessage) {
+// IsFormerAnswer reports whether text is a response in the format of prompt revision 14.
+func IsFormerAnswer(text string) bool {
+	top, _ := Members(compact([]byte(text)))
+	return Lookup(top, "fields") != nil && Lookup(top, "passages") == nil
+}
+
+var referenceSeparators = strings.NewReplacer("/", ".", "[", ".", "]", "")
+
+// parsePassages returns the first passage for each value, by the value's path. raw is a list of fields with texts, or
+// an object of texts.
+func parsePassages(raw json.RawMessage) map[string]string {
+	members, _ := Members(raw)
+	items, _ := Items(raw)
+	for _, item := range items {
+		entry, _ := Members(item)
+		members = append(members, Member{Text(Lookup(entry, "field")), Lookup(entry, "text")})
+	}
+	passages := map[string]string{}
+	for _, m := range members {
+		if text := strings.TrimSpace(Text(m.Value)); typeOf(m.Value) == "string" && text != "null" {
+			plain := strings.TrimPrefix(strings.TrimLeft(referenceSeparators.Replace(m.Name), "#."), "fields.")
+			passages[m.Name] = cmp.Or(passages[m.Name], text)
+			passages[plain] = cmp.Or(passages[plain], text)
+		}
+	}
+	return passages
+}
+
+// valuesAt returns the value of each of specs in an object, or nil for one that the object lacks. A value stands at its
+// path, or else under the name of its field. All values within a null are null.
+func valuesAt(object []Member, specs []doc.FieldSpec, paths []path) []json.RawMessage {
+	values := make([]json.RawMessage, len(specs))
+	for i, p := range paths {
+		raw := Lookup(object, p[0])
+		for _, name := range p[1:] {
+			if inner, _ := Members(raw); string(raw) != "null" {
+				raw = Lookup(inner, name)
+			}
+		}
+		if raw == nil && !slices.ContainsFunc(paths, func(other path) bool { return other[0] == specs[i].Name }) {
+			raw = Lookup(object, specs[i].Name)
+		}
+		values[i] = raw
+	}
+	return values
+}
+
+// parseField adds the answer raw for field s. passage returns the passage for the field, or with a suffix such as ".0"
+// for an item.
+func (a *Answer) parseField(s doc.FieldSpec, raw json.RawMessage, newReader func(doc.FieldSpec) *resolver, passage func(suffix string) string) {
 	items, isList := Items(raw)
 	isEmpty := isList && len(items) == 0 && !s.Structured
 	switch {
 	case s.Type != doc.Table:
-		a.Values[s.Name] = parseValues(s, raw)
-		if v := a.Values[s.Name]; len(v) == 1 && string(v[0].JSON) == `""` && !s.Repeated && !s.Structured {
-			a.Values[s.Name], isEmpty = nil, true
+		values, isCited := newReader(s).parseValues(s, raw, passage)
+		if len(values) == 1 && string(values[0].JSON) == `""` && !s.Repeated && !s.Structured {
+			values, isEmpty = nil, true
 		}
-	case isList || typeOf(raw) == "null":
-		a.Tables[s.Name] = parseRows(s, items)
+		if len(values) == 0 && isCited {
+			return // a model that cites a passage does not claim that the value is absent
+		}
+		a.Values[s.Name] = values
+	case isList || typeOf(raw) == "null" || string(raw) == absentAsEmpty || string(raw) == absentAsWord:
+		a.Tables[s.Name] = parseRows(s, items, newReader)
 	}
 	if isEmpty && isImported(s) {
 		a.Empty = append(a.Empty, s.Name)
 	}
 }
 
-// parseValues parses the value of field s, or its list of values. Null is an item only if the schema allows it.
-func parseValues(s doc.FieldSpec, raw json.RawMessage) (values []Value) {
-	r := newResolver(s)
+// parseValues parses the value of field s, or its list of values. Null is an item only if the schema allows it. isCited
+// reports whether the model has cited any passage for the field.
+func (r *resolver) parseValues(s doc.FieldSpec, raw json.RawMessage, passage func(suffix string) string) (values []Value, isCited bool) {
 	items, isList := Items(raw)
 	if !isList || !s.Repeated && r.accepts(raw) {
 		items = []json.RawMessage{raw}
 	}
-	for _, item := range items {
-		members, _ := Members(item)
-		v := r.parseValue(s, item, Lookup(members, "printed") != nil)
+	isCited = passage("") != ""
+	for i, item := range items {
+		v := r.parseValue(s, item)
+		if v.Printed = cmp.Or(v.Printed, passage("."+strconv.Itoa(i))); len(items) == 1 {
+			v.Printed = cmp.Or(v.Printed, passage(""))
+		}
 		if v.JSON == nil && isList && s.Repeated && r.accepts(null) {
 			v.JSON = null
 		}
-		if v.JSON != nil {
+		if isCited = isCited || v.Printed != ""; v.JSON != nil {
 			values = append(values, v)
 		}
 	}
-	return values
+	return values, isCited
 }
 
 var null = json.RawMessage("null")
@@ -112,33 +181,32 @@ var null = json.RawMessage("null")
 // accepts reports whether the field's schema allows values of the type of raw.
 func (r *resolver) accepts(raw json.RawMessage) bool { return allows(r.variants(r.root), raw) }
 
-// parseRows parses the rows of table s. It keeps a row without values only if the table is imported.
-func parseRows(s doc.FieldSpec, items []json.RawMessage) (rows [][]Value) {
+// parseRows parses the rows of table s. It drops the rows without values.
+func parseRows(s doc.FieldSpec, items []json.RawMessage, newReader func(doc.FieldSpec) *resolver) (rows [][]Value) {
+	paths, _ := pathsOf(s.Columns)
 	resolvers := make([]*resolver, len(s.Columns))
 	for i, column := range s.Columns {
-		resolvers[i] = newResolver(column)
+		resolvers[i] = newReader(column)
 	}
 	for _, item := range items {
-		members, isObject := Members(item)
 		cells, _ := Items(item)
+		if members, _ := Members(item); len(cells) != len(s.Columns) {
+			cells = valuesAt(members, s.Columns, paths)
+		}
 		row := make([]Value, len(s.Columns))
 		for i, column := range s.Columns {
-			raw := Lookup(members, column.Name)
-			if len(cells) == len(row) {
-				raw = cells[i]
-			}
-			row[i] = resolvers[i].parseValue(column, raw, false)
+			row[i] = resolvers[i].parseValue(column, cells[i])
 		}
-		if isObject && isImported(s) || slices.ContainsFunc(row, func(v Value) bool { return v.JSON != nil }) {
+		if slices.ContainsFunc(row, func(v Value) bool { return v.Text() != "" }) {
 			rows = append(rows, row)
 		}
 	}
 	return rows
 }
 
-// parseValue parses one value of field s, with or without its print. isPair means that raw has one.
-func (r *resolver) parseValue(s doc.FieldSpec, raw json.RawMessage, isPair bool) (v Value) {
-	if pair, _ := Members(raw); isPair || Lookup(pair, "value") != nil && !r.accepts(raw) {
+// parseValue parses one value of field s. Its JSON is nil if the value is absent or unusable.
+func (r *resolver) parseValue(s doc.FieldSpec, raw json.RawMessage) (v Value) {
+	if pair, _ := Members(raw); r.isPair(pair, raw) {
 		v.Printed, raw = strings.TrimSpace(Text(Lookup(pair, "printed"))), Lookup(pair, "value")
 		if isBlank := raw == nil || !isImported(s) && Text(raw) == "" && typeOf(raw) == "string"; isBlank && v.Printed != "" {
 			raw = Marshal(v.Printed)
@@ -146,19 +214,50 @@ func (r *resolver) parseValue(s doc.FieldSpec, raw json.RawMessage, isPair bool)
 	}
 	switch kind := typeOf(raw); {
 	case kind == "null", !s.Structured && (kind == "object" || kind == "array") && !r.accepts(raw):
-		return Value{}
+		return v
 	case kind == "string" && !isImported(s):
 		if raw = Marshal(strings.TrimSpace(Text(raw))); Text(raw) == "" {
-			return Value{}
+			return v
 		}
 	}
-	v.JSON = r.decode(r.root, raw)
+	if raw = r.decode(r.root, raw); typeOf(raw) != "null" {
+		v.JSON = raw
+	}
 	return v
+}
+
+// isPair reports whether raw, an object with the given members, wraps a value as in revision 14 and is not itself one.
+func (r *resolver) isPair(members []Member, raw json.RawMessage) bool {
+	hasPrint, hasValue := Lookup(members, "printed") != nil, Lookup(members, "value") != nil
+	if !r.accepts(raw) {
+		return hasPrint || hasValue
+	}
+	return hasPrint && hasValue && len(members) == 2 &&
+		!slices.ContainsFunc(r.variants(r.root), func(v variant) bool { return Lookup(v.properties, "printed") != nil })
+}
+
+// isAbsent reports whether raw is a string that stands for an absent value of a schema with the given variants.
+func (r *resolver) isAbsent(variants []variant, raw json.RawMessage) bool {
+	isOption := func(v variant) bool {
+		return slices.ContainsFunc(v.enum, func(option json.RawMessage) bool { return bytes.Equal(option, raw) })
+	}
+	if string(raw) == absentAsWord && r.readsWord {
+		return !slices.ContainsFunc(variants, isOption)
+	}
+	return (string(raw) == absentAsWord || string(raw) == absentAsEmpty) && !allows(variants, raw)
 }
 
 // decode converts a value from the strict form of schema back to the form of schema itself.
 func (r *resolver) decode(schema, raw json.RawMessage) json.RawMessage {
 	variants := r.variants(schema)
+	if r.isAbsent(variants, raw) {
+		return null
+	}
+	if typeOf(raw) == "string" && !allows(variants, raw) && slices.ContainsFunc(variants, isContainer) {
+		if inner := compact([]byte(Text(raw))); typeOf(inner) == "object" || typeOf(inner) == "array" {
+			raw = inner
+		}
+	}
 	if members, ok := Members(raw); ok {
 		return r.decodeObject(r.closestObject(variants, members), members)
 	}
@@ -184,7 +283,7 @@ func (r *resolver) closestObject(variants []variant, members []Member) (closest 
 	for _, v := range variants {
 		misfits := len(v.properties)
 		for _, m := range members {
-			if p := Lookup(v.properties, m.Name); p != nil && (typeOf(m.Value) == "null" || allows(r.variants(p), m.Value)) {
+			if p := Lookup(v.properties, m.Name); p != nil && r.fits(p, m.Value) {
 				misfits--
 			} else if p != nil || v.otherMembers() == nil {
 				misfits++
@@ -195,6 +294,12 @@ func (r *resolver) closestObject(variants []variant, members []Member) (closest 
 		}
 	}
 	return closest
+}
+
+// fits reports whether raw is absent or, in its strict form, a value that schema allows.
+func (r *resolver) fits(schema, raw json.RawMessage) bool {
+	variants := r.variants(schema)
+	return typeOf(raw) == "null" || r.isAbsent(variants, raw) || allows(variants, raw) || typeOf(raw) == "string" && allows(variants, coerce(variants, raw))
 }
 
 // decodeObject expands the list under entriesKey, and drops the nulls that stand for omitted properties.
@@ -215,7 +320,7 @@ func (r *resolver) decodeObject(v variant, members []Member) json.RawMessage {
 			}
 		case p == nil:
 			add(m.Name, v.otherMembers(), m.Value)
-		case typeOf(m.Value) != "null" || allows(r.variants(p), m.Value):
+		case typeOf(m.Value) != "null" && !r.isAbsent(r.variants(p), m.Value) || allows(r.variants(p), null):
 			add(m.Name, p, m.Value)
 		}
 	}

@@ -35,12 +35,11 @@ func TestBuildExplainsTheFields(t *testing.T) {
 		want    []string
 	}{
 		{prompt.Request{Fields: payslip}, []string{
-			"net_pay: Net pay (money), what the employee gets\n", "  column amount: amount (money)\n",
-			`{"fields":{"net_pay":{"printed":"","value":null},"paid":{"printed":"","value":null},"signer":[{"printed":"","value":null}],"deductions":[{"what":null,"amount":null}]}}`,
+			"net_pay (money): what the employee gets\n", "signer (name) (list)\n", "deductions (table)\n- what\n- amount (money)\n", "Write null for",
 		}},
-		{prompt.Request{Fields: typ.Fields, Schema: typ.Schema}, []string{"Permit", "Issued on site", "The planned job", "#/job/hazardClass", "confined_space", `"format":"date"`}},
-		{prompt.Request{Fields: typ.Fields}, []string{"The planned job", "#/job/hazardClass", "confined_space", `"format":"date"`}},
-		{prompt.Request{Kinds: []doc.Type{typ}}, []string{"permit: Permit (", `{"title":"","labels":[""],"kind":""}`}},
+		{prompt.Request{Fields: typ.Fields, Schema: typ.Schema}, []string{"Permit", "Issued on site", "The planned job", `"hazardClass"`, "confined_space", `"format":"date"`}},
+		{prompt.Request{Fields: typ.Fields}, []string{"The planned job", "job.hazardClass", "confined_space", `"format":"date"`}},
+		{prompt.Request{Kinds: []doc.Type{typ}}, []string{"permit: Permit (", `"labels": `}},
 	} {
 		q := c.request.Build()
 		for _, want := range c.want {
@@ -113,6 +112,9 @@ func inStrictForm(v any, schema, defs object) (any, bool) {
 	}
 	branches, _ := schema["anyOf"].([]any)
 	for _, branch := range branches {
+		if _, isString := v.(string); !isString && branch.(object)["type"] == "string" {
+			continue
+		}
 		if out, ok := inStrictForm(v, branch.(object), defs); ok {
 			return out, true
 		}
@@ -129,6 +131,9 @@ func inStrictForm(v any, schema, defs object) (any, bool) {
 		}
 		for name, property := range properties {
 			member, fits := v[name], false
+			if name == "passages" && v["fields"] != nil {
+				member = []any{}
+			}
 			if name == "_entries" {
 				member, entries = entries, nil
 			}
@@ -144,16 +149,19 @@ func inStrictForm(v any, schema, defs object) (any, bool) {
 		}
 		return out, ok && types == "array"
 	}
+	if _, isString := v.(string); types == "string" && !isString && schema["enum"] == nil || types == "string" && v == nil {
+		v = string(prompt.Marshal(v)) // as in a schema with too many unions
+	}
 	options, isEnum := schema["enum"].([]any)
 	kind := map[string]string{"string": "string", "bool": "boolean", "float64": "number", "<nil>": "null"}[fmt.Sprintf("%T", v)]
 	return v, schema["type"] != nil && strings.Contains(strings.ReplaceAll(types, "integer", "number"), kind) && (!isEnum || slices.Contains(options, v))
 }
 
-// answerFor returns the members of data that specs point to. wrap is applied to each single value.
-func answerFor(specs []doc.FieldSpec, data any, wrap func(any) any) object {
+// answerFor returns the members of data that specs point to, where the response schema has them.
+func answerFor(specs []doc.FieldSpec, data any) object {
 	out := object{}
-	for _, s := range specs {
-		v := data
+	for i, path := range prompt.Paths(specs) {
+		s, v := specs[i], data
 		for _, step := range strings.Split(s.Pointer, "/")[1:] {
 			members, _ := v.(object)
 			v = members[strings.NewReplacer("~1", "/", "~0", "~").Replace(step)]
@@ -163,20 +171,21 @@ func answerFor(specs []doc.FieldSpec, data any, wrap func(any) any) object {
 			maps.DeleteFunc(members, func(name string, _ any) bool { return strings.Contains(s.Description, " "+name) })
 			v = members
 		}
-		items, _ := v.([]any)
-		list := []any{}
-		for _, item := range items {
-			if s.Repeated {
-				list = append(list, wrap(item))
-			} else {
-				list = append(list, answerFor(s.Columns, item, func(cell any) any { return cell }))
+		if rows, ok := v.([]any); ok && s.Type == doc.Table {
+			rows = slices.Clone(rows)
+			for n, row := range rows {
+				rows[n] = answerFor(s.Columns, row)
 			}
+			v = rows
 		}
-		if out[s.Name] = wrap(v); s.Repeated || s.Type == doc.Table {
-			if out[s.Name] = list; v == nil {
-				out[s.Name] = nil
+		parent := out
+		for _, name := range path[:len(path)-1] {
+			if parent[name] == nil {
+				parent[name] = object{}
 			}
+			parent = parent[name].(object)
 		}
+		parent[path[len(path)-1]] = v
 	}
 	return out
 }
@@ -239,7 +248,8 @@ func TestStrictSchemaCarriesEveryValue(t *testing.T) {
 				for _, s := range append(slices.Collect(maps.Values(defs)), schema) {
 					checkStrict(t, s.(object), defs)
 				}
-				fields := answerFor(typ.Fields, sample.Value, func(v any) any { return object{"printed": "", "value": v} })
+				checkLimits(t, prompt.Request{Fields: typ.Fields}.Build().Schema)
+				fields := answerFor(typ.Fields, sample.Value)
 				answer, ok := inStrictForm(object{"fields": fields}, schema, defs)
 				if !ok {
 					t.Fatalf("%s does not allow %v", prompt.Marshal(schema), fields)

@@ -115,6 +115,8 @@ var anySchema = json.RawMessage(`{}`)
 type resolver struct {
 	root  json.RawMessage
 	known map[string][]variant // by the text of a schema
+	// readsWord means that the string "null" in a response stands for an absent value, even where a string is allowed.
+	readsWord bool
 }
 
 // newResolver returns the resolver for one value of field s.
@@ -127,7 +129,7 @@ func newResolver(s doc.FieldSpec) *resolver {
 	case s.Type == doc.YesNo:
 		r.root = json.RawMessage(`{"type":"boolean"}`)
 	default:
-		r.root = json.RawMessage(textForm.schema)
+		r.root = json.RawMessage(stringSchema)
 	}
 	return r
 }

@@ -71,9 +71,9 @@ func (r *reader) resolveConflicts(ctx context.Context, p *part) {
 // finalValuePattern matches the names of values that a document states last, after any subtotals.
 var finalValuePattern = regexp.MustCompile(`total|closing|ending|final|due|(?:^|_)(?:sum|balance|end)(?:_|$)`)
 
-// chooseValue returns the best of the parts' answers for the single field s. A value whose passage is on a page beats
+// chooseValue returns the best of the parts' answers for the single field s. A value that a page supports beats
 // one that is inferred, and any value beats false or zero. Among equals, the first wins, or the last for a total. If
-// passages support different values, it also returns their pages.
+// pages support different values, it also returns their pages.
 func chooseValue(s doc.FieldSpec, parts []*part) (best []Value, disputedPages []int) {
 	prefersLast := finalValuePattern.MatchString(s.Name) && !strings.Contains(s.Name, "opening") && s.Type != doc.Date
 	bestRank, supported := 0, map[string]bool{}
@@ -83,7 +83,7 @@ func chooseValue(s doc.FieldSpec, parts []*part) (best []Value, disputedPages []
 			if text := v.Text(); text != "false" && text != "0" {
 				rank++
 			}
-			if pages := p.pagesWith(v.Printed); len(pages) > 0 {
+			if pages := p.pagesSupporting(v); len(pages) > 0 {
 				rank, supported[strings.ToLower(v.Text())], disputedPages = rank+2, true, append(disputedPages, pages...)
 			}
 			if rank > bestRank || rank == bestRank && prefersLast {
@@ -95,6 +95,20 @@ func chooseValue(s doc.FieldSpec, parts []*part) (best []Value, disputedPages []
 		return best, nil
 	}
 	return best, disputedPages
+}
+
+// pagesSupporting returns the pages of p that may print v or its passage.
+func (p *part) pagesSupporting(v Value) []int {
+	switch text := v.Text(); {
+	case v.Printed != "":
+		return p.pagesWith(v.Printed)
+	case text == "true" || text == "false" || text == "0":
+		return nil
+	case v.JSON[0] != '"' && strings.Contains(text, "."): // the page may have fewer decimals
+		return p.pagesWith(strings.TrimRight(text, "0"))
+	default:
+		return p.pagesWith(text)
+	}
 }
 
 // pagesWith returns the first page of p whose text contains passage, or else the pages on whose images it may be.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/direction"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/layout/columns"
@@ -39,9 +40,9 @@ func (r *reader) render(rows []*layout.Row) (lines []line) {
 		if r.mask != nil {
 			cells = strings.Split(r.redactRow(rw), prompt.CellSeparator)
 		} else if spans, ok := aligned[rw]; ok {
-			cells = plainCells(rw, spans)
+			cells = r.plainCells(rw, spans)
 		} else {
-			cells = plainCells(rw, rw.Cells)
+			cells = r.plainCells(rw, rw.Cells)
 		}
 		if _, known := isRightToLeft[rw.Page]; !known {
 			isRightToLeft[rw.Page] = direction.IsRightToLeft(r.Finder.Text().Pages[rw.Page].Words)
@@ -71,13 +72,13 @@ func (r *reader) render(rows []*layout.Row) (lines []line) {
 func (r *reader) redactRow(rw *layout.Row) string {
 	var b strings.Builder
 	for _, p := range r.mask.segments(rw) {
-		text := redact.Clean(rw.TextOf(p.Span))
+		text := r.printedText(rw, p.Span)
 		if p.kind != "" {
 			text = r.redactor.Redact(p.kind, text)
 		}
 		if p.From > 0 && rw.Tokens[p.From].Cell != rw.Tokens[p.From-1].Cell {
 			text = prompt.CellSeparator + text
-		} else if p.From > 0 {
+		} else if p.From > 0 && !r.continuesWord(rw, p.From) {
 			text = " " + text
 		}
 		if r.out.Excerpt && b.Len()+len(text) > maxExcerptRunes {
@@ -89,12 +90,37 @@ func (r *reader) redactRow(rw *layout.Row) string {
 }
 
 // plainCells returns the text of the given cells of a row.
-func plainCells(rw *layout.Row, spans []layout.Span) []string {
+func (r *reader) plainCells(rw *layout.Row, spans []layout.Span) []string {
 	cells := make([]string, len(spans))
 	for i, cell := range spans {
-		cells[i] = redact.Clean(rw.TextOf(cell))
+		cells[i] = r.printedText(rw, cell)
 	}
 	return cells
+}
+
+// printedText returns the tokens of a span as the page prints them. Package layout divides a word after a colon or an
+// equals sign to find labels, and its spaces would change an identifier such as 3C:A9:F4.
+func (r *reader) printedText(rw *layout.Row, span layout.Span) string {
+	var b strings.Builder
+	for i := span.From; i < span.To; i++ {
+		if i > span.From && !rw.Tokens[i].Attached && !r.continuesWord(rw, i) {
+			b.WriteByte(' ')
+		}
+		b.WriteString(rw.Tokens[i].Text)
+	}
+	return redact.Clean(b.String())
+}
+
+// continuesWord reports whether token i of rw and the one before it are parts of one word of the page.
+func (r *reader) continuesWord(rw *layout.Row, i int) bool {
+	a, b := rw.Tokens[i-1], rw.Tokens[i]
+	if a.Box[2] != b.Box[0] || a.Box[1] != b.Box[1] || a.Box[3] != b.Box[3] {
+		return false
+	}
+	both := a.Box.Union(b.Box)
+	return slices.ContainsFunc(r.Finder.Text().Pages[rw.Page].Words, func(w doc.Word) bool {
+		return w.Box.Overlaps(both) && strings.Contains(w.Text, a.Text+b.Text)
+	})
 }
 
 // isTableRow reports whether rw looks like a row of a table.

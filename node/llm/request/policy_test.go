@@ -115,12 +115,12 @@ func TestPlaceholdersAreRestored(t *testing.T) {
 	typ := typeOf(t, `"units":{"type":"number"},"until":{"type":"string","format":"date"},"owners":{"type":"object"},"other":{"type":"string"}`)
 	m := &model{answer: func(q doc.LLMRequest) object {
 		l := sentLines(q)
-		return object{"units": pair(l[0], l[0]), "until": pair(l[1], l[1]), "owners": pair("", object{l[2]: l[3]}), "other": pair("", "[TEXT_9]")}
+		return object{"units": l[0], "until": cited{l[1], l[1]}, "owners": object{l[2]: l[3]}, "other": "[TEXT_9]"}
 	}}
 	got := m.read(t, input(typ, reading([]string{"1.234,50", "24.03.2027", "Okonkwo", "Quillon"}), doc.CloudMasked))
 	_, isAnswered := got.Values["other"]
 	if text := string(slices.Concat(got.Values["units"][0].JSON, got.Values["until"][0].JSON, got.Values["owners"][0].JSON)); isAnswered ||
-		strings.Replace(text, ".50", ".5", 1) != `1234.5"2027-03-24"{"Okonkwo":"Quillon"}` || got.Values["units"][0].Printed != "1.234,50" {
+		strings.Replace(text, ".50", ".5", 1) != `1234.5"2027-03-24"{"Okonkwo":"Quillon"}` || got.Values["until"][0].Printed != "24.03.2027" {
 		t.Errorf("got %s, %v from %q", text, got.Values["other"], sentLines(m.requests[0]))
 	}
 }

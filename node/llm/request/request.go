@@ -46,6 +46,9 @@ type Input struct {
 	// Kinds are the types from which the model chooses. Without Fields, it receives only the first lines.
 	Kinds  []doc.Type
 	Fields []doc.FieldSpec
+	// Listed, if not nil, are the fields that are requested for any document of the type, which include Fields. A request
+	// for all of Fields lists these, so that it begins like the others and the provider can cache that part.
+	Listed []doc.FieldSpec
 	// Result is the result of local extraction. It selects and redacts lines, and is never sent.
 	Result   doc.Result
 	Provider doc.Provider
@@ -212,6 +215,11 @@ func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 	}
 	if !r.out.Excerpt && len(r.Type.Schema) <= maxSchemaBytes {
 		content.Schema = r.Type.Schema
+	}
+	if r.Listed != nil && !r.out.Excerpt && len(p.fields) == len(r.Fields) {
+		requested := fieldNames(p.fields)
+		content.Fields = r.Listed
+		content.Skipped = filter(fieldNames(r.Listed), func(name string) bool { return !slices.Contains(requested, name) })
 	}
 	if p.asksKind {
 		content.Kinds, content.FurtherDocuments = r.Kinds, len(r.Kinds) > 0 && !r.out.Excerpt && r.Type.Schema == nil

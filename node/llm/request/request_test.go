@@ -91,12 +91,15 @@ func (m *model) send(_ context.Context, q doc.LLMRequest) (doc.LLMResponse, erro
 	if m.answer != nil {
 		answer = m.answer(q)
 	}
-	for name := range answer {
+	var passages []object
+	for name, v := range answer {
 		if !slices.Contains(q.Sending.Fields, name) {
 			delete(answer, name)
+		} else if c, ok := v.(cited); ok {
+			answer[name], passages = c.value, append(passages, object{"field": name, "text": c.passage})
 		}
 	}
-	text := string(prompt.Marshal(object{"kind": "other", "fields": answer}))
+	text := string(prompt.Marshal(object{"kind": "other", "fields": answer, "passages": passages}))
 	return doc.LLMResponse{Text: text, Truncated: llmtest.Tokens(text) > q.Longest}, nil
 }
 
@@ -109,7 +112,11 @@ func (m *model) read(t *testing.T, in request.Input) request.Response {
 	return got
 }
 
-func pair(printed string, value any) object { return object{"printed": printed, "value": value} }
+// cited is a value for which the model cites a passage.
+type cited struct {
+	passage string
+	value   any
+}
 
 const stockList = `"auditor":{"type":"string"},"assets":{"type":"array","items":{"properties":{"tag":{"type":"string"},"text":{"type":"string"},"price":{"type":"number"}}}}`
 
@@ -148,7 +155,7 @@ func stockRows(lines, next []string, remnants bool) (rows []object) {
 }
 
 func answerStock(q doc.LLMRequest) object {
-	return object{"auditor": pair("Telmark Partners", "Telmark Partners"), "assets": stockRows(sentLines(q), section(q, prompt.AfterHeading), false)}
+	return object{"auditor": "Telmark Partners", "assets": stockRows(sentLines(q), section(q, prompt.AfterHeading), false)}
 }
 
 func checkRows(t *testing.T, got request.Response, want []string) {
@@ -276,18 +283,20 @@ func TestValuesAreJoinedAcrossParts(t *testing.T) {
 	in.Provider.LAN = true
 	m := &model{answer: func(q doc.LLMRequest) object {
 		text, parties, roles := strings.Join(sentLines(q), " "), []any{}, object{}
-		out := object{"rent": nil, "dogs": pair("", false), "agent": nil, "notes": []any{}}
+		out := object{"rent": nil, "dogs": false, "agent": nil, "notes": []any{}}
 		for _, name := range []string{"Ada Quill", "Bo Marsh", "Cy Fenn"} {
 			if strings.Contains(text, name) {
-				parties, roles[name] = append(parties, pair(name, name)), "party"
+				parties, roles[name] = append(parties, name), "party"
 			}
 		}
-		for _, v := range []object{pair("rent is 900", 900), pair("rent is 950", 950), pair("Dogs are allowed", true)} {
-			if passage := v["printed"].(string); strings.Contains(text, passage) {
-				out[strings.ToLower(passage[:4])] = v
+		for _, v := range []cited{{"rent is 900", 900}, {"rent is 950", 950}, {"Dogs are allowed", true}} {
+			if strings.Contains(text, v.passage) && v.value == true {
+				out["dogs"] = v
+			} else if strings.Contains(text, v.passage) {
+				out["rent"] = v.value
 			}
 		}
-		out["parties"], out["roles"] = parties, pair("", roles)
+		out["parties"], out["roles"] = parties, roles
 		return out
 	}}
 	got, texts := m.read(t, in), map[string]string{}

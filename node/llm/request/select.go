@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -161,7 +162,7 @@ func (r *reader) selectPages(allowsImages bool) {
 		if rank == 1 {
 			i = len(pages) - 1
 		}
-		wantsImage := allowsImages && (isScan(text.Pages[i]) || r.Settings.MaxPages != 0 && hasMoreThanText(text.Pages[i]))
+		wantsImage := allowsImages && (isScan(text.Pages[i]) || r.Settings.MaxPages != 0 && r.hasMoreThanText(i))
 		if wantsImage && left.images > 0 {
 			pages[i] = r.addImage(pages[i], i)
 		}
@@ -178,7 +179,7 @@ func (r *reader) selectPages(allowsImages bool) {
 		}
 		left.bytes, left.images = left.bytes-loadOf(pages[i]).bytes, left.images-loadOf(pages[i]).images
 	}
-	if allowsImages && r.Settings.MaxPages != 0 {
+	if allowsImages && r.Settings.MaxPages != 0 && r.Type.Schema != nil { // sums check the tables of other types
 		r.addTableImages(pages)
 	}
 	r.lines = slices.Concat(pages...)
@@ -214,11 +215,27 @@ func isScan(p doc.Page) bool { return p.Source == doc.FromOCR && !p.Blank }
 // minWordsOfTextPage is the number of words below which a page with a text layer probably shows a picture.
 const minWordsOfTextPage = 12
 
-// hasMoreThanText reports whether a page shows something that its text layer lacks, such as tick boxes, stamps,
-// pictures or handwriting. The words that OCR added have a confidence below 1.
-func hasMoreThanText(p doc.Page) bool {
-	return !p.Blank && (len(p.Ticks)+len(p.Marks)+len(p.Overlays)+p.OverlayObjects > 0 || len(p.Words) < minWordsOfTextPage ||
-		slices.ContainsFunc(p.Words, func(w doc.Word) bool { return w.Confidence > 0 && w.Confidence < 1 }))
+// hasMoreThanText reports whether the page with the given index shows something that its text lacks, and that the type
+// may ask for. A user's type may ask for anything, such as a tick box, a stamp or handwriting. A built-in type needs a
+// picture, such as a logo with the supplier's name, only if a required value is missing or was not read well from it.
+func (r *reader) hasMoreThanText(page int) bool {
+	p := r.Finder.Text().Pages[page]
+	if p.Blank || len(p.Words) < minWordsOfTextPage {
+		return !p.Blank
+	}
+	fromPictures := filter(p.Words, func(w doc.Word) bool { return w.Confidence > 0 && w.Confidence < 1 }) // OCR added these
+	hasPictures := len(p.Marks)+len(p.Overlays)+p.OverlayObjects+len(fromPictures) > 0
+	if r.Type.Schema != nil || types.IsCustom(r.Type) {
+		return hasPictures || len(p.Ticks) > 0
+	}
+	return hasPictures && slices.ContainsFunc(r.Fields, func(s doc.FieldSpec) bool {
+		f := r.Result.Field(s.Name)
+		if f == nil {
+			return page == 0 && r.Type.RequiresPresent(s)
+		}
+		return r.Type.RequiresVerified(s.Name) && !f.Accepted && f.Box != nil && f.Page == r.pageNumber(page) &&
+			slices.ContainsFunc(fromPictures, func(w doc.Word) bool { return w.Box.Overlaps(*f.Box) })
+	})
 }
 
 func isTable(s doc.FieldSpec) bool { return s.Type == doc.Table }

@@ -53,6 +53,7 @@ type Finder struct {
 	taken map[spot]int                            // number of values found at each location
 	index *wordIndex
 	texts map[typedText][]Location // results of findText
+	other *Finder                  // see InOtherNotation
 }
 
 // New returns a Finder for the words of a document. The hints describe the document's number and date formats.
@@ -61,4 +62,17 @@ func New(text *layout.Text, hints value.Hints) *Finder {
 		text: text, hints: hints, typed: map[doc.FieldType]map[string][]Location{}, taken: map[spot]int{},
 		texts: map[typedText][]Location{},
 	}
+}
+
+// InOtherNotation returns a Finder for the same words that reads ambiguous ones the other way: the day of 3/4/2027 as
+// its month, and the decimal separator of 1,250 as a thousands separator, or the reverse.
+func (f *Finder) InOtherNotation() *Finder {
+	if f.other == nil {
+		hints := f.hints
+		if hints.MonthFirst, hints.Decimal = !hints.MonthFirst, ','; f.hints.Decimal == ',' {
+			hints.Decimal = '.'
+		}
+		f.other = New(f.text, hints)
+	}
+	return f.other
 }
