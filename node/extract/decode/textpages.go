@@ -70,6 +70,9 @@ func (f *File) openOffice(z *zip.Reader, kind office.Format) error {
 		return officeError(err)
 	}
 	f.Kind = KindOffice
+	if (kind == office.Xlsx || kind == office.Ods) && office.Overflows(blocks) {
+		return f.paginate(blocks, office.WidePages)
+	}
 	return f.paginate(blocks, office.Pages)
 }
 

@@ -35,6 +35,31 @@ func WidePages(blocks []Block) ([]Page, error) {
 	return layOut(fitted, min(width+2*margin, maxPaperWidth))
 }
 
+// Overflows reports whether blocks have a table whose words do not fit side by side on the pages of Pages, so that its
+// cells would run into each other there.
+func Overflows(blocks []Block) bool {
+	if !new(expansion).addBlocks(blocks) {
+		return false // Pages reports the limit
+	}
+	return slices.ContainsFunc(blocks, func(t Block) bool {
+		var widths []float64
+		for _, row := range t.Rows {
+			col := 0
+			for _, c := range row {
+				span := c.columnSpan(col)
+				widths = append(widths, make([]float64, max(0, col+span-len(widths)))...)
+				for _, b := range c.Blocks {
+					if _, word := measureText(b); span == 1 && word > 0 {
+						widths[col] = max(widths[col], word+gutter)
+					}
+				}
+				col += span
+			}
+		}
+		return sum(widths) > paperWidth-2*margin
+	})
+}
+
 // fitBlock returns the width that b needs. It sets the column widths of a table, whose cells are wrapped only if the
 // table would not fit on the widest page otherwise.
 func fitBlock(b *Block) float64 {
