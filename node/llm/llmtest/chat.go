@@ -162,7 +162,7 @@ func (s *Server) completeChat(q chatRequest, document string, f Fault) (status i
 		text, tokens = text[len(text)-len(text)*kept/max(kept, Tokens(text)):], kept
 	}
 	if schema.Schema == nil {
-		schema.Schema = schemaInPrompt(system)
+		schema.Schema = schemaIn(system)
 	}
 	message, finish, used := m.generate(q, s.responderFor(text).respond(text, schema.Schema, document), f)
 	fingerprint := "fp_1"

@@ -1,7 +1,6 @@
 package llmtest
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -138,15 +137,6 @@ func (m Model) outputLimit(q chatRequest) int {
 		return q.MaxTokens
 	}
 	return max(q.MaxTokens, q.MaxCompletionTokens)
-}
-
-// schemaInPrompt returns the JSON schema on the last line of a system prompt, or nil.
-func schemaInPrompt(system string) json.RawMessage {
-	last := []byte(system[strings.LastIndex(system, "\n")+1:])
-	if !json.Valid(last) || !bytes.Contains(last, []byte(`"properties"`)) {
-		return nil
-	}
-	return last
 }
 
 // sampleLabels are the values of the invoice in Recto's connection test.
