@@ -39,7 +39,7 @@ func (f *fault) is(code string) bool { return f != nil && f.cause != nil && f.ca
 // failure is known, the message includes advice on fixing it.
 func (f *fault) testError() error {
 	switch {
-	case f.err.Code == doc.Forbidden: // blocked by the gate
+	case f.err.Code == doc.Forbidden, f.err.Code == doc.TooLarge && f.cause == nil: // blocked by the gate, or left to the caller
 		return f.err
 	case f.cause == nil:
 		return &doc.Error{Code: doc.Unavailable, Detail: f.err.Detail, Message: f.err.Message}
@@ -47,8 +47,7 @@ func (f *fault) testError() error {
 	return &doc.Error{Code: doc.Unavailable, Detail: f.err.Detail, Message: f.cause.Error(), Err: f.cause}
 }
 
-// IsRejection reports whether err means that the server does not accept the request's parameters
-// or content.
+// IsRejection reports whether err means that the server does not accept the request's parameters or content.
 func IsRejection(err error) bool {
 	var cause *doc.Cause
 	return errors.As(err, &cause) && cause.Code == causeRejects || errors.As(err, new(rejectionError))

@@ -24,13 +24,19 @@ func testModel(ctx context.Context, client testClient, p doc.Provider) (doc.LLMT
 }
 
 // readSample has the model of p read the built-in sample. A server on the LAN, which may have no GPU, is asked for only
-// a few of its values.
+// a few of its values. So is a model for which all are too many, because the request for a document would be divided.
 func readSample(ctx context.Context, client testClient, p doc.Provider) (doc.LLMTestResult, error) {
-	out, test := doc.LLMTestResult{Provider: p.Name}, sample.Full
-	if p.LAN {
-		test = sample.Short
+	if !p.LAN {
+		if out, err := runSample(ctx, client, p, sample.Full); doc.CodeOf(err) != doc.TooLarge {
+			return out, err
+		}
 	}
-	q, began := test.Request(), time.Now()
+	return runSample(ctx, client, p, sample.Short)
+}
+
+// runSample sends the request of test to the model of p, and checks the response.
+func runSample(ctx context.Context, client testClient, p doc.Provider, test sample.Test) (doc.LLMTestResult, error) {
+	out, q, began := doc.LLMTestResult{Provider: p.Name}, test.Request(), time.Now()
 	limited, cancel := context.WithTimeout(ctx, p.RequestTimeout())
 	defer cancel()
 	response, err := client.Test(limited, p, q)

@@ -16,6 +16,7 @@ func TestSetupReadsTheSample(t *testing.T) {
 	}{
 		{llmtest.Model{Service: llmtest.Anthropic}, false},
 		{llmtest.Model{Service: llmtest.NoFormats}, false},
+		{llmtest.Model{Service: llmtest.VLLM, Context: 2048}, false},
 		{llmtest.Model{Service: llmtest.DeepSeek}, true},
 	} {
 		c.model.ID, c.model.Plain = "m", true
