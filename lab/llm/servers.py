@@ -10,6 +10,7 @@ import hashlib
 import json
 import os
 import shutil
+import signal
 import socket
 import subprocess
 import sys
@@ -224,6 +225,7 @@ def test_server(name: str, server: str, recto: Recto) -> None:
 def main() -> None:
     if len(sys.argv) not in (3, 4) or not set(sys.argv[3:]) <= set(PACKAGES):
         sys.exit(__doc__)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit("The test was stopped."))  # so that the servers stop too
     folder, names = Path(sys.argv[2]).resolve(), sys.argv[3:] or list(PACKAGES)
     with tempfile.TemporaryDirectory() as temporary:
         work = Path(temporary)
