@@ -17,10 +17,10 @@ bench-llm: llama-server build ## Install and test the real local model (download
 	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
 	python3 lab/llm/benchmark.py $(BIN) $(LLAMA_BIN) $(call absolute,$(LLM_MODELS)) $(call quote,$(LLM_DATA))
 
-# The folder for the servers and the model of soak-llm-servers. SERVER=ollama or SERVER=llama-server tests only one.
+# The folder for the servers and the model of soak-llm-servers. ONLY_SERVER=ollama or ONLY_SERVER=llama-server tests only one.
 LLM_SERVERS ?= $(CACHE)/llm-servers
-SERVER      ?=
+ONLY_SERVER ?=
 .PHONY: soak-llm-servers
 soak-llm-servers: build ## Set-up, schemas and context limits with real llama-server and Ollama (needs micromamba; downloads a model of 270 MB)
 	$(call debian,python3)
-	python3 lab/llm/servers.py $(BIN) $(call absolute,$(LLM_SERVERS)) $(if $(SERVER),$(call quote,$(SERVER)))
+	python3 lab/llm/servers.py $(BIN) $(call absolute,$(LLM_SERVERS)) $(if $(ONLY_SERVER),$(call quote,$(ONLY_SERVER)))
