@@ -203,7 +203,7 @@ def test_server(name: str, server: str, recto: Recto) -> None:
         result = recto.run("llm", "setup", "--lan", "--endpoint", url, "--model", MODEL, "--send", "unredacted")
         output = result.stdout + result.stderr
         print(f"  {output.strip()}")
-        check("gross_total: " in output and ("is enabled" in output) == (result.returncode == 0) == ("≠ 1487.50" not in output),
+        check("gross_total" in output and ("is enabled" in output) == (result.returncode == 0) == ("did not find" not in output),
               f"{name}: the setup says what the model read, and enables it only if the total is right", output)
 
         exchanges.clear()
