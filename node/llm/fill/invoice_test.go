@@ -108,3 +108,21 @@ func TestInvoice_AmountDueFollowsTheModelsTotal(t *testing.T) {
 		}
 	}
 }
+
+func TestInvoice_LogoIsSentOnlyForARequiredValue(t *testing.T) {
+	t.Parallel()
+	for word, images := range map[string]int{"Tarnwick": 1, "Whitby": 0} {
+		d, model := extracted(t, doc.FromText, nil, firstInvoice), answering(nil)
+		words, _ := d.Words(t.Context())
+		page := &words.Pages[0]
+		page.Ticks = []doc.Tick{{}}
+		for i, w := range page.Words {
+			if page.Words[i].Confidence = 1; w.Text == word {
+				page.Words[i].Confidence = 0.9 // as read from a picture
+			}
+		}
+		if readWith(t, model, doc.CloudImage, d); len(model.requests[0].Pictures) != images {
+			t.Errorf("%s in a picture: %d images, want %d", word, len(model.requests[0].Pictures), images)
+		}
+	}
+}

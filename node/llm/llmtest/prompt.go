@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -92,7 +93,7 @@ func addField(fields []promptField, m []string) []promptField {
 	if f.kind == "" && !strings.Contains(m[0], `{"`) {
 		f.kind = impliedKind(f.name)
 	}
-	if f.title = strings.ReplaceAll(f.name, "_", " "); m[5] != "" && m[5][0] >= 'A' && m[5][0] <= 'Z' {
+	if f.title = cmp.Or(builtInField(f.name).Title, strings.ReplaceAll(f.name, "_", " ")); m[5] != "" && m[5][0] >= 'A' && m[5][0] <= 'Z' {
 		f.title = m[5]
 	}
 	if m[1] == "" || len(fields) == 0 {
@@ -111,13 +112,23 @@ func impliedKind(name string) doc.FieldType {
 			return kind
 		}
 	}
-	for _, t := range types.Shipped() {
-		if s, ok := t.Field(name); ok && s.Type == doc.Identifier {
-			return doc.Identifier
-		}
+	if builtInField(name).Type == doc.Identifier {
+		return doc.Identifier
 	}
 	return ""
 }
+
+// builtInField returns the first field of a built-in type that has the given name, or the zero value.
+func builtInField(name string) doc.FieldSpec {
+	for _, t := range builtInTypes() {
+		if s, ok := t.Field(name); ok {
+			return s
+		}
+	}
+	return doc.FieldSpec{}
+}
+
+var builtInTypes = sync.OnceValue(types.Shipped)
 
 // requestedFields returns the fields or columns in the response schema of the object at path. known holds what the prompt
 // says about them.

@@ -42,7 +42,7 @@ func TestWait_AskedTogetherAtNight(t *testing.T) {
 		t.Errorf("%d questions by day, waiting %v", got, day.DeferredCounts())
 	}
 
-	s, ids := waitingSite(t, 12, llmtest.Config{Faults: map[llmtest.Fault]float64{llmtest.Schema: 0.2}, Seed: 3}, hours(-time.Hour, 4*time.Hour))
+	s, ids := waitingSite(t, 12, llmtest.Config{Faults: map[llmtest.Fault]float64{llmtest.Schema: 0.5}, Seed: 3}, hours(-time.Hour, 4*time.Hour))
 	s.runLeaderTask(t.Context())
 	if got := len(s.state.List(batchKind)); got != 1 {
 		t.Fatalf("%d batches", got)
