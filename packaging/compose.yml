@@ -58,7 +58,7 @@ services:
   llm:
     profiles: [llm]
     image: ghcr.io/ggml-org/llama.cpp:server-b9282
-    command: ["--model","/models/granite-3.3-2b-q4_0.gguf","--alias","granite-3.3-2b","--host","0.0.0.0","--port","8080","-c","8192","-np","1","-fa","on","--cache-ram","512","--reasoning","off","--no-webui","--offline"]
+    command: ["--model","/models/granite-3.3-2b-q4_0.gguf","--alias","granite-3.3-2b","--host","0.0.0.0","--port","8080","-c","16384","-np","1","-fa","off","--cache-ram","512","--reasoning","off","--no-webui","--offline"]
     depends_on: {llm-model: {condition: service_completed_successfully}}
     networks: [llm]
     volumes: ["models:/models:ro"]

@@ -27,7 +27,7 @@ var serverStartTimeout = 10 * time.Minute
 // localFlags holds the flags of the subcommands that manage the local model.
 type localFlags struct {
 	from, digest, dir, program, root string
-	port                             int
+	port, threads                    int
 	downloadOnly, noService          bool
 }
 
@@ -36,8 +36,9 @@ func (f *localFlags) register(flags *flag.FlagSet) {
 	flags.StringVar(&f.from, "from", "", "install: take the model from this GGUF `file` or folder, not from the hub at $HF_ENDPOINT or huggingface.co")
 	flags.StringVar(&f.digest, "sha256", "", "install, serve: SHA-256 digest of your own GGUF file, to use it instead of a built-in model")
 	flags.StringVar(&f.dir, "dir", "", "install, serve, uninstall: `folder` for model files (default: "+local.SystemDir+" for root, otherwise ~/.cache/recto-llm)")
-	flags.StringVar(&f.program, "server", "", "install, serve: `path` of llama-server (default: from $PATH)")
+	flags.StringVar(&f.program, "server", "", "install, serve: `path` of llama-server (default: from $PATH, or in /opt/llama.cpp/env/bin)")
 	flags.IntVar(&f.port, "port", local.DefaultPort, "install, serve: port of llama-server on 127.0.0.1")
+	flags.IntVar(&f.threads, "threads", 0, "install, serve: processor threads of llama-server; on a busy machine, fewer are faster (default: one for each core)")
 	flags.BoolVar(&f.downloadOnly, "download-only", false, "install: only prepare the model file, for example to carry it to another machine")
 	flags.BoolVar(&f.noService, "no-service", false, "install, uninstall: do not use systemd; install waits for recto llm local serve")
 	flags.StringVar(&f.root, "root", "", "install, uninstall: change the model file and service of the system image in this `folder`; start nothing and contact no node")
@@ -100,6 +101,8 @@ func (l localSetup) flagProblem(modelName string) string {
 	switch {
 	case l.port < 1 || l.port > math.MaxUint16:
 		return "--port must be between 1 and 65535"
+	case l.threads < 0:
+		return "--threads must be at least 1"
 	case l.digest != "" && modelName != "":
 		return "--model and --sha256 both select the model: use only one"
 	case l.root != "" && l.noService:
@@ -220,7 +223,7 @@ func (l localSetup) installServer(ctx context.Context, asService bool) (local.Se
 // findServer locates llama-server and returns the server that the flags describe.
 func (l localSetup) findServer(ctx context.Context) (local.Server, error) {
 	program, err := local.FindProgram(ctx, l.program)
-	return local.Server{Program: program, ModelFile: filepath.Join(l.dir, l.model.GGUF.Name), ModelName: l.model.Name, Port: l.port}, err
+	return local.Server{Program: program, ModelFile: filepath.Join(l.dir, l.model.GGUF.Name), ModelName: l.model.Name, Port: l.port, Threads: l.threads}, err
 }
 
 // serveCommand returns the shell command that runs server in the foreground.
@@ -229,6 +232,9 @@ func (l localSetup) serveCommand(server local.Server) string {
 	selection := "--model " + l.model.Name
 	if l.digest != "" {
 		selection = "--sha256 " + l.digest
+	}
+	if server.Threads > 0 {
+		selection += fmt.Sprintf(" --threads %d", server.Threads)
 	}
 	return fmt.Sprintf("recto llm local serve %s --dir %s --server %s --port %d", selection, quote(l.dir), quote(server.Program), server.Port)
 }

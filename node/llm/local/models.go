@@ -44,7 +44,7 @@ var models = []Model{{
 		{"model-00002-of-00002.safetensors", 67121712, "a8757c5bf7627933e7fddbd9bab0533491b4dc0962820e0617f356ca1a379ffa"},
 	},
 	GGUF:   File{"granite-3.3-2b-q4_0.gguf", 1477771168, "1db98f8c48ac72168696675488d6da664492c54662f09bdb9e1781dcd883c347"},
-	Memory: 4_500_000_000,
+	Memory: 6_000_000_000,
 }}
 
 // customPrefix begins the name of every custom model.

@@ -19,6 +19,9 @@ import (
 	"time"
 )
 
+// guideProgram is where the manual has llama-server installed.
+const guideProgram = "/opt/llama.cpp/env/bin/llama-server"
+
 // DefaultPort is the port on which llama-server listens unless another is chosen.
 const DefaultPort = 8430
 
@@ -27,7 +30,7 @@ const (
 	// niceness lets intake and OCR take the processor first.
 	niceness = 10
 	// serverAdvice tells an admin how to get a suitable llama-server.
-	serverAdvice = "install llama.cpp b9222 or later, for example with micromamba create -p /opt/llama.cpp -c conda-forge 'llama.cpp=*=cpu*', and add --server /opt/llama.cpp/bin/llama-server"
+	serverAdvice = "run make llama-server LLAMA=/opt/llama.cpp in Recto's source, or name your own llama.cpp b9222 or later with --server PATH"
 )
 
 // Server describes a llama-server process.
@@ -37,21 +40,27 @@ type Server struct {
 	// ModelName is the name under which the server offers the model.
 	ModelName string
 	Port      int
+	// Threads limits the server's processor threads. Zero lets it use one for each core.
+	Threads int
 }
 
 // arguments returns the command-line arguments of a server that listens on host. The Compose file and the Helm
 // chart repeat them; TestPackagingHasTheServerArguments keeps those copies equal.
 func (s Server) arguments(host string) []string {
-	return []string{
+	arguments := []string{
 		"--model", s.ModelFile, "--alias", s.ModelName, "--host", host, "--port", strconv.Itoa(s.Port),
-		"-c", "8192", // the default is the model's whole context, which takes 10 GB
+		"-c", "16384", // what package request plans for; the default is the model's whole context, which takes 10 GB
 		"-np", "1",
-		"-fa", "on",
+		"-fa", "off", // on a processor, flash attention halves the speed of writing
 		"--cache-ram", "512", // MiB of cached prompts; the default is 8192
 		"--reasoning", "off",
 		"--no-webui",
 		"--offline",
 	}
+	if s.Threads > 0 {
+		arguments = append(arguments, "--threads", strconv.Itoa(s.Threads))
+	}
+	return arguments
 }
 
 // Endpoint returns the base URL of the server's API.
@@ -60,9 +69,14 @@ func (s Server) Endpoint() string {
 }
 
 // FindProgram returns the absolute path of llama-server, after checking that it supports all options that Recto
-// uses. program is a path or a name in $PATH; empty means llama-server.
+// uses. program is a path or a name in $PATH; empty means llama-server in $PATH, or else guideProgram.
 func FindProgram(ctx context.Context, program string) (string, error) {
 	path, err := exec.LookPath(cmp.Or(program, "llama-server"))
+	if err != nil && program == "" {
+		if _, guideErr := exec.LookPath(guideProgram); guideErr == nil {
+			path, err = guideProgram, nil
+		}
+	}
 	if err != nil {
 		return "", fmt.Errorf("cannot find llama-server (%w): %s", err, serverAdvice)
 	}

@@ -33,7 +33,7 @@ spec:
       containers:
         - name: llama-server
           image: {{ required "llm.image is not set: upgrade with --reset-then-reuse-values" .Values.llm.image }}
-          args: ["--model","/models/granite-3.3-2b-q4_0.gguf","--alias","granite-3.3-2b","--host","0.0.0.0","--port","8080","-c","8192","-np","1","-fa","on","--cache-ram","512","--reasoning","off","--no-webui","--offline"]
+          args: ["--model","/models/granite-3.3-2b-q4_0.gguf","--alias","granite-3.3-2b","--host","0.0.0.0","--port","8080","-c","16384","-np","1","-fa","off","--cache-ram","512","--reasoning","off","--no-webui","--offline"]
           ports: [{name: http, containerPort: 8080}]
           startupProbe: {httpGet: {path: /health, port: http}, periodSeconds: 5, failureThreshold: 120}
           readinessProbe: {httpGet: {path: /health, port: http}, periodSeconds: 20, timeoutSeconds: 10}
