@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -120,15 +119,13 @@ func impliedKind(name string) doc.FieldType {
 
 // builtInField returns the first field of a built-in type that has the given name, or the zero value.
 func builtInField(name string) doc.FieldSpec {
-	for _, t := range builtInTypes() {
+	for _, t := range types.Shipped() {
 		if s, ok := t.Field(name); ok {
 			return s
 		}
 	}
 	return doc.FieldSpec{}
 }
-
-var builtInTypes = sync.OnceValue(types.Shipped)
 
 // requestedFields returns the fields or columns in the response schema of the object at path. known holds what the prompt
 // says about them.

@@ -19,8 +19,8 @@ import (
 	"time"
 )
 
-// guideProgram is where the manual has llama-server installed.
-const guideProgram = "/opt/llama.cpp/env/bin/llama-server"
+// guideProgram is where the manual has llama-server installed. Tests replace it.
+var guideProgram = "/opt/llama.cpp/env/bin/llama-server"
 
 // DefaultPort is the port on which llama-server listens unless another is chosen.
 const DefaultPort = 8430

@@ -28,6 +28,8 @@ func fakeProgram(t *testing.T, name, script string) string {
 var testServer = Server{Program: "/opt/llama/llama-server", ModelFile: "/srv/100% $models/m.gguf", ModelName: "m", Port: 1234}
 
 func TestFindProgram(t *testing.T) {
+	defer func(path string) { guideProgram = path }(guideProgram)
+	guideProgram = filepath.Join(t.TempDir(), "llama-server")
 	help := "echo '" + strings.Join(testServer.arguments(loopback), ", ") + "'"
 	want := fakeProgram(t, "llama-server", help)
 	if got, err := FindProgram(t.Context(), ""); got != want || err != nil {
@@ -35,7 +37,11 @@ func TestFindProgram(t *testing.T) {
 	}
 	fakeProgram(t, "other", "")
 	_, err := FindProgram(t.Context(), "")
-	wantError(t, err, "conda-forge")
+	wantError(t, err, "make llama-server")
+	guideProgram = want
+	if got, err := FindProgram(t.Context(), ""); got != want || err != nil {
+		t.Errorf("outside $PATH: got %q, %v; want %q", got, err, want)
+	}
 	_, err = FindProgram(t.Context(), fakeProgram(t, "old", strings.Replace(help, "--alias", "--alias-file", 1)))
 	wantError(t, err, "lacks the option --alias")
 	_, err = FindProgram(t.Context(), fakeProgram(t, "broken", "echo libllama.so is missing; exit 127"))
