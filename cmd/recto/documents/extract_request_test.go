@@ -35,7 +35,7 @@ func extractWithResponse(t *testing.T, cfg llmtest.Config, args string) (stdout 
 	defer server.Close()
 	t.Setenv(llmKeyVariable, "secret")
 	var out, notes strings.Builder
-	command := "extract --llm openai --llm-model gpt-4o --llm-send images --llm-endpoint " + server.URL + " " + args
+	command := "extract --llm openai --llm-send images --llm-endpoint " + server.URL + " " + args
 	cli.Run([]cli.Group{{Commands: []cli.Command{Extract}}}, cli.Session{Out: &out, Err: &notes}, strings.Fields(command))
 	var body struct {
 		Messages []struct{ Content json.RawMessage }

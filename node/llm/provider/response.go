@@ -75,17 +75,22 @@ func extractJSON(p doc.Provider, r openai.ChatCompletionResponse, schema []byte,
 	return text[from : to+1], nil
 }
 
-// hasRequiredFields reports whether text is a JSON object with all the properties that schema requires.
+// hasRequiredFields reports whether text is a JSON object with all the properties that schema requires. A list may
+// be missing, because a model without an enforced schema omits empty ones. The caller validates each value, so that one
+// wrong value does not discard the others.
 func hasRequiredFields(text, schema []byte) bool {
 	var parsed struct {
-		Required []string `json:"required"`
+		Required   []string `json:"required"`
+		Properties map[string]struct {
+			Type any `json:"type"`
+		} `json:"properties"`
 	}
 	var got map[string]json.RawMessage
 	if json.Unmarshal(schema, &parsed) != nil || json.Unmarshal(text, &got) != nil {
 		return false
 	}
 	for _, name := range parsed.Required {
-		if _, ok := got[name]; !ok {
+		if _, ok := got[name]; !ok && parsed.Properties[name].Type != "array" {
 			return false
 		}
 	}
