@@ -6,7 +6,7 @@ LLAMA_BIN    := $(call absolute,$(or $(LLAMA_SERVER),$(LLAMA)/env/bin/llama-serv
 LLM_MODELS   ?= $(CACHE)/llm-models
 LLM_DATA     ?= $(RECTO_DATA)/real_invoices
 
-.PHONY: llama-server bench-llm
+.PHONY: llama-server bench-llm bench-llm-schemas
 # Sets up llama-server with libraries for this processor, and prints its path.
 llama-server:
 	$(if $(LLAMA_SERVER),test -x $(LLAMA_BIN),@lab/llm/install-server.sh $(call quote,$(LLAMA)) $(LLAMA_BUILD))
@@ -16,3 +16,8 @@ bench-llm: llama-server build ## Install and test the real local model (download
 	$(call debian,python3)
 	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
 	python3 lab/llm/benchmark.py $(BIN) $(LLAMA_BIN) $(call absolute,$(LLM_MODELS)) $(call quote,$(LLM_DATA))
+
+bench-llm-schemas: llama-server build ## Score the real local model on six documents with schemas: through Recto, with a plain request, and without it (10 minutes)
+	$(call debian,python3)
+	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
+	python3 lab/llm/schemas.py $(BIN) --server $(LLAMA_BIN) --models $(call absolute,$(LLM_MODELS))
