@@ -1,6 +1,8 @@
 // Adding and removing tags while a document is being edited, without leaving the page.
 import { text } from '../texts.js';
+import { remember } from '../undo.js';
 import { name } from './outbox.js';
+import { wishOf } from './way.js';
 
 // chipFor returns the element that shows a tag.
 function chipFor(desk, tag) {
@@ -18,10 +20,13 @@ async function updateTags(desk, change, ask) {
   }).catch(() => null);
   const said = await answer?.json().catch(() => null);
   if (!answer?.ok) { ask(said?.error?.message ?? text('js.network_away')); return false; }
-  desk.dataset.revision = desk.elements.revision.value = said.revision;
+  // An approval must not name a revision that includes a language model's answer, unless the screen shows that answer.
+  if (said.revision > Number(desk.dataset.revision) + 1) document.dispatchEvent(new CustomEvent('recto:outdated'));
+  else desk.dataset.revision = desk.elements.revision.value = said.revision;
   const shown = desk.querySelector('[data-tags]');
   shown.replaceChildren(...(said.tags ?? []).map((tag) => chipFor(desk, tag)));
   shown.hidden = !said.tags?.length;
+  remember({ id: desk.dataset.doc, revision: said.revision, wish: wishOf(desk) });
   return true;
 }
 
