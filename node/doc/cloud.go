@@ -77,11 +77,21 @@ type Provider struct {
 	Pictures  *ImageTokenRule   `json:"pictures,omitempty"`  // nil means unknown and blocks images; free on the LAN
 	Ends      string            `json:"ends,omitempty"`      // date on which the provider retires the model: 2027-01-14
 	Successor string            `json:"successor,omitempty"` // replacement model named by the provider
-	// TimeoutSeconds limits one request, including its retry. Zero selects the default of RequestTimeout.
+	// TimeoutSeconds limits one attempt at a request, without its wait for the rate limit. Zero selects the default of
+	// RequestTimeout.
 	TimeoutSeconds int `json:"timeout_seconds,omitempty"`
+	// RateLimits apply to the requests of the whole cluster.
+	RateLimits RateLimits `json:"rate_limits,omitzero"`
 	// Confirms makes the model an independent second reader: it reads every document that no confirmed layout covers,
 	// and a value on which it agrees with local extraction is accepted. It is meant for large models.
 	Confirms bool `json:"confirms,omitempty"`
+}
+
+// RateLimits are the limits on the requests to one model. Where a limit is zero, Recto adapts to the model's responses.
+type RateLimits struct {
+	Concurrent        int `json:"concurrent,omitempty"` // requests in progress
+	RequestsPerMinute int `json:"requests_per_minute,omitempty"`
+	TokensPerMinute   int `json:"tokens_per_minute,omitempty"` // input and output
 }
 
 // RequestTimeout returns the time limit for one request to p. The default for a local model suits a server
@@ -294,6 +304,9 @@ const (
 	DetailCloudWait    = "cloud_wait"    // the document waits for a response, until Error.Until at the latest
 	DetailCloudAway    = "cloud_away"    // the model is unavailable; a later retry may succeed
 )
+
+// DetailLLMQueued is the Error.Detail in the reason of a document that stays in StateReading while it is queued for a model.
+const DetailLLMQueued = "llm_queued"
 
 // DetailCloudTruncated is the Error.Detail of a response that reached LLMRequest.Longest. The LLMResponse that comes
 // with the error holds the cost and the incomplete text.

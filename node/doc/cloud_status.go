@@ -34,7 +34,8 @@ type CloudStatus struct {
 	Trials   []Evaluation         `json:"trials,omitempty"` // the latest evaluation of each model
 
 	Models     []Connection `json:"models"`               // health of each enabled model
-	Unanswered int          `json:"unanswered,omitempty"` // unreviewed documents that got no response during a model outage
+	Unanswered int          `json:"unanswered,omitempty"` // unreviewed documents whose requests failed, and need a retry
+	Backlog    LLMBacklog   `json:"backlog"`
 }
 
 // ModelProof summarises how accurate an LLM has been on one document type, as measured by human reviews. It also

@@ -102,8 +102,29 @@ type BatchLine struct {
 // ByModels is the author of the revisions that language models cause.
 const ByModels = "models"
 
-// AwaitsLocalModel reports whether a local model has yet to read the document in the background. Such a document
-// is in review, or held if it would otherwise be done. A reviewer's correction or approval ends the wait.
+// AwaitsModel reports whether the document is in the queue for model requests. It is still in StateReading, or its
+// request is deferred, or AwaitsLocalModel is true.
+func (r Record) AwaitsModel() bool {
+	isQueued := r.State == StateReading && r.Reason != nil && r.Reason.Detail == DetailLLMQueued
+	return isQueued || r.State == StateHeld && r.Result != nil && r.Reason.Answering() || r.AwaitsLocalModel()
+}
+
+// IsProcessed reports whether a client that waits for the document's result can stop waiting: the document is settled,
+// and no model has yet to read it, unless that model is down.
+func (r Record) IsProcessed() bool {
+	return r.State.Settled() && (!r.AwaitsLocalModel() || r.Result.Unanswered != "")
+}
+
+// LLMBacklog describes the documents in the queue for model requests.
+type LLMBacklog struct {
+	Waiting       int `json:"waiting"`        // documents whose request is due or in progress
+	OldestSeconds int `json:"oldest_seconds"` // how long the oldest of these has waited
+	Deferred      int `json:"deferred"`       // documents that wait for a schedule, a batch job or a spending limit
+}
+
+// AwaitsLocalModel reports whether a model has yet to read the document in the background: a local model, or one that
+// was down for too long. Such a document is in review, or held if it would otherwise be done. A reviewer's correction or
+// approval ends the wait.
 func (r Record) AwaitsLocalModel() bool {
 	return r.Result != nil && r.Result.Pending != "" && (r.State == StateReview || r.State == StateHeld && r.Reason.Answering())
 }

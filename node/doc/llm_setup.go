@@ -60,6 +60,8 @@ type LLMSetup struct {
 	Effort string `json:"effort,omitempty"`
 	// MaxPages sets LLMSettings.MaxPages. Zero keeps the current limit, or selects AllPages for the first model.
 	MaxPages int `json:"max_pages,omitempty"`
+	// RateLimits replace those of the model, unless all are zero.
+	RateLimits RateLimits `json:"rate_limits,omitzero"`
 }
 
 // LLMSetupResult describes the model that an LLMSetup has enabled.

@@ -96,7 +96,7 @@ type Result struct {
 	Guess *Guess `json:"guess,omitempty"`
 	// Unanswered names the provider whose model gave no answer, where it may give one later.
 	Unanswered string `json:"unanswered,omitempty"`
-	// Pending names the local model that has yet to read the document in the background.
+	// Pending names the model that has yet to read the document in the background: a local model, or one that is down.
 	Pending string `json:"pending,omitempty"`
 	// Empty names the fields that a language model answered with an empty string or list rather than null.
 	Empty []string `json:"empty,omitempty"`
