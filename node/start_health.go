@@ -45,7 +45,7 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 	suspension, _ := n.storeOwner.Suspension()
 	return health.Facts{
 		HoldsMissing: suspension == owner.AfterTakeover, FolderCopied: suspension == owner.AfterCopy,
-		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState,
+		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState, LLMBacklog: n.llmBacklog(),
 		Erasures: health.ErasureFacts(n.record.ErasureSummary()),
 		Removed:  n.members.Control().Status().Removed != "",
 	}, nil
@@ -102,4 +102,12 @@ func (n *Node) backupAges() map[string]time.Duration {
 		}
 	}
 	return ages
+}
+
+// llmBacklog returns the documents that await a model. It is empty while the node is starting.
+func (n *Node) llmBacklog() doc.LLMBacklog {
+	if !n.parts.ok(partWorkers) {
+		return doc.LLMBacklog{}
+	}
+	return n.gate.Backlog()
 }

@@ -3,10 +3,12 @@ package node
 import (
 	"context"
 	"path/filepath"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/service"
+	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/store/backup"
 	"github.com/recto-edge/recto/node/store/blob"
 )
@@ -36,8 +38,10 @@ func (n *Node) startLLM(context.Context) error {
 		Audit: func(ctx context.Context, action, model, detail string) {
 			n.auditAutomatic(ctx, doc.AuditEvent{By: "recto", Action: action, About: model, Detail: detail})
 		},
-		Answers: blob.ByteStore{Store: store}, Documents: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Logger: n.log.With("component", "asking"),
+		Answers: blob.ByteStore{Store: store}, Documents: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Cluster: llmCluster{n.members, n.id.Node},
+		Logger: n.log.With("component", "asking"),
 	})
+	n.members.Handle("POST "+service.PathPermits, members.Answering(n.gate.GrantPermits))
 	n.onStop(partLLM, func(context.Context) error { n.gate.Close(); return nil })
 	return nil
 }
@@ -46,9 +50,32 @@ func (n *Node) startLLM(context.Context) error {
 // left incomplete. It looks the service up on each call, because the worker is created before the service.
 type llmCompleter struct{ n *Node }
 
-// Complete asks a language model to complete the extraction result of document r, and returns the updated result.
-// result is the outcome of local extraction. words loads the document's text. beforeWait is called before Complete
-// starts to wait. It implements worker.Asker.
-func (a llmCompleter) Complete(ctx context.Context, r doc.Record, result doc.Result, words func(context.Context) (doc.Reading, error), beforeWait func()) (doc.Result, *doc.Error) {
-	return a.n.gate.Complete(ctx, r, result, words, beforeWait)
+// Plan implements worker.Completer.
+func (a llmCompleter) Plan(ctx context.Context, r doc.Record, result doc.Result, words func(context.Context) (doc.Reading, error)) (doc.Result, *doc.Error) {
+	return a.n.gate.Plan(ctx, r, result, words)
 }
+
+// Complete implements worker.Completer.
+func (a llmCompleter) Complete(ctx context.Context, r doc.Record, result doc.Result, words func(context.Context) (doc.Reading, error)) doc.Result {
+	return a.n.gate.Complete(ctx, r, result, words)
+}
+
+// RunJob implements worker.Completer.
+func (a llmCompleter) RunJob(ctx context.Context, r doc.Record, onPermit func()) (time.Duration, error) {
+	return a.n.gate.RunJob(ctx, r, onPermit)
+}
+
+// MayHaveJobs implements worker.Completer.
+func (a llmCompleter) MayHaveJobs() bool { return a.n.gate.MayHaveJobs() }
+
+// llmCluster lets the LLM service obtain permits for its requests from the leader.
+type llmCluster struct {
+	*members.Members
+	self string
+}
+
+// Self returns the ID of this node.
+func (c llmCluster) Self() string { return c.self }
+
+// Size returns the number of reachable nodes, including this one.
+func (c llmCluster) Size() int { return len(c.Up()) + 1 }

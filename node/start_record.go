@@ -138,8 +138,8 @@ func (l logListener) Waiting(r doc.Record) { l.n.worker.ObserveRevision(r) }
 // document's new revision. It implements record.Listener.
 func (l logListener) Changed(before, after doc.Record) {
 	l.n.worker.ObserveRevision(after)
-	l.n.learner.Changed(before, after) // first, because the LLM service wakes documents that need what after teaches
-	if l.n.gate != nil {               // nil while the index is rebuilt offline
+	l.n.learner.Changed(before, after)
+	if l.n.gate != nil { // nil while the index is rebuilt offline
 		l.n.gate.ObserveRevision(after)
 	}
 	l.n.notifyFollowers(after)

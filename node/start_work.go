@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/search/pages"
@@ -41,7 +42,7 @@ func (n *Node) startReading(context.Context) error {
 		Reader: r, Log: n.record, Store: n.store, Types: n.types, Learner: workerLearner{n}, Reviews: workerReviews{n}, Books: n.books, Decider: n.decider, Asker: llmCompleter{n},
 		Members: n.members, Away: n.farm, Metrics: n.metrics, Pictures: n.db.Values(), Full: n.members.DiskLow, Paused: n.isRelearning, Before: delayReading,
 		Slots: n.cfg.WorkersOrCores(), FileTimeout: n.cfg.Limits.FileTimeout, Drain: n.cfg.DrainTimeout, Logger: n.log.With("component", "worker"),
-		SpoolDir: n.cfg.Data,
+		SpoolDir: n.cfg.Data, ModelSlots: service.JobSlots,
 	})
 	n.onStop("open originals", func(context.Context) error { return n.worker.Close() })
 	n.parts.set(partModels, partOK, "loaded by the first document that needs them")

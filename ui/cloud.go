@@ -77,6 +77,8 @@ type LLMModel struct {
 	// Timeout is the request timeout in seconds. If it is empty, DefaultTimeout applies.
 	Timeout        string
 	DefaultTimeout int
+	// The rate limits. Zero means that none is set.
+	Concurrent, RequestsPerMinute, TokensPerMinute int
 
 	Trouble bool // enabled but not responding
 	// explanation of the provider's current state

@@ -166,7 +166,7 @@ func (c *Client) wait(ctx context.Context, id doc.ID, progress func(doc.Event)) 
 		if rec, err = c.Get(ctx, id); err != nil {
 			return err
 		}
-		if rec.State.Settled() && !rec.AwaitsLocalModel() {
+		if rec.IsProcessed() {
 			return errStop
 		}
 		return nil

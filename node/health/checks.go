@@ -20,8 +20,9 @@ const (
 	maxLogElection     = 30 * time.Second // without a leader of the document log
 	copyGrace          = 15 * time.Second // copies are normally made within this time
 	maxBackupAge       = 36 * time.Hour
-	idleQueueGrace     = 2 * time.Minute // documents are queued, and none is being processed
-	busyQueueGrace     = time.Hour       // documents are being processed, and none finishes
+	idleQueueGrace     = 2 * time.Minute  // documents are queued, and none is being processed
+	busyQueueGrace     = time.Hour        // documents are being processed, and none finishes
+	maxLLMWait         = 30 * time.Minute // of the oldest document whose LLM request is due
 )
 
 // BackupKind is the kind of connection that makes scheduled backups.
@@ -67,7 +68,8 @@ type Facts struct {
 	// BackupAges holds the age of the last good backup by schedule name. It is negative if there is no backup yet.
 	BackupAges map[string]time.Duration
 	Documents  map[doc.State]int // number of documents in each state
-	Removed    bool              // the cluster has removed this node
+	LLMBacklog doc.LLMBacklog
+	Removed    bool // the cluster has removed this node
 	// HoldsMissing and FolderCopied are the reasons for which erasure is suspended: the cluster has taken its store
 	// over without the legal holds, or runs on a copy of its data folder.
 	HoldsMissing, FolderCopied bool
@@ -136,7 +138,7 @@ func evaluate(f Facts) []Problem {
 	l.checkQuorum(f.Cluster)
 	l.checkCopies(f.Cluster)
 	l.checkBackupAges(f.BackupAges)
-	l.checkQueue(f.Documents)
+	l.checkQueue(f.Documents, f.LLMBacklog)
 	l.checkLanguages(f)
 	return l
 }
@@ -305,7 +307,10 @@ func (l *problemList) checkBackupAges(ages map[string]time.Duration) {
 
 // checkQueue reports waiting documents. The Monitor restarts the grace period whenever a document finishes, so only
 // a stalled queue is reported.
-func (l *problemList) checkQueue(documents map[doc.State]int) {
+func (l *problemList) checkQueue(documents map[doc.State]int, llm doc.LLMBacklog) {
+	if oldest := time.Duration(llm.OldestSeconds) * time.Second; oldest > maxLLMWait {
+		l.add(Queue, Warning, "llm_backlog", nil, "Documents have been waiting for a language model for %d minutes (waiting: %d): check in recto llm whether the model is down, or raise its rate limits.", int(oldest.Minutes()), llm.Waiting)
+	}
 	switch queued, busy := documents[doc.StateQueued], documents[doc.StateReading]; {
 	case busy > 0:
 		l.add(Queue, Critical, "queue_stuck", nil, "No document has finished processing for an hour (waiting: %d): check the log of each node, and restart a node that hangs.", queued+busy).grace = busyQueueGrace

@@ -99,6 +99,7 @@ func TestChecks(t *testing.T) {
 		"first backup":     {func(f *Facts, _ []doc.Node) { f.BackupAges["nightly"] = -time.Second }, ""},
 		"audit log":        {func(f *Facts, _ []doc.Node) { f.Nodes["a"] = NodeFacts{AuditError: "x"} }, "audit_log critical audit_log"},
 		"idle queue":       {func(f *Facts, _ []doc.Node) { f.Documents[doc.StateQueued] = 3 }, "queue critical queue_stalled"},
+		"model backlog":    {func(f *Facts, _ []doc.Node) { f.LLMBacklog = doc.LLMBacklog{Waiting: 9, OldestSeconds: 3600} }, "queue warning llm_backlog"},
 		"stuck queue":      {func(f *Facts, _ []doc.Node) { f.Documents[doc.StateReading] = 1 }, "queue critical queue_stuck"},
 	} {
 		f, m := healthyFacts(), newTestMonitor()

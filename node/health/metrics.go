@@ -18,6 +18,8 @@ var Gauges = []telemetry.Gauge{
 	{Name: "recto_remote_workers", Help: "Remote workers that are connected to the cluster."},
 	{Name: "recto_worker_slots", Labels: []string{"location"}, Help: "Documents that can be processed at once, by location: node or remote."},
 	{Name: "recto_worker_slots_busy", Labels: []string{"location"}, Help: "Documents that are being processed, by location: node or remote."},
+	{Name: "recto_llm_queue_depth", Labels: []string{"state"}, Help: "Documents that await a language model, by state: waiting (the request is due or in progress) or deferred."},
+	{Name: "recto_llm_queue_oldest_seconds", Help: "How long the oldest document whose LLM request is due has waited."},
 	{Name: "recto_damaged_files", Help: "Copies of originals and records that are damaged, with no good copy left."},
 }
 
@@ -74,5 +76,8 @@ func measureCluster(f Facts, set telemetry.SetGauge) {
 		set("recto_worker_slots_busy", float64(busy[location]), location)
 	}
 	set("recto_remote_workers", float64(len(f.Cluster.Workers)))
+	set("recto_llm_queue_depth", float64(f.LLMBacklog.Waiting), "waiting")
+	set("recto_llm_queue_depth", float64(f.LLMBacklog.Deferred), "deferred")
+	set("recto_llm_queue_oldest_seconds", float64(f.LLMBacklog.OldestSeconds))
 	set("recto_damaged_files", float64(f.Cluster.Copies.Damaged))
 }

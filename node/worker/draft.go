@@ -48,6 +48,5 @@ func (w *Worker) completeInteractively(ctx context.Context, r doc.Record, extrac
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, interactiveLLMTimeout, errInteractiveTimeout)
 	defer cancel()
-	out, _ := w.cfg.Asker.Complete(ctx, r, extracted, func(ctx context.Context) (doc.Reading, error) { return w.PageText(ctx, r) }, nil)
-	return out
+	return w.cfg.Asker.Complete(ctx, r, extracted, func(ctx context.Context) (doc.Reading, error) { return w.PageText(ctx, r) })
 }

@@ -73,7 +73,7 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 	}
 	var wait *doc.Error
 	if err == nil && len(out.Parts) == 0 {
-		out.Result, wait = w.completeWithLLM(ctx, reading, out.Result, job.Rest)
+		out.Result, wait = w.planLLMRequests(ctx, reading, out.Result)
 	}
 	if ctx.Err() != nil {
 		return context.Cause(ctx) // stopped: redelivered, not failed
@@ -83,23 +83,33 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 	}
 	// Record the result even if the node is shutting down.
 	ctx = context.WithoutCancel(ctx)
+	if wait != nil && wait.Detail == doc.DetailLLMQueued {
+		return appendErrorOutcome(w.queueForModel(ctx, reading, wait))
+	}
 	next, retry := w.outcomeRevision(ctx, reading, out, err, job.LastAttempt || job.Exhausted)
 	if retry != nil {
 		return retry
 	}
-	var request decision.Request
+	var hold *doc.Error
 	if out.Result.Pending != "" { // a local model's backlog must not keep a document from review
-		request.Hold, wait = wait, nil
+		hold, wait = wait, nil
 	}
-	if err := w.cfg.Decider.Decide(ctx, reading, &next, request); err != nil {
-		return appendErrorOutcome(err)
+	return appendErrorOutcome(w.decideAndAppend(ctx, reading, next, hold, wait))
+}
+
+// decideAndAppend decides the state of next, the outcome of processing the revision reading, and appends it. hold is
+// the reason for holding a document that would be done, and deferral for one that would go to review. Both may be nil.
+func (w *Worker) decideAndAppend(ctx context.Context, reading, next doc.Record, hold, deferral *doc.Error) error {
+	if err := w.cfg.Decider.Decide(ctx, reading, &next, decision.Request{Hold: hold}); err != nil {
+		return err
 	}
-	if wait != nil && next.State == doc.StateReview {
-		next.State, next.Reason = doc.StateHeld, wait
+	if deferral != nil && next.State == doc.StateReview {
+		next.State, next.Reason = doc.StateHeld, deferral
 	}
-	if next, err = w.appendOutcome(ctx, reading, next); err != nil {
-		w.cfg.Log.DropIfErased(rec)
-		return appendErrorOutcome(err)
+	next, err := w.appendOutcome(ctx, reading, next)
+	if err != nil {
+		w.cfg.Log.DropIfErased(reading)
+		return err
 	}
 	pages, kind := 0, next.Type
 	if next.Result != nil {

@@ -9,50 +9,21 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 // stageAsking is the progress stage that watchers see during an LLM request.
 const stageAsking = "asking"
 
-// maxAwaitingLLM is the maximum number of documents that await an LLM response without holding a slot. Each is
-// kept in memory.
-const maxAwaitingLLM = 200
-
-// completeWithLLM asks an LLM for the fields that are still unverified in the extraction result, and returns the
-// updated result. A non-nil error means that the response is delayed; it states why, and until when the document
-// must wait. Password-protected documents are never sent. releaseSlot is called to free the worker for another
-// document during the wait.
-func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted doc.Result, releaseSlot func()) (doc.Result, *doc.Error) {
+// planLLMRequests completes the extraction result from cached LLM responses. A non-nil error means that a request is
+// necessary, and states how the document waits for it; see Completer.Plan. Password-protected documents are never sent.
+func (w *Worker) planLLMRequests(ctx context.Context, rec doc.Record, extracted doc.Result) (doc.Result, *doc.Error) {
 	if _, encrypted := w.passwords.Load(rec.ID); encrypted || w.cfg.Asker == nil {
 		return extracted, nil
 	}
-	released := false
-	beforeWait := func() {
-		select {
-		case w.awaitingLLM <- struct{}{}:
-			released = true
-			w.load.add(-1)
-			if releaseSlot != nil {
-				releaseSlot()
-			}
-		default: // too many are waiting: keep the slot until the response arrives
-		}
-	}
-	defer func() {
-		if released {
-			w.load.add(1)
-			<-w.awaitingLLM
-		}
-	}()
 	start := time.Now()
-	out, wait := w.cfg.Asker.Complete(ctx, rec, extracted, func(ctx context.Context) (doc.Reading, error) {
-		w.cfg.Log.PublishProgress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stageAsking, Page: extracted.Pages, Pages: extracted.Pages, At: time.Now().UTC()})
-		return w.PageText(ctx, rec)
-	}, beforeWait)
-	if extracted.Route == doc.RouteReview || out.Route == doc.RouteReview {
-		extract.RecheckAccounts(&out, w.cfg.Books.MasterData())
-		out.AddHolds(out.AllHolds()...) // the holds decide the route, whatever the Asker returned
-	}
+	out, wait := w.cfg.Asker.Plan(ctx, rec, extracted, func(ctx context.Context) (doc.Reading, error) { return w.PageText(ctx, rec) })
+	w.recheckModelValues(extracted, &out)
 	if out.Usage.Questions > 0 {
 		out.TimingsMS = maps.Clone(out.TimingsMS)
 		if out.TimingsMS == nil {
@@ -63,25 +34,83 @@ func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, extracted 
 	return out, wait
 }
 
-// StoreLLMResult appends the revision of rec that has the result which models completed in the background, and
-// decides whether the document is done. Errors: Conflict if rec is outdated, Full, Unavailable.
-func (w *Worker) StoreLLMResult(ctx context.Context, rec doc.Record, result doc.Result) error {
+// recheckModelValues compares the bank accounts in completed, which models have made of extracted, with the known ones.
+func (w *Worker) recheckModelValues(extracted doc.Result, completed *doc.Result) {
+	if extracted.Route == doc.RouteReview || completed.Route == doc.RouteReview {
+		completed.Fields = slices.Clone(completed.Fields)
+		extract.RecheckAccounts(completed, w.cfg.Books.MasterData())
+		completed.AddHolds(completed.AllHolds()...) // the holds decide the route, whatever the Asker returned
+	}
+}
+
+// queueForModel appends the revision with which a document that is being processed awaits a model. The document keeps
+// its state and its earlier result, so that no client takes an interim result for the final one.
+func (w *Worker) queueForModel(ctx context.Context, reading doc.Record, reason *doc.Error) error {
+	next, err := reading.Next(doc.StateReading, byWorker, time.Now().UTC())
+	if err != nil {
+		return err
+	}
+	next.Reason = reason
+	if _, err = w.cfg.Log.Append(ctx, next); err != nil {
+		w.cfg.Log.DropIfErased(reading)
+	}
+	return err
+}
+
+// handleModelJob runs the job of a document that awaits a model. The job occupies no processing slot. When consuming
+// ends, a job that has sent nothing yet returns to the queue at once.
+func (w *Worker) handleModelJob(ctx, consuming context.Context, job queue.Job) error {
+	rec := job.Record
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	keepRunning := context.AfterFunc(consuming, func() { cancel(queue.ErrStopped) })
+	defer keepRunning()
+	delay, err := w.cfg.Asker.RunJob(ctx, rec, func() {
+		keepRunning()
+		job.Rest()
+		w.cfg.Log.PublishProgress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stageAsking, At: time.Now().UTC()})
+	})
+	switch {
+	case ctx.Err() != nil && err != nil:
+		return queue.Snooze(0)
+	case delay > 0:
+		return queue.Snooze(min(delay, queue.MaxModelSnooze))
+	case doc.CodeOf(err) == doc.Internal:
+		w.log.Error("LLM job failed; retrying", "id", rec.ID, "error", err)
+		return queue.Snooze(storePause)
+	}
+	return appendErrorOutcome(err)
+}
+
+// StoreLLMResult appends the revision that follows rec, which awaits a model, and decides whether the document is done.
+// completed is what the models have made of the local result extracted. deferral, if not nil, is the reason for
+// holding a document that is still being processed. Errors: Conflict if rec is outdated, Full, Unavailable.
+func (w *Worker) StoreLLMResult(ctx context.Context, rec doc.Record, extracted, completed doc.Result, deferral *doc.Error) error {
+	w.recheckModelValues(extracted, &completed)
+	if ms, ok := completed.TimingsMS[stageAsking]; ok {
+		w.cfg.Metrics.ObserveStage(stageAsking, time.Duration(ms)*time.Millisecond)
+	}
+	if rec.State == doc.StateReading {
+		next, err := w.outcomeRevision(ctx, rec, extract.Output{Result: completed}, nil, true)
+		if err != nil {
+			return err
+		}
+		return w.decideAndAppend(ctx, rec, next, nil, deferral)
+	}
 	next, err := rec.Next(doc.StateReview, doc.ByModels, time.Now().UTC())
 	if err != nil {
 		return err
 	}
-	if result.Fields = slices.Clone(result.Fields); rec.Result.Route == doc.RouteReview || result.Route == doc.RouteReview {
-		extract.RecheckAccounts(&result, w.cfg.Books.MasterData())
-	}
-	next.Result = &result
+	next.Result = &completed
 	if err := w.cfg.Decider.Decide(ctx, rec, &next, decision.Request{}); err != nil {
 		return err
 	}
 	if _, err := w.cfg.Log.Append(ctx, next); err != nil {
+		w.cfg.Log.DropIfErased(rec)
 		return err
 	}
 	if rec.State == doc.StateHeld {
-		w.cfg.Metrics.CountProcessed(string(next.State), result.Type, 0) // its pages have been counted
+		w.cfg.Metrics.CountProcessed(string(next.State), completed.Type, 0) // its pages have been counted
 	}
 	return nil
 }

@@ -14,12 +14,12 @@ import (
 
 // completer answers all that it is asked about, and counts.
 type completer struct {
-	asked int
-	wait  *doc.Error
+	Completer // the methods that no test calls
+	asked     int
+	wait      *doc.Error
 }
 
-func (c *completer) Complete(ctx context.Context, _ doc.Record, read doc.Result, words func(context.Context) (doc.Reading, error), rest func()) (doc.Result, *doc.Error) {
-	rest()
+func (c *completer) Plan(ctx context.Context, _ doc.Record, read doc.Result, words func(context.Context) (doc.Reading, error)) (doc.Result, *doc.Error) {
 	if c.wait != nil {
 		return read, c.wait
 	}
@@ -54,36 +54,35 @@ func TestJob_AsksForWhatIsOpen(t *testing.T) {
 	}
 }
 
-// TestJob_WaitsForAnAnswerWithoutASlot: while nobody answers, the slot is free for another
-// document; one that waits for later is held, with what was read and the reason.
+// TestJob_WaitsForAnAnswerWithoutASlot: the job ends, and the document awaits the model. One whose request is due shows
+// no result yet; one that waits for later is held, with what was read and the reason.
 func TestJob_WaitsForAnAnswerWithoutASlot(t *testing.T) {
 	t.Parallel()
 	content, err := os.ReadFile("../../packaging/samples/consulting-agreement.pdf")
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &surroundings{}
-	w, rec := s.open(t), s.keep(content)
-	w.cfg.Asker = &completer{wait: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudWait, Message: "later"}}
-	freed := 0
-	if err := w.handleLocalJob(t.Context(), queue.Job{Record: rec, Attempt: 1, Rest: func() {
-		freed++
-		if busy := w.Busy(); busy != 0 || len(w.Reading()) != 1 {
-			t.Errorf("%d slots are taken, and %v is in hand", busy, w.Reading())
+	for detail, want := range map[string]doc.State{doc.DetailLLMQueued: doc.StateReading, doc.DetailCloudWait: doc.StateHeld} {
+		s := &surroundings{}
+		w, rec := s.open(t), s.keep(content)
+		w.cfg.Asker = &completer{wait: &doc.Error{Code: doc.Unavailable, Detail: detail, Message: "later"}}
+		if err := w.handleLocalJob(t.Context(), queue.Job{Record: rec, Attempt: 1}); err != nil {
+			t.Fatal(err)
 		}
-	}}); err != nil {
-		t.Fatal(err)
-	}
-	last := s.appended[len(s.appended)-1]
-	if freed != 1 || w.Busy() != 0 || last.State != doc.StateHeld || last.Result == nil || !last.Reason.Answering() {
-		t.Errorf("freed %d times, busy %d, then %s, %v", freed, w.Busy(), last.State, last.Reason)
+		last := s.appended[len(s.appended)-1]
+		if w.Busy() != 0 || last.State != want || (last.Result != nil) != (want == doc.StateHeld) || !last.AwaitsModel() {
+			t.Errorf("%s: busy %d, then %s, %v", detail, w.Busy(), last.State, last.Reason)
+		}
 	}
 }
 
 // answerer completes a document with an account that a model gave, and a name that is not the supplier's.
-type answerer struct{ account string }
+type answerer struct {
+	Completer // the methods that no test calls
+	account   string
+}
 
-func (a answerer) Complete(_ context.Context, _ doc.Record, read doc.Result, _ func(context.Context) (doc.Reading, error), _ func()) (doc.Result, *doc.Error) {
+func (a answerer) Plan(_ context.Context, _ doc.Record, read doc.Result, _ func(context.Context) (doc.Reading, error)) (doc.Result, *doc.Error) {
 	read.Supplier = &doc.Supplier{Number: "70001", Name: "Nordlicht"} // as reading proved
 	read.Route, read.Fields = doc.RouteLLMCloud, []doc.Field{
 		{Name: "seller_name", Type: doc.Name, Value: "Some Factor Ltd", Source: doc.FromLLMCloud, Accepted: true},
@@ -106,7 +105,7 @@ func TestJob_ComparesTheAccountOfAModel(t *testing.T) {
 	for account, want := range map[string]doc.State{listed: doc.StateDone, foreign: doc.StateReview, own: doc.StateReview} {
 		s := &surroundings{known: known}
 		w, rec := s.open(t), s.keep(content)
-		w.cfg.Asker = answerer{account}
+		w.cfg.Asker = answerer{account: account}
 		if err := w.handleLocalJob(t.Context(), queue.Job{Record: rec, Attempt: 1}); err != nil {
 			t.Fatal(err)
 		}
@@ -128,7 +127,7 @@ func TestFlagsSurviveTheLLMStep(t *testing.T) {
 	w, rec := s.open(t), s.keep([]byte("%PDF-1.4"))
 	w.cfg.Asker = &completer{}
 	flags := []doc.ReviewReason{{Code: doc.ReasonCancelled, Value: "VOID"}}
-	got, _ := w.completeWithLLM(t.Context(), rec, doc.Result{Route: doc.RouteReview, Flags: flags}, nil)
+	got, _ := w.planLLMRequests(t.Context(), rec, doc.Result{Route: doc.RouteReview, Flags: flags})
 	if got.Route != doc.RouteReview || !slices.Equal(got.Flags, flags) {
 		t.Errorf("route %s, flags %v", got.Route, got.Flags)
 	}

@@ -106,6 +106,8 @@ func (w *Worker) Answer(ctx context.Context, r doc.Record) (doc.Result, error) {
 // Extract repeats the local extraction of a document, with everything that has been learned by now. It returns Conflict
 // if the file now turns out to hold several documents.
 func (w *Worker) Extract(ctx context.Context, r doc.Record) (doc.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
+	defer cancel()
 	if _, err := w.PageText(ctx, r); err != nil { // fetches the words from another node, which saves OCR
 		return doc.Result{}, err
 	}

@@ -78,10 +78,17 @@ type MasterData interface {
 
 // Completer fills in uncertain fields by means of LLM requests.
 type Completer interface {
-	// Complete returns the extracted result, completed with LLM responses, or unchanged if no LLM is available.
-	// words returns the document's page text, and beforeWait is called before any waiting. An error states why and
-	// until when the document must wait for a response.
-	Complete(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error), beforeWait func()) (doc.Result, *doc.Error)
+	// Plan returns the extracted result, completed from cached responses, and sends nothing. words returns the
+	// document's page text. An error states why the document must wait for a request. If its detail is DetailLLMQueued,
+	// the document stays in StateReading.
+	Plan(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error)) (doc.Result, *doc.Error)
+	// Complete is like Plan, but sends the requests at once, for a user who waits.
+	Complete(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error)) doc.Result
+	// RunJob sends the requests of a revision that awaits a model, and calls StoreLLMResult. If the requests have to
+	// wait, it returns the delay after which to call it again. It calls onPermit before it sends the first request.
+	RunJob(ctx context.Context, r doc.Record, onPermit func()) (delay time.Duration, err error)
+	// MayHaveJobs reports whether any document may await a model.
+	MayHaveJobs() bool
 }
 
 // Members provides access to the other nodes.
@@ -132,6 +139,7 @@ type Config struct {
 
 	SpoolDir    string        // folder for temporary files
 	Slots       int           // documents processed concurrently
+	ModelSlots  int           // jobs for a model that may be waiting for their first request
 	FileTimeout time.Duration // per document
 	Drain       time.Duration // time for documents in progress to finish when the node stops taking jobs
 	Logger      *slog.Logger
@@ -149,9 +157,8 @@ type Worker struct {
 	viewed    viewCache
 	cleanup   *background.Group
 
-	awaitingLLM chan struct{} // one token per document that awaits an LLM response
-	adHocSlots  chan struct{} // one token per file that ReadWithSchema is reading
-	passwords   sync.Map      // of encrypted documents, by ID
+	adHocSlots chan struct{} // one token per file that ReadWithSchema is reading
+	passwords  sync.Map      // of encrypted documents, by ID
 
 	renditions renditionSlots
 
@@ -166,7 +173,7 @@ type Worker struct {
 func New(c Config) *Worker {
 	w := &Worker{
 		cfg: c, log: c.Logger, sources: newSources(), load: slotUsage{slots: c.Slots, documents: map[doc.ID]int{}},
-		files: openFileCache{store: c.Store}, viewLocks: newKeyedMutex(), cleanup: background.New(), awaitingLLM: make(chan struct{}, maxAwaitingLLM),
+		files: openFileCache{store: c.Store}, viewLocks: newKeyedMutex(), cleanup: background.New(),
 		adHocSlots: make(chan struct{}, max(1, c.Slots)), renditions: newRenditionSlots(c.Slots),
 	}
 	w.cleanup.Every(keepOpen, func(context.Context) {

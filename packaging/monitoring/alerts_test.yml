@@ -175,7 +175,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: recto, check: queue, severity: critical}
             exp_annotations:
-              summary: Documents are waiting and none is being finished
+              summary: Documents are waiting too long for a worker or a language model
               description: *description
   # The rules that are not health checks.
   - interval: 1m

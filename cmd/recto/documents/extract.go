@@ -70,6 +70,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		if openErr != nil {
 			return openErr
 		}
+		model.ReportProgress(s.Err, len(files))
 		defer func() { err = closeModel(model, err) }()
 	}
 	defer runtime.KeepAlive(heap.Prepare())

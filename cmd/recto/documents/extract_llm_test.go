@@ -84,3 +84,21 @@ func TestExtractWithModel(t *testing.T) {
 		t.Errorf("temporary files remain: %q", left)
 	}
 }
+
+func TestExtractWaitsForTheRateLimit(t *testing.T) {
+	testenv.Slow(t)
+	t.Setenv(llmKeyVariable, "secret")
+	dir := t.TempDir()
+	schema, file := filepath.Join(dir, "schema.json"), filepath.Join(dir, "letter.txt")
+	for path, content := range map[string]string{schema: `{"type":"object","properties":{"seller_name":{"type":"string"}}}`, file: "Greetings from WARDOW GmbH\n"} {
+		if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	model, args := startModel(t)
+	model.QueueFaults(llmtest.None, llmtest.Busy, llmtest.Busy, llmtest.Busy)
+	code, out := runCommand(append(args, "--llm", "openai", "--llm-send", "unredacted", "--schema", schema, file)...)
+	if code != cli.ExitOK || !strings.Contains(out, "rate limit (0 of 1 done)") || !strings.Contains(out, "WARDOW GmbH") {
+		t.Errorf("exit code %d:\n%s", code, out)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/client"
@@ -99,7 +100,7 @@ func printProviders(printLine func(format string, args ...any), status doc.LLMSt
 		if m.Confirms {
 			price += ", may confirm values"
 		}
-		printLine("  %-3s  %-12s %s, %s, %s, %s", state, m.Name, m.Model, m.URL, where, price)
+		printLine("  %-3s  %-12s %s, %s, %s, %s", state, m.Name, m.Model, m.URL, where, price+describeRateLimits(m.RateLimits))
 		if k := slices.IndexFunc(status.Models, func(c doc.Connection) bool { return state == "on" && c.Name == m.Name && c.Cause != nil }); k >= 0 {
 			since := ""
 			if at := status.Models[k].Since; at != nil {
@@ -108,9 +109,25 @@ func printProviders(printLine func(format string, args ...any), status doc.LLMSt
 			printLine("       %s%s: %s", status.Models[k].State, since, status.Models[k].Cause.Error())
 		}
 	}
+	if b := status.Backlog; b.Waiting > 0 {
+		printLine("  documents waiting for a model: %d, the oldest for %s", b.Waiting, time.Duration(b.OldestSeconds)*time.Second)
+	}
+	if status.Backlog.Deferred > 0 {
+		printLine("  documents with deferred requests: %d", status.Backlog.Deferred)
+	}
 	if status.Unanswered > 0 {
 		printLine("! documents without an LLM response: %d; retry them with recto llm requests retry", status.Unanswered)
 	}
+}
+
+// describeRateLimits returns the limits that are set, each after a comma.
+func describeRateLimits(l doc.RateLimits) (text string) {
+	for i, n := range []int{l.Concurrent, l.RequestsPerMinute, l.TokensPerMinute} {
+		if n > 0 {
+			text += fmt.Sprintf(", at most %d %s", n, []string{"requests at once", "requests a minute", "tokens a minute"}[i])
+		}
+	}
+	return text
 }
 
 // printModelValidation prints, for each LLM provider and document type, how many of its confirmations reviewers

@@ -61,6 +61,10 @@ func (f *llmFlags) register(fs *flag.FlagSet) {
 	fs.StringVar(&f.provider.Ends, "retires", "", "add: date on which the provider retires the model, such as 2027-01-14")
 	fs.StringVar(&f.provider.Successor, "successor", "", "add: name of the model that replaces this one")
 	fs.DurationVar(&f.timeout, "timeout", 0, "add, setup: time limit for one request, such as 20m (default: 10m for a local model, 2m after setup or for a large preset, otherwise 30s)")
+	limits := &f.provider.RateLimits
+	fs.IntVar(&limits.Concurrent, "concurrency", 0, "add, setup: maximum number of the cluster's requests that run at once (default: 0, which adapts to the model)")
+	fs.IntVar(&limits.RequestsPerMinute, "requests-per-minute", 0, "add, setup: maximum number of the cluster's requests a minute (default: 0, which adapts to the model)")
+	fs.IntVar(&limits.TokensPerMinute, "tokens-per-minute", 0, "add, setup: maximum number of the cluster's input and output tokens a minute (default: 0, which adapts to the model)")
 	fs.BoolVar(&f.asJSON, "json", false, "print the result as JSON")
 	fs.IntVar(&f.evaluation.Documents, "documents", 0, "evaluate: maximum number of documents (default: 50)")
 	fs.BoolVar(&f.yes, "yes", false, "evaluate: start without asking for confirmation")
@@ -306,6 +310,12 @@ func (f *llmFlags) applyFlag(p *doc.Provider, name string) error {
 		p.Abilities.Reasoning = p.Abilities.Reasoning || p.Abilities.Effort != ""
 	case "timeout":
 		p.TimeoutSeconds = int(math.Ceil(f.timeout.Seconds()))
+	case "concurrency":
+		p.RateLimits.Concurrent = f.provider.RateLimits.Concurrent
+	case "requests-per-minute":
+		p.RateLimits.RequestsPerMinute = f.provider.RateLimits.RequestsPerMinute
+	case "tokens-per-minute":
+		p.RateLimits.TokensPerMinute = f.provider.RateLimits.TokensPerMinute
 	case "retires":
 		p.Ends = f.provider.Ends
 	case "successor":

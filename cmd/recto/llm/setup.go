@@ -80,6 +80,7 @@ func (f *llmFlags) parseSetup() (setup doc.LLMSetup, err error) {
 	setup = doc.LLMSetup{
 		Provider: cmp.Or(doc.ProviderKind(f.setup.provider), doc.ProviderOpenAI), URL: f.provider.URL, Model: f.provider.Model, LAN: f.provider.LAN,
 		Confirms: f.confirms, TimeoutSeconds: int(math.Ceil(f.timeout.Seconds())), Effort: f.provider.Abilities.Effort,
+		RateLimits: f.provider.RateLimits,
 	}
 	if f.provider.Abilities.Reasoning {
 		setup.Effort = cmp.Or(setup.Effort, "low")

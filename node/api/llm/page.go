@@ -71,6 +71,7 @@ func (h handlers) pageRoutes() []api.Route {
 		form("/back", "cloud.back", "Roll back the last LLM approval", func(r *api.Request, _ url.Values) error { _, err := h.RollBack(r.Context()); return err }),
 		form("/models/:name/key", "cloud.key", "Set an LLM provider's API key", h.setProviderKeyForm),
 		form("/models/:name/timeout", "cloud.set", "Set an LLM provider's timeout", h.setProviderTimeout),
+		form("/models/:name/limits", "cloud.set", "Set an LLM provider's rate limits", h.setRateLimits),
 		form("/models/:name/on", "cloud.set", "Enable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, true) }),
 		form("/models/:name/off", "cloud.set", "Disable an LLM provider", func(r *api.Request, _ url.Values) error { return h.switchModel(r, false) }),
 		form("/models/:name/remove", "cloud.set", "Remove an LLM provider", h.removeModel),
@@ -161,6 +162,25 @@ func (h handlers) setProviderTimeout(r *api.Request, form url.Values) error {
 		for n := range settings.Trying {
 			if settings.Trying[n].Name == settings.Providers[i].Name {
 				settings.Trying[n].TimeoutSeconds = seconds
+			}
+		}
+	})
+}
+
+// setRateLimits sets the rate limits of the provider named in the path, and of its change that awaits approval.
+func (h handlers) setRateLimits(r *api.Request, form url.Values) error {
+	var limits doc.RateLimits
+	for name, limit := range map[string]*int{"concurrent": &limits.Concurrent, "requests": &limits.RequestsPerMinute, "tokens": &limits.TokensPerMinute} {
+		var err error
+		if *limit, err = strconv.Atoi(cmp.Or(strings.TrimSpace(form.Get(name)), "0")); err != nil {
+			return doc.Errorf(doc.Invalid, "%q is not a valid rate limit: enter a whole number", form.Get(name))
+		}
+	}
+	return h.updateProvider(r, func(settings *doc.LLMSettings, i int) {
+		settings.Providers[i].RateLimits = limits
+		for n := range settings.Trying {
+			if settings.Trying[n].Name == settings.Providers[i].Name {
+				settings.Trying[n].RateLimits = limits
 			}
 		}
 	})

@@ -67,6 +67,7 @@ func addModels(r *api.Request, view *ui.LLMSettings, st doc.LLMStatus) {
 	for n, p := range slices.Concat(s.Providers, s.Trying) {
 		m := ui.LLMModel{Name: p.Name, Model: p.Model, At: p.URL, Changed: n >= len(s.Providers), LAN: p.LAN, DefaultTimeout: defaultTimeoutSeconds(p.LAN)}
 		m.On, m.Confirms = p.On && !m.Changed, p.Confirms
+		m.Concurrent, m.RequestsPerMinute, m.TokensPerMinute = p.RateLimits.Concurrent, p.RateLimits.RequestsPerMinute, p.RateLimits.TokensPerMinute
 		if p.TimeoutSeconds > 0 {
 			m.Timeout = strconv.Itoa(p.TimeoutSeconds)
 		}

@@ -23,13 +23,14 @@ type Invitation struct {
 	Name string `json:"name"`
 }
 
-// Queue is the queue length as a single number, for autoscalers that start workers.
+// Queue is the queue length for autoscalers that start workers, and the backlog of the language models.
 type Queue struct {
-	Waiting int `json:"waiting"` // documents queued or being processed
+	Waiting int            `json:"waiting"` // documents queued or being processed by a worker
+	LLM     doc.LLMBacklog `json:"llm"`
 }
 
 // Routes returns the API routes and the form for remote workers. depth returns the queue length by priority.
-func Routes(pool Pool, depth func(context.Context) (map[doc.Priority]int, error)) []api.Route {
+func Routes(pool Pool, depth func(context.Context) (map[doc.Priority]int, error), backlog func() doc.LLMBacklog) []api.Route {
 	return []api.Route{
 		{Method: "POST", Path: "/api/v1/workers", Perm: auth.Members, Action: "key.create", Summary: "Invite remote workers", Body: Invitation{}, Answer: doc.JoinToken{}, Status: http.StatusCreated, Handle: func(r *api.Request) error {
 			t, err := pool.Invite(r.Context(), r.Input().(*Invitation).Name, r.Principal().String())
@@ -43,7 +44,7 @@ func Routes(pool Pool, depth func(context.Context) (map[doc.Priority]int, error)
 			if err != nil {
 				return err
 			}
-			var q Queue
+			q := Queue{LLM: backlog()}
 			for _, n := range waiting {
 				q.Waiting += n
 			}

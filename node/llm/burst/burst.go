@@ -1,15 +1,14 @@
 // Package burst lets the documents of a new layout share one LLM request. The first document claims the layout in the
 // replicated state. The others wait for its result, which teaches the layout, and are then extracted again.
 //
-// A claim needs no release: it ends with the next revision of its document, or at its deadline. A waiting document
-// stays in its job, so the queue redelivers it if the node dies. Any failure here only costs a request.
+// A claim needs no release: it ends with the next revision of its document, or at its deadline. Nothing here blocks:
+// the job of a waiting document returns to the queue. Any failure here only costs a request.
 package burst
 
 import (
 	"context"
 	"errors"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -38,32 +37,21 @@ func (c claim) isOver(r doc.Record) bool {
 	return r.State == doc.StateErased || r.Revision > c.Revision && r.State != doc.StateReading
 }
 
-func (c claim) isExpired() bool { return time.Now().After(c.Until) }
+// isExpired reports whether the claim's deadline has passed, or was set by a clock that is far ahead.
+func (c claim) isExpired() bool {
+	left := time.Until(c.Until)
+	return left < 0 || left > 2*claimLifetime
+}
 
 // Coordinator decides which documents wait for the reading of another. It is safe for concurrent use.
 type Coordinator struct {
 	claims setting.Group[[]claim]
 	load   func(context.Context, doc.ID) (doc.Record, error)
-
-	mu       sync.Mutex
-	watchers map[chan doc.Record]claim
 }
 
 // New returns a Coordinator. load returns the latest revision of a document that this node has indexed.
 func New(state setting.Store, load func(context.Context, doc.ID) (doc.Record, error)) *Coordinator {
-	return &Coordinator{claims: setting.NewGroup[[]claim](state, claimKind), load: load, watchers: map[chan doc.Record]claim{}}
-}
-
-// ObserveRevision wakes the documents that wait for r. Call it for each new revision, after the learner has received it.
-func (c *Coordinator) ObserveRevision(r doc.Record) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for ended, watched := range c.watchers {
-		if watched.Document == r.ID && watched.isOver(r) {
-			ended <- r
-			delete(c.watchers, ended)
-		}
-	}
+	return &Coordinator{claims: setting.NewGroup[[]claim](state, claimKind), load: load}
 }
 
 // DeleteExpired deletes the groups whose claims have all expired. One node calls it periodically.
@@ -76,7 +64,7 @@ func (c *Coordinator) DeleteExpired(ctx context.Context) (err error) {
 	return err
 }
 
-// Turn tracks one document while it is being processed.
+// Turn tracks one document during one delivery of its job.
 type Turn struct {
 	c       *Coordinator
 	record  doc.Record
@@ -92,7 +80,7 @@ func (c *Coordinator) NewTurn(r doc.Record) *Turn {
 
 var errClaimed = errors.New("another document has claimed the layout")
 
-// Claim reports whether the document may be sent to a model now. If not, the caller must call Wait. extracted is the
+// Claim reports whether the document may be sent to a model now. If not, the caller must call Advance. extracted is the
 // result of local extraction.
 func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Reading) bool {
 	if t.waits >= maxWaits {
@@ -119,44 +107,35 @@ func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Readin
 	return !t.MustWait()
 }
 
-// MustWait reports whether Claim has refused the document since the last Wait.
+// MustWait reports whether Claim has refused the document since the last Advance.
 func (t *Turn) MustWait() bool { return len(t.ahead) > 0 }
 
-// Wait waits for the readings that made Claim refuse the document, and reports whether any of them taught its layout.
-// If none did, further waiting would not pay, so Claim refuses the document no more.
-func (t *Turn) Wait(ctx context.Context) (taught bool) {
+// IsBlocked reports whether a reading that made Claim refuse the document is still in progress.
+func (t *Turn) IsBlocked(ctx context.Context) bool {
+	return slices.ContainsFunc(t.ahead, func(other claim) bool {
+		_, isOver := t.c.outcome(ctx, other)
+		return !isOver
+	})
+}
+
+// Advance reports whether any of the readings that made Claim refuse the document has taught its layout. Call it once
+// IsBlocked is false. If none has, further waiting would not pay, so Claim refuses the document no more.
+func (t *Turn) Advance(ctx context.Context) (taught bool) {
 	for _, other := range t.ahead {
 		t.awaited[other.Document] = true
-		r := t.c.awaitOutcome(ctx, other)
+		r, _ := t.c.outcome(ctx, other)
 		taught = taught || r.IsAgreed() || r.Review != nil
 	}
-	if t.ahead, t.waits = nil, t.waits+1; !taught {
+	if t.ahead, t.waits = nil, t.waits+len(t.ahead); !taught {
 		t.waits = maxWaits
 	}
 	return taught
 }
 
-// awaitOutcome returns the revision that ends a claim, or the zero value if the claim expires or ctx ends first.
-func (c *Coordinator) awaitOutcome(ctx context.Context, watched claim) doc.Record {
-	ended := make(chan doc.Record, 1)
-	c.mu.Lock()
-	c.watchers[ended] = watched
-	c.mu.Unlock()
-	defer func() {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		delete(c.watchers, ended)
-	}()
+// outcome returns the revision that has ended a claim, which is the zero value if the claim has expired.
+func (c *Coordinator) outcome(ctx context.Context, watched claim) (r doc.Record, isOver bool) {
 	if r, err := c.load(ctx, watched.Document); err == nil && watched.isOver(r) {
-		return r
+		return r, true
 	}
-	deadline := time.NewTimer(min(time.Until(watched.Until), claimLifetime)) // the other node's clock may be wrong
-	defer deadline.Stop()
-	select {
-	case r := <-ended:
-		return r
-	case <-deadline.C:
-	case <-ctx.Done():
-	}
-	return doc.Record{}
+	return doc.Record{}, watched.isExpired()
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
@@ -64,28 +65,34 @@ func TestWaitEnds(t *testing.T) {
 	unread.State, erased.State = doc.StateReview, doc.StateErased
 	for name, outcome := range map[string]doc.Record{"agreement": agreed, "no agreement": unread, "erasure": erased, "no outcome": {}} {
 		synctest.Test(t, func(t *testing.T) {
-			c, _ := newCoordinator()
+			var first doc.Record
+			c := New(settingtest.New(), func(_ context.Context, id doc.ID) (doc.Record, error) {
+				if id == "first" {
+					return first, nil
+				}
+				return doc.Record{Revision: 2, State: doc.StateReading}, nil
+			})
 			claimAs(t, c, "first", "", invoice)
-			taught, sent := make(chan bool, 3), make(chan bool, 3)
+			var turns []*Turn
 			for _, id := range []doc.ID{"a", "b", "c"} {
 				turn, _ := claimAs(t, c, id, "", invoice)
-				go func() { taught <- turn.Wait(t.Context()); sent <- claimAgain(t, turn, "", invoice) }()
+				if turns = append(turns, turn); !turn.IsBlocked(t.Context()) {
+					t.Fatalf("%s: a document does not wait", name)
+				}
 			}
-			synctest.Wait()
-			if len(taught) > 0 {
-				t.Fatalf("%s: a document did not wait", name)
+			if first = outcome; turns[0].IsBlocked(t.Context()) != (name == "no outcome") {
+				t.Errorf("%s: the wait does not end with the outcome", name)
 			}
-			c.ObserveRevision(outcome)
-			if synctest.Wait(); len(taught) == 0 != (name == "no outcome") {
-				t.Errorf("%s: %d documents were woken", name, len(taught))
+			if name == "no outcome" {
+				time.Sleep(claimLifetime + time.Second)
 			}
 			// After an agreement that is not enough, one document is read next. Otherwise all are read at once.
 			got, want := 0, 3
-			for range 3 {
-				if <-taught != (name == "agreement") {
+			for _, turn := range turns {
+				if turn.IsBlocked(t.Context()) || turn.Advance(t.Context()) != (name == "agreement") {
 					t.Errorf("%s: the wrong outcome is reported", name)
 				}
-				if <-sent {
+				if claimAgain(t, turn, "", invoice) {
 					got++
 				}
 			}

@@ -25,6 +25,7 @@ func NewProvider(current doc.LLMSettings, setup doc.LLMSetup) (doc.Provider, err
 		p.Prices, p.Pictures = cmp.Or(p.Prices, preset.Prices), cmp.Or(p.Pictures, preset.Pictures)
 	}
 	p.On, p.Prices, p.TimeoutSeconds = true, cmp.Or(setup.Prices, p.Prices), cmp.Or(setup.TimeoutSeconds, p.TimeoutSeconds)
+	p.RateLimits = cmp.Or(setup.RateLimits, p.RateLimits)
 	if !p.LAN { // the size of a model on the LAN is unknown, and often small
 		p.Confirms, p.TimeoutSeconds = true, cmp.Or(p.TimeoutSeconds, wholePagesTimeoutSeconds)
 	}

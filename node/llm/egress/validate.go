@@ -91,6 +91,9 @@ func validateProvider(p doc.Provider) error {
 	if p.TimeoutSeconds < 0 || p.TimeoutSeconds > maxTimeoutSeconds {
 		return doc.Errorf(doc.Invalid, "%s: the timeout must be between 1 second and 1 hour, or 0 for the default", p.Name)
 	}
+	if l := p.RateLimits; min(l.Concurrent, l.RequestsPerMinute, l.TokensPerMinute) < 0 {
+		return doc.Errorf(doc.Invalid, "%s: a rate limit cannot be negative: enter a whole number, or 0 to let Recto adapt", p.Name)
+	}
 	u, err := url.Parse(p.URL)
 	switch {
 	case err != nil || u.Host == "" || (u.Scheme != "https" && u.Scheme != "http"):

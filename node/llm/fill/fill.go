@@ -64,17 +64,11 @@ type Config struct {
 
 // Filler fills the unverified fields of documents with language models. It is safe for concurrent use.
 type Filler struct {
-	cfg          Config
-	sessionSlots chan struct{} // semaphore: limits the documents whose words are held in memory
-	// turns limits the concurrent requests to each provider.
-	turns providerLimiter
+	cfg Config
 }
 
 // New returns a Filler that uses cfg.
-func New(cfg Config) *Filler {
-	cfg = cfg.withDefaults()
-	return &Filler{cfg: cfg, sessionSlots: make(chan struct{}, maxConcurrentSessions), turns: providerLimiter{slots: map[string]chan struct{}{}}}
-}
+func New(cfg Config) *Filler { return &Filler{cfg: cfg.withDefaults()} }
 
 // Document is an extracted document, with the callbacks that a Filler needs to process it.
 type Document struct {
@@ -90,14 +84,16 @@ type Document struct {
 
 	// Picture returns an upright page as JPEG. If it is nil, requests contain only text.
 	Picture func(ctx context.Context, page int) ([]byte, error)
-	// Rest, if not nil, is called before any blocking wait.
-	Rest func()
+	// Failed, if not nil, is called with the error of each failed request.
+	Failed func(doc.Provider, error)
 	// Waits is called when the document's requests are deferred, with the reason and the retry time. If it is nil,
 	// requests are never deferred.
 	Waits func(*doc.Error)
 	// Background prevents requests to local models. Result.Pending then names the model that has yet to respond,
 	// and external models are not asked before it has.
 	Background bool
+	// CachedOnly is like Background, but prevents the requests to all models.
+	CachedOnly bool
 	// Take, if not nil, receives the requests instead of the model.
 	Take func(Request)
 	// Await, if not nil, is called once before the first request of a whole reading is sent. If it returns false,
@@ -122,11 +118,9 @@ func (a *Filler) Complete(ctx context.Context, d Document) doc.Result {
 	if err != nil || !c.mayRequest() {
 		return d.Result
 	}
-	release, ok := c.loadWords(ctx)
-	if !ok {
+	if !c.loadWords(ctx) {
 		return d.Result
 	}
-	defer release()
 	c.out.Fields, c.out.Asked = cloneFields(d.Result.Fields), slices.Clone(d.Result.Asked)
 	c.out.DeriveRoute(d.Type, nil, d.Result.Route) // a result of an earlier release gets its holds before any value changes
 	c.acceptUsualValues()
@@ -158,6 +152,7 @@ type session struct {
 	awaited      bool       // Document.Await has been called
 	yielded      bool       // Document.Await has returned false
 	wasRead      bool       // a model has read the whole document
+	missedReader bool       // a model that should read the whole document has failed
 }
 
 // newSession returns a session for d with the current settings. It logs an error that it returns.
@@ -173,25 +168,15 @@ func (a *Filler) newSession(d Document) (*session, error) {
 	return &session{Filler: a, document: d, settings: s, out: d.Result}, err
 }
 
-// loadWords waits for a free slot and loads the text of the document. If it returns true, call release afterwards.
-func (c *session) loadWords(ctx context.Context) (release func(), ok bool) {
-	if c.document.Rest != nil {
-		c.document.Rest()
-	}
-	select {
-	case c.sessionSlots <- struct{}{}:
-	case <-ctx.Done():
-		return nil, false
-	}
-	release = func() { <-c.sessionSlots }
+// loadWords loads the text of the document, and reports whether that succeeded.
+func (c *session) loadWords(ctx context.Context) bool {
 	var err error
 	if c.words, err = c.document.Words(ctx); err != nil {
-		release()
 		c.cfg.Logger.Warn("cannot load page text; skipping LLM requests", "id", c.document.Record.ID, "error", err)
-		return nil, false
+		return false
 	}
 	c.finder = fields.NewFinder(c.words, c.document.Type)
-	return release, true
+	return true
 }
 
 // reportUnsent adds a warning if a document that came with a schema was not read, and no other warning says why.
@@ -245,9 +230,10 @@ func (c *session) read(ctx context.Context, plan plan) (request.Response, error)
 		c.recordFailure(plan.provider, err)
 	case response.Err != nil:
 		c.recordFailure(plan.provider, response.Err)
-	default:
+	case plan.whole || !c.missedReader:
 		c.out.Unanswered = "" // an earlier provider may have been unreachable
 	}
+	c.missedReader = c.missedReader || plan.whole && c.out.Unanswered != ""
 	return response, err
 }
 
@@ -268,6 +254,9 @@ func (c *session) recordFailure(p doc.Provider, err error) {
 	isFinal := detail == doc.DetailCloudPolicy || detail == doc.DetailCloudPrice || detail == "" && doc.CodeOf(err) == doc.Invalid
 	if !isFinal {
 		c.out.Unanswered = p.Name
+	}
+	if c.document.Failed != nil {
+		c.document.Failed(p, err)
 	}
 }
 
@@ -317,11 +306,9 @@ func (a *Filler) Classify(ctx context.Context, d Document) doc.Result {
 	if err != nil || !d.Result.IsTypeUncertain() || len(providers) == 0 {
 		return d.Result
 	}
-	release, ok := c.loadWords(ctx)
-	if !ok {
+	if !c.loadWords(ctx) {
 		return d.Result
 	}
-	defer release()
 	p := providers[0]
 	response, _ := c.read(ctx, plan{provider: p, asksKind: true, why: "the document type is unknown"}) // a failure is a warning
 	if kind, ok := c.offeredType(response.Kind); ok {

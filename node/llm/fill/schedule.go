@@ -1,53 +1,11 @@
 package fill
 
 import (
-	"context"
 	"fmt"
-	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 )
-
-// Concurrency limits.
-const (
-	maxConcurrentSessions = 24 // documents whose words are held in memory
-	maxConcurrentLAN      = 2  // more would not make a small machine faster
-	maxConcurrentExternal = 16
-)
-
-// providerLimiter limits the concurrent requests per provider, so that each request can finish in time.
-type providerLimiter struct {
-	mu sync.Mutex
-	// slots holds one semaphore for each provider.
-	slots map[string]chan struct{}
-}
-
-// acquire waits until another request may be sent to the LLM provider p. It returns the timeout to use for the
-// request. Call release when the request has finished. For a local provider the timeout grows with the number of
-// active requests, because most local servers process them one at a time.
-func (t *providerLimiter) acquire(ctx context.Context, p doc.Provider) (timeout time.Duration, release func(), err error) {
-	t.mu.Lock()
-	semaphore, ok := t.slots[p.Name]
-	if !ok {
-		n := maxConcurrentExternal
-		if p.LAN {
-			n = maxConcurrentLAN
-		}
-		semaphore = make(chan struct{}, n)
-		t.slots[p.Name] = semaphore
-	}
-	t.mu.Unlock()
-	select {
-	case semaphore <- struct{}{}:
-		if timeout = p.RequestTimeout(); p.LAN {
-			timeout *= time.Duration(max(1, len(semaphore)))
-		}
-		return timeout, func() { <-semaphore }, nil
-	case <-ctx.Done():
-		return 0, nil, ctx.Err()
-	}
-}
 
 // timeOfDayLayout is the time layout of the times of day in deferral rules.
 const timeOfDayLayout = "15:04"

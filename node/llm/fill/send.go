@@ -12,9 +12,6 @@ import (
 	"github.com/recto-edge/recto/node/llm/request"
 )
 
-// tokensPerTimeout is the length of a response for which a provider's timeout is meant. Longer ones get more time.
-const tokensPerTimeout = 6000
-
 // send returns the cached response to q, or sends q to the model of the plan. It adds the cost to the result, and returns
 // request.ErrDeferred if the request is deferred or handed to Document.Take.
 func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) (doc.LLMResponse, error) {
@@ -30,14 +27,7 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) (doc.LL
 	if c.defers(ctx, plan, Request{p, q, key}) {
 		return doc.LLMResponse{}, request.ErrDeferred
 	}
-	timeout, release, err := c.turns.acquire(ctx, p)
-	if err != nil {
-		return doc.LLMResponse{}, doc.Errorf(doc.Unavailable, "the LLM request was cancelled")
-	}
-	defer release()
-	limited, cancel := context.WithTimeout(ctx, timeout*time.Duration(1+q.Longest/tokensPerTimeout))
-	defer cancel()
-	response, err := c.cfg.Model.Send(limited, p, q)
+	response, err := c.cfg.Model.Send(ctx, p, q)
 	if err == nil || response.Cost != (doc.Cost{}) {
 		c.addUsage(p, response.Cost)
 	}
@@ -63,7 +53,7 @@ func (c *session) defers(ctx context.Context, plan plan, q Request) bool {
 	switch {
 	case c.deferReason != nil:
 		return true
-	case d.Background && q.Provider.LAN:
+	case d.CachedOnly || d.Background && q.Provider.LAN:
 		c.out.Pending = q.Provider.Name
 		return true
 	case d.Await != nil && plan.whole && q.Provider.Confirms && !c.awaited:

@@ -35,8 +35,8 @@ const (
 	maxFailures         = 3 // consecutive failures that open the breaker
 	breakerCooldown     = 30 * time.Second
 	breakerLongCooldown = 5 * time.Minute // for failures that an administrator must fix
-	// maxLocalPause is the longest Retry-After that only this node observes. A longer one is an outage.
-	maxLocalPause = 10 * time.Second
+	// maxLocalPause is the longest Retry-After for which a request waits. A longer one is an outage.
+	maxLocalPause = 2 * time.Minute
 )
 
 // breaker is a circuit breaker that blocks requests to a failing provider, apart from an occasional probe. It
@@ -46,44 +46,41 @@ type breaker struct {
 	fails        int       // consecutive attempts without a usable connection
 	badResponses int       // consecutive unusable responses
 	until        time.Time // open until this time; zero if closed
-	pausedUntil  time.Time // end of a Retry-After of up to maxLocalPause
+	lastResponse time.Time // when the last usable response arrived
+	isAnswering  bool      // a usable response arrived during the last attempt that timed out
 	tuning       tuning
 
 	outage atomic.Pointer[Outage] // of a Client without shared state
 }
 
-// allowRequest returns an error if the circuit breaker is blocking requests to a failing LLM provider. outage is
-// the provider's recorded outage. If hasOutage is false, there is none, and the breaker stops blocking. After each
-// cooldown period one request is let through as a probe. Blocking then continues for another period unless the
-// probe succeeds.
-func (b *breaker) allowRequest(outage Outage, hasOutage bool, now time.Time) error {
+// allowRequest reports whether the circuit breaker lets a request through. Without a recorded outage, it stops
+// blocking. After each cooldown period one request is let through as a probe. Blocking then continues for another
+// period unless the probe succeeds.
+func (b *breaker) allowRequest(hasOutage bool, now time.Time) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !hasOutage {
 		b.until = time.Time{}
 	}
 	if b.until.IsZero() {
-		return nil
+		return true
 	}
 	if now.Before(b.until) {
-		return pausedError(outage.Cause.Why)
+		return false
 	}
 	b.until = now.Add(breakerCooldown)
-	return nil
+	return true
 }
 
-// pausedError returns the error for a request that is not sent for the given reason, but can be retried later.
-func pausedError(reason string) error {
-	e := doc.Errorf(doc.Unavailable, "requests to the provider are paused: %s", reason)
-	e.Detail = doc.DetailCloudAway
-	return e
-}
-
-// remainingPause returns how long requests must still wait because of a Retry-After header.
-func (b *breaker) remainingPause(outage Outage, now time.Time) time.Duration {
+// recordAttempt notes whether the model answered other requests while one timed out, which is then no outage.
+func (b *breaker) recordAttempt(f *fault, began time.Time) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return max(b.pausedUntil.Sub(now), outage.Until.Sub(now), 0)
+	if f == nil {
+		b.lastResponse = time.Now()
+	} else if f.timedOut {
+		b.isAnswering = b.lastResponse.After(began)
+	}
 }
 
 // currentTuning returns what earlier responses have shown about the model.
@@ -115,31 +112,28 @@ func (b *breaker) recordResult(f *fault, now time.Time) (outage, healthy bool) {
 		return true, false
 	case f.pause > maxLocalPause: // Outage.Until blocks the requests
 		return true, false
+	case f.isThrottled(): // a test, or a request that has been rejected many times. Only the pacer holds others back.
+		return true, false
 	case f.counts:
-		if until := now.Add(f.pause); until.After(b.pausedUntil) {
-			b.pausedUntil = until
-		}
 		if b.fails++; b.fails >= maxFailures {
 			b.until = now.Add(breakerCooldown)
 		}
-		return b.fails >= maxSends || f.timedOut, false
-	case f.cause != nil:
-		if b.badResponses++; b.badResponses >= maxFailures && f.rejected {
-			b.until = now.Add(breakerLongCooldown)
-		}
+		return b.fails >= maxSends || f.timedOut && !b.isAnswering, false
+	case f.cause != nil: // the cause may lie in one caller's requests, so it is reported, but blocks no others
+		b.badResponses++
 		return b.badResponses >= maxFailures, false
 	}
 	return false, false // blocked by the gate, or cancelled
 }
 
 // updateHealth records the result of one request to the model of provider p. f is the failure, or nil on success.
-// It updates the model's circuit breaker, and records or clears the model's outage.
-func (c *Client) updateHealth(ctx context.Context, p doc.Provider, f *fault) {
+// It updates the model's circuit breaker, and records or clears the model's outage. began is when the request began.
+func (c *Client) updateHealth(ctx context.Context, p doc.Provider, f *fault, began time.Time) {
 	now := time.Now()
 	isOutage, healthy := c.breakerOf(p).recordResult(f, now)
 	recorded, hasOutage := c.CurrentOutage(p)
 	switch {
-	case healthy && hasOutage && !now.Before(recorded.Until): // a request may have been in flight when the pause began
+	case healthy && hasOutage && !now.Before(recorded.Until) && !wasInFlight(recorded, began, now):
 		c.ClearOutage(context.WithoutCancel(ctx), p)
 		c.log.Info("LLM provider recovered", "provider", p.Name)
 	case isOutage && (!hasOutage || recorded.Cause.Code != f.cause.Code || f.pause > maxLocalPause):
@@ -152,6 +146,11 @@ func (c *Client) updateHealth(ctx context.Context, p doc.Provider, f *fault) {
 		}
 		c.storeOutage(context.WithoutCancel(ctx), p, &t)
 	}
+}
+
+// wasInFlight reports whether a request began before an outage that holds the queue, so that its success proves nothing.
+func wasInFlight(o Outage, began, now time.Time) bool {
+	return o.HoldsQueue(now) && began.Before(o.Since) && o.Since.Before(now) // the other node's clock may be ahead
 }
 
 // CurrentOutage returns the recorded outage of a provider's model, or false if there is none.

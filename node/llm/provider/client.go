@@ -1,7 +1,7 @@
 // Package provider is the client for language models, at a cloud provider or on a LAN server with the same protocol. It
 // builds requests to suit a model's capabilities, classifies failures, and backs off from failing providers.
 //
-// It guarantees that a request is sent at most twice and only through the egress gate, that a response is either
+// It guarantees that a request is billed at most twice and sent only through the egress gate, that a response is either
 // complete or an error, and that no error repeats the provider's text, which may contain the prompt. The content
 // of prompts and the evaluation of responses are up to the caller.
 package provider
@@ -18,6 +18,7 @@ import (
 	openai "github.com/sashabaranov/go-openai"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/internal/pace"
 	"github.com/recto-edge/recto/node/store/setting"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -29,6 +30,13 @@ type Gate interface {
 
 // Client sends requests to language models. It is safe for concurrent use.
 type Client struct {
+	// The exported fields may be set before the first request.
+
+	Pacer *pace.Pacer
+	// OnAttempt, if not nil, is called before each attempt. Its result is called when the attempt has ended.
+	OnAttempt  func(doc.Provider) (done func(succeeded bool))
+	OnThrottle func() // if not nil, is called before a request waits for the provider's rate limit
+
 	gate  Gate
 	state setting.Store // nil: outages are not shared
 	log   *slog.Logger
@@ -40,7 +48,7 @@ type Client struct {
 // New returns a Client that sends LLM requests through gate and records provider outages in state. If state is nil, the
 // Client tracks them in memory.
 func New(gate Gate, state setting.Store, log *slog.Logger) *Client {
-	return &Client{gate: gate, state: state, log: log, breakers: map[string]*breaker{}}
+	return &Client{Pacer: pace.New(nil), gate: gate, state: state, log: log, breakers: map[string]*breaker{}}
 }
 
 // maxSends is the maximum number of attempts per request. Each attempt may be billed.
@@ -48,20 +56,13 @@ const maxSends = 2
 
 // Send sends q to the provider's model and returns the response. Errors are *doc.Error with a user-facing reason:
 // Forbidden if the gate blocked the request, Unavailable if the provider did not respond, Invalid if the response
-// is unusable. A truncated response comes with an error of doc.DetailCloudTruncated. Send retries where
-// that may help, so callers need not.
+// is unusable. A truncated response comes with an error of doc.DetailCloudTruncated. Send waits for the
+// model's rate limits, applies its timeout, and retries where that may help. DelayOf tells whether a later call may succeed.
 func (c *Client) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	outage, hasOutage := c.CurrentOutage(p)
-	if pause := c.breakerOf(p).remainingPause(outage, time.Now()); pause > 0 {
-		if !waitBeforeSending(ctx, pause) {
-			return doc.LLMResponse{}, pausedError(p.Name + " is rate-limiting requests")
-		}
-		outage, hasOutage = c.CurrentOutage(p)
-	}
-	if err := c.breakerOf(p).allowRequest(outage, hasOutage, time.Now()); err != nil {
+	if err := c.checkAvailable(ctx, p, true); err != nil {
 		return doc.LLMResponse{}, err
 	}
-	response, f := c.sendWithRetry(ctx, p, q)
+	response, f := c.sendWithRetry(ctx, p, q, true)
 	switch {
 	case f == nil:
 		return response, nil
@@ -69,13 +70,13 @@ func (c *Client) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (do
 		response.Truncated = true
 		return response, f.err
 	}
-	return doc.LLMResponse{Cost: response.Cost}, f.err
+	return doc.LLMResponse{Cost: response.Cost}, f.sendError()
 }
 
-// Test sends a test request that belongs to no document, bypassing the circuit breaker. A response that does not
+// Test sends a test request that belongs to no document, bypassing the circuit breaker and the pacer. A response that does not
 // match the schema is returned unchanged.
 func (c *Client) Test(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	response, f := c.sendWithRetry(ctx, p, q)
+	response, f := c.sendWithRetry(ctx, p, q, false)
 	if f != nil && !(f.is(causeFormat) && response.Text != "") {
 		return doc.LLMResponse{Cost: response.Cost}, f.testError()
 	}
@@ -90,12 +91,16 @@ func (c *Client) Reasons(p doc.Provider) bool { return c.breakerOf(p).currentTun
 
 // sendWithRetry sends q, retries once if that may help, and updates the model's health. The returned cost covers
 // all attempts.
-func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, *fault) {
+func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.LLMRequest, isPaced bool) (doc.LLMResponse, *fault) {
+	send, began := c.sendObserved, time.Now()
+	if isPaced {
+		send = c.sendPaced
+	}
 	q.Sending.Provider, q.Sending.Model = p.Name, p.Model
 	var spent doc.Cost
 	t := c.breakerOf(p).currentTuning()
 	for q.Sending.Attempt = 1; ; q.Sending.Attempt++ {
-		response, f := c.sendOnce(ctx, p, q, t)
+		response, f := send(ctx, p, q, t)
 		spent.TokensIn += response.Cost.TokensIn
 		spent.TokensOut += response.Cost.TokensOut
 		spent.Micros += response.Cost.Micros
@@ -106,12 +111,13 @@ func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.LLMReq
 		if q.Recoverable && (f.is(causeTruncates) || f.is(causeContext)) {
 			return response, f // the caller's next request shows whether the model works
 		}
-		c.updateHealth(ctx, p, f)
+		c.updateHealth(ctx, p, f, began)
 		if f == nil {
 			return response, nil
 		}
 		c.log.Warn("LLM request failed", "provider", p.Name, "document", q.Sending.Document, "attempt", q.Sending.Attempt, "reason", f.err.Message)
-		if !f.retryable || q.Sending.Attempt == maxSends || !waitBeforeSending(ctx, cmp.Or(f.pause, time.Second)) {
+		isFinal := !f.retryable || f.timedOut || f.pause > maxLocalPause || isPaced && f.isThrottled()
+		if isFinal || q.Sending.Attempt == maxSends || !waitBeforeSending(ctx, cmp.Or(f.pause, time.Second)) || isPaced && c.checkAvailable(ctx, p, false) != nil {
 			return response, f
 		}
 	}

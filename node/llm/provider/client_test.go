@@ -92,7 +92,7 @@ func TestAsk_EachFault(t *testing.T) {
 				t.Errorf("sent %d times, want %d", len(g.sent), c.sends)
 			}
 			for i, sent := range g.sent {
-				if sent.Attempt != i+1 || sent.Provider != "x" || sent.Model != p.Model {
+				if isFree := f == llmtest.Busy; sent.Attempt != i+1 && !isFree || isFree && sent.Attempt != 1 || sent.Provider != "x" || sent.Model != p.Model {
 					t.Errorf("the gate was told %+v", sent)
 				}
 			}
@@ -174,7 +174,7 @@ func TestAsk_GateSaysNo(t *testing.T) {
 func TestAsk_SaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	for f, want := range map[llmtest.Fault]string{
-		llmtest.Busy: "model_busy", llmtest.Broken: "model_failed", llmtest.Reset: "model_away", llmtest.NoQuota: "model_quota", llmtest.NoKey: "model_key", llmtest.HTML: "model_strange",
+		llmtest.Broken: "model_failed", llmtest.Reset: "model_away", llmtest.NoQuota: "model_quota", llmtest.NoKey: "model_key", llmtest.HTML: "model_strange",
 	} {
 		s, _, client, p := setUp(t)
 		s.QueueFaults(f, f)

@@ -36,7 +36,7 @@ func TestErrorResponses(t *testing.T) {
 	}{
 		{http.StatusGone, "", "", 1, "has retired gpt-6-luna"},
 		{http.StatusBadRequest, "unsupported_parameter", "", 1, "rejects requests (400 unsupported_parameter)"},
-		{http.StatusUnprocessableEntity, "Total 12.50", "", 3, "rejects requests (422)"},
+		{http.StatusUnprocessableEntity, "Total 12.50", "", 6, "rejects requests (422)"},
 		{http.StatusBadRequest, "context_length_exceeded", "", 6, ""},
 		{http.StatusForbidden, "model_not_found", "", 1, "(403 model_not_found): allow the model"},
 		{http.StatusForbidden, "unsupported_country_region_territory", "", 1, "serves your country"},
@@ -63,9 +63,9 @@ func TestErrorResponses(t *testing.T) {
 func TestShortRetryAfter(t *testing.T) {
 	t.Parallel()
 	_, gate, client, p := setUp(t)
-	p.URL = failingServer(t, http.StatusTooManyRequests, "", "10")
+	p.URL = failingServer(t, http.StatusTooManyRequests, "", "100")
 	for range 3 {
-		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 		defer cancel()
 		if _, err := client.Send(ctx, p, question()); doc.DetailOf(err) != doc.DetailCloudAway {
 			t.Errorf("got %v", err)
@@ -84,12 +84,29 @@ func (g *deadlineGate) Send(ctx context.Context, _ doc.EgressRequest, _ *http.Re
 	return nil, nil, doc.Errorf(doc.Forbidden, "refused")
 }
 
+func TestLastingRateLimitIsReported(t *testing.T) {
+	t.Parallel()
+	_, gate, client, p := setUp(t)
+	working := p.URL
+	p.URL = failingServer(t, http.StatusTooManyRequests, "", "0.01")
+	_, err := client.Send(t.Context(), p, question())
+	if outage, _ := client.CurrentOutage(p); provider.DelayOf(err) != provider.Throttled || outage.Cause.Code != "model_busy" || len(gate.sent) != 10 {
+		t.Errorf("got %v after %d requests; the outage is %+v", err, len(gate.sent), outage)
+	}
+	p.URL, p.TimeoutSeconds, p.RateLimits.RequestsPerMinute = working, 2, 20
+	for range 2 { // the second request waits for longer than its timeout
+		if _, err := client.Send(t.Context(), p, question()); err != nil {
+			t.Errorf("a request that waits for its permit: %v", err)
+		}
+	}
+}
+
 func TestFirstAttemptGetsTheWholeTimeout(t *testing.T) {
 	t.Parallel()
-	gate, deadline := &deadlineGate{}, time.Now().Add(time.Hour)
+	gate, deadline := &deadlineGate{}, time.Now().Add(30*time.Minute)
 	ctx, cancel := context.WithDeadline(t.Context(), deadline)
 	defer cancel()
-	_, err := provider.New(gate, nil, slog.New(slog.DiscardHandler)).Send(ctx, doc.Provider{URL: "http://127.0.0.1", Model: "m"}, question())
+	_, err := provider.New(gate, nil, slog.New(slog.DiscardHandler)).Send(ctx, doc.Provider{URL: "http://127.0.0.1", Model: "m", TimeoutSeconds: 3600}, question())
 	if doc.CodeOf(err) != doc.Forbidden || !gate.deadline.Equal(deadline) {
 		t.Errorf("the deadline is %v, want %v; %v", gate.deadline, deadline, err)
 	}

@@ -28,6 +28,7 @@ func TestHeldDocumentIsReleasedAtItsDeadline(t *testing.T) {
 		r.ReceivedAt = time.Now().Add(-age)
 		r.State, r.Reason, r.Result.Route, r.Result.Pending = doc.StateHeld, crossCheckHold(r, "near"), doc.RouteLocal, "near"
 		s.docs[r.ID] = r
+		s.ObserveRevision(r)
 		s.runLeaderTask(t.Context())
 		got := s.document(r.ID)
 		released := got.State == doc.StateDone && strings.Contains(strings.Join(got.Result.Warnings, ""), "did not cross-check")
@@ -37,16 +38,18 @@ func TestHeldDocumentIsReleasedAtItsDeadline(t *testing.T) {
 	}
 }
 
-func TestLocalQueueOrder(t *testing.T) {
+func TestOverdueDocumentOfASecondReaderGoesToReview(t *testing.T) {
 	t.Parallel()
-	q := newLocalQueue()
-	for n, state := range []doc.State{doc.StateReview, doc.StateReview, doc.StateHeld, doc.StateDone} {
-		r := doc.Record{Arrival: doc.Arrival{ID: doc.ID(rune('a' + n)), ReceivedAt: time.Unix(int64(n), 0)}, State: state, Result: &doc.Result{Pending: "near"}}
-		r.Reason = crossCheckHold(r, "near")
-		q.update(r)
-	}
-	if order := q.pop() + q.pop() + q.pop() + q.pop(); order != "cab" {
-		t.Errorf("the order is %s, want the held document first and then the oldest", order)
+	s := newLocalSite(t, llmtest.Config{})
+	s.change(func(c *doc.LLMSettings) { c.Providers[0].Confirms = true })
+	r := s.add(1, "10.50")
+	r.ReceivedAt = time.Now().Add(-2 * time.Hour)
+	r.State, r.Reason, r.Result.Route, r.Result.Pending = doc.StateHeld, crossCheckHold(r, "near"), doc.RouteLocal, "near"
+	s.docs[r.ID] = r
+	s.ObserveRevision(r)
+	s.runLeaderTask(t.Context())
+	if got := s.document(r.ID); got.State != doc.StateReview || !got.AwaitsModel() || !got.Result.HasHold(doc.HoldReadingPending) {
+		t.Errorf("the document is %s: %+v", got.State, got.Result)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -19,7 +20,81 @@ const (
 	maxBatchRequests  = 100
 	batchPollInterval = 5 * time.Minute
 	batchCancelMargin = 10 * time.Minute // a batch is cancelled this long before its earliest deadline
+	maxCollected      = 500              // documents whose requests one node holds in memory for its next batches
+	// batchTakeover is the number of missed status checks after which the leader takes over the batch of another node.
+	batchTakeover = 3
 )
+
+// batchCollector holds the requests for this node's next batches. Losing them costs nothing, because their jobs stay in
+// the queue. It is safe for concurrent use.
+type batchCollector struct {
+	mu        sync.Mutex
+	collected map[doc.ID][]fill.Request
+	submitted map[doc.ID]bool // the documents in the running batches of all nodes
+}
+
+// collect adds the requests of a document, unless too many documents are waiting for submission.
+func (c *batchCollector) collect(id doc.ID, requests []fill.Request) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.collected == nil {
+		c.collected = map[doc.ID][]fill.Request{}
+	}
+	if len(c.collected) < maxCollected {
+		c.collected[id] = requests
+	}
+}
+
+// contains reports whether the requests of a document are collected or submitted.
+func (c *batchCollector) contains(id doc.ID) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.submitted[id] || c.collected[id] != nil
+}
+
+// take removes the collected requests, and returns them by provider, except those of the documents in running batches.
+func (c *batchCollector) take(running map[doc.ID]bool) map[string][]deferredRequest {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	byProvider := map[string][]deferredRequest{}
+	for id, requests := range c.collected {
+		if running[id] {
+			continue
+		}
+		running[id] = true
+		for _, q := range requests {
+			byProvider[q.Provider.Name] = append(byProvider[q.Provider.Name], deferredRequest{q, id})
+		}
+	}
+	c.collected, c.submitted = nil, running
+	return byProvider
+}
+
+// runBatchTask checks the running batch jobs, and submits the requests that this node has collected.
+func (s *Service) runBatchTask(ctx context.Context) {
+	if err := s.advanceBatches(ctx); err != nil && ctx.Err() == nil {
+		s.cfg.Logger.Warn("cannot submit LLM batch; retrying", "error", err)
+	}
+}
+
+func (s *Service) advanceBatches(ctx context.Context) error {
+	running, err := s.pollBatches(ctx)
+	if err != nil {
+		return err
+	}
+	for _, requests := range s.batching.take(running) {
+		for batch := range slices.Chunk(requests, maxBatchRequests) {
+			settings, err := s.effectiveSettings()
+			if p, _ := settings.Provider(batch[0].Provider.Name); err == nil && supportsBatches(p) { // it may have rejected the last batch
+				err = s.submitBatch(ctx, batch, settings)
+			}
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
 
 // deferredRequest is an LLM request for a deferred document.
 type deferredRequest struct {
@@ -30,7 +105,9 @@ type deferredRequest struct {
 // batchJob is the shared state record of a batch of requests submitted to a provider.
 type batchJob struct {
 	Provider string `json:"provider"`
-	ID       string `json:"id,omitempty"` // the provider's ID; empty: the batch may not have started
+	// Node has submitted the batch and collects it, because only that node can refund its reservations.
+	Node string `json:"node,omitempty"`
+	ID   string `json:"id,omitempty"` // the provider's ID; empty: the batch may not have started
 	// At is when the batch was submitted.
 	At time.Time `json:"at"`
 	// Due is the earliest deadline among the batch's documents.
@@ -45,7 +122,7 @@ type batchJob struct {
 // shared state first. It does nothing if the earliest deadline of the documents is too close for a batch.
 func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, settings doc.LLMSettings) error {
 	now := time.Now()
-	b := batchJob{Provider: requests[0].Provider.Name, At: now.UTC()}
+	b := batchJob{Provider: requests[0].Provider.Name, Node: s.cfg.Gate.Member, At: now.UTC()}
 	for _, q := range requests {
 		body, err := provider.RequestBody(q.Provider, q.LLMRequest)
 		if err != nil {
@@ -88,18 +165,24 @@ func (s *Service) batches() setting.Group[batchJob] {
 	return setting.NewGroup[batchJob](s.cfg.Gate.State, batchKind)
 }
 
-// pollBatches checks the status of every submitted LLM batch job. It returns the set of documents that are still
-// waiting for a batch to finish.
+// pollBatches checks the status of this node's LLM batch jobs, and on the leader also of those that their node has
+// abandoned. It returns the set of documents that are still waiting for any batch to finish.
 func (s *Service) pollBatches(ctx context.Context) (map[doc.ID]bool, error) {
 	inBatch := map[doc.ID]bool{}
 	var errs error
+	_, done, isLeader := s.acquireLeadership(ctx)
+	done()
 	for _, e := range s.batches().List("") {
 		if e.Err != nil {
 			return nil, e.Err
 		}
 		tag, b := e.Key, e.Value
-		ended, err := s.pollBatch(ctx, tag, b)
-		errs = errors.Join(errs, err)
+		ended, isAbandoned := false, b.Node == "" || min(time.Since(b.Seen), time.Since(b.At)) >= batchTakeover*s.batchPoll
+		if b.Node == s.cfg.Gate.Member || isLeader && isAbandoned {
+			var err error
+			ended, err = s.pollBatch(ctx, tag, b)
+			errs = errors.Join(errs, err)
+		}
 		for _, l := range b.Lines {
 			if !ended && l.Refused == "" {
 				inBatch[l.Sending.Document] = true

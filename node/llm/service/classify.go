@@ -5,7 +5,6 @@ import (
 	"context"
 	"log/slog"
 	"slices"
-	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
@@ -40,9 +39,6 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 	hasReader := filler.HasSecondReader(document)
 	if !hasReader && !document.Result.IsTypeUncertain() || document.Result.Split != nil {
 		return filler.Complete(ctx, document)
-	}
-	if document.Rest != nil {
-		document.Rest = sync.OnceFunc(document.Rest)
 	}
 	types, err := c.Types.List(ctx)
 	if err != nil {

@@ -36,24 +36,19 @@ func waitingSite(t *testing.T, n int, cfg llmtest.Config, w doc.DeferralRule) (*
 // the documents find their answers.
 func TestWait_AskedTogetherAtNight(t *testing.T) {
 	t.Parallel()
-	day, _ := waitingSite(t, 2, llmtest.Config{}, hours(2*time.Hour, 4*time.Hour))
-	day.runLeaderTask(t.Context())
+	day, early := waitingSite(t, 2, llmtest.Config{}, hours(2*time.Hour, 4*time.Hour))
+	day.runRound(early)
 	if got := len(day.standin.Requests()); got != 0 || day.DeferredCounts()["an answer"] != 2 {
 		t.Errorf("%d questions by day, waiting %v", got, day.DeferredCounts())
 	}
 
 	s, ids := waitingSite(t, 12, llmtest.Config{Faults: map[llmtest.Fault]float64{llmtest.Schema: 0.2}, Seed: 3}, hours(-time.Hour, 4*time.Hour))
-	s.runLeaderTask(t.Context())
+	s.runRound(ids)
 	if got := len(s.state.List(batchKind)); got != 1 {
 		t.Fatalf("%d batches", got)
 	}
-	for range 3 { // more than a few go on at the same time
-		s.runLeaderTask(t.Context())
-		for _, id := range ids {
-			if s.document(id).State == doc.StateQueued {
-				s.read(id)
-			}
-		}
+	for range 3 {
+		s.runRound(ids)
 	}
 	asked, without := len(s.standin.Requests()), 0
 	for _, id := range ids {
@@ -78,12 +73,7 @@ func TestWait_ABatchThatExpires(t *testing.T) {
 	t.Parallel()
 	s, ids := waitingSite(t, 4, llmtest.Config{Expires: 0.5}, hours(-time.Hour, 4*time.Hour))
 	for range 8 {
-		s.runLeaderTask(t.Context())
-		for _, id := range ids {
-			if s.document(id).State == doc.StateQueued {
-				s.read(id)
-			}
-		}
+		s.runRound(ids)
 	}
 	for _, id := range ids[:3] {
 		if r := s.document(id); r.State == doc.StateHeld {
@@ -97,7 +87,7 @@ func TestWait_ABatchThatExpires(t *testing.T) {
 func TestWait_ABatchOfADeadMember(t *testing.T) {
 	t.Parallel()
 	s, ids := waitingSite(t, 3, llmtest.Config{BatchTakes: time.Millisecond}, hours(-time.Hour, 4*time.Hour))
-	s.runLeaderTask(t.Context())
+	s.runRound(ids)
 	for mark := range s.state.List(batchKind) {
 		raw, _, _ := s.state.Get(batchKind, mark)
 		b := decode(t, raw)
@@ -108,12 +98,7 @@ func TestWait_ABatchOfADeadMember(t *testing.T) {
 	}
 	s.start("n2")
 	for range 4 {
-		s.runLeaderTask(t.Context())
-		for _, id := range ids {
-			if s.document(id).State == doc.StateQueued {
-				s.read(id)
-			}
-		}
+		s.runRound(ids)
 	}
 	if got := len(s.standin.Requests()); got != len(ids) {
 		t.Errorf("%d questions about %d documents", got, len(ids))
@@ -125,26 +110,21 @@ func TestWait_ABatchOfADeadMember(t *testing.T) {
 	}
 }
 
-// Without batches a few documents at a time go on, and are asked about then. One that is due goes
-// on whatever the hour.
-func TestWait_ThrottledWhereThereIsNoBatch(t *testing.T) {
+// Without batches, documents are processed again when their time has come, and are asked about then.
+func TestWait_SentSinglyWhereThereIsNoBatch(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, llmtest.Config{})
 	s.change(func(c *doc.LLMSettings) {
 		c.Providers[0].Abilities.Batch = false
 		c.Wait = []doc.DeferralRule{hours(2*time.Hour, 4*time.Hour)}
 	})
-	for i := range 20 {
-		s.read(s.add(i, "10.50").ID)
+	id := s.read(s.add(1, "10.50").ID).ID
+	if r := s.runJob(id); r.State != doc.StateHeld || s.Backlog().Deferred != 1 {
+		t.Fatalf("before its time the document is %s; %+v", r.State, s.Backlog())
 	}
 	s.change(func(c *doc.LLMSettings) { c.Wait = []doc.DeferralRule{hours(-time.Hour, 4*time.Hour)} })
-	s.runLeaderTask(t.Context())
-	s.runLeaderTask(t.Context())
-	queued, _, err := documents{s}.Select(t.Context(), doc.Query{State: doc.StateQueued}, "", 100)
-	if err != nil || len(queued) != maxReleased {
-		t.Fatalf("%d go on at the same time, %v", len(queued), err)
-	}
-	if r := s.read(queued[0].ID); r.State == doc.StateHeld || r.Result.Usage.Questions != 1 {
+	s.runRound([]doc.ID{id})
+	if r := s.document(id); r.AwaitsModel() || r.Result.Usage.Questions != 1 {
 		t.Errorf("%s, %+v", r.State, r.Result.Usage)
 	}
 }
@@ -161,12 +141,12 @@ func TestWait_ForMoney(t *testing.T) {
 	if r.State != doc.StateHeld || r.Reason.Detail != doc.DetailCloudCap {
 		t.Fatalf("%s: %+v", r.State, r.Reason)
 	}
-	s.runLeaderTask(t.Context())
+	s.runJob(r.ID)
 	if s.document(r.ID).State != doc.StateHeld || s.DeferredCounts()["money"] != 1 {
 		t.Errorf("%s, waiting %v", s.document(r.ID).State, s.DeferredCounts())
 	}
 	s.change(func(c *doc.LLMSettings) { c.Caps[0].Micros = 100_000_000 })
-	s.runLeaderTask(t.Context())
+	s.runJob(r.ID)
 	if got := s.document(r.ID).State; got != doc.StateQueued {
 		t.Errorf("with money it is %s", got)
 	}

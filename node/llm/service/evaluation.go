@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/internal/pace"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -183,7 +184,7 @@ func (s *Service) readReviewed(ctx context.Context, p doc.Provider, r doc.Record
 	}
 	d := s.storedDocument(r, t)
 	d.Record.Result, d.Result, d.Fresh, d.Trial = nil, results[0], fresh, &p
-	return s.filler.Complete(ctx, d), nil
+	return s.filler.Complete(pace.WithCaller(ctx, pace.Caller{Priority: doc.Batch}), d), nil
 }
 
 // StartEvaluation starts testing the named LLM on reviewed documents in the background, and returns the evaluation's

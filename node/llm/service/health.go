@@ -25,8 +25,8 @@ func (a previewClient) Send(ctx context.Context, p doc.Provider, q doc.LLMReques
 
 // Now returns the current connection status of each enabled LLM. The status is shared, so all nodes report the
 // same. The exception is problems that only this node has detected, with its own requests and probes.
-func (s *Service) Now(ctx context.Context) []doc.Connection {
-	out := s.availability(ctx)
+func (s *Service) Now(context.Context) []doc.Connection {
+	out := s.availability()
 	if st, err := s.Gate.Status(); err == nil {
 		for i := range out {
 			p, _ := st.Settings.Provider(out[i].Name)
@@ -51,12 +51,11 @@ func addLimitAlert(c *doc.Connection, p doc.Provider, st doc.LLMStatus) {
 }
 
 // availability is like Now, but reports only whether each model can be sent requests.
-func (s *Service) availability(ctx context.Context) []doc.Connection {
+func (s *Service) availability() []doc.Connection {
 	st, err := s.Gate.Status()
 	if err != nil {
 		return nil
 	}
-	waiting := int64(s.countUnanswered(ctx)) + int64(s.DeferredCounts()["an answer"])
 	var out []doc.Connection
 	for _, p := range st.Settings.Providers {
 		if !p.On {
@@ -85,8 +84,10 @@ func (s *Service) availability(ctx context.Context) []doc.Connection {
 		if r, ok := s.recentBatchRejection(p); ok && c.State == doc.ConnectionOK {
 			c.Cause = doc.NewCause("model_singly", "%[1]s rejected a batch of requests (%[2]s); requests are now sent individually, at the full price", "to try batches again, test it with recto llm models test %[1]s", p.Name, cmp.Or(r.Code, "no reason given"))
 		}
-		if waiting > 0 && c.State != doc.ConnectionOK {
-			c.Waits = &doc.Backlog{Count: waiting, Of: "documents"}
+		if c.State != doc.ConnectionOK {
+			if waiting := s.backlog.find(func(e *backlogEntry) bool { return e.kind != forBudget }); len(waiting) > 0 {
+				c.Waits = &doc.Backlog{Count: int64(len(waiting)), Of: "documents"}
+			}
 		}
 		c.Text = c.String()
 		out = append(out, c)

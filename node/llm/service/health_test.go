@@ -74,14 +74,13 @@ func TestAskAgain(t *testing.T) {
 	s := keyed(t, llmtest.Config{})
 	s.standin.QueueFaults(llmtest.NoKey)
 	var ids []doc.ID
-	for i := range maxReleased + 4 {
+	for i := range 12 {
 		r := s.read(s.add(i, "10.50").ID)
 		if ids = append(ids, r.ID); r.State != doc.StateReview || r.Result.Unanswered != "far" {
 			t.Fatalf("%s: %+v", r.State, r.Result.Warnings)
 		}
 	}
 	s.review(s.document(ids[0]), "10.50") // somebody has looked at this one
-	s.unansweredCount = cachedCount{}
 	if st, err := s.Status(); err != nil || st.Unanswered != len(ids)-1 {
 		t.Errorf("%d unanswered, %v", st.Unanswered, err)
 	}
@@ -91,7 +90,6 @@ func TestAskAgain(t *testing.T) {
 	if got, err := s.TestConnection(t.Context(), "far"); err != nil || !got.Right {
 		t.Fatalf("the test says %+v, %v", got, err)
 	}
-	s.releasePoll = time.Millisecond
 	got, err := s.RetryUnanswered(t.Context())
 	if err != nil || got.Documents != len(ids)-1 {
 		t.Fatalf("%+v, %v", got, err)
@@ -99,8 +97,8 @@ func TestAskAgain(t *testing.T) {
 	answered := map[doc.ID]bool{}
 	for end := time.Now().Add(2 * time.Minute); len(answered) < len(ids)-1 && time.Now().Before(end); {
 		queued, _, err := documents{s}.Select(t.Context(), doc.Query{State: doc.StateQueued}, "", 100)
-		if err != nil || len(queued) > maxReleased {
-			t.Fatalf("%d go on at the same time, %v", len(queued), err)
+		if err != nil {
+			t.Fatal(err)
 		}
 		background.Sleep(t.Context(), 5*time.Millisecond)
 		for _, r := range queued {
@@ -121,7 +119,7 @@ func TestTend_FindsAModelThatIsBack(t *testing.T) {
 	if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_away" || m.Waits == nil {
 		t.Fatalf("it says %+v", m)
 	}
-	s.runLeaderTask(t.Context())
+	s.recheckFailingModels(t.Context())
 	if m := s.model(); m.State != doc.ConnectionOK {
 		t.Errorf("it is there, and stays %+v", m)
 	}
@@ -155,7 +153,7 @@ func TestNow_AModelThatHangs(t *testing.T) {
 	if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_failed" {
 		t.Fatalf("it says %+v", m)
 	}
-	s.runLeaderTask(t.Context())
+	s.recheckFailingModels(t.Context())
 	for s.model().State != doc.ConnectionOK {
 		background.Sleep(t.Context(), 5*time.Millisecond)
 	}
@@ -219,12 +217,7 @@ func TestWait_ABatchThatIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 10 {
-		s.runLeaderTask(t.Context())
-		for _, id := range ids {
-			if s.document(id).State == doc.StateQueued {
-				s.read(id)
-			}
-		}
+		s.runRound(ids)
 	}
 	for _, id := range ids {
 		if r := s.document(id); r.State == doc.StateHeld || r.Result.Usage.Questions != 1 {
@@ -247,15 +240,14 @@ func TestWait_DueWhateverTheProviderDoes(t *testing.T) {
 		"cancelling": func(*site) {},
 	} {
 		s, ids := waitingSite(t, 3, llmtest.Config{BatchTakes: time.Hour, Cancelling: time.Hour}, hours(-time.Hour, 4*time.Hour))
-		s.runLeaderTask(t.Context())
+		s.runRound(ids)
 		if len(s.state.List(batchKind)) != 1 {
 			t.Fatal("there is no batch")
 		}
 		fail(s)
 		s.change(func(c *doc.LLMSettings) { c.Wait = nil }) // as when their time has come
-		s.runLeaderTask(t.Context())
 		for _, id := range ids {
-			if got := s.document(id).State; got != doc.StateQueued {
+			if got := s.runJob(id).State; got != doc.StateQueued {
 				t.Errorf("%s: %s is %s", name, id, got)
 			}
 		}

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"context"
 	"sync"
 	"time"
 
@@ -26,14 +25,11 @@ type timedClient struct {
 	latency *latencyTracker
 }
 
-// Send sends the LLM request q to the model of p and records its latency. It implements fill.Model.
-func (t timedClient) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	return t.latency.measure(p, func() (doc.LLMResponse, error) { return t.Client.Send(ctx, p, q) })
-}
-
-// Test sends a test request to the model of p, bypassing the circuit breaker, and records its latency.
-func (t timedClient) Test(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	return t.latency.measure(p, func() (doc.LLMResponse, error) { return t.Client.Test(ctx, p, q) })
+// newTimedClient returns a timedClient that times the attempts of client, without their waits for a permit.
+func newTimedClient(client *provider.Client) timedClient {
+	t := timedClient{client, newLatencyTracker()}
+	client.OnAttempt = t.latency.begin
+	return t
 }
 
 // latencyTracker tracks this node's in-flight requests and the usual latency of each model.
@@ -51,9 +47,8 @@ func newLatencyTracker() *latencyTracker {
 	return &latencyTracker{minThreshold: minSlowThreshold, inFlight: map[string]map[int]time.Time{}, usual: map[string]time.Duration{}}
 }
 
-// measure calls send, tracks it as an in-flight LLM request to p and, if it succeeds, updates the model's usual
-// latency. It returns the results of send.
-func (a *latencyTracker) measure(p doc.Provider, send func() (doc.LLMResponse, error)) (doc.LLMResponse, error) {
+// begin tracks an in-flight LLM request to p until done is called. A success updates the model's usual latency.
+func (a *latencyTracker) begin(p doc.Provider) (done func(succeeded bool)) {
 	model, began := provider.OutageKey(p), time.Now()
 	a.mu.Lock()
 	a.lastRequestID++
@@ -63,14 +58,14 @@ func (a *latencyTracker) measure(p doc.Provider, send func() (doc.LLMResponse, e
 	}
 	a.inFlight[model][n] = began
 	a.mu.Unlock()
-	out, err := send()
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	delete(a.inFlight[model], n)
-	if err == nil {
-		a.usual[model] = max(time.Since(began), a.usual[model]*9/10) // old peaks decay
+	return func(succeeded bool) {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		delete(a.inFlight[model], n)
+		if succeeded {
+			a.usual[model] = max(time.Since(began), a.usual[model]*9/10) // old peaks decay
+		}
 	}
-	return out, err
 }
 
 // usualLatency returns the recent latency of the model of p, or 0 if the model has not responded yet.

@@ -11,22 +11,23 @@ import (
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
-// However a provider fails, and however long, a document goes to a person as it was read, with the
-// reason; its question is sent twice at most, and each time that a model may have worked is paid for.
+// However a provider fails, a user who waits gets the document as it was read, with the reason. Its request is billed
+// twice at most, and each time that a model may have worked is paid for.
 func TestOutage_NoDocumentFails(t *testing.T) {
 	t.Parallel()
 	free := []llmtest.Fault{llmtest.Busy, llmtest.NoQuota, llmtest.NoKey}
-	twice := []llmtest.Fault{llmtest.Busy, llmtest.Broken, llmtest.Overload, llmtest.Reset, llmtest.Cut}
+	twice := []llmtest.Fault{llmtest.Broken, llmtest.Overload, llmtest.Reset, llmtest.Cut}
 	for _, f := range llmtest.Faults() {
 		t.Run(string(f), func(t *testing.T) {
 			t.Parallel()
 			s := newSite(t, llmtest.Config{Faults: map[llmtest.Fault]float64{f: 1}})
+			s.change(func(c *doc.LLMSettings) { c.Providers[0].TimeoutSeconds = 12 }) // a provider that hangs takes all of it
 			before := s.add(1, "10.50")
-			ctx, cancel := context.WithTimeout(t.Context(), 12*time.Second) // a provider that hangs takes all the time there is
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()
-			out, wait := s.Complete(ctx, before, *before.Result, func(context.Context) (doc.Reading, error) { return s.words[before.ID], nil }, func() {})
-			if wait != nil || out.Route != doc.RouteReview || len(out.Fields) != len(before.Result.Fields) || !strings.Contains(strings.Join(out.Warnings, " "), "did not respond") {
-				t.Errorf("%s, %v, %q", out.Route, wait, out.Warnings)
+			out := s.Complete(ctx, before, *before.Result, func(context.Context) (doc.Reading, error) { return s.words[before.ID], nil })
+			if out.Route != doc.RouteReview || len(out.Fields) != len(before.Result.Fields) || !strings.Contains(strings.Join(out.Warnings, " "), "did not respond") {
+				t.Errorf("%s, %q", out.Route, out.Warnings)
 			}
 			for i, x := range out.Fields {
 				if x.Accepted != before.Result.Fields[i].Accepted || x.Value != before.Result.Fields[i].Value {
@@ -40,6 +41,8 @@ func TestOutage_NoDocumentFails(t *testing.T) {
 			want := 1
 			if slices.Contains(twice, f) {
 				want = 2
+			} else if f == llmtest.Busy { // a 429 costs nothing, and is repeated more often
+				want = 10
 			}
 			if len(left) != want || len(s.standin.Requests()) != want {
 				t.Errorf("%d questions stand in the ledger, %d arrived, want %d", len(left), len(s.standin.Requests()), want)

@@ -16,15 +16,17 @@ import (
 // account errors are left for an administrator to fix.
 
 const (
-	minRecheckInterval = 15 * time.Second // the interval grows with the duration of the error
+	minRecheckInterval = 5 * time.Second // the interval grows with the duration of the error
 	maxRecheckInterval = 5 * time.Minute
 )
 
 // recheckFailingModels probes the enabled models that have a transient error, and clears the error of each model
-// that works again.
+// that works again. Only the leader does so.
 func (s *Service) recheckFailingModels(ctx context.Context) {
+	ctx, done, isLeader := s.acquireLeadership(ctx)
+	defer done()
 	settings, err := s.Settings().Get()
-	if err != nil || s.Settings().Stopped() != nil {
+	if !isLeader || err != nil || s.Settings().Stopped() != nil {
 		return
 	}
 	for _, p := range settings.Providers {
@@ -34,7 +36,7 @@ func (s *Service) recheckFailingModels(ctx context.Context) {
 		if !p.On || !ok || time.Now().Before(t.Until) || !absent && (!unresponsive || s.models.latency.hasInFlight(p)) {
 			continue
 		}
-		pause := min(max(time.Since(t.Since)/10, minRecheckInterval), maxRecheckInterval)
+		pause := min(max(time.Since(t.Since)/20, minRecheckInterval), maxRecheckInterval)
 		if time.Since(s.lastProbe[p.Name]) < pause {
 			continue
 		}

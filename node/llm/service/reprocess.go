@@ -4,15 +4,18 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/store/setting"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (
 	maxReprocessed = 500
+	maxInProgress  = 8                   // documents of a reprocessJob that are processed concurrently
 	genericType    = "generic"           // for documents that match no other type
 	reprocessKind  = "type_reprocessing" // shared state: a reprocessJob, by type name
 )
@@ -116,6 +119,7 @@ func (s *Service) reprocessAll(ctx context.Context, typeName string, job reproce
 	if err != nil {
 		return err
 	}
+	var inProgress []doc.Record
 	for _, id := range slices.Concat(slices.Sorted(maps.Keys(job.Documents)), slices.Sorted(maps.Keys(job.Others))) {
 		r, err := s.cfg.Documents.Get(ctx, id)
 		if err != nil && doc.CodeOf(err) != doc.NotFound {
@@ -129,9 +133,28 @@ func (s *Service) reprocessAll(ctx context.Context, typeName string, job reproce
 				continue
 			}
 		}
-		if err := s.reprocessThrottled(ctx, []doc.Record{r}, job.By); err != nil {
+		if inProgress, err = s.awaitFreeTurn(ctx, inProgress); err != nil {
 			return err
 		}
+		if err := s.requeueDocument(ctx, r, job.By); err != nil {
+			return err
+		}
+		inProgress = append(inProgress, r)
 	}
 	return ctx.Err()
+}
+
+// awaitFreeTurn waits until fewer than maxInProgress of the requeued documents are being processed, and returns those.
+// requeued holds their revisions from before they were queued.
+func (s *Service) awaitFreeTurn(ctx context.Context, requeued []doc.Record) ([]doc.Record, error) {
+	for len(requeued) >= maxInProgress {
+		requeued = slices.DeleteFunc(requeued, func(before doc.Record) bool {
+			r, err := s.cfg.Documents.Get(ctx, before.ID)
+			return err != nil || r.Revision > before.Revision && (r.State.Settled() || r.AwaitsModel())
+		})
+		if len(requeued) >= maxInProgress && !background.Sleep(ctx, time.Second) {
+			return nil, ctx.Err()
+		}
+	}
+	return requeued, nil
 }

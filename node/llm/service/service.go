@@ -1,12 +1,13 @@
 // Package service coordinates a node's use of language models: the egress gate, providers and budgets, the filling
-// of unverified fields, the evaluation of models before they are enabled, and documents whose LLM requests are
-// deferred.
+// of unverified fields, the evaluation of models before they are enabled, and the jobs of the documents that await a
+// model. DESIGN.md describes the queue of these jobs.
 //
 // It guarantees that a deferred document continues at its deadline, whatever the provider does.
 package service
 
 import (
 	"context"
+	"fmt"
 	"log/slog"
 	"runtime"
 	"slices"
@@ -19,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/burst"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/internal/pace"
 	"github.com/recto-edge/recto/node/llm/provider"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -33,6 +35,8 @@ type Documents interface {
 	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) ([]doc.Record, doc.ID, error)
 	// Append stores the next revision of a document. It returns Conflict if another writer stored it first.
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
+	// HasModelJob reports whether the last revision of a document is a job in the queue for model requests.
+	HasModelJob(ctx context.Context, id doc.ID) (bool, error)
 }
 
 // Reader runs OCR, extraction and page rendering on stored documents.
@@ -46,9 +50,9 @@ type Reader interface {
 	Answers(ctx context.Context, r doc.Record, words doc.Reading, known []lesson.Knowledge) ([]doc.Result, error)
 	// PageImage returns an upright page as JPEG. A width of 0 keeps the size at which the page was processed.
 	PageImage(ctx context.Context, r doc.Record, page, width int) ([]byte, error)
-	// StoreLLMResult appends the revision of r that has the result which models completed in the background. It
-	// returns Conflict if r is outdated.
-	StoreLLMResult(ctx context.Context, r doc.Record, result doc.Result) error
+	// StoreLLMResult appends the revision of r that has the result completed, which models have made of the local
+	// result extracted. deferral, if not nil, is why further requests wait. It returns Conflict if r is outdated.
+	StoreLLMResult(ctx context.Context, r doc.Record, extracted, completed doc.Result, deferral *doc.Error) error
 }
 
 // Types is the store of document types.
@@ -73,6 +77,7 @@ type Config struct {
 	Reader    Reader
 	Types     Types
 	Learner   Learner
+	Cluster   pace.Cluster // nil: the rate limits apply to this process alone
 	// Audit writes an event that no user requested to the audit log. It may be nil.
 	Audit  func(ctx context.Context, action, about, detail string)
 	Logger *slog.Logger
@@ -90,36 +95,37 @@ type Service struct {
 	previewFiller *fill.Filler // builds the requests for previews
 	batchAPI      provider.Batches
 	batchPoll     time.Duration // interval between status checks of a batch
-	releasePoll   time.Duration // interval between checks whether released documents are processed
+	batching      batchCollector
 	work          *background.Group
-	local         *localQueue
+	backlog       *backlog
 	bursts        *burst.Coordinator
 	extracting    chan struct{} // semaphore: limits repeated extractions, which hold no worker slot
 
 	reprocessing sync.Mutex // held while a reprocessJob runs
+	retrying     sync.Mutex // held while unanswered documents are being queued
 
-	mu              sync.Mutex
-	trials          map[string]context.CancelFunc // evaluations running on this node, by provider
-	inherited       map[string]inheritedSamples   // cache, by shared state entry
-	waiting         map[string]float64            // number of deferred documents, by reason
-	released        map[doc.ID]uint64             // documents queued again after waiting for an LLM, with the revision that queued each
-	retrying        bool                          // unanswered documents are being retried
-	unansweredCount cachedCount
+	mu        sync.Mutex
+	trials    map[string]context.CancelFunc // evaluations running on this node, by provider
+	inherited map[string]inheritedSamples   // cache, by shared state entry
+	admitted  map[string]int                // jobs without a permit, by model; see admit
 
-	deferredScan heldScan             // used only by the leader task
-	lastProbe    map[string]time.Time // last probe of each failing model, by name
+	lastProbe map[string]time.Time // last probe of each failing model, by name
 }
 
 // New returns a Service. No data leaves the network until an administrator allows it.
 func New(c Config) *Service {
-	s := &Service{cfg: c, work: background.New(), local: newLocalQueue(), trials: map[string]context.CancelFunc{}, inherited: map[string]inheritedSamples{}, released: map[doc.ID]uint64{}, batchPoll: batchPollInterval, releasePoll: releasePollInterval, deferredScan: newHeldScan(), lastProbe: map[string]time.Time{}}
+	s := &Service{
+		cfg: c, work: background.New(), backlog: newBacklog(), batchPoll: batchPollInterval, admitted: map[string]int{},
+		trials: map[string]context.CancelFunc{}, inherited: map[string]inheritedSamples{}, lastProbe: map[string]time.Time{},
+	}
 	s.bursts = burst.New(c.Gate.State, s.latestRevision)
 	s.extracting = make(chan struct{}, runtime.GOMAXPROCS(0))
 	c.Gate.Purse = budget.New(budget.Config{Member: c.Gate.Member, State: c.Gate.State})
 	c.Gate.Ask, c.Gate.Trouble = s.preview, s.errorSummary
 	s.Gate = egress.Open(c.Gate)
 	s.batchAPI = provider.NewBatches(s.Gate)
-	s.models = timedClient{provider.New(s.Gate, c.Gate.State, c.Logger.With("component", "llm")), newLatencyTracker()}
+	s.models = newTimedClient(provider.New(s.Gate, c.Gate.State, c.Logger.With("component", "llm")))
+	s.models.Pacer = pace.New(c.Cluster)
 	fillCfg := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: combinedReviews{c.Learner, s}, Logger: c.Logger}
 	fillCfg.Types = func(ctx context.Context) ([]doc.Type, error) { return c.Types.List(ctx) }
 	s.filler = fill.New(fillCfg)
@@ -134,42 +140,66 @@ func (s *Service) Close() {
 	s.Gate.Close()
 }
 
-// Complete uses LLMs to fill in the missing or unverified fields of the document r. extracted is the result of
-// local extraction, and out is the updated result. words loads the page text if it is needed. beforeWait is called
-// before anything that blocks. If wait is not nil, the LLM requests were postponed, and wait explains why and
-// until when. If beforeWait is nil, a user is waiting for the result. Otherwise no request is sent to a local model:
-// out.Pending then names the model that will read the document in the background. While a model reads
-// another document of the same layout, Complete waits, and then extracts r again with what that reading taught.
-func (s *Service) Complete(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error), beforeWait func()) (out doc.Result, wait *doc.Error) {
-	d := fill.Document{Record: r, Words: words, Waits: func(reason *doc.Error) { wait = reason }, Background: beforeWait != nil || s.hasSlowLocalModel()}
-	turn := s.bursts.NewTurn(r)
-	if beforeWait != nil {
-		d.Rest = sync.OnceFunc(beforeWait)
-		d.Await = func(ctx context.Context, words doc.Reading) bool { return turn.Claim(ctx, extracted, words) }
+// PathPermits is the route on which other nodes call GrantPermits.
+const PathPermits = pace.Path
+
+// GrantPermits answers another node's request for permits to send LLM requests.
+func (s *Service) GrantPermits(_ context.Context, report pace.Report) (pace.Reply, error) {
+	return s.models.Pacer.Answer(report), nil
+}
+
+// Plan completes extracted, the result of the local extraction of document r, from cached responses, and sends
+// nothing. words loads the page text if it is needed. If a request is necessary, the worker must store the outcome in
+// one of three ways, each of which makes the revision a job for RunJob:
+//   - wait has the detail DetailLLMQueued: the document stays in StateReading with that reason, and out is discarded;
+//   - out.Pending names a local model: wait is the reason for holding a document that needs no review;
+//   - otherwise the request is deferred, and wait is the reason for holding the document.
+func (s *Service) Plan(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error)) (out doc.Result, wait *doc.Error) {
+	out = s.complete(ctx, fill.Document{Record: r, Result: extracted, Words: words, CachedOnly: true, Waits: func(reason *doc.Error) { wait = reason }})
+	if out.Pending == "" {
+		return out, wait
 	}
-	for {
-		var err error
-		if d.Type, err = s.cfg.Types.Get(ctx, extracted.Type); err != nil {
-			return extracted, nil // the type has been deleted
-		}
-		processed := r
-		processed.Result = &extracted // pages are turned upright only for a document that has a result
-		d.Result, d.Picture, wait = extracted, s.pageRenderer(processed), nil
-		if out = s.classifyAndFill(ctx, s.filler, d); !turn.MustWait() {
-			break
-		}
-		if turn.Wait(ctx) {
-			extracted = s.extractAgain(ctx, r, extracted)
-		}
+	settings, _ := s.Settings().Get()
+	if p, _ := settings.Provider(out.Pending); !p.LAN {
+		return extracted, &doc.Error{Code: doc.Unavailable, Detail: doc.DetailLLMQueued, Message: fmt.Sprintf("waiting for %s to read the document", out.Pending)}
 	}
-	if out.Pending != "" { // the background task starts again from the extracted result
+	extracted.Pending = out.Pending
+	return extracted, crossCheckHold(r, out.Pending)
+}
+
+// crossCheckHold returns the reason for holding document r, which would otherwise be done, until the named local
+// model has read it.
+func crossCheckHold(r doc.Record, model string) *doc.Error {
+	until := r.ReceivedAt.Add(fill.CrossCheckWindow)
+	return &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudWait, Until: &until, Message: fmt.Sprintf("waiting for %s to cross-check the document of a new supplier", model)}
+}
+
+// maxInteractiveLatency is the usual latency up to which a user waits for a local model.
+const maxInteractiveLatency = 10 * time.Second
+
+// Complete is like Plan, but sends the requests at once, because a user is waiting for the result. A slow local model
+// is not asked: the result's Pending then names it.
+func (s *Service) Complete(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error)) doc.Result {
+	settings, _ := s.Settings().Get()
+	isSlow := slices.ContainsFunc(enabledModels(settings), func(p doc.Provider) bool { return p.LAN && s.models.latency.usualLatency(p) > maxInteractiveLatency })
+	out := s.complete(ctx, fill.Document{Record: r, Result: extracted, Words: words, Background: isSlow, Waits: func(*doc.Error) {}})
+	if out.Pending != "" { // the job starts again from the extracted result
 		extracted.Pending = out.Pending
-		return extracted, crossCheckHold(r, out.Pending)
+		return extracted
 	}
-	if out.Unanswered != "" && wait == nil {
-		s.recordOutage(ctx)
+	return out
+}
+
+// complete adds the type and the page images to d, and completes it.
+func (s *Service) complete(ctx context.Context, d fill.Document) doc.Result {
+	var err error
+	if d.Type, err = s.cfg.Types.Get(ctx, d.Result.Type); err != nil {
+		return d.Result // the type has been deleted
 	}
-	return out, wait
+	processed := d.Record
+	processed.Result = new(d.Result) // pages are turned upright only for a document that has a result
+	d.Picture = s.pageRenderer(processed)
+	return s.classifyAndFill(ctx, s.filler, d)
 }
 
 // latestRevision is like Documents.Get, but tells an erased document from one that this node has not indexed yet.
@@ -178,18 +208,6 @@ func (s *Service) latestRevision(ctx context.Context, id doc.ID) (doc.Record, er
 		return doc.Record{State: doc.StateErased}, nil
 	}
 	return s.cfg.Documents.Get(ctx, id)
-}
-
-// extractAgain returns the local extraction of r with everything that has been learned by now, or earlier if that fails.
-func (s *Service) extractAgain(ctx context.Context, r doc.Record, earlier doc.Result) doc.Result {
-	s.extracting <- struct{}{}
-	defer func() { <-s.extracting }()
-	result, err := s.cfg.Reader.Extract(ctx, r)
-	if err != nil {
-		s.cfg.Logger.Info("cannot extract the document again; continuing with its earlier result", "id", r.ID, "error", err)
-		return earlier
-	}
-	return result
 }
 
 // preview builds the LLM requests that document id would cause now, bypassing the response cache, so that the
@@ -229,8 +247,8 @@ func (s *Service) pageRenderer(r doc.Record) func(context.Context, int) ([]byte,
 	return func(ctx context.Context, page int) ([]byte, error) { return s.cfg.Reader.PageImage(ctx, r, page, 0) }
 }
 
-// Status returns the status of the egress gate together with the evaluations, the health of each model and the
-// number of unanswered documents.
+// Status returns the status of the egress gate together with the evaluations, the health of each model, the
+// backlog and the number of unanswered documents.
 func (s *Service) Status() (doc.LLMStatus, error) {
 	out, err := s.Gate.Status()
 	if err != nil {
@@ -239,7 +257,7 @@ func (s *Service) Status() (doc.LLMStatus, error) {
 	if out.Trials, err = s.Evaluations(); err != nil {
 		return out, err
 	}
-	out.Models, out.Unanswered = s.Now(context.Background()), s.countUnanswered(context.Background())
+	out.Models, out.Unanswered, out.Backlog = s.Now(context.Background()), len(s.unansweredDocuments()), s.Backlog()
 	return out, nil
 }
 

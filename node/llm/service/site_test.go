@@ -85,6 +85,9 @@ func (s *site) start(member string) {
 		Answers: s, Documents: documents{s}, Reader: s, Types: catalogue{}, Learner: learner{}, Logger: quiet,
 	})
 	s.batchPoll = 0
+	if err := s.loadBacklog(s.t.Context()); err != nil {
+		s.t.Fatal(err)
+	}
 	s.t.Cleanup(s.Service.Close)
 }
 
@@ -123,6 +126,7 @@ func (s *site) review(r doc.Record, total string) {
 	defer s.mu.Unlock()
 	r.State, r.Review = doc.StateDone, &doc.Review{Type: "receipt", Vendor: string(r.ID), Labels: map[string]string{"date": "2026-03-05", "total": total, "currency": "EUR"}}
 	s.docs[r.ID] = r
+	s.ObserveRevision(r)
 }
 
 func (s *site) document(id doc.ID) doc.Record {
@@ -178,8 +182,11 @@ func (s documents) Append(_ context.Context, r doc.Record) (uint64, error) {
 		return 0, doc.Errorf(doc.Conflict, "somebody was faster")
 	}
 	s.docs[r.ID] = r
+	s.ObserveRevision(r)
 	return r.Revision, nil
 }
+
+func (documents) HasModelJob(context.Context, doc.ID) (bool, error) { return true, nil }
 
 func (s *site) PageText(_ context.Context, r doc.Record) (doc.Reading, error) {
 	s.mu.Lock()
@@ -246,32 +253,69 @@ func (learner) With(context.Context, string, string, bool) (lesson.Knowledge, er
 	return lesson.Knowledge{}, nil
 }
 
-// read reads a document as a worker does, and gives what became of it.
-func (s *site) read(id doc.ID) doc.Record {
+// plan processes a document as a worker does.
+func (s *site) plan(id doc.ID) doc.Record {
 	s.t.Helper()
 	r := s.document(id)
-	words := s.words[id]
-	result := doc.Result{Type: "receipt", TypeConfidence: 1, Route: doc.RouteReview, Fields: fields.Pick(words, receipt)}
-	out, wait := s.Complete(s.t.Context(), r, result, func(context.Context) (doc.Reading, error) { return words, nil }, func() {})
-	r.Revision++
-	r.Result, r.State, r.Reason = &out, doc.StateDone, nil
-	if out.Route == doc.RouteReview {
-		r.State = doc.StateReview
+	extracted, _ := s.Extract(s.t.Context(), r)
+	out, wait := s.Plan(s.t.Context(), r, extracted, func(ctx context.Context) (doc.Reading, error) { return s.PageText(ctx, r) })
+	var err error
+	switch r.State = doc.StateReading; {
+	case wait != nil && wait.Detail == doc.DetailLLMQueued:
+		r.Revision, r.Reason, r.UpdatedAt = r.Revision+1, wait, time.Now()
+		_, err = documents{s}.Append(s.t.Context(), r)
+	case out.Pending != "":
+		err = s.StoreLLMResult(s.t.Context(), r, extracted, out, nil)
+	default:
+		err = s.StoreLLMResult(s.t.Context(), r, extracted, out, wait)
 	}
-	if wait != nil {
-		r.State, r.Reason = doc.StateHeld, wait
+	if err != nil {
+		s.t.Error(err)
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.docs[id] = r
-	return r
+	return s.document(id)
 }
 
-func (s *site) StoreLLMResult(ctx context.Context, r doc.Record, result doc.Result) error {
+// runJob delivers the job of a document once, if it has one.
+func (s *site) runJob(id doc.ID) doc.Record {
+	s.t.Helper()
+	if r := s.document(id); r.AwaitsModel() {
+		delay, err := s.RunJob(s.t.Context(), r, func() {})
+		if isUnchanged := s.document(id).Revision == r.Revision; err != nil || isUnchanged != (delay > 0) {
+			s.t.Errorf("the job of %s ends with the delay %v and %v; the document is unchanged: %t", id, delay, err, isUnchanged)
+		}
+	}
+	return s.document(id)
+}
+
+// read processes a document, and runs its job once unless its request is deferred.
+func (s *site) read(id doc.ID) doc.Record {
+	s.t.Helper()
+	if r := s.plan(id); r.State == doc.StateHeld {
+		return r
+	}
+	return s.runJob(id)
+}
+
+// runRound delivers the jobs of the documents once, processes those that are queued again, and advances the batches.
+func (s *site) runRound(ids []doc.ID) {
+	s.t.Helper()
+	for _, id := range ids {
+		if s.runJob(id).State == doc.StateQueued {
+			s.read(id)
+		}
+	}
+	s.runBatchTask(s.t.Context())
+}
+
+func (s *site) StoreLLMResult(ctx context.Context, r doc.Record, _, result doc.Result, deferral *doc.Error) error {
+	wasReading := r.State == doc.StateReading
 	r.Revision++
 	r.Result, r.State, r.Reason, r.By = &result, doc.StateDone, nil, doc.ByModels
 	if result.Route == doc.RouteReview {
 		r.State = doc.StateReview
+	}
+	if deferral != nil && wasReading {
+		r.State, r.Reason = doc.StateHeld, deferral
 	}
 	_, err := documents{s}.Append(ctx, r)
 	return err

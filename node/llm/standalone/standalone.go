@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -25,12 +26,13 @@ import (
 
 // Model is a language model that has passed the connection test. It is safe for concurrent use.
 type Model struct {
-	service *service.Service
-	client  *provider.Client
-	filler  *fill.Filler
-	types   typeList
-	dir     string // temporary folder of the egress log
-	failed  atomic.Int64
+	service  *service.Service
+	client   *provider.Client
+	filler   *fill.Filler
+	types    typeList
+	dir      string // temporary folder of the egress log
+	failed   atomic.Int64
+	progress progress
 }
 
 var quiet = slog.New(slog.DiscardHandler) // failures are reported as errors or as warnings in the results
@@ -63,6 +65,7 @@ func Open(ctx context.Context, setup doc.LLMSetup, proxy string, documentTypes [
 		return nil, errors.Join(err, m.Close())
 	}
 	m.client = provider.New(m.service.Gate, nil, quiet)
+	m.client.OnThrottle = func() { m.progress.report("Waiting for the model's rate limit") }
 	m.filler = fill.New(fill.Config{Settings: m.service.Settings().Get, Model: m, Audit: -1, Types: m.types.List})
 	return m, nil
 }
@@ -75,7 +78,7 @@ func (m *Model) Close() error {
 
 // Send implements fill.Model.
 func (m *Model) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	response, err := m.client.Send(ctx, p, q)
+	response, err := m.sendPatiently(ctx, p, q)
 	isRetried := q.Recoverable && (doc.DetailOf(err) == doc.DetailCloudTruncated || doc.CodeOf(err) == doc.TooLarge) // in smaller parts
 	if err != nil && !isRetried {
 		m.failed.Add(1)
@@ -91,6 +94,23 @@ func (m *Model) FailedRequests() int { return int(m.failed.Load()) }
 
 // Complete returns the result of d after the model has read the document, if that is needed.
 func (m *Model) Complete(ctx context.Context, d reader.Document) doc.Result {
+	defer m.progress.countFinished()
+	result := m.complete(ctx, d)
+	if !result.HasWarning(doc.WarnLLMPagesUnread) {
+		return result
+	}
+	warnings := result.AllWarnings()
+	for i, w := range warnings {
+		if w.Code == doc.WarnLLMPagesUnread { // the usual advice needs a node
+			warnings[i].Text = fmt.Sprintf("%s read only %s of the %s pages, because a request failed: run the command again, or check the other pages yourself",
+				w.Params["model"], w.Params["read"], w.Params["count"])
+		}
+	}
+	result.SetWarnings(warnings)
+	return result
+}
+
+func (m *Model) complete(ctx context.Context, d reader.Document) doc.Result {
 	document := Unstored(d, doc.Arrival{Channel: "cli"})
 	if d.Detected != nil {
 		return m.filler.Complete(ctx, document)

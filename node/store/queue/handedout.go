@@ -16,6 +16,9 @@ type HandedOut struct {
 	Seq      uint64
 	ID       doc.ID
 	Work     bool // a document to be read, not a revision for a reader that members share
+	// Deliveries is set only for a consumer of model jobs, which are snoozed for up to MaxModelSnooze. It counts all of
+	// its deliveries, so it stays the same only while the consumer hands out nothing.
+	Deliveries uint64
 }
 
 // HandedOut gives the oldest message without an answer of each consumer that has some.
@@ -42,7 +45,11 @@ func (q *Queue) HandedOut(ctx context.Context) ([]HandedOut, error) {
 		if err != nil {
 			return nil, fmt.Errorf("list jobs in progress: %w", err)
 		}
-		out = append(out, HandedOut{Consumer: info.Name, Seq: e.seq, ID: rec.ID, Work: strings.HasPrefix(info.Name, workerName(""))})
+		oldest := HandedOut{Consumer: info.Name, Seq: e.seq, ID: rec.ID, Work: strings.HasPrefix(info.Name, workerName(""))}
+		if isModelLane(info.Name) {
+			oldest.Deliveries = info.Delivered.Consumer
+		}
+		out = append(out, oldest)
 	}
 	if err := consumers.Err(); err != nil {
 		return nil, fmt.Errorf("list jobs in progress: %w", unavailable(err))

@@ -25,7 +25,7 @@ func (w *worker) deliver(ctx context.Context, m *nats.Msg, free func()) {
 		w.settle(m.Ack(), id)
 		return
 	case !w.claim(id): // redelivered to the process that still works on it
-		w.requeue(ctx, m, id, w.cfg.AckWait)
+		w.requeue(ctx, m, id, min(w.cfg.AckWait, defaultAckWait))
 		return
 	}
 	defer w.release(id)
@@ -54,6 +54,12 @@ func (w *worker) job(ctx context.Context, m *nats.Msg) (*Job, doc.ID, error) {
 	last, err := w.q.lastWhere(ctx, rec.ID, func(e entry) bool { return e.seq >= token.seq && meta.NumDelivered == 1 })
 	if err != nil {
 		return nil, rec.ID, fmt.Errorf("latest: %w", err)
+	}
+	if w.cfg.Models { // a later revision that awaits a model is a job of its own
+		if last.seq != token.seq {
+			return nil, rec.ID, nil
+		}
+		return &Job{Record: rec, Sequence: token.seq, Attempt: 1}, rec.ID, nil
 	}
 	attempt := int(meta.NumDelivered)
 	if last.seq != token.seq {

@@ -71,7 +71,7 @@ func Recreate(ctx context.Context, cfg RecreateConfig) error {
 // ever.
 func RequiredConsumers() []string {
 	var out []string
-	for _, lane := range lanes(doc.Priorities) {
+	for _, lane := range allLanes() {
 		out = append(out, workerName(lane))
 	}
 	return out

@@ -79,3 +79,13 @@ func (q *Queue) waitsAt(ctx context.Context, id doc.ID) (lane string, seq uint64
 		from = e.seq + 1
 	}
 }
+
+// HasModelJob reports whether the last revision of a document is a model job. That of a document which awaits a model
+// is none if release 0.11.0 or an earlier one has appended it.
+func (q *Queue) HasModelJob(ctx context.Context, id doc.ID) (bool, error) {
+	last, err := q.last(ctx, id)
+	if errors.Is(err, errNone) {
+		return false, nil
+	}
+	return isModelLane(last.lane()), unavailable(err)
+}

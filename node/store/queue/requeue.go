@@ -54,7 +54,7 @@ func (u *unsavedRequeues) forget(id doc.ID) {
 
 // requeue schedules the job for redelivery after d without counting an attempt.
 func (w *worker) requeue(ctx context.Context, m *nats.Msg, id doc.ID, d time.Duration) {
-	if meta, err := m.Metadata(); err == nil && id != "" {
+	if meta, err := m.Metadata(); err == nil && id != "" && !w.cfg.Models {
 		w.countRequeue(context.WithoutCancel(ctx), id, meta.Sequence.Stream)
 	}
 	w.later(m, id, d)

@@ -139,7 +139,7 @@ func (q *Queue) appendAfter(ctx context.Context, rec doc.Record, seq uint64) err
 // because the original job may be lost.
 func (q *Queue) encodeJob(rec doc.Record) (*nats.Msg, error) {
 	m, err := q.encode(rec)
-	if err == nil && rec.State == doc.StateReading {
+	if err == nil && rec.State == doc.StateReading && !rec.AwaitsModel() {
 		m.Subject = subjectDocs + "." + q.waitingLane(rec) + "." + string(rec.ID)
 	}
 	return m, err

@@ -8,8 +8,6 @@ import (
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
-
-	"github.com/recto-edge/recto/node/doc"
 )
 
 func (q *Queue) makeStreams(ctx context.Context) error {
@@ -88,10 +86,11 @@ func (q *Queue) SetMaxBytes(ctx context.Context, limit int64) error {
 // makeConsumers makes those of the workers, so that what waits is counted before
 // the first worker starts.
 func (q *Queue) makeConsumers(ctx context.Context) error {
-	for _, lane := range lanes(doc.Priorities) {
+	for _, lane := range allLanes() {
 		_, err := q.js.Consumer(ctx, logStream, workerName(lane))
 		if errors.Is(err, jetstream.ErrConsumerNotFound) {
-			_, err = q.js.CreateConsumer(ctx, logStream, q.workerConsumer(lane, defaultAckWait))
+			ackWait := WorkConfig{Models: isModelLane(lane)}.withDefaults().AckWait
+			_, err = q.js.CreateConsumer(ctx, logStream, q.workerConsumer(lane, ackWait))
 		}
 		if err != nil {
 			return fmt.Errorf("create consumer %s: %w", workerName(lane), err)

@@ -25,6 +25,8 @@ type WorkConfig struct {
 	Drain       time.Duration                             // for running jobs to end after a stop; 0: 20 s
 	OnOutcome   func(job Job, d time.Duration, err error) // after each job, for metrics; nil: none
 	Take        func() bool                               // says whether to take another job now, asked before each and once a second; nil: always
+	// Models selects the jobs of documents that await a language model. Their attempts are not counted.
+	Models bool
 }
 
 // Job is one delivery of a document that waits to be read.
@@ -40,6 +42,12 @@ type Job struct {
 // defaultAckWait is short because heartbeats keep a living worker's job: the job of
 // a dead one comes again soon.
 const defaultAckWait = 5 * time.Second
+
+// modelAckWait outlasts the election of a consumer's leader, because a job that is delivered twice pays for two requests.
+const modelAckWait = 15 * time.Second
+
+// MaxModelSnooze is the longest time for which the handler of a model job may snooze it.
+const MaxModelSnooze = time.Hour
 
 // worker is one call of Work.
 type worker struct {
@@ -121,6 +129,9 @@ func (c WorkConfig) withDefaults() WorkConfig {
 	}
 	if c.AckWait <= 0 {
 		c.AckWait = defaultAckWait
+		if c.Models {
+			c.AckWait = modelAckWait
+		}
 	}
 	if c.MaxAttempts <= 0 {
 		c.MaxAttempts = 5
@@ -159,21 +170,33 @@ func slots(n int) func(context.Context) (free func()) {
 func workerName(lane string) string { return "worker-" + lane }
 
 func (q *Queue) workerConsumer(lane string, ackWait time.Duration) jetstream.ConsumerConfig {
+	maxPending := 10_000
+	if isModelLane(lane) {
+		maxPending = -1 // snoozed jobs count, and must not block those behind them
+	}
 	return jetstream.ConsumerConfig{
 		Durable: workerName(lane), FilterSubject: subjectDocs + "." + lane + ".*",
 		AckPolicy: jetstream.AckExplicitPolicy, AckWait: ackWait,
-		MaxDeliver: -1, MaxAckPending: 10_000,
+		MaxDeliver: -1, MaxAckPending: maxPending,
 	}
 }
 
 // bind makes the consumers, one a lane, or finds them.
 func (w *worker) bind(ctx context.Context) error {
-	for _, lane := range lanes(w.cfg.Priorities) {
+	for _, lane := range w.lanesInTurn(1) {
 		if _, err := w.q.js.CreateOrUpdateConsumer(ctx, logStream, w.q.workerConsumer(lane, w.cfg.AckWait)); err != nil {
 			return fmt.Errorf("create consumer %s: %w", workerName(lane), err)
 		}
 	}
 	return nil
+}
+
+// lanesInTurn returns the worker's lanes in the order of its nth fetch.
+func (w *worker) lanesInTurn(n int) []string {
+	if w.cfg.Models {
+		return modelLanes(w.cfg.Priorities, n)
+	}
+	return inTurn(w.cfg.Priorities, n)
 }
 
 func (w *worker) nudge() {
@@ -214,7 +237,7 @@ func (w *worker) first(ctx context.Context) (*nats.Msg, error) {
 	}
 	w.turn++
 	var silent error
-	for _, lane := range inTurn(w.cfg.Priorities, w.turn) {
+	for _, lane := range w.lanesInTurn(w.turn) {
 		m, err := w.pull(ctx, lane)
 		if m != nil {
 			return m, nil

@@ -28,6 +28,15 @@ func (l *Log) Work(ctx context.Context, cfg queue.WorkConfig, handle func(contex
 	return q.Work(ctx, cfg, handle)
 }
 
+// HasModelJob reports whether the last revision of a document is a job in the queue for model requests.
+func (l *Log) HasModelJob(ctx context.Context, id doc.ID) (bool, error) {
+	q, err := l.currentQueue()
+	if err != nil {
+		return false, err
+	}
+	return q.HasModelJob(ctx, id)
+}
+
 // PublishProgress publishes a document's processing progress to the watchers on all nodes. Delivery is best effort.
 func (l *Log) PublishProgress(e doc.Event) {
 	if q := l.queue.Load(); q != nil && q.PublishEvent(e) == nil {

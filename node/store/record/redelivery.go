@@ -36,7 +36,11 @@ func (d *orphanedJobs) overdueConsumers(now time.Time, delivered []queue.HandedO
 		if !known {
 			from = now
 		}
-		if now.Sub(from) >= redeliverAfter {
+		limit := redeliverAfter
+		if h.Deliveries > 0 { // a model job may be snoozed, or its request may take as long
+			limit += queue.MaxModelSnooze
+		}
+		if now.Sub(from) >= limit {
 			overdue, from = append(overdue, h.Consumer), now
 		}
 		since[h] = from

@@ -18,7 +18,7 @@ const (
 	maxStalledPerCheck = 16
 )
 
-// pendingDocs tracks the time of the last change of each document that is queued or being processed.
+// pendingDocs tracks the time of the last change of each document that is queued, is being processed or awaits a model.
 type pendingDocs struct {
 	mu    sync.Mutex
 	since map[doc.ID]time.Time
@@ -31,7 +31,7 @@ func newPendingDocs() *pendingDocs { return &pendingDocs{since: map[doc.ID]time.
 func (w *pendingDocs) observe(r doc.Record, now time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if r.State.Settled() {
+	if r.State.Settled() && !r.AwaitsModel() {
 		delete(w.since, r.ID)
 	} else {
 		w.since[r.ID] = now

@@ -152,7 +152,7 @@ func (l *Log) WaitProcessed(ctx context.Context, id doc.ID) (doc.Record, error) 
 	changes := l.watchers.subscribe(inner, id, nil) // subscribe first, so that no change is missed
 	for {
 		r, err := l.Get(ctx, id)
-		if err == nil && r.State.Settled() && !r.AwaitsLocalModel() {
+		if err == nil && r.IsProcessed() {
 			return r, nil
 		}
 		if _, lookupErr := l.getUnscoped(id); err != nil && lookupErr == nil { // it exists, from another sender, but is outside the caller's access scope

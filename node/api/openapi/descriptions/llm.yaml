@@ -59,6 +59,7 @@ schemas:
       ends: Date on which the provider retires the model (YYYY-MM-DD).
       successor: Replacement model named by the provider.
       timeout_seconds: "Time limit for one request, at most 3600. Default: 600 for a local model, 30 for an external one."
+      rate_limits: Limits on the requests of the whole cluster to this model.
       confirms: True if the model is an independent second reader. A value on which it agrees with local extraction is accepted.
   doc.LLMSetup:
     description: Everything that is needed to test an LLM and enable it.
@@ -75,6 +76,19 @@ schemas:
       max_pages: "Number of a document's pages that the model may receive, or -1 for all. Default: the current limit, or all for the first model."
       confirms: "Whether the model may confirm values. Default: true for an external model, unless it has missed the accuracy target."
       timeout_seconds: "Time limit for one request. Default: 120 for an external model, 600 for one in your network."
+      rate_limits: "Limits on the requests of the whole cluster to this model. Default: the current limits."
+  doc.RateLimits:
+    description: Limits on the requests to an LLM. Where a limit is absent or 0, Recto adapts to the model's responses.
+    properties:
+      concurrent: Maximum number of requests in progress.
+      requests_per_minute: Maximum number of requests a minute.
+      tokens_per_minute: Maximum number of input and output tokens a minute.
+  doc.LLMBacklog:
+    description: The documents in the queue for LLM requests.
+    properties:
+      waiting: Number of documents whose request is due or in progress.
+      oldest_seconds: How long the oldest of these documents has waited.
+      deferred: Number of documents that wait for a schedule, a batch job or a spending limit.
   doc.LLMSetupResult:
     description: The LLM that a setup has enabled.
     properties:
@@ -160,7 +174,8 @@ schemas:
       presets: Predefined settings of known models.
       trials: The latest evaluation of each model.
       models: Health of each enabled model.
-      unanswered: Number of unreviewed documents that got no usable response, during an outage or at a spending limit.
+      unanswered: Number of unreviewed documents whose requests have failed and need a retry, such as after a rejected key or at a spending limit.
+      backlog: The documents that await a model.
   doc.SpendingLimitUsage:
     description: A spending limit and its usage.
     properties:

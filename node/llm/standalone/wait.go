@@ -1,0 +1,73 @@
+package standalone
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/provider"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// A command has no queue, so it waits for a model that is limited or down, as long as a node lets its documents wait.
+const (
+	maxOutage   = 5 * time.Minute
+	maxFailures = 3
+	retryPause  = 5 * time.Second
+
+	reportPeriod = 10 * time.Second // the least time between two lines of progress
+)
+
+// sendPatiently sends q, and repeats it after a failure that may end by itself.
+func (m *Model) sendPatiently(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
+	for failures := 0; ; {
+		response, err := m.client.Send(ctx, p, q)
+		delay := provider.DelayOf(err)
+		if delay != provider.Paused {
+			failures++
+		}
+		outage, isDown := m.client.CurrentOutage(p)
+		end := outage.Since.Add(maxOutage)
+		if delay == provider.NoDelay || failures == maxFailures || isDown && (time.Now().After(end) || outage.Until.After(end)) {
+			return response, err
+		}
+		if m.progress.report("Waiting for the model: " + err.Error()); !background.Sleep(ctx, retryPause) {
+			return response, err
+		}
+	}
+}
+
+// ReportProgress makes m write a line to w from time to time while requests wait. files is the number of files in the run.
+func (m *Model) ReportProgress(w io.Writer, files int) {
+	m.progress.mu.Lock()
+	defer m.progress.mu.Unlock()
+	m.progress.w, m.progress.files = w, files
+}
+
+// progress reports why a run waits, and how far it has got. It is safe for concurrent use.
+type progress struct {
+	mu              sync.Mutex
+	w               io.Writer // nil: nothing is reported
+	files, finished int
+	reported        time.Time
+}
+
+func (p *progress) countFinished() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.finished++
+}
+
+func (p *progress) report(reason string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.w == nil || time.Since(p.reported) < reportPeriod {
+		return
+	}
+	p.reported = time.Now()
+	// A file may hold several documents.
+	_, _ = fmt.Fprintf(p.w, "%s (%d of %d done).\n", reason, p.finished, max(p.files, p.finished+1))
+}
