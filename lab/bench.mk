@@ -36,3 +36,7 @@ bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure 
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
 	$(call debian,ocrmypdf poppler-utils time)
 	/usr/bin/python3 lab/searchable/compare.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA))
+
+.PHONY: bench-llm-queue
+bench-llm-queue: build ## Send DOCUMENTS=2000 to three nodes, with a model that takes LATENCY=10 seconds, allows RATE=200 requests a minute and fails for OUTAGE=120 seconds
+	RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -run TestLLMQueueBenchmark -v ./node/e2e
