@@ -182,6 +182,12 @@ func TestRecentAndWaiting(t *testing.T) {
 	if got := w.oldest(now.Add(time.Hour), 9); len(got) != 1 || got[0] != b[0].ID {
 		t.Errorf("waiting: %v", got)
 	}
+	deferred := a[0]
+	deferred.State, deferred.Reason = doc.StateReading, &doc.Error{Detail: doc.DetailLLMQueued}
+	w.observe(deferred, now)
+	if got := w.oldest(now.Add(time.Hour), 1); len(got) != 2 {
+		t.Errorf("a document that awaits a model hides one that waits for a worker: %v", got)
+	}
 	r := newUnverifiedSet()
 	r.add(a[0].ID, now)
 	r.add(a[0].ID, now.Add(time.Second))

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -21,35 +22,55 @@ const (
 // pendingDocs tracks the time of the last change of each document that is queued, is being processed or awaits a model.
 type pendingDocs struct {
 	mu    sync.Mutex
-	since map[doc.ID]time.Time
+	since map[doc.ID]pendingDoc
 }
 
-func newPendingDocs() *pendingDocs { return &pendingDocs{since: map[doc.ID]time.Time{}} }
+type pendingDoc struct {
+	changed time.Time
+	// modelLane is the priority of a document that awaits a model. Such documents may rightly wait for hours, and must
+	// not keep the others from being checked.
+	modelLane doc.Priority
+}
+
+func newPendingDocs() *pendingDocs { return &pendingDocs{since: map[doc.ID]pendingDoc{}} }
 
 // observe updates the set of pending documents with the new revision r. If the document's processing has ended, it
 // is removed. Otherwise its time of last change is set to now.
 func (w *pendingDocs) observe(r doc.Record, now time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if r.State.Settled() && !r.AwaitsModel() {
+	switch {
+	case r.AwaitsModel():
+		w.since[r.ID] = pendingDoc{now, cmp.Or(r.Priority, doc.Normal)}
+	case r.State.Settled():
 		delete(w.since, r.ID)
-	} else {
-		w.since[r.ID] = now
+	default:
+		w.since[r.ID] = pendingDoc{changed: now}
 	}
 }
 
-// oldest returns up to n pending documents whose last change was before cutoff, longest unchanged first.
-func (w *pendingDocs) oldest(cutoff time.Time, n int) []doc.ID {
+// oldest returns the pending documents whose last change was before cutoff, longest unchanged first: up to n that wait
+// for a worker, and up to n of each model lane.
+func (w *pendingDocs) oldest(cutoff time.Time, n int) (out []doc.ID) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	var out []doc.ID
-	for id, since := range w.since {
-		if since.Before(cutoff) {
-			out = append(out, id)
+	byLane := map[doc.Priority][]doc.ID{}
+	for id, d := range w.since {
+		if !d.changed.Before(cutoff) {
+			continue
 		}
+		ids := byLane[d.modelLane]
+		if len(ids) == n && !d.changed.Before(w.since[ids[n-1]].changed) {
+			continue
+		}
+		i, _ := slices.BinarySearchFunc(ids, d.changed, func(other doc.ID, at time.Time) int { return w.since[other].changed.Compare(at) })
+		ids = slices.Insert(ids, i, id)
+		byLane[d.modelLane] = ids[:min(n, len(ids))]
 	}
-	slices.SortFunc(out, func(a, b doc.ID) int { return w.since[a].Compare(w.since[b]) })
-	return out[:min(n, len(out))]
+	for _, ids := range byLane {
+		out = append(out, ids...)
+	}
+	return out
 }
 
 // requeueStalled redelivers waiting documents that no node is working on. It is a leader task.
