@@ -38,6 +38,20 @@ func (p *Page) IsAppendix() bool {
 	})
 }
 
+// IsLast reports whether the page is numbered as the last one, such as "page 2 of 2". A bare "2/2" counts also if it
+// shares its line with other text, as in a footer or a table of the document's details.
+func (p *Page) IsLast() bool {
+	if p.Position.Of > 0 {
+		return p.Position.Number == p.Position.Of
+	}
+	return slices.ContainsFunc(p.Text.Rows, func(row *layout.Row) bool {
+		return slices.ContainsFunc(row.Cells, func(cell layout.Span) bool {
+			m := bareOf.FindStringSubmatch(row.TextOf(cell))
+			return m != nil && m[1] == m[2]
+		})
+	})
+}
+
 // Position is a printed page number, such as "page 2 of 3". A part that is not printed is 0.
 type Position struct {
 	Number, Of int
@@ -46,7 +60,7 @@ type Position struct {
 
 var (
 	pageOf = locale.NewPattern(`(?i)(?:{pages-}|\b[ps]\.)\s*:?\s*(?:{-numbers-}\.?\s*)?(\d{1,3})(?:\s*(?:/|{-page of-})\s*(\d{1,3}))?\b`)
-	bareOf = locale.NewPattern(`^\W*(\d{1,3})\s*(?:/|{-page of-})\s*(\d{1,3})\W*$`)
+	bareOf = locale.NewPattern(`^\W*(\d{1,3})(?:\.?\s*(?i:{-pages-})[,，]?)?\s*(?:/|{-page of-})\s*(\d{1,3})(?:\.?\s*(?i:{-pages-}))?\W*$`)
 )
 
 // ReadPosition returns the last page number on p. A number with a page count takes precedence.

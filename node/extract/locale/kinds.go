@@ -156,6 +156,7 @@ var Kinds = map[Kind]string{
 	"declined payments":     "messages of a till or a card terminal that a payment failed: declined",
 	"cashiers":              "labels of the cashier or the till",
 	"appendices":            "headings of pages that belong to the document before them: terms and conditions",
+	"enclosures":            "words in the headings of pages that a supplier encloses: terms, timesheets, payment slips",
 
 	// Findings that hold a document for review. The first three kinds are plain words, without the pattern notation.
 	"cancellations":        "the text of a stamp that cancels a document: cancelled, void",

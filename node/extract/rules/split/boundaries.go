@@ -1,6 +1,8 @@
 package split
 
 import (
+	"sync"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -16,6 +18,13 @@ type printedPage struct {
 	number int // in the file; 1 for the first
 	side   *side
 	id     identity
+
+	letterhead func() letterhead // reads the page's letterhead on first use
+}
+
+// continuesCount reports whether the page's number follows that of the page before.
+func (p printedPage) continuesCount(before printedPage) bool {
+	return before.id.position > 0 && p.id.position == before.id.position+1 && p.id.of == before.id.of
 }
 
 // atBoundaries splits a file where a page is an invoice of its own, or where the learned model is sure that a
@@ -24,7 +33,8 @@ func atBoundaries(pages []doc.Page) Plan {
 	var printed []printedPage
 	for i, p := range pages {
 		if len(p.Words) > 0 {
-			printed = append(printed, printedPage{i + 1, newSide(p), identify(p)})
+			readOnce := sync.OnceValue(func() letterhead { return readLetterhead(p) })
+			printed = append(printed, printedPage{i + 1, newSide(p), identify(p), readOnce})
 		}
 	}
 	var plan Plan
@@ -46,8 +56,10 @@ func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
 	if len(pages) == 0 {
 		return starts
 	}
-	current := pages[0].id // of the pages since the last boundary
+	current := pages[0].id          // of the pages since the last boundary
+	first, ended := pages[0], false // ended: one of these pages has completed a page count
 	for i := 1; i < len(pages); i++ {
+		ended = ended || pages[i-1].id.isLast
 		if next := current.findContinuation(pages, i); next >= i {
 			for _, p := range pages[i:next] {
 				if current.compare(p.id).number && p.id.isComplete() {
@@ -60,6 +72,9 @@ func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
 		}
 		before, here := pages[i-1].side, pages[i]
 		sure := current.weigh(here.id, shippedBoundaries().between(before, here.side))
+		if sure < ProposeAt && ended && !here.continuesCount(pages[i-1]) && current.isOfOtherOrganisation(here, first.letterhead()) {
+			sure = unsure
+		}
 		if before.number < before.of && here.side.number != before.number+1 { // pages are missing or out of order
 			sure = min(sure, unsure)
 		}
@@ -71,6 +86,9 @@ func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
 			if current.isOtherInvoice(here.id) {
 				plan.Invoices = append(plan.Invoices, here.number)
 			}
+		}
+		if sure >= ProposeAt {
+			first, ended = here, false
 		}
 		if sure >= SplitAt || sure >= ProposeAt && here.id.number != "" {
 			current = here.id

@@ -47,6 +47,7 @@ type identity struct {
 	date     string
 	position int    // the printed page number, or 0
 	of       int    // the printed page count, or 0
+	isLast   bool   // the page completes a page count
 	notice   string // the kind of notice that the heading names, such as a reminder
 	appendix bool   // headed as terms, a timesheet or the like
 	text     string // the squashed words, each between spaces
@@ -77,6 +78,7 @@ func identify(p doc.Page) identity {
 	}
 	page := detect.ReadPage(p)
 	id, text, headings := identity{position: page.Position.Number, of: page.Position.Of, appendix: page.IsAppendix()}, page.Text, page.Headings
+	id.isLast = page.IsLast()
 	reading := doc.Reading{Pages: text.Pages}
 	var words strings.Builder
 	for _, row := range text.Rows {
