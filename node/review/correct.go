@@ -207,11 +207,12 @@ func isFromModel(f doc.Field) bool {
 func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {
 	result := *r.Result
 	result.Fields = slices.Clone(result.Fields)
-	stands := r.Review.Stands()
+	stands, formulas := r.Review.Stands(), derive.Formulas(t, r.Result.Fields)
 	for _, f := range before {
 		// A label alone does not show whether its value is derived, and so whether it follows later corrections.
 		extracted := r.Result.Field(f.Name)
 		isDerived := derive.IsDerived(f) || extracted != nil && derive.IsDerived(*extracted)
+		isDerived = isDerived || f.Source == doc.FromPerson && slices.ContainsFunc(formulas, func(x derive.Formula) bool { return x.Field == f.Name })
 		if f.Type == doc.Table && f.Source == doc.FromPerson || isDerived && stands[f.Name] == f.Value {
 			result.Fields = put(result.Fields, t, f.Name, f)
 		}

@@ -6,7 +6,6 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
-	"github.com/recto-edge/recto/node/internal/derive"
 )
 
 // pinEnteredValues handles a correction that names a derived field with its current value, although the field's inputs
@@ -22,7 +21,7 @@ func pinEnteredValues(r, confirmed doc.Result, t doc.Type, named map[string]stri
 		if label, ok := named[f.Name]; !ok || label != f.Value {
 			continue
 		}
-		if !derive.IsDerived(f) || slices.Contains(confirmed.Values(f.Name), f.Value) {
+		if slices.Contains(confirmed.Values(f.Name), f.Value) {
 			return doc.Result{}, false
 		}
 		entered := doc.Field{Name: f.Name, Value: f.Value, Type: f.Type, Currency: f.Currency, Source: doc.FromPerson, Method: "review"}

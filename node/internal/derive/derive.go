@@ -2,8 +2,8 @@
 // the values from which they follow.
 //
 // Extraction decides which values are derived. Call Update whenever a reviewer or a language model has changed a
-// document's values. It never changes a value that is printed, that a model read or that a reviewer entered, and it
-// never adds a value. Repair does the same for the revisions of releases that lacked this step.
+// document's values. It never changes a value that is printed on its own, that a model read or that a reviewer entered,
+// and it never adds a value. Repair does the same for the revisions of releases that lacked this step.
 package derive
 
 import (
@@ -50,10 +50,15 @@ func isReadByModel(f doc.Field) bool { return slices.Contains(f.Checks, doc.Chec
 //
 // The review screen evaluates the same formulas while the reviewer types, in ui/static/js/review/derived.js.
 func Update(t doc.Type, before, after []doc.Field) []doc.Field {
+	return apply(t, Formulas(t, before), before, after)
+}
+
+// apply is Update with the given formulas of before, which it modifies.
+func apply(t doc.Type, formulas []Formula, before, after []doc.Field) []doc.Field {
 	out := &doc.Result{Fields: slices.Clone(after)}
-	formulas := slices.DeleteFunc(Formulas(t, before), func(x Formula) bool {
+	formulas = slices.DeleteFunc(formulas, func(x Formula) bool {
 		f := out.Field(x.Field)
-		return f == nil || !IsDerived(*f)
+		return f == nil || !IsDerived(*f) && !x.replacesRepeatedTotal(before, out)
 	})
 	for len(formulas) > 0 {
 		x, rest := formulas[0], formulas[1:]
@@ -143,6 +148,9 @@ func (term Term) isUsable(r *doc.Result) bool {
 func (x Formula) assign(f *doc.Field, v string, r *doc.Result) {
 	if isSameValue(f.Value, v) {
 		return
+	}
+	if !IsDerived(*f) { // it repeated the printed total until now
+		accept.Record(f, accept.Inferred)
 	}
 	accept.RecordValue(f, accept.Recalculated, v, 0)
 	if f.Method = methodDerived; x.Days != nil {

@@ -16,6 +16,22 @@ var (
 	twoRates = invoice("Invoice", "VAT rate | Net | VAT", "19% | 100.00 | 19.00", "7% | 200.00 | 14.00", "", "| | Total | 333.00 EUR")
 )
 
+// repeated returns an invoice with 400.00 plus 19 % tax, on which one amount is read as the total and as the amount due.
+func repeated(total string) []string {
+	return []string{
+		"Kanarien Werkzeuge KG", "Kaistrasse 14, 24114 Kiel", "", "Rechnung", "Rechnungsnummer: KW-2041", "Rechnungsdatum: 04.11.2026", "",
+		"| | Nettobetrag | 400,00 EUR", "| | zzgl. 19 % MwSt. | 76,00 EUR", "| | Gesamtbetrag | " + total + " EUR",
+	}
+}
+
+func TestRepeatedTotalIsNotMarkedAsDerived(t *testing.T) {
+	t.Parallel()
+	r := newFixture(t, doc.TypeBooked, repeated("476,00")).latest().Result
+	if total, due := r.Field("gross_total"), r.Field("due_total"); derive.IsDerived(*due) || *due.Box != *total.Box {
+		t.Errorf("the fixture no longer tests an amount due that is read from the total's place: %+v", due)
+	}
+}
+
 func TestDerivedValuesFollowCorrections(t *testing.T) {
 	t.Parallel()
 	misread := taxed("Invoice", "840.00")
@@ -36,7 +52,14 @@ func TestDerivedValuesFollowCorrections(t *testing.T) {
 		"typed":            {misread, []string{"due_total=300.00", "due_total=300.00", "gross_total=480.00", "due_total=300.00"}},
 		"typed unchanged":  {misread, []string{"gross_total=1000.00 due_total=840.00", "due_total=840.00", "gross_total=1100.00", "due_total=840.00"}},
 		"all sent back":    {misread, []string{"net_total=400.00 tax_total=80.00 gross_total=480.00 due_total=840.00", "due_total=480.00"}},
-		"printed":          {taxed("Invoice", "840.00", "| | Amount due | 840.00 EUR"), []string{"gross_total=480.00", "due_total=840.00"}},
+		"printed":          {withOwnDue("840.00"), []string{"gross_total=480.00", "due_total=840.00"}},
+		"repeated total": {repeated("476,00"), []string{
+			"net_total=500.00 tax_total=95.00 gross_total=595.00", "due_total=595.00", "net_total=100.00 tax_total=19.00 gross_total=119.00", "due_total=119.00",
+		}},
+		"repeated misprint":      {repeated("746,00"), []string{"gross_total=476.00", "due_total=476.00"}},
+		"repeated, prepaid":      {repeated("476,00"), []string{"prepaid_total=76.00", "due_total=400.00", "prepaid_total=", "due_total=476.00"}},
+		"repeated, typed":        {repeated("476,00"), []string{"gross_total=576.00 due_total=476.00", "due_total=476.00"}},
+		"repeated, and deducted": {repeated("376,00"), []string{"gross_total=476.00", "due_total=376.00"}},
 		"untaxed": {untaxed, []string{
 			"gross_total=480.00", "net_total=480.00 tax_total=0.00 line_total=480.00 due_total=480.00", "tax_total=80.00", "net_total=400.00",
 			"gross_total=50.00", "net_total=",
@@ -67,7 +90,7 @@ func TestDerivedValuesFollowCorrections(t *testing.T) {
 
 func TestContradictedAmountDueFailsItsCheck(t *testing.T) {
 	t.Parallel()
-	for lines, fails := range map[*[]string]bool{new(taxed("Invoice", "840.00")): false, new(taxed("Invoice", "840.00", "| | Amount due | 840.00 EUR")): true} {
+	for lines, fails := range map[*[]string]bool{new(taxed("Invoice", "840.00")): false, new(withOwnDue("840.00")): true} {
 		f := newFixture(t, doc.TypeBooked, *lines)
 		f.correct(doc.Correction{Approve: true}, "gross_total=480.00")
 		if due := f.latest().Result.Field("due_total"); slices.Contains(due.FailedChecks, accept.Sum) != fails {

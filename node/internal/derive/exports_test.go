@@ -150,8 +150,8 @@ func TestCorrectedTotalIsPaid(t *testing.T) {
 		"slightly lowered":      {taxed("Invoice", "480.80"), "gross_total=480.00", "480.00", all},
 		"raised":                {taxed("Invoice", "480.00"), "net_total=500.00 tax_total=100.00 gross_total=600.00", "600.00", all},
 		"credit note":           {taxed("Credit note", "840.00"), "gross_total=480.00 due_date=2026-04-16", "480.00", "CSV DATEV UBL Xero spreadsheet webhook"},
-		"printed due":           {taxed("Invoice", "840.00", "| | Amount due | 840.00 EUR"), "gross_total=480.00", "480.00", accounting},
-		"printed due, slightly": {taxed("Invoice", "480.80", "| | Amount due | 480.80 EUR"), "gross_total=480.00", "480.00", accounting},
+		"printed due":           {withOwnDue("840.00"), "gross_total=480.00", "480.00", accounting},
+		"printed due, slightly": {withOwnDue("480.80"), "gross_total=480.00", "480.00", accounting},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -28,6 +28,11 @@ func taxed(heading, total string, more ...string) []string {
 	return invoice(heading, append([]string{"| | Subtotal | 400.00 EUR", "| | VAT 20% | 80.00 EUR", "| | Total | " + total + " EUR"}, more...)...)
 }
 
+// withOwnDue returns an invoice with 400.00 plus 20 % tax, whose total and amount due are equal, and read from different places.
+func withOwnDue(total string) []string {
+	return taxed("Invoice", total, "", "", "", "Please pay | "+total+" EUR")
+}
+
 // shipped provides the built-in types.
 type shipped struct{}
 

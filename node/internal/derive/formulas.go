@@ -48,6 +48,11 @@ func (term Term) negated() Term {
 // in the order of evaluation. A field may have several, of which the first that can be evaluated applies. A formula is
 // skipped if one of its terms still has a later formula, which prevents cycles.
 func Formulas(t doc.Type, fs []doc.Field) []Formula {
+	return formulasOf(t, withRepeatedTotalDerived(t, fs))
+}
+
+// formulasOf is Formulas for only those fields that are marked as derived.
+func formulasOf(t doc.Type, fs []doc.Field) []Formula {
 	if !slices.ContainsFunc(fs, IsDerived) {
 		return nil
 	}

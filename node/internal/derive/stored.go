@@ -19,7 +19,7 @@ func Relabel(review doc.Review, before, after []doc.Field) doc.Review {
 	now := &doc.Result{Fields: after}
 	for _, old := range before {
 		f := now.Field(old.Name)
-		if !IsDerived(old) || f != nil && !IsDerived(*f) {
+		if f == nil && !IsDerived(old) || f != nil && !IsDerived(*f) {
 			continue
 		}
 		for _, labels := range []map[string]string{review.Labels, review.Approved} {
@@ -48,7 +48,8 @@ func Repair(t doc.Type, r doc.Record) doc.Record {
 		return r
 	}
 	stored := r.Result.Fields
-	fs := Update(t, asExtracted(t, r), stored)
+	extracted := asExtracted(t, r)
+	fs := apply(t, formulasOf(t, extracted), extracted, stored)
 	if r.Review != nil {
 		r.Review = new(Relabel(*r.Review, stored, fs))
 	}
