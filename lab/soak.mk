@@ -4,11 +4,11 @@ soak-%: export RECTO_SUITE := all
 soak-%: export RECTO_BIN := $(CURDIR)/$(BIN)
 
 # Each node takes five seeds, because learning from reviews takes longer with every seed. RECTO_FIRST_SEED repeats a
-# group, and RECTO_STEPS=0 runs only the sequences that test bookings.
+# group, and RECTO_STEPS=0 omits the requests that test the controls. A sequence that tests payments has its own node.
 SEEDS            ?= 30
 RECTO_FIRST_SEED ?= 1
 .PHONY: soak-safeguards
-soak-safeguards: build ## SEEDS=30 random request sequences against approvals, access scopes, legal holds and double bookings
+soak-safeguards: build ## SEEDS=30 random request sequences against approvals, holds, access scopes, double bookings and exported amounts
 	$(GO) test $(TEST_LDFLAGS) -vet=off -c -o $(CACHE)/e2e.test ./node/e2e
 	@cd node/e2e && for ((done = 0; done < $(SEEDS); done += 5)); do \
 		export RECTO_FIRST_SEED=$$(($(RECTO_FIRST_SEED) + done)) RECTO_SEEDS=$$(($(SEEDS) - done < 5 ? $(SEEDS) - done : 5)); \

@@ -90,10 +90,23 @@ type propertyRun struct {
 	failure         string
 }
 
+// newPropertyRun returns a run without a site, which counts its actions in effective. If t fails, the run prints its seed
+// and its actions after the node's log, for readers who see only the end of the output.
+func newPropertyRun(t *testing.T, effective map[string]int) *propertyRun {
+	p := &propertyRun{controlledSite: &controlledSite{t: t}, effective: effective}
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Logf("the actions of seed %d:\n%s\n%s", p.seed, strings.Join(p.trace, "\n"), p.failure)
+		}
+	})
+	return p
+}
+
 func (p *propertyRun) fatalf(format string, args ...any) {
 	p.t.Helper()
-	p.failure = fmt.Sprintf("seed %d: %s", p.seed, fmt.Sprintf(format, args...))
-	p.t.Fatalf("%s\n%s", p.failure, strings.Join(p.trace, "\n"))
+	fault := fmt.Sprintf("seed %d: %s", p.seed, fmt.Sprintf(format, args...))
+	p.failure += fault
+	p.t.Fatal(fault)
 }
 
 // subjects uploads one invoice for each control, and fails unless that control holds the invoice.
@@ -207,25 +220,46 @@ func (p *propertyRun) probe(d *subject, withoutThreshold string) {
 	}
 }
 
-// TestSafeguards_HoldUnderRandomActions applies seeded sequences of API, form and bulk requests, by people and
-// keys of all roles, to invoices that a control holds. No sequence may finish an invoice without the required
-// approvals, show data outside a scope or erase a document under legal hold, and a refused request changes
-// nothing. A second sequence for each seed splits, joins, retypes, erases and copies invoices between export
-// batches: each invoice is booked at most once in each format, and none is lost.
-// RECTO_SEEDS sets the number of seeds, RECTO_FIRST_SEED the first one.
+// TestSafeguards_HoldUnderRandomActions applies seeded sequences of actions to a node, through its API and commands.
+// RECTO_SEEDS sets the number of seeds, RECTO_FIRST_SEED the first one, and RECTO_BIN the binary, which may be a release.
+//
+// The subtest "controls" sends API, form and bulk requests, by people and keys of all roles, about invoices that a control
+// holds. No sequence may finish an invoice without the required approvals, show data outside a scope or erase a document
+// under legal hold, and a refused request changes nothing. A second sequence for each seed splits, joins, retypes, erases
+// and copies invoices between export batches: each invoice is booked at most once in each format, and none is lost.
+//
+// The subtest "payments" mixes uploads, late answers of a model, corrections, approvals, bulk actions, undo, reprocessing
+// and restores. Every export, the webhook and PostgreSQL must have the approved amounts, an approval must delete no value
+// of the model, and no hold may end without its own answer.
 func TestSafeguards_HoldUnderRandomActions(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	seeds, first := envNumber("RECTO_SEEDS", 3), envNumber("RECTO_FIRST_SEED", 1)
-	const defaultSteps = 250
-	steps := envNumber("RECTO_STEPS", defaultSteps) // the requests of a seed before its bookings
-	p := &propertyRun{effective: map[string]int{}}
-	t.Cleanup(func() { // runs after the node has printed its log, for readers who see only the end of the output
-		if p.failure != "" {
-			t.Log(p.failure)
+	const controlSeeds, paymentSeeds, defaultSteps = 3, 1, 250
+	first := envNumber("RECTO_FIRST_SEED", 1)
+	steps := envNumber("RECTO_STEPS", defaultSteps)                            // the requests of a seed before its bookings
+	wantAll := func(t *testing.T, effective map[string]int, names ...string) { // with the default seeds
+		t.Logf("actions that succeeded: %v", effective)
+		for _, name := range names {
+			if effective[name] == 0 && first == 1 && os.Getenv("RECTO_SEEDS") == "" && steps >= defaultSteps && !t.Failed() {
+				t.Errorf("%q never happened, so the sequences do not test it", name)
+			}
 		}
+	}
+	t.Run("controls", func(t *testing.T) {
+		wantAll(t, testControls(t, first, envNumber("RECTO_SEEDS", controlSeeds), steps),
+			"approve", "bulk approve", "reprocess", "change the type", "undo", "read within a scope", "finished despite second_approval",
+			"booking: split", "booking: erase", "booking: left out as original_exported")
 	})
-	p.controlledSite = newControlledSite(t)
+	t.Run("payments", func(t *testing.T) {
+		wantAll(t, testPayments(t, first, envNumber("RECTO_SEEDS", paymentSeeds)), paymentEvents...)
+	})
+}
+
+// testControls runs the sequences of the given seeds on one node, and returns how often each action succeeded.
+func testControls(t *testing.T, first, seeds, steps uint64) map[string]int {
+	p := newPropertyRun(t, map[string]int{})
+	p.controlledSite, _ = startProcessSite(t)
+	p.enableControls()
 	admin := p.key("admin", "")
 	anna, ben, olga := p.person(admin, "anna", "reviewer", ""), p.person(admin, "ben", "reviewer", ""), p.person(admin, "olga", "operator", "")
 	p.limited = []*actor{p.person(admin, "carla", "operator", "contract"), p.key("reviewer", "generic"), p.key("operator", "generic"), p.key("auditor", "contract")}
@@ -255,15 +289,7 @@ func TestSafeguards_HoldUnderRandomActions(t *testing.T) {
 		p.trace = nil
 		p.bookRandomly(olga)
 	}
-	t.Logf("requests that succeeded: %v", p.effective)
-	for _, name := range []string{
-		"approve", "bulk approve", "reprocess", "change the type", "undo", "read within a scope", "finished despite second_approval",
-		"booking: split", "booking: erase", "booking: left out as original_exported",
-	} {
-		if p.effective[name] == 0 && first == 1 && seeds >= 3 && steps >= defaultSteps {
-			t.Errorf("%q never happened, so the sequences do not test it", name)
-		}
-	}
+	return p.effective
 }
 
 func envNumber(name string, fallback uint64) uint64 {

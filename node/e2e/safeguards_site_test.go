@@ -9,14 +9,11 @@ import (
 	"math/big"
 	"net/http"
 	"net/http/cookiejar"
-	"os"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
-	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
@@ -125,24 +122,28 @@ type actor struct {
 // supplier, and two-person approval of invoices from 5,000.
 type controlledSite struct {
 	t     *testing.T
-	site  *nodetest.Site
+	site  *nodetest.Site // nil if the node is a process of its own
 	admin *nodetest.Member
 	url   string
 }
 
 func newControlledSite(t *testing.T) *controlledSite {
 	t.Helper()
-	s := &controlledSite{t: t, site: nodetest.New(t, func(c *config.Config) {
-		if os.Getenv("RECTO_SEEDS") != "" { // training field models would take half of the soak test's time
-			c.Learn.After, c.Learn.Quiet = 1<<30, 24*time.Hour
-		}
-	})}
+	s := &controlledSite{t: t, site: nodetest.New(t, nil)}
 	s.admin = s.site.Add()
 	s.site.Settle()
 	access, err := node.LocalAccess(s.admin.Data)
 	s.check(err)
 	s.url = access.URL
-	_, err = s.admin.SetCompanies(t.Context(), []doc.Company{{Name: "Brise Kontor GmbH", Country: "DE", Currency: "EUR"}})
+	s.enableControls()
+	return s
+}
+
+// enableControls enters the company and the supplier list, and switches on two-person approval.
+func (s *controlledSite) enableControls() {
+	t := s.t
+	t.Helper()
+	_, err := s.admin.SetCompanies(t.Context(), []doc.Company{{Name: "Brise Kontor GmbH", Country: "DE", Currency: "EUR"}})
 	s.check(err)
 	list := "Lieferantennr;Name;USt-IdNr.;IBAN;Zahlsperre\n" +
 		"70001;" + secretWord + " Werkzeuge KG;DE136695976;" + germanIBAN(1) + ";\n" +
@@ -154,7 +155,16 @@ func newControlledSite(t *testing.T) *controlledSite {
 	s.check(err)
 	invoice.TwoFrom = "5000"
 	s.check(s.admin.PutType(t.Context(), invoice))
-	return s
+}
+
+// await waits until ok returns true.
+func (s *controlledSite) await(what string, ok func() bool) {
+	s.t.Helper()
+	ctx, cancel := context.WithTimeout(s.t.Context(), nodetest.Patience)
+	defer cancel()
+	if !nodetest.Poll(ctx, ok) {
+		s.t.Fatalf("timed out waiting until %s", what)
+	}
 }
 
 func (s *controlledSite) check(err error) {
@@ -250,9 +260,9 @@ func (s *controlledSite) finish(v testInvoice) doc.Record {
 // processed waits until a document is no longer being processed, and returns its record.
 func (s *controlledSite) processed(id doc.ID) (r doc.Record) {
 	s.t.Helper()
-	s.site.Until("document "+string(id)+" is processed", func(ctx context.Context) bool {
+	s.await("document "+string(id)+" is processed", func() bool {
 		var err error
-		r, err = s.admin.Get(ctx, id)
+		r, err = s.admin.Get(s.t.Context(), id)
 		return err == nil && r.State.Settled()
 	})
 	return r
