@@ -88,7 +88,7 @@ type EmergencyStop struct {
 // Deprecated: Use [LLMTestResult].
 type CloudTrial struct {
 	Provider string `json:"provider"`
-	Answer   string `json:"answer"` // the model's raw response, truncated
+	Answer   string `json:"answer"` // the values that the model read from the sample
 	// Right is true if the model gave the expected response.
 	Right  bool `json:"right"`
 	Cost   Cost `json:"cost"`
