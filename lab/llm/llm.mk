@@ -17,7 +17,7 @@ bench-llm: llama-server build ## Install and test the real local model (download
 	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
 	python3 lab/llm/benchmark.py $(BIN) $(LLAMA_BIN) $(call absolute,$(LLM_MODELS)) $(call quote,$(LLM_DATA))
 
-bench-llm-schemas: llama-server build ## Score the real local model on six documents with schemas: through Recto, with a plain request, and without it (10 minutes)
+bench-llm-schemas: llama-server build ## Score the real local model on six documents with schemas: through Recto, with a plain request, and without it
 	$(call debian,python3)
 	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
 	python3 lab/llm/schemas.py $(BIN) --server $(LLAMA_BIN) --models $(call absolute,$(LLM_MODELS))
