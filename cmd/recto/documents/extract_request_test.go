@@ -102,8 +102,6 @@ func TestInvoiceRequestIsLeanAndBeginsAlike(t *testing.T) {
 type recording struct {
 	Model, Prompt, Response string
 	Revision                int `json:"prompt_revision"`
-	// Wrong has the JSON pointers of the values that the model got wrong.
-	Wrong []string
 }
 
 func readJSON(t *testing.T, path string, v any) {
@@ -186,14 +184,10 @@ func TestRecordedResponses(t *testing.T) {
 			readJSON(t, filepath.Dir(file)+"/expected.json", &data)
 			expected := addLeaves(map[string]string{}, "", data)
 			got, unlocated := replay(t, filepath.Dir(file), r, expected)
-			for _, pointer := range r.Wrong {
-				delete(got, pointer)
-				delete(expected, pointer)
-			}
 			if !maps.Equal(got, expected) {
 				t.Errorf(" got %v\nwant %v", got, expected)
 			}
-			if r.Model == "Claude" && len(unlocated) > 0 {
+			if len(unlocated) > 0 {
 				t.Errorf("%v have no position", unlocated)
 			}
 		})
