@@ -25,7 +25,7 @@ soak-llm-servers: build ## Set-up, schemas and context limits with real llama-se
 	$(call debian,python3)
 	python3 lab/llm/servers.py $(BIN) $(call absolute,$(LLM_SERVERS)) $(if $(ONLY_SERVER),$(call quote,$(ONLY_SERVER)))
 
-bench-llm-schemas: llama-server build ## Score the real local model on six documents with schemas: through Recto, with a plain request, and without it (10 minutes)
+bench-llm-schemas: llama-server build ## Score the real local model on six documents with schemas: through Recto, with a plain request, and without it
 	$(call debian,python3)
 	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
 	python3 lab/llm/schemas.py $(BIN) --server $(LLAMA_BIN) --models $(call absolute,$(LLM_MODELS))
