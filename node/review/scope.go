@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 // reviewScope states what a correction means for the fields that it does not change.
@@ -51,9 +52,10 @@ func Questions(r doc.Record, t doc.Type) []string {
 }
 
 // presumedChecked returns the fields that count as checked if an approval of the result seen does not list them: the
-// tables, and the missing and unverified values. It omits those that fail a check in corrected, unless asked names them.
+// tables, and the missing and unverified values. It omits those that fail a check in corrected, unless the reviewer was
+// asked about them.
 func presumedChecked(seen, corrected doc.Result, t doc.Type, asked []string) []string {
-	names := missingFields(seen, t)
+	names, asked := missingFields(seen, t), withTermsOfTotal(asked, seen, t)
 	for _, f := range seen.Fields {
 		now := corrected.Field(f.Name)
 		if now != nil && (!f.Accepted || f.Type == doc.Table) && (slices.Contains(asked, f.Name) || !failsCheck(*now, corrected, t)) {
@@ -61,6 +63,20 @@ func presumedChecked(seen, corrected doc.Result, t doc.Type, asked []string) []s
 		}
 	}
 	return names
+}
+
+// withTermsOfTotal returns asked with the net total and the tax, if it names a total of r that does not add up. Nobody can
+// answer that question without them, and a layout learns from all three that its totals differ in this way.
+func withTermsOfTotal(asked []string, r doc.Result, t doc.Type) []string {
+	sums := check.SumsOf(t)
+	if sums.Net < 0 || sums.Tax < 0 || sums.Gross < 0 {
+		return asked
+	}
+	total := r.Field(t.Fields[sums.Gross].Name)
+	if total == nil || total.Accepted || !slices.Contains(asked, total.Name) || !slices.Contains(total.FailedChecks, check.Sum) {
+		return asked
+	}
+	return slices.Concat(asked, []string{t.Fields[sums.Net].Name, t.Fields[sums.Tax].Name})
 }
 
 // missingFields returns the fields that t requires and r lacks.
