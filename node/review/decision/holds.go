@@ -140,7 +140,8 @@ func addHold(result *doc.Result, from doc.Result, h doc.ReviewHold) {
 	}
 	count := len(result.AllHolds())
 	for _, w := range from.AllWarnings() {
-		if w.Code == h.Warning && w.Text == h.Text && !slices.ContainsFunc(result.AllWarnings(), w.Equal) {
+		raised, _ := w.Hold()
+		if w.Code == h.Warning && (raised.Page == 0 || raised.Page == h.Page) && !slices.ContainsFunc(result.AllWarnings(), w.Equal) {
 			result.AddWarnings(w)
 		}
 	}
@@ -148,9 +149,11 @@ func addHold(result *doc.Result, from doc.Result, h doc.ReviewHold) {
 		result.AddHolds(h)
 		return
 	}
-	result.DescribeHolds(func(added *doc.ReviewHold) {
-		if added.Code == h.Code && added.Text == h.Text {
+	for i := count; i < len(result.Holds); i++ { // AddWarnings has allocated a new slice
+		if added := &result.Holds[i]; added.Text == h.Text {
 			*added = h // with its place on the page
+		} else {
+			added.Field, added.FormerType = "", h.FormerType
 		}
-	})
+	}
 }
