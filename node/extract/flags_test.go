@@ -83,6 +83,19 @@ func TestCancellationNotes(t *testing.T) {
 	})
 }
 
+func TestRequestNotToPayLeavesTheAmountDueUnverified(t *testing.T) {
+	t.Parallel()
+	for closing, wantDoubt := range map[string]bool{
+		"Please do not pay.": true, "Bitte nicht bezahlen.": true, "Bitte nicht zahlen.": true, "Bitte diese Rechnung nicht bezahlen.": true,
+		"Bitte bezahlen Sie die Rechnung.": false,
+	} {
+		r := flagFixture{closing: closing}.answer(t, "invoice")
+		if due := r.Field("due_total"); (due != nil && !due.Accepted) != wantDoubt {
+			t.Errorf("%q: the amount due is %+v", closing, due)
+		}
+	}
+}
+
 const bankDetails = "IBAN DE92 9999 0000 0012 3456 01"
 
 func TestAdvancePaymentRequests(t *testing.T) {
