@@ -82,6 +82,11 @@ func (p *paymentRun) outputsOf(d *trackedDocument) []output {
 		}},
 		{name: "PostgreSQL", read: func() ([]outputRow, error) { return p.readPostgres(d.record), nil }, want: fields},
 	}
+	if d.record.Result.Facts().Number == "" { // approved before the model found the number, which these formats require
+		outputs = slices.DeleteFunc(outputs, func(o output) bool {
+			return slices.Contains([]string{"the Xero template", "the QuickBooks template", "UBL"}, o.name)
+		})
+	}
 	if d.record.Revision > d.restored { // a restore sends no messages
 		outputs = append(outputs, output{name: "the webhook", read: func() ([]outputRow, error) { return p.readWebhook(d.record), nil }, want: fields})
 	}
