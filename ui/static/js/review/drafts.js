@@ -25,7 +25,7 @@ export function restore(desk, draft, unchangedTables = []) {
   const derived = derivedNames(desk);
   restoreValues(desk, draft.rows.filter((old) => !derived.has(old.name)));
   if (draft.whole) setWhole(desk, true);
-  restoreTables(desk, draft.tables, (name) => same || unchangedTables.includes(name));
+  restoreTables(desk, draft.tables ?? [], (name) => same || unchangedTables.includes(name));
   updateDerived(desk); // before a typed value is compared with the derived one
   const following = draft.rows.filter((old) => derived.has(old.name));
   restoreValues(desk, following.map((old) => (old.changed || !same ? old : { ...old, typed: null })));
