@@ -127,9 +127,9 @@ func TestRetentionInDays_WaitsForPostgres(t *testing.T) {
 	p.wantErased(r.ID)
 }
 
-func TestRetentionInDays_WaitsForABucketOnEveryNode(t *testing.T) {
+func TestRetentionInDays_WaitsForABucket(t *testing.T) {
 	srv := buckettest.NewServer(t)
-	p, ctx := startPassThrough(t, 3), t.Context()
+	p, ctx := startPassThrough(t, 1), t.Context()
 	_, err := p.m.SetBucket(ctx, "scans", srv.MakeBucketWithOptions("inbox", "scans/", minio.MakeBucketOptions{}))
 	p.check(err)
 	srv.Put("inbox", "scans/1.xml", string(nodetest.Invoice("B-1")))
@@ -153,4 +153,17 @@ func TestRetentionInDays_WaitsForABucketOnEveryNode(t *testing.T) {
 	p.wantDelay(id, "delivery bucket scans")
 	p.check(p.m.PauseBucket(ctx, "scans", false))
 	p.wantErased(id)
+}
+
+// Any node may owe the bucket a result, so the erasure asks all of them, and waits for one that is away.
+func TestRetentionInDays_AsksEveryNodeAboutABucket(t *testing.T) {
+	srv := buckettest.NewServer(t)
+	p := startPassThrough(t, 3)
+	_, err := p.m.SetBucket(t.Context(), "scans", srv.MakeBucketWithOptions("inbox", "scans/", minio.MakeBucketOptions{}))
+	p.check(err)
+	r := p.process(nodetest.Invoice("R-1"))
+	p.Members[2].Stop()
+	p.wantDelay(r.ID, "delivery bucket")
+	p.Members[2].Start()
+	p.wantErased(r.ID)
 }
