@@ -149,11 +149,14 @@ func addHold(result *doc.Result, from doc.Result, h doc.ReviewHold) {
 		result.AddHolds(h)
 		return
 	}
-	for i := count; i < len(result.Holds); i++ { // AddWarnings has allocated a new slice
-		if added := &result.Holds[i]; added.Text == h.Text {
+	described := 0
+	result.DescribeHolds(func(added *doc.ReviewHold) {
+		switch described++; {
+		case described <= count: // result had this hold before
+		case added.Text == h.Text:
 			*added = h // with its place on the page
-		} else {
+		default:
 			added.Field, added.FormerType = "", h.FormerType
 		}
-	}
+	})
 }
