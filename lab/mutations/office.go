@@ -52,7 +52,7 @@ func newOffice(ctx context.Context, r *reader.Reader, companies []doc.Company) (
 	o := &office{reader: r, log: log, types: doctypes.New(state), pages: map[doc.ID]doc.Reading{}}
 	o.decider = &decision.Decider{Types: o.types, Records: log, Index: log}
 	o.suppliers, err = suppliers.New(suppliers.Config{
-		Records: log, List: log, Slots: log, Decider: o.decider, State: state, Ours: companies, Logger: silent,
+		Records: log, List: log, Digests: noDigests{}, Slots: log, Decider: o.decider, State: state, Ours: companies, Logger: silent,
 		Duplicates: duplicates.New(duplicates.Config{
 			Records: log, List: log, Slots: log, Decider: o.decider, Logger: silent,
 			MasterData: func() *site.MasterData { return o.suppliers.MasterData() },
@@ -74,6 +74,12 @@ func newOffice(ctx context.Context, r *reader.Reader, companies []doc.Company) (
 	defer o.suppliers.Close() // decide reloads the suppliers, so that no result depends on timing
 	return o, o.suppliers.WaitLoaded(ctx)
 }
+
+// noDigests is the index of an office when it opens, before it has any document.
+type noDigests struct{}
+
+// EachDigest implements suppliers.Digests.
+func (noDigests) EachDigest(context.Context, string, func(doc.ID, []byte) error) error { return nil }
 
 // upload is a file as the office receives it.
 type upload struct {
