@@ -42,6 +42,23 @@ func TestOutageDelaysAndTheRequestFollows(t *testing.T) {
 	}
 }
 
+func TestRateLimitedModelIsNotProbedWhileDocumentsWait(t *testing.T) {
+	t.Parallel()
+	s := keyed(t, llmtest.Config{})
+	p, id := s.currentSettings().Providers[0], s.plan(s.add(1, "10.50").ID).ID
+	outage := provider.Outage{Since: time.Now().Add(-time.Minute), Cause: doc.Cause{Code: "model_busy"}}
+	if err := provider.SharedOutage(s.state, p).Overwrite(t.Context(), outage); err != nil {
+		t.Fatal(err)
+	}
+	if s.recheckFailingModels(t.Context()); !s.lastProbe[p.Name].IsZero() {
+		t.Fatal("the model was probed")
+	}
+	r := s.runJob(id)
+	if _, isFailing := s.models.CurrentOutage(p); isFailing || r.AwaitsModel() || len(s.standin.Requests()) != 1 {
+		t.Errorf("after %d requests the document is %s, and the model is failing: %v", len(s.standin.Requests()), r.State, isFailing)
+	}
+}
+
 func TestRequestThatAlwaysFailsIsGivenUp(t *testing.T) {
 	t.Parallel()
 	s := keyed(t, llmtest.Config{Faults: map[llmtest.Fault]float64{llmtest.Broken: 1}})

@@ -36,6 +36,9 @@ func (s *Service) recheckFailingModels(ctx context.Context) {
 		if !p.On || !ok || time.Now().Before(t.Until) || !absent && (!unresponsive || s.models.latency.hasInFlight(p)) {
 			continue
 		}
+		if t.Cause.Code == "model_busy" && s.Backlog().Waiting > 0 {
+			continue // a rate limit does not hold the queue, so the next document shows when it has ended
+		}
 		pause := min(max(time.Since(t.Since)/20, minRecheckInterval), maxRecheckInterval)
 		if time.Since(s.lastProbe[p.Name]) < pause {
 			continue
