@@ -51,9 +51,7 @@ type output struct {
 func (p *paymentRun) outputsOf(d *trackedDocument) []output {
 	ctx, a, query := p.t.Context(), d.amounts, doc.Query{Type: doc.TypeBooked, Reference: d.name}
 	fields := a.byField()
-	if d.record.Result.Field("due_total") != nil { // the field is optional; the outputs with an amount to pay are checked anyway
-		fields["due_total"] = a.due()
-	}
+	fields["due_total"] = a.due()
 	sheet := map[string]int{"Net total": a.net, "Tax total": a.tax, "Gross total": a.gross, "Amount to pay": a.due()}
 	export := func(parse rowParser, req doc.Export) func() ([]outputRow, error) {
 		req.Query = query

@@ -8,6 +8,7 @@ package review
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -226,7 +227,7 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 		return // the type was deleted: keep the extracted values
 	}
 	words, _ := s.Reader.PageText(ctx, *next) // without the words, values get no location
-	before = derive.Repair(t, before)
+	before = derive.Repair(t, s.withReviewedResult(ctx, before))
 	next.Review = before.Review
 	var tables []doc.Field
 	if before.Result != nil {
@@ -236,6 +237,22 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 		next.Result = new(withModelValues(*next.Result, *before.Result, t))
 	}
 	keep(next, t, words, tables)
+}
+
+// withReviewedResult returns r with the result to which its review refers. If the document has been read as another
+// type since, that is an earlier revision's: only it has the reviewer's tables, and shows which values were derived.
+func (s *Service) withReviewedResult(ctx context.Context, r doc.Record) doc.Record {
+	if r.Result == nil || r.Result.Type == r.Review.Type {
+		return r
+	}
+	revisions, _ := s.Records.Revisions(ctx, r.ID) // without them, the labels alone are preserved
+	for _, old := range slices.Backward(revisions) {
+		if old.Result != nil && old.Result.Type == r.Review.Type && old.Review != nil && old.Review.At.Equal(r.Review.At) {
+			r.Result = old.Result
+			break
+		}
+	}
+	return r
 }
 
 // MayRememberBuyer reports whether the caller's answer about a buyer may hold for later invoices. The caller's access

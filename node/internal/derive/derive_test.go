@@ -118,6 +118,24 @@ func TestChangeOfType(t *testing.T) {
 	f.expect("as an invoice", "net_total=470.00 due_total=470.00")
 }
 
+func TestAmountDueSurvivesAnotherType(t *testing.T) {
+	t.Parallel()
+	for _, lines := range [][]string{taxed("Invoice", "476.00"), repeated("476,00")} {
+		for _, how := range []doc.Correction{{}, {Approve: true}} {
+			f := newFixture(t, doc.TypeBooked, lines)
+			f.correct(how, "prepaid_total=50.00")
+			invoice := f.extracted
+			f.extracted = *newFixture(t, "receipt", lines).latest().Result
+			f.reprocess()
+			f.extracted = invoice
+			f.reprocess()
+			f.expect("as an invoice again", "prepaid_total=50.00 due_total=426.00")
+			f.correct(how, "prepaid_total=76.00")
+			f.expect("corrected again", "due_total=400.00")
+		}
+	}
+}
+
 func TestTotalsFollowACorrectedTaxTable(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, doc.TypeBooked, twoRates)
