@@ -32,7 +32,7 @@ echo "$ggml_sha256  $archive" | sha256sum --check --quiet
 tar xf "$archive" -C "$work" --strip-components=3 --wildcards '*/vendor/llama.cpp/ggml'
 touch "$work/ggml/ggml.pc.in"
 cmake -S "$work/ggml" -B "$work/build" -G Ninja -DCMAKE_BUILD_TYPE=Release -DBUILD_SHARED_LIBS=ON -DGGML_NATIVE=ON -DGGML_LLAMAFILE=ON \
-	-DGGML_OPENMP=OFF -DGGML_BUILD_TESTS=OFF -DGGML_BUILD_EXAMPLES=OFF -DCMAKE_SKIP_RPATH=ON >/dev/null
+	-DGGML_OPENMP=OFF -DGGML_BUILD_TESTS=OFF -DGGML_BUILD_EXAMPLES=OFF -DCMAKE_SKIP_RPATH=ON -DCMAKE_C_FLAGS=-w -DCMAKE_CXX_FLAGS=-w >/dev/null
 ninja -C "$work/build" ggml >&2
 micromamba create -y -q -p "$prefix" -c conda-forge "llama.cpp=$build=cpu*"
 cp --remove-destination "$work"/build/src/lib{ggml,ggml-base,ggml-cpu}.so.0 "$prefix/lib/"
