@@ -206,8 +206,13 @@ async function begin() {
   // The page goes to the place of the value as soon as it has its size.
   requestAnimationFrame(() => document.activeElement.dispatchEvent(new FocusEvent('focusin', { bubbles: true })));
   if (!stays()) queue.fill(desk.dataset.doc, wishOf(desk));
+  const [focused, lastAction] = [document.activeElement, acted];
   const draft = await drafts.before(now);
-  if (draft && now.dataset.doc === desk.dataset.doc) { drafts.restore(desk, draft); note(); start(); }
+  if (!draft || now.dataset.doc !== desk.dataset.doc) return;
+  const hasBegun = document.activeElement !== focused || acted !== lastAction; // the browser's storage can take seconds
+  drafts.restore(desk, draft);
+  note();
+  if (!hasBegun) start();
 }
 
 // takeReading turns a value to one of its alternatives, from which the arrow keys then continue.
