@@ -124,15 +124,22 @@ func TestAmountDueSurvivesAnotherType(t *testing.T) {
 		for _, how := range []doc.Correction{{}, {Approve: true}} {
 			f := newFixture(t, doc.TypeBooked, lines)
 			f.correct(how, "prepaid_total=50.00")
-			invoice := f.extracted
-			f.extracted = *newFixture(t, "receipt", lines).latest().Result
-			f.reprocess()
-			f.extracted = invoice
-			f.reprocess()
+			f.reprocessAsReceiptAndBack(lines)
 			f.expect("as an invoice again", "prepaid_total=50.00 due_total=426.00")
 			f.correct(how, "prepaid_total=76.00")
 			f.expect("corrected again", "due_total=400.00")
 		}
+	}
+}
+
+func TestCorrectedTableSurvivesAnotherType(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, doc.TypeBooked, twoRates)
+	f.correct(doc.Correction{Rows: map[string][]map[string]string{"taxes": {{"rate": "19", "basis": "400.00", "amount": "76.00"}}}}, "")
+	f.reprocessAsReceiptAndBack(twoRates)
+	f.expect("as an invoice again", "net_total=400.00 tax_total=76.00")
+	if rows := f.latest().Result.Field("taxes").Rows; len(rows) != 1 {
+		t.Errorf("the table has %d rows, want the reviewer's one", len(rows))
 	}
 }
 

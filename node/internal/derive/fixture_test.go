@@ -112,6 +112,16 @@ func (f *fixture) reprocess() {
 	f.revisions = append(f.revisions, queued, next)
 }
 
+// reprocessAsReceiptAndBack extracts the document with the given lines as a receipt, and then as its own type again.
+func (f *fixture) reprocessAsReceiptAndBack(lines []string) {
+	f.t.Helper()
+	own := f.extracted
+	f.extracted = newFixture(f.t, "receipt", lines).extracted
+	f.reprocess()
+	f.extracted = own
+	f.reprocess()
+}
+
 // expect checks values such as "due_total=480.00" in the latest revision.
 func (f *fixture) expect(when, values string) {
 	f.t.Helper()
