@@ -8,7 +8,7 @@ import (
 )
 
 // loadForUpdate returns a document's latest revision for a change by a caller who saw the revision expected (0:
-// any). Later revisions by language models are no conflict. If a request with idempotencyKey was already applied,
+// any). Later revisions by language models are not a conflict. If a request with idempotencyKey was already applied,
 // replayed is the revision that it created. Errors: NotFound, Conflict (the document has changed).
 func (s *Service) loadForUpdate(ctx context.Context, id doc.ID, expected uint64, idempotencyKey string) (current doc.Record, replayed *doc.Record, err error) {
 	current, err = s.Records.Get(ctx, id)

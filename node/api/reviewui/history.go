@@ -157,7 +157,7 @@ func reviewTime(rec doc.Record) time.Time {
 }
 
 // correctionEvents describes a change of the document type or of values. A value that returns because the reviewer had
-// not seen a language model's answer is no correction.
+// not seen a language model's answer is not a correction.
 func (b historyBuilder) correctionEvents(previous, rec doc.Record) []ui.Event {
 	if previous.Result == nil || rec.Result == nil {
 		return nil

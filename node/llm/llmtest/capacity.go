@@ -33,7 +33,7 @@ type Usage struct {
 	Peak      int // the most that ran at once
 }
 
-// Limited gives a Server a latency, a rate limit and outages. It is an http.Handler and is safe for concurrent use.
+// Limited adds latency, a rate limit and outages to a Server. It is an http.Handler and is safe for concurrent use.
 type Limited struct {
 	next http.Handler
 

@@ -62,7 +62,7 @@ func (s *Service) acquireLeadership(ctx context.Context) (context.Context, func(
 }
 
 // forEachWaiting calls handle with the latest revision of each document in ids that still awaits a model. A concurrent
-// change of a document is no error.
+// change of a document is not an error.
 func (s *Service) forEachWaiting(ctx context.Context, ids []doc.ID, handle func(doc.Record) error) error {
 	for _, id := range ids[:min(len(ids), maxPerRound)] {
 		r, err := s.cfg.Documents.Get(ctx, id)

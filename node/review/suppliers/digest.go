@@ -38,7 +38,7 @@ type contribution struct {
 	finished
 }
 
-// contributionOf returns the contribution of r, or nil if r is no finished invoice.
+// contributionOf returns the contribution of r, or nil if r is not a finished invoice.
 func contributionOf(r doc.Record) *contribution {
 	if r.State != doc.StateDone || r.Result == nil || r.Result.Type != doc.TypeBooked || r.Channel == sample.Channel {
 		return nil

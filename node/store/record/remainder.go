@@ -85,7 +85,7 @@ func pendingReason(until time.Time, format string, args ...any) *doc.Error {
 func (l *Log) hasBucket() bool { return l.cfg.Copies == nil }
 
 // purgeStore deletes an erased document's objects, except its tombstone. It returns what the bucket retains, which
-// is no error: completeErasures deletes it later.
+// is not an error: completeErasures deletes it later.
 func (l *Log) purgeStore(ctx context.Context, tombstone doc.Record) (remainder, error) {
 	original, err := blob.OriginalKeyHex(tombstone.SHA256)
 	if err != nil {
