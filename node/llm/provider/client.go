@@ -198,7 +198,8 @@ func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest,
 		if failure == nil { // other documents may need several times as much
 			c.breakerOf(p).tune(func(kept *tuning) { kept.room = max(kept.room, min(3*reasoning, maxRetryRoom)) })
 		}
-		if c.wasPromptTruncated(ctx, p, q, t, resp) { // regardless of the response
+		isCut := failure != nil && failure.err.Detail == doc.DetailCloudTruncated
+		if c.wasPromptTruncated(ctx, p, q, t, resp) || isCut && hasFilledWindow(p, q, resp.Usage) {
 			failure = contextOverflowFault(p)
 		}
 	}

@@ -87,6 +87,13 @@ func (c *Client) wasPromptTruncated(ctx context.Context, p doc.Provider, q doc.L
 	return isTruncated
 }
 
+// hasFilledWindow reports whether a truncated response to q ended because the context window was full, as llama-server
+// ends it. A shorter prompt helps then, and a higher limit for the response does not.
+func hasFilledWindow(p doc.Provider, q doc.LLMRequest, used openai.Usage) bool {
+	total := used.PromptTokens + used.CompletionTokens
+	return p.LAN && used.CompletionTokens < q.Longest && total >= minTruncatedTokens && resemblesWindow(total, false)
+}
+
 // resemblesWindow reports whether a token count is what truncation leaves of a usual context window.
 func resemblesWindow(tokens int, isOllama bool) bool {
 	for _, size := range []int{tokens, tokens + 1, tokens - halfWindowExtra} {
