@@ -124,7 +124,8 @@ def llama_server(folder: Path, work: Path, gguf: str) -> Iterator[str]:
     """Runs llama-server with the model, and yields its URL."""
     port = str(choose_port())
     command = [str(install(folder, "llama-server")), "--model", gguf, "--host", "127.0.0.1", "--port", port, "--ctx-size", str(CONTEXT),
-               "--parallel", "1", "--threads", "1", "--flash-attn", "off"]
+               "--parallel", "1", "--threads", "1", "--flash-attn", "off",
+               "--repeat-penalty", "1.1"]  # Ollama's default; without it, the tiny model never ends its response
     with running(command, {"MKL_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}, f"http://127.0.0.1:{port}/health", work / "llama-server.log"):
         yield f"http://127.0.0.1:{port}"
 
