@@ -130,6 +130,10 @@ type Record struct {
 	Data json.RawMessage `json:"data,omitempty"`
 	// DataProblems lists the first reasons why Data is incomplete. It is derived like Data.
 	DataProblems []ExtractionProblem `json:"data_problems,omitempty"`
+	// DataDoubts lists the first reasons not to trust Data. It is derived like Data; see [Extraction.Doubts].
+	DataDoubts []ExtractionProblem `json:"data_doubts,omitempty"`
+	// DataStatuses has the status of each string, number and boolean in Data, by its JSON pointer. It is derived like Data.
+	DataStatuses map[string]ValueStatus `json:"data_statuses,omitempty"`
 }
 
 // First makes revision 1 of the document that a delivers.

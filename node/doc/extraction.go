@@ -12,6 +12,11 @@ type Extraction struct {
 	// Values describes each string, number and boolean in Data, by its JSON pointer.
 	Values   map[string]ExtractedValue `json:"values"`
 	Problems []ExtractionProblem       `json:"problems,omitempty"`
+	// Doubts lists the reasons not to trust Data: doubtful values, failed checks and findings about the document, such as
+	// a cancellation stamp. They do not make the result incomplete.
+	Doubts []ExtractionProblem `json:"doubts,omitempty"`
+	// NotFound lists the JSON pointers of the optional properties that have no value.
+	NotFound []string `json:"not_found,omitempty"`
 	// Warnings are remarks that do not make the result incomplete.
 	Warnings []string `json:"warnings,omitempty"`
 	Pages    int      `json:"pages"`
@@ -22,17 +27,18 @@ type Extraction struct {
 
 // ExtractedValue describes where a value of an Extraction comes from, and whether it is accepted.
 type ExtractedValue struct {
-	Page       int     `json:"page,omitempty"`
-	Box        *Box    `json:"box,omitempty"`
-	Evidence   string  `json:"evidence,omitempty"` // the printed value, or the passage that supports it
-	Source     Source  `json:"source"`
-	Confidence float64 `json:"confidence"`
-	Accepted   bool    `json:"accepted"`
+	Page       int         `json:"page,omitempty"`
+	Box        *Box        `json:"box,omitempty"`
+	Evidence   string      `json:"evidence,omitempty"` // the printed value, or the passage that supports it
+	Source     Source      `json:"source"`
+	Confidence float64     `json:"confidence"`
+	Accepted   bool        `json:"accepted"`
+	Status     ValueStatus `json:"status"`
 }
 
-// ExtractionProblem is a reason why an Extraction is incomplete.
+// ExtractionProblem is a reason why an Extraction is incomplete or in doubt.
 type ExtractionProblem struct {
-	// Code is one of the Problem constants, or the code of a warning about content that was not read.
+	// Code is one of the Problem constants, a ValueStatus, or the code of a warning or a hold.
 	Code    string `json:"code"`
 	Pointer string `json:"pointer,omitempty"` // the JSON pointer of the value
 	Message string `json:"message"`
@@ -40,7 +46,9 @@ type ExtractionProblem struct {
 
 // Codes of an ExtractionProblem.
 const (
-	ProblemMissing = "missing"       // a required value was not found
-	ProblemInvalid = "invalid"       // a value breaks a constraint of the schema
-	ProblemNoModel = "llm_not_asked" // a language model is enabled, but received no request
+	ProblemMissing     = "missing"           // a required value was not found
+	ProblemInvalid     = "invalid"           // a value breaks a constraint of the schema
+	ProblemNoModel     = "llm_not_asked"     // a language model is enabled, but received no request
+	ProblemFailedCheck = "failed_check"      // a table fails a check, such as its sum
+	ProblemMixed       = "several_documents" // the file holds more than one document
 )

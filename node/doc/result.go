@@ -100,6 +100,8 @@ type Result struct {
 	Pending string `json:"pending,omitempty"`
 	// Empty names the fields that a language model answered with an empty string or list rather than null.
 	Empty []string `json:"empty,omitempty"`
+	// NeedsModel names the fields of an imported type that its learned layout cannot read yet, so that a model was asked.
+	NeedsModel []string `json:"needs_model,omitempty"`
 	// Agreement is set if an independent language model agrees with all required values.
 	Agreement *Agreement `json:"agreement,omitempty"`
 	// Supplier is who sent the document, where the site knows them; nil otherwise.

@@ -14,6 +14,9 @@ const (
 	// ReviewAfterwards is like ReviewUncertain, but a document whose only holds are changes of text finishes with
 	// unverified values, and is reviewed as a spot check. Only user-defined types can have this mode.
 	ReviewAfterwards ReviewMode = "afterwards"
+	// ReviewNever delivers a document with the statuses of its values instead of holding it. Only user-defined types can
+	// have this mode.
+	ReviewNever ReviewMode = "never"
 )
 
 // MaxDeferredReviews is the number of a type's unchecked deliveries from which ReviewAfterwards delivers no further
