@@ -104,7 +104,7 @@ func (c *Client) attempt(ctx context.Context, r request, at int, more bool) (res
 		return nil, reached.Load(), unreachable(c.bases[at].Host, err)
 	}
 	c.keep(res)
-	if res.StatusCode >= 300 {
+	if res.StatusCode >= 300 && res.StatusCode != r.resultStatus {
 		defer res.Body.Close()
 		return nil, true, failure(res)
 	}

@@ -171,6 +171,7 @@ type request struct {
 	media        string
 	tell         func(sent int64) // of bytes of the body taken; may be nil
 	wait         time.Duration    // how long the node may delay its response on purpose
+	resultStatus int              // an error status whose body is a result all the same; 0: none
 }
 
 // segment escapes a name for use in a path.

@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
 
@@ -20,6 +22,27 @@ const extractionWait = 30 * time.Minute
 // size is -1. The node stores neither the file nor the result. A result that lacks required values or pages is not an
 // error: see [doc.Extraction].
 func (c *Client) Extract(ctx context.Context, r io.Reader, size int64, schema []byte) (doc.Extraction, error) {
+	var out doc.Extraction
+	err := c.call(ctx, extractionRequest(r, size, schema), &out)
+	return out, err
+}
+
+// ErrDoubtful is the error of [Client.ExtractStrict] for a result that is incomplete or has a doubt.
+var ErrDoubtful = errors.New("the result is incomplete or has a doubt: see its problems and doubts")
+
+// ExtractStrict is like [Client.Extract], but returns [ErrDoubtful] together with a result that is incomplete or has a doubt.
+func (c *Client) ExtractStrict(ctx context.Context, r io.Reader, size int64, schema []byte) (doc.Extraction, error) {
+	req := extractionRequest(r, size, schema)
+	req.query, req.resultStatus = url.Values{"strict": {"true"}}, http.StatusUnprocessableEntity
+	var out doc.Extraction
+	err := c.call(ctx, req, &out)
+	if err == nil && (!out.Complete || len(out.Doubts) > 0) {
+		err = ErrDoubtful
+	}
+	return out, err
+}
+
+func extractionRequest(r io.Reader, size int64, schema []byte) request {
 	const part = "--%s\r\nContent-Disposition: form-data; name=%q; filename=%[2]q\r\n\r\n"
 	boundary := rand.Text()
 	head := fmt.Appendf(nil, part, boundary, "schema")
@@ -39,7 +62,5 @@ func (c *Client) Extract(ctx context.Context, r io.Reader, size int64, schema []
 	if size >= 0 {
 		req.size = int64(len(head)+len(tail)) + size
 	}
-	var out doc.Extraction
-	err := c.call(ctx, req, &out)
-	return out, err
+	return req
 }

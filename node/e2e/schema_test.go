@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"io"
 	"io/fs"
 	"net/http"
@@ -118,6 +119,12 @@ func TestExtractCall(t *testing.T) {
 	if got := extract("City: Leeds\n"); got.Complete || got.Problems[0].Code != doc.ProblemMissing || got.Problems[0].Pointer != "/ticketNumber" {
 		t.Errorf("without a required value: %s, %+v", got.Data, got)
 	}
+	for content, want := range map[string]error{repairTicket: nil, repairTicket + "\n# CANCELLED\n": client.ErrDoubtful} {
+		got, err := uploader.ExtractStrict(ctx, strings.NewReader(content), -1, []byte(`{"properties": {"ticketNumber": {"type": "string"}}}`))
+		if !errors.Is(err, want) || (len(got.Doubts) > 0) != (want != nil) || got.Values["/ticketNumber"].Status != doc.ValuePrinted {
+			t.Errorf("strict: %v, %+v", err, got)
+		}
+	}
 
 	settings := secondReaderSettings(server.URL, false)
 	settings.KeepBodiesDays, settings.Policy.Rules = 30, append(settings.Policy.Rules, doc.EgressRule{Type: "invoice", Allow: doc.CloudNever})
@@ -206,7 +213,8 @@ func TestImportedTypeDeliversItsShape(t *testing.T) {
 	r, err = s.Review(ctx, r.ID, doc.Correction{Approve: true, Fields: map[string]*string{"customer_city": new("Leeds"), "payment": new("card")}})
 	s.check(err)
 	const corrected = `{"ticketNumber":"RT-4471","customer":{"city":"Leeds"},"payment":"card"}`
-	if lines := export(false); string(r.Data) != corrected || !strings.Contains(lines, `"data":`+corrected) {
+	if lines := export(false); string(r.Data) != corrected || !strings.Contains(lines, `"data":`+corrected) ||
+		!strings.Contains(lines, `"data_statuses":{"/customer/city":"confirmed"`) {
 		t.Errorf("after the review: data %s, export %s", r.Data, lines)
 	}
 	s.site.Until("the webhook has the corrected data", func(context.Context) bool {

@@ -144,7 +144,7 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 			row.finishRow(t.columns, f.request.Sure)
 			if row.reference, row.metadata = r.Reference, r.Metadata; i == 0 {
 				r = jsonschema.WithData(f.types, r, f.request.Sure)
-				row.data, row.dataProblems = r.Data, r.DataProblems
+				row.data, row.dataProblems, row.dataDoubts, row.dataStatuses = r.Data, r.DataProblems, r.DataDoubts, r.DataStatuses
 			}
 			if err := out.writeRow(i, row); err != nil {
 				return err

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
+	"errors"
 	"io"
 	"slices"
 	"strings"
@@ -67,11 +68,20 @@ func (l *jsonlWriter) writeUpload(r row) error {
 	if r.data != nil {
 		l.buf.WriteString(`,"` + l.freeKey("schema_", "data") + `":` + string(r.data))
 	}
-	if len(r.dataProblems) == 0 {
+	return errors.Join(
+		l.writeVerdict("data_problems", r.dataProblems, len(r.dataProblems)),
+		l.writeVerdict("data_doubts", r.dataDoubts, len(r.dataDoubts)),
+		l.writeVerdict("data_statuses", r.dataStatuses, len(r.dataStatuses)),
+	)
+}
+
+// writeVerdict adds the list or map v, which has count entries, as a member with the given name, unless v is empty.
+func (l *jsonlWriter) writeVerdict(name string, v any, count int) error {
+	if count == 0 {
 		return nil
 	}
-	problems, err := json.Marshal(r.dataProblems)
-	l.buf.WriteString(`,"` + l.freeKey("schema_", "data_problems") + `":` + string(problems))
+	raw, err := json.Marshal(v)
+	l.buf.WriteString(`,"` + l.freeKey("schema_", name) + `":` + string(raw))
 	return err
 }
 

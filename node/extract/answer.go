@@ -93,6 +93,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		verdict = verdict.WithFields(res.Fields, w.Reading.Pages)
 	}
 	w.plan = withoutUsualPages(w.plan, picked.Match)
+	w.plan = r.holdSecondDocument(&res, t, w, q, picked.Match)
 	booking := bookingWarnings(q, t, res.Fields, w.Reading.Pages, picked.Match.UsualRemarks())
 	res.AddWarnings(slices.Concat(verdict.Warnings(), splitInDoubt(w.plan), unbalanced, booking)...)
 	res.AddHolds(picked.Holds...)

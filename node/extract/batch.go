@@ -26,6 +26,11 @@ func batchOf(in Input, f *decode.File, pages []doc.Page, invoice []doc.Field) sp
 	if in.Whole || in.PictureOnly || in.Password != "" || len(invoice) > 0 || f.NumPages < 2 {
 		return split.Plan{}
 	}
+	return findDocuments(pages)
+}
+
+// findDocuments returns the documents that the pages of a file show by themselves.
+func findDocuments(pages []doc.Page) split.Plan {
 	plan := split.Find(pages)
 	if len(plan.Sheets) == 0 && (!plan.Whole() || len(plan.Proposed) > 0) && statement.Read(pages, false).SpansAllPages() {
 		return split.Plan{} // each page of a bank statement repeats the letterhead

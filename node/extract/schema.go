@@ -1,8 +1,6 @@
 package extract
 
 import (
-	"slices"
-
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/mapping"
@@ -15,6 +13,7 @@ func (r *Reader) completeImported(res *doc.Result, t doc.Type, w Words, q Questi
 	if len(t.Schema) > 0 {
 		r.fillFromBuiltIn(res, t, w, q)
 		mapping.AddTimes(t.Fields, res.Fields, w.Reading.Pages)
+		holdImported(res, t, w.Reading)
 	}
 }
 
@@ -41,7 +40,7 @@ func (r *Reader) fillFromBuiltIn(res *doc.Result, t doc.Type, w Words, q Questio
 	}
 	fs, names := mapping.Fill(t, res.Fields, out.Result, isCertain)
 	if res.Fields = check.Fields(t, fs); isBill && len(names) > 0 {
-		copyHolds(res, out.Result, names, isForInvoices || isCertain)
+		copyHolds(res, t, out.Result, names, isForInvoices || isCertain)
 	}
 }
 
@@ -61,27 +60,4 @@ func builtInTypes(all []doc.Type) []doc.Type {
 func hasOtherHeading(r doc.Result) bool {
 	kind := r.Field("type_code")
 	return kind != nil && (!kind.Accepted || doc.IsCreditCode(kind.Value))
-}
-
-// copyHolds adds to res the findings about the document that hold builtIn, such as a cancellation stamp, so that accepted
-// values do not release it. names maps the field names of builtIn to those of res. Doubts about the kind of
-// invoice are findings only if expectsInvoice is true.
-func copyHolds(res *doc.Result, builtIn doc.Result, names map[string]string, expectsInvoice bool) {
-	isFinding := func(h doc.ReviewHold) bool {
-		if h.Code == doc.HoldUnclearKind || h.Code == doc.HoldNotPayable {
-			return expectsInvoice
-		}
-		reason := h.Code.Reason()
-		return reason != doc.ReasonUncertainType && reason != doc.ReasonPossibleSplit && reason != doc.ReasonLayoutChanged
-	}
-	for _, warning := range builtIn.AllWarnings() {
-		if h, ok := warning.Hold(); ok && isFinding(h) && !slices.ContainsFunc(res.AllWarnings(), warning.Equal) {
-			res.AddWarnings(warning)
-		}
-	}
-	for _, h := range builtIn.AllHolds() {
-		if h.Field, h.Covers = names[h.Field], nil; h.Warning == "" && isFinding(h) {
-			res.AddHolds(h)
-		}
-	}
 }

@@ -28,7 +28,7 @@ type FileOptions struct {
 	Workers   int  // files read at the same time; 0: one a core
 	Words     bool // give the words of every page too
 	// Schema, if not nil, is a type that was converted from a JSON Schema. Each file is then extracted as this type,
-	// whole and unsplit, and Type is ignored.
+	// with one result, and Type is ignored.
 	Schema *doc.Type
 	SiteFiles
 	// Progress is told of each finished step of a file; may be nil.

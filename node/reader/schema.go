@@ -19,8 +19,9 @@ import (
 // from documents that the caller may not be allowed to see.
 var builtInKnowledge = sync.OnceValues(func() (extract.Knowledge, error) { return LoadKnowledge("") })
 
-// ReadWithSchema extracts the file in, whole and unsplit, as the type t that was converted from a JSON Schema. It caches
-// nothing. in.Question is only used to detect the document's type. An archive or e-mail must contain one document.
+// ReadWithSchema extracts the file in as the type t that was converted from a JSON Schema. Of several documents of that
+// type in a PDF or an image, it extracts the first. It caches nothing.
+// in.Question is only used to detect the document's type. An archive or e-mail must contain one document.
 // complete is as in FileOptions. The result has either Error or Result.
 func (r *Reader) ReadWithSchema(ctx context.Context, in extract.Input, t doc.Type, complete func(context.Context, Document) doc.Result) FileResult {
 	return r.readWithSchema(ctx, in, FileOptions{Schema: &t, Complete: complete}, true, 0)[0]
@@ -98,7 +99,7 @@ func (r *Reader) extractAndDetect(ctx context.Context, in extract.Input, t doc.T
 	if err != nil {
 		return extract.Output{}, nil, err
 	}
-	out, err := r.engine.Answer(words, in.Question)
+	out, err := r.engine.AnswerFirstDocument(words, in.Question)
 	if err != nil || len(out.Parts) > 0 {
 		return out, nil, err
 	}

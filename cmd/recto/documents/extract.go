@@ -20,6 +20,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	var o reader.FileOptions
 	fs := s.Flags()
 	schema := fs.String("schema", "", "JSON Schema `file`: print one JSON value in its shape for each document; exit code 3 if a result is incomplete")
+	strict := fs.Bool("strict", false, "with --schema: also exit with code 3 if a result has a doubt, such as a disputed value or a cancellation stamp")
 	fs.StringVar(&o.Type, "type", "", "document type, such as invoice, receipt, identity, generic or a type from --types (default: detected)")
 	fs.StringVar(&o.TypesDir, "types", "", "`folder` with additional document type definitions (*.json)")
 	fs.StringVar(&o.Password, "password", "", "password for encrypted files")
@@ -29,7 +30,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	fs.StringVar(&o.Site, "site", "", "JSON `file` with your own companies, which are never taken for the seller and whose country is the default")
 	fs.StringVar(&o.Suppliers, "suppliers", "", "`file` with the supplier list exported from your ERP system (CSV, Excel or .ods)")
 	explain := fs.String("explain", "", explainUsage)
-	fs.Bool("json", false, "print one JSON object per line; with --schema, it has each value's page, box, evidence and acceptance")
+	fs.Bool("json", false, "print one JSON object per line; with --schema, it has the doubts, and each value's status, page, box and evidence")
 	var llm modelFlags
 	llm.register(fs)
 	var output outputFlags
@@ -44,6 +45,8 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	setup, err := llm.parse(fs)
 	if err == nil && *schema != "" {
 		err = checkSchemaFlags(fs)
+	} else if err == nil && *strict {
+		err = errors.New("--strict needs --schema: add a schema, or remove --strict")
 	}
 	convert, outputErr := output.parse(s, fs, paths)
 	if err = cmp.Or(err, outputErr); err != nil {
@@ -78,7 +81,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		return convert.run(ctx, o, files, failed)
 	}
 	if o.Schema != nil {
-		return (&schemaPrinter{s: s, options: o, files: files, failed: failed}).run(ctx)
+		return (&schemaPrinter{s: s, options: o, files: files, strict: *strict, failed: failed}).run(ctx)
 	}
 	return printExtracted(ctx, s, o, files, *explain, failed)
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
-// exitIncomplete is the exit code of "recto extract --schema" if all files were read, but a result lacks a required
-// value or a page.
+// exitIncomplete is the exit code of "recto extract --schema" if all files were read, but a result is incomplete or,
+// with --strict, has a doubt.
 const exitIncomplete = cli.ExitCode(3)
 
 // checkSchemaFlags returns an error if a flag in fs cannot be combined with --schema.
@@ -58,7 +58,9 @@ type schemaPrinter struct {
 	s                         cli.Session
 	options                   reader.FileOptions
 	files                     []string // the arguments, with folders expanded
+	strict                    bool     // a doubt counts like an incomplete result
 	lines, failed, incomplete int
+	hasGaps                   bool // a result has a guessed value, or lacks one
 }
 
 // run extracts the files and prints one JSON value for each document.
@@ -74,6 +76,9 @@ func (p *schemaPrinter) run(ctx context.Context) error {
 		bar.Done()
 		return p.print(r)
 	})
+	if p.hasGaps && o.Complete == nil {
+		p.note("A language model would read more: add --llm, as described in recto extract --help")
+	}
 	switch {
 	case err != nil:
 		return err
@@ -85,7 +90,7 @@ func (p *schemaPrinter) run(ctx context.Context) error {
 	return nil
 }
 
-// print prints the value of one document, or null if it failed, and its problems.
+// print prints the value of one document, or null if it failed, and the verdict on it.
 func (p *schemaPrinter) print(r reader.FileResult) error {
 	out := schemaResult{File: p.s.RestoreStdinName(r.File), SHA256: r.SHA256, Reading: r.Reading, Error: r.Error}
 	if p.lines++; !slices.Contains(p.files, r.File) && !p.s.JSON() { // an archive or e-mail may shift the later lines
@@ -101,7 +106,7 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 			return err
 		}
 		out.Extraction, data = &extraction, extraction.Data
-		p.noteProblems(r.File, extraction)
+		p.noteVerdict(r.File, extraction)
 	}
 	if p.s.JSON() {
 		return cli.PrintJSON(p.s.Out, out)
@@ -113,17 +118,56 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 	return encoder.Encode(data)
 }
 
-// noteProblems prints the problems and warnings of the extraction of a file.
-func (p *schemaPrinter) noteProblems(file string, e doc.Extraction) {
+// maxListedProperties is the number of properties without a value that the summary names.
+const maxListedProperties = 20
+
+// noteVerdict summarises the verdict on the extraction of a file. It prints nothing if every property has a confirmed
+// value and nothing else is to be reported.
+func (p *schemaPrinter) noteVerdict(file string, e doc.Extraction) {
+	counts := map[doc.ValueStatus]int{}
+	for _, v := range e.Values {
+		counts[v.Status]++
+	}
+	if counts[doc.ValueConfirmed] < len(e.Values) || len(e.Values) > 0 && len(e.Problems)+len(e.Doubts)+len(e.NotFound) > 0 {
+		p.note("%s: %s: %s", file, cli.Plural(len(e.Values), "value"), describeStatuses(counts))
+	}
 	for _, problem := range e.Problems {
-		p.note("%s: %s", file, strings.TrimPrefix(problem.Pointer+": "+problem.Message, ": "))
+		p.note("%s: %s", file, describeFinding(problem))
+	}
+	for _, doubt := range e.Doubts {
+		p.note("%s: doubt: %s", file, describeFinding(doubt))
+	}
+	if n := len(e.NotFound); n > maxListedProperties {
+		p.note("%s: not found: %s and %d more", file, strings.Join(e.NotFound[:maxListedProperties], ", "), n-maxListedProperties)
+	} else if n > 0 {
+		p.note("%s: not found: %s", file, strings.Join(e.NotFound, ", "))
 	}
 	for _, warning := range e.Warnings {
 		p.note("%s: warning: %s", file, warning)
 	}
-	if !e.Complete {
+	isMissing := func(problem doc.ExtractionProblem) bool { return problem.Code == doc.ProblemMissing }
+	p.hasGaps = p.hasGaps || counts[doc.ValueGuessed]+len(e.NotFound) > 0 || slices.ContainsFunc(e.Problems, isMissing)
+	if !e.Complete || p.strict && jsonschema.FailsStrict(e) {
 		p.incomplete++
 	}
+}
+
+// describeStatuses returns the number of values with each status, such as "3 confirmed, 1 guessed".
+func describeStatuses(counts map[doc.ValueStatus]int) string {
+	var parts []string
+	for _, status := range []doc.ValueStatus{
+		doc.ValueConfirmed, doc.ValuePrinted, doc.ValueDerived, doc.ValueGuessed, doc.ValueDisputed, doc.ValueNotOnPage,
+	} {
+		if counts[status] > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", counts[status], strings.ReplaceAll(string(status), "_on_", " on the ")))
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+// describeFinding returns the message of a problem or a doubt, after its pointer if it has one.
+func describeFinding(f doc.ExtractionProblem) string {
+	return strings.TrimPrefix(f.Pointer+": "+f.Message, ": ")
 }
 
 // note prints a line to standard error.

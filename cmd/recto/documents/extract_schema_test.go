@@ -2,14 +2,17 @@ package documents
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
@@ -52,20 +55,22 @@ func TestExtractWithSchema(t *testing.T) {
 		code           int
 		stdout, stderr string
 	}{
-		{"a.md b.xml", cli.ExitOK, a + b, ""},
+		{"a.md b.xml", cli.ExitOK, a + b, "a.md: 2 values: 2 printed\na.md: not found: /pets\n"},
+		{"--strict a.md", cli.ExitOK, a, "/pets\nA language model would read more"},
 		{"blank.txt b.xml", int(exitIncomplete), `{"rent":5,"pets":null}` + "\n" + b, "blank.txt: /leaseNumber: the required value was not found"},
 		{"junk.bin missing.pdf b.xml", cli.ExitFailed, "null\nnull\n" + b, "junk.bin: cannot be read"},
 		{"in", cli.ExitFailed, "null\n" + strings.Replace(b, "L-18", "L-2", 1), "in/a.txt: skipped"},
 		{"--type invoice a.md", cli.ExitUsage, "", "cannot be combined"},
 	} {
 		code, stdout, stderr := runWithSchema(c.args)
-		if code != c.code || strings.ReplaceAll(stdout, ".00", "") != c.stdout || !strings.Contains(stderr, c.stderr) || c.stderr == "" && stderr != "" {
+		if code != c.code || strings.ReplaceAll(stdout, ".00", "") != c.stdout || !strings.Contains(stderr, c.stderr) || strings.Count(stderr, "would read more") > 1 {
 			t.Errorf("%s: exit code %d, output:\n%s\nnotes:\n%s", c.args, code, stdout, stderr)
 		}
 	}
 	var got schemaResult
 	_, stdout, _ := runWithSchema("--json a.md")
-	if err := json.Unmarshal([]byte(stdout), &got); err != nil || got.File != "a.md" || got.Values["/rent"].Page != 1 || got.Values["/rent"].Box == nil {
+	if err := json.Unmarshal([]byte(stdout), &got); err != nil || got.File != "a.md" || got.Values["/rent"].Page != 1 || got.Values["/rent"].Box == nil ||
+		got.Values["/rent"].Status != doc.ValuePrinted || !slices.Equal(got.NotFound, []string{"/pets"}) {
 		t.Errorf("--json: %s, %v", stdout, err)
 	}
 }
@@ -87,6 +92,60 @@ func TestExtractWithSchemaAsksTheModel(t *testing.T) {
 		code, stdout, stderr := runWithSchema(flags + " --llm-endpoint " + server.URL + " a.md")
 		if server.Close(); code != cli.ExitOK || strings.ReplaceAll(stdout, ".00", "") != `{"leaseNumber":"L-17","rent":950,"pets":true}`+"\n" {
 			t.Errorf("%s: exit code %d, output:\n%s\nnotes:\n%s", flags, code, stdout, stderr)
+		}
+	}
+}
+
+// enterFolderWith changes to a folder with a schema and the document in.txt.
+func enterFolderWith(t *testing.T, schema, document string) {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	for name, content := range map[string]string{"schema.json": schema, "in.txt": document} {
+		if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestExtractWithSchemaReportsWrongAnswers(t *testing.T) {
+	enterFolderWith(t, `{"properties": {"deposit": {"type": "number"},
+		"rows": {"items": {"properties": {"item": {"type": "string"}, "debit": {"type": "number"}}}}}}`,
+		"The tenant pays 1450.00 as security.\n\nPosting         Charged\nHarbour dues    6631.59\nFuel            7878.20\nCrew wages      8438.20\n")
+	setOpenAIEnvironment(t, "secret", "")
+	const rows = `{"item": "Harbour dues", "debit": 6631.59}, {"item": "Fuel", "debit": 7878.2}, {"item": "Crew wages", "debit": 8438.2}`
+	for _, c := range []struct{ deposit, rows, doubt string }{
+		{"1450", rows, ""},
+		{"2350", rows, "/deposit"},
+		{"1450", strings.Replace(rows, "7878.2", "7777.15", 1), "/rows/1/debit"},
+	} {
+		server := httptest.NewServer(llmtest.New(llmtest.Config{Respond: func(string) string {
+			return fmt.Sprintf(`{"fields": {"deposit": %s, "rows": [%s]}, "passages": []}`, c.deposit, c.rows)
+		}}))
+		code, stdout, stderr := runWithSchema("--strict --json --llm openai --llm-send unredacted --llm-endpoint " + server.URL + " in.txt")
+		server.Close()
+		var got schemaResult
+		if err := json.Unmarshal([]byte(stdout), &got); err != nil || got.Extraction == nil {
+			t.Fatalf("%s%s: %v", stdout, stderr, err)
+		}
+		if isDoubted := c.doubt != ""; !got.Complete || (code == int(exitIncomplete)) != isDoubted || strings.Contains(stderr, "doubt: "+c.doubt) != isDoubted ||
+			got.Values[c.doubt].Evidence != "" || strings.Contains(stderr, "would read more") {
+			t.Errorf("%q: exit code %d, output:\n%s\nnotes:\n%s", c.doubt, code, stdout, stderr)
+		}
+	}
+}
+
+func TestExtractWithSchemaIsSilentOnlyAboutAPlainInvoice(t *testing.T) {
+	const invoice = "# Invoice\n\nMarrowgate Fixings Ltd\n\nInvoice number: MF-2041\n\nInvoice date: 14 October 2026\n\n" +
+		"Subtotal: 400.00 GBP\n\nVAT 20 %: 80.00 GBP\n\nTotal: 480.00 GBP\n"
+	const schema = `{"title": "Invoice", "properties": {"invoiceNumber": {"type": "string"}, "total": {"type": "number"}}}`
+	enterFolderWith(t, schema, invoice)
+	if code, stdout, stderr := runWithSchema("--strict in.txt"); code != cli.ExitOK || stderr != "" {
+		t.Errorf("a plain invoice: exit code %d, output:\n%s\nnotes:\n%s", code, stdout, stderr)
+	}
+	enterFolderWith(t, schema, invoice+"\nThis invoice has been cancelled.\n")
+	for args, want := range map[string]int{"in.txt": cli.ExitOK, "--strict in.txt": int(exitIncomplete)} {
+		if code, _, stderr := runWithSchema(args); code != want || !strings.Contains(stderr, "doubt: The document is marked as cancelled") {
+			t.Errorf("%s: exit code %d, notes:\n%s", args, code, stderr)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -54,6 +55,10 @@ func (e Extractor) Routes() []api.Route {
 	return []api.Route{{
 		Method: "POST", Path: api.Prefix + "/extract", Perm: auth.Submit, Of: api.ScopeAny, Action: "document.extract", Long: true,
 		Summary: "Extract a file with a JSON Schema", Upload: fiber.MIMEMultipartForm, Form: form, Answer: doc.Extraction{},
+		Query: []api.Query{{Name: "strict", About: "Respond with the status 422 if the result is incomplete or has a doubt.", Schema: openapi3.NewBoolSchema()}},
+		OtherResponses: []openapi.Response{
+			{Status: fiber.StatusUnprocessableEntity, About: "With strict: the result is incomplete or has a doubt.", Body: doc.Extraction{}},
+		},
 		Handle: func(c *api.Request) error {
 			if err := e.Permit(c.Principal()); err != nil {
 				return err
@@ -90,6 +95,9 @@ func (e Extractor) extract(c *api.Request) error {
 		return err
 	}
 	c.SetAuditDetail(fmt.Sprintf("type %s, pages %d, LLM requests %d", out.DetectedType, out.Pages, out.Usage.Questions))
+	if c.QueryBool("strict") && jsonschema.FailsStrict(out) {
+		c.SetStatus(fiber.StatusUnprocessableEntity)
+	}
 	return c.JSON(out)
 }
 

@@ -26,6 +26,9 @@ func TestViews_ShowSchemaDataUntilErasure(t *testing.T) {
 		same(t, name, query, `ticket {"load": {"netWeight": `+weight+`}}`)
 	}
 	same(t, name, "SELECT problems->0->>'pointer' FROM recto.schema_data", "/load/netWeight")
+	r.Revision, r.Result.Holds = r.Revision+1, []doc.ReviewHold{{Code: doc.HoldCancelled}}
+	write(t, s, revs(r)...)
+	same(t, name, "SELECT doubts->0->>'code', statuses ? '/load/netWeight' FROM recto.schema_verdicts", "cancelled true")
 	r.Revision, r.State = r.Revision+1, doc.StateErased
 	write(t, s, revs(r)...)
 	same(t, name, query, "")

@@ -42,6 +42,10 @@ type documentEvent struct {
 	Data json.RawMessage `json:"data,omitempty"`
 	// DataProblems lists why Data is incomplete, as in doc.Record.
 	DataProblems []doc.ExtractionProblem `json:"data_problems,omitempty"`
+	// DataDoubts lists the reasons not to trust Data, as in doc.Record.
+	DataDoubts []doc.ExtractionProblem `json:"data_doubts,omitempty"`
+	// DataStatuses has the status of each value in Data. It is omitted first, which leaves the message complete.
+	DataStatuses map[string]doc.ValueStatus `json:"data_statuses,omitempty"`
 	// InDoubt lists the values that were neither accepted automatically nor confirmed by a person, as in
 	// doc.Result.
 	InDoubt []string `json:"in_doubt"`
@@ -50,14 +54,15 @@ type documentEvent struct {
 }
 
 // buildMessage returns the JSON body of the webhook message for the document revision r. The same revision always
-// yields the same body. If the body is too large, it drops the tables, then the fields, then r.Data, then the key values
-// such as supplier and total. If acceptedOnly is set, values that are still unverified are left out, and only their
+// yields the same body. If the body is too large, it drops the statuses, then the tables, then the fields, then r.Data,
+// then the key values such as supplier and total. If acceptedOnly is set, values that are still unverified are left out, and only their
 // names are listed.
 func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	event := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
 	event.Reference, event.Metadata, event.ReviewDeferred = r.Reference, r.Metadata, r.IsReviewDeferred()
-	if event.Data, event.DataProblems = r.Data, r.DataProblems; len(r.Data) > maxMessageBytes { // it cannot fit, so nothing is dropped for its sake
-		event.Data, event.Complete = nil, false
+	event.Data, event.DataProblems, event.DataDoubts, event.DataStatuses = r.Data, r.DataProblems, r.DataDoubts, r.DataStatuses
+	if len(r.Data) > maxMessageBytes { // it cannot fit, so nothing is dropped for its sake
+		event.Data, event.DataStatuses, event.Complete = nil, nil, false
 	}
 	if r.Reason != nil {
 		event.Reason = r.Reason.Message
@@ -88,14 +93,21 @@ func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 
 // encodeWithinLimit encodes event, without as many of its members as the size limit requires.
 func encodeWithinLimit(r doc.Record, event documentEvent) ([]byte, error) {
+	if len(event.DataStatuses) > 0 {
+		if raw, err := encodeEvent(r, event); err != nil || len(raw) <= maxMessageBytes {
+			return raw, err
+		}
+		event.DataStatuses = nil
+	}
 	for _, shrink := range []func(){
 		func() {
 			event.Tables = nil
 			event.InDoubt = slices.DeleteFunc(event.InDoubt, func(name string) bool { return strings.Contains(name, "[") })
 		},
 		func() { event.Fields, event.InDoubt = nil, []string{} },
-		func() { event.Data, event.DataProblems = nil, nil },
+		func() { event.Data = nil },
 		func() { event.Reason, event.Facts = "", nil },
+		func() { event.DataProblems, event.DataDoubts = nil, nil },
 	} {
 		raw, err := encodeEvent(r, event)
 		if err != nil || len(raw) <= maxMessageBytes {

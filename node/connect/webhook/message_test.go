@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -70,5 +71,27 @@ func TestMessage_KeepsTheReferenceWhenItShrinks(t *testing.T) {
 	r.Reference, r.Metadata = "PO-1", doc.NewMetadata(map[string]string{"team": "R&D"})
 	if got := told(t, r, false).Data; got.Complete || got.Reference != r.Reference || got.Metadata != r.Metadata {
 		t.Errorf("got %+v", got)
+	}
+}
+
+func TestMessage_KeepsTheDoubtsWhenItShrinks(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		values                           int
+		hasStatuses, hasData, isComplete bool
+	}{{10, true, true, true}, {2000, false, true, true}, {9990, false, false, false}, {20_000, false, false, false}} {
+		r := doc.Record{
+			Data: []byte("[" + strings.Repeat("1,", c.values-1) + "1]"), DataStatuses: map[string]doc.ValueStatus{},
+			DataDoubts: []doc.ExtractionProblem{{Code: string(doc.HoldCancelled)}},
+		}
+		for i := range c.values {
+			r.DataStatuses["/"+strconv.Itoa(i)] = doc.ValuePrinted
+		}
+		raw, err := buildMessage(r, false)
+		var got struct{ Data documentEvent }
+		if err != nil || json.Unmarshal(raw, &got) != nil || len(raw) > maxMessageBytes || len(got.Data.DataDoubts) != 1 ||
+			(got.Data.DataStatuses != nil) != c.hasStatuses || (got.Data.Data != nil) != c.hasData || got.Data.Complete != c.isComplete {
+			t.Errorf("%d values: %v, %.300s", c.values, err, raw)
+		}
 	}
 }

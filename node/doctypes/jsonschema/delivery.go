@@ -1,7 +1,9 @@
 package jsonschema
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -9,89 +11,63 @@ import (
 // AdHocName is the name of the type that a schema has if it is sent with a file instead of being imported.
 const AdHocName = "schema"
 
-// maxDataProblems limits doc.Record.DataProblems, so that they always fit into a webhook message.
-const maxDataProblems = 10
+// Limits on doc.Record.DataProblems and DataDoubts, so that both fit into a webhook message.
+const (
+	maxDataFindings = 10
+	maxMessageBytes = 400
+)
 
-// WithData returns r with Data, its current values in the shape of its type's JSON Schema, and with DataProblems. It
-// returns r unchanged if r has no result, or if its type is not in all or has no schema. If acceptedOnly is set,
-// unverified values count as absent, and so does a table that may lack rows.
+// codeMore is the code of the last entry in a list of problems or doubts that was shortened.
+const codeMore = "more"
+
+// WithData returns r with Data, its current values in the shape of its type's JSON Schema, and with the verdict on them.
+// It returns r unchanged if r has no result, or if its type is not in all or has no schema. If acceptedOnly is set,
+// unverified values count as absent, and so does a table that may lack rows. The doubts still concern all values.
 func WithData(all []doc.Type, r doc.Record, acceptedOnly bool) doc.Record {
 	i := slices.IndexFunc(all, func(t doc.Type) bool { return r.Result != nil && t.Name == r.Result.Type && len(t.Schema) > 0 })
 	if i < 0 || len(r.Children) > 0 && r.Result.Split != nil {
 		return r
 	}
-	result := *r.Result
-	if acceptedOnly {
-		result = result.WithoutUnverified()
-		result.Empty = nil // a model's word alone
-	}
-	shaped, err := Shape(all[i], result)
+	e, err := judge(all[i], r, acceptedOnly)
 	if err != nil {
-		shaped = Shaped{Problems: []Problem{{Message: err.Error()}}}
+		e = doc.Extraction{Problems: []doc.ExtractionProblem{{Code: doc.ProblemInvalid, Message: err.Error()}}}
 	}
-	problems := schemaProblems(shaped)
-	if acceptedOnly {
-		problems = append(problems, withheldLists(all[i], *r.Result, result)...)
+	r.Data, r.DataProblems, r.DataDoubts, r.DataStatuses = e.Data, limitFindings(e.Problems), limitFindings(e.Doubts), nil
+	if len(e.Values) > 0 {
+		r.DataStatuses = make(map[string]doc.ValueStatus, len(e.Values))
 	}
-	r.Data, r.DataProblems = shaped.Data, problems[:min(len(problems), maxDataProblems)]
+	for pointer, v := range e.Values {
+		r.DataStatuses[pointer] = v.Status
+	}
 	return r
 }
 
-// withheldLists returns a problem for each list that has fewer items in kept than in all. Such a list is still valid,
-// and would look complete.
-func withheldLists(t doc.Type, all, kept doc.Result) (out []doc.ExtractionProblem) {
-	count := func(r doc.Result, s doc.FieldSpec) int {
-		if f := r.Field(s.Name); f != nil && s.Type == doc.Table {
-			return len(f.Rows)
-		}
-		return len(r.Values(s.Name))
+// limitFindings returns findings within the limits of a record. If there are too many, the last entry counts the others.
+func limitFindings(findings []doc.ExtractionProblem) []doc.ExtractionProblem {
+	if kept := maxDataFindings - 1; len(findings) > maxDataFindings {
+		findings = append(findings[:kept], doc.ExtractionProblem{Code: codeMore, Message: fmt.Sprintf("%d more are not listed", len(findings)-kept)})
 	}
-	for _, s := range t.Fields {
-		if (s.Type == doc.Table || s.Repeated) && count(kept, s) < count(all, s) {
-			out = append(out, doc.ExtractionProblem{Code: doc.ProblemMissing, Pointer: s.Pointer, Message: "unverified items were left out"})
+	for i, f := range findings {
+		if len(f.Message) > maxMessageBytes {
+			findings[i].Message = strings.ToValidUTF8(f.Message[:maxMessageBytes], "") + "…"
 		}
 	}
-	return out
+	return findings
 }
 
-func schemaProblems(shaped Shaped) (out []doc.ExtractionProblem) {
-	for _, p := range shaped.Problems {
-		problem := doc.ExtractionProblem{Code: doc.ProblemInvalid, Pointer: p.Pointer, Message: p.Message}
-		if p.Missing {
-			problem.Code = doc.ProblemMissing
-		}
-		out = append(out, problem)
-	}
-	return out
-}
-
-// Extraction returns the result r of the type t in the shape of its schema, with everything that makes it incomplete.
-// detected is the type that the document would have had otherwise. hasModel reports that a language model is enabled.
+// Extraction returns the result r of the type t in the shape of its schema, with the verdict on it. detected is the
+// type that the document would have had otherwise. hasModel reports that a language model is enabled.
 func Extraction(t doc.Type, r doc.Result, detected string, hasModel bool) (doc.Extraction, error) {
-	shaped, err := Shape(t, r)
+	out, err := judge(t, doc.Record{Result: &r}, false)
 	if err != nil {
 		return doc.Extraction{}, err
 	}
-	out := doc.Extraction{Data: shaped.Data, Values: map[string]doc.ExtractedValue{}, Pages: r.Pages, DetectedType: detected, Usage: r.Usage}
-	for pointer, v := range shaped.Values {
-		out.Values[pointer] = doc.ExtractedValue{
-			Page: v.Page, Box: v.Box, Evidence: v.Evidence, Source: v.Source, Confidence: v.Confidence, Accepted: v.Accepted,
-		}
-	}
-	out.Problems, out.Warnings = schemaProblems(shaped), shaped.Assumptions
-	for _, w := range r.AllWarnings() {
-		if w.Code.Hold() == doc.HoldIncomplete || slices.Contains(modelFailures, w.Code) {
-			out.Problems = append(out.Problems, doc.ExtractionProblem{Code: string(w.Code), Message: w.Text})
-		} else {
-			out.Warnings = append(out.Warnings, w.Text)
-		}
-	}
-	if hasModel && r.Usage.Questions == 0 && !slices.ContainsFunc(modelFailures, r.HasWarning) {
+	if out.DetectedType = detected; hasModel && r.Usage.Questions == 0 && !slices.ContainsFunc(modelFailures, r.HasWarning) {
 		out.Problems = append(out.Problems, doc.ExtractionProblem{Code: doc.ProblemNoModel, Message: "the model was not asked: check its status, and retry"})
+		out.Complete = false
 	}
-	out.Complete = len(out.Problems) == 0
 	return out, nil
 }
 
-// modelFailures are the warnings that a language model did not read a document, or that an answer had to be discarded.
-var modelFailures = []doc.WarningCode{doc.WarnLLMFailed, doc.WarnLLMTimeout, doc.WarnLLMInjection, doc.WarnLLMValueInvalid}
+// FailsStrict reports whether e is incomplete or has a doubt.
+func FailsStrict(e doc.Extraction) bool { return !e.Complete || len(e.Doubts) > 0 }

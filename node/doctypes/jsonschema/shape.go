@@ -3,8 +3,10 @@ package jsonschema
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // Shaped is a result in the shape of a JSON Schema.
@@ -17,17 +19,24 @@ type Shaped struct {
 	Problems []Problem `json:"problems,omitempty"`
 	// Assumptions describes each value that had to be completed to match its format.
 	Assumptions []string `json:"assumptions,omitempty"`
+	// NotFound lists the properties outside tables that have no value, and that Problems does not name.
+	NotFound []string `json:"not_found,omitempty"`
+
+	pointers []string // of Values, in the order of Data
 }
 
 // Value describes where a value comes from, and whether it is accepted.
 type Value struct {
-	Field      string     `json:"field"` // the name of the field or table that holds the value
-	Page       int        `json:"page,omitempty"`
-	Box        *doc.Box   `json:"box,omitempty"`
-	Evidence   string     `json:"evidence,omitempty"` // the printed value, or the passage that supports it
-	Source     doc.Source `json:"source,omitempty"`
-	Confidence float64    `json:"confidence"`
-	Accepted   bool       `json:"accepted"`
+	Field      string          `json:"field"` // the name of the field or table that holds the value
+	Page       int             `json:"page,omitempty"`
+	Box        *doc.Box        `json:"box,omitempty"`
+	Evidence   string          `json:"evidence,omitempty"` // the printed value, or the passage that supports it
+	Source     doc.Source      `json:"source,omitempty"`
+	Confidence float64         `json:"confidence"`
+	Accepted   bool            `json:"accepted"`
+	Status     doc.ValueStatus `json:"status"`
+
+	objection string // why the value is disputed
 }
 
 // Shape returns the values of r in the shape of t.Schema, and validates them.
@@ -53,7 +62,12 @@ func Shape(t doc.Type, r doc.Result) (Shaped, error) {
 	if data == nil && len(problems) > 0 {
 		problems = []Problem{{Message: missingValue, Missing: true}}
 	}
-	return Shaped{Data: encode(data), Values: s.values, Problems: append(s.problems, problems...), Assumptions: s.assumptions}, err
+	out := Shaped{Data: encode(data), Values: s.values, Problems: append(s.problems, problems...), Assumptions: s.assumptions}
+	walkScalars(data, "", func(pointer string, _ any) { out.pointers = append(out.pointers, pointer) })
+	out.NotFound = slices.DeleteFunc(s.notFound, func(pointer string) bool {
+		return slices.ContainsFunc(out.Problems, func(p Problem) bool { return p.Missing && strings.HasPrefix(pointer+"/", p.Pointer+"/") })
+	})
+	return out, err
 }
 
 // shaper builds one Shaped.
@@ -62,6 +76,7 @@ type shaper struct {
 	values      map[string]Value
 	problems    []Problem
 	assumptions []string
+	notFound    []string
 }
 
 // scope holds the values of a document, or of one row of a table.
@@ -69,6 +84,8 @@ type scope struct {
 	fields map[string][]doc.Field
 	empty  []string
 	table  *doc.Field // nil outside a table
+	// isGuessed reports that the table was found by a label that only resembles its name. Cells store no evidence.
+	isGuessed bool
 }
 
 func groupByName(fields []doc.Field) map[string][]doc.Field {
@@ -144,7 +161,7 @@ func (s *shaper) shape(n *node, pointer string, in scope) (any, bool) {
 	case len(items) > 0, isEmpty && n.kinds == kindArray:
 		return items, true
 	case isEmpty && n.kinds&kindString != 0:
-		s.values[pointer] = Value{Field: spec.Name}
+		s.values[pointer] = Value{Field: spec.Name, Status: doc.ValueDerived}
 		return "", true
 	}
 	return nil, false
@@ -159,6 +176,9 @@ func (s *shaper) record(n *node, pointer string, in scope) (_ *object, found boo
 		}
 		v, ok := s.shape(child, childPointer(pointer, child.key), in)
 		if found = found || ok; !ok {
+			if in.table == nil && child.form != formRecord && !child.conditional {
+				s.notFound = append(s.notFound, child.pointer)
+			}
 			v, ok = absent(child, v)
 		}
 		if ok {
@@ -200,9 +220,9 @@ func absent(n *node, skeleton any) (any, bool) {
 }
 
 func (s *shaper) rows(row *node, pointer string, table doc.Field) []any {
-	out := []any{}
+	out, isGuessed := []any{}, accept.StatusOf(table) == doc.ValueGuessed
 	for i, cells := range table.Rows {
-		v, found := s.record(row, childPointer(pointer, i), scope{fields: groupByName(cells), table: &table})
+		v, found := s.record(row, childPointer(pointer, i), scope{fields: groupByName(cells), table: &table, isGuessed: isGuessed})
 		if !found && row.nullable {
 			out = append(out, nil)
 		} else {
@@ -236,19 +256,13 @@ func (s *shaper) value(spec doc.FieldSpec, pointer string, f doc.Field, in scope
 			s.assumptions = append(s.assumptions, pointer+": "+assumed)
 		}
 	}
-	name, parts := f.Name, groupByName(f.Parts)
-	if in.table != nil {
-		name = in.table.Name
-	}
+	parts := groupByName(f.Parts)
 	walkScalars(v, "", func(relative string, _ any) {
 		from := f
 		if part := parts[relative]; len(part) > 0 && f.Source != doc.FromPerson {
 			from = part[0]
 		}
-		s.values[pointer+relative] = Value{
-			Field: name, Page: from.Page, Box: from.Box, Evidence: from.Raw, Source: f.Source,
-			Confidence: from.Confidence, Accepted: from.Accepted || f.Accepted,
-		}
+		s.values[pointer+relative] = describeValue(f, from, in)
 	})
 	return v, true
 }

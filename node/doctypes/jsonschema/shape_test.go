@@ -169,7 +169,8 @@ func TestShapeKeepsAndLocatesAnInvalidAnswer(t *testing.T) {
 		t.Errorf("got %s %v", got.Data, got.Problems)
 	}
 	first, second := got.Values["/rows/0/sizes/0"], got.Values["/rows/0/sizes/1"]
-	if first != (Value{Field: "rows", Page: 2, Evidence: "one", Source: doc.FromLLMCloud, Accepted: true}) || second.Accepted || second.Page != 1 {
+	if first != (Value{Field: "rows", Page: 2, Evidence: "one", Source: doc.FromLLMCloud, Accepted: true, Status: doc.ValueConfirmed}) ||
+		second.Accepted || second.Page != 1 {
 		t.Errorf("values %+v", got.Values)
 	}
 }

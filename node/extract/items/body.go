@@ -82,9 +82,6 @@ func (r *Reader) allAmountsInColumn(col grid.Column, rw *layout.Row) bool {
 // header. top is the first row of that page. The table continues if one of the page's first rows has figures in
 // the table's columns. A repeated header is treated as the start of a new table.
 func (r *Reader) continuesOnPage(h *tableHeader, top *layout.Row) bool {
-	if top.Page > h.Page+maxTablePages {
-		return false
-	}
 	last := h.Columns[len(h.Columns)-1]
 	for _, rw := range append([]*layout.Row{top}, r.page.Layout.Below(top, maxLetterheadRows)...) {
 		if r.tableEnds(rw) || h.isOtherHeader(rw) {
@@ -97,10 +94,8 @@ func (r *Reader) continuesOnPage(h *tableHeader, top *layout.Row) bool {
 	return false
 }
 
-const (
-	maxTablePages     = 50 // pages that a table may span without repeating its header
-	maxLetterheadRows = 14 // rows on a later page before the table continues
-)
+// maxLetterheadRows is the number of rows on a later page before a table continues.
+const maxLetterheadRows = 14
 
 // tableEnds reports whether the line items end at rw because the totals or the tax table begin there. The result
 // is cached, because every amount below a row may trigger the check.

@@ -69,6 +69,8 @@ func (m *merger) merge() {
 	}
 	if m.plan.asksKind {
 		m.compareKind()
+	}
+	if m.plan.whole {
 		m.compareStarts()
 	}
 	requested := slices.DeleteFunc(slices.Clone(m.response.Fields), func(s doc.FieldSpec) bool { return m.isReviewed(s.Name) })

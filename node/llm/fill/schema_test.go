@@ -401,3 +401,30 @@ func TestSchema_CorrectAnswerIsDeliveredExactly(t *testing.T) {
 		}
 	}
 }
+
+func TestSchema_SecondDocumentThatOnlyTheModelFinds(t *testing.T) {
+	t.Parallel()
+	const single = `{"properties":{"lessee":{"type":"string"},"rent":{"type":"number"}}}`
+	first, second := []string{"Ada Quill takes the yard."}, []string{"Bo Marsh takes the barn for 700.00 a month."}
+	for _, c := range []struct {
+		schema, want string
+		pages        [][]string
+		isMixed      bool
+	}{
+		{single, `{"lessee":"Ada Quill"}`, [][]string{first, second}, true},
+		{single, `{"lessee":"Ada Quill","rent":700}`, [][]string{append(first, second...)}, false},
+		{`{"properties":{"lessee":{"type":"string"},"rent":{"type":"number"},"documents":{"items":{"type":"string"}}}}`,
+			`{"lessee":"Ada Quill","rent":700}`, [][]string{first, second}, false},
+	} {
+		d, isAsked := withSchema(t, c.schema, c.pages...), make(chan bool, 1)
+		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy}}
+		r := s.asker(t, llmtest.Config{Respond: func(prompt string) string {
+			isAsked <- strings.Contains(prompt, "further_documents")
+			return `{"fields": {"lessee": "Ada Quill", "rent": 700}, "passages": [], "further_documents": [2]}`
+		}}).Complete(t.Context(), d)
+		got, err := jsonschema.Extraction(d.Type, r, "", false)
+		if err != nil || len(isAsked) == 0 || <-isAsked != c.isMixed || string(got.Data) != c.want || got.Complete == c.isMixed {
+			t.Errorf("%d pages as %s: %v, %s, %+v", len(c.pages), c.schema, err, got.Data, got.Problems)
+		}
+	}
+}

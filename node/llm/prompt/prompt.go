@@ -62,6 +62,7 @@ const (
 	kindNote     = `"kind": one of the kinds.`
 	aboutNote    = `"title": what such a document is called, in its own language. "labels": the labels printed beside its values, without the values. Write a table as its name with its column headings in brackets.`
 	furtherNote  = `"further_documents": the pages on which a separate document begins (no continuation, annex, terms or copy). Read only the first.`
+	secondNote   = `"further_documents": usually empty. If the fields describe one document and the file has several of that same kind (no chapter, annex, attachment or copy), the pages on which the others begin. Then read only the first.`
 )
 
 // Notes on one document, which follow it if they apply.
@@ -166,7 +167,7 @@ func (r Request) answerNotes(e *encoder, hasKinds bool) []string {
 		{has(func(s doc.FieldSpec) bool { return s.Type == doc.Currency || s.Type == doc.Country }), codesNote},
 		{has(func(s doc.FieldSpec) bool { return s.Type == doc.Table }), rowsNote},
 		{asksForPassages(r.Fields), passagesNote}, {has(func(s doc.FieldSpec) bool { return s.Repeated }), itemsNote},
-		{r.FurtherDocuments, furtherNote},
+		{r.FurtherDocuments && !has(isImported), furtherNote}, {r.FurtherDocuments && has(isImported), secondNote},
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/llm/prompt"
 	"github.com/recto-edge/recto/node/llm/redact"
@@ -223,7 +224,7 @@ func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 		content.Skipped = filter(fieldNames(r.Listed), func(name string) bool { return !slices.Contains(requested, name) })
 	}
 	if p.asksKind {
-		content.Kinds, content.FurtherDocuments = r.Kinds, len(r.Kinds) > 0 && !r.out.Excerpt && r.Type.Schema == nil
+		content.Kinds, content.FurtherDocuments = r.Kinds, r.asksForFurtherDocuments(p)
 	}
 	q := content.Build()
 	q.Longest = p.room
@@ -240,6 +241,15 @@ func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 		q.Sending.Form = doc.CloudImage
 	}
 	return q
+}
+
+// asksForFurtherDocuments reports whether the request for part p asks on which pages other documents begin. With a schema,
+// that takes several pages in one request, and a schema that has no room for the other documents.
+func (r *reader) asksForFurtherDocuments(p *part) bool {
+	if r.Type.Schema == nil {
+		return len(r.Kinds) > 0 && !r.out.Excerpt
+	}
+	return !r.out.Excerpt && !p.isFragment && len(byPage(p.lines)) > 1 && !jsonschema.ListsDocuments(r.Type)
 }
 
 // sections groups lines by page, and adds the images of pages.

@@ -110,6 +110,11 @@ func (m *Model) Complete(ctx context.Context, d reader.Document) doc.Result {
 		if w.Code == doc.WarnLLMPagesUnread { // the usual advice needs a node
 			warnings[i].Text = fmt.Sprintf("%s read only %s of the %s pages, because a request failed: run the command again, or check the other pages yourself",
 				w.Params["model"], w.Params["read"], w.Params["count"])
+			result.DescribeHolds(func(h *doc.ReviewHold) {
+				if h.Text == w.Text {
+					h.Text = warnings[i].Text
+				}
+			})
 		}
 	}
 	result.SetWarnings(warnings)

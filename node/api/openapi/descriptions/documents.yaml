@@ -84,32 +84,42 @@ schemas:
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
       duplicate: The same file had been received before. Only in the response to an upload with wait.
       data: The values in the shape of the JSON Schema from which the document's type was imported, with reviewers' corrections. Absent for other types.
-      data_problems: Up to ten reasons why data does not match the schema, such as a missing required value. Absent if data is valid.
+      data_problems: Up to ten reasons why data is incomplete, such as a missing required value or an unread page. Absent if data is complete and valid.
+      data_doubts: Up to ten reasons not to trust data, such as a disputed value or a cancellation stamp. A reviewer's approval clears them.
+      data_statuses: The status of each string, number and boolean in data, by its JSON pointer.
   doc.Extraction:
     description: The content of a file in the shape of a JSON Schema.
     properties:
       data: The values, with the names, nesting and types of the schema. An absent value is null if the schema allows that, and is left out otherwise.
-      complete: True if data is valid against the schema and every page was read, also by the language model if one is enabled.
-      values: The origin of each string, number and boolean in data, by its JSON pointer.
+      complete: True if data is valid against the schema, the file holds one document, and every page was read, also by the language model if one is enabled.
+      values: The status and the origin of each string, number and boolean in data, by its JSON pointer.
       problems: Why the result is not complete.
+      doubts: The reasons not to trust data, such as a disputed value, a failed sum or a cancellation stamp. They do not make the result incomplete.
+      not_found: JSON pointers of the properties outside lists that have no value, apart from those in problems.
       warnings: Remarks that do not make the result incomplete.
       pages: Number of pages.
       detected_type: The document type whose disclosure policy and spending limits applied.
       usage: Requests to language models, and their cost.
   doc.ExtractedValue:
-    description: The origin of one value.
+    description: The status and the origin of one value.
     properties:
       page: Page of the value, counted from 1. Absent if it was not found on a page.
       box: Position on the page, in pixels, as left, top, right and bottom.
-      evidence: The printed value, or the passage that supports it.
+      evidence: The printed value, or the passage that supports it. Absent if the value is not on the page.
       source: What read the value, as in a field.
       confidence: Confidence from 0 to 1.
       accepted: True if the value is verified.
+      status: >-
+        How far the value can be trusted: confirmed by a check, an exact source or a reviewer; printed on the page; derived from a passage
+        or from other values; guessed from a similar label; disputed by a check or another reader; or not_on_page. The last three are doubts.
   doc.ExtractionProblem:
-    description: A reason why an extraction is not complete.
+    description: A reason why an extraction is incomplete or in doubt.
     properties:
-      code: "missing (a required value), invalid (a value breaks a constraint), llm_not_asked, or the code of a warning about content that was not read."
-      pointer: JSON pointer of the value.
+      code: >-
+        Of a problem: missing (a required value), invalid (a value breaks a constraint), several_documents, llm_not_asked, or the code of
+        a warning about content that was not read. Of a doubt: guessed, disputed, not_on_page, failed_check (of a list), or the code of
+        a hold, such as cancelled or not_payable. In a document, more ends a list that was shortened. Further codes may be added.
+      pointer: JSON pointer of the value or list. Absent if the reason concerns the whole document.
       message: Description in English.
   doc.Error:
     description: Why a document could not be processed.
@@ -158,6 +168,7 @@ schemas:
       unanswered: Name of the LLM provider that did not respond and may be tried again.
       pending: Name of the local model that has yet to read the document in the background.
       empty: Names of the fields that an LLM answered with an empty string or list rather than null.
+      needs_model: Names of the fields of an imported type that its learned layout cannot read yet, so that an LLM was asked.
       agreement: Present if an independent LLM agrees with all required values.
       supplier: The known supplier that issued the document, if any.
       type_evidence: What speaks for each document type. Absent in results of Recto 0.10.0 and earlier.

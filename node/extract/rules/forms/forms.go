@@ -172,7 +172,7 @@ func (r Reader) valueFromLines(spec doc.FieldSpec, lines []line, relation page.R
 }
 
 const (
-	maxTextLines  = 40  // lines per text value
+	maxTextLines  = 40  // lines of a table among labelled values
 	lineGap       = 0.9 // maximum word heights between lines of a text or table row
 	fullLine      = 0.8 // fraction of the widest row that a wrapped line reaches
 	maxIndentDiff = 0.6 // maximum word heights by which line starts may differ
@@ -189,7 +189,7 @@ func (r Reader) collectTextLines(m page.LabelMatch, first line) []line {
 	last, h := first.box(), float64(max(r.Page.Layout.Heights[first.row.Page], first.box().H()*3/4))
 	labelBox := m.Row.BoxOf(m.At)
 	inline := sameCell(m, first)
-	for _, row := range r.Page.Layout.Below(first.row, maxTextLines) {
+	for _, row := range r.Page.Layout.Below(first.row, len(r.Page.Layout.Rows)) {
 		left := first.box()[0]
 		if inline && r.reachesRightEdge(last, first.row.Page) {
 			left = labelBox[0]

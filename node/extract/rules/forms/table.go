@@ -71,7 +71,6 @@ func anyFilledColumn(parts [][]line, match func(c int) bool) bool {
 }
 
 const (
-	maxTableRows     = 2000
 	maxRowGap        = 4.5 // maximum word heights between two rows
 	maxEntryGap      = 10  // the same between two rows that are alike, as entries with images are
 	maxRowsSkipped   = 2   // rows below a subtotal in which the table may continue
@@ -105,7 +104,7 @@ func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 func (r Reader) readTables(spec doc.FieldSpec) (all [][]doc.Field, headers []table) {
 	finder := grid.NewFinder(r.Page.Layout, r.Page.Hints, spec.Columns)
 	best, consumed := 0, 0 // the rank of the best header, and the end of its rows
-	for i := 0; i < len(r.Page.Layout.Rows) && len(all) < maxTableRows; i++ {
+	for i := 0; i < len(r.Page.Layout.Rows); i++ {
 		t := newTable(finder.HeaderAt(r.Page.Layout.Rows[i]))
 		pair, both := r.twoRowHeaderAt(finder, i)
 		n := max(countMapped(t.columns), both)

@@ -1,0 +1,150 @@
+package jsonschema
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
+)
+
+// This file describes the doubts about values. Package accept decides their statuses.
+
+// maxListedValues is the number of doubtful values of one table, list or structured value that get a doubt each. More are
+// reported together, by status, and each message names as many of them.
+const maxListedValues = 10
+
+// statusPhrases completes "the value is".
+var statusPhrases = map[doc.ValueStatus]string{
+	doc.ValueGuessed:   "guessed from a similar label",
+	doc.ValueDisputed:  "disputed",
+	doc.ValueNotOnPage: "not on the page",
+}
+
+// valueDoubts returns the doubts about the values in shaped, in the order of the fields of t.
+func valueDoubts(t doc.Type, shaped Shaped) (out []doc.ExtractionProblem) {
+	byField := map[string][]string{}
+	for _, pointer := range shaped.pointers {
+		if v := shaped.Values[pointer]; v.Status.IsDoubtful() {
+			byField[v.Field] = append(byField[v.Field], pointer)
+		}
+	}
+	for _, spec := range t.Fields {
+		pointers := byField[spec.Name]
+		if len(pointers) > maxListedValues {
+			out = append(out, groupDoubts(spec, pointers, shaped.Values)...)
+			continue
+		}
+		for _, pointer := range pointers {
+			v := shaped.Values[pointer]
+			message := "the value is " + statusPhrases[v.Status]
+			if v.objection != "" {
+				message += ": " + v.objection
+			}
+			out = append(out, doc.ExtractionProblem{Code: string(v.Status), Pointer: pointer, Message: message})
+		}
+	}
+	return out
+}
+
+// groupDoubts returns one doubt for each status among the values of the field spec that pointers name.
+func groupDoubts(spec doc.FieldSpec, pointers []string, values map[string]Value) (out []doc.ExtractionProblem) {
+	for _, status := range []doc.ValueStatus{doc.ValueDisputed, doc.ValueNotOnPage, doc.ValueGuessed} {
+		own := slices.DeleteFunc(slices.Clone(pointers), func(pointer string) bool { return values[pointer].Status != status })
+		if len(own) == 0 {
+			continue
+		}
+		subject := "1 value is"
+		if len(own) > 1 {
+			subject = fmt.Sprintf("%d values are", len(own))
+		}
+		message := fmt.Sprintf("%s %s: %s", subject, statusPhrases[status], strings.Join(own[:min(len(own), maxListedValues)], ", "))
+		if len(own) > maxListedValues {
+			message += fmt.Sprintf(" and %d more", len(own)-maxListedValues)
+		}
+		out = append(out, doc.ExtractionProblem{Code: string(status), Pointer: spec.Pointer, Message: message})
+	}
+	return out
+}
+
+// fieldDoubts returns the doubts that no single value in the data shows: those about a table or a structured value
+// as a whole, such as a missing row, and about a value that a model erased.
+func fieldDoubts(t doc.Type, fields []doc.Field) (out []doc.ExtractionProblem) {
+	for _, f := range fields {
+		spec, ok := t.Field(f.Name)
+		doubt := doc.ExtractionProblem{Code: string(doc.ValueDisputed), Pointer: spec.Pointer}
+		switch {
+		case !ok || !isImported(spec) || f.Source == doc.FromPerson:
+		case f.Type == doc.Table && accept.StatusOf(f) == doc.ValueDisputed:
+			if doubt.Message = "the list is disputed: " + describeObjections(f); len(f.FailedChecks) > 0 {
+				doubt.Code, doubt.Message = doc.ProblemFailedCheck, "the list fails a check: "+describeObjections(f)
+			}
+			out = append(out, doubt)
+		case len(f.Parts) > 0 && f.Value != "" && accept.StatusOf(f) == doc.ValueDisputed:
+			doubt.Message = "the value is disputed: " + describeObjections(f)
+			out = append(out, doubt)
+		case f.Type != doc.Table && isErased(f):
+			doubt.Message = fmt.Sprintf("the model found no value, but Recto had read %q", f.Alternatives[0].Value)
+			out = append(out, doubt)
+		}
+	}
+	return out
+}
+
+// isErased reports whether a model emptied f although another reader had found a value that was more than a guess.
+func isErased(f doc.Field) bool {
+	return f.Value == "" && !f.Accepted && len(f.Alternatives) > 0 && f.Alternatives[0].Value != "" &&
+		accept.Has(f, accept.ModelFindsNone) && !accept.Has(f, accept.GuessedLabel)
+}
+
+// describeObjections returns the sentences of the checks that f fails, or else of the other evidence against it.
+func describeObjections(f doc.Field) string {
+	var failed, doubted []string
+	for _, e := range accept.Explain(f).Evidence {
+		text := e.Text
+		if e.Value != "" {
+			text = fmt.Sprintf("%s (%q)", text, e.Value)
+		}
+		switch {
+		case e.Superseded:
+		case e.Effect == doc.EffectContradicts:
+			failed = append(failed, text)
+		case e.Effect == doc.EffectDoubts && e.By != doc.ByTemplate: // an unconfirmed layout is no objection
+			doubted = append(doubted, text)
+		}
+	}
+	return cmp.Or(strings.Join(failed, " "), strings.Join(doubted, " "))
+}
+
+// describeValue returns the origin and the status of one string, number or boolean. It comes from part, which is f itself
+// or a part of the structured value f.
+func describeValue(f, part doc.Field, in scope) Value {
+	v := Value{
+		Field: f.Name, Page: part.Page, Box: part.Box, Evidence: part.Raw, Source: f.Source,
+		Confidence: part.Confidence, Accepted: part.Accepted || f.Accepted,
+	}
+	part.Source = cmp.Or(part.Source, f.Source)
+	v.Status = accept.StatusOf(part)
+	if v.Status == doc.ValueDisputed {
+		v.objection = describeObjections(part)
+	}
+	if f.Accepted && (v.Status != doc.ValueDisputed || f.Passed) { // the parts are not decided one by one
+		v.Status = accept.StatusOf(f)
+	}
+	if in.table != nil {
+		v.Field = in.table.Name
+	}
+	switch {
+	case v.Status == doc.ValuePrinted && in.isGuessed:
+		v.Status = doc.ValueGuessed
+	case v.Status == doc.ValueNotOnPage && f.Value == "":
+		v.Status = doc.ValueDerived // an empty string claims no text
+	}
+	isData := f.Source == doc.FromXML || f.Source == doc.FromMRZ || f.Source == doc.FromBarcode || f.Source == doc.FromForm
+	if v.Status == doc.ValueNotOnPage || part.Box == nil && part.Page == 0 && !isData {
+		v.Evidence = "" // earlier releases stored a model's own words
+	}
+	return v
+}

@@ -1,0 +1,136 @@
+package jsonschema
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// judge returns the result of r in the shape of the schema of t, with everything that makes it incomplete or doubtful.
+// It is the only source of that verdict, for stored documents and for files that are sent with a schema.
+func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) {
+	result, holds := *r.Result, r.OpenHolds()
+	out := doc.Extraction{Values: map[string]doc.ExtractedValue{}, Pages: result.Pages, Usage: result.Usage}
+	if ListsDocuments(t) {
+		holds = slices.DeleteFunc(holds, concernsSeveralDocuments)
+	}
+	if page := secondDocumentPage(holds); page > 0 {
+		result, out.Problems = withoutPagesFrom(result, page), []doc.ExtractionProblem{mixedProblem(page)}
+		holds = slices.DeleteFunc(holds, func(h doc.ReviewHold) bool { return h.Code == doc.HoldPossibleSplit && h.Page >= page })
+	}
+	shaped, err := Shape(t, result)
+	if err != nil {
+		return doc.Extraction{}, err
+	}
+	reportHolds(&out, t, holds)
+	out.Warnings = shaped.Assumptions
+	reportNotes(&out, r)
+	if !r.IsApproved() {
+		out.Doubts = append(out.Doubts, fieldDoubts(t, result.Fields)...)
+	}
+	out.Doubts = append(out.Doubts, valueDoubts(t, shaped)...)
+	if acceptedOnly {
+		kept := result.WithoutUnverified()
+		kept.Empty = nil // a model's word alone
+		if shaped, err = Shape(t, kept); err != nil {
+			return doc.Extraction{}, err
+		}
+		shaped.Problems = append(shaped.Problems, withheldLists(t, result, kept)...)
+	}
+	reportShape(&out, shaped)
+	out.Complete = len(out.Problems) == 0
+	return out, nil
+}
+
+// reportShape adds the data, its values and its violations of the schema to out.
+func reportShape(out *doc.Extraction, shaped Shaped) {
+	out.Data, out.NotFound = shaped.Data, shaped.NotFound
+	for pointer, v := range shaped.Values {
+		out.Values[pointer] = doc.ExtractedValue{
+			Page: v.Page, Box: v.Box, Evidence: v.Evidence, Source: v.Source, Confidence: v.Confidence, Accepted: v.Accepted, Status: v.Status,
+		}
+	}
+	for _, p := range shaped.Problems {
+		problem := doc.ExtractionProblem{Code: doc.ProblemInvalid, Pointer: p.Pointer, Message: p.Message}
+		if p.Missing {
+			problem.Code = doc.ProblemMissing
+		}
+		out.Problems = append(out.Problems, problem)
+	}
+}
+
+// withheldLists returns a problem for each list that has fewer items in kept than in all. Such a list is still valid,
+// and would look complete.
+func withheldLists(t doc.Type, all, kept doc.Result) (out []Problem) {
+	count := func(r doc.Result, s doc.FieldSpec) int {
+		if f := r.Field(s.Name); f != nil && s.Type == doc.Table {
+			return len(f.Rows)
+		}
+		return len(r.Values(s.Name))
+	}
+	for _, s := range t.Fields {
+		if (s.Type == doc.Table || s.Repeated) && count(kept, s) < count(all, s) {
+			out = append(out, Problem{Pointer: s.Pointer, Message: "unverified items were left out", Missing: true})
+		}
+	}
+	return out
+}
+
+// modelFailures are the warnings that a language model did not read a document, or that an answer had to be discarded.
+var modelFailures = []doc.WarningCode{doc.WarnLLMFailed, doc.WarnLLMTimeout, doc.WarnLLMInjection, doc.WarnLLMValueInvalid}
+
+// routineHolds ask for a review because of a setting or a sample, and say nothing about the document.
+var routineHolds = []doc.HoldCode{
+	doc.HoldReviewAll, doc.HoldDeferralLimit, doc.HoldModelSample, doc.HoldLateAnswer, doc.HoldUnmatched, doc.HoldUnspecified,
+}
+
+func concernsSeveralDocuments(h doc.ReviewHold) bool {
+	return h.Code == doc.HoldPossibleSplit || h.Warning == doc.WarnSeveralReceipts
+}
+
+// reportHolds adds each of the open holds to the problems or the doubts of out, unless the hold is routine or only
+// concerns a change of wording in a layout.
+func reportHolds(out *doc.Extraction, t doc.Type, holds []doc.ReviewHold) {
+	for _, h := range holds {
+		finding := doc.ExtractionProblem{Code: string(h.Code), Message: describeHold(h)}
+		if spec, ok := t.Field(h.Field); ok {
+			finding.Pointer = spec.Pointer
+		}
+		switch {
+		case slices.Contains(routineHolds, h.Code) || h.Code.IsDeferrable():
+		case h.Warning == doc.WarnSeveralReceipts:
+			finding.Code = doc.ProblemMixed
+			out.Problems = append(out.Problems, finding)
+		case h.Code == doc.HoldIncomplete || slices.Contains(modelFailures, h.Warning):
+			finding.Code = cmp.Or(string(h.Warning), finding.Code)
+			out.Problems = append(out.Problems, finding)
+		default:
+			out.Doubts = append(out.Doubts, finding)
+		}
+	}
+}
+
+// describeHold returns the text of h, with the printed text that caused h.
+func describeHold(h doc.ReviewHold) string {
+	if h.Warning != "" || h.Quote == "" {
+		return h.Text
+	}
+	return fmt.Sprintf("%s The page shows %q.", h.Text, strings.TrimSpace(h.Quote))
+}
+
+// reportNotes adds the warnings of r that raise no hold to out. The failure of a model is a problem until a reviewer
+// has approved the values.
+func reportNotes(out *doc.Extraction, r doc.Record) {
+	for _, w := range r.Result.AllWarnings() {
+		switch {
+		case w.Code.Hold() != "":
+		case slices.Contains(modelFailures, w.Code) && !r.IsApproved():
+			out.Problems = append(out.Problems, doc.ExtractionProblem{Code: string(w.Code), Message: w.Text})
+		default:
+			out.Warnings = append(out.Warnings, w.Text)
+		}
+	}
+}

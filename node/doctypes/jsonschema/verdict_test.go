@@ -1,0 +1,131 @@
+package jsonschema
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
+)
+
+const ledgerSchema = `{"properties":{"deposit":{"type":"number"},"note":{"type":"string"},
+	"rows":{"items":{"properties":{"debit":{"type":"number"}}}}}}`
+
+// fromModel returns a value of a model that is printed on the given page, or on none if page is 0.
+func fromModel(name, value string, page int) doc.Field {
+	f := doc.Field{Name: name, Type: doc.Number, Value: value, Raw: value, Source: doc.FromLLMCloud, Page: page}
+	if page > 0 {
+		f.Box = &doc.Box{1, 1, 9, 9}
+	}
+	return f
+}
+
+// ledgerRows returns the table of ledgerSchema with one row on each of pages.
+func ledgerRows(pages ...int) doc.Field {
+	table := doc.Field{Name: "rows", Type: doc.Table, Source: doc.FromLLMCloud}
+	for i, page := range pages {
+		table.Rows = append(table.Rows, []doc.Field{fromModel("debit", fmt.Sprint(i+1), page)})
+	}
+	return table
+}
+
+func listFindings(findings []doc.ExtractionProblem) string {
+	var out []string
+	for _, f := range findings {
+		out = append(out, f.Code+f.Pointer)
+	}
+	return strings.Join(out, " ")
+}
+
+func TestVerdictIsTheSameForFilesAndStoredDocuments(t *testing.T) {
+	t.Parallel()
+	typ, deposit := mustConvert(t, ledgerSchema), fromModel("deposit", "5", 1)
+	failing, erased := ledgerRows(1), doc.Field{Name: "deposit", Type: doc.Number, Source: doc.FromText, Alternatives: []doc.Alternative{{Value: "5"}}}
+	accept.Check(&failing, accept.Sum, false)
+	accept.Record(&erased, accept.ModelFindsNone)
+	erasedGuess := erased
+	accept.Record(&erasedGuess, accept.GuessedLabel)
+	for name, c := range map[string]struct {
+		fields           []doc.Field
+		holds            []doc.ReviewHold
+		warnings         []doc.Warning
+		problems, doubts string
+		data             string
+	}{
+		"printed values":    {fields: []doc.Field{deposit, ledgerRows(1, 2)}},
+		"routine holds":     {holds: []doc.ReviewHold{{Code: doc.HoldReviewAll}, {Code: doc.HoldNewText}, {Code: doc.HoldModelSample}}},
+		"an invented value": {fields: []doc.Field{fromModel("deposit", "5", 0), ledgerRows(1, 0)}, doubts: "not_on_page/deposit not_on_page/rows/1/debit"},
+		"many cells":        {fields: []doc.Field{ledgerRows(make([]int, 500)...)}, doubts: "not_on_page/rows"},
+		"a failed check":    {fields: []doc.Field{failing}, doubts: "failed_check/rows"},
+		"an erased value":   {fields: []doc.Field{erased}, doubts: "disputed/deposit"},
+		"an erased guess":   {fields: []doc.Field{erasedGuess}},
+		"another heading":   {warnings: []doc.Warning{doc.NewWarning(doc.WarnOtherHeading, "quotation")}, doubts: "not_payable"},
+		"a cut":             {warnings: []doc.Warning{doc.NewWarning(doc.WarnValuesTruncated, 1, 2)}, problems: string(doc.WarnValuesTruncated)},
+		"a failed model":    {warnings: []doc.Warning{doc.NewWarning(doc.WarnLLMFailed, "m", "timeout")}, problems: string(doc.WarnLLMFailed)},
+		"a possible split":  {warnings: []doc.Warning{doc.NewWarning(doc.WarnPossibleSplit, 2, 80.0)}, doubts: "possible_split"},
+		"a second document": {
+			fields: []doc.Field{fromModel("deposit", "5", 2), ledgerRows(1, 2)}, warnings: []doc.Warning{doc.NewWarning(doc.WarnLLMSplit, "m", 2)},
+			problems: doc.ProblemMixed, data: `{"rows":[{"debit":1}]}`,
+		},
+	} {
+		result := doc.Result{Type: typ.Name, Fields: c.fields}
+		result.AddHolds(c.holds...)
+		result.AddWarnings(c.warnings...)
+		got, err := Extraction(typ, result, "", false)
+		if err != nil || listFindings(got.Problems) != c.problems || listFindings(got.Doubts) != c.doubts || got.Complete != (c.problems == "") ||
+			c.data != "" && string(got.Data) != c.data || FailsStrict(got) != (c.problems+c.doubts != "") {
+			t.Errorf("%s: %v, %s, problems %+v, doubts %+v", name, err, got.Data, got.Problems, got.Doubts)
+		}
+		r := doc.Record{Result: &result}
+		stored := WithData([]doc.Type{typ}, r, false)
+		if !reflect.DeepEqual(stored.DataProblems, got.Problems) || !reflect.DeepEqual(stored.DataDoubts, got.Doubts) {
+			t.Errorf("%s, stored: problems %+v, doubts %+v", name, stored.DataProblems, stored.DataDoubts)
+		}
+		for pointer, v := range got.Values {
+			if v.Status == "" || stored.DataStatuses[pointer] != v.Status || (v.Evidence == "") != (v.Box == nil) {
+				t.Errorf("%s: %s is %+v, and stored as %s", name, pointer, v, stored.DataStatuses[pointer])
+			}
+		}
+		if accepted := WithData([]doc.Type{typ}, r, true); listFindings(accepted.DataDoubts) != c.doubts || len(accepted.DataStatuses) > 0 {
+			t.Errorf("%s, accepted values only: %+v, %v", name, accepted.DataDoubts, accepted.DataStatuses)
+		}
+		r.Review, result.Fields = &doc.Review{Type: typ.Name}, approve(typ, c.fields)
+		if approved := WithData([]doc.Type{typ}, r, false); len(approved.DataProblems)+len(approved.DataDoubts) > 0 {
+			t.Errorf("%s, approved: problems %+v, doubts %+v", name, approved.DataProblems, approved.DataDoubts)
+		}
+	}
+}
+
+// approve returns fields as they are after a reviewer has approved their document.
+func approve(t doc.Type, fields []doc.Field) (out []doc.Field) {
+	for _, f := range fields {
+		accept.Record(&f, accept.Approved)
+		accept.ForCells(&f, func(cell *doc.Field) { accept.Record(cell, accept.Approved) })
+		out = append(out, f)
+	}
+	return accept.Decide(t, out)
+}
+
+func TestRecordCountsTheDoubtsThatItOmits(t *testing.T) {
+	t.Parallel()
+	typ := mustConvert(t, ledgerSchema)
+	result := doc.Result{Type: typ.Name, Fields: []doc.Field{fromModel("deposit", "5", 0), ledgerRows(make([]int, maxListedValues)...)}}
+	result.AddHolds(doc.ReviewHold{Code: doc.HoldCancelled, Quote: strings.Repeat("é", 999)})
+	got := WithData([]doc.Type{typ}, doc.Record{Result: &result}, false).DataDoubts
+	if len(got) != maxDataFindings || got[0].Code != string(doc.HoldCancelled) || len(got[0].Message) > maxMessageBytes+len("…") ||
+		got[len(got)-1].Message != "3 more are not listed" {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestNotFoundLeavesOutMissingProperties(t *testing.T) {
+	t.Parallel()
+	typ := mustConvert(t, `{"required":["id","pets"],"properties":{"id":{"type":"string"},"pets":{"type":["boolean","null"]},
+		"tenant":{"properties":{"name":{"type":"string"}}},"rows":{"items":{"properties":{"debit":{"type":"number"},"credit":{"type":"number"}}}}}}`)
+	got := mustShape(t, typ, doc.Result{Fields: []doc.Field{ledgerRows(1)}})
+	if want := []string{"/pets", "/tenant/name"}; !reflect.DeepEqual(got.NotFound, want) {
+		t.Errorf("got %q, want %q", got.NotFound, want)
+	}
+}
