@@ -25,7 +25,7 @@ func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 	if err != nil {
 		return doc.Extraction{}, err
 	}
-	reportHolds(&out, t, holds)
+	reportHolds(&out, t, holds, result.AllWarnings())
 	out.Warnings = shaped.Assumptions
 	reportNotes(&out, r)
 	if !r.IsApproved() {
@@ -93,9 +93,9 @@ func concernsSeveralDocuments(h doc.ReviewHold) bool {
 
 // reportHolds adds each of the open holds to the problems or the doubts of out, unless the hold is routine or only
 // concerns a change of wording in a layout.
-func reportHolds(out *doc.Extraction, t doc.Type, holds []doc.ReviewHold) {
+func reportHolds(out *doc.Extraction, t doc.Type, holds []doc.ReviewHold, warnings []doc.Warning) {
 	for _, h := range holds {
-		finding := doc.ExtractionProblem{Code: string(h.Code), Message: describeHold(h)}
+		finding := doc.ExtractionProblem{Code: string(h.Code), Message: describeHold(h, warnings)}
 		if spec, ok := t.Field(h.Field); ok {
 			finding.Pointer = spec.Pointer
 		}
@@ -113,8 +113,13 @@ func reportHolds(out *doc.Extraction, t doc.Type, holds []doc.ReviewHold) {
 	}
 }
 
-// describeHold returns the text of h, with the printed text that caused h.
-func describeHold(h doc.ReviewHold) string {
+// describeHold returns the text of h, with the printed text that caused h. warnings are those of its result.
+func describeHold(h doc.ReviewHold, warnings []doc.Warning) string {
+	for _, w := range warnings {
+		if w.Code == doc.WarnOtherHeading && w.Text == h.Text { // its advice to reject the document is for reviewers
+			return fmt.Sprintf("the heading shows another kind of document than an invoice: %s", w.Params["kind"])
+		}
+	}
 	if h.Warning != "" || h.Quote == "" {
 		return h.Text
 	}
