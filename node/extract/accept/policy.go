@@ -54,7 +54,8 @@ var policy = []Rule{
 	{"objection", false, "The page is unreliable, a language model casts doubt on the value, or an earlier release did not accept it.",
 		func(s *subject) bool {
 			return s.has(UnreliablePage) || s.has(LookalikeLetters) || s.has(ModelDisputes) || s.has(ReadersDiffer) || s.has(ModelFindsNone) ||
-				s.has(UncertainWord) || s.has(storedUnverified) || s.has(ModelTableUntrusted) || s.table != nil && s.table.has(ModelTableUntrusted)
+				s.has(UncertainWord) || s.has(storedUnverified) || s.has(TotalsRow) || s.has(ModelTableUntrusted) ||
+				s.table != nil && s.table.has(ModelTableUntrusted)
 		}},
 	{"exact-source", true, "The value comes from e-invoice data, a barcode or a machine-readable zone, with a confidence of at least 99 %.",
 		func(s *subject) bool { return isExact(s.field.Source) && s.confidence >= MinExactConfidence }},

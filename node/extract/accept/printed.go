@@ -13,5 +13,5 @@ var (
 
 // ConcernsReading reports whether the named check only tests how a value was read, unlike a finding about the document.
 func ConcernsReading(check string) bool {
-	return IsArithmetic(check) || check == Inexact.check || check == TwoReadings.check || check == TaxSign.check
+	return IsArithmetic(check) || check == Inexact.check || check == TwoReadings.check || check == TaxSign.check || misreadings[check]
 }

@@ -81,7 +81,8 @@ func (r Rule) Key() string { return "rule_" + r.Code }
 
 // describeEvidence returns the sentence for e, which is not a proposal, and its key in Sentences.
 func describeEvidence(e doc.Evidence) (key, text string) {
-	if r := reasonsByCode[e.Reason]; r != nil && r.Effect == e.Effect { // also a failed check that is named after its reason
+	if r := reasonsByCode[e.Reason]; r != nil && (r.Effect == e.Effect || r.Effect == doc.EffectDoubts && e.By == doc.ByStoredResult) {
+		// also a check that is named after its reason
 		return r.Code, r.Text
 	}
 	suffix, known := outcomeSuffixes[e.Effect]

@@ -6,28 +6,42 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Evidence that limits the status of a value in a user-defined type.
+// Evidence that limits the status of a value in a user-defined type. Each is also a named check, because a table cell
+// keeps its checks but not its evidence.
 var (
-	GuessedLabel = define(Reason{Code: "guessed-label", By: doc.ByRules, Effect: doc.EffectDoubts,
+	GuessedLabel = define(Reason{Code: "guessed-label", By: doc.ByRules, Effect: doc.EffectDoubts, check: "guessed-label",
 		Text: "The printed label only resembles the name of the field."})
-	ModelTaught = define(Reason{Code: "model-taught", By: doc.ByTemplate, Effect: doc.EffectSupports,
+	ModelTaught = define(Reason{Code: "model-taught", By: doc.ByTemplate, Effect: doc.EffectSupports, check: "model-taught",
 		Text: "The value was read as a language model read it on earlier documents in this layout. Nobody has confirmed those."})
 )
 
 // StatusOf returns the status of f, which is a field, a table cell or a part of a structured value.
 func StatusOf(f doc.Field) doc.ValueStatus {
 	a := load(&f)
+	isData := isExact(f.Source) || f.Source == doc.FromForm
 	switch {
 	case f.Accepted:
 		return doc.ValueConfirmed
-	case len(f.FailedChecks) > 0 || slices.ContainsFunc([]*Reason{ModelDisputes, ModelFindsNone}, a.has):
+	case slices.Contains(a.failed, FoundOnPage) && !isData:
+		return doc.ValueNotOnPage
+	case len(a.failed) > 0 || a.has(ModelDisputes) || a.has(ModelFindsNone):
 		return doc.ValueDisputed
-	case a.has(GuessedLabel):
+	case IsGuessed(f) && !a.hasCheck(doc.CheckModelAgrees):
 		return doc.ValueGuessed
-	case a.hasCheck(Derived):
+	case a.isInferred(f):
 		return doc.ValueDerived
-	case f.Box != nil || isExact(f.Source):
+	case f.Box != nil || isData || f.Source == doc.FromPerson || a.hasCheck(FoundOnPage):
 		return doc.ValuePrinted
 	}
 	return doc.ValueNotOnPage
+}
+
+// IsGuessed reports whether the field or table cell f was found by a label that only resembles its name.
+func IsGuessed(f doc.Field) bool { return slices.Contains(f.Checks, GuessedLabel.check) }
+
+// isInferred reports whether the value of f follows from the page without being printed. The check Derived alone does
+// not show that, because doubts about a printed value set it too.
+func (a *assessment) isInferred(f doc.Field) bool {
+	isReadByRules := f.Box != nil && a.reader == doc.ByRules
+	return a.has(Inferred) || f.Method == Derived || a.hasCheck(Derived) && !isReadByRules
 }

@@ -35,11 +35,11 @@ func (m *merger) mergeRepeated(s doc.FieldSpec, values []request.Value) {
 	for _, f := range extracted {
 		switch agreed = false; {
 		case !m.sawAll || !m.isVisible(f):
-		case m.isImported() && !isProtected(f) && first < len(m.out.Fields):
+		case m.isImported() && m.yieldsToAbsence(f) && first < len(m.out.Fields):
 			shown := &m.out.Fields[first]
 			shown.Alternatives = append(slices.Clone(shown.Alternatives), doc.Alternative{Value: f.Value, Confidence: f.Confidence})
 			continue
-		case m.isImported() && !isProtected(f):
+		case m.isImported() && m.yieldsToAbsence(f):
 			m.clear(&f)
 		default:
 			m.disputeAbsent(&f)
@@ -56,7 +56,7 @@ func (m *merger) mergeAbsent(s doc.FieldSpec) {
 	case f == nil:
 		m.agreed[s.Name] = true
 	case !m.sawPlaceOf(*f):
-	case m.isImported() && !isProtected(*f):
+	case m.isImported() && m.yieldsToAbsence(*f):
 		m.clear(f)
 	case m.isImported():
 		m.disputeAbsent(f)
@@ -70,6 +70,13 @@ func (m *merger) mergeAbsent(s doc.FieldSpec) {
 	default:
 		m.disputeAbsent(f)
 	}
+}
+
+// yieldsToAbsence reports whether the imported field f is cleared if the model does not find it. A mapped text yields only if
+// it is printed, because the model cannot see the rest of an e-invoice's data. An accepted amount is disputed instead.
+func (m *merger) yieldsToAbsence(f doc.Field) bool {
+	_, isPrinted := m.pages.Next(f.Type, f.Value, 0)
+	return !m.isProtected(f, isPrinted && isWords(f.Type))
 }
 
 // sawPlaceOf reports whether the model saw the place of f, so that its not finding the value is evidence.

@@ -58,7 +58,7 @@ func (m *merger) breaksMergedSum(s doc.FieldSpec, secondary []doc.FieldSpec) boo
 		return isAnswered && len(values) == 0 && !f.Accepted && m.sawPlaceOf(f) && m.document.Type.RequiresVerified(f.Name)
 	})
 	for _, o := range secondary {
-		if f := m.out.Field(o.Name); o.Name == s.Name || m.answers[o.Name].support != notOnPage && (f == nil || !isProtected(*f)) {
+		if f := m.out.Field(o.Name); o.Name == s.Name || m.answers[o.Name].support != notOnPage && (f == nil || !m.isProtected(*f, false)) {
 			fs = withField(fs, m.answers[o.Name].Field)
 		}
 	}

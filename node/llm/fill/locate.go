@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"maps"
+	"math"
 	"math/big"
 	"regexp"
 	"slices"
@@ -37,6 +38,7 @@ type support int
 const (
 	notOnPage    support = iota
 	inPassage            // a passage that the model cites for the value
+	inOtherPlace         // words that are not the place of this cell or part, and may belong to another record
 	printedOther         // words that Recto reads otherwise: 3/4/2027
 	printedSame          // words that Recto reads as the same value
 )
@@ -44,7 +46,8 @@ const (
 // answer is a model's value as a field without evidence, and its support on the page.
 type answer struct {
 	doc.Field
-	support support
+	support   support
+	objection *accept.Reason // why the page contradicts the value, or nil
 }
 
 // parse returns the answer for v, a value of field s, without a location. It returns false if v does not fit the
@@ -84,7 +87,9 @@ func (m *merger) locate(s doc.FieldSpec, v request.Value, line int) (answer, boo
 	}
 	if pages.HasMultipleFormats(s.Type) || s.Type == doc.YesNo || s.Type == doc.Country {
 		if at, found := find(s.Type, v.Printed); found {
-			m.place(s, &a, at)
+			if m.place(s, &a, at); m.isCustom && a.support == printedOther && !m.printsValue(s.Type, a.Value, at.Raw) {
+				m.cite(s, &a, at)
+			}
 			return a, true
 		}
 	}
@@ -92,12 +97,11 @@ func (m *merger) locate(s doc.FieldSpec, v request.Value, line int) (answer, boo
 	if m.isPassage(s, v) {
 		if at, found := find(doc.Text, v.Printed); found {
 			passage, line = at, at.Row+1
-			m.setLocation(&a.Field, at)
-			a.support = inPassage
+			m.cite(s, &a, at)
 		}
 	}
 	if s.Structured {
-		m.locateParts(&a, max(0, line-1))
+		m.locateParts(&a, max(0, line-1), noLimit)
 	} else if s.Type == doc.YesNo && a.support == notOnPage {
 		return a, true // any yes or no on the page would match
 	} else if at, found := find(s.Type, m.searchText(s, a, v)); found && (a.support == notOnPage || overlaps(at, passage)) {
@@ -110,11 +114,27 @@ func (m *merger) locate(s doc.FieldSpec, v request.Value, line int) (answer, boo
 	return a, true
 }
 
+// cite records the passage for answer a. In a user-defined type, a passage from which the value cannot follow is no support.
+func (m *merger) cite(s doc.FieldSpec, a *answer, passage pages.Location) {
+	relation := supports
+	if m.isCustom {
+		relation = m.weighPassage(s, a.Value, passage.Raw)
+	}
+	if relation == isSilent {
+		a.support, a.Page, a.Box = notOnPage, 0, nil
+		return
+	}
+	m.setLocation(&a.Field, passage)
+	if a.support = inPassage; relation == contradicts {
+		a.objection = accept.PassageDiffers
+	}
+}
+
 var isoDate = regexp.MustCompile(`^\d{4}-\d\d-\d\d$`)
 
 // locateOtherNotation looks for the words from which a model has converted answer a without citing them: a date or
-// number that Recto reads otherwise, a date that an imported text wants as YYYY-MM-DD, or an amount that is printed as
-// a deduction.
+// number that Recto reads otherwise, a date that an imported text wants as YYYY-MM-DD, a currency that is printed as its
+// sign, or an amount that is printed as a deduction.
 func (m *merger) locateOtherNotation(s doc.FieldSpec, a *answer, line int) {
 	find := func(in *pages.Finder, as doc.FieldType, text string, result support) {
 		spec := s
@@ -132,6 +152,10 @@ func (m *merger) locateOtherNotation(s doc.FieldSpec, a *answer, line int) {
 	case s.Type == doc.Text && isoDate.MatchString(a.Value):
 		find(m.pages, doc.Date, a.Value, inPassage)
 		find(m.pages.InOtherNotation(), doc.Date, a.Value, inPassage)
+	case s.Type == doc.Text && s.Schema != nil && len(a.Value) == len("EUR") && value.AllUpper(a.Value) && !value.HasDigit(a.Value):
+		if at, found := m.finder.Find(doc.FieldSpec{Type: doc.Currency}, a.Value); found {
+			a.Raw, a.Page, a.Box, a.support = at.Raw, at.Page, &at.Box, inPassage
+		}
 	case pages.IsNumeric(s.Type):
 		if s.Type == doc.Money && s.Schema == nil && !strings.HasPrefix(a.Value, "-") {
 			find(m.pages, s.Type, m.inNotation("-"+a.Value), printedOther)
@@ -178,14 +202,19 @@ func (m *merger) inNotation(number string) string {
 func (m *merger) place(s doc.FieldSpec, a *answer, at pages.Location) {
 	m.setLocation(&a.Field, at)
 	printed := at.Value
-	if s.Schema == nil && !pages.HasMultipleFormats(s.Type) && s.Type != doc.YesNo && s.Type != doc.Country {
+	if s.Schema == nil && !at.Converted && !pages.HasMultipleFormats(s.Type) && s.Type != doc.YesNo && s.Type != doc.Country {
 		a.Value = printed
 	}
 	if s.Schema == nil && s.Type == doc.Name {
 		a.Value = strings.TrimRight(a.Value, ",;: ") // punctuation that leads on to the address
 	}
-	if a.support = printedOther; isSameValue(s, a.Value, printed) {
+	switch {
+	case at.Converted && s.Type == doc.Text:
+		a.support = inPassage
+	case !at.Converted && isSameValue(s, a.Value, printed):
 		a.support = printedSame
+	default:
+		a.support = printedOther
 	}
 }
 
@@ -206,19 +235,30 @@ func (m *merger) locateCandidate(s doc.FieldSpec, a *answer) {
 	}
 }
 
-// locateParts adds a part for each scalar in the structured answer a, located from the given line on. Without a passage,
-// the first located part stands for the whole answer.
-func (m *merger) locateParts(a *answer, line int) {
+// noLimit is a line below all others.
+const noLimit = math.MaxInt
+
+// locateParts adds a part for each scalar in the structured answer a, located from the given line on. A part that is printed
+// only outside the lines before end gets no position, because that would be another record's. Without a passage, the first
+// located part stands for the whole answer. A boolean follows from the place of the whole answer.
+func (m *merger) locateParts(a *answer, line, end int) {
 	var whole any
 	decoder := json.NewDecoder(strings.NewReader(a.Value))
 	decoder.UseNumber()
 	_ = decoder.Decode(&whole) // jsonschema.FromJSON has produced valid JSON
 	walkScalars(whole, "", func(pointer string, t doc.FieldType, text string) {
 		part := doc.Field{Name: pointer, Type: t, Value: text, Source: m.source, Method: methodAsked, Confidence: notOnPageConfidence}
+		as := t
 		if t == doc.Number {
 			text = m.inNotation(text)
+		} else if isoDate.MatchString(text) {
+			as = doc.Date
 		}
-		if at, found := m.pages.Next(t, text, line); found && t != doc.YesNo {
+		switch at, found := m.pages.Next(as, text, line); {
+		case !found || t == doc.YesNo:
+		case end != noLimit && (at.Row < line-1 || at.Row >= end):
+			part.Checks = []string{accept.FoundOnPage}
+		default:
 			m.setLocation(&part, at)
 			if part.Confidence = modelOnlyConfidence; a.support == notOnPage {
 				a.Raw, a.Page, a.Box, a.support = part.Raw, part.Page, part.Box, inPassage
@@ -226,6 +266,11 @@ func (m *merger) locateParts(a *answer, line int) {
 		}
 		a.Parts = append(a.Parts, part)
 	})
+	for i := range a.Parts {
+		if part := &a.Parts[i]; part.Type == doc.YesNo && a.support != notOnPage {
+			part.Checks = []string{accept.Derived}
+		}
+	}
 }
 
 var pointerEscapes = strings.NewReplacer("~", "~0", "/", "~1")
@@ -263,12 +308,27 @@ func (m *merger) toField(a answer) doc.Field {
 			parsed, _ := value.Parse(f.Type, f.Raw, m.finder.Hints())
 			f.Unit = parsed.Unit
 		}
+		f = withoutInventedText(f)
+	case inOtherPlace:
+		f.Confidence, f.Raw = passageConfidence, ""
+		accept.Check(&f, accept.FoundOnPage, true)
 	case inPassage:
 		f.Confidence = passageConfidence
 		accept.Record(&f, accept.Inferred)
 	default:
 		f.Confidence = modelOnlyConfidence
 		accept.Check(&f, accept.FoundOnPage, true)
+	}
+	if a.objection != nil {
+		accept.Record(&f, a.objection)
+	}
+	return f
+}
+
+// withoutInventedText returns f, which has no location, without the model's text in Raw. The mark of a null item stays.
+func withoutInventedText(f doc.Field) doc.Field {
+	if f.Value != "" || f.Raw != "null" {
+		f.Raw = ""
 	}
 	return f
 }

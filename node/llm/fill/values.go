@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
 	"github.com/recto-edge/recto/node/llm/request"
 )
 
@@ -100,7 +101,7 @@ func (m *merger) mergeValue(s doc.FieldSpec, a answer, breaksSum bool) {
 		m.confirm(s, f, a)
 	case s.Schema == nil && s.Type == doc.IBAN && f.Accepted && slices.Contains(m.out.OtherAccounts, a.Value):
 		m.agreed[s.Name] = true // the supplier has several accounts, which are all checked
-	case m.isImported() && !isProtected(*f) && !breaksSum:
+	case m.isImported() && !m.isProtected(*f, m.isCredible(s, a)) && !breaksSum:
 		m.replace(s, f, a)
 	case !m.isVisible(*f) || m.isSlip(s, a, f):
 	case m.response.Redacted && !m.isImported() && isWords(s.Type) || !m.leads() && !f.Accepted:
@@ -116,9 +117,67 @@ func (m *merger) mergeValue(s doc.FieldSpec, a answer, breaksSum bool) {
 
 func isWords(t doc.FieldType) bool { return t == doc.Name || t == doc.Address || t == doc.Text }
 
-// isProtected reports whether f keeps its value whatever a model reads: it is exact data or an accepted amount.
-func isProtected(f doc.Field) bool {
+// mayConfirm reports whether the model has the right to confirm values, whatever it has seen of this document.
+func (m *merger) mayConfirm() bool { return m.plan.provider.Confirms || m.inherited }
+
+// isProtected reports whether f keeps its value although the model reads another: it is exact data, an accepted amount, or
+// any accepted value if the model may not confirm values. A mapped value yields if isCredible is set.
+func (m *merger) isProtected(f doc.Field, isCredible bool) bool {
+	switch {
+	case f.Accepted && !m.mayConfirm():
+		return true
+	case accept.IsGuessed(f), isMapped(f) && isCredible:
+		return false
+	}
 	return hasExactSource(f) || f.Accepted && (f.Type == doc.Money || f.Type == doc.Number)
+}
+
+// isMapped reports whether a built-in reader supplied f because of the name of its property. However exact the value is, the
+// property may mean something else.
+func isMapped(f doc.Field) bool { return accept.Has(f, accept.ReadByBuiltIn) }
+
+// isCredible reports whether the page supports answer a for field s, and nothing speaks against it.
+func (m *merger) isCredible(s doc.FieldSpec, a answer) bool {
+	return a.support != notOnPage && a.objection == nil && !m.belongsToOther(s, a)
+}
+
+// belongsToOther reports whether Recto reads the value of answer a for another field than s, the model does so too or finds
+// that field's value beside its label, and a is not printed at a label of s.
+func (m *merger) belongsToOther(s doc.FieldSpec, a answer) bool {
+	line := m.lineOf(&a.Field)
+	if line == 0 {
+		return false
+	}
+	at := pages.Location{Row: line - 1, Box: *a.Box}
+	at.Page = m.finder.Text().Rows[at.Row].Page
+	return !m.pages.IsAtLabel(s, at) && slices.ContainsFunc(m.document.Result.Fields, func(o doc.Field) bool {
+		other, _ := m.document.Type.Field(o.Name)
+		return o.Name != s.Name && o.Box != nil && !accept.IsGuessed(o) && isSameValue(s, a.Value, o.Value) &&
+			(o.Accepted || isSameValue(s, m.answers[o.Name].Value, o.Value) || m.pages.IsAtLabel(other, at))
+	})
+}
+
+// objectionToReplacing returns the reason to dispute answer a, which replaces the extracted value of field s, or nil. The
+// rules alone are wrong too often for every difference to count, and a part of a text is no other value.
+func (m *merger) objectionToReplacing(s doc.FieldSpec, old doc.Field, a answer) *accept.Reason {
+	x, y := value.Squash(old.Value), value.Squash(a.Value)
+	isRelated := isWords(s.Type) && (strings.Contains(x, y) || strings.Contains(y, x) || a.support == inPassage)
+	switch {
+	case !m.isCustom || isRelated || accept.IsGuessed(old):
+	case old.Box != nil && m.belongsToOther(s, a):
+		return accept.OtherLabel
+	case old.Accepted && !hasExactSource(old):
+		return accept.AcceptedDiffers
+	}
+	return nil
+}
+
+// overrule makes the model's proposal the value of f. Exact data has precedence in package accept, so a mapped value that
+// yields loses its evidence.
+func overrule(f *doc.Field, proposal doc.Field) {
+	if !accept.Propose(f, proposal) && f.Source != doc.FromPerson {
+		*f = proposal
+	}
 }
 
 // isListedName reports whether f is a supplier's name from the supplier list or from a review, and printed is that
@@ -197,7 +256,7 @@ func (m *merger) mayReplace(s doc.FieldSpec, f doc.Field, a answer) bool {
 	isCredible := a.support != notOnPage || !f.Accepted && m.sawImages()
 	hidesFinding := len(findings(f)) > 0 && s.Type != doc.Money // a finding about an amount concerns the totals, and is kept
 	isUnchecked := !m.document.Type.RequiresVerified(s.Name) && (f.Accepted || m.failsOwnCheck(a))
-	return m.leads() && isCredible && !hidesFinding && !isUnchecked && !isProtected(f) && !m.isOwnName(s, a.Value)
+	return m.leads() && isCredible && !hidesFinding && !isUnchecked && !m.isProtected(f, false) && !m.isOwnName(s, a.Value)
 }
 
 // findings returns the failed checks of f that concern the document, and not how the value was read.
@@ -219,8 +278,11 @@ func (m *merger) replace(s doc.FieldSpec, f *doc.Field, a answer) {
 	proposal := m.propose(s, a, f)
 	others := slices.DeleteFunc(slices.Clone(old.Alternatives), func(o doc.Alternative) bool { return o.Value == a.Value })
 	proposal.Alternatives = append([]doc.Alternative{{Value: old.Value, Confidence: old.Confidence}}, others...)
-	accept.Propose(f, proposal)
+	overrule(f, proposal)
 	accept.Record(f, accept.ReadersDiffer)
+	if reason := m.objectionToReplacing(s, old, a); reason != nil {
+		accept.Record(f, reason)
+	}
 	for _, name := range findings(old) {
 		accept.Check(f, name, false)
 	}

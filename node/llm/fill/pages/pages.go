@@ -2,7 +2,8 @@
 //
 // It guarantees that a location consists of whole words in reading order whose letters match the response, that
 // each table row is below the previous row, and that the cells of a column are aligned. A value that is not found
-// has no location. The package does not decide whether a value is correct: a wrong value may be on the page too.
+// has no location. The package also reports where the page contradicts a table: a cell from another row or column, and
+// a row that was skipped. It does not decide whether a value is correct: a wrong value may be on the page too.
 package pages
 
 import (
@@ -29,6 +30,8 @@ type Location struct {
 	Page  int    // index in layout.Text
 	Row   int    // index in layout.Text of the first line
 	Box   doc.Box
+	// Converted reports that the words give the value only if they are read in another notation or as a date.
+	Converted bool
 }
 
 // typedText is a text that stands for a value of a type.

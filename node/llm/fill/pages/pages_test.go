@@ -79,7 +79,7 @@ func TestTable_KeepsRowsAndColumnsApart(t *testing.T) {
 		{Cells: []string{"Pension insurance of the employee", "9,3 %", "320,85"}},
 		{Cells: []string{"Church tax", "9,3 %", "320,85"}},
 	}
-	got := finder(payslip, value.Hints{Decimal: ','}).Table(deductions, rows)
+	got := finder(payslip, value.Hints{Decimal: ','}).Table(deductions, rows).Cells
 	for i, line := range []int{7, 8, 10} {
 		for c, left := range []int{0, 39, 49} {
 			if p := got[i][c]; p == nil || p.Box[0] != 12*left || p.Box[1] != 30*(line-1) {
@@ -98,7 +98,7 @@ func TestTable_GivesNoPlaceToWhatIsNotThere(t *testing.T) {
 		{Cells: []string{"Pension insurance of the employee", "9,3 %", "3.450,00"}},
 		{Cells: []string{"Church tax", "9,3 %", "320,85"}},
 		{Cells: []string{"Health insurance", "7,3 %", "251,85"}},
-	})
+	}).Cells
 	for _, at := range [][2]int{{1, 0}, {1, 1}, {1, 2}, {2, 2}, {4, 0}, {4, 2}} {
 		if p := got[at[0]][at[1]]; p != nil {
 			t.Errorf("row %d, cell %d was found at %+v", at[0], at[1], p)
@@ -122,7 +122,7 @@ South Hall  January   100.00
 		{Cells: []string{"North Hall", "January", "100.00"}},
 		{Cells: []string{"North Hall", "February", "110.00"}},
 		{Cells: []string{"South Hall", "January", "100.00"}},
-	})
+	}).Cells
 	if got[1][0] == nil || got[1][0].Row != 1 || got[2][1] == nil || got[2][1].Row != 3 {
 		t.Errorf("found %+v", got)
 	}

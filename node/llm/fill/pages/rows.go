@@ -1,36 +1,79 @@
 package pages
 
 import (
-	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
+// Table is what the page shows of a table that a model returned. Cells and Findings are indexed by row and column.
+type Table struct {
+	// Cells holds the location of each cell that is printed in its row and column, and nil for the others.
+	Cells    [][]*Location
+	Findings [][]Finding
+	// Skipped holds the lines that look like rows of the table, but belong to none of the model's rows.
+	Skipped []Location
+}
+
 // Table finds on the page the cells of a table that an LLM returned. s defines the table field, and rows holds the
-// model's rows. The result has one location per cell, by row and column; it is nil for a cell that is empty or not
-// found. The locations are chosen so that rows are in page order and columns are aligned.
-func (f *Finder) Table(s doc.FieldSpec, rows []Row) [][]*Location {
-	t := tableMatcher{Finder: f, rows: rows, found: make([][][]Location, len(rows))}
+// model's rows. The locations are chosen so that rows are in page order and columns are aligned.
+func (f *Finder) Table(s doc.FieldSpec, rows []Row) Table {
+	t := tableMatcher{Finder: f, specs: s.Columns, rows: rows, found: make([][][]Location, len(rows)), owners: map[spot]int{}}
 	for i := range rows {
 		t.found[i] = make([][]Location, len(s.Columns))
 		for c, spec := range s.Columns {
 			if text := t.cellText(i, c); text != "" {
-				t.found[i][c] = f.findText(spec.Type, text)
+				t.found[i][c] = f.findCell(spec.Type, text)
 			}
 		}
 	}
-	t.lines = t.alignRows()
-	return t.placeCells(len(s.Columns))
+	t.lines, t.first, t.last = t.alignRows(), -1, -1
+	for _, line := range t.lines {
+		if t.last = max(t.last, line); t.first < 0 {
+			t.first = line
+		}
+	}
+	t.placeCells()
+	return Table{Cells: t.cells, Findings: t.checkCells(), Skipped: t.findSkippedRows()}
 }
 
 // tableMatcher holds the state for locating one transcribed table on the pages.
 type tableMatcher struct {
 	*Finder
-	rows  []Row
-	found [][][]Location // candidate locations, by row and column
-	lines []int          // the line on which each row begins; -1: not found
+	specs       []doc.FieldSpec // of the columns
+	rows        []Row
+	found       [][][]Location // candidate locations, by row and column
+	lines       []int          // the line on which each row begins; -1: not found
+	first, last int            // the lines of the first and the last row that were found, or -1
+	columns     []column
+	cells       [][]*Location // the chosen locations
+	owners      map[spot]int  // the row that each chosen location belongs to
 }
+
+// findCell returns the locations of the text that a model gave for a cell of type t. A model cites no passage for a cell,
+// so a number or date that is not found is also looked for in the other notation, and a text as a date.
+func (f *Finder) findCell(t doc.FieldType, text string) []Location {
+	out := f.findText(t, text)
+	switch {
+	case len(out) > 0:
+		return out
+	case IsNumeric(t):
+		out = f.InOtherNotation().findText(t, swapSeparators.Replace(text))
+	case t == doc.Date:
+		out = f.InOtherNotation().findText(t, text)
+	case t == doc.Text && value.HasDigit(text):
+		out = f.findText(doc.Date, text)
+	}
+	out = slices.Clone(out)
+	for i := range out {
+		out[i].Converted = true
+	}
+	return out
+}
+
+var swapSeparators = strings.NewReplacer(".", ",", ",", ".")
 
 // Weights for scoring a line as the location of a row.
 const (
@@ -122,37 +165,6 @@ func (t *tableMatcher) scoreLine(i, line int) (score float64) {
 	return score
 }
 
-// placeCells chooses the location on the page of each cell in a table that an LLM returned. n is the number of
-// columns. A location must be on or near the line of its row, and aligned with its column. The result is indexed
-// by row and column, with nil for a cell that was not found.
-func (t *tableMatcher) placeCells(n int) [][]*Location {
-	out := make([][]*Location, len(t.rows))
-	for i := range out {
-		out[i] = make([]*Location, n)
-	}
-	for c := range n {
-		edges := t.measureColumn(c)
-		for i := range t.rows {
-			near := slices.DeleteFunc(t.nearbyPlaces(i, c), func(p Location) bool { return edges.distance(p) > columnSlack*t.text.Heights[p.Page] })
-			if len(near) > 0 {
-				best := slices.MinFunc(near, func(a, b Location) int {
-					return cmp.Or(cmp.Compare(t.lineDistance(i, a), t.lineDistance(i, b)), cmp.Compare(edges.distance(a), edges.distance(b)))
-				})
-				out[i][c] = &best
-				t.taken[best.spot()]++
-			} else if i > 0 && t.lines[i] >= 0 && out[i-1][c] != nil && t.cellText(i, c) == t.cellText(i-1, c) {
-				if _, isFilled := t.cellInColumn(t.text.Rows[t.lines[i]], *out[i-1][c]); !isFilled {
-					out[i][c] = out[i-1][c] // printed once for several rows
-				}
-			}
-		}
-	}
-	return out
-}
-
-// columnSlack is the maximum distance of a cell from its column, in character heights.
-const columnSlack = 8
-
 // nearbyPlaces returns the possible locations on the page of one table cell, given by its row i and column c. It
 // keeps only occurrences of the cell's text that are near the row's line. That means on the line, directly above
 // it, or below it but before the next row.
@@ -178,47 +190,4 @@ func (t *tableMatcher) cellText(i, c int) string {
 		return ""
 	}
 	return t.rows[i].Cells[c]
-}
-
-// lineDistance returns the number of lines between p and the line of row i.
-func (t *tableMatcher) lineDistance(i int, p Location) int {
-	return max(p.Row-t.lines[i], t.lines[i]-p.Row)
-}
-
-// columnEdges holds the median left edge, right edge and centre of the cells in a column.
-type columnEdges struct{ left, right, centre int }
-
-// measureColumn estimates the horizontal position of table column c on the page. It uses the cells whose text
-// occurs exactly once on their row's line. If there are no such cells, it uses every occurrence of a cell's text
-// near its row.
-func (t *tableMatcher) measureColumn(c int) columnEdges {
-	var unambiguous, all []Location
-	for i := range t.rows {
-		on := slices.DeleteFunc(t.nearbyPlaces(i, c), func(p Location) bool { return p.Row != t.lines[i] })
-		if len(on) == 1 {
-			unambiguous = append(unambiguous, on...)
-		}
-		all = append(all, t.nearbyPlaces(i, c)...)
-	}
-	if len(unambiguous) == 0 {
-		unambiguous = all
-	}
-	median := func(coord func(doc.Box) int) int {
-		if len(unambiguous) == 0 {
-			return 0
-		}
-		var xs []int
-		for _, p := range unambiguous {
-			xs = append(xs, coord(p.Box))
-		}
-		slices.Sort(xs)
-		return xs[len(xs)/2]
-	}
-	return columnEdges{median(func(b doc.Box) int { return b[0] }), median(func(b doc.Box) int { return b[2] }), median(func(b doc.Box) int { return (b[0] + b[2]) / 2 })}
-}
-
-// distance returns how far p is from the column, measured at the left edge, right edge or centre, whichever is
-// closest.
-func (e columnEdges) distance(p Location) int {
-	return min(absDiff(p.Box[0], e.left), absDiff(p.Box[2], e.right), absDiff((p.Box[0]+p.Box[2])/2, e.centre))
 }

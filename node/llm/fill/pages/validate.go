@@ -58,12 +58,13 @@ func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Location) TableValidat
 		}
 	}
 	markArithmetic(numbers, p.Product)
+	var sums []float64
 	for c, spec := range s.Columns {
 		if sum, ok := columnSum(numbers, c); ok && IsNumeric(spec.Type) && spec.Type != doc.Percent {
-			p.Sum[c] = f.appearsOutsideTable(sum, rows)
+			p.Sum[c], sums = f.appearsOutsideTable(sum, rows), append(sums, sum)
 		}
 	}
-	p.Totals, p.More, p.Gaps = findTotalsRows(numbers), f.tableContinues(s, rows), f.hasGaps(rows)
+	p.Totals, p.More, p.Gaps = findTotalsRows(numbers), f.tableContinues(s, rows, sums), f.hasGaps(rows)
 	return p
 }
 
@@ -72,8 +73,9 @@ const continuationLines = 6
 
 // tableContinues reports whether a table has more rows on the page than an LLM returned. s defines the table, and
 // rows holds the locations of the returned cells. It looks below the last row for a line with numbers in at least
-// two of the same columns. The search stops at the header of another table.
-func (f *Finder) tableContinues(s doc.FieldSpec, rows [][]*Location) bool {
+// two of the same columns, other than a line with one of the sums of the columns. The search stops at the header of
+// another table.
+func (f *Finder) tableContinues(s doc.FieldSpec, rows [][]*Location, sums []float64) bool {
 	var last []*Location
 	for _, row := range rows {
 		var cells []*Location
@@ -102,11 +104,30 @@ func (f *Finder) tableContinues(s doc.FieldSpec, rows [][]*Location) bool {
 				n++
 			}
 		}
-		if n > 1 && !slices.ContainsFunc(rows, func(row []*Location) bool { return firstRow(row, len(f.text.Rows)) == b.Index }) {
+		if n > 1 && !f.printsSum(b, sums) && !slices.ContainsFunc(rows, func(row []*Location) bool { return firstRow(row, len(f.text.Rows)) == b.Index }) {
 			return true
 		}
 	}
 	return false
+}
+
+// printsSum reports whether a cell of a line holds one of sums.
+func (f *Finder) printsSum(line *layout.Row, sums []float64) bool {
+	return slices.ContainsFunc(line.Cells, func(cell layout.Span) bool {
+		n, ok := f.parseNumber(line.TextOf(cell))
+		return ok && slices.ContainsFunc(sums, func(sum float64) bool { return math.Abs(n-sum) < roundingTolerance })
+	})
+}
+
+// parseNumber returns the amount, number or percentage that text consists of.
+func (f *Finder) parseNumber(text string) (float64, bool) {
+	for _, t := range []doc.FieldType{doc.Number, doc.Money, doc.Percent} {
+		if v, ok := value.Canonical(t, text, f.hints); ok {
+			n, err := strconv.ParseFloat(v, 64)
+			return n, err == nil
+		}
+	}
+	return 0, false
 }
 
 func absDiff(a, b int) int { return max(a-b, b-a) }

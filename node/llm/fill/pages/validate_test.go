@@ -49,7 +49,7 @@ func TestProve(t *testing.T) {
 		for i := range rows {
 			rows[i].Cells = slices.Clone(c.rows[i])
 		}
-		found := f.Table(goods, rows)
+		found := f.Table(goods, rows).Cells
 		p := f.ValidateTable(goods, found)
 		if p.Sum[3] != c.adds || p.More != c.more {
 			t.Errorf("%s: the amounts add up: %v, and it goes on: %v", name, p.Sum, p.More)

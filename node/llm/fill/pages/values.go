@@ -44,6 +44,11 @@ func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Location, bool) {
 	return best, true
 }
 
+// IsAtLabel reports whether a whole label of field s stands before or above the words at p.
+func (f *Finder) IsAtLabel(s doc.FieldSpec, p Location) bool {
+	return f.labelScore(p, labelWords(s)) >= labelAboveWeight
+}
+
 // compareBool compares two booleans like cmp.Compare, with false before true.
 func compareBool(a, b bool) int {
 	switch {

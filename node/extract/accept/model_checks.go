@@ -1,0 +1,28 @@
+package accept
+
+import "github.com/recto-edge/recto/node/doc"
+
+// Evidence from comparing a language model's answer with the page, in a user-defined type. Each is a failed check that is
+// named by its code.
+var (
+	PassageDiffers  = misreading("passage-differs", "The passage that the language model cites states another value.")
+	OtherLabel      = misreading("other-label", "The value belongs to the label of another field, and this field's label has another value.")
+	AcceptedDiffers = misreading("accepted-differs",
+		"Recto had accepted another value for this field, which is now the first alternative.")
+	MisplacedCell = misreading("misplaced-cell", "The value is printed in another row or column, and not in this cell.")
+	OtherHeading  = misreading("other-heading", "The value is printed below the heading of another column.")
+	CellsDiffer   = misreading("cells-differ", "A language model read other cells or rows. Recto's own reading is shown.")
+	RowMissing    = misreading("row-missing", "The page has a row that the table lacks.")
+)
+
+// TotalsRow keeps a table unverified, but not the cells of its other rows.
+var TotalsRow = define(Reason{Code: "totals-row", By: doc.ByCheck, Effect: doc.EffectDoubts,
+	Text: "A row of the table holds a total, and may not belong to the table."})
+
+// misreadings holds the names of the checks that misreading has defined.
+var misreadings = map[string]bool{}
+
+func misreading(code, text string) *Reason {
+	misreadings[code] = true
+	return define(Reason{Code: code, By: doc.ByCheck, Effect: doc.EffectContradicts, check: code, Text: text})
+}

@@ -1,0 +1,249 @@
+package fill
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
+	"github.com/recto-edge/recto/node/llm/request"
+)
+
+// This file locates the cells of a model's table, and records what the page shows about each.
+
+// modelTable is a table that a model has read, with what the page shows about it.
+type modelTable struct {
+	doc.Field
+	located, unlocated int // numbers of cells
+	// isSound reports for each cell in Rows whether it is printed whole and legibly in its place, in a row that is an item.
+	isSound    [][]bool
+	isInexact  bool // a cell is not printed as it is, lacks some of its text, or was read poorly
+	isSuspect  bool // a row stands in a sentence, which may be a prompt injection
+	hasTotals  bool // a row holds totals, or an accepted amount of the document
+	continues  bool // more rows follow on the page
+	isComplete bool // a column adds up to a printed amount, or no text in the columns is left over
+}
+
+// tableLocator holds the state for locating one table.
+type tableLocator struct {
+	*merger
+	spec       doc.FieldSpec // with the types in which the columns are printed
+	found      pages.Table
+	validation pages.TableValidation
+	ownCells   map[printedValue][]ownCell
+	table      modelTable
+}
+
+// locateTable returns the table s with the model's rows, each cell with its place on the page.
+func (m *merger) locateTable(s doc.FieldSpec, rows [][]request.Value) modelTable {
+	l := tableLocator{merger: m, spec: withDateColumns(s, rows), ownCells: m.indexOwnCells(s)}
+	cells, texts := m.parseCells(s, rows)
+	l.found = m.pages.Table(l.spec, texts)
+	l.validation = m.pages.ValidateTable(l.spec, l.found.Cells)
+	l.table = modelTable{continues: l.validation.More, isComplete: !l.validation.Gaps}
+	l.table.Field = doc.Field{Name: s.Name, Type: doc.Table, Source: m.source, Method: methodAsked, Model: m.model, Confidence: modelOnlyConfidence}
+	for i := range cells {
+		l.addRow(i, cells[i])
+	}
+	for c, adds := range l.validation.Sum {
+		isFull := !slices.ContainsFunc(l.found.Cells, func(row []*pages.Location) bool { return row[c] == nil })
+		l.table.isComplete = l.table.isComplete || adds && isFull
+	}
+	m.finder.Verify(&l.table.Field)
+	accept.ForCells(&l.table.Field, func(cell *doc.Field) { cell.Type = s.Columns[check.Column(s, cell.Name)].Type })
+	if len(l.found.Skipped) > 0 && m.isCustom && len(m.response.UnreadPages) == 0 {
+		accept.RecordValue(&l.table.Field, accept.RowMissing, l.found.Skipped[0].Raw, 0)
+	}
+	return l.table
+}
+
+// withDateColumns returns the table s in which each text column that holds only dates as YYYY-MM-DD has the type date,
+// because the page may print them in any format.
+func withDateColumns(s doc.FieldSpec, rows [][]request.Value) doc.FieldSpec {
+	s.Columns = slices.Clone(s.Columns)
+	for c, column := range s.Columns {
+		isOther := func(row []request.Value) bool {
+			return c < len(row) && row[c].Text() != "" && !isoDate.MatchString(row[c].Text())
+		}
+		if column.Type == doc.Text && column.Schema != nil && !column.Structured && !slices.ContainsFunc(rows, isOther) {
+			s.Columns[c].Type = doc.Date
+		}
+	}
+	return s
+}
+
+// parseCells returns the answers in the rows of table s, with nil for an empty cell, and the texts to look for.
+func (m *merger) parseCells(s doc.FieldSpec, rows [][]request.Value) ([][]*answer, []pages.Row) {
+	cells, texts := make([][]*answer, len(rows)), make([]pages.Row, len(rows))
+	for i, row := range rows {
+		cells[i], texts[i].Cells = make([]*answer, len(s.Columns)), make([]string, len(s.Columns))
+		for c, v := range row {
+			if v.JSON == nil || s.Columns[c].Schema == nil && v.Text() == "" {
+				continue
+			}
+			if a, ok := m.parse(s.Columns[c], v); ok {
+				cells[i][c], texts[i].Cells[c] = &a, m.searchText(s.Columns[c], a, v)
+			} else if m.isCustom {
+				m.reportInvalid(s.Name, v)
+			}
+		}
+	}
+	return cells, texts
+}
+
+// addRow adds row i with the given answers to the table. No cell is sound unless most of the row's printed cells are, because
+// the row may otherwise mix two records.
+func (l *tableLocator) addRow(i int, answers []*answer) {
+	row, isSound, balance := []doc.Field{}, []bool{}, 0
+	for c, a := range answers {
+		if a == nil {
+			continue
+		}
+		cell, sound := l.placeCell(*a, i, c)
+		if row, isSound = append(row, cell), append(isSound, sound); len(cell.FailedChecks) > 0 {
+			balance--
+		} else if l.found.Cells[i][c] != nil {
+			balance++
+		}
+	}
+	places, t := l.found.Cells[i], &l.table
+	isPrinted := slices.ContainsFunc(places, func(at *pages.Location) bool { return at != nil })
+	isOutsideProse := slices.ContainsFunc(places, func(at *pages.Location) bool { return at != nil && !l.pages.InProse(*at) })
+	hasTotals := l.validation.Totals[i] || l.containsTotal(row)
+	t.isSuspect, t.isInexact, t.hasTotals = t.isSuspect || isPrinted && !isOutsideProse, t.isInexact || !isPrinted, t.hasTotals || hasTotals
+	if hasTotals || balance <= 0 {
+		clear(isSound)
+	}
+	if len(row) > 0 || l.isImported() {
+		t.Rows, t.isSound = append(t.Rows, row), append(t.isSound, isSound)
+	}
+}
+
+// placeCell returns answer a as the cell in row i and column c, and reports whether the page confirms it.
+func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bool) {
+	column, at, finding, t := l.spec.Columns[c], l.found.Cells[i][c], l.found.Findings[i][c], &l.table
+	if a.Value == "" {
+		return withoutInventedText(a.Field), false
+	}
+	if a.Type = column.Type; at == nil {
+		t.unlocated, t.isInexact = t.unlocated+1, true
+		if column.Structured {
+			l.locateParts(&a, l.validation.Lines[i], l.lineAfter(i))
+		} else if l.isCustom {
+			l.explainUnplaced(column, &a, finding)
+		}
+		return l.toField(a), false
+	}
+	if l.place(column, &a, *at); l.isCustom {
+		a.objection = l.objectionTo(a, finding)
+	}
+	cell = l.toField(a)
+	if t.located++; l.validation.Product[i][c] {
+		accept.Check(&cell, check.Product, true)
+	} else if l.validation.Sum[c] {
+		accept.Check(&cell, check.Sum, true)
+	}
+	isPartial := !pages.IsNumeric(column.Type) && !l.validation.Whole[i][c]
+	isSound = a.support == printedSame && !isPartial && !l.isPoorlyRead(cell) && (finding.Placement == pages.InPlace || !l.isCustom)
+	t.isInexact = t.isInexact || !isSound
+	t.isSuspect = t.isSuspect || column.Type == doc.Money && l.pages.InProse(*at)
+	if t.Box == nil {
+		t.Page, t.Box = cell.Page, cell.Box
+	} else if t.Page == cell.Page {
+		box := t.Box.Union(*cell.Box)
+		t.Box = &box
+	}
+	return cell, isSound && finding.IsVerbatim
+}
+
+// lineAfter returns the line on which the row after row i begins, or noLimit if that is unknown.
+func (l *tableLocator) lineAfter(i int) int {
+	if lines := l.validation.Lines; i+1 < len(lines) && lines[i+1] > lines[i] {
+		return lines[i+1]
+	}
+	return noLimit
+}
+
+// objectionTo returns the reason to dispute the located cell a, or nil.
+func (l *tableLocator) objectionTo(a answer, finding pages.Finding) *accept.Reason {
+	switch {
+	case finding.Placement == pages.Misplaced:
+		return accept.MisplacedCell
+	case finding.Placement == pages.OtherHeading || l.isInOtherOwnColumn(a.Field):
+		return accept.OtherHeading
+	}
+	return nil
+}
+
+// explainUnplaced records what the page shows of answer a, a cell that is not printed in its row and column. A model cites no
+// passage for a cell, so the words in the cell's place or in its row serve as one.
+func (l *tableLocator) explainUnplaced(column doc.FieldSpec, a *answer, finding pages.Finding) {
+	derive := func(from *pages.Location) {
+		l.setLocation(&a.Field, *from)
+		a.support = inPassage
+	}
+	isDate := column.Type == doc.Date
+	switch instead, row := finding.Instead, finding.Row; {
+	case instead != nil && l.printsValue(column.Type, a.Value, instead.Raw):
+		derive(instead)
+	case row != nil && !finding.IsVerbatim && (hasOptions(column) || isDate && l.printsValue(column.Type, a.Value, row.Raw)):
+		derive(row)
+	case finding.Placement == pages.Misplaced:
+		a.support, a.objection = inOtherPlace, accept.MisplacedCell
+	case finding.Only != nil:
+		l.place(column, a, *finding.Only)
+	case finding.Placement == pages.Elsewhere:
+		a.support = inOtherPlace
+	case row != nil && column.Type == doc.Text && hasAllWords(row.Raw, a.Value):
+		derive(row)
+	}
+}
+
+// printedValue identifies a value on a page.
+type printedValue struct {
+	page  int
+	value string
+}
+
+// ownCell is a cell that the rules or a template have read, with its row.
+type ownCell struct {
+	doc.Field
+	row []doc.Field
+}
+
+// indexOwnCells returns the located cells of Recto's own reading of table s, other than guesses, by their values.
+func (m *merger) indexOwnCells(s doc.FieldSpec) map[printedValue][]ownCell {
+	out := map[printedValue][]ownCell{}
+	if own := m.out.Field(s.Name); own != nil && m.isCustom && !accept.IsGuessed(*own) {
+		for _, row := range own.Rows {
+			for _, cell := range row {
+				if key := (printedValue{cell.Page, value.TrimZeros(cell.Value)}); cell.Box != nil && !accept.IsGuessed(cell) && pages.IsNumeric(cell.Type) {
+					out[key] = append(out[key], ownCell{cell, row})
+				}
+			}
+		}
+	}
+	return out
+}
+
+// isInOtherOwnColumn reports whether Recto reads the number in cell as part of another column, and reads another number in
+// the cell's own column. The built-in readers know headings in languages other than that of the schema.
+func (l *tableLocator) isInOtherOwnColumn(cell doc.Field) bool {
+	number := value.TrimZeros(cell.Value)
+	return slices.ContainsFunc(l.ownCells[printedValue{cell.Page, number}], func(other ownCell) bool {
+		own := check.Cell(other.row, cell.Name)
+		return other.Box.Overlaps(*cell.Box) && own != nil && own.Box != nil && !own.Box.Overlaps(*cell.Box) &&
+			!accept.IsGuessed(*own) && value.TrimZeros(own.Value) != number
+	})
+}
+
+// containsTotal reports whether one of cells is an accepted amount of the document. A table that consists only of the total
+// would add up trivially.
+func (m *merger) containsTotal(cells []doc.Field) bool {
+	return slices.ContainsFunc(m.out.Fields, func(f doc.Field) bool {
+		return f.Type == doc.Money && f.Accepted && f.Box != nil &&
+			slices.ContainsFunc(cells, func(x doc.Field) bool { return x.Box != nil && x.Page == f.Page && x.Box.Overlaps(*f.Box) })
+	})
+}

@@ -1,0 +1,162 @@
+package pages
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Placement states where the page has the text of a table's cell.
+type Placement int
+
+// The placements of a cell. Table.Cells has a location for the first three.
+const (
+	InPlace      Placement = iota // in its row and column, or the cell is empty
+	Shared                        // on words that another cell of the row uses too
+	OtherHeading                  // in its row, but below the heading of another column
+	Misplaced                     // in another row or column
+	Elsewhere                     // outside the table's grid, or the page shows no grid
+	Absent                        // nowhere
+)
+
+// Finding is what the page shows about one cell.
+type Finding struct {
+	Placement Placement
+	// Only is the location of a text that is printed Elsewhere, if only one location can be meant.
+	Only *Location
+	// Instead holds the words in the place of a cell that has no location, if its column is known.
+	Instead *Location
+	// Row holds the words of the row of a cell that has no location, if the row was found.
+	Row *Location
+	// IsVerbatim reports that at least half of the cells in the column are printed in their places.
+	IsVerbatim bool
+}
+
+// checkCells returns the findings about all cells, by row and column.
+func (t *tableMatcher) checkCells() [][]Finding {
+	wrongHeadings, isVerbatim, isGrid := t.findWrongHeadings(), t.findVerbatimColumns(), t.isGrid()
+	out := make([][]Finding, len(t.rows))
+	for i, row := range t.cells {
+		out[i] = make([]Finding, len(row))
+		for c, at := range row {
+			finding := &out[i][c]
+			switch {
+			case t.cellText(i, c) == "":
+			case at == nil:
+				*finding = t.checkUnplaced(i, c, isGrid && isVerbatim[c])
+			case wrongHeadings[c]:
+				finding.Placement = OtherHeading
+			default:
+				finding.Placement = t.checkSharing(i, c)
+			}
+			finding.IsVerbatim = isVerbatim[c]
+		}
+	}
+	return out
+}
+
+// findVerbatimColumns reports for each column whether at least half of its values are printed in their places.
+func (t *tableMatcher) findVerbatimColumns() []bool {
+	out := make([]bool, len(t.specs))
+	for c := range out {
+		placed, filled := 0, 0
+		for i, row := range t.cells {
+			if row[c] != nil {
+				placed++
+			}
+			if t.cellText(i, c) != "" {
+				filled++
+			}
+		}
+		out[c] = placed > 0 && 2*placed >= filled
+	}
+	return out
+}
+
+// isGrid reports whether the page prints the table in rows and columns: two thirds of the cells that it has at all are in
+// their places. Records in prose or side by side are no grid.
+func (t *tableMatcher) isGrid() bool {
+	placed, printed := 0, 0
+	for i, row := range t.cells {
+		for c, at := range row {
+			if at != nil {
+				placed++
+			}
+			if len(t.found[i][c]) > 0 {
+				printed++
+			}
+		}
+	}
+	return placed > 1 && 3*placed >= 2*printed
+}
+
+// checkSharing returns the placement of the located cell c of row i. If two cells use the same words while a number beside
+// those is left over, one of the cells has its neighbour's value.
+func (t *tableMatcher) checkSharing(i, c int) Placement {
+	row, at := t.cells[i], t.cells[i][c]
+	if !slices.ContainsFunc(row, func(o *Location) bool { return o != nil && o != at && o.spot() == at.spot() }) {
+		return InPlace
+	}
+	line := t.text.Rows[at.Row]
+	for k, cell := range line.Cells {
+		for _, n := range []int{k - 1, k + 1} {
+			if !line.BoxOf(cell).Overlaps(at.Box) || n < 0 || n >= len(line.Cells) {
+				continue
+			}
+			box := line.BoxOf(line.Cells[n])
+			isUsed := slices.ContainsFunc(row, func(o *Location) bool { return o != nil && o.Box.Overlaps(box) })
+			if !isUsed && isMostlyDigits(at.Raw) && isMostlyDigits(line.TextOf(line.Cells[n])) {
+				return Misplaced
+			}
+		}
+	}
+	return Shared
+}
+
+// checkUnplaced returns the finding about cell c of row i, which has a text but no location. isRegular reports that the
+// other cells of the column show where this cell should be.
+func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
+	finding := Finding{Placement: Elsewhere, Instead: t.textInCell(i, c), Row: t.textOfRow(i)}
+	places := t.found[i][c]
+	free := slices.DeleteFunc(slices.Clone(places[:min(len(places), maxCandidates)]), func(p Location) bool {
+		_, isOwned := t.owners[p.spot()]
+		return isOwned
+	})
+	isInOtherColumn := slices.ContainsFunc(t.nearbyPlaces(i, c), func(p Location) bool { return p.Row == t.lines[i] && t.isInOtherColumn(c, p) })
+	switch {
+	case len(places) == 0:
+		finding.Placement = Absent
+	case isRegular && (finding.Instead != nil || len(free) == 0 || isInOtherColumn):
+		finding.Placement = Misplaced
+	case len(places) == 1 && len(free) == 1 && (!isRegular || free[0].Row < t.first || free[0].Row > t.last):
+		finding.Only = &free[0]
+	}
+	return finding
+}
+
+// textOfRow returns the words from the line of row i to the next row, or nil if the row was not found. The last row has as
+// many lines as its located cells.
+func (t *tableMatcher) textOfRow(i int) *Location {
+	if t.lines[i] < 0 {
+		return nil
+	}
+	first, end := t.text.Rows[t.lines[i]], t.lines[i]+1
+	if i+1 < len(t.lines) && t.lines[i+1] >= 0 {
+		end = min(t.lines[i+1], t.lines[i]+maxValueLines)
+	}
+	for _, at := range t.cells[i] {
+		for at != nil && (end <= at.Row || t.isWithin(end, *at)) {
+			end++
+		}
+	}
+	var texts []string
+	box := doc.Box{}
+	for _, line := range t.text.Rows[first.Index:end] {
+		if line.Page == first.Page {
+			texts, box = append(texts, line.Text), box.Union(line.Box)
+		}
+	}
+	return &Location{Raw: value.Tidy(strings.Join(texts, " ")), Page: first.Page, Row: first.Index, Box: box}
+}
