@@ -1,46 +1,57 @@
 package extract
 
 import (
+	"sync"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/mapping"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // completeImported completes res if its type t was imported from a JSON Schema.
 func (r *Reader) completeImported(res *doc.Result, t doc.Type, w Words, q Question) {
 	if len(t.Schema) > 0 {
 		r.fillFromBuiltIn(res, t, w, q)
+		mapping.Reformat(t.Fields, res.Fields, sync.OnceValue(func() value.Hints { return fields.NewFinder(w.Reading, t).Hints() }))
+		res.Fields = check.Fields(t, res.Fields)
 		mapping.AddTimes(t.Fields, res.Fields, w.Reading.Pages)
 		holdImported(res, t, w.Reading)
 	}
 }
 
 // fillFromBuiltIn adds to res, the result for a type that was imported from a JSON Schema, the values that the document
-// has as an invoice or a receipt. They are accepted as they would be there, provided that the document certainly is one.
+// has as a built-in type. They are accepted as they would be there, provided that the document certainly is of that type.
 func (r *Reader) fillFromBuiltIn(res *doc.Result, t doc.Type, w Words, q Question) {
-	if !mapping.Applies(t) {
-		return
-	}
-	isForInvoices := mapping.IsForInvoices(t)
-	if !isForInvoices && IsHeadedAs(t, w.Reading) {
+	intended := mapping.IntendedType(t)
+	if !mapping.Applies(t) || intended == "" && IsHeadedAs(t, w.Reading) {
 		return // a lease or a payslip has totals of its own
 	}
-	q.Type, q.Types = "", builtInTypes(q.Types)
-	out, err := r.Answer(w, q)
-	isBill := out.Result.Type == mapping.Invoice || out.Result.Type == mapping.Receipt
-	isCertain := isBill && out.Result.TypeConfidence >= classify.Sure && !hasOtherHeading(out.Result)
-	if !isBill && isForInvoices {
-		q.Type = mapping.Invoice
-		out, err = r.Answer(w, q)
+	q.Types = builtInTypes(q.Types)
+	readAs := func(typeName string) doc.Result {
+		q.Type = typeName
+		out, _ := r.Answer(w, q) // fails only for a type that q lacks, and then has no fields
+		return out.Result
 	}
-	if err != nil || !isBill && !isForInvoices { // Answer fails only for a type that q lacks
+	from := mapping.Source{Result: readAs(""), Reading: w.Reading}
+	isDetected := mapping.Serves(from.Result.Type, intended)
+	from.IsCertain = isDetected && from.Result.TypeConfidence >= classify.Sure && !hasOtherHeading(from.Result)
+	if !isDetected && intended != "" {
+		from.Result = readAs(intended)
+	}
+	if !mapping.Serves(from.Result.Type, intended) {
 		return
 	}
-	fs, names := mapping.Fill(t, res.Fields, out.Result, isCertain)
-	if res.Fields = check.Fields(t, fs); isBill && len(names) > 0 {
-		copyHolds(res, t, out.Result, names, isForInvoices || isCertain)
+	if from.Result.Type == mapping.Receipt && mapping.WantsLineItems(t) {
+		asInvoice := readAs(mapping.Invoice)
+		from.Items = asInvoice.Field("line_items")
+	}
+	var names map[string]string
+	if res.Fields, names = mapping.Fill(t, res.Fields, from); isDetected && len(names) > 0 {
+		copyHolds(res, t, from.Result, names, mapping.IsForInvoices(t) || from.IsCertain)
 	}
 }
 

@@ -68,7 +68,7 @@ var policy = []Rule{
 		func(s *subject) bool {
 			return s.automatic && s.hasCheck(Proven) && (s.table == nil || s.table.field.Accepted)
 		}},
-	{"built-in-type", true, "The property means a field of the built-in invoice or receipt, and the rules of that type accept its value.",
+	{"built-in-type", true, "The property means a field of a built-in type, and the rules of that type accept its value.",
 		func(s *subject) bool { return s.has(BuiltInAccepted) }},
 	{"confirmed-layout", true, "The document matches at least two confirmed documents in its layout, which agree on the value's place and format.",
 		func(s *subject) bool {

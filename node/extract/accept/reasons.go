@@ -105,9 +105,11 @@ var (
 	CompletedByPage = define(Reason{Code: "completed-by-page", By: doc.ByRules, Effect: doc.EffectAmends,
 		Text: "The printed text completes the value in the machine-readable zone."})
 	ReadByBuiltIn = define(Reason{Code: "read-by-built-in", By: doc.ByRules, Effect: doc.EffectAmends,
-		Text: "The built-in reader of invoices and receipts read the value for this property."})
+		Text: "The reader of a built-in type read the value for this property."})
+	Reformatted = define(Reason{Code: "reformatted", By: doc.ByRules, Effect: doc.EffectAmends,
+		Text: "The value was converted to the format that the property's description asks for."})
 	BuiltInAccepted = define(Reason{Code: "built-in-accepted", By: doc.ByCheck, Effect: doc.EffectSupports,
-		Text: "The document is an invoice or a receipt, on which the built-in rules accept the value."})
+		Text: "The document is of a built-in type, whose rules accept the value."})
 )
 
 // Evidence from the supplier's confirmed documents and from the supplier list.

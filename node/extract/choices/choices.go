@@ -27,8 +27,9 @@ type Reader struct {
 	prose *prose.Reader
 	Sums  *sums.Reader
 
-	headings *heading.Page // see Headings
-	pairs    []forms.Pair  // only for a user-defined type
+	headings *heading.Page   // see Headings
+	pairs    []forms.Pair    // only for a user-defined type
+	tables   forms.TableRows // only for a type that was imported from a schema
 
 	memo     map[int][]page.Scored     // ranked candidates, keyed by field index; see Candidates
 	supports map[int]map[int64]float64 // cached results of Support, keyed by field index
@@ -42,7 +43,11 @@ func New(p *page.Page) *Reader {
 	if types.IsCustom(p.Type) {
 		pairs = forms.FindPairs(p.Layout, p.Fields)
 	}
-	return &Reader{Page: p, pairs: pairs, Party: party.New(p), Taxes: t, Items: i, prose: prose.New(p), Sums: sums.New(p, t, i),
+	var tables forms.TableRows
+	if len(p.Type.Schema) > 0 {
+		tables = forms.FindTableRows(p.Layout)
+	}
+	return &Reader{Page: p, pairs: pairs, tables: tables, Party: party.New(p), Taxes: t, Items: i, prose: prose.New(p), Sums: sums.New(p, t, i),
 		memo: map[int][]page.Scored{}, supports: map[int]map[int64]float64{}}
 }
 
@@ -54,6 +59,9 @@ func (r *Reader) Candidates(field int) []page.Scored {
 		list = r.candidatesFor(field, r.Page.Fields[field])
 		if len(r.pairs) > 0 {
 			list = forms.Reader{Page: r.Page}.WithPairs(field, list, r.pairs)
+		}
+		if len(r.tables) > 0 && !r.Page.Fields[field].Repeated {
+			list = slices.DeleteFunc(slices.Clone(list), r.tables.IsCell)
 		}
 		r.memo[field] = list
 	}

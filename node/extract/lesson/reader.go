@@ -13,13 +13,14 @@ import (
 type Reader struct {
 	Page    *page.Page
 	Choices *choices.Reader
+	Guessed GuessedLabels
 
 	viewed  map[int]*fieldFeatures           // cached results of featuresForField, by field index
 	pointed map[candidateKey]map[int]float64 // label scores by candidate and field index; see otherLabel
 }
 
-func newPageReader(p *page.Page) *Reader {
-	return &Reader{Page: p, Choices: choices.New(p), viewed: map[int]*fieldFeatures{}}
+func newPageReader(p *page.Page, guessed GuessedLabels) *Reader {
+	return &Reader{Page: p, Choices: choices.New(p), Guessed: guessed, viewed: map[int]*fieldFeatures{}}
 }
 
 // New returns a Reader that extracts the fields of type t from reading.
@@ -31,14 +32,15 @@ func New(reading doc.Reading, t doc.Type) *Reader {
 // wordingOf returns the learned labels for the named field. If wide is true, the Reader also generates candidate
 // values that the built-in rules would skip, for a trained ranking model.
 func NewWithLearnedLabels(reading doc.Reading, t doc.Type, wordingOf func(field string) Wording, wide bool) *Reader {
-	t, strength := taught(withTitleLabels(reading, t, wordingOf), wordingOf)
-	return newPageReader(page.New(reading, t, strength, wide))
+	t, guessed := withTitleLabels(reading, t, wordingOf)
+	t, strength := taught(t, wordingOf)
+	return newPageReader(page.New(reading, t, strength, wide), guessed)
 }
 
 // Widened returns a Reader for the same page that also generates the candidate values that the rules would skip,
 // for use with a trained ranking model.
 func (r *Reader) Widened() *Reader {
-	return newPageReader(r.Page.Widened())
+	return newPageReader(r.Page.Widened(), r.Guessed)
 }
 
 // WithMasterData returns a Reader that uses the organisation's master data (companies and suppliers), or r itself if the
@@ -47,7 +49,7 @@ func (r *Reader) WithMasterData(masterData *site.MasterData) *Reader {
 	if masterData.Digest() == "" {
 		return r
 	}
-	return newPageReader(r.Page.At(masterData))
+	return newPageReader(r.Page.At(masterData), r.Guessed)
 }
 
 // WithSenderConventions returns a Reader that parses dates and amounts by the sender's conventions, as recorded in the master
@@ -76,7 +78,7 @@ func (r *Reader) withHints(h value.Hints) *Reader {
 	if h == r.Page.Hints {
 		return r
 	}
-	return newPageReader(r.Page.WithHints(h))
+	return newPageReader(r.Page.WithHints(h), r.Guessed)
 }
 
 // PredictFunc is a function that extracts the fields of type t from the document in r, as they would be shown to a

@@ -1,7 +1,6 @@
 package mapping
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,29 +11,37 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Fill returns own, the fields that were found for the imported type t, with the values of builtIn, the result of the
-// same document as an invoice or a receipt. A value stays accepted only if isCertain is set, because the built-in rules
-// verify nothing on other documents. The second result maps the built-in names of the filled fields to those in t.
-func Fill(t doc.Type, own []doc.Field, builtIn doc.Result, isCertain bool) ([]doc.Field, map[string]string) {
+// Source is a document as a built-in reader has read it.
+type Source struct {
+	Result  doc.Result // of a type for which Serves reports true
+	Reading doc.Reading
+	// IsCertain reports that the document certainly is of that type. The built-in rules verify nothing on other documents.
+	IsCertain bool
+	// Items holds the line items of a receipt, which only the invoice reader finds, or nil.
+	Items *doc.Field
+}
+
+// Fill returns own, the fields that were found for the imported type t, with the values of from. The second result maps
+// the built-in names of the filled fields to those in t.
+func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]string) {
+	matches, names := from.match(t), map[string]string{}
 	var out []doc.Field
-	names := map[string]string{}
 	for _, spec := range t.Fields {
 		found := slices.DeleteFunc(slices.Clone(own), func(f doc.Field) bool { return f.Name != spec.Name })
-		f, ok := find(loadSynonyms().Properties, spec, builtIn)
-		if !ok {
+		var m match
+		if i := slices.IndexFunc(matches, func(m match) bool { return m.spec.Name == spec.Name }); i >= 0 {
+			m = matches[i]
+		}
+		found = from.withoutMisreadings(spec, m, found)
+		f, o, ok := from.find(m)
+		if !ok || o.isGuess && len(found) > 0 && outranksGuess(found[0], f) {
 			out = append(out, found...)
 			continue
 		}
-		names[f.Name] = spec.Name
-		isAccepted := f.Accepted && isCertain
-		if f = adopt(f, spec, isCertain); len(found) > 0 && isTaught(found[0]) {
-			isAccepted = isAccepted && spec.Type != doc.Table && value.Equal(spec.Type, f.Value, found[0].Value)
-			f = found[0]
+		if !o.isGuess || names[o.Name] == "" {
+			names[o.Name] = spec.Name
 		}
-		if isAccepted {
-			accept.Record(&f, accept.BuiltInAccepted)
-		}
-		out = append(out, f)
+		out = append(out, from.merge(spec, f, o, found))
 	}
 	for _, f := range own {
 		if _, ok := t.Field(f.Name); !ok { // an open key
@@ -44,76 +51,166 @@ func Fill(t doc.Type, own []doc.Field, builtIn doc.Result, isCertain bool) ([]do
 	return out, names
 }
 
+// match returns the properties of t that mean a field of s.
+func (s Source) match(t doc.Type) []match {
+	matches := kindOf(s.Result.Type).match(t.Fields)
+	if s.Result.Type == Receipt {
+		items := slices.DeleteFunc(kindOf(Invoice).match(t.Fields), func(m match) bool { return m.options[0].Name != lineItems })
+		matches = append(matches, items...)
+	}
+	return matches
+}
+
+// field returns the built-in field t, or nil if the document lacks it.
+func (s Source) field(t *target) *doc.Field {
+	if t.Name == lineItems && s.Result.Type == Receipt {
+		return s.Items
+	}
+	switch f := s.Result.Field(t.Name); {
+	case f != nil || t.synonym.Parts == nil:
+		return f
+	case t.Type == doc.Table:
+		return s.joinRow(t)
+	}
+	return s.joinAddress(t)
+}
+
+// find returns the first field of s that m may mean and can hold, and its option. A table has the columns of m.
+func (s Source) find(m match) (doc.Field, option, bool) {
+	for _, o := range m.options {
+		f := s.field(o.target)
+		if m.rival != nil {
+			if rival := s.field(m.rival); rival == nil || f == nil || rival.Value != f.Value {
+				o.isGuess = true
+				if rival != nil && m.path.isGeneric() { // a total that is described as the amount due
+					f, o.target = rival, m.rival
+				}
+			}
+		}
+		if f == nil {
+			continue
+		}
+		out := *f
+		switch _, fits := convert(out, m.spec); {
+		case m.spec.Structured && len(out.Rows) > 0:
+			o.isGuess = true // the keys are Recto's choice
+			return asDictionaries(out), o, true
+		case out.Type == doc.Table:
+			if out.Rows = rowsOf(out, o); len(out.Rows) > 0 {
+				return out, o, true
+			}
+		case fits:
+			o.isGuess = o.isGuess || contradicts(m.spec, out)
+			return out, o, true
+		}
+	}
+	return doc.Field{}, option{}, false
+}
+
+// merge returns f, a field of the built-in type, as the field spec. found holds what the type's own labels gave.
+func (s Source) merge(spec doc.FieldSpec, f doc.Field, o option, found []doc.Field) doc.Field {
+	isAccepted := f.Accepted && s.IsCertain && !o.isGuess
+	f = s.adopt(f, spec, o.isGuess)
+	if len(found) > 0 && isTaught(found[0]) {
+		isAccepted = isAccepted && spec.Type != doc.Table && value.Equal(spec.Type, f.Value, found[0].Value)
+		f = found[0]
+	} else if spec.Type == doc.Table {
+		hasOthers := len(found) > 0 && s.addOtherColumns(spec, &f, o, found[0])
+		if hasOthers || hasGuessedCell(f) {
+			f, isAccepted = withoutEvidence(f), false
+		}
+		if o.isGuess {
+			accept.Record(&f, accept.GuessedLabel)
+		}
+	}
+	if isAccepted {
+		accept.Record(&f, accept.BuiltInAccepted)
+	}
+	return f
+}
+
 // isTaught reports whether reviews or a form field supplied f. Either outranks a guess from the property's name.
 func isTaught(f doc.Field) bool {
 	return f.Method == accept.MethodTemplate || f.Source == doc.FromForm || slices.Contains(f.Checks, lesson.FromVendor) ||
 		accept.Has(f, accept.TemplateAgrees) || accept.Has(f, accept.LayoutConfirmed)
 }
 
-// find returns the field of builtIn that spec means, if spec can hold its value.
-func find(list []synonym, spec doc.FieldSpec, builtIn doc.Result) (doc.Field, bool) {
-	for _, s := range list {
-		if !s.matches(spec) {
-			continue
-		}
-		f := builtIn.Field(s.field(builtIn.Type))
-		if parts := strings.Split(s.field(builtIn.Type), "+"); len(parts) > 1 {
-			f = joinAddress(builtIn, parts)
-		}
-		if f == nil {
-			continue
-		}
-		if _, ok := convert(*f, spec); ok || f.Type == doc.Table && len(rowsOf(*f, spec, s, builtIn.Type)) > 0 {
-			out := *f
-			out.Rows = rowsOf(out, spec, s, builtIn.Type)
-			return out, true
-		}
-	}
-	return doc.Field{}, false
+// outranksGuess reports whether own, which was found by the property's own label, is better than guess, a built-in field
+// with a similar name. If both are the same text, the built-in reader delimits and parses it better.
+func outranksGuess(own, guess doc.Field) bool {
+	return isTaught(own) || own.Type != doc.Table && !isGuessed(own) && !overlaps(own, guess)
 }
 
-// rowsOf returns the rows of a built-in table with the columns of spec.
-func rowsOf(table doc.Field, spec doc.FieldSpec, s synonym, typeName string) (rows [][]doc.Field) {
-	if len(table.Rows) == 0 {
-		return nil
-	}
-	sources := make([][]string, len(spec.Columns)) // for each column, the built-in columns that it may mean
-	for i, column := range spec.Columns {
-		for _, c := range s.Columns {
-			if c.matches(column) {
-				sources[i] = append(sources[i], c.field(typeName))
-			}
-		}
-	}
-	for _, cells := range table.Rows {
-		var row []doc.Field
-		for i, column := range spec.Columns {
-			if k := slices.IndexFunc(cells, func(c doc.Field) bool { return slices.Contains(sources[i], c.Name) }); k >= 0 {
-				cell, ok := cells[k], false
-				if cell.Value, ok = convert(cell, column); ok {
-					cell.Name, cell.Type = column.Name, column.Type
-					row = append(row, cell)
-				}
-			}
-		}
-		if len(row) > 0 {
-			rows = append(rows, row)
-		}
-	}
-	return rows
+func overlaps(a, b doc.Field) bool {
+	return a.Page == b.Page && a.Box != nil && b.Box != nil && a.Box.Overlaps(*b.Box)
 }
 
-// adopt returns f, a field of a built-in type, as the field spec, with its evidence.
-func adopt(f doc.Field, spec doc.FieldSpec, isCertain bool) doc.Field {
+// withoutMisreadings returns found, the values that the labels of spec gave, without those that s shows to be something
+// else: a cell of a table, or for a guessed label the value of another field. m is the match of spec, or zero.
+func (s Source) withoutMisreadings(spec doc.FieldSpec, m match, found []doc.Field) []doc.Field {
+	if spec.Type == doc.Table && len(found) > 0 && !isTaught(found[0]) && len(m.options) > 0 && s.Result.Type == Receipt {
+		found[0].Rows = s.rowsAboveTotal(found[0].Rows)
+		return slices.DeleteFunc(found, func(f doc.Field) bool { return len(f.Rows) == 0 })
+	}
+	if spec.Type == doc.Table || spec.Repeated {
+		return found
+	}
+	others := s.Result.Fields
+	if s.Items != nil {
+		others = append(slices.Clip(others), *s.Items)
+	}
+	return slices.DeleteFunc(found, func(own doc.Field) bool {
+		isGuess := isGuessed(own)
+		return !isTaught(own) && slices.ContainsFunc(others, func(other doc.Field) bool {
+			if other.Type == doc.Table {
+				return other.Name != taxes && s.IsCertain && isCellOf(other, own) // "VAT 20 %" is a row of taxes
+			}
+			isMeant := slices.ContainsFunc(m.options, func(o option) bool { return o.Name == other.Name })
+			return isGuess && !isMeant && (other.Accepted || other.Type == doc.Name) && other.Type != doc.Currency && overlaps(own, other)
+		})
+	})
+}
+
+// maxGuessConfidence limits the confidence in a value whose property only resembles its built-in field.
+const maxGuessConfidence = 0.7
+
+// withoutEvidence returns f with its value, position and failed checks, but with nothing that could accept it.
+func withoutEvidence(f doc.Field) doc.Field {
+	failed, isPrinted := f.FailedChecks, slices.Contains(f.Checks, accept.FoundOnPage)
+	f.Evidence, f.Checks, f.FailedChecks, f.Accepted, f.Passed, f.DecidedBy = nil, nil, nil, false, false, ""
+	f.Confidence, f.Before = min(f.Confidence, maxGuessConfidence), 0
+	if isPrinted {
+		accept.Check(&f, accept.FoundOnPage, true)
+	}
+	for _, name := range failed {
+		accept.Check(&f, name, false)
+	}
+	return f
+}
+
+func isGuessed(f doc.Field) bool { return slices.Contains(f.Checks, accept.GuessedLabel.Code) }
+
+// asGuess returns f as an unverified value with the status guessed.
+func asGuess(f doc.Field) doc.Field {
+	f = withoutEvidence(f)
+	accept.Record(&f, accept.GuessedLabel)
+	return f
+}
+
+// adopt returns f, a field of a built-in type, as the field spec, with its evidence unless it is a guess.
+func (s Source) adopt(f doc.Field, spec doc.FieldSpec, isGuess bool) doc.Field {
 	text, _ := convert(f, spec)
 	f.Alternatives = slices.Clone(f.Alternatives)
 	for i, a := range f.Alternatives {
 		f.Alternatives[i].Value, _ = convert(doc.Field{Type: f.Type, Value: a.Value}, spec)
 	}
 	f.Alternatives = slices.DeleteFunc(f.Alternatives, func(a doc.Alternative) bool { return a.Value == "" })
+	if isGuess {
+		f = asGuess(f)
+	}
 	accept.RecordValue(&f, accept.ReadByBuiltIn, text, 0)
 	f.Name, f.Type = spec.Name, spec.Type
-	if !isCertain {
+	if !s.IsCertain {
 		accept.Record(&f, accept.WeakContext)
 		accept.ForCells(&f, func(cell *doc.Field) {
 			*cell = accept.Reconsider(*cell)
@@ -148,42 +245,4 @@ func convert(f doc.Field, spec doc.FieldSpec) (string, bool) {
 		return value.Tidy(f.Raw), true // text keeps its spaces and case: SW1A 1AA
 	}
 	return f.Value, true
-}
-
-// joinAddress returns one unverified field with the named parts of an address in their printed order, or nil if the
-// first part, the street, is missing.
-func joinAddress(r doc.Result, names []string) *doc.Field {
-	var parts []doc.Field
-	for i, name := range names {
-		if f := r.Field(name); f != nil && f.Value != "" {
-			parts = append(parts, *f)
-		} else if i == 0 {
-			return nil
-		}
-	}
-	if last := parts[len(parts)-1]; len(parts) == 3 && isPrintedBefore(last, parts[1]) {
-		parts[1], parts[2] = last, parts[1] // Leeds LS1 4AP
-	}
-	street := parts[0]
-	out := doc.Field{Name: street.Name, Type: doc.Address, Confidence: street.Confidence, Page: street.Page, Box: street.Box, Source: street.Source, Method: street.Method}
-	for i, part := range parts {
-		text, _ := convert(part, doc.FieldSpec{Type: doc.Text})
-		separator := []string{"", ", ", " "}[i]
-		out.Value, out.Raw = out.Value+separator+text, out.Raw+separator+cmp.Or(part.Raw, text)
-		out.Confidence = min(out.Confidence, part.Confidence)
-		if out.Box != nil && part.Box != nil && part.Page == out.Page {
-			box := out.Box.Union(*part.Box)
-			out.Box = &box
-		}
-	}
-	return &out
-}
-
-// isPrintedBefore reports whether a is above b, or to its left in the same line.
-func isPrintedBefore(a, b doc.Field) bool {
-	if a.Box == nil || b.Box == nil {
-		return false
-	}
-	middleA, middleB := (a.Box[1]+a.Box[3])/2, (b.Box[1]+b.Box[3])/2
-	return middleA < b.Box[1] || middleB >= a.Box[1] && a.Box[0] < b.Box[0]
 }

@@ -22,6 +22,7 @@ type Features struct {
 	Label     float64 // how well the label is matched, 0..1
 	Strength  float64 // 1 for the field's first label, towards 0 for its last
 	LabelLen  int     // label length; long labels rarely match by chance
+	LabelForm string  // see Label.Form
 	Edge      bool    // the label ends its cell or has a colon
 	Gap       float64 // distance from the label, in word heights
 	Between   int     // candidates of the same type between label and candidate

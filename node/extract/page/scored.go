@@ -210,6 +210,7 @@ var clockPattern = pattern.New(`\d\s?[:.]\s?\d{2}`)
 func (r *Page) LabelFeatures(m LabelMatch, c Candidate, rel Relation, between int) Features {
 	f := r.FeaturesOf(c)
 	f.Relation, f.Label, f.LabelLen, f.Edge, f.Between = rel, m.Sim, len(m.Form), m.Edge, between
+	f.LabelForm = m.Form
 	f.Strength = 1 - float64(m.Rank)/float64(max(m.Of, 1))
 	if s, ok := r.strength[r.Fields[m.Field].Name][m.Form]; ok {
 		f.Strength = s

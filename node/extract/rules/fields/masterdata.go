@@ -111,6 +111,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 	r.verifyPrinted(fs, read)
 	r.confirmQuantities(t, fs)
 	fs = r.withDueDateFromTerms(t, fs)
+	r.recordGuesses(t, fs)
 	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, r.match, r.layoutHolds(rotation)}
 }
 

@@ -48,6 +48,8 @@ type reader struct {
 
 	adjustmentRows map[int]bool // rows that a sum explains as discounts, charges or an account summary
 
+	guesses []guess // see recordGuesses
+
 	numbersOnly bool // see PickNumbers
 }
 
@@ -241,6 +243,9 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Predictio
 			continue
 		}
 		for _, one := range page.SelectValues(spec, ranked[i]) {
+			if r.lesson.Guessed.HasLabel(spec.Name, one[0].LabelForm) && !one[0].Recalled {
+				r.guesses = append(r.guesses, guess{spec.Name, one[0].Value})
+			}
 			out = append(out, lesson.Prediction{Field: r.field(spec, one, proof.Proven[i]), View: r.lesson.ConfidenceFeatures(i, one, proof.Proven[i])})
 		}
 	}

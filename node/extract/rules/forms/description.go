@@ -75,6 +75,11 @@ func quotedPhrases(text string) (out []string) {
 	return out
 }
 
+// IsQuotedLabel reports whether the description of f quotes label, which is then no guess.
+func IsQuotedLabel(f doc.FieldSpec, label string) bool {
+	return hasLabel(quotedPhrases(f.Description), label)
+}
+
 // labelsWithQuoted returns the labels of the field f, plus any phrases quoted in its description. A quoted phrase
 // is added even if it was not found on the page, because a table heading may be broken across lines.
 func labelsWithQuoted(f doc.FieldSpec) []string {

@@ -51,6 +51,7 @@ func (r Reader) readHeaderlessTable(spec doc.FieldSpec) (rows [][]doc.Field) {
 		}
 		for i := range cells {
 			cells[i].Confidence = check.CellDerived
+			recordGuess(spec.Columns[check.Column(spec, cells[i].Name)], &cells[i])
 		}
 		rows = append(rows, check.SortCells(spec, cells))
 	}

@@ -17,7 +17,12 @@ import (
 // amount payable" for the field "Net pay". A field whose own label appears in the example is not matched.
 func AdaptLabels(reading doc.Reading, t doc.Type) doc.Type {
 	reading, _ = layout.Deskew(reading)
-	t.Fields = assignLabels(findPrintedLabels(layout.Arrange(reading)), t.Fields, "")
+	text := layout.Arrange(reading)
+	var tables TableRows
+	if len(t.Schema) > 0 {
+		tables = FindTableRows(text)
+	}
+	t.Fields = assignLabels(findPrintedLabels(text, tables), t.Fields, "")
 	return t
 }
 
@@ -48,6 +53,9 @@ func assignLabels(printed []printedLabel, fields []doc.FieldSpec, table string) 
 				taken[value.Squash(c.text)] = taken[value.Squash(c.text)] || c.multiline
 			}
 		}
+	}
+	if table == "" {
+		printed = slices.DeleteFunc(slices.Clone(printed), func(c printedLabel) bool { return c.headsColumn })
 	}
 	done := map[int]bool{} // fields that already have a printed label
 	for i, f := range out {
@@ -177,7 +185,7 @@ func sameStem(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a
 	}
-	if len(a) >= minCompoundPartLen && strings.HasSuffix(b, a) {
+	if len(a) >= minCompoundPartLen && strings.HasSuffix(b, a) && mayEndCompound(a) {
 		return true
 	}
 	if len(a) == minStemLen && isAbbreviation(a, b) {

@@ -12,10 +12,11 @@ import (
 
 // printedLabel is text on a page that introduces a value.
 type printedLabel struct {
-	text       string
-	box        string // form box number: the 2 in "2 Federal income tax withheld"
-	multiline  bool   // spans several lines, like a column heading
-	beforeDate bool   // followed by a date
+	text        string
+	box         string // form box number: the 2 in "2 Federal income tax withheld"
+	multiline   bool   // spans several lines, like a column heading
+	beforeDate  bool   // followed by a date
+	headsColumn bool   // in the header of a table, and so no label of a single value
 }
 
 const (
@@ -47,7 +48,7 @@ func (c printedLabel) searchForms() []string {
 // cell, stand above a value, or follow a form box number.
 func FindLabels(text *layout.Text) []string {
 	var out []string
-	for _, c := range findPrintedLabels(text) {
+	for _, c := range findPrintedLabels(text, nil) {
 		if !c.multiline && !slices.Contains(out, c.text) {
 			out = append(out, c.text)
 		}
@@ -55,12 +56,12 @@ func FindLabels(text *layout.Text) []string {
 	return out
 }
 
-// findPrintedLabels returns the labels that FindLabels finds, plus multi-line labels.
-func findPrintedLabels(text *layout.Text) []printedLabel {
+// findPrintedLabels returns the labels that FindLabels finds, plus multi-line labels. tables may be nil.
+func findPrintedLabels(text *layout.Text, tables TableRows) []printedLabel {
 	var out []printedLabel
 	seen := map[printedLabel]bool{}
-	add := func(c printedLabel) {
-		if !seen[c] {
+	add := func(rw *layout.Row, c printedLabel) {
+		if c.headsColumn = tables[rw.Index] == headerRow; !seen[c] {
 			out, seen[c] = append(out, c), true
 		}
 	}
@@ -91,11 +92,11 @@ func findPrintedLabels(text *layout.Text) []printedLabel {
 				leads := after.To > after.From || hasTextBelow(text, rw, rw.BoxOf(cell))
 				label := strings.TrimRight(rw.TextOf(layout.Span{From: from, To: max(from, to)}), " .:#")
 				if leads && to > from && to-from <= maxLabelWords && longEnoughForLabel(label) {
-					add(printedLabel{text: label, box: box, beforeDate: len(value.FindDates(rw.TextOf(after), value.Hints{})) > 0})
+					add(rw, printedLabel{text: label, box: box, beforeDate: len(value.FindDates(rw.TextOf(after), value.Hints{})) > 0})
 				}
 			}
 			for _, c := range stackedLabels(text, rw, cell) {
-				add(c)
+				add(rw, c)
 			}
 		}
 	}

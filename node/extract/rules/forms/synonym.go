@@ -4,31 +4,45 @@ import (
 	_ "embed"
 	"encoding/json"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // Users and documents often use different words or languages for the same field. words.json lists synonyms in
-// business documents, one group per line. A word may be in several groups.
+// business documents, one group per line. A word may be in several groups. A leading hyphen marks a
+// German or Dutch word that can end a compound: "Lieferdatum" is a "-datum", but a discount is no count.
 
 //go:embed words.json
 var synonyms []byte
 
-// synonymIndex returns a map from each word to the indexes of its synonym groups.
-var synonymIndex = sync.OnceValue(func() map[string][]int {
+// synonymEntry describes a word in words.json.
+type synonymEntry struct {
+	groups        []int // indexes of the word's groups
+	endsCompounds bool
+}
+
+// synonymIndex returns the entry of each word.
+var synonymIndex = sync.OnceValue(func() map[string]synonymEntry {
 	var all [][]string
 	if err := json.Unmarshal(synonyms, &all); err != nil {
 		panic("forms: words.json: " + err.Error())
 	}
-	out := map[string][]int{}
+	out := map[string]synonymEntry{}
 	for i, words := range all {
 		for _, w := range words {
-			out[value.Squash(w)] = append(out[value.Squash(w)], i)
+			out[value.Squash(w)] = synonymEntry{append(out[value.Squash(w)].groups, i), strings.HasPrefix(w, "-")}
 		}
 	}
 	return out
 })
+
+// mayEndCompound reports whether word can be the final part of a compound. A word that words.json lacks can.
+func mayEndCompound(word string) bool {
+	entry, isKnown := synonymIndex()[word]
+	return !isKnown || entry.endsCompounds
+}
 
 // maxEndingLen is the number of trailing letters that may be dropped to look up a word: "fees", "Mieters".
 const maxEndingLen = 2
@@ -38,13 +52,13 @@ const maxEndingLen = 2
 func synonymGroups(word string) []int {
 	known := synonymIndex()
 	for cut := 0; cut <= maxEndingLen && len(word)-cut >= minStemLen; cut++ {
-		if g := known[word[:len(word)-cut]]; g != nil {
+		if g := known[word[:len(word)-cut]].groups; g != nil {
 			return g
 		}
 	}
 	for from := minStemLen; len(word)-from >= minCompoundPartLen; from++ {
-		if g := known[word[from:]]; g != nil {
-			return g
+		if entry := known[word[from:]]; entry.endsCompounds {
+			return entry.groups
 		}
 	}
 	return nil

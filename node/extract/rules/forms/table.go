@@ -19,6 +19,8 @@ type column struct {
 	grid.Column
 	spec int    // index in the type's columns, or -1
 	unit string // unit named in the heading
+
+	isGuessed bool // mapped because it was left over, and not by its heading
 }
 
 // table is the header of a printed table, with its columns mapped to the document type.
@@ -317,6 +319,9 @@ func (r Reader) parseRowCells(spec doc.FieldSpec, columns []column, parts [][]li
 		cell := r.parseCell(column, col.unit, parts[c]...)
 		if text := candidateFromLines(column.Type, parts[c]...); cell == nil && value.HasDigit(text.Raw) {
 			unreadable = append(unreadable, r.Page.NewCell(column, text, check.CellDerived, "table"))
+		}
+		if cell != nil && col.isGuessed {
+			recordGuess(column, &cell[0])
 		}
 		out = append(out, cell...)
 	}

@@ -99,11 +99,12 @@ func mapRemainingColumns(spec doc.FieldSpec, columns []column) {
 		}
 	}
 	if i := bestTextColumn(spec, unmapped, columns[0].Heading()); i >= 0 && isFree(columns[0]) {
-		columns[0].spec = unmapped[i]
+		columns[0].spec, columns[0].isGuessed = unmapped[i], true
 		unmapped = slices.Delete(unmapped, i, i+1)
 	}
 	if len(unmapped) == 1 && !isUnitOfQuantity(spec, unmapped[0]) && countMapped(columns) == len(columns)-1 && slices.ContainsFunc(columns, isFree) {
-		columns[slices.IndexFunc(columns, isFree)].spec = unmapped[0]
+		last := &columns[slices.IndexFunc(columns, isFree)]
+		last.spec, last.isGuessed = unmapped[0], true
 	}
 	if !slices.ContainsFunc(columns, isFree) {
 		mapOnlyQuantity(spec, columns)
