@@ -24,6 +24,8 @@ func StatusOf(f doc.Field) doc.ValueStatus {
 		return doc.ValueConfirmed
 	case slices.Contains(a.failed, FoundOnPage) && !isData:
 		return doc.ValueNotOnPage
+	case a.isInterpretedDate(f):
+		return doc.ValueDerived
 	case len(a.failed) > 0 || a.has(ModelDisputes) || a.has(ModelFindsNone):
 		return doc.ValueDisputed
 	case IsGuessed(f) && !a.hasCheck(doc.CheckModelAgrees):
@@ -38,6 +40,12 @@ func StatusOf(f doc.Field) doc.ValueStatus {
 
 // IsGuessed reports whether the field or table cell f was found by a label that only resembles its name.
 func IsGuessed(f doc.Field) bool { return slices.Contains(f.Checks, GuessedLabel.check) }
+
+// isInterpretedDate reports whether a model has read the date f from a longer text, such as a period, and nothing else objects.
+func (a *assessment) isInterpretedDate(f doc.Field) bool {
+	isByModel := a.reader == doc.ByModel || a.hasCheck(doc.CheckModelAgrees)
+	return f.Type == doc.Date && isByModel && slices.Equal(a.failed, []string{Inexact.check}) && !a.has(ModelDisputes)
+}
 
 // isInferred reports whether the value of f follows from the page without being printed. The check Derived alone does
 // not show that, because doubts about a printed value set it too.

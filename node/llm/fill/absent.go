@@ -86,8 +86,7 @@ func (m *merger) sawPlaceOf(f doc.Field) bool { return m.plan.whole && m.sawAll 
 // tax number for the seller's.
 func (m *merger) isAnswerToOther(s doc.FieldSpec, f doc.Field) bool {
 	for _, a := range m.answers {
-		if s.Type != doc.Money && f.Box != nil && a.Box != nil && a.Page == f.Page && a.Box.Overlaps(*f.Box) &&
-			value.Squash(a.Value) == value.Squash(f.Value) {
+		if s.Type != doc.Money && sharesWords(a.Field, f) && value.Squash(a.Value) == value.Squash(f.Value) {
 			return true
 		}
 	}

@@ -2,6 +2,7 @@ package fill
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
@@ -184,11 +185,13 @@ func (l *tableLocator) explainUnplaced(column doc.FieldSpec, a *answer, finding 
 		l.setLocation(&a.Field, *from)
 		a.support = inPassage
 	}
-	isDate := column.Type == doc.Date
+	isNegative := pages.IsNumeric(column.Type) && strings.HasPrefix(a.Value, "-") // such as a debit that is printed without a sign
 	switch instead, row := finding.Instead, finding.Row; {
-	case instead != nil && l.printsValue(column.Type, a.Value, instead.Raw):
+	case instead != nil && l.printsCell(column.Type, a.Value, instead.Raw):
 		derive(instead)
-	case row != nil && !finding.IsVerbatim && (hasOptions(column) || isDate && l.printsValue(column.Type, a.Value, row.Raw)):
+	case row != nil && finding.Only == nil && !finding.IsVerbatim && (hasOptions(column) || l.printsValue(column.Type, a.Value, row.Raw)):
+		derive(row)
+	case row != nil && instead == nil && isNegative && finding.Placement == pages.Absent && l.printsValue(column.Type, a.Value, row.Raw):
 		derive(row)
 	case finding.Placement == pages.Misplaced:
 		a.support, a.objection = inOtherPlace, accept.MisplacedCell
@@ -199,6 +202,17 @@ func (l *tableLocator) explainUnplaced(column doc.FieldSpec, a *answer, finding 
 	case row != nil && column.Type == doc.Text && hasAllWords(row.Raw, a.Value):
 		derive(row)
 	}
+}
+
+// printsCell reports whether text, which stands in the place of a cell, has its value v in another form. Other cells of the
+// column are printed as they are, so a number may neither change its scale nor lose its minus sign.
+func (l *tableLocator) printsCell(t doc.FieldType, v, text string) bool {
+	if !pages.IsNumeric(t) {
+		return l.printsValue(t, v, text)
+	}
+	printed, _ := value.Parse(t, text, l.finder.Hints())
+	losesSign := strings.HasPrefix(printed.Value, "-") && !strings.HasPrefix(v, "-")
+	return !losesSign && slices.Contains(slices.Concat(l.numbersIn(text)...), magnitude(v))
 }
 
 // printedValue identifies a value on a page.
@@ -243,7 +257,6 @@ func (l *tableLocator) isInOtherOwnColumn(cell doc.Field) bool {
 // would add up trivially.
 func (m *merger) containsTotal(cells []doc.Field) bool {
 	return slices.ContainsFunc(m.out.Fields, func(f doc.Field) bool {
-		return f.Type == doc.Money && f.Accepted && f.Box != nil &&
-			slices.ContainsFunc(cells, func(x doc.Field) bool { return x.Box != nil && x.Page == f.Page && x.Box.Overlaps(*f.Box) })
+		return f.Type == doc.Money && f.Accepted && slices.ContainsFunc(cells, func(cell doc.Field) bool { return sharesWords(cell, f) })
 	})
 }

@@ -361,6 +361,12 @@ func (m *merger) lineOf(f *doc.Field) int {
 	return 0
 }
 
+// isAtLabel reports whether a whole label of field s stands before or above f.
+func (m *merger) isAtLabel(s doc.FieldSpec, f doc.Field) bool {
+	line := m.lineOf(&f)
+	return line > 0 && m.pages.IsAtLabel(s, pages.Location{Page: m.finder.Text().Rows[line-1].Page, Row: line - 1, Box: *f.Box})
+}
+
 // minLegibleConfidence is the OCR confidence below which a model that saw no image cannot confirm a word.
 const minLegibleConfidence = 0.9
 

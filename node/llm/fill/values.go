@@ -141,27 +141,32 @@ func (m *merger) isCredible(s doc.FieldSpec, a answer) bool {
 	return a.support != notOnPage && a.objection == nil && !m.belongsToOther(s, a)
 }
 
-// belongsToOther reports whether Recto reads the value of answer a for another field than s, the model does so too or finds
-// that field's value beside its label, and a is not printed at a label of s.
+// belongsToOther reports whether Recto reads the value of answer a for another field than s, and a is not printed at a
+// label of s. Recto's value must be accepted, be the model's for that field too, or stand at that field's label.
 func (m *merger) belongsToOther(s doc.FieldSpec, a answer) bool {
-	line := m.lineOf(&a.Field)
-	if line == 0 {
-		return false
-	}
-	at := pages.Location{Row: line - 1, Box: *a.Box}
-	at.Page = m.finder.Text().Rows[at.Row].Page
-	return !m.pages.IsAtLabel(s, at) && slices.ContainsFunc(m.document.Result.Fields, func(o doc.Field) bool {
+	return a.Box != nil && !m.isAtLabel(s, a.Field) && slices.ContainsFunc(m.document.Result.Fields, func(o doc.Field) bool {
 		other, _ := m.document.Type.Field(o.Name)
 		return o.Name != s.Name && o.Box != nil && !accept.IsGuessed(o) && isSameValue(s, a.Value, o.Value) &&
-			(o.Accepted || isSameValue(s, m.answers[o.Name].Value, o.Value) || m.pages.IsAtLabel(other, at))
+			(o.Accepted || isSameValue(s, m.answers[o.Name].Value, o.Value) || m.isAtLabel(other, a.Field))
 	})
+}
+
+// isRepeatedAnswer reports whether the model gives the text or date of f for another field too, in a user-defined type, and
+// no label of s stands at f. Both readers may then have taken the other field's value, such as the start of a period for its end.
+func (m *merger) isRepeatedAnswer(s doc.FieldSpec, f doc.Field) bool {
+	for name, other := range m.answers {
+		if m.isCustom && name != s.Name && !pages.IsNumeric(s.Type) && !hasOptions(s) && other.Value == f.Value {
+			return !m.isAtLabel(s, f)
+		}
+	}
+	return false
 }
 
 // objectionToReplacing returns the reason to dispute answer a, which replaces the extracted value of field s, or nil. The
 // rules alone are wrong too often for every difference to count, and a part of a text is no other value.
 func (m *merger) objectionToReplacing(s doc.FieldSpec, old doc.Field, a answer) *accept.Reason {
 	x, y := value.Squash(old.Value), value.Squash(a.Value)
-	isRelated := isWords(s.Type) && (strings.Contains(x, y) || strings.Contains(y, x) || a.support == inPassage)
+	isRelated := isWords(s.Type) && (strings.Contains(x, y) || strings.Contains(y, x) || a.support == inPassage && sharesWords(old, a.Field))
 	switch {
 	case !m.isCustom || isRelated || accept.IsGuessed(old):
 	case old.Box != nil && m.belongsToOther(s, a):
@@ -170,6 +175,10 @@ func (m *merger) objectionToReplacing(s doc.FieldSpec, old doc.Field, a answer) 
 		return accept.AcceptedDiffers
 	}
 	return nil
+}
+
+func sharesWords(a, b doc.Field) bool {
+	return a.Box != nil && b.Box != nil && a.Page == b.Page && a.Box.Overlaps(*b.Box)
 }
 
 // overrule makes the model's proposal the value of f. Exact data has precedence in package accept, so a mapped value that
@@ -220,7 +229,7 @@ func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
 	}
 	score := value.RoundConfidence(scoreSame + scoreWidth*f.Confidence)
 	isPrinted := a.support != notOnPage || slices.Contains(f.Checks, accept.FoundOnPage)
-	isSound := !isFromModel(*f) && !m.isInSentence(s, *f)
+	isSound := !isFromModel(*f) && !m.isInSentence(s, *f) && !m.isRepeatedAnswer(s, *f)
 	mayRepeatName := s.Type == doc.Name && m.plan.provider.LAN && m.response.Excerpt // the excerpt shows the name that the rules chose
 	confirms := false
 	switch {

@@ -245,7 +245,7 @@ func (t *tableMatcher) textInCell(i, c int) *Location {
 // textInColumn returns the first run of free words within one cell of a line that reaches into a column, or nil.
 func textInColumn(line *layout.Row, edges columnEdges, isFree func(word doc.Box) bool) *Location {
 	for k, word := range line.Tokens {
-		if word.Squash == "" || !edges.overlaps(word.Box) || !isFree(word.Box) {
+		if word.Squash == "" && !isSign(line, k) || !edges.overlaps(word.Box) || !isFree(word.Box) {
 			continue
 		}
 		cell, span := line.CellOf(k), layout.Span{From: k, To: k + 1}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -96,6 +97,9 @@ func (t *tableMatcher) isGrid() bool {
 // those is left over, one of the cells has its neighbour's value.
 func (t *tableMatcher) checkSharing(i, c int) Placement {
 	row, at := t.cells[i], t.cells[i][c]
+	if i > 0 && at == t.cells[i-1][c] && t.hasUnusedWords(i) { // the row may have its own text beside the column
+		return Shared
+	}
 	if !slices.ContainsFunc(row, func(o *Location) bool { return o != nil && o != at && o.spot() == at.spot() }) {
 		return InPlace
 	}
@@ -115,6 +119,14 @@ func (t *tableMatcher) checkSharing(i, c int) Placement {
 	return Shared
 }
 
+// hasUnusedWords reports whether the line of row i has a word that none of its cells uses.
+func (t *tableMatcher) hasUnusedWords(i int) bool {
+	line := t.text.Rows[t.lines[i]]
+	return slices.ContainsFunc(line.Tokens, func(word layout.Token) bool {
+		return word.Squash != "" && !isWithinOther(t.cells[i], -1, Location{Page: line.Page, Box: word.Box})
+	})
+}
+
 // checkUnplaced returns the finding about cell c of row i, which has a text but no location. isRegular reports that the
 // other cells of the column show where this cell should be.
 func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
@@ -124,12 +136,15 @@ func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
 		_, isOwned := t.owners[p.spot()]
 		return isOwned
 	})
-	isInOtherColumn := slices.ContainsFunc(t.nearbyPlaces(i, c), func(p Location) bool { return p.Row == t.lines[i] && t.isInOtherColumn(c, p) })
+	onLine := onLines(places, t.lines[i], t.lines[i]+1)
+	isInOtherColumn := slices.ContainsFunc(onLine, func(p Location) bool { return t.isInOtherColumn(c, p) })
 	switch {
 	case len(places) == 0:
 		finding.Placement = Absent
 	case isRegular && (finding.Instead != nil || len(free) == 0 || isInOtherColumn):
 		finding.Placement = Misplaced
+	case len(onLine) == 1 && !isInOtherColumn:
+		finding.Only = &onLine[0]
 	case len(places) == 1 && len(free) == 1 && (!isRegular || free[0].Row < t.first || free[0].Row > t.last):
 		finding.Only = &free[0]
 	}

@@ -13,9 +13,12 @@ import (
 // maxHeadingLines is the number of lines above the first row that may hold headings.
 const maxHeadingLines = 5
 
-// headingLines returns the lines above the first row on its page, the nearest first.
-func (t *tableMatcher) headingLines() (lines []*layout.Row) {
-	for i := t.first - 1; i >= max(0, t.first-maxHeadingLines) && t.text.Rows[i].Page == t.text.Rows[t.first].Page; i-- {
+// headingLines returns the lines that may hold the headings, the nearest first.
+func (t *tableMatcher) headingLines() []*layout.Row { return t.linesAbove(maxHeadingLines) }
+
+// linesAbove returns up to n lines above the first row on its page, the nearest first.
+func (t *tableMatcher) linesAbove(n int) (lines []*layout.Row) {
+	for i := t.first - 1; i >= max(0, t.first-n) && t.text.Rows[i].Page == t.text.Rows[t.first].Page; i-- {
 		lines = append(lines, t.text.Rows[i])
 	}
 	return lines

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/recto-edge/recto/node/extract/layout"
 )
 
 // wordAt is the position of a word in layout.Text.
@@ -15,6 +17,16 @@ type wordIndex struct {
 	starts  map[string][]wordAt
 	keys    []string // of starts, sorted
 	longest int      // length of the longest key
+	// signs holds the words without letters and digits that stand for a value, such as a dash or a tick, by their text.
+	signs map[string][]Location
+}
+
+var plainDashes = strings.NewReplacer("–", "-", "—", "-", "−", "-", "‐", "-")
+
+// isSign reports whether word k of a line has no letter or digit, and is a cell of its own or ends one after a label.
+func isSign(line *layout.Row, k int) bool {
+	cell := line.CellOf(k)
+	return line.Tokens[k].Squash == "" && (cell.To-cell.From == 1 || k == cell.To-1 && strings.HasSuffix(line.Tokens[k-1].Text, ":"))
 }
 
 // words returns the index of the document's words, which it builds on first use.
@@ -22,7 +34,7 @@ func (f *Finder) words() *wordIndex {
 	if f.index != nil {
 		return f.index
 	}
-	x := &wordIndex{starts: map[string][]wordAt{}}
+	x := &wordIndex{starts: map[string][]wordAt{}, signs: map[string][]Location{}}
 	for _, rw := range f.text.Rows {
 		for _, cell := range rw.Cells {
 			var b strings.Builder
@@ -34,6 +46,9 @@ func (f *Finder) words() *wordIndex {
 			for i := cell.From; i < cell.To; i++ {
 				if n := len(rw.Tokens[i].Squash); n > 0 {
 					x.starts[rest], rest = append(x.starts[rest], wordAt{rw.Index, i}), rest[n:]
+				} else if word := rw.Tokens[i]; isSign(rw, i) {
+					key := plainDashes.Replace(word.Text)
+					x.signs[key] = append(x.signs[key], Location{Value: key, Raw: word.Text, Page: rw.Page, Row: rw.Index, Box: word.Box})
 				}
 			}
 		}

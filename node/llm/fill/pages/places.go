@@ -25,6 +25,9 @@ func (f *Finder) findText(t doc.FieldType, text string) []Location {
 	}
 	want := value.Squash(text)
 	out, isKnown := f.texts[typedText{t, text}]
+	if want == "" && t == doc.Text {
+		return f.words().signs[plainDashes.Replace(strings.TrimSpace(text))]
+	}
 	if want == "" || isKnown {
 		return out
 	}

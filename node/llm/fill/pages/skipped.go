@@ -150,12 +150,13 @@ func (s *rowScanner) hasLabels(line *layout.Row) bool {
 // headings above it.
 func (s *rowScanner) scanAbove() {
 	hasCells := func(line *layout.Row) bool { return len(line.Cells) > 1 }
-	for k, line := range s.headings {
-		if s.hasLabels(line) || hasCells(line) && !value.HasDigit(line.Text) && !s.isRow(line) {
+	lines := s.linesAbove(maxValueLines + maxHeadingLines)
+	for k, line := range lines[:min(len(lines), maxValueLines)] {
+		if s.hasLabels(line) || len(line.Cells) >= len(s.anchors) && !value.HasDigit(line.Text) && !s.isRow(line) {
 			return
 		}
 		if s.isRow(line) {
-			above := s.headings[k+1:]
+			above := lines[k+1 : min(len(lines), k+1+maxHeadingLines)]
 			isBelowHeadings := slices.ContainsFunc(above, s.hasLabels) || value.HasDigit(line.Text) && slices.ContainsFunc(above, hasCells)
 			if isBelowHeadings && !hasTotalsLabel(line) {
 				s.add(line)

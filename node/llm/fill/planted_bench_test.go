@@ -1,0 +1,294 @@
+//go:build bench
+
+package fill_test
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/llm/fill"
+	filereader "github.com/recto-edge/recto/node/reader"
+)
+
+// labelled is a record of a data set's labels.jsonl.
+type labelled struct {
+	ID, File, Vendor string
+	Scan             bool
+	Fields           object
+	Visible          map[string]bool
+	DuplicateKey     string `json:"dup_key"`
+	ItemsVisible     string `json:"line_items_visible"`
+}
+
+// property is a property of a schema, with its correct value.
+type property struct {
+	name, schema string
+	value        any
+}
+
+// plantedCase is a schema with its correct answer. page is the only page to send, or 0 for all.
+type plantedCase struct {
+	properties []property
+	page       int
+}
+
+// plantedSeeds is the number of times that each response is corrupted.
+const plantedSeeds = 3
+
+// TestPlantedErrorsBenchmark measures how many wrong values the statuses report, on the text layers of public documents. The
+// correct responses are built from their labels. Documents are divided into two halves by their issuer; RECTO_HALF selects
+// "development" or "test". RECTO_WORDS names a folder that caches the text layers, and RECTO_FAULTS=1 lists each miss and false alarm.
+func TestPlantedErrorsBenchmark(t *testing.T) {
+	files, err := filereader.Open(filereader.Config{SavedWords: os.Getenv("RECTO_WORDS")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer files.Close()
+	for _, half := range strings.Fields(cmp.Or(os.Getenv("RECTO_HALF"), "development test")) {
+		var all tally
+		for _, set := range []string{"real_invoices", "einvoice", "vrdu_adbuy", "parsee_invoices", "invoice2data", "tables_icdar2013"} {
+			var own tally
+			records := readHalf(t, set, half)
+			for _, record := range records {
+				words, err := files.TextLayer(t.Context(), testenv.Data(t, set, record.File))
+				if err != nil {
+					t.Fatal(err)
+				}
+				for n, c := range casesOf(set, record) {
+					if words != nil {
+						c.measure(t, fmt.Sprint(record.ID, "#", n), *words, &own, &all)
+					}
+				}
+			}
+			t.Logf("%s half, %s, %d documents:%s", half, set, len(records), &own)
+		}
+		if os.Getenv("RECTO_FAULTS") != "" {
+			t.Log("\n" + strings.Join(all.faults, "\n"))
+		}
+		t.Logf("%s half, all sets:%s", half, &all)
+		all.expectTargets(t)
+	}
+}
+
+// readHalf returns the born-digital documents of a set that belong to a half, without duplicates.
+func readHalf(t *testing.T, set, half string) (records []labelled) {
+	t.Helper()
+	seen := map[string]bool{}
+	for line := range bytes.Lines(readFile(t, filepath.Join(testenv.Data(t, set), "labels.jsonl"))) {
+		var r labelled
+		if err := json.Unmarshal(line, &r); err != nil {
+			t.Fatal(err)
+		}
+		key, isTest := cmp.Or(r.DuplicateKey, r.ID), sha256.Sum256([]byte(cmp.Or(r.Vendor, r.ID)))[0]%2 == 1
+		if !seen[key] && !r.Scan && len(r.Fields) > 0 && isTest == (half == "test") {
+			records = append(records, r)
+		}
+		seen[key] = true
+	}
+	return records
+}
+
+// measure extracts the words with the case's schema, and counts the outcomes of corrupted responses in each of tallies.
+func (c plantedCase) measure(t *testing.T, name string, words doc.Reading, tallies ...*tally) {
+	t.Helper()
+	if c.page > 0 {
+		words.Pages = slices.DeleteFunc(slices.Clone(words.Pages), func(p doc.Page) bool { return p.Number != c.page })
+	}
+	if len(words.Pages) == 0 || len(c.properties) == 0 {
+		return
+	}
+	docType, err := jsonschema.Convert([]byte(objectSchema(c.properties)), "imported")
+	if err != nil {
+		t.Fatal(name, err)
+	}
+	out, err := extract.New(extract.Config{}).Answer(extract.WordsFromPages(words), extract.Question{Types: append(types.Shipped(), docType), Type: docType.Name})
+	if err != nil {
+		t.Fatal(name, err)
+	}
+	d := fill.Document{
+		Record: doc.Record{Arrival: doc.Arrival{ID: "a", Channel: "http", Type: docType.Name}}, Type: docType, Result: out.Result,
+		Words: func(context.Context) (doc.Reading, error) { return words, nil },
+	}
+	var answer any
+	if err := json.Unmarshal(marshal(t, valuesOf(c.properties)), &answer); err != nil {
+		t.Fatal(err)
+	}
+	correct, digest := marshal(t, modelResponse{Fields: asFields(docType.Fields, answer)}), sha256.Sum256([]byte(name))
+	p := planter{rand.New(rand.NewChaCha8(digest)), errorShare}
+	for range plantedSeeds {
+		p.measure(t, name, d, correct, tallies...)
+	}
+}
+
+func objectSchema(properties []property) string {
+	var members []string
+	for _, p := range properties {
+		members = append(members, strconv.Quote(p.name)+":"+p.schema)
+	}
+	return `{"type":"object","properties":{` + strings.Join(members, ",") + `}}`
+}
+
+func valuesOf(properties []property) object {
+	out := object{}
+	for _, p := range properties {
+		out[p.name] = p.value
+	}
+	return out
+}
+
+// tableOf returns a table as a property. All rows have the same columns.
+func tableOf(name string, rows [][]property) property {
+	var values []object
+	for _, row := range rows {
+		values = append(values, valuesOf(row))
+	}
+	return property{name, `{"type":"array","items":` + objectSchema(rows[0]) + `}`, values}
+}
+
+var (
+	headerName  = regexp.MustCompile(`_(name|number|num|date|total|amount|street|postcode|city|vat_id|from|to)$|^(currency|iban|advertiser|issuer|amount|date)$`)
+	numericName = regexp.MustCompile(`total$|amount$|^quantity$|price$|rate$`)
+	dateName    = regexp.MustCompile(`date$|^flight_`)
+)
+
+// typed returns a labelled value as a property with the type that its name implies.
+func typed(name string, label any) property {
+	text := strings.Join(strings.Fields(fmt.Sprint(label)), " ")
+	switch n, err := strconv.ParseFloat(text, 64); {
+	case label == nil && numericName.MatchString(name):
+		return property{name, `{"type":"number"}`, nil}
+	case label == nil:
+		return property{name, `{"type":"string"}`, nil}
+	case numericName.MatchString(name) && err == nil:
+		return property{name, `{"type":"number"}`, n}
+	case dateName.MatchString(name):
+		return property{name, `{"type":"string","format":"date"}`, text}
+	}
+	return property{name, `{"type":"string"}`, text}
+}
+
+// casesOf returns the schemas for a document. Labels that the set marks as not printed are left out.
+func casesOf(set string, r labelled) []plantedCase {
+	if set == "tables_icdar2013" {
+		return tableCases(r)
+	}
+	var c plantedCase
+	for _, name := range slices.Sorted(maps.Keys(r.Fields)) {
+		if headerName.MatchString(name) && r.Fields[name] != "" && (r.Visible == nil || r.Visible[name]) {
+			c.properties = append(c.properties, typed(name, r.Fields[name]))
+		}
+	}
+	items, _ := r.Fields["line_items"].([]any)
+	if len(items) > 0 && r.ItemsVisible == fmt.Sprint(len(items), "/", len(items)) {
+		var rows [][]property
+		for _, item := range items {
+			var row []property
+			for _, name := range []string{"description", "quantity", "unit_price", "line_total"} {
+				row = append(row, typed(name, item.(object)[name]))
+			}
+			rows = append(rows, row)
+		}
+		c.properties = append(c.properties, tableOf("line_items", rows))
+	}
+	return []plantedCase{c}
+}
+
+var (
+	plainNumber = regexp.MustCompile(`^-?(\d+|\d{1,3}(,\d{3})+)(\.\d+)?$`)
+	nonWord     = regexp.MustCompile(`[^a-z0-9]+`)
+)
+
+// tableCases returns a case for each table of the ICDAR 2013 set that consists of one region. The columns are named after their
+// headings, which are the first row and those that a cell of that row spans or, below a spanning heading, the next row.
+func tableCases(r labelled) (cases []plantedCase) {
+	for _, table := range r.Fields["tables"].([]any) {
+		if len(table.([]any)) > 1 {
+			continue
+		}
+		region := table.([]any)[0].(object)
+		grid, top, headingEnd := map[int]map[int]string{}, 1<<30, 0
+		cells := region["cells"].([]any)
+		at := func(cell any, k int) int { return int(cell.([]any)[k].(float64)) }
+		for _, cell := range cells {
+			top = min(top, at(cell, 0))
+		}
+		for _, cell := range cells {
+			if row := at(cell, 0); row <= max(top, headingEnd) {
+				headingEnd = max(headingEnd, at(cell, 2), row+min(1, at(cell, 3)-at(cell, 1)))
+			}
+		}
+		headings := map[int]string{}
+		for _, cell := range cells {
+			row, text := at(cell, 0), strings.Join(strings.Fields(cell.([]any)[4].(string)), " ")
+			for column := at(cell, 1); column <= at(cell, 3) && row <= headingEnd; column++ {
+				headings[column] += " " + text
+			}
+			if row > headingEnd && text != "" {
+				if grid[row] == nil {
+					grid[row] = map[int]string{}
+				}
+				grid[row][at(cell, 1)] = text
+				headings[at(cell, 1)] += ""
+			}
+		}
+		maps.DeleteFunc(grid, func(_ int, row map[int]string) bool { return len(row) < 2 }) // the heading of a section
+		if len(grid) > 0 {
+			cases = append(cases, plantedCase{[]property{tableOf("rows", rowsOfGrid(headings, grid))}, int(region["page"].(float64))})
+		}
+	}
+	return cases
+}
+
+// rowsOfGrid returns the rows of a table. A column is numeric if all of its cells are plain numbers.
+func rowsOfGrid(headings map[int]string, grid map[int]map[int]string) [][]property {
+	numbers := slices.Sorted(maps.Keys(grid))
+	rows, used := make([][]property, len(numbers)), map[string]bool{"": true}
+	for _, column := range slices.Sorted(maps.Keys(headings)) {
+		name := strings.Trim(nonWord.ReplaceAllString(strings.ToLower(headings[column]), "_"), "_")
+		if name = name[max(0, len(name)-40):]; used[name] {
+			name = strings.TrimPrefix(fmt.Sprint(name, "_column_", column), "_")
+		}
+		used[name] = true
+		isText := slices.ContainsFunc(numbers, func(n int) bool { return grid[n][column] != "" && !plainNumber.MatchString(grid[n][column]) })
+		for i, n := range numbers {
+			p := property{name: name, schema: `{"type":"number"}`}
+			if isText {
+				p.schema = `{"type":"string"}`
+			}
+			if text := grid[n][column]; text != "" && isText {
+				p.value = text
+			} else if text != "" {
+				p.value, _ = strconv.ParseFloat(strings.ReplaceAll(text, ",", ""), 64)
+			}
+			rows[i] = append(rows[i], p)
+		}
+	}
+	return rows
+}
+
+// expectTargets fails unless 85 % of the errors are reported, none is confirmed, and at most 5 % of the right values are reported.
+func (y *tally) expectTargets(t *testing.T) {
+	t.Helper()
+	errors, right := y.errors(), y.counts[rightValue]
+	if errors.made == 0 || 100*errors.reported < 85*errors.made || errors.confirmed > 0 || 100*right.reported > 5*right.made {
+		t.Errorf("a target is missed:%s", y)
+	}
+}

@@ -1,0 +1,217 @@
+package fill_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+)
+
+const ledgerSchema = `{"type":"object","properties":{"rows":{"type":"array","items":{"type":"object","properties":{
+	"item":{"type":"string"},"debit":{"type":"number"},"credit":{"type":"number"}}}}}}`
+
+var ledger = []string{
+	"Cost ledger", "Orvenna Marine Ltd", "", "Item               Debit      Credit",
+	"Harbour dues    6,631.59    2,778.53", "Fuel            7,878.20    3,859.51", "Crew wages      8,438.20    7,339.85",
+	"Hull repairs    8,923.88    7,858.39", "Pilotage          404.14    8,911.68",
+}
+
+const ledgerTotal = "Total          32,276.01   30,747.96"
+
+func ledgerRows() (rows []object) {
+	debits, credits := []float64{6631.59, 7878.2, 8438.2, 8923.88, 404.14}, []float64{2778.53, 3859.51, 7339.85, 7858.39, 8911.68}
+	for i, item := range []string{"Harbour dues", "Fuel", "Crew wages", "Hull repairs", "Pilotage"} {
+		rows = append(rows, object{"item": item, "debit": debits[i], "credit": credits[i]})
+	}
+	return rows
+}
+
+// readTable returns the delivered table "rows" after a model has answered with rows, which must be delivered unchanged.
+func readTable(t *testing.T, schema string, page []string, rows []object) doc.Field {
+	t.Helper()
+	d, answer := withSchema(t, schema, page), object{"rows": rows}
+	got := readOverHTTP(t, d, doc.AllPages, func(string) object { return answer })
+	expectShape(t, d, got, marshal(t, answer))
+	return *got.Field("rows")
+}
+
+// describe returns the status of f, followed by its failed checks.
+func describe(f doc.Field) string { return fmt.Sprint(accept.StatusOf(f), " ", f.FailedChecks) }
+
+// unconfirmedCells describes the cells of a table that are not confirmed, by their row and column.
+func unconfirmedCells(table doc.Field) (out []string) {
+	for i, row := range table.Rows {
+		for _, cell := range row {
+			if !cell.Accepted {
+				out = append(out, fmt.Sprint(i, " ", cell.Name, " ", describe(cell)))
+			}
+		}
+	}
+	return out
+}
+
+func TestStatus_OfCells(t *testing.T) {
+	t.Parallel()
+	set := func(row int, column string, v any) func([]object) []object {
+		return func(rows []object) []object { rows[row][column] = v; return rows }
+	}
+	drop := func(row int) func([]object) []object {
+		return func(rows []object) []object { return slices.Delete(rows, row, row+1) }
+	}
+	for name, c := range map[string]struct {
+		change func([]object) []object
+		table  string
+		cells  []string
+	}{
+		"right":                 {slices.Clone[[]object], "confirmed []", nil},
+		"invented":              {set(1, "credit", 7777.15), "printed []", []string{"1 credit not_on_page [found-on-page]"}},
+		"lost decimal point":    {set(1, "credit", 385951), "printed []", []string{"1 credit not_on_page [found-on-page]"}},
+		"from the other column": {set(2, "credit", 8438.2), "printed []", []string{"2 credit disputed [misplaced-cell]"}},
+		"from the next row":     {set(2, "credit", 7858.39), "printed []", []string{"2 credit disputed [misplaced-cell]"}},
+		"text of the row above": {set(2, "item", "Fuel"), "printed []", []string{"2 item disputed [misplaced-cell]"}},
+		"without the first row": {drop(0), "disputed [row-missing]", nil},
+		"without a middle row":  {drop(2), "disputed [row-missing]", nil},
+		"without the last row":  {drop(4), "disputed [row-missing]", nil},
+	} {
+		for _, page := range [][]string{ledger, append(slices.Clone(ledger), ledgerTotal)} {
+			table := readTable(t, ledgerSchema, page, c.change(ledgerRows()))
+			if got := unconfirmedCells(table); describe(table) != c.table || !slices.Equal(got, c.cells) {
+				t.Errorf("%s, %d lines: the table is %s, and its unconfirmed cells are %q", name, len(page), describe(table), got)
+			}
+			for _, cell := range slices.Concat(table.Rows...) {
+				if hasPlace := cell.Box != nil || cell.Raw != ""; hasPlace != cell.Accepted {
+					t.Errorf("%s: %s %s has the text %q at %v", name, cell.Name, cell.Value, cell.Raw, cell.Box)
+				}
+			}
+		}
+	}
+}
+
+func TestStatus_SwappedColumnsAreDisputed(t *testing.T) {
+	t.Parallel()
+	rows := ledgerRows()
+	for _, row := range rows {
+		row["debit"], row["credit"] = row["credit"], row["debit"]
+	}
+	table := readTable(t, ledgerSchema, ledger, rows)
+	for i, row := range table.Rows {
+		if debit, credit := describe(row[1]), describe(row[2]); debit != "disputed [other-heading]" || credit != debit || table.Accepted {
+			t.Errorf("row %d: the debit is %s, and the credit %s", i, debit, credit)
+		}
+	}
+}
+
+func TestStatus_TotalsRowLeavesOtherRowsConfirmed(t *testing.T) {
+	t.Parallel()
+	rows := append(ledgerRows(), object{"item": "Total", "debit": 32276.01, "credit": 30747.96})
+	table := readTable(t, ledgerSchema, append(slices.Clone(ledger), ledgerTotal), rows)
+	if got := unconfirmedCells(table); table.Accepted || !slices.Equal(got, []string{"5 item printed []", "5 debit printed []", "5 credit printed []"}) {
+		t.Errorf("the table is %s, and its unconfirmed cells are %q", describe(table), got)
+	}
+}
+
+func TestStatus_OfConvertedCells(t *testing.T) {
+	t.Parallel()
+	const schema = `{"type":"object","properties":{"rows":{"type":"array","items":{"type":"object","properties":{
+		"date":{"type":"string","description":"as YYYY-MM-DD"},"item":{"type":"string"},"amount":{"type":"number"},"paid":{"type":"boolean"}}}}}}`
+	page := func(dates ...string) []string {
+		return []string{"Expenses 2026", "", "Date | Item | Amount | State",
+			dates[0] + " | Harbour dues | 6,631.59 | settled", dates[1] + " | Fuel | 7,878.20 | open", dates[2] + " | Pilotage | 404.14 | open"}
+	}
+	rows := []object{
+		{"date": "2026-03-13", "item": "Harbour dues", "amount": 6631.59}, {"date": "2026-03-15", "item": "Fuel", "amount": 7878.2},
+		{"date": "2026-03-17", "item": "Pilotage", "amount": 404.14},
+	}
+	table := readTable(t, schema, page("13 March 2026", "15 March 2026", "17 March 2026"), rows)
+	if date := table.Rows[1][0]; !table.Accepted || len(unconfirmedCells(table)) > 0 || date.Raw != "15 March 2026" || date.Box == nil || date.Type != doc.Text {
+		t.Errorf("unconfirmed cells %q, date %+v", unconfirmedCells(table), date)
+	}
+	rows[0]["paid"], rows[1]["paid"], rows[2]["paid"] = true, false, false
+	for _, row := range readTable(t, schema, page("13 Mar", "15 Mar", "17 Mar"), rows).Rows {
+		for _, name := range []string{"date", "paid"} {
+			if cell := check.Cell(row, name); describe(*cell) != "derived []" || cell.Box == nil || cell.Box[1] != row[1].Box[1] {
+				t.Errorf("%s of %s is %s at %v", name, row[1].Value, describe(*cell), cell.Box)
+			}
+		}
+	}
+}
+
+func TestStatus_OfSingleValues(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, `{"type":"object","properties":{"deposit":{"type":"number"},"rent":{"type":"number"},"outlay":{"type":"number"},
+		"ends":{"type":"string","format":"date"},"code":{"type":"string"}}}`,
+		[]string{"Lease", "Deposit: 1450", "Rent: 725", "The tenant pays 12 instalments of 725.", "It runs for one year from 1 March 2026.", "Quote Q-77104 in letters."})
+	const instalments, term = "12 instalments of 725", "for one year from 1 March 2026"
+	for _, c := range []struct {
+		field     string
+		answer    any
+		want, raw string
+	}{
+		{"deposit", 1450, "confirmed []", "1450"},
+		{"deposit", 2350, "not_on_page [found-on-page]", ""},
+		{"deposit", cited{"Deposit: 2350", 2350}, "not_on_page [found-on-page]", ""},
+		{"deposit", cited{"Deposit: 1450", 2350}, "disputed [passage-differs]", "Deposit: 1450"},
+		{"deposit", cited{"1450", 2350}, "disputed [passage-differs]", "1450"},
+		{"deposit", cited{"Deposit", 2357}, "not_on_page [found-on-page]", ""},
+		{"deposit", 725, "disputed [other-label]", "725"},
+		{"outlay", 1450, "printed []", "1450"},
+		{"outlay", cited{instalments, 8700}, "derived []", instalments + "."},
+		{"outlay", cited{instalments, 8900}, "disputed [passage-differs]", instalments + "."},
+		{"ends", cited{term, "2027-02-28"}, "derived []", term + "."},
+		{"ends", cited{term, "2027-02-11"}, "disputed [passage-differs]", term + "."},
+		{"code", cited{"Quote Q-77104", "77104"}, "derived []", "Quote Q-77104"},
+		{"code", cited{"Quote Q-77104", "Q-77109"}, "disputed [passage-differs]", "Quote Q-77104"},
+	} {
+		got := readOverHTTP(t, d, doc.AllPages, func(string) object { return object{"rent": 725, c.field: c.answer} })
+		if f := got.Field(c.field); describe(*f) != c.want || f.Raw != c.raw {
+			t.Errorf("%s %v is %s with the text %q, want %s with %q", c.field, c.answer, describe(*f), f.Raw, c.want, c.raw)
+		}
+	}
+}
+
+// acceptedByMapping returns f as package mapping delivers an accepted value of an invoice.
+func acceptedByMapping(t doc.Type, f doc.Field) doc.Field {
+	accept.RecordValue(&f, accept.ReadByBuiltIn, f.Value, 0)
+	accept.Record(&f, accept.BuiltInAccepted)
+	return accept.Decide(t, []doc.Field{f})[0]
+}
+
+func TestStatus_MappedExactValueYieldsToTheModel(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, `{"type":"object","properties":{"amount":{"type":"number"},"items":{"type":"array","items":{"type":"object","properties":{
+		"name":{"type":"string"},"description":{"type":"string"}}}}}}`,
+		[]string{"Invoice E-310", "Name: Mooring line", "Description: Braided polyester, 14 mm", "Total: 80.00", "Left to pay: 30.00"})
+	exact := func(name string, t doc.FieldType, v string) doc.Field {
+		return doc.Field{Name: name, Type: t, Value: v, Source: doc.FromXML, Confidence: 1}
+	}
+	items := exact("items", doc.Table, "")
+	items.Rows = [][]doc.Field{{exact("name", doc.Text, "Mooring line"), exact("description", doc.Text, "Mooring line")}}
+	d.Result.Fields = []doc.Field{acceptedByMapping(d.Type, exact("amount", doc.Number, "80")), acceptedByMapping(d.Type, items)}
+	answer := object{"amount": 30, "items": []object{{"name": "Mooring line", "description": "Braided polyester, 14 mm"}}}
+	expectShape(t, d, readOverHTTP(t, d, doc.AllPages, func(string) object { return answer }), marshal(t, answer))
+
+	answer["amount"] = 35 // not in the document
+	got := readOverHTTP(t, d, doc.AllPages, func(string) object { return answer })
+	if f := got.Field("amount"); f.Value != "80" || accept.StatusOf(*f) != doc.ValueDisputed {
+		t.Errorf("amount %+v", f)
+	}
+}
+
+func TestStatus_ModelThatMayNotConfirmOnlyDisputes(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, `{"type":"object","properties":{"invoice_number":{"type":"string"}}}`, []string{"Invoice number: VRG0541895", "Order: 100833775"})
+	d.Result.Fields = []doc.Field{acceptedByMapping(d.Type, *d.Result.Field("invoice_number"))}
+	small := reader
+	small.Confirms = false
+	for _, answer := range []string{`"100833775"`, "null"} {
+		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{small}, Policy: pagePolicy}}
+		got := s.asker(t, llmtest.Config{Respond: func(string) string { return `{"fields":{"invoice_number":` + answer + `}}` }}).Complete(t.Context(), d)
+		if f := got.Field("invoice_number"); f.Value != "VRG0541895" || accept.StatusOf(*f) != doc.ValueDisputed || len(f.Alternatives) == 0 {
+			t.Errorf("answer %s: %+v", answer, f)
+		}
+	}
+}
