@@ -9,7 +9,7 @@ import (
 
 // DigestName is the name under which the document index stores the result of Digest. Raise its number when a change
 // alters what summariseTeacher returns or how it is encoded: each node then derives the digests again, once.
-const DigestName = "learn1"
+const DigestName = "learn2"
 
 // Digest returns what a Learner needs to know of r at start-up, or nil if r teaches nothing.
 func Digest(r doc.Record, _ []byte) []byte {
@@ -25,12 +25,13 @@ type teacherSummary struct {
 	typeName string // empty if the document teaches nothing
 	at       time.Time
 	reviewed bool
+	isAnswer bool
 	verdicts []verdict
 }
 
 // summariseTeacher returns the summary of the revision r.
 func summariseTeacher(r doc.Record) teacherSummary {
-	s := teacherSummary{typeName: teachingType(r), reviewed: r.Review != nil}
+	s := teacherSummary{typeName: teachingType(r), reviewed: r.Review != nil, isAnswer: isOnlyAnswered(r)}
 	if s.at, _ = taughtAt(r); s.reviewed {
 		s.verdicts = verdictsOf(r)
 	}
@@ -40,7 +41,7 @@ func summariseTeacher(r doc.Record) teacherSummary {
 func (s *teacherSummary) code(c *codec.Codec) {
 	c.Strings(&s.typeName)
 	c.Time(&s.at)
-	c.Flags(&s.reviewed)
+	c.Flags(&s.reviewed, &s.isAnswer)
 	codec.Slice(c, &s.verdicts, func(v *verdict, c *codec.Codec) {
 		c.Strings(&v.model, &v.value, &v.label, &v.sample.Group, &v.sample.Field)
 		c.Flags(&v.known, &v.sample.Right)

@@ -21,7 +21,7 @@ type remembered struct {
 	Memory *lesson.Memory `json:"-"`
 }
 
-// teacher is a reviewed or agreed document from which a type's memory learns.
+// teacher is a reviewed, agreed or answered document from which a type's memory learns.
 type teacher struct {
 	ID doc.ID    `json:"id"`
 	At time.Time `json:"at"` // of the review or agreement
@@ -29,6 +29,8 @@ type teacher struct {
 	Input string `json:"input"`
 	// Contribution is nil if the document's words have not been loaded, or could not be.
 	Contribution *lesson.Contribution `json:"contribution,omitempty"`
+	// IsAnswer means that only a language model's answer teaches.
+	IsAnswer bool `json:"is_answer,omitempty"`
 
 	reviewed bool // by a person; only set in typeState.teachers
 }
@@ -100,16 +102,22 @@ func newTeacher(r doc.Record, revision string) teacher {
 		input.Fields, input.Warnings = r.Result.Fields, r.Result.Warnings
 	}
 	digest := sha256.New()
-	if err := json.NewEncoder(digest).Encode([]any{learnerVersion, revision, r.ID, at, r.Review, input}); err != nil {
+	inputs := append([]any{learnerVersion, revision, r.ID, at, r.Review, input}, exampleInputs(r)...)
+	if err := json.NewEncoder(digest).Encode(inputs); err != nil {
 		panic("learn: cannot marshal a record: " + err.Error()) // every record is stored as JSON
 	}
-	return teacher{ID: r.ID, At: at, Input: hex.EncodeToString(digest.Sum(nil)[:16]), reviewed: r.Review != nil}
+	return teacher{ID: r.ID, At: at, Input: hex.EncodeToString(digest.Sum(nil)[:16]), IsAnswer: isOnlyAnswered(r), reviewed: r.Review != nil}
 }
 
 // learnDocument returns the teacher for the reviewed or agreed document r, as the next document of earlier. A review
 // in which nobody checked a value teaches only the document's layout and type.
 func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc.Reading) teacher {
 	out := newTeacher(r, t.Revision())
+	example := learnExample(r, t, reading)
+	if out.IsAnswer {
+		out.Contribution = &lesson.Contribution{Example: example}
+		return out
+	}
 	if r.Review == nil {
 		r = asApproved(r, t)
 	}
@@ -118,6 +126,7 @@ func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc
 		learn = earlier.LearnForm
 	}
 	out.Contribution = learn(t, withLayoutData(lessonOf(r, t, reading), r, t))
+	out.Contribution.Example = example
 	return out
 }
 

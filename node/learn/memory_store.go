@@ -120,7 +120,7 @@ func readMemory(ctx context.Context, o Objects, key string) (*remembered, error)
 	if err := decompress(body, m); err != nil {
 		return nil, fmt.Errorf("read memory: %w", err)
 	}
-	lacksSample := func(x teacher) bool { return x.Contribution != nil && x.Contribution.Sample == nil }
+	lacksSample := func(x teacher) bool { return x.Contribution != nil && x.Contribution.Sample == nil && !x.IsAnswer }
 	if m.Format != memoryFormat || slices.ContainsFunc(m.Teachers, lacksSample) {
 		return nil, errOtherFormat
 	}

@@ -88,7 +88,7 @@ func (l *Learner) restoreTeacher(id doc.ID, digest []byte) error {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.putTeacher(s.typeName, teacher{ID: id, At: s.at, reviewed: s.reviewed}, s.verdicts)
+	l.putTeacher(s.typeName, teacher{ID: id, At: s.at, IsAnswer: s.isAnswer, reviewed: s.reviewed}, s.verdicts)
 	return nil
 }
 
@@ -207,5 +207,13 @@ func (l *Learner) recountReviews() {
 func (s *typeState) wantedTeachers(forgotten reviewTimes) []teacher {
 	out := slices.DeleteFunc(slices.Collect(maps.Values(s.teachers)), func(x teacher) bool { return forgotten.has(x.ID, x.At) })
 	slices.SortFunc(out, func(a, b teacher) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.ID, b.ID)) })
-	return out[max(0, len(out)-maxRemembered):]
+	room := map[bool]int{false: maxRemembered, true: maxRememberedAnswers} // so that answers displace no review
+	kept := len(out)
+	for _, x := range slices.Backward(out) {
+		if room[x.IsAnswer]--; room[x.IsAnswer] >= 0 {
+			kept--
+			out[kept] = x
+		}
+	}
+	return out[kept:]
 }

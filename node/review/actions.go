@@ -112,6 +112,10 @@ func (s *Service) restore(
 			next.Type, next.Result, next.Review, next.Cut, next.Assigned = old.Type, old.Result, old.Review, old.Cut, old.Assigned
 			next.Twins, next.Paid, next.Looks, next.Safeguards = old.Twins, old.Paid, old.Looks, old.Safeguards
 		}
+		if len(next.Result.NeedsModel) > 0 && next.Review == nil { // a reopened document teaches nothing until it is approved
+			next.Result = new(*next.Result)
+			next.Result.NeedsModel = nil
+		}
 		if derive.MayBeStale(next) {
 			t, err := s.Types.Get(ctx, next.Result.Type)
 			if err != nil && doc.CodeOf(err) != doc.NotFound {

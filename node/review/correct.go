@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/internal/induction"
 )
 
 // Names of checks that a person's word leaves on a field.
@@ -189,6 +190,9 @@ func updateNotFoundWarnings(r *doc.Result) {
 func withModelValues(r, approved doc.Result, t doc.Type) doc.Result {
 	keepsTables := len(t.Schema) > 0 && (len(approved.Asked) > 0 || slices.ContainsFunc(approved.Fields, isFromModel))
 	r.Fields, r.Empty = slices.Clone(r.Fields), approved.Empty
+	if r.NeedsModel = approved.NeedsModel; slices.Contains(approved.Models, induction.Reader) {
+		r.Models = append(slices.Clone(r.Models), induction.Reader)
+	}
 	for _, spec := range t.Fields {
 		fs := slices.DeleteFunc(slices.Clone(approved.Fields), func(f doc.Field) bool { return f.Name != spec.Name || f.Type != spec.Type })
 		if slices.ContainsFunc(fs, isFromModel) || keepsTables && spec.Type == doc.Table {
@@ -198,8 +202,9 @@ func withModelValues(r, approved doc.Result, t doc.Type) doc.Result {
 	return r
 }
 
+// isFromModel reports whether a language model read f, or a learned layout in its place.
 func isFromModel(f doc.Field) bool {
-	return f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud
+	return f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud || f.Model == induction.Reader
 }
 
 // keep puts what a person said of a document, and the tables a person made, over

@@ -7,8 +7,10 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/internal/induction"
 )
 
 const (
@@ -115,7 +117,13 @@ func (rl *Releaser) release(ctx context.Context, id doc.ID, known lesson.Knowled
 		return err
 	}
 	typed.Result = &results[0]
-	if deferred, err := d.Decider.WouldDefer(ctx, typed); err != nil || !deferred && !supersedes(results[0], *r.Result) {
+	benefits, err := d.Decider.WouldDefer(ctx, typed)
+	if err == nil && slices.Contains(r.Result.Models, induction.Reader) {
+		benefits, err = rl.isConfirmedNow(ctx, r, known, words)
+	} else {
+		benefits = benefits || supersedes(results[0], *r.Result)
+	}
+	if err != nil || !benefits {
 		return err
 	}
 	if err := rl.checkUnclaimed(id); err != nil { // extraction takes a while
@@ -128,6 +136,19 @@ func (rl *Releaser) release(ctx context.Context, id doc.ID, known lesson.Knowled
 	next.Attempts = 0
 	_, err = d.Records.Append(ctx, next)
 	return err
+}
+
+// isConfirmedNow reports whether reviews now confirm an unverified value of r, which a learned layout has read.
+func (rl *Releaser) isConfirmedNow(ctx context.Context, r doc.Record, known lesson.Knowledge, words doc.Reading) (bool, error) {
+	t, err := rl.Dispatcher.Types.Get(ctx, r.Result.Type)
+	if err != nil {
+		return false, err
+	}
+	reading := induction.Read(known.Memory.Examples, t, r.ID, words)
+	return reading.IsFamiliar && slices.ContainsFunc(r.Result.Fields, func(f doc.Field) bool {
+		v := reading.Values[f.Name]
+		return accept.Has(f, accept.ModelTaught) && f.Type != doc.IBAN && v.State == induction.Verified && v.IsConfirmed()
+	}), nil
 }
 
 // supersedes reports whether the result of a dry run needs no review, or has other values than the stored result. A

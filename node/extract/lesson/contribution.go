@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/internal/induction"
 )
 
 // Contribution is what one reviewed document adds to a Memory. Making a Contribution needs the document's words,
@@ -16,7 +17,10 @@ import (
 // It depends on earlier documents only through the learned labels that its own document prints; see
 // [Memory.IsCurrent].
 type Contribution struct {
+	// Sample is nil if only a language model has read the document.
 	Sample *template.Sample `json:"sample"`
+	// Example is set for a document of a user's type that a model has read, or a reviewer has corrected.
+	Example *induction.Example `json:"example,omitempty"`
 	// Vendor holds the observations of this document alone. It is nil if the issuer is unknown.
 	Vendor *VendorMemory `json:"vendor,omitempty"`
 	// Wording holds the labels that the document adds, and how each label fared on the document.
@@ -81,7 +85,10 @@ func (m *Memory) Add(t doc.Type, c *Contribution) Learned {
 	if m.Templates == nil {
 		m.Templates = &template.Set{}
 	}
-	m.Templates.Add(c.Sample)
+	if c.Sample != nil {
+		m.Templates.Add(c.Sample)
+	}
+	m.addExample(c.Example)
 	m.key.Store(nil)
 	out.Labels = slices.DeleteFunc(m.Wording.activeLabels(t), func(l LearnedLabel) bool { return slices.Contains(labels, l) })
 	return out
@@ -99,11 +106,19 @@ func (m *Memory) Rebuild(n int, contribute func(i int, earlier *Memory) *Contrib
 		if c := contribute(i, next); c != nil {
 			next.addVendor(c.Vendor)
 			next.addWording(c.Wording)
-			samples = append(samples, c.Sample)
+			if next.addExample(c.Example); c.Sample != nil {
+				samples = append(samples, c.Sample)
+			}
 		}
 	}
 	next.Templates = m.Templates.WithSamples(samples)
 	return next
+}
+
+func (m *Memory) addExample(e *induction.Example) {
+	if e != nil {
+		m.Examples = append(m.Examples, e)
+	}
 }
 
 // addVendor adds the observations of one document to its vendor's. It reports whether the vendor was unknown, and

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/internal/induction"
 )
 
 // Memory holds what was learned from reviews about the vendors of one document type. For each vendor, it stores
@@ -30,6 +31,9 @@ type Memory struct {
 	Recent map[string]map[string]uint8 `json:"recent,omitempty"`
 	// Templates holds a layout sample of each reviewed document.
 	Templates *template.Set `json:"templates,omitempty"`
+	// Examples holds what a language model's answers show about the layouts of a user's type, oldest first. Extraction does
+	// not use them: they take the place of the model.
+	Examples []*induction.Example `json:"examples,omitempty"`
 	// Deprecated: Forms is always empty. Layouts are stored in Templates.
 	Forms []*Form `json:"-"`
 
@@ -42,7 +46,7 @@ type Memory struct {
 func (m *Memory) Clone() *Memory {
 	return &Memory{
 		Vendors: slices.Clone(m.Vendors), Wording: cloneNestedMap(m.Wording), Recent: cloneNestedMap(m.Recent),
-		Templates: m.Templates.Clone(), own: map[*VendorMemory]bool{},
+		Templates: m.Templates.Clone(), Examples: slices.Clip(m.Examples), own: map[*VendorMemory]bool{},
 	}
 }
 

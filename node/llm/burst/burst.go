@@ -20,8 +20,6 @@ const (
 	claimLifetime = 3 * time.Minute  // longer than a request usually may take
 	claimTimeout  = 5 * time.Second  // for storing a claim
 	maxClaims     = 16               // in one group
-	// maxWaits is the number of readings that a document waits for. A user-defined type needs two agreements.
-	maxWaits = 2
 )
 
 // claim records that a model is reading a document.
@@ -66,11 +64,12 @@ func (c *Coordinator) DeleteExpired(ctx context.Context) (err error) {
 
 // Turn tracks one document during one delivery of its job.
 type Turn struct {
-	c       *Coordinator
-	record  doc.Record
-	ahead   []claim         // the readings to wait for
-	awaited map[doc.ID]bool // the documents that it has waited for
-	waits   int
+	c        *Coordinator
+	record   doc.Record
+	ahead    []claim         // the readings to wait for
+	awaited  map[doc.ID]bool // the documents that it has waited for
+	waits    int
+	isFutile bool // a reading that it has waited for has taught nothing
 }
 
 // NewTurn returns the Turn of r, which is the revision that a worker is processing.
@@ -81,9 +80,9 @@ func (c *Coordinator) NewTurn(r doc.Record) *Turn {
 var errClaimed = errors.New("another document has claimed the layout")
 
 // Claim reports whether the document may be sent to a model now. If not, the caller must call Advance. extracted is the
-// result of local extraction.
-func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Reading) bool {
-	if t.waits >= maxWaits {
+// result of local extraction, and maxWaits is the number of readings that are worth waiting for.
+func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Reading, maxWaits int) bool {
+	if t.isFutile || t.waits >= maxWaits {
 		return true
 	}
 	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
@@ -124,11 +123,9 @@ func (t *Turn) Advance(ctx context.Context) (taught bool) {
 	for _, other := range t.ahead {
 		t.awaited[other.Document] = true
 		r, _ := t.c.outcome(ctx, other)
-		taught = taught || r.IsAgreed() || r.Review != nil
+		taught = taught || r.IsAgreed() || r.Review != nil || r.Result != nil && len(r.Result.NeedsModel) > 0
 	}
-	if t.ahead, t.waits = nil, t.waits+len(t.ahead); !taught {
-		t.waits = maxWaits
-	}
+	t.ahead, t.waits, t.isFutile = nil, t.waits+len(t.ahead), !taught
 	return taught
 }
 

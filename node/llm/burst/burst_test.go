@@ -28,7 +28,7 @@ func claimAgain(t *testing.T, turn *Turn, supplier, text string) bool {
 		page.Words = append(page.Words, doc.Word{Text: word})
 	}
 	extracted := doc.Result{Type: "invoice", Fields: []doc.Field{{Name: "seller_name", Value: supplier}}}
-	return turn.Claim(t.Context(), extracted, doc.Reading{Pages: []doc.Page{page}})
+	return turn.Claim(t.Context(), extracted, doc.Reading{Pages: []doc.Page{page}}, 2)
 }
 
 func newCoordinator() (*Coordinator, *settingtest.Memory) {

@@ -6,7 +6,7 @@
 //   - a value is accepted only if it is on the page, and only if its model may confirm values;
 //   - a model replaces no accepted amount, no exact data and no reviewer's value;
 //   - a document does not finish if a model that should read all of it left pages unread;
-//   - without a configured model the package has no effect.
+//   - without a configured model the package only applies the layouts that an imported type has learned (learned.go).
 //
 // A failed request leaves the values unchanged and adds a warning.
 package fill
@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/trust"
+	"github.com/recto-edge/recto/node/internal/induction"
 	"github.com/recto-edge/recto/node/llm/request"
 )
 
@@ -60,6 +61,9 @@ type Config struct {
 	Logger   *slog.Logger  // nil: silent
 	// Types lists the document types from which a second reader chooses. If it is nil, the built-in types are used.
 	Types func(context.Context) ([]doc.Type, error)
+	// Examples returns what answers and reviews have taught about the layouts of a user's type, oldest first. If it is nil,
+	// no layout is learned.
+	Examples func(ctx context.Context, typeName string) []*induction.Example
 }
 
 // Filler fills the unverified fields of documents with language models. It is safe for concurrent use.
@@ -97,8 +101,9 @@ type Document struct {
 	// Take, if not nil, receives the requests instead of the model.
 	Take func(Request)
 	// Await, if not nil, is called once before the first request of a whole reading is sent. If it returns false,
-	// nothing is sent, and the caller discards the result.
-	Await func(ctx context.Context, words doc.Reading) (proceed bool)
+	// nothing is sent, and the caller discards the result. readings is how many readings of other documents in the same
+	// layout are worth waiting for.
+	Await func(ctx context.Context, words doc.Reading, readings int) (proceed bool)
 	// Trial, if not nil, is the only provider that reads the document, for an evaluation. It may be disabled, and is
 	// treated as a model that confirms values.
 	Trial *doc.Provider
@@ -115,15 +120,18 @@ type Request struct {
 // result, in which failed requests are warnings.
 func (a *Filler) Complete(ctx context.Context, d Document) doc.Result {
 	c, err := a.newSession(d)
-	if err != nil || !c.mayRequest() {
+	if err != nil {
 		return d.Result
 	}
-	if !c.loadWords(ctx) {
+	if hasLayouts := c.loadExamples(ctx); !hasLayouts && !c.mayRequest() || !c.loadWords(ctx) {
 		return d.Result
 	}
 	c.out.Fields, c.out.Asked = cloneFields(d.Result.Fields), slices.Clone(d.Result.Asked)
 	c.out.DeriveRoute(d.Type, nil, d.Result.Route) // a result of an earlier release gets its holds before any value changes
 	c.acceptUsualValues()
+	if len(c.examples) > 0 && c.readByLayout() {
+		return c.out
+	}
 	for _, p := range c.providers() {
 		if plan, ok := c.planRequest(p); ok && c.execute(ctx, plan) {
 			break
@@ -153,6 +161,10 @@ type session struct {
 	yielded      bool       // Document.Await has returned false
 	wasRead      bool       // a model has read the whole document
 	missedReader bool       // a model that should read the whole document has failed
+
+	examples   []*induction.Example
+	layout     induction.Reading // what the examples make of the document
+	askedAlone []string          // the fields to ask for, if the layout reads all others
 }
 
 // newSession returns a session for d with the current settings. It logs an error that it returns.
@@ -197,7 +209,9 @@ func (c *session) execute(ctx context.Context, plan plan) (done bool) {
 	switch {
 	case err == nil:
 		c.newMerger(plan, response).merge()
-		c.wasRead = plan.whole
+		if c.wasRead = plan.whole; plan.whole && c.learnsLayouts() {
+			c.compareLayout(plan.provider)
+		}
 		return plan.whole
 	case errors.Is(err, request.ErrDeferred):
 		if c.deferReason != nil && plan.whole {
@@ -215,7 +229,7 @@ func (c *session) execute(ctx context.Context, plan plan) (done bool) {
 func (c *session) read(ctx context.Context, plan plan) (request.Response, error) {
 	in := c.input(plan.provider)
 	in.Fields, in.Why = plan.fields, plan.why
-	if plan.whole {
+	if plan.whole && c.askedAlone == nil {
 		in.Listed = c.listedFields()
 	}
 	if plan.asksKind {
@@ -275,7 +289,7 @@ func userMessage(err error) string {
 // isEmptyReading reports whether a model names the document's kind but gives no value at all. A schema may ask only for
 // what a document lacks.
 func (c *session) isEmptyReading(r request.Response) bool {
-	return !c.isImported() && r.Kind == c.document.Type.Name && len(r.Fields) > 0 &&
+	return !c.isImported() && c.askedAlone == nil && r.Kind == c.document.Type.Name && len(r.Fields) > 0 &&
 		!slices.ContainsFunc(r.Fields, func(s doc.FieldSpec) bool { return len(r.Values[s.Name])+len(r.Tables[s.Name]) > 0 })
 }
 

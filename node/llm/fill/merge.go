@@ -93,12 +93,12 @@ func (m *merger) merge() {
 }
 
 // sortFields restores the field order of the document type. Fields that the type does not name come last.
-func (m *merger) sortFields() {
-	order, specs := map[string]int{}, m.document.Type.Fields
+func (c *session) sortFields() {
+	order, specs := map[string]int{}, c.document.Type.Fields
 	for i, s := range specs {
 		order[s.Name] = i - len(specs)
 	}
-	slices.SortStableFunc(m.out.Fields, func(a, b doc.Field) int { return order[a.Name] - order[b.Name] })
+	slices.SortStableFunc(c.out.Fields, func(a, b doc.Field) int { return order[a.Name] - order[b.Name] })
 }
 
 // decide derives the acceptance of the result's fields from their evidence. It replaces the fields, so pointers to

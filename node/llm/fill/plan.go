@@ -101,9 +101,9 @@ func (c *session) needsReading() bool {
 		return false
 	case !c.isImported() && (d.Type.Name == identityType || slices.ContainsFunc(c.out.Fields, isFromXML)):
 		return false // the values come from exact data
-	case wasRead(d.Record):
+	case wasRead(d.Record), usedLayout(d.Record):
 		return true // reprocessing repeats the comparison, usually from the cache
-	case usesTemplate(c.out):
+	case usesTemplate(c.out) && !c.isImported(): // for a schema, readByLayout decides
 		return c.addsToKnownLayout()
 	}
 	return isOpen || !wasFinishedLongAgo(d.Record)
@@ -137,7 +137,7 @@ func usesTemplate(r doc.Result) bool {
 // documents cover it. Many scans are read with supplier memory instead of a template.
 func (c *session) isKnownScan() bool {
 	d := c.document
-	return d.Trial == nil && d.Detected == nil && !wasRead(d.Record) && slices.ContainsFunc(c.words.Pages, isScan) &&
+	return !c.isImported() && d.Trial == nil && d.Detected == nil && !wasRead(d.Record) && slices.ContainsFunc(c.words.Pages, isScan) &&
 		c.cfg.Reviews.ReviewedCount(d.Type, c.words) > 0 && !c.addsToKnownLayout()
 }
 
@@ -145,13 +145,9 @@ func (c *session) isKnownScan() bool {
 func isScan(p doc.Page) bool { return p.Source == doc.FromOCR && !p.Blank }
 
 // addsToKnownLayout reports whether a document in a known layout is worth a reading: it waits, and a second reader can
-// settle every reason. A schema's values must also be complete, and a template reads only those that are printed.
+// settle every reason.
 func (c *session) addsToKnownLayout() bool {
 	t := c.document.Type
-	if c.isImported() {
-		isMissing := func(s doc.FieldSpec) bool { return c.out.Field(s.Name) == nil }
-		return t.Open(c.out.Fields, c.labels()) || slices.ContainsFunc(t.Fields, isMissing) && !wasFinishedLongAgo(c.document.Record)
-	}
 	needsReviewer := func(f doc.Field) bool {
 		return t.RequiresVerified(f.Name) && !c.isReviewed(f.Name) && !f.Accepted && (hasExactSource(f) ||
 			slices.ContainsFunc(f.FailedChecks, func(name string) bool { return !slices.Contains(settleableChecks, name) }))
@@ -183,6 +179,9 @@ func (c *session) readingFields() []doc.FieldSpec {
 	t := c.document.Type
 	return slices.DeleteFunc(c.listedFields(), func(s doc.FieldSpec) bool {
 		f := c.out.Field(s.Name)
+		if c.askedAlone != nil {
+			return !slices.Contains(c.askedAlone, s.Name)
+		}
 		if c.isImported() || f == nil {
 			return false
 		}

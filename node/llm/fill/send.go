@@ -60,8 +60,8 @@ func (c *session) defers(ctx context.Context, plan plan, q Request) bool {
 	case d.CachedOnly || d.Background && q.Provider.LAN:
 		c.out.Pending = q.Provider.Name
 		return true
-	case d.Await != nil && plan.whole && q.Provider.Confirms && !c.awaited:
-		c.awaited, c.yielded = true, !d.Await(ctx, c.words)
+	case d.Await != nil && plan.whole && !c.awaited:
+		c.awaited, c.yielded = true, !d.Await(ctx, c.words, c.readingsToAwait(q.Provider))
 	}
 	return c.yielded
 }

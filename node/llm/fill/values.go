@@ -224,7 +224,8 @@ func (m *merger) isOwnName(s doc.FieldSpec, v string) bool {
 
 // confirm records that the model read the value of f too. That accepts the value if the model may confirm it.
 func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
-	if s.Schema != nil && f.Value != a.Value && !hasExactSource(*f) {
+	isAmended := s.Schema != nil && f.Value != a.Value && !hasExactSource(*f)
+	if isAmended {
 		accept.RecordValue(f, accept.ModelAmends, a.Value, 0)
 	}
 	score := value.RoundConfidence(scoreSame + scoreWidth*f.Confidence)
@@ -244,7 +245,7 @@ func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
 	default:
 		accept.Record(f, accept.ModelAgrees)
 	}
-	m.agreed[s.Name] = confirms || f.Accepted
+	m.agreed[s.Name] = (confirms || f.Accepted) && !isAmended // a template would repeat the format of the rules
 	m.record(doc.LLMValue{Field: s.Name, Value: f.Value, Score: score, Confirmed: confirms && m.document.Type.RequiresVerified(s.Name)})
 }
 

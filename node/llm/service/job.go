@@ -212,7 +212,9 @@ func (j *job) ask(ctx context.Context) doc.Result {
 	processed.Result = &j.extracted // pages are turned upright only for a document that has a result
 	d := j.storedDocument(processed, j.docType)
 	d.Record, d.Failed, d.Waits = j.record, j.noteFailure, func(reason *doc.Error) { j.deferral = reason }
-	d.Await = func(ctx context.Context, words doc.Reading) bool { return j.turn.Claim(ctx, j.extracted, words) }
+	d.Await = func(ctx context.Context, words doc.Reading, readings int) bool {
+		return j.turn.Claim(ctx, j.extracted, words, readings)
+	}
 	return j.classifyAndFill(ctx, j.filler, d)
 }
 

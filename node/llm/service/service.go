@@ -16,6 +16,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/internal/induction"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/burst"
 	"github.com/recto-edge/recto/node/llm/egress"
@@ -128,10 +129,20 @@ func New(c Config) *Service {
 	s.models.Pacer = pace.New(c.Cluster)
 	fillCfg := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: combinedReviews{c.Learner, s}, Logger: c.Logger}
 	fillCfg.Types = func(ctx context.Context) ([]doc.Type, error) { return c.Types.List(ctx) }
+	fillCfg.Examples = s.layoutExamples
 	s.filler = fill.New(fillCfg)
 	fillCfg.Model, fillCfg.Logger = previewClient{s.models.Client}, slog.New(slog.DiscardHandler)
 	s.previewFiller = fill.New(fillCfg)
 	return s
+}
+
+// layoutExamples implements fill.Config.Examples.
+func (s *Service) layoutExamples(ctx context.Context, typeName string) []*induction.Example {
+	known, err := s.cfg.Learner.With(ctx, typeName, doc.AsLive, true)
+	if err != nil || known.Memory == nil { // the live model needs no loading, so With does not fail
+		return nil
+	}
+	return known.Memory.Examples
 }
 
 // Close stops all background work and closes the egress gate.
