@@ -104,6 +104,7 @@ func TestReviewMode_DeliversAtOnceUntilChecksPileUp(t *testing.T) {
 		{Mode: doc.ReviewAll, Waiting: 3},
 		{Mode: doc.ReviewUncertain, Waiting: 3},
 		{Mode: doc.ReviewAfterwards, Waiting: 2, Deferred: 1, DeferredCorrected: 1},
+		{Mode: doc.ReviewNever, Deferred: 3, DeferredCorrected: 1},
 	}
 	if p := curve.Review; !slices.Equal(p.Modes, want) || p.Deferred != doc.MaxDeferredReviews-1 {
 		t.Errorf("the preview is %+v, want the modes %+v", p, want)

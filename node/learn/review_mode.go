@@ -45,10 +45,10 @@ func mergeTargets(t doc.Type, stored, request doc.Targets) (doc.Targets, error) 
 		if stored.Review == doc.ReviewAll || exceedsLayouts(t, stored) || !exceedsLayouts(t, request) {
 			request.Review = stored.Review
 		}
-	case mode == doc.ReviewAfterwards && !slices.Contains(types.ReviewModes(t), mode):
+	case (mode == doc.ReviewAfterwards || mode == doc.ReviewNever) && !slices.Contains(types.ReviewModes(t), mode):
 		return request, doc.Errorf(doc.Invalid, "cannot deliver documents of the built-in type %s before their review: choose all or uncertain", t.Name)
 	case !slices.Contains(types.ReviewModes(t), mode):
-		return request, doc.Errorf(doc.Invalid, "there is no review setting %q: choose all, uncertain or afterwards", mode)
+		return request, doc.Errorf(doc.Invalid, "there is no review setting %q: choose all, uncertain, afterwards or never", mode)
 	case request.Default == doc.Target{} && request.Fields == nil:
 		stored.Review = mode
 		return stored, nil

@@ -31,6 +31,7 @@ func TestReviewMode_FollowsTheLatestRequest(t *testing.T) {
 		{"a strict target replaces the mode", target(0.99), doc.ReviewAll, 0.99},
 		{"a mode replaces a strict target", doc.Targets{Review: doc.ReviewUncertain}, doc.ReviewUncertain, 0.99},
 		{"the same target again", target(0.99), doc.ReviewUncertain, 0.99},
+		{"no document", doc.Targets{Review: doc.ReviewNever}, doc.ReviewNever, 0.99},
 		{"every document", doc.Targets{Review: doc.ReviewAll}, doc.ReviewAll, 0.99},
 		{"a lenient target keeps that choice", target(0.9), doc.ReviewAll, 0.9},
 	} {
@@ -39,7 +40,7 @@ func TestReviewMode_FollowsTheLatestRequest(t *testing.T) {
 			t.Fatalf("%s: got the mode %q and the targets %+v, %v; want %q at %v", step.name, report.Review, report.Targets, err, step.want, step.precision)
 		}
 	}
-	for name, mode := range map[string]doc.ReviewMode{"ticket": "never", "invoice": doc.ReviewAfterwards} {
+	for name, mode := range map[string]doc.ReviewMode{"ticket": "seldom", "invoice": doc.ReviewAfterwards, "receipt": doc.ReviewNever} {
 		if _, err := l.PutTargets(t.Context(), doc.Type{Name: name}, doc.Targets{Review: mode}); doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("the mode %s for the type %s: got %v, want a refusal", mode, name, err)
 		}

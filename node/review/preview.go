@@ -39,7 +39,7 @@ func (s *Service) PreviewModes(ctx context.Context, typeName string) (*doc.Revie
 	defer cancel()
 	for _, d := range list.Documents {
 		if revisions, err := s.Records.Revisions(ctx, d.ID); err == nil {
-			addToPreview(out, revisions)
+			addToPreview(out, t, revisions)
 		} else if ctx.Err() != nil {
 			break
 		}
@@ -47,8 +47,8 @@ func (s *Service) PreviewModes(ctx context.Context, typeName string) (*doc.Revie
 	return out, nil
 }
 
-// addToPreview counts a reviewed document, given its revisions, under each mode of the preview.
-func addToPreview(preview *doc.ReviewModePreview, revisions []doc.Record) {
+// addToPreview counts a reviewed document of the type t, given its revisions, under each mode of the preview.
+func addToPreview(preview *doc.ReviewModePreview, t doc.Type, revisions []doc.Record) {
 	processed, ok := lastProcessed(revisions)
 	if !ok {
 		return
@@ -59,7 +59,7 @@ func addToPreview(preview *doc.ReviewModePreview, revisions []doc.Record) {
 		corrected = 1
 	}
 	for i := range preview.Modes {
-		switch effect := &preview.Modes[i]; decision.OutcomeWith(effect.Mode, processed) {
+		switch effect := &preview.Modes[i]; decision.OutcomeWith(effect.Mode, t, processed) {
 		case decision.Waits:
 			effect.Waiting++
 		case decision.Finishes:

@@ -27,11 +27,16 @@ func (d *Dispatcher) Samples(ctx context.Context) ([]doc.Summary, error) {
 	return append(deferred, random...), err
 }
 
-// randomSample returns the documents of the random sample that await their spot check, oldest first.
+// randomSample returns the documents of the random sample that await their spot check, oldest first. It leaves
+// out the types that are never reviewed.
 func (d *Dispatcher) randomSample(ctx context.Context) ([]doc.Summary, error) {
 	find := func(ctx context.Context) ([]doc.Summary, error) {
+		isChecked := func(typeName string) bool {
+			never, err := d.Decider.IsNeverReviewed(ctx, typeName)
+			return err != nil || !never
+		}
 		all, err := d.listMatching(ctx, doc.Query{State: doc.StateDone, Since: time.Now().Add(-sampleWindow), Limit: 500}, func(s doc.Summary) bool {
-			return s.ID.Sampled() && !s.Reviewed && !s.ReviewDeferred && s.Type != "" && s.Pages > 0
+			return s.ID.Sampled() && !s.Reviewed && !s.ReviewDeferred && s.Type != "" && s.Pages > 0 && isChecked(s.Type)
 		})
 		slices.Reverse(all)
 		return all, err

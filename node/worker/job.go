@@ -100,7 +100,7 @@ func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(con
 // decideAndAppend decides the state of next, the outcome of processing the revision reading, and appends it. hold is
 // the reason for holding a document that would be done, and deferral for one that would go to review. Both may be nil.
 func (w *Worker) decideAndAppend(ctx context.Context, reading, next doc.Record, hold, deferral *doc.Error) error {
-	if err := w.cfg.Decider.Decide(ctx, reading, &next, decision.Request{Hold: hold}); err != nil {
+	if err := w.cfg.Decider.Decide(ctx, reading, &next, decision.Request{Hold: hold, AwaitsModel: deferral != nil}); err != nil {
 		return err
 	}
 	if deferral != nil && next.State == doc.StateReview {

@@ -106,7 +106,7 @@ func runTargets(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON bool
 	var mode string
 	c, rest, err := s.Connect(args, 1, -1, func(fs *flag.FlagSet) {
-		fs.StringVar(&mode, "review", "", "the review `setting`: all, uncertain (the default) or, for your own types, afterwards")
+		fs.StringVar(&mode, "review", "", "the review `setting`: all, uncertain (the default) or, for your own types, afterwards or never")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON, including the data for reliability plots")
 	})
 	if err != nil {

@@ -14,6 +14,7 @@ var reviewModeTexts = map[doc.ReviewMode]string{
 	doc.ReviewAll:        "review every document",
 	doc.ReviewUncertain:  "review what is uncertain or changed",
 	doc.ReviewAfterwards: "deliver at once, and review changes afterwards",
+	doc.ReviewNever:      "deliver every result with the statuses of its values",
 }
 
 // printReviewMode prints the review mode in r and, if that mode defers reviews, how many deliveries are unchecked.

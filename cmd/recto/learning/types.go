@@ -20,9 +20,10 @@ import (
 // runTypes implements "recto types": it lists, shows, saves and deletes document types.
 func runTypes(ctx context.Context, s cli.Session, args []string) error {
 	var asJSON, detect bool
-	var name string
+	var name, review string
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
 		fs.StringVar(&name, "name", "", "with add: the `name` of the type, in place of the name or title in the file")
+		fs.StringVar(&review, "review", "", "with add: the review `setting`: all, uncertain, afterwards or never")
 		fs.BoolVar(&detect, "detect", false, "with add: detect the type even if it resembles another type, whose new documents it may then take")
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
@@ -50,7 +51,7 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 		enc.SetEscapeHTML(false)
 		return enc.Encode(t)
 	case rest[0] == "add":
-		return putType(ctx, s, c, rest[1], name, detect)
+		return putType(ctx, s, c, rest[1], name, doc.ReviewMode(review), detect)
 	case rest[0] == "rm":
 		if err := c.DeleteType(ctx, rest[1]); err != nil {
 			return err
@@ -78,8 +79,8 @@ func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool
 
 // putType reads a document type definition or a JSON Schema from the file at path and saves it on the node. name, if
 // not empty, replaces the name that the file gives. Unless detect is set, a schema that resembles another type is
-// excluded from detection.
-func putType(ctx context.Context, s cli.Session, c *client.Client, path, name string, detect bool) error {
+// excluded from detection. mode, if not empty, becomes the type's review mode.
+func putType(ctx context.Context, s cli.Session, c *client.Client, path, name string, mode doc.ReviewMode, detect bool) error {
 	raw, err := s.ReadFile(path)
 	if err != nil {
 		return err
@@ -87,6 +88,9 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path, name st
 	t, err := parseTypeFile(doc.UTF8(raw), name)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
+	}
+	if modes := types.ReviewModes(t); mode != "" && !slices.Contains(modes, mode) {
+		return doc.Errorf(doc.Invalid, "the type %s cannot have the review setting %q: choose one of %v", t.Name, mode, modes)
 	}
 	rival := ""
 	if detect {
@@ -100,6 +104,11 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path, name st
 	}
 	if err := c.PutType(ctx, t); err != nil {
 		return err
+	}
+	if mode != "" {
+		if _, err := c.SetReviewMode(ctx, t.Name, mode); err != nil {
+			return fmt.Errorf("%s was saved, but its review setting was not changed: %w", t.Name, err)
+		}
 	}
 	if rival != "" {
 		_, _ = terminal.Fprintf(s.Err, "%[1]s resembles the type %[2]s, so it is used only on request, as with recto submit --type %[1]s.\n"+

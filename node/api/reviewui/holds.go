@@ -5,20 +5,24 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/ui"
 )
 
-// shownHolds returns the holds of rec that the page presents: the open holds of a waiting document, and the deferred
-// holds of a finished one.
+// shownHolds returns the holds of rec that the page presents: the open holds of a waiting document or of one
+// whose type is never reviewed, and the deferred holds of a finished one.
 func shownHolds(rec doc.Record) []doc.ReviewHold {
 	return slices.DeleteFunc(rec.OpenHolds(), func(h doc.ReviewHold) bool {
-		return !awaitsReview(rec) && (rec.State != doc.StateDone || !h.Deferred)
+		return !awaitsReview(rec) && !decision.IsWaived(rec) && (rec.State != doc.StateDone || !h.Deferred)
 	})
 }
 
 // hasOwnQuestion reports whether another part of the page asks about h: the choice of the type, the question about a
 // split, a finding to acknowledge, or the check against the supplier list.
 func hasOwnQuestion(rec doc.Record, h doc.ReviewHold) bool {
+	if decision.IsWaived(rec) {
+		return false
+	}
 	switch h.Code {
 	case doc.HoldNewAccount:
 		return rec.HasReason(doc.ReasonNewAccount) || rec.HasReason(doc.ReasonExpiredAccount)

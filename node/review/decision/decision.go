@@ -79,6 +79,8 @@ type Request struct {
 	Reopen bool
 	// Hold is the reason for holding a document that would be done although nobody has approved it. Nil holds nothing.
 	Hold *doc.Error
+	// AwaitsModel means that the request to a model is deferred, so that the result is not final.
+	AwaitsModel bool
 }
 
 // Decide sets the state and the review reasons of next, the revision that follows prev. The state becomes
@@ -120,6 +122,9 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	reasons, err := d.reasons(ctx, next, req)
 	if err == nil {
 		reasons, err = d.deferByMode(ctx, prev, next, req, reasons)
+	}
+	if err == nil {
+		reasons, err = d.waiveByMode(ctx, prev, next, &req, reasons)
 	}
 	if err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 )
 
 // This file applies a type's review mode to the holds of a document: it adds a hold, or defers holds.
+// The mode never is in never.go.
 
 // Modes looks up review modes.
 type Modes interface {
@@ -126,12 +127,15 @@ type Outcome int
 const (
 	Waits    Outcome = iota // it waits for review
 	Finishes                // it finishes with accepted values
-	Deferred                // it finishes with unverified values, and is reviewed afterwards
+	Deferred                // it finishes with unverified values, and is reviewed afterwards or never
 )
 
 // OutcomeWith returns what the given review mode would have done to r, the revision with which processing ended under
-// any mode. It assumes that no deliveries had piled up.
-func OutcomeWith(mode doc.ReviewMode, r doc.Record) Outcome {
+// any mode. t is the type of r. It assumes that no deliveries had piled up.
+func OutcomeWith(mode doc.ReviewMode, t doc.Type, r doc.Record) Outcome {
+	if IsWaived(r) {
+		r.State, r.ReviewReasons = doc.StateReview, r.ExtractionReasons(t)
+	}
 	holds := slices.DeleteFunc(r.OpenHolds(), func(h doc.ReviewHold) bool {
 		return h.Code == doc.HoldReviewAll || h.Code == doc.HoldDeferralLimit
 	})
@@ -143,6 +147,8 @@ func OutcomeWith(mode doc.ReviewMode, r doc.Record) Outcome {
 	case onlyByMode, r.State == doc.StateDone && !r.IsReviewDeferred():
 		return Finishes
 	case mode == doc.ReviewAfterwards && (r.IsReviewDeferred() || mayDefer(holds, r.ReviewReasons)):
+		return Deferred
+	case mode == doc.ReviewNever && r.Result.Unanswered == "" && !stopsUnreviewedDelivery(r, r.ReviewReasons):
 		return Deferred
 	}
 	return Waits

@@ -43,7 +43,7 @@ func (s setting) decide(t *testing.T, prev doc.Record, next *doc.Record, req dec
 
 func outcomeOf(r doc.Record) decision.Outcome {
 	switch {
-	case r.IsReviewDeferred():
+	case r.IsReviewDeferred(), decision.IsWaived(r):
 		return decision.Deferred
 	case r.State == doc.StateDone:
 		return decision.Finishes
@@ -55,17 +55,19 @@ func outcomeOf(r doc.Record) decision.Outcome {
 func TestModes_DecideAsPreviewed(t *testing.T) {
 	t.Parallel()
 	const waits, finishes, deferred = decision.Waits, decision.Finishes, decision.Deferred
-	modes := []doc.ReviewMode{doc.ReviewAll, doc.ReviewUncertain, doc.ReviewAfterwards}
+	modes := []doc.ReviewMode{doc.ReviewAll, doc.ReviewUncertain, doc.ReviewAfterwards, doc.ReviewNever}
+	invoice, _ := types{}.Get(t.Context(), "invoice")
 	for _, c := range []struct {
 		name, result string
 		holds        []doc.HoldCode
-		want         [3]decision.Outcome
+		want         [4]decision.Outcome
 	}{
-		{"unchanged", "invoice gross_total=10", nil, [3]decision.Outcome{waits, finishes, finishes}},
-		{"new text", "invoice gross_total=10", []doc.HoldCode{doc.HoldNewText, doc.HoldMissingText}, [3]decision.Outcome{waits, waits, deferred}},
-		{"and a stamp", "invoice gross_total=10", []doc.HoldCode{doc.HoldNewText, doc.HoldNewMark}, [3]decision.Outcome{}},
-		{"and an unverified value", "invoice ?gross_total=10", []doc.HoldCode{doc.HoldNewText}, [3]decision.Outcome{}},
-		{"and two-person approval", "invoice gross_total=9000", []doc.HoldCode{doc.HoldNewText}, [3]decision.Outcome{}},
+		{"unchanged", "invoice gross_total=10", nil, [4]decision.Outcome{waits, finishes, finishes, finishes}},
+		{"new text", "invoice gross_total=10", []doc.HoldCode{doc.HoldNewText, doc.HoldMissingText}, [4]decision.Outcome{waits, waits, deferred, deferred}},
+		{"and a stamp", "invoice gross_total=10", []doc.HoldCode{doc.HoldNewText, doc.HoldNewMark}, [4]decision.Outcome{3: deferred}},
+		{"and an unverified value", "invoice ?gross_total=10", []doc.HoldCode{doc.HoldNewText}, [4]decision.Outcome{3: deferred}},
+		{"an uncertain type", "invoice gross_total=10", []doc.HoldCode{doc.HoldUncertainType}, [4]decision.Outcome{}},
+		{"and two-person approval", "invoice gross_total=9000", []doc.HoldCode{doc.HoldNewText}, [4]decision.Outcome{}},
 	} {
 		for i, mode := range modes {
 			r := setting{mode: mode}.process(t, c.result, c.holds...)
@@ -73,7 +75,7 @@ func TestModes_DecideAsPreviewed(t *testing.T) {
 				t.Errorf("%s, %s: got the outcome %d, want %d", c.name, mode, got, c.want[i])
 			}
 			for k, other := range modes {
-				if got := decision.OutcomeWith(other, r); got != c.want[k] {
+				if got := decision.OutcomeWith(other, invoice, r); got != c.want[k] {
 					t.Errorf("%s, processed with %s: predicted the outcome %d for %s, want %d", c.name, mode, got, other, c.want[k])
 				}
 			}

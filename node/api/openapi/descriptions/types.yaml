@@ -159,7 +159,8 @@ schemas:
       fields: Targets by field name.
       review: >-
         The chosen review setting: all reviews every document; uncertain, the default, reviews what is uncertain or changed; afterwards,
-        for user-defined types, delivers documents with changed text at once and reviews them afterwards. If omitted, the setting is kept.
+        for user-defined types, delivers documents with changed text at once and reviews them afterwards; never, for user-defined
+        types, delivers results with the statuses of their values. If omitted, the setting is kept.
         A request with only this property keeps the accuracy targets.
   doc.ReviewModePreview:
     description: What each review setting would have done to the reviewed documents of a type.
@@ -174,7 +175,7 @@ schemas:
       mode: The review setting.
       waiting: Number of documents that would have waited for review.
       through: Number of documents that would have finished with accepted values.
-      deferred: Number of documents that would have finished with unverified values, to be reviewed afterwards.
+      deferred: Number of documents that would have finished with unverified values, to be reviewed afterwards or never.
       through_corrected: Number of the documents in through that a reviewer corrected or rejected.
       deferred_corrected: Number of the documents in deferred that a reviewer corrected or rejected.
   doc.Promise:

@@ -1,0 +1,71 @@
+package decision
+
+import (
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// This file implements the review mode never. The mode waives the review of a document, and changes none of its holds
+// and values.
+
+// waiveByMode returns no reasons if the type of next, which follows prev, is never reviewed and nothing stops next.
+// Otherwise it returns all of reasons, so that the reviewer sees every one. If a local model has yet to read next,
+// waiveByMode replaces req.Hold by a hold without a deadline.
+func (d *Decider) waiveByMode(
+	ctx context.Context, prev doc.Record, next *doc.Record, req *Request, reasons []doc.ReviewReason,
+) ([]doc.ReviewReason, error) {
+	if len(reasons) == 0 || req.Reopen || req.AwaitsModel || isWithReviewers(prev, *next) || stopsUnreviewedDelivery(*next, reasons) {
+		return reasons, nil
+	}
+	if next.Result.Unanswered != "" || next.Result.Pending != "" && req.Hold == nil {
+		return reasons, nil // the model's answer is still to come, by itself or after an administrator's retry
+	}
+	if _, mode, err := d.modeOf(ctx, *next); err != nil || mode != doc.ReviewNever {
+		return reasons, err
+	}
+	if req.Hold != nil {
+		req.Hold = &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudWait, Message: "waiting for " + next.Result.Pending + " to read the document"}
+	}
+	result := *next.Result
+	result.Agreement, next.Result = nil, &result // an agreement would count as an approval
+	return nil, nil
+}
+
+// isWithReviewers reports whether next is a reviewer's change of a document that waits for review.
+func isWithReviewers(prev, next doc.Record) bool {
+	isAnswer := prev.AwaitsLocalModel() && next.By == doc.ByModels
+	return prev.State == doc.StateReview && prev.Revision != next.Revision && !isAnswer
+}
+
+// stopsUnreviewedDelivery reports whether r, which has the given review reasons, waits even if its type is never
+// reviewed. The setting covers doubts about the content of a document of that type. It does not cover a doubt about the
+// type itself, what was found under another type, two-person approval, or a question about other documents or suppliers.
+func stopsUnreviewedDelivery(r doc.Record, reasons []doc.ReviewReason) bool {
+	isOutsideSetting := func(reason doc.ReviewReason) bool {
+		switch reason.Code {
+		case doc.ReasonUncertainType:
+			return r.Type != r.Result.Type // otherwise the sender has named the type
+		case doc.ReasonSecondApproval, doc.ReasonBlockedSupplier, doc.ReasonOtherCompany:
+			return true
+		}
+		return reason.Code.Hold().IsQuestion()
+	}
+	return slices.ContainsFunc(reasons, isOutsideSetting) ||
+		slices.ContainsFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return h.FormerType != "" && h.FormerType != r.Result.Type }) ||
+		slices.ContainsFunc(safeguardsOf(r).FormerTypes, func(f doc.FormerType) bool { return len(f.Findings) > 0 })
+}
+
+// IsWaived reports whether r is done only because its type is never reviewed. Its holds are still open.
+func IsWaived(r doc.Record) bool {
+	return r.State == doc.StateDone && r.Result != nil && r.Result.Route == doc.RouteReview && !isContainer(r) &&
+		r.Result.Holds != nil && (r.Review == nil || r.Review.Unapproved) &&
+		len(r.Twins) == 0 // a reminder that a reviewer has filed also keeps its holds
+}
+
+// IsNeverReviewed reports whether the named type has the review mode never. Errors: Unavailable.
+func (d *Decider) IsNeverReviewed(ctx context.Context, typeName string) (bool, error) {
+	_, mode, err := d.modeOf(ctx, doc.Record{Result: &doc.Result{Type: typeName}})
+	return mode == doc.ReviewNever, err
+}
