@@ -197,11 +197,19 @@ func groupIdentifier(kind, value string) string {
 func (m messages) shown(kind, value string) string {
 	switch kind {
 	case "money", "number", "percent":
+		if kind == "number" && mayBeYear(value) {
+			return value
+		}
 		return m.amount(value)
 	case "date":
 		return m.day(value)
 	}
 	return groupIdentifier(kind, value)
+}
+
+// mayBeYear reports whether a canonical number is an integer from 1800 to 2199. Years have no thousands separator.
+func mayBeYear(number string) bool {
+	return len(number) == len("2000") && strings.Trim(number, "0123456789") == "" && number >= "1800" && number < "2200"
 }
 
 // amount writes a canonical amount as this language does: 1.234,50. What is none stays as it is.

@@ -55,15 +55,3 @@ func TestSuggestedType_IsSavedAndListed(t *testing.T) {
 		t.Errorf("the list shows %q, want %q", got, want)
 	}
 }
-
-func TestSuggestedType_KeepsItsKeywordWithASchema(t *testing.T) {
-	t.Parallel()
-	_, b := openSuggestedType(t, weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn"))
-	b.do("import a schema", chromedp.Click(chromedp.CSS(`.schema-import summary`)),
-		chromedp.SetValue(chromedp.CSS(`[name=schema]`), `{"title": "Loads", "properties": {"driver": {"type": "string"}}}`),
-		chromedp.Click(chromedp.CSS(`.schema-import .form-acts button:first-child`)))
-	b.until("the schema is imported", `document.querySelector('[name=title]')?.value === 'Loads' && !!document.querySelector('[data-ready]')`)
-	if got := eval[string](b, `document.querySelector('[name=keywords]').value`); got != "Weighing ticket" {
-		t.Errorf("the keywords are %q", got)
-	}
-}

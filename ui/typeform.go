@@ -27,8 +27,7 @@ type TypeEdit struct {
 	Sheets    []ExampleDocument // example documents whose values define the fields
 	Examples  []Link            // documents available as examples
 	Describe  bool              // the type can be created from a description
-	Schema    string            // the JSON Schema that was entered
-	Imported  string            // the JSON Schema from which the type was imported
+	Imported  bool              // the type was imported from a JSON Schema
 	OnRequest bool              // the type is never detected
 	Described string            // the description that was entered
 }

@@ -3,8 +3,6 @@ package ui_test
 import (
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -116,40 +114,6 @@ func TestATypeFromAnExample(t *testing.T) {
 	b.do("try it", chromedp.Evaluate[chromedp.Void](`document.querySelector("[name=title]").value = ""`), chromedp.SendKeys(chromedp.CSS(`[name=title]`), "Bill\r"), chromedp.WaitReady(chromedp.CSS(`html[data-started] .trial-read`)))
 	b.do("save it", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
 	if made, err := s.types.Get(t.Context(), "bill"); err != nil || len(made.Fields) != 1 || made.Fields[0].Type != doc.Date {
-		t.Errorf("stored %+v, %v", made, err)
-	}
-}
-
-// A schema from a file keeps its property names and descriptions, and its shape.
-func TestATypeFromAJSONSchema(t *testing.T) {
-	t.Parallel()
-	browser := openBrowser(t)
-	s := openSite(t, true)
-	b := openTab(t, browser, s)
-	b.signIn()
-	b.size(1440, 900)
-	b.open("/new-type")
-	b.do("paste an invalid schema", chromedp.Click(chromedp.CSS(`.schema-import summary`)),
-		chromedp.SetValue(chromedp.CSS(`[name=schema]`), `{"properties": {"load": {"type": "weight"}}}`),
-		chromedp.Click(chromedp.CSS(`.schema-import .form-acts button:first-child`)))
-	b.until("the error names the property", `document.documentElement.dataset.started !== undefined && document.body.innerText.includes('property load of')`)
-	b.expect("400")
-	b.shot("type-schema-error")
-	file := filepath.Join(t.TempDir(), "schema.json")
-	schema := `{"title": "GoodsSlip", "properties": {"ref": {"title": "Our reference", "type": "string", "description": "At the top"},
-		"goods": {"type": "array", "items": {"properties": {"qty": {"title": "Quantity", "type": "number"}}}}}}`
-	if err := os.WriteFile(file, []byte(schema), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	b.do("choose a file", chromedp.SetUploadFiles(chromedp.CSS(`[data-schema-file]`), []string{file}))
-	b.until("the type can be saved", `document.documentElement.dataset.started !== undefined && !!document.querySelector('.form-foot [value=save]')`)
-	b.shot("type-schema")
-	b.do("save it", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)))
-	b.until("the type's page is shown", `location.pathname === '/types/goods_slip' && document.readyState === 'complete'`)
-	b.shot("type-schema-saved")
-	made, err := s.types.Get(t.Context(), "goods_slip")
-	if err != nil || len(made.Fields) != 2 || made.Fields[0].Name != "ref" || made.Fields[0].Description != "At the top" ||
-		made.Fields[1].Columns[0].Name != "qty" || made.Schema == nil || made.Fields[0].Pointer != "/ref" {
 		t.Errorf("stored %+v, %v", made, err)
 	}
 }

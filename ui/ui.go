@@ -46,7 +46,7 @@ var pages = []string{
 	PageQueue, PageReview, PageDestinations,
 	PageStack, PageAudit, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
 	PageExports, PageExportBatch, PageExportTemplates, PageExportTemplateEdit, PageDownload,
-	PageSettings, PageCompany, PageApproval, PageManual,
+	PageSettings, PageCompany, PageApproval, PageManual, PageTry,
 }
 
 // UI renders pages in one language. It is safe for concurrent use.

@@ -20,6 +20,7 @@ func example() map[string]any {
 		PageTypes:     Types{Frame: frame, List: []Type{{Name: "receipt", Caption: "Receipt", Fields: make([]Spec, 12)}}},
 		PageType: Type{
 			Frame: frame, Name: "receipt", Caption: "Receipt", Revision: "sha256:abc", Checks: []string{"a=b"}, Keywords: []string{"cash"},
+			Usage:  &ModelUsage{Days: 30, Documents: 50, WithoutModel: 44, Saved: "1.10 USD", Price: "0.025 USD", Latest: 10, NeedsModel: []FieldCount{{"Total", 2}}},
 			Fields: []Spec{{Name: "total", Title: "Total", Kind: "money", Required: true, Repeated: true, Labels: []string{"total"}, Avoid: []string{"subtotal"}, Pattern: "x", Columns: []Spec{{Name: "c", Kind: "text"}}}},
 		},
 		PageStatus: Status{Frame: frame, Engines: []Engine{{"broker", "1", "down", "gone"}}, Models: []string{"m"}, Missing: []string{"broker"}},
@@ -43,6 +44,8 @@ func example() map[string]any {
 
 		PageDestinations: exampleDestinations(frame), PageNamed: exampleNamed(frame),
 		PageTypeSaved: TypeSaved{Frame: frame, Next: "/documents/x", Clicked: []ClickedValue{{Document: "x", Name: "total", Kind: "money", Text: "1.00", Page: 1}}},
+
+		PageTry: exampleTry(frame),
 
 		PageTypeEdit: exampleTypeEdit(frame), PageTypeChanges: exampleTypeChanges(frame), PageTargets: exampleTargets(frame),
 		PageModels: exampleModels(frame), PageMany: exampleMany(frame), PageReports: exampleReports(frame), PageAudit: exampleAudit(frame), PageRetention: exampleRetention(frame),

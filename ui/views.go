@@ -259,6 +259,26 @@ type Type struct {
 	Fields        []Spec
 	Again         int  // documents that are read again since it was stored
 	ByLayout      bool // two confirmed documents in a layout let later ones go straight through
+	OnRequest     bool // the type is never detected
+	// Usage is nil if no model has read a recent document of the type.
+	Usage *ModelUsage
+}
+
+// ModelUsage shows how many recent documents of a type were read without a language model.
+type ModelUsage struct {
+	Days, Documents, WithoutModel int
+	Saved, Price                  string // with their currency; empty if the requests cost nothing
+	Latest                        int    // number of documents that NeedsModel covers
+	NeedsModel                    []FieldCount
+}
+
+// Percent returns the share of documents that were read without a model, rounded down.
+func (u ModelUsage) Percent() int { return 100 * u.WithoutModel / max(u.Documents, 1) }
+
+// FieldCount is the title of a field with a number of documents.
+type FieldCount struct {
+	Title     string
+	Documents int
 }
 
 // Spec is one field of a type.

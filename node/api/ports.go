@@ -230,6 +230,10 @@ type Ports struct {
 	// WithData returns r with its values in the shape of its type's JSON Schema, if it has one. It may be nil.
 	WithData func(ctx context.Context, r doc.Record) doc.Record
 
+	// ModelUsage returns how many recent documents of a type were read without a language model, or nil if a model has
+	// read none. It may be nil.
+	ModelUsage func(ctx context.Context, t doc.Type) (*ui.ModelUsage, error)
+
 	// Health returns the results of the health checks, without blocking. It may be nil.
 	Health func() health.Report
 

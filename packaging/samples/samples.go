@@ -14,6 +14,15 @@ import (
 //go:embed receipt-cafe.pdf
 var receipt []byte
 
+//go:embed lease/lease.pdf
+var lease []byte
+
+//go:embed lease/lease.schema.json
+var leaseSchema string
+
+// Lease returns an invented lease and a JSON Schema for it.
+func Lease() (file File, schema string) { return File{"lease.pdf", lease}, leaseSchema }
+
 // File is one sample document.
 type File struct {
 	Name    string

@@ -21,8 +21,8 @@ var describeJSON []byte
 
 // descriptionKeywords returns the parsed content of describe.json.
 var descriptionKeywords = sync.OnceValue(func() (w struct {
-	Table, Between, Before, With []string
-	Kinds                        map[doc.FieldType][]string
+	Table, TableOf, Between, Before, With []string
+	Kinds                                 map[doc.FieldType][]string
 }) {
 	if err := json.Unmarshal(describeJSON, &w); err != nil {
 		panic("catalogue: describe.json: " + err.Error())
@@ -32,7 +32,7 @@ var descriptionKeywords = sync.OnceValue(func() (w struct {
 
 // parseDescription builds a draft document type from a user's description, such as "Delivery note: number, date".
 func parseDescription(text string) doc.Type {
-	title, list := cutTitle(text)
+	title, list := cutTitle(tableOf().ReplaceAllString(text, "$1 ($2,)"))
 	t := doc.Type{Title: strings.TrimSpace(title)}
 	if t.Title != "" {
 		t.Keywords = []string{t.Title}
@@ -45,6 +45,13 @@ func parseDescription(text string) doc.Type {
 var tableWithColumns = sync.OnceValue(func() *regexp.Regexp {
 	k := descriptionKeywords()
 	return regexp.MustCompile(`(?i)(` + strings.Join(k.Table, "|") + `) (?:` + strings.Join(k.With, "|") + `) ([^;()]+)(;|$)`)
+})
+
+// tableOf matches a phrase such as "table of rents with year and amount": the name of the table, and its columns up to a
+// semicolon or the end of the line.
+var tableOf = sync.OnceValue(func() *regexp.Regexp {
+	k := descriptionKeywords()
+	return regexp.MustCompile(`(?i)\b(?:` + strings.Join(k.TableOf, "|") + `) ([^,;:()\n]+?) (?:` + strings.Join(k.With, "|") + `) ([^;()\n]+)`)
 })
 
 // bracketColumns rewrites "entries as a table with date, hours" as "entries as a table (date, hours)".

@@ -82,6 +82,7 @@ func Routes(types Types, dryRunner DryRunner, documents Documents, displayName f
 		{Method: "POST", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "Dry-run or save a document type", Handle: h.submitForm},
 		{Method: "GET", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Long: true, Summary: "Show the form for a new document type", Handle: h.newTypePage},
 		{Method: "POST", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "Dry-run or save a new document type", Handle: h.submitForm},
+		{Method: "POST", Path: "/try/type", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "Save a JSON Schema as a new document type", Handle: h.saveTriedSchema},
 		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's history", Handle: h.historyPage},
 		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "Revert a document type", Handle: h.revertForm},
 		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: h.listChanges},

@@ -63,17 +63,10 @@ func (h handlers) submitForm(r *api.Request) error {
 		return err
 	}
 	base, isNew := doc.Type{}, name == ""
-	if isNew && form.Has("schema") {
-		r.SetAuditAction("type.try")
-		return h.importSchema(r, form)
-	}
-	if isNew {
-		base, err = importedBase(form)
-	} else {
-		base, err = h.types.Get(r.Context(), name)
-	}
-	if err != nil {
-		return err
+	if !isNew {
+		if base, err = h.types.Get(r.Context(), name); err != nil {
+			return err
+		}
 	}
 	draft := parseTypeForm(form, base)
 	action, position, _ := strings.Cut(form.Get("do"), ":")

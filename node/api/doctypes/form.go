@@ -35,7 +35,7 @@ func fieldTypeOptions(selected doc.FieldType, inTable bool) []ui.Option {
 func typeFormView(docType doc.Type) ui.TypeEdit {
 	return ui.TypeEdit{
 		Name: docType.Name, Caption: docType.Title, Keywords: strings.Join(docType.Keywords, ", "), Checks: strings.Join(docType.Checks, "\n"),
-		Imported: string(docType.Schema), OnRequest: docType.OnRequest,
+		Imported: len(docType.Schema) > 0, OnRequest: docType.OnRequest,
 		Fields: fieldFormViews(docType.Fields, "", func(name string) bool { return !isNothingNeeded(docType) && docType.RequiresVerified(name) }),
 	}
 }

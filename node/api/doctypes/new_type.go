@@ -106,7 +106,12 @@ func (h handlers) suggestType(r *api.Request, draft doc.Type, example doc.ID) (d
 	suggested.Title = cmp.Or(draft.Title, suggested.Title)
 	suggested.Name = slug(suggested.Title, nil)
 	nameFields(suggested.Fields)
-	if err := h.checkNameIsFree(r, suggested); err != nil || len(suggested.Fields) == 0 {
+	if err = h.checkNameIsFree(r, suggested); doc.CodeOf(err) == doc.Conflict { // a heading such as "Invoice"
+		var all []doc.Type
+		all, err = h.types.List(r.Context())
+		suggested = asNewType(suggested, all)
+	}
+	if err != nil || len(suggested.Fields) == 0 {
 		return suggested, err
 	}
 	trial, err := h.dryRun(r, suggested, "", r.NameCode, []doc.ID{example})

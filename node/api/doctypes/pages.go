@@ -39,6 +39,11 @@ func (s *server) typePage(c *api.Request) error {
 	}
 	view := typeView(t)
 	view.Frame, view.Again = c.Frame("types"), c.QueryInt("again")
+	if s.ports.ModelUsage != nil && c.Principal().May(auth.StatusRead) {
+		if view.Usage, err = s.ports.ModelUsage(c.Context(), t); err != nil {
+			c.LogWarning("the model usage of a type", err) // the page is useful without it
+		}
+	}
 	return c.Render(ui.PageType, view)
 }
 
@@ -46,7 +51,7 @@ func (s *server) typePage(c *api.Request) error {
 func typeView(t doc.Type) ui.Type {
 	v := ui.Type{
 		Name: t.Name, Caption: t.Title, Revision: t.Revision(),
-		Keywords: t.Keywords, Checks: t.Checks, OpenKeys: t.OpenKeys, Fields: specs(t.Fields),
+		Keywords: t.Keywords, Checks: t.Checks, OpenKeys: t.OpenKeys, OnRequest: t.OnRequest, Fields: specs(t.Fields),
 	}
 	for i := range v.Fields {
 		v.Fields[i].Needed = t.RequiresVerified(v.Fields[i].Name)

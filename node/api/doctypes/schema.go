@@ -1,11 +1,14 @@
 package doctypes
 
 import (
+	"bytes"
 	"cmp"
-	"net/url"
+	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract/types"
@@ -32,48 +35,70 @@ func (s *server) putSchema(c *api.Request) error {
 	return s.saveType(c, t)
 }
 
-// importSchema renders the form for a new type with the fields of a JSON Schema, and with a dry run if the type has a title.
-// The keywords that the form already has are kept, and so is its title if the schema has none.
-func (h handlers) importSchema(r *api.Request, form url.Values) error {
-	schema, title, keywords := form.Get("schema"), strings.TrimSpace(form.Get("draft_title")), form.Get("draft_keywords")
-	draft, err := jsonschema.Convert([]byte(schema), "")
-	if err != nil {
-		text, err := r.FormError(err)
-		if err != nil {
-			return err
-		}
-		return h.renderForm(r, ui.TypeEdit{New: true, Describe: true, Schema: schema, Caption: title, Keywords: keywords, Error: text})
-	}
-	draft.Title = cmp.Or(strings.TrimSpace(draft.Title), title)
-	draft.Keywords = parseWordList(strings.Join(append(draft.Keywords, keywords), ","), nil)
-	all, err := h.types.List(r.Context())
+// saveTriedSchema saves the schema or the list of fields from the page that tries a schema as a new type.
+func (h handlers) saveTriedSchema(r *api.Request) error {
+	form, err := r.Form()
 	if err != nil {
 		return err
 	}
-	draft.Name = "" // it never replaces a type
-	draft, _ = jsonschema.ProtectOtherTypes(draft, all)
-	if draft.Fields = normaliseLikeForm(draft.Fields); draft.Title == "" {
-		return h.renderDraft(r, draft, true, ui.TypeEdit{})
+	view := ui.Try{Frame: r.Frame(""), Schema: form.Get("schema"), TypeTitle: strings.TrimSpace(form.Get("title")), Sample: form.Has("sample")}
+	next, err := h.saveSchema(r, view.Schema, view.TypeTitle)
+	if err == nil {
+		return r.Redirect(next)
 	}
-	draft.Name = slug(draft.Title, nil)
-	if err := h.checkNameIsFree(r, draft); err != nil {
-		return h.renderDraftError(r, draft, true, err)
+	if view.Error, err = r.FormError(err); err != nil {
+		return err
 	}
-	return h.renderDryRun(r, draft, true, nil)
+	return r.Render(ui.PageTry, view)
 }
 
-// importedBase returns the type that the form for a new type was imported from, without its name, or the zero value.
-func importedBase(form url.Values) (doc.Type, error) {
-	if !form.Has("imported") {
-		return doc.Type{}, nil
+// saveSchema saves a new type from text, which is as for SchemaOf, and returns the path of the next page. title, if not
+// empty, replaces the schema's title. It never replaces a type, and does not save the same schema and title twice.
+func (h handlers) saveSchema(r *api.Request, text, title string) (string, error) {
+	t, err := jsonschema.Convert(SchemaOf(text), "")
+	if err != nil {
+		return "", err
 	}
-	t, err := jsonschema.Convert([]byte(form.Get("imported")), "")
-	t.Name, t.Fields = "", normaliseLikeForm(t.Fields)
-	return t, err
+	if t.Title = cmp.Or(title, strings.TrimSpace(t.Title)); t.Title == "" {
+		return "", doc.Errorf(doc.Invalid, "cannot save the type, because the schema has no title: enter a title")
+	}
+	all, err := h.types.List(r.Context())
+	if err != nil {
+		return "", err
+	}
+	for _, saved := range all {
+		if bytes.Equal(saved.Schema, t.Schema) && (title == "" || saved.Title == title) {
+			return "/types/" + saved.Name, nil
+		}
+	}
+	t = asNewType(t, all)
+	if err := t.Validate(); err != nil {
+		return "", err
+	}
+	r.SetAuditSubject(t.Name)
+	if err := h.types.Put(r.Context(), t, r.Principal().String()); err != nil {
+		return "", err
+	}
+	if !r.Principal().May(auth.Retry) {
+		return "/types/" + t.Name, nil
+	}
+	return h.reprocessAfterSave(r, t, false)
 }
 
-// checkNameIsFree returns a Conflict error if the new type draft cannot have its name. Unless it is imported, it may
-// replace the built-in purchase order or delivery note, as long as nobody has edited that.
+// asNewType returns t with a name that no type in all has. If the name that follows from its title is taken, the title
+// gets a number. A type that resembles another one is used only on request.
+func asNewType(t doc.Type, all []doc.Type) doc.Type {
+	title := t.Title
+	t.Name = slug(title, nil)
+	for n, name := 2, t.Name; slices.ContainsFunc(all, func(other doc.Type) bool { return other.Name == t.Name }); n++ {
+		t.Name, t.Title = fmt.Sprintf("%s_%d", name, n), fmt.Sprintf("%s %d", title, n)
+	}
+	t, _ = jsonschema.ProtectOtherTypes(t, all)
+	return t
+}
+
+// checkNameIsFree returns a Conflict error if the new type draft cannot have its name. It may replace
+// the built-in purchase order or delivery note, as long as nobody has edited that.
 func (h handlers) checkNameIsFree(r *api.Request, draft doc.Type) error {
 	name := draft.Name
 	t, err := h.types.Get(r.Context(), name)
@@ -83,7 +108,7 @@ func (h handlers) checkNameIsFree(r *api.Request, draft doc.Type) error {
 	if err != nil {
 		return err
 	}
-	if builtIn, err := types.Find(types.Shipped(), name); err == nil && draft.Schema == nil && types.IsPlainBuiltIn(t) && builtIn.Revision() == t.Revision() {
+	if builtIn, err := types.Find(types.Shipped(), name); err == nil && types.IsPlainBuiltIn(t) && builtIn.Revision() == t.Revision() {
 		return nil
 	}
 	return doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", name)

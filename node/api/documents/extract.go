@@ -34,13 +34,14 @@ type Spool interface {
 
 // Extractor serves the API call that extracts a file with a JSON Schema and stores nothing.
 type Extractor struct {
-	// Extract returns the content of file as the type t. from has the channel and the sender.
-	Extract func(ctx context.Context, file *io.SectionReader, t doc.Type, from doc.Arrival) (doc.Extraction, error)
+	// Extract returns the content of file as the type t. from has the channel and the sender. If show is not nil,
+	// Extract calls it with the images of the first pages that have values.
+	Extract func(ctx context.Context, file *io.SectionReader, t doc.Type, from doc.Arrival, show func(PageImage)) (doc.Extraction, error)
 	Permit  func(auth.Principal) error // returns Forbidden if the caller may not use the call
 	Spool   func() (Spool, error)
 }
 
-// Routes returns the API route of the call.
+// Routes returns the API route of the call, and the routes of the page that tries a schema. They share their limits.
 func (e Extractor) Routes() []api.Route {
 	part := func(description string) *openapi3.Schema {
 		schema := openapi3.NewStringSchema().WithFormat("binary")
@@ -52,7 +53,7 @@ func (e Extractor) Routes() []api.Route {
 		WithProperty("schema", part("The JSON Schema, as a file or as text, up to 1 MB."))
 	form.Description = "A document, and the schema to whose shape it is extracted."
 	running := make(chan struct{}, maxExtractions)
-	return []api.Route{{
+	return append(tryPage{e, running}.routes(), api.Route{
 		Method: "POST", Path: api.Prefix + "/extract", Perm: auth.Submit, Of: api.ScopeAny, Action: "document.extract", Long: true,
 		Summary: "Extract a file with a JSON Schema", Upload: fiber.MIMEMultipartForm, Form: form, Answer: doc.Extraction{},
 		Query: []api.Query{{Name: "strict", About: "Respond with the status 422 if the result is incomplete or has a doubt.", Schema: openapi3.NewBoolSchema()}},
@@ -60,45 +61,51 @@ func (e Extractor) Routes() []api.Route {
 			{Status: fiber.StatusUnprocessableEntity, About: "With strict: the result is incomplete or has a doubt.", Body: doc.Extraction{}},
 		},
 		Handle: func(c *api.Request) error {
-			if err := e.Permit(c.Principal()); err != nil {
+			out, err := e.extract(c, running, (*extractionForm).receive, nil)
+			if err != nil {
 				return err
 			}
-			select {
-			case running <- struct{}{}:
-				defer func() { <-running }()
-				return e.extract(c)
-			default:
-				return doc.Errorf(doc.Unavailable, "this node is too busy to read the file: retry later")
+			if c.QueryBool("strict") && jsonschema.FailsStrict(out) {
+				c.SetStatus(fiber.StatusUnprocessableEntity)
 			}
+			return c.JSON(out)
 		},
-	}}
+	})
 }
 
-// extract responds with the content of the form's file in the shape of the form's schema.
-func (e Extractor) extract(c *api.Request) error {
+// extract returns the content of a form's file in the shape of the form's schema. running has a slot for each extraction
+// in progress, receive reads the form, and show is as for Extractor.Extract.
+func (e Extractor) extract(
+	c *api.Request, running chan struct{}, receive func(*extractionForm, *api.Request) error, show func(PageImage),
+) (out doc.Extraction, err error) {
+	if err := e.Permit(c.Principal()); err != nil {
+		return out, err
+	}
+	select {
+	case running <- struct{}{}:
+		defer func() { <-running }()
+	default:
+		return out, doc.Errorf(doc.Unavailable, "this node is too busy to read the file: retry later")
+	}
 	spool, err := e.Spool()
 	if err != nil {
-		return err
+		return out, err
 	}
 	defer func() { _ = spool.Close() }() // it was only read since the upload
 	form := extractionForm{spool: spool}
-	if err := form.receive(c); err != nil {
-		return err
+	if err := receive(&form, c); err != nil {
+		return out, err
 	}
 	c.SetAuditSubject(string(form.id))
 	ctx, cancel := context.WithTimeout(c.DetachedContext(), extractionTimeout)
 	defer cancel()
 	ctx, stop := c.WhileConnected(ctx) // nobody could fetch the result later
 	defer stop()
-	out, err := e.Extract(ctx, form.file, *form.schema, doc.Arrival{Channel: channelHTTP, Sender: c.Principal().String()})
-	if err != nil {
-		return err
+	out, err = e.Extract(ctx, form.file, *form.schema, doc.Arrival{Channel: channelHTTP, Sender: c.Principal().String()}, show)
+	if err == nil {
+		c.SetAuditDetail(fmt.Sprintf("type %s, pages %d, LLM requests %d", out.DetectedType, out.Pages, out.Usage.Questions))
 	}
-	c.SetAuditDetail(fmt.Sprintf("type %s, pages %d, LLM requests %d", out.DetectedType, out.Pages, out.Usage.Questions))
-	if c.QueryBool("strict") && jsonschema.FailsStrict(out) {
-		c.SetStatus(fiber.StatusUnprocessableEntity)
-	}
-	return c.JSON(out)
+	return out, err
 }
 
 // extractionForm holds the parts of a request, which may come in any order.

@@ -64,6 +64,13 @@ func newBacklog() *backlog {
 	return &backlog{entries: map[doc.ID]*backlogEntry{}, byPriority: map[doc.Priority]int{}, observed: map[doc.ID]bool{}}
 }
 
+// has reports whether a document waits for a model, or for the retry of its request.
+func (b *backlog) has(id doc.ID) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.entries[id] != nil
+}
+
 // ObserveRevision updates the backlog. Call it for each new revision in the log.
 func (s *Service) ObserveRevision(r doc.Record) {
 	b := s.backlog

@@ -30,6 +30,7 @@ if (document.querySelector('[data-stack-page]')) (await import('./review/last.js
 if (document.querySelector('[data-clicked-values]')) await (await import('./review/clicked.js')).carryOverClicks();
 if (document.querySelector('[data-limits]')) (await import('./limits.js')).startLimits();
 if (document.querySelector('[data-template-editor], [data-template-choice]')) (await import('./export-template.js')).startTemplates();
+if (document.querySelector('[data-try]')) (await import('./try.js')).startTry();
 if (document.querySelector('[data-codes]')) (await import('./codes.js')).startCodes();
 if (document.querySelector('[data-passkey]')) (await import('./passkey.js')).startPasskeys();
 document.documentElement.dataset.started = '';

@@ -298,24 +298,7 @@ async function startSheet(sheet, form, said) {
   return page;
 }
 
-// startSchemaImport imports the JSON Schema in a file as if it had been pasted. The import keeps the title and keywords.
-function startSchemaImport() {
-  const input = document.querySelector('[data-schema-file]');
-  if (!input) return;
-  input.form.addEventListener('submit', () => {
-    const draft = document.querySelector('[data-draft]');
-    for (const name of ['title', 'keywords']) input.form.elements[`draft_${name}`].value = draft.elements[name].value;
-  });
-  document.querySelector('[data-schema-choose]').addEventListener('click', () => input.click());
-  input.addEventListener('change', async () => {
-    if (!input.files.length) return;
-    input.form.elements.schema.value = await input.files[0].text();
-    input.form.requestSubmit();
-  });
-}
-
 export async function startExample() {
-  startSchemaImport();
   const form = document.querySelector('[data-draft]');
   if (!form) return;
   startPreview(form);

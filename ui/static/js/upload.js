@@ -203,6 +203,7 @@ function listenForDrops() {
     depth = 0;
     veil.hidden = true;
     if (own) {
+      if (!own.dispatchEvent(new CustomEvent('recto:drop', { cancelable: true, detail: [...e.dataTransfer.files] }))) return;
       own.querySelector('input[type=file]').files = e.dataTransfer.files;
       own.requestSubmit();
       return;
