@@ -58,8 +58,8 @@ type StatusCount struct {
 	Values int
 }
 
-// TryRemark is a problem or a doubt. Status is set if the remark is about the status of one value.
-type TryRemark struct{ Pointer, Status, Message string }
+// TryRemark is a problem or a doubt. Message is English; other languages have a general sentence for the common codes.
+type TryRemark struct{ Pointer, Code, Message string }
 
 // TryPage is a page with the boxes of its values.
 type TryPage struct {

@@ -7,7 +7,7 @@ import (
 
 func exampleTry(frame Frame) Try {
 	const markup = `</textarea>"><img src=x>`
-	remarks := []TryRemark{{Pointer: markup, Message: markup}, {Pointer: "/a", Status: "guessed", Message: markup}}
+	remarks := []TryRemark{{Pointer: markup, Message: markup}, {Pointer: "/a", Code: "guessed", Message: markup}}
 	return Try{Frame: frame, Schema: markup, TypeTitle: markup, Sample: true, Error: markup, Result: &TryResult{
 		FileName: markup, JSON: markup, IsCut: true, Statuses: []StatusCount{{"printed", 1}, {"not_on_page", 2}},
 		Lines: []JSONLine{{Before: "{"}, {Depth: 1, Before: markup, Value: markup, Status: "printed", Evidence: markup, Page: 1, HasBox: true}, {Value: markup, Status: "derived", Page: 7}},

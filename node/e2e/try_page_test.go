@@ -42,7 +42,9 @@ func TestTryPage(t *testing.T) {
 	c.until("the error names the property", `document.querySelector('#result [role=alert]')?.textContent.includes('property load of')`)
 	c.enterSchema(`{"properties": {"ref": {"type": "string"}}}`, "[data-try-save]")
 	c.until("a title is requested", `document.querySelector('#result [role=alert]')?.textContent.includes('enter a title')`)
-	c.enterSchema(`{"title": "Invoice", "properties": {"ourRef": {"type": "string", "description": "At the top"}}}`, "[data-try-save]")
+	c.enterSchema(`{"title": "Invoice", "properties": {"ourRef": {"type": "string", "description": "At the top"}}}`, "[data-try-run]")
+	c.until("the result is shown", `document.querySelector('.try-head button') && !document.querySelector('[aria-busy]')`)
+	b.do("save the type", chromedp.Click(chromedp.CSS(`.try-head button`)))
 	c.until("the type's page is shown", `location.pathname === '/types/invoice_2' && document.body.innerText.includes('never detected')`)
 	var saved, builtIn doc.Type
 	p.ask(http.MethodGet, "/api/v1/types/invoice_2", "", http.StatusOK, &saved)
@@ -98,11 +100,13 @@ func (c *clerk) tryWithModel() {
 		return dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }));
 	})()`)
 	c.until("the schema is requested", `document.activeElement.name === 'schema'`)
+	c.shot("try-form")
 	c.enterSchema("Lease: tenant, guarantor, pet policy", "[data-try-run]")
 	c.until("the model's answer is shown", shownJSON+`?.includes('Nobody') && document.querySelector('[data-try-model]').textContent.includes('in 1 request')`)
 	c.shot("try-model")
 	for selector, want := range map[string]string{
-		".try-line[data-status=not_on_page]": "Nobody", "[data-try-doubts]": "/guarantor", "[data-try-notes]": "/pet_policy",
+		".try-line:is([data-status=not_on_page], [data-status=disputed])": "<b>Nobody</b>",
+		"[data-try-doubts]": "/guarantor", "[data-try-notes]": "/pet_policy",
 		"#result h2": "Bob's <i>.pdf", "[data-command]": `-F 'file=@"Bob'\''s <i>.pdf"'`,
 	} {
 		if got := eval[string](c.tab, fmt.Sprintf(`document.querySelector(%q)?.textContent ?? ''`, selector)); !strings.Contains(got, want) {

@@ -97,11 +97,7 @@ func tryResultView(out doc.Extraction, images []PageImage) (*ui.TryResult, error
 
 func remarkViews(remarks []doc.ExtractionProblem) (views []ui.TryRemark) {
 	for _, r := range remarks {
-		view := ui.TryRemark{Pointer: r.Pointer, Message: r.Message}
-		if slices.Contains(shownStatuses, doc.ValueStatus(r.Code)) {
-			view.Status = r.Code
-		}
-		views = append(views, view)
+		views = append(views, ui.TryRemark{Pointer: r.Pointer, Code: r.Code, Message: r.Message})
 	}
 	return views
 }

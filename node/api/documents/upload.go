@@ -251,7 +251,7 @@ func (s *server) await(c *api.Request, receipts []doc.Receipt, d time.Duration) 
 	out := make([]doc.Record, 0, len(receipts))
 	for _, r := range receipts {
 		rec, err := s.ports.Events.Wait(ctx, r.ID)
-		if err != nil || !rec.State.Settled() {
+		if err != nil || !rec.IsProcessed() {
 			return nil, false
 		}
 		rec.Duplicate = r.Duplicate
