@@ -97,10 +97,10 @@ func (c *session) mayTake(s doc.FieldSpec, v induction.Value) bool {
 			table = v.Fields[0]
 		}
 		return !slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return isInvalid(s.Columns[check.Column(s, cell.Name)], cell) }) &&
-			(len(own) == 0 || hasCells(table, own[0], func(cell doc.Field) bool { return isProtected(cell) || hasExactSource(own[0]) }))
+			(len(own) == 0 || hasCells(table, own[0], func(cell doc.Field) bool { return isFirm(cell) || hasExactSource(own[0]) }))
 	}
 	return !slices.ContainsFunc(v.Fields, func(f doc.Field) bool { return isInvalid(s, f) }) && !slices.ContainsFunc(own, func(f doc.Field) bool {
-		return isProtected(f) && !slices.ContainsFunc(v.Fields, func(read doc.Field) bool { return isSameValue(s, read.Value, f.Value) })
+		return isFirm(f) && !slices.ContainsFunc(v.Fields, func(read doc.Field) bool { return isSameValue(s, read.Value, f.Value) })
 	})
 }
 

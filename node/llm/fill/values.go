@@ -123,13 +123,12 @@ func (m *merger) mayConfirm() bool { return m.plan.provider.Confirms || m.inheri
 // isProtected reports whether f keeps its value although the model reads another: it is exact data, an accepted amount, or
 // any accepted value if the model may not confirm values. A mapped value yields if isCredible is set.
 func (m *merger) isProtected(f doc.Field, isCredible bool) bool {
-	switch {
-	case f.Accepted && !m.mayConfirm():
-		return true
-	case accept.IsGuessed(f), isMapped(f) && isCredible:
-		return false
-	}
-	return hasExactSource(f) || f.Accepted && (f.Type == doc.Money || f.Type == doc.Number)
+	return f.Accepted && !m.mayConfirm() || isFirm(f) && !(isMapped(f) && isCredible)
+}
+
+// isFirm reports whether f is exact data or an accepted amount, and was not found by a guess.
+func isFirm(f doc.Field) bool {
+	return !accept.IsGuessed(f) && (hasExactSource(f) || f.Accepted && (f.Type == doc.Money || f.Type == doc.Number))
 }
 
 // isMapped reports whether a built-in reader supplied f because of the name of its property. However exact the value is, the
