@@ -51,6 +51,17 @@ type Word struct {
 	Box        Box     `json:"box"`
 	Confidence float64 `json:"confidence"` // 0..1, the reader's own, not calibrated
 	Line       int     `json:"line"`       // index of its text line on the page, top to bottom
+
+	// The remaining members come from the file. They are zero for words that OCR or an earlier release read.
+
+	// Size is the font size in pixels of the upright image.
+	Size float32 `json:"size,omitempty"`
+	// Font numbers the fonts of the page, from 1.
+	Font uint16 `json:"font,omitempty"`
+	// Style holds the word's text styles.
+	Style TextStyle `json:"style,omitempty"`
+	// Order is the word's position in the page's drawing order, from 1.
+	Order int `json:"order,omitempty"`
 }
 
 // Mark is a region of a page that looks like a stamp. It may also be a chart, a logo or a signature.
@@ -98,6 +109,10 @@ type Page struct {
 	// WarningDetails has the code and parameters of each of Warnings. It is nil in pages that an earlier release read,
 	// so read it with AllWarnings.
 	WarningDetails []Warning `json:"warning_details,omitempty"`
+	// Rulings are the horizontal and vertical lines on the page, and the edges of shaded areas.
+	Rulings []Box `json:"rulings,omitempty"`
+	// Blocks is the structure that the file states, in reading order. It is nil for PDFs and images.
+	Blocks []Block `json:"blocks,omitempty"`
 	// Mirrored is set while the extraction rules work on a right-to-left page whose boxes are flipped horizontally.
 	Mirrored bool `json:"-"`
 	// Analysis is set while the extraction rules work on the page. It caches what they derive from the words.
