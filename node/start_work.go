@@ -115,8 +115,8 @@ type workerReviews struct{ n *Node }
 
 // PreserveReview preserves a reviewer's work when a document is processed again. It copies the review from before, the
 // previous revision, into next, the new revision. It implements worker.Reviews.
-func (r workerReviews) PreserveReview(ctx context.Context, before doc.Record, next *doc.Record) {
-	r.n.reviews.PreserveReview(ctx, before, next)
+func (r workerReviews) PreserveReview(ctx context.Context, before doc.Record, next *doc.Record) error {
+	return r.n.reviews.PreserveReview(ctx, before, next)
 }
 
 // registerWorkerHandlers registers the document processing endpoints that other nodes of the cluster call. Through

@@ -132,7 +132,9 @@ func TestReview_OnlyWhatWasSeenTeaches(t *testing.T) {
 	}
 	again := got
 	again.State, again.Result = doc.StateReview, &doc.Result{Type: "slip", Fields: []doc.Field{{Name: "company", Value: "Other 12.50", Type: doc.Name}, {Name: "amount", Value: "1.00", Type: doc.Money}}}
-	d.PreserveReview(t.Context(), got, &again)
+	if err := d.PreserveReview(t.Context(), got, &again); err != nil {
+		t.Fatal(err)
+	}
 	decide(t, slipType, &again)
 	if again.State != doc.StateDone || again.Result.Field("company").Value != "Papier GmbH" || again.Result.Field("amount").Value != "12.50" {
 		t.Errorf("read again: %s %+v", again.State, again.Result.Fields)

@@ -130,7 +130,9 @@ func TestLateValuesAreKeptButNotApproved(t *testing.T) {
 			t.Errorf("%s: the repeated request created revision %d", name, again.Revision)
 		}
 		reprocessed := o.log.revisions[openID][0]
-		o.PreserveReview(t.Context(), got, &reprocessed)
+		if err := o.PreserveReview(t.Context(), got, &reprocessed); err != nil {
+			t.Fatal(err)
+		}
 		if f := reprocessed.Result.Field("buyer_name"); f == nil || f.Accepted {
 			t.Errorf("%s: after reprocessing, the late value is %+v", name, f)
 		}

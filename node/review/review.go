@@ -8,6 +8,7 @@ package review
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
@@ -217,17 +218,23 @@ func (s *Service) reviewedType(ctx context.Context, r doc.Record, name string) (
 
 // PreserveReview preserves a reviewer's corrections when a document is processed again, so that extraction never
 // overrides a reviewer. before is the revision with the review. next is the newly extracted revision, which is
-// updated in place. PreserveReview does nothing if the document type has changed.
-func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *doc.Record) {
+// updated in place. PreserveReview does nothing if the document type has changed. After an error, next lacks the
+// corrections and must not be stored.
+func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *doc.Record) error {
 	if before.Review == nil || next.Result == nil || before.Review.Type != next.Result.Type {
-		return
+		return nil
 	}
 	t, err := s.Types.Get(ctx, next.Result.Type)
-	if err != nil {
-		return // the type was deleted: keep the extracted values
+	if doc.CodeOf(err) == doc.NotFound {
+		return nil // the type was deleted: keep the extracted values
+	} else if err != nil {
+		return fmt.Errorf("preserve the review of document %s: %w", before.ID, err)
+	}
+	if before, err = s.withReviewedResult(ctx, before); err != nil {
+		return fmt.Errorf("preserve the review of document %s: %w", before.ID, err)
 	}
 	words, _ := s.Reader.PageText(ctx, *next) // without the words, values get no location
-	before = derive.Repair(t, s.withReviewedResult(ctx, before))
+	before = derive.Repair(t, before)
 	next.Review = before.Review
 	var tables []doc.Field
 	if before.Result != nil {
@@ -237,22 +244,23 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 		next.Result = new(withModelValues(*next.Result, *before.Result, t))
 	}
 	keep(next, t, words, tables)
+	return nil
 }
 
 // withReviewedResult returns r with the result to which its review refers. If the document has been read as another
 // type since, that is an earlier revision's: only it has the reviewer's tables, and shows which values were derived.
-func (s *Service) withReviewedResult(ctx context.Context, r doc.Record) doc.Record {
+func (s *Service) withReviewedResult(ctx context.Context, r doc.Record) (doc.Record, error) {
 	if r.Result == nil || r.Result.Type == r.Review.Type {
-		return r
+		return r, nil
 	}
-	revisions, _ := s.Records.Revisions(ctx, r.ID) // without them, the labels alone are preserved
+	revisions, err := s.Records.Revisions(ctx, r.ID)
 	for _, old := range slices.Backward(revisions) {
 		if old.Result != nil && old.Result.Type == r.Review.Type && old.Review != nil && old.Review.At.Equal(r.Review.At) {
 			r.Result = old.Result
 			break
 		}
 	}
-	return r
+	return r, err
 }
 
 // MayRememberBuyer reports whether the caller's answer about a buyer may hold for later invoices. The caller's access

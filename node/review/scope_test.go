@@ -24,7 +24,9 @@ func TestApprovalLeavesUnaskedValuesUnverified(t *testing.T) {
 		first.Result.Field("due_total").Method = "label"
 		approved := o.send(doc.Correction{Approve: true, Seen: c.seen}, "user:anna")
 		reprocessed := first
-		o.PreserveReview(t.Context(), approved, &reprocessed)
+		if err := o.PreserveReview(t.Context(), approved, &reprocessed); err != nil {
+			t.Fatal(err)
+		}
 		for when, r := range map[string]doc.Record{"approved": approved, "reprocessed": o.store(approved, reprocessed)} {
 			for _, field := range c.unverified {
 				if r.Result.Field(field).Accepted || !slices.Contains(r.Result.UnverifiedFields(), field) {

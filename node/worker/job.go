@@ -172,7 +172,9 @@ func (w *Worker) outcomeRevision(ctx context.Context, rec doc.Record, out extrac
 		next, err := rec.Next(doc.StateReview, byWorker, now)
 		next.Result = &out.Result
 		next.Children = nil // an earlier run may have split it into several documents
-		w.cfg.Reviews.PreserveReview(ctx, rec, &next)
+		if err == nil {
+			err = w.cfg.Reviews.PreserveReview(ctx, rec, &next)
+		}
 		return next, err
 	}
 	reason := reader.UserError(err)
@@ -249,8 +251,8 @@ func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Ou
 		return failed, err
 	}
 	next.Result = &out.Result
-	w.cfg.Reviews.PreserveReview(ctx, rec, &next)
-	return next, nil
+	err = w.cfg.Reviews.PreserveReview(ctx, rec, &next)
+	return next, err
 }
 
 // partID returns the document ID of a part's content.

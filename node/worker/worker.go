@@ -61,7 +61,7 @@ type Learner interface {
 // Reviews preserves reviewers' corrections.
 type Reviews interface {
 	// PreserveReview reapplies a document's earlier review to the reprocessed result in next.
-	PreserveReview(ctx context.Context, before doc.Record, next *doc.Record)
+	PreserveReview(ctx context.Context, before doc.Record, next *doc.Record) error
 }
 
 // Decider decides whether a revision is done or waits for review.

@@ -85,14 +85,14 @@ func (s *surroundings) For(_ context.Context, r doc.Record) (map[string]lesson.K
 	}
 	return nil, nil
 }
-func (s *surroundings) PreserveReview(context.Context, doc.Record, *doc.Record)     {}
-func (s *surroundings) MasterData() *site.MasterData                                { return s.known }
-func (s *surroundings) Up() []string                                                { return nil }
-func (s *surroundings) IdlePeers() []string                                         { return nil }
-func (s *surroundings) Post(context.Context, string, string, any, int64, any) error { return nil }
-func (s *surroundings) Get(context.Context, string, string, int64, any) error       { return nil }
-func (s *surroundings) ObserveStage(string, time.Duration)                          {}
-func (s *surroundings) CountProcessed(string, string, int)                          {}
+func (s *surroundings) PreserveReview(context.Context, doc.Record, *doc.Record) error { return nil }
+func (s *surroundings) MasterData() *site.MasterData                                  { return s.known }
+func (s *surroundings) Up() []string                                                  { return nil }
+func (s *surroundings) IdlePeers() []string                                           { return nil }
+func (s *surroundings) Post(context.Context, string, string, any, int64, any) error   { return nil }
+func (s *surroundings) Get(context.Context, string, string, int64, any) error         { return nil }
+func (s *surroundings) ObserveStage(string, time.Duration)                            {}
+func (s *surroundings) CountProcessed(string, string, int)                            {}
 func (s *surroundings) keep(content []byte) (record doc.Record) {
 	sum := sha256.Sum256(content)
 	s.bytes = map[string][]byte{blob.OriginalKey(sum): content}

@@ -105,7 +105,9 @@ func (f *fixture) reprocess() {
 	queued, next := before, before
 	queued.Revision, queued.State = before.Revision+1, doc.StateQueued
 	next.Revision, next.State, next.Result = before.Revision+2, doc.StateReview, new(f.extracted)
-	f.service.PreserveReview(f.t.Context(), before, &next)
+	if err := f.service.PreserveReview(f.t.Context(), before, &next); err != nil {
+		f.t.Fatal(err)
+	}
 	if err := f.service.Decider.Decide(f.t.Context(), before, &next, decision.Request{}); err != nil {
 		f.t.Fatal(err)
 	}
