@@ -71,6 +71,9 @@ func (f *fault) sendError() *doc.Error {
 	return f.err
 }
 
+// IsRateLimit reports whether the provider is rate-limiting requests.
+func (o Outage) IsRateLimit() bool { return o.Cause.Code == causeBusy }
+
 // The codes of the outage causes that end without an administrator.
 const causeBusy = "model_busy"
 
@@ -82,7 +85,7 @@ func (o Outage) IsTransient() bool { return slices.Contains(transientCauses, o.C
 // HoldsQueue reports whether queued requests wait for the end of the outage. Each attempt during an outage may be
 // billed, so a test request finds that end instead.
 func (o Outage) HoldsQueue(now time.Time) bool {
-	return now.Before(o.Until) || o.IsTransient() && o.Cause.Code != causeBusy
+	return now.Before(o.Until) || o.IsTransient() && !o.IsRateLimit()
 }
 
 // checkAvailable returns an error if no request is to be sent to the model of p now. mayProbe allows the circuit

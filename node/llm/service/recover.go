@@ -32,11 +32,11 @@ func (s *Service) recheckFailingModels(ctx context.Context) {
 	for _, p := range settings.Providers {
 		t, ok := s.models.CurrentOutage(p)
 		absent := slices.Contains([]string{"model_away", "model_unknown", "model_strange"}, t.Cause.Code)
-		unresponsive := slices.Contains([]string{"model_busy", "model_failed", "model_slow"}, t.Cause.Code)
+		unresponsive := t.IsRateLimit() || slices.Contains([]string{"model_failed", "model_slow"}, t.Cause.Code)
 		if !p.On || !ok || time.Now().Before(t.Until) || !absent && (!unresponsive || s.models.latency.hasInFlight(p)) {
 			continue
 		}
-		if t.Cause.Code == "model_busy" && s.Backlog().Waiting > 0 {
+		if t.IsRateLimit() && s.Backlog().Waiting > 0 {
 			continue // a rate limit does not hold the queue, so the next document shows when it has ended
 		}
 		pause := min(max(time.Since(t.Since)/20, minRecheckInterval), maxRecheckInterval)
