@@ -44,7 +44,7 @@ type TryResult struct {
 type JSONLine struct {
 	Depth                int
 	Before, Value, After string
-	Status, Evidence     string
+	Status, Passage      string
 	Page                 int
 	HasBox               bool // a shown page has a box for the value
 }

@@ -10,7 +10,7 @@ func exampleTry(frame Frame) Try {
 	remarks := []TryRemark{{Pointer: markup, Message: markup}, {Pointer: "/a", Code: "guessed", Message: markup}}
 	return Try{Frame: frame, Schema: markup, TypeTitle: markup, Sample: true, Error: markup, Result: &TryResult{
 		FileName: markup, JSON: markup, IsCut: true, Statuses: []StatusCount{{"printed", 1}, {"not_on_page", 2}},
-		Lines: []JSONLine{{Before: "{"}, {Depth: 1, Before: markup, Value: markup, Status: "printed", Evidence: markup, Page: 1, HasBox: true}, {Value: markup, Status: "derived", Page: 7}},
+		Lines: []JSONLine{{Before: "{"}, {Depth: 1, Before: markup, Value: markup, Status: "printed", Passage: markup, Page: 1, HasBox: true}, {Value: markup, Status: "derived", Page: 7}},
 		Pages: []TryPage{{Number: 1, Width: 10, Height: 10, Boxes: []TryBox{{Line: 1, Pointer: markup, Status: "printed"}}}}, PageCount: 7,
 		Problems: remarks, Doubts: remarks, NotFound: []string{markup}, Notes: []string{markup}, Requests: 1, Cost: "0.01 USD", Command: markup, NeedsSchemaFile: true,
 	}}

@@ -73,7 +73,7 @@ func tryResultView(out doc.Extraction, images []PageImage) (*ui.TryResult, error
 		}
 		line, pointer := path.parseLine(strings.TrimSuffix(text, "\n"))
 		if v, ok := out.Values[pointer]; ok && line.Value != "" {
-			line.Status, line.Page, line.Evidence = string(v.Status), v.Page, v.Evidence
+			line.Status, line.Page, line.Passage = string(v.Status), v.Page, v.Evidence
 			at := slices.IndexFunc(view.Pages, func(p ui.TryPage) bool { return p.Number == v.Page })
 			if line.HasBox = at >= 0 && v.Box != nil; line.HasBox {
 				b := *v.Box

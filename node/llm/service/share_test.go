@@ -37,7 +37,7 @@ func TestTypeShare_CountsABoundedNumberOfDocuments(t *testing.T) {
 	t.Parallel()
 	documents := &endlessLeases{}
 	s := &Service{cfg: Config{Documents: documents}, backlog: newBacklog()}
-	s.ObserveRevision(doc.Record{ID: "0", State: doc.StateReview, Result: &doc.Result{Pending: "local"}})
+	s.ObserveRevision(doc.Record{Arrival: doc.Arrival{ID: "0"}, State: doc.StateReview, Result: &doc.Result{Pending: "local"}})
 	got, err := s.TypeShare(t.Context(), "lease")
 	if err != nil || got.Read != typeShareDocuments-1 || got.Asked != typeShareDocuments/5 || documents.read != typeShareRecords {
 		t.Errorf("got %+v, %v, from %d records", got, err, documents.read)
