@@ -48,6 +48,7 @@ type Page struct {
 	Words         []Word
 	Objects       int    // painted objects seen; 0 means an empty page
 	InkedBlanks   []Rect // where the text says a blank, and its font draws something
+	Strokes       []Rect // horizontal lines that are paths of their own
 	Annotations   []Annotation
 	Truncated     bool // the page has more than 200,000 characters, and Words lacks the rest
 	MissingFont   bool // the page has Chinese, Japanese or Korean text that RenderForDisplay has no font for
@@ -152,7 +153,7 @@ func (d *Document) Page(ctx context.Context, i int) (*Page, error) {
 		if err := s.page(); err != nil {
 			return err
 		}
-		p.Pictures, p.Objects = s.pictures, s.seen
+		p.Pictures, p.Strokes, p.Objects = s.pictures, s.strokes, s.seen
 		for i := range p.Pictures {
 			p.Pictures[i].OnTop = p.Pictures[i].order > s.lastText
 		}
@@ -195,6 +196,7 @@ const (
 // Kinds of page objects, as PDFium numbers them.
 const (
 	objText  = 1
+	objPath  = 2
 	objImage = 3
 	objForm  = 5
 )
@@ -206,6 +208,7 @@ type survey struct {
 	g        geometry
 	order    map[uint32]int // text objects by handle
 	pictures []Picture
+	strokes  []Rect
 	seen     int
 	visit    func(obj, kind uint64, m matrix) error // called for each object that is not a group
 
@@ -268,11 +271,13 @@ func (s *survey) walk(get string, parent uint32, n int, m matrix, depth int) err
 	return nil
 }
 
-// record notes the painting order of a text object, or the place of an image.
+// record notes the painting order of a text object, or the place of an image or a stroke.
 func (s *survey) record(obj, kind uint64, m matrix) error {
 	switch kind {
 	case objText:
 		s.order[uint32(obj)], s.lastText = s.seen, s.seen
+	case objPath:
+		return s.stroke(obj, m)
 	case objImage:
 		return s.picture(obj, m)
 	}

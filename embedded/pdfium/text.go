@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"math"
+	"slices"
 	"unicode"
 	"unicode/utf16"
 )
@@ -34,6 +35,9 @@ type Word struct {
 	Garbled  bool    // at least one character is wrong or has no meaning; checked more thoroughly than Broken
 	Visual   bool    // the characters of Text are ordered from left to right, even in a right-to-left script
 	Digits   []Digit // of upright text, with the ink of each
+	Font     int     // numbers the fonts of the page, from 1
+	Bold     bool
+	Italic   bool
 }
 
 // Digit is a digit of a word, and where it is painted.
@@ -88,6 +92,9 @@ type textReader struct {
 
 	spans       map[uint32]*span // by text object; nil unless the page has shaped text
 	missingFont bool
+
+	fonts       map[uint32]font // by handle
+	fontNumbers map[string]int  // by name
 }
 
 func (r *textReader) read(ctx context.Context) error {
@@ -216,6 +223,7 @@ func (r *textReader) word(chars []rune, first, end int) error {
 		return err
 	}
 	var box Rect
+	stepped := false
 	for k := range int(int32(n)) { // some programs paint each character by itself
 		_, err := in.quick("FPDFText_GetRect", r.page, uint64(k), in.out(0, 8), in.out(1, 8), in.out(2, 8), in.out(3, 8))
 		if err != nil {
@@ -225,7 +233,10 @@ func (r *textReader) word(chars []rune, first, end int) error {
 		if k > 0 && apart(box, part) && end-first > 1 {
 			return r.split(chars, first, end)
 		}
-		box = box.Union(part)
+		box, stepped = box.Union(part), stepped || k > 0 && isStepped(box, part)
+	}
+	if stepped && slices.ContainsFunc(chars[first:end], unicode.IsDigit) {
+		return r.splitSuperscripts(chars, first, end)
 	}
 	return r.add(chars, first, end, box)
 }
@@ -300,15 +311,9 @@ func apart(a, b Rect) bool {
 
 // add appends one word with how it is painted.
 func (r *textReader) add(chars []rune, first, end int, box Rect) error {
-	obj, err := r.in.quick("FPDFText_GetTextObject", r.page, uint64(first))
+	obj, err := r.loadStyle(first)
 	if err != nil {
 		return err
-	}
-	if uint32(obj) == 0 || uint32(obj) != r.object {
-		if err := r.paint(uint64(first), obj); err != nil {
-			return err
-		}
-		r.object = uint32(obj)
 	}
 	w := r.style
 	w.Box = box
@@ -378,9 +383,15 @@ func (r *textReader) paint(i, obj uint64) error {
 		return nil
 	}
 	mode, err := in.quick("FPDFTextObj_GetTextRenderMode", obj)
+	if err != nil {
+		return err
+	}
 	if mode == 3 || mode == 7 {
 		w.Hidden |= Invisible
 	}
+	const fillAndStroke = 2 // simulates bold type
+	f, err := r.readFont(obj)
+	w.Font, w.Bold, w.Italic = f.number, f.bold || mode == fillAndStroke, f.italic
 	return err
 }
 

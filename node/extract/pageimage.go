@@ -11,6 +11,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
+	"github.com/recto-edge/recto/node/extract/internal/rulings"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/ocr"
 	"github.com/recto-edge/recto/node/extract/ocr/grey"
 	"github.com/recto-edge/recto/node/extract/ocr/legible"
@@ -94,6 +96,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		Defects  []doc.Warning
 		Overlays []string
 		Marks    []doc.Mark
+		Rulings  []doc.Box
 	}
 	// Of the words printed over the image, only their number and their effect on the usual heights matter.
 	tickHeight, stampHeight := ticks.WordHeight(page.words), medianHeight(page.words)
@@ -103,6 +106,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		upright, stamps := ocr.Upright(page.img, page.rotation), doc.Page{Number: out.Number}
 		if !out.Blank {
 			f.Ticks = ticks.Find(upright, tickHeight)
+			f.Rulings = rulings.FindInScan(grey.Of(upright), page.shown, stampHeight, layout.EstimateSkew(page.shown))
 		}
 		err = r.readStamps(ctx, scannedStamps(upright, page.shown, stampHeight), func(b doc.Box) doc.Box { return b }, &stamps)
 		f.Defects, f.Overlays, f.Marks = legible.Defects(upright, page.words), stamps.Overlays, stamps.Marks
@@ -112,7 +116,7 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 		return err
 	}
 	out.Ticks, out.Overlays = ticks.DropLetters(found.Ticks, page.words, false), append(slices.Clip(out.Overlays), found.Overlays...)
-	out.Marks = append(out.Marks, found.Marks...)
+	out.Marks, out.Rulings = append(out.Marks, found.Marks...), found.Rulings
 	out.AddWarnings(found.Defects...)
 	return r.lookCloser(ctx, page, out, sw)
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"github.com/recto-edge/recto/embedded/pdfium"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
 )
 
@@ -82,16 +83,27 @@ func (p pdfDocument) Page(ctx context.Context, i int) (*decode.PDFPage, error) {
 	for _, b := range page.InkedBlanks {
 		out.InkedBlanks = append(out.InkedBlanks, decode.PDFRect(b))
 	}
-	for _, w := range page.Words {
+	for _, s := range page.Strokes {
+		out.Strokes = append(out.Strokes, decode.PDFRect(s))
+	}
+	for i, w := range page.Words {
+		var style doc.TextStyle
+		if w.Bold {
+			style |= doc.StyleBold
+		}
+		if w.Italic {
+			style |= doc.StyleItalic
+		}
 		digits := make([]decode.PDFDigit, len(w.Digits))
-		for i, d := range w.Digits {
-			digits[i] = decode.PDFDigit{Says: d.Says, Box: decode.PDFRect(d.Box)}
+		for k, d := range w.Digits {
+			digits[k] = decode.PDFDigit{Says: d.Says, Box: decode.PDFRect(d.Box)}
 		}
 		out.Words = append(out.Words, decode.PDFWord{
 			Text: w.Text, Box: decode.PDFRect(w.Box), Baseline: w.Baseline, Size: w.Size, Angle: w.Angle, Slanted: w.Slanted, Luma: w.Luma,
 			Invisible: w.Hidden&(pdfium.Invisible|pdfium.Covered) != 0,
 			Misplaced: w.Hidden&(pdfium.Tiny|pdfium.OffPage) != 0,
 			Broken:    w.Broken, Garbled: w.Garbled, Visual: w.Visual, Digits: digits,
+			Font: w.Font, Style: style, Order: i + 1,
 		})
 	}
 	return out, nil

@@ -7,9 +7,9 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/recto-edge/recto/node/export/rendition/blocks"
 	"github.com/recto-edge/recto/node/export/rendition/textlayer"
 	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
+	"github.com/recto-edge/recto/node/internal/structure"
 )
 
 // amend writes the original with text layers on its scanned pages. It keeps all else, such as attachments, forms and
@@ -37,7 +37,7 @@ func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Inf
 		page, target := s.Reading.Pages[i], pages[i]
 		page.Words = withoutWordsAt(page.Words, slices.Concat(taken[i].visible, taken[i].hidden))
 		toUnit, _, _ := measurePage(target, page.Rotation)
-		text := font.Content(blocks.Arrange(page, s.Result), page.Height, fromPixels(page).Then(toUnit.Inverse()))
+		text := font.Content(structure.Arrange(page, s.Result), page.Height, fromPixels(page).Then(toUnit.Inverse()))
 		resources := withEntry(target["Resources"], "Font", withEntry(pdf.As[pdf.Dict](target["Resources"])["Font"], textlayer.FontName, fontID))
 		// The text comes first, because the page's content may leave the graphics state changed.
 		target["Contents"] = append(pdf.Array{out.Add(&pdf.Stream{Data: text})}, pdf.List(target["Contents"])...)

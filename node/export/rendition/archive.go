@@ -9,10 +9,10 @@ import (
 	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/rendition/blocks"
 	"github.com/recto-edge/recto/node/export/rendition/pdfimage"
 	"github.com/recto-edge/recto/node/export/rendition/textlayer"
 	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
+	"github.com/recto-edge/recto/node/internal/structure"
 )
 
 // The limits of PDF/A for the sides of a page, in points.
@@ -51,7 +51,7 @@ func (a *archive) addPage(ctx context.Context, page doc.Page, body pageBody, wid
 	width, height = max(minPageSide, width*shrink), max(minPageSide, height*shrink)
 	toPage := scaleBy(width, height)
 	content := fmt.Appendf(nil, "q %s cm\n%sQ\n", body.toUnit.Then(toPage), body.content)
-	content = append(content, a.font.Content(blocks.Arrange(page, a.Result), page.Height, fromPixels(page).Then(toPage))...)
+	content = append(content, a.font.Content(structure.Arrange(page, a.Result), page.Height, fromPixels(page).Then(toPage))...)
 	body.resources["Font"] = pdf.Dict{textlayer.FontName: a.fontID}
 	a.pages = append(a.pages, a.w.Add(pdf.Dict{
 		"Type": pdf.Name("Page"), "Parent": a.treeID, "MediaBox": pdf.Array{0, 0, width, height},

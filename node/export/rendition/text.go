@@ -5,14 +5,13 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/rendition/blocks"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/ocr/ticks"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/internal/structure"
 )
 
 // writeText writes d as plain text or Markdown.
@@ -22,27 +21,36 @@ func writeText(ctx context.Context, w io.Writer, f Format, d Document) error {
 		format, pageBreak = formatMarkdown, "\n---\n\n"
 	}
 	out := bufio.NewWriter(w)
+	joiner := structure.Joiner{InfersTables: f == Markdown}
+	var pending [][]structure.Block // the pages since the last one that continues nothing
+	flush := func() {
+		for i, blocks := range pending {
+			fmt.Fprint(out, strings.Repeat(pageBreak, min(i, 1)), format(blocks))
+		}
+		pending = nil
+	}
 	for i, page := range d.Reading.Pages {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		var texts []string
 		if len(page.Form) > 0 && len(page.Ticks) > 0 { // on other pages, parts of logos and tables pass for check boxes
 			page = ticks.MergeIntoWords(doc.Reading{Pages: []doc.Page{page}}).Pages[0]
 		}
-		for _, b := range append(blocks.Arrange(page, d.Result), arrangeOverlays(page)...) {
-			texts = append(texts, format(b)+"\n")
-		}
-		if i > 0 {
+		blocks, joined := joiner.Add(append(structure.Arrange(page, d.Result), arrangeOverlays(page)...))
+		if i > 0 && !joined {
+			flush()
 			fmt.Fprint(out, pageBreak)
 		}
-		fmt.Fprint(out, strings.Join(texts, "\n"))
+		if !joined || len(blocks) > 0 || page.Blocks == nil {
+			pending = append(pending, blocks)
+		}
 	}
+	flush()
 	return out.Flush()
 }
 
 // arrangeOverlays returns a paragraph for each stamp, watermark and annotation that is legible and not among the page's words.
-func arrangeOverlays(page doc.Page) (out []blocks.Block) {
+func arrangeOverlays(page doc.Page) (out []structure.Block) {
 	var known strings.Builder // without spaces, because OCR and a text layer divide words differently
 	for _, w := range page.Words {
 		known.WriteString(w.Text)
@@ -51,69 +59,71 @@ func arrangeOverlays(page doc.Page) (out []blocks.Block) {
 		return slices.ContainsFunc(page.Marks, func(m doc.Mark) bool { return slices.Contains(m.Unclear, word) })
 	}
 	for _, overlay := range page.Overlays {
-		words := slices.DeleteFunc(blocks.SplitWords(overlay), isUnclear)
+		words := slices.DeleteFunc(structure.SplitWords(overlay), isUnclear)
 		if joined := strings.Join(words, ""); !strings.Contains(known.String(), joined) {
 			known.WriteString(joined)
-			out = append(out, blocks.Block{Lines: [][]blocks.Cell{{{{Text: strings.Join(words, " ")}}}}})
+			out = append(out, structure.NewParagraph(strings.Join(words, " ")))
 		}
 	}
 	return out
 }
 
-// joinCells returns the lines of b, whose cells are passed through escape and joined with separator.
-func joinCells(b blocks.Block, separator string, escape func(string) string) (lines []string) {
-	for _, line := range b.Lines {
-		cells := make([]string, len(line))
-		for i, cell := range line {
-			cells[i] = escape(cell.Text())
+// markStruck returns the text of c, passed through escape, with two tildes before and after each struck-out part.
+func markStruck(c structure.Cell, escape func(string) string) string {
+	var b strings.Builder
+	at := 0
+	for _, r := range c.Struck {
+		b.WriteString(escape(c.Text[at:r[0]]) + "~~" + escape(c.Text[r[0]:r[1]]) + "~~")
+		at = r[1]
+	}
+	return b.String() + escape(c.Text[at:])
+}
+
+// joinCells returns the rows of a table, whose cells are passed through format and joined with separator.
+func joinCells(b structure.Block, separator string, format func(structure.Cell) string) (rows []string) {
+	for _, row := range b.Rows {
+		cells := make([]string, len(row))
+		for i, cell := range row {
+			cells[i] = format(cell)
 		}
-		lines = append(lines, strings.Join(cells, separator))
+		rows = append(rows, strings.Join(cells, separator))
 	}
-	return lines
+	return rows
 }
 
-func formatPlain(b blocks.Block) string {
-	return strings.Join(joinCells(b, "\t", func(s string) string { return s }), "\n")
+// withMarker returns text after the marker of b, which is raised if b is a footnote.
+func withMarker(b structure.Block, text string, escape func(string) string) string {
+	switch {
+	case b.Marker == "":
+		return text
+	case b.Kind == doc.BlockFootnote:
+		return escape(layout.Superscript(b.Marker)) + " " + text
+	}
+	return escape(b.Marker) + " " + text
 }
 
-func formatMarkdown(b blocks.Block) string {
-	if b.Table {
-		return formatTable(b)
-	}
-	lines := joinCells(b, "\t", escapeInline)
-	if b.Heading > 0 {
-		return strings.Repeat("#", b.Heading) + " " + strings.Join(lines, " ")
-	}
-	for i, line := range lines {
-		lines[i] = blockMarker.ReplaceAllString(line, `$1\$2$3`)
-	}
-	return strings.Join(lines, "  \n")
-}
+func unchanged(s string) string { return s }
 
-// formatTable returns a table of GitHub Flavored Markdown. Its header is empty if the first line holds values.
-func formatTable(b blocks.Block) string {
-	columns := len(b.Lines[0])
-	lines := joinCells(b, " | ", escapeInline)
-	figures := slices.DeleteFunc(slices.Clone(b.Lines[0]), func(c blocks.Cell) bool { return !value.HasDigit(c.Text()) })
-	if 3*len(figures) >= columns {
-		lines = slices.Insert(lines, 0, strings.Repeat(" | ", columns-1))
-	}
-	lines = slices.Insert(lines, 1, strings.Repeat("--- | ", columns-1)+"---")
-	return "| " + strings.Join(lines, " |\n| ") + " |"
-}
+// oneLine replaces the line feeds and tabs of a cell's text.
+var oneLine = strings.NewReplacer("\n", " ", "\t", " ")
 
-var (
-	// inlineMarkup matches the characters of inline markup, entities, and the starts of automatic links.
-	inlineMarkup = regexp.MustCompile("(?i)[\\\\`*_\\[\\]<>|~#$@]|&#?\\w+;|www\\.|://")
-	// blockMarker matches the start of a line that would be a list item, a rule, an underline or the delimiter row of a table.
-	blockMarker = regexp.MustCompile(`^(?:(\d+)([.)](?:\s|$))|([-+=:](?:[-=:\s]|$)))`)
-)
-
-func escapeInline(s string) string {
-	return inlineMarkup.ReplaceAllStringFunc(s, func(m string) string {
-		if m[0] == '&' || m[0] == ':' {
-			return `\` + m[:1] + escapeInline(m[1:])
+// formatPlain returns the blocks of a page as plain text.
+func formatPlain(blocks []structure.Block) string {
+	var out strings.Builder
+	for i, b := range blocks {
+		if i > 0 && (b.Kind != doc.BlockListItem || blocks[i-1].Kind != doc.BlockListItem) {
+			out.WriteString("\n")
 		}
-		return m[:len(m)-1] + `\` + m[len(m)-1:]
-	})
+		switch text := withMarker(b, markStruck(b.Rows[0][0], unchanged), unchanged); b.Kind {
+		case doc.BlockTable:
+			out.WriteString(strings.Join(joinCells(b, "\t", func(c structure.Cell) string { return markStruck(c, oneLine.Replace) }), "\n"))
+		case doc.BlockListItem:
+			indent := strings.Repeat("  ", min(max(b.Level, 1), maxListDepth)-1)
+			out.WriteString(indent + strings.ReplaceAll(text, "\n", "\n  "+indent))
+		default:
+			out.WriteString(strings.TrimRight(text, "\n"))
+		}
+		out.WriteString("\n")
+	}
+	return out.String()
 }

@@ -34,7 +34,10 @@ func lines(words []PDFWord, place placer) []doc.Word {
 			base = float64(b[3])
 		}
 		all = append(all, placed{
-			w:        doc.Word{Text: w.Text, Box: b, Confidence: 1},
+			w: doc.Word{
+				Text: w.Text, Box: b, Confidence: 1,
+				Size: float32(math.Round(min(w.Size*place.scale, math.MaxInt16)*2) / 2), Font: uint16(min(w.Font, math.MaxUint16)), Style: w.Style, Order: w.Order,
+			},
 			baseline: base,
 			height:   math.Max(w.Size*place.scale, float64(min(b.W(), b.H()))),
 		})

@@ -41,6 +41,9 @@ type Page struct {
 	// Overprint is the text layer of a page that is not TextOK only because images show much more than that text.
 	Overprint []doc.Word
 
+	// Rulings are the lines on a page that is TextOK.
+	Rulings []doc.Box
+
 	Fields   []FormField
 	Ticks    []doc.Tick // boxes to tick, on a page whose text is good
 	Warnings []string

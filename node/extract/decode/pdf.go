@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/internal/rulings"
+	"github.com/recto-edge/recto/node/extract/ocr/grey"
 	"github.com/recto-edge/recto/node/extract/ocr/stamp"
 	"github.com/recto-edge/recto/node/extract/ocr/ticks"
 )
@@ -115,7 +117,10 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 			pg.Width, pg.Height = height, width
 		}
 		place := placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned}
+		markRaised(layer.words)
+		layer.small.markStruck(layer.words, src.Strokes)
 		pg.Words = lines(layer.words, place)
+		pg.Rulings = rulings.FindInRendering(grey.Of(turn(layer.small.img, turned)), pg.Words, place.scale/layer.small.scale)
 		pg.Garbled = locateGarbled(layer.garbled, pg.Words, place)
 		p.attachImages(pg, n, src, layer, place)
 		for _, pic := range src.Pictures {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"image"
 	"io"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // PDF opens PDFs: the port to the PDF engine. Its errors may have a method
@@ -42,6 +44,7 @@ type PDFPage struct {
 	Words         []PDFWord
 	Objects       int       // painted objects; 0 means an empty page
 	InkedBlanks   []PDFRect // where the text says a blank, and its font draws something
+	Strokes       []PDFRect // horizontal lines, which may strike out words
 	Annotations   []PDFAnnotation
 	Truncated     bool // the text layer is too long, and Words lacks its end
 	MissingFont   bool // the engine has no font to display some of the text
@@ -76,6 +79,9 @@ type PDFWord struct {
 	Garbled   bool    // at least one character is wrong, which Broken may not count
 	Visual    bool    // the characters of Text are ordered from left to right, even in a right-to-left script
 	Digits    []PDFDigit
+	Font      int // numbers the fonts of the page, from 1
+	Style     doc.TextStyle
+	Order     int // position in the drawing order, from 1
 }
 
 // PDFDigit is a digit of a word that is upright, and where it is painted.

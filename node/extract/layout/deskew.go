@@ -40,7 +40,7 @@ func Deskew(r doc.Reading) (doc.Reading, Transform) {
 	for i, p := range r.Pages {
 		skew, mirrored := 0.0, !p.Mirrored && direction.IsRightToLeft(p.Words)
 		if SourceOf(p) != doc.FromText {
-			skew = estimateSkew(p.Words)
+			skew = EstimateSkew(p.Words)
 		}
 		if math.Abs(skew) < minSkew || math.Abs(skew) > maxSkew {
 			skew = 0
@@ -62,6 +62,7 @@ func Deskew(r doc.Reading) (doc.Reading, Transform) {
 		for k := range marks {
 			marks[k].Box = transform.toStraight(marks[k].Box)
 		}
+		r.Pages[i].Rulings, r.Pages[i].Blocks = transform.mapRulings(p.Rulings), transform.mapBlocks(p.Blocks)
 		r.Pages[i].Mirrored = p.Mirrored || mirrored
 		r.Pages[i].Words, r.Pages[i].Ticks, r.Pages[i].Marks, t.pages[p.Number] = words, ticks, marks, transform
 	}
@@ -98,9 +99,9 @@ func (t Transform) MapToOriginal(fs []doc.Field) []doc.Field {
 	return fs
 }
 
-// estimateSkew returns the slope of the text lines on a page, in pixels down per pixel right. It is the
+// EstimateSkew returns the slope of the text lines on a page, in pixels down per pixel right. It is the
 // length-weighted median, or 0 if the lines are too few or disagree.
-func estimateSkew(words []doc.Word) float64 {
+func EstimateSkew(words []doc.Word) float64 {
 	lines := slopesOf(words, func(s slope) bool { return s.long <= float64(skewOver*s.high) })
 	if len(lines) < skewLines {
 		return 0
@@ -136,6 +137,37 @@ func (t pageTransform) toStraight(b doc.Box) doc.Box {
 	x, y := middle(b)
 	x, y = x-t.x, y-t.y
 	return t.mirror(boxAround(t.x+x*t.cos+y*t.sin, t.y+y*t.cos-x*t.sin, width, height))
+}
+
+// mapRulings returns rulings on the straightened page, where each is a thin line again.
+func (t pageTransform) mapRulings(rulings []doc.Box) []doc.Box {
+	const thickness = 2
+	rulings = slices.Clone(rulings)
+	for i, b := range rulings {
+		x, y := middle(t.toStraight(b))
+		if length := math.Hypot(float64(b.W()), float64(b.H())); b.W() >= b.H() {
+			rulings[i] = boxAround(x, y, length, thickness)
+		} else {
+			rulings[i] = boxAround(x, y, thickness, length)
+		}
+	}
+	return rulings
+}
+
+// mapBlocks returns a copy of blocks with their cells on the straightened page.
+func (t pageTransform) mapBlocks(blocks []doc.Block) []doc.Block {
+	blocks = slices.Clone(blocks)
+	for i := range blocks {
+		rows := slices.Clone(blocks[i].Rows)
+		for r := range rows {
+			rows[r] = slices.Clone(rows[r])
+			for c := range rows[r] {
+				rows[r][c].Box = t.toStraight(rows[r][c].Box)
+			}
+		}
+		blocks[i].Rows = rows
+	}
+	return blocks
 }
 
 // toOriginal returns the box on the original page that encloses box b of the straightened page.

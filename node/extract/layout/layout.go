@@ -72,7 +72,7 @@ func Arrange(r doc.Reading) *Text {
 // arrangePage returns the rows of p, indexed as those of a first page, and its median word height.
 func arrangePage(p doc.Page) (rows []*Row, height int) {
 	height = medianHeight(p.Words)
-	words, vertical := prepareWords(p.Words)
+	words, vertical := prepareWords(applyStyles(p.Words))
 	level, edge := uprights(words)
 	order := cellOrder(p)
 	for _, w := range groupIntoRows(level, height, SourceOf(p) == doc.FromText) {

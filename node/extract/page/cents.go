@@ -94,9 +94,9 @@ func attachSuperscriptCents(ws []doc.Word) []doc.Word {
 
 func isCents(w doc.Word) bool { return len(w.Text) == 2 && value.DigitsOnly(w.Text) }
 
-// isRaised reports whether b is a superscript to a: smaller, and ending above the bottom of a.
+// isRaised reports whether b is a superscript to a: flagged as raised, or smaller and ending above the bottom of a.
 func isRaised(a, b doc.Word) bool {
-	return 4*b.Box.H() < 3*a.Box.H() && b.Box[3] < a.Box[3]-a.Box.H()/5
+	return b.Style&^a.Style&doc.StyleRaised != 0 || 4*b.Box.H() < 3*a.Box.H() && b.Box[3] < a.Box[3]-a.Box.H()/5
 }
 
 // findDetachedCents finds amounts whose cents were read as a separate word, such as "12" followed by "50". indexes

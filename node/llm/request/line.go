@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/direction"
 	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/layout/columns"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/internal/structure"
 	"github.com/recto-edge/recto/node/llm/prompt"
 	"github.com/recto-edge/recto/node/llm/redact"
 )
@@ -32,7 +32,8 @@ func (r *reader) pageNumber(page int) int { return cmp.Or(r.Finder.Text().Pages[
 func (r *reader) render(rows []*layout.Row) (lines []line) {
 	var aligned map[*layout.Row][]layout.Span
 	if r.mask == nil && !r.out.Excerpt && (r.Type.Schema != nil || slices.ContainsFunc(r.Fields, isTable)) {
-		aligned, r.hasIrregularTable = columns.Align(rows)
+		a := structure.Align(r.Finder.Text())
+		aligned, r.hasIrregularTable = a.Cells, a.IsIrregular
 	}
 	perRow, isRightToLeft := tokensOfKeys(r.Fields), map[int]bool{}
 	for _, rw := range rows {
@@ -126,7 +127,7 @@ func (r *reader) continuesWord(rw *layout.Row, i int) bool {
 // isTableRow reports whether rw looks like a row of a table.
 func isTableRow(rw *layout.Row) bool {
 	numbers := len(filter(rw.Tokens, func(t layout.Token) bool { return value.HasDigit(t.Text) }))
-	return len(rw.Cells) >= columns.MinCells || len(rw.Cells) > 1 && numbers > 0 || numbers > 1 && 3*numbers >= len(rw.Tokens)
+	return len(rw.Cells) >= structure.MinCells || len(rw.Cells) > 1 && numbers > 0 || numbers > 1 && 3*numbers >= len(rw.Tokens)
 }
 
 // texts returns the text of the lines that have any.

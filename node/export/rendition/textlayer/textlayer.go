@@ -10,9 +10,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/export/rendition/blocks"
 	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 	"github.com/recto-edge/recto/node/extract/direction"
+	"github.com/recto-edge/recto/node/internal/structure"
 )
 
 // FontName is the name under which a page's resources must list the Font.
@@ -20,15 +20,15 @@ const FontName pdf.Name = "RectoText"
 
 // Content returns the operations that show the words of a page. toPage maps the pixels of the page image, counted from
 // its bottom left corner, to the page's user space. height is that of the page image.
-func (f *Font) Content(page []blocks.Block, height int, toPage pdf.Matrix) []byte {
+func (f *Font) Content(page []structure.Block, height int, toPage pdf.Matrix) []byte {
 	if len(page) == 0 {
 		return nil
 	}
 	t := textObject{font: f, height: height, orientation: -1, data: fmt.Appendf(nil, "q %s cm BT 3 Tr\n", toPage)}
 	for _, b := range page {
-		for _, line := range b.Lines {
-			for _, cell := range line {
-				t.showCell(cell)
+		for _, cell := range slices.Concat(b.Rows...) {
+			for _, line := range cell.Lines {
+				t.showCell(line)
 			}
 		}
 	}
@@ -60,7 +60,7 @@ type placedWord struct {
 	start, end, bottom, upper int
 }
 
-func orientationOf(cell blocks.Cell) orientation {
+func orientationOf(cell []doc.Word) orientation {
 	isTall := func(w doc.Word) bool { return utf8.RuneCountInString(w.Text) >= 4 && w.Box.H() > 2*w.Box.W() }
 	switch {
 	case !slices.ContainsFunc(cell, isTall):
@@ -71,7 +71,7 @@ func orientationOf(cell blocks.Cell) orientation {
 	return upwards
 }
 
-func (t *textObject) showCell(cell blocks.Cell) {
+func (t *textObject) showCell(cell []doc.Word) {
 	d := orientationOf(cell)
 	if d != t.orientation {
 		t.orientation, t.x, t.y = d, 0, 0

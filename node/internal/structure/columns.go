@@ -1,0 +1,155 @@
+package structure
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// cuts holds the positions at which the columns of a table meet, in ascending order.
+type cuts []int
+
+// column returns the index of the column at x.
+func (c cuts) column(x int) int {
+	i, _ := slices.BinarySearch(c, x)
+	return i
+}
+
+// fits reports whether parts has several elements, each within a column of its own.
+func (c cuts) fits(parts []line) bool {
+	previous := -1
+	for _, p := range parts {
+		k := c.column(p.left() + 2)
+		if k <= previous || c.column(p.right()-2) != k {
+			return false
+		}
+		previous = k
+	}
+	return len(parts) > 1
+}
+
+// stretch is a range of x that a constant number of phrases cover.
+type stretch struct{ from, to, cover int }
+
+// measureCover returns how many of the lines cover each position. Each line is given as its phrases.
+func measureCover(lines [][]line) (stretches []stretch) {
+	type edge struct{ x, change int }
+	var edges []edge
+	for _, phrases := range lines {
+		for _, p := range phrases {
+			edges = append(edges, edge{p.left(), 1}, edge{p.right(), -1})
+		}
+	}
+	slices.SortFunc(edges, func(a, b edge) int { return a.x - b.x })
+	cover := 0
+	for i := 0; i+1 < len(edges); i++ {
+		if cover += edges[i].change; edges[i+1].x > edges[i].x {
+			stretches = append(stretches, stretch{edges[i].x, edges[i+1].x, cover})
+		}
+	}
+	return stretches
+}
+
+// findColumns returns the cuts that white space shows. Each line is given as its phrases. Up to tolerance lines, or one in
+// six, may cross a cut, as a heading above several columns does.
+func findColumns(lines [][]line, tolerance int, em float64) (found cuts) {
+	lines = filter(lines, func(phrases []line) bool { return len(phrases) > 1 })
+	tolerance = min(max(tolerance, len(lines)/6), len(lines)-1)
+	isLow := func(s stretch) bool { return s.cover <= tolerance }
+	parts := split(measureCover(lines), func(a, b stretch) bool { return isLow(a) != isLow(b) })
+	for i, valley := range parts {
+		if !isLow(valley[0]) {
+			continue
+		}
+		free := filter(valley, func(s stretch) bool { return s.cover == 0 && float64(s.to-s.from) >= 0.2*em })
+		if len(free) == 0 && i > 0 && i < len(parts)-1 && float64(valley[len(valley)-1].to-valley[0].from) >= 0.3*em {
+			free = []stretch{slices.MinFunc(valley, func(a, b stretch) int { return cmp.Or(a.cover-b.cover, (b.to-b.from)-(a.to-a.from)) })}
+		}
+		for _, s := range free {
+			found = append(found, max((s.from+s.to)/2, s.to-int(em)))
+		}
+	}
+	return joinSparseColumns(found, lines, em)
+}
+
+// joinSparseColumns removes the cuts beside columns that hold only currency signs, or only a heading or a stray phrase that
+// is not aligned with the rest of its column.
+func joinSparseColumns(all cuts, lines [][]line, em float64) (kept cuts) {
+	type content struct {
+		lines []int // the indexes of those with text in the column
+		box   doc.Box
+		signs int
+	}
+	columns := make([]content, len(all)+1)
+	for i, phrases := range lines {
+		for _, p := range phrases {
+			c := &columns[all.column(centreX(p.box()))]
+			if c.lines, c.box = append(c.lines, i), c.box.Union(p.box()); isCurrencySign(p.text()) {
+				c.signs++
+			}
+		}
+	}
+	distance := func(k int) int { // between the columns k and k+1, if no line has text in both
+		if k < 0 || k+1 >= len(columns) || slices.ContainsFunc(columns[k].lines, func(i int) bool {
+			_, both := slices.BinarySearch(columns[k+1].lines, i)
+			return both
+		}) {
+			return math.MaxInt
+		}
+		return columns[k+1].box[0] - columns[k].box[2]
+	}
+	removed := make([]bool, len(all))
+	for k, c := range columns {
+		left, right := distance(k-1), distance(k)
+		switch {
+		case k < len(all) && c.signs == len(c.lines) && len(columns[k+1].lines) >= c.signs:
+			removed[k] = true
+		case len(c.lines) != 1 || k > 0 && removed[k-1]:
+		case c.lines[0] == 0 && k > 0 && right < math.MaxInt && right < 2*max(left, 0) || c.lines[0] == 0 && k > 0 && left == math.MaxInt && right < math.MaxInt:
+			removed[k] = true // figures are aligned to the right of their heading
+		case left <= right && (left < int(3*em) || c.lines[0] == 0 && left < math.MaxInt && len(columns[k-1].lines) > 1):
+			removed[k-1] = true
+		case right < int(3*em):
+			removed[k] = true
+		}
+	}
+	for k, x := range all {
+		if !removed[k] {
+			kept = append(kept, x)
+		}
+	}
+	return kept
+}
+
+func isCurrencySign(text string) bool {
+	return strings.TrimFunc(text, func(r rune) bool { return unicode.Is(unicode.Sc, r) }) == ""
+}
+
+// findRuledCuts returns the positions of the rulings that cross much of box and have words on both sides. axis is 0 for
+// vertical rulings and 1 for horizontal ones, which are sorted by their position.
+func (s *sheet) findRuledCuts(rulings []doc.Box, axis int, box doc.Box, words line) (found cuts) {
+	const minShare = 0.4
+	centres := make(cuts, len(words))
+	for i, w := range words {
+		centres[i] = (w.Box[axis] + w.Box[axis+2]) / 2
+	}
+	slices.Sort(centres)
+	length := func(r doc.Box) int { return min(r[3-axis], box[3-axis]) - max(r[1-axis], box[1-axis]) }
+	rulings = filter(rulings, func(r doc.Box) bool { return length(r) > 0 && r[axis] > box[axis] && r[axis] < box[axis+2] })
+	before := 0 // words before the last cut
+	for _, group := range split(rulings, func(a, b doc.Box) bool { return b[axis]-a[axis] > s.ems(0.25) }) {
+		total := 0
+		for _, r := range group {
+			total += length(r)
+		}
+		at := group[len(group)/2][axis]
+		if n := centres.column(at); float64(total) > minShare*float64(length(box)) && n > before && n < len(centres) {
+			found, before = append(found, at), n
+		}
+	}
+	return found
+}

@@ -1,0 +1,175 @@
+package structure
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// grid is a table on the levelled page.
+type grid struct {
+	cuts
+	lines     []line
+	rows      []row
+	isRuled   bool // cuts are at vertical rulings
+	crossings int  // phrases that span several columns
+}
+
+// row holds the lines of each cell of a table's row.
+type row [][]line
+
+func (r row) countFilled() int { return count(r, func(c []line) bool { return len(c) > 0 }) }
+
+// hasFigure reports whether a cell after the first begins with a figure.
+func (r row) hasFigure() bool {
+	return slices.ContainsFunc(r[1:], func(c []line) bool { return len(c) > 0 && c[0].isFigure() })
+}
+
+func (r row) add(other row) {
+	for k := range r {
+		r[k] = append(r[k], other[k]...)
+	}
+}
+
+func (g *grid) countFilled() (n int) {
+	for _, r := range g.rows {
+		n += r.countFilled()
+	}
+	return n
+}
+
+// countSpanned returns the number of empty cells after cell k of r into which its text extends.
+func (g *grid) countSpanned(r row, k int) (n int) {
+	for _, l := range r[k] {
+		for k+n+1 < len(r) && len(r[k+n+1]) == 0 && l.right()-int(l[0].size) > g.cuts[k+n] {
+			n++
+		}
+	}
+	return n
+}
+
+// newGrid divides lines into columns and rows. header is the number of lines that are known to be headings.
+func (s *sheet) newGrid(lines []line, header int) *grid {
+	g := &grid{lines: lines}
+	phrases := make([][]line, len(lines))
+	for i, l := range lines {
+		for _, p := range l.parts(s.phraseGap) {
+			for _, part := range split(p, func(a, b *word) bool { return a.owner != b.owner && a.owner > 0 && b.owner > 0 }) {
+				phrases[i] = append(phrases[i], part)
+			}
+		}
+	}
+	words := line(slices.Concat(lines...))
+	box := words.box()
+	g.cuts = findColumns(phrases, header, s.em)
+	var walls []doc.Box
+	if ruled := s.findRuledCuts(s.down, 0, box, words); len(ruled) > 0 && 2*len(ruled) >= len(g.cuts) {
+		g.cuts, g.isRuled = addFigureCuts(ruled, g.cuts, phrases), true
+		walls = filter(s.down, box.Overlaps)
+	}
+	const maxCells = 200_000 // limits the memory for scattered words
+	if len(g.cuts) == 0 || len(g.cuts)*len(lines) > maxCells {
+		g.cuts = nil
+		return g
+	}
+	printed := make([]row, len(lines))
+	for i := range lines {
+		printed[i] = g.place(phrases[i], walls, i < header)
+	}
+	s.joinRows(g, printed, s.findRuledCuts(s.across, 1, box, words), header)
+	return g
+}
+
+// addFigureCuts adds to ruled those of spaced that separate two figures in most lines.
+func addFigureCuts(ruled, spaced cuts, lines [][]line) cuts {
+	votes := make([]int, len(spaced))
+	for _, phrases := range lines {
+		for i := 1; i < len(phrases); i++ {
+			a, b := phrases[i-1], phrases[i]
+			if k := spaced.column(a.right()); k < len(spaced) && spaced[k] < b.left() && ruled.column(a.left()) == ruled.column(b.right()) && b.isFigure() {
+				votes[k]++
+			}
+		}
+	}
+	all := slices.Clone(ruled)
+	for k, n := range votes {
+		if n > 2 && 2*n > len(lines) {
+			all = append(all, spaced[k])
+		}
+	}
+	slices.Sort(all)
+	return all
+}
+
+// place distributes the phrases of a printed line over the columns. walls are the table's vertical rulings.
+func (g *grid) place(phrases []line, walls []doc.Box, isHeader bool) row {
+	r := make(row, len(g.cuts)+1)
+	for _, phrase := range phrases {
+		for _, part := range split(phrase, func(a, b *word) bool { return g.separates(a, b, walls, isHeader) }) {
+			k := g.column(centreX(part[0].Box))
+			if g.column(centreX(part[len(part)-1].Box)) > k {
+				g.crossings++
+			}
+			if len(r[k]) == 0 {
+				r[k] = []line{part}
+			} else {
+				r[k][0] = slices.Concat(r[k][0], part)
+			}
+		}
+	}
+	return r
+}
+
+// separates reports whether the neighbouring words a and b are in different cells, although their gap is narrow.
+func (g *grid) separates(a, b *word, walls []doc.Box, isHeader bool) bool {
+	if g.column(centreX(a.Box)) == g.column(centreX(b.Box)) {
+		return false
+	}
+	if isHeader || float64(b.Box[0]-a.Box[2]) > 0.55*a.size || (line{a}).isFigure() && (line{b}).isFigure() {
+		return true
+	}
+	return slices.ContainsFunc(walls, doc.Box{centreX(a.Box), centreY(a.Box), centreX(b.Box), centreY(a.Box) + 1}.Overlaps)
+}
+
+// joinRows sets g.rows from the printed lines, by joining the lines of wrapped cells. rulings are the horizontal ones.
+func (s *sheet) joinRows(g *grid, printed []row, rulings cuts, header int) {
+	indexes := make([]int, len(printed))
+	for i := range indexes {
+		indexes[i] = i
+	}
+	bandOf := func(i int) int { return rulings.column(centreY(g.lines[i][0].Box)) }
+	bands := split(indexes, func(a, b int) bool { return b == header || b > header && bandOf(a) != bandOf(b) })
+	for n, band := range bands {
+		entries := count(band, func(i int) bool { return len(printed[i][0]) > 0 && printed[i].hasFigure() })
+		isOneRow := n == 0 && (header > 0 || len(bands) > 1 && entries < 2 && len(band) < 6) || entries < 2 && len(bands) > 2 && 10*len(band) < 7*len(printed)
+		for _, i := range band {
+			if i > band[0] && (isOneRow || s.continuesRow(g.rows[len(g.rows)-1], printed[i], g.lines[i].base()-g.lines[i-1].base())) {
+				g.rows[len(g.rows)-1].add(printed[i])
+			} else {
+				g.rows = append(g.rows, printed[i])
+			}
+		}
+	}
+}
+
+// continuesRow reports whether a printed line belongs to the row above it. distance is that between their baselines.
+func (s *sheet) continuesRow(above, printed row, distance int) bool {
+	overlaps := false
+	for k := range above {
+		overlaps = overlaps || len(above[k]) > 0 && len(printed[k]) > 0
+	}
+	if distance > s.ems(1.9) {
+		return false
+	}
+	if distance < s.ems(0.85) && !(above.hasFigure() && printed.hasFigure() && overlaps) { // a cell that is centred beside a wrapped one
+		return true
+	}
+	if len(printed[0]) == 0 {
+		return !printed.hasFigure() || !overlaps && !above.hasFigure()
+	}
+	first := printed[0][0][0].Text
+	isRest := startsLowerCase(first) && !value.HasDigit(first) || strings.HasPrefix(first, "(")
+	return isRest && (!printed.hasFigure() && printed.countFilled() < len(printed) || above.countFilled() == 1)
+}

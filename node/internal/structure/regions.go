@@ -1,0 +1,290 @@
+package structure
+
+import (
+	"math"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Running text in columns is read column by column. Other text that stands side by side, such as labels and their values,
+// is read row by row.
+
+const (
+	minGutter     = 0.8 // in font sizes
+	minProseWidth = 8   // of a line, in font sizes
+	minProseLines = 3
+	maxNesting    = 6 // of columns
+)
+
+// item is a table, or a run of words without a wide gap.
+type item struct {
+	box   doc.Box
+	words line
+	table *grid // nil for a run of words
+}
+
+// band holds the items between two horizontal gaps, from left to right.
+type band struct {
+	items       []item
+	top, bottom int
+}
+
+// gutter is a vertical gap in the bands [from, to).
+type gutter struct{ left, right, from, to int }
+
+// divideColumns divides items into regions that are each a single column, in reading order.
+func (s *sheet) divideColumns(items []item, depth int) (regions [][]item) {
+	bands := groupBands(items)
+	var rejected []gutter
+	done := 0
+	for i := 0; i < len(bands) && depth < maxNesting; i++ {
+		rejected = slices.DeleteFunc(rejected, func(g gutter) bool { return g.to <= i })
+		for _, g := range s.findGaps(bands[i]) {
+			if slices.ContainsFunc(rejected, func(r gutter) bool { return r.left < g.right && g.left < r.right }) {
+				continue
+			}
+			g.from, g.to = i, i+1
+			g = s.extendGutter(g, bands, done)
+			left, right := g.divide(bands[g.from:g.to])
+			if !s.areColumns(left, right) {
+				rejected = append(rejected, g)
+				continue
+			}
+			regions = append(regions, itemsOf(bands[done:g.from]))
+			regions = append(append(regions, s.divideColumns(left, depth+1)...), s.divideColumns(right, depth+1)...)
+			done, i = g.to, g.to-1
+			break
+		}
+	}
+	return append(regions, itemsOf(bands[done:]))
+}
+
+func groupBands(items []item) (bands []band) {
+	slices.SortStableFunc(items, func(a, b item) int { return a.box[1] - b.box[1] })
+	for _, it := range items {
+		if len(bands) == 0 || it.box[1] >= bands[len(bands)-1].bottom {
+			bands = append(bands, band{top: it.box[1], bottom: it.box[3]})
+		}
+		b := &bands[len(bands)-1]
+		b.items, b.bottom = append(b.items, it), max(b.bottom, it.box[3])
+	}
+	for _, b := range bands {
+		slices.SortStableFunc(b.items, func(a, b item) int { return a.box[0] - b.box[0] })
+	}
+	return bands
+}
+
+func itemsOf(bands []band) (items []item) {
+	for _, b := range bands {
+		items = append(items, b.items...)
+	}
+	return items
+}
+
+// findGaps returns the vertical gaps of b that have a long line on one side. A band of one such line has a gap on its right,
+// because the lines of two columns need not be level.
+func (s *sheet) findGaps(b band) (gaps []gutter) {
+	isLong := func(it item) bool { return it.box.W() >= s.ems(minProseWidth) }
+	last := b.items[0]
+	for _, it := range b.items[1:] {
+		if it.box[0]-last.box[2] >= s.ems(minGutter) && (isLong(last) || isLong(it)) {
+			gaps = append(gaps, gutter{left: last.box[2], right: it.box[0]})
+		}
+		if it.box[2] > last.box[2] {
+			last = it
+		}
+	}
+	if len(gaps) == 0 && isLong(last) && last.box[2]+s.ems(minProseWidth) < s.page.Width {
+		gaps = append(gaps, gutter{left: last.box[2], right: last.box[2] + s.ems(4)})
+	}
+	return gaps
+}
+
+// narrow returns the widest part of g that b leaves free.
+func (g gutter) narrow(b band) gutter {
+	best, left := g, g.left
+	best.right = best.left
+	for _, it := range append(slices.Clip(b.items), item{box: doc.Box{g.right, 0, g.right, 0}}) {
+		if right := min(it.box[0], g.right); right-left > best.right-best.left {
+			best.left, best.right = left, right
+		}
+		left = max(left, it.box[2])
+	}
+	return best
+}
+
+// divide returns the items of bands on each side of g.
+func (g gutter) divide(bands []band) (left, right []item) {
+	for _, it := range itemsOf(bands) {
+		if it.box[0] < g.right {
+			left = append(left, it)
+		} else {
+			right = append(right, it)
+		}
+	}
+	return left, right
+}
+
+// extendGutter extends g downwards, and upwards as far as the band with the index limit.
+func (s *sheet) extendGutter(g gutter, bands []band, limit int) gutter {
+	for ; g.to < len(bands); g.to++ {
+		narrowed := g.narrow(bands[g.to])
+		if narrowed.right-narrowed.left < s.ems(minGutter) || !s.continuesColumns(narrowed, bands, g.to) {
+			break
+		}
+		g = narrowed
+	}
+	for ; g.from > limit; g.from-- {
+		narrowed := g.narrow(bands[g.from-1])
+		if narrowed.right-narrowed.left < s.ems(minGutter) || !s.continuesColumns(narrowed, bands, g.from) {
+			break
+		}
+		g = narrowed
+	}
+	return g
+}
+
+// continuesColumns reports whether the columns beside g continue across the gap above bands[i].
+func (s *sheet) continuesColumns(g gutter, bands []band, i int) bool {
+	const reach = 8 // bands that are compared on each side of the gap
+	above, below := bands[i-1], bands[i]
+	gap := below.top - above.bottom
+	switch {
+	case gap > s.ems(1) && (s.isInMargin(above.bottom) || s.isInMargin(below.top)):
+		return false
+	case gap <= s.ems(2):
+		return true
+	}
+	_, upperRight := g.divide(bands[max(0, i-reach):i])
+	lowerLeft, lowerRight := g.divide(bands[i:min(len(bands), i+reach)])
+	if s.body.font == 0 {
+		return gap <= s.ems(3) || s.countProse(lowerLeft) >= minProseLines && s.countProse(lowerRight) >= minProseLines
+	}
+	upperRight = filter(upperRight, func(it item) bool { return !s.isInMargin(it.box[3]) })
+	return len(upperRight) == 0 || len(lowerLeft) == 0 || medianOrder(lowerLeft[:1]) < medianOrder(upperRight[len(upperRight)-1:])
+}
+
+// isInMargin reports whether y is where a page has its running header or footer.
+func (s *sheet) isInMargin(y int) bool {
+	return s.page.Height > s.ems(25) && (100*y < 9*s.page.Height || 100*y > 91*s.page.Height)
+}
+
+// medianOrder returns the middle position of items in the drawing order.
+func medianOrder(items []item) int {
+	var orders []int
+	for _, it := range items {
+		orders = append(orders, it.words[0].Order)
+	}
+	return median(orders)
+}
+
+// textLines returns the lines of the items that are not tables.
+func textLines(items []item) []line {
+	var words []*word
+	for _, it := range items {
+		if it.table == nil {
+			words = append(words, it.words...)
+		}
+	}
+	return groupLines(words)
+}
+
+// isProse reports whether l is long enough for a line of running text, mostly words, and without a wide gap.
+func (s *sheet) isProse(l line) bool {
+	return l.right()-l.left() >= s.ems(minProseWidth) && 2*count(l, func(w *word) bool { return value.HasLetters(w.Text, 1) }) > len(l) &&
+		len(l.parts(2*s.em)) == 1
+}
+
+func (s *sheet) countProse(items []item) int { return count(textLines(items), s.isProse) }
+
+// areColumns reports whether left and right are read one after the other.
+func (s *sheet) areColumns(left, right []item) bool {
+	if len(left) == 0 || len(right) == 0 {
+		return false
+	}
+	sides := [2][]line{textLines(left), textLines(right)}
+	var isText [2]bool
+	for i, lines := range sides {
+		prose := count(lines, s.isProse)
+		isText[i] = prose >= minProseLines && 2*prose >= len(lines)
+	}
+	hasTable := func(it item) bool { return it.table != nil }
+	switch {
+	case slices.ContainsFunc(left, hasTable) || slices.ContainsFunc(right, hasTable):
+		return true
+	case isText[0] && isText[1]:
+		return !isDrawnByRow(left, right) || isWrapped(sides[0]) && isWrapped(sides[1])
+	case !isText[0] && !isText[1]:
+		return false
+	}
+	// Labels, values and page numbers are level with the text that they belong to.
+	text, other := sides[0], sides[1]
+	if isText[1] {
+		text, other = other, text
+	}
+	return !isDrawnByRow(left, right) && (5*countLevel(other, text) < 4*len(other) || isWrapped(text) && len(text) > 2*len(other) && s.body.font != 0)
+}
+
+// isDrawnByRow reports whether the file alternates between left and right, which hold items from top to bottom.
+func isDrawnByRow(left, right []item) bool {
+	type drawn struct{ order, side int }
+	var all []drawn
+	for side, items := range [][]item{left, right} {
+		for _, it := range items {
+			if order := it.words[0].Order; order > 0 {
+				all = append(all, drawn{order, side})
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b drawn) int { return a.order - b.order })
+	changes := len(split(all, func(a, b drawn) bool { return a.side != b.side })) - 1
+	return changes > 2 && 2*changes > min(len(left), len(right))
+}
+
+// isWrapped reports whether most of lines fill their column, as those of a paragraph do.
+func isWrapped(lines []line) bool {
+	left, right := math.MaxInt, math.MinInt
+	for _, l := range lines {
+		left, right = min(left, l.left()), max(right, l.right())
+	}
+	return 5*count(lines, func(l line) bool { return 5*(l.right()-l.left()) >= 4*(right-left) }) >= 3*len(lines)
+}
+
+// countLevel returns how many of lines have the baseline of one of others. Both are sorted from top to bottom.
+func countLevel(lines, others []line) int {
+	return count(lines, func(l line) bool {
+		tolerance := max(1, int(l[0].size/4))
+		at, _ := slices.BinarySearchFunc(others, l.base()-tolerance, func(o line, y int) int { return o.base() - y })
+		return at < len(others) && others[at].base() <= l.base()+tolerance
+	})
+}
+
+// arrangeRegion returns the blocks of a single column.
+func (s *sheet) arrangeRegion(items []item) (blocks []Block) {
+	tables := filter(items, func(it item) bool { return it.table != nil })
+	slices.SortStableFunc(tables, func(a, b item) int { return a.box[1] - b.box[1] })
+	lines := textLines(items)
+	for _, t := range tables {
+		n := 0
+		for n < len(lines) && lines[n].base() < centreY(t.box) {
+			n++
+		}
+		blocks, lines = append(append(blocks, s.arrangeLines(lines[:n])...), s.tableBlock(t.table)), lines[n:]
+	}
+	return append(blocks, s.arrangeLines(lines)...)
+}
+
+// arrangeLines returns the paragraphs of lines, and the tables that their alignment shows.
+func (s *sheet) arrangeLines(lines []line) (blocks []Block) {
+	done := 0
+	for i := 0; i < len(lines); {
+		n := s.countAlignedLines(lines[i:])
+		if g := s.newAlignedTable(lines[i : i+n]); g != nil {
+			blocks, done = append(append(blocks, s.arrangeText(lines[done:i])...), s.tableBlock(g)), i+n
+		}
+		i += max(1, n)
+	}
+	return append(blocks, s.arrangeText(lines[done:])...)
+}

@@ -1,0 +1,211 @@
+package structure
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/direction"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/rules/heading"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// word is a word on the levelled page. Its Box spans the height of its font, whatever its letters are.
+type word struct {
+	doc.Word
+	source *doc.Word // as on the original page
+	size   float64   // the font size in pixels, which may be an estimate
+	base   int       // the baseline
+	owner  int       // numbers the value of the extraction result that the word is part of, from 1
+	taken  bool      // the word is in a table
+}
+
+// sheet is a page whose lines are level and run from left to right.
+type sheet struct {
+	page     doc.Page
+	words    []*word // from top to bottom, without the vertical ones
+	vertical []line
+	across   []doc.Box // horizontal rulings, from top to bottom
+	down     []doc.Box // vertical rulings, from left to right
+
+	transform layout.Transform
+	skew      float64 // the slope that transform leaves
+
+	em        float64 // the usual font size
+	phraseGap float64 // the widest gap that is still a space
+	body      style
+
+	isMirrored, hasRightToLeft bool
+}
+
+// Proportions of a font, as fractions of its size.
+const ascent, descent = 0.75, 0.2
+
+func newSheet(page doc.Page) *sheet {
+	page.Words = cleanWords(page.Words)
+	reading, transform := layout.Deskew(doc.Reading{Pages: []doc.Page{page}})
+	straight := reading.Pages[0]
+	s := &sheet{page: page, transform: transform, isMirrored: straight.Mirrored, hasRightToLeft: direction.AnyRightToLeft(page.Words)}
+	if layout.SourceOf(page) != doc.FromText {
+		s.skew = layout.EstimateSkew(straight.Words)
+	}
+	all := make([]word, len(page.Words))
+	for i, w := range straight.Words {
+		w.Box = s.level(w.Box)
+		all[i] = word{Word: w, source: &page.Words[i]}
+		s.words = append(s.words, &all[i])
+	}
+	s.separateVerticalLines()
+	s.measureWords()
+	slices.SortStableFunc(s.words, func(a, b *word) int { return a.base - b.base })
+	s.addRulings(straight.Rulings)
+	return s
+}
+
+func cleanWords(words []doc.Word) []doc.Word {
+	clean := make([]doc.Word, 0, len(words))
+	for _, w := range words {
+		if strings.ContainsFunc(w.Text, func(r rune) bool { return r == utf8.RuneError || unicode.IsSpace(r) || unicode.IsControl(r) }) {
+			w.Text = strings.Join(SplitWords(w.Text), " ")
+		}
+		if w.Text != "" {
+			clean = append(clean, w)
+		}
+	}
+	return clean
+}
+
+// level moves a box of the deskewed page to where it lies without the remaining skew.
+func (s *sheet) level(b doc.Box) doc.Box {
+	dx := int(math.Round(s.skew * float64(centreY(b)-s.page.Height/2)))
+	dy := int(math.Round(s.skew * float64(s.page.Width/2-centreX(b))))
+	return doc.Box{b[0] + dx, b[1] + dy, b[2] + dx, b[3] + dy}
+}
+
+// ems returns a length in pixels that is given in font sizes of the body text.
+func (s *sheet) ems(n float64) int { return int(n * s.em) }
+
+// separateVerticalLines moves the lines that run up or down from s.words to s.vertical.
+func (s *sheet) separateVerticalLines() {
+	isTall := func(w *word) bool { return w.Box.H() > 2*w.Box.W() && utf8.RuneCountInString(w.Text) >= 4 }
+	if !slices.ContainsFunc(s.words, isTall) {
+		return
+	}
+	words := slices.Clone(s.words)
+	slices.SortStableFunc(words, func(a, b *word) int { return a.Order - b.Order })
+	s.words = nil
+	for _, run := range split(words, func(a, b *word) bool {
+		narrow, wide := min(a.Box.W(), b.Box.W()), max(a.Box.W(), b.Box.W())
+		gap := max(a.Box[1], b.Box[1]) - min(a.Box[3], b.Box[3])
+		return value.Abs(centreX(a.Box)-centreX(b.Box)) > wide/2 || wide > 2*narrow+2 || gap > 2*wide
+	}) {
+		if slices.ContainsFunc(run, isTall) {
+			s.vertical = append(s.vertical, run)
+		} else {
+			s.words = append(s.words, run...)
+		}
+	}
+}
+
+// measureWords sets the size and baseline of each word, and the measures of the page's body text.
+func (s *sheet) measureWords() {
+	var sizes, heights []float64
+	for _, w := range s.words {
+		if heights = append(heights, float64(w.Box.H())); w.Size > 0 {
+			sizes = append(sizes, float64(w.Size))
+		}
+	}
+	height := max(1, median(heights))
+	if s.em = height; 2*len(sizes) > len(s.words) {
+		s.em = max(1, median(sizes))
+	}
+	slices.SortStableFunc(s.words, func(a, b *word) int { return cmp.Or(a.Line-b.Line, a.Box[0]-b.Box[0]) })
+	var sizer func([]layout.Token) float64
+	if len(sizes) < len(s.words) {
+		sizer = heading.NewSizer([]*layout.Row{{Tokens: line(s.words).tokens()}})
+	}
+	var spaces []int
+	for _, run := range split(s.words, func(a, b *word) bool {
+		return a.Line != b.Line || b.Box[0]-a.Box[2] > max(s.ems(1), min(a.Box.H(), b.Box.H()))
+	}) {
+		s.measureRun(run, sizer)
+		for i := 1; i < len(run); i++ {
+			spaces = append(spaces, run[i].Box[0]-run[i-1].Box[2])
+		}
+	}
+	const minSpaces = 5
+	if s.phraseGap = 0.7 * s.em; len(spaces) >= minSpaces {
+		s.phraseGap = min(max(s.phraseGap, 1.7*float64(median(spaces))), wideGap*s.em)
+	}
+	s.body = line(s.words).style()
+}
+
+// measureRun sets the size and baseline of neighbouring words of one printed line.
+func (s *sheet) measureRun(run line, sizer func([]layout.Token) float64) {
+	estimate := s.em
+	if sizer != nil && run[0].Size == 0 {
+		estimate *= cmp.Or(sizer(run.tokens()), 1)
+	}
+	var bases []int
+	for _, w := range run {
+		w.size = cmp.Or(float64(w.Size), estimate)
+		if base, ok := s.estimateBaseline(w); ok {
+			bases = append(bases, base)
+		}
+	}
+	base := median(bases)
+	if len(bases) == 0 {
+		base = centreY(run[0].Box) + int((ascent-descent)/2*run[0].size)
+	}
+	for _, w := range run {
+		w.base, w.Box[1], w.Box[3] = base, base-int(ascent*w.size), base+max(1, int(descent*w.size))
+		w.Box[2] = max(w.Box[2], w.Box[0]+1)
+	}
+}
+
+// estimateBaseline returns the baseline of w. The box of a word from a text layer encloses only its ink.
+func (s *sheet) estimateBaseline(w *word) (base int, ok bool) {
+	switch {
+	case w.Style&doc.StyleRaised != 0 || !value.HasAlnum(w.Text):
+		return 0, false
+	case w.Size == 0 || !strings.ContainsFunc(w.Text, func(r rune) bool { return r < unicode.MaxASCII }):
+		return centreY(w.Box) + int((ascent-descent)/2*w.size), true
+	case strings.ContainsAny(w.Text, "gjpqy()[]|@"):
+		return w.Box[3] - int(descent*w.size), true
+	case strings.ContainsAny(w.Text, ",;"):
+		return w.Box[3] - int(descent*w.size/2), true
+	}
+	return w.Box[3], true
+}
+
+// addRulings sets s.across and s.down. The box of a skewed ruling is reduced to a line through its centre.
+func (s *sheet) addRulings(rulings []doc.Box) {
+	for _, b := range rulings {
+		if b = s.level(b); !isVertical(b) {
+			s.across = append(s.across, doc.Box{b[0], centreY(b), b[2], centreY(b) + 1})
+		} else {
+			s.down = append(s.down, doc.Box{centreX(b), b[1], centreX(b) + 1, b[3]})
+		}
+	}
+	slices.SortStableFunc(s.across, func(a, b doc.Box) int { return a[1] - b[1] })
+	slices.SortStableFunc(s.down, func(a, b doc.Box) int { return a[0] - b[0] })
+}
+
+// freeWordsIn returns the words that have their centre in box and are in no table, from top to bottom.
+func (s *sheet) freeWordsIn(box doc.Box) (words []*word) {
+	at, _ := slices.BinarySearchFunc(s.words, box[1], func(w *word, y int) int { return cmp.Compare(w.base, y) })
+	for _, w := range s.words[at:] {
+		if w.base > box[3]+s.ems(2) {
+			break
+		}
+		if !w.taken && holdsCentre(box, w.Box) {
+			words = append(words, w)
+		}
+	}
+	return words
+}

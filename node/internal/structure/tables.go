@@ -1,0 +1,303 @@
+package structure
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// MinCells is the number of cells from which a line looks like a row of a table.
+const MinCells = 3
+
+// findTables returns the tables that hints and ruling lines show, and the runs of all other words.
+func (s *sheet) findTables(hints []doc.Box) (items []item) {
+	take := func(g *grid) {
+		words := line(slices.Concat(g.lines...))
+		for _, w := range words {
+			w.taken = true
+		}
+		items = append(items, item{box: words.box(), words: words, table: g})
+	}
+	for _, hint := range hints {
+		if g := s.newHintedTable(hint); g != nil {
+			take(g)
+		}
+	}
+	for _, frame := range s.findFrames() {
+		if slices.ContainsFunc(items, func(it item) bool { return holdsCentre(frame, it.box) }) {
+			continue
+		}
+		if g := s.newRuledTable(frame); g != nil {
+			take(g)
+		}
+	}
+	free := filter(s.words, func(w *word) bool { return !w.taken })
+	slices.SortStableFunc(free, func(a, b *word) int { return cmp.Or(a.base-b.base, a.Box[0]-b.Box[0]) })
+	for _, run := range split(free, func(a, b *word) bool { return a.base != b.base || b.Box[0]-a.Box[2] >= s.ems(minGutter) }) {
+		items = append(items, item{box: line(run).box(), words: run})
+	}
+	return items
+}
+
+// locateHints returns the extent of each table of result on the page, and sets the owner of the words in its cells.
+func (s *sheet) locateHints(result *doc.Result) (hints []doc.Box) {
+	if result == nil {
+		return nil
+	}
+	owner := 0
+	for _, f := range result.Fields {
+		var extent doc.Box
+		for _, cell := range slices.Concat(f.Rows...) {
+			if cell.Page != s.page.Number || cell.Box == nil {
+				continue
+			}
+			owner++
+			for _, w := range s.freeWordsIn(s.level(s.transform.ToStraight(doc.Place{Page: cell.Page, Box: *cell.Box}).Box)) {
+				w.owner, extent = owner, extent.Union(w.Box)
+			}
+		}
+		if !extent.Empty() {
+			hints = append(hints, extent)
+		}
+	}
+	return hints
+}
+
+// newHintedTable returns the table that has the lines of hint and up to three lines of headings, or nil.
+func (s *sheet) newHintedTable(hint doc.Box) *grid {
+	const maxHeaderLines = 3
+	box := doc.Box{-s.page.Width, hint[1], max(hint[2], 2*s.page.Width), hint[3]}
+	for _, r := range s.across { // a ruling nearby separates the table from a sidebar
+		if r[1] > hint[1]-s.ems(4) && r[1] < hint[3]+s.ems(2) && r[0] < hint[0]+s.ems(1) && r[2] > hint[2]-s.ems(1) {
+			box[0], box[2] = min(r[0], hint[0]), max(r[2], hint[2])
+			break
+		}
+	}
+	lines := groupLines(s.freeWordsIn(box))
+	above := groupLines(s.freeWordsIn(doc.Box{box[0], hint[1] - s.ems(9), box[2], hint[1]}))
+	if len(lines) == 0 {
+		return nil
+	}
+	header, top := 0, lines[0].base()
+	for n := 1; n <= min(maxHeaderLines, len(above)); n++ {
+		l := above[len(above)-n]
+		parts := l.parts(s.phraseGap)
+		if 3*count(parts, line.isFigure) >= len(parts) || top-l.base() > s.ems(4) || header > 0 && top-l.base() > s.ems(1.6) {
+			break
+		}
+		if top = l.base(); len(parts) > 1 {
+			header = n
+		}
+	}
+	lines = slices.Concat(above[len(above)-header:], lines)
+	if len(lines) < 2 {
+		return nil
+	}
+	if g := s.newGrid(lines, header); len(g.cuts) > 0 {
+		return g
+	}
+	return nil
+}
+
+// findFrames returns the areas between horizontal rulings of equal extent that may be tables, largest first.
+func (s *sheet) findFrames() (frames []doc.Box) {
+	const maxOpen = 64 // limits the work on a page of drawings
+	var groups [][]doc.Box
+	for _, r := range s.across {
+		if r.W() < s.ems(7) {
+			continue
+		}
+		recent := groups[max(0, len(groups)-maxOpen):]
+		if i := slices.IndexFunc(recent, func(g []doc.Box) bool {
+			return value.Abs(g[0][0]-r[0]) < s.ems(1) && value.Abs(g[0][2]-r[2]) < s.ems(1)
+		}); i >= 0 {
+			recent[i] = append(recent[i], r)
+		} else {
+			groups = append(groups, []doc.Box{r})
+		}
+	}
+	for _, group := range groups {
+		for _, run := range split(group, func(a, b doc.Box) bool { return !s.mayHoldRows(a.Union(b)) }) {
+			if len(run) > 1 {
+				frames = append(frames, run[0].Union(run[len(run)-1]))
+			}
+		}
+	}
+	slices.SortStableFunc(frames, func(a, b doc.Box) int { return b.W()*b.H() - a.W()*a.H() })
+	return frames
+}
+
+// mayHoldRows reports whether the area between two horizontal rulings looks like a part of a table.
+func (s *sheet) mayHoldRows(area doc.Box) bool {
+	tolerance := s.ems(0.4)
+	if slices.ContainsFunc(s.down, func(v doc.Box) bool {
+		return v[1] < area[1]+tolerance && v[3] > area[3]-tolerance && v[0] > area[0]-tolerance && v[0] < area[2]+tolerance
+	}) {
+		return true
+	}
+	lines := groupLines(s.freeWordsIn(area))
+	if area.H() < s.ems(2.2) {
+		return len(lines) == 0 || !caption.MatchString(lines[0].text()) || len(lines[0].parts(wideGap*s.em)) > 1
+	}
+	divided := count(lines, func(l line) bool { return len(l.parts(s.em)) > 1 })
+	short := count(lines, func(l line) bool { return len(l.parts(s.em)) == 1 && 5*(l.right()-l.left()) < 3*area.W() })
+	return divided > 0 && 5*(divided+short) > 4*len(lines) && !slices.ContainsFunc(lines, func(l line) bool {
+		return caption.MatchString(l.text()) && value.HasDigit(l[:min(2, len(l))].text()) && len(l.parts(s.em)) <= 2
+	})
+}
+
+// newRuledTable returns the table in frame, with the adjoining lines that fit its columns, or nil.
+func (s *sheet) newRuledTable(frame doc.Box) *grid {
+	const reach = 2.2 // in font sizes
+	lines := groupLines(s.freeWordsIn(frame))
+	if len(lines) == 0 {
+		return nil
+	}
+	g := s.newGrid(lines, 0)
+	if len(g.cuts) == 0 {
+		return nil
+	}
+	adjoins := func(l line, y int) bool {
+		return value.Abs(centreY(l.box())-y) < s.ems(reach) && g.fits(l.parts(s.phraseGap)) && !caption.MatchString(l.text())
+	}
+	if n := len(lines); !g.isRuled {
+		above := groupLines(s.freeWordsIn(doc.Box{frame[0], frame[1] - s.ems(reach), frame[2], frame[1]}))
+		if len(above) > 0 && adjoins(above[len(above)-1], frame[1]) {
+			lines = slices.Concat(above[len(above)-1:], lines)
+		}
+		for y := frame[3]; ; {
+			below := groupLines(s.freeWordsIn(doc.Box{frame[0], y, frame[2], y + s.ems(reach)}))
+			if len(below) == 0 || !adjoins(below[0], y) {
+				break
+			}
+			lines, y = append(lines, below[0]), max(y+1, below[0].box()[3])
+		}
+		if len(lines) > n {
+			g = s.newGrid(lines, 0)
+		}
+	}
+	if !s.isTable(g) {
+		return nil
+	}
+	return g
+}
+
+// countAlignedLines returns how many of the first lines may form a table without rulings.
+func (s *sheet) countAlignedLines(lines []line) (n int) {
+	const maxDistance, maxUndivided = 4, 3
+	var last []line // the parts of the last line that has several
+	for i, l := range lines {
+		parts := l.parts(s.em)
+		if i > 0 && l.base()-lines[i-1].base() > s.ems(maxDistance) {
+			break
+		}
+		if len(parts) > 2 || len(parts) == 2 && listMarker(l) == nil {
+			last, n = parts, i+1
+			continue
+		}
+		covered := count(last, func(p line) bool { return p.left() < l.right() && l.left() < p.right() })
+		if i == 0 || covered > 1 || i-n >= maxUndivided {
+			break
+		}
+	}
+	// The last row may have a wrapped cell.
+	for n > 1 && n < len(lines) && lines[n].base()-lines[n-1].base() < s.ems(1.4) && startsLowerCase(lines[n][0].Text) &&
+		count(last, func(p line) bool { return p.left() < lines[n].right() && lines[n].left() < p.right() }) == 1 {
+		n++
+	}
+	return n
+}
+
+// newAlignedTable returns the table that lines form, or nil.
+func (s *sheet) newAlignedTable(lines []line) *grid {
+	const maxWordsInCell = 7
+	if len(lines) < 2 {
+		return nil
+	}
+	g := s.newGrid(lines, 0)
+	if !s.isTable(g) {
+		return nil
+	}
+	words := line(slices.Concat(lines...))
+	isImageText := func(w *word) bool { return s.body.font != 0 && w.Font == 0 }
+	if len(words) >= maxWordsInCell*g.countFilled() || 2*count(words, isImageText) > len(words) {
+		return nil
+	}
+	if count(g.rows, func(r row) bool { return r.countFilled() >= MinCells }) > 1 {
+		return g
+	}
+	if len(g.cuts) == 1 && !g.isContents() && count(g.rows, func(r row) bool { return len(r[0]) > 0 && r.hasFigure() }) > 2 {
+		return g
+	}
+	return nil
+}
+
+// isTable reports whether g is filled like a table, and is neither a list nor a chart.
+func (s *sheet) isTable(g *grid) bool {
+	columns := len(g.cuts) + 1
+	if len(g.rows) < 2 || columns < 2 || 10*g.crossings > 3*len(g.lines) {
+		return false
+	}
+	hasWord := func(w *word) bool { return value.HasLetters(w.Text, 2) }
+	if !slices.ContainsFunc(slices.Concat(g.lines[:min(3, len(g.lines))]...), hasWord) {
+		return false
+	}
+	isMarked := func(r row) bool {
+		return len(r[0]) == 0 || len(r[0][0]) == 1 && (!value.HasAlnum(r[0][0][0].Text) || enumerator.MatchString(r[0][0][0].Text))
+	}
+	if columns == 2 && 5*count(g.rows, isMarked) > 4*len(g.rows) {
+		return false
+	}
+	if g.isRuled && g.rows[0].countFilled() == columns {
+		return true
+	}
+	divided := count(g.rows, func(r row) bool { return r.countFilled() > 1 })
+	return divided >= 2 && 5*divided >= 3*len(g.rows) && 2*g.countFilled() > len(g.rows)*columns
+}
+
+// isContents reports whether g is a table of contents, whose last column has ascending page numbers.
+func (g *grid) isContents() bool {
+	previous, pages := "", 0
+	for _, r := range g.rows {
+		cell := r[len(r)-1]
+		if len(cell) == 0 || !value.DigitsOnly(cell[0].text()) {
+			continue
+		}
+		page := cell[0].text()
+		if cmp.Or(len(page)-len(previous), cmp.Compare(page, previous)) < 0 {
+			return false
+		}
+		previous, pages = page, pages+1
+	}
+	return pages > 3 && 2*pages > len(g.rows)
+}
+
+// tableBlock returns g as a block.
+func (s *sheet) tableBlock(g *grid) Block {
+	rows := make([][]Cell, len(g.rows))
+	for i, r := range g.rows {
+		rows[i] = make([]Cell, len(r))
+		for k, lines := range r {
+			rows[i][k] = s.newCell(lines, cellFormat{})
+			if last := k + g.countSpanned(r, k); last > k {
+				rows[i][k].Columns = last - k + 1
+			}
+		}
+	}
+	b := newBlock(doc.BlockTable, rows)
+	if b.Ruled = g.isRuled; isHeader(rows[0]) {
+		b.HeaderRows = 1
+	}
+	return b
+}
+
+// isHeader reports whether the first row of a table holds headings, and not values. Headings may be years.
+func isHeader(row []Cell) bool {
+	return 3*count(row, func(c Cell) bool {
+		digits, letters := value.Counts(c.Text)
+		isYear := digits == 4 && len(c.Text) == 4 && c.Text >= "1900" && c.Text < "2100"
+		return digits > 0 && letters <= 3 && digits >= letters && !isYear
+	}) < len(row)
+}
