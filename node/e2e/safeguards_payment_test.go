@@ -268,4 +268,17 @@ func (p *paymentRun) request(name, path, body string, documents []*trackedDocume
 	if len(touched) > 0 {
 		p.touched = touched
 	}
+	if len(touched) > 0 && strings.HasSuffix(name, "undo") {
+		p.refreshDependants(documents)
+	}
+}
+
+// refreshDependants checks the finished documents after the review of others was undone. The node reopens those that
+// relied on that review in the reviewer's name, and the next request must not be blamed for it.
+func (p *paymentRun) refreshDependants(undone []*trackedDocument) {
+	for _, d := range p.documents {
+		if !d.isFaulty && !slices.Contains(undone, d) && d.record.State == doc.StateDone {
+			p.refresh(d)
+		}
+	}
 }
