@@ -34,7 +34,7 @@ const published = "../../docs/routes.csv"
 var silent = []struct{ method, path, why string }{
 	{"", `^/(static|assets)/`, "style and scripts"},
 	{"", `^/(healthz|readyz|metrics)$|/openapi\.json$`, "figures for machines"},
-	{"GET", `^/(setup|login|welcome|account)`, "a form to fill in"},
+	{"GET", `^/(setup|login|welcome|account|try$)`, "a form to fill in"},
 	{"GET", `^/api/v1/(me$|me/passkeys|login/passkey)`, "says who asks, or begins to"},
 	{"GET", `^/api/v1/changes$`, "a list without values: reading a document leaves a line"},
 	{"GET", `^/$`, "a list: opening a document leaves a line"},

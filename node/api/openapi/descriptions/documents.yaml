@@ -380,6 +380,24 @@ schemas:
       overlays: Texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
       marks: Regions that OCR read as possible stamps. Their words are in overlays too.
       overlay_objects: Number of annotations, and of images painted after the text, on a PDF page. They may be illegible stamps.
+      rulings: Horizontal and vertical lines on the page, and the edges of shaded areas.
+      blocks: The structure that the file states, in reading order. Absent for PDFs and images.
+  doc.Block:
+    description: A heading, paragraph, list item, footnote or table that a file states, or the part of it on one page.
+    properties:
+      kind: "paragraph, heading, list_item, table, footnote or code. Further kinds may be added."
+      level: Level of a heading, or depth of a list item, counted from 1.
+      marker: Bullet or number of a heading, list item or footnote. It is not part of the cell's text.
+      rows: The cells of a table, by row. Other kinds have one row with one cell.
+      header_rows: Number of rows that the file marks as the table's header.
+      continued: True if the block continues the last block of the previous page.
+  doc.BlockCell:
+    description: A table cell, or the text of another block.
+    properties:
+      text: The visible text, with the file's own characters.
+      box: Position of the cell. Its words are those of the page whose centre is in the box.
+      columns: Number of columns that a merged cell covers.
+      rows: Number of rows that a merged cell covers.
   doc.Mark:
     description: A region of a page that looks like a stamp. It may also be a chart, a logo or a signature.
     properties:
@@ -393,6 +411,10 @@ schemas:
       box: Position as [x0, y0, x1, y1] in pixels of the upright page image, from the top left corner.
       confidence: Uncalibrated recognition confidence, from 0 to 1.
       line: Index of the word's text line on the page, from top to bottom.
+      size: Font size in pixels. Absent, like font, style and order, for words that OCR read.
+      font: Number of the font on the page, counted from 1.
+      style: "Sum of the styles: 1 bold, 2 italic, 4 superscript and 8 struck out."
+      order: Position in the page's drawing order, counted from 1.
   doc.Symbol:
     description: A barcode or QR code.
     properties:
