@@ -45,7 +45,7 @@ func TestReviewNever_UploadReturnsTheDataOfASlowModel(t *testing.T) {
 			if r.State != doc.StateDone || !strings.Contains(string(r.Data), invented) || len(model.Requests()) != 1 {
 				t.Fatalf("after %d requests, the letter is %s with the data %s and the reasons %v", len(model.Requests()), r.State, r.Data, r.ReviewReasons)
 			}
-			if !r.DataStatuses["/summary"].IsDoubtful() || len(r.DataDoubts) == 0 {
+			if r.DataStatuses["/summary"] != doc.ValueNotOnPage || len(r.DataDoubts) == 0 {
 				t.Errorf("the invented value has the statuses %v and the doubts %+v", r.DataStatuses, r.DataDoubts)
 			}
 			_, export, err := p.call(http.MethodGet, "/api/v1/export?format=jsonl&type=letter&sure=true", nil)

@@ -105,8 +105,8 @@ func (c *clerk) tryWithModel() {
 	c.until("the model's answer is shown", shownJSON+`?.includes('Nobody') && document.querySelector('[data-try-model]').textContent.includes('in 1 request')`)
 	c.shot("try-model")
 	for selector, want := range map[string]string{
-		".try-line:is([data-status=not_on_page], [data-status=disputed])": "<b>Nobody</b>",
-		"[data-try-doubts]": "/guarantor", "[data-try-notes]": "/pet_policy",
+		".try-line[data-status=not_on_page]": "<b>Nobody</b>",
+		"[data-try-doubts]":                  "/guarantor", "[data-try-notes]": "/pet_policy",
 		"#result h2": "Bob's <i>.pdf", "[data-command]": `-F 'file=@"Bob'\''s <i>.pdf"'`,
 	} {
 		if got := eval[string](c.tab, fmt.Sprintf(`document.querySelector(%q)?.textContent ?? ''`, selector)); !strings.Contains(got, want) {
