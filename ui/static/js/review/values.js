@@ -26,6 +26,7 @@ export function show(kind, value, how) {
   if (kind === 'date' && /^\d{4}-\d\d-\d\d$/.test(value)) {
     return new Intl.DateTimeFormat(how.language, { day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' }).format(Date.parse(value));
   }
+  if (kind === 'number' && /^(18|19|20|21)\d\d$/.test(value)) return value; // a year has no thousands separator
   if (kind in decimals && /^-?\d+(\.\d+)?$/.test(value)) {
     const [whole, part = ''] = value.replace('-', '').split('.');
     return (value[0] === '-' ? '-' : '') + whole.replace(/\B(?=(\d{3})+$)/g, how.group) + (part ? how.decimal + part : '');
