@@ -25,7 +25,7 @@ func (r *Reader) TextLayer(ctx context.Context, in Input) (doc.Reading, error) {
 		if err != nil || !p.TextOK || len(p.Words) == 0 || len(p.Garbled) > 0 {
 			continue // a page that cannot be read has no words to trust
 		}
-		out.Pages = append(out.Pages, doc.Page{Number: p.Number, Width: p.Width, Height: p.Height, DPI: p.DPI, Source: doc.FromText, Words: p.Words, Rulings: p.Rulings})
+		out.Pages = append(out.Pages, doc.Page{Number: p.Number, Width: p.Width, Height: p.Height, DPI: p.DPI, Source: doc.FromText, Words: p.Words, Rulings: p.Rulings, Blocks: p.Blocks})
 	}
 	return out, f.Close()
 }

@@ -23,7 +23,7 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	out := doc.Page{
 		Number: page.Number, Width: page.Width, Height: page.Height, DPI: page.DPI, Rotation: page.Rotation,
 		Blank: page.Blank, Source: doc.FromText, Words: page.Words, Ticks: page.Ticks, Form: formOf(page),
-		Overlays: page.Overlays, OverlayObjects: page.OverlayObjects, Rulings: page.Rulings,
+		Overlays: page.Overlays, OverlayObjects: page.OverlayObjects, Rulings: page.Rulings, Blocks: page.Blocks,
 	}
 	out.AddWarnings(page.WarningDetails...)
 	if page.Dropped > 0 && !out.HasWarning(doc.WarnHiddenText) { // both warnings would be about the same words

@@ -44,7 +44,10 @@ var homes = map[string][]string{
 	"github.com/go-webauthn/":             {"node/auth/passkey"},
 	"go.opentelemetry.io/":                {"node/connect/traces", "node/connect/all"},
 	"filippo.io/age":                      {"cmd", "node/connect/backups"},
-	"github.com/yuin/goldmark":            {"node/api/manual"},
+	"github.com/yuin/goldmark":            {"node/api/manual", "node/extract/decode/textfile"},
+	"github.com/xuri/":                    {"node/extract/decode/office"},
+	"github.com/andybalholm/cascadia":     {"node/extract/decode/internal/cascade"},
+	"github.com/tdewolff/":                {"node/extract/decode/internal/cascade"},
 	"github.com/miekg/dns":                {"node/connect/scanner"},
 }
 

@@ -173,6 +173,9 @@ func (f *File) open(ctx context.Context, in Input, engine PDF) (err error) {
 	if f.Kind == KindXML || doc.DetailOf(err) == doc.DetailUnsupported {
 		return f.openText(in, err)
 	}
+	if f.Kind == KindMail && !in.RefuseText && isMemo(in) {
+		return f.openText(in, unsupported(describe(nil)))
+	}
 	if err != nil {
 		return err
 	}
@@ -181,6 +184,8 @@ func (f *File) open(ctx context.Context, in Input, engine PDF) (err error) {
 		return f.openPDF(ctx, in, engine)
 	case KindTIFF:
 		return f.openTIFF(in, engine)
+	case KindOffice:
+		return f.openXLS(in)
 	case KindArchive, KindMail:
 		return f.openContainer(ctx, in, engine)
 	case KindJPEG:

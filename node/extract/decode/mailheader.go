@@ -1,9 +1,12 @@
 package decode
 
 import (
+	"io"
+	"net/mail"
 	"net/textproto"
 	"net/url"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -65,4 +68,27 @@ func isMailHeader(name string) bool {
 		return true
 	}
 	return strings.HasPrefix(name, "arc-")
+}
+
+// isTyped reports whether header has none of the fields that mail programs and servers add.
+func isTyped(header mail.Header) bool {
+	for name := range header {
+		name = strings.ToLower(name)
+		if (isMailHeader(name) || strings.HasPrefix(name, "content-") || strings.HasPrefix(name, "x-")) && !slices.Contains(memoFields, name) {
+			return false
+		}
+	}
+	return true
+}
+
+// memoFields are the fields that a memo shares with an e-mail.
+var memoFields = []string{"from", "to", "date", "subject"}
+
+// isMemo reports whether a file that begins like an e-mail is a text whose sender and recipient have no address.
+func isMemo(in Input) bool {
+	m, err := mail.ReadMessage(io.NewSectionReader(in.R, 0, min(in.Size, 4096)))
+	if err != nil || m.Header.Get("From") == "" || m.Header.Get("To") == "" {
+		return false
+	}
+	return isTyped(m.Header) && !strings.Contains(m.Header.Get("From")+m.Header.Get("To"), "@")
 }

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/htmlindex"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/decode/textfile"
 )
 
 // embeddedFile is a file extracted from uuencoded message text.
@@ -187,7 +187,7 @@ func parseASNAtDepth(b []byte, depth int) (e asnElement, rest []byte) {
 }
 
 // toUTF8 converts b from the named character set to UTF-8. If charset is empty or wrong, valid UTF-8 is returned
-// unchanged and anything else is decoded as Windows-1252.
+// unchanged and the encoding of anything else is guessed.
 func toUTF8(b []byte, charset string) []byte {
 	if e, err := htmlindex.Get(charset); charset != "" && err == nil {
 		if out, err := e.NewDecoder().Bytes(b); err == nil && !strings.EqualFold(charset, "us-ascii") {
@@ -197,9 +197,6 @@ func toUTF8(b []byte, charset string) []byte {
 	if utf8.Valid(b) {
 		return b
 	}
-	out, err := charmap.Windows1252.NewDecoder().Bytes(b)
-	if err != nil {
-		return bytes.ToValidUTF8(b, []byte("?"))
-	}
-	return out
+	text, _ := textfile.ToUTF8(b)
+	return []byte(text)
 }

@@ -19,14 +19,15 @@ import (
 
 // Reasons why a part is not a document.
 const (
-	reasonEmpty     = "the file is empty"
-	reasonMetadata  = "it contains only file system metadata"
-	reasonLogo      = "it appears to be a logo or a banner"
-	reasonNote      = "it is a covering note"
-	reasonNoAmount  = "it contains no amount"
-	reasonTable     = "CSV files are not read as documents"
-	reasonAncillary = "it is a signature, a calendar entry or another accompanying file"
-	reasonLink      = "the invoice appears to be behind a link, and Recto does not follow links: download the invoice and upload it"
+	reasonEmpty       = "the file is empty"
+	reasonMetadata    = "it contains only file system metadata"
+	reasonLogo        = "it appears to be a logo or a banner"
+	reasonNote        = "it is a covering note"
+	reasonNoAmount    = "it contains no amount"
+	reasonTable       = "CSV files are not read as documents"
+	reasonAncillary   = "it is a signature, a calendar entry or another accompanying file"
+	reasonHiddenSheet = "the sheet is hidden"
+	reasonLink        = "the invoice appears to be behind a link, and Recto does not follow links: download the invoice and upload it"
 )
 
 // bodyName names the body of a message among its parts.
@@ -87,6 +88,8 @@ func (u *unpacker) addMailFile(f mailFile, depth int) error {
 		return u.nested(f.data, kind, f.name, depth)
 	case kind == "" && isOutlookMessage(bytes.NewReader(f.data), int64(len(f.data))):
 		return u.nested(f.data, KindMail, f.name, depth)
+	case kind == "" && isXLS(bytes.NewReader(f.data), int64(len(f.data))):
+		u.parts = append(u.parts, memoryPart(f.name, KindOffice, f.data))
 	case kind == "" && (strings.EqualFold(path.Ext(f.name), ".csv") || f.mediaType == "text/csv") && u.letter != nil:
 		u.skip(f.name, reasonTable)
 	case isTextFile(f, kind):

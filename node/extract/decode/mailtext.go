@@ -3,6 +3,7 @@ package decode
 import (
 	"bytes"
 	"errors"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -42,7 +43,7 @@ var (
 	// datePattern matches a numeric date, or a month name with a year.
 	datePattern = regexp.MustCompile(`\d{1,2}[./-]\d{1,2}[./-]\d{2,4}|\d{4}[./-]\d\d[./-]\d\d|\d\.? \p{L}{3,}\.?,? 20\d\d|\p{L}{3,}\.? \d{1,2}\p{L}{0,2},? 20\d\d`)
 	// spacedThousands matches a space that separates thousands.
-	spacedThousands = regexp.MustCompile(`\b(\d{1,3}) (\d{3}[.,]\d\d)\b`)
+	spacedThousands = regexp.MustCompile(`((?:^|[^\d.,]|\D[.,])\b\d{1,3}) (\d{3}[.,]\d\d)\b`)
 )
 
 // decodeText converts a text or HTML file to UTF-8. A byte order mark overrides charset, and a meta element replaces
@@ -79,7 +80,7 @@ func (m *letter) blocks() ([]office.Block, error) {
 	switch {
 	case err != nil || office.Empty(blocks) || len(inHTML) == 0 && len(inPlain) > 0:
 		return office.Plain(plain), nil
-	case !containsAll(inHTML, inPlain):
+	case !containsAll(inHTML, inPlain) && !containsAll(amountsIn(string(m.html)), subtract(inPlain, inHTML)): // not if the HTML hides them
 		return append(blocks, office.Plain(plain)...), nil
 	}
 	return blocks, nil
@@ -132,6 +133,13 @@ func containsAll(set, subset map[string]bool) bool {
 		}
 	}
 	return true
+}
+
+// subtract returns the members of set that are not in other.
+func subtract(set, other map[string]bool) map[string]bool {
+	rest := maps.Clone(set)
+	maps.DeleteFunc(rest, func(member string, _ bool) bool { return other[member] })
+	return rest
 }
 
 // invoiceNumbersIn returns the labelled invoice numbers in text.

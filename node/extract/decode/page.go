@@ -22,6 +22,8 @@ type Page struct {
 	// but for what Pictures may hold. Otherwise the picture must be read.
 	Words  []doc.Word
 	TextOK bool
+	// Blocks is the structure that an Office, HTML, Markdown or CSV file states.
+	Blocks []doc.Block
 	// Dropped counts words of the text layer that a reader of the printed page
 	// would not see: invisible, covered, white on white, tiny or off the page.
 	Dropped int

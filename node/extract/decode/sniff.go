@@ -21,6 +21,9 @@ func sniff(r io.ReaderAt, size int64) (Kind, error) {
 	if kind == "" && isOutlookMessage(r, size) {
 		return KindMail, nil
 	}
+	if kind == "" && isXLS(r, size) {
+		return KindOffice, nil
+	}
 	if kind == "" {
 		return "", unsupported(describe(head))
 	}

@@ -32,7 +32,7 @@ func (f *File) openText(in Input, refusal error) error {
 	case in.RefuseText && class != einvoice.Supported:
 		return doc.Unreadable(doc.DetailUnsupported, "text, HTML, CSV and XML files are not imported automatically: upload the file, or reprocess it", nil)
 	case in.Size > textfile.MaxBytes:
-		return textFileError(office.ErrLarge)
+		return textFileError(office.NewSizeError(textfile.MaxBytes))
 	}
 	if f.Kind, f.MayBeEInvoice = KindText, class == einvoice.Unsupported; class == einvoice.Supported {
 		f.Kind = KindXML

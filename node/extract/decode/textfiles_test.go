@@ -63,7 +63,7 @@ func TestTextFormats(t *testing.T) {
 		"```csv\na,b\n\x1b[1m**x**\x1b[0m,2\n```\n":                                 "a\tb\n**x**\t2",
 		"<book><by><name>X</name></by><by><name>Y</name></by><name>Z</name></book>": "book\nby\nname: X\nby\nname: Y\n(end of by)\nname: Z",
 		"a\tb c\n1\t2\n": "a\tb c\n1\t2",
-		"<!-- x -->\n# Lease\n\n**Rent:** 12\n\n| a | b |\n|--|-:|\n|1|x\\|y|\n": "<!-- x -->\nLease\nRent: 12\na\tb\n1\tx|y",
+		"<!-- x -->\n# Lease\n\n**Rent:** 12\n\n| a | b |\n|--|-:|\n|1|x\\|y|\n": "Lease\nRent: 12\na\tb\n1\tx|y",
 		`<!doctype html><script>no</script><img src="x.png"><p>Name: <input value="Ann"><pre>a` + "\n" + `b</pre>` +
 			`<table><caption>Fees</caption><tr><td>x<td>1</table>`: "Name: Ann\na\nb\nFees\nx\t1",
 		"<html><p>می\u200cخواهم</p><p>&zwnj;&nbsp;Rech&shy;nung</p>": "می\u200cخواهم\nRechnung",
@@ -82,6 +82,8 @@ func TestTextEncodings(t *testing.T) {
 	for _, c := range [][2]string{
 		{"utf-16le", "\ufeffСчёт 请求书"}, {"utf-16be", "\ufeffΤιμή 12"}, {"utf-16le", "Größe 12 m"}, {"utf-8", "\ufeff請求書 €"},
 		{"windows-1252", "Größe: 12 m³, café, Søren, 5 €"}, {"windows-1250", "Spółka Złoty Dąb"}, {"windows-1250", "Příjemce zboží"},
+		{"windows-1252", "Total £85"}, {"windows-1252", "We don’t sell “seconds” – O’Brien"}, {"macintosh", "Müller, Große Straße"},
+		{"windows-874", "ใบกำกับภาษี รวมเงินทั้งสิ้น"}, {"windows-1255", "חשבונית מס ללקוח"}, {"windows-1256", "فاتورة ضريبية للعميل"}, {"euc-jp", "請求書の合計金額"},
 		{"windows-1254", "Satış faturası"}, {"windows-1251", "Договор аренды нежилого помещения"}, {"koi8-r", "Договор аренды нежилого помещения"},
 		{"windows-1253", "Τιμολόγιο παροχής υπηρεσιών προς τον πελάτη"}, {"shift_jis", "請求書 株式会社さくら 合計金額"},
 		{"gbk", "增值税发票 北京有限公司 合计金额"}, {"big5", "統一發票 台北有限公司 合計金額"}, {"euc-kr", "세금계산서 주식회사 합계 금액"},

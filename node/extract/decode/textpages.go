@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"image"
+	"io"
 	"regexp"
 	"strings"
 
@@ -39,7 +40,7 @@ func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 	from := p.all[n-1]
 	words := make([]PDFWord, 0, len(from.Words))
 	for _, w := range from.Words {
-		words = append(words, PDFWord{Text: w.Text, Baseline: w.Y, Size: w.Size, Box: PDFRect{w.X, w.Y - w.Ascent, w.X + w.Width, w.Y + w.Bottom}})
+		words = append(words, PDFWord{Text: w.Text, Baseline: w.Y, Size: w.Size, Style: w.Style, Box: PDFRect{w.X, w.Y - w.Ascent, w.X + w.Width, w.Y + w.Bottom}})
 	}
 	pg := &Page{TextOK: true, Blank: len(words) == 0}
 	paperWidth, paperHeight := from.Points()
@@ -50,6 +51,7 @@ func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 	pg.DPI = dpi
 	pg.Width, pg.Height = from.Size(dpi)
 	pg.Words = lines(words, placer{scale: dpi / 72, width: float64(pg.Width), height: float64(pg.Height)})
+	pg.Blocks = from.Structure(dpi)
 	pg.render = func(context.Context, bool) (image.Image, error) {
 		img, err := from.Paint(dpi)
 		if err != nil {
@@ -65,15 +67,45 @@ func (f *File) openOffice(z *zip.Reader, kind office.Format) error {
 	if !kind.Readable() {
 		return unsupported("this is a " + string(kind) + ": save it as PDF")
 	}
-	blocks, err := office.Office(z, kind)
+	document, err := office.Office(z, kind)
 	if err != nil {
 		return officeError(err)
 	}
-	f.Kind = KindOffice
-	if (kind == office.Xlsx || kind == office.Ods) && office.Overflows(blocks) {
-		return f.paginate(blocks, office.WidePages)
+	return f.layOutOffice(document)
+}
+
+// openXLS reads a workbook of Excel 97 to 2003.
+func (f *File) openXLS(in Input) error {
+	document, err := office.XLS(in.R, in.Size)
+	if errors.Is(err, office.ErrOldXLS) {
+		return unsupported(describe([]byte(compoundSignature)))
+	} else if err != nil {
+		return officeError(err)
 	}
-	return f.paginate(blocks, office.Pages)
+	return f.layOutOffice(document)
+}
+
+// isXLS reports whether r is a workbook of Excel 97 to 2003.
+func isXLS(r io.ReaderAt, size int64) (found bool) {
+	return guard("open compound file", func() error { found = office.IsXLS(r, size); return nil }) == nil && found
+}
+
+// maxHiddenSheets limits the hidden sheets that are named in warnings.
+const maxHiddenSheets = 20
+
+// layOutOffice makes the pages of f from an Office document, and warns of its hidden content.
+func (f *File) layOutOffice(document office.Document) error {
+	f.Kind = KindOffice
+	if document.HiddenWords > 0 {
+		f.addWarning(doc.NewWarning(doc.WarnHiddenText, document.HiddenWords))
+	}
+	for _, name := range document.HiddenSheets[:min(len(document.HiddenSheets), maxHiddenSheets)] {
+		f.addWarning(doc.NewWarning(doc.WarnPartSkipped, clean(name[:min(len(name), 255)]), reasonHiddenSheet))
+	}
+	if office.Overflows(document.Blocks) {
+		return f.paginate(document.Blocks, office.WidePages)
+	}
+	return f.paginate(document.Blocks, office.Pages)
 }
 
 // officeError maps an error from package flow to a doc.Error.
@@ -81,11 +113,8 @@ func officeError(err error) error {
 	if limit, ok := errors.AsType[*office.LimitError](err); ok {
 		return &doc.Error{Code: doc.TooLarge, Message: limit.Error(), Err: err}
 	}
-	switch {
-	case errors.Is(err, office.ErrLocked):
+	if errors.Is(err, office.ErrLocked) {
 		return doc.Unreadable(doc.DetailPassword, "the document is protected by a password: save it without one, or as PDF", err)
-	case errors.Is(err, office.ErrLarge):
-		return &doc.Error{Code: doc.TooLarge, Message: "the document exceeds the text size limit: save it as PDF, or split it into parts", Err: err}
 	}
 	return doc.Unreadable(doc.DetailDamaged, "the Office document is damaged and cannot be read: open and save it again, or save it as PDF", err)
 }
@@ -100,7 +129,11 @@ func (f *File) openMailBody(message letter, text string) error {
 		return officeError(err)
 	}
 	blocks = append(blocks, office.Block{})
-	for _, name := range []string{"From", "Date", "Subject"} { // appended, because the body has its own letterhead
+	names := []string{"From", "Date", "Subject"}
+	if isTyped(message.header) {
+		names = []string{"From", "To", "Cc", "Date", "Subject"}
+	}
+	for _, name := range names { // appended, because the body has its own letterhead
 		if name == "Date" && datePattern.MatchString(text) { // it would compete with the invoice date
 			continue
 		}

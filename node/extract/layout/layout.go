@@ -76,7 +76,7 @@ func arrangePage(p doc.Page) (rows []*Row, height int) {
 	level, edge := uprights(words)
 	order := cellOrder(p)
 	for _, w := range groupIntoRows(level, height, SourceOf(p) == doc.FromText) {
-		rows = append(rows, newRow(w, height, order))
+		rows = append(rows, newRow(w, height, order, findStatedBorders(p.Blocks, w)))
 	}
 	for _, w := range append(edge, vertical...) {
 		rows = append(rows, uprightRow(w, height))

@@ -124,8 +124,8 @@ func splitIntoSegments(words []doc.Word, wordHeight int) []segment {
 }
 
 // newRow builds a Row from words, splitting them into tokens and cells.
-// wordHeight is the page's median. order is the result of cellOrder.
-func newRow(words []doc.Word, wordHeight int, order func(cell []doc.Word)) *Row {
+// wordHeight is the page's median. order is the result of cellOrder. A cell ends at each of borders, however narrow the gap.
+func newRow(words []doc.Word, wordHeight int, order func(cell []doc.Word), borders []int) *Row {
 	slices.SortStableFunc(words, leftToRight)
 	r := &Row{Tokens: make([]Token, 0, len(words)), Starts: make([]int, 0, len(words))}
 	var b strings.Builder
@@ -134,7 +134,7 @@ func newRow(words []doc.Word, wordHeight int, order func(cell []doc.Word)) *Row 
 	for i := range words {
 		wide := i == end
 		if wide {
-			if end = i + cellLength(words[i:], wordHeight); order != nil {
+			if end = i + countBeforeBorder(words[i:i+cellLength(words[i:], wordHeight)], borders); order != nil {
 				order(words[i:end])
 			}
 		}

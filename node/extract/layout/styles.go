@@ -39,7 +39,7 @@ func applyStyles(words []doc.Word) []doc.Word {
 	for i, w := range words {
 		isAttached := i > 0 && len(out) > 0 && words[i-1].Style&(doc.StyleRaised|doc.StyleStruck) == 0 && IsSuperscriptOf(words[i-1], w)
 		switch {
-		case w.Style&doc.StyleStruck != 0:
+		case w.Style&doc.StyleStruck != 0, w.Style&doc.StyleRaised != 0 && strings.HasPrefix(w.Text, "["):
 		case w.Style&doc.StyleRaised == 0:
 			out = append(out, w)
 		case isAttached && completesWord(words[i-1].Text, w.Text):

@@ -50,7 +50,7 @@ func uprightRow(line []doc.Word, h int) *Row {
 	for i := range line {
 		line[i].Box = turned(line[i].Box, down)
 	}
-	rw := newRow(line, h, nil)
+	rw := newRow(line, h, nil, nil)
 	rw.Box = doc.Box{}
 	for i := range rw.Tokens {
 		t := &rw.Tokens[i]

@@ -28,6 +28,12 @@ const maxElementsInMemory = 2_000_000
 // ErrLimits is returned for a file that exceeds its limits.
 var ErrLimits = errors.New("the XML is too large or nested too deeply")
 
+// ErrDepth and ErrText match ErrLimits, and identify the limit. They have the same message.
+var (
+	ErrDepth = fmt.Errorf("%w", ErrLimits)
+	ErrText  = fmt.Errorf("%w", ErrLimits)
+)
+
 // Node is an XML element and its content. All methods treat a nil Node as empty.
 type Node struct {
 	Name, Space string
@@ -68,7 +74,12 @@ func Stream(d *xml.Decoder, limits Limits, name string, visit func(*Node) error)
 			}
 			open, held = open[:last], held[:last]
 		}
-		if limits.Text < 0 || limits.Elements < 0 || len(open)-1 > limits.Depth || held[len(held)-1] > maxElementsInMemory {
+		switch {
+		case limits.Text < 0:
+			return nil, ErrText
+		case len(open)-1 > limits.Depth:
+			return nil, ErrDepth
+		case limits.Elements < 0 || held[len(held)-1] > maxElementsInMemory:
 			return nil, ErrLimits
 		}
 	}
@@ -149,16 +160,24 @@ func (n *Node) Value() string {
 }
 
 // Attr returns the named attribute without surrounding white space, or "" if it is missing.
-func (n *Node) Attr(name string) string {
+func (n *Node) Attr(name string) string { return strings.TrimSpace(n.RawAttr(name)) }
+
+// RawAttr returns the named attribute with its white space, or "" if it is missing.
+func (n *Node) RawAttr(name string) string {
 	if n == nil {
 		return ""
 	}
 	for _, a := range n.attrs {
 		if a.Name.Local == name {
-			return strings.TrimSpace(a.Value)
+			return a.Value
 		}
 	}
 	return ""
+}
+
+// HasAttr reports whether n has the named attribute, even if it is empty.
+func (n *Node) HasAttr(name string) bool {
+	return n != nil && slices.ContainsFunc(n.attrs, func(a xml.Attr) bool { return a.Name.Local == name })
 }
 
 // Int returns the named attribute as an integer, or 0 if it is missing or not a number.

@@ -27,7 +27,7 @@ func (e *expansion) add(n int) bool {
 // addBlocks adds the size of blocks to e. It stops and returns false as soon as e exceeds the limit.
 func (e *expansion) addBlocks(blocks []Block) bool {
 	for _, b := range blocks {
-		if !e.add(elementSize + len(b.Text)) {
+		if !e.add(elementSize + len(b.Text) + len(b.Marker)) {
 			return false
 		}
 		for _, row := range b.Rows {
@@ -59,19 +59,27 @@ var formattingElements = map[string]bool{
 	"s": true, "small": true, "strike": true, "strong": true, "tt": true, "u": true,
 }
 
-// reopensTooMuch estimates whether parsing s would copy unclosed formatting elements beyond maxReopenedBytes. The
-// number of copies is the product of such elements and later paragraphs, and the parser has no limit for it.
-func reopensTooMuch(s string) bool {
+var errReopened = NewLimitError("unclosed HTML formatting would take more than %d MB of memory: save the document as PDF", maxReopenedBytes>>20)
+
+// checkHTMLSize returns an error if s has too many elements, or if parsing s would copy unclosed formatting elements
+// beyond an estimated maxReopenedBytes. The number of copies is the product of such elements and later paragraphs, and
+// the parser has no limit for it.
+func checkHTMLSize(s string) error {
 	type openTag struct {
 		source string
 		bytes  int // of one copy
 	}
 	open, identical := map[string][]openTag{}, map[string]int{}
-	perCopy, total := 0, 0
+	perCopy, total, elements := 0, 0, 0
 	for z := html.NewTokenizer(strings.NewReader(s)); total <= maxReopenedBytes; {
 		kind := z.Next()
 		if kind == html.ErrorToken {
-			return false
+			return nil
+		}
+		if kind != html.TextToken && kind != html.EndTagToken {
+			if elements++; elements > maxElements {
+				return errElements
+			}
 		}
 		switch t := z.Token(); {
 		case kind == html.TextToken || !formattingElements[t.Data]:
@@ -89,5 +97,5 @@ func reopensTooMuch(s string) bool {
 			open[t.Data], perCopy = open[t.Data][:last], perCopy-tag.bytes
 		}
 	}
-	return true
+	return errReopened
 }

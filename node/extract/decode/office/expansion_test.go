@@ -23,9 +23,9 @@ func TestSmallFilesThatExpandAreRefused(t *testing.T) {
 		z := packStored(t, parts)
 		var err error
 		used := allocatedBy(func() {
-			var blocks []office.Block
-			if blocks, err = office.Office(z, office.Recognise(z)); err == nil {
-				_, err = office.Pages(blocks)
+			var document office.Document
+			if document, err = office.Office(z, office.Recognise(z)); err == nil {
+				_, err = office.Pages(document.Blocks)
 			}
 		})
 		if !errors.Is(err, office.ErrLarge) || used > 64<<20 {

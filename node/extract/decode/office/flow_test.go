@@ -36,11 +36,11 @@ func pack(t *testing.T, files map[string]string) *zip.Reader {
 func read(t *testing.T, files map[string]string) (lines []string, words []office.Word) {
 	t.Helper()
 	z := pack(t, files)
-	blocks, err := office.Office(z, office.Recognise(z))
+	document, err := office.Office(z, office.Recognise(z))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return page(t, blocks)
+	return page(t, document.Blocks)
 }
 
 func page(t *testing.T, blocks []office.Block) (lines []string, words []office.Word) {
@@ -117,7 +117,7 @@ func TestExcel(t *testing.T) {
 			<row r="3"><c r="A3" t="s"><v>1</v></c><c r="C3" s="1"><f>SUM(C1:C2)</f><v>1476</v></c></row>
 			<row r="4"><c r="A4" s="2"><v>2958465</v></c></row></sheetData></worksheet>`,
 	})
-	same(t, lines, "Invoice date 2024-03-14", "VAT 19 % 76.00 €", "Total 1476.00 €", "9999-12-31")
+	same(t, lines, "Invoice date 2024-03-14", "VAT 19% 76.00 €", "Total 1476.00 €", "9999-12-31")
 }
 
 func TestOpenDocument(t *testing.T) {

@@ -37,6 +37,13 @@ func checkPages(t *testing.T, blocks []office.Block) {
 				t.Fatalf("invalid word %+v", w)
 			}
 		}
+		for _, b := range p.Structure(72) {
+			for _, row := range b.Rows {
+				if len(row) == 0 || len(row) != len(b.Rows[0]) {
+					t.Fatalf("the rows of a block differ in length: %+v", b)
+				}
+			}
+		}
 	}
 }
 
@@ -69,9 +76,9 @@ func checkOffice(t *testing.T, parts map[string]string) {
 		if !kind.Readable() {
 			return
 		}
-		blocks, err := office.Office(z, kind)
+		document, err := office.Office(z, kind)
 		if err == nil {
-			checkPages(t, blocks)
+			checkPages(t, document.Blocks)
 		} else if !errors.Is(err, office.ErrDamaged) && !errors.Is(err, office.ErrLarge) && !errors.Is(err, office.ErrLocked) {
 			t.Fatalf("unclassified error: %v", err)
 		}

@@ -42,11 +42,11 @@ func TestContentOverALimitIsRefused(t *testing.T) {
 		}},
 	} {
 		z := pack(t, tc.files)
-		blocks, err := office.Office(z, office.Recognise(z))
+		document, err := office.Office(z, office.Recognise(z))
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
-		checkLayout(t, name, blocks, tc.words, tc.cause)
+		checkLayout(t, name, document.Blocks, tc.words, tc.cause)
 	}
 	table, err := office.HTML("<table>" + strings.Repeat("<tr><td>1", 5001) + "</table>")
 	if err != nil {

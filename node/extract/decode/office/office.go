@@ -82,17 +82,21 @@ func formatFromMimetype(f *zip.File) Format {
 	return OpenSlides
 }
 
-// Office reads an Office document of the given format into blocks. It fails if the format is not Readable.
-func Office(z *zip.Reader, kind Format) ([]Block, error) {
+// Office reads an Office document of the given format. It fails if the format is not Readable.
+func Office(z *zip.Reader, kind Format) (Document, error) {
 	switch kind {
 	case Docx:
 		return readDocx(newOfficePackage(z))
 	case Xlsx:
-		return readXlsx(newOfficePackage(z))
+		book, err := openXLSX(newOfficePackage(z))
+		if err != nil {
+			return Document{}, err
+		}
+		return book.document()
 	case Odt, Ods:
 		return readODF(newOfficePackage(z))
 	}
-	return nil, fmt.Errorf("no reader for a %s", kind)
+	return Document{}, fmt.Errorf("no reader for a %s", kind)
 }
 
 // Readable reports whether Office can read this format.

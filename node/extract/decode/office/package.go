@@ -31,7 +31,7 @@ type officePackage struct {
 }
 
 func newOfficePackage(z *zip.Reader) *officePackage {
-	p := &officePackage{z: z, parts: map[string]*zip.File{}, bytesLeft: MaxUnpacked, maxPartBytes: 64 << 20, limits: markup.Limits{Elements: 1_000_000, Depth: 500, Text: maxText}}
+	p := &officePackage{z: z, parts: map[string]*zip.File{}, bytesLeft: MaxUnpacked, maxPartBytes: maxPartBytes, limits: markup.Limits{Elements: maxElements, Depth: maxXMLDepth, Text: maxText}}
 	for _, f := range slices.Backward(z.File) { // the first of two entries with the same name wins
 		p.parts[partName(f)] = f
 	}
@@ -49,8 +49,11 @@ func (p *officePackage) decodePart(name string, read func(*xml.Decoder) error) e
 	if f == nil {
 		return nil
 	}
-	if f.UncompressedSize64 > min(p.maxPartBytes, p.bytesLeft) { // the ZIP reader enforces this size
-		return ErrLarge
+	if f.UncompressedSize64 > p.maxPartBytes { // the ZIP reader enforces this size
+		return NewSizeError(p.maxPartBytes)
+	}
+	if f.UncompressedSize64 > p.bytesLeft {
+		return NewSizeError(MaxUnpacked)
 	}
 	p.bytesLeft -= f.UncompressedSize64
 	rc, err := f.Open()
@@ -59,8 +62,14 @@ func (p *officePackage) decodePart(name string, read func(*xml.Decoder) error) e
 		err = read(xml.NewDecoder(rc))
 	}
 	switch {
+	case errors.Is(err, markup.ErrDepth):
+		return NewNestingError(maxXMLDepth)
+	case errors.Is(err, markup.ErrText):
+		return ErrTextSize
 	case errors.Is(err, markup.ErrLimits):
-		return ErrLarge
+		return errElements
+	case errors.Is(err, ErrLarge):
+		return err
 	case err != nil:
 		return fmt.Errorf("%w: %s: %w", ErrDamaged, name, err)
 	}

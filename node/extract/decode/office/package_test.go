@@ -2,6 +2,7 @@ package office_test
 
 import (
 	"fmt"
+	"html"
 	"runtime"
 	"slices"
 	"testing"
@@ -110,5 +111,41 @@ func TestCellsThatSpanTooMuchTakeLittleMemory(t *testing.T) {
 	same(t, lines, "Total")
 	if used := after.TotalAlloc - before.TotalAlloc; used > 32<<20 {
 		t.Errorf("a row of %d cells took %d MB", len(row), used>>20)
+	}
+}
+
+func TestExcel_NumberFormats(t *testing.T) {
+	t.Parallel()
+	const accounting = `_("$"* #,##0.00_);_("$"* \(#,##0.00\);_("$"* "-"??_);_(@_)`
+	for _, c := range [][3]string{
+		{`"£"#,##0.00`, "1422.625", "£1422.63"}, {"0.00", "1.005", "1.01"}, {"0.0%", "0.14449999999999999", "14.5%"},
+		{`"INV-"00000`, "1042", "INV-01042"}, {"000000", "1042", "001042"}, {`0000\-000`, "2026042", "2026-042"},
+		{accounting, "-12.5", "-$12.50"}, {accounting, "0", "$0.00"}, {"0.00;[Red]0.00", "-3", "-3.00"}, {`0.00;0.00" CR"`, "-3", "3.00 CR"},
+		{`[>=100000]##\,##\,##0.00;#,##0.00`, "123456", "123456.00"}, {`General" kg"`, "2.5", "2.5 kg"}, {`#,##0,"k"`, "12500", "13k"},
+		{"General", "123456789012", "123456789012"}, {"General", "0.30000000000000004", "0.3"}, {"# ?/?", "1.5", "1 1/2"},
+		{"m/d/yy", "46115", "2026-04-03"}, {`"Due "d mmmm`, "46115", "Due 2026-04-03"}, {"mmm yyyy", "46115", "Apr 2026"}, {"[h]:mm", "1.5", "36:00"},
+	} {
+		lines, _ := read(t, excelParts("<row><c><v>"+c[1]+"</v></c></row>", "", html.EscapeString(c[0])))
+		if len(lines) != 1 || lines[0] != c[2] {
+			t.Errorf("%s as %s: got %q, want %q", c[1], c[0], lines, c[2])
+		}
+	}
+}
+
+func TestWord_DeletedRowsAndFormFields(t *testing.T) {
+	t.Parallel()
+	const row = `<tr>%s<tc><p><r><t>%s</t></r></p></tc></tr>`
+	lines, _ := read(t, wordParts("<tbl>"+fmt.Sprintf(row+row, "<trPr><del/></trPr>", "600.00", "", "480.00")+`</tbl>
+		<p><r><fldChar><ffData><ddList><result val="1"/><listEntry val="one"/><listEntry val="two"/></ddList></ffData></fldChar></r>
+		<r><fldChar><ffData><checkBox><default val="0"/><checked/></checkBox></ffData></fldChar></r></p>`, "", ""))
+	same(t, lines, "480.00", "two ☒")
+}
+
+func TestLongWordDoesNotReachIntoTheNextCell(t *testing.T) {
+	t.Parallel()
+	cell := func(text string) office.Cell { return office.Cell{Blocks: []office.Block{{Text: text}}} }
+	_, words := page(t, []office.Block{{Widths: []float64{1, 20}, Rows: []office.Row{{cell("4711000815"), cell("150")}}}})
+	if words[0].X+words[0].Width >= words[1].X {
+		t.Errorf("the words overlap: %+v", words)
 	}
 }

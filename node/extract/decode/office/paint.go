@@ -2,7 +2,9 @@ package office
 
 import (
 	"image"
+	"image/draw"
 	"math"
+	"slices"
 	"sync"
 
 	"golang.org/x/image/font"
@@ -11,6 +13,8 @@ import (
 	"golang.org/x/image/font/opentype"
 	"golang.org/x/image/font/sfnt"
 	"golang.org/x/image/math/fixed"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // face is a font for measuring and drawing text. It is safe for concurrent use.
@@ -74,7 +78,7 @@ func (p Page) Paint(dpi float64) (*image.Gray, error) {
 	}
 	drawers := map[look]*font.Drawer{}
 	scale := dpi / 72
-	for _, word := range p.Words {
+	for _, word := range slices.Concat(p.Words, p.bullets) {
 		key := look{word.Size, word.Fixed}
 		d := drawers[key]
 		if d == nil {
@@ -87,6 +91,11 @@ func (p Page) Paint(dpi float64) (*image.Gray, error) {
 		}
 		d.Dot = fixed.Point26_6{X: fixed.Int26_6(word.X * scale * 64), Y: fixed.Int26_6(word.Y * scale * 64)}
 		d.DrawString(word.Text)
+		if word.Style&doc.StyleStruck != 0 {
+			y := int((word.Y - word.Ascent/2.5) * scale)
+			line := image.Rect(int(word.X*scale), y, int((word.X+word.Width)*scale), y+max(1, int(scale)))
+			draw.Draw(img, line, image.Black, image.Point{}, draw.Src)
+		}
 	}
 	return img, nil
 }

@@ -3,6 +3,8 @@ package office
 import (
 	"slices"
 	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // Limits of WidePages, in points.
@@ -20,7 +22,7 @@ const RowsPerPage = 51
 // table that is too wide even so is written as one "heading: value" line for each cell.
 func WidePages(blocks []Block) ([]Page, error) {
 	if !new(expansion).addBlocks(blocks) {
-		return nil, ErrLarge
+		return nil, errExpansion
 	}
 	var fitted []Block
 	width := paperWidth - 2*margin
@@ -66,13 +68,19 @@ func fitBlock(b *Block) float64 {
 	if len(b.Rows) == 0 {
 		line, word := measureText(*b)
 		if b.Fixed && line <= maxLineWidth {
-			return line
+			return b.Indent + line
 		}
 		return word
 	}
-	whole, wrapped := measureColumns(*b)
-	if b.Widths, b.measured = whole, true; len(whole) < 2 || sum(whole) > maxPaperWidth-2*margin {
+	const room = maxPaperWidth - 2*margin
+	whole, wrapped, narrowest := measureColumns(*b)
+	if b.Widths, b.measured = whole, true; len(whole) < 2 || sum(whole) > room {
 		b.Widths = wrapped
+	}
+	if least, most := sum(narrowest), sum(wrapped); most > room && least < room-1 {
+		for i := range wrapped {
+			b.Widths[i] = narrowest[i] + (wrapped[i]-narrowest[i])*(room-1-least)/(most-least)
+		}
 	}
 	if len(whole) < 2 { // only a frame around other content
 		b.Widths = []float64{max(sum(wrapped), paperWidth-2*margin)}
@@ -83,8 +91,11 @@ func fitBlock(b *Block) float64 {
 // measureText returns the widths of the longest line and of the longest word of the paragraph b.
 func measureText(b Block) (line, word float64) {
 	f, size := faceOf(b.Fixed), fontSize(b)
-	for text := range strings.SplitSeq(b.Text, "\n") {
+	for _, text := range splitLines(b.Text) {
 		width := -f.width(" ", size)
+		if b.Fixed {
+			text = expandTabs(text)
+		}
 		for part := range strings.SplitSeq(text, " ") {
 			w := f.width(part, size)
 			width, word = width+f.width(" ", size)+w, max(word, w)
@@ -94,46 +105,49 @@ func measureText(b Block) (line, word float64) {
 	return line, word
 }
 
-// measureColumns returns the column widths of the table t without and with wrapping. It fits nested tables.
-func measureColumns(t Block) (whole, wrapped []float64) {
+// measureColumns returns the column widths of the table t without wrapping, with wrapping, and with one word on each
+// line. It fits nested tables.
+func measureColumns(t Block) (whole, wrapped, narrowest []float64) {
 	for _, row := range t.Rows {
 		col := 0
 		for _, c := range row {
 			span := c.columnSpan(col)
 			grow := make([]float64, max(0, col+span-len(whole)))
-			whole, wrapped = append(whole, grow...), append(wrapped, grow...)
-			line, least := measureCell(c)
+			whole, wrapped, narrowest = append(whole, grow...), append(wrapped, grow...), append(narrowest, grow...)
+			line, least, word := measureCell(c)
 			if span > 1 {
 				line = least // a paragraph across the table is wrapped
 			}
 			for end := col + span; col < end; col++ {
 				whole[col] = max(whole[col], line/float64(span)+cellGap)
 				wrapped[col] = max(wrapped[col], least/float64(span)+cellGap)
+				narrowest[col] = max(narrowest[col], word/float64(span)+cellGap)
 			}
 		}
 	}
-	return whole, wrapped
+	return whole, wrapped, narrowest
 }
 
-// measureCell returns the width of c without and with wrapping.
-func measureCell(c Cell) (whole, wrapped float64) {
+// measureCell returns the width of c without wrapping, with wrapping, and with one word on each line.
+func measureCell(c Cell) (whole, wrapped, narrowest float64) {
 	for i, b := range c.Blocks {
 		line, word := measureText(b)
 		if len(b.Rows) > 0 {
 			word = fitBlock(&c.Blocks[i])
 		}
-		whole, wrapped = max(whole, line, word), max(wrapped, word, min(line, maxCellWidth))
+		whole, wrapped, narrowest = max(whole, line, word), max(wrapped, word, min(line, maxCellWidth)), max(narrowest, word)
 	}
-	return whole, wrapped
+	return whole, wrapped, narrowest
 }
 
 // listCells returns one paragraph for each cell of the table t, labelled with the text of the first row.
 func listCells(t Block) (out []Block) {
+	const maxLabel = 200 // bytes; a label is repeated for each row
 	var headings []string
 	for _, c := range t.Rows[0] {
 		headings = append(headings, cellText(c))
 	}
-	out = append(out, Block{Text: strings.Join(headings, " | ")})
+	out = append(out, Block{Kind: doc.BlockParagraph, Text: strings.Join(headings, " | ")})
 	for _, row := range t.Rows[1:] {
 		if slices.EqualFunc(row, headings, func(c Cell, heading string) bool { return cellText(c) == heading }) {
 			continue // repeated at the top of a page
@@ -141,20 +155,25 @@ func listCells(t Block) (out []Block) {
 		out = append(out, Block{})
 		for i, c := range row {
 			text := cellText(c)
-			if text != "" && i < len(headings) && headings[i] != "" {
+			if text != "" && i < len(headings) && headings[i] != "" && len(headings[i]) <= maxLabel {
 				text = headings[i] + ": " + text
 			}
 			if text != "" {
-				out = append(out, Block{Text: text})
+				out = append(out, Block{Kind: doc.BlockParagraph, Text: text})
 			}
 		}
 	}
 	return out
 }
 
-// cellText returns all text of c on one line.
+// cellText returns the text of c on one line, without struck-out text.
 func cellText(c Cell) string {
 	var words []string
-	walkText(c.Blocks, func(text string) { words = append(words, strings.Fields(text)...) })
+	for _, b := range c.Blocks {
+		words = append(words, strings.Fields(b.currentText(0, len(b.Text)))...)
+		for _, nested := range slices.Concat(b.Rows...) {
+			words = append(words, strings.Fields(cellText(nested))...)
+		}
+	}
 	return strings.Join(words, " ")
 }

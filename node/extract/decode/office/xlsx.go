@@ -1,182 +1,199 @@
 package office
 
 import (
-	"math"
+	"archive/zip"
+	"cmp"
+	"fmt"
+	"maps"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
-	"time"
+	"unicode"
+	"unicode/utf16"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode/markup"
 )
 
-// Column widths, in characters.
-const (
-	defaultColumnWidth = 8.43 // for a column without a declared width
-	hiddenWidth        = 0.1
-	maxColumnWidth     = 80
-)
+// xlsxReader reads the sheets of an .xlsx workbook. Excelize only formats their values, because it would unpack the
+// parts without the limits of officePackage.
+type xlsxReader struct {
+	p      *officePackage
+	shared []string              // shared strings table
+	runs   map[int][]styledRange // of the shared strings that have several fonts
+	styles []cellStyle
+}
 
-// readXlsx reads each visible, non-empty sheet of an Excel workbook as a table.
-func readXlsx(p *officePackage) (out []Block, err error) {
-	b, err := openWorkbook(p, strings.TrimSpace)
+// OpenWorkbook opens an .xlsx workbook with much higher size limits than those for documents.
+func OpenWorkbook(z *zip.Reader) (*Workbook, error) {
+	p := newOfficePackage(z)
+	p.maxPartBytes, p.limits.Elements, p.limits.Text = MaxUnpacked, MaxUnpacked, MaxUnpacked
+	return openXLSX(p)
+}
+
+func openXLSX(p *officePackage) (*Workbook, error) {
+	book, links, err := p.readMainPart("xl/workbook.xml")
 	if err != nil {
 		return nil, err
 	}
-	var size expansion
-	for _, s := range b.Sheets {
-		var lines []Line
-		rest, err := b.Lines(s, func(l Line) error {
-			lines = append(lines, l)
-			return nil
-		})
-		if err != nil {
-			return nil, err
-		}
-		if len(lines) == 0 {
-			continue
-		}
-		table := []Block{b.sheetTable(lines, rest.All("worksheet/cols/col"))}
-		if !size.addBlocks(table) {
-			return nil, ErrLarge
-		}
-		if !Empty(table) {
-			out = append(out, table...)
+	if book.First("workbook/sheets") == nil {
+		return nil, fmt.Errorf("%w: it has no sheets", ErrDamaged)
+	}
+	x := &xlsxReader{p: p, runs: map[int][]styledRange{}}
+	b := &Workbook{uses1904: isTrue(book.First("workbook/workbookPr").Attr("date1904")), readSheet: x.readSheet}
+	target := map[string]string{}
+	for _, l := range links {
+		target[l.id] = l.target
+	}
+	for s := range book.At("workbook/sheets/sheet") {
+		if state := s.Attr("state"); state == "hidden" || state == "veryHidden" {
+			b.hiddenSheets = append(b.hiddenSheets, s.Attr("name"))
+		} else {
+			b.Sheets = append(b.Sheets, Sheet{Name: s.Attr("name"), part: target[s.Attr("id")]})
 		}
 	}
-	return out, nil
+	return b, x.loadStringsAndStyles(links)
 }
 
-// sheetTable converts the rows of a sheet to a table block, omitting hidden rows and columns.
-func (b *Workbook) sheetTable(lines []Line, cols []*markup.Node) (t Block) {
-	widths, hidden := columnWidths(cols)
-	last := 0
-	for _, l := range lines {
-		if l.Hidden {
-			continue
+// loadStringsAndStyles loads the shared strings, number formats and fonts that sheets refer to.
+func (x *xlsxReader) loadStringsAndStyles(links []relation) error {
+	if _, err := x.p.streamPart(relatedPart(links, "sharedStrings", "xl/sharedStrings.xml"), "si", func(n *markup.Node) error {
+		if len(x.shared) == maxSharedStrings {
+			return errSharedStrings
 		}
-		var row Row
-		for _, v := range l.Values {
-			if v.Column >= maxColumns && v.Text != "" && !hidden[min(v.Column, lastColumn)] {
-				return overLimit(errColumns)
-			}
-			if v.Column >= maxColumns || v.Column < len(row) {
-				continue
-			}
-			row = append(row, make(Row, v.Column+1-len(row))...)
-			if v.Text != "" && !hidden[v.Column] {
-				row[v.Column].Blocks, last = []Block{b.cellBlock(v)}, max(last, v.Column+1)
-			}
+		v := stringValue(n)
+		if v.runs != nil {
+			x.runs[len(x.shared)] = v.runs
 		}
-		if hasText(row) {
-			t.Rows = append(t.Rows, spanEmptyCells(row))
-		}
-		if len(t.Rows) > maxRows {
-			return overLimit(errRows)
+		x.shared = append(x.shared, v.Text)
+		return nil
+	}); err != nil {
+		return err
+	}
+	styles, err := x.p.parsePart(relatedPart(links, "styles", "xl/styles.xml"))
+	codes, fonts := maps.Clone(builtinFormats), map[int]doc.TextStyle{}
+	for f := range styles.At("styleSheet/numFmts/numFmt") {
+		if code := f.RawAttr("formatCode"); len(code) <= maxFormatBytes {
+			codes[f.Int("numFmtId")] = code
 		}
 	}
-	if len(cols) > 0 {
-		t.Widths = widths[:last]
+	for font := range styles.At("styleSheet/fonts/font") {
+		fonts[len(fonts)] = wordFormat(font).style
 	}
-	return t
+	for xf := range styles.At("styleSheet/cellXfs/xf") {
+		x.styles = append(x.styles, cellStyle{codes[xf.Int("numFmtId")], fonts[xf.Int("fontId")]})
+	}
+	return err
 }
 
-// cellBlock returns v as a paragraph. Numbers are formatted and right-aligned.
-func (b *Workbook) cellBlock(v Value) Block {
-	if v.IsNumber {
-		return Block{Text: b.formatNumber(v.Number, v.Format), Align: Right}
-	}
-	return Block{Text: v.Text}
-}
-
-// spanEmptyCells extends each left-aligned text cell over the empty cells to its right, as a spreadsheet displays
-// it.
-func spanEmptyCells(row Row) Row {
-	var out Row
-	for i := 0; i < len(row); i++ {
-		c := row[i]
-		c.Span = 1
-		if len(c.Blocks) > 0 && c.Blocks[0].Align == Left {
-			for i+1 < len(row) && len(row[i+1].Blocks) == 0 {
-				c.Span++
-				i++
-			}
-			if i == len(row)-1 {
-				c.Span += maxColumns - len(row)
-			}
+// readSheet calls visit for each row of the sheet s, stopping at the first error.
+func (x *xlsxReader) readSheet(s Sheet, visit func(Line) error) (sheetLayout, error) {
+	number := 0
+	rest, err := x.p.streamPart(s.part, "row", func(row *markup.Node) error {
+		number = cmp.Or(max(row.Int("r"), 0), number+1)
+		line, next := Line{Number: number, Hidden: isTrue(row.Attr("hidden"))}, 0
+		for c := range row.At("c") {
+			v := x.cellValue(c).applyStyle(x.styles, c.Int("s"))
+			v.Column = columnIndex(c.Attr("r"), next)
+			line.Values, next = append(line.Values, v), v.Column+1
 		}
-		out = append(out, c)
-	}
-	return out
-}
-
-// columnWidths returns the width and hidden flag of each column, from the col elements of a sheet.
-func columnWidths(cols []*markup.Node) (widths []float64, hidden []bool) {
-	widths, hidden = slices.Repeat([]float64{defaultColumnWidth}, maxColumns), make([]bool, lastColumn+1)
-	next := 1 // ranges of columns are in ascending order
-	for _, c := range cols {
+		return visit(line)
+	})
+	layout := sheetLayout{merged: map[cellPosition]cellPosition{}}
+	for c := range rest.At("worksheet/cols/col") {
 		width, ok := parseLength(c.Attr("width"))
-		if !ok || width < 0 || isTrue(c.Attr("hidden")) {
-			width = hiddenWidth
+		if !ok {
+			width = defaultColumnWidth
 		}
-		for i := max(c.Int("min"), 1); i <= min(c.Int("max"), maxColumns); i++ {
-			widths[i-1], hidden[i-1] = min(width, maxColumnWidth), isTrue(c.Attr("hidden"))
-		}
-		for next = max(next, c.Int("min")); next <= min(c.Int("max"), lastColumn); next++ {
-			hidden[next-1] = isTrue(c.Attr("hidden"))
-		}
+		layout.columns = append(layout.columns, columnRange{c.Int("min") - 1, c.Int("max") - 1, width, isTrue(c.Attr("hidden"))})
 	}
-	return widths, hidden
+	for m := range rest.At("worksheet/mergeCells/mergeCell") {
+		first, last, _ := strings.Cut(m.Attr("ref"), ":")
+		layout.merged[parsePosition(first)] = parsePosition(last)
+	}
+	return layout, err
 }
 
-// formatLiterals matches the literal text, currency, colour and padding parts of a number format.
-var formatLiterals = regexp.MustCompile(`"([^"]*)"|\\(.)|\[\$([^\]-]*)[^\]]*\]|\[[^\]]*\]|_.|\*.`)
-
-// formatNumber formats x according to an Excel format code, but unambiguously: with a decimal point, no thousands
-// separators, and dates with the year first.
-func (b *Workbook) formatNumber(x float64, code string) string {
-	code, _, _ = strings.Cut(code, ";")
-	signs := ""
-	for _, m := range formatLiterals.FindAllStringSubmatch(code, -1) {
-		signs += m[1] + m[2] + m[3]
-	}
-	plain := strings.ToLower(formatLiterals.ReplaceAllString(code, ""))
-	for _, s := range []string{"€", "$", "£", "¥"} {
-		if strings.Contains(plain, s) {
-			signs += s
-		}
-	}
-	if plain != "general" && strings.ContainsAny(plain, "ymdhs") {
-		return b.formatDate(x, plain)
-	}
-	percent := strings.Contains(plain, "%")
-	if percent {
-		x *= 100
-	}
-	out := strconv.FormatFloat(x, 'f', -1, 64)
-	if _, decimals, _ := strings.Cut(plain, "."); strings.ContainsAny(plain, "0#") || strings.HasPrefix(decimals, "?") {
-		out = strconv.FormatFloat(x, 'f', min(len(decimals)-len(strings.TrimLeft(decimals, "0#?")), 10), 64)
-	} else if len(out) > 12 { // round off floating-point noise
-		out = strconv.FormatFloat(math.Round(x*1e6)/1e6, 'f', -1, 64)
-	}
-	if percent {
-		return out + " %"
-	}
-	return strings.TrimSpace(out + " " + strings.TrimSpace(signs))
+// parsePosition returns the position of a cell reference such as "C7".
+func parsePosition(ref string) cellPosition {
+	row, _ := strconv.Atoi(strings.TrimLeftFunc(ref, unicode.IsLetter)) // 0 matches no row
+	return cellPosition{row, columnIndex(ref, 0)}
 }
 
-// formatDate formats the date serial number x as an ISO date, a time or both, depending on the format code.
-func (b *Workbook) formatDate(x float64, code string) string {
-	if x < 0 || x > 3e6 {
-		return strconv.FormatFloat(x, 'f', -1, 64)
+// lastColumn is the number of the last column that Excel has.
+const lastColumn = 1 << 14
+
+// columnIndex returns the zero-based column of a cell reference such as "C7", or next if ref names no column.
+func columnIndex(ref string, next int) int {
+	n := 0
+	for _, c := range ref {
+		if c < 'A' || c > 'Z' || n > lastColumn {
+			break
+		}
+		n = n*26 + int(c-'A') + 1
 	}
-	at := time.Unix(b.epoch.Unix()+int64(math.Round(x*86400)), 0).UTC() // a time.Duration ends after 292 years
-	switch {
-	case !strings.ContainsAny(code, "yd"):
-		return at.Format("15:04")
-	case strings.Contains(code, "h"):
-		return at.Format("2006-01-02 15:04")
+	if n == 0 {
+		return next
 	}
-	return at.Format("2006-01-02")
+	return n - 1
+}
+
+// cellValue returns the value of the cell element c, resolving shared strings.
+func (x *xlsxReader) cellValue(c *markup.Node) Value {
+	v := c.Str("v")
+	switch kind := c.Attr("t"); kind {
+	case "s":
+		if i, err := strconv.Atoi(v); err == nil && i >= 0 && i < len(x.shared) {
+			return Value{Text: x.shared[i], runs: x.runs[i]}
+		}
+		return Value{}
+	case "inlineStr":
+		return stringValue(c.First("is"))
+	case "str", "e":
+		return Value{Text: unescapeExcel(v), Failed: kind == "e"}
+	case "d":
+		return Value{Text: strings.TrimSuffix(v, "T00:00:00")}
+	case "b":
+		return Value{Text: map[string]string{"1": "TRUE", "0": "FALSE"}[v]}
+	}
+	number, err := strconv.ParseFloat(v, 64)
+	return Value{Text: v, IsNumber: err == nil, Number: number}
+}
+
+// stringValue returns a shared or inline string, without phonetic annotations.
+func stringValue(n *markup.Node) (v Value) {
+	var text strings.Builder
+	for t := range n.At("t") {
+		text.WriteString(unescapeExcel(t.Text))
+	}
+	for r := range n.At("r") {
+		from := text.Len()
+		for t := range r.At("t") {
+			text.WriteString(unescapeExcel(t.Text))
+		}
+		if font := r.First("rPr"); font != nil && text.Len() > from {
+			v.runs = append(v.runs, styledRange{from, text.Len(), wordFormat(font).style})
+		}
+	}
+	v.Text = text.String()
+	return v
+}
+
+var excelEscapes = regexp.MustCompile(`(?:_x[0-9A-Fa-f]{4}_)+`)
+
+// unescapeExcel decodes Excel's _xHHHH_ escapes and normalises line endings. For example, _x000D_ is a carriage
+// return and _x005F_ is a literal underscore.
+func unescapeExcel(s string) string {
+	if !strings.Contains(s, "_x") {
+		return s
+	}
+	s = excelEscapes.ReplaceAllStringFunc(s, func(all string) string {
+		var units []uint16
+		for i := 0; i < len(all); i += len("_x0000_") {
+			n, _ := strconv.ParseUint(all[i+2:i+6], 16, 16) // the pattern guarantees four hex digits
+			units = append(units, uint16(n))
+		}
+		return string(utf16.Decode(units))
+	})
+	return strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\r", "\n")
 }

@@ -15,10 +15,12 @@ var fieldComma = regexp.MustCompile(`[^\d\s],\S|\S,[^\d\s]`)
 // emptyRow matches white space, or the fence of a code block around a table.
 var emptyRow = regexp.MustCompile("^\\s*(```\\w*\\s*)?$")
 
-// parseDelimited returns the rows of a CSV or TSV file, or nil if text is not one. Empty rows are left out.
-func parseDelimited(text string) [][]string {
+// parseDelimited returns the rows of a CSV or TSV file, or nil if text is not one. Empty rows are left out. Of several
+// possible delimiters, it takes the first that gives the most rows the same number of fields.
+func parseDelimited(text string) (best [][]string) {
+	bestShare := 0.0
 	for _, delimiter := range "\t;|," {
-		if !strings.ContainsRune(text, delimiter) {
+		if !strings.ContainsRune(text, delimiter) || bestShare == 1 {
 			continue
 		}
 		r := csv.NewReader(strings.NewReader(text))
@@ -29,12 +31,26 @@ func parseDelimited(text string) [][]string {
 		}
 		rows = slices.DeleteFunc(rows, func(row []string) bool { return emptyRow.MatchString(strings.Join(row, "")) })
 		if spaced := parseSpaced(text, delimiter); spaced != nil {
-			return spaced
-		} else if isTable(rows, delimiter) {
-			return rows
+			rows = spaced
+		} else if !isTable(rows, delimiter) {
+			continue
+		}
+		if share := regularShare(rows); share > bestShare {
+			best, bestShare = rows, share
 		}
 	}
-	return nil
+	return best
+}
+
+// regularShare returns the part of rows that have the most frequent number of fields, which is at least two.
+func regularShare(rows [][]string) float64 {
+	counts, most := map[int]int{}, 0
+	for _, row := range rows {
+		if counts[len(row)]++; len(row) > 1 {
+			most = max(most, counts[len(row)])
+		}
+	}
+	return float64(most) / float64(len(rows))
 }
 
 // parseSpaced returns the rows of a table whose delimiters are all followed by a space, or nil. Sentences look alike, so
@@ -95,16 +111,25 @@ func countLeadingSpaces(row []string) (n int) {
 	return n
 }
 
-// repeatHeader returns rows with the first row repeated at the top of each page, if that row is certainly a header.
-func repeatHeader(rows [][]string) [][]string {
+// delimitedTable returns a table whose cells each hold one line. If the first row is certainly a header, it is repeated
+// at the top of each page.
+func delimitedTable(rows [][]string) (t office.Block) {
 	hasDigit := func(field string) bool { return strings.ContainsAny(field, "0123456789") }
 	header := rows[0]
-	if len(header) != len(rows[1]) || slices.Contains(header, "") || slices.ContainsFunc(header, hasDigit) || !slices.ContainsFunc(rows[1], hasDigit) {
-		return rows
+	if len(header) == len(rows[1]) && !slices.Contains(header, "") && !slices.ContainsFunc(header, hasDigit) && slices.ContainsFunc(rows[1], hasDigit) {
+		t.HeaderRows, t.RepeatsHeader = 1, true
 	}
-	var out [][]string
-	for page := range slices.Chunk(rows[1:], office.RowsPerPage-1) {
-		out = append(append(out, header), page...)
+	for _, fields := range rows {
+		if t.RepeatsHeader && len(t.Rows) > 0 && len(t.Rows)%office.RowsPerPage == 0 {
+			t.Rows = append(t.Rows, t.Rows[0])
+		}
+		row := make(office.Row, len(fields))
+		for i, text := range fields {
+			if text = strings.Join(strings.Fields(text), " "); text != "" {
+				row[i].Blocks = []office.Block{{Text: text}}
+			}
+		}
+		t.Rows = append(t.Rows, row)
 	}
-	return out
+	return t
 }

@@ -51,7 +51,10 @@ func xmlBlocks(text string) ([]office.Block, error) {
 			return nil, fmt.Errorf("%w: %w", ErrMalformedXML, err)
 		}
 	}
-	return nil, office.ErrLarge
+	if o.depth > maxXMLDepth {
+		return nil, office.NewNestingError(maxXMLDepth)
+	}
+	return nil, office.ErrTextSize
 }
 
 // declaredEntities returns the entities of HTML and those that text declares. An entity that is external, nested or

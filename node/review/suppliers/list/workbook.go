@@ -30,15 +30,32 @@ func parseWorkbook(b []byte) ([]table, error) {
 
 // parseXLSX returns a table for each visible, non-empty sheet of an .xlsx workbook.
 func parseXLSX(z *zip.Reader) ([]table, error) {
-	book, err := office.OpenWorkbook(z, normaliseCell)
+	book, err := office.OpenWorkbook(z)
 	if err != nil {
 		return nil, workbookError("xl/", err)
 	}
+	return readSheets(book)
+}
+
+// parseXLS returns a table for each visible, non-empty sheet of an .xls workbook. name is used in errors.
+func parseXLS(name string, b []byte) ([]table, error) {
+	book, err := office.OpenXLS(bytes.NewReader(b), int64(len(b)))
+	switch {
+	case errors.Is(err, office.ErrOldXLS), errors.Is(err, office.ErrLocked):
+		return nil, doc.Errorf(doc.Invalid, "%s is in an old Excel format or is password-protected: save it as .xlsx or CSV without a password", name)
+	case err != nil:
+		return nil, workbookError(name, err)
+	}
+	return readSheets(book)
+}
+
+// readSheets returns a table for each visible, non-empty sheet of book.
+func readSheets(book *office.Workbook) ([]table, error) {
 	sheets := sheetSet{uses1904: book.Uses1904()}
 	for _, s := range book.Sheets {
-		sheet := sheets.addSheet(s.Name)
+		sheet := sheets.addSheet(cmp.Or(s.Name, "1"))
 		var limitErr error
-		_, err := book.Lines(s, func(l office.Line) error {
+		err := book.Lines(s, func(l office.Line) error {
 			limitErr = sheets.addRow(sheet, convertSheetRow(l))
 			return limitErr
 		})
@@ -84,7 +101,7 @@ func convertSheetRow(l office.Line) row {
 		case v.IsNumber:
 			r.setCell(v.Column, formatNumberCell(v))
 		default:
-			r.setCell(v.Column, v.Text)
+			r.setCell(v.Column, normaliseCell(v.Text))
 		}
 	}
 	return r

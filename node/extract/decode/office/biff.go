@@ -1,4 +1,4 @@
-package list
+package office
 
 import (
 	"encoding/binary"
@@ -64,17 +64,25 @@ func (r *biffRecord) skip(n int) {
 	r.invalid = r.invalid || n > 0
 }
 
+// fontChange is the font of a string's characters from the given UTF-16 code unit on.
+type fontChange struct{ at, font int }
+
 // text reads a string whose length is stored in lengthBytes bytes, and discards its formatting.
 func (r *biffRecord) text(lengthBytes int) string {
-	const wide, phonetic, rich, runBytes = 1, 4, 8, 4
-	length, flags, trailer := r.uint(lengthBytes), r.uint(1), 0
+	units, _ := r.richText(lengthBytes)
+	return string(utf16.Decode(units))
+}
+
+// richText reads a string whose length is stored in lengthBytes bytes, and its changes of font.
+func (r *biffRecord) richText(lengthBytes int) (units []uint16, changes []fontChange) {
+	const wide, phonetic, rich = 1, 4, 8
+	length, flags, runs, trailer := r.uint(lengthBytes), r.uint(1), 0, 0
 	if flags&rich != 0 {
-		trailer += runBytes * r.uint(2)
+		runs = r.uint(2)
 	}
 	if flags&phonetic != 0 {
-		trailer += r.uint(4)
+		trailer = r.uint(4)
 	}
-	var units []uint16
 	for len(units) < length && !r.invalid {
 		if len(r.data) == 0 { // each fragment declares the width of its characters
 			flags = r.uint(1)
@@ -82,6 +90,9 @@ func (r *biffRecord) text(lengthBytes int) string {
 		}
 		units = append(units, uint16(r.uint(1+flags&wide)))
 	}
+	for len(changes) < runs && !r.invalid {
+		changes = append(changes, fontChange{at: r.uint(2), font: r.uint(2)})
+	}
 	r.skip(trailer)
-	return string(utf16.Decode(units))
+	return units, changes
 }

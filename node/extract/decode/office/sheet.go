@@ -1,0 +1,176 @@
+package office
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Column widths, in characters.
+const (
+	defaultColumnWidth = 8.43 // for a column without a declared width
+	minColumnWidth     = 0.1
+	maxColumnWidth     = 80
+)
+
+// sheetHeading returns the heading with the name of a sheet. It is not printed, because a name such as "Sheet1" would
+// compete with the letterhead below it.
+func sheetHeading(name string) Block {
+	return Block{Kind: doc.BlockHeading, Level: 1, Text: name, unprinted: name != ""}
+}
+
+// sheetConverter converts the sheets of a workbook to tables.
+type sheetConverter struct {
+	Document
+	formatter cellFormatter
+	size      expansion
+	values    int // that have been converted, each of which is at least one word
+}
+
+// document returns each visible, non-empty sheet of b as a heading and a table.
+func (b *Workbook) document() (Document, error) {
+	c := sheetConverter{Document: Document{HiddenSheets: b.hiddenSheets}, formatter: cellFormatter{uses1904: b.uses1904}}
+	for _, s := range b.Sheets {
+		var lines []Line
+		layout, err := b.readSheet(s, func(l Line) error {
+			l.Values = slices.DeleteFunc(l.Values, func(v Value) bool { return v.Text == "" })
+			for _, v := range l.Values {
+				if !c.size.add(elementSize + len(v.Text)) {
+					return errExpansion
+				}
+			}
+			if len(l.Values) > 0 {
+				lines = append(lines, l)
+			}
+			return nil
+		})
+		if err != nil {
+			return Document{}, err
+		}
+		if len(lines) == 0 {
+			continue
+		}
+		if table := c.convertSheet(lines, layout); !Empty([]Block{table}) {
+			c.Blocks = append(c.Blocks, sheetHeading(s.Name), table)
+		}
+		if c.size.exceeded() {
+			return Document{}, errExpansion
+		}
+	}
+	return c.Document, nil
+}
+
+// convertSheet converts the rows of a sheet to a table block, omitting hidden rows and columns.
+func (c *sheetConverter) convertSheet(lines []Line, layout sheetLayout) (t Block) {
+	widths, visibleBefore := layout.measureColumns()
+	last := 0
+	for _, l := range lines {
+		var row Row
+		for _, v := range l.Values {
+			v.Column = min(v.Column, lastColumn)
+			column := visibleBefore[v.Column]
+			switch {
+			case l.Hidden || column == visibleBefore[v.Column+1]:
+				c.HiddenWords += len(strings.Fields(v.Text))
+				continue
+			case column < len(row), strings.TrimSpace(v.Text) == "":
+				continue
+			case v.Column >= maxColumns:
+				return overLimit(errColumns)
+			case c.values > maxWords:
+				return overLimit(errWords)
+			}
+			b := c.convertValue(v)
+			if c.values++; !c.size.add(max(0, len(b.Text)-len(v.Text)) + elementSize*(column-len(row))) {
+				return overLimit(errExpansion)
+			}
+			if b.Text == "" {
+				continue
+			}
+			row, last = append(row, make(Row, column+1-len(row))...), max(last, column+1)
+			row[column].Blocks = []Block{b}
+			if end, ok := layout.merged[cellPosition{l.Number, v.Column}]; ok {
+				row[column].mergedColumns, row[column].mergedRows = visibleBefore[min(end.column, lastColumn)+1]-column, end.row-l.Number+1
+			}
+		}
+		if len(row) > 0 {
+			t.Rows, t.rowNumbers = append(t.Rows, spanEmptyCells(row)), append(t.rowNumbers, l.Number)
+		}
+		if len(t.Rows) > maxRows {
+			return overLimit(errRows)
+		}
+	}
+	if len(layout.columns) > 0 {
+		t.Widths = widths[:last]
+	}
+	return t
+}
+
+// convertValue returns v as a paragraph. Numbers are formatted and right-aligned.
+func (c *sheetConverter) convertValue(v Value) Block {
+	var text styledText
+	b := Block{Kind: doc.BlockParagraph}
+	if v.IsNumber {
+		b.Align = Right
+	}
+	if formatted := c.formatter.format(v); formatted != v.Text {
+		v.Text, v.runs = formatted, nil
+	}
+	at, end := len(v.Text)-len(strings.TrimLeft(v.Text, " \t\r\n")), len(strings.TrimRight(v.Text, " \t\r\n"))
+	for _, r := range append(slices.Clip(v.runs), styledRange{end, end, 0}) {
+		if from, to := max(r.from, at), min(r.to, end); from <= to {
+			text.write(v.Text[at:from], v.style)
+			text.write(v.Text[from:to], r.style)
+			at = to
+		}
+	}
+	return text.paragraph(b)
+}
+
+// spanEmptyCells extends each left-aligned text cell over the empty cells to its right, as a spreadsheet displays
+// it. A number fills the cells with which it is merged.
+func spanEmptyCells(row Row) Row {
+	var out Row
+	for i := 0; i < len(row); i++ {
+		c := row[i]
+		c.Span = 1
+		if len(c.Blocks) > 0 {
+			spills := c.Blocks[0].Align == Left
+			for i+1 < len(row) && len(row[i+1].Blocks) == 0 && (spills || c.Span < c.mergedColumns) {
+				c.Span++
+				i++
+			}
+			if i == len(row)-1 && spills {
+				c.Span += maxColumns - len(row)
+			} else if i == len(row)-1 {
+				c.Span = min(max(c.Span, c.mergedColumns), maxColumns)
+			}
+		}
+		out = append(out, c)
+	}
+	return out
+}
+
+// measureColumns returns the widths of the first visible columns, and for each column of the sheet the number of
+// visible columns before it.
+func (l sheetLayout) measureColumns() (widths []float64, visibleBefore []int) {
+	visibleBefore = make([]int, lastColumn+2)
+	ranges := slices.SortedStableFunc(slices.Values(l.columns), func(a, b columnRange) int { return a.first - b.first })
+	for column := range lastColumn + 1 {
+		for len(ranges) > 0 && ranges[0].last < column {
+			ranges = ranges[1:]
+		}
+		own := columnRange{width: defaultColumnWidth}
+		if len(ranges) > 0 && ranges[0].first <= column {
+			own = ranges[0]
+		}
+		if visibleBefore[column+1] = visibleBefore[column]; own.hidden || own.width == 0 {
+			continue
+		}
+		if visibleBefore[column+1]++; len(widths) < maxColumns {
+			widths = append(widths, min(max(own.width, minColumnWidth), maxColumnWidth))
+		}
+	}
+	return widths, visibleBefore
+}

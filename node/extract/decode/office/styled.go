@@ -1,0 +1,233 @@
+package office
+
+import (
+	"regexp"
+	"sort"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// separating are the styles whose text is never part of a word without them.
+const separating = doc.StyleRaised | doc.StyleStruck
+
+// styledRange is the bytes [from, to) of a paragraph's text, and their style.
+type styledRange struct {
+	from, to int
+	style    doc.TextStyle
+}
+
+// styleFrom returns the style of the byte at offset, and the offset at which that style ends.
+func (b *Block) styleFrom(offset int) (style doc.TextStyle, end int) {
+	i := sort.Search(len(b.styles), func(i int) bool { return b.styles[i].to > offset })
+	switch {
+	case i == len(b.styles):
+		return 0, len(b.Text)
+	case b.styles[i].from > offset:
+		return 0, b.styles[i].from
+	}
+	return b.styles[i].style, b.styles[i].to
+}
+
+// styleAt returns the style and the length of the first word in the bytes [from, to) of the text, which contain no
+// space. A word ends where raised or struck-out text begins or ends.
+func (b *Block) styleAt(from, to int) (style doc.TextStyle, length int) {
+	style, end := b.styleFrom(from)
+	for end < to {
+		next, nextEnd := b.styleFrom(end)
+		if next&separating != style&separating {
+			break
+		}
+		style, end = style&next, nextEnd
+	}
+	return style, min(end, to) - from
+}
+
+// currentText returns the bytes [from, to) of the text without struck-out text.
+func (b *Block) currentText(from, to int) string {
+	if len(b.styles) == 0 {
+		return b.Text[from:to]
+	}
+	var out strings.Builder
+	for omitted := false; from < to; {
+		style, end := b.styleFrom(from)
+		text := b.Text[from:min(end, to)]
+		if from = end; style&doc.StyleStruck != 0 {
+			omitted = true
+			continue
+		}
+		if omitted {
+			if text = strings.TrimLeft(text, " "); out.Len() > 0 && !unicode.IsSpace(lastRune(out.String())) {
+				out.WriteByte(' ')
+			}
+		}
+		out.WriteString(text)
+		omitted = false
+	}
+	return out.String()
+}
+
+func lastRune(s string) rune {
+	r, _ := utf8.DecodeLastRuneInString(s)
+	return r
+}
+
+// styledText collects the text of a paragraph with its styles.
+type styledText struct {
+	text   []byte
+	styles []styledRange
+}
+
+// write appends text in the given style.
+func (t *styledText) write(text string, style doc.TextStyle) {
+	from, last := len(t.text), len(t.styles)-1
+	t.text = append(t.text, text...)
+	switch {
+	case style == 0 || text == "":
+	case last >= 0 && t.styles[last].to == from && t.styles[last].style == style:
+		t.styles[last].to = len(t.text)
+	default:
+		t.styles = append(t.styles, styledRange{from, len(t.text), style})
+	}
+}
+
+// writeNoteMark appends the mark that refers to a footnote or endnote.
+func (t *styledText) writeNoteMark(mark string, style doc.TextStyle) {
+	t.write(formatMark(mark), style|doc.StyleRaised)
+}
+
+// paragraph returns b with the collected text, in which raised text is resolved by resolveRaised.
+func (t *styledText) paragraph(b Block) Block {
+	var out styledText
+	text, at := string(t.text), 0
+	for _, r := range t.styles {
+		out.write(text[at:r.from], 0)
+		part, style := text[r.from:r.to], r.style
+		if core := strings.TrimSpace(part); style&doc.StyleRaised != 0 && core != "" {
+			from := r.from + strings.Index(part, core)
+			to := from + len(core)
+			out.write(text[r.from:from], 0)
+			resolved, isMark := resolveRaised(text[max(0, from-raisedContext):from], core, text[to:min(len(text), to+raisedContext)])
+			if !isMark {
+				style &^= doc.StyleRaised
+			}
+			out.write(resolved, style)
+			part, style = text[to:r.to], 0
+		}
+		out.write(part, style)
+		at = r.to
+	}
+	out.write(text[at:], 0)
+	b.Text, b.styles = string(out.text), out.styles
+	return b
+}
+
+const (
+	raisedContext = 40 // bytes before and after raised text that decide its meaning
+	maxMarkLength = 12 // characters; longer raised text is small print
+	currency      = `(?:\p{Sc}|\b[A-Z]{3}\b|\b(?:kr|zł|Kč|Fr)\.?)`
+)
+
+var (
+	// wholeAmount matches text that ends with a whole number. It captures what precedes the number, the number and
+	// any decimal separator.
+	wholeAmount = regexp.MustCompile(`^(|.*[\s(\p{Sc}]|.*` + currency + `)[-−]?(\d{1,3}(?:[.,'’]\d{2,3})*[.,'’]\d{3}|\d+)([.,]?)$`)
+	// raisedCents captures the decimal separator, the cents and the currency on either side of them.
+	raisedCents    = regexp.MustCompile(`^([.,]?)(\p{Sc}?) ?(\d\d)( ?` + currency + `)?$`)
+	currencyBefore = regexp.MustCompile(currency + `[\s\x{a0}]*$`)
+	currencyAfter  = regexp.MustCompile(`^[\s\x{a0}]*` + currency)
+	onlySign       = regexp.MustCompile(`^(?:[%°]|` + currency + `)$`)
+	ordinalNumber  = regexp.MustCompile(`(?:^|[\s(])\d{1,3}$`)
+	lengthUnit     = regexp.MustCompile(`(?:^|\PL)(?:[mcdk]?m|ft|in|yd)$`)
+	superscripts   = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹")
+)
+
+// resolveRaised returns the plain text for raised text, given the text before and after it. isMark is true for a
+// footnote mark or an exponent, which is no part of the preceding word. Cents, currencies, units, ordinal endings and
+// small print are ordinary text.
+func resolveRaised(before, raised, after string) (text string, isMark bool) {
+	before = before[strings.LastIndexAny(before, "\n\t")+1:]
+	if cents, ok := joinCents(before, raised, after); ok {
+		return cents, false
+	}
+	letters, length := !strings.ContainsFunc(raised, func(r rune) bool { return !unicode.IsLetter(r) }), utf8.RuneCountInString(raised)
+	switch {
+	case onlySign.MatchString(raised), strings.TrimSpace(before+after) == "" && length > 2:
+		return raised, false
+	case letters && length <= 4 && (unicode.IsLetter(lastRune(before)) || length > 1 && ordinalNumber.MatchString(before)):
+		return raised, false
+	case (raised == "2" || raised == "3") && lengthUnit.MatchString(before):
+		return superscripts.Replace(raised), false
+	case length > maxMarkLength:
+		return " " + raised + " ", false
+	}
+	return formatMark(raised), true
+}
+
+// joinCents returns raised as the decimals of the amount with which before ends. ok is false if raised is not cents.
+func joinCents(before, raised, after string) (decimals string, ok bool) {
+	cents := raisedCents.FindStringSubmatch(raised)
+	if cents == nil {
+		return "", false
+	}
+	amount := wholeAmount.FindStringSubmatch(strings.ReplaceAll(before, "\u00a0", " "))
+	if amount == nil {
+		return "", false
+	}
+	hasCurrency := cents[2]+cents[4] != "" || currencyBefore.MatchString(amount[1]) || currencyAfter.MatchString(after)
+	standsAlone := strings.TrimSpace(amount[1]+after) == ""
+	if !hasCurrency && !standsAlone && amount[3]+cents[1] == "" && cents[3][0] != '0' {
+		return "", false
+	}
+	separator := cents[1]
+	switch {
+	case amount[3] != "":
+		separator = ""
+	case separator != "":
+	case strings.Contains(amount[2], "."):
+		separator = ","
+	default:
+		separator = "."
+	}
+	return separator + cents[3] + cents[2] + cents[4], true
+}
+
+// formatMark returns a footnote mark in a form that cannot be taken for a part of the preceding word.
+func formatMark(mark string) string {
+	if first, _ := utf8.DecodeRuneInString(mark); unicode.IsLetter(first) {
+		return "[" + mark + "]"
+	} else if first == '[' || first == '(' {
+		return mark
+	}
+	return superscripts.Replace(mark)
+}
+
+// setStyle returns styles with style added if on is true, and removed otherwise.
+func setStyle(styles, style doc.TextStyle, on bool) doc.TextStyle {
+	if on {
+		return styles | style
+	}
+	return styles &^ style
+}
+
+// textFormat is the character formatting that a style sets. Properties that it does not mention are inherited.
+type textFormat struct {
+	style, mentioned       doc.TextStyle
+	hidden, mentionsHidden bool
+}
+
+// set turns style on or off.
+func (f *textFormat) set(style doc.TextStyle, on bool) {
+	f.style, f.mentioned = setStyle(f.style, style, on), f.mentioned|style
+}
+
+// with returns f overridden by the properties that other mentions.
+func (f textFormat) with(other textFormat) textFormat {
+	f.style, f.mentioned = f.style&^other.mentioned|other.style, f.mentioned|other.mentioned
+	if other.mentionsHidden {
+		f.hidden, f.mentionsHidden = other.hidden, true
+	}
+	return f
+}
