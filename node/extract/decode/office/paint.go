@@ -40,15 +40,19 @@ func faceOf(fixed bool) face {
 	return faces()[0]
 }
 
+// glyphBuffers holds buffers of several kilobytes, which would otherwise be allocated for each word.
+var glyphBuffers = sync.Pool{New: func() any { return new(sfnt.Buffer) }}
+
 // width returns the width of text, in points, at the given font size.
 func (f face) width(text string, size float64) float64 {
 	const em = 1000
-	var buf sfnt.Buffer
+	buf := glyphBuffers.Get().(*sfnt.Buffer)
+	defer glyphBuffers.Put(buf)
 	var width float64
 	for _, c := range text {
 		advance := fixed.I(em / 2)
-		if g, err := f.font.GlyphIndex(&buf, c); err == nil {
-			if a, err := f.font.GlyphAdvance(&buf, g, fixed.I(em), font.HintingNone); err == nil {
+		if g, err := f.font.GlyphIndex(buf, c); err == nil {
+			if a, err := f.font.GlyphAdvance(buf, g, fixed.I(em), font.HintingNone); err == nil {
 				advance = a
 			}
 		}

@@ -63,8 +63,13 @@ func (b *Workbook) document() (Document, error) {
 
 // convertSheet converts the rows of a sheet to a table block, omitting hidden rows and columns.
 func (c *sheetConverter) convertSheet(lines []Line, layout sheetLayout) (t Block) {
-	widths, visibleBefore := layout.measureColumns()
-	last := 0
+	rightmost, last := maxColumns, 0
+	for _, l := range lines {
+		for _, v := range l.Values {
+			rightmost = max(rightmost, min(v.Column, lastColumn))
+		}
+	}
+	widths, visibleBefore := layout.measureColumns(rightmost)
 	for _, l := range lines {
 		var row Row
 		for _, v := range l.Values {
@@ -91,7 +96,7 @@ func (c *sheetConverter) convertSheet(lines []Line, layout sheetLayout) (t Block
 			row, last = append(row, make(Row, column+1-len(row))...), max(last, column+1)
 			row[column].Blocks = []Block{b}
 			if end, ok := layout.merged[cellPosition{l.Number, v.Column}]; ok {
-				row[column].mergedColumns, row[column].mergedRows = visibleBefore[min(end.column, lastColumn)+1]-column, end.row-l.Number+1
+				row[column].mergedColumns, row[column].mergedRows = visibleBefore[min(end.column, rightmost)+1]-column, end.row-l.Number+1
 			}
 		}
 		if len(row) > 0 {
@@ -152,12 +157,12 @@ func spanEmptyCells(row Row) Row {
 	return out
 }
 
-// measureColumns returns the widths of the first visible columns, and for each column of the sheet the number of
-// visible columns before it.
-func (l sheetLayout) measureColumns() (widths []float64, visibleBefore []int) {
-	visibleBefore = make([]int, lastColumn+2)
+// measureColumns returns the widths of the first visible columns, and for each column up to the one after
+// rightmost the number of visible columns before it.
+func (l sheetLayout) measureColumns(rightmost int) (widths []float64, visibleBefore []int) {
+	visibleBefore = make([]int, rightmost+2)
 	ranges := slices.SortedStableFunc(slices.Values(l.columns), func(a, b columnRange) int { return a.first - b.first })
-	for column := range lastColumn + 1 {
+	for column := range rightmost + 1 {
 		for len(ranges) > 0 && ranges[0].last < column {
 			ranges = ranges[1:]
 		}

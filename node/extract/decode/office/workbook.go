@@ -82,7 +82,7 @@ type cellPosition struct{ row, column int }
 const (
 	maxSharedStrings = 1 << 24
 	// Excel allows 255 characters in a number format. A longer format is ignored, because it is parsed for each cell.
-	maxFormatBytes = 1024
+	maxFormatLength = 255
 )
 
 var errSharedStrings = NewLimitError("the document has more than %d elements: save it as PDF, or split it into parts", maxSharedStrings)

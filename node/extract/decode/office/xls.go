@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf16"
+	"unicode/utf8"
 
 	"github.com/richardlehane/mscfb"
 
@@ -158,7 +159,7 @@ func (x *xlsReader) readGlobal(r *biffRecord) {
 	case recordDateMode:
 		x.book.uses1904 = r.uint(2) == 1
 	case recordFormat:
-		if id, code := r.uint(2), r.text(2); len(code) <= maxFormatBytes {
+		if id, code := r.uint(2), r.text(2); utf8.RuneCountInString(code) <= maxFormatLength {
 			x.formats[id] = code
 		}
 	case recordFont:

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf16"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode/markup"
@@ -73,7 +74,7 @@ func (x *xlsxReader) loadStringsAndStyles(links []relation) error {
 	styles, err := x.p.parsePart(relatedPart(links, "styles", "xl/styles.xml"))
 	codes, fonts := maps.Clone(builtinFormats), map[int]doc.TextStyle{}
 	for f := range styles.At("styleSheet/numFmts/numFmt") {
-		if code := f.RawAttr("formatCode"); len(code) <= maxFormatBytes {
+		if code := f.RawAttr("formatCode"); utf8.RuneCountInString(code) <= maxFormatLength {
 			codes[f.Int("numFmtId")] = code
 		}
 	}
