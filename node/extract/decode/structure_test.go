@@ -161,6 +161,8 @@ func TestRaisedAndStruckText(t *testing.T) {
 		"Total £432<sup>00</sup>": "Total £432.00", "Total 1.432<sup>50</sup> €": "Total 1.432,50 €", "Total $1,432.<sup>50</sup>": "Total $1,432.50",
 		"Total <sup>$</sup>432<sup>99</sup>": "Total $432.99", "Total 432<sup>€50</sup>": "Total 432.50€", "432<sup>50</sup>": "432.50",
 		`Total £432<span style="vertical-align:top;font-size:.6em">50</span>`: "Total £432.50",
+		"Total £432\n<sup>50</sup>": "Total £432.50", "Total <sup>432.00</sup>": "Total 432.00",
+		`Quantity <span style="display:inline-block;vertical-align:top;font-size:11px">2</span>`: "Quantity 2",
 		"No. HT-20418<sup>1</sup>": "No. HT-20418", "No. HT-20418<sup>12</sup>": "No. HT-20418", "No. 20418<sup>12</sup>": "No. 20418",
 		"Total £432.00<sup>12</sup>": "Total £432.00", "Quantity 2<sup>a</sup>": "Quantity 2", "No. 7<sup><a>[note 1]</a></sup>": "No. 7",
 		"N<sup>o</sup> 7 of 16<sup>th</sup> May": "No 7 of 16th May", "<sup>VAT number GB123456782</sup>": "VAT number GB123456782",
@@ -176,6 +178,7 @@ func TestStyleSheets(t *testing.T) {
 	t.Parallel()
 	const body = `<div id=d class="box md:x"><p class="a b">1</p><p class=c>2 <span style="font-size:12px">3</span></p></div>`
 	for sheet, want := range map[string]string{
+		"body{opacity:0} .a{flex:1;width:0;overflow:hidden}": "1 2 3",
 		".a{display:none}":                                            "2 3",
 		"#d .a{display:block} .a.b{display:none}":                     "1 2 3",
 		"#d .a{display:block} p.a{DISPLAY : None ! important}":        "2 3",

@@ -1,6 +1,7 @@
 package office
 
 import (
+	"bytes"
 	"regexp"
 	"sort"
 	"strings"
@@ -93,6 +94,16 @@ func (t *styledText) write(text string, style doc.TextStyle) {
 	}
 }
 
+// trimSpaces removes the spaces at the end of the text.
+func (t *styledText) trimSpaces() {
+	t.text = bytes.TrimRight(t.text, " ")
+	for last := len(t.styles) - 1; last >= 0 && t.styles[last].to > len(t.text); last-- {
+		if t.styles[last].to = len(t.text); t.styles[last].from >= len(t.text) {
+			t.styles = t.styles[:last]
+		}
+	}
+}
+
 // writeNoteMark appends the mark that refers to a footnote or endnote.
 func (t *styledText) writeNoteMark(mark string, style doc.TextStyle) {
 	t.write(formatMark(mark), style|doc.StyleRaised)
@@ -109,7 +120,12 @@ func (t *styledText) paragraph(b Block) Block {
 			from := r.from + strings.Index(part, core)
 			to := from + len(core)
 			out.write(text[r.from:from], 0)
-			resolved, isMark := resolveRaised(text[max(0, from-raisedContext):from], core, text[to:min(len(text), to+raisedContext)])
+			before := text[max(0, from-raisedContext):from]
+			if spacedCents.MatchString(before + "\x00" + core) { // a space in the source does not separate cents from a price
+				before = strings.TrimRight(before, " ")
+				out.trimSpaces()
+			}
+			resolved, isMark := resolveRaised(before, core, text[to:min(len(text), to+raisedContext)])
 			if !isMark {
 				style &^= doc.StyleRaised
 			}
@@ -135,7 +151,11 @@ var (
 	// any decimal separator.
 	wholeAmount = regexp.MustCompile(`^(|.*[\s(\p{Sc}]|.*` + currency + `)[-−]?(\d{1,3}(?:[.,'’]\d{2,3})*[.,'’]\d{3}|\d+)([.,]?)$`)
 	// raisedCents captures the decimal separator, the cents and the currency on either side of them.
-	raisedCents    = regexp.MustCompile(`^([.,]?)(\p{Sc}?) ?(\d\d)( ?` + currency + `)?$`)
+	raisedCents = regexp.MustCompile(`^([.,]?)(\p{Sc}?) ?(\d\d)( ?` + currency + `)?$`)
+	// spacedCents matches a price without decimals, a space, a NUL and two digits.
+	spacedCents = regexp.MustCompile(`\p{Sc} ?\d+(?:[.,'’]\d{3})*[.,]? +\x00[.,]?\d\d$`)
+	// raisedValue matches an amount, a date or an identifier.
+	raisedValue    = regexp.MustCompile(`^[^\s\[(]*\d[^\s,]{2,}\S+$`)
 	currencyBefore = regexp.MustCompile(currency + `[\s\x{a0}]*$`)
 	currencyAfter  = regexp.MustCompile(`^[\s\x{a0}]*` + currency)
 	onlySign       = regexp.MustCompile(`^(?:[%°]|` + currency + `)$`)
@@ -160,7 +180,7 @@ func resolveRaised(before, raised, after string) (text string, isMark bool) {
 		return raised, false
 	case (raised == "2" || raised == "3") && lengthUnit.MatchString(before):
 		return superscripts.Replace(raised), false
-	case length > maxMarkLength:
+	case length > maxMarkLength, unicode.IsSpace(lastRune(" "+before)) && raisedValue.MatchString(raised):
 		return " " + raised + " ", false
 	}
 	return formatMark(raised), true

@@ -65,10 +65,12 @@ func (s *Sheet) Compute(n *html.Node, parent Style) Style {
 	style := parent
 	style.declared = s.cascade(n)
 	style.Display = style.declared["display"]
-	style.Removed = style.isRemoved(n)
-	switch visibility := style.declared["visibility"]; visibility {
-	case "hidden", "collapse", "visible", "initial":
-		style.invisible = visibility == "hidden" || visibility == "collapse"
+	if n.Data != "html" && n.Data != "body" { // a whole page is hidden only until a script shows it
+		style.Removed = style.isRemoved(n)
+		switch visibility := style.declared["visibility"]; visibility {
+		case "hidden", "collapse", "visible", "initial":
+			style.invisible = visibility == "hidden" || visibility == "collapse"
+		}
 	}
 	style.applyFontSize(n, s.quirks)
 	style.applyEmphasis(n)
@@ -107,10 +109,16 @@ func (s Style) isRemoved(n *html.Node) bool {
 	if s.declared == nil {
 		return false
 	}
-	clips := (s.declared["overflow"] == "hidden" || s.declared["overflow"] == "clip") && !slices.Contains([]string{"td", "th", "tr", "table", "html", "body"}, n.Data)
+	clips := (s.declared["overflow"] == "hidden" || s.declared["overflow"] == "clip") && !s.canGrow(n)
 	isPositioned := s.declared["position"] != "" && s.declared["position"] != "static"
 	return atMost(0, "opacity") && s.declared["animation"] == "" || clips && atMost(1, "height", "max-height", "width", "max-width") ||
 		isPositioned && atMost(farOutside, "left", "top") || atMost(farOutside, "text-indent") || emptyClip.MatchString(s.declared["clip"])
+}
+
+// canGrow reports whether the box of n may be larger than its declared width and height.
+func (s Style) canGrow(n *html.Node) bool {
+	return slices.Contains([]string{"td", "th", "tr", "table"}, n.Data) || strings.HasPrefix(s.Display, "table") ||
+		isPositive(s.declared["flex-grow"]) || isPositive(s.declared["min-width"])
 }
 
 // applyFontSize records whether the text of n is too small to be seen.
@@ -155,8 +163,17 @@ func (s *Style) applyEmphasis(n *html.Node) {
 		s.Italic = slant != "normal"
 	}
 	top, _ := pixels(s.declared["top"])
-	isLifted := align == "top" || align == "text-top" || isPositive(align) || top < 0 && s.declared["position"] == "relative"
-	s.Raised = s.Raised || isInline && (align == "super" || isLifted && (n.Data == "small" || isReduced(s.declared["font-size"])))
+	isLifted := !s.HasWidth() && (align == "top" || align == "text-top" || isPositive(align) || top < 0 && s.declared["position"] == "relative")
+	s.Raised = s.Raised || isInline && (align == "super" || isLifted && isSuffix(n) && (n.Data == "small" || isReduced(s.declared["font-size"])))
+}
+
+// isSuffix reports whether n holds only a few characters, which follow other content without a space. Longer text at the
+// top of its line is a column, not a superscript.
+func isSuffix(n *html.Node) bool {
+	const maxBytes = 3
+	text, previous := n.FirstChild, n.PrevSibling
+	return text != nil && text.NextSibling == nil && text.Type == html.TextNode && len(text.Data) <= maxBytes &&
+		previous != nil && (previous.Type != html.TextNode || strings.TrimRight(previous.Data, " \t\r\n") == previous.Data)
 }
 
 // isReduced reports whether a font size is smaller than that of ordinary text.
