@@ -214,7 +214,7 @@ func TestStructureOfTextFiles(t *testing.T) {
 		"# Invoice\n\n- **Number:** `HT-20418`\n  - [site](https://example.com) a\\_b\n\n16. March\n20. April\n\n~~600~~ 480, 10*20*30, 5~10 or 20~30\nnext\n":     "# Invoice\n- • Number: HT-20418\n-- • site a_b\n- 16. March\n- 20. April\n480, 10*20*30, 5~10 or 20~30⏎next",
 		"# Notes\n\n1. a[^1]\n1. b\n\n| x | y |\n|--|--|\n| 1<br>2 | |\n\n```\nif  x\n```\n\n[^1]: Later\n":                                                        "# Notes\n- 1. a[^1]\n- 2. b\n|| x|y\n| 1⏎2|\ncode if  x\n[^1]: Later",
 		"sku,name,tags,price\nA1,Vice,tools;metal,85.00\nA2,Chisel,tools;wood,32.50\n":                                                                             "|| sku|name|tags|price\n| A1|Vice|tools;metal|85.00\n| A2|Chisel|tools;wood|32.50",
-		"Text,Debit,Credit\nRent,about 400.00,\nPayment,,950.00\n":                                                                                                 "|| Text|Debit|Credit\n| Rent|about 400.00|\n| Payment||950.00",
+		"sep=,\nText,Debit,Credit\nRent,about 400.00,\nPayment,,950.00\n":                                                                                          "|| Text|Debit|Credit\n| Rent|about 400.00|\n| Payment||950.00",
 		"<html><p>" + strings.Repeat("本契約は、2026年に締結する。", 9):                                                                                                        strings.Repeat("本契約は、2026年に締結する。", 9),
 	} {
 		if pages, _ := statedPages(t, source); outlineOf(pages) != want {

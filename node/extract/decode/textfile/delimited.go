@@ -15,11 +15,17 @@ var fieldComma = regexp.MustCompile(`[^\d\s],\S|\S,[^\d\s]`)
 // emptyRow matches white space, or the fence of a code block around a table.
 var emptyRow = regexp.MustCompile("^\\s*(```\\w*\\s*)?$")
 
+// separatorLine matches the first line with which a file declares its delimiter to Excel.
+var separatorLine = regexp.MustCompile(`^sep=([\t;|,])\n`)
+
 // parseDelimited returns the rows of a CSV or TSV file, or nil if text is not one. Empty rows are left out. Of several
 // possible delimiters, it takes the first that gives the most rows the same number of fields.
 func parseDelimited(text string) (best [][]string) {
-	bestShare := 0.0
-	for _, delimiter := range "\t;|," {
+	bestShare, delimiters := 0.0, "\t;|,"
+	if m := separatorLine.FindStringSubmatch(text); m != nil {
+		text, delimiters = text[len(m[0]):], m[1]
+	}
+	for _, delimiter := range delimiters {
 		if !strings.ContainsRune(text, delimiter) || bestShare == 1 {
 			continue
 		}
