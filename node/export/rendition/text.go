@@ -49,7 +49,7 @@ func writeText(ctx context.Context, w io.Writer, f Format, d Document) error {
 	return out.Flush()
 }
 
-// arrangeOverlays returns a paragraph for each stamp, watermark and annotation that is legible and not among the page's words.
+// arrangeOverlays returns a paragraph for each stamp, watermark and annotation that has a legible word that is not on the page.
 func arrangeOverlays(page doc.Page) (out []structure.Block) {
 	var known strings.Builder // without spaces, because OCR and a text layer divide words differently
 	for _, w := range page.Words {
@@ -60,8 +60,8 @@ func arrangeOverlays(page doc.Page) (out []structure.Block) {
 	}
 	for _, overlay := range page.Overlays {
 		words := slices.DeleteFunc(structure.SplitWords(overlay), isUnclear)
-		if joined := strings.Join(words, ""); !strings.Contains(known.String(), joined) {
-			known.WriteString(joined)
+		if slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(known.String(), w) }) {
+			known.WriteString(strings.Join(words, ""))
 			out = append(out, structure.NewParagraph(strings.Join(words, " ")))
 		}
 	}

@@ -26,7 +26,7 @@ func markRaised(words []PDFWord) {
 			}
 			other := words[k]
 			rise, gap := other.Baseline-w.Baseline, max(w.Box.X0, other.Box.X0)-min(w.Box.X1, other.Box.X1)
-			isRaised := w.Size < 0.86*other.Size && w.Size > 0.4*other.Size && rise > 0.18*other.Size && rise < 0.6*other.Size
+			isRaised := w.Size < 0.86*other.Size && w.Size > 0.4*other.Size && rise > 0.18*other.Size && rise < 0.72*other.Size
 			// Only a mark of one or two characters may stand a space apart. A longer number there is a value beside a large label.
 			isNear := gap < 0.2*other.Size || gap < 0.4*other.Size && len(w.Text) <= 2
 			if other.Angle == 0 && other.Font != 0 && isRaised && isNear && gap > -0.2*other.Size {

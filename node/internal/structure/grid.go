@@ -56,7 +56,7 @@ func (s *sheet) newGrid(lines []line, header int) *grid {
 	phrases := make([][]line, len(lines))
 	for i, l := range lines {
 		for _, p := range l.parts(s.phraseGap) {
-			for _, part := range split(p, func(a, b *word) bool { return a.owner != b.owner && a.owner > 0 && b.owner > 0 }) {
+			for _, part := range split(p, areSeparateValues) {
 				phrases[i] = append(phrases[i], part)
 			}
 		}
@@ -80,6 +80,13 @@ func (s *sheet) newGrid(lines []line, header int) *grid {
 	}
 	s.joinRows(g, printed, s.findRuledCuts(s.across, 1, box, words), header)
 	return g
+}
+
+// areSeparateValues reports whether extraction has found the neighbouring words a and b in different cells, or both are
+// complete numbers, as in a table of monospaced text.
+func areSeparateValues(a, b *word) bool {
+	isNumber := func(w *word) bool { return strings.Trim(w.Text, "-0123456789.,") == "" && strings.ContainsAny(strings.Trim(w.Text, ".,"), ".,") }
+	return a.owner != b.owner && a.owner > 0 && b.owner > 0 || isNumber(a) && isNumber(b)
 }
 
 // addFigureCuts adds to ruled those of spaced that separate two figures in most lines.
@@ -130,7 +137,8 @@ func (g *grid) separates(a, b *word, walls []doc.Box, isHeader bool) bool {
 	if isHeader || float64(b.Box[0]-a.Box[2]) > 0.55*a.size || (line{a}).isFigure() && (line{b}).isFigure() {
 		return true
 	}
-	return slices.ContainsFunc(walls, doc.Box{centreX(a.Box), centreY(a.Box), centreX(b.Box), centreY(a.Box) + 1}.Overlaps)
+	slack := int(a.size / 2)
+	return slices.ContainsFunc(walls, doc.Box{a.Box[2] - slack, centreY(a.Box), b.Box[0] + slack, centreY(a.Box) + 1}.Overlaps)
 }
 
 // joinRows sets g.rows from the printed lines, by joining the lines of wrapped cells. rulings are the horizontal ones.
@@ -143,10 +151,15 @@ func (s *sheet) joinRows(g *grid, printed []row, rulings cuts, header int) {
 	bands := split(indexes, func(a, b int) bool { return b == header || b > header && bandOf(a) != bandOf(b) })
 	for n, band := range bands {
 		entries := count(band, func(i int) bool { return len(printed[i][0]) > 0 && printed[i].hasFigure() })
-		isOneRow := n == 0 && (header > 0 || len(bands) > 1 && entries < 2 && len(band) < 6) || entries < 2 && len(bands) > 2 && 10*len(band) < 7*len(printed)
-		for _, i := range band {
-			if i > band[0] && (isOneRow || s.continuesRow(g.rows[len(g.rows)-1], printed[i], g.lines[i].base()-g.lines[i-1].base())) {
-				g.rows[len(g.rows)-1].add(printed[i])
+		isHeader := n == 0 && (header > 0 || len(bands) > 1 && entries < 2 && len(band) < 6)
+		isOneRow := entries < 2 && len(bands) > 2 && 10*len(band) < 7*len(printed) ||
+			entries < 2 && len(bands) > 1 && g.isRuled && 5*count(band, func(i int) bool { return printed[i].countFilled() == len(printed[i]) }) < 4*len(band)
+		g.rows = append(g.rows, printed[band[0]])
+		for _, i := range band[1:] {
+			above, distance := g.rows[len(g.rows)-1], g.lines[i].base()-g.lines[i-1].base()
+			startsEntry := distance > s.ems(1.9) && len(printed[i][0]) > 0 && len(above[0]) > 0 && printed[i].countFilled() > 1
+			if isHeader || isOneRow && !startsEntry || s.continuesRow(above, printed[i], distance) {
+				above.add(printed[i])
 			} else {
 				g.rows = append(g.rows, printed[i])
 			}

@@ -19,6 +19,10 @@ var (
 	sectionNumber = regexp.MustCompile(`^(?:\d{1,2}(?:\.\d{1,2})+\.?|\d{1,2}\.?|[IVX]{1,4}\.|[A-Z]\.)$`)
 )
 
+func isMarker(text string) bool {
+	return bullet.MatchString(text) || enumerator.MatchString(text) || sectionNumber.MatchString(text) || dash.MatchString(text)
+}
+
 // listMarker returns the bullet or number with which l begins, or nil.
 func listMarker(l line) *word {
 	if len(l) < 2 {
@@ -84,7 +88,11 @@ func (s *sheet) groupParagraphs(lines []line) (paragraphs []paragraph) {
 		if i > 0 {
 			distance := float64(l.base() - lines[i-1].base())
 			last := &paragraphs[len(paragraphs)-1]
-			if distance <= 1.25*pitch*max(last.style.size, next.style.size) && s.continuesParagraph(*last, next, right) {
+			reach := 1.25 * pitch
+			if next.style == last.style && next.style.size > 1.15*s.em { // a title
+				reach = max(reach, 1.7)
+			}
+			if distance <= reach*max(last.style.size, next.style.size) && s.continuesParagraph(*last, next, right) {
 				last.lines = append(last.lines, l)
 				continue
 			}
@@ -163,7 +171,7 @@ func (s *sheet) headingLevel(p paragraph) int {
 	const maxLines, maxWords, minConfidence = 3, 20, 0.7
 	const title, larger, apart = 1.7, 1.15, 1.2
 	words := line(slices.Concat(p.lines...))
-	if len(p.lines) > maxLines || len(words) > maxWords || 2*count(words, func(w *word) bool { return w.Confidence < minConfidence }) > len(words) {
+	if len(p.lines) > maxLines || len(words) > maxWords || 2*count(words, func(w *word) bool { return w.Confidence < minConfidence || s.isImageText(w) }) > len(words) {
 		return 0
 	}
 	text, size := words.text(), p.style.size/s.body.size

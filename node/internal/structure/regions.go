@@ -212,10 +212,14 @@ func (s *sheet) areColumns(left, right []item) bool {
 	}
 	hasTable := func(it item) bool { return it.table != nil }
 	switch {
+	case !slices.ContainsFunc(left, func(it item) bool { return len(it.words) > 1 || !isMarker(it.words[0].Text) }):
+		return false
 	case slices.ContainsFunc(left, hasTable) || slices.ContainsFunc(right, hasTable):
 		return true
 	case isText[0] && isText[1]:
 		return !isDrawnByRow(left, right) || isWrapped(sides[0]) && isWrapped(sides[1])
+	case s.body.font != 0 && s.isSection(sides[0]) && s.isSection(sides[1]) && !isDrawnByRow(left, right):
+		return true
 	case !isText[0] && !isText[1]:
 		return false
 	}
@@ -225,6 +229,18 @@ func (s *sheet) areColumns(left, right []item) bool {
 		text, other = other, text
 	}
 	return !isDrawnByRow(left, right) && (5*countLevel(other, text) < 4*len(other) || isWrapped(text) && len(text) > 2*len(other) && s.body.font != 0)
+}
+
+// isSection reports whether lines are a title with a text below it, such as a customer's address.
+func (s *sheet) isSection(lines []line) bool {
+	if len(lines) < 2 {
+		return false
+	}
+	title := lines[0].style()
+	return !lines[0].isFigure() && 2*count(lines, line.isFigure) < len(lines) && slices.ContainsFunc(lines[1:min(3, len(lines))], func(l line) bool {
+		st := l.style()
+		return title.isBold && !st.isBold || title.size != st.size
+	})
 }
 
 // isDrawnByRow reports whether the file alternates between left and right, which hold items from top to bottom.
@@ -282,7 +298,11 @@ func (s *sheet) arrangeLines(lines []line) (blocks []Block) {
 	for i := 0; i < len(lines); {
 		n := s.countAlignedLines(lines[i:])
 		if g := s.newAlignedTable(lines[i : i+n]); g != nil {
-			blocks, done = append(append(blocks, s.arrangeText(lines[done:i])...), s.tableBlock(g)), i+n
+			text := lines[done:i]
+			if len(text) > 0 && s.addHeadings(g, lines[i-1]) {
+				text = text[:len(text)-1]
+			}
+			blocks, done = append(append(blocks, s.arrangeText(text)...), s.tableBlock(g)), i+n
 		}
 		i += max(1, n)
 	}

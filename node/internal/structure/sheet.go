@@ -196,6 +196,9 @@ func (s *sheet) addRulings(rulings []doc.Box) {
 	slices.SortStableFunc(s.down, func(a, b doc.Box) int { return a[0] - b[0] })
 }
 
+// isImageText reports whether OCR has read w from a logo or a figure, on a page that has a text layer.
+func (s *sheet) isImageText(w *word) bool { return s.body.font != 0 && w.Font == 0 && w.Confidence < 1 }
+
 // freeWordsIn returns the words that have their centre in box and are in no table, from top to bottom.
 func (s *sheet) freeWordsIn(box doc.Box) (words []*word) {
 	at, _ := slices.BinarySearchFunc(s.words, box[1], func(w *word, y int) int { return cmp.Compare(w.base, y) })

@@ -11,6 +11,8 @@ import (
 // MinCells is the number of cells from which a line looks like a row of a table.
 const MinCells = 3
 
+const minFrameWidth = 7 // in font sizes
+
 // findTables returns the tables that hints and ruling lines show, and the runs of all other words.
 func (s *sheet) findTables(hints []doc.Box) (items []item) {
 	take := func(g *grid) {
@@ -101,12 +103,13 @@ func (s *sheet) newHintedTable(hint doc.Box) *grid {
 	return nil
 }
 
-// findFrames returns the areas between horizontal rulings of equal extent that may be tables, largest first.
+// findFrames returns the areas between horizontal rulings of equal extent and the lattices that may be tables,
+// largest first.
 func (s *sheet) findFrames() (frames []doc.Box) {
 	const maxOpen = 64 // limits the work on a page of drawings
 	var groups [][]doc.Box
 	for _, r := range s.across {
-		if r.W() < s.ems(7) {
+		if r.W() < s.ems(minFrameWidth) {
 			continue
 		}
 		recent := groups[max(0, len(groups)-maxOpen):]
@@ -125,8 +128,43 @@ func (s *sheet) findFrames() (frames []doc.Box) {
 			}
 		}
 	}
+	frames = append(frames, s.findLattices()...)
 	slices.SortStableFunc(frames, func(a, b doc.Box) int { return b.W()*b.H() - a.W()*a.H() })
 	return frames
+}
+
+// findLattices returns the bounds of each set of rulings that touch each other, if a vertical one lies within it.
+func (s *sheet) findLattices() (lattices []doc.Box) {
+	rulings := slices.Concat(s.down, s.across)
+	parents := make([]int, len(rulings))
+	for i := range parents {
+		parents[i] = i
+	}
+	root := func(i int) int {
+		for ; parents[i] != i; i = parents[i] {
+			parents[i] = parents[parents[i]]
+		}
+		return i
+	}
+	reach := s.ems(0.4)
+	for i, v := range s.down {
+		at, _ := slices.BinarySearchFunc(s.across, v[1]-reach, func(h doc.Box, y int) int { return h[1] - y })
+		for ; at < len(s.across) && s.across[at][1] <= v[3]+reach; at++ {
+			if h := s.across[at]; h[0]-reach <= v[0] && v[0] <= h[2]+reach {
+				parents[root(len(s.down)+at)] = root(i)
+			}
+		}
+	}
+	bounds := make([]doc.Box, len(rulings))
+	for i, r := range rulings {
+		bounds[root(i)] = bounds[root(i)].Union(r)
+	}
+	for i, v := range s.down {
+		if b := &bounds[root(i)]; b.W() >= s.ems(minFrameWidth) && v[0] > b[0]+s.ems(1) && v[0] < b[2]-s.ems(1) && 2*v.H() > b.H() {
+			lattices, *b = append(lattices, *b), doc.Box{}
+		}
+	}
+	return lattices
 }
 
 // mayHoldRows reports whether the area between two horizontal rulings looks like a part of a table.
@@ -144,7 +182,8 @@ func (s *sheet) mayHoldRows(area doc.Box) bool {
 	divided := count(lines, func(l line) bool { return len(l.parts(s.em)) > 1 })
 	short := count(lines, func(l line) bool { return len(l.parts(s.em)) == 1 && 5*(l.right()-l.left()) < 3*area.W() })
 	return divided > 0 && 5*(divided+short) > 4*len(lines) && !slices.ContainsFunc(lines, func(l line) bool {
-		return caption.MatchString(l.text()) && value.HasDigit(l[:min(2, len(l))].text()) && len(l.parts(s.em)) <= 2
+		isCaption := caption.MatchString(l.text()) && value.HasDigit(l[:min(2, len(l))].text()) && len(l.parts(s.em)) <= 2
+		return isCaption || len(l.parts(s.em)) == 1 && 5*(l.right()-l.left()) > 4*area.W() && s.isProse(l)
 	})
 }
 
@@ -190,7 +229,7 @@ func (s *sheet) countAlignedLines(lines []line) (n int) {
 	var last []line // the parts of the last line that has several
 	for i, l := range lines {
 		parts := l.parts(s.em)
-		if i > 0 && l.base()-lines[i-1].base() > s.ems(maxDistance) {
+		if i > 0 && (l.base()-lines[i-1].base() > s.ems(maxDistance) || s.endsPageHeader(lines[i-1], l)) {
 			break
 		}
 		if len(parts) > 2 || len(parts) == 2 && listMarker(l) == nil {
@@ -210,6 +249,24 @@ func (s *sheet) countAlignedLines(lines []line) (n int) {
 	return n
 }
 
+// endsPageHeader reports whether a and the next line b are on different sides of a page's margin, and stand apart.
+func (s *sheet) endsPageHeader(a, b line) bool {
+	return b.base()-a.base() > s.ems(2) && s.isInMargin(a.base()) != s.isInMargin(b.base())
+}
+
+// addHeadings adds the line above g to g if it holds headings that only spaces separate, and reports whether it does.
+func (s *sheet) addHeadings(g *grid, above line) bool {
+	if !g.rows[0].hasFigure() || g.lines[0].base()-above.base() > s.ems(2) || endsSentence(above) || caption.MatchString(above.text()) {
+		return false
+	}
+	headings := g.place([]line{above}, nil, true)
+	if slices.ContainsFunc(headings, func(c []line) bool { return len(c) == 0 || len(c[0]) > 4 || startsLowerCase(c[0][0].Text) }) || len(headings) < MinCells {
+		return false
+	}
+	g.lines, g.rows = slices.Insert(slices.Clip(g.lines), 0, above), slices.Insert(g.rows, 0, headings)
+	return true
+}
+
 // newAlignedTable returns the table that lines form, or nil.
 func (s *sheet) newAlignedTable(lines []line) *grid {
 	const maxWordsInCell = 7
@@ -221,14 +278,14 @@ func (s *sheet) newAlignedTable(lines []line) *grid {
 		return nil
 	}
 	words := line(slices.Concat(lines...))
-	isImageText := func(w *word) bool { return s.body.font != 0 && w.Font == 0 }
-	if len(words) >= maxWordsInCell*g.countFilled() || 2*count(words, isImageText) > len(words) {
+	isFormula := func(w *word) bool { return w.Text == "=" }
+	if len(words) >= maxWordsInCell*g.countFilled() || 2*count(words, s.isImageText) > len(words) || 2*count(words, isFormula) >= len(g.rows) {
 		return nil
 	}
 	if count(g.rows, func(r row) bool { return r.countFilled() >= MinCells }) > 1 {
 		return g
 	}
-	if len(g.cuts) == 1 && !g.isContents() && count(g.rows, func(r row) bool { return len(r[0]) > 0 && r.hasFigure() }) > 2 {
+	if len(g.cuts) == 1 && count(g.rows, func(r row) bool { return len(r[0]) > 0 && r.hasFigure() }) > 2 {
 		return g
 	}
 	return nil
@@ -247,7 +304,10 @@ func (s *sheet) isTable(g *grid) bool {
 	isMarked := func(r row) bool {
 		return len(r[0]) == 0 || len(r[0][0]) == 1 && (!value.HasAlnum(r[0][0][0].Text) || enumerator.MatchString(r[0][0][0].Text))
 	}
-	if columns == 2 && 5*count(g.rows, isMarked) > 4*len(g.rows) {
+	if columns == 2 && (5*count(g.rows, isMarked) > 4*len(g.rows) || !g.isRuled && g.isContents()) {
+		return false
+	}
+	if words := slices.Concat(g.lines...); 2*count(words, s.isImageText) > len(words) && 4*g.countFilled() < 3*len(g.rows)*columns {
 		return false
 	}
 	if g.isRuled && g.rows[0].countFilled() == columns {
@@ -257,7 +317,7 @@ func (s *sheet) isTable(g *grid) bool {
 	return divided >= 2 && 5*divided >= 3*len(g.rows) && 2*g.countFilled() > len(g.rows)*columns
 }
 
-// isContents reports whether g is a table of contents, whose last column has ascending page numbers.
+// isContents reports whether g is a table of contents, whose second column has ascending page numbers and no heading.
 func (g *grid) isContents() bool {
 	previous, pages := "", 0
 	for _, r := range g.rows {
@@ -271,7 +331,7 @@ func (g *grid) isContents() bool {
 		}
 		previous, pages = page, pages+1
 	}
-	return pages > 3 && 2*pages > len(g.rows)
+	return pages > 2 && 2*pages > len(g.rows) && (len(g.rows[0][1]) == 0 || !value.HasLetters(g.rows[0][1][0].text(), 5))
 }
 
 // tableBlock returns g as a block.

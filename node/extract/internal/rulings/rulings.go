@@ -145,12 +145,13 @@ func (t *tracer) findAll(minLength int) (found []doc.Box) {
 	return found
 }
 
-// follow adds the pixels of the edge at u, v to t.path, in the direction step, and returns the last one.
+// follow adds the pixels of the edge at u, v to t.path, in the direction step, and returns the last one outside
+// words.
 func (t *tracer) follow(u, v, step, sign int) (lastU, lastV int) {
 	const minRun = 8 // pixels between two corrections of a wavy line
 	lastU, lastV = u, v
-	position, corrected := float64(v)+0.5, u-step*minRun
-	for u += step; u >= 0 && u < t.length && (u-lastU)*step <= maxBreak+1; u += step {
+	position, corrected, seen := float64(v)+0.5, u-step*minRun, u
+	for u += step; u >= 0 && u < t.length && (u-seen)*step <= maxBreak+1; u += step {
 		position += t.skew * float64(step)
 		if v = int(position); v < margin || v >= t.breadth-margin {
 			break
@@ -165,7 +166,9 @@ func (t *tracer) follow(u, v, step, sign int) (lastU, lastV int) {
 			}
 		}
 		if sign*t.change(i) >= t.contrast {
-			t.path, lastU, lastV = append(t.path, i), u, v
+			if t.path, seen = append(t.path, i), u; t.flags[i]&inWord == 0 {
+				lastU, lastV = u, v
+			}
 		}
 	}
 	return lastU, lastV
