@@ -296,11 +296,27 @@ func undeclaredValues(r *doc.Result, t doc.Type, unverified map[string]bool) (va
 	}
 	var out []string
 	for _, f := range r.Fields {
-		if _, known := t.Field(f.Name); !known && f.Value != "" {
-			out, anyUnverified = append(out, f.Name+": "+f.Value), anyUnverified || unverified[f.Name]
+		if _, known := t.Field(f.Name); !known && (f.Value != "" || len(f.Rows) > 0) {
+			out, anyUnverified = append(out, KeyValueLines(f)...), anyUnverified || unverified[f.Name] || unverified[f.Name+"["]
 		}
 	}
 	return strings.Join(out, "\n"), anyUnverified
+}
+
+// KeyValueLines returns "key: value" for a single value, and a line such as "table[0]: test: Glucose; result: 92" for each row
+// of a table.
+func KeyValueLines(f doc.Field) (lines []string) {
+	if len(f.Rows) == 0 {
+		return []string{f.Name + ": " + f.Value}
+	}
+	for i, row := range f.Rows {
+		cells := make([]string, len(row))
+		for k, cell := range row {
+			cells[k] = cell.Name + ": " + cell.Value
+		}
+		lines = append(lines, f.Name+"["+strconv.Itoa(i)+"]: "+strings.Join(cells, "; "))
+	}
+	return lines
 }
 
 // rowKeyColumns are the columns that identify a row of a nested table: its document and row number.

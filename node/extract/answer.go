@@ -75,6 +75,11 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		notes = append(notes, doc.NewWarning(doc.WarnValuesTruncated, maxOpen, len(fs)))
 		fs = fs[:maxOpen]
 	}
+	if t.OpenKeys {
+		var warnings []doc.Warning
+		fs, warnings = limitOpenCells(t, fs)
+		notes = append(notes, warnings...)
+	}
 	res := doc.Result{Type: t.Name, TypeRevision: types.Revision(t), Pages: w.pages, Fields: check.Fields(t, fs), Attachments: w.attachments}
 	res.AddHolds(flagHolds(flags)...)
 	res.SetWarnings(withoutUnreadText(t, append(warnings, notes...)))
@@ -291,6 +296,33 @@ func asMeant(f, picked doc.Field, spec doc.FieldSpec) doc.Field {
 // maxOpen bounds the fields reported for a type with open keys, so that a book
 // does not become a record of megabytes.
 const maxOpen = 1000
+
+// maxOpenCells bounds the cells in the tables of a document that its type does not define.
+const maxOpenCells = 5000
+
+// limitOpenCells returns fs without the rows beyond maxOpenCells, and a warning if there are any.
+func limitOpenCells(t doc.Type, fs []doc.Field) (kept []doc.Field, warnings []doc.Warning) {
+	cells := 0
+	for _, f := range fs {
+		if _, isDefined := t.Field(f.Name); isDefined || len(f.Rows) == 0 {
+			kept = append(kept, f)
+			continue
+		}
+		rows := 0
+		for _, row := range f.Rows {
+			if cells += len(row); cells <= maxOpenCells {
+				rows++
+			}
+		}
+		if f.Rows = f.Rows[:rows]; rows > 0 {
+			kept = append(kept, f)
+		}
+	}
+	if cells > maxOpenCells {
+		warnings = append(warnings, doc.NewWarning(doc.WarnValuesTruncated, maxOpenCells, cells))
+	}
+	return kept, warnings
+}
 
 // open gives what exact sources say beside the fields of the type: form fields
 // and barcodes. Pairs of key and value come with the picked fields.

@@ -18,8 +18,8 @@ import (
 func applyRows(result doc.Result, t doc.Type, c doc.Correction, finder *fields.Finder, h value.Hints) (doc.Result, error) {
 	result.Fields = slices.Clone(result.Fields)
 	for _, name := range slices.Sorted(maps.Keys(c.Rows)) {
-		spec, ok := t.Field(name)
-		if !ok || spec.Type != doc.Table {
+		spec, err := specOf(result, t, name)
+		if err != nil || spec.Type != doc.Table {
 			return result, doc.Errorf(doc.Invalid, "type %s has no table %q", t.Name, name)
 		}
 		if _, twice := c.Fields[name]; twice {
@@ -49,7 +49,7 @@ func applyRows(result doc.Result, t doc.Type, c doc.Correction, finder *fields.F
 		result.Fields = put(result.Fields, t, name, table)
 	}
 	for name, v := range c.Fields {
-		if spec, ok := t.Field(name); ok && spec.Type == doc.Table && v == nil {
+		if spec, err := specOf(result, t, name); err == nil && spec.Type == doc.Table && v == nil {
 			result.Fields = without(result.Fields, name)
 		}
 	}

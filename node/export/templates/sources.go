@@ -340,8 +340,8 @@ func (d *documentData) approvers() (principals []string, at time.Time) {
 func (d *documentData) otherValues(typ doc.Type) (values, unverifiedField string) {
 	var lines []string
 	for _, f := range d.Result.Fields {
-		if _, defined := typ.Field(f.Name); !defined && f.Value != "" {
-			if lines = append(lines, f.Name+": "+f.Value); d.unverified[f.Name] {
+		if _, defined := typ.Field(f.Name); !defined && (f.Value != "" || len(f.Rows) > 0) {
+			if lines = append(lines, export.KeyValueLines(f)...); d.unverified[f.Name] {
 				unverifiedField = f.Name
 			}
 		}

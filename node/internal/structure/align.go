@@ -23,7 +23,7 @@ func Align(text *layout.Text) Alignment {
 	var previous cuts
 	for _, rows := range split(text.Rows, func(a, b *layout.Row) bool { return a.Page != b.Page }) {
 		page := rows[0].Page
-		for _, t := range LocateTables(text, rows) {
+		for _, t := range LocateTables(text, page) {
 			for _, r := range t.Printed {
 				if count(r.Cells, func(s layout.Span) bool { return s.To > 0 }) > 1 || r.Cells[0].To == 0 {
 					a.Cells[r.Row] = r.Cells
@@ -46,73 +46,6 @@ func withoutRows(rows []*layout.Row, printed []PrintedRow) []*layout.Row {
 		_, found := slices.BinarySearchFunc(printed, r.Index, func(p PrintedRow, index int) int { return p.Row.Index - index })
 		return !found
 	})
-}
-
-// LocatedTable is a table with the printed rows that it consists of.
-type LocatedTable struct {
-	Block
-	Printed []PrintedRow // from top to bottom
-}
-
-// PrintedRow is a printed line of a table.
-type PrintedRow struct {
-	Row   *layout.Row
-	Entry int           // the index in Block.Rows of the row that the line is part of
-	Cells []layout.Span // one for each column, from left to right
-}
-
-// LocateTables returns the tables whose columns the file states or ruling lines divide. rows are all rows of one page of text.
-// Printed rows that have text outside the table are left out.
-func LocateTables(text *layout.Text, rows []*layout.Row) (tables []LocatedTable) {
-	page := text.Pages[rows[0].Page]
-	if page.Blocks == nil && !slices.ContainsFunc(page.Rulings, isVertical) {
-		return nil
-	}
-	for _, b := range Tables(page) {
-		if !b.Stated && !b.Ruled || len(b.Rows[0]) < 2 {
-			continue
-		}
-		t, entry := LocatedTable{Block: b}, 0
-		last := columnBox(b.Rows, len(b.Rows[0])-1)
-		isReversed := !last.Empty() && last[0] < columnBox(b.Rows, 0)[0]
-		for _, row := range rows {
-			if !row.Box.Overlaps(b.Box) {
-				continue
-			}
-			for entry+1 < len(b.Rows) && !reaches(b.Rows[entry], centreY(row.Box)) {
-				entry++
-			}
-			if spans := locateCells(row, b.Rows[entry]); spans != nil {
-				if isReversed {
-					slices.Reverse(spans)
-				}
-				t.Printed = append(t.Printed, PrintedRow{row, entry, spans})
-			}
-		}
-		tables = append(tables, t)
-	}
-	return tables
-}
-
-// reaches reports whether one of cells that is not merged with a cell below it extends down to y.
-func reaches(cells []Cell, y int) bool {
-	return slices.ContainsFunc(cells, func(c Cell) bool { return c.Rows < 2 && c.Box[3] > y })
-}
-
-// locateCells returns the tokens of row that lie in each of cells, or nil unless all tokens lie in cells.
-func locateCells(row *layout.Row, cells []Cell) []layout.Span {
-	spans := make([]layout.Span, len(cells))
-	for i, token := range row.Tokens {
-		k := slices.IndexFunc(cells, func(c Cell) bool { return holdsCentre(c.Box, token.Box) })
-		if k < 0 || spans[k].To != 0 && spans[k].To != i {
-			return nil
-		}
-		if spans[k].To == 0 {
-			spans[k].From = i
-		}
-		spans[k].To = i + 1
-	}
-	return spans
 }
 
 // countTableRows returns how many of the first rows of a page belong together. A table ends before a single cell that stands

@@ -30,6 +30,15 @@ type Cell struct {
 // Words returns the words of c in reading order.
 func (c Cell) Words() []doc.Word { return slices.Concat(c.Lines...) }
 
+// Value returns the text of c on one line, without what is struck out.
+func (c Cell) Value() string {
+	text := c.Text
+	for _, r := range slices.Backward(c.Struck) {
+		text = text[:r[0]] + text[r[1]:]
+	}
+	return strings.Join(strings.Fields(text), " ")
+}
+
 // SplitWords returns the words of text in valid UTF-8, without control characters.
 func SplitWords(text string) []string {
 	return strings.FieldsFunc(strings.ToValidUTF8(text, "\ufffd"), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) })

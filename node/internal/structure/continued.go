@@ -14,8 +14,8 @@ type Joiner struct {
 	// InfersTables also joins inferred tables that end one page and begin the next with the same columns.
 	InfersTables bool
 
-	open     *Block   // the block that the next page may continue
-	lastPart [][]Cell // the part of open that is on the last page
+	open  *Block // the block that the next page may continue
+	first Block  // open as it was on its first page
 }
 
 // Add joins a block of the next page to an earlier block if it continues one, which changes the slice that Add returned for
@@ -23,7 +23,6 @@ type Joiner struct {
 func (j *Joiner) Add(blocks []Block) (rest []Block, joined bool) {
 	first := slices.IndexFunc(blocks, func(b Block) bool { return b.Stated || b.Kind == doc.BlockTable })
 	if joined = first >= 0 && j.open != nil && j.isContinuedBy(blocks[first], blocks[:first]); joined {
-		j.lastPart = blocks[first].Rows
 		j.open.extend(blocks[first])
 		blocks = slices.Delete(blocks, first, first+1)
 		if after := blocks[first:]; len(after) == 0 || !j.open.Stated && isMarginal(after) {
@@ -33,7 +32,7 @@ func (j *Joiner) Add(blocks []Block) (rest []Block, joined bool) {
 	j.open = nil
 	for i := len(blocks) - 1; i >= 0 && j.open == nil && isMarginal(blocks[i+1:]); i-- {
 		if blocks[i].Stated || blocks[i].Kind == doc.BlockTable {
-			j.open, j.lastPart = &blocks[i], blocks[i].Rows
+			j.open, j.first = &blocks[i], blocks[i]
 		}
 	}
 	return blocks, joined
@@ -41,18 +40,24 @@ func (j *Joiner) Add(blocks []Block) (rest []Block, joined bool) {
 
 // isContinuedBy reports whether next continues the open block. before holds the blocks above next.
 func (j *Joiner) isContinuedBy(next Block, before []Block) bool {
-	if next.Kind != j.open.Kind || len(next.Rows[0]) != len(j.open.Rows[0]) {
-		return false
-	}
-	if next.Stated {
-		return next.Continued
-	}
 	isTitle := func(b Block) bool { return b.Kind == doc.BlockHeading || caption.MatchString(b.Rows[0][0].Text) }
-	if !j.InfersTables || !isMarginal(before) || slices.ContainsFunc(before, isTitle) || next.HeaderRows > 0 && !haveSameText(next.Rows[0], j.open.Rows[0]) {
+	return (next.Stated || j.InfersTables && isMarginal(before) && !slices.ContainsFunc(before, isTitle)) && next.Continues(j.first)
+}
+
+// Continues reports whether b can continue earlier, a block of an earlier page. An inferred table must have the same columns,
+// and either the same header or none.
+func (b Block) Continues(earlier Block) bool {
+	if b.Kind != earlier.Kind || len(b.Rows[0]) != len(earlier.Rows[0]) {
 		return false
 	}
-	for k := range next.Rows[0] {
-		if a, b := columnBox(j.lastPart, k), columnBox(next.Rows, k); !a.Empty() && !b.Empty() && !layout.InColumn(a, b) {
+	if b.Stated {
+		return b.Continued
+	}
+	if b.HeaderRows > 0 && !haveSameText(b.Rows[0], earlier.Rows[0]) {
+		return false
+	}
+	for k := range b.Rows[0] {
+		if x, y := columnBox(earlier.Rows, k), columnBox(b.Rows, k); !x.Empty() && !y.Empty() && !layout.InColumn(x, y) {
 			return false
 		}
 	}

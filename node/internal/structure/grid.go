@@ -11,10 +11,11 @@ import (
 // grid is a table on the levelled page.
 type grid struct {
 	cuts
-	lines     []line
-	rows      []row
-	isRuled   bool // cuts are at vertical rulings
-	crossings int  // phrases that span several columns
+	lines        []line
+	rows         []row
+	isRuled      bool // cuts are at vertical rulings
+	hasRuledRows bool // a horizontal ruling is between all rows
+	crossings    int  // phrases that span several columns
 }
 
 // row holds the lines of each cell of a table's row.
@@ -25,6 +26,28 @@ func (r row) countFilled() int { return count(r, func(c []line) bool { return le
 // hasFigure reports whether a cell after the first begins with a figure.
 func (r row) hasFigure() bool {
 	return slices.ContainsFunc(r[1:], func(c []line) bool { return len(c) > 0 && c[0].isFigure() })
+}
+
+// entry returns the row of the extraction result that r has a value of, or 0.
+func (r row) entry() int {
+	for _, cell := range r {
+		for _, l := range cell {
+			if i := slices.IndexFunc(l, func(w *word) bool { return w.entry > 0 }); i >= 0 {
+				return l[i].entry
+			}
+		}
+	}
+	return 0
+}
+
+// sharesFigureColumn reports whether r and other have text in the same column, where other has a figure of its own.
+func (r row) sharesFigureColumn(other row) bool {
+	for k := range r {
+		if len(r[k]) > 0 && len(other[k]) > 0 && other[k][0].isFigure() && (r[k][0].isFigure() || other.countFilled() > 1) {
+			return true
+		}
+	}
+	return false
 }
 
 func (r row) add(other row) {
@@ -85,7 +108,9 @@ func (s *sheet) newGrid(lines []line, header int) *grid {
 // areSeparateValues reports whether extraction has found the neighbouring words a and b in different cells, or both are
 // complete numbers, as in a table of monospaced text.
 func areSeparateValues(a, b *word) bool {
-	isNumber := func(w *word) bool { return strings.Trim(w.Text, "-0123456789.,") == "" && strings.ContainsAny(strings.Trim(w.Text, ".,"), ".,") }
+	isNumber := func(w *word) bool {
+		return strings.Trim(w.Text, "-0123456789.,") == "" && strings.ContainsAny(strings.Trim(w.Text, ".,"), ".,")
+	}
 	return a.owner != b.owner && a.owner > 0 && b.owner > 0 || isNumber(a) && isNumber(b)
 }
 
@@ -158,13 +183,18 @@ func (s *sheet) joinRows(g *grid, printed []row, rulings cuts, header int) {
 		for _, i := range band[1:] {
 			above, distance := g.rows[len(g.rows)-1], g.lines[i].base()-g.lines[i-1].base()
 			startsEntry := distance > s.ems(1.9) && len(printed[i][0]) > 0 && len(above[0]) > 0 && printed[i].countFilled() > 1
-			if isHeader || isOneRow && !startsEntry || s.continuesRow(above, printed[i], distance) {
+			joins := isHeader || isOneRow && !startsEntry || s.continuesRow(above, printed[i], distance)
+			if a, b := above.entry(), printed[i].entry(); a > 0 && b > 0 {
+				joins = a == b && !above.sharesFigureColumn(printed[i])
+			}
+			if joins {
 				above.add(printed[i])
 			} else {
 				g.rows = append(g.rows, printed[i])
 			}
 		}
 	}
+	g.hasRuledRows = len(bands) > 2 && len(bands) == len(g.rows)
 }
 
 // continuesRow reports whether a printed line belongs to the row above it. distance is that between their baselines.

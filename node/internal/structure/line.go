@@ -96,6 +96,11 @@ func (l line) isFigure() bool {
 	return digits > 0 && letters <= 3
 }
 
+// isLabelEnd reports whether w ends a label.
+func isLabelEnd(w *word) bool {
+	return strings.HasSuffix(w.Text, ":") || strings.HasSuffix(w.Text, "：")
+}
+
 func startsLowerCase(text string) bool {
 	r, _ := utf8.DecodeRuneInString(text)
 	return unicode.IsLower(r)

@@ -38,9 +38,10 @@ func listMarker(l line) *word {
 
 // paragraph holds consecutive lines of one style.
 type paragraph struct {
-	lines []line
-	style style
-	gap   float64 // from the baseline above, in line distances of the body text
+	lines      []line
+	style      style
+	leadsProse bool    // running text follows
+	gap        float64 // from the baseline above, in line distances of the body text
 }
 
 // arrangeText returns the headings, paragraphs, list items and footnotes of a column of lines.
@@ -53,6 +54,7 @@ func (s *sheet) arrangeText(lines []line) (blocks []Block) {
 		if i > 0 && blocks[i-1].Kind == doc.BlockHeading {
 			p.gap = math.Inf(1)
 		}
+		p.leadsProse = i+1 < len(paragraphs) && len(paragraphs[i+1].lines[0]) > 7 && s.isProse(paragraphs[i+1].lines[0])
 		if level = s.headingLevel(p); level > 0 {
 			kind, format.keepsLines = doc.BlockHeading, false
 		} else if format.marker = listMarker(first); format.marker != nil {
@@ -165,6 +167,9 @@ func isSetApart(l, other line) bool {
 // caption matches the start of a figure's or table's caption, which is often set like a heading.
 var caption = regexp.MustCompile(`(?i)^(?:fig|tab|abb|diagram|chart|graph|exhibit)\pL*\.? ?\pL?\.?\d|^\pL+:\s.`)
 
+// postcode matches the start of the last line of an address, which is often bold.
+var postcode = regexp.MustCompile(`^\d{3} ?\d{2} `)
+
 // headingLevel returns the level of p as a heading, or 0. Larger type makes a heading, and so does a short text that stands
 // apart in bold, in capitals or in another font.
 func (s *sheet) headingLevel(p paragraph) int {
@@ -184,11 +189,11 @@ func (s *sheet) headingLevel(p paragraph) int {
 	switch {
 	case size >= title:
 		return 1
-	case caption.MatchString(text) && (size < 1.3 || value.HasDigit(text)):
+	case postcode.MatchString(text), caption.MatchString(text) && (size < 1.3 || value.HasDigit(text)):
 		return 0
 	case size >= larger && !(isSentence && (len(words) > 7 || isEstimate)) && (!isEstimate || size >= 1.25 || p.gap >= apart):
 		return 2
-	case size < 0.94 || isSentence || p.gap < apart || s.isInMargin(words[0].base):
+	case size < 0.94 && !(isEstimate && size > 0.8 && p.leadsProse) || isSentence || p.gap < apart || s.isInMargin(words[0].base):
 		return 0
 	}
 	isPlain := func(w *word) bool { return value.HasLetters(w.Text, 2) && w.Style&doc.StyleBold == 0 }
@@ -196,6 +201,9 @@ func (s *sheet) headingLevel(p paragraph) int {
 	isCapitals := value.AllUpper(text) && strings.ContainsFunc(text, unicode.IsUpper)
 	if !s.body.isBold && !slices.ContainsFunc(words, isPlain) || len(p.lines) == 1 && (isCapitals || !slices.ContainsFunc(words, isBodyFont)) {
 		return 3
+	}
+	if s.body.font == 0 && p.leadsProse && len(p.lines) == 1 && len(words) <= 8 && !isLabelEnd(words[len(words)-1]) && !endsSentence(words) {
+		return 3 // the weight of scanned text is unknown
 	}
 	return 0
 }

@@ -48,7 +48,7 @@ func (s *sheet) divideColumns(items []item, depth int) (regions [][]item) {
 			g.from, g.to = i, i+1
 			g = s.extendGutter(g, bands, done)
 			left, right := g.divide(bands[g.from:g.to])
-			if !s.areColumns(left, right) {
+			if !s.areColumns(left, right, s.hasWall(g, bands)) {
 				rejected = append(rejected, g)
 				continue
 			}
@@ -199,8 +199,16 @@ func (s *sheet) isProse(l line) bool {
 
 func (s *sheet) countProse(items []item) int { return count(textLines(items), s.isProse) }
 
+// hasWall reports whether a vertical ruling runs through most of g.
+func (s *sheet) hasWall(g gutter, bands []band) bool {
+	top, bottom := bands[g.from].top, bands[g.to-1].bottom
+	return slices.ContainsFunc(s.down, func(v doc.Box) bool {
+		return g.left <= v[0] && v[0] <= g.right && 3*(min(v[3], bottom)-max(v[1], top)) > 2*(bottom-top)
+	})
+}
+
 // areColumns reports whether left and right are read one after the other.
-func (s *sheet) areColumns(left, right []item) bool {
+func (s *sheet) areColumns(left, right []item, hasWall bool) bool {
 	if len(left) == 0 || len(right) == 0 {
 		return false
 	}
@@ -214,6 +222,10 @@ func (s *sheet) areColumns(left, right []item) bool {
 	switch {
 	case !slices.ContainsFunc(left, func(it item) bool { return len(it.words) > 1 || !isMarker(it.words[0].Text) }):
 		return false
+	case areLabelsAndValues(sides[0], sides[1]):
+		return false
+	case hasWall && len(sides[0]) >= minProseLines && len(sides[1]) >= minProseLines:
+		return true
 	case slices.ContainsFunc(left, hasTable) || slices.ContainsFunc(right, hasTable):
 		return true
 	case isText[0] && isText[1]:
@@ -228,7 +240,13 @@ func (s *sheet) areColumns(left, right []item) bool {
 	if isText[1] {
 		text, other = other, text
 	}
-	return !isDrawnByRow(left, right) && (5*countLevel(other, text) < 4*len(other) || isWrapped(text) && len(text) > 2*len(other) && s.body.font != 0)
+	return !isDrawnByRow(left, right) && (5*countLevel(other, text, 0.25) < 4*len(other) || isWrapped(text) && len(text) > 2*len(other) && s.body.font != 0)
+}
+
+// areLabelsAndValues reports whether most lines of right are the values of a line of left, as figures or after a colon.
+func areLabelsAndValues(left, right []line) bool {
+	labels := filter(left, func(l line) bool { return isLabelEnd(l[len(l)-1]) })
+	return len(right) > 0 && 2*max(countLevel(filter(right, line.isFigure), left, 0.6), countLevel(right, labels, 0.6)) >= len(right)
 }
 
 // isSection reports whether lines are a title with a text below it, such as a customer's address.
@@ -268,10 +286,11 @@ func isWrapped(lines []line) bool {
 	return 5*count(lines, func(l line) bool { return 5*(l.right()-l.left()) >= 4*(right-left) }) >= 3*len(lines)
 }
 
-// countLevel returns how many of lines have the baseline of one of others. Both are sorted from top to bottom.
-func countLevel(lines, others []line) int {
+// countLevel returns how many of lines have the baseline of one of others. Both are sorted from top to bottom. sizes is
+// the tolerance in font sizes.
+func countLevel(lines, others []line, sizes float64) int {
 	return count(lines, func(l line) bool {
-		tolerance := max(1, int(l[0].size/4))
+		tolerance := max(1, int(sizes*l[0].size))
 		at, _ := slices.BinarySearchFunc(others, l.base()-tolerance, func(o line, y int) int { return o.base() - y })
 		return at < len(others) && others[at].base() <= l.base()+tolerance
 	})

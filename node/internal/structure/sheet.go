@@ -22,6 +22,7 @@ type word struct {
 	size   float64   // the font size in pixels, which may be an estimate
 	base   int       // the baseline
 	owner  int       // numbers the value of the extraction result that the word is part of, from 1
+	entry  int       // numbers the row of the extraction result that the word is in, from 1
 	taken  bool      // the word is in a table
 }
 
@@ -143,6 +144,14 @@ func (s *sheet) measureWords() {
 		s.phraseGap = min(max(s.phraseGap, 1.7*float64(median(spaces))), wideGap*s.em)
 	}
 	s.body = line(s.words).style()
+}
+
+// measureBody sets s.body to the style of the text outside tables and images, if there is enough of it.
+func (s *sheet) measureBody() {
+	const minWords = 40
+	if text := filter(s.words, func(w *word) bool { return !w.taken && !s.isImageText(w) }); len(text) >= minWords && len(text) < len(s.words) {
+		s.body = line(text).style()
+	}
 }
 
 // measureRun sets the size and baseline of neighbouring words of one printed line.

@@ -10,6 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
+// Method is the method of the tables in a result that were taken from the structure, and so add nothing to it.
+const Method = "structure"
+
 // Block is a heading, paragraph, list item, footnote, piece of code or table, or the part of it on one page.
 type Block struct {
 	Kind doc.BlockKind
@@ -29,8 +32,8 @@ type Block struct {
 	Continued bool
 	// Stated reports whether the file states the block, which is otherwise inferred.
 	Stated bool
-	// Ruled reports whether ruling lines divide the columns of an inferred table.
-	Ruled bool
+	// Ruled and RuledRows report whether ruling lines divide the columns and the rows of an inferred table.
+	Ruled, RuledRows bool
 }
 
 // NewParagraph returns a paragraph whose text is not among the words of a page.
@@ -57,6 +60,7 @@ func Arrange(page doc.Page, result *doc.Result) []Block {
 	}
 	s := newSheet(page)
 	items := s.findTables(s.locateHints(result))
+	s.measureBody()
 	var blocks []Block
 	for _, region := range s.divideColumns(items, 0) {
 		blocks = append(blocks, s.arrangeRegion(region)...)

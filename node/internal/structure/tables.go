@@ -43,21 +43,27 @@ func (s *sheet) findTables(hints []doc.Box) (items []item) {
 	return items
 }
 
-// locateHints returns the extent of each table of result on the page, and sets the owner of the words in its cells.
+// locateHints returns the extent of each table of result on the page, and sets the owner and entry of the words in its cells.
 func (s *sheet) locateHints(result *doc.Result) (hints []doc.Box) {
 	if result == nil {
 		return nil
 	}
-	owner := 0
+	owner, entry := 0, 0
 	for _, f := range result.Fields {
+		if f.Method == Method {
+			continue
+		}
 		var extent doc.Box
-		for _, cell := range slices.Concat(f.Rows...) {
-			if cell.Page != s.page.Number || cell.Box == nil {
-				continue
-			}
-			owner++
-			for _, w := range s.freeWordsIn(s.level(s.transform.ToStraight(doc.Place{Page: cell.Page, Box: *cell.Box}).Box)) {
-				w.owner, extent = owner, extent.Union(w.Box)
+		for _, row := range f.Rows {
+			entry++
+			for _, cell := range row {
+				if cell.Page != s.page.Number || cell.Box == nil {
+					continue
+				}
+				owner++
+				for _, w := range s.freeWordsIn(s.level(s.transform.ToStraight(doc.Place{Page: cell.Page, Box: *cell.Box}).Box)) {
+					w.owner, w.entry, extent = owner, entry, extent.Union(w.Box)
+				}
 			}
 		}
 		if !extent.Empty() {
@@ -94,6 +100,16 @@ func (s *sheet) newHintedTable(hint doc.Box) *grid {
 		}
 	}
 	lines = slices.Concat(above[len(above)-header:], lines)
+	for header > 1 && len(lines[header-1]) > 2 && len(lines[header-1].parts(s.phraseGap)) == 1 { // a remark above the first item
+		header--
+	}
+	below := groupLines(s.freeWordsIn(doc.Box{box[0], hint[3], box[2], hint[3] + s.ems(6)}))
+	for _, l := range below {
+		if !s.continuesCell(lines[header:], l) {
+			break
+		}
+		lines = append(lines, l)
+	}
 	if len(lines) < 2 {
 		return nil
 	}
@@ -101,6 +117,20 @@ func (s *sheet) newHintedTable(hint doc.Box) *grid {
 		return g
 	}
 	return nil
+}
+
+// continuesCell reports whether l holds further text of a cell in the last of lines.
+func (s *sheet) continuesCell(lines []line, l line) bool {
+	last := lines[len(lines)-1]
+	between := doc.Box{l.left(), last.base(), l.right(), l.base()}
+	if l.base()-last.base() > s.ems(1.5) || slices.ContainsFunc(s.across, between.Overlaps) {
+		return false
+	}
+	return !slices.ContainsFunc(l.parts(s.em), func(p line) bool {
+		return p.isFigure() || !slices.ContainsFunc(lines[max(0, len(lines)-4):], func(above line) bool {
+			return slices.ContainsFunc(above.parts(s.em), func(q line) bool { return !q.isFigure() && value.Abs(q.left()-p.left()) < s.ems(1) })
+		})
+	})
 }
 
 // findFrames returns the areas between horizontal rulings of equal extent and the lattices that may be tables,
@@ -291,11 +321,15 @@ func (s *sheet) newAlignedTable(lines []line) *grid {
 	return nil
 }
 
-// isTable reports whether g is filled like a table, and is neither a list nor a chart.
+// isTable reports whether g is filled like a table, and is not a form, a list or a chart.
 func (s *sheet) isTable(g *grid) bool {
 	columns := len(g.cuts) + 1
 	if len(g.rows) < 2 || columns < 2 || 10*g.crossings > 3*len(g.lines) {
 		return false
+	}
+	hasLabel := func(l line) bool { return slices.ContainsFunc(l, isLabelEnd) }
+	if labelled := count(g.lines, hasLabel); labelled > 2 && 5*labelled >= 2*len(g.lines) && (columns > 2 || len(g.rows) < len(g.lines)) {
+		return false // a form
 	}
 	hasWord := func(w *word) bool { return value.HasLetters(w.Text, 2) }
 	if !slices.ContainsFunc(slices.Concat(g.lines[:min(3, len(g.lines))]...), hasWord) {
@@ -347,7 +381,7 @@ func (s *sheet) tableBlock(g *grid) Block {
 		}
 	}
 	b := newBlock(doc.BlockTable, rows)
-	if b.Ruled = g.isRuled; isHeader(rows[0]) {
+	if b.Ruled, b.RuledRows = g.isRuled, g.hasRuledRows; isHeader(rows[0]) {
 		b.HeaderRows = 1
 	}
 	return b

@@ -28,9 +28,10 @@ const (
 // keyValues finds pairs of a key and a value that stand beside each other
 // ("Brand: PHOENIX", or in cells of their own as forms and tables have them) or under
 // each other, whatever they mean. Fields are named after their keys; a key that comes
-// again is numbered. It leaves out pairs whose value a field of t stands for already.
-func (r *reader) keyValues(t doc.Type) []doc.Field {
-	taken := map[string]int{}
+// again is numbered. It leaves out pairs whose value a field of t stands for already, and the
+// rows that tables occupy.
+func (r *reader) keyValues(t doc.Type, tables []doc.Field, occupied map[*layout.Row]bool) []doc.Field {
+	taken := map[string]int{"table": len(tables)}
 	for _, f := range t.Fields {
 		taken[f.Name] = 1
 	}
@@ -44,7 +45,7 @@ func (r *reader) keyValues(t doc.Type) []doc.Field {
 			if taken[name]++; taken[name] > 1 {
 				name += "_" + strconv.Itoa(min(taken[name], 9))
 			}
-			if !check.HasField(out, name) {
+			if !check.HasField(out, name) && !check.HasField(tables, name) {
 				out = append(out, r.pair(name, value.Tidy(v), at, confidence))
 			}
 		}
@@ -52,7 +53,7 @@ func (r *reader) keyValues(t doc.Type) []doc.Field {
 	}
 	stacked, paired := r.stackedPairs()
 	for _, rw := range r.page.Layout.Rows {
-		for k := 0; k < len(rw.Cells); k++ {
+		for k := 0; k < len(rw.Cells) && !occupied[rw]; k++ {
 			cell := rw.Cells[k]
 			if p, ok := stacked[pieceOf(rw, cell)]; ok {
 				n := len(out)

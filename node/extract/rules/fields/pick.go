@@ -146,7 +146,8 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 	}
 	dropSharedRows(out)
 	if t.OpenKeys {
-		out = append(out, r.keyValues(t)...)
+		tables, occupied := r.openTables(t, out)
+		out = slices.Concat(out, tables, r.keyValues(t, tables, occupied))
 	}
 	return check.Fields(t, inOrder(t, out))
 }

@@ -27,6 +27,7 @@ type column struct {
 type table struct {
 	*grid.Header
 	columns []column
+	known   *knownCells // may be nil
 }
 
 // newTable maps the columns of h, which may be nil.
@@ -120,6 +121,9 @@ func (r Reader) readTables(spec doc.FieldSpec) (all [][]doc.Field, headers []tab
 		if rank < best || rank == best && i < consumed {
 			continue
 		}
+		if t.Header != nil {
+			t.known = findKnownCells(r.Page.Layout, t)
+		}
 		var rows [][]doc.Field
 		var next int
 		if both == n {
@@ -180,7 +184,12 @@ func (r Reader) readTableRows(spec doc.FieldSpec, t table) (out [][]doc.Field, n
 		if row.Page == head.Page && !anyFilledColumn(parts, func(c int) bool { return columns[c].spec >= 0 }) {
 			continue // text beside the table
 		}
-		isAlike := entry != nil && r.isCloseBelow(head, last, row, maxEntryGap) && t.isAlike(spec, entry, row)
+		isSameEntry, isNewEntry := t.known.compareEntries(entry, row)
+		if isSameEntry && cells != nil {
+			cells, last = appendCells(cells, parts), row.Box
+			continue
+		}
+		isAlike := isNewEntry || entry != nil && r.isCloseBelow(head, last, row, maxEntryGap) && t.isAlike(spec, entry, row)
 		if !r.isCloseBelow(head, last, row, maxRowGap) && !isAlike || r.isExcludingTitle(spec, t, row) {
 			break
 		}
@@ -196,11 +205,9 @@ func (r Reader) readTableRows(spec doc.FieldSpec, t table) (out [][]doc.Field, n
 		switch {
 		case ends:
 			flush() // a subtotal or section title ends the current row
-		case cells != nil && gap < lineGap*h && gap < innerGapRatio*gapAbove && r.cellStartsAbove(spec, columns, cells, parts, next),
-			cells != nil && !twice && (gap < lineGap*h && shorter || gap < -minLineOverlap*h):
-			for c := range parts {
-				cells[c] = append(cells[c], parts[c]...)
-			}
+		case !isNewEntry && cells != nil && gap < lineGap*h && gap < innerGapRatio*gapAbove && r.cellStartsAbove(spec, columns, cells, parts, next),
+			!isNewEntry && cells != nil && !twice && (gap < lineGap*h && shorter || gap < -minLineOverlap*h):
+			cells = appendCells(cells, parts)
 		default:
 			flush()
 			cells, gapAbove, entry = parts, gap, row
@@ -269,6 +276,14 @@ func cellsUnder(row *layout.Row, box doc.Box) []layout.Span {
 	return slices.DeleteFunc(slices.Clone(row.Cells), func(c layout.Span) bool { return !layout.InColumn(row.BoxOf(c), box) })
 }
 
+// appendCells appends the text of a further line to that of cells. Both hold text by column.
+func appendCells(cells, parts [][]line) [][]line {
+	for c := range parts {
+		cells[c] = append(cells[c], parts[c]...)
+	}
+	return cells
+}
+
 // countFilledCells returns the number of non-empty columns in parts, which holds the text of a table row by
 // column.
 func countFilledCells(parts [][]line) int {
@@ -287,6 +302,9 @@ func count[T any](list []T, match func(T) bool) (n int) {
 
 // split distributes the text of row over the columns, apart from the text beside the table.
 func (t table) split(row *layout.Row) [][]line {
+	if parts, ok := t.known.split(row); ok {
+		return parts
+	}
 	out, last := make([][]line, len(t.columns)), len(t.columns)-1
 	var left []line
 	for c, pieces := range t.Split(row).Cells {

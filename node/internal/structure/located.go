@@ -1,0 +1,123 @@
+package structure
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+)
+
+// This file relates tables to the rows and tokens of package layout, which the extraction rules work on.
+
+// PageRows returns the rows of the page of text that has the given index.
+func PageRows(text *layout.Text, page int) []*layout.Row {
+	find := func(page int) int {
+		i, _ := slices.BinarySearchFunc(text.Rows, page, func(r *layout.Row, page int) int { return r.Page - page })
+		return i
+	}
+	return text.Rows[find(page):find(page+1)]
+}
+
+type tablesKey struct{}
+
+// PageTables is like Tables for the page of text that has the given index. The result is cached, and must not be modified.
+func PageTables(text *layout.Text, page int) []Block {
+	rows := PageRows(text, page)
+	if len(rows) == 0 {
+		return nil
+	}
+	return layout.Cached(rows[0], tablesKey{}, func() []Block { return Tables(text.Pages[page]) })
+}
+
+// Holds reports whether all of row lies in b.
+func (b Block) Holds(row *layout.Row) bool {
+	return !slices.ContainsFunc(row.Tokens, func(t layout.Token) bool { return !holdsCentre(b.Box, t.Box) })
+}
+
+// LocatedTable is a table with the printed rows that it consists of.
+type LocatedTable struct {
+	Block
+	Printed []PrintedRow // from top to bottom
+
+	isReversed bool // the columns of Block run from right to left
+}
+
+// ColumnOf returns the column, from the left, of the cells whose text box overlaps, or -1 unless there is exactly one.
+func (t LocatedTable) ColumnOf(box doc.Box) int {
+	column := -1
+	for _, row := range t.Rows {
+		for k, cell := range row {
+			if !cell.Box.Overlaps(box) {
+				continue
+			}
+			if t.isReversed {
+				k = len(row) - 1 - k
+			}
+			if column >= 0 && column != k {
+				return -1
+			}
+			column = k
+		}
+	}
+	return column
+}
+
+// PrintedRow is a printed line of a table.
+type PrintedRow struct {
+	Row   *layout.Row
+	Entry int           // the index in Block.Rows of the row that the line is part of
+	Cells []layout.Span // one for each column, from left to right
+}
+
+// LocateTables returns the tables whose columns the file states or ruling lines divide, on the page of text that has the
+// given index. Printed rows that have text outside the table are left out.
+func LocateTables(text *layout.Text, page int) (tables []LocatedTable) {
+	if p := text.Pages[page]; p.Blocks == nil && !slices.ContainsFunc(p.Rulings, isVertical) {
+		return nil
+	}
+	for _, b := range PageTables(text, page) {
+		if !b.Stated && !b.Ruled || len(b.Rows[0]) < 2 {
+			continue
+		}
+		t, entry := LocatedTable{Block: b}, 0
+		last := columnBox(b.Rows, len(b.Rows[0])-1)
+		t.isReversed = !last.Empty() && last[0] < columnBox(b.Rows, 0)[0]
+		for _, row := range PageRows(text, page) {
+			if !row.Box.Overlaps(b.Box) {
+				continue
+			}
+			for entry+1 < len(b.Rows) && !reaches(b.Rows[entry], centreY(row.Box)) {
+				entry++
+			}
+			if spans := locateCells(row, b.Rows[entry]); spans != nil {
+				if t.isReversed {
+					slices.Reverse(spans)
+				}
+				t.Printed = append(t.Printed, PrintedRow{row, entry, spans})
+			}
+		}
+		tables = append(tables, t)
+	}
+	return tables
+}
+
+// reaches reports whether one of cells that is not merged with a cell below it extends down to y.
+func reaches(cells []Cell, y int) bool {
+	return slices.ContainsFunc(cells, func(c Cell) bool { return c.Rows < 2 && c.Box[3] > y })
+}
+
+// locateCells returns the tokens of row that lie in each of cells, or nil unless all tokens lie in cells.
+func locateCells(row *layout.Row, cells []Cell) []layout.Span {
+	spans := make([]layout.Span, len(cells))
+	for i, token := range row.Tokens {
+		k := slices.IndexFunc(cells, func(c Cell) bool { return holdsCentre(c.Box, token.Box) })
+		if k < 0 || spans[k].To != 0 && spans[k].To != i {
+			return nil
+		}
+		if spans[k].To == 0 {
+			spans[k].From = i
+		}
+		spans[k].To = i + 1
+	}
+	return spans
+}
