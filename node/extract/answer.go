@@ -297,12 +297,12 @@ func asMeant(f, picked doc.Field, spec doc.FieldSpec) doc.Field {
 // does not become a record of megabytes.
 const maxOpen = 1000
 
-// maxOpenCells bounds the cells in the tables of a document that its type does not define.
-const maxOpenCells = 5000
+// Limits of the cells in a document's tables that its type does not define, and of their text.
+const maxOpenCells, maxOpenCellBytes = 5000, 500_000
 
-// limitOpenCells returns fs without the rows beyond maxOpenCells, and a warning if there are any.
+// limitOpenCells returns fs without the rows beyond these limits, and a warning if there are any.
 func limitOpenCells(t doc.Type, fs []doc.Field) (kept []doc.Field, warnings []doc.Warning) {
-	cells := 0
+	cells, keptCells, size := 0, 0, 0
 	for _, f := range fs {
 		if _, isDefined := t.Field(f.Name); isDefined || len(f.Rows) == 0 {
 			kept = append(kept, f)
@@ -310,16 +310,19 @@ func limitOpenCells(t doc.Type, fs []doc.Field) (kept []doc.Field, warnings []do
 		}
 		rows := 0
 		for _, row := range f.Rows {
-			if cells += len(row); cells <= maxOpenCells {
-				rows++
+			for _, cell := range row {
+				size += len(cell.Value)
+			}
+			if cells += len(row); cells <= maxOpenCells && size <= maxOpenCellBytes {
+				rows, keptCells = rows+1, cells
 			}
 		}
 		if f.Rows = f.Rows[:rows]; rows > 0 {
 			kept = append(kept, f)
 		}
 	}
-	if cells > maxOpenCells {
-		warnings = append(warnings, doc.NewWarning(doc.WarnValuesTruncated, maxOpenCells, cells))
+	if cells > keptCells {
+		warnings = append(warnings, doc.NewWarning(doc.WarnValuesTruncated, keptCells, cells))
 	}
 	return kept, warnings
 }

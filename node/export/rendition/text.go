@@ -22,13 +22,15 @@ func writeText(ctx context.Context, w io.Writer, f Format, d Document) error {
 	}
 	out := bufio.NewWriter(w)
 	joiner := structure.Joiner{InfersTables: f == Markdown}
-	var pending [][]structure.Block // the pages since the last one that continues nothing
+	// pending holds the blocks that joiner may still extend: for each page break, those of the pages up to the next one.
+	var pending [][][]structure.Block
 	flush := func() {
-		for i, blocks := range pending {
-			fmt.Fprint(out, strings.Repeat(pageBreak, min(i, 1)), format(blocks))
+		for i, pages := range pending {
+			fmt.Fprint(out, strings.Repeat(pageBreak, min(i, 1)), format(slices.Concat(pages...)))
 		}
 		pending = nil
 	}
+	endsWithListItem := false
 	for i, page := range d.Reading.Pages {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
@@ -37,13 +39,17 @@ func writeText(ctx context.Context, w io.Writer, f Format, d Document) error {
 			page = ticks.MergeIntoWords(doc.Reading{Pages: []doc.Page{page}}).Pages[0]
 		}
 		blocks, joined := joiner.Add(append(structure.Arrange(page, d.Result), arrangeOverlays(page)...))
-		if i > 0 && !joined {
+		switch {
+		case len(page.Blocks) > 0 && (joined || endsWithListItem && page.Blocks[0].Kind == doc.BlockListItem): // the file has no page break here
+			pending[len(pending)-1] = append(pending[len(pending)-1], blocks)
+		case i > 0 && !joined:
 			flush()
 			fmt.Fprint(out, pageBreak)
+			fallthrough
+		default:
+			pending = append(pending, [][]structure.Block{blocks})
 		}
-		if !joined || len(blocks) > 0 || page.Blocks == nil {
-			pending = append(pending, blocks)
-		}
+		endsWithListItem = len(page.Blocks) > 0 && page.Blocks[len(page.Blocks)-1].Kind == doc.BlockListItem
 	}
 	flush()
 	return out.Flush()

@@ -191,10 +191,11 @@ func textLines(items []item) []line {
 	return groupLines(words)
 }
 
-// isProse reports whether l is long enough for a line of running text, mostly words, and without a wide gap.
+// isProse reports whether each part of l between wide gaps is long enough for a line of running text, and mostly words.
 func (s *sheet) isProse(l line) bool {
-	return l.right()-l.left() >= s.ems(minProseWidth) && 2*count(l, func(w *word) bool { return value.HasLetters(w.Text, 1) }) > len(l) &&
-		len(l.parts(2*s.em)) == 1
+	return !slices.ContainsFunc(l.parts(2*s.em), func(p line) bool {
+		return p.right()-p.left() < s.ems(minProseWidth) || 2*count(p, func(w *word) bool { return value.HasLetters(w.Text, 1) }) <= len(p)
+	})
 }
 
 func (s *sheet) countProse(items []item) int { return count(textLines(items), s.isProse) }

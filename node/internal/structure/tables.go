@@ -315,7 +315,8 @@ func (s *sheet) newAlignedTable(lines []line) *grid {
 	if count(g.rows, func(r row) bool { return r.countFilled() >= MinCells }) > 1 {
 		return g
 	}
-	if len(g.cuts) == 1 && count(g.rows, func(r row) bool { return len(r[0]) > 0 && r.hasFigure() }) > 2 {
+	entries := count(g.rows, func(r row) bool { return len(r[0]) > 0 && r.hasFigure() })
+	if len(g.cuts) == 1 && entries > 2 || g.rows[0].countFilled() >= MinCells && entries > 1 {
 		return g
 	}
 	return nil
