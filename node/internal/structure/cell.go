@@ -56,7 +56,7 @@ func (s *sheet) newCell(lines []line, format cellFormat) (c Cell) {
 	var previous *word
 	for _, l := range lines {
 		separator := "\n"
-		for _, part := range l.parts(wideGap * s.em) {
+		for _, part := range l.parts(s.wideGap) {
 			var words []doc.Word
 			for _, w := range s.readingOrder(part) {
 				words, c.Box = append(words, *w.source), c.Box.Union(w.source.Box)

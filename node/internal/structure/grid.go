@@ -86,7 +86,11 @@ func (s *sheet) newGrid(lines []line, header int) *grid {
 	}
 	words := line(slices.Concat(lines...))
 	box := words.box()
-	g.cuts = findColumns(phrases, header, s.em)
+	if g.cuts = findColumns(phrases, header, s.em); count(phrases, g.crowdsFigures) > 1 {
+		if more := findColumns(phrases, max(header, len(lines)/3), s.em); len(more) > len(g.cuts) {
+			g.cuts = more
+		}
+	}
 	var walls []doc.Box
 	if ruled := s.findRuledCuts(s.down, 0, box, words); len(ruled) > 0 && 2*len(ruled) >= len(g.cuts) {
 		g.cuts, g.isRuled = addFigureCuts(ruled, g.cuts, phrases), true
@@ -112,6 +116,16 @@ func areSeparateValues(a, b *word) bool {
 		return strings.Trim(w.Text, "-0123456789.,") == "" && strings.ContainsAny(strings.Trim(w.Text, ".,"), ".,")
 	}
 	return a.owner != b.owner && a.owner > 0 && b.owner > 0 || isNumber(a) && isNumber(b)
+}
+
+// crowdsFigures reports whether one of phrases is a figure that shares its column with the phrase before it.
+func (g *grid) crowdsFigures(phrases []line) bool {
+	for i := 1; i < len(phrases); i++ {
+		if a, b := phrases[i-1], phrases[i]; b.isFigure() && !isCurrencySign(a.text()) && g.column(a.right()-1) == g.column(b.left()+1) {
+			return true
+		}
+	}
+	return false
 }
 
 // addFigureCuts adds to ruled those of spaced that separate two figures in most lines.

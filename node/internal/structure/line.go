@@ -12,9 +12,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// wideGap is the gap, in font sizes, from which the words of a line are separate parts.
-const wideGap = 1.2
-
 // line holds words that stand side by side, from left to right.
 type line []*word
 
@@ -25,12 +22,24 @@ func groupLines(words []*word) (lines []line) {
 	for from, sum, i := 0, 0, 0; i < len(words); i++ {
 		sum += words[i].base
 		if next := i + 1; next == len(words) || float64(words[next].base-sum/(next-from)) > 0.5*min(words[from].size, words[next].size) {
-			l := words[from:next:next]
-			slices.SortStableFunc(l, func(a, b *word) int { return a.Box[0] - b.Box[0] })
-			lines, from, sum = append(lines, l), next, 0
+			lines, from, sum = append(lines, separateOverlaps(words[from:next:next])...), next, 0
 		}
 	}
 	return lines
+}
+
+// separateOverlaps returns words as one line, or as two if some stand above others.
+func separateOverlaps(words []*word) []line {
+	l := line(words)
+	slices.SortStableFunc(l, func(a, b *word) int { return a.Box[0] - b.Box[0] })
+	for i := 1; i < len(l); i++ {
+		if a, b := l[i-1], l[i]; a.base != b.base && a.Line != b.Line && 2*(a.Box[2]-b.Box[0]) > min(a.Box.W(), b.Box.W()) {
+			isUpper := func(w *word) bool { return 2*w.base < a.base+b.base }
+			upper := filter(l, isUpper)
+			return []line{upper, slices.DeleteFunc(l, isUpper)}
+		}
+	}
+	return []line{l}
 }
 
 func (l line) box() (b doc.Box) {

@@ -71,7 +71,7 @@ func (s *sheet) arrangeText(lines []line) (blocks []Block) {
 		}
 		b := newBlock(kind, [][]Cell{{s.newCell(p.lines, format)}})
 		if b.Level = level; format.marker != nil {
-			b.Marker = format.marker.Text
+			b.Marker = format.marker.source.Text
 		}
 		blocks = append(blocks, b)
 	}
@@ -196,10 +196,13 @@ func (s *sheet) headingLevel(p paragraph) int {
 	case size < 0.94 && !(isEstimate && size > 0.8 && p.leadsProse) || isSentence || p.gap < apart || s.isInMargin(words[0].base):
 		return 0
 	}
+	if i := slices.IndexFunc(words, isLabelEnd); i >= 0 && words[i+1:].isFigure() {
+		return 0
+	}
 	isPlain := func(w *word) bool { return value.HasLetters(w.Text, 2) && w.Style&doc.StyleBold == 0 }
 	isBodyFont := func(w *word) bool { return value.HasLetters(w.Text, 2) && w.Font == s.body.font }
 	isCapitals := value.AllUpper(text) && strings.ContainsFunc(text, unicode.IsUpper)
-	if !s.body.isBold && !slices.ContainsFunc(words, isPlain) || len(p.lines) == 1 && (isCapitals || !slices.ContainsFunc(words, isBodyFont)) {
+	if !s.body.isBold && !slices.ContainsFunc(words, isPlain) || len(p.lines) == 1 && (isCapitals || p.leadsProse && !slices.ContainsFunc(words, isBodyFont)) {
 		return 3
 	}
 	if s.body.font == 0 && p.leadsProse && len(p.lines) == 1 && len(words) <= 8 && !isLabelEnd(words[len(words)-1]) && !endsSentence(words) {

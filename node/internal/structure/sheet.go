@@ -15,7 +15,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// word is a word on the levelled page. Its Box spans the height of its font, whatever its letters are.
+// word is a word on the levelled page. Its Box spans the height of its font, whatever its letters are, and its Text has
+// ASCII digits.
 type word struct {
 	doc.Word
 	source *doc.Word // as on the original page
@@ -39,6 +40,8 @@ type sheet struct {
 
 	em        float64 // the usual font size
 	phraseGap float64 // the widest gap that is still a space
+	cellGap   float64 // the gap from which words that no ruling bounds are in different cells
+	wideGap   float64 // the gap from which the words of a line of text are separate parts
 	body      style
 
 	isMirrored, hasRightToLeft bool
@@ -57,12 +60,15 @@ func newSheet(page doc.Page) *sheet {
 	}
 	all := make([]word, len(page.Words))
 	for i, w := range straight.Words {
-		w.Box = s.level(w.Box)
+		w.Text, w.Box = cmp.Or(value.Plain(w.Text), w.Text), s.level(w.Box)
 		all[i] = word{Word: w, source: &page.Words[i]}
 		s.words = append(s.words, &all[i])
 	}
 	s.separateVerticalLines()
 	s.measureWords()
+	if layout.SourceOf(page) != doc.FromText {
+		s.followRows(straight, all)
+	}
 	slices.SortStableFunc(s.words, func(a, b *word) int { return a.base - b.base })
 	s.addRulings(straight.Rulings)
 	return s
@@ -130,20 +136,29 @@ func (s *sheet) measureWords() {
 	if len(sizes) < len(s.words) {
 		sizer = heading.NewSizer([]*layout.Row{{Tokens: line(s.words).tokens()}})
 	}
-	var spaces []int
+	s.measureGaps()
 	for _, run := range split(s.words, func(a, b *word) bool {
-		return a.Line != b.Line || b.Box[0]-a.Box[2] > max(s.ems(1), min(a.Box.H(), b.Box.H()))
+		return a.Line != b.Line || b.Box[0]-a.Box[2] > max(int(s.cellGap), min(a.Box.H(), b.Box.H()))
 	}) {
 		s.measureRun(run, sizer)
-		for i := 1; i < len(run); i++ {
-			spaces = append(spaces, run[i].Box[0]-run[i-1].Box[2])
-		}
-	}
-	const minSpaces = 5
-	if s.phraseGap = 0.7 * s.em; len(spaces) >= minSpaces {
-		s.phraseGap = min(max(s.phraseGap, 1.7*float64(median(spaces))), wideGap*s.em)
 	}
 	s.body = line(s.words).style()
+}
+
+// measureGaps sets the widths of gaps from the usual space, which is wide in monospaced type. s.words are sorted by line.
+func (s *sheet) measureGaps() {
+	const minSpaces = 5
+	var spaces []int
+	for i := 1; i < len(s.words); i++ {
+		a, b := s.words[i-1], s.words[i]
+		if gap := b.Box[0] - a.Box[2]; a.Line == b.Line && gap < s.ems(1.5) && value.HasLetters(a.Text, 1) {
+			spaces = append(spaces, gap)
+		}
+	}
+	if s.phraseGap = 0.7 * s.em; len(spaces) >= minSpaces {
+		s.phraseGap = min(max(s.phraseGap, 1.7*float64(median(spaces))), 1.6*s.em)
+	}
+	s.cellGap, s.wideGap = max(s.em, s.phraseGap), max(1.2*s.em, s.phraseGap)
 }
 
 // measureBody sets s.body to the style of the text outside tables and images, if there is enough of it.
@@ -174,6 +189,31 @@ func (s *sheet) measureRun(run line, sizer func([]layout.Token) float64) {
 	for _, w := range run {
 		w.base, w.Box[1], w.Box[3] = base, base-int(ascent*w.size), base+max(1, int(descent*w.size))
 		w.Box[2] = max(w.Box[2], w.Box[0]+1)
+	}
+}
+
+// followRows moves each short cell of a scan to the baseline of the text on its left in the same row. The lines of a
+// photographed receipt curve, and package layout follows them. all holds the words of straight.
+func (s *sheet) followRows(straight doc.Page, all []word) {
+	byCorner := make(map[[2]int]*word, len(all))
+	for i, w := range straight.Words {
+		byCorner[[2]int{w.Box[0], w.Box[1]}] = &all[i]
+	}
+	for _, row := range layout.Arrange(doc.Reading{Pages: []doc.Page{straight}}).Rows {
+		var left *word
+		for _, cell := range row.Cells {
+			isShort, previous := row.BoxOf(cell).W() < s.ems(minProseWidth), left
+			for _, t := range row.Tokens[cell.From:cell.To] {
+				w := byCorner[[2]int{t.Box[0], t.Box[1]}]
+				if w == nil || w.size == 0 { // a part of a word, or a vertical one
+					continue
+				}
+				if left = w; isShort && previous != nil && value.Abs(previous.base-w.base) < s.ems(1.5) {
+					dy := previous.base - w.base
+					w.base, w.Box[1], w.Box[3] = w.base+dy, w.Box[1]+dy, w.Box[3]+dy
+				}
+			}
+		}
 	}
 }
 

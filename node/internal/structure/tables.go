@@ -126,9 +126,9 @@ func (s *sheet) continuesCell(lines []line, l line) bool {
 	if l.base()-last.base() > s.ems(1.5) || slices.ContainsFunc(s.across, between.Overlaps) {
 		return false
 	}
-	return !slices.ContainsFunc(l.parts(s.em), func(p line) bool {
+	return !slices.ContainsFunc(l.parts(s.cellGap), func(p line) bool {
 		return p.isFigure() || !slices.ContainsFunc(lines[max(0, len(lines)-4):], func(above line) bool {
-			return slices.ContainsFunc(above.parts(s.em), func(q line) bool { return !q.isFigure() && value.Abs(q.left()-p.left()) < s.ems(1) })
+			return slices.ContainsFunc(above.parts(s.cellGap), func(q line) bool { return !q.isFigure() && value.Abs(q.left()-p.left()) < s.ems(1) })
 		})
 	})
 }
@@ -207,13 +207,13 @@ func (s *sheet) mayHoldRows(area doc.Box) bool {
 	}
 	lines := groupLines(s.freeWordsIn(area))
 	if area.H() < s.ems(2.2) {
-		return len(lines) == 0 || !caption.MatchString(lines[0].text()) || len(lines[0].parts(wideGap*s.em)) > 1
+		return len(lines) == 0 || !caption.MatchString(lines[0].text()) || len(lines[0].parts(s.wideGap)) > 1
 	}
-	divided := count(lines, func(l line) bool { return len(l.parts(s.em)) > 1 })
-	short := count(lines, func(l line) bool { return len(l.parts(s.em)) == 1 && 5*(l.right()-l.left()) < 3*area.W() })
+	divided := count(lines, func(l line) bool { return len(l.parts(s.cellGap)) > 1 })
+	short := count(lines, func(l line) bool { return len(l.parts(s.cellGap)) == 1 && 5*(l.right()-l.left()) < 3*area.W() })
 	return divided > 0 && 5*(divided+short) > 4*len(lines) && !slices.ContainsFunc(lines, func(l line) bool {
-		isCaption := caption.MatchString(l.text()) && value.HasDigit(l[:min(2, len(l))].text()) && len(l.parts(s.em)) <= 2
-		return isCaption || len(l.parts(s.em)) == 1 && 5*(l.right()-l.left()) > 4*area.W() && s.isProse(l)
+		isCaption := caption.MatchString(l.text()) && value.HasDigit(l[:min(2, len(l))].text()) && len(l.parts(s.cellGap)) <= 2
+		return isCaption || len(l.parts(s.cellGap)) == 1 && 5*(l.right()-l.left()) > 4*area.W() && s.isProse(l)
 	})
 }
 
@@ -258,7 +258,7 @@ func (s *sheet) countAlignedLines(lines []line) (n int) {
 	const maxDistance, maxUndivided = 4, 3
 	var last []line // the parts of the last line that has several
 	for i, l := range lines {
-		parts := l.parts(s.em)
+		parts := l.parts(s.cellGap)
 		if i > 0 && (l.base()-lines[i-1].base() > s.ems(maxDistance) || s.endsPageHeader(lines[i-1], l)) {
 			break
 		}
