@@ -41,6 +41,20 @@ bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure 
 	$(call debian,ocrmypdf poppler-utils time)
 	/usr/bin/python3 lab/searchable/compare.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA))
 
+APTED_VERSION     := 1.1.0
+RAPIDFUZZ_VERSION := 4.0.1
+STRUCTURE_SCORER  := $(CACHE)/structure-scorer/$(APTED_VERSION)-$(RAPIDFUZZ_VERSION)
+$(STRUCTURE_SCORER)/ready:
+	$(call debian,python3-venv)
+	python3 -m venv $(@D) && $(@D)/bin/python -m pip install -q apted==$(APTED_VERSION) rapidfuzz==$(RAPIDFUZZ_VERSION)
+	@touch $@
+
+.PHONY: bench-structure
+bench-structure: build $(STRUCTURE_SCORER)/ready ## Score the reading order, tables and headings of Markdown, from PDFs and from scans (needs RECTO_DATA)
+	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+	$(call debian,poppler-utils)
+	$(STRUCTURE_SCORER)/bin/python lab/structure/score.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA))
+
 .PHONY: bench-llm-queue
 bench-llm-queue: build ## Send DOCUMENTS=2000 to three nodes, with a model that takes LATENCY=10 seconds, allows RATE=200 requests a minute and fails for OUTAGE=120 seconds
 	RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -run TestLLMQueueBenchmark -v ./node/e2e
