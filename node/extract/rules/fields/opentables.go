@@ -59,6 +59,12 @@ func isDataTable(b structure.Block) bool {
 	if b.HeaderRows == 0 || len(b.Rows)-b.HeaderRows < minEntries {
 		return false
 	}
+	hasDigit := func(c structure.Cell) bool { return value.HasDigit(c.Text) }
+	isEmpty := func(c structure.Cell) bool { return c.Text == "" }
+	if first, second := b.Rows[b.HeaderRows], b.Rows[b.HeaderRows+1]; !b.Stated &&
+		slices.ContainsFunc(first, hasDigit) && !slices.ContainsFunc(second, hasDigit) && !slices.ContainsFunc(second, isEmpty) {
+		return false // rows of labels alternate with rows of values
+	}
 	labels, filled, figures := 0, 0, 0
 	for _, cell := range slices.Concat(b.Rows...) {
 		if cell.Text != "" {
@@ -71,7 +77,7 @@ func isDataTable(b structure.Block) bool {
 			figures++
 		}
 	}
-	headings := slices.DeleteFunc(slices.Clone(b.Rows[b.HeaderRows-1]), func(c structure.Cell) bool { return c.Text == "" })
+	headings := slices.DeleteFunc(slices.Clone(b.Rows[b.HeaderRows-1]), isEmpty)
 	isLabel := func(c structure.Cell) bool { return strings.Contains(c.Text, ":") }
 	return len(headings) >= structure.MinCells && !slices.ContainsFunc(headings, isLabel) && 8*labels < filled &&
 		(b.Stated || b.Ruled || 2*figures >= len(b.Rows)-b.HeaderRows)
