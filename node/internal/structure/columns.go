@@ -147,6 +147,9 @@ func (s *sheet) findRuledCuts(rulings []doc.Box, axis int, box doc.Box, words li
 			total += length(r)
 		}
 		at := group[len(group)/2][axis]
+		if axis == 1 && centres.column(at+s.ems(0.2))-centres.column(at-s.ems(0.2)) > 2 {
+			continue // the ruling runs through a line of text
+		}
 		if n := centres.column(at); float64(total) > minShare*float64(length(box)) && n > before && n < len(centres) {
 			found, before = append(found, at), n
 		}

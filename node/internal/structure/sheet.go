@@ -234,10 +234,15 @@ func (s *sheet) estimateBaseline(w *word) (base int, ok bool) {
 
 // addRulings sets s.across and s.down. The box of a skewed ruling is reduced to a line through its centre.
 func (s *sheet) addRulings(rulings []doc.Box) {
+	imageText := filter(s.words, s.isImageText) // read after the rulings were found, so its edges may be among them
 	for _, b := range rulings {
-		if b = s.level(b); !isVertical(b) {
+		b = s.level(b)
+		if b.W() < s.ems(minFrameWidth) && !isVertical(b) && slices.ContainsFunc(imageText, func(w *word) bool { return w.source.Box.Overlaps(b) }) {
+			continue
+		}
+		if !isVertical(b) {
 			s.across = append(s.across, doc.Box{b[0], centreY(b), b[2], centreY(b) + 1})
-		} else {
+		} else if b.H() > s.ems(1) { // shorter ones are the strokes of letters that were not read
 			s.down = append(s.down, doc.Box{centreX(b), b[1], centreX(b) + 1, b[3]})
 		}
 	}

@@ -190,7 +190,7 @@ func (s *sheet) findLattices() (lattices []doc.Box) {
 		bounds[root(i)] = bounds[root(i)].Union(r)
 	}
 	for i, v := range s.down {
-		if b := &bounds[root(i)]; b.W() >= s.ems(minFrameWidth) && v[0] > b[0]+s.ems(1) && v[0] < b[2]-s.ems(1) && 2*v.H() > b.H() {
+		if b := &bounds[root(i)]; b.W() >= s.ems(minFrameWidth) && v[0] > b[0]+s.ems(1) && v[0] < b[2]-s.ems(1) && 3*v.H() > b.H() {
 			lattices, *b = append(lattices, *b), doc.Box{}
 		}
 	}
@@ -231,21 +231,22 @@ func (s *sheet) newRuledTable(frame doc.Box) *grid {
 	adjoins := func(l line, y int) bool {
 		return value.Abs(centreY(l.box())-y) < s.ems(reach) && g.fits(l.parts(s.phraseGap)) && !caption.MatchString(l.text())
 	}
-	if n := len(lines); !g.isRuled {
-		above := groupLines(s.freeWordsIn(doc.Box{frame[0], frame[1] - s.ems(reach), frame[2], frame[1]}))
-		if len(above) > 0 && adjoins(above[len(above)-1], frame[1]) {
-			lines = slices.Concat(above[len(above)-1:], lines)
+	n := len(lines)
+	if above := groupLines(s.freeWordsIn(doc.Box{frame[0], frame[1] - s.ems(reach), frame[2], frame[1]})); len(above) > 0 {
+		l := above[len(above)-1]
+		if adjoins(l, frame[1]) && (!g.isRuled || len(l.parts(s.phraseGap)) >= max(MinCells, len(g.cuts)) && !slices.ContainsFunc(l, isLabelEnd)) {
+			lines = slices.Insert(lines, 0, l)
 		}
-		for y := frame[3]; ; {
-			below := groupLines(s.freeWordsIn(doc.Box{frame[0], y, frame[2], y + s.ems(reach)}))
-			if len(below) == 0 || !adjoins(below[0], y) {
-				break
-			}
-			lines, y = append(lines, below[0]), max(y+1, below[0].box()[3])
+	}
+	for y := frame[3]; !g.isRuled; {
+		below := groupLines(s.freeWordsIn(doc.Box{frame[0], y, frame[2], y + s.ems(reach)}))
+		if len(below) == 0 || !adjoins(below[0], y) {
+			break
 		}
-		if len(lines) > n {
-			g = s.newGrid(lines, 0)
-		}
+		lines, y = append(lines, below[0]), max(y+1, below[0].box()[3])
+	}
+	if len(lines) > n {
+		g = s.newGrid(lines, 0)
 	}
 	if !s.isTable(g) {
 		return nil
@@ -342,10 +343,12 @@ func (s *sheet) isTable(g *grid) bool {
 	if columns == 2 && (5*count(g.rows, isMarked) > 4*len(g.rows) || !g.isRuled && g.isContents()) {
 		return false
 	}
-	if words := slices.Concat(g.lines...); 2*count(words, s.isImageText) > len(words) && 4*g.countFilled() < 3*len(g.rows)*columns {
+	if words := slices.Concat(g.lines...); 2*count(words, s.isImageText) > len(words) && !(g.isRuled && g.hasRuledRows) && 4*g.countFilled() < 3*len(g.rows)*columns {
 		return false
 	}
-	if g.isRuled && g.rows[0].countFilled() == columns {
+	// The cells of a ruled table may be blank. Its corner is, if its rows have headings too.
+	hasRowHeadings := len(g.rows) > 2 && !slices.ContainsFunc(g.rows[1:], func(r row) bool { return len(r[0]) == 0 })
+	if g.isRuled && (g.rows[0].countFilled() == columns || hasRowHeadings && columns > 2 && g.rows[0][1:].countFilled() == columns-1) {
 		return true
 	}
 	divided := count(g.rows, func(r row) bool { return r.countFilled() > 1 })
