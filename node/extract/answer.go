@@ -71,14 +71,8 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	fs, unbalanced := withTransactions(t, picked.Fields, w.Reading.Pages, q.Site)
 	flags := flagsOf(t, fs, known.xml, w.Reading.Pages)
 	fs = withPaymentDetails(t, fs, requestsAdvance(flags), q, w.Reading.Pages)
-	if t.OpenKeys && len(fs) > maxOpen {
-		notes = append(notes, doc.NewWarning(doc.WarnValuesTruncated, maxOpen, len(fs)))
-		fs = fs[:maxOpen]
-	}
 	if t.OpenKeys {
-		var warnings []doc.Warning
-		fs, warnings = limitOpenCells(t, fs)
-		notes = append(notes, warnings...)
+		fs, notes = limitOpenValues(t, fs, notes)
 	}
 	res := doc.Result{Type: t.Name, TypeRevision: types.Revision(t), Pages: w.pages, Fields: check.Fields(t, fs), Attachments: w.attachments}
 	res.AddHolds(flagHolds(flags)...)
@@ -300,8 +294,11 @@ const maxOpen = 1000
 // Limits of the cells in a document's tables that its type does not define, and of their text.
 const maxOpenCells, maxOpenCellBytes = 5000, 500_000
 
-// limitOpenCells returns fs without the rows beyond these limits, and a warning if there are any.
-func limitOpenCells(t doc.Type, fs []doc.Field) (kept []doc.Field, warnings []doc.Warning) {
+// limitOpenValues returns fs without the fields and rows beyond the limits, and adds to warnings if there are any.
+func limitOpenValues(t doc.Type, fs []doc.Field, warnings []doc.Warning) (kept []doc.Field, _ []doc.Warning) {
+	if len(fs) > maxOpen {
+		fs, warnings = fs[:maxOpen], append(warnings, doc.NewWarning(doc.WarnValuesTruncated, maxOpen, len(fs)))
+	}
 	cells, keptCells, size := 0, 0, 0
 	for _, f := range fs {
 		if _, isDefined := t.Field(f.Name); isDefined || len(f.Rows) == 0 {
