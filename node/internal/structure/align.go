@@ -124,6 +124,12 @@ func (a Alignment) alignRows(rows []*layout.Row, previous cuts, height float64) 
 	wide := filter(spaced, func(r spacedRow) bool { return len(r.Cells) >= MinCells })
 	misfits := func(c cuts) int { return count(wide, func(r spacedRow) bool { return r.align(c) == nil }) }
 	found := findColumns(phrases, 0, height)
+	if n := misfits(found); n > 0 { // the rows with the most cells may agree among themselves
+		most := len(slices.MaxFunc(phrases, func(a, b []line) int { return len(a) - len(b) }))
+		if other := findColumns(filter(phrases, func(p []line) bool { return 3*len(p) > 2*most }), 0, height); misfits(other) < n {
+			found = other
+		}
+	}
 	switch {
 	case len(wide) > 0 && len(found) < len(previous) && 2*(len(found)+1) >= len(previous) && value.HasDigit(wide[0].Text) && misfits(previous) == 0:
 		found = previous

@@ -76,25 +76,27 @@ func (g *grid) countSpanned(r row, k int) (n int) {
 // newGrid divides lines into columns and rows. header is the number of lines that are known to be headings.
 func (s *sheet) newGrid(lines []line, header int) *grid {
 	g := &grid{lines: lines}
+	words := line(slices.Concat(lines...))
+	box := words.box()
+	ruled, walls := s.findRuledCuts(s.down, 0, box, words), filter(s.down, box.Overlaps)
+	isBoundary := func(a, b *word) bool {
+		return areSeparateValues(a, b) || ruled.column(centreX(a.Box)) != ruled.column(centreX(b.Box)) && hasWallBetween(a, b, walls)
+	}
 	phrases := make([][]line, len(lines))
 	for i, l := range lines {
 		for _, p := range l.parts(s.phraseGap) {
-			for _, part := range split(p, areSeparateValues) {
+			for _, part := range split(p, isBoundary) {
 				phrases[i] = append(phrases[i], part)
 			}
 		}
 	}
-	words := line(slices.Concat(lines...))
-	box := words.box()
 	if g.cuts = findColumns(phrases, header, s.em); count(phrases, g.crowdsFigures) > 1 {
 		if more := findColumns(phrases, max(header, len(lines)/3), s.em); len(more) > len(g.cuts) {
 			g.cuts = more
 		}
 	}
-	var walls []doc.Box
-	if ruled := s.findRuledCuts(s.down, 0, box, words); len(ruled) > 0 && 2*len(ruled) >= len(g.cuts) {
+	if len(ruled) > 0 && 2*len(ruled) >= len(g.cuts) {
 		g.cuts, g.isRuled = addFigureCuts(ruled, g.cuts, phrases), true
-		walls = filter(s.down, box.Overlaps)
 	}
 	const maxCells = 200_000 // limits the memory for scattered words
 	if len(g.cuts) == 0 || len(g.cuts)*len(lines) > maxCells {
@@ -103,7 +105,7 @@ func (s *sheet) newGrid(lines []line, header int) *grid {
 	}
 	printed := make([]row, len(lines))
 	for i := range lines {
-		printed[i] = g.place(phrases[i], walls, i < header)
+		printed[i] = g.place(phrases[i], i < header)
 	}
 	s.joinRows(g, printed, s.findRuledCuts(s.across, 1, box, words), header)
 	return g
@@ -149,11 +151,11 @@ func addFigureCuts(ruled, spaced cuts, lines [][]line) cuts {
 	return all
 }
 
-// place distributes the phrases of a printed line over the columns. walls are the table's vertical rulings.
-func (g *grid) place(phrases []line, walls []doc.Box, isHeader bool) row {
+// place distributes the phrases of a printed line over the columns.
+func (g *grid) place(phrases []line, isHeader bool) row {
 	r := make(row, len(g.cuts)+1)
 	for _, phrase := range phrases {
-		for _, part := range split(phrase, func(a, b *word) bool { return g.separates(a, b, walls, isHeader) }) {
+		for _, part := range split(phrase, func(a, b *word) bool { return g.separates(a, b, isHeader) }) {
 			k := g.column(centreX(part[0].Box))
 			if g.column(centreX(part[len(part)-1].Box)) > k {
 				g.crossings++
@@ -169,13 +171,15 @@ func (g *grid) place(phrases []line, walls []doc.Box, isHeader bool) row {
 }
 
 // separates reports whether the neighbouring words a and b are in different cells, although their gap is narrow.
-func (g *grid) separates(a, b *word, walls []doc.Box, isHeader bool) bool {
+func (g *grid) separates(a, b *word, isHeader bool) bool {
 	if g.column(centreX(a.Box)) == g.column(centreX(b.Box)) {
 		return false
 	}
-	if isHeader || float64(b.Box[0]-a.Box[2]) > 0.55*a.size || (line{a}).isFigure() && (line{b}).isFigure() {
-		return true
-	}
+	return isHeader || float64(b.Box[0]-a.Box[2]) > 0.55*a.size || (line{a}).isFigure() && (line{b}).isFigure()
+}
+
+// hasWallBetween reports whether one of the vertical rulings walls passes between the neighbouring words a and b.
+func hasWallBetween(a, b *word, walls []doc.Box) bool {
 	slack := int(a.size / 2)
 	return slices.ContainsFunc(walls, doc.Box{a.Box[2] - slack, centreY(a.Box), b.Box[0] + slack, centreY(a.Box) + 1}.Overlaps)
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // This file relates tables to the rows and tokens of package layout, which the extraction rules work on.
@@ -89,7 +90,7 @@ func LocateTables(text *layout.Text, page int) (tables []LocatedTable) {
 			for entry+1 < len(b.Rows) && !reaches(b.Rows[entry], centreY(row.Box)) {
 				entry++
 			}
-			if spans := locateCells(row, b.Rows[entry]); spans != nil {
+			if spans := locateCells(row, b.Rows[entry]); spans != nil && (b.Stated || !joinsCells(row, spans)) {
 				if t.isReversed {
 					slices.Reverse(spans)
 				}
@@ -99,6 +100,17 @@ func LocateTables(text *layout.Text, page int) (tables []LocatedTable) {
 		tables = append(tables, t)
 	}
 	return tables
+}
+
+// joinsCells reports whether one of spans has a wide gap before a figure, so that rulings do not divide all columns of row.
+func joinsCells(row *layout.Row, spans []layout.Span) bool {
+	return slices.ContainsFunc(spans, func(s layout.Span) bool {
+		if s.To == 0 {
+			return false
+		}
+		first, last := row.CellOf(s.From), row.CellOf(s.To-1)
+		return first != last && !isCurrencySign(row.TextOf(first)) && value.HasDigit(row.TextOf(last))
+	})
 }
 
 // reaches reports whether one of cells that is not merged with a cell below it extends down to y.

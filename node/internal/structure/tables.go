@@ -290,7 +290,7 @@ func (s *sheet) addHeadings(g *grid, above line) bool {
 	if !g.rows[0].hasFigure() || g.lines[0].base()-above.base() > s.ems(2) || endsSentence(above) || caption.MatchString(above.text()) {
 		return false
 	}
-	headings := g.place([]line{above}, nil, true)
+	headings := g.place([]line{above}, true)
 	if slices.ContainsFunc(headings, func(c []line) bool { return len(c) == 0 || len(c[0]) > 4 || startsLowerCase(c[0][0].Text) }) || len(headings) < MinCells {
 		return false
 	}
