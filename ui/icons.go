@@ -61,6 +61,8 @@ var icons = map[string]string{
 	"history":  `<path d="M5 12a7.5 7.5 0 1 0 2.4-5.5"/><path d="M4.5 3.5v4.2h4.2M12 8v4.3l3 1.8"/>`,
 
 	"undo-edit":  `<path d="M8.5 5 4 9.5 8.5 14"/><path d="M4 9.5h10.5a5 5 0 0 1 0 10H10"/>`,
+	"merge-rows": `<path d="M4 12h16M12 2.5v6M9 5.5l3 3 3-3M12 21.5v-6M9 18.5l3-3 3 3"/>`,
+	"menu-down":  `<path d="m6 9 6 6 6-6"/>`,
 	"delete-row": `<path d="M4.5 7h15M9.5 7V4.5h5V7M6.5 7l.8 13h9.4l.8-13M10.3 11v5.5M13.7 11v5.5"/>`,
 }
 

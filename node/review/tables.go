@@ -11,11 +11,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/internal/tablelayout"
 )
 
 // applyRows returns result with the tables that the correction c replaces or removes. Each new row is checked; the
 // tables' sums are checked later, by Confirm, because c may also change the totals.
-func applyRows(result doc.Result, t doc.Type, c doc.Correction, finder *fields.Finder, h value.Hints) (doc.Result, error) {
+func applyRows(result doc.Result, t doc.Type, c doc.Correction, reading doc.Reading, finder *fields.Finder, h value.Hints) (doc.Result, error) {
 	result.Fields = slices.Clone(result.Fields)
 	for _, name := range slices.Sorted(maps.Keys(c.Rows)) {
 		spec, err := specOf(result, t, name)
@@ -34,12 +35,13 @@ func applyRows(result doc.Result, t doc.Type, c doc.Correction, finder *fields.F
 		origins := matchRows(c.Rows[name], previous)
 		factors := make([]float64, len(origins))
 		for n, cells := range c.Rows[name] {
-			row, err := buildRow(spec, cells, origins[n], finder, h)
+			row, err := buildRow(spec, cells, origins[n], h)
 			if err != nil {
 				return result, doc.Errorf(doc.Invalid, "%s, row %d: %w", name, n+1, err)
 			}
 			table.Rows, factors[n] = append(table.Rows, row), PriceFactor(origins[n])
 		}
+		locateCells(table.Rows, origins, spec, newTableReader(reading, t, spec), finder)
 		recordProducts(table.Rows, factors)
 		markReviewed(&table)
 		if extracted := result.Field(name); extracted != nil {
@@ -54,6 +56,27 @@ func applyRows(result doc.Result, t doc.Type, c doc.Correction, finder *fields.F
 		}
 	}
 	return result, nil
+}
+
+// locateCells sets the position of each cell that differs from its row's origin. A value is looked for in its own row
+// first, because quantities and prices recur in other rows.
+func locateCells(rows, origins [][]doc.Field, spec doc.FieldSpec, reader tableReader, finder *fields.Finder) {
+	located := reader.Locate(tablelayout.WithoutBoxes(rows))
+	for n, row := range rows {
+		for k := range row {
+			cell := &row[k]
+			if before := findCell(origins[n], cell.Name); cell.Source != doc.FromPerson || before != nil && before.Value == cell.Value {
+				continue
+			}
+			if printed, ok := located.Place(n, cell.Name); ok {
+				at := reader.placeOf(printed)
+				cell.Page, cell.Box, cell.Raw = at.Page, &at.Box, printed.Raw
+				accept.Check(cell, accept.FoundOnPage, true)
+			} else {
+				locate(cell, doc.Type{Name: spec.Name, Fields: spec.Columns}, finder)
+			}
+		}
+	}
 }
 
 // TableColumns returns the columns that the table definition spec lists, followed by any others that occur in rows.
@@ -146,7 +169,7 @@ func countSameCells(cells map[string]string, row []doc.Field) (n int) {
 // buildRow converts the cells of a corrected row to fields. origin is the row before the correction, or nil. A cell
 // that did not change keeps its source and position, and is not parsed again: on a German invoice, the canonical
 // price 1.125 would become 1125.
-func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, finder *fields.Finder, h value.Hints) ([]doc.Field, error) {
+func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, h value.Hints) ([]doc.Field, error) {
 	columns := doc.Type{Name: table.Name, Fields: table.Columns}
 	for name := range cells {
 		if _, err := specOf(doc.Result{}, columns, name); err != nil {
@@ -170,8 +193,6 @@ func buildRow(table doc.FieldSpec, cells map[string]string, origin []doc.Field, 
 		if before != nil && before.Value == v {
 			f = *before
 			accept.Withdraw(&f, rowChecks...)
-		} else {
-			locate(&f, columns, finder)
 		}
 		if f.Unit = unit; unit == "" && before != nil {
 			f.Unit = before.Unit

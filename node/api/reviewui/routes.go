@@ -100,7 +100,7 @@ type (
 func Routes(h Handlers) []api.Route {
 	const base = "/api/v1/documents/:id"
 	filterParams := filterParameters()
-	return append(slices.Concat(h.supplierCheckRoutes(), h.tagRoutes(), h.inboxRoutes()), []api.Route{
+	return append(slices.Concat(h.supplierCheckRoutes(), h.tagRoutes(), h.tableRoutes(), h.inboxRoutes()), []api.Route{
 		{Method: "POST", Path: "/api/v1/review/claims", Perm: auth.Review, Action: "review.claim", Summary: "Claim the next documents to review", Body: ClaimRequest{}, Answer: []review.Claim{}, Handle: h.claimNext},
 		{Method: "PUT", Path: base + "/claim", Perm: auth.Review, Action: "review.claim", Summary: "Claim a document or extend the claim", Answer: review.Claim{}, Handle: h.extendClaim},
 		{Method: "DELETE", Path: base + "/claim", Perm: auth.Review, Action: "review.free", Summary: "Release a claim on a document", Status: 204, Handle: h.releaseClaim},

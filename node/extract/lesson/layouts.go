@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/internal/tablelayout"
 )
 
 // Checks that a layout template records on a field.
@@ -70,12 +71,29 @@ func learnLayout(taught *Reader, t doc.Type, l Lesson) *template.Sample {
 	}
 	sample.RulesRight, sample.Reliable = plain.correctFields(t, l), taught.correctFields(t, l)
 	for _, table := range l.Tables {
-		if spec, ok := t.Field(table.Name); ok && spec.Role() != doc.RoleTaxBreakdown && !sample.RulesRight[table.Name] {
-			ensureFieldMap(&sample.Headings, table.Name)
-			maps.Copy(sample.Headings[table.Name], findColumnHeadings(l.Reading, table))
+		// An edited table that the rules read correctly takes back earlier corrections.
+		if !sample.RulesRight[table.Name] || table.Source == doc.FromPerson {
+			plain.learnTable(sample, table)
 		}
 	}
 	return sample
+}
+
+// learnTable adds to sample the corrections that lead from the rows that r extracts to those of the confirmed table.
+func (r *Reader) learnTable(sample *template.Sample, table doc.Field) {
+	i := slices.IndexFunc(r.Page.Fields, func(spec doc.FieldSpec) bool { return spec.Name == table.Name })
+	if i < 0 || r.Page.Fields[i].Role() == doc.RoleTaxBreakdown {
+		return
+	}
+	spec := r.Page.Fields[i]
+	corrections := tablelayout.NewReader(r.Page, spec).Learn(r.extractTable(spec).Rows, table.Rows)
+	if corrections == nil {
+		return
+	}
+	if sample.Tables == nil {
+		sample.Tables, sample.Headings = map[string]*tablelayout.Lesson{}, map[string]map[string]string{}
+	}
+	sample.Tables[table.Name], sample.Headings[table.Name] = corrections, corrections.Headings()
 }
 
 // newSample returns the layout sample of the reviewed document l, which r reads after transform.
@@ -119,12 +137,7 @@ func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct
 		if k < 0 {
 			return false, false
 		}
-		var read doc.Field
-		if spec.Role() == doc.RoleNone {
-			read, _ = forms.Reader{Page: r.Page}.Table(r.Page.Fields[i])
-		} else {
-			read, _ = r.Choices.Items.Table(r.Page.Fields[i], nil)
-		}
+		read := r.extractTable(r.Page.Fields[i])
 		return len(read.Rows) > 0 && sameRows(read, l.Tables[k]), true
 	}
 	confirmed, known := l.Labels[spec.Name]
@@ -136,6 +149,16 @@ func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct
 		return confirmed == "", true
 	}
 	return confirmed != "" && value.MatchesLabel(spec, cs[0].Value, confirmed), true
+}
+
+// extractTable returns a table as the rules read it. It has no rows if the rules find none.
+func (r *Reader) extractTable(spec doc.FieldSpec) (table doc.Field) {
+	if spec.Role() == doc.RoleNone {
+		table, _ = forms.Reader{Page: r.Page}.Table(spec)
+	} else {
+		table, _ = r.Choices.Items.Table(spec, nil)
+	}
+	return table
 }
 
 // MarkReliable adds the check AsForm to the fields in fs that were extracted correctly on the latest reviewed
@@ -185,6 +208,8 @@ func (m *Memory) FormOf(text *layout.Text) (best *Form, similarity float64) {
 
 // WithLayoutHeadings returns the definition of a table with the column headings that were confirmed in the matched
 // layout. Each heading identifies only the column for which it was confirmed. ok is false if there are none.
+//
+// Deprecated: Recto applies [template.Match.TableLesson] to the extracted table instead.
 func WithLayoutHeadings(match *template.Match, table doc.FieldSpec) (_ doc.FieldSpec, ok bool) {
 	i := slices.IndexFunc(match.Samples, func(s *template.Sample) bool { return len(s.Headings[table.Name]) > 0 })
 	if i < 0 {

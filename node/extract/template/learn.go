@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/internal/tablelayout"
 )
 
 // Confirmation is what a person confirmed about one document. All maps are keyed by field name.
@@ -40,7 +41,9 @@ type Sample struct {
 	ID       string    `json:"id"`
 	At       time.Time `json:"at"`
 	Supplier string    `json:"supplier,omitempty"`
-	// Headings holds the printed headings of table columns, by table and column name.
+	// Tables holds, by table, the corrections that lead from the extracted rows to the confirmed rows.
+	Tables map[string]*tablelayout.Lesson `json:"tables,omitempty"`
+	// Headings holds the printed headings of the columns of Tables, by table and column name.
 	Headings map[string]map[string]string `json:"headings,omitempty"`
 	// RulesRight reports, by field, whether the extraction rules find the confirmed value without any learning.
 	RulesRight map[string]bool `json:"rules_right,omitempty"`

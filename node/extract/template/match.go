@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/internal/tablelayout"
 )
 
 const (
@@ -74,6 +75,17 @@ func (s *Set) Match(p *Page) *Match {
 	}
 	slices.SortFunc(m.Samples, newestFirst)
 	return m
+}
+
+// TableLesson returns the corrections that reviewers made to the named table in the document's layout, or nil.
+func (m *Match) TableLesson(table string) *tablelayout.Lesson {
+	var lessons []*tablelayout.Lesson
+	for _, s := range m.Samples {
+		if l := s.Tables[table]; l != nil {
+			lessons = append(lessons, l)
+		}
+	}
+	return tablelayout.Combine(lessons)
 }
 
 // hasLabelsOf reports whether the document has most labels of a sample's values, in about the same columns.

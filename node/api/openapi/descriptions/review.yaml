@@ -11,6 +11,8 @@ operations:
   POST /api/v1/documents/{id}/reopen: Also reverts what was learned from that review.
   GET /api/v1/documents/{id}/template: The confirmed document is looked up on each request, so it is omitted once it is erased.
   GET /api/v1/documents/{id}/learned: Available only for a short time after the review.
+  POST /api/v1/documents/{id}/similar-rows: Finds the given rows on the pages, and returns the other printed rows that have the columns of the example. Changes nothing; send the rows that you want to keep as a correction. Fails with 400 if the example is not printed.
+  POST /api/v1/documents/{id}/printed-columns: Finds the given rows on the pages, and returns each printed column that can fill the given column, from left to right. Changes nothing; send the values that you want to keep as a correction.
   POST /api/v1/documents/{id}/account: Applies to an invoice whose bank account is not on file for the supplier.
 
 schemas:
@@ -188,6 +190,33 @@ schemas:
     properties:
       add: Tags to add.
       remove: Tags to remove.
+  review.TableCell:
+    description: A value in a table, with its position if that is known.
+    properties:
+      value: Canonical value, such as 1234.56 or 2026-11-23. Empty if the row has no value in this column.
+      place: Position on the page. In a request, it tells equal values in a row apart; without it, the value is searched for.
+  review.SimilarRowsRequest:
+    description: The rows of a table, of which one serves as an example.
+    properties:
+      table: Name of the table field, such as line_items.
+      rows: The rows that the table has now. Each row maps column names to cells.
+      example: Index of the example in rows, counted from 0.
+  review.SimilarRow:
+    description: A printed row that the table lacks.
+    properties:
+      cells: Cells by column name.
+      before: Index of the row in the request above which this row is printed, or the number of those rows.
+  review.PrintedColumnsRequest:
+    description: The rows of a table, and the column to fill.
+    properties:
+      table: Name of the table field, such as line_items.
+      rows: The rows that the table has now. Each row maps column names to cells.
+      column: Name of the column to fill, such as article_no.
+  review.PrintedColumn:
+    description: A column on the pages.
+    properties:
+      heading: Printed heading. Omitted if there is none.
+      cells: One cell for each row in the request.
   reviewui.Learned:
     description: What was learned from a review and applies to later documents.
     properties:

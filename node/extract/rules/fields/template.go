@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/internal/tablelayout"
 )
 
 // This file combines the two readers of a document in a known layout. The template's values come first, and the
@@ -47,15 +48,15 @@ func (r *reader) recalledVendor(k lesson.Knowledge) *lesson.VendorMemory {
 	return k.Memory.Vendor(r.match)
 }
 
-// layoutTable reads a table by the column headings that were confirmed in the document's layout, or else by the
-// headings of its type.
+// layoutTable reads a table by the rules, and repeats the corrections that reviewers made in the document's layout.
 func (r *reader) layoutTable(spec doc.FieldSpec, changes map[int]bool) (doc.Field, bool) {
-	if taught, ok := lesson.WithLayoutHeadings(r.match, spec); ok {
-		if f, found := r.table(taught, changes); found {
-			return withChecks(f, lesson.FromTemplate), true
+	f, found := r.table(spec, changes)
+	if corrections := r.match.TableLesson(spec.Name); corrections != nil {
+		if corrected, ok := tablelayout.NewReader(r.page, spec).Apply(corrections, f); ok {
+			return withChecks(corrected, lesson.FromTemplate), true
 		}
 	}
-	return r.table(spec, changes)
+	return f, found
 }
 
 // readTemplate reads the document with its template, or returns nil. fs are the fields that the rules extracted.

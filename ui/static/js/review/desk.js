@@ -25,6 +25,7 @@ import { prepareDocument } from './prepare.js';
 import * as queue from './queue.js';
 import { guardClicks, isRepeatedKey, noteShown } from './repeat.js';
 import { another, changed, correction, entryOf, mark, reach, revert, rowsOf, setDisplayed, turn, typedIn, valueOf } from './rows.js';
+import { clearSelection } from './selection.js';
 import * as several from './several.js';
 import { showSums } from './sums.js';
 import { addTags, removeTag } from './tags.js';
@@ -281,6 +282,7 @@ function onKey(e) {
   if (said) { if (!isRepeatedKey(e)) answer(said); return true; }
   const cell = e.target.closest?.('[data-cell]');
   if (cell && e.key === 'Escape') {
+    if (clearSelection(cell.closest('[data-dock]'))) return true;
     if (revert(cell)) onInput({ target: entryOf(cell) }); else toggleTable();
     return true;
   }

@@ -1,9 +1,10 @@
-// The table editor below the page image: opening it, moving between cells, and adding, deleting and pasting rows.
+// The table editor below the page image: opening it, moving between cells, and adding, merging, deleting and pasting rows.
 import { text } from '../texts.js';
-import { rowsLike } from './like.js';
-import { wordsOf } from './point.js';
-import { clearRowMark, extractedPlace, followRow, locateRow, onSameLine } from './rowplace.js';
-import { cellsOf, currentRow, entryOf, formatTyped, how, placeOf, prepare, put, readRow, tableRows, submittedValue, valueOf } from './rows.js';
+import { chooseColumn } from './columns.js';
+import { findSimilarRows } from './printed.js';
+import { clearRowMark, followRow } from './rowplace.js';
+import { cellsOf, currentRow, entryOf, formatTyped, placeOf, prepare, put, putValue, readRow, tableRows, submittedValue, valueOf } from './rows.js';
+import * as selection from './selection.js';
 import * as steps from './steps.js';
 import { isEdited, originalValues, rememberOriginal, showRowProblem, showTableChecks, suggestFix, unconfirmedProblem } from './tablecheck.js';
 
@@ -13,8 +14,8 @@ const focusedColumn = () => document.activeElement.closest?.('[data-cell]')?.cel
 
 // A row takes two lines if the editor is narrower than this many pixels for each column, plus the row's buttons.
 const columnWidth = 76;
-const buttonsWidth = 110;
-const layOut = (dock) => dock.classList.toggle('compact', dock.clientWidth < columnWidth * (dock.querySelector('thead tr').cells.length - 1) + buttonsWidth);
+const buttonsWidth = 134;
+const layOut = (dock) => dock.classList.toggle('compact', dock.clientWidth < columnWidth * dock.querySelectorAll('[data-reassign]').length + buttonsWidth);
 const widths = new ResizeObserver((entries) => { for (const { target } of entries) if (!target.hidden) requestAnimationFrame(() => layOut(target)); });
 
 // watchWidths adapts the layout of the displayed document's editors to their width.
@@ -30,11 +31,12 @@ export function prepareTables(desk) {
     rememberOriginal(dock);
     dock.addEventListener('focusin', (e) => onFocus(dock, e.target.closest('[data-cell]')));
     dock.addEventListener('focusout', (e) => tidy(e.target.closest('[data-cell]')));
-    for (const kind of ['input', 'recto:taken']) dock.addEventListener(kind, (e) => { if (e.detail !== 'rows') steps.recordEdit(); });
+    for (const kind of ['input', 'recto:taken']) dock.addEventListener(kind, (e) => { if (e.detail !== 'rows' && e.target.matches('[data-entry]')) steps.recordEdit(); });
     dock.addEventListener('input', (e) => suggestUnits(dock, e.target));
     dock.addEventListener('paste', (e) => paste(e, dock));
-    dock.addEventListener('mousedown', (e) => { if (e.target.closest('button')) e.preventDefault(); }); // the cell keeps the focus
+    dock.addEventListener('mousedown', (e) => { if (e.target.closest('button, .row-select')) e.preventDefault(); }); // the cell keeps the focus
     dock.addEventListener('click', (e) => onClick(dock, e.target.closest('button')));
+    dock.addEventListener('click', (e) => selection.onClick(dock, e));
   }
   // On a phone the editor takes the place of the panel, so it closes when a value there needs attention.
   desk.querySelector('[data-panel]')?.addEventListener('focusin', (e) => { if (e.currentTarget.clientHeight === 0) close(desk); });
@@ -52,8 +54,11 @@ export function refreshTables(desk) {
 // announceChange makes the review screen check and save a table whose rows were changed other than by typing.
 function announceChange(dock) {
   steps.enterCell(dock);
+  selection.showSelection(dock);
   entryOf(dock.querySelector('tbody')).dispatchEvent(new CustomEvent('recto:taken', { bubbles: true, detail: 'rows' }));
 }
+
+function showStatus(dock, message) { dock.querySelector('[data-found]').textContent = message; }
 
 function onFocus(dock, cell) {
   if (!cell) return;
@@ -86,7 +91,10 @@ function onClick(dock, button) {
   const row = button.closest('tr');
   if ('addRow' in button.dataset) insertRow(dock, null, 0);
   if ('insertRow' in button.dataset) insertRow(dock, row, 0);
-  if ('deleteRow' in button.dataset) deleteRow(dock, row);
+  if ('deleteRow' in button.dataset) deleteRows(dock, [row]);
+  if ('deleteRows' in button.dataset) deleteRows(dock, selection.selectedRows(dock));
+  if ('mergeRows' in button.dataset) mergeRows(dock, selection.selectedRows(dock));
+  if ('reassign' in button.dataset) reassignColumn(dock, button.parentElement.cellIndex);
   if ('undoRow' in button.dataset) undo(dock.closest('[data-desk]'));
   if ('like' in button.dataset) addSimilarRows(dock);
   if ('fixRow' in button.dataset) applyFix(dock);
@@ -171,13 +179,36 @@ function insertRow(dock, before, column) {
   announceChange(dock);
 }
 
-// deleteRow removes a row. An empty row replaces the last one, so that the focus has somewhere to go.
-function deleteRow(dock, row) {
+// removeRows takes rows out of the table. If the current row is among them, the focus goes to next.
+function removeRows(dock, rows, next) {
+  if (rows.includes(currentRow(dock))) focusCell(next, focusedColumn());
+  for (const row of rows) {
+    row.classList.remove('current');
+    selection.setSelected(row, false);
+    row.remove();
+  }
+}
+
+// deleteRows deletes rows in one step. An empty row replaces the last one, so that the focus has somewhere to go.
+function deleteRows(dock, rows) {
   steps.record(dock);
-  const next = row.nextElementSibling ?? row.previousElementSibling ?? createRow(dock);
-  if (row === currentRow(dock)) focusCell(next, focusedColumn());
-  row.classList.remove('current');
-  row.remove();
+  const deleted = new Set(rows);
+  const rest = tableRows(dock).filter((row) => !deleted.has(row));
+  const from = (currentRow(dock) ?? rows[0]).sectionRowIndex;
+  removeRows(dock, rows, rest.find((row) => row.sectionRowIndex > from) ?? rest.at(-1) ?? createRow(dock));
+  showStatus(dock, rows.length > 1 ? text('js.lines_deleted', rows.length) : '');
+  announceChange(dock);
+}
+
+// mergeRows merges rows into the first of them. A single row is merged into the row above it.
+function mergeRows(dock, chosen) {
+  const rows = chosen.length > 1 ? chosen : [chosen[0].previousElementSibling, chosen[0]];
+  if (!rows[0]) return;
+  steps.record(dock);
+  selection.mergeCells(rows);
+  selection.setSelected(rows[0], false);
+  removeRows(dock, rows.slice(1), rows[0]);
+  showStatus(dock, text('js.lines_merged', rows.length));
   announceChange(dock);
 }
 
@@ -189,7 +220,7 @@ export function undo(desk) {
   const index = currentRow(dock)?.sectionRowIndex ?? 0;
   currentRow(dock)?.classList.remove('current');
   const row = steps.undo(dock) ?? tableRows(dock)[index] ?? tableRows(dock).at(-1) ?? createRow(dock);
-  dock.querySelector('[data-found]').textContent = '';
+  showStatus(dock, '');
   row.classList.add('current');
   if (!dock.hidden) focusCell(row, column);
   announceChange(dock);
@@ -212,8 +243,22 @@ export function onGridKey(e, cell) {
   const row = cell.parentElement;
   const column = cell.cellIndex;
   if (e.ctrlKey || e.metaKey) {
-    const command = { d: () => addSimilarRows(dock), i: () => insertRow(dock, row, column), delete: () => deleteRow(dock, row) }[e.key.toLowerCase()];
+    const chosen = () => (selection.selectedRows(dock).length ? selection.selectedRows(dock) : [row]);
+    const command = {
+      ' ': () => selection.toggle(row),
+      d: () => addSimilarRows(dock),
+      i: () => insertRow(dock, row, column),
+      k: () => reassignColumn(dock, column),
+      m: () => mergeRows(dock, chosen()),
+      delete: () => deleteRows(dock, chosen()),
+    }[e.key.toLowerCase()];
     if (command) { command(); return true; }
+  }
+  if (e.shiftKey && (e.key === 'ArrowUp' || e.key === 'ArrowDown')) {
+    const next = e.key === 'ArrowUp' ? row.previousElementSibling : row.nextElementSibling;
+    selection.extend(row, next);
+    if (next) focusCell(next, column);
+    return true;
   }
   const by = { ArrowLeft: -1, ArrowRight: 1 }[e.key];
   if (by) {
@@ -244,56 +289,33 @@ function paste(e, dock) {
   announceChange(dock);
 }
 
-// exampleOf returns the kind of each cell of a row, with the page and box of its value if they are known.
-function exampleOf(row) {
-  locateRow(row);
-  return cellsOf(row).map((cell) => ({ kind: cell.dataset.kind, ...(placeOf(cell) ?? (valueOf(cell) && valueOf(cell) === cell.dataset.was ? extractedPlace(cell) : null)) }));
-}
-
-// firstPlace returns {page, box} of the first cell that has a box.
-function firstPlace(cells, page) {
-  const cell = cells.find((one) => one?.box);
-  return cell && { page: cell.page ?? page, box: cell.box };
-}
-
-const isAbove = (a, b) => a.page < b.page || (a.page === b.page && a.box[1] < b.box[1]);
-
-// findSimilarRows returns the printed rows with the same columns as example, from its page onwards.
-async function findSimilarRows(example, page) {
-  const found = [];
-  const pages = document.querySelectorAll('.sheet').length;
-  for (let number = page; number <= pages; number++) { // a long table continues at the top of the next page
-    const rows = rowsLike(await wordsOf(number), example.map((cell) => (cell.page === page ? cell : { kind: cell.kind })), how, number !== page);
-    if (!rows.length) break;
-    found.push(...rows.map((cells) => ({ at: firstPlace(cells, number), cells })));
-  }
-  return found;
-}
-
 // addSimilarRows adds the printed rows that have the same columns as the current row. Existing rows stay as they are.
 async function addSimilarRows(dock) {
   const row = currentRow(dock) ?? tableRows(dock)[0];
-  const example = exampleOf(row);
-  const page = firstPlace(example)?.page;
-  const status = dock.querySelector('[data-found]');
-  if (!page) { status.textContent = text('js.like_how'); return; }
-  const found = await findSimilarRows(example, page);
-  if (!dock.isConnected) return; // the next document is shown already
-  const existing = tableRows(dock).map((one) => ({ row: one, at: firstPlace(exampleOf(one)) }));
-  const onPage = new Map(); // rows are compared within a page only
-  for (const old of existing) if (old.at) (onPage.get(old.at.page) ?? onPage.set(old.at.page, []).get(old.at.page)).push(old);
-  const missing = found.filter(({ at }) => !onPage.get(at.page)?.some((old) => onSameLine(old.at, at)));
-  status.textContent = text(missing.length === 0 ? 'js.like_none' : missing.length === 1 ? 'js.like_one' : 'js.like_other', missing.length);
-  if (!missing.length) return;
+  if (readRow(row).empty) { showStatus(dock, text('js.like_how')); return; }
+  const answer = await findSimilarRows(dock, row);
+  if (!answer) return;
+  const { rows, found, error } = answer;
+  if (error) { showStatus(dock, error); return; }
+  showStatus(dock, text(found.length === 0 ? 'js.like_none' : found.length === 1 ? 'js.like_one' : 'js.like_other', found.length));
+  if (!found.length) return;
   steps.record(dock);
-  let below = 0; // the first existing row that is printed below the added one; missing is in reading order
-  for (const { at, cells } of missing) {
-    while (below < existing.length && !(existing[below].at && isAbove(at, existing[below].at))) below++;
-    const added = createRow(dock, existing[below]?.row);
-    cellsOf(added).forEach((cell, i) => { if (cells[i]) put(cell, formatTyped(cell, cells[i].text), { page: at.page, box: cells[i].box }); });
+  for (const { before, cells } of found) {
+    for (const cell of cellsOf(createRow(dock, rows[before]))) if (cells[cell.dataset.cell]) putValue(cell, cells[cell.dataset.cell]);
   }
-  for (const old of existing) if (!old.at && readRow(old.row).empty) old.row.remove();
-  focusCell(row, 0);
+  for (const old of rows) if (readRow(old).empty) old.remove();
+  if (!dock.hidden) focusCell(row, 0);
+  announceChange(dock);
+}
+
+// reassignColumn lets the reviewer choose the values of a whole column.
+async function reassignColumn(dock, column) {
+  const change = await chooseColumn(dock, column);
+  if (!dock.isConnected || dock.hidden) return;
+  focusCell(currentRow(dock) ?? tableRows(dock)[0], column);
+  if (!change) return;
+  steps.record(dock);
+  showStatus(dock, change());
   announceChange(dock);
 }
 

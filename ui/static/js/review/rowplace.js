@@ -14,7 +14,7 @@ export function extractedPlace(cell) {
 }
 
 // onSameLine reports whether two places overlap vertically.
-export const onSameLine = (a, b) => Boolean(a && b) && a.page === b.page && a.box[1] < b.box[3] && b.box[1] < a.box[3];
+const onSameLine = (a, b) => Boolean(a && b) && a.page === b.page && a.box[1] < b.box[3] && b.box[1] < a.box[3];
 
 // locateRow returns {page, box} around the cells on a row's printed line, or null. A cell that was derived from
 // elsewhere, such as a tax rate from the totals, loses the link to its box, so that the page stays at the row.

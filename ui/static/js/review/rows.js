@@ -171,6 +171,13 @@ export function put(row, typed, place = null) {
   mark(row);
 }
 
+/**
+ * Enters a canonical value in a cell.
+ * @param {HTMLElement} cell
+ * @param {{value: string, place?: ?{page: number, box: number[]}}} content
+ */
+export function putValue(cell, { value, place }) { put(cell, format(cell, value), place ?? null); }
+
 // typedIn is called for each change by hand: what was pointed at is not it any more.
 export function typedIn(row) {
   stateOf(row).place = null;
