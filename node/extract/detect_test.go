@@ -143,3 +143,16 @@ func TestSplit_BillWithSpecimenAndAnnex(t *testing.T) {
 		}
 	}
 }
+
+func TestDetect_JapaneseSupermarketReceipt(t *testing.T) {
+	t.Parallel()
+	for _, end := range [][]string{{"現計 | ¥891"}, {"お買上計 | ¥891", "釣り | ¥109"}, {"税込計 | ¥891", "預り金 | ¥1,000", "つり銭 | ¥109"}} {
+		r := answerKind(t, headedPage(append([]string{
+			"まるやまストア 桜台店", "TEL 03-5555-0142", "毎度ありがとうございます", "2026年 3月16日(月) 18:42", "外8 牛乳 | ¥218", "外8 食パン | ¥356", "外10 台所用洗剤 | ¥248",
+			"小計 | ¥822", "外税額 8% | ¥45", "外税額 10% | ¥24", "買上点数 | 3点",
+		}, end...)...), extract.Question{})
+		if total := r.Values("total"); r.Type != "receipt" || !slices.Equal(total, []string{"891.00"}) {
+			t.Errorf("%q: type %s, total %q", end, r.Type, total)
+		}
+	}
+}

@@ -200,3 +200,18 @@ func TestSplit_LaterPagesOfAnInvoice(t *testing.T) {
 		}
 	}
 }
+
+func TestKind_ChineseHeadingMayBeginWithAPlace(t *testing.T) {
+	t.Parallel()
+	for heading, want := range map[string]struct {
+		code     string
+		accepted bool
+	}{
+		"北京市增值税普通发票": {"380", true}, "广西壮族自治区增值税专用发票": {"380", true}, "湖北省武汉市通用定额发票": {"380", true},
+		"深圳电子普通发票": {"380", true}, "苏州红字发票": {"381", true}, "江苏省冲销增值税专用发票": {"380", false},
+	} {
+		page := headedPage("^"+heading, "发票号码：12345678", "开票日期：2026年03月16日", "购买方：杭州远山科技有限公司", "销售方：东方文具有限公司",
+			"合计金额：¥100.00", "合计税额：¥13.00", "价税合计：¥113.00")
+		assertKind(t, heading, answerKind(t, page, extract.Question{}), want.code, want.accepted)
+	}
+}

@@ -139,7 +139,26 @@ func longestPhrase(words []word) (m meaning, length int) {
 			m, length = found, i+1
 		}
 	}
+	if m.role == unknownWord && len(words) > 0 && isNeutralCompound(words[0].text) {
+		m.role = neutralWord
+	}
 	return m, length
+}
+
+// isNeutralCompound reports whether a word of a script without spaces consists of neutral words, as a province and a city
+// before a Chinese heading do.
+func isNeutralCompound(text string) bool {
+	const maxBytes = 120
+	if len(text) > maxBytes || !strings.ContainsFunc(text, locale.IsUnspaced) {
+		return false
+	}
+	reached := map[int]bool{0: true} // the offsets at which a neutral word ends
+	for from := range text {
+		for to := from + 1; to <= len(text) && reached[from]; to++ {
+			reached[to] = reached[to] || vocabulary()[text[from:to]].role == neutralWord
+		}
+	}
+	return reached[len(text)]
 }
 
 // wording is what the words of a line mean.
