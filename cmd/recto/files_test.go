@@ -94,3 +94,18 @@ func TestExport_WritesFiles(t *testing.T) {
 	expectRun(t, 1, "unknown placeholder {suplier}", "export", data, "--format", "pdf", "--name", "{suplier}", dir)
 	expectRun(t, 2, "name a folder or a ZIP file", "export", data, "--format", "pdf", "one.pdf")
 }
+
+func TestExtract_KeepsFoldersAndWarnsOfLosses(t *testing.T) {
+	t.Parallel()
+	in := t.TempDir()
+	for name, text := range map[string]string{"2025/note.txt": "First note", "2026/q1/Note.md": "Second note", "2026/letter.txt": "東京で会議を開きます"} {
+		if path := filepath.Join(in, name); os.MkdirAll(filepath.Dir(path), 0o700) != nil || os.WriteFile(path, []byte(text), 0o600) != nil {
+			t.Fatalf("cannot create %s", name)
+		}
+	}
+	flat, tree := t.TempDir(), t.TempDir()
+	expectRun(t, 0, "letter.txt: warning: the font lacks 10 of the characters", "extract", "--format", "pdf", "-o", flat, in)
+	expectFiles(t, os.DirFS(flat), "2025/note.pdf", "2026/q1/Note.pdf", "letter.pdf")
+	expectRun(t, 0, "", "extract", "--format", "text", "--keep-folders", "-o", tree, filepath.Join(in, "2025"), filepath.Join(in, "2026/letter.txt"))
+	expectFiles(t, os.DirFS(tree), "2025/note.txt", "2026/letter.txt")
+}

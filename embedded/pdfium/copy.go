@@ -33,6 +33,16 @@ func (d *Document) saveCopy(in *instance, out *bounded) error {
 	return errors.Join(err, closeErr)
 }
 
+// IsEncrypted reports whether the document has a password, also if it opens without one.
+func (d *Document) IsEncrypted(ctx context.Context) (encrypted bool, err error) {
+	err = d.do(ctx, func(in *instance) error {
+		revision, err := in.long(ctx, "FPDF_GetSecurityHandlerRevision", uint64(d.doc))
+		encrypted = int32(revision) >= 0
+		return err
+	})
+	return encrypted, err
+}
+
 // IsSigned reports whether the document has a digital signature. An empty signature field does not count.
 func (d *Document) IsSigned(ctx context.Context) (signed bool, err error) {
 	const maxFields = 100

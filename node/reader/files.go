@@ -61,6 +61,8 @@ type FileResult struct {
 	Saved string `json:"-"`
 	// SavedNote explains why the saved file differs from what a user may expect. It is usually empty.
 	SavedNote string `json:"-"`
+	// SavedIncomplete reports that the saved file lacks some text, or shows it illegibly. SavedNote has the details.
+	SavedIncomplete bool `json:"-"`
 }
 
 // Extract reads files right here and calls emit with each answer, in the order
@@ -222,7 +224,7 @@ func (r *Reader) bytes(ctx context.Context, in extract.Input, name string, body 
 func (r *Reader) save(ctx context.Context, res *FileResult, in extract.Input, d rendition.Document, o FileOptions) {
 	saved, err := o.Save(func(w io.Writer) error {
 		info, err := r.WriteRendition(ctx, w, rendition.Format(o.Format), in, d)
-		res.SavedNote = info.Note
+		res.SavedNote, res.SavedIncomplete = info.Note, info.Incomplete
 		return err
 	})
 	if err != nil {

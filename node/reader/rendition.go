@@ -36,3 +36,6 @@ func (p pdfDocument) Copy(ctx context.Context, limit int) ([]byte, error) {
 
 // IsSigned implements decode.CopyablePDF.
 func (p pdfDocument) IsSigned(ctx context.Context) (bool, error) { return p.d.IsSigned(ctx) }
+
+// IsEncrypted reports whether the document has a password, so that a rendition can note its removal.
+func (p pdfDocument) IsEncrypted(ctx context.Context) (bool, error) { return p.d.IsEncrypted(ctx) }

@@ -23,13 +23,17 @@ import (
 )
 
 // outputFlags holds the flags with which "recto extract" writes PDF, text or Markdown files.
-type outputFlags struct{ format, output, name string }
+type outputFlags struct {
+	format, output, name string
+	keepFolders          bool
+}
 
 // register defines the flags on fs.
 func (f *outputFlags) register(fs *flag.FlagSet) {
 	fs.StringVar(&f.format, "format", "", "write the document instead of its fields: pdf (searchable), text or markdown (default: the extension of --output)")
 	fs.StringVar(&f.output, "output", "", "with --format: the `file` to write, or a folder for one file per document; short form -o (default: standard output)")
 	fs.StringVar(&f.name, "name", "", "with --format and a folder: "+nameUsage+" (default: "+filename.ByOriginal+")")
+	fs.BoolVar(&f.keepFolders, "keep-folders", false, "with --format and a folder: repeat the subfolders of the input in the output folder (default: only for files that share a name)")
 }
 
 // formatOfPath returns the format whose extension path has, or "".
@@ -52,7 +56,7 @@ func (f *outputFlags) parse(s cli.Session, fs *flag.FlagSet, paths []string) (c 
 	if *f == (outputFlags{}) {
 		return nil, nil
 	}
-	c = &converter{s: s, inputs: paths, output: cmp.Or(f.output, cli.Stdio), name: cmp.Or(f.name, filename.ByOriginal)}
+	c = &converter{s: s, inputs: paths, output: cmp.Or(f.output, cli.Stdio), name: cmp.Or(f.name, filename.ByOriginal), keepFolders: f.keepFolders}
 	format := cmp.Or(f.format, string(formatOfPath(f.output)))
 	if format == "" {
 		return nil, errors.New("--output and --name need a format: add --format pdf, text or markdown")
@@ -66,7 +70,7 @@ func (f *outputFlags) parse(s cli.Session, fs *flag.FlagSet, paths []string) (c 
 		}
 	})
 	outputIsFolder := isFolder(c.output) || strings.HasSuffix(c.output, "/")
-	c.toFolder = outputIsFolder || len(paths) > 1 || isFolder(paths[0]) || f.name != ""
+	c.toFolder = outputIsFolder || len(paths) > 1 || isFolder(paths[0]) || f.name != "" || f.keepFolders
 	if c.toFolder && !outputIsFolder && (c.output == cli.Stdio || formatOfPath(c.output) != "") {
 		return nil, errors.New("several files, a folder and --name need an output folder: add --output FOLDER")
 	}
@@ -80,6 +84,7 @@ type converter struct {
 	inputs       []string // the files and folders on the command line
 	output, name string
 	toFolder     bool // otherwise the input is kept whole, and output is its one file
+	keepFolders  bool
 	failed       int
 }
 
@@ -117,9 +122,11 @@ func (c *converter) writeFolder(ctx context.Context, o reader.FileOptions, files
 	if len(files) == 0 {
 		return errors.New("there is no file to read outside the output folder: name another output folder")
 	}
+	subfolders := c.chooseSubfolders(files)
 	return c.convert(ctx, o, files, folder, func(r reader.FileResult) error {
 		id, _ := doc.IDFromHex(r.SHA256) // Extract computed the digest
-		path, err := folder.save(r.Saved, pattern.Name(doc.Record{Arrival: doc.Arrival{ID: id, Name: r.File, ReceivedAt: time.Now()}, Result: r.Result}))
+		name := pattern.Name(doc.Record{Arrival: doc.Arrival{ID: id, Name: r.File, ReceivedAt: time.Now()}, Result: r.Result})
+		path, err := folder.save(r.Saved, filepath.Join(subfolders.of(r.File), name))
 		if err != nil {
 			return err
 		}
@@ -198,7 +205,9 @@ func (c *converter) convert(ctx context.Context, o reader.FileOptions, files []s
 				_, _ = terminal.Fprintf(c.s.Err, "%s: warning: %s\n", r.File, warning.Text)
 			}
 		}
-		if r.SavedNote != "" {
+		if r.SavedIncomplete {
+			_, _ = terminal.Fprintf(c.s.Err, "%s: warning: %s\n", r.File, r.SavedNote)
+		} else if r.SavedNote != "" {
 			_, _ = terminal.Fprintf(c.s.Err, "%s: note: %s\n", r.File, r.SavedNote)
 		}
 		if r.Saved == "" { // an archive, e-mail or batch, whose parts follow

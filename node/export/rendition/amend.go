@@ -32,12 +32,17 @@ func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Inf
 	}
 	out := pdf.NewWriter(w)
 	var font textlayer.Font
+	var skewed []int
 	fontID := out.Reserve()
 	for _, i := range slices.Sorted(maps.Keys(taken)) {
 		page, target := s.Reading.Pages[i], pages[i]
 		page.Words = withoutWordsAt(page.Words, slices.Concat(taken[i].visible, taken[i].hidden))
 		toUnit, _, _ := measurePage(target, page.Rotation)
-		text := font.Content(structure.Arrange(page, s.Result), page.Height, fromPixels(page).Then(toUnit.Inverse()))
+		blocks := structure.Arrange(page, s.Result)
+		if measureSkew(blocks) != 0 { // annotations and typed text must stay where they are
+			skewed = append(skewed, i+1)
+		}
+		text := font.Content(blocks, page.Height, fromPixels(page).Then(toUnit.Inverse()))
 		resources := withEntry(target["Resources"], "Font", withEntry(pdf.As[pdf.Dict](target["Resources"])["Font"], textlayer.FontName, fontID))
 		// The text comes first, because the page's content may leave the graphics state changed.
 		target["Contents"] = append(pdf.Array{out.Add(&pdf.Stream{Data: text})}, pdf.List(target["Contents"])...)
@@ -51,10 +56,14 @@ func (s *sourcePDF) amend(ctx context.Context, w io.Writer, gainsText bool) (Inf
 	if file.Err() != nil {
 		return Info{}, explainPDFError(ctx, file.Err())
 	}
+	var info Info
 	if gainsText {
-		return Info{Note: "the PDF is searchable, but not PDF/A, because it holds more than scanned images"}, nil
+		info.addNote("the PDF is searchable, but not PDF/A, because it holds more than scanned images")
 	}
-	return Info{}, nil
+	if len(skewed) > 0 {
+		info.addNote(describeSkew(skewed))
+	}
+	return info, nil
 }
 
 // filterPages removes the hidden text of scanned pages. It returns the scans with the words that remain on them.

@@ -28,12 +28,15 @@ type archive struct {
 	font           textlayer.Font
 	fontID, treeID pdf.ID
 	pages          pdf.Array
+
+	straightened, skewed []int // page numbers
 }
 
-// pageBody is the visible content of a page. It conforms to PDF/A, and uses no font.
+// pageBody is the visible content of a page. It conforms to PDF/A.
 type pageBody struct {
 	content   []byte
 	resources pdf.Dict
+	fonts     pdf.Dict   // embedded fonts that content uses; may be nil
 	toUnit    pdf.Matrix // maps the content's coordinates to the upright unit square
 }
 
@@ -50,9 +53,18 @@ func (a *archive) addPage(ctx context.Context, page doc.Page, body pageBody, wid
 	shrink := min(1, maxPageSide/max(width, height))
 	width, height = max(minPageSide, width*shrink), max(minPageSide, height*shrink)
 	toPage := scaleBy(width, height)
-	content := fmt.Appendf(nil, "q %s cm\n%sQ\n", body.toUnit.Then(toPage), body.content)
-	content = append(content, a.font.Content(structure.Arrange(page, a.Result), page.Height, fromPixels(page).Then(toPage))...)
-	body.resources["Font"] = pdf.Dict{textlayer.FontName: a.fontID}
+	blocks := structure.Arrange(page, a.Result)
+	place := fmt.Sprintf("%s cm", body.toUnit.Then(toPage))
+	if s, ok := newStraightening(page, blocks); ok { // the clipping path hides what lay outside the original page
+		place = fmt.Sprintf("%s cm 0 0 %.2f %.2f re W n %s", toPage.Inverse().Then(s.ofUnitSquare()).Then(toPage), width, height, place)
+		forEachLine(blocks, s.moveWords)
+		a.straightened = append(a.straightened, len(a.pages)+1)
+	} else if measureSkew(blocks) != 0 {
+		a.skewed = append(a.skewed, len(a.pages)+1)
+	}
+	content := fmt.Appendf(nil, "q %s\n%sQ\n", place, body.content)
+	content = append(content, a.font.Content(blocks, page.Height, fromPixels(page).Then(toPage))...)
+	body.resources["Font"] = withEntry(body.fonts, textlayer.FontName, a.fontID)
 	a.pages = append(a.pages, a.w.Add(pdf.Dict{
 		"Type": pdf.Name("Page"), "Parent": a.treeID, "MediaBox": pdf.Array{0, 0, width, height},
 		"Resources": body.resources, "Contents": &pdf.Stream{Data: content},
@@ -60,7 +72,8 @@ func (a *archive) addPage(ctx context.Context, page doc.Page, body pageBody, wid
 	return a.w.Flush()
 }
 
-func (a *archive) close() error {
+// close completes the file and describes it.
+func (a *archive) close() (Info, error) {
 	a.font.Write(a.w, a.fontID)
 	a.w.Set(a.treeID, pdf.Dict{"Type": pdf.Name("Pages"), "Kids": a.pages, "Count": len(a.pages)})
 	info, titleXML := pdf.Dict{"Producer": pdf.Literal("(Recto)")}, ""
@@ -72,7 +85,14 @@ func (a *archive) close() error {
 		"DestOutputProfile": &pdf.Stream{Dict: pdf.Dict{"N": 3}, Data: pdfimage.SRGBProfile()},
 	}
 	root := pdf.Dict{"Type": pdf.Name("Catalog"), "Pages": a.treeID, "OutputIntents": pdf.Array{intent}, "Metadata": newMetadata(fmt.Appendf(nil, xmp, titleXML))}
-	return a.w.Close(a.w.Add(root), a.w.Add(info))
+	out := Info{PDFA: true}
+	if len(a.straightened) > 0 {
+		out.addNote("the skewed scan on " + namePages(a.straightened) + " was straightened, so that its phrases can be found")
+	}
+	if len(a.skewed) > 0 {
+		out.addNote(describeSkew(a.skewed))
+	}
+	return out, a.w.Close(a.w.Add(root), a.w.Add(info))
 }
 
 func newMetadata(packet []byte) *pdf.Stream {

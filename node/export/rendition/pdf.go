@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition/pdfimage"
+	"github.com/recto-edge/recto/node/export/rendition/textlayer"
 	"github.com/recto-edge/recto/node/extract/decode"
 	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 )
@@ -25,11 +26,10 @@ func writePDF(ctx context.Context, w io.Writer, original *decode.File, d Documen
 		})
 		return (&sourcePDF{Document: d, engine: engine, file: file, hasAttachments: hasAttachments}).write(ctx, w)
 	}
-	info := Info{PDFA: true}
-	if original.Kind == decode.KindOffice || original.Kind == decode.KindText || original.Kind == decode.KindMail {
-		info.Note = "the PDF shows the text in a simplified layout, without the original's images and fonts"
-	}
 	a := newArchive(w, d)
+	if _, isText := original.TextPage(1); isText {
+		return writeTextPages(ctx, a, original)
+	}
 	for i, page := range d.Reading.Pages {
 		img, orientation, err := loadImage(ctx, original, i+1, page)
 		if err != nil {
@@ -45,7 +45,34 @@ func writePDF(ctx context.Context, w io.Writer, original *decode.File, d Documen
 			return Info{}, err
 		}
 	}
-	return info, a.close()
+	return a.close()
+}
+
+// writeTextPages writes the pages of a text or Office file as text, and closes a.
+func writeTextPages(ctx context.Context, a *archive, original *decode.File) (Info, error) {
+	typesetter := textlayer.NewTypesetter(a.w)
+	var illegible []int
+	boxes := 0
+	for n := 1; n <= original.NumPages; n++ {
+		page, _ := original.TextPage(n)
+		width, height := page.Points()
+		content, fonts, missing := typesetter.Content(page)
+		if missing > 0 {
+			illegible, boxes = append(illegible, n), boxes+missing
+		}
+		body := pageBody{content: content, resources: pdf.Dict{}, fonts: fonts, toUnit: scaleBy(1/width, 1/height)}
+		if err := a.addPage(ctx, doc.Page{Width: 1, Height: 1}, body, width, height); err != nil { // without hidden words
+			return Info{}, err
+		}
+	}
+	typesetter.Close()
+	info, err := a.close()
+	if info.Incomplete = boxes > 0; info.Incomplete {
+		info.addNote(fmt.Sprintf("the font lacks %d of the characters on %s, which appear as empty boxes but can be searched and copied: "+
+			"convert the file to text or Markdown to read them", boxes, namePages(illegible)))
+	}
+	info.addNote("the PDF shows the text in a simplified layout, without the original's images and fonts")
+	return info, err
 }
 
 // assumeDPI returns a resolution for an image that states none. A large image becomes as wide as A4.

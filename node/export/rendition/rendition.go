@@ -5,10 +5,12 @@
 package rendition
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -58,10 +60,19 @@ type Document struct {
 
 // Info describes a rendition that was written.
 type Info struct {
-	PDFA      bool   // the file conforms to PDF/A-2b, and declares it
-	Unchanged bool   // the file is a copy of the original PDF
-	Decrypted bool   // the original needs a password, and the PDF does not
-	Note      string // why the file differs from what a user may expect; usually empty
+	PDFA      bool // the file conforms to PDF/A-2b, and declares it
+	Unchanged bool // the file is a copy of the original PDF
+	Decrypted bool // the original needs a password, and the PDF does not
+	// Incomplete reports that the file lacks some of the original's text, or shows it illegibly. Note has the details.
+	Incomplete bool
+	Note       string // why the file differs from what a user may expect; usually empty
+}
+
+func (i *Info) addNote(note string) {
+	if i.Note != "" {
+		note = i.Note + "; " + note
+	}
+	i.Note = note
 }
 
 // Write writes a rendition of d. original is the opened file that d was read from; it may be nil unless f is PDF.
@@ -86,9 +97,12 @@ func Write(ctx context.Context, w io.Writer, f Format, original *decode.File, d 
 	if err != nil {
 		return Info{}, err
 	}
-	notes := []string{describeLoss(d), info.Note}
+	notes := describeLosses(d)
+	info.Incomplete, notes = info.Incomplete || len(notes) > 0, append(notes, info.Note)
 	if info.Decrypted = d.Encrypted && f == PDF && !info.Unchanged; info.Decrypted {
 		notes = append(notes, "unlike the original, this PDF has no password")
+	} else if f == PDF && !info.Unchanged && hasOwnerPassword(ctx, original) {
+		notes = append(notes, "unlike the original, this PDF has no owner password, so nothing restricts printing, copying or editing it")
 	}
 	info.Note = strings.Join(slices.DeleteFunc(notes, func(note string) bool { return note == "" }), "; ")
 	return info, nil
@@ -103,17 +117,57 @@ func isIncomplete(p doc.Page) bool {
 	return p.HasWarning(doc.WarnPageUnreadable) || p.HasWarning(doc.WarnUnsupportedScript) || p.HasWarning(doc.WarnRecogniserFailed)
 }
 
-// describeLoss returns a note about content that a rendition of d may lack, or "".
-func describeLoss(d Document) string {
+// hasOwnerPassword reports whether an original that opens without a password is encrypted, which lets it restrict its use.
+func hasOwnerPassword(ctx context.Context, original *decode.File) bool {
+	engine, _ := original.PDF()
+	source, ok := engine.(interface {
+		IsEncrypted(context.Context) (bool, error)
+	})
+	if !ok {
+		return false
+	}
+	encrypted, err := source.IsEncrypted(ctx)
+	return err == nil && encrypted
+}
+
+// describeLosses returns a note for each kind of content that a rendition of d may lack.
+func describeLosses(d Document) (notes []string) {
+	var incomplete, skipped []int
+	reason := ""
 	for i, p := range d.Reading.Pages {
+		warnings := p.AllWarnings()
 		if isIncomplete(p) {
-			return fmt.Sprintf("page %d could not be read completely, so text may be missing", i+1)
+			incomplete = append(incomplete, i+1)
+		} else if k := slices.IndexFunc(warnings, func(w doc.Warning) bool { return w.Code == doc.WarnScriptSkipped }); k >= 0 {
+			skipped, reason = append(skipped, i+1), cmp.Or(reason, warnings[k].Text)
 		}
+	}
+	if len(incomplete) > 0 {
+		notes = append(notes, namePages(incomplete)+" could not be read completely, so text may be missing")
+	}
+	if len(skipped) > 0 {
+		notes = append(notes, "on "+namePages(skipped)+", "+reason)
 	}
 	if d.Result != nil && slices.ContainsFunc(d.Result.AllWarnings(), func(w doc.Warning) bool {
 		return w.Code == doc.WarnPDFDamaged || w.Code == doc.WarnPageListDamaged || w.Code == doc.WarnPageListLoop
 	}) {
-		return "the original is damaged, so pages or text may be missing"
+		notes = append(notes, "the original is damaged, so pages or text may be missing")
 	}
-	return ""
+	return notes
+}
+
+// namePages returns a phrase such as "page 2" or "pages 2, 5" for at least one page number.
+func namePages(numbers []int) string {
+	const maxNamed = 10
+	if len(numbers) == 1 {
+		return fmt.Sprint("page ", numbers[0])
+	}
+	var names []string
+	for _, n := range numbers[:min(len(numbers), maxNamed)] {
+		names = append(names, strconv.Itoa(n))
+	}
+	if more := len(numbers) - maxNamed; more > 0 {
+		return fmt.Sprintf("pages %s and %d more", strings.Join(names, ", "), more)
+	}
+	return "pages " + strings.Join(names, ", ")
 }

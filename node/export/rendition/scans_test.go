@@ -46,11 +46,12 @@ func TestRealScansAreSearchable(t *testing.T) {
 		in := input(original)
 		in.Types = types.Shipped()
 		out := must(must(openEngines()).Read(t.Context(), in))
-		file, info := write(t, rendition.PDF, in, rendition.Document{Reading: out.Reading, Result: &out.Result})
+		d := rendition.Document{Reading: out.Reading, Result: &out.Result}
+		file, info := write(t, rendition.PDF, in, d)
 		if files[name] = file; !info.PDFA || len(file) > len(original)*12/10+50_000 {
 			t.Errorf("%s: %+v, with %d bytes for an original of %d", name, info, len(file), len(original))
 		}
-		missing, found := findMissingWords(t, file, out.Reading)
+		missing, found := findMissingWords(t, file, rendition.Straighten(d))
 		count := 0
 		for _, p := range out.Reading.Pages {
 			count += len(p.Words)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
@@ -22,21 +23,37 @@ type sourcePDF struct {
 	hasAttachments bool
 
 	scans      map[int]scan // by page index
+	unindexed  []int        // numbers of the born-digital pages whose images hold a phrase that gets no text
 	whole      *pdf.File    // the copy of all pages, if copying them one by one is too expensive
 	wholePages []pdf.Dict
 }
 
-// scan describes a page whose text is mostly in images or outlines.
+// scan describes a page with text in images or outlines.
 type scan struct {
 	visible, hidden []doc.Box // the usable words that the page already has, in the pixels of its upright image
 	isAllHidden     bool      // the page has text, and shows none of it
 	keepsHidden     bool      // the hidden text may hold words that Recto could not read, so it counts as visible
 }
 
+// The number of characters in the images of a born-digital page from which they get a note, and from which they get text.
+// Fewer are a logo, which is no reason to rewrite a file.
+const (
+	minNotedCharacters  = 20
+	minPastedCharacters = 40
+)
+
 func (s *sourcePDF) write(ctx context.Context, w io.Writer) (Info, error) {
 	if err := s.findScans(ctx); err != nil {
 		return Info{}, err
 	}
+	info, err := s.writeScans(ctx, w)
+	if len(s.unindexed) > 0 {
+		info.addNote("some words in the images on " + namePages(s.unindexed) + " are not searchable: convert the file to text to get them")
+	}
+	return info, err
+}
+
+func (s *sourcePDF) writeScans(ctx context.Context, w io.Writer) (Info, error) {
 	gainsText := slices.ContainsFunc(s.Reading.Pages, func(p doc.Page) bool { _, ok := s.scans[p.Number-1]; return ok && len(p.Words) > 0 })
 	isPureScan := len(s.scans) == len(s.Reading.Pages) && !s.hasAttachments
 	if !gainsText && !isPureScan && !s.Part {
@@ -57,7 +74,7 @@ func (s *sourcePDF) write(ctx context.Context, w io.Writer) (Info, error) {
 			if err != nil {
 				return Info{}, err
 			}
-			return Info{PDFA: true}, a.close()
+			return a.close()
 		}
 		if !errors.Is(err, errNotArchivable) {
 			return Info{}, err
@@ -81,14 +98,18 @@ func explainPDFError(ctx context.Context, err error) error {
 	return doc.Unreadable(doc.DetailDamaged, damagedMessage, err)
 }
 
-// findScans sets s.scans. A page that OCR has read is not a scan if its visible text already holds most of the words.
+// findScans sets s.scans and s.unindexed. A born-digital page counts as a scan if a passage is pasted into it as an image,
+// unless the file has attachments: the PDF of an e-invoice must keep its conformance.
 func (s *sourcePDF) findScans(ctx context.Context) error {
 	s.scans = map[int]scan{}
 	for i, page := range s.Reading.Pages {
+		recognised := page.Words
 		if page.Source != doc.FromOCR {
-			continue
-		}
-		if !s.mayHaveText(ctx, i) {
+			recognised = slices.DeleteFunc(slices.Clone(page.Words), func(w doc.Word) bool { return w.Confidence == 0 || w.Confidence >= 1 })
+			if countCharacters(recognised) < minNotedCharacters {
+				continue
+			}
+		} else if !s.mayHaveText(ctx, i) {
 			s.scans[i] = scan{}
 			continue
 		}
@@ -111,11 +132,26 @@ func (s *sourcePDF) findScans(ctx context.Context) error {
 		if !isComplete && len(found.hidden) > 0 {
 			found = scan{visible: slices.Concat(found.visible, found.hidden), keepsHidden: true}
 		}
-		if len(found.visible) == 0 || 2*len(withoutWordsAt(page.Words, found.visible)) > len(page.Words) {
+		added := withoutWordsAt(recognised, found.visible)
+		if len(found.visible) == 0 || 2*len(added) > len(page.Words) {
 			s.scans[i] = found
+			continue
+		}
+		switch n := countCharacters(withoutWordsAt(added, found.hidden)); {
+		case n >= minPastedCharacters && !s.hasAttachments:
+			s.scans[i] = scan{visible: slices.Concat(found.visible, found.hidden), keepsHidden: true}
+		case n >= minNotedCharacters:
+			s.unindexed = append(s.unindexed, i+1)
 		}
 	}
 	return nil
+}
+
+func countCharacters(words []doc.Word) (n int) {
+	for _, w := range words {
+		n += utf8.RuneCountInString(w.Text)
+	}
+	return n
 }
 
 // mayHaveText reports whether the page with index i may show text. It examines a copy, because the engine keeps the images

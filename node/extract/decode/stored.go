@@ -3,6 +3,8 @@ package decode
 import (
 	"context"
 	"io"
+
+	"github.com/recto-edge/recto/node/extract/decode/office"
 )
 
 // Encoding is the compression of a StoredImage.
@@ -90,6 +92,14 @@ func (p *tiffPages) readStored(d directory) StoredImage {
 		}
 	}
 	return s
+}
+
+// TextPage returns the layout of page n of a text or Office file or of an e-mail's body. ok is false for other formats.
+func (f *File) TextPage(n int) (_ office.Page, ok bool) {
+	if p, ok := f.pages.(*textPages); ok {
+		return p.all[n-1], true
+	}
+	return office.Page{}, false
 }
 
 // CopyablePDF is a PDFDocument that its engine can write again, unencrypted and with a cross-reference table.

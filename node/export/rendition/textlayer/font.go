@@ -44,18 +44,25 @@ func (f *Font) encode(r rune) uint16 {
 
 // Write writes the font as the object id. Call it after the last Content.
 func (f *Font) Write(w *pdf.Writer, id pdf.ID) {
-	const name = pdf.Name("RectoGlyphless")
 	program := buildTrueType()
-	descriptor := w.Add(pdf.Dict{
-		"Type": pdf.Name("FontDescriptor"), "FontName": name, "Flags": 4, "FontBBox": pdf.Array{0, descent, advance, ascent},
+	descriptor := pdf.Dict{
+		"FontBBox": pdf.Array{0, descent, advance, ascent}, "FontFile2": &pdf.Stream{Dict: pdf.Dict{"Length1": len(program)}, Data: program},
+	}
+	glyphs := append([]byte{0, 0}, bytes.Repeat([]byte{0, 1}, len(f.runes))...)
+	f.write(w, id, "RectoGlyphless", descriptor, pdf.Dict{"DW": advance, "CIDToGIDMap": &pdf.Stream{Data: glyphs}})
+}
+
+// write completes a font descriptor and a CID font with the entries that all fonts share, and writes them as the object id.
+func (f *Font) write(w *pdf.Writer, id pdf.ID, name pdf.Name, descriptor, cidFont pdf.Dict) {
+	maps.Copy(descriptor, pdf.Dict{
+		"Type": pdf.Name("FontDescriptor"), "FontName": name, "Flags": 4,
 		"ItalicAngle": 0, "Ascent": ascent, "Descent": descent, "CapHeight": ascent, "StemV": 80,
-		"FontFile2": &pdf.Stream{Dict: pdf.Dict{"Length1": len(program)}, Data: program},
 	})
-	glyphs := w.Add(pdf.Dict{
-		"Type": pdf.Name("Font"), "Subtype": pdf.Name("CIDFontType2"), "BaseFont": name, "FontDescriptor": descriptor, "DW": advance,
+	maps.Copy(cidFont, pdf.Dict{
+		"Type": pdf.Name("Font"), "Subtype": pdf.Name("CIDFontType2"), "BaseFont": name, "FontDescriptor": w.Add(descriptor),
 		"CIDSystemInfo": pdf.Dict{"Registry": pdf.Literal("(Adobe)"), "Ordering": pdf.Literal("(Identity)"), "Supplement": 0},
-		"CIDToGIDMap":   &pdf.Stream{Data: append([]byte{0, 0}, bytes.Repeat([]byte{0, 1}, len(f.runes))...)},
 	})
+	glyphs := w.Add(cidFont)
 	w.Set(id, pdf.Dict{
 		"Type": pdf.Name("Font"), "Subtype": pdf.Name("Type0"), "BaseFont": name, "Encoding": pdf.Name("Identity-H"),
 		"DescendantFonts": pdf.Array{glyphs}, "ToUnicode": &pdf.Stream{Data: f.buildCMap()},

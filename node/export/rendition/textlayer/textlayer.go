@@ -1,6 +1,7 @@
-// Package textlayer writes recognised words as invisible PDF text, in any script.
+// Package textlayer writes PDF text: recognised words as invisible text in any script, and the pages of text and Office
+// files as visible text (visible.go).
 //
-// Each word is stretched over its box. It is level even in a skewed line, because text extractors break a word whose
+// Each recognised word is stretched over its box. It is level even in a skewed line, because text extractors break a word whose
 // baseline slopes.
 package textlayer
 
@@ -17,6 +18,9 @@ import (
 
 // FontName is the name under which a page's resources must list the Font.
 const FontName pdf.Name = "RectoText"
+
+// maxRunes limits a word, because a string of PDF/A has at most 32,767 bytes.
+const maxRunes = 8000
 
 // Content returns the operations that show the words of a page. toPage maps the pixels of the page image, counted from
 // its bottom left corner, to the page's user space. height is that of the page image.
@@ -98,6 +102,9 @@ func (t *textObject) showCell(cell []doc.Word) {
 // alignRun gives the first words a common height, as far as that does not displace them, and returns their number. Words
 // on one baseline and in one size are extracted as a line.
 func alignRun(words []placedWord) (n int) {
+	if levelLine(words) {
+		return len(words)
+	}
 	bottom, upper, least := words[0].bottom, words[0].upper, words[0].upper-words[0].bottom
 	for n = 1; n < len(words); n++ {
 		w := words[n]
@@ -112,6 +119,25 @@ func alignRun(words []placedWord) (n int) {
 	return n
 }
 
+// levelLine moves the words of a slightly skewed line to its middle height, and reports whether it did. It does nothing
+// unless the middle of the line lies within each word.
+func levelLine(words []placedWord) bool {
+	lowest, highest, size := words[0].bottom+words[0].upper, words[0].bottom+words[0].upper, 0 // twice the centres
+	for _, w := range words {
+		lowest, highest, size = min(lowest, w.bottom+w.upper), max(highest, w.bottom+w.upper), size+w.upper-w.bottom
+	}
+	middle, size := (lowest+highest)/4, size/len(words)
+	if slices.ContainsFunc(words, func(w placedWord) bool {
+		return middle <= w.bottom || middle >= w.upper || highest-lowest >= 2*size || w.upper-w.bottom > 2*size
+	}) {
+		return false
+	}
+	for i := range words {
+		words[i].bottom, words[i].upper = middle-size/2, middle-size/2+size
+	}
+	return true
+}
+
 // leaveGap returns the end of w. Some extractors ignore space characters, and join words that are too close. They expect a
 // wider gap between single characters, which might be a word with letter spacing.
 func leaveGap(w, next placedWord) int {
@@ -124,7 +150,6 @@ func leaveGap(w, next placedWord) int {
 
 // showWord shows a word and a space. PDF stores characters from left to right in every script.
 func (t *textObject) showWord(w placedWord) {
-	const maxRunes = 8000 // a string of PDF/A has at most 32,767 bytes
 	size, runes := max(1, w.upper-w.bottom), []rune(direction.Flip(w.text))
 	runes = runes[:min(len(runes), maxRunes)]
 	if size != t.size {
@@ -138,18 +163,23 @@ func (t *textObject) showWord(w placedWord) {
 	}
 	t.data = fmt.Appendf(t.data, "%d %d Td %.*f Tz(", w.start-t.x, baseline-t.y, decimals, scale)
 	t.x, t.y = w.start, baseline
-	for _, r := range append(runes, ' ') {
-		code := t.font.encode(r)
+	t.data = append(t.font.appendCodes(t.data, append(runes, ' ')), ")Tj\n"...)
+}
+
+// appendCodes appends the codes of runes to a literal string.
+func (f *Font) appendCodes(data []byte, runes []rune) []byte {
+	for _, r := range runes {
+		code := f.encode(r)
 		for _, c := range []byte{byte(code >> 8), byte(code)} {
 			switch c {
 			case '(', ')', '\\':
-				t.data = append(t.data, '\\', c)
+				data = append(data, '\\', c)
 			case '\r':
-				t.data = append(t.data, `\r`...)
+				data = append(data, `\r`...)
 			default:
-				t.data = append(t.data, c)
+				data = append(data, c)
 			}
 		}
 	}
-	t.data = append(t.data, ")Tj\n"...)
+	return data
 }
