@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -27,6 +28,7 @@ type column struct {
 	Line     int  `json:"line,omitempty"`
 	OneLine  bool `json:"one_line,omitempty"` // the text does not continue on further lines
 	Required bool `json:"required,omitempty"` // all confirmed rows have a value
+	Decimals bool `json:"decimals,omitempty"` // all confirmed amounts are printed with decimals
 }
 
 // grid holds a table's columns on each page of a document.
@@ -111,7 +113,7 @@ func (r *Reader) withOtherColumns(named []column, anchors []int) []column {
 	slices.SortStableFunc(anchors, func(a, b int) int { return len(r.lines[b].Cells) - len(r.lines[a].Cells) })
 	for _, anchor := range anchors {
 		line := r.lines[anchor]
-		for _, cell := range line.Cells {
+		for _, cell := range r.findCells(line, named) {
 			at := r.extentOf(line, cell)
 			overlaps := func(c column) bool { return (c.Line == 0 || isText(r.specOf(c.Name).Type)) && c.overlap(at) > 0 }
 			switch k := slices.IndexFunc(columns, overlaps); {
@@ -125,6 +127,32 @@ func (r *Reader) withOtherColumns(named []column, anchors []int) []column {
 	slices.SortStableFunc(columns, func(a, b column) int { return a.Left - b.Left })
 	return columns
 }
+
+// findCells returns the cells of a line. Close columns share a cell, so a cell is cut between two figures, and where a
+// number or a code adjoins one of the named columns.
+func (r *Reader) findCells(line *layout.Row, named []column) (out []layout.Span) {
+	isNamed := func(i int) bool {
+		at := r.extentOf(line, layout.Span{From: i, To: i + 1})
+		return slices.ContainsFunc(named, func(c column) bool { return c.overlap(at) > 0 })
+	}
+	for _, cell := range line.Cells {
+		from := cell.From
+		for i := from + 1; i < cell.To; i++ {
+			left, right := line.Tokens[i-1].Text, line.Tokens[i].Text
+			if line.Tokens[i].Attached {
+				continue
+			}
+			if hasDecimals(left) && value.HasDigit(right) || isNamed(i-1) && !isNamed(i) && value.HasDigit(right) || !isNamed(i-1) && isNamed(i) && value.HasDigit(left) {
+				out, from = append(out, layout.Span{From: from, To: i}), i
+			}
+		}
+		out = append(out, layout.Span{From: from, To: cell.To})
+	}
+	return out
+}
+
+// hasDecimals reports whether a text has a number with two decimals.
+var hasDecimals = pattern.New(`\d[.,]\d\d(?:\D|$)`).MatchString
 
 // findHeadings sets the headings of columns from the line above firstRow that has words over the most of them.
 func (r *Reader) findHeadings(columns []column, firstRow int) {
@@ -151,7 +179,7 @@ func (r *Reader) headingsOn(line *layout.Row, columns []column) map[int]layout.P
 		extents[k] = c.extent
 	}
 	out := map[int]layout.Piece{}
-	for k, pieces := range r.split(line, extents, tolerance, func(int, layout.Token) bool { return true }) {
+	for k, pieces := range r.split(line, extents, tolerance, func(int, int) bool { return true }) {
 		if len(pieces) > 0 && value.HasLetters(pieces[0].Text, 1) && !value.HasDigit(pieces[0].Text) && len(pieces[0].Text) <= maxHeadingLength {
 			out[k] = pieces[0]
 		}
@@ -161,13 +189,13 @@ func (r *Reader) headingsOn(line *layout.Row, columns []column) map[int]layout.P
 
 // split divides a line among columns. A cell that overlaps no column belongs to the nearest within tolerance, in text
 // heights. A cell that overlaps several is divided before each token that may begin the column in which it stands.
-func (r *Reader) split(line *layout.Row, columns []extent, tolerance float64, mayBegin func(column int, t layout.Token) bool) [][]layout.Piece {
+func (r *Reader) split(line *layout.Row, columns []extent, tolerance float64, mayBegin func(column, token int) bool) [][]layout.Piece {
 	out := make([][]layout.Piece, len(columns))
 	nearest := func(at layout.Span, minOverlap int) (found int) {
 		found = -1
 		e := r.extentOf(line, at)
 		for k, c := range columns {
-			if o := c.overlap(e); o > minOverlap {
+			if o := c.overlap(e); o > minOverlap || o == minOverlap && found >= 0 && c.Right-c.Left < columns[found].Right-columns[found].Left {
 				found, minOverlap = k, o
 			}
 		}
@@ -178,7 +206,7 @@ func (r *Reader) split(line *layout.Row, columns []extent, tolerance float64, ma
 		current, from := -1, cell.From
 		for i := cell.From; i < cell.To; i++ {
 			k := nearest(layout.Span{From: i, To: i + 1}, 0)
-			if k < 0 || k == current || current >= 0 && (line.Tokens[i].Attached || !mayBegin(k, line.Tokens[i])) {
+			if k < 0 || k == current || current >= 0 && (line.Tokens[i].Attached || !mayBegin(k, i)) {
 				continue
 			}
 			if current >= 0 {
@@ -201,19 +229,23 @@ func (g *grid) index(name string) int {
 	return slices.IndexFunc(g.columns, func(c column) bool { return c.Name == name })
 }
 
-// piecesIn returns the text of a line in the column with index k.
-func (g *grid) piecesIn(line *layout.Row, k int) []layout.Piece {
-	const tolerance = 1.5 // text heights
+// piecesIn returns the text of a line in the column with index k. offset is that of the line from its row's figures.
+func (g *grid) piecesIn(line *layout.Row, offset, k int) []layout.Piece {
+	const tolerance, nowhere = 1.5, -1 << 20 // in text heights; as a position
 	extents := slices.Clone(g.extents[line.Page])
 	own := extents[k]
 	for i, c := range g.columns {
-		if c.Line != g.columns[k].Line && extents[i].overlap(own) > 0 { // above or below the column, not beside it
-			extents[i] = extent{-1 << 20, -1 << 20}
+		if i != k && c.Line != offset && extents[i].overlap(own) > 0 { // above or below the column, not beside it
+			extents[i] = extent{nowhere, nowhere}
 		}
 	}
-	return g.r.split(line, extents, tolerance, func(i int, t layout.Token) bool {
-		spec := g.r.specOf(g.columns[i].Name)
-		return (!isFigure(spec.Type) || value.HasDigit(t.Text)) && (!isUnit(spec) || value.IsUnit(t.Text))
+	return g.r.split(line, extents, tolerance, func(i, token int) bool {
+		spec, text := g.r.specOf(g.columns[i].Name), line.Tokens[token].Text
+		if spec.Name == "" { // a long text may run into the column
+			left := g.r.extentOf(line, layout.Span{From: token, To: token + 1}).Left
+			return value.HasDigit(text) || value.Abs(left-extents[i].Left) <= g.r.scale(line.Page, g.r.height(line)/2)
+		}
+		return (!isFigure(spec.Type) || value.HasDigit(text)) && (!isUnit(spec) || value.IsUnit(text))
 	})[k]
 }
 
@@ -223,7 +255,7 @@ func (g *grid) read(anchor, k int, spec doc.FieldSpec) doc.Field {
 	if isText(spec.Type) && !isUnit(spec) && !c.OneLine {
 		var pieces []layout.Piece
 		for _, line := range g.linesOfText(anchor, k) {
-			pieces = append(pieces, g.piecesIn(line, k)...)
+			pieces = append(pieces, g.piecesIn(line, line.Index-anchor, k)...)
 		}
 		return g.r.newCell(spec, pieces)
 	}
@@ -231,7 +263,7 @@ func (g *grid) read(anchor, k int, spec doc.FieldSpec) doc.Field {
 	if line == nil || c.Line != 0 && g.anchors[line.Index] {
 		return doc.Field{}
 	}
-	pieces := g.piecesIn(line, k)
+	pieces := g.piecesIn(line, c.Line, k)
 	cell := g.r.newCell(spec, pieces)
 	for _, p := range slices.Backward(pieces) { // text of a neighbouring column may reach into this one
 		for from := p.At.From; from < p.At.To && cell.Value == "" && p.At.To-from <= maxValueTokens; from++ {
@@ -258,7 +290,7 @@ func (g *grid) linesOfText(anchor, k int) (out []*layout.Row) {
 	}
 	for i := first; i <= last; i++ {
 		isClaimed := slices.ContainsFunc(g.columns, func(o column) bool {
-			return o.Name != "" && o.Line != c.Line && o.Line == i-anchor && o.overlap(c.extent) > 0
+			return o.Name != "" && o.Line != 0 && o.Line != c.Line && o.Line == i-anchor && o.overlap(c.extent) > 0
 		})
 		if !isClaimed {
 			out = append(out, g.r.lines[i])
@@ -284,7 +316,7 @@ func (g *grid) walk(anchor, direction, sure int) int {
 // hasAmount reports whether a line has a value in a column of amounts.
 func (g *grid) hasAmount(line *layout.Row) bool {
 	for k, c := range g.columns {
-		if spec := g.r.specOf(c.Name); spec.Type == doc.Money && c.Line == 0 && g.r.newCell(spec, g.piecesIn(line, k)).Value != "" {
+		if spec := g.r.specOf(c.Name); spec.Type == doc.Money && c.Line == 0 && g.r.newCell(spec, g.piecesIn(line, 0, k)).Value != "" {
 			return true
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -98,33 +99,48 @@ func (r *Reader) Learn(extracted, confirmed [][]doc.Field) *Lesson {
 	l.AddsRows = slices.Contains(t.matchRows(rows), -1)
 	rows, g := r.collectRows(l, extracted)
 	matches := t.matchRows(rows)
-	if located == len(confirmed) { // otherwise, an extracted row may be the one that was not found
+	if !slices.ContainsFunc(matches, func(k int) bool { return k < 0 }) { // otherwise, an extracted row may be the one that was not found
 		l.Rows = t.learnRowActions(rows, matches)
 	}
-	score := func(candidate Lesson, name string) int {
-		return t.countEqual(r.applyRowActions(&candidate, g.correctColumns(&candidate, rows), allKeys), name)
+	// gains reports whether candidate reproduces more values of a column than l. Some values may be misread, but then
+	// it must gain in a quarter of the rows.
+	gains := func(candidate Lesson, name string) bool {
+		old := r.applyRowActions(l, g.correctColumns(l, rows), allKeys)
+		corrected := r.applyRowActions(&candidate, g.correctColumns(&candidate, rows), allKeys)
+		return slices.ContainsFunc([]equality{isSame, isSimilar}, func(equal equality) bool {
+			now, before := t.countEqual(corrected, name, equal), t.countEqual(old, name, equal)
+			return now > before && (now == located || 3*now >= 2*located && 4*(now-before) >= located)
+		})
 	}
-	if amount := r.amountColumn(); slices.ContainsFunc(slices.Collect(maps.Values(l.Rows)), isJoin) {
-		summing := *l
-		summing.AddsAmounts = true
-		l.AddsAmounts = score(summing, amount) > score(*l, amount)
+	if slices.ContainsFunc(slices.Collect(maps.Values(l.Rows)), isJoin) {
+		countRight := func(addsAmounts bool) int {
+			return t.countEqual(r.applyRowActions(&Lesson{Rows: l.Rows, AddsAmounts: addsAmounts}, rows, allKeys), r.amountColumn(), isSame)
+		}
+		l.AddsAmounts = countRight(true) > countRight(false)
 	}
 	for _, spec := range r.spec.Columns {
 		candidate := *l
-		if g.index(spec.Name) >= 0 {
+		switch {
+		case g.index(spec.Name) >= 0:
 			candidate.Reassigned = append(slices.Clip(l.Reassigned), spec.Name)
-		} else if !slices.ContainsFunc(confirmed, func(row []doc.Field) bool { return check.HasField(row, spec.Name) }) {
+		case hasPrinted(extracted, spec.Name) && !hasPrinted(confirmed, spec.Name):
 			candidate.Cleared = append(slices.Clip(l.Cleared), spec.Name)
-		} else {
+		default:
 			continue
 		}
-		// Some values may be misread, but then the column must gain in a quarter of the rows.
-		now, before := score(candidate, spec.Name), score(*l, spec.Name)
-		if now > before && (now == located || 3*now >= 2*located && 4*(now-before) >= located) {
+		if gains(candidate, spec.Name) {
 			*l = candidate
 		}
 	}
 	return l
+}
+
+// hasPrinted reports whether any of the rows has a value in the named column that was not derived.
+func hasPrinted(rows [][]doc.Field, name string) bool {
+	return slices.ContainsFunc(rows, func(row []doc.Field) bool {
+		cell := check.Cell(row, name)
+		return cell != nil && isPrinted(*cell)
+	})
 }
 
 // collectRows returns the extracted rows and, if l adds rows, the printed rows that they lack, with the columns of l.
@@ -171,15 +187,18 @@ func (t *Table) matchRows(rows []placedRow) []int {
 	return out
 }
 
+// equality compares two canonical values of a type.
+type equality func(t doc.FieldType, a, b string) bool
+
 // countEqual returns the number of rows of t whose value in the named column equals that of the same row in rows.
-func (t *Table) countEqual(rows []placedRow, name string) (n int) {
+func (t *Table) countEqual(rows []placedRow, name string, equal equality) (n int) {
 	kind := t.r.specOf(name).Type
 	for i, k := range t.matchRows(rows) {
 		if k < 0 {
 			continue
 		}
 		want, got := check.Cell(t.rows[i], name), check.Cell(rows[k].cells, name)
-		if want == nil && got == nil || want != nil && got != nil && isSame(kind, want.Value, got.Value) {
+		if want == nil && got == nil || want != nil && got != nil && equal(kind, got.Value, want.Value) {
 			n++
 		}
 	}
@@ -269,7 +288,8 @@ func (r *Reader) setKeys(rows []placedRow) {
 	const minHeaderCells, minWordLetters = 3, 3
 	headers, header := make([]string, len(r.lines)), ""
 	for i, line := range r.lines {
-		if len(line.Cells) >= minHeaderCells && !value.HasDigit(line.Text) {
+		isWords := !slices.ContainsFunc(line.Cells, func(cell layout.Span) bool { return !value.HasLetters(line.TextOf(cell), 1) })
+		if len(line.Cells) >= minHeaderCells && isWords && r.page.AmountsOn(line) == 0 {
 			header = value.Squash(line.Text)
 			header = "header:" + strings.ToValidUTF8(header[:min(len(header), maxHeadingLength)], "")
 		}

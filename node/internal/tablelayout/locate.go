@@ -293,6 +293,7 @@ func (t *Table) findColumns(pageIndex int) (columns []column) {
 		for _, o := range aligned {
 			c.extent, c.Line, taken = c.union(o.extent), min(c.Line, o.offset), append(taken, o.Piece)
 		}
+		c.Decimals = spec.Type == doc.Money && !slices.ContainsFunc(aligned, func(o occurrence) bool { return !hasDecimals(o.Text) })
 		c.Required = !slices.ContainsFunc(t.rows, func(row []doc.Field) bool { return !check.HasField(row, spec.Name) })
 		columns = append(columns, c)
 	}
@@ -361,7 +362,7 @@ func (t *Table) chooseWrapping() {
 // countRead returns the number of rows whose value the column with index k gives.
 func (t *Table) countRead(k int, spec doc.FieldSpec) (n int) {
 	for i, row := range t.rows {
-		if cell := check.Cell(row, spec.Name); cell != nil && t.anchors[i] >= 0 && isSame(spec.Type, t.grid.read(t.anchors[i], k, spec).Value, cell.Value) {
+		if cell := check.Cell(row, spec.Name); cell != nil && t.anchors[i] >= 0 && isSimilar(spec.Type, t.grid.read(t.anchors[i], k, spec).Value, cell.Value) {
 			n++
 		}
 	}

@@ -157,6 +157,17 @@ func isSame(t doc.FieldType, a, b string) bool {
 	return a == b || value.CompareForm(t, a) == value.CompareForm(t, b)
 }
 
+// isSimilar is like isSame, but allows for misread characters in a text.
+func isSimilar(t doc.FieldType, a, b string) bool {
+	const bytesPerError = 10
+	if !isText(t) {
+		return isSame(t, a, b)
+	}
+	a, b = value.Squash(a), value.Squash(b)
+	limit := len(b) / bytesPerError
+	return value.Distance(a, b, limit) <= limit
+}
+
 func newPiece(line *layout.Row, at layout.Span) layout.Piece {
 	return layout.Piece{Row: line, At: at, Text: line.TextOf(at)}
 }

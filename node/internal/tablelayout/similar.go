@@ -83,11 +83,11 @@ func (g *grid) isRow(line *layout.Row) (amount int64, ok bool) {
 			continue
 		}
 		spec := g.r.specOf(c.Name)
-		cell := g.r.newCell(spec, g.piecesIn(line, k))
+		cell := g.r.newCell(spec, g.piecesIn(line, 0, k))
 		if isFigure(spec.Type) {
 			cell = g.read(line.Index, k, spec)
 		}
-		if required++; cell.Value != "" {
+		if required++; cell.Value != "" && (!c.Decimals || hasDecimals(cell.Raw)) {
 			found++
 		} else if isFigure(spec.Type) || figures == 0 {
 			return 0, false
@@ -138,7 +138,7 @@ func (g *grid) selectRuns(runs [][]int) []bool {
 	}
 	if len(runs) > 0 && !slices.Contains(isPart, true) {
 		longest := slices.MaxFunc(runs, func(a, b []int) int { return len(a) - len(b) })
-		isPart[slices.IndexFunc(runs, func(run []int) bool { return run[0] == longest[0] })] = len(longest) > 1
+		isPart[slices.IndexFunc(runs, func(run []int) bool { return run[0] == longest[0] })] = len(longest) > 1 || len(runs) == 1
 	}
 	continues := func(from, to int) bool {
 		isAdjacent := value.Abs(g.r.lines[runs[from][0]].Page-g.r.lines[runs[to][0]].Page) == 1

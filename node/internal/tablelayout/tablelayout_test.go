@@ -196,6 +196,13 @@ A-202                    K-83        Flag              1          4.00      4.00
 A-203                    K-84        Lamp              1          6.00      6.00`),
 			want: []string{"K-81|Oar|2|11|22.00", "K-82|Cleat|4|5|20.00", "K-83|Flag|1|4|4.00", "K-84|Lamp|1|6|6.00"},
 		},
+		"columns that are too close to be cells of their own": {
+			columns:   plainColumns,
+			first:     invoice(1, "35.00", plainHeader+"50101 Rope                    2         10.00     20.00\n50102 Hook                    3          5.00     15.00"),
+			confirmed: []string{"Rope|2|10|20.00", "Hook|3|5|15.00"},
+			next:      invoice(2, "42.00", plainHeader+"60201 Oar, 2 m                2         11.00     22.00\n60202 Cleat                   4          5.00     20.00"),
+			want:      []string{"Oar, 2 m|2|11|22.00", "Cleat|4|5|20.00"},
+		},
 		"a cleared column": {
 			columns:   articleColumns,
 			first:     invoice(1, "35.00", articleHeader+"A-100        K-71        Rope              2         10.00     20.00\nA-101        K-72        Hook              3          5.00     15.00"),
