@@ -11,7 +11,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/internal/derive"
-	"github.com/recto-edge/recto/node/internal/tablelayout"
 )
 
 // applyRows returns result with the tables that the correction c replaces or removes. Each new row is checked; the
@@ -61,7 +60,7 @@ func applyRows(result doc.Result, t doc.Type, c doc.Correction, reading doc.Read
 // locateCells sets the position of each cell that differs from its row's origin. A value is looked for in its own row
 // first, because quantities and prices recur in other rows.
 func locateCells(rows, origins [][]doc.Field, spec doc.FieldSpec, reader tableReader, finder *fields.Finder) {
-	located := reader.Locate(tablelayout.WithoutBoxes(rows))
+	located := reader.LocateStored(rows)
 	for n, row := range rows {
 		for k := range row {
 			cell := &row[k]

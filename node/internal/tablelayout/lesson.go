@@ -89,7 +89,7 @@ func cellsOf(rows []placedRow) (out [][]doc.Field) {
 // reproduce confirmed values on this document, so a value that was merely retyped teaches nothing. It returns nil if most
 // confirmed rows are not printed.
 func (r *Reader) Learn(extracted, confirmed [][]doc.Field) *Lesson {
-	t := r.Locate(WithoutBoxes(confirmed))
+	t := r.LocateStored(confirmed)
 	located := count(t.anchors, func(i int) bool { return i >= 0 })
 	if !t.IsLocated() || 2*located < len(confirmed) {
 		return nil
@@ -97,6 +97,7 @@ func (r *Reader) Learn(extracted, confirmed [][]doc.Field) *Lesson {
 	l := &Lesson{Columns: t.grid.columns, AddsUp: r.addsUp(confirmed)}
 	rows, _ := r.collectRows(l, extracted)
 	l.AddsRows = slices.Contains(t.matchRows(rows), -1)
+	isMissed := !slices.ContainsFunc(t.matchRows(rows), func(k int) bool { return k >= 0 })
 	rows, g := r.collectRows(l, extracted)
 	matches := t.matchRows(rows)
 	if !slices.ContainsFunc(matches, func(k int) bool { return k < 0 }) { // otherwise, an extracted row may be the one that was not found
@@ -109,6 +110,9 @@ func (r *Reader) Learn(extracted, confirmed [][]doc.Field) *Lesson {
 		corrected := r.applyRowActions(&candidate, g.correctColumns(&candidate, rows), allKeys)
 		return slices.ContainsFunc([]equality{isSame, isSimilar}, func(equal equality) bool {
 			now, before := t.countEqual(corrected, name, equal), t.countEqual(old, name, equal)
+			if isMissed { // the rules may find the table of another document, and assign its columns differently
+				before = 0
+			}
 			return now > before && (now == located || 3*now >= 2*located && 4*(now-before) >= located)
 		})
 	}

@@ -33,8 +33,35 @@ type Table struct {
 
 // Locate finds rows on the pages. Each cell needs a name and a canonical value. A cell with a box is taken to stand
 // there, and all others are searched for.
-func (r *Reader) Locate(rows [][]doc.Field) *Table {
-	t := &Table{r: r, rows: rows, anchors: r.findAnchors(rows)}
+func (r *Reader) Locate(rows [][]doc.Field) *Table { return r.newTable(rows, r.findAnchors(rows)) }
+
+// LocateStored is like Locate for the rows of a stored table, whose corrected cells may have the box of an equal value in
+// another row. It searches for the rows by their values. A box counts only if it holds the cell's value on the row's line.
+func (r *Reader) LocateStored(stored [][]doc.Field) *Table {
+	rows := make([][]doc.Field, len(stored))
+	for i, row := range stored {
+		rows[i] = slices.Clone(row)
+		for k := range row {
+			rows[i][k].Box = nil
+		}
+	}
+	anchors := r.findAnchors(rows)
+	for i, row := range stored {
+		for k, cell := range row {
+			if cell.Box == nil || anchors[i] < 0 {
+				continue
+			}
+			spec := r.specOf(cell.Name)
+			if p, ok := r.pieceInBox(cell); ok && p.Row.Index == anchors[i] && isSame(spec.Type, r.parse(spec, p.Text), cell.Value) {
+				rows[i][k].Box = cell.Box
+			}
+		}
+	}
+	return r.newTable(rows, anchors)
+}
+
+func (r *Reader) newTable(rows [][]doc.Field, anchors []int) *Table {
+	t := &Table{r: r, rows: rows, anchors: anchors}
 	if home := t.busiestPage(); home >= 0 {
 		columns := t.findColumns(home)
 		anchors := t.anchorsOn(home)
@@ -44,18 +71,6 @@ func (r *Reader) Locate(rows [][]doc.Field) *Table {
 		t.chooseWrapping()
 	}
 	return t
-}
-
-// WithoutBoxes returns a copy of rows whose cells have no positions, so that Locate searches for all of them.
-func WithoutBoxes(rows [][]doc.Field) [][]doc.Field {
-	out := make([][]doc.Field, len(rows))
-	for i, row := range rows {
-		out[i] = slices.Clone(row)
-		for k := range out[i] {
-			out[i][k].Box = nil
-		}
-	}
-	return out
 }
 
 // IsLocated reports whether any row was found on the pages.
