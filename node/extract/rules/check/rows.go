@@ -54,8 +54,9 @@ func checkRows(f *doc.Field) {
 		}
 		a, okA := new(big.Rat).SetString(q.Value)
 		b, okB := new(big.Rat).SetString(p.Value)
-		if okA && okB {
-			recordCheck(t, Product, new(big.Rat).Mul(a, b).FloatString(CommonDecimals([]doc.Field{*t})) == t.Value)
+		total, okTotal := new(big.Rat).SetString(t.Value) // a number lacks the trailing zeros of an amount
+		if decimals := CommonDecimals([]doc.Field{*t}); okA && okB {
+			recordCheck(t, Product, okTotal && new(big.Rat).Mul(a, b).FloatString(decimals) == total.FloatString(decimals))
 		}
 	}
 	f.Rows = rows
