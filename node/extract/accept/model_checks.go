@@ -9,6 +9,7 @@ var (
 	OtherLabel      = misreading("other-label", "The value belongs to the label of another field, and this field's label has another value.")
 	AcceptedDiffers = misreading("accepted-differs",
 		"Recto had accepted another value for this field, which is now the first alternative.")
+	SharedValue   = misreading("shared-value", "The language model gives this value for another field too, but the page does not print it for both.")
 	MisplacedCell = misreading("misplaced-cell", "The value is printed in another row or column, and not in this cell.")
 	OtherHeading  = misreading("other-heading", "The value is printed below the heading of another column.")
 	CellsDiffer   = misreading("cells-differ", "A language model read other cells or rows. Recto's own reading is shown.")

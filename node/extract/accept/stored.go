@@ -105,3 +105,24 @@ func Reconsider(f doc.Field) doc.Field {
 	f.Evidence, f.Accepted, f.Passed, f.DecidedBy = storedChecks(f), false, false, ""
 	return f
 }
+
+// Unconfirm returns f with its value, its position and its failed checks, but with no evidence that could accept it. It is
+// for a value that was verified as another field than the one that it now fills.
+func Unconfirm(f doc.Field, maxConfidence float64) doc.Field {
+	failed, isPrinted := f.FailedChecks, slices.Contains(f.Checks, FoundOnPage)
+	f.Evidence, f.Checks, f.FailedChecks, f.Accepted, f.Passed, f.DecidedBy = nil, nil, nil, false, false, ""
+	f.Confidence, f.Before = min(f.Confidence, maxConfidence), 0
+	if isPrinted {
+		Check(&f, FoundOnPage, true)
+	}
+	for _, name := range failed {
+		Check(&f, name, false)
+	}
+	return f
+}
+
+// AsPart returns f as a part of a structured value. Like a table cell, a part keeps its checks but not its evidence.
+func AsPart(f doc.Field) doc.Field {
+	f.Evidence = nil
+	return f
+}

@@ -56,8 +56,28 @@ func (m *merger) locateTable(s doc.FieldSpec, rows [][]request.Value) modelTable
 	accept.ForCells(&l.table.Field, func(cell *doc.Field) { cell.Type = s.Columns[check.Column(s, cell.Name)].Type })
 	if len(l.found.Skipped) > 0 && m.isCustom && len(m.response.UnreadPages) == 0 {
 		accept.RecordValue(&l.table.Field, accept.RowMissing, l.found.Skipped[0].Raw, 0)
+	} else if len(s.Columns) == 1 {
+		m.reportSkippedItem(s, slices.Concat(l.table.Rows...), &l.table.Field)
 	}
 	return l.table
+}
+
+// reportSkippedItem records on f that the page lists more items for field s than the model's.
+func (m *merger) reportSkippedItem(s doc.FieldSpec, items []doc.Field, f *doc.Field) {
+	if !m.isCustom || !m.sawAll || len(m.response.UnreadPages) > 0 {
+		return
+	}
+	var places []pages.Location
+	for _, item := range items {
+		at, isLocated := m.locationOf(item)
+		if !isLocated {
+			return
+		}
+		places = append(places, at)
+	}
+	if skipped, found := m.pages.SkippedItem(s, places, m.document.Type.Fields); found {
+		accept.RecordValue(f, accept.RowMissing, skipped.Raw, 0)
+	}
 }
 
 // withDateColumns returns the table s in which each text column that holds only dates as YYYY-MM-DD has the type date,
@@ -114,12 +134,22 @@ func (l *tableLocator) addRow(i int, answers []*answer) {
 	isOutsideProse := slices.ContainsFunc(places, func(at *pages.Location) bool { return at != nil && !l.pages.InProse(*at) })
 	hasTotals := l.validation.Totals[i] || l.containsTotal(row)
 	t.isSuspect, t.isInexact, t.hasTotals = t.isSuspect || isPrinted && !isOutsideProse, t.isInexact || !isPrinted, t.hasTotals || hasTotals
-	if hasTotals || balance <= 0 {
+	if hasTotals || balance <= 0 || l.mayBeSkippedRow(i) {
 		clear(isSound)
 	}
 	if len(row) > 0 || l.isImported() {
 		t.Rows, t.isSound = append(t.Rows, row), append(t.isSound, isSound)
 	}
+}
+
+// mayBeSkippedRow reports whether row i has a cell that is not in its place, while a line beside the row belongs to no row.
+// The row may then be that line, with cells from the line on which it was located.
+func (l *tableLocator) mayBeSkippedRow(i int) bool {
+	line := l.validation.Lines[i]
+	return slices.ContainsFunc(l.found.Findings[i], func(f pages.Finding) bool { return f.Placement >= pages.Misplaced }) &&
+		slices.ContainsFunc(l.found.Skipped, func(at pages.Location) bool {
+			return (i == 0 || at.Row > l.validation.Lines[i-1]) && at.Row < l.lineAfter(i) && at.Row != line
+		})
 }
 
 // placeCell returns answer a as the cell in row i and column c, and reports whether the page confirms it.
@@ -147,7 +177,7 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 		accept.Check(&cell, check.Sum, true)
 	}
 	isPartial := !pages.IsNumeric(column.Type) && !l.validation.Whole[i][c]
-	isSound = a.support == printedSame && !isPartial && !l.isPoorlyRead(cell) && (finding.Placement == pages.InPlace || !l.isCustom)
+	isSound = a.support == printedSame && !isPartial && !l.isPoorlyRead(cell) && (!l.isCustom || l.isInItsPlace(cell, i, c))
 	t.isInexact = t.isInexact || !isSound
 	t.isSuspect = t.isSuspect || column.Type == doc.Money && l.pages.InProse(*at)
 	if t.Box == nil {
@@ -157,6 +187,21 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 		t.Box = &box
 	}
 	return cell, isSound && finding.IsVerbatim
+}
+
+// isInItsPlace reports whether the page shows that cell, which is located, belongs to row i and column c. The model's own
+// cells show where a column is, so in a short table one wrong number can move it. Such a number needs further evidence.
+func (l *tableLocator) isInItsPlace(cell doc.Field, i, c int) bool {
+	finding := l.found.Findings[i][c]
+	if finding.Placement != pages.InPlace || !pages.IsNumeric(cell.Type) || l.validation.Product[i][c] || l.validation.Sum[c] {
+		return finding.Placement == pages.InPlace
+	}
+	if own := l.out.Field(l.spec.Name); own != nil && len(own.Rows) == len(l.found.Cells) && !accept.IsGuessed(*own) {
+		if other := check.Cell(own.Rows[i], cell.Name); other != nil && !accept.IsGuessed(*other) && !finding.IsBelowHeading {
+			return isSameValue(l.spec.Columns[c], other.Value, cell.Value)
+		}
+	}
+	return finding.IsBelowHeading || finding.HasPeers
 }
 
 // lineAfter returns the line on which the row after row i begins, or noLimit if that is unknown.

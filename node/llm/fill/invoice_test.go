@@ -126,3 +126,20 @@ func TestInvoice_LogoIsSentOnlyForARequiredValue(t *testing.T) {
 		}
 	}
 }
+
+func TestInvoice_RequestIsCheapAndKeepsIdentifiers(t *testing.T) {
+	t.Parallel()
+	const maxBytes = 9000 // with the answer, about one cent at the prices of gpt-4o
+	identifiers := []string{"https://parcel.example/t?id=AB12&lang=en", "3C:A9:F4:1B:7E:02", "urn:orvenna:asset:77"}
+	model := answering(nil)
+	readWith(t, model, doc.CloudPage, extracted(t, doc.FromText, nil, slices.Concat(firstInvoice, identifiers)))
+	q := model.requests[0]
+	if size := len(q.System) + len(q.User) + len(q.Schema); len(model.requests) > 1 || len(q.Pictures) > 0 || size > maxBytes {
+		t.Errorf("%d requests, of which the first has %d bytes and %d images", len(model.requests), size, len(q.Pictures))
+	}
+	for _, identifier := range identifiers {
+		if !strings.Contains(q.User, identifier) {
+			t.Errorf("the request lacks %s", identifier)
+		}
+	}
+}

@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
@@ -88,6 +89,9 @@ func (m *merger) locate(s doc.FieldSpec, v request.Value, line int) (answer, boo
 	if pages.HasMultipleFormats(s.Type) || s.Type == doc.YesNo || s.Type == doc.Country {
 		if at, found := find(s.Type, v.Printed); found {
 			if m.place(s, &a, at); m.isCustom && a.support == printedOther && !m.printsValue(s.Type, a.Value, at.Raw) {
+				if whole, isPrinted := find(doc.Text, v.Printed); isPrinted { // at is only the value within the passage
+					at = whole
+				}
 				m.cite(s, &a, at)
 			}
 			return a, true
@@ -152,13 +156,15 @@ func (m *merger) locateOtherNotation(s doc.FieldSpec, a *answer, line int) {
 	case s.Type == doc.Text && isoDate.MatchString(a.Value):
 		find(m.pages, doc.Date, a.Value, inPassage)
 		find(m.pages.InOtherNotation(), doc.Date, a.Value, inPassage)
-	case s.Type == doc.Text && s.Schema != nil && len(a.Value) == len("EUR") && value.AllUpper(a.Value) && !value.HasDigit(a.Value):
+	case s.Type == doc.Text && s.Schema != nil && isCurrencyCode(a.Value) && m.mayBeCurrency(s):
 		if at, found := m.finder.Find(doc.FieldSpec{Type: doc.Currency}, a.Value); found {
 			a.Raw, a.Page, a.Box, a.support = at.Raw, at.Page, &at.Box, inPassage
 		}
 	case pages.IsNumeric(s.Type):
 		if s.Type == doc.Money && s.Schema == nil && !strings.HasPrefix(a.Value, "-") {
 			find(m.pages, s.Type, m.inNotation("-"+a.Value), printedOther)
+		} else if m.isCustom && isDeduction(s) {
+			find(m.pages, s.Type, m.inNotation(strings.TrimPrefix("-"+a.Value, "--")), inPassage)
 		}
 		if m.finder.Hints().Decimal == ',' {
 			find(m.pages.InOtherNotation(), s.Type, a.Value, printedOther)
@@ -166,6 +172,22 @@ func (m *merger) locateOtherNotation(s doc.FieldSpec, a *answer, line int) {
 			find(m.pages.InOtherNotation(), s.Type, strings.Replace(a.Value, ".", ",", 1), printedOther)
 		}
 	}
+}
+
+func isCurrencyCode(text string) bool {
+	return len(text) == len("EUR") && value.AllUpper(text) && !value.HasDigit(text)
+}
+
+// mayBeCurrency reports whether the text field s may ask for a currency, as far as Recto's own value for it shows.
+func (m *merger) mayBeCurrency(s doc.FieldSpec) bool {
+	own := m.document.Result.Field(s.Name)
+	return own == nil || accept.IsGuessed(*own) || isCurrencyCode(own.Value) || len(value.FindCurrencies(own.Value, m.finder.Hints())) > 0
+}
+
+// isDeduction reports whether the name of field s means a discount or a payment, which may be printed with either sign.
+func isDeduction(s doc.FieldSpec) bool {
+	name := strings.ReplaceAll(s.Name, "_", " ")
+	return locale.Has("discounts", name) || locale.Has("advances", name) || strings.Contains(name, "paid")
 }
 
 // isPassage reports whether the model cites more for v than the value itself. The digits of a number that was not found
@@ -257,18 +279,19 @@ func (m *merger) locateParts(a *answer, line, end int) {
 		switch at, found := m.pages.Next(as, text, line); {
 		case !found || t == doc.YesNo:
 		case end != noLimit && (at.Row < line-1 || at.Row >= end):
-			part.Checks = []string{accept.FoundOnPage}
+			accept.Check(&part, accept.FoundOnPage, true)
 		default:
 			m.setLocation(&part, at)
 			if part.Confidence = modelOnlyConfidence; a.support == notOnPage {
 				a.Raw, a.Page, a.Box, a.support = part.Raw, part.Page, part.Box, inPassage
 			}
 		}
-		a.Parts = append(a.Parts, part)
+		a.Parts = append(a.Parts, accept.AsPart(part))
 	})
-	for i := range a.Parts {
-		if part := &a.Parts[i]; part.Type == doc.YesNo && a.support != notOnPage {
-			part.Checks = []string{accept.Derived}
+	for i, part := range a.Parts {
+		if part.Type == doc.YesNo && a.support != notOnPage {
+			accept.Check(&part, accept.Derived, true)
+			a.Parts[i] = accept.AsPart(part)
 		}
 	}
 }
@@ -363,8 +386,17 @@ func (m *merger) lineOf(f *doc.Field) int {
 
 // isAtLabel reports whether a whole label of field s stands before or above f.
 func (m *merger) isAtLabel(s doc.FieldSpec, f doc.Field) bool {
+	at, isLocated := m.locationOf(f)
+	return isLocated && m.pages.IsAtLabel(s, at)
+}
+
+// locationOf returns the place of f among the lines of the document, and false if f has none.
+func (m *merger) locationOf(f doc.Field) (pages.Location, bool) {
 	line := m.lineOf(&f)
-	return line > 0 && m.pages.IsAtLabel(s, pages.Location{Page: m.finder.Text().Rows[line-1].Page, Row: line - 1, Box: *f.Box})
+	if line == 0 {
+		return pages.Location{}, false
+	}
+	return pages.Location{Page: m.finder.Text().Rows[line-1].Page, Row: line - 1, Box: *f.Box}, true
 }
 
 // minLegibleConfidence is the OCR confidence below which a model that saw no image cannot confirm a word.

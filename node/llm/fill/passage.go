@@ -94,10 +94,24 @@ func (m *merger) printsValue(t doc.FieldType, v, text string) bool {
 	if !isoDate.MatchString(v) {
 		return false
 	}
-	year := v[:len("2006")] // a table often prints only the day and the month
-	return slices.ContainsFunc([]string{"", " " + year, year, "/" + year}, func(suffix string) bool {
-		return slices.Contains(m.datesIn(text+suffix), v)
-	})
+	return slices.Contains(m.datesIn(text), v) || m.printsDayAndMonth(v, text)
+}
+
+// maxDayWords is the number of words in a day with its month: "13 de marzo".
+const maxDayWords = 3
+
+// printsDayAndMonth reports whether text has the date v without its year, as tables often do.
+func (m *merger) printsDayAndMonth(v, text string) bool {
+	words, year, day := strings.Fields(text), v[:len("2006")], strings.TrimPrefix(v[len("2006-01-"):], "0")
+	for end := 1; end <= len(words); end++ {
+		part := strings.Join(words[max(0, end-maxDayWords):end], " ")
+		if strings.Contains(part, day) && slices.ContainsFunc([]string{" " + year, year, "/" + year}, func(suffix string) bool {
+			return slices.Contains(m.datesIn(part+suffix), v)
+		}) {
+			return true
+		}
+	}
+	return false
 }
 
 // maxCount is the greatest number that a model is assumed to count, or to read from words, without digits that show it.
@@ -169,7 +183,8 @@ func (m *merger) weighDate(v, passage string) bearing {
 		days := math.Abs(want.Sub(from).Hours() / 24)
 		isStated := slices.ContainsFunc(m.numbersIn(rest)[0], func(n float64) bool { return math.Abs(days-n) <= 1 || days == 7*n })
 		isWholeMonths := days >= 27 && (want.Day() == from.Day() || want.AddDate(0, 0, 1).Day() == from.Day() || want.AddDate(0, 0, 1).Day() == 1)
-		if isStated || (isWholeMonths || math.Mod(days, 7) == 0 || math.Mod(days, 30) == 0) && value.CountWords(rest) >= minPeriodWords {
+		isWholePeriods := (math.Mod(days, 7) == 0 || math.Mod(days, 30) == 0) && len(value.Find(doc.Duration, rest, m.finder.Hints())) > 0
+		if isStated || isWholePeriods || isWholeMonths && value.CountWords(rest) >= minPeriodWords {
 			return supports
 		}
 	}

@@ -50,7 +50,7 @@ type plantedCase struct {
 	page       int
 }
 
-// plantedSeeds is the number of times that each response is corrupted.
+// plantedSeeds is the number of times that each response is corrupted, unless RECTO_SEEDS gives another.
 const plantedSeeds = 3
 
 // TestPlantedErrorsBenchmark measures how many wrong values the statuses report, on the text layers of public documents. The
@@ -133,7 +133,8 @@ func (c plantedCase) measure(t *testing.T, name string, words doc.Reading, talli
 	}
 	correct, digest := marshal(t, modelResponse{Fields: asFields(docType.Fields, answer)}), sha256.Sum256([]byte(name))
 	p := planter{rand.New(rand.NewChaCha8(digest)), errorShare}
-	for range plantedSeeds {
+	seeds, _ := strconv.Atoi(os.Getenv("RECTO_SEEDS"))
+	for range cmp.Or(seeds, plantedSeeds) {
 		p.measure(t, name, d, correct, tallies...)
 	}
 }

@@ -172,7 +172,7 @@ func (y *tally) add(kind string, isReported, isConfirmed bool, describe func() s
 	if isConfirmed {
 		c.confirmed++
 	}
-	if y.counts[kind] = c; isReported != isError {
+	if y.counts[kind] = c; isReported != isError || isError && isConfirmed {
 		y.faults = append(y.faults, kind+": "+describe())
 	}
 }
@@ -230,7 +230,7 @@ func (y *tally) addTable(name string, f *doc.Field, rows [][]*slot, dropped int)
 	for i, row := range rows {
 		for _, cell := range row {
 			if len(f.Rows) == len(rows) {
-				y.addValue(fmt.Sprint(name, " row ", i), cell, check.Cell(f.Rows[i], cell.spec.Name))
+				y.addValue(fmt.Sprint(name, " row ", i, " ", cell.owner), cell, check.Cell(f.Rows[i], cell.spec.Name))
 			} else if cell.isScalar() {
 				y.add(cell.kind, isReported, false, describe)
 			}
@@ -298,12 +298,11 @@ func TestPlantedErrors_AreReportedInRecordedResponses(t *testing.T) {
 		}
 	}
 	t.Logf("%s%s", &corrupted, strings.Join(corrupted.faults, "\n"))
-	right, errors, misattributed := untouched.counts[rightValue], corrupted.errors(), corrupted.counts[otherField]
+	right, errors := untouched.counts[rightValue], corrupted.errors()
 	if right.made == 0 || 100*right.reported > 5*right.made || untouched.counts[wholeTable].reported > 0 {
 		t.Errorf("right values are reported:\n%s", strings.Join(untouched.faults, "\n"))
 	}
-	// Another field's value can be recognised only by its label, and most of these documents are prose.
-	if errors.confirmed > 0 || errors.reported-misattributed.reported < errors.made-misattributed.made || misattributed.reported == 0 {
+	if errors.made == 0 || errors.confirmed > 0 || errors.reported < errors.made {
 		t.Error("an error is confirmed or not reported")
 	}
 }

@@ -1,6 +1,7 @@
 package fill_test
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -361,21 +362,25 @@ func asFields(specs []doc.FieldSpec, v any) object {
 	return out
 }
 
-// hasEmptyRow reports whether a table in the JSON value v has a row with only nulls and empty strings.
-func hasEmptyRow(specs []doc.FieldSpec, v any) bool {
-	return slices.ContainsFunc(specs, func(s doc.FieldSpec) bool {
-		rows, _ := valueAt(v, s.Pointer).([]any)
-		return s.Type == doc.Table && slices.ContainsFunc(rows, func(row any) bool {
-			return !slices.ContainsFunc(s.Columns, func(c doc.FieldSpec) bool { return valueAt(row, c.Pointer) != nil && valueAt(row, c.Pointer) != "" })
-		})
-	})
+// removeEmptyRows removes the rows with only nulls and empty strings from the tables in the JSON value v.
+func removeEmptyRows(specs []doc.FieldSpec, v any) {
+	for _, s := range specs {
+		if rows, isList := valueAt(v, s.Pointer).([]any); isList && s.Type == doc.Table {
+			at := strings.LastIndex(s.Pointer, "/")
+			valueAt(v, s.Pointer[:at]).(object)[pointerKeys.Replace(s.Pointer[at+1:])] = slices.DeleteFunc(rows, func(row any) bool {
+				return !slices.ContainsFunc(s.Columns, func(c doc.FieldSpec) bool { return valueAt(row, c.Pointer) != nil && valueAt(row, c.Pointer) != "" })
+			})
+		}
+	}
 }
+
+var pointerKeys = strings.NewReplacer("~1", "/", "~0", "~")
 
 // valueAt returns the value at a JSON pointer in v, or nil.
 func valueAt(v any, pointer string) any {
 	for _, key := range strings.Split(pointer, "/")[1:] {
 		parent, _ := v.(object)
-		v = parent[strings.NewReplacer("~1", "/", "~0", "~").Replace(key)]
+		v = parent[pointerKeys.Replace(key)]
 	}
 	return v
 }
@@ -388,16 +393,32 @@ func TestSchema_CorrectAnswerIsDeliveredExactly(t *testing.T) {
 	for seed := range uint64(60) {
 		schema, value := generator{testenv.Rand(t, seed, 77)}.record(3)
 		d, answer := withSchema(t, string(marshal(t, schema)), page), value()
-		isAmbiguous := hasEmptyRow(d.Type.Fields, answer)
 		got := readOverHTTP(t, d, doc.AllPages, func(text string) object {
-			isAmbiguous = isAmbiguous || strings.Contains(text, `Write "null"`) && strings.Contains(string(marshal(t, answer)), `"null"`)
+			if strings.Contains(text, `Write "null"`) { // the word means an absent value; see TestSchema_PrintedNullIsDeliveredOrReported
+				_ = json.Unmarshal(bytes.ReplaceAll(marshal(t, answer), []byte(`"null"`), []byte(`"nil"`)), &answer) // still valid JSON
+			}
 			return asFields(d.Type.Fields, answer)
 		})
-		if isAmbiguous { // an empty row is dropped, and in a large schema the word stands for an absent value
-			continue
-		}
+		removeEmptyRows(d.Type.Fields, answer)
 		if shaped := expectShape(t, d, got, marshal(t, answer)); len(shaped.Problems) > 0 || t.Failed() {
 			t.Fatalf("seed %d: problems %v", seed, shaped.Problems)
+		}
+	}
+}
+
+// In the response for a schema with many optional properties, the word "null" stands for an absent value.
+func TestSchema_PrintedNullIsDeliveredOrReported(t *testing.T) {
+	t.Parallel()
+	for others, want := range map[int]string{1: `{"policy":"null"}`, 30: `{}`} {
+		properties := object{"policy": object{"type": "string"}}
+		for i := range others {
+			properties[fmt.Sprint("other", i)] = object{"type": "string"}
+		}
+		d := withSchema(t, string(marshal(t, object{"properties": properties})), []string{"Mail route", "Policy: null"})
+		got, err := jsonschema.Extraction(d.Type, readOverHTTP(t, d, doc.AllPages, func(string) object { return object{"policy": "null"} }), "", false)
+		isReported := slices.ContainsFunc(got.Doubts, func(p doc.ExtractionProblem) bool { return p.Pointer == "/policy" })
+		if err != nil || string(got.Data) != want || isReported != (want == `{}`) {
+			t.Errorf("%d other properties: %s, %+v, %v", others, got.Data, got.Doubts, err)
 		}
 	}
 }

@@ -3,11 +3,14 @@ package fill_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/rules/check"
+	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
@@ -163,6 +166,7 @@ func TestStatus_OfSingleValues(t *testing.T) {
 		{"outlay", cited{instalments, 8900}, "disputed [passage-differs]", instalments + "."},
 		{"ends", cited{term, "2027-02-28"}, "derived []", term + "."},
 		{"ends", cited{term, "2027-02-11"}, "disputed [passage-differs]", term + "."},
+		{"ends", cited{"It runs for one year", "2027-02-28"}, "derived []", "It runs for one year"},
 		{"code", cited{"Quote Q-77104", "77104"}, "derived []", "Quote Q-77104"},
 		{"code", cited{"Quote Q-77104", "Q-77109"}, "disputed [passage-differs]", "Quote Q-77104"},
 	} {
@@ -212,6 +216,117 @@ func TestStatus_ModelThatMayNotConfirmOnlyDisputes(t *testing.T) {
 		got := s.asker(t, llmtest.Config{Respond: func(string) string { return `{"fields":{"invoice_number":` + answer + `}}` }}).Complete(t.Context(), d)
 		if f := got.Field("invoice_number"); f.Value != "VRG0541895" || accept.StatusOf(*f) != doc.ValueDisputed || len(f.Alternatives) == 0 {
 			t.Errorf("answer %s: %+v", answer, f)
+		}
+	}
+}
+
+// judge returns the verdict on document d after a model has given answer, which must be delivered unchanged.
+func judge(t *testing.T, d fill.Document, answer object) doc.Extraction {
+	t.Helper()
+	r := readOverHTTP(t, d, doc.AllPages, func(string) object { return answer })
+	expectShape(t, d, r, marshal(t, answer))
+	got, err := jsonschema.Extraction(d.Type, r, "", false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return got
+}
+
+func doubtedPointers(e doc.Extraction) string {
+	var pointers []string
+	for _, doubt := range e.Doubts {
+		pointers = append(pointers, doubt.Pointer)
+	}
+	return strings.Join(pointers, " ")
+}
+
+func TestVerdict_QuotesADroppedRow(t *testing.T) {
+	t.Parallel()
+	got := judge(t, withSchema(t, ledgerSchema, ledger), object{"rows": slices.Delete(ledgerRows(), 2, 3)})
+	if doubtedPointers(got) != "/rows" || !strings.Contains(got.Doubts[0].Message, "Crew wages") || !jsonschema.FailsStrict(got) {
+		t.Errorf("doubts %+v", got.Doubts)
+	}
+}
+
+// A small model tends to end a list after its first item.
+func TestVerdict_QuotesADroppedItemOfAList(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, `{"type":"object","properties":{"technician":{"type":"string"},
+		"faults":{"type":"array","items":{"type":"object","properties":{"fault":{"type":"string"}}}},"parts":{"type":"array","items":{"type":"string"}}}}`,
+		[]string{"Lift Service Record", "Technician: Tom Varley", "", "Faults found", "Door sensor dirty", "Cabin light broken", "Brake pad worn",
+			"Parts used", "LED tube", "Brake pad set", "The lift is back in service."})
+	faults, parts := []object{{"fault": "Door sensor dirty"}, {"fault": "Cabin light broken"}, {"fault": "Brake pad worn"}}, []string{"LED tube", "Brake pad set"}
+	for _, c := range []struct {
+		faults           []object
+		parts            []string
+		pointer, skipped string
+	}{
+		{faults, parts, "", ""},
+		{faults[:1], parts, "/faults", "Cabin light broken"},
+		{faults[1:], parts, "/faults", "Door sensor dirty"},
+		{faults, parts[:1], "/parts/0", "Brake pad set"},
+	} {
+		got := judge(t, d, object{"technician": "Tom Varley", "faults": c.faults, "parts": c.parts})
+		if doubtedPointers(got) != c.pointer || !strings.Contains(fmt.Sprint(got.Doubts), c.skipped) {
+			t.Errorf("%v and %q: doubts %+v", c.faults, c.parts, got.Doubts)
+		}
+	}
+}
+
+func TestVerdict_OnAValueThatTwoPropertiesShare(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, `{"type":"object","properties":{"policy":{"type":"string"},"plate":{"type":"string"},"claimant":{"type":"string"},
+		"driver":{"type":"string"},"repair_total":{"type":"number"},"amount_claimed":{"type":"number"},"excess":{"type":"number"}}}`,
+		[]string{"Policy: NM-5521", "Owen Pryce reports damage to YK21 HDF.", "At the wheel was Owen Pryce", "The garage wants 640.50 of which he bears 150.25"})
+	for _, c := range []struct {
+		answer object
+		want   string
+	}{
+		{object{"plate": "YK21 HDF", "claimant": "Owen Pryce", "driver": "Owen Pryce", "repair_total": 640.5, "amount_claimed": 640.5}, ""},
+		{object{"plate": "NM-5521"}, "/plate"},
+		{object{"repair_total": 640.5, "excess": 640.5}, "/repair_total /excess"},
+	} {
+		if c.answer["policy"] = "NM-5521"; doubtedPointers(judge(t, d, c.answer)) != c.want {
+			t.Errorf("%v: doubts %+v", c.answer, judge(t, d, c.answer).Doubts)
+		}
+	}
+}
+
+func TestVerdict_HasNoDoubtAboutARightInvoice(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, `{"type":"object","properties":{"discount":{"type":"number"},"rows":{"type":"array","items":{"type":"object","properties":{
+		"item":{"type":"string"},"quantity":{"type":"number"},"unit_price":{"type":"number"},"line_total":{"type":"number"}}}}}}`,
+		[]string{"Item | Quantity | Unit price | Line total", "Rope | 2 | 25.00 | 50.00", "Shackle | 3 | 4.10 | 12.30", "", "Loyalty reward | -7.00"})
+	got := judge(t, d, object{"discount": 7, "rows": []object{
+		{"item": "Rope", "quantity": 2, "unit_price": 25, "line_total": 50}, {"item": "Shackle", "quantity": 3, "unit_price": 4.1, "line_total": 12.3},
+	}})
+	if len(got.Doubts) > 0 || got.Values["/discount"].Status != doc.ValueDerived {
+		t.Errorf("doubts %+v, discount %+v", got.Doubts, got.Values["/discount"])
+	}
+}
+
+func TestStatus_EndOfAWrappedCellIsNotConfirmed(t *testing.T) {
+	t.Parallel()
+	rows := ledgerRows()[:3]
+	rows[1]["item"] = "Harbour dues"
+	page := slices.Concat(ledger[:5], []string{"Surcharge on    7,878.20    3,859.51", "Harbour dues"}, ledger[6:7])
+	if table := readTable(t, ledgerSchema, page, rows); table.Accepted || table.Rows[1][0].Accepted {
+		t.Errorf("the table is %s, and the cell %s", describe(table), describe(table.Rows[1][0]))
+	}
+}
+
+// In a short table, a wrong cell can move its column, or pull its row to the line of a skipped row.
+func TestStatus_WrongCellOfAShortTableIsNotConfirmed(t *testing.T) {
+	t.Parallel()
+	const schema = `{"type":"object","properties":{"rows":{"type":"array","items":{"type":"object","properties":{
+		"name":{"type":"string"},"share":{"type":"number"},"stock":{"type":"number"}}}}}}`
+	page := []string{"Ware | Lager | Quote | Vorjahr", "Rope | 871 | 43.3 | 41.5", "Chain | 434 | 21.6 | 22.8", "Wire | 403 | 20.4 | 19.7"}
+	for name, rows := range map[string][]object{
+		"other column": {{"name": "Rope", "stock": 871, "share": 43.3}, {"name": "Chain", "stock": 434, "share": 22.8}},
+		"skipped row":  {{"name": "Rope", "stock": 871}, {"name": "Chain", "stock": 434, "share": 20.4}},
+	} {
+		if table := readTable(t, schema, page, rows); check.Cell(table.Rows[1], "share").Accepted || !check.Cell(table.Rows[0], "name").Accepted {
+			t.Errorf("%s: the unconfirmed cells are %q", name, unconfirmedCells(table))
 		}
 	}
 }

@@ -48,6 +48,9 @@ func (m *merger) mergeValues(requested []doc.FieldSpec) {
 	for _, s := range secondary {
 		m.mergeValue(s, m.answers[s.Name], m.breaksMergedSum(s, secondary))
 	}
+	if m.isCustom {
+		m.disputeSharedValues(slices.Concat(required, secondary))
+	}
 	m.recheck(before)
 	m.confirmBySums()
 	before = slices.Clone(m.out.Fields)

@@ -28,6 +28,7 @@ type column struct {
 	edges      columnEdges
 	byPage     map[int]columnEdges // of the pages with enough cells, because a column may move between pages
 	offset     int                 // the usual number of lines from the line of a row to the cell
+	isRagged   bool                // most cells directly follow a text, whose length decides their place: "Church tax 20.15"
 }
 
 // minPageCells is the number of cells from which a column is measured on a single page.
@@ -44,9 +45,12 @@ func (c column) on(page int) columnEdges {
 func (t *tableMatcher) measureColumn(at func(row int) *Location) column {
 	var all []doc.Box
 	var offsets []int
-	byPage := map[int][]doc.Box{}
+	byPage, trailing := map[int][]doc.Box{}, 0
 	for i, line := range t.lines {
 		if p := at(i); p != nil {
+			if t.endsText(*p) {
+				trailing++
+			}
 			all, offsets, byPage[p.Page] = append(all, p.Box), append(offsets, p.Row-line), append(byPage[p.Page], p.Box)
 		}
 	}
@@ -55,12 +59,22 @@ func (t *tableMatcher) measureColumn(at func(row int) *Location) column {
 	}
 	slices.SortFunc(offsets, func(a, b int) int { return cmp.Or(value.Abs(a)-value.Abs(b), a-b) })
 	c := column{isMeasured: true, edges: medianEdges(all), byPage: map[int]columnEdges{}, offset: offsets[(len(offsets)-1)/2]}
+	c.isRagged = 2*trailing > len(all)
 	for page, boxes := range byPage {
 		if len(boxes) >= minPageCells {
 			c.byPage[page] = medianEdges(boxes)
 		}
 	}
 	return c
+}
+
+// endsText reports whether p is a figure at the end of a printed cell that begins with a word.
+func (t *tableMatcher) endsText(p Location) bool {
+	line := t.text.Rows[p.Row]
+	return isMostlyDigits(p.Raw) && slices.ContainsFunc(line.Cells, func(cell layout.Span) bool {
+		first := line.Tokens[cell.From]
+		return line.BoxOf(cell)[2] == p.Box[2] && first.Box[2] <= p.Box[0] && value.HasLetters(first.Text, unitLetters+1)
+	})
 }
 
 func medianEdges(boxes []doc.Box) columnEdges {
@@ -187,7 +201,7 @@ const columnSlack = 8
 // fitsColumn reports whether p may be cell c of row i. A location beside the column fits only if it is in no other column,
 // and the column itself is empty in that row or holds the beginning of the same text.
 func (t *tableMatcher) fitsColumn(i, c int, p Location) bool {
-	if t.isInColumn(c, p) {
+	if t.isInColumn(c, p) || t.columns[c].isRagged && t.endsText(p) && !t.hasOtherValue(i, c) {
 		return true
 	}
 	if t.columns[c].on(p.Page).distance(p) > columnSlack*t.text.Heights[p.Page] || t.isInOtherColumn(c, p) {

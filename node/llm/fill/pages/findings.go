@@ -12,10 +12,10 @@ import (
 // Placement states where the page has the text of a table's cell.
 type Placement int
 
-// The placements of a cell. Table.Cells has a location for the first three.
+// The placements of a cell. Table.Cells has a location for the first three, and for some that are Misplaced.
 const (
 	InPlace      Placement = iota // in its row and column, or the cell is empty
-	Shared                        // on words that another cell of the row uses too
+	Shared                        // on words that another cell uses too, or on a line that may be another row
 	OtherHeading                  // in its row, but below the heading of another column
 	Misplaced                     // in another row or column
 	Elsewhere                     // outside the table's grid, or the page shows no grid
@@ -33,11 +33,15 @@ type Finding struct {
 	Row *Location
 	// IsVerbatim reports that at least half of the cells in the column are printed in their places.
 	IsVerbatim bool
+	// IsBelowHeading reports that the cell's column stands below its own label.
+	IsBelowHeading bool
+	// HasPeers reports that at least two cells, and more than half of those in the column, are printed in their places.
+	HasPeers bool
 }
 
 // checkCells returns the findings about all cells, by row and column.
 func (t *tableMatcher) checkCells() [][]Finding {
-	wrongHeadings, isVerbatim, isGrid := t.findWrongHeadings(), t.findVerbatimColumns(), t.isGrid()
+	wrongHeadings, isGrid, columns := t.findWrongHeadings(), t.isGrid(), t.checkColumns()
 	out := make([][]Finding, len(t.rows))
 	for i, row := range t.cells {
 		out[i] = make([]Finding, len(row))
@@ -46,21 +50,21 @@ func (t *tableMatcher) checkCells() [][]Finding {
 			switch {
 			case t.cellText(i, c) == "":
 			case at == nil:
-				*finding = t.checkUnplaced(i, c, isGrid && isVerbatim[c])
+				*finding = t.checkUnplaced(i, c, isGrid && columns[c].IsVerbatim)
 			case wrongHeadings[c]:
 				finding.Placement = OtherHeading
 			default:
 				finding.Placement = t.checkSharing(i, c)
 			}
-			finding.IsVerbatim = isVerbatim[c]
+			finding.IsVerbatim, finding.IsBelowHeading, finding.HasPeers = columns[c].IsVerbatim, columns[c].IsBelowHeading, columns[c].HasPeers
 		}
 	}
 	return out
 }
 
-// findVerbatimColumns reports for each column whether at least half of its values are printed in their places.
-func (t *tableMatcher) findVerbatimColumns() []bool {
-	out := make([]bool, len(t.specs))
+// checkColumns returns for each column the part of a Finding that all of its cells share.
+func (t *tableMatcher) checkColumns() []Finding {
+	out, headings := make([]Finding, len(t.specs)), t.headingLines()
 	for c := range out {
 		placed, filled := 0, 0
 		for i, row := range t.cells {
@@ -71,7 +75,9 @@ func (t *tableMatcher) findVerbatimColumns() []bool {
 				filled++
 			}
 		}
-		out[c] = placed > 0 && 2*placed >= filled
+		out[c].IsVerbatim, out[c].HasPeers = placed > 0 && 2*placed >= filled, placed > 1 && 2*placed > filled
+		out[c].IsBelowHeading = len(headings) > 0 &&
+			matchHeading(labelWords(t.specs[c]), wordsAbove(headings, t.columns[c].on(headings[0].Page))) == 1
 	}
 	return out
 }
@@ -100,6 +106,15 @@ func (t *tableMatcher) checkSharing(i, c int) Placement {
 	if i > 0 && at == t.cells[i-1][c] && t.hasUnusedWords(i) { // the row may have its own text beside the column
 		return Shared
 	}
+	if usual := t.textInCell(i, c); usual != nil && usual.Row != at.Row && !usual.Box.Overlaps(at.Box) { // the cell's place has other words
+		if len(t.text.Rows[at.Row].Cells) >= len(t.text.Rows[usual.Row].Cells) {
+			return Misplaced
+		}
+		return Shared
+	}
+	if t.isOnOtherRow(i, *at) && (i == 0 || at != t.cells[i-1][c]) {
+		return Shared
+	}
 	if !slices.ContainsFunc(row, func(o *Location) bool { return o != nil && o != at && o.spot() == at.spot() }) {
 		return InPlace
 	}
@@ -117,6 +132,18 @@ func (t *tableMatcher) checkSharing(i, c int) Placement {
 		}
 	}
 	return Shared
+}
+
+// isOnOtherRow reports whether p, a cell of row i, is on a line that looks like a row of its own: the line has as many cells
+// as that of row i, and row i uses few of them.
+func (t *tableMatcher) isOnOtherRow(i int, p Location) bool {
+	used, cells := 0, len(t.text.Rows[p.Row].Cells)
+	for _, at := range t.cells[i] {
+		if at != nil && at.Row == p.Row {
+			used++
+		}
+	}
+	return p.Row != t.lines[i] && cells >= len(t.text.Rows[t.lines[i]].Cells) && 2*used < cells
 }
 
 // hasUnusedWords reports whether the line of row i has a word that none of its cells uses.

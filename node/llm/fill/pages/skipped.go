@@ -192,7 +192,7 @@ func (s *rowScanner) isTotals(line *layout.Row) bool {
 	}
 	return hasTotalsLabel(line) || slices.ContainsFunc(s.anchors, func(a anchor) bool {
 		n, ok := s.numberAt(line, a)
-		return ok && math.Abs(n-a.sum) < roundingTolerance && isDistinctive(n) && (len(s.rows) > 1 || !s.isRow(line) || len(s.anchors) == 2)
+		return ok && math.Abs(n-a.sum) < roundingTolerance && IsDistinctive(n) && (len(s.rows) > 1 || !s.isRow(line) || len(s.anchors) == 2)
 	})
 }
 

@@ -189,7 +189,7 @@ func rowsSatisfying(numbers [][]float64, x, y, z int, op func(a, b float64) floa
 		all++
 		if math.Abs(math.Abs(op(a, b))-math.Abs(c)) < roundingTolerance {
 			matching = append(matching, i)
-			distinctive = distinctive || isDistinctive(c) && a != c && b != c
+			distinctive = distinctive || IsDistinctive(c) && a != c && b != c
 		}
 	}
 	if !distinctive || len(matching) < minFittingRows || float64(len(matching)) < minFittingShare*float64(all) {
@@ -198,9 +198,9 @@ func rowsSatisfying(numbers [][]float64, x, y, z int, op func(a, b float64) floa
 	return matching
 }
 
-// isDistinctive reports whether n is unlikely to match by chance: its magnitude is at least minDistinctiveInteger,
+// IsDistinctive reports whether n is unlikely to match by chance: its magnitude is at least minDistinctiveInteger,
 // or it is above 1 and not an integer.
-func isDistinctive(n float64) bool {
+func IsDistinctive(n float64) bool {
 	n = math.Abs(n)
 	return n >= minDistinctiveInteger || n >= 1 && math.Abs(n-math.Round(n)) > 1e-6
 }
@@ -215,7 +215,7 @@ func columnSum(numbers [][]float64, c int) (sum float64, ok bool) {
 			sum, n = sum+row[c], n+1
 		}
 	}
-	return sum, n > 1 && isDistinctive(sum)
+	return sum, n > 1 && IsDistinctive(sum)
 }
 
 // appearsOutsideTable reports whether sum, the total of a table column, is also printed elsewhere in the document.
@@ -254,7 +254,7 @@ func findTotalsRows(numbers [][]float64) []bool {
 				continue
 			}
 			n := int64(math.Round(row[c] * 100))
-			if _, isSum := earlier[sum-n]; isDistinctive(row[c]) {
+			if _, isSum := earlier[sum-n]; IsDistinctive(row[c]) {
 				isTotals[i], isItem[i] = isTotals[i] || isSum, isItem[i] || !isSum
 			}
 			if count++; count > 1 {
@@ -288,6 +288,9 @@ func (f *Finder) coversCell(p *Location, row []*Location, nextRowLine int) bool 
 		}
 	}
 	h := float64(f.text.Heights[p.Page])
+	if p.Row > firstRow(row, p.Row) && continuesTextAbove(f.text.Rows[p.Row-1], *p, row, h) {
+		return false
+	}
 	for _, b := range f.text.Below(rw, maxValueLines) {
 		if b.Index >= nextRowLine {
 			break
@@ -301,4 +304,15 @@ func (f *Finder) coversCell(p *Location, row []*Location, nextRowLine int) bool 
 		}
 	}
 	return true
+}
+
+// continuesTextAbove reports whether p is only the end of a wrapped text: directly above p, line has words that none of the
+// locations in row uses. height is the text height.
+func continuesTextAbove(line *layout.Row, p Location, row []*Location, height float64) bool {
+	return slices.ContainsFunc(line.Cells, func(cell layout.Span) bool {
+		box, text := line.BoxOf(cell), line.TextOf(cell)
+		isUsed := slices.ContainsFunc(row, func(o *Location) bool { return o != nil && o.Row <= line.Index && o.Box.Overlaps(box) })
+		return !isUsed && float64(p.Box[1]-box[3]) < maxContinuationGap*height && float64(absDiff(box[0], p.Box[0])) < height/2 &&
+			value.HasAlnum(text) && !value.HasDigit(text)
+	})
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -47,6 +48,22 @@ func (f *Finder) Value(s doc.FieldSpec, cited Citation) (Location, bool) {
 // IsAtLabel reports whether a whole label of field s stands before or above the words at p.
 func (f *Finder) IsAtLabel(s doc.FieldSpec, p Location) bool {
 	return f.labelScore(p, labelWords(s)) >= labelAboveWeight
+}
+
+// CountPlaces returns how often the document prints a text of type t. A line that repeats on each page counts once.
+func (f *Finder) CountPlaces(t doc.FieldType, text string) int {
+	type place struct {
+		line   string // without digits, such as the page number
+		column int
+	}
+	firstPages, n := map[place]int{}, 0
+	for _, p := range f.findText(t, text) {
+		key := place{strings.Join(strings.FieldsFunc(f.text.Rows[p.Row].Text, value.IsDigit), ""), p.Box[0] / max(1, f.text.Heights[p.Page])}
+		if page, isSeen := firstPages[key]; !isSeen || page == p.Page {
+			firstPages[key], n = p.Page, n+1
+		}
+	}
+	return n
 }
 
 // compareBool compares two booleans like cmp.Compare, with false before true.
@@ -99,7 +116,7 @@ func (f *Finder) labelScore(p Location, labels [][]string) float64 {
 			break
 		}
 	}
-	for i := p.Row - 1; i >= max(0, p.Row-maxLabelLinesAbove) && f.text.Rows[i].Page == p.Page; i-- {
+	for i := p.Row - 1; i >= max(0, p.Row-maxLabelLinesAbove) && f.text.Rows[i].Page == p.Page && !followsLabel(rw, p); i-- {
 		for _, t := range f.text.Rows[i].Tokens {
 			if t.Box[0] < p.Box[2] && t.Box[2] > p.Box[0]-p.Box.H() {
 				above[t.Squash] = true
@@ -111,6 +128,12 @@ func (f *Finder) labelScore(p Location, labels [][]string) float64 {
 		best = max(best, fractionPresent(words, before), labelAboveWeight*fractionPresent(words, above))
 	}
 	return best
+}
+
+// followsLabel reports whether a colon stands directly before p in its cell. The lines above then label other values.
+func followsLabel(line *layout.Row, p Location) bool {
+	k := slices.IndexFunc(line.Tokens, func(t layout.Token) bool { return t.Box[2] > p.Box[0] })
+	return k > 0 && line.Tokens[k-1].Cell == line.Tokens[k].Cell && strings.HasSuffix(line.Tokens[k-1].Text, ":")
 }
 
 // fractionPresent returns the fraction of words that are in set.
