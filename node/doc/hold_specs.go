@@ -130,6 +130,7 @@ var holdSpecs = map[HoldCode]holdSpec{
 	HoldIncomplete: {reason: ReasonWarning, approval: true,
 		typeChangeOf: []WarningCode{
 			WarnMRZMissing, WarnStatementDateMissing, WarnStatementSignsUnclear, WarnValuesTruncated, WarnLLMPageLimit, WarnLLMPagesUnread,
+			WarnTickBoxesOmitted,
 		},
 		sentence: "Pages, attachments or values may be missing. Check that the document is complete."},
 	HoldUnreliablePage: {reason: ReasonWarning, approval: true,

@@ -19,6 +19,7 @@ const (
 const (
 	WarnPageUnreadable    WarningCode = "page_unreadable"
 	WarnFormDamaged       WarningCode = "form_damaged"
+	WarnTickBoxesOmitted  WarningCode = "tick_boxes_omitted"
 	WarnHiddenText        WarningCode = "hidden_text"
 	WarnFontMissing       WarningCode = "font_missing"
 	WarnInvisibleWords    WarningCode = "invisible_words"

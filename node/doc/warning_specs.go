@@ -52,6 +52,10 @@ var warningSpecs = map[WarningCode]warningSpec{
 	WarnPageUnreadable: {hold: HoldIncomplete, params: []string{"reason"}, format: "could not be read: %s"},
 	WarnFormDamaged:    {hold: HoldIncomplete, format: "the form on this page is damaged; its fields were not read"},
 	WarnHiddenText:     {hold: noHold, params: []string{"count"}, format: "%d words of hidden text were ignored"},
+	WarnTickBoxesOmitted: {
+		hold: HoldIncomplete, params: []string{"limit"},
+		format: "no tick box was read, because the page seems to have more than %d: check the ticks yourself",
+	},
 	WarnFontMissing: {
 		hold: noHold,
 		format: "the page image shows bars in place of Chinese, Japanese or Korean text, because the PDF does not contain its font: " +

@@ -18,8 +18,11 @@ const (
 	domesticField = "account_number"
 )
 
-// maxAccounts bounds the accounts that are recorded for one invoice.
-const maxAccounts = 50
+// Limits on the accounts of one invoice.
+const (
+	maxAccounts        = 50  // that are recorded; more raise a warning
+	maxCountedAccounts = 500 // for that warning, because all pairs are compared
+)
 
 // recordPaymentDetails sets the other accounts and the payment numbers of res, the result of an invoice with the
 // pages in reading, and adds the first domestic account as a field. It does nothing if t is not the invoice type.
@@ -30,7 +33,10 @@ func recordPaymentDetails(t doc.Type, res *doc.Result, reading doc.Reading, mast
 	straight, rotation := layout.Deskew(reading)
 	text := layout.Arrange(straight)
 	details := readPaymentDetails(text)
-	res.OtherAccounts = otherAccounts(res.Fields, reading, details.payees, masterData)
+	if res.OtherAccounts = otherAccounts(res.Fields, reading, details.payees, masterData); len(res.OtherAccounts) > maxAccounts {
+		res.AddWarnings(doc.NewWarning(doc.WarnValuesTruncated, maxAccounts, len(res.OtherAccounts)))
+		res.OtherAccounts = res.OtherAccounts[:maxAccounts]
+	}
 	if len(text.Rows) == 0 {
 		return
 	}
@@ -65,7 +71,7 @@ func otherAccounts(fs []doc.Field, reading doc.Reading, printed []string, master
 	const skipped = 2
 	out := []string{iban.Value, fieldOrZero(fs, debitedField).Value}
 	for _, account := range append(found, printed...) {
-		if len(out) < skipped+maxAccounts && !masterData.OwnsAccount(account) && !containsAccount(out, account) {
+		if len(out) < skipped+maxCountedAccounts && !masterData.OwnsAccount(account) && !containsAccount(out, account) {
 			out = append(out, account)
 		}
 	}

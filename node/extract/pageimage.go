@@ -104,12 +104,16 @@ func (r *Reader) analyseScan(ctx context.Context, page scannedPage, out *doc.Pag
 	found, err := cached(r.regions, operation, page.img, func() (f findings, err error) {
 		defer sw.stage("ocr")()
 		upright, stamps := ocr.Upright(page.img, page.rotation), doc.Page{Number: out.Number}
+		tooManyTicks := false
 		if !out.Blank {
-			f.Ticks = ticks.Find(upright, tickHeight)
+			f.Ticks, tooManyTicks = ticks.Find(upright, tickHeight)
 			f.Rulings = rulings.FindInScan(grey.Of(upright), page.shown, stampHeight, layout.EstimateSkew(page.shown))
 		}
 		err = r.readStamps(ctx, scannedStamps(upright, page.shown, stampHeight), func(b doc.Box) doc.Box { return b }, &stamps)
 		f.Defects, f.Overlays, f.Marks = legible.Defects(upright, page.words), stamps.Overlays, stamps.Marks
+		if tooManyTicks {
+			f.Defects = append(f.Defects, doc.NewWarning(doc.WarnTickBoxesOmitted, ticks.MaxBoxes))
+		}
 		return f, err
 	})
 	if err := warnIfIncomplete(out, err); err != nil {

@@ -1,6 +1,7 @@
 package extract
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/ocr/alphabet"
 	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/rules/split"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // doubtUnreliablePages records a doubt about the values in fs that were read from an unreliable page: a scan with
@@ -58,11 +60,17 @@ func lowestConfidence(f doc.Field, p doc.Page) float64 {
 	return lowest
 }
 
-// withoutUnreadText removes the warnings about unread scripts if a document of type t does not depend on its text.
+// withoutUnreadText removes the warnings about unread scripts or tick boxes if a document of type t does not depend on them.
 func withoutUnreadText(t doc.Type, warnings []doc.Warning) []doc.Warning {
 	return slices.DeleteFunc(warnings, func(w doc.Warning) bool {
-		return t.Name == typeIdentity && (w.Code == doc.WarnUnsupportedScript || w.Code == doc.WarnScriptSkipped)
+		return t.Name == typeIdentity && (w.Code == doc.WarnUnsupportedScript || w.Code == doc.WarnScriptSkipped) ||
+			w.Code == doc.WarnTickBoxesOmitted && !(types.IsCustom(t) && slices.ContainsFunc(t.Fields, mayBeTicked))
 	})
+}
+
+// mayBeTicked reports whether a tick box may state the value of the field spec or of one of its columns.
+func mayBeTicked(spec doc.FieldSpec) bool {
+	return spec.Type == doc.Choice || spec.Type == doc.YesNo || bytes.Contains(spec.Schema, []byte(`"enum"`)) || slices.ContainsFunc(spec.Columns, mayBeTicked)
 }
 
 // hasRecognisedWords reports whether p is a scan, or a page of text with words that OCR read from an image.

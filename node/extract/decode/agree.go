@@ -35,6 +35,8 @@ type layer struct {
 	rest    []PDFRect // where something is written that no word explains
 	doubts  []PDFRect // where the picture shows something else than the text says
 	ticks   []checkbox
+
+	tooManyTicks bool // see findCheckboxes
 }
 
 // agree compares a page's text layer with its picture.
@@ -68,7 +70,8 @@ func (p *pdfPages) agree(ctx context.Context, n int, src *PDFPage, fields []PDFF
 		intact, garbled := splitGarbled(l.words)
 		if l.ok = readable(intact) && share <= maxUncovered; l.ok {
 			l.garbled = garbled
-			l.rest, l.doubts, l.ticks = rest, small.suspectRegions(intact, src.InkedBlanks), small.findCheckboxes(l.words, fields)
+			l.rest, l.doubts = rest, small.suspectRegions(intact, src.InkedBlanks)
+			l.ticks, l.tooManyTicks = small.findCheckboxes(l.words, fields)
 		} else {
 			l.partial = len(src.Pictures) > 0 && len(fields) == 0 && isPlainText(l.words) && len(small.suspectRegions(l.words, src.InkedBlanks)) == 0
 		}

@@ -18,8 +18,8 @@ type checkbox struct {
 }
 
 // findCheckboxes returns the checkboxes on a page: form fields, which carry their state, and boxes detected in the
-// rendered image.
-func (v *view) findCheckboxes(words []PDFWord, fields []PDFField) (out []checkbox) {
+// rendered image. tooMany reports that the image has too many boxes to detect any.
+func (v *view) findCheckboxes(words []PDFWord, fields []PDFField) (out []checkbox, tooMany bool) {
 	var form []image.Rectangle
 	for _, f := range fields {
 		if f.Ticks {
@@ -41,14 +41,15 @@ func (v *view) findCheckboxes(words []PDFWord, fields []PDFField) (out []checkbo
 			heights = append(heights, int((w.Box.Y1-w.Box.Y0)*scale))
 		}
 	}
-	for _, t := range ticks.FindOutside(img, ticks.Median(heights), level) {
+	drawn, tooMany := ticks.FindOutside(img, ticks.Median(heights), level)
+	for _, t := range drawn {
 		b := t.Box
 		at := PDFRect{float64(b[0]) / scale, float64(b[1]) / scale, float64(b[2]) / scale, float64(b[3]) / scale}
 		if place := v.box(at, 0); !overlapsAny(place, form) {
 			out = append(out, checkbox{at, t.On, true})
 		}
 	}
-	return out
+	return out, tooMany
 }
 
 func overlapsAny(b image.Rectangle, others []image.Rectangle) bool {

@@ -107,6 +107,9 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	if layer.hidden > 0 {
 		pg.addWarning(doc.NewWarning(doc.WarnHiddenText, layer.hidden))
 	}
+	if layer.tooManyTicks {
+		pg.addWarning(doc.NewWarning(doc.WarnTickBoxesOmitted, ticks.MaxBoxes))
+	}
 	if src.MissingFont {
 		pg.addWarning(doc.NewWarning(doc.WarnFontMissing))
 	}

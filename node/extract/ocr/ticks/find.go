@@ -20,18 +20,22 @@ const (
 	darker    = 0.82 // maximum brightness of ink relative to its surroundings
 	someInk   = 0.05 // minimum fraction of ink inside a ticked box
 	inkBehind = 0.3  // maximum fraction of ink just right of a box, where its label may start
-	mostBoxes = 400  // a page with more boxes has a pattern and is not a form
 )
 
+// MaxBoxes is the number of boxes above which a page is taken for a pattern, and not for a form.
+const MaxBoxes = 400
+
 // Find returns the check boxes drawn in an upright page image, with whether each is ticked. wordHeight is the
-// typical height of the page's words in pixels.
-func Find(img image.Image, wordHeight int) []doc.Tick { return FindOutside(img, wordHeight, nil) }
+// typical height of the page's words in pixels. If there are more than MaxBoxes, it returns none and sets tooMany.
+func Find(img image.Image, wordHeight int) (boxes []doc.Tick, tooMany bool) {
+	return FindOutside(img, wordHeight, nil)
+}
 
 // FindOutside is like Find for a page with a text layer, whose words are given in pixels of img. It does not search
 // within the words that DropLetters would take for letters.
-func FindOutside(img image.Image, wordHeight int, words []doc.Word) []doc.Tick {
+func FindOutside(img image.Image, wordHeight int, words []doc.Word) (boxes []doc.Tick, tooMany bool) {
 	if wordHeight <= 0 {
-		return nil
+		return nil, false
 	}
 	p := binarise(img)
 	letters := newInkMap(p.w, p.h)
@@ -53,12 +57,12 @@ func FindOutside(img image.Image, wordHeight int, words []doc.Word) []doc.Tick {
 			if !ok || slices.ContainsFunc(out, func(t doc.Tick) bool { return t.Box.Overlaps(innerHalf(b)) }) {
 				continue
 			}
-			if out = append(out, doc.Tick{Box: b, On: p.isTicked(b)}); len(out) > mostBoxes {
-				return nil
+			if out = append(out, doc.Tick{Box: b, On: p.isTicked(b)}); len(out) > MaxBoxes {
+				return nil, true
 			}
 		}
 	}
-	return out
+	return out, false
 }
 
 // isLettering reports whether a word of a text layer is neither a box character nor a tick.

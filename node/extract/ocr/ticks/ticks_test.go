@@ -62,7 +62,8 @@ func TestFind(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := ""
-			for _, tick := range Find(sheet(tc.marks...), high) {
+			boxes, _ := Find(sheet(tc.marks...), high)
+			for _, tick := range boxes {
 				got += map[bool]string{true: "x", false: "o"}[tick.On]
 			}
 			if got != tc.want {
@@ -72,10 +73,23 @@ func TestFind(t *testing.T) {
 	}
 }
 
+func TestFindReportsTooManyBoxes(t *testing.T) {
+	for count, want := range map[int]int{MaxBoxes: MaxBoxes, MaxBoxes + 1: 0} {
+		img := image.NewGray(image.Rect(0, 0, 1300, 1300))
+		draw.Draw(img, img.Rect, image.White, image.Point{}, draw.Src)
+		for n := range count {
+			frame(30+60*(n%20), 20+60*(n/20), 24, 24)(img)
+		}
+		if boxes, tooMany := Find(img, 22); len(boxes) != want || tooMany != (want == 0) {
+			t.Errorf("%d boxes: found %d, too many: %t", count, len(boxes), tooMany)
+		}
+	}
+}
+
 func TestFindOutside(t *testing.T) {
 	img := sheet(frame(40, 40, 24, 24), frame(140, 40, 24, 24), frame(240, 40, 24, 24), cross(244, 44, 14))
 	words := []doc.Word{{Text: "DO", Box: doc.Box{38, 38, 90, 66}}, {Text: "Yes", Box: doc.Box{170, 38, 210, 66}}, {Text: "X", Box: doc.Box{238, 38, 266, 66}}}
-	if got := FindOutside(img, 22, words); len(got) != 2 || got[0].Box[0] < 130 || got[0].On || !got[1].On {
+	if got, _ := FindOutside(img, 22, words); len(got) != 2 || got[0].Box[0] < 130 || got[0].On || !got[1].On {
 		t.Errorf("found %v, want the box before a word and the box around a typed cross", got)
 	}
 }

@@ -51,7 +51,9 @@ func candidateFromLines(t doc.FieldType, lines ...line) page.Candidate {
 	c := page.Candidate{Type: t, Page: lines[0].row.Page, Row: lines[0].row.Index, At: lines[0].at, Conf: 1}
 	var raw []string
 	for _, l := range lines {
-		raw, c.Box, c.Conf = append(raw, l.text()), c.Box.Union(l.box()), min(c.Conf, l.row.ConfOf(l.at))
+		if raw, c.Conf = append(raw, l.text()), min(c.Conf, l.row.ConfOf(l.at)); l.row.Page == c.Page {
+			c.Box = c.Box.Union(l.box())
+		}
 	}
 	c.Raw = strings.Join(raw, " ")
 	return c
@@ -172,7 +174,6 @@ func (r Reader) valueFromLines(spec doc.FieldSpec, lines []line, relation page.R
 }
 
 const (
-	maxTextLines  = 40  // lines of a table among labelled values
 	lineGap       = 0.9 // maximum word heights between lines of a text or table row
 	fullLine      = 0.8 // fraction of the widest row that a wrapped line reaches
 	maxIndentDiff = 0.6 // maximum word heights by which line starts may differ
@@ -183,8 +184,16 @@ const (
 
 // collectTextLines returns all lines of a multi-line form value, such as an address. m is the value's label, and
 // first is its first line. A line below continues the value if it is left-aligned with first. If first shares a
-// cell with the label and wraps, the line must be aligned with the label instead.
-func (r Reader) collectTextLines(m page.LabelMatch, first line) []line {
+// cell with the label and wraps, the line must be aligned with the label instead. Running text may continue on the next page.
+func (r Reader) collectTextLines(m page.LabelMatch, first line) (out []line) {
+	for continues := true; continues; first, continues = r.textOnNextPage(out[len(out)-1]) {
+		out = append(out, r.collectLinesOnPage(m, first)...)
+	}
+	return out
+}
+
+// collectLinesOnPage is like collectTextLines, but ends with the page of first.
+func (r Reader) collectLinesOnPage(m page.LabelMatch, first line) []line {
 	out := []line{first}
 	last, h := first.box(), float64(max(r.Page.Layout.Heights[first.row.Page], first.box().H()*3/4))
 	labelBox := m.Row.BoxOf(m.At)

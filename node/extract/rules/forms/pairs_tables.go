@@ -22,7 +22,7 @@ func (f *pairFinder) takeTable(header *layout.Row) bool {
 		return false
 	}
 	rows, last := []*layout.Row{header}, header
-	for _, row := range f.text.Below(header, maxTextLines) {
+	for _, row := range f.text.Below(header, len(f.text.Rows)) {
 		gap, h := float64(row.Box[1]-last.Box[3]), float64(f.text.Heights[row.Page])
 		isEntry := len(row.Cells) >= minTableCells && slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return isFigure(row.TextOf(c)) })
 		if isEntry && gap <= maxValueDistanceBelow*h && !hasColonLabel(row) {

@@ -130,7 +130,7 @@ func (r Reader) readTables(spec doc.FieldSpec) (all [][]doc.Field, headers []tab
 			rows, next = r.readTwoRowEntries(spec, pair, i+1)
 		}
 		if len(rows) == 0 && t.Header != nil {
-			rows, next = r.readTableRows(spec, t)
+			rows, next = r.readTableRows(spec, t, finder)
 		} else {
 			t = pair[0]
 		}
@@ -161,15 +161,24 @@ func (r Reader) fitColumns(spec doc.FieldSpec, t table) {
 	t.Fit(rows, func(row *layout.Row) bool { return len(row.Cells) > 1 || grid.CountFigures(row) > 1 })
 }
 
-// readTableRows reads the rows below the header t and returns the cells of each. spec is the table's definition. next
-// is the index of the first row after the table.
-func (r Reader) readTableRows(spec doc.FieldSpec, t table) (out [][]doc.Field, next int) {
+// readTableRows reads the rows below the header t, also on the following pages, and returns the cells of each. spec is the
+// table's definition. next is the index of the first row after the table.
+func (r Reader) readTableRows(spec doc.FieldSpec, t table, finder *grid.Finder) (out [][]doc.Field, next int) {
 	r.fitColumns(spec, t)
-	head, columns := r.Page.Layout.Rows[t.Last], t.columns
-	h := float64(r.Page.Layout.Heights[head.Page])
+	for head, from := r.Page.Layout.Rows[t.Last], t.Last+1; ; from = head.Index {
+		rows, entry, end := r.readEntries(spec, t, head, from)
+		if out, head = append(out, rows...), r.entryOnNextPage(spec, t, finder, entry, end); head == nil {
+			return dropTitleRows(out), end
+		}
+	}
+}
+
+// readEntries reads the entries of the table t on the page of head, from the row with the index from on. head is the row
+// above that row, or that row itself. entry is the first line of the last entry, and next is as for readTableRows.
+func (r Reader) readEntries(spec doc.FieldSpec, t table, head *layout.Row, from int) (out [][]doc.Field, entry *layout.Row, next int) {
+	columns, h := t.columns, float64(r.Page.Layout.Heights[head.Page])
 	last := head.Box
 	var cells [][]line           // the current table row, by column
-	var entry *layout.Row        // its first line
 	maxCells, gapAbove := 0, 0.0 // most cells in a row so far; gap above the current row
 	flush := func() {
 		if row := r.parseRowCells(spec, columns, cells); len(row) > 0 {
@@ -177,7 +186,7 @@ func (r Reader) readTableRows(spec doc.FieldSpec, t table) (out [][]doc.Field, n
 		}
 		cells = nil
 	}
-	for next = t.Last + 1; next < len(r.Page.Layout.Rows); next++ {
+	for next = from; next < len(r.Page.Layout.Rows); next++ {
 		row := r.Page.Layout.Rows[next]
 		gap := float64(row.Box[1] - last[3])
 		parts := t.split(row)
@@ -215,13 +224,13 @@ func (r Reader) readTableRows(spec doc.FieldSpec, t table) (out [][]doc.Field, n
 		last = row.Box
 	}
 	flush()
-	return dropTitleRows(out), next
+	return out, entry, next
 }
 
 // isAlike reports whether the rows a and b have aligned cells, and a figure in one of the table's columns of figures.
 func (t table) isAlike(spec doc.FieldSpec, a, b *layout.Row) bool {
 	parts := t.split(b)
-	return len(a.Cells) > 1 && slices.EqualFunc(a.Cells, b.Cells, func(x, y layout.Span) bool { return layout.InColumn(a.BoxOf(x), b.BoxOf(y)) }) &&
+	return hasAlignedCells(a, b) &&
 		anyFilledColumn(parts, func(c int) bool { return t.columns[c].isFigureColumn(spec) && isFigure(parts[c][0].text()) })
 }
 

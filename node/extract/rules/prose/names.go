@@ -108,7 +108,7 @@ func (r *Reader) listedNames(spec doc.FieldSpec, label labelOccurrence) []page.S
 	p := r.documentText()
 	var out []page.Scored
 	offset := p.offsetAfterLabel(label)
-	for n := 0; n < maxListedNames; n++ {
+	for n := 0; spec.Repeated || n < maxRivalNames; n++ {
 		offset = skipNamePrefix(p.text, offset)
 		if end, ok := nameEnd(p.text, offset); ok {
 			out = append(out, r.nameCandidate(spec, label, offset, end, 2*n)...)
@@ -130,8 +130,8 @@ func (r *Reader) listedNames(spec doc.FieldSpec, label labelOccurrence) []page.S
 }
 
 const (
-	maxListedNames = 12  // maximum names in one list
-	listReach      = 900 // maximum bytes of description per name
+	maxRivalNames = 12  // names of one list that compete for a field with a single value
+	listReach     = 900 // maximum bytes of description per name
 )
 
 // leadForm matches what may precede a name in a list: item numbers, articles and titles.

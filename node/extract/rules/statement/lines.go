@@ -25,10 +25,7 @@ type line struct {
 	hasUnreadDate bool
 }
 
-const (
-	maxDescriptionLines = 20
-	maxMarkLetters      = 3
-)
+const maxMarkLetters = 3
 
 // parseLines splits a row of the table into dates, amounts and description, once for each block of columns.
 func (s *scanner) parseLines(row *layout.Row, amounts []amount) (out []line) {
@@ -270,9 +267,5 @@ func (g *grouper) flushPending() {
 	g.pending = nil
 }
 
-// addDescription appends text to the description, up to maxDescriptionLines.
-func (t *transaction) addDescription(text []place) {
-	if len(t.description) < maxDescriptionLines {
-		t.description = append(t.description, text...)
-	}
-}
+// addDescription appends text to the description.
+func (t *transaction) addDescription(text []place) { t.description = append(t.description, text...) }
