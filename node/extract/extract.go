@@ -73,6 +73,9 @@ type Question struct {
 	Knowledge Knowledge
 	// Site is what the site knows of itself and its suppliers; nil: nothing.
 	Site *site.MasterData
+	// KeptWhole reports that the sender has forbidden splitting the file. A type that was imported from a JSON Schema
+	// still reports a second document in it.
+	KeptWhole bool
 }
 
 // Knowledge is what was learned about document types. It is asked for the type of a

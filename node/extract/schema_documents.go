@@ -64,13 +64,16 @@ func proposeAll(plan split.Plan) split.Plan {
 // holdSecondDocument holds res if its type t was imported, and a second document of that type begins on a page that the
 // confirmed documents in match do not have. It returns the plan of w, which then proposes that boundary. match may be nil.
 func (r *Reader) holdSecondDocument(res *doc.Result, t doc.Type, w Words, q Question, match *template.Match) split.Plan {
-	plan := w.plan
-	page := r.findSecondDocument(t, w.Reading.Pages, plan, q)
+	plan, found := w.plan, w.plan
+	if q.KeptWhole && len(t.Schema) > 0 && len(plan.Documents)+len(w.invoice) == 0 && len(w.Reading.Pages) > 1 {
+		found = withoutUsualPages(proposeAll(findDocuments(w.Reading.Pages)), match)
+	}
+	page := r.findSecondDocument(t, w.Reading.Pages, found, q)
 	if page == 0 {
 		return plan
 	}
 	if !isProposed(plan, page) {
-		if match.IsUsualPage(page - 1) {
+		if !isProposed(found, page) && match.IsUsualPage(page-1) {
 			return plan
 		}
 		plan.Proposed = append(slices.Clone(plan.Proposed), doc.Boundary{Page: page, Confidence: split.ProposeAt})
@@ -116,7 +119,7 @@ func divide(pages []doc.Page, starts []int) (runs [][]doc.Page) {
 
 // answerPages extracts some pages of a file as a document of their own. The result is empty if q lacks a type.
 func (r *Reader) answerPages(pages []doc.Page, q Question) doc.Result {
-	pages = slices.Clone(pages)
+	pages, q.KeptWhole = slices.Clone(pages), false
 	for i := range pages {
 		pages[i].Number = i + 1
 	}

@@ -72,6 +72,15 @@ func TestSchemaReportsWhatIsNoPlainInvoice(t *testing.T) {
 	}
 }
 
+// Totals are often printed larger than the rest, and a label among them is no heading.
+func TestCreditOfZeroMakesNoCreditNote(t *testing.T) {
+	t.Parallel()
+	text := strings.Replace(invoiceForSchema, "128.40\n", "128.40\n\n                                      Credit:            0.00\n", 1)
+	if got := judgeAsSchema(t, `{"title":"Invoice",`+numberAndTotal, enlarged(text, "Invoice", "Credit:")); jsonschema.FailsStrict(got) {
+		t.Errorf("got %+v, %+v", got.Problems, got.Doubts)
+	}
+}
+
 func secondInvoice() doc.Reading {
 	return editedInvoice("Invoice", "4711", "4798", "107.00", "207.00", "21.40", "41.40", "128.40", "248.40", "63.00", "163.00", "31.50", "81.50")
 }
@@ -112,16 +121,20 @@ func TestStoredSchemaMixesNoDocuments(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := WordsFromPages(joinReadings(editedInvoice("Invoice"), secondInvoice()))
-	w.plan = split.Plan{Documents: []split.Document{{Pages: []int{1, 2}}}, Proposed: []doc.Boundary{{Page: 2, Confidence: 0.9}}, Invoices: []int{2}}
-	out, err := New(Config{OCR: noOCR{}}).Answer(w, Question{Type: typ.Name, Types: []doc.Type{typ}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	got := jsonschema.WithData([]doc.Type{typ}, doc.Record{Result: &out.Result}, false)
-	if data := string(got.Data); strings.Contains(data, "4798") || strings.Contains(data, "248.4") ||
-		len(got.DataProblems) != 1 || got.DataProblems[0].Code != doc.ProblemMixed {
-		t.Errorf("got %s, %+v", data, got.DataProblems)
+	for _, keptWhole := range []bool{false, true} {
+		w := WordsFromPages(joinReadings(editedInvoice("Invoice"), secondInvoice()))
+		if !keptWhole {
+			w.plan = split.Plan{Documents: []split.Document{{Pages: []int{1, 2}}}, Proposed: []doc.Boundary{{Page: 2, Confidence: 0.9}}, Invoices: []int{2}}
+		}
+		out, err := New(Config{OCR: noOCR{}}).Answer(w, Question{Type: typ.Name, Types: []doc.Type{typ}, KeptWhole: keptWhole})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := jsonschema.WithData([]doc.Type{typ}, doc.Record{Result: &out.Result}, false)
+		if data := string(got.Data); strings.Contains(data, "4798") || strings.Contains(data, "248.4") ||
+			len(got.DataProblems) != 1 || got.DataProblems[0].Code != doc.ProblemMixed {
+			t.Errorf("kept whole: %t: got %s, %+v", keptWhole, data, got.DataProblems)
+		}
 	}
 }
 

@@ -19,7 +19,8 @@ type Shaped struct {
 	Problems []Problem `json:"problems,omitempty"`
 	// Assumptions describes each value that had to be completed to match its format.
 	Assumptions []string `json:"assumptions,omitempty"`
-	// NotFound lists the properties outside tables that have no value, and that Problems does not name.
+	// NotFound lists the properties that have no value, and that Problems does not name. A property that is empty in every
+	// row of a table has * in place of the row's index.
 	NotFound []string `json:"not_found,omitempty"`
 
 	pointers []string // of Values, in the order of Data
@@ -227,6 +228,15 @@ func (s *shaper) rows(row *node, pointer string, table doc.Field) []any {
 			out = append(out, nil)
 		} else {
 			out = append(out, v)
+		}
+	}
+	for _, column := range row.leaves() {
+		hasCell := func(cells []doc.Field) bool {
+			return slices.ContainsFunc(cells, func(cell doc.Field) bool { return cell.Name == s.specs[column].Name })
+		}
+		isOptional := !column.required || column.nullable // otherwise each row has a problem
+		if len(table.Rows) > 0 && isOptional && !column.isRest && !column.conditional && !slices.ContainsFunc(table.Rows, hasCell) {
+			s.notFound = append(s.notFound, pointer+"/*"+column.pointer)
 		}
 	}
 	return out

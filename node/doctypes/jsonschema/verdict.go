@@ -116,8 +116,14 @@ func reportHolds(out *doc.Extraction, t doc.Type, holds []doc.ReviewHold, warnin
 // describeHold returns the text of h, with the printed text that caused h. warnings are those of its result.
 func describeHold(h doc.ReviewHold, warnings []doc.Warning) string {
 	for _, w := range warnings {
-		if w.Code == doc.WarnOtherHeading && w.Text == h.Text { // its advice to reject the document is for reviewers
+		switch { // the advice to reject the document is for reviewers
+		case w.Text != h.Text:
+		case w.Code == doc.WarnOtherHeading:
 			return fmt.Sprintf("the heading shows another kind of document than an invoice: %s", w.Params["kind"])
+		case w.Code == doc.WarnKindUnclear && h.Quote != "":
+			return fmt.Sprintf("the heading %q does not show clearly that this is an invoice", h.Quote)
+		case w.Code == doc.WarnKindUnclear:
+			return "no heading shows clearly that this is an invoice"
 		}
 	}
 	if h.Warning != "" || h.Quote == "" {

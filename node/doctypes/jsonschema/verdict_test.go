@@ -125,7 +125,7 @@ func TestNotFoundLeavesOutMissingProperties(t *testing.T) {
 	typ := mustConvert(t, `{"required":["id","pets"],"properties":{"id":{"type":"string"},"pets":{"type":["boolean","null"]},
 		"tenant":{"properties":{"name":{"type":"string"}}},"rows":{"items":{"properties":{"debit":{"type":"number"},"credit":{"type":"number"}}}}}}`)
 	got := mustShape(t, typ, doc.Result{Fields: []doc.Field{ledgerRows(1)}})
-	if want := []string{"/pets", "/tenant/name"}; !reflect.DeepEqual(got.NotFound, want) {
+	if want := []string{"/pets", "/tenant/name", "/rows/*/credit"}; !reflect.DeepEqual(got.NotFound, want) {
 		t.Errorf("got %q, want %q", got.NotFound, want)
 	}
 }

@@ -95,7 +95,7 @@ schemas:
       values: The status and the origin of each string, number and boolean in data, by its JSON pointer.
       problems: Why the result is not complete.
       doubts: The reasons not to trust data, such as a disputed value, a failed sum or a cancellation stamp. They do not make the result incomplete.
-      not_found: JSON pointers of the properties outside lists that have no value, apart from those in problems.
+      not_found: JSON pointers of the properties that have no value, apart from those in problems. A column that is empty in every row has an asterisk in place of the index.
       warnings: Remarks that do not make the result incomplete.
       pages: Number of pages.
       detected_type: The document type whose disclosure policy and spending limits applied.

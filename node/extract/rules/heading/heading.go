@@ -124,7 +124,7 @@ func findHeadings(text *layout.Text) *Page {
 		inBody := seen > 1
 		isTableHead := ruler.isTableHead(row)
 		for _, cell := range row.Cells {
-			if l := newLine(row, cell, ruler); l != nil && (amounts == 0 || l.IsLarge()) && (!isTableHead || l.Kind != Unknown) {
+			if l := newLine(row, cell, ruler); l != nil && (amounts == 0 || l.IsLarge() && !l.labelsZero()) && (!isTableHead || l.Kind != Unknown) {
 				l.inBody, l.inLogo = inBody, layout.SourceOf(page) == doc.FromText && isFromImage(row.Tokens[cell.From])
 				l.setApart = len(row.Cells) == 1 && i > 0 && row.Box[1]-p.rows[i-1].Box[3] >= text.Heights[index]
 				p.add(l)
@@ -132,6 +132,14 @@ func findHeadings(text *layout.Text) *Page {
 		}
 	}
 	return p
+}
+
+// labelsZero reports whether l is the label of an amount of zero, as in "Credit: 0.00" among the totals.
+func (l *Line) labelsZero() bool {
+	if !strings.HasSuffix(l.Text, ":") || l.At.To == len(l.Row.Tokens) {
+		return false
+	}
+	return slices.Equal(amountsIn(l.Row.TextOf(l.Row.CellOf(l.At.To))), []int64{0})
 }
 
 func isFromImage(t layout.Token) bool { return t.Conf > 0 && t.Conf < 1 }
