@@ -15,6 +15,7 @@ import (
 // completeImported completes res if its type t was imported from a JSON Schema.
 func (r *Reader) completeImported(res *doc.Result, t doc.Type, w Words, q Question) {
 	if len(t.Schema) > 0 {
+		res.Fields = mapping.KeepPlausible(t.Fields, res.Fields)
 		r.fillFromBuiltIn(res, t, w, q)
 		mapping.Reformat(t.Fields, res.Fields, sync.OnceValue(func() value.Hints { return fields.NewFinder(w.Reading, t).Hints() }))
 		res.Fields = check.Fields(t, res.Fields)

@@ -139,6 +139,8 @@ func TestSchemaGetsWhatTheBuiltInReadersKnow(t *testing.T) {
 			`{"opening_balance":1000,"closing_balance":1429.5,"transactions":[{"date":"2026-03-14","amount":-400,"withdrawal":400},` +
 				`{"date":"2026-03-15","amount":950},{"date":"2026-03-16","amount":-120.5,"withdrawal":120.5}]}`,
 			statuses{"closing_balance": doc.ValueConfirmed, "transactions": doc.ValueConfirmed}},
+		"statement with a direction": {joineryStatement, "BankStatement", `"transactions":{"items":{"properties":{"amount":"N","type":{"enum":["DEBIT","CREDIT"]}}}}`,
+			`{"transactions":[{"amount":-400,"type":"DEBIT"},{"amount":950,"type":"CREDIT"},{"amount":-120.5,"type":"DEBIT"}]}`, statuses{"transactions.type": doc.ValueGuessed}},
 		"delivery note with a further column": {toolsDelivery, "DeliveryNote", `"number":"S","po_number":"S","items":{"items":{"properties":{"name":"S","batch":"S","qty":"N"}}}`,
 			`{"number":"DN-5512","po_number":"PO-7731","items":[{"name":"Bench vice","batch":"B-17","qty":2},{"name":"Chisel set","batch":"B-21","qty":4}]}`, nil},
 		"receipt": {groceryReceipt, "Receipt", `"items":{"items":{"properties":{"name":"S","price":"N"}}},"total":"N"`,
@@ -151,6 +153,13 @@ func TestSchemaGetsWhatTheBuiltInReadersKnow(t *testing.T) {
 		"list of dictionaries": {spanishInvoice, "Invoice", `"line_items":{"type":"array","items":{"type":"object","additionalProperties":true}}`,
 			`{"line_items":[{"description":"Tornillo de banco","quantity":2,"unit_price":85,"line_total":170.00},` +
 				`{"description":"Juego de formones","quantity":4,"unit_price":32.5,"line_total":130.00}]}`, statuses{"line_items": doc.ValueGuessed}},
+		"address in one line": {strings.Replace(toolsInvoice, "14 Foundry Lane\nLeeds LS1 4AP", "Harrowgate Tools Ltd - 14 Foundry Lane - Leeds LS1 4AP - Tel 0113 496 0000", 1),
+			"Invoice", `"vendor_address":"S"`, `{"vendor_address":"14 Foundry Lane - Leeds LS1 4AP"}`, nil},
+		"initials and synonyms": {"Lab Report\nDate of Birth: 1980-04-02\nPhysician: Dr. Alan Smithee\n\nTest         Result   Unit     Reference\n" +
+			"Glucose      92       mg/dL    70-99\nCholesterol  210      mg/dL    <200", "Record", `"dob":"S","doctor":"S","results":{"items":{"properties":{"test":"S","value":"N"}}}`,
+			`{"dob":"1980-04-02","doctor":"Dr. Alan Smithee","results":[{"test":"Glucose","value":92},{"test":"Cholesterol","value":210}]}`, statuses{"dob": doc.ValueGuessed}},
+		"only printed units": {strings.Replace(toolsInvoice, "     2      ", " 2 pcs      ", 1), "Invoice", `"items":{"items":{"properties":{"quantity":"N","unit":"S"}}}`,
+			`{"items":[{"quantity":2,"unit":"pcs"},{"quantity":4},{"quantity":10}]}`, nil},
 		"name and description": {spanishInvoice, "Invoice", `"items":{"items":{"properties":{"description":"S","name":"S","amount":"N"}}}`,
 			`{"items":[{"name":"Tornillo de banco","amount":170},{"name":"Juego de formones","amount":130}]}`, statuses{"items.name": doc.ValueGuessed}},
 	} {
@@ -163,6 +172,12 @@ func TestSchemaGetsNoValueThatIsAbsent(t *testing.T) {
 	for name, c := range map[string]schemaCase{
 		"invoice": {toolsInvoice, "Invoice", `"total":"N","discount":"N","shipping":{"properties":{"amount":"N"}},"quantity":"N","due_date":"S","customer_id":"S"`,
 			`{"total":432}`, statuses{"total": doc.ValueConfirmed}},
+		"neighbouring heading": {"Receipt\n\nDescription     Interval       Quantity      Amount\nHosting         March                 1        9.00\n\nNotes:\nITEMS        QTY      UNIT PRICE", "Record",
+			`"description":"S","notes":"S"`, `{}`, nil},
+		"label with another meaning": {"Gas bill\n\nCustomer service: 0800 100 200\nStation: Leeds North\nShip no.: 605783\nService address: 12 Main Street\nTax: 3.38\nOrder no: 17", "Record",
+			`"customer_id":"S","status":"S","shipping":"N","description":"S","tax_rate":"N","po_number":"S"`, `{}`, nil},
+		"text of another form": {"Contact\n\nEmail: see overleaf\nPhone: 0113 496 0000 or visit our shop\nClient: Ada Quill", "Record",
+			`"email":"S","phone":"S","customer_id":"S"`, `{"phone":"0113 496 0000"}`, nil},
 		"cell of any table": {labReport, "WaterAnalysis", `"result":"N","limit_value":"N","sample_number":"S"`,
 			`{"sample_number":"26-118834"}`, statuses{"sample_number": doc.ValueGuessed}},
 	} {
@@ -181,11 +196,14 @@ func TestSchemaFollowsDescriptions(t *testing.T) {
 	for name, c := range map[string]schemaCase{
 		"other party":    onInvoice("company_name", "string", "Name of the customer", `"Pellam Joinery Ltd"`, doc.ValueGuessed),
 		"cents":          onInvoice("total", "integer", "Total in cents", "43200", doc.ValueGuessed),
+		"per cent":       {labReport + "\n\nSalinity: 3.5 %", "WaterAnalysis", described("salinity", "number", "Salt content in percent"), `{"salinity":3.5}`, nil},
 		"other currency": onInvoice("total", "number", "Total, in USD", "432", doc.ValueGuessed),
 		"other field":    onInvoice("amount", "number", "The VAT amount", "72", doc.ValueGuessed),
 		"same value":     onInvoice("total", "number", "Total amount due", "432", doc.ValueConfirmed),
-		"date format":    onInvoice("date", "string", "As MM/DD/YYYY", `"03/16/2026"`, doc.ValueConfirmed),
-		"other format":   onInvoice("invoice_number", "string", "Digits only", `"HT-20418"`, doc.ValueGuessed),
+		"paid invoice": {toolsInvoice + "\n                                          Paid            £432.00\n                                          Amount due        £0.00", "Invoice",
+			described("total", "number", "Total amount due"), `{"total":432}`, nil},
+		"date format":  onInvoice("date", "string", "As MM/DD/YYYY", `"03/16/2026"`, doc.ValueConfirmed),
+		"other format": onInvoice("invoice_number", "string", "Digits only", `"HT-20418"`, doc.ValueGuessed),
 		"ISO date": {labReport, "WaterAnalysis", described("collected_on", "string", "ISO 8601"), `{"collected_on":"2026-03-04"}`,
 			statuses{"collected_on": doc.ValuePrinted}},
 	} {
@@ -218,5 +236,34 @@ func TestSchemaAcceptsNoGuessFromAnEInvoice(t *testing.T) {
 	isAccepted := func(pointer string) bool { return got.Values[pointer].Accepted }
 	if !isAccepted("/total") || slices.ContainsFunc([]string{"/retailer", "/items/0/name"}, isAccepted) {
 		t.Errorf("values %+v", got.Values)
+	}
+}
+
+func TestSchemaGetsTheAddressesOfAnEInvoice(t *testing.T) {
+	t.Parallel()
+	typ, err := jsonschema.Convert([]byte(`{"properties":{"vendor_address":{"type":"string"},"customer_address":{"type":"string"},
+		"vendor":{"properties":{"state":{"type":"string"},"email":{"type":"string"}}}}}`), "own")
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := WordsFromPages(doc.Reading{})
+	for name, text := range map[string]string{
+		"type_code": "380", "seller_address": "7 Orchard Road, 62704 Springfield", "seller_street": "7 Orchard Road", "seller_postcode": "62704",
+		"seller_city": "Springfield", "seller_state": "IL", "seller_country": "US", "seller_email": "sales@quay.example",
+		"buyer_address": "Hof 2, 89073 Ulm", "buyer_street": "Hof 2", "buyer_postcode": "89073", "buyer_city": "Ulm", "buyer_country": "DE",
+	} {
+		f := doc.Field{Name: name, Type: doc.Text, Value: text, Source: doc.FromXML, Confidence: 1}
+		if strings.HasSuffix(name, "_address") {
+			f.Type = doc.Address
+		}
+		w.invoice = append(w.invoice, f)
+	}
+	out, err := New(Config{OCR: noOCR{}}).Answer(w, Question{Type: typ.Name, Types: []doc.Type{typ}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = `{"vendor_address":"7 Orchard Road, Springfield, IL 62704","customer_address":"Hof 2, 89073 Ulm","vendor":{"state":"IL","email":"sales@quay.example"}}`
+	if got, err := jsonschema.Shape(typ, out.Result); err != nil || string(got.Data) != want || !got.Values["/vendor_address"].Accepted {
+		t.Errorf("got %s, %v, %+v", got.Data, err, got.Values)
 	}
 }

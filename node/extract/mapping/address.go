@@ -1,11 +1,14 @@
 package mapping
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -34,19 +37,60 @@ func (s Source) joinAddress(t *target) *doc.Field {
 		out.Confidence = min(out.Confidence, maxGuessConfidence)
 	}
 	if text, box, ok := printedAddress(s.Reading, parts); ok {
-		out.Value, out.Raw, out.Box = text, text, &box
+		out.Value, out.Raw, out.Box = s.withoutNeighbours(text, t.synonym.Party), text, &box
 		return &out
 	}
-	country := s.Result.Field(t.synonym.Party + "_country")
-	if len(parts) == 3 && country != nil && slices.Contains(loadVocabulary().PostcodeLast, country.Value) {
-		parts[1], parts[2] = parts[2], parts[1] // Leeds LS1 4AP
-	}
-	for i, part := range parts {
-		text, _ := convert(part, doc.FieldSpec{Type: doc.Text})
-		out.Value += []string{"", ", ", " "}[i] + text
-	}
-	out.Raw = street.Raw
+	out.Value, out.Raw = s.formatAddress(t.synonym.Party), street.Raw
 	return &out
+}
+
+// addressSeparator matches what divides the name, the address and the contact details in a letterhead or a footer.
+var addressSeparator = regexp.MustCompile(`, | [-–—|·•] `)
+
+// withoutNeighbours returns the printed address of a party without the party's name before it, and without the contact
+// details after it.
+func (s Source) withoutNeighbours(text, party string) string {
+	name := value.Squash(strings.Join(s.Result.Values(party+"_name"), ""))
+	from := 0
+	for _, at := range addressSeparator.FindAllStringIndex(text, -1) {
+		lead := value.Squash(text[:at[0]])
+		next := addressSeparator.Split(text[at[1]:], 2)[0]
+		switch {
+		case strings.Contains(next, "@") || locale.HasPrefix("contacts", next):
+			return text[from:at[0]]
+		case lead != "" && strings.Contains(name, lead) && value.HasDigit(text[at[1]:]) && !value.HasDigit(lead):
+			from = at[1]
+		}
+	}
+	return text[from:]
+}
+
+// inPostalOrder returns f, the address t of an e-invoice, with its state and in the order of its country.
+func (s Source) inPostalOrder(t *target, f doc.Field) *doc.Field {
+	if text := s.formatAddress(t.synonym.Party); text != "" {
+		accept.RecordValue(&f, accept.ReadByBuiltIn, text, 0)
+	}
+	return &f
+}
+
+// formatAddress joins the parts of a party's address in the order of its country.
+func (s Source) formatAddress(party string) string {
+	part := func(name string) (text string) {
+		if f := s.Result.Field(party + "_" + name); f != nil {
+			text, _ = convert(*f, doc.FieldSpec{Type: doc.Text})
+		}
+		return text
+	}
+	join := func(separator string, texts ...string) string {
+		return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
+	}
+	switch state := part("state"); {
+	case !slices.Contains(loadVocabulary().PostcodeLast, part("country")):
+		return join(", ", part("street"), join(" ", part("postcode"), part("city")), state)
+	case state != "":
+		return join(", ", part("street"), part("city"), join(" ", state, part("postcode"))) // Springfield, IL 62704
+	}
+	return join(", ", part("street"), join(" ", part("city"), part("postcode"))) // Leeds LS1 4AP
 }
 
 // printedAddress returns the lines in which the parts of an address are printed, with what lies between the parts, such

@@ -58,6 +58,22 @@ func (s Source) match(t doc.Type) []match {
 		items := slices.DeleteFunc(kindOf(Invoice).match(t.Fields), func(m match) bool { return m.options[0].Name != lineItems })
 		matches = append(matches, items...)
 	}
+	return append(matches, s.matchExact(t.Fields)...)
+}
+
+// matchExact returns the matches of specs with those fields of an e-invoice that the built-in type does not declare.
+func (s Source) matchExact(specs []doc.FieldSpec) (matches []match) {
+	k := kindOf(s.Result.Type)
+	targets := slices.DeleteFunc(k.newTargets(loadSynonyms().Exact, nil, false), func(t *target) bool {
+		f := s.Result.Field(t.Name)
+		return f == nil || f.Source != doc.FromXML
+	})
+	for _, spec := range specs {
+		p := k.newProperty(spec, false)
+		if options := listedOptions(p, targets); len(options) > 0 && canHold(spec, options[0].target) {
+			matches = append(matches, match{property: p, options: options})
+		}
+	}
 	return matches
 }
 
@@ -67,6 +83,8 @@ func (s Source) field(t *target) *doc.Field {
 		return s.Items
 	}
 	switch f := s.Result.Field(t.Name); {
+	case f != nil && f.Source == doc.FromXML && t.Type == doc.Address:
+		return s.inPostalOrder(t, *f)
 	case f != nil || t.synonym.Parts == nil:
 		return f
 	case t.Type == doc.Table:
@@ -80,7 +98,7 @@ func (s Source) find(m match) (doc.Field, option, bool) {
 	for _, o := range m.options {
 		f := s.field(o.target)
 		if m.rival != nil {
-			if rival := s.field(m.rival); rival == nil || f == nil || rival.Value != f.Value {
+			if rival := s.field(m.rival); rival == nil || f == nil || rival.Value != f.Value && !isSettled(*rival) {
 				o.isGuess = true
 				if rival != nil && m.path.isGeneric() { // a total that is described as the amount due
 					f, o.target = rival, m.rival
@@ -107,6 +125,10 @@ func (s Source) find(m match) (doc.Field, option, bool) {
 	return doc.Field{}, option{}, false
 }
 
+// isSettled reports whether f is the amount due of a paid invoice. A total that is described as the amount due does not
+// mean that zero.
+func isSettled(f doc.Field) bool { return f.Name == "due_total" && value.IsZeroAmount(f.Value) }
+
 // merge returns f, a field of the built-in type, as the field spec. found holds what the type's own labels gave.
 func (s Source) merge(spec doc.FieldSpec, f doc.Field, o option, found []doc.Field) doc.Field {
 	isAccepted := f.Accepted && s.IsCertain && !o.isGuess
@@ -117,7 +139,7 @@ func (s Source) merge(spec doc.FieldSpec, f doc.Field, o option, found []doc.Fie
 	} else if spec.Type == doc.Table {
 		hasOthers := len(found) > 0 && s.addOtherColumns(spec, &f, o, found[0])
 		if hasOthers || hasGuessedCell(f) {
-			f, isAccepted = withoutEvidence(f), false
+			f, isAccepted = accept.Unconfirm(f, maxGuessConfidence), false
 		}
 		if o.isGuess {
 			accept.Record(&f, accept.GuessedLabel)
@@ -138,7 +160,7 @@ func isTaught(f doc.Field) bool {
 // outranksGuess reports whether own, which was found by the property's own label, is better than guess, a built-in field
 // with a similar name. If both are the same text, the built-in reader delimits and parses it better.
 func outranksGuess(own, guess doc.Field) bool {
-	return isTaught(own) || own.Type != doc.Table && !isGuessed(own) && !overlaps(own, guess)
+	return isTaught(own) || own.Type != doc.Table && !accept.IsGuessed(own) && !overlaps(own, guess)
 }
 
 func overlaps(a, b doc.Field) bool {
@@ -152,6 +174,9 @@ func (s Source) withoutMisreadings(spec doc.FieldSpec, m match, found []doc.Fiel
 		found[0].Rows = s.rowsAboveTotal(found[0].Rows)
 		return slices.DeleteFunc(found, func(f doc.Field) bool { return len(f.Rows) == 0 })
 	}
+	if spec.Type == doc.Table && len(m.options) > 0 && m.options[0].Name == lineItems && s.IsCertain {
+		return slices.DeleteFunc(found, hasOnlyGuessedCells) // the built-in reader knows the headings of line items better
+	}
 	if spec.Type == doc.Table || spec.Repeated {
 		return found
 	}
@@ -160,7 +185,7 @@ func (s Source) withoutMisreadings(spec doc.FieldSpec, m match, found []doc.Fiel
 		others = append(slices.Clip(others), *s.Items)
 	}
 	return slices.DeleteFunc(found, func(own doc.Field) bool {
-		isGuess := isGuessed(own)
+		isGuess := accept.IsGuessed(own)
 		return !isTaught(own) && slices.ContainsFunc(others, func(other doc.Field) bool {
 			if other.Type == doc.Table {
 				return other.Name != taxes && s.IsCertain && isCellOf(other, own) // "VAT 20 %" is a row of taxes
@@ -174,25 +199,9 @@ func (s Source) withoutMisreadings(spec doc.FieldSpec, m match, found []doc.Fiel
 // maxGuessConfidence limits the confidence in a value whose property only resembles its built-in field.
 const maxGuessConfidence = 0.7
 
-// withoutEvidence returns f with its value, position and failed checks, but with nothing that could accept it.
-func withoutEvidence(f doc.Field) doc.Field {
-	failed, isPrinted := f.FailedChecks, slices.Contains(f.Checks, accept.FoundOnPage)
-	f.Evidence, f.Checks, f.FailedChecks, f.Accepted, f.Passed, f.DecidedBy = nil, nil, nil, false, false, ""
-	f.Confidence, f.Before = min(f.Confidence, maxGuessConfidence), 0
-	if isPrinted {
-		accept.Check(&f, accept.FoundOnPage, true)
-	}
-	for _, name := range failed {
-		accept.Check(&f, name, false)
-	}
-	return f
-}
-
-func isGuessed(f doc.Field) bool { return slices.Contains(f.Checks, accept.GuessedLabel.Code) }
-
 // asGuess returns f as an unverified value with the status guessed.
 func asGuess(f doc.Field) doc.Field {
-	f = withoutEvidence(f)
+	f = accept.Unconfirm(f, maxGuessConfidence)
 	accept.Record(&f, accept.GuessedLabel)
 	return f
 }
@@ -209,6 +218,9 @@ func (s Source) adopt(f doc.Field, spec doc.FieldSpec, isGuess bool) doc.Field {
 		f = asGuess(f)
 	}
 	accept.RecordValue(&f, accept.ReadByBuiltIn, text, 0)
+	if f.Type == doc.Currency && f.Box == nil && f.Source != doc.FromXML && !f.Accepted {
+		accept.Record(&f, accept.Inferred) // from the country or the language
+	}
 	f.Name, f.Type = spec.Name, spec.Type
 	if !s.IsCertain {
 		accept.Record(&f, accept.WeakContext)

@@ -83,7 +83,7 @@ func columnConverter(table doc.FieldSpec, hints func() value.Hints) func(*doc.Fi
 			}
 		})
 		if !wasGuessed && hasGuessedCell(*f) {
-			*f = withoutEvidence(*f)
+			*f = accept.Unconfirm(*f, maxGuessConfidence)
 		}
 	}
 }

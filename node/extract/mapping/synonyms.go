@@ -21,6 +21,7 @@ type synonyms struct {
 	Types      []*kind
 	Words      map[string]string // expressions that others insert as {word}
 	Properties []synonym
+	Exact      []synonym // the fields that only the data of an e-invoice has
 }
 
 // kind is a built-in type whose values are mapped.
@@ -49,7 +50,7 @@ type synonym struct {
 	// A field that the built-in type lacks is made from others.
 	Type  doc.FieldType
 	Parts []string
-	Sign  string // "-" or "+": only the amounts with this sign, without it
+	Sign  string // "-" or "+": only the amounts with this sign, without it; "word": "debit" or "credit"
 
 	names, similar, prefer, unless *regexp.Regexp
 }
@@ -65,6 +66,7 @@ type target struct {
 var loadSynonyms = sync.OnceValue(func() (s synonyms) {
 	decodeData("synonyms.json", synonymsFile, &s)
 	s.compile(s.Properties, "{group}*")
+	s.compile(s.Exact, "{group}*")
 	shipped := types.Shipped()
 	for _, k := range s.Types {
 		t := shipped[slices.IndexFunc(shipped, func(t doc.Type) bool { return t.Name == k.Name })]

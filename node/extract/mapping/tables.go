@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
@@ -51,12 +52,36 @@ func cellOf(row []doc.Field, column *target) doc.Field {
 		return doc.Field{}
 	}
 	cell := *found
-	if digits, isNegative := strings.CutPrefix(cell.Value, "-"); sign != "" {
+	if name == unitColumn {
+		return withPrintedUnit(cell)
+	}
+	if digits, isNegative := strings.CutPrefix(cell.Value, "-"); sign == "word" {
+		cell.Type, cell.Value = doc.Text, map[bool]string{true: "debit", false: "credit"}[isNegative]
+	} else if sign != "" {
 		if cell.Value = digits; isNegative != (sign == "-") {
 			return doc.Field{}
 		}
 	}
 	return cell
+}
+
+// unitColumn is the built-in column that holds a UN/ECE code, which is C62 if the page prints no unit.
+const unitColumn = "unit"
+
+// withPrintedUnit returns a cell of unitColumn with the printed word in place of its code, or a zero Field if the page prints
+// no unit. An e-invoice states only the code.
+func withPrintedUnit(cell doc.Field) doc.Field {
+	if cell.Source == doc.FromXML || cell.Value == value.Tidy(cell.Raw) {
+		return cell
+	}
+	words := slices.Concat([]string{cell.Raw}, strings.Fields(cell.Raw), strings.FieldsFunc(cell.Raw, func(r rune) bool { return !unicode.IsLetter(r) }))
+	for _, word := range words {
+		if word = strings.Trim(word, " ()[]/"); word != "" && value.UnitCode(word) == cell.Value {
+			cell.Value, cell.Alternatives = word, nil
+			return cell
+		}
+	}
+	return doc.Field{}
 }
 
 // joinRow returns the table t with the fields that are its parts as its only row, or nil if the document has none.
@@ -75,9 +100,11 @@ func (s Source) joinRow(t *target) *doc.Field {
 }
 
 func hasGuessedCell(table doc.Field) bool {
-	return slices.ContainsFunc(table.Rows, func(row []doc.Field) bool {
-		return slices.ContainsFunc(row, func(cell doc.Field) bool { return isGuessed(cell) })
-	})
+	return slices.ContainsFunc(table.Rows, func(row []doc.Field) bool { return slices.ContainsFunc(row, accept.IsGuessed) })
+}
+
+func hasOnlyGuessedCells(table doc.Field) bool {
+	return !isTaught(table) && !slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return !accept.IsGuessed(cell) })
 }
 
 // isCellOf reports whether f is printed in a cell of table that holds a figure or all of f. Other text in a cell, such
@@ -159,6 +186,9 @@ func asDictionaries(table doc.Field) doc.Field {
 	for i, row := range table.Rows {
 		var members []string
 		for _, cell := range row {
+			if cell.Name == unitColumn {
+				cell = withPrintedUnit(cell)
+			}
 			if cell.Value == "" || cell.Method == accept.Derived {
 				continue
 			}
@@ -167,8 +197,8 @@ func asDictionaries(table doc.Field) doc.Field {
 				text = []byte(cell.Value)
 			}
 			members = append(members, fmt.Sprintf("%q:%s", cell.Name, text))
-			part := asGuess(cell)
-			part.Name, part.Evidence = fmt.Sprintf("/%d/%s", i, cell.Name), nil
+			part := accept.AsPart(asGuess(cell))
+			part.Name = fmt.Sprintf("/%d/%s", i, cell.Name)
 			out.Parts = append(out.Parts, part)
 		}
 		rows = append(rows, "{"+strings.Join(members, ",")+"}")

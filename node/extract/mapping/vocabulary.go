@@ -29,6 +29,7 @@ type vocabulary struct {
 	Absorbs         map[string][]string // the words that a word makes redundant
 	Parties         map[string]string   // matches the words by which a description names a party
 	Formats         map[string]string   // matches the words by which a description asks for a format
+	Shapes          []*shape            // the first that matches a name applies
 	WithoutCents    []string            `json:"currencies_without_cents"`
 	PostcodeLast    []string            `json:"countries_with_postcode_last"`
 
@@ -52,6 +53,9 @@ var loadVocabulary = sync.OnceValue(func() *vocabulary {
 		return out
 	}
 	v.parties, v.formats = compile(v.Parties), compile(v.Formats)
+	for _, s := range v.Shapes {
+		s.names, s.holds = regexp.MustCompile(`(?:^|_)(?:`+s.Names+`)$`), regexp.MustCompile(s.Holds)
+	}
 	return v
 })
 

@@ -67,7 +67,12 @@ func assignLabels(printed []printedLabel, fields []doc.FieldSpec, table string) 
 		first := table != "" && isTextType(f.Type) && !slices.ContainsFunc(fields[:i], func(o doc.FieldSpec) bool { return isTextType(o.Type) })
 		for _, c := range printed {
 			score, quoted := d.scoreLabel(c.withoutNote())
-			score = max(score, labelSimilarity(f, c.withoutNote()))
+			if table != "" || f.Pointer == "" || !isLooseMatch(f, c.withoutNote()) {
+				score = max(score, labelSimilarity(f, c.withoutNote()))
+			}
+			if isInitialism(f.Title, c.withoutNote()) {
+				score = max(score, 1-synonymPenalty)
+			}
 			if short := withoutDateWords(f); c.beforeDate && short.Title != "" {
 				score = max(score, labelSimilarity(short, c.withoutNote())-inflectionPenalty)
 			}
@@ -136,6 +141,48 @@ func labelSimilarity(f doc.FieldSpec, label string) float64 {
 		best = max(best, score)
 	}
 	return best
+}
+
+// isLooseMatch reports whether the title of f has only one significant word, and label uses that word for something else:
+// "Customer service" is no customer, "Station" no status, and "Ship to" no amount. Nobody reviews what a guessed
+// label gives for an imported field.
+func isLooseMatch(f doc.FieldSpec, label string) bool {
+	words, printed := significantWords(f.Title), significantWords(label)
+	if len(words) != 1 || len(printed) == 0 {
+		return false
+	}
+	if words[0] == "number" { // "PO number" needs its initials
+		return slices.ContainsFunc(normalisedWords(f.Title), func(w string) bool {
+			return !isNumberWord(w) && !strings.Contains(value.Squash(label), w)
+		})
+	}
+	if all := normalisedWords(label); f.Type == doc.Number && !hasNumberWord(f.Title) && (hasNumberWord(label) || locale.Is("until", all[len(all)-1])) {
+		return true
+	}
+	for i, w := range slices.Backward(printed) {
+		if differsByAffix(words[0], w) || len(w) == minStemLen && isAbbreviation(w, words[0]) {
+			return false
+		}
+		if areSynonyms(words[0], w) { // unless another term of business changes its meaning
+			return slices.ContainsFunc(printed[:i], func(other string) bool { return synonymGroups(other) != nil && !areSynonyms(other, w) })
+		}
+		if !slices.ContainsFunc(neutralWords, func(neutral string) bool { return areSynonyms(w, neutral) }) {
+			break
+		}
+	}
+	return true
+}
+
+// neutralWords, and their synonyms, only state the kind of value at the end of a label.
+var neutralWords = []string{"name", "amount", "date", "reference", "due"}
+
+// isInitialism reports whether title consists of the initials of the words of label, as "DOB" does of "Date of birth".
+func isInitialism(title, label string) bool {
+	var initials []byte
+	for _, w := range slices.DeleteFunc(normalisedWords(label), func(w string) bool { return w == "" }) {
+		initials = append(initials, w[0])
+	}
+	return len(initials) >= minStemLen && string(initials) == value.Squash(title)
 }
 
 // withoutDateWords shortens the title of the date field f by removing words for "date". This lets the title "Date

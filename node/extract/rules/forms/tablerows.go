@@ -119,7 +119,7 @@ func bestTextColumn(spec doc.FieldSpec, unmapped []int, heading string) int {
 	best, maxShared := -1, -1
 	for i, k := range unmapped {
 		col := spec.Columns[k]
-		if n := countMatching(significantWords(heading), significantWords(col.Title+" "+col.Description), sameStem); n > maxShared && isTextType(col.Type) {
+		if n := countMatching(significantWords(heading), significantWords(col.Title+" "+col.Description), sameStem); n > maxShared && isTextType(col.Type) && !isUnitOfQuantity(spec, k) {
 			best, maxShared = i, n
 		}
 	}

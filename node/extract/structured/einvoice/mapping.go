@@ -57,6 +57,7 @@ var partyFields = []fieldMapping{
 		"PostalAddress/StreetName PostalAddress/AdditionalStreetName PostalAddress/AddressLine/Line"},
 	{"postcode", doc.Text, "PostalTradeAddress/PostcodeCode", "PostalAddress/PostalZone"},
 	{"city", doc.Text, "PostalTradeAddress/CityName", "PostalAddress/CityName"},
+	{"state", doc.Text, "PostalTradeAddress/CountrySubDivisionName", "PostalAddress/CountrySubentity PostalAddress/CountrySubentityCode"},
 	{"country", doc.Country, "PostalTradeAddress/CountryID", "PostalAddress/Country/IdentificationCode"},
 	{"contact", doc.Name, "DefinedTradeContact/PersonName DefinedTradeContact/DepartmentName", "Contact/Name"},
 	{"phone", doc.Phone, "DefinedTradeContact/TelephoneUniversalCommunication/CompleteNumber", "Contact/Telephone"},
