@@ -77,6 +77,7 @@ func fieldDoubts(t doc.Type, fields []doc.Field) (out []doc.ExtractionProblem) {
 		doubt := doc.ExtractionProblem{Code: string(doc.ValueDisputed), Pointer: spec.Pointer}
 		switch {
 		case !ok || !isImported(spec) || f.Source == doc.FromPerson:
+		case f.Type == doc.Table && repeatsChecksOfCells(f):
 		case f.Type == doc.Table && accept.StatusOf(f) == doc.ValueDisputed:
 			if doubt.Message = "the list is disputed: " + describeObjections(f); len(f.FailedChecks) > 0 {
 				doubt.Code, doubt.Message = doc.ProblemFailedCheck, "the list fails a check: "+describeObjections(f)
@@ -91,6 +92,14 @@ func fieldDoubts(t doc.Type, fields []doc.Field) (out []doc.ExtractionProblem) {
 		}
 	}
 	return out
+}
+
+// repeatsChecksOfCells reports whether a table fails only the checks that it inherits from its cells, whose statuses decide
+// whether there is a doubt.
+func repeatsChecksOfCells(table doc.Field) bool {
+	isOwn := func(check string) bool { return check != accept.Inexact.Code && check != accept.TwoReadings.Code }
+	return len(table.FailedChecks) > 0 && !slices.ContainsFunc(table.FailedChecks, isOwn) && !accept.Has(table, accept.ModelDisputes) &&
+		!slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return cell.Value == "" && len(cell.FailedChecks) > 0 })
 }
 
 // isErased reports whether a model emptied f although another reader had found a value that was more than a guess.

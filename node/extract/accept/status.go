@@ -13,6 +13,8 @@ var (
 		Text: "The printed label only resembles the name of the field."})
 	ModelTaught = define(Reason{Code: "model-taught", By: doc.ByTemplate, Effect: doc.EffectSupports, check: "model-taught",
 		Text: "The value was read as a language model read it on earlier documents in this layout. Nobody has confirmed those."})
+	UsualReading = define(Reason{Code: "usual-reading", By: doc.ByModel, Effect: doc.EffectSupports, check: "usual-reading",
+		Text: "The printed number has two readings. A language model chose the one that is usual in the document's language."})
 )
 
 // StatusOf returns the status of f, which is a field, a table cell or a part of a structured value.
@@ -26,7 +28,7 @@ func StatusOf(f doc.Field) doc.ValueStatus {
 		return doc.ValueNotOnPage
 	case a.isInterpretedDate(f):
 		return doc.ValueDerived
-	case len(a.failed) > 0 || a.has(ModelDisputes) || a.has(ModelFindsNone):
+	case len(a.failed) > 0 && !a.isUsualReading() || a.has(ModelDisputes) || a.has(ModelFindsNone):
 		return doc.ValueDisputed
 	case IsGuessed(f) && !a.hasCheck(doc.CheckModelAgrees):
 		return doc.ValueGuessed
@@ -45,6 +47,12 @@ func IsGuessed(f doc.Field) bool { return slices.Contains(f.Checks, GuessedLabel
 func (a *assessment) isInterpretedDate(f doc.Field) bool {
 	isByModel := a.reader == doc.ByModel || a.hasCheck(doc.CheckModelAgrees)
 	return f.Type == doc.Date && isByModel && slices.Equal(a.failed, []string{Inexact.check}) && !a.has(ModelDisputes)
+}
+
+// isUsualReading reports whether the only objection to a number, such as 47,672, is a second reading that neither a model nor
+// the document's language favours. That prevents acceptance, but disputes nothing.
+func (a *assessment) isUsualReading() bool {
+	return slices.Equal(a.failed, []string{TwoReadings.check}) && a.hasCheck(UsualReading.check)
 }
 
 // isInferred reports whether the value of f follows from the page without being printed. The check Derived alone does

@@ -31,6 +31,8 @@ func TestStatusOf_IsTheSameForFieldsAndCells(t *testing.T) {
 		{with(doc.FromLLMCloud, Inferred), doc.ValueDerived},
 		{with(doc.FromText, GuessedLabel), doc.ValueGuessed},
 		{with(doc.FromLLMCloud, Inferred, PassageDiffers), doc.ValueDisputed},
+		{with(doc.FromLLMCloud, TwoReadings), doc.ValueDisputed},
+		{with(doc.FromLLMCloud, TwoReadings, UsualReading), doc.ValuePrinted},
 		{unprinted, doc.ValueDisputed},
 		{invented, doc.ValueNotOnPage},
 	} {

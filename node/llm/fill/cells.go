@@ -53,7 +53,10 @@ func (m *merger) locateTable(s doc.FieldSpec, rows [][]request.Value) modelTable
 		l.table.isComplete = l.table.isComplete || adds && isFull
 	}
 	m.finder.Verify(&l.table.Field)
-	accept.ForCells(&l.table.Field, func(cell *doc.Field) { cell.Type = s.Columns[check.Column(s, cell.Name)].Type })
+	accept.ForCells(&l.table.Field, func(cell *doc.Field) {
+		cell.Type = s.Columns[check.Column(s, cell.Name)].Type
+		m.noteUsualReading(cell)
+	})
 	if len(l.found.Skipped) > 0 && m.isCustom && len(m.response.UnreadPages) == 0 {
 		accept.RecordValue(&l.table.Field, accept.RowMissing, l.found.Skipped[0].Raw, 0)
 	} else if len(s.Columns) == 1 {

@@ -348,6 +348,17 @@ func (m *merger) toField(a answer) doc.Field {
 	return f
 }
 
+// noteUsualReading records that f, a number that the model has read, has the usual one of two readings.
+func (m *merger) noteUsualReading(f *doc.Field) {
+	hints := m.finder.Hints()
+	if !m.isCustom || !pages.IsNumeric(f.Type) || hints.UsualDecimal == 0 || !slices.Contains(f.FailedChecks, accept.TwoReadings.Code) {
+		return
+	}
+	if usual, _ := value.Canonical(f.Type, f.Raw, hints); isSameValue(doc.FieldSpec{Type: f.Type}, usual, f.Value) {
+		accept.Record(f, accept.UsualReading)
+	}
+}
+
 // withoutInventedText returns f, which has no location, without the model's text in Raw. The mark of a null item stays.
 func withoutInventedText(f doc.Field) doc.Field {
 	if f.Value != "" || f.Raw != "null" {

@@ -330,3 +330,31 @@ func TestStatus_WrongCellOfAShortTableIsNotConfirmed(t *testing.T) {
 		}
 	}
 }
+
+// No number in the table shows which sign marks the decimals.
+func TestVerdict_OnNumbersWithTwoReadings(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, `{"type":"object","properties":{"rows":{"type":"array","items":{"type":"object","properties":{
+		"district":{"type":"string"},"pupils":{"type":"number"}}}}}}`, []string{
+		"The table shows the number of pupils that are in the schools of each district.", "", "District | Pupils", "North | 47,672", "South | 13,736", "West | 6,320",
+	})
+	for north, want := range map[float64]string{47672: "", 47.672: "/rows/0/pupils"} {
+		got := judge(t, d, object{"rows": []object{{"district": "North", "pupils": north}, {"district": "South", "pupils": 13736}, {"district": "West", "pupils": 6320}}})
+		if doubtedPointers(got) != want || got.Values["/rows/1/pupils"].Status != doc.ValuePrinted {
+			t.Errorf("%v: doubts %+v, values %+v", north, got.Doubts, got.Values)
+		}
+	}
+}
+
+func TestStatus_PartOfANeighbouringCellIsNotConfirmed(t *testing.T) {
+	t.Parallel()
+	const schema = `{"type":"object","properties":{"rows":{"type":"array","items":{"type":"object","properties":{
+		"name":{"type":"string"},"air":{"type":"string"},"water":{"type":"string"},"land":{"type":"string"}}}}}}`
+	table := readTable(t, schema, []string{"Name | Air | Water | Land", "Zinc | 50 | 1 | 1", "Lead | 1 000 | 200 | 200", "Tin | 10 | 1 | 1"}, []object{
+		{"name": "Zinc", "air": "50", "water": "1", "land": "1"}, {"name": "Lead", "air": "1 000", "water": "200", "land": "1"},
+		{"name": "Tin", "air": "10", "water": "1", "land": "1"},
+	})
+	if got := unconfirmedCells(table); len(got) != 1 || !strings.HasPrefix(got[0], "1 land") {
+		t.Errorf("the unconfirmed cells are %q", got)
+	}
+}

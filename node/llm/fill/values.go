@@ -230,6 +230,7 @@ func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
 	if isAmended {
 		accept.RecordValue(f, accept.ModelAmends, a.Value, 0)
 	}
+	m.noteUsualReading(f)
 	score := value.RoundConfidence(scoreSame + scoreWidth*f.Confidence)
 	isPrinted := a.support != notOnPage || slices.Contains(f.Checks, accept.FoundOnPage)
 	isSound := !isFromModel(*f) && !m.isInSentence(s, *f) && !m.isRepeatedAnswer(s, *f)
@@ -311,7 +312,8 @@ func (m *merger) propose(s doc.FieldSpec, a answer, old *doc.Field) doc.Field {
 			f.Unit = old.Unit // the unit of the label
 		}
 	}
-	if m.finder.Verify(&f); !s.Structured {
+	m.finder.Verify(&f)
+	if m.noteUsualReading(&f); !s.Structured {
 		m.record(asked)
 	}
 	for i := range m.out.Fields {

@@ -103,7 +103,7 @@ func (t *tableMatcher) isGrid() bool {
 // those is left over, one of the cells has its neighbour's value.
 func (t *tableMatcher) checkSharing(i, c int) Placement {
 	row, at := t.cells[i], t.cells[i][c]
-	if i > 0 && at == t.cells[i-1][c] && t.hasUnusedWords(i) { // the row may have its own text beside the column
+	if i > 0 && at == t.cells[i-1][c] && (t.hasUnusedWords(i) || isMostlyDigits(at.Raw)) { // the row's own text may be beside its place
 		return Shared
 	}
 	if usual := t.textInCell(i, c); usual != nil && usual.Row != at.Row && !usual.Box.Overlaps(at.Box) { // the cell's place has other words
@@ -113,6 +113,10 @@ func (t *tableMatcher) checkSharing(i, c int) Placement {
 		return Shared
 	}
 	if t.isOnOtherRow(i, *at) && (i == 0 || at != t.cells[i-1][c]) {
+		return Shared
+	}
+	isPartOfOther := slices.ContainsFunc(row, func(o *Location) bool { return o != nil && o.spot() != at.spot() && o.Row == at.Row && inside(at.Box, o.Box) })
+	if isPartOfOther && !t.isInColumn(c, *at) { // placeAmbiguous has taken the 1 of a neighbour's 1 000
 		return Shared
 	}
 	if !slices.ContainsFunc(row, func(o *Location) bool { return o != nil && o != at && o.spot() == at.spot() }) {
