@@ -28,8 +28,9 @@ func TestViews_ShowSchemaDataUntilErasure(t *testing.T) {
 	same(t, name, "SELECT problems->0->>'pointer' FROM recto.schema_data", "/load/netWeight")
 	r.Revision, r.Result.Holds = r.Revision+1, []doc.ReviewHold{{Code: doc.HoldCancelled}}
 	write(t, s, revs(r)...)
-	same(t, name, "SELECT doubts->0->>'code', statuses ? '/load/netWeight' FROM recto.schema_verdicts", "cancelled true")
+	same(t, name, "SELECT doubts->0->>'code', statuses->>'/load/netWeight' FROM recto.schema_verdicts", "cancelled printed")
 	r.Revision, r.State = r.Revision+1, doc.StateErased
 	write(t, s, revs(r)...)
 	same(t, name, query, "")
+	same(t, name, "SELECT document FROM recto.schema_verdicts", "")
 }
