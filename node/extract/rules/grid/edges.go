@@ -19,6 +19,7 @@ const entryWeight = 50
 // the edges. Call Fit before Split, and again after changing the columns.
 func (h *Header) Fit(rows []*layout.Row, isEntry func(*layout.Row) bool) {
 	rows = rows[:min(len(rows), MaxSampleRows)]
+	h.fitKnown()
 	h.spaced = h.IsSpaced(rows, isEntry)
 	isLeftAligned := h.IsLeftAligned(rows, isEntry)
 	h.Columns[0].left, h.Columns[len(h.Columns)-1].right = math.MinInt, math.MaxInt

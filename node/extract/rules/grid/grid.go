@@ -4,7 +4,8 @@
 // A Finder recognises a header by the labels of a table's columns, and joins headings that take several lines
 // (header.go). Header.Fit places the edges between the columns where they cut the fewest words (edges.go), and
 // Header.Split divides a row into its cells (split.go). Rows whose cells are separated only by spaces are divided by
-// the order of their values (spaced.go). The caller decides which rows belong to the table and what the cells mean.
+// the order of their values (spaced.go). Cells that the file states or that ruling lines divide take precedence over
+// both (cells.go). The caller decides which rows belong to the table and what the cells mean.
 package grid
 
 import (
@@ -43,6 +44,9 @@ type Header struct {
 	finder *Finder
 	gaps   []int // between the headings in the first row
 	spaced bool  // see IsSpaced
+
+	table  *knownTable // that the header is part of, or nil
+	owners []int       // for each column of table, the index of its only heading, or -1
 }
 
 // Line is a row of a table, divided into columns.
@@ -65,11 +69,13 @@ type Finder struct {
 	specs   []doc.FieldSpec
 	labels  *page.LabelIndex
 	matches map[*layout.Row][]page.LabelMatch
+	known   map[int]map[int]*knownRow // by page; see locateRows
 }
 
 // NewFinder returns a Finder for the tables in text whose columns are defined by specs.
 func NewFinder(text *layout.Text, hints value.Hints, specs []doc.FieldSpec) *Finder {
-	return &Finder{text: text, hints: hints, specs: specs, labels: page.IndexFields(specs), matches: map[*layout.Row][]page.LabelMatch{}}
+	return &Finder{text: text, hints: hints, specs: specs, labels: page.IndexFields(specs), matches: map[*layout.Row][]page.LabelMatch{},
+		known: map[int]map[int]*knownRow{}}
 }
 
 // NewHeader returns a header without columns that ends with the row at index last. It serves tables without headings.

@@ -88,7 +88,7 @@ func (f *Finder) precedesHeader(row *layout.Row) bool {
 
 // headingsOf returns a column for each heading in row, named by matches.
 func (f *Finder) headingsOf(row *layout.Row, matches []page.LabelMatch) (out []Column) {
-	for _, at := range splitHeadings(row, matches) {
+	for _, at := range f.splitHeadings(row, matches) {
 		if _, isBox := ticks.ParseBox(row.TextOf(at)); isBox {
 			continue // a frame corner misread as a checkbox
 		}
@@ -106,9 +106,15 @@ func (f *Finder) headingsOf(row *layout.Row, matches []page.LabelMatch) (out []C
 func (c *Column) addName(name string, weight float64) { c.Names[name] = max(c.Names[name], weight) }
 
 // splitHeadings splits a row into headings. Headings can be close enough to share a cell, so each label that follows
-// another label in a cell starts a new heading.
-func splitHeadings(row *layout.Row, matches []page.LabelMatch) (out []layout.Span) {
-	for _, cell := range row.Cells {
+// another label in a cell starts a new heading, unless the file states the cell.
+func (f *Finder) splitHeadings(row *layout.Row, matches []page.LabelMatch) (out []layout.Span) {
+	if len(matches) == 0 { // most rows are no headers, and need no structure
+		return row.Cells
+	}
+	if known := f.knownRow(row); known != nil && known.table.isStated {
+		return f.cellsOf(row)
+	}
+	for _, cell := range f.cellsOf(row) {
 		from := cell.From
 		for k := from + 1; k < cell.To; k++ {
 			if slices.ContainsFunc(matches, func(m page.LabelMatch) bool { return m.At.From == k }) &&

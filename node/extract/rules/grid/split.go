@@ -12,6 +12,10 @@ import (
 // Split divides row into the columns, whose edges Fit has set.
 func (h *Header) Split(row *layout.Row) Line {
 	line := Line{Row: row, Cells: make([][]layout.Piece, len(h.Columns))}
+	if known := h.rowOfTable(row); known != nil {
+		h.splitKnown(known, line)
+		return line
+	}
 	if h.spaced {
 		if spans := h.splitByOrder(row); spans != nil {
 			for k, at := range spans {
