@@ -55,6 +55,12 @@ bench-structure: build $(STRUCTURE_SCORER)/ready ## Score the reading order, tab
 	$(call debian,poppler-utils)
 	$(STRUCTURE_SCORER)/bin/python lab/structure/score.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA))
 
+.PHONY: bench-line-items
+bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs RECTO_DATA)
+	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+	$(if $(LABELS),,$(error set LABELS to a file with labelled rows, as lab/lineitems/score.py describes))
+	python3 lab/lineitems/score.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) $(call quote,$(LABELS))
+
 .PHONY: bench-llm-queue
 bench-llm-queue: build ## Send DOCUMENTS=2000 to three nodes, with a model that takes LATENCY=10 seconds, allows RATE=200 requests a minute and fails for OUTAGE=120 seconds
 	RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -run TestLLMQueueBenchmark -v ./node/e2e

@@ -90,7 +90,7 @@ func missingFields(r doc.Result, t doc.Type) (names []string) {
 }
 
 // failsCheck reports whether the field f of r, or one of its cells, fails a check. That includes rows that add up to none
-// of the document's totals, for which extraction records no failure.
+// of the document's totals, for which earlier releases recorded no failure.
 func failsCheck(f doc.Field, r doc.Result, t doc.Type) bool {
 	hasFailed := func(f doc.Field) bool { return len(f.FailedChecks) > 0 }
 	if hasFailed(f) || slices.ContainsFunc(f.Rows, func(row []doc.Field) bool { return slices.ContainsFunc(row, hasFailed) }) {
@@ -100,7 +100,7 @@ func failsCheck(f doc.Field, r doc.Result, t doc.Type) bool {
 	if !ok || f.Type != doc.Table {
 		return false
 	}
-	sum, ok := TableSumOf(t, spec, r)
-	holds, known := sum.evaluate(f.Rows)
+	sum, ok := check.TableSumOf(t, spec, r)
+	holds, known := sum.Evaluate(f.Rows)
 	return ok && known && !holds
 }

@@ -20,12 +20,7 @@ type Sum struct {
 }
 
 // Term is one amount in a Sum.
-type Term struct {
-	Field    doc.FieldSpec
-	Value    string // canonical form; "" if the document has none
-	Minus    bool   // the amount is subtracted
-	Optional bool   // the sum is valid without it
-}
+type Term = check.Operand
 
 // Sums evaluates the arithmetic checks of type t on the result r.
 func Sums(t doc.Type, r doc.Result) []Sum {

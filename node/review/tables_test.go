@@ -153,8 +153,8 @@ func TestCorrect_ChecksEquationsWithTheNewRows(t *testing.T) {
 			t.Errorf("with %s, the check is %q on the table and %q on the balance, want %q", amount, table, closing, want)
 		}
 	}
-	sum, _ := TableSumOf(statement, statement.Fields[2], *rec.Result)
-	if holds, _ := sum.evaluate([][]doc.Field{extractedRow(cells{"amount": "20.00"}, 0)}); !holds || sum.Targets[0][0].Field.Name != "closing" {
+	sum, _ := check.TableSumOf(statement, statement.Fields[2], *rec.Result)
+	if holds, _ := sum.Evaluate([][]doc.Field{extractedRow(cells{"amount": "20.00"}, 0)}); !holds || sum.Targets[0][0].Field.Name != "closing" {
 		t.Errorf("the target is not closing − opening: %+v", sum)
 	}
 }

@@ -82,3 +82,12 @@ func TestCrop_LabelAboveValue(t *testing.T) {
 		t.Errorf("the crop is %+v", got)
 	}
 }
+
+func TestView_ShowsThatRowsMissTheTotal(t *testing.T) {
+	t.Parallel()
+	fees := doc.Field{Name: "fees", Type: doc.Table, FailedChecks: []string{"sum"}, Rows: [][]doc.Field{{{Name: "amount", Value: "1.00"}}}}
+	table := reviewView(permit(doc.StateDone, fees), permitType("number"), nil).Tables[0]
+	if len(table.Why) != 1 || table.Why[0].Key != "rows_sum" || table.Check {
+		t.Errorf("got the reasons %+v and check %t, want only a note on the sum", table.Why, table.Check)
+	}
+}

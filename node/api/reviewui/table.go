@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
@@ -19,6 +21,9 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 	sheet.Doubt = !needsReview && len(field.Rows) > 0 && (!field.Accepted || field.Passed)
 	if stored := result.Field(field.Name); stored != nil { // field lacks the failed checks that the screen does not list
 		sheet.Inconsistent = review.HasInconsistentRows(*stored)
+		if accept.MissesTotal(*stored) {
+			sheet.Why = append(sheet.Why, ui.ReviewReason{Key: "rows_sum"})
+		}
 	}
 	columns, withUnits := review.TableColumns(spec, field.Rows), types.FieldsWithUnits(spec.Columns)
 	for _, c := range columns {
@@ -59,7 +64,7 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 
 // tableSumView returns the totals with which the editor compares the table spec, whose extracted rows are rows.
 func tableSumView(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, result doc.Result) ui.TableSum {
-	sum, ok := review.TableSumOf(docType, spec, result)
+	sum, ok := check.TableSumOf(docType, spec, result)
 	if !ok {
 		sum = inferTableSum(docType, spec, rows, result)
 	}
@@ -76,8 +81,8 @@ func tableSumView(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, resu
 
 // inferTableSum chooses a sum for a table whose type defines none: the last column of amounts that adds up to one of
 // the document's amounts, or else the last column of amounts without a target.
-func inferTableSum(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, result doc.Result) review.TableSum {
-	var sum review.TableSum
+func inferTableSum(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, result doc.Result) check.TableSum {
+	var sum check.TableSum
 	for _, column := range slices.Backward(spec.Columns) {
 		if column.Type != doc.Money {
 			continue
@@ -85,14 +90,14 @@ func inferTableSum(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, res
 		if sum.Column == "" {
 			sum.Column = column.Name
 		}
-		total, _ := review.ColumnTotal(rows, column.Name)
+		total, _ := check.ColumnTotal(rows, column.Name)
 		for _, amount := range docType.Fields {
 			f := result.Field(amount.Name)
 			if f == nil || amount.Type != doc.Money {
 				continue
 			}
 			if stated, ok := doc.Thousandths(f.Value); ok && total != 0 && stated == total {
-				return review.TableSum{Column: column.Name, Targets: [][]review.Term{{{Field: amount, Value: f.Value}}}}
+				return check.TableSum{Column: column.Name, Targets: [][]review.Term{{{Field: amount, Value: f.Value}}}}
 			}
 		}
 	}

@@ -106,6 +106,12 @@ func TestDecide_AppliesTheFirstMatchingRule(t *testing.T) {
 		}
 		untested = slices.DeleteFunc(untested, func(r Rule) bool { return r.Code == c.rule })
 	}
+	priced := table("10.00") // one rule applies only to cells
+	Check(&priced.Rows[0][1], Product, true)
+	priced.Rows[0] = append(priced.Rows[0], doc.Field{Name: "quantity", Value: "2"}, doc.Field{Name: "unit_price", Value: "5"})
+	fs := Decide(invoice, []doc.Field{priced, {Name: "total", Type: doc.Money, Value: "10.00", Source: doc.FromXML, Confidence: 1}})
+	ofCell := ExplainCell(invoice, fs, fs[0], fs[0].Rows[0][2]).Rule
+	untested = slices.DeleteFunc(untested, func(r Rule) bool { return r.Code == ofCell.Code })
 	for _, r := range untested {
 		t.Errorf("no case for rule %s", r.Code)
 	}

@@ -50,6 +50,7 @@ type subject struct {
 	automatic bool     // the type lists the fields that automatic approval requires
 	validZone bool     // see isValidZone
 	addsUp    bool     // the table, or the cell's column, adds up to an accepted amount
+	isFactor  bool     // see isConfirmedFactor
 	table     *subject // the table of a cell
 }
 
@@ -74,10 +75,19 @@ func (s *subject) decideTable(acceptedAmounts []string) {
 		for i := range row {
 			f := &row[i]
 			cell := subject{field: f, assessment: load(f), automatic: s.automatic, addsUp: slices.Contains(columns, f.Name), table: s}
+			cell.isFactor = isConfirmedFactor(*f, row, columns)
 			cell.decide()
 			f.Evidence, f.DecidedBy = nil, ""
 		}
 	}
+}
+
+// isConfirmedFactor reports whether cell is the quantity or the unit price of row, both are printed, and their product is
+// the row's amount in one of the columns that add up.
+func isConfirmedFactor(cell doc.Field, row []doc.Field, columns []string) bool {
+	isFactor := func(f doc.Field) bool { return f.Name == "quantity" || f.Name == "unit_price" }
+	return isFactor(cell) && !slices.ContainsFunc(row, func(f doc.Field) bool { return isFactor(f) && f.Method == Derived }) &&
+		slices.ContainsFunc(row, func(f doc.Field) bool { return slices.Contains(columns, f.Name) && slices.Contains(f.Checks, Product) })
 }
 
 func cloneRows(rows [][]doc.Field) [][]doc.Field {

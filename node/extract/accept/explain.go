@@ -1,6 +1,7 @@
 package accept
 
 import (
+	"reflect"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -85,7 +86,12 @@ func ExplainCell(t doc.Type, fs []doc.Field, table, cell doc.Field) Explanation 
 		Record(&again, TableReviewed)
 	}
 	s := subject{field: &again, assessment: load(&again), automatic: len(t.Needed) > 0, table: &parent}
-	s.addsUp = s.automatic && slices.Contains(table.ColumnsAddingUpTo(amounts), cell.Name)
+	if columns := table.ColumnsAddingUpTo(amounts); s.automatic {
+		s.addsUp = slices.Contains(columns, cell.Name)
+		s.isFactor = slices.ContainsFunc(table.Rows, func(row []doc.Field) bool {
+			return isConfirmedFactor(cell, row, columns) && slices.ContainsFunc(row, func(f doc.Field) bool { return reflect.DeepEqual(f, cell) })
+		})
+	}
 	if s.decide(); again.Accepted != cell.Accepted {
 		return stored
 	}

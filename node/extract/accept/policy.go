@@ -81,7 +81,11 @@ var policy = []Rule{
 	{"heading", true, "The value is the kind of document that the heading names.",
 		func(s *subject) bool { return s.has(Heading) }},
 	{"table-sum", true, "A column of the table adds up to an accepted amount. This accepts the table and that column.",
-		func(s *subject) bool { return s.addsUp && (s.table == nil || s.table.field.Accepted) }},
+		func(s *subject) bool {
+			return s.addsUp && !s.has(OnlyItem) && (s.table == nil || s.table.field.Accepted)
+		}},
+	{"row-product", true, "The printed quantity times the printed unit price is the amount of the row, and the amounts add up.",
+		func(s *subject) bool { return s.isFactor && s.table.field.Accepted }},
 	{"confirmed-cells", true, "A language model that may confirm values read the table, all cells are printed in their rows, and no row is missing.",
 		func(s *subject) bool { return s.has(CellConfirmed) || s.has(AllCellsConfirmed) }},
 	{"second-reader", true, "Recto and a language model read the document independently of each other, and agree on the value.",

@@ -94,6 +94,8 @@ var (
 		voids: []string{Proven}, Text: "The tax would reduce the net amount. The difference may be a discount or another deduction."})
 	SumExplained = define(Reason{Code: "sum-explained", By: doc.ByCheck, Effect: doc.EffectSupports, check: Sum, clears: Sum,
 		Text: "The page explains the difference in the sum, for example by rounding."})
+	OnlyItem = define(Reason{Code: "only-item", By: doc.ByRules, Effect: doc.EffectDoubts,
+		Text: "The row was taken for the only line item because its amount is the total, so its sum confirms nothing."})
 	Incomplete = define(Reason{Code: "incomplete", By: doc.ByCheck, Effect: doc.EffectDoubts, confidence: atMostFigure,
 		Text: "The source allows another reading, or calls for a review."})
 	PaymentHinted = define(Reason{Code: "payment-hinted", By: doc.ByCheck, Effect: doc.EffectDoubts,

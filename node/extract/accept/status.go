@@ -40,6 +40,28 @@ func StatusOf(f doc.Field) doc.ValueStatus {
 	return doc.ValueNotOnPage
 }
 
+// FailedChecks returns the names of the checks that each of fs failed, by the name of the field. It leaves out values that a
+// reviewer has entered or checked, and the cells of tables. It returns nil if no check failed.
+func FailedChecks(fs []doc.Field) (out map[string][]string) {
+	for _, f := range fs {
+		if f.Accepted && !f.Passed || f.Source == doc.FromPerson {
+			continue
+		}
+		for _, name := range f.FailedChecks {
+			if out == nil {
+				out = map[string][]string{}
+			}
+			out[f.Name] = with(out[f.Name], name)
+		}
+	}
+	return out
+}
+
+// MissesTotal reports whether f is an extracted table whose rows do not add up to the document's total.
+func MissesTotal(f doc.Field) bool {
+	return f.Type == doc.Table && slices.Contains(FailedChecks([]doc.Field{f})[f.Name], Sum)
+}
+
 // IsGuessed reports whether the field or table cell f was found by a label that only resembles its name.
 func IsGuessed(f doc.Field) bool { return slices.Contains(f.Checks, GuessedLabel.check) }
 

@@ -18,6 +18,11 @@ import (
 type tableLine struct {
 	row   *layout.Row
 	cells [][]layout.Piece // by column
+	// wholeAmounts is the column of the line totals if none of them has decimals, or else -1.
+	wholeAmounts int
+
+	isSeparated bool // a ruling line or the file divides the line from the one above
+	isOutside   bool // the line is below the table's known bounds
 }
 
 // piecesIn returns the text pieces of this table row in the column at index col, or nil if col is -1.
@@ -61,7 +66,7 @@ func (r *Reader) bodyRows(h *tableHeader) (rows []*layout.Row, next int) {
 			continue
 		}
 		ends := r.tableEnds(rw)
-		if ends && !r.isSubtotal(rw) || len(rows) > 0 && h.isOtherHeader(rw) {
+		if ends && !r.isSubtotal(rw) || len(rows) > 0 && (h.isOtherHeader(rw) || r.isSummaryHeader(rw)) {
 			break
 		}
 		heading := sectionHead.MatchString(rw.Text) || r.page.AmountsOn(rw) == 0 && (deliveryNoteHeading.MatchString(rw.Text) || r.isParentPosition(rw))
@@ -112,7 +117,7 @@ func (r *Reader) tableEnds(rw *layout.Row) bool {
 func (r *Reader) startsTotals(rw *layout.Row) bool {
 	amounts := r.page.AmountsOn(rw)
 	if amounts == 0 || taxService.MatchString(rw.Text) {
-		return amounts == 0 && r.isTotalsHeader(rw)
+		return amounts == 0 && (r.isTotalsHeader(rw) || r.isWholeTotal(rw))
 	}
 	if taxStart.MatchString(rw.Text) && (amounts > 1 || len(r.page.CandidatesOnRow(rw.Index, doc.Percent)) > 0 || len(r.taxes.BareRates(rw)) > 0) {
 		return true
@@ -125,7 +130,7 @@ func (r *Reader) startsTotals(rw *layout.Row) bool {
 		if r.page.Fields[m.Field].Type != doc.Money || m.Sim < 1 || strings.HasPrefix(rw.Tokens[m.At.From].Text, "(") {
 			continue // a bracketed label only qualifies a price
 		}
-		if _, priced := r.productRow(rw); priced && !m.Edge {
+		if _, priced := r.productRow(rw); priced && !m.Edge || m.At != rw.CellOf(m.At.From) && r.endsWithProduct(rw) {
 			continue // an item such as "Total cell count" with a unit price
 		}
 		if few && m.At.From <= 1 || m.At == rw.Cells[0] { // a totals row has only the label in its first cell
@@ -133,6 +138,22 @@ func (r *Reader) startsTotals(rw *layout.Row) bool {
 		}
 	}
 	return false
+}
+
+// isWholeTotal reports whether rw consists of the label of a total and a number without decimals.
+func (r *Reader) isWholeTotal(rw *layout.Row) bool {
+	return len(rw.Cells) == 2 && grid.IsFigure(rw.TextOf(rw.Cells[1])) && slices.ContainsFunc(r.page.LabelsOnRow(rw), func(m page.LabelMatch) bool {
+		return m.At == rw.Cells[0] && m.Sim == 1 && r.page.Fields[m.Field].Type == doc.Money
+	})
+}
+
+// isSummaryHeader reports whether rw is the header of a tax summary, however narrow: three or more headings, one of which
+// names a tax, above a row of figures.
+func (r *Reader) isSummaryHeader(rw *layout.Row) bool {
+	if len(rw.Cells) < 3 || value.HasDigit(rw.Text) || !taxes.HasKeyword(rw.Text) {
+		return false
+	}
+	return slices.ContainsFunc(r.page.Layout.Below(rw, 2), func(next *layout.Row) bool { return grid.CountFigures(next) >= 3 })
 }
 
 // isTotalsHeader reports whether rw contains only labels of totals and taxes, with their amounts in the next row.

@@ -24,7 +24,8 @@ func (r *Reader) splitIntoItems(lines []tableLine, roles columnRoles) []item {
 	for k := 1; k < len(anchors); k++ {
 		starts = append(starts, r.findItemStart(lines, starts[k-1], anchors[k-1], anchors[k], roles, above))
 	}
-	for last+1 < len(lines) && lines[last+1].row.Page == lines[last].row.Page && r.lineGap(lines, last+1) < 4*r.page.Layout.Heights[lines[last].row.Page] {
+	for last+1 < len(lines) && lines[last+1].row.Page == lines[last].row.Page && lines[last+1].isOutside == lines[last].isOutside &&
+		r.lineGap(lines, last+1) < 4*r.page.Layout.Heights[lines[last].row.Page] {
 		last++
 	}
 	starts = append(starts, last+1)
@@ -38,10 +39,11 @@ func (r *Reader) splitIntoItems(lines []tableLine, roles columnRoles) []item {
 // findAnchorLines returns the index in lines of each line item's main line. roles identifies the table's columns.
 // The main line is normally the one with the item's amount. If the amount was not read, a line with a quantity and
 // a price qualifies. In a table whose items are all numbered, so does a line with an item number and a text.
+// An item that is free of charge may have only a text and a quantity.
 func (r *Reader) findAnchorLines(lines []tableLine, roles columnRoles) []int {
 	var out, withoutAmount []int
 	begins := func(i int) bool {
-		return hasPositionNumber(roles.pos, lines[i]) && len(lines[i].piecesIn(roles.text)) > 0
+		return hasPositionNumber(roles.pos, lines[i]) && lines[i].hasText(roles)
 	}
 	for i, l := range lines {
 		if r.hasAmount(l, roles.total) {
@@ -49,9 +51,14 @@ func (r *Reader) findAnchorLines(lines []tableLine, roles columnRoles) []int {
 		}
 	}
 	numbered := len(out) > 0 && count(out, begins) == len(out)
+	isCounted := func(i int) bool {
+		return lines[i].anyPiece(roles.quantity, func(p layout.Piece) bool { return p.IsWholeCell() && r.parseFigure(p.Text) != nil }) &&
+			lines[i].anyPiece(roles.text, func(p layout.Piece) bool { return value.HasLetters(p.Text, 3) && !keyThenValue.MatchString(p.Text) })
+	}
+	counted := len(out) > 0 && count(out, isCounted) == len(out) && roles.pos < 0
 	for i, l := range lines {
 		k, found := slices.BinarySearch(out, i)
-		if !found && (numbered && begins(i) || r.hasFigureIn(roles.quantity, l) && r.hasFigureIn(roles.price, l) &&
+		if !found && (numbered && begins(i) || counted && isCounted(i) || r.hasFigureIn(roles.quantity, l) && r.hasFigureIn(roles.price, l) &&
 			(k == 0 || r.hasFigureIn(roles.quantity, lines[max(out[k-1], i-maxItemLines):i]...)) && (k == len(out) || r.hasFigureIn(roles.quantity, lines[out[k]]))) {
 			withoutAmount = append(withoutAmount, i)
 		}
@@ -59,12 +66,19 @@ func (r *Reader) findAnchorLines(lines []tableLine, roles columnRoles) []int {
 	return slices.Sorted(slices.Values(append(out, withoutAmount...)))
 }
 
-// hasAmount reports whether the table line l has an amount in the column at index col. The amount must have
-// decimals if any amount in the document does.
+// hasText reports whether l has anything in the column of the descriptions, or a text that runs into that column.
+func (l tableLine) hasText(roles columnRoles) bool {
+	return len(l.piecesIn(roles.text)) > 0 || roles.text > 0 && roles.text-1 != roles.pos && l.anyPiece(roles.text-1, func(p layout.Piece) bool {
+		return p.At.To-p.At.From > 2 && value.HasLetters(p.Text, 2*minTextLetters)
+	})
+}
+
+// hasAmount reports whether the table line l has an amount in the column at index col. A whole number counts only
+// with a currency, or if the column or the document has no amounts with decimals.
 func (r *Reader) hasAmount(l tableLine, col int) bool {
 	return l.anyPiece(col, func(p layout.Piece) bool {
 		a, ok := value.ParseMoney(p.Text, r.page.Hints)
-		return ok && (a.Decimals > 0 || r.page.Largest == 0)
+		return ok && (a.Decimals > 0 || r.page.Largest == 0 || a.Currency != "" && p.IsWholeCell() || col == l.wholeAmounts && p.IsWholeCell())
 	})
 }
 
@@ -116,9 +130,16 @@ const maxItemLines = 40
 // that line.
 func (r *Reader) findItemStart(lines []tableLine, prevStart, prevAmountLine, amountLine int, roles columnRoles, textAbove bool) int {
 	prevStart, prevAmountLine = max(prevStart, amountLine-maxItemLines), max(prevAmountLine, amountLine-maxItemLines)
+	if start, ok := r.findSeparation(lines, prevAmountLine, amountLine, roles, textAbove); ok {
+		return start
+	}
 	limit := prevAmountLine + 1
 	for limit < amountLine && !r.startsNextItem(lines[prevStart:limit], lines[limit], roles) {
 		limit++
+	}
+	if limit == amountLine && limit-1 > prevAmountLine && !lines[limit].hasText(roles) && lines[limit-1].hasText(roles) &&
+		(textAbove || lines[prevAmountLine].hasText(roles)) {
+		limit-- // the item needs a description
 	}
 	if !textAbove {
 		for limit-1 > prevAmountLine && layout.Overlap(lines[limit-1].row.Box, lines[limit].row.Box) > minOverlap && lines[limit-1].row.Box[1] > lines[prevAmountLine].row.Box[3] {
@@ -133,6 +154,21 @@ func (r *Reader) findItemStart(lines []tableLine, prevStart, prevAmountLine, amo
 		}
 	}
 	return best
+}
+
+// findSeparation returns the only line after prevAmountLine, up to amountLine, that a ruling line or the file divides from
+// the line above. It returns false if there is no such line, or if the item that begins there would have no text. Unless
+// textAbove is set, text above an amount line with text of its own must continue below it, as it does around centred
+// figures. Otherwise the ruling line may merely underline the item above.
+func (r *Reader) findSeparation(lines []tableLine, prevAmountLine, amountLine int, roles columnRoles, textAbove bool) (int, bool) {
+	isSeparated := func(l tableLine) bool { return l.isSeparated }
+	between := lines[prevAmountLine+1 : amountLine+1]
+	k := slices.IndexFunc(between, isSeparated)
+	if count(between, isSeparated) != 1 || !slices.ContainsFunc(between[k:], func(l tableLine) bool { return l.hasText(roles) }) {
+		return 0, false
+	}
+	continues := amountLine+1 < len(lines) && !lines[amountLine+1].isSeparated && !r.hasAmount(lines[amountLine+1], roles.total)
+	return prevAmountLine + 1 + k, k == len(between)-1 || textAbove || continues || !lines[amountLine].hasText(roles)
 }
 
 // startsNextItem reports whether the table line l begins a new line item. before holds the lines of the current

@@ -1,6 +1,7 @@
 package items
 
 import (
+	"math"
 	"math/big"
 	"slices"
 	"strings"
@@ -24,6 +25,8 @@ var (
 	// trailingRate matches a tax or discount rate that runs into a quantity or price from the next column: "10 pcs
 	// 19 %", "18,90 5%".
 	trailingRate = pattern.New(`(?:^|\s)[-–−]?` + taxes.RateForm)
+	// wholeAmount matches an amount with a dash for its decimals: "93,-".
+	wholeAmount = pattern.New(`\d[.,][-–]{1,2}(?:\s?\D{1,3})?$`)
 	// packSize matches the content of a pack, such as a can or sack. OCR easily reads the l for litres as 1.
 	packSize    = pattern.New(`^(?:x\s?)?(\d+(?:[.,]\d+)?)\s?([\p{L}²³]{1,4}\d?|1)$`)
 	discountKey = locale.NewPattern(`(?i){-discounts-}|{short discounts}`)
@@ -61,6 +64,11 @@ func (r *Reader) parseCellValue(t doc.FieldType, s string) (string, bool) {
 // parseFigure returns the number in the text of a cell, ignoring units and currency, or nil if there is none.
 func (r *Reader) parseFigure(s string) *big.Rat {
 	figure := r.figures.Get(s, func(string) string {
+		if wholeAmount.MatchString(s) {
+			if a, ok := value.ParseMoney(s, r.page.Hints); ok {
+				return a.Value
+			}
+		}
 		if v, ok := r.parseCellValue(doc.Number, s); ok {
 			return v
 		}
@@ -109,6 +117,10 @@ func (r *Reader) cellNumbers(ps []layout.Piece) (out []cellNumber) {
 			out = slices.Insert(out, 0, cellNumber{v, p})
 		default:
 			out = append(out, cellNumber{v, p})
+		}
+		if number, ok := strings.CutSuffix(p.Text, " -"); ok && r.parseFigure(number) != nil { // the dash may fill an empty column
+			first, _ := splitPiece(p, p.At.To-p.At.From-1)
+			out = append(out, cellNumber{r.parseFigure(number), first})
 		}
 		if hours := parseHours(p.Text); hours != nil { // second, because OCR also reads a decimal point as a colon
 			out = append(out, cellNumber{hours, p})
@@ -231,7 +243,15 @@ func (m *rowBuilder) isAdjustedProduct(quantity, price, total *big.Rat) bool {
 			return true
 		}
 	}
-	return false
+	return slices.ContainsFunc(m.r.percentagesOn(m.it.anchorLine().row), func(rate float64) bool { return isTaxedProduct(quantity, price, total, rate) })
+}
+
+// isTaxedProduct reports whether total is quantity times price with tax at the rate, within the rounding of the price.
+func isTaxedProduct(quantity, price, total *big.Rat, rate float64) bool {
+	q, _ := quantity.Float64()
+	p, _ := price.Float64()
+	t, _ := total.Float64()
+	return rate > 0 && math.Abs(q*p*(1+rate/100)-t) < min(halfCent*(1+2*math.Abs(q)), math.Abs(t)/1000+halfCent)
 }
 
 // splitPackSize separates a line item's quantity from a pack size printed right after it. For example, "8 12,5 l"

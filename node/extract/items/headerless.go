@@ -13,9 +13,8 @@ import (
 
 // readHeaderlessTable extracts line items that are printed without column headings. It needs at least two aligned
 // rows that each have a text, a quantity, a price and their product. The positions of those figures define the
-// columns. spec defines the table. adjustmentRows holds the indexes of the rows with document-level discounts and
-// charges, which are skipped.
-func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, adjustmentRows map[int]bool) [][]doc.Field {
+// columns. spec defines the table.
+func (r *Reader) readHeaderlessTable(spec doc.FieldSpec) []entry {
 	if !hasFigureColumns(spec) || check.Column(spec, "description") < 0 {
 		return nil
 	}
@@ -48,8 +47,13 @@ func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, adjustmentRows map[int]
 	}
 	h.Sort()
 	body, _ := r.bodyRows(h)
-	rows := r.tableRows(h, r.parseItems(h, body), adjustmentRows)
-	return slices.DeleteFunc(rows, func(row []doc.Field) bool { return !check.HasField(row, "quantity") })
+	entries := r.entriesOf(h, r.parseItems(h, body, 0))
+	for i, e := range entries {
+		if !check.HasField(e.cells, "quantity") {
+			entries[i].kind = max(e.kind, note)
+		}
+	}
+	return entries
 }
 
 // alignsWithColumns reports whether a row lines up with the table columns in h. boxes holds the positions of the

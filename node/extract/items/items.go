@@ -1,9 +1,10 @@
 // Package items extracts line item tables: quantities, prices, descriptions and amounts.
 //
-// Table finds a table's header (head.go) and the rows below it (body.go), which package grid divides into
-// columns. It then splits the rows into items (cut.go) and assigns each column a role, by its heading or
+// A table is found by its header (head.go) and the rows below it (body.go), which package grid divides into
+// columns. The rows are split into items (cut.go), and each column gets a role, by its heading or
 // else by which products match (roles.go). A table without a header is found by its arithmetic (headerless.go),
-// and a list without columns by the total that its amounts add up to (summed.go).
+// and a list without columns or a single item by the total (summed.go). Of all these candidates, Table chooses the
+// rows that add up to the document's total (choose.go).
 package items
 
 import (
@@ -12,6 +13,7 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
@@ -41,14 +43,24 @@ func New(p *page.Page, t *taxes.Reader) *Reader {
 	return &Reader{page: p, taxes: t, ends: map[*layout.Row]bool{}, finders: map[finderKey]*grid.Finder{}, labelledTotals: sync.OnceValue(p.LabelledAmounts)}
 }
 
+// Totals is what extraction has found outside the table.
+type Totals struct {
+	// Fields holds the document's amounts. Without them, every amount with the label of a total counts as one.
+	Fields []doc.Field
+	// AdjustmentRows holds the indexes of the rows with document-level discounts and charges, which are no items.
+	AdjustmentRows map[int]bool
+}
+
 // Entries returns the line item rows, including discounts and charges that look like items.
 func (r *Reader) Entries() [][]doc.Field {
 	if r.entries == nil {
 		r.entries = &[][]doc.Field{}
 		for _, spec := range r.page.Fields {
 			if spec.Type == doc.Table && spec.Role() == doc.RoleLineItems {
-				f, _ := r.Table(spec, nil)
-				r.entries = &f.Rows
+				f, _ := r.Table(spec, Totals{})
+				*r.entries = slices.DeleteFunc(f.Rows, func(row []doc.Field) bool { // items that are free of charge
+					return !check.HasField(row, "line_total") && !check.HasField(row, "unit_price") && check.HasField(row, "quantity")
+				})
 			}
 		}
 	}
@@ -56,14 +68,31 @@ func (r *Reader) Entries() [][]doc.Field {
 }
 
 // Table extracts the table that spec defines, such as the line items or the tax breakdown. A tax table is
-// recognised by its arithmetic, and any other table by its header. adjustmentRows holds the indexes of the rows
-// with document-level discounts and charges, which are skipped. The bool is false if no rows are found.
-func (r *Reader) Table(spec doc.FieldSpec, adjustmentRows map[int]bool) (doc.Field, bool) {
+// recognised by its arithmetic. Of the other candidates, Table chooses the rows that add up to one of the totals. The
+// bool is false if no rows are found.
+func (r *Reader) Table(spec doc.FieldSpec, totals Totals) (doc.Field, bool) {
 	if spec.Role() == doc.RoleTaxBreakdown {
 		return r.taxes.Table(spec)
 	}
+	entries := r.newSelector(spec, totals).choose()
+	rows := make([][]doc.Field, len(entries))
+	for i, e := range entries {
+		rows[i] = e.cells
+	}
+	f, ok := check.Table(spec, rows, "table", check.CellSure)
+	if ok {
+		r.deriveCells(spec, f.Rows)
+	}
+	if ok && entries[0].isGuess {
+		accept.Record(&f, accept.OnlyItem)
+	}
+	return f, ok
+}
+
+// readTables returns the entries of each table that has the header which spec defines. If fromRight is positive, the
+// amounts are taken from the column with that number, counted from the right, where that column can hold them.
+func (r *Reader) readTables(spec doc.FieldSpec, fromRight int) (tables [][]entry) {
 	finder := r.finderFor(spec)
-	var tables [][][]doc.Field
 	var previous []item
 	for i := 0; i < len(r.page.Layout.Rows); i++ {
 		if h, ok := r.headerAt(spec, finder, r.page.Layout.Rows[i]); ok {
@@ -71,77 +100,41 @@ func (r *Reader) Table(spec doc.FieldSpec, adjustmentRows map[int]bool) (doc.Fie
 			if n := len(tables); n > 0 && len(tables[n-1]) > 0 {
 				body = r.continueDescription(tables[n-1], previous, body)
 			}
-			parsed := r.tables.Get(tableKey{finder, i, len(body)}, func(tableKey) parsedTable { return parsedTable{h, r.parseItems(h, body)} })
+			parsed := r.tables.Get(tableKey{finder, i, len(body), fromRight}, func(tableKey) parsedTable {
+				return parsedTable{h, r.parseItems(h, body, fromRight)}
+			})
 			h, previous = parsed.header, parsed.items
-			tables, i = append(tables, r.tableRows(h, previous, adjustmentRows)), next-1
-		}
-	}
-	rows := dropSummaryTables(dropAmountBoxes(tables))
-	if len(rows) == 0 {
-		rows = r.readHeaderlessTable(spec, adjustmentRows)
-		if len(rows) == 0 || !r.labelledTotals()[sumLineTotals(rows)] { // the products may hold in only some rows
-			if list := r.readSummedList(spec, adjustmentRows); len(list) > len(rows) {
-				rows = list
+			entries := r.entriesOf(h, previous)
+			if !slices.ContainsFunc(entries, entry.isDescribed) && !h.HasHeading("quantity") && slices.ContainsFunc(h.Columns, isTaxColumn) {
+				entries = nil // a tax summary
 			}
+			tables, i = append(tables, entries), next-1
 		}
 	}
-	f, ok := check.Table(spec, rows, "table", check.CellSure)
-	if ok {
-		r.deriveCells(spec, f.Rows)
-	}
-	return f, ok
+	return tables
 }
 
 // tableKey identifies a printed table by the index of its header's row and the number of rows in its body.
 type tableKey struct {
-	finder       *grid.Finder
-	header, rows int
+	finder                  *grid.Finder
+	header, rows, fromRight int
 }
 
 // parsedTable is a header and its items after parseItems. It is cached, because a table is read both before and after
-// the document's discounts and charges are known.
+// the document's totals are known.
 type parsedTable struct {
 	header *tableHeader
 	items  []item
 }
 
-// tableRows converts the items below the table header h to rows, skipping those on the text rows whose indexes are
-// in adjustmentRows (document-level discounts and charges).
-func (r *Reader) tableRows(h *tableHeader, items []item, adjustmentRows map[int]bool) (rows [][]doc.Field) {
+// entriesOf converts the items below the table header h to entries.
+func (r *Reader) entriesOf(h *tableHeader, items []item) (out []entry) {
 	for _, it := range items {
-		if cells := r.itemRow(h, it); len(cells) > 1 && !adjustmentRows[it.anchorLine().row.Index] {
-			rows = append(rows, cells)
+		if cells := r.itemRow(h, it); len(cells) > 1 {
+			out = append(out, newEntry(cells, it.anchorLine().row, it.kind))
 		}
 	}
-	return rows
-}
-
-// dropAmountBoxes removes the tables that are a single row without a description or article number, such as an
-// account summary, if another table has descriptions.
-func dropAmountBoxes(tables [][][]doc.Field) [][][]doc.Field {
-	described := func(rows [][]doc.Field) bool {
-		return hasColumn(rows, "article_no") || slices.ContainsFunc(rows, func(row []doc.Field) bool {
-			c := check.Cell(row, "description")
-			return c != nil && value.HasLetters(c.Value, 1)
-		})
-	}
-	if !slices.ContainsFunc(tables, described) {
-		return tables
-	}
-	return slices.DeleteFunc(tables, func(rows [][]doc.Field) bool { return len(rows) == 1 && !described(rows) })
-}
-
-// dropSummaryTables concatenates the rows of tables, omitting leading tables that only summarise the rest, like
-// the first page of a telephone bill. A summary has the same total as the later tables and fewer rows.
-func dropSummaryTables(tables [][][]doc.Field) [][]doc.Field {
-	rows, at := slices.Concat(tables...), 0
-	all, before := sumLineTotals(rows), int64(0)
-	for _, t := range tables {
-		if at, before = at+len(t), before+sumLineTotals(t); len(rows) > 2*at && all != 0 && 2*before == all {
-			return rows[at:]
-		}
-	}
-	return rows
+	return out
 }
 
 // sumLineTotals returns the sum of the line totals in hundredths, or 0 if a row has none.
@@ -161,6 +154,7 @@ func sumLineTotals(rows [][]doc.Field) (sum int64) {
 type item struct {
 	lines  []tableLine
 	anchor int
+	kind   entryKind
 }
 
 // anchorLine returns the line with the item's amount.
@@ -186,8 +180,8 @@ func (it item) columnPieces(col int, amountLineFirst bool) (out []layout.Piece) 
 // parseItems splits rows, the body of a table, into line items. It also records in the header h what each column
 // holds. It refines the result in three passes. The first uses the header's columns and all rows with figures. The
 // second adjusts the column edges to the rows with amounts. The third uses arithmetic to identify the quantity,
-// price and total columns.
-func (r *Reader) parseItems(h *tableHeader, rows []*layout.Row) []item {
+// price and total columns. See readTables for fromRight.
+func (r *Reader) parseItems(h *tableHeader, rows []*layout.Row, fromRight int) []item {
 	r.addUnheadedColumns(h, rows)
 	lines := r.splitBodyRows(h, rows, hasFigures)
 	anchored := map[*layout.Row]bool{}
@@ -205,32 +199,37 @@ func (r *Reader) parseItems(h *tableHeader, rows []*layout.Row) []item {
 			roles, items = better, resplit
 		}
 	}
-	if better := r.rolesFromTotal(h, lines, items, roles); better != roles {
-		roles, items = better, r.splitIntoItems(lines, better)
+	if discounted := r.findDiscountedColumn(h, items, roles); discounted != roles.total {
+		roles.total = discounted
+	} else if other, ok := h.withAmountsFrom(len(h.Columns)-fromRight, roles); ok {
+		roles, items = other, r.splitIntoItems(lines, other)
 	}
-	roles.total = r.findDiscountedColumn(h, items, roles)
-	items = r.dropNonItems(r.dropTaxLines(r.cutAtTaxes(items, roles), roles), roles)
-	r.assignRoles(h, items, roles)
+	items = r.dropTaxLines(r.cutAtTaxes(items, roles), roles)
+	r.classifyItems(items, roles)
+	r.assignRoles(h, slices.DeleteFunc(slices.Clone(items), func(it item) bool { return it.kind != goods }), roles)
 	return items
 }
 
-// dropNonItems removes table entries that have an amount but are not goods or services, such as discounts. roles
-// identifies the table's columns. If most entries have a quantity or price, it also removes those with no
-// quantity, price or item number, as surcharges or notes. Such entries are kept if the items add up to a printed
-// total only with them.
-func (r *Reader) dropNonItems(items []item, roles columnRoles) []item {
-	rest := slices.DeleteFunc(slices.Clone(items), func(it item) bool { return r.isAllowanceOrCharge(it.anchorLine(), roles) })
-	if roles.total < 0 || len(rest) == 0 {
-		return items
-	}
-	full := slices.DeleteFunc(slices.Clone(rest), func(it item) bool {
+// classifyItems marks the entries that have an amount but are not goods or services: discounts and surcharges, and
+// those with no quantity, price or item number if most entries have one or if they are below the table's bounds.
+func (r *Reader) classifyItems(items []item, roles columnRoles) {
+	isAdjustment := func(it item) bool { return r.isAllowanceOrCharge(it.anchorLine(), roles) }
+	isBare := func(it item) bool {
 		ls := it.lines[:it.anchor+1]
-		return !r.hasFigureIn(roles.quantity, ls...) && !r.hasFigureIn(roles.price, ls...) && !hasPositionNumber(roles.pos, it.lines...)
-	})
-	if 2*len(full) < len(rest) || len(full) < len(rest) && r.addUpToTotal(rest, roles) && !r.addUpToTotal(full, roles) {
-		return rest
+		return !isAdjustment(it) && !r.hasFigureIn(roles.quantity, ls...) && !r.hasFigureIn(roles.price, ls...) && !hasPositionNumber(roles.pos, it.lines...)
 	}
-	return full
+	rest := len(items) - count(items, isAdjustment)
+	if roles.total < 0 || rest == 0 {
+		return
+	}
+	areNotesFew := 2*count(items, isBare) <= rest
+	for i, it := range items {
+		if isAdjustment(it) {
+			items[i].kind = adjustment
+		} else if (areNotesFew || it.anchorLine().isOutside && !items[0].anchorLine().isOutside) && isBare(it) {
+			items[i].kind = note
+		}
+	}
 }
 
 // isAllowanceOrCharge reports whether the table line l is a discount or surcharge instead of an item. The line

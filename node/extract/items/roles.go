@@ -42,11 +42,17 @@ func (r *Reader) rolesFromHeader(h *tableHeader, lines []tableLine) columnRoles 
 		taken[found] = true
 		return found
 	}
-	all := func(int) float64 { return 1 }
 	some := func(c int) float64 { return float64(min(figures(c), 1)) }
-	roles := columnRoles{pos: best("pos", all), text: best("description", all)}
+	roles := columnRoles{pos: best("pos", func(c int) float64 { // "Item" heads numbers or texts
+		if h.Columns[c].Names["description"] > 0 && !hasPositionNumber(c, lines...) {
+			return 0
+		}
+		return 1
+	})}
+	roles.text = h.findTextColumn(lines, roles.pos)
+	taken[roles.text] = true
 	roles.total = best("line_total", func(c int) float64 { return float64(amounts(c)) }) // amounts in a second currency are on some rows only
-	roles.price, roles.quantity = best("unit_price", some), best("quantity", some)
+	roles.price, roles.quantity = best("unit_price", some), best("quantity", func(c int) float64 { return float64(figures(c)) })
 	roles.rate = best("tax_rate", func(c int) float64 { // "VAT" can head rates or tax amounts
 		rates := count(lines, func(l tableLine) bool {
 			return hasPercentIn(l, c) || l.anyPiece(c, func(p layout.Piece) bool { return r.parseTaxRate(p.Text) != "" })
@@ -67,12 +73,19 @@ const (
 	maxSampledItems  = 40
 )
 
+// How much a product counts that does not hold exactly.
+const (
+	roundedProduct  = 0.8 // with more decimals of the price
+	adjustedProduct = 0.3 // with a tax or a discount
+)
+
 // Scores for an assignment of column roles. A matching heading scores up to 1.
 const (
 	productsHold = 2.5  // products match in all rows; outweighs two headings
 	amountLast   = 0.1  // the total is right of the other figures
 	usualOrder   = 0.05 // quantity precedes price; also the bonus for the header's assignment
 	emptyFit     = 0.3  // score of an empty column
+	mostlyFits   = 0.6  // score of a column in which most values are valid
 	leastFit     = 0.1  // score of a column with no valid value; its heading still counts
 )
 
@@ -95,14 +108,18 @@ func (r *Reader) rolesFromArithmetic(h *tableHeader, items []item, roles columnR
 			columns = append(columns, c)
 		}
 	}
-	best, bestScore := roles, h.scoreRoles(values, roles)+usualOrder
+	rates := make([][]float64, len(items))
+	for i, it := range items {
+		rates[i] = r.percentagesOn(it.anchorLine().row)
+	}
+	best, bestScore := roles, h.scoreRoles(values, rates, roles)+usualOrder
 	for _, roles.quantity = range columns {
 		for _, roles.price = range columns {
 			for _, roles.total = range columns {
 				if roles.quantity == roles.price || roles.price == roles.total || roles.quantity == roles.total {
 					continue
 				}
-				if f := h.scoreRoles(values, roles); f > bestScore {
+				if f := h.scoreRoles(values, rates, roles); f > bestScore {
 					best, bestScore = roles, f
 				}
 			}
@@ -111,22 +128,19 @@ func (r *Reader) rolesFromArithmetic(h *tableHeader, items []item, roles columnR
 	return best
 }
 
-// rolesFromTotal corrects the column of the line totals if its amounts do not add up to a labelled total, and those of
-// a column further right with a like heading do. That is so where charges in foreign currencies are converted.
-func (r *Reader) rolesFromTotal(h *tableHeader, lines []tableLine, items []item, roles columnRoles) columnRoles {
-	if roles.total < 0 || len(lines) > grid.MaxSampleRows || r.addUpToTotal(items, roles) {
-		return roles
+// withAmountsFrom returns roles with the line totals in column c. It returns false if they are there already, or if the
+// column holds something else, such as taxes or discounts.
+func (h *tableHeader) withAmountsFrom(c int, roles columnRoles) (columnRoles, bool) {
+	if c < 0 || c >= len(h.Columns) || slices.Contains([]int{roles.pos, roles.text, roles.quantity, roles.rate, roles.total}, c) {
+		return roles, false
 	}
-	for c := len(h.Columns) - 1; c > roles.total; c-- {
-		other := columnRoles{pos: roles.pos, text: roles.text, quantity: -1, price: -1, rate: roles.rate, total: c}
-		if found := r.splitIntoItems(lines, other); h.Columns[c].Names["line_total"] > 0 && len(found) > 1 && r.addUpToTotal(found, other) {
-			if roles.quantity != c && roles.price != c {
-				other.quantity, other.price = roles.quantity, roles.price
-			}
-			return other
-		}
+	if col := h.Columns[c]; col.Names["line_total"] == 0 && (isTaxColumn(col) || discountKey.MatchString(col.Heading())) {
+		return roles, false
 	}
-	return roles
+	if roles.total = c; roles.price == c {
+		roles.price = -1
+	}
+	return roles, true
 }
 
 // findDiscountedColumn returns the column that holds the amounts of roles.total less the discounts of another column,
@@ -160,6 +174,44 @@ func (r *Reader) findDiscountedColumn(h *tableHeader, items []item, roles column
 	return roles.total
 }
 
+// findTextColumn returns the column of the descriptions, or -1. Among the columns with such a heading it prefers the one
+// with more text that differs from line to line. Without such a heading, it takes the column with the most text.
+func (h *tableHeader) findTextColumn(lines []tableLine, pos int) int {
+	found, best := -1, 0.0
+	isHeaded := h.HasHeading("description")
+	for c, col := range h.Columns {
+		letters, seen := 0, map[string]bool{}
+		for _, l := range lines {
+			for _, p := range l.piecesIn(c) {
+				if _, n := value.Counts(p.Text); n >= minTextLetters && !seen[p.Text] && hasFigures(l.row) && !followsFigure(p) {
+					letters, seen[p.Text] = letters+n, true
+				}
+			}
+		}
+		score := col.Names["description"] * math.Sqrt(float64(minTextLetters+letters))
+		if !isHeaded && (len(col.Names) == 0 || col.Names["article_no"] > 0 && h.countHeadings("article_no") > 1) {
+			score = float64(letters)
+		}
+		if score > 0 && score >= best && c != pos && !col.Excluded {
+			found, best = c, score
+		}
+	}
+	return found
+}
+
+// followsFigure reports whether p is a single word after a figure in its cell, such as the unit of a price.
+func followsFigure(p layout.Piece) bool {
+	cell := p.Row.CellOf(p.At.From)
+	return cell.To-cell.From > 1 && value.HasDigit(p.Row.Tokens[cell.To-2].Text) && count(p.Row.Tokens[cell.From:cell.To], func(t layout.Token) bool {
+		return value.HasLetters(t.Text, 1)
+	}) == 1
+}
+
+// countHeadings returns how many headings match the named column of the table's definition.
+func (h *tableHeader) countHeadings(name string) int {
+	return count(h.Columns, func(c grid.Column) bool { return c.Names[name] > 0 })
+}
+
 var figureColumns = []string{"quantity", "unit_price", "line_total"}
 
 // hasFigureColumns reports whether spec has quantity, unit price and line total columns.
@@ -168,8 +220,9 @@ func hasFigureColumns(spec doc.FieldSpec) bool {
 }
 
 // scoreRoles scores how well a choice of quantity, price and total columns agrees with the table's headings and
-// arithmetic; higher is better. values holds the candidate numbers by column and item.
-func (h *tableHeader) scoreRoles(values [][][]float64, roles columnRoles) (score float64) {
+// arithmetic; higher is better. values holds the candidate numbers by column and item, and rates the percentages of
+// each item.
+func (h *tableHeader) scoreRoles(values [][][]float64, rates [][]float64, roles columnRoles) (score float64) {
 	for i, c := range []int{roles.quantity, roles.price, roles.total} {
 		if c < 0 {
 			continue
@@ -190,15 +243,45 @@ func (h *tableHeader) scoreRoles(values [][][]float64, roles columnRoles) (score
 	if roles.quantity < roles.price {
 		score += usualOrder
 	}
-	matching, all := 0, 0
+	matching, all := 0.0, 0.0
 	for i, ts := range values[roles.total] {
-		if qs, ps := values[roles.quantity][i], values[roles.price][i]; anyProduct(qs, ps, ts) {
+		switch qs, ps := values[roles.quantity][i], values[roles.price][i]; {
+		case anyProduct(qs, ps, ts):
 			matching, all = matching+1, all+1
-		} else if len(qs)*len(ps)*len(ts) > 0 {
+		case anyRoundedProduct(qs, ps, ts):
+			matching, all = matching+roundedProduct, all+1
+		case anyProduct(qs, adjustPrices(ps, rates[i]), ts):
+			matching, all = matching+adjustedProduct, all+1
+		case len(qs)*len(ps)*len(ts) > 0:
 			all++
 		}
 	}
-	return score + productsHold*float64(matching)/float64(max(all, 1))
+	isUnheaded := func(c int) bool { return len(h.Columns[c].Names) == 0 }
+	if matching == 0 && slices.ContainsFunc([]int{roles.quantity, roles.price}, isUnheaded) {
+		return score - amountLast - 2*usualOrder // nothing shows what such a column holds
+	}
+	return score + productsHold*matching/max(all, 1)
+}
+
+// percentagesOn returns the percentages that are printed in rw, and the document's tax rates.
+func (r *Reader) percentagesOn(rw *layout.Row) (out []float64) {
+	for _, t := range r.taxes.Find() {
+		out = append(out, float64(value.Hundredths(t.Rate.Value))/100)
+	}
+	for _, c := range r.page.CandidatesOnRow(rw.Index, doc.Percent) {
+		out = append(out, float64(value.Hundredths(c.Value))/100)
+	}
+	return out
+}
+
+// adjustPrices returns each of the prices with each of the percentages added as a tax, and deducted as a discount.
+func adjustPrices(prices, percentages []float64) (out []float64) {
+	for _, p := range prices {
+		for _, rate := range percentages {
+			out = append(out, p*(1+rate/100), p*(1-rate/100))
+		}
+	}
+	return out
 }
 
 // toFloats converts ns to float64, so that many products can be tested quickly.
@@ -223,6 +306,13 @@ func anyProduct(quantities, prices, totals []float64) bool {
 		}
 	}
 	return false
+}
+
+// anyRoundedProduct reports whether one of the totals, divided by some quantity, rounds to some price.
+func anyRoundedProduct(quantities, prices, totals []float64) bool {
+	return slices.ContainsFunc(quantities, func(q float64) bool {
+		return q != 0 && anyProduct([]float64{1 / q}, totals, slices.DeleteFunc(slices.Clone(prices), func(p float64) bool { return p == 0 }))
+	})
 }
 
 func hasPercentIn(l tableLine, col int) bool {
@@ -251,10 +341,13 @@ func (r *Reader) assignRoles(h *tableHeader, items []item, roles columnRoles) {
 	var others []option
 	for c, col := range h.Columns {
 		for _, spec := range h.spec.Columns {
-			if w := col.Names[spec.Name]; w > 0 {
+			if w := col.Names[spec.Name]; w > 0 && (spec.Name != "unit_price" || roles.price >= 0 || c < roles.total) {
 				others = append(others, option{c, spec.Name, w * r.scoreContent(spec, items, c)})
 			}
 		}
+	}
+	if k := check.Column(h.spec, "description"); k >= 0 && roles.text >= 0 && r.scoreContent(h.spec.Columns[k], items, roles.text) > mostlyFits {
+		others = append(others, option{roles.text, "description", math.Inf(1)})
 	}
 	slices.SortStableFunc(others, func(a, b option) int { return cmp.Compare(b.fit, a.fit) })
 	given := map[string]bool{}

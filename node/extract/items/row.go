@@ -68,6 +68,9 @@ func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 	if len(byColumn["tax_rate"]) == 0 {
 		byColumn["quantity"], byColumn["tax_rate"] = splitRate(byColumn["quantity"])
 	}
+	if len(r.cellNumbers(byColumn["quantity"])) == 0 {
+		byColumn["quantity"] = append(h.findCount(it.anchorLine()), byColumn["quantity"]...)
+	}
 	if m.addFigures(byColumn); len(m.out) == 0 {
 		return nil
 	}
@@ -86,13 +89,13 @@ func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 	m.addDescription(byColumn["description"])
 	for c := range h.Columns { // the description may be in another column, such as that of service dates
 		for _, p := range it.anchorLine().cells[c] {
-			if h.roles[c] == "" && value.HasLetters(p.Text, 4) && !check.HasField(m.out, "description") {
+			if h.roles[c] == "" && !h.Columns[c].Excluded && value.HasLetters(p.Text, minTextLetters) && !followsFigure(p) && !check.HasField(m.out, "description") {
 				m.addDescription([]layout.Piece{p})
 			}
 		}
 	}
 	if check.HasField(m.out, "quantity") {
-		m.addUnit(slices.Concat(byColumn["unit"], byColumn["quantity"]), byColumn["description"], heads["quantity"].Heading())
+		m.addUnit(slices.Concat(byColumn["unit"], byColumn["quantity"], unitAfter(byColumn["quantity"])), byColumn["description"], heads["quantity"].Heading())
 	}
 	for _, col := range h.spec.Columns { // additional columns of custom types
 		if ps := byColumn[col.Name]; len(ps) > 0 && !slices.Contains(knownColumns, col.Name) {
@@ -102,6 +105,27 @@ func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 		}
 	}
 	return check.SortCells(h.spec, m.out)
+}
+
+// findCount returns a cell of l that is a number with a known unit, such as "3 pcs", in a column that has no such role.
+func (h *tableHeader) findCount(l tableLine) []layout.Piece {
+	for _, cell := range l.row.Cells {
+		c := grid.Line{Row: l.row, Cells: l.cells}.ColumnOf(cell.From)
+		if c >= 0 && slices.Contains([]string{"", "unit", "tax_rate"}, h.roles[c]) && value.IsUnit(trailingUnit(l.row.TextOf(cell))) {
+			return []layout.Piece{grid.Piece(l.row, cell.From, cell.To)}
+		}
+	}
+	return nil
+}
+
+// unitAfter returns the word that follows the first of quantities, if it is a known unit.
+func unitAfter(quantities []layout.Piece) []layout.Piece {
+	if len(quantities) > 0 {
+		if p := quantities[0]; p.At.To < len(p.Row.Tokens) && value.IsUnit(p.Row.TextOf(p.Row.CellOf(p.At.To))) {
+			return []layout.Piece{grid.Piece(p.Row, p.At.To, p.At.To+1)}
+		}
+	}
+	return nil
 }
 
 var knownColumns = []string{"pos", "article_no", "description", "quantity", "unit", "unit_price", "tax_rate", "line_total"}

@@ -7,7 +7,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -76,7 +75,7 @@ func (m *rowBuilder) addArticleNumber(pieces []layout.Piece) {
 		if locale.Has("trade numbers", pieces[i].Text) || i+1 < len(pieces) && locale.Has("trade numbers", pieces[i+1].Text) && strings.HasPrefix(pieces[i+1].Text, "(") {
 			continue
 		}
-		number := value.HasDigit(text) && len(text) > 1 || isArticleCode(text) && p.Row == m.it.anchorLine().row
+		number := value.HasDigit(text) && len(text) > 1 && !strings.HasSuffix(text, "%") || isArticleCode(text) && p.Row == m.it.anchorLine().row
 		if rank > bestRank && number && strings.IndexFunc(text, value.IsAlnum) == 0 {
 			best, val, bestRank = p, text, rank
 		}
@@ -97,16 +96,7 @@ func (m *rowBuilder) addDescription(pieces []layout.Piece) {
 		}
 		return cmp.Compare(ba[1]+ba[3], bb[1]+bb[3])
 	})
-	var kept []layout.Piece
-	for _, p := range pieces {
-		if amount := m.it.anchorLine().row; len(kept) > 0 && !m.r.continuesText(kept, p, amount) {
-			if p.Row != amount || keyThenValue.MatchString(p.Text) {
-				break
-			}
-			kept = nil // separate text above is a section title
-		}
-		kept = append(kept, p)
-	}
+	kept := m.selectDescription(pieces)
 	if len(kept) == 0 {
 		return
 	}
@@ -122,6 +112,33 @@ func (m *rowBuilder) addDescription(pieces []layout.Piece) {
 			*f.Box = f.Box.Union(p.Row.BoxOf(p.At))
 		}
 	}
+}
+
+// selectDescription returns the consecutive lines among pieces that describe the item. If the line with the amount has
+// text, they include that line, and nothing up to an introduction that ends with a colon or before an article number.
+func (m *rowBuilder) selectDescription(pieces []layout.Piece) (kept []layout.Piece) {
+	amount := m.it.anchorLine().row
+	beside := slices.IndexFunc(pieces, func(p layout.Piece) bool { return p.Row == amount && !keyThenValue.MatchString(p.Text) })
+	for i, p := range pieces {
+		switch {
+		case len(kept) == 0:
+		case i <= beside && (!m.r.continuesText(kept, p, amount) || kept[len(kept)-1].Row != amount && isIntroduction(kept[len(kept)-1], p)),
+			i < beside && isArticleCode(p.Text) && value.HasDigit(p.Text) && !check.HasField(m.out, "article_no"):
+			kept = nil
+		case !m.r.continuesText(kept, p, amount):
+			return kept
+		}
+		kept = append(kept, p)
+	}
+	return kept
+}
+
+// isIntroduction reports whether p is a line such as "We charge you as agreed:", or one such as "Order: 17" that the
+// line next does not continue.
+func isIntroduction(p, next layout.Piece) bool {
+	first, _ := utf8.DecodeRuneInString(next.Text)
+	return len(p.Row.Cells) == 1 && len(p.Row.Tokens) > 2 && strings.HasSuffix(p.Text, ":") ||
+		keyThenValue.MatchString(p.Text) && !keyedCode.MatchString(p.Text) && unicode.IsUpper(first) && value.HasDigit(p.Text)
 }
 
 // extractCodeLine looks for an article number among the lines of an item's description. The number must be on a
@@ -206,11 +223,11 @@ func (r *Reader) continuesText(above []layout.Piece, p layout.Piece, amountRow *
 	return p.Row.BoxOf(p.At)[1]-bottom < height*6/5 && (!keyThenValue.MatchString(cell) || keyThenValue.MatchString(above[0].Text))
 }
 
-// continueDescription handles a description that continues below the repeated header of the next page. rows and items
+// continueDescription handles a description that continues below the repeated header of the next page. entries and items
 // are the table on the previous page, and body holds the text rows below the header. It appends the lines before the
 // first figures to the last description, and returns the rest of body.
-func (r *Reader) continueDescription(rows [][]doc.Field, items []item, body []*layout.Row) []*layout.Row {
-	description, last := check.Cell(rows[len(rows)-1], "description"), items[len(items)-1].anchorLine().row
+func (r *Reader) continueDescription(entries []entry, items []item, body []*layout.Row) []*layout.Row {
+	description, last := check.Cell(entries[len(entries)-1].cells, "description"), items[len(items)-1].anchorLine().row
 	if description == nil || len(body) == 0 || body[0].Page != last.Page+1 || slices.ContainsFunc(items, func(it item) bool { return it.anchor > 0 }) {
 		return body // text above the figures begins an item or a section
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/items"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/page"
@@ -73,20 +74,20 @@ func learnLayout(taught *Reader, t doc.Type, l Lesson) *template.Sample {
 	for _, table := range l.Tables {
 		// An edited table that the rules read correctly takes back earlier corrections.
 		if !sample.RulesRight[table.Name] || table.Source == doc.FromPerson {
-			plain.learnTable(sample, table)
+			plain.learnTable(sample, table, l)
 		}
 	}
 	return sample
 }
 
-// learnTable adds to sample the corrections that lead from the rows that r extracts to those of the confirmed table.
-func (r *Reader) learnTable(sample *template.Sample, table doc.Field) {
+// learnTable adds to sample the corrections that lead from the rows that r extracts to those of a table that is confirmed in l.
+func (r *Reader) learnTable(sample *template.Sample, table doc.Field, l Lesson) {
 	i := slices.IndexFunc(r.Page.Fields, func(spec doc.FieldSpec) bool { return spec.Name == table.Name })
 	if i < 0 || r.Page.Fields[i].Role() == doc.RoleTaxBreakdown {
 		return
 	}
 	spec := r.Page.Fields[i]
-	corrections := tablelayout.NewReader(r.Page, spec).Learn(r.extractTable(spec).Rows, table.Rows)
+	corrections := tablelayout.NewReader(r.Page, spec).Learn(r.extractTable(spec, l).Rows, table.Rows)
 	if corrections == nil {
 		return
 	}
@@ -129,6 +130,16 @@ func (r *Reader) correctFields(t doc.Type, l Lesson) map[string]bool {
 	return out
 }
 
+// confirmedTotals returns the amounts that a reviewer confirmed in l.
+func (r *Reader) confirmedTotals(l Lesson) (totals items.Totals) {
+	for _, spec := range r.Page.Fields {
+		if v, ok := value.Canonical(doc.Money, l.Labels[spec.Name], r.Page.Hints); ok && spec.Type == doc.Money {
+			totals.Fields = append(totals.Fields, doc.Field{Name: spec.Name, Value: v})
+		}
+	}
+	return totals
+}
+
 // extractsCorrectly reports whether the field at index i is extracted with the value that a reviewer confirmed in
 // l. known is false if l has no confirmed value for the field.
 func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct, known bool) {
@@ -137,7 +148,7 @@ func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct
 		if k < 0 {
 			return false, false
 		}
-		read := r.extractTable(r.Page.Fields[i])
+		read := r.extractTable(r.Page.Fields[i], l)
 		return len(read.Rows) > 0 && sameRows(read, l.Tables[k]), true
 	}
 	confirmed, known := l.Labels[spec.Name]
@@ -152,11 +163,11 @@ func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct
 }
 
 // extractTable returns a table as the rules read it. It has no rows if the rules find none.
-func (r *Reader) extractTable(spec doc.FieldSpec) (table doc.Field) {
+func (r *Reader) extractTable(spec doc.FieldSpec, l Lesson) (table doc.Field) {
 	if spec.Role() == doc.RoleNone {
 		table, _ = forms.Reader{Page: r.Page}.Table(spec)
 	} else {
-		table, _ = r.Choices.Items.Table(spec, nil)
+		table, _ = r.Choices.Items.Table(spec, r.confirmedTotals(l))
 	}
 	return table
 }

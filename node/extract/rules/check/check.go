@@ -46,6 +46,7 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 		checkSum(t, c, out, balanced)
 		checkColumnSum(c, out)
 	}
+	checkLineItems(t, out)
 	checkTaxSign(t, out)
 	checkCurrencyDecimals(t, out)
 	return out

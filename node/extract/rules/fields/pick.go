@@ -137,9 +137,10 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 		}
 		out = append(out, a.Field)
 	}
+	totals := items.Totals{Fields: slices.Clip(out), AdjustmentRows: changes}
 	for _, spec := range r.page.Fields { // with the captions that were learned
 		if spec.Type == doc.Table {
-			if f, ok := r.layoutTable(spec, changes); ok {
+			if f, ok := r.layoutTable(spec, totals); ok {
 				out = append(out, f)
 			}
 		}
@@ -153,17 +154,17 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 }
 
 // table reads a table: one of line items or taxes by its sums too, any other by the heads of its columns alone.
-func (r *reader) table(spec doc.FieldSpec, changes map[int]bool) (doc.Field, bool) {
+func (r *reader) table(spec doc.FieldSpec, totals items.Totals) (doc.Field, bool) {
 	if spec.Role() != doc.RoleNone {
 		// An order may list its goods without prices.
-		if f, ok := r.items.Table(spec, changes); ok || !types.IsPlainBuiltIn(r.page.Type) {
+		if f, ok := r.items.Table(spec, totals); ok || !types.IsPlainBuiltIn(r.page.Type) {
 			return f, ok
 		}
 		return forms.Reader{Page: r.page}.Table(spec)
 	}
 	f, found := forms.Reader{Page: r.page}.Table(spec)
 	if slices.ContainsFunc(spec.Columns, func(c doc.FieldSpec) bool { return c.Name == "line_total" }) {
-		if priced, ok := r.items.Table(spec, changes); ok && len(priced.Rows) >= len(f.Rows) {
+		if priced, ok := r.items.Table(spec, totals); ok && len(priced.Rows) >= len(f.Rows) {
 			return priced, true
 		}
 	}

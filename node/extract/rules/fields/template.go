@@ -5,6 +5,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/extract/items"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/page"
@@ -49,8 +50,8 @@ func (r *reader) recalledVendor(k lesson.Knowledge) *lesson.VendorMemory {
 }
 
 // layoutTable reads a table by the rules, and repeats the corrections that reviewers made in the document's layout.
-func (r *reader) layoutTable(spec doc.FieldSpec, changes map[int]bool) (doc.Field, bool) {
-	f, found := r.table(spec, changes)
+func (r *reader) layoutTable(spec doc.FieldSpec, totals items.Totals) (doc.Field, bool) {
+	f, found := r.table(spec, totals)
 	if corrections := r.match.TableLesson(spec.Name); corrections != nil {
 		if corrected, ok := tablelayout.NewReader(r.page, spec).Apply(corrections, f); ok {
 			return withChecks(corrected, lesson.FromTemplate), true
