@@ -23,8 +23,18 @@ func withDeferredColumn(tables []table, t doc.Type) []table {
 	if t.Name != "" && !types.IsCustom(t) {
 		return tables
 	}
+	return withLastColumn(tables, t, reviewDeferred, func(r doc.Record) string {
+		if r.IsReviewDeferred() {
+			return "true"
+		}
+		return ""
+	})
+}
+
+// withLastColumn appends a text column to the table of documents of the type t. Its name gets a prefix if a field has it.
+func withLastColumn(tables []table, t doc.Type, name string, valueOf func(doc.Record) string) []table {
 	docs := &tables[0]
-	name, rows, width := reviewDeferred, docs.rows, len(docs.columns)
+	rows, width := docs.rows, len(docs.columns)
 	if _, taken := t.Field(name); taken {
 		name = "document_" + name
 	}
@@ -34,11 +44,7 @@ func withDeferredColumn(tables []table, t doc.Type) []table {
 		for len(out[0].values) < width { // finishRow fills the list of unverified values
 			out[0].add("", false)
 		}
-		mark := ""
-		if r.IsReviewDeferred() {
-			mark = "true"
-		}
-		out[0].add(mark, false)
+		out[0].add(valueOf(r), false)
 		return out
 	}
 	return tables

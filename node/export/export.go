@@ -71,7 +71,7 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	if typ.Name != "" {
 		baseName = typ.Name
 	}
-	all := withDeferredColumn(tablesOf(typ), typ)
+	all := withFailedChecksColumn(withDeferredColumn(tablesOf(typ), typ), typ)
 	switch {
 	case req.Table != "":
 		for _, t := range all[1:] {

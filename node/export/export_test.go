@@ -35,7 +35,7 @@ var invoice = doc.Type{Name: "bill", Fields: []doc.FieldSpec{
 func bill(n int) doc.Record {
 	sum := sha256.Sum256([]byte{byte(n), byte(n >> 8), byte(n >> 16)})
 	r := doc.First(doc.Arrival{ID: doc.IDFromDigest(sum), Name: fmt.Sprintf("=cmd|'/c calc'!A%d.pdf", n), Channel: "http", ReceivedAt: noon.Add(time.Duration(n) * time.Second)})
-	defer func() { accept(r.Result.Fields) }()
+	defer func() { acceptAll(r.Result.Fields) }()
 	r.State, r.Revision = doc.StateDone, 3
 	r.Result = &doc.Result{Type: "bill", Pages: 2, Fields: []doc.Field{
 		{Name: "number", Type: doc.Identifier, Value: "0012E5", Confidence: 0.9},
@@ -52,11 +52,11 @@ func bill(n int) doc.Record {
 	return r
 }
 
-func accept(fields []doc.Field) {
+func acceptAll(fields []doc.Field) {
 	for i := range fields {
 		fields[i].Accepted = true
 		for _, row := range fields[i].Rows {
-			accept(row)
+			acceptAll(row)
 		}
 	}
 }

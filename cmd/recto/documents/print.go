@@ -20,7 +20,7 @@ func printFields(w io.Writer, fields []doc.Field) {
 	}
 	for _, f := range fields {
 		if len(f.Rows) > 0 {
-			terminal.Fprintf(w, "  %-*s  %d rows\n", width, f.Name, len(f.Rows))
+			terminal.Fprintf(w, "  %-*s  %s\n", width, f.Name, cli.Plural(len(f.Rows), "row"))
 			for _, row := range f.Rows {
 				cells := make([]string, 0, len(row))
 				for _, c := range row {
@@ -62,6 +62,7 @@ func printNotes(w io.Writer, r *doc.Result, holds []doc.ReviewHold) {
 func printReviewReasons(w io.Writer, r doc.Record) {
 	holds := slices.DeleteFunc(r.OpenHolds(), func(h doc.ReviewHold) bool { return len(r.ReviewReasons) == 0 && !h.Deferred })
 	printNotes(w, r.Result, holds)
+	printMissedTotals(w, "  note: ", *r.Result)
 	if r.IsReviewDeferred() {
 		terminal.Fprintf(w, "  delivered unchecked: the values are unverified until the document is approved\n")
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
@@ -25,6 +26,7 @@ func typeOf(known []doc.Type, r reader.FileResult) doc.Type {
 func printVerdict(w io.Writer, t doc.Type, r doc.Result) {
 	if r.Route != doc.RouteReview {
 		terminal.Fprintf(w, "  Verdict: no review needed.\n")
+		printMissedTotals(w, "  - ", r)
 		return
 	}
 	terminal.Fprintf(w, "  Verdict: needs review.\n")
@@ -34,12 +36,23 @@ func printVerdict(w io.Writer, t doc.Type, r doc.Result) {
 	for _, reason := range r.ReviewReasons(t) {
 		switch {
 		case reason.Field != "" && slices.ContainsFunc(r.AllHolds(), func(h doc.ReviewHold) bool { return h.Field == reason.Field }):
+		case r.Field(reason.Field) != nil && accept.MissesTotal(*r.Field(reason.Field)):
 		case reason.Code == doc.ReasonUnverifiedField:
 			terminal.Fprintf(w, "  - %s is unverified; --explain %s shows why\n", reason.Field, reason.Field)
 		case reason.Code == doc.ReasonMissingField && reason.Field == "":
 			terminal.Fprintf(w, "  - no values were found\n")
 		case reason.Code == doc.ReasonMissingField:
 			terminal.Fprintf(w, "  - %s was not found\n", reason.Field)
+		}
+	}
+	printMissedTotals(w, "  - ", r)
+}
+
+// printMissedTotals prints a line that begins with prefix for each table of r whose rows do not add up.
+func printMissedTotals(w io.Writer, prefix string, r doc.Result) {
+	for _, f := range r.Fields {
+		if accept.MissesTotal(f) {
+			terminal.Fprintf(w, "%s%s failed the check sum: its rows do not add up to the total\n", prefix, f.Name)
 		}
 	}
 }

@@ -60,3 +60,16 @@ func TestExplainNamesMissingEvidence(t *testing.T) {
 		}
 	}
 }
+
+func TestVerdictNamesRowsThatMissTheTotal(t *testing.T) {
+	t.Parallel()
+	const line = "  - line_items failed the check sum: its rows do not add up to the total\n"
+	bill := doc.Type{Name: "bill", Fields: []doc.FieldSpec{{Name: "line_items", Type: doc.Table}}}
+	for route, verdict := range map[doc.Route]string{doc.RouteLocal: "no review needed", doc.RouteReview: "needs review"} {
+		var out strings.Builder
+		printVerdict(&out, bill, doc.Result{Route: route, Fields: []doc.Field{{Name: "line_items", Type: doc.Table, FailedChecks: []string{accept.Sum}}}})
+		if want := "  Verdict: " + verdict + ".\n" + line; out.String() != want {
+			t.Errorf("got\n%swant\n%s", out.String(), want)
+		}
+	}
+}

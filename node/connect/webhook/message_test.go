@@ -95,3 +95,16 @@ func TestMessage_KeepsTheDoubtsWhenItShrinks(t *testing.T) {
 		}
 	}
 }
+
+func TestMessage_NamesFailedChecks(t *testing.T) {
+	t.Parallel()
+	r := doc.Record{State: doc.StateDone, Result: &doc.Result{Type: "invoice", Fields: []doc.Field{
+		{Name: "line_items", Type: doc.Table, FailedChecks: []string{"sum"}, Rows: [][]doc.Field{{{Name: "line_total", Value: "1.00"}}}},
+		{Name: "iban", Value: "DE00", Accepted: true, Source: doc.FromPerson, FailedChecks: []string{"iban"}},
+	}}}
+	for _, acceptedOnly := range []bool{false, true} {
+		if got := told(t, r, acceptedOnly).Data.FailedChecks; len(got) != 1 || !slices.Equal(got["line_items"], []string{"sum"}) {
+			t.Errorf("accepted only %t: got %v, want the sum of line_items", acceptedOnly, got)
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/export/invoicekind"
+	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/internal/derive"
 )
@@ -113,6 +114,9 @@ func (v Invoice) Rows(table string) (rows [][]doc.Field) {
 	}
 	return rows
 }
+
+// Items returns the line items, without any rows that only repeat the tax.
+func (v Invoice) Items() [][]doc.Field { return check.WithoutTaxRows(v.Rows("line_items"), v.Fields) }
 
 // Cell returns the value of a column in a table row, or "".
 func Cell(row []doc.Field, column string) string {

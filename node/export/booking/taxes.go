@@ -180,7 +180,7 @@ func (v Invoice) isCorrected(name string) bool {
 
 // linesFromItems returns the sums of the line items by their tax rate, or nil if an item has no total.
 func (v Invoice) linesFromItems() (lines []Line) {
-	for _, row := range v.Rows("line_items") {
+	for _, row := range v.Items() {
 		net, ok := v.Cents(Cell(row, "line_total"))
 		if !ok {
 			return nil

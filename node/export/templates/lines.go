@@ -98,7 +98,7 @@ func appendAmounts(lines []billLine, translate export.Translator, extra ...billL
 // that rate's line in byRate, before or after tax.
 func itemise(d *documentData, byRate []billLine, translate export.Translator) []billLine {
 	var items []billLine
-	for _, row := range d.invoice.Rows("line_items") {
+	for _, row := range d.invoice.Items() {
 		amount, ok := d.invoice.Cents(booking.Cell(row, "line_total"))
 		if !ok || amount == 0 {
 			continue
@@ -114,7 +114,7 @@ func itemise(d *documentData, byRate []billLine, translate export.Translator) []
 		article := booking.Cell(row, "article_no")
 		description := cmp.Or(strings.Join(strings.Fields(booking.Cell(row, "description")), " "), article, group.description)
 		item := newBillLine(group.TaxClass, description, amount)
-		item.article, item.quantity = article, booking.Cell(row, "quantity")
+		item.article, item.quantity = article, pricedQuantity(row)
 		items = append(items, item)
 	}
 	if len(items) > 0 && len(byRate) == 1 {
@@ -126,6 +126,17 @@ func itemise(d *documentData, byRate []billLine, translate export.Translator) []
 		}
 	}
 	return items
+}
+
+// pricedQuantity returns the quantity of a line item, or "" if it is unverified and has no unit price. Such a number may
+// count something else, and would give the line a price that the invoice does not state.
+func pricedQuantity(row []doc.Field) string {
+	for _, cell := range row {
+		if cell.Name == "quantity" && (cell.Accepted && !cell.Passed || booking.Cell(row, "unit_price") != "") {
+			return cell.Value
+		}
+	}
+	return ""
 }
 
 // withAdjustments appends the invoice's charges and allowances to items if they make the items add up to whole.

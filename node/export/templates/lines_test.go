@@ -20,15 +20,18 @@ func TestBillLines(t *testing.T) {
 		whole    = "Kranich No-a,1,100.00,20.00,20%"
 	)
 	for name, c := range map[string]struct{ values, want string }{
-		"no items":           {"", whole},
-		"items before tax":   {items, "A,3,20.00,12.00,20%|B,1,40.00,8.00,20%"},
-		"items with tax":     {"line_items:description=A,quantity=2,line_total=72.00 line_items:description=B,line_total=48.00", "A,2,30.00,12.00,20%|B,1,40.00,8.00,20%"},
-		"an item is missing": {"line_items:description=A,line_total=60.00", whole},
-		"discount":           {items + "allowance_total=10.00 net_total=90.00 tax_total=18.00 gross_total=108.00", "A,3,20.00,12.00,20%|B,1,40.00,8.00,20%|allowances,1,-10.00,-2.00,20%"},
-		"credit note":        {items + "type_code=381", "A,3,-20.00,-12.00,20%|B,1,-40.00,-8.00,20%"},
-		"negative credit":    {"type_code=381 net_total=-100.00 tax_total=-20.00 gross_total=-120.00", "Kranich No-a,1,-100.00,-20.00,20%"},
-		"sign on the total":  {"type_code=381 gross_total=-120.00", "Kranich No-a,1,-100.00,-20.00,20%"},
-		"items lack rates":   {items + twoRates, "Kranich No-a (20%),1,60.00,12.00,20%|Kranich No-a (5%),1,40.00,2.00,5%"},
+		"no items":               {"", whole},
+		"items before tax":       {items, "A,3,20.00,12.00,20%|B,1,40.00,8.00,20%"},
+		"items with tax":         {"line_items:description=A,quantity=2,line_total=72.00 line_items:description=B,line_total=48.00", "A,2,30.00,12.00,20%|B,1,40.00,8.00,20%"},
+		"tax among the items":    {items + "line_items:description=VAT,line_total=20.00", "A,3,20.00,12.00,20%|B,1,40.00,8.00,20%"},
+		"unnamed tax row":        {items + "line_items:quantity=100,line_total=20.00 line_items:line_total=0.00", "A,3,20.00,12.00,20%|B,1,40.00,8.00,20%"},
+		"an item equals the tax": {"line_items:description=A,line_total=100.00 line_items:description=B,line_total=20.00", "A,1,83.33,16.67,20%|B,1,16.67,3.33,20%"},
+		"an item is missing":     {"line_items:description=A,line_total=60.00", whole},
+		"discount":               {items + "allowance_total=10.00 net_total=90.00 tax_total=18.00 gross_total=108.00", "A,3,20.00,12.00,20%|B,1,40.00,8.00,20%|allowances,1,-10.00,-2.00,20%"},
+		"credit note":            {items + "type_code=381", "A,3,-20.00,-12.00,20%|B,1,-40.00,-8.00,20%"},
+		"negative credit":        {"type_code=381 net_total=-100.00 tax_total=-20.00 gross_total=-120.00", "Kranich No-a,1,-100.00,-20.00,20%"},
+		"sign on the total":      {"type_code=381 gross_total=-120.00", "Kranich No-a,1,-100.00,-20.00,20%"},
+		"items lack rates":       {items + twoRates, "Kranich No-a (20%),1,60.00,12.00,20%|Kranich No-a (5%),1,40.00,2.00,5%"},
 		"items have rates": {
 			twoRates + "line_items:description=A,tax_rate=5,line_total=40.00 line_items:description=B,tax_rate=20,line_total=60.00", "A,1,40.00,2.00,5%|B,1,60.00,12.00,20%",
 		},
@@ -155,5 +158,27 @@ func TestQuickBooks(t *testing.T) {
 		"No-a,Kranich,09/11/2026,09/11/2026,,,,Uncategorized Expense,Kranich No-a,120.00,20%,20.00,GBP\n"
 	if file != want || omitted != "b:credit_note c:file_full" {
 		t.Errorf("got %s without %q", file, omitted)
+	}
+}
+
+func TestUnverifiedQuantityGivesNoPrice(t *testing.T) {
+	t.Parallel()
+	r := invoice("a", "line_items:description=Posters,quantity=25,line_total=100.00")
+	r.Result.Field("line_items").Rows[0][1].Accepted = false
+	file, _ := newFixture(t, r).file(csvOf(accounting.RowsBillLines, "line.quantity", "line.unit_price"))
+	if got := strings.TrimSpace(file); got != "1,100.00" {
+		t.Errorf("got %q, want one unit for 100.00", got)
+	}
+}
+
+func TestUnverifiedTitlesMarkRowsThatMissTheTotal(t *testing.T) {
+	t.Parallel()
+	r := invoice("a", "line_items:description=Posters,line_total=60.00")
+	table := r.Result.Field("line_items")
+	table.Type, table.Accepted, table.FailedChecks = doc.Table, false, []string{"sum"}
+	c := catalogue{translate: untranslated}
+	got := c.unverifiedTitles(&rowData{documentData: newDocumentData(r)}, []doc.FieldSpec{{Name: "line_items"}})
+	if !strings.HasSuffix(got, " (rows_sum)") {
+		t.Errorf("got %q, want the table with a note on its sum", got)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/invoicekind"
+	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
@@ -295,13 +296,18 @@ func (c *catalogue) kindOf(r *rowData) string {
 	return ""
 }
 
-// unverifiedTitles lists the titles of those fields that are unverified or have an unverified cell.
+// unverifiedTitles lists the titles of those fields that are unverified or have an unverified cell. It marks a table
+// whose rows do not add up.
 func (c *catalogue) unverifiedTitles(r *rowData, fields []doc.FieldSpec) string {
 	var titles []string
 	for _, f := range fields {
 		for name, unverified := range r.unverified {
 			if field, _, _ := strings.Cut(name, "["); unverified && field == f.Name {
-				titles = append(titles, c.title(f))
+				title := c.title(f)
+				if table := r.Result.Field(f.Name); table != nil && accept.MissesTotal(*table) {
+					title += " (" + c.translate("excel", "rows_sum") + ")"
+				}
+				titles = append(titles, title)
 				break
 			}
 		}

@@ -67,7 +67,7 @@ func (b *invoiceBuilder) addOtherAmounts() {
 // name or a known tax rate.
 func (b *invoiceBuilder) extractedLines() ([]invoiceLine, bool) {
 	var out []invoiceLine
-	for _, row := range b.Rows("line_items") {
+	for _, row := range b.Items() {
 		cell := func(column string) string { return strings.TrimSpace(booking.Cell(row, column)) }
 		total, ok := b.Cents(cell("line_total"))
 		if !ok {
