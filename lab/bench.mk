@@ -69,3 +69,9 @@ bench-llm-queue: build ## Send DOCUMENTS=2000 to three nodes, with a model that 
 bench-statuses: ## Plant errors in a model's responses for public documents, and count those that the statuses report (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
 	RECTO_WORDS="$$PWD/.cache/statuses" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestPlantedErrorsBenchmark -v ./node/llm/fill
+
+.PHONY: bench-series
+bench-series: ## Count the requests for generated and public series whose layouts are learned from a model, and the results that differ from the model's (needs RECTO_DATA)
+	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+	RECTO_WORDS="$$PWD/.cache/series" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 60m -run SeriesBenchmark -v ./node/llm/fill
+	RECTO_SERIES=all $(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 30m -run TestLearnedLayout_Series -v ./node/e2e

@@ -42,7 +42,7 @@ var pages = []string{
 	PageSetup, PageLogin, PageOverview, PageDocuments,
 	PageTypes, PageType, PageStatus, PageCluster, PageInvite, PageConfirm, PageError,
 	PagePeople, PageKeys, PageAccount, PageWelcome, PageSees, PageCloud,
-	PageTypeEdit, PageTypeSaved, PageTypeChanges, PageTargets, PageModels, PageMany, PageReports,
+	PageTypeEdit, PageTypeSaved, PageTypeChanges, PageTypeLayouts, PageTargets, PageModels, PageMany, PageReports,
 	PageQueue, PageReview, PageDestinations,
 	PageStack, PageAudit, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
 	PageExports, PageExportBatch, PageExportTemplates, PageExportTemplateEdit, PageDownload,

@@ -47,7 +47,7 @@ func example() map[string]any {
 
 		PageTry: exampleTry(frame),
 
-		PageTypeEdit: exampleTypeEdit(frame), PageTypeChanges: exampleTypeChanges(frame), PageTargets: exampleTargets(frame),
+		PageTypeEdit: exampleTypeEdit(frame), PageTypeChanges: exampleTypeChanges(frame), PageTypeLayouts: exampleTypeLayouts(frame), PageTargets: exampleTargets(frame),
 		PageModels: exampleModels(frame), PageMany: exampleMany(frame), PageReports: exampleReports(frame), PageAudit: exampleAudit(frame), PageRetention: exampleRetention(frame),
 		PageManual:   Manual{Frame: frame, Heading: "Inputs", Contents: []Option{{Value: "buckets", Text: "Buckets"}}},
 		PageSettings: exampleSettings(frame), PageCompany: exampleCompany(frame), PageApproval: exampleApproval(frame),

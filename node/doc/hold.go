@@ -111,6 +111,13 @@ func (r *Result) ClearBySecondReader(settled func(ReviewHold) bool) {
 	r.derive(kept, r.Route)
 }
 
+// ClearLayoutChanges removes the holds about a changed layout for which isExplained returns true. Call DeriveRoute afterwards.
+func (r *Result) ClearLayoutChanges(isExplained func(ReviewHold) bool) {
+	r.derive(slices.DeleteFunc(append([]ReviewHold{}, r.AllHolds()...), func(h ReviewHold) bool {
+		return h.Code.Reason() == ReasonLayoutChanged && isExplained(h)
+	}), r.Route)
+}
+
 // DeferHolds marks the holds of r as deferred, provided that r has holds and all of them may be deferred. It reports
 // whether it did. Call DeriveRoute afterwards: a value that no hold covers may still require a review.
 func (r *Result) DeferHolds() bool {

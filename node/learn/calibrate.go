@@ -27,7 +27,7 @@ type calibrationInput struct {
 // mu.
 func (s *typeState) updateKnowledge() {
 	s.uncalibrated, s.calibration.checked = lesson.Knowledge{Model: s.live}, false
-	if s.memory != nil && s.memory.Memory != nil && s.memory.Memory.Templates.Len() > 0 {
+	if s.memory != nil && s.memory.Memory != nil && s.memory.Memory.Templates.Len()+len(s.memory.Memory.Examples) > 0 {
 		s.uncalibrated.Memory = s.memory.Memory
 	}
 }

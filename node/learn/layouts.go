@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/internal/induction"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
@@ -169,7 +170,59 @@ func (l *Learner) SupplierLayouts(names []string, documents []doc.ID) (layouts [
 	return layouts
 }
 
-// ForgetLayout stops the present reviews of a layout's documents from teaching, on all nodes. The documents and
+// TypeLayouts returns the documents from which a user's type has learned, by a review or by a model's answer, grouped by
+// layout, newest first.
+func (l *Learner) TypeLayouts(typeName string) (layouts [][]doc.ID) {
+	var examples []*induction.Example
+	current, forgotten := map[doc.ID]time.Time{}, l.forgottenReviews()
+	l.mu.Lock()
+	if s := l.types[typeName]; s != nil && s.memory.Memory != nil {
+		examples = s.memory.Memory.Examples
+		for id, x := range s.teachers {
+			if !forgotten.has(id, x.At) {
+				current[id] = x.At
+			}
+		}
+	}
+	l.mu.Unlock()
+	groups := induction.Group(examples)
+	for _, samples := range l.templatesOf(typeName).Layouts(func(*template.Sample) bool { return true }) {
+		ids := make([]doc.ID, len(samples))
+		for i, s := range samples {
+			ids[i] = doc.ID(s.ID)
+		}
+		groups = append(groups, ids)
+	}
+	for _, group := range joinOverlapping(groups) {
+		group = slices.DeleteFunc(group, func(id doc.ID) bool { return current[id].IsZero() })
+		if slices.SortFunc(group, func(a, b doc.ID) int { return current[b].Compare(current[a]) }); len(group) > 0 {
+			layouts = append(layouts, group)
+		}
+	}
+	slices.SortFunc(layouts, func(a, b []doc.ID) int { return current[b[0]].Compare(current[a[0]]) })
+	return layouts
+}
+
+// joinOverlapping joins the groups that share a document. Some of the groups that it returns are empty.
+func joinOverlapping(groups [][]doc.ID) [][]doc.ID {
+	out, groupOf := make([][]doc.ID, len(groups)), map[doc.ID]int{}
+	for i, group := range groups {
+		for _, id := range group {
+			added := []doc.ID{id}
+			if other, ok := groupOf[id]; ok && other == i {
+				continue
+			} else if ok {
+				added, out[other] = out[other], nil
+			}
+			for _, id := range added {
+				groupOf[id], out[i] = i, append(out[i], id)
+			}
+		}
+	}
+	return out
+}
+
+// ForgetLayout stops the present reviews and answers of a layout's documents from teaching, on all nodes. The documents and
 // their reviews are unchanged, and memory is rebuilt in the background.
 func (l *Learner) ForgetLayout(ctx context.Context, documents []doc.ID) error {
 	reviews := reviewTimes{}

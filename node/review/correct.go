@@ -190,8 +190,10 @@ func updateNotFoundWarnings(r *doc.Result) {
 func withModelValues(r, approved doc.Result, t doc.Type) doc.Result {
 	keepsTables := len(t.Schema) > 0 && (len(approved.Asked) > 0 || slices.ContainsFunc(approved.Fields, isFromModel))
 	r.Fields, r.Empty = slices.Clone(r.Fields), approved.Empty
-	if r.NeedsModel = approved.NeedsModel; slices.Contains(approved.Models, induction.Reader) {
-		r.Models = append(slices.Clone(r.Models), induction.Reader)
+	if approved.TypeRevision == r.TypeRevision { // an answer for an earlier definition of the type teaches nothing
+		if r.NeedsModel = approved.NeedsModel; slices.Contains(approved.Models, induction.Reader) {
+			r.Models = append(slices.Clone(r.Models), induction.Reader)
+		}
 	}
 	for _, spec := range t.Fields {
 		fs := slices.DeleteFunc(slices.Clone(approved.Fields), func(f doc.Field) bool { return f.Name != spec.Name || f.Type != spec.Type })

@@ -118,10 +118,10 @@ func (rl *Releaser) release(ctx context.Context, id doc.ID, known lesson.Knowled
 	}
 	typed.Result = &results[0]
 	benefits, err := d.Decider.WouldDefer(ctx, typed)
-	if err == nil && slices.Contains(r.Result.Models, induction.Reader) {
-		benefits, err = rl.isConfirmedNow(ctx, r, known, words)
-	} else {
-		benefits = benefits || supersedes(results[0], *r.Result)
+	wasReadByLayout := slices.Contains(r.Result.Models, induction.Reader) // a dry run cannot repeat that reading
+	benefits = !wasReadByLayout && (benefits || supersedes(results[0], *r.Result))
+	if err == nil && !benefits && (wasReadByLayout || len(r.Result.NeedsModel) > 0) {
+		benefits, err = rl.isConfirmedNow(ctx, r, results[0], known, words)
 	}
 	if err != nil || !benefits {
 		return err
@@ -138,16 +138,27 @@ func (rl *Releaser) release(ctx context.Context, id doc.ID, known lesson.Knowled
 	return err
 }
 
-// isConfirmedNow reports whether reviews now confirm an unverified value of r, which a learned layout has read.
-func (rl *Releaser) isConfirmedNow(ctx context.Context, r doc.Record, known lesson.Knowledge, words doc.Reading) (bool, error) {
+// isConfirmedNow reports whether reviews now confirm or correct a value of r, which a model or a learned layout has read, or
+// have settled a hold of its template. dryRun is its local extraction with the knowledge known.
+func (rl *Releaser) isConfirmedNow(ctx context.Context, r doc.Record, dryRun doc.Result, known lesson.Knowledge, words doc.Reading) (bool, error) {
 	t, err := rl.Dispatcher.Types.Get(ctx, r.Result.Type)
-	if err != nil {
+	if err != nil || t.Revision() != r.Result.TypeRevision { // reprocessing would send a request
 		return false, err
 	}
 	reading := induction.Read(known.Memory.Examples, t, r.ID, words)
-	return reading.IsFamiliar && slices.ContainsFunc(r.Result.Fields, func(f doc.Field) bool {
-		v := reading.Values[f.Name]
-		return accept.Has(f, accept.ModelTaught) && f.Type != doc.IBAN && v.State == induction.Verified && v.IsConfirmed()
+	if !reading.IsFamiliar && slices.Contains(r.Result.Models, induction.Reader) {
+		return false, nil
+	}
+	isChange := func(h doc.ReviewHold) bool { return h.Code.Reason() == doc.ReasonLayoutChanged }
+	remains := func(h doc.ReviewHold) bool { return isChange(h) && !reading.Explains(h) }
+	isSettled := reading.IsConfirmed && slices.ContainsFunc(r.OpenHolds(), isChange) && !slices.ContainsFunc(dryRun.AllHolds(), remains)
+	return isSettled || slices.ContainsFunc(r.Result.Fields, func(f doc.Field) bool {
+		v, local := reading.Values[f.Name], dryRun.Field(f.Name)
+		if v.State != induction.Verified || f.Type == doc.IBAN || !reading.IsConfirmed && local != nil && accept.Has(*local, accept.LayoutDiffers) {
+			return false
+		}
+		isSame := len(v.Fields) == 0 && f.Value == "" || slices.ContainsFunc(v.Fields, func(read doc.Field) bool { return read.Value == f.Value })
+		return v.IsCorrected && !isSame || v.IsConfirmed() && isSame && !f.Accepted && accept.StatusOf(f) != doc.ValueDisputed
 	}), nil
 }
 

@@ -33,7 +33,7 @@ type Memory struct {
 	Templates *template.Set `json:"templates,omitempty"`
 	// Examples holds what a language model's answers show about the layouts of a user's type, oldest first. Extraction does
 	// not use them: they take the place of the model.
-	Examples []*induction.Example `json:"examples,omitempty"`
+	Examples []*induction.Example `json:"-"`
 	// Deprecated: Forms is always empty. Layouts are stored in Templates.
 	Forms []*Form `json:"-"`
 

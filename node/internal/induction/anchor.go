@@ -45,13 +45,14 @@ const (
 
 // rank orders the anchors of one place from the most to the least reliable.
 func (a anchor) rank() int {
+	counted := 2 * min(a.Skip, 1) // the words before the value may vary in number
 	switch a.Relation {
 	case afterLabel:
-		return 3 * a.Steps
+		return 3*a.Steps + counted
 	case afterWords:
-		return 1 + 3*a.Steps
+		return 1 + 3*a.Steps + counted
 	case belowLabel:
-		return 2 * a.Steps
+		return 2*a.Steps + counted
 	case aboveLabel:
 		return 20
 	case atPosition:
@@ -125,7 +126,7 @@ func (l *learner) anchorsOf(start *token) (out []placedAnchor) {
 		if a.Steps == 0 {
 			a.Skip = start.index - next.index
 		}
-		if !anyMarked(l.certain, l.tokens[label.first.index:label.index]) {
+		if !anyMarked(l.possible, l.tokens[label.first.index:label.index]) {
 			add(a, label)
 		}
 		if a.Relation = afterWords; label != label.first {
@@ -157,7 +158,7 @@ func (l *learner) anchorsOf(start *token) (out []placedAnchor) {
 func (l *learner) labelsBefore(start *token) (out []*token) {
 	r := start.cell.row
 	for _, t := range slices.Backward(r.tokens[:start.index-r.tokens[0].index]) {
-		if !l.certain[t.index] && (t.isWord() || t.endsLabel() && t != t.first) {
+		if !l.possible[t.index] && (t.isWord() || t.endsLabel() && t != t.first) {
 			out = append(out, t)
 			break
 		}
@@ -172,7 +173,7 @@ func (l *learner) labelsBefore(start *token) (out []*token) {
 func (l *learner) labelOf(c *cell) (end *token) {
 	hasWord := false
 	for _, t := range c.tokens {
-		if l.certain[t.index] || t.isTick() {
+		if l.possible[t.index] || t.isTick() {
 			break
 		}
 		if end, hasWord = t, hasWord || t.isWord(); t.endsLabel() {
@@ -250,7 +251,7 @@ func (p *page) block(start *token) [][]*token {
 	lines, first := [][]*token{start.rest()}, start.cell
 	for c := first; len(lines) < maxLines; {
 		next := p.neighbour(c, c.rect, 1)
-		if next == nil || next.Y-c.row.bottom > start.height || slices.ContainsFunc(next.tokens, (*token).endsLabel) ||
+		if next == nil || !next.row.isClose(next.Y-c.row.bottom) || slices.ContainsFunc(next.tokens, (*token).endsLabel) ||
 			min(value.Abs(next.X0-start.X0), value.Abs(next.X0-first.X0)) > xTolerance {
 			break
 		}

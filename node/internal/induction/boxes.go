@@ -121,12 +121,12 @@ func (l *learner) findTicked(spec doc.FieldSpec, want string, passage []*token) 
 	isCited := func(box *token) bool {
 		return slices.Contains(passage, box) || slices.ContainsFunc(captionOf(box), func(t *token) bool { return slices.Contains(passage, t) })
 	}
-	cited := value.Squash(textOf(passage, ""))
+	cited := value.Squash(textOf(passage, "")) // the passage may have been located at equal words elsewhere
 	for _, box := range l.tokens {
 		if !box.isTick() || l.inTable[box.index] {
 			continue
 		}
-		if isCited(box) || cited != "" && value.Squash(textOf(captionOf(box), "")) == cited {
+		if isCited(box) || cited != "" && value.Squash(textOf(captionOf(box), "")) == cited || len(passage) == 1 && passage[0].Text == box.Text {
 			found = addGroups(found, l.matchGroups(spec, want, box))
 		}
 	}
@@ -147,12 +147,74 @@ func (l *learner) matchGroups(spec doc.FieldSpec, want string, box *token) []mat
 			continue
 		}
 		text, _ := readGroup(group, kind)
-		m := match{occurrence{format: format{Conversions: lookup}, Extents: []extent{{}}, Options: []option{newOption(spec, text, want)}}, group}
-		name := nameOf(group[0])
-		m.Anchors = []placedAnchor{{anchor: anchor{Relation: kind, Label: name, Nth: slices.Index(l.boxesNamed(name), group[0]), Steps: len(group)}}}
-		return []match{m}
+		return []match{l.newGroupMatch(group, kind, newOption(spec, text, want))}
 	}
 	return nil
+}
+
+func (l *learner) newGroupMatch(group []*token, kind relation, options ...option) match {
+	m, name := match{occurrence{format: format{Conversions: lookup}, Extents: []extent{{}}, Options: options}, group}, nameOf(group[0])
+	m.Anchors = []placedAnchor{{anchor: anchor{Relation: kind, Label: name, Nth: slices.Index(l.boxesNamed(name), group[0]), Steps: len(group)}}}
+	return m
+}
+
+// findCaptions returns the groups whose ticked boxes are the values of fields, in the same order. Each value is its
+// box's caption, or is located there.
+func (l *learner) findCaptions(spec doc.FieldSpec, fields []doc.Field) (found []match) {
+	for _, box := range l.tokens {
+		if box.Text != ticks.On || l.inTable[box.index] {
+			continue
+		}
+		for _, kind := range []relation{rowOfBoxes, columnOfBoxes} {
+			group := l.groupOf(box, kind)
+			if options := l.pairCaptions(spec, tickedIn(group), fields); len(group) > 1 && options != nil {
+				found = addGroups(found, []match{l.newGroupMatch(group, kind, options...)})
+				break
+			}
+		}
+	}
+	return found
+}
+
+// pairCaptions returns the option of each box, or nil unless the boxes stand for the values of fields.
+func (l *learner) pairCaptions(spec doc.FieldSpec, boxes []*token, fields []doc.Field) (options []option) {
+	if len(boxes) != len(fields) {
+		return nil
+	}
+	for i, box := range boxes {
+		caption := captionOf(box)
+		o := newOption(spec, textOf(caption, ""), fields[i].Value)
+		if len(caption) == 0 || !o.Evident && !(spec.Repeated && slices.Contains(l.tokensAt(fields[i]), caption[0])) {
+			return nil
+		}
+		options = append(options, o)
+	}
+	return options
+}
+
+func tickedIn(group []*token) []*token {
+	return slices.DeleteFunc(slices.Clone(group), func(box *token) bool { return box.Text != ticks.On })
+}
+
+// convertGroup returns the vote of the rule for its group of boxes, which is nil if the document lacks the group.
+func (r *rule) convertGroup(spec doc.FieldSpec, group []*token) vote {
+	text, shown := readGroup(group, r.Relation)
+	if text == "" {
+		return vote{isUnreadable: group == nil}
+	}
+	v := r.convert(spec, shown, text)
+	if spec.Repeated {
+		var values []string
+		v = vote{tokens: shown, witnesses: r.witnesses}
+		for _, box := range tickedIn(group) {
+			item := r.convert(spec, shown, textOf(captionOf(box), ""))
+			values, v.isUnreadable, v.isDerived = append(values, item.value), v.isUnreadable || item.isUnreadable, v.isDerived || item.isDerived
+			v.witnesses = v.witnesses[:min(len(v.witnesses), len(item.witnesses))]
+		}
+		v.value = strings.Join(values, "\n")
+	}
+	v.used = group
+	return v
 }
 
 // isPair reports whether box is one of two boxes for yes and no.

@@ -53,7 +53,10 @@ func isSign(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 
 func isNumeric(t doc.FieldType) bool { return t == doc.Money || t == doc.Number || t == doc.Percent }
 
-var plainNumber = regexp.MustCompile(`^-?\d+(\.\d+)?$`)
+var (
+	plainNumber = regexp.MustCompile(`^-?\d+(\.\d+)?$`)
+	bullet      = regexp.MustCompile(`\n[-–•·*] `)
+)
 
 // conversionsTo returns the conversions that may give the value want of field s.
 func conversionsTo(s doc.FieldSpec, want string) conversions {
@@ -109,7 +112,7 @@ func convert(bit int, s doc.FieldSpec, text string) string {
 	case bit < firstList:
 		return convertNumber(s.Type, text, bit-firstNumber)
 	case bit < canonical:
-		items := strings.Split(text, listSeparators[bit-firstList])
+		items := strings.Split(bullet.ReplaceAllString(text, "\n"), listSeparators[bit-firstList])
 		for i := range items {
 			items[i] = strings.TrimSpace(items[i])
 		}

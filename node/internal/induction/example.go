@@ -15,7 +15,7 @@ import (
 )
 
 // Version must be raised when a change alters what Learn returns.
-const Version = 1
+const Version = 2
 
 // Reader is the entry of doc.Result.Models, and the doc.Field.Model, of what a learned layout has read.
 const Reader = "learned-layout"
@@ -29,16 +29,24 @@ type Answer struct {
 	IsConfirmed bool
 	// IsPartial means that no model has answered, so that only the values which a reviewer entered are known.
 	IsPartial bool
+	// IsReviewed means that a reviewer has seen the values. Corrected names the fields whose value the reviewer changed.
+	IsReviewed bool
+	Corrected  []string
+	// Unknown names the fields that the document may have although nobody has looked for them.
+	Unknown []string
 }
 
 // Example is what one answered document shows about its layout. It holds the page's text only as digests, and must not
 // be changed.
 type Example struct {
-	ID      doc.ID             `json:"id"`
-	At      time.Time          `json:"at"`
-	Partial bool               `json:"partial,omitempty"`
-	Fields  map[string]*sample `json:"fields"`
-	Text    []piece            `json:"text"` // all that is no value, in reading order
+	ID        doc.ID             `json:"id"`
+	At        time.Time          `json:"at"`
+	Partial   bool               `json:"partial,omitempty"`
+	Confirmed bool               `json:"confirmed,omitempty"` // see Answer.IsConfirmed
+	Pages     int                `json:"pages"`
+	Reviewed  bool               `json:"reviewed,omitempty"`
+	Fields    map[string]*sample `json:"fields"`
+	Text      []piece            `json:"text"` // all that is no value, in reading order
 }
 
 // sample is one field or column of an example.
@@ -48,6 +56,9 @@ type sample struct {
 	Empty       bool       `json:"empty,omitempty"`
 	EmptySource doc.Source `json:"empty_source,omitempty"`
 	Confirmed   bool       `json:"confirmed,omitempty"`
+	Corrected   bool       `json:"corrected,omitempty"`
+	// Uncited means that the value is a reviewer's option, and that the occurrences are all texts which may stand for it.
+	Uncited bool `json:"uncited,omitempty"`
 	// Unproven means that the value is disputed or was not located. It tests rules, but supports none.
 	Unproven    bool         `json:"unproven,omitempty"`
 	Occurrences []occurrence `json:"occurrences,omitempty"`
@@ -61,32 +72,46 @@ const maxPieces = 1500
 func Learn(t doc.Type, words doc.Reading, a Answer) *Example {
 	l := &learner{page: newPage(words)}
 	l.certain, l.inTable = make([]bool, len(l.tokens)), make([]bool, len(l.tokens))
-	e := &Example{ID: a.ID, At: a.At.UTC(), Partial: a.IsPartial, Fields: map[string]*sample{}}
+	e := &Example{ID: a.ID, At: a.At.UTC(), Partial: a.IsPartial, Confirmed: a.IsConfirmed, Reviewed: a.IsReviewed, Pages: len(words.Pages), Fields: map[string]*sample{}}
 	specs := slices.Clone(t.Fields)
 	slices.SortStableFunc(specs, func(a, b doc.FieldSpec) int { return learningOrder(a) - learningOrder(b) })
 	found := map[string][]match{}
 	for _, spec := range specs {
 		fields := ValuesOf(a.Result, spec)
-		if a.IsPartial && (spec.Type == doc.Table || len(fields) == 0 || fields[0].Source != doc.FromPerson) {
+		if a.IsPartial && (spec.Type == doc.Table || len(fields) == 0 || fields[0].Source != doc.FromPerson) || slices.Contains(a.Unknown, spec.Name) {
 			continue
 		}
 		s := &sample{
 			Absent: len(fields) == 0, Empty: slices.Contains(a.Result.Empty, spec.Name), Unproven: slices.ContainsFunc(fields, isDisputed),
 			Confirmed: a.IsConfirmed && !slices.ContainsFunc(fields, func(f doc.Field) bool { return !f.Accepted }),
+			Corrected: slices.Contains(a.Corrected, spec.Name),
 		}
 		switch e.Fields[spec.Name] = s; {
 		case s.Absent || spec.Structured:
 		case spec.Type == doc.Table:
 			s.Table = l.learnTable(spec, fields[0])
+			if s.Table != nil && s.Table.isClosed && slices.Equal(fields[0].FailedChecks, []string{accept.RowMissing.Code}) {
+				s.Unproven = slices.ContainsFunc(slices.Concat(fields[0].Rows...), isDisputed) // the row in question belongs to another table
+			}
 		default:
 			found[spec.Name] = l.findValue(spec, fields, s)
 		}
 	}
-	possible := l.addOccurrences(e, found)
-	if e.Text = l.describeText(possible, l.certain); len(e.Fields) == 0 || len(e.Text) > maxPieces {
+	l.addOccurrences(e, found)
+	if e.Text = l.describeText(l.possible, l.certain); len(e.Fields) == 0 || len(e.Text) > maxPieces {
 		return nil
 	}
 	return e
+}
+
+// hasCorrection reports whether a reviewer has changed a value of e.
+func (e *Example) hasCorrection() bool {
+	for _, s := range e.Fields {
+		if s.Corrected {
+			return true
+		}
+	}
+	return false
 }
 
 // learningOrder puts tables first and options last, because each excludes the text that the earlier fields explain.
@@ -129,23 +154,26 @@ func isDisputed(f doc.Field) bool {
 // learner holds the state of one call of Learn.
 type learner struct {
 	*page
-	certain []bool // by token: part of a table, or of a value that is printed once
-	inTable []bool
+	certain  []bool // by token: part of a table, or of a value that is printed once
+	inTable  []bool
+	possible []bool // by token: certain, or one of several places of a value. Such a token is no label.
 }
 
-// addOccurrences stores the places that were found for each field, with their anchors. It returns the tokens that may
-// belong to a value.
-func (l *learner) addOccurrences(e *Example, found map[string][]match) (possible []bool) {
-	possible = slices.Clone(l.certain)
+// addOccurrences stores the places that were found for each field, with their anchors, and sets l.possible.
+func (l *learner) addOccurrences(e *Example, found map[string][]match) {
+	l.possible = slices.Clone(l.certain)
 	owners := make([]map[string]bool, len(l.tokens))
 	for name, matches := range found {
+		if e.Fields[name].Uncited {
+			continue
+		}
 		for _, m := range matches {
 			for _, t := range m.tokens {
 				if owners[t.index] == nil {
 					owners[t.index] = map[string]bool{}
 				}
 				owners[t.index][name] = true
-				possible[t.index] = possible[t.index] || !e.Fields[name].Unproven
+				l.possible[t.index] = l.possible[t.index] || !e.Fields[name].Unproven
 			}
 		}
 	}
@@ -158,5 +186,4 @@ func (l *learner) addOccurrences(e *Example, found map[string][]match) (possible
 			e.Fields[name].Occurrences = append(e.Fields[name].Occurrences, m.occurrence)
 		}
 	}
-	return possible
 }

@@ -18,6 +18,9 @@ type occurrence struct {
 	Extents []extent       `json:"extents"`
 	Options []option       `json:"options,omitempty"` // for the conversion lookup
 	Traits  traits         `json:"traits,omitempty"`
+	// After is the word before the value in its cell, or 0 if that varies. Lengths has a bit for the value's number of words.
+	After   hash   `json:"after,omitempty"`
+	Lengths uint32 `json:"lengths,omitempty"`
 	// Short is the value if it has so few characters that it may be printed there by chance.
 	Short  string `json:"short,omitempty"`
 	Shared bool   `json:"shared,omitempty"` // another field is read from the same words
@@ -28,6 +31,9 @@ func (o occurrence) narrow(other occurrence) (occurrence, bool) {
 	o.Conversions &= other.Conversions
 	o.Extents = slices.DeleteFunc(slices.Clone(o.Extents), func(e extent) bool { return !slices.Contains(other.Extents, e) })
 	o.Traits, o.Shared = o.Traits|other.Traits, o.Shared || other.Shared
+	if o.Lengths |= other.Lengths; o.After != other.After {
+		o.After = 0
+	}
 	if o.Short != other.Short {
 		o.Short = ""
 	}
@@ -48,8 +54,18 @@ type match struct {
 }
 
 func newMatch(tokens []*token, f format, extents []extent) match {
-	return match{occurrence{rect: rectOf(tokens), format: f, Extents: extents, Traits: traitsOf(tokens)}, tokens}
+	return match{occurrence{rect: rectOf(tokens), format: f, Extents: extents, Traits: traitsOf(tokens), After: wordBefore(tokens[0]), Lengths: lengthOf(tokens)}, tokens}
 }
+
+// wordBefore returns the digest of the word before t in its cell.
+func wordBefore(t *token) hash {
+	if at := t.index - t.cell.tokens[0].index; at > 0 {
+		return withinCell.add(t.cell.tokens[at-1].key)
+	}
+	return cellStart
+}
+
+func lengthOf(tokens []*token) uint32 { return 1 << min(len(tokens), 31) }
 
 const (
 	maxOccurrences = 16
@@ -65,12 +81,18 @@ func (l *learner) findValue(spec doc.FieldSpec, fields []doc.Field, s *sample) (
 		values = append(values, f.Value)
 	}
 	want := strings.Join(values, "\n")
-	if !hasOptions(spec) || spec.Repeated {
+	if spec.Type != doc.YesNo {
+		found = l.findCaptions(spec, fields)
+	}
+	if len(found) == 0 && (!hasOptions(spec) || spec.Repeated) {
 		found = l.findPrinted(newTarget(spec, want))
 	}
 	mayLookUp := hasOptions(spec) || !isNumeric(spec.Type) && !value.HasDigit(want) && len(strings.Fields(want)) <= maxOptionWords
 	if len(found) == 0 && mayLookUp && !spec.Repeated {
-		if passage := l.tokensAt(fields[0]); len(passage) > 0 {
+		if passage := l.tokensAt(fields[0]); s.Corrected && hasOptions(spec) {
+			s.Uncited = true
+			return l.findPhrases(spec, want)
+		} else if len(passage) > 0 {
 			found = l.findOption(spec, want, passage)
 		} else if spec.Type == doc.YesNo {
 			found, s.Unproven = l.findTruths(spec, want), true
@@ -186,7 +208,7 @@ func (l *learner) findOption(spec doc.FieldSpec, want string, passage []*token) 
 	}
 	cited := l.phraseOf(passage)
 	text := textOf(cited, "")
-	if value.HasDigit(text) && !newOption(spec, text, want).Evident {
+	if value.HasDigit(text) && (spec.Type == doc.YesNo || !hasOptions(spec)) && !newOption(spec, text, want).Evident {
 		return nil // the model has calculated the value
 	}
 	for _, start := range l.tokens {
@@ -226,6 +248,23 @@ func (l *learner) phraseOf(passage []*token) []*token {
 		to++
 	}
 	return l.tokens[from:to]
+}
+
+// findPhrases returns the short texts and the groups of tick boxes that may stand for the option want.
+func (l *learner) findPhrases(spec doc.FieldSpec, want string) (found []match) {
+	const maxPhrases, maxWords = 200, 8
+	for _, t := range l.tokens {
+		switch {
+		case l.certain[t.index] || len(found) == maxPhrases:
+		case t.isTick():
+			found = addGroups(found, l.matchGroups(spec, want, t))
+		case t.isWord() && !t.endsLabel():
+			if phrase := l.phraseOf([]*token{t}); phrase[0] == t && len(phrase) <= maxWords {
+				found = append(found, newOptionMatch(spec, want, phrase))
+			}
+		}
+	}
+	return found
 }
 
 // findTruths returns the words and tick boxes that state want, which is "yes" or "no".

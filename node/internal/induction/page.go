@@ -58,8 +58,7 @@ func (r rect) overlap(o rect) int { return min(r.X1, o.X1) - max(r.X0, o.X0) }
 type token struct {
 	rect
 	layout.Token
-	index  int // in page.tokens
-	height int
+	index  int    // in page.tokens
 	key    string // the squashed text, or numberKey
 	inDate bool
 	glued  bool   // continues the previous token without a space
@@ -71,6 +70,9 @@ type token struct {
 func (t *token) isTick() bool { _, ok := ticks.ParseBox(t.Text); return ok }
 
 func (t *token) isWord() bool { return t.key != numberKey && t.Squash != "" && !t.isTick() }
+
+// isAmount reports whether t has a digit other than zero. A model often takes a zero for no value.
+func (t *token) isAmount() bool { return strings.ContainsAny(t.Text, "123456789") }
 
 func (t *token) endsLabel() bool {
 	return strings.HasSuffix(t.Text, ":") || strings.HasSuffix(t.Text, "：")
@@ -97,19 +99,33 @@ type row struct {
 	isPageHeader bool // repeats a row of an earlier page, as a header or footer does
 }
 
+// isClose reports whether r, which has the given gap above it, may continue the line above.
+func (r *row) isClose(gap int) bool { return 4*gap <= 5*r.height }
+
 // page is the text of a whole document.
 type page struct {
 	pages  []doc.Page
 	rows   []*row
 	tokens []*token
 	labels map[hash][]*token // the tokens that end a phrase or a pair of words, by digest
+	// transform has straightened the pages. The positions of tokens are straight, and those of fields are not.
+	transform layout.Transform
 }
 
 func newPage(words doc.Reading) *page {
-	p := &page{pages: words.Pages, labels: map[hash][]*token{}}
-	for _, arranged := range layout.Arrange(words).Rows {
-		if len(arranged.Tokens) > 0 {
-			p.addRow(arranged)
+	words, transform := layout.Deskew(words)
+	p := &page{pages: words.Pages, labels: map[hash][]*token{}, transform: transform}
+	rows := layout.Arrange(ticks.MergeIntoWords(words)).Rows
+	heights := make([][]int, len(words.Pages))
+	for _, arranged := range rows {
+		heights[arranged.Page] = append(heights[arranged.Page], arranged.Box.H())
+	}
+	for _, own := range heights {
+		slices.Sort(own)
+	}
+	for _, arranged := range rows {
+		if own := heights[arranged.Page]; len(arranged.Tokens) > 0 {
+			p.addRow(arranged, own[3*len(own)/4])
 		}
 	}
 	earlier := map[hash][]*row{}
@@ -142,7 +158,8 @@ func (r *row) repeats(o *row) bool {
 		})
 }
 
-func (p *page) addRow(arranged *layout.Row) {
+// addRow adds a row with at least the page's usual height, which a line without tall letters lacks.
+func (p *page) addRow(arranged *layout.Row, usualHeight int) {
 	source := p.pages[arranged.Page]
 	width := max(1, source.Width)
 	if source.DPI > 0 && layout.SourceOf(source) == doc.FromText { // the page of a text file grows with its longest line
@@ -150,13 +167,13 @@ func (p *page) addRow(arranged *layout.Row) {
 		width = max(1, int(source.DPI*inchesOfA4))
 	}
 	scale := func(pixels int) int { return pixels * 1000 / width }
-	r := &row{index: len(p.rows), page: arranged.Page, height: scale(arranged.Box.H()), key: cellStart}
-	r.top = scale(arranged.Box[1]) + r.page*pageOffset
+	r := &row{index: len(p.rows), page: arranged.Page, height: scale(max(arranged.Box.H(), usualHeight)), key: cellStart}
+	r.top = scale(arranged.Box[1]+arranged.Box[3])/2 - r.height/2 + r.page*pageOffset
 	if r.bottom = r.top + r.height; r.index > 0 && p.rows[r.index-1].page == r.page {
 		r.line = p.rows[r.index-1].line + 1
 	}
 	for i, word := range arranged.Tokens {
-		t := &token{Token: word, index: len(p.tokens), height: scale(word.Box.H()), key: cmp.Or(word.Squash, word.Text)}
+		t := &token{Token: word, index: len(p.tokens), key: cmp.Or(word.Squash, word.Text)}
 		t.rect = rect{scale(word.Box[0]), scale(word.Box[2]), r.top}
 		if strings.ContainsFunc(word.Text, unicode.IsDigit) {
 			t.key = numberKey
@@ -229,12 +246,20 @@ func (p *page) neighbour(c *cell, column rect, direction int) *cell {
 // tokensAt returns the tokens that have their centre in the box of f.
 func (p *page) tokensAt(f doc.Field) (found []*token) {
 	for _, t := range p.tokens {
-		x, y := (t.Box[0]+t.Box[2])/2, (t.Box[1]+t.Box[3])/2
-		if f.Box != nil && p.numberOf(t) == f.Page && f.Box.Overlaps(doc.Box{x, y, x + 1, y + 1}) {
+		if f.Box == nil || p.numberOf(t) != f.Page {
+			continue
+		}
+		box := p.originalBox(t)
+		if x, y := (box[0]+box[2])/2, (box[1]+box[3])/2; f.Box.Overlaps(doc.Box{x, y, x + 1, y + 1}) {
 			found = append(found, t)
 		}
 	}
 	return found
+}
+
+// originalBox returns the place of t before its page was straightened.
+func (p *page) originalBox(t *token) doc.Box {
+	return p.transform.ToOriginal(doc.Place{Page: p.numberOf(t), Box: t.Box}).Box
 }
 
 func (p *page) numberOf(t *token) int {

@@ -35,6 +35,8 @@ type Value struct {
 	Empty bool
 	// Witnesses are the confirmed documents that the value's rule reproduces, newest first.
 	Witnesses []doc.ID
+	// IsCorrected means that the value follows a reviewer's correction, and outranks a model's answer.
+	IsCorrected bool
 }
 
 // IsConfirmed reports whether enough confirmed documents agree on the place and the format of v.
@@ -42,14 +44,20 @@ func (v Value) IsConfirmed() bool { return len(v.Witnesses) >= minExamples }
 
 // Reading is what the examples of a document's layout make of it.
 type Reading struct {
-	Examples int // with a model's answer
+	Examples int    // with a model's answer
+	Newest   doc.ID // of the examples
 	// IsFamiliar means that there are enough examples, and that they explain all text of the document.
 	IsFamiliar bool
-	Values     map[string]Value // by field name; nil if the layout is unknown
+	// IsConfirmed means that the confirmed examples alone explain all text.
+	IsConfirmed        bool
+	hasConfirmedLength bool             // a confirmed example has as many pages
+	Values             map[string]Value // by field name; nil if the layout is unknown
 }
 
 const (
 	maxExamples = 32 // of one layout
+	// maxOldCorrections is the number of older examples that are used too, because a reviewer has corrected them.
+	maxOldCorrections = 16
 	// minOCRConfidence is the confidence below which a model may read a word otherwise than OCR.
 	minOCRConfidence = 0.9
 	// confidence orders the values for review. No acceptance depends on it.
@@ -64,7 +72,8 @@ func Read(examples []*Example, t doc.Type, id doc.ID, words doc.Reading) Reading
 	}
 	r := &reader{page: newPage(words)}
 	for _, e := range slices.Backward(examples) {
-		if len(r.examples) < maxExamples && e.ID != id && r.resembles(e) {
+		n := len(r.examples)
+		if (n < maxExamples || n < maxExamples+maxOldCorrections && e.hasCorrection()) && e.ID != id && r.resembles(e) {
 			r.examples = append(r.examples, e)
 		}
 	}
@@ -72,8 +81,8 @@ func Read(examples []*Example, t doc.Type, id doc.ID, words doc.Reading) Reading
 		return Reading{}
 	}
 	slices.SortFunc(r.examples, func(a, b *Example) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(b.ID, a.ID)) })
-	r.used, r.minVariants = make([]bool, len(r.tokens)), minExamples
-	out := Reading{Values: map[string]Value{}}
+	r.used = make([]bool, len(r.tokens))
+	out := Reading{Newest: r.examples[0].ID, Values: map[string]Value{}}
 	specs := slices.Clone(t.Fields)
 	slices.SortStableFunc(specs, func(a, b doc.FieldSpec) int { return learningOrder(a) - learningOrder(b) })
 	for _, spec := range specs {
@@ -85,17 +94,31 @@ func Read(examples []*Example, t doc.Type, id doc.ID, words doc.Reading) Reading
 	}
 	answered := slices.DeleteFunc(slices.Clone(r.examples), func(e *Example) bool { return e.Partial })
 	out.Examples = len(answered)
-	out.IsFamiliar = out.Examples >= minExamples && !newOutline(answered).hasChanged(r.page, r.used, r.minVariants)
+	answered = slices.DeleteFunc(answered, func(e *Example) bool { return e.leavesValueAsText(out.Values) })
+	out.IsFamiliar = len(answered) >= minExamples && !newOutline(answered).hasChanged(r.page, r.used, r.hasAbsent)
+	confirmed := slices.DeleteFunc(answered, func(e *Example) bool { return !e.Confirmed })
+	out.IsConfirmed = out.IsFamiliar && len(confirmed) >= minExamples && !newOutline(confirmed).hasChanged(r.page, r.used, false)
+	out.hasConfirmedLength = slices.ContainsFunc(confirmed, func(e *Example) bool { return e.Pages == len(words.Pages) })
 	return out
+}
+
+// leavesValueAsText reports whether e has an unexplained value for a field that is read in values. Its words would pass for
+// text that may vary, and so hide the rest of a table or of a value that is cut short.
+func (e *Example) leavesValueAsText(values map[string]Value) bool {
+	for name, s := range e.Fields {
+		if values[name].State == Verified && !s.Absent && s.Table == nil && len(s.Occurrences) == 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // reader holds the state of one call of Read.
 type reader struct {
 	*page
-	examples []*Example // newest first
-	used     []bool     // by token: part of a value
-	// minVariants is one more if a field has never had a value: two texts in one place may both be its placeholders.
-	minVariants int
+	examples  []*Example // newest first
+	used      []bool     // by token: part of a value
+	hasAbsent bool       // a field has never had a value
 }
 
 // observe returns the samples of the named field.
@@ -111,11 +134,11 @@ func (r *reader) observe(name string) (all []observation) {
 // absence returns the value of a field that the document lacks.
 func (r *reader) absence(set ruleSet) Value {
 	if set.present == 0 {
-		r.minVariants = minExamples + 1
+		r.hasAbsent = true
 	}
 	switch {
 	case set.absent >= minExamples, set.absent > 0 && set.isVerified:
-		return Value{State: Verified, Empty: set.lastAbsent.Empty}
+		return Value{State: Verified, Empty: set.lastAbsent.Empty, Witnesses: set.absenceWitnesses}
 	case set.absent > 0:
 		return Value{State: Proposed, Empty: set.lastAbsent.Empty}
 	}
@@ -147,7 +170,7 @@ func (r *reader) readField(spec doc.FieldSpec) Value {
 	case v.value == "":
 		return r.absence(set)
 	}
-	out := Value{State: Verified, Witnesses: v.witnesses}
+	out := Value{State: Verified, Witnesses: v.witnesses, IsCorrected: v.isCorrected}
 	isTaken := !v.isShared && !spec.Repeated && anyMarked(r.used, v.used)
 	if mark(r.used, v.used); !set.isVerified || v.isNew || isTaken || r.isIllegible(v.tokens) {
 		out.State = Proposed
@@ -165,14 +188,7 @@ func (r *reader) readField(spec doc.FieldSpec) Value {
 // apply returns the votes of a rule, one for each of its extents. There are none if the document lacks the anchor.
 func (r *reader) apply(rule *rule, spec doc.FieldSpec) (votes []vote) {
 	if rule.Relation >= singleBox {
-		group := r.resolveGroup(rule.anchor)
-		text, shown := readGroup(group, rule.Relation)
-		if text == "" {
-			return []vote{{isUnreadable: group == nil}}
-		}
-		v := rule.convert(spec, shown, text)
-		v.used = group
-		return []vote{v}
+		return []vote{rule.convertGroup(spec, r.resolveGroup(rule.anchor))}
 	}
 	start, distance, hasAnchor := r.resolve(rule.anchor)
 	switch {
@@ -216,10 +232,10 @@ func (p *page) newField(spec doc.FieldSpec, v vote) doc.Field {
 		Name: spec.Name, Type: spec.Type, Value: v.value, Raw: textOf(v.tokens, ""), Confidence: confidence, Page: p.numberOf(v.tokens[0]),
 		Source: layout.SourceOf(p.pages[v.tokens[0].cell.row.page]), Method: accept.MethodTemplate, Model: Reader,
 	}
-	box := v.tokens[0].Box
+	box := p.originalBox(v.tokens[0])
 	for _, t := range v.tokens {
 		if p.numberOf(t) == f.Page {
-			box = box.Union(t.Box)
+			box = box.Union(p.originalBox(t))
 		}
 	}
 	if f.Box = &box; v.isDerived {
@@ -230,20 +246,16 @@ func (p *page) newField(spec doc.FieldSpec, v vote) doc.Field {
 	return f
 }
 
-// Explains reports whether h, a hold of a template, only concerns the words of v, the value of the named field. A template
-// reports the words that it cannot read itself as a missing value or as changed text.
-func (v Value) Explains(field string, h doc.ReviewHold) bool {
-	if h.Code == doc.HoldMissingValue {
-		return h.Field == field && len(v.Fields) > 0
+// Explains reports whether h is a hold by which a template reports a change that is none. A template cannot read a converted
+// value, so it reports that value as missing, and its words as changed text.
+func (r Reading) Explains(h doc.ReviewHold) bool {
+	switch v := r.Values[h.Field]; h.Code {
+	case doc.HoldNewText, doc.HoldChangedText, doc.HoldMissingText:
+		return r.IsConfirmed
+	case doc.HoldMissingValue, doc.HoldChangedValue:
+		return r.IsConfirmed && v.State == Verified && v.IsConfirmed()
+	case doc.HoldPageCount:
+		return r.IsConfirmed && r.hasConfirmedLength
 	}
-	var box doc.Box
-	for _, f := range v.Fields {
-		for _, part := range append(slices.Concat(f.Rows...), f) {
-			if part.Box != nil && part.Page == h.Page {
-				box = box.Union(*part.Box)
-			}
-		}
-	}
-	isText := h.Code == doc.HoldChangedText || h.Code == doc.HoldNewText
-	return isText && h.Box != nil && !box.Empty() && box.Union(*h.Box) == box
+	return false
 }

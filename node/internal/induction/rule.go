@@ -39,10 +39,12 @@ type rule struct {
 	supporters []*sample
 	witnesses  []doc.ID // the supporters that are confirmed
 	source     [2]int   // the example and occurrence from which the rule comes
+	origin     *Example
 	rank       int
 	hasFailed  bool
 	earlier    int // the examples before the last error that have a value at the anchor
 	options    [][]option
+	correction *correction // nil unless the rule overrules a model's answers
 }
 
 // placed is where an example had the value of a rule.
@@ -51,14 +53,19 @@ type placed struct {
 	distance int
 }
 
+// newRule returns the untested rule for an anchor of occurrence k in observation i.
+func newRule(all []observation, i, k int, a anchor) *rule {
+	return &rule{anchor: a, occurrence: all[i].Occurrences[k], source: [2]int{i, k}, origin: all[i].example, rank: a.rank()}
+}
+
 // deriveRules returns the rules that any of the observations list, which are ordered newest first.
 func deriveRules(all []observation) (rules []*rule) {
 	seen := map[anchor]bool{}
 	for i, o := range all {
 		for k, at := range o.Occurrences {
 			for _, a := range at.Anchors {
-				if !o.Unproven && !seen[a.anchor] {
-					r := &rule{anchor: a.anchor, occurrence: at, source: [2]int{i, k}, rank: a.rank()}
+				if !o.Unproven && !o.Uncited && !seen[a.anchor] {
+					r := newRule(all, i, k, a.anchor)
 					r.test(all, placed{at.rect, a.Distance})
 					seen[a.anchor], rules = true, append(rules, r)
 				}
@@ -88,7 +95,7 @@ func (r *rule) test(all []observation, usual placed) {
 					r.witnesses = append(r.witnesses, o.example.ID)
 				}
 			}
-		case len(o.Occurrences) > 0 && r.hasWholeLabel() && !o.hasLabel(r.anchor): // another version of the layout
+		case r.isRelabelledIn(o):
 			r.rank = r.anchor.rank() + otherLabelPenalty
 		default:
 			r.hasFailed = true
@@ -106,8 +113,18 @@ func (s *sample) find(a anchor) (at occurrence, distance int, ok bool) {
 	return occurrence{}, 0, false
 }
 
-func (o observation) hasLabel(a anchor) bool {
-	_, ok := o.example.findPiece(a.Label, 0)
+// isRelabelledIn reports whether o has another version of the layout, in which a new label replaces that of the rule.
+func (r *rule) isRelabelledIn(o observation) bool {
+	isBetter := func(a placedAnchor) bool { return a.rank() < r.anchor.rank() }
+	isNew := func(a placedAnchor) bool {
+		return a.Relation == r.Relation && a.Steps == r.Steps && !r.origin.hasLabel(a.anchor)
+	}
+	return r.hasWholeLabel() && !o.example.hasLabel(r.anchor) && !slices.ContainsFunc(r.Anchors, isBetter) &&
+		slices.ContainsFunc(o.Occurrences, func(at occurrence) bool { return slices.ContainsFunc(at.Anchors, isNew) })
+}
+
+func (e *Example) hasLabel(a anchor) bool {
+	_, ok := e.findPiece(a.Label, 0)
 	return ok
 }
 
@@ -118,7 +135,7 @@ func (r *rule) explainsAbsence(o observation, usual placed) bool {
 	if r.Relation == inColumn {
 		texts := o.unread[r.Steps]
 		r.blanks = append(r.blanks, texts...)
-		return len(texts) <= maxPlaceholders && !slices.Contains(texts, withinCell.add(numberKey))
+		return len(texts) <= maxPlaceholders && !slices.ContainsFunc(texts, isNumberDigest)
 	}
 	label, hasLabel := o.example.findPiece(r.Label, r.Nth)
 	if !hasLabel && r.Relation != atPosition {
@@ -153,6 +170,8 @@ func (r *rule) isVerified() bool {
 	varies := slices.ContainsFunc(r.Options, func(o option) bool { return o.Value != r.Options[0].Value })
 	isConstant := r.Conversions == lookup && !isEvident && !varies
 	switch n := r.reproduced(); {
+	case r.correction != nil:
+		return n >= minExamples
 	case isConstant && r.Relation == inColumn: // any column with a constant text would pass
 		return false
 	case r.hasFailed:
@@ -171,9 +190,10 @@ type ruleSet struct {
 	// isLearnable means that further examples may verify a rule.
 	isLearnable bool
 	// present and absent count the examples with and without a value. lastAbsent is the newest without.
-	present, absent int
-	lastAbsent      *sample
-	emptySource     doc.Source // see sample.EmptySource
+	present, absent  int
+	lastAbsent       *sample
+	absenceWitnesses []doc.ID   // the confirmed examples without a value, newest first
+	emptySource      doc.Source // see sample.EmptySource
 }
 
 // maxTrials is the number of examples from which a field that no rule has ever read counts as unlearnable.
@@ -182,10 +202,16 @@ const maxTrials = 10
 // chooseRules returns the verified rules of the observations, or else those that have not failed. Of the rules for one
 // place, it keeps those with the best anchor.
 func chooseRules(all []observation) ruleSet {
-	set, rules := ruleSet{}, deriveRules(all)
+	set, rules := ruleSet{}, correctedRules(all)
+	if rules == nil {
+		rules = deriveRules(all)
+	}
 	for _, o := range slices.Backward(all) {
 		if o.Absent {
 			set.absent, set.lastAbsent = set.absent+1, o.sample
+			if o.Confirmed {
+				set.absenceWitnesses = slices.Insert(set.absenceWitnesses, 0, o.example.ID)
+			}
 		} else {
 			set.present++
 		}
@@ -207,7 +233,7 @@ func chooseRules(all []observation) ruleSet {
 	set.rules = slices.DeleteFunc(set.rules, func(r *rule) bool { return r.rank > best[r.source] })
 	set.isVerified = len(set.rules) > 0 && set.rules[0].isVerified()
 	set.isLearnable = set.isVerified || set.present < minExamples || slices.ContainsFunc(rules, func(r *rule) bool {
-		return r.earlier >= minExamples || len(r.supporters) > 0 && set.present < maxTrials
+		return r.correction != nil || r.earlier >= minExamples || set.present < maxTrials
 	})
 	return set
 }
@@ -240,27 +266,38 @@ type vote struct {
 	// isUnreadable means that the rule finds text that it cannot convert.
 	isUnreadable bool
 	// isNew means that the text is of a kind that no example had, so that value is only a proposal.
-	isNew     bool
-	isDerived bool
-	isShared  bool
-	witnesses []doc.ID
+	isNew       bool
+	isDerived   bool
+	isShared    bool
+	isCorrected bool
+	witnesses   []doc.ID
 }
 
 // convert returns the vote for the printed text of tokens.
 func (r *rule) convert(spec doc.FieldSpec, tokens []*token, text string) vote {
 	v := vote{tokens: tokens, used: tokens, isShared: r.Shared, witnesses: r.witnesses}
-	if r.Conversions != lookup {
+	if r.Conversions == lookup {
+		v = r.lookUp(spec, v, text)
+	} else {
 		v.value = r.votingConversions().apply(spec, r.strip(text))
 		v.isUnreadable, v.isNew = v.value == "", traitsOf(tokens)&^(r.Traits|hasDigits) != 0
-		return v
 	}
+	if r.Skip > 0 && r.Relation < singleBox && len(tokens) > 0 { // counting words is right only while the cell keeps its form
+		v.isNew = v.isNew || r.After != 0 && r.After != wordBefore(tokens[0]) || r.After == 0 && r.Lengths&lengthOf(tokens) == 0
+	}
+	r.correction.mark(&v, text)
+	return v
+}
+
+// lookUp completes v with the option that text stands for. Where every example has a plain yes or no, so has its opposite.
+func (r *rule) lookUp(spec doc.FieldSpec, v vote, text string) vote {
 	isSame := func(o option) bool { return o.Text == keyOf(text) }
 	i := slices.IndexFunc(r.Options, isSame)
 	if i < 0 {
-		if v.isNew = true; spec.Type == doc.YesNo {
+		if spec.Type == doc.YesNo {
 			v.value = truthOf(text)
 		}
-		v.isUnreadable = v.value == ""
+		v.isUnreadable, v.isNew = v.value == "", slices.ContainsFunc(r.Options, func(o option) bool { return !o.Evident })
 		return v
 	}
 	v.value, v.isDerived = r.Options[i].Value, !r.Options[i].Evident
@@ -293,6 +330,7 @@ func digestOf(h hash, tokens []*token) hash {
 func (v vote) join(other vote) vote {
 	v.isUnreadable = v.isUnreadable || other.isUnreadable || v.value != other.value
 	v.isNew, v.isShared, v.used = v.isNew || other.isNew, v.isShared || other.isShared, slices.Concat(v.used, other.used)
+	v.isCorrected = v.isCorrected || other.isCorrected
 	if len(other.witnesses) > len(v.witnesses) {
 		v.witnesses = other.witnesses
 	}

@@ -2,6 +2,8 @@ package induction
 
 import (
 	"slices"
+	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -22,13 +24,24 @@ type heading struct {
 	Skip int  `json:"skip,omitempty"` // rows between the headings and the first record
 }
 
+// alignment states on which line of a record the cells stand that do not wrap.
+type alignment uint8
+
+const (
+	onFirstLine alignment = iota
+	onLastLine
+	onMiddleLine
+	unclearAlignment // the examples differ
+)
+
 // shape describes the records of a table.
 type shape struct {
-	Required columnSet `json:"required"`          // filled in every record
-	Filled   columnSet `json:"filled"`            // in any record
-	Wrapped  columnSet `json:"wrapped,omitempty"` // continued on a further line
-	Ends     []hash    `json:"ends,omitempty"`    // the first cell after the table
-	HasTotal bool      `json:"has_total,omitempty"`
+	Required  columnSet `json:"required"`          // filled in every record
+	Filled    columnSet `json:"filled"`            // in any record
+	Wrapped   columnSet `json:"wrapped,omitempty"` // continued on a further line
+	Alignment alignment `json:"alignment,omitempty"`
+	Ends      []hash    `json:"ends,omitempty"` // the first cell after the table
+	HasTotal  bool      `json:"has_total,omitempty"`
 }
 
 // tableSample is a table of an example.
@@ -40,12 +53,26 @@ type tableSample struct {
 	Blanks map[string][]hash `json:"blanks,omitempty"`
 	// Unread holds a few of the texts in each column that no property reads.
 	Unread map[int][]hash `json:"unread,omitempty"`
+
+	isClosed bool // the next row is no record, whatever its text
 }
 
 // record is one entry of a table, which may have several lines.
 type record struct {
 	cells           [][]*token // by column
 	filled, wrapped columnSet
+}
+
+// join returns r followed by the line next. Only the cells of a line that lacks the required columns count as wrapped.
+func (r record) join(next record) record {
+	if r.cells == nil {
+		return next
+	}
+	for column, tokens := range next.cells {
+		r.cells[column] = slices.Concat(r.cells[column], tokens)
+	}
+	r.filled, r.wrapped = r.filled|next.filled, r.wrapped|next.wrapped
+	return r
 }
 
 // grid is a table as the page prints it.
@@ -100,20 +127,24 @@ const maxRowGap = 3
 // scan returns at most limit records below the headings, on all pages.
 func (p *page) scan(headings *row, skip int, s shape, limit int) (g grid) {
 	last := p.rows[min(headings.index+skip, len(p.rows)-1)]
+	var leading record // the lines above the next record's main line
 	for i := last.index + 1; i < len(p.rows); i++ {
 		r := p.rows[i]
 		line, fits := split(r, headings)
 		g.end = digestOf(cellStart, r.cells[0].tokens)
 		gap := r.top - last.bottom
 		fits = fits && gap <= maxRowGap*r.height && !slices.Contains(s.Ends, g.end)
+		isMain, isLoose := fits && line.filled&s.Required == s.Required, fits && line.filled&^s.Wrapped == 0
+		if !isMain {
+			line.wrapped = line.filled
+		}
 		switch n := len(g.records); {
-		case fits && line.filled&s.Required == s.Required && n < limit:
-			g.records = append(g.records, line)
-		case fits && n > 0 && gap <= r.height && line.filled&^s.Wrapped == 0:
-			for column, tokens := range line.cells {
-				g.records[n-1].cells[column] = slices.Concat(g.records[n-1].cells[column], tokens)
-			}
-			g.records[n-1].filled, g.records[n-1].wrapped = g.records[n-1].filled|line.filled, g.records[n-1].wrapped|line.filled
+		case isMain && n < limit:
+			g.records, leading = append(g.records, leading.join(line)), record{}
+		case isLoose && n < limit && p.leadsRecord(r, headings, s, n == 0 || leading.cells != nil, gap):
+			leading = leading.join(line)
+		case isLoose && n > 0 && r.isClose(gap) && s.Alignment != onLastLine:
+			g.records[n-1] = g.records[n-1].join(line)
 		default:
 			next, repeated := p.continuation(last, headings, skip, s)
 			if next < 0 || n >= limit {
@@ -126,6 +157,22 @@ func (p *page) scan(headings *row, skip int, s shape, limit int) (g grid) {
 		g.used, g.end, last = append(g.used, r.tokens...), 0, r
 	}
 	return g
+}
+
+// leadsRecord reports whether r, a line of wrapped cells, belongs to the record below it. isFirst means that no record
+// above can take it. Otherwise, centred records are divided at their widest gap; gap is the one above r.
+func (p *page) leadsRecord(r, headings *row, s shape, isFirst bool, gap int) bool {
+	for i := r.index + 1; s.Alignment != onFirstLine && i < min(len(p.rows), r.index+maxLines); i++ {
+		line, fits := split(p.rows[i], headings)
+		below := p.rows[i].top - p.rows[i-1].bottom
+		if !fits || !r.isClose(below) || s.Alignment == onMiddleLine && !isFirst && below+r.height/4 >= gap {
+			return false
+		}
+		if line.filled&s.Required == s.Required || line.filled&^s.Wrapped != 0 {
+			return line.filled&s.Required == s.Required
+		}
+	}
+	return false
 }
 
 // continuation returns the index of the row on the next page with which a table continues after the row last, or -1, and
@@ -157,36 +204,52 @@ const maxHeadingRows = 3
 
 // learnTable returns the sample of the table f, or nil if no rules reproduce it.
 func (l *learner) learnTable(spec doc.FieldSpec, f doc.Field) *tableSample {
-	first := len(l.rows)
+	var rows []int // a cell may have been located at equal words outside the table
 	for _, c := range f.Rows[0] {
 		if tokens := l.tokensAt(c); len(tokens) > 0 {
-			first = min(first, tokens[0].cell.row.index)
+			rows = append(rows, tokens[0].cell.row.index)
 		}
 	}
-	for skip := 0; first < len(l.rows) && skip < min(maxHeadingRows, first); skip++ {
-		headings := l.rows[first-skip-1]
-		if len(headings.cells) < 2 || len(headings.cells) > maxColumns {
-			continue
-		}
-		line, _ := split(l.rows[first], headings)
-		for key := range line.cells {
-			for _, wrapped := range []columnSet{0, ^columnSet(1 << key)} {
-				if t := l.tryShape(spec, f, headings, skip, shape{Required: 1 << key, Wrapped: wrapped}); t != nil {
-					return t
-				}
-			}
+	for _, first := range slices.Compact(slices.Sorted(slices.Values(rows))) {
+		if t := l.learnTableAt(spec, f, first); t != nil {
+			return t
 		}
 	}
 	return nil
 }
 
-// tryShape returns the sample of the table f if the guessed shape leads to records that reproduce it.
-func (l *learner) tryShape(spec doc.FieldSpec, f doc.Field, headings *row, skip int, guessed shape) *tableSample {
-	g := l.scan(headings, skip, guessed, len(f.Rows))
-	if len(g.records) != len(f.Rows) {
-		return nil
+// learnTableAt is learnTable for a table that begins in the row first.
+func (l *learner) learnTableAt(spec doc.FieldSpec, f doc.Field, first int) *tableSample {
+	for skip := 0; skip < min(maxHeadingRows, first); skip++ {
+		headings := l.rows[first-skip-1]
+		if len(headings.cells) < 2 || len(headings.cells) > maxColumns {
+			continue
+		}
+		var best *tableSample
+		var used []*token // the fewest, because a shape may take a row of totals for the rest of wrapped cells
+		for key := range headings.cells {
+			others := ^columnSet(1 << key)
+			for _, s := range []shape{{}, {Wrapped: others}, {Wrapped: others, Alignment: onLastLine}, {Wrapped: others, Alignment: onMiddleLine}} {
+				s.Required = 1 << key
+				if g := l.scan(headings, skip, s, len(f.Rows)); len(g.records) == len(f.Rows) && (best == nil || len(g.used) < len(used)) {
+					if t := l.tryShape(spec, f, headings, skip, s, g); t != nil {
+						best, used = t, g.used
+					}
+				}
+			}
+		}
+		if best != nil {
+			mark(l.certain, used)
+			mark(l.inTable, used)
+			return best
+		}
 	}
-	t := &tableSample{Heading: heading{Text: headings.key, Skip: skip}, Shape: shape{Required: ^columnSet(0)}}
+	return nil
+}
+
+// tryShape returns the sample of the table f if g, its records in the guessed shape, reproduce it.
+func (l *learner) tryShape(spec doc.FieldSpec, f doc.Field, headings *row, skip int, guessed shape, g grid) *tableSample {
+	t := &tableSample{Heading: heading{Text: headings.key, Skip: skip}, Shape: shape{Required: ^columnSet(0), Alignment: guessed.Alignment}}
 	for l.findHeadings(t.Heading) != headings {
 		t.Heading.Nth++
 	}
@@ -197,6 +260,7 @@ func (l *learner) tryShape(spec doc.FieldSpec, f doc.Field, headings *row, skip 
 	isRecord := func(r *row) bool {
 		return digestOf(cellStart, r.cells[0].tokens) == g.end && slices.Contains(g.used, r.tokens[0])
 	}
+	t.isClosed = len(l.scan(headings, skip, t.Shape, len(l.rows)).records) == len(g.records)
 	if g.end != 0 && g.end != cellStart.add(numberKey) && !slices.ContainsFunc(l.rows, isRecord) {
 		t.Shape.Ends = []hash{g.end}
 	}
@@ -204,8 +268,6 @@ func (l *learner) tryShape(spec doc.FieldSpec, f doc.Field, headings *row, skip 
 	if !slices.Equal(again.used, g.used) || len(again.records) != len(g.records) || !t.learnColumns(spec, f, g.records) {
 		return nil
 	}
-	mark(l.certain, g.used)
-	mark(l.inTable, g.used)
 	return t
 }
 
@@ -253,12 +315,25 @@ func (t *tableSample) learnColumns(spec doc.FieldSpec, f doc.Field, records []re
 	const maxUnread = 8
 	for _, r := range records {
 		for i, tokens := range r.cells {
-			if text := digestOf(withinCell, tokens); read&(1<<i) == 0 && len(tokens) > 0 && len(t.Unread[i]) < maxUnread && !slices.Contains(t.Unread[i], text) {
+			if text := unreadDigest(tokens); read&(1<<i) == 0 && len(tokens) > 0 && len(t.Unread[i]) < maxUnread && !slices.Contains(t.Unread[i], text) {
 				t.Unread[i] = append(t.Unread[i], text)
 			}
 		}
 	}
 	return true
+}
+
+// unreadDigest returns the digest of a cell that no property reads. It distinguishes a zero from other numbers.
+func unreadDigest(tokens []*token) hash {
+	text := digestOf(withinCell, tokens)
+	if text == withinCell.add(numberKey) && !slices.ContainsFunc(tokens, (*token).isAmount) {
+		return withinCell.add("0")
+	}
+	return text
+}
+
+func isNumberDigest(text hash) bool {
+	return text == withinCell.add(numberKey) || text == withinCell.add("0")
 }
 
 // findInColumn returns the occurrences in column i that give the values of all records, and the texts that stand for no
@@ -300,7 +375,7 @@ func findInCell(spec doc.FieldSpec, want string, tokens []*token, i int) (found 
 	}
 	if hasOptions(spec) {
 		o := newOption(spec, textOf(tokens, ""), want)
-		if o.Evident || !value.HasDigit(textOf(tokens, "")) {
+		if text := textOf(tokens, ""); o.Evident || !value.HasDigit(text) || spec.Type != doc.YesNo && strings.ContainsFunc(text, unicode.IsLetter) {
 			found = append(found, occurrence{format: format{Conversions: lookup}, Anchors: anchors(0), Extents: []extent{{}}, Options: []option{o}})
 		}
 		return found

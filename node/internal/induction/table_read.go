@@ -22,8 +22,7 @@ func newTableRules(spec doc.FieldSpec, all []observation, h heading) tableRules 
 	all = slices.DeleteFunc(slices.Clone(all), func(o observation) bool { return o.Absent || o.Table != nil && o.Table.Heading != h })
 	for _, o := range all {
 		if o.Table != nil && !o.Unproven {
-			s := o.Table.Shape
-			t.shape = shape{t.Required & s.Required, t.Filled | s.Filled, t.Wrapped | s.Wrapped, append(t.Ends, s.Ends...), t.HasTotal || s.HasTotal}
+			t.merge(o.Table.Shape)
 			for i, texts := range o.Table.Unread {
 				t.unread[i] = append(t.unread[i], texts...)
 			}
@@ -50,6 +49,18 @@ func newTableRules(spec doc.FieldSpec, all []observation, h heading) tableRules 
 		t.columns[column.Name], t.hasAbsent = set, t.hasAbsent || set.present == 0
 	}
 	return t
+}
+
+// merge adds the shape of another example to s.
+func (s *shape) merge(other shape) {
+	switch {
+	case s.Wrapped == 0:
+		s.Alignment = other.Alignment
+	case other.Wrapped != 0 && other.Alignment != s.Alignment:
+		s.Alignment = unclearAlignment
+	}
+	s.Required, s.Filled, s.Wrapped = s.Required&other.Required, s.Filled|other.Filled, s.Wrapped|other.Wrapped
+	s.Ends, s.HasTotal = append(s.Ends, other.Ends...), s.HasTotal || other.HasTotal
 }
 
 func (r *reader) readTable(spec doc.FieldSpec) Value {
@@ -120,12 +131,12 @@ func (r *reader) readRecords(spec doc.FieldSpec, t tableRules, g grid) Value {
 
 // explains reports whether rec has only such cells as the records of the examples had.
 func (t tableRules) explains(rec record) bool {
-	if rec.filled&^t.Filled != 0 || rec.isTotal() && !t.HasTotal {
+	if rec.filled&^t.Filled != 0 || rec.isTotal() && !t.HasTotal || rec.wrapped != 0 && t.Alignment == unclearAlignment {
 		return false
 	}
 	for i, texts := range t.unread {
 		isVarying := len(slices.Compact(slices.Sorted(slices.Values(texts)))) > minExamples
-		if t.hasAbsent && !isVarying && len(rec.cells[i]) > 0 && !slices.Contains(texts, digestOf(withinCell, rec.cells[i])) {
+		if t.hasAbsent && !isVarying && len(rec.cells[i]) > 0 && !slices.Contains(texts, unreadDigest(rec.cells[i])) {
 			return false
 		}
 	}

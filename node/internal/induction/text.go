@@ -27,7 +27,13 @@ const (
 	isFixed // a label, a ticked box or a stamp, which is never taken for varying text
 	isSpare // one of several places of a value, so it may be no value
 	isLong
+	hasAmount // see token.isAmount
 )
+
+// isZero reports whether p has numbers, and all of them are zero.
+func (p piece) isZero() bool { return p.Flags&(hasNumbers|hasAmount) == hasNumbers }
+
+func (p piece) beginsNear(x0 int) bool { return value.Abs(p.X0-x0) <= maxPhraseShift }
 
 func (p piece) has(flags pieceFlag) bool { return p.Flags&flags == flags }
 
@@ -47,14 +53,17 @@ func (p *page) piecesOf(used []bool) (out []piece) {
 		case !isOpen:
 			out = append(out, piece{t.rect, withinCell, 0})
 		case t.key == numberKey && p.tokens[i-1].key == numberKey:
-			out[len(out)-1].X1 = t.X1
+			if out[len(out)-1].X1 = t.X1; t.isAmount() {
+				out[len(out)-1].Flags |= hasAmount
+			}
 			continue
 		}
 		last := &out[len(out)-1]
 		last.Text, last.X1, isOpen = last.Text.add(t.key), t.X1, !t.endsLabel()
 		const maxPlaceholderWidth = 250
 		for flag, has := range map[pieceFlag]bool{
-			hasWords: t.isWord(), hasNumbers: t.key == numberKey, isFixed: t.endsLabel(), isLong: last.X1-last.X0 > maxPlaceholderWidth,
+			hasWords: t.isWord(), hasNumbers: t.key == numberKey, hasAmount: t.isAmount(),
+			isFixed: t.endsLabel(), isLong: last.X1-last.X0 > maxPlaceholderWidth,
 		} {
 			if has {
 				last.Flags |= flag
@@ -106,12 +115,19 @@ const (
 
 // resembles reports whether the document has the layout of e.
 func (p *page) resembles(e *Example) bool {
+	return e.isFoundIn(func(x piece) bool {
+		return slices.ContainsFunc(p.labels[x.Text], func(t *token) bool { return x.beginsNear(t.first.X0) })
+	})
+}
+
+// isFoundIn reports whether another document has the layout of e. hasPhrase reports whether it has a phrase in the same column.
+func (e *Example) isFoundIn(hasPhrase func(piece) bool) bool {
 	all, shared := 0, 0
 	for _, x := range e.Text {
 		if !x.has(beginsPhrase|hasWords) || x.has(isSpare) {
 			continue
 		}
-		if all++; slices.ContainsFunc(p.labels[x.Text], func(t *token) bool { return value.Abs(t.first.X0-x.X0) <= maxPhraseShift }) {
+		if all++; hasPhrase(x) {
 			shared++
 		}
 	}
@@ -122,6 +138,7 @@ func (p *page) resembles(e *Example) bool {
 type outline struct {
 	constant map[hash]piece     // the phrases that every example has equally often
 	most     map[hash]int       // how often a text occurs in one example
+	zeros    map[hash]int       // how often every example has a text with nothing but zeros as its numbers
 	sections []map[hash][]piece // by example: the other pieces, by the constant phrase that they follow
 }
 
@@ -144,10 +161,25 @@ func newOutline(examples []*Example) *outline {
 			o.constant[x.Text] = x
 		}
 	}
+	o.zeros = countZeros(examples[0].Text)
 	for _, e := range examples {
 		o.sections = append(o.sections, o.divide(e.Text))
+		own := countZeros(e.Text)
+		for text, n := range o.zeros {
+			o.zeros[text] = min(n, own[text])
+		}
 	}
 	return o
+}
+
+func countZeros(pieces []piece) map[hash]int {
+	counts := map[hash]int{}
+	for _, x := range pieces {
+		if x.isZero() && !x.has(isSpare) {
+			counts[x.Text]++
+		}
+	}
+	return counts
 }
 
 // divide groups the pieces that are not constant by the constant phrase that they follow.
@@ -166,10 +198,18 @@ func (o *outline) divide(pieces []piece) map[hash][]piece {
 }
 
 // hasChanged reports whether the document lacks a constant phrase, or has text that the examples do not explain. used
-// marks its values. A place counts as varying once the examples have minVariants different texts there.
-func (o *outline) hasChanged(p *page, used []bool, minVariants int) bool {
-	pieces, counts := p.piecesOf(used), map[hash]int{}
-	sortPieces(pieces)
+// marks its values. If a field has never had a value, a zero or two texts in one place may be its placeholders.
+func (o *outline) hasChanged(p *page, used []bool, hasAbsent bool) bool {
+	pieces, counts, minVariants := p.piecesOf(used), map[hash]int{}, minExamples
+	if sortPieces(pieces); hasAbsent {
+		minVariants++
+		zeros := countZeros(pieces)
+		for text, n := range o.zeros {
+			if zeros[text] < n {
+				return true
+			}
+		}
+	}
 	for _, x := range pieces {
 		counts[x.Text]++
 	}
@@ -197,7 +237,7 @@ func alignedWith(x piece, pieces []piece) []piece {
 }
 
 // fitsPlace reports whether the examples have the text of x, or varying text, in its section and column. The document has
-// count pieces there.
+// count pieces there. A place counts as varying once the examples have minVariants different texts there.
 func (o *outline) fitsPlace(section hash, x piece, count, minVariants int) bool {
 	texts, sizes, filled, most := map[hash]bool{}, map[int]bool{}, 0, 0
 	for _, sections := range o.sections {

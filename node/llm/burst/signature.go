@@ -4,16 +4,22 @@ import (
 	"fmt"
 	"hash/crc32"
 	"math/bits"
+	"slices"
 	"strings"
 	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // groupOf returns a key that the documents of one type and supplier share. A layout is learned for each supplier, so
 // suppliers who use the same software must not wait for each other. The key is too short to identify a supplier.
+// The layouts of users' types are learned whoever the supplier is.
 func groupOf(extracted doc.Result) string {
+	if !slices.ContainsFunc(types.Shipped(), func(t doc.Type) bool { return t.Name == extracted.Type }) {
+		return extracted.Type + "/"
+	}
 	return fmt.Sprintf("%s/%03x", extracted.Type, crc32.ChecksumIEEE([]byte(value.Squash(extracted.SellerName())))&0xfff)
 }
 

@@ -68,7 +68,8 @@ type Config struct {
 
 // Filler fills the unverified fields of documents with language models. It is safe for concurrent use.
 type Filler struct {
-	cfg Config
+	cfg    Config
+	checks layoutChecks
 }
 
 // New returns a Filler that uses cfg.
@@ -165,6 +166,7 @@ type session struct {
 	examples   []*induction.Example
 	layout     induction.Reading // what the examples make of the document
 	askedAlone []string          // the fields to ask for, if the layout reads all others
+	isCheck    bool              // the model is asked only to check the layout
 }
 
 // newSession returns a session for d with the current settings. It logs an error that it returns.

@@ -2,8 +2,6 @@ package fill
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/binary"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -19,15 +17,14 @@ import (
 // This file decides whether the layout that earlier answers have taught reads a document in place of a model, and merges
 // what that layout reads. It applies to users' types.
 
-// layoutCheckInterval is the number of documents that a learned layout reads for each that a model reads too.
-const layoutCheckInterval = 100
-
 // learnsLayouts reports whether a model's answer about the document teaches its layout.
 func (c *session) learnsLayouts() bool {
 	d := c.document
-	return c.cfg.Examples != nil && d.Trial == nil && d.Detected == nil && !d.Type.OpenKeys && !isApproved(d.Record) &&
-		(c.isImported() || types.IsCustom(d.Type))
+	return c.cfg.Examples != nil && d.Trial == nil && d.Detected == nil && !d.Type.OpenKeys && !isApproved(d.Record) && c.isUsersType()
 }
+
+// isUsersType reports whether the document's type is imported or user-defined. Only readByLayout spares it a reading.
+func (c *session) isUsersType() bool { return c.isImported() || types.IsCustom(c.document.Type) }
 
 // loadExamples loads the examples of the document's type, and reports whether they are of use without a request.
 func (c *session) loadExamples(ctx context.Context) bool {
@@ -60,27 +57,30 @@ func (c *session) readByLayout() bool {
 		c.takeLayout(unread, doc.RouteLocal)
 	case !hasReader:
 		c.applyFormats()
-	case !c.layout.IsFamiliar, wasReadWhole, isLayoutCheck(d.Record.ID), c.out.IsTypeUncertain(), c.out.Split != nil:
+	case !c.layout.IsFamiliar, wasReadWhole, c.out.IsTypeUncertain(), c.out.Split != nil:
+	case slices.ContainsFunc(unread, isLearnable), c.takeCheck():
 	case len(unread) == 0:
 		c.out.ClearBySecondReader(func(h doc.ReviewHold) bool { return h.Code == doc.HoldReadingPending })
 		c.takeLayout(nil, doc.RouteLocal)
 		return true
-	case !slices.ContainsFunc(unread, isLearnable):
+	default:
 		c.askedAlone = unread
 	}
 	return false
 }
 
-// isLayoutCheck reports whether a model reads the document even if its layout is learned.
-func isLayoutCheck(id doc.ID) bool {
-	sum := sha256.Sum256([]byte("layout check " + id))
-	return binary.BigEndian.Uint32(sum[:])%layoutCheckInterval == 0
+// takeCheck reports whether a model reads the document although its layout is learned.
+func (c *session) takeCheck() bool {
+	d := c.document
+	isPlanning := d.CachedOnly || d.Background && slices.ContainsFunc(c.providers(), func(p doc.Provider) bool { return p.LAN })
+	c.isCheck = !usedLayout(d.Record) && c.checks.isDue(c.layout.Newest, d.Record.ID, !isPlanning)
+	return c.isCheck
 }
 
 // unreadFields returns the names of the fields that the learned layout cannot read without a model.
 func (c *session) unreadFields() (names []string) {
 	for _, s := range c.document.Type.Fields {
-		if v := c.layout.Values[s.Name]; v.State != induction.Verified || !c.mayTake(s, v) {
+		if v := c.layout.Values[s.Name]; v.State != induction.Verified || !v.IsCorrected && !c.mayTake(s, v) {
 			names = append(names, s.Name)
 		}
 	}
@@ -125,6 +125,7 @@ func (c *session) takeLayout(except []string, route doc.Route) {
 			c.takeValue(s, c.layout.Values[s.Name])
 		}
 	}
+	c.out.ClearLayoutChanges(c.layout.Explains)
 	c.finishLayout(route)
 }
 
@@ -139,18 +140,19 @@ func (c *session) finishLayout(route doc.Route) {
 func (c *session) takeValue(s doc.FieldSpec, v induction.Value) {
 	own := induction.ValuesOf(c.out, s)
 	isSettled := len(own) > 0 && hasSameData(own, v.Fields) && !slices.ContainsFunc(slices.Concat(own, slices.Concat(own[0].Rows...)), isUnverified)
-	if c.isReviewed(s.Name) || isSettled || slices.ContainsFunc(own, hasExactSource) {
+	isExact := func(f doc.Field) bool { return hasExactSource(f) && !accept.IsGuessed(f) }
+	if c.isReviewed(s.Name) || isSettled || slices.ContainsFunc(own, isExact) {
 		return
 	}
 	if v.Empty && c.isImported() && !slices.Contains(c.out.Empty, s.Name) {
 		c.out.Empty = append(slices.Clone(c.out.Empty), s.Name)
 	}
-	differs := slices.ContainsFunc(own, func(f doc.Field) bool { return accept.Has(f, accept.LayoutDiffers) })
+	differs := !c.layout.IsConfirmed && slices.ContainsFunc(own, func(f doc.Field) bool { return accept.Has(f, accept.LayoutDiffers) })
 	isConfirmed := v.IsConfirmed() && !differs && s.Type != doc.IBAN // no template vouches for an account
 	reason := accept.ModelTaught
 	if isConfirmed {
 		reason = accept.LayoutConfirmed
-		c.recordWitnesses(s, v)
+		c.recordWitnesses(v)
 	}
 	c.out.Fields = slices.DeleteFunc(c.out.Fields, func(f doc.Field) bool { return f.Name == s.Name })
 	for _, f := range cloneFields(v.Fields) {
@@ -176,15 +178,12 @@ func (c *session) takeValue(s doc.FieldSpec, v induction.Value) {
 func isUnverified(f doc.Field) bool { return !f.Accepted }
 
 // recordWitnesses names the documents that confirm v in the result, so that undoing their reviews reopens this document.
-// The template cannot read such a value, so recordWitnesses also removes the holds by which the template reports the value
-// as missing or as changed text.
-func (c *session) recordWitnesses(s doc.FieldSpec, v induction.Value) {
+func (c *session) recordWitnesses(v induction.Value) {
 	for _, id := range v.Witnesses[:2] {
 		if model := template.ModelPrefix + (&template.Sample{ID: string(id)}).Digest(); !slices.Contains(c.out.Models, model) {
 			c.out.Models = append(slices.Clone(c.out.Models), model)
 		}
 	}
-	c.out.Holds = slices.DeleteFunc(slices.Clone(c.out.AllHolds()), func(h doc.ReviewHold) bool { return v.Explains(s.Name, h) })
 }
 
 // applyFormats gives the extracted values the format in which reviewers have entered them in this layout.
@@ -211,16 +210,20 @@ func (c *session) compareLayout(p doc.Provider) {
 		return
 	}
 	var all, needed []string
+	isSameWhole := true
 	for _, s := range d.Type.Fields {
 		v, answer := c.layout.Values[s.Name], induction.ValuesOf(c.out, s)
 		isSame := v.State >= induction.Proposed && hasSameData(answer, v.Fields)
 		isReproduced := isSame && v.State == induction.Verified
+		isSameWhole = isSameWhole && isSame
 		if all = append(all, s.Name); !isReproduced {
 			needed = append(needed, s.Name)
 		}
 		isDisputed := slices.ContainsFunc(answer, func(f doc.Field) bool { return accept.StatusOf(f) == doc.ValueDisputed })
 		if isSame && v.IsConfirmed() && !isDisputed && (p.Confirms || isReproduced && c.layout.IsFamiliar) {
 			c.takeValue(s, v)
+		} else if !isSame && v.IsCorrected {
+			c.takeCorrection(s, v, answer)
 		}
 	}
 	switch stored := d.Record.Result; {
@@ -231,8 +234,25 @@ func (c *session) compareLayout(p doc.Provider) {
 	case len(needed) == 0:
 		c.out.Models = append(slices.Clone(c.out.Models), induction.Reader)
 	}
+	if isSameWhole {
+		c.out.ClearLayoutChanges(c.layout.Explains)
+	}
 	if c.out.NeedsModel = needed; c.layout.Values != nil {
 		c.finishLayout(route)
+	}
+}
+
+// takeCorrection shows v, which follows a reviewer's correction, in place of the model's answer for field s. Unless a second
+// review has repeated the correction, v is disputed.
+func (c *session) takeCorrection(s doc.FieldSpec, v induction.Value, answer []doc.Field) {
+	c.takeValue(s, v)
+	if f := c.out.Field(s.Name); v.State != induction.Verified && f != nil && f.Value == v.Fields[0].Value && !c.isReviewed(s.Name) {
+		other := doc.Field{}
+		if len(answer) > 0 {
+			other = answer[0]
+		}
+		accept.RecordValue(f, accept.ModelDisputes, other.Value, modelOnlyConfidence)
+		f.Alternatives = []doc.Alternative{{Value: other.Value, Confidence: modelOnlyConfidence, Source: other.Source}}
 	}
 }
 
@@ -247,7 +267,7 @@ const (
 // Each example raises that number, so documents keep waiting only while the readings teach their layout.
 func (c *session) readingsToAwait(p doc.Provider) int {
 	switch {
-	case c.askedAlone != nil, c.layout.IsFamiliar && isLayoutCheck(c.document.Record.ID):
+	case c.askedAlone != nil, c.isCheck:
 		return 0
 	case c.learnsLayouts() && c.layout.Examples < maxTaughtReadings:
 		return usualReadings + c.layout.Examples

@@ -103,7 +103,7 @@ func (c *session) needsReading() bool {
 		return false // the values come from exact data
 	case wasRead(d.Record), usedLayout(d.Record):
 		return true // reprocessing repeats the comparison, usually from the cache
-	case usesTemplate(c.out) && !c.isImported(): // for a schema, readByLayout decides
+	case usesTemplate(c.out) && !c.isUsersType():
 		return c.addsToKnownLayout()
 	}
 	return isOpen || !wasFinishedLongAgo(d.Record)
@@ -137,7 +137,7 @@ func usesTemplate(r doc.Result) bool {
 // documents cover it. Many scans are read with supplier memory instead of a template.
 func (c *session) isKnownScan() bool {
 	d := c.document
-	return !c.isImported() && d.Trial == nil && d.Detected == nil && !wasRead(d.Record) && slices.ContainsFunc(c.words.Pages, isScan) &&
+	return !c.isUsersType() && d.Trial == nil && d.Detected == nil && !wasRead(d.Record) && slices.ContainsFunc(c.words.Pages, isScan) &&
 		c.cfg.Reviews.ReviewedCount(d.Type, c.words) > 0 && !c.addsToKnownLayout()
 }
 

@@ -6,12 +6,28 @@ tags:
 operations:
   DELETE /api/v1/types/{type}: Deleting a type that replaced a shipped type restores the shipped one. An unchanged shipped type cannot be deleted.
   PUT /api/v1/types/{type}/schema: The body is a JSON Schema of an object, up to 1 MB. Its properties become fields, and an array of objects becomes a table. A type that resembles another one, such as the invoice, gets on_request unless detect is true. Waiting documents of this type, or of no type, are reprocessed.
+  GET /api/v1/types/{type}/layouts: The list is empty for a type whose layouts belong to suppliers, such as invoice.
+  DELETE /api/v1/types/{type}/layouts/{layout}: The reviews and the model's answers for the layout's documents no longer teach. The documents are unchanged, and later ones teach the layout again.
   GET /api/v1/types/{type}/changes: Newest first.
   POST /api/v1/types/{type}/try: Extracts existing documents with the draft definition and compares the results. Nothing is stored.
   POST /api/v1/types/{type}/train: Trains on all reviewed documents of the type, in the background. The list of models shows the progress.
   GET /api/v1/types/{type}/targets/curve: Shows, for recent documents, how many would be processed without review at other accuracy targets and with each review setting.
 
+parameters:
+  /api/v1/types/{type}/layouts/{layout}: ID of the layout, as in the list of the type's layouts.
+
 schemas:
+  learning.TypeLayoutList:
+    description: The layouts that a document type has learned.
+    properties:
+      layouts: The layouts, most recently taught first.
+  learning.TypeLayout:
+    description: A layout learned from reviews or from a language model's answers. Only documents within your access scope are counted.
+    properties:
+      id: ID of the document that taught the layout last. The ID of any of its documents identifies the layout.
+      name: File name of that document.
+      documents: Number of documents that taught the layout.
+      reviewed: How many of these documents were reviewed.
   doc.Type:
     description: "A document type: the fields to extract and the checks to apply."
     properties:

@@ -1,0 +1,141 @@
+package learning
+
+import (
+	"cmp"
+	"context"
+	"net/url"
+	"slices"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/ui"
+)
+
+// LayoutStore lists and forgets the layouts of a document type.
+type LayoutStore interface {
+	// TypeLayouts returns the documents from which a type has learned, grouped by layout, newest first.
+	TypeLayouts(typeName string) [][]doc.ID
+	// ForgetLayout stops the documents from teaching.
+	ForgetLayout(ctx context.Context, documents []doc.ID) error
+}
+
+// TypeLayoutList lists the layouts of a document type.
+type TypeLayoutList struct {
+	Layouts []TypeLayout `json:"layouts"`
+}
+
+// TypeLayout is a layout that a document type has learned. It is identified by its newest document.
+type TypeLayout struct {
+	ID        doc.ID `json:"id"`
+	Name      string `json:"name"`
+	Documents int    `json:"documents"`
+	Reviewed  int    `json:"reviewed"`
+}
+
+type layoutHandlers struct {
+	handlers
+	store  LayoutStore
+	record func(context.Context, doc.ID) (doc.Record, error)
+}
+
+// LayoutRoutes returns the routes that list and delete the layouts of a type. record returns a document, or an error if it
+// lies outside the access scope of its context.
+func LayoutRoutes(catalogue api.Types, store LayoutStore, record func(context.Context, doc.ID) (doc.Record, error)) []api.Route {
+	h := layoutHandlers{handlers{types: catalogue}, store, record}
+	const path, action = "/types/:type/layouts", "type.forget_layout"
+	return []api.Route{
+		{Method: "GET", Path: api.Prefix + path, Perm: auth.TypesRead, Summary: "List the layouts that a document type has learned", Answer: TypeLayoutList{}, Handle: h.list},
+		{Method: "DELETE", Path: api.Prefix + path + "/:layout", Perm: auth.Learn, Action: action, Summary: "Delete a layout of a document type", Status: 204, Handle: h.delete},
+		{Method: "GET", Path: path, Perm: auth.TypesRead, Page: true, Summary: "Show a document type's layouts", Handle: func(r *api.Request) error { return h.render(r, nil, "") }},
+		forms.Form{Path: path, Perm: auth.Learn, Action: action, Summary: "Delete a layout of a document type", Do: h.deleteByForm, Again: h.render}.Route(),
+	}
+}
+
+// groupsOf returns the documents of each layout of t. The layouts of other types belong to suppliers.
+func (h layoutHandlers) groupsOf(t doc.Type) [][]doc.ID {
+	if !types.ReliesOnLayouts(t.Name) {
+		return nil
+	}
+	return h.store.TypeLayouts(t.Name)
+}
+
+// visibleLayouts returns the layouts of t, counting only the documents that the caller may read.
+func (h layoutHandlers) visibleLayouts(r *api.Request, t doc.Type) []TypeLayout {
+	out := []TypeLayout{}
+	if !r.Principal().May(auth.Read) {
+		return out
+	}
+	for _, group := range h.groupsOf(t) {
+		var layout TypeLayout
+		for _, id := range group {
+			rec, err := h.record(r.Context(), id)
+			if err != nil || rec.Result == nil {
+				continue
+			}
+			if layout.Documents++; layout.ID == "" {
+				layout.ID, layout.Name = rec.ID, rec.Name
+			}
+			if rec.Review != nil {
+				layout.Reviewed++
+			}
+		}
+		if layout.ID != "" {
+			out = append(out, layout)
+		}
+	}
+	return out
+}
+
+func (h layoutHandlers) list(r *api.Request) error {
+	t, err := h.typeFromPath(r)
+	if err != nil {
+		return err
+	}
+	return r.JSON(TypeLayoutList{h.visibleLayouts(r, t)})
+}
+
+func (h layoutHandlers) render(r *api.Request, _ url.Values, errorMessage string) error {
+	t, err := h.typeFromPath(r)
+	if err != nil {
+		return err
+	}
+	view := ui.TypeLayouts{
+		Frame: r.Frame(menuSection), Name: t.Name, Caption: cmp.Or(t.Title, t.Name), Error: errorMessage,
+		OfSuppliers: !types.ReliesOnLayouts(t.Name), MayDelete: r.Principal().May(auth.Learn),
+	}
+	for _, l := range h.visibleLayouts(r, t) {
+		view.List = append(view.List, ui.TypeLayout{ID: string(l.ID), Name: cmp.Or(l.Name, string(l.ID)), Documents: l.Documents, Reviewed: l.Reviewed})
+	}
+	return r.Render(ui.PageTypeLayouts, view)
+}
+
+func (h layoutHandlers) delete(r *api.Request) error {
+	layout, err := r.Param("layout")
+	if err == nil {
+		_, err = h.forget(r, doc.ID(layout))
+	}
+	return err
+}
+
+func (h layoutHandlers) deleteByForm(r *api.Request, form url.Values) (string, error) {
+	t, err := h.forget(r, doc.ID(form.Get("layout")))
+	return "/types/" + t.Name + "/layouts", err
+}
+
+// forget forgets the layout that includes a document, and returns the type in the path.
+func (h layoutHandlers) forget(r *api.Request, document doc.ID) (doc.Type, error) {
+	t, err := h.typeFromPath(r)
+	if err != nil {
+		return t, err
+	}
+	groups := h.groupsOf(t)
+	if i := slices.IndexFunc(groups, func(group []doc.ID) bool { return slices.Contains(group, document) }); i >= 0 {
+		if _, err := h.record(r.Context(), document); err == nil {
+			return t, h.store.ForgetLayout(r.Context(), groups[i])
+		}
+	}
+	return t, doc.Errorf(doc.NotFound, "the document type has no such layout: it may have been deleted already")
+}

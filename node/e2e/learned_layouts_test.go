@@ -1,0 +1,344 @@
+package e2e_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node"
+	"github.com/recto-edge/recto/node/api/learning"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/node/internal/induction/seriestest"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+)
+
+// seriesSite is a cluster with a model that answers the documents of generated series correctly.
+type seriesSite struct {
+	*nodetest.Site
+	mu        sync.Mutex
+	documents map[string]seriestest.Document // by key
+	requests  map[string]int                 // by key
+	types     uint64
+}
+
+func startSeriesSite(t *testing.T, nodes int) *seriesSite {
+	t.Helper()
+	s := &seriesSite{Site: nodetest.Start(t, nodes), documents: map[string]seriestest.Document{}, requests: map[string]int{}}
+	server := httptest.NewServer(llmtest.New(llmtest.Config{Respond: func(prompt string) string {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		for key, d := range s.documents {
+			if strings.Contains(prompt, key) {
+				s.requests[key]++
+				return d.Response()
+			}
+		}
+		return "{}"
+	}}))
+	t.Cleanup(server.Close)
+	if _, err := s.Members[0].SetLLMSettings(t.Context(), secondReaderSettings(server.URL, false)); err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// seriesRun is a type that receives the documents of one series.
+type seriesRun struct {
+	*seriesSite
+	t       *testing.T
+	series  seriestest.Series
+	name    string
+	seed    uint64
+	keys    map[doc.ID]string
+	reviews []string // why each reviewed document waited
+}
+
+func (s *seriesSite) newRun(t *testing.T, series seriestest.Series, mode doc.ReviewMode) *seriesRun {
+	t.Helper()
+	s.types++
+	r := &seriesRun{seriesSite: s, t: t, series: series, name: fmt.Sprint(series.Name, s.types), seed: s.types, keys: map[doc.ID]string{}}
+	r.importSchema(series.Schema)
+	_, err := s.Members[0].SetReviewMode(t.Context(), r.name, mode)
+	r.check(err)
+	return r
+}
+
+func (r *seriesRun) check(err error) {
+	r.t.Helper()
+	if err != nil {
+		r.t.Fatal(err)
+	}
+}
+
+func (r *seriesRun) call(method, path string, in, out any) {
+	r.t.Helper()
+	r.check(r.Members[0].Call(r.t.Context(), method, path, in, out))
+}
+
+func (r *seriesRun) importSchema(schema string) {
+	r.t.Helper()
+	access, err := node.LocalAccess(r.Members[0].Data)
+	r.check(err)
+	schemaSite{t: r.t, url: access.URL, key: access.Key}.importSchema(r.name+"/schema", schema)
+}
+
+func (r *seriesRun) document(n int) seriestest.Document { return r.series.Document(r.seed, n) }
+
+// upload submits d to one of the nodes in turn.
+func (r *seriesRun) upload(d seriestest.Document) doc.ID {
+	r.t.Helper()
+	r.mu.Lock()
+	r.documents[d.Key] = d
+	r.mu.Unlock()
+	content := d.PDF()
+	receipt, err := r.Members[len(r.keys)%len(r.Members)].Submit(r.t.Context(), d.Key+".pdf", bytes.NewReader(content), int64(len(content)), client.SubmitOptions{Type: r.name})
+	r.check(err)
+	r.keys[receipt.ID] = d.Key
+	return receipt.ID
+}
+
+// await returns a document once it is processed, and fails unless it has the model's data.
+func (r *seriesRun) await(id doc.ID) doc.Record {
+	r.t.Helper()
+	_, err := r.Members[0].Wait(r.t.Context(), id, nil)
+	r.check(err)
+	rec, err := r.Members[0].Get(r.t.Context(), id)
+	r.check(err)
+	if !rec.State.Settled() { // it has been released for reprocessing meanwhile
+		return r.await(id)
+	}
+	var got, want any
+	expected, err := json.Marshal(r.documents[r.keys[id]].Data)
+	r.check(err)
+	if json.Unmarshal(rec.Data, &got) != nil || json.Unmarshal(expected, &want) != nil || !reflect.DeepEqual(got, want) {
+		r.t.Errorf("%s is %s after %d requests:\n got %s\nwant %s", rec.Name, rec.State, r.requestsFor(id), rec.Data, expected)
+	}
+	return rec
+}
+
+func (r *seriesRun) requestsFor(id doc.ID) int {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.requests[r.keys[id]]
+}
+
+// approve approves rec if it waits.
+func (r *seriesRun) approve(rec doc.Record) {
+	r.t.Helper()
+	if rec.State != doc.StateReview {
+		return
+	}
+	why := fmt.Sprint(rec.Name, ": ", describeHolds(rec))
+	for _, f := range rec.Result.Fields {
+		if !f.Accepted {
+			why += fmt.Sprint(" ", f.Name, f.FailedChecks)
+		}
+	}
+	r.reviews = append(r.reviews, why)
+	_, err := r.Members[0].Review(r.t.Context(), rec.ID, doc.Correction{Approve: true})
+	r.check(err)
+}
+
+// process uploads the nth document, and returns it with the number of its requests.
+func (r *seriesRun) process(n int) (doc.Record, int) {
+	r.t.Helper()
+	rec := r.await(r.upload(r.document(n)))
+	return rec, r.requestsFor(rec.ID)
+}
+
+// play processes n documents, approves those that wait, and fails if they need too many requests or reviews.
+func (r *seriesRun) play(n int, isBurst bool, maxReviews int) {
+	r.t.Helper()
+	var ids []doc.ID
+	for i := range n {
+		if ids = append(ids, r.upload(r.document(i))); !isBurst {
+			r.approve(r.await(ids[i]))
+		}
+	}
+	requests := 0
+	var needs []string
+	for _, id := range ids {
+		rec := r.await(id)
+		if r.requestsFor(id) > 0 {
+			requests, needs = requests+r.requestsFor(id), append(needs, fmt.Sprint(rec.Name, rec.Result.NeedsModel))
+		}
+		for _, f := range rec.Result.Fields {
+			if maxReviews == 0 && (rec.State != doc.StateDone || accept.Has(f, accept.ModelTaught) && f.Accepted) {
+				r.t.Fatalf("%s is %s, and %s is %s", rec.Name, rec.State, f.Name, accept.StatusOf(f))
+			}
+		}
+	}
+	if r.t.Logf("%d requests, %d reviews", requests, len(r.reviews)); requests > 6 || len(r.reviews) > maxReviews {
+		r.t.Errorf("requests for:\n%s\nreviews for:\n%s", strings.Join(needs, "\n"), strings.Join(r.reviews, "\n"))
+	}
+}
+
+// TestLearnedLayout_Series plays one series. With RECTO_SERIES=all, it plays all of them.
+func TestLearnedLayout_Series(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site, all := startSeriesSite(t, 1), seriestest.All[:1]
+	if os.Getenv("RECTO_SERIES") == "all" {
+		all = seriestest.All
+	}
+	for _, s := range all {
+		t.Run(s.Name+"/default", func(t *testing.T) { site.newRun(t, s, doc.ReviewUncertain).play(50, false, 4) })
+		t.Run(s.Name+"/never", func(t *testing.T) { site.newRun(t, s, doc.ReviewNever).play(50, true, 0) })
+	}
+	for _, s := range seriestest.Simple {
+		t.Run(s.Name, func(t *testing.T) {
+			r := site.newRun(t, s, doc.ReviewUncertain)
+			r.play(6, false, 4)
+			if rec, requests := r.process(6); requests > 0 || rec.State != doc.StateDone {
+				t.Errorf("the seventh document is %s, and needs the model for %v", rec.State, rec.Result.NeedsModel)
+			}
+		})
+	}
+}
+
+// teach processes documents from the nth on, until the layout reads one. It returns that document and its number.
+func (r *seriesRun) teach(n int) (doc.Record, int) {
+	r.t.Helper()
+	for last := n + 8; n < last; n++ {
+		if rec, requests := r.process(n); requests == 0 {
+			return rec, n
+		}
+	}
+	r.t.Fatal("the layout is not learned")
+	return doc.Record{}, 0
+}
+
+// expectNeed processes the nth document, and fails unless it needs the model as stated.
+func (r *seriesRun) expectNeed(n int, want bool, when string) doc.Record {
+	r.t.Helper()
+	rec, _ := r.process(n)
+	if len(rec.Result.NeedsModel) > 0 != want {
+		r.t.Fatalf("%s, the model is needed for %v", when, rec.Result.NeedsModel)
+	}
+	return rec
+}
+
+func (r *seriesRun) layouts() []learning.TypeLayout {
+	r.t.Helper()
+	var list learning.TypeLayoutList
+	r.call(http.MethodGet, "/api/v1/types/"+r.name+"/layouts", nil, &list)
+	return list.Layouts
+}
+
+func TestLearnedLayout_Lifecycle(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	site, dated := startSeriesSite(t, 1), seriestest.Simple[0]
+	member := site.Members[0]
+	t.Run("erasure and deletion", func(t *testing.T) {
+		r := site.newRun(t, dated, doc.ReviewNever)
+		read, n := r.teach(0)
+		before := r.requestsFor(read.ID)
+		_, err := member.Retry(t.Context(), read.ID, "", "")
+		if r.check(err); r.await(read.ID).State != doc.StateDone || r.requestsFor(read.ID) != before {
+			t.Error("reprocessing sends a request")
+		}
+		for layouts := r.layouts(); len(layouts) > 0; layouts = r.layouts() {
+			_, err := member.Erase(t.Context(), layouts[0].ID)
+			r.check(err)
+		}
+		r.expectNeed(n+1, true, "after the erasure of all examples")
+		_, n = r.teach(n + 2)
+		layouts := r.layouts()
+		if len(layouts) != 1 || layouts[0].Documents < 2 {
+			t.Fatalf("layouts: %+v", layouts)
+		}
+		r.call(http.MethodDelete, "/api/v1/types/"+r.name+"/layouts/"+string(layouts[0].ID), nil, nil)
+		site.Until("the layout is deleted", func(context.Context) bool { return len(r.layouts()) == 0 })
+		r.expectNeed(n+1, true, "after the deletion of the layout")
+	})
+	t.Run("edited type", func(t *testing.T) {
+		r := site.newRun(t, dated, doc.ReviewNever)
+		r.series = dated.Without("site")
+		r.importSchema(r.series.Schema)
+		_, n := r.teach(0)
+		r.series = dated
+		r.importSchema(dated.Schema)
+		r.expectNeed(n+1, true, "after a property was added")
+		r.teach(n + 2)
+	})
+	t.Run("reviews", func(t *testing.T) { testReviewsOfLearnedLayout(site.newRun(t, seriestest.Simple[4], doc.ReviewUncertain)) })
+	t.Run("correction", func(t *testing.T) { testCorrectionOfLearnedLayout(site.newRun(t, dated, doc.ReviewUncertain)) })
+	t.Run("restart and restore", func(t *testing.T) {
+		r := site.newRun(t, dated, doc.ReviewNever)
+		_, n := r.teach(0)
+		member.Stop()
+		member.Start()
+		r.expectNeed(n+1, false, "after a restart")
+		saved, empty := restoreNode{member, site.Site, t}.backUp(nil), startRestoreNode(t)
+		_, err := empty.restore(saved, recovery.RestoreOptions{})
+		r.check(err)
+		site.Site = empty.site
+		r.expectNeed(n+2, false, "after a restore")
+	})
+}
+
+// testReviewsOfLearnedLayout approves two of the waiting documents, which finishes those that the layout has read, and
+// then undoes an approval.
+func testReviewsOfLearnedLayout(r *seriesRun) {
+	var waiting []doc.Record
+	for n := range 6 {
+		rec, requests := r.process(n)
+		if f := fieldOf(rec, "result"); rec.State != doc.StateReview || f.Accepted {
+			r.t.Fatalf("without a review, %s is %s and its result is %s", rec.Name, rec.State, accept.StatusOf(f))
+		}
+		if n < 2 || requests == 0 {
+			waiting = append(waiting, rec)
+		}
+	}
+	r.approve(waiting[0])
+	r.approve(waiting[1])
+	areOthers := func(state doc.State) func(context.Context) bool {
+		return func(context.Context) bool {
+			return len(waiting) > 2 && !slices.ContainsFunc(waiting[2:], func(rec doc.Record) bool { return r.await(rec.ID).State != state })
+		}
+	}
+	r.Until("the other documents finish", areOthers(doc.StateDone))
+	r.call(http.MethodPost, "/api/v1/documents/"+string(waiting[1].ID)+"/reopen", struct{}{}, nil)
+	r.Until("the other documents are reopened", areOthers(doc.StateReview))
+	if rec, _ := r.process(6); rec.State != doc.StateReview {
+		r.t.Errorf("after an undone approval, a new document is %s", rec.State)
+	}
+}
+
+// testCorrectionOfLearnedLayout makes the site the operator, where the model takes the team.
+func testCorrectionOfLearnedLayout(r *seriesRun) {
+	first, n := r.teach(0)
+	site := func(rec doc.Record) string { return fieldOf(rec, "site").Value }
+	_, err := r.Members[0].Review(r.t.Context(), first.ID, doc.Correction{Approve: true, Fields: map[string]*string{"operator": new(site(first))}})
+	r.check(err)
+	for i, isConfirmed := range []bool{false, true} {
+		id := r.upload(r.document(n + 1 + i))
+		rec, err := r.Members[0].Wait(r.t.Context(), id, nil)
+		r.check(err)
+		if f := fieldOf(rec, "operator"); f.Value != site(rec) || f.Accepted != isConfirmed {
+			r.t.Fatalf("after %d reviews, the operator is %q and %s", i+1, f.Value, accept.StatusOf(f))
+		}
+		r.approve(rec)
+	}
+}
+
+func TestLearnedLayout_BurstOnThreeNodes(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	startSeriesSite(t, 3).newRun(t, seriestest.Simple[0], doc.ReviewNever).play(15, true, 0)
+}

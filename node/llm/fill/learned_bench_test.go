@@ -1,0 +1,161 @@
+//go:build bench
+
+package fill_test
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/internal/induction/seriestest"
+	filereader "github.com/recto-edge/recto/node/reader"
+)
+
+// TestGeneratedSeriesBenchmark counts the requests for RECTO_SEEDS variants of each generated series of 50 documents. It fails if a
+// result differs from the model's.
+func TestGeneratedSeriesBenchmark(t *testing.T) {
+	seeds, _ := strconv.Atoi(cmp.Or(os.Getenv("RECTO_SEEDS"), "10"))
+	files, err := filereader.Open(filereader.Config{SavedWords: os.Getenv("RECTO_WORDS")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer files.Close()
+	for _, s := range seriestest.All {
+		t.Run(s.Name, func(t *testing.T) {
+			var counts []int
+			for seed := range seeds {
+				n, path := newLearningNode(t, s.Schema), filepath.Join(t.TempDir(), "document.pdf")
+				n.wordsOf = func(d seriestest.Document) doc.Reading {
+					written := os.WriteFile(path, d.PDF(), 0o600)
+					words, err := files.FileWords(t.Context(), extract.Input{}, path)
+					if err = errors.Join(written, err); err != nil {
+						t.Fatal(err)
+					}
+					return words.Reading
+				}
+				requests := n.play(s, uint64(seed), 50)
+				if counts = append(counts, len(requests)); len(requests) > 6 {
+					t.Logf("seed %d: %q", seed, requests[:min(len(requests), 12)])
+				}
+			}
+			t.Logf("requests: %v", counts)
+		})
+	}
+}
+
+// realSeries is a set of public documents, with the properties that a user's schema asks for.
+type realSeries struct {
+	set        string
+	isScan     bool
+	properties []string
+}
+
+// TestRealSeriesBenchmark processes each public set as one type, with a model that answers from the labels, and counts the
+// requests and the results that differ from the model's. RECTO_HALF and RECTO_WORDS are as for TestPlantedErrorsBenchmark.
+func TestRealSeriesBenchmark(t *testing.T) {
+	files, err := filereader.Open(filereader.Config{SavedWords: os.Getenv("RECTO_WORDS")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer files.Close()
+	for _, s := range []realSeries{
+		{"vrdu_adbuy", false, []string{"contract_num", "advertiser", "gross_amount", "flight_from", "flight_to"}},
+		{"real_invoices", false, []string{"seller", "number", "total"}},
+		{"sroie", true, []string{"company", "date", "total"}},
+	} {
+		for _, half := range strings.Fields(cmp.Or(os.Getenv("RECTO_HALF"), "development test")) {
+			t.Run(s.set+"/"+half, func(t *testing.T) { s.measure(t, files, s.read(t, half)) })
+		}
+	}
+}
+
+// maxScansOfVendor limits the OCR that the benchmark needs.
+const maxScansOfVendor = 12
+
+// read returns the documents of a half. Of the scans, it takes only those of the vendors with a series.
+func (s realSeries) read(t *testing.T, half string) (records []labelled) {
+	byVendor := map[string][]labelled{}
+	for line := range bytes.Lines(readFile(t, filepath.Join(testenv.Data(t, s.set), "labels.jsonl"))) {
+		var r struct {
+			labelled
+			Printed object
+		}
+		if err := json.Unmarshal(line, &r); err != nil {
+			t.Fatal(err)
+		}
+		if r.Printed != nil {
+			r.Fields = r.Printed
+		}
+		_, err := os.Stat(filepath.Join(testenv.Data(t, s.set), r.File))
+		if isTest := sha256.Sum256([]byte(cmp.Or(r.Vendor, r.ID)))[0]%2 == 1; err == nil && !r.Scan && isTest == (half == "test") {
+			byVendor[r.Vendor] = append(byVendor[r.Vendor], r.labelled)
+		}
+	}
+	for _, vendor := range slices.Sorted(maps.Keys(byVendor)) {
+		if own := byVendor[vendor]; !s.isScan {
+			records = append(records, own...)
+		} else if len(own) >= maxScansOfVendor*2/3 {
+			records = append(records, own[:min(len(own), maxScansOfVendor)]...)
+		}
+	}
+	return records
+}
+
+// answer returns the labels of r as a model's answer.
+func (s realSeries) answer(r labelled) (properties []property) {
+	for _, name := range s.properties {
+		label := r.Fields[name]
+		if text, _ := label.(string); s.isScan && name != "company" {
+			label, _ = value.Canonical(map[string]doc.FieldType{"date": doc.Date, "total": doc.Money}[name], text, value.Hints{})
+		}
+		if label == "" {
+			label = nil
+		}
+		properties = append(properties, typed(name, label))
+	}
+	return properties
+}
+
+func (s realSeries) measure(t *testing.T, files *filereader.Reader, records []labelled) {
+	var schema []property
+	for _, name := range s.properties {
+		schema = append(schema, typed(name, "1"))
+	}
+	n, asked, alone, differing := newLearningNode(t, objectSchema(schema)), 0, 0, 0
+	n.isCompared = true
+	for _, r := range records {
+		words, err := files.FileWords(t.Context(), extract.Input{}, testenv.Data(t, s.set, r.File))
+		if err != nil {
+			t.Fatal(err)
+		}
+		o := n.complete(doc.ID(r.ID), words.Reading, string(marshal(t, modelResponse{Fields: valuesOf(s.answer(r))})))
+		if o.Usage.Questions > 0 {
+			asked++
+		}
+		if o.Usage.Questions > 0 && !slices.ContainsFunc(n.examples, isExampleOf(o.id)) {
+			alone++
+		}
+		if !o.isEqual() {
+			differing++
+			t.Logf("%s: %s, but the model gives %s", r.ID, marshal(t, o.got), marshal(t, o.want))
+		}
+		if os.Getenv("RECTO_FAULTS") != "" {
+			t.Log(r.ID, fmt.Sprintf("%.20s", r.Vendor), o.Usage.Questions, o.NeedsModel)
+		}
+	}
+	t.Logf("%d documents: %d sent to the model (%d taught nothing), %d differ from the model's result", n.count, asked, alone, differing)
+}
