@@ -158,7 +158,13 @@ func (s *sheet) findFrames() (frames []doc.Box) {
 			}
 		}
 	}
-	frames = append(frames, s.findLattices()...)
+	lattices := s.findLattices()
+	frames = slices.DeleteFunc(frames, func(f doc.Box) bool { // rulings that divide only some columns of several tables
+		return slices.ContainsFunc(lattices, func(l doc.Box) bool {
+			return l.Overlaps(f) && l.W() > f.W()+s.ems(2) && (f[1] < l[1]-s.ems(1) || f[3] > l[3]+s.ems(1))
+		})
+	})
+	frames = append(frames, lattices...)
 	slices.SortStableFunc(frames, func(a, b doc.Box) int { return b.W()*b.H() - a.W()*a.H() })
 	return frames
 }

@@ -145,11 +145,13 @@ func (t *tracer) findAll(minLength int) (found []doc.Box) {
 	return found
 }
 
-// follow adds the pixels of the edge at u, v to t.path, in the direction step, and returns the last one outside
-// words.
+// follow adds the pixels of the edge at u, v to t.path, in the direction step, and returns the last one. Within
+// a word, only an almost unbroken edge counts, because letters have edges too.
 func (t *tracer) follow(u, v, step, sign int) (lastU, lastV int) {
 	const minRun = 8 // pixels between two corrections of a wavy line
 	lastU, lastV = u, v
+	hits := 0 // since the last pixel outside words
+	outside := u
 	position, corrected, seen := float64(v)+0.5, u-step*minRun, u
 	for u += step; u >= 0 && u < t.length && (u-seen)*step <= maxBreak+1; u += step {
 		position += t.skew * float64(step)
@@ -166,7 +168,10 @@ func (t *tracer) follow(u, v, step, sign int) (lastU, lastV int) {
 			}
 		}
 		if sign*t.change(i) >= t.contrast {
-			if t.path, seen = append(t.path, i), u; t.flags[i]&inWord == 0 {
+			if t.path, seen, hits = append(t.path, i), u, hits+1; t.flags[i]&inWord == 0 {
+				outside, hits = u, 0
+			}
+			if 7*hits >= 6*(u-outside)*step {
 				lastU, lastV = u, v
 			}
 		}
