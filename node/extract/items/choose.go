@@ -116,7 +116,7 @@ func (s *selector) choose() []entry {
 	// A table with descriptions more likely has a misread amount than is no table of items, unless it is an annex.
 	replaces := func(other []entry) bool {
 		return !slices.ContainsFunc(headed, entry.isDescribed) ||
-			s.isExtracted && (len(other) > 1 && len(other) >= len(headed) || headed[0].row.Page > other[0].row.Page)
+			s.isExtracted && (len(other) > len(headed) || headed[0].row.Page > other[0].row.Page)
 	}
 	headerless, ok := s.chooseRows([][]entry{s.readHeaderlessTable(s.spec)})
 	if ok && replaces(headerless) {

@@ -199,9 +199,8 @@ func (r *Reader) parseItems(h *tableHeader, rows []*layout.Row, fromRight int) [
 			roles, items = better, resplit
 		}
 	}
-	if discounted := r.findDiscountedColumn(h, items, roles); discounted != roles.total {
-		roles.total = discounted
-	} else if other, ok := h.withAmountsFrom(len(h.Columns)-fromRight, roles); ok {
+	roles.total = r.findDiscountedColumn(h, items, roles)
+	if other, ok := h.withAmountsFrom(len(h.Columns)-fromRight, roles); ok && r.findDiscountedColumn(h, items, other) != roles.total {
 		roles, items = other, r.splitIntoItems(lines, other)
 	}
 	items = r.dropTaxLines(r.cutAtTaxes(items, roles), roles)
