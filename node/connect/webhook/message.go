@@ -50,8 +50,8 @@ type documentEvent struct {
 	// InDoubt lists the values that were neither accepted automatically nor confirmed by a person, as in
 	// doc.Result.
 	InDoubt []string `json:"in_doubt"`
-	// FailedChecks has the names of the checks that unverified fields failed, such as "sum" for line items that miss the total.
-	FailedChecks map[string][]string `json:"failed_checks,omitempty"`
+	// Failures has the names of the checks that unverified fields failed, such as "sum" for line items that miss the total.
+	Failures map[string][]string `json:"failed_checks,omitempty"`
 	// ReviewDeferred marks a document that was delivered before its review. It is never omitted to fit the size limit.
 	ReviewDeferred bool `json:"review_deferred,omitempty"`
 }
@@ -72,7 +72,7 @@ func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	}
 	if r.Result != nil {
 		result := *r.Result
-		event.FailedChecks = accept.FailedChecks(result.Fields)
+		event.Failures = accept.FailedChecks(result.Fields)
 		if event.InDoubt = result.UnverifiedFields(); acceptedOnly {
 			result = result.WithoutUnverified()
 		}
@@ -108,7 +108,7 @@ func encodeWithinLimit(r doc.Record, event documentEvent) ([]byte, error) {
 			event.Tables = nil
 			event.InDoubt = slices.DeleteFunc(event.InDoubt, func(name string) bool { return strings.Contains(name, "[") })
 		},
-		func() { event.Fields, event.InDoubt, event.FailedChecks = nil, []string{}, nil },
+		func() { event.Fields, event.InDoubt, event.Failures = nil, []string{}, nil },
 		func() { event.Data = nil },
 		func() { event.Reason, event.Facts = "", nil },
 		func() { event.DataProblems, event.DataDoubts = nil, nil },

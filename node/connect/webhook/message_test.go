@@ -103,7 +103,7 @@ func TestMessage_NamesFailedChecks(t *testing.T) {
 		{Name: "iban", Value: "DE00", Accepted: true, Source: doc.FromPerson, FailedChecks: []string{"iban"}},
 	}}}
 	for _, acceptedOnly := range []bool{false, true} {
-		if got := told(t, r, acceptedOnly).Data.FailedChecks; len(got) != 1 || !slices.Equal(got["line_items"], []string{"sum"}) {
+		if got := told(t, r, acceptedOnly).Data.Failures; len(got) != 1 || !slices.Equal(got["line_items"], []string{"sum"}) {
 			t.Errorf("accepted only %t: got %v, want the sum of line_items", acceptedOnly, got)
 		}
 	}
