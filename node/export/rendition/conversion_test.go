@@ -149,6 +149,15 @@ func TestTextFilesBecomeText(t *testing.T) {
 	})
 }
 
+func TestTextFilesKeepBulletsAndStrikes(t *testing.T) {
+	in, d := read(t, "offer.html", []byte("<html><body><ul><li>Rope</li></ul><p><s>Old price of the rope</s></p></body></html>"))
+	file, _ := write(t, rendition.PDF, in, d)
+	wantPhrase(t, file, "•", 1)
+	if _, drawing, _ := strings.Cut(runTool(t, "pdftocairo", file, "-svg", "-", "-"), "</defs>"); !strings.Contains(drawing, "<path") {
+		t.Error("no line strikes out the old price")
+	}
+}
+
 func TestRemovedOwnerPasswordIsNoted(t *testing.T) {
 	for content, wantNote := range map[string]bool{paintScan: true, "BT /F 10 Tf 50 742 Td (Total) Tj ET": false} {
 		path := filepath.Join(t.TempDir(), "restricted.pdf")

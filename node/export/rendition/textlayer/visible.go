@@ -6,6 +6,7 @@ import (
 	"slices"
 	"unicode"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode/office"
 	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 	"github.com/recto-edge/recto/node/extract/direction"
@@ -50,6 +51,7 @@ func (f *visibleFont) glyph(r rune) (index uint16, width int, ok bool) {
 func (t *Typesetter) Content(page office.Page) (content []byte, fonts pdf.Dict, missing int) {
 	_, height := page.Points()
 	content, fonts = []byte("BT\n"), pdf.Dict{}
+	var lines []byte // through struck-out words
 	var state string
 	var x, y int // in hundredths of a point, so that the offsets add up exactly
 	for _, w := range page.Painted() {
@@ -77,8 +79,11 @@ func (t *Typesetter) Content(page office.Page) (content []byte, fonts pdf.Dict, 
 		left, baseline := int(math.Round(100*w.X)), int(math.Round(100*(height-w.Y)))
 		content = fmt.Appendf(content, "%g %g Td(", float64(left-x)/100, float64(baseline-y)/100)
 		content, x, y = append(f.appendCodes(content, append(runes, ' ')), ")Tj\n"...), left, baseline
+		if w.Style&doc.StyleStruck != 0 {
+			lines = fmt.Appendf(lines, "%.2f %.2f %.2f 0.7 re f\n", w.X, height-w.Y+w.Ascent/3, w.Width)
+		}
 	}
-	return append(content, "ET\n"...), fonts, missing
+	return slices.Concat(content, []byte("ET\n"), lines), fonts, missing
 }
 
 // isInvisible reports whether r only controls how its neighbours are shown.

@@ -35,5 +35,5 @@ func (t Typeface) Glyph(r rune) (index uint16, width int, ok bool) {
 	return uint16(glyph), advance.Round(), err == nil
 }
 
-// Painted returns all that the page shows: its words in reading order.
-func (p Page) Painted() []Word { return slices.Clone(p.Words) }
+// Painted returns all that the page shows: its words in reading order, and then the bullets of its lists.
+func (p Page) Painted() []Word { return slices.Concat(p.Words, p.bullets) }
