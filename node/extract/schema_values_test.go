@@ -176,6 +176,7 @@ func TestSchemaGetsNoValueThatIsAbsent(t *testing.T) {
 			`"description":"S","notes":"S"`, `{}`, nil},
 		"label with another meaning": {"Gas bill\n\nCustomer service: 0800 100 200\nStation: Leeds North\nShip no.: 605783\nService address: 12 Main Street\nTax: 3.38\nOrder no: 17", "Record",
 			`"customer_id":"S","status":"S","shipping":"N","description":"S","tax_rate":"N","po_number":"S"`, `{}`, nil},
+		"end of a longer label": {"Booking\n\nAgency Code\nSample type: Reference", "Record", `"agency":"S","sample_type":"S"`, `{"sample_type":"Reference"}`, nil},
 		"text of another form": {"Contact\n\nEmail: see overleaf\nPhone: 0113 496 0000 or visit our shop\nClient: Ada Quill", "Record",
 			`"email":"S","phone":"S","customer_id":"S"`, `{"phone":"0113 496 0000"}`, nil},
 		"cell of any table": {labReport, "WaterAnalysis", `"result":"N","limit_value":"N","sample_number":"S"`,

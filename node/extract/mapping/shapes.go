@@ -45,8 +45,8 @@ func KeepPlausible(specs []doc.FieldSpec, fs []doc.Field) (out []doc.Field) {
 	return out
 }
 
-// isEndOfLabel reports whether text is only a word such as "code" or "ref", which ends a longer label: "Agency code".
+// isEndOfLabel reports whether text is only a short word such as "code" or "ref", which ends a longer label: "Agency code".
 func isEndOfLabel(text string) bool {
 	meaning := loadVocabulary().meanings[strings.ToLower(strings.Trim(text, ".: "))]
-	return (meaning == "number" || meaning == "reference") && len(text) > len("no")
+	return (meaning == "number" || meaning == "reference") && len(text) > len("no") && len(text) <= len("code")
 }
