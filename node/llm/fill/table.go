@@ -124,7 +124,9 @@ func (m *merger) mayReplaceTable(table modelTable, extracted doc.Field, isSame b
 		!slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return isDoubtfulAmount(cell, extracted) }) {
 		return true
 	}
-	isProtected := func(cell doc.Field) bool { return !accept.IsGuessed(extracted) && !accept.IsGuessed(cell) && m.isProtected(cell, false) }
+	isProtected := func(cell doc.Field) bool {
+		return !accept.IsGuessed(extracted) && !accept.IsGuessed(cell) && m.isProtected(cell, false)
+	}
 	if hasExactSource(extracted) && !accept.IsGuessed(extracted) || !hasCells(table.Field, extracted, isProtected) || isSame && extracted.Accepted && !m.mayConfirm() {
 		return false
 	}

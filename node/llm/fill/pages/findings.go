@@ -115,7 +115,9 @@ func (t *tableMatcher) checkSharing(i, c int) Placement {
 	if t.isOnOtherRow(i, *at) && (i == 0 || at != t.cells[i-1][c]) {
 		return Shared
 	}
-	isPartOfOther := slices.ContainsFunc(row, func(o *Location) bool { return o != nil && o.spot() != at.spot() && o.Row == at.Row && inside(at.Box, o.Box) })
+	isPartOfOther := slices.ContainsFunc(row, func(o *Location) bool {
+		return o != nil && o.spot() != at.spot() && o.Row == at.Row && inside(at.Box, o.Box)
+	})
 	if isPartOfOther && !t.isInColumn(c, *at) { // placeAmbiguous has taken the 1 of a neighbour's 1 000
 		return Shared
 	}
