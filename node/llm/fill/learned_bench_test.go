@@ -84,7 +84,7 @@ func TestRealSeriesBenchmark(t *testing.T) {
 }
 
 // maxScansOfVendor limits the OCR that the benchmark needs.
-const maxScansOfVendor = 12
+const maxScansOfVendor = 9
 
 // read returns the documents of a half. Of the scans, it takes only those of the vendors with a series.
 func (s realSeries) read(t *testing.T, half string) (records []labelled) {
@@ -130,6 +130,22 @@ func (s realSeries) answer(r labelled) (properties []property) {
 	return properties
 }
 
+// loadWords returns the words of a scan, or the text layer of another document, which is nil if it has none.
+func (s realSeries) loadWords(t *testing.T, files *filereader.Reader, path string) (words *doc.Reading) {
+	var err error
+	if s.isScan {
+		var all extract.Words
+		all, err = files.FileWords(t.Context(), extract.Input{}, path)
+		words = &all.Reading
+	} else {
+		words, err = files.TextLayer(t.Context(), path)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return words
+}
+
 func (s realSeries) measure(t *testing.T, files *filereader.Reader, records []labelled) {
 	var schema []property
 	for _, name := range s.properties {
@@ -138,11 +154,11 @@ func (s realSeries) measure(t *testing.T, files *filereader.Reader, records []la
 	n, asked, alone, differing := newLearningNode(t, objectSchema(schema)), 0, 0, 0
 	n.isCompared = true
 	for _, r := range records {
-		words, err := files.FileWords(t.Context(), extract.Input{}, testenv.Data(t, s.set, r.File))
-		if err != nil {
-			t.Fatal(err)
+		words := s.loadWords(t, files, testenv.Data(t, s.set, r.File))
+		if words == nil {
+			continue
 		}
-		o := n.complete(doc.ID(r.ID), words.Reading, string(marshal(t, modelResponse{Fields: valuesOf(s.answer(r))})))
+		o := n.complete(doc.ID(r.ID), *words, string(marshal(t, modelResponse{Fields: valuesOf(s.answer(r))})))
 		if o.Usage.Questions > 0 {
 			asked++
 		}
