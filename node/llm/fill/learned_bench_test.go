@@ -101,7 +101,7 @@ func (s realSeries) read(t *testing.T, half string) (records []labelled) {
 			r.Fields = r.Printed
 		}
 		_, err := os.Stat(filepath.Join(testenv.Data(t, s.set), r.File))
-		if isTest := sha256.Sum256([]byte(cmp.Or(r.Vendor, r.ID)))[0]%2 == 1; err == nil && !r.Scan && isTest == (half == "test") {
+		if isTest := sha256.Sum256([]byte(cmp.Or(r.Vendor, r.ID)))[0]%2 == 1; err == nil && r.File != "" && !r.Scan && isTest == (half == "test") {
 			byVendor[r.Vendor] = append(byVendor[r.Vendor], r.labelled)
 		}
 	}
@@ -152,7 +152,7 @@ func (s realSeries) measure(t *testing.T, files *filereader.Reader, records []la
 		schema = append(schema, typed(name, "1"))
 	}
 	n, asked, alone, differing := newLearningNode(t, objectSchema(schema)), 0, 0, 0
-	n.isCompared = true
+	n.isCompared, n.extract = true, files.ExtractFields
 	for _, r := range records {
 		words := s.loadWords(t, files, testenv.Data(t, s.set, r.File))
 		if words == nil {

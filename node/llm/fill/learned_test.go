@@ -32,6 +32,7 @@ type learningNode struct {
 	filler   *fill.Filler
 	// isCompared makes the node process each document without learned layouts too.
 	isCompared bool
+	extract    func(extract.Words, extract.Question) (extract.Output, error)
 	// wordsOf returns the words of a generated document.
 	wordsOf func(seriestest.Document) doc.Reading
 }
@@ -42,7 +43,7 @@ func newLearningNode(t *testing.T, schema string) *learningNode {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &learningNode{t: t, docType: docType, wordsOf: wordsOfText}
+	return &learningNode{t: t, docType: docType, wordsOf: wordsOfText, extract: extract.New(extract.Config{}).Answer}
 }
 
 func (n *learningNode) Send(_ context.Context, _ doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
@@ -63,7 +64,7 @@ func (o outcome) isEqual() bool { return reflect.DeepEqual(o.got, o.want) }
 // complete processes a document to which the model gives the response.
 func (n *learningNode) complete(id doc.ID, words doc.Reading, response string) outcome {
 	n.t.Helper()
-	out, err := extract.New(extract.Config{}).Answer(extract.WordsFromPages(words), extract.Question{Types: append(types.Shipped(), n.docType), Type: n.docType.Name})
+	out, err := n.extract(extract.WordsFromPages(words), extract.Question{Types: append(types.Shipped(), n.docType), Type: n.docType.Name})
 	if err != nil {
 		n.t.Fatal(err)
 	}
