@@ -276,7 +276,9 @@ func TestLearnedLayout_Lifecycle(t *testing.T) {
 		r.expectNeed(n+1, true, "after a property was added")
 		r.teach(n + 2)
 	})
-	t.Run("reviews", func(t *testing.T) { testReviewsOfLearnedLayout(site.newRun(t, seriestest.Simple[4], doc.ReviewUncertain)) })
+	t.Run("reviews", func(t *testing.T) {
+		testReviewsOfLearnedLayout(site.newRun(t, seriestest.Simple[4], doc.ReviewUncertain))
+	})
 	t.Run("correction", func(t *testing.T) { testCorrectionOfLearnedLayout(site.newRun(t, dated, doc.ReviewUncertain)) })
 	t.Run("restart and restore", func(t *testing.T) {
 		r := site.newRun(t, dated, doc.ReviewNever)
