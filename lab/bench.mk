@@ -58,8 +58,8 @@ bench-structure: build $(STRUCTURE_SCORER)/ready ## Score the reading order, tab
 .PHONY: bench-line-items
 bench-line-items: build ## Score the line items of the invoices that LABELS=file.jsonl lists (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
-	@[ -n $(call quote,$(LABELS)) ] || { echo "Set LABELS to a file with labelled rows, as lab/lineitems/score.py describes."; exit 1; }
-	python3 lab/lineitems/score.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) $(call quote,$(LABELS))
+	@[ -n $(call quote,$(LABELS)) ] || { echo "Set LABELS to a file with labelled rows, as lab/lineitems/score_rows.py describes."; exit 1; }
+	python3 lab/lineitems/score_rows.py "$$PWD/$(BIN)" $(call quote,$(RECTO_DATA)) $(call quote,$(LABELS))
 
 .PHONY: bench-llm-queue
 bench-llm-queue: build ## Send DOCUMENTS=2000 to three nodes, with a model that takes LATENCY=10 seconds, allows RATE=200 requests a minute and fails for OUTAGE=120 seconds

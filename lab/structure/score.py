@@ -18,6 +18,7 @@ import subprocess
 import sys
 import tempfile
 import unicodedata
+from typing import Any
 
 from apted import APTED, Config
 from rapidfuzz.distance import Indel, Levenshtein
@@ -39,7 +40,7 @@ class Node:
         return 1 + sum(child.size() for child in self.children)
 
 
-class EditCosts(Config):
+class EditCosts(Config):  # type: ignore[misc]  # apted has no type annotations
     """Replacing a node by one with the same tag costs the share of its text that changes."""
 
     valuecls = float
@@ -68,16 +69,16 @@ def convert_tables(markdown: str) -> str:
             out += "<tr>" + "".join(f"<{tag}>{html.escape(cell)}</{tag}>" for cell in row) + "</tr>"
         return f"<table>{out}</table>\n"
 
-    return re.sub(r"^\|.*\n\|[-:| ]+\n(?:\|.*\n)*", to_html, markdown + "\n", flags=re.M)
+    return re.sub(r"^\|.*\n\|[-:| ]+\n(?:\|.*\n)*", to_html, markdown + "\n", flags=re.MULTILINE)
 
 
 def parse_tables(text: str) -> Node:
     root = Node("table")
-    for table in re.findall(r"<table.*?</table>", text, re.S):
+    for table in re.findall(r"<table.*?</table>", text, re.DOTALL):
         root.children.append(Node("table"))
-        for row in re.findall(r"<tr\b.*?</tr>", table, re.S):
+        for row in re.findall(r"<tr\b.*?</tr>", table, re.DOTALL):
             cells = []
-            for attributes, content in re.findall(r"<t[dh]\b([^>]*)>(.*?)</t[dh]>", row, re.S):
+            for attributes, content in re.findall(r"<t[dh]\b([^>]*)>(.*?)</t[dh]>", row, re.DOTALL):
                 spans = {"col": "1", "row": "1"} | dict(re.findall(r'(col|row)span="?(\d+)', attributes))
                 cells.append(Node(f"cell {spans}", collapse(re.sub(r"<br\s*/?>", " ", html.unescape(content)))))
             root.children[-1].children.append(Node("row", children=cells))
@@ -86,7 +87,7 @@ def parse_tables(text: str) -> Node:
 
 def parse_outline(text: str) -> Node:
     root = parent = Node("page")
-    for i, part in enumerate(re.split(r"^#{1,6}[ \t]+(.*)$", text, flags=re.M)):
+    for i, part in enumerate(re.split(r"^#{1,6}[ \t]+(.*)$", text, flags=re.MULTILINE)):
         if i % 2:
             parent = Node("heading", collapse(part))
             root.children.append(parent)
@@ -120,7 +121,7 @@ def count_rows(rows: list[list[str]]) -> collections.Counter[Row]:
     return collections.Counter(key for key in keys if key)
 
 
-def score_rows(tables: list[list[dict]], markdown: str) -> tuple[int, int]:
+def score_rows(tables: list[list[dict[str, Any]]], markdown: str) -> tuple[int, int]:
     """Return how many labelled rows of an ICDAR document are right in markdown, and how many there are."""
     labelled: list[list[str]] = []
     for region in (region for table in tables for region in table):

@@ -1,4 +1,4 @@
-"""Score Recto's line items against labelled rows: score.py RECTO DATA LABELS.
+"""Score Recto's line items against labelled rows: score_rows.py RECTO DATA LABELS.
 
 Each line of LABELS has the "file" of an invoice below DATA and its "rows". A row has a "description", in which text in
 braces is optional, and lists of acceptable values for "quantity", "unit_price" and "line_total", where they are printed.
