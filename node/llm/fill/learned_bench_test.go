@@ -8,7 +8,6 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -21,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/internal/induction"
 	"github.com/recto-edge/recto/node/internal/induction/seriestest"
 	filereader "github.com/recto-edge/recto/node/reader"
 )
@@ -65,7 +65,8 @@ type realSeries struct {
 }
 
 // TestRealSeriesBenchmark processes each public set as one type, with a model that answers from the labels, and counts the
-// requests and the results that differ from the model's. RECTO_HALF and RECTO_WORDS are as for TestPlantedErrorsBenchmark.
+// requests. It fails if a result differs from the model's. RECTO_HALF, RECTO_WORDS and RECTO_FAULTS are as for
+// TestPlantedErrorsBenchmark.
 func TestRealSeriesBenchmark(t *testing.T) {
 	files, err := filereader.Open(filereader.Config{SavedWords: os.Getenv("RECTO_WORDS")})
 	if err != nil {
@@ -74,7 +75,7 @@ func TestRealSeriesBenchmark(t *testing.T) {
 	defer files.Close()
 	for _, s := range []realSeries{
 		{"vrdu_adbuy", false, []string{"contract_num", "advertiser", "gross_amount", "flight_from", "flight_to"}},
-		{"real_invoices", false, []string{"seller", "number", "total"}},
+		{"real_invoices", false, []string{"seller_name", "invoice_number", "gross_total"}},
 		{"sroie", true, []string{"company", "date", "total"}},
 	} {
 		for _, half := range strings.Fields(cmp.Or(os.Getenv("RECTO_HALF"), "development test")) {
@@ -97,8 +98,8 @@ func (s realSeries) read(t *testing.T, half string) (records []labelled) {
 		if err := json.Unmarshal(line, &r); err != nil {
 			t.Fatal(err)
 		}
-		if r.Printed != nil {
-			r.Fields = r.Printed
+		if r.Printed != nil { // a document of real_invoices that is no invoice
+			r.Fields = object{"seller_name": r.Printed["seller"], "invoice_number": r.Printed["number"], "gross_total": r.Printed["total"]}
 		}
 		_, err := os.Stat(filepath.Join(testenv.Data(t, s.set), r.File))
 		if isTest := sha256.Sum256([]byte(cmp.Or(r.Vendor, r.ID)))[0]%2 == 1; err == nil && r.File != "" && !r.Scan && isTest == (half == "test") {
@@ -151,27 +152,36 @@ func (s realSeries) measure(t *testing.T, files *filereader.Reader, records []la
 	for _, name := range s.properties {
 		schema = append(schema, typed(name, "1"))
 	}
-	n, asked, alone, differing := newLearningNode(t, objectSchema(schema)), 0, 0, 0
+	n, byVendor := newLearningNode(t, objectSchema(schema)), map[string]int{}
 	n.isCompared, n.extract = true, files.ExtractFields
+	var asked, laterOfVendor, laterOfLayout, differing int
 	for _, r := range records {
-		words := s.loadWords(t, files, testenv.Data(t, s.set, r.File))
+		words, answer := s.loadWords(t, files, testenv.Data(t, s.set, r.File)), s.answer(r)
 		if words == nil {
 			continue
 		}
-		o := n.complete(doc.ID(r.ID), *words, string(marshal(t, modelResponse{Fields: valuesOf(s.answer(r))})))
+		if !slices.ContainsFunc(answer, func(p property) bool { return p.value != nil }) {
+			t.Fatalf("%s has no label for any of %q", r.ID, s.properties)
+		}
+		if byVendor[r.Vendor]++; r.Vendor != "" && byVendor[r.Vendor] > 2 {
+			laterOfVendor++
+		}
+		examples := induction.Read(n.examples, n.docType, doc.ID(r.ID), *words).Examples
+		if examples >= 2 {
+			laterOfLayout++
+		}
+		o := n.complete(doc.ID(r.ID), *words, string(marshal(t, modelResponse{Fields: valuesOf(answer)})))
 		if o.Usage.Questions > 0 {
 			asked++
 		}
-		if o.Usage.Questions > 0 && !slices.ContainsFunc(n.examples, isExampleOf(o.id)) {
-			alone++
-		}
 		if !o.isEqual() {
 			differing++
-			t.Logf("%s: %s, but the model gives %s", r.ID, marshal(t, o.got), marshal(t, o.want))
+			t.Errorf("%s: %s, but the model gives %s", r.ID, marshal(t, o.got), marshal(t, o.want))
 		}
 		if os.Getenv("RECTO_FAULTS") != "" {
-			t.Log(r.ID, fmt.Sprintf("%.20s", r.Vendor), o.Usage.Questions, o.NeedsModel)
+			t.Logf("%s of %.20s: %d examples, %d requests for %v", r.ID, r.Vendor, examples, o.Usage.Questions, o.NeedsModel)
 		}
 	}
-	t.Logf("%d documents: %d sent to the model (%d taught nothing), %d differ from the model's result", n.count, asked, alone, differing)
+	t.Logf("%d documents (%d follow two of their issuer, %d follow two examples of their layout): %d sent to the model, %d differ from its result",
+		n.count, laterOfVendor, laterOfLayout, asked, differing)
 }
