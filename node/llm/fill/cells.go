@@ -150,7 +150,7 @@ func (l *tableLocator) addRow(i int, answers []*answer) {
 func (l *tableLocator) mayBeSkippedRow(i int) bool {
 	line := l.validation.Lines[i]
 	return slices.ContainsFunc(l.found.Findings[i], func(f pages.Finding) bool { return f.Placement >= pages.Misplaced }) &&
-		slices.ContainsFunc(l.found.Skipped, func(at pages.Location) bool {
+		slices.ContainsFunc(l.found.Unused, func(at pages.Location) bool {
 			return (i == 0 || at.Row > l.validation.Lines[i-1]) && at.Row < l.lineAfter(i) && at.Row != line
 		})
 }

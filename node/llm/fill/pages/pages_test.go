@@ -127,3 +127,47 @@ South Hall  January   100.00
 		t.Errorf("found %+v", got)
 	}
 }
+
+func TestTable_ReportsNoRowOfAnotherTableAsSkipped(t *testing.T) {
+	t.Parallel()
+	const (
+		heading = "Abzug               Satz      Betrag\n"
+		health  = "Health insurance    7.3 %     251.85\n"
+		rest    = "Pension fund        9.3 %     320.85\nChurch tax          1.2 %      41.40\n"
+		union   = "Union dues          1.0 %      34.50\n"
+		other   = "Meal vouchers       2.5 %      86.25\nBicycle lease       3.5 %     120.75\n"
+		note    = "This deduction is paid by the employer\n"
+		table   = heading + health + rest
+		second  = "Zulage              Anteil    Summe\n" + other
+	)
+	earlier := heading + "Health insurance    7.1 %     244.95\n" + other
+	for name, c := range map[string]struct {
+		page    string
+		first   []string // the model's first row, if it is wrong
+		skipped string
+	}{
+		"a table with other headings follows":       {page: table + second},
+		"a table follows running text":              {page: table + note + other},
+		"the last row is dropped before a table":    {page: table + union + second, skipped: "Union dues"},
+		"the last row is dropped, rows have notes":  {page: heading + health + note + rest + note + union, skipped: "Union dues"},
+		"a wrong row matches an earlier table":      {page: earlier + table, first: []string{"Health insurance", "8.8 %", "999.99"}},
+		"the same, and the last row is dropped too": {page: earlier + table + union, first: []string{"Health insurance", "8.8 %", "999.99"}, skipped: "Union dues"},
+		"the same, and the row above is dropped":    {page: earlier + heading + union + health + rest, first: []string{"Health insurance", "8.8 %", "999.99"}, skipped: "Union dues"},
+	} {
+		rows := []pages.Row{
+			{Cells: []string{"Health insurance", "7.3 %", "251.85"}},
+			{Cells: []string{"Pension fund", "9.3 %", "320.85"}},
+			{Cells: []string{"Church tax", "1.2 %", "41.40"}},
+		}
+		if c.first != nil {
+			rows[0].Cells = c.first
+		}
+		var got string
+		for _, at := range finder(c.page, value.Hints{Decimal: '.'}).Table(deductions, rows).Skipped {
+			got += at.Raw + "\n"
+		}
+		if (got == "") != (c.skipped == "") || !strings.Contains(got, c.skipped) || strings.Contains(got, "Meal") {
+			t.Errorf("%s: the skipped rows are %q, want %q", name, got, c.skipped)
+		}
+	}
+}

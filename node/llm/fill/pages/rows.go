@@ -13,7 +13,9 @@ type Table struct {
 	// Cells holds the location of each cell that is printed in its row and column, and nil for the others.
 	Cells    [][]*Location
 	Findings [][]Finding
-	// Skipped holds the lines that look like rows of the table, but belong to none of the model's rows.
+	// Unused holds the lines that look like rows of the table, but on which none of the model's rows was located.
+	Unused []Location
+	// Skipped equals Unused if those lines outnumber the model's rows that were not located, and is otherwise empty.
 	Skipped []Location
 }
 
@@ -36,7 +38,9 @@ func (f *Finder) Table(s doc.FieldSpec, rows []Row) Table {
 		}
 	}
 	t.placeCells()
-	return Table{Cells: t.cells, Findings: t.checkCells(), Skipped: t.findSkippedRows()}
+	out := Table{Cells: t.cells, Findings: t.checkCells()}
+	out.Unused, out.Skipped = t.findSkippedRows()
+	return out
 }
 
 // tableMatcher holds the state for locating one transcribed table on the pages.

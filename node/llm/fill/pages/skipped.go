@@ -29,11 +29,15 @@ type anchor struct {
 	sum        float64 // of the numbers that the page prints in it
 }
 
-// findSkippedRows returns the lines in and next to the table that look like its rows, but belong to none of them.
-func (t *tableMatcher) findSkippedRows() []Location {
+// findSkippedRows returns Table.Unused and Table.Skipped.
+func (t *tableMatcher) findSkippedRows() (unused, skipped []Location) {
+	if !t.isGrid() {
+		return nil, nil
+	}
+	t = t.withoutStrayRows()
 	s := rowScanner{tableMatcher: t, anchors: t.findAnchors(), occupied: map[int]bool{}, headings: t.headingLines()}
-	if len(s.anchors) < 2 || !t.isGrid() {
-		return nil
+	if len(s.anchors) < 2 {
+		return nil, nil
 	}
 	unaligned := 0
 	for i, line := range t.lines {
@@ -54,11 +58,73 @@ func (t *tableMatcher) findSkippedRows() []Location {
 			s.add(line)
 		}
 	}
-	s.scanAbove()
+	s.scanAbove(1 + slices.Index(t.lines, t.first))
 	if s.scanBelow(t.last); len(s.skipped) <= unaligned { // the model may have these rows in another order
-		return nil
+		return s.skipped, nil
 	}
-	return s.skipped
+	return s.skipped, s.skipped
+}
+
+// withoutStrayRows returns a copy of t in which the first and the last row have no line if they were located outside the table.
+// A wrong cell can make such a row match a line of another table, or of running text, better than its own line.
+func (t *tableMatcher) withoutStrayRows() *tableMatcher {
+	const minRows = 3 // of two rows, either may be the stray one
+	var located []int
+	for i, line := range t.lines {
+		if line >= 0 {
+			located = append(located, i)
+		}
+	}
+	if len(located) < minRows {
+		return t
+	}
+	s, out := rowScanner{tableMatcher: t, anchors: t.findAnchors()}, *t
+	out.lines = slices.Clone(t.lines)
+	if next := t.lines[located[1]]; t.hasUnplacedCell(located[0]) && s.areSeparated(t.first, next) {
+		out.lines[located[0]], out.first = -1, next
+	}
+	if last, before := located[len(located)-1], t.lines[located[len(located)-2]]; t.hasUnplacedCell(last) && s.areSeparated(before, t.last) {
+		out.lines[last], out.last = -1, before
+	}
+	return &out
+}
+
+func (t *tableMatcher) hasUnplacedCell(i int) bool {
+	for c, at := range t.cells[i] {
+		if at == nil && t.cellText(i, c) != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// areSeparated reports whether two lines are on one page, with headings between them or with more text than a row may have.
+func (s *rowScanner) areSeparated(above, below int) bool {
+	others := slices.DeleteFunc(slices.Clone(s.text.Rows[above+1:below]), s.isRow)
+	return s.text.Rows[above].Page == s.text.Rows[below].Page && (len(others) > maxValueLines || slices.ContainsFunc(others, s.isHeading))
+}
+
+// isHeading reports whether a line has separate words in most of the columns of numbers. Unlike hasLabels, it recognises the
+// headings of any table in any language.
+func (s *rowScanner) isHeading(line *layout.Row) bool {
+	numeric, worded := 0, 0
+	for _, a := range s.anchors {
+		if !a.hasDigits {
+			continue
+		}
+		numeric++
+		if printed := s.textAt(line, a); printed != nil && value.HasLetters(printed.Raw, unitLetters+1) {
+			worded++
+		}
+	}
+	return len(line.Cells) > 1 && !value.HasDigit(line.Text) && 2*worded > numeric
+}
+
+// isBreak reports whether a line that no row uses is a heading, or running text that reaches into all anchors.
+func (s *rowScanner) isBreak(line *layout.Row) bool {
+	isRunningText := len(line.Cells) == 1 && value.HasLetters(line.Text, unitLetters+1) &&
+		!slices.ContainsFunc(s.anchors, func(a anchor) bool { return !s.columns[a.column].on(line.Page).overlaps(line.Box) })
+	return !s.occupied[line.Index] && (isRunningText || s.isHeading(line))
 }
 
 // findAnchors returns the columns that at least two thirds of the rows fill on their first line.
@@ -146,9 +212,9 @@ func (s *rowScanner) hasLabels(line *layout.Row) bool {
 	return 2*n > len(s.anchors)
 }
 
-// scanAbove adds the row directly above the first located row. Headings may look like a row too, so there must be a line of
-// headings above it.
-func (s *rowScanner) scanAbove() {
+// scanAbove adds up to n rows directly above the first located row. Headings may look like a row too, so there must be a line
+// of headings above each.
+func (s *rowScanner) scanAbove(n int) {
 	hasCells := func(line *layout.Row) bool { return len(line.Cells) > 1 }
 	lines := s.linesAbove(maxValueLines + maxHeadingLines)
 	for k, line := range lines[:min(len(lines), maxValueLines)] {
@@ -161,24 +227,32 @@ func (s *rowScanner) scanAbove() {
 			if isBelowHeadings && !hasTotalsLabel(line) {
 				s.add(line)
 			}
-			return
+			if n--; n == 0 {
+				return
+			}
 		}
 	}
 }
 
 // scanBelow adds the rows that follow the given line, also on the next page, up to the totals or to another table.
+// A break ends the table on its page, unless the table has breaks between its own rows. The break may be a footer, so the
+// next page is still searched.
 func (s *rowScanner) scanBelow(last int) {
 	page, remaining := s.text.Rows[last].Page, maxValueLines
-	lastPage := page
+	lastPage, endedPage := page, -1
+	hasBreaks := slices.ContainsFunc(s.text.Rows[s.first:last], s.isBreak)
 	for _, line := range s.text.Rows[last+1:] {
 		if line.Page != page {
 			page, remaining = line.Page, 2*maxValueLines // the next page may begin with a header
 		}
 		isOtherTable := page == lastPage && s.hasLabels(line) && len(line.Cells) > 1
+		if page == lastPage && !hasBreaks && s.isBreak(line) {
+			endedPage = page
+		}
 		switch remaining--; {
 		case remaining < 0, page > lastPage+1, isOtherTable, s.isTotals(line):
 			return
-		case s.isRow(line) && !s.repeatsHeading(line) && !s.hasLabels(line) && !hasTotalsLabel(line):
+		case page != endedPage && s.isRow(line) && !s.repeatsHeading(line) && !s.hasLabels(line) && !hasTotalsLabel(line):
 			s.add(line)
 			lastPage, remaining = page, maxValueLines
 		}
