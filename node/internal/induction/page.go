@@ -2,6 +2,7 @@ package induction
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -73,6 +74,14 @@ func (t *token) isWord() bool { return t.key != numberKey && t.Squash != "" && !
 
 // isAmount reports whether t has a digit other than zero. A model often takes a zero for no value.
 func (t *token) isAmount() bool { return strings.ContainsAny(t.Text, "123456789") }
+
+// deduction matches the start of a negative amount, or its end with a minus sign or in brackets. A rounding difference of less
+// than one unit does not match.
+var deduction = regexp.MustCompile(`^\p{Sc}?[-−–]\p{Sc}?[1-9]|\d\d[.,]\d\d-$|^\(\p{Sc}?[1-9][\d.,']*[.,]\d\d\)$`)
+
+func (t *token) isDeduction() bool {
+	return t.key == numberKey && !t.inDate && deduction.MatchString(t.Text)
+}
 
 func (t *token) endsLabel() bool {
 	return strings.HasSuffix(t.Text, ":") || strings.HasSuffix(t.Text, "：")

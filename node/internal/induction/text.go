@@ -27,7 +27,8 @@ const (
 	isFixed // a label, a ticked box or a stamp, which is never taken for varying text
 	isSpare // one of several places of a value, so it may be no value
 	isLong
-	hasAmount // see token.isAmount
+	hasAmount    // see token.isAmount
+	hasDeduction // see token.isDeduction
 )
 
 // isZero reports whether p has numbers, and all of them are zero.
@@ -53,17 +54,16 @@ func (p *page) piecesOf(used []bool) (out []piece) {
 		case !isOpen:
 			out = append(out, piece{t.rect, withinCell, 0})
 		case t.key == numberKey && p.tokens[i-1].key == numberKey:
-			if out[len(out)-1].X1 = t.X1; t.isAmount() {
-				out[len(out)-1].Flags |= hasAmount
-			}
+			out[len(out)-1].X1 = t.X1
+			out[len(out)-1].Flags |= numberFlags(t)
 			continue
 		}
 		last := &out[len(out)-1]
 		last.Text, last.X1, isOpen = last.Text.add(t.key), t.X1, !t.endsLabel()
+		last.Flags |= numberFlags(t)
 		const maxPlaceholderWidth = 250
 		for flag, has := range map[pieceFlag]bool{
-			hasWords: t.isWord(), hasNumbers: t.key == numberKey, hasAmount: t.isAmount(),
-			isFixed: t.endsLabel(), isLong: last.X1-last.X0 > maxPlaceholderWidth,
+			hasWords: t.isWord(), hasNumbers: t.key == numberKey, isFixed: t.endsLabel(), isLong: last.X1-last.X0 > maxPlaceholderWidth,
 		} {
 			if has {
 				last.Flags |= flag
@@ -77,6 +77,17 @@ func (p *page) piecesOf(used []bool) (out []piece) {
 		}
 	}
 	return out
+}
+
+// numberFlags returns the flags that the digits of t give its piece.
+func numberFlags(t *token) pieceFlag {
+	switch {
+	case t.isDeduction():
+		return hasAmount | hasDeduction
+	case t.isAmount():
+		return hasAmount
+	}
+	return 0
 }
 
 // describeText returns the text of an example. possible marks the tokens that may belong to a value, and certain those
@@ -140,6 +151,9 @@ type outline struct {
 	most     map[hash]int       // how often a text occurs in one example
 	zeros    map[hash]int       // how often every example has a text with nothing but zeros as its numbers
 	sections []map[hash][]piece // by example: the other pieces, by the constant phrase that they follow
+	// deductions is the greatest number of negative amounts in one example. A further one, such as an advance payment, may
+	// separate two amounts that were equal so far, such as the total and the amount due.
+	deductions int
 }
 
 func newOutline(examples []*Example) *outline {
@@ -164,6 +178,7 @@ func newOutline(examples []*Example) *outline {
 	o.zeros = countZeros(examples[0].Text)
 	for _, e := range examples {
 		o.sections = append(o.sections, o.divide(e.Text))
+		o.deductions = max(o.deductions, countDeductions(e.Text))
 		own := countZeros(e.Text)
 		for text, n := range o.zeros {
 			o.zeros[text] = min(n, own[text])
@@ -180,6 +195,15 @@ func countZeros(pieces []piece) map[hash]int {
 		}
 	}
 	return counts
+}
+
+func countDeductions(pieces []piece) (n int) {
+	for _, x := range pieces {
+		if x.has(hasDeduction) {
+			n++
+		}
+	}
+	return n
 }
 
 // divide groups the pieces that are not constant by the constant phrase that they follow.
@@ -201,6 +225,9 @@ func (o *outline) divide(pieces []piece) map[hash][]piece {
 // marks its values. If a field has never had a value, a zero or two texts in one place may be its placeholders.
 func (o *outline) hasChanged(p *page, used []bool, hasAbsent bool) bool {
 	pieces, counts, minVariants := p.piecesOf(used), map[hash]int{}, minExamples
+	if countDeductions(pieces) > o.deductions {
+		return true
+	}
 	if sortPieces(pieces); hasAbsent {
 		minVariants++
 		zeros := countZeros(pieces)

@@ -251,6 +251,46 @@ func TestLearnedLayout_AsksOnceForAnUnseenOption(t *testing.T) {
 	}
 }
 
+// processBill processes the nth bill of a series whose schema does not ask for the items. Unless advance is empty, it is the
+// printed amount of a payment of 150, so that the amount due is less than the total.
+func (n *learningNode) processBill(nth int, advance string) outcome {
+	const form = "%-40s%12s\n"
+	key, total := fmt.Sprint("B-", 7100+nth), 0
+	page := "Orvenna Marine Ltd\nHarbour Road, Wexcombe\n\nBill number: " + key + "\n\n" + fmt.Sprintf(form, "Service", "Amount")
+	for i := range 2 + nth%3 {
+		amount := 200 + 17*nth + i
+		page += fmt.Sprintf(form, []string{"Mooring", "Fuel", "Pilotage", "Towing", "Water", "Crane hire", "Storage"}[(3*nth+i)%7], fmt.Sprint(amount, ".00"))
+		total += amount
+	}
+	due := total
+	if advance != "" {
+		page, due = page+fmt.Sprintf(form, "Advance", advance), total-150
+	}
+	page += "\n" + fmt.Sprintf(form, "Please pay", fmt.Sprint(due, ".00")) + "\nThank you for your custom."
+	response := marshal(n.t, modelResponse{Fields: object{"number": key, "total": total}})
+	o := n.complete(doc.ID(key), wordsOfText(seriestest.Document{Pages: []string{page}}), string(response))
+	if want := (object{"number": key, "total": float64(total)}); !reflect.DeepEqual(o.got, want) {
+		n.t.Errorf("got %v after %d requests, want %v for\n%s", o.got, o.Usage.Questions, want, page)
+	}
+	return o
+}
+
+func TestLearnedLayout_AsksAboutAFirstDeduction(t *testing.T) {
+	t.Parallel()
+	n := newLearningNode(t, `{"type":"object","properties":{"number":{"type":"string"},"total":{"type":"number"}}}`)
+	for i := range 12 {
+		if o := n.processBill(i, ""); i >= 6 && o.Usage.Questions > 0 {
+			t.Fatalf("bill %d, in which only the items vary, needs the model for %v", i, o.NeedsModel)
+		}
+	}
+	learned := slices.Clone(n.examples)
+	for _, advance := range []string{"-150.00", "150.00-", "(150.00)"} {
+		if n.examples = slices.Clone(learned); n.processBill(12, advance).Usage.Questions != 1 {
+			t.Errorf("no request for a bill with an advance of %s", advance)
+		}
+	}
+}
+
 func TestLearnedLayout_AsksForASummaryAlone(t *testing.T) {
 	t.Parallel()
 	s := seriestest.Inspection
