@@ -137,6 +137,7 @@ func (c crawler) read(path, text string) {
 var forPrograms = []string{
 	"no decoder for", "declared size is", "fallback decoder", "no usable png", "the png is too large", "CPU time limit", "CMYK samples of more", "this PDF engine", "no PDF engine is",
 	"%q is not a valid list digest", "%s is a table", "%s is repeated", "%s: \"values\"", "type %s has no table", "%s is named under", "%d pages were requested", "no worker is free",
+	"example: ", // the table editor shows its own sentence
 }
 
 // What the node says of documents, reviews, suppliers and accounts has words in every language.
