@@ -57,7 +57,7 @@ func (r *Reader) Entries() [][]doc.Field {
 		r.entries = &[][]doc.Field{}
 		for _, spec := range r.page.Fields {
 			if spec.Type == doc.Table && spec.Role() == doc.RoleLineItems {
-				f, _ := r.Table(spec, Totals{})
+				f, _ := r.Table(spec, nil)
 				*r.entries = slices.DeleteFunc(f.Rows, func(row []doc.Field) bool { // items that are free of charge
 					return !check.HasField(row, "line_total") && !check.HasField(row, "unit_price") && check.HasField(row, "quantity")
 				})
@@ -67,10 +67,15 @@ func (r *Reader) Entries() [][]doc.Field {
 	return *r.entries
 }
 
-// Table extracts the table that spec defines, such as the line items or the tax breakdown. A tax table is
-// recognised by its arithmetic. Of the other candidates, Table chooses the rows that add up to one of the totals. The
+// Table is ChooseTable for a document whose amounts have not been extracted. adjustmentRows is as in [Totals].
+func (r *Reader) Table(spec doc.FieldSpec, adjustmentRows map[int]bool) (doc.Field, bool) {
+	return r.ChooseTable(spec, Totals{AdjustmentRows: adjustmentRows})
+}
+
+// ChooseTable extracts the table that spec defines, such as the line items or the tax breakdown. A tax table is
+// recognised by its arithmetic. Of the other candidates, it chooses the rows that add up to one of the totals. The
 // bool is false if no rows are found.
-func (r *Reader) Table(spec doc.FieldSpec, totals Totals) (doc.Field, bool) {
+func (r *Reader) ChooseTable(spec doc.FieldSpec, totals Totals) (doc.Field, bool) {
 	if spec.Role() == doc.RoleTaxBreakdown {
 		return r.taxes.Table(spec)
 	}

@@ -167,7 +167,7 @@ func (r *Reader) extractTable(spec doc.FieldSpec, l Lesson) (table doc.Field) {
 	if spec.Role() == doc.RoleNone {
 		table, _ = forms.Reader{Page: r.Page}.Table(spec)
 	} else {
-		table, _ = r.Choices.Items.Table(spec, r.confirmedTotals(l))
+		table, _ = r.Choices.Items.ChooseTable(spec, r.confirmedTotals(l))
 	}
 	return table
 }

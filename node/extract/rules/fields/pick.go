@@ -157,14 +157,14 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 func (r *reader) table(spec doc.FieldSpec, totals items.Totals) (doc.Field, bool) {
 	if spec.Role() != doc.RoleNone {
 		// An order may list its goods without prices.
-		if f, ok := r.items.Table(spec, totals); ok || !types.IsPlainBuiltIn(r.page.Type) {
+		if f, ok := r.items.ChooseTable(spec, totals); ok || !types.IsPlainBuiltIn(r.page.Type) {
 			return f, ok
 		}
 		return forms.Reader{Page: r.page}.Table(spec)
 	}
 	f, found := forms.Reader{Page: r.page}.Table(spec)
 	if slices.ContainsFunc(spec.Columns, func(c doc.FieldSpec) bool { return c.Name == "line_total" }) {
-		if priced, ok := r.items.Table(spec, totals); ok && len(priced.Rows) >= len(f.Rows) {
+		if priced, ok := r.items.ChooseTable(spec, totals); ok && len(priced.Rows) >= len(f.Rows) {
 			return priced, true
 		}
 	}
