@@ -23,7 +23,7 @@ var filteredPaths = []string{
 	"/", "/api/v1/me", "/api/v1/overview", "/api/v1/events", "/api/v1/changes", "/status", "/api/v1/status", "/api/v1/connections",
 	"/documents", "/documents/", "/api/v1/documents", "/api/v1/documents/", "/many/", "/review", "/review/", "/api/v1/review/claims",
 	"/api/v1/review/documents",
-	"/api/v1/extract", "/upload", "/scan", "/scan/", "/station", "/station/",
+	"/api/v1/extract", "/try", "/upload", "/scan", "/scan/", "/station", "/station/",
 	"/api/v1/export", "/api/v1/export/datev", "/api/v1/export/datev/omissions", "/reports", "/reports.csv", "/api/v1/reports",
 	"/download", "/api/v1/export/omissions", "/api/v1/export/sources", "/api/v1/export/templates", "/api/v1/export/templates/",
 	"/exports", "/exports/", "/api/v1/export/batches", "/api/v1/export/batches/",
