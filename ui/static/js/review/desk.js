@@ -211,7 +211,9 @@ async function begin() {
   const draft = await drafts.before(now);
   if (!draft || now.dataset.doc !== desk.dataset.doc) return;
   const hasBegun = document.activeElement !== focused || acted !== lastAction; // the browser's storage can take seconds
+  const editor = document.activeElement.closest('[data-dock]');
   drafts.restore(desk, draft);
+  if (editor && document.activeElement === document.body) grid.open(desk, editor.dataset.dock); // the draft has replaced the focused row
   note();
   if (!hasBegun) start();
 }
