@@ -11,7 +11,7 @@ $(RAPIDOCR)/ready:
 bench-peers: test-deps build $(RAPIDOCR)/ready ## Compare speed with other tools, as in docs/benchmarks.md
 	$(call debian,tesseract-ocr tesseract-ocr-eng tesseract-ocr-deu)
 	RECTO_RAPIDOCR="$$PWD/$(RAPIDOCR)/bin/python" RECTO_BIN="$$PWD/$(BIN)" $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e
-	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./node/extract/ocr
+	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./internal/extract/read/ocr
 
 bench-pdf: build ## Compare only the CPU time for born-digital invoices with pdftotext's, in one command and in a running node
 	$(call debian,poppler-utils)

@@ -7,8 +7,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/recto-edge/recto/internal/extract/find/forms"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/forms"
 )
 
 func (s *site) suggestType(_ context.Context, t doc.Type, example doc.ID) (doc.Type, error) {

@@ -38,8 +38,17 @@ type Rule struct {
 	First, Last int    // range of its switch numbers
 }
 
+// sourceFolders hold the code of extraction.
+var sourceFolders = []string{"node/extract", "internal/extract"}
+
+// shortFile returns the path of the rule's file within its source folder.
+func (r Rule) shortFile() string {
+	_, name, _ := strings.Cut(r.File, "/extract/")
+	return name
+}
+
 // excludedPackages are not instrumented: they read files and images, or weigh what the rules found.
-var excludedPackages = []string{"decode", "ocr", "einvoice", "split", "accept", "trust", "trees", "types", "testdata"}
+var excludedPackages = []string{"decode", "read", "split", "accept", "trust", "trees", "types", "testdata"}
 
 // instrument writes to outDir a copy of each extraction source file under root in which rules can be disabled, and
 // a go build overlay that substitutes the copies. It returns the rules and the overlay's path.
@@ -50,7 +59,7 @@ func instrument(root, outDir string, o options) (rules []Rule, overlay string, e
 	}
 	replace := map[string]string{}
 	rules, next := slices.Clone(data), len(data)
-	err = filepath.WalkDir(filepath.Join(root, "node/extract"), func(path string, d fs.DirEntry, err error) error {
+	visit := func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
@@ -78,9 +87,11 @@ func instrument(root, outDir string, o options) (rules []Rule, overlay string, e
 		to := filepath.Join(outDir, fmt.Sprintf("%d.go", len(replace)))
 		replace[path] = to
 		return durable.WriteFile(to, strings.NewReader(c.render()))
-	})
-	if err != nil {
-		return nil, "", err
+	}
+	for _, folder := range sourceFolders {
+		if err := filepath.WalkDir(filepath.Join(root, folder), visit); err != nil {
+			return nil, "", err
+		}
 	}
 	b, err := json.Marshal(map[string]any{"Replace": replace})
 	if err != nil {

@@ -51,7 +51,7 @@ type options struct {
 func main() {
 	var o options
 	flag.StringVar(&o.kind, "kind", "", "disable only rules of this kind: file, function, branch, condition, weight or words")
-	flag.StringVar(&o.only, "only", "", "only rules whose file and text match this pattern; file names are relative to node/extract")
+	flag.StringVar(&o.only, "only", "", "only rules whose file and text match this pattern; file names are relative to node/extract or internal/extract")
 	flag.BoolVar(&o.worth, "worth", false, "measure the impact of each rule separately, which is slow; by default, find the rules that can be removed together")
 	flag.BoolVar(&o.time, "time", false, "with -worth, also time each rule, which takes three times as long")
 	flag.IntVar(&o.limit, "limit", 0, "read only the first N documents of each set")
@@ -107,7 +107,7 @@ func runInstrumented(ctx context.Context, o options) error {
 		return err
 	}
 	rules = slices.DeleteFunc(rules, func(r Rule) bool {
-		r.File = strings.TrimPrefix(r.File, "node/extract/")
+		r.File = r.shortFile()
 		return o.kind != r.Kind && (o.kind != "" || r.Kind == kindFile) || !only.MatchString(r.File+" "+r.Text)
 	})
 	program, list := filepath.Join(tmpDir, "rules"), filepath.Join(tmpDir, "rules.json")

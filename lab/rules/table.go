@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 )
 
 const legend = `come: papers that come to the part, up to -most; moved: those answered otherwise without it. Then how many values more or
@@ -49,5 +48,5 @@ func (r Rule) String() string {
 	if r.Kind == kindWords {
 		return r.Kind + " " + r.Text
 	}
-	return fmt.Sprintf("%s:%d %s %s", strings.TrimPrefix(r.File, "node/extract/"), r.Line, r.Kind, r.Text)
+	return fmt.Sprintf("%s:%d %s %s", r.shortFile(), r.Line, r.Kind, r.Text)
 }

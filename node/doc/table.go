@@ -51,7 +51,7 @@ func columnSum(rows [][]Field, column string) (string, bool) {
 // AcceptTables marks the tables among fs that add up to an accepted amount as accepted, with the cells of that
 // column. It does nothing if t.Needed is empty.
 //
-// Deprecated: Recto applies this rule, with all others, in package node/extract/accept.
+// Deprecated: Recto applies this rule, with all others, in package internal/extract/core/accept.
 func (t Type) AcceptTables(fs []Field) {
 	var amounts []string
 	for _, f := range fs {

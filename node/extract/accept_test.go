@@ -3,8 +3,8 @@ package extract
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // An identity paper whose check digits hold as they were read needs nobody. One that
@@ -59,4 +59,24 @@ func route(t doc.Type, fs []doc.Field) doc.Route {
 	r := doc.Result{Type: t.Name, Fields: fs}
 	r.DeriveRoute(t, nil, doc.RouteLocal)
 	return r.Route
+}
+
+func TestAcceptAndRoute_NothingUncertainPasses(t *testing.T) {
+	t.Parallel()
+	typ := doc.Type{Name: "t", Fields: []doc.FieldSpec{{Name: "a", Required: true}, {Name: "b"}}}
+	for _, c := range []struct {
+		name string
+		fs   []doc.Field
+		want doc.Route
+	}{
+		{"exact", []doc.Field{{Name: "a", Source: doc.FromXML, Confidence: 1}}, doc.RouteLocal},
+		{"required field missing", nil, doc.RouteReview},
+		{"picked from words, however sure", []doc.Field{{Name: "a", Source: doc.FromOCR, Confidence: 1}}, doc.RouteReview},
+		{"exact, but a check contradicts", []doc.Field{{Name: "a", Source: doc.FromXML, Confidence: 1, FailedChecks: []string{"iban"}}}, doc.RouteReview},
+		{"another field uncertain", []doc.Field{{Name: "a", Source: doc.FromXML, Confidence: 1}, {Name: "b", Source: doc.FromText, Confidence: 1}}, doc.RouteReview},
+	} {
+		if got := route(typ, accept.Decide(typ, c.fs)); got != c.want {
+			t.Errorf("%s: route %s, want %s", c.name, got, c.want)
+		}
+	}
 }

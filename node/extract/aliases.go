@@ -1,7 +1,10 @@
 package extract
 
 import (
+	"slices"
+
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/site"
 )
@@ -20,7 +23,7 @@ func AtSite(t doc.Type, out *doc.Result, masterData *site.MasterData, sender par
 //
 // Deprecated: Use the field's DecidedBy and Evidence.
 func ConfirmedByPage(t doc.Type, f doc.Field) bool {
-	return len(t.Needed) > 0 && isPageConfirmed(f) && len(f.FailedChecks) == 0
+	return len(t.Needed) > 0 && slices.Contains(f.Checks, page.Proven) && len(f.FailedChecks) == 0
 }
 
 // Completed is the former name of [RecheckAccounts].

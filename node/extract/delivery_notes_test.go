@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/recto-edge/recto/node/extract/papertest"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 )
 
 func TestDeliveredQuantities(t *testing.T) {

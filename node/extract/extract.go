@@ -5,17 +5,9 @@
 // position; then checks. It is pure of transport and storage: it knows nothing of
 // queues, stores or HTTP, and no document affects the answer for another.
 //
-// Its packages follow the stages of the pipeline:
-//
-//  1. File formats: decode.
-//  2. OCR: ocr.
-//  3. Exact sources: structured.
-//  4. Rules: rules and detect, with layout, page, value, locale, party, site, taxes, items, sums and choices.
-//  5. Learning: learning, with template, lesson, trees and trust.
-//  6. Acceptance: accept.
-//
-// The packages after "with" stay outside their stage's folder, because this package exposes their types.
-// docs/architecture.md follows a document through them.
+// The work is done by five stages, each a package below internal/extract: read, structure, detect, find and check.
+// The function runStages shows their order, and docs/architecture.md follows a document through them. The packages below
+// this one belong to those stages too, and keep their paths because this package exposes their types.
 //
 // Reading is two calls. Words opens a file and reads what stands on its pages; that
 // takes nearly all the time. Answer says what the words mean, as often as somebody
@@ -28,10 +20,13 @@ package extract
 
 import (
 	"context"
+	"crypto/sha256"
 	"image"
 	"io"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/read"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/extract/lesson"
@@ -58,12 +53,14 @@ type Config struct {
 
 // Reader reads documents. It is safe for concurrent use.
 type Reader struct {
-	cfg     Config
-	regions RegionCache
+	files *read.Reader
+	ocr   Recogniser
 }
 
 // New makes a Reader; it acquires nothing.
-func New(cfg Config) *Reader { return &Reader{cfg: cfg, regions: &memoryCache{}} }
+func New(cfg Config) *Reader {
+	return &Reader{files: read.New(read.Config{PDF: cfg.PDF, OCR: cfg.OCR, Codes: cfg.Codes, Limits: cfg.Limits}), ocr: cfg.OCR}
+}
 
 // Question is what is asked about the words of a document.
 type Question struct {
@@ -101,6 +98,14 @@ func (q Question) knowledge() Knowledge {
 		return Known(nil)
 	}
 	return q.Knowledge
+}
+
+// memoryOf returns the confirmed layouts of a type, or nil. It avoids loading the type's model if the Knowledge allows that.
+func (q Question) memoryOf(typeName string) *lesson.Memory {
+	if k, ok := q.Knowledge.(interface{ MemoryOf(string) *lesson.Memory }); ok {
+		return k.MemoryOf(typeName)
+	}
+	return q.knowledge().Of(typeName).Memory
 }
 
 // Input is one file to read, and what is asked about it. Its words do not depend on
@@ -142,25 +147,29 @@ type Input struct {
 	// Progress is told of each finished step; may be nil. It is called from
 	// several goroutines when pages are read at the same time.
 	Progress func(stage string, page, pages int)
-
-	batch   bool // it may hold several documents: it has several pages
-	hasText bool // one of the pages decoded so far has a text layer
-	exact   bool // an e-invoice says all there is to know: what stands beside the text is not needed
 }
 
 // Helper reads some pages (1 for the first) of the file that Input is about, on
 // another machine, and gives those it could read, in any order.
 type Helper func(ctx context.Context, pages []int) ([]doc.Page, error)
 
+// RegionCache stores what was read from parts of pages, because a supplier's logo, stamp or advertisement is the same on
+// every invoice. A key is a digest of the operation and of the pixels, but not of the models. An implementation must be
+// safe for concurrent use, and may drop entries at any time.
+type RegionCache interface {
+	Get(key [sha256.Size]byte) (value []byte, found bool)
+	Put(key [sha256.Size]byte, value []byte)
+}
+
 // Part is a file inside an archive, e-mail or batch. It can be opened as long as
 // Input.R can be read.
 type Part = decode.Part
 
 // Models names what reads: part of every cache key.
-func (r *Reader) Models() []string { return append([]string{Revision}, r.cfg.OCR.Digests()...) }
+func (r *Reader) Models() []string { return append([]string{Revision}, r.ocr.Digests()...) }
 
 // Recognisers names the models that read words.
-func (r *Reader) Recognisers() []string { return r.cfg.OCR.Digests() }
+func (r *Reader) Recognisers() []string { return r.ocr.Digests() }
 
 // Revision changes whenever this package would answer the same file differently,
 // so that answers cached before are not taken for today's.
@@ -171,19 +180,8 @@ func (q Question) Asked() ([]doc.Type, error) {
 	if q.Type == "" {
 		return slices.DeleteFunc(slices.Clone(q.Types), func(t doc.Type) bool { return t.OnRequest }), nil
 	}
-	if t, ok := findType(q.Types, q.Type); ok {
+	if t, ok := lookup.Type(q.Types, q.Type); ok {
 		return []doc.Type{t}, nil
 	}
 	return nil, doc.Unreadable(doc.DetailUnknownType, "there is no document type "+q.Type+"; choose another and retry", nil)
-}
-
-func (r *Reader) open(ctx context.Context, in Input) (*decode.File, error) {
-	file := decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password, RefuseText: in.RefuseText, AllText: in.AllText}
-	return decode.Open(ctx, file, r.cfg.Limits, r.cfg.PDF)
-}
-
-func (in Input) step(stage string, page, pages int) {
-	if in.Progress != nil {
-		in.Progress(stage, page, pages)
-	}
 }

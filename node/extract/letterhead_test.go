@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/detect"
+	"github.com/recto-edge/recto/internal/extract/detect/split"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/detect"
-	"github.com/recto-edge/recto/node/extract/papertest"
-	"github.com/recto-edge/recto/node/extract/rules/split"
 )
 
 const (

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/find/forms"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/papertest"
-	"github.com/recto-edge/recto/node/extract/rules/forms"
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
@@ -84,6 +84,7 @@ func TestCellOfALongTableFillsNoSingleProperty(t *testing.T) {
 
 func TestInvoiceWithTooManyAccountsIsHeld(t *testing.T) {
 	t.Parallel()
+	const maxAccounts = 50
 	var accounts []string
 	for n := range maxAccounts + 2 {
 		number := 370400440532013000 + n
@@ -91,7 +92,7 @@ func TestInvoiceWithTooManyAccountsIsHeld(t *testing.T) {
 		accounts = append(accounts, fmt.Sprintf("IBAN: DE%02d%d", check, number))
 	}
 	pages := papertest.Pages(invoiceForSchema, strings.Join(accounts, "\n"))
-	out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(pages), Question{Type: typeInvoice, Types: types.Shipped()})
+	out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(pages), Question{Type: types.Invoice, Types: types.Shipped()})
 	if r := out.Result; err != nil || len(r.OtherAccounts) != maxAccounts || !r.HasWarning(doc.WarnValuesTruncated) || !r.HasHold(doc.HoldIncomplete) {
 		t.Errorf("%d accounts, warnings %q, %v", len(r.OtherAccounts), r.Warnings, err)
 	}

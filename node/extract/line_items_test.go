@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/papertest"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 const itemisedInvoice = `Invoice 4711                           Date: 03/03/2026
@@ -23,7 +23,7 @@ Total                                              GBP 300.00`
 
 // decideInvoice returns the fields of the one-page invoice text after acceptance.
 func decideInvoice(typ doc.Type, text string) doc.Result {
-	return doc.Result{Fields: accept.Decide(typ, check.Fields(typ, fields.Pick(papertest.Pages(text), typ)))}
+	return doc.Result{Fields: accept.Decide(typ, validate.Fields(typ, fields.Pick(papertest.Pages(text), typ)))}
 }
 
 func TestLineItems_ProductAcceptsPrintedQuantityAndPrice(t *testing.T) {
@@ -68,7 +68,7 @@ func TestLineItems_ThatMissTheTotalFailACheck(t *testing.T) {
 	}
 
 	accept.RecordValue(res.Field("net_total"), accept.Recalculated, "175.00", 0)
-	if table := papertest.Field(check.Fields(typ, res.Fields), "line_items"); len(table.FailedChecks) > 0 {
+	if table := papertest.Field(validate.Fields(typ, res.Fields), "line_items"); len(table.FailedChecks) > 0 {
 		t.Errorf("the rows add up to the new total, but fail %q", table.FailedChecks)
 	}
 }
@@ -93,7 +93,7 @@ func TestLineItems_TaxRowFailsACheck(t *testing.T) {
 	res := doc.Result{Fields: fields.Pick(papertest.Pages(itemisedInvoice), typ)}
 	table := res.Field("line_items")
 	table.Rows = append(table.Rows, []doc.Field{{Name: "description", Value: "VAT 20%"}, {Name: "line_total", Type: doc.Money, Value: "50.00"}})
-	if got := papertest.Field(accept.Decide(typ, check.Fields(typ, res.Fields)), "line_items"); got.Accepted || !accept.MissesTotal(got) {
+	if got := papertest.Field(accept.Decide(typ, validate.Fields(typ, res.Fields)), "line_items"); got.Accepted || !accept.MissesTotal(got) {
 		t.Errorf("rows that add up to the gross total with the tax: accepted %t, failed %q", got.Accepted, got.FailedChecks)
 	}
 }

@@ -4,10 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/papertest"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/types"
 )
@@ -40,7 +41,7 @@ func TestSellerTaxNumberIsNotTheBuyers(t *testing.T) {
 			reading := printedFrom(doc.FromText, strings.Replace(soleTraderInvoice, "BUYER", form, 1))
 			taught := &lesson.Memory{}
 			taught.Remember(papertest.Type(t, "invoice"), lesson.Lesson{
-				ID: "first", Reading: reading, Labels: map[string]string{"seller_name": "Jan Kovář", sellerTaxNo: form},
+				ID: "first", Reading: reading, Labels: map[string]string{"seller_name": "Jan Kovář", "seller_tax_no": form},
 			})
 			for _, m := range []*lesson.Memory{nil, taught} {
 				q := Question{Type: "invoice", Types: types.Shipped(), Site: masterData, Knowledge: Known{"invoice": {Memory: m}}}
@@ -48,7 +49,7 @@ func TestSellerTaxNumberIsNotTheBuyers(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if f := fieldOrZero(out.Result.Fields, sellerTaxNo); f.Value != "25420160" || len(f.FailedChecks) > 0 {
+				if f := lookup.FieldOrZero(out.Result.Fields, "seller_tax_no"); f.Value != "25420160" || len(f.FailedChecks) > 0 {
 					t.Errorf("buyer's number %q, %d companies, template %t: the seller's tax number is %q, with the failed checks %v",
 						form, len(masterData.Companies()), m != nil, f.Value, f.FailedChecks)
 				}

@@ -6,9 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/papertest"
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
@@ -55,7 +56,7 @@ type office struct {
 }
 
 func newOffice(t *testing.T, own ...doc.Type) *office {
-	all := slices.DeleteFunc(types.Shipped(), func(x doc.Type) bool { _, ok := findType(own, x.Name); return ok })
+	all := slices.DeleteFunc(types.Shipped(), func(x doc.Type) bool { _, ok := lookup.Type(own, x.Name); return ok })
 	return &office{t, append(all, own...), Known{}}
 }
 
@@ -73,7 +74,7 @@ func (o *office) read(reading doc.Reading) doc.Result {
 func (o *office) approve(reading doc.Reading, corrections ...string) {
 	o.t.Helper()
 	result := o.read(reading)
-	typ, _ := findType(o.types, result.Type)
+	typ, _ := lookup.Type(o.types, result.Type)
 	k := o.knowledge[typ.Name]
 	if k.Memory == nil {
 		k.Memory = &lesson.Memory{}

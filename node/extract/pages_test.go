@@ -87,15 +87,11 @@ func TestPagesAreShared(t *testing.T) {
 			r, _ := reader()
 			in := sharedInput()
 			in.Share = func(int) []Helper { return helpers }
-			f, err := decode.Open(t.Context(), decode.Input{Name: in.Name, R: in.R, Size: in.Size}, r.cfg.Limits, r.cfg.PDF)
+			words, err := r.Words(t.Context(), in)
 			if err != nil {
 				t.Fatal(err)
 			}
-			defer f.Close()
-			var out doc.Reading
-			if err := r.readPages(t.Context(), in, f, newStopwatch(), &out); err != nil {
-				t.Fatal(err)
-			}
+			out := words.Reading
 			if len(out.Pages) != pages {
 				t.Fatalf("%d pages, want %d", len(out.Pages), pages)
 			}

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/papertest"
-	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -23,8 +23,9 @@ import (
 // docs/develop/misread.md says how to add one.
 func TestPapers(t *testing.T) {
 	t.Parallel()
+	const stages = "../../internal/extract/"
 	var files []string
-	for _, packages := range []string{"*", "rules/*"} {
+	for _, packages := range []string{"*", stages + "find/*"} {
 		found, err := filepath.Glob(packages + "/testdata/papers/*.txt")
 		if err != nil || len(found) == 0 {
 			t.Fatalf("%d fixtures in %s: %v", len(found), packages, err)
@@ -32,7 +33,7 @@ func TestPapers(t *testing.T) {
 		files = append(files, found...)
 	}
 	for _, file := range files {
-		t.Run(strings.TrimSuffix(strings.Replace(file, "testdata/papers/", "", 1), ".txt"), func(t *testing.T) {
+		t.Run(strings.NewReplacer(stages, "", "testdata/papers/", "", ".txt", "").Replace(file), func(t *testing.T) {
 			t.Parallel()
 			b, err := os.ReadFile(file)
 			if err != nil {

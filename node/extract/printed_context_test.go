@@ -5,8 +5,9 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/papertest"
 )
 
 func assayPage(n int, field, cell, otherCell string) doc.Reading {
@@ -18,7 +19,7 @@ func assayOffice(t *testing.T, ft doc.FieldType) *office {
 	return &office{t, []doc.Type{{Name: "assay", Title: "Assay certificate", Fields: []doc.FieldSpec{
 		{Name: "code", Title: "Certificate code", Type: doc.Identifier}, {Name: "result", Title: "Result", Type: ft},
 		{Name: "samples", Type: doc.Table, Columns: []doc.FieldSpec{{Name: "sample", Type: doc.Text}, {Name: "finding", Type: ft}}},
-	}}, {Name: typeGeneric, OpenKeys: true}}, Known{}}
+	}}, {Name: classify.Generic, OpenKeys: true}}, Known{}}
 }
 
 // confirmedAssays returns an office that has approved two certificates, whose values of type ft are printed in format.

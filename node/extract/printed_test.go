@@ -6,8 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/papertest"
 )
 
 // TestPrintedValueIsEqualOrUnverified prints random values in a field and in a table cell, on a first document and in a
@@ -29,7 +30,7 @@ func TestPrintedValueIsEqualOrUnverified(t *testing.T) {
 			offices[key] = &office{t, []doc.Type{{Name: "assay", Title: "Assay certificate", Fields: []doc.FieldSpec{
 				{Name: "code", Title: "Certificate code", Type: doc.Identifier}, {Name: "result", Title: "Result", Type: v.Type},
 				{Name: "samples", Type: doc.Table, Columns: []doc.FieldSpec{{Name: "sample", Type: doc.Text}, {Name: "finding", Type: v.Type}}},
-			}}, {Name: typeGeneric, OpenKeys: true}}, Known{}}
+			}}, {Name: classify.Generic, OpenKeys: true}}, Known{}}
 			for n := range approvals {
 				offices[key].approve(page(n, v.Plain, other(v), other(v)), "result", v.PlainValue)
 			}

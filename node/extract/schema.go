@@ -1,75 +1,48 @@
 package extract
 
 import (
-	"sync"
-
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/find"
+	"github.com/recto-edge/recto/internal/extract/imported"
+	"github.com/recto-edge/recto/internal/extract/read"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/learning/classify"
-	"github.com/recto-edge/recto/node/extract/mapping"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/fields"
-	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
 
-// completeImported completes res if its type t was imported from a JSON Schema.
-func (r *Reader) completeImported(res *doc.Result, t doc.Type, w Words, q Question) {
-	if len(t.Schema) > 0 {
-		res.Fields = mapping.KeepPlausible(t.Fields, res.Fields)
-		r.fillFromBuiltIn(res, t, w, q)
-		mapping.Reformat(t.Fields, res.Fields, sync.OnceValue(func() value.Hints { return fields.NewFinder(w.Reading, t).Hints() }))
-		res.Fields = check.Fields(t, res.Fields)
-		mapping.AddTimes(t.Fields, res.Fields, w.Reading.Pages)
-		holdImported(res, t, w.Reading)
+// AnswerFirstDocument is like Answer for a file that was kept whole, and for a type that was imported from a JSON Schema.
+// If the file holds several documents of that type, the output has the values and the reading of the first, and a hold.
+func (r *Reader) AnswerFirstDocument(w Words, q Question) (Output, error) {
+	t, ok := lookup.Type(q.Types, q.Type)
+	if !ok {
+		return r.Answer(w, q)
 	}
+	whole := find.Document{Type: t, Pages: w.Reading.Pages, Facts: read.Facts{Summary: w.file}, Types: q.Types}
+	second, warnings := asImported(whole, w, q).EndOfFirst()
+	if second > 0 {
+		w.Reading.Pages = w.Reading.Pages[:second-1]
+	}
+	out, err := r.Answer(w, q)
+	if err != nil {
+		return out, err
+	}
+	out.Result.AddWarnings(warnings...)
+	if second > 0 {
+		out.Result.AddHolds(jsonschema.SecondDocumentHold(second))
+	}
+	return out, nil
 }
 
-// fillFromBuiltIn adds to res, the result for a type that was imported from a JSON Schema, the values that the document
-// has as a built-in type. They are accepted as they would be there, provided that the document certainly is of that type.
-func (r *Reader) fillFromBuiltIn(res *doc.Result, t doc.Type, w Words, q Question) {
-	intended := mapping.IntendedType(t)
-	if !mapping.Applies(t) || intended == "" && IsHeadedAs(t, w.Reading) {
-		return // a lease or a payslip has totals of its own
+// asImported returns d, the document of w, with the means to pass it through the stages again as another type.
+func asImported(d find.Document, w Words, q Question) imported.Document {
+	extractAs := func(w Words, typeName string, all []doc.Type, keptWhole bool) doc.Result {
+		res, _ := runStages(w, Question{Type: typeName, Types: all, Knowledge: q.Knowledge, Site: q.Site, KeptWhole: keptWhole})
+		return res // empty if all lacks the type, which is the only error
 	}
-	q.Types = builtInTypes(q.Types)
-	readAs := func(typeName string) doc.Result {
-		q.Type = typeName
-		out, _ := r.Answer(w, q) // fails only for a type that q lacks, and then has no fields
-		return out.Result
+	return imported.Document{
+		Document: d, Plan: w.plan, KeptWhole: q.KeptWhole,
+		ExtractAs: func(typeName string, all []doc.Type) doc.Result { return extractAs(w, typeName, all, q.KeptWhole) },
+		ExtractPagesAs: func(pages []doc.Page, typeName string, all []doc.Type) doc.Result {
+			return extractAs(WordsFromPages(doc.Reading{Pages: pages}), typeName, all, false)
+		},
 	}
-	from := mapping.Source{Result: readAs(""), Reading: w.Reading}
-	isDetected := mapping.Serves(from.Result.Type, intended)
-	from.IsCertain = isDetected && from.Result.TypeConfidence >= classify.Sure && !hasOtherHeading(from.Result)
-	if !isDetected && intended != "" {
-		from.Result = readAs(intended)
-	}
-	if !mapping.Serves(from.Result.Type, intended) {
-		return
-	}
-	if from.Result.Type == mapping.Receipt && mapping.WantsLineItems(t) {
-		asInvoice := readAs(mapping.Invoice)
-		from.Items = asInvoice.Field("line_items")
-	}
-	var names map[string]string
-	if res.Fields, names = mapping.Fill(t, res.Fields, from); isDetected && len(names) > 0 {
-		copyHolds(res, t, from.Result, names, mapping.IsForInvoices(t) || from.IsCertain)
-	}
-}
-
-// builtInTypes returns the built-in types, with the changes that an administrator made to them in all.
-func builtInTypes(all []doc.Type) []doc.Type {
-	out := types.Shipped()
-	for i := range out {
-		if edited, ok := findType(all, out[i].Name); ok && len(edited.Schema) == 0 {
-			out[i] = edited
-		}
-	}
-	return out
-}
-
-// hasOtherHeading reports whether r, an invoice, is not clearly headed as one. It may be a contract, or a credit note,
-// which a schema has no way to show.
-func hasOtherHeading(r doc.Result) bool {
-	kind := r.Field("type_code")
-	return kind != nil && (!kind.Accepted || doc.IsCreditCode(kind.Value))
 }

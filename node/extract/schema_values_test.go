@@ -5,9 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 const (
@@ -115,9 +116,9 @@ func (c schemaCase) run(t *testing.T) {
 	}
 	for path, want := range c.statuses {
 		name, column, _ := strings.Cut(path, ".")
-		f := fieldOrZero(r.Fields, name)
+		f := lookup.FieldOrZero(r.Fields, name)
 		if len(f.Rows) > 0 && column != "" {
-			f = fieldOrZero(f.Rows[0], column)
+			f = lookup.FieldOrZero(f.Rows[0], column)
 		}
 		if status := accept.StatusOf(f); status != want {
 			t.Errorf("%s is %s, want %s: %+v", path, status, want, f.Evidence)
@@ -225,7 +226,7 @@ func TestSchemaAcceptsNoGuessFromAnEInvoice(t *testing.T) {
 	}
 	w, items := WordsFromPages(doc.Reading{}), exact("line_items", doc.Table, "")
 	items.Rows = [][]doc.Field{{exact("description", doc.Text, "Mooring line")}}
-	w.invoice = []doc.Field{exact("type_code", doc.Identifier, "380"), exact("seller_name", doc.Name, "Quay Chandlers"), exact("gross_total", doc.Money, "80.00"), items}
+	w.file.Invoice = []doc.Field{exact("type_code", doc.Identifier, "380"), exact("seller_name", doc.Name, "Quay Chandlers"), exact("gross_total", doc.Money, "80.00"), items}
 	out, err := New(Config{OCR: noOCR{}}).Answer(w, Question{Type: typ.Name, Types: []doc.Type{typ}})
 	if err != nil {
 		t.Fatal(err)
@@ -257,7 +258,7 @@ func TestSchemaGetsTheAddressesOfAnEInvoice(t *testing.T) {
 		if strings.HasSuffix(name, "_address") {
 			f.Type = doc.Address
 		}
-		w.invoice = append(w.invoice, f)
+		w.file.Invoice = append(w.file.Invoice, f)
 	}
 	out, err := New(Config{OCR: noOCR{}}).Answer(w, Question{Type: typ.Name, Types: []doc.Type{typ}})
 	if err != nil {

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/papertest"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
@@ -184,10 +184,10 @@ func TestBalanceIsCheckedAfterCorrections(t *testing.T) {
 	statement := papertest.Type(t, "bank_statement")
 	for closing, holds := range map[string]bool{"-1033.50": true, "-1033.51": false} {
 		r := answerText(t, strings.Replace(germanStatement, "120,00 S", "128,00 S", 1))
-		check.ResetSumChecks(r.Fields)
+		validate.ResetSumChecks(r.Fields)
 		r.Field("closing_balance").Value = closing
-		table := papertest.Field(check.Fields(statement, r.Fields), "transactions")
-		if slices.Contains(table.Checks, check.Sum) != holds || slices.Contains(table.FailedChecks, check.Sum) == holds {
+		table := papertest.Field(validate.Fields(statement, r.Fields), "transactions")
+		if slices.Contains(table.Checks, validate.Sum) != holds || slices.Contains(table.FailedChecks, validate.Sum) == holds {
 			t.Errorf("closing balance %s: passed %q, failed %q", closing, table.Checks, table.FailedChecks)
 		}
 	}
@@ -250,7 +250,7 @@ func FuzzStatement(f *testing.F) {
 			return
 		}
 		r := answerText(t, text)
-		if r.Type == "bank_statement" && r.Route == doc.RouteLocal && !slices.Contains(r.Field("closing_balance").Checks, check.Sum) {
+		if r.Type == "bank_statement" && r.Route == doc.RouteLocal && !slices.Contains(r.Field("closing_balance").Checks, validate.Sum) {
 			t.Errorf("accepted without a sum check: %+v", r.Fields)
 		}
 	})

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/template"
-	"github.com/recto-edge/recto/node/internal/induction"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 

@@ -11,9 +11,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // retryPause is the pause after something that failed and is tried again.

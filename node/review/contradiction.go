@@ -3,8 +3,8 @@ package review
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/internal/derive"
 )

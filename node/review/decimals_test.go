@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/papertest"
-	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 func TestCorrect_AmountHasTheDecimalsOfItsCurrency(t *testing.T) {

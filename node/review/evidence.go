@@ -3,9 +3,9 @@ package review
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 // markReviewed records that a reviewer entered or confirmed f, including its cells.
@@ -33,8 +33,8 @@ func markApproved(f *doc.Field) {
 // before gains no evidence.
 func recheck(t doc.Type, fs []doc.Field) []doc.Field {
 	out := slices.Clone(fs)
-	check.ResetSumChecks(out)
-	out = check.Fields(t, out)
+	validate.ResetSumChecks(out)
+	out = validate.Fields(t, out)
 	recordTableSums(t, out)
 	for i, f := range fs {
 		if sameElements(f.Checks, out[i].Checks) && sameElements(f.FailedChecks, out[i].FailedChecks) {

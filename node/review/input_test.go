@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/papertest"
-	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // enter corrects the field and the cell of a document that prints both as printed.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // applyLocations records where on the page a reviewer pointed out each field's value, which tells apart equal

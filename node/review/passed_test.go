@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 var billType = doc.Type{Name: "bill", Needed: []string{"net", "tax", "gross"}, Checks: []string{"net+tax=gross"}, Fields: []doc.FieldSpec{
@@ -20,7 +20,7 @@ func bill() doc.Record {
 		return doc.Field{Name: name, Value: value, Type: spec.Type, Confidence: sure, Source: doc.FromText}
 	}
 	items := doc.Field{Name: "items", Type: doc.Table, Rows: [][]doc.Field{{{Name: "amount", Value: "7.00", Type: doc.Money, Confidence: 0.6}}}}
-	fs := check.Fields(billType, []doc.Field{field("net", "100.00", 0.95), field("tax", "19.00", 0.95), field("gross", "120.00", 0.95), field("note", "thanks", 0.4), items})
+	fs := validate.Fields(billType, []doc.Field{field("net", "100.00", 0.95), field("tax", "19.00", 0.95), field("gross", "120.00", 0.95), field("note", "thanks", 0.4), items})
 	return doc.Record{Arrival: doc.Arrival{ID: "b"}, State: doc.StateReview, Revision: 1, Result: &doc.Result{Type: "bill", Pages: 2, Fields: fs}}
 }
 

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 // This file checks quantity × unit price in corrected rows. The review screen applies the same rules while the
@@ -22,7 +22,7 @@ const (
 )
 
 // rowChecks lists the checks of a cell that depend on other cells of its row.
-var rowChecks = []string{check.Product, check.Sum, checkEInvoiceProduct, checkEInvoiceTax}
+var rowChecks = []string{validate.Product, validate.Sum, checkEInvoiceProduct, checkEInvoiceTax}
 
 // lineFigures holds the arithmetic of one line item.
 type lineFigures struct {
@@ -83,7 +83,7 @@ func (f lineFigures) impliedAdjustment() int {
 // has no column. Otherwise PriceFactor returns 1.
 func PriceFactor(row []doc.Field) float64 {
 	f, ok := readFigures(row)
-	if !ok || f.expected == 0 || f.matches(1) || !slices.Contains(findCell(row, "line_total").Checks, check.Product) {
+	if !ok || f.expected == 0 || f.matches(1) || !slices.Contains(findCell(row, "line_total").Checks, validate.Product) {
 		return 1
 	}
 	return f.total / f.expected
@@ -108,16 +108,16 @@ func recordProducts(rows [][]doc.Field, factors []float64) {
 		}
 		adjustment, total := f.impliedAdjustment(), findCell(row, "line_total")
 		if f.matches(1) || f.matches(factors[i]) || adjustment != 0 && shared[adjustment] > 1 || adjustment == adjustmentTax && plain == 0 {
-			accept.Check(total, check.Product, true)
+			accept.Check(total, validate.Product, true)
 		} else {
-			accept.Check(total, check.Product, false)
+			accept.Check(total, validate.Product, false)
 		}
 	}
 }
 
 // HasInconsistentRows reports whether table was corrected by a reviewer and failed a check of its sum or of a row.
 func HasInconsistentRows(table doc.Field) bool {
-	failsProduct := func(cell doc.Field) bool { return slices.Contains(cell.FailedChecks, check.Product) }
-	return table.Type == doc.Table && table.Source == doc.FromPerson && (slices.Contains(table.FailedChecks, check.Sum) ||
+	failsProduct := func(cell doc.Field) bool { return slices.Contains(cell.FailedChecks, validate.Product) }
+	return table.Type == doc.Table && table.Source == doc.FromPerson && (slices.Contains(table.FailedChecks, validate.Sum) ||
 		slices.ContainsFunc(table.Rows, func(row []doc.Field) bool { return slices.ContainsFunc(row, failsProduct) }))
 }

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/papertest"
 )
 
 func TestCorrect_ImportedTypeStaysInItsShape(t *testing.T) {

@@ -3,8 +3,8 @@ package review
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 // reviewScope states what a correction means for the fields that it does not change.
@@ -68,12 +68,12 @@ func presumedChecked(seen, corrected doc.Result, t doc.Type, asked []string) []s
 // withTermsOfTotal returns asked with the net total and the tax, if it names a total of r that does not add up. Nobody can
 // answer that question without them, and a layout learns from all three that its totals differ in this way.
 func withTermsOfTotal(asked []string, r doc.Result, t doc.Type) []string {
-	sums := check.SumsOf(t)
+	sums := validate.SumsOf(t)
 	if sums.Net < 0 || sums.Tax < 0 || sums.Gross < 0 {
 		return asked
 	}
 	total := r.Field(t.Fields[sums.Gross].Name)
-	if total == nil || total.Accepted || !slices.Contains(asked, total.Name) || !slices.Contains(total.FailedChecks, check.Sum) {
+	if total == nil || total.Accepted || !slices.Contains(asked, total.Name) || !slices.Contains(total.FailedChecks, validate.Sum) {
 		return asked
 	}
 	return slices.Concat(asked, []string{t.Fields[sums.Net].Name, t.Fields[sums.Tax].Name})
@@ -100,7 +100,7 @@ func failsCheck(f doc.Field, r doc.Result, t doc.Type) bool {
 	if !ok || f.Type != doc.Table {
 		return false
 	}
-	sum, ok := check.TableSumOf(t, spec, r)
+	sum, ok := validate.TableSumOf(t, spec, r)
 	holds, known := sum.Evaluate(f.Rows)
 	return ok && known && !holds
 }

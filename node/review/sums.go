@@ -4,8 +4,8 @@ import (
 	"math/big"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -20,17 +20,17 @@ type Sum struct {
 }
 
 // Term is one amount in a Sum.
-type Term = check.Operand
+type Term = validate.Operand
 
 // Sums evaluates the arithmetic checks of type t on the result r.
 func Sums(t doc.Type, r doc.Result) []Sum {
 	var out []Sum
 	for _, c := range t.Checks {
-		terms, ok := check.ParseSum(t, c)
+		terms, ok := validate.ParseSum(t, c)
 		if !ok {
 			continue
 		}
-		result, found := check.EvaluateSum(t, c, r.Fields)
+		result, found := validate.EvaluateSum(t, c, r.Fields)
 		sum := Sum{Wrong: found && !result.Holds() && !result.Open, Cash: result.Cash, Comes: value.FormatScaled(result.Left, result.Decimals)}
 		for _, x := range terms {
 			term := Term{Field: t.Fields[x.Field], Minus: x.Sign < 0, Optional: x.Optional}

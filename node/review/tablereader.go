@@ -5,11 +5,11 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/tablelayout"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/internal/tablelayout"
 )
 
 // TableCell is a canonical value in a table, with its position if that is known.
@@ -170,7 +170,7 @@ func (r tableReader) toFields(rows []map[string]TableCell, stored [][]doc.Field)
 				out[n] = append(out[n], f)
 			}
 		}
-		check.SortCells(r.spec, out[n])
+		validate.SortCells(r.spec, out[n])
 	}
 	return out, nil
 }

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 type cells = map[string]string
@@ -89,7 +89,7 @@ func TestRecordProducts(t *testing.T) {
 		recordProducts(rows, c.Factors)
 		var wrong []int
 		for i, row := range rows {
-			if total := findCell(row, "line_total"); total != nil && outcome(total, check.Product) == "failed" {
+			if total := findCell(row, "line_total"); total != nil && outcome(total, validate.Product) == "failed" {
 				wrong = append(wrong, i)
 			}
 		}
@@ -115,7 +115,7 @@ func TestCorrect_ChecksTheSumOfRows(t *testing.T) {
 	} {
 		next := correctAs(t, itemsType, recordWithRows(itemsType, c.amounts), withItems(cells{"line_total": "60.00"}, cells{"line_total": "40.00"}))
 		table := next.Result.Field("line_items")
-		if got := outcome(table, check.Sum); got != c.want || HasInconsistentRows(*table) != (c.want == "failed") || !table.Accepted {
+		if got := outcome(table, validate.Sum); got != c.want || HasInconsistentRows(*table) != (c.want == "failed") || !table.Accepted {
 			t.Errorf("%s: the sum check is %q, want %q: %+v", name, got, c.want, table)
 		}
 	}
@@ -126,16 +126,16 @@ func TestCorrect_RechecksRowsLater(t *testing.T) {
 	extracted := recordWithRows(itemsType, cells{"net_total": "100.00"})
 	wrong := correctAs(t, itemsType, extracted, withItems(cells{"line_total": "60.00"}))
 	fixed := correctAs(t, itemsType, wrong, doc.Correction{Fields: map[string]*string{"net_total": pointer("60.00")}})
-	if got := outcome(fixed.Result.Field("line_items"), check.Sum); got != "passed" {
+	if got := outcome(fixed.Result.Field("line_items"), validate.Sum); got != "passed" {
 		t.Errorf("after the total was corrected, the sum check is %q", got)
 	}
 	reprocessed := recordWithRows(itemsType, cells{"net_total": "60.00"})
 	reprocessed.Review = wrong.Review
 	keep(&reprocessed, itemsType, doc.Reading{}, wrong.Result.Fields)
-	if got := outcome(reprocessed.Result.Field("line_items"), check.Sum); got != "passed" {
+	if got := outcome(reprocessed.Result.Field("line_items"), validate.Sum); got != "passed" {
 		t.Errorf("after reprocessing found another total, the sum check is %q", got)
 	}
-	if got := outcome(wrong.Result.Field("line_items"), check.Sum); got != "failed" {
+	if got := outcome(wrong.Result.Field("line_items"), validate.Sum); got != "failed" {
 		t.Errorf("in the earlier revision, the sum check is %q", got)
 	}
 }
@@ -149,11 +149,11 @@ func TestCorrect_ChecksEquationsWithTheNewRows(t *testing.T) {
 	rec := recordWithRows(statement, cells{"opening": "10.00", "closing": "30.00"}, cells{"amount": "2.00"})
 	for amount, want := range map[string]string{"20.00": "passed", "20.01": "failed"} {
 		next := correctAs(t, statement, rec, doc.Correction{Rows: map[string][]cells{"entries": {{"amount": amount}}}})
-		if table, closing := outcome(next.Result.Field("entries"), check.Sum), outcome(next.Result.Field("closing"), check.Sum); table != want || closing != want {
+		if table, closing := outcome(next.Result.Field("entries"), validate.Sum), outcome(next.Result.Field("closing"), validate.Sum); table != want || closing != want {
 			t.Errorf("with %s, the check is %q on the table and %q on the balance, want %q", amount, table, closing, want)
 		}
 	}
-	sum, _ := check.TableSumOf(statement, statement.Fields[2], *rec.Result)
+	sum, _ := validate.TableSumOf(statement, statement.Fields[2], *rec.Result)
 	if holds, _ := sum.Evaluate([][]doc.Field{extractedRow(cells{"amount": "20.00"}, 0)}); !holds || sum.Targets[0][0].Field.Name != "closing" {
 		t.Errorf("the target is not closing − opening: %+v", sum)
 	}
@@ -165,7 +165,7 @@ func TestCorrect_KeepsUnchangedCells(t *testing.T) {
 	screws := cells{"article_no": "S-1", "quantity": "250", "unit_price": "12", "price_quantity": "100", "line_total": "30.00"}
 	discounted := cells{"article_no": "D-1", "quantity": "10", "unit_price": "5", "line_total": "45.00"}
 	rec := recordWithRows(itemsType, nil, cells{"article_no": "X", "line_total": "1.00"}, fuel, screws, discounted)
-	findCell(rec.Result.Field("line_items").Rows[3], "line_total").Checks = []string{check.Product}
+	findCell(rec.Result.Field("line_items").Rows[3], "line_total").Checks = []string{validate.Product}
 
 	screws["quantity"] = "2500"
 	discounted["quantity"], discounted["line_total"] = "20", "90.00"
@@ -177,7 +177,7 @@ func TestCorrect_KeepsUnchangedCells(t *testing.T) {
 		t.Errorf("an edited row with a column that the type lacks became %+v", rows[1])
 	}
 	for i, want := range []string{"passed", "failed", "passed"} {
-		if got := outcome(findCell(rows[i], "line_total"), check.Product); got != want {
+		if got := outcome(findCell(rows[i], "line_total"), validate.Product); got != want {
 			t.Errorf("row %d: the product check is %q, want %q", i+1, got, want)
 		}
 	}
@@ -191,7 +191,7 @@ func TestBulkApproval_RefusesInconsistentRows(t *testing.T) {
 	d, m, ids := openDesk(1)
 	acceptAll(m, ids[0])
 	result := m.revisions[ids[0]][0].Result
-	result.Fields = put(result.Fields, slipType, "items", doc.Field{Name: "items", Type: doc.Table, Source: doc.FromPerson, Accepted: true, FailedChecks: []string{check.Sum}})
+	result.Fields = put(result.Fields, slipType, "items", doc.Field{Name: "items", Type: doc.Table, Source: doc.FromPerson, Accepted: true, FailedChecks: []string{validate.Sum}})
 	if _, err := d.ApproveUnopened(t.Context(), ids[0], "user:anna"); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "do not add up") {
 		t.Errorf("got %v, want a conflict about the rows", err)
 	}

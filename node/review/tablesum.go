@@ -3,16 +3,16 @@ package review
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 // einvoiceSumChecks names, by the role of a table, the check that the e-invoice reader records on the table's total.
 var einvoiceSumChecks = map[doc.Role]string{doc.RoleLineItems: "lines=line_total", doc.RoleTaxBreakdown: "taxes=tax_total"}
 
 // hasCorrectedTarget reports whether a reviewer has entered one of the amounts among fs with which sum compares the rows.
-func hasCorrectedTarget(sum check.TableSum, fs []doc.Field) bool {
+func hasCorrectedTarget(sum validate.TableSum, fs []doc.Field) bool {
 	return slices.ContainsFunc(slices.Concat(sum.Targets...), func(x Term) bool {
 		return slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Name == x.Field.Name && f.Source == doc.FromPerson })
 	})
@@ -27,19 +27,19 @@ func recordTableSums(t doc.Type, fs []doc.Field) {
 		if !ok || fs[i].Type != doc.Table {
 			continue
 		}
-		sum, ok := check.TableSumOf(t, spec, doc.Result{Fields: fs})
+		sum, ok := validate.TableSumOf(t, spec, doc.Result{Fields: fs})
 		if !ok {
 			continue
 		}
 		holds, known := sum.Evaluate(fs[i].Rows)
 		if fs[i].Source != doc.FromPerson {
 			if known && !holds && hasCorrectedTarget(sum, fs) {
-				check.RecordSum(fs[i:i+1], false)
+				validate.RecordSum(fs[i:i+1], false)
 			}
 			continue
 		}
 		if known {
-			check.RecordSum(fs[i:i+1], holds)
+			validate.RecordSum(fs[i:i+1], holds)
 		}
 		for k := range fs {
 			accept.Withdraw(&fs[k], einvoiceSumChecks[spec.Role()])

@@ -13,7 +13,7 @@ from control_plane import UNVERIFIED, Failure, Object, expect, report, run, wait
 from kubelet import Kubelet, Pod
 
 CHART = "packaging/chart"
-INVOICE = Path("node/extract/structured/einvoice/testdata/cii.xml")  # cheap to process
+INVOICE = Path("internal/extract/read/einvoice/testdata/cii.xml")  # cheap to process
 UPLOAD_INTERVAL = 2  # seconds
 
 

@@ -18,20 +18,20 @@ var otherWrites = map[string][]string{
 	"node/doc/table.go":         {"fs[i].Accepted", "row[k].Accepted"}, // the deprecated AcceptTables, which Recto does not call
 	"node/api/reviewui/view.go": {"f.FailedChecks"},                    // hides a harmless mismatch in a copy for display
 	// These are members of other types.
-	"node/api/doctypes/form.go":          {"t.Checks"},
-	"node/api/health.go":                 {"view.Checks"},
-	"node/doctypes/jsonschema/doubts.go": {"v.Evidence"},
-	"node/extract/detect/evidence.go":    {"x.Evidence"},
-	"node/health/health.go":              {"r.Checks"},
-	"node/health/monitor.go":             {"report.Checks"},
-	"node/learn/curve.go":                {"step.Accepted"},
-	"node/learn/eval/score.go":           {"m.Accepted"},
+	"node/api/doctypes/form.go":           {"t.Checks"},
+	"node/api/health.go":                  {"view.Checks"},
+	"node/doctypes/jsonschema/doubts.go":  {"v.Evidence"},
+	"internal/extract/detect/evidence.go": {"x.Evidence"},
+	"node/health/health.go":               {"r.Checks"},
+	"node/health/monitor.go":              {"report.Checks"},
+	"node/learn/curve.go":                 {"step.Accepted"},
+	"node/learn/eval/score.go":            {"m.Accepted"},
 }
 
 func TestOnlyPackageAcceptDecidesAboutValues(t *testing.T) {
 	t.Parallel()
 	for _, s := range sourcetest.Files(t) {
-		if s.IsTest || strings.HasSuffix(s.Package, "/ledgertest") || s.Package == "node/extract/accept" {
+		if s.IsTest || strings.HasSuffix(s.Package, "/ledgertest") || s.Package == "internal/extract/core/accept" {
 			continue
 		}
 		ast.Inspect(s.Syntax, func(n ast.Node) bool {

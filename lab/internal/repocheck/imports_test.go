@@ -28,7 +28,7 @@ var homes = map[string][]string{
 	"github.com/prometheus/client_golang": {"node/sys/telemetry", "node"},
 	"github.com/getkin/kin-openapi":       {"node/api"},
 	"github.com/chromedp/":                {"ui", "node/api", "node", "node/e2e/nodetest/browser"},
-	"golang.org/x/text/":                  {"embedded/pdfium", "node/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/store/search", "node/export/datev", "node/doctypes/jsonschema", "node/export/filename"},
+	"golang.org/x/text/":                  {"embedded/pdfium", "node/extract", "internal/extract", "node/review/suppliers/list", "node/auth", "node/doc", "node/store/search", "node/export/datev", "node/doctypes/jsonschema", "node/export/filename"},
 	"github.com/santhosh-tekuri/":         {"node/doctypes/jsonschema"},
 	"github.com/fsnotify/":                {"node/intake"},
 	"github.com/BurntSushi/toml":          {"node/config"},
@@ -44,10 +44,10 @@ var homes = map[string][]string{
 	"github.com/go-webauthn/":             {"node/auth/passkey"},
 	"go.opentelemetry.io/":                {"node/connect/traces", "node/connect/all"},
 	"filippo.io/age":                      {"cmd", "node/connect/backups"},
-	"github.com/yuin/goldmark":            {"node/api/manual", "node/extract/decode/textfile"},
-	"github.com/xuri/":                    {"node/extract/decode/office"},
-	"github.com/andybalholm/cascadia":     {"node/extract/decode/internal/cascade"},
-	"github.com/tdewolff/":                {"node/extract/decode/internal/cascade"},
+	"github.com/yuin/goldmark":            {"node/api/manual", "internal/extract/read/textfile"},
+	"github.com/xuri/":                    {"internal/extract/read/office"},
+	"github.com/andybalholm/cascadia":     {"internal/extract/read/office/cascade"},
+	"github.com/tdewolff/":                {"internal/extract/read/office/cascade"},
 	"github.com/miekg/dns":                {"node/connect/scanner"},
 }
 

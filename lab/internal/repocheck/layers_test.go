@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/internal/sourcetest"
 )
 
-// layer is a row of the table of layers in docs/architecture.md.
+// layer is a row of the table of layers or of stages in docs/architecture.md.
 type layer struct {
 	name    string
 	folders []string
@@ -27,16 +27,24 @@ var (
 	testHelper = regexp.MustCompile(`test(/|$)`)
 )
 
-// readLayers returns the layers that docs/architecture.md defines.
-func readLayers(t *testing.T) layers {
+// The headings of the two tables.
+const (
+	layersHeading = "## Layers"
+	stagesHeading = "## The stages of extraction"
+)
+
+// readLayers returns the layers that docs/architecture.md defines under a heading.
+func readLayers(t *testing.T, heading string) layers {
 	t.Helper()
 	page, err := os.ReadFile(filepath.Join(sourcetest.Root(t), "docs", "architecture.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := layerRow.FindAllStringSubmatch(string(page), -1)
+	_, section, _ := strings.Cut(string(page), heading+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	rows := layerRow.FindAllStringSubmatch(section, -1)
 	if len(rows) == 0 {
-		t.Fatal("docs/architecture.md has no table of layers")
+		t.Fatalf("docs/architecture.md has no table under %q", heading)
 	}
 	var all layers
 	for i, row := range rows {
@@ -91,7 +99,7 @@ func (all layers) permit(from, to string) bool {
 
 func TestImportsFollowTheLayers(t *testing.T) {
 	t.Parallel()
-	all := readLayers(t)
+	all := readLayers(t, layersHeading)
 	for _, s := range sourcetest.Files(t) {
 		if s.IsTest {
 			continue
@@ -109,10 +117,33 @@ func TestImportsFollowTheLayers(t *testing.T) {
 	}
 }
 
+func TestImportsFollowTheStages(t *testing.T) {
+	t.Parallel()
+	all, stages := readLayers(t, layersHeading), readLayers(t, stagesHeading)
+	if stages.permit("node/extract/party", "internal/extract/check") || !stages.permit("internal/extract/check", "node/extract/party") {
+		t.Error("the table does not put the stage check above the stage find")
+	}
+	for _, s := range sourcetest.Files(t) {
+		if own := all.of(s.Package); s.IsTest || own == nil || own.name != "extraction" {
+			continue
+		}
+		own := stages.of(s.Package)
+		if own == nil {
+			t.Errorf("%s: package %s is in no stage; add it to the table in docs/architecture.md", s.Path, s.Package)
+			continue
+		}
+		for _, path := range s.Imports() {
+			if pkg, ours := strings.CutPrefix(path, sourcetest.Module); ours && stages.of(pkg) != nil && !stages.permit(s.Package, pkg) {
+				t.Errorf("%s imports %s, but stage %s may not import stage %s (docs/architecture.md)", s.Path, pkg, own.name, stages.of(pkg).name)
+			}
+		}
+	}
+}
+
 func TestLayersListOnlyExistingFolders(t *testing.T) {
 	t.Parallel()
 	files := sourcetest.Files(t)
-	for _, l := range readLayers(t) {
+	for _, l := range slices.Concat(readLayers(t, layersHeading), readLayers(t, stagesHeading)) {
 		for _, folder := range l.folders {
 			if !slices.ContainsFunc(files, func(s sourcetest.File) bool { return sourcetest.Within(s.Package, folder) }) {
 				t.Errorf("docs/architecture.md: layer %s lists %s, which has no Go files", l.name, folder)
@@ -123,7 +154,7 @@ func TestLayersListOnlyExistingFolders(t *testing.T) {
 
 func TestLayersForbidImports(t *testing.T) {
 	t.Parallel()
-	all := readLayers(t)
+	all := readLayers(t, layersHeading)
 	for _, forbidden := range [][2]string{
 		{"node/doc", "node/extract"},
 		{"node/client", "node/store/blob"},

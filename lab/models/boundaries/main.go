@@ -2,7 +2,7 @@
 // ends and the next begins without a separator sheet, on batches made of the
 // development sets' documents, and says how good it is.
 //
-//	go run ./lab/models/boundaries -data "$RECTO_DATA" -readings /var/tmp/readings -out node/extract/rules/split/boundaries.json
+//	go run ./lab/models/boundaries -data "$RECTO_DATA" -readings /var/tmp/readings -out internal/extract/detect/split/boundaries.json
 package main
 
 import (
@@ -20,8 +20,8 @@ import (
 	"regexp"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/internal/extract/detect/split"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/split"
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/learn/training"
 )
@@ -57,7 +57,7 @@ var (
 func main() {
 	data := flag.String("data", os.Getenv("RECTO_DATA"), "folder of labelled sets")
 	readings := flag.String("readings", filepath.Join(os.TempDir(), "recto-readings"), "folder that keeps the words read")
-	out := flag.String("out", "node/extract/rules/split/boundaries.json", "the model's file")
+	out := flag.String("out", "internal/extract/detect/split/boundaries.json", "the model's file")
 	flag.Parse()
 	if *data == "" {
 		fmt.Fprintln(os.Stderr, "boundaries: RECTO_DATA is not set. Set it, or -data, to the folder of the data sets (docs/benchmarks.md).")

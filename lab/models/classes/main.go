@@ -2,7 +2,7 @@
 // and says how good it is. It owns nothing of the product: it knows the
 // development sets, what their licences allow, and what they are for.
 //
-//	go run ./lab/models/classes -data "$RECTO_DATA" -readings /var/tmp/readings -out node/extract/learning/classify/classes.json
+//	go run ./lab/models/classes -data "$RECTO_DATA" -readings /var/tmp/readings -out internal/extract/detect/classify/classes.json
 package main
 
 import (
@@ -19,8 +19,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/learn/training"
@@ -36,7 +36,7 @@ var worded = []string{"contract"}
 func main() {
 	data := flag.String("data", os.Getenv("RECTO_DATA"), "folder of labelled sets")
 	readings := flag.String("readings", filepath.Join(os.TempDir(), "recto-readings"), "folder that keeps the words read")
-	out := flag.String("out", "node/extract/learning/classify/classes.json", "the model's file")
+	out := flag.String("out", "internal/extract/detect/classify/classes.json", "the model's file")
 	flag.Parse()
 	if *data == "" {
 		fmt.Fprintln(os.Stderr, "classes: RECTO_DATA is not set. Set it, or -data, to the folder of the data sets (docs/benchmarks.md).")

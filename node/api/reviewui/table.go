@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
@@ -64,7 +64,7 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 
 // tableSumView returns the totals with which the editor compares the table spec, whose extracted rows are rows.
 func tableSumView(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, result doc.Result) ui.TableSum {
-	sum, ok := check.TableSumOf(docType, spec, result)
+	sum, ok := validate.TableSumOf(docType, spec, result)
 	if !ok {
 		sum = inferTableSum(docType, spec, rows, result)
 	}
@@ -81,8 +81,8 @@ func tableSumView(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, resu
 
 // inferTableSum chooses a sum for a table whose type defines none: the last column of amounts that adds up to one of
 // the document's amounts, or else the last column of amounts without a target.
-func inferTableSum(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, result doc.Result) check.TableSum {
-	var sum check.TableSum
+func inferTableSum(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, result doc.Result) validate.TableSum {
+	var sum validate.TableSum
 	for _, column := range slices.Backward(spec.Columns) {
 		if column.Type != doc.Money {
 			continue
@@ -90,14 +90,14 @@ func inferTableSum(docType doc.Type, spec doc.FieldSpec, rows [][]doc.Field, res
 		if sum.Column == "" {
 			sum.Column = column.Name
 		}
-		total, _ := check.ColumnTotal(rows, column.Name)
+		total, _ := validate.ColumnTotal(rows, column.Name)
 		for _, amount := range docType.Fields {
 			f := result.Field(amount.Name)
 			if f == nil || amount.Type != doc.Money {
 				continue
 			}
 			if stated, ok := doc.Thousandths(f.Value); ok && total != 0 && stated == total {
-				return check.TableSum{Column: column.Name, Targets: [][]review.Term{{{Field: amount, Value: f.Value}}}}
+				return validate.TableSum{Column: column.Name, Targets: [][]review.Term{{{Field: amount, Value: f.Value}}}}
 			}
 		}
 	}

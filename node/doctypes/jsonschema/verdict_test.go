@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 const ledgerSchema = `{"properties":{"deposit":{"type":"number"},"note":{"type":"string"},

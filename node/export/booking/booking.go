@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/export/invoicekind"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/internal/derive"
 )
@@ -116,7 +116,9 @@ func (v Invoice) Rows(table string) (rows [][]doc.Field) {
 }
 
 // Items returns the line items, without any rows that only repeat the tax.
-func (v Invoice) Items() [][]doc.Field { return check.WithoutTaxRows(v.Rows("line_items"), v.Fields) }
+func (v Invoice) Items() [][]doc.Field {
+	return validate.WithoutTaxRows(v.Rows("line_items"), v.Fields)
+}
 
 // Cell returns the value of a column in a table row, or "".
 func Cell(row []doc.Field, column string) string {

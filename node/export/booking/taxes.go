@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // The tax categories (UNTDID 5305) in which the buyer owes the tax.

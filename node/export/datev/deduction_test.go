@@ -6,16 +6,16 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/read/einvoice"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/invoicekind"
-	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 )
 
 // fixtureText returns an e-invoice fixture in which each pair of old and new text has been replaced.
 func fixtureText(t *testing.T, name string, pairs ...string) string {
 	t.Helper()
-	raw, err := os.ReadFile("../../extract/structured/einvoice/testdata/" + name + ".xml")
+	raw, err := os.ReadFile("../../../internal/extract/read/einvoice/testdata/" + name + ".xml")
 	if err != nil {
 		t.Fatal(err)
 	}

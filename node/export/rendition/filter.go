@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
+	pdf "github.com/recto-edge/recto/internal/pdffile"
 )
 
 // Limits for the content of one page, including its forms.

@@ -13,10 +13,10 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/rendition"
 	"github.com/recto-edge/recto/node/extract/decode"
-	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 )
 
 const (

@@ -5,13 +5,13 @@ package choices
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/forms"
+	"github.com/recto-edge/recto/internal/extract/find/prose"
+	"github.com/recto-edge/recto/internal/extract/structure/heading"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/items"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
-	"github.com/recto-edge/recto/node/extract/rules/forms"
-	"github.com/recto-edge/recto/node/extract/rules/heading"
-	"github.com/recto-edge/recto/node/extract/rules/prose"
 	"github.com/recto-edge/recto/node/extract/sums"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/types"

@@ -1,11 +1,11 @@
 package choices
 
 import (
+	"github.com/recto-edge/recto/internal/extract/find/weight"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/weight"
 )
 
 // Patterns for the payment terms that follow a date: "bis 22.11. abzüglich 2 % Skonto, bis 08.12. netto".

@@ -1,9 +1,9 @@
 package choices
 
 import (
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -25,7 +25,7 @@ func (r *Reader) Support(field int) map[int64]float64 {
 	out := map[int64]float64{}
 	r.supports[field] = out
 	for _, c := range r.Page.Type.Checks {
-		terms, ok := check.ParseSum(r.Page.Type, c)
+		terms, ok := validate.ParseSum(r.Page.Type, c)
 		if !ok {
 			continue
 		}
@@ -53,7 +53,7 @@ func (r *Reader) OtherSupport(field int, amount int64) float64 {
 
 // solveTerm solves an equation between amount fields for terms[unknown], trying every combination of the best
 // candidates for the other terms. It records each solution, in hundredths, with its score in out.
-func (r *Reader) solveTerm(terms []check.Term, unknown int, out map[int64]float64) {
+func (r *Reader) solveTerm(terms []validate.Term, unknown int, out map[int64]float64) {
 	var try func(n int, sum int64, minScore float64, known int)
 	try = func(n int, sum int64, minScore float64, known int) {
 		if n == len(terms) {

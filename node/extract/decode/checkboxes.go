@@ -3,8 +3,8 @@ package decode
 import (
 	"image"
 
+	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/ocr/ticks"
 )
 
 // checkbox is a checkbox on a PDF page.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/node/extract/direction"
+	"github.com/recto-edge/recto/internal/extract/core/direction"
 )
 
 // maxFormLineHeight is the maximum height, in points, of the ink of one line in a form field.

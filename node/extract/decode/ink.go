@@ -6,8 +6,8 @@ import (
 	"image/color"
 	"image/draw"
 
+	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/ocr/grey"
 )
 
 // uncovered gives the share of the ink on the page that lies in no word's box

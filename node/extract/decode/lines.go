@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/recto-edge/recto/internal/extract/core/direction"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/direction"
 )
 
 // lines puts words into reading order: words on one baseline are a line, and

@@ -10,8 +10,8 @@ import (
 
 	"golang.org/x/text/encoding/htmlindex"
 
+	"github.com/recto-edge/recto/internal/extract/read/textfile"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode/textfile"
 )
 
 // embeddedFile is a file extracted from uuencoded message text.

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/read/office"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode/office"
 )
 
 // Word stems that distinguish an invoice from a covering note, as alternatives of a regular expression.

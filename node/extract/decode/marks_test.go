@@ -48,7 +48,7 @@ func TestMarks(t *testing.T) {
 // qrCode draws a QR code with modules of a size in points.
 func qrCode(t *testing.T, module float64) string {
 	t.Helper()
-	f, err := os.Open("../rules/split/testdata/separator-qr.png")
+	f, err := os.Open("../../../internal/extract/detect/split/testdata/separator-qr.png")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/ocr/stamp"
+	"github.com/recto-edge/recto/internal/extract/read/ocr/stamp"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"image"
 	"math"
 
+	"github.com/recto-edge/recto/internal/extract/read/ocr/stamp"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/ocr/stamp"
 )
 
 // Page is a decoded page. Its words and boxes are in pixels of the upright

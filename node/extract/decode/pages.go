@@ -9,8 +9,8 @@ import (
 	"io"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode/pdffile"
 )
 
 // PageCopier is a PDFDocument that can give some of its pages as a PDF of their

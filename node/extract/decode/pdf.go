@@ -6,11 +6,11 @@ import (
 	"math"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
+	"github.com/recto-edge/recto/internal/extract/read/ocr/stamp"
+	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
+	"github.com/recto-edge/recto/internal/extract/read/rulings"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/internal/rulings"
-	"github.com/recto-edge/recto/node/extract/ocr/grey"
-	"github.com/recto-edge/recto/node/extract/ocr/stamp"
-	"github.com/recto-edge/recto/node/extract/ocr/ticks"
 )
 
 // scanPixels is to how many pixels a scan in a PDF is reduced when it has more:

@@ -5,9 +5,9 @@ import (
 	"image"
 	"image/draw"
 
+	"github.com/recto-edge/recto/internal/extract/read/ocr/codeshape"
+	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/ocr/codeshape"
-	"github.com/recto-edge/recto/node/extract/ocr/grey"
 )
 
 // RegionRenderer is a PDFDocument that can render part of a page.

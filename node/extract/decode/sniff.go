@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/structured/einvoice"
+	"github.com/recto-edge/recto/internal/extract/read/einvoice"
 )
 
 // sniff recognises a file by its first bytes.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"io"
 
-	"github.com/recto-edge/recto/node/extract/decode/office"
+	"github.com/recto-edge/recto/internal/extract/read/office"
 )
 
 // Encoding is the compression of a StoredImage.

@@ -5,10 +5,10 @@ import (
 	"io"
 	"regexp"
 
+	"github.com/recto-edge/recto/internal/extract/read/einvoice"
+	"github.com/recto-edge/recto/internal/extract/read/office"
+	"github.com/recto-edge/recto/internal/extract/read/textfile"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode/office"
-	"github.com/recto-edge/recto/node/extract/decode/textfile"
-	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 )
 
 // otherTextFormat matches the start of files that consist of printable characters but are not documents in plain text.

@@ -10,8 +10,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/read/office"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode/office"
 )
 
 // textPages are pages laid out from unpaginated text. Their words come from the file, without OCR.

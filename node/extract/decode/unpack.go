@@ -11,8 +11,8 @@ import (
 	"path"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/read/office"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode/office"
 )
 
 // Part is a file inside an archive or e-mail that Recto can read.

@@ -3,11 +3,11 @@ package items
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/grid"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -40,20 +40,20 @@ func newEntry(cells []doc.Field, row *layout.Row, kind entryKind) entry {
 
 // isDescribed reports whether e has a description or an article number.
 func (e entry) isDescribed() bool {
-	text := check.Cell(e.cells, "description")
-	return text != nil && value.HasLetters(text.Value, 1) || check.HasField(e.cells, "article_no")
+	text := validate.Cell(e.cells, "description")
+	return text != nil && value.HasLetters(text.Value, 1) || validate.HasField(e.cells, "article_no")
 }
 
 // isPriced reports whether e has a quantity and a unit price that lead to its amount.
 func (e entry) isPriced() bool {
-	price := check.Cell(e.cells, "unit_price")
-	return price != nil && price.Confidence == check.CellProven
+	price := validate.Cell(e.cells, "unit_price")
+	return price != nil && price.Confidence == validate.CellProven
 }
 
 // isMispriced reports whether e has a quantity other than 1 and a unit price that do not lead to its amount.
 func (e entry) isMispriced() bool {
-	quantity := check.Cell(e.cells, "quantity")
-	return quantity != nil && quantity.Value != "1" && check.HasField(e.cells, "unit_price") && !e.isPriced()
+	quantity := validate.Cell(e.cells, "quantity")
+	return quantity != nil && quantity.Value != "1" && validate.HasField(e.cells, "unit_price") && !e.isPriced()
 }
 
 func sumEntries(entries []entry) (sum int64) {
@@ -80,7 +80,7 @@ type selector struct {
 
 func (r *Reader) newSelector(spec doc.FieldSpec, totals Totals) *selector {
 	s := &selector{Reader: r, spec: spec, adjustmentRows: totals.AdjustmentRows}
-	sum, _ := check.TableSumOf(r.page.Type, spec, doc.Result{Fields: totals.Fields})
+	sum, _ := validate.TableSumOf(r.page.Type, spec, doc.Result{Fields: totals.Fields})
 	for _, thousandths := range sum.Amounts() {
 		n, _ := value.Scaled(value.FormatScaled(thousandths, value.MaxDecimals), r.page.CurrencyDecimals())
 		s.totals = append(s.totals, n)
@@ -98,7 +98,7 @@ func (r *Reader) newSelector(spec doc.FieldSpec, totals Totals) *selector {
 
 // matches reports whether sum, which consists of the given number of amounts, is one of the totals.
 func (s *selector) matches(sum int64, amounts int) bool {
-	return slices.ContainsFunc(s.totals, func(total int64) bool { return value.Abs(sum-total) <= check.RoundingTolerance(amounts) })
+	return slices.ContainsFunc(s.totals, func(total int64) bool { return value.Abs(sum-total) <= validate.RoundingTolerance(amounts) })
 }
 
 func (s *selector) addsUp(entries []entry) bool {
@@ -110,7 +110,7 @@ func (s *selector) addsUp(entries []entry) bool {
 // If none adds up, choose returns the rows of the most likely kind of table, and a later check reports their sum.
 func (s *selector) choose() []entry {
 	headed, ok := s.chooseHeaded()
-	if ok || check.Column(s.spec, "description") < 0 || check.Column(s.spec, "line_total") < 0 {
+	if ok || validate.Column(s.spec, "description") < 0 || validate.Column(s.spec, "line_total") < 0 {
 		return headed
 	}
 	// A table with descriptions more likely has a misread amount than is no table of items, unless it is an annex.

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -29,12 +29,12 @@ func (r *Reader) deriveCells(spec doc.FieldSpec, rows [][]doc.Field) {
 // cellValue is its value. The new cell takes its position on the page from the cell source. The row is unchanged
 // if the table's definition, spec, has no such column.
 func withDerivedCell(spec doc.FieldSpec, row []doc.Field, name, cellValue string, source doc.Field) []doc.Field {
-	k := check.Column(spec, name)
+	k := validate.Column(spec, name)
 	if k < 0 {
 		return row
 	}
-	return check.SortCells(spec, append(row, doc.Field{Name: name, Value: cellValue, Raw: source.Raw, Type: spec.Columns[k].Type,
-		Confidence: check.CellDerived, Method: page.Derived, Page: source.Page, Source: source.Source, Box: source.Box}))
+	return validate.SortCells(spec, append(row, doc.Field{Name: name, Value: cellValue, Raw: source.Raw, Type: spec.Columns[k].Type,
+		Confidence: validate.CellDerived, Method: page.Derived, Page: source.Page, Source: source.Source, Box: source.Box}))
 }
 
 var leadingDate = pattern.New(`^(?:\d{1,2}[./]\d{1,2}[./]?(?:\d{2,4})?|\d{4}-\d{2}-\d{2})\s+`)
@@ -45,7 +45,7 @@ func trimDescriptionPrefixes(rows [][]doc.Field) {
 	date := func(_ int, text string) string { return leadingDate.FindString(text) }
 	number := func(i int, text string) string {
 		word, rest, _ := strings.Cut(text, " ")
-		if strings.TrimRight(word, ".)") != strconv.Itoa(i+1) || strings.IndexFunc(rest, unicode.IsLetter) != 0 || check.HasField(rows[i], "pos") {
+		if strings.TrimRight(word, ".)") != strconv.Itoa(i+1) || strings.IndexFunc(rest, unicode.IsLetter) != 0 || validate.HasField(rows[i], "pos") {
 			return ""
 		}
 		return word + " "
@@ -53,7 +53,7 @@ func trimDescriptionPrefixes(rows [][]doc.Field) {
 	for _, prefixOf := range []func(int, string) string{date, number} {
 		var texts []*doc.Field
 		for i, row := range rows {
-			if f := check.Cell(row, "description"); f != nil && prefixOf(i, f.Value) != "" {
+			if f := validate.Cell(row, "description"); f != nil && prefixOf(i, f.Value) != "" {
 				texts = append(texts, f)
 			}
 		}
@@ -66,7 +66,7 @@ func trimDescriptionPrefixes(rows [][]doc.Field) {
 // rowFigures returns the quantity, unit price and line total of a row, or nil for each that is missing.
 func rowFigures(row []doc.Field) (quantity, price, total *big.Rat) {
 	figure := func(name string) *big.Rat {
-		if f := check.Cell(row, name); f != nil {
+		if f := validate.Cell(row, name); f != nil {
 			return parseRat(f.Value)
 		}
 		return nil
@@ -84,9 +84,9 @@ func (r *Reader) deriveMissingFigure(spec doc.FieldSpec, rows [][]doc.Field) {
 		switch q, p, t := rowFigures(row); {
 		case t == nil:
 		case q == nil && p != nil && p.Sign()*t.Sign() > 0 && divRat(t, p).IsInt():
-			rows[i] = withDerivedCell(spec, row, "quantity", formatRat(divRat(t, p)), *check.Cell(row, "line_total"))
+			rows[i] = withDerivedCell(spec, row, "quantity", formatRat(divRat(t, p)), *validate.Cell(row, "line_total"))
 		case p == nil && q != nil && q.Sign()*t.Sign() > 0:
-			rows[i] = withDerivedCell(spec, row, "unit_price", formatRat(divRat(t, q)), *check.Cell(row, "line_total"))
+			rows[i] = withDerivedCell(spec, row, "unit_price", formatRat(divRat(t, q)), *validate.Cell(row, "line_total"))
 		}
 	}
 }
@@ -96,7 +96,7 @@ func (r *Reader) deriveMissingFigure(spec doc.FieldSpec, rows [][]doc.Field) {
 func fillPositions(spec doc.FieldSpec, rows [][]doc.Field) {
 	read, next := map[int]int{}, 1
 	for i, row := range slices.Backward(rows) {
-		if f := check.Cell(row, "pos"); f != nil && value.DigitsOnly(f.Value) {
+		if f := validate.Cell(row, "pos"); f != nil && value.DigitsOnly(f.Value) {
 			read[i] = value.Int(f.Value)
 			next = read[i] - i
 		}
@@ -107,7 +107,7 @@ func fillPositions(spec doc.FieldSpec, rows [][]doc.Field) {
 	for i, row := range rows {
 		if n, ok := read[i]; ok {
 			next = n
-		} else if next >= 0 && !check.HasField(row, "pos") {
+		} else if next >= 0 && !validate.HasField(row, "pos") {
 			rows[i] = withDerivedCell(spec, row, "pos", strconv.Itoa(next), doc.Field{Page: row[0].Page, Source: row[0].Source, Box: row[0].Box})
 		}
 		next++
@@ -116,7 +116,7 @@ func fillPositions(spec doc.FieldSpec, rows [][]doc.Field) {
 
 // hasColumn reports whether any row has a cell in the named column.
 func hasColumn(rows [][]doc.Field, name string) bool {
-	return slices.ContainsFunc(rows, func(row []doc.Field) bool { return check.HasField(row, name) })
+	return slices.ContainsFunc(rows, func(row []doc.Field) bool { return validate.HasField(row, name) })
 }
 
 // priceDigits is the maximum number of decimals in a unit price, and the precision of a reconstructed price.
@@ -134,10 +134,10 @@ func (r *Reader) unroundPrices(rows [][]doc.Field) {
 		if p == nil || q == nil || t == nil || q.Sign() == 0 || r.isProduct(q, p, t) {
 			continue
 		}
-		price, full := check.Cell(row, "unit_price"), parseRat(divRat(t, q).FloatString(priceDigits))
+		price, full := validate.Cell(row, "unit_price"), parseRat(divRat(t, q).FloatString(priceDigits))
 		if decimals, ok := value.DecimalsOf(price.Raw); ok && decimals < priceDigits && r.isProduct(q, full, t) && full.FloatString(decimals) == p.FloatString(decimals) {
 			price.Alternatives = append(price.Alternatives, doc.Alternative{Value: price.Value, Confidence: price.Confidence})
-			price.Value, price.Confidence, price.Method = formatRat(full), check.CellDerived, page.Derived
+			price.Value, price.Confidence, price.Method = formatRat(full), validate.CellDerived, page.Derived
 		}
 	}
 }

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/find/grid"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/grid"
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -157,9 +157,9 @@ func (m *rowBuilder) addFigures(byColumn map[string][]layout.Piece) {
 	if len(prices) == 0 {
 		prices = m.labelledPrice()
 	}
-	chosen, confidence := m.findProduct(quantities, prices, totals), check.CellProven
+	chosen, confidence := m.findProduct(quantities, prices, totals), validate.CellProven
 	if chosen == nil {
-		chosen, confidence = []cellNumber{firstOrZero(quantities), firstOrZero(prices), firstOrZero(totals)}, check.CellSure
+		chosen, confidence = []cellNumber{firstOrZero(quantities), firstOrZero(prices), firstOrZero(totals)}, validate.CellSure
 		if isMisreadOne(chosen[0], chosen[1], chosen[2]) {
 			chosen[0].v = big.NewRat(1, 1)
 		}
@@ -170,8 +170,8 @@ func (m *rowBuilder) addFigures(byColumn map[string][]layout.Piece) {
 		}
 	}
 	if t := chosen[2]; t.v != nil {
-		if c := m.addCell("line_total", t.v.FloatString(m.r.page.CurrencyDecimals()), t.p, confidence); confidence == check.CellProven && !m.r.isProduct(chosen[0].v, chosen[1].v, t.v) {
-			accept.Check(c, check.Product, true)
+		if c := m.addCell("line_total", t.v.FloatString(m.r.page.CurrencyDecimals()), t.p, confidence); confidence == validate.CellProven && !m.r.isProduct(chosen[0].v, chosen[1].v, t.v) {
+			accept.Check(c, validate.Product, true)
 		}
 	}
 }

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/find/grid"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -108,7 +108,7 @@ func (r *Reader) addUnheadedColumns(h *tableHeader, rows []*layout.Row) {
 	if isUsual(amounts) && !h.IsLeftAligned(rows, hasFigures) {
 		h.Columns = append(h.Columns, grid.Column{Box: right})
 	}
-	needsText := check.Column(h.spec, "description") >= 0 && !h.HasHeading("description")
+	needsText := validate.Column(h.spec, "description") >= 0 && !h.HasHeading("description")
 	for _, u := range unheaded {
 		isLeft, isText := u.box[2] < first.Box[0], 2*u.texts >= u.cells
 		switch {
@@ -272,7 +272,7 @@ func (h *tableHeader) matchesSpec() bool {
 		has[best] = true
 	}
 	delete(has, "")
-	if check.Column(h.spec, "line_total") < 0 { // a table of another kind: any three columns
+	if validate.Column(h.spec, "line_total") < 0 { // a table of another kind: any three columns
 		return len(has) >= 3
 	}
 	text, amount, quantity, price := has["description"], has["line_total"], has["quantity"], has["unit_price"]

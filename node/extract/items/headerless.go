@@ -4,10 +4,10 @@ import (
 	"math"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/grid"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -15,7 +15,7 @@ import (
 // rows that each have a text, a quantity, a price and their product. The positions of those figures define the
 // columns. spec defines the table.
 func (r *Reader) readHeaderlessTable(spec doc.FieldSpec) []entry {
-	if !hasFigureColumns(spec) || check.Column(spec, "description") < 0 {
+	if !hasFigureColumns(spec) || validate.Column(spec, "description") < 0 {
 		return nil
 	}
 	var h *tableHeader
@@ -49,7 +49,7 @@ func (r *Reader) readHeaderlessTable(spec doc.FieldSpec) []entry {
 	body, _ := r.bodyRows(h)
 	entries := r.entriesOf(h, r.parseItems(h, body, 0))
 	for i, e := range entries {
-		if !check.HasField(e.cells, "quantity") {
+		if !validate.HasField(e.cells, "quantity") {
 			entries[i].kind = max(e.kind, note)
 		}
 	}

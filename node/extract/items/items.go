@@ -12,14 +12,14 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/grid"
+	"github.com/recto-edge/recto/internal/extract/find/memo"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/grid"
-	"github.com/recto-edge/recto/node/extract/rules/memo"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -59,7 +59,7 @@ func (r *Reader) Entries() [][]doc.Field {
 			if spec.Type == doc.Table && spec.Role() == doc.RoleLineItems {
 				f, _ := r.Table(spec, nil)
 				*r.entries = slices.DeleteFunc(f.Rows, func(row []doc.Field) bool { // items that are free of charge
-					return !check.HasField(row, "line_total") && !check.HasField(row, "unit_price") && check.HasField(row, "quantity")
+					return !validate.HasField(row, "line_total") && !validate.HasField(row, "unit_price") && validate.HasField(row, "quantity")
 				})
 			}
 		}
@@ -84,7 +84,7 @@ func (r *Reader) ChooseTable(spec doc.FieldSpec, totals Totals) (doc.Field, bool
 	for i, e := range entries {
 		rows[i] = e.cells
 	}
-	f, ok := check.Table(spec, rows, "table", check.CellSure)
+	f, ok := validate.Table(spec, rows, "table", validate.CellSure)
 	if ok {
 		r.deriveCells(spec, f.Rows)
 	}
@@ -145,7 +145,7 @@ func (r *Reader) entriesOf(h *tableHeader, items []item) (out []entry) {
 // sumLineTotals returns the sum of the line totals in hundredths, or 0 if a row has none.
 func sumLineTotals(rows [][]doc.Field) (sum int64) {
 	for _, row := range rows {
-		c := check.Cell(row, "line_total")
+		c := validate.Cell(row, "line_total")
 		if c == nil {
 			return 0
 		}

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/find/grid"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -216,7 +216,7 @@ var figureColumns = []string{"quantity", "unit_price", "line_total"}
 
 // hasFigureColumns reports whether spec has quantity, unit price and line total columns.
 func hasFigureColumns(spec doc.FieldSpec) bool {
-	return !slices.ContainsFunc(figureColumns, func(name string) bool { return check.Column(spec, name) < 0 })
+	return !slices.ContainsFunc(figureColumns, func(name string) bool { return validate.Column(spec, name) < 0 })
 }
 
 // scoreRoles scores how well a choice of quantity, price and total columns agrees with the table's headings and
@@ -346,14 +346,14 @@ func (r *Reader) assignRoles(h *tableHeader, items []item, roles columnRoles) {
 			}
 		}
 	}
-	if k := check.Column(h.spec, "description"); k >= 0 && roles.text >= 0 && r.scoreContent(h.spec.Columns[k], items, roles.text) > mostlyFits {
+	if k := validate.Column(h.spec, "description"); k >= 0 && roles.text >= 0 && r.scoreContent(h.spec.Columns[k], items, roles.text) > mostlyFits {
 		others = append(others, option{roles.text, "description", math.Inf(1)})
 	}
 	slices.SortStableFunc(others, func(a, b option) int { return cmp.Compare(b.fit, a.fit) })
 	given := map[string]bool{}
 	h.roles = make([]string, len(h.Columns))
 	for _, o := range append([]option{{roles.quantity, "quantity", 0}, {roles.price, "unit_price", 0}, {roles.total, "line_total", 0}, {roles.rate, "tax_rate", 0}}, others...) {
-		if o.column >= 0 && h.roles[o.column] == "" && !given[o.role] && check.Column(h.spec, o.role) >= 0 {
+		if o.column >= 0 && h.roles[o.column] == "" && !given[o.role] && validate.Column(h.spec, o.role) >= 0 {
 			h.roles[o.column], given[o.role] = o.role, true
 		}
 	}

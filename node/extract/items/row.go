@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/find/grid"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/grid"
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -40,15 +40,15 @@ type rowBuilder struct {
 // Nothing is added if the item already has that cell, the table has no such column or cellValue is empty. The
 // pointer then refers to a throwaway Field.
 func (m *rowBuilder) addCell(name, cellValue string, source layout.Piece, confidence float64) *doc.Field {
-	k := check.Column(m.spec, name)
-	if k < 0 || cellValue == "" || check.HasField(m.out, name) {
+	k := validate.Column(m.spec, name)
+	if k < 0 || cellValue == "" || validate.HasField(m.out, name) {
 		return &doc.Field{}
 	}
 	c, method := page.Candidate{Raw: source.Text, Value: cellValue, Page: m.it.anchorLine().row.Page, Box: m.it.anchorLine().row.Box}, "table"
 	if source.Row != nil {
 		c.Page, c.Box = source.Row.Page, source.Row.BoxOf(source.At)
 	}
-	if confidence == check.CellDerived {
+	if confidence == validate.CellDerived {
 		method = page.Derived
 	}
 	m.out = append(m.out, m.r.page.NewCell(m.spec.Columns[k], c, confidence, method))
@@ -60,7 +60,7 @@ func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 	m := &rowBuilder{r: r, spec: h.spec, it: it}
 	byColumn, heads := map[string][]layout.Piece{}, map[string]grid.Column{}
 	for c, col := range h.Columns {
-		if k := check.Column(h.spec, h.roles[c]); k >= 0 {
+		if k := validate.Column(h.spec, h.roles[c]); k >= 0 {
 			t := h.spec.Columns[k].Type
 			byColumn[h.roles[c]], heads[h.roles[c]] = it.columnPieces(c, t == doc.Money || t == doc.Number || t == doc.Percent), col
 		}
@@ -78,7 +78,7 @@ func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 		m.units = byColumn["quantity"][k]
 	}
 	for _, p := range byColumn["tax_rate"] {
-		m.addCell("tax_rate", r.parseTaxRate(p.Text), p, check.CellSure)
+		m.addCell("tax_rate", r.parseTaxRate(p.Text), p, validate.CellSure)
 	}
 	m.addPosition(byColumn["pos"], h)
 	if ps := byColumn["article_no"]; heads["article_no"].Names["description"] > 0 && len(byColumn["description"]) == 0 && len(ps) > 1 && ps[0].Row != ps[1].Row {
@@ -89,22 +89,22 @@ func (r *Reader) itemRow(h *tableHeader, it item) []doc.Field {
 	m.addDescription(byColumn["description"])
 	for c := range h.Columns { // the description may be in another column, such as that of service dates
 		for _, p := range it.anchorLine().cells[c] {
-			if h.roles[c] == "" && !h.Columns[c].Excluded && value.HasLetters(p.Text, minTextLetters) && !followsFigure(p) && !check.HasField(m.out, "description") {
+			if h.roles[c] == "" && !h.Columns[c].Excluded && value.HasLetters(p.Text, minTextLetters) && !followsFigure(p) && !validate.HasField(m.out, "description") {
 				m.addDescription([]layout.Piece{p})
 			}
 		}
 	}
-	if check.HasField(m.out, "quantity") {
+	if validate.HasField(m.out, "quantity") {
 		m.addUnit(slices.Concat(byColumn["unit"], byColumn["quantity"], unitAfter(byColumn["quantity"])), byColumn["description"], heads["quantity"].Heading())
 	}
 	for _, col := range h.spec.Columns { // additional columns of custom types
 		if ps := byColumn[col.Name]; len(ps) > 0 && !slices.Contains(knownColumns, col.Name) {
 			if v, ok := r.parseCellValue(col.Type, ps[0].Text); ok {
-				m.addCell(col.Name, v, ps[0], check.CellSure)
+				m.addCell(col.Name, v, ps[0], validate.CellSure)
 			}
 		}
 	}
-	return check.SortCells(h.spec, m.out)
+	return validate.SortCells(h.spec, m.out)
 }
 
 // findCount returns a cell of l that is a number with a known unit, such as "3 pcs", in a column that has no such role.
@@ -140,11 +140,11 @@ func (m *rowBuilder) addPosition(ps []layout.Piece, h *tableHeader) {
 		}
 	}
 	for _, p := range ps {
-		put(p, check.CellSure)
+		put(p, validate.CellSure)
 	}
 	rw := m.it.anchorLine().row
 	if box := rw.BoxOf(rw.Cells[0]); h.HasHeading("pos") && len(rw.Cells) > 1 && !slices.ContainsFunc(m.out, func(f doc.Field) bool { return f.Box.Union(box) == *f.Box }) {
-		put(grid.Piece(rw, 0, rw.Cells[0].To), check.CellDerived)
+		put(grid.Piece(rw, 0, rw.Cells[0].To), validate.CellDerived)
 	}
 }
 
@@ -153,11 +153,11 @@ func (m *rowBuilder) addPosition(ps []layout.Piece, h *tableHeader) {
 // description. The default is pieces.
 func (m *rowBuilder) addUnit(units, description []layout.Piece, heading string) {
 	put := func(printed string, p layout.Piece) {
-		if f := m.addCell("unit", value.UnitCode(printed), p, check.CellSure); f.Value == value.PieceCode {
-			f.Alternatives = []doc.Alternative{{Value: "H87", Confidence: check.CellDerived}} // the other code for pieces; the page does not distinguish them
+		if f := m.addCell("unit", value.UnitCode(printed), p, validate.CellSure); f.Value == value.PieceCode {
+			f.Alternatives = []doc.Alternative{{Value: "H87", Confidence: validate.CellDerived}} // the other code for pieces; the page does not distinguish them
 		}
 	}
-	m.addCell("unit", m.pack.Text, m.pack, check.CellSure)
+	m.addCell("unit", m.pack.Text, m.pack, validate.CellSure)
 	if m.units.Row != nil {
 		put(trailingUnit(m.units.Text), m.units)
 	}
@@ -166,16 +166,16 @@ func (m *rowBuilder) addUnit(units, description []layout.Piece, heading string) 
 			put(p.Text, p)
 		}
 	}
-	if check.HasField(m.out, "unit") {
+	if validate.HasField(m.out, "unit") {
 		return
 	}
 	if code, ok := value.UnitFromHeading(heading); ok {
-		m.addCell("unit", code, layout.Piece{Text: heading}, check.CellDerived)
+		m.addCell("unit", code, layout.Piece{Text: heading}, validate.CellDerived)
 	}
 	for _, p := range description {
 		if code, ok := value.UnitFromDescription(p.Text); ok {
-			m.addCell("unit", code, p, check.CellDerived)
+			m.addCell("unit", code, p, validate.CellDerived)
 		}
 	}
-	m.addCell("unit", value.PieceCode, layout.Piece{}, check.CellDerived)
+	m.addCell("unit", value.PieceCode, layout.Piece{}, validate.CellDerived)
 }

@@ -6,12 +6,12 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/extract/find/grid"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/grid"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -67,14 +67,14 @@ func (s *selector) listedAmounts() (out []page.Candidate) {
 func (s *selector) listEntry(amount, description page.Candidate) entry {
 	rw := s.page.Layout.Rows[amount.Row]
 	m := &rowBuilder{r: s.Reader, spec: s.spec, it: item{lines: []tableLine{{row: rw}}}, out: []doc.Field{
-		s.page.NewCell(s.spec.Columns[check.Column(s.spec, "description")], description, check.CellSure, "sum"),
-		s.page.NewCell(s.spec.Columns[check.Column(s.spec, "line_total")], amount, check.CellProven, "sum"),
+		s.page.NewCell(s.spec.Columns[validate.Column(s.spec, "description")], description, validate.CellSure, "sum"),
+		s.page.NewCell(s.spec.Columns[validate.Column(s.spec, "line_total")], amount, validate.CellProven, "sum"),
 	}}
 	if quantity, price, ok := s.findFactors(rw, amount); ok {
-		m.addCell("quantity", formatRat(quantity.v), quantity.p, check.CellProven)
-		m.addCell("unit_price", formatRat(price.v), price.p, check.CellProven)
+		m.addCell("quantity", formatRat(quantity.v), quantity.p, validate.CellProven)
+		m.addCell("unit_price", formatRat(price.v), price.p, validate.CellProven)
 	}
-	return newEntry(check.SortCells(s.spec, m.out), rw, goods)
+	return newEntry(validate.SortCells(s.spec, m.out), rw, goods)
 }
 
 // findFactors returns two numbers before the amount on its row rw whose product it is, the quantity first.

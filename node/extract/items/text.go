@@ -7,12 +7,12 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/find/grid"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/grid"
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -81,7 +81,7 @@ func (m *rowBuilder) addArticleNumber(pieces []layout.Piece) {
 		}
 	}
 	if v, ok := value.CanonicalIdentifier(val); ok && bestRank > 0 {
-		m.addCell("article_no", v, best, check.CellSure)
+		m.addCell("article_no", v, best, validate.CellSure)
 	}
 }
 
@@ -102,11 +102,11 @@ func (m *rowBuilder) addDescription(pieces []layout.Piece) {
 	}
 	kept = m.extractCodeLine(kept)
 	text := joinCell(kept)
-	if c := codeThenText.FindStringSubmatch(text); c != nil && m.addCell("article_no", c[1]+c[2], kept[0], check.CellSure).Value != "" {
+	if c := codeThenText.FindStringSubmatch(text); c != nil && m.addCell("article_no", c[1]+c[2], kept[0], validate.CellSure).Value != "" {
 		text = c[3]
 	}
 	text = m.trimPriceBasis(text)
-	f := m.addCell("description", value.Tidy(text), layout.Piece{Row: kept[0].Row, At: kept[0].At, Text: text}, check.CellSure)
+	f := m.addCell("description", value.Tidy(text), layout.Piece{Row: kept[0].Row, At: kept[0].At, Text: text}, validate.CellSure)
 	for _, p := range kept {
 		if f.Box != nil && p.Row.Page == kept[0].Row.Page {
 			*f.Box = f.Box.Union(p.Row.BoxOf(p.At))
@@ -123,7 +123,7 @@ func (m *rowBuilder) selectDescription(pieces []layout.Piece) (kept []layout.Pie
 		switch {
 		case len(kept) == 0:
 		case i <= beside && (!m.r.continuesText(kept, p, amount) || kept[len(kept)-1].Row != amount && isIntroduction(kept[len(kept)-1], p)),
-			i < beside && isArticleCode(p.Text) && value.HasDigit(p.Text) && !check.HasField(m.out, "article_no"):
+			i < beside && isArticleCode(p.Text) && value.HasDigit(p.Text) && !validate.HasField(m.out, "article_no"):
 			kept = nil
 		case !m.r.continuesText(kept, p, amount):
 			return kept
@@ -145,7 +145,7 @@ func isIntroduction(p, next layout.Piece) bool {
 // line of its own, and that line must be the first or have a label. It stores the number in the item's article
 // number cell and returns the remaining lines.
 func (m *rowBuilder) extractCodeLine(lines []layout.Piece) []layout.Piece {
-	if check.HasField(m.out, "article_no") || len(lines) < 2 {
+	if validate.HasField(m.out, "article_no") || len(lines) < 2 {
 		return lines
 	}
 	for i, p := range lines {
@@ -156,7 +156,7 @@ func (m *rowBuilder) extractCodeLine(lines []layout.Piece) []layout.Piece {
 			code = p.Text
 		}
 		if v, ok := value.CanonicalIdentifier(code); ok && code != "" {
-			m.addCell("article_no", v, p, check.CellSure)
+			m.addCell("article_no", v, p, validate.CellSure)
 			return slices.Delete(lines, i, i+1)
 		}
 	}
@@ -197,7 +197,7 @@ func (m *rowBuilder) trimPriceBasis(s string) string {
 		if p == nil || t == nil || !m.r.isProduct(q, divRat(p, n), t) {
 			return s
 		}
-		accept.Check(check.Cell(m.out, "line_total"), check.Product, true)
+		accept.Check(validate.Cell(m.out, "line_total"), validate.Product, true)
 	}
 	return strings.TrimSpace(s[:at])
 }
@@ -227,7 +227,7 @@ func (r *Reader) continuesText(above []layout.Piece, p layout.Piece, amountRow *
 // are the table on the previous page, and body holds the text rows below the header. It appends the lines before the
 // first figures to the last description, and returns the rest of body.
 func (r *Reader) continueDescription(entries []entry, items []item, body []*layout.Row) []*layout.Row {
-	description, last := check.Cell(entries[len(entries)-1].cells, "description"), items[len(items)-1].anchorLine().row
+	description, last := validate.Cell(entries[len(entries)-1].cells, "description"), items[len(items)-1].anchorLine().row
 	if description == nil || len(body) == 0 || body[0].Page != last.Page+1 || slices.ContainsFunc(items, func(it item) bool { return it.anchor > 0 }) {
 		return body // text above the figures begins an item or a section
 	}

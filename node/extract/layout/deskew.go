@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/direction"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/direction"
 )
 
 // In a skewed photograph, rows and columns are displaced. A page that slopes more than row grouping can follow is

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/template"
-	"github.com/recto-edge/recto/node/internal/induction"
 )
 
 // Contribution is what one reviewed document adds to a Memory. Making a Contribution needs the document's words,

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/internal/induction"
 )
 
 // Memory holds what was learned from reviews about the vendors of one document type. For each vendor, it stores

@@ -3,9 +3,9 @@ package lesson
 import (
 	"math"
 
+	"github.com/recto-edge/recto/internal/extract/find/weight"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/weight"
 	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/value"
 )

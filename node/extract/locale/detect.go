@@ -8,7 +8,7 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 )
 
 // countryPatterns holds the regular expressions that detect a country in a document's text. A pattern is nil if

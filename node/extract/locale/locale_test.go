@@ -286,12 +286,15 @@ func TestWaysToAsk(t *testing.T) {
 // TestKindsAskedFor: a rule that misspells a kind would only fail on the first paper that comes to it.
 func TestKindsAskedFor(t *testing.T) {
 	asked := regexp.MustCompile(`locale\.(?:Has|Begins|Is|Exactly|Any|Words)\("-?([a-z ]+)-?"|\{-?([a-z][a-z ]{2,})-?\}`)
-	names, err := filepath.Glob("../*/*.go")
-	if err != nil || len(names) == 0 {
-		t.Fatalf("%d files: %v", len(names), err)
+	var names []string
+	for _, folders := range []string{"../*", "../../../internal/extract/*", "../../../internal/extract/*/*", "../../../internal/extract/*/*/*"} {
+		found, err := filepath.Glob(folders + "/*.go")
+		if err != nil || len(found) == 0 {
+			t.Fatalf("%d files in %s: %v", len(found), folders, err)
+		}
+		names = append(names, found...)
 	}
-	grouped, _ := filepath.Glob("../*/*/*.go") // fails only for a bad pattern
-	for _, name := range append(names, grouped...) {
+	for _, name := range names {
 		b, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 )
 
 // Pattern is a regular expression that includes locale word lists.

@@ -3,9 +3,9 @@ package page
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -16,7 +16,7 @@ func (r *Page) findTotalCurrencies() (out []string) {
 	if r.FieldWithRole(doc.RoleDueDate) < 0 {
 		return nil
 	}
-	sums := check.SumsOf(r.Type)
+	sums := validate.SumsOf(r.Type)
 	for _, m := range r.Matches {
 		rw := r.origin[m.Row.Index]
 		if m.Field != sums.Total && m.Field != sums.Due || m.Sim < 1 || len(rw.signs) == 0 || rw.exchange != nil || locale.Has("converted", rw.Text) {

@@ -3,9 +3,9 @@ package page_test
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/papertest"
 )
 
 // receiptOf gives the page of a receipt.

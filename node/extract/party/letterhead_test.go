@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/papertest"
-	"github.com/recto-edge/recto/node/extract/rules/fields"
 )
 
 // TestLogoBesideAddress: large letters beside an address are no part of it.

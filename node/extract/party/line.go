@@ -3,9 +3,9 @@ package party
 import (
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

@@ -3,10 +3,10 @@ package party
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/weight"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/weight"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

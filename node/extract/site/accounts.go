@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/node/extract/accept"
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

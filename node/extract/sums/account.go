@@ -3,10 +3,10 @@ package sums
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -268,14 +268,14 @@ func (r *Reader) isInTable(e entry) bool {
 func (r *Reader) isPriced(e entry) bool { return hasPrice(r.itemAt(e.Candidate)) }
 
 func hasPrice(item []doc.Field) bool {
-	return check.HasField(item, "quantity") || check.HasField(item, "unit_price")
+	return validate.HasField(item, "quantity") || validate.HasField(item, "unit_price")
 }
 
 // itemAt returns the row of a line item table that has a figure on the text row of c, or nil. It ignores lists that
 // were recognised only by their sum, as an account summary would be.
 func (r *Reader) itemAt(c page.Candidate) []doc.Field {
 	for _, row := range r.items.Entries() {
-		cell := check.Cell(row, "line_total")
+		cell := validate.Cell(row, "line_total")
 		if cell != nil && cell.Box != nil && cell.Method != "sum" && cell.Page == r.page.PageNumber(c.Page) &&
 			cell.Box[1] < c.Box[3]-c.Box.H()/2 && cell.Box[3] > c.Box[1]+c.Box.H()/2 {
 			return row

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 )
 
@@ -173,7 +173,7 @@ func (r *Reader) itemAmounts() (out []page.Candidate) {
 		}
 	}
 	for _, row := range r.items.Entries() {
-		if cell := check.Cell(row, "line_total"); cell != nil && cell.Box != nil {
+		if cell := validate.Cell(row, "line_total"); cell != nil && cell.Box != nil {
 			if k, ok := at[place{cell.Page, *cell.Box, cell.Value}]; ok {
 				out = append(out, r.page.Candidates[k])
 			}

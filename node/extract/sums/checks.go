@@ -3,8 +3,8 @@ package sums
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -59,7 +59,7 @@ func (r *Reader) applySumChecks() {
 
 // bestSum returns the highest-scoring choice of one candidate amount per term that satisfies an equation such as
 // net+tax=gross, or nil if there is none. Optional terms may be omitted.
-func (r *Reader) bestSum(terms []check.Term) (best []termChoice) {
+func (r *Reader) bestSum(terms []validate.Term) (best []termChoice) {
 	top := -1.0
 	var try func(i int, chosen []termChoice, sum int64, score float64)
 	try = func(i int, chosen []termChoice, sum int64, score float64) {
@@ -102,7 +102,7 @@ func (f *amountField) minSumScore() float64 {
 //   - No printed amount is used twice.
 //   - A tax is a plausible percentage of its net amount, and has the same sign.
 //   - The ranking model's first choices are not overridden needlessly.
-func isPlausibleSum(terms []check.Term, chosen []termChoice) bool {
+func isPlausibleSum(terms []validate.Term, chosen []termChoice) bool {
 	var values []string
 	for i, c := range chosen {
 		a := c.amount()
@@ -116,11 +116,11 @@ func isPlausibleSum(terms []check.Term, chosen []termChoice) bool {
 	if len(values) < 3 || len(slices.Compact(values)) < 2 {
 		return false
 	}
-	if net, tax := chosen[0].amount().Minor(), chosen[1].amount().Minor(); check.IsNetTaxGross(terms) &&
-		(!taxes.IsPlausible(tax, net) || check.ReducesAmount(tax, net)) {
+	if net, tax := chosen[0].amount().Minor(), chosen[1].amount().Minor(); validate.IsNetTaxGross(terms) &&
+		(!taxes.IsPlausible(tax, net) || validate.ReducesAmount(tax, net)) {
 		return false
 	}
-	return (!check.IsTotalPaidDue(terms) || !chosen[1].negated || isCredibleBalance(chosen[0].amount(), chosen[1].amount(), chosen[2].amount())) && respectsModel(chosen)
+	return (!validate.IsTotalPaidDue(terms) || !chosen[1].negated || isCredibleBalance(chosen[0].amount(), chosen[1].amount(), chosen[2].amount())) && respectsModel(chosen)
 }
 
 // isCredibleBalance reports whether the amount balance can be a balance carried over from earlier invoices, which

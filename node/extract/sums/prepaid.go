@@ -3,10 +3,10 @@ package sums
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -69,7 +69,7 @@ func (r *Reader) isRepeatedBelow(total, last page.Candidate) bool {
 // isBelowLineItems reports whether c is below every line item amount on its page.
 func (r *Reader) isBelowLineItems(c page.Candidate) bool {
 	return !slices.ContainsFunc(r.items.Entries(), func(row []doc.Field) bool {
-		cell := check.Cell(row, "line_total")
+		cell := validate.Cell(row, "line_total")
 		return cell != nil && cell.Box != nil && cell.Page == r.page.PageNumber(c.Page) && cell.Box[3] > c.Box[1]
 	})
 }

@@ -14,11 +14,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/items"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -32,8 +32,8 @@ type Reader struct {
 	facts  *Facts  // see Facts
 	blocks []block // see findBlocks
 
-	// Working state of Reconcile; see check.Sums. A field that the document type lacks has no candidates.
-	checks check.Sums
+	// Working state of Reconcile; see validate.Sums. A field that the document type lacks has no candidates.
+	checks validate.Sums
 	fields []amountField
 	// net, tax and gross are the fields of the equation net + tax = gross.
 	net, tax, gross *amountField
@@ -121,7 +121,7 @@ func (r *Reader) Reconcile(t doc.Type, ranked [][]page.Scored) Reconciliation {
 
 // initFields resets the working state for the document type t and its ranked candidates.
 func (r *Reader) initFields(t doc.Type, ranked [][]page.Scored) {
-	s := check.SumsOf(t)
+	s := validate.SumsOf(t)
 	r.checks, r.fields, r.Payment, r.calculation = s, make([]amountField, len(ranked)), Unpaid, nil
 	r.discounted, r.Account, r.LocalTaxes, r.TaxMatchesRate = map[string]bool{}, nil, 0, false
 	for i := range ranked {
@@ -230,7 +230,7 @@ func (r *Reader) setToSum(f *amountField, parts ...page.Candidate) {
 func (r *Reader) setFromParts(f *amountField, parts ...page.Candidate) {
 	c, method := parts[0], "sum"
 	for _, p := range parts[1:] {
-		c.Raw, c.Conf, method = c.Raw+check.PartSeparator+p.Raw, min(c.Conf, p.Conf), page.Derived
+		c.Raw, c.Conf, method = c.Raw+validate.PartSeparator+p.Raw, min(c.Conf, p.Conf), page.Derived
 		if p.Page == c.Page {
 			c.Box = c.Box.Union(p.Box)
 		}

@@ -4,11 +4,11 @@ import (
 	"math"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -154,7 +154,7 @@ func (r *Reader) isNonTaxAmount(c page.Candidate) bool {
 // isDeduction reports whether c, a candidate for the tax, reduces the total and its label does not name only a tax.
 func (r *Reader) isDeduction(c page.Candidate) bool {
 	label := r.textBefore(c)
-	return check.ReducesAmount(c.Minor(), r.gross.minor()) && (!r.taxes.HasKeywordFor(c) || locale.Has("discounts", label))
+	return validate.ReducesAmount(c.Minor(), r.gross.minor()) && (!r.taxes.HasKeywordFor(c) || locale.Has("discounts", label))
 }
 
 // deriveNetFromTax sets the net amount to the gross total minus a labelled tax, if that amount is printed. It

@@ -3,11 +3,11 @@ package taxes
 import (
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // categoryCode matches a tax category code in brackets, as used by e-invoices (UNTDID 5305).

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -22,14 +22,14 @@ func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 			switch {
 			case !ok || c.Value == "":
 			case col.Name == "category" && c.Raw == x.Rate.Raw: // not printed, but implied by the rate
-				cells = append(cells, r.page.NewCell(col, c, check.CellSure, page.Derived))
+				cells = append(cells, r.page.NewCell(col, c, validate.CellSure, page.Derived))
 			default:
-				cells = append(cells, r.page.NewCell(col, c, check.CellProven, "sum"))
+				cells = append(cells, r.page.NewCell(col, c, validate.CellProven, "sum"))
 			}
 		}
 		rows = append(rows, cells)
 	}
-	return check.Table(spec, rows, "sum", check.CellProven)
+	return validate.Table(spec, rows, "sum", validate.CellProven)
 }
 
 // taxesFromTotals returns the tax breakdown of an invoice that has no tax table, working from its totals. rows

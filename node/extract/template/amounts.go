@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -13,7 +13,7 @@ import (
 type amountFields struct{ net, tax, total, due, balance string }
 
 func amountFieldsOf(t doc.Type) amountFields {
-	sums := check.SumsOf(t)
+	sums := validate.SumsOf(t)
 	name := func(i int) string {
 		if i < 0 {
 			return ""

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/find/tablelayout"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/internal/tablelayout"
 )
 
 // Confirmation is what a person confirmed about one document. All maps are keyed by field name.

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/tablelayout"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/internal/tablelayout"
 )
 
 const (

@@ -9,6 +9,10 @@ import (
 
 // The built-in types that are plain data, like a user's type: they have no trained model and no rules of their own.
 const (
+	Invoice       = doc.TypeBooked
+	Receipt       = "receipt"
+	Identity      = "identity"
+	BankStatement = "bank_statement"
 	PurchaseOrder = "purchase_order"
 	DeliveryNote  = "delivery_note"
 )

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // This file finds dates in other calendars than the Gregorian, and in the formats of other scripts than Latin.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // Lookup tables for the printed forms of currencies.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/rules/pattern"
 )
 
 // Durations as contracts state them: "three (3) years", "18 months", "zwei Jahre". The canonical form is the

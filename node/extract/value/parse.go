@@ -10,7 +10,7 @@ import (
 // Doubts is a set of reasons why a value may differ from its printed text.
 type Doubts uint8
 
-// The doubts. Package rules/fields decides which evidence settles each.
+// The doubts. Package find/fields decides which evidence settles each.
 const (
 	TwoReadings   Doubts = 1 << iota // a separator or the order of day and month is open: 7.125, 02/03/2026
 	Repaired                         // letters were read as digits, or a separator is irregular: 6O.3O, 10:05

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 // Formula states that a derived field is the sum of its terms. The review screen receives it as JSON.
@@ -56,7 +56,7 @@ func formulasOf(t doc.Type, fs []doc.Field) []Formula {
 	if !slices.ContainsFunc(fs, IsDerived) {
 		return nil
 	}
-	b := builder{t: t, r: &doc.Result{Fields: fs}, sums: check.SumsOf(t)}
+	b := builder{t: t, r: &doc.Result{Fields: fs}, sums: validate.SumsOf(t)}
 	b.addTableSums()
 	b.addTotals()
 	b.addPayment()
@@ -70,7 +70,7 @@ func formulasOf(t doc.Type, fs []doc.Field) []Formula {
 type builder struct {
 	t    doc.Type
 	r    *doc.Result
-	sums check.Sums
+	sums validate.Sums
 	out  []Formula
 }
 

@@ -4,8 +4,8 @@ import (
 	"math/big"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 // Extraction may read one printed amount as both the total and the amount due, as after "Total due" or "Gesamtbetrag".
@@ -14,7 +14,7 @@ import (
 // withRepeatedTotalDerived returns fs, the fields of a document of type t, with an amount due that only repeats the total
 // marked as derived. It does not modify fs.
 func withRepeatedTotalDerived(t doc.Type, fs []doc.Field) []doc.Field {
-	b := builder{t: t, r: &doc.Result{Fields: fs}, sums: check.SumsOf(t)}
+	b := builder{t: t, r: &doc.Result{Fields: fs}, sums: validate.SumsOf(t)}
 	total, due := b.field(b.sums.Total), b.field(b.sums.Due)
 	isSamePrint := total.Box != nil && due.Box != nil && total.Page == due.Page && *total.Box == *due.Box && total.Value == due.Value
 	if !isSamePrint || IsDerived(total) || total.Source == doc.FromPerson || b.mayFollowDeduction(due) {

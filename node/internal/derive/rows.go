@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 )
 
 // priceDecimals is the precision of a derived unit price.
@@ -57,7 +57,7 @@ func withCell(row []doc.Field, name, v string) []doc.Field {
 	if v == "" {
 		return slices.DeleteFunc(row, func(c doc.Field) bool { return c.Name == name })
 	}
-	if cell := check.Cell(row, name); !isSameValue(cell.Value, v) {
+	if cell := validate.Cell(row, name); !isSameValue(cell.Value, v) {
 		accept.RecordValue(cell, accept.Recalculated, v, 0)
 	}
 	return row
@@ -76,7 +76,7 @@ func updateTaxRates(t doc.Type, before []doc.Field, r *doc.Result) {
 	}
 	items.Rows = slices.Clone(items.Rows)
 	for i, row := range items.Rows {
-		if cell := check.Cell(row, "tax_rate"); cell != nil && IsDerived(*cell) {
+		if cell := validate.Cell(row, "tax_rate"); cell != nil && IsDerived(*cell) {
 			items.Rows[i] = withCell(row, "tax_rate", rate)
 		}
 	}

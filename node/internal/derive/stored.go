@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
@@ -56,9 +56,9 @@ func Repair(t doc.Type, r doc.Record) doc.Record {
 	if slices.EqualFunc(stored, fs, func(a, b doc.Field) bool { return a.Value == b.Value }) {
 		return r
 	}
-	check.ResetSumChecks(fs)
+	validate.ResetSumChecks(fs)
 	result := *r.Result
-	result.Fields = check.Fields(t, fs)
+	result.Fields = validate.Fields(t, fs)
 	r.Result = &result
 	return r
 }

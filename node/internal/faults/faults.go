@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/templates"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/internal/derive"
 )
 
@@ -98,5 +98,5 @@ func impliesNegativeTax(v booking.Invoice) bool {
 		return false
 	}
 	b := booking.Of(v)
-	return b.Problem == booking.TotalsDiffer && check.ReducesAmount(b.Other, b.Total)
+	return b.Problem == booking.TotalsDiffer && validate.ReducesAmount(b.Other, b.Total)
 }

@@ -3,21 +3,21 @@ package fill
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // This file uses the equations of a type, such as net + tax = total, to judge a model's amounts.
 
 // sums returns the conclusive outcomes of the equations in which the named field of fs takes part.
-func (m *merger) sums(fs []doc.Field, name string) []check.SumResult {
-	return check.SumsWith(m.document.Type, fs, name)
+func (m *merger) sums(fs []doc.Field, name string) []validate.SumResult {
+	return validate.SumsWith(m.document.Type, fs, name)
 }
 
 func (m *merger) failsSum(fs []doc.Field, name string) bool {
-	return slices.ContainsFunc(m.sums(fs, name), func(sum check.SumResult) bool { return !sum.Holds() })
+	return slices.ContainsFunc(m.sums(fs, name), func(sum validate.SumResult) bool { return !sum.Holds() })
 }
 
 // thousandths returns the amount v in thousandths, which suit every currency, or 0 if v is empty.
@@ -44,7 +44,7 @@ func (m *merger) breaksSum(s doc.FieldSpec, extracted []doc.Field) bool {
 	}
 	own := (&doc.Result{Fields: extracted}).Field(s.Name)
 	return m.failsSum(read, s.Name) && (own == nil || !m.failsSum(withField(read, *own), s.Name) ||
-		slices.ContainsFunc(m.sums(extracted, s.Name), check.SumResult.Confirms) && !m.failsSum(extracted, s.Name))
+		slices.ContainsFunc(m.sums(extracted, s.Name), validate.SumResult.Confirms) && !m.failsSum(extracted, s.Name))
 }
 
 // breaksMergedSum reports whether the model's amount for s, one of the secondary fields, does not fit the result.
@@ -68,7 +68,7 @@ func (m *merger) breaksMergedSum(s doc.FieldSpec, secondary []doc.FieldSpec) boo
 // missesTotal reports whether the named field is a discount or a charge among fs, which lack a net amount, and does not
 // lead from the sum of the line items to the total, with or without its tax.
 func (m *merger) missesTotal(fs []doc.Field, name string) bool {
-	t, sums, read := m.document.Type, check.SumsOf(m.document.Type), doc.Result{Fields: fs}
+	t, sums, read := m.document.Type, validate.SumsOf(m.document.Type), doc.Result{Fields: fs}
 	if sums.Base < 0 || sums.Adjusted != sums.Net || name != t.Fields[sums.Taken].Name && name != t.Fields[sums.Added].Name {
 		return false
 	}
@@ -87,7 +87,7 @@ func (m *merger) missesTotal(fs []doc.Field, name string) bool {
 // adjustmentsAfterNet returns the names of the model's printed discounts and charges if they lead from the result's net
 // amount to its total. The net amount is then only the sum of the line items, and the difference is no tax.
 func (m *merger) adjustmentsAfterNet() (names []string) {
-	t, sums := m.document.Type, check.SumsOf(m.document.Type)
+	t, sums := m.document.Type, validate.SumsOf(m.document.Type)
 	if sums.Base < 0 || sums.Adjusted != sums.Net || thousandths(m.answers[t.Fields[sums.Tax].Name].Value) != 0 {
 		return nil
 	}
@@ -110,7 +110,7 @@ func (m *merger) adjustmentsAfterNet() (names []string) {
 // disputeSubtotal makes the net amount unverified if it precedes the model's discounts and charges.
 func (m *merger) disputeSubtotal() {
 	if len(m.adjustmentsAfterNet()) > 0 {
-		t, sums := m.document.Type, check.SumsOf(m.document.Type)
+		t, sums := m.document.Type, validate.SumsOf(m.document.Type)
 		if net := m.out.Field(t.Fields[sums.Net].Name); !hasExactSource(*net) && !m.isReviewed(net.Name) {
 			m.dispute(net, m.out.Field(t.Fields[sums.Gross].Name).Value)
 			m.agreed[net.Name] = false
@@ -134,12 +134,12 @@ func (m *merger) recheck(before []doc.Field) {
 			continue
 		}
 		for i, f := range m.out.Fields {
-			if t.RequiresVerified(s.Name) && old.Field(s.Name) != nil || slices.Contains(f.FailedChecks, check.Sum) {
-				accept.Withdraw(&m.out.Fields[i], check.Sum)
+			if t.RequiresVerified(s.Name) && old.Field(s.Name) != nil || slices.Contains(f.FailedChecks, validate.Sum) {
+				accept.Withdraw(&m.out.Fields[i], validate.Sum)
 			}
 		}
 	}
-	m.out.Fields = check.Fields(t, m.out.Fields)
+	m.out.Fields = validate.Fields(t, m.out.Fields)
 }
 
 // minSumTerms is the number of amounts, other than zero, from which an equation confirms them. Two equal amounts may be
@@ -155,7 +155,7 @@ func (m *merger) confirmBySums() {
 		return answered && a.support == printedSame && a.Value == fs[i].Value && !m.isPoorlyRead(a.Field) &&
 			(m.agreed[a.Name] || !m.isInProse(a.Field))
 	}
-	confirms := func(sum check.SumResult) bool {
+	confirms := func(sum validate.SumResult) bool {
 		terms := slices.DeleteFunc(slices.Clone(sum.Fields), func(i int) bool { return thousandths(fs[i].Value) == 0 })
 		return sum.Confirms() && len(terms) >= minSumTerms && !slices.ContainsFunc(terms, func(i int) bool { return !isRead(i) })
 	}
@@ -203,7 +203,7 @@ func (m *merger) wasTotal(v string) bool {
 // failsSumWithAnswer reports whether the named field takes part in a failed sum with an amount that only the model read.
 func (m *merger) failsSumWithAnswer(name string) bool {
 	fs := m.out.Fields
-	return slices.ContainsFunc(m.sums(fs, name), func(sum check.SumResult) bool {
+	return slices.ContainsFunc(m.sums(fs, name), func(sum validate.SumResult) bool {
 		return !sum.Holds() && slices.ContainsFunc(sum.Fields, func(i int) bool { return isFromModel(fs[i]) && fs[i].Name != m.totalName() })
 	})
 }
@@ -223,7 +223,7 @@ func (m *merger) isImplied(s doc.FieldSpec, f doc.Field) bool {
 // completesSum reports whether the named field takes part in a sum that holds, and whose other terms both readers read.
 func (m *merger) completesSum(name string) bool {
 	fs := m.out.Fields
-	return slices.ContainsFunc(m.sums(fs, name), func(sum check.SumResult) bool {
+	return slices.ContainsFunc(m.sums(fs, name), func(sum validate.SumResult) bool {
 		return sum.Holds() && !slices.ContainsFunc(sum.Fields, func(i int) bool {
 			_, isAnswered := m.answers[fs[i].Name]
 			return fs[i].Name != name && (!isAnswered || !m.agreed[fs[i].Name])
@@ -234,7 +234,7 @@ func (m *merger) completesSum(name string) bool {
 // leavesDifference reports whether the named field is a net amount that differs from the total by other than a tax that
 // the model read or the page confirms.
 func (m *merger) leavesDifference(name string) bool {
-	t, sums := m.document.Type, check.SumsOf(m.document.Type)
+	t, sums := m.document.Type, validate.SumsOf(m.document.Type)
 	if sums.Net < 0 || name != t.Fields[sums.Net].Name {
 		return false
 	}

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/trust"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
@@ -16,13 +16,13 @@ import (
 // misread returns d as if the rules had read the given values, with nothing to confirm them. An empty value is missing.
 func misread(d fill.Document, values map[string]string) fill.Document {
 	fs := slices.DeleteFunc(slices.Clone(d.Result.Fields), func(f doc.Field) bool { v, ok := values[f.Name]; return ok && v == "" })
-	check.ResetSumChecks(fs)
+	validate.ResetSumChecks(fs)
 	for i, f := range fs {
 		if v, ok := values[f.Name]; ok {
 			fs[i] = doc.Field{Name: f.Name, Type: f.Type, Value: v, Raw: v, Page: f.Page, Box: f.Box, Source: f.Source, Confidence: 0.5}
 		}
 	}
-	d.Result.Fields = accept.Decide(d.Type, check.Fields(d.Type, fs))
+	d.Result.Fields = accept.Decide(d.Type, validate.Fields(d.Type, fs))
 	d.Result.DeriveRoute(d.Type, nil, doc.RouteLocal)
 	return d
 }

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 	"github.com/recto-edge/recto/node/llm/request"
@@ -54,7 +54,7 @@ func (m *merger) locateTable(s doc.FieldSpec, rows [][]request.Value) modelTable
 	}
 	m.finder.Verify(&l.table.Field)
 	accept.ForCells(&l.table.Field, func(cell *doc.Field) {
-		cell.Type = s.Columns[check.Column(s, cell.Name)].Type
+		cell.Type = s.Columns[validate.Column(s, cell.Name)].Type
 		m.noteUsualReading(cell)
 	})
 	if len(l.found.Skipped) > 0 && m.isCustom && len(m.response.UnreadPages) == 0 {
@@ -175,9 +175,9 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 	}
 	cell = l.toField(a)
 	if t.located++; l.validation.Product[i][c] {
-		accept.Check(&cell, check.Product, true)
+		accept.Check(&cell, validate.Product, true)
 	} else if l.validation.Sum[c] {
-		accept.Check(&cell, check.Sum, true)
+		accept.Check(&cell, validate.Sum, true)
 	}
 	isPartial := !pages.IsNumeric(column.Type) && !l.validation.Whole[i][c]
 	isSound = a.support == printedSame && !isPartial && !l.isPoorlyRead(cell) && (!l.isCustom || l.isInItsPlace(cell, i, c))
@@ -200,7 +200,7 @@ func (l *tableLocator) isInItsPlace(cell doc.Field, i, c int) bool {
 		return finding.Placement == pages.InPlace
 	}
 	if own := l.out.Field(l.spec.Name); own != nil && len(own.Rows) == len(l.found.Cells) && !accept.IsGuessed(*own) {
-		if other := check.Cell(own.Rows[i], cell.Name); other != nil && !accept.IsGuessed(*other) && !finding.IsBelowHeading {
+		if other := validate.Cell(own.Rows[i], cell.Name); other != nil && !accept.IsGuessed(*other) && !finding.IsBelowHeading {
 			return isSameValue(l.spec.Columns[c], other.Value, cell.Value)
 		}
 	}
@@ -295,7 +295,7 @@ func (m *merger) indexOwnCells(s doc.FieldSpec) map[printedValue][]ownCell {
 func (l *tableLocator) isInOtherOwnColumn(cell doc.Field) bool {
 	number := value.TrimZeros(cell.Value)
 	return slices.ContainsFunc(l.ownCells[printedValue{cell.Page, number}], func(other ownCell) bool {
-		own := check.Cell(other.row, cell.Name)
+		own := validate.Cell(other.row, cell.Name)
 		return other.Box.Overlaps(*cell.Box) && own != nil && own.Box != nil && !own.Box.Overlaps(*cell.Box) &&
 			!accept.IsGuessed(*own) && value.TrimZeros(own.Value) != number
 	})

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/rules/fields"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
@@ -30,7 +30,7 @@ type trade struct {
 func TestHostilePapers(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	papers, every := "../../extract/rules/fields/testdata/forms/*.json", 97
+	papers, every := "../../../internal/extract/find/fields/testdata/forms/*.json", 97
 	switch more := os.Getenv("RECTO_HOSTILE"); more {
 	case "":
 	case "all":

@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/induction"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/internal/induction"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 
@@ -96,7 +96,7 @@ func (c *session) mayTake(s doc.FieldSpec, v induction.Value) bool {
 		if len(v.Fields) > 0 {
 			table = v.Fields[0]
 		}
-		return !slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return isInvalid(s.Columns[check.Column(s, cell.Name)], cell) }) &&
+		return !slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return isInvalid(s.Columns[validate.Column(s, cell.Name)], cell) }) &&
 			(len(own) == 0 || hasCells(table, own[0], func(cell doc.Field) bool { return isFirm(cell) || hasExactSource(own[0]) }))
 	}
 	return !slices.ContainsFunc(v.Fields, func(f doc.Field) bool { return isInvalid(s, f) }) && !slices.ContainsFunc(own, func(f doc.Field) bool {
@@ -109,7 +109,7 @@ func hasSameData(a, b []doc.Field) bool {
 	return slices.EqualFunc(a, b, func(x, y doc.Field) bool {
 		return x.Value == y.Value && slices.EqualFunc(x.Rows, y.Rows, func(x, y []doc.Field) bool {
 			return len(x) == len(y) && !slices.ContainsFunc(x, func(cell doc.Field) bool {
-				other := check.Cell(y, cell.Name)
+				other := validate.Cell(y, cell.Name)
 				return other == nil || other.Value != cell.Value
 			})
 		})
@@ -131,7 +131,7 @@ func (c *session) takeLayout(except []string, route doc.Route) {
 
 func (c *session) finishLayout(route doc.Route) {
 	c.sortFields()
-	c.out.Fields = check.Fields(c.document.Type, c.out.Fields)
+	c.out.Fields = validate.Fields(c.document.Type, c.out.Fields)
 	c.decide()
 	c.deriveRoute(route)
 }

@@ -10,14 +10,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/induction"
+	"github.com/recto-edge/recto/internal/extract/find/induction/seriestest"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/papertest"
 	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/internal/induction"
-	"github.com/recto-edge/recto/node/internal/induction/seriestest"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 

@@ -5,11 +5,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
+	"github.com/recto-edge/recto/internal/extract/structure/heading"
+	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/learning/classify"
-	"github.com/recto-edge/recto/node/extract/rules/check"
-	"github.com/recto-edge/recto/node/extract/rules/heading"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 	"github.com/recto-edge/recto/node/llm/request"
@@ -85,7 +86,7 @@ func (m *merger) merge() {
 		m.out.Empty = m.response.Empty
 	}
 	m.sortFields()
-	m.out.Fields = check.Fields(t, m.out.Fields)
+	m.out.Fields = validate.Fields(t, m.out.Fields)
 	m.decide()
 	if m.deriveRoute(answeredBy); m.out.Route != doc.RouteReview {
 		m.recordAgreement(requested)
@@ -189,7 +190,7 @@ func (m *merger) compareOtherKind() {
 	other, isKnown := m.offeredType(m.response.Kind)
 	isChosen := m.document.Record.Type == m.document.Type.Name
 	switch {
-	case isChosen && (m.document.Type.Name != doc.TypeBooked || isKnown && other.Name != classify.Notice):
+	case isChosen && (m.document.Type.Name != doc.TypeBooked || isKnown && other.Name != notice.Notice):
 	case isChosen || !isKnown:
 		m.out.AddWarnings(doc.NewWarning(doc.WarnLLMOtherKind, model))
 	default:

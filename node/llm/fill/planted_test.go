@@ -15,10 +15,10 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/llm/prompt"
@@ -230,7 +230,7 @@ func (y *tally) addTable(name string, f *doc.Field, rows [][]*slot, dropped int)
 	for i, row := range rows {
 		for _, cell := range row {
 			if len(f.Rows) == len(rows) {
-				y.addValue(fmt.Sprint(name, " row ", i, " ", cell.owner), cell, check.Cell(f.Rows[i], cell.spec.Name))
+				y.addValue(fmt.Sprint(name, " row ", i, " ", cell.owner), cell, validate.Cell(f.Rows[i], cell.spec.Name))
 			} else if cell.isScalar() {
 				y.add(cell.kind, isReported, false, describe)
 			}

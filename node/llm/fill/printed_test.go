@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/papertest"
 )
 
 // readAssay returns the result for a page that prints text in a field and in a cell, after a model has answered with said.

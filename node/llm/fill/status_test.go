@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
@@ -136,7 +136,7 @@ func TestStatus_OfConvertedCells(t *testing.T) {
 	rows[0]["paid"], rows[1]["paid"], rows[2]["paid"] = true, false, false
 	for _, row := range readTable(t, schema, page("13 Mar", "15 Mar", "17 Mar"), rows).Rows {
 		for _, name := range []string{"date", "paid"} {
-			if cell := check.Cell(row, name); describe(*cell) != "derived []" || cell.Box == nil || cell.Box[1] != row[1].Box[1] {
+			if cell := validate.Cell(row, name); describe(*cell) != "derived []" || cell.Box == nil || cell.Box[1] != row[1].Box[1] {
 				t.Errorf("%s of %s is %s at %v", name, row[1].Value, describe(*cell), cell.Box)
 			}
 		}
@@ -325,7 +325,7 @@ func TestStatus_WrongCellOfAShortTableIsNotConfirmed(t *testing.T) {
 		"other column": {{"name": "Rope", "stock": 871, "share": 43.3}, {"name": "Chain", "stock": 434, "share": 22.8}},
 		"skipped row":  {{"name": "Rope", "stock": 871}, {"name": "Chain", "stock": 434, "share": 20.4}},
 	} {
-		if table := readTable(t, schema, page, rows); check.Cell(table.Rows[1], "share").Accepted || !check.Cell(table.Rows[0], "name").Accepted {
+		if table := readTable(t, schema, page, rows); validate.Cell(table.Rows[1], "share").Accepted || !validate.Cell(table.Rows[0], "name").Accepted {
 			t.Errorf("%s: the unconfirmed cells are %q", name, unconfirmedCells(table))
 		}
 	}

@@ -3,9 +3,9 @@ package fill
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
@@ -47,7 +47,7 @@ func (m *merger) mergeTable(s doc.FieldSpec) {
 // judgeTable returns the model's table with the evidence that decides its acceptance. isSame reports that Recto read the same
 // cells. In a user-defined type, the sound cells are confirmed even if the table as a whole is not.
 func (m *merger) judgeTable(table modelTable, mayConfirm, isSame bool) doc.Field {
-	shown := check.Fields(m.document.Type, []doc.Field{table.Field})[0]
+	shown := validate.Fields(m.document.Type, []doc.Field{table.Field})[0]
 	switch {
 	case !mayConfirm:
 		accept.Record(&shown, accept.ModelTableUntrusted)
@@ -80,7 +80,7 @@ func disputeCells(s doc.FieldSpec, f *doc.Field, table doc.Field) {
 	differs := len(f.Rows) != len(table.Rows)
 	for i := 0; i < len(f.Rows) && len(f.Rows) == len(table.Rows); i++ {
 		for c, cell := range f.Rows[i] {
-			if other := check.Cell(table.Rows[i], cell.Name); other != nil && !isSameValue(s.Columns[check.Column(s, cell.Name)], cell.Value, other.Value) {
+			if other := validate.Cell(table.Rows[i], cell.Name); other != nil && !isSameValue(s.Columns[validate.Column(s, cell.Name)], cell.Value, other.Value) {
 				accept.Record(&f.Rows[i][c], accept.CellsDiffer)
 				differs = true
 			}
@@ -94,8 +94,8 @@ func disputeCells(s doc.FieldSpec, f *doc.Field, table doc.Field) {
 // addMissingCells adds the cells of the model's table that f lacks, if both have the same number of rows.
 func addMissingCells(s doc.FieldSpec, f *doc.Field, table doc.Field) {
 	for i := 0; i < len(f.Rows) && len(f.Rows) == len(table.Rows); i++ {
-		missing := slices.DeleteFunc(slices.Clone(table.Rows[i]), func(cell doc.Field) bool { return check.HasField(f.Rows[i], cell.Name) })
-		f.Rows[i] = check.SortCells(s, slices.Concat(f.Rows[i], missing))
+		missing := slices.DeleteFunc(slices.Clone(table.Rows[i]), func(cell doc.Field) bool { return validate.HasField(f.Rows[i], cell.Name) })
+		f.Rows[i] = validate.SortCells(s, slices.Concat(f.Rows[i], missing))
 	}
 }
 
@@ -136,15 +136,15 @@ func (m *merger) mayReplaceTable(table modelTable, extracted doc.Field, isSame b
 
 // isDoubtfulAmount reports whether a model's cell is a doubtful number in a column that the extracted table has too.
 func isDoubtfulAmount(cell, extracted doc.Field) bool {
-	return pages.IsNumeric(cell.Type) && len(cell.FailedChecks) > 0 && len(extracted.Rows) > 0 && check.HasField(extracted.Rows[0], cell.Name)
+	return pages.IsNumeric(cell.Type) && len(cell.FailedChecks) > 0 && len(extracted.Rows) > 0 && validate.HasField(extracted.Rows[0], cell.Name)
 }
 
 // hasSameCells reports whether the tables a and b have the same values in the same rows.
 func hasSameCells(s doc.FieldSpec, a, b doc.Field) bool {
 	return slices.EqualFunc(a.Rows, b.Rows, func(x, y []doc.Field) bool {
 		return len(x) == len(y) && !slices.ContainsFunc(x, func(cell doc.Field) bool {
-			other := check.Cell(y, cell.Name)
-			return other == nil || !isSameValue(s.Columns[check.Column(s, cell.Name)], cell.Value, other.Value)
+			other := validate.Cell(y, cell.Name)
+			return other == nil || !isSameValue(s.Columns[validate.Column(s, cell.Name)], cell.Value, other.Value)
 		})
 	})
 }

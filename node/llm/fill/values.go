@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/accept"
-	"github.com/recto-edge/recto/node/extract/rules/check"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 	"github.com/recto-edge/recto/node/llm/request"
@@ -279,7 +279,7 @@ func findings(f doc.Field) []string {
 
 // failsOwnCheck reports whether answer a has wrong check digits or does not match the pattern of its field.
 func (m *merger) failsOwnCheck(a answer) bool {
-	return len(check.Fields(m.document.Type, []doc.Field{a.Field})[0].FailedChecks) > 0
+	return len(validate.Fields(m.document.Type, []doc.Field{a.Field})[0].FailedChecks) > 0
 }
 
 // replace makes answer a the unverified value of the extracted field f, whose value becomes the first alternative.

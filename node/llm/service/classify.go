@@ -6,8 +6,8 @@ import (
 	"log/slog"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/learning/classify"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
@@ -86,7 +86,7 @@ func (c Classifier) Complete(ctx context.Context, filler *fill.Filler, document 
 // or names one where none fitted.
 func adoptsType(d fill.Document, suggested doc.Type, isSecondReader bool) bool {
 	if isSecondReader {
-		return d.Type.Name != doc.TypeBooked && d.Type.Name != classify.Notice || d.Result.IsTypeUncertain()
+		return d.Type.Name != doc.TypeBooked && d.Type.Name != notice.Notice || d.Result.IsTypeUncertain()
 	}
 	return d.Type.OpenKeys || suggested.Name == d.Type.Name
 }

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/find/forms"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/rules/forms"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/fill"
 )

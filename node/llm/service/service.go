@@ -14,10 +14,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	masterdata "github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/internal/induction"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/burst"
 	"github.com/recto-edge/recto/node/llm/egress"

@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // OpenHolds returns every cause for which r needs a review, the most serious first: the open holds of its result, and

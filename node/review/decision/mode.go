@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/extract/accept"
 )
 
 // This file applies a type's review mode to the holds of a document: it adds a hold, or defers holds.

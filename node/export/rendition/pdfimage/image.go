@@ -9,8 +9,8 @@ import (
 	"image/jpeg"
 	"image/png"
 
+	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/extract/decode"
-	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
+	pdf "github.com/recto-edge/recto/internal/pdffile"
 )
 
 // Markers of JPEG segments.

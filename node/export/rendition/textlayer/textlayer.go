@@ -10,10 +10,10 @@ import (
 	"slices"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/extract/core/direction"
+	"github.com/recto-edge/recto/internal/extract/structure"
+	pdf "github.com/recto-edge/recto/internal/pdffile"
 	"github.com/recto-edge/recto/node/doc"
-	pdf "github.com/recto-edge/recto/node/extract/decode/pdffile"
-	"github.com/recto-edge/recto/node/extract/direction"
-	"github.com/recto-edge/recto/node/internal/structure"
 )
 
 // FontName is the name under which a page's resources must list the Font.

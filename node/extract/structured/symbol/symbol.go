@@ -13,8 +13,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/ocr/grey"
 )
 
 // Code is one code as a Decoder gives it.

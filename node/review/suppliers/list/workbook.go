@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/read/office"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode/office"
 )
 
 // parseWorkbook returns a table for each visible, non-empty sheet of an .xlsx or .ods workbook.

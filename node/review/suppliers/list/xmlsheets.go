@@ -7,9 +7,9 @@ import (
 	"io"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/read/markup"
+	"github.com/recto-edge/recto/internal/extract/read/office"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode/markup"
-	"github.com/recto-edge/recto/node/extract/decode/office"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 

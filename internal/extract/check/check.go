@@ -1,0 +1,70 @@
+// Package check is the last stage of extraction. It tests the values against the master data and the reliability of
+// their pages, has package accept decide on each, and raises the holds that send a document to review.
+package check
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/detect"
+	"github.com/recto-edge/recto/internal/extract/detect/split"
+	"github.com/recto-edge/recto/internal/extract/find"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/party"
+	"github.com/recto-edge/recto/node/extract/types"
+)
+
+// Input is the outcome of the earlier stages.
+type Input struct {
+	Document find.Document
+	Found    find.Found
+	// RequestedType is the name of the type that the sender asked for, or "".
+	RequestedType string
+	Detection     detect.Decision
+	// Plan proposes the pages on which another document may begin.
+	Plan split.Plan
+	// SecondDocument has a hold if the file contains another document of the same imported type.
+	SecondDocument []doc.ReviewHold
+}
+
+// Result checks the values that were found, decides which are accepted, and adds every other cause for a review.
+func Result(in Input) doc.Result {
+	t, pages, res := in.Document.Type, in.Document.Pages, in.Found.Result
+	checkParties(in.Document, &res, in.Found.Sender)
+	in.Found.Learned.RecordThresholds(res.Fields)
+	res.Fields = withNoticeKind(t, res.Fields, pages, in.Found.RequestsAdvance)
+	res.AddWarnings(doubtUnreliablePages(t, res.Fields, pages)...)
+
+	if res.Fields = accept.Decide(t, res.Fields); res.Fields == nil {
+		res.Fields = []doc.Field{}
+	}
+	detection := in.Detection
+	if !detection.IsSure() && !t.Open(res.Fields, nil) {
+		detection = detection.WithFields(res.Fields, pages)
+	}
+
+	plan := in.Plan.WithoutUsualPages(in.Found.Match)
+	res.AddHolds(in.SecondDocument...)
+	booking := bookingWarnings(in.RequestedType, t, res.Fields, pages, in.Found.Match)
+	res.AddWarnings(slices.Concat(detection.Warnings(), plan.Warnings(), in.Found.Unbalanced, booking)...)
+	res.AddHolds(in.Found.LayoutChanges...)
+	res.DeriveRoute(t, nil, doc.RouteLocal)
+	locateHolds(t, &res, pages)
+
+	calibrateUnverified(res.Fields)
+	res.TypeConfidence, res.TypeEvidence, res.TypeDecidedBy = detection.Confidence, detection.Evidence, detection.Rule
+	res.Split = plan.Proposal()
+	if types.IsCustom(t) {
+		res.KeyFields = t.KeyFields()
+	}
+	return res
+}
+
+// checkParties compares the sender, the addressee and the bank accounts in res with the master data.
+func checkParties(d find.Document, res *doc.Result, sender party.Sender) {
+	recordPaymentDetails(d.Type, res, doc.Reading{Pages: d.Pages}, d.Site)
+	ApplyMasterData(d.Type, res, d.Site, sender)
+	if res.Company == "" && d.Type.Name == types.Invoice {
+		res.Company = companyOnPage(d.Site, res.Fields, d.Pages)
+	}
+}

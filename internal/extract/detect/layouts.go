@@ -1,0 +1,58 @@
+package detect
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/structure/notice"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// addLayouts records the types without a trained model whose confirmed documents resemble this document. sofar is the
+// decision without layouts.
+func (g *gatherer) addLayouts(sofar Decision) {
+	if sofar.IsSure() && !classify.IsTrained(sofar.Type) {
+		return
+	}
+	for _, t := range g.types {
+		if t.Name == classify.Generic || classify.IsTrained(t.Name) || notice.IsFiledOnly(t) || sofar.IsSure() && !types.ReliesOnLayouts(t.Name) {
+			continue
+		}
+		memory := g.memory(t.Name)
+		if memory == nil {
+			continue
+		}
+		// A supplier's invoice resembles its delivery note, so the title must agree.
+		if match := memory.Match(g.text()); match.Similarity > 0 && (sofar.Type == classify.Generic || !match.HasOtherTitle()) {
+			g.add(Layout, t.Name, "", value.RoundConfidence(match.Similarity))
+		}
+	}
+	if name := g.model().Type; g.has(Layout) && g.isModelSure() {
+		if similarity := g.memory(name).Match(g.text()).Similarity; similarity > 0 {
+			g.add(ModelLayout, name, "", value.RoundConfidence(similarity))
+		}
+	}
+}
+
+// addSupplier records that a reviewer confirmed an invoice of the same supplier, in the same layout and with the same
+// headings, and that no document of another type has that layout. sofar is the decision without this evidence.
+func (g *gatherer) addSupplier(sofar Decision) {
+	if sofar.Type == notice.Notice || sofar.Type == invoice && sofar.IsSure() || len(g.first.Text.Rows) == 0 {
+		return
+	}
+	memory := g.memory(invoice)
+	if memory == nil {
+		return
+	}
+	confirmed, titled := memory.Match(g.text()).HasConfirmedHeading(g.first.Headings)
+	hasLayout := func(t doc.Type) bool { return t.Name != invoice && len(g.memory(t.Name).Match(g.text()).Similar) > 0 }
+	switch {
+	case !confirmed, sofar.Type != invoice && slices.ContainsFunc(g.types, hasLayout):
+	case titled:
+		g.add(ConfirmedHeading, invoice, g.first.Headings.Title.Text, layoutConfidence)
+	default:
+		g.add(ConfirmedSupplier, invoice, "", layoutConfidence)
+	}
+}

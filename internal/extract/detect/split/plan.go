@@ -1,0 +1,77 @@
+package split
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/find/statement"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/template"
+)
+
+// FindDocuments returns the documents that the pages of a file show by themselves.
+func FindDocuments(pages []doc.Page) Plan {
+	plan := Find(pages)
+	if len(plan.Sheets) == 0 && (!plan.Whole() || len(plan.Proposed) > 0) && statement.Read(pages, false).SpansAllPages() {
+		return Plan{} // each page of a bank statement repeats the letterhead
+	}
+	return plan
+}
+
+// WithoutUsualPages returns p without the proposed boundaries before pages that the supplier's confirmed documents
+// have too. match may be nil.
+func (p Plan) WithoutUsualPages(match *template.Match) Plan {
+	p.Proposed = slices.DeleteFunc(slices.Clone(p.Proposed), func(b doc.Boundary) bool {
+		return !slices.Contains(p.Invoices, b.Page) && match.IsUsualPage(b.Page-1)
+	})
+	return p
+}
+
+// Proposal gives the boundaries that a person may want to split at; nil for none.
+func (p Plan) Proposal() *doc.Split {
+	if len(p.Proposed) == 0 {
+		return nil
+	}
+	return &doc.Split{Documents: []doc.SplitDocument{}, Sheets: []int{}, Proposed: p.Proposed}
+}
+
+// Warnings says in a person's words where a file may be several documents.
+func (p Plan) Warnings() []doc.Warning {
+	var out []doc.Warning
+	for _, b := range p.Proposed {
+		out = append(out, doc.NewWarning(doc.WarnPossibleSplit, b.Page, 100*b.Confidence))
+	}
+	return out
+}
+
+// ProposeAll returns a plan that proposes each boundary of p, including those at which it splits the file.
+func (p Plan) ProposeAll() Plan {
+	out := p
+	out.Proposed = slices.Clone(p.Proposed)
+	for i, d := range p.Documents {
+		if i > 0 {
+			out.Proposed = append(out.Proposed, doc.Boundary{Page: d.Pages[0], Confidence: d.Confidence})
+		}
+	}
+	slices.SortFunc(out.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
+	return out
+}
+
+// Proposes reports whether p proposes a boundary before the page with the given number.
+func (p Plan) Proposes(page int) bool {
+	return slices.ContainsFunc(p.Proposed, func(b doc.Boundary) bool { return b.Page == page })
+}
+
+// Describe returns the documents of a batch as a result lists them. A document keeps the type that its separator sheet
+// asks for only if all has such a type, and otherwise raises a warning.
+func (p Plan) Describe(all []doc.Type) (out *doc.Split, warnings []doc.Warning) {
+	out = &doc.Split{Sheets: append([]int{}, p.Sheets...), Proposed: p.Proposed}
+	for _, d := range p.Documents {
+		if _, ok := lookup.Type(all, d.Type); d.Type != "" && !ok {
+			warnings = append(warnings, doc.NewWarning(doc.WarnSeparatorTypeUnknown, d.Pages[0], d.Type))
+			d.Type = ""
+		}
+		out.Documents = append(out.Documents, doc.SplitDocument{Pages: d.Pages, Type: d.Type, Confidence: d.Confidence})
+	}
+	return out, warnings
+}

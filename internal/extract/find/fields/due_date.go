@@ -1,0 +1,44 @@
+package fields
+
+import (
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/page"
+)
+
+// termsConfidence is the confidence in a due date that is calculated from the payment terms.
+const termsConfidence = 0.8
+
+// withDueDateFromTerms returns fs with a due date calculated from the invoice date and the payment terms, if the
+// document prints none. Such a date is not added where it would need a review, nor to a credit note.
+func (r *reader) withDueDateFromTerms(t doc.Type, fs []doc.Field) []doc.Field {
+	issueField, dueField := r.page.FieldWithRole(doc.RoleIssueDate), r.page.FieldWithRole(doc.RoleDueDate)
+	if issueField < 0 || dueField < 0 {
+		return fs
+	}
+	spec := t.Fields[dueField]
+	if validate.HasField(fs, spec.Name) || t.RequiresVerified(spec.Name) || (&doc.Result{Type: t.Name, Fields: fs}).Facts().Credit {
+		return fs
+	}
+	term, ok := r.page.PaymentTerm()
+	due := term.DueDate(valueOfField(fs, t.Fields[issueField].Name))
+	if !ok || due == "" {
+		return fs
+	}
+	box := term.Row.BoxOf(term.At)
+	f := doc.Field{
+		Name: spec.Name, Type: spec.Type, Value: due, Raw: term.Row.TextOf(term.At), Confidence: termsConfidence, Method: page.Derived,
+		Page: r.page.PageNumber(term.Row.Page), Box: &box, Source: layout.SourceOf(r.page.Layout.Pages[term.Row.Page]),
+	}
+	return setField(t, fs, withEvidence(f, accept.Inferred))
+}
+
+// valueOfField returns the value of the named field in fs, or "".
+func valueOfField(fs []doc.Field, name string) string {
+	if f := (&doc.Result{Fields: fs}).Field(name); f != nil {
+		return f.Value
+	}
+	return ""
+}

@@ -1,0 +1,34 @@
+package fields
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/lesson"
+)
+
+// guess is a value whose printed label only resembles the name of its field.
+type guess struct{ field, value string }
+
+// recordGuesses marks, in place, the values and cells in fs that rest on a guessed label alone. Only a type that was
+// imported from a schema delivers that status.
+func (r *reader) recordGuesses(t doc.Type, fs []doc.Field) {
+	if len(t.Schema) == 0 {
+		return
+	}
+	for i := range fs {
+		f := &fs[i]
+		switch {
+		case f.Method == ByTemplate || slices.Contains(f.Checks, lesson.FromTemplate) || accept.Has(*f, accept.LayoutConfirmed):
+		case f.Type == doc.Table:
+			accept.ForCells(f, func(cell *doc.Field) {
+				if r.lesson.Guessed.HasColumn(f.Name, cell.Name) {
+					accept.Record(cell, accept.GuessedLabel)
+				}
+			})
+		case slices.Contains(r.guesses, guess{f.Name, f.Value}):
+			accept.Record(f, accept.GuessedLabel)
+		}
+	}
+}

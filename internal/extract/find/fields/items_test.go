@@ -1,0 +1,69 @@
+package fields_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// rowsAs writes the rows of a table as one line each, cells in the order of names.
+func rowsAs(f doc.Field, names ...string) []string {
+	var out []string
+	for _, row := range f.Rows {
+		var cells []string
+		for _, n := range names {
+			cells = append(cells, papertest.Field(row, n).Value)
+		}
+		out = append(out, strings.Join(cells, "|"))
+	}
+	return out
+}
+
+func TestItemsNameTheirChecks(t *testing.T) {
+	r := papertest.Pages(`
+Invoice 3
+Description        Qty      Unit price      Amount
+Chairs               2          10.00        20.00
+Tables               3          10.00        31.00
+Total                                        51.00
+`)
+	rows := papertest.Field(fields.Pick(r, papertest.Type(t, "invoice")), "line_items").Rows
+	if len(rows) != 2 {
+		t.Fatalf("%d rows, want 2", len(rows))
+	}
+	if c := papertest.Field(rows[0], "line_total"); !slices.Contains(c.Checks, "product") {
+		t.Errorf("a product that holds is not noted: %+v", c)
+	}
+	if c := papertest.Field(rows[1], "line_total"); !slices.Contains(c.FailedChecks, "product") {
+		t.Errorf("a product that fails is not noted: %+v", c)
+	}
+	if c := papertest.Field(rows[0], "unit"); c.Method != "derived" || c.Confidence >= papertest.Field(rows[0], "quantity").Confidence {
+		t.Errorf("a unit that is not printed must say that it is derived, with less confidence: %+v", c)
+	}
+}
+
+// TestPartOfAHeadStandsHigher: it names a column of its own all the same.
+func TestPartOfAHeadStandsHigher(t *testing.T) {
+	t.Parallel()
+	p := papertest.Pages(`
+Faktura 12
+
+Nazwa towaru      Ilość       Cena      Wartość netto              Kwota VAT
+Karton              200      10,00            2000,00   23%           460,00
+Folia               300      20,00            6000,00    8%           480,00
+Razem                                         8000,00                 940,00
+`)
+	p.Pages[0].Words = append(p.Pages[0].Words,
+		doc.Word{Text: "Lp.", Box: doc.Box{5, 80, 30, 120}, Confidence: 1, Line: 98},
+		doc.Word{Text: "VAT", Box: doc.Box{600, 82, 630, 102}, Confidence: 1, Line: 99})
+	f := papertest.Field(fields.Pick(p, papertest.Type(t, "invoice")), "line_items")
+	if d := cmp.Diff([]string{"23|2000.00", "8|6000.00"}, rowsAs(f, "tax_rate", "line_total")); d != "" {
+		t.Error(d)
+	}
+}

@@ -1,0 +1,161 @@
+package fields_test
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// golden is a document as lines with boxes, and what stands on it.
+type golden struct {
+	Type  string                     `json:"type"`
+	Want  map[string]json.RawMessage `json:"want"`
+	Pages []struct {
+		Width  int        `json:"width"`
+		Height int        `json:"height"`
+		Source doc.Source `json:"source"`
+		Lines  [][5]any   `json:"lines"`
+	} `json:"pages"`
+}
+
+func (g golden) reading() doc.Reading {
+	var r doc.Reading
+	for i, p := range g.Pages {
+		page := doc.Page{Number: i + 1, Width: p.Width, Height: p.Height, Source: p.Source}
+		for n, l := range p.Lines {
+			var box doc.Box
+			for k := range box {
+				box[k] = int(l[k].(float64))
+			}
+			page.Words = append(page.Words, words(l[4].(string), box, n)...)
+		}
+		r.Pages = append(r.Pages, page)
+	}
+	return r
+}
+
+// words places the words of a line by their share of its characters.
+func words(line string, box doc.Box, n int) []doc.Word {
+	total := len([]rune(line))
+	var out []doc.Word
+	at := 0
+	for _, w := range strings.Split(line, " ") {
+		size := len([]rune(w))
+		if size > 0 {
+			out = append(out, doc.Word{Text: w, Confidence: 1, Line: n,
+				Box: doc.Box{box[0] + box.W()*at/total, box[1], box[0] + box.W()*(at+size)/total, box[3]}})
+		}
+		at += size + 1
+	}
+	return out
+}
+
+func TestPickGolden(t *testing.T) {
+	files, err := filepath.Glob("testdata/pick/*.json")
+	if err != nil || len(files) < 5 {
+		t.Fatalf("golden files: %d, %v", len(files), err)
+	}
+	for _, file := range files {
+		t.Run(strings.TrimSuffix(filepath.Base(file), ".json"), func(t *testing.T) {
+			b, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var g golden
+			if err := json.Unmarshal(b, &g); err != nil {
+				t.Fatal(err)
+			}
+			typ := papertest.Type(t, g.Type)
+			reading := g.reading()
+			fs := fields.Pick(reading, typ)
+			for name, raw := range g.Want {
+				spec, _ := typ.Field(name)
+				f := papertest.Field(fs, name)
+				if spec.Type == doc.Table {
+					wantRows(t, spec, raw, f)
+					continue
+				}
+				var want string
+				if err := json.Unmarshal(raw, &want); err != nil {
+					t.Fatal(err)
+				}
+				if value.CompareForm(spec.Type, f.Value) != value.CompareForm(spec.Type, want) {
+					t.Errorf("%s = %q (raw %q, method %s), want %q", name, f.Value, f.Raw, f.Method, want)
+				}
+			}
+			for _, f := range fs {
+				papertest.AssertOnPage(t, reading, f)
+			}
+			if name := classify.Classify(reading, types.Shipped()).Type; name != g.Type {
+				t.Errorf("recognised as %q, want %q", name, g.Type)
+			}
+		})
+	}
+}
+
+// wantRows compares the cells that the type has a column for.
+func wantRows(t *testing.T, spec doc.FieldSpec, raw json.RawMessage, f doc.Field) {
+	t.Helper()
+	var want []map[string]string
+	if err := json.Unmarshal(raw, &want); err != nil {
+		t.Fatal(err)
+	}
+	if len(f.Rows) != len(want) {
+		t.Errorf("%s has %d rows, want %d", spec.Name, len(f.Rows), len(want))
+		return
+	}
+	columns := doc.Type{Fields: spec.Columns}
+	for i, w := range want {
+		for name, v := range w {
+			col, ok := columns.Field(name)
+			if got := papertest.Field(f.Rows[i], name).Value; ok && value.CompareForm(col.Type, got) != value.CompareForm(col.Type, v) {
+				t.Errorf("%s row %d: %s = %q, want %q", spec.Name, i+1, name, got, v)
+			}
+		}
+	}
+}
+
+func TestPickEmptyReadings(t *testing.T) {
+	for _, r := range []doc.Reading{{}, {Pages: []doc.Page{{}}}, {Pages: []doc.Page{{Number: 1, Words: []doc.Word{{Text: " "}, {Text: "", Box: doc.Box{5, 5, 5, 5}}}}}}} {
+		for _, typ := range types.Shipped() {
+			if fs := fields.Pick(r, typ); len(fs) != 0 {
+				t.Errorf("%s: %d fields from nothing: %+v", typ.Name, len(fs), fs)
+			}
+		}
+	}
+}
+
+// FuzzPick: whatever the words, no panic, and every box on its page.
+func FuzzPick(f *testing.F) {
+	f.Add("Total: 12.00\nDate|01/02/2019\nIBAN DE88 2008 0000 0970 3757 00", uint8(20))
+	f.Add("Menge|Preis|Betrag\n1|2,00|2,00\n(((", uint8(1))
+	f.Add("\xff:\n:=:\n#1\n$$$$\n-.,", uint8(255))
+	all := types.Shipped()
+	f.Fuzz(func(t *testing.T, text string, height uint8) {
+		if len(text) > 2000 {
+			return
+		}
+		r := papertest.Lines(strings.Split(text, "\n")...)
+		for i := range r.Pages[0].Words {
+			r.Pages[0].Words[i].Box[3] = r.Pages[0].Words[i].Box[1] + int(height)
+		}
+		for _, typ := range all {
+			for _, x := range fields.Pick(r, typ) {
+				if x.Value == "" && x.Type != doc.Table || x.Confidence < 0 || x.Confidence > 1 {
+					t.Fatalf("%s.%s: %+v", typ.Name, x.Name, x)
+				}
+			}
+		}
+		classify.Classify(r, all)
+		fields.Pick(r, doc.Type{OpenKeys: true})
+	})
+}

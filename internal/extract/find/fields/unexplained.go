@@ -1,0 +1,159 @@
+package fields
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/template"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// currencyUnit is one unit of a currency in hundredths. Smaller differences are rounding.
+const currencyUnit = 100
+
+// holdUnexplainedAmounts records on the total of an invoice that an amount beside it is unexplained, which holds the
+// invoice for review. fs are the final fields, and reading is nil if no template was used.
+func (r *reader) holdUnexplainedAmounts(fs []doc.Field, reading *template.Reading) {
+	i := slices.IndexFunc(fs, func(f doc.Field) bool { return isTotal(r.specOf(f)) })
+	if i < 0 || !r.isInvoice() {
+		return
+	}
+	r.found = fs
+	var near []template.Amount
+	if reading != nil && !reading.AmountsYielded {
+		near = r.match.AmountsNear(fs[i].Value, r.extractedField(r.checks.Due).Value)
+	}
+	switch {
+	case r.doubtsAccount(fs[i], near, reading), r.includesUnpricedAmount(fs[i], near), r.isOneOfSeveralItems(fs[i]), r.includesUnlikelyTax(fs[i]):
+		accept.Record(&fs[i], accept.UnexplainedAmount)
+	case slices.ContainsFunc(near, func(a template.Amount) bool { return a.New && !r.explainsAmount(a, near, fs[i]) }):
+		accept.Record(&fs[i], accept.NewAmount)
+	case r.ignoresDeduction(fs[i], near), r.ignoresLargerTotal(fs[i], reading), r.deductsFromTotal(fs[i]),
+		slices.ContainsFunc(r.possibleReductions(fs[i]), func(c page.Candidate) bool { return !isKnownAmount(c, near) }):
+		accept.Record(&fs[i], accept.OtherAmountDue)
+	}
+}
+
+// includesUnlikelyTax reports whether the tax in total exceeds every usual rate, and its row does not name a tax. Such an
+// amount is something else, such as arrears.
+func (r *reader) includesUnlikelyTax(total doc.Field) bool {
+	const maxPercent = 35
+	_, tax, _ := r.netTaxGross()
+	at, isPrinted := r.sourceAmount(tax)
+	return isPrinted && minorUnits(tax) > 0 && 100*minorUnits(tax) > maxPercent*(minorUnits(total)-minorUnits(tax)) &&
+		!r.taxes.HasKeywordNear(at.Row, 0)
+}
+
+// isKnownAmount reports whether a confirmed invoice had an amount under the label of c, which is among near.
+func isKnownAmount(c page.Candidate, near []template.Amount) bool {
+	return slices.ContainsFunc(near, func(a template.Amount) bool { return a.Known && a.Row == c.Row && a.At.Overlaps(c.At) })
+}
+
+// includesUnpricedAmount reports whether total exceeds the priced line items by an amount that neither a tax, a label
+// nor a confirmed invoice explains.
+func (r *reader) includesUnpricedAmount(total doc.Field, near []template.Amount) bool {
+	_, tax, _ := r.netTaxGross()
+	return minorUnits(tax) == 0 && slices.ContainsFunc(r.sums.UnpricedAmounts(minorUnits(total)), func(c page.Candidate) bool {
+		return !isKnownAmount(c, near) && !r.sums.Account.Explains(c) && !r.adjustmentRows[c.Row]
+	})
+}
+
+// ignoresDeduction reports whether the page continues the amount due with a deduction and a remainder. A label
+// does not count if the supplier's confirmed invoices had it and were due in full.
+func (r *reader) ignoresDeduction(total doc.Field, near []template.Amount) bool {
+	due := r.extractedField(r.checks.Due)
+	if due.Name == "" {
+		due = total
+	}
+	return slices.ContainsFunc(r.sums.DeductionsBelow(minorUnits(due), r.isExtractedAmount), func(c page.Candidate) bool {
+		return !isKnownAmount(c, near) || slices.ContainsFunc(r.match.Samples, func(s *template.Sample) bool {
+			return s.Value(due.Name) != "" && value.Hundredths(s.Value(total.Name))-value.Hundredths(s.Value(due.Name)) >= currencyUnit
+		})
+	})
+}
+
+// possibleReductions returns the deductions between total and the amount due that may be discounts or commissions. The
+// amount due would then be the total.
+func (r *reader) possibleReductions(total doc.Field) []page.Candidate {
+	return r.sums.PossibleReductions(minorUnits(total), minorUnits(r.extractedField(r.checks.Due)))
+}
+
+// ignoresLargerTotal reports whether an amount that exceeds total, and that no field or sum accounts for, stands where
+// the confirmed invoices had their total or their amount due. reading is nil if no template was used.
+func (r *reader) ignoresLargerTotal(total doc.Field, reading *template.Reading) bool {
+	return reading != nil && slices.ContainsFunc(reading.Payable, func(amount int64) bool {
+		return value.Abs(amount) >= value.Abs(minorUnits(total))+currencyUnit && !r.isExtractedAmount(amount) &&
+			amount != minorUnits(r.extractedField(r.checks.Due)) && !r.isDiscountedItem(amount, total)
+	})
+}
+
+// isDiscountedItem reports whether amount, in hundredths, is printed only as a line item of an invoice whose net amount
+// and tax add up to total. Such an item exceeds the total if another item is a discount.
+func (r *reader) isDiscountedItem(amount int64, total doc.Field) bool {
+	net, tax, _ := r.netTaxGross()
+	places := r.page.Places(doc.Money, r.page.FormatAmount(amount))
+	return minorUnits(tax) != 0 && minorUnits(net)+minorUnits(tax) == minorUnits(total) && !r.isTaxSumCircular() && len(places) > 0 &&
+		!slices.ContainsFunc(places, func(c page.Candidate) bool { return !r.sums.IsLineItem(c) })
+}
+
+// doubtsAccount reports whether the amount to pay includes amounts that may be arrears, and neither the page nor the
+// supplier's confirmed invoices settle how they relate to total.
+func (r *reader) doubtsAccount(total doc.Field, near []template.Amount, reading *template.Reading) bool {
+	account := r.sums.Account
+	if account == nil {
+		return false
+	}
+	asRead := !account.Separated || minorUnits(total) == account.Total()
+	if isKnownAmount(account.First, near) {
+		return !asRead && reading.Source.RulesRight[total.Name]
+	}
+	return !account.Certain || !asRead
+}
+
+// isOneOfSeveralItems reports whether total is printed only among the line items, although there are several. The row
+// of a single item may serve as the total, and a template learns to read it there.
+func (r *reader) isOneOfSeveralItems(total doc.Field) bool {
+	table := fieldNamed(r.found, "line_items")
+	places := r.page.Places(doc.Money, total.Value)
+	return len(places) > 0 && !slices.ContainsFunc(places, func(c page.Candidate) bool {
+		isItem := total.Method == ByTemplate && len(table.Rows) > 1 && r.sums.IsLineItem(c) && !locale.Has("sums", r.text(c))
+		return !isItem && !r.sums.IsOneOfSeveralRows(c)
+	})
+}
+
+// explainsAmount reports whether a sum accounts for the amount a, one of the amounts near total.
+func (r *reader) explainsAmount(a template.Amount, near []template.Amount, total doc.Field) bool {
+	on := r.page.CandidatesOnRow(a.Row, doc.Money)
+	k := slices.IndexFunc(on, func(c page.Candidate) bool { return c.At.Overlaps(a.At) })
+	if k < 0 || a.Priced && !a.Below {
+		return true // a date, a rate, a code or a line item
+	}
+	c := on[k]
+	isItem := r.sums.IsPricedItem(c) || r.sums.IsLineItem(c) && !slices.ContainsFunc(near, func(o template.Amount) bool { return o.Priced })
+	if value.Abs(c.Minor()) < currencyUnit || r.isExtractedAmount(c.Minor()) || r.sums.Account.Explains(c) || isItem ||
+		r.adjustmentRows[c.Row] || r.taxes.IsRateRow(c.Row) {
+		return true
+	}
+	net, tax, _ := r.netTaxGross()
+	taxed := minorUnits(tax) != 0 && value.Abs(minorUnits(net)+minorUnits(tax)-minorUnits(total)) < currencyUnit && !r.isTaxSumCircular()
+	return !a.Below && (taxed || !a.Additional)
+}
+
+// isExtractedAmount reports whether amount, in hundredths and with either sign, is in the tax table or is the value of
+// a field that has passed a check.
+func (r *reader) isExtractedAmount(amount int64) bool {
+	is := func(n int64) bool { return value.Abs(value.Abs(n)-value.Abs(amount)) < currencyUnit }
+	for _, x := range r.taxes.Find() {
+		if is(x.Basis.Minor()) || is(x.Amount.Minor()) || is(x.Basis.Minor()+x.Amount.Minor()) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(r.found, func(f doc.Field) bool {
+		checked := isTotal(r.specOf(f)) || isConfirmed(f) || slices.Contains(f.Checks, validate.Sum)
+		return f.Type == doc.Money && checked && is(minorUnits(f))
+	})
+}

@@ -1,0 +1,48 @@
+package forms_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/find/forms"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// What a paper calls itself is told by what people call its kind, not by who sent it.
+func TestHeading(t *testing.T) {
+	t.Parallel()
+	page := sheet("Harrowgate Infirmary", "Laboratory report", "Patient|Hannah Whitlock", "Sodium|139", "Potassium|4.4", "Creatinine|96", "Comment|none")
+	for title, want := range map[string]string{"Lab reports": "Laboratory report", "Payslips": "", "": ""} {
+		if got := forms.Heading(page, title); got != want {
+			t.Errorf("%q is called %q, want %q", title, got, want)
+		}
+	}
+	if got := forms.Heading(doc.Reading{}, "Lab reports"); got != "" {
+		t.Errorf("an empty page is called %q", got)
+	}
+}
+
+// A field that wants no share takes the amount behind one.
+func TestNumbers_BehindARate(t *testing.T) {
+	t.Parallel()
+	bill := sheet("Electricity bill", "IVA|21% s/66,90 €|14,05 €", "Hurricane: 2% of coverage A|$3,200", "Discount rate|5%|12.00", "Surcharge|3%")
+	spec := func(name, label string) doc.FieldSpec {
+		return doc.FieldSpec{Name: name, Title: label, Type: doc.Number, Labels: []string{label}}
+	}
+	got := doc.Result{Fields: fields.Pick(bill, doc.Type{Name: "bill", Fields: []doc.FieldSpec{spec("tax", "IVA"), spec("deductible", "Hurricane"), spec("rate", "Discount rate"), spec("surcharge", "Surcharge")}})}
+	for name, want := range map[string]string{"tax": "14.05", "deductible": "3200", "rate": "5", "surcharge": "3"} {
+		f := got.Field(name)
+		if f == nil || f.Value != want {
+			t.Errorf("%s: %+v, want %s", name, f, want)
+		}
+	}
+}
+
+func TestSuggestedTitleIsNotTheTextOfABarcodeFont(t *testing.T) {
+	t.Parallel()
+	page := sheet(strings.Repeat("BNFAPEHM", 7), "Pedimento", "Aduana|160", "Peso|139")
+	if got := forms.SuggestType(page).Title; got != "Pedimento" {
+		t.Errorf("the title is %q", got)
+	}
+}

@@ -1,0 +1,56 @@
+package imported
+
+import (
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/detect"
+	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/find/mapping"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
+)
+
+// fillFromBuiltIn adds to res, the result for a type that was imported from a JSON Schema, the values that the document
+// has as a built-in type. They are accepted as they would be there, provided that the document certainly is of that type.
+func (d Document) fillFromBuiltIn(res *doc.Result) {
+	t, intended := d.Type, mapping.IntendedType(d.Type)
+	if !mapping.Applies(t) || intended == "" && detect.IsHeadedAs(t, d.Pages) {
+		return // a lease or a payslip has totals of its own
+	}
+	all := builtInTypes(d.Types)
+	readAs := func(typeName string) doc.Result { return d.ExtractAs(typeName, all) }
+	from := mapping.Source{Result: readAs(""), Reading: doc.Reading{Pages: d.Pages}}
+	isDetected := mapping.Serves(from.Result.Type, intended)
+	from.IsCertain = isDetected && from.Result.TypeConfidence >= classify.Sure && !hasOtherHeading(from.Result)
+	if !isDetected && intended != "" {
+		from.Result = readAs(intended)
+	}
+	if !mapping.Serves(from.Result.Type, intended) {
+		return
+	}
+	if from.Result.Type == mapping.Receipt && mapping.WantsLineItems(t) {
+		asInvoice := readAs(mapping.Invoice)
+		from.Items = asInvoice.Field("line_items")
+	}
+	var names map[string]string
+	if res.Fields, names = mapping.Fill(t, res.Fields, from); isDetected && len(names) > 0 {
+		copyHolds(res, t, from.Result, names, mapping.IsForInvoices(t) || from.IsCertain)
+	}
+}
+
+// builtInTypes returns the built-in types, with the changes that an administrator made to them in all.
+func builtInTypes(all []doc.Type) []doc.Type {
+	out := types.Shipped()
+	for i := range out {
+		if edited, ok := lookup.Type(all, out[i].Name); ok && len(edited.Schema) == 0 {
+			out[i] = edited
+		}
+	}
+	return out
+}
+
+// hasOtherHeading reports whether r, an invoice, is not clearly headed as one. It may be a contract, or a credit note,
+// which a schema has no way to show.
+func hasOtherHeading(r doc.Result) bool {
+	kind := r.Field("type_code")
+	return kind != nil && (!kind.Accepted || doc.IsCreditCode(kind.Value))
+}

@@ -1,0 +1,65 @@
+package imported
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/detect"
+	"github.com/recto-edge/recto/internal/extract/find"
+	"github.com/recto-edge/recto/internal/extract/find/finding"
+	"github.com/recto-edge/recto/internal/extract/find/mapping"
+	"github.com/recto-edge/recto/internal/extract/structure/heading"
+	"github.com/recto-edge/recto/internal/extract/structure/notice"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
+)
+
+// This file raises the holds of a result whose type was imported from a JSON Schema. Package jsonschema reports them
+// with the result's data.
+
+// creditNoteKind is the parameter of doc.WarnOtherHeading for a credit note.
+const creditNoteKind = "credit note"
+
+// copyHolds adds to res the findings about the document that hold builtIn, such as a cancellation stamp, so that accepted
+// values do not release it. names maps the field names of builtIn to those of res. Doubts about the kind of
+// invoice are findings only if expectsInvoice is true. A credit note is one unless the title of t, the type of res,
+// names credit notes, because its amounts look like an invoice's.
+func copyHolds(res *doc.Result, t doc.Type, builtIn doc.Result, names map[string]string, expectsInvoice bool) {
+	isFinding := func(h doc.ReviewHold) bool {
+		if h.Code == doc.HoldUnclearKind || h.Code == doc.HoldNotPayable {
+			return expectsInvoice
+		}
+		reason := h.Code.Reason()
+		return reason != doc.ReasonUncertainType && reason != doc.ReasonPossibleSplit && reason != doc.ReasonLayoutChanged
+	}
+	for _, warning := range builtIn.AllWarnings() {
+		if h, ok := warning.Hold(); ok && isFinding(h) && !slices.ContainsFunc(res.AllWarnings(), warning.Equal) {
+			res.AddWarnings(warning)
+		}
+	}
+	for _, h := range builtIn.AllHolds() {
+		if h.Field, h.Covers = names[h.Field], nil; h.Warning == "" && isFinding(h) {
+			res.AddHolds(h)
+		}
+	}
+	isCredit := doc.IsCreditCode(lookup.FieldOrZero(builtIn.Fields, "type_code").Value)
+	if isCredit && !res.HasHold(doc.HoldUnclearKind) && heading.LabelKind(t.Title) != heading.CreditNote {
+		res.AddWarnings(doc.NewWarning(doc.WarnOtherHeading, creditNoteKind))
+	}
+}
+
+// holdImported adds to res, the result for the imported type t, the findings that need no built-in reader: another
+// heading than the schema expects, and a cancellation.
+func holdImported(res *doc.Result, t doc.Type, pages []doc.Page) {
+	if mapping.IsForInvoices(t) && !res.HasWarning(doc.WarnOtherHeading) {
+		if other, ok := notice.DetectNonInvoice(pages); ok && !other.Uncertain && !detect.IsHeadedAs(t, pages) {
+			res.AddWarnings(doc.NewWarning(doc.WarnOtherHeading, other.Name))
+		}
+	}
+	if !res.HasHold(doc.HoldCancelled) {
+		// A schema that mentions cancellations has a property for them, such as the status of a booking.
+		res.AddHolds(find.FlagHolds(slices.DeleteFunc(finding.Find(pages, res.Fields), func(f doc.ReviewReason) bool {
+			return f.Code != doc.ReasonCancelled || locale.Has("cancellations", string(t.Schema))
+		}))...)
+	}
+}

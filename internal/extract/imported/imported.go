@@ -1,0 +1,44 @@
+// Package imported completes the results of document types that were imported from a JSON Schema.
+//
+// Such a type has no rules of its own. Between the stages find and check, this package therefore has the document
+// extracted again as a built-in type, and takes over the values and holds that fit the schema.
+package imported
+
+import (
+	"sync"
+
+	"github.com/recto-edge/recto/internal/extract/detect/split"
+	"github.com/recto-edge/recto/internal/extract/find"
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/find/mapping"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Document is a document of an imported type.
+type Document struct {
+	find.Document
+	// Plan is what splitting found. It is the zero Plan if the file was not searched for documents.
+	Plan split.Plan
+	// KeptWhole reports that the sender has forbidden splitting the file.
+	KeptWhole bool
+	// ExtractAs runs all stages on the document again, as the named one of all. An empty name means the detected type.
+	// The result is empty if all lacks the type.
+	ExtractAs func(typeName string, all []doc.Type) doc.Result
+	// ExtractPagesAs is like ExtractAs for a document that consists only of pages.
+	ExtractPagesAs func(pages []doc.Page, typeName string, all []doc.Type) doc.Result
+}
+
+// Complete adds to found the values and holds that d has as a built-in type, and gives the values the formats of the
+// schema. It also searches for a second document, and returns a plan that proposes its first page, with a hold for it.
+func (d Document) Complete(found *find.Found) (split.Plan, []doc.ReviewHold) {
+	t, res, reading := d.Type, &found.Result, doc.Reading{Pages: d.Pages}
+	res.Fields = mapping.KeepPlausible(t.Fields, res.Fields)
+	d.fillFromBuiltIn(res)
+	mapping.Reformat(t.Fields, res.Fields, sync.OnceValue(func() value.Hints { return fields.NewFinder(reading, t).Hints() }))
+	res.Fields = validate.Fields(t, res.Fields)
+	mapping.AddTimes(t.Fields, res.Fields, d.Pages)
+	holdImported(res, t, d.Pages)
+	return d.holdSecondDocument(found.Match)
+}

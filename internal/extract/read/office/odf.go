@@ -1,0 +1,317 @@
+package office
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/read/markup"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// readODF reads an OpenDocument text or spreadsheet, including its notes, page headers and footers.
+func readODF(p *officePackage) (Document, error) {
+	content, err := p.parsePart("content.xml")
+	if err != nil {
+		if manifest, _ := p.parsePart("META-INF/manifest.xml"); manifest.First("manifest/file-entry/encryption-data") != nil {
+			return Document{}, ErrLocked
+		}
+		return Document{}, err
+	}
+	body := content.First("document-content/body")
+	if body == nil {
+		return Document{}, fmt.Errorf("%w: it has no text", ErrDamaged)
+	}
+	styles, err := p.parsePart("styles.xml")
+	o := odfReader{styles: newODFStyles(styles, content), isSpreadsheet: body.First("spreadsheet") != nil, lists: map[string]*listCounter{}}
+	var heads, feet []Block
+	for page := range styles.At("document-styles/master-styles/*") {
+		for _, part := range page.All("header", "footer") {
+			switch {
+			case part.Attr("display") == "false":
+			case part.Name == "header":
+				heads = o.appendBlocks(heads, part, odfContext{inMargin: true})
+			default:
+				feet = o.appendBlocks(feet, part, odfContext{inMargin: true})
+			}
+		}
+	}
+	o.Blocks = o.appendBlocks(heads, body, odfContext{})
+	for _, note := range o.notes {
+		first := len(o.Blocks)
+		o.Blocks = o.appendBlocks(o.Blocks, note.First("note-body"), odfContext{})
+		markNote(o.Blocks[first:], note.Str("note-citation"))
+	}
+	if o.Blocks = append(o.Blocks, feet...); o.repeated.exceeded() {
+		return Document{}, errExpansion
+	}
+	return o.Document, err
+}
+
+// odfReader converts OpenDocument elements to blocks.
+type odfReader struct {
+	Document
+	styles        *odfStyles
+	isSpreadsheet bool
+	repeated      expansion // of the spaces and rows that repeat counts have produced
+	notes         []*markup.Node
+	outline       listCounter
+	lists         map[string]*listCounter // by a list's ID, and by "style " and the name of its style
+}
+
+// odfContext is what an element inherits from the elements around it.
+type odfContext struct {
+	format   textFormat
+	inMargin bool // in a page header or footer
+	inCell   bool
+	list     string // the name of the list's style
+	depth    int    // number of enclosing lists
+	counter  *listCounter
+}
+
+// appendBlocks converts the paragraphs and tables in n to blocks and appends them to out.
+func (o *odfReader) appendBlocks(out []Block, n *markup.Node, in odfContext) []Block {
+	for k := range n.At("*") {
+		switch k.Name {
+		case "p", "h":
+			out = o.appendParagraph(out, k, in)
+		case "list":
+			out = o.appendList(out, k, in)
+		case "table":
+			out = o.appendTable(out, k, in)
+		case "tracked-changes", "sequence-decls", "forms", "calculation-settings", "annotation", "content-validations":
+		default:
+			if k.Name == "section" && (k.Attr("display") == "none" || isTrue(k.Attr("is-hidden"))) {
+				o.countHidden(k)
+			} else {
+				out = o.appendBlocks(out, k, in)
+			}
+		}
+	}
+	return out
+}
+
+// countHidden adds the words in n to the number of hidden words.
+func (o *odfReader) countHidden(n *markup.Node) {
+	o.HiddenWords += len(strings.Fields(n.Text))
+	for _, k := range n.Kids {
+		o.countHidden(k)
+		o.HiddenWords += len(strings.Fields(k.Tail))
+	}
+}
+
+// appendParagraph appends the paragraph or heading n to out, after the text boxes that are anchored to it.
+func (o *odfReader) appendParagraph(out []Block, n *markup.Node, in odfContext) []Block {
+	if isTrue(n.First("hidden-paragraph").Attr("is-hidden")) {
+		o.countHidden(n)
+		return out
+	}
+	style, b := o.styles.resolve("paragraph", n.Attr("style-name"), 0), Block{Kind: doc.BlockParagraph}
+	if n.Name == "h" || style.isTitle {
+		b.Kind, b.Level = doc.BlockHeading, min(max(n.Int("outline-level"), 1), maxListLevels)
+	}
+	if n.Name == "h" && in.depth == 0 && !isTrue(n.Attr("is-list-header")) && !style.unnumbered {
+		if isTrue(n.Attr("restart-numbering")) {
+			o.outline.numbers[b.Level-1], o.outline.started[b.Level-1] = max(n.Int("start-value"), 1)-1, true
+		}
+		b.Marker = o.styles.outline.next(&o.outline, b.Level-1)
+	}
+	var text styledText
+	in.format = in.format.with(style.format)
+	o.appendText(n, in, &text, &out)
+	return append(out, text.paragraph(b))
+}
+
+// appendList appends the items of the list n to out.
+func (o *odfReader) appendList(out []Block, n *markup.Node, in odfContext) []Block {
+	level := min(in.depth, maxListLevels-1)
+	if in.list, in.depth = cmp.Or(n.Attr("style-name"), in.list), in.depth+1; level == 0 {
+		if in.counter = o.lists[n.Attr("continue-list")]; in.counter == nil && isTrue(n.Attr("continue-numbering")) {
+			in.counter = o.lists["style "+in.list]
+		}
+		in.counter = cmp.Or(in.counter, &listCounter{})
+		o.lists["style "+in.list], o.lists[cmp.Or(n.Attr("id"), " ")] = in.counter, in.counter
+	}
+	for item := range n.At("list-item|list-header") {
+		marker, first := "", len(out)
+		if item.Name == "list-item" && item.First("*") != item.First("list") {
+			if item.Attr("start-value") != "" {
+				in.counter.numbers[level], in.counter.started[level] = item.Int("start-value")-1, true
+			}
+			marker = o.styles.lists[in.list].next(in.counter, level)
+		}
+		if out = o.appendBlocks(out, item, in); marker == "" || first == len(out) {
+			continue
+		}
+		if b := &out[first]; b.Kind == doc.BlockParagraph {
+			b.Kind, b.Level, b.Marker = doc.BlockListItem, level+1, marker
+		} else if b.Kind == doc.BlockHeading {
+			b.Marker = marker
+		}
+	}
+	return out
+}
+
+// appendText writes the text of the OpenDocument element n to text and appends its text boxes to boxes.
+func (o *odfReader) appendText(n *markup.Node, in odfContext, text *styledText, boxes *[]Block) {
+	write := func(s string) {
+		if in.format.hidden {
+			o.HiddenWords += len(strings.Fields(s))
+		} else {
+			text.write(s, in.format.style)
+		}
+	}
+	write(odfSpaces.Replace(n.Text))
+	for _, k := range n.Kids {
+		switch k.Name {
+		case "tab":
+			write("\t")
+		case "line-break":
+			write("\n")
+		case "s":
+			if spaces := min(max(k.Int("c"), 1), 200); o.repeated.add(spaces) {
+				write(strings.Repeat(" ", spaces))
+			}
+		case "text-box":
+			*boxes = o.appendBlocks(*boxes, k, odfContext{inCell: true})
+		case "note":
+			if !in.format.hidden {
+				text.writeNoteMark(k.Str("note-citation"), in.format.style)
+				o.notes = append(o.notes, k)
+			}
+		case "annotation", "title", "desc", "number":
+		default:
+			inner := in
+			inner.format = in.format.with(o.styles.resolve("text", k.Attr("style-name"), 0).format)
+			inner.format.hidden = inner.format.hidden || k.Name == "hidden-text" && isTrue(k.Attr("is-hidden"))
+			if k.Name != "sheet-name" || !in.inMargin { // a placeholder
+				o.appendText(k, inner, text, boxes)
+			}
+		}
+		write(odfSpaces.Replace(k.Tail))
+	}
+}
+
+// odfSpaces replaces literal tabs and line feeds with spaces. OpenDocument encodes the significant ones as
+// elements.
+var odfSpaces = strings.NewReplacer("\n", " ", "\t", " ")
+
+// appendTable appends the table n to out. A sheet is preceded by its name.
+func (o *odfReader) appendTable(out []Block, n *markup.Node, in odfContext) []Block {
+	isSheet := o.isSpreadsheet && !in.inCell
+	if n.Attr("display") == "false" || o.styles.resolve("table", n.Attr("style-name"), 0).format.hidden {
+		o.HiddenSheets = append(o.HiddenSheets, n.Attr("name"))
+		return out
+	}
+	t := o.convertTable(n)
+	if isSheet && len(t.Rows) > 0 {
+		out = append(out, sheetHeading(n.Attr("name")))
+	}
+	return append(out, t)
+}
+
+// odfColumns is a range of columns with the same properties.
+type odfColumns struct {
+	end    int // the 0-based column after the range
+	hidden bool
+	style  string // of cells that name no style
+}
+
+// repeatCount returns the named attribute of n as a number of repetitions.
+func repeatCount(n *markup.Node, name string) int { return min(max(n.Int(name), 1), 1<<24) }
+
+// isCollapsed reports whether the row or column n is hidden or filtered out.
+func isCollapsed(n *markup.Node) bool {
+	return n.Attr("visibility") == "collapse" || n.Attr("visibility") == "filter"
+}
+
+// convertTable converts an OpenDocument table to a table block. If the table is too large, it returns a placeholder
+// block that makes Pages fail.
+func (o *odfReader) convertTable(n *markup.Node) (t Block) {
+	var columns []odfColumns
+	end, number, headers := 0, 0, len(n.All("table-header-rows/table-row"))
+	for _, c := range childrenNamed(n, "table-column", "table-header-columns|table-columns|table-column-group") {
+		end += repeatCount(c, "number-columns-repeated")
+		columns = append(columns, odfColumns{end, isCollapsed(c), c.Attr("default-cell-style-name")})
+	}
+	for _, r := range childrenNamed(n, "table-row", "table-header-rows|table-rows|table-row-group") {
+		repeated := repeatCount(r, "number-rows-repeated")
+		if number += repeated; isCollapsed(r) {
+			o.countHidden(r)
+			continue
+		}
+		switch row, fits := o.convertRow(r, columns); {
+		case fits && len(row) == 0:
+		case !fits:
+			return overLimit(errColumns)
+		case repeated > maxRows-len(t.Rows):
+			return overLimit(errRows)
+		case repeated > 1 && slices.ContainsFunc(row, hasNestedTable): // nested repetitions would multiply
+			return overLimit(errRepeated)
+		case o.repeated.add(repeated * (1 + len(row)) * elementSize):
+			for i := range repeated {
+				t.Rows, t.rowNumbers = append(t.Rows, row), append(t.rowNumbers, number-repeated+i)
+			}
+			if number <= headers {
+				t.HeaderRows = len(t.Rows)
+			}
+		}
+	}
+	return t
+}
+
+func hasNestedTable(c Cell) bool {
+	return slices.ContainsFunc(c.Blocks, func(b Block) bool { return len(b.Rows) > 0 })
+}
+
+// convertRow converts an OpenDocument table row, dropping hidden columns and trailing empty cells. fits is false if the
+// row has content beyond maxColumns.
+func (o *odfReader) convertRow(n *markup.Node, columns []odfColumns) (row Row, fits bool) {
+	propertiesOf := func(column int) odfColumns {
+		if i, _ := slices.BinarySearchFunc(columns, column+1, func(c odfColumns, end int) int { return c.end - end }); i < len(columns) {
+			return columns[i]
+		}
+		return odfColumns{}
+	}
+	used, next, spannedTo := 0, 0, 0
+	for c := range n.At("table-cell|covered-table-cell") {
+		from, cell := next, Cell{}
+		if next += repeatCount(c, "number-columns-repeated"); c.Name == "table-cell" {
+			cell = o.convertCell(c, propertiesOf(from).style)
+		}
+		filled := !Empty(cell.Blocks)
+		if filled && next > maxColumns && (next-from > maxColumns || !propertiesOf(next-1).hidden) {
+			return nil, false
+		}
+		for column := from; column < next && (filled || column < maxColumns); column++ {
+			switch hidden := propertiesOf(column).hidden; {
+			case c.Name != "table-cell" && column < spannedTo:
+				if hidden {
+					row[len(row)-1].Span--
+					row[len(row)-1].mergedColumns--
+				}
+			case hidden:
+				o.HiddenWords += countWords(cell.Blocks)
+			default:
+				if row, spannedTo = append(row, cell), column+cell.Span; filled {
+					used = len(row)
+				}
+			}
+		}
+	}
+	return slices.Clone(row[:used]), true // the clone releases the trailing cells
+}
+
+// convertCell converts the table cell n. style is the name of its column's default style.
+func (o *odfReader) convertCell(n *markup.Node, style string) Cell {
+	in := odfContext{inCell: true, format: o.styles.resolve("table-cell", cmp.Or(n.Attr("style-name"), style), 0).format}
+	span := repeatCount(n, "number-columns-spanned")
+	cell := Cell{Blocks: o.appendBlocks(nil, n, in), Span: span, mergedColumns: span, mergedRows: n.Int("number-rows-spanned")}
+	if n.Attr("value-type") != "" && n.Attr("value-type") != "string" {
+		for i := range cell.Blocks {
+			cell.Blocks[i].Align = Right
+		}
+	}
+	return cell
+}

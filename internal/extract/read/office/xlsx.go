@@ -1,0 +1,200 @@
+package office
+
+import (
+	"archive/zip"
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/internal/extract/read/markup"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// xlsxReader reads the sheets of an .xlsx workbook. Excelize only formats their values, because it would unpack the
+// parts without the limits of officePackage.
+type xlsxReader struct {
+	p      *officePackage
+	shared []string              // shared strings table
+	runs   map[int][]styledRange // of the shared strings that have several fonts
+	styles []cellStyle
+}
+
+// OpenWorkbook opens an .xlsx workbook with much higher size limits than those for documents.
+func OpenWorkbook(z *zip.Reader) (*Workbook, error) {
+	p := newOfficePackage(z)
+	p.maxPartBytes, p.limits.Elements, p.limits.Text = MaxUnpacked, MaxUnpacked, MaxUnpacked
+	return openXLSX(p)
+}
+
+func openXLSX(p *officePackage) (*Workbook, error) {
+	book, links, err := p.readMainPart("xl/workbook.xml")
+	if err != nil {
+		return nil, err
+	}
+	if book.First("workbook/sheets") == nil {
+		return nil, fmt.Errorf("%w: it has no sheets", ErrDamaged)
+	}
+	x := &xlsxReader{p: p, runs: map[int][]styledRange{}}
+	b := &Workbook{uses1904: isTrue(book.First("workbook/workbookPr").Attr("date1904")), readSheet: x.readSheet}
+	target := map[string]string{}
+	for _, l := range links {
+		target[l.id] = l.target
+	}
+	for s := range book.At("workbook/sheets/sheet") {
+		if state := s.Attr("state"); state == "hidden" || state == "veryHidden" {
+			b.hiddenSheets = append(b.hiddenSheets, s.Attr("name"))
+		} else {
+			b.Sheets = append(b.Sheets, Sheet{Name: s.Attr("name"), part: target[s.Attr("id")]})
+		}
+	}
+	return b, x.loadStringsAndStyles(links)
+}
+
+// loadStringsAndStyles loads the shared strings, number formats and fonts that sheets refer to.
+func (x *xlsxReader) loadStringsAndStyles(links []relation) error {
+	if _, err := x.p.streamPart(relatedPart(links, "sharedStrings", "xl/sharedStrings.xml"), "si", func(n *markup.Node) error {
+		if len(x.shared) == maxSharedStrings {
+			return errSharedStrings
+		}
+		v := stringValue(n)
+		if v.runs != nil {
+			x.runs[len(x.shared)] = v.runs
+		}
+		x.shared = append(x.shared, v.Text)
+		return nil
+	}); err != nil {
+		return err
+	}
+	styles, err := x.p.parsePart(relatedPart(links, "styles", "xl/styles.xml"))
+	codes, fonts := maps.Clone(builtinFormats), map[int]doc.TextStyle{}
+	for f := range styles.At("styleSheet/numFmts/numFmt") {
+		if code := f.RawAttr("formatCode"); utf8.RuneCountInString(code) <= maxFormatLength {
+			codes[f.Int("numFmtId")] = code
+		}
+	}
+	for font := range styles.At("styleSheet/fonts/font") {
+		fonts[len(fonts)] = wordFormat(font).style
+	}
+	for xf := range styles.At("styleSheet/cellXfs/xf") {
+		x.styles = append(x.styles, cellStyle{codes[xf.Int("numFmtId")], fonts[xf.Int("fontId")]})
+	}
+	return err
+}
+
+// readSheet calls visit for each row of the sheet s, stopping at the first error.
+func (x *xlsxReader) readSheet(s Sheet, visit func(Line) error) (sheetLayout, error) {
+	number := 0
+	rest, err := x.p.streamPart(s.part, "row", func(row *markup.Node) error {
+		number = cmp.Or(max(row.Int("r"), 0), number+1)
+		line, next := Line{Number: number, Hidden: isTrue(row.Attr("hidden"))}, 0
+		for c := range row.At("c") {
+			v := x.cellValue(c).applyStyle(x.styles, c.Int("s"))
+			v.Column = columnIndex(c.Attr("r"), next)
+			line.Values, next = append(line.Values, v), v.Column+1
+		}
+		return visit(line)
+	})
+	layout := sheetLayout{merged: map[cellPosition]cellPosition{}}
+	for c := range rest.At("worksheet/cols/col") {
+		width, ok := parseLength(c.Attr("width"))
+		if !ok {
+			width = defaultColumnWidth
+		}
+		layout.columns = append(layout.columns, columnRange{c.Int("min") - 1, c.Int("max") - 1, width, isTrue(c.Attr("hidden"))})
+	}
+	for m := range rest.At("worksheet/mergeCells/mergeCell") {
+		first, last, _ := strings.Cut(m.Attr("ref"), ":")
+		layout.merged[parsePosition(first)] = parsePosition(last)
+	}
+	return layout, err
+}
+
+// parsePosition returns the position of a cell reference such as "C7".
+func parsePosition(ref string) cellPosition {
+	row, _ := strconv.Atoi(strings.TrimLeftFunc(ref, unicode.IsLetter)) // 0 matches no row
+	return cellPosition{row, columnIndex(ref, 0)}
+}
+
+// lastColumn is the number of the last column that Excel has.
+const lastColumn = 1 << 14
+
+// columnIndex returns the zero-based column of a cell reference such as "C7", or next if ref names no column.
+func columnIndex(ref string, next int) int {
+	n := 0
+	for _, c := range ref {
+		if c < 'A' || c > 'Z' || n > lastColumn {
+			break
+		}
+		n = n*26 + int(c-'A') + 1
+	}
+	if n == 0 {
+		return next
+	}
+	return n - 1
+}
+
+// cellValue returns the value of the cell element c, resolving shared strings.
+func (x *xlsxReader) cellValue(c *markup.Node) Value {
+	v := c.Str("v")
+	switch kind := c.Attr("t"); kind {
+	case "s":
+		if i, err := strconv.Atoi(v); err == nil && i >= 0 && i < len(x.shared) {
+			return Value{Text: x.shared[i], runs: x.runs[i]}
+		}
+		return Value{}
+	case "inlineStr":
+		return stringValue(c.First("is"))
+	case "str", "e":
+		return Value{Text: unescapeExcel(v), Failed: kind == "e"}
+	case "d":
+		return Value{Text: strings.TrimSuffix(v, "T00:00:00")}
+	case "b":
+		return Value{Text: map[string]string{"1": "TRUE", "0": "FALSE"}[v]}
+	}
+	number, err := strconv.ParseFloat(v, 64)
+	return Value{Text: v, IsNumber: err == nil, Number: number}
+}
+
+// stringValue returns a shared or inline string, without phonetic annotations.
+func stringValue(n *markup.Node) (v Value) {
+	var text strings.Builder
+	for t := range n.At("t") {
+		text.WriteString(unescapeExcel(t.Text))
+	}
+	for r := range n.At("r") {
+		from := text.Len()
+		for t := range r.At("t") {
+			text.WriteString(unescapeExcel(t.Text))
+		}
+		if font := r.First("rPr"); font != nil && text.Len() > from {
+			v.runs = append(v.runs, styledRange{from, text.Len(), wordFormat(font).style})
+		}
+	}
+	v.Text = text.String()
+	return v
+}
+
+var excelEscapes = regexp.MustCompile(`(?:_x[0-9A-Fa-f]{4}_)+`)
+
+// unescapeExcel decodes Excel's _xHHHH_ escapes and normalises line endings. For example, _x000D_ is a carriage
+// return and _x005F_ is a literal underscore.
+func unescapeExcel(s string) string {
+	if !strings.Contains(s, "_x") {
+		return s
+	}
+	s = excelEscapes.ReplaceAllStringFunc(s, func(all string) string {
+		var units []uint16
+		for i := 0; i < len(all); i += len("_x0000_") {
+			n, _ := strconv.ParseUint(all[i+2:i+6], 16, 16) // the pattern guarantees four hex digits
+			units = append(units, uint16(n))
+		}
+		return string(utf16.Decode(units))
+	})
+	return strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\r", "\n")
+}

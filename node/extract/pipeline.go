@@ -1,0 +1,88 @@
+package extract
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/check"
+	"github.com/recto-edge/recto/internal/extract/core/stopwatch"
+	"github.com/recto-edge/recto/internal/extract/detect"
+	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/find"
+	"github.com/recto-edge/recto/internal/extract/read"
+	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Output is what was found.
+type Output struct {
+	Result  doc.Result
+	Reading doc.Reading
+	Parts   []Part // of an archive, e-mail or batch: the files in it, and no fields; and documents that a PDF encloses
+}
+
+// Answer says what the words of a document mean: its type and fields. An archive,
+// e-mail or batch has an empty result and its parts.
+func (r *Reader) Answer(w Words, q Question) (Output, error) {
+	sw := stopwatch.New()
+	if w.unpacked || w.isBatch() {
+		return r.listParts(w, q, sw), nil
+	}
+	stop := sw.Stage("fields")
+	res, err := runStages(w, q)
+	if err != nil {
+		return Output{}, err
+	}
+	stop()
+	res.TimingsMS = sw.Milliseconds(w.spent)
+	res.Models = slices.Concat(r.modelsUsed(w.Reading), q.knowledge().Models(res.Type), res.Models)
+	return Output{Result: res, Reading: w.Reading, Parts: w.Parts}, nil
+}
+
+// runStages is the pipeline: read, structure, detect, find, check. Words has done the slow part of reading.
+func runStages(w Words, q Question) (doc.Result, error) {
+	candidates, err := q.Asked()
+	if err != nil {
+		return doc.Result{}, err
+	}
+	facts := read.CollectFacts(w.file, w.Reading.Pages)
+	pages := structure.Analyse(w.Reading.Pages, w.analysis)
+	t, detection, err := detect.Type(detect.Request{Type: q.Type, Candidates: candidates, Memory: q.memoryOf}, facts, pages)
+	if err != nil {
+		return doc.Result{}, err
+	}
+	d := find.Document{Type: t, Pages: pages, Facts: facts, Inserts: w.plan.Inserts, Types: q.Types, Site: q.Site, Learned: q.knowledge().Of}
+	in := check.Input{Document: d, Found: find.Fields(d), RequestedType: q.Type, Detection: detection, Plan: w.plan}
+	if len(t.Schema) > 0 {
+		in.Plan, in.SecondDocument = asImported(d, w, q).Complete(&in.Found)
+	}
+	return check.Result(in), nil
+}
+
+// listParts returns the output for an archive, e-mail or batch, which has parts instead of fields.
+func (r *Reader) listParts(w Words, q Question, sw *stopwatch.Stopwatch) Output {
+	out := Output{Parts: slices.Clone(w.Parts), Result: doc.Result{Type: classify.Generic, Fields: []doc.Field{}}}
+	res := &out.Result
+	var warnings []doc.Warning
+	if !w.unpacked {
+		res.Split, warnings = w.plan.Describe(q.Types)
+		for i, d := range res.Split.Documents {
+			out.Parts[i].Type = d.Type
+		}
+		out.Reading, res.TypeConfidence, res.Pages, res.Models = w.Reading, 1, w.file.PageCount, r.modelsUsed(w.Reading)
+	}
+	res.SetWarnings(slices.Concat(w.file.Warnings, warnings))
+	res.DeriveRoute(doc.Type{}, nil, doc.RouteLocal)
+	res.TimingsMS = sw.Milliseconds(w.spent)
+	return out
+}
+
+// modelsUsed returns the names of the models that contributed to a reading.
+func (r *Reader) modelsUsed(reading doc.Reading) []string {
+	if slices.ContainsFunc(reading.Pages, func(p doc.Page) bool { return p.Source == doc.FromOCR }) {
+		return r.Models()
+	}
+	return []string{Revision}
+}
+
+// IsHeadedAs reports whether the heading of a document names the type t.
+func IsHeadedAs(t doc.Type, reading doc.Reading) bool { return detect.IsHeadedAs(t, reading.Pages) }
