@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/embedded/durable/durabletest"
 )
 
 func read(t *testing.T, path string) string {
@@ -50,9 +51,9 @@ func TestWriteFileReplacesWhole(t *testing.T) {
 
 // A fault at any step before the rename leaves the old content and no other file.
 func TestFaultKeepsOldContent(t *testing.T) {
-	for _, op := range []durable.Op{durable.OpCreate, durable.OpWrite, durable.OpSync, durable.OpRename} {
+	for _, op := range []durabletest.Op{durabletest.OpCreate, durabletest.OpWrite, durabletest.OpSync, durabletest.OpRename} {
 		t.Run(string(op), func(t *testing.T) {
-			faults := &durable.Faults{}
+			faults := &durabletest.Faults{}
 			store := durable.Store{FS: faults}
 			path := filepath.Join(t.TempDir(), "f")
 			if err := store.WriteFile(path, strings.NewReader("old")); err != nil {
@@ -60,7 +61,7 @@ func TestFaultKeepsOldContent(t *testing.T) {
 			}
 			faults.Fail(op, 1)
 			err := store.WriteFile(path, strings.NewReader("new"))
-			if !errors.Is(err, durable.ErrFault) {
+			if !errors.Is(err, durabletest.ErrFault) {
 				t.Fatalf("got error %v, want the injected one", err)
 			}
 			if got := read(t, path); got != "old" {
@@ -79,16 +80,16 @@ func TestFaultKeepsOldContent(t *testing.T) {
 // Without the directory's sync the rename may be undone by a power cut, so the
 // caller must hear of it.
 func TestDirectorySyncIsReported(t *testing.T) {
-	faults := &durable.Faults{}
-	faults.Fail(durable.OpSyncDir, 1)
+	faults := &durabletest.Faults{}
+	faults.Fail(durabletest.OpSyncDir, 1)
 	err := durable.Store{FS: faults}.WriteFile(filepath.Join(t.TempDir(), "f"), strings.NewReader("x"))
-	if !errors.Is(err, durable.ErrFault) {
+	if !errors.Is(err, durabletest.ErrFault) {
 		t.Fatalf("got %v, want the injected fault", err)
 	}
 }
 
 func TestFullDisk(t *testing.T) {
-	faults := &durable.Faults{}
+	faults := &durabletest.Faults{}
 	store := durable.Store{FS: faults}
 	dir := t.TempDir()
 	p, err := store.Begin(dir)
@@ -110,7 +111,7 @@ func TestFullDisk(t *testing.T) {
 	if got := names(t, dir); len(got) != 0 {
 		t.Fatalf("left behind: %v", got)
 	}
-	if durable.IsFull(durable.ErrFault) {
+	if durable.IsFull(durabletest.ErrFault) {
 		t.Fatal("any error counts as a full disk")
 	}
 }
@@ -176,10 +177,10 @@ func TestMkdirAllAndRemove(t *testing.T) {
 // Every directory that got a new entry is synced: a failing sync of the outermost
 // parent is reported too.
 func TestMkdirAllSyncsParents(t *testing.T) {
-	faults := &durable.Faults{}
-	faults.Fail(durable.OpSyncDir, 1)
+	faults := &durabletest.Faults{}
+	faults.Fail(durabletest.OpSyncDir, 1)
 	store := durable.Store{FS: faults}
-	if err := store.MkdirAll(filepath.Join(t.TempDir(), "a", "b")); !errors.Is(err, durable.ErrFault) {
+	if err := store.MkdirAll(filepath.Join(t.TempDir(), "a", "b")); !errors.Is(err, durabletest.ErrFault) {
 		t.Fatalf("got %v, want the injected fault", err)
 	}
 }

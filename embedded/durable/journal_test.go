@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/embedded/durable/durabletest"
 )
 
 func openJournal(t *testing.T, dir string, fsys durable.FS) (*durable.Journal, []string) {
@@ -142,19 +143,19 @@ func TestJournalSharesSyncs(t *testing.T) {
 }
 
 func TestJournalSaysWhatFailed(t *testing.T) {
-	faults := &durable.Faults{}
+	faults := &durabletest.Faults{}
 	dir := t.TempDir()
 	j, _ := openJournal(t, dir, faults)
-	faults.Fail(durable.OpSync, 1)
+	faults.Fail(durabletest.OpSync, 1)
 	err := j.Add([]byte("lost"), func() error { t.Error("placed without being durable"); return nil })
-	if !errors.Is(err, durable.ErrFault) {
+	if !errors.Is(err, durabletest.ErrFault) {
 		t.Fatalf("got %v, want the injected fault", err)
 	}
 	if err := j.Add([]byte("kept"), nothing); err != nil {
 		t.Fatal(err)
 	}
-	faults.Fail(durable.OpSyncAll, 1)
-	if err := j.Checkpoint(); !errors.Is(err, durable.ErrFault) {
+	faults.Fail(durabletest.OpSyncAll, 1)
+	if err := j.Checkpoint(); !errors.Is(err, durabletest.ErrFault) {
 		t.Fatalf("got %v, want the injected fault", err)
 	}
 	if err := j.Add([]byte("later"), nothing); err != nil {
@@ -174,7 +175,7 @@ func TestJournalSaysWhatFailed(t *testing.T) {
 // The system says once that it could not write something. So what the journal has is put
 // in place again before it counts as settled.
 func TestJournalPlacesAgainWhatTheDiskDidNotTake(t *testing.T) {
-	faults := &durable.Faults{}
+	faults := &durabletest.Faults{}
 	var again []string
 	j, err := durable.OpenJournal(t.TempDir(), faults, func(entry []byte, placed bool) error {
 		if !placed {
@@ -192,8 +193,8 @@ func TestJournalPlacesAgainWhatTheDiskDidNotTake(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	faults.Fail(durable.OpSyncAll, 1)
-	if err := j.Checkpoint(); !errors.Is(err, durable.ErrFault) {
+	faults.Fail(durabletest.OpSyncAll, 1)
+	if err := j.Checkpoint(); !errors.Is(err, durabletest.ErrFault) {
 		t.Fatalf("got %v, want the injected fault", err)
 	}
 	if err := j.Checkpoint(); err != nil || !slices.Equal(again, []string{"one", "two"}) {
@@ -206,16 +207,16 @@ func TestJournalPlacesAgainWhatTheDiskDidNotTake(t *testing.T) {
 
 // What could not be written must not come back behind what is written later.
 func TestJournalForgetsATornRound(t *testing.T) {
-	faults := &durable.Faults{}
+	faults := &durabletest.Faults{}
 	dir := t.TempDir()
 	j, _ := openJournal(t, dir, faults)
 	if err := j.Add([]byte("first"), nothing); err != nil {
 		t.Fatal(err)
 	}
-	faults.Fail(durable.OpSync, 1)
+	faults.Fail(durabletest.OpSync, 1)
 	// As two that came together: what is written next is as long as the first of them.
 	two := append([]byte("torn1"), frame("torn2")...)
-	if err := j.Add(two, nothing); !errors.Is(err, durable.ErrFault) {
+	if err := j.Add(two, nothing); !errors.Is(err, durabletest.ErrFault) {
 		t.Fatalf("got %v, want the injected fault", err)
 	}
 	if err := j.Add([]byte("later"), nothing); err != nil {
@@ -224,8 +225,8 @@ func TestJournalForgetsATornRound(t *testing.T) {
 	if got := afterPowerCut(t, dir); !slices.Equal(got, []string{"first", "later"}) {
 		t.Errorf("replayed %q, want first and later", got)
 	}
-	faults.Fail(durable.OpSync, 1)
-	if err := j.Add([]byte("torn3"), nothing); !errors.Is(err, durable.ErrFault) {
+	faults.Fail(durabletest.OpSync, 1)
+	if err := j.Add([]byte("torn3"), nothing); !errors.Is(err, durabletest.ErrFault) {
 		t.Fatalf("got %v, want the injected fault", err)
 	}
 	if err := j.Checkpoint(); err != nil {

@@ -86,7 +86,7 @@ func TestSampleWithoutRecordedAmountsNoticesNewLabel(t *testing.T) {
 		true:  storageBill("Left over=90.00", "Unit hire=95.00", "Total=185.00"),
 	} {
 		total := papertest.Field(answerWithMemory(t, papertest.Type(t, "invoice"), old, next).Fields, "gross_total")
-		if total.Accepted == held || accept.NeedsReviewer(total) != held {
+		if total.Accepted == held || failsAmountCheck(total) != held {
 			t.Errorf("got %+v, want held: %v", total, held)
 		}
 	}
@@ -96,7 +96,7 @@ func TestApprovalTeachesPreviousBalance(t *testing.T) {
 	t.Parallel()
 	invoice := papertest.Type(t, "invoice")
 	first := storageBill("Left over=40.00", "This month=90.00", "Amount due=130.00", "|", "Unit hire=80.00", "Padlock=10.00")
-	if total := papertest.Field(answerWithMemory(t, invoice, nil, first).Fields, "gross_total"); !accept.NeedsReviewer(total) {
+	if total := papertest.Field(answerWithMemory(t, invoice, nil, first).Fields, "gross_total"); !failsAmountCheck(total) {
 		t.Fatalf("the first bill is not held: %+v", total)
 	}
 	m := approveBill(t, first, "90.00", "40.00", "130.00")
@@ -130,7 +130,7 @@ func TestDeductionInUnknownWordsIsNotIgnored(t *testing.T) {
 	got := answerWithMemory(t, papertest.Type(t, "invoice"), nil, storageBill("Unit hire=100.00", "VAT 20%=20.00", "Amount due=120.00",
 		"Token=45.00", "Leaves=75.00", "|", "Net total=100.00", "VAT 20%=20.00", "Gross total=120.00"))
 	total, due := papertest.Field(got.Fields, "gross_total"), papertest.Field(got.Fields, "due_total")
-	if due.Value != "75.00" && (!accept.Has(total, accept.OtherAmountDue) || !accept.NeedsReviewer(total)) {
+	if due.Value != "75.00" && (!accept.Has(total, accept.OtherAmountDue) || !failsAmountCheck(total)) {
 		t.Errorf("got total %+v and amount due %+v", total, due)
 	}
 }
@@ -147,4 +147,9 @@ func TestLargerAmountInPlaceOfLearnedTotalHolds(t *testing.T) {
 			t.Errorf("%s to pay: got %+v, want held: %v", payable, total, held)
 		}
 	}
+}
+
+// failsAmountCheck reports whether another amount on the page contradicts f. No other reader can settle a failed check.
+func failsAmountCheck(f doc.Field) bool {
+	return len(f.FailedChecks) > 0 && (accept.Has(f, accept.NewAmount) || accept.Has(f, accept.UnexplainedAmount) || accept.Has(f, accept.OtherAmountDue))
 }

@@ -10,7 +10,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -65,14 +64,6 @@ type Folder struct {
 
 	mu    sync.Mutex
 	files map[string]*arriving // by path relative to Dir
-}
-
-// Waiting is a file that has arrived but is not a document yet.
-type Waiting struct {
-	Name  string // path in the folder
-	Size  int64  // bytes
-	Since time.Time
-	Why   string
 }
 
 // arriving is what is known of a file that waits.
@@ -189,18 +180,6 @@ func (f *Folder) watch() *fsnotify.Watcher {
 	}
 	f.cfg.Logger.Warn("file system events unavailable; polling folder", "folder", f.cfg.Dir, "every", f.cfg.Poll, "error", err)
 	return nil
-}
-
-// Arriving gives the files that wait, longest first, and why.
-func (f *Folder) Arriving() []Waiting {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	var out []Waiting
-	for name, a := range f.files {
-		out = append(out, Waiting{Name: name, Size: a.stamp.size, Since: a.since, Why: a.why})
-	}
-	slices.SortFunc(out, func(a, b Waiting) int { return a.Since.Compare(b.Since) })
-	return out
 }
 
 // Scan looks at every file once, takes those that are ready, and says how long to

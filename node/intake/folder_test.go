@@ -130,12 +130,18 @@ func (b *box) want(what string, taken []string, tree ...string) {
 }
 
 func (b *box) why(name string) string {
-	for _, w := range b.Arriving() {
-		if w.Name == name {
-			return w.Why
-		}
+	return b.waiting()[name]
+}
+
+// waiting returns the files that have arrived but are not documents yet, each with the reason.
+func (b *box) waiting() map[string]string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	reasons := map[string]string{}
+	for name, a := range b.files {
+		reasons[name] = a.why
 	}
-	return ""
+	return reasons
 }
 
 func TestFolderTakesAQuietFile(t *testing.T) {
@@ -148,8 +154,8 @@ func TestFolderTakesAQuietFile(t *testing.T) {
 	b.want("at once", nil, "a.txt")
 	b.after(2 * time.Second)
 	b.want("quiet", []string{"a.txt||one"}, "done/a.txt")
-	if wait := b.after(0); wait != 5*time.Second || len(b.Arriving()) > 0 {
-		t.Errorf("afterwards wait %s, arriving %v", wait, b.Arriving())
+	if wait := b.after(0); wait != 5*time.Second || len(b.waiting()) > 0 {
+		t.Errorf("afterwards wait %s, arriving %v", wait, b.waiting())
 	}
 }
 
@@ -269,8 +275,8 @@ func TestFolderIgnores(t *testing.T) {
 	}
 	b.after(0)
 	b.after(time.Hour)
-	if len(b.door.got) > 0 || len(b.Arriving()) > 0 {
-		t.Errorf("taken %v, arriving %v", b.door.got, b.Arriving())
+	if len(b.door.got) > 0 || len(b.waiting()) > 0 {
+		t.Errorf("taken %v, arriving %v", b.door.got, b.waiting())
 	}
 	if err := os.Rename(filepath.Join(b.dir, "b.part"), filepath.Join(b.dir, "b.txt")); err != nil {
 		t.Fatal(err)
@@ -312,8 +318,8 @@ func TestFolderNamesCollideAndFilesVanish(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.after(2 * time.Second)
-	if len(b.Arriving()) > 0 || len(b.door.got) != 3 {
-		t.Errorf("arriving %v, taken %v", b.Arriving(), b.door.got)
+	if len(b.waiting()) > 0 || len(b.door.got) != 3 {
+		t.Errorf("arriving %v, taken %v", b.waiting(), b.door.got)
 	}
 }
 

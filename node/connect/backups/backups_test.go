@@ -104,7 +104,10 @@ func keepsAndRestores(t *testing.T, s Schedule) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, state, err := backup.Restore(t.Context(), plain, back); err != nil || string(state) != "state" {
+		contents, err := backup.Scan(t.Context(), plain, func(ctx context.Context, key string, size int64, r io.Reader) error {
+			return backup.StoreObject(ctx, back, key, size, r)
+		})
+		if err != nil || string(contents.Control) != "state" {
 			t.Errorf("%s cannot be restored: %v", name, err)
 		}
 		if err := f.Close(); err != nil {

@@ -32,11 +32,11 @@ func fixtureText(t *testing.T, name string, pairs ...string) string {
 // parsedInvoice returns a done invoice with the accepted fields of an e-invoice, except those named in without.
 func parsedInvoice(t *testing.T, xml string, without ...string) doc.Record {
 	t.Helper()
-	fields, _, _, err := einvoice.Parse([]byte(xml))
+	file, err := einvoice.ParseFile("", []byte(xml))
 	if err != nil {
 		t.Fatal(err)
 	}
-	fields = slices.DeleteFunc(fields, func(f doc.Field) bool { return slices.Contains(without, f.Name) })
+	fields := slices.DeleteFunc(file.Fields, func(f doc.Field) bool { return slices.Contains(without, f.Name) })
 	for i := range fields {
 		fields[i].Accepted = true
 	}

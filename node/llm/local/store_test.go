@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/embedded/durable/durabletest"
 )
 
 func TestDownloadIsRepeatableAndRepairsDamage(t *testing.T) {
@@ -118,7 +118,7 @@ func TestFullDisk(t *testing.T) {
 	wantError(t, small.Download(t.Context(), m, hub.Hub), "free, but the installation needs")
 	hub.wantRanges(t)
 
-	filling, faults := newTestStore(t), &durable.Faults{}
+	filling, faults := newTestStore(t), &durabletest.Faults{}
 	filling.files.FS = faults
 	faults.SetFull(true)
 	wantError(t, filling.Download(t.Context(), m, hub.Hub), "no space left on device: free some space")

@@ -66,14 +66,6 @@ func (discardStore) Put(ctx context.Context, key string, r io.Reader, size int64
 	return blob.CheckName(key, sha256.Sum256(body))
 }
 
-// Restore restores the objects of a backup into store, leaving existing objects unchanged, and returns their number
-// and the control state. A truncated backup is rejected only at its end; the objects restored until then remain
-// and do no harm.
-func Restore(ctx context.Context, r io.Reader, store Objects) (objects int, control []byte, err error) {
-	contents, err := Scan(ctx, r, restoreInto(store))
-	return contents.Objects, contents.Control, err
-}
-
 // Contents is what a backup holds besides its objects.
 type Contents struct {
 	Manifest

@@ -50,7 +50,7 @@ func TestWrite_WhatCameAfter(t *testing.T) {
 	}
 	to, _ := open(t)
 	for i, part := range []*bytes.Buffer{&first, &second} {
-		if n, state, err := Restore(t.Context(), part, to); n != 1 || string(state) != "control" || err != nil {
+		if n, state, err := restoreAll(t.Context(), part, to); n != 1 || string(state) != "control" || err != nil {
 			t.Errorf("backup %d: %d objects, control state %q, %v", i+1, n, state, err)
 		}
 	}
@@ -59,4 +59,10 @@ func TestWrite_WhatCameAfter(t *testing.T) {
 	if n != 2 || err != nil {
 		t.Errorf("%d objects are back, want 2: %v", n, err)
 	}
+}
+
+// restoreAll stores the objects of a backup in store, and returns their number and the control state.
+func restoreAll(ctx context.Context, r io.Reader, store Objects) (objects int, control []byte, err error) {
+	contents, err := Scan(ctx, r, restoreInto(store))
+	return contents.Objects, contents.Control, err
 }

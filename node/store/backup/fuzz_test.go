@@ -89,7 +89,7 @@ func checkRestore(t *testing.T, stream []byte, contents Contents, objects map[st
 	if err != nil {
 		t.Fatal(err)
 	}
-	n, control, err := Restore(t.Context(), bytes.NewReader(stream), store)
+	n, control, err := restoreAll(t.Context(), bytes.NewReader(stream), store)
 	if entries, _ := os.ReadDir(parent); len(entries) != 1 {
 		t.Fatalf("files were written outside the store: %v", entries)
 	}

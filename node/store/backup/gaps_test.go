@@ -37,7 +37,7 @@ func TestWrite_DamagedObjectMakesTheBackupIncomplete(t *testing.T) {
 		t.Error("the end mark does not name the damaged object")
 	}
 	target, _ := open(t)
-	if n, _, err := Restore(t.Context(), &file, target); n != 1 || err != nil {
+	if n, _, err := restoreAll(t.Context(), &file, target); n != 1 || err != nil {
 		t.Errorf("restored %d objects, want the intact one: %v", n, err)
 	}
 }

@@ -52,7 +52,7 @@ func TestRead_SkipsDataLakeFolders(t *testing.T) {
 		t.Fatal(err)
 	}
 	store, _ := open(t)
-	if _, _, err := Restore(t.Context(), &stream, store); err != nil {
+	if _, _, err := restoreAll(t.Context(), &stream, store); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := store.Stat(t.Context(), "audit/2026-12-21/1.jsonl"); err != nil {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/embedded/durable/durabletest"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -33,20 +33,20 @@ func residue(t *testing.T, root string) []string {
 
 func TestFilesKeepNothingWhenTheDiskFails(t *testing.T) {
 	t.Parallel()
-	for _, op := range []durable.Op{durable.OpCreate, durable.OpWrite, durable.OpSync, durable.OpMkdir, durable.OpRename} {
+	for _, op := range []durabletest.Op{durabletest.OpCreate, durabletest.OpWrite, durabletest.OpSync, durabletest.OpMkdir, durabletest.OpRename} {
 		t.Run(string(op), func(t *testing.T) {
 			t.Parallel()
-			root, faults := t.TempDir(), &durable.Faults{}
+			root, faults := t.TempDir(), &durabletest.Faults{}
 			s, err := OpenFilesOn(root, faults)
 			if err != nil {
 				t.Fatal(err)
 			}
 			faults.Fail(op, 1)
-			if _, _, _, err := s.Ingest(t.Context(), bytes.NewReader(body(200_000)), 0); !errors.Is(err, durable.ErrFault) {
+			if _, _, _, err := s.Ingest(t.Context(), bytes.NewReader(body(200_000)), 0); !errors.Is(err, durabletest.ErrFault) {
 				t.Errorf("Ingest: %v; want the fault", err)
 			}
 			faults.Fail(op, 1)
-			if err := s.Put(t.Context(), "records/x", strings.NewReader("x"), 1); !errors.Is(err, durable.ErrFault) {
+			if err := s.Put(t.Context(), "records/x", strings.NewReader("x"), 1); !errors.Is(err, durabletest.ErrFault) {
 				t.Errorf("Put: %v; want the fault", err)
 			}
 			if left := residue(t, root); len(left) > 0 {
@@ -65,21 +65,21 @@ func TestFilesKeepNothingWhenTheDiskFails(t *testing.T) {
 
 func TestFilesNeverAnswerBeforeTheFolderIsSynced(t *testing.T) {
 	t.Parallel()
-	faults := &durable.Faults{}
+	faults := &durabletest.Faults{}
 	s, err := OpenFilesOn(t.TempDir(), faults)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for n := 1; n <= 3; n++ { // originals, its shard, and the file in it
-		faults.Fail(durable.OpSyncDir, n)
-		if _, _, _, err := s.Ingest(t.Context(), bytes.NewReader(body(n*100)), 0); !errors.Is(err, durable.ErrFault) {
+		faults.Fail(durabletest.OpSyncDir, n)
+		if _, _, _, err := s.Ingest(t.Context(), bytes.NewReader(body(n*100)), 0); !errors.Is(err, durabletest.ErrFault) {
 			t.Errorf("sync %d failed, Ingest answered %v", n, err)
 		}
 		s.ready = map[string]bool{}
 	}
 	// The file of the last round is there, but was not synced: finding it is not enough.
-	faults.Fail(durable.OpSyncDir, 1)
-	if _, _, _, err := s.Ingest(t.Context(), bytes.NewReader(body(300)), 0); !errors.Is(err, durable.ErrFault) {
+	faults.Fail(durabletest.OpSyncDir, 1)
+	if _, _, _, err := s.Ingest(t.Context(), bytes.NewReader(body(300)), 0); !errors.Is(err, durabletest.ErrFault) {
 		t.Errorf("Ingest of bytes that are there, with a failing sync: %v", err)
 	}
 	if _, _, existed, err := s.Ingest(t.Context(), bytes.NewReader(body(300)), 0); err != nil || !existed {
@@ -89,7 +89,7 @@ func TestFilesNeverAnswerBeforeTheFolderIsSynced(t *testing.T) {
 
 func TestFilesFullDisk(t *testing.T) {
 	t.Parallel()
-	root, faults := t.TempDir(), &durable.Faults{}
+	root, faults := t.TempDir(), &durabletest.Faults{}
 	s, err := OpenFilesOn(root, faults)
 	if err != nil {
 		t.Fatal(err)

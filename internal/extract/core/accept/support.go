@@ -34,16 +34,6 @@ func DependsOnTemplate(t doc.Type, f doc.Field) bool {
 	return !f.Accepted
 }
 
-// NeedsReviewer reports whether the doubt about f concerns the document and not the reading of its value, so that
-// another reader's value cannot settle it.
-func NeedsReviewer(f doc.Field) bool {
-	a := load(&f)
-	return slices.ContainsFunc([]*Reason{
-		OtherIssuer, OwnCompany, MayBeBuyer, ReviewContradicted, ReviewUndone, TemplateDisagrees,
-		NewAmount, UnexplainedAmount, OtherAmountDue,
-	}, a.has)
-}
-
 // WithUndoneReview returns a copy of result, a document of type t, in which the values that depend on an undone
 // review are unverified. It returns nil if there are none.
 func WithUndoneReview(t doc.Type, result doc.Result, depends func(doc.Field) bool) *doc.Result {

@@ -1,7 +1,6 @@
 package forms
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/find/grid"
@@ -44,19 +43,8 @@ func (c printedLabel) searchForms() []string {
 	return []string{c.text}
 }
 
-// FindLabels returns the distinct single-line labels in text: words that precede a value in the same or the next
-// cell, stand above a value, or follow a form box number.
-func FindLabels(text *layout.Text) []string {
-	var out []string
-	for _, c := range findPrintedLabels(text, nil) {
-		if !c.multiline && !slices.Contains(out, c.text) {
-			out = append(out, c.text)
-		}
-	}
-	return out
-}
-
-// findPrintedLabels returns the labels that FindLabels finds, plus multi-line labels. tables may be nil.
+// findPrintedLabels returns the labels in text, of one or more lines: words that precede a value in the same or the next
+// cell, stand above a value, or follow a form box number. tables may be nil.
 func findPrintedLabels(text *layout.Text, tables TableRows) []printedLabel {
 	var out []printedLabel
 	seen := map[printedLabel]bool{}

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// specialCase is an edited fixture with the result that Parse must give.
+// specialCase is an edited fixture with the result that ParseFile must give.
 type specialCase struct {
 	name, file string
 	edits      []string
@@ -18,7 +18,7 @@ func runCases(t *testing.T, cases []specialCase) {
 	t.Helper()
 	for _, c := range cases {
 		t.Run(strings.TrimSpace(c.file+" "+c.name), func(t *testing.T) {
-			fields, _, warnings, err := Parse(edited(t, c.file, c.edits...))
+			fields, _, warnings, err := parseBytes(edited(t, c.file, c.edits...))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -110,7 +110,7 @@ func TestInstalmentsAreUnverified(t *testing.T) {
 		"FatturaPA": fixture(t, "cases/it-instalments.xml"),
 		"UBL":       []byte(ublHead + term("2027-01-30") + term("2026-12-30") + "</Invoice>"),
 	} {
-		fields, _, _, err := Parse(src)
+		fields, _, _, err := parseBytes(src)
 		if f := find(fields, "due_date"); err != nil || f == nil || f.Value != "2026-12-30" || f.Confidence == 1 {
 			t.Errorf("%s: due date %+v, error %v", name, f, err)
 		}

@@ -70,7 +70,7 @@ var doubtful = map[string]string{
 }
 
 // TestLabelledInvoices holds every label of every real e-invoice, line items
-// and taxes included, against what Parse says.
+// and taxes included, against what ParseFile says.
 func TestLabelledInvoices(t *testing.T) {
 	dir := testenv.Data(t, "einvoice")
 	invoices, right, all := 0, 0, 0
@@ -79,7 +79,7 @@ func TestLabelledInvoices(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		fields, profile, _, err := Parse(xml)
+		fields, profile, _, err := parseBytes(xml)
 		if err != nil {
 			t.Errorf("%s: %v", l.ID, err)
 			continue

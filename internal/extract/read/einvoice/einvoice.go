@@ -20,20 +20,13 @@ import (
 
 const ublSpace = "urn:oasis:names:specification:ubl:schema:xsd:"
 
-// Parse reads one e-invoice. It gives the fields (values canonical, Source
-// doc.FromXML, Confidence 1), the identifier of the profile the file claims
-// (may be empty), and warnings for the user.
+// ParseFile reads one e-invoice. Its fields have canonical values, the Source doc.FromXML and the Confidence 1. name becomes
+// the Name of the result.
 //
 // Errors are *doc.Error: Invalid with DetailDamaged for bytes that are not
 // well-formed XML or over the bounds, and with DetailUnsupported for XML that
 // is not an invoice or holds several (see Split). The XML may be in a CMS signature
 // envelope (.p7m); the signature is not verified.
-func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, err error) {
-	f, err := ParseFile("", xml)
-	return f.Fields, f.Profile, doc.WarningTexts(f.Warnings), err
-}
-
-// ParseFile is like Parse, but also returns the e-invoice's attachments. name becomes the Name of the result.
 func ParseFile(name string, xml []byte) (_ File, err error) {
 	var root *markup.Node
 	if len(xml) > maxBytes {

@@ -80,7 +80,7 @@ func TestParseFixtures(t *testing.T) {
 	}
 	for _, tc := range tests {
 		t.Run(tc.file, func(t *testing.T) {
-			fields, profile, warnings, err := Parse(fixture(t, tc.file))
+			fields, profile, warnings, err := parseBytes(fixture(t, tc.file))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -104,7 +104,7 @@ func TestParseFixtures(t *testing.T) {
 }
 
 func TestSums(t *testing.T) {
-	fields, _, warnings, err := Parse(fixture(t, "ubl_invoice.xml"))
+	fields, _, warnings, err := parseBytes(fixture(t, "ubl_invoice.xml"))
 	if err != nil || len(warnings) != 0 {
 		t.Fatalf("warnings %q, error %v", warnings, err)
 	}
@@ -122,7 +122,7 @@ func TestSums(t *testing.T) {
 		t.Errorf("line: %v %v", line.Checks, line.FailedChecks)
 	}
 
-	fields, _, warnings, err = Parse(fixture(t, "zugferd1.xml"))
+	fields, _, warnings, err = parseBytes(fixture(t, "zugferd1.xml"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -136,7 +136,7 @@ func TestSums(t *testing.T) {
 
 func TestEncodings(t *testing.T) {
 	plain := fixture(t, "cii.xml")
-	want, _, _, err := Parse(plain)
+	want, _, _, err := parseBytes(plain)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,14 +150,14 @@ func TestEncodings(t *testing.T) {
 	for name, xml := range map[string][]byte{
 		"bom": append([]byte("\xEF\xBB\xBF"), plain...), "latin": latin, "cp1252": cp1252, "utf16le": le, "utf16be": be,
 	} {
-		got, _, _, err := Parse(xml)
+		got, _, _, err := parseBytes(xml)
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 		} else if diff := cmp.Diff(flat(want), flat(got)); diff != "" {
 			t.Errorf("%s: %s", name, diff)
 		}
 	}
-	if _, _, _, err := Parse(declared("klingon")); doc.DetailOf(err) != doc.DetailDamaged {
+	if _, _, _, err := parseBytes(declared("klingon")); doc.DetailOf(err) != doc.DetailDamaged {
 		t.Errorf("unknown encoding: %v", err)
 	}
 }
@@ -180,7 +180,7 @@ func TestRefusals(t *testing.T) {
 		"unclosed at end": {head + "<a>", doc.DetailDamaged},
 	}
 	for name, tc := range tests {
-		_, _, _, err := Parse([]byte(tc.xml))
+		_, _, _, err := parseBytes([]byte(tc.xml))
 		if doc.CodeOf(err) != doc.Invalid || doc.DetailOf(err) != tc.detail {
 			t.Errorf("%s: %v (%s)", name, err, doc.DetailOf(err))
 		}
@@ -191,7 +191,7 @@ func TestTruncationsAreErrors(t *testing.T) {
 	for _, name := range []string{"cii.xml", "zugferd1.xml", "ubl_invoice.xml", "ubl_credit_note.xml"} {
 		xml := bytes.TrimSpace(fixture(t, name))
 		for n := 0; n < len(xml); n += 97 {
-			if _, _, _, err := Parse(xml[:n]); err == nil {
+			if _, _, _, err := parseBytes(xml[:n]); err == nil {
 				t.Fatalf("%s cut at %d is taken for whole", name, n)
 			}
 		}
@@ -201,7 +201,7 @@ func TestTruncationsAreErrors(t *testing.T) {
 func TestEnvelopeAndBareInvoice(t *testing.T) {
 	bare := `<Invoice xmlns="urn:oasis:names:specification:ubl:schema:xsd:Invoice-2"><ID>1</ID></Invoice>`
 	for _, xml := range []string{bare, `<StandardBusinessDocument xmlns="urn:sbdh"><Header/>` + bare + `</StandardBusinessDocument>`} {
-		fields, _, warnings, err := Parse([]byte(xml))
+		fields, _, warnings, err := parseBytes([]byte(xml))
 		if err != nil || len(warnings) > 0 || len(fields) != 1 || fields[0].Value != "1" {
 			t.Errorf("%s: %v %v %v", xml, fields, warnings, err)
 		}
@@ -216,7 +216,7 @@ func TestGroupLinesAreNotCountedTwice(t *testing.T) {
 	xml := `<CrossIndustryInvoice xmlns="urn:un:unece:uncefact:data:standard:CrossIndustryInvoice:100"><SupplyChainTradeTransaction>` +
 		line("GROUP", "30.00") + line("DETAIL", "10.00") + line("DETAIL", "20.00") +
 		`<ApplicableHeaderTradeSettlement><SpecifiedTradeSettlementHeaderMonetarySummation><LineTotalAmount>30.00</LineTotalAmount></SpecifiedTradeSettlementHeaderMonetarySummation></ApplicableHeaderTradeSettlement></SupplyChainTradeTransaction></CrossIndustryInvoice>`
-	fields, _, warnings, err := Parse([]byte(xml))
+	fields, _, warnings, err := parseBytes([]byte(xml))
 	if err != nil || len(warnings) > 0 {
 		t.Fatal(warnings, err)
 	}
@@ -248,7 +248,7 @@ func FuzzParse(f *testing.F) {
 		f.Add(fixture(f, name))
 	}
 	f.Fuzz(func(t *testing.T, xml []byte) {
-		fields, _, _, err := Parse(xml)
+		fields, _, _, err := parseBytes(xml)
 		if err != nil && doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("not a coded error: %v", err)
 		}
@@ -272,4 +272,9 @@ func FuzzReconcile(f *testing.F) {
 			t.Errorf("%d fields of %d", len(got), len(fields))
 		}
 	})
+}
+
+func parseBytes(xml []byte) (fields []doc.Field, profile string, warnings []string, err error) {
+	f, err := ParseFile("", xml)
+	return f.Fields, f.Profile, doc.WarningTexts(f.Warnings), err
 }

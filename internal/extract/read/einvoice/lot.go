@@ -41,7 +41,7 @@ func (s Single) Open() io.Reader {
 
 // Split separates the invoices of a FatturaPA lot, a Facturae batch or an NF-e batch. Each result is the file
 // without the other invoices and without its signature, which would no longer be valid. The same file always gives
-// the same results. Split returns nil for any other content, which Parse then reads or rejects.
+// the same results. Split returns nil for any other content, which ParseFile then reads or rejects.
 func Split(src []byte) ([]Single, error) {
 	src, ok := unwrapLot(src)
 	if !ok {
@@ -73,7 +73,7 @@ func unwrapLot(src []byte) ([]byte, bool) {
 		return nil, false
 	}
 	src, err := removeSignatures(src)
-	if err == nil && !undeclared(src) { // an undeclared code page is kept, so that Parse warns of it
+	if err == nil && !undeclared(src) { // an undeclared code page is kept, so that ParseFile warns of it
 		src = utf8Bytes(src)
 	}
 	return src, err == nil

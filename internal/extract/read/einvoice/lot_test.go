@@ -44,7 +44,7 @@ func TestSplit(t *testing.T) {
 		}
 		for i, number := range []string{c.number, c.number + "2"} {
 			src, _ := io.ReadAll(singles[i].Open())
-			fields, _, warnings, err := Parse(src)
+			fields, _, warnings, err := parseBytes(src)
 			if got := flat(fields); err != nil || got["invoice_number"] != number || got["seller_name"] != c.seller || len(warnings) > 0 {
 				t.Errorf("%s: invoice %d is %q from %q; %q, %v", c.name, i+1, got["invoice_number"], got["seller_name"], warnings, err)
 			}

@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// nationalFormats are the formats besides UBL and CII that Parse reads.
+// nationalFormats are the formats besides UBL and CII that ParseFile reads.
 var nationalFormats = []*format{&ksef, &fatturaPA, &facturae, &ebInterface, &cfdi, &nfe}
 
 // format is the mapping table of a national e-invoice format.

@@ -68,7 +68,7 @@ func TestNationalFormats(t *testing.T) {
 	}
 	for _, test := range tests {
 		t.Run(test.format+" "+test.name, func(t *testing.T) {
-			fields, _, warnings, err := Parse(edited(t, test.format, test.edits...))
+			fields, _, warnings, err := parseBytes(edited(t, test.format, test.edits...))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -97,7 +97,7 @@ func TestNationalRefusals(t *testing.T) {
 		{"cfdi", `="I"`, `="P"`, "CFDI file is not an invoice"},
 		{"cfdi", `="I"`, `="N"`, "CFDI file is not an invoice"},
 	} {
-		_, _, _, err := Parse(edited(t, test[0], test[1], test[2]))
+		_, _, _, err := parseBytes(edited(t, test[0], test[1], test[2]))
 		if doc.DetailOf(err) != doc.DetailUnsupported || !strings.Contains(err.Error(), test[3]) {
 			t.Errorf("%s with %s: got %v, want %q", test[0], test[2], err, test[3])
 		}
@@ -110,7 +110,7 @@ func TestNationalLegacyEncodings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if fields, _, _, err := Parse(src); flat(fields)["seller_name"] != "Garça Equipamentos Ltda" {
+		if fields, _, _, err := parseBytes(src); flat(fields)["seller_name"] != "Garça Equipamentos Ltda" {
 			t.Errorf("%s: got %q, %v", label, flat(fields)["seller_name"], err)
 		}
 	}
@@ -133,11 +133,11 @@ func TestSignedInvoice(t *testing.T) {
 		"binary": signed, "signed twice": envelope(signed), "Base64": []byte(text),
 		"PEM": []byte("-----BEGIN PKCS7-----\r\n" + text[:64] + "\r\n" + text[64:] + "\r\n-----END PKCS7-----\r\n"),
 	} {
-		if fields, _, _, err := Parse(src); !IsSignedXML(src) || flat(fields)["gross_total"] != "1464.00" {
+		if fields, _, _, err := parseBytes(src); !IsSignedXML(src) || flat(fields)["gross_total"] != "1464.00" {
 			t.Errorf("%s: recognised = %t, error = %v", name, IsSignedXML(src), err)
 		}
 	}
-	if _, _, _, err := Parse(signed[:len(signed)/2]); doc.DetailOf(err) != doc.DetailDamaged {
+	if _, _, _, err := parseBytes(signed[:len(signed)/2]); doc.DetailOf(err) != doc.DetailDamaged {
 		t.Errorf("truncated file: got %v, want a damaged file", err)
 	}
 	if IsSignedXML(envelope([]byte("%PDF-1.7"))) {
@@ -152,7 +152,7 @@ func FuzzNational(f *testing.F) {
 	f.Add(envelope(fixture(f, "fatturapa.xml")))
 	f.Fuzz(func(t *testing.T, src []byte) {
 		IsSignedXML(src)
-		if _, _, _, err := Parse(src); err != nil && doc.CodeOf(err) != doc.Invalid {
+		if _, _, _, err := parseBytes(src); err != nil && doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("not a coded error: %v", err)
 		}
 	})

@@ -30,7 +30,7 @@ func printed(lines ...string) []doc.Page {
 }
 
 func TestReconcileFindsValues(t *testing.T) {
-	fields, _, _, err := Parse(fixture(t, "cii.xml"))
+	fields, _, _, err := parseBytes(fixture(t, "cii.xml"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func TestReconcileRealInvoices(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		fields, _, _, err := Parse(src)
+		fields, _, _, err := parseBytes(src)
 		if err != nil {
 			t.Fatal(err)
 		}

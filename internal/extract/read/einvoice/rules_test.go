@@ -42,7 +42,7 @@ func TestOfficialRules(t *testing.T) {
 		"a price was rounded before it was written": {xml: changed(t, ">200</cbc:InvoicedQuantity>", ">198</cbc:InvoicedQuantity>", ">51<", ">51.52<"), field: "currency", want: "SEK", rowWant: checkQuantity},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fields, _, warnings, err := Parse(tc.xml)
+			fields, _, warnings, err := parseBytes(tc.xml)
 			if err != nil || len(warnings) > 0 {
 				t.Fatalf("%q, %v", warnings, err)
 			}
@@ -57,7 +57,7 @@ func TestOfficialRules(t *testing.T) {
 }
 
 func TestRowsThatAreWrong(t *testing.T) {
-	fields, _, _, err := Parse(changed(t, ">51<", ">52<"))
+	fields, _, _, err := parseBytes(changed(t, ">51<", ">52<"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,7 +72,7 @@ func TestCurrencyWithThousandths(t *testing.T) {
 	xml := `<Invoice ` + space + `><ID>1</ID><DocumentCurrencyCode>OMR</DocumentCurrencyCode><TaxTotal><TaxAmount currencyID="OMR">0.617</TaxAmount></TaxTotal>` +
 		`<LegalMonetaryTotal><TaxExclusiveAmount>12.345</TaxExclusiveAmount><TaxInclusiveAmount>12.962</TaxInclusiveAmount><PayableAmount>12.962</PayableAmount></LegalMonetaryTotal></Invoice>`
 	for _, currency := range []string{"OMR", "EUR"} {
-		fields, _, warnings, err := Parse([]byte(strings.ReplaceAll(xml, "OMR", currency)))
+		fields, _, warnings, err := parseBytes([]byte(strings.ReplaceAll(xml, "OMR", currency)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -90,7 +90,7 @@ func TestMarkedAsTest(t *testing.T) {
 	for _, mark := range []string{"true", "1"} {
 		xml := `<CrossIndustryInvoice xmlns="urn:un:unece:uncefact:data:standard:CrossIndustryInvoice:100"><ExchangedDocumentContext><TestIndicator><Indicator>` + mark +
 			`</Indicator></TestIndicator></ExchangedDocumentContext></CrossIndustryInvoice>`
-		if _, _, warnings, err := Parse([]byte(xml)); err != nil || len(warnings) != 1 || !strings.Contains(warnings[0], "test") {
+		if _, _, warnings, err := parseBytes([]byte(xml)); err != nil || len(warnings) != 1 || !strings.Contains(warnings[0], "test") {
 			t.Errorf("%s: %q, %v", mark, warnings, err)
 		}
 	}

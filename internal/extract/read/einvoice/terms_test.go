@@ -32,7 +32,7 @@ func TestDueDate(t *testing.T) {
 		"of UBL":                {ublHead + `<PaymentTerms><SettlementDiscountPercent>2</SettlementDiscountPercent><PaymentDueDate>2025-10-24</PaymentDueDate></PaymentTerms><PaymentTerms><PaymentDueDate>2025-11-13</PaymentDueDate></PaymentTerms></Invoice>`, "2025-11-13", true},
 		"of UBL, for the whole": {ublHead + `<DueDate>2025-11-13</DueDate><PaymentTerms><Note>#SKONTO#TAGE=10#PROZENT=3.00#</Note></PaymentTerms></Invoice>`, "2025-11-13", true},
 	} {
-		fields, _, _, err := Parse([]byte(c.xml))
+		fields, _, _, err := parseBytes([]byte(c.xml))
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -51,7 +51,7 @@ func TestAmountsAsPrinted(t *testing.T) {
 			t.Errorf("%q: %q, %v, want %q", raw, got, ok, want)
 		}
 	}
-	fields, _, _, err := Parse([]byte(ublHead + `<LegalMonetaryTotal><PayableAmount currencyID="USD">130.00</PayableAmount><PayableAmount currencyID="EUR">119.00</PayableAmount></LegalMonetaryTotal></Invoice>`))
+	fields, _, _, err := parseBytes([]byte(ublHead + `<LegalMonetaryTotal><PayableAmount currencyID="USD">130.00</PayableAmount><PayableAmount currencyID="EUR">119.00</PayableAmount></LegalMonetaryTotal></Invoice>`))
 	if f := find(fields, "due_total"); err != nil || f == nil || f.Value != "119.00" {
 		t.Errorf("%+v, %v", f, err)
 	}
@@ -61,7 +61,7 @@ func TestAmountsAsPrinted(t *testing.T) {
 func TestCodePageThatIsNotNamed(t *testing.T) {
 	t.Parallel()
 	for note, sure := range map[string]bool{"M\xfcller": true, "Plze\xf2": false} {
-		fields, _, warnings, err := Parse([]byte(strings.Replace(ublHead, "<ID>R1</ID>", "<ID>R1</ID><Note>"+note+"</Note>", 1) + `</Invoice>`))
+		fields, _, warnings, err := parseBytes([]byte(strings.Replace(ublHead, "<ID>R1</ID>", "<ID>R1</ID><Note>"+note+"</Note>", 1) + `</Invoice>`))
 		if f := find(fields, "notes"); err != nil || f == nil || len(f.FailedChecks) == 0 != sure || len(warnings) == 0 != sure {
 			t.Errorf("%q: %+v, %q, %v", note, f, warnings, err)
 		}
@@ -73,7 +73,7 @@ func TestWindowsCodePage(t *testing.T) {
 	t.Parallel()
 	for _, head := range []string{"", `<?xml version="1.0" encoding="UTF-8"?>`} {
 		xml := head + strings.Replace(ublHead, "<ID>R1</ID>", "<ID>R1</ID><Note>M\xf6bel \x80</Note>", 1) + `</Invoice>`
-		fields, _, _, err := Parse([]byte(xml))
+		fields, _, _, err := parseBytes([]byte(xml))
 		if f := find(fields, "notes"); err != nil || f == nil || f.Value != "Möbel €" {
 			t.Errorf("%q: %+v, %v", head, f, err)
 		}

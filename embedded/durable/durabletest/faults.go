@@ -1,9 +1,12 @@
-package durable
+// Package durabletest provides a file system whose operations fail on demand.
+package durabletest
 
 import (
 	"errors"
 	"sync"
 	"syscall"
+
+	"github.com/recto-edge/recto/embedded/durable"
 )
 
 // Op is an operation that Faults can make fail.
@@ -24,10 +27,10 @@ const (
 // ErrFault is what an operation armed with Fail answers.
 var ErrFault = errors.New("injected fault")
 
-// Faults is an FS for tests, around the operating system's: its n-th operation
+// Faults is a durable.FS for tests, around the operating system's: its n-th operation
 // of a kind fails, or the disk is full. The zero value fails nothing.
 type Faults struct {
-	OS
+	durable.OS
 	mu    sync.Mutex
 	count map[Op]int
 	fail  map[Op]int
@@ -67,8 +70,8 @@ func (f *Faults) hit(op Op) error {
 	return nil
 }
 
-// CreateTemp implements FS.
-func (f *Faults) CreateTemp(dir, pattern string) (File, error) {
+// CreateTemp implements durable.FS.
+func (f *Faults) CreateTemp(dir, pattern string) (durable.File, error) {
 	if err := f.hit(OpCreate); err != nil {
 		return nil, err
 	}
@@ -79,7 +82,7 @@ func (f *Faults) CreateTemp(dir, pattern string) (File, error) {
 	return faultyFile{file, f}, nil
 }
 
-// Mkdir implements FS.
+// Mkdir implements durable.FS.
 func (f *Faults) Mkdir(path string) error {
 	if err := f.hit(OpMkdir); err != nil {
 		return err
@@ -87,7 +90,7 @@ func (f *Faults) Mkdir(path string) error {
 	return f.OS.Mkdir(path)
 }
 
-// Rename implements FS.
+// Rename implements durable.FS.
 func (f *Faults) Rename(from, to string) error {
 	if err := f.hit(OpRename); err != nil {
 		return err
@@ -95,7 +98,7 @@ func (f *Faults) Rename(from, to string) error {
 	return f.OS.Rename(from, to)
 }
 
-// Remove implements FS.
+// Remove implements durable.FS.
 func (f *Faults) Remove(path string) error {
 	if err := f.hit(OpRemove); err != nil {
 		return err
@@ -103,7 +106,7 @@ func (f *Faults) Remove(path string) error {
 	return f.OS.Remove(path)
 }
 
-// SyncDir implements FS.
+// SyncDir implements durable.FS.
 func (f *Faults) SyncDir(path string) error {
 	if err := f.hit(OpSyncDir); err != nil {
 		return err
@@ -111,8 +114,8 @@ func (f *Faults) SyncDir(path string) error {
 	return f.OS.SyncDir(path)
 }
 
-// OpenData implements FS.
-func (f *Faults) OpenData(path string) (DataFile, error) {
+// OpenData implements durable.FS.
+func (f *Faults) OpenData(path string) (durable.DataFile, error) {
 	file, err := f.OS.OpenData(path)
 	if err != nil {
 		return nil, err
@@ -120,7 +123,7 @@ func (f *Faults) OpenData(path string) (DataFile, error) {
 	return faultyData{file, f}, nil
 }
 
-// SyncAll implements FS.
+// SyncAll implements durable.FS.
 func (f *Faults) SyncAll(path string) error {
 	if err := f.hit(OpSyncAll); err != nil {
 		return err
@@ -129,7 +132,7 @@ func (f *Faults) SyncAll(path string) error {
 }
 
 type faultyData struct {
-	DataFile
+	durable.DataFile
 	faults *Faults
 }
 
@@ -149,7 +152,7 @@ func (f faultyData) SyncData() error {
 }
 
 type faultyFile struct {
-	File
+	durable.File
 	faults *Faults
 }
 
