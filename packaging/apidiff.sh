@@ -60,8 +60,8 @@ for package in "${packages[@]}"; do
 		changes=$(grep -E "^- (\(\*)?($cache_names)" <<<"$changes" || true)
 	fi
 	if [[ " ${exposed[*]} " == *" $package "* ]]; then
-		# Here a name has to stay, but it may use a type that moved into a group: no supported package exposes those.
-		changes=$(sed -E 's#/node/store/#/node/#g; s#/extract/(rules|ocr)/#/extract/#g; /: changed from (.+) to \1$/d' <<<"$changes")
+		# Here a name has to stay, but it may use a type of an unsupported package that has moved to another folder.
+		changes=$(sed -E 's#[[:alnum:]./-]+/(heading|pattern|stamp)\.#\1.#g; /: changed from (.+) to \1$/d' <<<"$changes")
 	fi
 	if [ -n "$changes" ]; then
 		printf 'apidiff: %s is incompatible with %s:\n%s\n' "$package" "$release" "$changes"
