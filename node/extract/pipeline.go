@@ -51,9 +51,10 @@ func runStages(w Words, q Question) (doc.Result, error) {
 		return doc.Result{}, err
 	}
 	d := find.Document{Type: t, Pages: pages, Facts: facts, Inserts: w.plan.Inserts, Types: q.Types, Site: q.Site, Learned: q.knowledge().Of}
-	in := check.Input{Document: d, Found: find.Fields(d), RequestedType: q.Type, Detection: detection, Plan: w.plan}
+	found := find.Fields(d)
+	in := check.Input{Document: d, Found: found, RequestedType: q.Type, Detection: detection, Plan: w.plan.WithoutUsualPages(found.Match)}
 	if len(t.Schema) > 0 {
-		in.Plan, in.SecondDocument = asImported(d, w, q).Complete(&in.Found)
+		in.Plan, in.SecondDocument = asImported(d, w, q).Complete(&in.Found, in.Plan)
 	}
 	return check.Result(in), nil
 }

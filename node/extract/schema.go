@@ -39,7 +39,7 @@ func asImported(d find.Document, w Words, q Question) imported.Document {
 		return res // empty if all lacks the type, which is the only error
 	}
 	return imported.Document{
-		Document: d, Plan: w.plan, KeptWhole: q.KeptWhole,
+		Document: d, KeptWhole: q.KeptWhole,
 		ExtractAs: func(typeName string, all []doc.Type) doc.Result { return extractAs(w, typeName, all, q.KeptWhole) },
 		ExtractPagesAs: func(pages []doc.Page, typeName string, all []doc.Type) doc.Result {
 			return extractAs(WordsFromPages(doc.Reading{Pages: pages}), typeName, all, false)

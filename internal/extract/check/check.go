@@ -43,17 +43,16 @@ func Result(in Input) doc.Result {
 		detection = detection.WithFields(res.Fields, pages)
 	}
 
-	plan := in.Plan.WithoutUsualPages(in.Found.Match)
 	res.AddHolds(in.SecondDocument...)
 	booking := bookingWarnings(in.RequestedType, t, res.Fields, pages, in.Found.Match)
-	res.AddWarnings(slices.Concat(detection.Warnings(), plan.Warnings(), in.Found.Unbalanced, booking)...)
+	res.AddWarnings(slices.Concat(detection.Warnings(), in.Plan.Warnings(), in.Found.Unbalanced, booking)...)
 	res.AddHolds(in.Found.LayoutChanges...)
 	res.DeriveRoute(t, nil, doc.RouteLocal)
 	locateHolds(t, &res, pages)
 
 	calibrateUnverified(res.Fields)
 	res.TypeConfidence, res.TypeEvidence, res.TypeDecidedBy = detection.Confidence, detection.Evidence, detection.Rule
-	res.Split = plan.Proposal()
+	res.Split = in.Plan.Proposal()
 	if types.IsCustom(t) {
 		res.KeyFields = t.KeyFields()
 	}

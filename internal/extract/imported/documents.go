@@ -39,9 +39,8 @@ func (d Document) EndOfFirst() (second int, warnings []doc.Warning) {
 }
 
 // holdSecondDocument returns a hold if a second document of the type begins on a page that the confirmed documents in
-// match do not have. It also returns the plan of d, which then proposes that boundary. match may be nil.
-func (d Document) holdSecondDocument(match *template.Match) (split.Plan, []doc.ReviewHold) {
-	plan := d.Plan.WithoutUsualPages(match)
+// match do not have. It also returns plan, which then proposes that boundary. match may be nil.
+func (d Document) holdSecondDocument(plan split.Plan, match *template.Match) (split.Plan, []doc.ReviewHold) {
 	found := plan
 	if d.KeptWhole && len(plan.Documents)+len(d.Facts.Invoice) == 0 && len(d.Pages) > 1 {
 		found = split.FindDocuments(d.Pages).ProposeAll().WithoutUsualPages(match)
@@ -54,7 +53,7 @@ func (d Document) holdSecondDocument(match *template.Match) (split.Plan, []doc.R
 		if !found.Proposes(page) && match.IsUsualPage(page-1) {
 			return plan, nil
 		}
-		plan.Proposed = append(plan.Proposed, doc.Boundary{Page: page, Confidence: split.ProposeAt})
+		plan.Proposed = append(slices.Clone(plan.Proposed), doc.Boundary{Page: page, Confidence: split.ProposeAt})
 		slices.SortFunc(plan.Proposed, func(a, b doc.Boundary) int { return a.Page - b.Page })
 	}
 	return plan, []doc.ReviewHold{jsonschema.SecondDocumentHold(page)}

@@ -19,8 +19,6 @@ import (
 // Document is a document of an imported type.
 type Document struct {
 	find.Document
-	// Plan is what splitting found. It is the zero Plan if the file was not searched for documents.
-	Plan split.Plan
 	// KeptWhole reports that the sender has forbidden splitting the file.
 	KeptWhole bool
 	// ExtractAs runs all stages on the document again, as the named one of all. An empty name means the detected type.
@@ -31,8 +29,8 @@ type Document struct {
 }
 
 // Complete adds to found the values and holds that d has as a built-in type, and gives the values the formats of the
-// schema. It also searches for a second document, and returns a plan that proposes its first page, with a hold for it.
-func (d Document) Complete(found *find.Found) (split.Plan, []doc.ReviewHold) {
+// schema. It also searches for a second document, and returns plan with a boundary before it, and a hold.
+func (d Document) Complete(found *find.Found, plan split.Plan) (split.Plan, []doc.ReviewHold) {
 	t, res, reading := d.Type, &found.Result, doc.Reading{Pages: d.Pages}
 	res.Fields = mapping.KeepPlausible(t.Fields, res.Fields)
 	d.fillFromBuiltIn(res)
@@ -40,5 +38,5 @@ func (d Document) Complete(found *find.Found) (split.Plan, []doc.ReviewHold) {
 	res.Fields = validate.Fields(t, res.Fields)
 	mapping.AddTimes(t.Fields, res.Fields, d.Pages)
 	holdImported(res, t, d.Pages)
-	return d.holdSecondDocument(found.Match)
+	return d.holdSecondDocument(plan, found.Match)
 }
