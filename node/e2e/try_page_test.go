@@ -33,6 +33,11 @@ func TestTryPage(t *testing.T) {
 		chromedp.Click(chromedp.CSS(`[data-try-sample]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] .try-page img`)))
 	b.shot("try-sample")
 	c.checkSampleResult()
+	c.enterSchema("Lease: tenant, start date, rent schedule (year, annual rent)", "[data-try-run]") // the manual's example
+	c.until("the listed fields are shown", shownJSON+`?.includes('rent_schedule')`)
+	if years := eval[string](b, `JSON.parse(`+shownJSON+`).rent_schedule.map(row => row.year).join()`); years != "2027,2028,2029" {
+		t.Errorf("the rent schedule has the years %s", years)
+	}
 	c.tryWithModel()
 	if stored := p.all(); len(stored) > 0 {
 		t.Errorf("the page has stored %d documents", len(stored))

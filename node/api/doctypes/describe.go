@@ -23,6 +23,7 @@ var describeJSON []byte
 var descriptionKeywords = sync.OnceValue(func() (w struct {
 	Table, TableOf, Between, Before, With []string
 	Kinds                                 map[doc.FieldType][]string
+	Names                                 map[string]doc.FieldType // words that give a type only if they stand alone
 }) {
 	if err := json.Unmarshal(describeJSON, &w); err != nil {
 		panic("catalogue: describe.json: " + err.Error())
@@ -180,6 +181,9 @@ func cutTable(item string) (rest, columns string, ok bool) {
 // Without a keyword, the type is Text.
 func guessFieldType(item string) doc.FieldType {
 	const minCompoundEnd = 6
+	if kind, ok := descriptionKeywords().Names[strings.ToLower(item)]; ok {
+		return kind
+	}
 	text := " " + strings.ToLower(item) + " "
 	best, position := doc.Text, -1
 	for _, kind := range fieldTypes {

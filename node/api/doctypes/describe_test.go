@@ -17,7 +17,7 @@ func TestDescribe(t *testing.T) {
 		"Weighbridge ticket with ref, date weighed on, vehicle and load in kg":                  "Weighbridge ticket: ref identifier, date_weighed_on date, vehicle text, load_in_kg number",
 		"Ein Wiegeschein mit Datum und Gewicht":                                                 "Wiegeschein: datum date, gewicht number",
 		"Gate pass\nvisitor, date\n- host":                                                      "Gate pass: visitor text, date date, host text",
-		"Lease: tenant; a table of rents with year and amount":                                  "Lease: tenant name, rents table(year text, amount money)",
+		"Lease: tenant; a table of rents with year and amount":                                  "Lease: tenant name, rents table(year number, amount money)",
 		"date, price with tax":             ": date date, price_with_tax money",
 		"Lohnzettel: net pay (Auszahlung)": "Lohnzettel: net_pay money",
 		"customer number; due date":        ": customer_number identifier, due_date date",

@@ -14,7 +14,8 @@ func TestSchemaOf(t *testing.T) {
 		"\ufeff {\"properties\": {\"a\": {}}}\n": `{"properties": {"a": {}}}`,
 		"Lease: tenant, start date, rents (year, amount)": `{"title":"Lease","type":"object","properties":{"tenant":{"type":"string"},` +
 			`"start_date":{"type":"string","format":"date"},` +
-			`"rents":{"type":"array","items":{"type":"object","properties":{"year":{"type":"string"},"amount":{"type":"number"}}}}}}`,
+			`"rents":{"type":"array","items":{"type":"object","properties":{"year":{"type":"number"},"amount":{"type":"number"}}}}}}`,
+		"school year":              `{"type":"object","properties":{"school_year":{"type":"string"}}}`,
 		"net pay (\"Auszahlung\")": `{"type":"object","properties":{"net_pay":{"type":"number","title":"\"Auszahlung\""}}}`,
 	} {
 		schema := SchemaOf(text)
