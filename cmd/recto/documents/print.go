@@ -66,9 +66,17 @@ func formatCell(c doc.Field) string {
 func printNotes(w io.Writer, r *doc.Result, holds []doc.ReviewHold) {
 	for _, warning := range r.AllWarnings() {
 		if !slices.ContainsFunc(holds, func(h doc.ReviewHold) bool { return h.Warning == warning.Code }) {
-			terminal.Fprintf(w, "  note: %s\n", warning.Text)
+			terminal.Fprintf(w, "  note: %s\n", describeWarning(warning))
 		}
 	}
+}
+
+// describeWarning returns the text of a warning. It explains the one that every searchable scan has, which looks like lost text.
+func describeWarning(w doc.Warning) string {
+	if w.Code == doc.WarnInvisibleWords {
+		return w.Text + " (normal if a scanner added its own OCR text)"
+	}
+	return w.Text
 }
 
 // printReviewReasons prints the notes of a stored document, its open holds, and its other reasons for review.
