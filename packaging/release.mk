@@ -56,7 +56,7 @@ image: portable ## Build the container image in dist (ARCH=arm64)
 # BUNDLE_KEY is the private signing key; the public key is BUNDLE_KEY.pub (recto tools bundle new-key FILE creates both).
 .PHONY: bundle
 bundle: build packages image ## Build the signed offline bundle (BUNDLE_KEY=FILE)
-	@[ -n $(call quote,$(BUNDLE_KEY)) ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) bundle new-key FILE makes one"; exit 1; }
+	@[ -n $(call quote,$(BUNDLE_KEY)) ] || { echo "name the key that signs: make bundle BUNDLE_KEY=FILE; $(BIN) tools bundle new-key FILE makes one"; exit 1; }
 	$(REMOVE) $(CACHE)/bundle && mkdir -p $(CACHE)/bundle
 	cp dist/recto_'$(PACKAGE_VERSION)'_$(ARCH).deb dist/recto-'$(PACKAGE_VERSION)'-*.$(MACHINE).rpm $(IMAGE) packaging/compose.yml LICENSE $(CACHE)/bundle/
 	cp -r packaging/chart packaging/compose packaging/monitoring $(STAGED)/manual $(CACHE)/bundle/

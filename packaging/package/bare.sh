@@ -17,7 +17,6 @@ cp -a "$base/." "$root"
 cp "$bundle" "$root/root/recto-new.bundle"
 cp "$key" "$root/root/maker.key.pub"
 cp "$older" "$root/root/older.deb"
-cp packaging/samples/*.pdf "$root/root/"
 cat >"$root/root/try" <<'IN'
 #!/bin/bash
 set -eE
@@ -51,6 +50,11 @@ find /usr/share/doc/recto -name '*.md' | while read -r page; do
 done
 ls /usr/share/man/man1/recto.1.gz /usr/share/{bash-completion/completions/recto,zsh/vendor-completions/_recto,fish/vendor_completions.d/recto.fish} >/dev/null
 say "the manual has no dead links; the man page and the completions are installed"
+for file in $(grep -rhoP 'packaging/samples/[\w./-]*\w' /usr/share/doc/recto --include='*.md' | sort -u); do
+	[ -e "/usr/share/doc/recto/$file" ] || { echo "an example names $file, which is not installed"; exit 1; }
+done
+cp /usr/share/doc/recto/packaging/samples/*.pdf .
+say "the files of the examples are installed"
 recto submit --wait e-invoice.pdf >fields
 say "first document: $(head -n 1 fields)"
 recto submit --wait invoice-scanned.pdf >fields

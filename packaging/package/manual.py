@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Copies the manual into a new folder, for the packages and the bundle.
+"""Copies the manual and the sample documents of its examples into a new folder, for the packages and the bundle.
 
 The pages of docs/ go to the top of the folder, and the files of EXTRAS keep their paths. Links are adjusted, and a
 link to any other file of the checkout becomes plain text. A link to a missing file is an error.
@@ -24,6 +24,10 @@ EXTRAS = [
     "packaging/compose/*",
     "packaging/monitoring/alerts.yml",
     "packaging/monitoring/dashboard.json",
+    "packaging/samples/README.md",
+    "packaging/samples/**/*.jpg",
+    "packaging/samples/**/*.json",
+    "packaging/samples/**/*.pdf",
 ]
 LINK = re.compile(r"(!?\[([^\[\]]*)\])\(([^)#:]+)(#[^)]*)?\)")
 
