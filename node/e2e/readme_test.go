@@ -2,9 +2,13 @@ package e2e_test
 
 import (
 	"context"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -14,22 +18,24 @@ import (
 // readmeRoot is the repository root, relative to this package.
 const readmeRoot = "../.."
 
-// TestManualCommands runs the shell commands of each introductory page against a new node.
+// TestManualCommands runs the shell commands of each introductory page against a new node, and compares
+// their output with the output that the page shows.
 func TestManualCommands(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	testenv.Tool(t, "curl")
 	pages := []struct {
-		file string
-		want []string // in the output, in this order
+		file  string
+		setup string   // the commands for what the page asks for in prose
+		want  []string // in the output, in this order
 	}{
-		{"README.md", []string{
-			"✓ invoice_number", "VRG0541895", // extract
-			`{"vendor":{"name":"WARDOW GmbH"},"invoiceNumber":"VRG0541895","date":"2018-11-12","total":110.26,"currency":"EUR"}`, // --schema
+		{"README.md", "", []string{
+			"note: page 1", "(normal if a scanner added its own OCR text)", // extract
+			"warning: page 1", "(normal if a scanner added its own OCR text)", // --schema
 			"receipt-restaurant.pdf", "39.00 GBP", // submit
 			`"state":"done"`, `"name":"gross_total","value":"110.26"`, // curl
 		}},
-		{"docs/quickstart.md", []string{
+		{"docs/quickstart.md", "", []string{
 			"✓ invoice_number", "VRG0541895", // extract
 			"review: missing_field company",           // submit
 			"4gnqqx70rx1peavfy2bf32yj49  review",      // ls
@@ -37,7 +43,7 @@ func TestManualCommands(t *testing.T) {
 			",Café Feiste,",                           // export
 			`"state":"done"`, `"value":"Café Feiste"`, // curl
 		}},
-		{"docs/tutorial.md", []string{
+		{"docs/tutorial.md", "", []string{
 			"review: missing_field net_weight",                                  // first ticket
 			"j2zpqg7amwfg3f43xt59pt47r9  done",                                  // review
 			"4rcpb3x2m3nqh6nazteqazc752  review  weighing", "net_weight  16920", // second ticket
@@ -45,7 +51,11 @@ func TestManualCommands(t *testing.T) {
 			"ticket-3.pdf", "  done  weighing", "15350", // third ticket
 			",WT-7764,2026-03-23,15350,", // export
 		}},
-		{"docs/api.md", []string{
+		{"docs/schemas.md", "PATH=$PWD/bin:$PATH; cd packaging/samples/lease; KEY=$(recto keys add schemas --role reviewer)", []string{
+			`"monthlyRent":1850`, `"complete":true`, // POST /extract
+			`"state":"done"`, `"data_statuses":`, // upload
+		}},
+		{"docs/api.md", "", []string{
 			`"name":"gross_total","value":"110.26"`,    // PUT
 			`"code":"missing_field","field":"company"`, // POST
 			`"vendor":"WARDOW GmbH"`,                   // list
@@ -58,10 +68,12 @@ func TestManualCommands(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			out := runManualScript(t, manualScript(string(text)))
+			script, shown := parseManualPage(string(text))
+			out := runManualScript(t, page.setup+"\n"+script)
 			if strings.Contains(out, `{"error":`) {
 				t.Fatalf("an API request failed:\n%s", out)
 			}
+			checkShownOutput(t, shown, out)
 			rest := out
 			for _, want := range page.want {
 				var found bool
@@ -73,19 +85,70 @@ func TestManualCommands(t *testing.T) {
 	}
 }
 
-// manualScript returns the lines of a page's sh code blocks. It omits make and
+// parseManualPage returns the commands of a page's sh and console blocks, and the lines of output that the page shows:
+// the rest of each console block, and each text or json block that directly follows an sh block. It omits make and
 // "recto up", because the test builds the binary and starts the node itself.
-func manualScript(page string) string {
-	var lines []string
-	inBlock := false
+func parseManualPage(page string) (script string, shown []string) {
+	var commands []string
+	language, followsCommands := "", false
 	for _, line := range strings.Split(page, "\n") {
-		if strings.HasPrefix(line, "```") {
-			inBlock = line == "```sh"
-		} else if inBlock && !strings.HasPrefix(line, "make ") && !strings.HasPrefix(line, "bin/recto up") {
-			lines = append(lines, line)
+		trimmed := strings.TrimSpace(line)
+		switch {
+		case trimmed == "":
+		case trimmed == "```":
+			language, followsCommands = "", language == "sh"
+		case strings.HasPrefix(trimmed, "```"):
+			language = trimmed[3:]
+		case language == "":
+			followsCommands = false
+		case language == "sh":
+			if !strings.HasPrefix(line, "make ") && !strings.HasPrefix(line, "bin/recto up") {
+				commands = append(commands, line)
+			}
+		case language == "console" && strings.HasPrefix(trimmed, "$ "):
+			commands = append(commands, trimmed[2:])
+		case language == "console", followsCommands && (language == "text" || language == "json"):
+			shown = append(shown, trimmed)
 		}
 	}
-	return strings.Join(lines, "\n")
+	return strings.Join(commands, "\n"), shown
+}
+
+// checkShownOutput checks that out has the lines that a page shows, in their order.
+func checkShownOutput(t *testing.T, shown []string, out string) {
+	t.Helper()
+	rest := strings.Split(out, "\n")
+	for _, want := range shown {
+		if want == "…" {
+			continue
+		}
+		i := slices.IndexFunc(rest, func(line string) bool { return matchesShownLine(want, strings.TrimSpace(line)) })
+		if i < 0 {
+			t.Fatalf("the page shows %q, but the output lacks that line, or has it out of order:\n%s", want, out)
+		}
+		rest = rest[i+1:]
+	}
+}
+
+// shownPercentage matches a percentage, also after regexp.QuoteMeta has escaped its point.
+var shownPercentage = regexp.MustCompile(`([\d\\.]+) %`)
+
+// matchesShownLine reports whether line is the line that a page shows, in which "…" stands for any text. A percentage
+// may differ by one point, because the confidence of OCR depends slightly on the processor.
+func matchesShownLine(shown, line string) bool {
+	pattern := strings.ReplaceAll(regexp.QuoteMeta(shown), "…", ".*")
+	got := regexp.MustCompile("^" + shownPercentage.ReplaceAllLiteralString(pattern, `([\d.]+) %`) + "$").FindStringSubmatch(line)
+	if got == nil {
+		return false
+	}
+	for i, want := range shownPercentage.FindAllStringSubmatch(shown, -1) {
+		a, errShown := strconv.ParseFloat(want[1], 64)
+		b, errGot := strconv.ParseFloat(got[i+1], 64)
+		if errShown != nil || errGot != nil || math.Abs(a-b) > 1 {
+			return false
+		}
+	}
+	return true
 }
 
 // runManualScript starts a node, runs script in a directory that resembles a
