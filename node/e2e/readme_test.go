@@ -31,7 +31,7 @@ func TestManualCommands(t *testing.T) {
 	}{
 		{"README.md", "", []string{
 			"note: page 1", "(normal if a scanner added its own OCR text)", // extract
-			"warning: page 1", "(normal if a scanner added its own OCR text)", // --schema
+			"warning: page 1", "note: an invisible text layer is normal", // --schema
 			"receipt-restaurant.pdf", "39.00 GBP", // submit
 			`"state":"done"`, `"name":"gross_total","value":"110.26"`, // curl
 		}},

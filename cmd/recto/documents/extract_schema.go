@@ -106,7 +106,10 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 			return err
 		}
 		out.Extraction, data = &extraction, extraction.Data
-		p.noteVerdict(r.File, extraction, r.Result.AllWarnings())
+		p.noteVerdict(r.File, extraction)
+		if r.Result.HasWarning(doc.WarnInvisibleWords) {
+			p.note("%s: note: an invisible text layer is %s", r.File, invisibleWordsRemark)
+		}
 	}
 	if p.s.JSON() {
 		return cli.PrintJSON(p.s.Out, out)
@@ -122,8 +125,8 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 const maxListedProperties = 20
 
 // noteVerdict summarises the verdict on the extraction of a file. It prints nothing if every property has a confirmed
-// value and nothing else is to be reported. details has the codes of the extraction's warnings.
-func (p *schemaPrinter) noteVerdict(file string, e doc.Extraction, details []doc.Warning) {
+// value and nothing else is to be reported.
+func (p *schemaPrinter) noteVerdict(file string, e doc.Extraction) {
 	counts := map[doc.ValueStatus]int{}
 	for _, v := range e.Values {
 		counts[v.Status]++
@@ -143,9 +146,6 @@ func (p *schemaPrinter) noteVerdict(file string, e doc.Extraction, details []doc
 		p.note("%s: not found: %s", file, strings.Join(e.NotFound, ", "))
 	}
 	for _, warning := range e.Warnings {
-		if i := slices.IndexFunc(details, func(w doc.Warning) bool { return w.Text == warning }); i >= 0 {
-			warning = describeWarning(details[i])
-		}
 		p.note("%s: warning: %s", file, warning)
 	}
 	isMissing := func(problem doc.ExtractionProblem) bool { return problem.Code == doc.ProblemMissing }

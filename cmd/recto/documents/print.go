@@ -71,10 +71,13 @@ func printNotes(w io.Writer, r *doc.Result, holds []doc.ReviewHold) {
 	}
 }
 
-// describeWarning returns the text of a warning. It explains the one that every searchable scan has, which looks like lost text.
+// invisibleWordsRemark explains the warning that every searchable scan has, which would otherwise suggest that text was lost.
+const invisibleWordsRemark = "normal if a scanner added its own OCR text"
+
+// describeWarning returns the text of a warning, with an explanation if it needs one.
 func describeWarning(w doc.Warning) string {
 	if w.Code == doc.WarnInvisibleWords {
-		return w.Text + " (normal if a scanner added its own OCR text)"
+		return w.Text + " (" + invisibleWordsRemark + ")"
 	}
 	return w.Text
 }
