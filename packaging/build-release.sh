@@ -10,5 +10,6 @@ if [[ $(realpath "$source") == *[^[:alnum:]/._-]* ]]; then
 	exit 1
 fi
 git archive "$commit" | tar -x -C "$source"
-MAKEFLAGS='' make -C "$source" build
+# With PRECOMPILE_FLAGS, 0.11.0 compiles its engines with a modified wazero. Without them, its speed is comparable with that of later releases.
+MAKEFLAGS='' make -C "$source" build PRECOMPILE_FLAGS=
 install -D "$source/bin/recto" "$out"
