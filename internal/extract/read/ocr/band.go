@@ -14,7 +14,7 @@ const (
 // a third of a strip, tells nothing and takes as long to look at.
 func (s strip) snug() []float32 {
 	from, to := s.band()
-	out := make([]float32, 3*s.w*netHeight)
+	out := inputBuffers.Get(3 * s.w * netHeight)
 	step := float64(to-from) / netHeight
 	for y := range netHeight {
 		at := tapAt(float64(from)+(float64(y)+0.5)*step-0.5, stripHeight)
@@ -22,6 +22,10 @@ func (s strip) snug() []float32 {
 			plane := s.data[c*s.w*stripHeight:]
 			upper, lower := plane[at.i*s.w:][:s.w], plane[at.j*s.w:][:s.w]
 			row := out[(c*netHeight+y)*s.w:][:s.w]
+			if at.f == 0 { // the print fits without scaling
+				copy(row, upper)
+				continue
+			}
 			for x := range row {
 				row[x] = upper[x] + (lower[x]-upper[x])*at.f
 			}
@@ -35,11 +39,11 @@ func (s strip) snug() []float32 {
 func (s strip) band() (from, to int) {
 	rows := make([]int, stripHeight+1) // a row of paper ends the last run
 	for y := range stripHeight {
+		n := 0
 		for _, ink := range s.ink[y*s.w:][:s.w] {
-			if ink {
-				rows[y]++
-			}
+			n += countOf(ink)
 		}
+		rows[y] = n
 	}
 	type run struct{ from, to, ink int }
 	var runs []run

@@ -28,6 +28,7 @@ func (e *Engine) findIn(ctx context.Context, r raster, piece image.Rectangle) ([
 	}
 	tw, th := detectorSize(w, h, side)
 	in := detectorInput(r, piece, tw, th)
+	defer inputBuffers.Put(in)
 	out, shape, err := e.cfg.Detector.Run(ctx, in, []int64{1, 3, int64(th), int64(tw)})
 	if err != nil {
 		return nil, fmt.Errorf("detect text: %w", err)
@@ -56,21 +57,15 @@ func detectorInput(r raster, piece image.Rectangle, tw, th int) []float32 {
 	p := r.window(piece, max(1, min(piece.Dx()/tw, piece.Dy()/th)))
 	mean := [3]float32{0.485, 0.456, 0.406}
 	std := [3]float32{0.229, 0.224, 0.225}
-	dst := make([]float32, 3*tw*th)
-	cols := make([]tap, tw)
-	for x := range cols {
-		cols[x] = tapAt((float64(x)+0.5)*float64(p.w)/float64(tw)-0.5, p.w)
-	}
+	dst := inputBuffers.Get(3 * tw * th)
+	scaled := p.newScaler(tw, func(x int) float64 { return (float64(x)+0.5)*float64(p.w)/float64(tw) - 0.5 })
 	for y := range th {
-		row := tapAt((float64(y)+0.5)*float64(p.h)/float64(th)-0.5, p.h)
-		top, low := p.pix[row.i*p.w*3:][:p.w*3], p.pix[row.j*p.w*3:][:p.w*3]
-		for c := range 3 {
-			out := dst[(c*th+y)*tw:][:tw]
-			upper, lower := top[2-c:], low[2-c:] // blue first
+		row := rowOf(dst, tw, th, y)
+		scaled.fillRow((float64(y)+0.5)*float64(p.h)/float64(th)-0.5, row)
+		for c, plane := range row {
 			gain, offset := 1/(255*std[c]), mean[c]/std[c]
-			for x, col := range cols {
-				i, j := col.i*3, col.j*3
-				out[x] = between(upper[i], upper[j], lower[i], lower[j], col.f, row.f)*gain - offset
+			for x, level := range plane {
+				plane[x] = level*gain - offset
 			}
 		}
 	}
@@ -84,7 +79,7 @@ type tap struct {
 }
 
 func tapAt(at float64, n int) tap {
-	at = math.Max(0, math.Min(at, float64(n-1)))
+	at = clamp(at, float64(n-1))
 	i := int(at)
 	return tap{i, min(i+1, n-1), float32(at - float64(i))}
 }

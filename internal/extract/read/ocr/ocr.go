@@ -20,16 +20,20 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/internal/extract/core/direction"
+	"github.com/recto-edge/recto/internal/extract/read/scratch"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // Net is a neural net with one input and one output. Run may be called from
-// several goroutines at once.
+// several goroutines at once, and must not keep its input.
 type Net interface {
 	Run(ctx context.Context, in []float32, shape []int64) (out []float32, outShape []int64, err error)
 	// Digest names the exact model: name@sha256:<16 hex digits>.
 	Digest() string
 }
+
+// inputBuffers holds the inputs of finished runs of a Net.
+var inputBuffers scratch.Pool[float32]
 
 // Config says what to read with.
 type Config struct {
@@ -206,6 +210,7 @@ func (e *Engine) readLine(ctx context.Context, r raster, q quad) (line, error) {
 	if err != nil {
 		return line{}, err
 	}
+	defer stripBuffers.Put(got.strip.data)
 	l := line{quad: q, n: len(got.chars), unit: q.w / float64(got.strip.w), stretch: got.stretch, head: got.head, features: got.features}
 	l.words, l.conf = spell(got.strip, got.chars)
 	return l, nil
@@ -235,7 +240,9 @@ func (e *Engine) recognise(ctx context.Context, r raster, q quad, stretch float6
 		return recognition{}, err
 	}
 	s, classes := cut(r, q, stretch), len(e.charset)+1
-	out, shape, err := e.cfg.Recogniser.Run(ctx, s.snug(), []int64{1, 3, netHeight, int64(s.w)})
+	in := s.snug()
+	defer inputBuffers.Put(in)
+	out, shape, err := e.cfg.Recogniser.Run(ctx, in, []int64{1, 3, netHeight, int64(s.w)})
 	if err != nil {
 		return recognition{}, fmt.Errorf("recognise line: %w", err)
 	}

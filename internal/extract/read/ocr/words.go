@@ -66,11 +66,15 @@ func measure(chars []char, ink []bool, w int, left, right float64) word {
 	l, r := int(left), min(w, int(math.Ceil(right)))
 	x0, x1, y0, y1 := r, l, stripHeight, 0
 	for y := range stripHeight {
-		for x := l; x < r; x++ {
-			if ink[y*w+x] {
-				x0, x1 = min(x0, x), max(x1, x+1)
-				y0, y1 = min(y0, y), max(y1, y+1)
-			}
+		row, first, end := ink[y*w:][:w], l, r
+		for first < end && !row[first] {
+			first++
+		}
+		for first < end && !row[end-1] {
+			end--
+		}
+		if first < end {
+			x0, x1, y0, y1 = min(x0, first), max(x1, end), min(y0, y), y+1
 		}
 	}
 	if x1 <= x0 || y1-y0 < 4 { // no ink to go by: faint print
@@ -96,10 +100,8 @@ func (w *word) spell() {
 func columns(ink []bool, w int) []int {
 	cols := make([]int, w)
 	for y := stripHeight / 8; y < stripHeight-stripHeight/8; y++ {
-		for x := range w {
-			if ink[y*w+x] {
-				cols[x]++
-			}
+		for x, isInk := range ink[y*w:][:w] {
+			cols[x] += countOf(isInk)
 		}
 	}
 	return cols

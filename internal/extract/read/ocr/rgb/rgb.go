@@ -2,6 +2,7 @@
 package rgb
 
 import (
+	"bytes"
 	"image"
 	"image/color"
 )
@@ -11,10 +12,7 @@ import (
 func Row(dst []uint8, img image.Image, x, y, step int) {
 	switch m := img.(type) {
 	case *image.Gray:
-		for i := m.PixOffset(x, y); len(dst) >= 3; dst, i = dst[3:], i+step {
-			v := m.Pix[i]
-			dst[0], dst[1], dst[2] = v, v, v
-		}
+		rowGray(dst, m.Pix[m.PixOffset(x, y):], step)
 	case *image.RGBA:
 		for i := m.PixOffset(x, y); len(dst) >= 3; dst, i = dst[3:], i+4*step {
 			p := m.Pix[i : i+4 : i+4]
@@ -32,11 +30,25 @@ func Row(dst []uint8, img image.Image, x, y, step int) {
 	}
 }
 
+func rowGray(dst, levels []uint8, step int) {
+	for i, k := 0, 0; k+3 <= len(dst); i, k = i+step, k+3 {
+		v, pixel := levels[i], dst[k:k+3:k+3]
+		pixel[0], pixel[1], pixel[2] = v, v, v
+	}
+}
+
 func rowYCbCr(dst []uint8, m *image.YCbCr, x, y, step int) {
 	const neutral = 0x80
 	shift := ChromaShift(m) & 3 // the mask spares a range check
 	lumaRow, chromaRow := m.YOffset(x, y)-x, m.COffset(m.Rect.Min.X, y)-m.Rect.Min.X>>shift
 	luma, blue, red := m.Y, m.Cb, m.Cr
+	if last := x + (len(dst)/3-1)*step; last >= x {
+		from, to := chromaRow+x>>shift, chromaRow+last>>shift+1
+		if bytes.Count(blue[from:to], []byte{neutral})+bytes.Count(red[from:to], []byte{neutral}) == 2*(to-from) {
+			rowGray(dst, luma[lumaRow+x:], step)
+			return
+		}
+	}
 	for ; len(dst) >= 3; dst, x = dst[3:], x+step {
 		v, cb, cr := luma[lumaRow+x], blue[chromaRow+x>>shift], red[chromaRow+x>>shift]
 		if cb == neutral && cr == neutral { // like most of a scan

@@ -75,6 +75,11 @@ func markWords(known []bool, w, h, step int, words []image.Rectangle) {
 func (l *layer) fillGray(img *image.Gray, background int) {
 	for y := range l.h {
 		row, ink := img.Pix[y*l.step*img.Stride:], l.ink[y*l.w:][:l.w]
+		if n := l.w * l.step; y > 0 && bytes.Equal(row[:n], img.Pix[(y-1)*l.step*img.Stride:][:n]) {
+			copy(ink, l.ink[(y-1)*l.w:])
+			l.inked[y] = l.inked[y-1]
+			continue
+		}
 		for x := 0; x < len(ink); x++ {
 			if l.step == 1 && x%8 == 0 {
 				if x = grey.SkipWhite(row[:len(ink)], x); x == len(ink) {

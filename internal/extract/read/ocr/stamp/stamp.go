@@ -129,22 +129,22 @@ func (l *layer) clusters(area image.Rectangle) [][]image.Point {
 	}
 	var out [][]image.Point
 	for first := range cells {
-		points := cells[first]
-		if points == nil {
+		if cells[first] == nil {
 			continue
 		}
+		parts := [][]image.Point{cells[first]}
 		cells[first] = nil
 		for queue := []int{first}; len(queue) > 0; queue = queue[1:] {
 			col, row := queue[0]%cols, queue[0]/cols
 			for y := max(0, row-cellReach); y <= min(rows-1, row+cellReach); y++ {
 				for x := max(0, col-cellReach); x <= min(cols-1, col+cellReach); x++ {
 					if i := y*cols + x; cells[i] != nil {
-						points, queue, cells[i] = append(points, cells[i]...), append(queue, i), nil
+						parts, queue, cells[i] = append(parts, cells[i]), append(queue, i), nil
 					}
 				}
 			}
 		}
-		out = append(out, points)
+		out = append(out, slices.Concat(parts...))
 	}
 	return out
 }
@@ -198,6 +198,14 @@ func partlyInked(counts [cellSide]int) int {
 // measure fits a rotated rectangle around a cluster of ink pixels and returns it as a possible stamp. ok is false
 // if the rectangle's size, proportions or ink density do not suit a line of lettering.
 func (l *layer) measure(points []image.Point) (m Mark, ok bool) {
+	low, high := points[0], points[0]
+	for _, p := range points {
+		low, high = image.Pt(min(low.X, p.X), min(low.Y, p.Y)), image.Pt(max(high.X, p.X), max(high.Y, p.Y))
+	}
+	m.Bounds = image.Rectangle{Min: low.Mul(l.step), Max: high.Add(image.Pt(1, 1)).Mul(l.step)}
+	if size := m.Bounds.Size().Div(l.step); math.Hypot(float64(size.X), float64(size.Y))+1 < minLength {
+		return m, false
+	}
 	n := float64(len(points))
 	var x, y, xx, xy, yy float64
 	levels := make([]uint8, len(points))
@@ -205,10 +213,6 @@ func (l *layer) measure(points []image.Point) (m Mark, ok bool) {
 		px, py := float64(p.X), float64(p.Y)
 		x, y, xx, xy, yy = x+px/n, y+py/n, xx+px*px/n, xy+px*py/n, yy+py*py/n
 		levels[i] = l.ink[p.Y*l.w+p.X]
-		m.Bounds = m.Bounds.Union(image.Rect(p.X*l.step, p.Y*l.step, (p.X+1)*l.step, (p.Y+1)*l.step))
-	}
-	if size := m.Bounds.Size().Div(l.step); math.Hypot(float64(size.X), float64(size.Y))+1 < minLength {
-		return m, false
 	}
 	m.sin, m.cos = math.Sincos(math.Atan2(2*(xy-x*y), xx-x*x-yy+y*y) / 2)
 	along, across := make([]float64, len(points)), make([]float64, len(points))

@@ -7,6 +7,7 @@ import (
 	"math"
 
 	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
+	"github.com/recto-edge/recto/internal/extract/read/scratch"
 )
 
 // inkMap is a binarised image: each pixel is ink or background.
@@ -18,8 +19,11 @@ type inkMap struct {
 
 func newInkMap(w, h int) *inkMap {
 	stride := w/64 + 1
-	return &inkMap{w: w, h: h, stride: stride, ink: make([]uint64, stride*h)}
+	return &inkMap{w: w, h: h, stride: stride, ink: inkBuffers.Get(stride * h)}
 }
+
+// inkBuffers holds the bits of inkMaps that are no longer used.
+var inkBuffers scratch.Pool[uint64]
 
 func (p *inkMap) row(y int) []uint64 { return p.ink[y*p.stride:][:p.stride] }
 
@@ -44,6 +48,10 @@ func binarise(img image.Image) *inkMap {
 			clear(thresholds)
 		}
 		pixels, ink := g.Pix[y*g.Stride:][:p.w], p.row(y)
+		if y%tile > 0 && bytes.Equal(pixels, g.Pix[(y-1)*g.Stride:][:p.w]) { // as between the lines of a rendered page
+			copy(ink, p.row(y-1))
+			continue
+		}
 		for x := grey.SkipWhite(pixels, 0); x < p.w; x = grey.SkipWhite(pixels, x+8) {
 			threshold := &thresholds[x/tile]
 			if *threshold == 0 {

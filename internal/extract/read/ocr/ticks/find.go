@@ -39,6 +39,8 @@ func FindOutside(img image.Image, wordHeight int, words []doc.Word) (boxes []doc
 	}
 	p := binarise(img)
 	letters := newInkMap(p.w, p.h)
+	defer inkBuffers.Put(p.ink)
+	defer inkBuffers.Put(letters.ink)
 	for _, w := range words {
 		if isLettering(w.Text) {
 			letters.fill(image.Rect(w.Box[0], w.Box[1], w.Box[2], w.Box[3]))
@@ -153,8 +155,19 @@ func (p *inkMap) markHorizontalInk(y int, skip, mark []uint64) {
 	mark[len(mark)-1] = v | (v<<1|left>>63)&(v>>1)
 }
 
-// onVerticalLine reports whether a vertical line may pass through (x, y), allowing one pixel for skewed scans.
-func (p *inkMap) onVerticalLine(x, y int) bool { return p.inkAt(x, y) || p.inkAt(x+1, y) }
+// hasVerticalLine reports whether a line of height h runs down from (x, y) and lacks at most gaps pixels. It may deviate
+// one pixel to the right, for skewed scans. y must not be negative.
+func (p *inkMap) hasVerticalLine(x, y, h, gaps int) bool {
+	if x < -1 || x >= p.w {
+		return h <= gaps
+	}
+	left, right, end := max(x, 0), x+1, min(y+h, p.h)
+	gaps -= y + h - end
+	for row := y * p.stride; row < end*p.stride && gaps >= 0; row += p.stride {
+		gaps -= int(^(p.ink[row+left>>6]>>(left&63) | p.ink[row+right>>6]>>(right&63)) & 1)
+	}
+	return gaps >= 0
+}
 
 // boxUnder tests whether a horizontal line in the image is the top side of a check box, and returns that box. The
 // line runs from x0 to x1 at height y. It returns false unless there is a box with sides of at least minSide
@@ -171,7 +184,8 @@ func (p *inkMap) boxUnder(x0, x1, y, minSide int) (doc.Box, bool) {
 		if !p.mayBeBottomSide(x0, x1, y+h) {
 			continue
 		}
-		side := func(x int) bool { return p.isVerticalSide(x, y, h) }
+		gaps := allowedGaps(h)
+		side := func(x int) bool { return p.hasVerticalLine(x, y, h, gaps) }
 		left, right := -1, -1
 		for d := 0; d <= width/4; d++ {
 			if left < 0 && side(x0+d-1) {
@@ -205,17 +219,12 @@ func (p *inkMap) mayBeBottomSide(x0, x1, y int) bool {
 	return gaps >= 0
 }
 
-// isVerticalSide reports whether a nearly unbroken vertical line of height h starts at (x, y).
-func (p *inkMap) isVerticalSide(x, y, h int) bool {
-	inked := h
-	for k := y; k < y+h; k++ {
-		if !p.onVerticalLine(x, k) {
-			if inked--; float64(inked)/float64(h) < straight {
-				return false
-			}
-		}
+// allowedGaps returns the number of pixels that a side of a box, of the given length, may lack.
+func allowedGaps(length int) (gaps int) {
+	for float64(length-gaps-1)/float64(length) >= straight {
+		gaps++
 	}
-	return true
+	return gaps
 }
 
 // hasVerticalSides is a quick test of whether a horizontal line could be the top side of a check box. The line
@@ -225,15 +234,7 @@ func (p *inkMap) hasVerticalSides(x0, x1, y, minSide int) bool {
 	width := x1 - x0
 	lowest, highest := max(minSide, width*7/10), width*13/10
 	gaps := int(float64(highest)*(1-straight)) + 1 // maximum missing pixels in a side
-	hasSide := func(x int) bool {
-		missing := 0
-		for k := y; k < y+lowest && missing <= gaps; k++ {
-			if !p.onVerticalLine(x, k) {
-				missing++
-			}
-		}
-		return missing <= gaps
-	}
+	hasSide := func(x int) bool { return p.hasVerticalLine(x, y, lowest, gaps) }
 	left, right := false, false
 	for d := 0; d <= width/4 && !(left && right); d++ {
 		left, right = left || hasSide(x0+d-1), right || hasSide(x1-d-1)
