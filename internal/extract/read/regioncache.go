@@ -55,19 +55,36 @@ func digestPixels(operation string, img image.Image) (digest [sha256.Size]byte, 
 		return digest, false
 	}
 	size, h := img.Bounds().Size(), sha256.New()
-	h.Write(fmt.Appendln(nil, operation, size, depth))
-	var above []byte
+	h.Write(fmt.Appendln(nil, operation, size, depth, digestBlock))
+	var above, changes []byte
 	for y := range size.Y {
 		row := pixels[y*stride:][:size.X*depth]
-		if bytes.Equal(row, above) { // comparing is much faster than hashing, and many rows are blank
-			h.Write([]byte{0})
-			continue
-		}
-		h.Write([]byte{1})
-		h.Write(row)
+		changes = appendChanges(changes[:0], row, above)
+		h.Write(changes)
 		above = row
 	}
 	return [sha256.Size]byte(h.Sum(nil)), true
+}
+
+// digestBlock is the number of bytes that appendChanges compares at a time.
+const digestBlock = 32
+
+// appendChanges appends to out an unambiguous encoding of row that omits the blocks which equal those of the row above,
+// because comparing is much faster than hashing. above is nil for the first row.
+func appendChanges(out, row, above []byte) []byte {
+	const sameRow, sameBlock, newBlock = 0, 1, 2
+	if bytes.Equal(row, above) {
+		return append(out, sameRow)
+	}
+	for from := 0; from < len(row); from += digestBlock {
+		to := min(from+digestBlock, len(row))
+		if above != nil && bytes.Equal(row[from:to], above[from:to]) {
+			out = append(out, sameBlock)
+		} else {
+			out = append(append(out, newBlock), row[from:to]...)
+		}
+	}
+	return out
 }
 
 // Limits of a memoryCache, in bytes.

@@ -58,3 +58,18 @@ func TestRegionCacheIsBoundedAndHoldsNoPlainText(t *testing.T) {
 		t.Errorf("the cache holds %d bytes, want 1 to %d", size, maxRegionCacheBytes)
 	}
 }
+
+func TestDigestCoversEveryPixel(t *testing.T) {
+	t.Parallel()
+	img := image.NewGray(image.Rect(0, 0, 2*digestBlock+5, 3))
+	blank, _ := digestPixels("words", img)
+	seen := map[[len(blank)]byte]bool{blank: true}
+	for i := range img.Pix { // each image differs from the one before in one pixel
+		img.Pix[i] = 1
+		digest, _ := digestPixels("words", img)
+		if seen[digest] {
+			t.Fatalf("pixel %d does not change the digest", i)
+		}
+		seen[digest] = true
+	}
+}

@@ -1,6 +1,7 @@
 package decode
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"image"
@@ -168,6 +169,10 @@ func halved(img *image.Gray) *image.Gray {
 	for y := range out.Rect.Dy() {
 		to := out.Pix[y*out.Stride : (y+1)*out.Stride]
 		a, b := img.Pix[2*y*img.Stride:][:2*len(to)], img.Pix[(2*y+1)*img.Stride:][:2*len(to)]
+		if y > 0 && bytes.Equal(a, img.Pix[(2*y-2)*img.Stride:][:len(a)]) && bytes.Equal(b, img.Pix[(2*y-1)*img.Stride:][:len(b)]) {
+			copy(to, out.Pix[(y-1)*out.Stride:])
+			continue
+		}
 		x := 0
 		for ; len(a) >= 8 && len(b) >= 8; x, a, b = x+4, a[8:], b[8:] { // four pixels at a time, each in 16 bits
 			const low = 0x00ff00ff00ff00ff

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"image"
 	"math"
+	"slices"
 	"strings"
 	"sync"
 )
@@ -23,6 +24,8 @@ const (
 
 	// clearlyDifferent is a distance beyond which the exact figure changes no decision.
 	clearlyDifferent = maxMatchDistance/maxDistanceRatio + 0.01
+	// distanceSlack is added to the limit of a comparison, so that a distance at the limit is still computed exactly.
+	distanceSlack = 0.001
 )
 
 // digitShape is the bitmap of a digit, scaled to a fixed grid, and its width-to-height ratio.
@@ -125,21 +128,45 @@ func (p samplePoint) interpolate(row []uint8) float64 {
 }
 
 // distanceTo returns how much the bitmap s differs from the given digit, from 0 (identical) to clearlyDifferent. It compares s
-// with that digit in each reference typeface and uses the closest match, or the first one within goodEnough.
-func (s *digitShape) distanceTo(digit int, goodEnough float64) float64 {
+// with that digit in each reference typeface and uses the closest match.
+func (s *digitShape) distanceTo(digit int) float64 {
 	best, references := clearlyDifferent, referenceDigits()[digit]
-	for k := 0; k < len(references) && best > goodEnough; k++ {
-		t, sum := &references[k], 0
-		if widthWeight*math.Abs(s.aspect-t.aspect) >= best {
-			continue
-		}
-		limit := int((best-widthWeight*math.Abs(s.aspect-t.aspect))*255*float64(len(s.ink))) + 1
-		for row := 0; row < len(s.ink) && sum <= limit; row += gridWide {
-			sum += sumOfDifferences(binary.LittleEndian.Uint64(s.ink[row:]), binary.LittleEndian.Uint64(t.ink[row:]))
-		}
-		best = min(best, float64(sum)/float64(len(s.ink))/255+widthWeight*math.Abs(s.aspect-t.aspect))
+	for k := range references {
+		best = s.distanceUpTo(&references[k], best)
 	}
 	return best
+}
+
+// distanceUpTo returns how much the bitmap s differs from t, or most if that is less.
+func (s *digitShape) distanceUpTo(t *digitShape, most float64) float64 {
+	if widthWeight*math.Abs(s.aspect-t.aspect) >= most {
+		return most
+	}
+	sum, limit := 0, int((most-widthWeight*math.Abs(s.aspect-t.aspect))*255*float64(len(s.ink)))+1
+	for row := 0; row < len(s.ink) && sum <= limit; row += gridWide {
+		sum += sumOfDifferences(binary.LittleEndian.Uint64(s.ink[row:]), binary.LittleEndian.Uint64(t.ink[row:]))
+	}
+	return min(most, float64(sum)/float64(len(s.ink))/255+widthWeight*math.Abs(s.aspect-t.aspect))
+}
+
+// recentMatches holds, for each digit, the references that have matched on a page. A page has few typefaces, so trying
+// these first spares most comparisons.
+type recentMatches [10][]*digitShape
+
+// confirm reports whether s matches the given digit in any reference typeface.
+func (m *recentMatches) confirm(s *digitShape, digit int) bool {
+	matches := func(t *digitShape) bool { return s.distanceUpTo(t, maxMatchDistance+distanceSlack) <= maxMatchDistance }
+	if slices.ContainsFunc(m[digit], matches) {
+		return true
+	}
+	references := referenceDigits()[digit]
+	for k := range references {
+		if matches(&references[k]) {
+			m[digit] = append(m[digit], &references[k])
+			return true
+		}
+	}
+	return false
 }
 
 // sumOfDifferences returns the sum of the absolute differences between the eight bytes of a and those of b.
@@ -153,16 +180,17 @@ func sumOfDifferences(a, b uint64) int {
 
 // resemblesOtherDigit reports whether s, which should show digit, clearly looks like a different digit.
 func (s *digitShape) resemblesOtherDigit(digit int) bool {
-	own := s.distanceTo(digit, maxMatchDistance)
+	own := s.distanceTo(digit)
 	if own <= maxMatchDistance {
 		return false
 	}
+	limit := min(maxMatchDistance, maxDistanceRatio*own) + distanceSlack
 	for d := range 10 {
-		if d == digit {
-			continue
-		}
-		if distance := s.distanceTo(d, 0); distance <= maxMatchDistance && distance < maxDistanceRatio*own {
-			return true
+		references := referenceDigits()[d]
+		for k := 0; k < len(references) && d != digit; k++ {
+			if distance := s.distanceUpTo(&references[k], limit); distance <= maxMatchDistance && distance < maxDistanceRatio*own {
+				return true
+			}
 		}
 	}
 	return false
@@ -175,11 +203,12 @@ func (v *view) suspectRegions(words []PDFWord, blanks []PDFRect) (out []PDFRect)
 	if v.fine == nil {
 		return nil
 	}
+	var recent recentMatches
 	scale := 2 * v.scale
 	for _, w := range words {
 		for _, d := range w.Digits {
 			s, ok := sampleShape(v.fine, d.Box.X0*scale, d.Box.Y0*scale, d.Box.X1*scale, d.Box.Y1*scale)
-			if ok && s.resemblesOtherDigit(int(d.Says-'0')) {
+			if digit := int(d.Says - '0'); ok && !recent.confirm(&s, digit) && s.resemblesOtherDigit(digit) {
 				out = append(out, w.Box)
 				break
 			}

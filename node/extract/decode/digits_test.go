@@ -80,7 +80,7 @@ func TestDigitShapes(t *testing.T) {
 				}
 				for says := '0'; says <= '9'; says++ {
 					if s.resemblesOtherDigit(int(says-'0')) != (says != is) {
-						t.Errorf("%s, size %v: %c that is said to be %c: %.2f from it, %.2f from itself", name, size, is, says, s.distanceTo(int(says-'0'), 0), s.distanceTo(int(is-'0'), 0))
+						t.Errorf("%s, size %v: %c that is said to be %c: %.2f from it, %.2f from itself", name, size, is, says, s.distanceTo(int(says-'0')), s.distanceTo(int(is-'0')))
 					}
 				}
 			}

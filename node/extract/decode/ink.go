@@ -7,6 +7,7 @@ import (
 	"image/draw"
 
 	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
+	"github.com/recto-edge/recto/internal/extract/read/scratch"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -15,6 +16,7 @@ import (
 // solid areas are not counted: they are what forms and tables are made of.
 func (v *view) uncovered(words []PDFWord, pictures []PDFPicture) (share float64, rest []PDFRect) {
 	ink := v.ink()
+	defer scratch.Bytes.Put(ink.Pix)
 	total := bytes.Count(ink.Pix, []byte{1})
 	if total == 0 {
 		return 0, nil
@@ -58,7 +60,7 @@ const (
 // not part of a ruled line.
 func (v *view) ink() *image.Gray {
 	w, h := v.img.Rect.Dx(), v.img.Rect.Dy()
-	out := image.NewGray(v.img.Rect)
+	out := &image.Gray{Pix: scratch.Bytes.Get(w * h), Stride: w, Rect: v.img.Rect}
 	for y0 := 0; y0 < h; y0 += cell {
 		for x0 := 0; x0 < w; x0 += cell {
 			v.inkIn(image.Rect(x0, y0, min(x0+cell, w), min(y0+cell, h)), out)

@@ -10,6 +10,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/read/scratch"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -45,7 +46,8 @@ func FindInScan(img *image.Gray, words []doc.Word, textHeight int, skew float64)
 // find returns the rulings in img, whose origin is (0, 0). It ignores the edges of words.
 func find(img *image.Gray, words []doc.Word, o options) []doc.Box {
 	w, h := img.Rect.Dx(), img.Rect.Dy()
-	flags := make([]uint8, h*img.Stride)
+	flags := scratch.Bytes.Get(h * img.Stride)
+	defer scratch.Bytes.Put(flags)
 	for _, word := range words {
 		b := word.Box
 		r := image.Rect(int(float64(b[0])/o.scale)-1, int(float64(b[1])/o.scale)-1, int(float64(b[2])/o.scale)+2, int(float64(b[3])/o.scale)+2).Intersect(img.Rect)
@@ -123,13 +125,11 @@ func (t *tracer) change(i int) int { return int(t.pix[i+t.aside]) - int(t.pix[i-
 
 // findAll returns the rulings of at least minLength pixels, as boxes of u and v.
 func (t *tracer) findAll(minLength int) (found []doc.Box) {
+	first, step := minLength/2, minLength*2/3
 	for v := margin; v < t.breadth-margin; v++ {
-		for u := minLength / 2; u < t.length; u += minLength * 2 / 3 {
+		for u := t.nextEdge(first, v, step); u < t.length; u = t.nextEdge(u+step, v, step) {
 			i := u*t.along + v*t.aside
 			change := t.change(i)
-			if change < t.contrast && change > -t.contrast || t.flags[i]&(inWord|t.traced) != 0 {
-				continue
-			}
 			sign := cmp.Compare(change, 0)
 			if sign*t.change(i+t.aside) > sign*change {
 				continue // the edge is sharper in the next row
@@ -143,6 +143,19 @@ func (t *tracer) findAll(minLength int) (found []doc.Box) {
 		}
 	}
 	return found
+}
+
+// nextEdge returns the first of u, u+step and so on where the brightness changes across v, outside words and traced edges.
+// If there is none, the result is at least t.length.
+func (t *tracer) nextEdge(u, v, step int) int {
+	before, after, flags := t.pix[(v-1)*t.aside:], t.pix[(v+1)*t.aside:], t.flags[v*t.aside:]
+	length, stride, faint, skipped := t.length, step*t.along, t.contrast-1, inWord|t.traced
+	for i := u * t.along; u < length; u, i = u+step, i+stride {
+		if uint(int(after[i])-int(before[i])+faint) > uint(2*faint) && flags[i]&skipped == 0 {
+			break
+		}
+	}
+	return u
 }
 
 // follow adds the pixels of the edge at u, v to t.path, in the direction step, and returns the last one. Within
