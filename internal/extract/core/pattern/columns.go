@@ -81,14 +81,6 @@ func otherCases(r rune, out []rune) []rune {
 	return out
 }
 
-// matchesRune is like in.MatchRune(r), which folds the case anew for each instruction. cases are the other cases of r.
-func matchesRune(in *syntax.Inst, r rune, cases []rune) bool {
-	if len(in.Rune) != 1 {
-		return in.MatchRune(r)
-	}
-	return in.Rune[0] == r || syntax.Flags(in.Arg)&syntax.FoldCase != 0 && slices.Contains(cases, in.Rune[0])
-}
-
 // addColumn adds a column to s.next for r and for all characters that the expression cannot distinguish from r.
 func (s *lazyDFA) addColumn(r rune) {
 	var different charSet

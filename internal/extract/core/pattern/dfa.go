@@ -13,7 +13,7 @@ import (
 // instructions for every character; lazyDFA caches these sets as states.
 type lazyDFA struct {
 	mu       sync.Mutex
-	prog     *syntax.Prog
+	prog     *program
 	anchored bool     // the expression matches only at the start of the text
 	locating bool     // states list their instructions by priority, and matching continues after the first match
 	groups   []string // the names of the capturing groups, after one element for the whole match
@@ -84,15 +84,15 @@ func newLazyDFA(expr string) *lazyDFA {
 	if err != nil {
 		panic("pattern: " + err.Error())
 	}
-	s := &lazyDFA{prog: prog, groups: groups, anchored: prog.StartCond()&syntax.EmptyBeginText != 0, seen: make([]bool, len(prog.Inst))}
-	s.tests = characterTests(prog)
+	s := &lazyDFA{prog: newProgram(prog), groups: groups, anchored: prog.StartCond()&syntax.EmptyBeginText != 0}
+	s.tests, s.seen = characterTests(prog), make([]bool, len(prog.Inst))
 	s.resetCache()
 	return s
 }
 
 // newLocator returns a locating DFA for the expression of s.
 func (s *lazyDFA) newLocator() *lazyDFA {
-	l := &lazyDFA{prog: s.prog, tests: s.tests, anchored: true, locating: true, seen: make([]bool, len(s.prog.Inst))}
+	l := &lazyDFA{prog: s.prog, tests: s.tests, anchored: true, locating: true, seen: make([]bool, len(s.prog.insts))}
 	l.resetCache()
 	return l
 }
@@ -103,7 +103,7 @@ func (s *lazyDFA) resetCache() {
 	s.next, s.columns = make([][]stateID, firstColumn), [latinEnd]uint16{}
 	var open []uint32
 	if s.locating {
-		open = append(open, uint32(s.prog.Start))
+		open = append(open, s.prog.start)
 	}
 	for _, before := range startContexts {
 		s.internState(open, before, false)
@@ -207,7 +207,7 @@ func (s *lazyDFA) advance(was dfaState, r rune) (open []uint32, matched bool) {
 	defer func() { s.todo, s.open = todo, open }()
 	clear(seen)
 	if was.open == "" { // nextState adds the matches that begin here to all other states
-		todo = append(todo, uint32(s.prog.Start))
+		todo = append(todo, s.prog.start)
 	}
 	for i := len(was.open) - 4; i >= 0; i -= 4 {
 		todo = append(todo, binary.LittleEndian.Uint32([]byte(was.open[i:i+4])))
@@ -218,20 +218,20 @@ func (s *lazyDFA) advance(was dfaState, r rune) (open []uint32, matched bool) {
 			continue
 		}
 		seen[pc] = true
-		switch in := &s.prog.Inst[pc]; in.Op {
+		switch in := &s.prog.insts[pc]; in.op {
 		case syntax.InstMatch:
 			return open, true
 		case syntax.InstAlt, syntax.InstAltMatch:
-			todo = append(todo, in.Arg, in.Out)
+			todo = append(todo, in.arg, in.out)
 		case syntax.InstCapture, syntax.InstNop:
-			todo = append(todo, in.Out)
+			todo = append(todo, in.out)
 		case syntax.InstEmptyWidth:
-			if syntax.EmptyOp(in.Arg)&^here == 0 {
-				todo = append(todo, in.Out)
+			if syntax.EmptyOp(in.arg)&^here == 0 {
+				todo = append(todo, in.out)
 			}
 		case syntax.InstRune, syntax.InstRune1, syntax.InstRuneAny, syntax.InstRuneAnyNotNL:
-			if matchesRune(in, r, cases) {
-				open = append(open, in.Out)
+			if s.prog.matchesAnyCase(in, r, cases) {
+				open = append(open, in.out)
 			}
 		}
 	}
