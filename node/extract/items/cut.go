@@ -77,8 +77,13 @@ func (l tableLine) hasText(roles columnRoles) bool {
 // with a currency, or if the column or the document has no amounts with decimals.
 func (r *Reader) hasAmount(l tableLine, col int) bool {
 	return l.anyPiece(col, func(p layout.Piece) bool {
-		a, ok := value.ParseMoney(p.Text, r.page.Hints)
-		return ok && (a.Decimals > 0 || r.page.Largest == 0 || a.Currency != "" && p.IsWholeCell() || col == l.wholeAmounts && p.IsWholeCell())
+		a := r.amounts.Get(p.Text, func(s string) *value.Amount {
+			if a, ok := value.ParseMoney(s, r.page.Hints); ok {
+				return &a
+			}
+			return nil
+		})
+		return a != nil && (a.Decimals > 0 || r.page.Largest == 0 || a.Currency != "" && p.IsWholeCell() || col == l.wholeAmounts && p.IsWholeCell())
 	})
 }
 

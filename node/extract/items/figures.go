@@ -49,35 +49,51 @@ func parseQuantity(s string, h value.Hints) (value.Parsed, bool) {
 // parseCellValue parses the text of a table cell as a canonical value of type t. It returns false if s is not such
 // a value.
 func (r *Reader) parseCellValue(t doc.FieldType, s string) (string, bool) {
-	s, h := s[strings.LastIndex(s, "=")+1:], r.page.Hints
-	if t != doc.Number {
-		return value.Canonical(t, s, h)
+	v := r.cellValues.Get(typedText{t, s}, r.canonicalOf)
+	return v.value, v.ok
+}
+
+// typedText is the text of a cell and the type as which it is parsed.
+type typedText struct {
+	typ  doc.FieldType
+	text string
+}
+
+// cellValue holds the results of parseCellValue.
+type cellValue struct {
+	value string
+	ok    bool
+}
+
+// canonicalOf implements parseCellValue without its cache.
+func (r *Reader) canonicalOf(cell typedText) cellValue {
+	s, h := cell.text[strings.LastIndex(cell.text, "=")+1:], r.page.Hints
+	if cell.typ != doc.Number {
+		v, ok := value.Canonical(cell.typ, s, h)
+		return cellValue{v, ok}
 	}
 	s = strings.TrimSpace(perUnitPrefix.ReplaceAllString(s, ""))
 	if at := trailingRate.FindStringIndex(s); at != nil && at[0] > 0 && at[1] == len(s) {
 		s = s[:at[0]]
 	}
 	n, ok := parseQuantity(s, h)
-	return n.Value, ok
+	return cellValue{n.Value, ok}
 }
 
-// parseFigure returns the number in the text of a cell, ignoring units and currency, or nil if there is none.
+// parseFigure returns the number in the text of a cell, ignoring units and currency, or nil if there is none. The result
+// is cached, and must not be modified.
 func (r *Reader) parseFigure(s string) *big.Rat {
-	figure := r.figures.Get(s, func(string) string {
+	return r.figures.Get(s, func(string) *big.Rat {
 		if wholeAmount.MatchString(s) {
 			if a, ok := value.ParseMoney(s, r.page.Hints); ok {
-				return a.Value
+				return parseRat(a.Value)
 			}
 		}
 		if v, ok := r.parseCellValue(doc.Number, s); ok {
-			return v
+			return parseRat(v)
 		}
-		return ""
-	})
-	if figure == "" {
 		return nil
-	}
-	return parseRat(figure)
+	})
 }
 
 // parseRat parses a canonical number. It returns nil if s is invalid.
@@ -229,13 +245,18 @@ func (m *rowBuilder) isAdjustedProduct(quantity, price, total *big.Rat) bool {
 		if slices.Contains([]string{"10", "100", "1000"}, tok.Text) && m.r.isProduct(quantity, divRat(price, parseRat(tok.Text)), total) {
 			return true
 		}
-		if off := m.r.parseFigure(tok.Text); off != nil && off.Sign() != 0 && m.r.isProduct(quantity, price, new(big.Rat).Add(total, off.Abs(off))) &&
-			off.Cmp(total) != 0 && off.Cmp(price) != 0 && off.Cmp(quantity) != 0 {
-			return true
+		if figure := m.r.parseFigure(tok.Text); figure != nil && figure.Sign() != 0 {
+			off := new(big.Rat).Abs(figure)
+			if off.Cmp(total) != 0 && off.Cmp(price) != 0 && off.Cmp(quantity) != 0 && m.r.isProduct(quantity, price, new(big.Rat).Add(total, off)) {
+				return true
+			}
+		}
+		if !grid.IsFigure(tok.Text) {
+			continue
 		}
 		v, ok := value.CanonicalPercent(strings.Trim(tok.Text, "()[]-–−"), m.r.page.Hints)
 		percent := parseRat(v)
-		if !ok || !grid.IsFigure(tok.Text) || percent == nil || percent.Sign() <= 0 || percent.Cmp(hundred) >= 0 || percent.Cmp(quantity) == 0 && !strings.Contains(tok.Text, "%") {
+		if !ok || percent == nil || percent.Sign() <= 0 || percent.Cmp(hundred) >= 0 || percent.Cmp(quantity) == 0 && !strings.Contains(tok.Text, "%") {
 			continue
 		}
 		part := mulRat(price, divRat(percent, hundred))
@@ -328,7 +349,10 @@ func splitRate(ps []layout.Piece) (quantities, rates []layout.Piece) {
 }
 
 // parseTaxRate parses the text of a cell as a tax rate. It returns "" if there is none.
-func (r *Reader) parseTaxRate(s string) string {
+func (r *Reader) parseTaxRate(s string) string { return r.taxRates.Get(s, r.findTaxRate) }
+
+// findTaxRate implements parseTaxRate without its cache.
+func (r *Reader) findTaxRate(s string) string {
 	if strings.HasPrefix(strings.ToUpper(strings.Replace(s, " ", "", 1)), "O%") { // a zero read as the letter O
 		return "0"
 	}

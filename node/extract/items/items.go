@@ -8,6 +8,7 @@
 package items
 
 import (
+	"math/big"
 	"slices"
 	"strings"
 	"sync"
@@ -34,8 +35,13 @@ type Reader struct {
 	finders        map[finderKey]*grid.Finder // see finderFor
 	labelledTotals func() map[int64]bool      // cached set of the amounts labelled as totals
 
-	tables  memo.Table[tableKey, parsedTable]
-	figures memo.Table[string, string] // see parseFigure
+	tables memo.Table[tableKey, [][]entry] // see readTables
+
+	// Each cell is parsed for several roles that its column may have.
+	figures    memo.Table[string, *big.Rat]      // see parseFigure
+	cellValues memo.Table[typedText, cellValue]  // see parseCellValue
+	amounts    memo.Table[string, *value.Amount] // see hasAmount
+	taxRates   memo.Table[string, string]        // see parseTaxRate
 }
 
 // New returns a Reader for page p.
@@ -96,8 +102,37 @@ func (r *Reader) ChooseTable(spec doc.FieldSpec, totals Totals) (doc.Field, bool
 
 // readTables returns the entries of each table that has the header which spec defines. If fromRight is positive, the
 // amounts are taken from the column with that number, counted from the right, where that column can hold them.
+// The caller may modify the result.
 func (r *Reader) readTables(spec doc.FieldSpec, fromRight int) (tables [][]entry) {
-	finder := r.finderFor(spec)
+	parse := func(key tableKey) [][]entry { return r.parseTables(spec, key.finder, fromRight) }
+	for _, entries := range r.tables.Get(tableKey{r.finderFor(spec), fromRight}, parse) {
+		tables = append(tables, cloneEntries(entries))
+	}
+	return tables
+}
+
+// tableKey identifies a result of parseTables. It is cached, because tables are read both before and after the
+// document's totals are known.
+type tableKey struct {
+	finder    *grid.Finder
+	fromRight int
+}
+
+// cloneEntries returns a deep copy of entries.
+func cloneEntries(entries []entry) []entry {
+	entries = slices.Clone(entries)
+	for i := range entries {
+		cells := slices.Clone(entries[i].cells)
+		for k, c := range cells {
+			cells[k] = accept.Clone(c)
+		}
+		entries[i].cells = cells
+	}
+	return entries
+}
+
+// parseTables implements readTables without its cache.
+func (r *Reader) parseTables(spec doc.FieldSpec, finder *grid.Finder, fromRight int) (tables [][]entry) {
 	var previous []item
 	for i := 0; i < len(r.page.Layout.Rows); i++ {
 		if h, ok := r.headerAt(spec, finder, r.page.Layout.Rows[i]); ok {
@@ -105,10 +140,7 @@ func (r *Reader) readTables(spec doc.FieldSpec, fromRight int) (tables [][]entry
 			if n := len(tables); n > 0 && len(tables[n-1]) > 0 {
 				body = r.continueDescription(tables[n-1], previous, body)
 			}
-			parsed := r.tables.Get(tableKey{finder, i, len(body), fromRight}, func(tableKey) parsedTable {
-				return parsedTable{h, r.parseItems(h, body, fromRight)}
-			})
-			h, previous = parsed.header, parsed.items
+			previous = r.parseItems(h, body, fromRight)
 			entries := r.entriesOf(h, previous)
 			if !slices.ContainsFunc(entries, entry.isDescribed) && !h.HasHeading("quantity") && slices.ContainsFunc(h.Columns, isTaxColumn) {
 				entries = nil // a tax summary
@@ -117,19 +149,6 @@ func (r *Reader) readTables(spec doc.FieldSpec, fromRight int) (tables [][]entry
 		}
 	}
 	return tables
-}
-
-// tableKey identifies a printed table by the index of its header's row and the number of rows in its body.
-type tableKey struct {
-	finder                  *grid.Finder
-	header, rows, fromRight int
-}
-
-// parsedTable is a header and its items after parseItems. It is cached, because a table is read both before and after
-// the document's totals are known.
-type parsedTable struct {
-	header *tableHeader
-	items  []item
 }
 
 // entriesOf converts the items below the table header h to entries.

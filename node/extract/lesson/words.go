@@ -51,7 +51,7 @@ func withWords(view []float32, words []uint32, says func(uint32) float64) []floa
 // with its place: left of it, right of it, above and below; and for names and
 // addresses those in it and those of the lines before and after.
 func (r *Reader) wordsAround(c *page.Scored) []uint32 {
-	var out []uint32
+	out := make([]uint32, 0, 32)
 	put := func(place, word string) {
 		if word != "" && len(word) < 40 {
 			h := fnv.New32a()
@@ -103,13 +103,12 @@ func (r *Reader) wordsOver(c *page.Scored, step int, place string, put func(plac
 		return
 	}
 	rw := r.Page.Layout.Rows[i]
-	h := r.Page.Layout.Heights[c.Page]
+	h, over, inRow := r.Page.Layout.Heights[c.Page], place+" ", place+" row "
 	for k, t := range rw.Tokens {
-		w := shapeOf(t)
 		if t.Box[0] < c.Box[2]+h && t.Box[2] > c.Box[0]-h {
-			put(place+" ", w)
+			put(over, shapeOf(t))
 		} else if k < 3 {
-			put(place+" row ", w)
+			put(inRow, shapeOf(t))
 		}
 	}
 }

@@ -49,8 +49,8 @@ func LabelsOf(specs []doc.FieldSpec) []Label {
 			if strings.HasPrefix(s, "!") {
 				out = append(out, Label{Field: -1, Form: value.Squash(s)})
 			} else if !IsDefinedTerm(s) || f.Role() == doc.RoleProse { // defined terms occur only in prose
-				g := rankGroup(s)
-				out = append(out, Label{Field: i, Form: value.Squash(s), Rank: rank[g], Of: total[g], nonLatinOnly: g == 1 && len(value.Squash(s)) < minFuzzyLen})
+				g, form := rankGroup(s), value.Squash(s)
+				out = append(out, Label{Field: i, Form: form, Rank: rank[g], Of: total[g], nonLatinOnly: g == 1 && len(form) < minFuzzyLen})
 				rank[g]++
 			}
 		}

@@ -59,7 +59,12 @@ func (r *Reader) findBlocks() []block {
 }
 
 // entriesOn returns the amounts that end a cell of rw, each with the nearest text to its left.
-func (r *Reader) entriesOn(rw *layout.Row) (out []entry) {
+func (r *Reader) entriesOn(rw *layout.Row) []entry {
+	return slices.Clone(r.rowEntries.Get(rw, r.findEntriesOn))
+}
+
+// findEntriesOn implements entriesOn without its cache.
+func (r *Reader) findEntriesOn(rw *layout.Row) (out []entry) {
 	for _, c := range r.page.CandidatesOnRow(rw.Index, doc.Money) {
 		cell := rw.CellOf(c.At.To - 1)
 		endsCell := strings.Trim(rw.TextOf(layout.Span{From: c.At.To, To: cell.To}), " :|*") == "" // but for a ruling line or a footnote mark
@@ -67,10 +72,11 @@ func (r *Reader) entriesOn(rw *layout.Row) (out []entry) {
 			continue
 		}
 		e := entry{Candidate: c, left: rw.BoxOf(cell)[0]}
-		for _, at := range rw.Cells {
+		for _, at := range slices.Backward(rw.Cells) {
 			at.To = min(at.To, c.At.From)
 			if text := rw.TextOf(at); value.HasLetters(text, 3) && !r.isCurrencyCell(text) || taxes.IsFreight(text) {
 				e.label = text
+				break
 			}
 		}
 		out = append(out, e)

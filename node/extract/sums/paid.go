@@ -93,11 +93,14 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 		}
 	}
 	stamp := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return paidStamp.MatchString(rw.TextOf(c)) })
-	conditional, settled, paidWord := locale.Has("conditions", text), locale.Has("settled", text), locale.Has("paid stamps", text)
+	settled, paidWord, methods := locale.Has("settled", text), locale.Has("paid stamps", text), len(paymentMethod.FindAllStringIndex(text, -1))
+	if stamp < 0 && !settled && !paidWord && methods == 0 {
+		return Unpaid
+	}
+	conditional := locale.Has("conditions", text)
 	if stamp >= 0 && !conditional && r.isPlacedLikeStamp(rw, rw.Cells[stamp]) {
 		return classifyStamp(rw.TextOf(rw.Cells[stamp]))
 	}
-	methods := len(paymentMethod.FindAllStringIndex(text, -1))
 	byCard := methods > 0 && !namesDeferredPayment(text)
 	settled = settled && (!conditional || methods > 0 || locale.Has("settled", paidProviso.ReplaceAllString(text, "")))
 	statesPaid := settled || byCard && (repeatsTotal || paidWord || locale.Has("money taken", text))

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/find/memo"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/items"
@@ -31,6 +32,8 @@ type Reader struct {
 	items  *items.Reader
 	facts  *Facts  // see Facts
 	blocks []block // see findBlocks
+
+	rowEntries memo.Table[*layout.Row, []entry] // see entriesOn
 
 	// Working state of Reconcile; see validate.Sums. A field that the document type lacks has no candidates.
 	checks validate.Sums

@@ -84,3 +84,13 @@ func record(f *doc.Field, e doc.Evidence) {
 		a.writeTo(f)
 	}
 }
+
+// Clone returns a copy of the table cell or single value f that shares neither its evidence nor its box with f.
+func Clone(f doc.Field) doc.Field {
+	f.Checks, f.FailedChecks = slices.Clone(f.Checks), slices.Clone(f.FailedChecks)
+	f.Alternatives, f.Evidence = slices.Clone(f.Alternatives), slices.Clone(f.Evidence)
+	if f.Box != nil {
+		f.Box = new(*f.Box)
+	}
+	return f
+}

@@ -213,8 +213,8 @@ func (id identity) compare(page identity) difference {
 		kind:   page.kind != heading.Unknown && id.isInvoice() && (page.kind == heading.CreditNote) != (id.kind == heading.CreditNote),
 		number: page.number != "" && id.number != "" && !isSameNumber(page.number, id.number),
 		date:   page.date != "" && page.date != id.date,
-		total: func() bool {
-			return page.total() > 0 && id.total() > 0 && page.total() != id.total() && !id.printsAmount(page.total())
+		total: func() bool { // id.total comes last, because it extracts all amounts of another page
+			return page.total() > 0 && !id.printsAmount(page.total()) && id.total() > 0 && page.total() != id.total()
 		},
 		issuer: func() bool { return page.details().issuer != "" && !id.prints(page.details().issuer) },
 
@@ -270,7 +270,7 @@ func (id identity) suggestsOwnInvoice(page identity, own difference) bool {
 		return true
 	}
 	// A total alone may also be that of a section, so here the page number counts.
-	return id.isInvoice() && page.position <= 1 && own.total() && (own.issuer() || id.addsUp() && page.date != "" && (own.date || page.addsUp()))
+	return id.isInvoice() && page.position <= 1 && (own.issuer() || page.date != "" && (own.date || page.addsUp()) && id.addsUp()) && own.total()
 }
 
 // weighNotice is weigh for a page that is headed as a notice. A delivery note or an order confirmation is a usual

@@ -57,15 +57,16 @@ func (h *Header) findColumnEdge(k int, rows []*layout.Row, isEntry func(*layout.
 	a, b := h.Columns[k-1], h.Columns[k]
 	from := (a.Box[0] + a.Box[2]) / 2
 	to := max((b.Box[0]+b.Box[2])/2, from+1)
-	cost := make([]int, to-from) // cost of an edge at each x
+	cost := make([]int, to-from+1) // how the cost of an edge changes at each x
 	for _, row := range rows {
 		weight := 1
 		if isEntry(row) {
 			weight = entryWeight
 		}
 		addCost := func(x0, x1 int) {
-			for x := max(x0, from); x < min(x1, to); x++ {
-				cost[x-from] += weight
+			if x0, x1 = max(x0, from), min(x1, to); x0 < x1 {
+				cost[x0-from] += weight
+				cost[x1-from] -= weight
 			}
 		}
 		side := func(box doc.Box) {
@@ -90,7 +91,10 @@ func (h *Header) findColumnEdge(k int, rows []*layout.Row, isEntry func(*layout.
 			addCost(box[0]+1, to)
 		}
 	}
-	return from + cheapestCut(cost, a.Box[2]-from, b.Box[0]-from)
+	for x := 1; x < len(cost); x++ {
+		cost[x] += cost[x-1]
+	}
+	return from + cheapestCut(cost[:to-from], a.Box[2]-from, b.Box[0]-from)
 }
 
 // findFigureBetween returns a figure of row that stands between the headings of the columns k-1 and k, if both hold
