@@ -138,7 +138,7 @@ func averagingModel(inputs, outputs byte) model {
 		constant("bias", integers, strings.Repeat("\x00", 4*int(outputs)), outputs),
 		field(11, field(1, inputName), floatTensor), field(12, field(1, "y"), floatTensor))
 	versions := "\x08\x0a" + field(8, "\x10\x11") + field(8, field(1, "recto"), "\x10\x01") // IR 10, operator sets 17 and 1
-	return model{[][]byte{[]byte(versions + graph)}, "y"}
+	return model{parts: [][]byte{[]byte(versions + graph)}, output: "y"}
 }
 
 // TestKernelDoesNotOverflow uses the inputs for which the kernel's bound is tight: inputs beyond ±21 overflow its 16-bit sums.

@@ -17,6 +17,7 @@ const inputName = "x"
 type model struct {
 	parts  [][]byte // concatenated Protocol Buffers merge, so a later part adds nodes to the graph of the first
 	output string
+	sum    string // the start of the SHA-256 of the parts; a test verifies it, so that no start has to compute it
 }
 
 //go:embed models/det.onnx
@@ -41,9 +42,9 @@ var han []byte
 var hanCharset string
 
 var models = map[string]model{
-	Detector:   {[][]byte{detector}, "fetch_name_0"},
-	Recogniser: {[][]byte{recogniser, scriptHead}, "steps"},
-	Han:        {[][]byte{han}, "steps"},
+	Detector:   {[][]byte{detector}, "fetch_name_0", "efa6da8deae0a575"},
+	Recogniser: {[][]byte{recogniser, scriptHead}, "steps", "9c187bbdfdff1cb4"},
+	Han:        {[][]byte{han}, "steps", "62ce3c13670b97ba"},
 }
 
 // HanCharset is like Charset for the classes of Han.

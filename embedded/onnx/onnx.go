@@ -9,8 +9,6 @@ package onnx
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"slices"
@@ -68,11 +66,7 @@ func (rt *Runtime) Net(name string) (*Net, error) {
 	if !ok {
 		return nil, fmt.Errorf("onnx: unknown model %q", name)
 	}
-	hash := sha256.New()
-	for _, part := range model.parts {
-		hash.Write(part)
-	}
-	n := &Net{rt: rt, model: model, digest: name + "@sha256:" + hex.EncodeToString(hash.Sum(nil)[:8])}
+	n := &Net{rt: rt, model: model, digest: name + "@sha256:" + model.sum}
 	rt.nets[name] = n
 	return n, nil
 }

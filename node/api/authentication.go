@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"regexp"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/gofiber/fiber/v2"
@@ -17,7 +18,7 @@ import (
 // them beside the key. It proves nothing and opens nothing.
 const personHeader = "Recto-Person"
 
-var personForm = regexp.MustCompile(`^[\pL\pN][\pL\pN._@+-]{0,62}$`)
+var personForm = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[\pL\pN][\pL\pN._@+-]{0,62}$`) }) // slow to compile
 
 // authenticate finds out who is asking: by API key, or else by session cookie.
 // Credentials that do not hold are refused, save where everybody may enter.
@@ -39,7 +40,7 @@ func (c *call) authenticate() error {
 		c.who, err = c.s.auth.CheckKey(secret)
 		a, was := c.s.auth, c.who
 		c.still = func() bool { now, err := a.CheckKey(secret); return err == nil && now == was }
-		if person := c.Get(personHeader); personForm.MatchString(person) {
+		if person := c.Get(personHeader); personForm().MatchString(person) {
 			c.who.Person = person
 		}
 	case token != "":

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"golang.org/x/text/unicode/norm"
@@ -46,7 +47,7 @@ type account struct {
 const maxNameLength = 63
 
 var (
-	userForm  = regexp.MustCompile(`^[\pL\p{Nd}][\pL\pM\p{Nd}._@+'-]{0,62}$`)
+	userForm  = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^[\pL\p{Nd}][\pL\pM\p{Nd}._@+'-]{0,62}$`) }) // slow to compile
 	notInName = regexp.MustCompile(`[^\pL\pM\p{Nd}._@+'-]+`)
 )
 
@@ -55,7 +56,7 @@ var (
 func cleanName(name string) string { return norm.NFC.String(strings.ToLower(strings.TrimSpace(name))) }
 
 func checkName(name string) error {
-	if !userForm.MatchString(name) {
+	if !userForm().MatchString(name) {
 		return doc.Errorf(doc.Invalid, "user name %q: use 1 to 63 letters, digits and . _ @ + -", name)
 	}
 	return nil
