@@ -102,6 +102,9 @@ func (l *Log) appendUntilDecided(ctx context.Context, r doc.Record) (uint64, err
 
 // Tombstone returns the tombstone of a document, if this node's index shows the document as erased.
 func (l *Log) Tombstone(id doc.ID) (r doc.Record, erased bool) {
+	if head, _ := l.index().Head(id); head.State != doc.StateErased { // spares decoding the record
+		return doc.Record{}, false
+	}
 	if r, ok := l.index().Get(id); ok && r.State == doc.StateErased {
 		return r, true
 	}

@@ -45,10 +45,10 @@ func (s *OriginalsSample) Advance(ctx context.Context, l *Log) error {
 	if s.cursor == "" {
 		s.cursor = doc.IDFromDigest(sha256.Sum256([]byte(rand.Text())))
 	}
-	next, err := l.index().After(s.cursor, sampleSize)
+	next, err := l.index().Heads("", s.cursor, sampleSize)
 	if err == nil && len(next) < sampleSize {
 		var first []doc.Record
-		first, err = l.index().After("", sampleSize-len(next))
+		first, err = l.index().Heads("", "", sampleSize-len(next))
 		next = append(next, first...)
 	}
 	if err != nil {

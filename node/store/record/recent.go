@@ -86,7 +86,7 @@ func (f *feed) checkRecent(ctx context.Context) {
 // backfills those it lacks.
 func (f *feed) verifyOlderThan(ctx context.Context, before time.Time) error {
 	for id, arrived := range f.recent.olderThan(before) {
-		latest, known := f.l.index().Get(id)
+		latest, known := f.l.index().Head(id)
 		if known {
 			held, err := f.sink.Held(ctx, id)
 			if err == nil && f.needsBackfill(held, latest) {
