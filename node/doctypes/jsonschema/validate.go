@@ -61,6 +61,7 @@ func (d document) newValidator() (*validator.Schema, error) {
 	c.UseLoader(validator.SchemeURLLoader{}) // supports no scheme, not even file
 	c.UseRegexpEngine(newPattern)
 	c.AssertFormat()
+	c.RegisterFormat(timeFormat("date", time.DateOnly)) // the library's message would quote Go's parser
 	c.RegisterFormat(timeFormat("date-time", time.RFC3339, "2006-01-02T15:04:05"))
 	c.RegisterFormat(timeFormat("time", "15:04:05Z07:00", time.TimeOnly, "15:04"))
 	err := c.AddResource(location, plain(d.standalone(d.root)))
