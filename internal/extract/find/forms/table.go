@@ -203,7 +203,9 @@ func (r Reader) readEntries(spec doc.FieldSpec, t table, head *layout.Row, from 
 			break
 		}
 		ends := r.endsTable(spec, t, row, maxCells)
-		if ends && !r.tableContinues(spec, t, next, max(maxCells, countFilledCells(cells))) ||
+		// A lone phrase that stands a line further away than the entries do is the heading of what follows the table.
+		isHeading := maxCells > 1 && !isNewEntry && len(row.Cells) == 1 && !value.HasDigit(row.Text) && gap > gapAbove+h
+		if (ends || isHeading) && !r.tableContinues(spec, t, next, max(maxCells, countFilledCells(cells))) ||
 			!ends && len(columns) > 1 && gap >= lineGap*h && isLabelledLine(row) {
 			break
 		}
