@@ -117,14 +117,16 @@ def main() -> None:
     parser.add_argument("server", help="path of llama-server")
     parser.add_argument("models", help="folder with the model file")
     parser.add_argument("data", type=Path, help="folder with labels.jsonl, site.json and the documents")
+    parser.add_argument("--limit", type=int, help="measure only this many invoices, the earliest ones")
     args = parser.parse_args()
     labels = [json.loads(line) for line in (args.data / "labels.jsonl").read_text().splitlines()]
     first: dict[str, Json] = {}
     for label in sorted(labels, key=lambda x: (x["date"], x["id"])):
         if label["type"] == "invoice" and label.get("office"):
             first.setdefault(label["vendor"], label)
-    runs = [measure(args, list(first.values()), with_model) for with_model in (False, True)]
-    print(f"\n{f'{len(first)} first invoices':<44}{'without model':>15}{'with model':>12}")
+    invoices = list(first.values())[:args.limit]
+    runs = [measure(args, invoices, with_model) for with_model in (False, True)]
+    print(f"\n{f'{len(invoices)} first invoices':<44}{'without model':>15}{'with model':>12}")
     for title, key in [
         ("straight-through", "straight_through"), ("  wrong among them", "passed_wrong"),
         ("unverified values in review", "unverified"), ("  with which the model agrees", "agreed"),
@@ -132,10 +134,10 @@ def main() -> None:
     ]:
         print(f"{title:<44}{runs[0][key]:>15}{runs[1][key]:>12}")
     for title, times in [
-        ("CPU seconds a document", [r["milliseconds"] / 1000 / len(first) for r in runs]),
+        ("CPU seconds a document", [r["milliseconds"] / 1000 / len(invoices) for r in runs]),
         ("CPU seconds a one-page document", [r["one_page_milliseconds"] / 1000 / max(1, r["one_page"]) for r in runs]),
     ]:
-        print(f"{title:<44}{times[0]:>15.1f}{times[1]:>12.1f}")
+        print(f"{title:<44}{times[0]:>15.2f}{times[1]:>12.2f}")
 
 
 if __name__ == "__main__":

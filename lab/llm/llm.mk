@@ -5,6 +5,8 @@ LLAMA_SERVER ?=
 LLAMA_BIN    := $(call absolute,$(or $(LLAMA_SERVER),$(LLAMA)/env/bin/llama-server))
 LLM_MODELS   ?= $(CACHE)/llm-models
 LLM_DATA     ?= $(RECTO_DATA)/real_invoices
+# The number of invoices that bench-llm measures; by default, each supplier's first.
+LLM_LIMIT    ?=
 
 .PHONY: llama-server bench-llm bench-llm-schemas
 # Sets up llama-server with libraries for this processor, and prints its path.
@@ -15,7 +17,7 @@ llama-server:
 bench-llm: llama-server build ## Install and test the real local model (downloads 5 GB once), and compare review effort with and without it (40 minutes)
 	$(call debian,python3)
 	$(BIN) llm install --download-only --dir $(call absolute,$(LLM_MODELS))
-	python3 lab/llm/benchmark.py $(BIN) $(LLAMA_BIN) $(call absolute,$(LLM_MODELS)) $(call quote,$(LLM_DATA))
+	python3 lab/llm/benchmark.py $(BIN) $(LLAMA_BIN) $(call absolute,$(LLM_MODELS)) $(call quote,$(LLM_DATA)) $(if $(LLM_LIMIT),--limit $(call quote,$(LLM_LIMIT)))
 
 # The folder for the servers and the model of soak-llm-servers. ONLY_SERVER=ollama or ONLY_SERVER=llama-server tests only one.
 LLM_SERVERS ?= $(CACHE)/llm-servers
