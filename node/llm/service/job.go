@@ -221,7 +221,10 @@ func (j *job) ask(ctx context.Context) doc.Result {
 // noteFailure remembers the first failure that may end by itself.
 func (j *job) noteFailure(p doc.Provider, err error) {
 	kind := provider.DelayOf(err)
-	if doc.DetailOf(err) == doc.DetailCloudStopped && j.Settings().Stopped() == nil { // the cluster has no leader
+	switch {
+	case j.Settings().Stopped() != nil: // no test request can end an outage during an emergency stop
+		return
+	case doc.DetailOf(err) == doc.DetailCloudStopped: // the cluster has no leader
 		kind = provider.Paused
 	}
 	if kind != provider.NoDelay && j.delayed == nil {

@@ -42,6 +42,26 @@ func TestOutageDelaysAndTheRequestFollows(t *testing.T) {
 	}
 }
 
+func TestEmergencyStopEndsTheWaitForAnOutage(t *testing.T) {
+	t.Parallel()
+	s := keyed(t, llmtest.Config{})
+	s.recordOutage("far", maxOutage)
+	followUp := s.read(s.add(1, "10.50").ID)
+	s.recordOutage("far", time.Minute)
+	reading := s.read(s.add(2, "10.50").ID)
+	if s.Backlog().Waiting != 2 {
+		t.Fatalf("before the stop: %+v", s.Backlog())
+	}
+	if err := s.Gate.Stop(t.Context(), "admin"); err != nil {
+		t.Fatal(err)
+	}
+	for _, id := range []doc.ID{followUp.ID, reading.ID} {
+		if r := s.runJob(id); r.State != doc.StateReview || waitKindOf(r) != forRetry {
+			t.Errorf("%s is %s, and awaits a model: %t", id, r.State, r.AwaitsModel())
+		}
+	}
+}
+
 func TestRateLimitedModelIsNotProbedWhileDocumentsWait(t *testing.T) {
 	t.Parallel()
 	s := keyed(t, llmtest.Config{})
