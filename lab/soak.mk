@@ -130,15 +130,16 @@ soak-chaos-scenarios: build ## Test cluster growth, rolling upgrade, failover an
 
 # The last release is built unless PREVIOUS names a binary.
 PREVIOUS         ?=
+SCENARIO         ?=
 LAST_RELEASE_BIN := $(if $(PREVIOUS),,$(CACHE)/release/recto-$(LAST_RELEASE))
 PREVIOUS_BIN     := $(call absolute,$(or $(PREVIOUS),$(LAST_RELEASE_BIN)))
 $(CACHE)/release/recto-%:
 	packaging/build-release.sh $* $@
 
 .PHONY: soak-upgrade
-soak-upgrade: build $(LAST_RELEASE_BIN) ## Upgrade three nodes under load from the last release or PREVIOUS=path/to/recto, and roll one back (root)
+soak-upgrade: build $(LAST_RELEASE_BIN) ## Upgrade and roll back nodes under load, also while documents wait for a model (root; PREVIOUS=path/to/recto; SCENARIO=x runs one)
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
-	$(CACHE)/chaos-run -previous $(PREVIOUS_BIN) -bin $(BIN) -out $(call quote,$(CHAOS_OUT))
+	$(CACHE)/chaos-run -previous $(PREVIOUS_BIN) -bin $(BIN) -scenario $(call quote,$(SCENARIO)) -out $(call quote,$(CHAOS_OUT))
 
 SAFE_SEEDS ?= 10
 SAFE_FIRST ?= 1

@@ -40,6 +40,7 @@ func (r *Recto) Judge(ctx context.Context, c *Cluster, h history.History, before
 			look := context.WithoutCancel(ctx)
 			final := history.Final{
 				Views: r.details(look, c, r.lists(look, c, 0), h), Disks: r.disks(c, h), Copies: copies, Before: before, Anew: r.MadeAnew(look, c),
+				HasModel: r.HasModel,
 			}
 			found := history.Check(h, final)
 			if len(found) == 0 {

@@ -4,6 +4,7 @@ package chaos
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/binary"
 	"encoding/json"
@@ -32,6 +33,8 @@ type Recto struct {
 
 	// MixedReleases is true if nodes run different releases, which archive one revision with different fields.
 	MixedReleases bool
+	// HasModel is true if a language model may replace the result of a document in review.
+	HasModel bool
 
 	mu      sync.Mutex
 	bins    map[*Member]string // of members that run another build
@@ -53,6 +56,13 @@ func (r *Recto) Use(m *Member, bin string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.bins[m] = bin
+}
+
+// binOf returns the binary that m runs.
+func (r *Recto) binOf(m *Member) string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return cmp.Or(r.bins[m], r.Bin)
 }
 
 // Forget lets go of what is known of a cluster that ended.
@@ -97,13 +107,7 @@ name = %q
 
 // Command implements System.
 func (r *Recto) Command(c *Cluster, m *Member) *exec.Cmd {
-	r.mu.Lock()
-	bin := r.Bin
-	if other := r.bins[m]; other != "" {
-		bin = other
-	}
-	r.mu.Unlock()
-	cmd := exec.Command(bin, "up", "--config", r.configFile(c, m))
+	cmd := exec.Command(r.binOf(m), "up", "--config", r.configFile(c, m))
 	// The clock counts for nothing but with a binary made by Build.
 	cmd.Env = append(os.Environ(), "HOME="+c.base, clockEnv+"="+clockFile(m), delayEnv+"="+r.Delay.String(), holderEnv+"="+holderPatience.String())
 	cmd.Env = append(cmd.Env, r.Env...)
@@ -276,7 +280,7 @@ func (r *Recto) Deliver(ctx context.Context, m *Member, p paper.Paper) Answer {
 	if x == nil {
 		return Answer{Err: errors.New("the member has no address yet")}
 	}
-	receipt, err := x.Submit(ctx, p.Name, bytes.NewReader(p.Body), int64(len(p.Body)), client.SubmitOptions{})
+	receipt, err := x.Submit(ctx, p.Name, bytes.NewReader(p.Body), int64(len(p.Body)), client.SubmitOptions{Type: p.Type, Priority: p.Priority})
 	if err != nil {
 		return Answer{Err: err}
 	}

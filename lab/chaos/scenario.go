@@ -30,6 +30,7 @@ type Story struct {
 	Pause      time.Duration       `json:"pause"`
 	Settled    time.Duration       `json:"settled"` // from the end of the load until everything was judged
 	Violations []history.Violation `json:"violations"`
+	Requests   *ModelRequests      `json:"model_requests,omitempty"`
 	Error      string              `json:"error,omitempty"`
 }
 
@@ -43,28 +44,52 @@ type story struct {
 	c    *Cluster
 	load *Load
 	out  Story
+
+	stopUploads func() // does nothing while none are running
 }
 
 // tell runs a scenario in a new cluster of so many members.
 func tell(ctx context.Context, name string, cfg Config, r *Recto, members int, rate float64, script func(*story) error) (Story, error) {
-	cfg.System, cfg.Members = r, members
-	c, err := Start(ctx, cfg)
+	s, err := newStory(ctx, name, cfg, r, members, rate)
 	if err != nil {
 		return Story{Name: name, Error: err.Error()}, err
 	}
-	s := &story{ctx: ctx, r: r, c: c, out: Story{Name: name, Seed: cfg.Seed, Violations: []history.Violation{}}}
-	s.load = NewLoad(c, Plan{Seed: cfg.Seed, Rate: rate, Again: 0.05})
-	sending, stop := context.WithCancel(ctx)
+	s.startUploads()
+	return s.finish(script(s))
+}
+
+// newStory starts a cluster of the given size. The caller must call finish.
+func newStory(ctx context.Context, name string, cfg Config, r *Recto, members int, rate float64) (*story, error) {
+	cfg.System, cfg.Members = r, members
+	c, err := Start(ctx, cfg)
+	if err != nil {
+		return nil, err
+	}
+	return &story{
+		ctx: ctx, r: r, c: c, load: NewLoad(c, Plan{Seed: cfg.Seed, Rate: rate, Again: 0.05}), stopUploads: func() {},
+		out: Story{Name: name, Seed: cfg.Seed, Violations: []history.Violation{}},
+	}, nil
+}
+
+// startUploads uploads documents in the background until stopUploads is called.
+func (s *story) startUploads() {
+	sending, stop := context.WithCancel(s.ctx)
 	sent := make(chan struct{})
 	go func() { defer close(sent); s.load.Run(sending) }()
-	if err := script(s); err != nil {
-		s.out.Error = err.Error()
+	s.stopUploads = func() { stop(); <-sent; s.load.Drain() }
+}
+
+// finish checks that the cluster has every document, and stops the cluster. failure is the error of a step, or nil.
+func (s *story) finish(failure error) (_ Story, err error) {
+	ctx, r, c := s.ctx, s.r, s.c
+	timeout := settleTime
+	if failure != nil {
+		s.out.Error, timeout = failure.Error(), settling // the documents may never finish
 	}
-	stop()
-	<-sent
+	s.stopUploads()
 	h := s.load.Drain()
 	from := time.Now()
-	judge, cancel := context.WithTimeout(ctx, settleTime)
+	judge, cancel := context.WithTimeout(ctx, timeout)
 	s.out.Violations = append(s.out.Violations, r.Judge(judge, c, h, nil)...)
 	cancel()
 	s.out.Settled = time.Since(from)
@@ -109,6 +134,32 @@ func (s *story) leave(m *Member, dead bool) error {
 	})
 }
 
+// install restarts node m with the binary bin, and waits until all nodes are ready. text describes the step.
+func (s *story) install(m *Member, bin, text string) error {
+	return s.step(m.Name+" "+text, func(ctx context.Context) error {
+		if err := s.restartWith(ctx, m, bin); err != nil {
+			return err
+		}
+		return s.awaitAll(ctx, m)
+	})
+}
+
+func (s *story) restartWith(ctx context.Context, m *Member, bin string) error {
+	if err := m.Term(ctx); err != nil {
+		return err
+	}
+	s.r.Use(m, bin)
+	return s.c.Restart(m)
+}
+
+// awaitAll waits until the restarted node m and all other nodes are ready.
+func (s *story) awaitAll(ctx context.Context, m *Member) error {
+	if err := s.c.awaitReady(ctx, m); err != nil {
+		return err
+	}
+	return s.r.await(ctx, s.c.Members, "all are ready", allReady(len(s.c.Members())))
+}
+
 // Growth is one box that becomes three, loses one, replaces it, becomes five and
 // three again.
 func Growth(ctx context.Context, cfg Config, r *Recto) (Story, error) {
@@ -139,31 +190,16 @@ func Growth(ctx context.Context, cfg Config, r *Recto) (Story, error) {
 func Rolling(ctx context.Context, cfg Config, r *Recto, newer string, minLevel int) (Story, error) {
 	older := r.Bin
 	return tell(ctx, "rolling upgrade", cfg, r, 3, 5, func(s *story) error {
-		exchange := func(m *Member, bin, text string) error {
-			return s.step(m.Name+" "+text, func(ctx context.Context) error {
-				if err := m.Term(ctx); err != nil {
-					return err
-				}
-				s.r.Use(m, bin)
-				if err := s.c.Restart(m); err != nil {
-					return err
-				}
-				if err := s.c.awaitReady(ctx, m); err != nil {
-					return err
-				}
-				return s.r.await(ctx, s.c.Members, "all are ready", allReady(3))
-			})
-		}
 		for _, m := range s.c.Members() {
-			if err := exchange(m, newer, "gets the new build"); err != nil {
+			if err := s.install(m, newer, "gets the new build"); err != nil {
 				return err
 			}
 		}
 		first := s.c.Members()[0]
-		if err := exchange(first, older, "goes back to the old build"); err != nil {
+		if err := s.install(first, older, "goes back to the old build"); err != nil {
 			return err
 		}
-		if err := exchange(first, newer, "gets the new build again"); err != nil {
+		if err := s.install(first, newer, "gets the new build again"); err != nil {
 			return err
 		}
 		return s.step("finalised", func(ctx context.Context) error {

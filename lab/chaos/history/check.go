@@ -19,6 +19,8 @@ type Final struct {
 	// only they knew may have been done again: a document has two histories then, which
 	// end in one revision.
 	Anew bool
+	// HasModel means that a language model may replace the result of a document in review. No document may finish twice.
+	HasModel bool
 }
 
 // Check names every broken promise, in a fixed order.
@@ -211,7 +213,7 @@ func (c *checker) chain(s Sent, member string, revs []doc.Record) {
 		if r.ID != s.ID || r.SHA256 != s.SHA256 {
 			c.say(Bytes, s.ID, member, "revision %d is of %s", r.Revision, r.ID)
 		}
-		if read(r) {
+		if read(r) && (!c.final.HasModel || r.State == doc.StateDone) {
 			results++
 		}
 	}

@@ -22,6 +22,9 @@ type Paper struct {
 	Body   []byte
 	SHA256 string // of Body, hexadecimal
 	ID     doc.ID // that it must get
+
+	Type     string       // with which it is uploaded; empty: recognised
+	Priority doc.Priority // empty: normal
 }
 
 // cycle is after how many documents the kinds repeat: each has two PDFs, which

@@ -9,6 +9,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/lab/chaos"
@@ -45,16 +47,32 @@ func runScenario(ctx context.Context, name, bin, out string, kills int, cfg chao
 	return errors.Join(err, writeReport(result, name, out))
 }
 
-// runUpgrade upgrades a cluster under load from the released binary previous to bin.
-func runUpgrade(ctx context.Context, previous, bin, out string, cfg chaos.Config) error {
+// runUpgrade runs the scenarios that upgrade nodes under load from the released binary previous to bin: "rolling", which
+// needs no language model, and chaos.ModelUpgrades. If only is not empty, it names the one scenario to run.
+func runUpgrade(ctx context.Context, previous, bin, only, out string, cfg chaos.Config) (failed error) {
 	previous, err := filepath.Abs(previous)
 	if err != nil {
 		return err
 	}
-	r := chaos.NewRecto(previous)
-	r.MixedReleases = true
-	story, err := chaos.Rolling(ctx, cfg, r, bin, 0)
-	return errors.Join(err, failureOf(story), writeReport(story, "upgrade", out))
+	var names []string
+	run := func(name string, scenario func() (chaos.Story, error)) {
+		if names = append(names, name); (only == "" || only == name) && ctx.Err() == nil {
+			story, err := scenario()
+			failed = errors.Join(failed, err, failureOf(story), writeReport(story, "upgrade-"+name, out))
+		}
+	}
+	run("rolling", func() (chaos.Story, error) {
+		r := chaos.NewRecto(previous)
+		r.MixedReleases = true
+		return chaos.Rolling(ctx, cfg, r, bin, 0)
+	})
+	for _, u := range chaos.ModelUpgrades() {
+		run(u.Name, func() (chaos.Story, error) { return u.Run(ctx, cfg, previous, bin) })
+	}
+	if only != "" && !slices.Contains(names, only) {
+		return fmt.Errorf("there is no upgrade scenario %q; choose one of %s", only, strings.Join(names, ", "))
+	}
+	return errors.Join(failed, ctx.Err())
 }
 
 // failureOf returns an error if a step of the scenario failed, or if the cluster lost or changed a document.
