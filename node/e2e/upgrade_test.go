@@ -39,6 +39,7 @@ func TestUpgrade(t *testing.T) {
 		n.checkCredentials()
 		n.checkWorkContinues()
 		n.checkSchemaAndDeferredReview()
+		n.checkModelJobAndLessons()
 	})
 }
 
@@ -60,6 +61,7 @@ func TestUpgrade_Rebuild(t *testing.T) {
 		n.checkContents()
 		n.checkWorkContinues()
 		n.checkSchemaAndDeferredReview()
+		n.checkModelJobAndLessons()
 	})
 }
 
@@ -232,5 +234,22 @@ func (n upgradedNode) checkSchemaAndDeferredReview() {
 	}
 	if r := n.review(ticket, `{"approve":true}`); r.IsReviewDeferred() {
 		n.t.Error("after its approval, the ticket is still marked as delivered before its review")
+	}
+}
+
+// checkModelJobAndLessons checks that the job of a document that waited for a model runs, and that a layout which a model
+// taught and a dismissed doubt still take effect. The folders before 0.12.0 have none of these.
+func (n upgradedNode) checkModelJobAndLessons() {
+	waiting, recorded := n.Documents["reading-awaits-model.txt"]
+	if !recorded {
+		return
+	}
+	n.until("the waiting document goes on without its model, which is off", func() bool { return n.record(waiting).State == doc.StateReview })
+	permit := n.deliver("next-permit.pdf", "permit", n.archived("next-permit.pdf"))
+	if want := `{"number":"PP-4359","fee":79.5}`; permit.State != doc.StateDone || string(permit.Data) != want {
+		n.t.Errorf("a permit of the learned layout is %s with the data %s, want done with %s", permit.State, permit.Data, want)
+	}
+	if r := n.deliver("next-dismissed-doubt.pdf", "invoice", n.archived("next-dismissed-doubt.pdf")); r.State != doc.StateDone {
+		n.t.Errorf("an invoice with a dismissed doubt is %s with the reasons %v, want done", r.State, r.ReviewReasons)
 	}
 }

@@ -4,13 +4,14 @@
 Usage: record.py RECTO
 
 The result is VERSION.tar.gz beside this script. It contains the folder data, the file manifest.json with the API
-responses of the release, and two documents that the node has not seen. All documents and secrets are made up.
-The language model, the webhook and the bucket are switched off before the node stops, so the test contacts no server.
+responses of the release, and documents that the node has not seen. All documents and secrets are made up.
+The language models, the webhook and the bucket are switched off before the node stops, so the test contacts no server.
 """
 
 import gzip
 import hashlib
 import json
+import re
 import shutil
 import socket
 import subprocess
@@ -21,6 +22,7 @@ import threading
 import time
 import urllib.parse
 import urllib.request
+from collections.abc import Callable
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
@@ -67,23 +69,38 @@ LEASE_SCHEMA = {"title": "Lease", "type": "object", "required": ["tenant", "rent
     "keys": {"type": "object", "additionalProperties": {"type": "integer"}},
 }}
 LEASE = "Lease\n\nTenant: Berta Brook\nRent: 850\nNo pets may be kept.\nThe tenant receives 2 door keys.\n\nRoom     Area\nKitchen  12\nBedroom  18\n"
-# The fake model's answers about LEASE, by field name.
-LEASE_ANSWERS = {
-    "tenant_name": {"printed": "Berta Brook", "value": "Berta Brook"},
-    "rent": {"printed": "850", "value": 850},
-    "pets_allowed": {"printed": "No pets may be kept.", "value": False},
-    "guarantor": {"printed": "", "value": None},
-    "rooms": [{"name": "Kitchen", "area": 12}, {"name": "Bedroom", "area": 18}],
-    "keys": {"printed": "2 door keys", "value": {"_entries": [{"key": "door", "value": 2}]}},
-}
+LEASE_RESPONSE = {"kind": "lease", "further_documents": [], "fields": {
+    "tenant": {"name": "Berta Brook"}, "rent": 850, "petsAllowed": False, "guarantor": None,
+    "rooms": [{"name": "Kitchen", "area": 12}, {"name": "Bedroom", "area": 18}], "keys": {"_entries": [{"key": "door", "value": 2}]},
+}, "passages": [{"field": "petsAllowed", "text": "No pets may be kept."}, {"field": "keys", "text": "2 door keys"}]}
+# The fake model holds back its response about a lease with one of these lines until the line's event is set.
+LATE_LINE, WAITING_LINE = "Signed in Kassel", "Signed in Bonn"
+RELEASES = {LATE_LINE: threading.Event(), WAITING_LINE: threading.Event()}
+REQUEST_IS_HELD = threading.Semaphore(0)
+PERMIT_SCHEMA = {"title": "Parking permit", "type": "object", "required": ["number", "fee"],
+                 "properties": {"number": {"type": "string"}, "fee": {"type": "number"}}}
+KUWAITI_INVOICE = """Salmiya Marine Supplies W.L.L.
+Gulf Road 12, Salmiya, Kuwait
+
+Invoice
+Invoice number: SM-2207
+Invoice date: 22 October 2026
+
+Subtotal      KWD 125.500
+Delivery      KWD 6.275
+Total         KWD 131.775
+"""
+DISCLAIMER: Line = (9, 60, 330, "This is not a VAT invoice")
 DATEV_SETTINGS = {"consultant": "1001", "client": "1", "year": "2026-01-01", "expense": "3400"}
 # The responses that are recorded beside those about each document.
 PATHS = ("documents", "types/ticket", "types/ticket/changes", "suppliers", "companies", "retention", "users", "api-keys",
-         "export/batches", "export/templates/ledger", "types/lease", "egress")
+         "export/batches", "export/templates/ledger", "types/lease", "egress", "types/permit/layouts", "api-keys/policy")
 # Responses of which only these members are recorded, because the others depend on the time or are advice.
 SETTINGS = {"llm": ("settings",), "types/ticket/targets": ("targets",), "buckets": ("name", "setting"),
+            "types/permit/targets": ("targets",), "ocr/languages": ("languages",),
             "webhooks": ("name", "url", "states", "types", "private", "paused")}
 BATCHES = 4
+WAITING_DOCUMENT = "reading-awaits-model.txt"  # changes as soon as the next release starts
 
 
 def pdf(*pages: list[Line]) -> bytes:
@@ -132,6 +149,27 @@ def ticket(day: int) -> list[Line]:
     return lines
 
 
+def permit(serial: int) -> list[Line]:
+    """Returns the page of a parking permit."""
+    return [(16, 60, 780, "Borough of Hagenau"), (14, 60, 710, "Parking permit for residents"),
+            (11, 60, 660, "Registered as:"), (11, 220, 660, f"PP-{4100 + 37 * serial}"),
+            (11, 60, 636, "Paid at the counter:"), (11, 220, 636, f"{30 + 7 * serial}.50"),
+            (9, 60, 520, "Display this permit behind the windscreen"), (9, 60, 60, "Town Hall, Market Square 1, Hagenau")]
+
+
+def model_response(prompt: str) -> object:
+    """Returns the fake model's response to the text of a request."""
+    for line, release in RELEASES.items():
+        if line in prompt:
+            REQUEST_IS_HELD.release()
+            release.wait()
+    if "Berta Brook" in prompt:
+        return LEASE_RESPONSE | {"kind": "other"} if LATE_LINE in prompt else LEASE_RESPONSE
+    if found := re.search(r"(PP-\d+).*?(\d+\.50)", prompt):
+        return {"kind": "permit", "fields": {"number": found[1], "fee": float(found[2])}, "passages": [], "further_documents": []}
+    return {"fields": {"gross_total": 1487.50}}  # the connection test
+
+
 class FakeServer(BaseHTTPRequestHandler):
     """FakeServer acts as a language model and as the receiver of a webhook. It refuses requests for a bucket."""
 
@@ -140,9 +178,7 @@ class FakeServer(BaseHTTPRequestHandler):
         if self.path == "/webhook":
             self.respond(200, {})
             return
-        answer: object = {"gross_total": "1.487,50"}  # the connection test
-        if "Berta Brook" in json.dumps(request):
-            answer = {"kind": "lease", "fields": LEASE_ANSWERS, "further_documents": []}
+        answer = model_response(json.dumps(request["messages"]))
         self.respond(200, {"choices": [{"message": {"role": "assistant", "content": json.dumps(answer)}, "finish_reason": "stop"}],
                            "usage": {"prompt_tokens": 900, "completion_tokens": 90}})
 
@@ -185,13 +221,13 @@ class Node:
             sys.exit(f"recto {' '.join(args)}: {done.stderr.decode()}")
         return json.JSONDecoder().raw_decode(done.stdout.decode())[0]
 
-    def request(self, path: str, body: object = None) -> bytes:
-        """Sends a GET request to the API, or a POST request if there is a body."""
-        return self.send(f"/api/v1/{path}", None if body is None else json.dumps(body).encode(), "application/json")
+    def request(self, path: str, body: object = None, method: str | None = None) -> bytes:
+        """Sends a request to the API. Without a method, it is a GET request, or a POST request if there is a body."""
+        return self.send(f"/api/v1/{path}", None if body is None else json.dumps(body).encode(), "application/json", method)
 
-    def send(self, path: str, body: bytes | None, content_type: str) -> bytes:
+    def send(self, path: str, body: bytes | None, content_type: str, method: str | None = None) -> bytes:
         key = json.loads((self.data / "local.json").read_text())["key"]
-        request = urllib.request.Request(self.url + path, body, {"Authorization": "Bearer " + key, "Content-Type": content_type})
+        request = urllib.request.Request(self.url + path, body, {"Authorization": "Bearer " + key, "Content-Type": content_type}, method=method)
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as response:
             return bytes(response.read())
 
@@ -199,6 +235,21 @@ class Node:
         """Uploads a document and returns its ID. The name starts with the state in which the document must end."""
         self.documents[name] = self.run("submit", "-", "--name", name, "--wait", *flags, stdin=content)["id"]
         return self.documents[name]
+
+    def submit_held(self, name: str, line: str) -> str:
+        """Uploads a lease with a line of RELEASES, and returns its ID once the fake model has received the request."""
+        self.documents[name] = self.run("submit", "-", "--name", name, "--type", "lease", stdin=f"{LEASE}\n{line}\n".encode())["id"]
+        if not REQUEST_IS_HELD.acquire(timeout=120):
+            sys.exit(f"{name} was not sent to the model")
+        return self.documents[name]
+
+    def await_record(self, document: str, is_ready: Callable[[Any], bool]) -> Any:
+        """Returns the record of a document once is_ready is true for it."""
+        for _ in range(120):
+            if is_ready(record := json.loads(self.request(f"documents/{document}"))):
+                return record
+            time.sleep(1)
+        sys.exit(f"{record['name']} stays in the state {record['state']}")
 
 
 def free_address() -> str:
@@ -251,18 +302,46 @@ def add_unexported(node: Node) -> None:
     """Adds documents that no batch contains, so that a later release may export them differently."""
     node.submit("any-card-statement.txt", CARD_STATEMENT.encode())
     node.submit("any-greek-invoice.html", GREEK_INVOICE.encode())
-    # 0.11.0 keeps the inferred amount due of 840.00 in this record.
     node.run("review", node.submit("done-corrected-840-to-480.pdf", pdf(invoice(20, TRANSPOSED_TOTALS))), "gross_total=480.00", "--approve")
+    node.submit("any-three-decimals.txt", KUWAITI_INVOICE.encode())
+    node.run("review", node.submit("review-copy-as-receipt.pdf", pdf([*invoice(21), (17, 300, 620, "KOPIE")])), "--type", "receipt")
+    node.run("review", node.submit("done-dismissed-doubt.pdf", pdf([*invoice(22), DISCLAIMER])), "--approve")
 
 
 def add_lease(node: Node, server: str) -> None:
-    """Adds a type from a JSON Schema, and a text file that a language model reads."""
+    """Adds a type from a JSON Schema, and text files that a local model reads. It answers one during its review."""
     node.run("types", "add", "-", "--name", "lease", stdin=json.dumps(LEASE_SCHEMA).encode())
     node.run("llm", "setup", "--lan", "--endpoint", server + "/v1", "--model", "fake", "--confirms", "--send", "unredacted", "--pages", "50")
     node.run("llm", "policy", "invoice=redacted", "ticket=redacted-excerpt", "identity=never")
     node.run("llm", "limits", "month=10", "day.receipt=0.50")
     node.submit("review-lease.txt", LEASE.encode(), "--type", "lease")
+    late = node.submit_held("review-late-answer.txt", LATE_LINE)
+    seen = json.loads(node.request(f"documents/{late}"))["revision"]
+    RELEASES[LATE_LINE].set()
+    node.await_record(late, lambda record: record["revision"] > seen)
+    node.request(f"documents/{late}/review", {"revision": seen, "approve": True})
+
+
+def add_permits(node: Node) -> None:
+    """Adds a type that is never reviewed, and whose layout the local model teaches. It then switches that model off."""
+    node.run("types", "add", "-", "--name", "permit", stdin=json.dumps(PERMIT_SCHEMA).encode())
+    node.run("learning", "targets", "permit", "--review", "never")
+    node.run("retention", "set", "permit", "3650d")
+    for serial in range(1, 7):
+        last = node.submit(f"done-permit-{serial}.pdf", pdf(permit(serial)), "--type", "permit")
+    if json.loads(node.request(f"documents/{last}"))["result"].get("asked"):
+        sys.exit("the layout of the permits was not learned: adapt them to this release")
     node.run("llm", "models", "off", node.run("llm", "ls")["settings"]["providers"][0]["name"])
+
+
+def add_waiting_job(node: Node, server: str) -> None:
+    """Adds a document whose request to an external model is unanswered when the node stops, so that its job stays in the log."""
+    node.run("llm", "models", "add", "external", "--kind", "compatible", "--endpoint", server + "/v1", "--model", "fake",
+             "--price-in", "1", "--price-out", "1", "--timeout", "10m", "--confirms", "--requests-per-minute", "60")
+    node.run("llm", "policy", "lease=unredacted")
+    node.run("llm", "models", "on", "external")
+    node.submit_held(WAITING_DOCUMENT, WAITING_LINE)
+    node.run("llm", "models", "off", "external")
 
 
 def add_connections(node: Node, server: str) -> None:
@@ -280,6 +359,11 @@ def select(response: Any, members: tuple[str, ...]) -> object:
     return {name: response[name] for name in members}
 
 
+def only_id(member: dict[str, Any], document: str) -> dict[str, Any]:
+    """Returns a JSON object unchanged, or only its reference to the document if it has one."""
+    return {name: value for name, value in member.items() if value == document} or member
+
+
 def describe(node: Node, key: str) -> dict[str, object]:
     """Returns the manifest. It exits if a document is not in the state that its name promises."""
     batches = [f"export/batches/{number}" for number in range(1, BATCHES + 1)]
@@ -291,11 +375,14 @@ def describe(node: Node, key: str) -> dict[str, object]:
             sys.exit(f"{name} is in the state {record['state']}: adapt the document to this release")
         if record.get("data_problems"):
             sys.exit(f"{name} does not match its schema: {record['data_problems']}")
+        if name == WAITING_DOCUMENT:
+            continue
         paths.append(f"documents/{document}")
         if record["state"] != "erased":
             paths += [f"documents/{document}/revisions", f"documents/{document}/exports"]
             files.append(f"documents/{document}/original")
-    responses = {path: json.loads(node.request(path)) for path in paths}
+    waiting = node.documents[WAITING_DOCUMENT]
+    responses = {path: json.loads(node.request(path), object_hook=lambda o: only_id(o, waiting)) for path in paths}
     responses |= {path: select(json.loads(node.request(path)), members) for path, members in SETTINGS.items()}
     return {
         "user": "anna", "password": PASSWORD, "key": key, "documents": node.documents,
@@ -326,21 +413,27 @@ def main() -> None:
             node.request("users", {"name": "anna", "role": "reviewer", "password": PASSWORD})
             key = node.run("keys", "add", "erp", "--role", "reader", "--types", "invoice")["secret"]
             add_lease(node, f"http://127.0.0.1:{server.server_port}")
+            add_permits(node)
             add_invoices(node)
             add_tickets(node)
             add_batches(node)
             add_unexported(node)
             add_connections(node, f"http://127.0.0.1:{server.server_port}")
+            node.run("keys", "station-extract", "deny")
+            node.request("ocr/languages", {"languages": ["de", "en"]}, "PUT")
+            add_waiting_job(node, f"http://127.0.0.1:{server.server_port}")
             time.sleep(10)  # learning and the supplier statistics follow in the background
             (folder / "manifest.json").write_text(json.dumps(describe(node, key)))
         finally:
             node.process.terminate()
             node.process.wait()
         shutil.rmtree(node.data / "engines")  # large, and unpacked from the binary at each start
-        (folder / "next-ticket.pdf").write_bytes(pdf(ticket(18)))
-        (folder / "repeated-invoice.pdf").write_bytes(pdf([*invoice(2), (9, 60, 300, "Vielen Dank")]))
+        unseen = {"next-ticket.pdf": ticket(18), "repeated-invoice.pdf": [*invoice(2), (9, 60, 300, "Vielen Dank")],
+                  "next-permit.pdf": permit(7), "next-dismissed-doubt.pdf": [*invoice(23), DISCLAIMER]}
+        for name, page in unseen.items():
+            (folder / name).write_bytes(pdf(page))
         with gzip.GzipFile(target, "wb", mtime=0) as packed, tarfile.open(fileobj=packed, mode="w") as archive:
-            for name in ("data", "manifest.json", "next-ticket.pdf", "repeated-invoice.pdf"):
+            for name in ("data", "manifest.json", *unseen):
                 archive.add(folder / name, name, filter=without_owner)
 
 
