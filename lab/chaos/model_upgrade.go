@@ -20,11 +20,10 @@ import (
 
 // ModelUpgrade is a scenario in which nodes are upgraded while documents wait for a language model.
 type ModelUpgrade struct {
-	Name  string
-	nodes int
-	isLAN bool
-	// isBatched means that all requests are deferred, and go to the provider's batch API.
-	isBatched bool
+	Name      string
+	nodes     int
+	isLAN     bool
+	isBatched bool             // all requests are deferred, and go to the provider's batch API
 	limit     int64            // the spending limit at first, in millionths; 0: ampleLimit
 	fault     llmtest.Capacity // of the provider at first
 	steps     []upgradeStep
@@ -51,7 +50,10 @@ func ModelUpgrades() []ModelUpgrade {
 		down                = llmtest.Capacity{Status: http.StatusServiceUnavailable}
 	)
 	return []ModelUpgrade{
-		{Name: "outage-ends-midway", nodes: 3, fault: down, steps: []upgradeStep{follower, report, restore, follower, report, rest, rollBack, rest}},
+		{
+			Name: "outage-ends-midway", nodes: 3, fault: down,
+			steps: []upgradeStep{follower, report, restore, follower, report, rest, rollBack, rest},
+		},
 		{Name: "outage-ends-afterwards", nodes: 3, fault: down, steps: []upgradeStep{leader, report, rest, rollBack, report, rest, restore}},
 		{
 			Name: "rate-limit", nodes: 3, fault: llmtest.Capacity{Requests: 1, Window: 15 * time.Second},

@@ -94,6 +94,26 @@ func TestCheck_ALogMadeAnew(t *testing.T) {
 
 // TestCheck_FindsEachViolation forges one broken promise at a time. The checker
 // must name it, for the right document.
+func TestCheck_ModelMayReplaceOnlyAResultInReview(t *testing.T) {
+	for first, violations := range map[doc.State]int{doc.StateReview: 0, doc.StateDone: 1} {
+		w := newWorld()
+		w.f.HasModel = true
+		w.revise(0, w.papers[2].ID, func(r []doc.Record) []doc.Record {
+			r[2].State = first
+			for _, state := range []doc.State{doc.StateQueued, doc.StateReading, doc.StateDone} {
+				next := r[len(r)-1]
+				next.Revision, next.State = next.Revision+1, state
+				r = append(r, next)
+			}
+			return r
+		})
+		got := slices.DeleteFunc(history.Check(w.h, w.f), func(v history.Violation) bool { return v.Kind != history.Twice })
+		if len(got) != violations {
+			t.Errorf("first result in the state %s: got %v, want %d violations", first, got, violations)
+		}
+	}
+}
+
 func TestCheck_FindsEachViolation(t *testing.T) {
 	hit := func(w *world) doc.ID { return w.papers[2].ID }
 	tests := []struct {
