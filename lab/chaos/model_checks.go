@@ -16,10 +16,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-const (
-	reportPatience = time.Minute      // for which a node's reports may differ from its documents
-	answerPatience = 10 * time.Minute // a node checks a batch's status only every five minutes
-)
+// reportPatience is how long a node's reports may differ from its documents.
+const reportPatience = time.Minute
 
 // documentTally is what the records on one node show.
 type documentTally struct {
@@ -158,7 +156,7 @@ func (u *upgradeRun) checkOutcome() error {
 	u.stopUploads()
 	m := u.c.Members()[0]
 	err := u.step("all documents have the model's values", func(context.Context) error {
-		return retry(u.ctx, answerPatience, func() error {
+		return retry(u.ctx, modelPatience, func() error {
 			t, err := u.tally(u.ctx, m)
 			if err == nil && len(t.unfinished) > 0 {
 				err = fmt.Errorf("%d of %d documents: %s", len(t.unfinished), t.documents, strings.Join(t.unfinished, "; "))

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"sync"
-	"time"
 
 	"github.com/recto-edge/recto/lab/chaos/paper"
 	"github.com/recto-edge/recto/node/doc"
@@ -31,7 +30,6 @@ type ModelRequests struct {
 // documents of paper.MakeProse.
 type provider struct {
 	*llmtest.Limited
-	model  *llmtest.Server
 	server *httptest.Server
 
 	mu      sync.Mutex
@@ -42,8 +40,7 @@ type provider struct {
 // startProvider starts a provider, whose server the caller must close.
 func startProvider() *provider {
 	p := &provider{answers: map[doc.ID]int{}}
-	p.model = llmtest.New(llmtest.Config{Respond: p.respond, BatchTakes: time.Minute})
-	p.Limited = llmtest.NewLimited(p.bill(p.model), llmtest.Capacity{})
+	p.Limited = llmtest.NewLimited(p.bill(llmtest.New(llmtest.Config{Respond: p.respond})), llmtest.Capacity{})
 	p.server = httptest.NewServer(p.Limited)
 	return p
 }
