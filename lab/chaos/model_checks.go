@@ -104,7 +104,7 @@ func (u *upgradeRun) fetchDashboard(ctx context.Context, m *Member) (d dashboard
 	u.r.mu.Lock()
 	request.Header.Set("Authorization", "Bearer "+u.r.keys[u.c])
 	u.r.mu.Unlock()
-	response, err := http.DefaultClient.Do(request)
+	response, err := (&http.Client{Timeout: reportPatience}).Do(request)
 	if err != nil {
 		return d, err
 	}
