@@ -7,12 +7,16 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// The built-in types that are plain data, like a user's type: they have no trained model and no rules of their own.
+// The built-in types that have rules of their own.
 const (
 	Invoice       = doc.TypeBooked
 	Receipt       = "receipt"
 	Identity      = "identity"
 	BankStatement = "bank_statement"
+)
+
+// The built-in types that are plain data, like a user's type: they have no trained model and no rules of their own.
+const (
 	PurchaseOrder = "purchase_order"
 	DeliveryNote  = "delivery_note"
 )
