@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -55,8 +56,8 @@ func (m *memory) Write(ctx context.Context, b Batch) error {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.away != nil {
-		return m.away
+	if err := cmp.Or(m.away, ctx.Err()); err != nil { // like a database, it commits no cancelled write
+		return err
 	}
 	for _, r := range b.Revisions {
 		if m.refuse != nil {
@@ -131,7 +132,11 @@ func (p *positioned) Write(ctx context.Context, b Batch) error {
 	}
 	err := p.memory.Write(ctx, b)
 	if err == nil && moves {
-		p.set(func() { p.position = b.To })
+		p.set(func() {
+			if err = ctx.Err(); err == nil {
+				p.position = b.To
+			}
+		})
 	}
 	return err
 }

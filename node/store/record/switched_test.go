@@ -19,8 +19,8 @@ func (s *switched) Enabled(ctx context.Context) (context.Context, func(), bool) 
 	if s.turn == nil {
 		return ctx, func() {}, false
 	}
-	on, cancel := context.WithCancel(ctx)
-	stop := context.AfterFunc(s.turn, cancel)
+	on, cancel := context.WithCancel(s.turn) // ends together with the turn, and not some time later
+	stop := context.AfterFunc(ctx, cancel)
 	return on, func() { stop(); cancel() }, true
 }
 
