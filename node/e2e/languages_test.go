@@ -149,13 +149,14 @@ func TestSentencesAreKnown(t *testing.T) {
 	}
 	verbs := strings.NewReplacer("%%", "%", "%d", "7", "%.0f", "7", "%q", `"x"`, "%s", "x", "%v", "x", "%w", "x")
 	german := pages.In("de")
+	files := []string{"node/doc/warning_specs.go", "internal/extract/detect/detect.go"}
 	packages := []string{
-		"node/extract", "node/extract/decode", "internal/extract/read", "internal/extract/read/einvoice", "internal/extract/detect",
+		"node/extract", "node/extract/decode", "internal/extract/read", "internal/extract/read/einvoice",
 		"internal/extract/find", "internal/extract/check", "internal/extract/imported",
 		"node/review/suppliers", "node/review/duplicates", "node/review/ledger", "node/review", "node/auth", "node/worker",
 	}
 	for _, s := range sourcetest.Files(t) {
-		if s.IsTest || s.Path != "node/doc/warning_specs.go" && !slices.Contains(packages, s.Package) {
+		if s.IsTest || !slices.Contains(files, s.Path) && !slices.Contains(packages, s.Package) {
 			continue
 		}
 		ast.Inspect(s.Syntax, func(n ast.Node) bool {
