@@ -10,6 +10,8 @@ import (
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
 const numberAndTotal = `"properties":{"invoiceNumber":{"type":"string"},"total":{"type":"number"}}}`
@@ -135,6 +137,46 @@ func TestStoredSchemaMixesNoDocuments(t *testing.T) {
 			len(got.DataProblems) != 1 || got.DataProblems[0].Code != doc.ProblemMixed {
 			t.Errorf("kept whole: %t: got %s, %+v", keptWhole, data, got.DataProblems)
 		}
+	}
+}
+
+// A reviewer has confirmed a file with an invoice of a carrier behind the supplier's, so such a page is usual. It is
+// still a second document, and the reviewer must be able to split the file there.
+func TestStoredSchemaProposesSplitBeforeUsualInvoice(t *testing.T) {
+	t.Parallel()
+	const carrier = `                                        Northern Haulage plc
+                                        Depot Road, Grimsby
+
+                                        Invoice
+Consignment from Hull, delivered by lorry
+
+Invoice number: %s
+Invoice date: 2026-03-16
+
+Freight and pallets                                     50.00
+Subtotal                                                50.00
+VAT 20 %%                                                10.00
+Total EUR                                               60.00`
+	typ, err := jsonschema.Convert([]byte(`{"properties":{"seller_name":{"type":"string"},"invoice_number":{"type":"string"},"total":{"type":"number"}}}`), "own")
+	if err != nil {
+		t.Fatal(err)
+	}
+	typ.Fields[0].Type, typ.Fields[0].Hint = doc.Name, doc.RoleLetterhead.Hint() // pages are usual only for a known issuer
+	file := func(number string) doc.Reading {
+		return joinReadings(editedInvoice("Invoice"), enlarged(fmt.Sprintf(carrier, number), "Invoice"))
+	}
+	confirmed := lesson.Lesson{ID: "first", Reading: file("90551"), Labels: map[string]string{"seller_name": "Anker Tools Ltd", "invoice_number": "4711", "total": "128.40"}}
+	memory := lesson.NewMemory(typ, []lesson.Lesson{confirmed})
+	if !memory.Match(layout.Arrange(file("90614"))).IsUsualPage(1) {
+		t.Fatal("the carrier's page is not usual")
+	}
+	known := Known{typ.Name: {Memory: memory}}
+	out, err := New(Config{OCR: noOCR{}}).Answer(WordsFromPages(file("90614")), Question{Type: typ.Name, Types: []doc.Type{typ}, Knowledge: known, KeptWhole: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := out.Result.Split; got == nil || len(got.Proposed) != 1 || got.Proposed[0].Page != 2 {
+		t.Errorf("got the split %+v, want a proposal for page 2", got)
 	}
 }
 

@@ -83,11 +83,11 @@ func (plan *Plan) findStarts(pages []printedPage) map[int]float64 {
 			starts[here.number] = sure
 		case sure >= ProposeAt:
 			plan.Proposed = append(plan.Proposed, doc.Boundary{Page: here.number, Confidence: sure})
+		}
+		if sure >= ProposeAt {
 			if current.isOtherInvoice(here.id) {
 				plan.Invoices = append(plan.Invoices, here.number)
 			}
-		}
-		if sure >= ProposeAt {
 			first, ended = here, false
 		}
 		if sure >= SplitAt || sure >= ProposeAt && here.id.number != "" {

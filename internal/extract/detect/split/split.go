@@ -29,7 +29,7 @@ type Plan struct {
 	Documents []Document
 	Sheets    []int          // numbers of the separator sheets, which are in no document
 	Proposed  []doc.Boundary // boundaries that are likely, and not split at
-	// Invoices holds the numbers of the proposed pages that are an invoice or a credit note of their own.
+	// Invoices holds the numbers of the pages after a boundary, proposed or not, that are an invoice or a credit note of their own.
 	Invoices []int
 	// Inserts holds the numbers of pages that belong to the document around them, but show another bill, such as a specimen.
 	Inserts []int
