@@ -27,8 +27,8 @@ func (d Document) fillFromBuiltIn(res *doc.Result) {
 	if !mapping.Serves(from.Result.Type, intended) {
 		return
 	}
-	if from.Result.Type == mapping.Receipt && mapping.WantsLineItems(t) {
-		asInvoice := readAs(mapping.Invoice)
+	if from.Result.Type == types.Receipt && mapping.WantsLineItems(t) {
+		asInvoice := readAs(types.Invoice)
 		from.Items = asInvoice.Field("line_items")
 	}
 	var names map[string]string

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -71,7 +72,7 @@ func (m *Classes) Classify(reading doc.Reading, types []doc.Type) Classification
 }
 
 const (
-	invoice              = "invoice"
+	invoice              = types.Invoice
 	headingConfidence    = 0.7 // based on the heading alone; below Sure
 	noEvidenceConfidence = 0.5 // without any evidence
 )

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -54,8 +55,8 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 // match returns the properties of t that mean a field of s.
 func (s Source) match(t doc.Type) []match {
 	matches := kindOf(s.Result.Type).match(t.Fields)
-	if s.Result.Type == Receipt {
-		items := slices.DeleteFunc(kindOf(Invoice).match(t.Fields), func(m match) bool { return m.options[0].Name != lineItems })
+	if s.Result.Type == types.Receipt {
+		items := slices.DeleteFunc(kindOf(types.Invoice).match(t.Fields), func(m match) bool { return m.options[0].Name != lineItems })
 		matches = append(matches, items...)
 	}
 	return append(matches, s.matchExact(t.Fields)...)
@@ -79,7 +80,7 @@ func (s Source) matchExact(specs []doc.FieldSpec) (matches []match) {
 
 // field returns the built-in field t, or nil if the document lacks it.
 func (s Source) field(t *target) *doc.Field {
-	if t.Name == lineItems && s.Result.Type == Receipt {
+	if t.Name == lineItems && s.Result.Type == types.Receipt {
 		return s.Items
 	}
 	switch f := s.Result.Field(t.Name); {
@@ -170,7 +171,7 @@ func overlaps(a, b doc.Field) bool {
 // withoutMisreadings returns found, the values that the labels of spec gave, without those that s shows to be something
 // else: a cell of a table, or for a guessed label the value of another field. m is the match of spec, or zero.
 func (s Source) withoutMisreadings(spec doc.FieldSpec, m match, found []doc.Field) []doc.Field {
-	if spec.Type == doc.Table && len(found) > 0 && !isTaught(found[0]) && len(m.options) > 0 && s.Result.Type == Receipt {
+	if spec.Type == doc.Table && len(found) > 0 && !isTaught(found[0]) && len(m.options) > 0 && s.Result.Type == types.Receipt {
 		found[0].Rows = s.rowsAboveTotal(found[0].Rows)
 		return slices.DeleteFunc(found, func(f doc.Field) bool { return len(f.Rows) == 0 })
 	}

@@ -9,12 +9,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-)
-
-// The built-in types that stand in for each other.
-const (
-	Invoice = "invoice"
-	Receipt = "receipt"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // minGuesses is the number of guessed matches from which a schema is worth a reading as a built-in type.
@@ -50,7 +45,7 @@ func IntendedType(t doc.Type) string {
 // IsForInvoices reports whether t is meant for invoices or receipts.
 func IsForInvoices(t doc.Type) bool {
 	intended := IntendedType(t)
-	return intended == Invoice || intended == Receipt
+	return intended == types.Invoice || intended == types.Receipt
 }
 
 // Serves reports whether a result of the built-in type detected can fill a schema for the type intended, which may be "".
@@ -61,7 +56,7 @@ func Serves(detected, intended string) bool {
 
 // WantsLineItems reports whether t has a property for line items.
 func WantsLineItems(t doc.Type) bool {
-	return slices.ContainsFunc(kindOf(Invoice).match(t.Fields), func(m match) bool { return m.options[0].Name == lineItems })
+	return slices.ContainsFunc(kindOf(types.Invoice).match(t.Fields), func(m match) bool { return m.options[0].Name == lineItems })
 }
 
 // Names of built-in tables.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // importNames returns the type of a schema with the given string properties, such as "vendor.name" or "items[].price".
@@ -112,7 +113,7 @@ func TestPublicSchemas(t *testing.T) {
 func TestSimilarNames(t *testing.T) {
 	t.Parallel()
 	for typeName, cases := range map[string]map[string]string{
-		Invoice: {
+		types.Invoice: {
 			"retailer": "seller_name", "absender": "seller_name", "proveedor": "seller_name", "company_info.supplier_name": "seller_name",
 			"companyAddress": "seller_address", "invoiceeAddress": "buyer_address", "bill_to.address.zip_code": "buyer_postcode",
 			"fecha_emision": "invoice_date", "importe_total": "gross_total", "inv_no": "invoice_number", "financials.tax_amt": "tax_total",

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -57,7 +58,7 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 func checkIssueDate(t doc.Type, f *doc.Field, now time.Time) {
 	spec, _ := t.Field(f.Name)
 	date, err := time.Parse(time.DateOnly, f.Value)
-	if err != nil || spec.Role() != doc.RoleIssueDate || t.Name != doc.TypeBooked && t.Name != "receipt" || accept.Has(*f, accept.ImplausibleDate) {
+	if err != nil || spec.Role() != doc.RoleIssueDate || t.Name != types.Invoice && t.Name != types.Receipt || accept.Has(*f, accept.ImplausibleDate) {
 		return
 	}
 	if date.After(now.AddDate(1, 0, 0)) || strings.HasPrefix(f.Value, "197") && f.Raw != "" && !strings.Contains(f.Raw, "197") {
