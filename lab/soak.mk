@@ -17,7 +17,7 @@ soak-safeguards: build ## SEEDS=30 random request sequences against approvals, h
 
 .PHONY: soak-race
 soak-race: test-deps build ## The tests under the race detector
-	$(GO) test $(TEST_LDFLAGS) -race -p 1 -timeout 120m ./...
+	$(GO) test $(TEST_LDFLAGS) $(TEST_GCFLAGS) -vet=off -race -p 1 -timeout 120m ./...
 
 FUZZTIME ?= 30s
 FUZZ     ?= Fuzz
