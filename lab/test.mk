@@ -99,7 +99,7 @@ RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./n
 	./node/connect ./node/connect/dial ./node/connect/oidc ./node/connect/webhook ./node/health ./node/intake ./node/members/... ./node/review/... ./node/sys/... \
 	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup restore search/... setting wipe) \
 	$(addprefix ./node/extract/,items layout lesson locale page party site sums taxes types value) \
-	$(addprefix ./internal/extract/,core/accept read/office read/ocr/ticks structure/notice detect/classify find/validate find/fields find/finding find/forms)
+	$(addprefix ./internal/extract/,core/accept read/einvoice read/office read/ocr/ticks structure/notice detect/classify find/validate find/fields find/finding find/forms)
 test-race: compiler $(TESTRUN)
 	@$(TEST_ENV) $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) -race -short -p=3 $(RACE)
 

@@ -106,7 +106,7 @@ func checkRow(row []doc.Field, name, check string, computed, allowed *big.Rat) {
 		return
 	}
 	diff := new(big.Rat).Sub(computed, stated)
-	accept.Check(cellOf(row, name), check, diff.Abs(diff).Cmp(allowed.Abs(allowed)) <= 0)
+	accept.Check(cellOf(row, name), check, diff.Abs(diff).Cmp(new(big.Rat).Abs(allowed)) <= 0)
 }
 
 func (b *builder) find(name string) *doc.Field { return cellOf(b.fields, name) }

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -132,6 +133,24 @@ func TestSums(t *testing.T) {
 	if len(warnings) != 2 || !strings.Contains(warnings[1], "11.90") || !strings.Contains(warnings[1], "12.90") {
 		t.Errorf("warnings %q", warnings)
 	}
+}
+
+// Workers share the constants of the checks, so the race detector must find no write to them.
+func TestParseConcurrently(t *testing.T) {
+	file := fixture(t, "cii.xml")
+	want, _, _, err := parseBytes(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var workers sync.WaitGroup
+	for range 8 {
+		workers.Go(func() {
+			if got, _, _, err := parseBytes(file); err != nil || !cmp.Equal(got, want) {
+				t.Errorf("error %v, difference %s", err, cmp.Diff(want, got))
+			}
+		})
+	}
+	workers.Wait()
 }
 
 func TestEncodings(t *testing.T) {
