@@ -142,13 +142,17 @@ func (j *Journal) Checkpoint() error {
 	if err := j.checkpointFile(j.files[1-j.active]); err != nil {
 		return err
 	}
+	j.switchFiles()
+	return j.checkpointFile(j.files[1-j.active]) // never the active file, to which Add may append meanwhile
+}
+
+// switchFiles makes the other file active if the active one has entries. It waits until their files are in place.
+func (j *Journal) switchFiles() {
 	j.adding.Lock()
-	old := j.files[j.active]
-	if !old.empty() {
+	defer j.adding.Unlock()
+	if !j.files[j.active].empty() {
 		j.active = 1 - j.active
 	}
-	j.adding.Unlock()
-	return j.checkpointFile(old)
 }
 
 // checkpointFile empties the journal file f, after making sure that its entries are no longer needed. To do so, it

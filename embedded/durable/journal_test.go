@@ -1,12 +1,14 @@
 package durable_test
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"hash/crc32"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -141,6 +143,44 @@ func TestJournalSharesSyncs(t *testing.T) {
 		t.Errorf("%d entries on the disk, %d placed, want %d", n, placed.Load(), writers*each)
 	}
 }
+
+// A checkpoint that finds the journal empty leaves the same file active, and must not clear what is added next.
+func TestJournalKeepsEntryAddedDuringCheckpoint(t *testing.T) {
+	dir := t.TempDir()
+	j, _ := openJournal(t, dir, unsyncedDisk{})
+	var checkpoints sync.WaitGroup
+	var done atomic.Bool
+	checkpoints.Go(func() {
+		for !done.Load() {
+			if err := j.Checkpoint(); err != nil {
+				t.Error(err)
+				return
+			}
+			runtime.Gosched()
+		}
+	})
+	for i := range 100 {
+		entry := fmt.Appendf(nil, "entry %d.", i)
+		err := j.Add(entry, func() error {
+			a, errA := os.ReadFile(filepath.Join(dir, "a"))
+			b, errB := os.ReadFile(filepath.Join(dir, "b"))
+			if !bytes.Contains(a, entry) && !bytes.Contains(b, entry) {
+				t.Errorf("%s was cleared before its file was placed", entry)
+			}
+			return errors.Join(errA, errB)
+		})
+		if err = errors.Join(err, j.Checkpoint()); err != nil {
+			t.Error(err)
+		}
+	}
+	done.Store(true)
+	checkpoints.Wait()
+}
+
+// unsyncedDisk skips the sync of the whole file system, which takes long on a busy machine.
+type unsyncedDisk struct{ durable.OS }
+
+func (unsyncedDisk) SyncAll(string) error { return nil }
 
 func TestJournalSaysWhatFailed(t *testing.T) {
 	faults := &durabletest.Faults{}
