@@ -98,8 +98,8 @@ func (b objectIndex) putRecord(bucketURL, key string, rec objectRecord, pending 
 	return b.notes.Put(notes)
 }
 
-// nowTimestamp returns the current UTC time in RFC 3339 format.
-func nowTimestamp() []byte { return []byte(time.Now().UTC().Format(time.RFC3339)) }
+// nowTimestamp returns the current UTC time in RFC 3339 format, with nanoseconds so that pending marks differ.
+func nowTimestamp() []byte { return []byte(time.Now().UTC().Format(time.RFC3339Nano)) }
 
 // recordImport stores rec as the import record of the object that bucketURL and key identify. An existing record
 // is kept if it describes the same import or a later one. If pending is set, the object is also marked as waiting
@@ -131,6 +131,8 @@ func (b objectIndex) markDocumentPending(id doc.ID) (map[string]bool, error) {
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	bucketURLs, marks := map[string]bool{}, map[string][]byte{}
 	for _, k := range found {
 		bucketURL, key, _ := strings.Cut(strings.TrimPrefix(k, prefix), nul)
@@ -155,8 +157,9 @@ func (b objectIndex) listPending(bucketURL, prefix, after string, n int) ([]stri
 
 // recordProgress saves rec, an object's import record, after a step of writing its result back to the bucket. It
 // does nothing if the object has been imported again with different content in the meantime. If rec.Owed is set,
-// the object still has to be tagged, moved or deleted, and stays marked as pending.
-func (b objectIndex) recordProgress(bucketURL, key string, rec objectRecord) error {
+// the object still has to be tagged, moved or deleted, and stays marked as pending. loadedAt is the object's pending
+// mark from before the result was loaded. A newer mark remains too, because the document has changed since.
+func (b objectIndex) recordProgress(bucketURL, key string, rec objectRecord, loadedAt string) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	stored, err := b.getRecord(bucketURL, key)
@@ -166,7 +169,20 @@ func (b objectIndex) recordProgress(bucketURL, key string, rec objectRecord) err
 	if stored.Mark != rec.Mark || stored.Doc != rec.Doc {
 		return nil
 	}
-	return b.putRecord(bucketURL, key, rec, rec.Owed)
+	mark, err := b.getPendingMark(bucketURL, key)
+	if err != nil {
+		return err
+	}
+	return b.putRecord(bucketURL, key, rec, rec.Owed || mark != "" && mark != loadedAt)
+}
+
+// getPendingMark returns the time at which an object was last marked as pending, or "" if it is not pending.
+func (b objectIndex) getPendingMark(bucketURL, key string) (string, error) {
+	raw, err := b.notes.Get(pendingKey(bucketURL, key))
+	if err != nil {
+		return "", err
+	}
+	return string(raw[0]), nil
 }
 
 // clearPending removes the mark that an object's result must still be written back to the bucket.
@@ -177,11 +193,11 @@ func (b objectIndex) clearPending(bucketURL, key string) error {
 // pendingFor returns how long an object has been waiting for its result to be written back, or 0 if it is not
 // waiting.
 func (b objectIndex) pendingFor(bucketURL, key string) time.Duration {
-	raw, err := b.notes.Get(pendingKey(bucketURL, key))
-	if err != nil || raw[0] == nil {
+	mark, err := b.getPendingMark(bucketURL, key)
+	if err != nil || mark == "" {
 		return 0
 	}
-	at, err := time.Parse(time.RFC3339, string(raw[0]))
+	at, err := time.Parse(time.RFC3339, mark)
 	if err != nil {
 		return time.Hour
 	}

@@ -1,6 +1,7 @@
 package bucket
 
 import (
+	"errors"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -32,7 +33,7 @@ func TestBook_TheLaterContentHolds(t *testing.T) {
 		t.Errorf("%+v, %v", e, err)
 	}
 	// What was written of it is not forgotten when another member tells of it again.
-	if err := b.recordProgress("p", "k", objectRecord{Mark: "2", Doc: "b", Told: "7", At: now}); err != nil {
+	if err := b.recordProgress("p", "k", objectRecord{Mark: "2", Doc: "b", Told: "7", At: now}, ""); err != nil {
 		t.Fatal(err)
 	}
 	if err := b.recordImport("p", "k", objectRecord{Mark: "2", Doc: "b", At: now}, false); err != nil {
@@ -40,6 +41,27 @@ func TestBook_TheLaterContentHolds(t *testing.T) {
 	}
 	if e, err := b.getRecord("p", "k"); err != nil || e.Told != "7" {
 		t.Errorf("%+v, %v", e, err)
+	}
+}
+
+// Automatic erasure waits only while an object is pending, so the mark must not be missing even for a moment.
+func TestIndex_ChangeDuringWriteBackStaysPending(t *testing.T) {
+	t.Parallel()
+	b, rec := newBook(t), objectRecord{Mark: "1", Doc: "d", At: time.Now()}
+	if err := b.recordImport("p", "k", rec, true); err != nil {
+		t.Fatal(err)
+	}
+	for _, changes := range []bool{true, false} {
+		mark, err := b.getPendingMark("p", "k")
+		if err == nil && changes {
+			_, err = b.markDocumentPending("d")
+		}
+		if err = errors.Join(err, b.recordProgress("p", "k", rec, mark)); err != nil {
+			t.Fatal(err)
+		}
+		if due, err := b.listPending("p", "", "", 10); err != nil || (len(due) > 0) != changes {
+			t.Errorf("the document changes: %t: pending are %q, error %v", changes, due, err)
+		}
 	}
 }
 
@@ -72,7 +94,7 @@ func TestIndex_KeepsResultPDFs(t *testing.T) {
 		if err := b.recordImport("p", "k", e, true); err != nil {
 			t.Fatal(err)
 		}
-		if err := b.recordProgress("p", "k", objectRecord{Mark: "1", Doc: "a", At: old, PDFs: written}); err != nil {
+		if err := b.recordProgress("p", "k", objectRecord{Mark: "1", Doc: "a", At: old, PDFs: written}, ""); err != nil {
 			t.Fatal(err)
 		}
 	}

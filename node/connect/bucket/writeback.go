@@ -64,6 +64,10 @@ func (w *watcher) writeBack(ctx context.Context, key string) error {
 		}
 		return nil
 	}
+	mark, err := w.b.index.getPendingMark(bucketURL, key)
+	if err != nil {
+		return err
+	}
 	result, revisions, err := w.loadResult(ctx, e.Doc)
 	if err != nil {
 		return nil //nolint:nilerr // the log does not know the document yet; it is looked for again
@@ -74,7 +78,7 @@ func (w *watcher) writeBack(ctx context.Context, key string) error {
 		}
 		if err != nil {
 			e.Owed = true // stays pending, but with the PDFs that were written
-			return cmp.Or(w.b.index.recordProgress(bucketURL, key, e), err)
+			return cmp.Or(w.b.index.recordProgress(bucketURL, key, e, mark), err)
 		}
 		e.Told, e.Owed = revisions, true
 	}
@@ -83,16 +87,7 @@ func (w *watcher) writeBack(ctx context.Context, key string) error {
 		failure = w.applyAfterActions(ctx, key, &e, result)
 		e.Owed = failure != nil
 	}
-	if err := w.b.index.recordProgress(bucketURL, key, e); err != nil {
-		return err
-	}
-	// The document may have changed between loading the result and recording it.
-	if _, current, err := w.loadResult(ctx, e.Doc); err == nil && current != "" && current != revisions {
-		_, err := w.b.index.markDocumentPending(e.Doc)
-		w.triggerWriteBack()
-		return err
-	}
-	return failure
+	return cmp.Or(w.b.index.recordProgress(bucketURL, key, e, mark), failure)
 }
 
 // loadResult loads the extraction result to write to the bucket for the document id, including the documents
