@@ -141,17 +141,12 @@ func TestRetentionInDays_WaitsForABucket(t *testing.T) {
 		}
 		return id != ""
 	})
-	p.check(p.m.PauseBucket(ctx, "scans", true))
-	for _, m := range p.Members {
-		p.Until(m.Name+" has paused the bucket", func(ctx context.Context) bool {
-			b, err := m.Buckets(ctx)
-			return err == nil && len(b) == 1 && b[0].Setting.Paused
-		})
-	}
+	srv.Kill() // pausing the bucket would not stop the results
 	_, err = p.m.Tag(ctx, id, []string{"changed"}, []string{})
 	p.check(err)
 	p.wantDelay(id, "delivery bucket scans")
-	p.check(p.m.PauseBucket(ctx, "scans", false))
+	srv.Start()
+	p.check(p.m.PauseBucket(ctx, "scans", true)) // any change of the setting retries at once, instead of after a minute
 	p.wantErased(id)
 }
 
