@@ -97,7 +97,7 @@ test-cluster: build $(TESTRUN)
 # The packages that link neither the engines nor most libraries, which would double what is compiled for the race detector.
 RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./node/compliance/... ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \
 	./node/connect ./node/connect/dial ./node/connect/oidc ./node/connect/webhook ./node/health ./node/intake ./node/members/... ./node/review/... ./node/sys/... \
-	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup restore search/... setting wipe) \
+	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup blob/azure restore search/... setting wipe) \
 	$(addprefix ./node/extract/,items layout lesson locale page party site sums taxes types value) \
 	$(addprefix ./internal/extract/,core/accept read/einvoice read/office read/ocr/ticks structure/notice detect/classify find/validate find/fields find/finding find/forms)
 test-race: compiler $(TESTRUN)

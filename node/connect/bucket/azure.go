@@ -18,6 +18,7 @@ import (
 	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/blockblob"
 	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/container"
 
+	"github.com/recto-edge/recto/internal/azureclient"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -34,11 +35,8 @@ func newAzure(a address, s doc.BucketSetting) (*azure, error) {
 	if err != nil {
 		return nil, err
 	}
-	o := &container.ClientOptions{ClientOptions: azcore.ClientOptions{
-		Transport: &http.Client{Transport: tr}, Telemetry: policy.TelemetryOptions{Disabled: true},
-		Retry:                           policy.RetryOptions{MaxRetries: maxAttempts - 1, RetryDelay: 500 * time.Millisecond, MaxRetryDelay: 5 * time.Second},
-		InsecureAllowCredentialWithHTTP: a.scheme == "http", // the administrator chose plain HTTP
-	}}
+	retry := policy.RetryOptions{MaxRetries: maxAttempts - 1, RetryDelay: 500 * time.Millisecond, MaxRetryDelay: 5 * time.Second}
+	o := azureclient.Options(tr, retry, a.scheme == "http")
 	at, token := a.bucketURL(), strings.TrimPrefix(s.Secret, "?")
 	var c *container.Client
 	switch {

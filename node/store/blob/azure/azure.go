@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"net/url"
 	"strings"
 	"time"
@@ -20,6 +19,7 @@ import (
 	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob/container"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/internal/azureclient"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/blob/s3err"
@@ -84,11 +84,8 @@ func newContainerClient(containerURL, account string, cfg Config) (*container.Cl
 	if err != nil {
 		return nil, fmt.Errorf("blob store azure: %w", err)
 	}
-	o := &container.ClientOptions{ClientOptions: azcore.ClientOptions{
-		Transport: &http.Client{Transport: transport}, Telemetry: policy.TelemetryOptions{Disabled: true},
-		Retry:                           policy.RetryOptions{MaxRetries: maxAttempts - 1, RetryDelay: 200 * time.Millisecond, MaxRetryDelay: 2 * time.Second},
-		InsecureAllowCredentialWithHTTP: plainHTTP, // the admin configured an http URL
-	}}
+	retry := policy.RetryOptions{MaxRetries: maxAttempts - 1, RetryDelay: 200 * time.Millisecond, MaxRetryDelay: 2 * time.Second}
+	o := azureclient.Options(transport, retry, plainHTTP)
 	if token := strings.TrimPrefix(cfg.Key, "?"); strings.Contains(token, "sig=") {
 		return container.NewClientWithNoCredential(containerURL+"?"+token, o)
 	}
