@@ -41,9 +41,11 @@ func TestSuggestedType_IsSavedAndListed(t *testing.T) {
 	b.until("the preview is renewed", `!!document.querySelector('[data-ready]') && !document.querySelector('.trial-read').textContent.includes('2026')`)
 	b.do("untick the driver, rename a field and save", chromedp.Click(chromedp.CSS(`[name=keep][value="2"]`)), chromedp.SetValue(chromedp.CSS(`[name="f.1.title"]`), "Load"),
 		chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
+	s.mu.Lock()
 	s.put("next.pdf", doc.StateReview, nil, &doc.Result{Type: "weighing_ticket", Pages: 1, Fields: []doc.Field{
 		{Name: "ticket_number", Type: doc.Identifier, Value: "WB-7"}, {Name: "load", Type: doc.Number, Value: "120", Unit: "kg"},
 	}}, time.Now().UTC().Add(time.Hour))
+	s.mu.Unlock()
 	b.open("/documents")
 	const firstRow = `[...document.querySelectorAll('.documents tbody tr:first-child :is(.col-vendor strong, .col-number)')].map((cell) => cell.textContent).join('|')`
 	if got, want := eval[string](b, firstRow), "next.pdf|WB-7"; got != want {

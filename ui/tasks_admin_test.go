@@ -136,6 +136,7 @@ func TestAdmin_SeesTroubleAndCostsAtOnce(t *testing.T) {
 		t.Errorf("without models it says %q", text)
 	}
 	s.cloud.mu.Lock()
+	s.cloud.settings.Providers = slices.Clone(s.cloud.settings.Providers) // the open page still reads the old list
 	s.cloud.settings.Providers[0].On = true
 	s.cloud.spent, s.cloud.caps = doc.LLMSpending{Today: 120_000, Month: 3_400_000}, []doc.SpendingLimitUsage{{CloudCap: doc.SpendingLimit{Per: doc.CapMonth, Micros: 10_000_000}}}
 	s.cloud.mu.Unlock()
