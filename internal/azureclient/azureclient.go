@@ -11,9 +11,9 @@ import (
 
 // Options returns the options for a container's client. plainHTTP allows credentials without TLS, and is set only if
 // the admin has configured an http URL.
-func Options(transport http.RoundTripper, retry policy.RetryOptions, plainHTTP bool) *container.ClientOptions {
+func Options(client *http.Client, retry policy.RetryOptions, plainHTTP bool) *container.ClientOptions {
 	return &container.ClientOptions{ClientOptions: azcore.ClientOptions{
-		Transport:                       &http.Client{Transport: transport},
+		Transport:                       client,
 		Telemetry:                       policy.TelemetryOptions{Disabled: true},
 		Retry:                           retry,
 		PerRetryPolicies:                []policy.Policy{closeBodyPolicy{}},

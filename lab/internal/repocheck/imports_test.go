@@ -16,7 +16,7 @@ var homes = map[string][]string{
 	"github.com/hashicorp/raft":           {"cluster"},
 	"go.etcd.io/bbolt":                    {"node/cache", "node/store/index", "node/store/search/pages", "node/store/wipe", "cluster"},
 	"github.com/minio/minio-go/":          {"node/store/blob", "node/connect/bucket", "node/connect/backups", "lab/demo"},
-	"github.com/Azure/azure-sdk-for-go/":  {"node/connect/bucket", "node/store/blob/azure"},
+	"github.com/Azure/azure-sdk-for-go/":  {"internal/azureclient", "node/connect/bucket", "node/store/blob/azure"},
 	"github.com/klippa-app/go-pdfium":     {"embedded/pdfium"},
 	"codeberg.org/go-fonts/":              {"embedded/pdfium"},
 	"github.com/tetratelabs/wazero":       {"embedded"},

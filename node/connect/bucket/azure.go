@@ -36,7 +36,7 @@ func newAzure(a address, s doc.BucketSetting) (*azure, error) {
 		return nil, err
 	}
 	retry := policy.RetryOptions{MaxRetries: maxAttempts - 1, RetryDelay: 500 * time.Millisecond, MaxRetryDelay: 5 * time.Second}
-	o := azureclient.Options(tr, retry, a.scheme == "http")
+	o := azureclient.Options(&http.Client{Transport: tr}, retry, a.scheme == "http")
 	at, token := a.bucketURL(), strings.TrimPrefix(s.Secret, "?")
 	var c *container.Client
 	switch {

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"net/url"
 	"strings"
 	"time"
@@ -85,7 +86,7 @@ func newContainerClient(containerURL, account string, cfg Config) (*container.Cl
 		return nil, fmt.Errorf("blob store azure: %w", err)
 	}
 	retry := policy.RetryOptions{MaxRetries: maxAttempts - 1, RetryDelay: 200 * time.Millisecond, MaxRetryDelay: 2 * time.Second}
-	o := azureclient.Options(transport, retry, plainHTTP)
+	o := azureclient.Options(&http.Client{Transport: transport}, retry, plainHTTP)
 	if token := strings.TrimPrefix(cfg.Key, "?"); strings.Contains(token, "sig=") {
 		return container.NewClientWithNoCredential(containerURL+"?"+token, o)
 	}
