@@ -5,6 +5,8 @@ package station_test
 import (
 	"bytes"
 	"context"
+	"errors"
+	"fmt"
 	"image"
 	"image/color"
 	"image/jpeg"
@@ -14,6 +16,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -31,8 +34,16 @@ import (
 const samples = "../../../packaging/samples/"
 
 // The tests begin at noon, so that no day ends between a scan and a look at today's.
+// The process restarts in that time zone, because assigning time.Local would race with a timer of the NATS server.
 func TestMain(m *testing.M) {
-	time.Local = time.FixedZone("noon", (12-time.Now().UTC().Hour())*60*60)
+	zone := fmt.Sprintf("Etc/GMT%+d", time.Now().UTC().Hour()-12) // Etc/GMT+2 is two hours behind UTC
+	if os.Getenv("TZ") != zone {
+		self, err := os.Executable()
+		if err := errors.Join(err, os.Setenv("TZ", zone)); err != nil {
+			panic(err)
+		}
+		panic(syscall.Exec(self, os.Args, os.Environ()))
+	}
 	m.Run()
 }
 
