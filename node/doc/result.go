@@ -130,6 +130,9 @@ type Result struct {
 	// WarningDetails has the code and parameters of each of Warnings. It is nil in results of earlier releases, so read
 	// it with AllWarnings. AddWarnings, RemoveWarnings and SetWarnings change both lists.
 	WarningDetails []Warning `json:"warning_details,omitempty"`
+	// Totals is the calculation of an invoice's totals, in the order in which its lines count. It is nil for other
+	// types and in results of earlier releases.
+	Totals []TotalLine `json:"totals,omitzero"`
 }
 
 // Supplier is a supplier of the site as its list names them.
