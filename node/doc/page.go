@@ -52,6 +52,10 @@ type Word struct {
 	Confidence float64 `json:"confidence"` // 0..1, the reader's own, not calibrated
 	Line       int     `json:"line"`       // index of its text line on the page, top to bottom
 
+	// Source is set if it differs from the page's: FromOCR for a word in an image on a page of text, and FromText for
+	// a word that is printed over a scan.
+	Source Source `json:"source,omitempty"`
+
 	// The remaining members come from the file. They are zero for words that OCR or an earlier release read.
 
 	// Size is the font size in pixels of the upright image.
@@ -62,6 +66,9 @@ type Word struct {
 	Style TextStyle `json:"style,omitempty"`
 	// Order is the word's position in the page's drawing order, from 1.
 	Order int `json:"order,omitempty"`
+	// Number is the number of the spreadsheet cell that the word displays, as a decimal with a point and with the
+	// displayed precision. A percentage is in per cent. No other number may be parsed from Text.
+	Number string `json:"number,omitempty"`
 }
 
 // Mark is a region of a page that looks like a stamp. It may also be a chart, a logo or a signature.

@@ -415,6 +415,8 @@ schemas:
       font: Number of the font on the page, counted from 1.
       style: "Sum of the styles: 1 bold, 2 italic, 4 superscript and 8 struck out."
       order: Position in the page's drawing order, counted from 1.
+      source: Set if it differs from the source of the page, such as ocr for a word in a logo on a page of text.
+      number: Number of the spreadsheet cell that the word displays, with a decimal point and the displayed precision.
   doc.Symbol:
     description: A barcode or QR code.
     properties:
