@@ -286,11 +286,14 @@ type EgressRequest struct {
 type EgressOutcome struct {
 	Status       int    `json:"status,omitempty"` // HTTP status; 0 if there was no response
 	Finish       string `json:"finish,omitempty"` // the model's finish reason
-	Cost         Cost   `json:"cost"`             // set the tokens from "usage" for the gate to price; if empty, the maximum is charged
+	Cost         Cost   `json:"cost"`             // set the tokens from "usage" for the gate to price
 	AnswerSHA256 string `json:"answer_sha256,omitempty"`
 	TookMS       int    `json:"took_ms"`
 	Rejected     bool   `json:"rejected,omitempty"` // the provider rejected the request's parameters, so nothing is charged
 	Error        string `json:"error,omitempty"`    // never the provider's text, which may echo the prompt
+	// PossibleMicros is the most that the provider may have billed, if it reported no usage and did not refuse to
+	// serve. The gate sets it. It counts towards the spending limits, but is not part of Cost.
+	PossibleMicros int64 `json:"possible_micros,omitempty"`
 }
 
 // Values of Error.Detail with which the egress gate refuses a request. The caller may then try another provider or

@@ -15,7 +15,7 @@ func LLMKeyVariable(provider string) string {
 type SpendingLimitUsage struct {
 	CloudCap
 	Drawn int64 `json:"drawn"`
-	Spent int64 `json:"spent"` // includes the maximum cost of open requests; other nodes report with a short delay
+	Spent int64 `json:"spent"` // includes possible costs; other nodes report with a short delay
 	// Reached means that a request was refused in this period, and that the limit has not been raised since.
 	Reached bool `json:"reached,omitempty"`
 }
@@ -68,6 +68,10 @@ type AskedAgain struct {
 type LLMSpending struct {
 	Today int64 `json:"today"`
 	Month int64 `json:"month"`
+	// The possible costs are not part of Today and Month. They are the maximum prices of the requests that are
+	// running, or that ended without a report of their usage.
+	PossibleToday int64 `json:"possible_today,omitempty"`
+	PossibleMonth int64 `json:"possible_month,omitempty"`
 }
 
 // CloudKey is the request body that sets a provider's API key.
