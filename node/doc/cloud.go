@@ -311,6 +311,9 @@ const (
 // DetailLLMQueued is the Error.Detail in the reason of a document that stays in StateReading while it is queued for a model.
 const DetailLLMQueued = "llm_queued"
 
+// DetailLLMFailed is the Error.Detail in the reason of a document that has failed because no model could read it.
+const DetailLLMFailed = "llm_failed"
+
 // DetailCloudTruncated is the Error.Detail of a response that reached LLMRequest.Longest. The LLMResponse that comes
 // with the error holds the cost and the incomplete text.
 const DetailCloudTruncated = "cloud_truncated"

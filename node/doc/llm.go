@@ -120,6 +120,19 @@ type LLMBacklog struct {
 	Waiting       int `json:"waiting"`        // documents whose request is due or in progress
 	OldestSeconds int `json:"oldest_seconds"` // how long the oldest of these has waited
 	Deferred      int `json:"deferred"`       // documents that wait for a schedule, a batch job or a spending limit
+	// Stalled counts the documents of Waiting and Deferred whose request has failed or could not be sent.
+	Stalled int    `json:"stalled,omitempty"`
+	Cause   string `json:"cause,omitempty"` // why documents are stalled
+}
+
+// LLMRelease selects the documents that are to leave the queue for model requests without a model's answer.
+type LLMRelease struct {
+	Type string `json:"type,omitempty"` // empty: all types
+}
+
+// LLMReleaseResult is the number of documents that an LLMRelease has released.
+type LLMReleaseResult struct {
+	Documents int `json:"documents"`
 }
 
 // AwaitsLocalModel reports whether a model has yet to read the document in the background: a local model, or one that

@@ -112,6 +112,7 @@ const (
 	WarnLLMInjection     WarningCode = "llm_injection"
 	WarnLLMFailed        WarningCode = "llm_failed"
 	WarnLLMTimeout       WarningCode = "llm_timeout"
+	WarnLLMReleased      WarningCode = "llm_released"
 	WarnLLMReviewsNeeded WarningCode = "llm_reviews_needed"
 	WarnLLMCompleted     WarningCode = "llm_completed"
 	WarnLLMOtherKind     WarningCode = "llm_other_kind"

@@ -321,6 +321,10 @@ var warningSpecs = map[WarningCode]warningSpec{
 		format: "the document contains instructions for language models, so no LLM request was sent",
 	},
 	WarnLLMFailed: {hold: noHold, params: []string{"model", "reason"}, format: "%s did not respond: %s"},
+	WarnLLMReleased: {
+		hold:   noHold,
+		format: "an administrator released the document before a language model had read it, so values may be missing",
+	},
 	WarnLLMTimeout: {
 		hold: noHold, params: []string{"model"},
 		format: "%s did not cross-check the document within an hour",
