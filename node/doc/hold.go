@@ -118,6 +118,20 @@ func (r *Result) ClearLayoutChanges(isExplained func(ReviewHold) bool) {
 	}), r.Route)
 }
 
+// ResetFinalCheck removes the holds of the final check and their warnings, so that the check can run again on changed
+// values. Call DeriveRoute afterwards.
+func (r *Result) ResetFinalCheck() {
+	kept := []ReviewHold{}
+	for _, h := range r.AllHolds() {
+		if h.Code == HoldFinalCheck {
+			r.RemoveWarnings(h.Warning)
+		} else {
+			kept = append(kept, h)
+		}
+	}
+	r.derive(kept, r.Route)
+}
+
 // DeferHolds marks the holds of r as deferred, provided that r has holds and all of them may be deferred. It reports
 // whether it did. Call DeriveRoute afterwards: a value that no hold covers may still require a review.
 func (r *Result) DeferHolds() bool {

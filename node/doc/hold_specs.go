@@ -24,6 +24,7 @@ const (
 	HoldUnclearKind       HoldCode = "unclear_kind"
 	HoldNotPayable        HoldCode = "not_payable"
 	HoldConflictingValues HoldCode = "conflicting_values"
+	HoldFinalCheck        HoldCode = "final_check"
 	HoldCancelled         HoldCode = "cancelled"
 	HoldAdvancePayment    HoldCode = "advance_payment"
 	HoldNewAccount        HoldCode = "new_account"
@@ -151,6 +152,8 @@ var holdSpecs = map[HoldCode]holdSpec{
 			WarnStatementUnbalanced, WarnStatementRunningBalance, WarnStatementOutsidePeriod, WarnLLMValueOmitted, WarnLLMValueInvalid,
 		},
 		sentence: "Values in the document contradict each other. Check them against the page."},
+	HoldFinalCheck: {reason: ReasonWarning, correction: true, approval: true,
+		sentence: "The page does not support an amount, a payment or the currency. Check the totals against the page."},
 	HoldCancelled: {reason: ReasonCancelled, answer: acknowledges(ReasonCancelled),
 		sentence: "The document is marked as cancelled. Check whether it is still valid."},
 	HoldAdvancePayment: {reason: ReasonAdvancePayment, answer: acknowledges(ReasonAdvancePayment),

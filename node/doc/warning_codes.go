@@ -67,6 +67,15 @@ const (
 	WarnKindUnclear          WarningCode = "kind_unclear"
 )
 
+// Warnings from the final check of an invoice.
+const (
+	WarnAmountNotPrinted    WarningCode = "amount_not_printed"
+	WarnTaxRateMismatch     WarningCode = "tax_rate_mismatch"
+	WarnAmountUnexplained   WarningCode = "amount_unexplained"
+	WarnPaymentUnconfirmed  WarningCode = "payment_unconfirmed"
+	WarnCurrencyUnconfirmed WarningCode = "currency_unconfirmed"
+)
+
 // Warnings about e-invoices.
 const (
 	WarnEInvoiceUnreadable        WarningCode = "einvoice_unreadable"

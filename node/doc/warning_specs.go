@@ -201,6 +201,27 @@ var warningSpecs = map[WarningCode]warningSpec{
 		short:  "this may be an invoice or a credit note: check the invoice type, and reject the document if it is neither",
 	},
 
+	WarnAmountNotPrinted: {
+		hold: HoldFinalCheck, params: []string{"amount"},
+		format: "The page does not show %s as a complete number. Check the amount.",
+	},
+	WarnTaxRateMismatch: {
+		hold: HoldFinalCheck, params: []string{"amount", "rates"},
+		format: "The tax of %s does not fit the printed rates (%s). Check the tax and any deductions.",
+	},
+	WarnAmountUnexplained: {
+		hold: HoldFinalCheck, params: []string{"amount"},
+		format: "The amount %s among the totals is unexplained. Check the tax, the total and the amount due.",
+	},
+	WarnPaymentUnconfirmed: {
+		hold: HoldFinalCheck, params: []string{"amount"},
+		format: "Only the wording suggests that %s has been paid. Check the amount due.",
+	},
+	WarnCurrencyUnconfirmed: {
+		hold: HoldFinalCheck, params: []string{"amount", "currency"},
+		format: "The page does not confirm that the total of %s is in %s. Check the currency.",
+	},
+
 	WarnEInvoiceUnreadable: {
 		hold: noHold, params: []string{"reason"},
 		format: "the attached invoice data cannot be read, the page was read instead: %s",

@@ -11,6 +11,10 @@ const (
 	SupersededDue FaultKind = "superseded_due"
 	// NegativeTax is a discount or another deduction that is stored as tax. Accounting exports leave the invoice out.
 	NegativeTax FaultKind = "negative_tax"
+	// FinalCheck is a value that fails the final check of an invoice against its pages. Exports contain the stored value.
+	FinalCheck FaultKind = "final_check"
+	// Unchecked means that the pages could not be read for the final check. It has no field.
+	Unchecked FaultKind = "unchecked"
 )
 
 // Fault is a stored value that is wrong.
@@ -20,6 +24,8 @@ type Fault struct {
 	Stored string    `json:"stored"`
 	// Expected is the right value, or "" if the field should be empty. For NegativeTax it assumes an untaxed discount.
 	Expected string `json:"expected"`
+	// Reason explains a fault of the kinds FinalCheck and Unchecked, for which the right value is unknown.
+	Reason string `json:"reason,omitempty"`
 }
 
 // FaultyDocument is a document with wrong stored values.

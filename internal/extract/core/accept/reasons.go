@@ -95,6 +95,12 @@ var (
 		voids: []string{Proven}, Text: "The date is more than a year in the future, or its year may belong to another calendar."})
 	TaxSign = define(Reason{Code: "tax-sign", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "tax-sign",
 		voids: []string{Proven}, Text: "The tax would reduce the net amount. The difference may be a discount or another deduction."})
+	FinalCheck = define(Reason{Code: "final-check", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "final-check",
+		Text: "The value failed the final check of the invoice against its page."})
+	PaymentStated = define(Reason{Code: "payment-stated", By: doc.ByCheck, Effect: doc.EffectSupports,
+		Text: "The note about the payment also states its amount, or asks not to pay."})
+	UsualCurrency = define(Reason{Code: "usual-currency", By: doc.ByCheck, Effect: doc.EffectSupports,
+		Text: "This is the usual currency of the supplier or of your organisation."})
 	SumExplained = define(Reason{Code: "sum-explained", By: doc.ByCheck, Effect: doc.EffectSupports, check: Sum, clears: Sum,
 		Text: "The page explains the difference in the sum, for example by rounding."})
 	OnlyItem = define(Reason{Code: "only-item", By: doc.ByRules, Effect: doc.EffectDoubts,

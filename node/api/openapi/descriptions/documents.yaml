@@ -528,10 +528,11 @@ schemas:
   accounting.Fault:
     description: A stored value that is wrong.
     properties:
-      kind: "stale_value: a derived value did not follow a correction. superseded_due: the printed amount due repeats the total before its correction. negative_tax: a deduction is stored as tax."
+      kind: "stale_value: a derived value did not follow a correction. superseded_due: the printed amount due repeats the total before its correction. negative_tax: a deduction is stored as tax. final_check: the value fails the final check against the pages. unchecked: the pages could not be read for that check."
       field: Name of the field.
       stored: The stored value.
       expected: The right value, or empty if the field should be empty. For negative_tax, it assumes an untaxed discount.
+      reason: What to check, for the kinds final_check and unchecked. The right value is then unknown, and expected is empty.
   accounting.ExportMark:
     description: An export batch that contains a document.
     properties:
