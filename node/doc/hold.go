@@ -33,6 +33,13 @@ type ReviewHold struct {
 	ClearedBy Clearance `json:"cleared_by,omitempty"`
 }
 
+// DismissedHold is a hold that the approvals of earlier documents have cleared. Undoing one of them raises the hold.
+type DismissedHold struct {
+	Hold ReviewHold `json:"hold"`
+	// Templates names the approved documents as [Result.Models] does.
+	Templates []string `json:"templates"`
+}
+
 // sameCause reports whether h and other describe the same cause in the same place.
 func (h ReviewHold) sameCause(other ReviewHold) bool {
 	samePlace := h.Page == other.Page && (h.Box == nil) == (other.Box == nil) && (h.Box == nil || *h.Box == *other.Box)

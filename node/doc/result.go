@@ -117,6 +117,8 @@ type Result struct {
 	// Holds lists what keeps the document in review besides missing and unverified values. Route and Flags are derived
 	// from Holds. It is nil in results of earlier releases, so read it with AllHolds or [Record.OpenHolds].
 	Holds []ReviewHold `json:"holds,omitzero"`
+	// DismissedHolds lists the holds that were not raised, because reviewers had dismissed them on earlier documents.
+	DismissedHolds []DismissedHold `json:"dismissed_holds,omitempty"`
 	// Flags lists the holds that a reviewer must acknowledge: ReasonCancelled and ReasonAdvancePayment.
 	Flags []ReviewReason `json:"flags,omitempty"`
 	// Attachments lists the files that are embedded in an e-invoice.

@@ -78,6 +78,11 @@ schemas:
       field: Name of the field concerned, if any.
       value: Evidence, such as the bank account, the addressee, the text of a stamp or the ID of the other document.
       currency: For second_approval under limits by currency, the currency whose limit is in value.
+  doc.DismissedHold:
+    description: A hold that the approvals of earlier documents have cleared. Undoing one of them raises the hold.
+    properties:
+      hold: The hold that the document would have had.
+      templates: The layout templates of the approved documents, named as in models.
   doc.ReviewHold:
     description: A reason to keep a document in review, whatever the confidence of its values.
     properties:

@@ -1,0 +1,12 @@
+package accept
+
+import "github.com/recto-edge/recto/node/doc"
+
+// Evidence from a language model's statement on whether an invoice has been paid.
+var (
+	PaymentAgreed = define(Reason{Code: "payment-agreed", By: doc.ByModel, Effect: doc.EffectSupports,
+		Text: "A language model also reads that the invoice has been paid, and the page has the passage that it cites."})
+	PaymentDisputed = define(Reason{Code: "payment-disputed", By: doc.ByModel, Effect: doc.EffectContradicts,
+		check: "payment-disputed",
+		Text:  "A language model and Recto disagree on whether the invoice has been paid. Check the amount due."})
+)
