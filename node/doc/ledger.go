@@ -33,6 +33,7 @@ type SentRequest struct {
 	Settings   uint64 `json:"settings"`    // revision of the settings that allowed it
 	BodySHA256 string `json:"body_sha256"` // of the request body
 	Bytes      int    `json:"bytes"`
+	Unstored   bool   `json:"unstored,omitempty"` // the file was extracted without being stored as a document
 }
 
 // Departure is an outbound LLM request from the egress log, combined with its outcome.
@@ -95,4 +96,13 @@ type PreviewBody struct {
 type DepartureBody struct {
 	Departure
 	Body []byte `json:"body,omitempty"` // empty if expired or if the document was erased
+}
+
+// Charge returns what the request is known to have cost, and the most that it may have cost besides, in millionths of
+// the currency. o is the request's outcome, or nil if there is none yet.
+func (s SentRequest) Charge(o *EgressOutcome) (known Cost, possibleMicros int64) {
+	if o == nil || o.Cost == s.Most { // releases up to 0.12.0 logged a possible cost as the cost
+		return Cost{}, s.Most.Micros
+	}
+	return o.Cost, o.PossibleMicros
 }

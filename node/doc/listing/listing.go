@@ -25,9 +25,24 @@ const (
 	Container Status = "container"
 )
 
+// The backlogs. A query may select them like a status, but their documents have several states.
+const (
+	Unprocessed   Status = "unprocessed"
+	AwaitingModel Status = "awaiting_model"
+)
+
+var backlogStates = map[Status][]doc.State{
+	Unprocessed:   {doc.StateReceived, doc.StateQueued, doc.StateReading},
+	AwaitingModel: {doc.StateReading, doc.StateHeld, doc.StateReview},
+}
+
+// BacklogStates returns the states that the documents of the backlog s may have, or nil if s is no backlog.
+func (s Status) BacklogStates() []doc.State { return backlogStates[s] }
+
 // Statuses lists the statuses in the order in which a filter offers them.
 var Statuses = []Status{
 	Status(doc.StateReview), Status(doc.StateDone), Duplicate, Rejected, Status(doc.StateFailed), Status(doc.StateHeld),
+	Unprocessed, AwaitingModel,
 	Status(doc.StateReading), Status(doc.StateQueued), Status(doc.StateReceived), Container, Status(doc.StateErased),
 }
 
@@ -75,12 +90,17 @@ type Details struct {
 	// Rejection is the stored rejection of the document, without the note. It is zero if an earlier release rejected or
 	// indexed the document.
 	Rejection doc.Rejection `json:"rejection,omitzero"`
+	// AwaitsModel reports that the document is in the queue for model requests.
+	AwaitsModel bool `json:"awaits_model,omitempty"`
+	// MissedModel reports that the document needed a model, but went on without its answer.
+	MissedModel bool `json:"missed_model,omitempty"`
 	Effort
 }
 
 // DetailsOf returns the details of a document.
 func DetailsOf(r doc.Record) Details {
 	d := Details{Status: StatusOf(r), Corrections: countCorrections(r), Effort: effortOf(r.Result)}
+	d.AwaitsModel, d.MissedModel = r.AwaitsModel(), r.Result != nil && r.Result.HasWarning(doc.WarnLLMFailed)
 	d.Answered = r.Paid != nil || slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer != "" && t.Answer != doc.TwinBeside })
 	if d.Status.State() != doc.StateFailed && !d.Status.Hidden() {
 		d.Payable = invoicekind.SignedTotal(r.Result)

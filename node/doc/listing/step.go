@@ -44,7 +44,7 @@ func StepOf(f doc.Field) Step {
 	return StepRules
 }
 
-// Effort describes what the extraction of a document needed.
+// Effort describes what the extraction of a document needed. Its tokens and cost come from the request log.
 type Effort struct {
 	// LastStep is the last model that was asked or, without a model, the step that supplied the values. It is empty
 	// for StepRules.
@@ -59,29 +59,61 @@ type Effort struct {
 // Step returns LastStep, or StepRules if that is empty.
 func (e Effort) Step() Step { return cmp.Or(e.LastStep, StepRules) }
 
-// effortOf returns the effort of a result, which may be nil.
+// effortOf returns the last step of a result, which may be nil.
 func effortOf(r *doc.Result) Effort {
 	if r == nil {
 		return Effort{}
 	}
-	u := r.Usage
-	if u.Micros == 0 && u.LocalTokens == 0 { // earlier releases did not count local tokens, which are free
-		u.LocalTokens = u.TokensIn + u.TokensOut
-	}
-	e := Effort{LocalTokens: u.LocalTokens, CloudTokens: u.TokensIn + u.TokensOut - u.LocalTokens, Micros: u.Micros, CostCurrency: u.Currency}
+	var e Effort
+	tokens := r.Usage.TokensIn + r.Usage.TokensOut
+	isLocal := r.Usage.LocalTokens == tokens || r.Usage.Micros == 0 && r.Usage.LocalTokens == 0 // or of an earlier release
 	values := map[Step]int{}
 	for _, f := range r.Fields {
 		values[StepOf(f)]++
 	}
 	switch {
-	case e.CloudTokens > 0:
+	case tokens > 0 && !isLocal:
 		e.LastStep = StepCloudModel
-	case e.LocalTokens > 0:
+	case tokens > 0:
 		e.LastStep = StepLocalModel
 	case values[StepExact] > values[StepTemplate]+values[StepRules]:
 		e.LastStep = StepExact
 	case values[StepTemplate] > 0:
 		e.LastStep = StepTemplate
+	}
+	return e
+}
+
+// ModelUse is the sum of some requests in the request log, such as those of one document or one day.
+type ModelUse struct {
+	LocalAnswers   int    `json:"local_answers,omitempty"`
+	CloudAnswers   int    `json:"cloud_answers,omitempty"`
+	LocalTokens    int    `json:"local_tokens,omitempty"`
+	CloudTokens    int    `json:"cloud_tokens,omitempty"`
+	Micros         int64  `json:"micros,omitempty"`          // in millionths of Currency
+	PossibleMicros int64  `json:"possible_micros,omitempty"` // not part of Micros
+	Currency       string `json:"currency,omitempty"`
+}
+
+// Add adds other to u.
+func (u *ModelUse) Add(other ModelUse) {
+	u.LocalAnswers += other.LocalAnswers
+	u.CloudAnswers += other.CloudAnswers
+	u.LocalTokens += other.LocalTokens
+	u.CloudTokens += other.CloudTokens
+	u.Micros += other.Micros
+	u.PossibleMicros += other.PossibleMicros
+	u.Currency = cmp.Or(other.Currency, u.Currency)
+}
+
+// WithModelUse returns e with the document's requests, which include those for its earlier results.
+func (e Effort) WithModelUse(u ModelUse) Effort {
+	e.LocalTokens, e.CloudTokens, e.Micros, e.CostCurrency = u.LocalTokens, u.CloudTokens, u.Micros, u.Currency
+	switch {
+	case u.CloudAnswers > 0:
+		e.LastStep = StepCloudModel
+	case u.LocalAnswers > 0:
+		e.LastStep = StepLocalModel
 	}
 	return e
 }
