@@ -52,6 +52,7 @@ const (
 	HoldReadingPending HoldCode = "reading_pending"
 	HoldModelSample    HoldCode = "model_sample"
 	HoldLateAnswer     HoldCode = "late_answer"
+	HoldTotalsConflict HoldCode = "totals_conflict"
 	HoldUnmatched      HoldCode = "unmatched_notice"
 	HoldUnspecified    HoldCode = "unspecified"
 )
@@ -195,6 +196,9 @@ var holdSpecs = map[HoldCode]holdSpec{
 		sentence: "A language model completed this document, and it was selected for review. Check the values against the page."},
 	HoldLateAnswer: {reason: ReasonWarning, approval: true,
 		sentence: "A language model changed the document while it was being reviewed. Check the changes, and approve the document."},
+	HoldTotalsConflict: {reason: ReasonWarning, approval: true,
+		sentence: "This value no longer follows from the corrected amounts. " +
+			"Correct it or enter what is deducted, and approve the document."},
 	HoldUnmatched: {reason: ReasonApprovalRequired, approval: true,
 		sentence: "This document refers to an invoice. Check that the invoice was received."},
 	HoldUnspecified: {reason: ReasonApprovalRequired, approval: true,

@@ -26,8 +26,12 @@ func (r Result) UnverifiedFields() []string {
 	return out
 }
 
-// WithoutUnverified returns a copy of the result without unverified values. An unverified table is omitted entirely.
+// WithoutUnverified returns a copy of the result without unverified values. An unverified table is omitted entirely,
+// and so are the totals if any amount is unverified.
 func (r Result) WithoutUnverified() Result {
+	if slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Type == Money && f.isUnverified() }) {
+		r.Totals = nil
+	}
 	r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), Field.isUnverified)
 	for i, f := range r.Fields {
 		rows := make([][]Field, len(f.Rows))

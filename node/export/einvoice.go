@@ -3,20 +3,24 @@ package export
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // eInvoiceColumns hold values that only e-invoices state, and that are therefore not fields of the invoice type. The
 // amounts explain why the total differs from net plus tax, and the amount due from the total. A domestic account
-// may also come from the page.
+// and withholding tax may also come from the page.
 var eInvoiceColumns = []column{
 	{"withholding_total", kindMoney}, {"split_payment_total", kindMoney}, {"gross_adjustment", kindMoney}, {"due_adjustment", kindMoney},
 	{"invoice_series", kindText}, {"account_number", kindText},
 }
 
+// DeductionFields are the fields that the invoice type gained after release 0.12.0.
+var DeductionFields = []string{totals.FieldWithholding, totals.FieldRetention, totals.FieldCredit, totals.FieldDiscount}
+
 // addedFields lists the fields that built-in types gained after their first release, in the order of their columns.
 var addedFields = map[string][]string{
-	doc.TypeBooked:   {"previous_balance"},
+	doc.TypeBooked:   append([]string{"previous_balance"}, DeductionFields...),
 	"bank_statement": {"account_number", "account_holder", "period_start", "period_end"},
 }
 

@@ -212,7 +212,9 @@ func tablesOf(t doc.Type) []table {
 	docs.columns = append(docs.columns, unverifiedColumn(docs.columns))
 	trailing := trailingColumns(t, docs.columns)
 	for _, f := range added {
-		trailing = append(trailing, column{f.Name, columnKindOf(f)})
+		if uniqueColumnName(f.Name, trailing) == f.Name { // withholding_total had its column before it became a field
+			trailing = append(trailing, column{f.Name, columnKindOf(f)})
+		}
 	}
 	numbers := types.FieldsWithUnits(t.Fields)
 	docs.columns = appendUnitColumns(append(docs.columns, trailing...), numbers, t.Fields)

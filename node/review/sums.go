@@ -26,7 +26,7 @@ type Term = validate.Operand
 func Sums(t doc.Type, r doc.Result) []Sum {
 	var out []Sum
 	for _, c := range t.Checks {
-		terms, ok := validate.ParseSum(t, c)
+		terms, ok := validate.TermsOf(t, c, r.Fields)
 		if !ok {
 			continue
 		}
@@ -42,7 +42,9 @@ func Sums(t doc.Type, r doc.Result) []Sum {
 		last := len(sum.Terms) - 1
 		sum.Terms, sum.Total = sum.Terms[:last], sum.Terms[last]
 		due, ok := new(big.Rat).SetString(sum.Total.Value)
-		sum.Paid = ok && due.Sign() == 0 && slices.ContainsFunc(sum.Terms, func(x Term) bool { return x.Minus && x.Optional && x.Value == "" })
+		sum.Paid = ok && due.Sign() == 0 && slices.ContainsFunc(terms, func(x validate.Term) bool {
+			return x.Sign < 0 && x.Optional && !x.Unsigned && r.Field(t.Fields[x.Field].Name) == nil
+		})
 		out = append(out, sum)
 	}
 	return out

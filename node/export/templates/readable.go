@@ -105,7 +105,14 @@ func readableTemplates(typ doc.Type, translate export.Translator) (out []account
 	if typ.Name == "" || typ.Name == doc.TypeBooked {
 		payment = prefixed(documentPrefix, "amount_due", "bank_account")
 	}
-	add(name, "", values, prefixed(fieldPrefix, scalarNames(added)...), []string{unverifiedSource}, unitSources(unitPrefix, typ.Fields), payment)
+	for _, field := range scalarNames(added) {
+		if slices.Contains(export.DeductionFields, field) { // after all columns of earlier releases
+			payment = append(payment, fieldPrefix+field)
+		} else {
+			values = append(values, fieldPrefix+field)
+		}
+	}
+	add(name, "", values, []string{unverifiedSource}, unitSources(unitPrefix, typ.Fields), payment)
 	for _, f := range typ.Fields {
 		if f.Type == doc.Table {
 			var cells []string

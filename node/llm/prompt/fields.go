@@ -34,6 +34,11 @@ var fieldDescriptions = map[string]string{
 	"prepaid_total":    "already paid, positive",
 	"iban":             "the supplier's, the first of several",
 	"taxes":            "one row for each rate",
+
+	"discount_after_tax": "only if deducted below the tax; never an offer",
+	"withholding_total":  "tax deducted",
+	"retention_total":    "deducted, payable later",
+	"credit_total":       "credit or voucher deducted",
 }
 
 // isBuiltIn reports whether field s has the name, title and description of a field of a built-in type.

@@ -2,7 +2,9 @@ package validate
 
 import (
 	"slices"
+	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -26,4 +28,29 @@ func statedAdjustments(total string, fs []doc.Field, decimals int) int64 {
 		}
 	}
 	return sum
+}
+
+// TermsOf is like ParseSum for a document with the fields fs. An invoice's equation also has the deductions, such as
+// withholding tax, that its calculation places before the total of that equation.
+func TermsOf(t doc.Type, check string, fs []doc.Field) ([]Term, bool) {
+	terms, ok := ParseSum(t, check)
+	if !ok {
+		return nil, false
+	}
+	return slices.Insert(terms, len(terms)-1, DeductionsOf(t, terms[len(terms)-1].Field, fs)...), true
+}
+
+// DeductionsOf returns the terms that TermsOf adds to the equation of the field with the index total.
+func DeductionsOf(t doc.Type, total int, fs []doc.Field) (terms []Term) {
+	if t.Name != doc.TypeBooked || total < 0 {
+		return nil
+	}
+	for _, name := range totals.Deductions(t.Fields[total].Name, fs) {
+		i := slices.IndexFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Name == name })
+		isInEquation := slices.ContainsFunc(t.Checks, func(check string) bool { return strings.Contains(check, name) })
+		if i >= 0 && !isInEquation {
+			terms = append(terms, Term{Field: i, Sign: -1, Optional: true, Unsigned: true})
+		}
+	}
+	return terms
 }

@@ -58,7 +58,7 @@ func SumsWith(t doc.Type, fs []doc.Field, name string) (out []SumResult) {
 // An equation written with "~=" concerns a cash payment. A rounding difference then makes the result inconclusive.
 // Signs are also ignored, because some tills print the amount tendered as negative.
 func EvaluateSum(t doc.Type, check string, fs []doc.Field) (result SumResult, ok bool) {
-	terms, ok := ParseSum(t, check)
+	terms, ok := TermsOf(t, check, fs)
 	if !ok {
 		return result, false
 	}
@@ -79,6 +79,9 @@ func EvaluateSum(t doc.Type, check string, fs []doc.Field) (result SumResult, ok
 		}
 		if result.Cash {
 			n = value.Abs(n)
+		}
+		if x.Unsigned && ReducesAmount(n, result.Left) {
+			n = -n
 		}
 		result.Left, result.Right = result.Left+x.Sign*n, n
 		result.Terms, result.Fields = append(result.Terms, x), append(result.Fields, i)

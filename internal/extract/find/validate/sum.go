@@ -13,6 +13,7 @@ type Term struct {
 	// Sign is 1 if the amount is added and -1 if it is subtracted.
 	Sign     int64
 	Optional bool // counts as zero when it is not on the page
+	Unsigned bool // counts with the sign of the preceding terms, however it is printed
 }
 
 // ParseSum parses an equation between amount fields of t, such as "net+tax=total". It returns signed terms that
