@@ -239,3 +239,12 @@ type Piece struct {
 
 // IsWholeCell reports whether p is an entire cell rather than part of a longer text.
 func (p Piece) IsWholeCell() bool { return p.Row.CellOf(p.At.From) == p.At }
+
+// RowTexts returns the text of each row.
+func (l *Text) RowTexts() []string {
+	texts := make([]string, len(l.Rows))
+	for i, row := range l.Rows {
+		texts[i] = row.Text
+	}
+	return texts
+}

@@ -71,12 +71,13 @@ func (c *calculation) totals() (out block) {
 	if len(c.opening) == 1 {
 		out = block{c.opening[0]}
 	}
+	isDeducted := false
 	for _, s := range c.steps {
 		switch {
-		case s.role == roleResult:
+		case s.role == roleResult && !isDeducted:
 			out = append(out, s.entry)
 		case s.isDeduction():
-			return out
+			isDeducted = true
 		case s.changesPrice():
 			out = nil
 		}
@@ -113,7 +114,8 @@ func (r *Reader) calculate(opening block, lines []step) *calculation {
 	running, closed := opening.sum(), 0 // closed is the number of steps up to the last result
 	for k, s := range lines[:min(len(lines), maxSteps)] {
 		pending := c.steps[closed:]
-		if r.repeats(s, running, pending, lines[k+1:]) || includeTaxes(pending, running-s.Minor()) {
+		if r.repeats(s, running, pending, lines[k+1:]) || includeTaxes(pending, running-s.Minor()) ||
+			s.role == roleResult && withholdTax(pending, running-s.Minor()) {
 			c.cumulative = c.cumulative || locale.Has("billed to date", s.label)
 			c.steps = append(c.steps, step{s.entry, roleResult})
 			running, closed = s.Minor(), len(c.steps)
@@ -188,9 +190,35 @@ func includeTaxes(pending []step, excess int64) bool {
 	return true
 }
 
+// withholdTax reports whether one of the pending taxes, printed without a sign, was added to the running sum but has to
+// be deducted, so that the sum exceeds the next result by excess. It then marks that tax as withheld. The first tax is
+// exempt, because "Total 119, VAT 19, Net 100" deducts nothing.
+func withholdTax(pending []step, excess int64) bool {
+	first := slices.IndexFunc(pending, func(p step) bool { return p.role == roleTax })
+	for i, p := range slices.Backward(pending) {
+		if i > first && p.role == roleTax && excess > 0 && 2*p.Minor() == excess {
+			pending[i] = step{p.negated(), roleWithheld}
+			return true
+		}
+	}
+	return false
+}
+
+// isDeductedTax reports whether s is labelled as a tax, but reduces the running sum. Whatever its name, such an amount is
+// no part of the tax total, unless it is the tax on a negative net amount or cancels the tax for a reverse charge.
+func (r *Reader) isDeductedTax(s step) bool {
+	isDeducted := (s.Minor() < 0 || locale.HasPrefix("less", s.label)) && !locale.Has("reverse charge", s.label)
+	return s.role == roleTax && isDeducted && !slices.ContainsFunc(r.taxes.Find(), func(x taxes.Row) bool {
+		return x.Basis.Minor() < 0 && samePosition(x.Amount, s.Candidate)
+	})
+}
+
 // asTerm returns s with the role and the sign that it has as the next step of c, or false if it cannot continue c.
 // pending are the steps of c since its last result.
 func (r *Reader) asTerm(c *calculation, s step, pending []step) (step, bool) {
+	if r.isDeductedTax(s) {
+		s.role = roleWithheld
+	}
 	if s.role == roleTax && len(c.taxes()) == 0 {
 		for i, p := range pending {
 			if p.role == roleUnknown && !p.unsigned { // a discount under any name precedes the tax
@@ -221,7 +249,9 @@ func (r *Reader) asTerm(c *calculation, s step, pending []step) (step, bool) {
 	if reduces && s.Minor() > 0 {
 		s.entry = s.negated()
 	}
-	return s, !s.changesPrice() || len(c.deductions()) == 0
+	followsWithholding := s.role == roleTax && len(c.lines(rolePayment, roleUnknown)) == 0 &&
+		!slices.ContainsFunc(c.lines(roleWithheld), func(e entry) bool { return withheldRole(e.label) == doc.TotalRetention })
+	return s, !s.changesPrice() || len(c.deductions()) == 0 || followsWithholding
 }
 
 // sumsUp reports whether s is the sum of the pending steps that have its role, such as "Total tax" below two taxes.

@@ -90,7 +90,7 @@ func (r *Reader) isOtherDeduction(amount int64) bool {
 	places := slices.Concat(r.page.Places(doc.Money, r.page.FormatAmount(amount)), r.page.Places(doc.Money, r.page.FormatAmount(-amount)))
 	return slices.ContainsFunc(places, func(c page.Candidate) bool {
 		text := r.textBefore(c)
-		return !mentionsCashDiscount(text) && !locale.Has("payment deadlines", text) && (MentionsAdvance(text) || MentionsWithholding(text) || locale.Has("paid stamps", text))
+		return !mentionsCashDiscount(text) && !locale.Has("payment deadlines", text) && (MentionsAdvance(text) || MentionsWithholding(text) || r.language.MayHave("paid stamps", text))
 	})
 }
 

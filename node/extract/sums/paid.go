@@ -3,6 +3,7 @@ package sums
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -23,7 +24,7 @@ const (
 	// Inferred means that the amount due follows from a sentence or from amounts without known labels, and needs
 	// review.
 	Inferred
-	// Stamped means that the invoice has a plain "paid" stamp or notice, so nothing is due.
+	// Stamped means that the invoice has a notice that it is paid, or a stamp and a second sign of payment, so nothing is due.
 	Stamped
 )
 
@@ -59,22 +60,46 @@ func (r *Reader) derivePaid() {
 	total, issued, payable := r.total.best(), r.fieldWithRole(doc.RoleIssueDate), r.fieldWithRole(doc.RoleDueDate)
 	dueLater := issued.hasValue() && payable.hasValue() && payable.best().Value > issued.best().Value
 	var evidenceRow *layout.Row
+	statements := map[string]bool{} // the texts that indicate a payment
 	for _, rw := range r.page.Layout.Rows {
 		if r.Account != nil && slices.ContainsFunc(r.Account.balance, func(e entry) bool { return e.Row == rw.Index }) {
 			continue // the payment of an earlier invoice
 		}
-		if p := r.paymentEvidence(rw, total.Candidate, dueLater); p > r.Payment {
+		p := r.paymentEvidence(rw, total.Candidate, dueLater)
+		if p > Unpaid {
+			statements[value.Squash(rw.Text)] = true
+		}
+		if p > r.Payment {
 			r.Payment, evidenceRow = p, rw
 		}
 	}
 	if !r.total.isConfident() || r.due.hasValue() && !samePosition(r.due.best().Candidate, total.Candidate) || r.paid.hasValue() && r.paid.best().Value != total.Value && r.Payment == Stamped {
 		r.Payment = min(r.Payment, Hinted)
 	}
+	if r.Payment == Stamped && (len(statements) == 1 && isBareStamp(evidenceRow) || r.mentionsFailedPayment()) {
+		r.Payment = Inferred
+	}
 	if r.Payment >= Inferred {
 		total.Method = page.Derived
 		r.paid.list = []page.Scored{total}
 		r.due.pushFront(r.derivedZero(evidenceRow, 0, len(evidenceRow.Text)))
 	}
+}
+
+// isBareStamp reports whether rw has no amount, and a cell with the single word "paid". That word suggests a payment, but
+// cannot also confirm it: it may be a heading or a blank to fill in.
+func isBareStamp(rw *layout.Row) bool {
+	return !value.HasDigit(rw.Text) && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
+		words := strings.FieldsFunc(rw.TextOf(c), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) })
+		return len(words) == 1 && locale.Is("paid stamps", words[0])
+	})
+}
+
+// mentionsFailedPayment reports whether the document states that a payment was declined.
+func (r *Reader) mentionsFailedPayment() bool {
+	return slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
+		return r.language.MayHave("declined payments", rw.Text)
+	})
 }
 
 // paymentEvidence rates how strongly the text of row rw shows that the invoice is already paid. total is the
@@ -92,18 +117,19 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 			part = true
 		}
 	}
-	stamp := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return paidStamp.MatchString(rw.TextOf(c)) })
-	settled, paidWord, methods := locale.Has("settled", text), locale.Has("paid stamps", text), len(paymentMethod.FindAllStringIndex(text, -1))
+	settled, paidWord := r.language.MayHave("settled", text), r.language.MayHave("paid stamps", text)
+	stamp := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return paidWord && paidStamp.MatchString(rw.TextOf(c)) })
+	methods := len(paymentMethod.FindAllStringIndex(text, -1))
 	if stamp < 0 && !settled && !paidWord && methods == 0 {
 		return Unpaid
 	}
 	conditional := locale.Has("conditions", text)
 	if stamp >= 0 && !conditional && r.isPlacedLikeStamp(rw, rw.Cells[stamp]) {
-		return classifyStamp(rw.TextOf(rw.Cells[stamp]))
+		return r.classifyStamp(rw.TextOf(rw.Cells[stamp]))
 	}
 	byCard := methods > 0 && !namesDeferredPayment(text)
-	settled = settled && (!conditional || methods > 0 || locale.Has("settled", paidProviso.ReplaceAllString(text, "")))
-	statesPaid := settled || byCard && (repeatsTotal || paidWord || locale.Has("money taken", text))
+	settled = settled && (!conditional || methods > 0 || r.language.MayHave("settled", paidProviso.ReplaceAllString(text, "")))
+	statesPaid := settled || byCard && (repeatsTotal || paidWord || r.language.MayHave("money taken", text))
 	switch {
 	case settled && !conditional && !part && r.declaresPaid(rw, total):
 		return Stamped
@@ -123,7 +149,7 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 // declaresPaid reports whether the row rw states beyond doubt that the whole invoice is paid: "Paid, do not pay", or
 // the total under the label "Total paid". The invoice must not print an amount to pay.
 func (r *Reader) declaresPaid(rw *layout.Row, total page.Candidate) bool {
-	if !locale.Has("paid stamps", rw.Text) || MentionsAdvance(rw.Text) || slices.ContainsFunc(r.LabelledDue(), func(c page.Scored) bool {
+	if !r.language.Has("paid stamps", rw.Text) || MentionsAdvance(rw.Text) || slices.ContainsFunc(r.LabelledDue(), func(c page.Scored) bool {
 		return c.Minor() != 0 && (c.Currency == "" || c.Currency == r.page.Hints.Currency)
 	}) {
 		return false
@@ -143,11 +169,13 @@ func IsZeroEntry(text string) bool {
 
 // classifyStamp rates how strongly the text of a "paid" stamp shows that the invoice is paid. The words before
 // "paid" decide. A plain "Paid" yields Stamped. "Freight paid" yields only Hinted, because it does not refer to
-// the invoice. Unknown words yield Inferred, which needs review.
-func classifyStamp(text string) Payment {
+// the invoice. Unknown or foreign words yield Inferred, which needs review.
+func (r *Reader) classifyStamp(text string) Payment {
 	switch before := paidStamp.FindStringSubmatch(text)[1]; {
 	case locale.Has("not all paid", before), locale.Has("carriage", before):
 		return Hinted
+	case !r.language.Has("paid stamps", text):
+		return Inferred
 	case before == "", locale.Has("before stamps", before), locale.Has("invoices", before), paymentMethod.MatchString(before):
 		return Stamped
 	}

@@ -61,7 +61,7 @@ func (r *Reader) roleOf(e entry) role {
 	case has("carriage", "packing"), taxes.AddedStart.MatchString(e.label), taxes.IsServiceCharge(e.label),
 		isNamedFee(e.label) && !locale.Is("fees", e.label): // a bare "Levy" may be a tax
 		return roleCharge
-	case isPayment(e.label), has("paid stamps"), r.hasFieldLabel(e, r.checks.Paid),
+	case isPayment(e.label), r.language.MayHave("paid stamps", e.label), r.hasFieldLabel(e, r.checks.Paid),
 		paymentMethod.MatchString(e.label) && !namesDeferredPayment(e.label):
 		return rolePayment
 	case has("sums", "subtotals", "billed now") || r.hasFieldLabel(e, r.checks.Base, r.checks.Net, r.checks.Gross, r.checks.Due):
@@ -111,4 +111,19 @@ func (r *Reader) namesPlace(e entry) bool {
 			return digits >= postcodeDigits && names(value.Squash(town))
 		})
 	})
+}
+
+// withheldRole returns the role of a deducted amount with the given label: withholding tax, a retention, or unknown.
+func withheldRole(label string) doc.TotalRole {
+	switch {
+	case !MentionsWithholding(label):
+		return doc.TotalUnknown
+	case taxes.HasKeyword(label) && !locale.Has("with or without", label):
+		return doc.TotalWithholding
+	case locale.Has("retentions", label):
+		return doc.TotalRetention
+	case locale.Has("withholding taxes", label):
+		return doc.TotalWithholding
+	}
+	return doc.TotalUnknown
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/items"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -28,10 +29,11 @@ import (
 type Reader struct {
 	page *page.Page
 
-	taxes  *taxes.Reader
-	items  *items.Reader
-	facts  *Facts  // see Facts
-	blocks []block // see findBlocks
+	language *locale.Language
+	taxes    *taxes.Reader
+	items    *items.Reader
+	facts    *Facts  // see Facts
+	blocks   []block // see findBlocks
 
 	rowEntries memo.Table[*layout.Row, []entry] // see entriesOn
 
@@ -64,7 +66,7 @@ type Reader struct {
 
 // New returns a Reader for p that uses the given tax and line item readers.
 func New(p *page.Page, t *taxes.Reader, i *items.Reader) *Reader {
-	return &Reader{page: p, taxes: t, items: i}
+	return &Reader{page: p, taxes: t, items: i, language: locale.LanguageOf(p.Layout.RowTexts())}
 }
 
 // Reconciliation is the result of reconciling a document's amounts: the fields that sums confirm, and the rows that hold

@@ -151,10 +151,12 @@ func (r *Reader) isNonTaxAmount(c page.Candidate) bool {
 		!r.taxes.HasKeywordFor(c) && (taxes.IsFreight(r.textBefore(c)) || slices.ContainsFunc(taxes.WithCents(r.page.ByRow[c.Row]), price))
 }
 
-// isDeduction reports whether c, a candidate for the tax, reduces the total and its label does not name only a tax.
+// isDeduction reports whether c, a candidate for the tax, is withheld, or reduces the total under a label that does not
+// name only a tax.
 func (r *Reader) isDeduction(c page.Candidate) bool {
 	label := r.textBefore(c)
-	return validate.ReducesAmount(c.Minor(), r.gross.minor()) && (!r.taxes.HasKeywordFor(c) || locale.Has("discounts", label))
+	return locale.Has("withholding taxes", r.entryAt(c).label) ||
+		validate.ReducesAmount(c.Minor(), r.gross.minor()) && (!r.taxes.HasKeywordFor(c) || locale.Has("discounts", label))
 }
 
 // deriveNetFromTax sets the net amount to the gross total minus a labelled tax, if that amount is printed. It

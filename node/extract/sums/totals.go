@@ -174,7 +174,7 @@ func (r *Reader) endsWithFullPayment(c *calculation) bool {
 		return false
 	}
 	s := c.after[0]
-	return s.role == rolePayment && value.Abs(s.Minor()) == c.closing().Minor() && locale.Has("paid stamps", s.label) &&
+	return s.role == rolePayment && value.Abs(s.Minor()) == c.closing().Minor() && r.language.Has("paid stamps", s.label) &&
 		!locale.Has("conditions", s.label) && !MentionsAdvance(s.label) && !namesDeferredPayment(s.label)
 }
 

@@ -120,7 +120,7 @@ func (r *Reader) PossibleReductions(total, due int64) (out []page.Candidate) {
 	for _, s := range r.findSubtractions(total) {
 		for _, c := range s.deductions {
 			text := r.rowText(c)
-			paid := isPayment(text) || locale.Has("paid stamps", text) || paymentMethod.MatchString(text)
+			paid := isPayment(text) || r.language.MayHave("paid stamps", text) || paymentMethod.MatchString(text)
 			if s.rest.Minor() == due && !paid && !MentionsWithholding(text) {
 				out = append(out, c)
 			}

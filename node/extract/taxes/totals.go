@@ -88,6 +88,9 @@ func (r *Reader) taxesWithoutBasis() []Row {
 	var out []Row
 	for _, l := range r.Lines() {
 		amounts := slices.DeleteFunc(slices.Clone(l.Amounts), func(c page.Candidate) bool { return page.OverlapsAny(c.At, l.Rates) })
+		if Sum(amounts) < 0 || r.isWithholding(l.Row) {
+			continue
+		}
 		if len(l.Rates) == 1 && len(amounts) == 1 && value.Hundredths(l.Rates[0].Value) <= MaxRate && HasKeyword(l.TextOf(l.CellOf(l.Rates[0].At.From))) {
 			out = append(out, Row{Rate: l.Rates[0], Amount: amounts[0]})
 		}

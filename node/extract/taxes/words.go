@@ -56,13 +56,19 @@ func IsNamedDiscount(label string) bool {
 		!locale.Has("with or without", label)
 }
 
-// isOtherCharge reports whether rw states a discount, surcharge or tip, which may have a rate like a tax.
+// isOtherCharge reports whether rw states a discount, surcharge, tip or withholding, which may have a rate like a tax.
 func (r *Reader) isOtherCharge(rw *layout.Row) bool {
-	if IsAdjustment(rw.Text) || IsServiceCharge(rw.Text) {
+	if IsAdjustment(rw.Text) || IsServiceCharge(rw.Text) || r.isWithholding(rw) {
 		return true
 	}
 	return r.page.AmountsOn(rw) == 1 && len(r.page.CandidatesOnRow(rw.Index, doc.Percent)) == 1 && !r.HasKeywordNear(rw.Index, 0) &&
 		(EndsInFee(rw.Text) || IsNamedDiscount(rw.Text) || IsFreight(rw.Text))
+}
+
+// isWithholding reports whether the only rate on rw is that of a withholding tax.
+func (r *Reader) isWithholding(rw *layout.Row) bool {
+	rates := r.page.CandidatesOnRow(rw.Index, doc.Percent)
+	return len(rates) == 1 && locale.Has("withholding taxes", rw.TextOf(rw.CellOf(rates[0].At.From)))
 }
 
 // Line is a row that contains a tax keyword, with its rates and amounts.

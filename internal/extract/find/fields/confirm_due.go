@@ -24,6 +24,8 @@ func (r *reader) amountDueConfirmed(total, paid, due doc.Field) bool {
 		return r.sums.Payment == sums.Unpaid && len(r.unexplainedAmountsBelow(due)) == 0 && !r.hasOtherDue(due)
 	case minorUnits(total) == 0 && minorUnits(due) == 0 && due.Method != page.Derived:
 		return !r.hasOtherDue(due)
+	case r.sums.Payment == sums.Stamped && r.namesRemainder(total):
+		return false
 	case minorUnits(paid) != 0:
 		return (minorUnits(total)-minorUnits(paid) == minorUnits(due) || r.dueIsRounded()) && paid.Box != nil && len(paid.FailedChecks) == 0
 	case minorUnits(total) != minorUnits(due) && !r.dueIsRounded():
@@ -33,6 +35,13 @@ func (r *reader) amountDueConfirmed(total, paid, due doc.Field) bool {
 		return false // the amount due stands in another column than the total
 	}
 	return r.sums.Payment == sums.Unpaid && !r.hasZeroBalance(total) && !r.suggestsPayment(r.closingAmount(total)) && !r.hasOtherDue(due)
+}
+
+// namesRemainder reports whether an unexplained amount below total is smaller than total, and so may be left to pay.
+func (r *reader) namesRemainder(total doc.Field) bool {
+	return slices.ContainsFunc(r.unexplainedAmountsBelow(total), func(c page.Candidate) bool {
+		return c.Minor() >= currencyUnit && c.Minor() < minorUnits(total) && !r.isDetail(c, total)
+	})
 }
 
 // deductsFromTotal reports whether the whole total is due, although three consecutive rows hold total, a negative amount

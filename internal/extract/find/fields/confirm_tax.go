@@ -6,6 +6,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -109,7 +110,7 @@ func (r *reader) taxesByRate() (out []page.Candidate) {
 	for _, l := range r.taxes.Lines() {
 		if tax, ok := based[l.Index]; ok && len(l.Rates) == 1 {
 			out = append(out, tax)
-		} else if len(l.Rates) == 1 && len(l.Amounts) == 1 {
+		} else if len(l.Rates) == 1 && len(l.Amounts) == 1 && !r.isWithheld(l.Amounts[0]) {
 			out = append(out, l.Amounts[0])
 		}
 	}
@@ -117,6 +118,12 @@ func (r *reader) taxesByRate() (out []page.Candidate) {
 		return nil
 	}
 	return out
+}
+
+// isWithheld reports whether the tax c is deducted, by its label or because its sign is not that of the total.
+func (r *reader) isWithheld(c page.Candidate) bool {
+	total := minorUnits(r.extractedField(r.checks.Gross))
+	return validate.ReducesAmount(c.Minor(), total) || locale.Has("withholding taxes", r.text(c))
 }
 
 // isTaxBase reports whether an invoice charges its tax on total, which is then the net total. The tax must be printed

@@ -145,8 +145,10 @@ func (d document) nothingDue() bool {
 // paid reports whether the document shows that the payment has already been made. Either the document is a receipt
 // for an advance payment, or it is marked as paid.
 func (d document) paid() bool {
+	language := locale.LanguageOf(d.RowTexts())
 	return slices.ContainsFunc(d.firstPage(), func(r *layout.Row) bool {
-		return locale.Is("paid stamps", r.Text) && !strings.HasSuffix(r.Text, ":") || slices.ContainsFunc(r.Cells, func(c layout.Span) bool {
+		isStamp := locale.Is("paid stamps", r.Text) && language.Has("paid stamps", r.Text)
+		return isStamp && !strings.HasSuffix(r.Text, ":") || slices.ContainsFunc(r.Cells, func(c layout.Span) bool {
 			return c.To-c.From <= headingWords && !hasAmount(r) && locale.HasPrefix("advance receipts", r.TextOf(c))
 		})
 	})
