@@ -108,7 +108,7 @@ func TestReview_SignedOutMeanwhile(t *testing.T) {
 	}
 }
 
-// Two people decide on one document: the slower one sees both answers and chooses with two keys.
+// Two people decide on one document: the slower one sees both answers and chooses by keyboard.
 func TestReview_TwoPeopleOneDocument(t *testing.T) {
 	t.Parallel()
 	s, c := openDesk(t)
@@ -125,7 +125,8 @@ func TestReview_TwoPeopleOneDocument(t *testing.T) {
 	c.shot("both")
 	c.expect("409")
 	c.keys = 0
-	c.key("to mine", "\t")
+	c.key("an Enter that was meant for the next document", "\r")
+	c.key("to mine", "\t\t")
 	c.key("take mine", "\r")
 	c.until("it is saved", `!document.querySelector('[data-both]').open && `+saved)
 	rec, err := records{documents{s}}.Get(t.Context(), first)

@@ -7,8 +7,9 @@ import { openDocument } from '../viewer.js';
 import { answerOf, ends } from './before.js';
 import * as claims from './claims.js';
 import { choose, choosing, onChoosingKey } from './choose.js';
+import { settle, showRefusal } from './conflict.js';
 import { recordContradictions, showContradictions } from './contradictions.js';
-import { answers, settle } from './dialogs.js';
+import { describeForm } from './differences.js';
 import * as drafts from './drafts.js';
 import { keepFocus, toggleExplanation } from './explain.js';
 import { acknowledged, thisDocumentOnly } from './findings.js';
@@ -91,11 +92,11 @@ function confirm(row) {
   else goOn(row);
 }
 
-async function decide(path, body) {
+async function decide(path, body, label) {
   if (waits() || 'decidedNow' in desk.dataset) return; // on its way already
   desk.dataset.decidedNow = '';
   const { user, doc: id, revision } = desk.dataset;
-  const entry = { id, user, path, name: desk.dataset.title, draft: drafts.snapshot(desk), ...answers(desk, valueOf), body: { revision: Number(revision), once: outbox.name(), ...body } };
+  const entry = { id, user, path, label, name: desk.dataset.title, draft: drafts.snapshot(desk), ...describeForm(desk), body: { revision: Number(revision), once: outbox.name(), ...body } };
   remember({ id, path, revision: Number(revision) + 1, wish: wishOf(desk) });
   const was = desk;
   const kept = outbox.add(entry).then(() => drafts.forget(was));
@@ -306,7 +307,7 @@ function onSubmit(e) {
   if (waits()) return;
   const form = new FormData(desk, e.submitter);
   dialog?.close();
-  if (whole) { decide(...whole); return; }
+  if (whole) { decide(...whole, e.submitter.textContent.trim()); return; }
   switch (e.submitter?.value) {
     case 'skip': later.add(desk.dataset.doc); goNext(); break;
     case 'reject': decide('reject', { reason: form.get('reason'), note: form.get('note') }); break;
@@ -354,13 +355,17 @@ async function hear(news) {
   showSaved();
   if (!news) return;
   if (news.entry?.id === desk.dataset.doc) applied = news.ok === true;
+  const reason = news.body?.error?.message ?? '';
   if (news.status === 409) {
-    const said = await settle(news.entry);
+    const said = await settle(news.entry, reason);
     if (said) ask(said);
   } else if (news.ok === false) {
     await drafts.putBack(news.entry);
-    ask(text('js.refused', news.entry.name, news.body?.error?.message ?? ''));
-    if (!stays()) queue.again(news.entry.id, wishOf(desk));
+    if (!stays()) { // a message on the form would disappear with the form
+      await queue.again(news.entry.id, wishOf(desk));
+      await showRefusal(news.entry, reason);
+    }
+    ask(text('js.refused', news.entry.name, reason));
   } else if (news.entry.path === 'review' && !stays()) {
     if (isInterrupted(news)) {
       ask(text('js.late_returned', news.entry.name));
