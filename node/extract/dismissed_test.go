@@ -91,6 +91,23 @@ func TestDismissedDoubtReturnsOnlyWithAnotherCause(t *testing.T) {
 	}
 }
 
+func TestDismissedPaymentReturnsWithANewNote(t *testing.T) {
+	t.Parallel()
+	invoice := papertest.Type(t, "invoice")
+	paid := func(notes ...string) doc.Reading {
+		return storageBill(append([]string{"Net total=100.00", "VAT 20%=20.00", "Gross total=120.00", "|", "Paid by card"}, notes...)...)
+	}
+	m := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, paid("Thank you"))})
+	for note, want := range map[string]bool{
+		"Thank you": true, "Your card was declined.": false, "Please transfer the remaining 30.00 EUR.": false,
+	} {
+		got := answerWithMemory(t, invoice, m, withText(paid("Thank you", note), "77120", "77185", "14.03.2026", "14.04.2026"))
+		if finishes := got.Route == doc.RouteLocal; finishes != want {
+			t.Errorf("%s: finishes: %t; the amount due is %+v", note, finishes, got.Field("due_total"))
+		}
+	}
+}
+
 func TestDismissalNeedsAReviewerWhoLeftTheValue(t *testing.T) {
 	t.Parallel()
 	invoice, bill := papertest.Type(t, "invoice"), itemisedBill("Sundries")
@@ -119,6 +136,8 @@ func TestCopyMarkNeedsTwoDismissals(t *testing.T) {
 	for want, lessons := range map[bool][]lesson.Lesson{true: {first}, false: {first, second}} {
 		if got := answerWithMemory(t, invoice, lesson.NewMemory(invoice, lessons), marked); got.HasWarning(doc.WarnInvoiceCopy) != want {
 			t.Errorf("after %d approvals, the holds are %v", len(lessons), got.Holds)
+		} else if !want && (len(got.DismissedHolds) != 1 || len(got.DismissedHolds[0].Templates) != 2) {
+			t.Errorf("the dismissed holds are %+v, want one with both approvals", got.DismissedHolds)
 		}
 	}
 }

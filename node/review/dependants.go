@@ -88,7 +88,7 @@ func (s *Service) reopenDependant(ctx context.Context, id doc.ID, u undoneReview
 		if r, err = s.Records.Get(ctx, id); err != nil || r.State != doc.StateDone || r.Review != nil || r.Result == nil {
 			return err
 		}
-		result := accept.WithUndoneReview(u.docType, *r.Result, func(f doc.Field) bool { return u.supports(r, f) })
+		result := u.withdrawFrom(r)
 		if result == nil {
 			return nil
 		}
@@ -112,6 +112,29 @@ func (s *Service) reopenDependant(ctx context.Context, id doc.ID, u undoneReview
 		}
 	}
 	return err
+}
+
+// withdrawFrom returns the result of r with the values unverified that the review u had confirmed, and with the holds
+// that u had dismissed. It returns nil if r does not depend on u.
+func (u undoneReview) withdrawFrom(r doc.Record) *doc.Result {
+	result := accept.WithUndoneReview(u.docType, *r.Result, func(f doc.Field) bool { return u.supports(r, f) })
+	isUndone := func(d doc.DismissedHold) bool { return slices.Contains(d.Templates, u.model) }
+	for _, d := range r.Result.DismissedHolds {
+		if !isUndone(d) {
+			continue
+		}
+		if result == nil {
+			result = new(*r.Result)
+		}
+		result.DismissedHolds = slices.DeleteFunc(slices.Clone(result.DismissedHolds), isUndone)
+		result.AddWarnings(doc.NewWarning(d.Hold.Warning))
+		result.DescribeHolds(func(h *doc.ReviewHold) {
+			if h.Warning == d.Hold.Warning {
+				*h = d.Hold
+			}
+		})
+	}
+	return result
 }
 
 // supports reports whether the field f of the finished document r has its value, or was accepted, because of the

@@ -44,7 +44,7 @@ func Result(in Input) doc.Result {
 	}
 
 	res.AddHolds(in.SecondDocument...)
-	booking := bookingWarnings(in.RequestedType, t, res.Fields, pages, in.Found.Match)
+	booking := dismissWarnings(&res, bookingWarnings(in.RequestedType, t, res.Fields, pages), pages, in.Found.Match)
 	res.AddWarnings(slices.Concat(detection.Warnings(), in.Plan.Warnings(), in.Found.Unbalanced, booking)...)
 	res.AddHolds(in.Found.LayoutChanges...)
 	res.DeriveRoute(t, nil, doc.RouteLocal)

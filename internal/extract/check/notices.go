@@ -48,8 +48,8 @@ func withNoticeKind(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) 
 }
 
 // bookingWarnings returns warnings that a document extracted as an invoice may not be one, or may be a copy. requested
-// is the type that the sender asked for. match holds the supplier's confirmed documents, and may be nil.
-func bookingWarnings(requested string, t doc.Type, fs []doc.Field, pages []doc.Page, match *template.Match) (warnings []doc.Warning) {
+// is the type that the sender asked for.
+func bookingWarnings(requested string, t doc.Type, fs []doc.Field, pages []doc.Page) (warnings []doc.Warning) {
 	if t.Name != types.Invoice {
 		return nil
 	}
@@ -58,17 +58,14 @@ func bookingWarnings(requested string, t doc.Type, fs []doc.Field, pages []doc.P
 			warnings = append(warnings, doc.NewWarning(doc.WarnOtherHeading, p.Name))
 		}
 	}
-	isDismissed := func(code doc.WarningCode) bool {
-		return match.IsDismissed(doc.ReviewHold{Warning: code, Quote: quoteOf(code, nil, pages)})
-	}
-	if _, isCopy := notice.FindCopyMark(pages); isCopy && !isDismissed(doc.WarnInvoiceCopy) {
+	if _, isCopy := notice.FindCopyMark(pages); isCopy {
 		warnings = append(warnings, doc.NewWarning(doc.WarnInvoiceCopy))
 	}
 	kind := kindField(t, fs)
 	if slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Source == doc.FromXML }) {
 		return append(warnings, creditHeadingWarnings(kind, fs, pages)...)
 	}
-	if notice.DeniesBeingInvoice(pages) && !isDismissed(doc.WarnMaybeNotInvoice) || notice.ListsInvoices(pages) {
+	if notice.DeniesBeingInvoice(pages) || notice.ListsInvoices(pages) {
 		warnings = append(warnings, doc.NewWarning(doc.WarnMaybeNotInvoice))
 	}
 	switch {
@@ -78,6 +75,25 @@ func bookingWarnings(requested string, t doc.Type, fs []doc.Field, pages []doc.P
 		return append(warnings, doc.NewWarning(doc.WarnKindUnclear))
 	}
 	return append(warnings, doc.NewWarning(doc.WarnKindUnclear, kind.Raw))
+}
+
+// dismissWarnings returns warnings without those that reviewers have dismissed on the documents of match, which may be
+// nil. It records the holds of the dismissed warnings in res.
+func dismissWarnings(res *doc.Result, warnings []doc.Warning, pages []doc.Page, match *template.Match) (open []doc.Warning) {
+	for _, w := range warnings {
+		hold, _ := w.Hold()
+		hold.Quote = quoteOf(w.Code, w.Params, pages)
+		templates := match.DismissedBy(hold)
+		if templates == nil || w.Code == doc.WarnMaybeNotInvoice && notice.ListsInvoices(pages) {
+			open = append(open, w)
+			continue
+		}
+		if place, ok := findQuote(pages, hold.Quote, 0); ok {
+			hold.Page, hold.Box = place.Page, &place.Box
+		}
+		res.DismissedHolds = append(res.DismissedHolds, doc.DismissedHold{Hold: hold, Templates: templates})
+	}
+	return open
 }
 
 // kindField returns the field of fs that holds the type code, or a zero Field.

@@ -64,17 +64,24 @@ func (m *Match) FindDismissal(t doc.Type, fs []doc.Field, f doc.Field) *Sample {
 
 // IsDismissed reports whether reviewers approved enough documents of the same supplier and layout despite a hold with the
 // same warning and the same words. m may be nil.
-func (m *Match) IsDismissed(h doc.ReviewHold) bool {
-	key, approvals := fingerprintHold(h), 0
+func (m *Match) IsDismissed(h doc.ReviewHold) bool { return m.DismissedBy(h) != nil }
+
+// DismissedBy returns the names, as in doc.Result.Models, of the samples whose approvals dismiss the hold h. It returns
+// nil if there are too few. m may be nil.
+func (m *Match) DismissedBy(h doc.ReviewHold) (templates []string) {
+	key := fingerprintHold(h)
 	if m == nil || !m.Certain || key == 0 {
-		return false
+		return nil
 	}
 	for _, s := range m.Samples {
 		if slices.Contains(s.Dismissed, key) {
-			approvals++
+			templates = append(templates, ModelPrefix+s.Digest())
+		}
+		if len(templates) == dismissalsNeeded[h.Warning] {
+			return templates
 		}
 	}
-	return approvals >= dismissalsNeeded[h.Warning]
+	return nil
 }
 
 // fingerprintHold returns the fingerprint of h, or 0 if h cannot be dismissed.
@@ -143,8 +150,8 @@ func (p *Page) describeRival(f doc.Field, doubt string) string {
 }
 
 // describeAmount returns the cause of the doubts about the amount f of res, or "" if the document has arrears. A zero that
-// is inferred from a phrase such as "paid by card" depends on that phrase. Any other amount depends on all the amounts
-// that neither a field nor a priced line item accounts for.
+// is inferred from a phrase such as "paid by card" depends on that phrase and on the notes, which may qualify it. Any
+// other amount depends on all the amounts that neither a field nor a priced line item accounts for.
 func (p *Page) describeAmount(a amountFields, res doc.Result, f doc.Field, doubts []string) string {
 	amount := func(name string) int64 {
 		if field := res.Field(name); field != nil {
@@ -164,7 +171,7 @@ func (p *Page) describeAmount(a amountFields, res doc.Result, f doc.Field, doubt
 		return ""
 	}
 	if isZero(f.Value) && accept.Has(f, accept.Inferred) && fixedWords(f.Raw) != "" && slices.Equal(doubts, []string{accept.Unconfirmed}) {
-		return "phrase " + fixedWords(f.Raw)
+		return fmt.Sprint("phrase ", fixedWords(f.Raw), p.listNotes(res.Field(a.total).Value))
 	}
 	if itemSum != 0 {
 		entries = append(entries, fmt.Sprint("beyond the items ", total-amount(a.tax)-itemSum))
@@ -173,6 +180,29 @@ func (p *Page) describeAmount(a amountFields, res doc.Result, f doc.Field, doubt
 		entries = append(entries, fmt.Sprint("deducted ", total-due))
 	}
 	return fmt.Sprint([]string{names[amount(a.net)], names[amount(a.tax)], names[amount(a.due)]}, entries)
+}
+
+// listNotes returns the sorted digests of the fixed words outside the line items and the totals. These reach from the
+// first amount to the last occurrence of the total, apart from amounts in sentences.
+func (p *Page) listNotes(total string) (words []hash) {
+	first, last := len(p.text.Rows), -1
+	for _, s := range p.findAmounts(total) {
+		if cell := s.row.CellOf(s.at.From); cell.To-cell.From >= minSentenceWords {
+			continue
+		}
+		if first = min(first, s.row.Index); amountOf(s) == value.Hundredths(total) {
+			last = max(last, s.row.Index)
+		}
+	}
+	for _, row := range p.text.Rows {
+		for _, token := range row.Tokens {
+			isOutside := row.Index < first || row.Index > last
+			if word := fixedWords(token.Text); isOutside && word != "" && !value.HasDigit(token.Text) {
+				words = append(words, hashOf(word))
+			}
+		}
+	}
+	return sortedSet(words, len(words))
 }
 
 // listAmounts describes each amount other than zero on the document by its label and its value, or by its name in names.
