@@ -14,18 +14,19 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// harbourInvoice returns the nth invoice of an unlisted supplier. numberLabel precedes its number.
-func harbourInvoice(n int, numberLabel string) []byte {
+// harbourInvoice returns the nth invoice of an unlisted supplier. numberLabel precedes its number, and notes
+// are its first lines.
+func harbourInvoice(n int, numberLabel string, notes ...string) []byte {
 	euros := func(cents int) string { return fmt.Sprintf("%d.%02d EUR", n*cents/100, n*cents%100) }
 	var content strings.Builder
-	for i, line := range []string{
+	for i, line := range slices.Concat(notes, []string{
 		"Bei Spiel GmbH", "Weg 1, 24103 Kiel", "VAT ID: DE129273398", "", "Bill to: Brise Kontor GmbH", "Kai 2, 20457 Hamburg", "", "Invoice",
 		fmt.Sprintf("%s|RE-100%d", numberLabel, n), fmt.Sprintf("Invoice date:|2026-11-1%d", n), fmt.Sprintf("Due date:|2026-12-1%d", n),
 		fmt.Sprintf("Your order:|PO-700%d", n), fmt.Sprintf("Berth:|BX-450%d", n), "",
 		"Description|Quantity|Unit price|Amount", "Work|1|" + euros(7000) + "|" + euros(7000), "Parts|1|" + euros(3000) + "|" + euros(3000), "",
 		"||Net total|" + euros(10000), "||VAT 19%|" + euros(1900), "||Total|" + euros(11900), "",
 		"IBAN: " + germanIBAN(7), "", "Bei Spiel GmbH, Weg 1, 24103 Kiel",
-	} {
+	}) {
 		for k, cell := range strings.Split(line, "|") {
 			fmt.Fprintf(&content, "BT /F 10 Tf %d %d Td (%s) Tj ET\n", 60+130*k, 800-14*i, cell)
 		}

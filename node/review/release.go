@@ -21,6 +21,8 @@ const (
 	// releaseWindow is how long after a change of memory new waiting documents are tested too. They may have been in
 	// progress during the change.
 	releaseWindow = time.Minute
+	// reevaluationTimeout is how long a reviewer waits for a document that is reprocessed before it is shown.
+	reevaluationTimeout = 2 * time.Second
 	// releaseActor is the author of the revision that queues a released document.
 	releaseActor = "worker"
 )
@@ -80,7 +82,7 @@ func (rl *Releaser) releaseType(ctx context.Context, typeName string, known less
 		if tested[d.ID] {
 			continue
 		}
-		err := rl.release(ctx, d.ID, known)
+		err := rl.Dispatcher.requeueIfOutdated(ctx, d.ID, known, "")
 		switch code := doc.CodeOf(err); {
 		case ctx.Err() != nil:
 			return false
@@ -95,15 +97,42 @@ func (rl *Releaser) releaseType(ctx context.Context, typeName string, known less
 	return complete
 }
 
-// release queues a document if it benefits from the knowledge known. It returns Conflict if a reviewer has claimed
-// the document or has changed it meanwhile.
-func (rl *Releaser) release(ctx context.Context, id doc.ID, known lesson.Knowledge) error {
-	d := rl.Dispatcher
+// Reevaluate reprocesses a waiting document if it benefits from the reviews since it was read, and returns its latest
+// revision. Unlike a Releaser, it covers every type, and the reviewer's own claim is no obstacle. It waits up to
+// reevaluationTimeout for the new result. Errors: NotFound, Conflict (another reviewer has the document), Unavailable.
+func (d *Dispatcher) Reevaluate(ctx context.Context, id doc.ID, reviewer Reviewer) (doc.Record, error) {
+	r, err := d.Records.Get(ctx, id)
+	if err != nil || !waitsOnlyForValues(r) {
+		return r, err
+	}
+	known, err := d.Learner.With(ctx, r.Result.Type, doc.AsLive, true)
+	if err != nil || known.Memory == nil {
+		return r, err
+	}
+	if err := d.requeueIfOutdated(ctx, id, known, reviewer.By); err != nil {
+		return r, err
+	}
+	waiting, cancel := context.WithTimeout(ctx, reevaluationTimeout)
+	defer cancel()
+	for {
+		applied := d.Records.Applied()
+		if r, err = d.Records.Get(ctx, id); err != nil || r.State.Settled() {
+			return r, err
+		}
+		if hasEnded := d.Records.Wait(waiting, applied+1) != nil || waiting.Err() != nil; hasEnded {
+			return r, nil
+		}
+	}
+}
+
+// requeueIfOutdated queues a document if it benefits from the knowledge known. It returns Conflict if a reviewer other
+// than claimant has claimed the document, or if it has changed meanwhile.
+func (d *Dispatcher) requeueIfOutdated(ctx context.Context, id doc.ID, known lesson.Knowledge, claimant string) error {
 	r, err := d.Records.Get(ctx, id)
 	if err != nil || !waitsOnlyForValues(r) {
 		return err
 	}
-	if err := rl.checkUnclaimed(id); err != nil {
+	if err := d.checkUnclaimed(id, claimant); err != nil {
 		return err
 	}
 	words, err := d.Reader.PageText(ctx, r)
@@ -119,14 +148,16 @@ func (rl *Releaser) release(ctx context.Context, id doc.ID, known lesson.Knowled
 	typed.Result = &results[0]
 	benefits, err := d.Decider.WouldDefer(ctx, typed)
 	wasReadByLayout := slices.Contains(r.Result.Models, induction.Reader) // a dry run cannot repeat that reading
-	benefits = !wasReadByLayout && (benefits || supersedes(results[0], *r.Result))
+	isShownNext := claimant != ""
+	benefits = benefits || supersedes(results[0], *r.Result) || isShownNext && acceptsMore(results[0], *r.Result)
+	benefits = benefits && !wasReadByLayout
 	if err == nil && !benefits && (wasReadByLayout || len(r.Result.NeedsModel) > 0) {
-		benefits, err = rl.isConfirmedNow(ctx, r, results[0], known, words)
+		benefits, err = d.isConfirmedNow(ctx, r, results[0], known, words)
 	}
 	if err != nil || !benefits {
 		return err
 	}
-	if err := rl.checkUnclaimed(id); err != nil { // extraction takes a while
+	if err := d.checkUnclaimed(id, claimant); err != nil { // extraction takes a while
 		return err
 	}
 	next, err := r.Next(doc.StateQueued, releaseActor, time.Now().UTC())
@@ -134,14 +165,17 @@ func (rl *Releaser) release(ctx context.Context, id doc.ID, known lesson.Knowled
 		return err
 	}
 	next.Attempts = 0
-	_, err = d.Records.Append(ctx, next)
-	return err
+	seq, err := d.Records.Append(ctx, next)
+	if err != nil {
+		return err
+	}
+	return d.Records.Wait(ctx, seq)
 }
 
 // isConfirmedNow reports whether reviews now confirm or correct a value of r, which a model or a learned layout has read, or
 // have settled a hold of its template. dryRun is its local extraction with the knowledge known.
-func (rl *Releaser) isConfirmedNow(ctx context.Context, r doc.Record, dryRun doc.Result, known lesson.Knowledge, words doc.Reading) (bool, error) {
-	t, err := rl.Dispatcher.Types.Get(ctx, r.Result.Type)
+func (d *Dispatcher) isConfirmedNow(ctx context.Context, r doc.Record, dryRun doc.Result, known lesson.Knowledge, words doc.Reading) (bool, error) {
+	t, err := d.Types.Get(ctx, r.Result.Type)
 	if err != nil || t.Revision() != r.Result.TypeRevision { // reprocessing would send a request
 		return false, err
 	}
@@ -169,11 +203,19 @@ func supersedes(dryRun, stored doc.Result) bool {
 	return dryRun.Route != doc.RouteReview || len(stored.Asked) == 0 && slices.ContainsFunc(dryRun.Fields, differs)
 }
 
+// acceptsMore reports whether a dry run accepts a value that is unverified in the stored result, which no LLM has read.
+func acceptsMore(dryRun, stored doc.Result) bool {
+	return len(stored.Asked) == 0 && slices.ContainsFunc(dryRun.Fields, func(f doc.Field) bool {
+		old := stored.Field(f.Name)
+		return old != nil && !old.Accepted && dryRun.Field(f.Name).Accepted
+	})
+}
+
 var errClaimed = &doc.Error{Code: doc.Conflict, Detail: "claimed"}
 
-// checkUnclaimed returns Conflict if a reviewer has claimed the document.
-func (rl *Releaser) checkUnclaimed(id doc.ID) error {
-	if rl.Dispatcher.Holder(id).By != "" {
+// checkUnclaimed returns Conflict if a reviewer other than claimant has claimed the document.
+func (d *Dispatcher) checkUnclaimed(id doc.ID, claimant string) error {
+	if holder := d.Holder(id).By; holder != "" && holder != claimant {
 		return errClaimed
 	}
 	return nil
@@ -184,7 +226,8 @@ func (rl *Releaser) checkUnclaimed(id doc.ID) error {
 func waitsOnlyForValues(r doc.Record) bool {
 	untouched := r.Review == nil && r.Assigned == nil && (r.By == releaseActor || r.By == doc.ByModels)
 	isKept := func(h doc.ReviewHold) bool { return h.FormerType != "" && h.FormerType != r.Kind() } // reprocessing cannot end it
+	isLearnable := r.HasReason(doc.ReasonUnverifiedField) || r.HasReason(doc.ReasonMissingField) ||
+		r.HasReason(doc.ReasonLayoutChanged) || r.Result != nil && r.Result.HasHold(doc.HoldNotPayable)
 	return r.State == doc.StateReview && r.Result != nil && untouched && !slices.ContainsFunc(r.OpenHolds(), isKept) &&
-		(r.HasReason(doc.ReasonUnverifiedField) || r.HasReason(doc.ReasonMissingField) || r.HasReason(doc.ReasonLayoutChanged)) &&
-		!slices.ContainsFunc(r.ReviewReasons, func(reason doc.ReviewReason) bool { return reason.Code.IsControl() })
+		isLearnable && !slices.ContainsFunc(r.ReviewReasons, func(reason doc.ReviewReason) bool { return reason.Code.IsControl() })
 }

@@ -71,6 +71,22 @@ func TestReleaserQueuesOnlyUntouchedDocumentsThatWouldFinish(t *testing.T) {
 	expectQueued("the claim has ended", plain, claimed)
 }
 
+func TestOnlyTheClaimantHasADocumentEvaluatedAgain(t *testing.T) {
+	desk, records, ids := openDesk(1)
+	r := &records.revisions[ids[0]][0]
+	r.State, r.By, r.ReviewReasons = doc.StateReview, "worker", []doc.ReviewReason{{Code: doc.ReasonUnverifiedField}}
+	desk.Reader = &dryRuns{memory: records, accepts: true}
+	if _, err := desk.ClaimDocument(t.Context(), r.ID, Reviewer{By: "user:anna"}); err != nil {
+		t.Fatal(err)
+	}
+	if err := desk.requeueIfOutdated(t.Context(), r.ID, lesson.Knowledge{}, "user:ben"); doc.CodeOf(err) != doc.Conflict {
+		t.Errorf("another reviewer gets %v, want a conflict", err)
+	}
+	if err := desk.requeueIfOutdated(t.Context(), r.ID, lesson.Knowledge{}, "user:anna"); err != nil || len(records.revisions[r.ID]) != 2 {
+		t.Errorf("the claimant gets %v and %d revisions, want 2", err, len(records.revisions[r.ID]))
+	}
+}
+
 func TestSupersedesWithOtherValues(t *testing.T) {
 	waiting := func(value string, asked ...doc.LLMValue) doc.Result {
 		return doc.Result{Route: doc.RouteReview, Fields: []doc.Field{{Name: "number", Value: value}}, Asked: asked}

@@ -129,7 +129,7 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 	if rec.AwaitsLocalModel() {
 		view.ReadingModel = rec.Result.Pending
 	}
-	view.ByModel = rec.By == doc.ByModels
+	view.ByModel, view.Series = rec.By == doc.ByModels, seriesOf(*rec.Result)
 	view.Sources = fieldSources(*rec.Result, docType)
 	if view.Sample = editable && filterFromQuery(r).Sample && rec.State == doc.StateDone; view.Sample {
 		prepareSampleReview(&view, *rec.Result, pages)

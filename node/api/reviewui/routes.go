@@ -13,6 +13,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/getkin/kin-openapi/openapi3"
+
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/doclist"
 	"github.com/recto-edge/recto/node/auth"
@@ -100,9 +102,13 @@ type (
 func Routes(h Handlers) []api.Route {
 	const base = "/api/v1/documents/:id"
 	filterParams := filterParameters()
+	claimParams := []api.Query{{
+		Name: "reevaluate", Schema: openapi3.NewBoolSchema(),
+		About: "Reprocess the waiting document if later reviews answer its questions. The response has its latest revision.",
+	}}
 	return append(slices.Concat(h.supplierCheckRoutes(), h.tagRoutes(), h.tableRoutes(), h.inboxRoutes()), []api.Route{
 		{Method: "POST", Path: "/api/v1/review/claims", Perm: auth.Review, Action: "review.claim", Summary: "Claim the next documents to review", Body: ClaimRequest{}, Answer: []review.Claim{}, Handle: h.claimNext},
-		{Method: "PUT", Path: base + "/claim", Perm: auth.Review, Action: "review.claim", Summary: "Claim a document or extend the claim", Answer: review.Claim{}, Handle: h.extendClaim},
+		{Method: "PUT", Path: base + "/claim", Perm: auth.Review, Action: "review.claim", Summary: "Claim a document or extend the claim", Query: claimParams, Answer: review.Claim{}, Handle: h.extendClaim},
 		{Method: "DELETE", Path: base + "/claim", Perm: auth.Review, Action: "review.free", Summary: "Release a claim on a document", Status: 204, Handle: h.releaseClaim},
 		{Method: "POST", Path: base + "/reject", Perm: auth.Review, Action: "document.reject", Summary: "Reject a document", Body: Rejection{}, Answer: doc.Record{}, Handle: h.rejectDocument},
 		{Method: "POST", Path: base + "/assign", Perm: auth.Review, Action: "document.assign", Summary: "Assign a document to a reviewer", Body: Assigning{}, Answer: doc.Record{}, Handle: h.assignDocument},
@@ -153,6 +159,13 @@ func (h Handlers) extendClaim(r *api.Request) error {
 	c, err := h.Desk.ClaimDocument(r.Context(), r.DocumentID(), reviewerOf(r))
 	if err != nil {
 		return err
+	}
+	if r.QueryBool("reevaluate") {
+		latest, err := h.Desk.Reevaluate(r.Context(), r.DocumentID(), reviewerOf(r))
+		if err != nil {
+			return err
+		}
+		c.Revision = latest.Revision
 	}
 	return r.JSON(c)
 }

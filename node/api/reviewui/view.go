@@ -315,3 +315,12 @@ func reviewReasons(field doc.Field, suggestion string) []ui.ReviewReason {
 	}
 	return out
 }
+
+// seriesOf returns a key for the documents that may benefit from a review of result: all of a type that relies on
+// layouts, and otherwise those of the same supplier.
+func seriesOf(result doc.Result) string {
+	if types.ReliesOnLayouts(result.Type) {
+		return result.Type
+	}
+	return result.Type + "/" + result.SellerName()
+}

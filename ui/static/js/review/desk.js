@@ -123,6 +123,7 @@ function approveAll() {
     const now = grid.rowsOfTable(dock);
     if (now) rows[dock.dataset.dock] = now;
   }
+  queue.noteApproval(desk);
   decide('review', { approve: true, ...correction(desk), rows, acknowledge: acknowledged(desk), this_document_only: thisDocumentOnly(desk) });
 }
 
@@ -130,7 +131,7 @@ function approveAll() {
 async function goNext() {
   const was = desk;
   const wish = wishOf(was);
-  if (!queue.ready()) { was.classList.add('waits'); was.inert = true; say(text('js.next')); }
+  if (!queue.ready()) { was.classList.add('waits'); was.inert = true; ask(''); say(text('js.next')); }
   for (;;) {
     const found = await queue.next(was.dataset.doc, wish);
     if (found) { show(found, queue.left(found, Number(was.dataset.left))); return; }
@@ -157,6 +158,8 @@ function show(found, left) {
   const next = document.adoptNode(found.desk);
   if (found.picture) next.querySelector('.sheet img').replaceWith(found.picture); // decoded already
   const { doc } = desk.dataset;
+  const message = desk.querySelector('[data-ask]').textContent;
+  if (desk.inert && message !== text('js.away')) sayAt(next, message); // it concerns the decision
   desk.replaceWith(next);
   queue.reportShown(next);
   if (found.id !== doc) forget(doc);

@@ -2,7 +2,7 @@
 // their pictures, while a person works on the one before.
 import { onEvent } from '../live.js';
 import { reportUnauthorized, whenSignedIn } from '../session.js';
-import { decided, requestTimeout, unheard } from './outbox.js';
+import { decided, empty, late, requestTimeout, unheard } from './outbox.js';
 import { afterPaint } from './paint.js';
 import { addresses, forget, place, prefetchHeader, shown } from './pictures.js';
 import { prepareDocument } from './prepare.js';
@@ -105,8 +105,57 @@ async function complete() {
   }
 }
 
-// next gives the document after this one; null: nothing waits; undefined: the node is away.
+const approvedSeries = new Set(); // the types or suppliers of the documents that were approved on this page
+const savePatience = 2000; // ms for which the next document waits until the approvals before it are stored
+const reevaluationTimeout = 5000; // ms
+
+/**
+ * Records the approval of a document, from which the node may learn how to read the next documents.
+ * @param {HTMLElement} desk
+ */
+export function noteApproval(desk) { approvedSeries.add(desk.dataset.series); }
+
+const mayBeOutdated = ({ desk, isReturned }) => !isReturned && !('decided' in desk.dataset) && approvedSeries.has(desk.dataset.series);
+
+/**
+ * Has the node evaluate a loaded document with what the approvals have taught. If the node does not respond in time, the
+ * document is shown as it was loaded.
+ * @param {Object} found the result of load
+ * @param {Object} wish the queue's filter
+ * @returns {Promise<?Object>} the document to show, or null if it no longer awaits review
+ */
+async function reevaluate(found, wish) {
+  const timeout = new Promise((done) => { setTimeout(done, savePatience, false); });
+  if (late(savePatience) || !await Promise.race([empty().then(() => true), timeout])) return found;
+  const address = `/api/v1/documents/${found.id}/claim`;
+  const latest = await fetch(`${address}?reevaluate=true`, { method: 'PUT', signal: AbortSignal.timeout(reevaluationTimeout) })
+    .then((answer) => (answer.ok ? answer.json() : null)).catch(() => null);
+  if (!latest || latest.revision === Number(found.desk.dataset.revision)) return found;
+  const fresh = await load(found.id, wish, true).catch(() => null);
+  if (fresh && !('decided' in fresh.desk.dataset)) return fresh;
+  forget(found.id);
+  fetch(address, { method: 'DELETE' }).catch(() => {}); // otherwise the claim expires
+  return null;
+}
+
+/**
+ * Returns the document after the current one, null if none awaits review, or undefined if the node is unreachable.
+ * @param {string} current
+ * @param {Object} wish the queue's filter
+ * @returns {Promise<?Object|undefined>}
+ */
 export async function next(current, wish) {
+  for (;;) {
+    const found = await take(current, wish);
+    if (!found || !mayBeOutdated(found)) return found;
+    at.current = found.id; // fill must not claim it meanwhile
+    const latest = await reevaluate(found, wish);
+    if (latest) return latest;
+  }
+}
+
+// take is next without the evaluation.
+async function take(current, wish) {
   if (!ahead.length && filling) await filling;
   if (ahead.length) return ahead.shift();
   try {
@@ -114,7 +163,7 @@ export async function next(current, wish) {
       const claims = await claim(current, wish, 1);
       if (!claims.length && later.any()) { later.clear(); continue; }
       if (!claims.length) return null;
-      const found = await load(claims[0].id, wish);
+      const found = await load(claims[0].id, wish, approvedSeries.size > 0); // it may then never be displayed
       if (found) return found;
       broken.add(claims[0].id);
     }
@@ -124,7 +173,7 @@ export async function next(current, wish) {
 // again brings a document back that was refused: it is the next one.
 export async function again(id, wish) {
   const found = await load(id, wish).catch(() => null);
-  if (found) ahead.unshift(found);
+  if (found) ahead.unshift({ ...found, isReturned: true });
 }
 
 // mine names the documents that are ready behind the current one; leave gives all back.
@@ -133,7 +182,7 @@ export function leave(id) {
   for (const one of [id, ...mine()]) fetch(`/api/v1/documents/${one}/claim`, { method: 'DELETE', keepalive: true }).catch(() => {});
 }
 
-export const ready = () => ahead.length > 0;
+export const ready = () => ahead.length > 0 && !mayBeOutdated(ahead[0]);
 
 // What somebody else changed meanwhile is fetched again.
 onEvent((event) => {
