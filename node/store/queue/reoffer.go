@@ -38,8 +38,7 @@ func (q *Queue) Reoffer(ctx context.Context, ids []doc.ID) (again []doc.ID, err 
 	if len(again) == 0 {
 		return nil, nil
 	}
-	back := func(info *jetstream.ConsumerInfo) uint64 { return min(from[info.Name], info.AckFloor.Stream+1) } // never forwards
-	if err := q.moveConsumers(ctx, back); err != nil {
+	if err := q.moveConsumers(ctx, func(info *jetstream.ConsumerInfo) uint64 { return from[info.Name] }); err != nil {
 		return nil, fmt.Errorf("requeue: %w", err)
 	}
 	return again, nil
@@ -54,21 +53,9 @@ func (q *Queue) answered(ctx context.Context) (map[string]uint64, error) {
 	floors := map[string]uint64{}
 	consumers := s.ListConsumers(ctx)
 	for info := range consumers.Info() {
-		floors[info.Name] = passedUpTo(info, s.CachedInfo().State.LastSeq)
+		floors[info.Name] = info.AckFloor.Stream
 	}
 	return floors, consumers.Err()
-}
-
-// passedUpTo returns the sequence up to which a consumer will deliver nothing. end is the last sequence that the log had
-// before info was requested.
-//
-// A consumer with nothing to deliver and nothing in progress has passed the whole log. Its acknowledgement floor does not
-// show that, because the floor moves only with acknowledgements, and not when the consumer's leader skips a message.
-func passedUpTo(info *jetstream.ConsumerInfo, end uint64) uint64 {
-	if info.NumPending == 0 && info.NumAckPending == 0 {
-		return max(info.AckFloor.Stream, end)
-	}
-	return info.AckFloor.Stream
 }
 
 // waitsAt gives lane and sequence of the message whose job an unsettled document is;

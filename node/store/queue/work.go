@@ -60,7 +60,8 @@ type worker struct {
 	inbox     string
 	delivered chan *nats.Msg // answers to fetches
 	asked     int
-	restoring sync.Map // lanes whose consumer is being created
+	searched  map[string]time.Time // by lane: when a search last found no message
+	restoring sync.Map             // lanes whose consumer is being created
 
 	jobs    sync.WaitGroup
 	mu      sync.Mutex
@@ -78,7 +79,8 @@ type worker struct {
 func (q *Queue) Work(ctx context.Context, cfg WorkConfig, handle func(context.Context, Job) error) error {
 	w := &worker{
 		q: q, cfg: cfg.withDefaults(), handle: handle, running: map[doc.ID]bool{},
-		wake: make(chan struct{}, 1), inbox: q.nc.NewInbox(), delivered: make(chan *nats.Msg, 64),
+		searched: map[string]time.Time{},
+		wake:     make(chan struct{}, 1), inbox: q.nc.NewInbox(), delivered: make(chan *nats.Msg, 64),
 	}
 	binding, stopBinding := context.WithTimeout(ctx, 2*q.cfg.Timeout) // one consumer without a leader must not block all lanes
 	err := q.retry(binding, w.bind)
@@ -272,6 +274,15 @@ func (w *worker) restoreConsumer(ctx context.Context, lane string) {
 // fetchWait is how long a consumer may take to say whether it has something.
 const fetchWait = 2 * time.Second
 
+// The broker answers pullByCount from the consumer's count of waiting messages alone. In nats-server 2.15.2 that count
+// is too low if a message was deleted while the consumer changed its leader. pullBySearch makes the consumer search
+// the log, but takes 20 ms in an empty lane, so each lane is searched only once in searchPeriod.
+const (
+	pullByCount  = `{"batch":1,"no_wait":true}`
+	pullBySearch = `{"batch":1,"no_wait":true,"expires":20000000}`
+	searchPeriod = 10 * time.Second
+)
+
 // pull asks one consumer for a message, and gives nil when it has none. All answers
 // come to one inbox, so that a message that comes too late for its question is the
 // answer to the next one, and no delivery counts as an attempt that was none.
@@ -279,7 +290,11 @@ func (w *worker) pull(ctx context.Context, lane string) (*nats.Msg, error) {
 	w.asked++
 	reply := fmt.Sprint(w.inbox, ".", w.asked)
 	subject := "$JS.API.CONSUMER.MSG.NEXT." + logStream + "." + workerName(lane)
-	if err := w.q.nc.PublishRequest(subject, reply, []byte(`{"batch":1,"no_wait":true}`)); err != nil {
+	request := pullByCount
+	if time.Since(w.searched[lane]) >= searchPeriod {
+		request = pullBySearch
+	}
+	if err := w.q.nc.PublishRequest(subject, reply, []byte(request)); err != nil {
 		return nil, err
 	}
 	late := time.NewTimer(fetchWait)
@@ -294,6 +309,9 @@ func (w *worker) pull(ctx context.Context, lane string) (*nats.Msg, error) {
 			case status == "503":
 				return nil, nats.ErrNoResponders
 			case status == "404", status == "408":
+				if request == pullBySearch {
+					w.searched[lane] = time.Now()
+				}
 				return nil, nil
 			default:
 				return nil, fmt.Errorf("fetch from %s: %s %s", workerName(lane), status, m.Header.Get("Description"))
