@@ -20,6 +20,9 @@ import (
 // that end up in both backups do no harm.
 const maxClockSkew = time.Hour
 
+// maxConsecutiveFailures is the number of unreadable objects in a row at which the store is at fault, not the objects.
+const maxConsecutiveFailures = 10
+
 // ErrIncomplete reports a backup that was written to its end and can be restored, but may lack objects.
 var ErrIncomplete = errors.New("the backup may be incomplete")
 
@@ -57,17 +60,20 @@ type writer struct {
 	since    time.Time // older objects are in the base; zero for a full backup
 	manifest Manifest
 	written  inventory
+
+	skipped  map[string]bool // the keys of objects that cannot be read
+	failures int             // consecutive objects that could not be opened
 }
 
 // Write writes all objects of store and the control state to w. If after is not zero, the backup is incremental:
 // it contains only the objects added since a backup that started at that time.
 //
-// If the store lacks the original of an indexed document, Write finishes the backup, marks it as incomplete, and
-// returns ErrIncomplete. If ctx was made by blob.AllowGaps, the same applies to damaged objects and to those that
-// only unreachable nodes hold, which otherwise abort the backup.
+// If an object cannot be read, or the store lacks the original of an indexed document, Write finishes the backup, marks
+// it as incomplete, and returns ErrIncomplete. If ctx was made by blob.AllowGaps, the same applies to objects that only
+// unreachable nodes hold, which otherwise abort the backup.
 func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, after time.Time) error {
 	b := &writer{
-		tar: tar.NewWriter(w), store: store, written: newInventory(),
+		tar: tar.NewWriter(w), store: store, written: newInventory(), skipped: map[string]bool{},
 		manifest: Manifest{Format: 1, Version: from.Version, Node: from.Node, At: time.Now().UTC(), After: after},
 	}
 	if !after.IsZero() {
@@ -93,6 +99,9 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 		if err := store.List(ctx, from.Referenced, "", func(i blob.Info) error { return b.copyListed(ctx, i) }); err != nil {
 			return err
 		}
+	}
+	if more := len(b.skipped) - maxNamed; more > 0 {
+		b.manifest.Incomplete = append(b.manifest.Incomplete, fmt.Sprintf("%d more objects were left out", more))
 	}
 	b.manifest.Incomplete = slices.Concat(from.Incomplete, blob.GapsOf(ctx).Reasons(), b.manifest.Incomplete)
 	return b.finish(control.Bytes())
@@ -128,21 +137,36 @@ func (b *writer) copyListed(ctx context.Context, i blob.Info) error {
 
 // copyObject copies an object from the store into the backup, and reports whether the store had it intact.
 func (b *writer) copyObject(ctx context.Context, key string, modified time.Time) (found bool, err error) {
+	if b.skipped[key] {
+		return false, nil
+	}
 	f, err := b.store.Open(ctx, key)
 	if doc.CodeOf(err) == doc.NotFound { // an object that moves from a disk to the bucket can be missed in both places
 		f, err = b.store.Open(ctx, key)
 	}
-	switch gaps := blob.GapsOf(ctx); {
-	case gaps != nil && errors.Is(err, blob.ErrDamaged):
-		gaps.Add(key + " is damaged and was left out")
+	switch {
+	case errors.Is(err, blob.ErrDamaged):
+		b.skipObject(key, "is damaged and was left out")
 		return false, nil
 	case doc.CodeOf(err) == doc.NotFound:
 		return false, nil
 	case err != nil:
-		return false, &openError{key, err}
+		if b.failures++; b.failures >= maxConsecutiveFailures || ctx.Err() != nil {
+			return false, &openError{key, err}
+		}
+		b.skipObject(key, "cannot be read and was left out: "+err.Error())
+		return false, nil
 	}
+	b.failures = 0
 	defer f.Close()
 	return true, b.writeObject(key, modified, f.Size(), blob.Reader(f))
+}
+
+// skipObject marks the backup as incomplete, and names the first few objects that it leaves out.
+func (b *writer) skipObject(key, reason string) {
+	if b.skipped[key] = true; len(b.skipped) <= maxNamed {
+		b.manifest.Incomplete = append(b.manifest.Incomplete, key+" "+reason)
+	}
 }
 
 // openError reports an object that cannot be opened. Nothing was written for the object, so the backup may continue.
