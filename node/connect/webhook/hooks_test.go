@@ -556,3 +556,23 @@ func TestPlainHTTPNamesTheFlag(t *testing.T) {
 		t.Errorf("got %v, want the flag --private", err)
 	}
 }
+
+func TestRefusedDocumentsDisableNoWorkingReceiver(t *testing.T) {
+	t.Parallel()
+	s := start(t)
+	for sinceSuccess, wantOff := range map[time.Duration]bool{time.Hour: false, retryWindow: true} {
+		r := newDispatcher(s.Hooks, storedSetting{})
+		r.state = deliveryState{
+			TakenAt: time.Now().Add(-sinceSuccess), Refused: []doc.ID{idOf(1), idOf(2), idOf(3)},
+			Waiting: []pendingMessage{{ID: idOf(1), Seq: 1, Tries: 20, Since: time.Now().Add(-retryWindow)}},
+		}
+		r.handleResult(deliveryResult{WebhookDelivery: doc.WebhookDelivery{Status: 500, Trouble: "refused"}, seq: 1})
+		if off := r.state.Off != ""; off != wantOff {
+			t.Errorf("%v after the last success, disabled is %v", sinceSuccess, off)
+		}
+		r.state.Cause = nil // as after the next success
+		if status := connectionStatus(r.set, r.state).String(); !wantOff && !strings.Contains(status, string(idOf(1))) {
+			t.Errorf("the status does not name the abandoned document: %s", status)
+		}
+	}
+}

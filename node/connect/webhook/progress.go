@@ -29,7 +29,8 @@ type deliveryState struct {
 	Refused []doc.ID         `json:"refused"` // documents whose messages failed since the last success; at most unreachableAfter
 	// Trouble is the error message of the last attempt, or "" if it succeeded.
 	Trouble string     `json:"trouble"`
-	Cause   *doc.Cause `json:"cause,omitempty"` // of the last failure, while retries are queued
+	Cause   *doc.Cause `json:"cause,omitempty"`  // of the last failure, while retries are queued
+	Failed  doc.ID     `json:"failed,omitempty"` // the document of that failure
 	// TakenAt is the time of the last successful delivery.
 	TakenAt time.Time `json:"taken_at"`
 	// GivenUp is the number of messages abandoned after repeated failures.

@@ -21,6 +21,9 @@ const (
 	maxInFlight = 8
 	// retryWindow is how long a message is retried.
 	retryWindow = 75 * time.Hour
+	// disableAfter is how long a receiver must have accepted nothing before its webhook is disabled. The retries of a
+	// few documents that always fail make even a working receiver count as unreachable between two new messages.
+	disableAfter = 72 * time.Hour
 	// maxPending is the number of pending messages at which no new ones are started.
 	maxPending = 100
 	// unreachableAfter is the number of documents that must fail without any success before the receiver counts as
@@ -258,7 +261,7 @@ func (r *dispatcher) handleResult(result deliveryResult) {
 		}
 		return
 	}
-	r.state.Trouble = result.Trouble
+	r.state.Trouble, r.state.Failed = result.Trouble, w.ID
 	if !errors.As(result.err, &r.state.Cause) {
 		r.state.Cause = doc.NewCause("not_sent", "%[1]s", "", result.Trouble)
 	}
@@ -274,7 +277,7 @@ func (r *dispatcher) handleResult(result deliveryResult) {
 		r.disable("the receiver reports that the endpoint is permanently gone (410)")
 	case time.Since(w.Since) < retryWindow:
 		r.state.Waiting[i] = r.scheduleRetry(w)
-	case r.isUnreachable():
+	case r.isUnreachable() && time.Since(r.state.TakenAt) > disableAfter:
 		r.disable("the receiver has accepted no message for three days; resume with: recto connect webhook replay " + r.set.Name)
 	default:
 		if r.state.GivenUp++; len(r.state.Abandoned) < maxAbandoned {

@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"context"
+	"fmt"
 	"net/url"
 	"strconv"
 	"time"
@@ -38,10 +39,10 @@ func connectionStatus(s storedSetting, state deliveryState) doc.Connection {
 	case state.Off != "":
 		c.State, c.Cause = doc.ConnectionOff, doc.NewCause("given_up", "%[1]s", "", state.Off)
 	case state.Cause != nil:
-		c.State, c.Cause = doc.ConnectionTrouble, state.Cause
+		c.State, c.Cause = doc.ConnectionTrouble, nameFailedDocument(state)
 	case state.GivenUp > 0:
 		c.State = doc.ConnectionTrouble
-		c.Cause = doc.NewCause("messages_given_up", "messages abandoned after three days of failures: %[1]s", "send them again with recto connect webhook replay %[2]s --since DAY", strconv.Itoa(state.GivenUp), s.Name)
+		c.Cause = doc.NewCause("messages_given_up", "messages abandoned after three days of failures: %[1]s", "send them again with recto connect webhook replay %[2]s --since DAY", describeAbandoned(state), s.Name)
 	}
 	backlog := doc.Backlog{Of: "messages"}
 	for _, w := range state.Waiting {
@@ -65,6 +66,24 @@ func connectionStatus(s storedSetting, state deliveryState) doc.Connection {
 		}
 	}
 	return c
+}
+
+// nameFailedDocument returns the cause of the last failure, together with the document of that message.
+func nameFailedDocument(state deliveryState) *doc.Cause {
+	cause := *state.Cause
+	if state.Failed != "" {
+		cause.Why = fmt.Sprintf("message about document %s: %s", state.Failed, cause.Why)
+	}
+	return &cause
+}
+
+// describeAbandoned returns the number of abandoned messages, followed by the documents of the first few.
+func describeAbandoned(state deliveryState) string {
+	const maxNamed = 3
+	if len(state.Abandoned) == 0 {
+		return strconv.Itoa(state.GivenUp)
+	}
+	return fmt.Sprint(state.GivenUp, state.Abandoned[:min(len(state.Abandoned), maxNamed)])
 }
 
 // urlOrigin returns the scheme and host of a URL, without the path and query, which may contain a token.
