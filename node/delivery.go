@@ -106,3 +106,18 @@ func (n *Node) answerDeliveryQuery(ctx context.Context, q deliveryQuery) (string
 func (n *Node) registerDeliveryHandler() {
 	n.members.Handle("POST "+pathUndelivered, members.Answering(n.answerDeliveryQuery))
 }
+
+// reportRetained adds to the reason of a tombstone what the connected systems keep of the erased document.
+func (n *Node) reportRetained(ctx context.Context, tombstone *doc.Record) {
+	for _, k := range n.kinds {
+		retainer, ok := k.Connection.(connect.Retainer)
+		if !ok {
+			continue
+		}
+		if reason := retainer.Retained(ctx, *tombstone); tombstone.Reason == nil {
+			tombstone.Reason = reason
+		} else if reason != nil {
+			tombstone.Reason.Message += "; " + reason.Message
+		}
+	}
+}

@@ -130,5 +130,9 @@ func (r reviews) erase(ctx context.Context, id doc.ID, do func() (doc.Record, er
 		return doc.Record{}, err
 	}
 	defer r.n.learner.Reviewing(id)()
-	return do()
+	tombstone, err := do()
+	if err == nil {
+		r.n.reportRetained(ctx, &tombstone)
+	}
+	return tombstone, err
 }

@@ -108,6 +108,12 @@ type Destination interface {
 	Undelivered(ctx context.Context, r doc.Record, at record.Position) (system string, err error)
 }
 
+// Retainer is implemented by a Connection whose system may keep data that Recto wrote and that an erasure leaves.
+type Retainer interface {
+	// Retained returns what remains of an erased document and how to delete it, or nil if nothing remains.
+	Retained(ctx context.Context, tombstone doc.Record) *doc.Error
+}
+
 // Site holds the services that a node provides to its connectors, the integrations with external systems such as
 // webhooks and mailboxes.
 type Site struct {

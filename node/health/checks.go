@@ -319,6 +319,16 @@ func (l *problemList) checkQueue(documents map[doc.State]int, llm doc.LLMBacklog
 	}
 }
 
+// skippedFileNotes returns a note for each working bucket that has skipped something, such as empty or erased files.
+func skippedFileNotes(connections []doc.Connection) (notes []string) {
+	for _, c := range connections {
+		if c.Kind == doc.KindBucket && c.State == doc.ConnectionOK && c.Cause != nil {
+			notes = append(notes, c.DisplayName()+": "+c.Cause.Error())
+		}
+	}
+	return notes
+}
+
 // CheckConnections returns a problem for each failing connection. A failing backup schedule belongs to the Backups
 // check, and is critical if it has never made a backup. See Facts for backupAges.
 func CheckConnections(connections []doc.Connection, backupAges map[string]time.Duration) []Problem {

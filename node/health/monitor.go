@@ -112,6 +112,9 @@ func (m *Monitor) Report() Report {
 	}
 	report := NewReport(problems, checkedAt, m.now())
 	report.Notes = notes(facts)
+	if !facts.Removed {
+		report.Notes = append(report.Notes, skippedFileNotes(m.connections())...)
+	}
 	backups := &report.Checks[slices.Index(Checks, Backups)]
 	backups.NotSetUp = backups.Status == OK && len(facts.BackupAges) == 0
 	return report

@@ -134,11 +134,13 @@ func appendErrorOutcome(err error) error {
 	return err
 }
 
-// isChosenByUser reports whether a user or a program chose the queued document r, by uploading it or by having it
-// reprocessed. Folders, buckets, mailboxes, scanners and archives also deliver files that only accompany documents.
+// isChosenByUser reports whether a user or a program chose the queued document r, by uploading it, by having it
+// reprocessed, or by putting it into a bucket or folder for one type. Other inputs, and archives, also deliver files
+// that only accompany documents.
 func isChosenByUser(r doc.Record) bool {
 	reprocessed := r.State == doc.StateQueued && r.Revision > 1
-	return r.Channel == fromUpload || r.Result != nil || reprocessed
+	typed := r.Type != "" && r.Parent == "" && (r.Channel == doc.KindBucket || r.Channel == doc.KindFolder)
+	return r.Channel == fromUpload || r.Result != nil || reprocessed || typed
 }
 
 // extractDocument runs extraction on a document, publishing its progress. The caller must call done when it no

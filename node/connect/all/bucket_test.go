@@ -108,3 +108,43 @@ func holding(t *testing.T, dir, text string) string {
 	}
 	return found
 }
+
+func TestBucket_ErasureNamesResultVersions(t *testing.T) {
+	p, srv, ctx := startSingleNode(t), buckettest.NewServer(t), t.Context()
+	mustGet(p.m.SetBucket(ctx, "scans", srv.CreateBucket("inbox", "")))(t)
+	importObject := func(key string) doc.ID {
+		srv.Put("inbox", key, string(nodetest.Invoice(key)))
+		return p.awaitResult(srv, key).ID
+	}
+	if r := mustGet(p.m.Erase(ctx, importObject("plain.xml")))(t); r.Reason != nil {
+		t.Errorf("without versioning: %v", r.Reason)
+	}
+	earlier := importObject("earlier.xml")
+	p.check(srv.EnableVersioning(ctx, "inbox"))
+	for key, id := range map[string]doc.ID{"earlier.xml": earlier, "later.xml": importObject("later.xml")} {
+		result := key + ".recto.json"
+		if r := mustGet(p.m.Erase(ctx, id))(t); r.Reason == nil || !strings.Contains(r.Reason.Message, result) {
+			t.Errorf("the erasure does not name %s: %v", result, r.Reason)
+		}
+		for o := range srv.ListObjectsIter(ctx, "inbox", minio.ListObjectsOptions{Prefix: result, WithVersions: true}) {
+			p.check(srv.RemoveObject(ctx, "inbox", o.Key, minio.RemoveObjectOptions{VersionID: o.VersionID}))
+		}
+		if r := mustGet(p.m.Erase(ctx, id))(t); r.Reason != nil {
+			t.Errorf("after the versions of %s were deleted: %v", result, r.Reason)
+		}
+	}
+}
+
+func TestBucket_ReadsTextOnlyWithAType(t *testing.T) {
+	p, srv := startSingleNode(t), buckettest.NewServer(t)
+	bucket := srv.CreateBucket("inbox", "")
+	for name, documentType := range map[string]string{"typed": "receipt", "untyped": ""} {
+		setting := bucket
+		setting.URL, setting.Type = bucket.URL+name+"/", documentType
+		srv.Put("inbox", name+"/a.txt", "Receipt from the "+name+" shop\nTotal 12.50 EUR\n")
+		mustGet(p.m.SetBucket(t.Context(), name, setting))(t)
+		if r := p.awaitResult(srv, name+"/a.txt"); (r.Result != nil) != (documentType != "") {
+			t.Errorf("in the %s bucket, the text file is %s: %v", name, r.State, r.Reason)
+		}
+	}
+}

@@ -121,6 +121,8 @@ func ConnectionStatus(b doc.Bucket) doc.Connection {
 		c.State, c.Cause = doc.ConnectionTrouble, connect.CauseFromText(b.Away)
 	case b.ListedAt == nil:
 		c.State = doc.ConnectionStarting
+	case b.Stuck > 0:
+		c.State, c.Cause = doc.ConnectionTrouble, describeUnread(b)
 	case len(b.Notes) > 0:
 		c.Cause = connect.CauseFromText(b.Notes[0])
 		for _, n := range b.Notes {
@@ -128,13 +130,28 @@ func ConnectionStatus(b doc.Bucket) doc.Connection {
 				c.State, c.Cause = doc.ConnectionTrouble, connect.CauseFromText(n)
 			}
 		}
-	case b.Refused+b.Stuck > 0: // only a warning: the other files are still imported
-		c.Cause = doc.NewCause("files_skipped", "files that cannot be read: %[1]s", "recto connect bucket ls %[2]s lists them with the reasons", strconv.Itoa(b.Refused+b.Stuck), b.Name)
+	case b.Refused > 0: // only a note: no retry can import these files
+		c.Cause = describeUnread(b)
 	}
 	if b.Waiting > 0 {
 		c.Waits = &doc.Backlog{Count: int64(b.Waiting), Of: "files"}
 	}
 	return c
+}
+
+// describeUnread counts the objects of b that are not imported, and names the first few.
+func describeUnread(b doc.Bucket) *doc.Cause {
+	const maxNamed = 3
+	var keys []string
+	for _, o := range b.Unread[:min(len(b.Unread), maxNamed)] {
+		keys = append(keys, o.Key)
+	}
+	count := b.Refused + b.Stuck
+	if count > len(keys) {
+		keys = append(keys, "…")
+	}
+	return doc.NewCause("files_skipped", "files that cannot be read: %[1]s (%[3]s)",
+		"recto connect bucket ls %[2]s lists them with the reasons", strconv.Itoa(count), b.Name, strings.Join(keys, ", "))
 }
 
 // siteAdapter implements Documents and Members with the services of a node.

@@ -18,7 +18,7 @@ func TestConnectionStatus(t *testing.T) {
 	}{
 		"all taken":       {doc.Bucket{}, doc.ConnectionOK, false},
 		"an empty object": {doc.Bucket{Refused: 1}, doc.ConnectionOK, true},
-		"an archived one": {doc.Bucket{Waiting: 1, Stuck: 1}, doc.ConnectionOK, true},
+		"an archived one": {doc.Bucket{Waiting: 1, Stuck: 1}, doc.ConnectionTrouble, true},
 		"no tags":         {doc.Bucket{Notes: []string{"objects are not tagged: this server cannot do that"}}, doc.ConnectionOK, true},
 		"no results":      {doc.Bucket{Notes: []string{"objects are not tagged: x", doc.ResultsWait + "the key may not write"}}, doc.ConnectionTrouble, true},
 	} {

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/record"
 )
 
 const (
@@ -123,11 +125,13 @@ func (w *watcher) importObject(ctx context.Context, o Object) error {
 		return w.recordReadFailure(ctx, o, in.err)
 	case doc.DetailOf(err) == doc.DetailUnknownType:
 		return errors.Join(errNotAccepting, err) // the type was deleted
-	case code == doc.Invalid, code == doc.TooLarge:
+	case code == doc.Invalid, code == doc.TooLarge, errors.Is(err, record.ErrErased):
 		e.Why = messageOf(err)
 		w.b.cfg.Logger.Warn("cannot import object", "bucket", w.name, "error", err)
-	default:
+	case code == doc.Unavailable, code == doc.Full:
 		return errors.Join(errNotAccepting, err)
+	default:
+		return w.recordReadFailure(ctx, o, err)
 	}
 	if err := w.b.index.recordImport(w.addr.bucketURL(), o.Key, e, true); err != nil {
 		return errors.Join(errNotAccepting, err)
@@ -167,7 +171,7 @@ func baseName(key string) string {
 	return key[strings.LastIndexByte(key, '/')+1:]
 }
 
-// recordReadFailure records that o could not be downloaded, doubles its backoff and returns err.
+// recordReadFailure records that o could not be downloaded or stored, doubles its backoff and returns err.
 func (w *watcher) recordReadFailure(ctx context.Context, o Object, err error) error {
 	if ctx.Err() != nil {
 		return err
@@ -182,18 +186,11 @@ func (w *watcher) recordReadFailure(ctx context.Context, o Object, err error) er
 	return err
 }
 
-// objectsInBackoff returns the bucket objects that failed to download and are not yet due for a retry, by object
-// key. It also forgets failures whose retry is long overdue, because those objects no longer exist.
-func (w *watcher) objectsInBackoff(now time.Time) map[string]readFailure {
+// failedObjects returns the bucket objects whose last import failed, by object key. It also forgets failures whose
+// retry is long overdue, because those objects no longer exist.
+func (w *watcher) failedObjects(now time.Time) map[string]readFailure {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	out := map[string]readFailure{}
-	for key, t := range w.readFailures {
-		if t.until.After(now) {
-			out[key] = t
-		} else if now.Sub(t.until) > maxObjectBackoff {
-			delete(w.readFailures, key) // the object no longer exists
-		}
-	}
-	return out
+	maps.DeleteFunc(w.readFailures, func(_ string, f readFailure) bool { return now.Sub(f.until) > maxObjectBackoff })
+	return maps.Clone(w.readFailures)
 }

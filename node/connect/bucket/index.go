@@ -141,6 +141,16 @@ func (b objectIndex) markDocumentPending(id doc.ID) (map[string]bool, error) {
 	return bucketURLs, b.notes.Put(marks)
 }
 
+// linkedKeys returns the keys of the objects below addr from which the document id was imported.
+func (b objectIndex) linkedKeys(id doc.ID, addr address) ([]string, error) {
+	prefix := documentLinkKey(id, addr.bucketURL(), "")
+	keys, err := b.notes.KeysAfter(prefix+addr.prefix, "", 1000) // as many as markDocumentPending marks
+	for i, link := range keys {
+		keys[i] = strings.TrimPrefix(link, prefix)
+	}
+	return keys, err
+}
+
 // listPending returns the keys of up to n objects in a bucket whose extraction results still have to be written
 // back, in ascending order. Only keys that begin with prefix are included. after is a paging cursor: the list
 // starts with the first key greater than it.
@@ -228,7 +238,8 @@ func (b objectIndex) pruneRecords(bucketURL, prefix string, exists func(key stri
 		}
 		drop := map[string][]byte{}
 		for i, e := range records {
-			if key := gone[i].Key; e.At.Before(before) && len(e.PDFs) == 0 { // erasure must still find the PDFs
+			hasResults := e.Result != "" || len(e.PDFs) > 0 // which an erasure must still find
+			if key := gone[i].Key; e.At.Before(before) && !hasResults {
 				drop[objectRecordKey(bucketURL, key)], drop[documentLinkKey(e.Doc, bucketURL, key)], drop[pendingKey(bucketURL, key)] = nil, nil, nil
 			}
 		}

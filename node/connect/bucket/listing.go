@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -16,10 +17,10 @@ type listing struct {
 	at time.Time
 	// nodes holds the IDs of the nodes that share the import work.
 	nodes []string
-	// backedOff holds the objects that failed to download and are not yet due for a retry, by key.
-	backedOff map[string]readFailure
-	status    doc.Bucket
-	chosen    []Object // objects that this node is to import
+	// failed holds the objects whose last import failed, by key.
+	failed map[string]readFailure
+	status doc.Bucket
+	chosen []Object // objects that this node is to import
 	// existing is the set of all keys listed. It is nil unless old import records are to be pruned.
 	existing map[string]bool
 	// pages is the number of result pages read so far.
@@ -33,7 +34,7 @@ type listing struct {
 // newListing returns the initial state for one scan of the watcher's bucket.
 func (w *watcher) newListing() *listing {
 	at := time.Now().UTC()
-	return &listing{w: w, at: at, nodes: w.b.cfg.Members.AcceptingNodes(), backedOff: w.objectsInBackoff(at)}
+	return &listing{w: w, at: at, nodes: w.b.cfg.Members.AcceptingNodes(), failed: w.failedObjects(at)}
 }
 
 // recordRejected counts an object that can never be imported and lists it in the status with the reason.
@@ -112,12 +113,13 @@ func (l *listing) classifyObjects(page []Object) error {
 // is counted as waiting in the bucket's status.
 func (l *listing) selectForImport(o Object) {
 	l.status.Waiting++
-	if t, ok := l.backedOff[o.Key]; ok {
+	failure, hasFailed := l.failed[o.Key]
+	if hasFailed { // listed before the refused objects, so that the connection's status can name it
+		l.status.Unread = slices.Insert(l.status.Unread, min(l.status.Stuck, maxListedFailures), failure.FailedImport)
+		l.status.Unread = l.status.Unread[:min(len(l.status.Unread), maxListedFailures)]
 		l.status.Stuck++
-		if len(l.status.Unread) < maxListedFailures {
-			l.status.Unread = append(l.status.Unread, t.FailedImport)
-		}
-	} else if assignedNode(l.nodes, l.w.addr.bucketURL(), o.Key) == l.w.b.cfg.Self {
+	}
+	if isDue := !failure.until.After(l.at); isDue && assignedNode(l.nodes, l.w.addr.bucketURL(), o.Key) == l.w.b.cfg.Self {
 		l.chosen = append(l.chosen, o)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -110,6 +111,7 @@ func (w *watcher) tryWriteBack(ctx context.Context, key string) error {
 	if err == nil {
 		delete(w.failedWriteBacks, key)
 	} else if ctx.Err() == nil {
+		err = &doc.Error{Code: doc.CodeOf(err), Err: err, Message: fmt.Sprintf("imported object %s: %s", key, messageOf(err))}
 		w.failedWriteBacks[key] = writeBackFailure{time.Now(), err}
 	}
 	return err

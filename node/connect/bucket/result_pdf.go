@@ -41,6 +41,12 @@ func (w *watcher) pdfKey(key string, r Result, id doc.ID) string {
 	return base + "." + string(id) + pdfSuffix
 }
 
+// isResultPDF reports whether key is that of a PDF in the result whose JSON file is base+resultSuffix.
+func isResultPDF(key, base string) bool {
+	id, isPDF := strings.CutSuffix(strings.TrimPrefix(key, base+"."), pdfSuffix)
+	return key == base+pdfSuffix || isPDF && doc.ID(id).Valid()
+}
+
 // syncPDFs makes the bucket hold one PDF for each processed document in r, and no others. It updates e.PDFs, also if
 // it fails, and returns the PDFs and the documents for which none can be made.
 func (w *watcher) syncPDFs(ctx context.Context, key string, e *objectRecord, r Result) (all []ResultPDF, err error) {
@@ -82,12 +88,10 @@ func (w *watcher) existingPDFs(ctx context.Context, key string, e *objectRecord,
 	if !w.setting.ResultPDF || !isErased(r.Record) && !slices.ContainsFunc(r.Documents, isErased) {
 		return keys, nil
 	}
-	own := w.pdfKey(key, r, r.ID)
-	prefix := strings.TrimSuffix(own, pdfSuffix) + "."
-	err := w.src.List(ctx, prefix, "", func(objects []Object) error {
+	base := strings.TrimSuffix(w.pdfKey(key, r, r.ID), pdfSuffix)
+	err := w.src.List(ctx, base+".", "", func(objects []Object) error {
 		for _, o := range objects {
-			id, isPDF := strings.CutSuffix(strings.TrimPrefix(o.Key, prefix), pdfSuffix)
-			if o.Key == own || isPDF && doc.ID(id).Valid() {
+			if isResultPDF(o.Key, base) {
 				keys[o.Key] = true
 			}
 		}

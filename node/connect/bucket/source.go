@@ -35,6 +35,8 @@ type Source interface {
 	Copy(ctx context.Context, o Object, version, to string) error
 	// Remove deletes the current object under o's key if it is still o. Older versions are kept.
 	Remove(ctx context.Context, o Object) error
+	// ListVersioned returns, for each version below prefix that Remove would leave behind, the key of its object.
+	ListVersioned(ctx context.Context, prefix string) ([]string, error)
 	// Listen calls fn with the key of each new object until ctx ends or the server closes the stream. It returns
 	// errUnsupported if the server does not stream notifications.
 	Listen(ctx context.Context, fn func(key string)) error

@@ -2,7 +2,6 @@ package bucket
 
 import (
 	"context"
-	"strings"
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
@@ -33,13 +32,12 @@ func (b *Buckets) Undelivered(_ context.Context, r doc.Record, _ record.Position
 
 // isDocumentPending reports whether the result of the document id must still be written for an object below addr.
 func (b objectIndex) isDocumentPending(id doc.ID, addr address) (bool, error) {
-	prefix := documentLinkKey(id, addr.bucketURL(), "")
-	keys, err := b.notes.KeysAfter(prefix+addr.prefix, "", 1000) // as many as markDocumentPending marks
+	keys, err := b.linkedKeys(id, addr)
 	if err != nil || len(keys) == 0 {
 		return false, err
 	}
-	for i, link := range keys {
-		keys[i] = pendingKey(addr.bucketURL(), strings.TrimPrefix(link, prefix))
+	for i, key := range keys {
+		keys[i] = pendingKey(addr.bucketURL(), key)
 	}
 	marks, err := b.notes.Get(keys...)
 	for _, mark := range marks {

@@ -74,10 +74,14 @@ func (l *Log) trackArrival(a doc.Arrival) {
 	}
 }
 
+// ErrErased is wrapped by the Conflict that refuses the file of an erased document.
+var ErrErased = errors.New("cannot be submitted again")
+
 // refuseErased returns the error for resubmitting an erased document, and deletes the data that the submission
 // stored.
 func (l *Log) refuseErased(ctx context.Context, id doc.ID) error {
 	refused := doc.Errorf(doc.Conflict, "this file was erased as document %s and cannot be submitted again", id)
+	refused.Err = ErrErased
 	if !l.Up() {
 		return refused
 	}
