@@ -100,6 +100,7 @@ var detectors = []struct {
 	{needsReading, (*comparison).findOtherIssuer},
 	{needsReading, (*comparison).findOtherNumberLabels},
 	{needsReading, (*comparison).findOtherAmounts},
+	{needsReading, (*comparison).findTextBesidePayment},
 	{needsNothing, (*comparison).findNewPhrase},
 }
 
