@@ -8,6 +8,7 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/find/mapping"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
@@ -68,8 +69,9 @@ func Fields(d Document) Found {
 	}
 	res := doc.Result{
 		Type: t.Name, TypeRevision: types.Revision(t), Pages: d.Facts.PageCount, Fields: validate.Fields(t, fs),
-		Attachments: d.Facts.Attachments, Models: templateUsed(picked),
+		Attachments: d.Facts.Attachments, Models: templateUsed(picked), Totals: picked.Totals,
 	}
+	totals.Store(&res)
 	res.AddHolds(FlagHolds(flags)...)
 	res.SetWarnings(withoutUnreadText(t, slices.Concat(d.Facts.Warnings, notes)))
 	holdUnpaidReceipt(&res, flags, d.Pages)

@@ -48,7 +48,8 @@ func (r *Reader) deriveAdjustments() (unresolved *amountField, rows map[int]bool
 		r.added.list = nil
 	}
 	all := slices.DeleteFunc(r.findAdjustments(), func(a adjustment) bool {
-		return a.carriage && slices.ContainsFunc(items, func(c page.Candidate) bool { return c.Row == a.Row })
+		return r.discountsAfterTax().contains(a.Candidate) ||
+			a.carriage && slices.ContainsFunc(items, func(c page.Candidate) bool { return c.Row == a.Row })
 	})
 	printed, bases := r.adjusted.isConfident(), r.possibleLineTotals(items, all)
 	for k, net := range r.possibleNetTotals() {
@@ -94,7 +95,7 @@ func (r *Reader) possibleNetTotals() (out []int64) {
 	if r.gross.isConfident() && !r.tax.hasValue() {
 		out = append(out, r.gross.minor())
 	} else if r.gross.isConfident() && r.hasUsableTax() {
-		out = append(out, r.gross.minor()-r.tax.minor())
+		out = append(out, r.gross.minor()-r.tax.minor()-r.discountsAfterTax().sum())
 	}
 	return out
 }

@@ -127,3 +127,24 @@ func withheldRole(label string) doc.TotalRole {
 	}
 	return doc.TotalUnknown
 }
+
+// deductionRole returns the role that its label gives to e, an amount that is deducted from the total.
+func (r *Reader) deductionRole(e entry) doc.TotalRole {
+	isCredit := locale.Has("applied credits", e.label) && !paymentMethod.MatchString(e.label) &&
+		!isPayment(appliedCredit.ReplaceAllString(e.label, "")) // "Payments and credits"
+	switch role := r.roleOf(e); {
+	case role == roleWithheld, role == roleTax:
+		return withheldRole(e.label)
+	case role == roleDiscount && (isPayment(e.label) || len(r.page.CandidatesOnRow(e.Row, doc.Date)) > 0):
+		return doc.TotalPayment // "Abschlag" is a discount or an instalment
+	case role == roleDiscount:
+		return doc.TotalDiscountAfterTax
+	case isCredit:
+		return doc.TotalCredit
+	case role == rolePayment, role == roleBilled:
+		return doc.TotalPayment
+	}
+	return doc.TotalUnknown
+}
+
+var appliedCredit = locale.NewPattern(`(?i){applied credits}`)

@@ -8,6 +8,7 @@
 // The block of an invoice's totals is read as one running calculation: roles.go gives each line a role by its label,
 // calculation.go follows the arithmetic, conclusive.go judges the result, and totals.go sets the fields. The other steps
 // serve receipts, and invoices whose amounts are spread over tax tables, account summaries or several pages.
+// lines.go lists the resulting calculation for doc.Result.Totals.
 package sums
 
 import (
@@ -136,6 +137,9 @@ func (r *Reader) initFields(t doc.Type, ranked [][]page.Scored) {
 	r.total, r.paid, r.due = r.fieldAt(s.Total), r.fieldAt(s.Paid), r.fieldAt(s.Due)
 	r.balance = r.fieldAt(s.Balance)
 	r.balance.removeCandidates(func(c page.Scored) bool { return c.Relation == page.NoLabel })
+	for _, role := range deductionRoles {
+		r.fieldAt(r.fieldOfRole(role)).removeCandidates(func(c page.Scored) bool { return c.Relation == page.NoLabel })
+	}
 	r.base, r.taken, r.added, r.adjusted = r.fieldAt(s.Base), r.fieldAt(s.Taken), r.fieldAt(s.Added), r.fieldAt(s.Adjusted)
 }
 

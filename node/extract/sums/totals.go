@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -99,10 +100,10 @@ func (r *Reader) setTotalFrom(c *calculation) {
 	r.choose(r.gross, c.hasTerms(), total)
 }
 
-// setNetAndTax sets the net total and the tax from c, and confirms them if c is conclusive. The net total includes
-// discounts and charges, even those that follow the tax.
+// setNetAndTax sets the net total and the tax from c, and confirms them if c is conclusive.
 func (r *Reader) setNetAndTax(c *calculation, conclusive bool) {
-	net, tax := c.net(), c.taxes()
+	r.setDeduction(doc.TotalDiscountAfterTax, r.discountsAfterTax())
+	net, tax := r.netTerms(), c.taxes()
 	if len(tax) == 0 {
 		r.tax.removeCandidates(func(o page.Scored) bool { return o.Minor() != 0 })
 		r.tax.proven, r.net.proven = false, false
@@ -132,9 +133,9 @@ func (r *Reader) setNetAndTax(c *calculation, conclusive bool) {
 	}
 }
 
-// setBalance sets the prepaid amount and the amount due from the deductions of c.
+// setBalance sets the deductions of c and the amount due.
 func (r *Reader) setBalance(c *calculation) {
-	closing, paid := c.closing(), c.lines(rolePayment, roleUnknown).negated()
+	closing, paid := c.closing(), r.setDeductions(c).negated()
 	r.choose(r.due, false, block{closing})
 	r.due.list[0].Candidate = closing.Candidate
 	r.due.proven = len(c.lines(roleWithheld)) == 0 // the type's equation has no withheld amount

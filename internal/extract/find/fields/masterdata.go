@@ -43,6 +43,8 @@ type Extraction struct {
 	Match *template.Match
 	// Holds has one hold for each change from those documents that requires a review.
 	Holds []doc.ReviewHold
+	// Totals is the calculation of an invoice's totals.
+	Totals []doc.TotalLine
 }
 
 // Extract is like ExtractWithMasterData, and also reports which layout template was used.
@@ -113,7 +115,12 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 	r.confirmQuantities(t, fs)
 	fs = r.withDueDateFromTerms(t, fs)
 	r.recordGuesses(t, fs)
-	return Extraction{rotation.MapToOriginal(knowledge.AtSite(fs)), r.party.Sender(), read, r.match, r.layoutHolds(rotation)}
+	lines := r.totalLines(t, fs, read)
+	fs = r.withTermFields(t, fs, lines)
+	return Extraction{
+		Fields: rotation.MapToOriginal(knowledge.AtSite(fs)), Sender: r.party.Sender(), Template: read, Match: r.match,
+		Holds: r.layoutHolds(rotation), Totals: mapLinesToOriginal(lines, rotation),
+	}
 }
 
 // applyMasterData returns fs with the sender's name taken from the supplier list. If the page shows no seller

@@ -1,0 +1,128 @@
+package extract
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/lesson"
+)
+
+// describeLines returns the role, amount and rate of each line. An asterisk marks a derived amount.
+func describeLines(lines []doc.TotalLine) string {
+	var out []string
+	for _, l := range lines {
+		text := string(l.Role) + " " + strings.TrimSuffix(l.Amount, ".00")
+		if l.Derived {
+			text += "*"
+		}
+		if l.Rate != "" {
+			text += " at " + l.Rate
+		}
+		out = append(out, text)
+	}
+	return strings.Join(out, ", ")
+}
+
+func TestTotalLines(t *testing.T) {
+	t.Parallel()
+	const (
+		taxed, taxedLines = "Subtotal=1,000.00;VAT 19%=190.00;", "items 1000, tax 190 at 19, "
+		total, totalLines = taxed + "Total=1,190.00;", taxedLines + "result 1190, "
+	)
+	for name, c := range map[string]struct{ printed, lines, fields string }{
+		"discount and shipping": {
+			"Subtotal=1,000.00;Discount=100.00;Shipping=50.00;VAT 19%=180.50;Total=1,130.50",
+			"items 1000, discount -100, charge 50, tax 180.50 at 19, result 1130.50", "net_total=950.00",
+		},
+		"untaxed shipping": {
+			taxed + "Shipping=45.00;Total=1,235.00", taxedLines + "charge_after_tax 45, result 1235", "net_total=1045.00",
+		},
+		"discount after tax": {
+			taxed + "Discount=-50.00;Total=1,140.00", taxedLines + "discount_after_tax -50, result 1140",
+			"net_total=1000.00 discount_after_tax=50.00 allowance_total=",
+		},
+		"discount after the total": {
+			total + "Discount=-50.00;Amount due=1,140.00", totalLines + "discount_after_tax -50, result 1140",
+			"net_total=1000.00 discount_after_tax=50.00 prepaid_total=",
+		},
+		"withholding in the total": {
+			taxed + "Withholding tax 15%=-150.00;Total=1,040.00",
+			taxedLines + "result 1190*, withholding -150 at 15, result 1040", "tax_total=190.00 withholding_total=150.00",
+		},
+		"withholding after the total": {
+			total + "Tax withheld 15%=-150.00;Amount due=1,040.00", totalLines + "withholding -150 at 15, result 1040",
+			"withholding_total=150.00 prepaid_total=",
+		},
+		"retention, credit and payment": {
+			total + "Retention 5%=-50.00;Credit applied=-40.00;Paid by credit card=-300.00;Amount due=800.00",
+			totalLines + "retention -50 at 5, credit -40, payment -300, result 800",
+			"retention_total=50.00 credit_total=40.00 prepaid_total=300.00",
+		},
+		"two rates": {
+			"Subtotal=300.00;VAT 19% of 200.00=38.00;VAT 7% of 100.00=7.00;Total=345.00",
+			"items 300, tax 38 at 19, tax 7 at 7, result 345", "tax_total=45.00",
+		},
+		"rounding": {
+			"Subtotal=100.10;VAT 19%=19.02;Rounding=-0.12;Total=119.00",
+			"items 100.10, tax 19.02 at 19, rounding -0.12, result 119", "gross_total=119.00",
+		},
+		"arrears": {
+			total + "Previous balance=210.00;Amount due=1,400.00", totalLines + "arrears 210, result 1400", "previous_balance=210.00",
+		},
+		"credit note": {
+			"Subtotal=-1,000.00;VAT 19%=-190.00;Total=-1,190.00", "items -1000, tax -190 at 19, result -1190", "withholding_total=",
+		},
+		"unknown deduction": {
+			total + "Quota=-70.00;Amount due=1,120.00", totalLines + "unknown -70, result 1120", "due_total=1120.00",
+		},
+		"unknown deducted tax": {
+			total + "Contractor tax=-70.00;Amount due=1,120.00", totalLines + "unknown -70, result 1120", "tax_total=190.00",
+		},
+		"stray amount": {
+			taxed + "Quota=70.00;Total=1,190.00", totalLines + "unexplained 70", "gross_total=1190.00",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			invoice, bill := papertest.Type(t, "invoice"), storageBill(strings.Split(c.printed, ";")...)
+			memories := map[string]*lesson.Memory{"rules": nil}
+			isExplained := !strings.Contains(c.lines, ", un")
+			if isExplained {
+				memories["template"] = lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, bill)})
+			}
+			for reader, m := range memories {
+				res := answerWithMemory(t, invoice, m, bill)
+				if got := describeLines(res.Totals); got != c.lines {
+					t.Errorf("%s: lines are %s, want %s", reader, got, c.lines)
+				}
+				for pair := range strings.FieldsSeq(c.fields) {
+					if field, want, _ := strings.Cut(pair, "="); papertest.Field(res.Fields, field).Value != want {
+						t.Errorf("%s: %s is %q, want %q", reader, field, papertest.Field(res.Fields, field).Value, want)
+					}
+				}
+				for _, f := range res.Fields {
+					if isExplained && f.Type == doc.Money && invoice.RequiresVerified(f.Name) && !f.Accepted {
+						t.Errorf("%s: %s is unverified: %v", reader, f.Name, f.Evidence)
+					}
+				}
+			}
+		})
+	}
+}
+
+func TestInferredPaymentIsDoubtedBesideNewText(t *testing.T) {
+	t.Parallel()
+	invoice := papertest.Type(t, "invoice")
+	bill := func(note string) doc.Reading {
+		return storageBill("Net total=100.00", "VAT 20%=20.00", "Gross total=120.00", "|", "Paid by card\n"+note+"\n")
+	}
+	m := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, bill(""))})
+	for _, note := range []string{"", "Please transfer the remaining 30.00 EUR.", "Your card was declined.", "Bounced"} {
+		res := answerWithMemory(t, invoice, m, withText(bill(note), "77120", "77185", "14.03.2026", "14.04.2026"))
+		if finishes := res.Route == doc.RouteLocal; finishes != (note == "") {
+			t.Errorf("with the note %q, the route is %s and the holds are %v", note, res.Route, res.Holds)
+		}
+	}
+}
