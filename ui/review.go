@@ -73,6 +73,8 @@ type Review struct {
 	Formulas string   // how the derived values follow the others, as JSON; empty: none
 	Notes    []string // notes about the file that need no action
 
+	Calculation *Calculation // nil unless the document is an invoice with a total
+
 	ReadingModel string // the language model that has yet to read the document, if any
 	ModelFailed  bool   // a language model did not read the document, and Notes does not say why
 	ByModel      bool   // a language model made this revision
@@ -150,6 +152,8 @@ type Term struct {
 	Name, Title, Value string
 	// Minus is true if the amount is subtracted, and Optional if the sum is valid without it.
 	Minus, Optional bool
+	// Deduction marks a term that counts either towards the total or towards the amount due.
+	Deduction bool
 }
 
 // Value is one field on the review screen. A repeated field has one Value per occurrence.

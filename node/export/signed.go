@@ -1,7 +1,9 @@
 package export
 
 import (
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
@@ -28,12 +30,12 @@ func kindCell(r doc.Record, unverified map[string]bool) (string, bool) {
 	return string(invoicekind.Of(r.Result)), unverified[invoicekind.CodeField]
 }
 
-// signedGrossCell returns invoicekind.SignedBookedTotal, and whether it is unverified.
+// signedGrossCell returns booking.SignedTotal, and whether it is unverified.
 func signedGrossCell(r doc.Record, unverified map[string]bool) (string, bool) {
-	total := invoicekind.SignedBookedTotal(r.Result)
+	total := booking.SignedTotal(r.Result)
 	if total == "" {
 		return "", false
 	}
-	negated := total != invoicekind.BookedTotal(r.Result)
+	negated := total != totals.BeforeDeductions(r.Result)
 	return total, unverified[r.Result.FactField("gross")] || negated && unverified[invoicekind.CodeField]
 }

@@ -39,7 +39,8 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 		spec, _ := specOf(r, t, name)
 		out.Fields = put(out.Fields, t, name, confirm(out.Fields, t, spec, labels[name], finder)...)
 	}
-	out.Fields = recheck(t, derive.Update(t, original, out.Fields))
+	derive.Update(t, original, &out)
+	out.Fields = recheck(t, out.Fields)
 	for i := range out.Fields {
 		f := &out.Fields[i]
 		if _, ok := labels[f.Name]; ok {

@@ -73,6 +73,7 @@ func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (d
 		return doc.Record{}, err
 	}
 	next.Result, next.Review, next.Once = &result, &review, c.Once
+	askAboutCorrection(rec.Result, &next, t, labels)
 	if c.Type != "" && result.IsTypeUncertain() {
 		next.Type = t.Name // the answer holds when the document is reprocessed
 	}

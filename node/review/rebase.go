@@ -145,7 +145,7 @@ func (e edit) withSeenValues(t doc.Type) edit {
 			}
 		}
 	}
-	result.Fields = derive.Update(t, late.Fields, result.Fields)
+	derive.Update(t, late.Fields, &result)
 	e.base.Result = &result
 	return e
 }

@@ -236,6 +236,7 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 	words, _ := s.Reader.PageText(ctx, *next) // without the words, values get no location
 	before = derive.Repair(t, before)
 	next.Review = before.Review
+	extracted := next.Result
 	var tables []doc.Field
 	if before.Result != nil {
 		tables = before.Result.Fields
@@ -244,6 +245,7 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 		next.Result = new(withModelValues(*next.Result, *before.Result, t))
 	}
 	keep(next, t, words, tables)
+	askAboutReprocessing(before, extracted, next, t)
 	return nil
 }
 

@@ -118,6 +118,7 @@ func reviewView(rec doc.Record, docType doc.Type, pages []doc.Page) ui.Review {
 	}
 	b.addHolds(&view, rec)
 	view.Sums, view.Formulas = sumViews(docType, result, view.Check), encodeFormulas(docType, result)
+	view.Calculation = calculationView(docType, result)
 	view.Pages = b.pageViews(view.Check)
 	return view
 }
@@ -247,7 +248,7 @@ func sumViews(docType doc.Type, result doc.Result, toCheck []ui.Value) []ui.Arit
 		for _, x := range s.Terms {
 			view.Terms = append(view.Terms, term(x))
 		}
-		out = append(out, view)
+		out = append(out, withAllDeductions(docType, view))
 	}
 	return out
 }
@@ -259,7 +260,7 @@ func prepareSampleReview(view *ui.Review, result doc.Result, pages []doc.Page) {
 	for _, group := range view.Groups {
 		view.Check = append(view.Check, group.Values...)
 	}
-	view.Groups, view.Sums, view.Sources = nil, nil, nil
+	view.Groups, view.Sums, view.Sources, view.Calculation = nil, nil, nil, nil
 	for i := range view.Tables {
 		view.Tables[i].Explanation = nil
 	}

@@ -1,11 +1,11 @@
-// Package booking decides what an invoice adds to the accounts. Of derives the amounts of one invoice, and a Planner
+// Package booking decides what an invoice adds to the accounts. Of books the calculation of one invoice, and a Planner
 // decides which of several invoices are booked. The accounting formats only render the result.
 package booking
 
 import (
-	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
@@ -14,29 +14,28 @@ import (
 	"github.com/recto-edge/recto/node/internal/derive"
 )
 
-// maxRounding is the largest difference, in cents, that counts as rounding. Some countries round totals to whole units.
-const maxRounding = 99
-
 // Booking holds the amounts of an invoice in cents. They are negative for a credit note. If an amount has a third
 // decimal, all are in thousandths, and Problem is Precision.
 type Booking struct {
-	// Total is what the invoice adds to the supplier's account. It includes Withheld and Prepaid.
+	// Total is what the invoice adds to the supplier's account. It includes everything that Due deducts.
 	Total int64
-	// Lines has one line for each tax class, and at least one. Lines, Other and Rounding add up exactly to Total.
+	// Lines has one line for each tax class, and at least one. Lines, Discount, Other and Rounding add up exactly to Total.
 	Lines []Line
-	// Other is the untaxed sum of the charges, allowances and duties that follow the tax.
-	Other int64
+	// Discount and Other are the discount and the untaxed charges or duties that follow the tax.
+	Discount, Other int64
 	// Rounding is the untaxed difference by which the supplier rounded the total or the amount due.
 	Rounding int64
-	// Withheld is the tax that the buyer pays to the state, and Prepaid what else is no longer payable.
-	Withheld, Prepaid int64
+	// Withheld is the tax that the buyer pays to the state, and Retained is payable later. Credit is settled by a
+	// credit note or a voucher, and Prepaid by a payment.
+	Withheld, Retained, Credit, Prepaid int64
+	// Unexplained is what the stated amount due deducts besides these.
+	Unexplained int64
 	// StatesTax is false if the invoice has a total but says nothing about tax.
 	StatesTax bool
 	// Problem is the reason why the invoice cannot be booked, or "". With TotalsDiffer or NegativeTax, Lines holds the
 	// stated net total and tax, which must not be booked. With Precision, see HasTotal. With any other problem, all amounts are zero.
 	Problem Reason
 
-	deducted      deduction
 	inThousandths bool
 }
 
@@ -54,10 +53,12 @@ func (b Booking) Format(n int64) string {
 }
 
 // Due returns the amount that remains payable to the supplier, without the balance of earlier invoices.
-func (b Booking) Due() int64 { return b.Total - b.Withheld - b.Prepaid }
+func (b Booking) Due() int64 {
+	return b.Total - b.Withheld - b.Retained - b.Credit - b.Prepaid - b.Unexplained
+}
 
 // NetAndTax returns the sums of the lines.
-func (b Booking) NetAndTax() (net, tax int64) { return sumLines(b.Lines) }
+func (b Booking) NetAndTax() (net, tax int64) { return totals.SumTaxes(b.Lines) }
 
 // Invoice reads the values of an invoice with the signs that they have in the accounts.
 type Invoice struct {
@@ -73,14 +74,8 @@ func NewInvoice(r *doc.Result) Invoice {
 		r = &doc.Result{}
 	}
 	v := Invoice{Result: r, Facts: r.Facts()}
-	v.inThousandths = slices.ContainsFunc(slices.Concat(r.Fields, slices.Concat(v.Rows("taxes")...)), hasThirdDecimal)
+	v.inThousandths = totals.Decimals(r) == value.MaxDecimals
 	return v
-}
-
-// hasThirdDecimal reports whether f is an amount that is a whole number of thousandths, but not of cents.
-func hasThirdDecimal(f doc.Field) bool {
-	n, ok := doc.Thousandths(f.Value)
-	return f.Type == doc.Money && ok && n%10 != 0
 }
 
 // parse returns an amount in the unit of the invoice's booking.
@@ -156,58 +151,45 @@ func (v Invoice) Amount(field string) int64 {
 	return n
 }
 
-// Of returns the booking of the invoice v.
+// Of returns the booking of the invoice v: its calculation, with the signs that the amounts have in the accounts.
 func Of(v Invoice) Booking {
-	total, problem := v.total()
-	if problem != "" {
-		return Booking{Problem: problem}
+	c := totals.Of(v.Result)
+	switch {
+	case !c.HasTotal && doc.IsDecimal(v.Facts.Gross):
+		return Booking{Problem: Precision}
+	case !c.HasTotal:
+		return Booking{Problem: NoAmount}
 	}
-	net, tax := v.netAndTax(total)
-	b := Booking{Total: total, Lines: v.splitTax(net, tax), StatesTax: tax != 0 || v.Facts.Tax != "" || len(v.Rows("taxes")) > 0}
-	if rest := total - net - tax; abs(rest) > maxRounding {
-		if b.Other = rest; !v.explainsRest(rest) {
-			b.Problem, b.Lines = TotalsDiffer, []Line{{Net: net, Tax: tax}}
-		}
+	sign := int64(1)
+	if v.Facts.Credit && c.Gross() >= 0 {
+		sign = -1
+	}
+	b := Booking{
+		Total: sign * c.Gross(), Discount: sign * c.Discount, Other: sign * (c.Charge + c.TotalGap),
+		Withheld: -sign * c.Withheld, Retained: -sign * c.Retained, Credit: -sign * c.Credit, Prepaid: -sign * c.Paid,
+		Unexplained: -sign * c.DueGap, StatesTax: c.Tax != 0 || v.Facts.Tax != "" || len(v.Rows("taxes")) > 0,
 	}
 	if derive.HasNegativeTax(v.Result) {
-		b.Problem, b.Lines = NegativeTax, []Line{{Net: net, Tax: tax}}
+		b.Problem = NegativeTax
+	} else if c.TotalGap != 0 {
+		b.Problem = TotalsDiffer
 	}
-	net, tax = b.NetAndTax() // the tax table may be rounded differently from the net total
-	b.Rounding = total - net - tax - b.Other
-	if b.settle(v); v.inThousandths { // no accounting format has a third decimal
+	if b.Problem != "" {
+		c.Taxes = []Line{{Net: c.Net, Tax: c.Tax}}
+	}
+	for _, l := range c.Taxes {
+		b.Lines = append(b.Lines, Line{TaxClass: l.TaxClass, Net: sign * l.Net, Tax: sign * l.Tax})
+	}
+	net, tax := b.NetAndTax() // the tax table may be rounded differently from the net total
+	b.Rounding = b.Total - net - tax - b.Discount - b.Other
+	if v.inThousandths { // no accounting format has a third decimal
 		b.Problem, b.inThousandths = Precision, true
 	}
 	return b
 }
 
-// total returns the signed total before withheld taxes, or the reason why there is none.
-func (v Invoice) total() (int64, Reason) {
-	stated := v.Signed(v.FactField("gross"), invoicekind.BookedTotal(v.Result))
-	if total, ok := v.parse(stated); ok {
-		return total, ""
-	}
-	if doc.IsDecimal(stated) {
-		return 0, Precision
-	}
-	net, hasNet := v.Cents(v.Facts.Net)
-	tax, hasTax := v.Cents(v.Facts.Tax)
-	if stated != "" || !hasNet || !hasTax {
-		return 0, NoAmount
-	}
-	return net + tax, ""
-}
-
-// explainsRest reports whether the invoice states why its total differs by rest from net plus tax: charges or allowances
-// after the tax, or the adjustment of an e-invoice, such as stamp duty.
-func (v Invoice) explainsRest(rest int64) bool {
-	charge, allowance, adjustment := v.Amount("charge_total"), v.Amount("allowance_total"), v.Amount("gross_adjustment")
-	if adjustment != 0 && v.Amount("net_total")+v.Amount("tax_total")+adjustment == v.Amount("gross_total") {
-		return true
-	}
-	return rest == charge || rest == -allowance || rest == charge-allowance
-}
+// SignedTotal returns the total of r before withheld tax, retention and credits, as invoicekind.SignedTotal signs it.
+func SignedTotal(r *doc.Result) string { return invoicekind.WithSign(r, totals.BeforeDeductions(r)) }
 
 // FormatCents returns an amount in canonical form.
 func FormatCents(n int64) string { return value.FromMinor(n) }
-
-func abs(n int64) int64 { return max(n, -n) }

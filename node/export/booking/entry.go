@@ -3,6 +3,7 @@ package booking
 import (
 	"cmp"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/doc/listing"
@@ -30,7 +31,7 @@ type Entry struct {
 	fiscalID string
 	// preceding is the number or fiscal ID of the earlier invoice that an e-invoice refers to.
 	preceding string
-	// prepaid is set if the invoice deducts a payment.
+	// prepaid is set if the invoice deducts a payment, or an amount that may be a deposit.
 	prepaid bool
 	// identity finds the invoice's copies in the export, and distinct lists those that a reviewer found to differ.
 	identity identity.Identity
@@ -77,17 +78,24 @@ func (e *Entry) describeInvoice(r doc.Record) {
 	e.kind, e.Supplier, e.number = invoicekind.Of(r.Result), v.Facts.Vendor, invoiceno.Of(v.Result)
 	e.fiscalID, e.preceding = identity.FiscalKey(v.Value("fiscal_id")), v.Value("preceding_invoice")
 	e.replacedInReview = len(identity.Answered(r, doc.TwinCorrection)) > 0
-	if e.cents, _ = v.total(); v.inThousandths {
+	b := Of(v)
+	if e.cents, _ = v.parse(v.Signed(v.FactField("gross"), totals.BeforeDeductions(v.Result))); v.inThousandths {
 		e.cents /= 10 // only to match refunds; such an invoice is never booked
 	}
-	deducted := Of(v).deducted
-	e.prepaid = e.cents > 0 && deducted != noDeduction
+	paid := b.Prepaid
+	if stated := v.Amount(totals.FieldPaid); paid == 0 && stated != b.Withheld {
+		paid = max(stated, -stated) // a stated prepayment counts even if the amount due ignores it
+	}
+	isPaidInFull := paid == b.Total || paid > 0 && b.Due() == 0 && b.Retained == 0 && b.Unexplained == 0
+	e.prepaid = e.cents > 0 && (paid > 0 || b.Credit > totals.MaxRounding || b.Unexplained > 0)
 	switch {
 	case !e.kind.Payable():
 		e.LeaveOut(NotPayable)
 	case !doc.IsDecimal(v.Facts.Gross):
 		e.LeaveOut(NoAmount)
-	case e.prepaid && (deducted == partPaid || deducted == fullyPaid && e.preceding != ""): // an invoice that was simply paid in full is booked
+	case e.prepaid && paid > 0 && (!isPaidInFull || e.preceding != ""):
 		e.LeaveOut(DepositDeducted)
+	case e.prepaid && b.Unexplained > 0:
+		e.LeaveOut(DueDiffers)
 	}
 }

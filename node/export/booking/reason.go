@@ -15,6 +15,7 @@ const (
 	NoAmount           Reason = "amount"            // no gross amount
 	Precision          Reason = "precision"         // an amount is not a whole number of cents
 	TotalsDiffer       Reason = "totals"            // net and tax do not add up to the total
+	DueDiffers         Reason = "amount_due"        // nothing explains why the amount due differs from the total
 	NegativeTax        Reason = "negative_tax"      // a discount or another deduction was read as tax
 	Correction         Reason = "correction"        // a correction that cannot be matched with the invoice that it replaces
 	Replaced           Reason = "replaced"          // a correction takes its place
@@ -35,6 +36,7 @@ var explanations = map[Reason]string{
 	NoAmount:           "has no gross amount",
 	Precision:          "has an amount with more than two decimal places or too many digits: post it manually",
 	TotalsDiffer:       "has a net total and tax that do not add up to its total: correct the amounts, or post it manually",
+	DueDiffers:         "has an amount due that does not follow from its total: enter the deduction, or post it manually",
 	NegativeTax:        "has a negative tax, which is probably a discount: correct the tax and the net total, or post it manually",
 	Correction:         "corrects or cancels another invoice: set its type code to 381 if it is a refund, or book it manually",
 	Replaced:           "is replaced by a correction, which is booked instead",

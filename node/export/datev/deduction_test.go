@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/read/einvoice"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/booking"
-	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
 // fixtureText returns an e-invoice fixture in which each pair of old and new text has been replaced.
@@ -106,7 +105,7 @@ func TestWithheldTaxIsNoDeposit(t *testing.T) {
 		}
 		for version, r := range records {
 			cents, why := bookAlone(r)
-			signed, _ := doc.Cents(invoicekind.SignedBookedTotal(r.Result))
+			signed, _ := doc.Cents(booking.SignedTotal(r.Result))
 			if cents != c.cents || signed != c.cents || why != c.why {
 				t.Errorf("%s, %s: booked %d, signed %d, reason %q; want %d, %q", c.name, version, cents, signed, why, c.cents, c.why)
 			}

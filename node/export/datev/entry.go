@@ -2,6 +2,7 @@ package datev
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -24,6 +25,7 @@ type posting struct {
 	// automaticRate is the tax rate that the expense account must apply by itself. It is empty if the settings
 	// have a key for the row, or the invoice states no tax.
 	automaticRate string
+	notes         []note
 }
 
 // entry is an invoice with what DATEV adds to it.
@@ -59,15 +61,44 @@ func (b *Writer) Prepare(planned *booking.Entry, r doc.Record) {
 			})
 		}
 	}
-	if booked.Other != 0 {
-		booked.Lines = append(booked.Lines, booking.Line{TaxClass: booking.TaxClass{Rate: booking.ZeroRate}, Net: booked.Other})
-	}
 	for _, l := range booked.Lines {
 		key, automaticRate, why := b.chooseTaxKey(v, booked, l)
 		e.LeaveOut(why)
 		add(l.Net+l.Tax, key, automaticRate)
 	}
-	add(booked.Rounding, "", "")
+	for _, cents := range []int64{booked.Discount, booked.Other} {
+		if cents == 0 {
+			continue
+		}
+		untaxed := booking.Line{TaxClass: booking.TaxClass{Rate: booking.ZeroRate}, Net: cents}
+		key, automaticRate, why := b.chooseTaxKey(v, booked, untaxed)
+		if _, tax := booked.NetAndTax(); automaticRate != "" && tax != 0 {
+			key, automaticRate = keyNoAutomaticTax, ""
+		}
+		e.LeaveOut(why)
+		add(cents, key, automaticRate)
+	}
+	if add(booked.Rounding, "", ""); len(e.rows) > 0 {
+		e.rows[0].notes = deductionNotes(booked)
+	}
+}
+
+// note is an amount for the document information (Beleginfo) of a row.
+type note struct {
+	kind  string
+	cents int64
+}
+
+// deductionNotes returns what must not be paid to the supplier, and what remains. The settings have no accounts for
+// these amounts, which are posted with the payment.
+func deductionNotes(b booking.Booking) []note {
+	notes := slices.DeleteFunc([]note{
+		{"Quellensteuer", b.Withheld}, {"Sicherheitseinbehalt", b.Retained}, {"Guthaben", b.Credit},
+	}, func(n note) bool { return n.cents == 0 })
+	if len(notes) == 0 {
+		return nil
+	}
+	return append(notes, note{"Zahlbetrag", b.Due()})
 }
 
 // Check implements booking.Format. It infers the company and the accounts' tax rates from the selection.

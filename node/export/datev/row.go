@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/recto-edge/recto/node/export/booking"
 	"unicode"
 	"unicode/utf8"
 )
@@ -54,6 +56,10 @@ func (b *Writer) writeBooking(r posting) {
 	row[colAccount], row[colAgainst], row[colKey] = r.account, r.expense, quoted(r.key, 4)
 	row[colDay], row[colNumber], row[colText] = formatDate(r.day, "0201"), quoted(sanitiseReference(r.number), 36), quoted(r.vendor, 60)
 	row[colInfo], row[colContent] = quoted("Recto", 20), quoted(string(r.document), 210)
+	for i, n := range r.notes {
+		amount := strings.Replace(booking.FormatCents(max(n.cents, -n.cents)), ".", ",", 1)
+		row[colInfo+2*(i+1)], row[colContent+2*(i+1)] = quoted(n.kind, 20), quoted(amount, 210)
+	}
 	row[colLocked], row[colDue] = "0", formatDate(r.due, "02012006")
 	if b.set.Delivered { // DATEV requires both or neither
 		row[colDelivered], row[colPeriod] = formatDate(r.delivered, "02012006"), formatDate(r.delivered, "02012006")

@@ -31,7 +31,7 @@ var explanations = map[booking.Reason]string{
 	ReverseCharge:   `is a reverse charge or intra-community purchase: add the tax key "AE" or "K"`,
 	ForeignTax:      `charges foreign VAT: book it manually or add the tax key "` + keyForeign + `"`,
 	ForeignUntaxed:  `is from abroad and charges no VAT, so you may owe the tax: book it manually or add the tax key "` + keyForeignUntaxed + `"`,
-	UnknownRate:     "has a tax that fits no tax rate: correct its tax table, or book it manually",
+	UnknownRate:     "has a tax that fits no stated tax rate: enter the rate in its tax table, or book it manually",
 	NoTaxKey:        "has a tax rate that is unknown or has no tax key",
 	AccountRate:     "has a tax rate that its automatic account does not apply: use tax keys or another expense account",
 	OtherCompany:    "is not addressed to the company of this batch",

@@ -22,6 +22,9 @@ const (
 	reducedRate  = "7"
 )
 
+// keyNoAutomaticTax is the DATEV key that posts an amount to an automatic account without tax.
+const keyNoAutomaticTax = "40"
+
 // germanRates are the tax rates that automatic accounts apply, including those of the second half of 2020.
 var germanRates = []string{standardRate, reducedRate, "16", "5", "0"}
 

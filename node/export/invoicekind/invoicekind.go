@@ -68,13 +68,10 @@ func (k Kind) Payable() bool { return k != "" && k != ProForma && k != Other }
 // SignedTotal returns the total of an invoice or a receipt, negative for a credit note. It returns "" if the
 // document is not payable. It also returns "" for a printed correction with a positive total, because suppliers use
 // that form both for refunds and for replacement invoices.
-func SignedTotal(r *doc.Result) string { return withSign(r, r.Facts().Gross) }
+func SignedTotal(r *doc.Result) string { return WithSign(r, r.Facts().Gross) }
 
-// SignedBookedTotal is like SignedTotal, but returns the BookedTotal.
-func SignedBookedTotal(r *doc.Result) string { return withSign(r, BookedTotal(r)) }
-
-// withSign returns gross, a total of r, as SignedTotal describes.
-func withSign(r *doc.Result, gross string) string {
+// WithSign returns gross, a total of r, as SignedTotal describes.
+func WithSign(r *doc.Result, gross string) string {
 	kind := Of(r)
 	if !doc.IsDecimal(gross) || !kind.Payable() && r.Type != "receipt" {
 		return ""

@@ -119,7 +119,7 @@ func deriveDefaults(typ doc.Type, translate export.Translator) []accounting.Expo
 		t, name := base, []rune(base.Name+": "+strings.Join(strings.Fields(c.title(table)), " "))
 		t.ID, t.Name, t.Rows, t.Table = base.ID+"-"+table.Name, string(name[:min(len(name), maxName)]), accounting.RowsTable, table.Name
 		t.Columns = columnsOf(keys, tableSources(typ, table), currencyFor(table.Columns, keys), []string{"document.status", "document.file"},
-			unitSources(rowUnitPrefix, table.Columns))
+			unitSources(rowUnitPrefix, table.Columns), []string{unverifiedCellsSource})
 		out = append(out, t)
 	}
 	return out

@@ -12,13 +12,13 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sample"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
-	"github.com/recto-edge/recto/node/export/invoicekind"
 )
 
 const (
@@ -88,7 +88,7 @@ func FileStem(t accounting.ExportTemplate) string {
 // Describe returns the values by which a user recognises a document.
 func Describe(r doc.Record) accounting.Invoice {
 	v := booking.NewInvoice(r.Result)
-	f, amount := v.Facts, v.Signed(v.FactField("gross"), invoicekind.BookedTotal(v.Result))
+	f, amount := v.Facts, v.Signed(v.FactField("gross"), totals.BeforeDeductions(v.Result))
 	return accounting.Invoice{
 		ID: r.ID, Name: r.Name, Vendor: f.Vendor, Number: f.Number, Issued: f.Issued, Amount: amount, Currency: f.Currency,
 		Duplicate: listing.StatusOf(r) == listing.Duplicate,

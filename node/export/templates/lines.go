@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/booking"
@@ -53,15 +54,31 @@ func billLines(d *documentData, itemised bool, translate export.Translator) ([]b
 		}
 	}
 	untaxed := booking.TaxClass{Rate: booking.ZeroRate}
-	lines = appendAmounts(lines, translate, newBillLine(untaxed, "other_amounts", b.Other), newBillLine(untaxed, "rounding", b.Rounding))
-	if b.Withheld != 0 { // the bill has no other place for what must not be paid to the supplier
-		lines[0].description += fmt.Sprintf(" (%s %s, %s %s)", translate("template_line", "withheld"), booking.FormatCents(b.Withheld),
-			translate("template_line", "payable"), booking.FormatCents(b.Due()))
-	}
+	lines = appendAmounts(lines, translate, newBillLine(untaxed, "discount_after_tax", b.Discount),
+		newBillLine(untaxed, "other_amounts", b.Other), newBillLine(untaxed, "rounding", b.Rounding))
+	lines[0].description += describeDeductions(b, translate)
 	for i := range lines {
 		lines[i].setPrice()
 	}
 	return lines, ""
+}
+
+// describeDeductions returns a remark on what must not be paid to the supplier, or "". A bill has no other place for
+// these amounts: as rows, they would reduce the expense.
+func describeDeductions(b booking.Booking, translate export.Translator) string {
+	var parts string
+	for _, d := range []struct {
+		key   string
+		cents int64
+	}{{"withheld", b.Withheld}, {"retained", b.Retained}, {"credit", b.Credit}} {
+		if d.cents != 0 {
+			parts += translate("template_line", d.key) + " " + booking.FormatCents(d.cents) + ", "
+		}
+	}
+	if parts == "" {
+		return ""
+	}
+	return fmt.Sprintf(" (%s%s %s)", parts, translate("template_line", "payable"), booking.FormatCents(b.Due()))
 }
 
 // linesByTaxKey returns a row for each line of b. Tax codes do not distinguish why an amount is exempt.
@@ -71,7 +88,7 @@ func linesByTaxKey(b booking.Booking, description string) (lines []billLine) {
 		if !l.BuyerOwesTax() {
 			l.Category = ""
 		}
-		merged = booking.Merge(merged, l)
+		merged = totals.Merge(merged, l)
 	}
 	for _, l := range merged {
 		line := billLine{Line: l, description: description}
@@ -103,7 +120,7 @@ func itemise(d *documentData, byRate []billLine, translate export.Translator) []
 		if !ok || amount == 0 {
 			continue
 		}
-		group, rate := byRate[0], booking.ShortestDecimal(booking.Cell(row, "tax_rate"))
+		group, rate := byRate[0], totals.ShortestDecimal(booking.Cell(row, "tax_rate"))
 		if rate != "" || len(byRate) > 1 {
 			i := slices.IndexFunc(byRate, func(l billLine) bool { return l.Rate == rate })
 			if i < 0 {
@@ -185,7 +202,7 @@ func (l *billLine) setPrice() {
 	if hundredths, ok := doc.Cents(l.quantity); ok && hundredths > 0 {
 		price := new(big.Rat).Mul(big.NewRat(l.Net, hundredths), big.NewRat(100, 1))
 		if price.IsInt() && price.Num().IsInt64() {
-			l.quantity, l.price = booking.ShortestDecimal(l.quantity), price.Num().Int64()
+			l.quantity, l.price = totals.ShortestDecimal(l.quantity), price.Num().Int64()
 			return
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
@@ -189,8 +190,8 @@ func (c *catalogue) addReadable(typ doc.Type, all []doc.Type) {
 	})
 	add("kind", export.Text, func(r *rowData) (string, string) { return c.kindOf(r), invoicekind.CodeField })
 	add("signed_gross", export.Money, func(r *rowData) (string, string) {
-		total := invoicekind.SignedBookedTotal(r.Result)
-		if total != invoicekind.BookedTotal(r.Result) && r.unverified[invoicekind.CodeField] {
+		total := booking.SignedTotal(r.Result)
+		if total != totals.BeforeDeductions(r.Result) && r.unverified[invoicekind.CodeField] {
 			return total, invoicekind.CodeField
 		}
 		return total, r.Result.FactField("gross")

@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/export/invoicekind"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/internal/derive"
 )
 
 // The prefixes of source names.
@@ -70,6 +71,7 @@ func newDocumentData(r doc.Record) *documentData {
 	if r.Result == nil {
 		r.Result = &doc.Result{Type: r.Type}
 	}
+	r.Result = derive.WithCurrentTaxes(r.Result) // earlier releases kept the table when the tax was corrected
 	invoice := booking.NewInvoice(r.Result)
 	d := &documentData{Record: r, facts: invoice.Facts, invoice: invoice, unverified: map[string]bool{}}
 	for _, name := range r.Result.UnverifiedFields() {
@@ -221,6 +223,9 @@ func (c *catalogue) addUnits(prefix string, specs []doc.FieldSpec, fieldsOf func
 	}
 }
 
+// unverifiedCellsSource lists the unverified cells of a table row.
+const unverifiedCellsSource = documentPrefix + "unverified_cells"
+
 func (c *catalogue) addTable(table doc.FieldSpec) {
 	read := func(r *rowData, column string) (string, string) {
 		if r.unverified[table.Name] {
@@ -239,6 +244,15 @@ func (c *catalogue) addTable(table doc.FieldSpec) {
 			})
 		}
 	}
+	c.add(unverifiedCellsSource, c.translate("excel", "in_doubt"), export.Text, func(r *rowData) (string, string) {
+		var titles []string
+		for _, f := range table.Columns {
+			if value, field := read(r, f.Name); value != "" && r.unverified[field] {
+				titles = append(titles, c.title(f))
+			}
+		}
+		return strings.Join(titles, ", "), ""
+	})
 	if i := slices.IndexFunc(table.Columns, hasUnitCode); i >= 0 {
 		c.add(printedUnitSource, c.title(table.Columns[i]), export.Text, func(r *rowData) (string, string) {
 			_, field := read(r, value.UnitColumn)
@@ -279,7 +293,7 @@ func (c *catalogue) addProperties(typ doc.Type, displayName func(string) string)
 	}
 	if hasCreditNotes(typ) {
 		add("kind", export.Text, c.kindOf)
-		add("signed_total", export.Money, func(r *rowData) string { return invoicekind.SignedBookedTotal(r.Result) })
+		add("signed_total", export.Money, func(r *rowData) string { return booking.SignedTotal(r.Result) })
 	}
 	if typ.Name == doc.TypeBooked || typ.Name == "" {
 		c.addPayment()

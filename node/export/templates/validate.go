@@ -10,10 +10,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // The limits of a template, which every node holds in memory.
@@ -90,7 +90,7 @@ func normaliseTaxCodes(codes map[string]string) (map[string]string, error) {
 	for written, code := range codes {
 		key := written
 		if key != "AE" && key != "K" && key != otherRate {
-			key = booking.ShortestDecimal(strings.Replace(strings.Trim(key, " %"), ",", ".", 1))
+			key = totals.ShortestDecimal(strings.Replace(strings.Trim(key, " %"), ",", ".", 1))
 		}
 		if _, repeated := out[key]; key == "" || repeated || !isLine(code, maxText) {
 			return nil, doc.Errorf(doc.Invalid, "invalid tax code for %q: name each rate once, as a number, AE, K or other", written)

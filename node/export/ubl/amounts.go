@@ -3,6 +3,7 @@ package ubl
 import (
 	"cmp"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/booking"
 )
@@ -29,12 +30,18 @@ func (b *invoiceBuilder) setAmounts(booked booking.Booking) error {
 	default:
 		return doc.Errorf(doc.Invalid, "the invoice %s", booked.Problem.Explanation())
 	}
+	if booked.Unexplained != 0 {
+		return doc.Errorf(doc.Invalid, "the invoice %s", booking.DueDiffers.Explanation())
+	}
+	if booked.Retained != 0 {
+		return doc.Errorf(doc.Invalid, "the invoice deducts a retention, which EN 16931 cannot express: use another format")
+	}
 	b.booked = booked
 	for _, l := range booked.Lines {
 		if l.Rate == "" {
 			return doc.Errorf(doc.Invalid, "cannot determine which tax rates make up the tax of %s: correct the taxes table", booking.FormatCents(b.orient(tax)))
 		}
-		b.taxes = booking.Merge(b.taxes, booking.Line{TaxClass: b.withCategory(l.TaxClass), Net: b.orient(l.Net), Tax: b.orient(l.Tax)})
+		b.taxes = totals.Merge(b.taxes, booking.Line{TaxClass: b.withCategory(l.TaxClass), Net: b.orient(l.Net), Tax: b.orient(l.Tax)})
 	}
 	return nil
 }

@@ -93,6 +93,9 @@ func (b *invoiceBuilder) rootElement() xmlElement {
 	if b.booked.Withheld != 0 { // EN 16931 has no withholding tax
 		note = strings.TrimSpace(note + " The prepaid amount includes " + booking.FormatCents(b.orient(b.booked.Withheld)) + " of withheld tax.")
 	}
+	if credit := b.orient(b.booked.Credit); credit != 0 {
+		note = strings.TrimSpace(note + " The prepaid amount includes a credit of " + booking.FormatCents(credit) + ".")
+	}
 	if due == "" && b.orient(b.booked.Due()) > 0 {
 		terms = "No due date was found on the invoice."
 	}
@@ -207,10 +210,14 @@ func (b *invoiceBuilder) allowanceChargeElements() []xmlElement {
 	for _, c := range []struct {
 		charge, reason string
 		cents          int64
-	}{{"false", "Discount", b.allowance}, {"true", "Charges", b.charge}} {
+		class          booking.TaxClass
+	}{
+		{"false", "Discount", b.allowance, b.taxes[0].TaxClass}, {"true", "Charges", b.charge, b.taxes[0].TaxClass},
+		{"false", "Discount after tax", -b.orient(b.booked.Discount), b.untaxedClass()},
+	} {
 		if c.cents != 0 {
 			out = append(out, parentElement("cac:AllowanceCharge", textElement("cbc:ChargeIndicator", c.charge), textElement("cbc:AllowanceChargeReason", c.reason),
-				b.amountElement("cbc:Amount", c.cents), b.taxCategoryElement("cac:TaxCategory", b.taxes[0].TaxClass, false)))
+				b.amountElement("cbc:Amount", c.cents), b.taxCategoryElement("cac:TaxCategory", c.class, false)))
 		}
 	}
 	return out
@@ -230,12 +237,13 @@ func (b *invoiceBuilder) taxTotalElement() xmlElement {
 // monetaryTotalElement returns the cac:LegalMonetaryTotal element.
 func (b *invoiceBuilder) monetaryTotalElement() xmlElement {
 	net, _ := b.booked.NetAndTax()
-	net = b.orient(net + b.booked.Other)
+	net = b.orient(net + b.booked.Discount + b.booked.Other)
+	allowance := b.allowance - b.orient(b.booked.Discount)
 	return parentElement("cac:LegalMonetaryTotal",
-		b.amountElement("cbc:LineExtensionAmount", net+b.allowance-b.charge), b.amountElement("cbc:TaxExclusiveAmount", net),
+		b.amountElement("cbc:LineExtensionAmount", net+allowance-b.charge), b.amountElement("cbc:TaxExclusiveAmount", net),
 		b.amountElement("cbc:TaxInclusiveAmount", b.orient(b.booked.Total-b.booked.Rounding)),
-		b.optionalAmount("cbc:AllowanceTotalAmount", b.allowance), b.optionalAmount("cbc:ChargeTotalAmount", b.charge),
-		b.optionalAmount("cbc:PrepaidAmount", b.orient(b.booked.Prepaid+b.booked.Withheld)),
+		b.optionalAmount("cbc:AllowanceTotalAmount", allowance), b.optionalAmount("cbc:ChargeTotalAmount", b.charge),
+		b.optionalAmount("cbc:PrepaidAmount", b.orient(b.booked.Prepaid+b.booked.Credit+b.booked.Withheld)),
 		b.optionalAmount("cbc:PayableRoundingAmount", b.orient(b.booked.Rounding)), b.amountElement("cbc:PayableAmount", b.orient(b.booked.Due())))
 }
 

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/export/booking"
 )
 
@@ -25,6 +26,9 @@ func (b *invoiceBuilder) chooseLines() {
 	lines, ok := b.extractedLines()
 	if ok {
 		b.allowance, b.charge = b.orient(b.Amount("allowance_total")), b.orient(b.Amount("charge_total"))
+		if b.charge == b.orient(b.booked.Other) { // the charges follow the tax
+			b.charge = 0
+		}
 		if len(b.taxes) > 1 && (b.allowance != 0 || b.charge != 0) || b.allowance < 0 || b.charge < 0 { // their tax rate is unknown
 			b.allowance, b.charge = 0, 0
 		}
@@ -52,14 +56,20 @@ func (b *invoiceBuilder) chooseLines() {
 	}
 }
 
-// addOtherAmounts adds the untaxed amounts that follow the tax as a line, because EN 16931 has no other place for them.
+func (b *invoiceBuilder) untaxedClass() booking.TaxClass {
+	return b.withCategory(booking.TaxClass{Rate: booking.ZeroRate})
+}
+
+// addOtherAmounts adds the untaxed amounts that follow the tax to the tax breakdown, and the charges among them as a line.
 func (b *invoiceBuilder) addOtherAmounts() {
-	other := b.orient(b.booked.Other)
+	other, class := b.orient(b.booked.Other), b.untaxedClass()
+	if b.booked.Discount != 0 {
+		b.taxes = totals.Merge(b.taxes, booking.Line{TaxClass: class, Net: b.orient(b.booked.Discount)})
+	}
 	if other == 0 {
 		return
 	}
-	class := b.withCategory(booking.TaxClass{Rate: booking.ZeroRate})
-	b.taxes = booking.Merge(b.taxes, booking.Line{TaxClass: class, Net: other})
+	b.taxes = totals.Merge(b.taxes, booking.Line{TaxClass: class, Net: other})
 	b.lines = append(b.lines, withConsistentPrice(invoiceLine{id: strconv.Itoa(len(b.lines) + 1), name: "Other amounts", total: other, tax: class}))
 }
 
@@ -81,7 +91,7 @@ func (b *invoiceBuilder) extractedLines() ([]invoiceLine, bool) {
 			l.name = l.article
 		}
 		if len(b.taxes) > 1 {
-			rate := booking.ShortestDecimal(cell("tax_rate"))
+			rate := totals.ShortestDecimal(cell("tax_rate"))
 			i := slices.IndexFunc(b.taxes, func(g booking.Line) bool { return g.Rate == rate })
 			if i < 0 {
 				return nil, false

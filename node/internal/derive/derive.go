@@ -13,52 +13,40 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 // methodDerived is the doc.Field.Method of a derived value.
 const methodDerived = accept.Derived
 
-// inferringMethods are the methods that report a derived amount only through its evidence.
-var inferringMethods = []string{"sum", "statement", accept.MethodTemplate}
-
 // IsDerived reports whether Recto calculated the value of f instead of reading it.
-func IsDerived(f doc.Field) bool {
-	switch {
-	case f.Source != doc.FromText && f.Source != doc.FromOCR || f.Type == doc.Table:
-		return false
-	case f.Method == methodDerived:
-		return true
-	case f.Type != doc.Money || !slices.Contains(inferringMethods, f.Method) || !slices.Contains(f.Checks, accept.Derived):
-		return false
-	}
-	return accept.Has(f, accept.Inferred) || f.Box == nil || isSumOfParts(f) // earlier releases stored no evidence
-}
+func IsDerived(f doc.Field) bool { return totals.IsDerived(f) }
 
 // partSeparator joins the printed parts of an amount in doc.Field.Raw.
 const partSeparator = " + "
 
-// isSumOfParts reports whether f adds up amounts that are printed separately, such as the tax of each rate.
-func isSumOfParts(f doc.Field) bool { return strings.Contains(f.Raw, partSeparator) }
-
 // isReadByModel reports whether a language model found the value of f on the page too.
 func isReadByModel(f doc.Field) bool { return slices.Contains(f.Checks, doc.CheckModelAgrees) }
 
-// Update returns a copy of after in which each derived value follows its inputs again. before holds the fields of the
-// same document, of type t, before they changed: it shows how each value was derived. A value whose inputs are gone is
-// removed. The caller repeats the sum checks and the acceptance.
+// Update makes each derived value of r, its tax table and its stored calculation follow their inputs again. before
+// holds the fields of the same document, of type t, before they changed: it shows how each value was derived. A value
+// whose inputs are gone is removed. The caller repeats the sum checks and the acceptance.
 //
 // The review screen evaluates the same formulas while the reviewer types, in ui/static/js/review/derived.js.
-func Update(t doc.Type, before, after []doc.Field) []doc.Field {
-	return apply(t, Formulas(t, before), before, after)
+func Update(t doc.Type, before []doc.Field, r *doc.Result) {
+	r.Fields = apply(t, Formulas(t, before), before, r.Fields)
+	if r.Fields = WithCurrentTaxes(r).Fields; r.Totals != nil { // an earlier release's result is converted on each use
+		totals.Store(r)
+	}
 }
 
-// apply is Update with the given formulas of before, which it modifies.
+// apply returns a copy of after with the values of the formulas of before. It modifies formulas.
 func apply(t doc.Type, formulas []Formula, before, after []doc.Field) []doc.Field {
 	out := &doc.Result{Fields: slices.Clone(after)}
 	formulas = slices.DeleteFunc(formulas, func(x Formula) bool {
 		f := out.Field(x.Field)
-		return f == nil || !IsDerived(*f) && !x.replacesRepeatedTotal(before, out)
+		return f == nil || !IsDerived(*f) && !x.replacesCopy(before, out)
 	})
 	for len(formulas) > 0 {
 		x, rest := formulas[0], formulas[1:]
@@ -117,7 +105,7 @@ func (x Formula) evaluate(r *doc.Result) (string, bool) {
 // values returns the amounts of the term in r.
 func (term Term) values(r *doc.Result) (values []string) {
 	f := r.Field(term.Field)
-	if f == nil {
+	if f == nil || term.UnlessInTotal && slices.Contains(totals.Deductions(totals.FieldGross, r.Fields), f.Name) {
 		return nil
 	}
 	cells := []doc.Field{*f}

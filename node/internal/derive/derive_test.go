@@ -181,7 +181,8 @@ func TestUpdate(t *testing.T) {
 		docType, _ := types.Find(types.Shipped(), c.typeName)
 		after := slices.Clone(c.before)
 		after[0] = doc.Field{Name: after[0].Name, Value: c.entered, Type: doc.Money, Source: doc.FromPerson}
-		got := doc.Result{Fields: derive.Update(docType, c.before, after)}
+		got := doc.Result{Fields: after}
+		derive.Update(docType, c.before, &got)
 		if v := doc.JoinValues(got.Values(c.before[1].Name)); v != c.want {
 			t.Errorf("%s: got %q, want %q", name, v, c.want)
 		}
@@ -200,7 +201,9 @@ func TestBalancesFollowCorrectedTransactions(t *testing.T) {
 		accept.Record(&balances[i], accept.Inferred)
 	}
 	statement, _ := types.Find(types.Shipped(), "bank_statement")
-	got := derive.Update(statement, append(slices.Clone(balances), table(doc.FromText, "-10.00", "59.00")), append(balances, table(doc.FromPerson, "-70.00", "95.00")))
+	r := doc.Result{Fields: append(slices.Clone(balances), table(doc.FromPerson, "-70.00", "95.00"))}
+	derive.Update(statement, append(balances, table(doc.FromText, "-10.00", "59.00")), &r)
+	got := r.Fields
 	if got[0].Value != "160.00" || got[1].Value != "95.00" {
 		t.Errorf("opening %s, closing %s", got[0].Value, got[1].Value)
 	}

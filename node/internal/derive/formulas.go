@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -31,6 +32,8 @@ type Term struct {
 	Optional bool   `json:"optional,omitempty"`
 	// Unsigned means that the term takes the sign of the first term. Deductions are printed with or without a minus sign.
 	Unsigned bool `json:"unsigned,omitempty"`
+	// UnlessInTotal means that the term is a deduction, which does not count if the total has deducted it already.
+	UnlessInTotal bool `json:"unlessInTotal,omitempty"`
 }
 
 // The values of Term.Row.
@@ -48,7 +51,7 @@ func (term Term) negated() Term {
 // in the order of evaluation. A field may have several, of which the first that can be evaluated applies. A formula is
 // skipped if one of its terms still has a later formula, which prevents cycles.
 func Formulas(t doc.Type, fs []doc.Field) []Formula {
-	return formulasOf(t, withRepeatedTotalDerived(t, fs))
+	return formulasOf(t, withCopiesDerived(t, fs))
 }
 
 // formulasOf is Formulas for only those fields that are marked as derived.
@@ -104,6 +107,35 @@ func (b *builder) deduction(i int) Term {
 	return Term{Field: b.name(i), Optional: true, Unsigned: true, Minus: true}
 }
 
+// deductions returns the terms that an invoice deducts to reach its total, and those that lead on to its amount due.
+func (b *builder) deductions() (toTotal, toDue []Term) {
+	for _, total := range []int{b.sums.Gross, b.sums.Due} {
+		for _, x := range validate.DeductionsOf(b.t, total, b.r.Fields) {
+			term := b.deduction(x.Field)
+			if total == b.sums.Gross || term.Field == totals.FieldDiscount && b.r.Field(term.Field) == nil {
+				toTotal = append(toTotal, term)
+			}
+			term.UnlessInTotal = true
+			toDue = append(toDue, term)
+		}
+	}
+	return toTotal, toDue
+}
+
+// plus returns x with further terms.
+func (x Formula) plus(terms []Term) Formula {
+	x.Terms = slices.Concat(x.Terms, terms)
+	return x
+}
+
+// minus returns x with further terms, each negated.
+func (x Formula) minus(terms []Term) Formula {
+	for _, term := range terms {
+		x = x.plus([]Term{term.negated()})
+	}
+	return x
+}
+
 // add appends x if its field is derived and has the value that x yields.
 func (b *builder) add(x Formula) {
 	if f := b.r.Field(x.Field); f != nil && IsDerived(*f) {
@@ -117,7 +149,7 @@ func (b *builder) add(x Formula) {
 func (b *builder) addTableSums() {
 	taxes, items := nameWithRole(b.t, doc.RoleTaxBreakdown), nameWithRole(b.t, doc.RoleLineItems)
 	add := func(i int, table, column string) {
-		if isSumOfParts(b.field(i)) {
+		if totals.IsSumOfParts(b.field(i)) {
 			b.add(Formula{Field: b.name(i), Terms: []Term{{Field: table, Column: column}}})
 		}
 	}
@@ -131,20 +163,22 @@ func (b *builder) addTableSums() {
 func (b *builder) addTotals() {
 	s := b.sums
 	net, tax, base := b.field(s.Net), b.field(s.Tax), b.field(s.Base)
+	toTotal, toDue := b.deductions()
 	allowance, charge := b.deduction(s.Taken), b.optional(s.Added)
-	if (!isSumOfParts(net) || net.Raw == base.Raw) && (!IsDerived(tax) || isSumOfParts(tax)) {
+	if (!totals.IsSumOfParts(net) || net.Raw == base.Raw) && (!IsDerived(tax) || totals.IsSumOfParts(tax)) {
 		b.add(Formula{Field: b.name(s.Adjusted), Terms: []Term{b.term(s.Base), allowance, charge}})
 	}
-	b.add(Formula{Field: b.name(s.Gross), Terms: []Term{b.term(s.Net), b.term(s.Tax)}})
+	b.add(Formula{Field: b.name(s.Gross), Terms: []Term{b.term(s.Net), b.term(s.Tax)}}.plus(toTotal))
 	b.add(Formula{Field: b.name(s.Total), NeverZero: true,
-		Terms: []Term{b.term(s.Due), b.optional(s.Balance).negated(), b.deduction(s.Paid).negated()}})
-	if !isSumOfParts(net) {
-		b.add(Formula{Field: net.Name, KeepsSign: true, Terms: []Term{b.term(s.Gross), {Field: b.name(s.Tax), Minus: true, Optional: isZero(tax.Value)}}})
+		Terms: []Term{b.term(s.Due), b.optional(s.Balance).negated(), b.deduction(s.Paid).negated()}}.minus(toDue))
+	if !totals.IsSumOfParts(net) {
+		lessTax := Term{Field: b.name(s.Tax), Minus: true, Optional: tax.Value == "" || isZero(tax.Value)}
+		b.add(Formula{Field: net.Name, KeepsSign: true, Terms: []Term{b.term(s.Gross), lessTax}}.minus(toTotal))
 	}
-	if isExempt := isZero(tax.Value) && !accept.Has(tax, accept.Recalculated); !isExempt && !isSumOfParts(tax) {
-		b.add(Formula{Field: tax.Name, KeepsSign: true, Terms: []Term{b.term(s.Gross), b.term(s.Net).negated()}})
+	if isExempt := isZero(tax.Value) && !accept.Has(tax, accept.Recalculated); !isExempt && !totals.IsSumOfParts(tax) {
+		b.add(Formula{Field: tax.Name, KeepsSign: true, Terms: []Term{b.term(s.Gross), b.term(s.Net).negated()}}.minus(toTotal))
 	}
-	if !isSumOfParts(base) || net.Raw == base.Raw {
+	if !totals.IsSumOfParts(base) || net.Raw == base.Raw {
 		b.add(Formula{Field: base.Name, Terms: []Term{b.term(s.Adjusted), allowance.negated(), charge.negated()}})
 	}
 }
@@ -154,13 +188,14 @@ func (b *builder) addTotals() {
 func (b *builder) addPayment() {
 	s := b.sums
 	total, balance, paid, due := b.term(s.Total), b.optional(s.Balance), b.field(s.Paid), b.field(s.Due)
-	if !isSumOfParts(paid) {
-		b.add(Formula{Field: paid.Name, KeepsSign: true, Terms: []Term{total, balance, b.term(s.Due).negated()}})
-		b.add(Formula{Field: paid.Name, Terms: []Term{total}})
+	_, toDue := b.deductions()
+	if !totals.IsSumOfParts(paid) {
+		b.add(Formula{Field: paid.Name, KeepsSign: true, Terms: []Term{total, balance, b.term(s.Due).negated()}}.plus(toDue))
+		b.add(Formula{Field: paid.Name, Terms: []Term{total}}.plus(toDue))
 	}
-	count, remainder := len(b.out), Formula{Field: due.Name, Terms: []Term{total, balance, b.deduction(s.Paid)}}
+	count, remainder := len(b.out), Formula{Field: due.Name, Terms: []Term{total, balance, b.deduction(s.Paid)}}.plus(toDue)
 	if b.add(remainder); len(b.out) == count {
-		b.add(Formula{Field: due.Name, Terms: []Term{total, b.deduction(s.Paid)}})
+		b.add(Formula{Field: due.Name, Terms: []Term{total, b.deduction(s.Paid)}}.plus(toDue))
 	}
 	if len(b.out) == count && IsDerived(due) && !isZero(due.Value) && !isReadByModel(due) { // the total has changed already
 		b.out = append(b.out, remainder)

@@ -57,7 +57,7 @@ func withCell(row []doc.Field, name, v string) []doc.Field {
 	if v == "" {
 		return slices.DeleteFunc(row, func(c doc.Field) bool { return c.Name == name })
 	}
-	if cell := validate.Cell(row, name); !isSameValue(cell.Value, v) {
+	if cell := validate.Cell(row, name); cell != nil && !isSameValue(cell.Value, v) {
 		accept.RecordValue(cell, accept.Recalculated, v, 0)
 	}
 	return row

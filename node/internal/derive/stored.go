@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/types"
@@ -38,7 +39,10 @@ func Relabel(review doc.Review, before, after []doc.Field) doc.Review {
 
 // MayBeStale reports whether Repair could change r. It spares callers the lookup of the type.
 func MayBeStale(r doc.Record) bool {
-	return r.Result != nil && (r.Review != nil || len(r.Result.Asked) > 0) && slices.ContainsFunc(r.Result.Fields, IsDerived)
+	if r.Result == nil || r.Result.Totals != nil { // every release that stores the calculation updates derived values
+		return false
+	}
+	return (r.Review != nil || len(r.Result.Asked) > 0) && slices.ContainsFunc(r.Result.Fields, IsDerived)
 }
 
 // Repair returns the revision r, of type t, with derived values that follow their inputs. Releases up to 0.11.0 kept
@@ -79,10 +83,10 @@ func asExtracted(t doc.Type, r doc.Record) []doc.Field {
 	}
 	out := &doc.Result{}
 	for _, f := range r.Result.Fields {
-		switch isChanged := f.Source == doc.FromPerson || f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud; {
+		switch {
 		case hasModelAmount && f.Type == doc.Money && isReadByModel(f):
 			out.Fields = append(out.Fields, doc.Field{Name: f.Name, Value: f.Value})
-		case !isChanged || f.Type == doc.Table:
+		case !isChanged(f) || f.Type == doc.Table:
 			out.Fields = append(out.Fields, f)
 		}
 	}
@@ -123,7 +127,7 @@ func HasNegativeTax(r *doc.Result) bool {
 const checkNegativeTax = "tax-sign"
 
 // ForExport returns the stored revision r as it may leave the node: repaired, and with an unverified net total and tax
-// if HasNegativeTax. all lists the document types.
+// if HasNegativeTax. A superseded amount due is unverified too. all lists the document types.
 func ForExport(all []doc.Type, r doc.Record) doc.Record {
 	if !MayDifferInExport(r) {
 		return r
@@ -132,21 +136,29 @@ func ForExport(all []doc.Type, r doc.Record) doc.Record {
 	if err != nil {
 		t, _ = types.Find(types.Shipped(), r.Result.Type) // a deleted type has no equations
 	}
-	if r = Repair(t, r); !HasNegativeTax(r.Result) {
-		return r
+	if r = Repair(t, r); HasNegativeTax(r.Result) {
+		r.Result = withFailedCheck(t, *r.Result, checkNegativeTax, r.Result.FactField("net"), r.Result.FactField("tax"))
 	}
-	result := *r.Result
-	result.Fields = slices.Clone(result.Fields)
-	for _, fact := range []string{"net", "tax"} {
-		if f := result.Field(result.FactField(fact)); f != nil {
-			doubted := accept.Reconsider(*f)
-			accept.Check(&doubted, checkNegativeTax, false)
-			*f = accept.Decide(t, []doc.Field{doubted})[0]
-		}
+	if totals.HasSupersededDue(r.Result) {
+		r.Result = withFailedCheck(t, *r.Result, accept.Sum, totals.FieldDue)
 	}
-	r.Result = &result
 	return r
 }
 
+// withFailedCheck returns r with the named fields unverified because of check.
+func withFailedCheck(t doc.Type, r doc.Result, check string, names ...string) *doc.Result {
+	r.Fields = slices.Clone(r.Fields)
+	for _, name := range names {
+		if f := r.Field(name); f != nil {
+			doubted := accept.Reconsider(*f)
+			accept.Check(&doubted, check, false)
+			*f = accept.Decide(t, []doc.Field{doubted})[0]
+		}
+	}
+	return &r
+}
+
 // MayDifferInExport reports whether ForExport could change r.
-func MayDifferInExport(r doc.Record) bool { return MayBeStale(r) || HasNegativeTax(r.Result) }
+func MayDifferInExport(r doc.Record) bool {
+	return MayBeStale(r) || HasNegativeTax(r.Result) || r.Review != nil && totals.HasSupersededDue(r.Result)
+}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
@@ -73,7 +74,7 @@ func faultsOf(all []doc.Type, r doc.Record) (faults []accounting.Fault) {
 			add(accounting.StaleValue, f.Name, right.Value(f.Name))
 		}
 	}
-	if right.HasSupersededDue() {
+	if totals.HasSupersededDue(right.Result) {
 		booked := booking.Of(right)
 		due := strings.TrimPrefix(booked.Format(booked.Due()), "-")
 		if strings.HasPrefix(right.Value("due_total"), "-") {

@@ -19,5 +19,5 @@ func (m *merger) updateDerived(extracted []doc.Field) {
 			extracted[i] = doc.Field{Name: f.Name, Value: f.Value}
 		}
 	}
-	m.out.Fields = derive.Update(m.document.Type, extracted, m.out.Fields)
+	derive.Update(m.document.Type, extracted, &m.out)
 }

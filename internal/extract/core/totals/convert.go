@@ -186,6 +186,9 @@ func (v invoice) statedDue() (int64, bool) {
 // deductionFields are the deductions that the equations of the invoice type do not name, because their place varies.
 var deductionFields = []string{FieldDiscount, FieldWithholding, FieldRetention, FieldCredit}
 
+// DeductionFields returns the fields that Deductions assigns to the total or to the amount due.
+func DeductionFields() []string { return slices.Clone(deductionFields) }
+
 // Deductions returns the fields, besides those in the type's equations, that are deducted to reach the field total of
 // the invoice with the fields fs. total is FieldGross or FieldDue. A field without a value belongs to FieldDue.
 func Deductions(total string, fs []doc.Field) []string {
@@ -202,4 +205,21 @@ func Deductions(total string, fs []doc.Field) []string {
 		isInTotal := slices.ContainsFunc(inTotal, func(t term) bool { return t.field == name })
 		return isAdjustment || isInTotal != (total == FieldGross)
 	})
+}
+
+// BeforeDeductions returns the stated total of r plus any withheld tax, retention and credit that this total deducts.
+// They change who is paid and when, but not what the invoice charges.
+func BeforeDeductions(r *doc.Result) string {
+	v := newInvoice(r)
+	if !v.hasGross {
+		return v.facts.Gross
+	}
+	c := v.placeTerms(Calculation{})
+	deducted := sumTerms(slices.DeleteFunc(c.toTotal, func(t term) bool {
+		return t.role != doc.TotalWithholding && t.role != doc.TotalRetention && t.role != doc.TotalCredit
+	}))
+	if deducted == 0 {
+		return v.facts.Gross
+	}
+	return c.Format(v.gross - deducted)
 }

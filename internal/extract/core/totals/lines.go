@@ -29,7 +29,7 @@ func (c *conversion) lines() []doc.TotalLine {
 		if isDeduction(l.Role) && !l.Derived && l.Box != nil && l.Source != doc.FromPerson && w.amountOf(l) != 0 {
 			l.Role = doc.TotalUnexplained // still printed, but no field counts the amount
 		}
-		if l.Role == doc.TotalNote || l.Role == doc.TotalUnexplained {
+		if l.Role == doc.TotalNote || l.Role == doc.TotalUnexplained && !l.Derived {
 			w.out = append(w.out, l)
 		}
 	}

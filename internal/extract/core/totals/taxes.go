@@ -258,3 +258,10 @@ func (v invoice) isImpliedTax(t Tax) bool {
 	isUsual := t.Net != 0 && t.percent() > minImpliedRate-0.25 && t.percent() < maxImpliedRate+0.25
 	return isUsual && v.withSingleRate(t).fitsRate(1)
 }
+
+// ListedTax returns the sum of the tax table of r in the unit of its calculation, or false if r has no tax table.
+func ListedTax(r *doc.Result) (int64, bool) {
+	table := newInvoice(r).taxTable()
+	_, tax := SumTaxes(table)
+	return tax, len(table) > 0
+}

@@ -125,7 +125,7 @@ func (v invoice) sumStored() (c Calculation, agrees bool) {
 				role = doc.TotalCharge
 			}
 		}
-		if c.add(role, n) && !ok {
+		if c.add(role, n) && !ok || role == doc.TotalUnexplained && l.Derived {
 			hasGap = true
 		}
 		isAfterTaxes := !slices.ContainsFunc(v.Totals[i+1:], func(o doc.TotalLine) bool { return o.Role == doc.TotalTax })

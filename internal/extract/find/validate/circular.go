@@ -34,7 +34,7 @@ func isDependent(f doc.Field, others []doc.Field) bool {
 	case slices.Contains(f.FailedChecks, accept.FoundOnPage): // a language model calculated the amount
 		return true
 	case !isInferred(f):
-		return slices.ContainsFunc(others, func(o doc.Field) bool { return f.Source != doc.FromXML && isSamePrint(f, o) && !isInferred(o) })
+		return slices.ContainsFunc(others, func(o doc.Field) bool { return f.Source != doc.FromXML && IsSamePrint(f, o) && !isInferred(o) })
 	}
 	parts := printedParts(f)
 	return len(parts) < 2 || f.Source != doc.FromText && f.Source != doc.FromOCR || slices.ContainsFunc(others, func(o doc.Field) bool {
@@ -48,8 +48,8 @@ func isInferred(f doc.Field) bool {
 
 func printedParts(f doc.Field) []string { return strings.Split(f.Raw, PartSeparator) }
 
-// isSamePrint reports whether a and b were read from the same text on the page.
-func isSamePrint(a, b doc.Field) bool {
+// IsSamePrint reports whether a and b were read from the same text on the page.
+func IsSamePrint(a, b doc.Field) bool {
 	return a.Box != nil && b.Box != nil && a.Page == b.Page && *a.Box == *b.Box && a.Value == b.Value
 }
 

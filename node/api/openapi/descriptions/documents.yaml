@@ -141,6 +141,18 @@ schemas:
       code: Kind of warning, such as hidden_text. The manual lists the codes. More may be added.
       params: Variable parts of the warning by name, such as page and count.
       text: The warning in English. Its wording may change between releases.
+  doc.TotalLine:
+    description: A line in the calculation of an invoice's totals.
+    properties:
+      role: "The part that the line plays. These change the running sum: items, discount, billed, charge, tax, discount_after_tax, charge_after_tax, rounding, withholding, retention, credit, payment, arrears and unknown. These do not: result (a subtotal, the total or the amount due), included_tax, note and unexplained. Accept roles that you do not know."
+      amount: The amount, with the sign with which it counts. A deduction from a positive total is negative.
+      rate: The percentage that the document states. Recto never calculates it.
+      base: The amount to which the rate applies.
+      label: The printed text that names the line.
+      page: The page of the amount, counted from 1. Absent if the amount is on no page.
+      box: The position of the amount on its page.
+      source: Where the amount comes from, as for a field.
+      derived: True if Recto calculated or inferred the amount instead of reading it.
   doc.PaymentNumber:
     description: A long number on an invoice that may say where the money goes, but was not recognised as a bank account.
     properties:
@@ -160,6 +172,7 @@ schemas:
       timings_ms: Processing time in milliseconds, by stage.
       warnings: Warnings about the document, for people.
       warning_details: The same warnings with codes and parameters, for programs. Absent in results of Recto 0.9.0 and earlier.
+      totals: The calculation of an invoice's totals, in the order in which its lines count. It follows corrections of the fields. Absent for other types, and in results of Recto 0.12.0 and earlier.
       models: Models that were used, each as name@sha256:digest.
       cached: True if the result came from the cache.
       split: How the file was or might be split. Absent if the file is one document.

@@ -1,5 +1,6 @@
 // Derived values, such as an amount due that is not printed, follow their inputs while the reviewer types. The node
 // supplies the formulas, and evaluates them in the same way when it stores the correction: see node/internal/derive.
+import { deductedFromTotal } from './calculation.js';
 import { rowsOfTable } from './grid.js';
 import { panelOf } from './panel.js';
 import { changed, replaceExtracted, rowsOf, valueOf } from './rows.js';
@@ -49,9 +50,11 @@ export function updateDerived(desk) {
     if (!stored.has(row)) stored.set(row, row.dataset.was);
     results.set(field, stored.get(row));
   }
+  const current = (field) => results.get(field) ?? (rows.has(field) && valueOf(rows.get(field)));
   const valuesOf = (term) => {
     if (term.column) return columnValues(desk, term);
-    return [results.get(term.field) ?? (rows.has(term.field) && valueOf(rows.get(term.field)))].filter(Boolean);
+    if (term.unlessInTotal && deductedFromTotal(current).includes(term.field)) return [];
+    return [current(term.field)].filter(Boolean);
   };
   const isOpen = (name) => formulas.some(({ field }) => field === name);
   while (formulas.length) {

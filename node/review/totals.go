@@ -1,0 +1,67 @@
+package review
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// conflict is an amount of an invoice that does not follow from the others. amounts tells two conflicts of a field apart.
+type conflict struct {
+	field   string
+	amounts [2]string
+}
+
+// conflictsOf returns the conflicts in the calculation of r, which has the type t.
+func conflictsOf(t doc.Type, r *doc.Result) (out []conflict) {
+	if r == nil || t.Name != doc.TypeBooked {
+		return nil
+	}
+	for _, sum := range Sums(t, *r) {
+		if sum.Total.Field.Name == totals.FieldDue && sum.Wrong && !sum.Paid && !totals.IsDerived(*r.Field(totals.FieldDue)) {
+			out = append(out, conflict{totals.FieldDue, [2]string{sum.Comes, sum.Total.Value}})
+		}
+	}
+	c := totals.Of(r)
+	hasDeduction := c.Discount != 0 || c.Withheld != 0 || c.Retained != 0 || c.Credit != 0
+	switch listed, hasTable := totals.ListedTax(r); {
+	case c.TotalGap != 0 && hasDeduction: // the total may or may not include the deduction
+		out = append(out, conflict{totals.FieldGross, [2]string{c.Format(c.TotalGap)}})
+	case c.TotalGap != 0 || !c.HasTotal: // accounting exports refuse the invoice
+	case c.ContradictsRates() || hasTable && max(listed-c.Tax, c.Tax-listed) > totals.MaxRounding:
+		out = append(out, conflict{totals.FieldTax, [2]string{c.Format(c.Net), c.Format(c.Tax)}})
+	}
+	return out
+}
+
+// holdForConflicts withdraws the approval of the reviewed revision r if its amounts have a conflict that is not among
+// known, and asks about that amount. The next approval finishes the document, even if the conflict remains.
+func holdForConflicts(r *doc.Record, t doc.Type, known []conflict) {
+	for _, c := range conflictsOf(t, r.Result) {
+		if !slices.Contains(known, c) {
+			review := *r.Review
+			review.Unapproved, r.Review = true, &review
+			r.Result.AddHolds(doc.ReviewHold{Code: doc.HoldTotalsConflict, Field: c.field})
+		}
+	}
+}
+
+// askAboutCorrection holds next if the correction of before has caused a conflict. A reviewer who enters another amount
+// due has answered the question about that amount.
+func askAboutCorrection(before *doc.Result, next *doc.Record, t doc.Type, entered map[string]string) {
+	known := conflictsOf(t, before)
+	if due, ok := entered[totals.FieldDue]; ok && !slices.Contains(before.Values(totals.FieldDue), due) {
+		isOther := func(c conflict) bool { return c.field != totals.FieldDue }
+		known = append(known, slices.DeleteFunc(conflictsOf(t, next.Result), isOther)...)
+	}
+	holdForConflicts(next, t, known)
+}
+
+// askAboutReprocessing holds next if the values that it keeps from the review of before conflict with the newly
+// extracted result, or if a question about before is still open.
+func askAboutReprocessing(before doc.Record, extracted *doc.Result, next *doc.Record, t doc.Type) {
+	holdForConflicts(next, t, slices.Concat(conflictsOf(t, before.Result), conflictsOf(t, extracted)))
+	isOther := func(h doc.ReviewHold) bool { return h.Code != doc.HoldTotalsConflict }
+	next.Result.AddHolds(slices.DeleteFunc(before.OpenHolds(), isOther)...)
+}
