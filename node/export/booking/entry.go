@@ -2,6 +2,7 @@ package booking
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
@@ -87,6 +88,10 @@ func (e *Entry) describeInvoice(r doc.Record) {
 		paid = max(stated, -stated) // a stated prepayment counts even if the amount due ignores it
 	}
 	isPaidInFull := paid == b.Total || paid > 0 && b.Due() == 0 && b.Retained == 0 && b.Unexplained == 0
+	// A higher amount due includes other debts, unless a correction has caused the difference.
+	isCorrected := slices.ContainsFunc(v.Fields, func(f doc.Field) bool {
+		return f.Type == doc.Money && f.Source == doc.FromPerson
+	})
 	e.prepaid = e.cents > 0 && (paid > 0 || b.Credit > totals.MaxRounding || b.Unexplained > 0)
 	switch {
 	case !e.kind.Payable():
@@ -95,7 +100,7 @@ func (e *Entry) describeInvoice(r doc.Record) {
 		e.LeaveOut(NoAmount)
 	case e.prepaid && paid > 0 && (!isPaidInFull || e.preceding != ""):
 		e.LeaveOut(DepositDeducted)
-	case e.prepaid && b.Unexplained > 0:
+	case e.prepaid && b.Unexplained > 0, b.Unexplained != 0 && isCorrected:
 		e.LeaveOut(DueDiffers)
 	}
 }

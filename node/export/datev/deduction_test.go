@@ -85,7 +85,7 @@ func TestWithheldTaxIsNoDeposit(t *testing.T) {
 		{"split payment", fixtureText(t, split), 146400, ""},
 		{"total after split payment", fixtureText(t, split, "1464.00", "1200.00"), 146400, ""},
 		{"total after both", fixtureText(t, after, "1224.00", "960.00", "</Imposta>", "</Imposta><EsigibilitaIVA>S</EsigibilitaIVA>"), 146400, ""},
-		{"withholding and a deposit", fixtureText(t, before, "1224.00", "724.00"), 146400, booking.DepositDeducted},
+		{"withholding and a lower payment", fixtureText(t, before, "1224.00", "724.00"), 146400, booking.DueDiffers},
 		{"Facturae", fixtureText(t, "facturae", spanish...), 145200, ""},
 		{"Facturae with an equal deposit", fixtureText(t, "facturae", append(spanish, "<TotalExecutableAmount>1272.00", onAccount)...), 145200, booking.DepositDeducted},
 		{"CFDI", fixtureText(t, "cfdi", mexican...), 139200, ""},

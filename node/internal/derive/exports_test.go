@@ -157,6 +157,10 @@ func TestCorrectedTotalIsPaid(t *testing.T) {
 			t.Parallel()
 			f := newFixture(t, doc.TypeBooked, c.lines)
 			f.correct(doc.Correction{Approve: true}, c.entered)
+			if strings.HasPrefix(name, "printed due") {
+				f.expectQuestion("corrected", "due_total")
+				f.correct(doc.Correction{Approve: true}, "due_total="+c.total)
+			}
 			if got := strings.Join(f.expectExports("approved", c.total, c.total), " "); got != c.formats {
 				t.Errorf("the invoice is in %s, want %s", got, c.formats)
 			}

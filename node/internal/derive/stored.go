@@ -39,10 +39,7 @@ func Relabel(review doc.Review, before, after []doc.Field) doc.Review {
 
 // MayBeStale reports whether Repair could change r. It spares callers the lookup of the type.
 func MayBeStale(r doc.Record) bool {
-	if r.Result == nil || r.Result.Totals != nil { // every release that stores the calculation updates derived values
-		return false
-	}
-	return (r.Review != nil || len(r.Result.Asked) > 0) && slices.ContainsFunc(r.Result.Fields, IsDerived)
+	return r.Result != nil && (r.Review != nil || len(r.Result.Asked) > 0) && slices.ContainsFunc(r.Result.Fields, IsDerived)
 }
 
 // Repair returns the revision r, of type t, with derived values that follow their inputs. Releases up to 0.11.0 kept
