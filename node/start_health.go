@@ -47,6 +47,7 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 		HoldsMissing: suspension == owner.AfterTakeover, FolderCopied: suspension == owner.AfterCopy,
 		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState, LLMBacklog: n.llmBacklog(),
 		Erasures: health.ErasureFacts(n.record.ErasureSummary()),
+		Retiring: n.retiringModels(),
 		Removed:  n.members.Control().Status().Removed != "",
 	}, nil
 }

@@ -23,7 +23,8 @@ func (n *Node) startLLM(context.Context) error {
 		Gate: egress.Config{
 			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: n.members.State(), Store: store, Metrics: n.metrics,
 			Silence: n.members.Control().TimeSinceLeaderContact, Key: n.cfg.Cloud.Key, Secrets: n.secrets, Duty: n.members.LeaderContext, Logger: n.log.With("component", "egress"),
-			Gone: func(id doc.ID) bool { _, erased := n.record.Tombstone(id); return erased },
+			Usage: n.db.Index(),
+			Gone:  func(id doc.ID) bool { _, erased := n.record.Tombstone(id); return erased },
 			Report: func(text string, healthy bool) {
 				switch {
 				case text == "":
@@ -44,6 +45,17 @@ func (n *Node) startLLM(context.Context) error {
 	n.members.Handle("POST "+service.PathPermits, members.Answering(n.gate.GrantPermits))
 	n.onStop(partLLM, func(context.Context) error { n.gate.Close(); return nil })
 	return nil
+}
+
+// retiringModels returns the enabled models that their provider retires soon, or has retired.
+func (n *Node) retiringModels() (models []doc.Provider) {
+	settings, _ := n.gate.Settings().Get() // the gate reports settings that cannot be read
+	for _, p := range settings.Providers {
+		if p.On && egress.IsRetiring(p, time.Now()) {
+			models = append(models, p)
+		}
+	}
+	return models
 }
 
 // llmCompleter gives the document worker access to the LLM service, which completes results that local extraction

@@ -9,13 +9,14 @@ const PageCloud = "cloud"
 type LLMSettings struct {
 	Frame
 	// a user has stopped all LLM requests
-	Stopped   bool
-	StoppedBy string
-	StoppedAt time.Time
-	Warnings  []string
-	Error     string
-	Trial     *CloudTrial // result of a connection test that was just run
-	Plan      *TrialPlan  // estimate for an evaluation that can be started
+	Stopped      bool
+	StoppedBy    string
+	StoppedAt    time.Time
+	Warnings     []string
+	PossibleCost string // of this month; empty: none
+	Error        string
+	Trial        *CloudTrial // result of a connection test that was just run
+	Plan         *TrialPlan  // estimate for an evaluation that can be started
 	// evaluations of LLMs on reviewed documents
 	Trials   []ModelTrial
 	Forecast *LLMForecast // as requested in the forecast form
@@ -189,6 +190,6 @@ type Departure struct {
 	Document, DocumentName, Model string
 	Fields                        []string // titles of the requested fields
 	Bytes                         int64
-	Cost, Error                   string
+	Cost, PossibleCost, Error     string
 	Open                          bool // no outcome is recorded
 }

@@ -27,6 +27,7 @@ func (d Dashboard) Processed() int64 { return d.Succeeded + d.Failed }
 type Costs struct {
 	Currency     string
 	Today, Month int64
+	Possible     int64 // what this month may have cost besides
 	Limit        int64 // the monthly limit, or else the daily one; 0: no overall limit
 	PerDay       bool  // Limit is a daily limit
 	Reached      bool  // a spending limit has been reached

@@ -96,7 +96,6 @@ func TestDashboard(t *testing.T) {
 		return all
 	}
 	const tokenCounter = `recto_question_tokens_total\{.*`
-	testTokens := sumSeries(counters(), tokenCounter) // of the connection test
 	invoice, err := os.ReadFile("testdata/one-invoice/invoice.pdf")
 	s.check(err)
 	s.upload("invoice.pdf", invoice)
@@ -110,7 +109,7 @@ func TestDashboard(t *testing.T) {
 		n.compareFigures(reviewer, map[string]float64{
 			"success":       1 - sumSeries(all, `recto_documents_total\{outcome="failed".*`)/sumSeries(all, `recto_documents_total\{.*`),
 			"time":          1000 * sumSeries(all, `recto_reading_seconds_sum\{stage="(?:total|asking)"\}`) / 2,
-			"tokens":        sumSeries(all, tokenCounter) - testTokens,
+			"tokens":        sumSeries(all, tokenCounter),
 			"without_model": 0.5, "backlog": 0, "llm_backlog": 0, "nodes": 3,
 		})
 	}

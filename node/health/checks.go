@@ -69,7 +69,8 @@ type Facts struct {
 	BackupAges map[string]time.Duration
 	Documents  map[doc.State]int // number of documents in each state
 	LLMBacklog doc.LLMBacklog
-	Removed    bool // the cluster has removed this node
+	Retiring   []doc.Provider // the enabled models that their provider retires soon, or has retired
+	Removed    bool           // the cluster has removed this node
 	// HoldsMissing and FolderCopied are the reasons for which erasure is suspended: the cluster has taken its store
 	// over without the legal holds, or runs on a copy of its data folder.
 	HoldsMissing, FolderCopied bool
@@ -140,6 +141,7 @@ func evaluate(f Facts) []Problem {
 	l.checkBackupAges(f.BackupAges)
 	l.checkQueue(f.Documents, f.LLMBacklog)
 	l.checkLanguages(f)
+	l.checkRetirements(f.Retiring)
 	return l
 }
 

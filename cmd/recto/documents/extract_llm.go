@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/standalone"
 	"github.com/recto-edge/recto/node/reader"
 )
@@ -36,7 +37,7 @@ type modelFlags struct {
 
 // register defines the flags on fs.
 func (f *modelFlags) register(fs *flag.FlagSet) {
-	fs.StringVar(&f.provider, "llm", "", "use this language model, such as gpt-4o, or this provider: openai, azure, compatible, or lan for a compatible server in your network")
+	fs.StringVar(&f.provider, "llm", "", "use this language model, such as gpt-6-luna, or this provider: openai, azure, compatible, or lan for a compatible server in your network")
 	fs.StringVar(&f.send, "llm-send", "", "what the model may receive: redacted, unredacted or images; required, except with --llm lan, where the default is unredacted")
 	fs.StringVar(&f.endpoint, "llm-endpoint", "", "base URL of the model's API; required, except for models of OpenAI (default: $OPENAI_BASE_URL, or else OpenAI), Anthropic and Google")
 	fs.StringVar(&f.model, "llm-model", "", "name of the model, or of the Azure deployment (default: "+doc.DefaultLLM+")")
@@ -107,6 +108,9 @@ func (f *modelFlags) open(ctx context.Context, s cli.Session, setup doc.LLMSetup
 		setup.Prices, _ = cli.ParsePrices(input, output) // a valid constant
 		_, _ = fmt.Fprintf(s.Err, "The model's prices are unknown, so the spending limit assumes --llm-prices %s.\n", assumedPrices)
 	}
+	if warning := retirementWarning(setup, time.Now()); warning != "" {
+		_, _ = fmt.Fprintln(s.Err, warning)
+	}
 	known, err := jsonschema.LoadTypes(o.TypesDir)
 	if err != nil {
 		return nil, err
@@ -117,6 +121,15 @@ func (f *modelFlags) open(ctx context.Context, s cli.Session, setup doc.LLMSetup
 	}
 	o.Complete = model.Complete
 	return model, nil
+}
+
+// retirementWarning returns the warning about a preset model that its provider retires soon or has retired, or "".
+func retirementWarning(setup doc.LLMSetup, now time.Time) string {
+	p, err := egress.NewProvider(doc.LLMSettings{}, setup)
+	if err != nil || !egress.IsRetiring(p, now) { // standalone.Open reports the error
+		return ""
+	}
+	return fmt.Sprintf("Warning: %s is retired as of %s. Use its successor: --llm %s", p.Name, p.Ends, p.Successor)
 }
 
 // closeModel closes model and prints its advice. It returns outcome, the result of the run, with an error if any request failed.

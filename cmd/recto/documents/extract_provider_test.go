@@ -8,6 +8,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/embedded/testenv"
@@ -176,5 +177,15 @@ func TestExtractDividesARequestThatIsTooLarge(t *testing.T) {
 	code, _, stderr := runWithSchema(lan + " --llm-endpoint " + url + " long.txt")
 	if n := len(model.Requests()); code != cli.ExitFailed || !strings.Contains(stderr, "increase it at the server") || n > 10 {
 		t.Errorf("a window that no part fits gives exit code %d after %d requests:\n%s", code, n, stderr)
+	}
+}
+
+func TestRetirementWarningNamesTheSuccessor(t *testing.T) {
+	setup := doc.LLMSetup{Provider: doc.ProviderOpenAI, Model: "gpt-4o", Send: doc.SendText}
+	for year, warns := range map[int]bool{2026: false, 2027: true, 2028: true} {
+		got := retirementWarning(setup, time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC))
+		if strings.Contains(got, "--llm gpt-6-luna") != warns {
+			t.Errorf("at the start of %d: %q", year, got)
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package llm
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"errors"
@@ -146,9 +147,12 @@ func orNoDocument(s string) string {
 // outcome yet.
 func describeOutcome(entry doc.EgressEntry) string {
 	o := entry.Outcome
+	_, possible := entry.Charge(o)
 	switch {
 	case o == nil:
 		return "no outcome yet"
+	case possible > 0:
+		return fmt.Sprintf("%s, up to %.6f unconfirmed", cmp.Or(o.Error, "no usage reported"), float64(possible)/1e6)
 	case o.Error != "":
 		return o.Error
 	}

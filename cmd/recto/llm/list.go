@@ -55,6 +55,9 @@ func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJS
 		}
 		printLine("  %s=%s, %s of it spent%s", name, formatMicros(u.Micros, settings.Currency), formatMicros(u.Spent, settings.Currency), reached)
 	}
+	if possible := status.Spent.PossibleMonth; possible > 0 {
+		printLine("  including up to %s of unconfirmed costs this month", formatMicros(possible, settings.Currency))
+	}
 	if len(status.Caps) == 0 {
 		printLine("  none, so no external requests are sent; set one with recto llm limits month=10")
 	}

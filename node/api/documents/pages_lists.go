@@ -168,7 +168,8 @@ func (s *server) documentsPage(c *api.Request) error {
 // exportLink returns the address of an Excel export of the list q. It returns "" if the list is filtered by a status
 // that exports, which filter by state, cannot tell from others.
 func exportLink(q ui.Query) template.URL {
-	if status := listing.Status(q.State); status.State() == doc.StateFailed || status == listing.Container {
+	status := listing.Status(q.State)
+	if status.State() == doc.StateFailed || status == listing.Container || status.BacklogStates() != nil {
 		return ""
 	}
 	query := q.Filters()

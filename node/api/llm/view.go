@@ -94,6 +94,9 @@ func defaultTimeoutSeconds(local bool) int {
 // addRulesAndLimits adds the disclosure rules and the spending limits to view.
 func addRulesAndLimits(view *ui.LLMSettings, st doc.LLMStatus, names titles) {
 	view.Currency, view.MaxPages = st.Settings.Currency, st.Settings.MaxPages
+	if st.Spent.PossibleMonth > 0 {
+		view.PossibleCost = formatMicros(st.Spent.PossibleMonth, view.Currency)
+	}
 	for _, rule := range st.Settings.Policy.Rules {
 		view.Rules = append(view.Rules, ui.EgressRule{LLMSelector: names.selector(rule.Type, rule.Field, rule.Source), Form: string(rule.Allow)})
 	}
@@ -135,8 +138,12 @@ func ledgerEntryView(r *api.Request, entry doc.EgressEntry, currency string, nam
 	for _, field := range entry.Fields {
 		out.Fields = append(out.Fields, names.ofField(entry.Type, field))
 	}
+	cost, possible := entry.Charge(entry.Outcome)
+	if possible > 0 {
+		out.PossibleCost = formatMicros(possible, currency)
+	}
 	if entry.Outcome != nil {
-		out.Cost, out.Error = formatMicros(entry.Outcome.Cost.Micros, currency), entry.Outcome.Error
+		out.Cost, out.Error = formatMicros(cost.Micros, currency), entry.Outcome.Error
 	}
 	return out
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/store/index"
@@ -25,11 +26,12 @@ type Dashboard struct {
 	Cluster *DashboardCluster `json:"cluster,omitempty"`
 }
 
-// DashboardCost is the spending on language models, as the spending limits count it. Amounts are in millionths of Currency.
+// DashboardCost is the spending on language models, from the request log. Amounts are in millionths of Currency.
 type DashboardCost struct {
 	Currency    string `json:"currency"`
 	Today       int64  `json:"today"`
 	Month       int64  `json:"month"`
+	Possible    int64  `json:"possible,omitempty"` // this month, besides Month
 	Limit       int64  `json:"limit,omitempty"`
 	LimitPeriod string `json:"limit_period,omitempty"`
 	Reached     bool   `json:"reached,omitempty"`
@@ -91,7 +93,9 @@ func (s DashboardSources) build(ctx context.Context, counts doc.Overview) (Dashb
 	for _, day := range days {
 		d.Total.Add(day)
 	}
-	d.Backlog = counts.ByState[doc.StateReceived] + counts.ByState[doc.StateQueued] + counts.ByState[doc.StateReading]
+	for _, state := range listing.Unprocessed.BacklogStates() {
+		d.Backlog += counts.ByState[state]
+	}
 	if sight.FromContext(ctx).IsRestricted() {
 		return d, nil
 	}
@@ -125,10 +129,11 @@ func summariseCluster(f health.Facts) *DashboardCluster {
 
 // summariseCost returns nil if no external model is enabled and nothing was spent this month.
 func summariseCost(llm doc.LLMStatus) *DashboardCost {
-	if llm.Spent.Month == 0 && !slices.ContainsFunc(llm.Settings.Providers, func(p doc.Provider) bool { return p.On && !p.LAN }) {
+	if llm.Spent == (doc.LLMSpending{}) && !slices.ContainsFunc(llm.Settings.Providers, func(p doc.Provider) bool { return p.On && !p.LAN }) {
 		return nil
 	}
 	cost := &DashboardCost{Currency: llm.Settings.Currency, Today: llm.Spent.Today, Month: llm.Spent.Month, Stopped: llm.Stopped != nil}
+	cost.Possible = llm.Spent.PossibleMonth
 	for _, limit := range llm.Caps {
 		if limit.Type != "" || limit.Source != "" {
 			continue
@@ -150,11 +155,12 @@ var DashboardGauges = []telemetry.Gauge{
 	},
 	{Name: "recto_recent_documents_without_model", Help: "Documents of the last 7 days that succeeded without a language model."},
 	{Name: "recto_recent_processing_seconds", Help: "Average processing time of the documents of the last 7 days, including language models."},
-	{Name: "recto_recent_tokens", Help: "Tokens that language models used for the documents of the last 7 days."},
+	{Name: "recto_recent_tokens", Help: "Tokens of all LLM requests of the last 7 days."},
 	{
 		Name: "recto_llm_spent", Labels: []string{"period"},
 		Help: "Cost of the cluster's LLM requests in the currency of the LLM settings, by period (UTC): day or month.",
 	},
+	{Name: "recto_llm_possible_cost", Help: "Maximum price of this month's LLM requests whose cost is unknown."},
 }
 
 // Measure calls set with each current value of the metrics in DashboardGauges, for the access scope in ctx.
@@ -173,5 +179,6 @@ func (s DashboardSources) Measure(ctx context.Context, set telemetry.SetGauge) {
 	if d.Cost != nil {
 		set("recto_llm_spent", float64(d.Cost.Today)/1e6, doc.CapDay)
 		set("recto_llm_spent", float64(d.Cost.Month)/1e6, doc.CapMonth)
+		set("recto_llm_possible_cost", float64(d.Cost.Possible)/1e6)
 	}
 }

@@ -49,7 +49,7 @@ func (s DashboardSources) View(r *api.Request, counts doc.Overview) (*ui.Dashboa
 	if c := d.Cost; c != nil {
 		view.Costs = &ui.Costs{
 			Currency: c.Currency, Today: c.Today, Month: c.Month, Limit: c.Limit, PerDay: c.LimitPeriod == doc.CapDay,
-			Reached: c.Reached, Stopped: c.Stopped,
+			Reached: c.Reached, Stopped: c.Stopped, Possible: c.Possible,
 		}
 	}
 	if d.Cluster != nil {

@@ -100,7 +100,8 @@ type Details struct {
 // DetailsOf returns the details of a document.
 func DetailsOf(r doc.Record) Details {
 	d := Details{Status: StatusOf(r), Corrections: countCorrections(r), Effort: effortOf(r.Result)}
-	d.AwaitsModel, d.MissedModel = r.AwaitsModel(), r.Result != nil && r.Result.HasWarning(doc.WarnLLMFailed)
+	d.AwaitsModel = r.AwaitsModel()
+	d.MissedModel = r.Result != nil && (r.Result.HasWarning(doc.WarnLLMFailed) || r.Result.HasWarning(doc.WarnLLMReleased))
 	d.Answered = r.Paid != nil || slices.ContainsFunc(r.Twins, func(t doc.Duplicate) bool { return t.Answer != "" && t.Answer != doc.TwinBeside })
 	if d.Status.State() != doc.StateFailed && !d.Status.Hidden() {
 		d.Payable = invoicekind.SignedTotal(r.Result)

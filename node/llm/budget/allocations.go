@@ -25,6 +25,8 @@ type allocations struct {
 	Spent map[string]map[string]int64 `json:"spent,omitempty"`
 	// Reached holds, by limit key, the amount that a limit had when it refused the latest request.
 	Reached map[string]int64 `json:"reached,omitempty"`
+	// Pending holds each node's latest report. Nodes of releases up to 0.12.0 drop it.
+	Pending map[string]pendingReport `json:"pending,omitempty"`
 }
 
 // month returns the current budget month, such as "2026-12".
@@ -118,6 +120,9 @@ func (p *Budget) loadAllocations() (allocations, uint64, error) {
 	}
 	if b.Reached == nil {
 		b.Reached = map[string]int64{}
+	}
+	if b.Pending == nil {
+		b.Pending = map[string]pendingReport{}
 	}
 	return b, version, err
 }

@@ -34,6 +34,7 @@ type Budget struct {
 	allocating chan struct{} // serialises allocation; a channel, so that waiting can be cancelled
 	mu         sync.Mutex    // guards the fields below
 	spent      Account
+	reserved   Account // the part of spent that belongs to running requests
 	// synced is true once this node has written the table, which proves that its view was current. No other node
 	// changes this node's entries, so from then on it may spend the allocation that it sees.
 	synced  bool
@@ -55,7 +56,7 @@ func New(cfg Config) *Budget {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
-	return &Budget{cfg: cfg, allocating: make(chan struct{}, 1), spent: Account{}}
+	return &Budget{cfg: cfg, allocating: make(chan struct{}, 1), spent: Account{}, reserved: Account{}}
 }
 
 // Resume restores the node's spending from account, which must be what Account returned after the node's last
@@ -107,6 +108,9 @@ func (h *reservation) commitCost(micros int64) {
 		h.p.mu.Lock()
 		defer h.p.mu.Unlock()
 		for _, name := range h.names {
+			if h.p.reserved[name] -= h.reserved; h.p.reserved[name] == 0 {
+				delete(h.p.reserved, name)
+			}
 			if _, ok := h.p.spent[name]; ok { // otherwise the limit's period has ended
 				h.p.spent[name] += micros - h.reserved
 			}
@@ -116,7 +120,8 @@ func (h *reservation) commitCost(micros int64) {
 
 // Reserve sets money aside for one LLM request before it is sent. micros is the amount, in millionths of the
 // currency unit. It counts against every spending limit in caps that applies to the document's type and source. If
-// a limit is exhausted, the error names the limit and when it resets.
+// a limit is exhausted, the error names the limit and when it resets. If its remainder is only reserved, the cause
+// of the error is ErrReserved.
 //
 // Call commit once with the actual cost. Until then the whole reservation counts as spent.
 func (p *Budget) Reserve(ctx context.Context, caps doc.SpendingLimits, docType, source string, micros int64) (commit func(micros int64), err error) {
@@ -196,6 +201,9 @@ func (p *Budget) tryReserve(ctx context.Context, caps doc.SpendingLimits, micros
 		return nil, doc.Errorf(doc.Unavailable, "this node is shutting down")
 	}
 	enough, reached := p.extendAllocation(b, caps, micros)
+	if reached != nil && p.mayFitLater(b, *reached, micros) {
+		return nil, p.reservedError()
+	}
 	if reached != nil {
 		p.mu.Unlock()
 		defer p.mu.Lock()
@@ -203,6 +211,7 @@ func (p *Budget) tryReserve(ctx context.Context, caps doc.SpendingLimits, micros
 		return nil, b.limitReachedError(*reached)
 	}
 	if !enough {
+		p.recordPending(b)
 		p.mu.Unlock() // requests in flight may finish in the meantime
 		err = p.storedAllocations().Put(ctx, b, version)
 		p.mu.Lock()
@@ -213,6 +222,7 @@ func (p *Budget) tryReserve(ctx context.Context, caps doc.SpendingLimits, micros
 	}
 	for _, name := range h.names {
 		p.spent[name] += micros
+		p.reserved[name] += micros
 	}
 	return h, nil
 }

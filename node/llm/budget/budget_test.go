@@ -136,6 +136,10 @@ func TestPurse_NeverSpendsMoreThanItsCaps(t *testing.T) {
 			case n < 60 && len(w.late) > 0:
 				w.apply(w.late[0])
 				w.late = w.late[1:]
+			case n < 100:
+				if err := m.purse.ReportSpending(t.Context()); err != nil && doc.CodeOf(err) != doc.Unavailable {
+					t.Fatal(err)
+				}
 			case n < 300:
 				m.view.catchUp(m.view.at + w.r.IntN(len(w.log)-m.view.at+1))
 			}
@@ -291,12 +295,15 @@ func TestPurse_ALoweredCapHoldsAtOnce(t *testing.T) {
 	}
 	lowered := doc.SpendingLimits{{Per: doc.CapMonth, Micros: 3500}}
 	for _, p := range purses {
-		if err := p.ReleaseExcess(t.Context(), lowered); err != nil {
+		if err := p.ReportSpending(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if n := ask(3500); n != 5 {
 		t.Errorf("500 are left, and %d questions for 100 each were let out", n)
+	}
+	if err := purses[0].ReportSpending(t.Context()); err != nil {
+		t.Fatal(err)
 	}
 	for _, p := range purses {
 		if got, err := p.LimitUsage(lowered); err != nil || got[0].Spent != 3500 || got[0].Drawn != 3500 {

@@ -1,7 +1,6 @@
 package budget
 
 import (
-	"context"
 	"math"
 	"slices"
 
@@ -23,18 +22,6 @@ func withTrackingLimits(caps doc.SpendingLimits) doc.SpendingLimits {
 	return caps
 }
 
-// Spent returns the cost of all LLM requests today and this month, as far as the other nodes have reported it.
-func (p *Budget) Spent() (doc.LLMSpending, error) {
-	b, _, err := p.loadAllocations()
-	if err != nil {
-		return doc.LLMSpending{}, err
-	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	of := func(per string) int64 { return p.spentUnderLimit(b, b.limitKey(doc.SpendingLimit{Per: per})) }
-	return doc.LLMSpending{Today: of(doc.CapDay), Month: of(doc.CapMonth)}, nil
-}
-
 // spentUnderLimit returns what the cluster has spent under the limit with the given key, in millionths of the currency
 // unit. A node that has reported nothing is assumed to have spent its whole allocation.
 func (p *Budget) spentUnderLimit(table allocations, key string) (total int64) {
@@ -47,24 +34,4 @@ func (p *Budget) spentUnderLimit(table allocations, key string) (total int64) {
 		total += amount
 	}
 	return total
-}
-
-// ReportSpending publishes this node's spending to the other nodes, if it has changed. The limits do not depend on it.
-func (p *Budget) ReportSpending(ctx context.Context) error {
-	b, version, err := p.loadAllocations()
-	changed := false
-	p.mu.Lock()
-	for key, spent := range p.spent {
-		if reported, ok := b.Spent[key][p.cfg.Member]; b.Drawn[key] != nil && (!ok || reported != spent) {
-			if b.Spent[key] == nil {
-				b.Spent[key] = map[string]int64{}
-			}
-			b.Spent[key][p.cfg.Member], changed = spent, true
-		}
-	}
-	p.mu.Unlock()
-	if err != nil || !changed {
-		return err
-	}
-	return p.storedAllocations().Put(ctx, b, version)
 }

@@ -1,6 +1,7 @@
 package budget
 
 import (
+	"errors"
 	"testing"
 	"time"
 
@@ -36,7 +37,7 @@ func TestPurse_KnowsWhatADayAndAMonthCost(t *testing.T) {
 	}
 	ask(300)
 	ask(400)
-	if got, err := mine.Spent(); err != nil || got != (doc.LLMSpending{Today: 700, Month: 700}) {
+	if got, err := overallSpending(mine); err != nil || got != (doc.LLMSpending{Today: 700, Month: 700}) {
 		t.Errorf("spent %+v, %v", got, err)
 	}
 	clock = clock.Add(24 * time.Hour)
@@ -44,12 +45,12 @@ func TestPurse_KnowsWhatADayAndAMonthCost(t *testing.T) {
 		here.catchUp(len(w.log))
 	}
 	ask(50)
-	if got, err := mine.Spent(); err != nil || got != (doc.LLMSpending{Today: 50, Month: 750}) {
+	if got, err := overallSpending(mine); err != nil || got != (doc.LLMSpending{Today: 50, Month: 750}) {
 		t.Errorf("a day later: %+v, %v", got, err)
 	}
 	there := &view{w: w, state: cluster.NewState()}
 	there.catchUp(len(w.log))
-	if got, err := New(Config{Member: "b", State: there, Now: now}).Spent(); err != nil || got.Today < 50 || got.Month < 750 || got.Month > 40_000 {
+	if got, err := overallSpending(New(Config{Member: "b", State: there, Now: now})); err != nil || got.Today < 50 || got.Month < 750 || got.Month > 40_000 {
 		t.Errorf("another member says %+v, %v", got, err)
 	}
 }
@@ -66,7 +67,7 @@ func TestOtherNodesSeeTrueSpendingAndReachedLimit(t *testing.T) {
 	if err := a.ReportSpending(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := b.Spent(); err != nil || got != (doc.LLMSpending{Today: 300, Month: 300}) {
+	if got, err := overallSpending(b); err != nil || got != (doc.LLMSpending{Today: 300, Month: 300}) {
 		t.Errorf("the other node reports %+v, %v", got, err)
 	}
 	for _, micros := range []int64{2_000_000, 1000} { // a later request that fits ends the alert
@@ -75,4 +76,50 @@ func TestOtherNodesSeeTrueSpendingAndReachedLimit(t *testing.T) {
 			t.Errorf("after reserving %d (%v): %+v, %v", micros, refusal, got, err)
 		}
 	}
+}
+
+// overallSpending returns what would count towards an overall daily and monthly limit.
+func overallSpending(b *Budget) (doc.LLMSpending, error) {
+	usage, err := b.LimitUsage(withTrackingLimits(nil))
+	if err != nil {
+		return doc.LLMSpending{}, err
+	}
+	return doc.LLMSpending{Today: usage[0].Spent, Month: usage[1].Spent}, nil
+}
+
+func TestReservationsOnlyDelay(t *testing.T) {
+	t.Parallel()
+	state, caps := settingtest.New(), doc.SpendingLimits{{Per: doc.CapMonth, Micros: 1000}}
+	clock := time.Date(2026, 12, 20, 12, 0, 0, 0, time.UTC)
+	now := func() time.Time { return clock }
+	a, b := New(Config{Member: "a", State: state, Now: now}), New(Config{Member: "b", State: state, Now: now})
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	wantRefusal := func(when string, node *Budget, isReached bool) {
+		t.Helper()
+		_, refusal := node.Reserve(t.Context(), caps, "invoice", "http", 600)
+		usage, err := node.LimitUsage(caps)
+		must(err)
+		if refusal == nil || errors.Is(refusal, ErrReserved) == isReached || usage[0].Reached != isReached {
+			t.Errorf("%s: %v, with %+v", when, refusal, usage)
+		}
+	}
+	settle, err := a.Reserve(t.Context(), caps, "invoice", "http", 600)
+	must(err)
+	wantRefusal("behind the node's own request", a, false)
+	wantRefusal("behind another node's request", b, false)
+	clock = clock.Add(time.Hour)
+	must(a.ReportSpending(t.Context()))
+	wantRefusal("behind a batch", b, false)
+
+	settle(100)
+	must(a.ReportSpending(t.Context()))
+	_, err = b.Reserve(t.Context(), caps, "invoice", "http", 900)
+	must(err)
+	clock = clock.Add(pendingExpiry)
+	wantRefusal("after the death of a node with a request", a, true)
 }

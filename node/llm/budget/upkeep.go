@@ -2,8 +2,7 @@ package budget
 
 import (
 	"context"
-	"errors"
-	"slices"
+	"maps"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -29,59 +28,61 @@ func (p *Budget) ReleaseUnspent(ctx context.Context) error {
 	p.mu.Lock()
 	p.ended = true
 	p.mu.Unlock()
-	return p.releaseAllocations(ctx, func(allocations, string) bool { return true })
+	return p.publishSpending(ctx)
 }
 
-// ReleaseExcess gives back this node's unspent share of the budget after a spending limit was lowered. It affects
-// only the limits in caps that are now below the sum of all nodes' shares. Until every node has done the same, the
-// remaining budget is unknown and nothing is spent under those limits.
-func (p *Budget) ReleaseExcess(ctx context.Context, caps doc.SpendingLimits) error {
-	b, _, err := p.loadAllocations()
-	if err != nil || !slices.ContainsFunc(caps, func(c doc.SpendingLimit) bool { return b.totalAllocated(b.limitKey(c)) > c.Micros }) {
-		return err
-	}
+// ReportSpending publishes this node's spending if it has changed, and releases the unused part of its allocations.
+// Call it every few seconds, so that no money stays with a node that does not need it.
+func (p *Budget) ReportSpending(ctx context.Context) error {
 	done, err := p.lockAllocation(ctx)
 	if err != nil {
 		return err
 	}
 	defer done()
-	return p.releaseAllocations(ctx, func(b allocations, name string) bool {
-		return slices.ContainsFunc(caps, func(c doc.SpendingLimit) bool { return b.limitKey(c) == name && b.totalAllocated(name) > c.Micros })
-	})
+	return p.publishSpending(ctx)
 }
 
-// releaseAllocations returns this node's unspent share of the budget to the cluster. match selects the spending
-// limits to release. It is called with the table of all shares and the key of one limit.
-func (p *Budget) releaseAllocations(ctx context.Context, match func(b allocations, key string) bool) error {
-	p.mu.Lock()
-	current := p.synced
-	p.mu.Unlock()
-	if !current {
-		return nil // nothing was allocated since start-up
-	}
-	errUnchanged := errors.New("nothing to release")
-	err := p.storedAllocations().Update(ctx, func(b allocations, _ uint64, decodeErr error) (allocations, error) {
-		if decodeErr != nil {
-			return b, decodeErr
+// publishSpending implements ReportSpending. The caller holds the allocation lock.
+func (p *Budget) publishSpending(ctx context.Context) error {
+	for {
+		table, version, err := p.loadAllocations()
+		if err != nil || !p.recordSpending(table) {
+			return err
 		}
-		changed := false
+		err = p.storedAllocations().Put(ctx, table, version)
 		p.mu.Lock()
-		for key, byNode := range b.Drawn {
-			if n, spent := byNode[p.cfg.Member], p.spent[key]; n > spent && match(b, key) {
-				b.setAllocation(key, p.cfg.Member, spent)
-				changed = true
-			}
-		}
+		// A failed release may still take effect, so the next reservation must write the table first.
+		p.synced, p.resumed = err == nil, true
 		p.mu.Unlock()
-		if !changed {
-			return b, errUnchanged
+		if doc.CodeOf(err) != doc.Conflict || ctx.Err() != nil {
+			return err
 		}
-		return b, nil
-	})
-	if errors.Is(err, errUnchanged) {
-		return nil
 	}
-	return err
+}
+
+// recordSpending sets this node's entries in table to what it has spent or reserved. It reports whether table has to
+// be stored.
+func (p *Budget) recordSpending(table allocations) (changed bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.synced && !p.resumed {
+		return false // the spending is unknown
+	}
+	node := p.cfg.Member
+	for key, byNode := range table.Drawn {
+		spent := p.spent[key]
+		if byNode[node] == spent && table.Spent[key][node] == spent {
+			continue
+		}
+		if table.Spent[key] == nil {
+			table.Spent[key] = map[string]int64{}
+		}
+		byNode[node], table.Spent[key][node], changed = spent, spent, true
+	}
+	earlier := table.Pending[node]
+	p.recordPending(table)
+	current := table.Pending[node]
+	return changed || !maps.Equal(earlier.Micros, current.Micros) || current.At.Sub(earlier.At) > pendingRefresh
 }
 
 // LimitUsage reports the usage of each spending limit in caps. For each limit it returns how much is allocated to all

@@ -16,7 +16,6 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/llm/budget"
 )
 
 // This file implements batched LLM requests. Each request is authorised, charged and logged as if it were sent
@@ -54,8 +53,21 @@ type batchLine struct {
 // index in lines.
 //
 // Upload updates each line with the number of its egress log entry, or with the reason why it was refused. If all
-// requests are refused, it returns "". After an error, either nothing was sent or the outcome is unknown.
+// requests are refused, it returns "". After an error no batch can use the file, so the requests cost nothing.
 func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []doc.BatchLine) (file string, err error) {
+	if file, err = g.uploadBatchFile(ctx, p, name, lines); err == nil {
+		return file, nil
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
+	defer cancel()
+	for i := range lines {
+		_, logErr := g.RecordOutcome(ctx, p, lines[i], doc.EgressOutcome{Error: "the batch file was not uploaded"})
+		lines[i].Number, err = 0, errors.Join(err, logErr)
+	}
+	return "", err
+}
+
+func (g *Gate) uploadBatchFile(ctx context.Context, p doc.Provider, name string, lines []doc.BatchLine) (string, error) {
 	if err := g.checkNotStopped(ctx); err != nil {
 		return "", err
 	}
@@ -63,6 +75,7 @@ func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []
 		return "", err
 	}
 	var content bytes.Buffer
+	var documents []doc.ID
 	for i := range lines {
 		l := &lines[i]
 		if err := g.admitBatchLine(ctx, p, l); err != nil {
@@ -77,6 +90,7 @@ func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []
 		if err != nil {
 			return "", err
 		}
+		documents = append(documents, l.Sending.Document)
 		content.Write(raw)
 		content.WriteByte('\n')
 	}
@@ -92,7 +106,8 @@ func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []
 	if err = errors.Join(err, form.WriteField("purpose", "batch"), form.Close()); err != nil {
 		return "", err
 	}
-	raw, err := g.sendControlRequest(ctx, p, http.MethodPost, "/files", form.FormDataContentType(), body.Bytes(), "batch file upload; each request in it has its own log entry")
+	raw, err := g.sendControlRequest(ctx, p, http.MethodPost, "/files", form.FormDataContentType(), body.Bytes(),
+		"batch file upload; each request in it has its own log entry", documents...)
 	var got struct {
 		ID string `json:"id"`
 	}
@@ -141,7 +156,9 @@ func (g *Gate) CallBatchAPI(ctx context.Context, p doc.Provider, method, path st
 // and returns the response body. path is relative to the provider's base URL. The request costs nothing, but is
 // written to the egress log with the given reason. Its body is not stored: any document data in it is stored, and
 // erased, with the log entries of the individual LLM requests.
-func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, path, contentType string, body []byte, reason string) ([]byte, error) {
+func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, path, contentType string, body []byte,
+	reason string, documents ...doc.ID,
+) ([]byte, error) {
 	settings, err := g.settings.Get()
 	if err != nil {
 		return nil, err
@@ -159,7 +176,7 @@ func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, p
 		Sending: doc.EgressRequest{Source: batchFileSource, Why: reason, Provider: p.Name, Model: p.Model, Form: doc.CloudText, Attempt: 1, Batch: true},
 		To:      r.URL.Host, Settings: settings.Revision, BodySHA256: hex.EncodeToString(sum[:]), Bytes: len(body),
 	}}
-	f := &activeRequest{g: g, p: allowed, settleBudget: func(int64) {}, began: time.Now()}
+	f := &activeRequest{g: g, p: allowed, settleBudget: func(int64) {}, began: time.Now(), documents: documents}
 	if f.number, err = g.ledger.logIntent(ctx, allowed); err != nil {
 		return nil, err
 	}
@@ -231,19 +248,17 @@ func providerErrorCode(raw []byte, status int) string {
 // the unused part of the request's budget reservation. A request that got no response costs nothing. If the
 // reservation was made by another node or before a restart, the budget stays charged with the maximum cost.
 func (g *Gate) RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.EgressOutcome) (doc.Cost, error) {
-	if o.Cost.TokensIn > 0 || o.Cost.TokensOut > 0 {
-		o.Cost = budget.ActualCost(withBatchPrices(p, true), o.Cost)
-	}
+	o = priceOutcome(p, l.Sending, o, o.Status == http.StatusOK)
 	if l.Member != g.cfg.Member || l.Number == 0 {
-		return o.Cost, nil
+		return costForResult(o), nil
 	}
 	g.mu.Lock()
 	commit := g.batched[l.Number]
 	delete(g.batched, l.Number)
 	g.mu.Unlock()
 	if commit != nil {
-		commit(o.Cost.Micros)
+		commit(o.Cost.Micros + o.PossibleMicros)
 	}
 	g.countSent(l.Sending, o)
-	return o.Cost, g.ledger.logOutcome(ctx, permit{sent: doc.SentRequest{Sending: l.Sending}}, l.Number, o)
+	return costForResult(o), g.ledger.logOutcome(ctx, permit{sent: doc.SentRequest{Sending: l.Sending}}, l.Number, o)
 }

@@ -30,6 +30,7 @@ type Config struct {
 	Dir    string // directory for this node's local state
 	State  setting.Store
 	Store  blob.Store
+	Usage  Usage // nil: Status reports no spending
 	// Purse enforces the spending limits.
 	Purse   *budget.Budget
 	Silence func() time.Duration         // time since the last contact with the leader
@@ -80,7 +81,7 @@ func Open(cfg Config) *Gate {
 			if g.settings.Stopped() != nil {
 				g.cancelAll()
 			}
-			g.applyLoweredCaps(ctx)
+			g.reportSpending(ctx) // a limit may have been lowered
 			g.reportStatus()
 			select {
 			case <-changed:
@@ -92,6 +93,9 @@ func Open(cfg Config) *Gate {
 	g.work.Every(headPublishInterval, g.ledger.PublishEnd)
 	g.work.Every(spendingReportPeriod, g.reportSpending)
 	g.work.Every(upkeepPeriod, g.upkeep)
+	if cfg.Usage != nil {
+		g.followUsage()
+	}
 	return g
 }
 
@@ -164,13 +168,10 @@ func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_
 	if err := g.checkNotStopped(ctx); err != nil {
 		return nil, nil, err
 	}
-	if id := p.sent.Document; id != "" && g.cfg.Gone != nil && g.cfg.Gone(id) { // erased while the request waited
-		return nil, nil, refusalError(doc.DetailCloudPolicy, "the LLM request was not sent, because document %s is erased", id)
-	}
 	if err := g.ledger.LoadHead(ctx); err != nil {
 		return nil, nil, err
 	}
-	f := &activeRequest{g: g, p: p, began: time.Now()}
+	f := &activeRequest{g: g, p: p, began: time.Now(), documents: []doc.ID{p.sent.Document}}
 	if f.number, f.settleBudget, err = g.reserveAndLog(ctx, p); err != nil {
 		return nil, nil, err
 	}
@@ -187,8 +188,11 @@ func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_
 }
 
 // reserveAndLog reserves the maximum cost of a request and writes it to the egress log. It returns the number of the
-// log entry, and the function that replaces the reservation with the actual cost.
+// log entry, and the function that replaces the reservation with the actual cost. It refuses an erased document.
 func (g *Gate) reserveAndLog(ctx context.Context, p permit) (number uint64, commit func(micros int64), err error) {
+	if err := g.checkNotErased(p.sent.Document); err != nil {
+		return 0, nil, err
+	}
 	if commit, err = g.cfg.Purse.Reserve(ctx, p.settings.Caps, p.sent.Type, p.sent.Source, p.sent.Most.Micros); err != nil {
 		return 0, nil, err
 	}

@@ -81,6 +81,7 @@ type site struct {
 	purse   *budget.Budget
 	silence atomic.Int64
 	out     *provider
+	usage   egress.Usage
 }
 
 func newSite(t *testing.T) *site {
@@ -97,7 +98,7 @@ func newSite(t *testing.T) *site {
 func (s *site) start() {
 	s.purse = budget.New(budget.Config{Member: "n1", State: s.state})
 	s.gate = egress.Open(egress.Config{
-		Member: "n1", Dir: filepath.Join(s.dir, "egress"), State: s.state, Store: s.store, Purse: s.purse,
+		Member: "n1", Dir: filepath.Join(s.dir, "egress"), State: s.state, Store: s.store, Purse: s.purse, Usage: s.usage,
 		Gone:    func(doc.ID) bool { return s.erased.Load() },
 		Silence: func() time.Duration { return time.Duration(s.silence.Load()) },
 		Key:     func(string) string { return "" }, Secrets: s.state, Logger: slog.New(slog.DiscardHandler),

@@ -22,9 +22,9 @@ const (
 	noDocument  = "none" // for requests without a document
 )
 
-// headPublishInterval is how often a node publishes the head of its log to the other nodes, so that truncation can
-// be detected.
-const headPublishInterval = time.Minute
+// headPublishInterval is how often a node publishes the head of its log to the other nodes, so that they can
+// detect truncation and add up the new entries.
+const headPublishInterval = 2 * time.Second
 
 var ledgerHeads = hashchain.Ends{Kind: stateKind, Prefix: keyHead}
 
@@ -33,10 +33,11 @@ var ledgerHeads = hashchain.Ends{Kind: stateKind, Prefix: keyHead}
 type ledger struct {
 	cfg Config
 	*hashchain.Writer
+	written chan doc.EgressLogRecord // new entries, in order; they are dropped while the channel is full
 }
 
 func newLedger(cfg Config) *ledger {
-	l := &ledger{cfg: cfg}
+	l := &ledger{cfg: cfg, written: make(chan doc.EgressLogRecord, usageBatch)}
 	l.Writer = hashchain.New(hashchain.Config{
 		Member: cfg.Member, File: filepath.Join(cfg.Dir, "last.json"), Store: cfg.Store, State: cfg.State, Ends: ledgerHeads, Name: "the egress log",
 		Later: l.lastEntryAfter, Account: cfg.Purse.Account, Resume: cfg.Purse.Resume, Logger: cfg.Logger,
@@ -73,6 +74,7 @@ func (l *ledger) logIntent(ctx context.Context, p permit) (uint64, error) {
 			return 0, intentError(err)
 		}
 	}
+	p.sent.Unstored = !keepsBodies(ctx)
 	n, err := l.appendEntry(ctx, p.sent.Document, doc.EgressLogRecord{Sent: &p.sent})
 	if err != nil {
 		return 0, intentError(err)
@@ -116,6 +118,10 @@ func (l *ledger) appendEntry(ctx context.Context, id doc.ID, e doc.EgressLogReco
 	return l.Append(ctx, func(link hashchain.Link) (string, []byte, error) {
 		e.Member, e.Number, e.Prev, e.At = link.Member, link.Number, link.Prev, link.At
 		raw, err := json.Marshal(e)
+		select {
+		case l.written <- e:
+		default:
+		}
 		return entryKey(e.Member, e.Number, id, hashchain.Digest(raw)), raw, err
 	})
 }

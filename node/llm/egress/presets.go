@@ -55,21 +55,35 @@ func Warnings(s doc.LLMSettings, now time.Time) []string {
 		if p.LAN && hostedModelPattern.MatchString(p.Model) {
 			out = append(out, fmt.Sprintf("the local server of %s probably forwards documents to a cloud, where no policy or spending limit protects them: set up %s as an external model instead", p.Name, p.Model))
 		}
-		ends, err := time.Parse(time.DateOnly, p.Ends)
-		if err != nil || now.Add(retirementNotice).Before(ends) {
-			continue
-		}
-		advice, replaced := successorAdvice(s, p)
-		switch ended := !now.Before(ends); {
-		case ended && p.On && replaced:
-			out = append(out, fmt.Sprintf("%s was retired on %s: disable it with recto llm models off %s", p.Name, p.Ends, p.Name))
-		case ended && p.On:
-			out = append(out, fmt.Sprintf("%s was retired on %s: %s, then recto llm models off %s", p.Name, p.Ends, advice, p.Name))
-		case !ended && !replaced:
-			out = append(out, fmt.Sprintf("%s is only available until %s: %s", p.Name, ends.AddDate(0, 0, -1).Format(time.DateOnly), advice))
+		if warning := retirementWarning(s, p, now); warning != "" {
+			out = append(out, warning)
 		}
 	}
 	return out
+}
+
+// IsRetiring reports whether the provider retires the model of p soon after now, or has retired it.
+func IsRetiring(p doc.Provider, now time.Time) bool {
+	ends, err := time.Parse(time.DateOnly, p.Ends)
+	return err == nil && !now.Add(retirementNotice).Before(ends)
+}
+
+// retirementWarning returns what an administrator must do about the retirement of the model of p, or "".
+func retirementWarning(s doc.LLMSettings, p doc.Provider, now time.Time) string {
+	if !IsRetiring(p, now) {
+		return ""
+	}
+	ends, _ := time.Parse(time.DateOnly, p.Ends) // IsRetiring has checked it
+	advice, replaced := successorAdvice(s, p)
+	switch ended := !now.Before(ends); {
+	case ended && p.On && replaced:
+		return fmt.Sprintf("%s was retired on %s: disable it with recto llm models off %s", p.Name, p.Ends, p.Name)
+	case ended && p.On:
+		return fmt.Sprintf("%s was retired on %s: %s, then recto llm models off %s", p.Name, p.Ends, advice, p.Name)
+	case !ended && !replaced:
+		return fmt.Sprintf("%s is only available until %s: %s", p.Name, ends.AddDate(0, 0, -1).Format(time.DateOnly), advice)
+	}
+	return ""
 }
 
 // successorAdvice tells an administrator how to replace p, an LLM that its provider is retiring. advice is the

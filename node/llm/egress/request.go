@@ -17,7 +17,6 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/llm/budget"
 )
 
 // activeRequest holds the state of one outbound LLM request, from when it is written to the egress log until its
@@ -28,8 +27,9 @@ type activeRequest struct {
 	// settleBudget replaces the request's budget reservation with its actual cost.
 	settleBudget func(int64)
 	// number identifies the request's entry in the egress log.
-	number uint64
-	began  time.Time
+	number    uint64
+	began     time.Time
+	documents []doc.ID // whose content is in the body
 
 	connected atomic.Bool // a connection was made, so data may have been sent
 	// status is the HTTP status of the response.
@@ -57,6 +57,15 @@ func (f *activeRequest) register(ctx context.Context) context.Context {
 	return ctx
 }
 
+// checkAllowed returns an error if the rest of the body must not be sent. Every byte to a provider passes this check.
+func (f *activeRequest) checkAllowed(ctx context.Context) error {
+	err := f.g.checkNotStopped(ctx)
+	for _, id := range f.documents {
+		err = cmp.Or(err, f.g.checkNotErased(id))
+	}
+	return err
+}
+
 // allowedHeaders are the request headers that are forwarded. All others that a client adds are dropped.
 var allowedHeaders = []string{"Content-Type", "Accept"}
 
@@ -74,7 +83,7 @@ func (f *activeRequest) roundTrip(ctx context.Context, r *http.Request) (*http.R
 	}
 	if len(f.p.body) > 0 {
 		// Without GetBody the transport cannot silently resend the request.
-		out.Body, out.ContentLength = io.NopCloser(&stoppableBody{check: func() error { return f.g.checkNotStopped(ctx) }, r: bytes.NewReader(f.p.body)}), int64(len(f.p.body))
+		out.Body, out.ContentLength = io.NopCloser(&stoppableBody{check: func() error { return f.checkAllowed(ctx) }, r: bytes.NewReader(f.p.body)}), int64(len(f.p.body))
 	}
 	for _, h := range allowedHeaders {
 		if v := r.Header.Get(h); v != "" {
@@ -116,15 +125,8 @@ func (f *activeRequest) finish(o doc.EgressOutcome) (doc.Cost, error) {
 		if f.response != nil {
 			o.AnswerSHA256 = f.response.sha256Hex()
 		}
-		switch {
-		case !f.connected.Load(), isUnbilledStatus(o.Status), o.Rejected:
-			o.Cost = doc.Cost{}
-		case o.Cost.TokensIn == 0 && o.Cost.TokensOut == 0:
-			o.Cost = f.p.sent.Most // it may have been billed
-		default:
-			o.Cost = budget.ActualCost(withBatchPrices(f.p.provider, f.p.sent.Batch), o.Cost)
-		}
-		f.settleBudget(o.Cost.Micros)
+		o = priceOutcome(f.p.provider, f.p.sent.Sending, o, f.connected.Load())
+		f.settleBudget(o.Cost.Micros + o.PossibleMicros)
 		*f.p.outcome = o
 		f.limit.Stop()
 		f.cancel(nil)
@@ -133,24 +135,13 @@ func (f *activeRequest) finish(o doc.EgressOutcome) (doc.Cost, error) {
 		f.err = f.g.ledger.logOutcome(ctx, f.p, f.number, o)
 		f.g.countSent(f.p.sent.Sending, o)
 	})
-	return f.p.outcome.Cost, f.err
-}
-
-// isUnbilledStatus reports whether an HTTP status means that the model did no work. Other errors may be billed,
-// such as a filtered or overlong request or a timeout.
-func isUnbilledStatus(status int) bool {
-	switch status {
-	case http.StatusUnauthorized, http.StatusPaymentRequired, http.StatusForbidden, http.StatusNotFound, http.StatusMethodNotAllowed,
-		http.StatusGone, http.StatusRequestEntityTooLarge, http.StatusUnsupportedMediaType, http.StatusTooManyRequests:
-		return true
-	}
-	return false
+	return costForResult(*f.p.outcome), f.err
 }
 
 // cleanupTimeout limits writes that must happen even after the caller has given up, such as logging an outcome.
 const cleanupTimeout = 10 * time.Second
 
-// stoppableBody is a request body that fails on an emergency stop or when contact with the leader is lost.
+// stoppableBody is a request body that fails as soon as check does.
 type stoppableBody struct {
 	check func() error
 	r     *bytes.Reader

@@ -23,7 +23,6 @@ const (
 // and deletes expired request bodies.
 func (g *Gate) upkeep(ctx context.Context) {
 	g.reportStatus()
-	g.applyLoweredCaps(ctx)
 	if g.cfg.Duty == nil {
 		return
 	}
@@ -42,18 +41,6 @@ func (g *Gate) upkeep(ctx context.Context) {
 	}
 }
 
-// applyLoweredCaps gives back this node's unspent share of any LLM spending limit that has been lowered. The lower
-// limit thus applies at once, and the freed money becomes available to the other nodes.
-func (g *Gate) applyLoweredCaps(ctx context.Context) {
-	s, err := g.settings.Get()
-	if err == nil {
-		err = g.cfg.Purse.ReleaseExcess(ctx, s.Caps)
-	}
-	if err != nil && ctx.Err() == nil {
-		g.cfg.Logger.Info("cannot release allocation under lowered spending limit; retrying", "error", err)
-	}
-}
-
 // reportSpending publishes this node's spending. After a failure, the next call tries again.
 func (g *Gate) reportSpending(ctx context.Context) {
 	if err := g.cfg.Purse.ReportSpending(ctx); err != nil {
@@ -68,7 +55,6 @@ func (g *Gate) Close() {
 	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
 	g.ledger.PublishEnd(ctx)
-	g.reportSpending(ctx)
 	if err := g.cfg.Purse.ReleaseUnspent(ctx); err != nil {
 		g.cfg.Logger.Info("cannot release this node's unspent budget; it is unavailable until the spending limits reset", "error", err)
 	}
@@ -101,8 +87,10 @@ func (g *Gate) Status() (doc.LLMStatus, error) {
 	if out.Caps, err = g.cfg.Purse.LimitUsage(s.Caps); err != nil {
 		return out, err
 	}
-	out.Spent, err = g.cfg.Purse.Spent()
-	return out, err
+	if out.Spent, err = g.spending(time.Now()); err != nil { // the limits do not depend on these figures
+		out.Warnings = append(out.Warnings, err.Error())
+	}
+	return out, nil
 }
 
 // isGlobalCap reports whether a spending limit covers all requests. External providers are not used without such a

@@ -15,7 +15,7 @@ import (
 // twice at most, and each time that a model may have worked is paid for.
 func TestOutage_NoDocumentFails(t *testing.T) {
 	t.Parallel()
-	free := []llmtest.Fault{llmtest.Busy, llmtest.NoQuota, llmtest.NoKey}
+	free := []llmtest.Fault{llmtest.Busy, llmtest.NoQuota, llmtest.NoKey, llmtest.Broken, llmtest.Overload}
 	twice := []llmtest.Fault{llmtest.Broken, llmtest.Overload, llmtest.Reset, llmtest.Cut}
 	for _, f := range llmtest.Faults() {
 		t.Run(string(f), func(t *testing.T) {
@@ -51,7 +51,7 @@ func TestOutage_NoDocumentFails(t *testing.T) {
 				if d.Outcome == nil {
 					t.Fatalf("%s has no outcome", d.ID)
 				}
-				if paid := d.Outcome.Cost.Micros > 0; paid == slices.Contains(free, f) || d.Outcome.Cost.Micros > d.Most.Micros {
+				if paid := d.Outcome.Cost.Micros+d.Outcome.PossibleMicros > 0; paid == slices.Contains(free, f) || d.Outcome.Cost.Micros > d.Most.Micros {
 					t.Errorf("status %d, %q: it cost %d of %d", d.Outcome.Status, d.Outcome.Error, d.Outcome.Cost.Micros, d.Most.Micros)
 				}
 			}

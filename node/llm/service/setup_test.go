@@ -148,7 +148,7 @@ func TestRetiredModel(t *testing.T) {
 			s.read(s.add(n, "12.50").ID)
 		}
 		got, err := s.Status()
-		if err != nil || !got.Models[0].IsFailing() || got.Spent.Month != 0 || got.Unanswered != 6 {
+		if err != nil || !got.Models[0].IsFailing() || got.Caps[0].Spent != 0 || got.Unanswered != 6 {
 			t.Errorf("status %d: the models are %+v, spent %+v, unanswered %d, %v", status, got.Models, got.Spent, got.Unanswered, err)
 		}
 		if entries, err := s.Entries(t.Context(), "", 10); err != nil || len(entries) != 1 {

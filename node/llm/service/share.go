@@ -67,7 +67,8 @@ func (s *Service) visitExtracted(ctx context.Context, q doc.Query, limit int, vi
 			return false, err
 		}
 		for _, d := range list.Documents {
-			if d.Type != "" && d.Facts != nil { // otherwise an archive file, or never extracted
+			isUnread := d.Questions == 0 && (d.State == doc.StateFailed || s.backlog.has(d.ID))
+			if d.Type != "" && d.Facts != nil && !isUnread { // otherwise an archive file, or never extracted
 				visit(d, d.Questions > 0)
 			}
 		}
@@ -107,9 +108,6 @@ func (s *Service) TypeShare(ctx context.Context, typeName string) (TypeShare, er
 	isLatest := map[doc.ID]bool{}
 	q := doc.Query{Type: typeName, Since: time.Now().AddDate(0, 0, -typeShareDays)}
 	_, err := s.visitExtracted(listing, q, typeShareDocuments, func(d doc.Summary, wasAsked bool) {
-		if !wasAsked && s.backlog.has(d.ID) {
-			return
-		}
 		if out.Read++; out.Read <= typeShareRecords {
 			out.Latest, isLatest[d.ID] = out.Read, true
 		}
@@ -132,7 +130,11 @@ func (s *Service) TypeShare(ctx context.Context, typeName string) (TypeShare, er
 		if r.Result == nil { // erased meanwhile
 			continue
 		}
-		micros, count, out.Currency = micros+r.Result.Usage.Micros, count+1, cmp.Or(out.Currency, r.Result.Usage.Currency)
+		use, err := s.cfg.Gate.Usage.DocumentModelUse(id)
+		if err != nil {
+			return out, err
+		}
+		micros, count, out.Currency = micros+use.Micros, count+1, cmp.Or(out.Currency, use.Currency)
 		for _, name := range r.Result.NeedsModel {
 			if isLatest[id] {
 				out.NeedsModel[name]++

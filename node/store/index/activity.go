@@ -23,14 +23,14 @@ const secondsPerDay = 24 * 60 * 60
 var keyActivity = []byte("activity")
 
 // Activity holds the processing totals of a set of documents, each in its newest revision. It omits erased documents,
-// and emails, archives and batches whose parts are documents of their own.
+// those that await a model, and emails, archives and batches whose parts are documents of their own.
 type Activity struct {
 	Succeeded    int64 `json:"succeeded"` // finished, awaiting review, or rejected after they were read
 	Failed       int64 `json:"failed"`
-	WithoutModel int64 `json:"without_model"` // those of Succeeded for which no language model responded
+	WithoutModel int64 `json:"without_model"` // those of Succeeded that have never needed a language model
 	Timed        int64 `json:"timed"`         // those of Succeeded whose processing time is known
 	Milliseconds int64 `json:"milliseconds"`  // total processing time of Timed
-	Tokens       int64 `json:"tokens"`
+	Tokens       int64 `json:"tokens"`        // in an unrestricted View.Activity: of all requests of the day
 }
 
 // counters returns the fields of a. The position of a field is part of its key in the file.
@@ -65,21 +65,20 @@ func activityOf(r row) (Activity, error) {
 		return Activity{}, nil
 	}
 	var summary struct {
-		listing.Effort
-		Status       listing.Status `json:"status"`
-		ProcessingMS *int64         `json:"processing_ms"`
+		listing.Details
+		ProcessingMS *int64 `json:"processing_ms"`
 	}
 	if err := json.Unmarshal(r.summary, &summary); err != nil {
 		return Activity{}, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
-	switch summary.Status {
-	case listing.Container:
+	switch {
+	case summary.Status == listing.Container, summary.AwaitsModel:
 		return Activity{}, nil
-	case listing.Status(doc.StateFailed):
+	case summary.Status == listing.Status(doc.StateFailed):
 		return Activity{Failed: 1}, nil
 	}
 	a := Activity{Succeeded: 1, Tokens: int64(summary.LocalTokens + summary.CloudTokens)}
-	if step := summary.Step(); step != listing.StepLocalModel && step != listing.StepCloudModel {
+	if step := summary.Step(); step != listing.StepLocalModel && step != listing.StepCloudModel && !summary.MissedModel {
 		a.WithoutModel = 1
 	}
 	if summary.ProcessingMS != nil {
@@ -172,6 +171,11 @@ func (v View) Activity(now time.Time) (days [ActivityDays]Activity, err error) {
 			for i, n := range days[day].counters() {
 				*n = int64(getUint(tx.Bucket(bucketCounts), activityKey(first+int64(day), i)))
 			}
+			use, err := dayUse(tx, ActivityStart(now).AddDate(0, 0, day))
+			if err != nil {
+				return err
+			}
+			days[day].Tokens = int64(use.LocalTokens + use.CloudTokens)
 		}
 		return nil
 	})

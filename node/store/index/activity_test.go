@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
@@ -36,6 +37,16 @@ func TestActivity(t *testing.T) {
 	apply(1, 0, doc.StateDone, local)
 	apply(2, 0, doc.StateReview, local)
 	apply(2, 0, doc.StateDone, asked)
+	sent := &doc.SentRequest{Sending: doc.EgressRequest{Document: record(2).ID, Most: doc.Cost{Micros: 900}}}
+	answer := &doc.EgressOutcome{Status: 200, Cost: doc.Cost{TokensIn: 70, TokensOut: 5, Micros: 80}}
+	for range 2 { // repeated entries count once
+		log := []doc.EgressLogRecord{{Number: 1, At: now, Sent: sent}, {Number: 2, At: now, Of: 1, Outcome: answer}}
+		if err := d.Index().ApplyRequestLog(log, doc.LLMSettings{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	apply(2, 0, doc.StateDone, &doc.Result{Type: "invoice", TimingsMS: asked.TimingsMS}) // reprocessed without a request
+	apply(8, 0, doc.StateReview, &doc.Result{Type: "invoice", Pending: "local"})
 	apply(3, 0, doc.StateFailed, nil)
 	apply(4, 0, doc.StateQueued, nil)
 	apply(5, 0, doc.StateDone, asked)
@@ -56,6 +67,13 @@ func TestActivity(t *testing.T) {
 	check("counters", d.Index().WithScope(sight.Scope{}).Activity, all)
 	check("scan", d.Index().WithScope(sight.Scope{}).scanActivity, all)
 	check("access scope", d.Index().WithScope(sight.Scope{Types: []string{"invoice"}}).Activity, invoices)
+
+	for backlog, n := range map[listing.Status]int{listing.Unprocessed: 4, listing.AwaitingModel: 8} {
+		page, err := d.Index().WithScope(sight.Scope{}).Browse(listing.Query{Status: backlog})
+		if err != nil || page.Matched != 1 || page.Entries[0].ID != record(n).ID {
+			t.Errorf("the backlog %s is %+v, %v", backlog, page, err)
+		}
+	}
 
 	err = d.Update(func(tx *bbolt.Tx) error {
 		putUint(tx.Bucket(bucketCounts), activityKey(now.Unix()/secondsPerDay, 0), 99)

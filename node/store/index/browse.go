@@ -36,6 +36,9 @@ func (v View) Browse(q listing.Query) (out listing.Page, err error) {
 		return out, err
 	}
 	q.Filter.State, q.Limit = q.Status.State(), limitOf(doc.Query{Limit: q.Limit})
+	if q.Status.BacklogStates() != nil {
+		q.Filter.State = ""
+	}
 	b := browser{db: v.x.db, query: q, filter: newFilter(q.Filter)}
 	b.filter.sight = v.sight
 	err = b.db.pages.Find(b.filter.query, func(found *pages.Found) error {
@@ -131,7 +134,8 @@ func (b *browser) keepsOrder() bool {
 
 // countFromCounters returns the number of matching documents if the counters suffice to compute it.
 func (b *browser) countFromCounters() (n int, known bool) {
-	if !b.filter.counted() || b.query.IDs != nil || b.query.Status.State() == doc.StateFailed {
+	isRefined := b.query.Status.State() == doc.StateFailed || b.query.Status.BacklogStates() != nil
+	if !b.filter.counted() || b.query.IDs != nil || isRefined {
 		return 0, false
 	}
 	counts, s := b.tx.Bucket(bucketCounts), scan{}
@@ -152,6 +156,9 @@ func (b *browser) countFromCounters() (n int, known bool) {
 func (b *browser) candidates() rowIterator {
 	if b.query.IDs != nil {
 		return rowsOfIDs(b.tx, b.query.IDs)
+	}
+	if states := b.query.Status.BacklogStates(); states != nil {
+		return newestRowsInStates(b.tx, states)
 	}
 	if next := b.filter.narrowestRangeRows(b.tx, maxBrowsedRange); next != nil {
 		return next
@@ -217,7 +224,7 @@ func (b *browser) matches(key []byte, r row) (bool, error) {
 	}
 	text, _ := jsonStringAfter(r.summary, statusMark)
 	status := listing.Status(text)
-	if b.query.Status != "" && status != b.query.Status {
+	if b.query.Status != "" && status != b.query.Status && !isInBacklog(r, b.query.Status) {
 		return false, nil
 	}
 	if b.query.Status == "" && status.Hidden() {
@@ -228,6 +235,14 @@ func (b *browser) matches(key []byte, r row) (bool, error) {
 		}
 	}
 	return b.filter.matchesDetails(b.tx, b.db, r)
+}
+
+var awaitsModelMark = []byte(`"awaits_model":true`)
+
+// isInBacklog reports whether s is a backlog that includes the document in row r.
+func isInBacklog(r row, s listing.Status) bool {
+	return slices.Contains(s.BacklogStates(), doc.States[r.state]) &&
+		(s != listing.AwaitingModel || bytes.Contains(r.summary, awaitsModelMark))
 }
 
 // readEntry decodes a row for display, with the passage that matches the search.

@@ -1,6 +1,7 @@
 package index
 
 import (
+	"bytes"
 	"errors"
 	"slices"
 
@@ -94,5 +95,25 @@ func newestRowsInState(tx *bbolt.Tx, state byte, after []byte) rowIterator {
 		key = k[1:]
 		k, _ = c.Prev()
 		return key, rows.Get(key)
+	}
+}
+
+// newestRowsInStates returns an iterator over the rows of the documents in any of the states, newest first.
+func newestRowsInStates(tx *bbolt.Tx, states []doc.State) rowIterator {
+	type head struct {
+		k, v []byte
+		next rowIterator
+	}
+	var heads []*head
+	for _, state := range states {
+		h := &head{next: newestRowsInState(tx, byte(slices.Index(doc.States, state)), nil)}
+		h.k, h.v = h.next()
+		heads = append(heads, h)
+	}
+	return func() (k, v []byte) {
+		h := slices.MaxFunc(heads, func(a, b *head) int { return bytes.Compare(a.k, b.k) })
+		k, v = h.k, h.v
+		h.k, h.v = h.next()
+		return k, v
 	}
 }

@@ -57,6 +57,9 @@ func (d *DB) prepare(tx *bbolt.Tx) error {
 			return err
 		}
 	}
+	if _, err := tx.CreateBucketIfNotExists(bucketUsage); err != nil {
+		return err
+	}
 	if getUint(meta, keyApplied) == 0 { // else preparePlaces does it
 		for _, name := range [][]byte{bucketSortKeys, bucketDuplicates} {
 			if _, err := tx.CreateBucketIfNotExists(name); err != nil {
@@ -231,12 +234,13 @@ type indexTx struct {
 	db                        *DB
 	docs, rows, byState, kids *bbolt.Bucket
 	blocks, heads, places     *bbolt.Bucket
-	history                   *bbolt.Bucket
+	history, usage            *bbolt.Bucket
 	counts                    *counts
 }
 
 func newIndexTx(tx *bbolt.Tx, d *DB) *indexTx {
 	return &indexTx{db: d, docs: tx.Bucket(bucketDocs), rows: tx.Bucket(bucketRows), byState: tx.Bucket(bucketByState), kids: tx.Bucket(bucketKids),
+		usage:  tx.Bucket(bucketUsage),
 		blocks: tx.Bucket(bucketBlocks), heads: tx.Bucket(bucketHeads), places: tx.Bucket(bucketSortKeys), history: tx.Bucket(bucketDuplicates), counts: newCounts(tx.Bucket(bucketCounts))}
 }
 
@@ -267,7 +271,7 @@ func (t *indexTx) apply(r doc.Record) error {
 	if err != nil {
 		return fmt.Errorf("encode record: %w", err)
 	}
-	line, err := encodeRow(r)
+	line, err := t.currentRow(r)
 	if err != nil {
 		return err
 	}

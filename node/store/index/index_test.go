@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -449,7 +450,7 @@ func TestIndex_AmendAndAfter(t *testing.T) {
 // written.
 func TestRow_FlippedBitIsFound(t *testing.T) {
 	t.Parallel()
-	b, err := encodeRow(record(1))
+	b, err := encodeRow(record(1), listing.ModelUse{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -37,8 +37,8 @@ const sumSize = crc32.Size
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-func encodeRow(r doc.Record) ([]byte, error) {
-	summary, err := encodeSummary(r)
+func encodeRow(r doc.Record, use listing.ModelUse) ([]byte, error) {
+	summary, err := encodeSummary(r, use)
 	if err != nil {
 		return nil, err
 	}
@@ -47,7 +47,12 @@ func encodeRow(r doc.Record) ([]byte, error) {
 }
 
 // encodeSummary returns the JSON summary in the row of a document.
-func encodeSummary(r doc.Record) ([]byte, error) {
+func encodeSummary(r doc.Record, use listing.ModelUse) ([]byte, error) {
+	details, shown := listing.DetailsOf(r), summarize(r)
+	if r.Result != nil {
+		details.Effort = details.WithModelUse(use)
+		shown.Questions = max(shown.Questions, use.LocalAnswers+use.CloudAnswers) // the request log may lag behind
+	}
 	summary, err := json.Marshal(struct { // rows without a status or a sender are of an earlier version
 		listing.Details
 		doc.Summary
@@ -55,7 +60,7 @@ func encodeSummary(r doc.Record) ([]byte, error) {
 		// The metadata itself stays in the record: rows are searched for JSON keys, which its keys could imitate.
 		HasMetadata  bool `json:"has_metadata,omitempty"`
 		ProcessingMS *int `json:"processing_ms,omitempty"`
-	}{listing.DetailsOf(r), summarize(r), r.Sender, r.Metadata != "", processingTime(r.Result)})
+	}{details, shown, r.Sender, r.Metadata != "", processingTime(r.Result)})
 	if err != nil {
 		return nil, fmt.Errorf("encode row: %w", err)
 	}

@@ -65,5 +65,9 @@ func currentSummary(tx *bbolt.Tx, d *DB, id doc.ID) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return encodeSummary(rec)
+	use, err := documentUse(tx.Bucket(bucketUsage), id)
+	if err != nil {
+		return nil, err
+	}
+	return encodeSummary(rec, use)
 }

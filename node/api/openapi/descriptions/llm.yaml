@@ -180,13 +180,15 @@ schemas:
     description: A spending limit and its usage.
     properties:
       drawn: "Amount that the nodes have reserved, in millionths of the currency: the spending plus a small allowance."
-      spent: The spending, in millionths of the currency. It includes the maximum cost of open requests.
+      spent: The spending, in millionths of the currency. It includes the possible costs.
       reached: True if the limit refused the latest request, and has not been raised since.
   doc.LLMSpending:
     description: The LLM spending of all nodes.
     properties:
       today: Spending today, in millionths of the configured currency.
       month: Spending this month, in millionths of the configured currency.
+      possible_today: The maximum price of today's requests that are running or have no reported usage. It is not part of today.
+      possible_month: The same for this month.
   doc.EmergencyStop:
     description: An emergency stop of all LLM requests.
     properties:
@@ -333,12 +335,13 @@ schemas:
       settings: Revision of the settings that allowed the request.
       body_sha256: SHA-256 of the request body, in hexadecimal.
       bytes: Size of the request body in bytes.
+      unstored: True if the file was extracted without being stored as a document.
   doc.Departure:
     description: "An entry of the egress log: an LLM request and its outcome."
     properties:
       id: ID of the entry, made of the node and a sequence number.
       at: Time of the request.
-      outcome: The outcome. Absent while the request is in flight or if the node died; the maximum cost is then charged.
+      outcome: The outcome. Absent while the request is in flight or if the node died; the maximum cost then counts as possible.
   doc.DepartureBody:
     description: An entry of the egress log with its request body.
     properties:
@@ -349,7 +352,8 @@ schemas:
       rejected: True if the provider rejected the request's parameters, so that nothing was charged.
       status: HTTP status of the response; 0 if there was none.
       finish: The model's finish reason.
-      cost: Cost charged for the request.
+      cost: Cost of the usage that the provider reported.
+      possible_micros: The most that the provider may have billed, if it reported no usage and did not refuse to serve. It counts towards the spending limits.
       answer_sha256: SHA-256 of the response, in hexadecimal.
       took_ms: Response time in milliseconds.
       error: Why the request failed.

@@ -51,20 +51,21 @@ schemas:
       cost: Absent if no external model is enabled and nothing was spent this month.
       cluster: Absent while the node starts. The values are a few seconds old.
   index.Activity:
-    description: Processing totals of documents. Erased documents are not counted, nor are emails, archives and batches whose parts are documents.
+    description: Processing totals of documents. Erased documents and those that await a model are not counted, nor are emails, archives and batches whose parts are documents.
     properties:
       succeeded: Documents that are done, wait for review, or were rejected after they were read.
       failed: Documents that could not be processed.
-      without_model: Documents that succeeded without a response of a language model.
+      without_model: Documents that succeeded and have never needed a language model.
       timed: Documents that succeeded and whose processing time is known.
       milliseconds: Total processing time of the timed documents, including language models.
-      tokens: Input and output tokens that language models used for the documents.
+      tokens: Input and output tokens of all requests in the request log. With a limited access scope, only those for the counted documents.
   status.DashboardCost:
     description: The spending on language models, in millionths of the currency. Days and months are in UTC.
     properties:
       currency: The currency of the LLM settings.
       today: Spent today.
       month: Spent this month.
+      possible: The maximum price of this month's requests whose cost is unknown. It is not part of month.
       limit: The overall monthly spending limit, or else the daily one.
       limit_period: "The period of limit: day or month."
       reached: True if an overall spending limit is reached.
