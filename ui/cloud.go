@@ -22,6 +22,11 @@ type LLMSettings struct {
 	Forecast *LLMForecast // as requested in the forecast form
 	Back     bool         // the last change can be undone
 
+	Waiting    int    // documents in the queue for model requests
+	StallCause string // why some of them cannot move; empty if all can
+	IsReleased bool   // the user has just released the waiting documents
+	Released   int    // their number
+
 	Unanswered int  // unreviewed documents that got no LLM response
 	AskedAgain bool // the user has just ordered a retry of the unanswered documents
 	// approximate number of documents in that retry

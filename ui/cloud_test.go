@@ -89,6 +89,10 @@ func (a *asked) Share(context.Context, int) (doc.LLMUsage, error) {
 	return doc.LLMUsage{Weeks: []string{"2026-11-16", "2026-11-23"}, Types: []doc.LLMTypeUsage{{Type: "receipt", Read: []int{20, 24}, Asked: []int{20, 6}}}}, nil
 }
 
+func (a *asked) ReleaseBacklog(context.Context, doc.LLMRelease) (doc.LLMReleaseResult, error) {
+	return doc.LLMReleaseResult{}, nil
+}
+
 func (a *asked) RetryUnanswered(context.Context) (doc.LLMRetryResult, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -123,6 +123,14 @@ func (c *Client) RetryLLMRequests(ctx context.Context) (doc.LLMRetryResult, erro
 	return out, err
 }
 
+// ReleaseLLMBacklog lets the selected documents, which wait for a model, go on without its answer. Their results get the
+// warning doc.WarnLLMReleased.
+func (c *Client) ReleaseLLMBacklog(ctx context.Context, selected doc.LLMRelease) (doc.LLMReleaseResult, error) {
+	var out doc.LLMReleaseResult
+	err := c.send(ctx, http.MethodPost, cloudPath+"/release", selected, &out)
+	return out, err
+}
+
 // StopLLM stops all LLM requests on all nodes until ResumeLLM is called.
 func (c *Client) StopLLM(ctx context.Context) error {
 	return c.call(ctx, request{method: http.MethodPost, path: cloudPath + "/stop"}, nil)

@@ -310,7 +310,9 @@ func (l *problemList) checkBackupAges(ages map[string]time.Duration) {
 // checkQueue reports waiting documents. The Monitor restarts the grace period whenever a document finishes, so only
 // a stalled queue is reported.
 func (l *problemList) checkQueue(documents map[doc.State]int, llm doc.LLMBacklog) {
-	if oldest := time.Duration(llm.OldestSeconds) * time.Second; oldest > maxLLMWait {
+	if llm.Stalled > 0 {
+		l.add(Queue, Warning, "llm_stalled", nil, "Documents are waiting until a language model can read them (waiting: %d): %s", llm.Stalled, llm.Cause)
+	} else if oldest := time.Duration(llm.OldestSeconds) * time.Second; oldest > maxLLMWait {
 		l.add(Queue, Warning, "llm_backlog", nil, "Documents have been waiting for a language model for %d minutes (waiting: %d): check in recto llm whether the model is down, or raise its rate limits.", int(oldest.Minutes()), llm.Waiting)
 	}
 	switch queued, busy := documents[doc.StateQueued], documents[doc.StateReading]; {

@@ -47,7 +47,8 @@ var (
 		{Usage: "pages [N|all]", Summary: "set how many pages of a document a model may receive"},
 		{Usage: "defer [TYPE@SOURCE:PRIORITY=FROM-DUE]…", Summary: "defer requests to certain hours: " +
 			"invoice=20:00-07:00 all:batch=22:00-06:00. Empty hours remove the rule", Alias: "wait"},
-		{Usage: "retry", Summary: "repeat the requests that got no response because a model failed or a spending limit was reached", Alias: "again"},
+		{Usage: "retry", Summary: "repeat the requests of the documents that no model could read", Alias: "again"},
+		{Usage: "release [TYPE]", Summary: "let the documents that wait for a model go on without it, with a warning in their results"},
 	}
 )
 
@@ -58,7 +59,7 @@ var LLM = func() cli.Command {
 	return c.With(
 		newCommand("llm models", "[SUBCOMMAND]", "add, test, evaluate, enable or remove models", slices.Concat(generalSubcommands[:1], modelSubcommands)),
 		newCommand("llm local", "SUBCOMMAND", "install and run a model on this machine", localSubcommands),
-		newCommand("llm requests", "SUBCOMMAND", "count, forecast, defer or retry requests, and limit their pages", requestSubcommands),
+		newCommand("llm requests", "SUBCOMMAND", "count, forecast, defer, retry or release requests, and limit their pages", requestSubcommands),
 		Egress,
 	)
 }()

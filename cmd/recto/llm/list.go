@@ -118,6 +118,10 @@ func printProviders(printLine func(format string, args ...any), status doc.LLMSt
 	if status.Backlog.Deferred > 0 {
 		printLine("  documents with deferred requests: %d", status.Backlog.Deferred)
 	}
+	if b := status.Backlog; b.Stalled > 0 {
+		printLine("! stalled documents: %d; %s", b.Stalled, b.Cause)
+		printLine("  they continue by themselves after the repair, or without a model after recto llm requests release")
+	}
 	if status.Unanswered > 0 {
 		printLine("! documents without an LLM response: %d; retry them with recto llm requests retry", status.Unanswered)
 	}

@@ -117,6 +117,12 @@ func runLLM(ctx context.Context, s cli.Session, args []string, minArgs int) erro
 			return err
 		}
 		return s.Report(retried, "documents whose requests are retried: %d\n", retried.Documents)
+	case subcommand == "release" && len(rest) <= 1:
+		released, err := c.ReleaseLLMBacklog(ctx, doc.LLMRelease{Type: strings.Join(rest, "")})
+		if err != nil {
+			return err
+		}
+		return s.Report(released, "documents released without a model: %d\n", released.Documents)
 	case subcommand == "rollback" && len(rest) == 0:
 		if err := c.RollBackLLM(ctx); err != nil {
 			return err

@@ -34,6 +34,8 @@ type Gate interface {
 	Share(ctx context.Context, weeks int) (doc.LLMUsage, error)
 	// RetryUnanswered retries all documents whose LLM requests got no response.
 	RetryUnanswered(ctx context.Context) (doc.LLMRetryResult, error)
+	// ReleaseBacklog lets waiting documents go on without a model's answer.
+	ReleaseBacklog(ctx context.Context, selected doc.LLMRelease) (doc.LLMReleaseResult, error)
 
 	Evaluator
 	// Entries returns egress ledger entries, newest first, for one document or, if id is empty, for all.
@@ -83,6 +85,10 @@ func Routes(gate Gate, types Types) []api.Route {
 			{Name: "weeks", About: "Number of weeks including the current one, at most 52. Default: 8."},
 		}},
 		{Method: "POST", Path: cloudPath + "/again", Perm: auth.Maintain, Action: "cloud.again", Long: true, Handle: h.retryUnanswered, Status: http.StatusOK, Summary: "Retry unanswered LLM requests", Answer: doc.LLMRetryResult{}},
+		{
+			Method: "POST", Path: cloudPath + "/release", Perm: auth.Maintain, Action: "cloud.release", Long: true, Handle: h.releaseBacklog,
+			Status: http.StatusOK, Summary: "Release waiting documents without an LLM", Body: doc.LLMRelease{}, Answer: doc.LLMReleaseResult{},
+		},
 		{Method: "PUT", Path: cloudPath, Perm: auth.Maintain, Action: "cloud.set", Handle: h.setSettings, Summary: "Replace the LLM settings", Body: doc.LLMSettings{}, Answer: doc.LLMSettings{}},
 		{
 			Method: "POST", Path: cloudPath + "/setup", Perm: auth.Maintain, Action: "cloud.setup", Long: true, Handle: h.setUpModel,

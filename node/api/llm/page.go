@@ -24,7 +24,8 @@ const (
 // pageRoutes returns the routes of the LLM settings page and its forms.
 func (h handlers) pageRoutes() []api.Route {
 	form := func(path, action, about string, do func(*api.Request, url.Values) error) api.Route {
-		return api.Route{Method: "POST", Path: "/cloud" + path, Perm: auth.Maintain, Page: true, Action: action, Summary: about, Long: action == "cloud.test" || action == "cloud.trial", Handle: func(r *api.Request) error {
+		isLong := action == "cloud.test" || action == "cloud.trial" || action == "cloud.again" || action == "cloud.release"
+		return api.Route{Method: "POST", Path: "/cloud" + path, Perm: auth.Maintain, Page: true, Action: action, Summary: about, Long: isLong, Handle: func(r *api.Request) error {
 			v, err := r.Form()
 			if err == nil {
 				err = do(r, v)
@@ -66,6 +67,7 @@ func (h handlers) pageRoutes() []api.Route {
 		form("/models/:name/approve", "cloud.approve", "Approve an evaluated LLM", h.providerActionForm(h.ApproveModel)),
 		form("/models/:name/drop", "cloud.drop", "Discard an LLM evaluation", h.providerActionForm(h.RejectModel)),
 		form("/again", "cloud.again", "Retry unanswered LLM requests", h.retryUnansweredForm),
+		form("/release", "cloud.release", "Release waiting documents without an LLM", h.releaseBacklogForm),
 		form("/back", "cloud.back", "Roll back the last LLM approval", func(r *api.Request, _ url.Values) error { _, err := h.RollBack(r.Context()); return err }),
 		form("/models/:name/key", "cloud.key", "Set an LLM provider's API key", h.setProviderKeyForm),
 		form("/models/:name/timeout", "cloud.set", "Set an LLM provider's timeout", h.setProviderTimeout),

@@ -34,6 +34,7 @@ func (h handlers) renderPage(r *api.Request, view ui.LLMSettings) error {
 		view.Stopped, view.StoppedBy, view.StoppedAt = true, r.UserDisplayName(st.Stopped.By), st.Stopped.At
 	}
 	view.Trials, view.Back, view.Unanswered = evaluationViews(st, names), st.Settings.Before != nil, st.Unanswered
+	view.Waiting, view.StallCause = st.Backlog.Waiting+st.Backlog.Deferred, r.Translate(st.Backlog.Cause)
 	addModels(r, &view, st)
 	addRulesAndLimits(&view, st, names)
 	if view.Setup == nil && len(view.Models) == 0 {

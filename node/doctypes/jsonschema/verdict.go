@@ -80,7 +80,9 @@ func withheldLists(t doc.Type, all, kept doc.Result) (out []Problem) {
 }
 
 // modelFailures are the warnings that a language model did not read a document, or that an answer had to be discarded.
-var modelFailures = []doc.WarningCode{doc.WarnLLMFailed, doc.WarnLLMTimeout, doc.WarnLLMInjection, doc.WarnLLMValueInvalid}
+var modelFailures = []doc.WarningCode{
+	doc.WarnLLMFailed, doc.WarnLLMReleased, doc.WarnLLMTimeout, doc.WarnLLMInjection, doc.WarnLLMValueInvalid,
+}
 
 // routineHolds ask for a review because of a setting or a sample, and say nothing about the document.
 var routineHolds = []doc.HoldCode{

@@ -54,7 +54,8 @@ func (g *Gate) authorise(s doc.EgressRequest, r *http.Request) (permit, error) {
 		p.settings, p.key = d.settings, d.key
 	}
 	find := p.settings.Provider
-	if p.trial || s.Trial {
+	changed, _ := p.settings.Candidate(s.Provider)
+	if s.Trial || p.trial && changed.Model == s.Model && checkProviderURL(changed, r.URL) == nil {
 		find = p.settings.Candidate
 	}
 	var ok bool

@@ -268,15 +268,10 @@ func (c *session) input(p doc.Provider) request.Input {
 	}
 }
 
-// recordFailure adds the warning about a failed request. Unless a repetition would fail in the same way, it marks
-// the document for a retry.
+// recordFailure adds the warning about a failed request, and marks the result as unanswered.
 func (c *session) recordFailure(p doc.Provider, err error) {
 	c.out.AddWarnings(doc.NewWarning(doc.WarnLLMFailed, p.Model, userMessage(err)))
-	detail := doc.DetailOf(err)
-	isFinal := detail == doc.DetailCloudPolicy || detail == doc.DetailCloudPrice || detail == "" && doc.CodeOf(err) == doc.Invalid
-	if !isFinal {
-		c.out.Unanswered = p.Name
-	}
+	c.out.Unanswered = p.Name
 	if c.document.Failed != nil {
 		c.document.Failed(p, err)
 	}

@@ -21,14 +21,12 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) (doc.LL
 	if !ok {
 		cached, ok = c.adoptFormerResponse(ctx, plan, q, key)
 	}
-	if ok {
+	hasFailedInBatch := cached.None != "" && !cached.Truncated // only a single request shows who is at fault
+	if ok && !hasFailedInBatch {
 		c.addUsage(p, cached.Cost) // so that reprocessing keeps the usage
-		if cached.None != "" && !cached.Truncated {
-			return cached, doc.Errorf(doc.Invalid, "%s", cached.None)
-		}
 		return cached, nil
 	}
-	if c.defers(ctx, plan, Request{p, q, key}) {
+	if c.defers(ctx, plan, Request{p, q, key}, !hasFailedInBatch) {
 		return doc.LLMResponse{}, request.ErrDeferred
 	}
 	response, err := c.cfg.Model.Send(ctx, p, q)
@@ -45,13 +43,15 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) (doc.LL
 }
 
 // defers reports whether a request is not to be sent now, and records why.
-func (c *session) defers(ctx context.Context, plan plan, q Request) bool {
+func (c *session) defers(ctx context.Context, plan plan, q Request, maySchedule bool) bool {
 	d := c.document
 	if d.Take != nil {
-		d.Take(q)
+		if maySchedule {
+			d.Take(q)
+		}
 		return true
 	}
-	if c.deferReason == nil {
+	if c.deferReason == nil && maySchedule {
 		c.deferReason = c.deferForSchedule(q.Provider, time.Now())
 	}
 	switch {

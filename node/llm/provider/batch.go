@@ -206,7 +206,7 @@ func parseResponseLine(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int
 		body := parseErrorBody(got.Response.Body)
 		o.Rejected = body.isTooLarge(o.Status) || body.rejectsFormat(o.Status) // sent individually, it is divided or simplified
 		if o.Status < http.StatusInternalServerError && o.Status != http.StatusTooManyRequests && !o.Rejected {
-			a.None = "the provider rejected the request (status " + strconv.Itoa(o.Status) + ")" // a retry would fail too
+			a.None = "the provider rejected the request (status " + strconv.Itoa(o.Status) + ")" // it is repeated individually
 		}
 		return i, a, o, true
 	}

@@ -1,5 +1,5 @@
 // Package provider is the client for language models, at a cloud provider or on a LAN server with the same protocol. It
-// builds requests to suit a model's capabilities, classifies failures, and backs off from failing providers.
+// builds requests to suit a model's capabilities, finds out who is at fault for a failure, and tracks outages.
 //
 // It guarantees that a request is billed at most twice and sent only through the egress gate, that a response is either
 // complete or an error, and that no error repeats the provider's text, which may contain the prompt. The content
@@ -41,15 +41,15 @@ type Client struct {
 	state setting.Store // nil: outages are not shared
 	log   *slog.Logger
 
-	mu       sync.Mutex
-	breakers map[string]*breaker // by OutageKey
-	facts    serverFacts
+	mu        sync.Mutex
+	histories map[string]*history // by OutageKey
+	facts     serverFacts
 }
 
 // New returns a Client that sends LLM requests through gate and records provider outages in state. If state is nil, the
 // Client tracks them in memory.
 func New(gate Gate, state setting.Store, log *slog.Logger) *Client {
-	return &Client{Pacer: pace.New(nil), gate: gate, state: state, log: log, breakers: map[string]*breaker{}}
+	return &Client{Pacer: pace.New(nil), gate: gate, state: state, log: log, histories: map[string]*history{}}
 }
 
 // maxSends is the maximum number of attempts per request. Each attempt may be billed.
@@ -58,48 +58,84 @@ const maxSends = 2
 // Send sends q to the provider's model and returns the response. Errors are *doc.Error with a user-facing reason:
 // Forbidden if the gate blocked the request, Unavailable if the provider did not respond, Invalid if the response
 // is unusable. A truncated response comes with an error of doc.DetailCloudTruncated. Send waits for the
-// model's rate limits, applies its timeout, and retries where that may help. DelayOf tells whether a later call may succeed.
+// model's rate limits, applies its timeout, and retries where that may help. VerdictOf classifies its errors.
 func (c *Client) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	if err := c.checkAvailable(ctx, p, true); err != nil {
-		return doc.LLMResponse{}, err
+	caller := pace.CallerOf(ctx)
+	if caller.IsQueued { // the queue repeats the request, and the leader the sample
+		return c.send(ctx, p, q)
 	}
-	response, f := c.sendWithRetry(ctx, p, q, true)
-	switch {
-	case f == nil:
-		return response, nil
-	case f.is(causeTruncates):
-		response.Truncated = true
-		return response, f.err
+	c.Recheck(ctx, p, false)
+	response, err := c.send(ctx, p, q)
+	if VerdictOf(err) != Throttled || doc.CodeOf(err) == doc.TooLarge {
+		return response, err
 	}
-	return doc.LLMResponse{Cost: response.Cost}, f.sendError()
+	if c.OnThrottle != nil {
+		c.OnThrottle()
+	}
+	if pause := RetryAfter(err); pause > maxLocalPause || !waitBeforeSending(ctx, pause) {
+		return response, err
+	}
+	caller.WasThrottled = true
+	return c.send(pace.WithCaller(ctx, caller), p, q)
 }
 
-// Test sends a test request that belongs to no document, bypassing the circuit breaker and the pacer. A response that does not
-// match the schema is returned unchanged.
-func (c *Client) Test(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
-	response, f := c.sendWithRetry(ctx, p, q, false)
-	if f != nil && !(f.is(causeFormat) && response.Text != "") {
-		return doc.LLMResponse{Cost: response.Cost}, f.testError()
+func (c *Client) send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
+	if err := c.checkAvailable(p); err != nil {
+		return doc.LLMResponse{}, err
 	}
-	if outage, ok := c.CurrentOutage(p); ok && f == nil && !outage.Until.IsZero() {
+	response, f := c.sendWithRetry(ctx, p, q, c.sendPaced, true)
+	if f == nil {
+		c.recordAnswer(ctx, p, q)
+		return response, nil
+	}
+	err := f.err
+	switch {
+	case f.cause == nil: // not sent, or to be divided
+	case q.Recoverable && (f.is(causeTruncates) || f.is(causeContext)): // the caller asks for less
+	case f.is(causeContext):
+		c.recordDocumentFault(ctx, p, q, f)
+	default:
+		err = c.attribute(ctx, p, q, f)
+		c.log.Warn("LLM request failed", "provider", p.Name, "document", q.Sending.Document, "reason", f.err.Message)
+	}
+	if err.Detail == doc.DetailCloudTruncated {
+		response.Truncated = true
+		return response, err
+	}
+	return doc.LLMResponse{Cost: response.Cost}, err
+}
+
+// Test sends a test request that belongs to no document, without a permit and also during an outage. The outcome ends
+// or starts an outage. A response that does not match the schema is returned unchanged.
+func (c *Client) Test(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
+	response, f := c.sendWithRetry(ctx, p, q, c.sendObserved, true)
+	if _, hasOutage := c.CurrentOutage(p); f == nil && hasOutage {
 		c.ClearOutage(ctx, p)
 	}
-	return response, nil
+	if f == nil || f.is(causeFormat) && response.Text != "" {
+		return response, nil
+	}
+	if blamesProvider(f, nil) && !f.rejected { // a test may ask for more than the sample does
+		c.recordOutage(ctx, p, f.cause)
+	}
+	return doc.LLMResponse{Cost: response.Cost}, f.testError()
 }
 
 // Reasons reports whether a response has shown that the model of p reasons.
-func (c *Client) Reasons(p doc.Provider) bool { return c.breakerOf(p).currentTuning().room > 0 }
+func (c *Client) Reasons(p doc.Provider) bool { return c.historyOf(p).currentTuning().room > 0 }
 
-// sendWithRetry sends q, retries once if that may help, and updates the model's health. The returned cost covers
-// all attempts.
-func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.LLMRequest, isPaced bool) (doc.LLMResponse, *fault) {
-	send, began := c.sendObserved, time.Now()
-	if isPaced {
-		send = c.sendPaced
-	}
+// attemptFunc makes one attempt at a request.
+type attemptFunc func(context.Context, doc.Provider, doc.LLMRequest, tuning) (doc.LLMResponse, *fault)
+
+// sendWithRetry sends q, and once more if another tuning may help or, with mayRepeat, after a transient failure. The
+// returned cost covers all attempts.
+func (c *Client) sendWithRetry(
+	ctx context.Context, p doc.Provider, q doc.LLMRequest, send attemptFunc, mayRepeat bool,
+) (doc.LLMResponse, *fault) {
+	isRepeated := false
 	q.Sending.Provider, q.Sending.Model = p.Name, p.Model
 	var spent doc.Cost
-	t := c.breakerOf(p).currentTuning()
+	t := c.historyOf(p).currentTuning()
 	for q.Sending.Attempt = 1; ; q.Sending.Attempt++ {
 		response, f := send(ctx, p, q, t)
 		spent.TokensIn += response.Cost.TokensIn
@@ -109,16 +145,15 @@ func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.LLMReq
 		if c.retune(p, &t, f) && q.Sending.Attempt < maxSends {
 			continue
 		}
-		if q.Recoverable && (f.is(causeTruncates) || f.is(causeContext)) {
-			return response, f // the caller's next request shows whether the model works
-		}
-		c.updateHealth(ctx, p, f, began)
 		if f == nil {
+			if isRepeated {
+				c.historyOf(p).markUnstable()
+			}
 			return response, nil
 		}
-		c.log.Warn("LLM request failed", "provider", p.Name, "document", q.Sending.Document, "attempt", q.Sending.Attempt, "reason", f.err.Message)
-		isFinal := !f.retryable || f.timedOut || f.pause > maxLocalPause || isPaced && f.isThrottled()
-		if isFinal || q.Sending.Attempt == maxSends || !waitBeforeSending(ctx, cmp.Or(f.pause, time.Second)) || isPaced && c.checkAvailable(ctx, p, false) != nil {
+		wasPaced := f.isThrottled() && !isTest(q)
+		isRepeated = mayRepeat && f.retryable && !f.timedOut && !wasPaced && f.pause <= maxLocalPause
+		if !isRepeated || q.Sending.Attempt == maxSends || !waitBeforeSending(ctx, cmp.Or(f.pause, time.Second)) {
 			return response, f
 		}
 	}
@@ -128,28 +163,17 @@ func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.LLMReq
 func (c *Client) retune(p doc.Provider, t *tuning, f *fault) bool {
 	switch {
 	case f.is(causeReasons):
-		_, isFailing := c.CurrentOutage(p) // then more room would only cost more
+		outage, _ := c.CurrentOutage(p)
+		isFailing := outage.Cause.Code == causeReasons // then more room would only cost more
 		room := t.reasoningRoom(p)
 		t.room = min(max(4*room, minRetryRoom), maxRetryRoom)
 		return t.room > room && !isFailing
 	case f != nil && f.status == http.StatusBadRequest && p.LAN && !p.Abilities.Reasoning && !f.is(causeContext):
 		t.omitEffort = !t.omitEffort // some servers reject the reasoning effort parameter or its value
-		c.breakerOf(p).tune(func(kept *tuning) { kept.omitEffort = t.omitEffort })
+		c.historyOf(p).tune(func(kept *tuning) { kept.omitEffort = t.omitEffort })
 		return t.omitEffort
 	}
 	return false
-}
-
-// breakerOf returns the circuit breaker of the provider's model, creating it if needed.
-func (c *Client) breakerOf(p doc.Provider) *breaker {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	b, ok := c.breakers[OutageKey(p)]
-	if !ok {
-		b = &breaker{}
-		c.breakers[OutageKey(p)] = b
-	}
-	return b
 }
 
 // gatedRequest is the HTTP client for one attempt. It sends through the gate and captures the status, headers and
@@ -196,7 +220,7 @@ func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.LLMRequest,
 			reasoning = max(reasoning, out.Cost.TokensOut-len(out.Text))
 		}
 		if failure == nil { // other documents may need several times as much
-			c.breakerOf(p).tune(func(kept *tuning) { kept.room = max(kept.room, min(3*reasoning, maxRetryRoom)) })
+			c.historyOf(p).tune(func(kept *tuning) { kept.room = max(kept.room, min(3*reasoning, maxRetryRoom)) })
 		}
 		isCut := failure != nil && failure.err.Detail == doc.DetailCloudTruncated
 		if c.wasPromptTruncated(ctx, p, q, t, resp) || isCut && hasFilledWindow(p, q, resp.Usage) {

@@ -111,8 +111,6 @@ func (c *Client) sendWithFallback(ctx context.Context, p doc.Provider, q doc.LLM
 		case f != nil && f.rejectsFormat && t.format < formatText:
 			t.format++
 			continue
-		case f != nil && f.namesSchema && !isTest(q): // even in the prompt: the model still works for other schemas
-			return response, &fault{err: &doc.Error{Code: doc.Invalid, Message: f.err.Message}, status: f.status}
 		case t.format > first && (f == nil || !f.rejected && !f.rejectsFormat):
 			c.facts.rememberFormat(p, q.Schema, t.format)
 			c.log.Info("LLM provider rejected a response schema, which is now sent in the prompt", "provider", p.Name, "type", q.Sending.Type)

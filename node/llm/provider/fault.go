@@ -15,19 +15,18 @@ import (
 
 // fault describes why an attempt failed and how to react.
 type fault struct {
-	err        *doc.Error
-	status     int        // HTTP status; 0 if there was no response
-	retryable  bool       // a retry may help
-	cause      *doc.Cause // why the model is unusable; nil if the request was at fault
-	counts     bool       // counts towards opening the circuit breaker
-	timedOut   bool       // a timeout, which marks an outage without a second failure
-	needsAdmin bool       // the provider rejects all requests until an administrator acts
+	err       *doc.Error
+	status    int        // HTTP status; 0 if there was no response
+	retryable bool       // a retry may help
+	cause     *doc.Cause // what to report if the provider is at fault; nil if the request was not sent, or is too large
+	timedOut  bool
+	sample    *fault // after a rate limit: the fault of the sample request, or nil if it was answered
 	// rejected is set if the provider rejected the request with a status that has no more specific meaning.
 	rejected bool
 	// unbilled is set if the provider rejected the request's parameters before the model ran.
 	unbilled bool
-	// These are set if the error may be about the response format, names the schema, or names the parameter max_tokens.
-	rejectsFormat, namesSchema, rejectsMaxTokens bool
+	// These are set if the error may be about the response format, or names the parameter max_tokens.
+	rejectsFormat, rejectsMaxTokens bool
 	// pause is how long the provider has requested that no requests be sent.
 	pause time.Duration
 }
@@ -60,19 +59,21 @@ func (e rejectionError) Error() string { return string(e) }
 
 const causeRejects = "model_rejects"
 
-// invalidFault returns a fault for a request or response that is unusable, which a retry would not fix.
-func invalidFault(message string) *fault {
-	return &fault{err: &doc.Error{Code: doc.Invalid, Message: message}}
+// abandonedFault returns the fault for a request that its caller has given up.
+func abandonedFault(message string) *fault {
+	return &fault{err: withVerdict(doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: message}, Paused)}
 }
+
+func cancelledFault() *fault { return abandonedFault("the LLM request was cancelled") }
 
 // transientFault returns a retryable fault for a provider that is temporarily unavailable.
 func transientFault(message string, cause *doc.Cause) *fault {
-	return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: message}, cause: cause, retryable: true, counts: true}
+	return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: message}, cause: cause, retryable: true}
 }
 
-// permanentFault returns a fault for a provider that is unusable until an administrator acts.
+// permanentFault returns a fault that an immediate retry would not fix.
 func permanentFault(message string, cause *doc.Cause) *fault {
-	return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: message}, cause: cause, needsAdmin: true}
+	return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: message}, cause: cause}
 }
 
 // UnreachableCause returns the outage cause for a model that cannot be reached.
@@ -128,17 +129,15 @@ func (f *gatedRequest) classifyError(ctx context.Context, p doc.Provider, err er
 	case isErrorResponse:
 		return f.classifyErrorResponse(p, body)
 	case ctx.Err() != nil && !errors.Is(context.Cause(ctx), ctx.Err()): // the caller's deadline was shorter than the model's timeout
-		return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: "the request timed out"}}
+		return abandonedFault("the request timed out")
 	case errors.Is(err, context.Canceled):
-		return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: "the LLM request was cancelled"}}
+		return cancelledFault()
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
 		slow := transientFault("the request timed out", TimeoutCause(p))
 		slow.timedOut = true
 		return slow
 	case f.status != 0 && (errors.As(err, &syntax) || errors.As(err, &typeErr)):
-		page := notModelServerFault(p)
-		page.needsAdmin = true // stop sending prompts to a server that is not a model
-		return page
+		return notModelServerFault(p)
 	case f.refused == nil && f.status == 0: // detected by the library before anything was sent
 		rejection := rejectionFault(p, err.Error())
 		rejection.rejectsMaxTokens = maxTokensPattern.MatchString(err.Error())
@@ -155,45 +154,41 @@ func (f *gatedRequest) classifyErrorResponse(p doc.Provider, body errorBody) (ou
 			out.err.Message = "the LLM request exceeds the account's tokens per minute: raise the rate limit at the provider"
 		}
 	} else {
-		out = f.faultForStatus(p, body.code, body.kind)
-		out.rejectsFormat, out.namesSchema = body.rejectsFormat(f.status), out.rejected && body.namesSchema()
+		out = f.faultForStatus(p, body)
+		out.rejectsFormat = body.rejectsFormat(f.status)
 		out.rejectsMaxTokens = out.rejected && maxTokensPattern.MatchString(body.text)
-		out.unbilled = out.unbilled || out.rejectsFormat
+		out.unbilled = out.unbilled || out.rejectsFormat || out.is("model_quota") || out.is("model_key")
 	}
 	out.status = f.status
 	return out
 }
 
-// Error codes with which providers reject every request to a model.
-var (
-	retiredCodes   = []string{"model_deprecated", "ModelDeprecated", "ModelRetired"}
-	parameterCodes = []string{"unsupported_parameter", "unsupported_value", "unknown_parameter", "OperationNotSupported"}
-)
+// retiredCodes are the error codes for a retired model.
+var retiredCodes = []string{"model_deprecated", "ModelDeprecated", "ModelRetired"}
 
 // errorCodePattern matches the error codes that may be shown. Unlike a message, a code cannot echo the prompt.
 var errorCodePattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_.-]{0,60}$`)
 
-// faultForStatus decides what an HTTP error status from the LLM provider p means, and whether a retry may help.
-// code and kind are the error code and error type in the response body.
-func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault {
-	reason := strconv.Itoa(f.status)
+// faultForStatus names the cause of an error response from p. Who is at fault is left to the sample request.
+func (f *gatedRequest) faultForStatus(p doc.Provider, body errorBody) *fault {
+	code, reason, isBadRequest := body.code, strconv.Itoa(f.status), f.status == http.StatusBadRequest
 	if errorCodePattern.MatchString(code) {
 		reason += " " + code
 	}
 	switch {
-	case code == "insufficient_quota" || kind == "insufficient_quota" || f.status == http.StatusPaymentRequired:
+	case code == "insufficient_quota" || body.kind == "insufficient_quota" || f.status == http.StatusPaymentRequired,
+		isBadRequest && creditPattern.MatchString(body.text):
 		return permanentFault("the provider account has no credit left: top it up",
 			doc.NewCause("model_quota", "the account at %[1]s has no credit left", "top up the account, then test the model", p.Name))
 	case code == "content_filter":
-		return invalidFault("the provider's content filter blocked the request")
-	case f.status == http.StatusUnauthorized, code == "invalid_api_key":
+		return refusalFault(p, "the provider's content filter blocked the request")
+	case f.status == http.StatusUnauthorized, code == "invalid_api_key", isBadRequest && keyPattern.MatchString(body.text):
 		return permanentFault("the provider rejected the API key: set a new one",
 			doc.NewCause("model_key", "%[1]s rejected the API key", "set a new one with recto llm models key %[1]s", p.Name))
 	case f.status == http.StatusForbidden:
 		return permanentFault("the provider denied access ("+reason+")", deniedCause(p, code, reason))
 	case f.status == http.StatusGone, slices.Contains(retiredCodes, code):
-		retired := permanentFault("the provider has retired the model",
-			doc.NewCause("model_retired", "the provider has retired %[1]s", "choose another model with recto llm setup", p.Model))
+		retired := permanentFault("the provider has retired the model", retiredCause(p))
 		retired.unbilled = true
 		return retired
 	case f.status == http.StatusNotFound:
@@ -204,21 +199,31 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault 
 		busy.pause = retryAfter(f.header, time.Now())
 		return busy
 	case f.status >= http.StatusInternalServerError, f.status == http.StatusRequestTimeout:
-		failed := transientFault("the provider failed", doc.NewCause("model_failed", "%[1]s returns errors (status %[2]s)", "check its log or status page", p.Name, strconv.Itoa(f.status)))
+		failed := serverFault(p, strconv.Itoa(f.status))
 		failed.pause = retryAfter(f.header, time.Now())
 		return failed
 	}
-	rejection := rejectionFault(p, reason)
-	rejection.needsAdmin = slices.Contains(parameterCodes, code)
-	return rejection
+	return rejectionFault(p, reason)
 }
 
-// rejectionFault returns the fault for a request that was rejected for the given reason. The cause may lie in the
-// request or in the model's settings, so only several rejections in a row are an outage.
+func serverFault(p doc.Provider, status string) *fault {
+	return transientFault("the provider failed",
+		doc.NewCause("model_failed", "%[1]s returns errors (status %[2]s)", "check its log or status page", p.Name, status))
+}
+
+func retiredCause(p doc.Provider) *doc.Cause {
+	const code, why = "model_retired", "the provider has retired %[1]s"
+	if p.Successor != "" {
+		return doc.NewCause(code, why, "set up its successor, %[2]s, with recto llm setup", p.Model, p.Successor)
+	}
+	return doc.NewCause(code, why, "choose another model with recto llm setup", p.Model)
+}
+
+// rejectionFault returns the fault for a request that was rejected for the given reason.
 func rejectionFault(p doc.Provider, reason string) *fault {
-	f := invalidFault("the provider rejected the request (" + reason + ")")
-	f.err.Detail, f.rejected, f.unbilled = doc.DetailCloudAway, true, true
-	f.cause = doc.NewCause(causeRejects, "%[1]s rejects requests (%[2]s)", "check that its settings match the model", p.Name, reason)
+	f := unusableFault("the provider rejected the request ("+reason+")",
+		doc.NewCause(causeRejects, "%[1]s rejects requests (%[2]s)", "check that its settings match the model", p.Name, reason))
+	f.rejected, f.unbilled = true, true
 	f.err.Err = rejectionError(f.err.Message)
 	return f
 }
@@ -243,6 +248,9 @@ const maxPause = time.Hour
 
 // retryAfter returns the delay in the Retry-After header, given in seconds or as a date, or 0 if there is none.
 func retryAfter(h http.Header, now time.Time) time.Duration {
+	if ms, err := strconv.ParseFloat(h.Get("Retry-After-Ms"), 64); err == nil && ms > 0 { // OpenAI and Azure
+		return time.Duration(min(ms*float64(time.Millisecond), float64(maxPause)))
+	}
 	v := h.Get("Retry-After")
 	if n, err := strconv.ParseFloat(v, 64); err == nil && n > 0 {
 		return time.Duration(min(n, maxPause.Seconds()) * float64(time.Second))

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"regexp"
 	"slices"
-	"strings"
 
 	openai "github.com/sashabaranov/go-openai"
 )
@@ -68,6 +67,9 @@ var (
 		`|request contains an invalid argument`)
 	// maxTokensPattern matches the name of the older output limit, in the API and in the client library.
 	maxTokensPattern = regexp.MustCompile(`max_tokens|MaxTokens`)
+	// creditPattern and keyPattern name the causes for which Anthropic and Gemini use status 400.
+	creditPattern = regexp.MustCompile(`(?i)credit balance`)
+	keyPattern    = regexp.MustCompile(`(?i)api[ _]key[ _](not valid|invalid|expired)|valid api key`)
 )
 
 // mayBeRejection reports whether servers use an HTTP status for requests that they do not accept. Ollama and llama-server
@@ -87,6 +89,3 @@ func (e errorBody) isTooLarge(status int) bool {
 func (e errorBody) rejectsFormat(status int) bool {
 	return mayBeRejection(status) && e.code != "content_filter" && formatPattern.MatchString(e.text)
 }
-
-// namesSchema reports whether the error blames a schema.
-func (e errorBody) namesSchema() bool { return strings.Contains(strings.ToLower(e.text), "schema") }

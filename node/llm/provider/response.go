@@ -54,7 +54,9 @@ func extractJSON(p doc.Provider, r openai.ChatCompletionResponse, schema []byte,
 	c := r.Choices[0]
 	text, reasoning := responseText(r)
 	switch {
-	case c.FinishReason == openai.FinishReasonContentFilter:
+	case c.FinishReason == "abort", c.FinishReason == "error": // vLLM and OpenRouter
+		return "", serverFault(p, string(c.FinishReason))
+	case strings.HasPrefix(string(c.FinishReason), string(openai.FinishReasonContentFilter)): // Gemini appends a reason
 		return "", refusalFault(p, "the provider's content filter blocked the response")
 	case c.Message.Refusal != "":
 		return "", refusalFault(p, "the model refused to answer")
@@ -106,13 +108,13 @@ const (
 	causeContext   = "model_context"
 )
 
-// HasUnusableResponses reports whether the model of an outage responds, but not usably. Only a request for a document
-// can show that such an outage is over.
-func (o Outage) HasUnusableResponses() bool {
-	return slices.Contains([]string{causeReasons, causeTruncates, causeFormat, causeRefuses, causeContext}, o.Cause.Code)
+// isUnusable reports whether cause, which may be nil, means that a model responds, but not usably.
+func isUnusable(cause *doc.Cause) bool {
+	return cause != nil &&
+		slices.Contains([]string{causeReasons, causeTruncates, causeFormat, causeRefuses, causeContext}, cause.Code)
 }
 
-// unusableFault returns the fault for a response that cannot be used. Several in a row are an outage.
+// unusableFault returns the fault for a response that cannot be used.
 func unusableFault(message string, cause *doc.Cause) *fault {
 	return &fault{err: &doc.Error{Code: doc.Invalid, Detail: doc.DetailCloudAway, Message: message}, cause: cause}
 }

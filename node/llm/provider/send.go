@@ -1,19 +1,33 @@
 package provider
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
-	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/internal/pace"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (
 	// maxThrottles is the number of 429 responses after which a request returns to its caller.
 	maxThrottles = 10
+	// maxUnverifiedPause is how long, in total, one request may pause all others before the sample has to confirm that.
+	maxUnverifiedPause = 10 * time.Second
+	// maxLocalPause is how long, in total, a request waits for the provider's rate limit.
+	maxLocalPause = 2 * time.Minute
+	// minOversizedBytes is the text below which a request is not divided to fit a rate limit.
+	minOversizedBytes = 4000
+
+	// While running requests have reserved the rest of a spending limit, a request waits for them.
+	reservedPause   = 500 * time.Millisecond
+	maxReservedWait = 30 * time.Second
+
 	// tokensPerTimeout is the length of a response for which a provider's timeout is meant. Longer ones get more time.
 	tokensPerTimeout = 6000
 	// maxQueuedOnServer bounds the timeout's allowance for the requests that a server on the LAN may process first.
@@ -23,111 +37,63 @@ const (
 	tokensPerImage = 1000
 )
 
-// Delay classifies a failure that may end by itself.
-type Delay int
-
-// The kinds of Delay.
-const (
-	NoDelay   Delay = iota // the request succeeded, or repeating it would not help
-	Paused                 // the request was not sent, because the model is down
-	Throttled              // the provider's rate limit rejected the request, which costs nothing
-	Failed                 // the request was sent and may have been billed
-)
-
-// delayError is the cause of an error that DelayOf recognises. Its text is that of the error, which then shows it once.
-type delayError struct {
-	delay   Delay
-	message string
-}
-
-func (e delayError) Error() string { return e.message }
-
-// DelayOf classifies an error of Client.Send.
-func DelayOf(err error) Delay {
-	var e delayError
-	if errors.As(err, &e) {
-		return e.delay
-	}
-	return NoDelay
-}
-
-// withDelay returns a copy of err that DelayOf classifies as d.
-func withDelay(err doc.Error, d Delay) *doc.Error {
-	err.Err = delayError{d, err.Message}
-	return &err
-}
-
 // isThrottled reports whether f is a rate limit that passes with time.
-func (f *fault) isThrottled() bool { return f.is(causeBusy) && f.counts }
+func (f *fault) isThrottled() bool { return f.is(causeBusy) }
 
-// sendError returns the error with which Client.Send reports f.
-func (f *fault) sendError() *doc.Error {
-	switch {
-	case f.isThrottled():
-		return withDelay(*f.err, Throttled)
-	case f.counts:
-		return withDelay(*f.err, Failed)
-	}
-	return f.err
-}
-
-// IsRateLimit reports whether the provider is rate-limiting requests.
-func (o Outage) IsRateLimit() bool { return o.Cause.Code == causeBusy }
-
-// The codes of the outage causes that end without an administrator.
-const causeBusy = "model_busy"
-
-var transientCauses = []string{causeBusy, "model_away", "model_failed", "model_slow"}
-
-// IsTransient reports whether the outage may end without an administrator.
-func (o Outage) IsTransient() bool { return slices.Contains(transientCauses, o.Cause.Code) }
-
-// HoldsQueue reports whether queued requests wait for the end of the outage. Each attempt during an outage may be
-// billed, so a test request finds that end instead.
-func (o Outage) HoldsQueue(now time.Time) bool {
-	return now.Before(o.Until) || o.IsTransient() && !o.IsRateLimit()
-}
-
-// checkAvailable returns an error if no request is to be sent to the model of p now. mayProbe allows the circuit
-// breaker to let the request through as its probe.
-func (c *Client) checkAvailable(ctx context.Context, p doc.Provider, mayProbe bool) *doc.Error {
-	now := time.Now()
-	outage, hasOutage := c.CurrentOutage(p)
-	switch {
-	case now.Before(outage.Until), pace.CallerOf(ctx).IsQueued && outage.HoldsQueue(now):
-	case !mayProbe, c.breakerOf(p).allowRequest(hasOutage, now):
+// checkAvailable returns an error if the model of p has an outage.
+func (c *Client) checkAvailable(p doc.Provider) *doc.Error {
+	outage, isDown := c.BlockingOutage(p)
+	if !isDown {
 		return nil
 	}
-	paused := doc.Errorf(doc.Unavailable, "requests to the provider are paused: %s", outage.Cause.Why)
-	if paused.Detail = doc.DetailCloudAway; outage.IsTransient() {
-		return withDelay(*paused, Paused)
+	return outageError(fmt.Sprintf("requests to the provider are paused: %s", outage.Cause.Why), outage, nil)
+}
+
+// PacedModel describes the model of p to a pacer.
+func PacedModel(p doc.Provider) pace.Model {
+	return pace.Model{Key: OutageKey(p), Limits: p.RateLimits, LAN: p.LAN}
+}
+
+func estimateTokens(q doc.LLMRequest) int {
+	return (len(q.System)+len(q.User)+len(q.Schema))/bytesPerToken + len(q.Pictures)*tokensPerImage + q.Longest
+}
+
+// shouldDivide reports whether the caller is to ask for less after f, a failure of q that the sample has not shared.
+func (c *Client) shouldDivide(ctx context.Context, p doc.Provider, q doc.LLMRequest, f *fault) bool {
+	caller := pace.CallerOf(ctx)
+	if !f.isThrottled() {
+		return caller.IsLastAttempt && (f.retryable || f.rejected)
 	}
-	return paused
+	isLarge := len(q.User) >= minOversizedBytes || len(q.Pictures) > 1
+	hasWaited := caller.WasThrottled || f.pause > maxLocalPause
+	return isLarge && hasWaited && !c.historyOf(p).hasAnswered(estimateTokens(q))
 }
 
 // sendPaced makes one attempt at q as soon as the pacer permits it, and repeats it while the provider's rate limit
-// rejects it. The timeout starts with each permit.
+// rejects all requests. A request that the limit alone rejects returns to its caller, so that it blocks no other.
 func (c *Client) sendPaced(ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning) (doc.LLMResponse, *fault) {
-	model := pace.Model{Key: OutageKey(p), Limits: p.RateLimits, LAN: p.LAN}
-	tokens := (len(q.System)+len(q.User)+len(q.Schema))/bytesPerToken + len(q.Pictures)*tokensPerImage + q.Longest
+	var paused time.Duration
 	for throttles := 1; ; throttles++ {
-		permit, err := c.Pacer.Acquire(ctx, model, tokens)
+		permit, err := c.Pacer.Acquire(ctx, PacedModel(p), estimateTokens(q))
 		if err != nil {
-			return doc.LLMResponse{}, &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: "the LLM request was cancelled"}}
+			return doc.LLMResponse{}, cancelledFault()
 		}
-		if paused := c.checkAvailable(ctx, p, false); paused != nil { // an outage began during the wait
-			permit.Release(pace.Outcome{})
-			return doc.LLMResponse{}, &fault{err: paused}
+		response, f := c.sendPermitted(ctx, p, q, t, permit.Concurrent)
+		outcome := outcomeOf(response, f)
+		if !f.isThrottled() {
+			permit.Release(outcome)
+			return response, f
 		}
-		timeout := p.RequestTimeout() * time.Duration(1+q.Longest/tokensPerTimeout)
-		if p.LAN {
-			timeout *= time.Duration(min(max(permit.Concurrent, 1), maxQueuedOnServer))
+		paused += cmp.Or(f.pause, time.Duration(throttles)*time.Second) // about the pacer's own pause
+		isOver := paused > maxLocalPause || throttles == maxThrottles
+		if isOver || paused > maxUnverifiedPause {
+			// A rate limit fails no document, so a recent sample will do.
+			f.sample, outcome.Pause = c.sample(ctx, p, time.Now().Add(-maxUnverifiedPause)), 0
+			if isOver = isOver || !f.sample.isThrottled(); !isOver {
+				outcome.Pause = min(f.pause, f.sample.pause)
+			}
 		}
-		limited, cancel := context.WithTimeout(ctx, timeout)
-		response, f := c.sendObserved(limited, p, q, t)
-		cancel()
-		permit.Release(outcomeOf(response, f))
-		if !f.isThrottled() || f.pause > maxLocalPause || throttles == maxThrottles {
+		if permit.Release(outcome); isOver {
 			return response, f
 		}
 		if c.OnThrottle != nil {
@@ -136,16 +102,36 @@ func (c *Client) sendPaced(ctx context.Context, p doc.Provider, q doc.LLMRequest
 	}
 }
 
+// sendPermitted makes one attempt at q, which is one of the given number of running requests.
+func (c *Client) sendPermitted(
+	ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning, running int,
+) (doc.LLMResponse, *fault) {
+	timeout := p.RequestTimeout() * time.Duration(1+q.Longest/tokensPerTimeout)
+	if p.LAN {
+		timeout *= time.Duration(min(max(running, 1), maxQueuedOnServer))
+	}
+	for began := time.Now(); ctx.Err() == nil; background.Sleep(ctx, reservedPause) {
+		if paused := c.checkAvailable(p); paused != nil { // an outage began during the wait
+			return doc.LLMResponse{}, &fault{err: paused}
+		}
+		limited, cancel := context.WithTimeout(ctx, timeout)
+		response, f := c.sendObserved(limited, p, q, t)
+		cancel()
+		if f == nil || !errors.Is(f.err, budget.ErrReserved) || time.Since(began) > maxReservedWait {
+			return response, f
+		}
+	}
+	return doc.LLMResponse{}, cancelledFault()
+}
+
 // sendObserved is sendWithFallback with a call of Client.OnAttempt.
 func (c *Client) sendObserved(ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning) (doc.LLMResponse, *fault) {
 	done := func(bool) {}
 	if c.OnAttempt != nil {
 		done = c.OnAttempt(p)
 	}
-	began := time.Now()
 	response, f := c.sendWithFallback(ctx, p, q, t)
 	done(f == nil)
-	c.breakerOf(p).recordAttempt(f, began)
 	return response, f
 }
 
@@ -156,15 +142,13 @@ func outcomeOf(response doc.LLMResponse, f *fault) pace.Outcome {
 	case f == nil || o.TokensOut > 0:
 		o.Result = pace.Answered
 		return o
-	case f.err.Code == doc.Forbidden:
+	case f.cause == nil && f.status == 0:
 		o.Result = pace.NotSent
-	case f.pause > maxLocalPause: // the outage holds the requests, so that an administrator can end it
-		return o
 	case f.isThrottled():
 		o.Result = pace.Throttled
 	case f.timedOut, f.status == http.StatusServiceUnavailable:
 		o.Result = pace.Overloaded
 	}
-	o.Pause = f.pause
+	o.Pause = min(f.pause, maxUnverifiedPause)
 	return o
 }

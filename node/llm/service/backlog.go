@@ -1,8 +1,11 @@
 package service
 
 import (
+	"cmp"
 	"context"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"time"
 
@@ -17,15 +20,13 @@ const (
 	forRequest           // its request is due or in progress
 	forSchedule          // a deferral rule or a batch job
 	forBudget
-	forRetry // its request has failed, and only an administrator repeats it
 )
 
 func waitKindOf(r doc.Record) waitKind {
 	switch {
+	case isLeftUnanswered(r):
+		return forRequest
 	case !r.AwaitsModel():
-		if r.State == doc.StateReview && r.Review == nil && r.Result != nil && r.Result.Unanswered != "" {
-			return forRetry
-		}
 		return notWaiting
 	case r.State != doc.StateHeld || r.AwaitsLocalModel():
 		return forRequest
@@ -43,10 +44,9 @@ type backlogEntry struct {
 	since    time.Time
 	deadline time.Time // of a document that is held for a cross-check; otherwise zero
 	hasJob   bool      // the revision is known to be a job in the queue
+	stall    string    // why the document's last request has failed or was refused; empty if none has
 
-	// These are what this node's earlier deliveries of the job have found out.
-
-	failures  int
+	attempts
 	isBlocked func(context.Context) bool // if not nil, reports whether the reason for the last delay persists
 }
 
@@ -55,20 +55,25 @@ type backlogEntry struct {
 type backlog struct {
 	mu         sync.Mutex
 	entries    map[doc.ID]*backlogEntry
-	byPriority map[doc.Priority]int // the number of entries that have a job
+	byPriority map[doc.Priority]int // the number of entries
+	// givenUp holds the documents that have left the queue because no model could read them. They wait for nothing.
+	givenUp map[doc.ID]bool
 	// observed holds the documents that have changed while the stored ones are being loaded. Afterwards it is nil.
 	observed map[doc.ID]bool
 }
 
 func newBacklog() *backlog {
-	return &backlog{entries: map[doc.ID]*backlogEntry{}, byPriority: map[doc.Priority]int{}, observed: map[doc.ID]bool{}}
+	return &backlog{
+		entries: map[doc.ID]*backlogEntry{}, byPriority: map[doc.Priority]int{},
+		givenUp: map[doc.ID]bool{}, observed: map[doc.ID]bool{},
+	}
 }
 
-// has reports whether a document waits for a model, or for the retry of its request.
+// has reports whether a document waits for a model, or was given up.
 func (b *backlog) has(id doc.ID) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.entries[id] != nil
+	return b.entries[id] != nil || b.givenUp[id]
 }
 
 // ObserveRevision updates the backlog. Call it for each new revision in the log.
@@ -92,9 +97,11 @@ func (b *backlog) apply(r doc.Record) {
 		if earlier.kind == next.kind {
 			next.since = earlier.since
 		}
-		if delete(b.entries, r.ID); earlier.kind != forRetry {
-			b.byPriority[earlier.priority]--
-		}
+		delete(b.entries, r.ID)
+		b.byPriority[earlier.priority]--
+	}
+	if delete(b.givenUp, r.ID); isGivenUp(r) {
+		b.givenUp[r.ID] = true
 	}
 	if next.kind == notWaiting {
 		return
@@ -102,15 +109,25 @@ func (b *backlog) apply(r doc.Record) {
 	if next.kind == forRequest && r.State == doc.StateHeld && r.Reason.Until != nil {
 		next.deadline = *r.Reason.Until
 	}
-	if b.entries[r.ID] = next; next.kind != forRetry {
-		b.byPriority[r.Priority]++
+	if next.kind == forBudget {
+		next.stall = r.Reason.Message
+	} else if isFollowUp(r) || isLeftUnanswered(r) {
+		next.stall = cmp.Or(failureReason(*r.Result), "the model did not respond: see recto llm")
 	}
+	b.entries[r.ID] = next
+	b.byPriority[r.Priority]++
+}
+
+func (b *backlog) givenUpDocuments() []doc.ID {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return slices.Collect(maps.Keys(b.givenUp))
 }
 
 // loadBacklog adds the stored documents to the backlog.
 func (s *Service) loadBacklog(ctx context.Context) error {
 	b := s.backlog
-	for _, state := range []doc.State{doc.StateReading, doc.StateHeld, doc.StateReview} {
+	for _, state := range []doc.State{doc.StateReading, doc.StateHeld, doc.StateReview, doc.StateFailed} {
 		err := s.scan(ctx, doc.Query{State: state}, func(r doc.Record) bool {
 			b.mu.Lock()
 			defer b.mu.Unlock()
@@ -135,16 +152,11 @@ func (b *backlog) isLoaded() bool {
 	return b.observed == nil
 }
 
-// hasJobs reports whether any document awaits a model.
-func (b *backlog) hasJobs() bool {
+// jobCount returns the number of documents that await a model.
+func (b *backlog) jobCount() int {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for _, n := range b.byPriority {
-		if n > 0 {
-			return true
-		}
-	}
-	return false
+	return len(b.entries)
 }
 
 // update calls change, if it is not nil, with the entry of revision r, and returns a copy of the entry. If this node
@@ -175,7 +187,7 @@ func (b *backlog) find(matches func(*backlogEntry) bool) (ids []doc.ID) {
 }
 
 // count returns the number of documents of each kind, and how long the oldest has waited for its request.
-func (b *backlog) count() (counts [forRetry + 1]int, oldest time.Duration) {
+func (b *backlog) count() (counts [forBudget + 1]int, oldest time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	now := time.Now()
@@ -185,6 +197,24 @@ func (b *backlog) count() (counts [forRetry + 1]int, oldest time.Duration) {
 		}
 	}
 	return counts, oldest
+}
+
+// stalls returns the number of stalled documents, and the most frequent reason.
+func (b *backlog) stalls() (count int, reason string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	byReason := map[string]int{}
+	for _, e := range b.entries {
+		if e.stall != "" {
+			byReason[e.stall]++
+		}
+	}
+	for _, r := range slices.Sorted(maps.Keys(byReason)) {
+		if count += byReason[r]; byReason[r] > byReason[reason] {
+			reason = r
+		}
+	}
+	return count, reason
 }
 
 const (
@@ -201,10 +231,14 @@ func (b *backlog) delayFor(r doc.Record, shortest time.Duration) time.Duration {
 	return d/2 + rand.N(d)
 }
 
-// Backlog returns the number of documents in the queue for model requests, and the age of the oldest.
+// Backlog returns the number of documents in the queue for model requests, the age of the oldest, and why any are stalled.
 func (s *Service) Backlog() doc.LLMBacklog {
 	counts, oldest := s.backlog.count()
-	return doc.LLMBacklog{Waiting: counts[forRequest], OldestSeconds: int(oldest.Seconds()), Deferred: counts[forSchedule] + counts[forBudget]}
+	out := doc.LLMBacklog{Waiting: counts[forRequest], OldestSeconds: int(oldest.Seconds()), Deferred: counts[forSchedule] + counts[forBudget]}
+	if out.Stalled, out.Cause = s.backlog.stalls(); out.Stalled > 0 {
+		out.Cause = cmp.Or(s.currentObstacle(), out.Cause) // the cause may have changed since the last request
+	}
+	return out
 }
 
 // DeferredCounts counts the documents that await a model, for a metric. The key "an answer" counts those that wait for

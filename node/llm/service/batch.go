@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -83,9 +84,14 @@ func (s *Service) advanceBatches(ctx context.Context) error {
 		return err
 	}
 	for _, requests := range s.batching.take(running) {
-		for batch := range slices.Chunk(requests, maxBatchRequests) {
+		size := maxBatchRequests
+		if r, ok := s.recentBatchRejection(requests[0].Provider); ok && r.isTemporary() { // the batch alone may exceed the quota
+			size = max(1, cmp.Or(r.Requests, size)/2)
+		}
+		for batch := range slices.Chunk(requests, size) {
 			settings, err := s.effectiveSettings()
-			if p, _ := settings.Provider(batch[0].Provider.Name); err == nil && supportsBatches(p) { // it may have rejected the last batch
+			p, _ := settings.Provider(batch[0].Provider.Name)
+			if r, _ := s.recentBatchRejection(p); err == nil && supportsBatches(p) && time.Since(r.At) >= batchQuotaPause {
 				err = s.submitBatch(ctx, batch, settings)
 			}
 			if err != nil {
@@ -146,7 +152,8 @@ func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, s
 	}
 	id, err := s.batchAPI.Submit(ctx, requests[0].Provider, tag, b.Lines)
 	if doc.CodeOf(err) == doc.Invalid { // the provider rejects this batch or all batches
-		return errors.Join(s.recordBatchRejection(ctx, requests[0].Provider, doc.DetailOf(err)), s.batches().At(tag).Delete(ctx))
+		p := requests[0].Provider
+		return errors.Join(s.recordBatchRejection(ctx, p, doc.DetailOf(err), len(b.Lines)), s.discardBatch(ctx, tag, b, p))
 	}
 	if err != nil {
 		return errors.Join(err, s.batches().At(tag).Overwrite(ctx, b)) // it may have started; see recoverBatch
@@ -244,10 +251,20 @@ func (s *Service) recoverBatch(ctx context.Context, tag string, b batchJob, p do
 		return false, err
 	}
 	if !ok {
-		return true, s.batches().At(tag).Delete(ctx)
+		return true, s.discardBatch(ctx, tag, b, p)
 	}
 	b.ID, b.Seen = found.ID, time.Now().UTC()
 	return false, s.batches().At(tag).Overwrite(ctx, b)
+}
+
+// discardBatch refunds the reservations of a batch that has never started, and deletes its record.
+func (s *Service) discardBatch(ctx context.Context, tag string, b batchJob, p doc.Provider) error {
+	for _, l := range b.Lines {
+		if _, err := s.RecordOutcome(ctx, p, l, doc.EgressOutcome{Error: "the provider did not process the request"}); err != nil {
+			return err
+		}
+	}
+	return s.batches().At(tag).Delete(ctx)
 }
 
 // collectBatch downloads the responses of the finished LLM batch job b and stores them in the response cache. The
@@ -268,7 +285,7 @@ func (s *Service) collectBatch(ctx context.Context, tag string, b batchJob, p do
 		}
 	}
 	if state.Status == "failed" {
-		if err := s.recordBatchRejection(ctx, p, state.Code()); err != nil {
+		if err := s.recordBatchRejection(ctx, p, state.Code(), len(b.Lines)); err != nil {
 			return err
 		}
 	}
@@ -291,16 +308,23 @@ const batchRejectionTTL = 7 * 24 * time.Hour
 
 // batchRejection records that a provider rejected an entire batch.
 type batchRejection struct {
-	At   time.Time `json:"at"`
-	Code string    `json:"code"` // the provider's error code
+	At       time.Time `json:"at"`
+	Code     string    `json:"code"`               // the provider's error code
+	Requests int       `json:"requests,omitempty"` // in the batch
 }
+
+// batchQuotaPause is how long no batch is submitted after a temporary rejection.
+const batchQuotaPause = 10 * time.Minute
+
+// isTemporary reports whether the account's quota of queued tokens was full, which leaves batching on.
+func (r batchRejection) isTemporary() bool { return r.Code == "token_limit_exceeded" }
 
 // recordBatchRejection records that the LLM provider p rejected a whole batch with the given error code, which
 // turns batching off for p for a while. The provider would reject the next batch too, and each attempt would send
 // the same data out again.
-func (s *Service) recordBatchRejection(ctx context.Context, p doc.Provider, code string) error {
-	s.cfg.Logger.Warn("provider rejected LLM batch; sending requests individually", "model", p.Name, "code", code)
-	return s.batchRejectionOf(p).Overwrite(ctx, batchRejection{time.Now().UTC(), code})
+func (s *Service) recordBatchRejection(ctx context.Context, p doc.Provider, code string, requests int) error {
+	s.cfg.Logger.Warn("provider rejected LLM batch", "model", p.Name, "code", code)
+	return s.batchRejectionOf(p).Overwrite(ctx, batchRejection{time.Now().UTC(), code, requests})
 }
 
 // batchRejectionOf returns the handle for the shared state entry that records when the LLM provider p last
@@ -322,7 +346,7 @@ func (s *Service) effectiveSettings() (doc.LLMSettings, error) {
 	out, err := s.Settings().Get()
 	out.Providers = slices.Clone(out.Providers)
 	for i, p := range out.Providers {
-		if _, refused := s.recentBatchRejection(p); refused {
+		if r, refused := s.recentBatchRejection(p); refused && !r.isTemporary() {
 			out.Providers[i].Abilities.Batch = false
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // client, it does not skip models that are currently failing. It implements fill.Model.
 type previewClient struct{ *provider.Client }
 
-// Send passes q to the egress gate, bypassing the circuit breaker, so that a preview also covers failing models. It
+// Send passes q to the egress gate, also during an outage, so that a preview also covers failing models. It
 // implements fill.Model.
 func (a previewClient) Send(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	return a.Test(ctx, p, q)
@@ -45,7 +45,7 @@ func addLimitAlert(c *doc.Connection, p doc.Provider, st doc.LLMStatus) {
 	}
 	c.State = doc.ConnectionTrouble
 	c.Cause = doc.NewCause("model_limit", "the spending limit of %[1]s has been reached, so documents are not sent to %[2]s",
-		"raise it with recto llm limits, then run recto llm requests retry", budget.FormatMicros(st.Caps[i].Micros)+" "+st.Settings.Currency, p.Name)
+		"raise it with recto llm limits", budget.FormatMicros(st.Caps[i].Micros)+" "+st.Settings.Currency, p.Name)
 	c.Text = c.String()
 }
 
@@ -80,7 +80,7 @@ func (s *Service) availability() []doc.Connection {
 		if c.State == doc.ConnectionOK && !p.LAN && !st.Keys[p.Name] { // some providers need no key
 			c.Cause = doc.NewCause("model_no_key", "there is no API key for %[1]s", "set it with recto llm models key %[1]s", p.Name)
 		}
-		if r, ok := s.recentBatchRejection(p); ok && c.State == doc.ConnectionOK {
+		if r, ok := s.recentBatchRejection(p); ok && !r.isTemporary() && c.State == doc.ConnectionOK {
 			c.Cause = doc.NewCause("model_singly", "%[1]s rejected a batch of requests (%[2]s); requests are now sent individually, at the full price", "to try batches again, test it with recto llm models test %[1]s", p.Name, cmp.Or(r.Code, "no reason given"))
 		}
 		if c.State != doc.ConnectionOK {
@@ -92,6 +92,18 @@ func (s *Service) availability() []doc.Connection {
 		out = append(out, c)
 	}
 	return out
+}
+
+// currentObstacle returns why no model can be sent any request, or "" if one can.
+func (s *Service) currentObstacle() string {
+	reason := noModelMessage
+	for _, c := range s.availability() {
+		if c.State == doc.ConnectionOK {
+			return ""
+		}
+		reason = c.Cause.Error()
+	}
+	return reason
 }
 
 // errorSummary returns the errors of all enabled, failing models as one string for the node status, or "" if there

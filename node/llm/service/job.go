@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"reflect"
 	"slices"
 	"sync"
 	"time"
@@ -11,7 +12,6 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/burst"
 	"github.com/recto-edge/recto/node/llm/internal/pace"
-	"github.com/recto-edge/recto/node/llm/provider"
 )
 
 // A revision that awaits a model is a job in the document log, which any node may run. DESIGN.md describes the jobs.
@@ -24,8 +24,6 @@ const (
 
 	// maxOutage is the duration of an outage from which its documents go on to review.
 	maxOutage = 5 * time.Minute
-	// maxFailures is how often a job's request may fail on one node, each time with up to two billed attempts.
-	maxFailures = 3
 
 	shortDelay  = 2 * time.Second // for a free slot, or for the reading of another document of the same layout
 	outageDelay = 5 * time.Second
@@ -34,7 +32,7 @@ const (
 // MayHaveJobs reports whether fetching from the queue for model requests is worthwhile.
 func (s *Service) MayHaveJobs() bool {
 	settings, _ := s.Settings().Get()
-	return len(enabledModels(settings)) > 0 || s.backlog.hasJobs()
+	return len(enabledModels(settings)) > 0 || s.backlog.jobCount() > 0
 }
 
 func enabledModels(settings doc.LLMSettings) []doc.Provider {
@@ -51,10 +49,11 @@ func (s *Service) RunJob(ctx context.Context, r doc.Record, onPermit func()) (de
 	if kind := waitKindOf(r); kind == forSchedule || kind == forBudget {
 		return s.runDeferredJob(ctx, r, settings)
 	}
-	if s.waitsForOutage(r, enabledModels(settings)...) {
+	if s.waitsForOutage(isFollowUp(r), enabledModels(settings)...) {
 		return s.backlog.delayFor(r, outageDelay), nil
 	}
-	if isBlocked := s.backlog.update(r, nil).isBlocked; isBlocked != nil && isBlocked(ctx) {
+	entry := s.backlog.update(r, nil)
+	if entry.isBlocked != nil && entry.isBlocked(ctx) {
 		return s.backlog.delayFor(r, shortDelay), nil
 	}
 	leave, ok := s.admit(r, settings)
@@ -62,10 +61,8 @@ func (s *Service) RunJob(ctx context.Context, r doc.Record, onPermit func()) (de
 		return s.backlog.delayFor(r, shortDelay), nil
 	}
 	defer leave()
-	ctx = pace.WithCaller(ctx, pace.Caller{
-		Priority: cmp.Or(r.Priority, doc.Normal), Since: r.ReceivedAt, IsQueued: true, OnPermit: sync.OnceFunc(func() { leave(); onPermit() }),
-	})
-	j := &job{Service: s, record: r, settings: settings, turn: s.bursts.NewTurn(r)}
+	j := &job{Service: s, record: r, settings: settings, earlier: entry.attempts, turn: s.bursts.NewTurn(r)}
+	j.onPermit = sync.OnceFunc(func() { leave(); onPermit() })
 	delay, err = j.run(ctx)
 	if doc.CodeOf(err) == doc.Conflict { // the new revision has its own job if it needs one, and the response is cached
 		return 0, nil
@@ -96,35 +93,21 @@ func (s *Service) admit(r doc.Record, settings doc.LLMSettings) (leave func(), o
 	}), true
 }
 
-// waitsForOutage reports whether all the given models are down, and document r stays as it is meanwhile.
-func (s *Service) waitsForOutage(r doc.Record, models ...doc.Provider) bool {
-	return len(models) > 0 && s.Settings().Stopped() == nil && !slices.ContainsFunc(models, func(p doc.Provider) bool {
-		outage, _ := s.models.CurrentOutage(p)
-		return !outage.HoldsQueue(time.Now()) || time.Since(outage.Since) >= maxOutage && !isFollowUp(r)
-	})
-}
-
-// isFollowUp reports whether r has gone on to review during an outage, and its request is still to follow.
-func isFollowUp(r doc.Record) bool { return r.AwaitsLocalModel() && r.Result.Unanswered != "" }
-
 // job is one delivery of a document whose request is due.
 type job struct {
 	*Service
 	record   doc.Record
 	settings doc.LLMSettings
 	turn     *burst.Turn
+	earlier  attempts
+	onPermit func()
 
-	extracted doc.Result // without any model's answer
-	docType   doc.Type
-	deferral  *doc.Error // why the request is deferred
-	delayed   *delayedRequest
-}
-
-// delayedRequest is a failure that may end by itself.
-type delayedRequest struct {
-	provider doc.Provider
-	err      error
-	kind     provider.Delay
+	extracted   doc.Result // without any model's answer
+	docType     doc.Type
+	deferral    *doc.Error // why the request is deferred
+	failure     *failure
+	unavailable []*failure // the failures of the models that are down or refused
+	textErr     error      // why the page text cannot be loaded
 }
 
 func (j *job) run(ctx context.Context) (delay time.Duration, err error) {
@@ -142,22 +125,44 @@ func (j *job) run(ctx context.Context) (delay time.Duration, err error) {
 		switch {
 		case ctx.Err() != nil:
 			return 0, context.Cause(ctx)
+		case j.textErr != nil:
+			return 0, j.textErr
+		case j.hasTypeChanged(ctx):
+			return j.backlog.delayFor(j.record, shortDelay), nil
 		case j.turn.IsBlocked(ctx):
 			j.backlog.update(j.record, func(e *backlogEntry) { e.isBlocked = j.turn.IsBlocked })
 			return j.backlog.delayFor(j.record, shortDelay), nil
 		case j.turn.MustWait():
 			j.turn.Advance(ctx)
 			continue
-		case j.delayed != nil && result.Unanswered != "" && j.deferral == nil:
-			return j.handleDelay(ctx, result)
-		case j.deferral != nil && j.record.State != doc.StateReading && result.Usage.LocalTokens > 0:
-			return 0, j.requeueDocument(ctx, j.record, doc.ByModels) // the worker finds the local response in the cache, and holds the document
 		}
 		if result.Usage.Questions > 0 {
 			result.TimingsMS = withStage(result.TimingsMS, stageAsking, time.Since(began))
 		}
-		return 0, j.store(ctx, result)
+		return j.finish(ctx, result)
 	}
+}
+
+// finish stores result, unless the document has yet to get an answer.
+func (j *job) finish(ctx context.Context, result doc.Result) (time.Duration, error) {
+	switch {
+	case j.deferral != nil && j.record.State == doc.StateReading:
+		return 0, j.store(ctx, result)
+	case j.deferral != nil && (j.failure == nil || result.Usage.LocalTokens > 0):
+		return 0, j.requeueDocument(ctx, j.record, doc.ByModels) // the worker finds any response in the cache, and holds the document
+	case result.Unanswered == "": // no request has failed, or another model has answered
+		j.failure = j.findUnsent(ctx, j.settings, j.record, result, true)
+	}
+	if j.failure != nil {
+		return j.handleFailure(ctx, result)
+	}
+	return 0, j.store(ctx, result)
+}
+
+// hasTypeChanged reports whether the fields of the document's type have changed since the request was prepared.
+func (j *job) hasTypeChanged(ctx context.Context) bool {
+	t, err := j.cfg.Types.Get(ctx, j.extracted.Type)
+	return err == nil && (!slices.Equal(t.Schema, j.docType.Schema) || !reflect.DeepEqual(t.Fields, j.docType.Fields))
 }
 
 // localResult returns the result that the models are to complete. An earlier document in the queue may have taught the
@@ -179,7 +184,7 @@ func (j *job) localResult(ctx context.Context) (doc.Result, error) {
 		}
 	}
 	if isFollowUp(r) {
-		stored.RemoveWarnings(doc.WarnLLMFailed)
+		stored.RemoveWarnings(doc.WarnLLMFailed, doc.WarnLLMPagesUnread)
 	}
 	stored.Pending, stored.Unanswered = "", ""
 	return stored, nil
@@ -207,66 +212,38 @@ func (j *job) handleExtractionError(ctx context.Context, err error) error {
 
 // ask sends the requests, and returns the completed result.
 func (j *job) ask(ctx context.Context) doc.Result {
-	j.deferral, j.delayed = nil, nil
+	j.deferral, j.failure, j.unavailable = nil, nil, nil
+	asking, cancel := context.WithCancel(ctx)
+	defer cancel()
+	asking = pace.WithCaller(asking, pace.Caller{
+		Priority: cmp.Or(j.record.Priority, doc.Normal), Since: j.record.ReceivedAt, IsQueued: true,
+		WasThrottled: j.earlier.throttles > 0, IsLastAttempt: j.earlier.isLast,
+		OnPermit: func() {
+			if j.onPermit(); j.hasTypeChanged(ctx) {
+				cancel()
+			}
+		},
+	})
 	processed := j.record
 	processed.Result = &j.extracted // pages are turned upright only for a document that has a result
 	d := j.storedDocument(processed, j.docType)
 	d.Record, d.Failed, d.Waits = j.record, j.noteFailure, func(reason *doc.Error) { j.deferral = reason }
 	d.Await = func(ctx context.Context, words doc.Reading, readings int) bool {
-		return j.turn.Claim(ctx, j.extracted, words, readings)
+		// No other document is to wait for a request that will probably not be sent.
+		isFutile := j.earlier.refusedUnder == j.settings.Revision || j.Settings().Stopped() != nil ||
+			j.waitsForOutage(true, enabledModels(j.settings)...)
+		return isFutile || j.turn.Claim(ctx, j.extracted, words, readings)
 	}
-	return j.classifyAndFill(ctx, j.filler, d)
+	d.Words = recordError(d.Words, &j.textErr)
+	return j.classifyAndFill(asking, j.filler, d)
 }
 
-// noteFailure remembers the first failure that may end by itself.
-func (j *job) noteFailure(p doc.Provider, err error) {
-	kind := provider.DelayOf(err)
-	switch {
-	case j.Settings().Stopped() != nil: // no test request can end an outage during an emergency stop
-		return
-	case doc.DetailOf(err) == doc.DetailCloudStopped: // the cluster has no leader
-		kind = provider.Paused
+// recordError returns a function like load that also stores its error in *failed.
+func recordError(load func(context.Context) (doc.Reading, error), failed *error) func(context.Context) (doc.Reading, error) {
+	return func(ctx context.Context) (words doc.Reading, err error) {
+		words, *failed = load(ctx)
+		return words, *failed
 	}
-	if kind != provider.NoDelay && j.delayed == nil {
-		j.delayed = &delayedRequest{p, err, kind}
-	}
-}
-
-// handleDelay decides what follows a failure that may end by itself. result is what remains if the request is given up.
-func (j *job) handleDelay(ctx context.Context, result doc.Result) (time.Duration, error) {
-	s, r, p, revision := j.Service, j.record, j.delayed.provider, j.settings.Revision
-	waiting := doc.Record{State: r.State, Reason: r.Reason} // all that the entry needs to retain
-	if r.AwaitsLocalModel() {
-		waiting.Result = &doc.Result{Pending: r.Result.Pending, Unanswered: r.Result.Unanswered}
-	}
-	failures := j.backlog.update(r, func(e *backlogEntry) {
-		if j.delayed.kind != provider.Paused {
-			e.failures++
-		}
-		e.isBlocked = func(context.Context) bool {
-			settings, _ := s.Settings().Get()
-			return settings.Revision == revision && s.waitsForOutage(waiting, p)
-		}
-	}).failures
-	outage, isDown := j.models.CurrentOutage(p)
-	switch {
-	case failures >= maxFailures && j.delayed.kind == provider.Failed: // it fails although the model answers others
-		return 0, j.store(ctx, result)
-	case !isFollowUp(r) && (failures >= maxFailures || isDown && time.Since(outage.Since) >= maxOutage):
-		return 0, j.store(ctx, j.followUpResult())
-	}
-	return j.backlog.delayFor(r, min(outageDelay<<min(failures, 6), maxOutage)), nil
-}
-
-// followUpResult returns the result with which the document goes on to review before the model has answered.
-func (j *job) followUpResult() doc.Result {
-	result, p := j.extracted, j.delayed.provider
-	result.AddWarnings(doc.NewWarning(doc.WarnLLMFailed, p.Model, j.delayed.err.Error()))
-	if p.Confirms || len(j.docType.Schema) > 0 {
-		result.AddHolds(doc.ReviewHold{Code: doc.HoldReadingPending})
-	}
-	result.Pending, result.Unanswered = p.Name, p.Name
-	return result
 }
 
 func (j *job) store(ctx context.Context, result doc.Result) error {

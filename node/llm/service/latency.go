@@ -75,13 +75,6 @@ func (a *latencyTracker) usualLatency(p doc.Provider) time.Duration {
 	return a.usual[provider.OutageKey(p)]
 }
 
-// hasInFlight reports whether a request to the model of p is in progress.
-func (a *latencyTracker) hasInFlight(p doc.Provider) bool {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return len(a.inFlight[provider.OutageKey(p)]) > 0
-}
-
 // slowSince reports whether a request to the model of p is taking much longer than usual, and returns the start
 // time of the oldest such request.
 func (a *latencyTracker) slowSince(p doc.Provider) (since time.Time, slow bool) {

@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -23,6 +24,7 @@ func (s *Service) Start() {
 	})
 	s.work.Every(upkeepInterval, s.runLeaderTask)
 	s.work.Every(recheckInterval, s.recheckFailingModels)
+	s.work.Every(recheckInterval, s.applyRateLimits)
 	s.work.Every(upkeepInterval, s.runBatchTask)
 	s.work.Every(probeInterval, s.probeLocalServers)
 	s.work.Every(upkeepInterval, s.resumeReprocessing)
@@ -43,7 +45,6 @@ func (s *Service) runLeaderTask(ctx context.Context) {
 		{"delete expired layout claims", s.bursts.DeleteExpired},
 		{"release overdue cross-checks", s.releaseUnchecked},
 		{"queue the documents that an earlier release left waiting", s.adoptWaiting},
-		{"retry the documents that an earlier release left unanswered", s.adoptUnanswered},
 	} {
 		if err := step.run(leaderCtx); err != nil && leaderCtx.Err() == nil && doc.CodeOf(err) != doc.Unavailable {
 			s.cfg.Logger.Warn("LLM leader task failed; retrying", "step", step.what, "error", err)
@@ -66,7 +67,7 @@ func (s *Service) acquireLeadership(ctx context.Context) (context.Context, func(
 func (s *Service) forEachWaiting(ctx context.Context, ids []doc.ID, handle func(doc.Record) error) error {
 	for _, id := range ids[:min(len(ids), maxPerRound)] {
 		r, err := s.cfg.Documents.Get(ctx, id)
-		if err == nil && r.AwaitsModel() {
+		if err == nil && waitKindOf(r) != notWaiting {
 			err = handle(r)
 		}
 		if code := doc.CodeOf(err); err != nil && code != doc.Conflict && code != doc.NotFound {
@@ -100,11 +101,31 @@ func (s *Service) releaseUnchecked(ctx context.Context) error {
 	})
 }
 
-// adoptWaiting gives a job to each document whose last revision awaits a model, but was appended by a node with
-// release 0.11.0 or an earlier one.
+// isLeftUnanswered reports whether a release up to 0.12.0 has left r waiting for an administrator's retry, without a job.
+func isLeftUnanswered(r doc.Record) bool {
+	return r.State == doc.StateReview && r.Review == nil && r.Result != nil && r.Result.Unanswered != "" && r.Result.Pending == ""
+}
+
+// withPending returns r as a revision that awaits its model, if an earlier release has left r unanswered.
+func withPending(r doc.Record) doc.Record {
+	if isLeftUnanswered(r) {
+		r.Result = new(*r.Result)
+		r.Result.Pending = r.Result.Unanswered
+	}
+	return r
+}
+
+// adoptWaiting gives a job to each waiting document that an earlier release has left without one.
 func (s *Service) adoptWaiting(ctx context.Context) error {
-	unchecked := s.backlog.find(func(e *backlogEntry) bool { return !e.hasJob && e.kind != forRetry })
+	unchecked := s.backlog.find(func(e *backlogEntry) bool { return !e.hasJob })
+	if len(unchecked) == 0 {
+		return nil
+	}
+	hasModel := slices.ContainsFunc(s.Now(ctx), func(c doc.Connection) bool { return c.State == doc.ConnectionOK })
 	return s.forEachWaiting(ctx, unchecked, func(r doc.Record) error {
+		if isLeftUnanswered(r) && !hasModel {
+			return nil // during a rolling upgrade, a node of that release would drop the job again
+		}
 		hasJob, err := s.cfg.Documents.HasModelJob(ctx, r.ID)
 		switch {
 		case err != nil || hasJob:
@@ -113,7 +134,7 @@ func (s *Service) adoptWaiting(ctx context.Context) error {
 		case r.State != doc.StateReview: // a held document cannot be held again at once
 			return s.requeueDocument(ctx, r, doc.ByModels)
 		}
-		next, err := r.Next(doc.StateReview, doc.ByModels, time.Now().UTC())
+		next, err := withPending(r).Next(doc.StateReview, doc.ByModels, time.Now().UTC())
 		if err == nil {
 			_, err = s.cfg.Documents.Append(ctx, next)
 		}

@@ -2,43 +2,43 @@ package service
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/store/setting"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
-// A request that only an administrator can help, such as one with a rejected key or over a spending limit, is not
-// repeated by itself. Its document goes on with the local result, and one call retries all such documents.
+// isGivenUp reports whether r has left the queue because its request kept failing, and no reviewer has worked on it.
+func isGivenUp(r doc.Record) bool {
+	if r.Review != nil || r.Result == nil || waitKindOf(r) != notWaiting {
+		return false
+	}
+	hasFailed := r.State == doc.StateFailed && r.Reason != nil && r.Reason.Detail == doc.DetailLLMFailed
+	return (hasFailed || r.State == doc.StateReview) && r.Result.HasWarning(doc.WarnLLMFailed) && decision.IsUnread(*r.Result)
+}
 
-// RetryUnanswered queues, in the background, all unreviewed documents whose requests have failed, and returns their
-// number. It returns Conflict if no model is available or a retry is already running.
+// RetryUnanswered tests the failing models now, and queues the documents that were given up, in the background.
+// The result also counts the stalled documents, which continue by themselves.
+// It returns Conflict if no model is available or a retry is already running.
 func (s *Service) RetryUnanswered(ctx context.Context) (out doc.LLMRetryResult, err error) {
 	settings, err := s.Settings().Get()
 	if err != nil {
 		return out, err
 	}
-	for _, p := range settings.Providers {
-		if t, ok := s.models.CurrentOutage(p); ok && t.HasUnusableResponses() { // the retry shows whether that has been fixed
+	for _, p := range enabledModels(settings) {
+		if outage, _ := s.models.CurrentOutage(p); outage.Advisory { // the retry shows whether that has been fixed
 			s.models.ClearOutage(ctx, p)
 		}
+		s.models.Recheck(ctx, p, true)
 	}
-	reason := "no model is enabled: see recto llm"
-	for _, c := range s.availability() {
-		if c.State == doc.ConnectionOK {
-			reason = ""
-			break
-		}
-		reason = c.Cause.Error()
-	}
-	if reason != "" {
+	if reason := s.currentObstacle(); reason != "" {
 		return out, doc.Errorf(doc.Conflict, "no model is available: %s", reason)
 	}
 	if !s.retrying.TryLock() {
 		return out, doc.Errorf(doc.Conflict, "these documents are already being retried")
 	}
-	found := s.unansweredDocuments()
+	stalled := s.backlog.find(func(e *backlogEntry) bool { return e.kind == forRequest && e.stall != "" })
+	found := append(s.backlog.givenUpDocuments(), stalled...)
 	s.work.Go(func(ctx context.Context) {
 		defer s.retrying.Unlock()
 		if err := s.requeueUnanswered(ctx, found); err != nil && ctx.Err() == nil {
@@ -48,15 +48,11 @@ func (s *Service) RetryUnanswered(ctx context.Context) (out doc.LLMRetryResult, 
 	return doc.LLMRetryResult{Documents: len(found)}, nil
 }
 
-func (s *Service) unansweredDocuments() []doc.ID {
-	return s.backlog.find(func(e *backlogEntry) bool { return e.kind == forRetry })
-}
-
-// requeueUnanswered queues those of the given documents that still need a retry.
+// requeueUnanswered queues those of the given documents that have no job. A second job might pay for a request twice.
 func (s *Service) requeueUnanswered(ctx context.Context, ids []doc.ID) error {
 	for _, id := range ids {
 		r, err := s.cfg.Documents.Get(ctx, id)
-		if err == nil && waitKindOf(r) == forRetry {
+		if err == nil && (isGivenUp(r) || isLeftUnanswered(r)) {
 			err = s.requeueDocument(ctx, r, doc.ByModels)
 		}
 		if err != nil && doc.CodeOf(err) != doc.NotFound {
@@ -64,23 +60,6 @@ func (s *Service) requeueUnanswered(ctx context.Context, ids []doc.ID) error {
 		}
 	}
 	return nil
-}
-
-// formerOutage returns the shared state entry that releases up to 0.11.0 write when they leave a document unanswered.
-func (s *Service) formerOutage() setting.Setting[struct{}] {
-	return setting.New[struct{}](s.cfg.Gate.State, "model-outage", "last")
-}
-
-// adoptUnanswered retries the documents that an earlier release has left unanswered, once a model is available.
-func (s *Service) adoptUnanswered(ctx context.Context) error {
-	if !s.formerOutage().Exists() || !s.backlog.isLoaded() ||
-		!slices.ContainsFunc(s.Now(ctx), func(c doc.Connection) bool { return c.State == doc.ConnectionOK }) {
-		return nil
-	}
-	if err := s.requeueUnanswered(ctx, s.unansweredDocuments()); err != nil {
-		return err
-	}
-	return s.formerOutage().Delete(ctx)
 }
 
 // requeueDocument queues the document r to be processed again. It is extracted again, at no cost, and its LLM

@@ -12,6 +12,7 @@ import (
 	"runtime"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/find/induction"
@@ -79,6 +80,8 @@ type Config struct {
 	Reader    Reader
 	Types     Types
 	Learner   Learner
+	// IsNeverReviewed reports whether the named type has the review setting never. It may be nil.
+	IsNeverReviewed func(ctx context.Context, typeName string) (bool, error)
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *masterdata.MasterData
 	Cluster    pace.Cluster // nil: the rate limits apply to this process alone
@@ -113,14 +116,14 @@ type Service struct {
 	inherited map[string]inheritedSamples   // cache, by shared state entry
 	admitted  map[string]int                // jobs without a permit, by model; see admit
 
-	lastProbe map[string]time.Time // last probe of each failing model, by name
+	recheckedSettings atomic.Uint64 // the revision of the settings at the last check for outages
 }
 
 // New returns a Service. No data leaves the network until an administrator allows it.
 func New(c Config) *Service {
 	s := &Service{
 		cfg: c, work: background.New(), backlog: newBacklog(), batchPoll: batchPollInterval, admitted: map[string]int{},
-		trials: map[string]context.CancelFunc{}, inherited: map[string]inheritedSamples{}, lastProbe: map[string]time.Time{},
+		trials: map[string]context.CancelFunc{}, inherited: map[string]inheritedSamples{},
 	}
 	s.bursts = burst.New(c.Gate.State, s.latestRevision)
 	s.extracting = make(chan struct{}, runtime.GOMAXPROCS(0))
@@ -169,16 +172,33 @@ func (s *Service) GrantPermits(_ context.Context, report pace.Report) (pace.Repl
 //   - out.Pending names a local model: wait is the reason for holding a document that needs no review;
 //   - otherwise the request is deferred, and wait is the reason for holding the document.
 func (s *Service) Plan(ctx context.Context, r doc.Record, extracted doc.Result, words func(context.Context) (doc.Reading, error)) (out doc.Result, wait *doc.Error) {
-	out = s.complete(ctx, fill.Document{Record: r, Result: extracted, Words: words, CachedOnly: true, Waits: func(reason *doc.Error) { wait = reason }})
+	var textErr error
+	out = s.complete(ctx, fill.Document{
+		Record: r, Result: extracted, Words: recordError(words, &textErr), CachedOnly: true,
+		Waits: func(reason *doc.Error) { wait = reason },
+	})
+	settings, _ := s.Settings().Get()
 	if out.Pending == "" {
+		if models := enabledModels(settings); textErr != nil && len(models) > 0 {
+			return extracted, queuedReason(models[0].Name)
+		}
+		if unsent := s.findUnsent(ctx, settings, r, out, wasWaiting(r)); unsent != nil && wait == nil {
+			return extracted, queuedReason(unsent.provider.Name)
+		}
+		out.Unanswered = "" // a cached response is unusable, which no job would change
 		return out, wait
 	}
-	settings, _ := s.Settings().Get()
 	if p, _ := settings.Provider(out.Pending); !p.LAN {
-		return extracted, &doc.Error{Code: doc.Unavailable, Detail: doc.DetailLLMQueued, Message: fmt.Sprintf("waiting for %s to read the document", out.Pending)}
+		return extracted, queuedReason(out.Pending)
 	}
 	extracted.Pending = out.Pending
 	return extracted, crossCheckHold(r, out.Pending)
+}
+
+// queuedReason returns the reason of a document that stays in StateReading for the named model.
+func queuedReason(model string) *doc.Error {
+	message := fmt.Sprintf("waiting for %s to read the document", model)
+	return &doc.Error{Code: doc.Unavailable, Detail: doc.DetailLLMQueued, Message: message}
 }
 
 // crossCheckHold returns the reason for holding document r, which would otherwise be done, until the named local
@@ -271,7 +291,7 @@ func (s *Service) Status() (doc.LLMStatus, error) {
 	if out.Trials, err = s.Evaluations(); err != nil {
 		return out, err
 	}
-	out.Models, out.Unanswered, out.Backlog = s.Now(context.Background()), len(s.unansweredDocuments()), s.Backlog()
+	out.Models, out.Unanswered, out.Backlog = s.Now(context.Background()), len(s.backlog.givenUpDocuments()), s.Backlog()
 	return out, nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/internal/pace"
 	"github.com/recto-edge/recto/node/llm/provider"
 	"github.com/recto-edge/recto/node/sys/background"
 )
@@ -24,14 +25,16 @@ const (
 // sendPatiently sends q, and repeats it after a failure that may end by itself.
 func (m *Model) sendPatiently(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	for failures := 0; ; {
-		response, err := m.connection.send(ctx, m.client, p, q)
-		delay := provider.DelayOf(err)
-		if delay != provider.Paused {
+		caller := pace.Caller{IsLastAttempt: failures == maxFailures-1}
+		response, err := m.connection.send(pace.WithCaller(ctx, caller), m.client, p, q)
+		verdict := provider.VerdictOf(err)
+		mayPass := verdict == provider.Paused
+		if verdict == provider.Throttled || verdict == provider.Failed {
 			failures++
+			mayPass = failures < maxFailures && doc.CodeOf(err) != doc.TooLarge
 		}
-		outage, isDown := m.client.CurrentOutage(p)
-		end := outage.Since.Add(maxOutage)
-		if delay == provider.NoDelay || failures == maxFailures || isDown && (time.Now().After(end) || outage.Until.After(end)) {
+		outage, isDown := m.client.BlockingOutage(p)
+		if !mayPass || isDown && time.Since(outage.Since) > maxOutage {
 			return response, err
 		}
 		if m.progress.report("Waiting for the model: " + err.Error()); !background.Sleep(ctx, retryPause) {

@@ -126,7 +126,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 	if err == nil {
 		reasons, err = d.waiveByMode(ctx, prev, next, &req, reasons)
 	}
-	if err != nil {
+	if err != nil || next.State == doc.StateFailed {
 		return err
 	}
 	if len(reasons) == 0 && req.Reopen {

@@ -148,7 +148,8 @@ func OutcomeWith(mode doc.ReviewMode, t doc.Type, r doc.Record) Outcome {
 		return Finishes
 	case mode == doc.ReviewAfterwards && (r.IsReviewDeferred() || mayDefer(holds, r.ReviewReasons)):
 		return Deferred
-	case mode == doc.ReviewNever && r.Result.Unanswered == "" && !stopsUnreviewedDelivery(r, r.ReviewReasons):
+	case mode == doc.ReviewNever && r.Result.Unanswered == "" && !IsUnread(*r.Result) &&
+		!stopsUnreviewedDelivery(r, r.ReviewReasons):
 		return Deferred
 	}
 	return Waits

@@ -3,6 +3,7 @@ package decision
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -12,7 +13,7 @@ import (
 
 // waiveByMode returns no reasons if the type of next, which follows prev, is never reviewed and nothing stops next.
 // Otherwise it returns all of reasons, so that the reviewer sees every one. If a local model has yet to read next,
-// waiveByMode replaces req.Hold by a hold without a deadline.
+// waiveByMode replaces req.Hold by a hold without a deadline. If no model could read next, it sets the state failed.
 func (d *Decider) waiveByMode(
 	ctx context.Context, prev doc.Record, next *doc.Record, req *Request, reasons []doc.ReviewReason,
 ) ([]doc.ReviewReason, error) {
@@ -20,10 +21,15 @@ func (d *Decider) waiveByMode(
 		return reasons, nil
 	}
 	if next.Result.Unanswered != "" || next.Result.Pending != "" && req.Hold == nil {
-		return reasons, nil // the model's answer is still to come, by itself or after an administrator's retry
+		return reasons, nil // the model's answer is still to come
 	}
 	if _, mode, err := d.modeOf(ctx, *next); err != nil || mode != doc.ReviewNever {
 		return reasons, err
+	}
+	if w, ok := unreadWarning(*next.Result); ok && next.Review == nil && prev.State != doc.StateDone {
+		next.State, next.Assigned, next.ReviewReasons = doc.StateFailed, nil, nil
+		next.Reason = &doc.Error{Code: doc.Invalid, Detail: doc.DetailLLMFailed, Message: w.Text}
+		return reasons, nil
 	}
 	if req.Hold != nil {
 		req.Hold = &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudWait, Message: "waiting for " + next.Result.Pending + " to read the document"}
@@ -31,6 +37,26 @@ func (d *Decider) waiveByMode(
 	result := *next.Result
 	result.Agreement, next.Result = nil, &result // an agreement would count as an approval
 	return nil, nil
+}
+
+// IsUnread reports whether a model should have read r, but none has, or only in part, and nobody has released r.
+func IsUnread(r doc.Result) bool {
+	_, ok := unreadWarning(r)
+	return ok
+}
+
+// unreadWarning returns the warning that explains why r is unread, or false if IsUnread is false.
+func unreadWarning(r doc.Result) (doc.Warning, bool) {
+	hasAnswer := slices.ContainsFunc(r.Models, func(name string) bool { return strings.Contains(name, "/prompt@") })
+	if r.HasWarning(doc.WarnLLMReleased) || hasAnswer && !r.HasWarning(doc.WarnLLMPagesUnread) {
+		return doc.Warning{}, false
+	}
+	for _, w := range r.AllWarnings() {
+		if w.Code == doc.WarnLLMFailed || w.Code == doc.WarnLLMInjection {
+			return w, true
+		}
+	}
+	return doc.Warning{}, false
 }
 
 // isWithReviewers reports whether next is a reviewer's change of a document that waits for review.

@@ -18,7 +18,8 @@ operations:
   POST /api/v1/cloud/providers/{name}/trial/approve: Enables the model with the settings that were evaluated.
   DELETE /api/v1/cloud/providers/{name}/trial: Discards the evaluation together with the pending change to the model, or with the model itself if it is new and disabled.
   POST /api/v1/cloud/stop: Emergency stop for all nodes. It works even while the audit log is unavailable.
-  POST /api/v1/cloud/again: Applies to all documents that got no response during a model's outage.
+  POST /api/v1/cloud/again: Tests failing models at once, and processes the unreviewed documents again that no model could read. Stalled documents need no retry, but are counted.
+  POST /api/v1/cloud/release: Takes documents out of the queue for LLM requests. They go on with the values found so far and the warning `llm_released`. After an interruption, another call releases the rest.
   GET /api/v1/cloud/forecast: The estimate is based on the documents of the last 30 days.
   GET /api/v1/egress: Newest first.
   GET /api/v1/egress/entries/{name}: Includes the request body while it is retained.
@@ -89,6 +90,16 @@ schemas:
       waiting: Number of documents whose request is due or in progress.
       oldest_seconds: How long the oldest of these documents has waited.
       deferred: Number of documents that wait for a schedule, a batch job or a spending limit.
+      stalled: Number of waiting or deferred documents whose request has failed or could not be sent. They continue by themselves once the cause is removed.
+      cause: Why documents are stalled.
+  doc.LLMRelease:
+    description: Selects the waiting documents to release.
+    properties:
+      type: Name of their document type. Without it, all are released.
+  doc.LLMReleaseResult:
+    description: The outcome of a release.
+    properties:
+      documents: Number of released documents.
   doc.LLMSetupResult:
     description: The LLM that a setup has enabled.
     properties:
@@ -174,7 +185,7 @@ schemas:
       presets: Predefined settings of known models.
       trials: The latest evaluation of each model.
       models: Health of each enabled model.
-      unanswered: Number of unreviewed documents whose requests have failed and need a retry, such as after a rejected key or at a spending limit.
+      unanswered: Number of unreviewed documents whose requests kept failing while the model answered others. Only a retry repeats them.
       backlog: The documents that await a model.
   doc.SpendingLimitUsage:
     description: A spending limit and its usage.

@@ -40,7 +40,10 @@ type Caller struct {
 	Since    time.Time    // orders the requests of one priority; zero: the time of the request
 	// IsQueued means that the caller repeats a request later, so it is not sent to a model that is down.
 	IsQueued bool
-	OnPermit func() // if not nil, is called for each permit
+	// WasThrottled means that the caller has already waited for the provider's rate limit, and IsLastAttempt that it
+	// gives up after another failure. Both allow a request to be divided.
+	WasThrottled, IsLastAttempt bool
+	OnPermit                    func() // if not nil, is called for each permit
 }
 
 type callerKey struct{}
@@ -141,6 +144,15 @@ func (p *Pacer) Acquire(ctx context.Context, m Model, tokens int) (*Permit, erro
 		caller.OnPermit()
 	}
 	return permit, nil
+}
+
+// Configure applies the settings in m to the requests that are already waiting.
+func (p *Pacer) Configure(m Model) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if requests := p.models[m.Key]; requests != nil {
+		requests.model = m
+	}
 }
 
 // Release ends the permit. The caller sets the Result, Pause and tokens of o.

@@ -84,6 +84,9 @@ type nodeTickets struct {
 
 func (s *scheduler) update(r Report, now time.Time) Reply {
 	s.lastReport = now
+	before, limits := s.window.model.Limits, r.Model.Limits
+	s.nextRequest = rescale(s.nextRequest, now, before.RequestsPerMinute, limits.RequestsPerMinute)
+	s.nextTokens = rescale(s.nextTokens, now, before.TokensPerMinute, limits.TokensPerMinute)
 	s.window.configure(r.Model)
 	s.replaceTickets(r, now)
 	running, waiting := s.survey(now)
@@ -155,6 +158,17 @@ func timeFor(n, perMinute int) time.Duration {
 		return 0
 	}
 	return time.Minute * time.Duration(n) / time.Duration(perMinute)
+}
+
+// rescale returns the end of a wait after its rate limit has changed. A limit of 0 is none.
+func rescale(end, now time.Time, before, after int) time.Time {
+	switch {
+	case before == after || !end.After(now):
+		return end
+	case after == 0:
+		return now
+	}
+	return now.Add(end.Sub(now) / time.Duration(after) * time.Duration(before))
 }
 
 func latest(a, b time.Time) time.Time {

@@ -1,0 +1,66 @@
+package service
+
+import (
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/provider"
+)
+
+// A model that is disabled, removed or forbidden by the policy gets no request, so no request fails. This file decides
+// which documents wait for it all the same.
+
+const (
+	noModelMessage = "no model is enabled: see recto llm"
+	policyMessage  = "the policy does not allow the document to be sent: see recto llm policy"
+	// anyModel stands for the name of a model that has been removed.
+	anyModel = "LLM"
+)
+
+// findUnsent returns why document r needs a model that the settings do not provide, or nil. result is what r has
+// without that model, and isQueued means that r has already been waiting.
+func (s *Service) findUnsent(ctx context.Context, settings doc.LLMSettings, r doc.Record, result doc.Result, isQueued bool) *failure {
+	hasNoModel := len(settings.Providers) == 0 && !isQueued && s.backlog.jobCount() == 0
+	if hasNoModel || r.IsApproved() {
+		return nil
+	}
+	t, err := s.cfg.Types.Get(ctx, result.Type)
+	if err != nil { // the document of a deleted type goes to review
+		return nil
+	}
+	enabled := enabledModels(settings)
+	pages, excerpt := fill.Access(settings, fill.Document{Record: r, Type: t, Result: result})
+	hasLostModel := isQueued && !excerpt
+	if pages || !hasLostModel && !s.wouldFinishUnread(ctx, r, t, result, len(enabled) > 0) {
+		return nil
+	}
+	message := policyMessage
+	if len(enabled) == 0 {
+		message = noModelMessage
+	}
+	// Only a local cross-check is optional. Any other request is for a second reader, or for a document in review.
+	removed := doc.Provider{Name: anyModel, Model: anyModel, Confirms: r.State == doc.StateReading || isFollowUp(r)}
+	p := slices.Concat(enabled, settings.Providers, []doc.Provider{removed})[0]
+	return &failure{p, &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudPolicy, Message: message}, provider.Blocked}
+}
+
+// wouldFinishUnread reports whether r, of type t, would be delivered without review although result lacks values that
+// only a model finds. A policy may exclude a type for good, so with byPolicy, only required values count, if t has any.
+func (s *Service) wouldFinishUnread(ctx context.Context, r doc.Record, t doc.Type, result doc.Result, byPolicy bool) bool {
+	onlyRequired := byPolicy && slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Required })
+	isMissing := func(f doc.FieldSpec) bool {
+		return (f.Required || !onlyRequired) && result.Field(f.Name) == nil && !slices.Contains(result.Empty, f.Name)
+	}
+	if len(t.Schema) == 0 || r.Review != nil || s.cfg.IsNeverReviewed == nil || !slices.ContainsFunc(t.Fields, isMissing) {
+		return false
+	}
+	isNever, err := s.cfg.IsNeverReviewed(ctx, t.Name)
+	return isNever || err != nil
+}
+
+// wasWaiting reports whether the earlier result of r, a document that is being processed again, awaited a model.
+func wasWaiting(r doc.Record) bool {
+	return r.Result != nil && r.Review == nil && (r.Result.Pending != "" || r.Result.HasHold(doc.HoldReadingPending))
+}
