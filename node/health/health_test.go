@@ -100,7 +100,10 @@ func TestChecks(t *testing.T) {
 		"audit log":        {func(f *Facts, _ []doc.Node) { f.Nodes["a"] = NodeFacts{AuditError: "x"} }, "audit_log critical audit_log"},
 		"idle queue":       {func(f *Facts, _ []doc.Node) { f.Documents[doc.StateQueued] = 3 }, "queue critical queue_stalled"},
 		"model backlog":    {func(f *Facts, _ []doc.Node) { f.LLMBacklog = doc.LLMBacklog{Waiting: 9, OldestSeconds: 3600} }, "queue warning llm_backlog"},
-		"stuck queue":      {func(f *Facts, _ []doc.Node) { f.Documents[doc.StateReading] = 1 }, "queue critical queue_stuck"},
+		"stalled backlog": {func(f *Facts, _ []doc.Node) {
+			f.LLMBacklog = doc.LLMBacklog{Waiting: 1, Stalled: 1, Cause: "no model is enabled"}
+		}, "queue warning llm_stalled"},
+		"stuck queue": {func(f *Facts, _ []doc.Node) { f.Documents[doc.StateReading] = 1 }, "queue critical queue_stuck"},
 	} {
 		f, m := healthyFacts(), newTestMonitor()
 		c.change(&f, f.Cluster.Members)

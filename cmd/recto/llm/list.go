@@ -35,9 +35,11 @@ func printLLMSettings(ctx context.Context, s cli.Session, c *client.Client, asJS
 			names = append(names, preset.Name)
 		}
 		printLine("no model is configured, so no requests are sent. Set one up with recto llm setup, or add one step by step with recto llm models add NAME; the presets are %s", strings.Join(names, ", "))
+		printBacklog(printLine, status)
 		return nil
 	}
 	printProviders(printLine, status)
+	printBacklog(printLine, status)
 	printLine("policy for external models")
 	for _, r := range settings.Policy.Rules {
 		printLine("  %s=%s", formatSelector(r.Type, r.Field, r.Source), r.Allow.Name())
@@ -112,6 +114,10 @@ func printProviders(printLine func(format string, args ...any), status doc.LLMSt
 			printLine("       %s%s: %s", status.Models[k].State, since, status.Models[k].Cause.Error())
 		}
 	}
+}
+
+// printBacklog prints the numbers of the documents that lack a model's answer.
+func printBacklog(printLine func(format string, args ...any), status doc.LLMStatus) {
 	if b := status.Backlog; b.Waiting > 0 {
 		printLine("  documents waiting for a model: %d, the oldest for %s", b.Waiting, time.Duration(b.OldestSeconds)*time.Second)
 	}

@@ -164,7 +164,7 @@ func (c *Client) retune(p doc.Provider, t *tuning, f *fault) bool {
 	switch {
 	case f.is(causeReasons):
 		outage, _ := c.CurrentOutage(p)
-		isFailing := outage.Cause.Code == causeReasons // then more room would only cost more
+		isFailing := outage.Advisory && outage.Cause.Code == causeReasons // then more room would only cost more
 		room := t.reasoningRoom(p)
 		t.room = min(max(4*room, minRetryRoom), maxRetryRoom)
 		return t.room > room && !isFailing

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -88,7 +89,9 @@ func TestAsk_EachFault(t *testing.T) {
 			if doc.CodeOf(err) != c.code || c.code == "" && got.Text != right || c.code != "" && !strings.Contains(err.Error(), c.says) {
 				t.Errorf("answered %q, %v", got.Text, err)
 			}
-			if len(g.sent) != c.sends || len(s.Requests()) != c.sends {
+			all := len(g.sent)
+			g.sent = slices.DeleteFunc(g.sent, func(r doc.EgressRequest) bool { return r.Document == "" }) // the sample
+			if len(g.sent) != c.sends || len(s.Requests()) > all {
 				t.Errorf("sent %d times, want %d", len(g.sent), c.sends)
 			}
 			for i, sent := range g.sent {
@@ -138,15 +141,15 @@ func TestAsk_ByAbility(t *testing.T) {
 func TestAsk_LeavesAloneWhoDoesNotAnswer(t *testing.T) {
 	t.Parallel()
 	s, g, client, p := setUp(t)
-	s.QueueFaults(llmtest.Broken, llmtest.Broken, llmtest.Broken, llmtest.Broken)
+	s.QueueFaults(llmtest.Broken, llmtest.Broken, llmtest.Broken)
 	for range 5 {
 		if _, err := client.Send(t.Context(), p, question()); doc.CodeOf(err) != doc.Unavailable {
 			t.Errorf("answered %v", err)
 		}
 	}
 	trouble, ok := client.CurrentOutage(p)
-	if len(g.sent) != 4 || !ok || trouble.Cause.Code != "model_failed" || time.Since(trouble.Since) > time.Minute {
-		t.Errorf("sent %d times, want 4; trouble: %+v", len(g.sent), trouble)
+	if len(g.sent) != 3 || !ok || trouble.Cause.Code != "model_failed" || time.Since(trouble.Since) > time.Minute {
+		t.Errorf("sent %d times, want 3; trouble: %+v", len(g.sent), trouble)
 	}
 	client.ClearOutage(t.Context(), p) // somebody has seen to it
 	if _, err := client.Send(t.Context(), p, question()); err != nil {
@@ -177,7 +180,7 @@ func TestAsk_SaysWhatIsWrong(t *testing.T) {
 		llmtest.Broken: "model_failed", llmtest.Reset: "model_away", llmtest.NoQuota: "model_quota", llmtest.NoKey: "model_key", llmtest.HTML: "model_strange",
 	} {
 		s, _, client, p := setUp(t)
-		s.QueueFaults(f, f)
+		s.QueueFaults(f, f, f)
 		_, err := client.Send(t.Context(), p, question())
 		trouble, ok := client.CurrentOutage(p)
 		if err == nil || !ok || trouble.Cause.Code != want || trouble.Cause.Why == "" || trouble.Cause.Do == "" {
@@ -204,15 +207,15 @@ func TestAsk_SaysWhatIsWrong(t *testing.T) {
 // TestAsk_GivenUp: a model that may take minutes is in no trouble because a person waits for seconds.
 func TestAsk_GivenUp(t *testing.T) {
 	t.Parallel()
-	for cause, known := range map[error]bool{errors.New("nobody waits any longer"): false, context.DeadlineExceeded: true} {
+	for patience, known := range map[time.Duration]bool{200 * time.Millisecond: false, time.Hour: true} {
 		s, _, client, p := setUp(t)
-		p.LAN, p.Model, p.Abilities = true, "small-local", doc.ModelCapabilities{Schema: true}
-		s.QueueFaults(llmtest.Hang)
-		ctx, cancel := context.WithTimeoutCause(t.Context(), 200*time.Millisecond, cause)
+		p.LAN, p.Model, p.Abilities, p.TimeoutSeconds = true, "small-local", doc.ModelCapabilities{Schema: true}, 2
+		s.QueueFaults(llmtest.Hang, llmtest.Hang)
+		ctx, cancel := context.WithTimeoutCause(t.Context(), patience, errors.New("nobody waits any longer"))
 		defer cancel()
 		_, err := client.Send(ctx, p, question())
 		if _, ok := client.CurrentOutage(p); err == nil || !strings.Contains(err.Error(), "timed out") || ok != known {
-			t.Errorf("%v: %v, in trouble: %v", cause, err, ok)
+			t.Errorf("%v: %v, in trouble: %v", patience, err, ok)
 		}
 	}
 }
@@ -227,7 +230,7 @@ func TestAsk_SeesAll(t *testing.T) {
 		t.Fatalf("a short question: %q, %v", got.Text, err)
 	}
 	q.User = strings.Repeat("1 | 10,20 | Delivered without charge as agreed on the day before\n", 800) + q.User
-	for range 3 {
+	for _, q.Sending.Document = range []doc.ID{"a", "b", "c"} {
 		if got, err := client.Send(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "exceeds the model's context window") {
 			t.Errorf("a question longer than the context: %q, %v", got.Text, err)
 		}
@@ -281,10 +284,10 @@ func TestOnlyUnrecoveredTruncationsAreAnOutage(t *testing.T) {
 	t.Parallel()
 	s, _, client, p := setUp(t)
 	for _, recoverable := range []bool{true, false} {
-		for range 3 {
+		for _, id := range []doc.ID{"a", "b", "c"} {
 			s.QueueFaults(llmtest.Cut)
 			q := question()
-			q.Recoverable = recoverable
+			q.Recoverable, q.Sending.Document = recoverable, id
 			if got, err := client.Send(t.Context(), p, q); doc.DetailOf(err) != doc.DetailCloudTruncated || !got.Truncated || got.Cost.TokensOut == 0 {
 				t.Fatalf("got %+v, %v", got, err)
 			}

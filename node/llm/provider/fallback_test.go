@@ -1,8 +1,10 @@
 package provider_test
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
+	"io"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -130,7 +132,6 @@ func TestErrorWording(t *testing.T) {
 		{400, `{"type":"error","error":{"type":"invalid_request_error","message":"input length and max_tokens exceed context limit: 178959 + 64000 > 200000"}}`, doc.TooLarge, 1},
 		{400, `[{"error":{"code":400,"message":"The input token count (1200000) exceeds the maximum number of tokens allowed (1048576).","status":"INVALID_ARGUMENT"}}]`, doc.TooLarge, 1},
 		{400, `{"error":{"code":400,"message":"This model's maximum context length is 16384 tokens.","type":"BadRequestError"}}`, doc.TooLarge, 1},
-		{400, `{"error":{"code":"invalid_json_schema","message":"Invalid schema"}}`, doc.Invalid, 3},
 	} {
 		_, gate, client, p := setUp(t)
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -148,6 +149,38 @@ func TestErrorWording(t *testing.T) {
 		isCharged := slices.ContainsFunc(gate.outcomes, func(o doc.EgressOutcome) bool { return !o.Rejected })
 		if outage, ok := client.CurrentOutage(p); ok || isCharged || len(gate.sent) != documents*c.requests {
 			t.Errorf("%s: %d requests, charged: %t, outage: %+v", c.body, len(gate.sent), isCharged, outage)
+		}
+	}
+}
+
+func TestFailureOfOneRequestIsNoOutage(t *testing.T) {
+	t.Parallel()
+	finish := func(reason string) string {
+		return `{"choices":[{"finish_reason":"` + reason + `","message":{"content":""}}]}`
+	}
+	for _, c := range []struct {
+		status     int
+		body, says string
+		verdict    provider.Verdict
+	}{
+		{400, `{"error":{"code":"invalid_json_schema","message":"Invalid schema"}}`, "invalid_json_schema", provider.Rejected},
+		{200, finish("content_filter: RECITATION"), "content filter", provider.Unusable},
+		{200, finish("abort"), "the provider failed", provider.Failed},
+	} {
+		model, _, client, p := setUp(t)
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			body, _ := io.ReadAll(r.Body)
+			if r.Body = io.NopCloser(bytes.NewReader(body)); bytes.Contains(body, []byte("Total 12.50")) {
+				http.Error(w, c.body, c.status)
+			} else {
+				model.ServeHTTP(w, r)
+			}
+		}))
+		defer server.Close()
+		p.URL = server.URL + "/v1"
+		_, err := client.Send(t.Context(), p, question())
+		if _, isDown := client.CurrentOutage(p); isDown || provider.VerdictOf(err) != c.verdict || !strings.Contains(err.Error(), c.says) {
+			t.Errorf("%s: got %v with the verdict %d; outage: %t", c.body, err, provider.VerdictOf(err), isDown)
 		}
 	}
 }

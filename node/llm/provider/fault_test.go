@@ -31,17 +31,17 @@ func TestErrorResponses(t *testing.T) {
 	for _, c := range []struct {
 		status     int
 		code, wait string
-		sent       int    // of six requests
+		sent       int    // for six documents, with the sample
 		outage     string // part of its message; empty: none
 	}{
-		{http.StatusGone, "", "", 1, "has retired gpt-6-luna"},
-		{http.StatusBadRequest, "unsupported_parameter", "", 1, "rejects requests (400 unsupported_parameter)"},
-		{http.StatusUnprocessableEntity, "Total 12.50", "", 6, "rejects requests (422)"},
+		{http.StatusGone, "", "", 2, "has retired gpt-6-luna"},
+		{http.StatusBadRequest, "unsupported_parameter", "", 2, "rejects requests (400 unsupported_parameter)"},
+		{http.StatusUnprocessableEntity, "Total 12.50", "", 2, "rejects requests (422)"},
 		{http.StatusBadRequest, "context_length_exceeded", "", 6, ""},
-		{http.StatusForbidden, "model_not_found", "", 1, "(403 model_not_found): allow the model"},
-		{http.StatusForbidden, "unsupported_country_region_territory", "", 1, "serves your country"},
-		{http.StatusForbidden, "403", "", 1, "(403): check the permissions and network rules"},
-		{http.StatusTooManyRequests, "", "600", 1, "rate-limiting"},
+		{http.StatusForbidden, "model_not_found", "", 2, "(403 model_not_found): allow the model"},
+		{http.StatusForbidden, "unsupported_country_region_territory", "", 2, "serves your country"},
+		{http.StatusForbidden, "403", "", 2, "(403): check the permissions and network rules"},
+		{http.StatusTooManyRequests, "", "600", 2, "rate-limiting"},
 	} {
 		_, gate, client, p := setUp(t)
 		p.URL = failingServer(t, c.status, c.code, c.wait)
@@ -71,8 +71,8 @@ func TestShortRetryAfter(t *testing.T) {
 			t.Errorf("got %v", err)
 		}
 	}
-	if _, ok := client.CurrentOutage(p); ok || len(gate.sent) != 1 {
-		t.Errorf("%d requests were sent, want 1; outage: %t", len(gate.sent), ok)
+	if _, ok := client.CurrentOutage(p); ok || len(gate.sent) != 2 {
+		t.Errorf("%d requests were sent, want one and the sample; outage: %t", len(gate.sent), ok)
 	}
 }
 
@@ -90,7 +90,7 @@ func TestLastingRateLimitIsReported(t *testing.T) {
 	working := p.URL
 	p.URL = failingServer(t, http.StatusTooManyRequests, "", "0.01")
 	_, err := client.Send(t.Context(), p, question())
-	if outage, _ := client.CurrentOutage(p); provider.DelayOf(err) != provider.Throttled || outage.Cause.Code != "model_busy" || len(gate.sent) != 10 {
+	if outage, _ := client.CurrentOutage(p); provider.VerdictOf(err) != provider.Paused || outage.Cause.Code != "model_busy" || len(gate.sent) != 11 {
 		t.Errorf("got %v after %d requests; the outage is %+v", err, len(gate.sent), outage)
 	}
 	p.URL, p.TimeoutSeconds, p.RateLimits.RequestsPerMinute = working, 2, 20

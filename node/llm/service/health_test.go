@@ -45,7 +45,7 @@ func TestNow_AKeyThatIsRefused(t *testing.T) {
 		t.Fatalf("before anything was asked: %+v", m)
 	}
 	r := s.add(1, "10.50")
-	s.standin.QueueFaults(llmtest.NoKey)
+	s.standin.QueueFaults(llmtest.NoKey, llmtest.NoKey)
 	s.read(r.ID)
 	s.start("n2")
 	for range 3 {
@@ -57,7 +57,7 @@ func TestNow_AKeyThatIsRefused(t *testing.T) {
 			t.Errorf("it says %+v", m)
 		}
 	}
-	if n := len(s.standin.Requests()); n != 1 {
+	if n := len(s.standin.Requests()); n != 2 { // with the sample
 		t.Errorf("%d requests arrived", n)
 	}
 	if err := s.SetKey(t.Context(), "far", "another"); err != nil {
@@ -72,7 +72,7 @@ func TestNow_AKeyThatIsRefused(t *testing.T) {
 func TestAskAgain(t *testing.T) {
 	t.Parallel()
 	s := keyed(t, llmtest.Config{})
-	s.standin.QueueFaults(llmtest.NoKey)
+	s.standin.QueueFaults(llmtest.NoKey, llmtest.NoKey, llmtest.NoKey) // a document, its sample, and that of the first retry
 	var ids []doc.ID
 	for i := range 12 {
 		r := s.read(s.add(i, "10.50").ID)
@@ -81,31 +81,23 @@ func TestAskAgain(t *testing.T) {
 		}
 	}
 	s.review(s.document(ids[0]), "10.50") // somebody has looked at this one
-	if st, err := s.Status(); err != nil || st.Unanswered != len(ids)-1 {
-		t.Errorf("%d unanswered, %v", st.Unanswered, err)
+	if st, err := s.Status(); err != nil || st.Backlog.Stalled != len(ids)-1 {
+		t.Errorf("%d unanswered, %v", st.Backlog.Stalled, err)
 	}
 	if _, err := s.RetryUnanswered(t.Context()); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "rejected the API key") {
 		t.Errorf("while the key is refused: %v", err)
-	}
-	if got, err := s.TestConnection(t.Context(), "far"); err != nil || !got.Right {
-		t.Fatalf("the test says %+v, %v", got, err)
 	}
 	got, err := s.RetryUnanswered(t.Context())
 	if err != nil || got.Documents != len(ids)-1 {
 		t.Fatalf("%+v, %v", got, err)
 	}
 	answered := map[doc.ID]bool{}
-	for end := time.Now().Add(2 * time.Minute); len(answered) < len(ids)-1 && time.Now().Before(end); {
-		queued, _, err := documents{s}.Select(t.Context(), doc.Query{State: doc.StateQueued}, "", 100)
-		if err != nil {
-			t.Fatal(err)
-		}
-		background.Sleep(t.Context(), 5*time.Millisecond)
-		for _, r := range queued {
-			answered[r.ID] = s.read(r.ID).Result.Unanswered == ""
+	for _, id := range ids {
+		if isAnswered(s.runJob(id)) {
+			answered[id] = true
 		}
 	}
-	if len(answered) != len(ids)-1 || answered[ids[0]] || !answered[ids[1]] {
+	if len(answered) != len(ids)-1 || answered[ids[0]] {
 		t.Errorf("asked again about %v", answered)
 	}
 }
@@ -114,12 +106,12 @@ func TestAskAgain(t *testing.T) {
 func TestTend_FindsAModelThatIsBack(t *testing.T) {
 	t.Parallel()
 	s := keyed(t, llmtest.Config{})
-	s.standin.QueueFaults(llmtest.Reset, llmtest.Reset)
+	s.standin.QueueFaults(llmtest.Reset, llmtest.Reset, llmtest.Reset)
 	s.read(s.add(1, "10.50").ID)
 	if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_away" || m.Waits == nil {
 		t.Fatalf("it says %+v", m)
 	}
-	s.recheckFailingModels(t.Context())
+	s.recheck()
 	if m := s.model(); m.State != doc.ConnectionOK {
 		t.Errorf("it is there, and stays %+v", m)
 	}
@@ -148,7 +140,7 @@ func TestNow_AModelThatHangs(t *testing.T) {
 		t.Errorf("it answered, and is %+v", m)
 	}
 
-	s.standin.QueueFaults(llmtest.Broken, llmtest.Broken)
+	s.standin.QueueFaults(llmtest.Broken, llmtest.Broken, llmtest.Broken)
 	s.read(s.add(2, "11.50").ID)
 	if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_failed" {
 		t.Fatalf("it says %+v", m)
@@ -212,7 +204,7 @@ func TestPace(t *testing.T) {
 // A batch that is refused as a whole leaves once: from then on documents are asked about singly, and the reason is known.
 func TestWait_ABatchThatIsRefused(t *testing.T) {
 	t.Parallel()
-	s, ids := waitingSite(t, 6, llmtest.Config{NoBatches: "token_limit_exceeded"}, hours(-time.Hour, 4*time.Hour))
+	s, ids := waitingSite(t, 6, llmtest.Config{NoBatches: "model_not_found"}, hours(-time.Hour, 4*time.Hour))
 	if err := s.SetKey(t.Context(), "far", "secret"); err != nil {
 		t.Fatal(err)
 	}
@@ -227,7 +219,7 @@ func TestWait_ABatchThatIsRefused(t *testing.T) {
 	if n := s.standin.Uploads(); n != 1 {
 		t.Errorf("%d files left", n)
 	}
-	if m := s.model(); m.State != doc.ConnectionOK || m.Cause == nil || !strings.Contains(m.Cause.Why, "token_limit_exceeded") {
+	if m := s.model(); m.State != doc.ConnectionOK || m.Cause == nil || !strings.Contains(m.Cause.Why, "model_not_found") {
 		t.Errorf("it says %+v", m)
 	}
 }

@@ -44,7 +44,7 @@ func TestOutage_NoDocumentFails(t *testing.T) {
 			} else if f == llmtest.Busy { // a 429 costs nothing, and is repeated more often
 				want = 10
 			}
-			if len(left) != want || len(s.standin.Requests()) != want {
+			if len(left) != want || len(s.standin.Requests()) != want+1 { // with the sample
 				t.Errorf("%d questions stand in the ledger, %d arrived, want %d", len(left), len(s.standin.Requests()), want)
 			}
 			for _, d := range left {

@@ -10,11 +10,9 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/llmtest"
-	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // reasoningSite returns a site whose server cannot stop reasoning for the given number of tokens. As at Gemini, they count
@@ -87,8 +85,9 @@ func TestReasoningGetsRoomAndIsCharged(t *testing.T) {
 func (s *site) expectCatchUp(cause string, repair func()) {
 	s.t.Helper()
 	const count = 6
+	var ids []doc.ID
 	for n := range count {
-		s.read(s.add(n, "10.50").ID)
+		ids = append(ids, s.read(s.add(n, "10.50").ID).ID)
 	}
 	if m := s.model(); !m.IsFailing() || m.Cause.Code != cause {
 		s.t.Fatalf("the status is %q, want %s", m, cause)
@@ -97,12 +96,9 @@ func (s *site) expectCatchUp(cause string, repair func()) {
 	if got, err := s.RetryUnanswered(s.t.Context()); err != nil || got.Documents != count {
 		s.t.Fatalf("the retry covers %+v, %v", got, err)
 	}
-	for read := 0; read < count && background.Sleep(s.t.Context(), time.Millisecond); {
-		queued, _, _ := documents{s}.Select(s.t.Context(), doc.Query{State: doc.StateQueued}, "", count)
-		for _, r := range queued {
-			if r, read = s.read(r.ID), read+1; r.Result.Unanswered != "" || len(r.Result.Asked) == 0 {
-				s.t.Errorf("after the retry: %q", r.Result.Warnings)
-			}
+	for _, id := range ids {
+		if r := s.runJob(id); !isAnswered(r) {
+			s.t.Errorf("after the retry: %q", r.Result.Warnings)
 		}
 	}
 	if m := s.model(); m.IsFailing() {

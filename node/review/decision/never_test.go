@@ -37,6 +37,7 @@ func TestNever_StopsOnlyWhatTheSettingDoesNotCover(t *testing.T) {
 	t.Parallel()
 	crossCheck := &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudWait, Until: new(time.Now())}
 	uncertainType := doc.ReviewHold{Code: doc.HoldOtherType}
+	failed := doc.NewWarning(doc.WarnLLMFailed, "model", "the model refused to answer")
 	for _, c := range []struct {
 		name string
 		edit func(r *doc.Record)
@@ -47,6 +48,12 @@ func TestNever_StopsOnlyWhatTheSettingDoesNotCover(t *testing.T) {
 		{"a local model", func(r *doc.Record) { r.Result.Pending = "local" }, decision.Request{Hold: crossCheck}, doc.StateHeld},
 		{"an outage", func(r *doc.Record) { r.Result.Pending, r.Result.Unanswered = "local", "local" }, decision.Request{}, doc.StateReview},
 		{"a failed request", func(r *doc.Record) { r.Result.Unanswered = "openai" }, decision.Request{}, doc.StateReview},
+		{"a request that was given up", func(r *doc.Record) { r.Result.AddWarnings(failed) }, decision.Request{}, doc.StateFailed},
+		{"a release", func(r *doc.Record) { r.Result.AddWarnings(failed, doc.NewWarning(doc.WarnLLMReleased)) }, decision.Request{}, doc.StateDone},
+		{"another model's answer", func(r *doc.Record) {
+			r.Result.AddWarnings(failed)
+			r.Result.Models = []string{"other/prompt@15"}
+		}, decision.Request{}, doc.StateDone},
 		{"a deferred request", func(*doc.Record) {}, decision.Request{AwaitsModel: true}, doc.StateReview},
 		{"a duplicate", func(r *doc.Record) { r.Twins = []doc.Duplicate{{ID: "other"}} }, decision.Request{}, doc.StateReview},
 		{"a detected type", func(r *doc.Record) { r.Result.AddHolds(uncertainType) }, decision.Request{}, doc.StateReview},
