@@ -137,7 +137,7 @@ func (r *textReader) rebuildWords(ctx context.Context, chars []rune) error {
 // addRun adds the word that consists of the characters of run.
 func (r *textReader) addRun(run []positionedChar) {
 	w := run[0].style
-	text := make([]rune, 0, len(run))
+	text, chars := make([]rune, 0, len(run)), make([]Char, 0, len(run))
 	missing := w.Broken > 0
 	w.Broken, w.Box = 0, Rect{}
 	for _, l := range run {
@@ -148,13 +148,14 @@ func (r *textReader) addRun(run []positionedChar) {
 				w.Broken++
 			}
 			w.Garbled = w.Garbled || bad || missing || l.unmapped
-			text = append(text, c)
+			text, chars = append(text, c), append(chars, newChar(l.style, l.box))
 		}
 		if l.char >= '0' && l.char <= '9' && len(l.cluster) <= 1 && w.Angle == 0 {
 			w.Digits = append(w.Digits, Digit{l.char, l.box})
 		}
 	}
 	w.Text = string(text)
+	w.setChars(text, chars)
 	r.place(&w, run[0].order)
 	r.words = append(r.words, w)
 }
@@ -240,7 +241,8 @@ func groupIntoWords(chars []positionedChar) (words [][]positionedChar) {
 func isOverprint(word []positionedChar, char positionedChar) bool {
 	for k := len(word) - 1; k >= max(0, len(word)-4); k-- {
 		o := word[k]
-		if o.char == char.char && o.line == char.line && math.Abs(o.from-char.from) <= overprintTolerance*char.size {
+		isCopy := o.char == char.char && o.line == char.line && o.style.Hidden == char.style.Hidden
+		if isCopy && math.Abs(o.from-char.from) <= overprintTolerance*char.size {
 			return true
 		}
 	}

@@ -38,6 +38,8 @@ type Word struct {
 	Font     int     // numbers the fonts of the page, from 1
 	Bold     bool
 	Italic   bool
+	// Chars has an element for each character of Text. It may be nil for a word without digits that is one text object.
+	Chars []Char
 }
 
 // Digit is a digit of a word, and where it is painted.
@@ -128,13 +130,13 @@ func (r *textReader) examineFonts(ctx context.Context, chars []rune) error {
 	return err
 }
 
-func isBlank(c rune) bool { return c == 0x200b || unicode.IsSpace(c) }
+func isBlank(c rune) bool { return c == zeroWidthSpace || unicode.IsSpace(c) }
 
 // readPlain divides chars into words at the blanks.
 func (r *textReader) readPlain(ctx context.Context, chars []rune) error {
 	first := -1
 	for i := range len(chars) + 1 {
-		blank := i == len(chars) || isBlank(chars[i])
+		blank := i == len(chars) || separatesWords(chars, i)
 		if first >= 0 && (blank || chars[i-1] == lastHyphen) {
 			if len(r.words)%512 == 0 && ctx.Err() != nil {
 				return context.Cause(ctx)
@@ -238,7 +240,7 @@ func (r *textReader) word(chars []rune, first, end int) error {
 	if stepped && slices.ContainsFunc(chars[first:end], unicode.IsDigit) {
 		return r.splitSuperscripts(chars, first, end)
 	}
-	return r.add(chars, first, end, box)
+	return r.add(chars, first, end, box, int32(n) == 1)
 }
 
 // blank notes a blank that has a shape: the font draws something there.
@@ -257,24 +259,6 @@ func (r *textReader) blank(i uint64) error {
 	return nil
 }
 
-// digits reads where the digits of a word are painted.
-func (r *textReader) digits(chars []rune, first, end int) (out []Digit, err error) {
-	in := r.in
-	for i := first; i < end; i++ {
-		if chars[i] < '0' || chars[i] > '9' {
-			continue
-		}
-		ok, err := in.quick("FPDFText_GetCharBox", r.page, uint64(i), in.out(0, 8), in.out(1, 8), in.out(2, 8), in.out(3, 8))
-		if err != nil {
-			return nil, err
-		}
-		if ok != 0 {
-			out = append(out, Digit{chars[i], r.g.rect(in.float64At(0), in.float64At(2), in.float64At(1), in.float64At(3))})
-		}
-	}
-	return out, nil
-}
-
 // split finds, character by character, where a run jumps to another line or
 // column without a blank, and adds the parts.
 func (r *textReader) split(chars []rune, first, end int) error {
@@ -290,14 +274,14 @@ func (r *textReader) split(chars []rune, first, end int) error {
 		}
 		part := r.g.rect(in.float64At(0), in.float64At(2), in.float64At(1), in.float64At(3))
 		if i > first && apart(box, part) {
-			if err := r.add(chars, first, i, box); err != nil {
+			if err := r.add(chars, first, i, box, false); err != nil {
 				return err
 			}
 			first, box = i, Rect{}
 		}
 		box = box.Union(part)
 	}
-	return r.add(chars, first, end, box)
+	return r.add(chars, first, end, box, false)
 }
 
 // apart says whether two parts of a run are too far from each other to be one word.
@@ -309,8 +293,8 @@ func apart(a, b Rect) bool {
 	return b.X0 > a.X1+reach || b.X1 < a.X0-reach || b.Y0 > a.Y1+reach/2 || b.Y1 < a.Y0-reach/2
 }
 
-// add appends one word with how it is painted.
-func (r *textReader) add(chars []rune, first, end int, box Rect) error {
+// add appends one word with how it is painted. isUniform reports that one text object paints all its characters.
+func (r *textReader) add(chars []rune, first, end int, box Rect, isUniform bool) error {
 	obj, err := r.loadStyle(first)
 	if err != nil {
 		return err
@@ -329,10 +313,17 @@ func (r *textReader) add(chars []rune, first, end int, box Rect) error {
 		text = append(text, c)
 	}
 	w.Text = string(text)
-	r.place(&w, r.s.order[uint32(obj)])
-	if w.Angle == 0 && w.Hidden == 0 {
-		if w.Digits, err = r.digits(chars, first, end); err != nil {
+	if mayBeNumber := len(text) == 1 || slices.ContainsFunc(text, unicode.IsDigit); !isUniform || mayBeNumber && w.Hidden == 0 {
+		painted, err := r.readChars(first, end)
+		if err != nil {
 			return err
+		}
+		w.setChars(text, painted)
+	}
+	r.place(&w, r.s.order[uint32(obj)])
+	for i, c := range w.Chars {
+		if text[i] >= '0' && text[i] <= '9' && w.Angle == 0 && w.Hidden == 0 {
+			w.Digits = append(w.Digits, Digit{text[i], c.Box})
 		}
 	}
 	r.words = append(r.words, w)

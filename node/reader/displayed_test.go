@@ -2,11 +2,14 @@ package reader_test
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // TestInvoiceValuesAreThoseDisplayed reads invoices whose markup once gave an accepted but wrong number or total.
@@ -57,4 +60,62 @@ func TestInvoiceValuesAreThoseDisplayed(t *testing.T) {
 		t.Fatal(err)
 	}
 	check("workbook", file.Bytes(), "INV-01042", "422.63")
+}
+
+func TestInvoiceIgnoresWhatItsFileDoesNotDisplay(t *testing.T) {
+	t.Parallel()
+	r := openReader(t)
+	for name, want := range map[string]struct {
+		field, value string
+		warning      doc.WarningCode
+	}{
+		"spaced-thousands.xlsx": {"gross_total", "1584.00", ""},
+		"uncalculated.xlsx":     {"invoice_number", "AJ-2041", doc.WarnPartOmitted},
+		"white-account.docx":    {"iban", "", doc.WarnHiddenText},
+		"white-digit.pdf":       {"gross_total", "216.00", doc.WarnHiddenText},
+		"transparent-minus.pdf": {"gross_total", "216.00", doc.WarnHiddenText},
+	} {
+		file, err := os.ReadFile("testdata/displayed/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		out, err := r.Read(t.Context(), input(file))
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		if got := strings.Join(out.Result.Values(want.field), ","); got != want.value {
+			t.Errorf("%s: %s is %q, want %q", name, want.field, got, want.value)
+		}
+		if want.warning != "" && !out.Result.HasWarning(want.warning) {
+			t.Errorf("%s: the warnings %q lack %s", name, out.Result.Warnings, want.warning)
+		}
+	}
+}
+
+// In German text, 1.125 would be more than a thousand.
+func TestCellKeepsItsNumberInAnyLanguage(t *testing.T) {
+	t.Parallel()
+	book := excelize.NewFile()
+	for i, row := range [][]any{
+		{"Nordlicht Baustoffe GmbH"}, {"Rechnung"}, {"Rechnungsnummer:", "R-2041"}, {"Rechnungsdatum:", "14.10.2026"},
+		{"Bezeichnung", "Menge", "Einzelpreis", "Betrag"}, {"Kies", 1.125, "80,00 €", "90,00 €"},
+		{"Sand", 2.375, "80,00 €", "190,00 €"}, {"Gesamtbetrag", nil, nil, "280,00 €"},
+	} {
+		if err := book.SetSheetRow("Sheet1", fmt.Sprint("A", i+1), &row); err != nil {
+			t.Fatal(err)
+		}
+	}
+	file, err := book.WriteToBuffer()
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := openReader(t).Read(t.Context(), input(file.Bytes()))
+	if err != nil || out.Result.Field("line_items") == nil {
+		t.Fatalf("got %+v, %v", out.Result, err)
+	}
+	cells := doc.Result{Fields: slices.Concat(out.Result.Field("line_items").Rows...)}
+	got := slices.Concat(cells.Values("quantity"), out.Result.Values("gross_total"))
+	if want := []string{"1.125", "2.375", "280.00"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }

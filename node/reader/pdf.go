@@ -98,12 +98,19 @@ func (p pdfDocument) Page(ctx context.Context, i int) (*decode.PDFPage, error) {
 		for k, d := range w.Digits {
 			digits[k] = decode.PDFDigit{Says: d.Says, Box: decode.PDFRect(d.Box)}
 		}
+		chars := make([]decode.PDFChar, len(w.Chars))
+		for k, c := range w.Chars {
+			chars[k] = decode.PDFChar{
+				Box: decode.PDFRect(c.Box), Baseline: c.Baseline, Size: c.Size, Luma: c.Luma,
+				Invisible: c.Hidden&pdfium.Invisible != 0, Tiny: c.Hidden&pdfium.Tiny != 0,
+			}
+		}
 		out.Words = append(out.Words, decode.PDFWord{
 			Text: w.Text, Box: decode.PDFRect(w.Box), Baseline: w.Baseline, Size: w.Size, Angle: w.Angle, Slanted: w.Slanted, Luma: w.Luma,
 			Invisible: w.Hidden&(pdfium.Invisible|pdfium.Covered) != 0,
 			Misplaced: w.Hidden&(pdfium.Tiny|pdfium.OffPage) != 0,
 			Broken:    w.Broken, Garbled: w.Garbled, Visual: w.Visual, Digits: digits,
-			Font: w.Font, Style: style, Order: i + 1,
+			Font: w.Font, Style: style, Order: i + 1, Chars: chars,
 		})
 	}
 	return out, nil

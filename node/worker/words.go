@@ -163,7 +163,8 @@ func (w *Worker) DisplayImage(ctx context.Context, r doc.Record, page, width int
 
 // pageImage returns a page image from the cache, or renders and caches it.
 func (w *Worker) pageImage(ctx context.Context, r doc.Record, page, width int, display bool) ([]byte, error) {
-	key, render := fmt.Sprintf("%s/%d/%d", r.SHA256, page, width), w.cfg.Reader().PageImage
+	// The image of an Office file shows the words that were read, so it depends on the reader's revision.
+	key, render := fmt.Sprintf("%s/%d/%d/%s", r.SHA256, page, width, extract.Revision), w.cfg.Reader().PageImage
 	if display {
 		key, render = key+"/display"+reader.DisplayFonts(), w.cfg.Reader().DisplayImage
 	}

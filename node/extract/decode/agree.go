@@ -62,11 +62,9 @@ func (p *pdfPages) agree(ctx context.Context, n int, src *PDFPage, fields []PDFF
 			return l, err
 		}
 		l.small = small
-		before := len(l.words)
-		l.words = small.seen(l.words)
-		l.dropped += before - len(l.words)
-		hidden += before - len(l.words)
-		l.words = append(l.words, small.formFieldWords(fields)...)
+		visible, invisible := small.keepVisible(l.words)
+		l.dropped, hidden = l.dropped+invisible, hidden+invisible
+		l.words = slices.Concat(visible, small.formFieldWords(fields))
 		share, rest := small.uncovered(l.words, src.Pictures)
 		intact, garbled := splitGarbled(l.words)
 		if l.ok = readable(intact) && share <= maxUncovered; l.ok {
@@ -204,52 +202,4 @@ func (v *view) box(r PDFRect, margin int) image.Rectangle {
 func (v *view) points(b image.Rectangle) PDFRect {
 	s := v.scale
 	return PDFRect{float64(b.Min.X) / s, float64(b.Min.Y) / s, float64(b.Max.X) / s, float64(b.Max.Y) / s}
-}
-
-// seen keeps the words that stand out from what they stand on, in the direction
-// that their colour says: dark on light or light on dark.
-func (v *view) seen(words []PDFWord) []PDFWord {
-	kept := words[:0]
-	for _, w := range words {
-		if v.shows(w) {
-			kept = append(kept, w)
-		}
-	}
-	return kept
-}
-
-func (v *view) shows(w PDFWord) bool {
-	b := v.box(w.Box, 1)
-	if b.Empty() {
-		return false
-	}
-	var count [16]int // brightness in steps of 16
-	darkest, lightest := 255, 0
-	for y := b.Min.Y; y < b.Max.Y; y++ {
-		for x := b.Min.X; x < b.Max.X; x++ {
-			g := int(v.img.Pix[y*v.img.Stride+x])
-			count[g/16]++
-			darkest, lightest = min(darkest, g), max(lightest, g)
-		}
-	}
-	paper := 0
-	for i, n := range count {
-		if n >= count[paper] {
-			paper = i
-		}
-	}
-	ground := paper*16 + 8
-	if paper == 15 {
-		ground = 255
-	}
-	ink := int(w.Luma)
-	switch {
-	case ink < ground-contrast/2:
-		return darkest < ground-contrast/2
-	case ink > ground+contrast/2:
-		return lightest > ground+contrast/2
-	}
-	// Nearly the colour of its ground: either hidden, or so bold that its own ink
-	// is most of what is seen here. Then it has edges.
-	return lightest-darkest > 4*contrast
 }

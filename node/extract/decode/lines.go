@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/internal/extract/core/direction"
+	"github.com/recto-edge/recto/internal/extract/read/office"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -35,7 +36,7 @@ func lines(words []PDFWord, place placer) []doc.Word {
 		}
 		all = append(all, placed{
 			w: doc.Word{
-				Text: w.Text, Box: b, Confidence: 1,
+				Text: w.Text, Box: b, Confidence: 1, Number: w.number,
 				Size: float32(math.Round(min(w.Size*place.scale, math.MaxInt16)*2) / 2), Font: uint16(min(w.Font, math.MaxUint16)), Style: w.Style, Order: w.Order,
 			},
 			baseline: base,
@@ -72,14 +73,14 @@ func lines(words []PDFWord, place placer) []doc.Word {
 	return out
 }
 
-// normalise returns text in NFC, without direction marks, and with letters in place of the code points that fonts use
-// for their glyphs: presentation forms and radicals.
+// normalise returns text in NFC, without zero-width characters, and with letters in place of the code points that fonts
+// use for their glyphs: presentation forms and radicals.
 func normalise(text string) string {
 	if !strings.ContainsFunc(text, func(c rune) bool { return c >= 0x300 }) {
 		return text
 	}
 	var b strings.Builder
-	for _, c := range text {
+	for _, c := range office.StripZeroWidth(text) {
 		switch {
 		case unicode.Is(unicode.Bidi_Control, c):
 		case radicals[c] != 0:

@@ -19,15 +19,16 @@ import (
 
 // Reasons why a part is not a document.
 const (
-	reasonEmpty       = "the file is empty"
-	reasonMetadata    = "it contains only file system metadata"
-	reasonLogo        = "it appears to be a logo or a banner"
-	reasonNote        = "it is a covering note"
-	reasonNoAmount    = "it contains no amount"
-	reasonTable       = "CSV files are not read as documents"
-	reasonAncillary   = "it is a signature, a calendar entry or another accompanying file"
-	reasonHiddenSheet = "the sheet is hidden"
-	reasonLink        = "the invoice appears to be behind a link, and Recto does not follow links: download the invoice and upload it"
+	reasonEmpty        = "the file is empty"
+	reasonMetadata     = "it contains only file system metadata"
+	reasonLogo         = "it appears to be a logo or a banner"
+	reasonNote         = "it is a covering note"
+	reasonNoAmount     = "it contains no amount"
+	reasonTable        = "CSV files are not read as documents"
+	reasonAncillary    = "it is a signature, a calendar entry or another accompanying file"
+	reasonHiddenSheet  = "the sheet is hidden"
+	reasonUncalculated = "the formula has no stored result: open the workbook in a spreadsheet program and save it"
+	reasonLink         = "the invoice appears to be behind a link, and Recto does not follow links: download the invoice and upload it"
 )
 
 // bodyName names the body of a message among its parts.

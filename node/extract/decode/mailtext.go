@@ -68,28 +68,28 @@ func errorText(err error) string {
 	return err.Error()
 }
 
-// blocks returns the body of m for layout. It prefers the HTML version, and adds or substitutes the plain text if
+// document returns the body of m for layout. It prefers the HTML version, and adds or substitutes the plain text if
 // the HTML version lacks its amounts. It fails if the only version with an amount exceeds a limit.
-func (m *letter) blocks() ([]office.Block, error) {
+func (m *letter) document() (office.Document, error) {
 	plain := string(bytes.TrimSpace(m.plain))
-	blocks, err := office.HTML(string(m.html))
+	body, err := office.HTML(string(m.html))
 	if errors.Is(err, office.ErrLarge) && amountPattern.Match(m.html) && !amountPattern.MatchString(plain) {
-		return nil, err
+		return office.Document{}, err
 	}
-	inHTML, inPlain := amountsIn(blockText(blocks)), amountsIn(plain)
+	inHTML, inPlain := amountsIn(blockText(body.Blocks)), amountsIn(plain)
 	switch {
-	case err != nil || office.Empty(blocks) || len(inHTML) == 0 && len(inPlain) > 0:
-		return office.Plain(plain), nil
+	case err != nil || office.Empty(body.Blocks) || len(inHTML) == 0 && len(inPlain) > 0:
+		return office.Document{Blocks: office.Plain(plain)}, nil
 	case !containsAll(inHTML, inPlain) && !containsAll(amountsIn(string(m.html)), subtract(inPlain, inHTML)): // not if the HTML hides them
-		return append(blocks, office.Plain(plain)...), nil
+		body.Blocks = append(body.Blocks, office.Plain(plain)...)
 	}
-	return blocks, nil
+	return body, nil
 }
 
 // text returns the visible text of the body of m, with single spaces between words.
 func (m *letter) text() (string, error) {
-	blocks, err := m.blocks()
-	text := blockText(blocks)
+	body, err := m.document()
+	text := blockText(body.Blocks)
 	if text == "" { // flow drops plain text that is over its limit
 		text = strings.Join(strings.Fields(string(m.plain)), " ")
 	}

@@ -65,9 +65,16 @@ func (d portDocument) Page(ctx context.Context, i int) (*decode.PDFPage, error) 
 		for _, x := range w.Digits {
 			digits = append(digits, decode.PDFDigit{Says: x.Says, Box: decode.PDFRect(x.Box)})
 		}
+		chars := make([]decode.PDFChar, len(w.Chars))
+		for k, c := range w.Chars {
+			chars[k] = decode.PDFChar{
+				Box: decode.PDFRect(c.Box), Baseline: c.Baseline, Size: c.Size, Luma: c.Luma,
+				Invisible: c.Hidden&pdfium.Invisible != 0, Tiny: c.Hidden&pdfium.Tiny != 0,
+			}
+		}
 		out.Words = append(out.Words, decode.PDFWord{
-			Digits: digits,
-			Text:   w.Text, Box: decode.PDFRect(w.Box), Baseline: w.Baseline, Size: w.Size, Angle: w.Angle,
+			Digits: digits, Chars: chars, Order: len(out.Words) + 1,
+			Text: w.Text, Box: decode.PDFRect(w.Box), Baseline: w.Baseline, Size: w.Size, Angle: w.Angle,
 			Luma: w.Luma, Broken: w.Broken,
 			Invisible: w.Hidden&(pdfium.Invisible|pdfium.Covered) != 0,
 			Misplaced: w.Hidden&(pdfium.Tiny|pdfium.OffPage) != 0,

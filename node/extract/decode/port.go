@@ -82,6 +82,20 @@ type PDFWord struct {
 	Font      int // numbers the fonts of the page, from 1
 	Style     doc.TextStyle
 	Order     int // position in the drawing order, from 1
+	// Chars has an element for each character of Text. If it is empty, the word is visible or hidden as a whole.
+	Chars []PDFChar
+
+	number    string // see doc.Word
+	isTrimmed bool   // hidden characters were removed
+}
+
+// PDFChar describes how one character of a word is painted.
+type PDFChar struct {
+	Box            PDFRect
+	Baseline, Size float64
+	Luma           uint8
+	Invisible      bool // painted without ink
+	Tiny           bool // too small to be seen
 }
 
 // PDFDigit is a digit of a word that is upright, and where it is painted.

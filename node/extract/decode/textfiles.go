@@ -37,9 +37,9 @@ func (f *File) openText(in Input, refusal error) error {
 	if f.Kind, f.MayBeEInvoice = KindText, class == einvoice.Unsupported; class == einvoice.Supported {
 		f.Kind = KindXML
 	}
-	blocks, err := textfile.Blocks(text, class == einvoice.Other && isHTML([]byte(text[:min(len(text), 4096)])))
+	document, err := textfile.Read(text, class == einvoice.Other && isHTML([]byte(text[:min(len(text), 4096)])))
 	if err == nil {
-		err = f.paginate(blocks, office.WidePages)
+		err = f.paginate(document, office.WidePages)
 	}
 	return textFileError(err)
 }

@@ -20,13 +20,14 @@ type textPages struct {
 	limits Limits
 }
 
-// paginate lays out text blocks as pages and makes them the pages of f.
-func (f *File) paginate(blocks []office.Block, layOut func([]office.Block) ([]office.Page, error)) error {
-	pages, err := layOut(blocks)
+// paginate lays out a document as pages and makes them the pages of f.
+func (f *File) paginate(document office.Document, layOut func([]office.Block) ([]office.Page, error)) error {
+	f.warnOfOmissions(document)
+	pages, err := layOut(document.Blocks)
 	if err != nil {
 		return officeError(err)
 	}
-	if office.Empty(blocks) {
+	if office.Empty(document.Blocks) {
 		return noPages()
 	}
 	f.pages, f.NumPages = &textPages{pages, f.limits}, len(pages)
@@ -40,7 +41,10 @@ func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 	from := p.all[n-1]
 	words := make([]PDFWord, 0, len(from.Words))
 	for _, w := range from.Words {
-		words = append(words, PDFWord{Text: w.Text, Baseline: w.Y, Size: w.Size, Style: w.Style, Box: PDFRect{w.X, w.Y - w.Ascent, w.X + w.Width, w.Y + w.Bottom}})
+		words = append(words, PDFWord{
+			Text: office.StripInvisible(w.Text), Baseline: w.Y, Size: w.Size, Style: w.Style, number: w.Number,
+			Box: PDFRect{w.X, w.Y - w.Ascent, w.X + w.Width, w.Y + w.Bottom},
+		})
 	}
 	pg := &Page{TextOK: true, Blank: len(words) == 0}
 	paperWidth, paperHeight := from.Points()
@@ -93,19 +97,27 @@ func isXLS(r io.ReaderAt, size int64) (found bool) {
 // maxHiddenSheets limits the hidden sheets that are named in warnings.
 const maxHiddenSheets = 20
 
-// layOutOffice makes the pages of f from an Office document, and warns of its hidden content.
-func (f *File) layOutOffice(document office.Document) error {
-	f.Kind = KindOffice
+// warnOfOmissions adds a warning to f for each kind of content that the blocks of document lack.
+func (f *File) warnOfOmissions(document office.Document) {
 	if document.HiddenWords > 0 {
 		f.addWarning(doc.NewWarning(doc.WarnHiddenText, document.HiddenWords))
+	}
+	if len(document.Uncalculated) > 0 {
+		cells := clean(strings.Join(document.Uncalculated, ", "))
+		f.addWarning(doc.NewWarning(doc.WarnPartOmitted, cells, reasonUncalculated))
 	}
 	for _, name := range document.HiddenSheets[:min(len(document.HiddenSheets), maxHiddenSheets)] {
 		f.addWarning(doc.NewWarning(doc.WarnPartSkipped, clean(name[:min(len(name), 255)]), reasonHiddenSheet))
 	}
+}
+
+// layOutOffice makes the pages of f from an Office document.
+func (f *File) layOutOffice(document office.Document) error {
+	f.Kind = KindOffice
 	if office.Overflows(document.Blocks) {
-		return f.paginate(document.Blocks, office.WidePages)
+		return f.paginate(document, office.WidePages)
 	}
-	return f.paginate(document.Blocks, office.Pages)
+	return f.paginate(document, office.Pages)
 }
 
 // officeError maps an error from package flow to a doc.Error.
@@ -124,11 +136,11 @@ var amountPattern = regexp.MustCompile(`\d[.,]\d{2}(?:\D|$)`)
 
 // openMailBody lays out the body of an e-mail, whose visible text is given, as the pages of f.
 func (f *File) openMailBody(message letter, text string) error {
-	blocks, err := message.blocks()
+	body, err := message.document()
 	if err != nil {
 		return officeError(err)
 	}
-	blocks = append(blocks, office.Block{})
+	body.Blocks = append(body.Blocks, office.Block{})
 	names := []string{"From", "Date", "Subject"}
 	if isTyped(message.header) {
 		names = []string{"From", "To", "Cc", "Date", "Subject"}
@@ -138,10 +150,10 @@ func (f *File) openMailBody(message letter, text string) error {
 			continue
 		}
 		if v := decoded(message.header.Get(name)); v != "" {
-			blocks = append(blocks, office.Block{Text: name + ": " + v})
+			body.Blocks = append(body.Blocks, office.Block{Text: name + ": " + v})
 		}
 	}
-	return f.paginate(blocks, office.Pages)
+	return f.paginate(body, office.Pages)
 }
 
 // openContainer opens an archive, an e-mail or an Office document (which is a ZIP archive).

@@ -45,6 +45,8 @@ type Token struct {
 	Cell int // index of its cell in the row
 	// Attached is true if the token continues the previous one without a space.
 	Attached bool
+	// Number is that of the spreadsheet cell whose word the token is from; see [doc.Word].
+	Number string
 }
 
 // Span is the token range [From, To) of a row.

@@ -203,7 +203,7 @@ var wordWithAmount = locale.NewPattern(`^(\p{L}{3,}?)(?:{money signs}|\p{Sc})\d[
 // Times and ratios are not split. The tokens are appended to out.
 func splitWord(out []Token, w doc.Word) []Token {
 	if w.Text != "" && !strings.ContainsAny(w.Text, ":=#") && !strings.Contains(w.Text, "：") && utf8.ValidString(w.Text) && !wordWithAmount.Pattern.MatchString(w.Text) {
-		return append(out, Token{Text: w.Text, Squash: value.Squash(w.Text), Box: w.Box, Conf: w.Confidence})
+		return append(out, Token{Text: w.Text, Squash: value.Squash(w.Text), Box: w.Box, Conf: w.Confidence, Number: w.Number})
 	}
 	rs := []rune(w.Text)
 	from := 0
@@ -214,7 +214,7 @@ func splitWord(out []Token, w doc.Word) []Token {
 		width := w.Box.W()
 		box := doc.Box{w.Box[0] + width*from/len(rs), w.Box[1], w.Box[0] + width*to/len(rs), w.Box[3]}
 		text := string(rs[from:to])
-		out = append(out, Token{Text: text, Squash: value.Squash(text), Box: box, Conf: w.Confidence})
+		out = append(out, Token{Text: text, Squash: value.Squash(text), Box: box, Conf: w.Confidence, Number: w.Number})
 		from = to
 	}
 	for i := 1; i < len(rs)-1; i++ {

@@ -19,7 +19,8 @@ func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 		if parentheticalAmount.MatchString(r.Text[start:]) {
 			a.Value = strings.TrimPrefix(a.Value, "-")
 		}
-		if c := CandidateAt(r, doc.Money, start, end, a.Value); ok && !OverlapsAny(c.At, dates) {
+		c := CandidateAt(r, doc.Money, start, end, a.Value)
+		if ok && !OverlapsAny(c.At, dates) && !contradictsCell(r, c, h) {
 			c.Currency, c.Decimals = a.Currency, a.Decimals
 			if h.HasThreeDecimals() && a.Decimals == value.MaxDecimals {
 				c.Decimals = 2 // the cross-checks rely on amounts with cents

@@ -59,7 +59,7 @@ func (o originEvidence) thousandthsSeparator() (shown, likely byte) {
 		}
 	}
 	switch {
-	case seen['.'] && !seen[',']:
+	case seen['.'] && !seen[','], o.hasCellThousandths():
 		return '.', 0
 	case seen[','] && !seen['.']:
 		return ',', 0

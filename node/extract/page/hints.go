@@ -72,6 +72,9 @@ func (o originEvidence) inferHints() value.Hints {
 		}
 	}
 	h.Decimal, h.DollarSigns = n.decimalSeparator(), dollars > 1
+	if o.hasCellThousandths() {
+		h.Decimal = '.'
+	}
 	if h.Decimal == 0 && o.isNonLatin() && locale.IsWhole(h.Currency) {
 		h.Decimal = n.oppositeOfThousands()
 	}

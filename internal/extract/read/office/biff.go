@@ -55,6 +55,9 @@ func (r *biffRecord) uint(size int) (n int) {
 	return n
 }
 
+// uint64 reads a little-endian unsigned integer of eight bytes.
+func (r *biffRecord) uint64() uint64 { return uint64(uint32(r.uint(4))) | uint64(r.uint(4))<<32 }
+
 // skip discards n bytes.
 func (r *biffRecord) skip(n int) {
 	for n > 0 && r.remaining() {

@@ -2,19 +2,24 @@ package office
 
 import (
 	"math"
-	"math/big"
 	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 )
 
 // A cell has the digits, currency and other text that Excel displays, with three exceptions, because their meaning
 // would depend on the reader's country: numbers have no thousands separators, negative numbers have a minus sign in
 // place of brackets or a colour, and dates are written as yyyy-mm-dd.
 
-const isoDate = "yyyy-mm-dd"
+const (
+	isoDate = "yyyy-mm-dd"
+	// dateOrTime stands for the built-in formats that are a date in Japan and a time in China.
+	dateOrTime = "[<1]h:mm:ss;" + isoDate
+)
 
 // builtinFormats maps the IDs of Excel's built-in number formats to format codes.
 var builtinFormats = map[int]string{
@@ -22,18 +27,23 @@ var builtinFormats = map[int]string{
 	14: isoDate, 15: isoDate, 16: isoDate, 17: "mmm-yy", 18: "h:mm AM/PM", 19: "h:mm:ss AM/PM", 20: "h:mm", 21: "h:mm:ss", 22: isoDate + " hh:mm",
 	28: isoDate, 29: isoDate, 30: isoDate, 31: isoDate, 32: "h:mm", 33: "h:mm:ss", 37: "0", 38: "0", 39: "0.00", 40: "0.00",
 	41: "0", 42: "0", 43: "0.00", 44: "0.00", 45: "mm:ss", 46: "[h]:mm:ss", 47: "mm:ss.0", 48: "0.0E+00", 58: isoDate,
+	27: isoDate, 36: isoDate, 50: isoDate, 51: isoDate, 52: isoDate, 53: isoDate, 54: isoDate, 57: isoDate,
+	34: dateOrTime, 35: dateOrTime, 55: dateOrTime, 56: dateOrTime,
 }
 
 var (
 	// formatLiterals matches the parts of a format code that are not placeholders: text, padding, and a colour, currency
 	// or condition in brackets.
-	formatLiterals = regexp.MustCompile(`"[^"]*"|\\.|_.|\*.|\[[^\]]*\]`)
-	condition      = regexp.MustCompile(`^\[(<>|[<>]?=?) *(-?[\d.]+)\]$`)
-	grouping       = regexp.MustCompile(`([#0?])\\?,([#0?])`)
-	general        = regexp.MustCompile(`(?i)general`)
-	systemDate     = regexp.MustCompile(`(?i)\[\$-(?:f800|x-sysdate)\]`)
-	plainDecimals  = regexp.MustCompile(`^[^.e/,]*(?:\.([0#?]*))?[^e/,]*$`)
-	brackets       = strings.NewReplacer("(", "", ")", "")
+	formatLiterals  = regexp.MustCompile(`"[^"]*"|\\.|_.|\*.|\[[^\]]*\]`)
+	condition       = regexp.MustCompile(`^\[(<>|[<>]?=?) *(-?[\d.]+)\]$`)
+	grouping        = regexp.MustCompile(`([#0?])\\?,([#0?])`)
+	general         = regexp.MustCompile(`(?i)general`)
+	systemDate      = regexp.MustCompile(`(?i)\[\$-(?:f800|x-sysdate)\]`)
+	powerOrFraction = regexp.MustCompile(`e[-+]|[#0?] */ *[#?\d]`)
+	// bareCurrency matches a currency that is not quoted, and whose letters would otherwise stand for parts of a date.
+	bareCurrency = regexp.MustCompile(`^ *[a-z]{3} *[#0][#0?,. ']*$|^ *[#0][#0?,. ']*[a-z]{3} *$`)
+	elapsedTime  = regexp.MustCompile(`(?i)\[(?:h+|m+|s+)\]`)
+	brackets     = strings.NewReplacer("(", "", ")", "")
 )
 
 // formatSection is one of the parts of a format code that semicolons separate.
@@ -42,7 +52,8 @@ type formatSection struct {
 	placeholders string // in lower case
 	operator     string // of the section's condition, if it has one
 	operand      float64
-	scale        int // the power of ten by which the last displayed digit is below 1, or -1 if the section does not round so
+	ink          colour.Colour // that replaces the colour of the font, or 0
+	digits       *digitPattern // nil if Excelize applies the code
 }
 
 // parseFormat splits a format code into its sections.
@@ -57,18 +68,22 @@ func parseFormat(code string) (sections []formatSection) {
 
 // parseSection parses the code of a section. masked is the code in lower case, with spaces in place of its literals.
 func parseSection(code, masked string) formatSection {
-	s := formatSection{scale: -1}
+	var s formatSection
 	s.code = formatLiterals.ReplaceAllStringFunc(code, func(literal string) string {
 		switch m := condition.FindStringSubmatch(literal); {
 		case m != nil:
 			s.operator = m[1]
 			s.operand, _ = strconv.ParseFloat(m[2], 64) // 0 for a malformed number
 		case literal[0] == '[' && !strings.ContainsAny(literal[1:2], "$hHmMsSD"), strings.EqualFold(literal, "[magenta]"):
+			s.ink = colour.Parse(strings.Trim(literal, "[]"))
 		case literal[0] != '_' && literal[0] != '*':
 			return literal
 		}
 		return ""
 	})
+	if bareCurrency.MatchString(masked) {
+		masked = "0"
+	}
 	if strings.Contains(masked, "general") {
 		s.code, masked = general.ReplaceAllString(s.code, "0.##########"), "0.##########"
 	}
@@ -81,16 +96,22 @@ func parseSection(code, masked string) formatSection {
 			s.code += " hh:mm" + strings.Repeat(":ss", min(strings.Count(masked, "s"), 1))
 		}
 	}
-	s.code, s.placeholders = grouping.ReplaceAllString(grouping.ReplaceAllString(s.code, "$1$2"), "$1$2"), masked
-	if m := plainDecimals.FindStringSubmatch(grouping.ReplaceAllString(masked, "$1$2")); m != nil && !s.isTime() {
-		s.scale = len(m[1]) + 2*strings.Count(masked, "%")
+	if s.placeholders = masked; !s.isTime() && !powerOrFraction.MatchString(masked) {
+		s.digits = parseDigitPattern(s.code)
 	}
+	s.code = grouping.ReplaceAllString(s.code, "$1$2")
 	return s
 }
 
 // isTime reports whether s displays a date or a time.
 func (s formatSection) isTime() bool {
-	return strings.ContainsAny(s.placeholders, "ymdhs") || strings.Contains(strings.ToLower(s.code), "[h")
+	return strings.ContainsAny(s.placeholders, "ymdhs") || elapsedTime.MatchString(s.code)
+}
+
+// isDate reports whether s displays a date, and not only a time or a duration.
+func (s formatSection) isDate() bool {
+	hasClock := strings.ContainsAny(s.placeholders, "hs")
+	return s.isTime() && !elapsedTime.MatchString(s.code) && (!hasClock || strings.ContainsAny(s.placeholders, "yd"))
 }
 
 // appliesTo reports whether x meets the condition of s. It is true if s has no condition.
@@ -112,14 +133,14 @@ type cellFormatter struct {
 	formats  map[string][]formatSection
 }
 
-// format returns the text that the cell with the value v displays.
-func (f *cellFormatter) format(v Value) string {
+// format returns the text that the cell with the value v displays, and the colour that its format sets, if any.
+func (f *cellFormatter) format(v Value) (string, colour.Colour) {
 	isGeneral := v.Format == "" || v.Format == "@" || strings.EqualFold(v.Format, "General")
 	if v.IsNumber && (isGeneral || !(math.Abs(v.Number) < 1e15)) {
-		return formatGeneral(v.Number)
+		return formatGeneral(v.Number), 0
 	}
 	if isGeneral || v.Failed {
-		return v.Text
+		return v.Text, 0
 	}
 	if f.formats[v.Format] == nil {
 		if f.formats == nil || len(f.formats) >= maxCachedFormats {
@@ -129,21 +150,21 @@ func (f *cellFormatter) format(v Value) string {
 	}
 	sections := f.formats[v.Format]
 	if v.IsNumber {
-		return f.formatNumber(v.Number, sections)
+		chosen := chooseSection(v.Number, sections)
+		return f.formatNumber(v.Number, sections, chosen), sections[chosen].ink
 	}
 	switch last := sections[len(sections)-1]; {
 	case len(sections) >= 4 && last.code == "":
-		return ""
+		return "", 0
 	case last.code == "@" || strings.Count(last.placeholders, "@") != 1:
-		return v.Text
+		return v.Text, 0
 	default:
-		return f.apply(last.code, v.Text, v.Text)
+		return f.apply(last.code, v.Text, v.Text), last.ink
 	}
 }
 
-// formatNumber formats x by the section that applies to it.
-func (f *cellFormatter) formatNumber(x float64, sections []formatSection) string {
-	chosen := 0
+// chooseSection returns the index of the section that applies to x.
+func chooseSection(x float64, sections []formatSection) (chosen int) {
 	switch {
 	case sections[0].operator != "":
 		for chosen < len(sections)-1 && !sections[chosen].appliesTo(x) {
@@ -154,6 +175,11 @@ func (f *cellFormatter) formatNumber(x float64, sections []formatSection) string
 	case x == 0 && len(sections) > 2 && !strings.Contains(sections[2].code, "-"): // a dash would not be read as 0
 		chosen = 2
 	}
+	return chosen
+}
+
+// formatNumber formats x by the section with the index chosen.
+func (f *cellFormatter) formatNumber(x float64, sections []formatSection, chosen int) string {
 	const lastDate = 2_958_466
 	if s := sections[chosen]; s.isTime() && (x < 0 || x >= lastDate) || strings.Contains(s.placeholders, "@") {
 		return formatGeneral(x)
@@ -173,12 +199,12 @@ func (f *cellFormatter) formatNumber(x float64, sections []formatSection) string
 
 // applySection formats x, which is not negative.
 func (f *cellFormatter) applySection(s formatSection, x float64) string {
-	if s.code == "" {
-		return ""
+	const daysUntil1904 = 1462
+	if s.digits != nil {
+		return strings.Join(strings.Fields(s.digits.format(x)), " ")
 	}
-	// Excel rounds a number's first 15 decimal digits, so that 1.005 becomes 1.01. Excelize would round the binary number.
-	if exact, ok := new(big.Rat).SetString(strconv.FormatFloat(x, 'e', 14, 64)); ok && s.scale >= 0 {
-		x, _ = strconv.ParseFloat(exact.FloatString(s.scale), 64) // FloatString returns a valid number
+	if f.uses1904 && s.isDate() {
+		x += daysUntil1904
 	}
 	return strings.Join(strings.Fields(f.apply(s.code, x, formatGeneral(x))), " ")
 }
@@ -194,9 +220,8 @@ func (f *cellFormatter) apply(code string, value any, fallback string) (text str
 	var err error
 	if f.book == nil {
 		f.book, f.styles = excelize.NewFile(), map[string]int{}
-		err = f.book.SetWorkbookProps(&excelize.WorkbookPropsOptions{Date1904: &f.uses1904})
 	}
-	if err == nil && f.styles[code] == 0 {
+	if f.styles[code] == 0 {
 		f.styles[code], err = f.book.NewStyle(&excelize.Style{CustomNumFmt: &code})
 	}
 	if err != nil || f.book.SetCellValue(sheet, cell, value) != nil || f.book.SetCellStyle(sheet, cell, cell, f.styles[code]) != nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/read/markup"
+	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -15,7 +16,8 @@ type wordReader struct {
 	styles    wordStyles
 	numbering wordNumbering
 	notes     map[string]*wordNotes // by the name of the element that refers to a note
-	hidden    strings.Builder       // the hidden text
+	hidden    int                   // the number of hidden words
+	ground    colour.Colour         // behind the content that is being read
 }
 
 // readDocx reads a Word document: first the headers, then the body, its footnotes and endnotes, and the footers.
@@ -30,8 +32,12 @@ func readDocx(p *officePackage) (Document, error) {
 			return Document{}, err
 		}
 	}
-	body = body.First("document/body")
 	r := &wordReader{styles: newWordStyles(parts["styles"]), notes: map[string]*wordNotes{}}
+	if r.ground = colour.ParseBackground(body.First("document/background").Attr("color")); r.ground != 0 && r.ground != colour.White {
+		r.ground = colour.Unknown // Word displays the colour, but does not print it
+	}
+	body = body.First("document/body")
+	r.noteDrawings(body)
 	r.numbering = newWordNumbering(parts["numbering"], r.styles)
 	for kind, first := range map[string]string{"footnote": "1", "endnote": "i"} {
 		r.notes[kind+"Reference"] = newWordNotes(parts[kind+"s"], first, body.First("sectPr/"+kind+"Pr"), parts["settings"].First("settings/"+kind+"Pr"))
@@ -43,7 +49,7 @@ func readDocx(p *officePackage) (Document, error) {
 	blocks := r.appendBlocks(heads, body)
 	blocks = r.appendNotes(r.appendNotes(blocks, r.notes["footnoteReference"]), r.notes["endnoteReference"])
 	feet, err := r.readHeaderFooterParts(p, links, "footer")
-	return Document{Blocks: append(blocks, feet...), HiddenWords: len(strings.Fields(r.hidden.String()))}, err
+	return Document{Blocks: append(blocks, feet...), HiddenWords: r.hidden}, err
 }
 
 // readHeaderFooterParts reads the page headers or page footers of a Word document. kind is "header" or "footer",
@@ -71,6 +77,7 @@ func (r *wordReader) readHeaderFooterParts(p *officePackage, links []relation, k
 		if err != nil {
 			return nil, err
 		}
+		r.noteDrawings(t)
 		blocks := r.appendBlocks(nil, t.First("*"))
 		var all strings.Builder
 		walkText(blocks, func(s string) { all.WriteString(s) })
@@ -105,6 +112,7 @@ func (r *wordReader) appendParagraph(out []Block, n *markup.Node) []Block {
 	properties := n.First("pPr")
 	style := r.styles.resolve(properties.First("pStyle").Attr("val"), 0).withProperties(properties)
 	p := &wordParagraph{reader: r, before: out, format: style.format, Block: Block{Kind: doc.BlockParagraph}}
+	p.format.ground = cmp.Or(p.format.ground, r.ground)
 	p.applyProperties(properties)
 	p.appendRuns(n, p.format)
 	isRemoved := properties.First("rPr/del|moveFrom") != nil || p.format.with(wordFormat(properties.First("rPr"))).hidden
@@ -116,7 +124,9 @@ func (r *wordReader) appendParagraph(out []Block, n *markup.Node) []Block {
 	} else if p.Marker != "" {
 		p.Kind = doc.BlockListItem
 	}
-	return append(p.before, p.text.paragraph(p.Block))
+	b := p.text.paragraph(p.Block)
+	r.hidden += p.text.hiddenWords()
+	return append(p.before, b)
 }
 
 // appendNotes appends the notes to which the text has referred.
@@ -145,6 +155,7 @@ func (r *wordReader) convertTable(n *markup.Node) (t Block) {
 			t.Widths = append(t.Widths, w)
 		}
 	}
+	shading := r.styles.tableShading(n.First("tblPr"))
 	merged := map[int]*Cell{} // by column, the cell that a vertical merge began with
 	for _, tr := range childrenNamed(n, "tr", "sdt|sdtContent|ins") {
 		if tr.First("trPr/del") != nil {
@@ -159,9 +170,11 @@ func (r *wordReader) convertTable(n *markup.Node) (t Block) {
 			row = append(row, Cell{Span: skipped})
 			column = row[0].columnSpan(0)
 		}
+		rowShading := cmp.Or(wordShading(tr.First("tblPrEx")), shading)
 		for _, c := range cells {
+			blocks := r.appendBlocksOn(cmp.Or(wordShading(c.First("tcPr")), rowShading), nil, c)
 			span := c.First("tcPr/gridSpan").Int("val")
-			row = append(row, Cell{Blocks: r.appendBlocks(nil, c), Span: span, mergedColumns: span, mergedRows: 1})
+			row = append(row, Cell{Blocks: blocks, Span: span, mergedColumns: span, mergedRows: 1})
 			cell := &row[len(row)-1]
 			if merge := c.First("tcPr/vMerge"); merge != nil && merge.Attr("val") != "restart" && merged[column] != nil && Empty(cell.Blocks) {
 				merged[column].mergedRows++
@@ -216,20 +229,22 @@ func (p *wordParagraph) applyProperties(n *markup.Node) {
 }
 
 // wordCharacters maps the elements that stand for a character to that character.
-var wordCharacters = map[string]string{"tab": "\t", "ptab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
+var wordCharacters = map[string]string{"tab": "\t", "ptab": "\t", "br": "\n", "cr": "\n"}
 
 // appendRuns appends the visible text of the runs in n to the paragraph, and collects their font size and text
 // boxes. format is the formatting of n.
 func (p *wordParagraph) appendRuns(n *markup.Node, format textFormat) {
 	for _, k := range n.Kids {
 		if format.hidden && n.Name == "r" {
-			p.reader.hidden.WriteString(k.Text)
+			p.text.writeFormatted(k.Text, format)
 			continue
 		}
 		switch k.Name {
 		case "t":
-			p.text.write(k.Text, format.style)
-		case "tab", "ptab", "br", "cr", "noBreakHyphen":
+			p.text.writeFormatted(k.Text, format)
+		case "noBreakHyphen":
+			p.text.writeFormatted("-", format)
+		case "tab", "ptab", "br", "cr":
 			p.text.write(wordCharacters[k.Name], 0)
 		case "footnoteReference", "endnoteReference":
 			p.text.writeNoteMark(p.reader.notes[k.Name].cite(k), format.style)
@@ -240,14 +255,11 @@ func (p *wordParagraph) appendRuns(n *markup.Node, format textFormat) {
 				p.Size = max(p.Size, half/2)
 			}
 		case "txbxContent":
-			p.before = p.reader.appendBlocks(p.before, k)
+			p.before = p.reader.appendBlocksOn(colour.Unknown, p.before, k)
 		case "pPr", "del", "moveFrom", "instrText", "delText", "Fallback": // invisible or duplicated content
 		case "r":
 			own := k.First("rPr")
-			run := p.format.with(p.reader.styles.resolve(own.First("rStyle").Attr("val"), 0).format).with(wordFormat(own))
-			if !run.hidden {
-				p.reader.hidden.WriteByte(' ')
-			}
+			run := p.format.with(p.reader.styles.resolve(own.First("rStyle").Attr("val"), 0).format).with(wordRunFormat(own))
 			p.appendRuns(k, run)
 		default:
 			p.appendRuns(k, format)

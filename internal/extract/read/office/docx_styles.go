@@ -33,13 +33,14 @@ func wordFormat(properties *markup.Node) (f textFormat) {
 
 // wordStyle is a paragraph or character style, including what it inherits.
 type wordStyle struct {
-	format    textFormat
-	heading   int    // level from 1, or 0
-	list      string // ID of the numbering
-	listLevel int    // from 0
+	format      textFormat
+	heading     int    // level from 1, or 0
+	list        string // ID of the numbering
+	listLevel   int    // from 0
+	shadesCells bool   // of a table style
 }
 
-// withProperties returns s overridden by the outline level and the numbering in a pPr element.
+// withProperties returns s overridden by the outline level, the shading and the numbering in a pPr element.
 func (s wordStyle) withProperties(n *markup.Node) wordStyle {
 	const bodyText = 9 // the outline level of text that is no heading
 	if level := n.First("outlineLvl"); level != nil {
@@ -48,6 +49,7 @@ func (s wordStyle) withProperties(n *markup.Node) wordStyle {
 	if level := n.First("numPr/ilvl"); level != nil {
 		s.listLevel = min(max(level.Int("val"), 0), maxListLevels-1)
 	}
+	s.format.ground = cmp.Or(wordShading(n), s.format.ground)
 	s.list = cmp.Or(n.First("numPr/numId").Attr("val"), s.list)
 	return s
 }
@@ -82,7 +84,8 @@ func (s wordStyles) resolve(id string, depth int) wordStyle {
 		style.heading, _ = strconv.Atoi(digit) // 0 for another character
 	}
 	style = style.withProperties(n.First("pPr"))
-	style.format = style.format.with(wordFormat(n.First("rPr")))
+	style.format = style.format.with(wordRunFormat(n.First("rPr")))
+	style.shadesCells = style.shadesCells || hasDescendant(n, "shd")
 	s.resolved[id] = style
 	return style
 }

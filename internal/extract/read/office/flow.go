@@ -23,6 +23,8 @@ type Document struct {
 	HiddenWords int
 	// HiddenSheets are the names of the hidden sheets, which Blocks omits.
 	HiddenSheets []string
+	// Uncalculated names the first cells whose formula has no stored result, such as D14. They are empty in Blocks.
+	Uncalculated []string
 }
 
 // Block is a paragraph or a table.
@@ -47,6 +49,7 @@ type Block struct {
 	RepeatsHeader bool
 
 	styles     []styledRange // of Text, in order
+	number     string        // see doc.Word.Number
 	unprinted  bool          // part of the structure, but not of the page: a sheet's name
 	rowNumbers []int         // the position of each of Rows in the file, if rows were omitted
 	measured   bool          // Widths are in points, and fit the content

@@ -132,13 +132,13 @@ func TestOpenDocument(t *testing.T) {
 }
 
 func TestLetters(t *testing.T) {
-	blocks, err := office.HTML(`<html><head><title>x</title></head><body><div style="display: none">Preview</div>
+	body, err := office.HTML(`<html><head><title>x</title></head><body><div style="display: none">Preview</div>
 		<table><tr><td><table><tr><td><p>Your invoice<br>4711</p></td></tr><tr><td>Subtotal</td><td align="right">400.00&nbsp;EUR</td></tr>
 		<tr><td>Total</td><td align=right><b>476</b>.00 EUR</td></tr></table></td></tr></table></body></html>`)
 	if err != nil {
 		t.Fatal(err)
 	}
-	lines, _ := page(t, blocks)
+	lines, _ := page(t, body.Blocks)
 	same(t, lines, "Your invoice", "4711", "Subtotal 400.00 EUR", "Total 476.00 EUR")
 	lines, words := page(t, office.Plain("Net        400,00\r\nTotal\t   476,00"))
 	same(t, lines, "Net 400,00", "Total 476,00")

@@ -161,8 +161,8 @@ func FuzzHTML(f *testing.F) {
 	f.Add("<p><font size=2><i>Net\t400,00\r\n<p>Total</font><svg><style>x</style></svg><template><td>")
 	f.Fuzz(func(t *testing.T, s string) {
 		used := allocatedBy(func() {
-			if blocks, err := office.HTML(s); err == nil {
-				checkPages(t, blocks)
+			if body, err := office.HTML(s); err == nil {
+				checkPages(t, body.Blocks)
 			}
 			checkPages(t, office.Plain(s))
 		})

@@ -3,7 +3,6 @@ package office
 import (
 	"cmp"
 	"iter"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/recto-edge/recto/internal/extract/read/office/cascade"
+	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -21,28 +21,28 @@ const MaxHTMLBytes = 16 << 20
 var errStyles = NewLimitError("the style sheets need more than %d million comparisons: save the document as PDF", cascade.MaxSteps/1_000_000)
 
 // HTML converts an HTML file, or the HTML body of an e-mail, to the blocks that a browser displays.
-func HTML(s string) ([]Block, error) {
+func HTML(s string) (Document, error) {
 	if len(s) > MaxHTMLBytes {
-		return nil, NewSizeError(MaxHTMLBytes)
+		return Document{}, NewSizeError(MaxHTMLBytes)
 	}
 	if err := checkHTMLSize(s); err != nil {
-		return nil, err
+		return Document{}, err
 	}
 	root, err := html.Parse(strings.NewReader(s))
 	if err != nil { // a string can be read, so only its depth can be at fault
-		return nil, errNesting
+		return Document{}, errNesting
 	}
-	page := &htmlPage{sheet: cascade.New(root)}
+	page := &htmlPage{sheet: cascade.New(root), counted: map[*html.Node]bool{}}
 	blocks := page.convert(element{Node: root}, (*htmlConverter).convertChildren)
 	switch {
 	case page.sheet.Err() != nil:
-		return nil, errStyles
+		return Document{}, errStyles
 	case page.textBytes > maxText:
-		return nil, ErrTextSize
+		return Document{}, ErrTextSize
 	case page.tooDeep:
-		return nil, errNesting
+		return Document{}, errNesting
 	}
-	return blocks, nil
+	return Document{Blocks: blocks, HiddenWords: page.hiddenWords}, nil
 }
 
 // htmlPage holds what the converters of one document share.
@@ -50,6 +50,22 @@ type htmlPage struct {
 	sheet     *cascade.Sheet
 	textBytes int
 	tooDeep   bool
+
+	hiddenWords int
+	counted     map[*html.Node]bool // the nodes in hiddenWords, since the children of an element are visited repeatedly
+}
+
+// countHidden adds the words in n to the number of hidden words.
+func (p *htmlPage) countHidden(n *html.Node) {
+	if p.counted[n] || n.Type == html.ElementNode && undisplayed[n.Data] {
+		return
+	}
+	if p.counted[n] = true; n.Type == html.TextNode {
+		p.hiddenWords += len(strings.Fields(StripInvisible(n.Data)))
+	}
+	for k := range n.ChildNodes() {
+		p.countHidden(k)
+	}
 }
 
 // element is a displayed element or text node, with its style.
@@ -89,6 +105,9 @@ func (p *htmlPage) yieldChildren(e element, yield func(element) bool) bool {
 			k.style = p.sheet.Compute(n, e.style)
 		} else if n.Type != html.TextNode {
 			continue
+		}
+		if k.style.Removed || n.Type == html.TextNode && k.style.HidesText() {
+			p.countHidden(n)
 		}
 		switch {
 		case k.style.Removed:
@@ -155,6 +174,7 @@ type htmlList struct {
 func (w *htmlConverter) endParagraph() {
 	if len(w.text.text) > 0 {
 		b := w.text.paragraph(w.role)
+		w.hiddenWords += w.text.hiddenWords()
 		b.Kind, w.role.Marker = cmp.Or(b.Kind, doc.BlockParagraph), ""
 		if w.out = append(w.out, b); b.Kind == doc.BlockListItem {
 			w.role = Block{}
@@ -285,12 +305,8 @@ func (l *htmlList) nextMarker(e element) string {
 	return formatOrdinal(number, first) + "."
 }
 
-var (
-	// htmlSpaces replaces the characters that a browser shows as a space or not at all.
-	htmlSpaces = strings.NewReplacer("\r", "", "\u034f", " ", "\u00a0", " ", "\u00ad", "")
-	// paddingJoiner matches zero-width non-joiners that are not part of a word in Persian or an Indian language.
-	paddingJoiner = regexp.MustCompile(`(^|[\x00-\x{5ff}])\x{200c}+|\x{200c}+([\x00-\x{5ff}]|$)`)
-)
+// htmlSpaces replaces the characters that a browser shows as a space or not at all.
+var htmlSpaces = strings.NewReplacer("\r", "", "\u00a0", " ")
 
 // write appends text to the paragraph, with its white space collapsed unless style preserves it.
 func (w *htmlConverter) write(text string, style cascade.Style) {
@@ -298,14 +314,15 @@ func (w *htmlConverter) write(text string, style cascade.Style) {
 		return
 	}
 	if style.HidesText() {
-		w.separateIf(true)
+		w.separateIf(!style.IsTiny() || strings.ContainsFunc(text, unicode.IsSpace))
 		return
 	}
-	if text = htmlSpaces.Replace(text); strings.Contains(text, "\u200c") {
-		text = paddingJoiner.ReplaceAllString(text, "$1 $2")
+	if text = htmlSpaces.Replace(StripInvisible(text)); text == "" {
+		return
 	}
 	flags := setStyle(setStyle(0, doc.StyleBold, style.Bold), doc.StyleItalic, style.Italic)
 	flags = setStyle(setStyle(flags, doc.StyleRaised, style.Raised), doc.StyleStruck, style.Struck)
+	flags = setStyle(flags, styleDoubtful, style.Contrast() == colour.Doubtful)
 	keepsSpaces := style.WhiteSpace == "pre" || style.WhiteSpace == "pre-wrap" || style.WhiteSpace == "break-spaces"
 	if keepsSpaces && (len(w.text.text) > 0 || strings.TrimSpace(text) != "") {
 		if w.gap == "\n" && strings.HasPrefix(text, "\n") {

@@ -52,6 +52,7 @@ type Word struct {
 	Fixed          bool
 	Ascent, Bottom float64 // above and below the baseline
 	Style          doc.TextStyle
+	Number         string // see doc.Word
 
 	offset int // in the text of its paragraph, in bytes
 }
@@ -347,7 +348,9 @@ func (l *layout) placeLine(b *Block, offset int, line string, left, right, y flo
 					first, base = len(l.words), base+size*leading
 					w.X, w.Y = left, base
 				}
-				w.Style, w.offset = style, offset
+				if w.Style, w.offset = style, offset; b.number != "" && strings.ContainsAny(w.Text, "0123456789") {
+					w.Number = b.number
+				}
 				l.addWord(w)
 				x, offset = w.X+w.Width, offset+length
 			}

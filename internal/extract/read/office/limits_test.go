@@ -52,7 +52,7 @@ func TestContentOverALimitIsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkLayout(t, "html rows", table, 0, "more than 5000 rows")
+	checkLayout(t, "html rows", table.Blocks, 0, "more than 5000 rows")
 	checkLayout(t, "plain text", office.Plain(strings.Repeat(" ", 4<<20)+"Total 1.00"), 0, "more than 4 MB")
 }
 

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/read/markup"
+	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -25,6 +27,7 @@ func readODF(p *officePackage) (Document, error) {
 	}
 	styles, err := p.parsePart("styles.xml")
 	o := odfReader{styles: newODFStyles(styles, content), isSpreadsheet: body.First("spreadsheet") != nil, lists: map[string]*listCounter{}}
+	o.ground = odfPageBackground(styles, content)
 	var heads, feet []Block
 	for page := range styles.At("document-styles/master-styles/*") {
 		for _, part := range page.All("header", "footer") {
@@ -54,7 +57,8 @@ type odfReader struct {
 	Document
 	styles        *odfStyles
 	isSpreadsheet bool
-	repeated      expansion // of the spaces and rows that repeat counts have produced
+	ground        colour.Colour // behind the content that is being read
+	repeated      expansion     // of the spaces and rows that repeat counts have produced
 	notes         []*markup.Node
 	outline       listCounter
 	lists         map[string]*listCounter // by a list's ID, and by "style " and the name of its style
@@ -119,8 +123,11 @@ func (o *odfReader) appendParagraph(out []Block, n *markup.Node, in odfContext) 
 	}
 	var text styledText
 	in.format = in.format.with(style.format)
+	in.format.ground = cmp.Or(in.format.ground, o.ground)
 	o.appendText(n, in, &text, &out)
-	return append(out, text.paragraph(b))
+	b = text.paragraph(b)
+	o.HiddenWords += text.hiddenWords()
+	return append(out, b)
 }
 
 // appendList appends the items of the list n to out.
@@ -155,13 +162,7 @@ func (o *odfReader) appendList(out []Block, n *markup.Node, in odfContext) []Blo
 
 // appendText writes the text of the OpenDocument element n to text and appends its text boxes to boxes.
 func (o *odfReader) appendText(n *markup.Node, in odfContext, text *styledText, boxes *[]Block) {
-	write := func(s string) {
-		if in.format.hidden {
-			o.HiddenWords += len(strings.Fields(s))
-		} else {
-			text.write(s, in.format.style)
-		}
-	}
+	write := func(s string) { text.writeFormatted(s, in.format) }
 	write(odfSpaces.Replace(n.Text))
 	for _, k := range n.Kids {
 		switch k.Name {
@@ -204,7 +205,10 @@ func (o *odfReader) appendTable(out []Block, n *markup.Node, in odfContext) []Bl
 		o.HiddenSheets = append(o.HiddenSheets, n.Attr("name"))
 		return out
 	}
+	outer := o.ground
+	o.ground = cmp.Or(o.styles.resolve("table", n.Attr("style-name"), 0).format.ground, in.format.ground, outer)
 	t := o.convertTable(n)
+	o.ground = outer
 	if isSheet && len(t.Rows) > 0 {
 		out = append(out, sheetHeading(n.Attr("name")))
 	}
@@ -241,7 +245,7 @@ func (o *odfReader) convertTable(n *markup.Node) (t Block) {
 			o.countHidden(r)
 			continue
 		}
-		switch row, fits := o.convertRow(r, columns); {
+		switch row, fits := o.convertRow(r, number, columns); {
 		case fits && len(row) == 0:
 		case !fits:
 			return overLimit(errColumns)
@@ -266,21 +270,25 @@ func hasNestedTable(c Cell) bool {
 }
 
 // convertRow converts an OpenDocument table row, dropping hidden columns and trailing empty cells. fits is false if the
-// row has content beyond maxColumns.
-func (o *odfReader) convertRow(n *markup.Node, columns []odfColumns) (row Row, fits bool) {
+// row has content beyond maxColumns. number counts the rows from 1.
+func (o *odfReader) convertRow(n *markup.Node, number int, columns []odfColumns) (row Row, fits bool) {
 	propertiesOf := func(column int) odfColumns {
 		if i, _ := slices.BinarySearchFunc(columns, column+1, func(c odfColumns, end int) int { return c.end - end }); i < len(columns) {
 			return columns[i]
 		}
 		return odfColumns{}
 	}
+	ground := o.styles.resolve("table-row", n.Attr("style-name"), 0).format.ground
 	used, next, spannedTo := 0, 0, 0
 	for c := range n.At("table-cell|covered-table-cell") {
 		from, cell := next, Cell{}
 		if next += repeatCount(c, "number-columns-repeated"); c.Name == "table-cell" {
-			cell = o.convertCell(c, propertiesOf(from).style)
+			cell = o.convertCell(c, propertiesOf(from).style, ground)
 		}
 		filled := !Empty(cell.Blocks)
+		if c.HasAttr("formula") && !filled && c.First("p") == nil && !c.HasAttr("string-value") && !propertiesOf(from).hidden {
+			o.addUncalculated(cellPosition{number, from})
+		}
 		if filled && next > maxColumns && (next-from > maxColumns || !propertiesOf(next-1).hidden) {
 			return nil, false
 		}
@@ -303,15 +311,44 @@ func (o *odfReader) convertRow(n *markup.Node, columns []odfColumns) (row Row, f
 	return slices.Clone(row[:used]), true // the clone releases the trailing cells
 }
 
-// convertCell converts the table cell n. style is the name of its column's default style.
-func (o *odfReader) convertCell(n *markup.Node, style string) Cell {
+// convertCell converts the table cell n. style is the name of its column's default style, and ground is its row's
+// background.
+func (o *odfReader) convertCell(n *markup.Node, style string, ground colour.Colour) Cell {
 	in := odfContext{inCell: true, format: o.styles.resolve("table-cell", cmp.Or(n.Attr("style-name"), style), 0).format}
+	in.format.ground = cmp.Or(in.format.ground, ground)
 	span := repeatCount(n, "number-columns-spanned")
 	cell := Cell{Blocks: o.appendBlocks(nil, n, in), Span: span, mergedColumns: span, mergedRows: n.Int("number-rows-spanned")}
 	if n.Attr("value-type") != "" && n.Attr("value-type") != "string" {
+		if x, err := strconv.ParseFloat(n.Attr("value"), 64); err == nil && o.isSpreadsheet {
+			if n.First("p") == nil && x != 0 { // some programs store no displayed text
+				cell.Blocks = append(cell.Blocks, Block{Kind: doc.BlockParagraph, Text: formatODFValue(n, x)})
+			}
+			if len(cell.Blocks) == 1 {
+				cell.Blocks[0].setNumber(x)
+			}
+		}
 		for i := range cell.Blocks {
 			cell.Blocks[i].Align = Right
 		}
 	}
 	return cell
+}
+
+// setNumber records that b displays x, the number of its cell, and writes that number as for an Excel cell.
+func (b *Block) setNumber(x float64) {
+	style, end := b.styleFrom(0)
+	if end < len(b.Text) {
+		return
+	}
+	if b.number, b.Text = findNumber(b.Text, x); style != 0 {
+		b.styles = []styledRange{{0, len(b.Text), style}}
+	}
+}
+
+// formatODFValue returns x, the number of the table cell n, in the default format of its type.
+func formatODFValue(n *markup.Node, x float64) string {
+	if n.Attr("value-type") == "percentage" {
+		return formatGeneral(100*x) + "%"
+	}
+	return strings.TrimSpace(formatGeneral(x) + " " + n.Attr("currency"))
 }

@@ -1,10 +1,12 @@
 package office
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/read/markup"
+	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -58,6 +60,9 @@ func (s *odfStyles) resolve(family, name string, depth int) odfStyle {
 		style.unnumbered = n.Attr("list-style-name") == ""
 	}
 	style.format = style.format.with(odfFormat(n.First("text-properties")))
+	if style.format.ground = cmp.Or(odfBackground(n), style.format.ground); n.First("map") != nil {
+		style.format.ground = colour.Unknown // a condition selects another style
+	}
 	if n.First("table-properties").Attr("display") == "false" {
 		style.format.hidden = true
 	}
@@ -84,7 +89,44 @@ func odfFormat(n *markup.Node) (f textFormat) {
 	if display := n.Attr("display"); display != "" {
 		f.hidden, f.mentionsHidden = display == "none", true
 	}
+	if points, ok := strings.CutSuffix(n.Attr("font-size"), "pt"); ok {
+		f.size, _ = strconv.ParseFloat(points, 64) // 0 for a malformed number
+	}
+	if f.ink = colour.Parse(n.Attr("color")); isTrue(n.Attr("use-window-font-color")) {
+		f.ink = colour.Unknown
+	}
 	return f
+}
+
+// odfBackground returns the background that a style sets, or 0.
+func odfBackground(style *markup.Node) (ground colour.Colour) {
+	for properties := range style.At("*") {
+		own := colour.ParseBackground(properties.Attr("background-color"))
+		if fill := properties.Attr("fill"); fill == "solid" {
+			own = cmp.Or(colour.Parse(properties.Attr("fill-color")), colour.Unknown)
+		} else if fill != "" && fill != "none" || properties.First("background-image").HasAttr("href") {
+			own = colour.Unknown
+		}
+		ground = cmp.Or(own, ground)
+	}
+	return ground
+}
+
+// odfPageBackground returns the background of text whose styles set none. It is unknown if drawings, conditional formats
+// or the styles of pages and sections may paint another one.
+func odfPageBackground(parts ...*markup.Node) colour.Colour {
+	for _, part := range parts {
+		if hasDescendant(part, "frame", "custom-shape", "rect", "polygon", "path", "ellipse", "conditional-format") {
+			return colour.Unknown
+		}
+		for _, n := range part.All("*/automatic-styles/*", "*/automatic-styles/page-layout/*") {
+			isArea := n.Name != "style" || n.Attr("family") == "section" || n.Attr("family") == "drawing-page"
+			if ground := odfBackground(n); isArea && ground != 0 && ground != colour.White {
+				return colour.Unknown
+			}
+		}
+	}
+	return 0
 }
 
 // odfLevel defines one level of a list.

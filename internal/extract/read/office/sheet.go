@@ -1,9 +1,12 @@
 package office
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -34,7 +37,7 @@ func (b *Workbook) document() (Document, error) {
 	for _, s := range b.Sheets {
 		var lines []Line
 		layout, err := b.readSheet(s, func(l Line) error {
-			l.Values = slices.DeleteFunc(l.Values, func(v Value) bool { return v.Text == "" })
+			l.Values = slices.DeleteFunc(l.Values, func(v Value) bool { return v.Text == "" && v.result == noFormula })
 			for _, v := range l.Values {
 				if !c.size.add(elementSize + len(v.Text)) {
 					return errExpansion
@@ -63,10 +66,10 @@ func (b *Workbook) document() (Document, error) {
 
 // convertSheet converts the rows of a sheet to a table block, omitting hidden rows and columns.
 func (c *sheetConverter) convertSheet(lines []Line, layout sheetLayout) (t Block) {
-	rightmost, last := maxColumns, 0
+	rightmost, last, isCalculated := maxColumns, 0, false
 	for _, l := range lines {
 		for _, v := range l.Values {
-			rightmost = max(rightmost, min(v.Column, lastColumn))
+			rightmost, isCalculated = max(rightmost, min(v.Column, lastColumn)), isCalculated || v.result == resultStored
 		}
 	}
 	widths, visibleBefore := layout.measureColumns(rightmost)
@@ -79,12 +82,18 @@ func (c *sheetConverter) convertSheet(lines []Line, layout sheetLayout) (t Block
 			case l.Hidden || column == visibleBefore[v.Column+1]:
 				c.HiddenWords += len(strings.Fields(v.Text))
 				continue
+			case v.result == resultMissing, v.result == resultDefault && !isCalculated:
+				c.addUncalculated(cellPosition{l.Number, v.Column})
+				continue
 			case column < len(row), strings.TrimSpace(v.Text) == "":
 				continue
 			case v.Column >= maxColumns:
 				return overLimit(errColumns)
 			case c.values > maxWords:
 				return overLimit(errWords)
+			}
+			if layout.recoloured {
+				v.font.ground = colour.Unknown
 			}
 			b := c.convertValue(v)
 			if c.values++; !c.size.add(max(0, len(b.Text)-len(v.Text)) + elementSize*(column-len(row))) {
@@ -119,18 +128,44 @@ func (c *sheetConverter) convertValue(v Value) Block {
 	if v.IsNumber {
 		b.Align = Right
 	}
-	if formatted := c.formatter.format(v); formatted != v.Text {
+	formatted, ink := c.formatter.format(v)
+	if formatted == "" && (!v.IsNumber || v.Number != 0) {
+		c.HiddenWords += len(strings.Fields(v.Text))
+	}
+	if v.font.ink = cmp.Or(ink, v.font.ink); formatted != v.Text {
 		v.Text, v.runs = formatted, nil
 	}
 	at, end := len(v.Text)-len(strings.TrimLeft(v.Text, " \t\r\n")), len(strings.TrimRight(v.Text, " \t\r\n"))
-	for _, r := range append(slices.Clip(v.runs), styledRange{end, end, 0}) {
+	for _, r := range append(slices.Clip(v.runs), textRun{from: end, to: end}) {
 		if from, to := max(r.from, at), min(r.to, end); from <= to {
-			text.write(v.Text[at:from], v.style)
-			text.write(v.Text[from:to], r.style)
+			r.font.ground = v.font.ground
+			text.writeFormatted(v.Text[at:from], v.font)
+			text.writeFormatted(v.Text[from:to], r.font)
 			at = to
 		}
 	}
-	return text.paragraph(b)
+	if b = text.paragraph(b); v.IsNumber {
+		if number, plain := findNumber(b.Text, v.Number); plain == b.Text { // otherwise it is an identifier: 26.042
+			b.number = number
+		}
+	}
+	c.HiddenWords += text.hiddenWords()
+	return b
+}
+
+// addUncalculated records a cell whose formula has no stored result.
+func (d *Document) addUncalculated(at cellPosition) {
+	const maxNamed = 10
+	name := strconv.Itoa(at.row)
+	for n := at.column; n >= 0; n = n/26 - 1 {
+		name = string(rune('A'+n%26)) + name
+	}
+	if len(d.Uncalculated) == maxNamed {
+		name = "…"
+	}
+	if len(d.Uncalculated) <= maxNamed {
+		d.Uncalculated = append(d.Uncalculated, name)
+	}
 }
 
 // spanEmptyCells extends each left-aligned text cell over the empty cells to its right, as a spreadsheet displays

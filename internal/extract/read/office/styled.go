@@ -2,12 +2,14 @@ package office
 
 import (
 	"bytes"
+	"cmp"
 	"regexp"
 	"sort"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -49,7 +51,7 @@ func (b *Block) styleAt(from, to int) (style doc.TextStyle, length int) {
 // currentText returns the bytes [from, to) of the text without struck-out text.
 func (b *Block) currentText(from, to int) string {
 	if len(b.styles) == 0 {
-		return b.Text[from:to]
+		return StripInvisible(b.Text[from:to])
 	}
 	var out strings.Builder
 	for omitted := false; from < to; {
@@ -79,14 +81,25 @@ func lastRune(s string) rune {
 type styledText struct {
 	text   []byte
 	styles []styledRange
+	hidden []byte // the invisible text that was left out
+	hasGap bool   // invisible text takes up space before the next text
 }
 
 // write appends text in the given style.
 func (t *styledText) write(text string, style doc.TextStyle) {
+	if text = StripInvisible(text); text == "" {
+		return
+	}
+	if t.hasGap && len(t.text) > 0 && t.text[len(t.text)-1] > ' ' && text[0] > ' ' {
+		t.text = append(t.text, ' ')
+	}
+	if t.hasGap = false; len(t.hidden) > 0 {
+		t.hidden = append(t.hidden, ' ')
+	}
 	from, last := len(t.text), len(t.styles)-1
 	t.text = append(t.text, text...)
 	switch {
-	case style == 0 || text == "":
+	case style == 0:
 	case last >= 0 && t.styles[last].to == from && t.styles[last].style == style:
 		t.styles[last].to = len(t.text)
 	default:
@@ -111,6 +124,7 @@ func (t *styledText) writeNoteMark(mark string, style doc.TextStyle) {
 
 // paragraph returns b with the collected text, in which raised text is resolved by resolveRaised.
 func (t *styledText) paragraph(b Block) Block {
+	t.resolveDoubtful()
 	var out styledText
 	text, at := string(t.text), 0
 	for _, r := range t.styles {
@@ -236,6 +250,8 @@ func setStyle(styles, style doc.TextStyle, on bool) doc.TextStyle {
 type textFormat struct {
 	style, mentioned       doc.TextStyle
 	hidden, mentionsHidden bool
+	size                   float64       // in points
+	ink, ground            colour.Colour // of the text and of its background
 }
 
 // set turns style on or off.
@@ -246,6 +262,7 @@ func (f *textFormat) set(style doc.TextStyle, on bool) {
 // with returns f overridden by the properties that other mentions.
 func (f textFormat) with(other textFormat) textFormat {
 	f.style, f.mentioned = f.style&^other.mentioned|other.style, f.mentioned|other.mentioned
+	f.size, f.ink, f.ground = cmp.Or(other.size, f.size), cmp.Or(other.ink, f.ink), cmp.Or(other.ground, f.ground)
 	if other.mentionsHidden {
 		f.hidden, f.mentionsHidden = other.hidden, true
 	}

@@ -1,7 +1,5 @@
 package office
 
-import "github.com/recto-edge/recto/node/doc"
-
 // Workbook is an open Excel workbook, in the format .xlsx or .xls.
 type Workbook struct {
 	Sheets []Sheet // visible sheets only
@@ -44,20 +42,39 @@ type Value struct {
 	Number   float64
 	Format   string // the code of the number format
 
-	style doc.TextStyle // of the cell's font
-	runs  []styledRange // the parts of Text that have their own font
+	font   textFormat // of the cell, with its background
+	runs   []textRun  // the parts of Text that have their own font
+	result formulaResult
 }
+
+// textRun is the bytes [from, to) of a cell's text, and their font.
+type textRun struct {
+	from, to int
+	font     textFormat
+}
+
+// formulaResult is what a workbook stores as the result of a cell's formula.
+type formulaResult int
+
+const (
+	noFormula formulaResult = iota
+	resultStored
+	resultMissing
+	// resultDefault is the zero or empty text that programs store if they do not calculate. It is a real result only if
+	// another formula of the sheet has one.
+	resultDefault
+)
 
 // cellStyle is the formatting of a cell.
 type cellStyle struct {
 	format string
-	font   doc.TextStyle
+	font   textFormat
 }
 
 // applyStyle returns v with the style at index i of styles, if there is one.
 func (v Value) applyStyle(styles []cellStyle, i int) Value {
 	if i >= 0 && i < len(styles) {
-		v.Format, v.style = styles[i].format, styles[i].font
+		v.Format, v.font = styles[i].format, styles[i].font
 	}
 	return v
 }
@@ -66,6 +83,8 @@ func (v Value) applyStyle(styles []cellStyle, i int) Value {
 type sheetLayout struct {
 	columns []columnRange
 	merged  map[cellPosition]cellPosition // the last cell of each merged range, by its first cell
+	// recoloured reports that conditional formats, table styles or a picture may change the colours of cells.
+	recoloured bool
 }
 
 // columnRange is the 0-based columns from first to last, inclusive.

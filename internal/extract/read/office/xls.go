@@ -14,6 +14,7 @@ import (
 
 	"github.com/richardlehane/mscfb"
 
+	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -41,6 +42,12 @@ const (
 	recordRK       = 0x027e
 	recordFormat   = 0x041e
 	recordBOF      = 0x0809
+
+	recordPalette     = 0x0092
+	recordBackground  = 0x00e9
+	recordCondition   = 0x01b0
+	recordTable       = 0x0872
+	recordCondition12 = 0x0879
 
 	versionBIFF8 = 0x0600
 	xlsColumns   = 256
@@ -94,7 +101,7 @@ func openXLS(r io.ReaderAt, size int64, maxValues int) (*Workbook, error) {
 	case f.Size > maxPartBytes:
 		return nil, NewSizeError(maxPartBytes)
 	}
-	x := &xlsReader{stream: make([]byte, f.Size), unread: int(f.Size), valuesLeft: maxValues, formats: maps.Clone(builtinFormats), runs: map[int][]styledRange{}}
+	x := &xlsReader{stream: make([]byte, f.Size), unread: int(f.Size), valuesLeft: maxValues, formats: maps.Clone(builtinFormats), runs: map[int][]textRun{}}
 	if _, err := io.ReadFull(f, x.stream); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
@@ -112,11 +119,13 @@ type xlsReader struct {
 	unread     int // bytes; it stops sheets that share their records
 	valuesLeft int
 
-	shared  []string              // shared strings table
-	runs    map[int][]styledRange // of the shared strings that have several fonts
-	formats map[int]string        // number formats by ID
-	fonts   []doc.TextStyle
+	shared  []string          // shared strings table
+	runs    map[int][]textRun // of the shared strings that have several fonts
+	formats map[int]string    // number formats by ID
+	fonts   []textFormat
 	styles  []cellStyle
+
+	redefinesWhite bool // the palette has another colour in the place of white
 }
 
 // readRecords calls read for the records of the sheet, or of the global section, that begins at offset. It skips
@@ -164,14 +173,20 @@ func (x *xlsReader) readGlobal(r *biffRecord) {
 		}
 	case recordFont:
 		const italic, struck, boldWeight, superscript, unusedIndex = 2, 8, 600, 1, 4
-		_, flags, _, weight, script := r.uint(2), r.uint(2), r.uint(2), r.uint(2), r.uint(2)
+		height, flags, ink, weight, script := r.uint(2), r.uint(2), r.uint(2), r.uint(2), r.uint(2)
 		style := setStyle(setStyle(0, doc.StyleItalic, flags&italic != 0), doc.StyleStruck, flags&struck != 0)
 		style = setStyle(setStyle(style, doc.StyleBold, weight >= boldWeight), doc.StyleRaised, script == superscript)
-		if x.fonts = append(x.fonts, style); len(x.fonts) == unusedIndex {
-			x.fonts = append(x.fonts, 0)
+		font := textFormat{style: style, size: float64(height) * twip, ink: standardColour(ink)}
+		if x.fonts = append(x.fonts, font); len(x.fonts) == unusedIndex {
+			x.fonts = append(x.fonts, textFormat{})
 		}
 	case recordXF:
-		x.styles = append(x.styles, cellStyle{font: x.font(r.uint(2)), format: x.formats[r.uint(2)]})
+		style := cellStyle{font: x.font(r.uint(2)), format: x.formats[r.uint(2)]}
+		style.font.ground = readFill(r)
+		x.styles = append(x.styles, style)
+	case recordPalette:
+		r.skip(6) // the count, and black
+		x.redefinesWhite = r.uint(3) != 0xffffff
 	case recordSST:
 		r.skip(8) // the counts, which some programs get wrong
 		for ; r.remaining() && !r.invalid && x.valuesLeft >= 0; x.valuesLeft-- {
@@ -180,12 +195,25 @@ func (x *xlsReader) readGlobal(r *biffRecord) {
 	}
 }
 
-// font returns the style of the font with the given index.
-func (x *xlsReader) font(i int) doc.TextStyle {
+// readFill returns the background in an XF record whose font and number format have been read, or 0.
+func readFill(r *biffRecord) colour.Colour {
+	const patternAt, colourAt, none, solid = 13, 14, 0, 1
+	switch {
+	case len(r.data) <= colourAt:
+	case r.data[patternAt]>>2 == none:
+		return 0
+	case r.data[patternAt]>>2 == solid:
+		return standardColour(int(r.data[colourAt] & 0x7f))
+	}
+	return colour.Unknown
+}
+
+// font returns the font with the given index.
+func (x *xlsReader) font(i int) textFormat {
 	if i < len(x.fonts) {
 		return x.fonts[i]
 	}
-	return 0
+	return textFormat{}
 }
 
 // readSharedString appends the next string of r to the shared strings.
@@ -197,7 +225,7 @@ func (x *xlsReader) readSharedString(r *biffRecord) {
 		from, end := text.Len(), min(max(change.at, at), len(units))
 		text.WriteString(string(utf16.Decode(units[at:end])))
 		if at = end; i > 0 && text.Len() > from {
-			x.runs[len(x.shared)] = append(x.runs[len(x.shared)], styledRange{from, text.Len(), x.font(changes[i-1].font)})
+			x.runs[len(x.shared)] = append(x.runs[len(x.shared)], textRun{from, text.Len(), x.font(changes[i-1].font)})
 		}
 	}
 	x.shared = append(x.shared, text.String())
@@ -214,6 +242,7 @@ type xlsSheet struct {
 // readSheet calls visit for each row of the sheet s, stopping at the first error.
 func (x *xlsReader) readSheet(s Sheet, visit func(Line) error) (sheetLayout, error) {
 	sheet := &xlsSheet{xlsReader: x, lines: map[int]Line{}, sheetLayout: sheetLayout{merged: map[cellPosition]cellPosition{}}}
+	sheet.recoloured = x.redefinesWhite
 	if err := x.readRecords(s.offset, sheet.readRecord); err != nil {
 		return sheetLayout{}, err
 	}
@@ -247,8 +276,10 @@ func (s *xlsSheet) readRecord(r *biffRecord) {
 			top, bottom, left, right := r.uint(2), r.uint(2), r.uint(2), r.uint(2)
 			s.merged[cellPosition{top + 1, left}] = cellPosition{bottom + 1, right}
 		}
+	case recordBackground, recordCondition, recordCondition12, recordTable:
+		s.recoloured = true
 	case recordString:
-		s.addValue(s.formula.row, s.formula.column, s.formula.style, Value{Text: r.text(2)})
+		s.addValue(s.formula.row, s.formula.column, s.formula.style, Value{Text: r.text(2), result: resultStored})
 	case recordMulRK:
 		const cellBytes = 6
 		number := r.uint(2)
@@ -264,7 +295,7 @@ func (s *xlsSheet) readRecord(r *biffRecord) {
 
 // addValue stores v in the 0-based row and column, unless v is empty.
 func (s *xlsSheet) addValue(row, column, style int, v Value) {
-	if v.Column = column; v.Text != "" && column < xlsColumns {
+	if v.Column = column; (v.Text != "" || v.result == resultDefault) && column < xlsColumns {
 		line := s.lines[row]
 		line.Values = append(line.Values, v.applyStyle(s.styles, style))
 		s.lines[row] = line
@@ -287,16 +318,27 @@ func (x *xlsReader) readValue(r *biffRecord) Value {
 	case recordBoolErr:
 		code, isError := r.uint(1), r.uint(1)
 		return booleanOrError(code, isError != 0)
-	case recordNumber, recordFormula:
-		const notNumber, boolean, failed = 0xffff, 1, 2 // markers in the cached result of a formula
-		bits := uint64(uint32(r.uint(4))) | uint64(r.uint(4))<<32
-		if kind := byte(bits); bits>>48 != notNumber {
-			return numberValue(math.Float64frombits(bits))
-		} else if kind == boolean || kind == failed {
-			return booleanOrError(int(byte(bits>>16)), kind == failed)
-		}
+	case recordNumber:
+		return numberValue(math.Float64frombits(r.uint64()))
+	case recordFormula:
+		return formulaValue(r.uint64())
 	}
 	return Value{}
+}
+
+// formulaValue decodes the stored result of a formula. A text is in the next record.
+func formulaValue(bits uint64) (v Value) {
+	const notNumber, boolean, failed, empty = 0xffff, 1, 2, 3
+	kind := byte(bits)
+	if bits>>48 != notNumber {
+		v = numberValue(math.Float64frombits(bits))
+	} else if kind == boolean || kind == failed {
+		v = booleanOrError(int(byte(bits>>16)), kind == failed)
+	}
+	if v.result = resultStored; bits == 0 || !v.IsNumber && kind == empty {
+		v.result = resultDefault
+	}
+	return v
 }
 
 func numberValue(n float64) Value {

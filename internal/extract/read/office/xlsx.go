@@ -13,16 +13,19 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/internal/extract/read/markup"
-	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 )
 
 // xlsxReader reads the sheets of an .xlsx workbook. Excelize only formats their values, because it would unpack the
 // parts without the limits of officePackage.
 type xlsxReader struct {
-	p      *officePackage
-	shared []string              // shared strings table
-	runs   map[int][]styledRange // of the shared strings that have several fonts
-	styles []cellStyle
+	p       *officePackage
+	shared  []string          // shared strings table
+	runs    map[int][]textRun // of the shared strings that have several fonts
+	styles  []cellStyle
+	palette palette
+	// recalculates reports that the workbook asks for its formulas to be calculated when it is opened.
+	recalculates bool
 }
 
 // OpenWorkbook opens an .xlsx workbook with much higher size limits than those for documents.
@@ -40,7 +43,8 @@ func openXLSX(p *officePackage) (*Workbook, error) {
 	if book.First("workbook/sheets") == nil {
 		return nil, fmt.Errorf("%w: it has no sheets", ErrDamaged)
 	}
-	x := &xlsxReader{p: p, runs: map[int][]styledRange{}}
+	x := &xlsxReader{p: p, runs: map[int][]textRun{}}
+	x.recalculates = isTrue(book.First("workbook/calcPr").Attr("fullCalcOnLoad"))
 	b := &Workbook{uses1904: isTrue(book.First("workbook/workbookPr").Attr("date1904")), readSheet: x.readSheet}
 	target := map[string]string{}
 	for _, l := range links {
@@ -58,11 +62,17 @@ func openXLSX(p *officePackage) (*Workbook, error) {
 
 // loadStringsAndStyles loads the shared strings, number formats and fonts that sheets refer to.
 func (x *xlsxReader) loadStringsAndStyles(links []relation) error {
+	styles, err := x.p.parsePart(relatedPart(links, "styles", "xl/styles.xml"))
+	if err != nil {
+		return err
+	}
+	theme, _ := x.p.parsePart(relatedPart(links, "theme", "xl/theme/theme1.xml")) // if it is damaged, its colours are unknown
+	x.palette = newPalette(theme, styles)
 	if _, err := x.p.streamPart(relatedPart(links, "sharedStrings", "xl/sharedStrings.xml"), "si", func(n *markup.Node) error {
 		if len(x.shared) == maxSharedStrings {
 			return errSharedStrings
 		}
-		v := stringValue(n)
+		v := x.stringValue(n)
 		if v.runs != nil {
 			x.runs[len(x.shared)] = v.runs
 		}
@@ -71,20 +81,24 @@ func (x *xlsxReader) loadStringsAndStyles(links []relation) error {
 	}); err != nil {
 		return err
 	}
-	styles, err := x.p.parsePart(relatedPart(links, "styles", "xl/styles.xml"))
-	codes, fonts := maps.Clone(builtinFormats), map[int]doc.TextStyle{}
+	codes, fonts, fills := maps.Clone(builtinFormats), map[int]textFormat{}, map[int]colour.Colour{}
 	for f := range styles.At("styleSheet/numFmts/numFmt") {
 		if code := f.RawAttr("formatCode"); utf8.RuneCountInString(code) <= maxFormatLength {
 			codes[f.Int("numFmtId")] = code
 		}
 	}
 	for font := range styles.At("styleSheet/fonts/font") {
-		fonts[len(fonts)] = wordFormat(font).style
+		fonts[len(fonts)] = x.palette.font(font)
+	}
+	for fill := range styles.At("styleSheet/fills/fill") {
+		fills[len(fills)] = x.palette.fill(fill)
 	}
 	for xf := range styles.At("styleSheet/cellXfs/xf") {
-		x.styles = append(x.styles, cellStyle{codes[xf.Int("numFmtId")], fonts[xf.Int("fontId")]})
+		font := fonts[xf.Int("fontId")]
+		font.ground = fills[xf.Int("fillId")]
+		x.styles = append(x.styles, cellStyle{codes[xf.Int("numFmtId")], font})
 	}
-	return err
+	return nil
 }
 
 // readSheet calls visit for each row of the sheet s, stopping at the first error.
@@ -95,12 +109,13 @@ func (x *xlsxReader) readSheet(s Sheet, visit func(Line) error) (sheetLayout, er
 		line, next := Line{Number: number, Hidden: isTrue(row.Attr("hidden"))}, 0
 		for c := range row.At("c") {
 			v := x.cellValue(c).applyStyle(x.styles, c.Int("s"))
-			v.Column = columnIndex(c.Attr("r"), next)
+			v.Column, v.result = columnIndex(c.Attr("r"), next), x.classifyResult(c)
 			line.Values, next = append(line.Values, v), v.Column+1
 		}
 		return visit(line)
 	})
 	layout := sheetLayout{merged: map[cellPosition]cellPosition{}}
+	layout.recoloured = hasDescendant(rest, "conditionalFormatting", "tablePart", "picture")
 	for c := range rest.At("worksheet/cols/col") {
 		width, ok := parseLength(c.Attr("width"))
 		if !ok {
@@ -139,6 +154,22 @@ func columnIndex(ref string, next int) int {
 	return n - 1
 }
 
+// classifyResult returns what the cell element c stores as the result of its formula.
+func (x *xlsxReader) classifyResult(c *markup.Node) formulaResult {
+	if c.First("f") == nil {
+		return noFormula
+	}
+	switch v := c.Str("v"); {
+	case c.First("is") != nil:
+		return resultStored
+	case c.First("v") == nil, v == "" && c.Attr("t") != "str":
+		return resultMissing
+	case x.recalculates && (v == "" || v == "0"):
+		return resultDefault
+	}
+	return resultStored
+}
+
 // cellValue returns the value of the cell element c, resolving shared strings.
 func (x *xlsxReader) cellValue(c *markup.Node) Value {
 	v := c.Str("v")
@@ -149,7 +180,7 @@ func (x *xlsxReader) cellValue(c *markup.Node) Value {
 		}
 		return Value{}
 	case "inlineStr":
-		return stringValue(c.First("is"))
+		return x.stringValue(c.First("is"))
 	case "str", "e":
 		return Value{Text: unescapeExcel(v), Failed: kind == "e"}
 	case "d":
@@ -162,7 +193,7 @@ func (x *xlsxReader) cellValue(c *markup.Node) Value {
 }
 
 // stringValue returns a shared or inline string, without phonetic annotations.
-func stringValue(n *markup.Node) (v Value) {
+func (x *xlsxReader) stringValue(n *markup.Node) (v Value) {
 	var text strings.Builder
 	for t := range n.At("t") {
 		text.WriteString(unescapeExcel(t.Text))
@@ -173,7 +204,7 @@ func stringValue(n *markup.Node) (v Value) {
 			text.WriteString(unescapeExcel(t.Text))
 		}
 		if font := r.First("rPr"); font != nil && text.Len() > from {
-			v.runs = append(v.runs, styledRange{from, text.Len(), wordFormat(font).style})
+			v.runs = append(v.runs, textRun{from, text.Len(), x.palette.font(font)})
 		}
 	}
 	v.Text = text.String()

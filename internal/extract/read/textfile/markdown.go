@@ -40,10 +40,10 @@ func hasMarkdownStructure(text string) bool {
 	return titleLine.MatchString(text) || tableRule.MatchString(text)
 }
 
-// markdownBlocks converts GitHub Flavored Markdown. Paragraphs keep their line breaks and spaces, in a monospaced font.
-func markdownBlocks(source string) ([]office.Block, error) {
+// readMarkdown converts GitHub Flavored Markdown. Paragraphs keep their line breaks and spaces, in a monospaced font.
+func readMarkdown(source string) (office.Document, error) {
 	if isTooIntricate(source) {
-		return office.Plain(source), nil
+		return office.Document{Blocks: office.Plain(source)}, nil
 	}
 	markdown := goldmark.New(
 		goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.TaskList),
@@ -55,10 +55,11 @@ func markdownBlocks(source string) ([]office.Block, error) {
 	keepItemNumbers(root, input)
 	page := bytes.NewBufferString("<!doctype html><style>p,li{white-space:pre-wrap}</style>")
 	if err := markdown.Renderer().Render(page, input, root); err != nil {
-		return nil, err
+		return office.Document{}, err
 	}
-	blocks, err := office.HTML(page.String())
-	return spaceOut(blocks), err
+	document, err := office.HTML(page.String())
+	document.Blocks = spaceOut(document.Blocks)
+	return document, err
 }
 
 // footnoteDefinition matches the start of a footnote, which would otherwise be taken for the definition of a link.

@@ -27,9 +27,9 @@ var (
 	htmlDocument = regexp.MustCompile(`(?i)<(!doctype html|html[\s>])`)
 )
 
-// Blocks returns the content of a file, whose text Decode returned. isHTML reports that the text begins like HTML. The
+// Read returns the content of a file, whose text Decode returned. isHTML reports that the text begins like HTML. The
 // error matches office.ErrLarge or ErrMalformedXML.
-func Blocks(text string, isHTML bool) ([]office.Block, error) {
+func Read(text string, isHTML bool) (office.Document, error) {
 	text = lineBreaks.Replace(text)
 	if strings.Contains(text, ";base64,") {
 		text = embeddedData.ReplaceAllString(text, ";base64,…")
@@ -38,22 +38,22 @@ func Blocks(text string, isHTML bool) ([]office.Block, error) {
 	if !isHTML && xmlStart.MatchString(text[:min(len(text), 4096)]) {
 		blocks, err := xmlBlocks(text)
 		if !errors.Is(err, ErrMalformedXML) || !isMarkdown(text) { // Markdown may begin with a tag
-			return blocks, err
+			return office.Document{Blocks: blocks}, err
 		}
 	}
 	if isHTML && (htmlDocument.MatchString(text) || !isMarkdown(text)) {
 		return office.HTML(text)
 	}
 	if len(text) > maxText {
-		return nil, office.ErrTextSize
+		return office.Document{}, office.ErrTextSize
 	}
 	if !hasMarkdownStructure(text) { // a cell may contain bold text
 		if rows := parseDelimited(text); rows != nil {
-			return []office.Block{delimitedTable(rows)}, nil
+			return office.Document{Blocks: []office.Block{delimitedTable(rows)}}, nil
 		}
 	}
 	if isMarkdown(text) {
-		return markdownBlocks(text)
+		return readMarkdown(text)
 	}
-	return office.Plain(text), nil
+	return office.Document{Blocks: office.Plain(text)}, nil
 }

@@ -24,11 +24,12 @@ var ErrTooComplex = errors.New("the style sheets are too complex")
 
 // Sheet holds the style rules of a document.
 type Sheet struct {
-	rules    map[string][]rule // by the key of their selector
-	count    int
-	steps    int
-	siblings map[*html.Node]int // the number of children of an element
-	quirks   bool               // the document has no doctype
+	rules      map[string][]rule // by the key of their selector
+	count      int
+	steps      int
+	siblings   map[*html.Node]int // the number of children of an element
+	quirks     bool               // the document has no doctype
+	incomplete bool               // the document loads further rules
 }
 
 type rule struct {
@@ -47,6 +48,7 @@ func New(root *html.Node) *Sheet {
 	s := &Sheet{rules: map[string][]rule{}, siblings: map[*html.Node]int{}, quirks: true}
 	for n := range root.Descendants() {
 		s.quirks = s.quirks && n.Type != html.DoctypeNode
+		s.incomplete = s.incomplete || n.Type == html.ElementNode && loadsStyles(n)
 		if n.Type == html.ElementNode && n.Data == "style" && n.FirstChild != nil && n.Parent.Data != "template" {
 			if media, _ := Attribute(n, "media"); matchesMedia(media) {
 				s.parse(n.FirstChild.Data)

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 )
 
 // Style is the computed style of an element. The zero Style is that of the root's parent.
@@ -22,11 +24,15 @@ type Style struct {
 	WhiteSpace, ListStyle string
 
 	invisible, tiny bool
+	ink, ground     colour.Colour // of the text and of its background
 	declared        map[string]string
 }
 
 // HidesText reports whether the element's own text cannot be seen, although that of a descendant may be.
-func (s Style) HidesText() bool { return s.invisible || s.tiny }
+func (s Style) HidesText() bool { return s.invisible || s.tiny || s.Contrast() == colour.Invisible }
+
+// IsTiny reports whether the element's text is too small to be seen or to take up space.
+func (s Style) IsTiny() bool { return s.tiny }
 
 // Declared returns the winning declaration of a property for the element itself, or "".
 func (s Style) Declared(property string) string { return s.declared[property] }
@@ -74,6 +80,7 @@ func (s *Sheet) Compute(n *html.Node, parent Style) Style {
 	}
 	style.applyFontSize(n, s.quirks)
 	style.applyEmphasis(n)
+	style.applyColours(n, s)
 	if n.Data == "pre" || n.Data == "textarea" {
 		style.WhiteSpace = "pre"
 	} else if n.Data == "ol" || n.Data == "ul" {
@@ -111,7 +118,7 @@ func (s Style) isRemoved(n *html.Node) bool {
 	}
 	clips := (s.declared["overflow"] == "hidden" || s.declared["overflow"] == "clip") && !s.canGrow(n)
 	isPositioned := s.declared["position"] != "" && s.declared["position"] != "static"
-	return atMost(0, "opacity") && s.declared["animation"] == "" || clips && atMost(1, "height", "max-height", "width", "max-width") ||
+	return atMost(colour.MinOpacity, "opacity") && s.declared["animation"] == "" || clips && atMost(1, "height", "max-height", "width", "max-width") ||
 		isPositioned && atMost(farOutside, "left", "top") || atMost(farOutside, "text-indent") || emptyClip.MatchString(s.declared["clip"])
 }
 
@@ -128,7 +135,7 @@ func (s *Style) applyFontSize(n *html.Node, quirks bool) {
 	_, hasSize := Attribute(n, "size")
 	isRelative := strings.HasSuffix(size, "%") || strings.HasSuffix(size, "em") && !strings.HasSuffix(size, "rem") || size == "inherit" || size == "smaller"
 	switch {
-	case isLength && x <= 1:
+	case isLength && x <= 2:
 		s.tiny = true
 	case size != "" && !isRelative, size == "" && (n.Data == "table" && quirks || n.Data == "font" && hasSize):
 		s.tiny = false
@@ -188,6 +195,7 @@ func isReduced(size string) bool {
 
 // relevant lists the properties that Style uses, and their shorthands.
 var relevant = strings.Fields(`display visibility opacity animation overflow clip position left top text-indent float
+	color background background-color background-image text-shadow margin-top
 	width min-width max-width height max-height margin margin-left margin-right padding padding-left padding-right
 	font font-size font-weight font-style text-decoration text-decoration-line vertical-align white-space content list-style list-style-type
 	flex flex-basis flex-grow flex-direction flex-wrap flex-flow justify-content gap column-gap grid-template-columns grid-auto-flow grid-column`)
@@ -201,7 +209,10 @@ func expandShorthand(property, value string, set func(property, value string)) {
 		return
 	}
 	switch property {
+	case "background": // anything but a plain colour counts as an unknown one
+		set("background-color", value)
 	case "margin", "padding":
+		set(property+"-top", parts[0])
 		set(property+"-right", parts[min(1, len(parts)-1)])
 		set(property+"-left", parts[[]int{0, 1, 1, 3}[min(len(parts), 4)-1]])
 	case "font":
