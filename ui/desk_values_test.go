@@ -281,3 +281,32 @@ func TestReview_AmountDueFollowsTheTotal(t *testing.T) {
 	c.until("a typed amount stays, and its sum fails", shows("414.59")+` && document.querySelector('[data-sum-check]:not([hidden]) [data-term=due_total]')`)
 	approve("414.59", doc.FromPerson)
 }
+
+// A reviewer adds a deduction from the calculation. A printed amount due that then differs is asked about.
+func TestReview_DeductionIsEnteredFromTheCalculation(t *testing.T) {
+	t.Parallel()
+	s, c := openDesk(t, func(r *doc.Result, _ []doc.Page) {
+		r.Fields = slices.Clone(r.Fields)
+		due := r.Field("due_total")
+		due.Method, due.Source, due.Box = "label", doc.FromText, &doc.Box{10, 10, 60, 30}
+	})
+	id := c.current()
+	c.do("add a retention", chromedp.Evaluate[chromedp.Void](`void document.querySelector('.calculation [data-to=retention_total]').click()`))
+	c.key("type its amount", "44.59")
+	c.until("the sum fails", `!!document.querySelector('[data-sum-check]:not([hidden]) [data-term=retention_total]:not([hidden])')`)
+	c.approve(id)
+	c.until("the reviewer is notified", `document.body.innerText.includes('no longer add up')`)
+	c.open("/review/" + string(id))
+	c.until("the amount due is asked about, beside the calculation",
+		`!!document.querySelector('[data-check][data-item=due_total]') && !!document.querySelector('.calculation [data-role=retention]')`)
+	c.settle()
+	c.do("select the amount due", chromedp.Evaluate[chromedp.Void](`void (`+entry("due_total")+`.focus(), `+entry("due_total")+`.select())`))
+	c.key("type over it", "100.00")
+	c.until("all sums hold", `!document.querySelector('[data-sum-check]:not([hidden])')`)
+	c.approve(id)
+	c.until("it is saved", saved)
+	rec, err := records{documents{s}}.Get(t.Context(), id)
+	if err != nil || rec.State != doc.StateDone || doc.JoinValues(rec.Result.Values("retention_total")) != "44.59" {
+		t.Errorf("the document is %s: %v", rec.State, err)
+	}
+}

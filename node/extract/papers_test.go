@@ -45,6 +45,9 @@ func TestPapers(t *testing.T) {
 				p = p.next(t, text)
 				t.Run("line-"+strconv.Itoa(line), func(t *testing.T) {
 					p.test(t)
+					if p.typ.Name == doc.TypeBooked {
+						p.testBooking(t)
+					}
 					if strings.HasPrefix(file, "locale/") { // whole papers, by whose words the type is recognised, too
 						if v := classify.Classify(p.reading, types.Shipped()); v.Type != p.typ.Name {
 							t.Errorf("taken for %+v", v)

@@ -47,11 +47,12 @@ func holdForConflicts(r *doc.Record, t doc.Type, known []conflict) {
 	}
 }
 
-// askAboutCorrection holds next if the correction of before has caused a conflict. A reviewer who enters another amount
+// askAboutCorrection holds next if the correction of before has caused a conflict. A reviewer who enters the amount
 // due has answered the question about that amount.
 func askAboutCorrection(before *doc.Result, next *doc.Record, t doc.Type, entered map[string]string) {
 	known := conflictsOf(t, before)
-	if due, ok := entered[totals.FieldDue]; ok && !slices.Contains(before.Values(totals.FieldDue), due) {
+	due := next.Result.Field(totals.FieldDue)
+	if entered[totals.FieldDue] != "" && due != nil && due.Source == doc.FromPerson {
 		isOther := func(c conflict) bool { return c.field != totals.FieldDue }
 		known = append(known, slices.DeleteFunc(conflictsOf(t, next.Result), isOther)...)
 	}

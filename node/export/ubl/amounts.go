@@ -39,7 +39,7 @@ func (b *invoiceBuilder) setAmounts(booked booking.Booking) error {
 	b.booked = booked
 	for _, l := range booked.Lines {
 		if l.Rate == "" {
-			return doc.Errorf(doc.Invalid, "cannot determine which tax rates make up the tax of %s: correct the taxes table", booking.FormatCents(b.orient(tax)))
+			return doc.Errorf(doc.Invalid, "cannot determine which tax rates make up the tax of %s: enter each rate in the taxes table", booking.FormatCents(b.orient(tax)))
 		}
 		b.taxes = totals.Merge(b.taxes, booking.Line{TaxClass: b.withCategory(l.TaxClass), Net: b.orient(l.Net), Tax: b.orient(l.Tax)})
 	}

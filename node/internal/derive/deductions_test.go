@@ -185,3 +185,17 @@ func TestUnverifiedAmountsAreMarkedOrOmitted(t *testing.T) {
 		t.Errorf("the calculation %v is missing, or reveals an unverified amount", r.Totals)
 	}
 }
+
+func TestMissingRateIsEnteredNotInvented(t *testing.T) {
+	t.Parallel()
+	lines := invoice("Invoice", "| | Subtotal | 400.00 EUR", "| | VAT | 80.00 EUR", "| | Total | 480.00 EUR")
+	f := newFixture(t, doc.TypeBooked, lines)
+	if f.correct(approval, ""); !strings.Contains(f.ubl(), "enter each rate") {
+		t.Errorf("without a rate: %s", f.ubl())
+	}
+	f.correct(doc.Correction{Approve: true, Rows: map[string][]map[string]string{"taxes": {{"rate": "20"}}}}, "")
+	f.expectQuestion("entered", "")
+	if formats := f.expectExports("entered", "480.00", "480.00"); len(formats) != 7 {
+		t.Errorf("with the rate, the invoice is only in %v", formats)
+	}
+}

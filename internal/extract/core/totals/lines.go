@@ -17,7 +17,9 @@ type lineWriter struct {
 // lines returns the lines of c.
 func (c *conversion) lines() []doc.TotalLine {
 	w := lineWriter{conversion: c, unused: slices.Clone(c.v.Totals)}
-	w.writeNet()
+	if w.writeNet(); len(w.out) > 1 && c.Net != c.v.gross {
+		w.writeResult(c.v.FactField("net"), c.Net)
+	}
 	w.writeTaxes()
 	w.writeTerms(c.toTotal...)
 	w.writeResult(c.v.FactField("gross"), c.v.gross)
@@ -108,6 +110,7 @@ func (w *lineWriter) writeResult(field string, amount int64) {
 	for _, o := range w.unused {
 		if o.Role == doc.TotalResult && o.Amount == l.Amount && (l.Box == nil || o.Box != nil && *o.Box == *l.Box) {
 			l = o
+			break
 		}
 	}
 	w.markUsed(l)
@@ -131,9 +134,6 @@ func (w *lineWriter) writeNet() {
 		w.writeTerms(terms...)
 	default:
 		w.out = append(w.out, w.newLine(term{doc.TotalItems, v.FactField("net"), w.Net}))
-	}
-	if len(w.out) > 1 {
-		w.writeResult(v.FactField("net"), w.Net)
 	}
 }
 

@@ -259,9 +259,9 @@ func (v invoice) isImpliedTax(t Tax) bool {
 	return isUsual && v.withSingleRate(t).fitsRate(1)
 }
 
-// ListedTax returns the sum of the tax table of r in the unit of its calculation, or false if r has no tax table.
+// ListedTax returns the sum of the tax table of r in the unit of its calculation, or false if it lists no amount.
 func ListedTax(r *doc.Result) (int64, bool) {
 	table := newInvoice(r).taxTable()
 	_, tax := SumTaxes(table)
-	return tax, len(table) > 0
+	return tax, slices.ContainsFunc(table, func(t Tax) bool { return t.Net != 0 || t.Tax != 0 })
 }

@@ -370,8 +370,9 @@ async function hear(news) {
     }
     ask(text('js.refused', news.entry.name, reason));
   } else if (news.entry.path === 'review' && !stays()) {
-    if (isInterrupted(news)) {
-      ask(text('js.late_returned', news.entry.name));
+    const hasConflict = news.body?.result?.holds?.some((hold) => hold.code === 'totals_conflict' && !hold.cleared_by);
+    if (hasConflict || isInterrupted(news)) {
+      ask(hasConflict ? text('js.totals_returned', news.entry.name) : text('js.late_returned', news.entry.name));
       await queue.again(news.entry.id, wishOf(desk));
     }
     recordContradictions(news.entry, news.body);
