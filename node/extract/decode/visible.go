@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -47,15 +48,35 @@ func (v *view) findHiddenChars(w PDFWord) (isHidden []bool) {
 		darkest, lightest = min(darkest, int(c.Luma)), max(lightest, int(c.Luma))
 	}
 	hasTwoColours := !isNear(darkest, lightest)
-	for i, c := range w.Chars {
-		if c.Invisible || c.Tiny || v.isBlankAt(c) || hasTwoColours && v.hasGround(c.Box, c.Size, c.Luma) {
+	for i, r := range []rune(w.Text) {
+		c := w.Chars[i]
+		hasGroundColour := hasTwoColours && v.hasGround(c.Box, c.Size, c.Luma)
+		if c.Invisible || c.Tiny || hasGroundColour || !isThin(r, c) && v.isBlankAt(c) {
 			if isHidden == nil {
 				isHidden = make([]bool, len(w.Chars))
 			}
 			isHidden[i] = true
 		}
 	}
+	if isHidden == nil {
+		return nil
+	}
+	// A thin character is hidden with the hidden start or end of its word: the comma of a covered "1,".
+	for i := 1; i < len(isHidden) && isHidden[i-1]; i++ {
+		isHidden[i] = isHidden[i] || v.isBlankAt(w.Chars[i])
+	}
+	for i := len(isHidden) - 2; i >= 0 && isHidden[i+1]; i-- {
+		isHidden[i] = isHidden[i] || v.isBlankAt(w.Chars[i])
+	}
 	return isHidden
+}
+
+// isThin reports whether the ink of the character r may lie outside its box, because glyphs are moved to whole pixels.
+// A blank box is then no evidence that, for example, a decimal comma is hidden.
+func isThin(r rune, c PDFChar) bool {
+	const minWidth = 1.8 // points
+	isBroad := unicode.In(r, unicode.L, unicode.Nd, unicode.Sc, unicode.Dash) || r == '(' || r == ')'
+	return !isBroad || c.Box.X1-c.Box.X0 < minWidth
 }
 
 // hasGround reports whether the background around text of the given font size has the brightness luma.

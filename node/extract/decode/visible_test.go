@@ -1,6 +1,7 @@
 package decode_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -21,6 +22,7 @@ func TestHiddenCharactersOfPDFWords(t *testing.T) {
 		"squeezed":          {at + "(2) Tj 1 Tz (9) Tj 100 Tz (16.00) Tj ET", "216.00", 1},
 		"below a digit":     {at + "(21) Tj 1 g [(9) 556] TJ 0 g (6.00) Tj ET", "216.00", 1},
 		"covered digit":     {at + "(9216.00) Tj ET 1 g 48 497 8.6 14 re f", "216.00", 1},
+		"covered thousand":  {at + "(9,216.00) Tj ET 1 g 48 497 11.9 14 re f", "216.00", 1},
 		"covered minus":     {at + "(-216.00) Tj ET 1 g 48 497 6 14 re f", "216.00", 1},
 		"clipped digit":     {"56.6 490 200 30 re W n " + at + "(9216.00) Tj ET", "216.00", 1},
 		"drawn separately":  {at + "(216.00) Tj 0 -40 Td (End) Tj -6.5 40 Td 1 g (9) Tj ET", "216.00 End", 1},
@@ -36,6 +38,19 @@ func TestHiddenCharactersOfPDFWords(t *testing.T) {
 		if got != c.want || len(p.Warnings) != c.warnings {
 			t.Errorf("%s: got %q with the warnings %q, want %q", name, got, p.Warnings, c.want)
 		}
+	}
+}
+
+// Rendering moves a glyph by up to a pixel, which is the whole width of a small comma.
+func TestSmallPunctuationIsVisibleAtEveryPosition(t *testing.T) {
+	const number, count = "-1.941,10:1", 400
+	var content strings.Builder
+	for i := range count {
+		size, x, y := 4+i%7, 30+float64(i%8)*68+float64(i)*0.013, 800-float64(i/8)*15.07
+		fmt.Fprintf(&content, "BT /F %d Tf %.3f %.3f Td (%s) Tj ET ", size, x, y, number)
+	}
+	if p := firstPage(t, pdf(page{text: content.String()})); strings.Count(texts(p), number) != count || p.Dropped > 0 {
+		t.Errorf("%d of %d numbers lost a character", p.Dropped, count)
 	}
 }
 
