@@ -28,6 +28,7 @@ type asked struct {
 
 	models     []doc.Connection
 	unanswered int
+	backlog    doc.LLMBacklog
 	entries    []doc.EgressEntry
 }
 
@@ -48,7 +49,7 @@ func (a *asked) Status() (doc.LLMStatus, error) {
 			models = append(models, c)
 		}
 	}
-	return doc.LLMStatus{Settings: a.settings, Trials: a.trials, Stopped: a.stopped, Spent: a.spent, Caps: a.caps, Models: models, Unanswered: a.unanswered}, nil
+	return doc.LLMStatus{Settings: a.settings, Trials: a.trials, Stopped: a.stopped, Spent: a.spent, Caps: a.caps, Models: models, Unanswered: a.unanswered, Backlog: a.backlog}, nil
 }
 
 func (a *asked) Stop(_ context.Context, by string) error {
@@ -90,7 +91,11 @@ func (a *asked) Share(context.Context, int) (doc.LLMUsage, error) {
 }
 
 func (a *asked) ReleaseBacklog(context.Context, doc.LLMRelease) (doc.LLMReleaseResult, error) {
-	return doc.LLMReleaseResult{}, nil
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	n := a.backlog.Waiting
+	a.backlog = doc.LLMBacklog{}
+	return doc.LLMReleaseResult{Documents: n}, nil
 }
 
 func (a *asked) RetryUnanswered(context.Context) (doc.LLMRetryResult, error) {
@@ -265,6 +270,26 @@ func TestCloud_AfterAnOutage(t *testing.T) {
 	b.do("ask again", chromedp.Click(chromedp.CSS(`form[action="/cloud/again"] button`)), chromedp.WaitReady(chromedp.CSS(`[role=status]`)))
 	if text := eval[string](b, `document.querySelector('[role=status]').textContent`); !containsAll(text, "being retried: 1\u202f204") {
 		t.Errorf("it says %q", text)
+	}
+}
+
+func TestCloud_ReleaseOfTheBacklogOfARemovedModel(t *testing.T) {
+	t.Parallel()
+	browser, s := openBrowser(t), openSite(t, true)
+	s.cloud.mu.Lock()
+	s.cloud.settings.Providers, s.cloud.backlog = nil, doc.LLMBacklog{Waiting: 15, Stalled: 15, Cause: "no model is enabled: see recto llm"}
+	s.cloud.mu.Unlock()
+	b := openTab(t, browser, s)
+	b.signIn()
+	b.open("/cloud")
+	if text := eval[string](b, `document.querySelector('#backlog').textContent`); !containsAll(text, "model is enabled", "15") {
+		t.Errorf("the backlog shows %q", text)
+	}
+	b.do("show the button", chromedp.Click(chromedp.CSS(`#backlog summary`)))
+	b.shot("cloud-backlog")
+	b.do("release", chromedp.Click(chromedp.CSS(`#backlog button`)), chromedp.WaitReady(chromedp.CSS(`[role=status]`)))
+	if text := eval[string](b, `document.querySelector('[role=status]').textContent`); !containsAll(text, "without a model: 15") {
+		t.Errorf("the page shows %q", text)
 	}
 }
 

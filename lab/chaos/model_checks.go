@@ -21,12 +21,12 @@ const reportPatience = time.Minute
 
 // documentTally is what the records on one node show.
 type documentTally struct {
-	documents  int
-	inProgress int      // queued or being read
-	succeeded  int      // done or in review
-	waiting    int      // for a model
-	unanswered int      // in review, and no request will follow without a retry
-	unfinished []string // describes each document that lacks the model's values
+	documents   int
+	inProgress  int      // queued or being read
+	succeeded   int      // done or in review
+	waiting     int      // for a model
+	withWorkers int      // those in progress that do not wait for a model
+	unfinished  []string // describes each document that lacks the model's values
 }
 
 func (u *upgradeRun) tally(ctx context.Context, m *Member) (t documentTally, err error) {
@@ -38,13 +38,17 @@ func (u *upgradeRun) tally(ctx context.Context, m *Member) (t documentTally, err
 		t.documents++
 		if !r.State.Settled() {
 			t.inProgress++
-		} else if r.State != doc.StateHeld {
-			t.succeeded++
 		}
-		if r.AwaitsModel() {
+		isLeftUnanswered := r.State == doc.StateReview && r.Result.Unanswered != "" // by the previous release
+		if r.AwaitsModel() || isLeftUnanswered {
 			t.waiting++
-		} else if r.State == doc.StateReview && r.Result.Unanswered != "" {
-			t.unanswered++
+		}
+		switch {
+		case r.AwaitsModel():
+		case r.State.Settled():
+			t.succeeded++
+		default:
+			t.withWorkers++
 		}
 		if lack := lackOf(r); lack != "" {
 			t.unfinished = append(t.unfinished, fmt.Sprintf("%s (%s, %s, revision %d) %s", r.Name, r.ID, r.State, r.Revision, lack))
@@ -89,7 +93,7 @@ func (u *upgradeRun) checkReports() error {
 type dashboard struct {
 	Total   struct{ Succeeded, Failed int }
 	Backlog int
-	Cost    struct{ Month int64 }
+	Cost    struct{ Month, Possible int64 }
 	Cluster struct {
 		Nodes      []struct{ Up bool }
 		LLMBacklog doc.LLMBacklog `json:"llm_backlog"`
@@ -136,7 +140,7 @@ func (u *upgradeRun) compareReports(ctx context.Context, m *Member) error {
 		{"failed documents", d.Total.Failed, 0},
 		{"documents in progress", d.Backlog, t.inProgress},
 		{"documents that wait for a model", d.Cluster.LLMBacklog.Waiting + d.Cluster.LLMBacklog.Deferred, t.waiting},
-		{"unanswered documents", status.Unanswered, t.unanswered},
+		{"documents that were given up", status.Unanswered, 0},
 		{"nodes", up, len(u.c.Members())},
 	} {
 		if c.got != c.want {
@@ -144,7 +148,7 @@ func (u *upgradeRun) compareReports(ctx context.Context, m *Member) error {
 		}
 	}
 	// A failed request may count at its highest possible price, so the reported cost may exceed the bill.
-	if billed := u.provider.requests().Micros; !status.Settings.Providers[0].LAN && d.Cost.Month < billed {
+	if billed := u.provider.requests().Micros; !status.Settings.Providers[0].LAN && d.Cost.Month+d.Cost.Possible < billed {
 		err = errors.Join(err, fmt.Errorf("%s reports a cost of %d millionths, and the provider has billed %d", m.Name, d.Cost.Month, billed))
 	}
 	return err

@@ -4,7 +4,6 @@ package chaos
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"os/exec"
@@ -42,11 +41,11 @@ const (
 // ModelUpgrades returns the scenarios with a language model.
 func ModelUpgrades() []ModelUpgrade {
 	var (
-		leader, follower    = (*upgradeRun).upgradeLeader, (*upgradeRun).upgradeFollower
-		rest, rollBack      = (*upgradeRun).upgradeRest, (*upgradeRun).rollBack
-		report, restore     = (*upgradeRun).checkReports, (*upgradeRun).restoreProvider
-		raise, stop, resume = (*upgradeRun).raiseLimit, (*upgradeRun).emptyQueue, (*upgradeRun).resumeRequests
-		down                = llmtest.Capacity{Status: http.StatusServiceUnavailable}
+		leader, follower = (*upgradeRun).upgradeLeader, (*upgradeRun).upgradeFollower
+		rest, rollBack   = (*upgradeRun).upgradeRest, (*upgradeRun).rollBack
+		report, restore  = (*upgradeRun).checkReports, (*upgradeRun).restoreProvider
+		raise            = (*upgradeRun).raiseLimit
+		down             = llmtest.Capacity{Status: http.StatusServiceUnavailable}
 	)
 	return []ModelUpgrade{
 		{
@@ -64,7 +63,11 @@ func ModelUpgrades() []ModelUpgrade {
 			steps: []upgradeStep{follower, report, follower, rest, rollBack, rest, restore},
 		},
 		{Name: "one-node", nodes: 1, fault: down, steps: []upgradeStep{rest, report, rollBack, rest, restore}},
-		{Name: "one-node-rollback", nodes: 1, fault: down, steps: []upgradeStep{rest, stop, rollBack, restore, resume}},
+		{Name: "one-node-rollback", nodes: 1, fault: down, steps: []upgradeStep{rest, rollBack, restore}},
+		{
+			Name: "rejected-key", nodes: 1, fault: llmtest.Capacity{Status: http.StatusUnauthorized},
+			steps: []upgradeStep{rest, report, restore},
+		},
 	}
 }
 
@@ -140,8 +143,8 @@ func (u *upgradeRun) prepare(scenario ModelUpgrade) error {
 		u.load.Drain()
 		return retry(ctx, modelPatience, func() error {
 			t, err := u.tally(ctx, first)
-			if err == nil && (t.inProgress > 0 || len(t.unfinished) == 0) {
-				err = fmt.Errorf("%d documents are in progress, and %d lack an answer", t.inProgress, len(t.unfinished))
+			if err == nil && (t.withWorkers > 0 || len(t.unfinished) == 0) {
+				err = fmt.Errorf("%d documents are in progress, and %d lack an answer", t.withWorkers, len(t.unfinished))
 			}
 			return err
 		})
@@ -237,52 +240,7 @@ func (u *upgradeRun) raiseLimit() error {
 		}
 		u.stopUploads()
 		m := u.c.Members()[0]
-		if _, err := u.command(ctx, m, "", "llm", "limits", "month=100"); err != nil {
-			return err
-		}
-		_, err := u.command(ctx, m, "", "llm", "requests", "retry")
-		return err
-	})
-}
-
-// emptyQueue takes the step that docs/upgrade.md requires before the last node is rolled back.
-func (u *upgradeRun) emptyQueue() error {
-	u.stopUploads()
-	return u.step("all requests are stopped", func(ctx context.Context) error {
-		m := u.c.Members()[0]
-		if _, err := u.command(ctx, m, "", "llm", "stop"); err != nil {
-			return err
-		}
-		return retry(ctx, modelPatience, func() error {
-			t, err := u.tally(ctx, m)
-			if err == nil && t.inProgress+t.waiting > 0 {
-				err = fmt.Errorf("%d documents are in progress, and %d wait for the model", t.inProgress, t.waiting)
-			}
-			return err
-		})
-	})
-}
-
-// resumeRequests takes the steps that docs/upgrade.md requires after a rollback.
-func (u *upgradeRun) resumeRequests() error {
-	return u.step("the requests are resumed, and the documents reprocessed", func(ctx context.Context) error {
-		m := u.c.Members()[0]
-		u.stopUploads()
-		if _, err := u.command(ctx, m, "", "llm", "resume"); err != nil {
-			return err
-		}
-		err := retry(ctx, modelPatience, func() error {
-			status, err := u.r.client(m).LLMStatus(ctx)
-			if err == nil && status.Models[0].State != doc.ConnectionOK {
-				err = errors.New(status.Models[0].Text)
-			}
-			return err
-		})
-		for id := range u.load.History().Documents() {
-			if err == nil {
-				_, err = u.r.client(m).Retry(ctx, id, "", "")
-			}
-		}
+		_, err := u.command(ctx, m, "", "llm", "limits", "month=100")
 		return err
 	})
 }

@@ -154,7 +154,7 @@ func TestLLMQueue_RateLimitOutageAndCrashOnlyDelay(t *testing.T) {
 func TestLLMQueue_RequestFollowsADocumentInReview(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	p, model := startedProcess(t), llmtest.NewLimited(newLetterModel(), llmtest.Capacity{Status: http.StatusTooManyRequests, RetryAfter: "0.01"})
+	p, model := startedProcess(t), llmtest.NewLimited(newLetterModel(), llmtest.Capacity{Status: http.StatusUnauthorized})
 	p.setUpLetters(model, false, doc.RateLimits{})
 	untouched, reviewed := p.uploadLetter(1, doc.Normal), p.uploadLetter(2, doc.Normal)
 	for _, id := range []doc.ID{untouched, reviewed} {

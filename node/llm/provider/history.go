@@ -18,7 +18,8 @@ const (
 
 // history holds what this process's requests have shown about one model. It is safe for concurrent use.
 type history struct {
-	outage atomic.Pointer[Outage] // of a Client without shared state
+	outage  atomic.Pointer[Outage] // of a Client without shared state
+	answers atomic.Int64
 
 	sampling   chan struct{} // a lock whose wait can be cancelled; guards lastSample
 	lastSample sampleResult
@@ -58,6 +59,7 @@ func (h *history) tune(change func(*tuning)) {
 }
 
 func (h *history) addAnswer(tokens int) {
+	h.answers.Add(1)
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.failed = nil

@@ -72,7 +72,9 @@ func (c *Client) shouldDivide(ctx context.Context, p doc.Provider, q doc.LLMRequ
 // sendPaced makes one attempt at q as soon as the pacer permits it, and repeats it while the provider's rate limit
 // rejects all requests. A request that the limit alone rejects returns to its caller, so that it blocks no other.
 func (c *Client) sendPaced(ctx context.Context, p doc.Provider, q doc.LLMRequest, t tuning) (doc.LLMResponse, *fault) {
-	var paused time.Duration
+	var paused time.Duration // since the model has last answered another request
+	answers := &c.historyOf(p).answers
+	seen := answers.Load()
 	for throttles := 1; ; throttles++ {
 		permit, err := c.Pacer.Acquire(ctx, PacedModel(p), estimateTokens(q))
 		if err != nil {
@@ -83,6 +85,9 @@ func (c *Client) sendPaced(ctx context.Context, p doc.Provider, q doc.LLMRequest
 		if !f.isThrottled() {
 			permit.Release(outcome)
 			return response, f
+		}
+		if n := answers.Load(); n != seen {
+			paused, seen = 0, n
 		}
 		paused += cmp.Or(f.pause, time.Duration(throttles)*time.Second) // about the pacer's own pause
 		isOver := paused > maxLocalPause || throttles == maxThrottles

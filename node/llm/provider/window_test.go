@@ -27,7 +27,7 @@ func TestResponseThatFillsTheWindowIsTooLarge(t *testing.T) {
 		}))
 		t.Cleanup(server.Close)
 		s, q := imitate(t, llmtest.Model{}, true), question()
-		s.p.URL, q.Longest = server.URL+"/v1", 300
+		s.p.URL, q.Longest, q.Recoverable = server.URL+"/v1", 300, true
 
 		_, err := s.Send(t.Context(), s.p, q)
 

@@ -148,11 +148,11 @@ func TestRetiredModel(t *testing.T) {
 			s.read(s.add(n, "12.50").ID)
 		}
 		got, err := s.Status()
-		if err != nil || !got.Models[0].IsFailing() || got.Caps[0].Spent != 0 || got.Unanswered != 6 {
-			t.Errorf("status %d: the models are %+v, spent %+v, unanswered %d, %v", status, got.Models, got.Spent, got.Unanswered, err)
+		if err != nil || !got.Models[0].IsFailing() || got.Caps[0].Spent != 0 || got.Backlog.Stalled != 6 {
+			t.Errorf("status %d: the models are %+v, spent %+v, unanswered %d, %v", status, got.Models, got.Spent, got.Backlog.Stalled, err)
 		}
-		if entries, err := s.Entries(t.Context(), "", 10); err != nil || len(entries) != 1 {
-			t.Errorf("status %d: %d requests were sent, want 1; %v", status, len(entries), err)
+		if entries, err := s.Entries(t.Context(), "", 10); err != nil || len(entries) != 2 {
+			t.Errorf("status %d: %d requests were sent, want one and the sample; %v", status, len(entries), err)
 		}
 	}
 }
