@@ -119,7 +119,7 @@ func closestSubset(terms []term, want int64) (best []term) {
 func (c *conversion) reachDue(open []term) {
 	v := c.v
 	c.toDue = slices.Concat(open, []term{
-		{doc.TotalPayment, FieldPaid, v.deduction(FieldPaid)},
+		{doc.TotalPayment, FieldPaid, v.paid()},
 		{doc.TotalArrears, fieldArrears, v.amount(fieldArrears)},
 	})
 	due, ok := v.statedDue()

@@ -142,6 +142,14 @@ func (v invoice) netAmount(amount string) (int64, bool) {
 // deduction returns the amount in the named field with the opposite sign to the total.
 func (v invoice) deduction(name string) int64 { return -v.sign * value.Abs(v.amount(name)) }
 
+// paid returns the prepayment as a term. Only an e-invoice can state a prepayment that adds to the amount due.
+func (v invoice) paid() int64 {
+	if v.field(FieldPaid).Source == doc.FromXML {
+		return -v.amount(FieldPaid)
+	}
+	return v.deduction(FieldPaid)
+}
+
 // withheld returns the taxes that the buyer pays to the state, as a deduction.
 func (v invoice) withheld() int64 {
 	return v.deduction(FieldWithholding) + v.deduction(fieldSplitPayment)

@@ -151,7 +151,7 @@ func (v invoice) hasTermsOf(c Calculation) bool {
 	}
 	stated := [...]int64{
 		v.deduction(FieldDiscount), v.withheld(), v.deduction(FieldRetention), v.deduction(FieldCredit),
-		v.deduction(FieldPaid), v.amount(fieldArrears),
+		v.paid(), v.amount(fieldArrears),
 	}
 	return stated == [...]int64{c.Discount, c.Withheld, c.Retained, c.Credit, c.Paid, c.Arrears}
 }
