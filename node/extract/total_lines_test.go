@@ -64,6 +64,10 @@ func TestTotalLines(t *testing.T) {
 			"Subtotal=300.00;VAT 19% of 200.00=38.00;VAT 7% of 100.00=7.00;Total=345.00",
 			"items 300, tax 38 at 19, tax 7 at 7, result 345", "tax_total=45.00",
 		},
+		"rounded coefficient": {
+			"Subtotal=3,470.88;VAT=729.12;Total=4,200.00;|;The rate is 21 %\n",
+			"items 3470.88, tax 729.12 at 21, result 4200", "tax_total=729.12",
+		},
 		"rounding": {
 			"Subtotal=100.10;VAT 19%=19.02;Rounding=-0.12;Total=119.00",
 			"items 100.10, tax 19.02 at 19, rounding -0.12, result 119", "gross_total=119.00",
@@ -123,6 +127,31 @@ func TestInferredPaymentIsDoubtedBesideNewText(t *testing.T) {
 		res := answerWithMemory(t, invoice, m, withText(bill(note), "77120", "77185", "14.03.2026", "14.04.2026"))
 		if finishes := res.Route == doc.RouteLocal; finishes != (note == "") {
 			t.Errorf("with the note %q, the route is %s and the holds are %v", note, res.Route, res.Holds)
+		}
+	}
+}
+
+func TestTaxesWithoutPrintedBases(t *testing.T) {
+	t.Parallel()
+	bill := storageBill("Subtotal=300.00", "VAT 19%=38.00", "VAT 7%=7.00", "Total=345.00")
+	lines := answerWithMemory(t, papertest.Type(t, "invoice"), nil, bill).Totals
+	if len(lines) != 4 || lines[1].Base != "200.00" || lines[2].Base != "100.00" {
+		t.Fatalf("lines are %+v", lines)
+	}
+	if l := lines[2]; l.Label != "VAT 7%" || l.Page != 1 || l.Box == nil || l.Source != doc.FromText {
+		t.Errorf("the second tax is %+v", l)
+	}
+}
+
+func TestReviewedStrayAmountIsANote(t *testing.T) {
+	t.Parallel()
+	invoice := papertest.Type(t, "invoice")
+	bill := storageBill("Subtotal=1,000.00", "VAT 19%=190.00", "Quota=70.00", "Total=1,190.00")
+	m := lesson.NewMemory(invoice, []lesson.Lesson{approveUnchanged(t, bill)})
+	for label, want := range map[string]string{"Quota": "note 70", "Bonus": "unexplained 70"} {
+		got := describeLines(answerWithMemory(t, invoice, m, withText(bill, "Quota", label)).Totals)
+		if !strings.HasSuffix(got, want) {
+			t.Errorf("%s: lines are %s, want %s last", label, got, want)
 		}
 	}
 }

@@ -39,12 +39,11 @@ func (b *lineBuilder) findTerms(result entry) block {
 func (b block) chooseSigned(n int, sum int64, fits func(int64) bool) block {
 	for i, printed := range b {
 		for _, e := range []entry{printed, printed.negated()} {
-			if n == 1 && fits(sum+e.Minor()) {
-				return block{e}
-			} else if n == 1 {
-				continue
-			}
-			if rest := b[i+1:].chooseSigned(n-1, sum+e.Minor(), fits); rest != nil {
+			if n == 1 {
+				if fits(sum + e.Minor()) {
+					return block{e}
+				}
+			} else if rest := b[i+1:].chooseSigned(n-1, sum+e.Minor(), fits); rest != nil {
 				return append(block{e}, rest...)
 			}
 		}
@@ -131,11 +130,12 @@ func (b *lineBuilder) addUnexplained(results ...entry) {
 // isAccountedFor reports whether e repeats an amount of the calculation, or belongs to the line items, the tax table or
 // the summary of the account.
 func (b *lineBuilder) isAccountedFor(e entry) bool {
-	if value.Abs(e.Minor()) < leastPaid || b.isListed(e) || b.calculation != nil && b.calculation.has(e.Minor()) && !b.isWithheld(e) {
+	if value.Abs(e.Minor()) < leastPaid || b.isListed(e) {
 		return true
 	}
-	return b.isKnownSum(e.Minor()) && !b.isWithheld(e) || b.IsLineItem(e.Candidate) || b.Account.Explains(e.Candidate) ||
-		b.taxes.IsRateRow(e.Row)
+	isRepeated := b.isKnownSum(e.Minor()) || b.calculation != nil && b.calculation.has(e.Minor())
+	isInTable := b.IsLineItem(e.Candidate) || b.Account.Explains(e.Candidate) || b.taxes.IsRateRow(e.Row)
+	return isInTable || isRepeated && !b.isWithheld(e)
 }
 
 // isWithheld reports whether e is labelled as withheld, but no line deducts it. Tax is often withheld at the rate of VAT.
@@ -160,10 +160,11 @@ func (b *lineBuilder) isKnownSum(amount int64) bool {
 
 // isDetail reports whether column[i] is one of several consecutive amounts that add up to an amount of the calculation.
 func (b *lineBuilder) isDetail(column block, i int) bool {
+	isSettlement := func(e entry) bool { return isDueLabel(e.label) || b.isWithheld(e) } // parts of the total, but no details
 	for from := max(0, i-maxTerms); from <= i; from++ {
 		for to := max(i+1, from+2); to <= min(len(column), i+maxTerms); to++ {
 			run := column[from:to]
-			if b.isKnownSum(run.sum()) && !slices.ContainsFunc(run, func(e entry) bool { return isDueLabel(e.label) }) {
+			if b.isKnownSum(run.sum()) && !slices.ContainsFunc(run, isSettlement) {
 				return true
 			}
 		}

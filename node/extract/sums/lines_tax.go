@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/taxes"
@@ -31,6 +32,9 @@ func (b *lineBuilder) taxLines(total entry, parts block, bases []int64) (out []l
 			}
 		}
 	}
+	if rated := b.ratedTaxes(); len(parts) == 1 && len(rated) > 1 && rated.sum() == total.Minor() {
+		parts = rated
+	}
 	for _, e := range parts {
 		out = append(out, line{entry: e, role: doc.TotalTax})
 	}
@@ -39,7 +43,40 @@ func (b *lineBuilder) taxLines(total entry, parts block, bases []int64) (out []l
 			out[i] = b.withTaxRate(l, bases)
 		}
 	}
+	b.divideNet(out)
 	return out
+}
+
+// divideNet sets the bases of several taxes that are printed only with their rates, if these bases make up the running sum.
+func (b *lineBuilder) divideNet(lines []line) {
+	if len(lines) < 2 || slices.ContainsFunc(lines, func(l line) bool { return l.base != "" || value.Hundredths(l.rate) <= 0 }) {
+		return
+	}
+	bases, rest, lowest := make([]int64, len(lines)), b.running, 0
+	for i, l := range lines {
+		bases[i] = l.Minor() * taxes.Whole / value.Hundredths(l.rate)
+		if rest -= bases[i]; value.Hundredths(l.rate) < value.Hundredths(lines[lowest].rate) {
+			lowest = i
+		}
+	}
+	bases[lowest] += rest // the lowest rate determines its base least exactly
+	if taxes.IsTaxOn(page.Candidate{Value: lines[lowest].rate}, bases[lowest], lines[lowest].Minor()) {
+		for i := range lines {
+			lines[i].base = b.page.FormatAmount(bases[i])
+		}
+	}
+}
+
+// ratedTaxes returns the last amount of each row that names a tax and one rate.
+func (b *lineBuilder) ratedTaxes() (out block) {
+	for _, l := range b.taxes.Lines() {
+		if len(l.Rates) == 1 && len(l.Amounts) > 0 {
+			out = append(out, b.entryAt(l.Amounts[len(l.Amounts)-1]))
+		}
+	}
+	return slices.DeleteFunc(out, func(e entry) bool {
+		return e.Minor() == 0 || validate.ReducesAmount(e.Minor(), b.running) || MentionsWithholding(e.label)
+	})
 }
 
 func sumOfLines(lines []line) (sum int64) {
@@ -106,10 +143,15 @@ func (b *lineBuilder) withPrintedRate(l line, bases []int64) line {
 	return l
 }
 
-// findBase returns the last of bases of which amount is the share at rate, or "". Signs are ignored.
+// findBase returns the last of bases of which amount is the share at rate, or "". Signs are ignored. A supplier may
+// round the tax of each item, or calculate it from the gross amount with a rounded coefficient.
 func (b *lineBuilder) findBase(rate page.Candidate, amount int64, bases []int64) string {
+	const coefficientError = 2000 // one part in 2,000
+	amount = value.Abs(amount)
 	for _, base := range slices.Backward(bases) {
-		if amount != 0 && taxes.IsTaxOn(rate, value.Abs(base), value.Abs(amount)) {
+		off := value.Abs(value.Abs(base)*value.Hundredths(rate.Value)/taxes.Whole - amount)
+		isClose := off < leastPaid && off <= amount/coefficientError
+		if amount != 0 && (isClose || taxes.IsTaxOn(rate, value.Abs(base), amount)) {
 			return b.page.FormatAmount(base)
 		}
 	}

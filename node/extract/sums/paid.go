@@ -86,10 +86,11 @@ func (r *Reader) derivePaid() {
 	}
 }
 
-// isBareStamp reports whether rw has no amount, and a cell with the single word "paid". That word suggests a payment, but
+// isBareStamp reports whether rw has the word "paid" without an amount or a label. That word suggests a payment, but
 // cannot also confirm it: it may be a heading or a blank to fill in.
 func isBareStamp(rw *layout.Row) bool {
-	return !value.HasDigit(rw.Text) && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
+	hasContext := value.HasDigit(rw.Text) || locale.Has("before stamps", rw.Text)
+	return !hasContext && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
 		words := strings.FieldsFunc(rw.TextOf(c), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) })
 		return len(words) == 1 && locale.Is("paid stamps", words[0])
 	})

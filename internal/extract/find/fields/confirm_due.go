@@ -40,7 +40,9 @@ func (r *reader) amountDueConfirmed(total, paid, due doc.Field) bool {
 // namesRemainder reports whether an unexplained amount below total is smaller than total, and so may be left to pay.
 func (r *reader) namesRemainder(total doc.Field) bool {
 	return slices.ContainsFunc(r.unexplainedAmountsBelow(total), func(c page.Candidate) bool {
-		return c.Minor() >= currencyUnit && c.Minor() < minorUnits(total) && !r.isDetail(c, total)
+		isConverted := c.Currency != "" && c.Currency != total.Currency
+		isPart := c.Minor() >= currencyUnit && c.Minor() < minorUnits(total)
+		return isPart && !isConverted && !r.isDetail(c, total)
 	})
 }
 
