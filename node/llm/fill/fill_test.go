@@ -219,7 +219,7 @@ func TestComplete_LANFirst(t *testing.T) {
 	a := s.asker(t, llmtest.Config{Labels: rightLabels})
 	s.standin.QueueFaults(llmtest.Schema)
 	got = a.Complete(t.Context(), paper(t, receiptLines...))
-	if got.Route != doc.RouteLLMCloud || len(s.sent) != 2 || len(got.Warnings) != 1 {
+	if got.Route != doc.RouteLLMCloud || len(s.sent) != 3 || len(got.Warnings) != 1 { // with the sample
 		t.Errorf("%s after %+v, warnings %v", got.Route, s.sent, got.Warnings)
 	}
 }
