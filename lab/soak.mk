@@ -15,6 +15,12 @@ soak-safeguards: build ## SEEDS=30 random request sequences against approvals, h
 		echo "$$RECTO_SEEDS seeds from $$RECTO_FIRST_SEED"; ../../$(CACHE)/e2e.test -test.timeout 30m -test.run HoldUnderRandomActions || exit 1; \
 	done
 
+RECTO_SEEDS ?= 20
+CLUSTERS    ?= 4
+.PHONY: soak-unattended
+soak-unattended: test-deps build ## RECTO_SEEDS=20 runs of random provider failures and admin actions on three nodes, CLUSTERS=4 at a time
+	RECTO_FIRST_SEED=$(RECTO_FIRST_SEED) RECTO_SEEDS=$(RECTO_SEEDS) $(GO) test -count=1 -timeout 120m -parallel $(CLUSTERS) -run TestUnattended -v ./lab/unattended
+
 .PHONY: soak-race
 soak-race: test-deps build ## The tests under the race detector
 	$(GO) test $(TEST_LDFLAGS) $(TEST_GCFLAGS) -vet=off -race -p 1 -timeout 120m ./...

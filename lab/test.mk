@@ -19,7 +19,7 @@ ANALYSIS_ENV = GOFLAGS="$$GOFLAGS $(TEST_GCFLAGS) $(CGO_PER_CHECKOUT) '-toolexec
 # The first group mostly waits, so more of its tests run at once. Chaos tests also add network devices, which makes
 # a browser drop requests.
 WAITING_CLUSTERS := ./cluster ./embedded/broker ./node/members ./node/store/queue
-BUSY_CLUSTERS    := ./node/e2e ./node/connect/all ./lab/chaos
+BUSY_CLUSTERS    := ./node/e2e ./node/connect/all ./lab/chaos ./lab/unattended
 CLUSTER_BATCHES  := -p=1 -parallel=8 $(WAITING_CLUSTERS) + -parallel=4 $(BUSY_CLUSTERS)
 
 # CLUSTERS_ALONE=1 runs the cluster tests of make test last, instead of while the other tests are compiled.

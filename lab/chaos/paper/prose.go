@@ -53,3 +53,12 @@ func FindProse(text string) (Prose, bool) {
 	i, err := strconv.Atoi(m[1])
 	return MakeProse(i), err == nil
 }
+
+// TextPDF returns a PDF of one page with the given lines, which must be ASCII without brackets or backslashes.
+func TextPDF(lines []string) []byte {
+	var content []byte
+	for i, line := range lines {
+		content = fmt.Appendf(content, "BT /F 10 Tf 60 %d Td (%s) Tj ET\n", 780-16*i, line)
+	}
+	return pdf(string(content), "")
+}

@@ -1,0 +1,3 @@
+// Package unattended tests that a cluster recovers from failures of its language model without an administrator's
+// retry. It runs the built binary with real MinIO and PostgreSQL, and has only tests: make soak NAME=unattended.
+package unattended
