@@ -30,7 +30,6 @@ const (
 type site struct {
 	t       *testing.T
 	random  *rand.Rand
-	began   time.Time
 	binary  string
 	nodes   []*node
 	started int // number of nodes, including those that a restore has replaced
@@ -50,7 +49,7 @@ type site struct {
 // startSite starts a cluster that has a model, and the type claim with the review setting never.
 func startSite(t *testing.T, seed uint64, size int) *site {
 	testenv.Slow(t)
-	s := &site{t: t, random: rand.New(rand.NewPCG(seed, 1)), began: time.Now()} //nolint:gosec // a seeded test
+	s := &site{t: t, random: rand.New(rand.NewPCG(seed, 1))} //nolint:gosec // a seeded test
 	s.binary, s.provider = testenv.Program(t, cmp.Or(os.Getenv("RECTO_BIN"), "../../bin/recto")), startProvider(t)
 	s.key = s.provider.key
 	s.growTo(size)
@@ -59,7 +58,7 @@ func startSite(t *testing.T, seed uint64, size int) *site {
 	return s
 }
 
-func (s *site) log(event string) { s.t.Logf("%3.0f s: %s", time.Since(s.began).Seconds(), event) }
+func (s *site) log(event string) { s.t.Log(time.Now().UTC().Format(time.TimeOnly), event) }
 
 // await repeats check until it returns nil.
 func (s *site) await(what string, check func() error) {

@@ -218,7 +218,9 @@ func (p *periodTally) add(ctx context.Context, documents Documents, e listing.En
 		p.latest.add(e.Facts.Vendor, e, p.all.Through == through)
 	}
 	p.suppliers.add(e)
-	p.steps.add(e.Effort)
+	if !e.AwaitsModel { // its last step is not known yet
+		p.steps.add(e.Effort)
+	}
 	at := e.ReceivedAt.Local()
 	p.hours[(int(at.Weekday())+6)%7][at.Hour()]++
 	return nil

@@ -1,6 +1,7 @@
 package index
 
 import (
+	"errors"
 	"path/filepath"
 	"testing"
 	"time"
@@ -77,7 +78,11 @@ func TestActivity(t *testing.T) {
 
 	err = d.Update(func(tx *bbolt.Tx) error {
 		putUint(tx.Bucket(bucketCounts), activityKey(now.Unix()/secondsPerDay, 0), 99)
-		return tx.Bucket(bucketMeta).Delete(keyActivity)
+		waiting, _, _ := getRecord(tx.Bucket(bucketDocs), d, record(8).ID)
+		waiting.Result.Pending = ""
+		unmarked, err := encodeRow(waiting, listing.ModelUse{})
+		meta, rows := tx.Bucket(bucketMeta), tx.Bucket(bucketRows)
+		return errors.Join(err, rows.Put(rowKey(waiting), unmarked), meta.Delete(keyActivity), meta.Delete(keyAwaitsModel))
 	})
 	if err != nil || d.Close() != nil {
 		t.Fatal("cannot outdate the counters:", err)

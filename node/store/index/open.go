@@ -64,6 +64,9 @@ func (e extension) Load(b *bbolt.DB) error {
 	if err := b.Update(prepareActivity); err != nil { // after prepareSortIndexes, which may rewrite rows
 		return err
 	}
+	if err := b.Update(e.db.markRowsAwaitingModel); err != nil {
+		return err
+	}
 	return b.View(e.db.index.load)
 }
 
