@@ -61,6 +61,9 @@ type Spool interface {
 	io.Closer
 }
 
+// Spool creates a temporary file in the data folder.
+func (t *Task) Spool() (Spool, error) { return t.site.Deliver.Spool() }
+
 // Submit stores a document that was fetched from the task's external system, such as a mailbox. r is the file's
 // content, and d describes the delivery. The external system is recorded as the sender.
 func (t *Task) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error) {

@@ -80,6 +80,8 @@ type Schedule struct {
 	Private []string `json:"private,omitempty"`
 	// Trust is the certificate (PEM) of the server's certificate authority.
 	Trust string `json:"trust,omitempty"`
+
+	spool func() (connect.Spool, error) // creates a temporary file; set by Run
 }
 
 // DisplayAddress returns the folder or bucket URL to which backups are written. It implements connect.System.
@@ -221,6 +223,7 @@ func (m scheduleState) due(timeOfDay string, now time.Time) bool {
 
 // Run makes a backup whenever one is due, until ctx ends or a backup fails. It implements connect.System.
 func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
+	s.spool = t.Spool
 	var state scheduleState
 	t.LoadState(&state)
 	state = state.forSettings(s)

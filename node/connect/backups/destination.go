@@ -16,6 +16,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -55,7 +56,7 @@ func (s Schedule) openDestination() (destination, error) {
 	if keyPrefix != "" {
 		keyPrefix += "/"
 	}
-	return bucketDestination{server, name, keyPrefix}, nil
+	return bucketDestination{server, name, keyPrefix, partSize, s.spool}, nil
 }
 
 // isBackupName reports whether name is the file name of a backup.
@@ -133,13 +134,12 @@ func (f folderDestination) remove(_ context.Context, name string) error {
 	return nil
 }
 
-// partSize is the size of one part of a multipart upload, in bytes. A backup can have at most 10,000 parts.
-const partSize = 64 << 20
-
 // bucketDestination stores backups in an S3 bucket under a key prefix.
 type bucketDestination struct {
 	c               *minio.Client
 	name, keyPrefix string
+	partSize        func(n int) int64
+	spool           func() (connect.Spool, error)
 }
 
 // explain converts an S3 or network error to a doc.Cause with advice for the administrator.
@@ -151,14 +151,6 @@ func (b bucketDestination) explain(err error) error {
 		return doc.NewCause("bucket_refuses", "the bucket responded with %[1]s", "check its address and the permissions of the access key", resp.Code)
 	}
 	return dial.Explain(err)
-}
-
-// put uploads the contents of r to the bucket as the named backup.
-func (b bucketDestination) put(ctx context.Context, name string, r io.Reader) error {
-	if _, err := b.c.PutObject(ctx, b.name, b.keyPrefix+name, r, -1, minio.PutObjectOptions{PartSize: partSize, ContentType: "application/octet-stream"}); err != nil {
-		return b.explain(err)
-	}
-	return nil
 }
 
 // open returns a reader for the named backup in the bucket.
