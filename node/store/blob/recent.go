@@ -13,20 +13,31 @@ import (
 // missing from it.
 const recentDir = ".lately"
 
-// ListSince calls fn, in key order, for each object that was stored at or after since. It uses the store's index of
-// recent keys if that is complete, and otherwise lists all objects.
+// ListSince calls fn, in key order, for each object that was stored at or after since. Stores on disks use their index
+// of recent keys. A bucket lists all objects.
 func ListSince(ctx context.Context, s Store, since time.Time, fn func(Info) error) error {
 	if quick, ok := s.(interface {
-		CameSince(ctx context.Context, since time.Time) ([]string, bool, error)
+		ListSince(ctx context.Context, since time.Time, fn func(Info) error) error
 	}); ok && !since.IsZero() {
-		keys, complete, err := quick.CameSince(ctx, since)
-		if err != nil {
-			return err
-		}
-		if complete {
-			return visitKeysSince(ctx, s, keys, since, fn)
-		}
+		return quick.ListSince(ctx, since, fn)
 	}
+	return filterListing(ctx, s, since, fn)
+}
+
+// ListSince implements the function ListSince. It lists all objects if the index of recent keys is incomplete.
+func (s *Files) ListSince(ctx context.Context, since time.Time, fn func(Info) error) error {
+	keys, complete, err := s.CameSince(ctx, since)
+	if err != nil {
+		return err
+	}
+	if !complete {
+		return filterListing(ctx, s, since, fn)
+	}
+	return VisitKeys(ctx, s, keys, since, fn)
+}
+
+// filterListing lists all objects, and calls fn for those that were stored at or after since.
+func filterListing(ctx context.Context, s Store, since time.Time, fn func(Info) error) error {
 	return s.List(ctx, "", "", func(i Info) error {
 		if i.Modified.Before(since) {
 			return nil
@@ -35,8 +46,8 @@ func ListSince(ctx context.Context, s Store, since time.Time, fn func(Info) erro
 	})
 }
 
-// visitKeysSince calls fn for each of keys whose object exists and was stored at or after since.
-func visitKeysSince(ctx context.Context, s Store, keys []string, since time.Time, fn func(Info) error) error {
+// VisitKeys calls fn for each of keys whose object exists and was stored at or after since.
+func VisitKeys(ctx context.Context, s Store, keys []string, since time.Time, fn func(Info) error) error {
 	for _, key := range keys {
 		i, err := s.Stat(ctx, key)
 		if doc.CodeOf(err) == doc.NotFound || err == nil && i.Modified.Before(since) {

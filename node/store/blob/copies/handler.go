@@ -166,7 +166,8 @@ func (c *Copies) serveList(w http.ResponseWriter, r *http.Request) {
 		return slow.Flush()
 	}
 	_ = slow.SetWriteDeadline(time.Now().Add(bodyStall))
-	err := c.local.List(r.Context(), r.FormValue("prefix"), r.FormValue("after"), func(i blob.Info) error {
+	since, _ := time.Parse(time.RFC3339, r.FormValue("since")) // if it is missing, all objects are listed
+	err := c.listDisk(r.Context(), selection{r.FormValue("prefix"), r.FormValue("after"), since}, func(i blob.Info) error {
 		if err := out.Encode(listed{Key: i.Key, Size: i.Size, Born: i.Modified.Unix()}); err != nil {
 			return err
 		}

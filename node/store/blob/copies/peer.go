@@ -287,10 +287,13 @@ func (p *peer) status(ctx context.Context) (Status, error) {
 
 // list calls fn with the objects of the member behind after, in order of keys. An
 // answer that breaks off is an error after what came of it.
-func (p *peer) list(ctx context.Context, prefix, after string, fn func(blob.Info) error) error {
+func (p *peer) list(ctx context.Context, s selection, fn func(blob.Info) error) error {
 	ctx, timer, fail, done := p.watch(ctx, listStall)
 	defer done()
-	q := url.Values{"prefix": {prefix}, "after": {after}}
+	q := url.Values{"prefix": {s.prefix}, "after": {s.after}}
+	if !s.since.IsZero() {
+		q.Set("since", s.since.UTC().Format(time.RFC3339))
+	}
 	resp, err := p.do(ctx, http.MethodGet, "/blobs/list?"+q.Encode(), nil, 0, nil)
 	if err != nil {
 		return fail(err)

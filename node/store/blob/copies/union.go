@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -18,9 +20,44 @@ func (c *Copies) List(ctx context.Context, prefix, after string, fn func(blob.In
 	if err := blob.CheckPrefix(prefix); err != nil {
 		return err
 	}
+	return c.listNodes(ctx, selection{prefix: prefix, after: after}, fn)
+}
+
+// ListSince implements blob.ListSince with the indexes of recent keys of all nodes.
+func (c *Copies) ListSince(ctx context.Context, since time.Time, fn func(blob.Info) error) error {
+	return c.listNodes(ctx, selection{since: since}, func(i blob.Info) error {
+		if i.Modified.Before(since) {
+			return nil
+		}
+		return fn(i)
+	})
+}
+
+// selection describes the objects of a listing.
+type selection struct {
+	prefix, after string
+	since         time.Time // if set, a node may leave out older objects; earlier releases do not
+}
+
+// listDisk lists the selected objects on this node's disk. Without a complete index of recent keys it passes older
+// objects too, so that a peer's request does not time out during the search.
+func (c *Copies) listDisk(ctx context.Context, s selection, fn func(blob.Info) error) error {
+	if s.since.IsZero() {
+		return c.local.List(ctx, s.prefix, s.after, fn)
+	}
+	keys, complete, err := c.local.CameSince(ctx, s.since)
+	if err != nil || !complete {
+		return c.local.List(ctx, s.prefix, s.after, fn)
+	}
+	keys = slices.DeleteFunc(keys, func(key string) bool { return key <= s.after || !strings.HasPrefix(key, s.prefix) })
+	return blob.VisitKeys(ctx, c.local, keys, time.Time{}, fn)
+}
+
+// listNodes merges the listings of all nodes.
+func (c *Copies) listNodes(ctx context.Context, s selection, fn func(blob.Info) error) error {
 	v := c.now.Load()
 	if len(v.others()) == 0 {
-		return c.local.List(ctx, prefix, after, fn)
+		return c.listDisk(ctx, s, fn)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -30,9 +67,9 @@ func (c *Copies) List(ctx context.Context, prefix, after string, fn func(blob.In
 	}
 	m := &merge{c: c, v: v, silent: silent, gaps: blob.GapsOf(ctx)}
 	defer m.end()
-	m.add("", all(ctx, c.local, prefix, after))
+	m.add("", iterate(func(fn func(blob.Info) error) error { return c.listDisk(ctx, s, fn) }))
 	for _, id := range ask {
-		m.add(id, c.remote(ctx, id, prefix, after))
+		m.add(id, c.remote(ctx, id, s))
 	}
 	err := m.run(fn)
 	if errors.Is(err, blob.Stop) {
@@ -52,14 +89,6 @@ func (c *Copies) Names(ctx context.Context, prefix string, fn func(key string) e
 	return c.List(ctx, prefix, "", func(i blob.Info) error { return fn(i.Key) })
 }
 
-// CameSince implements Since where this disk has everything.
-func (c *Copies) CameSince(ctx context.Context, then time.Time) ([]string, bool, error) {
-	if len(c.now.Load().others()) > 0 {
-		return nil, false, nil
-	}
-	return c.local.CameSince(ctx, then)
-}
-
 // ListLocal is List for what is on this member's disk alone: for sweeps, which
 // every member does for its own.
 func (c *Copies) ListLocal(ctx context.Context, prefix, after string, fn func(blob.Info) error) error {
@@ -68,8 +97,13 @@ func (c *Copies) ListLocal(ctx context.Context, prefix, after string, fn func(bl
 
 // all gives the listing of a store as a sequence that can be drawn from.
 func all(ctx context.Context, s blob.Store, prefix, after string) iter.Seq2[blob.Info, error] {
+	return iterate(func(fn func(blob.Info) error) error { return s.List(ctx, prefix, after, fn) })
+}
+
+// iterate turns a listing with a callback into a sequence.
+func iterate(list func(func(blob.Info) error) error) iter.Seq2[blob.Info, error] {
 	return func(yield func(blob.Info, error) bool) {
-		err := s.List(ctx, prefix, after, func(i blob.Info) error {
+		err := list(func(i blob.Info) error {
 			if !yield(i, nil) {
 				return blob.Stop
 			}
@@ -83,7 +117,7 @@ func all(ctx context.Context, s blob.Store, prefix, after string) iter.Seq2[blob
 
 // remote gives the listing of another member. It is asked at once and read ahead,
 // so that members answer side by side, and asked again where an answer broke off.
-func (c *Copies) remote(ctx context.Context, id, prefix, after string) iter.Seq2[blob.Info, error] {
+func (c *Copies) remote(ctx context.Context, id string, s selection) iter.Seq2[blob.Info, error] {
 	type line struct {
 		blob.Info
 		err error
@@ -102,8 +136,8 @@ func (c *Copies) remote(ctx context.Context, id, prefix, after string) iter.Seq2
 		defer close(lines)
 		for came := true; came; {
 			came = false
-			err := p.list(ctx, prefix, after, func(i blob.Info) error {
-				after, came = i.Key, true
+			err := p.list(ctx, s, func(i blob.Info) error {
+				s.after, came = i.Key, true
 				return send(line{Info: i})
 			})
 			if err == nil || ctx.Err() != nil {
