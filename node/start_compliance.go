@@ -65,7 +65,7 @@ func (n *Node) EraseExpired(ctx context.Context, now time.Time) (int, error) {
 func (n *Node) openRetention() {
 	n.keeper = retention.Open(retention.Config{
 		State: n.members.State(), Documents: retentionDocuments{documents{n}}, OnDuty: n.members.LeaderContext, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
-		CheckStore: n.storeOwner.CheckErasure, Sync: n.members.State().Sync, Undelivered: n.undelivered,
+		CheckStore: n.storeOwner.CheckErasure, Sync: n.members.State().Sync, Undelivered: n.undelivered, GroupSize: 32,
 	})
 	n.reviews.CheckHold = n.keeper.CheckHold
 	n.onStop("keeping", func(context.Context) error { n.keeper.Close(); return nil })

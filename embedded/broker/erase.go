@@ -86,15 +86,15 @@ func finishErasure(streamDir string) error {
 }
 
 // listBlocks returns the numbers of the block files in dir in ascending order. It deletes the temporary file of an
-// interrupted rewrite, which holds a copy of the block's other messages.
+// interrupted rewrite or compaction, which holds a copy of the block's other messages.
 func listBlocks(dir string) ([]int, error) {
-	paths, err := durable.Glob(dir, "*.blk*")
+	paths, err := durable.Glob(dir, "*")
 	if err != nil {
 		return nil, err
 	}
 	var blocks []int
 	for _, path := range paths {
-		if strings.HasSuffix(path, ".blk.tmp") {
+		if strings.HasSuffix(path, ".blk.tmp") || strings.HasSuffix(path, ".new") {
 			if err := durable.Remove(path); err != nil {
 				return nil, err
 			}

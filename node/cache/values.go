@@ -164,6 +164,15 @@ func (t *valueTx) evict(room int64) error {
 
 // Forget removes all values of a kind whose key starts with prefix. Their bytes are overwritten shortly afterwards.
 func (v *Values) Forget(kind Kind, prefix string) error {
+	var found bool
+	err := v.db.View(func(tx *bbolt.Tx) error {
+		key, _ := tx.Bucket(bucketValues).Cursor().Seek(valueKey(kind, prefix))
+		found = bytes.HasPrefix(key, valueKey(kind, prefix))
+		return nil
+	})
+	if err == nil && !found {
+		return nil // even an empty transaction writes the whole freelist
+	}
 	if err := v.db.Update(func(tx *bbolt.Tx) error { return v.forget(tx, kind, prefix) }); err != nil {
 		return fmt.Errorf("delete cached %s: %w", kind, err)
 	}

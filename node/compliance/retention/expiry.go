@@ -6,15 +6,17 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/node/doc/outcome"
+	"github.com/recto-edge/recto/node/store/wipe"
 )
 
 // automaticActor is the actor named in records and audit events for automatic erasure.
-const automaticActor = "keeping"
+const automaticActor = wipe.RetentionActor
 
 // IsAutomaticErasure reports whether tombstone records an erasure at the end of a retention period.
 func IsAutomaticErasure(tombstone doc.Record) bool { return tombstone.By == automaticActor }
@@ -134,6 +136,8 @@ type sweep struct {
 	version  uint64 // of settings
 	now      time.Time
 
+	group []doc.Record // expired documents that are erased together
+
 	erased      int
 	failed      int
 	firstErr    error
@@ -205,13 +209,51 @@ func (s *sweep) applyRule(ctx context.Context, r doc.RetentionRule, due listing.
 		if err := cmp.Or(visitErr, err); err != nil {
 			return err
 		}
+		if err := s.eraseGroup(ctx); err != nil {
+			return err
+		}
 	}
 	return nil
 }
 
-// visit tries to erase one document and counts the result. It returns an error only if the sweep must end.
+// visit adds a document to the group unless it is still needed, and erases the group once that is full. It returns an
+// error only if the sweep must end.
 func (s *sweep) visit(ctx context.Context, id doc.ID, rule doc.RetentionRule) error {
-	err := s.eraseAndAudit(ctx, id, rule)
+	rec, err := s.cfg.Documents.Get(ctx, id)
+	skip := rec.State == doc.StateErased
+	if err == nil && !skip && rule.Days > 0 {
+		skip, err = s.isStillNeeded(ctx, rec, rule)
+	}
+	if err != nil || skip {
+		return s.countFailure(ctx, id, err)
+	}
+	if s.group = append(s.group, rec); len(s.group) < s.cfg.GroupSize {
+		return nil
+	}
+	return s.eraseGroup(ctx)
+}
+
+// eraseGroup erases the documents of the group concurrently, so that they share the writes of the audit log, the
+// document log and the index. It returns an error only if the sweep must end.
+func (s *sweep) eraseGroup(ctx context.Context) (end error) {
+	erased, errs := make([]bool, len(s.group)), make([]error, len(s.group))
+	var wg sync.WaitGroup
+	for i, rec := range s.group {
+		wg.Go(func() { erased[i], errs[i] = s.eraseAndAudit(ctx, rec) })
+	}
+	wg.Wait()
+	for i, rec := range s.group {
+		if erased[i] {
+			s.erased++
+		}
+		end = cmp.Or(end, s.countFailure(ctx, rec.ID, errs[i]))
+	}
+	s.group = nil
+	return end
+}
+
+// countFailure counts err, the result for one document, which may be nil. It returns an error if the sweep must end.
+func (s *sweep) countFailure(ctx context.Context, id doc.ID, err error) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
@@ -233,36 +275,27 @@ func (s *sweep) visit(ctx context.Context, id doc.ID, rule doc.RetentionRule) er
 // outcomeTimeout limits writing the audit event that follows an erasure.
 const outcomeTimeout = 20 * time.Second
 
-// eraseAndAudit erases one expired document, unless it is protected or still needed, and writes audit events before
-// and after.
-func (s *sweep) eraseAndAudit(ctx context.Context, id doc.ID, rule doc.RetentionRule) error {
-	rec, err := s.cfg.Documents.Get(ctx, id)
-	if err != nil || rec.State == doc.StateErased {
-		return err
-	}
-	if rule.Days > 0 {
-		if needed, err := s.isStillNeeded(ctx, rec, rule); needed || err != nil {
-			return err
-		}
-	}
+// eraseAndAudit erases one expired document, unless it is protected, and writes audit events before and after.
+func (s *sweep) eraseAndAudit(ctx context.Context, rec doc.Record) (erased bool, err error) {
+	id := rec.ID
 	if err := s.authoriseErasureAt(ctx, rec, automaticActor, s.now); err != nil {
 		if doc.CodeOf(err) == doc.Conflict { // under legal hold, or its type has changed
-			return nil
+			return false, nil
 		}
-		return err
+		return false, err
 	}
 	if s.rules().Version() != s.version {
-		return errRulesChanged
+		return false, errRulesChanged
 	}
 	event := doc.AuditEvent{
 		At: time.Now().UTC(), By: automaticActor, Name: automaticActor, Action: "document.erase", Document: id, Status: http.StatusProcessing,
 	}
 	if err := s.cfg.Tell(ctx, event); err != nil { // nothing is erased without an audit event
-		return err
+		return false, err
 	}
 	switch rec, err = s.cfg.Documents.Erase(ctx, rec, automaticActor); {
 	case errors.Is(err, outcome.ErrUnknown):
-		return err
+		return false, err
 	case err != nil:
 		event.Status = http.StatusInternalServerError
 	default:
@@ -270,14 +303,13 @@ func (s *sweep) eraseAndAudit(ctx context.Context, id doc.ID, rule doc.Retention
 		if rec.Reason != nil { // some of its data remains
 			event.Detail = rec.Reason.Message
 		}
-		s.erased++
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outcomeTimeout) // this node may have ceased to lead
 	defer cancel()
 	if auditErr := s.cfg.Tell(ctx, event); auditErr != nil {
 		s.cfg.Logger.Error("audit log write failed; the action is recorded only here", "document", id, "status", event.Status, "error", auditErr)
 	}
-	return err
+	return err == nil, err
 }
 
 // ForEachErased calls fn with the tombstone of every document erased in [from, to). A zero to means no upper

@@ -62,6 +62,8 @@ type Config struct {
 	// Tell writes an audit event for an automatic erasure.
 	Tell   func(context.Context, doc.AuditEvent) error
 	Logger *slog.Logger
+	// GroupSize is the number of documents that a sweep erases concurrently. Zero means one.
+	GroupSize int
 }
 
 // Manager enforces retention periods and legal holds. It is safe for concurrent use.

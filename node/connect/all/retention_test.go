@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -161,4 +162,45 @@ func TestRetentionInDays_AsksEveryNodeAboutABucket(t *testing.T) {
 	p.wantDelay(r.ID, "delivery bucket")
 	p.Members[2].Start()
 	p.wantErased(r.ID)
+}
+
+// The leader stops in the middle of a batch. Its successor must delete the revisions from the log.
+func TestRetentionInDays_LeavesNoBytesAfterAChangeOfLeader(t *testing.T) {
+	testenv.Slow(t)
+	p := startPassThrough(t, 3)
+	const number = "EXPIRED-4711"
+	id := p.process(nodetest.Invoice(number)).ID
+	inLog := func(m *nodetest.Member) bool {
+		return holding(t, filepath.Join(m.Data, "broker", "jetstream", "RECTO", "streams"), number) != ""
+	}
+	p.Until("all replicas have the invoice", func(context.Context) bool { return inLog(p.Members[1]) && inLog(p.Members[2]) })
+	p.wantErased(id)
+	p.m.Stop()
+	p.Until("it has left both replicas", func(context.Context) bool { return !inLog(p.Members[1]) && !inLog(p.Members[2]) })
+}
+
+func TestRetentionInDays_LeavesNoBytesInTheDataFolder(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	p := startPassThrough(t, 1)
+	const number = "EXPIRED-4711"
+	const expired = 40 // more than one group
+	held := p.process(nodetest.Invoice("HELD-1")).ID
+	p.check(p.m.Hold(t.Context(), held, "lawsuit"))
+	for n := range expired {
+		p.process(nodetest.Invoice(fmt.Sprint(number, "-", n)))
+	}
+	mustGet(p.m.CreateBatch(t.Context(), doc.Query{}, accounting.BatchRequest{Format: doc.ExportCSV}))(t)
+	if holding(t, p.m.Data, number) == "" {
+		t.Fatal("the search does not find the invoice")
+	}
+	erased := 0
+	p.Until("all have expired", func(ctx context.Context) bool { // the sweep waits for the archive
+		erased += mustGet(p.m.Node().EraseExpired(ctx, time.Now().AddDate(0, 0, 2)))(t)
+		return erased >= expired
+	})
+	if r := mustGet(p.m.Get(t.Context(), held))(t); r.State == doc.StateErased || erased != expired {
+		t.Errorf("%d documents were erased, and the one under legal hold is %s", erased, r.State)
+	}
+	p.Until("no file holds the invoice's number", func(context.Context) bool { return holding(t, p.m.Data, number) == "" })
 }

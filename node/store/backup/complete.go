@@ -9,6 +9,7 @@ import (
 	"path"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
@@ -21,8 +22,9 @@ const (
 
 // Index is the document index that a backup is checked against.
 type Index interface {
-	// Each calls fn with the latest revision of every document. It is Unavailable while the index is being rebuilt.
-	Each(ctx context.Context, fn func(doc.Record) error) error
+	// Each calls fn with the latest revision of every document that has changed at or after since, and possibly of
+	// others. It is Unavailable while the index is being rebuilt.
+	Each(ctx context.Context, since time.Time, fn func(doc.Record) error) error
 	// Latest returns the newest known revision of the document r, for which the index may lag.
 	Latest(ctx context.Context, r doc.Record) doc.Record
 	// Revisions calls fn with the revisions of a document that follow the revision number after, up to latest, as
@@ -37,7 +39,7 @@ func (b *writer) complete(ctx context.Context, index Index) error {
 		missing int
 		failed  error // of the backup, as opposed to the index
 	)
-	err := index.Each(ctx, func(r doc.Record) error {
+	err := index.Each(ctx, b.since, func(r doc.Record) error {
 		var whole bool
 		if whole, failed = b.completeDocument(ctx, index, r); failed == nil && !whole {
 			if missing++; missing <= maxMissing {

@@ -23,7 +23,7 @@ type testIndex struct {
 	err     error
 }
 
-func (x *testIndex) Each(_ context.Context, fn func(doc.Record) error) error {
+func (x *testIndex) Each(_ context.Context, _ time.Time, fn func(doc.Record) error) error {
 	for _, r := range x.records {
 		if err := fn(r); err != nil {
 			return err

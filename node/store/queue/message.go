@@ -42,7 +42,12 @@ type entry struct {
 	revision uint64
 	body     []byte
 	origin   Origin
+
+	storedSize int // bytes in the broker's file; set only by get
 }
+
+// recordOverhead is the number of bytes that the broker stores with each message that has headers.
+const recordOverhead = 34
 
 func (e entry) record() (doc.Record, error) {
 	var rec doc.Record

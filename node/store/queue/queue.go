@@ -23,19 +23,20 @@ import (
 
 // Names in the broker. They are part of the data format.
 const (
-	logStream    = "DOCS"
-	stateStream  = "STATE"         // one last message a key: probe, deliveries that do not count
-	subjectDocs  = "docs"          // docs.<lane>.<document ID>
-	subjectProbe = "state.probe."  // + node
-	subjectGiven = "state.given."  // + document ID
-	subjectSlot  = "state.booked." // + number of the slot
-	subjectWake  = "live.log"      // something was appended
-	subjectEvent = "live.event"    // doc.Event as JSON
-	logIDKey     = "recto_log"     // stream metadata: the identity of this log
-	maxMessage   = 4<<20 - 64<<10  // bytes of a record, leaving room for headers
-	defaultWait  = 5 * time.Second // for one answer of the broker
-	idlePoll     = time.Second     // when no wake-up came: redeliveries, other members
-	reconnect    = 50 * time.Millisecond
+	logStream     = "DOCS"
+	stateStream   = "STATE"         // one last message a key: probe, deliveries that do not count
+	subjectDocs   = "docs"          // docs.<lane>.<document ID>
+	subjectProbe  = "state.probe."  // + node
+	subjectGiven  = "state.given."  // + document ID
+	subjectSlot   = "state.booked." // + number of the slot
+	subjectWake   = "live.log"      // something was appended
+	subjectEvent  = "live.event"    // doc.Event as JSON
+	subjectBlocks = "live.blocks."  // + node: requests the blocks of its replica
+	logIDKey      = "recto_log"     // stream metadata: the identity of this log
+	maxMessage    = 4<<20 - 64<<10  // bytes of a record, leaving room for headers
+	defaultWait   = 5 * time.Second // for one answer of the broker
+	idlePoll      = time.Second     // when no wake-up came: redeliveries, other members
+	reconnect     = 50 * time.Millisecond
 )
 
 // Broker is where the server is.
@@ -114,6 +115,9 @@ func Open(ctx context.Context, cfg Config) (*Queue, error) {
 	}
 	if err == nil {
 		err = q.realignConsumers(ctx)
+	}
+	if replica, ok := cfg.Broker.(blockLister); ok && err == nil {
+		_, err = nc.Subscribe(subjectBlocks+cfg.Name, func(m *nats.Msg) { q.serveBlocks(replica, m) })
 	}
 	if err != nil {
 		nc.Close()

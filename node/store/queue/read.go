@@ -27,6 +27,8 @@ type getRequest struct {
 	Seq  uint64 `json:"seq,omitempty"`
 	Next string `json:"next_by_subj,omitempty"` // the first at or after Seq
 	Last string `json:"last_by_subj,omitempty"`
+
+	Since time.Time `json:"start_time,omitzero"` // instead of Seq
 }
 
 // directRequest is a request that any replica answers.
@@ -86,6 +88,7 @@ func (q *Queue) get(ctx context.Context, stream string, request getRequest) (ent
 	}
 	m := answer.Message
 	e := entry{seq: m.Seq, subject: m.Subject, body: m.Data}
+	e.storedSize = recordOverhead + len(m.Subject) + len(m.Headers) + len(m.Data)
 	if len(m.Headers) > 0 {
 		header, err := nats.DecodeHeadersMsg(m.Headers)
 		if err != nil {

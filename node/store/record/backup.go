@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -20,8 +21,36 @@ type BackupIndex struct {
 // BackupIndex returns the index for one backup.
 func (l *Log) BackupIndex() *BackupIndex { return &BackupIndex{l: l} }
 
-// Each calls fn with the latest revision of every document, regardless of access scopes.
-func (x *BackupIndex) Each(ctx context.Context, fn func(doc.Record) error) error {
+// Each calls fn with the latest revision of every document that has changed at or after since, regardless of access
+// scopes. If since is zero or the log is unavailable, it passes all documents.
+func (x *BackupIndex) Each(ctx context.Context, since time.Time, fn func(doc.Record) error) error {
+	q, err := x.l.currentQueue()
+	if since.IsZero() || err != nil {
+		return x.eachDocument(ctx, fn)
+	}
+	changed, err := q.ChangedSince(ctx, since)
+	if err != nil {
+		x.l.log.Warn("cannot read the changes from the log; the backup checks all documents", "error", err)
+		return x.eachDocument(ctx, fn)
+	}
+	for _, id := range changed {
+		wasComplete := x.l.indexComplete()
+		r, indexed, err := x.l.index().Find(id)
+		if !wasComplete || !x.l.indexComplete() {
+			return errRebuilding
+		}
+		if err == nil && indexed {
+			err = fn(r)
+		}
+		if err := cmp.Or(err, context.Cause(ctx)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// eachDocument calls fn with the latest revision of every document.
+func (x *BackupIndex) eachDocument(ctx context.Context, fn func(doc.Record) error) error {
 	next := pagedIterator(func(after doc.ID) ([]doc.Record, error) {
 		wasComplete := x.l.indexComplete()
 		page, err := x.l.index().After(after, 100)

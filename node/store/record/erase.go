@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/outcome"
+	"github.com/recto-edge/recto/node/store/wipe"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -54,6 +55,9 @@ func (l *Log) EraseRevision(ctx context.Context, current doc.Record, by string) 
 	}
 	if erased.Reason = rest.reason(); purgeErr != nil {
 		erased.Reason = pendingReason(time.Time{}, "the erasure is not complete: some data could not be deleted yet, and Recto keeps trying; the node's log has the cause")
+	}
+	if by == wipe.RetentionActor { // not earlier: a legal hold may be placed during the wait
+		l.awaitExpiredBatch(ctx)
 	}
 	return erased, nil
 }
@@ -123,11 +127,18 @@ func tombstone(r doc.Record) doc.Record {
 }
 
 // purgeErased deletes all data of an erased document except its tombstone, which is at seq in the log, and except
-// what the bucket retains, which it returns. It is idempotent.
+// what the bucket retains, which it returns. The log's revisions of an expired document are left to its batch. It is
+// idempotent.
 func (l *Log) purgeErased(ctx context.Context, seq uint64, r doc.Record) (remainder, error) {
 	rest, err := l.purgeStore(ctx, r)
 	if err = errors.Join(err, l.dropDerived(r.SHA256)); err != nil {
 		return rest, fmt.Errorf("erase document %s: %w", r.ID, err)
+	}
+	if wipe.IsExpired(r) {
+		if seq > l.Applied() { // the index notes the document together with others
+			return rest, nil
+		}
+		return rest, l.noteExpired(r.ID)
 	}
 	q, err := l.currentQueue()
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/queue"
+	"github.com/recto-edge/recto/node/store/wipe"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -152,17 +153,24 @@ func (l *Log) applyToIndex(revs []Revision) error {
 	defer l.applying.Unlock()
 	before, next := l.previousRecords(revs), l.index().Applied()+1
 	changes := make([]index.Change, 0, len(revs))
+	var expired []doc.ID
 	for i, r := range revs {
 		if r.Record.Revision >= before[i].Revision {
 			if err := l.announce(r.Record); err != nil {
 				return err
 			}
 		}
+		if wipe.IsExpired(r.Record) && before[i].ID != "" { // a rebuilt index finds most tombstones alone
+			expired = append(expired, r.Record.ID)
+		}
 		if r.Seq != next {
 			l.scheduleFullComparison() // the missing messages were erased, or lost by the replicas queried
 		}
 		next = r.Seq + 1
 		changes = append(changes, index.Change{Seq: r.Seq, Record: r.Record})
+	}
+	if err := l.noteExpired(expired...); err != nil {
+		return err
 	}
 	if err := l.saveChecksums(revs); err != nil {
 		l.log.Warn("the change feed may not notice a rollback of the data folder", "error", err)

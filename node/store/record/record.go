@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/store/blob/copies"
 	"github.com/recto-edge/recto/node/store/index"
 	"github.com/recto-edge/recto/node/store/queue"
+	"github.com/recto-edge/recto/node/store/wipe"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -115,6 +116,9 @@ type Log struct {
 	clock      clockWatch
 	redelivery orphanedJobs // used only by the redelivery goroutine
 
+	expired         wipe.Batch
+	deletingExpired chan struct{} // full while a batch is being deleted
+
 	erasing sync.Mutex
 	// applying is held while revisions are indexed and the Listener is notified.
 	applying sync.Mutex
@@ -125,6 +129,7 @@ func New(cfg Config) *Log {
 	l := &Log{
 		cfg: cfg, log: cfg.Logger, archive: archive{cfg.Store}, watchers: newWatchers(), readers: background.New(), made: time.Now(),
 		indexPaused: make(chan func()), waiting: newPendingDocs(), pending: newPendingErasures(),
+		deletingExpired: make(chan struct{}, 1),
 	}
 	l.intake = intake.New(l.intakeConfig())
 	var err error

@@ -34,6 +34,7 @@ func (l *Log) Start(ctx context.Context, q *queue.Queue) error {
 	l.readers.Every(redeliveryPeriod, l.redeliverOrphanedJobs)
 	l.readers.Every(clockPeriod, l.watchClock)
 	l.readers.Go(l.compactLoop)
+	l.readers.Every(expiredPeriod, l.deleteExpiredIfDue)
 	if l.hasBucket() {
 		l.readers.Go(l.followPendingErasures)
 	}

@@ -39,10 +39,10 @@ func (l *Log) Behind(ctx context.Context, at Position) (revs []Revision, from Po
 	if at.Log != q.LogID() {
 		at = Position{Log: q.LogID()}
 	}
-	revs, err = q.Read(ctx, at.Seq+1)
+	revs, err = l.readUnerased(ctx, q, at.Seq+1)
 	if errors.Is(err, queue.ErrCut) {
 		at.Seq = 0
-		revs, err = q.Read(ctx, 1)
+		revs, err = l.readUnerased(ctx, q, 1)
 	}
 	if len(revs) > 0 { // the next call reports the unreadable revision
 		err = nil

@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/search"
+	"github.com/recto-edge/recto/node/store/wipe"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -172,7 +173,7 @@ func (s *Store) Waiting() int {
 // existing documents that have no text yet. Documents whose text no node has cached are read again, one at a time,
 // by otherwise idle nodes.
 func (s *Store) StartIndexer(c Config) (stop func()) {
-	k := &indexer{s, c}
+	k := &indexer{Store: s, Config: c}
 	g := background.New()
 	g.Go(k.indexLoop)
 	g.Go(k.rereadLoop)
@@ -183,6 +184,9 @@ func (s *Store) StartIndexer(c Config) (stop func()) {
 type indexer struct {
 	*Store
 	Config
+
+	expired wipe.Batch // the documents whose segments are yet to be rebuilt
+	erased  bool       // a document was erased on request since the last maintenance
 }
 
 // indexLoop indexes changed documents, runs full scans and builds segments until ctx is done.
@@ -197,11 +201,7 @@ func (k *indexer) indexLoop(ctx context.Context) {
 			k.backlog.all = true
 			k.backlog.mu.Unlock()
 		}
-		if more, err := k.maintainSegments(); err != nil && ctx.Err() == nil {
-			k.log.Warn("cannot build search index segments, so searches are slower; will retry", "error", err)
-		} else if more {
-			delay = 0
-		}
+		delay = min(delay, k.maintainIfDue(ctx, time.Now()))
 		select {
 		case <-ctx.Done():
 		case <-k.backlog.wake:
@@ -212,6 +212,27 @@ func (k *indexer) indexLoop(ctx context.Context) {
 			k.backlog.mu.Unlock()
 		}
 	}
+}
+
+// maintainIfDue builds segments, and returns the time until it must be called again. While a retention sweep runs, it
+// waits for the batch to end, so that each segment is rebuilt once. An erasure on request ends the batch.
+func (k *indexer) maintainIfDue(ctx context.Context, now time.Time) time.Duration {
+	if !k.erased && k.expired.IsCollecting(now) {
+		return wipe.BatchPause
+	}
+	mustFinish := k.expired.Reset() > 0 || k.erased // the next batch would delay the remaining segments
+	k.erased = false
+	more, err := k.maintainSegments()
+	for more && mustFinish && ctx.Err() == nil {
+		more, err = k.maintainSegments()
+	}
+	if err != nil && ctx.Err() == nil {
+		k.log.Warn("cannot build search index segments, so searches are slower; will retry", "error", err)
+	}
+	if more {
+		return 0
+	}
+	return rescanInterval
 }
 
 // scanAll checks all documents, newest first, adding missing texts and deleting those of erased documents. It
@@ -263,6 +284,11 @@ func (k *indexer) indexDocuments(ctx context.Context, ids []doc.ID) (lost []doc.
 			k.backlog.deferFullScan()
 		case r.Listed() == doc.StateErased:
 			drop = append(drop, key)
+			if wipe.IsExpired(r) {
+				k.expired.Add(time.Now())
+			} else if r.State == doc.StateErased {
+				k.erased = true
+			}
 		case have[0] && r.By != byWorker: // a reviewer changed values, not the text
 		default:
 			if text, ok := k.lookupText(ctx, r, !have[0]); ok {

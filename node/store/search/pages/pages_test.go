@@ -281,7 +281,7 @@ func TestKeep(t *testing.T) {
 	stop := s.StartIndexer(Config{Documents: at, Reader: at, Members: withOther{at}, Self: "self"})
 	defer stop()
 	want := "[1 0]"
-	if (&indexer{s, Config{Members: withOther{at}, Self: "self"}}).isAssignedHere(at.records[2].ID) {
+	if (&indexer{Store: s, Config: Config{Members: withOther{at}, Self: "self"}}).isAssignedHere(at.records[2].ID) {
 		want = "[2 1 0]"
 		if id := <-at.again; id != at.records[2].ID {
 			t.Errorf("%s was read again", id)
