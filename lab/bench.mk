@@ -35,6 +35,12 @@ bench-growth: build ## Compare a three-year-old installation with a new one (GRO
 bench-startup: build ## Compare start-up and erasure with 1,000 and 100,000 invoices; fails above three times the CPU time (several GB below /var/tmp/growth)
 	$(GO) run ./lab/growth -documents 100000 -start-only
 
+ARCHIVE ?= 100000
+EXPIRE ?= 10000
+.PHONY: bench-archive
+bench-archive: build ## Expire EXPIRE=10000 of ARCHIVE=100000 documents, and back up 100 new ones; fails above 500 KB for each, or three times the CPU time with 1,000
+	$(GO) run ./lab/growth -documents $(ARCHIVE) -expire $(EXPIRE)
+
 .PHONY: bench-searchable
 bench-searchable: build ## Compare searchable PDFs with OCRmyPDF's, and measure memory at 20 and 200 pages (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))

@@ -38,8 +38,8 @@ const (
 )
 
 // generateDataDir creates in dir the data directory of an installation with n documents. Only the newest
-// documents, as many as files, get their blob files.
-func generateDataDir(ctx context.Context, bin, dir string, n, files int) error {
+// documents, as many as files, get their blob files. With receipts, some of the newer half have that type.
+func generateDataDir(ctx context.Context, bin, dir string, n, files int, receipts bool) error {
 	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent))
 	if err := os.RemoveAll(dir); err != nil {
 		return err
@@ -56,6 +56,13 @@ func generateDataDir(ctx context.Context, bin, dir string, n, files int) error {
 		return err
 	}
 	f := &dataGenerator{files: store, withoutFiles: max(n-files, 0), site: site.New(sample, n, time.Now().UTC()), dir: dir, chunks: make(chan []doc.Record, fileWriters)}
+	if receipts {
+		f.site.FirstReceipt = n / 2
+	}
+	for w := range f.turns {
+		f.turns[w] = make(chan struct{}, 1)
+	}
+	f.turns[0] <- struct{}{}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var wg sync.WaitGroup
@@ -100,7 +107,8 @@ type dataGenerator struct {
 	withoutFiles int // number of oldest documents that get no files
 	site         site.Site
 	dir          string
-	chunks       chan []doc.Record // last revisions of documents whose files have been written
+	chunks       chan []doc.Record          // last revisions of documents whose files have been written
+	turns        [fileWriters]chan struct{} // makes the writers send in the order of arrival, as in a real log
 }
 
 // writeFiles writes the files of writer w's share of the n documents, and sends their last revisions to f.chunks.
@@ -134,7 +142,9 @@ func (f *dataGenerator) writeFiles(ctx context.Context, w, n int) error {
 			all = append(all, revs[len(revs)-1])
 		}
 		select {
-		case f.chunks <- all:
+		case <-f.turns[w]:
+			f.chunks <- all
+			f.turns[(w+1)%fileWriters] <- struct{}{}
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}

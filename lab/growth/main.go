@@ -26,6 +26,7 @@ type options struct {
 	bin, dir  string
 	few, many int
 	files     int
+	expire    int
 	keep      bool
 	startOnly bool
 }
@@ -39,6 +40,7 @@ func main() {
 	flag.IntVar(&o.files, "files", math.MaxInt, "number of newest documents that get their files (default all); the files of a million take 24 GB")
 	flag.BoolVar(&o.keep, "keep", false, "keep the data folders, and reuse existing ones")
 	flag.BoolVar(&o.startOnly, "start-only", false, "measure only start-up and erasure, and fail if their CPU time grows more than threefold")
+	flag.IntVar(&o.expire, "expire", 0, "measure only incremental backups, and the expiry of this many documents (at most half)")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
 	defer stop()
@@ -61,10 +63,13 @@ func run(ctx context.Context, o options) error {
 			continue
 		}
 		start := time.Now()
-		if err := generateDataDir(ctx, o.bin, dir(n), n, o.files); err != nil {
+		if err := generateDataDir(ctx, o.bin, dir(n), n, o.files, o.expire > 0); err != nil {
 			return fmt.Errorf("generate an installation with %d documents: %w", n, err)
 		}
 		logf("%d documents generated in %v", n, time.Since(start).Round(time.Second))
+	}
+	if o.expire > 0 {
+		return compareArchives(ctx, o, dir)
 	}
 	var sites []measurements
 	for _, n := range both {

@@ -32,6 +32,7 @@ func (f measurement) text() string {
 type measurements struct {
 	documents int
 	rows      []measurement
+	expiryKB  float64 // written for each expired document
 }
 
 // add records a measurement and logs it.
@@ -146,7 +147,7 @@ func (f *measurements) measureErasure(ctx context.Context, n *site.Node) error {
 }
 
 // waitUntilIdle waits until the node uses almost no CPU, and returns its total CPU time so far.
-func waitUntilIdle(ctx context.Context, n *site.Node) (time.Duration, error) {
+func waitUntilIdle(ctx context.Context, n interface{ CPU() (time.Duration, error) }) (time.Duration, error) {
 	const interval = 12 * time.Second // longer than the delay before a node compares its files
 	for {
 		before, err := n.CPU()

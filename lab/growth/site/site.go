@@ -19,7 +19,13 @@ type Site struct {
 	vendors    []string
 	begin, end time.Time
 	step       time.Duration // interval between documents
+
+	// FirstReceipt, if set, is the number from which one in ReceiptShare documents is a receipt.
+	FirstReceipt int
 }
+
+// ReceiptShare is the number of documents among which one is a receipt.
+const ReceiptShare = 10
 
 const (
 	historyYears = 3
@@ -56,7 +62,7 @@ type Invoice struct {
 	At                         time.Time // time of submission
 	finalState                 doc.State
 	vendor                     int // determines the VAT ID and the bank account; 0: the invoice has neither
-	reviewed                   bool
+	reviewed, receipt          bool
 }
 
 // End returns a time that is later than the submission of the last invoice.
@@ -72,6 +78,7 @@ func (s Site) Invoice(i int) Invoice {
 	p.Day = p.At.AddDate(0, 0, -r.IntN(9)).Format(time.DateOnly)
 	p.vendor = 1 + min(r.IntN(len(s.vendors)), r.IntN(len(s.vendors))) // some vendors send more than others
 	p.Vendor, p.reviewed = s.vendors[p.vendor-1], i%reviewedShare == 9
+	p.receipt = s.FirstReceipt > 0 && i >= s.FirstReceipt && i%ReceiptShare == 3
 	if i%20_000 == 77 {
 		p.Vendor, p.vendor = RareVendor, vendorCount+1
 	}
@@ -184,6 +191,9 @@ func (s Site) History(p Invoice, a doc.Arrival) ([]doc.Record, error) {
 // resultFor returns a copy of the sample's extraction result with the values of p.
 func (s Site) resultFor(p Invoice) *doc.Result {
 	r := *s.sample.Result
+	if p.receipt {
+		r.Type = "receipt"
+	}
 	r.Fields = slices.Clone(r.Fields)
 	for i := range r.Fields {
 		f := &r.Fields[i]

@@ -1,0 +1,216 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/lab/growth/site"
+	"github.com/recto-edge/recto/node"
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/config"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/backup"
+)
+
+const (
+	maxExpiryKB    = 500 // written for each expired document
+	scatteredCount = 50  // receipts that expire between invoices that stay
+	backupRepeats  = 5
+	day            = 24 * time.Hour
+)
+
+// archiveNode is a node in this process, so that the benchmark can start a sweep at a later date.
+type archiveNode struct {
+	*client.Client
+	node *node.Node
+	dir  string
+}
+
+// measureArchive measures an incremental backup of the node in dir. If expire is not zero, it also erases about that
+// many of the oldest documents, and then a few scattered ones.
+func measureArchive(ctx context.Context, dir string, documents, expire int) (f measurements, err error) {
+	f.documents = documents
+	// The generated files stand for those of earlier days.
+	today := filepath.Join(dir, "blobs", ".lately", time.Now().UTC().Format(time.DateOnly))
+	if err := errors.Join(os.RemoveAll(today), durable.Remove(filepath.Join(dir, filledFile))); err != nil {
+		return f, err
+	}
+	n, cfg := archiveNode{dir: dir}, config.Default()
+	cfg.Data, cfg.Listen, cfg.Cluster.Listen = dir, "127.0.0.1:0", "127.0.0.1:0"
+	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
+	if n.node, err = node.New(cfg, node.Build{Version: "benchmark"}, log); err != nil {
+		return f, err
+	}
+	defer func() { err = errors.Join(err, n.node.Stop(context.WithoutCancel(ctx))) }()
+	if err := n.node.Start(ctx, io.Discard); err != nil {
+		return f, err
+	}
+	access, err := node.LocalAccess(dir)
+	if err != nil {
+		return f, err
+	}
+	if n.Client, err = client.New(access.URL, access.Key, client.TLS{}); err != nil {
+		return f, err
+	}
+	defer n.Close()
+	cpu, err := n.measureIncrementalBackup(ctx)
+	if f.addTarget("CPU of an incremental backup of 100 documents", cpu); err != nil || expire == 0 {
+		return f, err
+	}
+	all := site.New(doc.Record{}, documents, time.Now().UTC())
+	if f.expiryKB, err = n.measureExpiry(ctx, "*", all, expire); err != nil {
+		return f, err
+	}
+	_, err = n.measureExpiry(ctx, "receipt", all, documents/2+scatteredCount*site.ReceiptShare)
+	return f, err
+}
+
+// measureIncrementalBackup adds new documents, and returns the median CPU time of their backup.
+func (n archiveNode) measureIncrementalBackup(ctx context.Context) (time.Duration, error) {
+	after := time.Now().Truncate(time.Second).Add(time.Hour) // a backup overlaps its base by an hour
+	for i := range newDocumentCount {
+		body := site.Invoice{Vendor: "Neu GmbH", Number: fmt.Sprint("N-", i), Day: "2026-12-01", Gross: "20.00"}.XML()
+		receipt, err := n.Submit(ctx, "new.xml", bytes.NewReader(body), int64(len(body)), client.SubmitOptions{})
+		if err == nil {
+			_, err = n.Wait(ctx, receipt.ID, nil)
+		}
+		if err != nil {
+			return 0, err
+		}
+	}
+	if _, err := waitUntilIdle(ctx, n); err != nil {
+		return 0, err
+	}
+	var used []time.Duration
+	for range backupRepeats {
+		var file bytes.Buffer
+		before, _ := readUsage()
+		if err := n.node.Backup(ctx, &file, after); err != nil {
+			return 0, err
+		}
+		now, _ := readUsage()
+		used = append(used, now-before)
+		const objectsPerDocument = 4 // at least: the original, the intake record and two revisions
+		if contents, err := backup.Verify(ctx, &file); err != nil || contents.Objects < objectsPerDocument*newDocumentCount {
+			return 0, errors.Join(err, fmt.Errorf("the backup has only %d objects", contents.Objects))
+		}
+	}
+	slices.Sort(used)
+	return used[backupRepeats/2], nil
+}
+
+// measureExpiry erases the documents of one type that arrived before the document number end. It returns the kilobytes
+// that the node writes for each, until their content has left the log's files and the node is idle.
+func (n archiveNode) measureExpiry(ctx context.Context, documentType string, all site.Site, end int) (float64, error) {
+	cutoff := all.Invoice(end).At
+	days := int(time.Since(cutoff)/day) + 32 // a new rule gives 30 days' notice
+	rule := doc.RetentionRule{Type: documentType, Days: days, Erase: true}
+	if err := n.SetRetention(ctx, doc.Retention{Rules: []doc.RetentionRule{rule}}); err != nil {
+		return 0, err
+	}
+	names, err := n.listNumbers(ctx, cutoff)
+	if err != nil {
+		return 0, err
+	}
+	syscall.Sync() // writes to pages that are already dirty would not be counted
+	_, writtenBefore := readUsage()
+	erased, err := n.node.EraseExpired(ctx, cutoff.Add(time.Duration(days)*day))
+	if err != nil || erased == 0 {
+		return 0, errors.Join(err, errors.New("the sweep failed or erased nothing"))
+	}
+	ended := time.Now()
+	_, writtenBySweep := readUsage()
+	kept, err := n.listNumbers(ctx, cutoff)
+	if maps.DeleteFunc(names, func(name string, _ bool) bool { return kept[name] }); err != nil || len(names) != erased {
+		return 0, errors.Join(err, fmt.Errorf("found %d of %d erased documents", len(names), erased))
+	}
+	if err := n.awaitRemoval(ctx, names); err != nil {
+		return 0, err
+	}
+	removal := time.Since(ended).Round(time.Second)
+	_, err = waitUntilIdle(ctx, n)
+	_, written := readUsage()
+	kb := func(bytes int64) float64 { return float64(bytes) / 1000 / float64(erased) }
+	logf("%d documents of type %s expired: %.0f KB written for each (%.0f KB during the sweep)",
+		erased, documentType, kb(written-writtenBefore), kb(writtenBySweep-writtenBefore))
+	logf("their content left the log's files %v after the sweep", removal)
+	return kb(written - writtenBefore), err
+}
+
+// listNumbers returns the numbers of the finished documents that arrived before until.
+func (n archiveNode) listNumbers(ctx context.Context, until time.Time) (map[string]bool, error) {
+	numbers := map[string]bool{}
+	for q := (doc.Query{State: doc.StateDone, Until: until, Limit: 200, CountTo: 1}); ; {
+		list, err := n.List(ctx, q)
+		for _, d := range list.Documents {
+			numbers[strings.TrimSuffix(d.Name, ".xml")] = true
+		}
+		if q.Cursor = list.Next; err != nil || q.Cursor == "" {
+			return numbers, err
+		}
+	}
+}
+
+// awaitRemoval waits until no block of the document log holds any of the invoice numbers.
+func (n archiveNode) awaitRemoval(ctx context.Context, numbers map[string]bool) error {
+	blocks, err := durable.Glob(n.dir, "broker/jetstream/*/streams/DOCS/msgs/*.blk")
+	if err != nil || len(blocks) == 0 {
+		return errors.Join(err, errors.New("the log's files were not found"))
+	}
+	for _, path := range blocks {
+		err := site.Until(ctx, "erased invoices have left "+path, func() bool {
+			block, err := os.ReadFile(path)
+			for rest := range bytes.SplitSeq(block, []byte(`"R-`)) {
+				if numbers["R-"+string(rest[:min(len(rest), len("0000000"))])] {
+					return false
+				}
+			}
+			return err == nil || errors.Is(err, os.ErrNotExist)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// CPU returns the CPU time of this process.
+func (archiveNode) CPU() (time.Duration, error) {
+	cpu, _ := readUsage()
+	return cpu, nil
+}
+
+// readUsage returns the CPU time of this process, and the bytes that it has caused to be written to disks.
+func readUsage() (cpu time.Duration, written int64) {
+	var usage syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // fails only for invalid arguments
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano()), usage.Oublock * 512
+}
+
+// compareArchives measures both installations, and returns an error for each target that is missed.
+func compareArchives(ctx context.Context, o options, dir func(documents int) string) error {
+	few, err := measureArchive(ctx, dir(o.few), o.few, 0)
+	if err != nil {
+		return err
+	}
+	many, err := measureArchive(ctx, dir(o.many), o.many, o.expire)
+	if err != nil {
+		return err
+	}
+	if many.expiryKB > maxExpiryKB {
+		err = fmt.Errorf("an expired document writes %.0f KB, and may write %d KB", many.expiryKB, maxExpiryKB)
+	}
+	return errors.Join(err, printComparison(few, many), checkTargets(few, many))
+}
