@@ -73,9 +73,9 @@ var Batches = cli.Command{
 var Faults = cli.Command{
 	Name:    "export faults",
 	Args:    "SUBCOMMAND",
-	Summary: "find the invoices whose stored amounts are wrong",
+	Summary: "find the invoices whose stored amounts are wrong or fail the final check",
 	Subcommands: []cli.Subcommand{
-		{Usage: "ls", Summary: "list them with the stored and the right values, and the batches that contain them"},
+		{Usage: "ls", Summary: "list them with their faults, and the batches that contain them"},
 	},
 	Run: runFaults,
 }

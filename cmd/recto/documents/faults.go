@@ -49,7 +49,7 @@ func runFaults(ctx context.Context, s cli.Session, args []string) error {
 	case asJSON:
 		return cli.PrintJSON(s.Out, found)
 	case count == 0:
-		terminal.Fprintf(s.Out, "No document has a stale amount or a negative tax.\n")
+		terminal.Fprintf(s.Out, "No document has a stale amount or a negative tax, and no invoice fails the final check.\n")
 	default:
 		terminal.Fprintf(s.Out, "%s found. Check what was paid and booked, also from downloads, webhooks and Postgres.\n"+
 			"Then store the right values with: recto review ID FIELD=VALUE --approve\n", cli.Plural(count, "document"))
@@ -60,6 +60,10 @@ func runFaults(ctx context.Context, s cli.Session, args []string) error {
 func printFaults(w io.Writer, d accounting.FaultyDocument) {
 	terminal.Fprintf(w, "%s  %s  %s  %s  %s %s  %s\n", d.ID, cmp.Or(d.Vendor, d.Name), d.Number, d.Issued, d.Amount, d.Currency, d.State)
 	for _, f := range d.Faults {
+		if f.Reason != "" {
+			terminal.Fprintf(w, "  %s: %s\n", cmp.Or(f.Field, string(f.Kind)), f.Reason)
+			continue
+		}
 		terminal.Fprintf(w, "  %s is %s, should be %s (%s)\n", f.Field, f.Stored, cmp.Or(f.Expected, "empty"), cmp.Or(faultTexts[f.Kind], string(f.Kind)))
 	}
 	var batches []string

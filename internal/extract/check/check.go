@@ -5,6 +5,7 @@ package check
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/check/final"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/split"
@@ -47,6 +48,7 @@ func Result(in Input) doc.Result {
 	booking := dismissWarnings(&res, bookingWarnings(in.RequestedType, t, res.Fields, pages), pages, in.Found.Match)
 	res.AddWarnings(slices.Concat(detection.Warnings(), in.Plan.Warnings(), in.Found.Unbalanced, booking)...)
 	res.AddHolds(in.Found.LayoutChanges...)
+	final.Apply(t, &res, pages)
 	res.DeriveRoute(t, nil, doc.RouteLocal)
 	locateHolds(t, &res, pages)
 

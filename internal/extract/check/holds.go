@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
-	"github.com/recto-edge/recto/internal/extract/find"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -25,7 +24,7 @@ func locateHolds(t doc.Type, res *doc.Result, pages []doc.Page) {
 		if h.Box != nil || h.Code.Reason() == doc.ReasonLayoutChanged {
 			return
 		}
-		if f := heldField(t, res.Fields, h.Warning, params); f.Name != "" {
+		if f := heldField(t, res.Fields, h.Warning); f.Name != "" {
 			h.Field = f.Name
 			if f.Box != nil {
 				h.Page, h.Box, h.Quote = f.Page, f.Box, f.Raw
@@ -42,7 +41,7 @@ func locateHolds(t doc.Type, res *doc.Result, pages []doc.Page) {
 }
 
 // heldField returns the field of fs that a warning is about, or a zero Field.
-func heldField(t doc.Type, fs []doc.Field, code doc.WarningCode, params map[string]string) doc.Field {
+func heldField(t doc.Type, fs []doc.Field, code doc.WarningCode) doc.Field {
 	i := -1
 	switch code {
 	case doc.WarnKindUnclear:
@@ -51,8 +50,6 @@ func heldField(t doc.Type, fs []doc.Field, code doc.WarningCode, params map[stri
 		i = sellerIndex(t, fs)
 	case doc.WarnNewAccount:
 		i = slices.IndexFunc(fs, func(f doc.Field) bool { return accept.Has(f, accept.NewAccount) })
-	case doc.WarnEInvoiceDiffers:
-		i = slices.IndexFunc(fs, func(f doc.Field) bool { return find.CrossCheckedFields[f.Name] == params["label"] })
 	}
 	if i < 0 {
 		return doc.Field{}
@@ -79,8 +76,6 @@ func quoteOf(code doc.WarningCode, params map[string]string, pages []doc.Page) s
 		return params["heading"]
 	case doc.WarnReceiptRefund:
 		return params["quote"]
-	case doc.WarnEInvoiceDiffers:
-		return params["shown"]
 	}
 	return ""
 }

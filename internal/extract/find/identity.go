@@ -174,3 +174,6 @@ func differsBeyondOCRError(f, shown doc.Field) bool {
 	longer := max(len(a), len(b))
 	return 2*value.Distance(a, b, longer) > longer && !strings.Contains(a, b) && !strings.Contains(b, a) || f.Name == "birth_date" && f.Value[4:] != shown.Value[4:]
 }
+
+// minConflictConfidence is the confidence at which a printed value can contradict the machine-readable zone.
+const minConflictConfidence = 0.5

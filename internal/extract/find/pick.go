@@ -24,7 +24,7 @@ func pick(t doc.Type, f read.Facts, pages []doc.Page, k lesson.Knowledge, at *si
 	switch {
 	case isExact(t, f) && t.Name == types.Invoice:
 		fs = einvoice.Reconcile(f.Invoice, pages)
-		return fields.Extraction{Fields: fs, Sender: SenderFromFields(at, t, fs)}, crossCheckEInvoice(t, fs, pages)
+		return fields.Extraction{Fields: fs, Sender: SenderFromFields(at, t, fs)}, nil
 	case isExact(t, f):
 		if len(f.MRZ) == 0 {
 			return out, []doc.Warning{doc.NewWarning(doc.WarnMRZMissing)}

@@ -34,7 +34,7 @@ func (r *Page) ConfirmsCurrency(currency string) bool {
 		for _, c := range rw.named {
 			named[c.Value] = true
 		}
-		shown, suggested := rw.countries()
+		shown, suggested := rw.issuerCountries()
 		for k, countries := range [kinds][]*locale.Entry{1: shown, locale.CountriesFromContacts(rw.Text), value.VATCountriesIn(rw.Text), suggested} {
 			matches := slices.ContainsFunc(countries, func(e *locale.Entry) bool { return e.Uses(currency) })
 			supports[k], against[k] = supports[k] || matches, against[k] || !matches && len(countries) > 0

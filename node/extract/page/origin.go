@@ -67,6 +67,22 @@ func readOrigin(text string) originRow {
 	return r
 }
 
+// issuerCountries is like countries, but returns none for a line item. A place in an item, such as the destination of a
+// journey, does not show in which currency the issuer bills. The name of a tax does.
+func (r originRow) issuerCountries() (shown, suggested []*locale.Entry) {
+	shown, suggested = r.countries()
+	if len(shown)+len(suggested) > 0 && len(r.Cells) > 1 && !locale.Has("taxes", r.Text) {
+		last := r.TextOf(r.Cells[len(r.Cells)-1])
+		if amount, _ := value.CutCurrency(last, value.Hints{}); itemAmount.MatchString(amount) && !locale.Has("sums", r.Text) {
+			return nil, nil
+		}
+	}
+	return shown, suggested
+}
+
+// itemAmount matches a cell that has only an amount with cents.
+var itemAmount = pattern.New(`^\W*\d{1,3}(?:[.,' ]?\d{3})*[.,]\d\d\W*$`)
+
 // Shown returns the countries that the row rw identifies by text unique to their documents, such as an IBAN or a
 // tax name.
 func (r *Page) Shown(rw *layout.Row) []*locale.Entry {
@@ -172,7 +188,7 @@ func (o originEvidence) currencyFromCountry(fallback string, shared []string) (s
 		if fallback == "USD" && strings.Contains(r.Text, "U.S.") {
 			return fallback, value.Shown
 		}
-		identified, hinted := r.countries()
+		identified, hinted := r.issuerCountries()
 		countCurrencies(shown, slices.Concat(identified, locale.CountriesFromContacts(r.Text)), shared)
 		countCurrencies(suggested, hinted, shared)
 	}

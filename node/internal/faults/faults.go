@@ -1,12 +1,15 @@
-// Package faults finds the stored documents whose amounts are wrong in a way that exports have to work around, so that
-// an administrator can check what was paid and correct them.
+// Package faults finds the stored documents whose amounts are wrong in a way that exports have to work around, and the
+// invoices that fail the final check, so that an administrator can check what was paid and correct them.
 package faults
 
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/check/final"
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
@@ -20,6 +23,9 @@ import (
 // pageSize is the number of documents that one call of Find checks.
 const pageSize = 500
 
+// maxRereads is the number of files that one call of Find reads again, because their words are not cached.
+const maxRereads = 10
+
 // Finder checks the stored documents.
 type Finder struct {
 	// Documents must return the documents as they are stored, unlike export.Source.
@@ -27,6 +33,9 @@ type Finder struct {
 	Types     export.Types
 	// Marks returns the export batches that contain a document.
 	Marks func(ctx context.Context, id doc.ID) ([]accounting.ExportMark, error)
+	// CachedWords returns the words of a document if this node has them, and Words reads them again.
+	CachedWords func(r doc.Record) (doc.Reading, bool)
+	Words       func(ctx context.Context, r doc.Record) (doc.Reading, error)
 }
 
 // Find checks the next documents in the caller's access scope, in ID order, starting after the given ID. It skips a
@@ -41,8 +50,18 @@ func (f Finder) Find(ctx context.Context, after doc.ID) (accounting.FaultPage, e
 		return accounting.FaultPage{}, err
 	}
 	page := accounting.FaultPage{Documents: []accounting.FaultyDocument{}, Next: string(last)}
-	for _, r := range records {
-		faults := faultsOf(all, r)
+	invoiceType, _ := lookup.Type(all, doc.TypeBooked)
+	rereads := 0
+	for i, r := range records {
+		if rereads == maxRereads {
+			page.Next = string(records[i-1].ID)
+			break
+		}
+		failures, wasReread := f.checkAgainstPages(ctx, invoiceType, r)
+		if wasReread {
+			rereads++
+		}
+		faults := append(faultsOf(all, r), failures...)
 		if len(faults) == 0 {
 			continue
 		}
@@ -56,6 +75,31 @@ func (f Finder) Find(ctx context.Context, after doc.ID) (accounting.FaultPage, e
 		}
 	}
 	return page, nil
+}
+
+// checkAgainstPages returns the failures of r in the final check, if r has the invoice type t. It leaves out failures
+// that the result already reports to its reviewer. wasReread reports that the words of r were not cached.
+func (f Finder) checkAgainstPages(ctx context.Context, t doc.Type, r doc.Record) (faults []accounting.Fault, wasReread bool) {
+	if r.Result == nil || r.Result.Type != t.Name {
+		return nil, false
+	}
+	words, isCached := f.CachedWords(r)
+	if !isCached {
+		var err error
+		if words, err = f.Words(ctx, r); err != nil {
+			reason := "The pages could not be read, so check the amounts yourself: " + err.Error()
+			return []accounting.Fault{{Kind: accounting.Unchecked, Reason: reason}}, true
+		}
+	}
+	for _, failure := range final.Check(t, *r.Result, words.Pages) {
+		if !slices.ContainsFunc(r.Result.AllWarnings(), failure.Warning.Equal) {
+			faults = append(faults, accounting.Fault{
+				Kind: accounting.FinalCheck, Field: failure.Field, Reason: failure.Warning.Text,
+				Stored: lookup.FieldOrZero(r.Result.Fields, failure.Field).Value,
+			})
+		}
+	}
+	return faults, !isCached
 }
 
 // faultsOf returns the faults of the stored revision r. all lists the document types.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/export"
@@ -65,6 +66,7 @@ func TestFind(t *testing.T) {
 		}
 		return nil, nil
 	}}
+	finder.CachedWords = func(r doc.Record) (doc.Reading, bool) { return printAmounts(r), true }
 	var got []string
 	for after, more := "", true; more; more = after != "" {
 		page, err := finder.Find(t.Context(), doc.ID(after))
@@ -77,11 +79,11 @@ func TestFind(t *testing.T) {
 		after = page.Next
 	}
 	want := []string{
-		"480.00 [{stale_value due_total 840.00 480.00}] in 1 batches",
-		"480.00 [{stale_value due_total 480.80 480.00}] in 0 batches",
-		"600.00 [{stale_value due_total 480.00 600.00}] in 0 batches",
-		"480.00 [{stale_value due_date 2026-11-13 2026-02-04} {superseded_due due_total 840.00 480.00}] in 0 batches",
-		"265.00 [{negative_tax tax_total -47.00 0.00} {negative_tax net_total 312.00 265.00}] in 0 batches",
+		"480.00 [{stale_value due_total 840.00 480.00 }] in 1 batches",
+		"480.00 [{stale_value due_total 480.80 480.00 }] in 0 batches",
+		"600.00 [{stale_value due_total 480.00 600.00 }] in 0 batches",
+		"480.00 [{stale_value due_date 2026-11-13 2026-02-04 } {superseded_due due_total 840.00 480.00 }] in 0 batches",
+		"265.00 [{negative_tax tax_total -47.00 0.00 } {negative_tax net_total 312.00 265.00 }] in 0 batches",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
@@ -90,7 +92,7 @@ func TestFind(t *testing.T) {
 
 func TestFaultsOf_SubtotalAsNetTotalWithoutTax(t *testing.T) {
 	t.Parallel()
-	for net, want := range map[string]string{"312.00": "[{negative_tax net_total 312.00 265.00}]", "265.00": "[]", "200.00": "[]"} {
+	for net, want := range map[string]string{"312.00": "[{negative_tax net_total 312.00 265.00 }]", "265.00": "[]", "200.00": "[]"} {
 		r := storedByRelease(t).records[4]
 		r.Result.Fields = slices.DeleteFunc(r.Result.Fields, func(f doc.Field) bool { return f.Name == "tax_total" })
 		r.Result.Field("net_total").Value = net
@@ -127,5 +129,46 @@ func TestExportsRepairStoredInvoices(t *testing.T) {
 	}
 	if diff := cmp.Diff(storedByRelease(t).records, stored.records); diff != "" {
 		t.Errorf("the export changed the stored records: %s", diff)
+	}
+}
+
+// printAmounts returns a page that shows the stored amounts of r.
+func printAmounts(r doc.Record) doc.Reading {
+	var lines []string
+	for _, f := range r.Result.Fields {
+		if f.Type == doc.Money {
+			lines = append(lines, f.Value+" "+f.Currency)
+		}
+	}
+	return papertest.Lines(lines...)
+}
+
+// The records and their words are as the binary of release 0.12.0 stored them. The wrong invoices had finished.
+func TestFindAppliesTheFinalCheck(t *testing.T) {
+	t.Parallel()
+	raw, err := os.ReadFile("testdata/0.12.0.jsonl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(raw)) {
+		var c struct {
+			Record doc.Record
+			Words  doc.Reading
+			Want   string // a part of the reasons, or "" for a correct invoice
+		}
+		if err := json.Unmarshal([]byte(line), &c); err != nil {
+			t.Fatal(err)
+		}
+		for want, readErr := range map[string]error{c.Want: nil, "could not be read": os.ErrNotExist} {
+			page, err := Finder{
+				Documents: archive{records: []doc.Record{c.Record}}, Types: shipped{},
+				Marks:       func(context.Context, doc.ID) ([]accounting.ExportMark, error) { return nil, nil },
+				CachedWords: func(doc.Record) (doc.Reading, bool) { return doc.Reading{}, false },
+				Words:       func(context.Context, doc.Record) (doc.Reading, error) { return c.Words, readErr },
+			}.Find(t.Context(), "")
+			if got := fmt.Sprint(page.Documents); err != nil || !strings.Contains(got, want) || want == "" && len(page.Documents) > 0 {
+				t.Errorf("%s: got %s, %v; want %q", c.Record.Name, got, err, want)
+			}
+		}
 	}
 }

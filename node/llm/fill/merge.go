@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/check/final"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
@@ -64,6 +65,7 @@ func (m *merger) merge() {
 		answeredBy = map[doc.Source]doc.Route{doc.FromLLMLocal: doc.RouteLLMLocal, doc.FromLLMCloud: doc.RouteLLMCloud}[m.source]
 	}
 	m.out.Models, m.out.Agreement = append(slices.Clone(m.out.Models), m.model), nil
+	final.Withdraw(t, &m.out)
 	if m.plan.whole {
 		m.settle(doc.HoldReadingPending)
 		m.reportUnreadPages()
@@ -106,8 +108,10 @@ func (c *session) sortFields() {
 // them become stale.
 func (c *session) decide() { c.out.Fields = accept.Decide(c.document.Type, c.out.Fields) }
 
-// deriveRoute updates the route of the result. answeredBy becomes the route if the result no longer needs a review.
+// deriveRoute repeats the final check, and updates the route of the result. answeredBy becomes the route if the
+// result no longer needs a review.
 func (c *session) deriveRoute(answeredBy doc.Route) {
+	final.Apply(c.document.Type, &c.out, c.words.Pages)
 	c.out.DeriveRoute(c.document.Type, c.labels(), answeredBy)
 }
 

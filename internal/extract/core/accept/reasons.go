@@ -98,7 +98,7 @@ var (
 	FinalCheck = define(Reason{Code: "final-check", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "final-check",
 		Text: "The value failed the final check of the invoice against its page."})
 	PaymentStated = define(Reason{Code: "payment-stated", By: doc.ByCheck, Effect: doc.EffectSupports,
-		Text: "The note about the payment also states its amount, or asks not to pay."})
+		Text: "The page states the payment in more than a single word."})
 	UsualCurrency = define(Reason{Code: "usual-currency", By: doc.ByCheck, Effect: doc.EffectSupports,
 		Text: "This is the usual currency of the supplier or of your organisation."})
 	SumExplained = define(Reason{Code: "sum-explained", By: doc.ByCheck, Effect: doc.EffectSupports, check: Sum, clears: Sum,

@@ -52,6 +52,12 @@ func (r *reader) confirmFields(t doc.Type, fs []doc.Field) []doc.Field {
 		if slices.Contains(f.Checks, page.FoundOnPage) && !isConfirmed(f) && !slices.Contains(f.Checks, lesson.FromVendor) && r.isDoubtful(f) {
 			accept.Record(&fs[i], accept.WeakContext)
 		}
+		if f.Type == doc.Currency && r.isInvoice() && r.isUsualCurrency(f.Value) {
+			accept.Record(&fs[i], accept.UsualCurrency)
+		}
+		if r.fieldIndex(f.Name) == r.checks.Due && r.sums.Payment == sums.Stamped && isConfirmed(f) {
+			accept.Record(&fs[i], accept.PaymentStated)
+		}
 		if r.sums.Payment == sums.Hinted && !isConfirmed(f) && r.fieldIndex(f.Name) == r.checks.Due {
 			accept.Record(&fs[i], accept.PaymentHinted)
 		}

@@ -46,17 +46,6 @@ func (r *reader) namesRemainder(total doc.Field) bool {
 	})
 }
 
-// deductsFromTotal reports whether the whole total is due, although three consecutive rows hold total, a negative amount
-// and the remainder.
-func (r *reader) deductsFromTotal(total doc.Field) bool {
-	isOnRow := func(row int, amount int64) bool {
-		return r.anyAmount(func(c page.Candidate) bool { return c.Row == row && c.Minor() == amount })
-	}
-	return r.extractedField(r.checks.Due).Value == total.Value && r.anyAmount(func(c page.Candidate) bool {
-		return c.Minor() <= -currencyUnit && isOnRow(c.Row-1, minorUnits(total)) && isOnRow(c.Row+1, minorUnits(total)+c.Minor())
-	})
-}
-
 // paymentWords matches the words that make an amount a payment, a deduction or what remains after one.
 var paymentWords = locale.NewPattern(`(?i){payments}|{advances}|{settled}|{paid stamps}|{money taken}|{payment methods}|{less}|` +
 	`{kept back}|{credit notes}|{credit headings}|{balances}|{left to pay}`)

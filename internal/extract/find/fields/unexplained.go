@@ -32,7 +32,7 @@ func (r *reader) holdUnexplainedAmounts(fs []doc.Field, reading *template.Readin
 		accept.Record(&fs[i], accept.UnexplainedAmount)
 	case slices.ContainsFunc(near, func(a template.Amount) bool { return a.New && !r.explainsAmount(a, near, fs[i]) }):
 		accept.Record(&fs[i], accept.NewAmount)
-	case r.ignoresDeduction(fs[i], near), r.ignoresLargerTotal(fs[i], reading), r.deductsFromTotal(fs[i]),
+	case r.ignoresDeduction(fs[i], near), r.ignoresLargerTotal(fs[i], reading),
 		slices.ContainsFunc(r.possibleReductions(fs[i]), func(c page.Candidate) bool { return !isKnownAmount(c, near) }):
 		accept.Record(&fs[i], accept.OtherAmountDue)
 	}

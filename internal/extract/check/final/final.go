@@ -1,0 +1,86 @@
+// Package final implements the last check of an invoice: its values must be what its pages state. The check depends
+// on no layout and no label, and applies whether rules, a template, a language model or XML supplied the values.
+//
+// Code that changes the values of an invoice, or accepts more of them, must call Apply afterwards. Only a reviewer's
+// values are exempt.
+package final
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
+)
+
+// Failure is a condition of the check that an invoice does not meet.
+type Failure struct {
+	// Field names the value that a reviewer has to check.
+	Field   string
+	Warning doc.Warning
+
+	cause doc.Field // its page, box and printed text locate the failure
+}
+
+// Check returns the failures of res, a document of type t with the given pages. Only invoices can fail.
+func Check(t doc.Type, res doc.Result, pages []doc.Page) []Failure {
+	if t.Name != types.Invoice {
+		return nil
+	}
+	v := newInvoice(t, res, pages)
+	failures := slices.Concat(
+		v.checkAmountsArePrinted(),
+		v.checkTotalsAreExplained(),
+		v.checkInferences(),
+		v.checkXMLMatchesPage(),
+	)
+	return slices.DeleteFunc(failures, func(f Failure) bool { return isReviewed(v.field(f.Field)) })
+}
+
+// Apply replaces the outcome of an earlier check of res: each failure holds the invoice, and makes its value
+// unverified. Call DeriveRoute afterwards.
+func Apply(t doc.Type, res *doc.Result, pages []doc.Page) {
+	if Withdraw(t, res) {
+		res.Fields = accept.Decide(t, res.Fields)
+	}
+	failures := Check(t, *res, pages)
+	if len(failures) == 0 {
+		return
+	}
+	res.Fields = slices.Clone(res.Fields)
+	for _, failure := range failures {
+		// An unverified value keeps only its own doubts, which a reviewer can dismiss for later invoices.
+		if f := res.Field(failure.Field); f != nil && f.Accepted {
+			accept.Record(f, accept.FinalCheck)
+		}
+		addHold(res, failure)
+	}
+	res.Fields = accept.Decide(t, res.Fields)
+}
+
+// Withdraw removes the outcome of an earlier check from res, so that another reader can replace or confirm the values
+// that failed. It reports whether there was a failure. Call Apply afterwards.
+func Withdraw(t doc.Type, res *doc.Result) bool {
+	if t.Name != types.Invoice || !res.HasHold(doc.HoldFinalCheck) {
+		return false
+	}
+	res.ResetFinalCheck()
+	res.Fields = slices.Clone(res.Fields)
+	for i := range res.Fields {
+		accept.Withdraw(&res.Fields[i], accept.FinalCheck.Code)
+	}
+	return true
+}
+
+// addHold adds the warning of a failure to res, and links the warning's hold to its field and its place.
+func addHold(res *doc.Result, f Failure) {
+	if slices.ContainsFunc(res.AllWarnings(), f.Warning.Equal) {
+		return
+	}
+	res.AddWarnings(f.Warning)
+	res.DescribeHolds(func(h *doc.ReviewHold) {
+		if h.Warning == f.Warning.Code && h.Text == f.Warning.Text {
+			h.Field, h.Page, h.Box, h.Quote = f.Field, f.cause.Page, f.cause.Box, f.cause.Raw
+		}
+	})
+}

@@ -1,0 +1,129 @@
+package final
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
+)
+
+func textPages(text string) []doc.Page {
+	pages := papertest.Pages(text).Pages
+	pages[0].Source = doc.FromText
+	return pages
+}
+
+// pageWith prints rows such as "Total=12.00", which semicolons separate, with the amounts in one column.
+func pageWith(rows string) []doc.Page {
+	var text strings.Builder
+	for row := range strings.SplitSeq(rows, ";") {
+		label, amount, _ := strings.Cut(row, "=")
+		fmt.Fprintf(&text, "%-40s%16s\n", label, amount)
+	}
+	return textPages(text.String())
+}
+
+// acceptedAs returns the result of a reader that has accepted values such as "gross=15.00@£15": a field, its value, and
+// the word from which it was read, if any.
+func acceptedAs(t *testing.T, pages []doc.Page, values string) doc.Result {
+	t.Helper()
+	res := doc.Result{Type: types.Invoice}
+	for entry := range strings.FieldsSeq(values) {
+		name, rest, _ := strings.Cut(entry, "=")
+		f := doc.Field{Name: name + "_total", Type: doc.Money, Source: doc.FromText, Method: accept.Derived, Confidence: 0.9}
+		if f.Value, f.Raw, _ = strings.Cut(rest, "@"); name == currencyField {
+			f.Name, f.Type = name, doc.Currency
+		}
+		for _, w := range pages[0].Words {
+			if w.Text == f.Raw {
+				f.Page, f.Box, f.Method = 1, &w.Box, "label"
+			}
+		}
+		accept.Record(&f, accept.AmountConfirmed)
+		res.Fields = append(res.Fields, f)
+	}
+	res.Fields = accept.Decide(papertest.Type(t, types.Invoice), res.Fields)
+	return res
+}
+
+func TestCheck(t *testing.T) {
+	t.Parallel()
+	const taxed, net = "Net=1,000.00;VAT 19%=190.00;", "net=1000.00@1,000.00 "
+	for _, c := range []struct {
+		name, page, values string
+		want               doc.WarningCode // of the first failure
+	}{
+		{"plain", taxed + "Total=1,190.00", net + "tax=190.00@190.00 gross=1190.00@1,190.00 due=1190.00", ""},
+		{"spaced thousands", "Total=1 584,00", "gross=1584.00@584,00", ""},
+		{"whole units", "Net=13;Tax=2;Total=15", "net=13.00@13 tax=2.00@2 gross=15.00@15", ""},
+		{"after a date", "Pay by 2026-03-15 84.00", "gross=84.00@84.00", ""},
+		{"calculated total", taxed, net + "tax=190.00@190.00 gross=1190.00", ""},
+		{"included tax", "Total with 19% VAT=119.00", "net=100.00 tax=19.00 gross=119.00@119.00", ""},
+		{"two taxes", "Net=1,000.00;GST 5%=50.00;PST 7%=70.00;Total=1,120.00", net + "tax=120.00 gross=1120.00@1,120.00", ""},
+		{"start of a number", "15 March;Net=£13 20.00;VAT=£2 64.00;Total=£15 84.00",
+			"net=13.00@£13 tax=2.00@£2 gross=15.00@£15 due=15.00", doc.WarnAmountNotPrinted},
+		{"end of a number", "Total=1 584.00", "gross=584.00@584.00", doc.WarnAmountNotPrinted},
+		{"apostrophe", "Total=15'84.00", "gross=15.00@15'84.00", doc.WarnAmountNotPrinted},
+		{"invisible digit", "Total=216.00", "gross=9216.00@216.00", doc.WarnAmountNotPrinted},
+		{"invisible minus", "Total=216.00", "gross=-216.00@216.00", doc.WarnAmountNotPrinted},
+		{"printed minus", "Total=216.00-", "gross=-216.00@216.00-", ""},
+		{"invented amounts that add up", "Total=216.00", "net=100.00 tax=20.00 gross=120.00", doc.WarnAmountNotPrinted},
+		{"withholding", taxed + "Xyz 15%=-150.00;Total=1,040.00", net + "tax=40.00 gross=1040.00@1,040.00", doc.WarnTaxRateMismatch},
+		{"withholding without rates", "Net=1,000.00;VAT=190.00;Xyz=150.00;Total=1,040.00",
+			net + "tax=40.00 gross=1040.00@1,040.00", doc.WarnAmountUnexplained},
+		{"another rate", "Net=1,000.00;VAT 19%=160.00;Total=1,160.00",
+			net + "tax=160.00@160.00 gross=1160.00@1,160.00", doc.WarnTaxRateMismatch},
+		{"omitted line", taxed + "Xyz=33.00;Total=1,190.00", net + "tax=190.00@190.00 gross=1190.00@1,190.00", doc.WarnAmountUnexplained},
+		{"payment from a word", "Total=121.00;Pago", "gross=121.00@121.00 prepaid=121.00@121.00 due=0.00@Pago", doc.WarnPaymentUnconfirmed},
+		{"printed payment", "Total=121.00;Card=-121.00", "gross=121.00@121.00 prepaid=121.00@-121.00 due=0.00", ""},
+		{"printed balance", "Total=121.00;Due=0.00", "gross=121.00@121.00 prepaid=121.00 due=0.00@0.00", ""},
+		{"currency from a place", "New Zealand;Total=$90.00", "gross=90.00@$90.00 currency=NZD", doc.WarnCurrencyUnconfirmed},
+		{"stated currency", "Prices in NZD;Total=$90.00", "gross=90.00@$90.00 currency=NZD", ""},
+		{"total in another currency", "Our EUR account;Total=90.00 CHF", "gross=90.00@90.00 currency=EUR", doc.WarnCurrencyUnconfirmed},
+	} {
+		pages := pageWith(c.page)
+		failures := Check(papertest.Type(t, types.Invoice), acceptedAs(t, pages, c.values), pages)
+		if got := append(failures, Failure{})[0].Warning; got.Code != c.want {
+			t.Errorf("%s: got %q, want the code %q", c.name, got.Text, c.want)
+		}
+	}
+}
+
+func TestAmountMustBeTheNumberOfItsCell(t *testing.T) {
+	t.Parallel()
+	pages := pageWith("Total=1.584")
+	pages[0].Words[1].Number = "1584"
+	for amount, want := range map[string]int{"1584.00": 0, "1.58": 1} {
+		if got := Check(papertest.Type(t, types.Invoice), acceptedAs(t, pages, "gross="+amount+"@1.584"), pages); len(got) != want {
+			t.Errorf("%s: got %v, want %d failures", amount, got, want)
+		}
+	}
+}
+
+func TestApply(t *testing.T) {
+	t.Parallel()
+	invoiceType, pages := papertest.Type(t, types.Invoice), pageWith("Total=£15 84.00")
+	res := acceptedAs(t, pages, "gross=15.00@£15")
+	for range 2 { // neither a repetition nor a second reader with the same mistake changes the outcome
+		Apply(invoiceType, &res, pages)
+		if len(res.Holds) != 1 || len(res.Warnings) != 1 || res.Fields[0].Accepted {
+			t.Fatalf("got %+v, want one hold and an unverified total", res)
+		}
+		accept.Record(&res.Fields[0], accept.ReadersAgree)
+	}
+	hold := res.Holds[0]
+	if hold.Field != grossField || hold.Box == nil || !strings.Contains(hold.Text, "15.00") {
+		t.Errorf("the hold does not name and locate the total: %+v", hold)
+	}
+	if hold.IsClearedBy(doc.ClearedByBulkApproval) || !hold.IsClearedBy(doc.ClearedByCorrection) {
+		t.Error("a correction must clear the hold, and a bulk approval must not")
+	}
+	accept.Propose(&res.Fields[0], acceptedAs(t, pages, "gross=1584.00@£15").Fields[0])
+	if Apply(invoiceType, &res, pages); len(res.Holds)+len(res.Warnings) > 0 || !res.Fields[0].Accepted {
+		t.Errorf("the right amount is still held: %+v", res)
+	}
+}

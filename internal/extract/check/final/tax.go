@@ -1,0 +1,71 @@
+package final
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// printedRates returns the rates that are printed for the tax. If the tax total itself is not printed, every percentage
+// among the totals may be a rate.
+func (v *invoice) printedRates() []int64 {
+	tax := v.field(taxField)
+	rows := v.rowsAt(tax)
+	if !v.isPrintedInPlace(tax) {
+		rows, _ = v.totalsBlock()
+	}
+	rates := percentagesOn(rows)
+	for _, stated := range v.calculation.Rates {
+		if rate := signed(stated); !slices.Contains(rates, rate) && v.isRatePrinted(rate) {
+			rates = append(rates, rate)
+		}
+	}
+	return rates
+}
+
+// isRatePrinted reports whether a rate is on the page, rather than calculated from the tax. In a table, it needs no per
+// cent sign.
+func (v *invoice) isRatePrinted(rate int64) bool {
+	cells := slices.Concat(slices.Concat(v.field(taxesTable).Rows, v.field(itemsTable).Rows)...)
+	return slices.Contains(percentagesOn(v.text.Rows), rate) || slices.ContainsFunc(cells, func(cell doc.Field) bool {
+		return cell.Type == doc.Percent && signed(cell.Value) == rate && (isExact(cell) || v.isPrintedInPlace(cell))
+	})
+}
+
+// taxFits reports whether the calculation, from which exports book, assigns all tax to printed rates. Taxes on the same
+// base have the sum of their rates. A tax that is deducted from another counts only if the page prints the difference.
+func (v *invoice) taxFits(rates []int64) bool {
+	return !slices.ContainsFunc(v.calculation.Taxes, func(share totals.Tax) bool {
+		if validate.ReducesAmount(share.Tax, v.calculation.Tax) && !v.isPrinted(v.field(taxField)) {
+			return true
+		}
+		rate := signed(share.Rate)
+		hasRate := share.Rate != "" && (slices.Contains(rates, rate) || rate == sum(rates) || v.isRatePrinted(rate))
+		return share.Tax != 0 && !hasRate
+	})
+}
+
+// isTaxOf reports whether tax is the tax at the given rate that is added to amount, or included in it.
+func isTaxOf(tax, rate, amount int64) bool {
+	rounding := float64(cent)
+	if tax%unit == 0 {
+		rounding = unit
+	}
+	return slices.ContainsFunc([]int64{hundredPercent, hundredPercent + rate}, func(whole int64) bool {
+		return math.Abs(float64(value.Abs(amount))*float64(rate)/float64(whole)-float64(tax)) <= rounding
+	})
+}
+
+func formatRates(rates []int64) string {
+	texts := make([]string, len(rates))
+	for i, rate := range rates {
+		texts[i] = strconv.FormatFloat(float64(rate)/unit, 'f', -1, 64) + " %"
+	}
+	return strings.Join(slices.Compact(texts), ", ")
+}

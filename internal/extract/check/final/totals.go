@@ -1,0 +1,126 @@
+package final
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// checkTotalsAreExplained requires the tax to fit the printed rates, and every amount among the totals to have a role.
+// An e-invoice names the role of each amount, and its reader has checked its sums.
+func (v *invoice) checkTotalsAreExplained() (failures []Failure) {
+	gross, tax := v.field(grossField), v.field(taxField)
+	if gross.Name == "" || gross.Source == doc.FromXML {
+		return nil
+	}
+	isTaxSettled := tax.Name != "" && !v.awaitsReview(taxField) && !v.awaitsReview(netField)
+	if rates := v.printedRates(); len(rates) > 0 && isTaxSettled && !v.taxFits(rates) {
+		failures = append(failures, newFailure(tax, doc.WarnTaxRateMismatch, tax.Value, formatRates(rates)))
+	}
+	if slices.ContainsFunc([]string{netField, taxField, grossField, dueField}, v.awaitsReview) {
+		return failures // the calculation is still open
+	}
+	for _, amount := range v.unexplainedAmounts() {
+		warning := doc.NewWarning(doc.WarnAmountUnexplained, amount.Value)
+		failures = append(failures, Failure{Field: grossField, Warning: warning, cause: amount})
+	}
+	return failures
+}
+
+// unexplainedAmounts returns the lines of the totals that have no role, and the amounts between the totals that the
+// reader has left out. Less than one currency unit is rounding.
+func (v *invoice) unexplainedAmounts() (amounts []doc.Field) {
+	// A term without a role is explained if reviewers have confirmed the same calculation for the supplier.
+	isUsual := hasEvidence(v.field(grossField), accept.TemplateVouches, accept.Dismissed)
+	adjustments := v.adjustmentsWithoutLine()
+	for _, line := range v.Totals {
+		lacksRole := line.Role == doc.TotalUnexplained || line.Role == doc.TotalUnknown && !isUsual
+		if lacksRole && !isSumOf(signed(line.Amount), adjustments, len(adjustments)) && magnitude(line.Amount) >= unit {
+			amounts = append(amounts, fieldOf(line))
+		}
+	}
+	known := slices.Concat(v.knownAmounts(), v.column(itemsTable, itemSumField))
+	var omitted []doc.Field
+	var omittedSum int64
+	for _, n := range v.amountsAmongTotals() {
+		if n.values[0] >= unit && !slices.ContainsFunc(known, func(k int64) bool { return n.equals(value.Abs(k)) }) {
+			omitted = append(omitted, doc.Field{Value: n.text, Page: n.page, Box: &n.box})
+			omittedSum += n.values[0]
+		}
+	}
+	if slices.Contains(known, omittedSum) { // they are the parts of a known amount, such as two charges
+		return amounts
+	}
+	return append(amounts, omitted...)
+}
+
+// adjustmentsWithoutLine returns the discount and the charge that only a field names, as after a model's answer.
+func (v *invoice) adjustmentsWithoutLine() (amounts []int64) {
+	for _, name := range []string{discountField, chargeField} {
+		if !slices.ContainsFunc(v.Totals, func(line doc.TotalLine) bool { return totals.FieldOf(line.Role) == name }) {
+			amounts = append(amounts, v.amount(name))
+		}
+	}
+	return amounts
+}
+
+// knownAmounts returns the absolute amounts in the fields, the lines of the totals and the tax table, and the
+// subtotals that follow from them.
+func (v *invoice) knownAmounts() []int64 {
+	items, discount, charge := v.amount(itemSumField), v.amount(discountField), v.amount(chargeField)
+	known := []int64{
+		items - discount, items + charge, v.amount(netField) + v.amount(taxField), v.amount(grossField) - v.amount(taxField),
+		v.amount(grossField) - charge, v.amount(grossField) + discount,
+	}
+	for _, f := range v.amountFields() {
+		known = append(known, magnitude(f.Value))
+	}
+	for _, line := range v.Totals {
+		known = append(known, magnitude(line.Amount), magnitude(line.Base))
+	}
+	taxes := v.column(taxesTable, "amount")
+	for i, base := range v.column(taxesTable, "basis") {
+		known = append(known, value.Abs(base), value.Abs(taxes[i]), value.Abs(base+taxes[i]))
+	}
+	return known
+}
+
+// maxBlockRows is the greatest distance, in rows of text, between the total and another amount of the same block.
+const maxBlockRows = 8
+
+// totalsBlock returns the rows from the first subtotal to the total or the amount due, as far as these stand in one
+// column, and the total or the amount due that marks the column.
+func (v *invoice) totalsBlock() (rows []*layout.Row, total doc.Field) {
+	first, last := 0, 0
+	for _, name := range []string{grossField, dueField, taxField, netField, itemSumField} {
+		f := v.field(name)
+		at := v.rowsAt(f)
+		switch {
+		case len(at) == 0 || !v.isPrintedInPlace(f):
+		case total.Name == "":
+			total, first, last = f, at[0].Index, at[0].Index
+		case f.Page != total.Page || !layout.InColumn(*f.Box, *total.Box):
+		case name == dueField && at[0].Index <= last+maxBlockRows:
+			last = max(last, at[0].Index)
+		case name != dueField && at[0].Index >= first-maxBlockRows:
+			first = min(first, at[0].Index)
+		}
+	}
+	if total.Name == "" {
+		return nil, total
+	}
+	return v.text.Rows[first : last+1], total
+}
+
+// amountsAmongTotals returns the numbers in the block of totals that are aligned and printed like the total.
+func (v *invoice) amountsAmongTotals() []number {
+	rows, total := v.totalsBlock()
+	hasCents := slices.ContainsFunc(v.numbersAt(total), number.hasCents)
+	return slices.DeleteFunc(v.numbersOn(rows), func(n number) bool {
+		return n.isPercent || len(n.values) == 0 || n.hasCents() != hasCents || !layout.InColumn(n.box, *total.Box)
+	})
+}

@@ -1,0 +1,51 @@
+package reader_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/types"
+)
+
+func extractFinalFixture(t *testing.T, name string) doc.Result {
+	t.Helper()
+	r := openSavingReader(t, "")
+	words, err := r.FileWords(t.Context(), extract.Input{Whole: true, Name: name}, "testdata/final/"+name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := r.ExtractFields(words, extract.Question{Types: types.Shipped()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return out.Result
+}
+
+func TestEmbeddedXMLThatDiffersFromItsPageHolds(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string][]string{
+		"control-xml.pdf":        nil,
+		"xml-other-account.pdf":  {"iban"},
+		"xml-other-seller.pdf":   {"seller_name"},
+		"xml-other-currency.pdf": {"currency"},
+	} {
+		res := extractFinalFixture(t, name)
+		var held []string
+		for _, h := range res.Holds {
+			held = append(held, h.Field)
+		}
+		if !slices.Equal(held, want) || (res.Route == doc.RouteReview) != (want != nil) {
+			t.Errorf("%s: route %s with holds on %q, want %q", name, res.Route, held, want)
+		}
+	}
+}
+
+func TestPlaceInLineItemDoesNotSetTheCurrency(t *testing.T) {
+	t.Parallel()
+	res := extractFinalFixture(t, "place-in-item.txt")
+	if got := res.Values("currency"); !slices.Equal(got, []string{"USD"}) {
+		t.Errorf("the currency is %q, want USD", got)
+	}
+}
