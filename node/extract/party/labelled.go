@@ -45,7 +45,7 @@ func (r *Reader) readLabelledBlocks(ps *parties) (nameOnly []*party) {
 			continue
 		}
 		p := r.partyFromBlock(roles[m.Field], block)
-		reliable := hasLegalForm(p.name.Text) || value.HasLetters(m.Form, leastLeading) // "from" and "to" also label the ends of a journey
+		reliable := hasLegalForm(p.name.Text) || isLegalName(p.name.Text) || value.HasLetters(m.Form, leastLeading) // "from" and "to" also label the ends of a journey
 		switch known := byName[p.name.position()]; {
 		case known != nil: // its postcode line is further down
 			known.labelled = true

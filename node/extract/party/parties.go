@@ -199,7 +199,7 @@ func (r *Reader) parseSingleCellAddress(cell piece) *party {
 	if p.oneLine {
 		role, name := cutBareRoleLabel(a.name)
 		p.role, a.name = r.roleOnDocument(strings.TrimSuffix(a.name, name), role), name
-		p.name = line.withText(a.name)
+		p.name, p.labelled = line.withText(a.name), startsWithRoleLabel(cell.Text)
 		return p
 	}
 	if p.name = pieceAt(cell.Row, layout.Span{From: cell.At.From, To: line.At.From}).extractCompanyName(); p.name.Row != nil {

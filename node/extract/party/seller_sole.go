@@ -41,7 +41,8 @@ func (r *Reader) markSoleParty() {
 			}
 		}
 		k := slices.IndexFunc(mentions, func(m mention) bool {
-			return buyer != nil && r.standsAsIssuer(c, m, buyer) || buyer == nil && r.isMarkedLetterhead(c, m)
+			return buyer != nil && r.standsAsIssuer(c, m, buyer) || buyer == nil && r.isMarkedLetterhead(c, m) ||
+				r.opensUnderSellerLabel(c, m)
 		})
 		isRival := func(o *contender) bool { return o != c && r.isOtherParty(o, c, mentions[k], buyer) }
 		if k >= 0 && !slices.ContainsFunc(others, isRival) || buyer != nil && r.isSolePayee(c, others) {
@@ -71,6 +72,25 @@ func (r *Reader) isMarkedLetterhead(c *contender, m mention) bool {
 		}
 	}
 	return marks >= 2
+}
+
+// opensUnderSellerLabel reports whether the mention m of c follows a label such as "From", and no other name is above it.
+// "From" may also begin a journey, so c must be a company, head an address or be the payee.
+func (r *Reader) opensUnderSellerLabel(c *contender, m mention) bool {
+	label := r.labelOf(m)
+	isBusiness := c.signs.has(legalForm) || m.isWholePlainName() && (r.headsOwnAddress(c, m) || c.signs.has(accountHolderName))
+	isOtherRole := locale.Is("payees", label) || locale.Is("sales staff", label) || strings.Contains(m.cell().Text, "@")
+	return r.roleOf(label) == doc.PartySeller && !isOtherRole && isBusiness && c.signs.has(letterhead) &&
+		!m.signs.has(everywhere&^openEnded) && r.isAboveItems(m.piece) && r.parties().ownIssuer == nil
+}
+
+// labelOf returns the label before the mention m or, if there is none, the line above it.
+func (r *Reader) labelOf(m mention) string {
+	label := m.labelBefore()
+	if above := r.linesOfBlock(m.piece, up); label == "" && len(above) > 0 {
+		return above[0].cell().Text
+	}
+	return label
 }
 
 // isAboveBuyerLabel reports whether a label such as "Sold to" or "Deliver to" stands between p and the items.
@@ -123,11 +143,7 @@ func (r *Reader) standsAsIssuer(c *contender, m mention, buyer *party) bool {
 	}) {
 		return false // the employer of the buyer
 	}
-	above := r.linesOfBlock(m.piece, up)
-	label := m.labelBefore()
-	if label == "" && len(above) > 0 {
-		label = above[0].cell().Text
-	}
+	above, label := r.linesOfBlock(m.piece, up), r.labelOf(m)
 	isLabelled := r.roleOf(label) == doc.PartySeller
 	switch {
 	case locale.Is("payees", label), isLabelled && strings.Contains(m.cell().Text, "@"): // a factor, or the sender of an e-mail

@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -13,35 +14,119 @@ import (
 
 // This file checks a seller's name that another reader, such as a language model, has found.
 
+// standing rates how clearly the page presents a name as a party that may be the seller.
+type standing int
+
+const (
+	notASeller standing = iota // the buyer, a bank, a third party, a part of an address or running text
+	onlyPlaced                 // any other text in the header or the footer
+	prominent                  // a logo, or a line above an address in the footer
+	business                   // has a legal form, or heads an address in the header
+	stated                     // a label, a signature, a register entry or a domain names it
+)
+
 // SupportsSellerName reports whether the page prints name whole and as a party that may be the seller. It reports false
-// for the buyer, a bank, one of the organisation's own companies, a marketplace's operator and a general partner. On an
-// order, the seller is the recipient.
+// for the buyer, a bank, one of the organisation's own companies, a marketplace's operator and a general partner, and for
+// a logo beside the name of a business. On an order, the seller is the recipient.
 func (r *Reader) SupportsSellerName(name string) bool {
-	if hasKeyword(name, "banks", "factors") || r.namesOwnCompany(name) {
-		return false
-	}
-	c := r.contenderNamed(name)
-	if c == nil {
-		c = &contender{mentions: r.findWholeName(name)}
-	}
+	c := r.findName(name)
 	if r.isIssuedByBuyer() {
-		return slices.ContainsFunc(c.mentions, func(m mention) bool { return m.signs.has(buyerBlock | addressee) })
+		isRecipient := func(m mention) bool { return m.signs.has(buyerBlock | addressee) }
+		return !r.isNeverSeller(name) && slices.ContainsFunc(c.mentions, isRecipient)
 	}
-	main := c.party()
-	switch {
-	case r.IsLabelledBuyer(name), c.signs.has(thirdParty | platform | relatedCompany):
+	switch r.rateStanding(c, name) {
+	case notASeller, onlyPlaced:
 		return false
-	case c.signs.has(buyerBlock|addressee) && !c.signs.has(identifying|ownDetails|largestType|accountHolderName):
-		return false
-	case c.signs.has(shortForm) && !c.signs.has(legalForm) && main.signs.has(legalForm) && !main.signs.isRuledOut():
-		return false
+	case prominent:
+		return len(r.otherBusinesses(c, name)) == 0
+	case business: // it may be a buyer without a label
+		isFarAhead := func(o *contender) bool { return o.signs.weight()-c.signs.weight() >= minLead }
+		return isLegalName(name) && r.parties().buyer != nil || !slices.ContainsFunc(r.otherBusinesses(c, name), isFarAhead)
+	default:
+		return true
 	}
-	const ofParty = identifying | accountHolderName | selfReference | tradeName | headsAddress | headsContacts
-	return slices.ContainsFunc(c.mentions, func(m mention) bool {
-		isPlaced := (r.isInHead(m.piece) || m.signs.has(inFooter) || isLegalName(name)) && !m.signs.has(otherLabel|inSentence)
-		return !m.signs.has(buyerBlock|addressPart|thirdParty|relatedCompany) && !hasKeyword(m.labelBefore(), "banks") &&
-			(m.signs.has(ofParty) || isPlaced || r.signsOfDomains(name) != 0)
+}
+
+// LabelsOtherSeller reports whether the page does not support name as the seller, and has another name under a label such as
+// "Supplier".
+func (r *Reader) LabelsOtherSeller(name string) bool {
+	return !r.isIssuedByBuyer() && !r.SupportsSellerName(name) &&
+		slices.ContainsFunc(r.otherBusinesses(r.findName(name), name), func(o *contender) bool {
+			return o.signs.has(sellerLabel|sellerBlock) || slices.ContainsFunc(o.mentions, r.followsSellerLabel)
+		})
+}
+
+// findName returns name with its evidence, even if the rules have not found it.
+func (r *Reader) findName(name string) *contender {
+	if c := r.contenderNamed(name); c != nil {
+		return c
+	}
+	c := &contender{mentions: r.findWholeName(name)}
+	if len(c.mentions) > 0 {
+		r.mergeMentions(c)
+	}
+	return c
+}
+
+func (r *Reader) isNeverSeller(name string) bool {
+	role, _ := cutBareRoleLabel(name)
+	includesLabel := role != doc.PartyNone && !isLegalName(name)
+	return includesLabel || hasKeyword(name, "banks", "factors") || r.namesOwnCompany(name)
+}
+
+// otherBusinesses returns the businesses on the page that may be the seller, apart from c, which is printed as name.
+func (r *Reader) otherBusinesses(c *contender, name string) []*contender {
+	return slices.DeleteFunc(slices.Clone(r.contenders()), func(o *contender) bool {
+		return o.party() == c.party() || site.RelatedNames(o.name.Text, name) || r.rateStanding(o, o.name.Text) < business
 	})
+}
+
+// rateStanding returns the best standing among the mentions of c, which is printed as name.
+func (r *Reader) rateStanding(c *contender, name string) (best standing) {
+	switch main := c.party(); {
+	case r.isNeverSeller(name), r.IsLabelledBuyer(name), c.signs.has(thirdParty | platform | relatedCompany):
+		return notASeller
+	case c.signs.has(buyerBlock|addressee) && !c.signs.has(identifying|ownDetails|largestType|accountHolderName):
+		return notASeller
+	case c.signs.has(shortForm) && !c.signs.has(legalForm) && main.signs.has(legalForm) && !main.signs.isRuledOut():
+		return notASeller
+	}
+	for _, m := range c.mentions {
+		best = max(best, r.rateMention(c, m))
+	}
+	return best
+}
+
+func (r *Reader) rateMention(c *contender, m mention) standing {
+	isApart, isInHead := !m.signs.has(otherLabel|inSentence), r.isInHead(m.piece)
+	isLogo := c.signs.has(letterhead) && c.signs.has(largestType|ownDetails|repeated) && !c.signs.has(slogan)
+	switch {
+	case m.signs.has(buyerBlock|addressPart|thirdParty|relatedCompany) || hasKeyword(m.labelBefore(), "banks"):
+		return notASeller
+	case m.signs.has(identifying|accountHolderName|selfReference|tradeName) || c.signs.has(ownDomain) && isApart:
+		return stated
+	case c.signs.has(legalForm) && (isApart || m.signs.has(headsAddress|headsContacts)),
+		m.signs.has(headsAddress) && (isInHead || m.signs.has(taxNumber|headsContacts)),
+		isNameCaption(m.labelBefore()) && r.followsSellerLabel(m):
+		return business
+	case m.signs.has(headsAddress) && m.signs.has(inFooter), isLogo, r.followsSellerLabel(m):
+		return prominent
+	case isApart && (isInHead || m.signs.has(inFooter|headsAddress)):
+		return onlyPlaced
+	}
+	return notASeller
+}
+
+// followsSellerLabel reports whether a word such as "Supplier:" directly precedes m, even in running text, or heads the
+// form in which m is the name.
+func (r *Reader) followsSellerLabel(m mention) bool {
+	label := m.labelBefore()
+	if above := r.linesOfBlock(m.piece, up); isNameCaption(label) && len(above) > 0 {
+		label = above[len(above)-1].cell().Text
+	} else if value.HasDigit(label) { // the value of another label precedes it
+		label = label[strings.LastIndexByte(label, ' ')+1:]
+	}
+	return r.roleOf(label) == doc.PartySeller && value.HasLetters(label, leastLeading)
 }
 
 // NamesOneParty reports whether the page shows that a and b are names of one party, such as a legal name and a trade
@@ -74,12 +159,18 @@ func (r *Reader) findWholeName(name string) (out []mention) {
 			last := first
 			for k := 0; rest != "" && last.Row != nil && k < nameLines-1; k++ {
 				below := r.linesOfBlock(last, down)
+				if last.followsSellerWords() { // the name is aligned with itself, and not with its label
+					below = r.followColumn(last, down, 1)
+				}
 				if len(below) == 0 {
 					break
 				}
 				last, rest = cutWords(below[0].Row, below[0].At.From, rest)
 			}
-			if rest != "" || last.Row == nil || first.adjoinsName(-1) || last.adjoinsName(1) && !isLegalName(name) {
+			if rest != "" || last.Row == nil {
+				continue
+			}
+			if first.adjoinsName(-1) && !first.followsSellerWords() || last.adjoinsName(1) && !isLegalName(name) {
 				continue
 			}
 			if m := (mention{piece: first.withText(name), last: last}); r.looksLikeName(m.withText(withoutOtherName(name))) {
@@ -92,6 +183,12 @@ func (r *Reader) findWholeName(name string) (out []mention) {
 		}
 	}
 	return out
+}
+
+// followsSellerWords reports whether the words before p in its cell are a label of the seller, with or without a colon.
+func (p piece) followsSellerWords() bool {
+	before := layout.Span{From: p.cell().At.From, To: p.At.From}
+	return before.To > before.From && roleOfLabel(p.Row.TextOf(before)) == doc.PartySeller
 }
 
 // cutWords returns the words of rw from the index from on with which the normalised text begins, and the rest of text.

@@ -46,6 +46,12 @@ func (r *Reader) Sender() Sender {
 		s.Proven = s.Proven && !r.mayBeOtherSender(s.Sender, identifiers)
 		r.applyPrintedName(s, identifiers, positions)
 	}
+	if s := r.sender; s.Supplier == nil || !s.Proven && identifiers[s.By].Kind == site.ByName {
+		if listed, at := r.findListedSeller(identifiers, positions); listed != nil {
+			s.Supplier, s.Proven, s.Name, s.At = listed, true, listed.Name, layout.Piece(at)
+			r.applyPrintedName(s, identifiers, positions)
+		}
+	}
 	return *r.sender
 }
 
