@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/cmd/recto/internal/heap"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
@@ -94,7 +95,8 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		return err
 	}
 	e := explainer{s: s, field: explain}
-	suggestsModel := false
+	suggestsModel, remedies := false, newAdviser(known, o.SiteFiles)
+	o.Words = o.Words || !s.JSON() // the adviser needs them
 	p := cli.NewProgressBar(s.Err)
 	defer p.Done()
 	o.Progress = func(file, stage string, n, of int) { p.Show(filepath.Base(s.RestoreStdinName(file))+" "+stage, n, of) }
@@ -117,7 +119,7 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		terminal.Fprintf(s.Out, "%s  %s, %s, read in %d ms\n", r.File, r.Type, cli.Plural(r.Pages, "page"), r.TimingsMS["total"])
 		printFields(s.Out, r.Fields)
 		printNotes(s.Out, r.Result, r.AllHolds())
-		printVerdict(s.Out, typeOf(known, r), *r.Result)
+		printVerdict(s.Out, typeOf(known, r), *r.Result, func(spec doc.FieldSpec) string { return remedies.advise(r, spec) })
 		suggestsModel = suggestsModel || o.Complete == nil && mayNeedModel(typeOf(known, r), *r.Result)
 		_, err := fmt.Fprintln(s.Out)
 		return err

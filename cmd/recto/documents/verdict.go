@@ -1,6 +1,7 @@
 package documents
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -33,8 +34,13 @@ var holdRemedies = map[doc.HoldCode]string{
 	doc.HoldOtherCompany:  "If the company is yours, add it to the file of --site.",
 }
 
-// printVerdict prints whether a document of type t needs review, and each reason with its remedy.
-func printVerdict(w io.Writer, t doc.Type, r doc.Result) {
+// printVerdict prints whether a document of type t needs review, and each reason with its remedy. advise returns
+// the master data that settles a field, or "".
+func printVerdict(w io.Writer, t doc.Type, r doc.Result, advise func(doc.FieldSpec) string) {
+	adviceOn := func(field string) string {
+		spec, _ := t.Field(field)
+		return advise(spec)
+	}
 	if r.Route != doc.RouteReview {
 		terminal.Fprintf(w, "  Verdict: no review needed.\n")
 		printMissedTotals(w, "  - ", r)
@@ -42,7 +48,7 @@ func printVerdict(w io.Writer, t doc.Type, r doc.Result) {
 	}
 	terminal.Fprintf(w, "  Verdict: needs review.\n")
 	for _, h := range r.AllHolds() {
-		printReason(w, describeHold(h), holdRemedies[h.Code])
+		printReason(w, describeHold(h), holdRemedies[h.Code], adviceOn(h.Field))
 	}
 	for _, reason := range r.ReviewReasons(t) {
 		switch f := r.Field(reason.Field); {
@@ -50,28 +56,27 @@ func printVerdict(w io.Writer, t doc.Type, r doc.Result) {
 		case f != nil && accept.MissesTotal(*f):
 		case reason.Code == doc.ReasonUnverifiedField && f != nil:
 			cause, remedy := explainUnverified(t, *f)
-			printReason(w, reason.Field+" is unverified. "+cause, remedy)
+			printReason(w, reason.Field+" is unverified. "+cause, remedy, adviceOn(reason.Field))
 		case reason.Code == doc.ReasonUnverifiedField:
 			printReason(w, reason.Field+" is unverified.", "--explain "+reason.Field+" shows the evidence.")
 		case reason.Code == doc.ReasonMissingField && reason.Field == "":
 			printReason(w, "no values were found", "To name the values that you need, use --schema.")
 		case reason.Code == doc.ReasonMissingField:
-			printReason(w, reason.Field+" was not found", adviseOnMissing(t, reason.Field))
+			printReason(w, reason.Field+" was not found", cmp.Or(adviceOn(reason.Field), adviseOnMissing(t)))
 		}
 	}
 	printMissedTotals(w, "  - ", r)
 }
 
-// printReason prints a reason for review, and below it the remedy, which may be empty.
-func printReason(w io.Writer, reason, remedy string) {
+// printReason prints a reason for review, and below it each remedy that is not empty.
+func printReason(w io.Writer, reason string, remedies ...string) {
 	terminal.Fprintf(w, "  - %s\n", reason)
-	if remedy != "" {
-		terminal.Fprintf(w, "    %s\n", remedy)
+	for _, remedy := range remedies {
+		if remedy != "" {
+			terminal.Fprintf(w, "    %s\n", remedy)
+		}
 	}
 }
-
-// siteRemedy explains how to set the country whose currency and date format settle an ambiguous value.
-const siteRemedy = `add --site FILE, with your company and its country: {"companies": [{"name": "…", "country": "US"}]}`
 
 // explainUnverified returns why f, a field of a document of type t, is unverified, and what the user can do about it.
 func explainUnverified(t doc.Type, f doc.Field) (cause, remedy string) {
@@ -85,25 +90,19 @@ func explainUnverified(t doc.Type, f doc.Field) (cause, remedy string) {
 		}
 		return x.Rule.Text, evidence
 	}
-	spec, _ := t.Field(f.Name)
 	cause, remedy, _ = strings.Cut(missing.Text, " Check ")
 	remedy = "Check " + remedy
 	switch sign := strings.Trim(f.Raw, " .,0123456789"); {
 	case f.Type == doc.Currency && len(value.CurrenciesForSign(sign)) > 0:
-		return fmt.Sprintf("The page prints only %q, which several currencies use.", sign), "To say which one it means, " + siteRemedy
+		return fmt.Sprintf("The page prints only %q, which several currencies use.", sign), remedy
 	case f.Type == doc.Date && accept.Has(f, accept.Ambiguous):
-		return fmt.Sprintf("%q could also mean another date.", f.Raw), "To settle the order of day and month, " + siteRemedy
-	case spec.Role() == doc.RoleSellerName:
-		return cause, remedy + " To confirm your suppliers, add --suppliers FILE."
+		return fmt.Sprintf("%q could also mean another date.", f.Raw), remedy
 	}
 	return cause, remedy
 }
 
 // adviseOnMissing returns the remedy for a required field of type t that was not found.
-func adviseOnMissing(t doc.Type, name string) string {
-	if spec, _ := t.Field(name); spec.Type == doc.Currency {
-		return "To use your own currency where a page names none, " + siteRemedy
-	}
+func adviseOnMissing(t doc.Type) string {
 	return "Check whether the page shows it, and whether the document is of the type " + t.Name + "; --type sets another."
 }
 

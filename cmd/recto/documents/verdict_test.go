@@ -12,6 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
+func noAdvice(doc.FieldSpec) string { return "" }
+
 func TestVerdictNamesEachReasonOnce(t *testing.T) {
 	t.Parallel()
 	ticket := doc.Type{Name: "ticket", Fields: []doc.FieldSpec{{Name: "weight"}, {Name: "driver"}, {Name: "date", Required: true}}}
@@ -20,7 +22,7 @@ func TestVerdictNamesEachReasonOnce(t *testing.T) {
 	r.AddHolds(doc.ReviewHold{Code: doc.HoldChangedValue, Field: "weight", Quote: "lb", Former: "kg", Page: 1, Box: &doc.Box{1, 1, 9, 9}})
 	var out strings.Builder
 	printNotes(&out, &r, r.AllHolds())
-	printVerdict(&out, ticket, r)
+	printVerdict(&out, ticket, r, noAdvice)
 	want := `  note: 3 words of hidden text were ignored
   Verdict: needs review.
   - the PDF is damaged; the intact pages were read, others may be missing
@@ -71,7 +73,7 @@ func TestVerdictNamesRowsThatMissTheTotal(t *testing.T) {
 	bill := doc.Type{Name: "bill", Fields: []doc.FieldSpec{{Name: "line_items", Type: doc.Table}}}
 	for route, verdict := range map[doc.Route]string{doc.RouteLocal: "no review needed", doc.RouteReview: "needs review"} {
 		var out strings.Builder
-		printVerdict(&out, bill, doc.Result{Route: route, Fields: []doc.Field{{Name: "line_items", Type: doc.Table, FailedChecks: []string{accept.Sum}}}})
+		printVerdict(&out, bill, doc.Result{Route: route, Fields: []doc.Field{{Name: "line_items", Type: doc.Table, FailedChecks: []string{accept.Sum}}}}, noAdvice)
 		if want := "  Verdict: " + verdict + ".\n" + line; out.String() != want {
 			t.Errorf("got\n%swant\n%s", out.String(), want)
 		}
@@ -99,7 +101,7 @@ func TestVerdictGivesRemedies(t *testing.T) {
 		return out.String()
 	}
 	out := run("a.txt")
-	if !strings.Contains(out, `currency is unverified. The page prints only "$"`) || !strings.Contains(out, siteRemedy) || strings.Contains(out, modelAdvice) {
+	if !strings.Contains(out, `currency is unverified. The page prints only "$"`) || !strings.Contains(out, "--site FILE") || strings.Contains(out, modelAdvice) {
 		t.Errorf("want the dollar sign and its remedy, and no advice about a model:\n%s", out)
 	}
 	if !strings.Contains(out, "unit=pcs") || strings.Count(out, "unit=") != 1 {
