@@ -83,10 +83,10 @@ const recordings = "../../../node/llm/testdata/recorded"
 
 func TestInvoiceRequestIsLeanAndBeginsAlike(t *testing.T) {
 	testenv.Slow(t)
-	const formerBytes = 12_620 // of the request of release 0.11.0 for the same invoice
+	const maxBytes = 7000 // release 0.11.0 sent 12,620 for the same invoice
 	_, first := extractWithResponse(t, llmtest.Config{}, "testdata/invoice.pdf")
-	if size := len(first.system) + len(first.user) + len(first.format); size > formerBytes/2 || first.images > 0 {
-		t.Errorf("the request has %d bytes and %d images, want at most %d bytes", size, first.images, formerBytes/2)
+	if size := len(first.system) + len(first.user) + len(first.format); size > maxBytes || first.images > 0 {
+		t.Errorf("the request has %d bytes and %d images, want at most %d bytes", size, first.images, maxBytes)
 	}
 	_, second := extractWithResponse(t, llmtest.Config{}, recordings+"/invoice-us/document.txt")
 	beginning := func(q sentRequest) string {

@@ -171,22 +171,24 @@ func (m *merger) confirmBySums() {
 // follows from the agreed amounts, and removed if nothing confirms it. It returns false if neither applies.
 func (m *merger) mergeAbsentAmount(s doc.FieldSpec, f *doc.Field) bool {
 	isTotalAgreed := m.confirms && m.agreed[m.totalName()]
-	isHinted := !f.Accepted && accept.Has(*f, accept.Inferred) && accept.Has(*f, accept.PaymentHinted)
 	switch {
 	case m.document.Type.RequiresPresent(s) || hasExactSource(*f) || len(findings(*f)) > 0: // removing f would hide the finding
 		return false
-	case isTotalAgreed && !isHinted && len(f.FailedChecks) == 0 && m.isImplied(s, *f):
+	case isInferredPayment(*f) || m.awaitsPaymentStatus(*f): // an empty field says nothing about payment
+		m.agreed[s.Name] = f.Accepted
+		return true
+	case isTotalAgreed && len(f.FailedChecks) == 0 && m.isImplied(s, *f):
 		accept.RecordFigure(f, accept.ImpliedByAgreed, agreedConfidence)
 	case isTotalAgreed && f.Accepted && len(f.FailedChecks) == 0 && accept.Has(*f, accept.Inferred):
-		// Neither reader finds the amount printed, and the page confirms the inference, as a "paid" stamp does.
+		// Neither reader finds the amount printed, and the page confirms the inference.
 	case f.Accepted && (len(f.FailedChecks) == 0 || !accept.Has(*f, accept.Inferred)) || m.isCustom:
 		return false
 	case m.isUnexplainedDifference(s, *f):
 		return false
 	default:
-		// Without its amount due, a paid invoice would look payable.
+		// Without its amount due, the invoice would look payable in full.
 		isLess := slices.Contains(doc.FactFields("gross"), s.Name) && (!m.wasTotal(f.Value) || m.failsSumWithAnswer(s.Name))
-		if isHinted || isLess {
+		if isLess {
 			m.out.AddWarnings(doc.NewWarning(doc.WarnLLMValueOmitted, m.plan.provider.Model, f.Name, f.Value))
 		}
 		m.remove(*f)
@@ -268,18 +270,4 @@ func (m *merger) totalName() string {
 		return m.document.Type.Fields[i].Name
 	}
 	return ""
-}
-
-// settlePaymentPhrase settles a note about a payment that is new in the layout, if the readers agree on every amount.
-func (m *merger) settlePaymentPhrase() {
-	total := m.out.Field(m.totalName())
-	differs := func(s doc.FieldSpec) bool {
-		_, answered := m.answers[s.Name]
-		return s.Type == doc.Money && !m.agreed[s.Name] && (answered || m.document.Type.RequiresVerified(s.Name))
-	}
-	if m.confirms && !m.isCustom && total != nil && slices.Equal(total.FailedChecks, []string{accept.NewPaymentPhrase.Code}) &&
-		!slices.ContainsFunc(m.response.Fields, differs) {
-		accept.Withdraw(total, accept.NewPaymentPhrase.Code)
-		m.settle(doc.HoldChangedAmounts)
-	}
 }

@@ -61,7 +61,6 @@ func TestAmounts_SumConfirmsTheModelsAmount(t *testing.T) {
 func TestAmounts_OnlySumsConfirmTheModel(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ wrong, answers map[string]string }{
-		"a number":              {map[string]string{"invoice_number": "5512"}, nil},
 		"a total without a sum": {map[string]string{"gross_total": "80.00", "net_total": "", "tax_total": "", "due_total": ""}, map[string]string{"net_total": "|", "tax_total": "|", "due_total": "120.00|120.00"}},
 		"a calculated tax":      {map[string]string{"tax_total": "5.00", "net_total": "80.00"}, map[string]string{"net_total": "5.00|5.00", "tax_total": "115.00|115.00"}},
 	} {
@@ -110,7 +109,6 @@ func TestAmounts_UnconfirmedAmountThatTheModelLacksIsCleared(t *testing.T) {
 	}{
 		{"a tax that does not add up", "tax_total", misread(plain, map[string]string{"tax_total": "5.00"}), map[string]string{"tax_total": "|"}, false},
 		{"an amount due below the total", "due_total", misread(plain, map[string]string{"due_total": "80.00"}), nil, true},
-		{"an invoice that seems paid", "due_total", extracted(t, doc.FromText, nil, append(slices.Clone(firstInvoice), "Payment method: Visa")), nil, true},
 	} {
 		got := readWith(t, answering(c.answers), doc.CloudPage, c.d)
 		if c.d.Result.Field(c.field) == nil || got.Field(c.field) != nil || got.HasWarning(doc.WarnLLMValueOmitted) != c.holds || got.Route == doc.RouteReview != c.holds {

@@ -13,15 +13,18 @@ import (
 // A cache key is the hash of a request, so a new wording of the prompt would make every reprocessed document, and every
 // document in a batch job that an earlier release submitted, pay again. This file finds their responses by document.
 
-// formerRevision is the prompt revision of release 0.11.0.
-const formerRevision = 14
+// formerRevisions are the prompt revisions of releases 0.11.0 and 0.12.0.
+var formerRevisions = []int{14, 15}
+
+// laterFields are the optional fields that invoices have gained since those revisions.
+var laterFields = []string{"discount_after_tax", "withholding_total", "retention_total", "credit_total"}
 
 // keyLister is a ResponseCache that can list its keys.
 type keyLister interface {
 	Keys(ctx context.Context, prefix string) ([]string, error)
 }
 
-// adoptFormerResponse returns the cached response of formerRevision that answers q, and stores it under key, the cache
+// adoptFormerResponse returns the cached response of a former revision that answers q, and stores it under key, the cache
 // key of q. A response does not name its request, so both must cover the whole document, and there must be only one.
 func (c *session) adoptFormerResponse(ctx context.Context, plan plan, q doc.LLMRequest, key string) (doc.LLMResponse, bool) {
 	cache, canList := c.cfg.Answers.(keyLister)
@@ -44,7 +47,7 @@ func (c *session) adoptFormerResponse(ctx context.Context, plan plan, q doc.LLMR
 			found = append(found, response)
 		}
 	}
-	if len(found) != 1 || !prompt.IsFormerAnswer(found[0].Text) {
+	if len(found) != 1 || !prompt.IsFormerAnswer(found[0].Text, plan.fields) {
 		return doc.LLMResponse{}, false
 	}
 	c.storeResponse(ctx, key, found[0])
@@ -52,7 +55,7 @@ func (c *session) adoptFormerResponse(ctx context.Context, plan plan, q doc.LLMR
 }
 
 // mayHaveFormerResponse reports whether the stored result shows that the model of p has read all pages under
-// formerRevision, or that a reading is outstanding. A user's type must not have changed since.
+// a former revision, or that a reading is outstanding. A user's type must not have changed since.
 func (c *session) mayHaveFormerResponse(p doc.Provider) bool {
 	r := c.document.Record.Result
 	if r == nil || r.Type != c.document.Type.Name || r.HasWarning(doc.WarnLLMPageLimit) || r.HasWarning(doc.WarnLLMPagesUnread) {
@@ -61,7 +64,8 @@ func (c *session) mayHaveFormerResponse(p doc.Provider) bool {
 	if (c.isImported() || types.IsCustom(c.document.Type)) && r.TypeRevision != c.document.Result.TypeRevision {
 		return false
 	}
-	return slices.Contains(r.Models, p.Model+revisionSuffix(formerRevision)) || r.HasHold(doc.HoldReadingPending) && !wasRead(c.document.Record)
+	wasUsed := func(revision int) bool { return slices.Contains(r.Models, p.Model+revisionSuffix(revision)) }
+	return slices.ContainsFunc(formerRevisions, wasUsed) || r.HasHold(doc.HoldReadingPending) && !wasRead(c.document.Record)
 }
 
 // answersPlan reports whether the response text answers all that plan asks, and has no placeholder of a redaction.
@@ -70,5 +74,9 @@ func answersPlan(text string, plan plan) bool {
 	if !ok || plan.asksKind && a.Kind == "" || redact.HasPlaceholder(text) {
 		return false
 	}
-	return len(a.Values)+len(a.Tables) == len(plan.fields)
+	return !slices.ContainsFunc(plan.fields, func(s doc.FieldSpec) bool {
+		_, hasValue := a.Values[s.Name]
+		_, hasTable := a.Tables[s.Name]
+		return !hasValue && !hasTable && !slices.Contains(laterFields, s.Name)
+	})
 }

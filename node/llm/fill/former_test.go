@@ -1,6 +1,7 @@
 package fill_test
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -40,6 +41,15 @@ func TestResponseOfTheFormerReleaseIsUsedAgain(t *testing.T) {
 	t.Parallel()
 	d := extracted(t, doc.FromText, nil, firstInvoice)
 	right, redacted := formerResponse(t, d.Type, "Tarnwick Chandlery"), formerResponse(t, d.Type, "[NAME_1]")
+	fields := object{}
+	for _, s := range d.Type.Fields {
+		printed, standard, _ := strings.Cut(firstInvoiceValues[s.Name], "|")
+		if fields[s.Name] = cmp.Or(standard, printed); s.Type == doc.Table {
+			fields[s.Name] = []object{}
+		}
+	}
+	delete(fields, "withholding_total")
+	withoutPayment := marshal(t, doc.LLMResponse{Text: string(marshal(t, object{"kind": "invoice", "fields": fields, "passages": []object{}}))})
 	read := doc.Result{Type: "invoice", Models: []string{"gpt-4o/prompt@14"}}
 	for name, c := range map[string]struct {
 		stored   doc.Result
@@ -49,6 +59,7 @@ func TestResponseOfTheFormerReleaseIsUsedAgain(t *testing.T) {
 		"reprocessed":         {read, [][]byte{right}, 0},
 		"from a batch job":    {doc.Result{Type: "invoice", Holds: []doc.ReviewHold{{Code: doc.HoldReadingPending}}}, [][]byte{right}, 0},
 		"by another model":    {doc.Result{Type: "invoice", Models: []string{"other/prompt@14"}}, [][]byte{right}, 1},
+		"of release 0.12.0":   {doc.Result{Type: "invoice", Models: []string{"gpt-4o/prompt@15"}}, [][]byte{withoutPayment}, 0},
 		"redacted":            {read, [][]byte{redacted}, 1},
 		"in several requests": {read, [][]byte{right, right}, 1},
 		"no longer cached":    {read, nil, 1},

@@ -32,8 +32,8 @@ func TestInvoice_SecondaryFieldsAndLineItemsAreMerged(t *testing.T) {
 	t.Parallel()
 	d := extracted(t, doc.FromText, nil, append(slices.Clone(firstInvoice), "Account of the customer: 774/210/55"))
 	model := answering(nil)
-	if readWith(t, model, doc.CloudPage, d); slices.Contains(model.requests[0].Sending.Fields, "line_items") {
-		t.Error("line items that add up are requested")
+	if readWith(t, model, doc.CloudPage, inKnownLayout(t, func(*doc.Result) {})); slices.Contains(model.requests[0].Sending.Fields, "line_items") {
+		t.Error("line items that add up are requested in a known layout")
 	}
 	d = misread(d, map[string]string{"line_items": "", "buyer_name": "Pier Road", "order_reference": ""})
 	words, _ := d.Words(t.Context())
@@ -53,6 +53,26 @@ func TestInvoice_SecondaryFieldsAndLineItemsAreMerged(t *testing.T) {
 	}
 	if items := got.Field("line_items"); got.Route != doc.RouteLLMCloud || items == nil || len(items.Rows) != 2 || !items.Accepted {
 		t.Errorf("route %s, line items %+v", got.Route, items)
+	}
+}
+
+func TestInvoice_LineItemsOfANewLayoutAreRead(t *testing.T) {
+	t.Parallel()
+	lines := slices.Concat(firstInvoice[:12], []string{
+		"Description | Quantity | Unit price | VAT | Amount", "Mooring rope | 2 | 40.00 | 1 | 80.00", "Shackle | 4 | 5.00 | 1 | 20.00",
+		"| | | Subtotal | 100.00", "| | | VAT 20% | 20.00", "| | | Total | £120.00",
+	})
+	model := answering(nil)
+	model.response = strings.Replace(model.response, `"fields":{`, `"fields":{"line_items":[
+		{"description":"Mooring rope","quantity":2,"unit_price":40,"tax_rate":20,"line_total":80},
+		{"description":"Shackle","quantity":4,"unit_price":5,"tax_rate":20,"line_total":20}],`, 1)
+	got := readWith(t, model, doc.CloudPage, extracted(t, doc.FromText, nil, lines))
+	cells := doc.Result{Fields: slices.Concat(got.Field("line_items").Rows...)}
+	if rates := cells.Values("tax_rate"); !slices.Equal(rates, []string{"20", "20"}) || !got.Field("line_items").Accepted {
+		t.Errorf("route %s with the rates %q, want the model's rates in place of the tax code", got.Route, rates)
+	}
+	if positions := cells.Values("pos"); len(positions) != 2 {
+		t.Errorf("the derived positions are %q", positions)
 	}
 }
 
@@ -85,6 +105,9 @@ func TestKnownLayout_IsReadOnlyIfThatCanFinishTheDocument(t *testing.T) {
 		"a new heading":                  {heading, nil, 1, doc.RouteLLMCloud},
 		"a new heading of a credit note": {heading, map[string]string{"kind": "credit_note"}, 1, doc.RouteReview},
 		"a new heading of a reminder":    {heading, map[string]string{"kind": "notice"}, 1, doc.RouteReview},
+		"a new heading with its warning": {func(r *doc.Result) { heading(r); r.AddWarnings(doc.NewWarning(doc.WarnKindUnclear)) }, nil, 1, doc.RouteLLMCloud},
+		"a phrase that means paid":       {phrase, map[string]string{"payment": "paid"}, 1, doc.RouteReview},
+		"a phrase, and no statement":     {phrase, map[string]string{"payment": ""}, 1, doc.RouteReview},
 		"a new payment phrase":           {phrase, nil, 1, doc.RouteLLMCloud},
 		"a phrase about a deposit":       {phrase, map[string]string{"prepaid_total": "80.00|80.00"}, 1, doc.RouteReview},
 		"a new bank account":             {func(r *doc.Result) { r.AddHolds(doc.ReviewHold{Code: doc.HoldNewAccount}) }, nil, 0, doc.RouteReview},

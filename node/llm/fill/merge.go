@@ -166,6 +166,7 @@ func (m *merger) compareKind() {
 // compareTypeCode compares the type code f with the model's choice between an invoice and a credit note. The same
 // choice settles a heading that Recto does not know, or that is new in the layout.
 func (m *merger) compareTypeCode(f *doc.Field, isCredit bool) {
+	isOtherCheck := func(name string) bool { return name != accept.UnknownHeading.Code && name != accept.NewHeading.Code }
 	switch {
 	case doc.IsCreditCode(f.Value) != isCredit:
 		code := heading.Invoice.Code()
@@ -176,13 +177,10 @@ func (m *merger) compareTypeCode(f *doc.Field, isCredit bool) {
 		hold, _ := doc.NewWarning(doc.WarnKindUnclear).Hold()
 		hold.Field, hold.Page, hold.Box, hold.Quote = f.Name, f.Page, f.Box, f.Raw
 		m.out.AddHolds(hold)
-	case !m.confirms:
-	case slices.Equal(f.FailedChecks, []string{accept.UnknownHeading.Code}):
-		accept.RecordFigure(f, accept.KindAgreed, agreedConfidence)
-		m.settle(doc.HoldUnclearKind)
-	case slices.Equal(f.FailedChecks, []string{accept.NewHeading.Code}):
+	case m.confirms && len(f.FailedChecks) > 0 && !slices.ContainsFunc(f.FailedChecks, isOtherCheck):
 		accept.Withdraw(f, accept.NewHeading.Code)
 		accept.RecordFigure(f, accept.KindAgreed, agreedConfidence)
+		m.settle(doc.HoldUnclearKind)
 		m.settle(doc.HoldNewHeading)
 	}
 }

@@ -182,7 +182,7 @@ func (c *session) readingFields() []doc.FieldSpec {
 		if c.askedAlone != nil {
 			return !slices.Contains(c.askedAlone, s.Name)
 		}
-		if c.isImported() || f == nil {
+		if c.isImported() || f == nil || s.Name == lineItemsField && c.asksForLineItems() {
 			return false
 		}
 		return accept.Has(*f, accept.Heading) || isTable(s) && f.Accepted || !t.RequiresVerified(s.Name) && accept.IsConfirmedByPage(*f)

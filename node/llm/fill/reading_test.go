@@ -108,11 +108,12 @@ func (m *scripted) Send(_ context.Context, _ doc.Provider, q doc.LLMRequest) (do
 }
 
 // answering returns a model that reads firstInvoiceValues with the given changes. The keys "kind" and "starts" set
-// the kind and the pages of further documents.
+// the kind and the pages of further documents, and "payment" the status and, after a bar, its passage.
 func answering(changes map[string]string) *scripted {
 	values, fields := maps.Clone(firstInvoiceValues), map[string]any{}
-	values["kind"] = "invoice"
+	values["kind"], values["payment"] = "invoice", "unpaid"
 	maps.Copy(values, changes)
+	status, passage, _ := strings.Cut(values["payment"], "|")
 	passages := []object{}
 	for name, v := range values {
 		printed, standard, isConverted := strings.Cut(v, "|")
@@ -120,7 +121,11 @@ func answering(changes map[string]string) *scripted {
 			passages = append(passages, object{"field": name, "text": printed})
 		}
 	}
-	b, _ := json.Marshal(object{"kind": values["kind"], "fields": fields, "passages": passages, "further_documents": json.RawMessage("[" + values["starts"] + "]")})
+	response := object{"kind": values["kind"], "fields": fields, "passages": passages, "further_documents": json.RawMessage("[" + values["starts"] + "]")}
+	if status != "" {
+		response["payment"] = object{"status": status, "text": passage}
+	}
+	b, _ := json.Marshal(response)
 	return &scripted{response: string(b)}
 }
 
@@ -191,14 +196,6 @@ func TestReading_OptionalAmounts(t *testing.T) {
 		if got := readWith(t, answering(c.changes), doc.CloudPage, extracted(t, doc.FromText, nil, firstInvoice)); got.Route != c.want {
 			t.Errorf("%s: route %s, unverified %q", c.name, got.Route, got.UnverifiedFields())
 		}
-	}
-}
-
-func TestReading_ConfirmedInferenceStands(t *testing.T) {
-	t.Parallel()
-	got := readWith(t, answering(nil), doc.CloudPage, extracted(t, doc.FromText, nil, append(slices.Clone(firstInvoice), "PAID")))
-	if f := got.Field("due_total"); got.Route != doc.RouteLLMCloud || f == nil || f.Value != "0.00" {
-		t.Errorf("route %s, amount due %+v", got.Route, f)
 	}
 }
 

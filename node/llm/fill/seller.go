@@ -2,24 +2,33 @@ package fill
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/party"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// confirmName accepts f, the supplier's name that only the model read, if the page supports it as the seller. The caller
-// ensures that the rules have verified no other name.
-func (m *merger) confirmName(s doc.FieldSpec, f *doc.Field, a answer) {
-	if m.isPrintedSeller(s, a) && len(f.FailedChecks) == 0 && !m.isPoorlyRead(*f) && !m.isInBuyerBlock(s, *f) &&
-		m.parties().SupportsSellerName(a.Value) {
-		m.confirmOwnValue(f)
-	}
+// supportsSeller reports whether the page supports answer a as the name of the seller.
+func (m *merger) supportsSeller(s doc.FieldSpec, a answer) bool {
+	return m.isPrintedSeller(s, a) && !m.isInBuyerBlock(s, a.Field) && m.parties().SupportsSellerName(a.Value)
 }
 
-// isOtherNameOfSeller reports whether answer a names the verified supplier f by another of its names on the page, such as
-// its trade name.
-func (m *merger) isOtherNameOfSeller(s doc.FieldSpec, f doc.Field, a answer) bool {
+// isStrayName reports whether the page labels another seller than the unverified name f, which answer a repeats.
+func (m *merger) isStrayName(s doc.FieldSpec, f doc.Field, a answer) bool {
+	return !f.Accepted && m.isPrintedSeller(s, a) && m.parties().LabelsOtherSeller(f.Value)
+}
+
+// namesSameSeller reports whether answer a and the verified supplier f are names of one party on the page.
+func (m *merger) namesSameSeller(s doc.FieldSpec, f doc.Field, a answer) bool {
 	return f.Accepted && m.isPrintedSeller(s, a) && m.parties().NamesOneParty(f.Value, a.Value)
+}
+
+// isOtherNameOfSeller reports whether answer a confirms the verified supplier f by another of its names, such as its trade
+// name. It does not if f only has further words before that name, which may be a label.
+func (m *merger) isOtherNameOfSeller(s doc.FieldSpec, f doc.Field, a answer) bool {
+	hasLeadingWords := strings.Index(value.Squash(f.Value), value.Squash(a.Value)) > 0
+	return !hasLeadingWords && m.namesSameSeller(s, f, a)
 }
 
 // isPrintedSeller reports whether a is a confirming model's answer for the supplier of a built-in type, and is on the page.

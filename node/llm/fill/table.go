@@ -29,6 +29,10 @@ func (m *merger) mergeTable(s doc.FieldSpec) {
 		if mayConfirm && !table.hasTotals && table.unlocated == 0 && !table.continues && !slices.ContainsFunc(slices.Concat(extracted.Rows...), m.isPoorlyRead) {
 			m.confirmTable(extracted, accept.ReadersAgree, accept.ReadersAgree)
 		}
+	case extracted != nil && extracted.Accepted && !m.isCustom && (!m.sawAll || len(m.response.UnreadPages) > 0):
+		// A model that saw only a part of the table cannot improve it.
+	case extracted != nil && extracted.Accepted && !m.isCustom && hasSameAmounts(*extracted, table.Field):
+		m.mergeCells(s, extracted, table)
 	case extracted != nil && !m.mayReplaceTable(table, *extracted, isSame):
 		if m.isImported() {
 			addMissingCells(s, extracted, table.Field)

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
+	"github.com/recto-edge/recto/node/llm/prompt"
 	"github.com/recto-edge/recto/node/llm/request"
 )
 
@@ -61,6 +62,7 @@ func (m *merger) mergeValues(requested []doc.FieldSpec) {
 	m.recheck(before)
 	m.confirmBySums()
 	m.disputeSubtotal()
+	m.comparePayment()
 	m.settlePaymentPhrase()
 }
 
@@ -100,6 +102,10 @@ func (m *merger) mergeValue(s doc.FieldSpec, a answer, breaksSum bool) {
 	switch {
 	case f == nil:
 		m.fillIn(s, a, breaksSum)
+	case isInferredPayment(*f) && m.paymentStatus() == prompt.Paid && m.followsFromTotal(s, a.Value):
+		// Both readers find a payment, so the printed amount was due before it.
+	case m.isNumberWithPrefix(s, *f, a):
+		m.confirm(s, f, a)
 	case isSameValue(s, a.Value, f.Value) || s.Schema == nil && isListedName(*f, a.Value) || m.isOtherNameOfSeller(s, *f, a):
 		m.confirm(s, f, a)
 	case s.Schema == nil && s.Type == doc.IBAN && f.Accepted && slices.Contains(m.out.OtherAccounts, a.Value):
@@ -233,7 +239,8 @@ func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
 	m.noteUsualReading(f)
 	score := value.RoundConfidence(scoreSame + scoreWidth*f.Confidence)
 	isPrinted := a.support != notOnPage || slices.Contains(f.Checks, accept.FoundOnPage)
-	isSound := !isFromModel(*f) && !m.isInSentence(s, *f) && !m.isRepeatedAnswer(s, *f)
+	isSound := !isFromModel(*f) && !m.isInSentence(s, *f) && !m.isRepeatedAnswer(s, *f) &&
+		!m.awaitsPaymentStatus(*f) && !m.isStrayNumber(s, *f) && !m.isStrayName(s, *f, a)
 	mayRepeatName := s.Type == doc.Name && m.plan.provider.LAN && m.response.Excerpt // the excerpt shows the name that the rules chose
 	confirms := false
 	switch {
@@ -300,8 +307,8 @@ func (m *merger) replace(s doc.FieldSpec, f *doc.Field, a answer) {
 		accept.Check(f, name, false)
 	}
 	m.countAmount(s, a.Value)
-	if !old.Accepted {
-		m.confirmName(s, f, a)
+	if !old.Accepted || m.namesSameSeller(s, old, a) {
+		m.confirmByPage(s, f, a)
 	}
 }
 
@@ -346,9 +353,18 @@ func (m *merger) fillIn(s doc.FieldSpec, a answer, breaksSum bool) {
 		m.agreed[s.Name] = true
 	default:
 		m.out.Fields = append(m.out.Fields, m.propose(s, a, nil))
-		if m.confirmName(s, &m.out.Fields[len(m.out.Fields)-1], a); breaksSum {
+		if m.confirmByPage(s, &m.out.Fields[len(m.out.Fields)-1], a); breaksSum {
 			m.countAmount(s, a.Value)
 		}
+	}
+}
+
+// confirmByPage accepts f, which only the model read, if the page supports it as the supplier's name or the document's
+// number. The caller ensures that the rules have verified no other value.
+func (m *merger) confirmByPage(s doc.FieldSpec, f *doc.Field, a answer) {
+	isSound := m.confirms && !m.isCustom && a.support == printedSame && len(f.FailedChecks) == 0 && !m.isPoorlyRead(*f)
+	if isSound && (m.supportsSeller(s, a) || m.supportsNumber(s, a)) {
+		m.confirmOwnValue(f)
 	}
 }
 

@@ -22,6 +22,7 @@ type Labels map[string]map[string]string
 const (
 	LabelType    = "@type"    // the name of the document's type
 	LabelAbout   = "@about"   // the description of a document that has no type
+	LabelPaid    = "@paid"    // the passage which states that an invoice has been paid
 	LabelPrinted = "@printed" // follows a field's name: the passage that supports a value that is not printed
 )
 
@@ -48,7 +49,8 @@ func (s *Server) answerFromLabels(q fieldPrompt, document string) string {
 	labels, fields, passages := s.cfg.Labels[document], map[string]any{}, []passage{}
 	for _, f := range q.fields {
 		var v any
-		if !slices.Contains(q.skipped, f.name) {
+		wouldGuessPayment := f.name == "prepaid_total" && labels[f.name] == "" // that would contradict paymentOf
+		if !slices.Contains(q.skipped, f.name) && !wouldGuessPayment {
 			v = s.answerMember(q, f, document, &passages)
 		}
 		q.put(fields, f, v)
@@ -60,7 +62,7 @@ func (s *Server) answerFromLabels(q fieldPrompt, document string) string {
 	}
 	members := map[string]any{
 		"title": title, "labels": slices.Collect(strings.Lines(printed)), "kind": kind, "fields": fields,
-		"passages": passages, "further_documents": []int{},
+		"passages": passages, "further_documents": []int{}, "payment": paymentOf(labels),
 	}
 	for i, m := range q.members {
 		if _, ok := members[m.Name]; !ok { // the tests of the transport ask for a bare amount
@@ -69,6 +71,14 @@ func (s *Server) answerFromLabels(q fieldPrompt, document string) string {
 		q.members[i].Value = prompt.Marshal(members[m.Name])
 	}
 	return string(prompt.Object(q.members))
+}
+
+// paymentOf returns the statement on payment that fits the labels of an invoice.
+func paymentOf(labels map[string]string) prompt.Payment {
+	if due := labels[prompt.DueField]; labels[LabelPaid] != "" || due != "" && strings.Trim(due, "0.") == "" {
+		return prompt.Payment{Status: prompt.Paid, Passage: labels[LabelPaid]}
+	}
+	return prompt.Payment{Status: prompt.Unpaid}
 }
 
 // passage is an entry of a response's passages.

@@ -38,6 +38,7 @@ type Answer struct {
 	Empty []string
 	// FurtherDocuments are the numbers of the pages on which other documents begin.
 	FurtherDocuments []int
+	Payment          Payment
 }
 
 // ParseAnswer parses the response to a request for fields. It returns false if the response answers nothing.
@@ -47,6 +48,7 @@ type Answer struct {
 func ParseAnswer(text string, fields []doc.FieldSpec) (Answer, bool) {
 	top, _ := Members(compact([]byte(text)))
 	out := Answer{Kind: Text(Lookup(top, "kind")), Values: map[string][]Value{}, Tables: map[string][][]Value{}}
+	out.Payment = parsePayment(Lookup(top, "payment"))
 	further, _ := Items(Lookup(top, "further_documents"))
 	for _, item := range further {
 		if page, err := strconv.Atoi(Text(item)); err == nil {
@@ -83,10 +85,12 @@ func ParseAnswer(text string, fields []doc.FieldSpec) (Answer, bool) {
 	return out, len(out.Values)+len(out.Tables) > 0 || ok && out.Kind != ""
 }
 
-// IsFormerAnswer reports whether text is a response in the format of prompt revision 14.
-func IsFormerAnswer(text string) bool {
+// IsFormerAnswer reports whether text is a response to a request for fields in the format of an earlier prompt
+// revision: 14 had no passages, and 15 no statement on payment.
+func IsFormerAnswer(text string, fields []doc.FieldSpec) bool {
 	top, _ := Members(compact([]byte(text)))
-	return Lookup(top, "fields") != nil && Lookup(top, "passages") == nil
+	lacksPayment := AsksForPayment(fields) && Lookup(top, "payment") == nil
+	return Lookup(top, "fields") != nil && (Lookup(top, "passages") == nil || lacksPayment)
 }
 
 var referenceSeparators = strings.NewReplacer("/", ".", "[", ".", "]", "")

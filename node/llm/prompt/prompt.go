@@ -16,7 +16,7 @@ import (
 )
 
 // Revision identifies the wording of the prompt.
-const Revision = 15
+const Revision = 16
 
 // Headings of the sections of a request.
 const (
@@ -100,6 +100,8 @@ type Request struct {
 	Skipped []string
 	// FurtherDocuments asks for the pages on which other documents begin.
 	FurtherDocuments bool
+	// Payment asks whether the document has been paid.
+	Payment bool
 	// Redacted allows a placeholder in place of a number.
 	Redacted bool
 
@@ -167,6 +169,7 @@ func (r Request) answerNotes(e *encoder, hasKinds bool) []string {
 		{has(func(s doc.FieldSpec) bool { return s.Type == doc.Currency || s.Type == doc.Country }), codesNote},
 		{has(func(s doc.FieldSpec) bool { return s.Type == doc.Table }), rowsNote},
 		{asksForPassages(r.Fields), passagesNote}, {has(func(s doc.FieldSpec) bool { return s.Repeated }), itemsNote},
+		{r.Payment, paymentNote},
 		{r.FurtherDocuments && !has(isImported), furtherNote}, {r.FurtherDocuments && has(isImported), secondNote},
 	})
 }

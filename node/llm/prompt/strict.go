@@ -82,6 +82,9 @@ func (r Request) responseSchema(kinds []string) (string, *encoder) {
 	if asksForPassages(r.Fields) {
 		answer = append(answer, property("passages", arraySchema(objectSchema(property("field", stringSchema), property("text", stringSchema)))))
 	}
+	if r.Payment {
+		answer = append(answer, property("payment", paymentSchema()))
+	}
 	if r.FurtherDocuments {
 		answer = append(answer, property("further_documents", arraySchema(`{"type":"integer"}`)))
 	}

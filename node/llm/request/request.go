@@ -226,6 +226,7 @@ func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 	if p.asksKind {
 		content.Kinds, content.FurtherDocuments = r.Kinds, r.asksForFurtherDocuments(p)
 	}
+	content.Payment = !r.out.Excerpt && prompt.AsksForPayment(p.fields)
 	q := content.Build()
 	q.Longest = p.room
 	q.Sending = doc.EgressRequest{

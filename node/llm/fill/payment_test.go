@@ -1,0 +1,55 @@
+package fill_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func TestPayment_BothReadersMustAgree(t *testing.T) {
+	t.Parallel()
+	type answers = map[string]string
+	const (
+		waits       = ""
+		card        = "Paid by card"
+		hint        = "Payment method: Visa"
+		dueAndPaid  = "| | Amount due | £120.00\n" + card
+		unknownNote = "Squared up at the counter"
+		partPaid    = "| | Amount paid | 50.00\n| | Amount due | £70.00"
+	)
+	for name, c := range map[string]struct {
+		notes   string
+		answers answers
+		due     string // of a finished invoice
+	}{
+		"a stamp":                       {"PAID", answers{"payment": "paid|PAID"}, "0.00"},
+		"a phrase":                      {card, answers{"payment": "paid|" + card}, "0.00"},
+		"a phrase, with the amounts":    {card, answers{"payment": "paid|" + card, "prepaid_total": "120", "due_total": "0"}, "0.00"},
+		"an invented passage":           {card, answers{"payment": "paid|Received with thanks"}, waits},
+		"only the rules read a payment": {card, nil, waits},
+		"a phrase, and no statement":    {card, answers{"payment": ""}, waits},
+		"a hint that is no payment":     {hint, nil, "120.00"},
+		"a hint that is a payment":      {hint, answers{"payment": "paid|" + hint}, waits},
+		"a hint, and no statement":      {hint, answers{"payment": ""}, waits},
+		"no hint, and no statement":     {"Thank you", answers{"payment": ""}, "120.00"},
+		"only the model reads it":       {unknownNote, answers{"payment": "paid|" + unknownNote}, waits},
+		"paid in other words":           {unknownNote, answers{"payment": "Paid in full"}, waits},
+		"a part that is not deducted":   {unknownNote, answers{"payment": "partly_paid"}, waits},
+		"a deducted payment":            {partPaid, answers{"payment": "partly_paid", "prepaid_total": "50", "due_total": "70"}, "70.00"},
+		"paid, but printed as due":      {dueAndPaid, answers{"payment": "paid|" + card, "due_total": "120"}, "0.00"},
+		"prepaid, and no statement":     {dueAndPaid, answers{"payment": "", "prepaid_total": "120"}, waits},
+		"prepaid, but called unpaid":    {dueAndPaid, answers{"prepaid_total": "120", "due_total": "120"}, waits},
+		"printed as due, no statement":  {dueAndPaid, answers{"payment": "", "due_total": "120"}, waits},
+	} {
+		d := extracted(t, doc.FromText, nil, slices.Concat(firstInvoice, strings.Split(c.notes, "\n")))
+		got, due := readWith(t, answering(c.answers), doc.CloudPage, d), waits
+		if got.Route != doc.RouteReview {
+			due = slices.Concat(got.Values("due_total"), got.Values("gross_total"))[0]
+		}
+		if due != c.due || got.HasWarning(doc.WarnLLMValueOmitted) {
+			t.Errorf("%s: finishes with %q due, want %q; warnings %q, reasons %v", name, due, c.due, got.Warnings, got.ReviewReasons(d.Type))
+		}
+	}
+}
