@@ -86,31 +86,39 @@ func (v *invoice) contradicts(shown, f doc.Field) bool {
 		return false
 	case spec.Role() == doc.RoleDocumentKind:
 		isPayable := !doc.IsCreditCode(f.Value) && signed(v.field(grossField).Value) > 0
-		return f.Value == heading.Invoice.Code() && isPayable && doc.IsCreditCode(shown.Value) && len(shown.FailedChecks) == 0
+		return f.Value == heading.Invoice.Code() && isPayable && doc.IsCreditCode(shown.Value) &&
+			len(shown.FailedChecks) == 0
 	case f.Type == doc.Currency:
 		printed := findCurrencies(v.rowsAt(v.field(grossField)))
 		if !printed.allows(shown.Value) {
 			printed = findCurrencies(v.text.Rows)
 		}
 		return printed.allows(shown.Value) && !printed.allows(f.Value)
+	case f.Name == accountField && v.Field("iban") != nil:
+		return false // the payment goes to the IBAN
 	case isAccount(f):
 		return isAbsent && !site.SameAccount(shown.Value, f.Value) && !v.hasText(f.Value)
 	case f.Type == doc.Name:
 		return (isAbsent || isConfirmed) && !v.isSameCompany(shown.Value, f.Value)
 	case f.Type == doc.Money:
 		// An unconfirmed net total or tax may be one of several subtotals.
-		isMissing := (f.Name == grossField || f.Name == dueField) && signed(f.Value) != 0 && isAbsent && !totals.IsDerived(shown)
+		isMissing := (f.Name == grossField || f.Name == dueField) && signed(f.Value) != 0 && isAbsent &&
+			!totals.IsDerived(shown)
 		return magnitude(shown.Value) != magnitude(f.Value) && (isMissing || isConfirmed && !v.isInXML(shown))
 	}
 	return isAbsent
 }
 
 // isSameCompany reports whether two names of the seller match. If the page prints the VAT ID of the XML, a trading name
-// need only begin like the legal name.
+// need only share the word with which either name begins.
 func (v *invoice) isSameCompany(a, b string) bool {
-	firstA, _, _ := strings.Cut(value.Fold(a), " ")
-	firstB, _, _ := strings.Cut(value.Fold(b), " ")
-	return site.CompareNames(a, b) != site.NamesDiffer || firstA == firstB && v.field("seller_vat_id").Page > 0
+	const minLetters = 4 // more than an article has
+	startsWithin := func(name, other string) bool {
+		first, _, _ := strings.Cut(value.Fold(name), " ")
+		return len(first) >= minLetters && slices.Contains(strings.Fields(value.Fold(other)), first)
+	}
+	hasSameID := v.field("seller_vat_id").Page > 0
+	return site.CompareNames(a, b) != site.NamesDiffer || hasSameID && (startsWithin(a, b) || startsWithin(b, a))
 }
 
 // hasText reports whether a row of the page contains text, whatever its spaces and punctuation.

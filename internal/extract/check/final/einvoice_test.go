@@ -58,7 +58,8 @@ func TestXMLIsComparedByTheAmountDueIfThePageHasNoTotal(t *testing.T) {
 	pages := textPages("R-2026-0815\nPaper              120,00\nAmount due          99,00")
 	for due, differs := range map[string]bool{"1304.46": true, "99.00": false} {
 		res := applyToXML(t, pages, grossField, "1304.46", dueField, due)
-		if strings.Contains(strings.Join(res.Warnings, " "), "99,00") != differs || res.Field(dueField).Accepted == differs {
+		if strings.Contains(strings.Join(res.Warnings, " "), "99,00") != differs ||
+			res.Field(dueField).Accepted == differs {
 			t.Errorf("%s is due: %q", due, res.Warnings)
 		}
 	}
@@ -71,7 +72,8 @@ func applyToXML(t *testing.T, pages []doc.Page, pairs ...string) doc.Result {
 	var data []doc.Field
 	for pair := range slices.Chunk(pairs, 2) {
 		spec, _ := invoiceType.Field(pair[0])
-		data = append(data, doc.Field{Name: spec.Name, Type: spec.Type, Value: pair[1], Confidence: 1, Source: doc.FromXML})
+		data = append(data, doc.Field{Name: spec.Name, Type: spec.Type,
+			Value: pair[1], Confidence: 1, Source: doc.FromXML})
 	}
 	res := doc.Result{Type: types.Invoice, Fields: accept.Decide(invoiceType, einvoice.Reconcile(data, pages))}
 	Apply(invoiceType, &res, pages)

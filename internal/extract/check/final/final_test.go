@@ -34,7 +34,8 @@ func acceptedAs(t *testing.T, pages []doc.Page, values string) doc.Result {
 	res := doc.Result{Type: types.Invoice}
 	for entry := range strings.FieldsSeq(values) {
 		name, rest, _ := strings.Cut(entry, "=")
-		f := doc.Field{Name: name + "_total", Type: doc.Money, Source: doc.FromText, Method: accept.Derived, Confidence: 0.9}
+		f := doc.Field{Name: name + "_total", Type: doc.Money, Source: doc.FromText,
+			Method: accept.Derived, Confidence: 0.9}
 		if f.Value, f.Raw, _ = strings.Cut(rest, "@"); name == currencyField {
 			f.Name, f.Type = name, doc.Currency
 		}
@@ -63,7 +64,8 @@ func TestCheck(t *testing.T) {
 		{"after a date", "Pay by 2026-03-15 84.00", "gross=84.00@84.00", ""},
 		{"calculated total", taxed, net + "tax=190.00@190.00 gross=1190.00", ""},
 		{"included tax", "Total with 19% VAT=119.00", "net=100.00 tax=19.00 gross=119.00@119.00", ""},
-		{"two taxes", "Net=1,000.00;GST 5%=50.00;PST 7%=70.00;Total=1,120.00", net + "tax=120.00 gross=1120.00@1,120.00", ""},
+		{"two taxes", "Net=1,000.00;GST 5%=50.00;PST 7%=70.00;Total=1,120.00",
+			net + "tax=120.00 gross=1120.00@1,120.00", ""},
 		{"start of a number", "15 March;Net=£13 20.00;VAT=£2 64.00;Total=£15 84.00",
 			"net=13.00@£13 tax=2.00@£2 gross=15.00@£15 due=15.00", doc.WarnAmountNotPrinted},
 		{"end of a number", "Total=1 584.00", "gross=584.00@584.00", doc.WarnAmountNotPrinted},
@@ -72,18 +74,23 @@ func TestCheck(t *testing.T) {
 		{"invisible minus", "Total=216.00", "gross=-216.00@216.00", doc.WarnAmountNotPrinted},
 		{"printed minus", "Total=216.00-", "gross=-216.00@216.00-", ""},
 		{"invented amounts that add up", "Total=216.00", "net=100.00 tax=20.00 gross=120.00", doc.WarnAmountNotPrinted},
-		{"withholding", taxed + "Xyz 15%=-150.00;Total=1,040.00", net + "tax=40.00 gross=1040.00@1,040.00", doc.WarnTaxRateMismatch},
+		{"withholding", taxed + "Xyz 15%=-150.00;Total=1,040.00",
+			net + "tax=40.00 gross=1040.00@1,040.00", doc.WarnTaxRateMismatch},
 		{"withholding without rates", "Net=1,000.00;VAT=190.00;Xyz=150.00;Total=1,040.00",
 			net + "tax=40.00 gross=1040.00@1,040.00", doc.WarnAmountUnexplained},
 		{"another rate", "Net=1,000.00;VAT 19%=160.00;Total=1,160.00",
 			net + "tax=160.00@160.00 gross=1160.00@1,160.00", doc.WarnTaxRateMismatch},
-		{"omitted line", taxed + "Xyz=33.00;Total=1,190.00", net + "tax=190.00@190.00 gross=1190.00@1,190.00", doc.WarnAmountUnexplained},
-		{"payment from a word", "Total=121.00;Pago", "gross=121.00@121.00 prepaid=121.00@121.00 due=0.00@Pago", doc.WarnPaymentUnconfirmed},
+		{"omitted line", taxed + "Xyz=33.00;Total=1,190.00",
+			net + "tax=190.00@190.00 gross=1190.00@1,190.00", doc.WarnAmountUnexplained},
+		{"payment from a word", "Total=121.00;Pago",
+			"gross=121.00@121.00 prepaid=121.00@121.00 due=0.00@Pago", doc.WarnPaymentUnconfirmed},
 		{"printed payment", "Total=121.00;Card=-121.00", "gross=121.00@121.00 prepaid=121.00@-121.00 due=0.00", ""},
 		{"printed balance", "Total=121.00;Due=0.00", "gross=121.00@121.00 prepaid=121.00 due=0.00@0.00", ""},
-		{"currency from a place", "New Zealand;Total=$90.00", "gross=90.00@$90.00 currency=NZD", doc.WarnCurrencyUnconfirmed},
+		{"currency from a place", "New Zealand;Total=$90.00", "gross=90.00@$90.00 currency=NZD",
+			doc.WarnCurrencyUnconfirmed},
 		{"stated currency", "Prices in NZD;Total=$90.00", "gross=90.00@$90.00 currency=NZD", ""},
-		{"total in another currency", "Our EUR account;Total=90.00 CHF", "gross=90.00@90.00 currency=EUR", doc.WarnCurrencyUnconfirmed},
+		{"total in another currency", "Our EUR account;Total=90.00 CHF",
+			"gross=90.00@90.00 currency=EUR", doc.WarnCurrencyUnconfirmed},
 	} {
 		pages := pageWith(c.page)
 		failures := Check(papertest.Type(t, types.Invoice), acceptedAs(t, pages, c.values), pages)
@@ -98,7 +105,8 @@ func TestAmountMustBeTheNumberOfItsCell(t *testing.T) {
 	pages := pageWith("Total=1.584")
 	pages[0].Words[1].Number = "1584"
 	for amount, want := range map[string]int{"1584.00": 0, "1.58": 1} {
-		if got := Check(papertest.Type(t, types.Invoice), acceptedAs(t, pages, "gross="+amount+"@1.584"), pages); len(got) != want {
+		if got := Check(papertest.Type(t, types.Invoice), acceptedAs(t, pages,
+			"gross="+amount+"@1.584"), pages); len(got) != want {
 			t.Errorf("%s: got %v, want %d failures", amount, got, want)
 		}
 	}

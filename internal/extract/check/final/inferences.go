@@ -16,7 +16,8 @@ import (
 func (v *invoice) checkInferences() (failures []Failure) {
 	gross, due, currency := v.field(grossField), v.field(dueField), v.field(currencyField)
 	if v.isPaymentInferred() && !isPaymentConfirmed(due) {
-		failures = append(failures, newFailure(due, doc.WarnPaymentUnconfirmed, cmp.Or(v.field(paidField).Value, gross.Value)))
+		failures = append(failures, newFailure(due, doc.WarnPaymentUnconfirmed,
+			cmp.Or(v.field(paidField).Value, gross.Value)))
 	}
 	if currency.Accepted && gross.Name != "" && !v.isCurrencyConfirmed(currency) {
 		failures = append(failures, newFailure(currency, doc.WarnCurrencyUnconfirmed, gross.Value, currency.Value))
@@ -27,7 +28,8 @@ func (v *invoice) checkInferences() (failures []Failure) {
 // isPaymentInferred reports whether nothing is due, although the page prints neither that nor a deduction of its own.
 func (v *invoice) isPaymentInferred() bool {
 	gross, due := v.field(grossField), v.field(dueField)
-	if due.Value == "" || signed(due.Value) != 0 || signed(gross.Value) == 0 || isExact(due) || v.isPrintedInPlace(due) {
+	if due.Value == "" || signed(due.Value) != 0 || signed(gross.Value) == 0 || isExact(due) ||
+		v.isPrintedInPlace(due) {
 		return false
 	}
 	isOwnAmount := func(f doc.Field) bool {

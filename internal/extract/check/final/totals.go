@@ -73,7 +73,8 @@ func (v *invoice) adjustmentsWithoutLine() (amounts []int64) {
 func (v *invoice) knownAmounts() []int64 {
 	items, discount, charge := v.amount(itemSumField), v.amount(discountField), v.amount(chargeField)
 	known := []int64{
-		items - discount, items + charge, v.amount(netField) + v.amount(taxField), v.amount(grossField) - v.amount(taxField),
+		items - discount, items + charge, v.amount(netField) + v.amount(taxField),
+		v.amount(grossField) - v.amount(taxField),
 		v.amount(grossField) - charge, v.amount(grossField) + discount,
 	}
 	for _, f := range v.amountFields() {
