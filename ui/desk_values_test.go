@@ -301,7 +301,7 @@ func TestReview_DeductionIsEnteredFromTheCalculation(t *testing.T) {
 		`!!document.querySelector('[data-check][data-item=due_total]') && !!document.querySelector('.calculation [data-role=retention]')`)
 	c.settle()
 	c.do("select the amount due", chromedp.Evaluate[chromedp.Void](`void (`+entry("due_total")+`.focus(), `+entry("due_total")+`.select())`))
-	c.key("type over it", "100.00")
+	c.key("type over it", "90.01")
 	c.until("all sums hold", `!document.querySelector('[data-sum-check]:not([hidden])')`)
 	c.approve(id)
 	c.until("it is saved", saved)

@@ -58,6 +58,12 @@ func TestWrongCorrectionDoesNotSpread(t *testing.T) {
 				t.Fatalf("the first invoice is %s: %v", first.State, first.ReviewReasons)
 			}
 			s.must(s.key("admin", ""), "POST", "/api/v1/documents/"+string(first.ID)+"/review", `{"approve":true,"fields":{`+mistake+`}}`)
+			if name == "swapped" { // the tax contradicts the printed rate, so the reviewer must insist
+				if first = s.processed(first.ID); first.State != doc.StateReview {
+					t.Errorf("the corrected invoice is %s, want a question", first.State)
+				}
+				s.must(s.key("reviewer", ""), "POST", "/api/v1/documents/"+string(first.ID)+"/review", `{"approve":true}`)
+			}
 			if first = s.processed(first.ID); first.State != doc.StateDone || !warnsAboutCorrection(first) {
 				t.Errorf("the corrected invoice is %s with warnings %v; want done with a warning", first.State, first.Result.Warnings)
 			}

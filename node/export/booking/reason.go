@@ -35,7 +35,7 @@ var explanations = map[Reason]string{
 	NotPayable:         "is a pro forma invoice or another document that is not payable",
 	NoAmount:           "has no gross amount",
 	Precision:          "has an amount with more than two decimal places or too many digits: post it manually",
-	TotalsDiffer:       "has a net total and tax that do not add up to its total: correct the amounts, or post it manually",
+	TotalsDiffer:       "has a net total and tax that do not add up to its total: correct the amounts, enter a fee as charges, or post it manually",
 	DueDiffers:         "has an amount due that does not follow from its total: enter the deduction, or post it manually",
 	NegativeTax:        "has a negative tax, which is probably a discount: correct the tax and the net total, or post it manually",
 	Correction:         "corrects or cancels another invoice: set its type code to 381 if it is a refund, or book it manually",

@@ -199,3 +199,27 @@ func TestMissingRateIsEnteredNotInvented(t *testing.T) {
 		t.Errorf("with the rate, the invoice is only in %v", formats)
 	}
 }
+
+func TestCorrectedTaxOfTwoRatesIsAskedAbout(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, doc.TypeBooked, invoice("Invoice",
+		"| | Net | 4,362.46 EUR", "| | VAT @ 20% | 659.72 EUR", "| | VAT @ 5% | 53.19 EUR", "| | Total | 5,075.37 EUR"))
+	f.correct(approval, "net_total=4032.60 tax_total=646.94 gross_total=4679.54")
+	f.expectQuestion("corrected", "tax_total")
+	f.correct(doc.Correction{Approve: true, Rows: map[string][]map[string]string{"taxes": {
+		{"rate": "20", "basis": "2968.73", "amount": "593.75"}, {"rate": "5", "basis": "1063.87", "amount": "53.19"},
+	}}}, "")
+	if f.expectQuestion("answered", ""); !strings.Contains(f.ubl(), ">593.75<") {
+		t.Errorf("UBL lacks the entered tax: %s", f.ubl())
+	}
+}
+
+func TestEnteredChargeAfterTaxIsBooked(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, doc.TypeBooked, afterTax("Total | 500.00"))
+	f.correct(approval, "charge_total=20.00")
+	f.expect("entered", "net_total=400.00 line_total=400.00")
+	if formats := f.expectExports("entered", "500.00", "500.00"); len(formats) != 7 {
+		t.Errorf("the invoice is only in %v", formats)
+	}
+}

@@ -108,6 +108,9 @@ func (term Term) values(r *doc.Result) (values []string) {
 	if f == nil || term.UnlessInTotal && slices.Contains(totals.Deductions(totals.FieldGross, r.Fields), f.Name) {
 		return nil
 	}
+	if term.Field == totals.FieldOf(doc.TotalChargeAfterTax) && totals.Of(r).Charge != 0 { // not part of the net total
+		return nil
+	}
 	cells := []doc.Field{*f}
 	if term.Column != "" {
 		rows := f.Rows

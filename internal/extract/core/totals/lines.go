@@ -137,7 +137,7 @@ func (w *lineWriter) writeNet() {
 	}
 }
 
-// writeTaxes writes the tax lines. A single printed rate stays on its line, even if the corrected tax does not fit it.
+// writeTaxes writes the tax lines. A printed rate stays on its line, even if the corrected tax does not fit it.
 func (w *lineWriter) writeTaxes() {
 	v := w.v
 	former, sum := w.find(doc.TotalTax, doc.TotalIncludedTax)
@@ -147,6 +147,19 @@ func (w *lineWriter) writeTaxes() {
 				l.Base = w.Format(w.Taxes[0].Net)
 			}
 			w.out = append(w.out, l)
+		}
+		return
+	}
+	if len(former) > 1 && w.ContradictsRates() && !v.isEntered(FieldTaxes) {
+		for _, l := range former { // the printed rates remain stated, and a line without a rate has the correction
+			if l.Role = doc.TotalTax; l.Rate != "" {
+				w.out = append(w.out, l)
+			} else {
+				sum -= w.amountOf(l)
+			}
+		}
+		if sum != w.Tax {
+			w.out = append(w.out, w.newLine(term{doc.TotalTax, v.FactField("tax"), w.Tax - sum}))
 		}
 		return
 	}
