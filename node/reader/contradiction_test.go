@@ -66,7 +66,8 @@ func TestImagesAndHiddenTextOnATextPage(t *testing.T) {
 		"total": {
 			pasted(t, r, strings.NewReplacer("Gesamtbetrag", "", "416,50 EUR", "").Replace(body), stampText("Gesamtbetrag 416,50 EUR", black, 11, 0, 320, 250)),
 			func(got doc.Result) bool {
-				return hasTotal(got) && slices.ContainsFunc(got.Fields, func(f doc.Field) bool { return f.Name == "gross_total" && f.Box != nil })
+				total, number := got.Field("gross_total"), got.Field("invoice_number")
+				return hasTotal(got) && total.Box != nil && total.Source == doc.FromOCR && number.Source == doc.FromText
 			},
 		},
 		"hidden total": {

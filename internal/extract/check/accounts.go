@@ -104,7 +104,7 @@ func domesticAccountField(text *layout.Text, account string, sole bool) (doc.Fie
 			p, box := text.Pages[row.Page], row.BoxOf(cell)
 			f := doc.Field{
 				Name: domesticField, Type: doc.Text, Value: account, Raw: row.TextOf(cell), Page: p.Number, Box: &box,
-				Source: layout.SourceOf(p), Method: "label", Confidence: scannedAccountConfidence,
+				Source: layout.SourceAt(p, box), Method: "label", Confidence: scannedAccountConfidence,
 			}
 			accept.Check(&f, accept.FoundOnPage, true)
 			if sole && f.Source == doc.FromText {

@@ -66,7 +66,7 @@ func hasRecognisedWords(p doc.Page) bool {
 	return p.Source == doc.FromOCR || slices.ContainsFunc(p.Words, func(w doc.Word) bool { return w.Confidence > 0 && w.Confidence < 1 })
 }
 
-// isRecognised reports whether OCR read f on p. A value from an image on a page of text has the source of its page.
+// isRecognised reports whether OCR read f on p. In the words of earlier releases, only the confidence shows that.
 func isRecognised(f doc.Field, p doc.Page) bool {
 	return f.Page == p.Number && (f.Source == doc.FromOCR || f.Source == doc.FromText && lowestConfidence(f, p) < 1)
 }

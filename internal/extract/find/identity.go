@@ -72,7 +72,7 @@ func addLicenceField(fs []doc.Field, row *layout.Row, reading doc.Reading) []doc
 		return fs
 	}
 	box := row.Box
-	f := doc.Field{Raw: m[2], Value: value.Tidy(m[2]), Type: doc.Name, Page: reading.Pages[row.Page].Number, Box: &box, Source: layout.SourceOf(reading.Pages[row.Page]),
+	f := doc.Field{Raw: m[2], Value: value.Tidy(m[2]), Type: doc.Name, Page: reading.Pages[row.Page].Number, Box: &box, Source: layout.SourceAt(reading.Pages[row.Page], box),
 		Method: "label", Confidence: unverifiedConfidence}
 	f.Name = map[string]string{"1": "surname", "2": "given_names", "3": "birth_date"}[m[1]]
 	if short := lookup.Field(fs, f.Name); short != nil {

@@ -168,6 +168,10 @@ func addOverprint(graphics, text []doc.Word) (all []doc.Word, ok bool) {
 			return nil, false
 		}
 	}
+	text = slices.Clone(text)
+	for i := range text {
+		text[i].Source = doc.FromText
+	}
 	if len(kept) < len(text) {
 		return mergeIntoLines(text, kept), true
 	}

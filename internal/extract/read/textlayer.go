@@ -169,6 +169,7 @@ func (r *Reader) readUncoveredText(ctx context.Context, src pageSource) (found [
 		moveWords(words, img.Bounds().Min)
 		for _, w := range words {
 			if w.Confidence >= minExtraConfidence && !slices.ContainsFunc(src.Words, func(t doc.Word) bool { return BoxesOverlap(t.Box, w.Box) }) {
+				w.Source = doc.FromOCR
 				found = append(found, w)
 			}
 		}

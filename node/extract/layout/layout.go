@@ -92,6 +92,21 @@ func arrangePage(p doc.Page) (rows []*Row, height int) {
 // SourceOf returns where the words of p come from: its text layer, or OCR by default.
 func SourceOf(p doc.Page) doc.Source { return cmp.Or(p.Source, doc.FromOCR) }
 
+// SourceAt returns where the words of p within box come from. It is OCR if OCR read any of them, and the source of p if
+// there are none.
+func SourceAt(p doc.Page, box doc.Box) doc.Source {
+	source := SourceOf(p)
+	for i := range p.Words {
+		w := &p.Words[i]
+		if InColumn(w.Box, box) && Overlap(w.Box, box) > 0.5 {
+			if source = cmp.Or(w.Source, p.Source, doc.FromOCR); source == doc.FromOCR {
+				break
+			}
+		}
+	}
+	return source
+}
+
 // medianHeight returns the median height in pixels of the words longer than one byte, or 20 if there are none.
 func medianHeight(words []doc.Word) int {
 	hs := make([]int, 0, len(words))

@@ -243,7 +243,7 @@ func countOfType(all []Candidate, ft doc.FieldType) (n int) {
 func (r *Page) NewCell(spec doc.FieldSpec, c Candidate, confidence float64, method string) doc.Field {
 	box := c.Box
 	f := doc.Field{Name: spec.Name, Value: c.Value, Raw: c.Raw, Type: spec.Type, Confidence: confidence, Page: r.PageNumber(c.Page),
-		Box: &box, Source: layout.SourceOf(r.Layout.Pages[c.Page]), Method: method}
+		Box: &box, Source: layout.SourceAt(r.Layout.Pages[c.Page], box), Method: method}
 	if spec.Type == doc.Money {
 		f.Currency = r.Hints.Currency
 	}

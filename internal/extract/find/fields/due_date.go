@@ -30,7 +30,7 @@ func (r *reader) withDueDateFromTerms(t doc.Type, fs []doc.Field) []doc.Field {
 	box := term.Row.BoxOf(term.At)
 	f := doc.Field{
 		Name: spec.Name, Type: spec.Type, Value: due, Raw: term.Row.TextOf(term.At), Confidence: termsConfidence, Method: page.Derived,
-		Page: r.page.PageNumber(term.Row.Page), Box: &box, Source: layout.SourceOf(r.page.Layout.Pages[term.Row.Page]),
+		Page: r.page.PageNumber(term.Row.Page), Box: &box, Source: layout.SourceAt(r.page.Layout.Pages[term.Row.Page], box),
 	}
 	return setField(t, fs, withEvidence(f, accept.Inferred))
 }

@@ -237,7 +237,7 @@ func (r *reader) pair(name, v string, at layout.Piece, confidence float64) doc.F
 	box := at.Row.BoxOf(at.At)
 	f := doc.Field{
 		Name: name, Value: v, Raw: at.Text, Type: doc.Text, Confidence: confidence, Page: r.page.PageNumber(at.Row.Page), Box: &box,
-		Source: layout.SourceOf(r.page.Layout.Pages[at.Row.Page]), Method: "key",
+		Source: layout.SourceAt(r.page.Layout.Pages[at.Row.Page], box), Method: "key",
 	}
 	several := at.Row.Tokens[at.At.From].Cell != at.Row.Tokens[at.At.To-1].Cell // figures of a table, no one value
 	for _, c := range r.page.ByRow[at.Row.Index] {

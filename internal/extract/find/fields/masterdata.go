@@ -157,7 +157,7 @@ func (r *reader) senderNameField(spec doc.FieldSpec, fs []doc.Field, s party.Sen
 	at := s.At
 	p, box := r.page.Layout.Pages[at.Row.Page], at.Row.BoxOf(at.At)
 	f := doc.Field{Name: spec.Name, Value: s.Name, Raw: at.Text, Type: spec.Type, Confidence: knownSenderConfidence, Page: r.page.PageNumber(at.Row.Page), Box: &box,
-		Source: layout.SourceOf(p), Method: BySupplier}
+		Source: layout.SourceAt(p, box), Method: BySupplier}
 	switch {
 	case !s.Proven: // only a suggestion for the reviewer
 		f.Confidence = page.MinScore

@@ -132,7 +132,7 @@ func (r *reader) openRows(rows [][]structure.Cell, names []string, page int) (ou
 			}
 			f := doc.Field{
 				Name: names[k], Value: text, Raw: text, Type: doc.Text, Confidence: colonPair, Page: r.page.PageNumber(page), Box: &cell.Box,
-				Source: layout.SourceOf(r.page.Layout.Pages[page]), Method: structure.Method,
+				Source: layout.SourceAt(r.page.Layout.Pages[page], cell.Box), Method: structure.Method,
 			}
 			accept.Check(&f, accept.FoundOnPage, true)
 			cells = append(cells, f)

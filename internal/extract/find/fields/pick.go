@@ -205,6 +205,7 @@ func (r *reader) rank(t doc.Type, k lesson.Knowledge, isWanted func(doc.FieldSpe
 	for i, spec := range t.Fields {
 		if isWanted(spec) {
 			ranked[i] = k.Model.Rank(r.lesson, i, vendor)
+			r.preferTextLayer(spec, ranked[i])
 		}
 	}
 	r.party.SeparateParties(ranked)
@@ -269,9 +270,9 @@ func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.F
 	c := ranked[0]
 	box := c.Box
 	f := doc.Field{Name: spec.Name, Value: c.Value, Raw: c.Raw, Unit: c.Unit, Type: spec.Type, Page: c.Page + 1, Box: &box,
-		Source: doc.FromOCR, Method: c.Method}
+		Source: r.sourceOf(c.Candidate), Method: c.Method}
 	if c.Page < len(r.page.Layout.Pages) {
-		f.Page, f.Source = r.page.PageNumber(c.Page), layout.SourceOf(r.page.Layout.Pages[c.Page])
+		f.Page = r.page.PageNumber(c.Page)
 	}
 	if spec.Type == doc.Money {
 		f.Currency = cmp.Or(c.Currency, r.page.Hints.Currency)
@@ -318,7 +319,8 @@ const settled = 0.95
 
 // readsOtherwise says whether what is printed may mean another day, amount or currency, and nothing tells which.
 func (r *reader) readsOtherwise(f doc.Field, c page.Scored) bool {
-	if f.Source == doc.FromText && c.Conf > 0 && c.Conf < settled {
+	isTextPage := c.Page < len(r.page.Layout.Pages) && layout.SourceOf(r.page.Layout.Pages[c.Page]) == doc.FromText
+	if isTextPage && c.Conf > 0 && c.Conf < settled {
 		return true // the text layer says otherwise than the picture, or too little
 	}
 	switch f.Type {
@@ -382,7 +384,7 @@ func (r *reader) withCurrency(t doc.Type, fs []lesson.Prediction) []lesson.Predi
 		f := doc.Field{Name: spec.Name, Value: r.page.Hints.Currency, Type: doc.Currency, Confidence: signConfidence, Source: doc.FromOCR, Method: "sign"}
 		if rw, s, ok := r.signOf(r.page.Hints.Currency); ok {
 			box := rw.BoxOf(s)
-			f.Raw, f.Page, f.Box, f.Source = rw.TextOf(s), r.page.Layout.Pages[rw.Page].Number, &box, layout.SourceOf(r.page.Layout.Pages[rw.Page])
+			f.Raw, f.Page, f.Box, f.Source = rw.TextOf(s), r.page.Layout.Pages[rw.Page].Number, &box, layout.SourceAt(r.page.Layout.Pages[rw.Page], box)
 			if r.page.Hints.Money == value.Guessed && len(value.CurrenciesForSign(f.Raw)) > 0 {
 				accept.Record(&f, accept.Ambiguous) // the sign is that of several currencies
 			} else {

@@ -207,7 +207,7 @@ func differsByRounding(f, old doc.Field) bool {
 // templateField returns the field for a value that the template read. The rules' value old becomes an alternative.
 func (r *reader) templateField(spec doc.FieldSpec, v template.Value, old doc.Field) doc.Field {
 	f := doc.Field{Name: spec.Name, Value: v.Value, Raw: v.Raw, Type: spec.Type, Unit: old.Unit, Confidence: templateConfidence(v),
-		Source: layout.SourceOf(r.page.Layout.Pages[v.Page]), Method: ByTemplate}
+		Source: layout.SourceAt(r.page.Layout.Pages[v.Page], v.Box), Method: ByTemplate}
 	if !v.Box.Empty() {
 		f.Page, f.Box = r.page.PageNumber(v.Page), &v.Box
 	}

@@ -222,7 +222,7 @@ func (r *rule) isInPlace(start *token, distance int) bool {
 // isIllegible reports whether OCR may have misread one of the tokens.
 func (p *page) isIllegible(tokens []*token) bool {
 	return slices.ContainsFunc(tokens, func(t *token) bool {
-		return layout.SourceOf(p.pages[t.cell.row.page]) == doc.FromOCR && t.Conf < minOCRConfidence && !t.isTick()
+		return t.Conf < minOCRConfidence && !t.isTick() && layout.SourceAt(p.pages[t.cell.row.page], t.Box) == doc.FromOCR
 	})
 }
 
@@ -230,7 +230,7 @@ func (p *page) isIllegible(tokens []*token) bool {
 func (p *page) newField(spec doc.FieldSpec, v vote) doc.Field {
 	f := doc.Field{
 		Name: spec.Name, Type: spec.Type, Value: v.value, Raw: textOf(v.tokens, ""), Confidence: confidence, Page: p.numberOf(v.tokens[0]),
-		Source: layout.SourceOf(p.pages[v.tokens[0].cell.row.page]), Method: accept.MethodTemplate, Model: Reader,
+		Method: accept.MethodTemplate, Model: Reader,
 	}
 	box := p.originalBox(v.tokens[0])
 	for _, t := range v.tokens {
@@ -238,6 +238,7 @@ func (p *page) newField(spec doc.FieldSpec, v vote) doc.Field {
 			box = box.Union(p.originalBox(t))
 		}
 	}
+	f.Source = layout.SourceAt(p.pages[v.tokens[0].cell.row.page], v.tokens[0].Box.Union(v.tokens[len(v.tokens)-1].Box))
 	if f.Box = &box; v.isDerived {
 		accept.Record(&f, accept.Inferred)
 	} else {

@@ -255,7 +255,7 @@ func (s *Statement) field(spec doc.FieldSpec, v string, at ...place) doc.Field {
 	}
 	return doc.Field{
 		Name: spec.Name, Type: spec.Type, Value: v, Raw: textOf(at), Confidence: validate.CellSure,
-		Page: p.Number, Box: &box, Source: layout.SourceOf(p), Method: method,
+		Page: p.Number, Box: &box, Source: layout.SourceAt(p, box), Method: method,
 	}
 }
 

@@ -1,0 +1,31 @@
+package extract_test
+
+import (
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func TestTextLayerPrevailsOverItsMisreading(t *testing.T) {
+	t.Parallel()
+	for inImage, want := range map[string]doc.Field{
+		"28878291": {Value: "26878291", Source: doc.FromText},
+		"71339698": {Value: "71339698", Source: doc.FromOCR},
+	} {
+		reading := papertest.Lines("Kestrel Joinery Ltd", "Permit number: "+inImage, "", "Permit number: 26878291")
+		p := &reading.Pages[0]
+		p.Source = doc.FromText
+		for i, w := range p.Words {
+			if w.Text == inImage {
+				p.Words[i].Source = doc.FromOCR
+			}
+		}
+		spec := doc.FieldSpec{Name: "number", Type: doc.Identifier, Labels: []string{"Permit number"}}
+		got := papertest.Field(fields.Pick(reading, doc.Type{Name: "permit", Fields: []doc.FieldSpec{spec}}), "number")
+		if got.Value != want.Value || got.Source != want.Source {
+			t.Errorf("with %s in an image: got %s from %s, want %s from %s", inImage, got.Value, got.Source, want.Value, want.Source)
+		}
+	}
+}
