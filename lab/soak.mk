@@ -7,6 +7,10 @@ soak-%: export RECTO_BIN := $(CURDIR)/$(BIN)
 # group, and RECTO_STEPS=0 omits the requests that test the controls. A sequence that tests payments has its own node.
 SEEDS            ?= 30
 RECTO_FIRST_SEED ?= 1
+.PHONY: soak-bookings
+soak-bookings: build ## SEEDS=30 sets of generated invoices in four file formats, whose exports must have the true amounts
+	RECTO_FIRST_SEED=$(RECTO_FIRST_SEED) RECTO_SEEDS=$(SEEDS) $(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 0 -run TestTrueBookings ./node/e2e
+
 .PHONY: soak-safeguards
 soak-safeguards: build ## SEEDS=30 random request sequences against approvals, holds, access scopes, double bookings and exported amounts
 	$(GO) test $(TEST_LDFLAGS) -vet=off -c -o $(CACHE)/e2e.test ./node/e2e

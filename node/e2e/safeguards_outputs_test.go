@@ -238,7 +238,7 @@ func (p *paymentRun) readPostgres(r doc.Record) []outputRow {
 	const query = `SELECT name, value FROM recto.fields WHERE document = '%[1]s' AND name IN ('prepaid_total', 'due_total')
 		UNION ALL SELECT total, amount::text FROM recto.invoices,
 			LATERAL (VALUES ('net_total', net), ('tax_total', tax), ('gross_total', gross)) totals (total, amount)
-			WHERE document = '%[1]s' AND checked`
+			WHERE document = '%[1]s' AND checked AND amount IS NOT NULL`
 	p.await(fmt.Sprintf("PostgreSQL has revision %d", r.Revision), func() bool {
 		found, err := p.postgres.TryQuery(p.t.Context(), p.database, fmt.Sprintf("SELECT revision >= %d FROM recto.headers WHERE document = '%s'", r.Revision, r.ID))
 		return err == nil && found == "t" // the node may not have created the tables yet
