@@ -78,6 +78,10 @@ func TestTotalLines(t *testing.T) {
 		"credit note": {
 			"Subtotal=-1,000.00;VAT 19%=-190.00;Total=-1,190.00", "items -1000, tax -190 at 19, result -1190", "withholding_total=",
 		},
+		"credit note with two rates": {
+			"Subtotal=-300.00;VAT 19%=-38.00;VAT 7%=-7.00;Total VAT=-45.00;Total=-345.00",
+			"items -300, tax -38 at 19, tax -7 at 7, result -345", "tax_total=-45.00",
+		},
 		"unknown deduction": {
 			total + "Quota=-70.00;Amount due=1,120.00", totalLines + "unknown -70, result 1120", "due_total=1120.00",
 		},
