@@ -1,7 +1,7 @@
 // Package burst lets the documents of a new layout share one LLM request. The first document claims the layout in the
 // replicated state. The others wait for its result, which teaches the layout, and are then extracted again.
 //
-// A claim needs no release: it ends with the next revision of its document, or at its deadline. Nothing here blocks:
+// A claim ends with the next revision of its document, at its deadline, or when it is withdrawn. Nothing here blocks:
 // the job of a waiting document returns to the queue. Any failure here only costs a request.
 package burst
 
@@ -69,7 +69,8 @@ type Turn struct {
 	ahead    []claim         // the readings to wait for
 	awaited  map[doc.ID]bool // the documents that it has waited for
 	waits    int
-	isFutile bool // a reading that it has waited for has taught nothing
+	group    string // of the last call of Claim
+	isFutile bool   // a reading that it has waited for has taught nothing
 }
 
 // NewTurn returns the Turn of r, which is the revision that a worker is processing.
@@ -89,7 +90,8 @@ func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Readin
 	defer cancel()
 	own := claim{t.record.ID, t.record.Revision, signatureOf(words), time.Now().Add(claimLifetime).UTC()}
 	var ahead []claim
-	err := t.c.claims.At(groupOf(extracted)).Update(ctx, func(claims []claim, _ uint64, _ error) ([]claim, error) {
+	t.group = groupOf(extracted)
+	err := t.c.claims.At(t.group).Update(ctx, func(claims []claim, _ uint64, _ error) ([]claim, error) {
 		claims = slices.DeleteFunc(claims, claim.isExpired)
 		// After a redelivery, other documents may already be waiting for this one.
 		if !slices.ContainsFunc(claims, func(o claim) bool { return o.Document == own.Document }) {
@@ -106,6 +108,19 @@ func (t *Turn) Claim(ctx context.Context, extracted doc.Result, words doc.Readin
 	return !t.MustWait()
 }
 
+// Withdraw ends the document's claim, so that no other document waits while its failed request is repeated.
+func (t *Turn) Withdraw(ctx context.Context) {
+	if t.group == "" {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
+	defer cancel()
+	// After an error, the claim ends at its deadline.
+	_ = t.c.claims.At(t.group).Update(ctx, func(claims []claim, _ uint64, _ error) ([]claim, error) {
+		return slices.DeleteFunc(claims, func(c claim) bool { return c.Document == t.record.ID }), nil
+	})
+}
+
 // MustWait reports whether Claim has refused the document since the last Advance.
 func (t *Turn) MustWait() bool { return len(t.ahead) > 0 }
 
@@ -113,7 +128,8 @@ func (t *Turn) MustWait() bool { return len(t.ahead) > 0 }
 func (t *Turn) IsBlocked(ctx context.Context) bool {
 	return slices.ContainsFunc(t.ahead, func(other claim) bool {
 		_, isOver := t.c.outcome(ctx, other)
-		return !isOver
+		claims, _ := t.c.claims.At(t.group).Lookup()
+		return !isOver && slices.ContainsFunc(claims, func(c claim) bool { return c.Document == other.Document })
 	})
 }
 

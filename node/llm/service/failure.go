@@ -70,6 +70,9 @@ func (j *job) handleFailure(ctx context.Context, result doc.Result) (time.Durati
 	if current, err := j.Settings().Get(); err != nil || current.Revision != j.settings.Revision {
 		return j.backlog.delayFor(r, shortDelay), nil // the request was prepared under other settings
 	}
+	if !f.isUnavailable() {
+		j.turn.Withdraw(ctx)
+	}
 	switch f.verdict {
 	case provider.Paused, provider.Blocked:
 		return j.awaitModel(ctx, result)

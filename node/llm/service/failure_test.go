@@ -128,6 +128,21 @@ func TestDocumentAtFaultStopsNoOther(t *testing.T) {
 	}
 }
 
+func TestFailedRequestHoldsNoDocumentOfItsLayout(t *testing.T) {
+	t.Parallel()
+	s := keyed(t, llmtest.Config{})
+	s.change(func(c *doc.LLMSettings) { c.Providers[0].Confirms, c.Policy.Rules[0].Allow = true, doc.CloudPage })
+	s.refuse("66,60", http.StatusForbidden, "", "No.")
+	refused, other := s.plan(s.add(1, "66.60").ID), s.plan(s.add(27, "10.50").ID)
+	s.bursts.NewTurn(refused).Claim(t.Context(), *refused.Result, s.words[refused.ID], 1)
+	if !s.runJob(other.ID).AwaitsModel() || !s.runJob(refused.ID).AwaitsModel() {
+		t.Fatal("a document does not wait")
+	}
+	if r := s.runJob(other.ID); !isAnswered(r) {
+		t.Errorf("the other document is %s", r.State)
+	}
+}
+
 func TestProviderThatRecoversBeforeTheSampleFailsNoDocument(t *testing.T) {
 	t.Parallel()
 	const refused, answered = llmtest.NoKey, llmtest.None
