@@ -176,13 +176,32 @@ func (v invoice) splitTax(c Calculation) []Tax {
 	if slices.ContainsFunc(table, Tax.BuyerOwesTax) { // the incomplete table hides which share is taxed
 		return []Tax{whole}
 	}
+	items := v.taxesOfItems()
+	itemsFit := reconcile(items, c.Net, c.Tax, 0)
 	if taxes, ok := v.complete(v.taxLines(), whole, untaxed); ok {
+		if itemsFit {
+			return withNetsOf(items, taxes)
+		}
 		return taxes
 	}
-	if taxes := v.taxesOfItems(); reconcile(taxes, c.Net, c.Tax, 0) {
-		return taxes
+	if itemsFit {
+		return items
 	}
 	return []Tax{v.withSingleRate(whole)}
+}
+
+// withNetsOf returns taxes with the net amounts of items, if both have the same tax in each class. The base of a tax
+// line may have been calculated from its rounded tax, and is then a few cents off.
+func withNetsOf(items, taxes []Tax) []Tax {
+	exact := slices.Clone(taxes)
+	for i, t := range taxes {
+		k := slices.IndexFunc(items, func(o Tax) bool { return o.TaxClass == t.TaxClass && o.Tax == t.Tax })
+		if k < 0 || len(items) != len(taxes) {
+			return taxes
+		}
+		exact[i] = items[k]
+	}
+	return exact
 }
 
 // complete merges the stated shares by tax class, adds the untaxed rest, and reports whether they make up whole.
