@@ -40,7 +40,7 @@ var faults = []event{
 	{"stricter policy", command("llm policy claim=never"), command("llm policy claim=")},
 	{"spending limit", command("llm limits month=0.001"), command("llm limits month=100")},
 	{"emergency stop", command("llm stop"), command("llm resume")},
-	refuseOne("status 500", response{status: 500}, `500`),
+	refuseOne("status 500", response{status: 500}, `500|provider failed`),
 	refuseOne("moderation", response{status: 403, message: "The input was flagged."}, `403`),
 	{name: "rate limit for one document", begin: (*site).throttleOne},
 	refuseOne("content filter", response{status: 400, code: "content_filter"}, `content filter`),

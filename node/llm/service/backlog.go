@@ -235,7 +235,11 @@ func (b *backlog) delayFor(r doc.Record, shortest time.Duration) time.Duration {
 func (s *Service) Backlog() doc.LLMBacklog {
 	counts, oldest := s.backlog.count()
 	out := doc.LLMBacklog{Waiting: counts[forRequest], OldestSeconds: int(oldest.Seconds()), Deferred: counts[forSchedule] + counts[forBudget]}
-	if out.Stalled, out.Cause = s.backlog.stalls(); out.Stalled > 0 {
+	out.Stalled, out.Cause = s.backlog.stalls()
+	if s.Settings().Stopped() != nil { // also those that wait for the end of an outage, which no sample can now detect
+		out.Stalled = max(out.Stalled, out.Waiting)
+	}
+	if out.Stalled > 0 {
 		out.Cause = cmp.Or(s.currentObstacle(), out.Cause) // the cause may have changed since the last request
 	}
 	return out
