@@ -146,6 +146,9 @@ func replay(t *testing.T, folder string, r recording, expected map[string]string
 	if r.Revision == prompt.Revision && notes.ReplaceAllString(sent.user, "") != notes.ReplaceAllString(r.Prompt, "") {
 		t.Errorf("the recording answers another prompt than this one:\n%s", sent.user)
 	}
+	if strings.Contains(stdout, string(doc.WarnLLMFailed)) {
+		t.Errorf("the response was refused: %s", stdout)
+	}
 	var out struct {
 		Data   any
 		Values map[string]doc.ExtractedValue

@@ -17,7 +17,6 @@ func TestPayment_BothReadersMustAgree(t *testing.T) {
 		hint        = "Payment method: Visa"
 		dueAndPaid  = "| | Amount due | £120.00\n" + card
 		unknownNote = "Squared up at the counter"
-		partPaid    = "| | Amount paid | 50.00\n| | Amount due | £70.00"
 	)
 	for name, c := range map[string]struct {
 		notes   string
@@ -37,7 +36,6 @@ func TestPayment_BothReadersMustAgree(t *testing.T) {
 		"only the model reads it":       {unknownNote, answers{"payment": "paid|" + unknownNote}, waits},
 		"paid in other words":           {unknownNote, answers{"payment": "Paid in full"}, waits},
 		"a part that is not deducted":   {unknownNote, answers{"payment": "partly_paid"}, waits},
-		"a deducted payment":            {partPaid, answers{"payment": "partly_paid", "prepaid_total": "50", "due_total": "70"}, "70.00"},
 		"paid, but printed as due":      {dueAndPaid, answers{"payment": "paid|" + card, "due_total": "120"}, "0.00"},
 		"prepaid, and no statement":     {dueAndPaid, answers{"payment": "", "prepaid_total": "120"}, waits},
 		"prepaid, but called unpaid":    {dueAndPaid, answers{"prepaid_total": "120", "due_total": "120"}, waits},
@@ -50,6 +48,18 @@ func TestPayment_BothReadersMustAgree(t *testing.T) {
 		}
 		if due != c.due || got.HasWarning(doc.WarnLLMValueOmitted) {
 			t.Errorf("%s: finishes with %q due, want %q; warnings %q, reasons %v", name, due, c.due, got.Warnings, got.ReviewReasons(d.Type))
+		}
+	}
+}
+
+func TestPayment_DeductedPartIsNotDisputed(t *testing.T) {
+	t.Parallel()
+	lines := append(slices.Clone(firstInvoice), "| | Deposit paid | 50.00", "| | Amount due | £70.00")
+	for status, want := range map[string]bool{"partly_paid": true, "paid": false} {
+		model := answering(map[string]string{"payment": status, "prepaid_total": "50", "due_total": "70"})
+		got := readWith(t, model, doc.CloudPage, extracted(t, doc.FromText, nil, lines))
+		if due := got.Field("due_total"); due.Value != "70.00" || due.Accepted != want {
+			t.Errorf("%s: the amount due is %+v", status, due)
 		}
 	}
 }

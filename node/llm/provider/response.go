@@ -78,8 +78,8 @@ func extractJSON(p doc.Provider, r openai.ChatCompletionResponse, schema []byte,
 }
 
 // hasRequiredFields reports whether text is a JSON object with all the properties that schema requires. A list may
-// be missing, because a model without an enforced schema omits empty ones. The caller validates each value, so that one
-// wrong value does not discard the others.
+// be missing, because a model without an enforced schema omits empty ones, and so may the statement on payment. The
+// caller validates each value, so that one wrong value does not discard the others.
 func hasRequiredFields(text, schema []byte) bool {
 	var parsed struct {
 		Required   []string `json:"required"`
@@ -92,7 +92,7 @@ func hasRequiredFields(text, schema []byte) bool {
 		return false
 	}
 	for _, name := range parsed.Required {
-		if _, ok := got[name]; !ok && parsed.Properties[name].Type != "array" {
+		if _, ok := got[name]; !ok && parsed.Properties[name].Type != "array" && name != "payment" {
 			return false
 		}
 	}
