@@ -194,7 +194,7 @@ var (
 	ValidatedModelAgrees = define(Reason{Code: "model-confirms", By: doc.ByModel, Effect: doc.EffectSupports, confidence: raisedByModel,
 		Text: "A language model that meets the accuracy target confirms the value."})
 	ValidatedModelRead = define(Reason{Code: "model-confirmed", By: doc.ByModel, Effect: doc.EffectSupports, confidence: atLeastFigure,
-		Text: "Only a language model read the value. A sum confirms it, or the page supports it as the seller or the number."})
+		Text: "Only a language model read the value. A sum confirms it, or the page supports it as the supplier or the number."})
 	ModelAmends = define(Reason{Code: "model-amends", By: doc.ByModel, Effect: doc.EffectAmends,
 		Text: "The type was imported from a schema, so the value is exactly the language model's answer."})
 	Recalculated = define(Reason{Code: "recalculated", By: doc.ByRules, Effect: doc.EffectAmends,
