@@ -42,6 +42,9 @@ func (d *DB) Decompress(src []byte) ([]byte, error) { return d.dec.DecodeAll(src
 // RequestWipe schedules overwriting the free pages of the file.
 func (d *DB) RequestWipe() { d.wiper.Request() }
 
+// RequestWipeForBatch is like RequestWipe, but waits for the other documents of a retention sweep.
+func (d *DB) RequestWipeForBatch() { d.wiper.RequestForBatch() }
+
 // DropValues deletes, within tx, all cached values of the document whose file has the given SHA-256 digest.
 func (d *DB) DropValues(tx *bbolt.Tx, digest string) error {
 	for _, kind := range Kinds() {

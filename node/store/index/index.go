@@ -13,6 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/wipe"
 )
 
 // Index is the newest revision of every document as this node has heard of it in
@@ -287,7 +288,11 @@ func (t *indexTx) apply(r doc.Record) error {
 	}
 	if r.State == doc.StateErased {
 		err = errors.Join(err, t.dropValues(r))
-		t.docs.Tx().OnCommit(t.db.RequestWipe)
+		requestWipe := t.db.RequestWipe
+		if wipe.IsExpired(r) {
+			requestWipe = t.db.RequestWipeForBatch
+		}
+		t.docs.Tx().OnCommit(requestWipe)
 	}
 	if r.Parent != "" {
 		err = errors.Join(err, t.kids.Put([]byte(r.Parent+r.ID), nil))

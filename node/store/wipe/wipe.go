@@ -41,6 +41,7 @@ type Wiper struct {
 	log       *slog.Logger
 	group     *background.Group
 	requested atomic.Bool
+	expired   Batch
 	running   sync.Mutex
 }
 
@@ -57,6 +58,10 @@ func Start(exclusive Exclusive, log *slog.Logger) *Wiper {
 // Request schedules a wipe. Call it after the transaction that deleted the values has been committed.
 func (w *Wiper) Request() { w.requested.Store(true) }
 
+// RequestForBatch is like Request for the values of an expired document. The wipe waits for the end of the Batch,
+// because each wipe also syncs all pages that the sweep has changed.
+func (w *Wiper) RequestForBatch() { w.expired.Add(time.Now()) }
+
 // Stop ends the background work and completes a pending wipe, unless ctx ends first.
 func (w *Wiper) Stop(ctx context.Context) {
 	w.group.Stop()
@@ -69,6 +74,10 @@ func (w *Wiper) Stop(ctx context.Context) {
 func (w *Wiper) run(ctx context.Context) {
 	for pause := period; background.Sleep(ctx, pause); {
 		start := time.Now()
+		if !w.requested.Load() && w.expired.IsCollecting(start) {
+			pause = period
+			continue
+		}
 		err := w.Flush(ctx)
 		pause = min(max(period, restFactor*time.Since(start)), retryPause)
 		if err != nil && ctx.Err() == nil {
@@ -82,7 +91,7 @@ func (w *Wiper) run(ctx context.Context) {
 func (w *Wiper) Flush(ctx context.Context) error {
 	w.running.Lock()
 	defer w.running.Unlock()
-	if !w.requested.Swap(false) {
+	if expired := w.expired.Reset(); !w.requested.Swap(false) && expired == 0 {
 		return nil
 	}
 	if err := w.wipe(ctx); err != nil {
