@@ -289,6 +289,7 @@ func TestReview_DeductionIsEnteredFromTheCalculation(t *testing.T) {
 		r.Fields = slices.Clone(r.Fields)
 		due := r.Field("due_total")
 		due.Method, due.Source, due.Box = "label", doc.FromText, &doc.Box{10, 10, 60, 30}
+		due.Value, r.Field("allowance_total").Value = "144.59", "13.50" // so that all sums hold
 	})
 	id := c.current()
 	c.do("add a retention", chromedp.Evaluate[chromedp.Void](`void document.querySelector('.calculation [data-to=retention_total]').click()`))
@@ -301,7 +302,7 @@ func TestReview_DeductionIsEnteredFromTheCalculation(t *testing.T) {
 		`!!document.querySelector('[data-check][data-item=due_total]') && !!document.querySelector('.calculation [data-role=retention]')`)
 	c.settle()
 	c.do("select the amount due", chromedp.Evaluate[chromedp.Void](`void (`+entry("due_total")+`.focus(), `+entry("due_total")+`.select())`))
-	c.key("type over it", "90.01")
+	c.key("type over it", "100.00")
 	c.until("all sums hold", `!document.querySelector('[data-sum-check]:not([hidden])')`)
 	c.approve(id)
 	c.until("it is saved", saved)
