@@ -56,15 +56,15 @@ func runBackup(ctx context.Context, s cli.Session, args []string) error {
 	defer body.Close()
 	var size int64
 	var end backup.Manifest
-	write := func(w io.Writer) (err error) {
+	write := func(w io.Writer) (_ backup.Manifest, err error) {
 		size, end, err = writeBackup(w, body, recipients, cli.NewProgressBar(s.Err))
-		return err
+		return end, err
 	}
 	if stdout != nil {
-		if err := write(stdout); err != nil {
+		if _, err := write(stdout); err != nil {
 			return fmt.Errorf("the backup failed, so discard the output: %w", err)
 		}
-	} else if err := cli.SaveFile(files[0], 0o600, write); err != nil {
+	} else if files[0], err = saveBackup(files[0], write); err != nil {
 		return fmt.Errorf("the backup failed and was not saved: %w", err)
 	}
 	result := cli.Result{"file": files[0], "bytes": size, "incremental": basePath != "", "encrypted": recipients != "", "incomplete": append([]string{}, end.Incomplete...)}

@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 
+	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/store/backup"
 )
 
@@ -35,6 +37,19 @@ func copyBackup(dst io.Writer, src io.Reader) (end backup.Manifest, err error) {
 	}
 	_, err = io.Copy(dst, src)
 	return end, err
+}
+
+// saveBackup saves the backup that write produces, and returns its path. An incomplete backup does not replace the file
+// at path, which may be the only complete one.
+func saveBackup(path string, write func(io.Writer) (backup.Manifest, error)) (string, error) {
+	err := cli.SaveFileAs(path, 0o600, func(w io.Writer) (string, error) {
+		end, err := write(w)
+		if earlier, statErr := os.Stat(path); statErr == nil && earlier.Size() > 0 && len(end.Incomplete) > 0 {
+			path += ".incomplete"
+		}
+		return path, err
+	})
+	return path, err
 }
 
 // incompleteBackup returns an error saying that the backup file was saved but may be incomplete. gaps lists the

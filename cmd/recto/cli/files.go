@@ -25,6 +25,11 @@ func OpenRegularFile(path string) (*os.File, error) {
 // SaveFile calls write with a temporary file and renames that file to path, so that an incomplete file never has
 // the final name. It refuses to replace a folder, a pipe or a device.
 func SaveFile(path string, mode fs.FileMode, write func(io.Writer) error) error {
+	return SaveFileAs(path, mode, func(w io.Writer) (string, error) { return path, write(w) })
+}
+
+// SaveFileAs is like SaveFile, but write returns the final path, which must be in the same folder as path.
+func SaveFileAs(path string, mode fs.FileMode, write func(io.Writer) (string, error)) error {
 	switch info, err := os.Stat(path); {
 	case err != nil: // a new file
 	case info.IsDir():
@@ -41,7 +46,7 @@ func SaveFile(path string, mode fs.FileMode, write func(io.Writer) error) error 
 		err = f.Chmod(mode)
 	}
 	if err == nil {
-		err = write(f)
+		path, err = write(f)
 	}
 	if err == nil {
 		err = f.Sync()

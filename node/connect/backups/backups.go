@@ -175,7 +175,7 @@ type scheduleState struct {
 	// continue it. Releases up to 0.9.0 made no such check.
 	Checked    bool      `json:"checked,omitempty"`
 	Incomplete int       `json:"incomplete,omitempty"` // number of incomplete backups since the last successful one
-	Partial    [2]string `json:"partial,omitzero"`     // file names of the last two of them, oldest first
+	Partial    [2]string `json:"partial,omitzero"`     // file names of the last two incomplete backups, oldest first
 
 	History *history `json:"history,omitempty"` // nil until the destination has been listed
 }
@@ -241,7 +241,7 @@ func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
 			}
 			continue
 		}
-		err := s.createBackup(ctx, t.Backup, state.base(), now)
+		err := s.createBackup(ctx, t.Backup, state.base(), now, state.Partial[:]...)
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
@@ -256,7 +256,7 @@ func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
 			return state.describeFailure(err)
 		}
 		state.Good, state.Tried = now, time.Time{}
-		state.Checked, state.Incomplete, state.Partial = true, 0, [2]string{}
+		state.Checked, state.Incomplete = true, 0
 		state.History, listed = state.History.withListing(ctx, s), now
 		t.SaveState(ctx, state)
 	}
@@ -308,10 +308,15 @@ func (s Schedule) nextBackupName(existing []string, lastSuccess, now time.Time) 
 
 // expiredBackups returns the names of the backups that can be deleted. existing lists all stored backups, oldest
 // first. The newest s.Keep backups are retained. An incremental backup needs its predecessors, so those are
-// retained too, back to the last full backup.
-func (s Schedule) expiredBackups(existing []string) []string {
-	first := len(existing) - intOrDefault(s.Keep, 14)
+// retained too, back to the last full backup. The incomplete backups in partial do not count.
+func (s Schedule) expiredBackups(existing []string, partial ...string) []string {
+	first := len(existing)
+	for keep := intOrDefault(s.Keep, 14); keep > 0 && first > 0; {
+		if first--; !slices.Contains(partial, existing[first]) {
+			keep--
+		}
+	}
 	for ; first > 0 && !isFullBackup(existing[first]); first-- {
 	}
-	return existing[:max(0, first)]
+	return existing[:first]
 }

@@ -21,7 +21,10 @@ type backupWriter func(ctx context.Context, w io.Writer, after time.Time) error
 // createBackup makes one scheduled backup, full or incremental: it stores the backup at the destination, verifies
 // it and deletes expired backups. write produces the backup's content. lastSuccess is the start time of the last
 // successful backup. A backup that was stored but lacks objects yields an *incompleteError.
-func (s Schedule) createBackup(ctx context.Context, write backupWriter, lastSuccess, now time.Time) error {
+// partial names the earlier backups that are incomplete.
+func (s Schedule) createBackup(
+	ctx context.Context, write backupWriter, lastSuccess, now time.Time, partial ...string,
+) error {
 	dest, err := s.openDestination()
 	if err != nil {
 		return err
@@ -52,7 +55,7 @@ func (s Schedule) createBackup(ctx context.Context, write backupWriter, lastSucc
 	if incomplete != nil {
 		return &incompleteError{name, incomplete}
 	}
-	for _, n := range s.expiredBackups(append(existing, name)) {
+	for _, n := range s.expiredBackups(append(existing, name), partial...) {
 		if err := dest.remove(ctx, n); err != nil {
 			return err
 		}

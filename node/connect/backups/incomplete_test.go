@@ -50,3 +50,13 @@ func TestUncheckedBackupIsNoBase(t *testing.T) {
 		t.Errorf("the next backup continues the unchecked one of %v", base)
 	}
 }
+
+func TestIncompleteBackups_DisplaceNoCompleteOne(t *testing.T) {
+	t.Parallel()
+	names := []string{"recto-1-full.tar", "recto-2-full.tar", "recto-3-next.tar", "recto-4-full.tar", "recto-5-full.tar"}
+	for keep, expired := range map[string]int{"1": 4, "2": 1, "3": 0, "9": 0} {
+		if got := (Schedule{Keep: keep}).expiredBackups(names, names[2:4]...); !slices.Equal(got, names[:expired]) {
+			t.Errorf("with %s to keep, %v expire", keep, got)
+		}
+	}
+}
