@@ -14,6 +14,7 @@ const (
 	stateKind   = "cloud"
 	keySettings = "settings"
 	keyStop     = "stop"
+	keyRemoved  = "removed"
 	keyHead     = "head/" // plus a node ID: the head of that node's egress log
 )
 
@@ -112,6 +113,12 @@ func (s Settings) Stopped() *doc.EmergencyStop {
 
 // Set replaces the settings with s. It returns a Conflict error unless s.Revision is the current revision.
 func (g *Gate) Set(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, error) {
+	if before, _ := g.settings.Get(); len(before.Providers) > 0 && len(s.Providers) == 0 {
+		// This comes first, so that no document finishes in between. It has no effect while a model remains.
+		if err := g.settings.removal().Overwrite(ctx, true); err != nil {
+			return before, err
+		}
+	}
 	return g.settings.Change(ctx, s.Revision, func(current *doc.LLMSettings) error {
 		if s.Revision == 0 && current.Revision != 0 {
 			return doc.Errorf(doc.Conflict, "settings already exist: edit the current settings and include their revision")
@@ -119,4 +126,23 @@ func (g *Gate) Set(ctx context.Context, s doc.LLMSettings) (doc.LLMSettings, err
 		*current = s
 		return nil
 	})
+}
+
+// removal returns the entry that records the removal of the last model.
+func (s Settings) removal() setting.Setting[bool] {
+	return setting.New[bool](s.state, stateKind, keyRemoved)
+}
+
+// AwaitsReplacement reports, for settings without a model, whether one has been removed since GoWithoutModel.
+func (s Settings) AwaitsReplacement() bool {
+	isRemoved, _ := s.removal().Lookup()
+	return isRemoved
+}
+
+// GoWithoutModel records that no replacement of a removed model is expected.
+func (s Settings) GoWithoutModel(ctx context.Context) error {
+	if !s.AwaitsReplacement() {
+		return nil
+	}
+	return s.removal().Delete(ctx)
 }

@@ -207,7 +207,7 @@ func (f *gatedRequest) faultForStatus(p doc.Provider, body errorBody) *fault {
 }
 
 func serverFault(p doc.Provider, status string) *fault {
-	return transientFault("the provider failed",
+	return transientFault("the provider failed (status "+status+")",
 		doc.NewCause("model_failed", "%[1]s returns errors (status %[2]s)", "check its log or status page", p.Name, status))
 }
 

@@ -93,6 +93,24 @@ func blamesProvider(control *fault, cause *doc.Cause) bool {
 	return control != nil && control.cause != nil && (!isUnusable(control.cause) || isUnusable(cause))
 }
 
+// Diagnose starts an outage if the model of p fails the sample request. Call it after a failure of the batch API. It
+// sends at most one sample in maxRecheckInterval.
+func (c *Client) Diagnose(ctx context.Context, p doc.Provider) {
+	h := c.historyOf(p)
+	select {
+	case h.sampling <- struct{}{}:
+	default:
+		return
+	}
+	defer func() { <-h.sampling }()
+	if !p.On || time.Since(h.lastSample.ended) < maxRecheckInterval {
+		return
+	}
+	if f := c.sendSample(ctx, p); f != nil && f.cause != nil && !isUnusable(f.cause) {
+		c.recordOutage(ctx, p, f.cause)
+	}
+}
+
 // Recheck repeats the sample request if the model of p has an outage, and ends the outage if the model answers. Unless
 // force is set, it does nothing before the next sample is due.
 func (c *Client) Recheck(ctx context.Context, p doc.Provider, force bool) {

@@ -207,6 +207,8 @@ func (b *backlog) stalls() (count int, reason string) {
 	for _, e := range b.entries {
 		if e.stall != "" {
 			byReason[e.stall]++
+		} else if e.lastError != "" && time.Since(e.failingSince) >= stallGrace {
+			byReason[e.lastError]++
 		}
 	}
 	for _, r := range slices.Sorted(maps.Keys(byReason)) {
@@ -235,9 +237,13 @@ func (b *backlog) delayFor(r doc.Record, shortest time.Duration) time.Duration {
 func (s *Service) Backlog() doc.LLMBacklog {
 	counts, oldest := s.backlog.count()
 	out := doc.LLMBacklog{Waiting: counts[forRequest], OldestSeconds: int(oldest.Seconds()), Deferred: counts[forSchedule] + counts[forBudget]}
+	s.applySharedRetry()
 	out.Stalled, out.Cause = s.backlog.stalls()
 	if s.Settings().Stopped() != nil { // also those that wait for the end of an outage, which no sample can now detect
-		out.Stalled = max(out.Stalled, out.Waiting)
+		out.Stalled = out.Waiting + out.Deferred
+	}
+	if settings, err := s.Settings().Get(); err == nil && len(enabledModels(settings)) == 0 {
+		out.Stalled = out.Waiting + out.Deferred
 	}
 	if out.Stalled > 0 {
 		out.Cause = cmp.Or(s.currentObstacle(), out.Cause) // the cause may have changed since the last request

@@ -156,7 +156,9 @@ func (s *Service) submitBatch(ctx context.Context, requests []deferredRequest, s
 		return errors.Join(s.recordBatchRejection(ctx, p, doc.DetailOf(err), len(b.Lines)), s.discardBatch(ctx, tag, b, p))
 	}
 	if err != nil {
-		return errors.Join(err, s.batches().At(tag).Overwrite(ctx, b)) // it may have started; see recoverBatch
+		err = errors.Join(err, s.batches().At(tag).Overwrite(ctx, b)) // it may have started; see recoverBatch
+		s.models.Diagnose(ctx, requests[0].Provider)
+		return err
 	}
 	if id == "" {
 		return s.batches().At(tag).Delete(ctx)
@@ -219,6 +221,11 @@ func (s *Service) pollBatch(ctx context.Context, tag string, b batchJob) (ended 
 	if now.Sub(b.Seen) < s.batchPoll && !nearDeadline {
 		return false, nil
 	}
+	defer func() {
+		if err != nil {
+			s.models.Diagnose(ctx, p)
+		}
+	}()
 	if b.ID == "" {
 		return s.recoverBatch(ctx, tag, b, p)
 	}

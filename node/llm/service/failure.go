@@ -22,6 +22,8 @@ const (
 	instabilityWindow = time.Minute
 	// rateWindow is the period of providers' rate limits. A longer Retry-After for one document is not believed.
 	rateWindow = time.Minute
+	// stallGrace is how long after its first failure a document that is still being retried counts as stalled.
+	stallGrace = 30 * time.Second
 
 	// A request that the gate refuses is prepared again after a change of the settings, or else after this time.
 	minRefusalPause    = 15 * time.Second
@@ -39,6 +41,8 @@ type failure struct {
 type attempts struct {
 	failures, throttles int
 	firstFailure        time.Time
+	failingSince        time.Time // of the first failure or rate limit
+	lastError           string
 	isLast              bool // another failure gives the request up
 	// refusedUnder is the revision of the settings under which the gate has refused the last request, or 0.
 	refusedUnder uint64
@@ -72,6 +76,7 @@ func (j *job) handleFailure(ctx context.Context, result doc.Result) (time.Durati
 	}
 	if !f.isUnavailable() {
 		j.turn.Withdraw(ctx)
+		j.recordRetry(ctx, r, f.message())
 	}
 	switch f.verdict {
 	case provider.Paused, provider.Blocked:

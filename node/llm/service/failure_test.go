@@ -2,6 +2,7 @@ package service
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"io"
 	"net/http"
@@ -212,5 +213,77 @@ func TestBatchOverTheTokenQuotaIsSubmittedLater(t *testing.T) {
 	s.runRound(ids)
 	if s.runRound(ids); s.standin.Uploads() != 3 {
 		t.Errorf("%d uploads, want two more of half the size", s.standin.Uploads())
+	}
+}
+
+func TestDocumentThatKeepsFailingIsStalled(t *testing.T) {
+	t.Parallel()
+	for status, cause := range map[int]string{http.StatusInternalServerError: "status 500", http.StatusTooManyRequests: "busy"} {
+		s := keyed(t, llmtest.Config{})
+		s.refuse("66,60", status, map[int]string{http.StatusTooManyRequests: "60"}[status], "No.")
+		r := s.read(s.add(1, "66.60").ID)
+		s.start("n2") // a node that has not sent the request
+		if b := s.Backlog(); b.Stalled != 0 {
+			t.Errorf("%d: right after the failure, the backlog is %+v", status, b)
+		}
+		s.backlog.update(r, func(e *backlogEntry) { e.failingSince = e.failingSince.Add(-stallGrace) })
+		if b := s.Backlog(); b.Stalled != 1 || !strings.Contains(b.Cause, cause) {
+			t.Errorf("%d: the backlog is %+v, want the cause %q", status, b, cause)
+		}
+	}
+}
+
+func TestFailingBatchStartsAnOutage(t *testing.T) {
+	t.Parallel()
+	for roundsBefore := range 2 { // the submission fails, or the status check
+		s, ids := waitingSite(t, 1, llmtest.Config{}, hours(-time.Hour, 4*time.Hour))
+		for range roundsBefore {
+			s.runRound(ids)
+		}
+		repair := s.refuse("", http.StatusUnauthorized, "", "")
+		if s.runRound(ids); !strings.Contains(s.currentObstacle(), "rejected the API key") {
+			t.Errorf("after %d rounds, the model is %s", roundsBefore, s.model())
+		}
+		repair()
+		if s.recheck(); s.model().IsFailing() {
+			t.Errorf("after the repair, the model is %s", s.model())
+		}
+	}
+}
+
+func TestDeferredDocumentWithoutAModelIsStalled(t *testing.T) {
+	t.Parallel()
+	s, _ := waitingSite(t, 1, llmtest.Config{}, hours(time.Hour, 4*time.Hour))
+	s.change(func(c *doc.LLMSettings) { c.Providers = nil })
+	if b := s.Backlog(); b.Stalled != 1 || b.Cause != noModelMessage {
+		t.Errorf("the backlog is %+v", b)
+	}
+}
+
+// schemaCatalogue has only a type that was imported from a JSON Schema.
+type schemaCatalogue struct{ catalogue }
+
+func (schemaCatalogue) Get(context.Context, string) (doc.Type, error) {
+	return doc.Type{Name: receipt.Name, Schema: []byte("{}"), Fields: []doc.FieldSpec{{Name: "defect"}}}, nil
+}
+
+func TestNewDocumentsWaitForARemovedModelUntilARelease(t *testing.T) {
+	t.Parallel()
+	s := keyed(t, llmtest.Config{})
+	s.cfg.Types = schemaCatalogue{}
+	s.cfg.IsNeverReviewed = func(context.Context, string) (bool, error) { return true, nil }
+	settings := s.currentSettings()
+	settings.Providers = nil
+	if _, err := s.Set(t.Context(), settings); err != nil {
+		t.Fatal(err)
+	}
+	if r := s.read(s.add(1, "10.50").ID); !r.AwaitsModel() {
+		t.Errorf("the document does not wait: %+v", r.Result)
+	}
+	if _, err := s.ReleaseBacklog(t.Context(), doc.LLMRelease{}); err != nil {
+		t.Fatal(err)
+	}
+	if r := s.read(s.add(2, "10.50").ID); r.AwaitsModel() {
+		t.Errorf("a document waits after the release: %+v", r.Result)
 	}
 }

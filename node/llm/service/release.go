@@ -10,6 +10,7 @@ import (
 
 // ReleaseBacklog takes the selected documents out of the queue for model requests. Each goes on with the result that it
 // has without the answer, and with a warning. After an error, another call releases the rest.
+// Once the backlog is empty, new documents no longer wait for the replacement of a removed model.
 func (s *Service) ReleaseBacklog(ctx context.Context, selected doc.LLMRelease) (out doc.LLMReleaseResult, err error) {
 	if selected.Type != "" {
 		if _, err := s.cfg.Types.Get(ctx, selected.Type); err != nil {
@@ -18,6 +19,9 @@ func (s *Service) ReleaseBacklog(ctx context.Context, selected doc.LLMRelease) (
 	}
 	if !s.backlog.isLoaded() {
 		return out, doc.Errorf(doc.Unavailable, "this node is still loading the waiting documents: try again shortly")
+	}
+	if err := s.Settings().GoWithoutModel(ctx); err != nil {
+		return out, err
 	}
 	for _, id := range s.backlog.find(func(*backlogEntry) bool { return true }) {
 		isReleased, releaseErr := s.releaseDocument(ctx, id, selected.Type)

@@ -22,7 +22,8 @@ const (
 // findUnsent returns why document r needs a model that the settings do not provide, or nil. result is what r has
 // without that model, and isQueued means that r has already been waiting.
 func (s *Service) findUnsent(ctx context.Context, settings doc.LLMSettings, r doc.Record, result doc.Result, isQueued bool) *failure {
-	hasNoModel := len(settings.Providers) == 0 && !isQueued && s.backlog.jobCount() == 0
+	hasNoModel := len(settings.Providers) == 0 && !isQueued && s.backlog.jobCount() == 0 &&
+		!s.Settings().AwaitsReplacement()
 	if hasNoModel || r.IsApproved() {
 		return nil
 	}
