@@ -237,7 +237,9 @@ func (b *backlog) delayFor(r doc.Record, shortest time.Duration) time.Duration {
 func (s *Service) Backlog() doc.LLMBacklog {
 	counts, oldest := s.backlog.count()
 	out := doc.LLMBacklog{Waiting: counts[forRequest], OldestSeconds: int(oldest.Seconds()), Deferred: counts[forSchedule] + counts[forBudget]}
-	s.applySharedRetry()
+	for _, slot := range s.attemptSlots().List("") {
+		s.backlog.mergeAttempts(slot.Value)
+	}
 	out.Stalled, out.Cause = s.backlog.stalls()
 	if s.Settings().Stopped() != nil { // also those that wait for the end of an outage, which no sample can now detect
 		out.Stalled = out.Waiting + out.Deferred

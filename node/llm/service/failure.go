@@ -15,7 +15,7 @@ import (
 // This file decides what follows when a job gets no answer. The document keeps its job unless it is itself at fault.
 
 const (
-	// maxFailures is how often a request fails on one node while the model answers the sample, before its document is
+	// maxFailures is how often a request fails while the model answers the sample, before its document is
 	// at fault. A billed response gets one attempt less, and a provider that also fails by itself gets twice as many.
 	maxFailures = 3
 	// instabilityWindow is how long before a document's first failure the provider's own failures count.
@@ -37,12 +37,13 @@ type failure struct {
 	verdict  provider.Verdict
 }
 
-// attempts holds what this node's earlier deliveries of a job have found out.
+// attempts holds what earlier deliveries of a job have found out.
 type attempts struct {
 	failures, throttles int
 	firstFailure        time.Time
 	failingSince        time.Time // of the first failure or rate limit
 	lastError           string
+	wasUnstable         bool // the provider has also failed by itself
 	isLast              bool // another failure gives the request up
 	// refusedUnder is the revision of the settings under which the gate has refused the last request, or 0.
 	refusedUnder uint64
@@ -76,7 +77,7 @@ func (j *job) handleFailure(ctx context.Context, result doc.Result) (time.Durati
 	}
 	if !f.isUnavailable() {
 		j.turn.Withdraw(ctx)
-		j.recordRetry(ctx, r, f.message())
+		defer j.shareAttempts(ctx, r, f.message())
 	}
 	switch f.verdict {
 	case provider.Paused, provider.Blocked:
@@ -113,12 +114,13 @@ func (j *job) countFailure() (time.Duration, bool) {
 		shortest = outageDelay
 	}
 	first := cmp.Or(j.earlier.firstFailure, time.Now())
-	if j.models.WasUnstableSince(j.failure.provider, first.Add(-instabilityWindow)) {
+	wasUnstable := j.earlier.wasUnstable || j.models.WasUnstableSince(j.failure.provider, first.Add(-instabilityWindow))
+	if wasUnstable {
 		limit *= 2
 	}
 	failures := j.backlog.update(j.record, func(e *backlogEntry) {
 		e.failures++
-		e.firstFailure, e.isLast = first, e.failures+1 >= limit
+		e.firstFailure, e.isLast, e.wasUnstable = first, e.failures+1 >= limit, wasUnstable
 	}).failures
 	return j.backlog.delayFor(j.record, shortest<<min(failures-1, 2)), failures < limit
 }

@@ -287,3 +287,16 @@ func TestNewDocumentsWaitForARemovedModelUntilARelease(t *testing.T) {
 		t.Errorf("a document waits after the release: %+v", r.Result)
 	}
 }
+
+func TestAttemptsCountAcrossNodes(t *testing.T) {
+	t.Parallel()
+	s := keyed(t, llmtest.Config{})
+	s.refuse("66,60", http.StatusForbidden, "", "No.")
+	id := s.plan(s.add(1, "66.60").ID).ID
+	for n := 1; n <= maxFailures; n++ {
+		s.start(fmt.Sprint("node", n))
+		if r := s.runJob(id); isGivenUp(r) != (n == maxFailures) {
+			t.Errorf("after %d attempts the document is %s", n, r.State)
+		}
+	}
+}

@@ -52,6 +52,9 @@ func (s *Service) RunJob(ctx context.Context, r doc.Record, onPermit func()) (de
 	if s.waitsForOutage(isFollowUp(r), enabledModels(settings)...) {
 		return s.backlog.delayFor(r, outageDelay), nil
 	}
+	if shared, ok := s.attemptSlot(r.ID).Lookup(); ok {
+		s.backlog.mergeAttempts(shared)
+	}
 	entry := s.backlog.update(r, nil)
 	if entry.isBlocked != nil && entry.isBlocked(ctx) {
 		return s.backlog.delayFor(r, shortDelay), nil

@@ -3,51 +3,62 @@ package service
 import (
 	"cmp"
 	"context"
+	"hash/crc32"
+	"strconv"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 
-// A failed attempt appends no revision. So that the health checks of all nodes warn, the shared state names one of the
-// documents that are being retried. The entry expires with the document's next revision.
+// A failed attempt appends no revision, and any node may make the next one. Nodes therefore share their attempts in a
+// fixed number of slots, which need no cleanup. Two documents that compete for a slot only get more attempts.
 
-const retryKind = "model-retry"
+const (
+	attemptsKind     = "model-attempts"
+	attemptSlotCount = 64
+)
 
-// retriedDocument is a revision whose request has failed although the model answers the sample.
-type retriedDocument struct {
-	ID       doc.ID    `json:"id"`
-	Revision uint64    `json:"revision"`
-	Since    time.Time `json:"since"`
-	Error    string    `json:"error"`
+// sharedAttempts holds the attempts of a revision whose request has failed although the model answers the sample.
+type sharedAttempts struct {
+	ID          doc.ID    `json:"id"`
+	Revision    uint64    `json:"revision"`
+	Since       time.Time `json:"since"`
+	Error       string    `json:"error"`
+	Failures    int       `json:"failures,omitempty"`
+	Throttles   int       `json:"throttles,omitempty"`
+	IsLast      bool      `json:"last,omitempty"`
+	WasUnstable bool      `json:"unstable,omitempty"`
 }
 
-func (s *Service) sharedRetry() setting.Setting[retriedDocument] {
-	return setting.New[retriedDocument](s.cfg.Gate.State, retryKind, "document")
+func (s *Service) attemptSlots() setting.Group[sharedAttempts] {
+	return setting.NewGroup[sharedAttempts](s.cfg.Gate.State, attemptsKind)
 }
 
-// recordRetry notes that the request of r has failed with the given message.
-func (s *Service) recordRetry(ctx context.Context, r doc.Record, message string) {
-	entry := s.backlog.update(r, func(e *backlogEntry) {
+func (s *Service) attemptSlot(id doc.ID) setting.Setting[sharedAttempts] {
+	return s.attemptSlots().At(strconv.Itoa(int(crc32.ChecksumIEEE([]byte(id)) % attemptSlotCount)))
+}
+
+// shareAttempts records for all nodes that the request of r has failed with the given message.
+func (s *Service) shareAttempts(ctx context.Context, r doc.Record, message string) {
+	e := s.backlog.update(r, func(e *backlogEntry) {
 		e.lastError, e.failingSince = message, cmp.Or(e.failingSince, time.Now())
 	})
-	if s.applySharedRetry() {
-		return
-	}
-	if err := s.sharedRetry().Overwrite(ctx, retriedDocument{r.ID, r.Revision, entry.failingSince, message}); err != nil {
+	shared := sharedAttempts{r.ID, r.Revision, e.failingSince, message, e.failures, e.throttles, e.isLast, e.wasUnstable}
+	if err := s.attemptSlot(r.ID).Overwrite(ctx, shared); err != nil {
 		s.cfg.Logger.Info("cannot share a failed LLM request with other nodes", "id", r.ID, "error", err)
 	}
 }
 
-// applySharedRetry copies the shared entry to this node's backlog, and reports whether its document still waits.
-func (s *Service) applySharedRetry() bool {
-	shared, ok := s.sharedRetry().Lookup()
-	if !ok {
-		return false
+// mergeAttempts adopts the shared attempts of a revision that still waits, if this node has counted fewer.
+func (b *backlog) mergeAttempts(shared sharedAttempts) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	e := b.entries[shared.ID]
+	if e == nil || e.revision != shared.Revision || shared.Failures+shared.Throttles <= e.failures+e.throttles {
+		return
 	}
-	var r doc.Record
-	r.ID, r.Revision = shared.ID, shared.Revision
-	return s.backlog.update(r, func(e *backlogEntry) {
-		e.lastError, e.failingSince = cmp.Or(e.lastError, shared.Error), cmp.Or(e.failingSince, shared.Since)
-	}).kind != notWaiting
+	e.failures, e.throttles = max(e.failures, shared.Failures), max(e.throttles, shared.Throttles)
+	e.isLast, e.wasUnstable = shared.IsLast, e.wasUnstable || shared.WasUnstable
+	e.lastError, e.failingSince = shared.Error, shared.Since
 }
