@@ -70,6 +70,7 @@ var Kinds = map[Kind]string{
 	"settled":             "phrases stating that an amount has already been paid",
 	"money taken":         "words that indicate a completed payment only next to a payment method: charged, received",
 	"conditions":          "words that mark a sentence as being about a future payment: if, until, within",
+	"on delivery":         "words that defer a payment in cash or by card until the goods arrive",
 	"transfers":           "payment methods used after the invoice has been received",
 	"left to pay":         "words in the label of the remaining amount due",
 	"thereof":             "words before a part of a total: of which",

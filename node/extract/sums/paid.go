@@ -140,6 +140,8 @@ func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, dueLater 
 		return Hinted
 	case dueLater || conditional || rw.Index <= total.Row && r.page.AmountsOn(rw) > 0:
 		return Unpaid
+	case !paidWord && locale.Has("on delivery", text): // a term of payment
+		return Unpaid
 	case rw.Index > total.Row && (byCard && methods == 1 || paidWord),
 		byCard && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return paymentMethodOnly.MatchString(rw.TextOf(c)) }):
 		return Hinted
