@@ -70,6 +70,26 @@ func (r *reader) findNumberInHeading() []page.Scored {
 	return nil
 }
 
+// findHashNumber returns the first number in the header of an invoice that follows "#", in a cell with no other text
+// than the title, or nil. The sign marks a number even if that is short or looks like a date.
+func (r *reader) findHashNumber() []page.Scored {
+	for _, rw := range r.page.Layout.Rows {
+		if !r.isInvoice() || rw.Page > 0 || !r.isAboveTotal(0, rw.Box) {
+			break
+		}
+		for _, cell := range rw.Cells {
+			label, number, _ := strings.Cut(rw.TextOf(cell), "#")
+			label, number = strings.TrimSpace(label), strings.TrimSpace(number)
+			isAlone := label == "" && len(rw.Cells) == 1 // another cell may be its label, or a line item
+			if value.HasDigit(number) && !strings.Contains(number, " ") && (isAlone || locale.Is("invoices", label)) {
+				at := layout.Span{From: cell.To - 1, To: cell.To}
+				return []page.Scored{r.page.LineValue(doc.Identifier, rw, at, number, overTitleScore)}
+			}
+		}
+	}
+	return nil
+}
+
 // isWeaklyLabelled reports whether the best number in list, on an order or a delivery note, has no clear label.
 func (r *reader) isWeaklyLabelled(spec doc.FieldSpec, list []page.Scored) bool {
 	return len(list) > 0 && types.IsPlainBuiltIn(r.page.Type) && !list[0].Recalled &&

@@ -149,7 +149,7 @@ func (r *reader) rankNumbers(spec doc.FieldSpec, list []page.Scored) []page.Scor
 		list = slices.Concat(r.findNumberInHeading(), list)
 	}
 	if !likelyEnough(spec, list) {
-		list = slices.Concat(r.overTitle(), r.referenceAsNumber(), r.orderAsNumber(), list)
+		list = slices.Concat(r.overTitle(), r.referenceAsNumber(), r.orderAsNumber(), r.findHashNumber(), list)
 	}
 	if spec.Pattern != "" || len(list) == 0 || list[0].At.To == 0 {
 		return list

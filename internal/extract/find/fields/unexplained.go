@@ -17,6 +17,9 @@ const currencyUnit = 100
 
 // holdUnexplainedAmounts records on the total of an invoice that an amount beside it is unexplained, which holds the
 // invoice for review. fs are the final fields, and reading is nil if no template was used.
+//
+// Package final does not cover these cases: their amounts are printed and add up, or stand outside the block of totals.
+// It also skips the document types that are copies of the invoice type.
 func (r *reader) holdUnexplainedAmounts(fs []doc.Field, reading *template.Reading) {
 	i := slices.IndexFunc(fs, func(f doc.Field) bool { return isTotal(r.specOf(f)) })
 	if i < 0 || !r.isInvoice() {
