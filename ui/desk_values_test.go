@@ -311,3 +311,21 @@ func TestReview_DeductionIsEnteredFromTheCalculation(t *testing.T) {
 		t.Errorf("the document is %s: %v", rec.State, err)
 	}
 }
+
+func TestReview_ChargeAfterTaxCountsTowardsTheTotal(t *testing.T) {
+	t.Parallel()
+	_, c := openDesk(t, func(r *doc.Result, _ []doc.Page) {
+		r.Fields = slices.Clone(r.Fields)
+		r.Field("allowance_total").Value = "13.50" // so that the sum of the net total holds
+	})
+	enter := func(field, amount string) {
+		c.do("select "+field, chromedp.Evaluate[chromedp.Void](
+			`void (document.querySelector('[data-sum-check] [data-to=`+field+`]').click(), `+entry(field)+`.select())`))
+		c.key("type its amount", amount)
+	}
+	const fails = `document.querySelector('[data-sum-check]:not([hidden]) [data-term=net_total]')`
+	enter("gross_total", "164.59")
+	c.until("the sum of the total fails", `!!`+fails)
+	enter("charge_total", "20.00")
+	c.until("the sums of the net total and the total hold", `!`+fails)
+}

@@ -154,6 +154,8 @@ type Term struct {
 	Minus, Optional bool
 	// Deduction marks a term that counts either towards the total or towards the amount due.
 	Deduction bool
+	// Charge marks a term that counts either towards the net total or towards the total.
+	Charge bool
 }
 
 // Value is one field on the review screen. A repeated field has one Value per occurrence.

@@ -73,3 +73,19 @@ func withAllDeductions(docType doc.Type, check ui.ArithmeticCheck) ui.Arithmetic
 	}
 	return check
 }
+
+// withCharge adds the charge to a check of an invoice's net total or total. A correction can move the charge from one
+// of these checks to the other.
+func withCharge(docType doc.Type, check ui.ArithmeticCheck) ui.ArithmeticCheck {
+	spec, ok := docType.Field(totals.FieldCharges)
+	isNetOrGross := check.Total.Name == totals.FieldNet || check.Total.Name == totals.FieldGross
+	if !ok || docType.Name != doc.TypeBooked || !isNetOrGross {
+		return check
+	}
+	if i := slices.IndexFunc(check.Terms, func(x ui.Term) bool { return x.Name == spec.Name }); i >= 0 {
+		check.Terms[i].Charge = true
+	} else {
+		check.Terms = append(check.Terms, ui.Term{Name: spec.Name, Title: fieldTitle(spec), Optional: true, Charge: true})
+	}
+	return check
+}

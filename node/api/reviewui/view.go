@@ -248,7 +248,7 @@ func sumViews(docType doc.Type, result doc.Result, toCheck []ui.Value) []ui.Arit
 		for _, x := range s.Terms {
 			view.Terms = append(view.Terms, term(x))
 		}
-		out = append(out, withAllDeductions(docType, view))
+		out = append(out, withAllDeductions(docType, withCharge(docType, view)))
 	}
 	return out
 }

@@ -8,9 +8,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/ubl"
+	"github.com/recto-edge/recto/node/review"
 )
 
 var approval = doc.Correction{Approve: true}
@@ -219,6 +221,11 @@ func TestEnteredChargeAfterTaxIsBooked(t *testing.T) {
 	f := newFixture(t, doc.TypeBooked, afterTax("Total | 500.00"))
 	f.correct(approval, "charge_total=20.00")
 	f.expect("entered", "net_total=400.00 line_total=400.00")
+	for _, sum := range review.Sums(papertest.Type(t, doc.TypeBooked), *f.latest().Result) {
+		if sum.Wrong {
+			t.Errorf("the terms of %s add up to %s, want %s", sum.Total.Field.Name, sum.Comes, sum.Total.Value)
+		}
+	}
 	if formats := f.expectExports("entered", "500.00", "500.00"); len(formats) != 7 {
 		t.Errorf("the invoice is only in %v", formats)
 	}

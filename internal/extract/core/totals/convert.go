@@ -78,7 +78,7 @@ func (c *conversion) reachTotal(open []term, stored Calculation) []term {
 		c.toTotal = append(c.toTotal, terms...)
 		return withoutWithheld(open, terms[len(terms)-1].amount)
 	}
-	charge := term{doc.TotalChargeAfterTax, fieldCharges, v.netSign * v.amount(fieldCharges)}
+	charge := term{doc.TotalChargeAfterTax, FieldCharges, v.netSign * v.amount(FieldCharges)}
 	if charge.amount == 0 {
 		charge = term{doc.TotalChargeAfterTax, "", stored.Charge}
 	}
@@ -205,6 +205,17 @@ func Deductions(total string, fs []doc.Field) []string {
 		isInTotal := slices.ContainsFunc(inTotal, func(t term) bool { return t.field == name })
 		return isAdjustment || isInTotal != (total == FieldGross)
 	})
+}
+
+// HasEnteredChargeAfterTax reports whether a reviewer has entered a charge that lies between net plus tax and the total
+// of the invoice with the fields fs. Any other charge is part of the net total.
+func HasEnteredChargeAfterTax(fs []doc.Field) bool {
+	r := &doc.Result{Fields: fs}
+	if charge := r.Field(FieldCharges); charge == nil || charge.Source != doc.FromPerson {
+		return false
+	}
+	isCharge := func(t term) bool { return t.field == FieldCharges }
+	return slices.ContainsFunc(newInvoice(r).placeTerms(Calculation{}).toTotal, isCharge)
 }
 
 // BeforeDeductions returns the stated total of r plus any withheld tax, retention and credit that this total deducts.

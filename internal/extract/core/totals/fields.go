@@ -12,6 +12,7 @@ import (
 
 // The flat fields of an invoice's totals. A deduction counts with or without a minus sign.
 const (
+	FieldCharges     = "charge_total"
 	FieldNet         = "net_total"
 	FieldTax         = "tax_total"
 	FieldTaxes       = "taxes"
@@ -25,14 +26,13 @@ const (
 
 	fieldItems      = "line_total"
 	fieldAllowances = "allowance_total"
-	fieldCharges    = "charge_total"
 	fieldArrears    = "previous_balance"
 )
 
 var fieldOfRole = map[doc.TotalRole]string{
-	doc.TotalItems: fieldItems, doc.TotalDiscount: fieldAllowances, doc.TotalCharge: fieldCharges,
+	doc.TotalItems: fieldItems, doc.TotalDiscount: fieldAllowances, doc.TotalCharge: FieldCharges,
 	doc.TotalTax: FieldTax, doc.TotalIncludedTax: FieldTax,
-	doc.TotalDiscountAfterTax: FieldDiscount, doc.TotalChargeAfterTax: fieldCharges,
+	doc.TotalDiscountAfterTax: FieldDiscount, doc.TotalChargeAfterTax: FieldCharges,
 	doc.TotalWithholding: FieldWithholding, doc.TotalRetention: FieldRetention, doc.TotalCredit: FieldCredit,
 	doc.TotalPayment: FieldPaid, doc.TotalArrears: fieldArrears,
 }

@@ -123,7 +123,7 @@ func (w *lineWriter) writeNet() {
 	terms := []term{
 		{doc.TotalItems, fieldItems, v.netSign * v.amount(fieldItems)},
 		{doc.TotalDiscount, fieldAllowances, v.deduction(fieldAllowances)},
-		{doc.TotalCharge, fieldCharges, v.netSign * v.amount(fieldCharges)},
+		{doc.TotalCharge, FieldCharges, v.netSign * v.amount(FieldCharges)},
 	}
 	roles := []doc.TotalRole{doc.TotalItems, doc.TotalDiscount, doc.TotalBilled, doc.TotalCharge}
 	addsUp := sumTerms(terms) == w.Net && terms[0].amount != 0 && (terms[1].amount != 0 || terms[2].amount != 0)

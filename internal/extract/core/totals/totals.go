@@ -141,7 +141,7 @@ func (v invoice) sumStored() (c Calculation, agrees bool) {
 
 // hasTermsOf reports whether the flat fields have the net total, the tax and the deductions of c.
 func (v invoice) hasTermsOf(c Calculation) bool {
-	if slices.ContainsFunc([]string{fieldItems, fieldAllowances, fieldCharges, FieldTaxes}, v.isEntered) {
+	if slices.ContainsFunc([]string{fieldItems, fieldAllowances, FieldCharges, FieldTaxes}, v.isEntered) {
 		return false
 	}
 	net, hasNet := v.netAmount(v.facts.Net)

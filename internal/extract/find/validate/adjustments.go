@@ -37,7 +37,23 @@ func TermsOf(t doc.Type, check string, fs []doc.Field) ([]Term, bool) {
 	if !ok {
 		return nil, false
 	}
+	if t.Name == doc.TypeBooked && totals.HasEnteredChargeAfterTax(fs) {
+		terms = moveChargeAfterTax(t, terms)
+	}
 	return slices.Insert(terms, len(terms)-1, DeductionsOf(t, terms[len(terms)-1].Field, fs)...), true
+}
+
+// moveChargeAfterTax removes the charge from the equation of the net total, and adds it to that of the gross total.
+func moveChargeAfterTax(t doc.Type, terms []Term) []Term {
+	charge := slices.IndexFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Name == totals.FieldCharges })
+	isCharge, last := func(x Term) bool { return x.Field == charge }, len(terms)-1
+	switch total := t.Fields[terms[last].Field].Name; {
+	case total == totals.FieldNet:
+		return slices.DeleteFunc(slices.Clone(terms), isCharge)
+	case total == totals.FieldGross && charge >= 0 && !slices.ContainsFunc(terms, isCharge):
+		return slices.Insert(slices.Clone(terms), last, Term{Field: charge, Sign: 1, Optional: true})
+	}
+	return terms
 }
 
 // DeductionsOf returns the terms that TermsOf adds to the equation of the field with the index total.

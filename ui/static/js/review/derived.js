@@ -1,6 +1,6 @@
 // Derived values, such as an amount due that is not printed, follow their inputs while the reviewer types. The node
 // supplies the formulas, and evaluates them in the same way when it stores the correction: see node/internal/derive.
-import { deductedFromTotal } from './calculation.js';
+import { termsAfterTax } from './calculation.js';
 import { rowsOfTable } from './grid.js';
 import { panelOf } from './panel.js';
 import { changed, replaceExtracted, rowsOf, valueOf } from './rows.js';
@@ -53,7 +53,7 @@ export function updateDerived(desk) {
   const current = (field) => results.get(field) ?? (rows.has(field) && valueOf(rows.get(field)));
   const valuesOf = (term) => {
     if (term.column) return columnValues(desk, term);
-    if (term.unlessInTotal && deductedFromTotal(current).includes(term.field)) return [];
+    if (term.unlessInTotal && termsAfterTax(current).includes(term.field)) return [];
     return [current(term.field)].filter(Boolean);
   };
   const isOpen = (name) => formulas.some(({ field }) => field === name);

@@ -1,6 +1,6 @@
 // The sums that a document's type checks. One that does not add up says with which figures, follows
 // each change, and is gone as soon as it holds.
-import { deductedFromTotal, markOutdatedCalculation } from './calculation.js';
+import { termsAfterTax, markOutdatedCalculation } from './calculation.js';
 import { updateDerived } from './derived.js';
 import { refreshTables } from './grid.js';
 import { panelOf } from './panel.js';
@@ -17,16 +17,17 @@ const written = (cents, decimals) => show('money', (cents / 10 ** decimals).toFi
 const rounded = (a, b) => Math.abs(a - b) <= 2 && (a % 5 === 0 || b % 5 === 0); // to the coins of a till
 
 /**
- * Returns the amount with which a deduction counts towards a total, or null if it belongs to another total.
+ * Returns the amount with which a deduction or a charge counts towards a total, or null if it belongs to another total.
  * @param {HTMLElement[]} rows the rows of all fields
- * @param {string} name the deduction's field
+ * @param {string} name the term's field
  * @param {string} total the total's field
  * @returns {?number}
  */
-function deductionOf(rows, name, total) {
-  const inTotal = deductedFromTotal((field) => rows.filter((row) => row.dataset.item === field).map(valueOf)[0]);
+function countedAmount(rows, name, total) {
+  const inTotal = termsAfterTax((field) => rows.filter((row) => row.dataset.item === field).map(valueOf)[0]);
   const cents = centsOf(rows, name);
   if (cents === null || inTotal.includes(name) !== (total === 'gross_total')) return null;
+  if (name === 'charge_total') return cents;
   return centsOf(rows, 'gross_total') < 0 ? -Math.abs(cents) : Math.abs(cents);
 }
 
@@ -36,7 +37,8 @@ function follow(rows, sum) {
   const cash = 'cash' in sum.dataset;
   const amounts = terms.map((term) => { const cents = centsOf(rows, term.dataset.term); return cash && cents !== null ? Math.abs(cents) : cents; });
   terms.forEach((term, i) => {
-    if ('deduction' in term.dataset) amounts[i] = deductionOf(rows, term.dataset.term, terms.at(-1).dataset.term);
+    const isMovable = 'deduction' in term.dataset || 'charge' in term.dataset;
+    if (isMovable) amounts[i] = countedAmount(rows, term.dataset.term, terms.at(-1).dataset.term);
     term.hidden = amounts[i] === null;
     if (amounts[i] === null) return;
     const figure = written(amounts[i], decimalsOf(sum));
