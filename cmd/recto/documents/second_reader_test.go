@@ -25,7 +25,7 @@ import (
 )
 
 // minFinishedSamples is the number of the sample invoices that finish if the second reader answers with their labels.
-const minFinishedSamples = 21
+const minFinishedSamples = 22
 
 // sampleInvoice is a record of labels.jsonl. As a fill.Model, it answers with its labels.
 type sampleInvoice struct {

@@ -135,3 +135,32 @@ func TestApply(t *testing.T) {
 		t.Errorf("the right amount is still held: %+v", res)
 	}
 }
+
+func TestPricedItemExplainsTermOfNetTotal(t *testing.T) {
+	t.Parallel()
+	pages := pageWith("Xyz=5.00;Net=105.00;VAT=10.00;Total=115.00")
+	box := &pages[0].Words[1].Box
+	for name, c := range map[string]struct {
+		price    string
+		box      *doc.Box
+		accepted bool
+		failures int
+	}{
+		"priced item":      {"5", box, true, 0},
+		"no price":         {"", box, true, 1},
+		"another place":    {"5", &doc.Box{1, 1, 9, 9}, true, 1},
+		"unverified table": {"5", box, false, 1},
+	} {
+		res := acceptedAs(t, pages, "net=105.00@105.00 tax=10.00@10.00 gross=115.00@115.00")
+		row := []doc.Field{{Name: "unit_price", Value: c.price}, {Name: itemSumField, Value: "5.00", Page: 1, Box: c.box}}
+		res.Fields = append(res.Fields, doc.Field{Name: itemsTable, Accepted: c.accepted, Rows: [][]doc.Field{row}})
+		res.Totals = []doc.TotalLine{
+			{Role: doc.TotalItems, Amount: "100.00"},
+			{Role: doc.TotalUnknown, Amount: "5.00", Page: 1, Box: box},
+			{Role: doc.TotalTax, Amount: "10.00"},
+		}
+		if got := Check(papertest.Type(t, types.Invoice), res, pages); len(got) != c.failures {
+			t.Errorf("%s: got %v, want %d failures", name, got, c.failures)
+		}
+	}
+}

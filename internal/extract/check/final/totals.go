@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -37,8 +38,10 @@ func (v *invoice) unexplainedAmounts() (amounts []doc.Field) {
 	// A term without a role is explained if reviewers have confirmed the same calculation for the supplier.
 	isUsual := hasEvidence(v.field(grossField), accept.TemplateVouches, accept.Dismissed)
 	adjustments := v.adjustmentsWithoutLine()
-	for _, line := range v.Totals {
-		lacksRole := line.Role == doc.TotalUnexplained || line.Role == doc.TotalUnknown && !isUsual
+	firstTax := slices.IndexFunc(v.Totals, func(line doc.TotalLine) bool { return line.Role == doc.TotalTax })
+	for i, line := range v.Totals {
+		isNetItem := i < firstTax && v.isPricedItem(line)
+		lacksRole := line.Role == doc.TotalUnexplained || line.Role == doc.TotalUnknown && !isUsual && !isNetItem
 		if lacksRole && !isSumOf(signed(line.Amount), adjustments, len(adjustments)) && magnitude(line.Amount) >= unit {
 			amounts = append(amounts, fieldOf(line))
 		}
@@ -56,6 +59,18 @@ func (v *invoice) unexplainedAmounts() (amounts []doc.Field) {
 		return amounts
 	}
 	return append(amounts, omitted...)
+}
+
+// isPricedItem reports whether line was read from an accepted line item with a unit price, and has that item's amount.
+func (v *invoice) isPricedItem(line doc.TotalLine) bool {
+	isAtLine := func(cell doc.Field) bool {
+		return cell.Box != nil && line.Box != nil && cell.Page == line.Page && *cell.Box == *line.Box
+	}
+	items := v.field(itemsTable)
+	return items.Accepted && slices.ContainsFunc(items.Rows, func(row []doc.Field) bool {
+		amount, price := lookup.FieldOrZero(row, itemSumField), lookup.FieldOrZero(row, "unit_price")
+		return price.Value != "" && signed(amount.Value) == signed(line.Amount) && (isAtLine(amount) || isAtLine(price))
+	})
 }
 
 // adjustmentsWithoutLine returns the discount and the charge that only a field names, as after a model's answer.
