@@ -38,7 +38,8 @@ func TestEveryWarningDeclaresItsHold(t *testing.T) {
 		if _, known := holdSpecs[spec.hold]; !known && spec.hold != noHold {
 			t.Errorf("the warning %s must declare a hold, or noHold", m[1])
 		}
-		if spec.hold == noHold && reportsLoss.MatchString(spec.format) {
+		isAcceptedLoss := WarningCode(m[1]) == WarnLLMReleased // an administrator has decided to go on without the model
+		if spec.hold == noHold && reportsLoss.MatchString(spec.format) && !isAcceptedLoss {
 			t.Errorf("the warning %s says that something is lost, but does not hold", m[1])
 		}
 	}
