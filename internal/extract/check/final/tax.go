@@ -46,9 +46,21 @@ func (v *invoice) taxFits(rates []int64) bool {
 			return true
 		}
 		rate := signed(share.Rate)
-		hasRate := share.Rate != "" && (slices.Contains(rates, rate) || rate == sum(rates) || v.isRatePrinted(rate))
+		hasRate := share.Rate != "" && (isCombinedRate(rate, rates) || v.isRatePrinted(rate))
 		return share.Tax != 0 && !hasRate
 	})
+}
+
+// isCombinedRate reports whether rate is one of rates, or the sum of consecutive rates.
+func isCombinedRate(rate int64, rates []int64) bool {
+	for from := range rates {
+		for to := from + 1; to <= len(rates); to++ {
+			if sum(rates[from:to]) == rate {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // isTaxOf reports whether tax is the tax at the given rate that is added to amount, or included in it.

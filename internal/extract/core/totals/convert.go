@@ -189,6 +189,11 @@ var deductionFields = []string{FieldDiscount, FieldWithholding, FieldRetention, 
 // DeductionFields returns the fields that Deductions assigns to the total or to the amount due.
 func DeductionFields() []string { return slices.Clone(deductionFields) }
 
+// IsDeductionField reports whether t is the invoice type, and name is one of DeductionFields.
+func IsDeductionField(t doc.Type, name string) bool {
+	return t.Name == doc.TypeBooked && slices.Contains(deductionFields, name)
+}
+
 // Deductions returns the fields, besides those in the type's equations, that are deducted to reach the field total of
 // the invoice with the fields fs. total is FieldGross or FieldDue. A field without a value belongs to FieldDue.
 func Deductions(total string, fs []doc.Field) []string {

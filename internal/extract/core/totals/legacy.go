@@ -13,15 +13,22 @@ import (
 func (v invoice) isLegacy() bool { return v.Totals == nil }
 
 // legacyRates returns the whole and the half percentage that are closest to the tax of t, because earlier releases did
-// not always store the printed rate. It returns nil if an amount adds up printed parts, which may include a deduction.
+// not always store the printed rate. It returns nil if the tax or its base may include an untaxed amount.
 func (v invoice) legacyRates(t Tax) (rates []string) {
-	if !v.isLegacy() || t.Net == 0 || IsSumOfParts(v.field(FieldNet)) || IsSumOfParts(v.field(FieldTax)) {
+	if !v.isLegacy() || t.Net == 0 || v.netMayFollowTax() || IsSumOfParts(v.field(FieldTax)) {
 		return nil
 	}
 	for _, step := range []float64{1, 0.5} {
 		rates = append(rates, strconv.FormatFloat(math.Round(t.percent()/step)*step, 'f', -1, 64))
 	}
 	return rates
+}
+
+// netMayFollowTax reports whether the net total adds up parts that are not all printed above the tax.
+func (v invoice) netMayFollowTax() bool {
+	net, tax := v.field(FieldNet), v.field(FieldTax)
+	isAbove := net.Box != nil && tax.Box != nil && net.Page == tax.Page && net.Box[3] < tax.Box[1]+tax.Box.H()/2
+	return IsSumOfParts(net) && !isAbove
 }
 
 // HasSupersededDue reports whether an earlier release left the former total as the amount due of r when a reviewer

@@ -159,7 +159,8 @@ func (v invoice) statedRates() (rates []string) {
 }
 
 // splitTax divides the net total and the tax of c by tax class. It uses the first that fits of the tax table, the tax
-// lines, the rates of the line items, and a single stated rate. If none fits, the only share has no rate.
+// lines, the rates of the line items, a single stated rate, and taxes on overlapping bases. If none fits, the
+// only share has no rate.
 func (v invoice) splitTax(c Calculation) []Tax {
 	table, untaxed, whole := v.taxTable(), TaxClass{Rate: ZeroRate}, Tax{Net: c.Net, Tax: c.Tax}
 	for _, t := range table {
@@ -187,7 +188,12 @@ func (v invoice) splitTax(c Calculation) []Tax {
 	if itemsFit {
 		return items
 	}
-	return []Tax{v.withSingleRate(whole)}
+	if whole = v.withSingleRate(whole); whole.Rate == "" {
+		if taxes, ok := v.complete(combineOverlapping(v.taxLines(), whole.Net), whole, untaxed); ok {
+			return taxes
+		}
+	}
+	return []Tax{whole}
 }
 
 // withNetsOf returns taxes with the net amounts of items, if both have the same tax in each class. The base of a tax

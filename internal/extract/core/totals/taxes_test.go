@@ -1,6 +1,7 @@
 package totals_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/core/totals"
@@ -26,5 +27,43 @@ func TestLineItemsGiveTheExactBases(t *testing.T) {
 	}).Taxes
 	if len(got) != 2 || got[0].Net != 329862 || got[1].Net != 106384 {
 		t.Errorf("got %+v", got)
+	}
+}
+
+func TestTaxesOnOverlappingBases(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ base, federal, tax, gross, want string }{
+		{"1000.00", "50.00", "120.00", "1140.00", "[{{12 } 100000 12000} {{0 } 2000 0}]"},
+		{"1020.00", "51.00", "121.00", "1141.00", "[{{12 } 100000 12000} {{5 } 2000 100}]"},
+		{"1000.00", "55.00", "125.00", "1145.00", "[{{ } 102000 12500}]"},
+	} {
+		got := totals.Of(&doc.Result{
+			Type: doc.TypeBooked,
+			Fields: []doc.Field{
+				{Name: "net_total", Value: "1020.00"}, {Name: "tax_total", Value: c.tax}, {Name: "gross_total", Value: c.gross},
+			},
+			Totals: []doc.TotalLine{
+				{Role: doc.TotalItems, Amount: "1020.00"},
+				{Role: doc.TotalTax, Amount: c.federal, Rate: "5", Base: c.base},
+				{Role: doc.TotalTax, Amount: "70.00", Rate: "7", Base: "1000.00"},
+			},
+		}).Taxes
+		if fmt.Sprint(got) != c.want {
+			t.Errorf("%s on %s: got %v, want %s", c.federal, c.base, got, c.want)
+		}
+	}
+}
+
+func TestEarlierReleaseKeepsItsRateAfterADiscount(t *testing.T) {
+	t.Parallel()
+	for netBox, want := range map[doc.Box]string{{0, 0, 50, 90}: "20", {0, 0, 50, 150}: ""} { // above and around the tax
+		got := totals.Of(&doc.Result{Type: doc.TypeBooked, Fields: []doc.Field{
+			{Name: "net_total", Value: "950.00", Raw: "1,000.00 + -50.00", Box: &netBox},
+			{Name: "tax_total", Value: "190.00", Box: &doc.Box{0, 100, 50, 120}},
+			{Name: "gross_total", Value: "1140.00"},
+		}}).Taxes
+		if len(got) != 1 || got[0].Rate != want {
+			t.Errorf("net total at %v: got %v, want the rate %q", netBox, got, want)
+		}
 	}
 }

@@ -49,6 +49,11 @@ func (c Calculation) Due() int64 {
 	return c.Gross() + c.Withheld + c.Retained + c.Credit + c.Paid + c.DueGap
 }
 
+// HasDeduction reports whether c has a discount after tax, a withheld tax, a retention or a credit.
+func (c Calculation) HasDeduction() bool {
+	return c.Discount != 0 || c.Withheld != 0 || c.Retained != 0 || c.Credit != 0
+}
+
 // Format returns an amount of c in canonical form.
 func (c Calculation) Format(n int64) string { return value.FormatScaled(n, c.Decimals) }
 
