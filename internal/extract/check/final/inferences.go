@@ -57,7 +57,7 @@ func (v *invoice) isCurrencyConfirmed(f doc.Field) bool {
 		return true
 	}
 	atTotal := findCurrencies(v.rowsAt(v.field(grossField)))
-	if isContradicted(f) || len(atTotal.named) > 0 && !atTotal.allows(f.Value) {
+	if isContradicted(f) || len(atTotal.named)+len(atTotal.usual) > 0 && !atTotal.allows(f.Value) {
 		return false
 	}
 	isKnown := hasEvidence(f, accept.UsualCurrency, accept.UsualValue, accept.TemplateAgrees, accept.TemplateVouches,
