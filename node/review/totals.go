@@ -24,15 +24,28 @@ func conflictsOf(t doc.Type, r *doc.Result) (out []conflict) {
 		}
 	}
 	c := totals.Of(r)
-	hasDeduction := c.Discount != 0 || c.Withheld != 0 || c.Retained != 0 || c.Credit != 0
 	switch listed, hasTable := totals.ListedTax(r); {
-	case c.TotalGap != 0 && hasDeduction: // the total may or may not include the deduction
+	case c.TotalGap != 0 && c.HasDeduction(): // the total may or may not include the deduction
 		out = append(out, conflict{totals.FieldGross, [2]string{c.Format(c.TotalGap)}})
 	case c.TotalGap != 0 || !c.HasTotal: // accounting exports refuse the invoice
 	case c.ContradictsRates() || hasTable && max(listed-c.Tax, c.Tax-listed) > totals.MaxRounding:
 		out = append(out, conflict{totals.FieldTax, [2]string{c.Format(c.Net), c.Format(c.Tax)}})
+	case untaxedRest(c, r) != "": // the reviewer may have raised the total, but forgotten the tax
+		out = append(out, conflict{totals.FieldTax, [2]string{untaxedRest(c, r)}})
 	}
 	return out
+}
+
+// untaxedRest returns the part of the net total that c books at 0 % only because no stated rate covers it, or "". A
+// charge of that amount in r, or a reviewer's tax table, explains the part.
+func untaxedRest(c totals.Calculation, r *doc.Result) string {
+	i := slices.IndexFunc(c.Taxes, func(t totals.Tax) bool { return t.Rate == totals.ZeroRate })
+	table, charge := r.Field(totals.FieldTaxes), r.Field(totals.FieldOf(doc.TotalCharge))
+	isStated := slices.Contains(c.Rates, totals.ZeroRate) || table != nil && table.Source == doc.FromPerson
+	if i < 0 || c.Tax == 0 || isStated || charge != nil && charge.Value == c.Format(c.Taxes[i].Net) {
+		return ""
+	}
+	return c.Format(c.Taxes[i].Net)
 }
 
 // holdForConflicts withdraws the approval of the reviewed revision r if its amounts have a conflict that is not among

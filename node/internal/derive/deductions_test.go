@@ -230,3 +230,12 @@ func TestEnteredChargeAfterTaxIsBooked(t *testing.T) {
 		t.Errorf("the invoice is only in %v", formats)
 	}
 }
+
+func TestRaisedTotalWithTheSameTaxIsAskedAbout(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, doc.TypeBooked, afterTax("Total | 480.00"))
+	f.correct(approval, "net_total=500.00 gross_total=580.00")
+	f.expectQuestion("corrected", "tax_total")
+	f.correct(approval, "")
+	f.expectQuestion("confirmed", "")
+}
