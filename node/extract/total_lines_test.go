@@ -88,6 +88,16 @@ func TestTotalLines(t *testing.T) {
 		"unknown deducted tax": {
 			total + "Contractor tax=-70.00;Amount due=1,120.00", totalLines + "unknown -70, result 1120", "tax_total=190.00",
 		},
+		"requested deposit": {
+			total + "Deposit required=300.00;Balance due=890.00", totalLines + "unknown -300, result 890", "",
+		},
+		"duty": {
+			taxed + "Tourist tax=8.00;Total=1,198.00", taxedLines + "charge_after_tax 8, result 1198", "tax_total=190.00",
+		},
+		"two taxes and untaxed shipping": {
+			"Subtotal=1,000.00;Shipping=25.00;State tax 6%=60.00;City tax 2%=20.00;Total=1,105.00",
+			"items 1000, charge 25, tax 60 at 6, tax 20 at 2, result 1105", "tax_total=80.00",
+		},
 		"stray amount": {
 			taxed + "Quota=70.00;Total=1,190.00", totalLines + "unexplained 70", "gross_total=1190.00",
 		},
@@ -157,5 +167,45 @@ func TestReviewedStrayAmountIsANote(t *testing.T) {
 		if !strings.HasSuffix(got, want) {
 			t.Errorf("%s: lines are %s, want %s last", label, got, want)
 		}
+	}
+}
+
+func TestEnteredDeductionIsLearnedOnlyForItsLine(t *testing.T) {
+	t.Parallel()
+	invoice := papertest.Type(t, "invoice")
+	bill := func(lines ...string) doc.Reading {
+		return storageBill(append([]string{"Subtotal=1,000.00", "VAT 20%=200.00", "Total=1,200.00"}, lines...)...)
+	}
+	for _, sign := range []string{"-", ""} {
+		l := approveUnchanged(t, bill("Quota="+sign+"200.00", "Amount due=1,000.00")) // as much as the VAT
+		l.Read["prepaid_total"], l.Labels["prepaid_total"], l.Labels["withholding_total"] = "200.00", "", "200.00"
+		m := lesson.NewMemory(invoice, []lesson.Lesson{l})
+		for name, c := range map[string]struct {
+			bill doc.Reading
+			want string
+		}{
+			"another amount":   {bill("Quota="+sign+"120.00", "Amount due=1,080.00"), "120.00"},
+			"no deduction":     {bill(), ""},
+			"another supplier": {withText(bill(), "Fenwick", "Oakley", "Wharf", "Mill", "960", "123"), ""},
+		} {
+			fs := answerWithMemory(t, invoice, m, c.bill).Fields
+			withheld, paid := papertest.Field(fs, "withholding_total").Value, papertest.Field(fs, "prepaid_total").Value
+			if withheld != c.want || paid != "" {
+				t.Errorf("%s, sign %q: withheld %q and paid %q, want only %q withheld", name, sign, withheld, paid, c.want)
+			}
+		}
+	}
+}
+
+func TestCreditEnteredAsPaymentIsDeductedOnce(t *testing.T) {
+	t.Parallel()
+	invoice := papertest.Type(t, "invoice")
+	bill := storageBill("Subtotal=1,000.00", "VAT 20%=200.00", "Total=1,200.00",
+		"Credit applied=-70.00", "Amount due=1,130.00")
+	l := approveUnchanged(t, bill)
+	l.Read["credit_total"], l.Labels["credit_total"], l.Labels["prepaid_total"] = "70.00", "", "70.00"
+	res := answerWithMemory(t, invoice, lesson.NewMemory(invoice, []lesson.Lesson{l}), bill)
+	if got := describeLines(res.Totals); res.Field("credit_total") != nil || !strings.Contains(got, "payment -70") {
+		t.Errorf("lines are %s, and the credit is %v", got, res.Field("credit_total"))
 	}
 }

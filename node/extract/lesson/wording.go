@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -146,6 +147,9 @@ func found(t doc.Type, l Lesson) Wording {
 	out := Wording{}
 	r := New(l.Reading, t)
 	for _, spec := range t.Fields {
+		if totals.IsDeductionField(t, spec.Name) { // only a calculation or the supplier's layout may set a deduction
+			continue
+		}
 		if label := l.Labels[spec.Name]; label != "" && learnsLabels(spec) {
 			for _, printed := range r.findLabelCandidates(spec, label, l) {
 				out.note(spec.Name, CaptionStats{Label: printed})

@@ -72,6 +72,8 @@ var Kinds = map[Kind]string{
 	"conditions":          "words that mark a sentence as being about a future payment: if, until, within",
 	"on delivery":         "words that defer a payment in cash or by card until the goods arrive",
 	"transfers":           "payment methods used after the invoice has been received",
+	"duties":              "levies that are named like a tax, but are charges: stamp duty, tourist tax",
+	"requested":           "words that mark a deposit as not yet paid: deposit required",
 	"left to pay":         "words in the label of the remaining amount due",
 	"thereof":             "words before a part of a total: of which",
 	"late fees":           "words for late payment fees",

@@ -99,6 +99,10 @@ func (b *lineBuilder) roleAfterTotal(e entry) doc.TotalRole {
 		return doc.TotalUnknown
 	}
 	role := cmp.Or(b.roleByField(e), b.deductionRole(e))
+	if paid := b.amountOf(b.checks.Paid); role == doc.TotalCredit && b.roleByField(e) == "" &&
+		paid.isPrinted() && samePosition(paid.Candidate, e.Candidate) {
+		return doc.TotalPayment // a reviewer has entered the supplier's credits as payments
+	}
 	isWithheld := b.roleOf(e) == roleTax || b.roleOf(e) == roleWithheld // the reviewer has to name its role
 	if role == doc.TotalUnknown && !isWithheld && b.isReviewed(e.Candidate) {
 		return doc.TotalPayment

@@ -50,6 +50,8 @@ func (r *Reader) roleOf(e entry) role {
 		return roleIncluded
 	case isTax && has("with or without"):
 		return roleResult
+	case locale.HasPrefix("duties", e.label):
+		return roleCharge
 	case isTax && has("discounts", "carriage", "packing"): // "VAT-free discount" and "Shipping VAT 20%" may be either
 		return roleForeign
 	case isTax:
@@ -133,6 +135,8 @@ func (r *Reader) deductionRole(e entry) doc.TotalRole {
 	isCredit := locale.Has("applied credits", e.label) && !paymentMethod.MatchString(e.label) &&
 		!isPayment(appliedCredit.ReplaceAllString(e.label, "")) // "Payments and credits"
 	switch role := r.roleOf(e); {
+	case isPayment(e.label) && locale.Has("requested", e.label):
+		return doc.TotalUnknown
 	case role == roleWithheld, role == roleTax:
 		return withheldRole(e.label)
 	case role == roleDiscount && (isPayment(e.label) || len(r.page.CandidatesOnRow(e.Row, doc.Date)) > 0):

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -70,6 +71,29 @@ func (r *Reading) reconcile(t doc.Type, ballots map[string]*ballot, rules Rules)
 		r.checkDue(a, ballots[a.due], rules)
 	}
 	r.adoptRepeatedTotal(a, rules)
+}
+
+// settleDeductions discards the candidates for a deduction that are weak hits, or that stand where the net amount, the
+// tax or a total was read. Many invoices lack the deduction of their sample, so its slots find a neighbouring amount.
+func (r *Reading) settleDeductions(t doc.Type) {
+	a := amountFieldsOf(t)
+	isOtherAmount := func(c candidate) bool {
+		return !c.isStrong() || slices.ContainsFunc([]string{a.net, a.tax, a.total, a.due}, func(field string) bool {
+			return r.Values[field].Page == c.span.page && r.Values[field].Box == c.box
+		})
+	}
+	for _, spec := range t.Fields {
+		b := r.ballots[spec.Name]
+		if b == nil || !totals.IsDeductionField(t, spec.Name) {
+			continue
+		}
+		if b.candidates = slices.DeleteFunc(b.candidates, isOtherAmount); len(b.candidates) > 0 {
+			r.Values[spec.Name] = b.choose(spec, r.rules[spec.Name])
+		} else {
+			delete(r.Values, spec.Name)
+			delete(r.ballots, spec.Name)
+		}
+	}
 }
 
 // IsInTaxSum reports whether the amount of a field is part of, or repeats the result of, a sum of a net amount and a tax
@@ -260,7 +284,7 @@ func (r *Reading) deriveUnprinted(a amountFields) {
 
 // settleDue chooses the total as the amount due if the rivals come from the same slots, so that the choice of the
 // total has settled them. A rival below the total is probably what is left to pay, and is proposed to the reviewer.
-func (r *Reading) settleDue(a amountFields, due, totals *ballot, rule RuleValue) {
+func (r *Reading) settleDue(a amountFields, due, total *ballot, rule RuleValue) {
 	i := slices.IndexFunc(due.candidates, func(c candidate) bool { return c.amount() == r.amount(a.total) })
 	if i < 0 {
 		return
@@ -273,7 +297,7 @@ func (r *Reading) settleDue(a amountFields, due, totals *ballot, rule RuleValue)
 		return
 	}
 	if r.Values[a.total].Certain && !slices.ContainsFunc(due.candidates, func(c candidate) bool {
-		return !slices.ContainsFunc(totals.candidates, func(o candidate) bool { return o.value == c.value })
+		return !slices.ContainsFunc(total.candidates, func(o candidate) bool { return o.value == c.value })
 	}) {
 		r.settle(a.due, due, i)
 	}

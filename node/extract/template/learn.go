@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/totals"
 	"github.com/recto-edge/recto/internal/extract/find/tablelayout"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -134,6 +135,11 @@ func Learn(p *Page, t doc.Type, c Confirmation) *Sample {
 		if spec.Role() == doc.RoleDocumentKind && len(c.Places[spec.Name]) == 0 {
 			f.Slots, f.WrongSlots = nil, nil // the code follows from the heading, even if an amount has the same digits
 		}
+		isDeduction := totals.IsDeductionField(t, spec.Name) ||
+			spec.Name == totals.FieldPaid && Same(doc.Money, label, c.Values[totals.FieldTax])
+		if isDeduction && len(c.Places[spec.Name]) == 0 {
+			p.preferNegativeAmounts(f)
+		}
 		s.Fields[spec.Name] = f
 		for _, at := range f.Slots {
 			pages[at.Page] = true
@@ -225,6 +231,21 @@ func (p *Page) learnField(spec doc.FieldSpec, label string, c Confirmation, isFo
 		f.WrongSlots = p.findSlots(spec.Type, f.Wrong, nil, nil, isForm)
 	}
 	return f
+}
+
+// preferNegativeAmounts moves the slots of the deduction f to the places that print it with a minus sign, if there are
+// any. Tax is often withheld at the rate of VAT, so the same amount without a sign may be the VAT.
+func (p *Page) preferNegativeAmounts(f *fieldSample) {
+	if value.Hundredths(f.Value) <= 0 {
+		return
+	}
+	found := firstAndLast(p.findValue(doc.Money, value.Negate(f.Value)), maxSlots)
+	for i := range found {
+		found[i].format.Negated = true
+	}
+	if len(found) > 0 {
+		f.Slots = p.newSlots(doc.Money, f.Value, found, false)
+	}
 }
 
 func canonical(ft doc.FieldType, text string) string {

@@ -101,6 +101,7 @@ func (m *Match) ReadValues(t doc.Type, h value.Hints, rules Rules) *Reading {
 	}
 	m.readConstants(r, t, rules)
 	r.reconcile(t, ballots, rules)
+	r.settleDeductions(t)
 	r.doubtAmountsIf(!familiar && !IsForm(t) && !r.Source.isDueInFull(amountFieldsOf(t)), string(NewPaymentPhrase))
 	r.isUnbalanced = len(r.Doubts) > 0
 	if m.IsScan() && !IsForm(t) {

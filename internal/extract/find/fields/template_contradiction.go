@@ -68,6 +68,7 @@ func (b Baseline) Check(name string, taught []doc.Field) (c Contradiction, shown
 	case unprinted: // the printed currency may belong to an exchange rate or to a bank account
 		return Disputed, old.Value
 	case f.Value == "" && b.repeatsTotal(old):
+	case minorUnits(f) == 0 && b.isReassigned(old, taught):
 	case spec.Type == doc.Name: // a supplier has several names, and reviewers choose among them
 	case confirmed, owner != nil && spec.Required:
 		return Disputed, old.Value
@@ -114,6 +115,14 @@ func (b Baseline) ownerOf(f doc.Field, taught []doc.Field) *doc.Field {
 		}
 	}
 	return nil
+}
+
+// isReassigned reports whether taught has the deduction old as another kind of deduction. A sum confirms only the
+// amount of a deduction, not its kind.
+func (b Baseline) isReassigned(old doc.Field, taught []doc.Field) bool {
+	return slices.ContainsFunc(taught, func(f doc.Field) bool {
+		return isSameDeduction(b.Type, old, f) && f.Value != fieldNamed(b.Fields, f.Name).Value
+	})
 }
 
 // repeatsTotal reports whether f is an amount that adds nothing to the total: zero, or the total again.

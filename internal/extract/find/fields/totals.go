@@ -51,6 +51,23 @@ func (r *reader) withTermFields(t doc.Type, fs []doc.Field, lines []doc.TotalLin
 	return fs
 }
 
+// withoutReassignedDeductions returns fs without each payment or deduction of the rules that the template has read as
+// another kind of deduction. The amount would otherwise be deducted twice.
+func withoutReassignedDeductions(t doc.Type, fs []doc.Field) []doc.Field {
+	return slices.DeleteFunc(slices.Clone(fs), func(f doc.Field) bool {
+		return f.Box != nil && f.Method != ByTemplate && slices.ContainsFunc(fs, func(o doc.Field) bool {
+			return isSameDeduction(t, f, o) && o.Method == ByTemplate &&
+				o.Box != nil && o.Page == f.Page && o.Box.Overlaps(*f.Box)
+		})
+	})
+}
+
+// isSameDeduction reports whether a and b are payments or deductions of the same amount.
+func isSameDeduction(t doc.Type, a, b doc.Field) bool {
+	isDeduction := func(f doc.Field) bool { return f.Name == totals.FieldPaid || totals.IsDeductionField(t, f.Name) }
+	return isDeduction(a) && isDeduction(b) && value.Abs(minorUnits(a)) == value.Abs(minorUnits(b))
+}
+
 // mapLinesToOriginal moves the boxes of lines from the deskewed pages to the original pages, and returns lines.
 func mapLinesToOriginal(lines []doc.TotalLine, transform layout.Transform) []doc.TotalLine {
 	for i, l := range lines {
