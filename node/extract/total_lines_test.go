@@ -209,3 +209,15 @@ func TestCreditEnteredAsPaymentIsDeductedOnce(t *testing.T) {
 		t.Errorf("lines are %s, and the credit is %v", got, res.Field("credit_total"))
 	}
 }
+
+func TestDutyDoesNotFinishAsTheTax(t *testing.T) {
+	t.Parallel()
+	invoice := papertest.Type(t, "invoice")
+	for _, label := range []string{"Imposta di bollo", "Tourist tax"} {
+		bill := storageBill("Subtotal=1,000.00", label+"=2.00", "Total=1,002.00")
+		fs := answerWithMemory(t, invoice, lesson.NewMemory(invoice, nil), bill).Fields
+		if papertest.Field(fs, "tax_total").Value == "2.00" && papertest.Field(fs, "gross_total").Accepted {
+			t.Errorf("%s is the tax of an accepted total", label)
+		}
+	}
+}

@@ -163,6 +163,9 @@ func (v invoice) statedRates() (rates []string) {
 // only share has no rate.
 func (v invoice) splitTax(c Calculation) []Tax {
 	table, untaxed, whole := v.taxTable(), TaxClass{Rate: ZeroRate}, Tax{Net: c.Net, Tax: c.Tax}
+	if v.hasAmbiguousBases(c.Net) {
+		return []Tax{whole}
+	}
 	for _, t := range table {
 		if t.Rate == ZeroRate && (t.BuyerOwesTax() || len(table) == 1) {
 			untaxed = t.TaxClass
@@ -194,6 +197,17 @@ func (v invoice) splitTax(c Calculation) []Tax {
 		}
 	}
 	return []Tax{whole}
+}
+
+// hasAmbiguousBases reports whether two equal taxes with different names, such as a federal and a state tax, may apply
+// either to the same part of net or to two parts of the same size.
+func (v invoice) hasAmbiguousBases(net int64) bool {
+	lines := slices.DeleteFunc(slices.Clone(v.Totals), func(l doc.TotalLine) bool { return !isTax(l) || l.Rate == "" })
+	taxes := v.taxLines()
+	if len(taxes) != 2 || taxes[0] != taxes[1] || lines[0].Label == lines[1].Label {
+		return false
+	}
+	return taxes[0].Tax != 0 && taxes[0].Net != 0 && 2*value.Abs(taxes[0].Net) <= value.Abs(net)
 }
 
 // withNetsOf returns taxes with the net amounts of items, if both have the same tax in each class. The base of a tax

@@ -67,3 +67,23 @@ func TestEarlierReleaseKeepsItsRateAfterADiscount(t *testing.T) {
 		}
 	}
 }
+
+func TestEqualTaxesOnHalfTheNetTotalHaveNoRate(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ net, gross, want string }{{"500.00", "590.00", "18"}, {"1000.00", "1090.00", ""}} {
+		got := totals.Of(&doc.Result{
+			Type: doc.TypeBooked,
+			Fields: []doc.Field{
+				{Name: "net_total", Value: c.net}, {Name: "tax_total", Value: "90.00"}, {Name: "gross_total", Value: c.gross},
+			},
+			Totals: []doc.TotalLine{
+				{Role: doc.TotalItems, Amount: c.net},
+				{Role: doc.TotalTax, Label: "CGST 9%", Amount: "45.00", Rate: "9", Base: "500.00"},
+				{Role: doc.TotalTax, Label: "SGST 9%", Amount: "45.00", Rate: "9", Base: "500.00"},
+			},
+		}).Taxes
+		if len(got) != 1 || got[0].Rate != c.want {
+			t.Errorf("net total %s: got %v, want the rate %q", c.net, got, c.want)
+		}
+	}
+}

@@ -41,14 +41,18 @@ func (r *reader) holdUnexplainedAmounts(fs []doc.Field, reading *template.Readin
 	}
 }
 
-// includesUnlikelyTax reports whether the tax in total exceeds every usual rate, and its row does not name a tax. Such an
-// amount is something else, such as arrears.
+// includesUnlikelyTax reports whether the tax in total is probably something else: a duty, or an amount such as arrears
+// that exceeds every usual rate on a row that names no tax.
 func (r *reader) includesUnlikelyTax(total doc.Field) bool {
 	const maxPercent = 35
 	_, tax, _ := r.netTaxGross()
 	at, isPrinted := r.sourceAmount(tax)
-	return isPrinted && minorUnits(tax) > 0 && 100*minorUnits(tax) > maxPercent*(minorUnits(total)-minorUnits(tax)) &&
-		!r.taxes.HasKeywordNear(at.Row, 0)
+	if !isPrinted || minorUnits(tax) <= 0 {
+		return false
+	}
+	isDuty := locale.HasPrefix("duties", r.text(at)) && len(r.page.CandidatesOnRow(at.Row, doc.Money)) == 1
+	isTooHigh := 100*minorUnits(tax) > maxPercent*(minorUnits(total)-minorUnits(tax))
+	return isDuty || isTooHigh && !r.taxes.HasKeywordNear(at.Row, 0)
 }
 
 // isKnownAmount reports whether a confirmed invoice had an amount under the label of c, which is among near.
