@@ -132,7 +132,7 @@ func (p trueBookingRun) submit(v *invoicetest.Invoice) *generatedInvoice {
 func (p trueBookingRun) reviewIfWaiting(v *generatedInvoice) error {
 	switch v.record = p.processed(v.record.ID); {
 	case v.record.Result == nil:
-		return fmt.Errorf("the file was not read: %+v", v.record.Reason)
+		return fmt.Errorf("the file was not read: %w", v.record.Reason)
 	case v.record.State == doc.StateDone:
 		v.history += "\nfinished without review"
 		p.effective["finished"]++

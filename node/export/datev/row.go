@@ -6,9 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/export/booking"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/export/booking"
 )
 
 // columnNames returns the 125 column names of format version 13, in order and encoded as Windows-1252.
