@@ -152,7 +152,8 @@ func (f *usageFollower) readLog(ctx context.Context, node string, position, head
 	if err != nil {
 		return err
 	}
-	defer background.Sleep(ctx, min(listPauseFactor*time.Since(began), upkeepPeriod))
+	pause := min(listPauseFactor*time.Since(began), upkeepPeriod) // in proportion to the listing alone
+	defer background.Sleep(ctx, pause)
 	since, wasBehind := f.behind[node]
 	isComplete := len(keys) > 0 || position >= head
 	for batch := range slices.Chunk(keys, usageBatch) {
