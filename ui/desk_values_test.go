@@ -135,6 +135,7 @@ func TestReview_AwayIsSaid(t *testing.T) {
 	c.do("the line is cut", chromedp.Evaluate[chromedp.Void](`void (() => { const ask = window.fetch; window.cut = true; window.fetch = (to, how) => (window.cut ? Promise.reject(new TypeError('cut')) : ask(to, how)); })()`))
 	worked := map[doc.ID]bool{}
 	for range 3 {
+		c.until("an undecided document is shown", `document.querySelector('[data-desk]:not([data-decided-now])') !== null`)
 		c.settle()
 		worked[c.current()] = true
 		c.do("approve, five times in a hurry", chromedp.Evaluate[chromedp.Void](`void (() => {

@@ -120,6 +120,16 @@ export const empty = () => new Promise((done) => {
   look();
 });
 
+/**
+ * Waits until the node has every decision, or until an attempt to send one has failed.
+ * @returns {Promise<boolean>} whether the node has every decision
+ */
+export const delivered = () => new Promise((done) => {
+  const check = () => { if (!waiting.size || tries > 0) { listeners.delete(check); done(!waiting.size); } };
+  listeners.add(check);
+  check();
+});
+
 async function send() {
   if (busy || isSignedOut()) return; // back is called after signing in
   busy = true;

@@ -2,7 +2,7 @@
 // their pictures, while a person works on the one before.
 import { onEvent } from '../live.js';
 import { reportUnauthorized, whenSignedIn } from '../session.js';
-import { decided, empty, late, requestTimeout, unheard } from './outbox.js';
+import { decided, delivered, late, requestTimeout, unheard } from './outbox.js';
 import { afterPaint } from './paint.js';
 import { addresses, forget, place, prefetchHeader, shown } from './pictures.js';
 import { prepareDocument } from './prepare.js';
@@ -126,7 +126,7 @@ const mayBeOutdated = ({ desk, isReturned }) => !isReturned && !('decided' in de
  */
 async function reevaluate(found, wish) {
   const timeout = new Promise((done) => { setTimeout(done, savePatience, false); });
-  if (late(savePatience) || !await Promise.race([empty().then(() => true), timeout])) return found;
+  if (late(savePatience) || !await Promise.race([delivered(), timeout])) return found;
   const address = `/api/v1/documents/${found.id}/claim`;
   const latest = await fetch(`${address}?reevaluate=true`, { method: 'PUT', signal: AbortSignal.timeout(reevaluationTimeout) })
     .then((answer) => (answer.ok ? answer.json() : null)).catch(() => null);
