@@ -295,7 +295,9 @@ func (v invoice) withSingleRate(whole Tax) Tax {
 // isImpliedTax reports whether t.Tax, the difference between the totals of an invoice without a tax amount, is its tax.
 func (v invoice) isImpliedTax(t Tax) bool {
 	isUsual := t.Net != 0 && t.percent() > minImpliedRate-0.25 && t.percent() < maxImpliedRate+0.25
-	return isUsual && v.withSingleRate(t).fitsRate(1)
+	// An e-invoice defines its totals as excluding and including tax, so their difference needs no rate.
+	isDefined := v.field(FieldNet).Source == doc.FromXML && v.field(FieldGross).Source == doc.FromXML
+	return isUsual && (isDefined || v.withSingleRate(t).fitsRate(1))
 }
 
 // ListedTax returns the sum of the tax table of r in the unit of its calculation, or false if it lists no amount.

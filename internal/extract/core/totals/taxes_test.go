@@ -87,3 +87,16 @@ func TestEqualTaxesOnHalfTheNetTotalHaveNoRate(t *testing.T) {
 		}
 	}
 }
+
+func TestTotalsOfAnEInvoiceImplyItsTaxButNoRate(t *testing.T) {
+	t.Parallel()
+	for source, want := range map[doc.Source]int64{doc.FromXML: 190, doc.FromText: 0} {
+		r := &doc.Result{Type: doc.TypeBooked, Totals: []doc.TotalLine{}, Fields: []doc.Field{
+			{Name: "net_total", Value: "10.00", Source: source}, {Name: "gross_total", Value: "11.90", Source: source},
+		}}
+		totals.Store(r)
+		if c := totals.Of(r); c.Tax != want || c.TotalGap != 190-want || c.Taxes[0].Rate == "19" {
+			t.Errorf("from %s: got %+v, want the tax %d without a rate", source, c, want)
+		}
+	}
+}
