@@ -73,14 +73,20 @@ func TestLocalModelReadsInTheBackground(t *testing.T) {
 		t.Errorf("after approval the invoice is %s with the answers %+v", r.State, r.Result.Asked)
 	}
 
-	// An invoice that needs review anyway does not wait for the model. An emergency stop leaves it to be retried.
+	// An invoice that needs review anyway does not wait for the model. An emergency stop leaves it in the queue.
 	waiting := submit(2, "STORNIERT")
 	if waiting.State != doc.StateReview || !waiting.AwaitsLocalModel() {
 		t.Fatalf("the cancelled invoice is %s, want it in review while the model is busy", waiting.State)
 	}
 	p.ask(http.MethodPost, "/api/v1/cloud/stop", "", http.StatusNoContent, nil)
-	if r := answered(waiting.ID); r.State != doc.StateReview || r.Result.Unanswered != "cpu" {
+	p.until("the stop has ended the request", func() bool { return p.record(waiting.ID).Result.Unanswered == "cpu" })
+	if r := p.record(waiting.ID); r.State != doc.StateReview || !r.AwaitsModel() {
 		t.Errorf("after the stop the invoice is %s: %+v", r.State, r.Result)
+	}
+	p.ask(http.MethodDelete, "/api/v1/cloud/stop", "", http.StatusNoContent, nil)
+	totals <- "357,00"
+	if r := answered(waiting.ID); r.State != doc.StateReview || r.Result.Unanswered != "" || r.Result.Usage.LocalTokens == 0 {
+		t.Errorf("after resuming the invoice is %s: %+v", r.State, r.Result)
 	}
 }
 
