@@ -36,7 +36,7 @@ var backlogStates = map[Status][]doc.State{
 	AwaitingModel: {doc.StateReading, doc.StateHeld, doc.StateReview},
 }
 
-// BacklogStates returns the states that the documents of the backlog s may have, or nil if s is no backlog.
+// BacklogStates returns the states that the documents of the backlog s may have, or nil if s is not a backlog.
 func (s Status) BacklogStates() []doc.State { return backlogStates[s] }
 
 // Statuses lists the statuses in the order in which a filter offers them.

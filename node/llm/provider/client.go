@@ -1,5 +1,5 @@
 // Package provider is the client for language models, at a cloud provider or on a LAN server with the same protocol. It
-// builds requests to suit a model's capabilities, finds out who is at fault for a failure, and tracks outages.
+// builds requests to suit a model's capabilities, determines the cause of a failure, and tracks outages.
 //
 // It guarantees that a request is billed at most twice and sent only through the egress gate, that a response is either
 // complete or an error, and that no error repeats the provider's text, which may contain the prompt. The content

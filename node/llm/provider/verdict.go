@@ -8,7 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/budget"
 )
 
-// Verdict states who is at fault for a failed request, and so whether to repeat it.
+// Verdict states whether the provider or the document caused a failure, and whether to repeat the request.
 type Verdict int
 
 // The verdicts. With the last four, the model has answered the sample request. One such failure proves nothing against

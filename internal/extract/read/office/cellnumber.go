@@ -9,7 +9,7 @@ import (
 	"unicode"
 )
 
-// digitPattern is a number format that is no date, fraction or power of ten. Excelize misplaces the digits of such a
+// digitPattern is a number format that is not a date, fraction or power of ten. Excelize misplaces the digits of such a
 // format if text stands between them.
 type digitPattern struct {
 	whole, decimals []placeholder
