@@ -98,7 +98,7 @@ test-cluster: build $(TESTRUN)
 RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./node/compliance/... ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \
 	./node/connect ./node/connect/dial ./node/connect/oidc ./node/connect/webhook ./node/health ./node/intake ./node/members/... ./node/review/... ./node/sys/... \
 	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup blob/azure restore search/... setting wipe) \
-	$(addprefix ./node/extract/,items layout lesson locale page party site sums taxes types value) \
+	$(addprefix ./internal/extract/,find/items core/layout find/lesson core/locale find/page find/party core/site find/sums find/taxes core/types core/value) \
 	$(addprefix ./internal/extract/,core/accept read/einvoice read/office read/ocr/ticks structure/notice detect/classify find/validate find/fields find/finding find/forms)
 test-race: compiler $(TESTRUN)
 	@$(TEST_ENV) $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) -race -short -p=3 $(RACE)

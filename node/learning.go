@@ -8,10 +8,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review"

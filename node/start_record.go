@@ -7,12 +7,12 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/batches"
 	"github.com/recto-edge/recto/node/export/templates"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/llm/egress"

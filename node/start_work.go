@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"path/filepath"
 
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/reader"

@@ -3,7 +3,7 @@
 set -euo pipefail
 bin=$1
 data=${RECTO_DATA:?is not set. Set it to the folder of the data sets (docs/benchmarks.md).}
-out=node/extract/types/models
+out=internal/extract/core/types/models
 [ -d "$data" ] || { echo "RECTO_DATA names $data, which is not a folder." >&2; exit 1; }
 train() { echo; echo "\$ recto train $*"; "$bin" train --rasterise ${READINGS:+--readings "$READINGS"} "$@"; }
 train --type receipt --licence "CC BY 4.0 (SROIE, ICDAR 2019),CC0" --out $out/receipt.model "$data/sroie" "$data/my_receipts"

@@ -10,7 +10,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 )
 
 // functions are what templates can call.

@@ -151,7 +151,7 @@ func TestSentencesAreKnown(t *testing.T) {
 	german := pages.In("de")
 	files := []string{"node/doc/warning_specs.go", "internal/extract/detect/detect.go"}
 	packages := []string{
-		"node/extract", "node/extract/decode", "internal/extract/read", "internal/extract/read/einvoice",
+		"node/extract", "internal/extract/read/decode", "internal/extract/read", "internal/extract/read/einvoice",
 		"internal/extract/find", "internal/extract/check", "internal/extract/imported",
 		"node/review/suppliers", "node/review/duplicates", "node/review/ledger", "node/review", "node/auth", "node/worker",
 	}

@@ -12,10 +12,10 @@ import (
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/e2e/nodetest"
-	"github.com/recto-edge/recto/node/extract/template"
 )
 
 const seriesFiles = "testdata/series"

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
 // storageBill returns a bill without tax. lines are pairs of a label and an amount; "|" leaves a gap.

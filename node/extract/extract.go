@@ -26,12 +26,12 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/internal/extract/read"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
+	"github.com/recto-edge/recto/internal/extract/read/symbol"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/structured/symbol"
 )
 
 // Recogniser reads the words of a picture.

@@ -2,9 +2,9 @@ package extract
 
 import (
 	"github.com/recto-edge/recto/internal/extract/check"
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/find/party"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/party"
-	"github.com/recto-edge/recto/node/extract/site"
 )
 
 // ApplyMasterData applies your organisation's master data (its companies and suppliers) to the extraction result out. It

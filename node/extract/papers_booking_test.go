@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/booking"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // testBooking checks that the booking of the invoice p has the amounts of its fields and its stored calculation.

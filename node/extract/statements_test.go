@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 const germanStatement = `

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
+	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/template"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // traderInvoice is from a sole trader without a VAT ID, whose labels the rules do not know.

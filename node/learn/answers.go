@@ -3,9 +3,9 @@ package learn
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // A language model's answer about a document of a user's type teaches an example of its layout, whether the document then

@@ -3,9 +3,9 @@ package learn
 import (
 	"reflect"
 
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
+	"github.com/recto-edge/recto/internal/extract/find/trust"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/trust"
 )
 
 // calibration caches the confidence maps and acceptance thresholds of a document type. Fitting them takes longer than

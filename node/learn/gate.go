@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
 // minDocumentsToReplace is the number of reviewed documents that a model needs to replace a shipped one. A model

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/review"
 )
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // How learning hears of what happens, on this member and on others.

@@ -10,9 +10,9 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
+	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 

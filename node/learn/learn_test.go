@@ -14,8 +14,8 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
-	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
 // remembered is the vendor memory of a type, with the documents that it was made from. It is immutable.

@@ -16,7 +16,7 @@ import (
 // Folders of the fixtures.
 const (
 	accountingFiles = "testdata/accounting/"
-	mailFiles       = "../extract/decode/testdata/mail/"
+	mailFiles       = "../../internal/extract/read/decode/testdata/mail/"
 	listFiles       = "../review/suppliers/list/testdata/"
 )
 

@@ -5,11 +5,11 @@ import (
 	"os"
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
+	"github.com/recto-edge/recto/internal/extract/find/trust"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/trust"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // DefaultTarget is the accuracy target for accepted values until an admin changes it: at most 4 errors in 100,

@@ -16,12 +16,12 @@ import (
 	"github.com/recto-edge/recto/embedded/onnx"
 	"github.com/recto-edge/recto/embedded/pdfium"
 	"github.com/recto-edge/recto/embedded/wasmcode"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/internal/extract/read/ocr"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/tesseract"
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/reader/limits"
 )
 

@@ -6,8 +6,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/suppliers/list"
 )
 

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
+	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/template"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 )

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // labelsOf gives the canonical labels that c says of the fields it names.

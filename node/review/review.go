@@ -12,10 +12,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/review/decision"
 )

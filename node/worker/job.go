@@ -8,9 +8,9 @@ import (
 	"io"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/store/queue"

@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/reader"
 )
 

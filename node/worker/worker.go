@@ -13,10 +13,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/cache"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/store/blob"

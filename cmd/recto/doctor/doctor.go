@@ -17,11 +17,11 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/health"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/blob"

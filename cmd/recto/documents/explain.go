@@ -9,11 +9,11 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // cellPath matches a row such as items[2] or a cell such as items[2].unit_price, as in doc.Result.UnverifiedFields.

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
 

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/reader"
 )
 

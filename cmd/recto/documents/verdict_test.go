@@ -7,9 +7,9 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 func noAdvice(doc.FieldSpec) string { return "" }

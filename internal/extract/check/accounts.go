@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // Fields of an invoice that hold accounts. The invoice type declares only the first.

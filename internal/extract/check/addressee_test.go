@@ -3,9 +3,9 @@ package check
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 )
 
 func TestCompanyOnPage(t *testing.T) {

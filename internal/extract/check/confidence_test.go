@@ -3,8 +3,8 @@ package check
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
 func TestCalibrateUnverified(t *testing.T) {

@@ -4,15 +4,15 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/internal/extract/find/statement"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // maxQuote bounds the printed text in an entry of evidence, in characters.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/read/symbol"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/structured/symbol"
 )
 
 // TestOfDocument: a code for payment is believed as far as the page ties it to the document.

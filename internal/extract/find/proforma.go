@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // The fields of a notice that only a pro forma invoice or another payment request has.

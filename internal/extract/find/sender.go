@@ -2,9 +2,9 @@ package find
 
 import (
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/find/party"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/party"
-	"github.com/recto-edge/recto/node/extract/site"
 )
 
 // sellerTaxNo is the field of the built-in invoice type that holds the seller's tax number.

@@ -3,6 +3,7 @@ package imported
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/find"
@@ -11,7 +12,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/structure/heading"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // This file raises the holds of a result whose type was imported from a JSON Schema. Package jsonschema reports them

@@ -10,9 +10,9 @@ import (
 	"path"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/internal/extract/read/einvoice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 // maxXML is the size limit of a standalone XML file, in bytes.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/read/mrz"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/legible"
+	"github.com/recto-edge/recto/internal/extract/read/symbol"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/structured/symbol"
 )
 
 // Facts is what is known about a document before its words are interpreted.

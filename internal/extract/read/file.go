@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/stopwatch"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/internal/extract/read/einvoice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 // File is the content of one file.

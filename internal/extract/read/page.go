@@ -9,12 +9,12 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/core/stopwatch"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/internal/extract/read/mrz"
 	"github.com/recto-edge/recto/internal/extract/read/ocr"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // readPage reads one decoded page: its words from the text layer when that can

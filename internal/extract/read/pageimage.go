@@ -9,17 +9,17 @@ import (
 	"slices"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/stopwatch"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/internal/extract/read/ocr"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/legible"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
 	"github.com/recto-edge/recto/internal/extract/read/patchcode"
 	"github.com/recto-edge/recto/internal/extract/read/rulings"
+	"github.com/recto-edge/recto/internal/extract/read/symbol"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/structured/symbol"
 )
 
 // scannedPage is the image of a whole page with the result of OCR.

@@ -10,8 +10,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/recto-edge/recto/internal/extract/core/stopwatch"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 // sharedAtOnce is how many pages a helper is given at once: enough that asking

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"image"
 
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/internal/extract/read/ocr"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 // Picture returns page n as JPEG, turned clockwise and at most width pixels wide. A width of 0 sets no limit.

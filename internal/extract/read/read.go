@@ -9,9 +9,9 @@ import (
 	"context"
 	"image"
 
+	"github.com/recto-edge/recto/internal/extract/read/decode"
+	"github.com/recto-edge/recto/internal/extract/read/symbol"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
-	"github.com/recto-edge/recto/node/extract/structured/symbol"
 )
 
 // Recogniser reads the words of an image. It returns the clockwise rotation, in degrees, that makes the image upright.

@@ -13,8 +13,8 @@ import (
 	"golang.org/x/image/draw"
 
 	"github.com/recto-edge/recto/internal/extract/core/direction"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 const (

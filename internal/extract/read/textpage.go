@@ -7,11 +7,11 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/core/stopwatch"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/grey"
 	"github.com/recto-edge/recto/internal/extract/read/patchcode"
+	"github.com/recto-edge/recto/internal/extract/read/symbol"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
-	"github.com/recto-edge/recto/node/extract/structured/symbol"
 )
 
 // pageSource is a decoded page of an open file.

@@ -3,8 +3,8 @@ package structure
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // Alignment holds the columns of printed rows, for readers that work row by row. Without its empty cells, a reader cannot

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"sync/atomic"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
 )
 
 // maxAnalysedPages bounds the memory of a Pending analysis. Longer files are mostly batches.

@@ -7,9 +7,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/internal/extract/core/direction"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // Cell is a table cell, or the text of another Block.

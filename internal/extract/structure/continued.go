@@ -4,9 +4,9 @@ import (
 	"slices"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // Joiner joins the parts of blocks that continue over pages. The zero value is ready for a document's first page.

@@ -3,9 +3,9 @@ package structure
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // This file relates tables to the rows and tokens of package layout, which the extraction rules work on.

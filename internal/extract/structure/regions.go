@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // Running text in columns is read column by column. Other text that stands side by side, such as labels and their values,

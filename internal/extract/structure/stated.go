@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
 )
 
 // arrangeStated returns the blocks that the file states, with the words of the page that lie in each cell.

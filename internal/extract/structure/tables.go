@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // MinCells is the number of cells from which a line looks like a row of a table.

@@ -12,9 +12,9 @@ import (
 
 // hintHomes lists the files and packages that may read FieldSpec.Hint.
 var hintHomes = []string{
-	"node/doc/hint.go",             // maps hints to roles
-	"node/api/doctypes",            // the type editor displays and edits hints
-	"node/extract/page/aliases.go", // the deprecated FieldWithHint takes a hint
+	"node/doc/hint.go",                      // maps hints to roles
+	"node/api/doctypes",                     // the type editor displays and edits hints
+	"internal/extract/find/page/aliases.go", // the deprecated FieldWithHint takes a hint
 }
 
 // TestCodeUsesRolesInsteadOfHints fails if other code reads a field's hint, or sets it to a string literal.

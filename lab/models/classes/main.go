@@ -19,9 +19,9 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/learn/training"
 )

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/ui"
 )
 

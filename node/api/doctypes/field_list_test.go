@@ -3,9 +3,9 @@ package doctypes
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 func TestSchemaOf(t *testing.T) {

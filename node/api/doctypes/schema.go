@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/ui"
 )
 

@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/ui"
 )
 

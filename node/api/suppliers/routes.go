@@ -9,11 +9,11 @@ import (
 	"context"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 )
 
 // CompanyStore manages the organisation's own companies.

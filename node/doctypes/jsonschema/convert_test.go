@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // pydanticSchema has the form that Pydantic 2 writes.

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // LoadTypes returns the built-in document types, and those that the *.json files in dir define or describe as a JSON

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // Limits of a schema. All but MaxSize apply after references have been replaced by their definitions.

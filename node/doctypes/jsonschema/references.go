@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 )
 
 const defsPrefix = "#/$defs/"

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // FromJSON returns the doc.Field.Value for v, one JSON value of a field or column. Null and "" both give "".

@@ -20,13 +20,13 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/templates"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/setting"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/internal/extract/core/site"
 )
 
 func TestInvoiceBookedWithOwnNumber(t *testing.T) {

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
 	"github.com/recto-edge/recto/node/export/invoicekind"
-	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/internal/derive"
 )
 

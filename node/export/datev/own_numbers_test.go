@@ -3,8 +3,8 @@ package datev
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )
 

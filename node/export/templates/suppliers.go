@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export"
 	"github.com/recto-edge/recto/node/export/datev"
-	"github.com/recto-edge/recto/node/extract/site"
 )
 
 // maxCachedSuppliers bounds the memory of a supplierFinder.

@@ -15,11 +15,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/accounting"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/export"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 

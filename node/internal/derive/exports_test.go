@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export"
@@ -17,7 +18,6 @@ import (
 	"github.com/recto-edge/recto/node/export/datev"
 	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/export/ubl"
-	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/internal/derive"
 	"github.com/recto-edge/recto/node/store/setting/settingtest"
 )

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/learn/eval"
 )
 

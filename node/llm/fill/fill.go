@@ -18,11 +18,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
+	"github.com/recto-edge/recto/internal/extract/find/trust"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/trust"
 	"github.com/recto-edge/recto/node/llm/request"
 )
 

@@ -11,10 +11,10 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/find/trust"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/trust"
-	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/llm/provider"

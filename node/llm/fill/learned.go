@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
+	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/template"
-	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 

@@ -17,11 +17,11 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/internal/extract/find/induction/seriestest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/extract/value"
 	filereader "github.com/recto-edge/recto/node/reader"
 )
 

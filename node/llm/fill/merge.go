@@ -7,12 +7,12 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/check/final"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/internal/extract/structure/heading"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 	"github.com/recto-edge/recto/node/llm/request"
 )

@@ -3,8 +3,8 @@ package fill_test
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 func TestNumber_ModelsNumberIsAcceptedIfThePageIntroducesIt(t *testing.T) {

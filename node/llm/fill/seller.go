@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/party"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/party"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // supportsSeller reports whether the page supports answer a as the name of the seller.

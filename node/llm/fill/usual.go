@@ -2,9 +2,9 @@ package fill
 
 import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/trust"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/trust"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // acceptUsualValues accepts an unverified currency or country if reviews show that the organisation's documents

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
 

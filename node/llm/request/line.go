@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/direction"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/llm/prompt"
 	"github.com/recto-edge/recto/node/llm/redact"
 )

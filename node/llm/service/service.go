@@ -15,10 +15,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	masterdata "github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
-	masterdata "github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/burst"
 	"github.com/recto-edge/recto/node/llm/egress"

@@ -7,10 +7,10 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/invoiceno"
-	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 

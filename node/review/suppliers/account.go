@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 )
 
 // Fields that hold the account to pay.

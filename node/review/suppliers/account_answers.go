@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 

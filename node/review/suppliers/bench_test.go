@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 )
 
 func generatedIBAN(i int) string {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 )
 
 // exclude makes the directory ignore the document r in the invoice history, so that r cannot confirm its own bank

@@ -5,10 +5,10 @@ import (
 	"context"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sample"
-	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // companyFromConfig converts a company from the configuration to a site.Company.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 )
 
 // directory combines the registered suppliers with the history of invoices. People's edits take precedence over

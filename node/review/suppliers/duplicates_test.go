@@ -4,8 +4,8 @@ import (
 	"log/slog"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/duplicates"
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"

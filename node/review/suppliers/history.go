@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/internal/codec"
 )
 

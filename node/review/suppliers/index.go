@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // Prefixes of the keys by which suppliers and invoices are looked up.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/internal/extract/core/site"
 )
 
 // mergeWithEarlier returns a newly imported supplier list, extended with the suppliers and details that only the

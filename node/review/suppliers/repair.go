@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 

@@ -15,9 +15,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/store/setting"

@@ -3,7 +3,7 @@ package suppliers
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/internal/extract/core/site"
 )
 
 // The number of unrelated sellers that must print a number before it identifies none of them. A VAT ID needs more,

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/ledger"
 	"github.com/recto-edge/recto/node/review/ledger/ledgertest"
 )

@@ -11,8 +11,8 @@ import (
 	"io"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/store/setting"
 )
 

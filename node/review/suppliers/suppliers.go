@@ -13,8 +13,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/review/ledger"
 )
 

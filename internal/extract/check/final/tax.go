@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // printedRates returns the rates that are printed for the tax. If the tax total itself is not printed, every percentage

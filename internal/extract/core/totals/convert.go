@@ -3,8 +3,8 @@ package totals
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // term is an amount that follows the tax. field is empty if no flat field states the amount.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // isLegacy reports whether a release up to 0.12.0 extracted the invoice. Those releases stored no lines.

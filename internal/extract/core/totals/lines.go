@@ -3,8 +3,8 @@ package totals
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // lineWriter writes the lines of a conversion. It reuses the stored lines whose amounts have not changed, so that they

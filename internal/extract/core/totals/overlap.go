@@ -3,8 +3,8 @@ package totals
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // combineOverlapping turns taxes whose bases overlap, such as a federal and a state tax, into separate shares of net.

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // The tax categories (UNTDID 5305) in which the buyer owes the tax.

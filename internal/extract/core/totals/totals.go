@@ -7,8 +7,8 @@ package totals
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // MaxRounding is the largest difference, in cents, that counts as rounding. Some countries round totals to whole units.

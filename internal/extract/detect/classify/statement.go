@@ -1,9 +1,9 @@
 package classify
 
 import (
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // isDetectedByRule reports whether t is a built-in type that rules detect instead of the classifier: notices,

@@ -3,8 +3,8 @@ package split
 import (
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // minDistinctive is the length from which a number is unlikely to be part of another.

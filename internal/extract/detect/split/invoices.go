@@ -7,15 +7,15 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/internal/extract/structure/heading"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // This file reads each page as an invoice of its own. A heading, a number and a total outweigh the learned model

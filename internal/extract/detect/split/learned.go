@@ -7,8 +7,8 @@ import (
 	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/detect/linear"
+	"github.com/recto-edge/recto/internal/extract/find/trees"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/trees"
 )
 
 // Boundaries is a learned model of where documents end without a sheet: a

@@ -5,8 +5,8 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/lookup"
 	"github.com/recto-edge/recto/internal/extract/find/statement"
+	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/template"
 )
 
 // FindDocuments returns the documents that the pages of a file show by themselves.

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/page"
+	"github.com/recto-edge/recto/internal/extract/find/taxes"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/taxes"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // totalEvidence records the evidence for and against an amount being the document's total. A single cross-check

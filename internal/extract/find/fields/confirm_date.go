@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/page"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // confirmDate cross-checks that the extracted date f is the date of the document itself. fs holds all extracted

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/page"
+	"github.com/recto-edge/recto/internal/extract/find/sums"
+	"github.com/recto-edge/recto/internal/extract/find/taxes"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/sums"
-	"github.com/recto-edge/recto/node/extract/taxes"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // amountDueConfirmed reports whether the extracted amount due is consistent with the total. The total must already

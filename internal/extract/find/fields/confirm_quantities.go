@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find/forms"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // confirmQuantities records whether the page confirms the delivered quantities among fs, the fields of a document of

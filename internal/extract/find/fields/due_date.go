@@ -2,10 +2,10 @@ package fields
 
 import (
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/find/page"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/page"
 )
 
 // termsConfidence is the confidence in a due date that is calculated from the payment terms.

@@ -3,9 +3,9 @@ package fields
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/find/page"
 )
 
 // orderReferenceField is the name of the invoice's field for the customer's order.

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // golden is a document as lines with boxes, and what stands on it.

@@ -3,9 +3,9 @@ package fields
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
 // TestDayProven: a day is the document's where its place says so better than that of any other does.

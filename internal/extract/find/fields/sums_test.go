@@ -3,8 +3,8 @@ package fields
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/find/page"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/page"
 )
 
 // TestProvenChanges: what a sum needs is an answer though something learned thinks it unlikely, if it is an

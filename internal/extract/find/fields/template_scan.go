@@ -3,9 +3,9 @@ package fields
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/template"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // A template shows where a value stands, but not that OCR read the value correctly.

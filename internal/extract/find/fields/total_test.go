@@ -3,8 +3,8 @@ package fields
 import (
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/find/page"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/page"
 )
 
 // TestLikelyEnough: a field that each document has is answered by the one candidate that

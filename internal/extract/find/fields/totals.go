@@ -3,12 +3,12 @@ package fields
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/page"
+	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/template"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // totalLines returns the calculation that leads to fs, the final fields of an invoice. reading is nil if no template was

@@ -4,12 +4,12 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/page"
+	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/template"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // currencyUnit is one unit of a currency in hundredths. Smaller differences are rounding.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // Users and documents often use different words or languages for the same field. words.json lists synonyms in

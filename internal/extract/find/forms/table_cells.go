@@ -3,8 +3,8 @@ package forms
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/structure"
-	"github.com/recto-edge/recto/node/extract/layout"
 )
 
 // Where a file states the cells of a table, or ruling lines divide them, they are not inferred from positions again.

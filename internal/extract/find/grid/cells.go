@@ -3,9 +3,9 @@ package grid
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
 )
 
 // This file uses the cells of a table that the file states or that ruling lines divide. Readings of earlier releases

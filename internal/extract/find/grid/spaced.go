@@ -3,9 +3,9 @@ package grid
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // This file reads tables whose cells are separated only by spaces, so that they do not stand below their headings.

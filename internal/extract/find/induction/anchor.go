@@ -3,7 +3,7 @@ package induction
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // relation states how the first word of a value is reached from its anchor.

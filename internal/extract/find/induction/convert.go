@@ -8,9 +8,9 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // conversions is a set of ways in which printed text becomes a value, with one bit for each.

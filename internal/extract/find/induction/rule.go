@@ -3,8 +3,8 @@ package induction
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // This file decides which rules the examples of a layout support. A rule that two examples list was learned from either

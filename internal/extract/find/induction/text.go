@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // This file compares the text that is no value with that of the examples. New text may hold a value that has been absent

@@ -8,8 +8,8 @@ package mapping
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // minGuesses is the number of guessed matches from which a schema is worth a reading as a built-in type.

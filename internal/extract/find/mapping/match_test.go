@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract/types"
 )
 
 // importNames returns the type of a schema with the given string properties, such as "vendor.name" or "items[].price".

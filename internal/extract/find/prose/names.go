@@ -4,11 +4,11 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/page"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // NameAt extracts the person or company name that a label points to in running text. It returns at most one

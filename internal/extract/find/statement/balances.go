@@ -3,8 +3,8 @@ package statement
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // balanceLine is a labelled balance.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // transaction is one entry of the table, which may take several lines.

@@ -3,8 +3,8 @@ package statement
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/find/grid"
-	"github.com/recto-edge/recto/node/extract/layout"
 )
 
 const (

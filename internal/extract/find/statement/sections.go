@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // scanSection reports whether a row is a heading such as "Deposits and additions", and if so starts that section.

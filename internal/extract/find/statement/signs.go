@@ -3,7 +3,7 @@ package statement
 import (
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // inferSigns signs the transactions that have neither a mark nor a debit or credit column. The running balance

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 //go:embed words.json

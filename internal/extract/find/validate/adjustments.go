@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/totals"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // adjustments lists, for each total of an invoice, the signed amounts that only e-invoices state and that are part

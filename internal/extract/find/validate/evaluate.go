@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // cashStep is the smallest coin, in hundredths, and cashOff the largest difference that rounding to it causes.

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/read/markup"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // paymentTerm is one payment term of an invoice: a due date, possibly with an early payment discount.

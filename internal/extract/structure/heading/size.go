@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // ruler measures the type size of words relative to the body text of their page. The box of a word usually covers

@@ -1,10 +1,10 @@
 package notice
 
 import (
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/structure/heading"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // AccountStatement is the kind of notice that lists a customer's invoices and payments.

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/core/direction"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/internal/extract/structure/notice"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // headed makes a line of a page as high as a heading.

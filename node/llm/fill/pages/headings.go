@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // This file compares the columns of a table with the headings above them.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 )
 
 // wordAt is the position of a word in layout.Text.

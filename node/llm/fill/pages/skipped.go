@@ -4,9 +4,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/locale"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // This file finds the rows that a model has skipped. Such a row is reported as an error, so the test is stricter than the

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // slashedAccount matches a domestic account number whose bank code follows a slash.

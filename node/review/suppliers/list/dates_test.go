@@ -3,7 +3,7 @@ package list_test
 import (
 	"testing"
 
-	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/node/review/suppliers/list"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 )
 
 // resolveDependencies corrects the mapping of columns to supplier fields where one column's meaning depends on

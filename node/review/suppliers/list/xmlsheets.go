@@ -7,10 +7,10 @@ import (
 	"io"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read/markup"
 	"github.com/recto-edge/recto/internal/extract/read/office"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // maxSheetRows bounds the row numbers and repeat counts in a sheet, so that their sums cannot overflow.

@@ -3,8 +3,8 @@ package legible
 import (
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 const (

@@ -7,8 +7,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // The words that represent a ticked and an empty check box on a page.

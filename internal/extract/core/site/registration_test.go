@@ -1,0 +1,71 @@
+package site_test
+
+import (
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/core/site"
+)
+
+func TestSameNumber(t *testing.T) {
+	t.Parallel()
+	// The forms in a group are one number, and differ from all others.
+	groups := [][]string{
+		{"CZ71339698", "71339698", "713 39 698", "cz 7133 9698", "0071339698", "IČO: 71339698"},
+		{"CZ71339699"},
+		{"CZ00101460", "00101460", "101460"},
+		{"FR40303265045", "303 265 045", "303 265 045 00014"},
+		{"NL123456782B01", "123456782B01", "123456782"},
+		{"CHE-105.838.219 MWST", "CHE105838219", "105.838.219"},
+		{"HU12892312", "12892312-2-41"},
+		{"27AAPFU0939F1ZV"},
+		{"27AABCT0939K1Z5"},
+		{"HRB 4711", "hrb4711"},
+		{"HRA 4711"},
+	}
+	for i, x := range groups {
+		for j, y := range groups {
+			for _, a := range x {
+				for _, b := range y {
+					if got := site.SameNumber(a, b); got != (i == j) {
+						t.Errorf("SameNumber(%q, %q) = %t", a, b, got)
+					}
+				}
+			}
+		}
+	}
+	for _, pair := range [][2]string{{"NL123456782B01", "NL123456782B02"}, {"CZ12892312", "HU12892312"}, {"", ""}} {
+		if site.SameNumber(pair[0], pair[1]) {
+			t.Errorf("%q counts as one number", pair)
+		}
+	}
+}
+
+func TestIdentifiesSeller(t *testing.T) {
+	t.Parallel()
+	const own = "Vltava Media s.r.o."
+	trader := site.Supplier{Identity: site.Identity{Name: "Jan Kovář", Numbers: []string{"71339698", "25420160"}}}
+	plain := site.New([]site.Company{{Identity: site.Identity{Name: own, VAT: []string{"CZ71339698"}}}}, []site.Supplier{trader})
+	data := plain.WithSharedNumbers([]string{site.NumberKey("CZ25420160")})
+	if data.Digest() == plain.Digest() {
+		t.Error("shared numbers do not change the digest")
+	}
+	for _, tc := range []struct {
+		number, name string
+		want         bool
+	}{
+		{"713 39 698", trader.Name, false},
+		{"CZ71339698", "", false},
+		{"CZ71339698", own, true},
+		{"025420160", trader.Name, false},
+		{"26878291", trader.Name, true},
+	} {
+		if got := data.IdentifiesSeller(tc.number, tc.name); got != tc.want {
+			t.Errorf("IdentifiesSeller(%q, %q) = %t", tc.number, tc.name, got)
+		}
+	}
+	for _, number := range trader.Numbers {
+		if s := data.Sender([]site.Identifier{{Kind: site.ByNumber, Value: number, Captioned: true}}); s.Supplier != nil {
+			t.Errorf("%s identifies %s", number, s.Name)
+		}
+	}
+}

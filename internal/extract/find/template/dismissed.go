@@ -1,0 +1,264 @@
+package template
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/structure/heading"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// This file remembers the doubts that reviewers have dismissed. A sample stores one fingerprint for each: a digest of
+// the doubt's name, its field and its cause. Learning and extraction compute it from the page in the same way, so a
+// doubt returns as soon as its cause changes.
+
+// dismissalsNeeded has the warnings whose holds reviewers can dismiss for later documents, and how many approvals that takes.
+// Some suppliers mark every invoice as a copy, but one approved copy may be an exception. A cancellation and the faults of
+// a file concern only their own document.
+var dismissalsNeeded = map[doc.WarningCode]int{doc.WarnMaybeNotInvoice: 1, doc.WarnInvoiceCopy: 2}
+
+// learnDismissed returns the fingerprints of the doubts that the reviewer of s has dismissed.
+func (p *Page) learnDismissed(t doc.Type, s *Sample, c Confirmation) (out []hash) {
+	for _, f := range c.Fields {
+		if doubts := accept.DismissedDoubts(f); len(doubts) > 0 && s.Value(f.Name) != "" && !s.correctsCause(t, f) {
+			out = append(out, p.fingerprintDoubts(t, c.Fields, f, doubts)...)
+		}
+	}
+	for _, h := range c.ClearedHolds {
+		if key := fingerprintHold(h); key != 0 && s.HasValues() {
+			out = append(out, key)
+		}
+	}
+	return sortedSet(out, len(out))
+}
+
+// correctsCause reports whether the reviewer of s corrected the field f or, if f is an amount, any of the totals.
+func (s *Sample) correctsCause(t doc.Type, f doc.Field) bool {
+	a := amountFieldsOf(t)
+	return s.isCorrected(f.Name) || f.Type == doc.Money && slices.ContainsFunc([]string{a.net, a.tax, a.total, a.due}, s.isCorrected)
+}
+
+// FindDismissal returns the sample whose reviewer dismissed all present doubts about f with the same cause, or nil. f is
+// one of fs, the fields of a document of type t. A later correction of the field takes a dismissal back.
+func (m *Match) FindDismissal(t doc.Type, fs []doc.Field, f doc.Field) *Sample {
+	doubts := accept.Doubts(f)
+	if len(doubts) == 0 || !slices.ContainsFunc(m.Samples, func(s *Sample) bool { return len(s.Dismissed) > 0 }) {
+		return nil
+	}
+	keys := m.page.fingerprintDoubts(t, fs, f, doubts)
+	for _, s := range m.Samples {
+		if len(keys) == 0 || s.correctsCause(t, f) {
+			break
+		}
+		if containsAll(s.Dismissed, keys) {
+			return s
+		}
+	}
+	return nil
+}
+
+// IsDismissed reports whether reviewers approved enough documents of the same supplier and layout despite a hold with the
+// same warning and the same words. m may be nil.
+func (m *Match) IsDismissed(h doc.ReviewHold) bool { return m.DismissedBy(h) != nil }
+
+// DismissedBy returns the names, as in doc.Result.Models, of the samples whose approvals dismiss the hold h. It returns
+// nil if there are too few. m may be nil.
+func (m *Match) DismissedBy(h doc.ReviewHold) (templates []string) {
+	key := fingerprintHold(h)
+	if m == nil || !m.Certain || key == 0 {
+		return nil
+	}
+	for _, s := range m.Samples {
+		if slices.Contains(s.Dismissed, key) {
+			templates = append(templates, ModelPrefix+s.Digest())
+		}
+		if len(templates) == dismissalsNeeded[h.Warning] {
+			return templates
+		}
+	}
+	return nil
+}
+
+// fingerprintHold returns the fingerprint of h, or 0 if h cannot be dismissed.
+func fingerprintHold(h doc.ReviewHold) hash {
+	words := fixedWords(h.Quote)
+	if words == "" || dismissalsNeeded[h.Warning] == 0 {
+		return 0
+	}
+	return hashOf(string(h.Warning) + " " + words)
+}
+
+// fingerprintDoubts returns a fingerprint for each of the named doubts about f, which is one of fs. It returns nil if
+// their cause cannot be dismissed.
+func (p *Page) fingerprintDoubts(t doc.Type, fs []doc.Field, f doc.Field, doubts []string) (out []hash) {
+	spec, _ := t.Field(f.Name)
+	var cause string
+	switch {
+	case f.Type == doc.Money:
+		cause = p.describeAmount(amountFieldsOf(t), doc.Result{Fields: fs}, f, doubts)
+	case f.Type == doc.Currency:
+		cause = fmt.Sprint(f.Value, p.findCurrencies())
+	case f.Type == doc.Name:
+		cause = value.Squash(f.Value)
+	case spec.Role() == doc.RoleDocumentKind:
+		if f.Raw != "" && !doc.IsCreditCode(f.Value) { // without a heading, a credit note could not be told from an invoice
+			cause = fmt.Sprint(f.Value, fixedWords(f.Raw), digestsOf(heading.Read(p.text).Lines))
+		}
+	case f.Box != nil && (f.Type == doc.Date || f.Type == doc.Identifier):
+		cause = p.describePlace(f)
+	}
+	if cause == "" {
+		return nil
+	}
+	for _, doubt := range doubts {
+		out = append(out, hashOf(doubt+" "+f.Name+" "+cause+p.describeRival(f, doubt)))
+	}
+	return out
+}
+
+// describePlace returns the label of the number or date f, its format and the words that share its cell. It returns "" if
+// f is not on the page.
+func (p *Page) describePlace(f doc.Field) string {
+	kind := kindOf(f.Type)
+	s := firstSpan(p.spansOf(kind).all, func(s *span) bool {
+		box := s.row.BoxOf(s.at)
+		middle := (box[1] + box[3]) / 2
+		return p.pageNumber(s.page) == f.Page && box.Overlaps(*f.Box) && f.Box[1] <= middle && middle <= f.Box[3]
+	})
+	if s == nil {
+		return ""
+	}
+	label, _ := p.amountLabel(s)
+	before, after, _ := strings.Cut(s.row.TextOf(s.row.CellOf(s.at.From)), f.Raw)
+	return fmt.Sprint(label, shapeOf(kind, f.Raw), fixedWords(before), shapeOf(textSpan, after), fixedWords(after))
+}
+
+// describeRival returns the labels of the value that the page confirms instead of f, if the doubt is about that value.
+func (p *Page) describeRival(f doc.Field, doubt string) string {
+	var labels []hash
+	if doubt == accept.TemplateDisagrees.Code && len(f.Alternatives) > 0 && value.Squash(f.Alternatives[0].Value) != "" {
+		for _, o := range p.findValue(f.Type, f.Alternatives[0].Value) {
+			labels = append(labels, o.span.label)
+		}
+	}
+	return fmt.Sprint(labels)
+}
+
+// describeAmount returns the cause of the doubts about the amount f of res, or "" if the document has arrears. A zero that
+// is inferred from a phrase such as "paid by card" depends on that phrase and on the notes, which may qualify it. Any
+// other amount depends on all the amounts that neither a field nor a priced line item accounts for.
+func (p *Page) describeAmount(a amountFields, res doc.Result, f doc.Field, doubts []string) string {
+	amount := func(name string) int64 {
+		if field := res.Field(name); field != nil {
+			return value.Hundredths(field.Value)
+		}
+		return 0
+	}
+	total := amount(a.total)
+	if total <= 0 || amount(a.balance) != 0 || amount(a.due) >= total+unit {
+		return ""
+	}
+	names := map[int64]string{amount(a.tax): "tax", amount(a.net): "net"}
+	names[amount(a.due)], names[total] = "due", "total"
+	names[0] = "zero"
+	entries, itemSum, hasArrears := p.listAmounts(res.Field(a.total), names)
+	if hasArrears {
+		return ""
+	}
+	if isZero(f.Value) && accept.Has(f, accept.Inferred) && fixedWords(f.Raw) != "" && slices.Equal(doubts, []string{accept.Unconfirmed}) {
+		return fmt.Sprint("phrase ", fixedWords(f.Raw), p.listNotes(res.Field(a.total).Value))
+	}
+	if itemSum != 0 {
+		entries = append(entries, fmt.Sprint("beyond the items ", total-amount(a.tax)-itemSum))
+	}
+	if due := amount(a.due); due != 0 && total-due >= unit {
+		entries = append(entries, fmt.Sprint("deducted ", total-due))
+	}
+	return fmt.Sprint([]string{names[amount(a.net)], names[amount(a.tax)], names[amount(a.due)]}, entries)
+}
+
+// listNotes returns the sorted digests of the fixed words outside the line items and the totals. These reach from the
+// first amount to the last occurrence of the total, apart from amounts in sentences.
+func (p *Page) listNotes(total string) (words []hash) {
+	first, last := len(p.text.Rows), -1
+	for _, s := range p.findAmounts(total) {
+		if cell := s.row.CellOf(s.at.From); cell.To-cell.From >= minSentenceWords {
+			continue
+		}
+		if first = min(first, s.row.Index); amountOf(s) == value.Hundredths(total) {
+			last = max(last, s.row.Index)
+		}
+	}
+	for _, row := range p.text.Rows {
+		for _, token := range row.Tokens {
+			isOutside := row.Index < first || row.Index > last
+			if word := fixedWords(token.Text); isOutside && word != "" && !value.HasDigit(token.Text) {
+				words = append(words, hashOf(word))
+			}
+		}
+	}
+	return sortedSet(words, len(words))
+}
+
+// listAmounts describes each amount other than zero on the document by its label and its value, or by its name in names.
+// Priced line items vary, so they are only added up in itemSum, unless they exceed the total. total must not be nil.
+func (p *Page) listAmounts(total *doc.Field, names map[int64]string) (entries []string, itemSum int64, hasArrears bool) {
+	amounts, items := p.findAmounts(total.Value), map[*layout.Row]int64{}
+	for _, s := range amounts {
+		if isProduct(s) {
+			items[s.row] = amountOf(s)
+		}
+		hasArrears = hasArrears || locale.Has("previous balances", s.row.Text)
+	}
+	for _, n := range items {
+		itemSum += n
+	}
+	if itemSum >= value.Hundredths(total.Value)+unit {
+		items, itemSum = nil, 0
+	}
+	for _, s := range amounts {
+		if _, isItem := items[s.row]; isItem {
+			continue
+		}
+		label, _ := p.amountLabel(s)
+		if name, isField := names[amountOf(s)]; isField {
+			entries = append(entries, fmt.Sprint(label, " ", name))
+		} else {
+			entries = append(entries, fmt.Sprint(label, " ", amountOf(s)))
+		}
+	}
+	slices.Sort(entries)
+	return entries, itemSum, hasArrears
+}
+
+// findAmounts returns the numbers of at least one currency unit that have cents, or are printed like the total.
+func (p *Page) findAmounts(total string) []*span {
+	totals := firstAndLast(p.findValue(doc.Money, total), maxSlots)
+	return slices.DeleteFunc(slices.Clone(p.spansOf(numberSpan).all), func(s *span) bool {
+		isDate := slices.ContainsFunc(p.spansOf(dateSpan).between(s.page, s.y-p.line, s.y+p.line), func(d *span) bool {
+			return d.row == s.row && d.at.Overlaps(s.at)
+		})
+		isAmount := decimalsOf(s.text) == 2 || slices.ContainsFunc(totals, func(o occurrence) bool {
+			return o.span.page == s.page && p.isPrintedLike(s, o.span)
+		})
+		return isDate || !isAmount || value.Abs(amountOf(s)) < unit
+	})
+}
+
+func amountOf(s *span) int64 { return value.Hundredths(format{}.parseAmount(s.text)) }
+
+// fixedWords returns the words of text without the numbers and months, which vary between a supplier's documents.
+func fixedWords(text string) string {
+	var words strings.Builder
+	for w := range strings.FieldsSeq(text) {
+		if w = value.Squash(w); !value.IsMonth(w) {
+			words.WriteString(wordOf(w))
+		}
+	}
+	return words.String()
+}

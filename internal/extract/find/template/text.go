@@ -1,0 +1,247 @@
+package template
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// extent describes how far a text value or code reaches from the token at which it begins.
+type extent struct {
+	Prefix string `json:"prefix,omitempty"` // text before the value within its first token
+	Cut    string `json:"cut,omitempty"`    // the separator at which the value ends within its last token
+	Tokens int    `json:"tokens,omitempty"` // on the last line
+	Lines  int    `json:"lines,omitempty"`  // further lines
+	Whole  bool   `json:"whole,omitempty"`  // the value ends with its cell
+	Next   hash   `json:"next,omitempty"`   // the token that follows otherwise
+	Aside  hash   `json:"aside,omitempty"`  // the shape of that token if it is a number in brackets, which varies
+	Digits bool   `json:"digits,omitempty"` // the value has digits
+	Below  hash   `json:"below,omitempty"`  // the text that follows on the next line; see textBelow
+	Flows  bool   `json:"flows,omitempty"`  // the number of lines may vary; see countLines
+	// OmitsSign means that the sign before the confirmed value was no part of it, as with an arrow.
+	OmitsSign bool `json:"omits_sign,omitempty"`
+}
+
+// maxTextLines is the number of lines over which a value may continue.
+const maxTextLines = 6
+
+// isCode reports whether values of a type have a fixed number of tokens, unlike names and other free text.
+func isCode(ft doc.FieldType) bool {
+	return ft == doc.Identifier || ft == doc.VATID || ft == doc.IBAN || ft == doc.Email
+}
+
+// extentAt reports whether the normalised text want begins in the token s, and how far it reaches. cells are the
+// digests of the cells that it occupies.
+func (p *Page) extentAt(s *span, want string) (e extent, cells []hash, ok bool) {
+	row, from := s.row, s.at.From
+	first := row.Tokens[from].Squash
+	if !strings.HasPrefix(want, first) && !strings.HasPrefix(first, want) {
+		if e.Prefix = prefixBefore(s.text, first, want); e.Prefix == "" {
+			return e, nil, false
+		}
+		want = value.Squash(e.Prefix) + want
+	}
+	for ; row != nil && e.Lines < maxTextLines; e.Lines++ {
+		cell := row.CellOf(from)
+		cells = append(cells, cellKey(row, cell))
+		for k := from; k < cell.To; k++ {
+			rest, whole := strings.CutPrefix(want, row.Tokens[k].Squash)
+			if !whole {
+				if e.Cut = separatorAfter(row.Tokens[k].Text, want); e.Cut == "" {
+					return e, nil, false
+				}
+			}
+			if want = rest; want == "" || !whole {
+				next := slices.IndexFunc(row.Tokens[k+1:cell.To], func(t layout.Token) bool { return t.Squash != "" })
+				if e.Tokens, e.Whole = k+1-from, next < 0; next >= 0 {
+					e.Next, e.Aside = hashOf(row.Tokens[k+1+next].Squash), asideOf(row.Tokens[k+1+next].Text)
+				}
+				e.Below = p.textBelow(s, row)
+				return e, cells, true
+			}
+		}
+		row, from = p.cellBelow(row, from)
+	}
+	return e, nil, false
+}
+
+// asideOf returns the shape of a token such as "(4711)", or 0 for any other token.
+func asideOf(token string) hash {
+	if strings.IndexAny(token, "([") != 0 || !value.HasDigit(token) {
+		return 0
+	}
+	return shapeOf(textSpan, token)
+}
+
+// isNext reports whether t is like the token that followed the value on the sample.
+func (e extent) isNext(t layout.Token) bool {
+	return hashOf(t.Squash) == e.Next || e.Aside != 0 && asideOf(t.Text) == e.Aside
+}
+
+// prefixBefore returns the part of a token before the normalised text want, such as "No." in "No.4711", or "". The
+// part must end in punctuation, or at a change from letters to digits.
+func prefixBefore(token, squashed, want string) string {
+	if !strings.Contains(squashed, want[:1]) {
+		return ""
+	}
+	var previous rune
+	for i, r := range token {
+		if i > 0 && value.IsAlnum(r) && (!value.IsAlnum(previous) || value.IsDigit(r) && !value.IsDigit(previous)) {
+			if rest := value.Squash(token[i:]); strings.HasPrefix(want, rest) || separatorAfter(token[i:], want) != "" {
+				return token[:i]
+			}
+		}
+		previous = r
+	}
+	return ""
+}
+
+// separatorAfter returns the punctuation that follows the normalised text want at the start of a token, or "" if
+// there is none or the value contains the same character.
+func separatorAfter(token, want string) string {
+	if !strings.HasPrefix(value.Squash(token), want) {
+		return ""
+	}
+	for i, r := range token {
+		if !value.IsAlnum(r) && value.Squash(token[:i]) == want && !strings.ContainsRune(token[:i], r) {
+			return string(r)
+		}
+	}
+	return ""
+}
+
+// cellBelow returns the row and first token of the cell that continues the text beginning at a token, or nil.
+func (p *Page) cellBelow(row *layout.Row, token int) (*layout.Row, int) {
+	const maxRowsBelow = 3 // rows of a neighbouring column may lie between
+	box := row.BoxOf(layout.Span{From: token, To: row.CellOf(token).To})
+	for _, next := range p.text.Below(row, maxRowsBelow) {
+		for _, cell := range next.Cells {
+			if b := next.BoxOf(cell); layout.InColumn(b, box) && b[1]-box[3] < 2*box.H() {
+				return next, cell.From
+			}
+		}
+	}
+	return nil, 0
+}
+
+// textBelow returns the digest of the text that could continue a value on the next line, or 0. The value begins at s and
+// ends in the row last. Text with a label of its own does not count.
+func (p *Page) textBelow(s *span, last *layout.Row) hash {
+	cell := s.row.CellOf(s.at.From)
+	box, labelAt := s.row.BoxOf(layout.Span{From: s.at.From, To: cell.To}), s.row.Tokens[cell.From].Box[0]
+	followsCell := cell.From > 0 && lettersOf(value.Squash(s.row.TextOf(layout.Span{From: cell.From, To: s.at.From}))) == ""
+	if followsCell {
+		labelAt = s.row.BoxOf(s.row.CellOf(cell.From - 1))[0]
+	}
+	const maxRowsBelow = 2
+	for _, next := range p.text.Below(last, maxRowsBelow) {
+		for _, c := range next.Cells {
+			b := next.BoxOf(c)
+			if b[2] <= labelAt || b[0] >= box[2] {
+				continue
+			}
+			if b[1]-last.Box[3] > box.H() || b[0] < box[0]-box.H() && (b[2] < box[0] || followsCell) {
+				return 0
+			}
+			return keyOfLine(next.TextOf(c))
+		}
+	}
+	return 0
+}
+
+// keyOfLine returns the digest of a line's label, or else of its letters, or else of all its text.
+func keyOfLine(text string) hash {
+	label, _, _ := strings.Cut(text, ":")
+	return hashOf(cmp.Or(lettersOf(value.Squash(label)), value.Squash(text)))
+}
+
+// countLines returns the number of further lines of the text that begins at s. A text that flows ends above whatever
+// followed it on the sample.
+func (e extent) countLines(p *Page, s *span) int {
+	row, from := s.row, s.at.From
+	// If the text shares a cell with its label, or was read by OCR, the lines below it may belong to other fields.
+	hasOwnColumn := s.rank == 0 && !p.isScan()
+	for n := 0; e.Flows && row != nil && n < maxTextLines; n++ {
+		below := p.textBelow(s, row)
+		if below == 0 && n <= e.Lines || below == e.Below && (below != 0 || hasOwnColumn) {
+			return n
+		}
+		if below == 0 {
+			break
+		}
+		row, from = p.cellBelow(row, from)
+	}
+	return e.Lines
+}
+
+// read sets the value of c to the text that begins at its span.
+func (e extent) read(p *Page, ft doc.FieldType, h value.Hints, c *hit) {
+	row, from := c.span.row, c.span.at.From
+	var lines []string
+	further, isUneven := e.countLines(p, c.span), false
+	for n := 0; n <= further; n++ {
+		if row == nil {
+			c.doubtful = true
+			break
+		}
+		at := layout.Span{From: from, To: row.CellOf(from).To}
+		if n == further {
+			var usual bool
+			at.To, usual = e.end(row, at, isCode(ft))
+			c.doubtful = !usual || further > e.Lines
+		}
+		c.last, isUneven = row, isUneven || e.Flows && p.hasLargerToken(row, at, c.span)
+		lines, c.box = append(lines, row.TextOf(at)), c.box.Union(row.BoxOf(at))
+		row, from = p.cellBelow(row, from)
+	}
+	c.doubtful = c.doubtful || isUneven
+	text, prefixed := strings.CutPrefix(strings.Join(lines, "\n"), e.Prefix)
+	if last := strings.LastIndexAny(text, " \n") + 1; e.Cut != "" {
+		kept, _, _ := strings.Cut(text[last:], e.Cut)
+		text = text[:last] + kept
+	}
+	if !prefixed || !utf8.ValidString(text) || isCode(ft) && e.Digits && !value.HasDigit(text) {
+		return
+	}
+	if sign := signBefore(c.span); sign != "" && !e.OmitsSign && ft == doc.Text && e.Prefix == "" {
+		text = sign + " " + text
+	}
+	c.raw = strings.TrimRight(strings.ReplaceAll(text, "\u00ad", "-"), ",;: ")
+	if v, ok := value.Canonical(ft, c.raw, h); ok {
+		c.value = v
+	}
+}
+
+// hasLargerToken reports whether one of the tokens at is much higher than both first and the page's text, as a stamp
+// beside a value is.
+func (p *Page) hasLargerToken(row *layout.Row, at layout.Span, first *span) bool {
+	usual := max(first.row.BoxOf(first.at).H(), p.text.Heights[row.Page])
+	return slices.ContainsFunc(row.Tokens[at.From:at.To], func(t layout.Token) bool { return 2*t.Box.H() > 3*usual })
+}
+
+// end returns the end of the value on its last line, which occupies at most the tokens rest. usual is false if the
+// value does not end as it did on the sample.
+func (e extent) end(row *layout.Row, rest layout.Span, code bool) (to int, usual bool) {
+	counted := min(rest.To, rest.From+e.Tokens)
+	if code {
+		more := counted < rest.To && value.HasDigit(row.Tokens[counted].Text)
+		return counted, counted-rest.From == e.Tokens && (!e.Whole || !more)
+	}
+	if e.Whole {
+		return rest.To, true
+	}
+	for k := rest.From + 1; k < rest.To; k++ {
+		if e.isNext(row.Tokens[k]) {
+			for k > rest.From+1 && row.Tokens[k-1].Squash == "" {
+				k--
+			}
+			return k, true
+		}
+	}
+	return counted, false
+}
