@@ -173,6 +173,10 @@ func (n *Net) close() error {
 	return err
 }
 
+// creating serialises the creation of sessions. ONNX Runtime checks whether it knows a custom operator domain and
+// then registers it for the process, without a lock around both steps, so one of two concurrent first sessions fails.
+var creating sync.Mutex
+
 // newSession loads a model for runs on the caller's thread alone: Recto works
 // on several pages at once, which uses the cores better than threads within a
 // net. Pages and lines differ in size each time, so a plan of memory per shape
@@ -197,5 +201,7 @@ func newSession(m model, ownKernel bool) (*ort.DynamicAdvancedSession, error) {
 			return nil, err
 		}
 	}
+	creating.Lock()
+	defer creating.Unlock()
 	return ort.NewDynamicAdvancedSessionWithONNXData(slices.Concat(m.parts...), []string{inputName}, []string{m.output}, opts)
 }
