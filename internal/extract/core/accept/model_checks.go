@@ -14,6 +14,8 @@ var (
 	OtherHeading  = misreading("other-heading", "The value is printed below the heading of another column.")
 	CellsDiffer   = misreading("cells-differ", "A language model read other cells or rows. Recto's own reading is shown.")
 	RowMissing    = misreading("row-missing", "The page has a row that the table lacks.")
+	CellMissing   = misreading("cell-missing", "The page prints a value in a cell that the table leaves empty.")
+	TotalAsRow    = misreading("total-as-row", "The page prints this row as a total of other rows.")
 )
 
 // TotalsRow keeps a table unverified, but not the cells of its other rows.
