@@ -38,6 +38,10 @@ type Block struct {
 	HeaderRows int `json:"header_rows,omitempty"`
 	// Continued reports whether the block continues the last block of the previous page.
 	Continued bool `json:"continued,omitempty"`
+	// ContinuesRow reports whether a table's first row is the rest of the last row of the previous page.
+	ContinuesRow bool `json:"continues_row,omitempty"`
+	// AfterBlank holds the indexes of the rows that follow an empty row of a sheet, which Rows omits.
+	AfterBlank []int `json:"after_blank,omitempty"`
 }
 
 // BlockCell is a table cell, or the text of another [Block]. Its words are those of the page whose centre is in Box.
@@ -48,4 +52,8 @@ type BlockCell struct {
 	// Columns and Rows are the extent of a merged cell, and 0 otherwise. The cells that it covers are empty.
 	Columns int `json:"columns,omitempty"`
 	Rows    int `json:"rows,omitempty"`
+	// LaterRows is the number of rows that a merged cell covers on later pages.
+	LaterRows int `json:"later_rows,omitempty"`
+	// Number is the number of a spreadsheet cell, in the form of [Word.Number].
+	Number string `json:"number,omitempty"`
 }

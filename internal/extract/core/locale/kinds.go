@@ -101,6 +101,7 @@ var Kinds = map[Kind]string{
 	"salutations":         "forms of address: Mr, Frau",
 	"company words":       "generic words that are not a company name on their own: Gesellschaft, trading",
 	"carried over":        "words next to an amount that is carried over to another page",
+	"continued":           "words after a heading that a later page repeats",
 	"billed to date":      "labels of all that has been billed under a contract, which is not the total of one invoice",
 	"billed before":       "labels of what earlier invoices have billed",
 	"billed now":          "labels of what this invoice bills, after the earlier ones are deducted",
