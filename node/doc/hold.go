@@ -139,6 +139,21 @@ func (r *Result) ResetFinalCheck() {
 	r.derive(kept, r.Route)
 }
 
+// ResetTableWarnings removes the warnings about omitted rows and cells of the named table, and their holds. Call it
+// when another reader replaces the table's rows, and call DeriveRoute afterwards.
+func (r *Result) ResetTableWarnings(table string) {
+	concernsTable := func(code WarningCode, field string) bool {
+		return field == table && (code == WarnRowsOmitted || code == WarnRowsSkipped || code == WarnCellsUnreadable)
+	}
+	isStale := func(w Warning) bool { return concernsTable(w.Code, w.Params["field"]) }
+	if !slices.ContainsFunc(r.AllWarnings(), isStale) {
+		return
+	}
+	holds := append([]ReviewHold{}, r.AllHolds()...)
+	r.SetWarnings(slices.DeleteFunc(slices.Clone(r.AllWarnings()), isStale))
+	r.derive(slices.DeleteFunc(holds, func(h ReviewHold) bool { return concernsTable(h.Warning, h.Field) }), r.Route)
+}
+
 // DeferHolds marks the holds of r as deferred, provided that r has holds and all of them may be deferred. It reports
 // whether it did. Call DeriveRoute afterwards: a value that no hold covers may still require a review.
 func (r *Result) DeferHolds() bool {

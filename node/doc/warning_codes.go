@@ -93,6 +93,9 @@ const (
 
 // Warnings about extracted and entered values.
 const (
+	WarnRowsOmitted              WarningCode = "rows_omitted"
+	WarnRowsSkipped              WarningCode = "rows_skipped"
+	WarnCellsUnreadable          WarningCode = "cells_unreadable"
 	WarnValuesTruncated          WarningCode = "values_truncated"
 	WarnValueNotFound            WarningCode = "value_not_found"
 	WarnCorrectionContradicted   WarningCode = "correction_contradicted"

@@ -264,6 +264,18 @@ var warningSpecs = map[WarningCode]warningSpec{
 		format: "The e-invoice has too many attachments to list. The others are only in the original file.",
 	},
 
+	WarnRowsOmitted: {
+		hold: HoldIncomplete, params: []string{"field", "count", "page", "quote"},
+		format: "%s: rows could not be read and are missing (%d, the first on page %d: %q)",
+	},
+	WarnRowsSkipped: {
+		hold: noHold, params: []string{"field", "count", "page", "quote"},
+		format: "%s: totals, group headings or remarks were left out (%d, the first on page %d: %q)",
+	},
+	WarnCellsUnreadable: {
+		hold: HoldConflictingValues, params: []string{"field", "count", "page", "quote"},
+		format: "%s: cells do not fit the type of their column and were left empty (%d, the first on page %d: %q)",
+	},
 	WarnValuesTruncated: {
 		hold: HoldIncomplete, params: []string{"kept", "count"},
 		format: "only the first %d of %d values were kept; others may be missing",

@@ -96,6 +96,7 @@ var Kinds = map[Kind]string{
 	"proforma":            "headings of pro forma invoices, which resemble invoices but request no payment",
 	"sums":                "words that begin a totals row",
 	"subtotals":           "words that begin a subtotal row",
+	"empty cells":         "what a table cell says instead of a value",
 	"with or without":     "words before a tax name that state whether an amount includes the tax",
 	"post boxes":          "words before a post office box number",
 	"salutations":         "forms of address: Mr, Frau",
