@@ -48,7 +48,7 @@ func (r Rule) shortFile() string {
 }
 
 // excludedPackages are not instrumented: they read files and images, or weigh what the rules found.
-var excludedPackages = []string{"decode", "read", "split", "accept", "trust", "trees", "types", "testdata"}
+var excludedPackages = []string{"read", "split", "accept", "trust", "trees", "types", "testdata"}
 
 // instrument writes to outDir a copy of each extraction source file under root in which rules can be disabled, and
 // a go build overlay that substitutes the copies. It returns the rules and the overlay's path.
@@ -75,6 +75,9 @@ func instrument(root, outDir string, o options) (rules []Rule, overlay string, e
 		source, err := os.ReadFile(path)
 		if err != nil {
 			return err
+		}
+		if bytes.HasPrefix(source, []byte("// Code generated ")) {
+			return nil // the deprecated aliases, which extraction never calls
 		}
 		c := &instrumenter{file: name, source: source, set: token.NewFileSet(), next: next, data: data}
 		if err := c.instrument(o); err != nil {

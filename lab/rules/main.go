@@ -2,7 +2,7 @@
 // and word lists that can all be removed together without changing any result.
 //
 //	go run ./lab/rules                              all rules
-//	go run ./lab/rules -kind function -only ^party/ the functions of one package; takes minutes
+//	go run ./lab/rules -kind function -only /party/ the functions of one package; takes minutes
 //	go run ./lab/rules -worth -kind file            each file's impact on correct and wrong values
 //	go run ./lab/rules -answers FILE                accuracy of all sets and every result, to compare builds
 //

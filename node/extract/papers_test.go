@@ -25,7 +25,7 @@ func TestPapers(t *testing.T) {
 	t.Parallel()
 	const stages = "../../internal/extract/"
 	var files []string
-	for _, packages := range []string{"*", stages + "find/*"} {
+	for _, packages := range []string{stages + "core/*", stages + "find/*"} {
 		found, err := filepath.Glob(packages + "/testdata/papers/*.txt")
 		if err != nil || len(found) == 0 {
 			t.Fatalf("%d fixtures in %s: %v", len(found), packages, err)
