@@ -27,6 +27,7 @@ const (
 	reasonTable        = "CSV files are not read as documents"
 	reasonAncillary    = "it is a signature, a calendar entry or another accompanying file"
 	reasonHiddenSheet  = "the sheet is hidden"
+	reasonNotRendered  = "it cannot be read in this file format: save the document as PDF"
 	reasonUncalculated = "the formula has no stored result: open the workbook in a spreadsheet program and save it"
 	reasonLink         = "the invoice appears to be behind a link, and Recto does not follow links: download the invoice and upload it"
 )

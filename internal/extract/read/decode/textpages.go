@@ -16,8 +16,9 @@ import (
 
 // textPages are pages laid out from unpaginated text. Their words come from the file, without OCR.
 type textPages struct {
-	all    []office.Page
-	limits Limits
+	all        []office.Page
+	limits     Limits
+	watermarks []string
 }
 
 // paginate lays out a document as pages and makes them the pages of f.
@@ -28,16 +29,23 @@ func (f *File) paginate(document office.Document, layOut func([]office.Block) ([
 		return officeError(err)
 	}
 	if office.Empty(document.Blocks) {
+		if omitted := document.Omissions(); len(omitted) > 0 {
+			message := "the document has no text, only " + strings.Join(omitted, " and ") + ": save it as PDF"
+			return doc.Unreadable(doc.DetailNoPages, message, nil)
+		}
 		return noPages()
 	}
-	f.pages, f.NumPages = &textPages{pages, f.limits}, len(pages)
+	for i := range pages {
+		pages[i].ShowWatermarks(document.Watermarks)
+	}
+	f.pages, f.NumPages = &textPages{pages, f.limits, document.Watermarks}, len(pages)
 	return nil
 }
 
 func (p *textPages) close() error { return nil }
 
 // page returns the 1-based page n with its words and a function that renders it.
-func (p *textPages) page(_ context.Context, n int) (*Page, error) {
+func (p *textPages) page(ctx context.Context, n int) (*Page, error) {
 	from := p.all[n-1]
 	words := make([]PDFWord, 0, len(from.Words))
 	for _, w := range from.Words {
@@ -46,9 +54,13 @@ func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 			Box: PDFRect{w.X, w.Y - w.Ascent, w.X + w.Width, w.Y + w.Bottom},
 		})
 	}
-	pg := &Page{TextOK: true, Blank: len(words) == 0}
+	pg := &Page{TextOK: true, Blank: len(words) == 0, Overlays: p.watermarks}
 	paperWidth, paperHeight := from.Points()
-	dpi, err := p.limits.fitResolution(pg, paperWidth, paperHeight, p.limits.DPI)
+	dpi := p.limits.DPI
+	if isPastedScan(from) {
+		dpi = p.limits.MaxDPI
+	}
+	dpi, err := p.limits.fitResolution(pg, paperWidth, paperHeight, dpi)
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +75,10 @@ func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 		}
 		return img, nil
 	}
-	return pg, nil
+	if len(from.Pictures) > 0 {
+		err = p.paintPictures(ctx, pg, from)
+	}
+	return pg, err
 }
 
 // openOffice reads an Office document. For an unsupported format it returns an error that names the format.
@@ -101,6 +116,12 @@ const maxHiddenSheets = 20
 func (f *File) warnOfOmissions(document office.Document) {
 	if document.HiddenWords > 0 {
 		f.addWarning(doc.NewWarning(doc.WarnHiddenText, document.HiddenWords))
+	}
+	for _, name := range document.Omissions() {
+		f.addWarning(doc.NewWarning(doc.WarnPartOmitted, name, reasonNotRendered))
+	}
+	if document.HasUnreadLogo {
+		f.addWarning(doc.NewWarning(doc.WarnPartSkipped, "a small image", reasonLogo))
 	}
 	if len(document.Uncalculated) > 0 {
 		cells := clean(strings.Join(document.Uncalculated, ", "))

@@ -25,6 +25,12 @@ type Document struct {
 	HiddenSheets []string
 	// Uncalculated names the first cells whose formula has no stored result, such as D14. They are empty in Blocks.
 	Uncalculated []string
+	// Omitted names the visible parts that are not read; see Omissions.
+	Omitted []string
+	// HasUnreadLogo reports that a small image is linked, or has a format that cannot be decoded.
+	HasUnreadLogo bool
+	// Watermarks are the texts that are displayed across the pages.
+	Watermarks []string
 }
 
 // Block is a paragraph or a table.
@@ -54,6 +60,9 @@ type Block struct {
 	rowNumbers []int         // the position of each of Rows in the file, if rows were omitted
 	measured   bool          // Widths are in points, and fit the content
 	exceeded   *LimitError   // set on a placeholder for content that is over a limit
+
+	picture    *Picture // an image; the block has no Text
+	breaksPage bool     // see pageBreak
 }
 
 // Stop is a tab stop, in points from the paragraph's left edge.
@@ -167,10 +176,10 @@ func countWords(blocks []Block) (n int) {
 	return n
 }
 
-// Empty reports whether blocks contain no text.
+// Empty reports whether blocks contain neither text nor a picture.
 func Empty(blocks []Block) bool {
 	for _, b := range blocks {
-		if b.Text != "" && !b.unprinted || slices.ContainsFunc(b.Rows, hasText) {
+		if b.Text != "" && !b.unprinted || b.picture != nil || slices.ContainsFunc(b.Rows, hasText) {
 			return false
 		}
 	}

@@ -18,6 +18,7 @@ const styleDoubtful doc.TextStyle = 1 << 7
 
 // writeFormatted appends text in the format f, unless that makes the text invisible.
 func (t *styledText) writeFormatted(text string, f textFormat) {
+	text = mapSymbols(text, f.font)
 	isTiny := f.size > 0 && f.size < minFontSize
 	switch visibility := f.ink.On(f.ground); {
 	case text == "":

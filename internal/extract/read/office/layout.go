@@ -37,6 +37,8 @@ const (
 // Page is a laid-out page. Word positions are in points from the top left corner.
 type Page struct {
 	Words []Word
+	// Pictures are the embedded images, which Paint omits.
+	Pictures []Picture
 
 	bullets []Word       // painted, but not text
 	blocks  []*pageBlock // the structure that the file states
@@ -88,6 +90,8 @@ type layout struct {
 	width          float64
 	breaks         []float64 // y positions where a page break cuts no line
 	starts         []float64 // y position of each page, set by paginate
+	forced         []float64 // y positions of the page breaks that the file states
+	pictures       []Picture
 
 	// exceeded is the size limit that the content exceeded, or nil.
 	exceeded *LimitError
@@ -116,6 +120,12 @@ func (l *layout) placeBlocks(blocks []Block, left, right, y float64, depth int) 
 			return placed, y
 		case p.exceeded != nil:
 			l.exceeded = p.exceeded
+		case p.breaksPage:
+			if depth == 0 {
+				l.forced = append(l.forced, y)
+			}
+		case p.picture != nil:
+			y = l.placePicture(*p.picture, left, right, y)
 		case p.unprinted:
 		case len(p.Rows) > 0 && depth >= maxDepth:
 			l.exceeded = errTableDepth
@@ -233,6 +243,9 @@ func preferredWidth(blocks []Block) (width float64) {
 	for _, b := range blocks {
 		for line := range strings.SplitSeq(b.Text, "\n") {
 			width = max(width, float64(utf8.RuneCountInString(line))*fontSize(b)*meanWidth)
+		}
+		if b.picture != nil {
+			width = max(width, b.picture.Width)
 		}
 		if len(b.Rows) > 0 {
 			width = max(width, sum(fitColumns(Block{Rows: b.Rows}, math.Inf(1)))/maxTableStretch)
@@ -412,8 +425,13 @@ func (l *layout) paginate() []Page {
 			start = last
 			l.starts = append(l.starts, start)
 		}
+		if _, isForced := slices.BinarySearch(l.forced, at); isForced && at > start {
+			start = at
+			l.starts = append(l.starts, start)
+		}
 		last = at
 	}
+	l.dropEmptyPages()
 	pages := slices.Repeat([]Page{{width: l.width}}, len(l.starts))
 	for _, w := range l.words {
 		n, w := l.locate(w)
@@ -423,7 +441,29 @@ func (l *layout) paginate() []Page {
 		n, w := l.locate(w)
 		pages[n].bullets = append(pages[n].bullets, w)
 	}
+	l.distributePictures(pages)
 	return pages
+}
+
+// dropEmptyPages removes the pages without content from l.starts, but keeps one page of an empty document.
+func (l *layout) dropEmptyPages() {
+	filled := make([]bool, len(l.starts))
+	for _, w := range l.words {
+		n, _ := l.locate(w)
+		filled[n] = true
+	}
+	for _, p := range l.pictures {
+		n, _ := l.locate(Word{Y: p.Y + p.Height/2})
+		filled[n] = true
+	}
+	kept := 0
+	for n, start := range l.starts {
+		if filled[n] {
+			l.starts[kept] = start
+			kept++
+		}
+	}
+	l.starts = l.starts[:max(kept, 1)]
 }
 
 // locate returns the index of the page that w is on, and w with its position on that page.

@@ -28,10 +28,13 @@ type officePackage struct {
 	bytesLeft    uint64               // bytes that may still be unpacked
 	maxPartBytes uint64               // maximum size of one part
 	limits       markup.Limits        // XML limits for one part
+
+	pictures map[*zip.File]Picture // the images that have been measured
 }
 
 func newOfficePackage(z *zip.Reader) *officePackage {
 	p := &officePackage{z: z, parts: map[string]*zip.File{}, bytesLeft: MaxUnpacked, maxPartBytes: maxPartBytes, limits: markup.Limits{Elements: maxElements, Depth: maxXMLDepth, Text: maxText}}
+	p.pictures = map[*zip.File]Picture{}
 	for _, f := range slices.Backward(z.File) { // the first of two entries with the same name wins
 		p.parts[partName(f)] = f
 	}

@@ -252,6 +252,7 @@ type textFormat struct {
 	hidden, mentionsHidden bool
 	size                   float64       // in points
 	ink, ground            colour.Colour // of the text and of its background
+	font                   string        // see mapSymbols
 }
 
 // set turns style on or off.
@@ -263,6 +264,7 @@ func (f *textFormat) set(style doc.TextStyle, on bool) {
 func (f textFormat) with(other textFormat) textFormat {
 	f.style, f.mentioned = f.style&^other.mentioned|other.style, f.mentioned|other.mentioned
 	f.size, f.ink, f.ground = cmp.Or(other.size, f.size), cmp.Or(other.ink, f.ink), cmp.Or(other.ground, f.ground)
+	f.font = cmp.Or(other.font, f.font)
 	if other.mentionsHidden {
 		f.hidden, f.mentionsHidden = other.hidden, true
 	}

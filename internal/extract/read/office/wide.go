@@ -90,6 +90,9 @@ func fitBlock(b *Block) float64 {
 
 // measureText returns the widths of the longest line and of the longest word of the paragraph b.
 func measureText(b Block) (line, word float64) {
+	if b.picture != nil {
+		return min(b.picture.Width, paperWidth-2*margin), 0
+	}
 	f, size := faceOf(b.Fixed), fontSize(b)
 	for _, text := range splitLines(b.Text) {
 		width := -f.width(" ", size)
