@@ -97,18 +97,24 @@ func (b *Block) extend(next Block) {
 		b.Rows = append(b.Rows, rows...)
 		return
 	}
-	cell, more := &b.Rows[0][0], next.Rows[0][0]
-	last, _ := utf8.DecodeLastRuneInString(cell.Text)
+	separator := " "
+	if b.Kind == doc.BlockCode {
+		separator = "\n"
+	}
+	b.Rows[0][0].appendText(next.Rows[0][0], separator)
+}
+
+// appendText appends the text of more to c, after separator if the two texts need one.
+func (c *Cell) appendText(more Cell, separator string) {
+	last, _ := utf8.DecodeLastRuneInString(c.Text)
 	first, _ := utf8.DecodeRuneInString(more.Text)
 	switch {
-	case last == '\n' || last == ' ' || first == '\n':
-	case b.Kind == doc.BlockCode:
-		cell.Text += "\n"
-	case !locale.IsUnspaced(last) || !locale.IsUnspaced(first):
-		cell.Text += " "
+	case c.Text == "" || more.Text == "" || last == '\n' || last == ' ' || first == '\n':
+	case separator != " " || !locale.IsUnspaced(last) || !locale.IsUnspaced(first):
+		c.Text += separator
 	}
 	for _, r := range more.Struck {
-		cell.Struck = append(cell.Struck, [2]int{len(cell.Text) + r[0], len(cell.Text) + r[1]})
+		c.Struck = append(c.Struck, [2]int{len(c.Text) + r[0], len(c.Text) + r[1]})
 	}
-	cell.Text += more.Text
+	c.Text += more.Text
 }

@@ -19,15 +19,23 @@ func PageRows(text *layout.Text, page int) []*layout.Row {
 	return text.Rows[find(page):find(page+1)]
 }
 
-type tablesKey struct{}
+type pageKey struct{}
+
+// noBlocks is the arrangement of all pages without words.
+var noBlocks = &arrangedPage{}
+
+// arrangeCached returns the blocks of the page of text that has the given index.
+func arrangeCached(text *layout.Text, page int) *arrangedPage {
+	rows := PageRows(text, page)
+	if len(rows) == 0 {
+		return noBlocks
+	}
+	return layout.Cached(rows[0], pageKey{}, func() *arrangedPage { return arrangePage(text.Pages[page], nil) })
+}
 
 // PageTables is like Tables for the page of text that has the given index. The result is cached, and must not be modified.
 func PageTables(text *layout.Text, page int) []Block {
-	rows := PageRows(text, page)
-	if len(rows) == 0 {
-		return nil
-	}
-	return layout.Cached(rows[0], tablesKey{}, func() []Block { return Tables(text.Pages[page]) })
+	return filter(arrangeCached(text, page).blocks, func(b Block) bool { return b.Kind == doc.BlockTable })
 }
 
 // Holds reports whether all of row lies in b.

@@ -70,6 +70,7 @@ func (s *sheet) arrangeText(lines []line) (blocks []Block) {
 			indents = nil
 		}
 		b := newBlock(kind, [][]Cell{{s.newCell(p.lines, format)}})
+		b.origin.lines = p.lines
 		if b.Level = level; format.marker != nil {
 			b.Marker = format.marker.source.Text
 		}

@@ -37,7 +37,7 @@ func arrangeStated(page doc.Page) (blocks []Block) {
 		if b.Kind == doc.BlockTable && b.HeaderRows == 0 && !stated.Continued && isHeader(rows[0]) {
 			b.HeaderRows = 1
 		}
-		b.Continued, b.Stated = stated.Continued, true
+		b.Continued, b.Stated, b.origin.stated = stated.Continued, true, &stated
 		blocks = append(blocks, b)
 	}
 	return blocks

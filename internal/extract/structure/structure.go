@@ -35,6 +35,15 @@ type Block struct {
 	Stated bool
 	// Ruled and RuledRows report whether ruling lines divide the columns and the rows of an inferred table.
 	Ruled, RuledRows bool
+
+	origin origin
+}
+
+// origin holds what a block was made from. Only the blocks of an arrangedPage have it.
+type origin struct {
+	stated *doc.Block
+	grid   *grid  // of an inferred table
+	lines  []line // of another inferred block
 }
 
 // NewParagraph returns a paragraph whose text is not among the words of a page.
@@ -56,8 +65,22 @@ func newBlock(kind doc.BlockKind, rows [][]Cell) Block {
 // are those of the given page, which may be skewed or already deskewed. result locates the tables that extraction has
 // found, and may be nil.
 func Arrange(page doc.Page, result *doc.Result) []Block {
+	blocks := arrangePage(page, result).blocks
+	for i := range blocks {
+		blocks[i].origin = origin{} // releases the levelled page
+	}
+	return blocks
+}
+
+// arrangedPage holds the blocks of a page.
+type arrangedPage struct {
+	blocks []Block
+	sheet  *sheet // nil if the file states the blocks
+}
+
+func arrangePage(page doc.Page, result *doc.Result) *arrangedPage {
 	if page.Blocks != nil {
-		return arrangeStated(page)
+		return &arrangedPage{blocks: arrangeStated(page)}
 	}
 	s := newSheet(page)
 	items := s.findTables(s.locateHints(result))
@@ -69,7 +92,7 @@ func Arrange(page doc.Page, result *doc.Result) []Block {
 	for _, words := range s.vertical {
 		blocks = append(blocks, newBlock(doc.BlockParagraph, [][]Cell{{s.verticalCell(words)}}))
 	}
-	return blocks
+	return &arrangedPage{blocks, s}
 }
 
 // Tables returns the tables among the blocks of a page.

@@ -391,6 +391,7 @@ func (s *sheet) tableBlock(g *grid) Block {
 		}
 	}
 	b := newBlock(doc.BlockTable, rows)
+	b.origin.grid = g
 	if b.Ruled, b.RuledRows = g.isRuled, g.hasRuledRows; isHeader(rows[0]) {
 		b.HeaderRows = 1
 	}

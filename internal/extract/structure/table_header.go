@@ -1,0 +1,288 @@
+package structure
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// maxHeaderRows limits the rows of a header that the file does not mark.
+const maxHeaderRows = 5
+
+// headerEvidence compares a row with the rows below it.
+type headerEvidence struct {
+	numericColumns int
+	names          int // cells that name a column of figures
+	values         int // cells that resemble the values below them
+	isEmphasised   bool
+}
+
+func weighHeader(r Row, below []Row) (e headerEvidence) {
+	below = filter(firstRows(below), func(other Row) bool { return other.isData() && !other.hasSameText(r) })
+	p := newProfile(below, len(r.Cells))
+	e.isEmphasised, e.numericColumns = p.isEmphasised(r), count(p.columns, columnProfile.isNumeric)
+	periods := 0
+	for k, cell := range r.Cells {
+		column, shape := p.columns[k], cell.codeShape()
+		isAlike := func(other Row) bool {
+			return other.Cells[k].Text == cell.Text || shape != "" && other.Cells[k].codeShape() == shape
+		}
+		switch {
+		case cell.isRepeated:
+		case cell.content == contentPeriod && 2*column.periods < column.filled:
+			periods++
+		case cell.isNumeric():
+			e.values++
+		case !cell.isText():
+		case column.isNumeric():
+			e.names++
+		case cell.Rows < 2 && count(below, isAlike) >= max(1, min(2, len(below))):
+			e.values++
+		}
+	}
+	if periods == 1 && e.names == 0 && !e.isEmphasised && r.Cells[0].isFilled() {
+		e.values++ // a quantity may look like a year
+	} else {
+		e.names += periods
+	}
+	return e
+}
+
+// namesFigures reports whether the row has words above most columns of figures, and hardly any value.
+func (e headerEvidence) namesFigures() bool {
+	return e.names > 3*e.values && 2*e.names >= e.numericColumns
+}
+
+// countHeaderRows returns how many of the first rows are a new header after p, whose fullest row has widest cells.
+func (p *piece) countHeaderRows(rows []Row, widest int) (n int, isCertain bool) {
+	for n < len(rows) && rows[n].Kind == RowHeader {
+		n++
+	}
+	if isCertain = true; n == 0 {
+		var ok bool
+		if ok, isCertain = p.beginsHeader(rows[0], rows[1:], widest); !ok {
+			return 0, false
+		}
+		n = 1
+	}
+	for n < min(maxHeaderRows, len(rows)-1) && continuesHeader(rows[n-1], rows[n], rows[n+1:]) {
+		n++
+	}
+	return n, isCertain || n > 1
+}
+
+// beginsHeader reports whether r begins a header. Within a table, that takes more evidence than at its top.
+func (p *piece) beginsHeader(r Row, below []Row, widest int) (ok, isCertain bool) {
+	filled, isFirst := r.countFilled(), widest < 2 && len(p.header) == 0
+	hasFigure := slices.ContainsFunc(r.Cells, func(c TableCell) bool { return c.content == contentFigure })
+	labels := count(r.Cells, TableCell.isLabel)
+	if filled < 2 || hasFigure && !isFirst || labels > 0 && 2*labels <= filled+1 && r.firstCell().isLabel() {
+		return false, false
+	}
+	isSetApart := r.isAfterBlank || len(p.body) > 0 && p.endsWithTitle()
+	if len(p.header) > 0 && isRearranged(r, p.header[len(p.header)-1]) {
+		return true, true
+	}
+	if !isFirst && (len(below) == 0 || !isSetApart && !r.isBold() && filled <= widest && len(p.header) > 0) {
+		return false, false
+	}
+	e := weighHeader(r, below)
+	if isFirst {
+		isCertain = e.names > e.values || e.isEmphasised && (!hasFigure || e.names > 0)
+		return isCertain || e.values == 0, isCertain
+	}
+	isFull := !slices.ContainsFunc(below[:min(2, len(below))], func(b Row) bool { return b.countFilled() > filled+1 })
+	switch {
+	case len(p.header) == 0 && filled >= MinCells, filled > widest:
+		return e.namesFigures() || e.values == 0 && (e.isEmphasised || isSetApart && filled > widest), true
+	case e.isEmphasised:
+		return isFull && e.values == 0 && (e.names > 0 || isSetApart), true
+	}
+	return isSetApart && isFull && e.namesFigures() && (e.names > 1 || filled < widest), true
+}
+
+func (p *piece) endsWithTitle() bool {
+	last := p.body[len(p.body)-1]
+	return !last.isDivided() && (last.isAfterBlank || last.isBold())
+}
+
+// isRearranged reports whether r has the cells of header, in any order.
+func isRearranged(r, header Row) bool {
+	return r.countFilled() == header.countFilled() && !slices.ContainsFunc(header.Cells, func(h TableCell) bool {
+		return !slices.ContainsFunc(r.Cells, func(c TableCell) bool { return c.Text == h.Text })
+	})
+}
+
+// continuesHeader reports whether r holds further headings below those of above.
+func continuesHeader(above, r Row, below []Row) bool {
+	e := weighHeader(r, below)
+	if r.isAfterBlank || !r.isDivided() && r.Cells[0].isFilled() || 3*e.values > e.names {
+		return false
+	}
+	if slices.ContainsFunc(r.Cells, func(c TableCell) bool { return c.isRepeated }) {
+		return true
+	}
+	if !r.isDivided() {
+		return r.lines != nil && e.names > 0 && r.firstCell().Columns < 2 && r.isBold() == above.isBold()
+	}
+	hasGaps := above.countFilled() < r.countFilled() || !r.Cells[0].isFilled()
+	return e.names > 0 && hasGaps || e.isEmphasised && above.isBold() || e.names > 1 && e.names == e.numericColumns &&
+		r.lines != nil
+}
+
+// isUpperHeading reports whether the only cell of r is a heading of some columns of header, and not a title.
+func isUpperHeading(r, header Row) bool {
+	return !header.isAfterBlank && r.firstColumn() > 0 && (r.lines != nil || r.firstCell().Columns > 1)
+}
+
+// span is a heading of the columns [from, to).
+type span struct {
+	text     string
+	from, to int
+}
+
+// nameColumns sets the columns of p from its header.
+func (p *piece) nameColumns(width int) {
+	var levels [][]span
+	for _, r := range p.header {
+		if p.frame == nil {
+			levels = append(levels, statedSpans(r))
+		}
+		for _, l := range r.lines {
+			levels = append(levels, p.frame.findSpans(l))
+		}
+	}
+	p.columns = make([]Column, width)
+	below := make([]span, width)
+	for _, spans := range slices.Backward(levels) {
+		spreadSpans(spans, p.columns)
+		for _, s := range spans {
+			for k := s.from; k < min(s.to, width); k++ {
+				c := &p.columns[k]
+				if isWrapped := p.frame != nil && below[k].from == s.from && below[k].to == s.to; isWrapped {
+					c.Headings[0] = s.text + " " + c.Headings[0]
+				} else {
+					c.Headings = slices.Insert(c.Headings, 0, s.text)
+				}
+				below[k] = s
+			}
+		}
+	}
+}
+
+func statedSpans(r Row) (spans []span) {
+	for k, c := range r.Cells {
+		if c.isFilled() && !c.isRepeated {
+			spans = append(spans, span{c.Value(), k, k + max(1, c.Columns)})
+		}
+	}
+	return spans
+}
+
+// spreadSpans widens spans over runs of columns whose lower headings repeat, if there is one span for each run. Only
+// the upper headings distinguish such columns.
+func spreadSpans(spans []span, columns []Column) {
+	keys, uses := make([]string, len(columns)), map[string]int{}
+	for k, c := range columns {
+		keys[k] = c.key()
+		uses[keys[k]]++
+	}
+	var repeated []int
+	for k, key := range keys {
+		if key != "" && uses[key] > 1 {
+			repeated = append(repeated, k)
+		}
+	}
+	for _, run := range split(repeated, func(a, b int) bool { return b > a+1 || keys[b] == keys[repeated[0]] }) {
+		from, to := run[0], run[len(run)-1]+1
+		if isAbove := func(s span) bool { return s.from < to && from < s.to }; count(spans, isAbove) == 1 {
+			s := &spans[slices.IndexFunc(spans, isAbove)]
+			s.from, s.to = min(s.from, from), max(s.to, to)
+		}
+	}
+}
+
+// findSpans returns the headings in a printed line of the header.
+func (f *frame) findSpans(l line) (spans []span) {
+	s, y := f.sheet, centreY(l.box())
+	walls := filter(s.down, func(v doc.Box) bool { return v[1] <= y && y < v[3] })
+	isOpen := func(k int) bool { // the ruling between the columns k and k+1 does not reach the line
+		isAtCut := func(v doc.Box) bool { return value.Abs(v[0]-f.cuts[k]) < s.ems(0.5) && v.Overlaps(f.box) }
+		return f.isRuled && len(walls) > 0 && !slices.ContainsFunc(walls, isAtCut) && slices.ContainsFunc(s.down, isAtCut)
+	}
+	isBoundary := func(a, b *word) bool {
+		isApart := float64(b.Box[0]-a.Box[2]) > 0.55*a.size || hasWallBetween(a, b, walls)
+		return isApart && f.column(centreX(a.Box)) != f.column(centreX(b.Box))
+	}
+	for _, words := range split(l, isBoundary) {
+		phrase := line(words)
+		slack := min(s.ems(1), (phrase.right()-phrase.left())/2)
+		text := s.newCell([]line{phrase}, cellFormat{}).Value()
+		spans = append(spans, span{text, f.column(phrase.left() + slack), f.column(phrase.right()-slack) + 1})
+	}
+	for i := range spans {
+		sp, first, end := &spans[i], 0, len(f.cuts)+1
+		if i > 0 {
+			first = spans[i-1].to
+		}
+		if i+1 < len(spans) {
+			end = max(spans[i+1].from, spans[i+1].to-1)
+		}
+		sp.from = min(max(sp.from, first), sp.to-1)
+		sp.to = max(min(sp.to, end), sp.from+1)
+		for sp.from > first && isOpen(sp.from-1) {
+			sp.from--
+		}
+		for sp.to < end && isOpen(sp.to-1) {
+			sp.to++
+		}
+	}
+	return spans
+}
+
+// adoptHeadings moves the last lines of above into the header of p if they are headings of its columns, and returns
+// the other lines. Group headings may stand between the header and the body.
+func (p *piece) adoptHeadings(above []Row) []Row {
+	f, end := p.frame, len(above)
+	isNear := func(r, below Row, ems float64) bool {
+		return r.Page == f.page && r.lines != nil && r.bottom() < below.top() && below.top()-r.bottom() < f.sheet.ems(ems)
+	}
+	for below, i := p.firstRow(), end-1; len(p.header) == 0; below, i = above[i], i-1 {
+		if i < max(0, end-1-maxGroupDepth) || !isNear(above[i], below, 4) {
+			return above
+		}
+		if r, _ := f.placeLines(above[i].lines); r.isDivided() {
+			if slices.ContainsFunc(r.lines[0], isLabelEnd) || !weighHeader(r, p.body).namesFigures() {
+				return above
+			}
+			p.header, p.isHeaderCertain = markHeader([]Row{r}), true
+			p.body, end = append(widenRows(above[i+1:], len(r.Cells)), p.body...), i
+		}
+	}
+	for ; end > 0 && len(p.header) < maxHeaderRows && isNear(above[end-1], p.header[0], 1.8); end-- {
+		r, fits := f.placeLines(above[end-1].lines)
+		if !f.isUpperLine(r, fits, p.header[0]) || weighHeader(r, p.body).values > 0 {
+			break
+		}
+		p.header = markHeader(slices.Concat([]Row{r}, p.header))
+	}
+	return above[:end]
+}
+
+// isUpperLine reports whether r, which is directly above header, holds headings too.
+func (f *frame) isUpperLine(r Row, fits bool, header Row) bool {
+	l := r.lines[0]
+	isBorder := func(h doc.Box) bool { return r.bottom() < h[1] && h[1] < header.top() && 10*h.W() > 9*f.box.W() }
+	isTitle := l.style().size > 1.15*header.lines[0].style().size || r.Cells[0].isFilled() && (!fits || !r.isDivided()) ||
+		!r.isDivided() && !fits && value.Abs(centreX(l.box())-centreX(f.box)) < f.sheet.ems(3)
+	return !isTitle && !slices.ContainsFunc(l, isLabelEnd) && !slices.ContainsFunc(f.sheet.across, isBorder) &&
+		l.left() < f.box[2] && !isPageNumber(r.Text())
+}
+
+func (p *piece) firstRow() Row {
+	if len(p.header) > 0 {
+		return p.header[0]
+	}
+	return p.body[0]
+}

@@ -1,0 +1,373 @@
+package structure
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// draft is a table to which further pieces may be added.
+type draft struct {
+	Table
+	frame *frame // of the last piece
+	order []int  // for each column, that of the last piece or -1
+	above []Row  // the text above the first piece
+	words int    // assembler.words at the last row
+}
+
+func (d *draft) lastRow() Row { return d.Rows[len(d.Rows)-1] }
+
+// hasFrame reports whether lines can be placed in the columns of d.
+func (d *draft) hasFrame() bool {
+	return d.frame != nil && len(d.frame.cuts) == slices.Max(d.order)
+}
+
+// assembler joins the pieces of tables in reading order.
+type assembler struct {
+	drafts  []*draft
+	open    *draft // received the last piece
+	pending []Row  // the text since the last piece, with one cell for each line or stated paragraph
+	words   int    // counts the words outside tables, except for running headers and footers
+	running runningText
+}
+
+func assembleTables(pages []*arrangedPage) (tables []*Table) {
+	a := assembler{running: findRunningText(pages)}
+	joined := -1 // the last page whose first block was added with an earlier page
+	for n, page := range pages {
+		for i, b := range page.blocks {
+			switch {
+			case i == 0 && n <= joined:
+			case b.Kind != doc.BlockTable:
+				a.addText(b, page.sheet, n)
+			case b.Stated:
+				blocks := collectContinued(page.blocks[i:], pages[n+1:])
+				joined = n + len(blocks) - 1
+				a.addRows(readStatedRows(blocks, n), nil)
+			default:
+				f := &frame{b.origin.grid, page.sheet, n, line(slices.Concat(b.origin.grid.lines...)).box()}
+				a.addRows(f.readRows(), f)
+			}
+		}
+	}
+	for _, d := range a.drafts {
+		if d.HasHeadings() || slices.ContainsFunc(d.Rows, Row.isDivided) {
+			tables = append(tables, d.finish())
+		}
+	}
+	return tables
+}
+
+// collectContinued returns the first of blocks, and the blocks of later pages that the file states to continue it.
+func collectContinued(blocks []Block, later []*arrangedPage) []Block {
+	parts := []Block{blocks[0]}
+	for _, page := range later {
+		if len(blocks) > 1 || len(page.blocks) == 0 || !page.blocks[0].Stated || !page.blocks[0].Continues(parts[0]) {
+			break
+		}
+		parts, blocks = append(parts, page.blocks[0]), page.blocks
+	}
+	return parts
+}
+
+func (a *assembler) addText(b Block, s *sheet, page int) {
+	if b.Stated {
+		a.addPending(Row{Page: page, Cells: []TableCell{newTableCell(b.Rows[0][0], page)}, level: b.Level})
+	}
+	for _, l := range b.origin.lines {
+		if lines := []line{l}; !a.adoptLine(l, s, page) {
+			a.addPending(Row{Page: page, Cells: []TableCell{newTableCell(s.newCell(lines, cellFormat{}), page)}, lines: lines})
+		}
+	}
+}
+
+func (a *assembler) addPending(r Row) {
+	if r.Cells, r.isOutside = []TableCell{r.firstCell()}, true; r.isBlank() {
+		return
+	}
+	if a.pending = append(a.pending, r); !a.running.has(r) {
+		a.words += value.CountWords(r.Text())
+	}
+}
+
+// adoptLine adds a line to the open table if it is a row or the header of that table, and reports whether it does. A
+// page alone shows no table where only few rows follow a page break or a group heading.
+func (a *assembler) adoptLine(l line, s *sheet, page int) bool {
+	d := a.open
+	if d == nil || !d.hasFrame() || !a.isWithinReach(d, page) {
+		return false
+	}
+	f := d.frame.on(s, page)
+	placed, fits := f.placeLines([]line{l})
+	rows := selectColumns([]Row{placed}, d.order)
+	if len(rows) == 0 || !rows[0].isDivided() {
+		return false
+	}
+	r := rows[0]
+	switch {
+	case d.hasHeaderLine(l):
+		r.Kind = RowHeader
+	case !fits || a.running.has(r) || !a.adjoins(d, r) || slices.ContainsFunc(l, isLabelEnd):
+		return false
+	case !newProfile(lastRows(d.Rows), len(d.Columns)).accepts(r) || !d.isAligned(r):
+		return false
+	}
+	d.frame = f
+	a.extend(d, []Row{r})
+	return true
+}
+
+func (d *draft) hasHeaderLine(l line) bool {
+	text := l.text()
+	return slices.ContainsFunc(firstRows(d.Rows), func(r Row) bool {
+		return r.Kind == RowHeader && slices.ContainsFunc(r.lines, func(h line) bool { return h.text() == text })
+	})
+}
+
+// isAligned reports whether the cells of r share an edge or their centre with those of the last rows of d.
+func (d *draft) isAligned(r Row) bool {
+	for k, c := range r.Cells {
+		above := filter(lastRows(d.Rows), func(o Row) bool { return o.isDivided() && o.Cells[k].isFilled() })
+		if c.isFilled() && len(above) > 0 && !slices.ContainsFunc(above, func(o Row) bool {
+			a, b := c.Box, o.Cells[k].Box
+			return min(value.Abs(a[0]-b[0]), value.Abs(a[2]-b[2]), value.Abs(centreX(a)-centreX(b))) < d.frame.sheet.ems(1.5)
+		}) {
+			return false
+		}
+	}
+	return true
+}
+
+// isWithinReach reports whether so little text has followed d that it may continue on the given page.
+func (a *assembler) isWithinReach(d *draft, page int) bool {
+	const maxWordsOnPage, maxWordsAtBreak = 30, 80
+	pages, words := page-d.lastRow().Page, a.words-d.words
+	return pages <= 0 && words <= maxWordsOnPage || pages == 1 && words <= maxWordsAtBreak
+}
+
+// adjoins reports whether only group headings or a page break are between the inferred table d and r.
+func (a *assembler) adjoins(d *draft, r Row) bool {
+	between := filter(a.pending, func(o Row) bool { return o.Page == r.Page && !a.running.has(o) })
+	if last := d.lastRow(); last.Page == r.Page {
+		if gap := r.top() - last.bottom(); gap < 0 || gap > d.frame.sheet.ems(3.5)*(len(between)+1) {
+			return false
+		}
+	}
+	return len(between) <= maxGroupDepth && !slices.ContainsFunc(between, func(o Row) bool {
+		return o.lines != nil && len(o.lines[0].parts(d.frame.sheet.wideGap)) >= MinCells // another header
+	})
+}
+
+// addRows adds the rows of a table block. f is nil if the file states them.
+func (a *assembler) addRows(rows []Row, f *frame) {
+	for _, p := range dividePieces(rows, f) {
+		for _, r := range p.lead {
+			a.addPending(r)
+		}
+		if f != nil {
+			a.pending = p.adoptHeadings(a.pending)
+		}
+		p.nameColumns(len(rows[0].Cells))
+		for _, part := range p.divideSideways() {
+			a.addPiece(part)
+		}
+	}
+}
+
+func (a *assembler) addPiece(p *piece) {
+	const maxInterrupting = 6 // tables in the header and footer of a page
+	rows, page := slices.Concat(p.header, p.body), p.firstRow().Page
+	hasCaption := slices.ContainsFunc(a.pending, func(r Row) bool { return isCaption(r.Text()) && !a.running.has(r) })
+	for _, d := range slices.Backward(a.drafts[max(0, len(a.drafts)-maxInterrupting):]) {
+		isInterrupted := d != a.open && (d.Stated || d.lastRow().Page == page)
+		if hasCaption || isInterrupted || d.Stated != (p.frame == nil) || !a.isWithinReach(d, page) || d.isCopy(p) {
+			continue
+		}
+		if order := matchColumns(d.Columns, p.columns); order != nil {
+			d.frame, d.order = p.frame, order
+			a.extend(d, selectColumns(rows, order))
+			return
+		}
+		if fitted := a.fitPiece(d, p); fitted != nil {
+			a.extend(d, fitted)
+			return
+		}
+	}
+	d := &draft{frame: p.frame, above: a.pending, words: a.words}
+	d.Table = Table{Columns: p.columns, Rows: rows, Stated: p.frame == nil, Ruled: p.frame != nil && p.frame.isRuled}
+	for k := range p.columns {
+		d.order = append(d.order, k)
+	}
+	a.drafts, a.open, a.pending = append(a.drafts, d), d, nil
+}
+
+// isCopy reports whether p repeats all of d on a later page, as a letterhead does.
+func (d *draft) isCopy(p *piece) bool {
+	return d.lastRow().Page < p.firstRow().Page && len(d.Rows) == len(p.header)+len(p.body) && len(d.Rows) < sampleRows &&
+		slices.EqualFunc(d.Rows[len(p.header):], p.body, Row.hasSameText)
+}
+
+// matchColumns returns for each of columns the one of other with the same heading, or nil if the headings differ. A
+// column without a heading may be missing from other.
+func matchColumns(columns, other []Column) (order []int) {
+	free := map[string][]int{}
+	for k, c := range other {
+		free[c.key()] = append(free[c.key()], k)
+	}
+	if len(free[""]) == len(other) {
+		return nil
+	}
+	for _, c := range columns {
+		switch key := c.key(); {
+		case len(free[key]) > 0:
+			order, free[key] = append(order, free[key][0]), free[key][1:]
+		case key == "":
+			order = append(order, -1)
+		default:
+			return nil
+		}
+	}
+	if count(order, func(k int) bool { return k >= 0 }) < len(other) {
+		return nil
+	}
+	return order
+}
+
+// fitPiece returns the rows of p in the columns of d, or nil unless their positions and content continue d.
+func (a *assembler) fitPiece(d *draft, p *piece) []Row {
+	first, rows := p.firstRow(), slices.Concat(p.header, p.body)
+	repeatsHeader := slices.ContainsFunc(p.header, func(r Row) bool {
+		return r.lines != nil && !slices.ContainsFunc(r.lines, func(l line) bool { return !d.hasHeaderLine(l) })
+	}) && !slices.ContainsFunc(p.header, func(r Row) bool { return !d.hasHeaderLine(r.lines[0]) })
+	if !repeatsHeader {
+		hasOwnHeader := len(p.header) > 0 && (p.isHeaderCertain || d.Stated)
+		if hasOwnHeader || d != a.open || !d.Stated && !a.adjoins(d, first) {
+			return nil
+		}
+		for i := range p.header {
+			rows[i].Kind = RowData
+		}
+	}
+	f := p.frame
+	if len(p.columns) != slices.Max(d.order)+1 || f != nil && !f.hasColumnsOf(d.frame) {
+		if !d.hasFrame() || !layout.InColumn(f.box, d.frame.box) {
+			return nil
+		}
+		if f = d.frame.on(f.sheet, f.page); !f.replaceRows(rows) {
+			return nil
+		}
+	}
+	rows = selectColumns(rows, d.order)
+	known, sample := newProfile(lastRows(d.Rows), len(d.Columns)), filter(firstRows(rows), Row.isDivided)
+	fits := func(r Row) bool { return (known.rows == 0 || known.accepts(r)) && (f == p.frame || d.isAligned(r)) }
+	if !repeatsHeader && 2*count(sample, fits) <= len(sample) {
+		return nil
+	}
+	d.frame = f
+	return rows
+}
+
+// hasColumnsOf reports whether each column of f overlaps the same column of other.
+func (f *frame) hasColumnsOf(other *frame) bool {
+	if len(f.cuts) != len(other.cuts) {
+		return false
+	}
+	edges := func(f *frame) cuts { return slices.Concat(cuts{f.box[0]}, f.cuts, cuts{f.box[2]}) }
+	a, b := edges(f), edges(other)
+	for k := 1; k < len(a); k++ {
+		if min(a[k], b[k])-max(a[k-1], b[k-1]) < min(a[k]-a[k-1], b[k]-b[k-1])/2 {
+			return false
+		}
+	}
+	return true
+}
+
+// replaceRows distributes rows over the columns of f, and reports whether nearly all of them fit.
+func (f *frame) replaceRows(rows []Row) bool {
+	misfits := 0
+	for i, r := range rows {
+		placed, fits := f.placeLines(r.lines)
+		if rows[i].Cells = placed.Cells; r.isData() && r.isDivided() && (!fits || placed.countFilled() < r.countFilled()) {
+			misfits++
+		}
+	}
+	return 5*misfits < len(rows)
+}
+
+// extend appends to d the pending text that belongs to it, and rows.
+func (a *assembler) extend(d *draft, rows []Row) {
+	last := d.lastRow()
+	for _, r := range widenRows(a.pending, len(d.Columns)) {
+		if !d.Stated && r.Page < rows[0].Page { // only text directly below the table is not a footer
+			if d != a.open || r.lines == nil || r.top()-last.bottom() > d.frame.sheet.ems(3) {
+				continue
+			}
+			last = r
+		}
+		if !a.running.repeats(r) && (d.Stated || r.lines != nil) {
+			d.Rows = append(d.Rows, r)
+		}
+	}
+	d.Rows, d.words = append(d.Rows, rows...), a.words
+	a.open, a.pending = d, nil
+}
+
+// widenRows returns rows of one cell with the given number of cells.
+func widenRows(rows []Row, width int) []Row {
+	return selectColumns(rows, append([]int{0}, slices.Repeat([]int{-1}, width-1)...))
+}
+
+var numberedCaption = regexp.MustCompile(`(?i)^(?:tab(?:le|elle|leau|ella|la|el)?|exhibit)\.? ?\pL?\.?\d`)
+
+// isCaption reports whether text is the caption of a new table.
+func isCaption(text string) bool {
+	return numberedCaption.MatchString(text) && !locale.Has("continued", text)
+}
+
+var pageNumber = locale.NewPattern(`(?i){pages}:? ?\d+|^\W*\d{1,3}(?: ?(?:/|{page of}) ?\d+)?\W*$`)
+
+func isPageNumber(text string) bool { return value.HasDigit(text) && pageNumber.MatchString(text) }
+
+// runningText holds the baselines of the first and last lines of each page.
+type runningText map[pageLine]int
+
+type pageLine struct {
+	page int
+	text string
+}
+
+func findRunningText(pages []*arrangedPage) runningText {
+	const depth = 12 // lines
+	found := runningText{}
+	for n, page := range pages {
+		var lines []line
+		for _, b := range page.blocks {
+			lines = append(lines, b.origin.lines...)
+		}
+		for i, l := range lines {
+			if i < depth || i >= len(lines)-depth {
+				found[pageLine{n, strings.ToLower(l.text())}] = l.base()
+			}
+		}
+	}
+	return found
+}
+
+func (t runningText) isOn(r Row, page int) bool {
+	l := r.lines[0]
+	base, ok := t[pageLine{page, strings.ToLower(l.text())}]
+	return ok && float64(value.Abs(base-l.base())) < l[0].size
+}
+
+// repeats reports whether r is a page number, or the previous page has its text in the same place.
+func (t runningText) repeats(r Row) bool {
+	return r.lines != nil && (t.isOn(r, r.Page-1) || isPageNumber(r.Text()))
+}
+
+// has reports whether r is part of a running header or footer.
+func (t runningText) has(r Row) bool { return t.repeats(r) || r.lines != nil && t.isOn(r, r.Page+1) }
