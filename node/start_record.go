@@ -155,10 +155,16 @@ func (l logListener) Changed(before, after doc.Record) {
 // Erased makes the learner and the supplier service delete their data about an erased document.
 // It implements record.Listener.
 func (l logListener) Erased(before doc.Record) {
-	l.n.learner.Forget(before)
+	tombstone, _ := l.n.record.Tombstone(before.ID)
+	isExpired := retention.IsAutomaticErasure(tombstone)
+	if isExpired {
+		l.n.learner.ForgetExpired(before)
+	} else {
+		l.n.learner.Forget(before)
+	}
 	l.n.books.OnErased(before)
 	// An expired invoice was delivered and may have been paid, so its rejected duplicates must not return to review.
-	if tombstone, _ := l.n.record.Tombstone(before.ID); !retention.IsAutomaticErasure(tombstone) {
+	if !isExpired {
 		l.n.duplicates.OnErased(before)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/wipe"
 )
 
 // How learning hears of what happens, on this member and on others.
@@ -53,6 +54,8 @@ func (l *Learner) Changed(before, now doc.Record) {
 		return
 	}
 	switch replayed := before.Revision == 0 && now.Revision > 1; { // into an index that lacks the earlier revisions
+	case wipe.IsExpired(now) && !replayed:
+		l.ForgetExpired(before)
 	case now.State == doc.StateErased && !replayed:
 		l.Forget(before)
 	case teachingType(before) != "" || teachingType(now) != "" || replayed && l.isTeacher(now.ID):

@@ -95,6 +95,7 @@ type Learner struct {
 	unstored  chan struct{} // a memory changed that is to be stored
 	cancel    context.CancelFunc
 	done      sync.WaitGroup
+	expired   expiries
 }
 
 // typeState is what is known about one type. Guarded by Learner.mu; what its pointers

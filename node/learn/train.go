@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/wipe"
 )
 
 // retryPause is the pause after something that failed and is tried again.
@@ -53,8 +54,14 @@ func (l *Learner) due(now time.Time) (name string, wait time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	wait = time.Hour
+	if l.requestTrainingAfterSweep(now) {
+		wait = wipe.BatchPause
+	}
 	for _, name := range slices.Sorted(maps.Keys(l.types)) {
 		s := l.types[name]
+		if !s.asked && l.expired.types[name] {
+			continue // the sweep would outdate the model
+		}
 		if !s.asked && s.live != nil && !l.madeHere(name, s.live) && len(s.verdicts) < minDocumentsToReplace {
 			continue // the model could not replace the shipped one
 		}
