@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"html"
 	"math/big"
 	"math/rand/v2"
 	"slices"
@@ -142,7 +143,7 @@ func (p Invoice) XML() []byte {
 <cbc:CustomizationID>urn:cen.eu:en16931:2017</cbc:CustomizationID><cbc:ID>%s</cbc:ID><cbc:IssueDate>%s</cbc:IssueDate><cbc:InvoiceTypeCode>380</cbc:InvoiceTypeCode><cbc:DocumentCurrencyCode>EUR</cbc:DocumentCurrencyCode>
 <cac:AccountingSupplierParty><cac:Party><cac:PartyName><cbc:Name>%s</cbc:Name></cac:PartyName>%[5]s</cac:Party></cac:AccountingSupplierParty>%[6]s
 <cac:LegalMonetaryTotal><cbc:TaxExclusiveAmount currencyID="EUR">%[4]s</cbc:TaxExclusiveAmount><cbc:TaxInclusiveAmount currencyID="EUR">%[4]s</cbc:TaxInclusiveAmount><cbc:PayableAmount currencyID="EUR">%[4]s</cbc:PayableAmount></cac:LegalMonetaryTotal>%[7]s
-</Invoice>`, p.Number, p.Day, p.Vendor, p.Gross, taxScheme, payment, lines)
+</Invoice>`, p.Number, p.Day, html.EscapeString(p.Vendor), p.Gross, taxScheme, payment, lines)
 }
 
 // IsReviewed reports whether a reviewer approved the invoice.
