@@ -8,3 +8,11 @@ func NewDovecot(t *testing.T) (setting Mailbox, dir string) {
 	s := newServer(t)
 	return s.setting(), s.dir
 }
+
+// NewDovecotWithUnreadableMessage starts a mail server with three messages, the first of which it cannot read.
+func NewDovecotWithUnreadableMessage(t *testing.T) Mailbox {
+	t.Helper()
+	s := newServer(t)
+	s.putUnreadableMessage()
+	return s.setting()
+}

@@ -128,26 +128,33 @@ func TestGraph_OutageIsNotBlamedOnMessages(t *testing.T) {
 	f.runUntil(s.setting(), "everything is imported", func(problem string) bool { return f.imported() == count && problem == "" })
 }
 
-// Dovecot drops the connection when it cannot read a message's file.
-func TestIMAP_UnfetchableMessageIsNamedAndRetried(t *testing.T) {
-	t.Parallel()
-	s, f := newServer(t), newFixture(t)
+// putUnreadableMessage adds a message whose file is unreadable, and two good messages. It returns that file.
+func (s *server) putUnreadableMessage() string {
 	c := s.client()
 	s.put(c, letter(0, 10))
 	s.count(c, "INBOX", imap.FlagSeen) // moves the file to cur
 	files, err := filepath.Glob(s.dir + "/mail/anna/cur/*")
 	if err != nil || len(files) != 1 {
-		t.Fatalf("message files: %v, %v", files, err)
+		s.t.Fatalf("message files: %v, %v", files, err)
 	}
 	if err := os.Chmod(files[0], 0); err != nil {
-		t.Fatal(err)
+		s.t.Fatal(err)
 	}
 	s.put(c, letter(1, 10))
 	s.put(c, letter(2, 10))
+	return files[0]
+}
+
+// Dovecot drops the connection when it cannot read a message's file.
+func TestIMAP_UnfetchableMessageIsNamedAndRetried(t *testing.T) {
+	t.Parallel()
+	s, f := newServer(t), newFixture(t)
+	file := s.putUnreadableMessage()
 	f.runUntil(s.setting(), "the others are imported and the first is named", func(problem string) bool {
 		return f.imported() == 2 && strings.Contains(problem, "UID 1 (")
 	})
-	if files, err = filepath.Glob(strings.Split(files[0], ":2,")[0] + "*"); err == nil {
+	files, err := filepath.Glob(strings.Split(file, ":2,")[0] + "*")
+	if err == nil {
 		err = os.Chmod(files[0], 0o600)
 	}
 	if err != nil {
