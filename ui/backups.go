@@ -6,7 +6,7 @@ import "time"
 type BackupList struct {
 	Schedule string
 	Rows     []BackupRow
-	Restore  string // command that restores the latest backup; empty if there is none
+	Restore  string // command that restores the latest complete backup; empty if there is none
 	InBucket bool   // the files must be downloaded before the command is run
 }
 
@@ -17,4 +17,6 @@ type BackupRow struct {
 	Size  int64
 	Full  bool
 	Error string // why the attempt failed, in English; empty for a stored backup
+
+	Incomplete bool // the stored backup lacks objects
 }

@@ -56,3 +56,18 @@ func TestLastRuns(t *testing.T) {
 		t.Errorf("got %+v, %+v", success, failure)
 	}
 }
+
+func TestIncompleteBackupIsNoSuccess(t *testing.T) {
+	t.Parallel()
+	const complete, incomplete = "recto-20260101-020000-full.tar", "recto-20260102-020000-full.tar"
+	schedule := connect.SystemState[Schedule]{Setting: Schedule{Address: "/backups"}}
+	schedule.State = []byte(`{"at":"/backups","partial":["","` + incomplete + `"],"history":{
+		"sizes":{"` + complete + `":9,"` + incomplete + `":2},"failures":[{"at":"2026-01-02T02:00:00Z","error":"gap"}]}}`)
+	success, failure := lastRuns(schedule)
+	if success == nil || success.File != complete || failure == nil || failure.Error != "gap" {
+		t.Errorf("got %+v, %+v", success, failure)
+	}
+	if list := savedBackupList(schedule); !list.Rows[0].Incomplete || !strings.HasSuffix(list.Restore, complete) {
+		t.Errorf("the list is %+v", list)
+	}
+}

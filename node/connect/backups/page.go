@@ -26,31 +26,36 @@ func addBackupLists(_ connect.Site, schedules []connect.SystemState[Schedule], v
 func savedBackupList(s connect.SystemState[Schedule]) ui.BackupList {
 	var state scheduleState
 	_ = json.Unmarshal(s.State, &state) // a new schedule has no state, and so no backups
-	return s.Setting.backupList(state.forSettings(s.Setting).History.clone())
+	state = state.forSettings(s.Setting)
+	return s.Setting.backupList(state.History.clone(), state.Partial[:]...)
 }
 
-// lastRuns returns a schedule's newest stored backup and its newest failure. Either may be nil.
+// lastRuns returns a schedule's newest complete backup and its newest failure. Either may be nil.
 func lastRuns(s connect.SystemState[Schedule]) (success, failure *connect.ScheduledRun) {
 	for _, row := range slices.Backward(savedBackupList(s).Rows) {
 		run := &connect.ScheduledRun{At: row.At, File: row.File, Bytes: row.Size, Error: row.Error}
-		if row.File != "" {
-			success = run
-		} else {
+		if row.File == "" {
 			failure = run
+		} else if !row.Incomplete {
+			success = run
 		}
 	}
 	return success, failure
 }
 
-// backupList returns the stored backups and the failed attempts in h, newest first.
-func (s Schedule) backupList(h *history) ui.BackupList {
+// backupList returns the stored backups and the failed attempts in h, newest first. partial names the incomplete
+// backups, which the restore command leaves out.
+func (s Schedule) backupList(h *history, partial ...string) ui.BackupList {
 	list := ui.BackupList{InBucket: !filepath.IsAbs(s.Address)}
 	var names []string
 	for _, name := range slices.Sorted(maps.Keys(h.Sizes)) {
 		stamp := strings.TrimPrefix(name, namePrefix)
 		if at, err := time.Parse(timestampLayout, stamp[:min(len(stamp), len(timestampLayout))]); err == nil {
-			names = append(names, name)
-			list.Rows = append(list.Rows, ui.BackupRow{At: at, File: name, Size: h.Sizes[name], Full: isFullBackup(name)})
+			row := ui.BackupRow{At: at, File: name, Size: h.Sizes[name], Full: isFullBackup(name)}
+			if row.Incomplete = slices.Contains(partial, name); !row.Incomplete {
+				names = append(names, name)
+			}
+			list.Rows = append(list.Rows, row)
 		}
 	}
 	for _, f := range h.Failures {
