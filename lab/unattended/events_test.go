@@ -107,15 +107,19 @@ func (s *site) recentClaim() *claim {
 // erase erases two documents, whose sender then puts them into the bucket again.
 func (s *site) erase() {
 	for range 2 {
-		c, n := s.recentClaim(), s.anyNode()
-		s.await("the erasure is accepted", func() error {
-			return n.call(http.MethodDelete, "/documents/"+string(c.id), nil, nil)
-		})
-		c.isErased = true
-		s.awaitAll("the document is erased", func(n *node) error { return verifyOutput(c, n.output) })
-		for _, folder := range []string{"A/", "B/", "C/"} { // listed before all other objects
-			s.minio.Put(bucket, folder+c.name, string(c.content))
-		}
+		s.eraseClaim(s.recentClaim())
+	}
+}
+
+func (s *site) eraseClaim(c *claim) {
+	n := s.anyNode()
+	s.await("the erasure is accepted", func() error {
+		return n.call(http.MethodDelete, "/documents/"+string(c.id), nil, nil)
+	})
+	c.isErased = true
+	s.awaitAll("the document is erased", func(n *node) error { return verifyOutput(c, n.output) })
+	for _, folder := range []string{"A/", "B/", "C/"} { // listed before all other objects
+		s.minio.Put(bucket, folder+c.name, string(c.content))
 	}
 }
 

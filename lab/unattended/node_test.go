@@ -39,7 +39,9 @@ func newNode(t *testing.T, binary, name string) *node {
 // command returns a command of the binary that ignores the caller's environment, and so reaches only this node.
 func (n *node) command(args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(n.t.Context(), n.binary, args...) //nolint:gosec // the binary under test
-	cmd.Env = []string{"RECTO_HOME=" + n.data, "RECTO_WORKERS=1", "HOME=" + filepath.Dir(n.data), "TMPDIR=" + os.TempDir()}
+	cmd.Env = []string{
+		"RECTO_HOME=" + n.data, "RECTO_WORKERS=1", "HOME=" + filepath.Dir(n.data), "TMPDIR=" + os.TempDir(), "TZ=UTC",
+	}
 	return cmd
 }
 

@@ -43,6 +43,8 @@ type provider struct {
 	claims map[string]claim // by number
 	erased map[string]bool  // the numbers of the claims that must not arrive any more
 	bill   bill
+
+	batches batchAPI
 }
 
 // bill is what the provider has served.
@@ -52,6 +54,7 @@ func startProvider(t *testing.T) *provider {
 	p := &provider{t: t, key: "first-test-key", claims: map[string]claim{}, erased: map[string]bool{}}
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /v1/chat/completions", p.complete)
+	p.serveBatches(mux)
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
 	p.url = server.URL + "/v1"
@@ -79,8 +82,11 @@ func (p *provider) complete(w http.ResponseWriter, r *http.Request) {
 	if err != nil {
 		return // the node was killed
 	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
+	p.change(func(p *provider) { p.respond(w, r, body) })
+}
+
+// respond answers one request for a completion. The caller holds mu.
+func (p *provider) respond(w http.ResponseWriter, r *http.Request, body []byte) {
 	c := p.claims[string(claimNumber.Find(body))]
 	if p.erased[c.number] {
 		p.t.Errorf("%s was sent to the provider after its erasure", c.name)

@@ -26,6 +26,9 @@ func TestUnattended(t *testing.T) {
 			s.startServices()
 			s.addClaims(2)
 			s.awaitRecovery()
+			if seed%2 == 1 { // batches take minutes, so the default seed has none
+				s.runBatches()
+			}
 			draw := seed * uint64(len(majorActions))
 			for _, major := range s.random.Perm(len(majorActions)) {
 				s.runEpisode(drawFault(draw), minorActions[s.random.IntN(len(minorActions))], majorActions[major])
