@@ -33,6 +33,9 @@ const (
 // ImageMark starts a line that is also attached as an image.
 const ImageMark = "[image] "
 
+// GapMark is a line of the context that stands for omitted lines.
+const GapMark = "[lines omitted]"
+
 // CellSeparator separates the columns of a line.
 const CellSeparator = " | "
 

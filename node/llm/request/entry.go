@@ -7,12 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // This file joins the rows and list items that several parts returned. Two equal entries are one only if the page
-// shows that a part repeated the entry; identical rows that are printed twice stay.
+// shows that a part repeated the entry, or if two different tables print it. Equal rows of one table stay.
 
 // entry is a table row, as a JSON object, or an item of a list.
 type entry struct {
@@ -21,6 +20,9 @@ type entry struct {
 	// leaves holds the entry's scalars by path, in lower case. A path through an array contains "[".
 	leaves    map[string]string
 	isDropped bool
+
+	origin origin
+	series *series // of the table that prints the entry, or nil
 }
 
 func newEntry(v Value, from *part) *entry {
@@ -45,7 +47,8 @@ func (e *entry) addLeaves(path string, raw json.RawMessage) {
 
 // absorb replaces the value of e with joined, which includes that of other, and drops other.
 func (e *entry) absorb(other *entry, joined json.RawMessage) {
-	*e = *newEntry(Value{JSON: joined, Printed: e.Printed}, e.from)
+	e.JSON, e.leaves = joined, map[string]string{}
+	e.addLeaves("", joined)
 	other.isDropped = true
 }
 
@@ -84,7 +87,9 @@ func (e *entry) isContinuedBy(next *entry) bool {
 
 // joinEntries returns the values of entries, which are in the order of their parts, without those that parts repeated.
 func joinEntries(entries []*entry) (values []Value) {
-	for i, origin := range slices.Backward(findOrigins(entries)) {
+	locateEntries(entries)
+	for i, e := range slices.Backward(entries) {
+		origin := e.origin
 		for distance := 1; origin != printedRow && !entries[i].isDropped && distance < len(entries); distance++ {
 			for _, k := range []int{i - distance, i + distance} {
 				if k >= 0 && k < len(entries) && !entries[k].isDropped && entries[k].from != entries[i].from && entries[k].unite(entries[i], origin == inContext) {
@@ -93,6 +98,7 @@ func joinEntries(entries []*entry) (values []Value) {
 			}
 		}
 	}
+	dropReprinted(entries)
 	var kept []*entry
 	var previous *part
 	for _, e := range filter(entries, func(e *entry) bool { return !e.isDropped }) {
@@ -107,6 +113,32 @@ func joinEntries(entries []*entry) (values []Value) {
 		values = append(values, e.Value)
 	}
 	return values
+}
+
+// dropReprinted drops the entries that an earlier part has returned from another table, such as a figure in a summary
+// and again in a note. An entry remains as often as any one table prints it. Two long tables are lists of records, in
+// which rows may be equal by chance, so both keep their rows.
+func dropReprinted(entries []*entry) {
+	type reprint struct {
+		of *entry
+		in *series
+	}
+	kept, isUsed := map[string][]*entry{}, map[reprint]bool{}
+	for _, e := range entries {
+		if e.isDropped || e.series == nil {
+			continue
+		}
+		key := string(prompt.Marshal(e.leaves))
+		i := slices.IndexFunc(kept[key], func(earlier *entry) bool {
+			isOneList := earlier.series == e.series || earlier.series.isLong && e.series.isLong
+			return !isOneList && earlier.from != e.from && !isUsed[reprint{earlier, e.series}]
+		})
+		if e.isDropped = i >= 0; e.isDropped {
+			isUsed[reprint{kept[key][i], e.series}] = true
+		} else {
+			kept[key] = append(kept[key], e)
+		}
+	}
 }
 
 // joinAtBoundary drops first, the first entry of a part, if it belongs to last, the entry before it: because one is a
@@ -151,90 +183,4 @@ func merge(a, b json.RawMessage, from *part) json.RawMessage {
 		return b
 	}
 	return a
-}
-
-// origin is where a part found an entry, judging by the lines that share the most words with the entry.
-type origin int
-
-const (
-	printedRow origin = iota // on a line of its own in the part, or unknown
-	inContext                // at least partly in the context, which belongs to another part
-	mentioned                // in running text, which may mention the same thing in several parts
-)
-
-// findOrigins returns the origin of each entry.
-func findOrigins(entries []*entry) []origin {
-	origins := make([]origin, len(entries))
-	var p *part
-	var own, context []map[string]bool
-	var seen map[string]int // equal entries of p so far
-	for i, e := range entries {
-		if e.from == nil {
-			continue
-		}
-		if e.from != p {
-			p, seen = e.from, map[string]int{}
-			own, context = wordSets(p.lines), wordSets(slices.Concat(p.before, p.after))
-		}
-		text := strings.Join(slices.Collect(maps.Values(e.leaves)), " ")
-		words := slices.Sorted(maps.Keys(toWords(text)))
-		inPart, outside := bestMatch(words, own), bestMatch(words, context)
-		row := p.lines[inPart.line].row
-		seen[string(e.JSON)]++
-		switch isPrintedInBoth := slices.Equal(inPart.words, outside.words) && seen[string(e.JSON)] <= inPart.count; {
-		case len(outside.words) >= max(1, len(inPart.words)) && !isPrintedInBoth:
-			origins[i] = inContext
-		case len(inPart.words) == 0:
-			if !value.HasDigit(text) && loadOf(p.lines).images == 0 { // in the model's own words
-				origins[i] = mentioned
-			}
-		case len(row.Cells) > 1 || isTableRow(row):
-		case !value.HasDigit(text) || len(own[inPart.line]) > 2*len(inPart.words)+proseWords:
-			origins[i] = mentioned
-		}
-	}
-	return origins
-}
-
-// proseWords is the number of words, beyond twice those of an entry, from which the entry's line is running text.
-const proseWords = 4
-
-// match describes the lines that contain the most words of an entry.
-type match struct {
-	words []string
-	line  int // the index of the first such line
-	count int
-}
-
-func bestMatch(words []string, lines []map[string]bool) (best match) {
-	for i, set := range lines {
-		switch found := filter(words, func(w string) bool { return set[w] }); {
-		case len(found) > len(best.words):
-			best = match{found, i, 1}
-		case len(found) == len(best.words):
-			best.count++
-		}
-	}
-	return best
-}
-
-func wordSets(lines []line) (sets []map[string]bool) {
-	for _, l := range lines {
-		sets = append(sets, toWords(l.row.Text))
-	}
-	return sets
-}
-
-// toWords returns the words of text in a form in which 1.250,50 equals 1250.5.
-func toWords(text string) map[string]bool {
-	words := map[string]bool{}
-	for _, w := range strings.Fields(text) {
-		if w = value.Squash(w); strings.Trim(w, "0123456789") == "" {
-			w = strings.Trim(w, "0")
-		}
-		if w != "" {
-			words[w] = true
-		}
-	}
-	return words
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/direction"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/prompt"
@@ -20,6 +19,9 @@ type line struct {
 	page int // the page's number
 	text string
 	load load
+
+	tableRow      *tableRow // nil outside tables
+	beginsDataRow bool
 
 	onImage   bool // the page is sent as an image, and so is never divided
 	isCropped bool // the line is also sent as an image
@@ -35,7 +37,7 @@ func (r *reader) render(rows []*layout.Row) (lines []line) {
 		a := structure.Align(r.Finder.Text())
 		aligned, r.hasIrregularTable = a.Cells, a.IsIrregular
 	}
-	perRow, isRightToLeft := tokensOfKeys(r.Fields), map[int]bool{}
+	isRightToLeft := map[int]bool{}
 	for _, rw := range rows {
 		var cells []string
 		if r.mask != nil {
@@ -59,9 +61,6 @@ func (r *reader) render(rows []*layout.Row) (lines []line) {
 			text = " " + text // not a heading of the prompt
 		}
 		l := line{row: rw, page: r.pageNumber(rw.Page), text: text, load: load{bytes: len(text) + 1, lines: 1}}
-		if isTableRow(rw) {
-			l.load.tokens = perRow + len(rw.Text)/bytesPerToken
-		}
 		if strings.TrimSpace(text) != "" {
 			lines = append(lines, l)
 		}
@@ -122,12 +121,6 @@ func (r *reader) continuesWord(rw *layout.Row, i int) bool {
 	return slices.ContainsFunc(r.Finder.Text().Pages[rw.Page].Words, func(w doc.Word) bool {
 		return w.Box.Overlaps(both) && strings.Contains(w.Text, a.Text+b.Text)
 	})
-}
-
-// isTableRow reports whether rw looks like a row of a table.
-func isTableRow(rw *layout.Row) bool {
-	numbers := len(filter(rw.Tokens, func(t layout.Token) bool { return value.HasDigit(t.Text) }))
-	return len(rw.Cells) >= structure.MinCells || len(rw.Cells) > 1 && numbers > 0 || numbers > 1 && 3*numbers >= len(rw.Tokens)
 }
 
 // texts returns the text of the lines that have any.

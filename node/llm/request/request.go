@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -99,6 +100,11 @@ type reader struct {
 	lines    []line         // all that the model may receive, in order
 	images   map[int][]byte // by page number; nil for a page that cannot be rendered
 
+	// These are set if whole pages are sent.
+	lineIndex    map[*layout.Row]int // the indexes in lines
+	omittedPages []int               // the numbers of the pages that the page limit removes or shortens
+	longFields   []string            // the fields that ask for a long table
+
 	// These are by page index. An image that only shows the structure of a table adds no value to the text.
 	hasIrregularTable, isTableImage map[int]bool
 
@@ -124,7 +130,8 @@ func Read(ctx context.Context, in Input, send SendFunc) (Response, error) {
 		return Response{}, ErrInjection
 	}
 	parts := r.plan()
-	r.retries = minRetries + retriesPerPart*len(parts) + len(r.lines)/linesPerRetry
+	mostParts := max(len(parts), loadOf(r.lines).tokens/r.limits().tokens) // if every table is asked for after all
+	r.retries = minRetries + retriesPerPart*mostParts + len(r.lines)/linesPerRetry
 	for _, p := range parts {
 		r.readPart(ctx, p)
 	}

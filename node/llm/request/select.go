@@ -148,7 +148,9 @@ func candidateRows(f *fields.Finder, r doc.Result, s doc.FieldSpec) []int {
 func (r *reader) selectPages(allowsImages bool) {
 	text := r.Finder.Text()
 	pages := make([][]line, len(text.Pages))
-	for _, l := range r.render(text.Rows) {
+	lines := r.render(text.Rows)
+	r.attachTables(lines)
+	for _, l := range lines {
 		pages[l.row.Page] = append(pages[l.row.Page], l)
 	}
 	left, pagesLeft := unlimited, math.MaxInt
@@ -179,10 +181,14 @@ func (r *reader) selectPages(allowsImages bool) {
 		}
 		left.bytes, left.images = left.bytes-loadOf(pages[i]).bytes, left.images-loadOf(pages[i]).images
 	}
+	r.omittedPages, r.longFields = slices.Clone(r.out.UnreadPages), r.assignTables(slices.Concat(pages...))
 	if allowsImages && r.Settings.MaxPages != 0 && r.Type.Schema != nil { // sums check the tables of other types
 		r.addTableImages(pages)
 	}
-	r.lines = slices.Concat(pages...)
+	r.lines, r.lineIndex = slices.Concat(pages...), map[*layout.Row]int{}
+	for i, l := range r.lines {
+		r.lineIndex[l.row] = i
+	}
 }
 
 // addTableImages adds the images of the pages whose tables have empty or merged cells, as long as the document still
