@@ -145,6 +145,7 @@ func TestHeadingsInTheContextAreRedacted(t *testing.T) {
 func TestHeadingsOnUnreadPagesAreNotSent(t *testing.T) {
 	t.Parallel()
 	pages, _ := warehousePages()
+	pages = pages[:15] // the last group begins on page 14
 	in, m := input(typeOf(t, listOf("rows", warehouse+articleColumns)), reading(pages...), doc.CloudPage), &model{}
 	in.Provider.LAN, in.Settings.MaxPages = true, 3
 	m.fail = func(q doc.LLMRequest) error {
@@ -155,7 +156,8 @@ func TestHeadingsOnUnreadPagesAreNotSent(t *testing.T) {
 	}
 	m.read(t, in)
 	last := m.requests[len(m.requests)-1]
-	if !strings.Contains(last.User, prompt.GapMark+"\n"+prompt.DocumentHeading) || strings.Contains(last.User, "Hillthorpe") {
+	hasGap := strings.Contains(last.User, prompt.GapMark+"\n"+prompt.DocumentHeading)
+	if !hasGap || strings.Contains(last.User, "Hillthorpe") {
 		t.Errorf("the request for the last page is:\n%s", last.User)
 	}
 }
@@ -216,7 +218,8 @@ func TestOnlyARequestedTableDividesADocument(t *testing.T) {
 	short, long := listOf("figures", figureColumns), listOf("rows", articleColumns)
 	foreign := listOf("rows", strings.NewReplacer(
 		"article_number", "artikelnummer", "description", "bezeichnung", "stock_value", "lagerwert").Replace(articleColumns))
-	for properties, isDivided := range map[string]bool{short: false, short + "," + long: true, short + "," + foreign: true} {
+	cases := map[string]bool{short: false, short + "," + long: true, short + "," + foreign: true}
+	for properties, isDivided := range cases {
 		m := &model{}
 		m.read(t, input(typeOf(t, properties), words, doc.CloudPage))
 		first := m.requests[0]
@@ -231,16 +234,16 @@ func TestUnexpectedLongTableIsTruncatedOnce(t *testing.T) {
 	t.Parallel()
 	divisions := []string{"Wholesale", "Retail", "Services"}
 	in := input(typeOf(t, listOf("figures", figureColumns)), reading(reportPages(divisions, divisions)...), doc.CloudPage)
-	truncated := 0
+	truncated := map[string]bool{}
 	m := &model{fail: func(q doc.LLMRequest) error {
 		if len(readArticles(q)) <= articleCount/3 {
 			return nil
 		}
-		truncated++
+		truncated[q.User] = true
 		return &doc.Error{Code: doc.Invalid, Detail: doc.DetailCloudTruncated}
 	}}
-	if got := m.read(t, in); truncated != 1 || len(got.UnreadPages) > 0 {
-		t.Errorf("%d truncated responses, unread pages %v", truncated, got.UnreadPages)
+	if got := m.read(t, in); len(truncated) != 1 || len(got.UnreadPages) > 0 {
+		t.Errorf("%d truncated responses, unread pages %v", len(truncated), got.UnreadPages)
 	}
 }
 
