@@ -34,6 +34,8 @@ export CGO_ENABLED := 1
 # No binary keeps debug information, so Recto's own packages are compiled without it.
 SHARED_FLAGS   := -trimpath -gcflags=github.com/recto-edge/recto/...=-dwarf=false
 export GOFLAGS := $(filter-out $(SHARED_FLAGS),$(shell $(GO) env GOFLAGS)) $(SHARED_FLAGS)
+# The compiler is faster with fewer garbage collections. Its output is the same.
+COMPILER_ENV := GOGC=400 GOMEMLIMIT=1GiB
 
 # debian PACKAGE...: install the Debian packages that are missing. The build, the demo and make test never call it.
 debian = @packaging/install.sh debian $(1)
@@ -55,7 +57,8 @@ compiler:
 
 .PHONY: build
 build: compiler $(WASM_COMPILED) ## Build bin/recto, with its engines, models and web interface
-	$(GO) build $(GOFLAGS_BUILD) -o $(BIN) ./cmd/recto
+	@echo "==> Compiling and linking $(BIN). The first build compiles about 1,000 packages, and takes several minutes."
+	@$(COMPILER_ENV) $(GO) build $(GOFLAGS_BUILD) -o $(BIN) ./cmd/recto
 	@ls -lh $(BIN) | awk '{print $$9": "$$5}'
 
 .PHONY: soak bench

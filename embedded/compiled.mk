@@ -13,15 +13,14 @@ WASM_COMPILED  :=
 ifeq ($(WASM_PLATFORM),$(shell $(GO) env GOHOSTOS)-$(shell $(GO) env GOHOSTARCH))
 WASM_COMPILED  := $(foreach e,pdfium zxing,embedded/$(e)/precompiled/$(e)-$(WASM_PLATFORM)-wazero-$(WAZERO_VERSION).pack)
 
-WASM_PDFIUM := $(filter embedded/pdfium/%,$(WASM_COMPILED))
-WASM_ZXING  := $(filter embedded/zxing/%,$(WASM_COMPILED))
 $(WASM_COMPILED): embedded/wasmcode/wasmcode.go embedded/wasmcode/pack.go embedded/wasmcode/folder.go | compiler
+$(WASM_COMPILED): embedded/pdfium/pdfium.wasm embedded/pdfium/runtime.go embedded/zxing/zxing.wasm embedded/zxing/compiled.go
 
-# Each recipe first deletes the code of other versions, and the code that builds up to 0.11.0 left in compiled/.
-$(WASM_PDFIUM): embedded/pdfium/pdfium.wasm embedded/pdfium/runtime.go
+# One run writes both files, because the program embeds them and would otherwise be built twice.
+# The recipe first deletes the code of other versions, and the code that builds up to 0.11.0 left in compiled/.
+embedded/pdfium/precompiled/pdfium-%.pack embedded/zxing/precompiled/zxing-%.pack:
+	@echo "==> Compiling the PDF and barcode engines. This happens once, and takes a minute or two."
 	@rm -f embedded/pdfium/precompiled/*.pack embedded/pdfium/compiled/*.pack
-	$(GO) run ./embedded/precompile -engine pdfium -out $@
-$(WASM_ZXING): embedded/zxing/zxing.wasm embedded/zxing/compiled.go
 	@rm -f embedded/zxing/precompiled/*.pack embedded/zxing/compiled/*.pack
-	$(GO) run ./embedded/precompile -engine zxing -out $@
+	@$(COMPILER_ENV) $(GO) run ./embedded/precompile $(WASM_COMPILED)
 endif

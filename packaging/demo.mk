@@ -11,7 +11,7 @@ demo: build ## Start a node and process the sample documents
 
 .PHONY: demo-cluster
 demo-cluster: build $(if $(WITH_SERVICES),minio) ## Start three new nodes, and kill the leader during uploads (SERVICES=1 adds MinIO and Postgres)
-	@$(GO) build -o $(CACHE)/bin/demo ./lab/demo
+	@$(GO) build -ldflags='-s -w' -o $(CACHE)/bin/demo ./lab/demo
 	@packaging/demo-stop.sh $(call quote,$(DEMO_CLUSTER))
 ifeq ($(WITH_SERVICES),)
 	@$(CACHE)/bin/demo -bin $(BIN) -dir $(call quote,$(DEMO_CLUSTER))

@@ -1,11 +1,11 @@
-// Command precompile compiles an engine's WebAssembly module to machine code for
+// Command precompile compiles each engine's WebAssembly module to machine code for
 // the machine it runs on and writes it to where the engine embeds it. It is run by
 // the build and never ships.
 package main
 
 import (
 	"bytes"
-	"flag"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -14,23 +14,18 @@ import (
 	"github.com/recto-edge/recto/embedded/zxing"
 )
 
-var engines = map[string]func(io.Writer) error{"pdfium": pdfium.Pack, "zxing": zxing.Pack}
-
 func main() {
-	engine := flag.String("engine", "", "pdfium or zxing")
-	out := flag.String("out", "", "`file` to write")
-	flag.Parse()
-	if err := precompile(*engine, *out); err != nil {
+	if len(os.Args) != 3 {
+		fmt.Fprintln(os.Stderr, "usage: precompile PDFIUM-OUTPUT ZXING-OUTPUT")
+		os.Exit(2)
+	}
+	if err := errors.Join(precompile(pdfium.Pack, os.Args[1]), precompile(zxing.Pack, os.Args[2])); err != nil {
 		fmt.Fprintln(os.Stderr, "precompile:", err)
 		os.Exit(1)
 	}
 }
 
-func precompile(engine, out string) error {
-	pack, ok := engines[engine]
-	if !ok {
-		return fmt.Errorf("unknown engine %q", engine)
-	}
+func precompile(pack func(io.Writer) error, out string) error {
 	var b bytes.Buffer
 	if err := pack(&b); err != nil {
 		return err
