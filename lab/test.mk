@@ -22,8 +22,10 @@ WAITING_CLUSTERS := ./cluster ./embedded/broker ./node/members ./node/store/queu
 BUSY_CLUSTERS    := ./node/e2e ./node/connect/all ./lab/chaos ./lab/unattended
 CLUSTER_BATCHES  := -p=1 -parallel=8 $(WAITING_CLUSTERS) + -parallel=4 $(BUSY_CLUSTERS)
 
+# FRESH=1 makes make test ignore Go's cache of test results, which make test-all never uses.
 # CLUSTERS_ALONE=1 runs the cluster tests of make test last, instead of while the other tests are compiled.
 # KEEP_BINARIES=1 keeps the test binaries that make test-all SKIP_PASSED=1 needs for the tests that make test has skipped.
+FRESH          ?=
 CLUSTERS_ALONE ?=
 KEEP_BINARIES  ?=
 SKIP_PASSED    ?=
@@ -49,16 +51,36 @@ vet: compiler $(WASM_COMPILED)
 	@! $(GO) list -find -tags=bench -f '{{range .IgnoredGoFiles}}{{$$.ImportPath}}/{{println .}}{{end}}' ./... | grep '_test\.go$$' || \
 		{ echo "Build constraints hide these test files from vet. Add their tag to the target vet in lab/test.mk."; exit 1; }
 
-# The packages that take longest start first.
+# Building a test binary costs about as much as running it, so make test takes the central packages of each layer.
+# make test-all takes every package, without a list. The packages that take longest come first.
+CORE_CLUSTERS := ./node/store/queue ./cluster ./node/members
+CORE_PACKAGES := ./node/extract ./node/reader ./cmd/recto ./node/api \
+	$(addprefix ./node/llm/,fill provider budget egress prompt redact) \
+	$(addprefix ./embedded/,pdfium onnx durable) \
+	$(addprefix ./internal/extract/read/,decode ocr einvoice office) \
+	$(addprefix ./internal/extract/core/,accept layout locale site totals types value) \
+	$(addprefix ./internal/extract/find/,fields forms template validate) \
+	$(addprefix ./internal/extract/,structure/... detect/split check/...) \
+	$(addprefix ./node/,auth client config doc/... doctypes/... health intake learn members/plan worker) \
+	$(addprefix ./node/,compliance/retention connect/webhook export export/datev export/ubl) \
+	$(addprefix ./node/,review review/decision review/duplicates review/suppliers) \
+	$(addprefix ./node/store/,backup blob index search setting)
+# In those packages, it leaves out mutations, upgrades, kills, training and long series of documents.
+CORE_SKIP := Mutations|RollingUpgrade|KilledAt|Relearn_|Learner_Leaves|FewDocumentsDoNot|LearnedLayout_|PlantedErrors_
+# Of the tests of whole nodes, it runs these. They include a scan, and a cluster of three that loses its leader.
+CORE_E2E  := ^Test(Smoke_|Promise_|FilesToBookings|BackupAndRestore_|BadInput_|Review_Corrects)
+
 .PHONY: test
-test: build $(TESTRUN) ## Run the tests that need no server, browser or root; installs nothing
-	@echo "Left out to save time (go test and make test-all run them):" $$($(LIST_NON_CORE))
-	@$(TEST_ENV) RECTO_SUITE=core GOGC=200 $(TESTRUN) -log $(TEST_LOGS)/core.json $(if $(KEEP_BINARIES),-keep) -- $(TEST_FLAGS) -p=4 -parallel=4 \
-		./node/store/blob/copies ./node/store/queue ./node/e2e ./cluster ./... $(if $(CLUSTERS_ALONE),+ $(CLUSTER_BATCHES))
+test: build $(TESTRUN) ## Run the main tests of each layer; needs no server, browser or root
+	@echo "==> Testing the central packages. The first run takes minutes. make test-all runs all packages and tests."
+	@$(TEST_ENV) RECTO_SUITE=core GOGC=200 $(TESTRUN) -log $(TEST_LOGS)/core.json $(if $(KEEP_BINARIES),-keep) -- \
+		$(filter-out $(if $(FRESH),,-count=1),$(TEST_FLAGS)) -skip='$(CORE_SKIP)' \
+		-p=4 -parallel=4 $(CORE_CLUSTERS) $(CORE_PACKAGES) $(if $(CLUSTERS_ALONE),+ -p=1 -parallel=8 $(CORE_CLUSTERS)) \
+		+ -parallel=4 -run='$(CORE_E2E)' ./node/e2e
 
 .PHONY: test-all
 test-all: test-root ## Run all tests; installs servers and a browser (root)
-	@packaging/stages.sh $(TEST_LOGS) test-deps! build! test-unit,apidiff test-race,test-kernel test-system test-cluster test-demo
+	@packaging/stages.sh $(TEST_LOGS) test-deps! build! test-unit,apidiff test-system test-cluster,compile-race test-race,test-kernel test-demo
 
 .PHONY: test-root test-deps npm
 test-root:
@@ -84,12 +106,15 @@ LIST_IMPORTS = $(GO) list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}
 # System tests start nodes, brokers or a browser.
 IS_SYSTEM := /nodetest(/browser)?[] ]|/brokertest[] ]
 
+# These packages take longest, and so start first.
+LONG_UNITS := ./cmd/recto/documents ./node/learn/replay ./node/export/rendition ./node/store/blob/copies
 test-unit: build $(TESTRUN)
-	@$(RUN_STAGE) -p=4 -parallel=4 ./node/store/blob/copies $$($(LIST_IMPORTS) | grep -vE '$(IS_SYSTEM)' | cut -d' ' -f1)
+	@$(RUN_STAGE) -p=4 -parallel=4 $(LONG_UNITS) $$($(LIST_IMPORTS) | grep -vE '$(IS_SYSTEM)' | cut -d' ' -f1)
 
+# The browser tests of ui use all cores and have timeouts, so they run alone.
 test-system: build $(TESTRUN)
-	@$(RUN_STAGE) -p=3 -parallel=4 ./ui $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1) \
-		+ -tags= $$($(LIST_NON_CORE) | sed 's|/[^/]*$$||')
+	@$(RUN_STAGE) -p=3 -parallel=4 $$($(LIST_IMPORTS) | grep -E '$(IS_SYSTEM)' | cut -d' ' -f1) \
+		+ ./ui + -tags= $$($(LIST_NON_CORE) | sed 's|/[^/]*$$||')
 
 test-cluster: build $(TESTRUN)
 	@$(RUN_STAGE) $(CLUSTER_BATCHES)
@@ -102,6 +127,11 @@ RACE := ./embedded/durable ./node/auth ./node/auth/local ./node/auth/passkey ./n
 	$(addprefix ./internal/extract/,core/accept read/einvoice read/office read/ocr/ticks structure/notice detect/classify find/validate find/fields find/finding find/forms)
 test-race: compiler $(TESTRUN)
 	@$(TEST_ENV) $(TESTRUN) -log $(TEST_LOGS)/$@.json -- $(TEST_FLAGS) -race -short -p=3 $(RACE)
+
+# Compiles the packages of test-race while the cluster tests wait. At the lowest priority, it takes only idle CPU time.
+.PHONY: compile-race
+compile-race: compiler
+	@nice -n 19 $(GO) list -p=1 -race -tags=core -test -export $(RACE) >/dev/null
 
 # fuzz DURATION,REGEXP: run each matching fuzz target.
 # Inputs are not shortened, because slow targets would spend nearly all their time on that.

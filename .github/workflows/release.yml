@@ -28,7 +28,7 @@ jobs:
       - name: Check that the tag names this version
         run: test "$GITHUB_REF_NAME" = "v$(cat cmd/recto/VERSION)"
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: make vulncheck test CLUSTERS_ALONE=1
+      - run: make vulncheck test FRESH=1 CLUSTERS_ALONE=1
       - run: make packages image
       - run: cp bin/recto-${{ matrix.arch }} dist/recto-linux-${{ matrix.arch }}
       - uses: actions/upload-artifact@v6

@@ -29,7 +29,6 @@ jobs:
 
   test:
     name: make test (${{ matrix.runner }})
-    needs: check
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 45
     strategy:
@@ -42,9 +41,30 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod # the oldest Go that builds a checkout
+          go-version-file: go.mod # its toolchain line
       - run: make build
-      - run: make test CLUSTERS_ALONE=1
+      - run: make test FRESH=1 CLUSTERS_ALONE=1
+
+  # The stages of make test-all, each on its own machine.
+  stage:
+    name: make ${{ matrix.stage }}
+    runs-on: ubuntu-24.04
+    # The tests need Debian's packages, and root with the right to create mounts and network devices.
+    container:
+      image: golang:1.26-bookworm
+      options: --privileged --init --shm-size=2g
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [test-unit, test-system, test-cluster, test-race test-kernel test-demo]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: make test-deps build
+      - run: make --keep-going ${{ matrix.stage }}
 
   vulncheck:
     name: make vulncheck

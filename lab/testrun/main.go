@@ -7,6 +7,8 @@
 // A plus sign starts another batch, which runs after the previous batch has ended and adds its flags to those before.
 // A package runs only in the last batch that names it.
 //
+// Without -count=1, go test uses its cache of results, except for packages whose tests start bin/recto, Go or a script.
+//
 // With -after, the tests that passed in that earlier log are left out, so that make test-all does not repeat make test.
 // If the earlier run had -keep, its test binaries are used again unless their sources or build flags have changed.
 package main
@@ -19,6 +21,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -56,7 +59,7 @@ func main() {
 
 func run(o options, args []string) error {
 	// Whatever a test leaves in the temporary folder is removed with it. Servers that run as other users write there too.
-	temp, err := os.MkdirTemp("", "rt")
+	temp, err := createTempFolder(o.log, !slices.Contains(args, noCache))
 	if err != nil {
 		return err
 	}
@@ -66,6 +69,9 @@ func run(o options, args []string) error {
 	}
 	batches, err := listBatches(args)
 	if err != nil {
+		return err
+	}
+	if batches, err = separateUncacheable(batches); err != nil {
 		return err
 	}
 	patterns := filepath.Join(temp, "skip")

@@ -73,7 +73,9 @@ func (p tests) record(e event, progress io.Writer) {
 		}
 		return
 	case "pass":
-		if e.Test == "" {
+		if e.Test == "" && strings.Contains(strings.Join(t.output, ""), "\t(cached)") {
+			fmt.Fprintf(progress, "ok  \t%s\t(cached)\n", e.Package)
+		} else if e.Test == "" {
 			fmt.Fprintf(progress, "ok  \t%s\t%.1fs\n", e.Package, e.Elapsed)
 		}
 	case "skip":

@@ -50,19 +50,30 @@ var testDeclaration = regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Example)[^(\s]
 
 // listTests returns the names of the package's tests, fuzz targets and examples.
 func (p listedPackage) listTests() ([]string, error) {
+	source, err := p.readTestFiles()
+	if err != nil {
+		return nil, err
+	}
 	var names []string
+	for _, match := range testDeclaration.FindAllSubmatch(source, -1) {
+		if name := string(match[1]); name != "TestMain" {
+			names = append(names, name)
+		}
+	}
+	return names, nil
+}
+
+// readTestFiles returns the concatenated source of the package's test files.
+func (p listedPackage) readTestFiles() ([]byte, error) {
+	var all []byte
 	for _, file := range slices.Concat(p.TestGoFiles, p.XTestGoFiles) {
 		source, err := os.ReadFile(filepath.Join(p.Dir, file))
 		if err != nil {
 			return nil, err
 		}
-		for _, match := range testDeclaration.FindAllSubmatch(source, -1) {
-			if name := string(match[1]); name != "TestMain" {
-				names = append(names, name)
-			}
-		}
+		all = append(all, source...)
 	}
-	return names, nil
+	return all, nil
 }
 
 func patternPath(folder, packageDir string) string {

@@ -147,3 +147,13 @@ func TestRunsEachTestOnceAndReportsTheRest(t *testing.T) {
 	runCommand(t, "-log=third.json -after=missing.json -- ./b", false, "run make test first")
 	runCommand(t, "-log=third.json -- -vet=off", false, "a batch has no packages")
 }
+
+func TestLaterRunHasWhatTheEarlierRunDidNotSelect(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for name, text := range sample {
+		writeFile(t, name, text)
+	}
+	t.Setenv("SECOND_RUN", "1")
+	runCommand(t, "-log=first.json -keep -- -vet=off -count=1 -run=Plain -skip=Too ./a", true, "1 passed, 0 failed")
+	runCommand(t, "-log=second.json -after=first.json -- -vet=off -count=1 ./a ./b", true, "5 passed, 0 failed")
+}
