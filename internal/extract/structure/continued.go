@@ -22,8 +22,13 @@ type Joiner struct {
 // the earlier page. It returns the other blocks, and reports whether it joined one. A repeated header is dropped.
 func (j *Joiner) Add(blocks []Block) (rest []Block, joined bool) {
 	first := slices.IndexFunc(blocks, func(b Block) bool { return b.Stated || b.Kind == doc.BlockTable })
-	if joined = first >= 0 && j.open != nil && j.isContinuedBy(blocks[first], blocks[:first]); joined {
-		j.open.extend(blocks[first])
+	var next Block
+	if first >= 0 && j.open != nil {
+		next = blocks[first].withColumnsOf(j.first)
+		joined = j.isContinuedBy(next, blocks[:first])
+	}
+	if joined {
+		j.open.extend(next)
 		blocks = slices.Delete(blocks, first, first+1)
 		if after := blocks[first:]; len(after) == 0 || !j.open.Stated && isMarginal(after) {
 			return blocks, true
@@ -36,6 +41,23 @@ func (j *Joiner) Add(blocks []Block) (rest []Block, joined bool) {
 		}
 	}
 	return blocks, joined
+}
+
+// withColumnsOf adds to a ruled table without a header the columns of earlier that are empty on its page.
+func (b Block) withColumnsOf(earlier Block) Block {
+	if !b.Ruled || !earlier.Ruled || b.HeaderRows > 0 || len(b.Rows[0]) >= len(earlier.Rows[0]) {
+		return b
+	}
+	b.Rows = slices.Clone(b.Rows)
+	for k := range earlier.Rows[0] {
+		if k < len(b.Rows[0]) && layout.InColumn(columnBox(earlier.Rows, k), columnBox(b.Rows, k)) {
+			continue
+		}
+		for i, row := range b.Rows {
+			b.Rows[i] = slices.Concat(row[:k], []Cell{{}}, row[k:])
+		}
+	}
+	return b
 }
 
 // isContinuedBy reports whether next continues the open block. before holds the blocks above next.
@@ -91,7 +113,13 @@ func haveSameText(a, b []Cell) bool {
 func (b *Block) extend(next Block) {
 	if b.Kind == doc.BlockTable {
 		rows := next.Rows
-		for i := 0; i < min(b.HeaderRows, next.HeaderRows) && haveSameText(b.Rows[i], rows[0]); i++ {
+		if next.continuesRow {
+			for k, c := range rows[0] {
+				b.Rows[len(b.Rows)-1][k].appendText(c, " ")
+			}
+			rows = rows[1:]
+		}
+		for i := 0; i < min(b.HeaderRows, next.HeaderRows) && len(rows) > 0 && haveSameText(b.Rows[i], rows[0]); i++ {
 			rows = rows[1:]
 		}
 		b.Rows = append(b.Rows, rows...)

@@ -16,12 +16,16 @@ type grid struct {
 	isRuled      bool // cuts are at vertical rulings
 	hasRuledRows bool // a horizontal ruling is between all rows
 	crossings    int  // phrases that span several columns
+
+	mergedRows map[*word]int // the number of rows of a merged cell, by its first word
 }
 
 // row holds the lines of each cell of a table's row.
 type row [][]line
 
 func (r row) countFilled() int { return count(r, func(c []line) bool { return len(c) > 0 }) }
+
+func (r row) words() line { return slices.Concat(slices.Concat(r...)...) }
 
 // hasFigure reports whether a cell after the first begins with a figure.
 func (r row) hasFigure() bool {
@@ -192,6 +196,7 @@ func (s *sheet) joinRows(g *grid, printed []row, rulings cuts, header int) {
 	}
 	bandOf := func(i int) int { return rulings.column(centreY(g.lines[i][0].Box)) }
 	bands := split(indexes, func(a, b int) bool { return b == header || b > header && bandOf(a) != bandOf(b) })
+	hasShortRows := 3*count(bands, func(band []int) bool { return len(band) == 1 }) > 2*len(bands)
 	for n, band := range bands {
 		entries := count(band, func(i int) bool { return len(printed[i][0]) > 0 && printed[i].hasFigure() })
 		isHeader := n == 0 && (header > 0 || len(bands) > 1 && entries < 2 && len(band) < 6)
@@ -201,6 +206,7 @@ func (s *sheet) joinRows(g *grid, printed []row, rulings cuts, header int) {
 		for _, i := range band[1:] {
 			above, distance := g.rows[len(g.rows)-1], g.lines[i].base()-g.lines[i-1].base()
 			startsEntry := distance > s.ems(1.9) && len(printed[i][0]) > 0 && len(above[0]) > 0 && printed[i].countFilled() > 1
+			startsEntry = startsEntry || hasShortRows && areLikeEntries(above, printed[i]) // a faint ruling was missed
 			joins := isHeader || isOneRow && !startsEntry || s.continuesRow(above, printed[i], distance)
 			if a, b := above.entry(), printed[i].entry(); a > 0 && b > 0 {
 				joins = a == b && !above.sharesFigureColumn(printed[i])
@@ -213,6 +219,15 @@ func (s *sheet) joinRows(g *grid, printed []row, rulings cuts, header int) {
 		}
 	}
 	g.hasRuledRows = len(bands) > 2 && len(bands) == len(g.rows)
+}
+
+// areLikeEntries reports whether a and b fill all columns, and begin with codes of the same shape.
+func areLikeEntries(a, b row) bool {
+	if a.countFilled() < len(a) || b.countFilled() < len(b) {
+		return false
+	}
+	shape := codeShape(a[0][0][0].Text)
+	return shape != "" && shape == codeShape(b[0][0][0].Text)
 }
 
 // continuesRow reports whether a printed line belongs to the row above it. distance is that between their baselines.

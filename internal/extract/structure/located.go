@@ -85,7 +85,7 @@ func LocateTables(text *layout.Text, page int) (tables []LocatedTable) {
 		return nil
 	}
 	for _, b := range PageTables(text, page) {
-		if !b.Stated && !b.Ruled || len(b.Rows[0]) < 2 {
+		if !b.Stated && !b.Ruled || len(b.Rows[0]) < 2 || b.isListed() {
 			continue
 		}
 		t, entry := LocatedTable{Block: b}, 0
@@ -98,7 +98,7 @@ func LocateTables(text *layout.Text, page int) (tables []LocatedTable) {
 			for entry+1 < len(b.Rows) && !reaches(b.Rows[entry], centreY(row.Box)) {
 				entry++
 			}
-			if spans := locateCells(row, b.Rows[entry]); spans != nil && (b.Stated || !joinsCells(row, spans)) {
+			if spans := locateCells(row, b.cellsAt(entry)); spans != nil && (b.Stated || !joinsCells(row, spans)) {
 				if t.isReversed {
 					slices.Reverse(spans)
 				}
@@ -108,6 +108,30 @@ func LocateTables(text *layout.Text, page int) (tables []LocatedTable) {
 		tables = append(tables, t)
 	}
 	return tables
+}
+
+// isListed reports whether the cells of a row are printed below each other, because b is too wide for a page.
+func (b Block) isListed() bool {
+	return b.Stated && slices.ContainsFunc(b.Rows, func(row []Cell) bool {
+		cells := filter(row, func(c Cell) bool { return !c.Box.Empty() })
+		return len(cells) >= MinCells && len(split(cells, func(a, b Cell) bool { return b.Box[1] >= a.Box[3] })) == len(cells)
+	})
+}
+
+// cellsAt returns the cells of row i of b, with the merged cells of an inferred table that extend into that row.
+func (b Block) cellsAt(i int) []Cell {
+	if !b.RuledRows {
+		return b.Rows[i]
+	}
+	cells := slices.Clone(b.Rows[i])
+	for n, row := range b.Rows[:i] {
+		for k := range row {
+			if n+row[k].Rows > i {
+				cells[k] = row[k]
+			}
+		}
+	}
+	return cells
 }
 
 // joinsCells reports whether one of spans has a wide gap before a figure, so that rulings do not divide all columns of row.

@@ -38,6 +38,7 @@ func arrangeStated(page doc.Page) (blocks []Block) {
 			b.HeaderRows = 1
 		}
 		b.Continued, b.Stated, b.origin.stated = stated.Continued, true, &stated
+		b.continuesRow = stated.ContinuesRow
 		blocks = append(blocks, b)
 	}
 	return blocks

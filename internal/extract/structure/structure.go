@@ -36,7 +36,8 @@ type Block struct {
 	// Ruled and RuledRows report whether ruling lines divide the columns and the rows of an inferred table.
 	Ruled, RuledRows bool
 
-	origin origin
+	continuesRow bool // see doc.Block
+	origin       origin
 }
 
 // origin holds what a block was made from. Only the blocks of an arrangedPage have it.

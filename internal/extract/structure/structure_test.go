@@ -139,6 +139,7 @@ func TestEachWordIsInOneBlock(t *testing.T) {
 			}
 		}
 		structure.Align(layout.Arrange(doc.Reading{Pages: []doc.Page{page}}))
+		structure.FindTables(layout.Arrange(doc.Reading{Pages: []doc.Page{page, page}}))
 		counts := map[doc.Word]int{}
 		for _, w := range page.Words {
 			counts[w]++

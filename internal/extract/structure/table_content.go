@@ -70,9 +70,11 @@ func (c TableCell) firstWord() doc.Word {
 
 func (c TableCell) isBold() bool { return c.firstWord().Style&doc.StyleBold != 0 }
 
-// codeShape returns the pattern of the first word of c, such as "a-9" for "AB-120", or "" if the word has no digit.
-func (c TableCell) codeShape() string {
-	first, _, _ := strings.Cut(c.Text, " ")
+func (c TableCell) codeShape() string { return codeShape(c.Text) }
+
+// codeShape returns the pattern of the first word of text, such as "a-9" for "AB-120", or "" if the word has no digit.
+func codeShape(text string) string {
+	first, _, _ := strings.Cut(text, " ")
 	if !value.HasDigit(first) {
 		return ""
 	}
@@ -176,12 +178,25 @@ func (c *columnProfile) add(cell TableCell) {
 // isEmphasised reports whether r is bold, unlike most rows.
 func (p profile) isEmphasised(r Row) bool { return r.isBold() && 2*p.bold <= p.rows }
 
+// isForm reports whether the columns are pairs of labels and of values of several kinds.
+func (p profile) isForm() bool {
+	for k, c := range p.columns {
+		if k%2 == 0 && c.texts < c.filled || k%2 == 1 && (c.texts < 2 || c.figures+c.periods == 0) {
+			return false
+		}
+	}
+	return len(p.columns)%2 == 0
+}
+
 // accepts reports whether r is filled like the rows of p.
 func (p profile) accepts(r Row) bool {
 	matches, conflicts := 0, 0
 	for k, cell := range r.Cells {
 		switch c := p.columns[k]; {
 		case c.filled == 0 || !cell.isText() && !cell.isNumeric():
+		case cell.content == contentPeriod && c.periods == 0 && !r.Cells[0].isFilled(): // a heading
+		case cell.isText() && c.hasKeys() && k == r.firstColumn() && summaryWord.MatchString(cell.Text):
+			matches++
 		case c.hasKeys() && !cell.isNumeric() && cell.codeShape() == "", cell.isNumeric() && c.texts == c.filled:
 			conflicts++
 		default:

@@ -49,6 +49,7 @@ func (d *draft) classifySingleCells(p profile) {
 	if first < 0 {
 		return
 	}
+	hasLabels := !d.HasHeadings() && d.Rows[first].firstCell().isLabel()
 	for !isEntry(d.Rows[last]) {
 		last--
 	}
@@ -67,7 +68,9 @@ func (d *draft) classifySingleCells(p profile) {
 				continue
 			}
 			switch {
-			case !p.standsOut(r) && (!isPlainGroup || i > last):
+			case hasLabels && !r.firstCell().isLabel(), r.isOutside && r.firstCell().content == contentFigure:
+				r.Kind = RowNote
+			case hasLabels, !p.standsOut(r) && (!isPlainGroup || i > last):
 			case i < last && isTitleText(r.Text()) && !locale.HasPrefix("continued", r.Text()):
 				r.Kind = RowGroup
 			default:

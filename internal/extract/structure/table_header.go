@@ -2,6 +2,7 @@ package structure
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
@@ -16,12 +17,14 @@ type headerEvidence struct {
 	names          int // cells that name a column of figures
 	values         int // cells that resemble the values below them
 	isEmphasised   bool
+	isForm         bool // columns of labels alternate with columns of mixed values
 }
 
 func weighHeader(r Row, below []Row) (e headerEvidence) {
 	below = filter(firstRows(below), func(other Row) bool { return other.isData() && !other.hasSameText(r) })
 	p := newProfile(below, len(r.Cells))
 	e.isEmphasised, e.numericColumns = p.isEmphasised(r), count(p.columns, columnProfile.isNumeric)
+	e.isForm = p.isForm() && slices.ContainsFunc(r.Cells, func(c TableCell) bool { return value.HasDigit(c.Text) })
 	periods := 0
 	for k, cell := range r.Cells {
 		column, shape := p.columns[k], cell.codeShape()
@@ -88,18 +91,35 @@ func (p *piece) beginsHeader(r Row, below []Row, widest int) (ok, isCertain bool
 		return false, false
 	}
 	e := weighHeader(r, below)
+	if e.isForm && !e.isEmphasised {
+		return false, false
+	}
 	if isFirst {
 		isCertain = e.names > e.values || e.isEmphasised && (!hasFigure || e.names > 0)
 		return isCertain || e.values == 0, isCertain
 	}
 	isFull := !slices.ContainsFunc(below[:min(2, len(below))], func(b Row) bool { return b.countFilled() > filled+1 })
 	switch {
-	case len(p.header) == 0 && filled >= MinCells, filled > widest:
+	case len(p.header) == 0 && (filled >= MinCells || isSetApart || len(p.body) < MinCells && e.names > 1):
+		return e.namesFigures() || e.values == 0 && (e.isEmphasised || isSetApart && filled > widest), true
+	case filled > widest && (!p.isHeaderCertain || isSetApart || e.isEmphasised):
 		return e.namesFigures() || e.values == 0 && (e.isEmphasised || isSetApart && filled > widest), true
 	case e.isEmphasised:
 		return isFull && e.values == 0 && (e.names > 0 || isSetApart), true
 	}
-	return isSetApart && isFull && e.namesFigures() && (e.names > 1 || filled < widest), true
+	isFull = count(firstRows(below), func(b Row) bool { return b.countFilled() > filled }) == 0
+	return isSetApart && isFull && e.namesFigures() && (e.names > 1 || filled < widest) && !p.repeatsValue(r), true
+}
+
+// repeatsValue reports whether a text of r is also in its next cell or in the last rows of p, as "sold out" may be.
+func (p *piece) repeatsValue(r Row) bool {
+	for k, c := range r.Cells {
+		isSame := func(other Row) bool { return other.isData() && other.Cells[k].Text == c.Text }
+		if c.isText() && (k > 0 && r.Cells[k-1].Text == c.Text || slices.ContainsFunc(lastRows(p.body), isSame)) {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *piece) endsWithTitle() bool {
@@ -117,8 +137,15 @@ func isRearranged(r, header Row) bool {
 // continuesHeader reports whether r holds further headings below those of above.
 func continuesHeader(above, r Row, below []Row) bool {
 	e := weighHeader(r, below)
-	if r.isAfterBlank || !r.isDivided() && r.Cells[0].isFilled() || 3*e.values > e.names {
+	if isCurrencySign(strings.ReplaceAll(r.Text(), " ", "")) {
+		return true
+	}
+	if r.isAfterBlank || 3*e.values > e.names {
 		return false
+	}
+	if !r.isDivided() && r.Cells[0].isFilled() { // the heading of the first column, unless the table has groups
+		return r.lines != nil && !above.Cells[0].isFilled() && r.isBold() == above.isBold() && !r.Cells[0].isLabel() &&
+			count(below, Row.isDivided) == len(below)
 	}
 	if slices.ContainsFunc(r.Cells, func(c TableCell) bool { return c.isRepeated }) {
 		return true
@@ -126,14 +153,15 @@ func continuesHeader(above, r Row, below []Row) bool {
 	if !r.isDivided() {
 		return r.lines != nil && e.names > 0 && r.firstCell().Columns < 2 && r.isBold() == above.isBold()
 	}
-	hasGaps := above.countFilled() < r.countFilled() || !r.Cells[0].isFilled()
-	return e.names > 0 && hasGaps || e.isEmphasised && above.isBold() || e.names > 1 && e.names == e.numericColumns &&
-		r.lines != nil
+	hasGaps := above.countFilled() < r.countFilled() || !r.Cells[0].isFilled() && (r.lines != nil || e.names > 1)
+	isWrapped := e.names > 1 && r.lines != nil && r.isBold() == above.isBold()
+	return e.names > 0 && hasGaps || e.isEmphasised && above.isBold() || isWrapped
 }
 
 // isUpperHeading reports whether the only cell of r is a heading of some columns of header, and not a title.
 func isUpperHeading(r, header Row) bool {
-	return !header.isAfterBlank && r.firstColumn() > 0 && (r.lines != nil || r.firstCell().Columns > 1)
+	isWide := r.lines != nil && 3*r.firstCell().Columns > 2*len(r.Cells) && len(r.firstCell().Words()) > len(r.Cells)
+	return !isWide && !header.isAfterBlank && r.firstColumn() > 0 && (r.lines != nil || r.firstCell().Columns > 1)
 }
 
 // span is a heading of the columns [from, to).
@@ -145,13 +173,20 @@ type span struct {
 // nameColumns sets the columns of p from its header.
 func (p *piece) nameColumns(width int) {
 	var levels [][]span
+	var words line
 	for _, r := range p.header {
 		if p.frame == nil {
 			levels = append(levels, statedSpans(r))
 		}
 		for _, l := range r.lines {
-			levels = append(levels, p.frame.findSpans(l))
+			words = append(words, l...)
 		}
+	}
+	for _, l := range groupLines(words) {
+		levels = append(levels, p.frame.findSpans(l))
+	}
+	for len(levels) > 1 && len(levels[0]) == 1 && levels[0][0].from == 0 && 4*levels[0][0].to > 3*width {
+		levels = levels[1:] // a title
 	}
 	p.columns = make([]Column, width)
 	below := make([]span, width)
@@ -212,8 +247,11 @@ func (f *frame) findSpans(l line) (spans []span) {
 		return f.isRuled && len(walls) > 0 && !slices.ContainsFunc(walls, isAtCut) && slices.ContainsFunc(s.down, isAtCut)
 	}
 	isBoundary := func(a, b *word) bool {
-		isApart := float64(b.Box[0]-a.Box[2]) > 0.55*a.size || hasWallBetween(a, b, walls)
-		return isApart && f.column(centreX(a.Box)) != f.column(centreX(b.Box))
+		k, gap := f.column(centreX(a.Box)), float64(b.Box[0]-a.Box[2])
+		if k >= f.column(centreX(b.Box)) {
+			return false
+		}
+		return gap > 2*a.size || gap > 0.55*a.size && !isOpen(k) || hasWallBetween(a, b, walls)
 	}
 	for _, words := range split(l, isBoundary) {
 		phrase := line(words)
@@ -249,11 +287,16 @@ func (p *piece) adoptHeadings(above []Row) []Row {
 		return r.Page == f.page && r.lines != nil && r.bottom() < below.top() && below.top()-r.bottom() < f.sheet.ems(ems)
 	}
 	for below, i := p.firstRow(), end-1; len(p.header) == 0; below, i = above[i], i-1 {
-		if i < max(0, end-1-maxGroupDepth) || !isNear(above[i], below, 4) {
+		if i < max(0, end-1-maxGroupDepth) {
 			return above
 		}
-		if r, _ := f.placeLines(above[i].lines); r.isDivided() {
-			if slices.ContainsFunc(r.lines[0], isLabelEnd) || !weighHeader(r, p.body).namesFigures() {
+		r, fits := f.on(f.sheet, above[i].Page).placeLines(above[i].lines)
+		endsPage := r.Page == below.Page-1 && fits && r.countFilled() == len(r.Cells)
+		if !endsPage && !isNear(above[i], below, 4) {
+			return above
+		}
+		if r.isDivided() {
+			if f.sheet.isLabelled(r.lines[0]) || !weighHeader(r, p.body).namesFigures() {
 				return above
 			}
 			p.header, p.isHeaderCertain = markHeader([]Row{r}), true

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
@@ -40,20 +41,26 @@ func assembleTables(pages []*arrangedPage) (tables []*Table) {
 	a := assembler{running: findRunningText(pages)}
 	joined := -1 // the last page whose first block was added with an earlier page
 	for n, page := range pages {
+		var lines []line // since the last table
 		for i, b := range page.blocks {
 			switch {
 			case i == 0 && n <= joined:
-			case b.Kind != doc.BlockTable:
-				a.addText(b, page.sheet, n)
-			case b.Stated:
+			case b.Stated && b.Kind == doc.BlockTable:
 				blocks := collectContinued(page.blocks[i:], pages[n+1:])
 				joined = n + len(blocks) - 1
 				a.addRows(readStatedRows(blocks, n), nil)
-			default:
-				f := &frame{b.origin.grid, page.sheet, n, line(slices.Concat(b.origin.grid.lines...)).box()}
+			case b.Stated:
+				a.addPending(Row{Page: n, Cells: []TableCell{newTableCell(b.Rows[0][0], n)}, level: b.Level})
+			case b.Kind == doc.BlockTable:
+				a.addLines(lines, page.sheet, n)
+				f := newFrame(b.origin.grid, page.sheet, n)
 				a.addRows(f.readRows(), f)
+				lines = nil
+			default:
+				lines = append(lines, b.origin.lines...)
 			}
 		}
+		a.addLines(lines, page.sheet, n)
 	}
 	for _, d := range a.drafts {
 		if d.HasHeadings() || slices.ContainsFunc(d.Rows, Row.isDivided) {
@@ -75,72 +82,16 @@ func collectContinued(blocks []Block, later []*arrangedPage) []Block {
 	return parts
 }
 
-func (a *assembler) addText(b Block, s *sheet, page int) {
-	if b.Stated {
-		a.addPending(Row{Page: page, Cells: []TableCell{newTableCell(b.Rows[0][0], page)}, level: b.Level})
-	}
-	for _, l := range b.origin.lines {
-		if lines := []line{l}; !a.adoptLine(l, s, page) {
-			a.addPending(Row{Page: page, Cells: []TableCell{newTableCell(s.newCell(lines, cellFormat{}), page)}, lines: lines})
-		}
-	}
-}
-
 func (a *assembler) addPending(r Row) {
-	if r.Cells, r.isOutside = []TableCell{r.firstCell()}, true; r.isBlank() {
+	if r.Cells, r.isOutside = []TableCell{r.firstCell()}, true; !value.HasAlnum(r.Text()) {
+		return
+	}
+	if r.lines != nil && isPageNumber(r.Text()) {
 		return
 	}
 	if a.pending = append(a.pending, r); !a.running.has(r) {
 		a.words += value.CountWords(r.Text())
 	}
-}
-
-// adoptLine adds a line to the open table if it is a row or the header of that table, and reports whether it does. A
-// page alone shows no table where only few rows follow a page break or a group heading.
-func (a *assembler) adoptLine(l line, s *sheet, page int) bool {
-	d := a.open
-	if d == nil || !d.hasFrame() || !a.isWithinReach(d, page) {
-		return false
-	}
-	f := d.frame.on(s, page)
-	placed, fits := f.placeLines([]line{l})
-	rows := selectColumns([]Row{placed}, d.order)
-	if len(rows) == 0 || !rows[0].isDivided() {
-		return false
-	}
-	r := rows[0]
-	switch {
-	case d.hasHeaderLine(l):
-		r.Kind = RowHeader
-	case !fits || a.running.has(r) || !a.adjoins(d, r) || slices.ContainsFunc(l, isLabelEnd):
-		return false
-	case !newProfile(lastRows(d.Rows), len(d.Columns)).accepts(r) || !d.isAligned(r):
-		return false
-	}
-	d.frame = f
-	a.extend(d, []Row{r})
-	return true
-}
-
-func (d *draft) hasHeaderLine(l line) bool {
-	text := l.text()
-	return slices.ContainsFunc(firstRows(d.Rows), func(r Row) bool {
-		return r.Kind == RowHeader && slices.ContainsFunc(r.lines, func(h line) bool { return h.text() == text })
-	})
-}
-
-// isAligned reports whether the cells of r share an edge or their centre with those of the last rows of d.
-func (d *draft) isAligned(r Row) bool {
-	for k, c := range r.Cells {
-		above := filter(lastRows(d.Rows), func(o Row) bool { return o.isDivided() && o.Cells[k].isFilled() })
-		if c.isFilled() && len(above) > 0 && !slices.ContainsFunc(above, func(o Row) bool {
-			a, b := c.Box, o.Cells[k].Box
-			return min(value.Abs(a[0]-b[0]), value.Abs(a[2]-b[2]), value.Abs(centreX(a)-centreX(b))) < d.frame.sheet.ems(1.5)
-		}) {
-			return false
-		}
-	}
-	return true
 }
 
 // isWithinReach reports whether so little text has followed d that it may continue on the given page.
@@ -185,7 +136,8 @@ func (a *assembler) addPiece(p *piece) {
 	hasCaption := slices.ContainsFunc(a.pending, func(r Row) bool { return isCaption(r.Text()) && !a.running.has(r) })
 	for _, d := range slices.Backward(a.drafts[max(0, len(a.drafts)-maxInterrupting):]) {
 		isInterrupted := d != a.open && (d.Stated || d.lastRow().Page == page)
-		if hasCaption || isInterrupted || d.Stated != (p.frame == nil) || !a.isWithinReach(d, page) || d.isCopy(p) {
+		isApart := (d.Stated || d.lastRow().Page == page) && len(a.pending) > maxGroupDepth+1
+		if hasCaption || isInterrupted || isApart || d.Stated != (p.frame == nil) || !a.isWithinReach(d, page) || d.isCopy(p) {
 			continue
 		}
 		if order := matchColumns(d.Columns, p.columns); order != nil {
@@ -204,6 +156,22 @@ func (a *assembler) addPiece(p *piece) {
 		d.order = append(d.order, k)
 	}
 	a.drafts, a.open, a.pending = append(a.drafts, d), d, nil
+}
+
+// isOpen reports whether only tables that are as small as a page's header or footer have followed d.
+func (a *assembler) isOpen(d *draft) bool {
+	return d == a.open || len(d.Rows) > sampleRows && len(a.open.Rows) <= MinCells
+}
+
+// hasEnded reports whether the only total of d is at its end, before the given page.
+func (a *assembler) hasEnded(d *draft, page int) bool {
+	isFinal := func(r Row) bool {
+		label := strings.TrimRightFunc(r.Text(), func(c rune) bool { return !unicode.IsLetter(c) })
+		return r.Page < page && r.Kind != RowHeader && locale.Is("sums", label)
+	}
+	isSection := func(r Row) bool { return !r.isDivided() || isFinal(r) }
+	return (isFinal(d.lastRow()) || slices.ContainsFunc(a.pending, isFinal)) &&
+		!slices.ContainsFunc(d.Rows[:len(d.Rows)-1], isSection)
 }
 
 // isCopy reports whether p repeats all of d on a later page, as a letterhead does.
@@ -241,12 +209,12 @@ func matchColumns(columns, other []Column) (order []int) {
 // fitPiece returns the rows of p in the columns of d, or nil unless their positions and content continue d.
 func (a *assembler) fitPiece(d *draft, p *piece) []Row {
 	first, rows := p.firstRow(), slices.Concat(p.header, p.body)
-	repeatsHeader := slices.ContainsFunc(p.header, func(r Row) bool {
-		return r.lines != nil && !slices.ContainsFunc(r.lines, func(l line) bool { return !d.hasHeaderLine(l) })
-	}) && !slices.ContainsFunc(p.header, func(r Row) bool { return !d.hasHeaderLine(r.lines[0]) })
+	repeatsHeader := !d.Stated && len(p.header) > 0 && !slices.ContainsFunc(p.header, func(r Row) bool {
+		return count(r.lines, d.hasHeaderLine) < len(r.lines)
+	})
 	if !repeatsHeader {
 		hasOwnHeader := len(p.header) > 0 && (p.isHeaderCertain || d.Stated)
-		if hasOwnHeader || d != a.open || !d.Stated && !a.adjoins(d, first) {
+		if hasOwnHeader || !a.isOpen(d) || a.hasEnded(d, first.Page) || !d.Stated && !a.adjoins(d, first) {
 			return nil
 		}
 		for i := range p.header {
@@ -328,46 +296,3 @@ var numberedCaption = regexp.MustCompile(`(?i)^(?:tab(?:le|elle|leau|ella|la|el)
 func isCaption(text string) bool {
 	return numberedCaption.MatchString(text) && !locale.Has("continued", text)
 }
-
-var pageNumber = locale.NewPattern(`(?i){pages}:? ?\d+|^\W*\d{1,3}(?: ?(?:/|{page of}) ?\d+)?\W*$`)
-
-func isPageNumber(text string) bool { return value.HasDigit(text) && pageNumber.MatchString(text) }
-
-// runningText holds the baselines of the first and last lines of each page.
-type runningText map[pageLine]int
-
-type pageLine struct {
-	page int
-	text string
-}
-
-func findRunningText(pages []*arrangedPage) runningText {
-	const depth = 12 // lines
-	found := runningText{}
-	for n, page := range pages {
-		var lines []line
-		for _, b := range page.blocks {
-			lines = append(lines, b.origin.lines...)
-		}
-		for i, l := range lines {
-			if i < depth || i >= len(lines)-depth {
-				found[pageLine{n, strings.ToLower(l.text())}] = l.base()
-			}
-		}
-	}
-	return found
-}
-
-func (t runningText) isOn(r Row, page int) bool {
-	l := r.lines[0]
-	base, ok := t[pageLine{page, strings.ToLower(l.text())}]
-	return ok && float64(value.Abs(base-l.base())) < l[0].size
-}
-
-// repeats reports whether r is a page number, or the previous page has its text in the same place.
-func (t runningText) repeats(r Row) bool {
-	return r.lines != nil && (t.isOn(r, r.Page-1) || isPageNumber(r.Text()))
-}
-
-// has reports whether r is part of a running header or footer.
-func (t runningText) has(r Row) bool { return t.repeats(r) || r.lines != nil && t.isOn(r, r.Page+1) }

@@ -25,6 +25,10 @@ type frame struct {
 	box   doc.Box
 }
 
+func newFrame(g *grid, s *sheet, page int) *frame {
+	return &frame{g, s, page, line(slices.Concat(g.lines...)).box()}
+}
+
 // readStatedRows returns the rows of a table that the file states. blocks holds its part of each page, from firstPage.
 func readStatedRows(blocks []Block, firstPage int) (rows []Row) {
 	for n, b := range blocks {
@@ -104,6 +108,7 @@ func (f *frame) readRows() (rows []Row) {
 			rows = append(rows, next)
 		}
 	}
+	repeatMergedCells(rows)
 	return rows
 }
 
@@ -111,15 +116,12 @@ func (f *frame) readRows() (rows []Row) {
 func (r Row) top() int    { return r.lines[0].base() }
 func (r Row) bottom() int { return r.lines[len(r.lines)-1].base() }
 
-func (r row) printedLines() []line { return groupLines(slices.Concat(slices.Concat(r...)...)) }
+func (r row) printedLines() []line { return groupLines(r.words()) }
 
 func (f *frame) newRow(r row) Row {
 	out := Row{Page: f.page, Cells: make([]TableCell, len(r)), lines: r.printedLines()}
-	for k, lines := range r {
-		out.Cells[k] = newTableCell(f.sheet.newCell(lines, cellFormat{}), f.page)
-		if n := f.countSpanned(r, k); n > 0 {
-			out.Cells[k].Columns = n + 1
-		}
+	for k := range r {
+		out.Cells[k] = newTableCell(f.sheet.readCell(f.grid, r, k), f.page)
 	}
 	return out
 }

@@ -1,9 +1,7 @@
 package structure
 
 import (
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 
@@ -56,112 +54,10 @@ var compoundParts = sync.OnceValue(func() (words []string) {
 	return words
 })
 
-// amount is the number in a cell.
-type amount struct {
-	value float64
-	unit  float64 // the value of its last digit, or 0 if the cell has no number
-}
-
-func parseAmount(c TableCell, hints value.Hints) amount {
-	number := c.Number
-	if number == "" && c.isNumeric() {
-		text := value.Plain(c.Value())
-		number, _ = value.CanonicalNumber(strings.TrimFunc(text, func(r rune) bool { return !value.IsDigit(r) }), hints)
-		if strings.ContainsAny(text, "-−(") {
-			number = "-" + number
-		}
-	}
-	v, err := strconv.ParseFloat(number, 64)
-	if err != nil {
-		return amount{}
-	}
-	_, decimals, _ := strings.Cut(number, ".")
-	return amount{v, math.Pow10(-len(decimals))}
-}
-
-// findDecimalSeparator returns the separator that the first figure of rows to show one has, or else a point.
-func findDecimalSeparator(rows []Row) byte {
-	for _, r := range rows {
-		for _, c := range r.Cells {
-			if c.content != contentFigure {
-				continue
-			}
-			if separator := value.DecimalShownBy(c.Text); separator != 0 {
-				return separator
-			}
-		}
-	}
-	return '.'
-}
-
-// columnSum is the sum of a column's numbers up to some row.
-type columnSum struct {
-	value float64
-	terms int
-}
-
-// ledger adds up the data rows of a table.
-type ledger struct {
-	sums   []columnSum
-	starts [][]columnSum // the sums at the places from which a total may count: groups, pages and other totals
-	units  []float64     // the finest unit of each column
-}
-
-func (l *ledger) markStart() {
-	const maxStarts = 24
-	if n := len(l.starts); n > 0 && slices.Equal(l.starts[n-1], l.sums) {
-		return
-	}
-	if l.starts = append(l.starts, slices.Clone(l.sums)); len(l.starts) > maxStarts {
-		l.starts = slices.Delete(l.starts, 1, 2)
-	}
-}
-
-func (l *ledger) add(amounts []amount) {
-	for k, a := range amounts {
-		if a.value != 0 {
-			l.sums[k], l.units[k] = columnSum{l.sums[k].value + a.value, l.sums[k].terms + 1}, min(l.units[k], a.unit)
-		}
-	}
-}
-
-// agreement describes how well the numbers of a row equal the sums of the rows above it.
-type agreement struct {
-	digits  int  // of the numbers that are sums. The more there are, the less likely is a coincidence.
-	terms   int  // the most rows that one of these numbers adds up
-	isWhole bool // most numbers of the row are sums
-}
-
-// compare returns the best agreement of amounts with the sums from any start.
-func (l *ledger) compare(amounts []amount) (best agreement) {
-	numbers := count(amounts, func(a amount) bool { return a.value != 0 })
-	for _, start := range l.starts {
-		found, matches := agreement{}, 0
-		for k, a := range amounts {
-			terms, unit := l.sums[k].terms-start[k].terms, min(l.units[k], a.unit)
-			if a.value == 0 || terms < 2 {
-				continue
-			}
-			tolerance := unit / 2
-			if isRounded := math.Abs(a.value) > 1e5*unit; isRounded {
-				tolerance = 2.5 * unit
-			}
-			if math.Abs(l.sums[k].value-start[k].value-a.value) < tolerance {
-				significant := strings.Trim(strconv.FormatFloat(math.Abs(a.value/a.unit), 'f', 0, 64), "0")
-				found.digits, found.terms, matches = found.digits+len(significant), max(found.terms, terms), matches+1
-			}
-		}
-		if found.isWhole = 2*matches > numbers; found.digits > best.digits {
-			best = found
-		}
-	}
-	return best
-}
-
 // markTotals finds the totals among the data rows.
 func (d *draft) markTotals(p profile) {
 	hints := value.Hints{Decimal: findDecimalSeparator(d.Rows)}
-	l := ledger{sums: make([]columnSum, len(d.Columns)), units: slices.Repeat([]float64{1}, len(d.Columns))}
+	l := runningSums{sums: make([]columnSum, len(d.Columns))}
 	amounts := make([]amount, len(d.Columns))
 	l.markStart()
 	for i := range d.Rows {
@@ -175,14 +71,19 @@ func (d *draft) markTotals(p profile) {
 		for k, c := range r.Cells {
 			amounts[k] = parseAmount(c, hints)
 		}
-		if d.isTotal(i, p, l.compare(amounts)) {
-			r.Kind = RowTotal
-			l.markStart()
-		} else {
+		sum := l.compare(amounts)
+		isTotal := d.isTotal(i, p, sum)
+		if !isTotal || sum.isOuter {
 			l.add(amounts)
 		}
+		if isTotal {
+			r.Kind = RowTotal
+			l.markStart()
+		}
 	}
-	d.markSummary(p)
+	for _, rows := range split(d.Rows, func(a, b Row) bool { return b.Kind == RowHeader || b.isOutside }) {
+		markSummary(rows, p)
+	}
 }
 
 // isTotal reports whether the row with the index i is a total. A word alone or a sum alone may be a coincidence.
@@ -210,10 +111,16 @@ func (d *draft) isTotal(i int, p profile, sum agreement) bool {
 		addsUp := sum.digits > 3 || sum.digits > 0 && (isUnlike || isLast && sum.isWhole) || sum.digits > 1 && sum.isWhole
 		return addsUp && (!hasKey || sum.digits > 4) || p.isEmphasised(r) || isUnlike && len(texts) == 1 || findNamedGroup(r) >= 0
 	}
-	if hasKey || !sum.isWhole {
-		return !hasKey && isUnlike && sum.digits > 3
+	switch isUnlike = isUnlike || len(texts) == 0 && !r.Cells[0].isFilled(); {
+	case hasKey:
+		return false
+	case isUnlike:
+		return sum.digits > 3 || sum.isWhole && (sum.digits > 2 || isLast)
+	case !sum.isWhole || sum.isMultiple || len(texts) > 1:
+		return false
 	}
-	return isUnlike && (sum.digits > 2 || isLast) || sum.digits > 6 || isLast && sum.terms > 2 && sum.digits > 2
+	// A payment in the next column may settle the charges above it.
+	return sum.digits > 7 || !sum.isOuter && sum.terms > 2 && (sum.digits > 4 || isLast && sum.digits > 2)
 }
 
 // lacksKey reports whether r lacks the name, number or code with which the other rows begin.
@@ -225,11 +132,11 @@ func (p profile) lacksKey(r Row) bool {
 	return !first.isFilled() && p.rows-column.filled <= max(1, p.rows/20)
 }
 
-// markSummary marks the rows that follow a total at the end of the table and are not filled like the data, such as
+// markSummary marks the rows that follow a total at the end of rows and are not filled like the data, such as
 // taxes and the amount due.
-func (d *draft) markSummary(p profile) {
+func markSummary(rows []Row, p profile) {
 	var sizes []int
-	for _, r := range d.Rows {
+	for _, r := range rows {
 		if r.Kind == RowTotal {
 			break
 		}
@@ -237,8 +144,8 @@ func (d *draft) markSummary(p profile) {
 			sizes = append(sizes, r.countFilled())
 		}
 	}
-	usual, from := median(sizes), len(d.Rows)
-	for i, r := range slices.Backward(d.Rows) {
+	usual, from := median(sizes), len(rows)
+	for i, r := range slices.Backward(rows) {
 		hasKey := p.columns[0].hasKeys() && r.Cells[0].codeShape() != ""
 		if r.Kind == RowTotal {
 			from = i
@@ -246,12 +153,25 @@ func (d *draft) markSummary(p profile) {
 			break
 		}
 	}
-	for i := from; i < len(d.Rows); i++ {
-		r := &d.Rows[i]
-		if r.Kind == RowGroup || r.isData() && !slices.ContainsFunc(r.Cells, TableCell.isNumeric) {
+	if from > 0 && from < len(rows) && p.labelsFigures(rows[from-1], rows[from]) {
+		from--
+	}
+	for i := from; i < len(rows); i++ {
+		r := &rows[i]
+		if r.isData() && !slices.ContainsFunc(r.Cells, TableCell.isNumeric) {
 			r.Kind = RowNote
 		} else if r.isData() {
 			r.Kind = RowTotal
 		}
 	}
+}
+
+// labelsFigures reports whether each cell of r is the label of a figure that total has below it.
+func (p profile) labelsFigures(r, total Row) bool {
+	for k, c := range r.Cells {
+		if c.isFilled() && (!c.isText() || !total.Cells[k].isNumeric() || p.columns[k].isNumeric()) {
+			return false
+		}
+	}
+	return true
 }

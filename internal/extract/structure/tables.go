@@ -335,12 +335,16 @@ func (s *sheet) isTable(g *grid) bool {
 	if len(g.rows) < 2 || columns < 2 || 10*g.crossings > 3*len(g.lines) {
 		return false
 	}
-	hasLabel := func(l line) bool { return slices.ContainsFunc(l, isLabelEnd) }
+	hasLabel := func(l line) bool {
+		labels := count(l, isLabelEnd)
+		return labels > 0 && labels >= count(l.parts(s.cellGap), line.isFigure)
+	}
 	if labelled := count(g.lines, hasLabel); labelled > 2 && 5*labelled >= 2*len(g.lines) && (columns > 2 || len(g.rows) < len(g.lines)) {
 		return false // a form
 	}
 	hasWord := func(w *word) bool { return value.HasLetters(w.Text, 2) }
-	if !slices.ContainsFunc(slices.Concat(g.lines[:min(3, len(g.lines))]...), hasWord) {
+	isLattice := g.isRuled && g.hasRuledRows && columns >= MinCells && 4*g.countFilled() > 3*len(g.rows)*columns
+	if !isLattice && !slices.ContainsFunc(slices.Concat(g.lines[:min(3, len(g.lines))]...), hasWord) {
 		return false
 	}
 	isMarked := func(r row) bool {
@@ -380,14 +384,12 @@ func (g *grid) isContents() bool {
 
 // tableBlock returns g as a block.
 func (s *sheet) tableBlock(g *grid) Block {
+	s.mergeRuledCells(g)
 	rows := make([][]Cell, len(g.rows))
 	for i, r := range g.rows {
 		rows[i] = make([]Cell, len(r))
-		for k, lines := range r {
-			rows[i][k] = s.newCell(lines, cellFormat{})
-			if last := k + g.countSpanned(r, k); last > k {
-				rows[i][k].Columns = last - k + 1
-			}
+		for k := range r {
+			rows[i][k] = s.readCell(g, r, k)
 		}
 	}
 	b := newBlock(doc.BlockTable, rows)

@@ -58,6 +58,8 @@ type Block struct {
 	number     string        // see doc.Word.Number
 	unprinted  bool          // part of the structure, but not of the page: a sheet's name
 	rowNumbers []int         // the position of each of Rows in the file, if rows were omitted
+	listed     bool          // the cells of a row are printed below each other; see listCells
+	labelBytes int           // the length of the heading that listCells has put before Text
 	measured   bool          // Widths are in points, and fit the content
 	exceeded   *LimitError   // set on a placeholder for content that is over a limit
 

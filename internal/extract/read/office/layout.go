@@ -129,6 +129,8 @@ func (l *layout) placeBlocks(blocks []Block, left, right, y float64, depth int) 
 		case p.unprinted:
 		case len(p.Rows) > 0 && depth >= maxDepth:
 			l.exceeded = errTableDepth
+		case p.listed:
+			p.rows, y = l.placeListed(p.Block, left, right, y)
 		case len(p.Rows) > 0:
 			p.rows, y = l.placeTable(p.Block, left, right, y, depth)
 		default:
@@ -361,7 +363,7 @@ func (l *layout) placeLine(b *Block, offset int, line string, left, right, y flo
 					first, base = len(l.words), base+size*leading
 					w.X, w.Y = left, base
 				}
-				if w.Style, w.offset = style, offset; b.number != "" && strings.ContainsAny(w.Text, "0123456789") {
+				if w.Style, w.offset = style, offset; b.number != "" && offset >= b.labelBytes && strings.ContainsAny(w.Text, "0123456789") {
 					w.Number = b.number
 				}
 				l.addWord(w)

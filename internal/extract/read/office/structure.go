@@ -32,6 +32,7 @@ func (p Page) Structure(dpi float64) (blocks []doc.Block) {
 			b.Rows[i] = slices.Clone(row)
 			for k, c := range row {
 				b.Rows[i][k].Box = doc.Box{down(c.Box[0], width), down(c.Box[1], height), up(c.Box[2], width), up(c.Box[3], height)}
+				b.Rows[i][k].LaterRows = max(0, c.Rows-(len(from.Rows)-i))
 				if c.Rows = min(c.Rows, len(from.Rows)-i); c.Rows < 2 { // a merged cell ends with the page
 					c.Rows = 0
 				}
@@ -62,7 +63,7 @@ func (s *structure) addBlocks(placed []placedBlock) {
 				s.addBlock(page, doc.Block{Kind: p.Kind, Level: p.Level, Rows: [][]doc.BlockCell{{{Text: p.Text}}}}, p.Block)
 			}
 		default:
-			for i, part := range s.splitParagraph(p) {
+			for i, part := range s.splitParagraph(p, 0) {
 				b := doc.Block{Kind: cmp.Or(p.Kind, doc.BlockParagraph), Level: p.Level, Rows: [][]doc.BlockCell{{part.BlockCell}}}
 				if i == 0 {
 					b.Marker = p.Marker
@@ -90,13 +91,16 @@ type paragraphPart struct {
 	page int
 }
 
-// splitParagraph returns the text and the box of the paragraph p on each of its pages.
-func (s *structure) splitParagraph(p placedBlock) (parts []paragraphPart) {
+// splitParagraph returns the text and the box of the paragraph p on each of its pages, from the byte start.
+func (s *structure) splitParagraph(p placedBlock, start int) (parts []paragraphPart) {
 	offsets := []int{}
 	for _, w := range s.words[p.from:p.to] {
+		if w.offset < start {
+			continue
+		}
 		page, w := s.locate(w)
 		if len(parts) == 0 {
-			parts, offsets = append(parts, paragraphPart{page: page}), append(offsets, 0)
+			parts, offsets = append(parts, paragraphPart{page: page}), append(offsets, start)
 		} else if page != parts[len(parts)-1].page {
 			parts, offsets = append(parts, paragraphPart{page: page}), append(offsets, w.offset)
 		}
@@ -119,7 +123,9 @@ func (s *structure) splitParagraph(p placedBlock) (parts []paragraphPart) {
 // addTable adds the table t. Web pages and letters also use tables to position text. The cells of these tables, and of
 // rows that contain another table, are added as the blocks that they hold.
 func (s *structure) addTable(t placedBlock) {
-	isLayout, from := !isGrid(t), 0
+	// Each page of a listed table repeats all columns.
+	isTooLarge := t.listed && len(t.Rows[0])*(len(t.Rows)+len(s.pages)) > maxCells-s.cells
+	isLayout, from := !isGrid(t) || isTooLarge, 0
 	for i, row := range t.rows {
 		if isLayout || slices.ContainsFunc(row.cells, containsGrid) {
 			s.addRows(t, from, i)
@@ -177,9 +183,9 @@ func (s *structure) addRows(t placedBlock, from, to int) {
 		isRepeated := t.RepeatsHeader && i > 0 && i%RowsPerPage == 0
 		parts := s.splitRow(t, i, columns)
 		s.cells += len(columns) * (len(parts) - 1)
-		for _, page := range slices.Sorted(maps.Keys(parts)) {
+		for n, page := range slices.Sorted(maps.Keys(parts)) {
 			if blocks[page] == nil {
-				blocks[page] = s.addBlock(page, doc.Block{Kind: doc.BlockTable}, t.Block)
+				blocks[page] = s.addBlock(page, doc.Block{Kind: doc.BlockTable, ContinuesRow: n > 0}, t.Block)
 			}
 			b := blocks[page]
 			if isRepeated && len(b.Rows) > 0 { // wrapped rows have moved it from the top of the page
@@ -187,6 +193,9 @@ func (s *structure) addRows(t placedBlock, from, to int) {
 			}
 			if (i < t.HeaderRows || isRepeated) && b.HeaderRows == len(b.Rows) {
 				b.HeaderRows++
+			}
+			if n == 0 && i > 0 && i < len(t.rowNumbers) && t.rowNumbers[i] > t.rowNumbers[i-1]+1 {
+				b.AfterBlank = append(b.AfterBlank, len(b.Rows))
 			}
 			b.Rows = append(b.Rows, parts[page])
 		}
@@ -219,6 +228,9 @@ func (s *structure) splitRow(t placedBlock, i int, columns []int) map[int][]doc.
 		end, _ := slices.BinarySearch(columns, column+min(c.mergedColumns, next-column))
 		for page, lines := range texts {
 			cell := &parts[page][at]
+			if len(c.Blocks) == 1 {
+				cell.Number = c.Blocks[0].number
+			}
 			if cell.Text, cell.Rows = strings.Join(lines, "\n"), t.countRows(i, c.mergedRows); end-at > 1 {
 				cell.Columns = end - at
 			}
@@ -251,7 +263,7 @@ func (s *structure) walkParts(cell []placedBlock, visit func(paragraphPart)) {
 		if len(b.rows) > 0 {
 			continue
 		}
-		for i, part := range s.splitParagraph(b) {
+		for i, part := range s.splitParagraph(b, b.labelBytes) {
 			if i == 0 && b.Marker != "" {
 				part.Text = b.Marker + " " + part.Text
 			}

@@ -19,7 +19,7 @@ const (
 const RowsPerPage = 51
 
 // WidePages is like Pages, but widens the pages so that tables, monospaced lines and long words keep their shape. A
-// table that is too wide even so is written as one "heading: value" line for each cell.
+// table that is too wide even so is printed as one "heading: value" line for each cell.
 func WidePages(blocks []Block) ([]Page, error) {
 	if !new(expansion).addBlocks(blocks) {
 		return nil, errExpansion
@@ -29,7 +29,7 @@ func WidePages(blocks []Block) ([]Page, error) {
 	for _, b := range blocks {
 		need := fitBlock(&b)
 		if len(b.Rows) > 0 && need > maxPaperWidth-2*margin {
-			fitted = append(fitted, listCells(b)...)
+			fitted = append(fitted, listCells(b))
 			continue
 		}
 		fitted, width = append(fitted, b), max(width, need)
@@ -143,30 +143,46 @@ func measureCell(c Cell) (whole, wrapped, narrowest float64) {
 	return whole, wrapped, narrowest
 }
 
-// listCells returns one paragraph for each cell of the table t, labelled with the text of the first row.
-func listCells(t Block) (out []Block) {
+// listCells returns the table t with one paragraph in each cell, which is labelled with the text of the first row. The
+// labels are printed, but are not part of the cells in the page's structure.
+func listCells(t Block) Block {
 	const maxLabel = 200 // bytes; a label is repeated for each row
-	var headings []string
-	for _, c := range t.Rows[0] {
-		headings = append(headings, cellText(c))
-	}
-	out = append(out, Block{Kind: doc.BlockParagraph, Text: strings.Join(headings, " | ")})
-	for _, row := range t.Rows[1:] {
-		if slices.EqualFunc(row, headings, func(c Cell, heading string) bool { return cellText(c) == heading }) {
-			continue // repeated at the top of a page
+	out := Block{listed: true, HeaderRows: t.HeaderRows, rowNumbers: t.rowNumbers}
+	labels := map[int]string{}
+	for i, row := range t.Rows {
+		if t.RepeatsHeader && i > 0 && i%RowsPerPage == 0 {
+			continue
 		}
-		out = append(out, Block{})
-		for i, c := range row {
+		row, column := slices.Clone(row), 0
+		for k, c := range row {
 			text := cellText(c)
-			if text != "" && i < len(headings) && headings[i] != "" && len(headings[i]) <= maxLabel {
-				text = headings[i] + ": " + text
+			b := Block{Kind: doc.BlockParagraph, Text: labels[column] + text, labelBytes: len(labels[column])}
+			if len(c.Blocks) == 1 {
+				b.number = c.Blocks[0].number
 			}
-			if text != "" {
-				out = append(out, Block{Kind: doc.BlockParagraph, Text: text})
+			if row[k].Blocks = nil; text != "" {
+				row[k].Blocks = []Block{b}
 			}
+			if i == 0 && text != "" && len(text) <= maxLabel {
+				labels[column] = text + ": "
+			}
+			column += c.columnSpan(column)
 		}
+		out.Rows = append(out.Rows, row)
 	}
 	return out
+}
+
+// placeListed is like placeTable for a result of listCells.
+func (l *layout) placeListed(t *Block, left, right, y float64) (rows []placedRow, below float64) {
+	for _, row := range t.Rows {
+		placed := placedRow{y: y, cells: make([][]placedBlock, len(row))}
+		for i, c := range row {
+			placed.cells[i], y = l.placeBlocks(c.Blocks, left, right, y, 0)
+		}
+		rows, y = append(rows, placed), y+textSize*leading/2
+	}
+	return rows, y
 }
 
 // cellText returns the text of c on one line, without struck-out text.

@@ -405,6 +405,8 @@ schemas:
       rows: The cells of a table, by row. Other kinds have one row with one cell.
       header_rows: Number of rows that the file marks as the table's header.
       continued: True if the block continues the last block of the previous page.
+      continues_row: True if a table's first row is the rest of the last row of the previous page.
+      after_blank: Indexes of the rows that follow an empty or hidden row of a sheet.
   doc.BlockCell:
     description: A table cell, or the text of another block.
     properties:
@@ -412,6 +414,8 @@ schemas:
       box: Position of the cell. Its words are those of the page whose centre is in the box.
       columns: Number of columns that a merged cell covers.
       rows: Number of rows that a merged cell covers.
+      later_rows: Number of rows that a merged cell covers on later pages.
+      number: The number of a spreadsheet cell, as a decimal with a point.
   doc.Mark:
     description: A region of a page that looks like a stamp. It may also be a chart, a logo or a signature.
     properties:

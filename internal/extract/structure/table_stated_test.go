@@ -1,0 +1,110 @@
+package structure_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/internal/extract/read/office"
+	"github.com/recto-edge/recto/internal/extract/read/textfile"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// sheetOf returns a table with rows that ";" separates, and cells that "|" separates.
+func sheetOf(text string) (table office.Block) {
+	for line := range strings.SplitSeq(text, ";") {
+		var row office.Row
+		for cell := range strings.SplitSeq(line, "|") {
+			row = append(row, office.Cell{Blocks: []office.Block{{Text: cell}}})
+		}
+		table.Rows = append(table.Rows, row)
+	}
+	return table
+}
+
+// statePages returns the reading of a file that states blocks.
+func statePages(t testing.TB, blocks ...office.Block) (r doc.Reading) {
+	t.Helper()
+	pages, err := office.WidePages(blocks)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, p := range pages {
+		page := doc.Page{Number: i + 1, Source: doc.FromText, Blocks: p.Structure(144)}
+		for _, w := range p.Words {
+			box := doc.Box{int(2 * w.X), int(2 * (w.Y - w.Ascent)), int(2 * (w.X + w.Width)), int(2 * (w.Y + w.Bottom))}
+			page.Words = append(page.Words, doc.Word{Text: w.Text, Box: box, Line: int(w.Y), Style: w.Style})
+		}
+		r.Pages = append(r.Pages, page)
+	}
+	return r
+}
+
+func TestFindTablesInASheet(t *testing.T) {
+	t.Parallel()
+	wideHead, wideRow := "Name", "Bolts"
+	for k := range 300 {
+		wideHead, wideRow = wideHead+fmt.Sprintf("|Depot %c%c", 'a'+k/26, 'a'+k%26), wideRow+fmt.Sprint("|", k)
+	}
+	for name, c := range map[string]struct{ sheet, want string }{
+		"letterhead": {"Alder Ltd;Number:|41;Item|Qty|Amount;Bolts|2|4.00", "[|];Number:|41;[Item|Qty|Amount];Bolts|2|4.00"},
+		"two tables": {"Item|In|Out;Bolts|2|1;;Tool|Age|Fee;Saw|3|9", "[Item|In|Out];Bolts|2|1;[Tool|Age|Fee];Saw|3|9"},
+		"side by side": {
+			"Item|Qty||Zone|Fee;Bolts|2||Near|5;Nuts|9;Pins|4", "[Item|Qty];Bolts|2;Nuts|9;Pins|4;[Zone|Fee];Near|5",
+		},
+		"words among figures": {"Item|Qty;Bolts|none;Nuts|9;;Pins|sold out;Clips|3", "[Item|Qty];Bolts|none;Nuts|9;Pins|sold out;Clips|3"},
+		"wider than a page":   {wideHead + ";" + wideRow + ";" + wideRow, "[" + wideHead + "];" + wideRow + ";" + wideRow},
+		"taller than a page": {
+			"Item|Qty;" + strings.Repeat("long\n", 150) + "end|2;Nuts|9", "[Item|Qty];" + strings.Repeat("long ", 150) + "end|2;Nuts|9",
+		},
+	} {
+		if got := describeTables(statePages(t, sheetOf(c.sheet))); got != c.want {
+			t.Errorf("%s:\n got %.400s\nwant %.400s", name, got, c.want)
+		}
+	}
+}
+
+func TestMergedCellContinuesOnLaterPages(t *testing.T) {
+	t.Parallel()
+	html := "<table><tr><th>Area<th>Qty<tr><td rowspan=120>North<td>7" + strings.Repeat("<tr><td>7", 119) + "</table>"
+	file, err := textfile.Read(html, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := describeTables(statePages(t, file.Blocks...)); got != "[Area|Qty]"+strings.Repeat(";North|7", 120) {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestIrregularTablesKeepEveryRow(t *testing.T) {
+	t.Parallel()
+	random := testenv.Rand(t, 7, 3)
+	pick := func(texts ...string) string { return texts[random.IntN(len(texts))] }
+	for range 200 {
+		const head = "Part|Name|Qty|Amount"
+		lines, want := []string{head}, []string{"[" + head + "]"}
+		hasTotals, pageHead := random.IntN(2) == 0, pick("", head+";")
+		for _, group := range []string{"North", "South", "West"} {
+			lines = append(lines, group)
+			sum := 0
+			for range 1 + random.IntN(25) {
+				amount := random.IntN(900)
+				row := fmt.Sprintf("P-%d|%s|%s|%d.00", len(lines), pick("Bolt", "Nut", "Total Care", ""), pick("1", "25", "n/a", ""), amount)
+				lines, want, sum = append(lines, row), append(want, group+">"+row), sum+amount
+			}
+			if label := pick("Subtotal", "Total "+group); hasTotals {
+				lines, want = append(lines, fmt.Sprintf("%s|||%d.00", label, sum)), append(want, fmt.Sprintf("=%s %d.00", label, sum))
+			}
+		}
+		stated := statePages(t, sheetOf(strings.Join(lines, ";")))
+		for i := 20; i < len(lines); i += 20 {
+			lines[i] = "\f" + pageHead + lines[i]
+		}
+		for _, r := range []doc.Reading{stated, printPages(strings.Join(lines, ";"))} {
+			if got := describeTables(r); got != strings.Join(want, ";") {
+				t.Fatalf("%q, stated: %t\ngot %s", strings.Join(lines, ";"), r.Pages[0].Blocks != nil, got)
+			}
+		}
+	}
+}
