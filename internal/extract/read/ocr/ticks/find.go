@@ -37,7 +37,8 @@ func FindOutside(img image.Image, wordHeight int, words []doc.Word) (boxes []doc
 	if wordHeight <= 0 {
 		return nil, false
 	}
-	p := binarise(img)
+	g := toGrey(img)
+	p := binarise(g)
 	letters := newInkMap(p.w, p.h)
 	defer inkBuffers.Put(p.ink)
 	defer inkBuffers.Put(letters.ink)
@@ -59,12 +60,15 @@ func FindOutside(img image.Image, wordHeight int, words []doc.Word) (boxes []doc
 			if !ok || slices.ContainsFunc(out, func(t doc.Tick) bool { return t.Box.Overlaps(innerHalf(b)) }) {
 				continue
 			}
+			if p.isSolid(b) && !newSolidArea(p, g, b).isSquare() {
+				continue
+			}
 			if out = append(out, doc.Tick{Box: b, On: p.isTicked(b)}); len(out) > MaxBoxes {
 				return nil, true
 			}
 		}
 	}
-	return out, false
+	return p.dropSolidShapes(g, out), false
 }
 
 // isLettering reports whether a word of a text layer is neither a box character nor a tick.
