@@ -8,8 +8,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
 	"github.com/recto-edge/recto/internal/extract/find"
-	"github.com/recto-edge/recto/internal/extract/read"
-	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -22,13 +20,21 @@ type Output struct {
 
 // Answer says what the words of a document mean: its type and fields. An archive,
 // e-mail or batch has an empty result and its parts.
-func (r *Reader) Answer(w Words, q Question) (Output, error) {
-	sw := stopwatch.New()
+func (r *Reader) Answer(w Words, q Question) (Output, error) { return r.answer(analyse(w), q) }
+
+// DetectType returns the type that Answer would give a document, without extracting its fields.
+func DetectType(w Words, q Question) (doc.Type, error) {
+	found, err := analyse(w).detectType(q)
+	return found.typ, err
+}
+
+func (r *Reader) answer(a *analysed, q Question) (Output, error) {
+	w, sw := a.words, stopwatch.New()
 	if w.unpacked || w.isBatch() {
 		return r.listParts(w, q, sw), nil
 	}
 	stop := sw.Stage("fields")
-	res, err := runStages(w, q)
+	res, err := runStages(a, q)
 	if err != nil {
 		return Output{}, err
 	}
@@ -38,23 +44,23 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	return Output{Result: res, Reading: w.Reading, Parts: w.Parts}, nil
 }
 
-// runStages is the pipeline: read, structure, detect, find, check. Words has done the slow part of reading.
-func runStages(w Words, q Question) (doc.Result, error) {
-	candidates, err := q.Asked()
+// runStages is the pipeline after read and structure: detect, find, check.
+func runStages(a *analysed, q Question) (doc.Result, error) {
+	detected, err := a.detectType(q)
 	if err != nil {
 		return doc.Result{}, err
 	}
-	facts := read.CollectFacts(w.file, w.Reading.Pages)
-	pages := structure.Analyse(w.Reading.Pages, w.analysis)
-	t, detection, err := detect.Type(detect.Request{Type: q.Type, Candidates: candidates, Memory: q.memoryOf}, facts, pages)
-	if err != nil {
-		return doc.Result{}, err
+	d := find.Document{
+		Type: detected.typ, Pages: a.pages, Facts: a.collectFacts(), Inserts: a.words.plan.Inserts,
+		Types: q.Types, Site: q.Site, Learned: q.knowledge().Of,
 	}
-	d := find.Document{Type: t, Pages: pages, Facts: facts, Inserts: w.plan.Inserts, Types: q.Types, Site: q.Site, Learned: q.knowledge().Of}
 	found := find.Fields(d)
-	in := check.Input{Document: d, Found: found, RequestedType: q.Type, Detection: detection, Plan: w.plan.WithoutUsualPages(found.Match)}
-	if len(t.Schema) > 0 {
-		in.Plan, in.SecondDocument = asImported(d, w, q).Complete(&in.Found, in.Plan)
+	in := check.Input{
+		Document: d, Found: found, RequestedType: q.Type, Detection: detected.decision,
+		Plan: a.words.plan.WithoutUsualPages(found.Match),
+	}
+	if len(d.Type.Schema) > 0 {
+		in.Plan, in.SecondDocument = asImported(d, a, q).Complete(&in.Found, in.Plan)
 	}
 	return check.Result(in), nil
 }

@@ -5,6 +5,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/find"
 	"github.com/recto-edge/recto/internal/extract/imported"
 	"github.com/recto-edge/recto/internal/extract/read"
+	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
@@ -12,37 +13,73 @@ import (
 // AnswerFirstDocument is like Answer for a file that was kept whole, and for a type that was imported from a JSON Schema.
 // If the file holds several documents of that type, the output has the values and the reading of the first, and a hold.
 func (r *Reader) AnswerFirstDocument(w Words, q Question) (Output, error) {
-	t, ok := lookup.Type(q.Types, q.Type)
-	if !ok {
-		return r.Answer(w, q)
+	out, _, err := r.answerFirstDocument(w, q)
+	return out, err
+}
+
+// AnswerAndDetect is like AnswerFirstDocument, and also returns DetectType(w, detection), with which it shares its
+// work. An archive or e-mail has no type.
+func (r *Reader) AnswerAndDetect(w Words, q, detection Question) (Output, doc.Type, error) {
+	out, whole, err := r.answerFirstDocument(w, q)
+	if err != nil || len(out.Parts) > 0 {
+		return out, doc.Type{}, err
 	}
-	whole := find.Document{Type: t, Pages: w.Reading.Pages, Facts: read.Facts{Summary: w.file}, Types: q.Types}
-	second, warnings := asImported(whole, w, q).EndOfFirst()
+	found, err := whole.detectType(detection)
+	return out, found.typ, err
+}
+
+// answerFirstDocument returns the output for the first document in w, and the analysis of the whole file.
+func (r *Reader) answerFirstDocument(w Words, q Question) (Output, *analysed, error) {
+	file := find.Document{Facts: read.Facts{Summary: w.file}, Types: q.Types}
+	file.Pages, w.analysis = structure.Start(w.Reading.Pages)
+	whole, second := analyse(w), 0
+	var warnings []doc.Warning
+	if t, ok := lookup.Type(q.Types, q.Type); ok {
+		file.Type = t
+		second, warnings = asImported(file, whole, q).EndOfFirst()
+	}
+	first := whole
 	if second > 0 {
 		w.Reading.Pages = w.Reading.Pages[:second-1]
+		first = analyse(w)
 	}
-	out, err := r.Answer(w, q)
+	out, err := r.answer(first, q)
 	if err != nil {
-		return out, err
+		return out, whole, err
 	}
 	out.Result.AddWarnings(warnings...)
 	if second > 0 {
 		out.Result.AddHolds(jsonschema.SecondDocumentHold(second))
 	}
-	return out, nil
+	return out, whole, nil
 }
 
-// asImported returns d, the document of w, with the means to pass it through the stages again as another type.
-func asImported(d find.Document, w Words, q Question) imported.Document {
-	extractAs := func(w Words, typeName string, all []doc.Type, keptWhole bool) doc.Result {
-		res, _ := runStages(w, Question{Type: typeName, Types: all, Knowledge: q.Knowledge, Site: q.Site, KeptWhole: keptWhole})
-		return res // empty if all lacks the type, which is the only error
-	}
+// asImported returns d, the document of a, with the means to pass it through the stages again as another type.
+func asImported(d find.Document, a *analysed, q Question) imported.Document {
 	return imported.Document{
-		Document: d, KeptWhole: q.KeptWhole,
-		ExtractAs: func(typeName string, all []doc.Type) doc.Result { return extractAs(w, typeName, all, q.KeptWhole) },
-		ExtractPagesAs: func(pages []doc.Page, typeName string, all []doc.Type) doc.Result {
-			return extractAs(WordsFromPages(doc.Reading{Pages: pages}), typeName, all, false)
+		Document: d, KeptWhole: q.KeptWhole, Stages: stages{a, q},
+		StagesOf: func(pages []doc.Page) imported.Stages {
+			return stages{analyse(WordsFromPages(doc.Reading{Pages: pages})), Question{Knowledge: q.Knowledge, Site: q.Site}}
 		},
 	}
+}
+
+// stages implements imported.Stages.
+type stages struct {
+	document *analysed
+	question Question
+}
+
+// Detect implements imported.Stages.
+func (s stages) Detect(all []doc.Type) doc.Type {
+	found, _ := s.document.detectType(Question{Types: all, Knowledge: s.question.Knowledge}) // as in Extract
+	return found.typ
+}
+
+// Extract implements imported.Stages.
+func (s stages) Extract(typeName string, all []doc.Type) doc.Result {
+	q := s.question
+	q.Type, q.Types = typeName, all
+	res, _ := runStages(s.document, q) // empty if all lacks the type, which is the only error
+	return res
 }

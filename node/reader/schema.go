@@ -99,35 +99,31 @@ func (r *Reader) extractAndDetect(ctx context.Context, in extract.Input, t doc.T
 	if err != nil {
 		return extract.Output{}, nil, err
 	}
-	out, err := r.engine.AnswerFirstDocument(words, in.Question)
+	out, whole, err := r.engine.AnswerAndDetect(words, in.Question, detection)
 	if err != nil || len(out.Parts) > 0 {
 		return out, nil, err
 	}
-	candidates := []extract.Words{words}
+	detected := []doc.Type{whole}
 	if eachPart && len(words.Reading.Pages) > 1 {
 		in.Whole, in.Reading = false, &words.Reading
-		split, err := r.engine.Words(ctx, in)
-		if err != nil {
-			return out, nil, err
-		}
-		for _, p := range split.Parts {
-			if p.Reading != nil {
-				candidates = append(candidates, extract.WordsFromPages(*p.Reading))
-			}
-		}
+		detected, err = r.appendTypesOfParts(ctx, detected, in, detection)
 	}
-	detected, err := r.detectTypes(candidates, detection)
 	return out, detected, err
 }
 
-// detectTypes returns the different types of documents, in their order.
-func (r *Reader) detectTypes(documents []extract.Words, q extract.Question) (detected []doc.Type, err error) {
-	for _, words := range documents {
-		out, err := r.engine.Answer(words, q)
-		if err != nil {
-			return nil, err
+// appendTypesOfParts appends the types that detected lacks of the documents into which in is split, in their order.
+func (r *Reader) appendTypesOfParts(
+	ctx context.Context, detected []doc.Type, in extract.Input, detection extract.Question,
+) ([]doc.Type, error) {
+	split, err := r.engine.Words(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range split.Parts {
+		if p.Reading == nil {
+			continue
 		}
-		t, err := types.Find(q.Types, out.Result.Type)
+		t, err := extract.DetectType(extract.WordsFromPages(*p.Reading), detection)
 		if err != nil {
 			return nil, err
 		}

@@ -17,11 +17,13 @@ func (d Document) fillFromBuiltIn(res *doc.Result) {
 		return // a lease or a payslip has totals of its own
 	}
 	all := builtInTypes(d.Types)
-	readAs := func(typeName string) doc.Result { return d.ExtractAs(typeName, all) }
-	from := mapping.Source{Result: readAs(""), Reading: doc.Reading{Pages: d.Pages}}
-	isDetected := mapping.Serves(from.Result.Type, intended)
-	from.IsCertain = isDetected && from.Result.TypeConfidence >= classify.Sure && !hasOtherHeading(from.Result)
-	if !isDetected && intended != "" {
+	readAs := func(typeName string) doc.Result { return d.Stages.Extract(typeName, all) }
+	from := mapping.Source{Reading: doc.Reading{Pages: d.Pages}}
+	isDetected := mapping.Serves(d.Stages.Detect(all).Name, intended)
+	if isDetected {
+		from.Result = readAs("")
+		from.IsCertain = from.Result.TypeConfidence >= classify.Sure && !hasOtherHeading(from.Result)
+	} else if intended != "" {
 		from.Result = readAs(intended)
 	}
 	if !mapping.Serves(from.Result.Type, intended) {

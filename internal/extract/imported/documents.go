@@ -90,13 +90,24 @@ func divide(pages []doc.Page, starts []int) (runs [][]doc.Page) {
 	return append(runs, pages[from:])
 }
 
-// answerPages extracts some pages of a file as a document of their own. The result is empty if all lacks the type.
-func (d Document) answerPages(pages []doc.Page, typeName string, all []doc.Type) doc.Result {
+// asDocument returns the stages for some pages of a file, as a document of their own.
+func (d Document) asDocument(pages []doc.Page) Stages {
 	pages = slices.Clone(pages)
 	for i := range pages {
-		pages[i].Number = i + 1
+		pages[i].Number, pages[i].Analysis = i+1, nil
 	}
-	return d.ExtractPagesAs(pages, typeName, all)
+	return d.StagesOf(pages)
+}
+
+// readBill returns the facts of pages if they are an invoice, a receipt or a pro forma invoice.
+func (d Document) readBill(pages []doc.Page) (facts doc.Facts, isBill bool) {
+	stages, all := d.asDocument(pages), types.Shipped()
+	t := stages.Detect(all)
+	if isBill = t.Name == types.Invoice || t.Name == types.Receipt; !isBill && !notice.IsFiledOnly(t) {
+		return facts, false
+	}
+	res := stages.Extract("", all)
+	return res.Facts(), isBill || lookup.FieldOrZero(res.Fields, check.NoticeKindField).Value == notice.Proforma
 }
 
 // findSecondBill returns the first page of the second run that is an invoice, a receipt or a pro forma invoice with a
@@ -107,9 +118,7 @@ func (d Document) findSecondBill(runs [][]doc.Page, skipsCover bool) int {
 	}
 	var first *doc.Facts
 	for _, run := range runs {
-		res := d.answerPages(run, "", types.Shipped())
-		isBill := res.Type == types.Invoice || res.Type == types.Receipt || lookup.FieldOrZero(res.Fields, check.NoticeKindField).Value == notice.Proforma
-		switch facts := res.Facts(); {
+		switch facts, isBill := d.readBill(run); {
 		case !isBill && first == nil && !skipsCover:
 			return 0
 		case !isBill:
@@ -144,13 +153,13 @@ func (d Document) findSecondForm(plan split.Plan) int {
 		return 0
 	}
 	runs := divide(pages, starts)
-	first := singleValues(t, d.answerPages(runs[0], t.Name, d.Types))
+	first := singleValues(t, d.asDocument(runs[0]).Extract(t.Name, d.Types))
 	if len(first) < min(2, len(t.Fields)) {
 		return 0
 	}
 	for _, run := range runs[1:] {
 		shared, differing, hasOwnNumber := 0, 0, false
-		for name, v := range singleValues(t, d.answerPages(run[:min(len(run), maxFormPages)], t.Name, d.Types)) {
+		for name, v := range singleValues(t, d.asDocument(run[:min(len(run), maxFormPages)]).Extract(t.Name, d.Types)) {
 			if other, ok := first[name]; ok {
 				if shared++; other != v {
 					differing, hasOwnNumber = differing+1, hasOwnNumber || identifierName.MatchString(name) && !strings.Contains(name, "page")

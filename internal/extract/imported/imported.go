@@ -21,11 +21,18 @@ type Document struct {
 	find.Document
 	// KeptWhole reports that the sender has forbidden splitting the file.
 	KeptWhole bool
-	// ExtractAs runs all stages on the document again, as the named one of all. An empty name means the detected type.
-	// The result is empty if all lacks the type.
-	ExtractAs func(typeName string, all []doc.Type) doc.Result
-	// ExtractPagesAs is like ExtractAs for a document that consists only of pages.
-	ExtractPagesAs func(pages []doc.Page, typeName string, all []doc.Type) doc.Result
+	// Stages processes the document as another type.
+	Stages Stages
+	// StagesOf is like Stages for a document that consists only of pages.
+	StagesOf func(pages []doc.Page) Stages
+}
+
+// Stages runs the stages of extraction on one document. The results are empty if all lacks the type.
+type Stages interface {
+	// Detect returns the document's type among all, and extracts no fields.
+	Detect(all []doc.Type) doc.Type
+	// Extract extracts the document as the named one of all. An empty name means the type that Detect returns.
+	Extract(typeName string, all []doc.Type) doc.Result
 }
 
 // Complete adds to found the values and holds that d has as a built-in type, and gives the values the formats of the
