@@ -35,6 +35,7 @@ func Result(in Input) doc.Result {
 	in.Found.Learned.RecordThresholds(res.Fields)
 	res.Fields = withNoticeKind(t, res.Fields, pages, in.Found.RequestsAdvance)
 	res.AddWarnings(doubtUnreliablePages(t, res.Fields, pages)...)
+	doubtUncalculated(res.Fields, in.Document.Facts.Warnings)
 
 	if res.Fields = accept.Decide(t, res.Fields); res.Fields == nil {
 		res.Fields = []doc.Field{}

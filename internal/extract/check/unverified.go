@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/detect/split"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/read"
+	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/alphabet"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -39,6 +40,19 @@ func doubtUnreliablePages(t doc.Type, fs []doc.Field, pages []doc.Page) (warning
 		}
 	}
 	return warnings
+}
+
+// doubtUncalculated records a doubt about the amounts and numbers in fs if the file has formulas without a result,
+// because another cell's number may have taken the place of a missing one.
+func doubtUncalculated(fs []doc.Field, warnings []doc.Warning) {
+	if !slices.ContainsFunc(warnings, decode.ReportsUncalculated) {
+		return
+	}
+	for i, f := range fs {
+		if f.Value != "" && (f.Type == doc.Money || f.Type == doc.Number) {
+			accept.Record(&fs[i], accept.UnreliablePage)
+		}
+	}
 }
 
 // doubtPartialNames records a doubt about the names and addresses in fs that stand beside unread words on p.

@@ -77,7 +77,8 @@ var (
 	Ambiguous      = doubt("ambiguous", "The printed text could also mean another value.")
 	WeakContext    = doubt("weak-context", "The value is printed, but may belong to another field.")
 	OnlyPayee      = doubt("only-payee", "Only a payment code supports the value, and its payee need not be the supplier.")
-	UnreliablePage = doubt("unreliable-page", "The page is in an unsupported script or holds several receipts.")
+	UnreliablePage = doubt("unreliable-page",
+		"The page is in an unsupported script, holds several receipts or lacks formula results.")
 
 	UncertainWord = doubt("uncertain-word",
 		"Tesseract read a word of the value with a low confidence, or disagrees with the built-in recogniser about its digits.")

@@ -11,3 +11,8 @@ func (f *File) addWarning(w doc.Warning) {
 func (p *Page) addWarning(w doc.Warning) {
 	p.Warnings, p.WarningDetails = append(p.Warnings, w.Text), append(p.WarningDetails, w)
 }
+
+// ReportsUncalculated reports whether w names cells whose formula has no stored result.
+func ReportsUncalculated(w doc.Warning) bool {
+	return w.Code == doc.WarnPartOmitted && w.Params["reason"] == reasonUncalculated
+}
