@@ -78,7 +78,7 @@ func (r *biffRecord) text(lengthBytes int) string {
 
 // richText reads a string whose length is stored in lengthBytes bytes, and its changes of font.
 func (r *biffRecord) richText(lengthBytes int) (units []uint16, changes []fontChange) {
-	const wide, phonetic, rich = 1, 4, 8
+	const phonetic, rich = 4, 8
 	length, flags, runs, trailer := r.uint(lengthBytes), r.uint(1), 0, 0
 	if flags&rich != 0 {
 		runs = r.uint(2)
@@ -86,6 +86,17 @@ func (r *biffRecord) richText(lengthBytes int) (units []uint16, changes []fontCh
 	if flags&phonetic != 0 {
 		trailer = r.uint(4)
 	}
+	units = r.characters(length, flags)
+	for len(changes) < runs && !r.invalid {
+		changes = append(changes, fontChange{at: r.uint(2), font: r.uint(2)})
+	}
+	r.skip(trailer)
+	return units, changes
+}
+
+// characters reads length UTF-16 code units of a string with the given flags.
+func (r *biffRecord) characters(length, flags int) (units []uint16) {
+	const wide = 1
 	for len(units) < length && !r.invalid {
 		if len(r.data) == 0 { // each fragment declares the width of its characters
 			flags = r.uint(1)
@@ -93,9 +104,5 @@ func (r *biffRecord) richText(lengthBytes int) (units []uint16, changes []fontCh
 		}
 		units = append(units, uint16(r.uint(1+flags&wide)))
 	}
-	for len(changes) < runs && !r.invalid {
-		changes = append(changes, fontChange{at: r.uint(2), font: r.uint(2)})
-	}
-	r.skip(trailer)
-	return units, changes
+	return units
 }

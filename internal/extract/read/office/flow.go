@@ -65,6 +65,8 @@ type Block struct {
 
 	picture    *Picture // an image; the block has no Text
 	breaksPage bool     // see pageBreak
+
+	breaksAfter []int // the row numbers after which the file begins a page, ascending
 }
 
 // Stop is a tab stop, in points from the paragraph's left edge.

@@ -150,7 +150,10 @@ func (l *layout) placeBlocks(blocks []Block, left, right, y float64, depth int) 
 // rows and the y position below them. depth is the number of enclosing tables.
 func (l *layout) placeTable(t *Block, left, right, y float64, depth int) (rows []placedRow, below float64) {
 	widths := fitColumns(*t, right-left)
-	for _, row := range t.Rows {
+	for n, row := range t.Rows {
+		if t.beginsPage(n) {
+			l.forced = append(l.forced, y)
+		}
 		placed := placedRow{y: y, cells: make([][]placedBlock, len(row))}
 		bottom, x, col, filled := y+textSize*leading/2, left, 0, math.Inf(-1)
 		for i, c := range row {

@@ -209,8 +209,11 @@ func (o *odfReader) appendTable(out []Block, n *markup.Node, in odfContext) []Bl
 	o.ground = cmp.Or(o.styles.resolve("table", n.Attr("style-name"), 0).format.ground, in.format.ground, outer)
 	t := o.convertTable(n)
 	o.ground = outer
+	if isSheet && t.exceeded != nil {
+		t.exceeded = t.exceeded.inSheet(n.Attr("name"))
+	}
 	if isSheet && len(t.Rows) > 0 {
-		out = append(out, sheetHeading(n.Attr("name")))
+		out = append(out, pageBreak(), sheetHeading(n.Attr("name")))
 	}
 	return append(out, t)
 }

@@ -31,9 +31,12 @@ type sheetConverter struct {
 	values    int // that have been converted, each of which is at least one word
 }
 
-// document returns each visible, non-empty sheet of b as a heading and a table.
+// document returns each visible, non-empty sheet of b as a heading and a table, with its objects.
 func (b *Workbook) document() (Document, error) {
 	c := sheetConverter{Document: Document{HiddenSheets: b.hiddenSheets}, formatter: cellFormatter{uses1904: b.uses1904}}
+	if b.hasChartSheet {
+		c.omit(omittedSheetChart)
+	}
 	for _, s := range b.Sheets {
 		var lines []Line
 		layout, err := b.readSheet(s, func(l Line) error {
@@ -51,17 +54,40 @@ func (b *Workbook) document() (Document, error) {
 		if err != nil {
 			return Document{}, err
 		}
-		if len(lines) == 0 {
-			continue
-		}
-		if table := c.convertSheet(lines, layout); !Empty([]Block{table}) {
-			c.Blocks = append(c.Blocks, sheetHeading(s.Name), table)
+		if err := c.addSheet(s.Name, lines, layout); err != nil {
+			return Document{}, err
 		}
 		if c.size.exceeded() {
 			return Document{}, errExpansion
 		}
 	}
 	return c.Document, nil
+}
+
+// addSheet adds the cells and the objects of a sheet, unless it has neither.
+func (c *sheetConverter) addSheet(name string, lines []Line, layout sheetLayout) error {
+	drawing, err := layout.readDrawing(c)
+	if err != nil {
+		return err
+	}
+	slices.SortStableFunc(lines, func(a, b Line) int { return a.Number - b.Number })
+	if len(drawing.tickBoxes) > maxTickBoxes {
+		c.omit(omittedControl)
+	} else {
+		lines = drawing.insertTickBoxes(lines)
+	}
+	switch table := c.convertSheet(lines, layout); {
+	case table.exceeded != nil:
+		c.Blocks = append(c.Blocks, overLimit(table.exceeded.inSheet(name)))
+	case len(table.Rows)+len(drawing.objects) > 0:
+		c.appendSheet(name, table, layout, drawing)
+	}
+	return nil
+}
+
+// inSheet returns e with the name of the sheet in which the limit was exceeded.
+func (e *LimitError) inSheet(name string) *LimitError {
+	return NewLimitError("%.40q: %s", name, e.message)
 }
 
 // convertSheet converts the rows of a sheet to a table block, omitting hidden rows and columns.
@@ -84,6 +110,9 @@ func (c *sheetConverter) convertSheet(lines []Line, layout sheetLayout) (t Block
 				continue
 			case v.result == resultMissing, v.result == resultDefault && !isCalculated:
 				c.addUncalculated(cellPosition{l.Number, v.Column})
+				continue
+			case v.isPicture:
+				c.omit(omittedImage)
 				continue
 			case column < len(row), strings.TrimSpace(v.Text) == "":
 				continue
@@ -133,7 +162,7 @@ func (c *sheetConverter) convertValue(v Value) Block {
 		c.HiddenWords += len(strings.Fields(v.Text))
 	}
 	if v.font.ink = cmp.Or(ink, v.font.ink); formatted != v.Text {
-		v.Text, v.runs = formatted, nil
+		v.Text, v.runs = formatted, shiftRuns(v.runs, strings.Index(formatted, v.Text))
 	}
 	at, end := len(v.Text)-len(strings.TrimLeft(v.Text, " \t\r\n")), len(strings.TrimRight(v.Text, " \t\r\n"))
 	for _, r := range append(slices.Clip(v.runs), textRun{from: end, to: end}) {
@@ -151,6 +180,17 @@ func (c *sheetConverter) convertValue(v Value) Block {
 	}
 	c.HiddenWords += text.hiddenWords()
 	return b
+}
+
+// shiftRuns returns the runs of a text that its format displays at the given offset, or nil if offset is negative.
+func shiftRuns(runs []textRun, offset int) (shifted []textRun) {
+	if offset < 0 {
+		return nil
+	}
+	for _, r := range runs {
+		shifted = append(shifted, textRun{r.from + offset, r.to + offset, r.font})
+	}
+	return shifted
 }
 
 // addUncalculated records a cell whose formula has no stored result.

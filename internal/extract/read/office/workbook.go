@@ -4,9 +4,10 @@ package office
 type Workbook struct {
 	Sheets []Sheet // visible sheets only
 
-	hiddenSheets []string
-	uses1904     bool
-	readSheet    func(s Sheet, visit func(Line) error) (sheetLayout, error)
+	hiddenSheets  []string
+	hasChartSheet bool // that Sheets omits
+	uses1904      bool
+	readSheet     func(s Sheet, visit func(Line) error) (sheetLayout, error)
 }
 
 // Uses1904 reports whether the workbook counts the days of its dates from 1904, as Excel for the Mac did.
@@ -42,9 +43,10 @@ type Value struct {
 	Number   float64
 	Format   string // the code of the number format
 
-	font   textFormat // of the cell, with its background
-	runs   []textRun  // the parts of Text that have their own font
-	result formulaResult
+	font      textFormat // of the cell, with its background
+	runs      []textRun  // the parts of Text that have their own font
+	result    formulaResult
+	isPicture bool // the cell displays an image or other rich data in place of its error
 }
 
 // textRun is the bytes [from, to) of a cell's text, and their font.
@@ -79,12 +81,17 @@ func (v Value) applyStyle(styles []cellStyle, i int) Value {
 	return v
 }
 
-// sheetLayout describes the columns and the merged cells of a sheet.
+// sheetLayout describes the columns, merged cells, pages and objects of a sheet.
 type sheetLayout struct {
 	columns []columnRange
 	merged  map[cellPosition]cellPosition // the last cell of each merged range, by its first cell
 	// recoloured reports that conditional formats, table styles or a picture may change the colours of cells.
 	recoloured bool
+
+	breaksAfter []int // the rows after which a page begins
+	margins     map[pageKind]marginCodes
+	// readDrawing returns the objects on the sheet, and records those that it cannot read.
+	readDrawing func(*sheetConverter) (sheetDrawing, error)
 }
 
 // columnRange is the 0-based columns from first to last, inclusive.

@@ -50,6 +50,7 @@ const (
 	recordCondition12 = 0x0879
 
 	versionBIFF8 = 0x0600
+	chartSheet   = 2
 	xlsColumns   = 256
 )
 
@@ -125,6 +126,9 @@ type xlsReader struct {
 	fonts   []textFormat
 	styles  []cellStyle
 
+	imageRecords []byte // until they are split into images
+	images       [][]byte
+
 	redefinesWhite bool // the palette has another colour in the place of white
 }
 
@@ -164,7 +168,11 @@ func (x *xlsReader) readGlobal(r *biffRecord) {
 			x.book.Sheets = append(x.book.Sheets, Sheet{Name: name, offset: offset})
 		} else if kind == 0 {
 			x.book.hiddenSheets = append(x.book.hiddenSheets, name)
+		} else if kind == chartSheet && hidden == 0 {
+			x.book.hasChartSheet = true
 		}
+	case recordImages:
+		x.imageRecords = append(x.imageRecords, r.rest()...)
 	case recordDateMode:
 		x.book.uses1904 = r.uint(2) == 1
 	case recordFormat:
@@ -177,6 +185,9 @@ func (x *xlsReader) readGlobal(r *biffRecord) {
 		style := setStyle(setStyle(0, doc.StyleItalic, flags&italic != 0), doc.StyleStruck, flags&struck != 0)
 		style = setStyle(setStyle(style, doc.StyleBold, weight >= boldWeight), doc.StyleRaised, script == superscript)
 		font := textFormat{style: style, size: float64(height) * twip, ink: standardColour(ink)}
+		name := *r // a copy, because a font is usable without its name
+		name.skip(4)
+		font.font = name.text(1)
 		if x.fonts = append(x.fonts, font); len(x.fonts) == unusedIndex {
 			x.fonts = append(x.fonts, textFormat{})
 		}
@@ -218,17 +229,26 @@ func (x *xlsReader) font(i int) textFormat {
 
 // readSharedString appends the next string of r to the shared strings.
 func (x *xlsReader) readSharedString(r *biffRecord) {
-	units, changes := r.richText(2)
+	v := x.richValue(r.richText(2))
+	if v.runs != nil {
+		x.runs[len(x.shared)] = v.runs
+	}
+	x.shared = append(x.shared, v.Text)
+}
+
+// richValue returns a text with its fonts.
+func (x *xlsReader) richValue(units []uint16, changes []fontChange) (v Value) {
 	var text strings.Builder
 	at := 0
 	for i, change := range append(changes, fontChange{at: len(units)}) {
 		from, end := text.Len(), min(max(change.at, at), len(units))
 		text.WriteString(string(utf16.Decode(units[at:end])))
 		if at = end; i > 0 && text.Len() > from {
-			x.runs[len(x.shared)] = append(x.runs[len(x.shared)], textRun{from, text.Len(), x.font(changes[i-1].font)})
+			v.runs = append(v.runs, textRun{from, text.Len(), x.font(changes[i-1].font)})
 		}
 	}
-	x.shared = append(x.shared, text.String())
+	v.Text = text.String()
+	return v
 }
 
 // xlsSheet collects the records of a worksheet, which may be in any order.
@@ -237,12 +257,16 @@ type xlsSheet struct {
 	sheetLayout
 	lines   map[int]Line                     // by 0-based number
 	formula struct{ row, column, style int } // the cell to which a following string record belongs
+
+	shapes                        []xlsShape
+	next                          xlsShape // until its object record is read
+	hasBackground, hasDamagedPart bool
 }
 
 // readSheet calls visit for each row of the sheet s, stopping at the first error.
 func (x *xlsReader) readSheet(s Sheet, visit func(Line) error) (sheetLayout, error) {
 	sheet := &xlsSheet{xlsReader: x, lines: map[int]Line{}, sheetLayout: sheetLayout{merged: map[cellPosition]cellPosition{}}}
-	sheet.recoloured = x.redefinesWhite
+	sheet.recoloured, sheet.margins, sheet.readDrawing = x.redefinesWhite, map[pageKind]marginCodes{}, sheet.convertShapes
 	if err := x.readRecords(s.offset, sheet.readRecord); err != nil {
 		return sheetLayout{}, err
 	}
@@ -277,7 +301,7 @@ func (s *xlsSheet) readRecord(r *biffRecord) {
 			s.merged[cellPosition{top + 1, left}] = cellPosition{bottom + 1, right}
 		}
 	case recordBackground, recordCondition, recordCondition12, recordTable:
-		s.recoloured = true
+		s.recoloured, s.hasBackground = true, s.hasBackground || r.kind == recordBackground
 	case recordString:
 		s.addValue(s.formula.row, s.formula.column, s.formula.style, Value{Text: r.text(2), result: resultStored})
 	case recordMulRK:
@@ -290,6 +314,8 @@ func (s *xlsSheet) readRecord(r *biffRecord) {
 	case recordLabelSST, recordLabel, recordRichText, recordNumber, recordRK, recordBoolErr, recordFormula:
 		s.formula.row, s.formula.column, s.formula.style = r.uint(2), r.uint(2), r.uint(2)
 		s.addValue(s.formula.row, s.formula.column, s.formula.style, s.readValue(r))
+	default:
+		s.readPageRecord(*r)
 	}
 }
 

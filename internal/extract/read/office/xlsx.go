@@ -19,11 +19,12 @@ import (
 // xlsxReader reads the sheets of an .xlsx workbook. Excelize only formats their values, because it would unpack the
 // parts without the limits of officePackage.
 type xlsxReader struct {
-	p       *officePackage
-	shared  []string          // shared strings table
-	runs    map[int][]textRun // of the shared strings that have several fonts
-	styles  []cellStyle
-	palette palette
+	p        *officePackage
+	shared   []string          // shared strings table
+	runs     map[int][]textRun // of the shared strings that have several fonts
+	styles   []cellStyle
+	palette  palette
+	setsUnit map[int]bool // the conditional formats that display a currency or other text with a number
 	// recalculates reports that the workbook asks for its formulas to be calculated when it is opened.
 	recalculates bool
 }
@@ -43,7 +44,7 @@ func openXLSX(p *officePackage) (*Workbook, error) {
 	if book.First("workbook/sheets") == nil {
 		return nil, fmt.Errorf("%w: it has no sheets", ErrDamaged)
 	}
-	x := &xlsxReader{p: p, runs: map[int][]textRun{}}
+	x := &xlsxReader{p: p, runs: map[int][]textRun{}, setsUnit: map[int]bool{}}
 	x.recalculates = isTrue(book.First("workbook/calcPr").Attr("fullCalcOnLoad"))
 	b := &Workbook{uses1904: isTrue(book.First("workbook/workbookPr").Attr("date1904")), readSheet: x.readSheet}
 	target := map[string]string{}
@@ -87,6 +88,9 @@ func (x *xlsxReader) loadStringsAndStyles(links []relation) error {
 			codes[f.Int("numFmtId")] = code
 		}
 	}
+	for i, format := range styles.All("styleSheet/dxfs/dxf") {
+		x.setsUnit[i] = unitInFormat.MatchString(format.First("numFmt").Attr("formatCode"))
+	}
 	for font := range styles.At("styleSheet/fonts/font") {
 		fonts[len(fonts)] = x.palette.font(font)
 	}
@@ -101,6 +105,8 @@ func (x *xlsxReader) loadStringsAndStyles(links []relation) error {
 	return nil
 }
 
+var unitInFormat = regexp.MustCompile(`\[\$[^-]|(?:^|[^[])\p{Sc}|%|" *\pL[^"]*"`)
+
 // readSheet calls visit for each row of the sheet s, stopping at the first error.
 func (x *xlsxReader) readSheet(s Sheet, visit func(Line) error) (sheetLayout, error) {
 	number := 0
@@ -110,6 +116,7 @@ func (x *xlsxReader) readSheet(s Sheet, visit func(Line) error) (sheetLayout, er
 		for c := range row.At("c") {
 			v := x.cellValue(c).applyStyle(x.styles, c.Int("s"))
 			v.Column, v.result = columnIndex(c.Attr("r"), next), x.classifyResult(c)
+			v.isPicture = v.Failed && c.HasAttr("vm")
 			line.Values, next = append(line.Values, v), v.Column+1
 		}
 		return visit(line)
@@ -126,6 +133,10 @@ func (x *xlsxReader) readSheet(s Sheet, visit func(Line) error) (sheetLayout, er
 	for m := range rest.At("worksheet/mergeCells/mergeCell") {
 		first, last, _ := strings.Cut(m.Attr("ref"), ":")
 		layout.merged[parsePosition(first)] = parsePosition(last)
+	}
+	layout.readPageSetup(rest.First("*"))
+	layout.readDrawing = func(c *sheetConverter) (sheetDrawing, error) {
+		return x.readDrawing(&c.Document, s.part, rest.First("*"))
 	}
 	return layout, err
 }

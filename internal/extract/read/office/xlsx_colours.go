@@ -50,7 +50,7 @@ func (p palette) resolve(n *markup.Node) colour.Colour {
 // font returns the formatting in a font, or in the properties of a run.
 func (p palette) font(n *markup.Node) textFormat {
 	f := wordFormat(n)
-	f.ink = p.resolve(n.First("color"))
+	f.ink, f.font = p.resolve(n.First("color")), n.First("name|rFont").Attr("val")
 	if size, ok := parseLength(n.First("sz").Attr("val")); ok {
 		f.size = size
 	}
