@@ -38,7 +38,7 @@ func isTitleText(text string) bool {
 	const maxWords, minSentence = 14, 6
 	words := value.CountWords(text)
 	return words <= maxWords && (words < minSentence || !strings.HasSuffix(text, ".")) && value.HasAlnum(text) &&
-		!strings.ContainsAny(text[:1], "*(")
+		!strings.ContainsAny(text[:1], "*(") && (words < 3 || !startsLowerCase(text))
 }
 
 // classifySingleCells decides whether each row with one cell is data, a group heading, a note or the rest of a wrapped
@@ -58,6 +58,8 @@ func (d *draft) classifySingleCells(p profile) {
 	if first > 0 && d.Rows[first-1].isData() && d.Rows[first-1].firstCell().isText() && !d.isSparse() {
 		groupColumn = d.Rows[first-1].firstColumn()
 	}
+	const maxPlainWords = 5 // of a heading that nothing but its place distinguishes from a remark
+	hasGroups := slices.ContainsFunc(d.Rows[:first], Row.isData)
 	rows := d.Rows[:0]
 	for i, r := range d.Rows {
 		if r.isData() && !r.isDivided() {
@@ -71,6 +73,8 @@ func (d *draft) classifySingleCells(p profile) {
 			case hasLabels && !r.firstCell().isLabel(), r.isOutside && r.firstCell().content == contentFigure:
 				r.Kind = RowNote
 			case hasLabels, !p.standsOut(r) && (!isPlainGroup || i > last):
+			case !hasGroups && !r.isBold() && !d.precedesHeader(i) && value.CountWords(r.Text()) > maxPlainWords:
+				r.Kind = RowNote
 			case i < last && isTitleText(r.Text()) && !locale.HasPrefix("continued", r.Text()):
 				r.Kind = RowGroup
 			default:
@@ -81,6 +85,8 @@ func (d *draft) classifySingleCells(p profile) {
 	}
 	d.Rows = rows
 }
+
+func (d *draft) precedesHeader(i int) bool { return i+1 < len(d.Rows) && d.Rows[i+1].Kind == RowHeader }
 
 // isSparse reports whether d has rows with only two cells, so that a row may also have one by chance.
 func (d *draft) isSparse() bool {

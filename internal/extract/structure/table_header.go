@@ -87,6 +87,9 @@ func (p *piece) beginsHeader(r Row, below []Row, widest int) (ok, isCertain bool
 	if len(p.header) > 0 && isRearranged(r, p.header[len(p.header)-1]) {
 		return true, true
 	}
+	if !isFirst && p.frame != nil && p.interruptsFigures(r, below) {
+		return true, true
+	}
 	if !isFirst && (len(below) == 0 || !isSetApart && !r.isBold() && filled <= widest && len(p.header) > 0) {
 		return false, false
 	}
@@ -109,6 +112,17 @@ func (p *piece) beginsHeader(r Row, below []Row, widest int) (ok, isCertain bool
 	}
 	isFull = count(firstRows(below), func(b Row) bool { return b.countFilled() > filled }) == 0
 	return isSetApart && isFull && e.namesFigures() && (e.names > 1 || filled < widest) && !p.repeatsValue(r), true
+}
+
+// interruptsFigures reports whether all cells of r are capitalised names, of which several are in columns that have
+// only figures above and below r.
+func (p *piece) interruptsFigures(r Row, below []Row) bool {
+	isName := func(c TableCell) bool { return c.isText() && !value.HasDigit(c.Text) && !startsLowerCase(c.Text) }
+	if len(below) < 2 || len(p.body) < 2 || count(r.Cells, isName) < len(r.Cells) || p.repeatsValue(r) {
+		return false
+	}
+	around := newProfile(slices.Concat(lastRows(p.body), firstRows(below)), len(r.Cells))
+	return count(around.columns, func(c columnProfile) bool { return c.figures > 0 && c.figures == around.rows }) > 1
 }
 
 // repeatsValue reports whether a text of r is also in its next cell or in the last rows of p, as "sold out" may be.

@@ -17,18 +17,6 @@ type piece struct {
 	frame           *frame // nil if the file states the cells
 }
 
-// frame is the place of an inferred piece on its levelled page.
-type frame struct {
-	*grid
-	sheet *sheet
-	page  int
-	box   doc.Box
-}
-
-func newFrame(g *grid, s *sheet, page int) *frame {
-	return &frame{g, s, page, line(slices.Concat(g.lines...)).box()}
-}
-
 // readStatedRows returns the rows of a table that the file states. blocks holds its part of each page, from firstPage.
 func readStatedRows(blocks []Block, firstPage int) (rows []Row) {
 	for n, b := range blocks {
@@ -91,81 +79,6 @@ func repeatMergedCells(rows []Row) {
 			}
 		}
 	}
-}
-
-// readRows returns the rows of the frame's grid.
-func (f *frame) readRows() (rows []Row) {
-	for i, r := range f.rows {
-		parts := []row{r}
-		if i > 0 && !f.hasRuledRows {
-			parts = f.separateLines(r)
-		}
-		for _, part := range parts {
-			next := f.newRow(part)
-			if n := len(rows); n > 0 {
-				next.isAfterBlank = next.top()-rows[n-1].bottom() > f.sheet.ems(2.2) && !f.hasRuledRows
-			}
-			rows = append(rows, next)
-		}
-	}
-	repeatMergedCells(rows)
-	return rows
-}
-
-// top and bottom return the first and the last baseline of an inferred row.
-func (r Row) top() int    { return r.lines[0].base() }
-func (r Row) bottom() int { return r.lines[len(r.lines)-1].base() }
-
-func (r row) printedLines() []line { return groupLines(r.words()) }
-
-func (f *frame) newRow(r row) Row {
-	out := Row{Page: f.page, Cells: make([]TableCell, len(r)), lines: r.printedLines()}
-	for k := range r {
-		out.Cells[k] = newTableCell(f.sheet.readCell(f.grid, r, k), f.page)
-	}
-	return out
-}
-
-// separateLines returns r, and as a row of its own a last line that is a title and not the rest of a wrapped cell.
-func (f *frame) separateLines(r row) []row {
-	lines := r.printedLines()
-	last := lines[len(lines)-1]
-	if len(lines) < 2 || last.base()-lines[len(lines)-2].base() < f.sheet.ems(1) {
-		return []row{r}
-	}
-	for k, cell := range r {
-		n := len(cell) - 1
-		if n < 0 || !slices.Equal(cell[n], last) {
-			continue
-		}
-		if !last.style().isBold || lines[0].style().isBold || n > 0 && cell[0].style().isBold {
-			break
-		}
-		rest, title := slices.Clone(r), make(row, len(r))
-		rest[k], title[k] = cell[:n], cell[n:]
-		return append(f.separateLines(rest), title)
-	}
-	return []row{r}
-}
-
-// on returns the columns of f on another page, or f on its own.
-func (f *frame) on(s *sheet, page int) *frame {
-	if page == f.page {
-		return f
-	}
-	return &frame{grid: f.grid, sheet: s, page: page, box: f.box}
-}
-
-// placeLines distributes lines over the columns of f as one row. fits is false if text crosses a column's border, or
-// if separate values share a column.
-func (f *frame) placeLines(lines []line) (r Row, fits bool) {
-	g, cells := grid{cuts: f.cuts}, make(row, len(f.cuts)+1)
-	fits = true
-	for _, l := range lines {
-		cells.add(g.place(l.parts(f.sheet.phraseGap), false))
-		fits = fits && !g.crowdsFigures(l.parts(f.sheet.wideGap)) && l.left() > f.box[0]-f.sheet.ems(3)
-	}
-	return f.newRow(cells), fits && g.crossings == 0
 }
 
 // dividePieces divides rows at each header.

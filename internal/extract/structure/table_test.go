@@ -118,6 +118,18 @@ func TestFindTablesOnPrintedPages(t *testing.T) {
 		"a larger quantity": {
 			head + "Red|1|123.45;Blue|1|123.45;Pink|1|123.45;Grey|3|370.35", named + "Red|1|123.45;Blue|1|123.45;Pink|1|123.45;Grey|3|370.35",
 		},
+		"a sum without the other figures": {
+			"Item|Qty|Price|Amount;Oak|2|63.00|126.00;Ash|3|30.00|90.00;Both|||216.00;Glue|1|4.10|4.10",
+			"[Item|Qty|Price|Amount];Oak|2|63.00|126.00;Ash|3|30.00|90.00;=Both 216.00;Glue|1|4.10|4.10",
+		},
+		"a header directly below": {head + two + ";Tool|Age|Value;" + more, named + two + ";[Tool|Age|Value];" + more},
+		"a remark":                {head + two + ";These items are delivered by our own van to you;" + more, named + two + ";" + more},
+		"a first column that is filled once": {
+			"Team|Name|Role;Red|Ann|Chair;|Bert|Clerk;Blue|Cleo|Guest", "[Team|Name|Role];Red|Ann|Chair;|Bert|Clerk;Blue|Cleo|Guest",
+		},
+		"colons in names": {
+			head + "Tax: old|1|2.00;Tax: new|5|7.00;Fee: old|2|1.00", named + "Tax: old|1|2.00;Tax: new|5|7.00;Fee: old|2|1.00",
+		},
 		"a sum by chance": {"Item|Qty;Bolts|10;Nuts|20;Pins|30", "[Item|Qty];Bolts|10;Nuts|20;Pins|30"},
 	} {
 		if got := describeTables(printPages(c.pages)); got != c.want {
@@ -138,6 +150,36 @@ func TestRuledLabelIsInAllItsRows(t *testing.T) {
 	}
 	if got := describeTables(r); got != "[Area|Town|Qty];North|York|1;North|Hull|2;South|Bath|3" {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestSpacingAssignsACellThatBeginsAboveItsRow(t *testing.T) {
+	t.Parallel()
+	r := printPages("Part|Name|Qty;A-1|Nut|2;A-2|Pin|7;|Washer;A-3|Large|4")
+	for i, w := range r.Pages[0].Words {
+		if w.Text == "Washer" {
+			r.Pages[0].Words[i].Box = doc.Box{w.Box[0], w.Box[1] + 7, w.Box[2], w.Box[3] + 7}
+		}
+	}
+	if got := describeTables(r); got != "[Part|Name|Qty];A-1|Nut|2;A-2|Pin|7;A-3|Washer Large|4" {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestJoinerRestoresAnEmptyColumn(t *testing.T) {
+	t.Parallel()
+	ruled := func(text string) []structure.Block {
+		page := papertest.Pages(text).Pages[0]
+		for i := range 5 {
+			page.Rulings = append(page.Rulings, doc.Box{30, 35 + 30*i, 350, 36 + 30*i}, doc.Box{30 + 80*i, 35, 31 + 80*i, 155})
+		}
+		return structure.Arrange(page, nil)
+	}
+	j := structure.Joiner{InfersTables: true}
+	first, _ := j.Add(ruled("Part    In      Out     Stock" + strings.Repeat("\nP-1     20      1       500", 3)))
+	j.Add(ruled(strings.Repeat("P-2     60              540\n", 4)))
+	if got := describe(first); !strings.HasSuffix(got, "P-2|60||540") {
+		t.Errorf("got\n%s", got)
 	}
 }
 

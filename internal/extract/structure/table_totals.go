@@ -116,6 +116,8 @@ func (d *draft) isTotal(i int, p profile, sum agreement) bool {
 		return false
 	case isUnlike:
 		return sum.digits > 3 || sum.isWhole && (sum.digits > 2 || isLast)
+	case sum.isWhole && !sum.isOuter && sum.digits > 2 && r.countFilled() == 2 && d.Rows[i-1].countFilled() > MinCells:
+		return true
 	case !sum.isWhole || sum.isMultiple || len(texts) > 1:
 		return false
 	}
