@@ -115,12 +115,18 @@ func (r Row) firstCell() TableCell { return r.Cells[r.firstColumn()] }
 
 func (r Row) isBold() bool { return 2*count(r.Cells, TableCell.isBold) > r.countFilled() }
 
+// hasOnlyNames reports whether r has several cells, which are all capitalised words without digits.
+func (r Row) hasOnlyNames() bool {
+	isName := func(c TableCell) bool { return c.isText() && !value.HasDigit(c.Text) && !startsLowerCase(c.Text) }
+	return r.isDivided() && count(r.Cells, isName) == r.countFilled()
+}
+
 func (r Row) hasSameText(other Row) bool {
 	return slices.EqualFunc(r.Cells, other.Cells, func(a, b TableCell) bool { return a.Text == b.Text })
 }
 
 // columnProfile counts the kinds of cells in a column.
-type columnProfile struct{ filled, texts, figures, periods, codes, bold int }
+type columnProfile struct{ filled, texts, figures, periods, codes, capitals, bold int }
 
 func (c columnProfile) isNumeric() bool { return c.figures+c.periods > c.texts }
 
@@ -168,6 +174,8 @@ func (c *columnProfile) add(cell TableCell) {
 	case contentText:
 		if c.texts++; cell.codeShape() != "" {
 			c.codes++
+		} else if value.InCapitals(cell.Text) {
+			c.capitals++
 		}
 	}
 	if c.filled++; cell.isBold() {

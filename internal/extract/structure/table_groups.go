@@ -97,12 +97,15 @@ func (d *draft) isSparse() bool {
 // standsOut reports whether the only cell of r differs from the values of its column.
 func (p profile) standsOut(r Row) bool {
 	cell, column := r.firstCell(), p.columns[r.firstColumn()]
+	isWordInCapitals := value.InCapitals(cell.Text) && value.HasLetters(cell.Text, 5) && !value.HasDigit(cell.Text)
 	switch {
 	case r.isOutside:
 		return true
 	case !cell.isText() && r.firstColumn() > 0:
 		return false
 	case cell.Columns > 1, cell.isBold() && 2*column.bold < column.filled, cell.isLabel():
+		return true
+	case r.lines != nil && r.firstColumn() == 0 && column.capitals == 0 && isWordInCapitals:
 		return true
 	case r.lines == nil && r.firstColumn() > 0 && !r.isAfterBlank:
 		return false
@@ -147,7 +150,14 @@ func (d *draft) adoptFirstGroups() {
 	if first < 0 {
 		return
 	}
-	later := filter(d.Rows[first:], func(r Row) bool { return r.Kind == RowGroup })
+	var later []Row // without plain headings within a piece, which resemble any text
+	for i := first; i < len(d.Rows); i++ {
+		r := d.Rows[i]
+		isDistinct := r.isOutside || r.isBold() || d.precedesHeader(i) || strings.Contains(r.firstCell().Text, ": ")
+		if r.Kind == RowGroup && (isDistinct || !d.HasHeadings()) {
+			later = append(later, r)
+		}
+	}
 	depth, run := 0, 0 // the most headings in a row
 	for _, r := range d.Rows[first:] {
 		if r.Kind == RowGroup {
@@ -216,7 +226,7 @@ func findRank(open, rows []Row) int {
 	return max(0, len(open)-run)
 }
 
-// isSubordinate reports whether the heading r has a lower level, a smaller or lighter font, or a longer number than other.
+// isSubordinate reports whether r has a lower level, a smaller or lighter font, or a longer number than other.
 func isSubordinate(r, other Row) bool {
 	a, b := r.firstCell(), other.firstCell()
 	return other.level > 0 && (r.level > other.level || !r.isOutside) || b.isBold() && !a.isBold() ||
@@ -249,7 +259,8 @@ func findNamedGroup(r Row) int {
 	}
 	label := value.Squash(totalWord.ReplaceAllString(r.firstCell().Text, ""))
 	for n, g := range slices.Backward(r.Groups) {
-		if _, name, _ := strings.Cut(g.Text, ": "); label != "" && (label == value.Squash(g.Text) || label == value.Squash(name)) {
+		_, name, _ := strings.Cut(g.Text, ": ")
+		if label != "" && (label == value.Squash(g.Text) || label == value.Squash(name)) {
 			return n
 		}
 	}

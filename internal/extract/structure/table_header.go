@@ -111,14 +111,14 @@ func (p *piece) beginsHeader(r Row, below []Row, widest int) (ok, isCertain bool
 		return isFull && e.values == 0 && (e.names > 0 || isSetApart), true
 	}
 	isFull = count(firstRows(below), func(b Row) bool { return b.countFilled() > filled }) == 0
-	return isSetApart && isFull && e.namesFigures() && (e.names > 1 || filled < widest) && !p.repeatsValue(r), true
+	isClear := e.names > 1 || filled < widest || r.isAfterBlank && r.hasOnlyNames() && len(below) > 1
+	return isSetApart && isFull && e.namesFigures() && isClear && !p.repeatsValue(r), true
 }
 
 // interruptsFigures reports whether all cells of r are capitalised names, of which several are in columns that have
 // only figures above and below r.
 func (p *piece) interruptsFigures(r Row, below []Row) bool {
-	isName := func(c TableCell) bool { return c.isText() && !value.HasDigit(c.Text) && !startsLowerCase(c.Text) }
-	if len(below) < 2 || len(p.body) < 2 || count(r.Cells, isName) < len(r.Cells) || p.repeatsValue(r) {
+	if len(below) < 2 || len(p.body) < 2 || r.countFilled() < len(r.Cells) || !r.hasOnlyNames() || p.repeatsValue(r) {
 		return false
 	}
 	around := newProfile(slices.Concat(lastRows(p.body), firstRows(below)), len(r.Cells))

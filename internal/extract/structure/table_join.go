@@ -53,8 +53,7 @@ func assembleTables(pages []*arrangedPage) (tables []*Table) {
 				a.addPending(Row{Page: n, Cells: []TableCell{newTableCell(b.Rows[0][0], n)}, level: b.Level})
 			case b.Kind == doc.BlockTable:
 				a.addLines(lines, page.sheet, n)
-				f := newFrame(b.origin.grid, page.sheet, n)
-				a.addRows(f.readRows(), f)
+				a.addFrame(newFrame(b.origin.grid, page.sheet, n))
 				lines = nil
 			default:
 				lines = append(lines, b.origin.lines...)
@@ -137,7 +136,8 @@ func (a *assembler) addPiece(p *piece) {
 	for _, d := range slices.Backward(a.drafts[max(0, len(a.drafts)-maxInterrupting):]) {
 		isInterrupted := d != a.open && (d.Stated || d.lastRow().Page == page)
 		isApart := (d.Stated || d.lastRow().Page == page) && len(a.pending) > maxGroupDepth+1
-		if hasCaption || isInterrupted || isApart || d.Stated != (p.frame == nil) || !a.isWithinReach(d, page) || d.isCopy(p) {
+		isNear := !hasCaption && !isInterrupted && !isApart && a.isWithinReach(d, page)
+		if !isNear || d.Stated != (p.frame == nil) || d.isCopy(p) {
 			continue
 		}
 		if order := matchColumns(d.Columns, p.columns); order != nil {

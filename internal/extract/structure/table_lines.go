@@ -20,7 +20,7 @@ func (a *assembler) addLines(all []line, s *sheet, page int) {
 			if i >= tried && !s.isLabelled(lines[i]) {
 				tried = i + s.countAlignedLines(lines[i:])
 				if f := a.findSmallTable(lines[i:tried], s, page); f != nil {
-					a.addRows(f.readRows(), f)
+					a.addFrame(f)
 					i += len(f.lines) - 1
 					continue
 				}
@@ -28,6 +28,56 @@ func (a *assembler) addLines(all []line, s *sheet, page int) {
 			a.addPending(r)
 		}
 	}
+}
+
+// addFrame adds an inferred table. The lines of a form above and below an unruled table may be in its grid, and
+// distort the columns, which are then found again without these lines.
+func (a *assembler) addFrame(f *frame) {
+	rows, s := f.readRows(), f.sheet
+	linesOf := func(rows []Row) (lines []line) {
+		for _, r := range rows {
+			lines = append(lines, r.lines...)
+		}
+		return lines
+	}
+	from, to := countFormRowsAbove(rows), len(rows)-countFormRowsBelow(rows)
+	if !f.isRuled && !f.hasRuledRows && to-from > 1 && to-from < len(rows) {
+		if g := s.newGrid(linesOf(rows[from:to]), 0); len(g.cuts) > 0 {
+			a.addLines(linesOf(rows[:from]), s, f.page)
+			a.addFrame(newFrame(g, s, f.page))
+			a.addLines(linesOf(rows[to:]), s, f.page)
+			return
+		}
+	}
+	a.addRows(rows, f)
+}
+
+// countFormRowsAbove returns the number of rows that an empty line separates from a header near the top.
+func countFormRowsAbove(rows []Row) int {
+	for i := 1; i < min(sampleRows, len(rows)-2) && rows[i-1].Cells[0].isFilled(); i++ {
+		r := rows[i]
+		if !r.isAfterBlank || !r.hasOnlyNames() || !weighHeader(r, rows[i+1:]).namesFigures() {
+			continue
+		}
+		if r.countFilled() > rows[0].countFilled() || i <= MinCells && !rows[i+2].isAfterBlank {
+			return i
+		}
+	}
+	return 0
+}
+
+// countFormRowsBelow returns the number of last rows that follow an empty line and begin with a label and its value,
+// unlike the rows above them.
+func countFormRowsBelow(rows []Row) int {
+	isField := func(r Row) bool { return strings.Contains(r.firstCell().Text, ": ") }
+	i := len(rows)
+	for i > 0 && isField(rows[i-1]) {
+		i--
+	}
+	if i < 2 || i == len(rows) || !rows[i].isAfterBlank || rows[len(rows)-1].countFilled() >= rows[i-1].countFilled() {
+		return 0
+	}
+	return len(rows) - i
 }
 
 // isLabelled reports whether l has a label with a colon, and is not a line of such headings.
@@ -87,12 +137,13 @@ func (a *assembler) adoptLine(l line, s *sheet, page int) bool {
 		return false
 	}
 	r := rows[0]
+	isField := r.firstCell().isLabel() || s.isLabelled(l) && !slices.ContainsFunc(r.Cells, TableCell.isNumeric)
 	switch {
 	case !r.isDivided():
 		return fits && len(a.pending) == 0 && d.wrapLastRow(r)
 	case d.hasHeaderLine(l):
 		r.Kind = RowHeader
-	case !fits || a.running.has(r) || !a.adjoins(d, r) || r.firstCell().isLabel() || a.hasEnded(d, page):
+	case !fits || a.running.has(r) || !a.adjoins(d, r) || isField || a.hasEnded(d, page):
 		return false
 	case !newProfile(lastRows(d.Rows), len(d.Columns)).accepts(r) || !d.isAligned(r):
 		return false

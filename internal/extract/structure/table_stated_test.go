@@ -53,10 +53,14 @@ func TestFindTablesInASheet(t *testing.T) {
 		"side by side": {
 			"Item|Qty||Zone|Fee;Bolts|2||Near|5;Nuts|9;Pins|4", "[Item|Qty];Bolts|2;Nuts|9;Pins|4;[Zone|Fee];Near|5",
 		},
-		"words among figures": {"Item|Qty;Bolts|none;Nuts|9;;Pins|sold out;Clips|3", "[Item|Qty];Bolts|none;Nuts|9;Pins|sold out;Clips|3"},
-		"wider than a page":   {wideHead + ";" + wideRow + ";" + wideRow, "[" + wideHead + "];" + wideRow + ";" + wideRow},
+		"words among figures": {
+			"Item|Qty;Bolts|none;Nuts|9;;Pins|sold out;Clips|3",
+			"[Item|Qty];Bolts|none;Nuts|9;Pins|sold out;Clips|3",
+		},
+		"wider than a page": {wideHead + ";" + wideRow + ";" + wideRow, "[" + wideHead + "];" + wideRow + ";" + wideRow},
 		"taller than a page": {
-			"Item|Qty;" + strings.Repeat("long\n", 150) + "end|2;Nuts|9", "[Item|Qty];" + strings.Repeat("long ", 150) + "end|2;Nuts|9",
+			"Item|Qty;" + strings.Repeat("long\n", 150) + "end|2;Nuts|9",
+			"[Item|Qty];" + strings.Repeat("long ", 150) + "end|2;Nuts|9",
 		},
 	} {
 		if got := describeTables(statePages(t, sheetOf(c.sheet))); got != c.want {
@@ -90,11 +94,13 @@ func TestIrregularTablesKeepEveryRow(t *testing.T) {
 			sum := 0
 			for range 1 + random.IntN(25) {
 				amount := random.IntN(900)
-				row := fmt.Sprintf("P-%d|%s|%s|%d.00", len(lines), pick("Bolt", "Nut", "Total Care", ""), pick("1", "25", "n/a", ""), amount)
+				row := fmt.Sprintf("P-%d|%s|%s|%d.00",
+					len(lines), pick("Bolt", "Nut", "Total Care", ""), pick("1", "25", "n/a", ""), amount)
 				lines, want, sum = append(lines, row), append(want, group+">"+row), sum+amount
 			}
 			if label := pick("Subtotal", "Total "+group); hasTotals {
-				lines, want = append(lines, fmt.Sprintf("%s|||%d.00", label, sum)), append(want, fmt.Sprintf("=%s %d.00", label, sum))
+				lines, want = append(lines, fmt.Sprintf("%s|||%d.00", label, sum)),
+					append(want, fmt.Sprintf("=%s %d.00", label, sum))
 			}
 		}
 		stated := statePages(t, sheetOf(strings.Join(lines, ";")))

@@ -66,7 +66,10 @@ func TestFindTablesOnPrintedPages(t *testing.T) {
 	for name, c := range map[string]struct{ pages, want string }{
 		"one row":     {head + "Bolts|2|14.25", named + "Bolts|2|14.25"},
 		"two columns": {"Item|Qty;Bolts|2", "[Item|Qty];Bolts|2"},
-		"only text":   {"Name|Role;Ann|Chair;Bert|Clerk\fCleo|Guest;Dan|Host", "[Name|Role];Ann|Chair;Bert|Clerk;Cleo|Guest;Dan|Host"},
+		"only text": {
+			"Name|Role;Ann|Chair;Bert|Clerk\fCleo|Guest;Dan|Host",
+			"[Name|Role];Ann|Chair;Bert|Clerk;Cleo|Guest;Dan|Host",
+		},
 		"no headings": {two, "[||];" + two},
 		"repeated header": {
 			"Stock;" + head + two + ";;;Page 1 of 2\fStock;" + head + more + ";;;Page 2 of 2", named + two + ";" + more,
@@ -106,7 +109,8 @@ func TestFindTablesOnPrintedPages(t *testing.T) {
 		},
 		"total without a label": {head + two + ";|11|32.75", named + two + ";=11 32.75"},
 		"taxes": {
-			head + two + ";Subtotal||32.75;VAT||6.55;Amount due||39.30", named + two + ";=Subtotal 32.75;=VAT 6.55;=Amount due 39.30",
+			head + two + ";Subtotal||32.75;VAT||6.55;Amount due||39.30",
+			named + two + ";=Subtotal 32.75;=VAT 6.55;=Amount due 39.30",
 		},
 		"products are no totals": {
 			head + two + ";Transport||9.00;Total Care||5.00", named + two + ";Transport||9.00;Total Care||5.00",
@@ -116,19 +120,31 @@ func TestFindTablesOnPrintedPages(t *testing.T) {
 			"[Item|Amount];Sales|841.50;Bar|226.25;Hall|-148.40;=Surplus 919.35;Interest|3.15",
 		},
 		"a larger quantity": {
-			head + "Red|1|123.45;Blue|1|123.45;Pink|1|123.45;Grey|3|370.35", named + "Red|1|123.45;Blue|1|123.45;Pink|1|123.45;Grey|3|370.35",
+			head + "Red|1|123.45;Blue|1|123.45;Pink|1|123.45;Grey|3|370.35",
+			named + "Red|1|123.45;Blue|1|123.45;Pink|1|123.45;Grey|3|370.35",
 		},
 		"a sum without the other figures": {
 			"Item|Qty|Price|Amount;Oak|2|63.00|126.00;Ash|3|30.00|90.00;Both|||216.00;Glue|1|4.10|4.10",
 			"[Item|Qty|Price|Amount];Oak|2|63.00|126.00;Ash|3|30.00|90.00;=Both 216.00;Glue|1|4.10|4.10",
 		},
 		"a header directly below": {head + two + ";Tool|Age|Value;" + more, named + two + ";[Tool|Age|Value];" + more},
-		"a remark":                {head + two + ";These items are delivered by our own van to you;" + more, named + two + ";" + more},
+		"a remark": {
+			head + two + ";These items are delivered by our own van to you;" + more,
+			named + two + ";" + more,
+		},
 		"a first column that is filled once": {
-			"Team|Name|Role;Red|Ann|Chair;|Bert|Clerk;Blue|Cleo|Guest", "[Team|Name|Role];Red|Ann|Chair;|Bert|Clerk;Blue|Cleo|Guest",
+			"Team|Name|Role;Red|Ann|Chair;|Bert|Clerk;Blue|Cleo|Guest",
+			"[Team|Name|Role];Red|Ann|Chair;|Bert|Clerk;Blue|Cleo|Guest",
 		},
 		"colons in names": {
 			head + "Tax: old|1|2.00;Tax: new|5|7.00;Fee: old|2|1.00", named + "Tax: old|1|2.00;Tax: new|5|7.00;Fee: old|2|1.00",
+		},
+		"a form above and below": {
+			"Number|41;Date|1.2.2026;;" + head + two + ";;Checked: yes|no", "[|];Number|41;Date|1.2.2026;" + named + two,
+		},
+		"labels in a column of figures": {
+			head + two + ";" + more + ";|Net|43.15;|VAT|8.63;|Total|51.78",
+			named + two + ";" + more + ";=Net 43.15;=VAT 8.63;=Total 51.78",
 		},
 		"a sum by chance": {"Item|Qty;Bolts|10;Nuts|20;Pins|30", "[Item|Qty];Bolts|10;Nuts|20;Pins|30"},
 	} {
@@ -203,7 +219,8 @@ func TestEachCellIsFoundByItsWords(t *testing.T) {
 		for range random.IntN(90) {
 			b.WriteString(texts[random.IntN(len(texts))] + string("||||||||||||;;;;;;\f"[random.IntN(19)]))
 		}
-		for _, r := range []doc.Reading{printPages(b.String()), statePages(t, sheetOf(strings.ReplaceAll(b.String(), "\f", ";")))} {
+		for _, r := range []doc.Reading{printPages(b.String()),
+			statePages(t, sheetOf(strings.ReplaceAll(b.String(), "\f", ";")))} {
 			text := layout.Arrange(r)
 			set := structure.FindTables(text)
 			for _, table := range set.Tables {
@@ -227,7 +244,8 @@ func BenchmarkFindTables(b *testing.B) {
 	for _, rows := range []int{1000, 10_000} {
 		page := "Item|Qty|Amount;North;" + strings.Repeat("Bolts|2|14.25;", 50) + "Subtotal||712.50;"
 		for name, r := range map[string]doc.Reading{
-			"printed": printPages(strings.Repeat(page+"\f", rows/50)), "stated": statePages(b, sheetOf(strings.Repeat(page, rows/50))),
+			"printed": printPages(strings.Repeat(page+"\f", rows/50)),
+			"stated":  statePages(b, sheetOf(strings.Repeat(page, rows/50))),
 		} {
 			text := layout.Arrange(r)
 			b.Run(fmt.Sprint(name, rows), func(b *testing.B) {

@@ -57,13 +57,13 @@ var compoundParts = sync.OnceValue(func() (words []string) {
 // markTotals finds the totals among the data rows.
 func (d *draft) markTotals(p profile) {
 	hints := value.Hints{Decimal: findDecimalSeparator(d.Rows)}
-	l := runningSums{sums: make([]columnSum, len(d.Columns))}
+	sums := runningSums{sums: make([]columnSum, len(d.Columns))}
 	amounts := make([]amount, len(d.Columns))
-	l.markStart()
+	sums.markStart()
 	for i := range d.Rows {
 		r := &d.Rows[i]
 		if !r.isData() || i > 0 && r.Page != d.Rows[i-1].Page {
-			l.markStart()
+			sums.markStart()
 		}
 		if !r.isData() {
 			continue
@@ -71,14 +71,14 @@ func (d *draft) markTotals(p profile) {
 		for k, c := range r.Cells {
 			amounts[k] = parseAmount(c, hints)
 		}
-		sum := l.compare(amounts)
+		sum := sums.compare(amounts)
 		isTotal := d.isTotal(i, p, sum)
 		if !isTotal || sum.isOuter {
-			l.add(amounts)
+			sums.add(amounts)
 		}
 		if isTotal {
 			r.Kind = RowTotal
-			l.markStart()
+			sums.markStart()
 		}
 	}
 	for _, rows := range split(d.Rows, func(a, b Row) bool { return b.Kind == RowHeader || b.isOutside }) {
@@ -109,7 +109,8 @@ func (d *draft) isTotal(i int, p profile, sum agreement) bool {
 		return isOnlyText || isUnlike || sum.digits > 2 || !hasKey && isLast && r.countFilled() < len(r.Cells)
 	case wordingPossible:
 		addsUp := sum.digits > 3 || sum.digits > 0 && (isUnlike || isLast && sum.isWhole) || sum.digits > 1 && sum.isWhole
-		return addsUp && (!hasKey || sum.digits > 4) || p.isEmphasised(r) || isUnlike && len(texts) == 1 || findNamedGroup(r) >= 0
+		standsOut := p.isEmphasised(r) || isUnlike && len(texts) == 1
+		return addsUp && (!hasKey || sum.digits > 4) || standsOut || findNamedGroup(r) >= 0
 	}
 	switch isUnlike = isUnlike || len(texts) == 0 && !r.Cells[0].isFilled(); {
 	case hasKey:
@@ -131,7 +132,8 @@ func (p profile) lacksKey(r Row) bool {
 	if first.isText() {
 		return first.Columns > 1 || column.hasKeys() && first.codeShape() == ""
 	}
-	return !first.isFilled() && p.rows-column.filled <= max(1, p.rows/20)
+	isLabelAmongFigures := r.firstCell().isText() && p.columns[r.firstColumn()].isNumeric()
+	return !first.isFilled() && (isLabelAmongFigures || p.rows-column.filled <= max(1, p.rows/20))
 }
 
 // markSummary marks the rows that follow a total at the end of rows and are not filled like the data, such as
