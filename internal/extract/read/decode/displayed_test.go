@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -39,12 +40,23 @@ var displayedFormats = []string{
 	`#,##0.00\ [$€-809]`, `[$$-409]#,##0.00;[Red]\-[$$-409]#,##0.00`, `[$CHF]\ #,##0.00`, `#,##0.00" EUR"`, `#,##0.00_);\(#,##0.00\)`,
 	`_("$"* #,##0.00_);_("$"* \(#,##0.00\);_("$"* "-"??_);_(@_)`, `_-* #,##0.00\ "€"_-;\-* #,##0.00\ "€"_-;_-* "-"??\ "€"_-;_-@_-`,
 	`0.00" DR";0.00" CR"`, `0.00\-;0.00\-`, `#,##0.0,"k"`, `0.0" h"`, `0" pcs"`, "0.00E+00", `\+0.00;\-0.00`, `[>=1000]#,##0;0.00`,
+	`# ?/?`, `# ??/??`, `# ???/???`, `# ?/2`, `# ?/4`, `#\ ?/8`, `# ??/16`, `# ??/100`, `?/?`, `# ?/?" in"`, `##0.0E+0`,
+	`0.000E+00`, `0.00E-00`, `0.0E+00" mol"`, `0.0" µg"`, `0.00" m²"`, `0.0\ \°\C`, `"±"0.0`, `"<"0.00`, `0.0" ‰"`,
+	`0.0\%`, `0.00\"`, `General" kg"`, `# ##0.00`, `"£"# ##0.00`, `#\ ###\ ##0.00\ "€"`, `#,##0.00\ _€`,
+	`[$EUR ]#,##0.00_-`, `#,##0.00;#,##0.00\-`, `[$CHF-807]\ #,##0.00;[$CHF-807]\-#,##0.00`, `#,##0.00\ [$Kč-405]`,
 }
+
+// binaryNoise matches a number such as 2137.27499999999, which LibreOffice writes to CSV for the format General.
+var binaryNoise = regexp.MustCompile(`\d+\.\d{11,}`)
 
 var bracketed = regexp.MustCompile(`^(.*)\((.*)\)$`)
 
 // normaliseNumber returns a displayed number without thousands separators and spaces, and with a minus sign for brackets.
 func normaliseNumber(text string) string {
+	text = binaryNoise.ReplaceAllStringFunc(text, func(number string) string {
+		x, _ := strconv.ParseFloat(number, 64) // the pattern matches only numbers
+		return strconv.FormatFloat(x, 'g', 12, 64)
+	})
 	return bracketed.ReplaceAllString(strings.ReplaceAll(strings.Join(strings.Fields(text), ""), ",", ""), "-$1$2")
 }
 
@@ -59,7 +71,7 @@ func writeRandomWorkbook(t *testing.T, path string) {
 			t.Fatal(err)
 		}
 		amount := float64(100+r.IntN(500_000)) / 100 * []float64{1, 1.05, 1.19, 0.5, -1, -1.5}[r.IntN(6)]
-		if format == "0%" { // LibreOffice rounds exactly half a per cent up or down, as its binary error falls
+		if format == "0%" || strings.Contains(format, "?/") { // LibreOffice rounds an exact tie up or down
 			amount += 0.00001
 		}
 		cell := fmt.Sprint("B", row+1)

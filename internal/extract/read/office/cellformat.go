@@ -26,7 +26,7 @@ var builtinFormats = map[int]string{
 	1: "0", 2: "0.00", 3: "0", 4: "0.00", 5: "$0", 6: "$0", 7: "$0.00", 8: "$0.00", 9: "0%", 10: "0.00%", 11: "0.00E+00", 12: "# ?/?", 13: "# ??/??",
 	14: isoDate, 15: isoDate, 16: isoDate, 17: "mmm-yy", 18: "h:mm AM/PM", 19: "h:mm:ss AM/PM", 20: "h:mm", 21: "h:mm:ss", 22: isoDate + " hh:mm",
 	28: isoDate, 29: isoDate, 30: isoDate, 31: isoDate, 32: "h:mm", 33: "h:mm:ss", 37: "0", 38: "0", 39: "0.00", 40: "0.00",
-	41: "0", 42: "0", 43: "0.00", 44: "0.00", 45: "mm:ss", 46: "[h]:mm:ss", 47: "mm:ss.0", 48: "0.0E+00", 58: isoDate,
+	41: "0", 42: "0", 43: "0.00", 44: "0.00", 45: "mm:ss", 46: "[h]:mm:ss", 47: "mm:ss.0", 48: "##0.0E+00", 58: isoDate,
 	27: isoDate, 36: isoDate, 50: isoDate, 51: isoDate, 52: isoDate, 53: isoDate, 54: isoDate, 57: isoDate,
 	34: dateOrTime, 35: dateOrTime, 55: dateOrTime, 56: dateOrTime,
 }
@@ -34,12 +34,10 @@ var builtinFormats = map[int]string{
 var (
 	// formatLiterals matches the parts of a format code that are not placeholders: text, padding, and a colour, currency
 	// or condition in brackets.
-	formatLiterals  = regexp.MustCompile(`"[^"]*"|\\.|_.|\*.|\[[^\]]*\]`)
-	condition       = regexp.MustCompile(`^\[(<>|[<>]?=?) *(-?[\d.]+)\]$`)
-	grouping        = regexp.MustCompile(`([#0?])\\?,([#0?])`)
-	general         = regexp.MustCompile(`(?i)general`)
-	systemDate      = regexp.MustCompile(`(?i)\[\$-(?:f800|x-sysdate)\]`)
-	powerOrFraction = regexp.MustCompile(`e[-+]|[#0?] */ *[#?\d]`)
+	formatLiterals = regexp.MustCompile(`"[^"]*"|\\.|_.|\*.|\[[^\]]*\]`)
+	condition      = regexp.MustCompile(`^\[(<>|[<>]?=?) *(-?[\d.]+)\]$`)
+	general        = regexp.MustCompile(`(?i)general`)
+	systemDate     = regexp.MustCompile(`(?i)\[\$-(?:f800|x-sysdate)\]`)
 	// bareCurrency matches a currency that is not quoted, and whose letters would otherwise stand for parts of a date.
 	bareCurrency = regexp.MustCompile(`^ *[a-z]{3} *[#0][#0?,. ']*$|^ *[#0][#0?,. ']*[a-z]{3} *$`)
 	elapsedTime  = regexp.MustCompile(`(?i)\[(?:h+|m+|s+)\]`)
@@ -53,13 +51,17 @@ type formatSection struct {
 	operator     string // of the section's condition, if it has one
 	operand      float64
 	ink          colour.Colour // that replaces the colour of the font, or 0
-	digits       *digitPattern // nil if Excelize applies the code
+	digits       numberPattern // nil if Excelize applies the code
+}
+
+// maskLiterals returns code with spaces in place of its literals.
+func maskLiterals(code string) string {
+	return formatLiterals.ReplaceAllStringFunc(code, func(s string) string { return strings.Repeat(" ", len(s)) })
 }
 
 // parseFormat splits a format code into its sections.
 func parseFormat(code string) (sections []formatSection) {
-	masked := formatLiterals.ReplaceAllStringFunc(code, func(s string) string { return strings.Repeat(" ", len(s)) })
-	for part := range strings.SplitSeq(masked, ";") {
+	for part := range strings.SplitSeq(maskLiterals(code), ";") {
 		sections = append(sections, parseSection(code[:len(part)], strings.ToLower(part)))
 		code = code[min(len(part)+1, len(code)):]
 	}
@@ -96,10 +98,9 @@ func parseSection(code, masked string) formatSection {
 			s.code += " hh:mm" + strings.Repeat(":ss", min(strings.Count(masked, "s"), 1))
 		}
 	}
-	if s.placeholders = masked; !s.isTime() && !powerOrFraction.MatchString(masked) {
-		s.digits = parseDigitPattern(s.code)
+	if s.placeholders = masked; !s.isTime() {
+		s.digits = parseNumberPattern(s.code)
 	}
-	s.code = grouping.ReplaceAllString(s.code, "$1$2")
 	return s
 }
 
@@ -136,7 +137,9 @@ type cellFormatter struct {
 // format returns the text that the cell with the value v displays, and the colour that its format sets, if any.
 func (f *cellFormatter) format(v Value) (string, colour.Colour) {
 	isGeneral := v.Format == "" || v.Format == "@" || strings.EqualFold(v.Format, "General")
-	if v.IsNumber && (isGeneral || !(math.Abs(v.Number) < 1e15)) {
+	size := math.Abs(v.Number)
+	isInRange := size < 1e15 || size < 1e300 && exponentPlaces.MatchString(v.Format)
+	if v.IsNumber && (isGeneral || !isInRange) {
 		return formatGeneral(v.Number), 0
 	}
 	if isGeneral || v.Failed {
@@ -188,7 +191,8 @@ func (f *cellFormatter) formatNumber(x float64, sections []formatSection, chosen
 	if x >= 0 || !strings.ContainsAny(text, "123456789") {
 		return text
 	}
-	if plain := brackets.Replace(text); chosen == 0 || !strings.ContainsAny(text, "-−") && (plain != text || text == f.applySection(sections[0], -x)) {
+	hasMinus := strings.ContainsAny(strings.ReplaceAll(text, "E-", ""), "-−")
+	if plain := brackets.Replace(text); chosen == 0 || !hasMinus && (plain != text || text == f.applySection(sections[0], -x)) {
 		if chosen > 0 {
 			text = strings.TrimSpace(plain)
 		}
