@@ -20,10 +20,10 @@ type modelTable struct {
 	located, unlocated int // numbers of cells
 	// isSound reports for each cell in Rows whether it is printed whole and legibly in its place, in a row that is an item.
 	isSound    [][]bool
-	isInexact  bool // a cell is not printed as it is, lacks some of its text, or was read poorly
+	isInexact  bool // a cell is not printed as it is, lacks some of its text, or was read poorly; or rows are reordered
 	isSuspect  bool // a row stands in a sentence, which may be a prompt injection
 	hasTotals  bool // a row holds totals, or an accepted amount of the document
-	continues  bool // more rows follow on the page
+	continues  bool // the page has further rows
 	isComplete bool // a column adds up to a printed amount, or no text in the columns is left over
 }
 
@@ -31,22 +31,31 @@ type modelTable struct {
 type tableLocator struct {
 	*merger
 	spec       doc.FieldSpec // with the types in which the columns are printed
+	answers    [][]*answer   // nil for an empty cell
 	found      pages.Table
 	validation pages.TableValidation
+	omitted    pages.Omissions
 	ownCells   map[printedValue][]ownCell
 	table      modelTable
 }
 
-// locateTable returns the table s with the model's rows, each cell with its place on the page.
-func (m *merger) locateTable(s doc.FieldSpec, rows [][]request.Value) modelTable {
-	l := tableLocator{merger: m, spec: withDateColumns(s, rows), ownCells: m.indexOwnCells(s)}
-	cells, texts := m.parseCells(s, rows)
+// newTableLocator finds the model's rows for table s on the pages.
+func (m *merger) newTableLocator(s doc.FieldSpec, rows [][]request.Value) *tableLocator {
+	answers, texts := m.parseCells(s, rows)
+	l := &tableLocator{merger: m, spec: withDateColumns(s, rows), answers: answers, ownCells: m.indexOwnCells(s)}
 	l.found = m.pages.Table(l.spec, texts)
 	l.validation = m.pages.ValidateTable(l.spec, l.found.Cells)
-	l.table = modelTable{continues: l.validation.More, isComplete: !l.validation.Gaps}
+	return l
+}
+
+// checkTable returns the table s with the rows that l has found, each cell with its place on the page.
+func (m *merger) checkTable(s doc.FieldSpec, l *tableLocator) modelTable {
+	l.omitted = l.found.Omissions()
+	l.table = modelTable{continues: len(l.omitted.Unused) > 0, isComplete: !l.omitted.HasGaps}
 	l.table.Field = doc.Field{Name: s.Name, Type: doc.Table, Source: m.source, Method: methodAsked, Model: m.model, Confidence: modelOnlyConfidence}
-	for i := range cells {
-		l.addRow(i, cells[i])
+	l.table.isInexact = !slices.IsSorted(l.found.Lines)
+	for i, row := range l.answers {
+		l.addRow(i, row)
 	}
 	for c, adds := range l.validation.Sum {
 		isFull := !slices.ContainsFunc(l.found.Cells, func(row []*pages.Location) bool { return row[c] == nil })
@@ -57,9 +66,15 @@ func (m *merger) locateTable(s doc.FieldSpec, rows [][]request.Value) modelTable
 		cell.Type = s.Columns[validate.Column(s, cell.Name)].Type
 		m.noteUsualReading(cell)
 	})
-	if len(l.found.Skipped) > 0 && m.isCustom && len(m.response.UnreadPages) == 0 {
-		accept.RecordValue(&l.table.Field, accept.RowMissing, l.found.Skipped[0].Raw, 0)
-	} else if len(s.Columns) == 1 {
+	nested := l.checkNestedColumns()
+	for _, list := range nested {
+		list.reportOmissions(&l.table.Field, list.found.Omissions())
+	}
+	if len(nested) > 0 {
+		l.omitted = l.found.Omissions() // without the rows of the nested lists
+	}
+	l.reportOmissions(&l.table.Field, l.omitted)
+	if len(s.Columns) == 1 {
 		m.reportSkippedItem(s, slices.Concat(l.table.Rows...), &l.table.Field)
 	}
 	return l.table
@@ -135,7 +150,7 @@ func (l *tableLocator) addRow(i int, answers []*answer) {
 	places, t := l.found.Cells[i], &l.table
 	isPrinted := slices.ContainsFunc(places, func(at *pages.Location) bool { return at != nil })
 	isOutsideProse := slices.ContainsFunc(places, func(at *pages.Location) bool { return at != nil && !l.pages.InProse(*at) })
-	hasTotals := l.validation.Totals[i] || l.containsTotal(row)
+	hasTotals := l.validation.Totals[i] || l.found.UnwantedTotals[i] || l.containsTotal(row)
 	t.isSuspect, t.isInexact, t.hasTotals = t.isSuspect || isPrinted && !isOutsideProse, t.isInexact || !isPrinted, t.hasTotals || hasTotals
 	if hasTotals || balance <= 0 || l.mayBeSkippedRow(i) {
 		clear(isSound)
@@ -148,11 +163,13 @@ func (l *tableLocator) addRow(i int, answers []*answer) {
 // mayBeSkippedRow reports whether row i has a cell that is not in its place, while a line beside the row belongs to no row.
 // The row may then be that line, with cells from the line on which it was located.
 func (l *tableLocator) mayBeSkippedRow(i int) bool {
-	line := l.validation.Lines[i]
-	return slices.ContainsFunc(l.found.Findings[i], func(f pages.Finding) bool { return f.Placement >= pages.Misplaced }) &&
-		slices.ContainsFunc(l.found.Unused, func(at pages.Location) bool {
-			return (i == 0 || at.Row > l.validation.Lines[i-1]) && at.Row < l.lineAfter(i) && at.Row != line
-		})
+	above, unused := -1, l.omitted.Unused
+	if i > 0 {
+		above = l.validation.Lines[i-1]
+	}
+	k, _ := slices.BinarySearchFunc(unused, above+1, func(at pages.Location, line int) int { return at.Row - line })
+	return k < len(unused) && unused[k].Row < l.lineAfter(i) &&
+		slices.ContainsFunc(l.found.Findings[i], func(f pages.Finding) bool { return f.Placement >= pages.Misplaced })
 }
 
 // placeCell returns answer a as the cell in row i and column c, and reports whether the page confirms it.
@@ -171,7 +188,7 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 		return l.toField(a), false
 	}
 	if l.place(column, &a, *at); l.isCustom {
-		a.objection = l.objectionTo(a, finding)
+		a.objection = l.objectionTo(a, i, c)
 	}
 	cell = l.toField(a)
 	if t.located++; l.validation.Product[i][c] {
@@ -215,13 +232,16 @@ func (l *tableLocator) lineAfter(i int) int {
 	return noLimit
 }
 
-// objectionTo returns the reason to dispute the located cell a, or nil.
-func (l *tableLocator) objectionTo(a answer, finding pages.Finding) *accept.Reason {
-	switch {
+// objectionTo returns the reason to dispute a, the located cell c of row i, or nil.
+func (l *tableLocator) objectionTo(a answer, i, c int) *accept.Reason {
+	switch finding := l.found.Findings[i][c]; {
 	case finding.Placement == pages.Misplaced:
 		return accept.MisplacedCell
 	case finding.Placement == pages.OtherHeading || l.isInOtherOwnColumn(a.Field):
 		return accept.OtherHeading
+	case l.found.UnwantedTotals[i] &&
+		!slices.ContainsFunc(l.found.Cells[i][:c], func(at *pages.Location) bool { return at != nil }):
+		return accept.TotalAsRow // once for each row
 	}
 	return nil
 }

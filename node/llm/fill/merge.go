@@ -79,11 +79,7 @@ func (m *merger) merge() {
 	requested := slices.DeleteFunc(slices.Clone(m.response.Fields), func(s doc.FieldSpec) bool { return m.isReviewed(s.Name) })
 	m.mergeValues(requested)
 	m.decide() // tables depend on the accepted amounts
-	for _, s := range requested {
-		if isTable(s) {
-			m.mergeTable(s)
-		}
-	}
+	m.mergeTables(requested)
 	if m.isImported() {
 		m.out.Empty = m.response.Empty
 	}

@@ -5,7 +5,6 @@ package fill_test
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -20,11 +19,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
-	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/llm/fill"
 	filereader "github.com/recto-edge/recto/node/reader"
 )
 
@@ -50,12 +45,16 @@ type plantedCase struct {
 	page       int
 }
 
+// plantedSets lists the data sets, unless RECTO_SETS names others.
+const plantedSets = "real_invoices einvoice vrdu_adbuy parsee_invoices invoice2data tables_icdar2013"
+
 // plantedSeeds is the number of times that each response is corrupted, unless RECTO_SEEDS gives another.
 const plantedSeeds = 3
 
 // TestPlantedErrorsBenchmark measures how many wrong values the statuses report, on the text layers of public documents. The
 // correct responses are built from their labels. Documents are divided into two halves by their issuer; RECTO_HALF selects
 // "development" or "test". RECTO_WORDS names a folder that caches the text layers, and RECTO_FAULTS=1 lists each miss and false alarm.
+// RECTO_ONLY is a regular expression that selects cases by name.
 func TestPlantedErrorsBenchmark(t *testing.T) {
 	files, err := filereader.Open(filereader.Config{SavedWords: os.Getenv("RECTO_WORDS")})
 	if err != nil {
@@ -64,7 +63,7 @@ func TestPlantedErrorsBenchmark(t *testing.T) {
 	defer files.Close()
 	for _, half := range strings.Fields(cmp.Or(os.Getenv("RECTO_HALF"), "development test")) {
 		var all tally
-		for _, set := range []string{"real_invoices", "einvoice", "vrdu_adbuy", "parsee_invoices", "invoice2data", "tables_icdar2013"} {
+		for _, set := range strings.Fields(cmp.Or(os.Getenv("RECTO_SETS"), plantedSets)) {
 			var own tally
 			records := readHalf(t, set, half)
 			for _, record := range records {
@@ -115,23 +114,15 @@ func (c plantedCase) measure(t *testing.T, name string, words doc.Reading, talli
 	if len(words.Pages) == 0 || len(c.properties) == 0 {
 		return
 	}
-	docType, err := jsonschema.Convert([]byte(objectSchema(c.properties)), "imported")
-	if err != nil {
-		t.Fatal(name, err)
+	if !regexp.MustCompile(os.Getenv("RECTO_ONLY")).MatchString(name) {
+		return
 	}
-	out, err := extract.New(extract.Config{}).Answer(extract.WordsFromPages(words), extract.Question{Types: append(types.Shipped(), docType), Type: docType.Name})
-	if err != nil {
-		t.Fatal(name, err)
-	}
-	d := fill.Document{
-		Record: doc.Record{Arrival: doc.Arrival{ID: "a", Channel: "http", Type: docType.Name}}, Type: docType, Result: out.Result,
-		Words: func(context.Context) (doc.Reading, error) { return words, nil },
-	}
+	d := extractWords(t, words, []byte(objectSchema(c.properties)))
 	var answer any
 	if err := json.Unmarshal(marshal(t, valuesOf(c.properties)), &answer); err != nil {
 		t.Fatal(err)
 	}
-	correct, digest := marshal(t, modelResponse{Fields: asFields(docType.Fields, answer)}), sha256.Sum256([]byte(name))
+	correct, digest := marshal(t, modelResponse{Fields: asFields(d.Type.Fields, answer)}), sha256.Sum256([]byte(name))
 	p := planter{rand.New(rand.NewChaCha8(digest)), errorShare}
 	seeds, _ := strconv.Atoi(os.Getenv("RECTO_SEEDS"))
 	for range cmp.Or(seeds, plantedSeeds) {

@@ -112,7 +112,8 @@ func TestStatus_TotalsRowLeavesOtherRowsConfirmed(t *testing.T) {
 	t.Parallel()
 	rows := append(ledgerRows(), object{"item": "Total", "debit": 32276.01, "credit": 30747.96})
 	table := readTable(t, ledgerSchema, append(slices.Clone(ledger), ledgerTotal), rows)
-	if got := unconfirmedCells(table); table.Accepted || !slices.Equal(got, []string{"5 item printed []", "5 debit printed []", "5 credit printed []"}) {
+	want := []string{"5 item disputed [total-as-row]", "5 debit printed []", "5 credit printed []"}
+	if got := unconfirmedCells(table); table.Accepted || !slices.Equal(got, want) {
 		t.Errorf("the table is %s, and its unconfirmed cells are %q", describe(table), got)
 	}
 }

@@ -10,14 +10,25 @@ import (
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 
+// mergeTables merges the requested tables. It locates all of them first, because they may share a printed table.
+func (m *merger) mergeTables(requested []doc.FieldSpec) {
+	located := make([]*tableLocator, len(requested))
+	for i, s := range requested {
+		if rows, answered := m.response.Tables[s.Name]; answered && isTable(s) {
+			located[i] = m.newTableLocator(s, rows)
+		}
+	}
+	for i, s := range requested {
+		if located[i] != nil {
+			m.mergeTable(s, m.checkTable(s, located[i]))
+		}
+	}
+}
+
 // mergeTable merges the model's rows for table s. A table that both readers have is confirmed. Otherwise the model's
 // table is shown, and is accepted if all of its cells are printed in their rows and no row is missing.
-func (m *merger) mergeTable(s doc.FieldSpec) {
-	rows, answered := m.response.Tables[s.Name]
-	if !answered {
-		return
-	}
-	table, extracted := m.locateTable(s, rows), m.out.Field(s.Name)
+func (m *merger) mergeTable(s doc.FieldSpec, table modelTable) {
+	extracted := m.out.Field(s.Name)
 	mayConfirm := (m.confirms || m.inherited) && len(m.response.UnreadPages) == 0 && !table.isSuspect && (!table.hasTotals || m.isCustom)
 	isSame := extracted != nil && hasSameCells(s, table.Field, *extracted)
 	switch {
@@ -42,8 +53,10 @@ func (m *merger) mergeTable(s doc.FieldSpec) {
 			accept.Record(extracted, accept.ModelDisputes)
 		}
 	case extracted == nil:
+		m.out.ResetTableWarnings(s.Name)
 		m.out.Fields = append(m.out.Fields, m.judgeTable(table, mayConfirm, false))
 	default:
+		m.out.ResetTableWarnings(s.Name)
 		overrule(extracted, m.judgeTable(table, mayConfirm, isSame))
 	}
 }
@@ -74,7 +87,7 @@ func (m *merger) judgeTable(table modelTable, mayConfirm, isSame bool) doc.Field
 
 // hasFailedCheck reports whether a table or one of its cells fails a check.
 func hasFailedCheck(table doc.Field) bool {
-	return accept.Has(table, accept.RowMissing) ||
+	return accept.Has(table, accept.RowMissing) || accept.Has(table, accept.CellMissing) ||
 		slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return len(cell.FailedChecks) > 0 })
 }
 
@@ -111,6 +124,7 @@ func (m *merger) yieldTable(f *doc.Field) {
 		return
 	}
 	name := f.Name
+	m.out.ResetTableWarnings(name)
 	m.out.Fields = slices.DeleteFunc(m.out.Fields, func(o doc.Field) bool { return o.Name == name })
 }
 

@@ -82,6 +82,9 @@ func (m *merger) readAnswer(s doc.FieldSpec, v request.Value) bool {
 	case s.Schema == nil && s.Type == doc.Identifier && extracted != nil && isSameValue(s, leadingLabel.ReplaceAllString(a.Raw, ""), extracted.Value):
 		a.Value = extracted.Value
 	}
+	if ok && m.isCustom && pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)) {
+		a.objection = accept.OtherHeading
+	}
 	if ok {
 		m.answers[s.Name] = a
 	}
@@ -322,6 +325,9 @@ func (m *merger) propose(s doc.FieldSpec, a answer, old *doc.Field) doc.Field {
 		}
 	}
 	m.finder.Verify(&f)
+	for _, list := range m.checkNestedLists(s, []*doc.Field{&f}, []int{-1}) {
+		list.reportOmissions(&f, list.found.Omissions())
+	}
 	if m.noteUsualReading(&f); !s.Structured {
 		m.record(asked)
 	}

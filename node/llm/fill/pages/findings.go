@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -15,7 +16,7 @@ type Placement int
 // The placements of a cell. Table.Cells has a location for the first three, and for some that are Misplaced.
 const (
 	InPlace      Placement = iota // in its row and column, or the cell is empty
-	Shared                        // on words that another cell uses too, or on a line that may be another row
+	Shared                        // on words that another cell uses too, or beside its usual place
 	OtherHeading                  // in its row, but below the heading of another column
 	Misplaced                     // in another row or column
 	Elsewhere                     // outside the table's grid, or the page shows no grid
@@ -31,6 +32,8 @@ type Finding struct {
 	Instead *Location
 	// Row holds the words of the row of a cell that has no location, if the row was found.
 	Row *Location
+	// Omitted holds the value that the page prints in a cell which the model left empty.
+	Omitted *Location
 	// IsVerbatim reports that at least half of the cells in the column are printed in their places.
 	IsVerbatim bool
 	// IsBelowHeading reports that the cell's column stands below its own label.
@@ -41,49 +44,61 @@ type Finding struct {
 
 // checkCells returns the findings about all cells, by row and column.
 func (t *tableMatcher) checkCells() [][]Finding {
-	wrongHeadings, isGrid, columns := t.findWrongHeadings(), t.isGrid(), t.checkColumns()
-	out := make([][]Finding, len(t.rows))
-	for i, row := range t.cells {
-		out[i] = make([]Finding, len(row))
-		for c, at := range row {
-			finding := &out[i][c]
+	isGrid, out := t.isGrid(), make([][]Finding, len(t.rows))
+	for i := range out {
+		out[i] = make([]Finding, len(t.specs))
+	}
+	for c := range t.specs {
+		placed := count(t.cells, func(row []*Location) bool { return row[c] != nil })
+		filled := count(t.rows, func(row Row) bool { return c < len(row.Cells) && row.Cells[c] != "" })
+		isVerbatim := placed > 0 && 2*placed >= filled
+		for i, row := range t.cells {
+			finding, col := &out[i][c], t.columnOf(i, c)
 			switch {
 			case t.cellText(i, c) == "":
-			case at == nil:
-				*finding = t.checkUnplaced(i, c, isGrid && columns[c].IsVerbatim)
-			case wrongHeadings[c]:
+				if isGrid {
+					finding.Omitted = t.findOmittedValue(i, c)
+				}
+			case t.isGroup[c] && len(t.found[i][c]) > 0:
+				*finding = t.checkGroup(i, c)
+			case row[c] == nil:
+				*finding = t.checkUnplaced(i, c, isGrid && isVerbatim)
+			case col.isBelowOtherHeading && t.isInColumn(i, c, *row[c]):
 				finding.Placement = OtherHeading
 			default:
 				finding.Placement = t.checkSharing(i, c)
 			}
-			finding.IsVerbatim, finding.IsBelowHeading, finding.HasPeers = columns[c].IsVerbatim, columns[c].IsBelowHeading, columns[c].HasPeers
+			finding.IsVerbatim, finding.IsBelowHeading = isVerbatim, col.isBelowHeading
+			finding.HasPeers = col.votes > 1 && 2*placed > filled
 		}
 	}
 	return out
 }
 
-// checkColumns returns for each column the part of a Finding that all of its cells share.
-func (t *tableMatcher) checkColumns() []Finding {
-	out, headings := make([]Finding, len(t.specs)), t.headingLines()
-	for c := range out {
-		placed, filled := 0, 0
-		for i, row := range t.cells {
-			if row[c] != nil {
-				placed++
-			}
-			if t.cellText(i, c) != "" {
-				filled++
-			}
-		}
-		out[c].IsVerbatim, out[c].HasPeers = placed > 0 && 2*placed >= filled, placed > 1 && 2*placed > filled
-		out[c].IsBelowHeading = len(headings) > 0 &&
-			matchHeading(labelWords(t.specs[c]), wordsAbove(headings, t.columns[c].on(headings[0].Page))) == 1
+// findOmittedValue returns the value that the page prints for the empty cell c of row i, or nil. The property must
+// have a column of its own. A zero, a dash or an abbreviation such as "n/a" is no value.
+func (t *tableMatcher) findOmittedValue(i, c int) *Location {
+	col, printed, spec := t.columnOf(i, c), t.textInCell(i, c), t.specs[c]
+	if printed == nil || !col.isFirm || spec.Structured || t.printed[i].tableRow().Kind != structure.RowData {
+		return nil
 	}
-	return out
+	m := t.byBlock[t.printed[i].block]
+	isShared := count(m.columns, func(o column) bool { return o.slot == col.slot }) > 1
+	if isShared || col.offset != 0 || !col.isBelowHeading && 2*col.votes <= len(m.rows) {
+		return nil
+	}
+	v, isValue := value.Canonical(spec.Type, printed.Raw, t.hints)
+	hasContent := strings.ContainsAny(v, "123456789") || slices.ContainsFunc(splitWords(v), func(word string) bool {
+		return value.HasLetters(word, unitLetters)
+	})
+	if !isValue || !hasContent {
+		return nil
+	}
+	return printed
 }
 
 // isGrid reports whether the page prints the table in rows and columns: two thirds of the cells that it has at all are in
-// their places. Records in prose or side by side are no grid.
+// their places, or more than half if all rows are in tables. Records in prose or side by side are no grid.
 func (t *tableMatcher) isGrid() bool {
 	placed, printed := 0, 0
 	for i, row := range t.cells {
@@ -91,12 +106,13 @@ func (t *tableMatcher) isGrid() bool {
 			if at != nil {
 				placed++
 			}
-			if len(t.found[i][c]) > 0 {
+			if len(t.found[i][c]) > 0 && !t.isGroup[c] {
 				printed++
 			}
 		}
 	}
-	return placed > 1 && 3*placed >= 2*printed
+	isInTables := !slices.ContainsFunc(t.printed, func(l *tableLine) bool { return l == nil || l.table == nil })
+	return placed > 1 && (3*placed >= 2*printed || isInTables && 2*placed > printed)
 }
 
 // checkSharing returns the placement of the located cell c of row i. If two cells use the same words while a number beside
@@ -115,14 +131,12 @@ func (t *tableMatcher) checkSharing(i, c int) Placement {
 	if t.isOnOtherRow(i, *at) && (i == 0 || at != t.cells[i-1][c]) {
 		return Shared
 	}
-	isPartOfOther := slices.ContainsFunc(row, func(o *Location) bool {
-		return o != nil && o.spot() != at.spot() && o.Row == at.Row && inside(at.Box, o.Box)
-	})
-	if isPartOfOther && !t.isInColumn(c, *at) { // placeAmbiguous has taken the 1 of a neighbour's 1 000
-		return Shared
-	}
 	if !slices.ContainsFunc(row, func(o *Location) bool { return o != nil && o != at && o.spot() == at.spot() }) {
-		return InPlace
+		isInherited := i > 0 && at == t.cells[i-1][c]
+		if isInherited || t.columnOf(i, c).isFirm && t.isInColumn(i, c, *at) {
+			return InPlace
+		}
+		return Shared
 	}
 	line := t.text.Rows[at.Row]
 	for k, cell := range line.Cells {
@@ -170,7 +184,7 @@ func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
 		return isOwned
 	})
 	onLine := onLines(places, t.lines[i], t.lines[i]+1)
-	isInOtherColumn := slices.ContainsFunc(onLine, func(p Location) bool { return t.isInOtherColumn(c, p) })
+	isInOtherColumn := slices.ContainsFunc(onLine, func(p Location) bool { return t.isInOtherColumn(i, c, p) })
 	switch {
 	case len(places) == 0:
 		finding.Placement = Absent
@@ -191,7 +205,7 @@ func (t *tableMatcher) textOfRow(i int) *Location {
 		return nil
 	}
 	first, end := t.text.Rows[t.lines[i]], t.lines[i]+1
-	if i+1 < len(t.lines) && t.lines[i+1] >= 0 {
+	if i+1 < len(t.lines) && t.lines[i+1] > t.lines[i] {
 		end = min(t.lines[i+1], t.lines[i]+maxValueLines)
 	}
 	for _, at := range t.cells[i] {

@@ -1,42 +1,35 @@
 package pages
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/doc"
 )
 
-// This file compares the columns of a table with the headings above them.
+// This file compares properties with the column headings and group headings of a table.
 
-// maxHeadingLines is the number of lines above the first row that may hold headings.
-const maxHeadingLines = 5
-
-// headingLines returns the lines that may hold the headings, the nearest first.
-func (t *tableMatcher) headingLines() []*layout.Row { return t.linesAbove(maxHeadingLines) }
-
-// linesAbove returns up to n lines above the first row on its page, the nearest first.
-func (t *tableMatcher) linesAbove(n int) (lines []*layout.Row) {
-	for i := t.first - 1; i >= max(0, t.first-n) && t.text.Rows[i].Page == t.text.Rows[t.first].Page; i-- {
-		lines = append(lines, t.text.Rows[i])
-	}
-	return lines
-}
-
-// wordsAbove returns the normalised words of the cells of lines that reach into a column.
-func wordsAbove(lines []*layout.Row, edges columnEdges) map[string]bool {
-	words := map[string]bool{}
-	for _, line := range lines {
-		for _, cell := range line.Cells {
-			if edges.overlaps(line.BoxOf(cell)) {
-				for _, word := range line.Tokens[cell.From:cell.To] {
-					words[word.Squash] = true
-				}
-			}
-		}
+// splitWords returns the normalised words of text.
+func splitWords(text string) []string {
+	words := strings.FieldsFunc(text, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.N, unicode.M) })
+	for i, word := range words {
+		words[i] = value.Squash(word)
 	}
 	return words
+}
+
+// wordSet returns the normalised words of text. A word with a hyphen counts whole and in parts.
+func wordSet(text string) map[string]bool {
+	set := map[string]bool{}
+	for _, word := range slices.Concat(splitWords(text), strings.Fields(text)) {
+		set[value.Squash(word)] = true
+	}
+	return set
 }
 
 // matchHeading returns the greatest share of a label's words that a heading has.
@@ -50,55 +43,160 @@ func matchHeading(labels [][]string, heading map[string]bool) (best float64) {
 	return best
 }
 
-// findWrongHeadings reports for each column whether it stands below the heading of another. That is so if two columns both
-// fit each other's heading better than their own, or if a column fits nothing above it while its label heads other values.
-func (t *tableMatcher) findWrongHeadings() []bool {
-	wrong, lines := make([]bool, len(t.specs)), t.headingLines()
-	if len(lines) == 0 {
-		return wrong
+// headingScores holds the results of matchHeading by printed column and property.
+type headingScores [][]float64
+
+func (h headingScores) of(property int, s slot) float64 {
+	if h == nil || s == noSlot {
+		return 0
 	}
-	headings := make([]map[string]bool, len(t.specs))
-	for c, col := range t.columns {
-		headings[c] = wordsAbove(lines, col.on(lines[0].Page))
-	}
-	scores := make([][]float64, len(t.specs)) // by the column of the label, and that of the heading
-	for c, spec := range t.specs {
-		labels := labelWords(spec)
-		for _, heading := range headings {
-			scores[c] = append(scores[c], matchHeading(labels, heading))
-		}
-	}
-	for c := range t.specs {
-		isTaken := false // the heading above c is the label of another column
-		for d := range t.specs {
-			wrong[c] = wrong[c] || scores[c][d] > scores[c][c] && scores[d][c] > scores[d][d]
-			isTaken = isTaken || scores[d][c] == 1
-		}
-		wrong[c] = wrong[c] || scores[c][c] == 0 && len(headings[c]) > 0 && t.labelHeadsOtherValues(c, lines, isTaken)
-	}
-	return wrong
+	return h[s.column][property]
 }
 
-// labelHeadsOtherValues reports whether the nearest line of headings has exactly a label of column c. Unless mayBeEmpty is
-// set, a row must print another value of the same kind below that label.
-func (t *tableMatcher) labelHeadsOtherValues(c int, lines []*layout.Row, mayBeEmpty bool) bool {
-	k := slices.IndexFunc(lines, func(line *layout.Row) bool { return len(line.Cells) > 1 })
-	i := slices.IndexFunc(t.cells, func(row []*Location) bool { return row[c] != nil })
-	if k < 0 || i < 0 {
+// scoreHeadings compares each heading of table, which may be nil, with each property.
+func (t *tableMatcher) scoreHeadings(table *structure.Table) (scores headingScores) {
+	if table == nil {
+		return nil
+	}
+	for _, col := range table.Columns {
+		heading, row := wordSet(col.Heading()), make([]float64, len(t.specs))
+		for c := range row {
+			row[c] = matchHeading(t.labels[c], heading)
+		}
+		scores = append(scores, row)
+	}
+	return scores
+}
+
+// headedSlot returns the column of table whose heading is exactly a label of property c, or noSlot.
+func (t *tableMatcher) headedSlot(table *structure.Table, c int) slot {
+	if table == nil {
+		return noSlot
+	}
+	return slot{column: slices.IndexFunc(table.Columns, func(col structure.Column) bool {
+		heading := value.Squash(col.Heading())
+		return slices.ContainsFunc(t.labels[c], func(words []string) bool { return strings.Join(words, "") == heading })
+	})}
+}
+
+// compareHeadings records which properties of m stand below their own heading, and which below another. The latter
+// holds if two properties fit each other's heading better than their own, or if a label heads other values.
+func (t *tableMatcher) compareHeadings(m *mapping, scores headingScores) {
+	for c := range m.columns {
+		col := &m.columns[c]
+		if m.table == nil || col.slot == noSlot || m.table.Columns[col.column].Heading() == "" {
+			continue
+		}
+		own, isSwapped, isOthers := scores.of(c, col.slot), false, false
+		for d, other := range m.columns {
+			isSwapped = isSwapped || scores.of(c, other.slot) > own && scores.of(d, col.slot) > scores.of(d, other.slot)
+			isOthers = isOthers || d != c && scores.of(d, col.slot) == 1
+		}
+		headed := t.headedSlot(m.table, c)
+		differs := func(i int) bool {
+			a, b := t.printed[i].textIn(col.slot, nil), t.printed[i].textIn(headed, nil)
+			return a != nil && b != nil && a.Raw != b.Raw && isMostlyDigits(a.Raw) == isMostlyDigits(b.Raw)
+		}
+		headsOthers := own < 1 && headed != noSlot && headed.column != col.column &&
+			(isOthers || own == 0 && slices.ContainsFunc(m.rows, differs))
+		col.isBelowHeading = own == 1
+		col.isBelowOtherHeading = isSwapped || headsOthers || isOtherYear(t.specs[c], m.table, col.column)
+	}
+}
+
+var yearPattern = regexp.MustCompile(`^(19|20)\d\d$`)
+
+func yearsIn(text string) []string {
+	return slices.DeleteFunc(splitWords(text), func(word string) bool { return !yearPattern.MatchString(word) })
+}
+
+// isOtherYear reports whether the name of s has a year that heads a column of table, while another year heads the
+// given column.
+func isOtherYear(s doc.FieldSpec, table *structure.Table, column int) bool {
+	wanted, own := yearsIn(s.Name), yearsIn(table.Columns[column].Heading())
+	isWanted := func(col structure.Column) bool { return slices.Equal(yearsIn(col.Heading()), wanted) }
+	return len(wanted) == 1 && len(own) == 1 && own[0] != wanted[0] && slices.ContainsFunc(table.Columns, isWanted)
+}
+
+// IsBelowOtherHeading reports whether text, a value of field s, is printed only below a year that s does not name.
+func (f *Finder) IsBelowOtherHeading(s doc.FieldSpec, text string) bool {
+	if len(yearsIn(s.Name)) != 1 {
 		return false
 	}
-	own, labels := t.cells[i][c], labelWords(t.specs[c])
-	return slices.ContainsFunc(lines[k].Cells, func(cell layout.Span) bool {
-		heading, box := value.Squash(lines[k].TextOf(cell)), lines[k].BoxOf(cell)
-		if !slices.ContainsFunc(labels, func(words []string) bool { return strings.Join(words, "") == heading }) {
-			return false
-		}
-		other := textInColumn(t.text.Rows[own.Row], columnEdges{left: box[0], right: box[2]}, anyWord)
-		return mayBeEmpty || other != nil && !other.Box.Overlaps(own.Box) && other.Raw != own.Raw && isMostlyDigits(other.Raw) == isMostlyDigits(own.Raw)
+	places := f.findText(s.Type, text)
+	return len(places) > 0 && len(places) == count(places, func(p Location) bool {
+		return slices.ContainsFunc(f.partsOf(p.Row), func(l *tableLine) bool {
+			at := f.slotOf(l.block, p)
+			return l.table != nil && at != noSlot && isOtherYear(s, l.table, at.column)
+		})
 	})
 }
 
-func isMostlyDigits(text string) bool {
-	digits, letters := value.Counts(text)
-	return digits > 0 && letters <= max(digits, unitLetters)
+// findGroupProperties marks the properties that most rows take from a group heading.
+func (t *tableMatcher) findGroupProperties() {
+	t.isGroup = make([]bool, len(t.specs))
+	for c := range t.specs {
+		inHeading, inRow := 0, 0
+		for i := range t.rows {
+			if t.placeInGroup(i, c) != nil {
+				inHeading++
+			}
+			inRow += min(1, len(t.nearbyPlaces(i, c)))
+		}
+		t.isGroup[c] = inHeading > inRow
+	}
 }
+
+func (t *tableMatcher) groupsOf(i int) []structure.TableCell {
+	if t.printed[i] == nil {
+		return nil
+	}
+	return t.printed[i].tableRow().Groups
+}
+
+// placeInGroup returns the location of cell c of row i in a group heading that is in force, or nil.
+func (t *tableMatcher) placeInGroup(i, c int) *Location {
+	places := t.found[i][c]
+	for _, group := range slices.Backward(t.groupsOf(i)) {
+		k, _ := slices.BinarySearchFunc(places, group, func(p Location, g structure.TableCell) int {
+			return cmp.Or(p.Page-g.Page, p.Box[3]-g.Box[1]-1)
+		})
+		if k < len(places) && places[k].Page == group.Page && places[k].Box.Overlaps(group.Box) {
+			return &places[k]
+		}
+	}
+	return nil
+}
+
+// checkGroup returns the finding about cell c of row i, whose property comes from the group headings. The cell is
+// misplaced if its text heads other rows of the table.
+func (t *tableMatcher) checkGroup(i, c int) Finding {
+	finding, places := Finding{Placement: Elsewhere, Only: t.placeInGroup(i, c)}, t.found[i][c]
+	if finding.Only != nil || len(t.groupsOf(i)) == 0 {
+		return finding
+	}
+	nearest := places[max(0, firstFrom(places, t.lines[i]+1)-1)]
+	l := t.lineIn(t.printed[i].block, nearest.Row)
+	if l != nil && l.tableRow().Kind == structure.RowGroup && t.headsModelRows(i, c) {
+		finding.Placement = Misplaced
+	}
+	return finding
+}
+
+// headsModelRows reports whether a group heading of row i is of the sort that property c holds, and not a subheading:
+// it begins with the same word as a heading that the model gives rightly for another row.
+func (t *tableMatcher) headsModelRows(i, c int) bool {
+	if t.groupStarts[c] == nil {
+		t.groupStarts[c] = map[string]bool{}
+		for k := range t.rows {
+			if at := t.placeInGroup(k, c); at != nil {
+				t.groupStarts[c][firstWord(t.text.Rows[at.Row].Text)] = true
+			}
+		}
+	}
+	return slices.ContainsFunc(t.groupsOf(i), func(g structure.TableCell) bool {
+		return t.groupStarts[c][firstWord(g.Text)]
+	})
+}
+
+func firstWord(text string) string { return append(splitWords(text), "")[0] }

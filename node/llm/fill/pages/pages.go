@@ -1,14 +1,14 @@
 // Package pages locates the values in LLM responses among the recognised words of a document.
 //
-// It guarantees that a location consists of whole words in reading order whose letters match the response, that
-// each table row is below the previous row, and that the cells of a column are aligned. A value that is not found
-// has no location. The package also reports where the page contradicts a table: a cell from another row or column, and
-// a row that was skipped. It does not decide whether a value is correct: a wrong value may be on the page too.
+// A location consists of whole words in reading order whose letters match the response. A value that is not found has
+// no location. The package also compares a list with the tables of package structure, and reports cells from another
+// row or column, totals, and omitted rows and cells. A value that is located may still be wrong.
 package pages
 
 import (
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -57,6 +57,10 @@ type Finder struct {
 	index *wordIndex
 	texts map[typedText][]Location // results of findText
 	other *Finder                  // see InOtherNotation
+
+	tables *structure.TableSet
+	parts  [][]*tableLine  // by line; see partsOf
+	lists  []*tableMatcher // the tables that were located
 }
 
 // New returns a Finder for the words of a document. The hints describe the document's number and date formats.

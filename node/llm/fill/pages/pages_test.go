@@ -13,7 +13,11 @@ import (
 
 // finder makes one of a page in letters of one width: what stands below each other here does so there.
 func finder(text string, hints value.Hints) *pages.Finder {
-	p := doc.Page{Number: 1, Width: 2000, Height: 3000, Source: doc.FromText}
+	return pages.New(layout.Arrange(doc.Reading{Pages: []doc.Page{monospacedPage(1, text)}}), hints)
+}
+
+func monospacedPage(number int, text string) doc.Page {
+	p := doc.Page{Number: number, Width: 2000, Height: 3000, Source: doc.FromText}
 	for n, l := range strings.Split(strings.Trim(text, "\n"), "\n") {
 		for at := 0; at < len(l); {
 			if l[at] == ' ' {
@@ -26,7 +30,7 @@ func finder(text string, hints value.Hints) *pages.Finder {
 			at += len(word)
 		}
 	}
-	return pages.New(layout.Arrange(doc.Reading{Pages: []doc.Page{p}}), hints)
+	return p
 }
 
 const payslip = `
@@ -163,7 +167,7 @@ func TestTable_ReportsNoRowOfAnotherTableAsSkipped(t *testing.T) {
 			rows[0].Cells = c.first
 		}
 		var got string
-		for _, at := range finder(c.page, value.Hints{Decimal: '.'}).Table(deductions, rows).Skipped {
+		for _, at := range finder(c.page, value.Hints{Decimal: '.'}).Table(deductions, rows).Omissions().Missing {
 			got += at.Raw + "\n"
 		}
 		if (got == "") != (c.skipped == "") || !strings.Contains(got, c.skipped) || strings.Contains(got, "Meal") {

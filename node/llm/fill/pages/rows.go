@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -13,47 +14,91 @@ type Table struct {
 	// Cells holds the location of each cell that is printed in its row and column, and nil for the others.
 	Cells    [][]*Location
 	Findings [][]Finding
-	// Unused holds the lines that look like rows of the table, but on which none of the model's rows was located.
-	Unused []Location
-	// Skipped equals Unused if those lines outnumber the model's rows that were not located, and is otherwise empty.
-	Skipped []Location
+	// Lines holds the line on which each row was located, or -1.
+	Lines []int
+	// UnwantedTotals reports for each row whether it is printed as a total that the list does not ask for.
+	UnwantedTotals []bool
+	// IsGrid reports that most cells are printed in their rows and columns.
+	IsGrid bool
+
+	matcher *tableMatcher
+}
+
+// GroupLine returns the line of row i if that line is a group heading, or else -1.
+func (table Table) GroupLine(i int) int {
+	if l := table.matcher.printed[i]; l != nil && l.tableRow().Kind == structure.RowGroup {
+		return l.Index
+	}
+	return -1
 }
 
 // Table finds on the page the cells of a table that an LLM returned. s defines the table field, and rows holds the
-// model's rows. The locations are chosen so that rows are in page order and columns are aligned.
+// model's rows.
 func (f *Finder) Table(s doc.FieldSpec, rows []Row) Table {
-	t := tableMatcher{Finder: f, specs: s.Columns, rows: rows, found: make([][][]Location, len(rows)), owners: map[spot]int{}}
-	for i := range rows {
-		t.found[i] = make([][]Location, len(s.Columns))
-		for c, spec := range s.Columns {
-			if text := t.cellText(i, c); text != "" {
-				t.found[i][c] = f.findCell(spec.Type, text)
+	t := &tableMatcher{
+		Finder: f, specs: s.Columns, scope: readScope(s), rows: rows,
+		owners: map[spot]int{}, occupied: map[int]bool{}, groupStarts: map[int]map[string]bool{},
+	}
+	for _, spec := range s.Columns {
+		t.labels = append(t.labels, labelWords(spec))
+	}
+	t.findCells()
+	t.lines = t.alignRows()
+	t.placeUnorderedRows()
+	t.mapColumns()
+	t.placeCells()
+	for i, row := range t.cells {
+		t.occupied[t.lines[i]] = true
+		for _, at := range row {
+			for k := 0; at != nil && t.isWithin(at.Row+k, *at); k++ {
+				t.occupied[at.Row+k] = true
 			}
 		}
 	}
-	t.lines, t.first, t.last = t.alignRows(), -1, -1
-	for _, line := range t.lines {
-		if t.last = max(t.last, line); t.first < 0 {
-			t.first = line
-		}
+	f.lists = append(f.lists, t)
+	return Table{
+		Cells: t.cells, Findings: t.checkCells(), Lines: t.lines, UnwantedTotals: t.findUnwantedTotals(),
+		IsGrid: t.isGrid(), matcher: t,
 	}
-	t.placeCells()
-	out := Table{Cells: t.cells, Findings: t.checkCells()}
-	out.Unused, out.Skipped = t.findSkippedRows()
-	return out
 }
 
 // tableMatcher holds the state for locating one transcribed table on the pages.
 type tableMatcher struct {
 	*Finder
-	specs       []doc.FieldSpec // of the columns
-	rows        []Row
-	found       [][][]Location // candidate locations, by row and column
-	lines       []int          // the line on which each row begins; -1: not found
-	first, last int            // the lines of the first and the last row that were found, or -1
-	columns     []column
-	cells       [][]*Location // the chosen locations
-	owners      map[spot]int  // the row that each chosen location belongs to
+	specs  []doc.FieldSpec // of the properties
+	labels [][][]string    // by property; see labelWords
+	scope  scope
+	rows   []Row
+	found  [][][]Location // candidate locations, by row and property
+
+	lines       []int         // the line of each row; -1: not found
+	onLine      map[int][]int // the rows on each line
+	first, last int           // the least and greatest line of a row
+	printed     []*tableLine  // the line of each row in its block, or nil
+
+	byBlock     map[block]*mapping
+	isGroup     []bool                  // by property: its values are group headings
+	groupStarts map[int]map[string]bool // by property: the first words of those headings
+
+	cells    [][]*Location // the chosen locations
+	owners   map[spot]int  // the row that each chosen location belongs to
+	occupied map[int]bool  // the lines of the chosen locations
+}
+
+// findCells sets t.found. Cells with the same text share their locations.
+func (t *tableMatcher) findCells() {
+	known := map[typedText][]Location{}
+	for i := range t.rows {
+		row := make([][]Location, len(t.specs))
+		for c, spec := range t.specs {
+			key := typedText{spec.Type, t.cellText(i, c)}
+			if _, isKnown := known[key]; !isKnown && key.text != "" {
+				known[key] = t.findCell(key.kind, key.text)
+			}
+			row[c] = known[key]
+		}
+		t.found = append(t.found, row)
+	}
 }
 
 // findCell returns the locations of the text that a model gave for a cell of type t. A model cites no passage for a cell,
@@ -169,23 +214,69 @@ func (t *tableMatcher) scoreLine(i, line int) (score float64) {
 	return score
 }
 
-// nearbyPlaces returns the possible locations on the page of one table cell, given by its row i and column c. It
-// keeps only occurrences of the cell's text that are near the row's line. That means on the line, directly above
-// it, or below it but before the next row.
+// placeUnorderedRows moves each row that page order leaves without a good line to a line that has most of its cells.
+// A list may be sorted, or have several rows for one printed line. A row that only repeats another gets no line.
+func (t *tableMatcher) placeUnorderedRows() {
+	type claim struct {
+		line, property int
+		text           string
+	}
+	claimsOn := func(i, line int) (claims []claim) {
+		for c, places := range t.found[i] {
+			if len(onLines(places, line, line+1)) > 0 {
+				claims = append(claims, claim{line, c, t.cellText(i, c)})
+			}
+		}
+		return claims
+	}
+	claimed := map[claim]int{}
+	addClaims := func(i, n int) {
+		for _, c := range claimsOn(i, t.lines[i]) {
+			claimed[c] += n
+		}
+	}
+	for i := range t.rows {
+		addClaims(i, 1)
+	}
+	t.onLine, t.first = map[int][]int{}, len(t.text.Rows)
+	for i := range t.rows {
+		printed := count(t.found[i], func(places []Location) bool { return len(places) > 0 })
+		if most := len(claimsOn(i, t.lines[i])); 2*most <= printed {
+			addClaims(i, -1)
+			for _, line := range t.candidateLines(i, nil) {
+				claims := claimsOn(i, line)
+				isNew := slices.ContainsFunc(claims, func(c claim) bool { return claimed[c] == 0 })
+				if n := len(claims); isNew && n > max(1, most) && 3*n >= 2*printed {
+					t.lines[i], most = line, n
+				}
+			}
+			addClaims(i, 1)
+		}
+		if line := t.lines[i]; line >= 0 {
+			t.onLine[line], t.first, t.last = append(t.onLine[line], i), min(t.first, line), max(t.last, line)
+		}
+	}
+}
+
+// nearbyPlaces returns the locations of cell c of row i on the lines that may belong to the row: those of its printed
+// row, the line above, and a few lines below, up to the model's neighbouring rows.
 func (t *tableMatcher) nearbyPlaces(i, c int) []Location {
-	line := t.lines[i]
-	if line < 0 {
+	own := t.printed[i]
+	if own == nil || t.isGroup[c] {
 		return nil
 	}
-	next := min(len(t.text.Rows), line+maxValueLines)
-	if i+1 < len(t.lines) && t.lines[i+1] >= 0 {
-		next = max(line+1, min(next, t.lines[i+1]))
+	reach := func(step, slack int) int {
+		line := own.Index
+		for n := 0; n < maxTextLines && len(t.onLine[line+step]) == 0; n++ {
+			l := t.lineIn(own.block, line+step)
+			if isSameRow := l != nil && l.table != nil && l.entry == own.entry; !isSameRow && n >= slack {
+				break
+			}
+			line += step
+		}
+		return line
 	}
-	first := line - 1
-	if i > 0 && t.lines[i-1] == first {
-		first = line
-	}
-	return slices.Clone(onLines(t.found[i][c], first, next))
+	return slices.Clone(onLines(t.found[i][c], reach(-1, 1), reach(1, maxValueLines-1)+1))
 }
 
 // cellText returns the text that the model gave for row i and column c, or "".

@@ -17,8 +17,6 @@ type TableValidation struct {
 	Totals  []bool   // by row: it contains the sums of the rows above
 	Whole   [][]bool // by row and column: the value covers all the text of its cell
 	Lines   []int    // by row: its first text line, or that of the last row that was found
-	More    bool     // the table continues below the last row, perhaps after a subtotal
-	Gaps    bool     // the page has text in the table's columns that may be an omitted row or cell
 }
 
 // Thresholds that distinguish real arithmetic relations from coincidences.
@@ -30,8 +28,7 @@ const (
 	maxContinuationGap    = 0.9    // gap to a continuation line, in word heights
 )
 
-// ValidateTable cross-checks the rows that Table returned for field s: their arithmetic, their column sums and
-// their completeness.
+// ValidateTable cross-checks the rows that Table returned for field s: their arithmetic and their column sums.
 func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Location) TableValidation {
 	numbers := make([][]float64, len(rows))
 	p := TableValidation{Product: make([][]bool, len(rows)), Sum: make([]bool, len(s.Columns)), Whole: make([][]bool, len(rows))}
@@ -58,76 +55,13 @@ func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Location) TableValidat
 		}
 	}
 	markArithmetic(numbers, p.Product)
-	var sums []float64
 	for c, spec := range s.Columns {
 		if sum, ok := columnSum(numbers, c); ok && IsNumeric(spec.Type) && spec.Type != doc.Percent {
-			p.Sum[c], sums = f.appearsOutsideTable(sum, rows), append(sums, sum)
+			p.Sum[c] = f.appearsOutsideTable(sum, rows)
 		}
 	}
-	p.Totals, p.More, p.Gaps = findTotalsRows(numbers), f.tableContinues(s, rows, sums), f.hasGaps(rows)
+	p.Totals = findTotalsRows(numbers)
 	return p
-}
-
-// continuationLines is the number of lines below the last row that are searched for an omitted row.
-const continuationLines = 6
-
-// tableContinues reports whether a table has more rows on the page than an LLM returned. s defines the table, and
-// rows holds the locations of the returned cells. It looks below the last row for a line with numbers in at least
-// two of the same columns, other than a line with one of the sums of the columns. The search stops at the header of
-// another table.
-func (f *Finder) tableContinues(s doc.FieldSpec, rows [][]*Location, sums []float64) bool {
-	var last []*Location
-	for _, row := range rows {
-		var cells []*Location
-		for c, at := range row {
-			if at != nil && IsNumeric(s.Columns[c].Type) {
-				cells = append(cells, at)
-			}
-		}
-		if len(cells) > 1 {
-			last = cells
-		}
-	}
-	if last == nil {
-		return false
-	}
-	h := f.text.Heights[last[0].Page]
-	for _, b := range f.text.Below(f.text.Rows[last[0].Row], continuationLines) {
-		if len(b.Cells) > 1 && !value.HasDigit(b.Text) {
-			return false
-		}
-		n := 0
-		for _, at := range last {
-			if slices.ContainsFunc(b.Tokens, func(t layout.Token) bool {
-				return value.HasDigit(t.Text) && min(absDiff(t.Box[0], at.Box[0]), absDiff(t.Box[2], at.Box[2])) < h/2
-			}) {
-				n++
-			}
-		}
-		if n > 1 && !f.printsSum(b, sums) && !slices.ContainsFunc(rows, func(row []*Location) bool { return firstRow(row, len(f.text.Rows)) == b.Index }) {
-			return true
-		}
-	}
-	return false
-}
-
-// printsSum reports whether a cell of a line holds one of sums.
-func (f *Finder) printsSum(line *layout.Row, sums []float64) bool {
-	return slices.ContainsFunc(line.Cells, func(cell layout.Span) bool {
-		n, ok := f.parseNumber(line.TextOf(cell))
-		return ok && slices.ContainsFunc(sums, func(sum float64) bool { return math.Abs(n-sum) < roundingTolerance })
-	})
-}
-
-// parseNumber returns the amount, number or percentage that text consists of.
-func (f *Finder) parseNumber(text string) (float64, bool) {
-	for _, t := range []doc.FieldType{doc.Number, doc.Money, doc.Percent} {
-		if v, ok := value.Canonical(t, text, f.hints); ok {
-			n, err := strconv.ParseFloat(v, 64)
-			return n, err == nil
-		}
-	}
-	return 0, false
 }
 
 func absDiff(a, b int) int { return max(a-b, b-a) }

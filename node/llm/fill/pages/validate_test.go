@@ -49,10 +49,11 @@ func TestProve(t *testing.T) {
 		for i := range rows {
 			rows[i].Cells = slices.Clone(c.rows[i])
 		}
-		found := f.Table(goods, rows).Cells
+		table := f.Table(goods, rows)
+		found, more := table.Cells, len(table.Omissions().Unused) > 0
 		p := f.ValidateTable(goods, found)
-		if p.Sum[3] != c.adds || p.More != c.more {
-			t.Errorf("%s: the amounts add up: %v, and it goes on: %v", name, p.Sum, p.More)
+		if p.Sum[3] != c.adds || more != c.more {
+			t.Errorf("%s: the amounts add up: %v, and it goes on: %v", name, p.Sum, more)
 		}
 		for i := range rows {
 			if p.Product[i][3] != slices.Contains(c.product, i) || p.Totals[i] != slices.Contains(c.totals, i) {

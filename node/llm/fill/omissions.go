@@ -1,0 +1,60 @@
+package fill
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
+)
+
+// This file reports the rows and cells that a model's list leaves out.
+
+// reportOmissions records on f the rows and cells that the page prints and the table lacks.
+func (l *tableLocator) reportOmissions(f *doc.Field, omitted pages.Omissions) {
+	if !l.isCustom || len(l.response.UnreadPages) > 0 {
+		return
+	}
+	if len(omitted.Missing) > 0 {
+		accept.RecordValue(f, accept.RowMissing, l.describePlaces("row", omitted.Missing), 0)
+	}
+	var cells []pages.Location
+	for i, row := range l.found.Findings {
+		for c, finding := range row {
+			if a := l.answers[i][c]; finding.Omitted != nil && l.sawAll && (a == nil || a.Value == "") {
+				cells = append(cells, *finding.Omitted)
+			}
+		}
+	}
+	if len(cells) > 0 {
+		accept.RecordValue(f, accept.CellMissing, l.describePlaces("cell", cells), 0)
+	}
+}
+
+// describePlaces returns the number and pages of places, and the first text: "3 rows on pages 2-3, first: Fuel 7.20".
+func (m *merger) describePlaces(noun string, places []pages.Location) string {
+	var numbers []int
+	for _, at := range places {
+		numbers = append(numbers, cmp.Or(m.finder.Text().Pages[at.Page].Number, at.Page+1))
+	}
+	slices.Sort(numbers)
+	switch numbers = slices.Compact(numbers); {
+	case len(places) == 1:
+		return fmt.Sprintf("1 %s on page %d: %s", noun, numbers[0], places[0].Raw)
+	case len(numbers) == 1:
+		return fmt.Sprintf("%d %ss on page %d, first: %s", len(places), noun, numbers[0], places[0].Raw)
+	}
+	var ranges []string
+	for k, n := range numbers {
+		if k == 0 || numbers[k-1] != n-1 {
+			ranges = append(ranges, strconv.Itoa(n))
+		} else if k+1 == len(numbers) || numbers[k+1] != n+1 {
+			ranges[len(ranges)-1] += "-" + strconv.Itoa(n)
+		}
+	}
+	return fmt.Sprintf("%d %ss on pages %s, first: %s", len(places), noun, strings.Join(ranges, ", "), places[0].Raw)
+}

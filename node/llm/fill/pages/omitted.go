@@ -1,0 +1,215 @@
+package pages
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/structure"
+)
+
+// Omissions describes the printed rows that a model's list lacks.
+type Omissions struct {
+	// Unused holds the data rows that are filled like the model's rows, but belong to no list of the response.
+	Unused []Location
+	// Missing holds those of Unused that the list asks for. It is empty unless they outnumber the model's rows that
+	// were not located.
+	Missing []Location
+	// HasGaps reports weaker signs of an omitted row or cell, which only withhold acceptance.
+	HasGaps bool
+}
+
+// Omissions compares the table with the printed rows. Two lists may divide one printed table, so call it after
+// Finder.Table has located all lists of the response.
+func (table Table) Omissions() Omissions {
+	t, out := table.matcher, Omissions{}
+	if len(t.onLine) == 0 {
+		return Omissions{HasGaps: true}
+	}
+	siblings := slices.DeleteFunc(slices.Clone(t.lists), func(other *tableMatcher) bool {
+		return slices.ContainsFunc(t.lines, func(line int) bool { return len(other.onLine[line]) > 0 })
+	})
+	isFree := func(line int) bool {
+		return !t.occupied[line] && !slices.ContainsFunc(siblings, func(o *tableMatcher) bool { return o.occupied[line] })
+	}
+	linesOf, stray := map[block][]*tableLine{}, count(t.lines, func(line int) bool { return line < 0 })
+	for line := range t.text.Rows {
+		for _, l := range t.partsOf(line) {
+			linesOf[l.block] = append(linesOf[l.block], l)
+		}
+	}
+	for b, m := range t.byBlock {
+		sound := *m
+		sound.rows = slices.DeleteFunc(slices.Clone(m.rows), t.isStray)
+		if stray += len(m.rows) - len(sound.rows); b.table != nil && len(sound.rows) > 0 {
+			t.addUnusedRows(&out, &sound, linesOf[b], isFree)
+		}
+	}
+	t.addUnusedLines(&out, isFree)
+	for _, list := range []*[]Location{&out.Unused, &out.Missing} {
+		slices.SortFunc(*list, func(a, b Location) int { return a.Row - b.Row })
+		*list = slices.Compact(*list)
+	}
+	if len(out.Missing) <= stray || !table.IsGrid {
+		out.Missing = nil
+	}
+	out.HasGaps = out.HasGaps || len(out.Unused) > 0 || t.hasTextInEmptyCell()
+	return out
+}
+
+// isStray reports whether row i is the first or last row, lacks half of its cells, and is not below the header of its
+// neighbour. Wrong cells can make such a row match a line of another table.
+func (t *tableMatcher) isStray(i int) bool {
+	if len(t.rows) < 2 || i > 0 && i < len(t.rows)-1 {
+		return false
+	}
+	own, other := t.printed[i], t.printed[value.Abs(i-1)]
+	filled := count(t.rows[i].Cells, func(text string) bool { return text != "" })
+	if other == nil || 2*count(t.cells[i], isLocated) > filled {
+		return false
+	}
+	for n := min(own.entry, other.entry); own.block == other.block && n < max(own.entry, other.entry); n++ {
+		if restartsAt(own.table, n) {
+			return true
+		}
+	}
+	return own.block != other.block
+}
+
+// restartsAt reports whether row n of table repeats the header below other rows of the same page.
+func restartsAt(table *structure.Table, n int) bool {
+	row, above := table.Rows[n], table.Rows[max(0, n-1)]
+	return row.Kind == structure.RowHeader && above.Kind != structure.RowHeader && above.Page == row.Page
+}
+
+func isLocated(at *Location) bool { return at != nil }
+
+func (t *tableMatcher) hasTextInEmptyCell() bool {
+	for i := range t.rows {
+		for c := range t.specs {
+			if t.cells[i][c] != nil {
+				continue
+			}
+			if printed := t.textInCell(i, c); printed != nil && value.HasAlnum(printed.Raw) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// addUnusedRows adds the data rows of the table of m that are free. lines are the printed lines of that table.
+func (t *tableMatcher) addUnusedRows(out *Omissions, m *mapping, lines []*tableLine, isFree func(line int) bool) {
+	byEntry := make([][]*tableLine, len(m.table.Rows))
+	for _, l := range lines {
+		byEntry[l.entry] = append(byEntry[l.entry], l)
+	}
+	var returned []structure.Row
+	for _, i := range m.rows {
+		returned = append(returned, t.printed[i].tableRow())
+	}
+	usual, isExcluded := t.profileOf(m, byEntry), t.scope.filter(returned)
+	from, to := t.sectionOf(m)
+	for n, row := range m.table.Rows {
+		free := slices.DeleteFunc(slices.Clone(byEntry[n]), func(l *tableLine) bool { return !isFree(l.Index) })
+		if len(free) == 0 || row.Kind == structure.RowHeader {
+			continue
+		}
+		filled, isAlike := usual.compare(free)
+		out.HasGaps = out.HasGaps || filled >= min(2, len(usual))
+		if len(free) < len(byEntry[n]) { // wrapped text, unless rulings enclose several records
+			hasFigures := slices.ContainsFunc(usual, func(u usualCell) bool { return u.hasDigits })
+			isAlike = isAlike && filled == len(usual) && hasFigures
+		}
+		if !isAlike || row.Kind != structure.RowData {
+			continue
+		}
+		at := locateLine(free[0].Row)
+		if out.Unused = append(out.Unused, at); from <= n && n <= to && !isExcluded(row) {
+			out.Missing = append(out.Missing, at)
+		}
+	}
+}
+
+// sectionOf returns the first and last row of the part of a table that the model's list covers. A new header ends that
+// part, as do text across the table and a total other than a group's, unless the list continues after such an end.
+func (t *tableMatcher) sectionOf(m *mapping) (from, to int) {
+	rows := m.table.Rows
+	from = len(rows)
+	for _, i := range m.rows {
+		from, to = min(from, t.printed[i].entry), max(to, t.printed[i].entry)
+	}
+	hasGroups, width := len(rows[from].Groups) > 0, rows[from].Box.W()
+	endsAt := func(n int) bool {
+		endsGroup := hasGroups && n+1 < len(rows) && rows[n+1].Kind == structure.RowGroup
+		isTotal := rows[n].Kind == structure.RowTotal && !locale.Has("carried over", rows[n].Text())
+		isText := rows[n].Kind == structure.RowNote || rows[n].Kind == structure.RowGroup && !hasGroups
+		isWithinPage := n > 0 && n+1 < len(rows) && rows[n-1].Page == rows[n+1].Page
+		return isTotal && !endsGroup || isText && isWithinPage && 4*rows[n].Box.W() > 3*width || restartsAt(m.table, n)
+	}
+	for n := from; n < to; n++ {
+		if endsAt(n) {
+			return 0, len(rows) - 1
+		}
+	}
+	for from > 0 && !endsAt(from-1) {
+		from--
+	}
+	for to+1 < len(rows) && !endsAt(to+1) {
+		to++
+	}
+	return from, to
+}
+
+// usualCell is a mapped column that at least two thirds of the model's rows fill.
+type usualCell struct {
+	slot
+	isRequired bool // every row fills it
+	hasDigits  bool // nearly all of its cells are numbers, dates or codes
+}
+
+// profile describes how the printed rows that a model returned are filled.
+type profile []usualCell
+
+func (t *tableMatcher) profileOf(m *mapping, byEntry [][]*tableLine) (p profile) {
+	for c, col := range m.columns {
+		filled, digits := 0, 0
+		for _, i := range m.rows {
+			text := textInSlot(byEntry[t.printed[i].entry], col.slot)
+			filled += min(1, len(text))
+			if isMostlyDigits(text) || HasMultipleFormats(t.specs[c].Type) && value.HasDigit(text) {
+				digits++
+			}
+		}
+		if 3*filled >= 2*len(m.rows) && !slices.ContainsFunc(p, func(u usualCell) bool { return u.slot == col.slot }) {
+			p = append(p, usualCell{col.slot, filled == len(m.rows), 3*digits > 2*filled})
+		}
+	}
+	return p
+}
+
+// textInSlot returns the first text that one of lines has in s.
+func textInSlot(lines []*tableLine, s slot) string {
+	for _, l := range lines {
+		if at := l.textIn(s, nil); at != nil {
+			return at.Raw
+		}
+	}
+	return ""
+}
+
+// minWideCells is the number of usual cells from which a row may lack one that all others have.
+const minWideCells = 3
+
+// compare returns how many of the usual cells the lines of a row fill, and whether the row is like the model's rows.
+func (p profile) compare(lines []*tableLine) (filled int, isAlike bool) {
+	lacking := 0
+	for _, u := range p {
+		if text := textInSlot(lines, u.slot); text != "" && (!u.hasDigits || value.HasDigit(text)) {
+			filled++
+		} else if u.isRequired {
+			lacking++
+		}
+	}
+	return filled, filled > 1 && 2*filled > len(p) && (lacking == 0 || lacking == 1 && filled >= minWideCells)
+}

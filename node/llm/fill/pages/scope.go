@@ -1,0 +1,120 @@
+package pages
+
+import (
+	_ "embed"
+	"encoding/json"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// This file reads from the name and description of a list which rows it asks for.
+
+// scopeJSON holds the words of descriptions, by language and meaning.
+//
+//go:embed scope.json
+var scopeJSON []byte
+
+// scopeWords returns the meaning of each normalised word in scopeJSON.
+var scopeWords = sync.OnceValue(func() map[string]string {
+	var languages map[string]map[string][]string
+	if err := json.Unmarshal(scopeJSON, &languages); err != nil {
+		panic(err) // the file is embedded
+	}
+	meanings := map[string]string{}
+	for _, lists := range languages {
+		for meaning, words := range lists {
+			for _, word := range words {
+				meanings[value.Squash(word)] = meaning
+			}
+		}
+	}
+	return meanings
+})
+
+// scope holds the words with which a list names the rows that it asks for, and those that it excludes.
+type scope struct {
+	named, excluded                map[string]bool
+	includesTotals, excludesTotals bool
+}
+
+func readScope(s doc.FieldSpec) scope {
+	out := scope{named: map[string]bool{}, excluded: map[string]bool{}}
+	endsClause := func(r rune) bool { return strings.ContainsRune(".;)\n", r) }
+	for clause := range strings.FieldsFuncSeq(s.Name+"."+s.Title+"."+s.Description, endsClause) {
+		mode := ""
+		for _, word := range splitWords(clause) {
+			switch meaning := scopeWords()[word]; {
+			case meaning == "exclude", meaning == "include" && mode == "": // "do not include" excludes
+				mode = meaning
+			case mode == "exclude":
+				out.excluded[word], out.excludesTotals = true, out.excludesTotals || meaning == "totals"
+			default:
+				out.named[word], out.includesTotals = true, out.includesTotals || meaning == "totals" && mode == "include"
+			}
+		}
+	}
+	isTotal := func(word string) bool { return scopeWords()[word] == "totals" }
+	for _, col := range s.Columns { // a property that marks totals, such as is_total
+		isMark := col.Type == doc.YesNo || col.Type == doc.Choice
+		if isMark && slices.ContainsFunc(splitWords(col.Name+" "+string(col.Schema)), isTotal) {
+			out.includesTotals = true
+		}
+	}
+	return out
+}
+
+// isNamedIn reports whether set has all words of text, after any label that ends with a colon.
+func isNamedIn(set map[string]bool, text string) bool {
+	words := splitWords(text[strings.LastIndex(strings.TrimRight(text, ": "), ":")+1:])
+	return len(words) > 0 && fractionPresent(words, set) == 1
+}
+
+// rowTexts returns the texts by which a row may be selected: those of its cells, and then of its group headings.
+func rowTexts(row structure.Row) (texts []string) {
+	for _, cell := range slices.Concat(row.Cells, row.Groups) {
+		texts = append(texts, cell.Text)
+	}
+	return texts
+}
+
+// filter returns a function that reports whether the scope excludes a row, given the rows of its table that the model
+// returned. Either the scope names the text that all those have in a column, as in "only the North quay", or it
+// excludes a text that none of them has.
+func (s scope) filter(returned []structure.Row) func(structure.Row) bool {
+	named, excluded := map[int]int{}, map[int]bool{}
+	for _, row := range returned {
+		for k, text := range rowTexts(row) {
+			if isNamedIn(s.named, text) {
+				named[k]++
+			}
+			excluded[k] = excluded[k] || isNamedIn(s.excluded, text)
+		}
+	}
+	return func(row structure.Row) bool {
+		for k, text := range rowTexts(row) {
+			isUnselected := named[k] == len(returned) && text != "" && !isNamedIn(s.named, text)
+			if isUnselected || !excluded[k] && value.HasLetters(text, 2) && isNamedIn(s.excluded, text) {
+				return true
+			}
+		}
+		return false
+	}
+}
+
+// findUnwantedTotals reports for each row whether it is a total that the list does not ask for. Unless the list
+// excludes totals, several of them mean a statement whose results are lines like any other.
+func (t *tableMatcher) findUnwantedTotals() []bool {
+	isTotal := func(l *tableLine) bool { return l != nil && l.tableRow().Kind == structure.RowTotal }
+	out, n := make([]bool, len(t.rows)), count(t.printed, isTotal)
+	if !t.scope.includesTotals && (t.scope.excludesTotals || n == 1) && 2*n < len(t.rows) {
+		for i, l := range t.printed {
+			out[i] = isTotal(l)
+		}
+	}
+	return out
+}
