@@ -32,6 +32,19 @@ func (c cuts) fits(parts []line) bool {
 	return len(parts) > 1
 }
 
+// maxRowDistance returns how far apart two lines of an unruled table may be, which are given as their parts. Many
+// figures below the cells of the upper line continue its table across a wider gap.
+func (s *sheet) maxRowDistance(upper, lower []line) int {
+	aligned := count(lower, func(p line) bool {
+		isAbove := func(q line) bool { return q.left() < p.right() && p.left() < q.right() }
+		return p.isFigure() && slices.ContainsFunc(upper, isAbove)
+	})
+	if aligned > MinCells && 2*aligned > max(len(upper), len(lower)) {
+		return s.ems(9)
+	}
+	return s.ems(4)
+}
+
 // stretch is a range of x that a constant number of phrases cover.
 type stretch struct{ from, to, cover int }
 

@@ -232,19 +232,25 @@ func statedSpans(r Row) (spans []span) {
 // spreadSpans widens spans over runs of columns whose lower headings repeat, if there is one span for each run. Only
 // the upper headings distinguish such columns.
 func spreadSpans(spans []span, columns []Column) {
-	keys, uses := make([]string, len(columns)), map[string]int{}
+	keys := make([]string, len(columns))
 	for k, c := range columns {
 		keys[k] = c.key()
-		uses[keys[k]]++
 	}
-	var repeated []int
-	for k, key := range keys {
-		if key != "" && uses[key] > 1 {
-			repeated = append(repeated, k)
+	for _, s := range spans {
+		if s.from < len(keys) && keys[s.from] != "" && count(spans, func(o span) bool { return o.text == s.text }) > 1 {
+			keys[s.from] = "" // s distinguishes no columns
 		}
 	}
-	for _, run := range split(repeated, func(a, b int) bool { return b > a+1 || keys[b] == keys[repeated[0]] }) {
-		from, to := run[0], run[len(run)-1]+1
+	uses := map[[2]string]int{} // of the headings of neighbouring columns
+	for k := 1; k < len(keys); k++ {
+		if keys[k-1] != "" && keys[k] != "" {
+			uses[[2]string(keys[k-1:])]++
+		}
+	}
+	for from, to := 0, 1; from < len(keys); from, to = to, to+1 {
+		for to < len(keys) && uses[[2]string(keys[to-1:])] > 1 && keys[to] != keys[from] {
+			to++
+		}
 		if isAbove := func(s span) bool { return s.from < to && from < s.to }; count(spans, isAbove) == 1 {
 			s := &spans[slices.IndexFunc(spans, isAbove)]
 			s.from, s.to = min(s.from, from), max(s.to, to)

@@ -104,7 +104,9 @@ func (a *assembler) isWithinReach(d *draft, page int) bool {
 func (a *assembler) adjoins(d *draft, r Row) bool {
 	between := filter(a.pending, func(o Row) bool { return o.Page == r.Page && !a.running.has(o) })
 	if last := d.lastRow(); last.Page == r.Page {
-		if gap := r.top() - last.bottom(); gap < 0 || gap > d.frame.sheet.ems(3.5)*(len(between)+1) {
+		s := d.frame.sheet
+		reach := s.maxRowDistance(last.lines[0].parts(s.cellGap), r.lines[0].parts(s.cellGap))
+		if gap := r.top() - last.bottom(); gap < 0 || gap > reach*(len(between)+1) {
 			return false
 		}
 	}

@@ -146,6 +146,9 @@ func TestFindTablesOnPrintedPages(t *testing.T) {
 			head + two + ";" + more + ";|Net|43.15;|VAT|8.63;|Total|51.78",
 			named + two + ";" + more + ";=Net 43.15;=VAT 8.63;=Total 51.78",
 		},
+		"rows far apart": {
+			"Tax|May|June|July|Year;;;Land|1|2|3|6;;;Wine|4|5|6|15", "[Tax|May|June|July|Year];Land|1|2|3|6;Wine|4|5|6|15",
+		},
 		"a sum by chance": {"Item|Qty;Bolts|10;Nuts|20;Pins|30", "[Item|Qty];Bolts|10;Nuts|20;Pins|30"},
 	} {
 		if got := describeTables(printPages(c.pages)); got != c.want {

@@ -262,11 +262,11 @@ func (s *sheet) newRuledTable(frame doc.Box) *grid {
 
 // countAlignedLines returns how many of the first lines may form a table without rulings.
 func (s *sheet) countAlignedLines(lines []line) (n int) {
-	const maxDistance, maxUndivided = 4, 3
+	const maxUndivided = 3
 	var last []line // the parts of the last line that has several
 	for i, l := range lines {
 		parts := l.parts(s.cellGap)
-		if i > 0 && (l.base()-lines[i-1].base() > s.ems(maxDistance) || s.endsPageHeader(lines[i-1], l)) {
+		if i > 0 && (l.base()-lines[i-1].base() > s.maxRowDistance(last, parts) || s.endsPageHeader(lines[i-1], l)) {
 			break
 		}
 		if len(parts) > 2 || len(parts) == 2 && listMarker(l) == nil {
@@ -342,9 +342,9 @@ func (s *sheet) isTable(g *grid) bool {
 	if labelled := count(g.lines, hasLabel); labelled > 2 && 5*labelled >= 2*len(g.lines) && (columns > 2 || len(g.rows) < len(g.lines)) {
 		return false // a form
 	}
-	hasWord := func(w *word) bool { return value.HasLetters(w.Text, 2) }
 	isLattice := g.isRuled && g.hasRuledRows && columns >= MinCells && 4*g.countFilled() > 3*len(g.rows)*columns
-	if !isLattice && !slices.ContainsFunc(slices.Concat(g.lines[:min(3, len(g.lines))]...), hasWord) {
+	hasWord := func(w *word) bool { return value.HasLetters(w.Text, 2) || isLattice && value.HasLetters(w.Text, 1) }
+	if !slices.ContainsFunc(slices.Concat(g.lines[:min(3, len(g.lines))]...), hasWord) {
 		return false
 	}
 	isMarked := func(r row) bool {
