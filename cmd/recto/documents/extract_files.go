@@ -201,6 +201,9 @@ func (c *converter) convert(ctx context.Context, o reader.FileOptions, files []s
 			return c.s.Report(cli.Result{"file": r.File, "error": r.Error}, "")
 		}
 		for _, warning := range r.AllWarnings() {
+			if strings.Contains(r.SavedNote, warning.Text) {
+				continue
+			}
 			if hold := warning.Code.Hold(); hold == doc.HoldIncomplete || hold == doc.HoldUnreliablePage {
 				_, _ = terminal.Fprintf(c.s.Err, "%s: warning: %s\n", r.File, warning.Text)
 			}

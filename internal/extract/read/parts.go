@@ -21,7 +21,8 @@ func (r *Reader) PagesAsPart(in Input, f File, numbers []int) decode.Part {
 // readingOf gives what was read of some pages, to be the reading of the file they
 // become; nil when that file shows them at another size.
 func readingOf(f File, numbers []int) *doc.Reading {
-	if f.Kind != decode.KindPDF {
+	isLaidOut := f.Kind == decode.KindOffice || f.Kind == decode.KindText
+	if f.Kind != decode.KindPDF && !isLaidOut {
 		return nil
 	}
 	out := &doc.Reading{}
@@ -31,6 +32,10 @@ func readingOf(f File, numbers []int) *doc.Reading {
 		p.Form = slices.Clone(p.Form)
 		for j := range p.Form {
 			p.Form[j].Page = p.Number
+		}
+		if isLaidOut && i == 0 { // what the file omits may belong to any of its documents
+			p.Warnings, p.WarningDetails = slices.Clone(p.Warnings), slices.Clone(p.WarningDetails)
+			p.AddWarnings(f.Warnings...)
 		}
 		out.Pages = append(out.Pages, p)
 	}

@@ -76,12 +76,12 @@ func Arrange(page doc.Page, result *doc.Result) []Block {
 // arrangedPage holds the blocks of a page.
 type arrangedPage struct {
 	blocks []Block
-	sheet  *sheet // nil if the file states the blocks
+	sheet  *sheet // nil if the file states all blocks
 }
 
 func arrangePage(page doc.Page, result *doc.Result) *arrangedPage {
 	if page.Blocks != nil {
-		return &arrangedPage{blocks: arrangeStated(page)}
+		return addPictureText(arrangeStated(page), page)
 	}
 	s := newSheet(page)
 	items := s.findTables(s.locateHints(result))

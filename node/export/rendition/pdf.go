@@ -28,33 +28,44 @@ func writePDF(ctx context.Context, w io.Writer, original *decode.File, d Documen
 	}
 	a := newArchive(w, d)
 	if _, isText := original.TextPage(1); isText {
-		return writeTextPages(ctx, a, original)
+		return writeTextPages(ctx, a, original, d.Reading.Pages)
 	}
 	for i, page := range d.Reading.Pages {
-		img, orientation, err := loadImage(ctx, original, i+1, page)
-		if err != nil {
-			return Info{}, fmt.Errorf("convert page %d: %w", i+1, err)
-		}
-		if page.Width == 0 { // recognition failed, but the image can be shown
-			page.Width, page.Height = pdf.As[int](img.Dict["Width"]), pdf.As[int](img.Dict["Height"])
-		}
-		scale := 72 / cmp.Or(page.DPI, assumeDPI(page))
-		place := orientations[orientation].Then(rotate(page.Turned))
-		body := pageBody{content: []byte("/Scan Do\n"), resources: pdf.Dict{"XObject": pdf.Dict{"Scan": img}}, toUnit: place}
-		if err := a.addPage(ctx, page, body, float64(page.Width)*scale, float64(page.Height)*scale); err != nil {
+		if err := addImagePage(ctx, a, original, i+1, page); err != nil {
 			return Info{}, err
 		}
 	}
 	return a.close()
 }
 
+// addImagePage adds page n of original to a as an image, with the words of page as hidden text.
+func addImagePage(ctx context.Context, a *archive, original *decode.File, n int, page doc.Page) error {
+	img, orientation, err := loadImage(ctx, original, n, page)
+	if err != nil {
+		return fmt.Errorf("convert page %d: %w", n, err)
+	}
+	if page.Width == 0 { // recognition failed, but the image can be shown
+		page.Width, page.Height = pdf.As[int](img.Dict["Width"]), pdf.As[int](img.Dict["Height"])
+	}
+	scale := 72 / cmp.Or(page.DPI, assumeDPI(page))
+	place := orientations[orientation].Then(rotate(page.Turned))
+	body := pageBody{content: []byte("/Scan Do\n"), resources: pdf.Dict{"XObject": pdf.Dict{"Scan": img}}, toUnit: place}
+	return a.addPage(ctx, page, body, float64(page.Width)*scale, float64(page.Height)*scale)
+}
+
 // writeTextPages writes the pages of a text or Office file as text, and closes a.
-func writeTextPages(ctx context.Context, a *archive, original *decode.File) (Info, error) {
+func writeTextPages(ctx context.Context, a *archive, original *decode.File, pages []doc.Page) (Info, error) {
 	typesetter := textlayer.NewTypesetter(a.w)
 	var illegible []int
 	boxes := 0
 	for n := 1; n <= original.NumPages; n++ {
 		page, _ := original.TextPage(n)
+		if len(page.Pictures) > 0 {
+			if err := addImagePage(ctx, a, original, n, pages[n-1]); err != nil {
+				return Info{}, err
+			}
+			continue
+		}
 		width, height := page.Points()
 		content, fonts, missing := typesetter.Content(page)
 		if missing > 0 {
@@ -71,7 +82,7 @@ func writeTextPages(ctx context.Context, a *archive, original *decode.File) (Inf
 		info.addNote(fmt.Sprintf("the font lacks %d of the characters on %s, which appear as empty boxes but can be searched and copied: "+
 			"convert the file to text or Markdown to read them", boxes, namePages(illegible)))
 	}
-	info.addNote("the PDF shows the text in a simplified layout, without the original's images and fonts")
+	info.addNote("the PDF shows the text in a simplified layout, without the original's colours and fonts")
 	return info, err
 }
 

@@ -99,6 +99,9 @@ func Write(ctx context.Context, w io.Writer, f Format, original *decode.File, d 
 	}
 	notes := describeLosses(d)
 	info.Incomplete, notes = info.Incomplete || len(notes) > 0, append(notes, info.Note)
+	if f != PDF {
+		notes = append(notes, findWarnings(d, doc.WarnHiddenText, doc.WarnPartSkipped)...)
+	}
 	if info.Decrypted = d.Encrypted && f == PDF && !info.Unchanged; info.Decrypted {
 		notes = append(notes, "unlike the original, this PDF has no password")
 	} else if f == PDF && !info.Unchanged && hasOwnerPassword(ctx, original) {
@@ -153,7 +156,20 @@ func describeLosses(d Document) (notes []string) {
 	}) {
 		notes = append(notes, "the original is damaged, so pages or text may be missing")
 	}
-	return notes
+	return append(notes, findWarnings(d, doc.WarnPartOmitted)...)
+}
+
+// findWarnings returns the texts of the warnings of d that have one of the codes.
+func findWarnings(d Document, codes ...doc.WarningCode) (texts []string) {
+	if d.Result == nil {
+		return nil
+	}
+	for _, w := range d.Result.AllWarnings() {
+		if slices.Contains(codes, w.Code) {
+			texts = append(texts, w.Text)
+		}
+	}
+	return texts
 }
 
 // namePages returns a phrase such as "page 2" or "pages 2, 5" for at least one page number.

@@ -66,6 +66,9 @@ func (p *pdfPages) agree(ctx context.Context, n int, src *PDFPage, fields []PDFF
 		l.dropped, hidden = l.dropped+invisible, hidden+invisible
 		l.words = slices.Concat(visible, small.formFieldWords(fields))
 		share, rest := small.uncovered(l.words, src.Pictures)
+		if share > maxUncovered && !isScan {
+			share = min(share, small.uncoveredBesideWatermarks(src, l.words))
+		}
 		intact, garbled := splitGarbled(l.words)
 		if l.ok = readable(intact) && share <= maxUncovered; l.ok {
 			l.garbled = garbled

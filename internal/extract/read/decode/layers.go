@@ -98,6 +98,13 @@ func (p *Page) Graphics(ctx context.Context) (LazyImage, error) {
 		return LazyImage{}, nil
 	}
 	page := image.Rect(0, 0, p.Width, p.Height)
+	if p.layers == nil { // a laid-out page, whose words lie beside its images
+		return LazyImage{Render: func(context.Context) (image.Image, error) {
+			img := copyRegion(p.image, page.Min, page)
+			eraseWords(img, p.Overprint)
+			return img, nil
+		}}, nil
+	}
 	if only, err := p.layers.paintsOnly(ctx, page, p.Overprint); !only {
 		return LazyImage{}, err
 	}

@@ -99,3 +99,18 @@ func (v *view) stamps(src *PDFPage, words []PDFWord) []stamp.Mark {
 		return !m.Slanted() || !slices.ContainsFunc(known, m.Bounds.Overlaps) && m.FitsLevel()
 	})
 }
+
+// uncoveredBesideWatermarks is like the share of uncovered, but ignores the slanted marks that are drawn across words.
+// Such marks are read as stamps.
+func (v *view) uncoveredBesideWatermarks(src *PDFPage, words []PDFWord) float64 {
+	explained := slices.Clone(words)
+	for _, m := range v.stamps(src, words) {
+		crossesText := slices.ContainsFunc(words, func(w PDFWord) bool { return v.box(w.Box, 0).In(m.Bounds) })
+		isInImage := slices.ContainsFunc(src.Pictures, func(p PDFPicture) bool { return m.Bounds.In(v.box(p.Box, 1)) })
+		if m.Slanted() && crossesText && !isInImage {
+			explained = append(explained, PDFWord{Box: v.points(m.Bounds)})
+		}
+	}
+	share, _ := v.uncovered(explained, src.Pictures)
+	return share
+}

@@ -121,8 +121,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 		}
 		place := placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned}
 		markRaised(layer.words)
-		layer.small.markStruck(layer.words, src.Strokes)
-		pg.Words = lines(layer.words, place)
+		pg.Words = lines(layer.small.separateStruck(layer.words, src.Strokes), place)
 		pg.Rulings = rulings.FindInRendering(grey.Of(turn(layer.small.img, turned)), pg.Words, place.scale/layer.small.scale)
 		pg.Garbled = locateGarbled(layer.garbled, pg.Words, place)
 		p.attachImages(pg, n, src, layer, place)

@@ -25,6 +25,9 @@ func sniff(r io.ReaderAt, size int64) (Kind, error) {
 		return KindOffice, nil
 	}
 	if kind == "" {
+		if message := describeCompound(r, size); message != "" {
+			return "", refuseOffice(message)
+		}
 		return "", unsupported(describe(head))
 	}
 	return kind, nil

@@ -134,7 +134,8 @@ func TestWorkbooksOfLibreOffice(t *testing.T) {
 | March|310`
 	for _, name := range []string{"depots.xlsx", "depots.xls", "depots.ods"} {
 		pages, warnings := statedPages(t, readOfficeFixture(t, name))
-		if got := strings.TrimSuffix(outlineOf(pages), "\nPage 1"); got != want { // the page footer of the .ods file
+		footers := strings.NewReplacer("\nPage 1", "", "\nPage 2", "") // of the .ods file
+		if got := footers.Replace(outlineOf(pages)); got != want {
 			t.Errorf("%s: got\n%s", name, got)
 		}
 		if !slices.Equal(warnings, []string{"3 words of hidden text were ignored", "Margins was left out: the sheet is hidden"}) {

@@ -37,6 +37,58 @@ func markRaised(words []PDFWord) {
 	}
 }
 
+// separateStruck returns words with the struck-out ones flagged. It divides a word that is struck out in part, as in a
+// printed tracked change.
+func (v *view) separateStruck(words []PDFWord, strokes []PDFRect) (out []PDFWord) {
+	const maxTests = 20_000_000
+	if len(strokes) == 0 || len(strokes)*len(words) > maxTests {
+		v.markStruck(words, strokes)
+		return words
+	}
+	var parts []PDFWord
+	starts := make([]int, len(words)+1) // of each word in parts
+	for i, w := range words {
+		var crossing []PDFRect
+		for _, s := range strokes {
+			if s.X0 < w.Box.X1 && s.X1 > w.Box.X0 && math.Abs(w.Baseline-0.3*w.Size-(s.Y0+s.Y1)/2) < 0.15*w.Size {
+				crossing = append(crossing, s)
+			}
+		}
+		if len(crossing) == 0 || w.Angle != 0 || w.Garbled || len(w.Chars) != utf8.RuneCountInString(w.Text) {
+			parts = append(parts, w)
+		} else {
+			parts = append(parts, splitCrossed(w, crossing)...)
+		}
+		starts[i+1] = len(parts)
+	}
+	v.markStruck(parts, strokes)
+	for i := range words {
+		own := parts[starts[i]:starts[i+1]]
+		if !slices.ContainsFunc(own, func(w PDFWord) bool { return w.Style&doc.StyleStruck != 0 }) {
+			own = words[i : i+1]
+		}
+		out = append(out, own...)
+	}
+	return out
+}
+
+// splitCrossed returns the runs of characters of w that strokes cross, and those between them.
+func splitCrossed(w PDFWord, strokes []PDFRect) (parts []PDFWord) {
+	isCrossed := func(c PDFChar) bool {
+		x := (c.Box.X0 + c.Box.X1) / 2
+		return slices.ContainsFunc(strokes, func(s PDFRect) bool { return s.X0 < x && x < s.X1 })
+	}
+	text, from, part := []rune(w.Text), 0, w
+	for to := 1; to < len(text); to++ {
+		if isCrossed(w.Chars[to]) != isCrossed(w.Chars[to-1]) && w.Chars[to].Box.X0 > part.Box.X0 {
+			part.Text, part.Chars, part.Box.X1 = string(text[from:to]), w.Chars[from:to], w.Chars[to-1].Box.X1
+			parts, from, part.Box.X0 = append(parts, part), to, w.Chars[to].Box.X0
+		}
+	}
+	part.Text, part.Chars, part.Box.X1 = string(text[from:]), w.Chars[from:], w.Box.X1
+	return append(parts, part)
+}
+
 // markStruck flags the words that a visible stroke crosses from end to end. The stroke must end with the words that it
 // crosses, unlike a line of a form onto which text was printed.
 func (v *view) markStruck(words []PDFWord, strokes []PDFRect) {

@@ -29,6 +29,8 @@ func (f *File) openText(in Input, refusal error) error {
 	switch {
 	case !ok || otherTextFormat.MatchString(text):
 		return refusal
+	case flatOffice.MatchString(text):
+		return refuseOffice(refusalFlatOffice)
 	case in.RefuseText && class != einvoice.Supported:
 		return doc.Unreadable(doc.DetailUnsupported, "text, HTML, CSV and XML files are not imported automatically: upload the file, or reprocess it", nil)
 	case in.Size > textfile.MaxBytes:

@@ -84,7 +84,7 @@ func (p *textPages) page(ctx context.Context, n int) (*Page, error) {
 // openOffice reads an Office document. For an unsupported format it returns an error that names the format.
 func (f *File) openOffice(z *zip.Reader, kind office.Format) error {
 	if !kind.Readable() {
-		return unsupported("this is a " + string(kind) + ": save it as PDF")
+		return refuseOffice("this is a " + string(kind) + ": save it as PDF")
 	}
 	document, err := office.Office(z, kind)
 	if err != nil {
@@ -97,7 +97,7 @@ func (f *File) openOffice(z *zip.Reader, kind office.Format) error {
 func (f *File) openXLS(in Input) error {
 	document, err := office.XLS(in.R, in.Size)
 	if errors.Is(err, office.ErrOldXLS) {
-		return unsupported(describe([]byte(compoundSignature)))
+		return refuseOffice(refusalOldExcel)
 	} else if err != nil {
 		return officeError(err)
 	}
@@ -121,7 +121,7 @@ func (f *File) warnOfOmissions(document office.Document) {
 		f.addWarning(doc.NewWarning(doc.WarnPartOmitted, name, reasonNotRendered))
 	}
 	if document.HasUnreadLogo {
-		f.addWarning(doc.NewWarning(doc.WarnPartSkipped, "a small image", reasonLogo))
+		f.addWarning(doc.NewWarning(doc.WarnPartSkipped, "an image", reasonNotRendered))
 	}
 	if len(document.Uncalculated) > 0 {
 		cells := clean(strings.Join(document.Uncalculated, ", "))

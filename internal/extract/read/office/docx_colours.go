@@ -14,6 +14,8 @@ func wordRunFormat(properties *markup.Node) textFormat {
 	if halfPoints, ok := parseLength(properties.First("sz").Attr("val")); ok {
 		f.size = halfPoints / 2
 	}
+	fonts := properties.First("rFonts")
+	f.font = cmp.Or(fonts.Attr("asciiTheme"), fonts.Attr("ascii"))
 	f.ink = colour.Parse(properties.First("color").Attr("val"))
 	f.ground = cmp.Or(colour.ParseBackground(properties.First("highlight").Attr("val")), wordShading(properties))
 	switch {

@@ -38,6 +38,7 @@ type wordStyle struct {
 	list        string // ID of the numbering
 	listLevel   int    // from 0
 	shadesCells bool   // of a table style
+	breaksPage  bool   // the paragraph begins a page
 }
 
 // withProperties returns s overridden by the outline level, the shading and the numbering in a pPr element.
@@ -50,6 +51,9 @@ func (s wordStyle) withProperties(n *markup.Node) wordStyle {
 		s.listLevel = min(max(level.Int("val"), 0), maxListLevels-1)
 	}
 	s.format.ground = cmp.Or(wordShading(n), s.format.ground)
+	if before := n.First("pageBreakBefore"); before != nil {
+		s.breaksPage = isOn(before)
+	}
 	s.list = cmp.Or(n.First("numPr/numId").Attr("val"), s.list)
 	return s
 }
@@ -191,6 +195,7 @@ func (lists wordNumbering) next(style wordStyle) (marker string, depth int) {
 
 // wordNotes holds the footnotes or the endnotes of a Word document.
 type wordNotes struct {
+	part    *markup.Node
 	uncited map[string]*markup.Node // by ID
 	cited   []wordNote
 	first   string // see formatOrdinal
@@ -206,11 +211,12 @@ type wordNote struct {
 // default from first.
 func newWordNotes(part *markup.Node, first string, section, document *markup.Node) *wordNotes {
 	notes := &wordNotes{
+		part:    part,
 		uncited: map[string]*markup.Node{},
 		first:   cmp.Or(wordNumberings[cmp.Or(section.First("numFmt"), document.First("numFmt")).Attr("val")], first),
 		next:    max(cmp.Or(section.First("numStart"), document.First("numStart")).Int("val"), 1),
 	}
-	for n := range part.At("*/*") {
+	for n := range part.At("*") {
 		notes.uncited[n.Attr("id")] = n
 	}
 	return notes

@@ -27,7 +27,7 @@ type Document struct {
 	Uncalculated []string
 	// Omitted names the visible parts that are not read; see Omissions.
 	Omitted []string
-	// HasUnreadLogo reports that a small image is linked, or has a format that cannot be decoded.
+	// HasUnreadLogo reports that an image that may be a logo is linked, or has a format that cannot be decoded.
 	HasUnreadLogo bool
 	// Watermarks are the texts that are displayed across the pages.
 	Watermarks []string
@@ -66,7 +66,9 @@ type Block struct {
 	picture    *Picture // an image; the block has no Text
 	breaksPage bool     // see pageBreak
 
-	breaksAfter []int // the row numbers after which the file begins a page, ascending
+	breaksAfter []int    // the row numbers after which the file begins a page, ascending
+	section     *section // begins here; the block has no Text
+	overflows   bool     // the application that saved the file began a new page in this block
 }
 
 // Stop is a tab stop, in points from the paragraph's left edge.
@@ -105,16 +107,15 @@ var (
 
 // Limits per document.
 const (
-	maxText        = 4 << 20 // bytes of text
-	maxDepth       = 30      // nesting depth of tables
-	maxHeaderParts = 200     // number of headers or of footers
-	maxRows        = 5_000   // rows per table
-	maxColumns     = 60
-	maxCells       = 1_000_000 // of all tables, including empty cells
-	maxNesting     = 400       // nesting depth of HTML elements
-	maxElements    = 1_000_000 // of an HTML file or an XML part
-	maxXMLDepth    = 500
-	maxPartBytes   = 64 << 20
+	maxText      = 4 << 20 // bytes of text
+	maxDepth     = 30      // nesting depth of tables
+	maxRows      = 5_000   // rows per table
+	maxColumns   = 60
+	maxCells     = 1_000_000 // of all tables, including empty cells
+	maxNesting   = 400       // nesting depth of HTML elements
+	maxElements  = 1_000_000 // of an HTML file or an XML part
+	maxXMLDepth  = 500
+	maxPartBytes = 64 << 20
 )
 
 // LimitError reports which limit a document exceeds. It matches ErrLarge.
@@ -144,7 +145,6 @@ var (
 	errRepeated   = NewLimitError("tables or other elements are nested too deeply: save the document as PDF")
 	errExpansion  = NewLimitError("the document has more than %d MB of content when its repetitions are written out: save it as PDF", maxExpansion>>20)
 	errElements   = NewLimitError("the document has more than %d elements: save it as PDF, or split it into parts", maxElements)
-	errHeaders    = NewLimitError("the document has more than %d headers or footers: save it as PDF", maxHeaderParts)
 	errText       = NewLimitError("the message has more than %d MB of text: send the document as an attachment", maxText>>20)
 )
 

@@ -42,11 +42,13 @@ func HTML(s string) (Document, error) {
 	case page.tooDeep:
 		return Document{}, errNesting
 	}
-	return Document{Blocks: blocks, HiddenWords: page.hiddenWords}, nil
+	page.document.Blocks, page.document.HiddenWords = blocks, page.hiddenWords
+	return page.document, nil
 }
 
 // htmlPage holds what the converters of one document share.
 type htmlPage struct {
+	document  Document
 	sheet     *cascade.Sheet
 	textBytes int
 	tooDeep   bool
@@ -57,7 +59,7 @@ type htmlPage struct {
 
 // countHidden adds the words in n to the number of hidden words.
 func (p *htmlPage) countHidden(n *html.Node) {
-	if p.counted[n] || n.Type == html.ElementNode && undisplayed[n.Data] {
+	if p.counted[n] || n.Type == html.ElementNode && (undisplayed[n.Data] || embeddedElements[n.Data]) {
 		return
 	}
 	if p.counted[n] = true; n.Type == html.TextNode {
@@ -76,7 +78,7 @@ type element struct {
 }
 
 // undisplayed are the elements whose content is never text of the page.
-var undisplayed = setOf("head script style title noscript template svg iframe datalist rp noembed noframes")
+var undisplayed = setOf("head script style title noscript template datalist rp noembed noframes")
 
 // blockElements are the elements that start a new paragraph unless a style says otherwise.
 var blockElements = setOf(`p div h1 h2 h3 h4 h5 h6 li ul ol hr blockquote section article header footer main address center pre
@@ -202,9 +204,17 @@ func (w *htmlConverter) writeGenerated(e element, pseudoElement string) {
 
 // convertNode converts an element or a text node.
 func (w *htmlConverter) convertNode(e element) {
+	w.breakPage(e, "before")
+	defer w.breakPage(e, "after")
 	switch {
 	case e.Type == html.TextNode:
 		w.write(e.Data, e.style)
+	case embeddedElements[e.Data]:
+		w.convertEmbedded(e)
+	case e.Data == "sub" || e.Data == "tspan":
+		w.text.separateDigits()
+		w.convertContent(e)
+		w.text.separateDigits()
 	case e.Data == "br":
 		if w.gap = "\n"; strings.HasPrefix(e.style.WhiteSpace, "pre") {
 			w.write("\n", e.style)
@@ -317,7 +327,7 @@ func (w *htmlConverter) write(text string, style cascade.Style) {
 		w.separateIf(!style.IsTiny() || strings.ContainsFunc(text, unicode.IsSpace))
 		return
 	}
-	if text = htmlSpaces.Replace(StripInvisible(text)); text == "" {
+	if text = htmlSpaces.Replace(StripInvisible(mapSymbols(text, style.Font))); text == "" {
 		return
 	}
 	flags := setStyle(setStyle(0, doc.StyleBold, style.Bold), doc.StyleItalic, style.Italic)

@@ -120,6 +120,7 @@ func (l *layout) placeBlocks(blocks []Block, left, right, y float64, depth int) 
 			return placed, y
 		case p.exceeded != nil:
 			l.exceeded = p.exceeded
+		case p.section != nil:
 		case p.breaksPage:
 			if depth == 0 {
 				l.forced = append(l.forced, y)

@@ -28,33 +28,30 @@ func readODF(p *officePackage) (Document, error) {
 	styles, err := p.parsePart("styles.xml")
 	o := odfReader{styles: newODFStyles(styles, content), isSpreadsheet: body.First("spreadsheet") != nil, lists: map[string]*listCounter{}}
 	o.ground = odfPageBackground(styles, content)
-	var heads, feet []Block
-	for page := range styles.At("document-styles/master-styles/*") {
-		for _, part := range page.All("header", "footer") {
-			switch {
-			case part.Attr("display") == "false":
-			case part.Name == "header":
-				heads = o.appendBlocks(heads, part, odfContext{inMargin: true})
-			default:
-				feet = o.appendBlocks(feet, part, odfContext{inMargin: true})
-			}
-		}
+	o.pkg, o.controls = p, map[string]*markup.Node{}
+	o.framer.convert = func(n *markup.Node) []Block { return o.appendBlocks(nil, n, odfContext{inMargin: true}) }
+	for _, forms := range body.All("*/forms", "*/table/forms") {
+		o.collectControls(forms)
 	}
-	o.Blocks = o.appendBlocks(heads, body, odfContext{})
+	o.Blocks = o.appendBlocks(nil, body, odfContext{})
 	for _, note := range o.notes {
 		first := len(o.Blocks)
 		o.Blocks = o.appendBlocks(o.Blocks, note.First("note-body"), odfContext{})
 		markNote(o.Blocks[first:], note.Str("note-citation"))
 	}
-	if o.Blocks = append(o.Blocks, feet...); o.repeated.exceeded() {
+	framed, frameErr := o.framer.frame(o.Blocks, o.styles.newSection("", 0))
+	if o.Blocks = framed; o.repeated.exceeded() {
 		return Document{}, errExpansion
 	}
-	return o.Document, err
+	return o.Document, cmp.Or(err, frameErr)
 }
 
 // odfReader converts OpenDocument elements to blocks.
 type odfReader struct {
 	Document
+	pkg           *officePackage
+	framer        pageFramer
+	controls      map[string]*markup.Node // of forms, by ID
 	styles        *odfStyles
 	isSpreadsheet bool
 	ground        colour.Colour // behind the content that is being read
@@ -78,17 +75,18 @@ type odfContext struct {
 func (o *odfReader) appendBlocks(out []Block, n *markup.Node, in odfContext) []Block {
 	for k := range n.At("*") {
 		switch k.Name {
-		case "p", "h":
-			out = o.appendParagraph(out, k, in)
+		case "p", "h", "table":
+			out = o.appendPaged(out, k, in)
 		case "list":
 			out = o.appendList(out, k, in)
-		case "table":
-			out = o.appendTable(out, k, in)
 		case "tracked-changes", "sequence-decls", "forms", "calculation-settings", "annotation", "content-validations":
 		default:
-			if k.Name == "section" && (k.Attr("display") == "none" || isTrue(k.Attr("is-hidden"))) {
+			switch {
+			case k.Name == "section" && (k.Attr("display") == "none" || isTrue(k.Attr("is-hidden"))):
 				o.countHidden(k)
-			} else {
+			case odfShapes[k.Name]:
+				out = o.appendShape(out, k, in)
+			default:
 				out = o.appendBlocks(out, k, in)
 			}
 		}
@@ -174,23 +172,38 @@ func (o *odfReader) appendText(n *markup.Node, in odfContext, text *styledText, 
 			if spaces := min(max(k.Int("c"), 1), 200); o.repeated.add(spaces) {
 				write(strings.Repeat(" ", spaces))
 			}
-		case "text-box":
-			*boxes = o.appendBlocks(*boxes, k, odfContext{inCell: true})
+		case "page-number":
+			write(o.framer.pageNumber(k.Text))
+		case "control":
+			write(" " + o.formatControl(k) + " ")
 		case "note":
 			if !in.format.hidden {
 				text.writeNoteMark(k.Str("note-citation"), in.format.style)
 				o.notes = append(o.notes, k)
 			}
-		case "annotation", "title", "desc", "number":
+		case "annotation", "title", "desc", "number", "ruby-text", "script":
 		default:
-			inner := in
-			inner.format = in.format.with(o.styles.resolve("text", k.Attr("style-name"), 0).format)
-			inner.format.hidden = inner.format.hidden || k.Name == "hidden-text" && isTrue(k.Attr("is-hidden"))
-			if k.Name != "sheet-name" || !in.inMargin { // a placeholder
-				o.appendText(k, inner, text, boxes)
-			}
+			o.appendInline(k, in, text, boxes)
 		}
 		write(odfSpaces.Replace(k.Tail))
+	}
+}
+
+// appendInline is like appendText, for a span, a field or a drawing within a paragraph.
+func (o *odfReader) appendInline(n *markup.Node, in odfContext, text *styledText, boxes *[]Block) {
+	switch {
+	case n.Name == "placeholder", isTrue(n.Attr("showing-place-holder")), n.Name == "sheet-name" && in.inMargin:
+		text.separateDigits()
+	case n.First("object") != nil:
+		text.writeEquation(o.formatObject(n), in.format)
+	case odfShapes[n.Name]:
+		if *boxes = o.appendShape(*boxes, n, in); n.Attr("anchor-type") == "as-char" {
+			text.separateDigits()
+		}
+	default:
+		in.format = in.format.with(o.styles.resolve("text", n.Attr("style-name"), 0).format)
+		in.format.hidden = in.format.hidden || n.Name == "hidden-text" && isTrue(n.Attr("is-hidden"))
+		o.appendText(n, in, text, boxes)
 	}
 }
 
@@ -215,7 +228,7 @@ func (o *odfReader) appendTable(out []Block, n *markup.Node, in odfContext) []Bl
 	if isSheet && len(t.Rows) > 0 {
 		out = append(out, pageBreak(), sheetHeading(n.Attr("name")))
 	}
-	return append(out, t)
+	return o.appendBlocks(append(out, t), n.First("shapes"), odfContext{inCell: true})
 }
 
 // odfColumns is a range of columns with the same properties.

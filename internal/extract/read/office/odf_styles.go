@@ -15,6 +15,10 @@ type odfStyle struct {
 	format     textFormat
 	isTitle    bool
 	unnumbered bool // the style turns off the numbering of headings
+
+	master                  string // the master page that the paragraph or table begins
+	firstNumber             int    // see section
+	breakBefore, breakAfter string
 }
 
 type odfStyleName struct{ family, name string }
@@ -25,12 +29,19 @@ type odfStyles struct {
 	resolved map[odfStyleName]odfStyle
 	lists    map[string]odfListStyle
 	outline  odfListStyle // the numbering of headings
+
+	masters     map[string]*markup.Node // the master pages by name
+	firstMaster *markup.Node
 }
 
 // newODFStyles collects the styles in the XML parts of a file. A later part overrides an earlier one.
 func newODFStyles(parts ...*markup.Node) *odfStyles {
 	s := &odfStyles{declared: map[odfStyleName]*markup.Node{}, resolved: map[odfStyleName]odfStyle{}, lists: map[string]odfListStyle{}}
+	s.masters = map[string]*markup.Node{}
 	for _, part := range parts {
+		for n := range part.At("*/master-styles/master-page") {
+			s.masters[n.Attr("name")], s.firstMaster = n, cmp.Or(s.firstMaster, n)
+		}
 		for n := range part.At("*/styles|automatic-styles/*") {
 			switch n.Name {
 			case "style":
@@ -55,6 +66,13 @@ func (s *odfStyles) resolve(family, name string, depth int) odfStyle {
 	}
 	n := s.declared[key]
 	style = s.resolve(family, n.Attr("parent-style-name"), depth+1)
+	if n.HasAttr("master-page-name") {
+		style.master = n.Attr("master-page-name")
+	}
+	properties := n.First("paragraph-properties|table-properties")
+	style.firstNumber = properties.Int("page-number")
+	style.breakBefore = cmp.Or(properties.Attr("break-before"), style.breakBefore)
+	style.breakAfter = cmp.Or(properties.Attr("break-after"), style.breakAfter)
 	style.isTitle = style.isTitle || name == "Title"
 	if n.HasAttr("list-style-name") {
 		style.unnumbered = n.Attr("list-style-name") == ""
@@ -72,6 +90,7 @@ func (s *odfStyles) resolve(family, name string, depth int) odfStyle {
 
 // odfFormat returns the formatting in a text-properties element.
 func odfFormat(n *markup.Node) (f textFormat) {
+	f.font = cmp.Or(n.Attr("font-family"), strings.TrimSuffix(n.Attr("font-name"), "1")) // Symbol1 is a variant of Symbol
 	if weight := n.Attr("font-weight"); weight != "" {
 		f.set(doc.StyleBold, weight == "bold" || n.Int("font-weight") >= 600)
 	}

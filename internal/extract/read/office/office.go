@@ -17,10 +17,11 @@ const (
 	Odt              Format = "odt"
 	Ods              Format = "ods"
 	PowerPoint       Format = "PowerPoint presentation"
-	OpenSlides       Format = "OpenDocument presentation or drawing"
+	OpenSlides       Format = "presentation or drawing in OpenDocument format"
 	Apple            Format = "Pages, Numbers or Keynote document"
-	Book             Format = "e-book"
-	otherOffice      Format = "Office document"
+	Book             Format = "book in EPUB format"
+	binaryExcel      Format = "binary Excel workbook (.xlsb)"
+	otherOffice      Format = "document of an unsupported Office format"
 	mimetypeODF             = "application/vnd.oasis.opendocument."
 	maxMimetypeBytes        = 200
 )
@@ -42,6 +43,8 @@ func Recognise(z *zip.Reader) Format {
 			return Docx
 		case name == "xl/workbook.xml":
 			return Xlsx
+		case name == "xl/workbook.bin":
+			return binaryExcel
 		case strings.HasPrefix(name, "ppt/"):
 			return PowerPoint
 		case name == "mimetype":

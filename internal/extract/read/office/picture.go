@@ -36,6 +36,8 @@ type Picture struct {
 	IsBackdrop bool
 	// X, Y, Width and Height are the place on the page, in points.
 	X, Y, Width, Height float64
+
+	part string // of the package
 }
 
 // appendPicture appends the image in a part of p to out. width and height are its displayed size in points, or 0.
@@ -56,6 +58,7 @@ func (p *officePackage) findPicture(part string) Picture {
 	if !known && f != nil && f.UncompressedSize64 <= min(p.maxPartBytes, p.bytesLeft) {
 		p.bytesLeft -= f.UncompressedSize64
 		picture = measurePicture(f.Open)
+		picture.part = part
 		p.pictures[f] = picture
 	}
 	return picture

@@ -16,8 +16,12 @@ func Plain(s string) []Block {
 	s = strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\u00a0", " ")
 	var out []Block
 	for line := range strings.SplitSeq(s, "\n") {
-		line = strings.TrimRight(line, " \t\r")
-		out = append(out, Block{Text: expandTabs(line), Fixed: true, Size: fixedSize})
+		for i, piece := range strings.Split(line, "\f") {
+			if i > 0 {
+				out = append(out, pageBreak())
+			}
+			out = append(out, Block{Text: expandTabs(strings.TrimRight(piece, " \t\r")), Fixed: true, Size: fixedSize})
+		}
 	}
 	return out
 }

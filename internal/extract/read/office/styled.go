@@ -3,12 +3,12 @@ package office
 import (
 	"bytes"
 	"cmp"
-	"regexp"
 	"sort"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/recto-edge/recto/internal/extract/core/raised"
 	"github.com/recto-edge/recto/internal/extract/read/office/colour"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -83,6 +83,14 @@ type styledText struct {
 	styles []styledRange
 	hidden []byte // the invisible text that was left out
 	hasGap bool   // invisible text takes up space before the next text
+
+	endsNumber bool // see separateDigits
+}
+
+// separateDigits keeps a digit that is written next from joining the preceding digit.
+func (t *styledText) separateDigits() {
+	last, _ := utf8.DecodeLastRune(t.text)
+	t.endsNumber = unicode.IsDigit(last)
 }
 
 // write appends text in the given style.
@@ -90,6 +98,8 @@ func (t *styledText) write(text string, style doc.TextStyle) {
 	if text = StripInvisible(text); text == "" {
 		return
 	}
+	first, _ := utf8.DecodeRuneInString(text)
+	t.hasGap, t.endsNumber = t.hasGap || t.endsNumber && unicode.IsDigit(first), false
 	if t.hasGap && len(t.text) > 0 && t.text[len(t.text)-1] > ' ' && text[0] > ' ' {
 		t.text = append(t.text, ' ')
 	}
@@ -119,10 +129,10 @@ func (t *styledText) trimSpaces() {
 
 // writeNoteMark appends the mark that refers to a footnote or endnote.
 func (t *styledText) writeNoteMark(mark string, style doc.TextStyle) {
-	t.write(formatMark(mark), style|doc.StyleRaised)
+	t.write(raised.FormatMark(mark), style|doc.StyleRaised)
 }
 
-// paragraph returns b with the collected text, in which raised text is resolved by resolveRaised.
+// paragraph returns b with the collected text, in which raised text is resolved by raised.Resolve.
 func (t *styledText) paragraph(b Block) Block {
 	t.resolveDoubtful()
 	var out styledText
@@ -134,12 +144,12 @@ func (t *styledText) paragraph(b Block) Block {
 			from := r.from + strings.Index(part, core)
 			to := from + len(core)
 			out.write(text[r.from:from], 0)
-			before := text[max(0, from-raisedContext):from]
-			if spacedCents.MatchString(before + "\x00" + core) { // a space in the source does not separate cents from a price
+			before := text[max(0, from-raised.Context):from]
+			if raised.IsSpacedCents(before, core) { // a space in the source does not separate cents from a price
 				before = strings.TrimRight(before, " ")
 				out.trimSpaces()
 			}
-			resolved, isMark := resolveRaised(before, core, text[to:min(len(text), to+raisedContext)])
+			resolved, isMark := raised.Resolve(before, core, text[to:min(len(text), to+raised.Context)])
 			if !isMark {
 				style &^= doc.StyleRaised
 			}
@@ -152,90 +162,6 @@ func (t *styledText) paragraph(b Block) Block {
 	out.write(text[at:], 0)
 	b.Text, b.styles = string(out.text), out.styles
 	return b
-}
-
-const (
-	raisedContext = 40 // bytes before and after raised text that decide its meaning
-	maxMarkLength = 12 // characters; longer raised text is small print
-	currency      = `(?:\p{Sc}|\b[A-Z]{3}\b|\b(?:kr|zł|Kč|Fr)\.?)`
-)
-
-var (
-	// wholeAmount matches text that ends with a whole number. It captures what precedes the number, the number and
-	// any decimal separator.
-	wholeAmount = regexp.MustCompile(`^(|.*[\s(\p{Sc}]|.*` + currency + `)[-−]?(\d{1,3}(?:[.,'’]\d{2,3})*[.,'’]\d{3}|\d+)([.,]?)$`)
-	// raisedCents captures the decimal separator, the cents and the currency on either side of them.
-	raisedCents = regexp.MustCompile(`^([.,]?)(\p{Sc}?) ?(\d\d)( ?` + currency + `)?$`)
-	// spacedCents matches a price without decimals, a space, a NUL and two digits.
-	spacedCents = regexp.MustCompile(`\p{Sc} ?\d+(?:[.,'’]\d{3})*[.,]? +\x00[.,]?\d\d$`)
-	// raisedValue matches an amount, a date or an identifier.
-	raisedValue    = regexp.MustCompile(`^[^\s\[(]*\d[^\s,]{2,}\S+$`)
-	currencyBefore = regexp.MustCompile(currency + `[\s\x{a0}]*$`)
-	currencyAfter  = regexp.MustCompile(`^[\s\x{a0}]*` + currency)
-	onlySign       = regexp.MustCompile(`^(?:[%°]|` + currency + `)$`)
-	ordinalNumber  = regexp.MustCompile(`(?:^|[\s(])\d{1,3}$`)
-	lengthUnit     = regexp.MustCompile(`(?:^|\PL)(?:[mcdk]?m|ft|in|yd)$`)
-	superscripts   = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹")
-)
-
-// resolveRaised returns the plain text for raised text, given the text before and after it. isMark is true for a
-// footnote mark or an exponent, which is no part of the preceding word. Cents, currencies, units, ordinal endings and
-// small print are ordinary text.
-func resolveRaised(before, raised, after string) (text string, isMark bool) {
-	before = before[strings.LastIndexAny(before, "\n\t")+1:]
-	if cents, ok := joinCents(before, raised, after); ok {
-		return cents, false
-	}
-	letters, length := !strings.ContainsFunc(raised, func(r rune) bool { return !unicode.IsLetter(r) }), utf8.RuneCountInString(raised)
-	switch {
-	case onlySign.MatchString(raised), strings.TrimSpace(before+after) == "" && length > 2:
-		return raised, false
-	case letters && length <= 4 && (unicode.IsLetter(lastRune(before)) || length > 1 && ordinalNumber.MatchString(before)):
-		return raised, false
-	case (raised == "2" || raised == "3") && lengthUnit.MatchString(before):
-		return superscripts.Replace(raised), false
-	case length > maxMarkLength, unicode.IsSpace(lastRune(" "+before)) && raisedValue.MatchString(raised):
-		return " " + raised + " ", false
-	}
-	return formatMark(raised), true
-}
-
-// joinCents returns raised as the decimals of the amount with which before ends. ok is false if raised is not cents.
-func joinCents(before, raised, after string) (decimals string, ok bool) {
-	cents := raisedCents.FindStringSubmatch(raised)
-	if cents == nil {
-		return "", false
-	}
-	amount := wholeAmount.FindStringSubmatch(strings.ReplaceAll(before, "\u00a0", " "))
-	if amount == nil {
-		return "", false
-	}
-	hasCurrency := cents[2]+cents[4] != "" || currencyBefore.MatchString(amount[1]) || currencyAfter.MatchString(after)
-	standsAlone := strings.TrimSpace(amount[1]+after) == ""
-	if !hasCurrency && !standsAlone && amount[3]+cents[1] == "" && cents[3][0] != '0' {
-		return "", false
-	}
-	separator := cents[1]
-	switch {
-	case amount[3] != "":
-		separator = ""
-	case separator != "":
-	case strings.Contains(amount[2], "."):
-		separator = ","
-	default:
-		separator = "."
-	}
-	return separator + cents[3] + cents[2] + cents[4], true
-}
-
-// formatMark returns a footnote mark in a form that cannot be taken for a part of the preceding word.
-func formatMark(mark string) string {
-	if first, _ := utf8.DecodeRuneInString(mark); unicode.IsLetter(first) {
-		return "[" + mark + "]"
-	} else if first == '[' || first == '(' {
-		return mark
-	}
-	return superscripts.Replace(mark)
 }
 
 // setStyle returns styles with style added if on is true, and removed otherwise.

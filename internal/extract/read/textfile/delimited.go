@@ -33,7 +33,7 @@ func parseDelimited(text string) (best [][]string) {
 		r.Comma, r.FieldsPerRecord = delimiter, -1
 		rows, err := r.ReadAll()
 		if err != nil && !strings.ContainsAny(strings.TrimSpace(text)[:1], "{[") { // not JSON
-			rows = splitUnquoted(text, delimiter)
+			rows = splitLeniently(text, delimiter)
 		}
 		rows = slices.DeleteFunc(rows, func(row []string) bool { return emptyRow.MatchString(strings.Join(row, "")) })
 		if spaced := parseSpaced(text, delimiter); spaced != nil {
@@ -75,18 +75,28 @@ func parseSpaced(text string, delimiter rune) [][]string {
 	return rows
 }
 
-// splitUnquoted splits a file whose quotation marks are text, such as inch marks. It returns nil if a field begins
-// with one, because the field may then contain the delimiter.
-func splitUnquoted(text string, delimiter rune) (rows [][]string) {
-	for line := range strings.Lines(text) {
-		row := strings.Split(line, string(delimiter))
-		if delimiter != '\t' && slices.ContainsFunc(row, func(field string) bool { return strings.HasPrefix(field, `"`) }) {
-			return nil
+// splitLeniently splits a file that has quotation marks as text, such as inch marks. Only a field that is wholly
+// enclosed in quotation marks is quoted.
+func splitLeniently(text string, delimiter rune) (rows [][]string) {
+	ends := string(delimiter) + "\n"
+	var row []string
+	for text += "\n"; text != ""; {
+		end := strings.IndexAny(text, ends)
+		field := text[:end]
+		if quoted := quotedField.FindString(text); quoted != "" && strings.IndexByte(ends, text[len(quoted)]) >= 0 {
+			field, end = strings.ReplaceAll(quoted[1:len(quoted)-1], `""`, `"`), len(quoted)
+		} else if delimiter != '\t' && strings.HasPrefix(field, `"`) && strings.Count(field, `"`)%2 == 1 {
+			return nil // the field may contain the delimiter
 		}
-		rows = append(rows, row)
+		if row = append(row, field); text[end] == '\n' {
+			rows, row = append(rows, row), nil
+		}
+		text = text[end+1:]
 	}
 	return rows
 }
+
+var quotedField = regexp.MustCompile(`^"(?:[^"]|"")*"`)
 
 // isTable reports whether the delimiter separates the fields of most rows, rather than being punctuation, a decimal
 // separator or indentation. A few other rows, such as a title, are allowed.

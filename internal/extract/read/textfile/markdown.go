@@ -14,6 +14,7 @@ import (
 	"github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
+	"golang.org/x/net/html/atom"
 
 	"github.com/recto-edge/recto/internal/extract/read/office"
 	"github.com/recto-edge/recto/node/doc"
@@ -29,9 +30,23 @@ var (
 	itemNumber = regexp.MustCompile(`(\d+)[.)]\s+$`)
 )
 
-// isMarkdown reports whether text has a Markdown heading, table or bold text.
+// isMarkdown reports whether text has a Markdown heading, table, or bold text. People also type asterisks in plain
+// text, so bold text does not count if Markdown would drop or change something else.
 func isMarkdown(text string) bool {
-	return hasMarkdownStructure(text) || bold.MatchString(text[:min(len(text), sampleBytes)])
+	hasBold := bold.MatchString(text[:min(len(text), sampleBytes)])
+	return hasMarkdownStructure(text) || hasBold && !signOrPath.MatchString(text)
+}
+
+var (
+	// signOrPath matches a line that begins with a signed number, and a Windows path.
+	signOrPath = regexp.MustCompile(`(?m)^ *(?:\+ +\p{Sc}?\d|- +\p{Sc}?\d+[.,]\d)|\b[A-Z]:\\|\\\\\w`)
+	tagName    = regexp.MustCompile(`^<([A-Za-z][A-Za-z\d-]*)[ >]`)
+)
+
+// isBracketedText reports whether line begins with words in angle brackets that are no HTML tag.
+func isBracketedText(line []byte) bool {
+	m := tagName.FindSubmatch(line)
+	return m != nil && atom.Lookup(bytes.ToLower(m[1])) == 0
 }
 
 // hasMarkdownStructure reports whether text has a Markdown heading or table.
@@ -97,15 +112,18 @@ func isTooIntricate(source string) bool {
 }
 
 // literalMarks is an inline parser that keeps asterisks and tildes as text where they are no emphasis: between digits,
-// as in 10*20*30 and 5~10, and where they mask a number.
+// as in 10*20*30 and 5~10, and where they mask a number. It also keeps words in angle brackets.
 type literalMarks struct{}
 
 // Trigger implements parser.InlineParser.
-func (literalMarks) Trigger() []byte { return []byte("*~") }
+func (literalMarks) Trigger() []byte { return []byte("*~<") }
 
 // Parse implements parser.InlineParser.
 func (literalMarks) Parse(_ ast.Node, block text.Reader, _ parser.Context) ast.Node {
 	line, segment := block.PeekLine()
+	if line[0] == '<' && !isBracketedText(line) {
+		return nil
+	}
 	rest := bytes.TrimLeft(line, string(line[:1]))
 	length := len(line) - len(rest)
 	betweenDigits := unicode.IsDigit(block.PrecendingCharacter()) && len(rest) > 0 && unicode.IsDigit(rune(rest[0]))

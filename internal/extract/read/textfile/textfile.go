@@ -22,7 +22,7 @@ var ErrMalformedXML = errors.New("the XML is not well-formed")
 var (
 	// embeddedData matches the content of a data URL.
 	embeddedData = regexp.MustCompile(`;base64,[A-Za-z0-9+/=]{200,}`)
-	lineBreaks   = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\f", "\n", "\v", "\n", "\u2028", "\n", "\u2029", "\n", "\x1a", "")
+	lineBreaks   = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\v", "\n", "\u2028", "\n", "\u2029", "\n", "\x1a", "")
 	xmlStart     = regexp.MustCompile(`^\s*(<\?xml|<!DOCTYPE|(<!--([^-]|-[^-])*-->\s*)*<[\pL_][\pL\d_.:-]*[\s/>])`)
 	htmlDocument = regexp.MustCompile(`(?i)<(!doctype html|html[\s>])`)
 )
@@ -31,9 +31,12 @@ var (
 // error matches office.ErrLarge or ErrMalformedXML.
 func Read(text string, isHTML bool) (office.Document, error) {
 	text = lineBreaks.Replace(text)
+	withImages := text
 	if strings.Contains(text, ";base64,") {
 		text = embeddedData.ReplaceAllString(text, ";base64,…")
 	}
+	paged := text
+	text = strings.ReplaceAll(text, "\f", "\n")
 	isHTML = isHTML && strings.HasPrefix(strings.TrimSpace(text), "<")
 	if !isHTML && xmlStart.MatchString(text[:min(len(text), 4096)]) {
 		blocks, err := xmlBlocks(text)
@@ -42,7 +45,7 @@ func Read(text string, isHTML bool) (office.Document, error) {
 		}
 	}
 	if isHTML && (htmlDocument.MatchString(text) || !isMarkdown(text)) {
-		return office.HTML(text)
+		return office.HTML(withImages)
 	}
 	if len(text) > maxText {
 		return office.Document{}, office.ErrTextSize
@@ -55,5 +58,5 @@ func Read(text string, isHTML bool) (office.Document, error) {
 	if isMarkdown(text) {
 		return readMarkdown(text)
 	}
-	return office.Document{Blocks: office.Plain(text)}, nil
+	return office.Document{Blocks: office.Plain(paged)}, nil
 }

@@ -22,6 +22,8 @@ type Style struct {
 	Bold, Italic, Raised, Struck bool
 	// WhiteSpace and ListStyle are the inherited values of white-space and list-style-type, or "".
 	WhiteSpace, ListStyle string
+	// Font is the first of the inherited font families, or "".
+	Font string
 
 	invisible, tiny bool
 	ink, ground     colour.Colour // of the text and of its background
@@ -30,6 +32,9 @@ type Style struct {
 
 // HidesText reports whether the element's own text cannot be seen, although that of a descendant may be.
 func (s Style) HidesText() bool { return s.invisible || s.tiny || s.Contrast() == colour.Invisible }
+
+// IsInvisible reports whether the property visibility hides the element.
+func (s Style) IsInvisible() bool { return s.invisible }
 
 // IsTiny reports whether the element's text is too small to be seen or to take up space.
 func (s Style) IsTiny() bool { return s.tiny }
@@ -86,6 +91,8 @@ func (s *Sheet) Compute(n *html.Node, parent Style) Style {
 	} else if n.Data == "ol" || n.Data == "ul" {
 		style.ListStyle = ""
 	}
+	face, _ := Attribute(n, "face")
+	style.Font, _, _ = strings.Cut(inherit(cmp.Or(style.declared["font-family"], face), style.Font), ",")
 	style.WhiteSpace = inherit(style.declared["white-space"], style.WhiteSpace)
 	style.ListStyle = inherit(style.declared["list-style-type"], style.ListStyle)
 	return style
@@ -196,6 +203,7 @@ func isReduced(size string) bool {
 // relevant lists the properties that Style uses, and their shorthands.
 var relevant = strings.Fields(`display visibility opacity animation overflow clip position left top text-indent float
 	color background background-color background-image text-shadow margin-top
+	font-family break-before break-after page-break-before page-break-after
 	width min-width max-width height max-height margin margin-left margin-right padding padding-left padding-right
 	font font-size font-weight font-style text-decoration text-decoration-line vertical-align white-space content list-style list-style-type
 	flex flex-basis flex-grow flex-direction flex-wrap flex-flow justify-content gap column-gap grid-template-columns grid-auto-flow grid-column`)
