@@ -102,6 +102,8 @@ type Result struct {
 	Empty []string `json:"empty,omitempty"`
 	// NeedsModel names the fields of an imported type that its learned layout cannot read yet, so that a model was asked.
 	NeedsModel []string `json:"needs_model,omitempty"`
+	// Layout is set for a user's type if a model or a learned layout has read the document.
+	Layout *LayoutUse `json:"layout,omitempty"`
 	// Agreement is set if an independent language model agrees with all required values.
 	Agreement *Agreement `json:"agreement,omitempty"`
 	// Supplier is who sent the document, where the site knows them; nil otherwise.

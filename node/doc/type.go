@@ -28,6 +28,8 @@ type Type struct {
 	Schema json.RawMessage `json:"json_schema,omitempty"`
 	// OnRequest excludes the type from detection. A document gets it only if its sender or a reviewer chooses it.
 	OnRequest bool `json:"on_request,omitempty"`
+	// AlwaysAsk sends every document of a user's type to the language model, even if its layout is learned.
+	AlwaysAsk bool `json:"always_ask,omitempty"`
 }
 
 // FieldSpec is one field of a type.
@@ -156,8 +158,9 @@ func (t Type) Meant(label string) (FieldSpec, bool) {
 }
 
 // Revision is the digest of the definition: it changes when anything in it
-// does, and is part of the cache key.
+// does, and is part of the cache key. It ignores AlwaysAsk, so that changing that setting keeps what was learned.
 func (t Type) Revision() string {
+	t.AlwaysAsk = false
 	b, err := json.Marshal(t)
 	if err != nil {
 		panic("doc: type does not marshal: " + err.Error()) // plain strings and slices always do

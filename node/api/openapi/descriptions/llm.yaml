@@ -257,6 +257,21 @@ schemas:
       score: Uncalibrated agreement with local extraction, from 0 to 1.
       read: The locally extracted value, if the LLM's value replaced it.
       confirmed: True if the model, as an independent second reader, confirmed the locally extracted value.
+  doc.LayoutUse:
+    description: What the learned layouts of a user's type contributed to a result.
+    properties:
+      id: ID of the oldest document that had taught the layout. Absent if the layout was unknown.
+      examples: Number of answered or reviewed documents with which the document was aligned.
+      outcome: One of read_alone, audit_agreed, audit_disagreed, sent, sent_in_part and uncertain. The last means that the layout had a doubt, and no LLM has answered.
+      reasons: Why the layout did not read the document alone. Absent after an audit.
+      differing: Names of the fields for which the LLM's answer in an audit differs from the layout's reading.
+  doc.LayoutReason:
+    description: One reason why a learned layout did not read a document alone.
+    properties:
+      code: Code of the reason, such as few_examples or heading_changed.
+      field: Name of the field. Absent if the reason concerns the whole document.
+      column: Name of the table column, if the reason concerns one.
+      quote: The text of the document that is in question.
   doc.Agreement:
     description: The agreement of local extraction and an independent LLM on all required values. It teaches the supplier's template.
     properties:

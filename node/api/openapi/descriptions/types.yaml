@@ -38,6 +38,7 @@ schemas:
       needed: "Names of the fields that must be accepted for automatic approval. Default: all fields."
       checks: Cross-checks between fields, such as net+tax=gross.
       on_request: If true, the type is never detected. A document gets it only if its sender or a reviewer chooses it.
+      always_ask: If true, every document of a user's type is sent to the LLM, even if its layout is learned.
       open_keys: If true, key-value pairs that match no field are reported too.
       two_people_from: Total from which two people must approve a document, as a decimal such as 5000. Applies to every currency that two_people_from_by_currency does not list.
       two_people_from_by_currency: Totals from which two people must approve a document, as decimals by ISO 4217 currency code. If two_people_from is empty, a document in any other currency always needs two approvals.
