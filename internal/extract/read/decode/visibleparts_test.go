@@ -96,6 +96,9 @@ func TestVisiblePartsAreReadOrReported(t *testing.T) {
 		"<scan>":      picture(500, img),
 		"A !an image": picture(200, img[:60]),
 
+		"Label": wordFile(`<p><sdt><sdtPr><temporary/><showingPlcHdr/></sdtPr><sdtContent>[Label]</sdtContent></sdt>
+			<sdt><sdtPr><temporary/><showingPlcHdr/></sdtPr><sdtContent>[&#91;Type here&#93;]</sdtContent></sdt></p>`),
+
 		"A New @DRAFT | B New @DRAFT": writerFile(`<p>A<placeholder>Name</placeholder></p><p style-name="B">B</p>`, masters),
 		"1 2 !an embedded object":     writerFile(`<p>1<frame anchor-type="as-char"><object-ole/></frame>2</p>`, ""),
 
@@ -112,6 +115,14 @@ func TestVisiblePartsAreReadOrReported(t *testing.T) {
 	}
 }
 
+// The font of this watermark measures one point, and its shape enlarges the text.
+func TestWatermarkOfLibreOffice(t *testing.T) {
+	t.Parallel()
+	if got := describePages(t, []byte(readOfficeFixture(t, "watermark.odt"))); !strings.HasSuffix(got, " @CANCELLED") {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestOfficeRefusalsNameTheFormat(t *testing.T) {
 	t.Parallel()
 	for want, file := range map[string][]byte{
@@ -124,5 +135,13 @@ func TestOfficeRefusalsNameTheFormat(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "Recto reads") {
 			t.Errorf("got %v, want %q", err, want)
 		}
+	}
+}
+
+func TestSpacedCSVWithAnInchMark(t *testing.T) {
+	t.Parallel()
+	pages, _ := statedPages(t, "Item, Name, Count\nA1, \"Bolt, zinc\", 4\nA2, Pipe 3\" long, 2\n")
+	if got := outlineOf(pages); !strings.Contains(got, "A1|Bolt, zinc|4") || !strings.Contains(got, `A2|Pipe 3" long|2`) {
+		t.Errorf("got\n%s", got)
 	}
 }

@@ -46,7 +46,9 @@ func isPlaceholder(n *markup.Node) bool {
 		return false
 	}
 	isLabel := isOn(properties.First("temporary")) || properties.First("appearance").Attr("val") == "hidden"
-	return !isLabel || findDescendant(n.First("sdtContent"), "rStyle").Attr("val") == "PlaceholderText"
+	content := n.First("sdtContent")
+	isBracketed := strings.HasPrefix(findDescendant(content, "t").Value(), "[")
+	return !isLabel || isBracketed || findDescendant(content, "rStyle").Attr("val") == "PlaceholderText"
 }
 
 // clearPlaceholderCells removes the paragraphs of the cells of a row that display a prompt.

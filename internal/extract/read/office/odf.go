@@ -69,6 +69,8 @@ type odfContext struct {
 	list     string // the name of the list's style
 	depth    int    // number of enclosing lists
 	counter  *listCounter
+
+	inFontwork bool // the text has the size and the colour of its shape
 }
 
 // appendBlocks converts the paragraphs and tables in n to blocks and appends them to out.
@@ -160,6 +162,9 @@ func (o *odfReader) appendList(out []Block, n *markup.Node, in odfContext) []Blo
 
 // appendText writes the text of the OpenDocument element n to text and appends its text boxes to boxes.
 func (o *odfReader) appendText(n *markup.Node, in odfContext, text *styledText, boxes *[]Block) {
+	if in.inFontwork {
+		in.format = textFormat{}
+	}
 	write := func(s string) { text.writeFormatted(s, in.format) }
 	write(odfSpaces.Replace(n.Text))
 	for _, k := range n.Kids {

@@ -47,8 +47,9 @@ func (o *odfReader) appendShape(out []Block, n *markup.Node, in odfContext) []Bl
 		p.Turns, p.IsBackdrop = quarterTurns(odfDegrees(n)), in.inMargin
 		out = o.appendMeasured(out, p, parsePoints(n.Attr("width")), parsePoints(n.Attr("height")))
 	}
-	isWatermark := isSlanted(odfDegrees(n)) || in.inMargin && isTrue(n.First("enhanced-geometry").Attr("text-path"))
-	return o.appendShapeText(out, o.appendBlocks(nil, n, odfContext{inCell: true, inMargin: in.inMargin}), isWatermark)
+	in = odfContext{inCell: true, inMargin: in.inMargin, inFontwork: isTrue(n.First("enhanced-geometry").Attr("text-path"))}
+	isWatermark := isSlanted(odfDegrees(n)) || in.inMargin && in.inFontwork
+	return o.appendShapeText(out, o.appendBlocks(nil, n, in), isWatermark)
 }
 
 // formatObject returns the equation in a frame. It records any other object as omitted.

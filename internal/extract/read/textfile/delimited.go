@@ -67,7 +67,7 @@ func parseSpaced(text string, delimiter rune) [][]string {
 		return nil
 	}
 	r := csv.NewReader(strings.NewReader(text))
-	r.Comma, r.TrimLeadingSpace = delimiter, true
+	r.Comma, r.TrimLeadingSpace, r.LazyQuotes = delimiter, true, !strings.ContainsAny(text, "{[") // not for JSON
 	rows, err := r.ReadAll()
 	if err != nil || len(rows) < least || len(rows[0]) < least || strings.Count(text, string(delimiter)+" ") < len(rows)*(len(rows[0])-1) {
 		return nil
