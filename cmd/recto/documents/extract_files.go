@@ -201,7 +201,7 @@ func (c *converter) convert(ctx context.Context, o reader.FileOptions, files []s
 			return c.s.Report(cli.Result{"file": r.File, "error": r.Error}, "")
 		}
 		for _, warning := range r.AllWarnings() {
-			if strings.Contains(r.SavedNote, warning.Text) {
+			if r.Saved != "" && warning.Code == doc.WarnPartOmitted { // SavedNote names it
 				continue
 			}
 			if hold := warning.Code.Hold(); hold == doc.HoldIncomplete || hold == doc.HoldUnreliablePage {
