@@ -22,13 +22,14 @@ func captionOf(box *token) []*token {
 	for from > 0 && !own[from-1].isTick() && !own[from-1].endsLabel() {
 		from--
 	}
-	cells, i := box.cell.row.cells, box.cell.index
+	cells, i := box.cell.line.cells, box.cell.index
 	switch followsCaption := own[len(own)-1].isTick() && from < at; {
 	case followsCaption:
 		return own[from:at]
 	case to > at+1:
 		return own[at+1 : to]
-	case i+1 < len(cells) && !cells[i+1].tokens[0].isTick() && (i == 0 || cells[i+1].X0-box.X1 < box.X0-cells[i-1].X1):
+	case i+1 < len(cells) && !cells[i+1].tokens[0].isTick() &&
+		(i == 0 || cells[i+1].left-box.right < box.left-cells[i-1].right):
 		return cells[i+1].tokens
 	case at > 0:
 		return own[:at]
@@ -38,37 +39,16 @@ func captionOf(box *token) []*token {
 	return nil
 }
 
-// nameOf identifies a box by its caption and by the first word of its row.
-func nameOf(box *token) hash {
-	name := withinCell
-	if i := slices.IndexFunc(box.cell.row.tokens, (*token).isWord); i >= 0 {
-		name = name.add(box.cell.row.tokens[i].key)
-	}
-	for _, t := range captionOf(box) {
-		if t.isWord() {
-			name = name.add(t.key)
-		}
-	}
-	return name
-}
-
-// boxesNamed returns the boxes with the given name.
-func (p *page) boxesNamed(name hash) (boxes []*token) {
-	for _, t := range p.tokens {
-		if t.isTick() && nameOf(t) == name {
-			boxes = append(boxes, t)
-		}
-	}
-	return boxes
-}
-
 // groupOf returns the boxes that form a group of the given kind with box, in reading order.
-func (p *page) groupOf(box *token, kind relation) []*token {
+func groupOf(box *token, kind flow) []*token {
+	if !box.isTick() {
+		return nil
+	}
 	group := []*token{box}
 	for kind != singleBox {
-		if before := p.nextBox(group[0], kind, -1); before != nil {
+		if before := nextBox(group[0], kind, -1); before != nil {
 			group = slices.Insert(group, 0, before)
-		} else if after := p.nextBox(group[len(group)-1], kind, 1); after != nil {
+		} else if after := nextBox(last(group), kind, 1); after != nil {
 			group = append(group, after)
 		} else {
 			break
@@ -78,157 +58,67 @@ func (p *page) groupOf(box *token, kind relation) []*token {
 }
 
 // nextBox returns the adjacent box of a row or a column, or nil. A label ends a row of boxes.
-func (p *page) nextBox(box *token, kind relation, direction int) *token {
-	r := box.cell.row
-	for i := box.index + direction; i >= 0 && i < len(p.tokens); i += direction {
-		t := p.tokens[i]
-		switch lines := value.Abs(t.cell.row.index - r.index); {
-		case kind == rowOfBoxes && (lines > 0 || t.endsLabel() || value.Abs(t.cell.index-box.cell.index) > 1), lines > 1:
+func nextBox(box *token, kind flow, direction int) *token {
+	l := box.line()
+	for i := box.index + direction; i >= 0 && i < len(l.text.tokens); i += direction {
+		t := l.text.tokens[i]
+		lines := value.Abs(t.line().index - l.index)
+		leavesRow := lines > 0 || t.endsLabel() || value.Abs(t.cell.index-box.cell.index) > 1
+		isInColumn := lines == 1 && t.overlap(box.span) > 0 && value.Abs(t.line().y-l.y) < 3*l.height
+		switch {
+		case kind == rowOfBoxes && leavesRow, lines > 1:
 			return nil
-		case t.isTick() && (kind == rowOfBoxes || lines == 1 && t.isAligned(box.rect) && value.Abs(t.Y-box.Y) < 3*r.height):
+		case t.isTick() && (kind == rowOfBoxes || isInColumn):
 			return t
 		}
 	}
 	return nil
 }
 
-// readGroup returns the text of a group of boxes, which is "" if none is ticked, and the words that show it.
-func readGroup(group []*token, kind relation) (text string, shown []*token) {
-	var captions []string
-	for _, box := range group {
-		if kind == singleBox {
-			return box.Text, group
-		}
-		if box.Text == ticks.On {
-			captions, shown = append(captions, textOf(captionOf(box), "")), append(append(shown, box), captionOf(box)...)
-		}
-	}
-	return strings.Join(captions, ", "), shown
+func tickedIn(group []*token) []*token {
+	return filter(group, func(box *token) bool { return box.text == ticks.On })
 }
 
-// resolveGroup returns the boxes at the anchor a, or nil.
-func (p *page) resolveGroup(a anchor) []*token {
-	if boxes := p.boxesNamed(a.Label); a.Nth < len(boxes) {
-		if group := p.groupOf(boxes[a.Nth], a.Relation); len(group) == a.Steps && group[0] == boxes[a.Nth] {
-			return group
-		}
+// tickedCaptions returns the captions of the ticked boxes of a group.
+func tickedCaptions(group []*token) (captions []string) {
+	for _, box := range tickedIn(group) {
+		captions = append(captions, textOf(captionOf(box)))
 	}
-	return nil
+	return captions
 }
 
-// findTicked returns the groups of boxes that a passage may cite for the value want.
-func (l *learner) findTicked(spec doc.FieldSpec, want string, passage []*token) (found []match) {
-	isCited := func(box *token) bool {
-		return slices.Contains(passage, box) || slices.ContainsFunc(captionOf(box), func(t *token) bool { return slices.Contains(passage, t) })
-	}
-	cited := value.Squash(textOf(passage, "")) // the passage may have been located at equal words elsewhere
-	for _, box := range l.tokens {
-		if !box.isTick() || l.inTable[box.index] {
+// locateBoxes returns the groups of boxes that stand for the value want: those that the passage cites, and those whose
+// ticked captions spell the value.
+func (p *page) locateBoxes(spec doc.FieldSpec, want string, passage []*token) (places []*place) {
+	cited := value.Squash(textOf(passage)) // the passage may have been located at equal words elsewhere
+	isInPassage := func(t *token) bool { return slices.Contains(passage, t) }
+	for _, box := range filter(p.tokens, (*token).isTick) {
+		at := boxPlace(spec, box, want)
+		if at == nil || slices.ContainsFunc(places, func(o *place) bool { return o.start() == at.start() }) {
 			continue
 		}
-		if isCited(box) || cited != "" && value.Squash(textOf(captionOf(box), "")) == cited || len(passage) == 1 && passage[0].Text == box.Text {
-			found = addGroups(found, l.matchGroups(spec, want, box))
+		caption := captionOf(box)
+		isCited := isInPassage(box) || slices.ContainsFunc(caption, isInPassage) ||
+			cited != "" && value.Squash(textOf(caption)) == cited
+		isSpelled := spells(spec, strings.Join(optionTexts(at.tokens), " "), want)
+		if isCited && (hasOptions(spec) || spec.Repeated) || isSpelled && (cited == "" || spec.Type != doc.YesNo) {
+			places = append(places, at)
 		}
 	}
-	return found
+	return places
 }
 
-// matchGroups returns the group in which box stands for the value want, if there is one.
-func (l *learner) matchGroups(spec doc.FieldSpec, want string, box *token) []match {
-	kinds := []relation{rowOfBoxes, columnOfBoxes}
-	if spec.Type == doc.YesNo && !l.isPair(box) {
-		kinds = []relation{singleBox}
-	} else if spec.Type == doc.YesNo {
-		kinds = kinds[:1]
+// boxPlace returns the group in which box may stand for a value, or nil.
+func boxPlace(spec doc.FieldSpec, box *token, want string) *place {
+	kinds := []flow{rowOfBoxes, columnOfBoxes}
+	isPair := len(groupOf(box, rowOfBoxes)) == 2 && truthOf(textOf(captionOf(box))) != ""
+	if spec.Type == doc.YesNo && !isPair {
+		kinds = []flow{singleBox}
 	}
 	for _, kind := range kinds {
-		group := l.groupOf(box, kind)
-		if kind != singleBox && (len(group) == 1 || box.Text != ticks.On) {
-			continue
+		if group := groupOf(box, kind); kind == singleBox || len(group) > 1 && box.text == ticks.On {
+			return &place{mode: asOption, tokens: group, value: want, extents: []extent{{flow: kind}}}
 		}
-		text, _ := readGroup(group, kind)
-		return []match{l.newGroupMatch(group, kind, newOption(spec, text, want))}
 	}
 	return nil
-}
-
-func (l *learner) newGroupMatch(group []*token, kind relation, options ...option) match {
-	m, name := match{occurrence{format: format{Conversions: lookup}, Extents: []extent{{}}, Options: options}, group}, nameOf(group[0])
-	m.Anchors = []placedAnchor{{anchor: anchor{Relation: kind, Label: name, Nth: slices.Index(l.boxesNamed(name), group[0]), Steps: len(group)}}}
-	return m
-}
-
-// findCaptions returns the groups whose ticked boxes are the values of fields, in the same order. Each value is its
-// box's caption, or is located there.
-func (l *learner) findCaptions(spec doc.FieldSpec, fields []doc.Field) (found []match) {
-	for _, box := range l.tokens {
-		if box.Text != ticks.On || l.inTable[box.index] {
-			continue
-		}
-		for _, kind := range []relation{rowOfBoxes, columnOfBoxes} {
-			group := l.groupOf(box, kind)
-			if options := l.pairCaptions(spec, tickedIn(group), fields); len(group) > 1 && options != nil {
-				found = addGroups(found, []match{l.newGroupMatch(group, kind, options...)})
-				break
-			}
-		}
-	}
-	return found
-}
-
-// pairCaptions returns the option of each box, or nil unless the boxes stand for the values of fields.
-func (l *learner) pairCaptions(spec doc.FieldSpec, boxes []*token, fields []doc.Field) (options []option) {
-	if len(boxes) != len(fields) {
-		return nil
-	}
-	for i, box := range boxes {
-		caption := captionOf(box)
-		o := newOption(spec, textOf(caption, ""), fields[i].Value)
-		if len(caption) == 0 || !o.Evident && !(spec.Repeated && slices.Contains(l.tokensAt(fields[i]), caption[0])) {
-			return nil
-		}
-		options = append(options, o)
-	}
-	return options
-}
-
-func tickedIn(group []*token) []*token {
-	return slices.DeleteFunc(slices.Clone(group), func(box *token) bool { return box.Text != ticks.On })
-}
-
-// convertGroup returns the vote of the rule for its group of boxes, which is nil if the document lacks the group.
-func (r *rule) convertGroup(spec doc.FieldSpec, group []*token) vote {
-	text, shown := readGroup(group, r.Relation)
-	if text == "" {
-		return vote{isUnreadable: group == nil}
-	}
-	v := r.convert(spec, shown, text)
-	if spec.Repeated {
-		var values []string
-		v = vote{tokens: shown, witnesses: r.witnesses}
-		for _, box := range tickedIn(group) {
-			item := r.convert(spec, shown, textOf(captionOf(box), ""))
-			values, v.isUnreadable, v.isDerived = append(values, item.value), v.isUnreadable || item.isUnreadable, v.isDerived || item.isDerived
-			v.witnesses = v.witnesses[:min(len(v.witnesses), len(item.witnesses))]
-		}
-		v.value = strings.Join(values, "\n")
-	}
-	v.used = group
-	return v
-}
-
-// isPair reports whether box is one of two boxes for yes and no.
-func (p *page) isPair(box *token) bool {
-	group := p.groupOf(box, rowOfBoxes)
-	return len(group) == 2 && truthOf(textOf(captionOf(box), "")) != ""
-}
-
-// addGroups adds the matches that found lacks.
-func addGroups(found, added []match) []match {
-	for _, m := range added {
-		if !slices.ContainsFunc(found, func(o match) bool { return slices.Equal(o.Anchors, m.Anchors) }) {
-			found = append(found, m)
-		}
-	}
-	return found
 }

@@ -1,71 +1,84 @@
 package induction
 
-import "slices"
+import (
+	"slices"
 
-// This file lets a reviewer's correction outrank the model's answers.
+	"github.com/recto-edge/recto/node/doc"
+)
 
-// correction is the state of a rule that comes from a corrected value, and that other examples contradict.
-type correction struct {
-	option hash // the corrected option, or 0 if the correction applies to every text
-	// isRepeated means that a second document has been given the reviewer's value. One correction may concern only its own.
-	isRepeated bool
-}
+// This file lets a reviewer's answer outrank a model's.
 
-// correctedRules returns the rules of the latest correction among the observations, which are ordered newest first. It
-// returns nil if the usual rules apply: nothing contradicts the correction, no rule explains it, or a later review reverts it.
-func correctedRules(all []observation) (rules []*rule) {
-	c := slices.IndexFunc(all, func(o observation) bool { return o.Corrected })
-	if c < 0 {
-		return nil
+// readField reads a field of any kind, with all samples counting alike.
+func readField(p *page, spec doc.FieldSpec, samples []*sample) finding {
+	readers := []func(*page, doc.FieldSpec, []*sample) finding{readSingle, readTable, readLeaves}
+	switch {
+	case len(samples) == 0:
+		return finding{result: result{reason: ReasonFewExamples}}
+	case count(samples, (*sample).isAbsent) == len(samples):
+		return readUnprinted(spec, samples)
+	case spec.Structured:
+		readers = readers[2:]
+	case spec.Type == doc.Table:
+		readers = readers[1:]
+	case !spec.Repeated || slices.ContainsFunc(samples, (*sample).isTicked):
+		readers = readers[:1]
 	}
-	for k, at := range all[c].Occurrences {
-		for _, a := range at.Anchors {
-			isCited := func(o observation) bool { _, _, ok := o.find(a.anchor); return ok && !o.Uncited }
-			r := newRule(all, c, k, a.anchor)
-			if r.correction = new(correction); len(at.Options) > 0 {
-				r.correction.option = at.Options[0].Text
-			}
-			if !slices.ContainsFunc(all, isCited) {
-				continue
-			}
-			switch stands, overrules := r.testCorrection(all, c, placed{at.rect, a.Distance}); {
-			case stands && !overrules && r.rank < otherLabelPenalty:
-				return nil
-			case stands && overrules:
-				rules = append(rules, r)
-			}
+	out := readers[0](p, spec, samples)
+	for _, read := range readers[1:] {
+		// A reader that explains the examples has the last word, so that no other overrides its doubt.
+		if out.reason == "" || 3*len(out.supporters) > 2*len(samples) {
+			break
+		}
+		if other := read(p, spec, samples); other.isPlausible() || len(other.supporters) > len(out.supporters) && len(other.rows) > 0 {
+			out = other
 		}
 	}
-	return rules
+	return out
 }
 
-// testCorrection is like test for a rule from the correction all[c]. It leaves out the observations that contradict the
-// rule, and reports whether there are any. The rule stands unless one of them is a later review.
-func (r *rule) testCorrection(all []observation, c int, usual placed) (stands, overrules bool) {
-	r.test(all[c:c+1], usual)
-	for i, o := range all {
-		if i == c {
-			continue
-		}
-		trial := *r
-		switch trial.test(all[i:i+1], usual); {
-		case trial.hasFailed && i < c && o.example.Reviewed:
-			return false, true
-		case trial.hasFailed:
-			overrules = true
-			continue
-		case len(trial.supporters) > len(r.supporters) && (i < c || o.Corrected):
-			options := trial.options[len(trial.options)-1]
-			r.correction.isRepeated = r.correction.isRepeated || len(options) == 0 || options[0].Text == r.correction.option
-		}
-		*r = trial
+func (s *sample) isTicked() bool { return s.isPrinted() && s.places[0].start().isTick() }
+
+// matches reports whether f is the answer of s.
+func (f *finding) matches(spec doc.FieldSpec, s *sample) bool {
+	if len(f.rows) == 0 {
+		return f.value == s.answer.Value && len(s.answer.Rows) == 0
 	}
-	return true, overrules
+	rows := mapLeaves(spec, s.answer, func(_ doc.FieldSpec, v string) result { return result{value: v} })
+	return slices.EqualFunc(f.rows, rows, func(a, b []result) bool { return slices.EqualFunc(a, b, hasSameValue) })
 }
 
-// mark records in v, the vote for a printed text, whether the correction decides it. c may be nil.
-func (c *correction) mark(v *vote, text string) {
-	if v.isCorrected = c != nil && (c.option == 0 || c.option == keyOf(text)); v.isCorrected && !c.isRepeated {
-		v.isNew, v.witnesses = true, nil
+func (f *finding) hasValue() bool { return f.value != "" || len(f.rows) > 0 }
+
+// readReviewed is like readField. If a reviewer has corrected what the other samples read, only the reviews that agree
+// with that correction count. One correction may concern only its own document, so it gives no more than a proposal.
+func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
+	usual := readField(p, spec, samples)
+	var correction *sample
+	for _, s := range samples {
+		isLearnable := s.isPrinted() || s.isAbsent() || spec.Type == doc.Table || spec.Repeated || spec.Structured
+		if s.answer.Corrected && isLearnable && (correction == nil || s.isNewerThan(correction)) {
+			correction = s
+		}
 	}
+	if correction == nil || usual.isCorrected || len(usual.supporters) == len(samples) {
+		return usual
+	}
+	reproduces := func(from []*sample, s *sample) bool { f := readField(s.page, spec, from); return f.matches(spec, s) }
+	others := filter(samples, func(s *sample) bool { return !s.answer.Corrected && (!s.Reviewed || correction.isNewerThan(s)) })
+	own := []*sample{correction}
+	if len(others) == 0 || reproduces(others, correction) || !reproduces(own, correction) {
+		return usual
+	}
+	trusted := filter(samples, func(s *sample) bool {
+		return s == correction || s.Reviewed && (s.isNewerThan(correction) || s.answer.Corrected && reproduces(own, s))
+	})
+	out := readField(p, spec, trusted)
+	switch {
+	case out.isPlausible():
+		out.isCorrected = true
+		return out
+	case out.reason != ReasonContradicted && out.hasValue() && (out.value != usual.value || len(out.rows) > 0):
+		usual.doubtIf(true, ReasonContradicted)
+	}
+	return usual
 }

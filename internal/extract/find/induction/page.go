@@ -2,311 +2,278 @@ package induction
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
-	"unicode"
+	"sync"
 
-	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
-	"github.com/recto-edge/recto/node/doc"
 )
 
-// hash is a digest of text.
+// hash is a digest of text and positions.
 type hash uint32
 
-// add returns the FNV-1a digest of h followed by the word s.
-func (h hash) add(s string) hash {
-	const prime = 16777619
+func hashOf(s string) hash {
+	h := hash(2166136261) // FNV-1a
 	for i := range len(s) {
-		h = (h ^ hash(s[i])) * prime
+		h = (h ^ hash(s[i])) * 16777619
 	}
-	return (h ^ ' ') * prime
+	return h
 }
 
-// The digests of no text, within a cell and at its start.
+// mix returns the digest of h followed by parts.
+func (h hash) mix(parts ...hash) hash {
+	for _, part := range parts {
+		h = (h*31 + 0x9e3779b9 ^ part) * 0x85ebca6b
+		h ^= h >> 15
+	}
+	return h
+}
+
+// with is like mix for numbers.
+func (h hash) with(numbers ...int) hash {
+	for _, n := range numbers {
+		h = h.mix(hash(n))
+	}
+	return h
+}
+
+// The kinds of tokens. Each is also the key of the tokens whose text is masked.
 const (
-	withinCell hash = 2166136261
-	cellStart  hash = 1
+	sign hash = iota + 1
+	word
+	number
+	tick
+	filler   // the first sign of a cell that has nothing but signs, such as a dash
+	calendar // the key of a word that names a month or a weekday
 )
 
-// numberKey is the key of every number and date, so that text is compared without them.
-const numberKey = "#"
+// span is a horizontal range.
+type span struct{ left, right int }
 
-// Distances, in thousandths of the width of a page. A line of text is about 18 high.
-const (
-	xTolerance = 12
-	yTolerance = 10
-	pageOffset = 100_000 // between the vertical positions of two pages
-)
+// overlap returns the width that s and o share, or their distance as a negative number.
+func (s span) overlap(o span) int { return min(s.right, o.right) - max(s.left, o.left) }
 
-// rect is a position. Y is the top edge.
-type rect struct {
-	X0 int `json:"l"`
-	X1 int `json:"r"`
-	Y  int `json:"y"`
-}
-
-// isAligned reports whether r and o share their left edge, their right edge or their centre.
-func (r rect) isAligned(o rect) bool {
-	return min(value.Abs(r.X0-o.X0), value.Abs(r.X1-o.X1), value.Abs(r.X0+r.X1-o.X0-o.X1)/2) <= xTolerance
-}
-
-// overlap returns the width that r and o share, or their distance as a negative number.
-func (r rect) overlap(o rect) int { return min(r.X1, o.X1) - max(r.X0, o.X0) }
-
+// token is a number, a word or a sign. One printed word may have several.
 type token struct {
-	rect
-	layout.Token
-	index  int    // in page.tokens
-	key    string // the squashed text, or numberKey
-	inDate bool
-	glued  bool   // continues the previous token without a space
-	first  *token // begins the phrase: the cell, or its part after a tick box
-	label  hash   // of the phrase up to this token
-	cell   *cell
+	span
+	text, squashed string
+	kind           hash
+	key            hash // the digest of the text, unless that is masked
+	flags          byte
+	index          int // in page.tokens
+	cell           *cell
 }
 
-func (t *token) isTick() bool { _, ok := ticks.ParseBox(t.Text); return ok }
+var weekdays = sync.OnceValue(func() map[string]bool { return squashedWords("weekdays") })
 
-func (t *token) isWord() bool { return t.key != numberKey && t.Squash != "" && !t.isTick() }
+// squashedWords returns the words of the given kinds in all languages.
+func squashedWords(kinds ...locale.Kind) map[string]bool {
+	set := map[string]bool{}
+	for _, kind := range kinds {
+		for _, w := range locale.Words(kind) {
+			set[value.Squash(w)] = true
+		}
+	}
+	return set
+}
+
+func newToken(text string, flags byte) token {
+	t := token{text: text, squashed: value.Squash(text), flags: flags}
+	switch _, isBox := ticks.ParseBox(text); {
+	case isBox:
+		t.kind, t.key, t.squashed = tick, tick, ""
+	case t.squashed == "":
+		t.kind, t.key = sign, hashOf(text)
+	case strings.ContainsFunc(text, value.IsDigit):
+		t.kind, t.key = number, number
+	case t.month() > 0 || len(t.squashed) > 2 && weekdays()[t.squashed]:
+		t.kind, t.key = word, calendar
+	default:
+		t.kind, t.key = word, hashOf(t.squashed)
+	}
+	return t
+}
+
+func (t *token) month() int        { return int(t.flags >> monthShift) }
+func (t *token) line() *line       { return t.cell.line }
+func (t *token) isAttached() bool  { return t.flags&flagAttached != 0 }
+func (t *token) isScanned() bool   { return t.flags&flagScanned != 0 }
+func (t *token) isIllegible() bool { return t.flags&flagIllegible != 0 && t.isText() }
+func (t *token) isTick() bool      { return t.kind == tick }
+func (t *token) isWord() bool      { return t.kind == word }
+func (t *token) isNumber() bool    { return t.kind == number }
+func (t *token) isText() bool      { return t.kind == word || t.kind == number }
 
 // isAmount reports whether t has a digit other than zero. A model often takes a zero for no value.
-func (t *token) isAmount() bool { return strings.ContainsAny(t.Text, "123456789") }
+func (t *token) isAmount() bool { return strings.ContainsAny(t.text, "123456789") }
 
-// deduction matches the start of a negative amount, or its end with a minus sign or in brackets. A rounding difference of less
-// than one unit does not match.
-var deduction = regexp.MustCompile(`^\p{Sc}?[-−–]\p{Sc}?[1-9]|\d\d[.,]\d\d-$|^\(\p{Sc}?[1-9][\d.,']*[.,]\d\d\)$`)
-
-func (t *token) isDeduction() bool {
-	return t.key == numberKey && !t.inDate && deduction.MatchString(t.Text)
-}
-
+// endsLabel reports whether t is a colon, other than that in a time of day.
 func (t *token) endsLabel() bool {
-	return strings.HasSuffix(t.Text, ":") || strings.HasSuffix(t.Text, "：")
+	if t.text != ":" && t.text != "：" {
+		return false
+	}
+	before, rest := t.before(), t.rest()
+	return len(before) == 0 || !last(before).isNumber() || len(rest) == 1 || !rest[1].isAttached()
 }
 
-// rest returns the tokens from t to the end of its cell.
-func (t *token) rest() []*token { return t.cell.tokens[t.index-t.cell.tokens[0].index:] }
+// before returns the tokens that precede t in its cell, and rest those from t to the cell's end.
+func (t *token) before() []*token { return t.cell.tokens[:t.index-t.cell.tokens[0].index] }
+func (t *token) rest() []*token   { return t.cell.tokens[t.index-t.cell.tokens[0].index:] }
 
+func (t *token) restOfLine() []*token { return t.line().tokens[t.index-t.line().tokens[0].index:] }
+
+// cell is a run of text within one line.
 type cell struct {
-	rect
-	tokens []*token
-	row    *row
-	index  int // in the row
-}
-
-type row struct {
-	cells        []*cell
+	span
+	gridPosition
+	number       string // see cellRecord.Number
 	tokens       []*token
-	index        int // in page.rows
-	page, line   int // index of the page, and of the row on that page
-	top, bottom  int
-	height       int
-	key          hash
-	isPageHeader bool // repeats a row of an earlier page, as a header or footer does
+	line         *line
+	index        int  // in the line
+	key          hash // of all words and masked numbers
+	words        hash // of the first words, or 0
+	above, below *cell
 }
 
-// isClose reports whether r, which has the given gap above it, may continue the line above.
-func (r *row) isClose(gap int) bool { return 4*gap <= 5*r.height }
+// first returns the first token of c that is no sign.
+func (c *cell) first() *token {
+	return c.tokens[slices.IndexFunc(c.tokens, func(t *token) bool { return t.kind != sign })]
+}
+
+type line struct {
+	cells       []*cell
+	tokens      []*token
+	index, page int
+	y, height   int
+	key         hash // of the cells' keys
+	head        hash // the first words, or 0
+	text        *page
+}
+
+// isCloseTo reports whether l and o are near enough to belong to one paragraph.
+func (l *line) isCloseTo(o *line) bool {
+	return l.page == o.page && 4*value.Abs(l.y-o.y) <= 9*min(l.height, o.height)
+}
 
 // page is the text of a whole document.
 type page struct {
-	pages  []doc.Page
-	rows   []*row
-	tokens []*token
-	labels map[hash][]*token // the tokens that end a phrase or a pair of words, by digest
-	// transform has straightened the pages. The positions of tokens are straight, and those of fields are not.
-	transform layout.Transform
+	lines      []*line
+	tokens     []*token
+	overlays   []hash
+	date       string
+	vocabulary map[hash]bool // the keys of the words
+	phrases    map[hash]bool // the keys of the cells
+	headings   map[hash]bool
+	gridCells  map[gridPosition][]*cell
+	byText     map[string][]*token // words and numbers, by their squashed text
+	byDigits   map[string][]*token // numbers, by their significant digits
+	cues       func() *cueIndex
 }
 
-func newPage(words doc.Reading) *page {
-	words, transform := layout.Deskew(words)
-	p := &page{pages: words.Pages, labels: map[hash][]*token{}, transform: transform}
-	rows := layout.Arrange(ticks.MergeIntoWords(words)).Rows
-	heights := make([][]int, len(words.Pages))
-	for _, arranged := range rows {
-		heights[arranged.Page] = append(heights[arranged.Page], arranged.Box.H())
+func newPage(from transcript) *page {
+	p := &page{
+		overlays: from.Overlays, date: from.Date, vocabulary: map[hash]bool{}, phrases: map[hash]bool{},
+		headings: map[hash]bool{}, gridCells: map[gridPosition][]*cell{},
+		byText: map[string][]*token{}, byDigits: map[string][]*token{},
 	}
-	for _, own := range heights {
-		slices.Sort(own)
+	for i, record := range from.Lines {
+		l := &line{index: i, page: record.Page, y: record.Y, height: record.Height, text: p}
+		for _, c := range record.Cells {
+			p.addCell(l, c)
+		}
+		p.lines = append(p.lines, l)
 	}
-	for _, arranged := range rows {
-		if own := heights[arranged.Page]; len(arranged.Tokens) > 0 {
-			p.addRow(arranged, own[3*len(own)/4])
+	for _, l := range p.lines {
+		for _, c := range l.cells {
+			c.above, c.below = p.adjacentCell(c, -1), p.adjacentCell(c, 1)
 		}
 	}
-	earlier := map[hash][]*row{}
-	for _, r := range p.rows {
-		r.isPageHeader = slices.ContainsFunc(earlier[r.key], r.repeats)
-		if r.line < maxMarginRows || p.rowsAfter(r) < maxMarginRows {
-			earlier[r.key] = append(earlier[r.key], r)
-		}
-	}
+	p.cues = sync.OnceValue(func() *cueIndex { return indexCues(p) })
 	return p
 }
 
-// maxMarginRows is the number of rows that the header or the footer of a page may have.
-const maxMarginRows = 8
-
-// rowsAfter returns how many rows follow r on its page, at most maxMarginRows.
-func (p *page) rowsAfter(r *row) (n int) {
-	for n < maxMarginRows && r.index+n+1 < len(p.rows) && p.rows[r.index+n+1].page == r.page {
-		n++
-	}
-	return n
-}
-
-// repeats reports whether r has the place and the text of o, which is on an earlier page, apart from the page's number.
-func (r *row) repeats(o *row) bool {
-	return o.page < r.page && value.Abs(r.top-o.top-(r.page-o.page)*pageOffset) <= yTolerance &&
-		slices.EqualFunc(r.tokens, o.tokens, func(a, b *token) bool {
-			number, _, _ := strings.Cut(a.Text, "/")
-			return a.Text == b.Text || value.DigitsOnly(number) && value.Int(number) == r.page+1
-		})
-}
-
-// addRow adds a row with at least the page's usual height, which a line without tall letters lacks.
-func (p *page) addRow(arranged *layout.Row, usualHeight int) {
-	source := p.pages[arranged.Page]
-	width := max(1, source.Width)
-	if source.DPI > 0 && layout.SourceOf(source) == doc.FromText { // the page of a text file grows with its longest line
-		const inchesOfA4 = 8.27
-		width = max(1, int(source.DPI*inchesOfA4))
-	}
-	scale := func(pixels int) int { return pixels * 1000 / width }
-	r := &row{index: len(p.rows), page: arranged.Page, height: scale(max(arranged.Box.H(), usualHeight)), key: cellStart}
-	r.top = scale(arranged.Box[1]+arranged.Box[3])/2 - r.height/2 + r.page*pageOffset
-	if r.bottom = r.top + r.height; r.index > 0 && p.rows[r.index-1].page == r.page {
-		r.line = p.rows[r.index-1].line + 1
-	}
-	for i, word := range arranged.Tokens {
-		t := &token{Token: word, index: len(p.tokens), key: cmp.Or(word.Squash, word.Text)}
-		t.rect = rect{scale(word.Box[0]), scale(word.Box[2]), r.top}
-		if strings.ContainsFunc(word.Text, unicode.IsDigit) {
-			t.key = numberKey
-		}
-		if i == 0 || word.Cell != arranged.Tokens[i-1].Cell {
-			r.cells = append(r.cells, &cell{rect: t.rect, row: r, index: len(r.cells)})
-		} else if before := arranged.Tokens[i-1].Box; word.Attached || before[2] == word.Box[0] && before[1] == word.Box[1] && before[3] == word.Box[3] {
-			t.glued = word.Attached || strings.ContainsAny(arranged.Tokens[i-1].Text, ":=#：")
-		}
-		t.cell = r.cells[len(r.cells)-1]
-		t.cell.tokens, t.cell.X0, t.cell.X1 = append(t.cell.tokens, t), min(t.cell.X0, t.X0), max(t.cell.X1, t.X1)
-		r.tokens, p.tokens = append(r.tokens, t), append(p.tokens, t)
-	}
-	if value.HasDigit(arranged.Text) {
-		for _, date := range arranged.Dates(value.Hints{}) {
-			span := arranged.SpanAt(date.Start, date.End)
-			for _, t := range r.tokens[span.From:span.To] {
-				t.key, t.inDate = numberKey, true
-			}
-		}
-	}
-	p.rows = append(p.rows, r)
-	for _, c := range r.cells {
-		r.key = r.key.add("|")
-		p.indexLabels(c)
-	}
-}
-
-// indexLabels computes the digests of the phrases in c.
-func (p *page) indexLabels(c *cell) {
-	var before *token
-	for _, t := range c.tokens {
-		if t.isTick() {
-			t.first, before = t, nil
+func (p *page) addCell(l *line, record cellRecord) {
+	const maxHeadWords = 4
+	c := &cell{gridPosition: record.gridPosition, number: record.Number, line: l, index: len(l.cells)}
+	c.span = span{slices.Min(record.Edges), slices.Max(record.Edges)}
+	tokens, words := make([]token, len(record.Texts)), 0
+	for i, text := range record.Texts {
+		t := &tokens[i]
+		*t = newToken(text, record.Flags[i])
+		t.span, t.index, t.cell = span{record.Edges[2*i], record.Edges[2*i+1]}, len(p.tokens), c
+		c.tokens, p.tokens = append(c.tokens, t), append(p.tokens, t)
+		if !t.isText() {
 			continue
 		}
-		switch {
-		case before == nil:
-			t.first, t.label = t, cellStart.add(t.key)
-		case before.key == numberKey && t.key == numberKey:
-			t.first, t.label = before.first, before.label
-		default:
-			t.first, t.label = before.first, before.label.add(t.key)
+		c.key, p.byText[t.squashed] = c.key.mix(t.key), append(p.byText[t.squashed], t)
+		if t.isNumber() {
+			digits := significantDigits(cmp.Or(t.storedNumber(), text))
+			p.byDigits[digits] = append(p.byDigits[digits], t)
+		} else if p.vocabulary[t.key] = true; words < maxHeadWords {
+			c.words, words = c.words.mix(t.key), words+1
 		}
-		if before == nil || t.label != before.label {
-			c.row.key, p.labels[t.label] = c.row.key.add(t.key), append(p.labels[t.label], t)
+	}
+	if !slices.ContainsFunc(c.tokens, func(t *token) bool { return t.kind != sign }) {
+		c.tokens[0].kind = filler
+	}
+	if c.Table > 0 {
+		p.gridCells[c.gridPosition] = append(p.gridCells[c.gridPosition], c)
+	}
+	p.phrases[c.key], p.headings[c.Heading] = true, true
+	l.cells, l.tokens = append(l.cells, c), append(l.tokens, c.tokens...)
+	l.key, l.head = l.key.mix(c.key), cmp.Or(l.head, c.words)
+}
+
+// adjacentCell returns the nearest cell in the column of c, below it if direction is 1 and above it if that is -1.
+func (p *page) adjacentCell(c *cell, direction int) (best *cell) {
+	const maxDistance = 6 // lines
+	for n := 1; n <= maxDistance && best == nil; n++ {
+		i := c.line.index + n*direction
+		if i < 0 || i >= len(p.lines) || p.lines[i].page != c.line.page {
+			break
 		}
-		if before != nil && t.isWord() {
-			for _, h := range []hash{withinCell.add(t.key), withinCell.add(before.key).add(t.key)} {
-				p.labels[h] = append(p.labels[h], t)
+		for _, o := range p.lines[i].cells {
+			if shared := o.overlap(c.span); shared > 0 && (best == nil || shared > best.overlap(c.span)) {
+				best = o
 			}
 		}
-		before = t
 	}
+	return best
 }
 
-// neighbour returns the nearest cell on the same page that overlaps the column of c, below it if direction is 1 and
-// above it if direction is -1, or nil.
-func (p *page) neighbour(c *cell, column rect, direction int) *cell {
-	for i := c.row.index + direction; i >= 0 && i < len(p.rows) && p.rows[i].page == c.row.page; i += direction {
-		for _, o := range p.rows[i].cells {
-			if o.overlap(column) > 0 {
-				return o
-			}
-		}
+// headOf returns the first words of line i, or 0 if there is no such line.
+func (p *page) headOf(i int) hash {
+	if i < 0 || i >= len(p.lines) {
+		return 0
 	}
-	return nil
+	return p.lines[i].head
 }
 
-// tokensAt returns the tokens that have their centre in the box of f.
-func (p *page) tokensAt(f doc.Field) (found []*token) {
-	for _, t := range p.tokens {
-		if f.Box == nil || p.numberOf(t) != f.Page {
-			continue
-		}
-		box := p.originalBox(t)
-		if x, y := (box[0]+box[2])/2, (box[1]+box[3])/2; f.Box.Overlaps(doc.Box{x, y, x + 1, y + 1}) {
-			found = append(found, t)
-		}
-	}
-	return found
-}
+// textOf returns the printed text of tokens on one line.
+func textOf(tokens []*token) string { return joinTokens(tokens, " ") }
 
-// originalBox returns the place of t before its page was straightened.
-func (p *page) originalBox(t *token) doc.Box {
-	return p.transform.ToOriginal(doc.Place{Page: p.numberOf(t), Box: t.Box}).Box
-}
-
-func (p *page) numberOf(t *token) int {
-	return cmp.Or(p.pages[t.cell.row.page].Number, t.cell.row.page+1)
-}
-
-// textOf returns the printed text of tokens, with lineBreak between their rows.
-func textOf(tokens []*token, lineBreak string) string {
+func joinTokens(tokens []*token, lineBreak string) string {
 	var b strings.Builder
 	for i, t := range tokens {
 		switch {
-		case i > 0 && t.cell.row != tokens[i-1].cell.row:
-			b.WriteString(cmp.Or(lineBreak, " "))
-		case i > 0 && !t.glued:
+		case i > 0 && t.line() != tokens[i-1].line():
+			b.WriteString(lineBreak)
+		case i > 0 && !t.isAttached():
 			b.WriteByte(' ')
 		}
-		b.WriteString(t.Text)
+		b.WriteString(t.text)
 	}
 	return b.String()
 }
 
-// rectOf returns the position of the first line of tokens.
-func rectOf(tokens []*token) rect {
-	r := tokens[0].rect
+// keyOf returns the digest of the words and masked numbers among tokens.
+func keyOf(tokens []*token) (h hash) {
 	for _, t := range tokens {
-		if t.Y == r.Y {
-			r.X0, r.X1 = min(r.X0, t.X0), max(r.X1, t.X1)
+		if t.isText() {
+			h = h.mix(t.key)
 		}
 	}
-	return r
-}
-
-func mark(used []bool, tokens []*token) {
-	for _, t := range tokens {
-		used[t.index] = true
-	}
-}
-
-func anyMarked(used []bool, tokens []*token) bool {
-	return slices.ContainsFunc(tokens, func(t *token) bool { return used[t.index] })
+	return h
 }

@@ -1,0 +1,282 @@
+package induction
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+)
+
+// dateLayouts are the forms that a date or a time of day may have in an answer.
+var dateLayouts = []string{
+	time.DateOnly, "2006-01", "02.01.2006", "02/01/2006", "01/02/2006", "02-01-2006", "2006/01/02", "20060102",
+	"2006-01-02T15:04:05", "2006-01-02T15:04:05Z", "2006-01-02T15:04", "2006-01-02 15:04", time.DateTime,
+	"15:04", time.TimeOnly,
+}
+
+// dateFormat names the day, the month and the year among the numbers and month names that follow a token. It needs no
+// knowledge of a notation, and also reads "1° APRILE 2025" and either end of "3 to 9 March 2025".
+type dateFormat struct {
+	layout string
+	// pattern has the class of each part up to the last one used. If it is empty, package value parses the date.
+	pattern          string
+	day, month, year int // indexes of the parts, or one of the following
+}
+
+const (
+	notPrinted = -1 // the first day of the month, or the year of the document
+	endOfMonth = -2
+)
+
+type datePart struct {
+	class byte // 'n' for one or two digits, 'Y' for four, 'M' for the name of a month
+	n     int
+	token *token
+}
+
+// datePartsAt returns the numbers and month names from start onwards.
+func datePartsAt(start *token, f flow) (parts []datePart) {
+	const maxParts, maxWordsBetween = 6, 3
+	words := 0
+	for _, t := range f.tokens(start, nil) {
+		switch {
+		case len(parts) >= maxParts || words > maxWordsBetween:
+			return parts
+		case t.month() > 0:
+			parts, words = append(parts, datePart{'M', t.month(), t}), 0
+		case t.isNumber():
+			for _, digits := range strings.FieldsFunc(t.text, isSign) {
+				if len(digits) == 3 || len(digits) > 4 || !value.DigitsOnly(digits) {
+					return parts
+				}
+				parts, words = append(parts, datePart{"nY"[len(digits)/4], value.Int(digits), t}), 0
+			}
+		case t == start:
+			return nil
+		default:
+			words += bit(t.isWord())
+		}
+	}
+	return parts
+}
+
+// dateParts returns the parts on the line of start, or those down its column if the date wraps.
+func dateParts(start *token) []datePart {
+	parts := datePartsAt(start, alongLine)
+	if 0 < len(parts) && len(parts) < 3 && last(parts).token.cell == start.cell {
+		return datePartsAt(start, downColumn)
+	}
+	return parts
+}
+
+func patternOf(parts []datePart) string {
+	classes := make([]byte, len(parts))
+	for i, p := range parts {
+		classes[i] = p.class
+	}
+	return string(classes)
+}
+
+// apply returns the date that begins at start and its tokens, or "".
+func (f dateFormat) apply(start *token, parts []datePart) (string, []*token) {
+	var date time.Time
+	tokens, ok := []*token{start}, true
+	switch {
+	case strings.HasPrefix(f.layout, "15"):
+		tokens = nil
+	case f.pattern == "":
+		date, tokens, ok = parseDate(start)
+	case !strings.HasPrefix(patternOf(parts), f.pattern):
+		return "", nil
+	default:
+		date, ok = f.compose(parts)
+		end := parts[len(f.pattern)-1].token
+		if tokens = start.restOfLine(); end.line() != start.line() {
+			tokens = downColumn.tokens(start, nil)
+		}
+		tokens = tokens[:slices.Index(tokens, end)+1]
+	}
+	if ok && strings.Contains(f.layout, "15") {
+		var clock time.Duration
+		clock, tokens, ok = addTimeOfDay(start, tokens)
+		date = date.Add(clock)
+	}
+	if !ok {
+		return "", nil
+	}
+	return date.Format(f.layout), tokens
+}
+
+func (f dateFormat) compose(parts []datePart) (time.Time, bool) {
+	day, month := 1, parts[f.month].n
+	year, ok := f.yearOf(parts)
+	if f.day == endOfMonth {
+		day = time.Date(year, time.Month(month+1), 0, 0, 0, 0, 0, time.UTC).Day()
+	} else if f.day >= 0 {
+		day = parts[f.day].n
+	}
+	// In "28 to 3 March" and in "28 December to 3 January 2026", the first date is not in the printed month or year.
+	if f.day >= 0 && f.month == f.day+2 && parts[f.day+1].n < day || f.year > f.month+2 && parts[f.month+2].n < month {
+		ok = false
+	}
+	date := time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC)
+	return date, ok && date.Day() == day && int(date.Month()) == month
+}
+
+func (f dateFormat) yearOf(parts []datePart) (int, bool) {
+	const firstShortYear = 1969 // as in package time
+	switch {
+	case f.year == notPrinted:
+		date, err := time.Parse(time.DateOnly, parts[0].token.line().text.date)
+		return date.Year(), err == nil && value.Abs(int(date.Month())-parts[f.month].n) < 6
+	case parts[f.year].class == 'n':
+		return firstShortYear + (parts[f.year].n+100-firstShortYear%100)%100, true
+	}
+	return parts[f.year].n, true
+}
+
+// parseDate reads the unambiguous dates that have no separate parts, such as compact ones and those of other calendars.
+func parseDate(start *token) (time.Time, []*token, bool) {
+	tokens := []*token{start}
+	iso, ok := value.ParseCompactDate(start.text)
+	if !ok {
+		text := textOf(start.rest())
+		for _, d := range value.FindDates(text, value.Hints{}) {
+			if d.Start == 0 && !value.IsAmbiguousDate(text[:d.End]) {
+				iso, tokens = d.Value, tokensUpTo(start.rest(), d.End)
+			}
+		}
+	}
+	date, err := time.Parse(time.DateOnly, iso)
+	return date, tokens, err == nil
+}
+
+// tokensUpTo returns the first tokens whose text has at least the given length.
+func tokensUpTo(tokens []*token, length int) []*token {
+	n := 1
+	for n < len(tokens) && len(textOf(tokens[:n])) < length {
+		n++
+	}
+	return tokens[:n]
+}
+
+var timeOfDay = regexp.MustCompile(`(?i)^\D{0,16}(\d\d?)(?: ?[:.h] ?(\d\d)(?::(\d\d))?|(\d\d))?(?: ?([ap])\.? ?m\b)?`)
+
+// addTimeOfDay reads the time that follows the tokens of a date, or that begins at start if there are none.
+func addTimeOfDay(start *token, date []*token) (time.Duration, []*token, bool) {
+	rest := start.restOfLine()
+	if len(date) > 0 {
+		rest = last(date).restOfLine()[1:]
+	}
+	m := timeOfDay.FindStringSubmatch(textOf(firstN(rest, 16)))
+	if m == nil || m[2]+m[4]+m[5] == "" || len(date) == 0 && !start.isNumber() {
+		return 0, nil, false
+	}
+	hour, minute := value.Int(m[1]), value.Int("0"+m[2]+m[4])
+	if m[5] != "" {
+		hour = hour%12 + 12*bit(strings.EqualFold(m[5], "p"))
+	}
+	clock := time.Duration((hour*60+minute)*60+value.Int("0"+m[3])) * time.Second
+	return clock, slices.Concat(date, tokensUpTo(rest, len(m[0]))), hour < 24 && minute < 60
+}
+
+// dateOrders lists the indexes of day, month and year, in groups from the most to the least explicit.
+var dateOrders = [][][3]int{
+	{{0, 1, 2}, {1, 0, 2}, {2, 1, 0}},
+	{{0, 2, 3}, {0, 1, 4}, {1, 0, 3}, {1, 0, 4}, {2, 0, 3}, {3, 1, 0}, {4, 3, 0}, {1, 0, 5}}, // ranges, time stamps
+	{{notPrinted, 0, 1}, {notPrinted, 1, 0}, {endOfMonth, 0, 1}, {endOfMonth, 1, 0}},
+	{{0, 1, notPrinted}, {1, 0, notPrinted}},
+}
+
+// locateDate returns the places of a date or a time of day.
+func (p *page) locateDate(want string) (places []*place) {
+	layouts := filter(dateLayouts, func(layout string) bool { _, err := time.Parse(layout, want); return err == nil })
+	if layouts == nil {
+		return nil
+	}
+	for _, t := range p.tokens {
+		if !t.isNumber() && t.month() == 0 || len(places) > 0 && slices.Contains(last(places).tokens, t) {
+			continue
+		}
+		if at := matchDate(t, layouts, want); at != nil {
+			places = append(places, at)
+		}
+	}
+	if places != nil {
+		return places
+	}
+	for _, t := range p.tokens {
+		beginsDate := t.isText() && !t.isAttached() && slices.ContainsFunc(firstN(t.rest(), 3), (*token).isNumber)
+		if f := (dateFormat{layout: layouts[0]}); beginsDate {
+			if v, tokens := f.apply(t, nil); v == want {
+				places = append(places, &place{mode: asDate, tokens: tokens, value: want, dates: []dateFormat{f}})
+			}
+		}
+	}
+	return places
+}
+
+// matchDate returns the place of the date want if it begins at start, or nil.
+func matchDate(start *token, layouts []string, want string) *place {
+	parts := dateParts(start)
+	at, pattern := place{mode: asDate, value: want}, patternOf(parts)
+	for group, orders := range dateOrders {
+		for _, order := range orders {
+			day, month, year := order[0], order[1], order[2]
+			n := max(day, month, year) + 1
+			if n > len(parts) || day >= 0 && pattern[day] != 'n' || year >= 0 && pattern[year] == 'M' {
+				continue
+			}
+			isVague := group > 0 && !strings.ContainsAny(pattern[:n], "MY") && parts[n-1].token.cell != start.cell
+			for _, layout := range layouts {
+				f := dateFormat{layout, pattern[:n], day, month, year}
+				if v, tokens := f.apply(start, parts); v == want && !isVague {
+					at.tokens, at.dates = tokens, append(at.dates, f)
+				}
+			}
+		}
+		if at.dates != nil {
+			return new(at)
+		}
+	}
+	return nil
+}
+
+// dateReader reads a date in the formats of the examples.
+type dateReader struct {
+	formats  tally[dateFormat]
+	patterns map[string]float64 // the number of places with each pattern
+}
+
+func newDateReader(places []*place) *dateReader {
+	r := &dateReader{patterns: map[string]float64{}}
+	for _, p := range places {
+		for i, f := range p.dates {
+			if r.formats.add(f, 1); !slices.ContainsFunc(p.dates[:i], func(o dateFormat) bool { return o.pattern == f.pattern }) {
+				r.patterns[f.pattern]++
+			}
+		}
+	}
+	return r
+}
+
+func (r *dateReader) read(start *token, _ *row) (out result) {
+	parts := dateParts(start)
+	for _, f := range r.formats.top(len(r.formats.keys)) {
+		isRefuted := slices.ContainsFunc(r.formats.keys, func(o dateFormat) bool {
+			votes := r.formats.votes[o]
+			return o.pattern == f.pattern && votes > r.formats.votes[f] && votes >= 0.9*r.patterns[f.pattern]
+		})
+		switch v, tokens := f.apply(start, parts); {
+		case v == "" || isRefuted:
+		case out.value == "":
+			out.value, out.tokens = v, tokens
+		default:
+			out.doubtIf(v != out.value, ReasonNotation)
+		}
+	}
+	out.doubtIf(out.value == "", ReasonNotation)
+	return out
+}

@@ -1,0 +1,3 @@
+package induction
+
+var debugf = func(string, ...any) {}

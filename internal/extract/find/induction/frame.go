@@ -1,0 +1,228 @@
+package induction
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/structure"
+)
+
+// frame holds digests of what gives a value its meaning. A part that is steady in the examples must be the same in a
+// new document.
+type frame [frameParts]hash
+
+const (
+	partHeading   = iota // of the column, according to package structure
+	partAbove            // the words above, for want of such a heading
+	partQualifier        // signs such as "<" and "$"
+	partUnit
+	partShape
+	// The following parts do not apply to the cells of a table.
+	partLastWord // of the label
+	partLabel
+	partNumbers // how many numbers stand side by side
+	partBelow   // the label of the amount below
+	frameParts
+)
+
+// placeholders are the abbreviations that stand for a missing value in many languages, squashed.
+var placeholders = []string{"", "na", "nd", "nn", "nil", "none", "null", "tba", "tbc", "tbd", "unknown"}
+
+func frameOf(tokens []*token, m mode) (f frame) {
+	start, c := tokens[0], tokens[0].cell
+	label := labelOf(start)
+	f[partLastWord], f[partLabel] = keyOf(label[max(0, len(label)-1):]), keyOf(label)
+	if c.RowKind != structure.RowHeader {
+		f[partHeading] = c.Heading
+	}
+	switch m {
+	case asText:
+		f[partShape] = shapeOf(tokens)
+	case asOption:
+		if start.isTick() {
+			f[partShape] = keyOf(captionOf(start)).with(len(tokens))
+		}
+	case asDate:
+		f[partAbove] = wordsAbove(c)
+	case asNumber:
+		before, after := numbersBeside(c, -1), numbersBeside(c, 1)
+		f[partAbove], f[partQualifier], f[partUnit] = wordsAbove(c), qualifierOf(start), unitOf(start)
+		f[partShape] = hash(0).with(adjoiningNumbers(start))
+		if start.isScanned() { // OCR may lose the decimal point
+			f[partShape] = f[partShape].with(value.DecimalsIn(start.text))
+		}
+		f[partNumbers] = hash(before + after)
+		if b := c.below; b != nil && before+after < 2 && b.line.index <= c.line.index+2 && last(b.tokens).isNumber() {
+			f[partBelow] = keyOf(labelOf(last(b.tokens)))
+		}
+	}
+	return f
+}
+
+// labelOf returns the last words before t in the nearest cell of its line that has any.
+func labelOf(t *token) []*token {
+	const maxWords = 3
+	words := filter(t.before(), (*token).isWord)
+	for i := t.cell.index - 1; i >= 0 && len(words) == 0; i-- {
+		words = filter(t.line().cells[i].tokens, (*token).isWord)
+	}
+	return words[max(0, len(words)-maxWords):]
+}
+
+// unitOf returns the key of the word or the sign that follows a number in its cell, or 0.
+func unitOf(t *token) hash {
+	for _, next := range t.rest()[1:] {
+		if next.isWord() || isCurrencySign(next) || strings.Contains("%‰±", next.text) {
+			return next.key
+		} else if next.isNumber() || strings.Contains(".,;(", next.text) {
+			break
+		}
+	}
+	return 0
+}
+
+// qualifierOf returns a digest of the currency and comparison signs before a number.
+func qualifierOf(t *token) (h hash) {
+	for _, o := range slices.Backward(t.before()) {
+		if o.isText() {
+			break
+		} else if isCurrencySign(o) || strings.Contains("<>≤≥~≈±", o.text) {
+			h = h.mix(o.key)
+		}
+	}
+	return h
+}
+
+// adjoiningNumbers counts the numbers that no word separates from t in its cell, as in a range.
+func adjoiningNumbers(t *token) (before, after int) {
+	for _, o := range t.before() {
+		before = (before + bit(o.isNumber())) * bit(!o.isWord())
+	}
+	for _, o := range slices.Backward(t.rest()[1:]) {
+		after = (after + bit(o.isNumber())) * bit(!o.isWord())
+	}
+	return before, after
+}
+
+// numbersBeside counts the cells without words that follow c in the given direction.
+func numbersBeside(c *cell, direction int) (n int) {
+	cells := c.line.cells
+	for i := c.index + direction; i >= 0 && i < len(cells) && cells[i].words == 0; i += direction {
+		n += bit(!isCurrencySign(cells[i].first()) && !cells[i].first().isTick())
+	}
+	return n
+}
+
+// wordsAbove returns a digest of the first lines of words above a column of numbers.
+func wordsAbove(c *cell) (h hash) {
+	const maxLines = 3
+	isValue := func(o *cell) bool {
+		return o.words == 0 || o.words == c.words || o.Heading != 0 && o.RowKind != structure.RowHeader
+	}
+	top := c.above
+	for top != nil && isValue(top) {
+		top = top.above
+	}
+	for n := 0; top != nil && n < maxLines; n++ {
+		if h = h.mix(top.key); top.above == nil || !top.above.line.isCloseTo(top.line) {
+			break
+		}
+		top = top.above
+	}
+	return h
+}
+
+// shapeOf returns the features of a text that may change what a model makes of it. The shape of a scanned code is
+// exact, because OCR confuses letters with digits.
+func shapeOf(tokens []*token) hash {
+	hasDigits, hasWords := slices.ContainsFunc(tokens, (*token).isNumber), slices.ContainsFunc(tokens, (*token).isWord)
+	isPlaceholder := len(tokens) <= 4 && slices.Contains(placeholders, value.Squash(textOf(tokens)))
+	isCode := hasDigits && (!hasWords || countWords(tokens) == 1)
+	h := hash(0).with(bit(isCode), bit(isPlaceholder), bit(last(tokens).endsLabel()))
+	if isCode && tokens[0].isScanned() {
+		for _, t := range tokens {
+			h = h.mix(t.kind).with(len(t.text))
+		}
+	}
+	return h
+}
+
+// frames holds the frames of a value's places in the examples.
+type frames struct {
+	parts [frameParts]tally[hash]
+	pages []*page
+}
+
+func collectFrames(places []*place) (f frames) {
+	for _, p := range places {
+		for i, digest := range p.frame {
+			f.parts[i].add(digest, 1)
+		}
+		if text := p.start().line().text; !slices.Contains(f.pages, text) {
+			f.pages = append(f.pages, text)
+		}
+	}
+	return f
+}
+
+// check returns the reason why a value with the frame own may mean something else than those of the examples, or "".
+func (f *frames) check(own frame, isCell, isKnownText bool) Reason {
+	label := &f.parts[partLabel]
+	hasLabel := own[partLabel] != 0 && 2*label.votes[own[partLabel]] > label.total
+	if isInGrid := isCell || own[partNumbers] > 0 || !hasLabel; f.isOtherColumn(own) || isInGrid && !isKnownText && f.hasNewHeading(own) {
+		return ReasonHeading
+	}
+	parts := frameParts
+	if isCell {
+		parts = partLastWord
+	}
+	for i := partQualifier; i < parts && !isKnownText; i++ {
+		if f.parts[i].rejects(own[i]) {
+			debugf("part %d", i)
+			return ReasonContext
+		}
+	}
+	return ""
+}
+
+// isOtherColumn reports whether the value's heading is that of another column in the examples.
+func (f *frames) isOtherColumn(own frame) bool {
+	heading, seen := own[partHeading], &f.parts[partHeading]
+	return heading != 0 && seen.votes[heading] == 0 && seen.votes[0] < seen.total &&
+		slices.ContainsFunc(f.pages, func(p *page) bool { return p.headings[heading] })
+}
+
+// hasNewHeading reports whether the column's heading has changed. If a table's header is recognised only at times, the
+// words above the value decide.
+func (f *frames) hasNewHeading(own frame) bool {
+	headings, above := &f.parts[partHeading], &f.parts[partAbove]
+	switch heading := own[partHeading]; {
+	case heading != 0 && headings.votes[heading] > 0:
+		return false
+	case heading != 0 && len(headings.keys) == 1 && headings.keys[0] != 0:
+		return true
+	case own[partAbove] == 0 && heading != 0:
+		return headings.votes[0] == 0 && headings.isSteady()
+	}
+	return above.rejects(own[partAbove])
+}
+
+// surroundingsOf returns a digest of the text that adjoins a value in its cell.
+func surroundingsOf(tokens []*token) (h hash) {
+	for _, t := range slices.Backward(tokens[0].before()) {
+		if !isDash(t) {
+			h = h.mix(t.key)
+		}
+		if t.isText() {
+			break
+		}
+	}
+	h = h.mix(filler)
+	for _, t := range last(tokens).rest()[1:] {
+		if h = h.mix(t.key); t.isText() {
+			break
+		}
+	}
+	return h
+}

@@ -1,0 +1,186 @@
+package induction
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// mode is the way in which a value is printed.
+type mode uint8
+
+const (
+	asText mode = iota
+	asNumber
+	asDate
+	asOption
+)
+
+// place is one occurrence of an answered value, with all ways of reading the value there.
+type place struct {
+	mode   mode
+	value  string
+	tokens []*token
+	sample *sample
+	row    *row // nil unless the value is a table's cell
+	frame  frame
+
+	extents     []extent
+	conversion  conversion
+	isConverted bool // the conversion gives exactly the value
+	numbers     []numberFormat
+	dates       []dateFormat
+}
+
+func (p *place) start() *token { return p.tokens[0] }
+
+// describe returns a copy of p with its frame and, for a text, its extents and conversion.
+func (p place) describe(spec doc.FieldSpec, s *sample, r *row) *place {
+	p.sample, p.row, p.frame = s, r, frameOf(p.tokens, p.mode)
+	if p.extents == nil && (p.mode == asText || p.mode == asOption) {
+		p.extents = extentsOf(p.tokens, r)
+	}
+	if p.mode == asText {
+		p.conversion, p.isConverted = findConversion(spec, p.tokens, p.value)
+	}
+	return &p
+}
+
+// locate returns every place where the value want is printed, in reading order.
+func (p *page) locate(spec doc.FieldSpec, want string) (places []*place) {
+	if spec.Type == doc.YesNo || want == "" {
+		return nil
+	}
+	exact, scaled := p.locateNumber(want)
+	if isNumeric(spec.Type) && !spec.Repeated {
+		places = append(exact, filter(scaled, func(at *place) bool { return exact == nil || len(at.start().text) > 2 })...)
+		slices.SortFunc(places, func(a, b *place) int { return a.start().index - b.start().index })
+		return places
+	}
+	if isISO := strings.IndexByte(want, '-') == len("2006") && len(want) >= len("2006-01-02"); isISO || strings.Contains(want, ":") {
+		if places = p.locateDate(want); places != nil {
+			return places
+		}
+	}
+	isConverted := false
+	for _, tokens := range p.findText(want) {
+		if places = append(places, &place{tokens: tokens, value: want}); !isConverted {
+			_, isConverted = findConversion(spec, tokens, want)
+		}
+	}
+	if !isConverted {
+		if others := append(exact, p.locateDate(want)...); others != nil {
+			return others
+		}
+	}
+	return places
+}
+
+// findText returns the runs of tokens that have the letters and digits of text, with the signs that end it.
+func (p *page) findText(text string) (found [][]*token) {
+	const maxTokenLength = 96
+	squashed := value.Squash(text)
+	ending := normalise(plainSigns.Replace(text[len(strings.TrimRightFunc(text, isSign)):]))
+	for n := 1; n <= min(len(squashed), maxTokenLength); n++ {
+		for _, start := range p.byText[squashed[:n]] {
+			for _, f := range []flow{inCell, alongLine, downColumn, inGridCell, paragraph} {
+				tokens, isPrefix := matchText(f.tokens(start, nil), squashed, ending)
+				if tokens != nil {
+					found = append(found, slices.Clip(tokens))
+				}
+				if tokens != nil || f == inCell && !isPrefix {
+					break
+				}
+			}
+		}
+	}
+	slices.SortFunc(found, func(a, b []*token) int { return a[0].index - b[0].index })
+	return found
+}
+
+// matchText returns the first tokens if they spell a text. Otherwise it reports whether all tokens begin that text.
+func matchText(tokens []*token, squashed, ending string) (match []*token, isPrefix bool) {
+	n := 0
+	for ; squashed != ""; n++ {
+		if n == len(tokens) || !strings.HasPrefix(squashed, tokens[n].squashed) {
+			return nil, n == len(tokens)
+		}
+		squashed = squashed[len(tokens[n].squashed):]
+	}
+	for ok := true; ok && n < len(tokens); n += bit(ok) {
+		ending, ok = strings.CutPrefix(ending, plainSigns.Replace(tokens[n].text))
+	}
+	return tokens[:n], true
+}
+
+// result is a value that has been read, or its absence.
+type result struct {
+	value  string
+	tokens []*token
+	reason Reason // the first gate that is closed, or ""
+
+	isKnown       bool // an example has the same text
+	isDerived     bool // the value is not printed as such
+	isCorrected   bool
+	isUnconfirmed bool // confirmed examples have the place, but not this text's meaning
+}
+
+// doubtIf records a closed gate. A lack of examples gives way to any other reason.
+func (r *result) doubtIf(isClosed bool, reason Reason) {
+	if isClosed && reason != "" && (r.reason == "" || r.reason == ReasonFewExamples) {
+		r.reason = reason
+	}
+}
+
+// isPlausible reports whether no gate is closed, except for a lack of examples.
+func (r *result) isPlausible() bool { return r.reason == "" || r.reason == ReasonFewExamples }
+
+// valueReader reads a value from its first token. The row is nil outside a table.
+type valueReader interface {
+	read(start *token, in *row) result
+}
+
+// placeReader reads values like those at some places of the examples, and checks that they look alike.
+type placeReader struct {
+	valueReader
+	mode   mode
+	places []*place // those that have the mode
+	frames frames
+}
+
+func newPlaceReader(spec doc.FieldSpec, places []*place) *placeReader {
+	var modes tally[mode]
+	for _, p := range places {
+		modes.add(p.mode, 1)
+	}
+	r := new(placeReader)
+	r.mode, _ = modes.best()
+	r.places = filter(places, func(p *place) bool { return p.mode == r.mode })
+	r.frames = collectFrames(r.places)
+	switch r.mode {
+	case asText:
+		r.valueReader = newTextReader(spec, r.places)
+	case asNumber:
+		r.valueReader = newNumberReader(spec, r.places)
+	case asDate:
+		r.valueReader = newDateReader(r.places)
+	case asOption:
+		r.valueReader = newOptionReader(spec, r.places)
+	}
+	return r
+}
+
+// readChecked reads the value at start, and applies the gates for its frame and its legibility.
+func (r *placeReader) readChecked(start *token, in *row) result {
+	out := r.read(start, in)
+	if len(out.tokens) == 0 {
+		return out
+	}
+	if reason := r.frames.check(frameOf(out.tokens, r.mode), in != nil, out.isKnown && r.mode == asText); reason != "" {
+		out.reason = reason
+	}
+	out.doubtIf(!out.isKnown && slices.ContainsFunc(out.tokens, (*token).isIllegible), ReasonIllegible)
+	return out
+}

@@ -1,0 +1,258 @@
+package induction
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// This file reads a single value by aligning the document with its neighbours.
+
+// Shares of the weight that a value's place usually has, and of the winner's weight.
+const (
+	absentBelow  = 0.15
+	unusualBelow = 0.5
+	rivalFrom    = 0.3
+)
+
+// Numbers of examples.
+const (
+	minSupport   = 3 // that agree
+	minConfirmed = 2 // that agree and are confirmed
+	penalty      = 2 // that outweigh a contradiction
+	minUnprinted = 5 // that show something about a value without a place
+)
+
+// finding is what the neighbours make of a field.
+type finding struct {
+	result
+	rows       [][]result // of a table, with one result for each column
+	column     string     // to which the reason applies
+	lines      []*line    // that the rows occupy
+	quoted     []*token   // the text to which the reason applies, unless that is the value
+	supporters []*sample
+	// isAssumed means that the value or its absence is taken over from the examples, and holds only if no text is new.
+	isAssumed bool
+}
+
+// requireSupport closes a gate unless the supporters outweigh the samples that have another value in the place, and
+// the given number of samples whose value is unexplained.
+func (f *finding) requireSupport(against []*sample, unexplained int) {
+	needed := minSupport
+	if count(f.supporters, func(s *sample) bool { return s.answer.Confirmed }) >= minConfirmed {
+		needed = minConfirmed
+	}
+	for _, other := range against { // the teacher may have changed its mind
+		f.doubtIf(count(f.supporters, func(s *sample) bool { return s.isNewerThan(other) }) < penalty, ReasonContradicted)
+	}
+	isWeak := len(f.supporters) < needed+penalty*len(against)+unexplained
+	f.doubtIf(isWeak && len(against) > 0, ReasonContradicted)
+	f.doubtIf(isWeak, ReasonFewExamples)
+}
+
+// alignment holds the cues of a value's places in the neighbours, and the tokens to which they lead.
+type alignment struct {
+	spec    doc.FieldSpec
+	samples []*sample
+	weights []float64  // by cue
+	here    []*token   // by cue
+	there   [][]*token // by sample and cue
+}
+
+// align weighs each cue by the samples in which it leads to the value, and against those in which it leads elsewhere.
+func align(p *page, spec doc.FieldSpec, samples []*sample) *alignment {
+	var cues tally[cue]
+	for _, s := range samples {
+		for _, c := range s.cues {
+			cues.add(c, 1)
+		}
+	}
+	a := &alignment{spec: spec, samples: samples, here: p.cues().follow(cues.keys)}
+	for _, s := range samples {
+		a.there = append(a.there, s.page.cues().follow(cues.keys))
+	}
+	for k, c := range cues.keys {
+		misses := 0
+		for i, s := range samples {
+			misses += bit(a.there[i][k] != nil && !s.isUnexplained() && s.placeAt(a.there[i][k]) == nil)
+		}
+		a.weights = append(a.weights, math.Ldexp(cues.votes[c]*cues.votes[c], -2*misses))
+	}
+	return a
+}
+
+// score adds up the weights of the cues by their targets. If via is set, only the cues that lead to that token of the
+// document count.
+func (a *alignment) score(targets []*token, via *token) *tally[*token] {
+	scores := new(tally[*token])
+	for k, t := range targets {
+		if t != nil && (via == nil || a.here[k] == via) {
+			scores.add(t, a.weights[k])
+		}
+	}
+	return scores
+}
+
+// usualScore returns a score that the value's place reaches in two thirds of the samples.
+func (a *alignment) usualScore() float64 {
+	var all []float64
+	for i, s := range a.samples {
+		scores, best := a.score(a.there[i], nil), 0.0
+		for _, p := range s.places {
+			best = max(best, scores.votes[p.start()])
+		}
+		if s.isPrinted() {
+			all = append(all, best)
+		}
+	}
+	slices.Sort(all)
+	return all[len(all)/3]
+}
+
+// readAt reads the value at start in the way of the corresponding places of the samples.
+func (a *alignment) readAt(start *token, score float64) (out finding) {
+	var places []*place
+	var against, blank, unexplained []*sample
+	counterparts := map[*sample]*token{}
+	for i, s := range a.samples {
+		t, weight := a.score(a.there[i], start).best()
+		switch counterparts[s] = t; {
+		case t == nil || weight < rivalFrom*score:
+		case s.placeAt(t) != nil:
+			places = append(places, s.placeAt(t))
+		case s.isUnexplained():
+			unexplained = append(unexplained, s)
+		case s.isAbsent() && blankText(t) == blankText(start):
+			blank = append(blank, s)
+		case s.isAbsent() && (t.kind != start.kind || isBlank(t) || start.line().text.phrases[t.cell.key] && t.isWord()):
+		case weight >= unusualBelow*score:
+			against = append(against, s)
+		}
+	}
+	isSameText := func(p *place) bool { return blankText(p.start()) == blankText(start) }
+	if len(blank) > 1 && !slices.ContainsFunc(places, isSameText) {
+		return readUnprinted(a.spec, a.samples)
+	} else if len(places) == 0 {
+		return finding{result: result{reason: ReasonNotFound}}
+	}
+	reader := newPlaceReader(a.spec, places)
+	for _, p := range reader.places {
+		out.supporters = append(out.supporters, p.sample)
+	}
+	if options, ok := reader.valueReader.(*optionReader); ok { // a reviewer cites no passage
+		for _, s := range unexplained {
+			if found := options.extents.read(counterparts[s], nil, options.isKnown); len(found.tokens) > 0 {
+				options.learn(found.tokens, s)
+				out.supporters = append(out.supporters, s)
+			}
+		}
+		unexplained = nil
+	}
+	out.result = reader.readChecked(start, nil)
+	out.doubtIf(reader.mode == asText && !out.isKnown && isFixedText(start, places), ReasonNotFound)
+	out.doubtIf(len(blank) > 0 && !slices.ContainsFunc(places, isSameText), ReasonContradicted)
+	for _, s := range unexplained { // the teacher has made something else of this very text
+		isRepeated := blankText(counterparts[s]) == blankText(start) && !slices.ContainsFunc(places, isSameText)
+		out.doubtIf(isRepeated, ReasonContradicted)
+	}
+	out.requireSupport(append(against, blank...), len(unexplained)+len(places)-len(reader.places))
+	return out
+}
+
+// blankText returns the text from t onwards, by which a zero, a dash or an unticked group is recognised as no value.
+func blankText(t *token) string {
+	if t.isTick() {
+		return textOf(groupOf(t, rowOfBoxes)) + textOf(groupOf(t, columnOfBoxes))
+	}
+	return textOf(t.rest())
+}
+
+func isBlank(t *token) bool {
+	return t.isTick() || slices.Contains(placeholders, strings.Trim(value.Squash(blankText(t)), "0"))
+}
+
+// isFixedText reports whether the cell of t is printed beside the value in all examples. It is then a label that has
+// moved into the place of a missing value.
+func isFixedText(t *token, places []*place) bool {
+	return t == t.cell.first() && t.isWord() && !slices.ContainsFunc(places, func(p *place) bool {
+		return !p.sample.page.phrases[t.cell.key] || p.start().cell.key == t.cell.key
+	})
+}
+
+// readSingle reads a field that is no table.
+func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
+	const maxCandidates = 6
+	printed := count(samples, (*sample).isPrinted)
+	if printed == 0 || isNeverPrinted(spec, samples) {
+		return readUnprinted(spec, samples)
+	}
+	a := align(p, spec, samples)
+	scores, usual := a.score(a.here, nil), a.usualScore()
+	winner, most := scores.best()
+	if most == 0 || most < absentBelow*usual {
+		return readUnprinted(spec, samples)
+	}
+	out := a.readAt(winner, most)
+	if isElsewhere := out.value == "" || out.reason == ReasonContext; isElsewhere && most < unusualBelow*usual && printed < len(samples) {
+		return readUnprinted(spec, samples)
+	}
+	out.doubtIf(most < unusualBelow*usual && !out.isAssumed, ReasonContext)
+	debugf("%s: %q %v %.2f support %d/%d", spec.Name, textOf(winner.rest()), out.reason, most/usual, len(out.supporters), len(samples))
+	hasRival := false
+	for _, t := range scores.top(maxCandidates)[1:] {
+		score := scores.votes[t]
+		if score < rivalFrom*most {
+			break
+		}
+		rival := a.readAt(t, score)
+		debugf("  rival %q %v %.2f", textOf(t.rest()), rival.reason, score/most)
+		isMisplaced := rival.reason == ReasonContext || rival.reason == ReasonHeading || rival.reason == ReasonNotFound
+		isRefuted := rival.reason == ReasonContradicted && len(rival.supporters) < len(out.supporters)
+		switch {
+		case rival.value != out.value:
+			hasRival = hasRival || !isRefuted && (!isMisplaced || score >= 0.8*most)
+		case rival.reason == "" && score >= unusualBelow*usual && (out.reason == ReasonIllegible || !isNumeric(spec.Type) && out.reason != ""):
+			out = rival // the value is printed twice
+		}
+	}
+	out.doubtIf(hasRival, ReasonAmbiguous)
+	return out
+}
+
+// isNeverPrinted reports whether the samples show that the field's values are composed, as a summary is.
+func isNeverPrinted(spec doc.FieldSpec, samples []*sample) bool {
+	values := map[string]bool{}
+	for _, s := range filter(samples, (*sample).isUnexplained) {
+		values[s.answer.Value] = true
+	}
+	return !hasOptions(spec) && len(values) >= minUnprinted && 5*count(samples, (*sample).isPrinted) <= len(values)
+}
+
+// readUnprinted returns the absence of a value, or a constant for which no passage was cited.
+func readUnprinted(spec doc.FieldSpec, samples []*sample) (out finding) {
+	if isNeverPrinted(spec, samples) {
+		return finding{result: result{reason: ReasonNotPrinted}}
+	}
+	var values tally[string]
+	unprinted := filter(samples, func(s *sample) bool { return !s.isPrinted() })
+	for _, s := range unprinted {
+		values.add(s.answer.Value, 1)
+	}
+	v, votes := values.best()
+	mayBeCalculated := strings.ContainsAny(v, "123456789") && !value.HasLetters(v, 3)
+	isLost := v != "" && count(samples, func(s *sample) bool { return s.answer.Value == v }) > 2*int(votes)
+	if votes == 0 || mayBeCalculated || isLost || v != "" && votes < minConfirmed {
+		return finding{result: result{reason: ReasonNotFound}}
+	}
+	out.value, out.isDerived, out.isAssumed = v, true, true
+	out.supporters = filter(unprinted, func(s *sample) bool { return s.answer.Value == v })
+	against := filter(unprinted, func(s *sample) bool { return s.answer.Value != v })
+	out.doubtIf(v != "" && len(against) > 0, ReasonContradicted)
+	out.doubtIf(v != "" && spec.Type == doc.YesNo && votes < minUnprinted, ReasonFewExamples)
+	// Examples that show where the value would be also support its absence.
+	out.requireSupport(against, -bit(v == "" && len(samples)-len(unprinted) >= minConfirmed))
+	return out
+}

@@ -1,0 +1,213 @@
+package induction
+
+import (
+	"math/bits"
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/structure"
+)
+
+// This file decides which lines are the rows of a table: those whose most similar line in the examples is one.
+
+// sketch is the form and the words of a line, as a set of bits.
+type sketch [16]uint64
+
+func (s *sketch) add(features ...hash) {
+	for _, h := range features {
+		s[h/64%hash(len(s))] |= 1 << (h % 64)
+	}
+}
+
+func sketchLines(p *page) []sketch {
+	const step = 30
+	sketches := make([]sketch, len(p.lines))
+	for i, l := range p.lines {
+		var kinds hash
+		for _, c := range l.cells {
+			kind, x := c.first().kind, c.left
+			if c.words == 0 {
+				kind, x = number, c.right
+			}
+			kinds = kinds.mix(kind)
+			sketches[i].add(c.words.with(0), kind.with(1, c.index), kind.with(2, x/step), kind.with(3, (x+step/2)/step))
+			if c.Table > 0 {
+				sketches[i].add(c.Heading.with(4, int(c.RowKind)))
+			}
+		}
+		sketches[i].add(kinds, l.head.with(5), l.cells[0].first().key.with(6))
+	}
+	return sketches
+}
+
+// lineClass is all that the choice of rows looks at.
+type lineClass struct {
+	sketch sketch
+	text   hash
+	// section is the last line above that all examples have outside their rows. It tells similar tables apart.
+	section hash
+	isTotal bool
+}
+
+func (c *lineClass) distance(o *lineClass) float64 {
+	differing, either := 0, 0
+	for i, own := range &c.sketch {
+		differing, either = differing+bits.OnesCount64(own^o.sketch[i]), either+bits.OnesCount64(own|o.sketch[i])
+	}
+	return float64(differing)/float64(either) + 0.25*float64(bit(c.section != o.section)) + 0.1*float64(bit(c.isTotal != o.isTotal))
+}
+
+// rowFinder holds the lines of the examples.
+type rowFinder struct {
+	fixed   map[hash]bool
+	byText  tallies[hash, bool] // whether the lines with a text and a section are rows
+	byClass tallies[lineClass, bool]
+	classes [2][]lineClass // of other lines, and of rows
+	// outside holds the keys of the lines that hold no cell. skipsLines means that such lines vary among the rows.
+	outside    map[hash]bool
+	skipsLines bool
+	hasTotals  bool
+	maxGap     int // between two rows of a page that no line separates
+}
+
+func newRowFinder(tables []*tableSample) *rowFinder {
+	f := &rowFinder{
+		fixed: map[hash]bool{}, outside: map[hash]bool{}, byText: tallies[hash, bool]{}, byClass: tallies[lineClass, bool]{},
+	}
+	documents := map[hash]int{}
+	for _, t := range tables {
+		own := map[hash]bool{}
+		for _, l := range t.page.lines {
+			if !t.isUsed[l] && !own[l.key] {
+				own[l.key], f.outside[l.key] = true, true
+				documents[l.key]++
+				f.fixed[l.key] = l.head != 0 && documents[l.key] == len(tables)
+			}
+		}
+	}
+	varying := 0
+	for _, t := range tables {
+		for i, class := range f.classify(t.page, t.sketches) {
+			isRow := t.isMain[t.page.lines[i]]
+			if f.byClass.of(class).votes[isRow] == 0 {
+				f.classes[bit(isRow)] = append(f.classes[bit(isRow)], class)
+			}
+			f.byClass.of(class).add(isRow, 1)
+			f.byText.of(class.text.mix(class.section)).add(isRow, 1)
+			f.hasTotals = f.hasTotals || isRow && class.isTotal
+		}
+		for _, r := range t.rows {
+			f.maxGap = max(f.maxGap, r.gap())
+		}
+		varying += bit(slices.ContainsFunc(linesAround(t.rows), func(l *line) bool { return !t.isUsed[l] && documents[l.key] == 1 }))
+	}
+	f.skipsLines = varying > 1
+	return f
+}
+
+// gap returns the distance to the row in the line above, or 0 if that line is no row.
+func (r *row) gap() int {
+	if r.previous == nil || r.previous.page != r.main.page || r.previous.index+1 != r.main.index {
+		return 0
+	}
+	return r.main.y - r.previous.y
+}
+
+func (f *rowFinder) classify(p *page, sketches []sketch) []lineClass {
+	classes := make([]lineClass, len(p.lines))
+	var section hash
+	for i, l := range p.lines {
+		hasAmount := slices.ContainsFunc(l.tokens[len(l.cells[0].tokens):], (*token).isAmount)
+		classes[i] = lineClass{sketches[i], l.key.with(bit(hasAmount)), section, l.cells[0].RowKind == structure.RowTotal}
+		if f.fixed[l.key] {
+			section = l.key
+		}
+	}
+	return classes
+}
+
+// isRow classifies a line, and reports whether the examples leave no doubt.
+func (f *rowFinder) isRow(l *line, class lineClass) (isRow, isCertain bool) {
+	const maxDistance, margin = 0.75, 0.75
+	if votes := f.byText[class.text.mix(class.section)]; votes != nil && len(votes.keys) == 1 && l.head != 0 {
+		return votes.keys[0], true
+	}
+	if votes := f.byClass[class]; votes != nil {
+		return votes.consensus()
+	}
+	nearest := [2]float64{1, 1}
+	for i, classes := range f.classes {
+		for k := range classes {
+			nearest[i] = min(nearest[i], class.distance(&classes[k]))
+		}
+	}
+	other, row := nearest[0], nearest[1]
+	isRow = row < min(other, maxDistance)
+	isNewTotal := isRow && class.isTotal && !f.hasTotals
+	return isRow, !isNewTotal && (row >= maxDistance || min(row, other) < margin*max(row, other))
+}
+
+// findRows returns the main lines of the rows, and the lines that may or may not be one.
+func (f *rowFinder) findRows(p *page) (mains, unclear []*line) {
+	for i, class := range f.classify(p, sketchLines(p)) {
+		isRow, isCertain := f.isRow(p.lines[i], class)
+		if isRow {
+			mains = append(mains, p.lines[i])
+		}
+		if !isCertain {
+			unclear = append(unclear, p.lines[i])
+		}
+	}
+	return mains, unclear
+}
+
+// linesAround returns the lines that touch a row, lie between two rows of a page, or are data of the rows' tables.
+func linesAround(rows []*row) (lines []*line) {
+	if len(rows) == 0 {
+		return nil
+	}
+	all, tables := rows[0].main.text.lines, map[int]bool{}
+	for _, r := range rows {
+		end := r.main.index + 1
+		if r.next != nil && r.next.page == r.main.page {
+			end = r.next.index
+		} else if end < len(all) && all[end].isCloseTo(r.main) {
+			end++
+		}
+		lines, tables[r.main.cells[0].Table] = append(lines, all[r.main.index+1:end]...), true
+	}
+	if first := rows[0].main; first.index > 0 && all[first.index-1].isCloseTo(first) {
+		lines = append(lines, all[first.index-1])
+	}
+	return append(lines, filter(all, func(l *line) bool {
+		c := l.cells[0]
+		return c.Heading != 0 && tables[c.Table] && c.RowKind == structure.RowData
+	})...)
+}
+
+// findUnexplained returns a line that may be a missed row or the rest of a cell, or nil. used holds the cells read.
+func (f *rowFinder) findUnexplained(rows []*row, used map[*cell]bool) *line {
+	isUsed := func(c *cell) bool { return used[c] }
+	for _, r := range rows {
+		if r.gap() > 2*f.maxGap+r.main.height && f.maxGap > 0 {
+			return r.main
+		}
+	}
+	for _, l := range linesAround(rows) {
+		if f.outside[l.key] || slices.ContainsFunc(l.cells, isUsed) || l.cells[0].RowKind == structure.RowHeader && l.index < rows[0].main.index {
+			continue
+		}
+		inColumns := count(l.cells, func(c *cell) bool { return used[c.above] || used[c.below] })
+		if inColumns > 0 && !f.skipsLines || inColumns > 1 && !f.resemblesOtherLine(l) {
+			return l
+		}
+	}
+	return nil
+}
+
+// resemblesOtherLine reports whether the examples have a line like l that is no row.
+func (f *rowFinder) resemblesOtherLine(l *line) bool {
+	own := sketchLines(&page{lines: []*line{l}})[0]
+	return slices.ContainsFunc(f.classes[0], func(o lineClass) bool {
+		return o.distance(&lineClass{sketch: own, section: o.section, isTotal: o.isTotal}) < 0.5
+	})
+}
