@@ -60,7 +60,7 @@ func Fields(d Document) Found {
 		learned = d.Learned(t.Name)
 	}
 	picked, notes := pick(mapping.WithoutStructured(t), d.Facts, withoutInserts(d.Pages, d.Inserts), learned, d.Site)
-	fs, unbalanced := withTransactions(t, picked.Fields, d.Pages, d.Site)
+	fs, unbalanced := withTransactions(t, &picked, d.Pages, d.Site)
 	flags := flagsOf(t, fs, d.Facts.Invoice, d.Pages)
 	advance := requestsAdvance(flags)
 	fs = withPaymentDetails(d, fs, advance)
@@ -73,7 +73,7 @@ func Fields(d Document) Found {
 	}
 	totals.Store(&res)
 	res.AddHolds(FlagHolds(flags)...)
-	res.SetWarnings(withoutUnreadText(t, slices.Concat(d.Facts.Warnings, notes)))
+	res.SetWarnings(withoutUnreadText(t, slices.Concat(d.Facts.Warnings, notes, picked.Warnings)))
 	holdUnpaidReceipt(&res, flags, d.Pages)
 	return Found{
 		Result: res, Sender: picked.Sender, Match: picked.Match, LayoutChanges: picked.Holds, Learned: learned,

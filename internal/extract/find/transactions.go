@@ -12,9 +12,13 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// withTransactions returns the extracted fields fs with the period, balances and transactions of a bank statement, and
-// the reasons to review them. If the type t does not describe a statement, it returns fs.
-func withTransactions(t doc.Type, fs []doc.Field, pages []doc.Page, masterData *site.MasterData) ([]doc.Field, []doc.Warning) {
+// withTransactions returns the fields of picked with the period, balances and transactions of a bank statement, and
+// the reasons to review them. If the type t does not describe a statement, it returns them unchanged. Otherwise it
+// removes from picked the warnings about the rows that it replaces.
+func withTransactions(t doc.Type, picked *fields.Extraction, pages []doc.Page,
+	masterData *site.MasterData,
+) ([]doc.Field, []doc.Warning) {
+	fs := picked.Fields
 	schema, ok := statement.SchemaOf(t)
 	if !ok {
 		return fs, nil
@@ -26,6 +30,9 @@ func withTransactions(t doc.Type, fs []doc.Field, pages []doc.Page, masterData *
 	}
 	header := fields.Extract(doc.Reading{Pages: s.WithoutDescriptions(pages)}, t, lesson.Knowledge{}, masterData).Fields
 	fs, warnings := s.Apply(schema, withHeaderValues(t, fs, header, s), finder)
+	picked.Warnings = slices.DeleteFunc(picked.Warnings, func(w doc.Warning) bool {
+		return w.Params["field"] == schema.TableName()
+	})
 	position := func(f doc.Field) int {
 		return slices.IndexFunc(t.Fields, func(spec doc.FieldSpec) bool { return spec.Name == f.Name })
 	}

@@ -37,6 +37,9 @@ func (d Document) fillFromBuiltIn(res *doc.Result) {
 	if res.Fields, names = mapping.Fill(t, res.Fields, from); isDetected && len(names) > 0 {
 		copyHolds(res, t, from.Result, names, mapping.IsForInvoices(t) || from.IsCertain)
 	}
+	for _, name := range names {
+		res.ResetTableWarnings(name) // the built-in reader has supplied the rows
+	}
 }
 
 // builtInTypes returns the built-in types, with the changes that an administrator made to them in all.

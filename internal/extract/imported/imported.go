@@ -40,10 +40,12 @@ type Stages interface {
 func (d Document) Complete(found *find.Found, plan split.Plan) (split.Plan, []doc.ReviewHold) {
 	t, res, reading := d.Type, &found.Result, doc.Reading{Pages: d.Pages}
 	res.Fields = mapping.KeepPlausible(t.Fields, res.Fields)
+	d.fillNestedLists(res)
 	d.fillFromBuiltIn(res)
 	mapping.Reformat(t.Fields, res.Fields, sync.OnceValue(func() value.Hints { return fields.NewFinder(reading, t).Hints() }))
 	res.Fields = validate.Fields(t, res.Fields)
 	mapping.AddTimes(t.Fields, res.Fields, d.Pages)
+	reportInvalidCells(res, t.Fields)
 	holdImported(res, t, d.Pages)
 	return d.holdSecondDocument(plan, found.Match)
 }

@@ -155,6 +155,7 @@ func (c *session) takeValue(s doc.FieldSpec, v induction.Value) {
 		c.recordWitnesses(v)
 	}
 	c.out.Fields = slices.DeleteFunc(c.out.Fields, func(f doc.Field) bool { return f.Name == s.Name })
+	c.out.ResetTableWarnings(s.Name)
 	for _, f := range cloneFields(v.Fields) {
 		if f.Type == doc.Money {
 			f.Currency = c.finder.Hints().Currency

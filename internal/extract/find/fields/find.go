@@ -26,6 +26,9 @@ type Finder struct{ r *reader }
 
 // NewFinder makes a Finder of a reading for fields of type t.
 func NewFinder(reading doc.Reading, t doc.Type) *Finder {
+	if len(t.Schema) > 0 { // extraction has already guessed its labels, and the values are known
+		return &Finder{newReader(lesson.NewWithoutGuesses(reading, t).Widened())}
+	}
 	return &Finder{newReader(lesson.New(reading, t).Widened())}
 }
 

@@ -19,7 +19,9 @@ func (r *reader) recordGuesses(t doc.Type, fs []doc.Field) {
 	}
 	for i := range fs {
 		f := &fs[i]
+		_, isMappedByHeadings := r.omissions[f.Name]
 		switch {
+		case isMappedByHeadings: // its cells are marked already
 		case f.Method == ByTemplate || slices.Contains(f.Checks, lesson.FromTemplate) || accept.Has(*f, accept.LayoutConfirmed):
 		case f.Type == doc.Table:
 			accept.ForCells(f, func(cell *doc.Field) {

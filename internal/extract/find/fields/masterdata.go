@@ -45,6 +45,8 @@ type Extraction struct {
 	Holds []doc.ReviewHold
 	// Totals is the calculation of an invoice's totals.
 	Totals []doc.TotalLine
+	// Warnings report the rows and cells that were left out of tables.
+	Warnings []doc.Warning
 }
 
 // Extract is like ExtractWithMasterData, and also reports which layout template was used.
@@ -119,7 +121,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 	fs = r.withTermFields(t, fs, lines)
 	return Extraction{
 		Fields: rotation.MapToOriginal(knowledge.AtSite(fs)), Sender: r.party.Sender(), Template: read, Match: r.match,
-		Holds: r.layoutHolds(rotation), Totals: mapLinesToOriginal(lines, rotation),
+		Holds: r.layoutHolds(rotation), Totals: mapLinesToOriginal(lines, rotation), Warnings: r.tableWarnings(t),
 	}
 }
 

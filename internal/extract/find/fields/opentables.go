@@ -18,89 +18,85 @@ import (
 // named "table", "table_2" and so on, and their cells after the headings. The rows of known, the type's own fields, are left out.
 func (r *reader) openTables(t doc.Type, known []doc.Field) (tables []doc.Field, occupied map[*layout.Row]bool) {
 	occupied = map[*layout.Row]bool{}
-	var names []string // of the last table's columns, if the next page may continue it
-	var last structure.Block
 	used := map[string]bool{}
 	for _, f := range t.Fields {
 		used[f.Name] = true
 	}
-	for i := range r.page.Layout.Pages {
-		for n, b := range structure.PageTables(r.page.Layout, i) {
-			body := b.Rows[b.HeaderRows:]
-			continues := n == 0 && names != nil && b.Continues(last)
-			if !continues && (!isDataTable(b) || r.holdsKnownTable(b, i, known)) {
-				names = nil
-				continue
-			}
-			if !continues {
-				names = nameColumns(b)
-			}
-			rows := r.openRows(body, names, i)
-			if continues {
-				tables[len(tables)-1].Rows = append(tables[len(tables)-1].Rows, rows...)
-				b.Rows, b.HeaderRows = slices.Concat(last.Rows[:last.HeaderRows], body), last.HeaderRows
-			} else if f, ok := validate.Table(doc.FieldSpec{Name: uniqueName("table", used)}, rows, structure.Method, colonPair); ok {
-				tables = append(tables, f)
-			} else {
-				names = nil
-			}
-			last = b
-			for _, row := range structure.PageRows(r.page.Layout, i) {
-				occupied[row] = occupied[row] || b.Holds(row)
+	all := structure.FindTables(r.page.Layout)
+	isKnown := r.tablesOf(all, known)
+	for _, table := range all.Tables {
+		body := slices.DeleteFunc(slices.Clone(table.Rows), func(row structure.Row) bool {
+			return row.Kind == structure.RowHeader
+		})
+		if isKnown[table] || !isDataTable(table, body) {
+			continue
+		}
+		spec := doc.FieldSpec{Name: uniqueName("table", used)}
+		if f, ok := validate.Table(spec, r.openRows(body, nameColumns(table)), structure.Method, colonPair); ok {
+			tables = append(tables, f)
+		}
+		for _, row := range table.Rows {
+			for _, printed := range row.Printed(r.page.Layout) {
+				occupied[printed] = true
 			}
 		}
 	}
 	return tables, occupied
 }
 
-// isDataTable reports whether b has headings and entries, and is not a form or a list of labels and values.
-func isDataTable(b structure.Block) bool {
+// isDataTable reports whether t has headings and entries, and is not a form or a list of labels and values. body holds
+// its rows without the headers.
+func isDataTable(t *structure.Table, body []structure.Row) bool {
 	const minEntries = 2
-	if b.HeaderRows == 0 || len(b.Rows)-b.HeaderRows < minEntries {
+	if !t.HasHeadings() || len(body) < minEntries {
 		return false
 	}
-	hasDigit := func(c structure.Cell) bool { return value.HasDigit(c.Text) }
-	isEmpty := func(c structure.Cell) bool { return c.Text == "" }
-	if first, second := b.Rows[b.HeaderRows], b.Rows[b.HeaderRows+1]; !b.Stated &&
-		slices.ContainsFunc(first, hasDigit) && !slices.ContainsFunc(second, hasDigit) && !slices.ContainsFunc(second, isEmpty) {
+	hasDigit := func(c structure.TableCell) bool { return value.HasDigit(c.Text) }
+	isEmpty := func(c structure.TableCell) bool { return c.Text == "" }
+	isLabelRow := !slices.ContainsFunc(body[1].Cells, hasDigit) && !slices.ContainsFunc(body[1].Cells, isEmpty)
+	if !t.Stated && slices.ContainsFunc(body[0].Cells, hasDigit) && isLabelRow {
 		return false // rows of labels alternate with rows of values
 	}
 	labels, filled, figures := 0, 0, 0
-	for _, cell := range slices.Concat(b.Rows...) {
-		if cell.Text != "" {
-			filled++
-		}
-		if strings.HasSuffix(cell.Text, ":") || strings.Contains(cell.Text, ": ") {
-			labels++
-		}
-		if digits, letters := value.Counts(cell.Text); digits > letters {
-			figures++
+	for _, row := range t.Rows {
+		for _, cell := range row.Cells {
+			if cell.Text != "" {
+				filled++
+			}
+			if strings.HasSuffix(cell.Text, ":") || strings.Contains(cell.Text, ": ") {
+				labels++
+			}
+			if digits, letters := value.Counts(cell.Text); digits > letters {
+				figures++
+			}
 		}
 	}
-	headings := slices.DeleteFunc(slices.Clone(b.Rows[b.HeaderRows-1]), isEmpty)
-	isLabel := func(c structure.Cell) bool { return strings.Contains(c.Text, ":") }
-	return len(headings) >= structure.MinCells && !slices.ContainsFunc(headings, isLabel) && 8*labels < filled &&
-		(b.Stated || b.Ruled || 2*figures >= len(b.Rows)-b.HeaderRows)
+	headed := slices.DeleteFunc(slices.Clone(t.Columns), func(c structure.Column) bool { return c.Heading() == "" })
+	isLabel := func(c structure.Column) bool { return strings.Contains(c.Heading(), ":") }
+	return len(headed) >= structure.MinCells && !slices.ContainsFunc(headed, isLabel) && 8*labels < filled &&
+		(t.Stated || t.Ruled || 2*figures >= len(body))
 }
 
-// holdsKnownTable reports whether b, on the page with the given index, has a cell of one of the tables among fields.
-func (r *reader) holdsKnownTable(b structure.Block, page int, fields []doc.Field) bool {
-	return slices.ContainsFunc(fields, func(f doc.Field) bool {
-		return slices.ContainsFunc(slices.Concat(f.Rows...), func(c doc.Field) bool {
-			return c.Page == r.page.PageNumber(page) && c.Box != nil && c.Box.Overlaps(b.Box)
-		})
-	})
-}
-
-// nameColumns returns a different name for each column of b.
-func nameColumns(b structure.Block) (names []string) {
-	used := map[string]bool{}
-	for k := range b.Rows[0] {
-		var texts []string
-		for _, row := range b.Rows[:b.HeaderRows] {
-			texts = append(texts, row[k].Text)
+// tablesOf returns the printed tables that have a cell of one of the tables among fields.
+func (r *reader) tablesOf(all *structure.TableSet, fields []doc.Field) map[*structure.Table]bool {
+	out := map[*structure.Table]bool{}
+	for _, f := range fields {
+		for _, cell := range slices.Concat(f.Rows...) {
+			if rows := r.rowsOnPage(cell.Page); len(rows) > 0 && cell.Box != nil {
+				if at, ok := all.At(rows[0].Page, *cell.Box); ok {
+					out[at.Table] = true
+				}
+			}
 		}
-		heading := strings.TrimSpace(strings.Join(texts, " "))
+	}
+	return out
+}
+
+// nameColumns returns a different name for each column of t.
+func nameColumns(t *structure.Table) (names []string) {
+	used := map[string]bool{}
+	for k, column := range t.Columns {
+		heading := column.Heading()
 		name := slugOf(heading)
 		if name == "" && heading != "" && value.DigitsOnly(heading) { // a year
 			name = "column_" + heading
@@ -120,13 +116,13 @@ func uniqueName(name string, used map[string]bool) string {
 	return unique
 }
 
-// openRows returns the filled cells of rows, which are on the page with the given index. Their values are the printed text,
+// openRows returns the filled cells of rows. Their values are the printed text,
 // because no definition states a column's type.
-func (r *reader) openRows(rows [][]structure.Cell, names []string, page int) (out [][]doc.Field) {
+func (r *reader) openRows(rows []structure.Row, names []string) (out [][]doc.Field) {
 	for _, row := range rows {
 		var cells []doc.Field
-		for k, cell := range row {
-			text := cell.Value()
+		for k, cell := range row.Cells {
+			text, page := cell.Value(), cell.Page
 			if text == "" || cell.Box.Empty() {
 				continue
 			}

@@ -14,10 +14,8 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
-	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/choices"
-	"github.com/recto-edge/recto/internal/extract/find/forms"
 	"github.com/recto-edge/recto/internal/extract/find/items"
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/internal/extract/find/page"
@@ -52,6 +50,9 @@ type reader struct {
 	header *documentHeader             // see findHeader
 
 	guesses []guess // see recordGuesses
+
+	// omissions has an entry for each table that was read by its headings, with the warnings about what it lacks.
+	omissions map[string][]doc.Warning
 
 	numbersOnly bool // see PickNumbers
 }
@@ -134,7 +135,7 @@ func PickWith(reading doc.Reading, t doc.Type, k lesson.Knowledge) []doc.Field {
 func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 	var out []doc.Field
 	answers, changes := r.answers(t, k)
-	r.adjustmentRows = changes
+	r.adjustmentRows, r.omissions = changes, map[string][]doc.Warning{}
 	for _, a := range answers {
 		if p, ok := k.Model.Confidence(a); ok {
 			a.Field.Model = k.Model.Digest()
@@ -156,24 +157,6 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 		out = slices.Concat(out, tables, r.keyValues(t, tables, occupied))
 	}
 	return validate.Fields(t, inOrder(t, out))
-}
-
-// table reads a table: one of line items or taxes by its sums too, any other by the heads of its columns alone.
-func (r *reader) table(spec doc.FieldSpec, totals items.Totals) (doc.Field, bool) {
-	if spec.Role() != doc.RoleNone {
-		// An order may list its goods without prices.
-		if f, ok := r.items.ChooseTable(spec, totals); ok || !types.IsPlainBuiltIn(r.page.Type) {
-			return f, ok
-		}
-		return forms.Reader{Page: r.page}.Table(spec)
-	}
-	f, found := forms.Reader{Page: r.page}.Table(spec)
-	if slices.ContainsFunc(spec.Columns, func(c doc.FieldSpec) bool { return c.Name == "line_total" }) {
-		if priced, ok := r.items.ChooseTable(spec, totals); ok && len(priced.Rows) >= len(f.Rows) {
-			return priced, true
-		}
-	}
-	return f, found
 }
 
 // inOrder puts fields in the order of their type; others stay behind.

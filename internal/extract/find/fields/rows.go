@@ -3,8 +3,37 @@ package fields
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/find/items"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
 )
+
+// table reads a table: one of line items or taxes by its sums too, any other by the headings of its columns alone.
+func (r *reader) table(spec doc.FieldSpec, totals items.Totals) (doc.Field, bool) {
+	if spec.Role() != doc.RoleNone {
+		// An order may list its goods without prices.
+		if f, ok := r.items.ChooseTable(spec, totals); ok || !types.IsPlainBuiltIn(r.page.Type) {
+			return f, ok
+		}
+	}
+	f, warnings := r.lesson.ReadTable(spec)
+	if spec.Role() == doc.RoleNone && validate.Column(spec, "line_total") >= 0 {
+		if priced, ok := r.items.ChooseTable(spec, totals); ok && len(priced.Rows) >= len(f.Rows) {
+			return priced, true
+		}
+	}
+	r.omissions[spec.Name] = warnings
+	return f, len(f.Rows) > 0
+}
+
+// tableWarnings returns the warnings about the rows and cells that the tables of t lack.
+func (r *reader) tableWarnings(t doc.Type) (warnings []doc.Warning) {
+	for _, spec := range t.Fields {
+		warnings = append(warnings, r.omissions[spec.Name]...)
+	}
+	return warnings
+}
 
 // dropSharedRows removes duplicates when one printed row was extracted into several table fields of fs. The row
 // stays in the table that recognised the most cells in it. Duplicates arise when tables have the same headings, as
@@ -20,18 +49,18 @@ func dropSharedRows(fs []doc.Field) {
 		}
 		return place{row[0].Page, *row[0].Box}, true
 	}
-	maxCells := map[place]int{}
+	maxCells, owners := map[place]int{}, map[place]string{} // the rows of one table may share a merged cell
 	for _, f := range fs {
 		for _, row := range f.Rows {
-			if p, ok := at(row); ok {
-				maxCells[p] = max(maxCells[p], len(row))
+			if p, ok := at(row); ok && len(row) > maxCells[p] {
+				maxCells[p], owners[p] = len(row), f.Name
 			}
 		}
 	}
 	for i := range fs {
 		fs[i].Rows = slices.DeleteFunc(fs[i].Rows, func(row []doc.Field) bool {
 			p, ok := at(row)
-			return ok && len(row) < maxCells[p]
+			return ok && len(row) < maxCells[p] && owners[p] != fs[i].Name
 		})
 	}
 }

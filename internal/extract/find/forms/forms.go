@@ -305,8 +305,10 @@ func (r Reader) amountAfterRate(spec doc.FieldSpec, rate labelledValue, l line) 
 func isCurrencySymbol(r rune) bool { return unicode.Is(unicode.Sc, r) }
 
 // isCheckbox reports whether token i of row is a checkbox, ticked or not.
-func isCheckbox(row *layout.Row, i int) bool {
-	_, ok := ticks.ParseBox(row.Tokens[i].Text)
+func isCheckbox(row *layout.Row, i int) bool { return isCheckboxText(row.Tokens[i].Text) }
+
+func isCheckboxText(word string) bool {
+	_, ok := ticks.ParseBox(word)
 	return ok
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/page"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
+	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -14,28 +15,41 @@ import (
 // chance.
 const minHeaderlessRows = 3
 
-// readHeaderlessTable extracts the rows of a table that is printed without column headings. spec defines the
-// table's columns. The table is taken to be the longest run of consecutive rows whose cells have the types of
-// those columns, in order.
-func (r Reader) readHeaderlessTable(spec doc.FieldSpec) (rows [][]doc.Field) {
-	var best, run []*layout.Row
-	for _, row := range r.Page.Layout.Rows {
-		if len(run) > 0 && startsWithTotalWord(row) {
-			continue
+// readWithoutHeadings reads the longest of tables in which most rows have the types of the defined columns, in order.
+func (r *tableReader) readWithoutHeadings(tables []*structure.Table) {
+	fits := func(row *layout.Row) bool {
+		_, ok := r.matchColumns(r.spec, row)
+		return ok && !r.hasFieldLabel(row)
+	}
+	var best []*layout.Row
+	for _, t := range tables {
+		var lines []*layout.Row
+		var lost, skipped Omissions
+		for _, row := range t.Rows {
+			printed := row.Printed(r.Page.Layout)
+			switch i := slices.IndexFunc(printed, fits); {
+			case i >= 0 && row.Kind != structure.RowTotal:
+				lines = append(lines, printed[i])
+			case row.Kind == structure.RowHeader:
+			case row.Kind == structure.RowData && !slices.ContainsFunc(printed, r.hasFieldLabel):
+				lost.Add(r.Page.PageNumber(row.Page), row.Text())
+			default:
+				skipped.Add(r.Page.PageNumber(row.Page), row.Text())
+			}
 		}
-		if _, ok := r.matchColumns(spec, row); !ok || len(r.Page.LabelsOnRow(row)) > 0 {
-			run = nil
-			continue
-		}
-		if n := len(run) - 1; n >= 0 && !r.isCloseBelow(run[n], run[n].Box, row, maxRowGap) {
-			run = nil
-		}
-		if run = append(run, row); len(run) > len(best) && len(run) >= minHeaderlessRows {
-			best = run
+		if len(lines) >= minHeaderlessRows && len(lines) > max(len(best), lost.count) {
+			best, r.lost, r.skipped = lines, lost, skipped
 		}
 	}
+	r.rows = r.readByTypes(r.spec, best)
+}
+
+func (r Reader) hasFieldLabel(row *layout.Row) bool { return len(r.Page.LabelsOnRow(row)) > 0 }
+
+// readByTypes returns the cells of lines, whose columns are guessed by matchColumns.
+func (r Reader) readByTypes(spec doc.FieldSpec, lines []*layout.Row) (rows [][]doc.Field) {
 	x := page.IndexFields(spec.Columns)
-	for _, row := range best {
+	for _, row := range lines {
 		columns, _ := r.matchColumns(spec, row)
 		var cells []doc.Field
 		for c, k := range columns {

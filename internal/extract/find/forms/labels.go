@@ -6,6 +6,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/grid"
+	"github.com/recto-edge/recto/internal/extract/find/page"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -79,7 +80,8 @@ func findPrintedLabels(text *layout.Text, tables TableRows) []printedLabel {
 				}
 				leads := after.To > after.From || hasTextBelow(text, rw, rw.BoxOf(cell))
 				label := strings.TrimRight(rw.TextOf(layout.Span{From: from, To: max(from, to)}), " .:#")
-				if leads && to > from && to-from <= maxLabelWords && longEnoughForLabel(label) {
+				if leads && to > from && to-from <= maxLabelWords && longEnoughForLabel(label) &&
+					!page.InSentence(text, rw, layout.Span{From: from, To: to}) {
 					add(rw, printedLabel{text: label, box: box, beforeDate: len(value.FindDates(rw.TextOf(after), value.Hints{})) > 0})
 				}
 			}

@@ -28,22 +28,28 @@ type table struct {
 	*grid.Header
 	columns []column
 	known   *knownCells // may be nil
+	left    *leftOut
 }
 
 // newTable maps the columns of h, which may be nil.
 func newTable(h *grid.Header) table {
-	t := table{Header: h}
+	t := table{Header: h, left: &leftOut{}}
 	if h == nil {
 		return t
 	}
 	for k, spec := range h.Assign() {
-		c := column{Column: h.Columns[k], spec: spec}
-		for _, text := range c.Lines {
-			c.unit = cmp.Or(c.unit, value.UnitFromLabel(text))
-		}
-		t.columns = append(t.columns, c)
+		t.columns = append(t.columns, newColumn(h.Columns[k], spec))
 	}
 	return t
+}
+
+// newColumn returns the printed column, mapped to the defined column with the index spec.
+func newColumn(printed grid.Column, spec int) column {
+	c := column{Column: printed, spec: spec}
+	for _, text := range c.Lines {
+		c.unit = cmp.Or(c.unit, value.UnitFromLabel(text))
+	}
+	return c
 }
 
 // countMapped returns how many of columns are mapped to a column of the document type.
@@ -93,14 +99,14 @@ func startsWithTotalWord(row *layout.Row) bool {
 // row has all its cells.
 var qualifiedTotal = locale.NewPattern(`(?i)^\W*(?:{sums}|{subtotals})\b[^0-9]{0,30}$`)
 
-// Table extracts a table, such as the deductions on a payslip, from the page. spec defines the table's columns.
-// Table finds the header rows that best match those columns and reads the rows below each. If there is no header,
-// it looks for a table without one. The bool is false if no rows are found.
-func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
-	if rows, _ := r.readTables(spec); len(rows) > 0 {
-		return validate.Table(spec, rows, "table", validate.CellSure)
+// Goods returns the line items of a built-in order or delivery note, which may have no prices. Like package items,
+// it finds them by their known headings. The field has no rows if there are none.
+func (r Reader) Goods(spec doc.FieldSpec) (doc.Field, []doc.Warning) {
+	rows, _ := r.readTables(spec)
+	if f, ok := validate.Table(spec, rows, "table", validate.CellSure); ok {
+		return f, nil
 	}
-	return validate.Table(spec, r.readHeaderlessTable(spec), "table", validate.CellDerived)
+	return r.Table(spec, nil)
 }
 
 // readTables returns the rows below the headers that best match spec, and those headers.
@@ -168,7 +174,7 @@ func (r Reader) readTableRows(spec doc.FieldSpec, t table, finder *grid.Finder) 
 	for head, from := r.Page.Layout.Rows[t.Last], t.Last+1; ; from = head.Index {
 		rows, entry, end := r.readEntries(spec, t, head, from)
 		if out, head = append(out, rows...), r.entryOnNextPage(spec, t, finder, entry, end); head == nil {
-			return dropTitleRows(out), end
+			return t.dropTitleRows(out), end
 		}
 	}
 }
@@ -181,7 +187,8 @@ func (r Reader) readEntries(spec doc.FieldSpec, t table, head *layout.Row, from 
 	var cells [][]line           // the current table row, by column
 	maxCells, gapAbove := 0, 0.0 // most cells in a row so far; gap above the current row
 	flush := func() {
-		if row := r.parseRowCells(spec, columns, cells); len(row) > 0 {
+		row := r.parseRowCells(spec, columns, cells)
+		if r.reportUnparsed(spec, t, cells, row); len(row) > 0 {
 			out, maxCells = append(out, row), max(maxCells, len(row))
 		}
 		cells = nil
@@ -216,6 +223,7 @@ func (r Reader) readEntries(spec doc.FieldSpec, t table, head *layout.Row, from 
 		switch {
 		case ends:
 			flush() // a subtotal or section title ends the current row
+			t.left.skipped.Add(r.Page.PageNumber(row.Page), row.Text)
 		case !isNewEntry && cells != nil && gap < lineGap*h && gap < innerGapRatio*gapAbove && r.cellStartsAbove(spec, columns, cells, parts, next),
 			!isNewEntry && cells != nil && !twice && (gap < lineGap*h && shorter || gap < -minLineOverlap*h):
 			cells = appendCells(cells, parts)
@@ -367,16 +375,13 @@ func (r Reader) parseCell(col doc.FieldSpec, unit string, parts ...line) []doc.F
 	if hasCheckbox(l.row, l.at) {
 		c.Raw = tickedText(l)
 	}
-	parsed, ok := value.Parse(col.Type, c.Raw, r.Page.Hints)
+	f, ok := r.parseCandidate(col, unit, c, r.Page.Hints)
 	if !ok && col.Type == doc.YesNo && isCheckbox(l.row, l.at.From) {
-		parsed.Value, ok = yesOrNo(isChecked(l.row, l.at.From)), true
+		c.Value = yesOrNo(isChecked(l.row, l.at.From))
+		f, ok = r.Page.NewCell(col, c, validate.CellSure, "table"), true
 	}
-	if c.Value = parsed.Value; !ok || parsed.Doubts&value.Unexplained != 0 && !r.containsValue(col.Type, c.Raw) {
+	if !ok {
 		return nil
-	}
-	f := r.Page.NewCell(col, c, validate.CellSure, "table")
-	if col.Type == doc.Number {
-		f.Unit = cmp.Or(parsed.Unit, unit)
 	}
 	return []doc.Field{f}
 }

@@ -132,9 +132,14 @@ const minFullRowCells = 3
 
 // dropTitleRows removes section titles from the extracted rows of a table. A row with a single cell counts as a
 // title, provided that half of the rows have at least minFullRowCells cells.
-func dropTitleRows(rows [][]doc.Field) [][]doc.Field {
+func (t table) dropTitleRows(rows [][]doc.Field) [][]doc.Field {
 	if 2*count(rows, func(row []doc.Field) bool { return len(row) >= minFullRowCells }) < len(rows) {
 		return rows
 	}
-	return slices.DeleteFunc(rows, func(row []doc.Field) bool { return len(row) == 1 })
+	return slices.DeleteFunc(rows, func(row []doc.Field) bool {
+		if len(row) == 1 {
+			t.left.skipped.Add(row[0].Page, row[0].Raw)
+		}
+		return len(row) == 1
+	})
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/find/forms"
 	"github.com/recto-edge/recto/internal/extract/find/items"
 	"github.com/recto-edge/recto/internal/extract/find/page"
 	"github.com/recto-edge/recto/internal/extract/find/tablelayout"
@@ -161,7 +160,7 @@ func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (correct
 // extractTable returns a table as the rules read it. It has no rows if the rules find none.
 func (r *Reader) extractTable(spec doc.FieldSpec, l Lesson) (table doc.Field) {
 	if spec.Role() == doc.RoleNone {
-		table, _ = forms.Reader{Page: r.Page}.Table(spec)
+		table, _ = r.ReadTable(spec)
 	} else {
 		table, _ = r.Choices.Items.ChooseTable(spec, r.confirmedTotals(l))
 	}

@@ -64,6 +64,24 @@ func (g GuessedLabels) HasColumn(table, column string) bool {
 	return len(g[labelOwner{table, column}]) > 0
 }
 
+// ReadTable returns the table that spec defines, with warnings about the rows and cells that were left out.
+func (r *Reader) ReadTable(spec doc.FieldSpec) (doc.Field, []doc.Warning) {
+	if types.IsPlainBuiltIn(r.Page.Type) && spec.Name == "line_items" {
+		return forms.Reader{Page: r.Page}.Goods(spec)
+	}
+	guessed := map[string][]string{}
+	for _, column := range spec.Columns {
+		guessed[column.Name] = r.Guessed[labelOwner{spec.Name, column.Name}]
+	}
+	return forms.Reader{Page: r.Page}.Table(spec, guessed)
+}
+
+// NewWithoutGuesses is like New, but omits the costly search for printed labels that resemble the titles of fields.
+func NewWithoutGuesses(reading doc.Reading, t doc.Type) *Reader {
+	t.Fields = titlesAsLabels(t.Fields)
+	return New(reading, t)
+}
+
 // needsLabel reports whether a field has no label, and cannot be found without one.
 func needsLabel(spec doc.FieldSpec) bool {
 	return learnsLabels(doc.FieldSpec{Type: spec.Type, Hint: spec.Hint}) &&

@@ -35,7 +35,8 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 		}
 		found = from.withoutMisreadings(spec, m, found)
 		f, o, ok := from.find(m)
-		if !ok || o.isGuess && len(found) > 0 && outranksGuess(found[0], f) {
+		losesRows := len(found) > 0 && (o.isGuess || !from.IsCertain) && hasMoreRows(found[0], f)
+		if !ok || losesRows || o.isGuess && len(found) > 0 && outranksGuess(found[0], f) {
 			out = append(out, found...)
 			continue
 		}

@@ -96,6 +96,13 @@ func hasGuessedCell(table doc.Field) bool {
 	return slices.ContainsFunc(table.Rows, func(row []doc.Field) bool { return slices.ContainsFunc(row, accept.IsGuessed) })
 }
 
+// hasMoreRows reports whether own, a table whose headings name its columns, has more rows than builtIn, and no fewer
+// cells in its last row.
+func hasMoreRows(own, builtIn doc.Field) bool {
+	n := len(builtIn.Rows)
+	return n > 0 && len(own.Rows) > n && len(own.Rows[len(own.Rows)-1]) >= len(builtIn.Rows[n-1]) && !hasGuessedCell(own)
+}
+
 func hasOnlyGuessedCells(table doc.Field) bool {
 	return !isTaught(table) && !slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return !accept.IsGuessed(cell) })
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/pattern"
 	"github.com/recto-edge/recto/internal/extract/core/site"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/read/ocr/ticks"
 	"github.com/recto-edge/recto/node/doc"
@@ -134,7 +135,11 @@ func (r *Page) findCandidates() {
 func (r *Page) findLabels() {
 	found, boxes := r.labels.Matches(r.Layout.Rows), usesCheckboxes(r.Type)
 	r.rowLabels = make([][]LabelMatch, len(r.Layout.Rows))
+	isCustom := types.IsCustom(r.Type)
 	for _, m := range found {
+		if isCustom && r.isWordOfSentence(m) {
+			continue
+		}
 		if m.nonLatinOnly && !r.NonLatin || locale.Is("bare number marks", m.Form) && !isStandaloneNumberLabel(m, r.NonLatin) {
 			continue
 		}

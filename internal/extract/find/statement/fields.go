@@ -31,6 +31,9 @@ type Schema struct {
 	columns          map[role]doc.FieldSpec
 }
 
+// TableName returns the name of the table of transactions.
+func (s Schema) TableName() string { return s.table.Name }
+
 // SchemaOf returns the schema of a type that describes a statement. Such a type has amounts for the opening and
 // closing balance, and a table with a date and an amount, or a debit and a credit. Fields are recognised by their
 // labels, title or name.

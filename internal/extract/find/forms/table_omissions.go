@@ -1,0 +1,110 @@
+package forms
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/validate"
+	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Omissions counts the rows or cells that were left out of a table for one reason.
+type Omissions struct {
+	count, page int
+	first       string
+}
+
+// Add records that text, on the page with the given number, was left out.
+func (o *Omissions) Add(page int, text string) {
+	const maxQuoteLength = 80
+	if o.count++; o.count == 1 {
+		quote := []rune(value.Tidy(text))
+		o.page, o.first = page, string(quote[:min(len(quote), maxQuoteLength)])
+	}
+}
+
+// Warnings returns a warning with the given code about the named table, or nil if nothing was left out.
+func (o *Omissions) Warnings(code doc.WarningCode, table string) []doc.Warning {
+	if o.count == 0 {
+		return nil
+	}
+	return []doc.Warning{doc.NewWarning(code, table, o.count, o.page, o.first)}
+}
+
+func (o *Omissions) merge(other Omissions) {
+	if o.count == 0 {
+		o.page, o.first = other.page, other.first
+	}
+	o.count += other.count
+}
+
+// leftOut holds all omissions of a table.
+type leftOut struct{ lost, unreadable, skipped Omissions }
+
+func (l *leftOut) merge(other *leftOut) {
+	l.lost.merge(other.lost)
+	l.unreadable.merge(other.unreadable)
+	l.skipped.merge(other.skipped)
+}
+
+func (l *leftOut) warnings(table string) []doc.Warning {
+	return slices.Concat(
+		l.lost.Warnings(doc.WarnRowsOmitted, table),
+		l.unreadable.Warnings(doc.WarnCellsUnreadable, table),
+		l.skipped.Warnings(doc.WarnRowsSkipped, table))
+}
+
+// reportUnparsed records the text of an entry of t, given by column in parts, for which cells has no value.
+func (r Reader) reportUnparsed(spec doc.FieldSpec, t table, parts [][]line, cells []doc.Field) {
+	for c, lines := range parts {
+		if len(lines) == 0 || t.columns[c].spec < 0 || statesNoValue(joinLines(lines)) {
+			continue
+		}
+		number := r.Page.PageNumber(lines[0].row.Page)
+		switch cell := validate.Cell(cells, spec.Columns[t.columns[c].spec].Name); {
+		case cell != nil && cell.Value != "":
+		case countFilledCells(parts) == 1:
+			t.left.skipped.Add(number, joinLines(lines))
+		case len(cells) == 0:
+			t.left.lost.Add(number, lines[0].row.Text)
+			return
+		default:
+			t.left.unreadable.Add(number, joinLines(lines))
+		}
+	}
+}
+
+// reportStrayRows records the printed rows that look like the last entry that was read above them, but are neither
+// read nor part of another table with headings. Such rows show that an inferred table ended too early.
+func (r *tableReader) reportStrayRows(all *structure.TableSet) {
+	boxes := map[int][]doc.Box{} // by page number
+	for _, cell := range slices.Concat(r.rows...) {
+		boxes[cell.Page] = append(boxes[cell.Page], *cell.Box)
+	}
+	var entry *layout.Row
+	var own *structure.Table
+	for _, row := range r.Page.Layout.Rows {
+		if len(row.Cells) < minTableCells || !value.HasDigit(row.Text) {
+			continue
+		}
+		number := r.Page.PageNumber(row.Page)
+		at, inTable := all.At(row.Page, row.Tokens[0].Box)
+		switch {
+		case slices.ContainsFunc(boxes[number], row.Box.Overlaps):
+			entry, own = row, at.Table
+		case entry == nil || !resemblesEntry(row, entry) || r.accounted[at.Table]:
+		case inTable && (at.Table.Rows[at.Row].Kind != structure.RowData || at.Table != own && at.Table.HasHeadings()):
+		default:
+			r.lost.Add(number, row.Text)
+		}
+	}
+}
+
+// resemblesEntry reports whether row has figures and words in the same columns as entry, and is no total.
+func resemblesEntry(row, entry *layout.Row) bool {
+	isSameKind := func(a, b layout.Span) bool { return isFigure(row.TextOf(a)) == isFigure(entry.TextOf(b)) }
+	return hasAlignedCells(row, entry) && slices.EqualFunc(row.Cells, entry.Cells, isSameKind) &&
+		value.HasDigit(row.Text) && !startsWithTotalWord(row) && !hasColonLabel(row)
+}

@@ -1,0 +1,115 @@
+package extract
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/internal/extract/papertest"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+const (
+	binColumns = `"bin":{"type":"string"},"stock":{"type":"integer"}`
+	binHeader  = "Bin                    Stock     Spare\n"
+	firstBins  = "A1                     12        3\nA2                     14        5\n"
+	lastBin    = "B1                     19        7\n"
+)
+
+// listSchema returns the schema of a list of objects with the given properties.
+func listSchema(properties string) string {
+	return `{"type":"array","items":{"type":"object","properties":{` + properties + `}}}`
+}
+
+func TestGroupsFillAPropertyOrANestedList(t *testing.T) {
+	t.Parallel()
+	const (
+		headed = binHeader + "Depot: Leeds\n" + firstBins + "Depot: Bath\n" + lastBin
+		column = "Depot     Bin     Stock\nLeeds     A1      12\n          A2      14\nBath      B1      19"
+		nested = `[{"depot":"Leeds","bins":[{"bin":"A1","stock":12},{"bin":"A2","stock":14}]},` +
+			`{"depot":"Bath","bins":[{"bin":"B1","stock":19}]}]`
+		flat = `[{"depot":"Leeds","bin":"A1","stock":12},{"depot":"Leeds","bin":"A2","stock":14},` +
+			`{"depot":"Bath","bin":"B1","stock":19}]`
+	)
+	for name, c := range map[string]struct {
+		properties, page, want string
+		status                 doc.ValueStatus
+	}{
+		"a property":       {binColumns, headed, flat, doc.ValuePrinted},
+		"without a label":  {binColumns, strings.ReplaceAll(headed, "Depot: ", ""), flat, doc.ValueGuessed},
+		"a nested list":    {`"bins":` + listSchema(binColumns), headed, nested, doc.ValuePrinted},
+		"a grouped column": {`"bins":` + listSchema(binColumns), column, nested, doc.ValuePrinted},
+	} {
+		got := judgeAsSchema(t, listSchema(`"depot":{"type":"string"},`+c.properties), papertest.Pages(c.page))
+		hasRightDoubts := got.Values["/0/depot"].Status == c.status && c.status.IsDoubtful() == (len(got.Doubts) > 0)
+		if string(got.Data) != c.want || !got.Complete || !hasRightDoubts || len(got.Warnings) > 0 {
+			t.Errorf("%s: got %s, %v, %v, %q", name, got.Data, got.Problems, got.Doubts, got.Warnings)
+		}
+	}
+}
+
+func TestSchemaReportsWhatATableLeavesOut(t *testing.T) {
+	t.Parallel()
+	const note = "\n\nThe bins below were counted on the following day, after the night shift had ended.\n\n\n"
+	for name, c := range map[string]struct {
+		end        string
+		want       doc.WarningCode
+		isComplete bool
+	}{
+		"nothing":           {"B2                     n/a       1", "", true},
+		"a total":           {"Total                  45        15", doc.WarnRowsSkipped, true},
+		"a word":            {"B2                     twelve    1", doc.WarnCellsUnreadable, true},
+		"a fraction":        {"B2                     2.5       1", doc.WarnCellsUnreadable, true},
+		"an unreadable row": {"                       Twelve    1", doc.WarnRowsOmitted, false},
+		"a stray row":       {note + note + lastBin, doc.WarnRowsOmitted, false},
+	} {
+		page := papertest.Pages(binHeader + firstBins + lastBin + c.end)
+		result, _ := readAsSchema(t, listSchema(binColumns), page)
+		isWanted := func(w doc.Warning) bool { return w.Code == c.want && w.Params["count"] == "1" }
+		if all := result.AllWarnings(); (c.want != "" || len(all) > 0) && !slices.ContainsFunc(all, isWanted) {
+			t.Errorf("%s: warnings %q, want %q", name, result.Warnings, c.want)
+		}
+		got := judgeAsSchema(t, listSchema(binColumns), page)
+		if got.Complete != c.isComplete || len(got.Problems)+len(got.Doubts)+len(got.Warnings) != len(result.Warnings) {
+			t.Errorf("%s: got %s, %v, %v, %q", name, got.Data, got.Problems, got.Doubts, got.Warnings)
+		}
+		result.ResetTableWarnings("items")
+		if len(result.Warnings) > 0 || result.HasHold(doc.HoldIncomplete, doc.HoldConflictingValues) {
+			t.Errorf("%s: replacing the table leaves %q and %v", name, result.Warnings, result.Holds)
+		}
+	}
+}
+
+func TestHeadingsAreMappedForEachTable(t *testing.T) {
+	t.Parallel()
+	const want = `[{"bin":"A1","stock":12},{"bin":"A2","stock":14},{"bin":"B1","stock":19},{"bin":"B2","stock":21}]`
+	for name, pages := range map[string][]string{
+		"another order": {binHeader + firstBins, "Spare     Stock     Bin\n7         19        B1\n1         21        B2"},
+		"side by side":  {"Bin    Stock    Bin    Stock\nA1     12       B1     19\nA2     14       B2     21"},
+	} {
+		if got := judgeAsSchema(t, listSchema(binColumns), papertest.Pages(pages...)); string(got.Data) != want {
+			t.Errorf("%s: got %s", name, got.Data)
+		}
+	}
+}
+
+func TestWordInASentenceIsNoLabel(t *testing.T) {
+	t.Parallel()
+	const (
+		schema = `{"properties":{"borrower":{"type":"string"},"permit_number":{"type":"string"},
+			"valid_until":{"type":"string","format":"date"}}}`
+		start = "No advance will be paid until the agent has every paper from the\n"
+	)
+	for page, want := range map[string]string{
+		start + "Borrower at least ten days before the closing, and until it is content": `{}`,
+		start + "Borrower or its bank.": `{}`,
+		"Permit holders must keep an extinguisher within reach.\nPermit numbers are given out at the gate.": `{}`,
+		start + "Borrower: Example Mills Ltd":                           `{"borrower":"Example Mills Ltd"}`,
+		"Borrower     the owner of the mill and all of his heirs":       `{"borrower":"the owner of the mill and all of his heirs"}`,
+		"The offer that we made is valid until 3 May 2026 at our desk.": `{"valid_until":"2026-05-03"}`,
+	} {
+		if got := judgeAsSchema(t, schema, papertest.Pages("Notice\n\n"+page)); string(got.Data) != want {
+			t.Errorf("%q: got %s, want %s", page, got.Data, want)
+		}
+	}
+}
