@@ -139,13 +139,15 @@ func (a *assembler) adoptLine(l line, s *sheet, page int) bool {
 	r := rows[0]
 	isField := r.firstCell().isLabel() || s.isLabelled(l) && !slices.ContainsFunc(r.Cells, TableCell.isNumeric)
 	switch {
-	case !r.isDivided():
-		return fits && len(a.pending) == 0 && d.wrapLastRow(r)
+	case !r.isDivided() && fits && len(a.pending) == 0 && d.wrapLastRow(r):
+		return true
+	case !r.isDivided() && !d.isNextEntry(r):
+		return false
 	case d.hasHeaderLine(l):
 		r.Kind = RowHeader
 	case !fits || a.running.has(r) || !a.adjoins(d, r) || isField || a.hasEnded(d, page):
 		return false
-	case !newProfile(lastRows(d.Rows), len(d.Columns)).accepts(r) || !d.isAligned(r):
+	case r.isDivided() && !newProfile(lastRows(d.Rows), len(d.Columns)).accepts(r), !d.isAligned(r):
 		return false
 	}
 	d.frame = f
@@ -216,4 +218,21 @@ func (t runningText) repeats(r Row) bool {
 // has reports whether r is part of a running header or footer.
 func (t runningText) has(r Row) bool {
 	return t.repeats(r) || r.lines != nil && t.isOn(r.lines[0], r.Page+1)
+}
+
+// isNextEntry reports whether r, which has only one cell, begins like the last two rows of d and keeps their spacing.
+func (d *draft) isNextEntry(r Row) bool {
+	if len(d.Rows) < 2 || d.Ruled || !d.HasHeadings() || !r.Cells[0].isText() {
+		return false
+	}
+	differs := func(o Row) bool {
+		isAlike := o.Cells[0].isText() && o.Cells[0].codeShape() == r.Cells[0].codeShape() && o.isBold() == r.isBold()
+		return !isAlike || !o.isData() || !o.isDivided() || o.Page != r.Page || len(o.lines) != 1
+	}
+	before, last := d.Rows[len(d.Rows)-2], d.lastRow()
+	if differs(before) || differs(last) {
+		return false
+	}
+	pitch, gap := last.top()-before.top(), r.top()-last.top()
+	return 10*gap > 9*pitch && 10*gap < 11*pitch
 }

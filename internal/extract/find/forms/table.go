@@ -14,6 +14,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
+// This file finds a table by its known headings: the goods of orders and delivery notes, and the tables that package
+// structure does not recognise from white space alone. table_read.go reads all other tables.
+
 // column is a printed table column, and the column of the document type that it maps to.
 type column struct {
 	grid.Column
