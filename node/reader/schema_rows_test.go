@@ -75,20 +75,22 @@ type irregularTable struct {
 	repeatsHeader bool // on each page of a PDF
 }
 
-// newIrregularTable returns a table of n entries. random returns a number below its argument.
+// newIrregularTable returns a table of n entries, or of as many as fit in the 5,000 rows that a sheet may have.
+// random returns a number below its argument.
 func newIrregularTable(random func(int) int, n int) irregularTable {
 	names := []string{"part", "description", "received", "rejected", "stock"}
 	goods := []string{"Hinge", "Bolt, zinc", "Total station tripod", "washer 8 mm", "Stock pot", "Sum counter"}
 	out := irregularTable{rows: [][]string{{"Part", "Description", "Received", "Rejected", "Stock"}}}
 	out.repeatsHeader = random(2) == 0
 	hasGroups, hasTotals, gapsInTen := random(3) > 0, random(3) > 0, 1+random(3)
-	for group := 0; len(out.want) < n; group++ {
+	const maxRows = 5000
+	for group := 0; len(out.want) < n && len(out.rows)+3 <= maxRows; group++ {
 		warehouse := []string{"Leeds", "Bath", "North Quay"}[group%3]
 		if hasGroups {
 			out.rows = append(out.rows, []string{"Warehouse: " + warehouse})
 		}
 		var sums [3]int
-		for range min(1+random(min(n, 120)), n-len(out.want)) {
+		for range min(1+random(min(n, 120)), n-len(out.want), maxRows-1-len(out.rows)) {
 			row := []string{fmt.Sprintf("P-%04d", len(out.want)), goods[random(len(goods))], "", "", ""}
 			entry := map[string]any{"part": row[0], "description": row[1]}
 			for c := range sums {
@@ -139,10 +141,10 @@ func checkIrregularTables(t *testing.T, sizes ...int) {
 		for format, file := range table.files(t) {
 			t.Run(fmt.Sprintf("%d.%s", n, format), func(t *testing.T) {
 				got := readParts(t, r, "stock."+format, file)
-				if len(got) != n {
-					t.Errorf("got %d rows, want %d", len(got), n)
+				if len(got) != len(table.want) {
+					t.Errorf("got %d rows, want %d", len(got), len(table.want))
 				}
-				for i := range min(n, len(got)) {
+				for i := range min(len(table.want), len(got)) {
 					if !reflect.DeepEqual(got[i], table.want[i]) {
 						t.Fatalf("row %d is %v, want %v", i, got[i], table.want[i])
 					}
