@@ -152,7 +152,7 @@ func (l *layout) placeBlocks(blocks []Block, left, right, y float64, depth int) 
 func (l *layout) placeTable(t *Block, left, right, y float64, depth int) (rows []placedRow, below float64) {
 	widths := fitColumns(*t, right-left)
 	for n, row := range t.Rows {
-		if t.beginsPage(n) {
+		if depth == 0 && t.beginsPage(n) {
 			l.forced = append(l.forced, y)
 		}
 		placed := placedRow{y: y, cells: make([][]placedBlock, len(row))}

@@ -233,7 +233,11 @@ func (o *odfReader) appendTable(out []Block, n *markup.Node, in odfContext) []Bl
 	if isSheet && len(t.Rows) > 0 {
 		out = append(out, pageBreak(), sheetHeading(n.Attr("name")))
 	}
-	return o.appendBlocks(append(out, t), n.First("shapes"), odfContext{inCell: true})
+	var separator []Block
+	for _, form := range splitForms(t) {
+		out, separator = append(append(out, separator...), form), []Block{pageBreak()}
+	}
+	return o.appendBlocks(out, n.First("shapes"), odfContext{inCell: true})
 }
 
 // odfColumns is a range of columns with the same properties.
@@ -262,6 +266,9 @@ func (o *odfReader) convertTable(n *markup.Node) (t Block) {
 	}
 	for _, r := range childrenNamed(n, "table-row", "table-header-rows|table-rows|table-row-group") {
 		repeated := repeatCount(r, "number-rows-repeated")
+		if o.isSpreadsheet && o.styles.resolve("table-row", r.Attr("style-name"), 0).breakBefore == "page" {
+			t.breaksAfter = append(t.breaksAfter, number-1)
+		}
 		if number += repeated; isCollapsed(r) {
 			o.countHidden(r)
 			continue

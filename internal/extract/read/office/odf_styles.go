@@ -69,7 +69,7 @@ func (s *odfStyles) resolve(family, name string, depth int) odfStyle {
 	if n.HasAttr("master-page-name") {
 		style.master = n.Attr("master-page-name")
 	}
-	properties := n.First("paragraph-properties|table-properties")
+	properties := n.First("paragraph-properties|table-properties|table-row-properties")
 	style.firstNumber = properties.Int("page-number")
 	style.breakBefore = cmp.Or(properties.Attr("break-before"), style.breakBefore)
 	style.breakAfter = cmp.Or(properties.Attr("break-after"), style.breakAfter)

@@ -40,12 +40,7 @@ type Picture struct {
 	part string // of the package
 }
 
-// appendPicture appends the image in a part of p to out. width and height are its displayed size in points, or 0.
-func (d *Document) appendPicture(out []Block, p *officePackage, part string, width, height float64) []Block {
-	return d.appendMeasured(out, p.findPicture(part), width, height)
-}
-
-// appendImage is like appendPicture, for the bytes of an image file.
+// appendImage appends an image file to out. width and height are its displayed size in points, or 0.
 func (d *Document) appendImage(out []Block, data []byte, width, height float64) []Block {
 	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil }
 	return d.appendMeasured(out, measurePicture(open), width, height)

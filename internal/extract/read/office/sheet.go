@@ -2,6 +2,8 @@ package office
 
 import (
 	"cmp"
+	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -61,6 +63,7 @@ func (b *Workbook) document() (Document, error) {
 			return Document{}, errExpansion
 		}
 	}
+	c.Blocks = moveBackdrops(c.Blocks)
 	return c.Document, nil
 }
 
@@ -85,9 +88,17 @@ func (c *sheetConverter) addSheet(name string, lines []Line, layout sheetLayout)
 	return nil
 }
 
-// inSheet returns e with the name of the sheet in which the limit was exceeded.
+// inSheet returns e with the name of the sheet, if e is about a limit for each sheet.
 func (e *LimitError) inSheet(name string) *LimitError {
-	return NewLimitError("%.40q: %s", name, e.message)
+	name = fmt.Sprintf("%.40s", name)
+	switch {
+	case errors.Is(e, errRows):
+		return NewLimitError("the sheet %q has more than %d rows: save the document as PDF, or split it", name, maxRows)
+	case errors.Is(e, errColumns):
+		return NewLimitError("the sheet %q has content beyond column %d: remove these columns, or save the document as PDF",
+			name, maxColumns)
+	}
+	return e
 }
 
 // convertSheet converts the rows of a sheet to a table block, omitting hidden rows and columns.

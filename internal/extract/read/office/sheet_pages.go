@@ -2,6 +2,7 @@ package office
 
 import (
 	"cmp"
+	"iter"
 	"math"
 	"slices"
 )
@@ -39,10 +40,7 @@ func (d *sheetDrawing) add(at cellPosition, blocks []Block) {
 }
 
 func (d *sheetDrawing) addTickBox(at cellPosition, isTicked bool, label string) {
-	v := Value{Column: min(max(at.column, 0), lastColumn), Text: "☐ " + label}
-	if isTicked {
-		v.Text = "☒ " + label
-	}
+	v := Value{Column: min(max(at.column, 0), lastColumn), Text: tickBox(isTicked) + label}
 	d.tickBoxes = append(d.tickBoxes, Line{Number: at.row, Values: []Value{v}})
 }
 
@@ -67,14 +65,14 @@ func (d *sheetDrawing) insertTickBoxes(lines []Line) []Line {
 // page and has the page header and footer.
 func (c *sheetConverter) appendSheet(name string, t Block, layout sheetLayout, drawing sheetDrawing) {
 	objects, page, opening := drawing.objects, 1, []Block{pageBreak(), sheetHeading(name)}
-	slices.SortStableFunc(objects, func(a, b sheetObject) int { return cmp.Or(a.at.row-b.at.row, a.at.column-b.at.column) })
+	slices.SortStableFunc(objects, func(a, b sheetObject) int {
+		return cmp.Or(a.at.row-b.at.row, a.at.column-b.at.column)
+	})
 	for _, o := range objects {
 		c.size.addBlocks(o.blocks)
 	}
 	t.breaksAfter = slices.Compact(slices.Sorted(slices.Values(layout.breaksAfter)))
-	for _, lastRow := range findFormEnds(t) {
-		form := t.cutRows(lastRow)
-		t.breaksAfter = t.breaksAfter[min(1, len(t.breaksAfter)):] // the break at lastRow
+	for lastRow, form := range splitForms(t) {
 		own, _ := slices.BinarySearchFunc(objects, lastRow+1, func(o sheetObject, row int) int { return o.at.row - row })
 		pages := 1 + max(len(form.breaksAfter), (len(form.Rows)-1)/RowsPerPage)
 		header, footer := c.convertMargins(name, layout, drawing, page, pages)
@@ -115,12 +113,27 @@ func (c *sheetConverter) convertMargins(
 	return header, footer
 }
 
+// splitForms yields the copies of a form on the sheet t, each after the number of its last row.
+func splitForms(t Block) iter.Seq2[int, Block] {
+	return func(yield func(int, Block) bool) {
+		for _, lastRow := range findFormEnds(t) {
+			if !yield(lastRow, t.cutRows(lastRow)) {
+				return
+			}
+			t.breaksAfter = t.breaksAfter[min(1, len(t.breaksAfter)):] // the break at lastRow
+		}
+	}
+}
+
 // findFormEnds returns the page breaks of t after which the sheet repeats one of its first rows, such as a title, and
 // finally a number beyond all rows. At the other page breaks, the table continues.
 func findFormEnds(t Block) (ends []int) {
 	const comparedRows = 8
 	sameText := func(a, b Cell) bool { return cellText(a) == cellText(b) }
 	previous := 0
+	if !new(expansion).addBlocks([]Block{t}) {
+		t.breaksAfter = nil // the layout reports the limit
+	}
 	for _, lastRow := range t.breaksAfter {
 		next, _ := slices.BinarySearch(t.rowNumbers, lastRow+1)
 		for i := range min(comparedRows, next-previous, len(t.Rows)-next) {

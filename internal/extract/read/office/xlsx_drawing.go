@@ -3,7 +3,6 @@ package office
 import (
 	"cmp"
 	"errors"
-	"regexp"
 	"strconv"
 	"strings"
 
@@ -22,7 +21,8 @@ func (l *sheetLayout) readPageSetup(n *markup.Node) {
 	}
 	all := n.First("headerFooter")
 	codes := func(prefix string) marginCodes {
-		return marginCodes{unescapeExcel(rawText(all.First(prefix + "Header"))), unescapeExcel(rawText(all.First(prefix + "Footer")))}
+		header, footer := rawText(all.First(prefix+"Header")), rawText(all.First(prefix+"Footer"))
+		return marginCodes{unescapeExcel(header), unescapeExcel(footer)}
 	}
 	l.margins = map[pageKind]marginCodes{otherPages: codes("odd")}
 	if isTrue(all.Attr("differentFirst")) {
@@ -72,7 +72,7 @@ func (x *xlsxReader) readDrawing(out *Document, part string, sheet *markup.Node)
 	}
 	targets := x.readTargets(part)
 	if background := sheet.First("picture"); background != nil {
-		d.add(cellPosition{}, out.appendPicture(nil, x.p, targets[background.Attr("id")], 0, 0))
+		d.add(cellPosition{}, d.convertBackdrop(targets[background.Attr("id")], 0, 0))
 	}
 	for _, kind := range []struct {
 		element, path string
@@ -113,7 +113,7 @@ func (x *xlsxReader) readTargets(part string) map[string]string {
 // readAnchor reads an element that attaches a shape to the cells.
 func (d *xlsxDrawing) readAnchor(anchor *markup.Node) {
 	if anchor.Name == "AlternateContent" {
-		anchor = anchor.First("*/*")
+		anchor = chooseAlternative(anchor).First("*")
 	}
 	number := func(path string) int { return atoiOrZero(anchor.Str(path)) }
 	at := cellPosition{number("from/row") + 1, number("from/col")}
@@ -151,12 +151,13 @@ func (d *xlsxDrawing) appendShapes(out []Block, n *markup.Node, width, height fl
 		case "grpSp":
 			out = d.appendShapes(out, shape, width, height)
 		case "AlternateContent":
-			out = d.appendShapes(out, shape.First("*"), width, height)
+			out = d.appendShapes(out, chooseAlternative(shape), width, height)
 		case "sp", "pic":
 			if ownWidth, ownHeight := shapeSize(shape.First("spPr/xfrm/ext")); n.Name != "grpSp" {
 				width, height = cmp.Or(ownWidth, width), cmp.Or(ownHeight, height) // a group has its own units
 			}
-			out = d.appendShapeText(d.appendShapePicture(out, shape, width, height), shape)
+			out = d.appendShapePicture(out, shape, width, height)
+			out = d.out.appendShapeText(out, d.convertText(shape), isSlanted(shapeDegrees(shape)))
 		default:
 			if hasDescendant(shape, "chart") {
 				d.out.omit(omittedSheetChart)
@@ -170,7 +171,7 @@ func (d *xlsxDrawing) appendShapes(out []Block, n *markup.Node, width, height fl
 
 // appendShapePicture appends the image that fills a shape, if there is one.
 func (d *xlsxDrawing) appendShapePicture(out []Block, shape *markup.Node, width, height float64) []Block {
-	const whole, quarterTurn = 100_000, 90 * 60_000
+	const whole = 100_000
 	fill := findDescendant(shape, "blipFill")
 	if fill == nil {
 		return out
@@ -179,12 +180,17 @@ func (d *xlsxDrawing) appendShapePicture(out []Block, shape *markup.Node, width,
 	for i, side := range []string{"l", "t", "r", "b"} {
 		picture.Crop[i] = float64(min(max(fill.First("srcRect").Int(side), 0), whole)) / whole
 	}
-	picture.Turns = (shape.First("spPr/xfrm").Int("rot") + 4*quarterTurn + quarterTurn/2) / quarterTurn & 3
+	picture.Turns = quarterTurns(shapeDegrees(shape))
 	return d.out.appendMeasured(out, picture, width, height)
 }
 
-// appendShapeText appends the paragraphs of a shape.
-func (d *xlsxDrawing) appendShapeText(out []Block, shape *markup.Node) []Block {
+func shapeDegrees(shape *markup.Node) float64 {
+	const perDegree = 60_000
+	return float64(shape.First("spPr/xfrm").Int("rot")) / perDegree
+}
+
+// convertText returns the paragraphs of a shape.
+func (d *xlsxDrawing) convertText(shape *markup.Node) (out []Block) {
 	ground := d.palette.resolveFill(shape.First("spPr"))
 	for p := range shape.At("txBody/p") {
 		var text styledText
@@ -234,11 +240,6 @@ func (p palette) resolveFill(properties *markup.Node) colour.Colour {
 	return colour.Unknown
 }
 
-var (
-	hiddenShape     = regexp.MustCompile(`visibility:\s*hidden`)
-	marginImageSize = regexp.MustCompile(`width:\s*(\d+)[.\d]*pt;\s*height:\s*(\d+)[.\d]*pt`)
-)
-
 // readControl reads a form control, or a note that is always shown.
 func (d *xlsxDrawing) readControl(shape *markup.Node) {
 	data := shape.First("ClientData")
@@ -249,7 +250,7 @@ func (d *xlsxDrawing) readControl(shape *markup.Node) {
 	at := cellPosition{(anchor[2]+anchor[6])/2 + 1, anchor[0]}
 	label := strings.Join(strings.Fields(rawText(shape.First("textbox"))), " ")
 	switch kind := data.Attr("ObjectType"); {
-	case hiddenShape.MatchString(shape.Attr("style")), kind == "Button", kind == "Spin", kind == "Scroll":
+	case vmlProperty(shape, "visibility") == "hidden", kind == "Button", kind == "Spin", kind == "Scroll":
 	case kind == "Checkbox" || kind == "Radio":
 		d.addTickBox(at, data.Str("Checked") == "1", label)
 	case kind == "Note":
@@ -263,10 +264,14 @@ func (d *xlsxDrawing) readControl(shape *markup.Node) {
 
 // readMarginPicture reads an image of a page header or footer.
 func (d *xlsxDrawing) readMarginPicture(shape *markup.Node) {
-	var width, height float64
-	if size := marginImageSize.FindStringSubmatch(shape.Attr("style")); size != nil {
-		width, height = float64(atoiOrZero(size[1])), float64(atoiOrZero(size[2]))
-	}
+	width, height := parsePoints(vmlProperty(shape, "width")), parsePoints(vmlProperty(shape, "height"))
 	part := d.targets[cmp.Or(shape.First("imagedata").Attr("relid"), shape.First("imagedata").Attr("id"))]
-	d.marginPictures[shape.Attr("id")] = d.out.appendPicture(nil, d.p, part, width, height)
+	d.marginPictures[shape.Attr("id")] = d.convertBackdrop(part, width, height)
+}
+
+// convertBackdrop returns the image in a part, which the sheet displays behind its cells.
+func (d *xlsxDrawing) convertBackdrop(part string, width, height float64) []Block {
+	picture := d.p.findPicture(part)
+	picture.IsBackdrop = true
+	return d.out.appendMeasured(nil, picture, width, height)
 }
