@@ -40,9 +40,9 @@ soak-robust: test-deps build ## Upload every malformed file of the development d
 	RECTO_ROBUST=full $(GO) test -count=1 -timeout 60m -run 'Hostile|Robust' -v ./node/e2e ./internal/extract/read/decode
 
 .PHONY: soak-displayed
-soak-displayed: compiler ## Compare generated workbooks and HTML invoices with what LibreOffice and Chromium display; installs both (root)
-	$(call debian,libreoffice-calc chromium)
-	RECTO_DISPLAYED=1 $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 15m -run TestDisplayed_ -v ./internal/extract/read/decode
+soak-displayed: compiler ## Compare generated Word, Excel and HTML invoices with what LibreOffice and Chromium display; installs both (root)
+	$(call debian,libreoffice-calc libreoffice-writer chromium)
+	RECTO_DISPLAYED=1 $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 15m -run TestDisplayed_ -v ./internal/extract/read/decode ./node/reader
 
 .PHONY: soak-many
 soak-many: build ## Process 500 documents that need an external LLM on three nodes with one spending limit
