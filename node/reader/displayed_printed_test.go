@@ -42,7 +42,7 @@ func convertByLibreOffice(t *testing.T, format string, paths []string) {
 }
 
 // compareWithPDF counts in outcomes how each value of a file relates to that of its PDF. A difference is an error,
-// unless the file has a warning about missing content, or has the true value.
+// unless the file has a warning about missing content or unexplained amounts, or has the true value.
 func compareWithPDF(t *testing.T, name string, got, printed []*doc.Result, want []generatedInvoice, outcomes map[string]int) {
 	t.Helper()
 	if len(got) != len(want) || len(printed) != len(want) {
@@ -63,7 +63,7 @@ func compareWithPDF(t *testing.T, name string, got, printed []*doc.Result, want 
 			case own[field] == want[i].truth[field]:
 				outcomes["right, unlike the PDF"]++
 				t.Logf("%s: %s is %q, but %q in its PDF", name, field, own[field], pdf[field])
-			case res.HasHold(doc.HoldIncomplete):
+			case res.HasHold(doc.HoldIncomplete), res.HasHold(doc.HoldFinalCheck):
 				outcomes["different, with a warning"]++
 			default:
 				t.Errorf("%s: %s is %q, but %q in its PDF", name, field, own[field], pdf[field])
