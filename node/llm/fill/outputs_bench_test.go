@@ -50,7 +50,7 @@ func TestModelOutputsBenchmark(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			documents[o.ID] = extractWords(t, words.Reading, readFile(t, dir, "schemas", o.ID+".json"))
+			documents[o.ID] = extractWords(t, files, words.Reading, readFile(t, dir, "schemas", o.ID+".json"))
 		}
 		o.replay(t, documents[o.ID], readFile(t, dir, "results", o.Model, o.ID+".json"), counts)
 	}
@@ -61,14 +61,14 @@ func TestModelOutputsBenchmark(t *testing.T) {
 }
 
 // extractWords returns the document that the rules read from words with a schema.
-func extractWords(t *testing.T, words doc.Reading, schema []byte) fill.Document {
+func extractWords(t *testing.T, files *filereader.Reader, words doc.Reading, schema []byte) fill.Document {
 	t.Helper()
 	docType, err := jsonschema.Convert(schema, "imported")
 	if err != nil {
 		t.Fatal(err)
 	}
 	question := extract.Question{Types: append(types.Shipped(), docType), Type: docType.Name}
-	out, err := extract.New(extract.Config{}).Answer(extract.WordsFromPages(words), question)
+	out, err := files.ExtractFields(extract.WordsFromPages(words), question)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -73,7 +73,7 @@ func TestPlantedErrorsBenchmark(t *testing.T) {
 				}
 				for n, c := range casesOf(set, record) {
 					if words != nil {
-						c.measure(t, fmt.Sprint(record.ID, "#", n), *words, &own, &all)
+						c.measure(t, files, fmt.Sprint(record.ID, "#", n), *words, &own, &all)
 					}
 				}
 			}
@@ -106,7 +106,7 @@ func readHalf(t *testing.T, set, half string) (records []labelled) {
 }
 
 // measure extracts the words with the case's schema, and counts the outcomes of corrupted responses in each of tallies.
-func (c plantedCase) measure(t *testing.T, name string, words doc.Reading, tallies ...*tally) {
+func (c plantedCase) measure(t *testing.T, files *filereader.Reader, name string, words doc.Reading, tallies ...*tally) {
 	t.Helper()
 	if c.page > 0 {
 		words.Pages = slices.DeleteFunc(slices.Clone(words.Pages), func(p doc.Page) bool { return p.Number != c.page })
@@ -117,7 +117,7 @@ func (c plantedCase) measure(t *testing.T, name string, words doc.Reading, talli
 	if !regexp.MustCompile(os.Getenv("RECTO_ONLY")).MatchString(name) {
 		return
 	}
-	d := extractWords(t, words, []byte(objectSchema(c.properties)))
+	d := extractWords(t, files, words, []byte(objectSchema(c.properties)))
 	var answer any
 	if err := json.Unmarshal(marshal(t, valuesOf(c.properties)), &answer); err != nil {
 		t.Fatal(err)
