@@ -137,6 +137,12 @@ func (t *tableMatcher) isInOtherColumn(i, c int, p Location) bool {
 	return !t.isInColumn(i, c, p) && t.byBlock[b].uses(t.slotOf(b, p))
 }
 
+// sharesColumn reports whether another property has the column of property c in the block of row i.
+func (t *tableMatcher) sharesColumn(i, c int) bool {
+	columns := t.byBlock[t.printed[i].block].columns
+	return count(columns, func(o column) bool { return o.slot == columns[c].slot }) > 1
+}
+
 // placeCells chooses the location of each cell. Cells in their usual places come first, so that no cell takes the
 // words of another.
 func (t *tableMatcher) placeCells() {
@@ -200,7 +206,7 @@ func (t *tableMatcher) mayBeCell(i, c int, p Location) bool {
 			return o != nil && o.Row == p.Row && t.slotOf(t.printed[i].block, *o) == t.slotOf(t.printed[i].block, p)
 		})
 	}
-	return printed == nil || p.Row != printed.Row
+	return printed == nil || p.Row != printed.Row || IsNumeric(t.specs[c].Type) && t.sharesColumn(i, c)
 }
 
 // textInCell returns the words in the usual place of cell c of row i that belong to no other cell of the row, or nil.

@@ -83,8 +83,7 @@ func (t *tableMatcher) findOmittedValue(i, c int) *Location {
 		return nil
 	}
 	m := t.byBlock[t.printed[i].block]
-	isShared := count(m.columns, func(o column) bool { return o.slot == col.slot }) > 1
-	if isShared || col.offset != 0 || !col.isBelowHeading && 2*col.votes <= len(m.rows) {
+	if t.sharesColumn(i, c) || col.offset != 0 || !col.isBelowHeading && 2*col.votes <= len(m.rows) {
 		return nil
 	}
 	v, isValue := value.Canonical(spec.Type, printed.Raw, t.hints)

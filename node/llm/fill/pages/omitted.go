@@ -1,11 +1,14 @@
 package pages
 
 import (
+	"math"
 	"slices"
+	"strconv"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/doc"
 )
 
 // Omissions describes the printed rows that a model's list lacks.
@@ -110,6 +113,7 @@ func (t *tableMatcher) addUnusedRows(out *Omissions, m *mapping, lines []*tableL
 	}
 	usual, isExcluded := t.profileOf(m, byEntry), t.scope.filter(returned)
 	from, to := t.sectionOf(m)
+	sums := t.sumColumns(m)
 	for n, row := range m.table.Rows {
 		free := slices.DeleteFunc(slices.Clone(byEntry[n]), func(l *tableLine) bool { return !isFree(l.Index) })
 		if len(free) == 0 || row.Kind == structure.RowHeader {
@@ -125,10 +129,40 @@ func (t *tableMatcher) addUnusedRows(out *Omissions, m *mapping, lines []*tableL
 			continue
 		}
 		at := locateLine(free[0].Row)
-		if out.Unused = append(out.Unused, at); from <= n && n <= to && !isExcluded(row) {
+		isSum := filled < minWideCells && t.printsSum(free, sums) // a full row may equal the sum by chance
+		if out.Unused = append(out.Unused, at); from <= n && n <= to && !isSum && !isExcluded(row) {
 			out.Missing = append(out.Missing, at)
 		}
 	}
+}
+
+// sumColumns returns the sums of the model's numbers in the columns of m, unless they could match by chance.
+func (t *tableMatcher) sumColumns(m *mapping) map[slot]float64 {
+	sums := map[slot]float64{}
+	for c, col := range m.columns {
+		var numbers [][]float64
+		for _, i := range m.rows {
+			if at := t.cells[i][c]; at != nil && IsNumeric(t.specs[c].Type) {
+				n, _ := strconv.ParseFloat(at.Value, 64) // the value is canonical
+				numbers = append(numbers, []float64{n})
+			}
+		}
+		if sum, ok := columnSum(numbers, 0); ok {
+			sums[col.slot] = sum
+		}
+	}
+	return sums
+}
+
+// printsSum reports whether the lines of a row have one of sums in its column, which shows that no row is missing.
+func (t *tableMatcher) printsSum(lines []*tableLine, sums map[slot]float64) bool {
+	for s, sum := range sums {
+		v, _ := value.Canonical(doc.Money, textInSlot(lines, s), t.hints)
+		if n, err := strconv.ParseFloat(v, 64); err == nil && math.Abs(n-sum) < roundingTolerance {
+			return true
+		}
+	}
+	return false
 }
 
 // sectionOf returns the first and last row of the part of a table that the model's list covers. A new header ends that

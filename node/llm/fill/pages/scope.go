@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
@@ -102,7 +103,7 @@ func (s scope) filter(returned []structure.Row) func(structure.Row) bool {
 				return true
 			}
 		}
-		return false
+		return s.excludesTotals && locale.HasPrefix("sums", row.Text())
 	}
 }
 
