@@ -60,7 +60,7 @@ func (table Table) Omissions() Omissions {
 	return out
 }
 
-// isStray reports whether row i is the first or last row, lacks half of its cells, and is not below the header of its
+// isStray reports whether row i is the first or last row, has cells out of place, and is not below the header of its
 // neighbour. Wrong cells can make such a row match a line of another table.
 func (t *tableMatcher) isStray(i int) bool {
 	if len(t.rows) < 2 || i > 0 && i < len(t.rows)-1 {
@@ -68,7 +68,8 @@ func (t *tableMatcher) isStray(i int) bool {
 	}
 	own, other := t.printed[i], t.printed[value.Abs(i-1)]
 	filled := count(t.rows[i].Cells, func(text string) bool { return text != "" })
-	if other == nil || 2*count(t.cells[i], isLocated) > filled {
+	placed := count(t.cells[i], isLocated)
+	if other == nil || placed == filled || 2*placed > filled && placed >= count(t.cells[value.Abs(i-1)], isLocated) {
 		return false
 	}
 	for n := min(own.entry, other.entry); own.block == other.block && n < max(own.entry, other.entry); n++ {
