@@ -2,9 +2,11 @@ package induction
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -46,13 +48,15 @@ type changes struct {
 	near []*neighbour
 	// added holds the tokens that stand where no neighbour has varying text of their kind.
 	added []*token
+	gaps  map[*token]gap // of the added tokens
+	fixed map[hash]bool  // the words of all documents
 	// lacksText means that a word of all neighbours is missing.
 	lacksText bool
 }
 
 // compareText compares p with its neighbours, leaving out the values of both.
 func compareText(p *page, t doc.Type, findings map[string]*finding, near []*neighbour) changes {
-	c, used := changes{near: near}, usedTokens(findings)
+	c, used := changes{near: near, gaps: map[*token]gap{}, fixed: map[hash]bool{}}, usedTokens(findings)
 	documents, skipped := map[hash]int{}, make([]map[*token]bool, len(near))
 	for i, n := range near {
 		skipped[i] = n.skippedTokens(t, findings)
@@ -64,15 +68,14 @@ func compareText(p *page, t doc.Type, findings map[string]*finding, near []*neig
 			}
 		}
 	}
-	fixed := map[hash]bool{}
 	for key, n := range documents {
-		fixed[key] = n == len(near) && p.vocabulary[key]
+		c.fixed[key] = n == len(near) && p.vocabulary[key]
 		c.lacksText = c.lacksText || n == len(near) && !p.vocabulary[key]
 	}
 	texts, keys := tallies[gap, hash]{}, map[hash]bool{}
 	for i, n := range near {
 		own := map[gap]hash{}
-		walkGaps(n.page, fixed, func(t *token) bool { return skipped[i][t] }, func(g gap, t *token) {
+		walkGaps(n.page, c.fixed, func(t *token) bool { return skipped[i][t] }, func(g gap, t *token) {
 			own[g], keys[g.before.mix(g.kind, t.key)] = own[g].mix(t.key), true
 		})
 		for g, text := range own {
@@ -80,15 +83,45 @@ func compareText(p *page, t doc.Type, findings map[string]*finding, near []*neig
 		}
 	}
 	rows := rowTokens(findings)
-	walkGaps(p, fixed, func(t *token) bool { return rows[t] }, func(g gap, t *token) {
+	walkGaps(p, c.fixed, func(t *token) bool { return rows[t] }, func(g gap, t *token) {
 		seen, isKnown := texts[g], keys[g.before.mix(g.kind, t.key)]
 		varies := seen != nil && (len(seen.keys) > 1 || t.isNumber())
 		isZero := t.isNumber() && !t.isAmount()
 		if !used[t] && !varies && !isZero && (!isKnown || t.isNumber()) && !c.isMisread(t) {
-			c.added = append(c.added, t)
+			c.added, c.gaps[t] = append(c.added, t), g
 		}
 	})
 	return c
+}
+
+// findCandidates returns the added tokens that may contradict f, which is assumed. If the samples show where the value
+// is printed, only the tokens in that place or after its label count.
+func (c changes) findCandidates(spec doc.FieldSpec, f *finding, samples []*sample) []*token {
+	added, printed := c.added, filter(samples, (*sample).isPrinted)
+	switch {
+	case isNumeric(spec.Type) || spec.Type == doc.Date || len(f.rows) > 0:
+		added = filter(added, (*token).isNumber)
+	case f.value != "" && spec.Type != doc.YesNo:
+		added = filter(added, (*token).isWord)
+	}
+	if len(printed) < minConfirmed {
+		return added
+	}
+	anchors, labels := map[hash]bool{}, map[hash]bool{}
+	for _, s := range printed {
+		walkGaps(s.page, c.fixed, func(*token) bool { return false }, func(g gap, t *token) {
+			if s.placeAt(t) != nil {
+				anchors[g.before], anchors[g.after] = true, true
+				for _, w := range append(labelOf(t), t) {
+					labels[w.key] = w.isWord()
+				}
+			}
+		})
+	}
+	return filter(added, func(t *token) bool {
+		return len(anchors) == 0 || anchors[c.gaps[t].before] || anchors[c.gaps[t].after] ||
+			slices.ContainsFunc(t.line().tokens, func(o *token) bool { return labels[o.key] })
+	})
 }
 
 // skippedTokens returns the tokens of the tables, and of the values that the document seems to lack. The latter must
@@ -186,7 +219,8 @@ func (c changes) findWarning(p *page, findings map[string]*finding, hasNumbers b
 	}
 	for _, t := range c.added {
 		endsLine := !slices.ContainsFunc(t.rest()[1:], func(o *token) bool { return len(o.squashed) > 3 })
-		if hasNumbers && t.isNumber() && endsLine && hasNewLabel(t) || !t.isScanned() && c.isNewWord(t) && c.altersPhrase(t) {
+		isAmount := t.isNumber() && endsLine && (!value.DigitsOnly(t.text) || t == t.cell.first() || last(t.before()).endsLabel() || qualifierOf(t) != 0)
+		if hasNumbers && isAmount && hasNewLabel(t) || !t.isScanned() && c.isNewWord(t) && (t.cell.Heading == 0 || t.cell.RowKind != structure.RowData) && c.altersPhrase(t) {
 			return t
 		}
 	}
@@ -219,15 +253,37 @@ func (c changes) altersPhrase(t *token) bool {
 	return false
 }
 
-// findNewOverlay returns the text of a stamp or a watermark that no neighbour has, or "".
+// findNewOverlay returns the text of a stamp or a watermark with a word that no neighbour has, or "".
 func findNewOverlay(pages []doc.Page, near []*neighbour) string {
 	for _, p := range pages {
 		for _, text := range p.Overlays {
-			isKnown := func(n *neighbour) bool { return slices.Contains(n.page.overlays, maskText(text)) }
-			if value.HasLetters(text, 2) && !slices.ContainsFunc(near, isKnown) {
-				return text
+			for _, part := range tokenPattern.FindAllString(text, -1) {
+				t := newToken(part, byte(monthOf(part)<<monthShift))
+				isWarning := warningWords()[t.squashed]
+				isKnown := slices.ContainsFunc(near, func(n *neighbour) bool {
+					return slices.Contains(n.page.overlays, t.key) || n.page.vocabulary[t.key] && !isWarning
+				})
+				if t.isWord() && !isKnown && (isWarning || !mayBeNoise(p, part)) {
+					return text
+				}
 			}
 		}
 	}
 	return ""
+}
+
+// mayBeNoise reports whether OCR may have made up a word of an overlay from a logo or a chart.
+func mayBeNoise(p doc.Page, word string) bool {
+	const minLetters = 4
+	holdsWord := func(text string) bool { return strings.Contains(text, word) }
+	isScanned := p.Source != doc.FromText
+	for _, m := range p.Marks {
+		if slices.ContainsFunc(m.Unclear, holdsWord) {
+			return true
+		}
+		isScanned = isScanned || slices.ContainsFunc(m.Clear, holdsWord)
+	}
+	letters := value.Squash(word)
+	isMisread := func(w doc.Word) bool { return strings.Contains(value.Squash(w.Text), letters[1:min(len(letters), 6)]) }
+	return isScanned && (!value.HasLetters(word, minLetters) || len(letters) > minLetters && slices.ContainsFunc(p.Words, isMisread))
 }

@@ -14,7 +14,8 @@ import (
 // are indexes into the lists below.
 type conversion struct {
 	lineBreak, spacing, letterCase, separator int
-	omitsSigns                                bool // those before the first word
+	omitsSigns                                bool   // those before the first word
+	conjunction                               string // before the last item of a list
 }
 
 var (
@@ -47,6 +48,9 @@ func (c conversion) apply(t doc.FieldType, tokens []*token) string {
 		tokens = withLeadingSigns(tokens)
 	}
 	text := lineBreaks[c.lineBreak].Replace(joinTokens(tokens, "\n"))
+	if i := strings.LastIndex(text, " "+c.conjunction+" "); c.conjunction != "" && i > 0 {
+		text = strings.TrimSuffix(text[:i], ",") + itemBreak + text[i+len(c.conjunction)+2:]
+	}
 	if c.separator > 0 {
 		text = separators[c.separator].ReplaceAllString(text, itemBreak)
 	}
@@ -57,7 +61,7 @@ func (c conversion) apply(t doc.FieldType, tokens []*token) string {
 func (c conversion) merge(o conversion) conversion {
 	return conversion{
 		max(c.lineBreak, o.lineBreak), max(c.spacing, o.spacing), max(c.letterCase, o.letterCase),
-		max(c.separator, o.separator), c.omitsSigns || o.omitsSigns,
+		max(c.separator, o.separator), c.omitsSigns || o.omitsSigns, max(c.conjunction, o.conjunction),
 	}
 }
 
@@ -79,16 +83,16 @@ func withLeadingSigns(tokens []*token) []*token {
 
 // findConversion returns the simplest conversion that turns tokens into want.
 func findConversion(spec doc.FieldSpec, tokens []*token, want string) (c conversion, ok bool) {
-	breaks, lists := 1, 1
+	breaks, lists, conjunction := 1, 1, ""
 	if tokens[0].line() != last(tokens).line() {
 		breaks = len(lineBreaks)
 	}
 	if spec.Repeated {
-		lists = len(separators)
+		lists, conjunction = len(separators), extraWord(tokens, want)
 	}
 	for i := range 2 * breaks * lists * len(spacings) {
 		c = conversion{omitsSigns: i%2 == 1, lineBreak: i / 2 % breaks, separator: i / 2 / breaks % lists}
-		c.spacing = i / 2 / breaks / lists
+		c.spacing, c.conjunction = i/2/breaks/lists, conjunction
 		text := c.apply(spec.Type, tokens)
 		for c.letterCase = range letterCases {
 			if letterCases[c.letterCase](text) == want {
@@ -97,6 +101,18 @@ func findConversion(spec doc.FieldSpec, tokens []*token, want string) (c convers
 		}
 	}
 	return conversion{}, false
+}
+
+// extraWord returns the last of tokens that want lacks, or "".
+func extraWord(tokens []*token, want string) string {
+	rest := value.Squash(want)
+	for _, t := range slices.Backward(tokens) {
+		var ok bool
+		if rest, ok = strings.CutSuffix(rest, t.squashed); !ok {
+			return t.text
+		}
+	}
+	return ""
 }
 
 func isSign(r rune) bool { return !value.IsAlnum(r) && !unicode.IsMark(r) }
@@ -118,6 +134,7 @@ type textReader struct {
 	conversion conversion
 	// isRegular means that the conversion explains nearly all examples.
 	isRegular bool
+	values    tally[string]
 	hasLines  bool                    // an example has several lines
 	known     tallies[string, string] // the values of the examples, by spellingOf
 }
@@ -129,6 +146,7 @@ func newTextReader(spec doc.FieldSpec, places []*place) *textReader {
 	for _, p := range places {
 		r.known.of(spellingOf(p.tokens)).add(p.value, 1)
 		r.hasLines = r.hasLines || p.start().line() != last(p.tokens).line()
+		r.values.add(p.value, 1)
 		listed.add(p.conversion, 1)
 		merged = merged.merge(p.conversion)
 	}
@@ -169,6 +187,9 @@ func (r *textReader) read(start *token, in *row) (out result) {
 	isFirstWrap := !r.hasLines && in == nil && start.line() != last(out.tokens).line()
 	mayBeList := r.spec.Repeated && r.conversion.separator == 0 && strings.ContainsAny(out.value, ",;/|")
 	out.doubtIf(!r.isRegular || isFirstWrap || mayBeList || out.value == "", ReasonNotation)
+	out.doubtIf(slices.ContainsFunc(r.values.keys, func(known string) bool {
+		return r.values.votes[known] > 1 && strings.HasPrefix(known, out.value+" ") // the text may be cut short
+	}), ReasonAmbiguous)
 	out.doubtIf(start.isScanned() && r.resemblesKnown(out.value), ReasonIllegible)
 	return out
 }
@@ -209,11 +230,12 @@ func chooseExtents(places []*place) extentChoice {
 	return extentChoice{fitting.top(maxExtents), fitting.votes, float64(len(places))}
 }
 
-// read returns the tokens on which the best extents agree. If no extent fits all examples, as when a text runs into
-// the next column, a text that the examples have decides.
+// read returns the tokens on which the best extents agree. If they differ or do not fit all examples, a text that the
+// examples have decides, unless it is the shorter reading.
 func (c extentChoice) read(start *token, in *row, isKnown func([]*token) bool) (out result) {
 	var most float64
 	var known []*token
+	longest := 0 // of the best extents
 	for _, e := range c.ranked {
 		if c.fits[e] < most && most == c.places {
 			break
@@ -227,11 +249,15 @@ func (c extentChoice) read(start *token, in *row, isKnown func([]*token) bool) (
 		case c.fits[e] == most:
 			out.doubtIf(!slices.Equal(tokens, out.tokens), ReasonAmbiguous)
 		}
+		longest = max(longest, len(tokens)*bit(c.fits[e] == most))
 		if len(tokens) > len(known) && isKnown(tokens) {
 			known = tokens
 		}
 	}
-	if known != nil && len(known) >= len(out.tokens) && most < c.places {
+	if out.reason != "" || most < c.places {
+		debugf("extents %q %v of %v", textOf(out.tokens), c.fits, c.places)
+	}
+	if known != nil && len(known) >= longest {
 		return result{tokens: known}
 	}
 	out.doubtIf(most < 0.85*c.places || known != nil && len(known) < len(out.tokens) && most < c.places, ReasonAmbiguous)

@@ -116,6 +116,12 @@ func (s *surroundings) describe(t *token) [digestsPerToken]hash {
 	return digests
 }
 
+// labelCues returns the cues that name t by the words before it, from the top and from the bottom.
+func (x *cueIndex) labelCues(t *token) []cue {
+	const byLabel = 3 // see describe
+	return []cue{{x.digests[t.index][byLabel], 0}, {x.digests[t.index][byLabel], -1}}
+}
+
 // position returns the index in x.sorted at which the given entry is or would be.
 func (x *cueIndex) position(digest hash, token uint32) int {
 	i, _ := slices.BinarySearch(x.sorted, uint64(digest)<<32|uint64(token))

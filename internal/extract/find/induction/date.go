@@ -66,7 +66,9 @@ func datePartsAt(start *token, f flow) (parts []datePart) {
 func dateParts(start *token) []datePart {
 	parts := datePartsAt(start, alongLine)
 	if 0 < len(parts) && len(parts) < 3 && last(parts).token.cell == start.cell {
-		return datePartsAt(start, downColumn)
+		if wrapped := datePartsAt(start, downColumn); len(wrapped) >= 3 && wrapped[2].class == 'Y' {
+			return wrapped[:3]
+		}
 	}
 	return parts
 }
@@ -118,16 +120,17 @@ func (f dateFormat) compose(parts []datePart) (time.Time, bool) {
 		day = parts[f.day].n
 	}
 	// In "28 to 3 March" and in "28 December to 3 January 2026", the first date is not in the printed month or year.
-	if f.day >= 0 && f.month == f.day+2 && parts[f.day+1].n < day || f.year > f.month+2 && parts[f.month+2].n < month {
-		ok = false
-	}
+	crossesMonth := f.day >= 0 && f.month == f.day+2 && parts[f.day+1].n < day
+	crossesYear := f.year > f.month+2 && parts[f.month+2].class == parts[f.month].class && parts[f.month+2].n < month
 	date := time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC)
-	return date, ok && date.Day() == day && int(date.Month()) == month
+	return date, ok && !crossesMonth && !crossesYear && date.Day() == day && int(date.Month()) == month
 }
 
 func (f dateFormat) yearOf(parts []datePart) (int, bool) {
 	const firstShortYear = 1969 // as in package time
 	switch {
+	case slices.Contains(monthLayouts, f.layout):
+		return firstShortYear, true
 	case f.year == notPrinted:
 		date, err := time.Parse(time.DateOnly, parts[0].token.line().text.date)
 		return date.Year(), err == nil && value.Abs(int(date.Month())-parts[f.month].n) < 6
@@ -190,17 +193,34 @@ var dateOrders = [][][3]int{
 	{{0, 1, notPrinted}, {1, 0, notPrinted}},
 }
 
+// findDateParts returns the parts from each token onwards that may begin a date.
+func (p *page) findDateParts() (all [][]datePart) {
+	for _, t := range p.tokens {
+		if parts := dateParts(t); len(parts) > 0 && !endsNumericDate(t) {
+			all = append(all, parts)
+		}
+	}
+	return all
+}
+
 // locateDate returns the places of a date or a time of day.
 func (p *page) locateDate(want string) (places []*place) {
-	layouts := filter(dateLayouts, func(layout string) bool { _, err := time.Parse(layout, want); return err == nil })
+	var layouts []string
+	var months []int // a quick test, which a time of day passes with 0
+	for _, layout := range dateLayouts {
+		if date, err := time.Parse(layout, want); err == nil {
+			layouts, months = append(layouts, layout), append(months, int(date.Month())*bit(date.Year() > 0))
+		}
+	}
+	isMonth := func(part datePart) bool { return months[0] == 0 || slices.Contains(months, part.n) }
 	if layouts == nil {
 		return nil
 	}
-	for _, t := range p.tokens {
-		if !t.isNumber() && t.month() == 0 || len(places) > 0 && slices.Contains(last(places).tokens, t) {
+	for _, parts := range p.dates() {
+		if !slices.ContainsFunc(parts, isMonth) || len(places) > 0 && slices.Contains(last(places).tokens, parts[0].token) {
 			continue
 		}
-		if at := matchDate(t, layouts, want); at != nil {
+		if at := matchDate(parts, layouts, want); at != nil {
 			places = append(places, at)
 		}
 	}
@@ -218,18 +238,38 @@ func (p *page) locateDate(want string) (places []*place) {
 	return places
 }
 
-// matchDate returns the place of the date want if it begins at start, or nil.
-func matchDate(start *token, layouts []string, want string) *place {
-	parts := dateParts(start)
+// monthLayouts are the forms of a month on its own.
+var monthLayouts = []string{"1", "01", "January"}
+
+// locateMonth returns the names of the month that want gives as a number or in English.
+func (p *page) locateMonth(want string) (places []*place) {
+	var formats []dateFormat
+	month := 0
+	for _, layout := range monthLayouts {
+		if date, err := time.Parse(layout, want); err == nil && date.Format(layout) == want {
+			formats, month = append(formats, dateFormat{layout, "M", notPrinted, 0, notPrinted}), int(date.Month())
+		}
+	}
+	for i := 0; i < len(p.tokens) && month > 0; i++ {
+		if t := p.tokens[i]; t.month() == month {
+			places = append(places, &place{mode: asDate, tokens: []*token{t}, value: want, dates: formats})
+		}
+	}
+	return places
+}
+
+// matchDate returns the place of the date want if it begins with the first of parts, or nil.
+func matchDate(parts []datePart, layouts []string, want string) *place {
+	start := parts[0].token
 	at, pattern := place{mode: asDate, value: want}, patternOf(parts)
-	for group, orders := range dateOrders {
+	for _, orders := range dateOrders {
 		for _, order := range orders {
 			day, month, year := order[0], order[1], order[2]
 			n := max(day, month, year) + 1
 			if n > len(parts) || day >= 0 && pattern[day] != 'n' || year >= 0 && pattern[year] == 'M' {
 				continue
 			}
-			isVague := group > 0 && !strings.ContainsAny(pattern[:n], "MY") && parts[n-1].token.cell != start.cell
+			isVague := parts[n-1].token.cell != start.cell && (year < 0 || pattern[year] != 'Y')
 			for _, layout := range layouts {
 				f := dateFormat{layout, pattern[:n], day, month, year}
 				if v, tokens := f.apply(start, parts); v == want && !isVague {
@@ -242,6 +282,14 @@ func matchDate(start *token, layouts []string, want string) *place {
 		}
 	}
 	return nil
+}
+
+// endsNumericDate reports whether t is the last part of a date such as 27/01/20, and so begins no other.
+func endsNumericDate(t *token) bool {
+	before := t.before()
+	n := len(before)
+	return n >= 4 && t.isAttached() && before[n-1].text == before[n-3].text && strings.Contains("/-", before[n-1].text) &&
+		before[n-2].isAttached() && before[n-4].isNumber()
 }
 
 // dateReader reads a date in the formats of the examples.

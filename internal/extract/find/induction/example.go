@@ -120,7 +120,7 @@ func learn(t doc.Type, from *source, a Answer) *Example {
 	return &Example{
 		ID: a.ID, At: a.At.UTC(), Partial: a.IsPartial, Confirmed: a.IsConfirmed, Reviewed: a.IsReviewed,
 		Corrected: len(a.Corrected) > 0, Pages: len(from.pages),
-		Fingerprint: fingerprintOf(p), Content: bytes.Clone(packed.Bytes()),
+		Fingerprint: p.fingerprint, Content: bytes.Clone(packed.Bytes()),
 	}
 }
 

@@ -62,6 +62,9 @@ func (f flow) cells(first *cell, r *row) []*cell {
 	if f == inGridCell || f == wholeGridCell {
 		return first.line.text.gridCells[first.gridPosition]
 	}
+	if f >= wrapsDown && !r.owns(first.line, f) {
+		return nil
+	}
 	continues := func(c, next *cell) bool {
 		switch {
 		case next == nil || !next.line.isCloseTo(c.line):
@@ -176,7 +179,8 @@ func extentsOf(tokens []*token, r *row) (extents []extent) {
 		flows = append(flows, hanging)
 	}
 	if r != nil && fillsCell {
-		flows = append(filter(flows, func(f flow) bool { return f <= alongLine }), wrapsDown, wrapsUp, wrapsAround, wholeGridCell)
+		flows = filter(flows, func(f flow) bool { return f <= alongLine })
+		flows = append(flows, wrapsDown, wrapsUp, wrapsAround, wholeGridCell)
 	}
 	for _, f := range flows {
 		all := f.tokens(start, r)

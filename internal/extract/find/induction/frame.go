@@ -22,7 +22,8 @@ const (
 	partLastWord // of the label
 	partLabel
 	partNumbers // how many numbers stand side by side
-	partBelow   // the label of the amount below
+	partNext    // the label of the amount below a number, or the word that a column cuts off a text
+	partStray   // whether an amount stands alone above, as when a skewed scan shifts amounts against their labels
 	frameParts
 )
 
@@ -39,12 +40,17 @@ func frameOf(tokens []*token, m mode) (f frame) {
 	switch m {
 	case asText:
 		f[partShape] = shapeOf(tokens)
+		if end := last(tokens); end.cell.isCut && len(end.rest()) == 1 && len(end.restOfLine()) > 1 {
+			f[partNext] = end.restOfLine()[1].key
+		}
 	case asOption:
 		if start.isTick() {
 			f[partShape] = keyOf(captionOf(start)).with(len(tokens))
 		}
 	case asDate:
-		f[partAbove] = wordsAbove(c)
+		if c.Heading != 0 || len(c.line.cells) > 1 && c.above != nil && !slices.ContainsFunc(c.above.tokens, (*token).isNumber) {
+			f[partAbove] = wordsAbove(c)
+		}
 	case asNumber:
 		before, after := numbersBeside(c, -1), numbersBeside(c, 1)
 		f[partAbove], f[partQualifier], f[partUnit] = wordsAbove(c), qualifierOf(start), unitOf(start)
@@ -53,8 +59,11 @@ func frameOf(tokens []*token, m mode) (f frame) {
 			f[partShape] = f[partShape].with(value.DecimalsIn(start.text))
 		}
 		f[partNumbers] = hash(before + after)
+		if a := c.above; a != nil && len(a.line.cells) == 1 && a.line.isCloseTo(c.line) && c.index > 0 {
+			f[partStray] = hash(bit(a.key == c.key))
+		}
 		if b := c.below; b != nil && before+after < 2 && b.line.index <= c.line.index+2 && last(b.tokens).isNumber() {
-			f[partBelow] = keyOf(labelOf(last(b.tokens)))
+			f[partNext] = keyOf(labelOf(last(b.tokens)))
 		}
 	}
 	return f
@@ -137,9 +146,9 @@ func wordsAbove(c *cell) (h hash) {
 // exact, because OCR confuses letters with digits.
 func shapeOf(tokens []*token) hash {
 	hasDigits, hasWords := slices.ContainsFunc(tokens, (*token).isNumber), slices.ContainsFunc(tokens, (*token).isWord)
-	isPlaceholder := len(tokens) <= 4 && slices.Contains(placeholders, value.Squash(textOf(tokens)))
+	isMissing := len(tokens) <= 4 && slices.Contains(placeholders, value.Squash(textOf(tokens)))
 	isCode := hasDigits && (!hasWords || countWords(tokens) == 1)
-	h := hash(0).with(bit(isCode), bit(isPlaceholder), bit(last(tokens).endsLabel()))
+	h := hash(0).with(bit(isCode), bit(isMissing), bit(last(tokens).endsLabel()))
 	if isCode && tokens[0].isScanned() {
 		for _, t := range tokens {
 			h = h.mix(t.kind).with(len(t.text))
@@ -168,9 +177,8 @@ func collectFrames(places []*place) (f frames) {
 
 // check returns the reason why a value with the frame own may mean something else than those of the examples, or "".
 func (f *frames) check(own frame, isCell, isKnownText bool) Reason {
-	label := &f.parts[partLabel]
-	hasLabel := own[partLabel] != 0 && 2*label.votes[own[partLabel]] > label.total
-	if isInGrid := isCell || own[partNumbers] > 0 || !hasLabel; f.isOtherColumn(own) || isInGrid && !isKnownText && f.hasNewHeading(own) {
+	isInGrid := isCell || own[partNumbers] > 0 || !f.hasLabel(own)
+	if f.isOtherColumn(own) || isInGrid && !isKnownText && f.hasNewHeading(own) {
 		return ReasonHeading
 	}
 	parts := frameParts
@@ -178,7 +186,7 @@ func (f *frames) check(own frame, isCell, isKnownText bool) Reason {
 		parts = partLastWord
 	}
 	for i := partQualifier; i < parts && !isKnownText; i++ {
-		if f.parts[i].rejects(own[i]) {
+		if f.parts[i].rejects(own[i]) && (i < partNext || own[i] != 0) {
 			debugf("part %d", i)
 			return ReasonContext
 		}
@@ -186,10 +194,23 @@ func (f *frames) check(own frame, isCell, isKnownText bool) Reason {
 	return ""
 }
 
+// hasLabel reports whether the value follows the same word as in most examples.
+func (f *frames) hasLabel(own frame) bool {
+	words := &f.parts[partLastWord]
+	return own[partLastWord] != 0 && 2*words.votes[own[partLastWord]] > words.total
+}
+
+// resembles reports whether p is much like one of the examples, and not merely printed by the same program.
+func (f *frames) resembles(p *page) bool {
+	const minShared = 0.55
+	return slices.ContainsFunc(f.pages, func(o *page) bool { return p.fingerprint.similarity(o.fingerprint) >= minShared })
+}
+
 // isOtherColumn reports whether the value's heading is that of another column in the examples.
 func (f *frames) isOtherColumn(own frame) bool {
 	heading, seen := own[partHeading], &f.parts[partHeading]
-	return heading != 0 && seen.votes[heading] == 0 && seen.votes[0] < seen.total &&
+	usual, votes := seen.best()
+	return heading != 0 && seen.votes[heading] == 0 && usual != 0 && (2*votes > seen.total || seen.isSteady()) &&
 		slices.ContainsFunc(f.pages, func(p *page) bool { return p.headings[heading] })
 }
 

@@ -52,8 +52,9 @@ const (
 	minSimilarity = 0.25
 	// minOfNearest and variantOfNearest are shares of the nearest example's similarity: the least that a neighbour
 	// has, and the least that an example of the same variant has.
-	minOfNearest, variantOfNearest = 0.6, 0.8
-	layoutSimilarity               = 0.4
+	minOfNearest, variantOfNearest = 0.5, 0.8
+	// layoutSimilarity is the similarity from which two documents have one layout.
+	layoutSimilarity = 0.4
 )
 
 // nearest returns the neighbours of a document, nearest first. Besides the most similar examples, they include the
@@ -66,7 +67,8 @@ func nearest(examples []*Example, id doc.ID, own fingerprint) []*Example {
 			best = max(best, similarity[e])
 		}
 	}
-	similar := filter(examples, func(e *Example) bool { return similarity[e] >= max(minSimilarity, minOfNearest*best) })
+	least := max(minSimilarity, min(minOfNearest*best, layoutSimilarity))
+	similar := filter(examples, func(e *Example) bool { return similarity[e] >= least })
 	slices.Reverse(similar)
 	slices.SortStableFunc(similar, func(a, b *Example) int { return compareAge(b, a) })
 	bySimilarity := func(a, b *Example) int { return cmp.Or(cmp.Compare(similarity[b], similarity[a]), compareAge(b, a)) }

@@ -128,6 +128,7 @@ func (t *token) restOfLine() []*token { return t.line().tokens[t.index-t.line().
 type cell struct {
 	span
 	gridPosition
+	isCut        bool
 	number       string // see cellRecord.Number
 	tokens       []*token
 	line         *line
@@ -159,17 +160,19 @@ func (l *line) isCloseTo(o *line) bool {
 
 // page is the text of a whole document.
 type page struct {
-	lines      []*line
-	tokens     []*token
-	overlays   []hash
-	date       string
-	vocabulary map[hash]bool // the keys of the words
-	phrases    map[hash]bool // the keys of the cells
-	headings   map[hash]bool
-	gridCells  map[gridPosition][]*cell
-	byText     map[string][]*token // words and numbers, by their squashed text
-	byDigits   map[string][]*token // numbers, by their significant digits
-	cues       func() *cueIndex
+	lines       []*line
+	tokens      []*token
+	overlays    []hash
+	date        string
+	fingerprint fingerprint
+	vocabulary  map[hash]bool // the keys of the words
+	phrases     map[hash]bool // the keys of the cells
+	headings    map[hash]bool
+	gridCells   map[gridPosition][]*cell
+	byText      map[string][]*token // words and numbers, by their squashed text
+	byDigits    map[string][]*token // numbers, by their significant digits
+	cues        func() *cueIndex
+	dates       func() [][]datePart
 }
 
 func newPage(from transcript) *page {
@@ -190,13 +193,15 @@ func newPage(from transcript) *page {
 			c.above, c.below = p.adjacentCell(c, -1), p.adjacentCell(c, 1)
 		}
 	}
+	p.fingerprint = fingerprintOf(p)
+	p.dates = sync.OnceValue(p.findDateParts)
 	p.cues = sync.OnceValue(func() *cueIndex { return indexCues(p) })
 	return p
 }
 
 func (p *page) addCell(l *line, record cellRecord) {
 	const maxHeadWords = 4
-	c := &cell{gridPosition: record.gridPosition, number: record.Number, line: l, index: len(l.cells)}
+	c := &cell{gridPosition: record.gridPosition, number: record.Number, isCut: record.IsCut, line: l, index: len(l.cells)}
 	c.span = span{slices.Min(record.Edges), slices.Max(record.Edges)}
 	tokens, words := make([]token, len(record.Texts)), 0
 	for i, text := range record.Texts {

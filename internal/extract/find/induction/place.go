@@ -65,7 +65,7 @@ func (p *page) locate(spec doc.FieldSpec, want string) (places []*place) {
 		}
 	}
 	isConverted := false
-	for _, tokens := range p.findText(want) {
+	for _, tokens := range append(p.findText(want), p.findEnumeration(want)...) {
 		if places = append(places, &place{tokens: tokens, value: want}); !isConverted {
 			_, isConverted = findConversion(spec, tokens, want)
 		}
@@ -97,6 +97,20 @@ func (p *page) findText(text string) (found [][]*token) {
 		}
 	}
 	slices.SortFunc(found, func(a, b []*token) int { return a[0].index - b[0].index })
+	return found
+}
+
+// findEnumeration returns the places of a list that has a conjunction before its last item.
+func (p *page) findEnumeration(list string) (found [][]*token) {
+	const maxConjunction = 4 // bytes
+	at := strings.LastIndex(list, itemBreak)
+	for _, head := range p.findText(list[:max(0, at)]) {
+		next := filter(firstN(p.tokens[last(head).index+1:], 2), (*token).isWord)
+		if len(next) > 0 && len(next[0].text) <= maxConjunction {
+			all := p.findText(list[:at] + next[0].text + list[at:])
+			found = append(found, filter(all, func(tokens []*token) bool { return tokens[0] == head[0] })...)
+		}
+	}
 	return found
 }
 
@@ -178,8 +192,14 @@ func (r *placeReader) readChecked(start *token, in *row) result {
 	if len(out.tokens) == 0 {
 		return out
 	}
-	if reason := r.frames.check(frameOf(out.tokens, r.mode), in != nil, out.isKnown && r.mode == asText); reason != "" {
+	own := frameOf(out.tokens, r.mode)
+	if reason := r.frames.check(own, in != nil, out.isKnown && r.mode == asText); reason != "" {
 		out.reason = reason
+	}
+	if texts, ok := r.valueReader.(*textReader); ok && in == nil && !out.isKnown && !r.frames.hasLabel(own) {
+		// Without a label, nothing shows that a new text is what has always been the same.
+		out.doubtIf(texts.values.total >= minSupport && texts.values.isSteady(), ReasonContext)
+		out.doubtIf(!value.HasDigit(out.value) && !r.frames.resembles(start.line().text), ReasonContext)
 	}
 	out.doubtIf(!out.isKnown && slices.ContainsFunc(out.tokens, (*token).isIllegible), ReasonIllegible)
 	return out

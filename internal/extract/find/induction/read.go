@@ -33,7 +33,7 @@ func Read(examples []*Example, t doc.Type, id doc.ID, words doc.Reading) Reading
 func read(examples []*Example, t doc.Type, id doc.ID, from *source) Reading {
 	r := &reader{source: from, page: newPage(from.transcript), docType: t, findings: map[string]*finding{}}
 	out := Reading{Values: map[string]Value{}, reader: r}
-	chosen := nearest(examples, id, fingerprintOf(r.page))
+	chosen := nearest(examples, id, r.page.fingerprint)
 	for _, e := range chosen {
 		if n := cache.get(e, t); n != nil {
 			r.near, out.Neighbours = append(r.near, n), append(out.Neighbours, e.ID)
@@ -43,6 +43,9 @@ func read(examples []*Example, t doc.Type, id doc.ID, from *source) Reading {
 	}
 	if len(r.near) == 0 {
 		return Reading{Doubts: []Doubt{{Reason: ReasonUnknownLayout}}}
+	}
+	for _, e := range firstN(chosen, 3) {
+		debugf("sim %.2f", r.page.fingerprint.similarity(e.Fingerprint))
 	}
 	out.Newest = slices.MaxFunc(chosen, compareAge).ID
 	out.Layout = examples[founder(examples, slices.Index(examples, chosen[0]))].ID
@@ -83,14 +86,14 @@ func (r *reader) checkOtherText() (doubts []Doubt) {
 		doubts = append(doubts, Doubt{Reason: ReasonNewText, Text: text})
 	}
 	for _, spec := range r.docType.Fields {
-		f, added := r.findings[spec.Name], c.added
-		if isNumeric(spec.Type) || spec.Type == doc.Date {
-			added = filter(added, (*token).isNumber)
+		f := r.findings[spec.Name]
+		if !f.isAssumed || !f.isPlausible() {
+			continue
 		}
-		if f.isAssumed && f.isPlausible() && len(added) > 0 {
+		if added := c.findCandidates(spec, f, r.samplesOf(spec.Name)); len(added) > 0 {
 			f.reason, f.quoted = ReasonNewText, added[0].rest()
 		}
-		f.doubtIf(f.isAssumed && f.value != "" && c.lacksText, ReasonContext)
+		f.doubtIf(f.value != "" && c.lacksText, ReasonContext)
 	}
 	return doubts
 }

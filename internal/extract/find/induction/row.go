@@ -113,7 +113,7 @@ func (r *row) owns(l *line, f flow) bool {
 	case other == nil && len(l.cells) > 1 && (len(l.cells) >= len(r.main.cells) || last(l.cells).words == 0):
 		return false
 	case f == wrapsAround:
-		return other == nil || other.page != l.page || value.Abs(l.y-r.main.y) < value.Abs(l.y-other.y)
+		return other == nil || other.page != l.page || 5*value.Abs(l.y-r.main.y) < 4*value.Abs(l.y-other.y)
 	}
 	return isBelow == (f == wrapsDown)
 }

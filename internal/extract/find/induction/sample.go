@@ -97,6 +97,9 @@ func (s *sample) locate(spec doc.FieldSpec) []*place {
 	places := s.page.locateBoxes(spec, want, passage)
 	if places == nil && (!hasOptions(spec) || spec.Repeated) {
 		places = s.page.locate(spec, want)
+		if places == nil || value.HasDigit(want) {
+			places = append(places, s.page.locateMonth(want)...)
+		}
 	}
 	mayBeCalculated := value.HasDigit(want) && slices.ContainsFunc(passage, (*token).isNumber) || spec.Type == doc.Date
 	mayLookUp := hasOptions(spec) || !mayBeCalculated && !s.answer.Corrected && len(strings.Fields(want)) <= maxOptionWords

@@ -65,9 +65,10 @@ type alignment struct {
 // align weighs each cue by the samples in which it leads to the value, and against those in which it leads elsewhere.
 func align(p *page, spec doc.FieldSpec, samples []*sample) *alignment {
 	var cues tally[cue]
-	for _, s := range samples {
+	relevance := relevanceOf(p, samples)
+	for i, s := range samples {
 		for _, c := range s.cues {
-			cues.add(c, 1)
+			cues.add(c, relevance[i])
 		}
 	}
 	a := &alignment{spec: spec, samples: samples, here: p.cues().follow(cues.keys)}
@@ -75,13 +76,64 @@ func align(p *page, spec doc.FieldSpec, samples []*sample) *alignment {
 		a.there = append(a.there, s.page.cues().follow(cues.keys))
 	}
 	for k, c := range cues.keys {
-		misses := 0
+		misses := 0.0
 		for i, s := range samples {
-			misses += bit(a.there[i][k] != nil && !s.isUnexplained() && s.placeAt(a.there[i][k]) == nil)
+			if t := a.there[i][k]; t != nil && !s.isUnexplained() && s.placeAt(t) == nil && !(s.isAbsent() && isBlank(t)) {
+				misses += relevance[i]
+			}
 		}
-		a.weights = append(a.weights, math.Ldexp(cues.votes[c]*cues.votes[c], -2*misses))
+		a.weights = append(a.weights, cues.votes[c]*cues.votes[c]*math.Exp2(-2*misses))
 	}
 	return a
+}
+
+// relevanceOf returns a weight of up to 1 for each sample, so that the document's own variant of a form prevails.
+func relevanceOf(p *page, samples []*sample) (weights []float64) {
+	for _, s := range samples {
+		weights = append(weights, max(minSimilarity, p.fingerprint.similarity(s.Fingerprint)))
+	}
+	best := slices.Max(weights)
+	for i := range weights {
+		weights[i] = math.Pow(weights[i]/best, 3)
+	}
+	return weights
+}
+
+// isLikeVariant reports whether start has most of the cues that its counterpart has in two samples.
+func (a *alignment) isLikeVariant(start *token) bool {
+	const minShare = 0.7
+	n := 0
+	for i, s := range a.samples {
+		t, shared := a.score(a.there[i], start).best()
+		n += bit(s.placeAt(t) != nil && shared >= minShare*a.score(a.there[i], nil).votes[t])
+	}
+	return n >= minConfirmed
+}
+
+// isLabelled reports whether start directly follows a label that is printed once, and that the value follows in at
+// least two samples and nothing else in any. Such a value may move about the page.
+func (a *alignment) isLabelled(start *token) bool {
+	p, label := start.line().text, labelOf(start)
+	cues := p.cues().labelCues(start)
+	if len(label) == 0 || count(p.tokens[last(label).index:start.index], (*token).isText) > 1 ||
+		numbersBeside(start.cell, 1) > 0 || !slices.Equal(p.cues().follow(cues), []*token{start, start}) {
+		return false
+	}
+	n := 0
+	for _, s := range a.samples {
+		if t := s.page.cues().follow(cues)[0]; s.placeAt(t) != nil {
+			n++
+		} else if t != nil && !s.isUnexplained() {
+			return false
+		}
+	}
+	return n >= minConfirmed
+}
+
+// isNamed reports whether the label of t is the name of the field.
+func isNamed(spec doc.FieldSpec, t *token) bool {
+	label := value.Squash(textOf(labelOf(t)))
+	return label != "" && (label == value.Squash(spec.Name) || label == value.Squash(spec.Title))
 }
 
 // score adds up the weights of the cues by their targets. If via is set, only the cues that lead to that token of the
@@ -158,7 +210,9 @@ func (a *alignment) readAt(start *token, score float64) (out finding) {
 		isRepeated := blankText(counterparts[s]) == blankText(start) && !slices.ContainsFunc(places, isSameText)
 		out.doubtIf(isRepeated, ReasonContradicted)
 	}
-	out.requireSupport(append(against, blank...), len(unexplained)+len(places)-len(reader.places))
+	// A sample that lacks both the label and the value supports the label too.
+	isOptional := len(places) == minConfirmed && slices.ContainsFunc(a.samples, (*sample).isAbsent) && a.isLabelled(start)
+	out.requireSupport(append(against, blank...), len(unexplained)+len(places)-len(reader.places)-bit(isOptional))
 	return out
 }
 
@@ -171,8 +225,15 @@ func blankText(t *token) string {
 }
 
 func isBlank(t *token) bool {
-	return t.isTick() || slices.Contains(placeholders, strings.Trim(value.Squash(blankText(t)), "0"))
+	return t.isTick() || isPlaceholder(blankText(t))
 }
+
+func isPlaceholder(text string) bool {
+	return slices.Contains(placeholders, strings.Trim(value.Squash(text), "0"))
+}
+
+// isZero reports whether a value is zero or empty.
+func isZero(v string) bool { return strings.Trim(v, "0.") == "" }
 
 // isFixedText reports whether the cell of t is printed beside the value in all examples. It is then a label that has
 // moved into the place of a missing value.
@@ -192,6 +253,9 @@ func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	a := align(p, spec, samples)
 	scores, usual := a.score(a.here, nil), a.usualScore()
 	winner, most := scores.best()
+	if most > 0 && most < unusualBelow*usual && (a.isLikeVariant(winner) || a.isLabelled(winner)) {
+		usual = most
+	}
 	if most == 0 || most < absentBelow*usual {
 		return readUnprinted(spec, samples)
 	}
@@ -199,7 +263,9 @@ func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	if isElsewhere := out.value == "" || out.reason == ReasonContext; isElsewhere && most < unusualBelow*usual && printed < len(samples) {
 		return readUnprinted(spec, samples)
 	}
-	out.doubtIf(most < unusualBelow*usual && !out.isAssumed, ReasonContext)
+	isConstant := out.isKnown && !hasOptions(spec) &&
+		!slices.ContainsFunc(samples, func(s *sample) bool { return s.answer.Value != out.value })
+	out.doubtIf(most < unusualBelow*usual && !out.isAssumed && !isConstant, ReasonContext)
 	debugf("%s: %q %v %.2f support %d/%d", spec.Name, textOf(winner.rest()), out.reason, most/usual, len(out.supporters), len(samples))
 	hasRival := false
 	for _, t := range scores.top(maxCandidates)[1:] {
@@ -210,16 +276,29 @@ func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
 		rival := a.readAt(t, score)
 		debugf("  rival %q %v %.2f", textOf(t.rest()), rival.reason, score/most)
 		isMisplaced := rival.reason == ReasonContext || rival.reason == ReasonHeading || rival.reason == ReasonNotFound
-		isRefuted := rival.reason == ReasonContradicted && len(rival.supporters) < len(out.supporters)
 		switch {
 		case rival.value != out.value:
-			hasRival = hasRival || !isRefuted && (!isMisplaced || score >= 0.8*most)
+			hasRival = hasRival || !out.refutes(spec, rival) && (!isMisplaced || score >= 0.8*most)
 		case rival.reason == "" && score >= unusualBelow*usual && (out.reason == ReasonIllegible || !isNumeric(spec.Type) && out.reason != ""):
 			out = rival // the value is printed twice
 		}
 	}
 	out.doubtIf(hasRival, ReasonAmbiguous)
 	return out
+}
+
+// refutes reports whether the examples prefer the place of f to that of a rival. Two amounts that have been equal, such
+// as a total before and after rounding, remain rivals until an example decides between them.
+func (f *finding) refutes(spec doc.FieldSpec, rival finding) bool {
+	switch {
+	case rival.reason == ReasonContradicted:
+		return len(rival.supporters) < len(f.supporters)
+	case isNumeric(spec.Type) || len(f.tokens) == 0:
+		return false
+	case len(rival.tokens) > 0 && isNamed(spec, f.tokens[0]) && !isNamed(spec, rival.tokens[0]):
+		return true
+	}
+	return 2*len(rival.supporters) < len(f.supporters) && isSubset(rival.supporters, f.supporters)
 }
 
 // isNeverPrinted reports whether the samples show that the field's values are composed, as a summary is.

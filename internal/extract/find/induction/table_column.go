@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -19,7 +18,7 @@ func newColumnReader(spec doc.FieldSpec, k int, tables []*tableSample) columnRea
 	for _, t := range tables {
 		c := t.columns[k]
 		for i, v := range c.values {
-			if isDash := c.places[i] == nil && isNumeric(spec.Type) && significantDigits(v) == ""; v != "" && !isDash {
+			if isDash := c.places[i] == nil && isNumeric(spec.Type) && isZero(v); v != "" && !isDash {
 				filled, printed, carried = filled+1, printed+bit(c.places[i] != nil), carried+bit(c.carried[i] != nil)
 			}
 		}
@@ -46,7 +45,7 @@ type printedColumn struct {
 	carried []hash // the cues, if the values are carried down
 	hits    tally[hash]
 	usual   float64
-	// blanks holds the values of the cells that print no value, such as "n/a", by their text.
+	// blanks holds the values of the cells that do not print their value, such as "n/a", by their text.
 	blanks tallies[string, string]
 }
 
@@ -148,11 +147,13 @@ func (c *printedColumn) readCell(r *row) (out result) {
 		text := c.textInPlace(r)
 		if votes := c.blanks[text]; votes != nil && (text != "" || most < unusualBelow*c.usual) {
 			v, agrees := votes.consensus()
-			isPlaceholder := slices.Contains(placeholders, significantDigits(value.Squash(text))) && significantDigits(v) == ""
-			if agrees && (isPlaceholder || votes.total > 1 && significantDigits(v) == "") {
+			if agrees && (isPlaceholder(text) && isZero(v) || votes.total > 1 && text != "") {
 				return result{value: v, isDerived: true}
 			}
-			out.doubtIf(2*votes.votes[""] >= votes.total, ReasonContradicted)
+			if winner != nil { // the teacher may have made something else of this very text
+				own := c.readAt(winner, r)
+				out.doubtIf(2*votes.votes[own.value] <= votes.total, ReasonContradicted)
+			}
 		}
 	}
 	if winner == nil || most < absentBelow*c.usual {
@@ -165,6 +166,9 @@ func (c *printedColumn) readCell(r *row) (out result) {
 	for _, t := range scores.keys {
 		if t != winner && scores.votes[t] >= 2*rivalFrom*most {
 			rival := c.readAt(t, r)
+			if rival.value != out.value {
+				debugf("rival %q %q", out.value, rival.value)
+			}
 			out.doubtIf(rival.value != out.value && rival.reason != ReasonHeading, ReasonAmbiguous)
 		}
 	}

@@ -43,9 +43,10 @@ func sketchLines(p *page) []sketch {
 type lineClass struct {
 	sketch sketch
 	text   hash
-	// section is the last line above that all examples have outside their rows. It tells similar tables apart.
-	section hash
-	isTotal bool
+	// section is the last line above that all examples have outside their rows, and title the last that they have only
+	// once. They tell similar tables apart.
+	section, title hash
+	isTotal        bool
 }
 
 func (c *lineClass) distance(o *lineClass) float64 {
@@ -53,15 +54,16 @@ func (c *lineClass) distance(o *lineClass) float64 {
 	for i, own := range &c.sketch {
 		differing, either = differing+bits.OnesCount64(own^o.sketch[i]), either+bits.OnesCount64(own|o.sketch[i])
 	}
-	return float64(differing)/float64(either) + 0.25*float64(bit(c.section != o.section)) + 0.1*float64(bit(c.isTotal != o.isTotal))
+	elsewhere := bit(c.section != o.section || c.title != o.title)*2 + bit(c.section != o.section && c.title != o.title)
+	return float64(differing)/float64(either) + 0.1*float64(elsewhere+bit(c.isTotal != o.isTotal))
 }
 
 // rowFinder holds the lines of the examples.
 type rowFinder struct {
-	fixed   map[hash]bool
-	byText  tallies[hash, bool] // whether the lines with a text and a section are rows
-	byClass tallies[lineClass, bool]
-	classes [2][]lineClass // of other lines, and of rows
+	fixed, repeated map[hash]bool
+	byText          tallies[hash, bool] // whether the lines with a text and a section are rows
+	byClass         tallies[lineClass, bool]
+	classes         [2][]lineClass // of other lines, and of rows
 	// outside holds the keys of the lines that hold no cell. skipsLines means that such lines vary among the rows.
 	outside    map[hash]bool
 	skipsLines bool
@@ -71,17 +73,24 @@ type rowFinder struct {
 
 func newRowFinder(tables []*tableSample) *rowFinder {
 	f := &rowFinder{
-		fixed: map[hash]bool{}, outside: map[hash]bool{}, byText: tallies[hash, bool]{}, byClass: tallies[lineClass, bool]{},
+		fixed: map[hash]bool{}, repeated: map[hash]bool{}, outside: map[hash]bool{},
+		byText: tallies[hash, bool]{}, byClass: tallies[lineClass, bool]{},
 	}
 	documents := map[hash]int{}
 	for _, t := range tables {
 		own := map[hash]bool{}
 		for _, l := range t.page.lines {
+			f.repeated[l.key] = f.repeated[l.key] || own[l.key]
 			if !t.isUsed[l] && !own[l.key] {
 				own[l.key], f.outside[l.key] = true, true
 				documents[l.key]++
 				f.fixed[l.key] = l.head != 0 && documents[l.key] == len(tables)
 			}
+		}
+	}
+	for _, t := range tables {
+		for l := range t.isUsed {
+			delete(f.fixed, l.key)
 		}
 	}
 	varying := 0
@@ -92,7 +101,7 @@ func newRowFinder(tables []*tableSample) *rowFinder {
 				f.classes[bit(isRow)] = append(f.classes[bit(isRow)], class)
 			}
 			f.byClass.of(class).add(isRow, 1)
-			f.byText.of(class.text.mix(class.section)).add(isRow, 1)
+			f.byText.of(class.text.mix(class.section, class.title)).add(isRow, 1)
 			f.hasTotals = f.hasTotals || isRow && class.isTotal
 		}
 		for _, r := range t.rows {
@@ -114,12 +123,14 @@ func (r *row) gap() int {
 
 func (f *rowFinder) classify(p *page, sketches []sketch) []lineClass {
 	classes := make([]lineClass, len(p.lines))
-	var section hash
+	var section, title hash
 	for i, l := range p.lines {
 		hasAmount := slices.ContainsFunc(l.tokens[len(l.cells[0].tokens):], (*token).isAmount)
-		classes[i] = lineClass{sketches[i], l.key.with(bit(hasAmount)), section, l.cells[0].RowKind == structure.RowTotal}
+		classes[i] = lineClass{sketches[i], l.key.with(bit(hasAmount)), section, title, l.cells[0].RowKind == structure.RowTotal}
 		if f.fixed[l.key] {
-			section = l.key
+			if section = l.key; !f.repeated[l.key] {
+				title = l.key
+			}
 		}
 	}
 	return classes
@@ -128,7 +139,7 @@ func (f *rowFinder) classify(p *page, sketches []sketch) []lineClass {
 // isRow classifies a line, and reports whether the examples leave no doubt.
 func (f *rowFinder) isRow(l *line, class lineClass) (isRow, isCertain bool) {
 	const maxDistance, margin = 0.75, 0.75
-	if votes := f.byText[class.text.mix(class.section)]; votes != nil && len(votes.keys) == 1 && l.head != 0 {
+	if votes := f.byText[class.text.mix(class.section, class.title)]; votes != nil && len(votes.keys) == 1 && l.head != 0 {
 		return votes.keys[0], true
 	}
 	if votes := f.byClass[class]; votes != nil {
@@ -208,6 +219,6 @@ func (f *rowFinder) findUnexplained(rows []*row, used map[*cell]bool) *line {
 func (f *rowFinder) resemblesOtherLine(l *line) bool {
 	own := sketchLines(&page{lines: []*line{l}})[0]
 	return slices.ContainsFunc(f.classes[0], func(o lineClass) bool {
-		return o.distance(&lineClass{sketch: own, section: o.section, isTotal: o.isTotal}) < 0.5
+		return o.distance(&lineClass{sketch: own, section: o.section, title: o.title, isTotal: o.isTotal}) < 0.5
 	})
 }

@@ -89,6 +89,11 @@ func filter[T any](s []T, keep func(T) bool) (kept []T) {
 	return kept
 }
 
+func isSubset[T comparable](a, b []T) bool {
+	return !slices.ContainsFunc(a, func(x T) bool { return !slices.Contains(b, x) })
+}
+
+// bit returns 1 for true and 0 for false.
 func bit(b bool) int {
 	if b {
 		return 1

@@ -37,6 +37,8 @@ type cellRecord struct {
 	Texts []string `json:"s"` // by token
 	Edges []int    `json:"x"` // left and right, by token
 	Flags []byte   `json:"f"` // by token
+	// IsCut means that only a table's column, and no gap, separates the cell from the next.
+	IsCut bool `json:"u,omitempty"`
 	// Number is the value that a spreadsheet stores for the cell.
 	Number string `json:"n,omitempty"`
 }
@@ -82,7 +84,7 @@ func transcribe(words doc.Reading) *source {
 	for i, p := range s.pages {
 		slices.Sort(heights[i])
 		for _, overlay := range p.Overlays {
-			s.Overlays = append(s.Overlays, maskText(overlay))
+			s.Overlays = append(s.Overlays, keysOf(overlay)...)
 		}
 	}
 	for _, row := range text.Rows {
@@ -95,6 +97,7 @@ func transcribe(words doc.Reading) *source {
 				n++
 			}
 			if c := s.transcribeCell(row.Page, rest[:n], at); len(c.Texts) > 0 {
+				c.IsCut = n < len(rest) && rest[n].Cell == rest[0].Cell
 				l.Cells = append(l.Cells, c)
 			}
 			rest = rest[n:]
@@ -139,19 +142,20 @@ func gridLocator(tables *structure.TableSet) func(page int, box doc.Box) gridPos
 // and numbers are ranked, so that "the latest year" remains the same heading from year to year, wherever it stands.
 func headingsOf(t *structure.Table) []hash {
 	n := len(t.Columns)
-	masked, periods, headings := make([]hash, n), make([][]int, n), make([]hash, n)
+	keys, periods, headings := make([][]hash, n), make([][]int, n), make([]hash, n)
 	for i, c := range t.Columns {
-		masked[i], periods[i] = maskText(c.Heading()), periodOf(c.Heading())
+		keys[i], periods[i] = keysOf(c.Heading()), periodOf(c.Heading())
 	}
 	for i, c := range t.Columns {
-		later := 0
+		later, hasEarlier := 0, false
 		for k := range n {
-			if masked[k] == masked[i] && slices.Compare(periods[k], periods[i]) > 0 {
-				later++
+			isComparable := isSubset(keys[i], keys[k]) || isSubset(keys[k], keys[i]) // "2025" and "2026 (preliminary)"
+			if order := slices.Compare(periods[k], periods[i]); isComparable && len(periods[i]) > 0 && len(periods[k]) > 0 {
+				later, hasEarlier = later+bit(order > 0), hasEarlier || order < 0
 			}
 		}
 		if len(c.Headings) > 0 {
-			headings[i] = masked[i].with(later)
+			headings[i] = hash(later).with(bit(later == 0 && hasEarlier)).mix(keys[i]...)
 		}
 	}
 	return headings
@@ -175,14 +179,14 @@ func periodOf(heading string) []int {
 	return slices.Concat(years, months, others)
 }
 
-// maskText returns a digest of text without its signs, and with its numbers and months masked.
-func maskText(text string) (h hash) {
+// keysOf returns the keys of the words and numbers in text.
+func keysOf(text string) (keys []hash) {
 	for _, part := range tokenPattern.FindAllString(text, -1) {
 		if t := newToken(part, byte(monthOf(part)<<monthShift)); t.kind != sign {
-			h = h.mix(t.key)
+			keys = append(keys, t.key)
 		}
 	}
-	return h
+	return keys
 }
 
 // monthOf returns the number of the month that a word names, or 0.
@@ -232,12 +236,14 @@ func isAttached(before, t layout.Token) bool {
 func (s *source) transcribeCell(page int, words []layout.Token, at gridPosition) cellRecord {
 	var b strings.Builder
 	starts, c := make([]int, len(words)), cellRecord{gridPosition: at}
+	words = slices.Clone(words)
 	for i, w := range words {
+		words[i].Text = strings.Join(strings.Fields(w.Text), " ") // also replaces no-break spaces
 		if i > 0 && !isAttached(words[i-1], w) {
 			b.WriteByte(' ')
 		}
 		starts[i], c.Number = b.Len(), cmp.Or(c.Number, w.Number)
-		b.WriteString(w.Text)
+		b.WriteString(words[i].Text)
 	}
 	text := b.String()
 	wordAt := func(offset int) int { i, _ := slices.BinarySearch(starts, offset+1); return i - 1 }
