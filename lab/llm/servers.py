@@ -37,8 +37,7 @@ MODEL_FILES = {
 MODEL = "smollm2"
 CONTEXT = 1024  # tokens; small, because a CPU needs a minute for twice as many
 
-NO_FAILURE = (0, 3)  # the exit codes of a complete and an incomplete result
-
+# Only a server that enforces the schema gives one of these options, which mean nothing.
 OPTIONS = ["zq-1", "zq-2"]
 SCHEMA = {"type": "object", "required": ["category"], "properties": {"category": {"type": "string", "enum": OPTIONS}}}
 SHORT = ["Delivery note", "Category: zq-2"]
@@ -143,14 +142,25 @@ class Exchange:
         return self.status == 200 and self.response["usage"]["prompt_tokens"] < CONTEXT - 1
 
 
+def forbid_empty_category(body: bytes) -> bytes:
+    """Removes null from the category's schema in a request that shows the category. The tiny model would choose null."""
+    request = json.loads(body)
+    if not any(SHORT[1] in message["content"] for message in request.get("messages", [])):
+        return body
+    category = request["response_format"]["json_schema"]["schema"]["properties"]["fields"]["properties"]["category"]
+    category["anyOf"].remove({"type": "null"})
+    return json.dumps(request).encode()
+
+
 @contextlib.contextmanager
 def recording(server: str) -> Iterator[tuple[str, list[Exchange]]]:
-    """Runs a proxy that changes nothing. Yields its base URL, and the list to which it adds each exchange."""
+    """Runs a proxy that applies forbid_empty_category. Yields its base URL, and the list to which it adds each exchange."""
     exchanges: list[Exchange] = []
 
     class Proxy(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            body = self.rfile.read(int(self.headers["Content-Length"] or 0)) or None
+            body = self.rfile.read(int(self.headers["Content-Length"] or 0))
+            body = forbid_empty_category(body) if body else None
             try:
                 response = LOOPBACK.open(urllib.request.Request(server + self.path, body, {"Content-Type": "application/json"}))
             except urllib.error.HTTPError as error:
@@ -212,15 +222,15 @@ def test_server(name: str, server: str, recto: Recto) -> None:
         check(len(exchanges) == 1 and exchanges[0].request["response_format"]["type"] == "json_schema", f"{name}: one request reads a short document", exchanges)
         answer = json.loads(exchanges[0].response["choices"][0]["message"]["content"])
         members, category = exchanges[0].request["response_format"]["json_schema"]["schema"]["required"], answer["fields"]["category"]
-        check(list(answer) == members and category in [*OPTIONS, None], f"{name}: the answer follows the schema", answer)
-        check(result.returncode in NO_FAILURE and (category is None or json.loads(result.stdout)["category"] == category),
+        check(list(answer) == members and category in OPTIONS, f"{name}: the answer follows the schema", answer)
+        check(result.returncode == 0 and json.loads(result.stdout)["category"] == category,
               f"{name}: the command takes the answer", (answer, result))
 
         exchanges.clear()
         result = recto.extract(url, LONG)
         check(not exchanges[0].fits() and "context window" in result.stderr, f"{name}: a request beyond the context is noticed", (exchanges[0], result))
         read = "\n".join(e.request["messages"][1]["content"] for e in exchanges if e.fits())
-        check(result.returncode in NO_FAILURE and all(line in read for line in LONG), f"{name}: its parts cover every line", result)
+        check(result.returncode == 0 and all(line in read for line in LONG), f"{name}: its parts cover every line", result)
 
 
 def main() -> None:
