@@ -165,3 +165,22 @@ func TestClientTeaches(t *testing.T) {
 		t.Errorf("erase: %+v, %v", gone, err)
 	}
 }
+
+func TestReview_AuditEventNamesFieldsWithoutValues(t *testing.T) {
+	t.Parallel()
+	events := make(chan doc.AuditEvent, 16)
+	w := start(t, func(c *Config) {
+		c.Deed = func(_ context.Context, event doc.AuditEvent) error {
+			if event.Action == "document.review" && event.Status == 200 {
+				events <- event
+			}
+			return nil
+		}
+	})
+	w.node.docs[someID] = doc.Record{Arrival: doc.Arrival{ID: someID, Priority: doc.Normal}, Revision: 4, State: doc.StateReview}
+	body := `{"fields":{"total":"12.30","net":null},"rows":{"items":[{"amount":"1"}]},"revision":4}`
+	wantStatus(t, "review", w.as(auth.Reviewer, "POST", "/api/v1/documents/"+someID+"/review", body), 200)
+	if got, want := (<-events).Detail, "items net total"; got != want {
+		t.Errorf("the audit event has the detail %q, want %q", got, want)
+	}
+}

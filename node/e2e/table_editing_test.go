@@ -214,6 +214,11 @@ func TestTableEditor_CorrectionsAreExportedAndLearned(t *testing.T) {
 		t.Errorf("the export lacks the corrections (%v): %s", err, export)
 	}
 
+	_, log, err := p.call(http.MethodGet, "/api/v1/audit?action=document.review&document="+string(first.ID), nil)
+	if err != nil || !strings.Contains(string(log), "line_items") {
+		t.Errorf("the audit log does not name the table (%v): %s", err, log)
+	}
+
 	content, want = twoPageInvoice(2)
 	next := p.deliver("next.pdf", "invoice", content)
 	if got := lineItemsOf(next); !slices.Equal(got, want) {

@@ -1,6 +1,8 @@
 package documents
 
 import (
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -51,8 +53,18 @@ func (s *server) review(c *api.Request) error {
 	if err != nil {
 		return err
 	}
+	c.SetAuditDetail(listReviewedFields(in))
 	c.SetHeader(fiber.HeaderETag, strconv.Quote(strconv.FormatUint(rec.Revision, 10)))
 	return c.JSON(rec)
+}
+
+// listReviewedFields returns the names of the fields and tables that a correction sets, without their values.
+func listReviewedFields(in *doc.Correction) string {
+	names := slices.Collect(maps.Keys(in.Fields))
+	names = slices.AppendSeq(names, maps.Keys(in.Values))
+	names = slices.AppendSeq(names, maps.Keys(in.Rows))
+	slices.Sort(names)
+	return strings.Join(names, " ")
 }
 
 // CompareRequest is the body of POST /documents/{id}/compare.
