@@ -16,8 +16,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// reportPatience is how long a node's reports may differ from its documents.
-const reportPatience = time.Minute
+const (
+	reportPatience = time.Minute      // for which a node's reports may differ from its documents
+	batchPatience  = 15 * time.Minute // for two batches in a row, whose status a node checks every five minutes
+)
 
 // documentTally is what the records on one node show.
 type documentTally struct {
@@ -159,8 +161,12 @@ func (u *upgradeRun) compareReports(ctx context.Context, m *Member) error {
 func (u *upgradeRun) checkOutcome() error {
 	u.stopUploads()
 	m := u.c.Members()[0]
+	patience := modelPatience
+	if u.isBatched {
+		patience = batchPatience
+	}
 	err := u.step("all documents have the model's values", func(context.Context) error {
-		return retry(u.ctx, modelPatience, func() error {
+		return retry(u.ctx, patience, func() error {
 			t, err := u.tally(u.ctx, m)
 			if err == nil && len(t.unfinished) > 0 {
 				err = fmt.Errorf("%d of %d documents: %s", len(t.unfinished), t.documents, strings.Join(t.unfinished, "; "))
@@ -174,7 +180,12 @@ func (u *upgradeRun) checkOutcome() error {
 	return u.step("the requests and the egress log are checked", func(ctx context.Context) error {
 		// A node that stops may lose a response, and a previous release's leader may repeat a request to a local model.
 		requests := u.provider.requests()
-		if requests.Most > 2 || requests.Answered > requests.Documents+requests.Documents/5 {
+		hasTooMany := requests.Answered > requests.Documents+requests.Documents/5
+		if u.isBatched {
+			// All documents are in flight during the upgrade. Only those whose prompt has changed may be sent again.
+			hasTooMany = requests.Identical > 0
+		}
+		if requests.Most > 2 || hasTooMany {
 			return fmt.Errorf("too many requests: %+v", requests)
 		}
 		return retry(ctx, reportPatience, func() error {

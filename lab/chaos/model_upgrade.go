@@ -4,6 +4,7 @@ package chaos
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"os/exec"
@@ -19,12 +20,13 @@ import (
 
 // ModelUpgrade is a scenario in which nodes are upgraded while documents wait for a language model.
 type ModelUpgrade struct {
-	Name  string
-	nodes int
-	isLAN bool
-	limit int64            // the spending limit at first, in millionths; 0: ampleLimit
-	fault llmtest.Capacity // of the provider at first
-	steps []upgradeStep
+	Name      string
+	nodes     int
+	isLAN     bool
+	isBatched bool             // all requests are deferred, and go to the provider's batch API
+	limit     int64            // the spending limit at first, in millionths; 0: ampleLimit
+	fault     llmtest.Capacity // of the provider at first
+	steps     []upgradeStep
 }
 
 type upgradeStep func(*upgradeRun) error
@@ -68,6 +70,7 @@ func ModelUpgrades() []ModelUpgrade {
 			Name: "rejected-key", nodes: 1, fault: llmtest.Capacity{Status: http.StatusUnauthorized},
 			steps: []upgradeStep{rest, report, restore},
 		},
+		{Name: "one-node-batch", nodes: 1, isBatched: true, steps: []upgradeStep{(*upgradeRun).awaitBatch, rest}},
 	}
 }
 
@@ -77,6 +80,7 @@ type upgradeRun struct {
 	provider     *provider
 	older, newer string // binaries
 	limit        int64
+	isBatched    bool
 }
 
 // Run runs the scenario from the released binary older to newer. Every document must end with the model's values, at
@@ -93,12 +97,12 @@ func (u ModelUpgrade) Run(ctx context.Context, cfg Config, older, newer string) 
 	}
 	s.load.next = func(i int) paper.Paper {
 		d := paper.MakeProse(i).Paper
-		if u.limit > 0 && i%4 >= 2 { // only a request that may be deferred waits for budget
+		if u.isBatched || u.limit > 0 && i%4 >= 2 { // only a request that may be deferred waits for budget
 			d.Priority = doc.Batch
 		}
 		return d
 	}
-	run := &upgradeRun{story: s, provider: p, older: older, newer: newer}
+	run := &upgradeRun{story: s, provider: p, older: older, newer: newer, isBatched: u.isBatched}
 	err = run.prepare(u)
 	for _, step := range append(u.steps, (*upgradeRun).checkOutcome) {
 		if err == nil {
@@ -119,7 +123,7 @@ func (u *upgradeRun) prepare(scenario ModelUpgrade) error {
 	settings := doc.LLMSettings{
 		Providers: []doc.Provider{{
 			Name: "fake", Kind: doc.ProviderCompatible, URL: u.provider.server.URL + "/v1", Model: "gpt-4o", On: true, LAN: scenario.isLAN,
-			Confirms: true, Abilities: doc.ModelCapabilities{Schema: true},
+			Confirms: true, Abilities: doc.ModelCapabilities{Schema: true, Batch: scenario.isBatched},
 			Prices: &doc.Prices{In: microsPerToken * 1_000_000, Out: 1},
 		}},
 		Policy: doc.EgressPolicy{Rules: []doc.EgressRule{{Allow: doc.CloudPage}}},
@@ -223,6 +227,17 @@ func (u *upgradeRun) upgradeRest() error {
 func (u *upgradeRun) rollBack() error {
 	defer u.uploadBurst(burstDocuments)
 	return u.install(u.nodesWith(u.newer)[0], u.older, "is rolled back")
+}
+
+func (u *upgradeRun) awaitBatch() error {
+	return u.step("a batch is submitted", func(ctx context.Context) error {
+		return retry(ctx, modelPatience, func() error {
+			if u.provider.model.Uploads() == 0 {
+				return errors.New("the provider has received no batch")
+			}
+			return nil
+		})
+	})
 }
 
 func (u *upgradeRun) restoreProvider() error {

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"sync"
+	"time"
 
 	"github.com/recto-edge/recto/lab/chaos/paper"
 	"github.com/recto-edge/recto/node/doc"
@@ -24,23 +25,27 @@ type ModelRequests struct {
 	Answered  int   `json:"answered"`  // requests about documents
 	Most      int   `json:"most"`      // for one document
 	Micros    int64 `json:"micros"`    // the price of all input tokens, also of test requests
+	Identical int   `json:"identical"` // answers to a prompt that had already been answered
 }
 
 // provider is a fake LLM provider on the loopback interface. It answers the prompts of any release about the
 // documents of paper.MakeProse.
 type provider struct {
 	*llmtest.Limited
+	model  *llmtest.Server
 	server *httptest.Server
 
 	mu      sync.Mutex
+	prompts map[string]bool // that were answered
 	answers map[doc.ID]int
 	micros  int64
 }
 
 // startProvider starts a provider, whose server the caller must close.
 func startProvider() *provider {
-	p := &provider{answers: map[doc.ID]int{}}
-	p.Limited = llmtest.NewLimited(p.bill(llmtest.New(llmtest.Config{Respond: p.respond})), llmtest.Capacity{})
+	p := &provider{answers: map[doc.ID]int{}, prompts: map[string]bool{}}
+	p.model = llmtest.New(llmtest.Config{Respond: p.respond, BatchTakes: time.Minute})
+	p.Limited = llmtest.NewLimited(p.bill(p.model), llmtest.Capacity{})
 	p.server = httptest.NewServer(p.Limited)
 	return p
 }
@@ -53,6 +58,7 @@ func (p *provider) respond(prompt string) string {
 	}
 	p.mu.Lock()
 	p.answers[d.ID]++
+	p.prompts[prompt] = true
 	p.mu.Unlock()
 	raw, _ := json.Marshal(map[string]any{"kind": d.Type, "fields": d.Values, "further_documents": []int{}}) // strings always marshal
 	return string(raw)
@@ -86,5 +92,6 @@ func (p *provider) requests() ModelRequests {
 	for _, n := range p.answers {
 		out.Answered, out.Most = out.Answered+n, max(out.Most, n)
 	}
+	out.Identical = out.Answered - len(p.prompts)
 	return out
 }
