@@ -8,18 +8,28 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/reader"
 )
+
+var shippedModels = sync.OnceValues(func() (extract.Knowledge, error) { return reader.LoadKnowledge("") })
 
 // readDocuments returns the result of each document in a file.
 func readDocuments(t *testing.T, r *reader.Reader, path string) (results []*doc.Result) {
 	t.Helper()
-	for _, out := range r.File(t.Context(), input(nil), path, reader.FileOptions{}) {
+	known, err := shippedModels()
+	if err != nil {
+		t.Fatal(err)
+	}
+	in := input(nil)
+	in.Knowledge = known
+	for _, out := range r.File(t.Context(), in, path, reader.FileOptions{}) {
 		if out.Error != nil {
 			t.Errorf("%s: %v", path, out.Error)
 		} else if len(out.Fields) > 0 {
