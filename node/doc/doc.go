@@ -125,13 +125,15 @@ type Record struct {
 	// Duplicate reports that the uploaded file had been received before. It is set only in the response to an upload
 	// that waits, and is never stored.
 	Duplicate bool `json:"duplicate,omitempty"`
-	// Data holds the values of Result in the shape of the type's JSON Schema, if it has one. It is derived for each
-	// response and delivery, and is never stored.
+	// Data holds the values of Result in the shape of the type's JSON Schema, or else of its fields. It is derived for
+	// each response and delivery, and is never stored.
 	Data json.RawMessage `json:"data,omitempty"`
 	// DataProblems lists the first reasons why Data is incomplete. It is derived like Data.
 	DataProblems []ExtractionProblem `json:"data_problems,omitempty"`
 	// DataDoubts lists the first reasons not to trust Data. It is derived like Data; see [Extraction.Doubts].
 	DataDoubts []ExtractionProblem `json:"data_doubts,omitempty"`
+	// DataUnchecked lists the first properties that cannot be checked. It is derived like Data; see [Extraction.Unchecked].
+	DataUnchecked []ExtractionProblem `json:"data_unchecked,omitempty"`
 	// DataStatuses has the status of each string, number and boolean in Data, by its JSON pointer. It is derived like Data.
 	DataStatuses map[string]ValueStatus `json:"data_statuses,omitempty"`
 }

@@ -15,6 +15,9 @@ type Extraction struct {
 	// Doubts lists the reasons not to trust Data: doubtful values, failed checks and findings about the document, such as
 	// a cancellation stamp. They do not make the result incomplete.
 	Doubts []ExtractionProblem `json:"doubts,omitempty"`
+	// Unchecked lists the properties with values that Recto cannot check against the page, such as a calculated column.
+	// Each property has one entry, whose pointer has * in place of an index. An entry is not a doubt.
+	Unchecked []ExtractionProblem `json:"unchecked,omitempty"`
 	// NotFound lists the JSON pointers of the optional properties that have no value.
 	NotFound []string `json:"not_found,omitempty"`
 	// Warnings are remarks that do not make the result incomplete.
@@ -34,6 +37,8 @@ type ExtractedValue struct {
 	Confidence float64     `json:"confidence"`
 	Accepted   bool        `json:"accepted"`
 	Status     ValueStatus `json:"status"`
+	// Unchecked reports that Recto cannot check the value against the page. Status is then ValueDerived.
+	Unchecked bool `json:"unchecked,omitempty"`
 }
 
 // ExtractionProblem is a reason why an Extraction is incomplete or in doubt.
@@ -51,4 +56,5 @@ const (
 	ProblemNoModel     = "llm_not_asked"     // a language model is enabled, but received no request
 	ProblemFailedCheck = "failed_check"      // a table fails a check, such as its sum
 	ProblemMixed       = "several_documents" // the file holds more than one document
+	ProblemUnchecked   = "unchecked"         // the code of each entry in Extraction.Unchecked
 )

@@ -10,6 +10,7 @@ const (
 	// ValuePrinted is the status of a value that the page prints. Nothing confirms that it is the one that was asked for.
 	ValuePrinted ValueStatus = "printed"
 	// ValueDerived is the status of a value that is not printed as such, but follows from a passage or from other values.
+	// A value that Recto cannot check has this status too; see [Extraction.Unchecked].
 	ValueDerived ValueStatus = "derived"
 	// ValueGuessed is the status of a value whose printed label only resembles the name of its field.
 	ValueGuessed ValueStatus = "guessed"

@@ -15,6 +15,8 @@ var (
 		Text: "The value was read as a language model read it on earlier documents in this layout. Nobody has confirmed those."})
 	UsualReading = define(Reason{Code: "usual-reading", By: doc.ByModel, Effect: doc.EffectSupports, check: "usual-reading",
 		Text: "The printed number has two readings. A language model chose the one that is usual in the document's language."})
+	Unchecked = define(Reason{Code: "unchecked", By: doc.ByCheck, Effect: doc.EffectDoubts, check: "unchecked",
+		Text: "The value cannot be checked against the page, for example because it is calculated or coded."})
 )
 
 // StatusOf returns the status of f, which is a field, a table cell or a part of a structured value.
@@ -24,6 +26,8 @@ func StatusOf(f doc.Field) doc.ValueStatus {
 	switch {
 	case f.Accepted:
 		return doc.ValueConfirmed
+	case IsUnchecked(f):
+		return doc.ValueDerived
 	case slices.Contains(a.failed, FoundOnPage) && !isData:
 		return doc.ValueNotOnPage
 	case a.isInterpretedDate(f):
@@ -64,6 +68,14 @@ func MissesTotal(f doc.Field) bool {
 
 // IsGuessed reports whether the field or table cell f was found by a label that only resembles its name.
 func IsGuessed(f doc.Field) bool { return slices.Contains(f.Checks, GuessedLabel.check) }
+
+// IsUnchecked reports whether f cannot be checked against the page, and nothing else confirms or contradicts f. The
+// status of such a value is derived, because clients of earlier releases accept no further status.
+func IsUnchecked(f doc.Field) bool {
+	isObjection := func(check string) bool { return check != FoundOnPage }
+	return !f.Accepted && slices.Contains(f.Checks, Unchecked.check) && !slices.ContainsFunc(f.FailedChecks, isObjection) &&
+		!Has(f, ModelDisputes) && !Has(f, ModelFindsNone)
+}
 
 // isInterpretedDate reports whether a model has read the date f from a longer text, such as a period, and nothing else objects.
 func (a *assessment) isInterpretedDate(f doc.Field) bool {
