@@ -6,7 +6,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// This file lets a reviewer's answer outrank a model's.
+// This file lets a reviewer's answer outrank a model's, and recent answers outrank outdated ones.
 
 // readField reads a field of any kind, with all samples counting alike.
 func readField(p *page, spec doc.FieldSpec, samples []*sample) finding {
@@ -49,10 +49,39 @@ func (f *finding) matches(spec doc.FieldSpec, s *sample) bool {
 
 func (f *finding) hasValue() bool { return f.value != "" || len(f.rows) > 0 }
 
-// readReviewed is like readField. If a reviewer has corrected what the other samples read, only the reviews that agree
+// minRecent is the number of answers in a row that replace the earlier ones.
+const minRecent = 4
+
+func reproduces(spec doc.FieldSpec, from []*sample, s *sample) bool {
+	f := readField(s.page, spec, from)
+	return f.matches(spec, s)
+}
+
+// readCurrent is like readField, but leaves out a model's earlier answers if all recent answers depart from them.
+func readCurrent(p *page, spec doc.FieldSpec, samples []*sample) finding {
+	out := readField(p, spec, samples)
+	if out.reason != ReasonContradicted || len(samples) <= minRecent {
+		return out
+	}
+	byAge := slices.SortedFunc(slices.Values(samples), func(a, b *sample) int { return compareAge(&b.Example, &a.Example) })
+	recent := byAge[:minRecent]
+	current := readField(p, spec, recent)
+	if current.reason != "" || len(current.supporters) < minRecent {
+		return out
+	}
+	earlier := filter(byAge[minRecent:], func(s *sample) bool { return !reproduces(spec, recent, s) })
+	isOutdated := len(earlier) >= minSupport && last(earlier) == last(byAge) && earlier[0] == byAge[len(byAge)-len(earlier)]
+	if !isOutdated || slices.ContainsFunc(earlier, func(s *sample) bool { return s.Reviewed }) ||
+		slices.ContainsFunc(recent, func(s *sample) bool { return reproduces(spec, earlier, s) }) {
+		return out
+	}
+	return current
+}
+
+// readReviewed is like readCurrent. If a reviewer has corrected what the other samples read, only the reviews that agree
 // with that correction count. One correction may concern only its own document, so it gives no more than a proposal.
 func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
-	usual := readField(p, spec, samples)
+	usual := readCurrent(p, spec, samples)
 	var correction *sample
 	for _, s := range samples {
 		isLearnable := s.isPrinted() || s.isAbsent() || spec.Type == doc.Table || spec.Repeated || spec.Structured
@@ -63,18 +92,17 @@ func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	if correction == nil || usual.isCorrected || len(usual.supporters) == len(samples) {
 		return usual
 	}
-	reproduces := func(from []*sample, s *sample) bool { f := readField(s.page, spec, from); return f.matches(spec, s) }
 	others := filter(samples, func(s *sample) bool { return !s.answer.Corrected && (!s.Reviewed || correction.isNewerThan(s)) })
 	own := []*sample{correction}
-	if len(others) == 0 || reproduces(others, correction) || !reproduces(own, correction) {
+	if len(others) == 0 || reproduces(spec, others, correction) || !reproduces(spec, own, correction) {
 		return usual
 	}
 	trusted := filter(samples, func(s *sample) bool {
-		return s == correction || s.Reviewed && (s.isNewerThan(correction) || s.answer.Corrected && reproduces(own, s))
+		return s == correction || s.Reviewed && (s.isNewerThan(correction) || s.answer.Corrected && reproduces(spec, own, s))
 	})
 	out := readField(p, spec, trusted)
 	switch {
-	case out.isPlausible():
+	case out.isPlausible(), out.hasValue() && out.reason != ReasonContradicted && usual.reason == ReasonContradicted:
 		out.isCorrected = true
 		return out
 	case out.reason != ReasonContradicted && out.hasValue() && (out.value != usual.value || len(out.rows) > 0):

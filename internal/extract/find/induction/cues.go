@@ -13,7 +13,7 @@ type cue struct {
 }
 
 const (
-	digestsPerToken = 20
+	digestsPerToken = 21
 	maxOrdinal      = 6
 	// columnStep and lineStep are the sizes of the grid to which positions are rounded.
 	columnStep, lineStep = 20, 15
@@ -34,7 +34,8 @@ type surroundings struct {
 	sinceLabel int     // tokens since those words
 	prefix     hash    // the line up to the token
 	wordsAbove hash
-	inCell     int // tokens before it in the cell
+	code       hash // see codeOf
+	inCell     int  // tokens before it in the cell
 }
 
 func indexCues(p *page) *cueIndex {
@@ -50,7 +51,7 @@ func indexCues(p *page) *cueIndex {
 			if c.above != nil {
 				wordsAbove[c] = cmp.Or(c.above.words, wordsAbove[c.above])
 			}
-			s.wordsAbove, s.inCell = wordsAbove[c], 0
+			s.wordsAbove, s.code, s.inCell = wordsAbove[c], codeOf(t), 0
 		}
 		if t.kind == sign {
 			continue
@@ -103,6 +104,7 @@ func (s *surroundings) describe(t *token) [digestsPerToken]hash {
 		either.mix(l.head).with(c.index, s.inCell), t.kind.mix(l.head).with(right),
 		t.kind.mix(l.head, s.wordsAbove).with(s.inCell), either.mix(l.head, heading).with(s.inCell),
 		t.kind.mix(l.cells[0].key, heading).with(s.inCell), t.kind.mix(heading).with(int(c.RowKind), s.inCell),
+		t.kind.mix(l.head, heading, s.code).with(s.inCell),
 		// The cells and lines above and below.
 		either.mix(above).with(s.inCell), t.kind.mix(s.wordsAbove).with(s.inCell, left), t.kind.mix(below).with(s.inCell),
 		t.kind.mix(l.text.headOf(l.index-1)).with(c.index, s.inCell),

@@ -68,6 +68,8 @@ type answer struct {
 	Rows  []map[string]string `json:"rows,omitempty"`
 	// Cited holds the indexes of the tokens at which the teacher has located the value.
 	Cited []int `json:"cited,omitempty"`
+	// Pointed means that a reviewer has chosen that place.
+	Pointed bool `json:"pointed,omitempty"`
 	// Empty means that the model states absence by an empty string or list. EmptyCells holds that model, by column.
 	Empty      bool                  `json:"empty,omitempty"`
 	EmptyCells map[string]doc.Source `json:"empty_cells,omitempty"`
@@ -104,6 +106,7 @@ func learn(t doc.Type, from *source, a Answer) *Example {
 		}
 		own := newAnswer(fields)
 		own.Empty, own.Corrected = slices.Contains(a.Result.Empty, spec.Name), isCorrected
+		own.Pointed = len(fields) > 0 && fields[0].Source == doc.FromPerson
 		own.Confirmed = a.IsConfirmed && !slices.ContainsFunc(fields, func(f doc.Field) bool { return !f.Accepted })
 		for _, token := range p.tokens {
 			if own.Value != "" && from.isWithin(token, fields[0]) {

@@ -18,9 +18,11 @@ const (
 	partQualifier        // signs such as "<" and "$"
 	partUnit
 	partShape
+	partMarks // what else the cell of a number holds, or the unusual signs in a text
 	// The following parts do not apply to the cells of a table.
 	partLastWord // of the label
 	partLabel
+	partCode    // the digits in the label, as in "10 years"
 	partNumbers // how many numbers stand side by side
 	partNext    // the label of the amount below a number, or the word that a column cuts off a text
 	partStray   // whether an amount stands alone above, as when a skewed scan shifts amounts against their labels
@@ -37,9 +39,10 @@ func frameOf(tokens []*token, m mode) (f frame) {
 	if c.RowKind != structure.RowHeader {
 		f[partHeading] = c.Heading
 	}
+	f[partCode], f[partQualifier] = codeOf(start), qualifierOf(start)
 	switch m {
 	case asText:
-		f[partShape] = shapeOf(tokens)
+		f[partShape], f[partMarks] = shapeOf(tokens), marksOf(tokens)
 		if end := last(tokens); end.cell.isCut && len(end.rest()) == 1 && len(end.restOfLine()) > 1 {
 			f[partNext] = end.restOfLine()[1].key
 		}
@@ -53,7 +56,7 @@ func frameOf(tokens []*token, m mode) (f frame) {
 		}
 	case asNumber:
 		before, after := numbersBeside(c, -1), numbersBeside(c, 1)
-		f[partAbove], f[partQualifier], f[partUnit] = wordsAbove(c), qualifierOf(start), unitOf(start)
+		f[partAbove], f[partMarks], f[partUnit] = wordsAbove(c), tailOf(start), unitOf(start)
 		f[partShape] = hash(0).with(adjoiningNumbers(start))
 		if start.isScanned() { // OCR may lose the decimal point
 			f[partShape] = f[partShape].with(value.DecimalsIn(start.text))
@@ -79,6 +82,56 @@ func labelOf(t *token) []*token {
 	return words[max(0, len(words)-maxWords):]
 }
 
+// codeOf returns a digest of the numbers that name the line of t, or 0. Dates and years name no line.
+func codeOf(t *token) (h hash) {
+	for _, c := range t.line().cells[:t.cell.index+1] {
+		isDated := count(c.tokens, (*token).isNumber) > 3 || slices.ContainsFunc(c.tokens, func(o *token) bool { return o.key == calendar })
+		isName := c.words != 0 || c.index == 0 && count(c.tokens, (*token).isNumber) == 1
+		if last(c.tokens).endsLabel() || c.words != 0 && c.index > 1 {
+			h = 0 // the earlier cells belong to another value
+		}
+		for _, o := range c.tokens {
+			isYear := len(o.text) == len("2006") && strings.HasPrefix(o.text, "20")
+			if o.index < t.index && o.isNumber() && isName && !isDated && !isYear {
+				h = h.mix(hashOf(o.text))
+			}
+		}
+	}
+	return h
+}
+
+// tailOf returns a digest of all that follows a number in a short cell, and of a credit mark in the next cell.
+func tailOf(t *token) (h hash) {
+	const maxWords = 6
+	if countWords(t.cell.tokens) > maxWords {
+		return word
+	}
+	isBracketed := strings.Contains(signsOf(t), "(")
+	for _, o := range t.rest()[1:] {
+		if !strings.Contains(".,;", o.text) && (o.text != ")" || !isBracketed) {
+			h = h.mix(o.key)
+		}
+	}
+	if next := last(t.rest()).restOfLine()[1:]; len(next) > 0 && (next[0].text == "CR" || next[0].text == "DR") {
+		h = h.mix(next[0].key)
+	}
+	return h
+}
+
+// marksOf returns a set of bits for the features of a text that may set off a footnote, a remark or a stamp.
+func marksOf(tokens []*token) (set hash) {
+	for i, t := range tokens {
+		followsGap := i > 0 && t.cell == tokens[i-1].cell && t.left-tokens[i-1].right > t.line().height
+		for k, has := range [...]bool{
+			t.isNumber(), t.isWord() && t.key != calendar, strings.ContainsAny(t.text, "*†‡¹²³"), strings.Contains("([", t.text),
+			t.endsLabel(), strings.Contains("-–|", t.text) && !t.isAttached(), followsGap,
+		} {
+			set |= hash(bit(has)) << k
+		}
+	}
+	return set
+}
+
 // unitOf returns the key of the word or the sign that follows a number in its cell, or 0.
 func unitOf(t *token) hash {
 	for _, next := range t.rest()[1:] {
@@ -91,12 +144,12 @@ func unitOf(t *token) hash {
 	return 0
 }
 
-// qualifierOf returns a digest of the currency and comparison signs before a number.
+// qualifierOf returns a digest of the currency and comparison signs before a value.
 func qualifierOf(t *token) (h hash) {
-	for _, o := range slices.Backward(t.before()) {
+	for _, o := range slices.Backward(t.line().tokens[:t.index-t.line().tokens[0].index]) {
 		if o.isText() {
 			break
-		} else if isCurrencySign(o) || strings.Contains("<>≤≥~≈±", o.text) {
+		} else if isCurrencySign(o) && o.cell == t.cell || strings.Contains("<>≤≥~≈±", o.text) {
 			h = h.mix(o.key)
 		}
 	}
@@ -159,12 +212,15 @@ func shapeOf(tokens []*token) hash {
 
 // frames holds the frames of a value's places in the examples.
 type frames struct {
-	parts [frameParts]tally[hash]
-	pages []*page
+	parts  [frameParts]tally[hash]
+	pages  []*page
+	isText bool
+	marks  hash // of all texts
 }
 
 func collectFrames(places []*place) (f frames) {
 	for _, p := range places {
+		f.isText, f.marks = p.mode == asText, f.marks|p.frame[partMarks]
 		for i, digest := range p.frame {
 			f.parts[i].add(digest, 1)
 		}
@@ -186,12 +242,22 @@ func (f *frames) check(own frame, isCell, isKnownText bool) Reason {
 		parts = partLastWord
 	}
 	for i := partQualifier; i < parts && !isKnownText; i++ {
-		if f.parts[i].rejects(own[i]) && (i < partNext || own[i] != 0) {
+		seen := &f.parts[i]
+		isExempt := i >= partNext && own[i] == 0 || i == partCode && f.code() == 0 || i == partMarks && f.isText && own[i]&^f.marks == 0
+		if seen.rejects(own[i]) && !isExempt {
 			debugf("part %d", i)
 			return ReasonContext
 		}
 	}
 	return ""
+}
+
+// code returns the code that all of several examples have in their label, or 0.
+func (f *frames) code() hash {
+	if seen := &f.parts[partCode]; len(seen.keys) == 1 && len(f.pages) > 1 {
+		return seen.keys[0]
+	}
+	return 0
 }
 
 // hasLabel reports whether the value follows the same word as in most examples.
@@ -239,7 +305,7 @@ func surroundingsOf(tokens []*token) (h hash) {
 			break
 		}
 	}
-	h = h.mix(filler)
+	h = h.mix(tailOf(last(tokens)), qualifierOf(tokens[0]), hashOf(strings.TrimPrefix(signsOf(tokens[0]), "-")))
 	for _, t := range last(tokens).rest()[1:] {
 		if h = h.mix(t.key); t.isText() {
 			break

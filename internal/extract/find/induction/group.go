@@ -79,7 +79,7 @@ func nearest(examples []*Example, id doc.ID, own fingerprint) []*Example {
 	for _, e := range slices.Concat(
 		firstN(filter(similar, func(e *Example) bool { return e.Corrected }), 3),
 		firstN(filter(similar, func(e *Example) bool { return e.Confirmed }), 3),
-		firstN(variant, 3), candidates,
+		firstN(variant, minRecent), candidates,
 	) {
 		if len(chosen) < maxNeighbours && !slices.Contains(chosen, e) {
 			chosen = append(chosen, e)

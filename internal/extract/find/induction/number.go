@@ -229,7 +229,7 @@ func (r *numberReader) signOf(t *token) (isNegative, ok bool) {
 			break
 		}
 	}
-	return false, false
+	return signsOf(t) != "", false
 }
 
 // isDeduction reports whether t is a negative amount, and more than a rounding difference.

@@ -81,7 +81,9 @@ func (n *neighbour) newSample(spec doc.FieldSpec, a answer) *sample {
 	for i, p := range places {
 		isKept := min(i, len(places)-i) < maxPlaces || slices.Contains(a.Cited, p.start().index)
 		if isKept && s.placeAt(p.start()) == nil {
-			s.places, s.cues = append(s.places, p.describe(spec, s, nil)), append(s.cues, n.page.cues().cuesOf(p.start())...)
+			isClicked := a.Pointed && len(places) > 1 && slices.Contains(a.Cited, p.start().index) // outweighs the others
+			s.places = append(s.places, p.describe(spec, s, nil))
+			s.cues = append(s.cues, slices.Repeat(n.page.cues().cuesOf(p.start()), 1+2*bit(isClicked))...)
 		}
 	}
 	return s

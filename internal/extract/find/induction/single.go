@@ -171,6 +171,11 @@ func (a *alignment) readAt(start *token, score float64) (out finding) {
 	counterparts := map[*sample]*token{}
 	for i, s := range a.samples {
 		t, weight := a.score(a.there[i], start).best()
+		if s.placeAt(t) == nil || weight < rivalFrom*score {
+			if same := findEquivalent(start, s.page); same != nil && s.placeAt(same) == nil {
+				t, weight = same, score
+			}
+		}
 		switch counterparts[s] = t; {
 		case t == nil || weight < rivalFrom*score:
 		case s.placeAt(t) != nil:
@@ -216,6 +221,41 @@ func (a *alignment) readAt(start *token, score float64) (out finding) {
 	return out
 }
 
+// findEquivalent returns the token of other that has many of the cues of t, and the same label and heading, or nil. The
+// weighted cues cannot show that an example contradicts a place, because that very contradiction weakens them.
+func findEquivalent(t *token, other *page) *token {
+	var votes tally[*token]
+	cues := t.line().text.cues().cuesOf(t)
+	for _, target := range other.cues().follow(cues) {
+		votes.add(target, float64(bit(target != nil)))
+	}
+	best, n := votes.best()
+	if best == nil || n < rivalFrom*float64(len(cues)) || keyOf(labelOf(best)) != keyOf(labelOf(t)) ||
+		t.isNumber() && best.cell.Heading != t.cell.Heading {
+		return nil
+	}
+	return best
+}
+
+// keepCode discards the cues that lead to another line, if the value's label has the same code in all samples and the
+// document has a line with that code.
+func (a *alignment) keepCode() {
+	var places []*place
+	for _, s := range a.samples {
+		places = append(places, s.places...)
+	}
+	frames := collectFrames(places)
+	hasCode := func(t *token) bool { return t != nil && t.kind == places[0].start().kind && codeOf(t) == frames.code() }
+	if frames.code() == 0 || !slices.ContainsFunc(a.here, hasCode) {
+		return
+	}
+	for k, t := range a.here {
+		if t != nil && !hasCode(t) {
+			a.weights[k] = 0
+		}
+	}
+}
+
 // blankText returns the text from t onwards, by which a zero, a dash or an unticked group is recognised as no value.
 func blankText(t *token) string {
 	if t.isTick() {
@@ -245,12 +285,13 @@ func isFixedText(t *token, places []*place) bool {
 
 // readSingle reads a field that is no table.
 func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
-	const maxCandidates = 6
+	const maxRivals = 32
 	printed := count(samples, (*sample).isPrinted)
 	if printed == 0 || isNeverPrinted(spec, samples) {
 		return readUnprinted(spec, samples)
 	}
 	a := align(p, spec, samples)
+	a.keepCode()
 	scores, usual := a.score(a.here, nil), a.usualScore()
 	winner, most := scores.best()
 	if most > 0 && most < unusualBelow*usual && (a.isLikeVariant(winner) || a.isLabelled(winner)) {
@@ -267,8 +308,8 @@ func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
 		!slices.ContainsFunc(samples, func(s *sample) bool { return s.answer.Value != out.value })
 	out.doubtIf(most < unusualBelow*usual && !out.isAssumed && !isConstant, ReasonContext)
 	debugf("%s: %q %v %.2f support %d/%d", spec.Name, textOf(winner.rest()), out.reason, most/usual, len(out.supporters), len(samples))
-	hasRival := false
-	for _, t := range scores.top(maxCandidates)[1:] {
+	hasRival, hasOtherValue := false, false
+	for _, t := range scores.top(maxRivals)[1:] {
 		score := scores.votes[t]
 		if score < rivalFrom*most {
 			break
@@ -278,11 +319,14 @@ func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
 		isMisplaced := rival.reason == ReasonContext || rival.reason == ReasonHeading || rival.reason == ReasonNotFound
 		switch {
 		case rival.value != out.value:
+			hasOtherValue = hasOtherValue || !isMisplaced
 			hasRival = hasRival || !out.refutes(spec, rival) && (!isMisplaced || score >= 0.8*most)
 		case rival.reason == "" && score >= unusualBelow*usual && (out.reason == ReasonIllegible || !isNumeric(spec.Type) && out.reason != ""):
 			out = rival // the value is printed twice
 		}
 	}
+	// A place that most examples lack may hold the value by coincidence.
+	out.doubtIf(2*len(out.supporters) < printed && hasOtherValue, ReasonAmbiguous)
 	out.doubtIf(hasRival, ReasonAmbiguous)
 	return out
 }

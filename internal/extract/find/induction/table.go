@@ -97,17 +97,21 @@ func matchLines(p *page, n int, votesOf func(row int) map[int]int) []*line {
 		before      *path
 	}
 	paths := []*path{{line: -1}} // by ascending line
+	unprinted := 0
 	for i := range n {
 		var extended []*path
 		var best, adjacent *path
 		votes := votesOf(i)
+		if unprinted += bit(len(votes) == 0); 10*unprinted > n { // a few may be the teacher's slips
+			return nil
+		}
 		for l := range p.lines {
 			for ; len(paths) > 0 && paths[0].line < l; paths = paths[1:] {
 				if adjacent = paths[0]; best == nil || adjacent.votes >= best.votes {
 					best = adjacent
 				}
 			}
-			if votes[l] > 0 && best != nil {
+			if (votes[l] > 0 || len(votes) == 0) && best != nil {
 				extended = append(extended, &path{l, best.votes + votes[l] + bit(best.line == l-1), best})
 			}
 		}

@@ -68,7 +68,10 @@ type rowFinder struct {
 	outside    map[hash]bool
 	skipsLines bool
 	hasTotals  bool
-	maxGap     int // between two rows of a page that no line separates
+	// byCell is set if the examples take only some rows of a printed table. For each column whose words decide that, it
+	// holds whether the lines with those words are rows.
+	byCell map[int]tallies[hash, bool]
+	maxGap int // between two rows of a page that no line separates
 }
 
 func newRowFinder(tables []*tableSample) *rowFinder {
@@ -110,7 +113,57 @@ func newRowFinder(tables []*tableSample) *rowFinder {
 		varying += bit(slices.ContainsFunc(linesAround(t.rows), func(l *line) bool { return !t.isUsed[l] && documents[l.key] == 1 }))
 	}
 	f.skipsLines = varying > 1
+	f.learnSelection(tables)
 	return f
+}
+
+// learnSelection sets f.byCell if varying lines that look like rows are left out.
+func (f *rowFinder) learnSelection(tables []*tableSample) {
+	byCell, omitted := map[int]tallies[hash, bool]{}, map[hash]bool{}
+	for _, t := range tables {
+		classes := f.classify(t.page, t.sketches)
+		for _, l := range t.page.lines {
+			if len(t.rows) > 0 && !t.isUsed[l] && f.isLike(l, t.rows[0].main, classes) {
+				omitted[l.key] = true
+			} else if !t.isMain[l] {
+				continue
+			}
+			for _, c := range l.cells {
+				if byCell[c.index] == nil {
+					byCell[c.index] = tallies[hash, bool]{}
+				}
+				byCell[c.index].of(contentOf(c)).add(t.isMain[l], 1)
+			}
+		}
+	}
+	for i, column := range byCell {
+		for _, votes := range column {
+			if _, agrees := votes.consensus(); !agrees {
+				delete(byCell, i)
+			}
+		}
+	}
+	if len(omitted) > 1 {
+		f.byCell = byCell
+	}
+}
+
+// isLike reports whether two lines are data of one table, with the same kinds of cells.
+func (f *rowFinder) isLike(a, b *line, classes []lineClass) bool {
+	if f.fixed[a.key] || classes[a.index].title != classes[b.index].title {
+		return false
+	}
+	return slices.EqualFunc(a.cells, b.cells, func(x, y *cell) bool {
+		return x.Table > 0 && x.Table == y.Table && x.RowKind == y.RowKind && x.overlap(y.span) > 0 && x.first().kind == y.first().kind
+	})
+}
+
+// confirmsSelection reports whether a cell of l has decided in several examples that a line is a row, or is none.
+func (f *rowFinder) confirmsSelection(l *line, isRow bool) bool {
+	return slices.ContainsFunc(l.cells, func(c *cell) bool {
+		votes := f.byCell[c.index][contentOf(c)]
+		return votes != nil && votes.votes[isRow] >= minSupport
+	})
 }
 
 // gap returns the distance to the row in the line above, or 0 if that line is no row.
@@ -159,13 +212,20 @@ func (f *rowFinder) isRow(l *line, class lineClass) (isRow, isCertain bool) {
 
 // findRows returns the main lines of the rows, and the lines that may or may not be one.
 func (f *rowFinder) findRows(p *page) (mains, unclear []*line) {
-	for i, class := range f.classify(p, sketchLines(p)) {
+	classes := f.classify(p, sketchLines(p))
+	for i, class := range classes {
 		isRow, isCertain := f.isRow(p.lines[i], class)
 		if isRow {
 			mains = append(mains, p.lines[i])
 		}
 		if !isCertain {
 			unclear = append(unclear, p.lines[i])
+		}
+	}
+	for _, l := range p.lines {
+		isCandidate := f.byCell != nil && len(mains) > 0 && f.isLike(l, mains[0], classes)
+		if isCandidate && !f.confirmsSelection(l, slices.Contains(mains, l)) {
+			unclear = append(unclear, l)
 		}
 	}
 	return mains, unclear
