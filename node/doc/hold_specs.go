@@ -132,7 +132,7 @@ var holdSpecs = map[HoldCode]holdSpec{
 	HoldIncomplete: {reason: ReasonWarning, approval: true,
 		typeChangeOf: []WarningCode{
 			WarnMRZMissing, WarnStatementDateMissing, WarnStatementSignsUnclear, WarnValuesTruncated, WarnLLMPageLimit, WarnLLMPagesUnread,
-			WarnTickBoxesOmitted, WarnRowsOmitted,
+			WarnTickBoxesOmitted, WarnRowsOmitted, WarnLLMRowsMissing, WarnLLMTableTooLarge,
 		},
 		sentence: "Pages, attachments or values may be missing. Check that the document is complete."},
 	HoldUnreliablePage: {reason: ReasonWarning, approval: true,
@@ -151,7 +151,7 @@ var holdSpecs = map[HoldCode]holdSpec{
 	HoldConflictingValues: {reason: ReasonWarning, correction: true, approval: true,
 		typeChangeOf: []WarningCode{
 			WarnStatementUnbalanced, WarnStatementRunningBalance, WarnStatementOutsidePeriod, WarnLLMValueOmitted, WarnLLMValueInvalid,
-			WarnCellsUnreadable,
+			WarnCellsUnreadable, WarnLLMRowsMerged,
 		},
 		sentence: "Values in the document contradict each other. Check them against the page."},
 	HoldFinalCheck: {reason: ReasonWarning, correction: true, approval: true,

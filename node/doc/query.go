@@ -192,6 +192,9 @@ type Event struct {
 	Page     int       `json:"page,omitempty"`  // pages finished so far
 	Pages    int       `json:"pages,omitempty"`
 	At       time.Time `json:"at"`
+	// Part and Parts are set while a language model reads a document in several requests. Part counts from 1.
+	Part  int `json:"part,omitempty"`
+	Parts int `json:"parts,omitempty"`
 }
 
 // Overview counts documents for the first page a person sees.

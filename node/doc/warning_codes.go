@@ -134,6 +134,9 @@ const (
 	WarnLLMPageLimit     WarningCode = "llm_page_limit"
 	WarnLLMPagesUnread   WarningCode = "llm_pages_unread"
 	WarnLLMValueInvalid  WarningCode = "llm_value_invalid"
+	WarnLLMRowsMissing   WarningCode = "llm_rows_missing"
+	WarnLLMRowsMerged    WarningCode = "llm_rows_merged"
+	WarnLLMTableTooLarge WarningCode = "llm_table_too_large"
 )
 
 // Codes for texts that were stored without a code, and that match no other code.

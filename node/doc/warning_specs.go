@@ -395,6 +395,18 @@ var warningSpecs = map[WarningCode]warningSpec{
 		hold: HoldIncomplete, params: []string{"model", "read", "count"},
 		format: "%s read only %d of the %d pages, because a request failed: run recto llm retry, or check the other pages yourself",
 	},
+	WarnLLMRowsMissing: {
+		hold: HoldIncomplete, params: []string{"field", "count", "pages"},
+		format: "%s: the model left out rows (%d, pages: %s): add them, or use another model",
+	},
+	WarnLLMRowsMerged: {
+		hold: HoldConflictingValues, params: []string{"field", "count", "pages"},
+		format: "%s: rows that two tables print were returned once (%d, pages: %s): check that they are not separate entries",
+	},
+	WarnLLMTableTooLarge: {
+		hold: HoldIncomplete, params: []string{"model", "count", "limit"},
+		format: "the document was not sent to %s: it has about %d table cells, and a node stores %d. Split the document",
+	},
 	WarnLLMValueInvalid: {
 		hold: HoldConflictingValues, params: []string{"model", "field", "value"},
 		format: "%s gave a value that does not fit the type of %s: enter the value if the document states it (the answer was %s)",
