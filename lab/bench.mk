@@ -76,8 +76,15 @@ bench-statuses: ## Plant errors in a model's responses for public documents, and
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
 	RECTO_WORDS="$$PWD/.cache/statuses" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestPlantedErrorsBenchmark -v ./node/llm/fill
 
+SERIES       ?=
+SERIES_FLAGS ?=
 .PHONY: bench-series
-bench-series: ## Count the requests for generated and public series whose layouts are learned from a model, and the results that differ from the model's (needs RECTO_DATA)
+bench-series: build ## Count the documents of real series that a node reads without a request, and the wrong ones; lab/README.md explains SERIES and SERIES_FLAGS (needs RECTO_DATA)
+	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+	$(GO) run ./lab/series -bin "$$PWD/$(BIN)" $(SERIES_FLAGS) $(call quote,$(RECTO_DATA)/real_series) $(SERIES)
+
+.PHONY: bench-generated-series
+bench-generated-series: ## Count the requests for generated and public series whose layouts are learned from a model, and the results that differ from the model's (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
 	RECTO_WORDS="$$PWD/.cache/series" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 60m -run SeriesBenchmark -v ./node/llm/fill
 	RECTO_SERIES=all $(GO) test $(TEST_LDFLAGS) -vet=off -count=1 -timeout 30m -run TestLearnedLayout_Series -v ./node/e2e

@@ -1,0 +1,135 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"maps"
+	"net"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+const startTimeout = 3 * time.Minute
+
+// node is a process of the measured binary. Only commands and routes that 0.12.0 has may be used on it.
+type node struct {
+	options
+	folder   string
+	client   *client.Client
+	model    model
+	cleanups []func()
+}
+
+// start starts the node and its model. Call stop even if it fails.
+func (n *node) start(ctx context.Context) (err error) {
+	if n.folder, err = os.MkdirTemp("", "recto-series"); err != nil {
+		return err
+	}
+	n.cleanups = append(n.cleanups, func() { _ = os.RemoveAll(n.folder) })
+	addresses, err := chooseAddresses(ctx, 2)
+	if err != nil {
+		return err
+	}
+	var output bytes.Buffer
+	process := n.newCommand(ctx, "up", "--listen", addresses[0], "--peer-listen", addresses[1])
+	process.Stdout, process.Stderr = &output, &output
+	if err := child.Start(process); err != nil {
+		return err
+	}
+	running, exited := context.WithCancelCause(context.WithoutCancel(ctx))
+	go func() {
+		_ = process.Wait()
+		exited(fmt.Errorf("the node has exited: %s", &output))
+	}()
+	n.cleanups = append(n.cleanups, func() { _ = process.Process.Kill(); <-running.Done() })
+	starting, cancel := context.WithTimeout(running, startTimeout)
+	defer cancel()
+	key, err := n.runUntilDone(starting, "keys", "add", "series", "--role", "reviewer")
+	if err != nil {
+		return err
+	}
+	if n.client, err = client.New("http://"+addresses[0], key, client.TLS{}); err != nil {
+		return err
+	}
+	n.cleanups = append(n.cleanups, n.client.Close)
+	if n.noModel {
+		return nil
+	}
+	return n.setUpModel(starting)
+}
+
+func (n *node) setUpModel(ctx context.Context) error {
+	models := []llmtest.Model{{ID: "large", Plain: true}}
+	server := httptest.NewServer(llmtest.New(llmtest.Config{Models: models, Respond: n.model.respond}))
+	n.cleanups = append(n.cleanups, server.Close)
+	connectionTest := map[string]any{"invoice_number": "KN-40417", "invoice_date": "2026-03-17", "gross_total": 1487.5}
+	n.model.expect(document{Data: connectionTest}, slices.Sorted(maps.Keys(connectionTest)))
+	_, err := n.run(ctx, "llm", "setup", "--provider", "compatible", "--endpoint", server.URL+"/v1", "--model", "large",
+		"--price-in", "2.50", "--price-out", "10", "--limit", "1000", "--send", "images", "--confirms")
+	return err
+}
+
+func (n *node) stop() {
+	for _, cleanup := range slices.Backward(n.cleanups) {
+		cleanup()
+	}
+}
+
+// newCommand returns a command for this node, without the variables that could select another node or provider.
+func (n *node) newCommand(ctx context.Context, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, n.binary, append(args, "--data", filepath.Join(n.folder, "node"))...)
+	cmd.Env = slices.DeleteFunc(os.Environ(), func(variable string) bool {
+		return strings.HasPrefix(variable, "RECTO_") || strings.HasPrefix(variable, "OPENAI_")
+	})
+	cmd.Env = append(cmd.Env, "RECTO_HOME="+filepath.Join(n.folder, "node"))
+	return cmd
+}
+
+func (n *node) run(ctx context.Context, args ...string) (string, error) {
+	var messages bytes.Buffer
+	cmd := n.newCommand(ctx, args...)
+	cmd.Stdin, cmd.Stderr = strings.NewReader("test\n"), &messages // the fake model's API key
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("recto %s: %w: %s%s", strings.Join(args, " "), err, out, &messages)
+	}
+	return strings.TrimSpace(string(out)), nil
+}
+
+// runUntilDone repeats a command while the node is starting.
+func (n *node) runUntilDone(ctx context.Context, args ...string) (string, error) {
+	for {
+		out, err := n.run(ctx, args...)
+		if err == nil {
+			return out, nil
+		}
+		if !background.Sleep(ctx, time.Second) {
+			return "", fmt.Errorf("%w: %w", err, context.Cause(ctx))
+		}
+	}
+}
+
+// chooseAddresses returns distinct free loopback addresses.
+func chooseAddresses(ctx context.Context, count int) ([]string, error) {
+	if count == 0 {
+		return nil, nil
+	}
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", "127.0.0.1:0")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = listener.Close() }()
+	others, err := chooseAddresses(ctx, count-1)
+	return append(others, listener.Addr().String()), err
+}
