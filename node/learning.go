@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/learn"
+	"github.com/recto-edge/recto/node/learn/layoutstats"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/node/store/backup"
@@ -34,6 +35,7 @@ type learnParts struct {
 	types   *doctypes.Catalogue
 	learner *learn.Learner
 	models  learn.Models
+	layouts *layoutstats.Tracker
 	reviews *review.Service
 	showing sync.Mutex // keeps showLearning from publishing an older state last
 }
@@ -87,6 +89,7 @@ func (n *Node) startLearning(ctx context.Context) error {
 		Knowledge:  n.learner.Knowledge, Logger: n.log.With("component", "learning"),
 	}
 	work := background.New()
+	work.Go(n.loadLayoutStats)
 	work.Every(review.ReleaseInterval, func(ctx context.Context) {
 		if !n.isRelearning() {
 			releaser.Run(ctx)
@@ -102,6 +105,24 @@ func (n *Node) startLearning(ctx context.Context) error {
 		n.log.Info("relearning layouts; this node accepts uploads, but processes no documents until that has finished")
 	}
 	return nil
+}
+
+// loadLayoutStats loads the statistics of the layouts, and retries while the index is incomplete.
+func (n *Node) loadLayoutStats(ctx context.Context) {
+	for {
+		err := n.layouts.Load(ctx, n.record.EachDigest)
+		if err == nil || ctx.Err() != nil {
+			return
+		}
+		pause := time.Second
+		if doc.CodeOf(err) != doc.Unavailable {
+			n.log.Warn("cannot load the statistics of the layouts; retrying", "error", err)
+			pause = time.Minute
+		}
+		if !background.Sleep(ctx, pause) {
+			return
+		}
+	}
 }
 
 // isRelearning reports whether this node must leave documents to other nodes, because its layouts are out of date.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"time"
 
 	"github.com/recto-edge/recto/embedded/durable"
@@ -47,8 +48,8 @@ func (n *Node) collectFacts(ctx context.Context) (health.Facts, error) {
 		HoldsMissing: suspension == owner.AfterTakeover, FolderCopied: suspension == owner.AfterCopy,
 		Cluster: view, Nodes: n.members.NodeFacts(), BackupAges: n.backupAges(), Documents: overview.ByState, LLMBacklog: n.llmBacklog(),
 		Erasures: health.ErasureFacts(n.record.ErasureSummary()),
-		Retiring: n.retiringModels(),
-		Removed:  n.members.Control().Status().Removed != "",
+		Retiring: n.retiringModels(), LayoutSuspects: n.countLayoutSuspects(),
+		Removed: n.members.Control().Status().Removed != "",
 	}, nil
 }
 
@@ -106,6 +107,13 @@ func (n *Node) backupAges() map[string]time.Duration {
 		}
 	}
 	return ages
+}
+
+// countLayoutSuspects returns health.Facts.LayoutSuspects, without the types that have been deleted.
+func (n *Node) countLayoutSuspects() map[string]int {
+	counts := maps.Clone(n.layouts.CountSuspects(time.Now()))
+	maps.DeleteFunc(counts, func(name string, _ int) bool { return !n.types.Has(name) })
+	return counts
 }
 
 // llmBacklog returns the documents that await a model. It is empty while the node is starting.

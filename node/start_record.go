@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/export/templates"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/learn"
+	"github.com/recto-edge/recto/node/learn/layoutstats"
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/review/duplicates"
@@ -58,12 +59,14 @@ func (n *Node) startRecord(context.Context) error {
 	}
 	n.onStop("words of pages", func(context.Context) error { return n.pages.Close() })
 	db, err := index.Open(filepath.Join(n.cfg.Data, "cache.db"), cache.Options{MaxBytes: n.cfg.Cache.MaxBytes, Pages: n.pages, Log: n.log.With("component", "cache")},
-		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest})
+		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest},
+		index.Digester{Name: layoutstats.DigestName, Digest: layoutstats.Digest})
 	if err != nil {
 		return err
 	}
 	n.onStop("cache", func(context.Context) error { return db.Close() })
 	n.db = db
+	n.layouts = layoutstats.New(func(name string) [][]doc.ID { return n.learner.TypeLayouts(name) }, db.Index().Get)
 	copies := n.copies
 	if n.cfg.Blob.Kind != "files" {
 		copies = nil
@@ -80,7 +83,7 @@ func (n *Node) startRecord(context.Context) error {
 			MaxBytes: n.cfg.Limits.MaxBytes, MinFree: n.cfg.Limits.MinFree, KnownType: n.types.Has,
 			Logger: n.log.With("component", "intake"),
 		},
-		Applying: func(r doc.Record) { n.books.Changed(r); n.duplicates.Changed(r) },
+		Applying: func(r doc.Record) { n.books.Changed(r); n.duplicates.Changed(r); n.layouts.Observe(r) },
 		Purge:    n.purgeDerived, ErasureCompleted: n.auditErasureCompleted,
 		OpenAside: n.members.OpenOldLog, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
 	})

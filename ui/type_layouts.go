@@ -1,20 +1,65 @@
 package ui
 
+import (
+	"cmp"
+	"sync"
+	"time"
+)
+
 // PageTypeLayouts is the page that lists the layouts of a document type.
 const PageTypeLayouts = "type_layouts"
 
 // TypeLayouts is the view of PageTypeLayouts.
 type TypeLayouts struct {
 	Frame
-	Name, Caption string
-	Error         string
-	OfSuppliers   bool // the type's layouts are listed on the pages of suppliers
-	MayDelete     bool
-	List          []TypeLayout
+	Name, Caption           string
+	Error                   string
+	OfSuppliers             bool // the type's layouts are listed on the pages of suppliers
+	AlwaysAsk               bool
+	Incomplete              bool // the node is still loading the statistics
+	MayDelete, MayReprocess bool
+	List                    []TypeLayout
 }
 
-// TypeLayout is a learned layout, with the ID and the file name of its newest document.
+// TypeLayout is a learned layout, with a link to the newest document that taught it.
 type TypeLayout struct {
-	ID, Name            string
-	Documents, Reviewed int
+	Link
+	Documents, Reviewed       int
+	Processed, ReadAlone      int
+	Audits, AuditsAgreed      int
+	LastSent, LastFailedAudit *LayoutDocument
+	SuspectCount              int
+	Suspects                  []Link // the newest of them
+}
+
+// Percent returns the share of documents that the layout read alone, rounded down.
+func (l TypeLayout) Percent() int { return 100 * l.ReadAlone / max(l.Processed, 1) }
+
+// LayoutDocument is a document that a layout did not read alone.
+type LayoutDocument struct {
+	Link
+	At        time.Time
+	WasSent   bool // a model has answered
+	Reasons   []LayoutReason
+	Differing []string // titles of fields
+}
+
+// LayoutReason is the code of a doc.LayoutReason, with everything that it concerns in one document.
+type LayoutReason struct {
+	Code     string
+	Subjects []LayoutSubject
+}
+
+// LayoutSubject is the title of a field, a quotation from the document, or both.
+type LayoutSubject struct{ Title, Quote string }
+
+var readEnglishMessages = sync.OnceValues(func() (messages, error) { return readMessages("en") })
+
+// DescribeLayoutReason returns the English sentence for the code of a doc.LayoutReason, or the code if it is unknown.
+func DescribeLayoutReason(code string) string {
+	texts, err := readEnglishMessages()
+	if err != nil {
+		return code
+	}
+	return cmp.Or(texts["layout_reason."+code], code)
 }

@@ -1,8 +1,36 @@
 package ui
 
+import (
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/internal/extract/find/induction"
+	"github.com/recto-edge/recto/node/doc"
+)
+
 func exampleTypeLayouts(frame Frame) TypeLayouts {
+	link := Link{ID: "m994m5m7hd0q96ezyk1nq9ft3n", Name: "permit.pdf"}
+	sent := &LayoutDocument{
+		Link: link, At: time.Now(), WasSent: true, Differing: []string{"Total"},
+		Reasons: []LayoutReason{{Code: "heading_changed", Subjects: []LayoutSubject{{"Total", "2025"}}}},
+	}
 	return TypeLayouts{
-		Frame: frame, Name: "permit", Caption: "Permit", MayDelete: true,
-		List: []TypeLayout{{ID: "m994m5m7hd0q96ezyk1nq9ft3n", Name: "permit.pdf", Documents: 4, Reviewed: 2}},
+		Frame: frame, Name: "permit", Caption: "Permit", MayDelete: true, MayReprocess: true, AlwaysAsk: true,
+		List: []TypeLayout{{Link: link, Documents: 1}, {
+			Link: link, Documents: 4, Reviewed: 2, Processed: 20, ReadAlone: 15, Audits: 2, AuditsAgreed: 1,
+			LastSent: sent, LastFailedAudit: sent, SuspectCount: 3, Suspects: []Link{link},
+		}},
+	}
+}
+
+func TestEveryLayoutReasonHasAText(t *testing.T) {
+	t.Parallel()
+	for _, code := range append([]induction.Reason{
+		doc.LayoutReasonAlwaysAsk, doc.LayoutReasonUncertainType, doc.LayoutReasonSplit, doc.LayoutReasonInvalid,
+		doc.LayoutReasonConflict, doc.LayoutReasonReprocessed, doc.LayoutReasonFailedAudit,
+	}, induction.Reasons...) {
+		if DescribeLayoutReason(string(code)) == string(code) {
+			t.Errorf("layout_reason.%s has no text", code)
+		}
 	}
 }

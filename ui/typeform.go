@@ -29,7 +29,9 @@ type TypeEdit struct {
 	Describe  bool              // the type can be created from a description
 	Imported  bool              // the type was imported from a JSON Schema
 	OnRequest bool              // the type is never detected
-	Described string            // the description that was entered
+	// LearnsFromModel means that the form offers the setting AlwaysAsk.
+	LearnsFromModel, AlwaysAsk bool
+	Described                  string // the description that was entered
 }
 
 // ExampleDocument is an example document whose values can be clicked to define fields.

@@ -20,7 +20,7 @@ func example() map[string]any {
 		PageTypes:     Types{Frame: frame, List: []Type{{Name: "receipt", Caption: "Receipt", Fields: make([]Spec, 12)}}},
 		PageType: Type{
 			Frame: frame, Name: "receipt", Caption: "Receipt", Revision: "sha256:abc", Checks: []string{"a=b"}, Keywords: []string{"cash"},
-			Usage:  &ModelUsage{Days: 30, Documents: 50, WithoutModel: 44, Saved: "1.10 USD", Price: "0.025 USD", Latest: 10, NeedsModel: []FieldCount{{"Total", 2}}},
+			Usage:  &ModelUsage{Days: 30, Documents: 50, WithoutModel: 44, Saved: "1.10 USD", Price: "0.025 USD", LayoutsOf: "permit"},
 			Fields: []Spec{{Name: "total", Title: "Total", Kind: "money", Required: true, Repeated: true, Labels: []string{"total"}, Avoid: []string{"subtotal"}, Pattern: "x", Columns: []Spec{{Name: "c", Kind: "text"}}}},
 		},
 		PageStatus: Status{Frame: frame, Engines: []Engine{{"broker", "1", "down", "gone"}}, Models: []string{"m"}, Missing: []string{"broker"}, Cluster: &Cluster{

@@ -259,6 +259,7 @@ type Type struct {
 	Again         int  // documents that are read again since it was stored
 	ByLayout      bool // two confirmed documents in a layout let later ones go straight through
 	OnRequest     bool // the type is never detected
+	AlwaysAsk     bool
 	// Usage is nil if no model has read a recent document of the type.
 	Usage *ModelUsage
 }
@@ -267,18 +268,11 @@ type Type struct {
 type ModelUsage struct {
 	Days, Documents, WithoutModel int
 	Saved, Price                  string // with their currency; empty if the requests cost nothing
-	Latest                        int    // number of documents that NeedsModel covers
-	NeedsModel                    []FieldCount
+	LayoutsOf                     string // the type's name, if it learns layouts from a model
 }
 
 // Percent returns the share of documents that were read without a model, rounded down.
 func (u ModelUsage) Percent() int { return 100 * u.WithoutModel / max(u.Documents, 1) }
-
-// FieldCount is the title of a field with a number of documents.
-type FieldCount struct {
-	Title     string
-	Documents int
-}
 
 // Spec is one field of a type.
 type Spec struct {

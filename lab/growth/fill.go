@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/learn"
+	"github.com/recto-edge/recto/node/learn/layoutstats"
 	"github.com/recto-edge/recto/node/review/suppliers"
 	"github.com/recto-edge/recto/node/store/blob"
 	"github.com/recto-edge/recto/node/store/index"
@@ -214,7 +215,8 @@ func (f *dataGenerator) writeLogAndIndex(ctx context.Context) (err error) {
 	}
 	defer func() { err = errors.Join(err, q.Close()) }()
 	db, err := index.Open(filepath.Join(f.dir, "cache.db"), cache.Options{},
-		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest})
+		index.Digester{Name: suppliers.DigestName, Digest: suppliers.Digest}, index.Digester{Name: learn.DigestName, Digest: learn.Digest},
+		index.Digester{Name: layoutstats.DigestName, Digest: layoutstats.Digest})
 	if err != nil {
 		return err
 	}

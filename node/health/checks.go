@@ -75,6 +75,8 @@ type Facts struct {
 	// over without the legal holds, or runs on a copy of its data folder.
 	HoldsMissing, FolderCopied bool
 	Erasures                   ErasureFacts
+	// LayoutSuspects counts, by type, the documents to reprocess because an audit of their layout disagreed.
+	LayoutSuspects map[string]int
 }
 
 // ErasureFacts counts the erasures that are not complete, because the bucket retains objects.
@@ -142,6 +144,7 @@ func evaluate(f Facts) []Problem {
 	l.checkQueue(f.Documents, f.LLMBacklog)
 	l.checkLanguages(f)
 	l.checkRetirements(f.Retiring)
+	l.checkLayoutAudits(f.LayoutSuspects)
 	return l
 }
 

@@ -100,6 +100,7 @@ func TestChecks(t *testing.T) {
 		"audit log":        {func(f *Facts, _ []doc.Node) { f.Nodes["a"] = NodeFacts{AuditError: "x"} }, "audit_log critical audit_log"},
 		"idle queue":       {func(f *Facts, _ []doc.Node) { f.Documents[doc.StateQueued] = 3 }, "queue critical queue_stalled"},
 		"model backlog":    {func(f *Facts, _ []doc.Node) { f.LLMBacklog = doc.LLMBacklog{Waiting: 9, OldestSeconds: 3600} }, "queue warning llm_backlog"},
+		"failed audit":     {func(f *Facts, _ []doc.Node) { f.LayoutSuspects = map[string]int{"permit": 3} }, "queue warning layout_audit"},
 		"stalled backlog": {func(f *Facts, _ []doc.Node) {
 			f.LLMBacklog = doc.LLMBacklog{Waiting: 1, Stalled: 1, Cause: "no model is enabled"}
 		}, "queue warning llm_stalled"},

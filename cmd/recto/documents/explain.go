@@ -21,7 +21,7 @@ import (
 // explainUsage is the help text of the flag --explain.
 const explainUsage = "print the candidates, the evidence and the deciding rule for this `field` instead of all values, " +
 	"such as --explain gross_total, or --explain 'line_items[0].line_total' for a cell in the first row; " +
-	"--explain type shows how the document type was detected"
+	"--explain type shows how the document type was detected, and --explain layout why the document was sent to a model"
 
 // typeField is the argument of --explain that asks for the document type.
 const typeField = "type"
@@ -37,6 +37,8 @@ type fieldReport struct {
 	Explanations []explainedValue `json:"explanations"`
 	// Detection is set for --explain type.
 	Detection *detect.Explanation `json:"detection,omitempty"`
+	// Layout states whether a learned layout read the document alone, and why not.
+	Layout *doc.LayoutUse `json:"layout,omitempty"`
 	// HoldsDocument reports that the document needs review because of the field.
 	HoldsDocument bool               `json:"holds_document"`
 	ReviewReasons []doc.ReviewReason `json:"review_reasons,omitempty"` // of the whole document
@@ -62,10 +64,14 @@ type explainer struct {
 func (e *explainer) explainResult(report fieldReport, t doc.Type, result *doc.Result) error {
 	name, values, err := explainField(t, result.Fields, e.field)
 	report.Type, report.Field, report.Explanations = result.Type, name, values
-	if e.field == typeField { // a field of that name is explained as well
+	report.Layout = result.Layout
+	switch {
+	case e.field == typeField: // a field of that name is explained as well
 		x := detect.Explain(*result)
 		report.Field, report.Explanations, report.Detection = typeField, append([]explainedValue{}, values...), &x
-	} else if err != nil {
+	case e.field == layoutField:
+		report.Field, report.Explanations = layoutField, append([]explainedValue{}, values...)
+	case err != nil:
 		return e.printError(report, err)
 	}
 	e.explained++

@@ -28,18 +28,22 @@ func (w *textWriter) printf(format string, args ...any) {
 func printReport(out io.Writer, r fieldReport) error {
 	var w textWriter
 	w.printf("%s  %s\n", r.File, strings.TrimSpace(strings.Join([]string{string(r.ID), string(r.State), r.Type}, "  ")))
+	isOnlyLayout := r.Field == layoutField && len(r.Explanations) == 0
 	if r.Detection != nil {
 		w.printDetection(*r.Detection)
-	} else if len(r.Explanations) == 0 {
+	} else if len(r.Explanations) == 0 && !isOnlyLayout {
 		w.printf("\n%s was not found in the document.\n", r.Field)
 	}
 	for _, value := range r.Explanations {
 		w.printValue(value)
 	}
+	if r.Layout != nil || isOnlyLayout {
+		w.printLayout(r.Layout)
+	}
 	if r.HoldsDocument {
 		field, _, _ := strings.Cut(r.Field, "[")
 		w.printf("\n%s holds the document for review.\n", field)
-	} else {
+	} else if !isOnlyLayout {
 		w.printf("\n%s does not hold the document for review.\n", r.Field)
 	}
 	var reasons []string

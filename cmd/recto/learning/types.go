@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"slices"
+	"strconv"
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
@@ -19,12 +20,19 @@ import (
 
 // runTypes implements "recto types": it lists, shows, saves and deletes document types.
 func runTypes(ctx context.Context, s cli.Session, args []string) error {
-	var asJSON, detect bool
-	var name, review string
+	var asJSON bool
+	var o addOptions
 	c, rest, err := s.Connect(args, 0, 2, func(fs *flag.FlagSet) {
-		fs.StringVar(&name, "name", "", "with add: the `name` of the type, in place of the name or title in the file")
-		fs.StringVar(&review, "review", "", "with add: the review `setting`: all, uncertain, afterwards or never")
-		fs.BoolVar(&detect, "detect", false, "with add: detect the type even if it resembles another type, whose new documents it may then take")
+		fs.StringVar(&o.name, "name", "", "with add: the `name` of the type, in place of the name or title in the file")
+		fs.StringVar(&o.review, "review", "", "with add: the review `setting`: all, uncertain, afterwards or never")
+		fs.BoolVar(&o.detect, "detect", false, "with add: detect the type even if it resembles another type, whose new documents it may then take")
+		const alwaysAskUsage = "with add: ask the model every time, even if the layout is learned; " +
+			"--always-ask=false ends that"
+		fs.BoolFunc("always-ask", alwaysAskUsage, func(text string) error {
+			isOn, err := strconv.ParseBool(text)
+			o.alwaysAsk = &isOn
+			return err
+		})
 		fs.BoolVar(&asJSON, "json", false, "print the result as JSON")
 	})
 	if err != nil {
@@ -51,7 +59,7 @@ func runTypes(ctx context.Context, s cli.Session, args []string) error {
 		enc.SetEscapeHTML(false)
 		return enc.Encode(t)
 	case rest[0] == "add":
-		return putType(ctx, s, c, rest[1], name, doc.ReviewMode(review), detect)
+		return putType(ctx, s, c, rest[1], o)
 	case rest[0] == "rm":
 		if err := c.DeleteType(ctx, rest[1]); err != nil {
 			return err
@@ -77,15 +85,22 @@ func listTypes(ctx context.Context, s cli.Session, c *client.Client, asJSON bool
 	return w.Flush()
 }
 
-// putType reads a document type definition or a JSON Schema from the file at path and saves it on the node. name, if
-// not empty, replaces the name that the file gives. Unless detect is set, a schema that resembles another type is
-// excluded from detection. mode, if not empty, becomes the type's review mode.
-func putType(ctx context.Context, s cli.Session, c *client.Client, path, name string, mode doc.ReviewMode, detect bool) error {
+// addOptions holds the flags of "recto types add".
+type addOptions struct {
+	name      string // if not empty, replaces the name that the file gives
+	review    string // if not empty, becomes the type's review mode
+	detect    bool   // detect the type even if its schema resembles another type
+	alwaysAsk *bool  // nil if the flag is absent
+}
+
+// putType reads a document type definition or a JSON Schema from the file at path and saves it on the node.
+func putType(ctx context.Context, s cli.Session, c *client.Client, path string, o addOptions) error {
+	mode := doc.ReviewMode(o.review)
 	raw, err := s.ReadFile(path)
 	if err != nil {
 		return err
 	}
-	t, err := parseTypeFile(doc.UTF8(raw), name)
+	t, err := parseTypeFile(doc.UTF8(raw), o.name)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
@@ -93,14 +108,18 @@ func putType(ctx context.Context, s cli.Session, c *client.Client, path, name st
 		return doc.Errorf(doc.Invalid, "the type %s cannot have the review setting %q: choose one of %v", t.Name, mode, modes)
 	}
 	rival := ""
-	if detect {
-		t.OnRequest = false
-	} else if jsonschema.IsSchema(raw) {
+	if jsonschema.IsSchema(raw) {
 		all, err := c.Types(ctx)
 		if err != nil {
 			return err
 		}
-		t, rival = jsonschema.ProtectOtherTypes(t, all)
+		t, rival = jsonschema.ProtectOtherTypes(jsonschema.KeepSettings(t, all), all)
+	}
+	if o.detect {
+		t.OnRequest, rival = false, ""
+	}
+	if o.alwaysAsk != nil {
+		t.AlwaysAsk = *o.alwaysAsk
 	}
 	if err := c.PutType(ctx, t); err != nil {
 		return err

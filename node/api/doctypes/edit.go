@@ -97,6 +97,11 @@ func (h handlers) submitForm(r *api.Request) error {
 	case !saves:
 		return h.renderDryRun(r, draft, isNew, form)
 	case !isNew && draft.Revision() == base.Revision(): // an unchanged built-in type keeps receiving updates
+		if draft.AlwaysAsk != base.AlwaysAsk { // the revision does not cover this setting
+			if err := h.types.Put(r.Context(), draft, r.Principal().String()); err != nil {
+				return err
+			}
+		}
 		return r.Redirect("/types/" + draft.Name)
 	}
 	return h.saveDraft(r, draft, isNew, form)

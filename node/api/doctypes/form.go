@@ -36,6 +36,7 @@ func typeFormView(docType doc.Type) ui.TypeEdit {
 	return ui.TypeEdit{
 		Name: docType.Name, Caption: docType.Title, Keywords: strings.Join(docType.Keywords, ", "), Checks: strings.Join(docType.Checks, "\n"),
 		Imported: len(docType.Schema) > 0, OnRequest: docType.OnRequest,
+		LearnsFromModel: len(docType.Schema) > 0 || types.IsCustom(docType), AlwaysAsk: docType.AlwaysAsk,
 		Fields: fieldFormViews(docType.Fields, "", func(name string) bool { return !isNothingNeeded(docType) && docType.RequiresVerified(name) }),
 	}
 }
@@ -73,7 +74,7 @@ func parseTypeForm(form url.Values, base doc.Type) doc.Type {
 		t.Name = slug(t.Title, nil)
 	}
 	t.Keywords = parseWordList(form.Get("keywords"), base.Keywords)
-	t.OnRequest, t.Checks = form.Has("on_request"), nil
+	t.OnRequest, t.AlwaysAsk, t.Checks = form.Has("on_request"), form.Has("always_ask"), nil
 	for _, line := range strings.Split(form.Get("checks"), "\n") {
 		if line = strings.Join(strings.Fields(line), ""); line != "" {
 			t.Checks = append(t.Checks, line)

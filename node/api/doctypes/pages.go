@@ -51,7 +51,8 @@ func (s *server) typePage(c *api.Request) error {
 func typeView(t doc.Type) ui.Type {
 	v := ui.Type{
 		Name: t.Name, Caption: t.Title, Revision: t.Revision(),
-		Keywords: t.Keywords, Checks: t.Checks, OpenKeys: t.OpenKeys, OnRequest: t.OnRequest, Fields: specs(t.Fields),
+		Keywords: t.Keywords, Checks: t.Checks, OpenKeys: t.OpenKeys, OnRequest: t.OnRequest, AlwaysAsk: t.AlwaysAsk,
+		Fields: specs(t.Fields),
 	}
 	for i := range v.Fields {
 		v.Fields[i].Needed = t.RequiresVerified(v.Fields[i].Name)

@@ -32,6 +32,14 @@ func (s *server) putSchema(c *api.Request) error {
 	if c.Query("detect") != "true" {
 		t, _ = jsonschema.ProtectOtherTypes(t, all)
 	}
+	switch value := c.Query("always_ask"); value {
+	case "":
+		t = jsonschema.KeepSettings(t, all)
+	case "true", "false":
+		t.AlwaysAsk = value == "true"
+	default:
+		return doc.Errorf(doc.Invalid, "always_ask is %q: use true or false", value)
+	}
 	return s.saveType(c, t)
 }
 

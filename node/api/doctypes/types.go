@@ -36,6 +36,9 @@ func (s *server) typeRoutes() []api.Route {
 			Query: []api.Query{{
 				Name: "detect", About: "The value true has the type detected even if it resembles another type, whose new documents it may then take.",
 				Schema: openapi3.NewStringSchema().WithEnum("true", "false"),
+			}, {
+				Name: "always_ask", About: "Whether to send every document to the LLM. If omitted, the type keeps its setting.",
+				Schema: openapi3.NewStringSchema().WithEnum("true", "false"),
 			}},
 		},
 		{Method: "DELETE", Path: base + "/:type", Perm: auth.TypesWrite, Action: "type.delete", Handle: s.deleteType, Summary: "Delete a document type", Status: fiber.StatusNoContent},

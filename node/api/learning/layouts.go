@@ -1,17 +1,18 @@
 package learning
 
 import (
-	"cmp"
 	"context"
 	"net/url"
 	"slices"
+	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/ui"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/learn/layoutstats"
 )
 
 // LayoutStore lists and forgets the layouts of a document type.
@@ -24,7 +25,8 @@ type LayoutStore interface {
 
 // TypeLayoutList lists the layouts of a document type.
 type TypeLayoutList struct {
-	Layouts []TypeLayout `json:"layouts"`
+	Layouts    []TypeLayout `json:"layouts"`
+	Incomplete bool         `json:"incomplete,omitempty"`
 }
 
 // TypeLayout is a layout that a document type has learned. It is identified by its newest document.
@@ -33,18 +35,38 @@ type TypeLayout struct {
 	Name      string `json:"name"`
 	Documents int    `json:"documents"`
 	Reviewed  int    `json:"reviewed"`
+
+	Processed       int             `json:"processed"`
+	ReadAlone       int             `json:"read_alone"`
+	Audits          int             `json:"audits"`
+	AuditsAgreed    int             `json:"audits_agreed"`
+	LastSent        *LayoutDocument `json:"last_sent,omitempty"`
+	LastFailedAudit *LayoutDocument `json:"last_failed_audit,omitempty"`
+	Suspects        []doc.ID        `json:"to_reprocess,omitempty"`
+}
+
+// LayoutDocument is a document that its layout did not read alone.
+type LayoutDocument struct {
+	ID         doc.ID        `json:"id"`
+	Name       string        `json:"name"`
+	ReceivedAt time.Time     `json:"received_at"`
+	Layout     doc.LayoutUse `json:"layout"`
 }
 
 type layoutHandlers struct {
 	handlers
 	store  LayoutStore
+	stats  *layoutstats.Tracker
 	record func(context.Context, doc.ID) (doc.Record, error)
 }
 
 // LayoutRoutes returns the routes that list and delete the layouts of a type. record returns a document, or an error if it
 // lies outside the access scope of its context.
-func LayoutRoutes(catalogue api.Types, store LayoutStore, record func(context.Context, doc.ID) (doc.Record, error)) []api.Route {
-	h := layoutHandlers{handlers{types: catalogue}, store, record}
+func LayoutRoutes(
+	catalogue api.Types, store LayoutStore, stats *layoutstats.Tracker,
+	record func(context.Context, doc.ID) (doc.Record, error),
+) []api.Route {
+	h := layoutHandlers{handlers{types: catalogue}, store, stats, record}
 	const path, action = "/types/:type/layouts", "type.forget_layout"
 	return []api.Route{
 		{Method: "GET", Path: api.Prefix + path, Perm: auth.TypesRead, Summary: "List the layouts that a document type has learned", Answer: TypeLayoutList{}, Handle: h.list},
@@ -65,28 +87,37 @@ func (h layoutHandlers) groupsOf(t doc.Type) [][]doc.ID {
 // visibleLayouts returns the layouts of t, counting only the documents that the caller may read.
 func (h layoutHandlers) visibleLayouts(r *api.Request, t doc.Type) []TypeLayout {
 	out := []TypeLayout{}
-	if !r.Principal().May(auth.Read) {
+	if !r.Principal().May(auth.Read) || !types.ReliesOnLayouts(t.Name) {
 		return out
 	}
-	for _, group := range h.groupsOf(t) {
-		var layout TypeLayout
-		for _, id := range group {
-			rec, err := h.record(r.Context(), id)
-			if err != nil || rec.Result == nil {
-				continue
-			}
-			if layout.Documents++; layout.ID == "" {
-				layout.ID, layout.Name = rec.ID, rec.Name
-			}
-			if rec.Review != nil {
-				layout.Reviewed++
-			}
+	for _, l := range h.stats.Layouts(t.Name, sight.FromContext(r.Context())) {
+		newest, err := h.record(r.Context(), l.Newest)
+		if err != nil || newest.Result == nil {
+			continue
 		}
-		if layout.ID != "" {
-			out = append(out, layout)
-		}
+		out = append(out, TypeLayout{
+			ID: newest.ID, Name: newest.Name, Documents: l.Examples, Reviewed: l.Reviewed,
+			Processed: l.Processed, ReadAlone: l.ReadAlone, Audits: l.Audits, AuditsAgreed: l.AuditsAgreed,
+			LastSent: h.describeDocument(r, l.LastSent), LastFailedAudit: h.describeDocument(r, l.LastFailedAudit),
+			Suspects: l.Suspects,
+		})
 	}
 	return out
+}
+
+// describeDocument returns how a document was read, or nil if id is empty or the document is no longer available.
+func (h layoutHandlers) describeDocument(r *api.Request, id doc.ID) *LayoutDocument {
+	if id == "" {
+		return nil
+	}
+	rec, err := h.record(r.Context(), id)
+	if err != nil || rec.Result == nil || rec.Result.Layout == nil {
+		return nil
+	}
+	if slices.ContainsFunc(rec.Result.Layout.Reasons, func(reason doc.LayoutReason) bool { return reason.Quote != "" }) {
+		r.AuditViews(id)
+	}
+	return &LayoutDocument{ID: id, Name: rec.Name, ReceivedAt: rec.ReceivedAt, Layout: *rec.Result.Layout}
 }
 
 func (h layoutHandlers) list(r *api.Request) error {
@@ -94,22 +125,7 @@ func (h layoutHandlers) list(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return r.JSON(TypeLayoutList{h.visibleLayouts(r, t)})
-}
-
-func (h layoutHandlers) render(r *api.Request, _ url.Values, errorMessage string) error {
-	t, err := h.typeFromPath(r)
-	if err != nil {
-		return err
-	}
-	view := ui.TypeLayouts{
-		Frame: r.Frame(menuSection), Name: t.Name, Caption: cmp.Or(t.Title, t.Name), Error: errorMessage,
-		OfSuppliers: !types.ReliesOnLayouts(t.Name), MayDelete: r.Principal().May(auth.Learn),
-	}
-	for _, l := range h.visibleLayouts(r, t) {
-		view.List = append(view.List, ui.TypeLayout{ID: string(l.ID), Name: cmp.Or(l.Name, string(l.ID)), Documents: l.Documents, Reviewed: l.Reviewed})
-	}
-	return r.Render(ui.PageTypeLayouts, view)
+	return r.JSON(TypeLayoutList{Incomplete: !h.stats.IsLoaded(), Layouts: h.visibleLayouts(r, t)})
 }
 
 func (h layoutHandlers) delete(r *api.Request) error {

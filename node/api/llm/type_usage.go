@@ -1,10 +1,9 @@
 package llm
 
 import (
-	"cmp"
 	"context"
 
-	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/ui"
@@ -21,17 +20,15 @@ func TypeUsage(share func(ctx context.Context, typeName string) (service.TypeSha
 		if err != nil || s.Asked == 0 {
 			return nil, err
 		}
-		out := &ui.ModelUsage{Days: s.Days, Documents: s.Read, WithoutModel: s.Read - s.Asked, Latest: s.Latest}
+		out := &ui.ModelUsage{Days: s.Days, Documents: s.Read, WithoutModel: s.Read - s.Asked}
 		if saved := s.MeanMicros * int64(out.WithoutModel); saved > 0 {
 			if saved > microsPerCent {
 				saved -= saved % microsPerCent
 			}
 			out.Saved, out.Price = formatMicros(saved, s.Currency), formatMicros(s.MeanMicros, s.Currency)
 		}
-		for _, f := range t.Fields {
-			if n := s.NeedsModel[f.Name]; n > 0 {
-				out.NeedsModel = append(out.NeedsModel, ui.FieldCount{Title: cmp.Or(f.Title, api.Readable(f.Name)), Documents: n})
-			}
+		if types.IsCustom(t) {
+			out.LayoutsOf = t.Name
 		}
 		return out, nil
 	}

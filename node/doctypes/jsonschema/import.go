@@ -58,3 +58,14 @@ func isInvoiceWord(word string) bool {
 func spaced(phrase string) string {
 	return " " + strings.Join(strings.Fields(strings.ToLower(strings.ReplaceAll(phrase, "_", " "))), " ") + " "
 }
+
+// KeepSettings returns the imported type t with the setting AlwaysAsk of the type in all that t replaces. A schema
+// cannot state that setting.
+func KeepSettings(t doc.Type, all []doc.Type) doc.Type {
+	for _, other := range all {
+		if other.Name == t.Name {
+			t.AlwaysAsk = other.AlwaysAsk
+		}
+	}
+	return t
+}

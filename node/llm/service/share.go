@@ -83,7 +83,7 @@ func (s *Service) visitExtracted(ctx context.Context, q doc.Query, limit int, vi
 const (
 	typeShareDays      = 30
 	typeShareDocuments = 5000
-	typeShareRecords   = 10 // the documents that the prices and the fields are taken from
+	typeShareRecords   = 10 // the documents that the prices are taken from
 	typeShareTimeout   = 2 * time.Second
 )
 
@@ -94,23 +94,17 @@ type TypeShare struct {
 	// MeanMicros is the mean price of the latest documents that were sent, in millionths of Currency.
 	MeanMicros int64
 	Currency   string
-	// NeedsModel counts, by field name, how many of the Latest documents needed a model for that field.
-	NeedsModel map[string]int
-	Latest     int
 }
 
 // TypeShare is like Share for the latest documents of one type. It leaves out those that still wait for a model.
 func (s *Service) TypeShare(ctx context.Context, typeName string) (TypeShare, error) {
-	out := TypeShare{Days: typeShareDays, NeedsModel: map[string]int{}}
+	out := TypeShare{Days: typeShareDays}
 	listing, cancel := context.WithTimeout(ctx, typeShareTimeout)
 	defer cancel()
 	var priced []doc.ID
-	isLatest := map[doc.ID]bool{}
 	q := doc.Query{Type: typeName, Since: time.Now().AddDate(0, 0, -typeShareDays)}
 	_, err := s.visitExtracted(listing, q, typeShareDocuments, func(d doc.Summary, wasAsked bool) {
-		if out.Read++; out.Read <= typeShareRecords {
-			out.Latest, isLatest[d.ID] = out.Read, true
-		}
+		out.Read++
 		if !wasAsked {
 			return
 		}
@@ -135,11 +129,6 @@ func (s *Service) TypeShare(ctx context.Context, typeName string) (TypeShare, er
 			return out, err
 		}
 		micros, count, out.Currency = micros+use.Micros, count+1, cmp.Or(out.Currency, use.Currency)
-		for _, name := range r.Result.NeedsModel {
-			if isLatest[id] {
-				out.NeedsModel[name]++
-			}
-		}
 	}
 	out.MeanMicros = micros / max(count, 1)
 	return out, nil

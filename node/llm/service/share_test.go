@@ -2,7 +2,6 @@ package service
 
 import (
 	"context"
-	"maps"
 	"strconv"
 	"testing"
 	"time"
@@ -33,7 +32,7 @@ func (d *endlessLeases) List(_ context.Context, q doc.Query) (doc.List, error) {
 
 func (d *endlessLeases) Get(context.Context, doc.ID) (doc.Record, error) {
 	d.read++
-	return doc.Record{Result: &doc.Result{NeedsModel: []string{"summary"}}}, nil
+	return doc.Record{Result: &doc.Result{}}, nil
 }
 
 func (d *endlessLeases) DocumentModelUse(doc.ID) (listing.ModelUse, error) {
@@ -49,7 +48,7 @@ func TestTypeShare_CountsABoundedNumberOfDocuments(t *testing.T) {
 	if err != nil || got.Read != typeShareDocuments-1 || got.Asked != typeShareDocuments/5 || documents.read != typeShareRecords {
 		t.Errorf("got %+v, %v, from %d records", got, err, documents.read)
 	}
-	if got.MeanMicros != 5500 || got.Currency != "EUR" || got.Latest != 10 || !maps.Equal(got.NeedsModel, map[string]int{"summary": 2}) {
+	if got.MeanMicros != 5500 || got.Currency != "EUR" {
 		t.Errorf("got %+v", got)
 	}
 }

@@ -21,13 +21,28 @@ schemas:
     description: The layouts that a document type has learned.
     properties:
       layouts: The layouts, most recently taught first.
+      incomplete: True while the node is still loading the statistics after its start.
   learning.TypeLayout:
     description: A layout learned from reviews or from a language model's answers. Only documents within your access scope are counted.
     properties:
-      id: ID of the document that taught the layout last. The ID of any of its documents identifies the layout.
+      id: ID of the document that taught the layout last. The ID of any document that taught it identifies the layout. If your access scope hides all of those, this is the latest document that the layout read.
       name: File name of that document.
       documents: Number of documents that taught the layout.
       reviewed: How many of these documents were reviewed.
+      processed: Number of documents in this layout, among the latest 20,000 of the type. Results of releases up to 0.12.0 do not count.
+      read_alone: How many of the processed documents the layout read without a request.
+      audits: How many of the processed documents were sent to the LLM only to check the layout.
+      audits_agreed: In how many audits the LLM read the same as the layout.
+      last_sent: The latest document that the layout could not read alone, with the reasons. Audits do not count.
+      last_failed_audit: The latest audit in which the LLM disagreed with the layout.
+      to_reprocess: IDs of the unapproved documents that the layout read between an audit that disagreed and the audit before it, newest first. Reprocessing sends them to the LLM.
+  learning.LayoutDocument:
+    description: A document that its layout did not read alone.
+    properties:
+      id: ID of the document.
+      name: File name of the document.
+      received_at: Time at which the document was received.
+      layout: How the document was read, and why.
   doc.Type:
     description: "A document type: the fields to extract and the checks to apply."
     properties:
