@@ -63,7 +63,7 @@ groups:
         expr: max by (job, check, severity) (recto_health_problems{check="queue"}) > 0
         for: 15s
         annotations:
-          summary: Documents are waiting too long for a worker or a language model
+          summary: Documents are waiting too long for a worker or a language model, or need reprocessing
           description: Run recto health, or open Needs attention, for the cause and the remedy.
       - alert: RectoLanguages
         expr: max by (job, check, severity) (recto_health_problems{check="languages"}) > 0

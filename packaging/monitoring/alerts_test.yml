@@ -175,7 +175,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: recto, check: queue, severity: critical}
             exp_annotations:
-              summary: Documents are waiting too long for a worker or a language model
+              summary: Documents are waiting too long for a worker or a language model, or need reprocessing
               description: *description
   # The rules that are not health checks.
   - interval: 1m
