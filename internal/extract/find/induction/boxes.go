@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// This file reads tick boxes. A group of boxes is read as the captions of those that are ticked, and a single box as its
-// own sign. That text is then looked up like any other option.
+// This file reads tick boxes. A group of boxes is read as the captions of those that are ticked, and a single box as
+// its own sign. That text is then looked up like any other option.
 
 // captionOf returns the words after a box in its cell, or else those before it, or else the nearest cell in its row.
 func captionOf(box *token) []*token {

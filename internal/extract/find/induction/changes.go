@@ -212,15 +212,21 @@ func (c changes) findWarning(p *page, findings map[string]*finding, hasNumbers b
 			return len(o.squashed) > 3 && !used[o] && c.isNewWord(o) && !c.isMisread(o)
 		})
 	}
+	isLoneDeduction := func(t *token) bool { return isDeduction(t) && count(t.line().tokens, (*token).isNumber) == 1 }
+	hasDeduction := func(n *neighbour) bool { return slices.ContainsFunc(n.page.tokens, isLoneDeduction) }
 	for _, t := range p.tokens {
-		if warningWords()[t.squashed] && c.isNewWord(t) || hasNumbers && !rows[t] && isDeduction(t) && hasNewLabel(t) {
+		isNewDeduction := hasNumbers && !rows[t] && isDeduction(t) && hasNewLabel(t) &&
+			count(c.near, hasDeduction) < minConfirmed
+		if warningWords()[t.squashed] && c.isNewWord(t) || isNewDeduction {
 			return t
 		}
 	}
 	for _, t := range c.added {
 		endsLine := !slices.ContainsFunc(t.rest()[1:], func(o *token) bool { return len(o.squashed) > 3 })
-		isAmount := t.isNumber() && endsLine && (!value.DigitsOnly(t.text) || t == t.cell.first() || last(t.before()).endsLabel() || qualifierOf(t) != 0)
-		if hasNumbers && isAmount && hasNewLabel(t) || !t.isScanned() && c.isNewWord(t) && (t.cell.Heading == 0 || t.cell.RowKind != structure.RowData) && c.altersPhrase(t) {
+		isSetOff := t == t.cell.first() || last(t.before()).endsLabel() || qualifierOf(t) != 0
+		isAmount := t.isNumber() && endsLine && (isSetOff || !value.DigitsOnly(t.text))
+		isData := t.cell.Heading != 0 && t.cell.RowKind == structure.RowData
+		if hasNumbers && isAmount && hasNewLabel(t) || !t.isScanned() && c.isNewWord(t) && !isData && c.altersPhrase(t) {
 			return t
 		}
 	}
@@ -253,8 +259,16 @@ func (c changes) altersPhrase(t *token) bool {
 	return false
 }
 
-// findNewOverlay returns the text of a stamp or a watermark with a word that no neighbour has, or "".
+// findNewOverlay returns the text of a stamp or a watermark with a word that no neighbour has, or "". If most
+// neighbours have words of their own there, as in a signature's code, only the words that warn count.
 func findNewOverlay(pages []doc.Page, near []*neighbour) string {
+	hasOwnWord := func(n *neighbour) bool {
+		return slices.ContainsFunc(n.page.overlays, func(key hash) bool {
+			return count(near, func(o *neighbour) bool { return slices.Contains(o.page.overlays, key) }) == 1
+		})
+	}
+	varying := count(near, hasOwnWord)
+	isAlwaysNew := varying >= minSupport && 2*varying > len(near)
 	for _, p := range pages {
 		for _, text := range p.Overlays {
 			for _, part := range tokenPattern.FindAllString(text, -1) {
@@ -263,7 +277,7 @@ func findNewOverlay(pages []doc.Page, near []*neighbour) string {
 				isKnown := slices.ContainsFunc(near, func(n *neighbour) bool {
 					return slices.Contains(n.page.overlays, t.key) || n.page.vocabulary[t.key] && !isWarning
 				})
-				if t.isWord() && !isKnown && (isWarning || !mayBeNoise(p, part)) {
+				if t.isWord() && !isKnown && (isWarning || !isAlwaysNew && !mayBeNoise(p, part)) {
 					return text
 				}
 			}
@@ -285,5 +299,6 @@ func mayBeNoise(p doc.Page, word string) bool {
 	}
 	letters := value.Squash(word)
 	isMisread := func(w doc.Word) bool { return strings.Contains(value.Squash(w.Text), letters[1:min(len(letters), 6)]) }
-	return isScanned && (!value.HasLetters(word, minLetters) || len(letters) > minLetters && slices.ContainsFunc(p.Words, isMisread))
+	return isScanned &&
+		(!value.HasLetters(word, minLetters) || len(letters) > minLetters && slices.ContainsFunc(p.Words, isMisread))
 }

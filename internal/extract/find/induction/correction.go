@@ -29,7 +29,8 @@ func readField(p *page, spec doc.FieldSpec, samples []*sample) finding {
 		if out.reason == "" || 3*len(out.supporters) > 2*len(samples) {
 			break
 		}
-		if other := read(p, spec, samples); other.isPlausible() || len(other.supporters) > len(out.supporters) && len(other.rows) > 0 {
+		other := read(p, spec, samples)
+		if other.isPlausible() || len(other.supporters) > len(out.supporters) && len(other.rows) > 0 {
 			out = other
 		}
 	}
@@ -63,14 +64,17 @@ func readCurrent(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	if out.reason != ReasonContradicted || len(samples) <= minRecent {
 		return out
 	}
-	byAge := slices.SortedFunc(slices.Values(samples), func(a, b *sample) int { return compareAge(&b.Example, &a.Example) })
+	byAge := slices.SortedFunc(slices.Values(samples), func(a, b *sample) int {
+		return compareAge(&b.Example, &a.Example)
+	})
 	recent := byAge[:minRecent]
 	current := readField(p, spec, recent)
 	if current.reason != "" || len(current.supporters) < minRecent {
 		return out
 	}
 	earlier := filter(byAge[minRecent:], func(s *sample) bool { return !reproduces(spec, recent, s) })
-	isOutdated := len(earlier) >= minSupport && last(earlier) == last(byAge) && earlier[0] == byAge[len(byAge)-len(earlier)]
+	isOutdated := len(earlier) >= minSupport && last(earlier) == last(byAge) &&
+		earlier[0] == byAge[len(byAge)-len(earlier)]
 	if !isOutdated || slices.ContainsFunc(earlier, func(s *sample) bool { return s.Reviewed }) ||
 		slices.ContainsFunc(recent, func(s *sample) bool { return reproduces(spec, earlier, s) }) {
 		return out
@@ -78,8 +82,8 @@ func readCurrent(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	return current
 }
 
-// readReviewed is like readCurrent. If a reviewer has corrected what the other samples read, only the reviews that agree
-// with that correction count. One correction may concern only its own document, so it gives no more than a proposal.
+// readReviewed is like readCurrent. If a reviewer has corrected what the other samples read, only the reviews that
+// agree with that correction count. One correction may concern only its own document, so it gives only a proposal.
 func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	usual := readCurrent(p, spec, samples)
 	var correction *sample
@@ -92,13 +96,16 @@ func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	if correction == nil || usual.isCorrected || len(usual.supporters) == len(samples) {
 		return usual
 	}
-	others := filter(samples, func(s *sample) bool { return !s.answer.Corrected && (!s.Reviewed || correction.isNewerThan(s)) })
+	others := filter(samples, func(s *sample) bool {
+		return !s.answer.Corrected && (!s.Reviewed || correction.isNewerThan(s))
+	})
 	own := []*sample{correction}
 	if len(others) == 0 || reproduces(spec, others, correction) || !reproduces(spec, own, correction) {
 		return usual
 	}
 	trusted := filter(samples, func(s *sample) bool {
-		return s == correction || s.Reviewed && (s.isNewerThan(correction) || s.answer.Corrected && reproduces(spec, own, s))
+		return s == correction ||
+			s.Reviewed && (s.isNewerThan(correction) || s.answer.Corrected && reproduces(spec, own, s))
 	})
 	out := readField(p, spec, trusted)
 	switch {

@@ -3,6 +3,7 @@ package induction
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -26,7 +27,7 @@ type dateFormat struct {
 }
 
 const (
-	notPrinted = -1 // the first day of the month, or the year of the document
+	notPrinted = -1 // the first day of the month, or the month or year of the document
 	endOfMonth = -2
 )
 
@@ -112,6 +113,11 @@ func (f dateFormat) apply(start *token, parts []datePart) (string, []*token) {
 }
 
 func (f dateFormat) compose(parts []datePart) (time.Time, bool) {
+	if f.month == notPrinted {
+		first, ok := parts[0].token.line().text.month()
+		date := first.AddDate(0, 0, parts[f.day].n-1)
+		return date, ok && date.Month() == first.Month() && isListedDay(parts[0])
+	}
 	day, month := 1, parts[f.month].n
 	year, ok := f.yearOf(parts)
 	if f.day == endOfMonth {
@@ -126,14 +132,37 @@ func (f dateFormat) compose(parts []datePart) (time.Time, bool) {
 	return date, ok && !crossesMonth && !crossesYear && date.Day() == day && int(date.Month()) == month
 }
 
+// findMonth returns the first day of the month that the document concerns: the first month that it names with a year,
+// or else that of its first date.
+func (p *page) findMonth() (time.Time, bool) {
+	for _, parts := range p.dates() {
+		if strings.HasPrefix(patternOf(parts), "MY") && parts[0].token.cell == parts[1].token.cell {
+			return time.Date(parts[1].n, time.Month(parts[0].n), 1, 0, 0, 0, 0, time.UTC), true
+		}
+	}
+	date, err := time.Parse(time.DateOnly, p.date)
+	return date.AddDate(0, 0, 1-date.Day()), err == nil
+}
+
+// isListedDay reports whether a number begins its line, in a column that counts the days of one month from the first.
+func isListedDay(day datePart) bool {
+	c := day.token.cell
+	for n := day.n; c != nil && c.index == 0 && strings.TrimLeft(c.first().text, "0") == strconv.Itoa(n); n-- {
+		if c = c.above; n == 1 {
+			return c == nil || !c.first().isNumber()
+		}
+	}
+	return false
+}
+
 func (f dateFormat) yearOf(parts []datePart) (int, bool) {
 	const firstShortYear = 1969 // as in package time
 	switch {
 	case slices.Contains(monthLayouts, f.layout):
 		return firstShortYear, true
 	case f.year == notPrinted:
-		date, err := time.Parse(time.DateOnly, parts[0].token.line().text.date)
-		return date.Year(), err == nil && value.Abs(int(date.Month())-parts[f.month].n) < 6
+		date, ok := parts[0].token.line().text.month()
+		return date.Year(), ok && value.Abs(int(date.Month())-parts[f.month].n) < 6
 	case parts[f.year].class == 'n':
 		return firstShortYear + (parts[f.year].n+100-firstShortYear%100)%100, true
 	}
@@ -191,6 +220,7 @@ var dateOrders = [][][3]int{
 	{{0, 2, 3}, {0, 1, 4}, {1, 0, 3}, {1, 0, 4}, {2, 0, 3}, {3, 1, 0}, {4, 3, 0}, {1, 0, 5}}, // ranges, time stamps
 	{{notPrinted, 0, 1}, {notPrinted, 1, 0}, {endOfMonth, 0, 1}, {endOfMonth, 1, 0}},
 	{{0, 1, notPrinted}, {1, 0, notPrinted}},
+	{{0, notPrinted, notPrinted}},
 }
 
 // findDateParts returns the parts from each token onwards that may begin a date.
@@ -212,7 +242,10 @@ func (p *page) locateDate(want string) (places []*place) {
 			layouts, months = append(layouts, layout), append(months, int(date.Month())*bit(date.Year() > 0))
 		}
 	}
-	isMonth := func(part datePart) bool { return months[0] == 0 || slices.Contains(months, part.n) }
+	isMonth := func(part datePart) bool {
+		return months[0] == 0 || part.token == part.token.line().tokens[0] ||
+			slices.Contains(months, part.n)
+	}
 	if layouts == nil {
 		return nil
 	}
@@ -302,7 +335,8 @@ func newDateReader(places []*place) *dateReader {
 	r := &dateReader{patterns: map[string]float64{}}
 	for _, p := range places {
 		for i, f := range p.dates {
-			if r.formats.add(f, 1); !slices.ContainsFunc(p.dates[:i], func(o dateFormat) bool { return o.pattern == f.pattern }) {
+			r.formats.add(f, 1)
+			if !slices.ContainsFunc(p.dates[:i], func(o dateFormat) bool { return o.pattern == f.pattern }) {
 				r.patterns[f.pattern]++
 			}
 		}

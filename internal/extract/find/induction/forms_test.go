@@ -44,7 +44,8 @@ func rowsSchema(x string) string {
 	if x != "" {
 		x = `,"x":` + x
 	}
-	return `{"type":"array","items":{"type":"object","properties":{"name":{"type":"string"},"n":{"type":"number"}` + x + `}}}`
+	return `{"type":"array","items":{"type":"object","properties":` +
+		`{"name":{"type":"string"},"n":{"type":"number"}` + x + `}}}`
 }
 
 type formSeries struct {
@@ -219,6 +220,19 @@ var tableForms = []formSeries{
 		f.line(threeColumns, name, n, day.Format("02 Jan"))
 		return object{"name": name, "n": n, "x": day.Format(time.DateOnly)}
 	}),
+	tableOf("days of a month", "", func(f *form, i int, _ string, n int) object {
+		f.line(threeColumns, i+1, n, f.amount())
+		return object{"name": f.day.AddDate(0, 0, i+1-f.day.Day()).Format(time.DateOnly), "n": n}
+	}),
+	tableOf("a name runs into its number", "", func(f *form, i int, name string, n int) object {
+		if i == 1 {
+			name = "Mixed feed in bags of 25, no. 2"
+			f.line("%s %d.0%17d", name, n, f.amount())
+		} else {
+			f.line(threeColumns, name, n, f.amount())
+		}
+		return object{"name": name, "n": n}
+	}),
 	tableOf("two lines for each row", textSchema, func(f *form, _ int, name string, n int) object {
 		lot := fmt.Sprint("K", f.amount())
 		f.line(threeColumns+"\n  Lot: %s", name, n, f.amount(), lot)
@@ -267,9 +281,19 @@ var tableForms = []formSeries{
 		}
 		return nil
 	}},
+	{"varying heading", rowsSchema(""), func(f *form) any {
+		f.line(threeColumns, "Crop", "Lot "+string(rune('A'+f.IntN(26)))+string(rune('A'+f.IntN(26))), "Stored")
+		for _, name := range f.some() {
+			n := f.amount()
+			f.line(threeColumns, name, n, f.amount())
+			f.add(object{"name": name, "n": n})
+		}
+		return nil
+	}},
 	{"transposed", rowsSchema(""), func(f *form) any {
 		names, a, b := f.some(), f.amount(), f.amount()
-		f.line(strings.Repeat("%-20v%20v%20v\n", 3), "Crop", names[0], names[1], "Sold", a, b, "Stored", f.amount(), f.amount())
+		f.line(strings.Repeat("%-20v%20v%20v\n", 3),
+			"Crop", names[0], names[1], "Sold", a, b, "Stored", f.amount(), f.amount())
 		return []object{{"name": names[0], "n": a}, {"name": names[1], "n": b}}
 	}},
 	{"side by side", rowsSchema(""), func(f *form) any {

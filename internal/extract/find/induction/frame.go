@@ -51,7 +51,8 @@ func frameOf(tokens []*token, m mode) (f frame) {
 			f[partShape] = keyOf(captionOf(start)).with(len(tokens))
 		}
 	case asDate:
-		if c.Heading != 0 || len(c.line.cells) > 1 && c.above != nil && !slices.ContainsFunc(c.above.tokens, (*token).isNumber) {
+		if c.Heading != 0 ||
+			len(c.line.cells) > 1 && c.above != nil && !slices.ContainsFunc(c.above.tokens, (*token).isNumber) {
 			f[partAbove] = wordsAbove(c)
 		}
 	case asNumber:
@@ -85,7 +86,9 @@ func labelOf(t *token) []*token {
 // codeOf returns a digest of the numbers that name the line of t, or 0. Dates and years name no line.
 func codeOf(t *token) (h hash) {
 	for _, c := range t.line().cells[:t.cell.index+1] {
-		isDated := count(c.tokens, (*token).isNumber) > 3 || slices.ContainsFunc(c.tokens, func(o *token) bool { return o.key == calendar })
+		isDated := count(c.tokens, (*token).isNumber) > 3 || slices.ContainsFunc(c.tokens, func(o *token) bool {
+			return o.key == calendar
+		})
 		isName := c.words != 0 || c.index == 0 && count(c.tokens, (*token).isNumber) == 1
 		if last(c.tokens).endsLabel() || c.words != 0 && c.index > 1 {
 			h = 0 // the earlier cells belong to another value
@@ -123,7 +126,8 @@ func marksOf(tokens []*token) (set hash) {
 	for i, t := range tokens {
 		followsGap := i > 0 && t.cell == tokens[i-1].cell && t.left-tokens[i-1].right > t.line().height
 		for k, has := range [...]bool{
-			t.isNumber(), t.isWord() && t.key != calendar, strings.ContainsAny(t.text, "*†‡¹²³"), strings.Contains("([", t.text),
+			t.isNumber(), t.isWord() && t.key != calendar, strings.ContainsAny(t.text, "*†‡¹²³"),
+			strings.Contains("([", t.text),
 			t.endsLabel(), strings.Contains("-–|", t.text) && !t.isAttached(), followsGap,
 		} {
 			set |= hash(bit(has)) << k
@@ -219,9 +223,22 @@ type frames struct {
 }
 
 func collectFrames(places []*place) (f frames) {
+	type vote struct {
+		page   *page
+		part   int
+		digest hash
+	}
+	isCounted := map[vote]bool{}
 	for _, p := range places {
 		f.isText, f.marks = p.mode == asText, f.marks|p.frame[partMarks]
 		for i, digest := range p.frame {
+			if i <= partAbove { // a heading counts once for a document, however many rows it has
+				key := vote{p.start().line().text, i, digest}
+				if isCounted[key] {
+					continue
+				}
+				isCounted[key] = true
+			}
 			f.parts[i].add(digest, 1)
 		}
 		if text := p.start().line().text; !slices.Contains(f.pages, text) {
@@ -243,9 +260,9 @@ func (f *frames) check(own frame, isCell, isKnownText bool) Reason {
 	}
 	for i := partQualifier; i < parts && !isKnownText; i++ {
 		seen := &f.parts[i]
-		isExempt := i >= partNext && own[i] == 0 || i == partCode && f.code() == 0 || i == partMarks && f.isText && own[i]&^f.marks == 0
+		isExempt := i >= partNext && own[i] == 0 || i == partCode && f.code() == 0 ||
+			i == partMarks && f.isText && own[i]&^f.marks == 0
 		if seen.rejects(own[i]) && !isExempt {
-			debugf("part %d", i)
 			return ReasonContext
 		}
 	}
@@ -269,7 +286,9 @@ func (f *frames) hasLabel(own frame) bool {
 // resembles reports whether p is much like one of the examples, and not merely printed by the same program.
 func (f *frames) resembles(p *page) bool {
 	const minShared = 0.55
-	return slices.ContainsFunc(f.pages, func(o *page) bool { return p.fingerprint.similarity(o.fingerprint) >= minShared })
+	return slices.ContainsFunc(f.pages, func(o *page) bool {
+		return p.fingerprint.similarity(o.fingerprint) >= minShared
+	})
 }
 
 // isOtherColumn reports whether the value's heading is that of another column in the examples.

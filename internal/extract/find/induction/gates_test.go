@@ -51,7 +51,7 @@ func TestRead_DoubtsAChange(t *testing.T) {
 		},
 		"repair": {
 			{"a zero becomes an amount", "(Nachlass +)0", "${1}25"},
-			{"a revised total", "Summe.*\n", "$0        Berichtigt                                                     12,00\n"},
+			{"a revised total", "Summe.*\n", "$0        Berichtigt" + strings.Repeat(" ", 53) + "12,00\n"},
 			{"a second amount", "Summe.*", "$0     12,00"},
 			{"a cancellation", "Monteur", "CANCELLED\n$0"},
 		},
@@ -73,7 +73,8 @@ func TestRead_DoubtsAChange(t *testing.T) {
 var accounts = formSeries{"accounts", numberSchema, func(f *form) any {
 	n := f.amount()
 	f.line("Amounts in thousands\n\n"+threeColumns, "Account", f.day.Year(), f.day.Year()-1)
-	f.line(strings.Repeat(threeColumns+"\n", 3), "Rent", f.amount(), f.amount(), "Fees", n, f.amount(), "Tolls", f.amount(), f.amount())
+	f.line(strings.Repeat(threeColumns+"\n", 3),
+		"Rent", f.amount(), f.amount(), "Fees", n, f.amount(), "Tolls", f.amount(), f.amount())
 	return n
 }}
 

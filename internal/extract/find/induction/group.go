@@ -73,7 +73,11 @@ func nearest(examples []*Example, id doc.ID, own fingerprint) []*Example {
 	slices.SortStableFunc(similar, func(a, b *Example) int { return compareAge(b, a) })
 	bySimilarity := func(a, b *Example) int { return cmp.Or(cmp.Compare(similarity[b], similarity[a]), compareAge(b, a)) }
 	variant := filter(similar, func(e *Example) bool { return similarity[e] >= variantOfNearest*best })
-	candidates := slices.Concat(firstN(variant, maxCandidates), firstN(similar, maxCandidates))
+	candidates := slices.Concat(firstN(variant, maxNeighbours), firstN(similar, maxCandidates))
+	recent := firstN(similar, maxCandidates)
+	if len(variant) >= minRecent && slices.Contains(recent, variant[minRecent-1]) {
+		candidates = slices.Clone(recent)
+	}
 	slices.SortFunc(candidates, bySimilarity)
 	var chosen []*Example
 	for _, e := range slices.Concat(

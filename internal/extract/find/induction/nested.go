@@ -22,7 +22,9 @@ type schemaNode struct {
 }
 
 func (n schemaNode) allows(name string) bool {
-	return bytes.Contains(n.Type, []byte(name)) || slices.ContainsFunc(n.AnyOf, func(o schemaNode) bool { return o.allows(name) })
+	return bytes.Contains(n.Type, []byte(name)) || slices.ContainsFunc(n.AnyOf, func(o schemaNode) bool {
+		return o.allows(name)
+	})
 }
 
 func (n schemaNode) fieldType() doc.FieldType {

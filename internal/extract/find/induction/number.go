@@ -201,7 +201,8 @@ func (r *numberReader) read(start *token, _ *row) (out result) {
 			out.value, best = v, f
 		} else if ok && v != out.value {
 			// A number without separators fits both forms, so the rival counts only if it explains something more.
-			isRefuted := formats.votes[f] < formats.votes[best] && (formats.votes[best] >= 0.94*r.places || f.form != best.form && r.isScaled)
+			isRefuted := formats.votes[f] < formats.votes[best] &&
+				(formats.votes[best] >= 0.94*r.places || f.form != best.form && r.isScaled)
 			out.doubtIf(!isRefuted, ReasonNotation)
 		}
 	}

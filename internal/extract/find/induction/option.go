@@ -3,6 +3,7 @@ package induction
 import (
 	"bytes"
 	"encoding/json"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -71,7 +72,8 @@ func (p *page) locateOption(spec doc.FieldSpec, want string, passage []*token, i
 	var texts [][]*token
 	switch {
 	case slices.ContainsFunc(passage, (*token).isText):
-		if texts = p.findText(textOf(passage)); passage[0].cell != last(passage).cell && passage[0].line() == last(passage).line() {
+		texts = p.findText(textOf(passage))
+		if passage[0].cell != last(passage).cell && passage[0].line() == last(passage).line() {
 			texts = append(texts, last(passage).cell.first().rest()) // a model cites the label only at times
 		}
 	case spec.Type == doc.YesNo:
@@ -170,6 +172,9 @@ func (m *meanings) lookUp(text string) (out result) {
 	return out
 }
 
+// verdict matches a passage that ends with words which a sign sets off, as in "203 psi – Passed".
+var verdict = regexp.MustCompile(`( [-–]|[,;:]) \pL{2}[\pL .]*$`)
+
 // infer returns the value of a text that no example has, if the examples leave no doubt about it.
 func (m *meanings) infer(text string) result {
 	options := filter(listedOptions(m.spec), func(v string) bool { return spells(m.spec, text, v) })
@@ -187,8 +192,10 @@ func (m *meanings) infer(text string) result {
 	}
 	if votes := m.byWords[withoutDigits(text)]; votes != nil && votes.total > 1 {
 		v, agrees := votes.consensus()
-		isNamed := m.spec.Type != doc.YesNo && value.HasLetters(v, 3) && strings.Contains(value.Squash(text), value.Squash(v))
-		if agrees && !value.HasDigit(v) && (wordsDecide || isNamed) {
+		isNamed := m.spec.Type != doc.YesNo && value.HasLetters(v, 3) &&
+			strings.Contains(value.Squash(text), value.Squash(v))
+		if agrees && !value.HasDigit(v) &&
+			(wordsDecide || isNamed || votes.total >= minSupport && verdict.MatchString(text)) {
 			return result{value: v, isDerived: true, isUnconfirmed: true}
 		}
 	}

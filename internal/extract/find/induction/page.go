@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -172,6 +173,7 @@ type page struct {
 	byText      map[string][]*token // words and numbers, by their squashed text
 	byDigits    map[string][]*token // numbers, by their significant digits
 	cues        func() *cueIndex
+	month       func() (time.Time, bool)
 	dates       func() [][]datePart
 }
 
@@ -195,13 +197,15 @@ func newPage(from transcript) *page {
 	}
 	p.fingerprint = fingerprintOf(p)
 	p.dates = sync.OnceValue(p.findDateParts)
+	p.month = sync.OnceValues(p.findMonth)
 	p.cues = sync.OnceValue(func() *cueIndex { return indexCues(p) })
 	return p
 }
 
 func (p *page) addCell(l *line, record cellRecord) {
 	const maxHeadWords = 4
-	c := &cell{gridPosition: record.gridPosition, number: record.Number, isCut: record.IsCut, line: l, index: len(l.cells)}
+	c := &cell{gridPosition: record.gridPosition, number: record.Number, isCut: record.IsCut}
+	c.line, c.index = l, len(l.cells)
 	c.span = span{slices.Min(record.Edges), slices.Max(record.Edges)}
 	tokens, words := make([]token, len(record.Texts)), 0
 	for i, text := range record.Texts {

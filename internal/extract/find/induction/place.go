@@ -59,7 +59,8 @@ func (p *page) locate(spec doc.FieldSpec, want string) (places []*place) {
 		slices.SortFunc(places, func(a, b *place) int { return a.start().index - b.start().index })
 		return places
 	}
-	if isISO := strings.IndexByte(want, '-') == len("2006") && len(want) >= len("2006-01-02"); isISO || strings.Contains(want, ":") {
+	isISO := strings.IndexByte(want, '-') == len("2006") && len(want) >= len("2006-01-02")
+	if isISO || strings.Contains(want, ":") {
 		if places = p.locateDate(want); places != nil {
 			return places
 		}

@@ -44,9 +44,6 @@ func read(examples []*Example, t doc.Type, id doc.ID, from *source) Reading {
 	if len(r.near) == 0 {
 		return Reading{Doubts: []Doubt{{Reason: ReasonUnknownLayout}}}
 	}
-	for _, e := range firstN(chosen, 3) {
-		debugf("sim %.2f", r.page.fingerprint.similarity(e.Fingerprint))
-	}
 	out.Newest = slices.MaxFunc(chosen, compareAge).ID
 	out.Layout = examples[founder(examples, slices.Index(examples, chosen[0]))].ID
 	for _, spec := range t.Fields {
@@ -151,7 +148,8 @@ func (r *reader) newValue(spec doc.FieldSpec, f *finding) Value {
 }
 
 func (r *reader) newTable(spec doc.FieldSpec, f *finding) doc.Field {
-	table := doc.Field{Name: spec.Name, Type: doc.Table, Confidence: confidence, Method: accept.MethodTemplate, Model: Reader}
+	table := doc.Field{Name: spec.Name, Type: doc.Table, Confidence: confidence}
+	table.Method, table.Model = accept.MethodTemplate, Reader
 	var all []*token
 	for _, row := range f.rows {
 		var cells []doc.Field
@@ -173,7 +171,8 @@ func (r *reader) newTable(spec doc.FieldSpec, f *finding) doc.Field {
 // newField returns a value with its place and the evidence of the page.
 func (r *reader) newField(spec doc.FieldSpec, v result) doc.Field {
 	f := doc.Field{
-		Name: spec.Name, Type: spec.Type, Value: v.value, Confidence: confidence, Method: accept.MethodTemplate, Model: Reader,
+		Name: spec.Name, Type: spec.Type, Value: v.value, Confidence: confidence,
+		Method: accept.MethodTemplate, Model: Reader,
 	}
 	shown := v.tokens
 	if len(shown) > 1 && shown[0].isTick() {

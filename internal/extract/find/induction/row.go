@@ -120,13 +120,16 @@ func (r *row) owns(l *line, f flow) bool {
 
 // sharesGridRow reports whether package structure puts c into the row of the main line.
 func (r *row) sharesGridRow(c *cell) bool {
-	return c.Table > 0 && slices.ContainsFunc(r.main.cells, func(o *cell) bool { return o.Table == c.Table && o.Row == c.Row })
+	return c.Table > 0 && slices.ContainsFunc(r.main.cells, func(o *cell) bool {
+		return o.Table == c.Table && o.Row == c.Row
+	})
 }
 
 // rowStep is the size of the grid to which the positions of cells are rounded.
 const rowStep = 24
 
-// indexCues gives each cue to the first token that has it, beginning with the main line.
+// indexCues gives each cue to the first token that has it, beginning with the main line. The first number of a digest
+// only tells the kinds of cue apart.
 func (r *row) indexCues() {
 	isTaken := map[hash]bool{}
 	for _, l := range slices.Concat([]*line{r.main}, filter(r.lines(), func(l *line) bool { return l != r.main })) {
@@ -145,14 +148,19 @@ func (r *row) indexCues() {
 				next = tokens[k+1].key
 			}
 			c, h := t.cell, hash(l.index-r.main.index)
+			dividers := count(t.before(), func(o *token) bool { return o.kind == sign && stopKey(o) == keyBefore(t) })
 			positional := r.positionalCues(c, inCell)
 			for i, digest := range append(positional,
+				// The number of the cell, from the left and from the right.
 				h.with(10, c.index, inCell), h.with(11, c.index-len(l.cells), inCell),
 				h.with(12, c.index, len(l.cells), inCell).mix(t.kind),
+				// The right edge, and the number among the tokens of its kind.
 				h.with(13, t.right/rowStep).mix(t.kind), h.with(14, (t.right+rowStep/2)/rowStep).mix(t.kind),
 				h.with(15, before[t.kind]).mix(t.kind), h.with(16, after[t.kind]).mix(t.kind),
+				// The adjacent words and signs.
 				h.with(17).mix(previous, t.kind), h.with(18).mix(t.kind, next),
 				h.with(19, c.index, len(t.rest())), h.with(20, c.index).mix(keyBefore(t)),
+				h.with(22, c.index, dividers).mix(keyBefore(t)), h.with(23, c.left/rowStep, dividers).mix(keyBefore(t)),
 				t.kind.with(21, bit(l.index < r.main.index)).mix(previous, keyBefore(t)),
 			) {
 				if !isTaken[digest] {
@@ -174,6 +182,7 @@ func keyBefore(t *token) hash {
 	return 0
 }
 
+// positionalCues returns the cues of a token by the edges of its cell, and by its column and heading.
 func (r *row) positionalCues(c *cell, inCell int) []hash {
 	offset := c.line.index - r.main.index
 	h, anyLine := hash(offset).with(inCell), hash(inCell).with(-1, -1)
@@ -185,7 +194,8 @@ func (r *row) positionalCues(c *cell, inCell int) []hash {
 	if r.sharesGridRow(c) {
 		cues = append(cues, anyLine.with(5, c.Column))
 		if c.Heading != 0 {
-			cues = append(cues, anyLine.with(6).mix(c.Heading), anyLine.with(7, c.Column).mix(c.Heading), h.with(8).mix(c.Heading))
+			cues = append(cues, anyLine.with(6).mix(c.Heading), anyLine.with(7, c.Column).mix(c.Heading),
+				h.with(8).mix(c.Heading))
 		}
 	}
 	return cues

@@ -104,7 +104,8 @@ func (s *sample) locate(spec doc.FieldSpec) []*place {
 		}
 	}
 	mayBeCalculated := value.HasDigit(want) && slices.ContainsFunc(passage, (*token).isNumber) || spec.Type == doc.Date
-	mayLookUp := hasOptions(spec) || !mayBeCalculated && !s.answer.Corrected && len(strings.Fields(want)) <= maxOptionWords
+	mayLookUp := hasOptions(spec) ||
+		!mayBeCalculated && !s.answer.Corrected && len(strings.Fields(want)) <= maxOptionWords
 	if places == nil && mayLookUp && !spec.Repeated {
 		return s.page.locateOption(spec, want, passage, func(t *token) bool { return s.taken[t] })
 	}

@@ -27,7 +27,8 @@ type columnSample struct {
 	places [][]*place // by row
 	// hits counts the rows in which a cue leads to the cell.
 	hits, carriedHits tally[hash]
-	carried           []*place // by row: the last place up to the main line, or nil
+	blankHits         map[hash]int // the rows without a value in which a cue leads to a zero or a dash
+	carried           []*place     // by row: the last place up to the main line, or nil
 }
 
 func locateTable(spec doc.FieldSpec, s *sample) *tableSample {
@@ -138,7 +139,7 @@ func (p *place) leadsTo(t *token) bool {
 }
 
 func (t *tableSample) locateCells(spec doc.FieldSpec, c *columnSample, found map[string][]*place) {
-	c.places = make([][]*place, len(t.rows))
+	c.places, c.blankHits = make([][]*place, len(t.rows)), map[hash]int{}
 	for i, r := range t.rows {
 		lines := r.lines()
 		for _, p := range found[c.values[i]] {
@@ -147,6 +148,11 @@ func (t *tableSample) locateCells(spec doc.FieldSpec, c *columnSample, found map
 			}
 		}
 		if c.places[i] == nil {
+			for _, cue := range r.cues {
+				if token := r.tokenOf(cue); token == token.cell.first() && len(token.rest()) <= 3 && isBlank(token) {
+					c.blankHits[cue.digest]++
+				}
+			}
 			continue
 		}
 		slices.SortStableFunc(c.places[i], func(a, b *place) int { return a.distanceTo(r.main) - b.distanceTo(r.main) })
@@ -177,7 +183,8 @@ func (t *tableSample) locateCarried(spec doc.FieldSpec, c *columnSample, found m
 				}
 			}
 		}
-		if p := c.carried[i]; p != nil && len(c.places[i]) > 0 && c.places[i][0].start() == p.start() && p.distanceTo(r.main) == 0 {
+		p := c.carried[i]
+		if p != nil && len(c.places[i]) > 0 && c.places[i][0].start() == p.start() && p.distanceTo(r.main) == 0 {
 			c.carried[i] = c.places[i][0]
 		} else if p != nil {
 			c.carried[i] = p.describe(spec, t.sample, rowOf(p.start()))

@@ -14,17 +14,18 @@ type columnReader interface {
 
 // newColumnReader returns the reader that suits column k of the examples.
 func newColumnReader(spec doc.FieldSpec, k int, tables []*tableSample) columnReader {
-	filled, printed, carried := 0, 0, 0
+	filled, printed, carried, isEmpty := 0, 0, 0, true
 	for _, t := range tables {
 		c := t.columns[k]
 		for i, v := range c.values {
+			isEmpty = isEmpty && v == ""
 			if isDash := c.places[i] == nil && isNumeric(spec.Type) && isZero(v); v != "" && !isDash {
 				filled, printed, carried = filled+1, printed+bit(c.places[i] != nil), carried+bit(c.carried[i] != nil)
 			}
 		}
 	}
 	switch {
-	case !slices.ContainsFunc(tables, func(t *tableSample) bool { return slices.Max(append([]string{""}, t.columns[k].values...)) != "" }):
+	case isEmpty:
 		return newEmptyColumn(tables)
 	case 10*carried > 9*filled && 20*(carried-printed) > filled:
 		return newPrintedColumn(spec, k, tables, true)
@@ -40,17 +41,18 @@ func newColumnReader(spec doc.FieldSpec, k int, tables []*tableSample) columnRea
 
 // printedColumn reads a column whose values are printed in their rows, or are carried down from above.
 type printedColumn struct {
-	reader  *placeReader
-	weights map[hash]float64
-	carried []hash // the cues, if the values are carried down
-	hits    tally[hash]
-	usual   float64
+	reader     *placeReader
+	weights    map[hash]float64
+	carried    []hash // the cues, if the values are carried down
+	hits       tally[hash]
+	usual      float64
+	precedents precedents
 	// blanks holds the values of the cells that do not print their value, such as "n/a", by their text.
 	blanks tallies[string, string]
 }
 
 func newPrintedColumn(spec doc.FieldSpec, k int, tables []*tableSample, isCarried bool) *printedColumn {
-	c := &printedColumn{weights: map[hash]float64{}, blanks: tallies[string, string]{}}
+	c := &printedColumn{weights: map[hash]float64{}, blanks: tallies[string, string]{}, precedents: precedents{}}
 	c.weighCues(k, tables, isCarried)
 	var places []*place
 	var scores []float64
@@ -61,6 +63,7 @@ func newPrintedColumn(spec doc.FieldSpec, k int, tables []*tableSample, isCarrie
 			if isCarried {
 				candidates = filter(own.carried[i:i+1], func(p *place) bool { return p != nil })
 			}
+			c.precedents[r.main.key] = append(c.precedents[r.main.key], candidates)
 			if len(candidates) == 0 {
 				c.blanks.of(c.textInPlace(r)).add(own.values[i], 1)
 				continue
@@ -69,6 +72,8 @@ func newPrintedColumn(spec doc.FieldSpec, k int, tables []*tableSample, isCarrie
 			at := slices.IndexFunc(candidates, func(p *place) bool { return winner != nil && p.leadsTo(winner) })
 			if at >= 0 {
 				places, scores = append(places, candidates[at]), append(scores, score)
+			} else if len(candidates) == 1 && candidates[0].mode == asText {
+				places = append(places, candidates[0])
 			}
 		}
 	}
@@ -104,7 +109,7 @@ func (c *printedColumn) weighCues(k int, tables []*tableSample, isCarried bool) 
 	for digest, hits := range c.hits.votes {
 		seen := rows * bit(isCarried)
 		for _, t := range tables {
-			seen += t.seen[digest]
+			seen += t.seen[digest] - t.columns[k].blankHits[digest]
 		}
 		c.weights[digest] = math.Pow(hits/(0.3+float64(seen)), 8) * math.Pow(hits/float64(rows), 0.25)
 	}
@@ -140,7 +145,29 @@ func (c *printedColumn) textInPlace(r *row) string {
 	return ""
 }
 
-func (c *printedColumn) readCell(r *row) (out result) {
+func (c *printedColumn) readCell(r *row) result {
+	out := c.readByCues(r)
+	if c.carried != nil || out.reason == "" && (c.reader.mode != asText || out.isKnown) {
+		return out
+	}
+	switch known, tokens := c.precedents.find(r); {
+	case known == nil:
+	case known.mode != asText:
+		return c.readAt(tokens[0], r)
+	case textOf(tokens) == textOf(known.tokens) && isSubset(linesOf(out.tokens), linesOf(tokens)):
+		return result{value: known.value, tokens: tokens, isKnown: true}
+	}
+	return out
+}
+
+func linesOf(tokens []*token) (lines []*line) {
+	for _, t := range tokens {
+		lines = append(lines, t.line())
+	}
+	return slices.Compact(lines)
+}
+
+func (c *printedColumn) readByCues(r *row) (out result) {
 	scores := c.score(r)
 	winner, most := scores.best()
 	if len(c.blanks) > 0 {
@@ -166,9 +193,6 @@ func (c *printedColumn) readCell(r *row) (out result) {
 	for _, t := range scores.keys {
 		if t != winner && scores.votes[t] >= 2*rivalFrom*most {
 			rival := c.readAt(t, r)
-			if rival.value != out.value {
-				debugf("rival %q %q", out.value, rival.value)
-			}
 			out.doubtIf(rival.value != out.value && rival.reason != ReasonHeading, ReasonAmbiguous)
 		}
 	}
@@ -218,119 +242,4 @@ func (e emptyColumn) readCell(r *row) result {
 		}
 	}
 	return result{}
-}
-
-// lookupColumn reads a column whose values are not printed, from the cells whose text determines them.
-type lookupColumn struct {
-	sources []lookupSource
-	// constant is the value of all rows of the examples, or "".
-	constant string
-}
-
-// lookupSource is a text that a cue finds: the rest of a cell, or only its signs and first word.
-type lookupSource struct {
-	digest   hash
-	isMasked bool
-	*meanings
-}
-
-func (s lookupSource) textIn(r *row) (string, []*token) {
-	t := r.follow(s.digest)
-	switch {
-	case t == nil:
-		return "", nil
-	case s.isMasked && t.isNumber():
-		return withoutDigits(textOf(withLeadingSigns(t.rest()))) + "#", t.rest()
-	case s.isMasked:
-		return t.text, t.rest()[:1]
-	}
-	return textOf(withLeadingSigns(t.rest())), t.rest()
-}
-
-// lookupCues returns the most frequent cues of the cells in the rows, and of the lines that head their groups.
-func lookupCues(tables []*tableSample) []hash {
-	const maxCues, maxCarried = 64, 16
-	var within, carried tally[hash]
-	for _, t := range tables {
-		for _, r := range t.rows {
-			for _, cue := range r.cues {
-				token := r.tokenOf(cue)
-				isEnd := token.isWord() && len(token.rest()) == 1
-				if token.line() == r.main && (cue.isPositional && token == token.cell.first() || isEnd) {
-					within.add(cue.digest, 1)
-				}
-			}
-			for _, l := range r.lines() {
-				if r.previous != nil && l.index < r.main.index {
-					for _, digest := range carriedCues(l.cells[0].first(), false) {
-						carried.add(digest, 1)
-					}
-				}
-			}
-		}
-	}
-	return append(within.top(2*maxCues), carried.top(maxCarried)...)
-}
-
-// newLookupColumn chooses the sources that predict most rows when each row is left out in turn.
-func newLookupColumn(spec doc.FieldSpec, k int, tables []*tableSample) *lookupColumn {
-	var values tally[string]
-	eachRow := func(visit func(r *row, v string, t *tableSample)) {
-		for _, t := range tables {
-			for i, r := range t.rows {
-				visit(r, t.columns[k].values[i], t)
-			}
-		}
-	}
-	eachRow(func(_ *row, v string, _ *tableSample) { values.add(v, 1) })
-	c, most := new(lookupColumn), 0.0
-	_, byChance := values.best()
-	if len(values.keys) == 1 {
-		c.constant = values.keys[0]
-	}
-	for _, digest := range lookupCues(tables) {
-		for _, isMasked := range []bool{false, true} {
-			s, pairs := lookupSource{digest: digest, isMasked: isMasked}, tallies[string, string]{}
-			eachRow(func(r *row, v string, _ *tableSample) { text, _ := s.textIn(r); pairs.of(text).add(v, 1) })
-			right := 0.0
-			for _, votes := range pairs {
-				_, n := votes.best()
-				right += n
-			}
-			errors := values.total - right
-			score := right - float64(len(pairs)) - 2*errors
-			if errors > 0.06*values.total || 2*errors > values.total-byChance || score < max(most, values.total/3) {
-				continue
-			} else if score > most {
-				c.sources, most = nil, score
-			}
-			c.sources = append(c.sources, s)
-		}
-	}
-	for i := range c.sources {
-		s := &c.sources[i]
-		s.meanings = newMeanings(spec)
-		eachRow(func(r *row, v string, t *tableSample) { text, _ := s.textIn(r); s.add(text, v, t.sample) })
-	}
-	return c
-}
-
-// readCell requires that the sources agree. A source whose cue finds nothing abstains, unless half of them do.
-func (c *lookupColumn) readCell(r *row) (out result) {
-	votes := 0
-	for _, s := range c.sources {
-		text, tokens := s.textIn(r)
-		own := s.lookUp(text)
-		if own.tokens = tokens; text == "" && own.reason == ReasonNewOption {
-			continue
-		}
-		if votes++; votes == 1 {
-			out = own
-		}
-		out.doubtIf(true, own.reason)
-		out.doubtIf(own.value != out.value, ReasonAmbiguous)
-	}
-	out.doubtIf(2*votes <= len(c.sources), ReasonNotFound)
-	out.doubtIf(c.constant != "" && out.value != c.constant, ReasonNewOption)
-	return out
 }

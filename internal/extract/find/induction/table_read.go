@@ -39,7 +39,6 @@ func readTable(p *page, spec doc.FieldSpec, samples []*sample) finding {
 			against = append(against, t.sample)
 		}
 	}
-	debugf("%s: %d rows, %d support, %d against of %d", spec.Name, len(mains), len(out.supporters), len(against), len(samples))
 	out.requireSupport(against, penalty*(len(samples)-len(tables)))
 	if out.isAssumed = len(mains) == 0; out.isAssumed {
 		out.doubtIf(!slices.ContainsFunc(samples, (*sample).isAbsent), ReasonNotFound)
@@ -78,7 +77,9 @@ func (r *tableReader) readRows(rows []*row, unclear []*line) (out finding) {
 		out.rows, out.lines = append(out.rows, cells), append(out.lines, in.main)
 	}
 	// A line with one cell that continues a row's text is explained.
-	unclear = filter(unclear, func(l *line) bool { return len(l.cells) > 1 || !used[l.cells[0]] || slices.Contains(out.lines, l) })
+	unclear = filter(unclear, func(l *line) bool {
+		return len(l.cells) > 1 || !used[l.cells[0]] || slices.Contains(out.lines, l)
+	})
 	if l := r.findUnexplained(rows, used); l != nil {
 		unclear = append(unclear, l)
 	}

@@ -67,6 +67,7 @@ type rowFinder struct {
 	// outside holds the keys of the lines that hold no cell. skipsLines means that such lines vary among the rows.
 	outside    map[hash]bool
 	skipsLines bool
+	titles     map[hash]bool // below which rows stand
 	hasTotals  bool
 	// byCell is set if the examples take only some rows of a printed table. For each column whose words decide that, it
 	// holds whether the lines with those words are rows.
@@ -76,7 +77,7 @@ type rowFinder struct {
 
 func newRowFinder(tables []*tableSample) *rowFinder {
 	f := &rowFinder{
-		fixed: map[hash]bool{}, repeated: map[hash]bool{}, outside: map[hash]bool{},
+		fixed: map[hash]bool{}, repeated: map[hash]bool{}, outside: map[hash]bool{}, titles: map[hash]bool{},
 		byText: tallies[hash, bool]{}, byClass: tallies[lineClass, bool]{},
 	}
 	documents := map[hash]int{}
@@ -105,12 +106,15 @@ func newRowFinder(tables []*tableSample) *rowFinder {
 			}
 			f.byClass.of(class).add(isRow, 1)
 			f.byText.of(class.text.mix(class.section, class.title)).add(isRow, 1)
+			f.titles[class.title] = f.titles[class.title] || isRow
 			f.hasTotals = f.hasTotals || isRow && class.isTotal
 		}
 		for _, r := range t.rows {
 			f.maxGap = max(f.maxGap, r.gap())
 		}
-		varying += bit(slices.ContainsFunc(linesAround(t.rows), func(l *line) bool { return !t.isUsed[l] && documents[l.key] == 1 }))
+		varying += bit(slices.ContainsFunc(linesAround(t.rows), func(l *line) bool {
+			return !t.isUsed[l] && documents[l.key] == 1
+		}))
 	}
 	f.skipsLines = varying > 1
 	f.learnSelection(tables)
@@ -148,22 +152,26 @@ func (f *rowFinder) learnSelection(tables []*tableSample) {
 	}
 }
 
-// isLike reports whether two lines are data of one table, with the same kinds of cells.
+// isLike reports whether the line a is in the table of the row b, and has the same kinds of cells.
 func (f *rowFinder) isLike(a, b *line, classes []lineClass) bool {
-	if f.fixed[a.key] || classes[a.index].title != classes[b.index].title {
+	if f.fixed[a.key] || !f.titles[classes[a.index].title] {
 		return false
 	}
 	return slices.EqualFunc(a.cells, b.cells, func(x, y *cell) bool {
-		return x.Table > 0 && x.Table == y.Table && x.RowKind == y.RowKind && x.overlap(y.span) > 0 && x.first().kind == y.first().kind
+		return x.Table > 0 && x.Table == y.Table && x.RowKind == y.RowKind && x.overlap(y.span) > 0 &&
+			x.first().kind == y.first().kind
 	})
 }
 
-// confirmsSelection reports whether a cell of l has decided in several examples that a line is a row, or is none.
+// confirmsSelection reports whether a cell of l has had this verdict in several examples, and none the opposite.
 func (f *rowFinder) confirmsSelection(l *line, isRow bool) bool {
-	return slices.ContainsFunc(l.cells, func(c *cell) bool {
-		votes := f.byCell[c.index][contentOf(c)]
-		return votes != nil && votes.votes[isRow] >= minSupport
-	})
+	hasVotes := func(verdict bool, least float64) bool {
+		return slices.ContainsFunc(l.cells, func(c *cell) bool {
+			votes := f.byCell[c.index][contentOf(c)]
+			return votes != nil && votes.votes[verdict] >= least
+		})
+	}
+	return hasVotes(isRow, minSupport) && !hasVotes(!isRow, minConfirmed)
 }
 
 // gap returns the distance to the row in the line above, or 0 if that line is no row.
@@ -179,7 +187,8 @@ func (f *rowFinder) classify(p *page, sketches []sketch) []lineClass {
 	var section, title hash
 	for i, l := range p.lines {
 		hasAmount := slices.ContainsFunc(l.tokens[len(l.cells[0].tokens):], (*token).isAmount)
-		classes[i] = lineClass{sketches[i], l.key.with(bit(hasAmount)), section, title, l.cells[0].RowKind == structure.RowTotal}
+		isTotal := l.cells[0].RowKind == structure.RowTotal
+		classes[i] = lineClass{sketches[i], l.key.with(bit(hasAmount)), section, title, isTotal}
 		if f.fixed[l.key] {
 			if section = l.key; !f.repeated[l.key] {
 				title = l.key
@@ -192,7 +201,8 @@ func (f *rowFinder) classify(p *page, sketches []sketch) []lineClass {
 // isRow classifies a line, and reports whether the examples leave no doubt.
 func (f *rowFinder) isRow(l *line, class lineClass) (isRow, isCertain bool) {
 	const maxDistance, margin = 0.75, 0.75
-	if votes := f.byText[class.text.mix(class.section, class.title)]; votes != nil && len(votes.keys) == 1 && l.head != 0 {
+	votes := f.byText[class.text.mix(class.section, class.title)]
+	if votes != nil && len(votes.keys) == 1 && l.head != 0 {
 		return votes.keys[0], true
 	}
 	if votes := f.byClass[class]; votes != nil {
@@ -264,7 +274,8 @@ func (f *rowFinder) findUnexplained(rows []*row, used map[*cell]bool) *line {
 		}
 	}
 	for _, l := range linesAround(rows) {
-		if f.outside[l.key] || slices.ContainsFunc(l.cells, isUsed) || l.cells[0].RowKind == structure.RowHeader && l.index < rows[0].main.index {
+		isHeader := l.cells[0].RowKind == structure.RowHeader && l.index < rows[0].main.index
+		if f.outside[l.key] || slices.ContainsFunc(l.cells, isUsed) || isHeader {
 			continue
 		}
 		inColumns := count(l.cells, func(c *cell) bool { return used[c.above] || used[c.below] })

@@ -258,7 +258,8 @@ func (s *source) transcribeCell(page int, words []layout.Token, at gridPosition)
 		if span[0] > 0 && text[span[0]-1] != ' ' {
 			flags |= flagAttached
 		}
-		if conf := min(words[first].Conf, words[last].Conf); conf < 1 && layout.SourceAt(s.pages[page], box) == doc.FromOCR {
+		conf := min(words[first].Conf, words[last].Conf)
+		if conf < 1 && layout.SourceAt(s.pages[page], box) == doc.FromOCR {
 			if flags |= flagScanned; conf < minOCRConfidence {
 				flags |= flagIllegible
 			}

@@ -1,0 +1,240 @@
+package induction
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// alignment holds the cues of a value's places in the neighbours, and the tokens to which they lead.
+type alignment struct {
+	spec    doc.FieldSpec
+	samples []*sample
+	weights []float64  // by cue
+	here    []*token   // by cue
+	there   [][]*token // by sample and cue
+}
+
+// align weighs each cue by the samples in which it leads to the value, and against those in which it leads elsewhere.
+func align(p *page, spec doc.FieldSpec, samples []*sample) *alignment {
+	var cues tally[cue]
+	relevance := relevanceOf(p, samples)
+	for i, s := range samples {
+		for _, c := range s.cues {
+			cues.add(c, relevance[i])
+		}
+	}
+	a := &alignment{spec: spec, samples: samples, here: p.cues().follow(cues.keys)}
+	for _, s := range samples {
+		a.there = append(a.there, s.page.cues().follow(cues.keys))
+	}
+	for k, c := range cues.keys {
+		misses := 0.0
+		for i, s := range samples {
+			if t := a.there[i][k]; t != nil && !s.isUnexplained() && s.placeAt(t) == nil && !(s.isAbsent() && isBlank(t)) {
+				misses += relevance[i]
+			}
+		}
+		a.weights = append(a.weights, cues.votes[c]*cues.votes[c]*math.Exp2(-2*misses))
+	}
+	return a
+}
+
+// relevanceOf returns a weight of up to 1 for each sample, so that the document's own variant of a form prevails.
+func relevanceOf(p *page, samples []*sample) (weights []float64) {
+	for _, s := range samples {
+		weights = append(weights, max(minSimilarity, p.fingerprint.similarity(s.Fingerprint)))
+	}
+	best := slices.Max(weights)
+	for i := range weights {
+		weights[i] = math.Pow(weights[i]/best, 3)
+	}
+	return weights
+}
+
+// isLikeVariant reports whether start has most of the cues that its counterpart has in two samples.
+func (a *alignment) isLikeVariant(start *token) bool {
+	const minShare = 0.7
+	n := 0
+	for i, s := range a.samples {
+		t, shared := a.score(a.there[i], start).best()
+		n += bit(s.placeAt(t) != nil && shared >= minShare*a.score(a.there[i], nil).votes[t])
+	}
+	return n >= minConfirmed
+}
+
+// isLabelled reports whether start directly follows a label that is printed once, and that the value follows in at
+// least two samples and nothing else in any. Such a value may move about the page.
+func (a *alignment) isLabelled(start *token) bool {
+	p, label := start.line().text, labelOf(start)
+	cues := p.cues().labelCues(start)
+	if len(label) == 0 || count(p.tokens[last(label).index:start.index], (*token).isText) > 1 ||
+		numbersBeside(start.cell, 1) > 0 || !slices.Equal(p.cues().follow(cues), []*token{start, start}) {
+		return false
+	}
+	n := 0
+	for _, s := range a.samples {
+		if t := s.page.cues().follow(cues)[0]; s.placeAt(t) != nil {
+			n++
+		} else if t != nil && !s.isUnexplained() {
+			return false
+		}
+	}
+	return n >= minConfirmed
+}
+
+// isNamed reports whether the label of t is the name of the field.
+func isNamed(spec doc.FieldSpec, t *token) bool {
+	label := value.Squash(textOf(labelOf(t)))
+	return label != "" && (label == value.Squash(spec.Name) || label == value.Squash(spec.Title))
+}
+
+// score adds up the weights of the cues by their targets. If via is set, only the cues that lead to that token of the
+// document count.
+func (a *alignment) score(targets []*token, via *token) *tally[*token] {
+	scores := new(tally[*token])
+	for k, t := range targets {
+		if t != nil && (via == nil || a.here[k] == via) {
+			scores.add(t, a.weights[k])
+		}
+	}
+	return scores
+}
+
+// usualScore returns a score that the value's place reaches in two thirds of the samples.
+func (a *alignment) usualScore() float64 {
+	var all []float64
+	for i, s := range a.samples {
+		scores, best := a.score(a.there[i], nil), 0.0
+		for _, p := range s.places {
+			best = max(best, scores.votes[p.start()])
+		}
+		if s.isPrinted() {
+			all = append(all, best)
+		}
+	}
+	slices.Sort(all)
+	return all[len(all)/3]
+}
+
+// readAt reads the value at start in the way of the corresponding places of the samples.
+func (a *alignment) readAt(start *token, score float64) (out finding) {
+	var places []*place
+	var against, blank, unexplained []*sample
+	counterparts := map[*sample]*token{}
+	for i, s := range a.samples {
+		t, weight := a.score(a.there[i], start).best()
+		if s.placeAt(t) == nil || weight < rivalFrom*score {
+			if same := findEquivalent(start, s.page); same != nil && s.placeAt(same) == nil {
+				t, weight = same, score
+			}
+		}
+		switch counterparts[s] = t; {
+		case t == nil || weight < rivalFrom*score:
+		case s.placeAt(t) != nil:
+			places = append(places, s.placeAt(t))
+		case s.isUnexplained():
+			unexplained = append(unexplained, s)
+		case s.isAbsent() && blankText(t) == blankText(start):
+			blank = append(blank, s)
+		case s.isAbsent() && (t.kind != start.kind || isBlank(t) || start.line().text.phrases[t.cell.key] && t.isWord()):
+		case weight >= unusualBelow*score:
+			against = append(against, s)
+		}
+	}
+	isSameText := func(p *place) bool { return blankText(p.start()) == blankText(start) }
+	if len(blank) > 1 && !slices.ContainsFunc(places, isSameText) {
+		return readUnprinted(a.spec, a.samples)
+	} else if len(places) == 0 {
+		return finding{result: result{reason: ReasonNotFound}}
+	}
+	reader := newPlaceReader(a.spec, places)
+	for _, p := range reader.places {
+		out.supporters = append(out.supporters, p.sample)
+	}
+	if options, ok := reader.valueReader.(*optionReader); ok { // a reviewer cites no passage
+		for _, s := range unexplained {
+			if found := options.extents.read(counterparts[s], nil, options.isKnown); len(found.tokens) > 0 {
+				options.learn(found.tokens, s)
+				out.supporters = append(out.supporters, s)
+			}
+		}
+		unexplained = nil
+	}
+	out.result = reader.readChecked(start, nil)
+	out.doubtIf(reader.mode == asText && !out.isKnown && isFixedText(start, places), ReasonNotFound)
+	out.doubtIf(len(blank) > 0 && !slices.ContainsFunc(places, isSameText), ReasonContradicted)
+	for _, s := range unexplained { // the teacher has made something else of this very text
+		isRepeated := blankText(counterparts[s]) == blankText(start) && !slices.ContainsFunc(places, isSameText)
+		out.doubtIf(isRepeated, ReasonContradicted)
+	}
+	// A sample that lacks both the label and the value supports the label too.
+	isOptional := len(places) == minConfirmed && slices.ContainsFunc(a.samples, (*sample).isAbsent) && a.isLabelled(start)
+	out.requireSupport(append(against, blank...), len(unexplained)+len(places)-len(reader.places)-bit(isOptional))
+	return out
+}
+
+// findEquivalent returns the token of other that has many of the cues of t, and the same label and heading, or nil. The
+// weighted cues cannot show that an example contradicts a place, because that very contradiction weakens them.
+func findEquivalent(t *token, other *page) *token {
+	var votes tally[*token]
+	cues := t.line().text.cues().cuesOf(t)
+	for _, target := range other.cues().follow(cues) {
+		votes.add(target, float64(bit(target != nil)))
+	}
+	best, n := votes.best()
+	if best == nil || n < rivalFrom*float64(len(cues)) || keyOf(labelOf(best)) != keyOf(labelOf(t)) ||
+		t.isNumber() && best.cell.Heading != t.cell.Heading {
+		return nil
+	}
+	return best
+}
+
+// keepCode discards the cues that lead to another line, if the value's label has the same code in all samples and the
+// document has a line with that code.
+func (a *alignment) keepCode() {
+	var places []*place
+	for _, s := range a.samples {
+		places = append(places, s.places...)
+	}
+	frames := collectFrames(places)
+	hasCode := func(t *token) bool { return t != nil && t.kind == places[0].start().kind && codeOf(t) == frames.code() }
+	if frames.code() == 0 || !slices.ContainsFunc(a.here, hasCode) {
+		return
+	}
+	for k, t := range a.here {
+		if t != nil && !hasCode(t) {
+			a.weights[k] = 0
+		}
+	}
+}
+
+// blankText returns the text from t onwards, by which a zero, a dash or an unticked group is recognised as no value.
+func blankText(t *token) string {
+	if t.isTick() {
+		return textOf(groupOf(t, rowOfBoxes)) + textOf(groupOf(t, columnOfBoxes))
+	}
+	return textOf(t.rest())
+}
+
+func isBlank(t *token) bool {
+	return t.isTick() || isPlaceholder(blankText(t))
+}
+
+func isPlaceholder(text string) bool {
+	return slices.Contains(placeholders, strings.Trim(value.Squash(text), "0"))
+}
+
+// isZero reports whether a value is zero or empty.
+func isZero(v string) bool { return strings.Trim(v, "0.") == "" }
+
+// isFixedText reports whether the cell of t is printed beside the value in all examples. It is then a label that has
+// moved into the place of a missing value.
+func isFixedText(t *token, places []*place) bool {
+	return t == t.cell.first() && t.isWord() && !slices.ContainsFunc(places, func(p *place) bool {
+		return !p.sample.page.phrases[t.cell.key] || p.start().cell.key == t.cell.key
+	})
+}

@@ -1,3 +1,0 @@
-package induction
-
-var debugf = func(string, ...any) {}

@@ -1,0 +1,143 @@
+package induction
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// textReader reads a text as the examples' places suggest.
+type textReader struct {
+	spec       doc.FieldSpec
+	extents    extentChoice
+	conversion conversion
+	// isRegular means that the conversion explains nearly all examples.
+	isRegular bool
+	values    tally[string]
+	hasLines  bool                    // an example has several lines
+	known     tallies[string, string] // the values of the examples, by spellingOf
+}
+
+func newTextReader(spec doc.FieldSpec, places []*place) *textReader {
+	r := &textReader{spec: spec, extents: chooseExtents(places), known: tallies[string, string]{}}
+	var listed, fitting tally[conversion]
+	var merged conversion
+	for _, p := range places {
+		r.known.of(spellingOf(p.tokens)).add(p.value, 1)
+		r.hasLines = r.hasLines || p.start().line() != last(p.tokens).line()
+		r.values.add(p.value, 1)
+		listed.add(p.conversion, 1)
+		merged = merged.merge(p.conversion)
+	}
+	listed.add(merged, 0)
+	for _, c := range listed.keys {
+		fitting.add(c, float64(count(places, func(p *place) bool {
+			return p.isConverted && (p.conversion == c || c.apply(spec.Type, p.tokens) == p.value)
+		})))
+	}
+	best, fits := fitting.best()
+	r.conversion, r.isRegular = best, fits >= 0.85*float64(len(places))
+	return r
+}
+
+// spellingOf returns the text by which a value is recognised. OCR is unreliable about the spaces and signs in a name.
+func spellingOf(tokens []*token) string {
+	text := textOf(withLeadingSigns(tokens))
+	if tokens[0].isScanned() && !value.HasDigit(text) {
+		return value.Squash(text)
+	}
+	return text
+}
+
+func (r *textReader) isKnown(tokens []*token) bool { return r.known[spellingOf(tokens)] != nil }
+
+func (r *textReader) read(start *token, in *row) (out result) {
+	if out = r.extents.read(start, in, r.isKnown); len(out.tokens) == 0 || !out.tokens[0].isText() {
+		return result{reason: ReasonNotFound}
+	}
+	out.value = r.conversion.apply(r.spec.Type, out.tokens)
+	if known := r.known[spellingOf(out.tokens)]; known != nil {
+		if usual, ok := known.consensus(); ok && (usual == out.value || known.total > 1) {
+			out.value, out.isKnown = usual, true
+			return out
+		}
+		out.doubtIf(2*known.votes[out.value] <= known.total, ReasonNotation)
+	}
+	isFirstWrap := !r.hasLines && in == nil && start.line() != last(out.tokens).line()
+	mayBeList := r.spec.Repeated && r.conversion.separator == 0 && strings.ContainsAny(out.value, ",;/|")
+	out.doubtIf(!r.isRegular || isFirstWrap || mayBeList || out.value == "", ReasonNotation)
+	out.doubtIf(slices.ContainsFunc(r.values.keys, func(known string) bool {
+		return r.values.votes[known] > 1 && strings.HasPrefix(known, out.value+" ") // the text may be cut short
+	}), ReasonAmbiguous)
+	out.doubtIf(start.isScanned() && r.resemblesKnown(out.value), ReasonIllegible)
+	return out
+}
+
+// resemblesKnown reports whether text may be a misreading of a value in the examples.
+func (r *textReader) resemblesKnown(text string) bool {
+	const minLetters = 8
+	text = value.Squash(text)
+	limit := 1 + len(text)/8
+	for known := range r.known {
+		if value.HasLetters(known, minLetters) && value.Distance(text, value.Squash(known), limit) <= limit {
+			return true
+		}
+	}
+	return false
+}
+
+// extentChoice holds the extents that fit the examples, with the number of places that each reproduces.
+type extentChoice struct {
+	ranked []extent
+	fits   map[extent]float64
+	places float64
+}
+
+func chooseExtents(places []*place) extentChoice {
+	const maxExtents = 16
+	var listed, fitting tally[extent]
+	for _, p := range places {
+		for _, e := range p.extents {
+			listed.add(e, 1)
+		}
+	}
+	for _, e := range listed.top(maxExtents) {
+		fitting.add(e, float64(count(places, func(p *place) bool {
+			return slices.Contains(p.extents, e) || slices.Equal(e.tokens(p.start(), p.row), p.tokens)
+		})))
+	}
+	return extentChoice{fitting.top(maxExtents), fitting.votes, float64(len(places))}
+}
+
+// read returns the tokens on which the best extents agree. If they differ or do not fit all examples, a text that the
+// examples have decides, unless it is the shorter reading.
+func (c extentChoice) read(start *token, in *row, isKnown func([]*token) bool) (out result) {
+	var most float64
+	var known []*token
+	longest := 0 // of the best extents
+	for _, e := range c.ranked {
+		if c.fits[e] < most && most == c.places {
+			break
+		}
+		tokens := e.tokens(start, in)
+		switch {
+		case len(tokens) == 0:
+			continue
+		case out.tokens == nil:
+			out.tokens, most = tokens, c.fits[e]
+		case c.fits[e] == most:
+			out.doubtIf(!slices.Equal(tokens, out.tokens), ReasonAmbiguous)
+		}
+		longest = max(longest, len(tokens)*bit(c.fits[e] == most))
+		if len(tokens) > len(known) && isKnown(tokens) {
+			known = tokens
+		}
+	}
+	if known != nil && len(known) >= longest {
+		return result{tokens: known}
+	}
+	out.doubtIf(most < 0.85*c.places || known != nil && len(known) < len(out.tokens) && most < c.places, ReasonAmbiguous)
+	return out
+}
