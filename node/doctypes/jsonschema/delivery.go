@@ -11,7 +11,7 @@ import (
 // AdHocName is the name of the type that a schema has if it is sent with a file instead of being imported.
 const AdHocName = "schema"
 
-// Limits on doc.Record.DataProblems and DataDoubts, so that both fit into a webhook message.
+// Limits on doc.Record.DataProblems, DataDoubts and DataUnchecked, so that they fit into a webhook message.
 const (
 	maxDataFindings = 10
 	maxMessageBytes = 400
@@ -20,12 +20,13 @@ const (
 // codeMore is the code of the last entry in a list of problems or doubts that was shortened.
 const codeMore = "more"
 
-// WithData returns r with Data, its current values in the shape of its type's JSON Schema, and with the verdict on them.
-// It returns r unchanged if r has no result, or if its type is not in all or has no schema. If acceptedOnly is set,
-// unverified values count as absent, and so does a table that may lack rows. The doubts still concern all values.
+// WithData returns r with the verdict on its current values and, if its type has a JSON Schema, with those values as Data.
+// It returns r unchanged if r has no result, only contains other documents, or has a type that is not in all.
+// If acceptedOnly is set, unverified values count as absent, and so does a table that may lack rows.
+// The doubts still concern all values.
 func WithData(all []doc.Type, r doc.Record, acceptedOnly bool) doc.Record {
-	i := slices.IndexFunc(all, func(t doc.Type) bool { return r.Result != nil && t.Name == r.Result.Type && len(t.Schema) > 0 })
-	if i < 0 || len(r.Children) > 0 && r.Result.Split != nil {
+	i := slices.IndexFunc(all, func(t doc.Type) bool { return r.Result != nil && t.Name == r.Result.Type })
+	if i < 0 || len(r.Children) > 0 && (r.Result.Split != nil || len(r.Result.Fields) == 0) {
 		return r
 	}
 	e, err := judge(all[i], r, acceptedOnly)
@@ -33,6 +34,7 @@ func WithData(all []doc.Type, r doc.Record, acceptedOnly bool) doc.Record {
 		e = doc.Extraction{Problems: []doc.ExtractionProblem{{Code: doc.ProblemInvalid, Message: err.Error()}}}
 	}
 	r.Data, r.DataProblems, r.DataDoubts, r.DataStatuses = e.Data, limitFindings(e.Problems), limitFindings(e.Doubts), nil
+	r.DataUnchecked = limitFindings(e.Unchecked)
 	if len(e.Values) > 0 {
 		r.DataStatuses = make(map[string]doc.ValueStatus, len(e.Values))
 	}
@@ -71,3 +73,6 @@ func Extraction(t doc.Type, r doc.Result, detected string, hasModel bool) (doc.E
 
 // FailsStrict reports whether e is incomplete or has a doubt.
 func FailsStrict(e doc.Extraction) bool { return !e.Complete || len(e.Doubts) > 0 }
+
+// FailsUnchecked reports whether e is incomplete, has a doubt, or has a value that cannot be checked.
+func FailsUnchecked(e doc.Extraction) bool { return FailsStrict(e) || len(e.Unchecked) > 0 }

@@ -3,6 +3,7 @@ package jsonschema
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -13,8 +14,15 @@ import (
 // This file describes the doubts about values. Package accept decides their statuses.
 
 // maxListedValues is the number of doubtful values of one table, list or structured value that get a doubt each. More are
-// reported together, by status, and each message names as many of them.
+// reported together, by status.
 const maxListedValues = 10
+
+// maxExamples is the number of pointers, and of reasons, in the message about values that are reported together.
+const maxExamples = 3
+
+// minErasedConfidence is the confidence from which a value of the rules contradicts a model's null. A value beside its own
+// label reaches it, whereas the rest of a sentence that mentions the label does not.
+const minErasedConfidence = 0.9
 
 // statusPhrases completes "the value is".
 var statusPhrases = map[doc.ValueStatus]string{
@@ -60,13 +68,28 @@ func groupDoubts(spec doc.FieldSpec, pointers []string, values map[string]Value)
 		if len(own) > 1 {
 			subject = fmt.Sprintf("%d values are", len(own))
 		}
-		message := fmt.Sprintf("%s %s: %s", subject, statusPhrases[status], strings.Join(own[:min(len(own), maxListedValues)], ", "))
-		if len(own) > maxListedValues {
-			message += fmt.Sprintf(" and %d more", len(own)-maxListedValues)
+		examples := strings.Join(own[:min(len(own), maxExamples)], ", ")
+		if len(own) > maxExamples {
+			examples += fmt.Sprintf(" and %d more", len(own)-maxExamples)
+		}
+		message := fmt.Sprintf("%s %s: %s", subject, statusPhrases[status], examples)
+		if reasons := commonObjections(own, values); reasons != "" {
+			message = fmt.Sprintf("%s %s: %s See %s", subject, statusPhrases[status], reasons, examples)
 		}
 		out = append(out, doc.ExtractionProblem{Code: string(status), Pointer: spec.Pointer, Message: message})
 	}
 	return out
+}
+
+// commonObjections returns the most frequent objections to the values that pointers name.
+func commonObjections(pointers []string, values map[string]Value) string {
+	counts := map[string]int{}
+	for _, pointer := range pointers {
+		counts[values[pointer].objection]++
+	}
+	delete(counts, "")
+	byCount := func(a, b string) int { return cmp.Or(counts[b]-counts[a], cmp.Compare(a, b)) }
+	return strings.Join(slices.SortedFunc(maps.Keys(counts), byCount)[:min(len(counts), maxExamples)], " ")
 }
 
 // fieldDoubts returns the doubts that no single value in the data shows: those about a table or a structured value
@@ -104,8 +127,11 @@ func repeatsChecksOfCells(table doc.Field) bool {
 
 // isErased reports whether a model emptied f although another reader had found a value that was more than a guess.
 func isErased(f doc.Field) bool {
-	return f.Value == "" && !f.Accepted && len(f.Alternatives) > 0 && f.Alternatives[0].Value != "" &&
-		accept.Has(f, accept.ModelFindsNone) && !accept.Has(f, accept.GuessedLabel)
+	if f.Value != "" || f.Accepted || len(f.Alternatives) == 0 || f.Alternatives[0].Value == "" {
+		return false
+	}
+	isGuess := accept.Has(f, accept.GuessedLabel) || max(f.Alternatives[0].Confidence, f.Before) < minErasedConfidence
+	return accept.Has(f, accept.ModelFindsNone) && !isGuess
 }
 
 // describeObjections returns the sentences of the checks that f fails, or else of the other evidence against it.
@@ -135,13 +161,14 @@ func describeValue(f, part doc.Field, in scope) Value {
 		Confidence: part.Confidence, Accepted: part.Accepted || f.Accepted,
 	}
 	part.Source = cmp.Or(part.Source, f.Source)
-	v.Status = accept.StatusOf(part)
+	v.Status, v.Unchecked = accept.StatusOf(part), accept.IsUnchecked(part)
 	if v.Status == doc.ValueDisputed {
 		v.objection = describeObjections(part)
 	}
-	if f.Accepted && (v.Status != doc.ValueDisputed || f.Passed) { // the parts are not decided one by one
-		v.Status = accept.StatusOf(f)
+	if f.Accepted && (v.Status != doc.ValueDisputed && !v.Unchecked || f.Passed) { // the parts are not decided one by one
+		v.Status, v.Unchecked = accept.StatusOf(f), false
 	}
+	v.Accepted = v.Accepted && !v.Unchecked
 	if in.table != nil {
 		v.Field = in.table.Name
 	}

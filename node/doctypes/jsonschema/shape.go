@@ -23,7 +23,8 @@ type Shaped struct {
 	// row of a table has * in place of the row's index.
 	NotFound []string `json:"not_found,omitempty"`
 
-	pointers []string // of Values, in the order of Data
+	pointers  []string // of Values, in the order of Data
+	unchecked []doc.ExtractionProblem
 }
 
 // Value describes where a value comes from, and whether it is accepted.
@@ -36,6 +37,7 @@ type Value struct {
 	Confidence float64         `json:"confidence"`
 	Accepted   bool            `json:"accepted"`
 	Status     doc.ValueStatus `json:"status"`
+	Unchecked  bool            `json:"unchecked,omitempty"`
 
 	objection string // why the value is disputed
 }
@@ -48,6 +50,9 @@ type Value struct {
 func Shape(t doc.Type, r doc.Result) (Shaped, error) {
 	if len(t.Schema) == 0 {
 		return Shaped{}, doc.Errorf(doc.Invalid, "document type %s has no JSON Schema: import the type from a schema", t.Name)
+	}
+	if len(t.Fields) == 0 { // a type that has only open keys
+		return Shaped{}, nil
 	}
 	c, err := compile(t.Schema)
 	if err != nil {
@@ -65,6 +70,7 @@ func Shape(t doc.Type, r doc.Result) (Shaped, error) {
 	}
 	out := Shaped{Data: encode(data), Values: s.values, Problems: append(s.problems, problems...), Assumptions: s.assumptions}
 	walkScalars(data, "", func(pointer string, _ any) { out.pointers = append(out.pointers, pointer) })
+	out.unchecked = listUnchecked(data, s.values)
 	out.NotFound = slices.DeleteFunc(s.notFound, func(pointer string) bool {
 		return slices.ContainsFunc(out.Problems, func(p Problem) bool { return p.Missing && strings.HasPrefix(pointer+"/", p.Pointer+"/") })
 	})

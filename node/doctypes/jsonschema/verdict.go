@@ -10,14 +10,19 @@ import (
 )
 
 // judge returns the result of r in the shape of the schema of t, with everything that makes it incomplete or doubtful.
-// It is the only source of that verdict, for stored documents and for files that are sent with a schema.
+// It is the only source of that verdict, for every type and output. A type that is defined by its fields gets a derived
+// schema and no data, because each output already has its fields.
 func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) {
 	result, holds := *r.Result, r.OpenHolds()
 	out := doc.Extraction{Values: map[string]doc.ExtractedValue{}, Pages: result.Pages, Usage: result.Usage}
-	if ListsDocuments(t) {
+	hasSchema := len(t.Schema) > 0
+	if !hasSchema {
+		t = withDerivedSchema(t)
+	}
+	if hasSchema && ListsDocuments(t) {
 		holds = slices.DeleteFunc(holds, concernsSeveralDocuments)
 	}
-	if page := secondDocumentPage(holds); page > 0 {
+	if page := secondDocumentPage(holds); hasSchema && page > 0 {
 		result, out.Problems = withoutPagesFrom(result, page), []doc.ExtractionProblem{mixedProblem(page)}
 		holds = slices.DeleteFunc(holds, func(h doc.ReviewHold) bool { return h.Code == doc.HoldPossibleSplit && h.Page >= page })
 	}
@@ -31,7 +36,8 @@ func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 	if !r.IsApproved() {
 		out.Doubts = append(out.Doubts, fieldDoubts(t, result.Fields)...)
 	}
-	out.Doubts = append(out.Doubts, valueDoubts(t, shaped)...)
+	out.Doubts = slices.Concat(out.Doubts, waivedGaps(t, r, shaped), valueDoubts(t, shaped))
+	out.Unchecked = shaped.unchecked
 	if acceptedOnly {
 		kept := result.WithoutUnverified()
 		kept.Empty = nil // a model's word alone
@@ -41,8 +47,31 @@ func judge(t doc.Type, r doc.Record, acceptedOnly bool) (doc.Extraction, error) 
 		shaped.Problems = append(shaped.Problems, withheldLists(t, result, kept)...)
 	}
 	reportShape(&out, shaped)
+	if !hasSchema {
+		out.Data = nil
+	}
 	out.Complete = len(out.Problems) == 0
 	return out, nil
+}
+
+// waivedGaps returns a doubt for each missing value that would have stopped r, if r was delivered without its review.
+// It leaves out the values that the schema requires, because shaped has a problem for each of them.
+func waivedGaps(t doc.Type, r doc.Record, shaped Shaped) (out []doc.ExtractionProblem) {
+	if r.State != doc.StateDone || r.Result.Route != doc.RouteReview || r.IsApproved() {
+		return nil
+	}
+	for _, reason := range r.ExtractionReasons(t) {
+		spec, _ := t.Field(reason.Field)
+		isSameGap := func(p Problem) bool {
+			return p.Missing && (reason.Field == "" || strings.HasPrefix(spec.Pointer+"/", p.Pointer+"/"))
+		}
+		if reason.Code == doc.ReasonMissingField && !slices.ContainsFunc(shaped.Problems, isSameGap) {
+			out = append(out, doc.ExtractionProblem{
+				Code: string(doc.HoldMissingField), Pointer: spec.Pointer, Message: "no value was found",
+			})
+		}
+	}
+	return out
 }
 
 // reportShape adds the data, its values and its violations of the schema to out.
@@ -50,7 +79,8 @@ func reportShape(out *doc.Extraction, shaped Shaped) {
 	out.Data, out.NotFound = shaped.Data, shaped.NotFound
 	for pointer, v := range shaped.Values {
 		out.Values[pointer] = doc.ExtractedValue{
-			Page: v.Page, Box: v.Box, Evidence: v.Evidence, Source: v.Source, Confidence: v.Confidence, Accepted: v.Accepted, Status: v.Status,
+			Page: v.Page, Box: v.Box, Evidence: v.Evidence, Source: v.Source, Confidence: v.Confidence,
+			Accepted: v.Accepted, Status: v.Status, Unchecked: v.Unchecked,
 		}
 	}
 	for _, p := range shaped.Problems {
@@ -93,8 +123,7 @@ func concernsSeveralDocuments(h doc.ReviewHold) bool {
 	return h.Code == doc.HoldPossibleSplit || h.Warning == doc.WarnSeveralReceipts
 }
 
-// reportHolds adds each of the open holds to the problems or the doubts of out, unless the hold is routine or only
-// concerns a change of wording in a layout.
+// reportHolds adds each of the open holds to the problems or the doubts of out, unless the hold is routine.
 func reportHolds(out *doc.Extraction, t doc.Type, holds []doc.ReviewHold, warnings []doc.Warning) {
 	for _, h := range holds {
 		finding := doc.ExtractionProblem{Code: string(h.Code), Message: describeHold(h, warnings)}
@@ -102,7 +131,7 @@ func reportHolds(out *doc.Extraction, t doc.Type, holds []doc.ReviewHold, warnin
 			finding.Pointer = spec.Pointer
 		}
 		switch {
-		case slices.Contains(routineHolds, h.Code) || h.Code.IsDeferrable():
+		case slices.Contains(routineHolds, h.Code):
 		case h.Warning == doc.WarnSeveralReceipts:
 			finding.Code = doc.ProblemMixed
 			out.Problems = append(out.Problems, finding)
@@ -128,10 +157,14 @@ func describeHold(h doc.ReviewHold, warnings []doc.Warning) string {
 			return "no heading shows clearly that this is an invoice"
 		}
 	}
-	if h.Warning != "" || h.Quote == "" {
-		return h.Text
+	text := h.Text
+	if h.Warning == "" && h.Quote != "" {
+		text += fmt.Sprintf(" The page shows %q.", strings.TrimSpace(h.Quote))
 	}
-	return fmt.Sprintf("%s The page shows %q.", h.Text, strings.TrimSpace(h.Quote))
+	if h.Warning == "" && h.Former != "" {
+		text += fmt.Sprintf(" Earlier documents show %q.", strings.TrimSpace(h.Former))
+	}
+	return text
 }
 
 // reportNotes adds the warnings of r that raise no hold to out. The failure of a model is a problem until a reviewer

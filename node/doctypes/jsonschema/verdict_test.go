@@ -7,11 +7,18 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 )
 
 const ledgerSchema = `{"properties":{"deposit":{"type":"number"},"note":{"type":"string"},
 	"rows":{"items":{"properties":{"debit":{"type":"number"}}}}}}`
+
+// ledgerFields defines the type of ledgerSchema by its fields.
+var ledgerFields = []doc.FieldSpec{
+	{Name: "deposit", Type: doc.Number}, {Name: "note", Type: doc.Text},
+	{Name: "rows", Type: doc.Table, Columns: []doc.FieldSpec{{Name: "debit", Type: doc.Number}}},
+}
 
 // fromModel returns a value of a model that is printed on the given page, or on none if page is 0.
 func fromModel(name, value string, page int) doc.Field {
@@ -42,10 +49,11 @@ func listFindings(findings []doc.ExtractionProblem) string {
 func TestVerdictIsTheSameForFilesAndStoredDocuments(t *testing.T) {
 	t.Parallel()
 	typ, deposit := mustConvert(t, ledgerSchema), fromModel("deposit", "5", 1)
-	failing, erased := ledgerRows(1), doc.Field{Name: "deposit", Type: doc.Number, Source: doc.FromText, Alternatives: []doc.Alternative{{Value: "5"}}}
+	failing, erased := ledgerRows(1), doc.Field{Name: "deposit", Type: doc.Number, Source: doc.FromText, Alternatives: []doc.Alternative{{Value: "5", Confidence: 0.95}}}
 	accept.Check(&failing, accept.Sum, false)
 	accept.Record(&erased, accept.ModelFindsNone)
-	erasedGuess := erased
+	erasedGuess, erasedWeak := erased, erased
+	erasedWeak.Alternatives = []doc.Alternative{{Value: "5", Confidence: 0.73}}
 	accept.Record(&erasedGuess, accept.GuessedLabel)
 	for name, c := range map[string]struct {
 		fields           []doc.Field
@@ -55,7 +63,9 @@ func TestVerdictIsTheSameForFilesAndStoredDocuments(t *testing.T) {
 		data             string
 	}{
 		"printed values":    {fields: []doc.Field{deposit, ledgerRows(1, 2)}},
-		"routine holds":     {holds: []doc.ReviewHold{{Code: doc.HoldReviewAll}, {Code: doc.HoldNewText}, {Code: doc.HoldModelSample}}},
+		"routine holds":     {holds: []doc.ReviewHold{{Code: doc.HoldReviewAll}, {Code: doc.HoldModelSample}}},
+		"new text":          {holds: []doc.ReviewHold{{Code: doc.HoldNewText}}, doubts: "new_text"},
+		"a weak reading":    {fields: []doc.Field{erasedWeak}},
 		"an invented value": {fields: []doc.Field{fromModel("deposit", "5", 0), ledgerRows(1, 0)}, doubts: "not_on_page/deposit not_on_page/rows/1/debit"},
 		"many cells":        {fields: []doc.Field{ledgerRows(make([]int, 500)...)}, doubts: "not_on_page/rows"},
 		"a failed check":    {fields: []doc.Field{failing}, doubts: "failed_check/rows"},
@@ -82,6 +92,11 @@ func TestVerdictIsTheSameForFilesAndStoredDocuments(t *testing.T) {
 		stored := WithData([]doc.Type{typ}, r, false)
 		if !reflect.DeepEqual(stored.DataProblems, got.Problems) || !reflect.DeepEqual(stored.DataDoubts, got.Doubts) {
 			t.Errorf("%s, stored: problems %+v, doubts %+v", name, stored.DataProblems, stored.DataDoubts)
+		}
+		byFields := WithData([]doc.Type{{Name: typ.Name, Fields: ledgerFields}}, r, false)
+		want := stored
+		if want.Data = nil; c.problems != doc.ProblemMixed && !reflect.DeepEqual(byFields, want) {
+			t.Errorf("%s, defined by fields: got %+v, want %+v", name, byFields, want)
 		}
 		for pointer, v := range got.Values {
 			if v.Status == "" || stored.DataStatuses[pointer] != v.Status || (v.Evidence == "") != (v.Box == nil) {
@@ -127,5 +142,65 @@ func TestNotFoundLeavesOutMissingProperties(t *testing.T) {
 	got := mustShape(t, typ, doc.Result{Fields: []doc.Field{ledgerRows(1)}})
 	if want := []string{"/pets", "/tenant/name", "/rows/*/credit"}; !reflect.DeepEqual(got.NotFound, want) {
 		t.Errorf("got %q, want %q", got.NotFound, want)
+	}
+}
+
+func TestUncheckedValuesAreListedOnceAndAreNoDoubt(t *testing.T) {
+	t.Parallel()
+	typ, table := mustConvert(t, ledgerSchema), ledgerRows(0, 1, 0)
+	accept.ForCells(&table, func(cell *doc.Field) { accept.Record(cell, accept.Unchecked) })
+	result := doc.Result{Type: typ.Name, Fields: accept.Decide(typ, []doc.Field{table})}
+	got, err := Extraction(typ, result, "", false)
+	if err != nil || listFindings(got.Unchecked) != "unchecked/rows/*/debit" || FailsStrict(got) || !FailsUnchecked(got) {
+		t.Fatalf("got %+v, %v", got, err)
+	}
+	for pointer, v := range got.Values {
+		if !v.Unchecked || v.Status != doc.ValueDerived {
+			t.Errorf("%s is %+v", pointer, v)
+		}
+	}
+	r := doc.Record{Result: &result}
+	if stored := WithData([]doc.Type{typ}, r, false); !reflect.DeepEqual(stored.DataUnchecked, got.Unchecked) {
+		t.Errorf("stored: %+v", stored.DataUnchecked)
+	}
+	result.Fields = approve(typ, result.Fields)
+	if approved := WithData([]doc.Type{typ}, r, false); len(approved.DataUnchecked) > 0 {
+		t.Errorf("approved: %+v", approved.DataUnchecked)
+	}
+}
+
+func TestManyDisputedCellsKeepTheirReason(t *testing.T) {
+	t.Parallel()
+	table := ledgerRows(make([]int, 40)...)
+	accept.ForCells(&table, func(cell *doc.Field) { accept.Record(cell, accept.MisplacedCell) })
+	typ := mustConvert(t, ledgerSchema)
+	got, err := Extraction(typ, doc.Result{Fields: accept.Decide(typ, []doc.Field{table})}, "", false)
+	if err != nil || len(got.Doubts) != 1 || strings.Count(got.Doubts[0].Message, accept.MisplacedCell.Text) != 1 {
+		t.Errorf("got %+v, %v", got.Doubts, err)
+	}
+}
+
+func TestMissingValuesOfAnUnreviewedDeliveryAreReportedOnce(t *testing.T) {
+	t.Parallel()
+	for want, needed := range map[string][]string{
+		"missing/deposit": {"deposit"}, "missing_field/rows": {"rows"}, "missing_field": nil,
+	} {
+		result := doc.Result{Type: "ledger", Route: doc.RouteReview, Holds: []doc.ReviewHold{}}
+		all := []doc.Type{{Name: result.Type, Fields: ledgerFields, Needed: needed}}
+		r := WithData(all, doc.Record{State: doc.StateDone, Result: &result}, false)
+		if got := listFindings(append(r.DataProblems, r.DataDoubts...)); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestBuiltInTypesHaveAVerdict(t *testing.T) {
+	t.Parallel()
+	for _, typ := range types.Shipped() {
+		result := doc.Result{Type: typ.Name, Holds: []doc.ReviewHold{{Code: doc.HoldCancelled}}}
+		r := WithData(types.Shipped(), doc.Record{Result: &result}, false)
+		if listFindings(r.DataDoubts) != "cancelled" || strings.Contains(listFindings(r.DataProblems), doc.ProblemInvalid) {
+			t.Errorf("%s: problems %+v, doubts %+v", typ.Name, r.DataProblems, r.DataDoubts)
+		}
 	}
 }
