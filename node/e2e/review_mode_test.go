@@ -119,7 +119,7 @@ func (n restoreNode) wantMarkedRows(want int) {
 	raw, err := io.ReadAll(body)
 	n.must(err, body.Close())
 	text := strings.ReplaceAll(string(raw), "\r\n", "\n")
-	if !strings.Contains(text, ",review_deferred\n") || strings.Count(text, ",true\n") != want {
+	if !strings.Contains(text, ",review_deferred,") || strings.Count(text, ",true,") != want {
 		n.t.Errorf("want %d marked rows in the export:\n%s", want, text)
 	}
 }

@@ -79,7 +79,7 @@ func TestDoubts_OfAWholeTable(t *testing.T) {
 	docs := unsure()
 	docs[0].Result.Field("line_items").Accepted = false
 	ask := doc.Export{Format: doc.ExportCSV, Table: "line_items"}
-	if got := string(write(t, docs, ask, invoice)); strings.Count(got, "line_items") != 2 {
+	if got := string(write(t, docs, ask, invoice)); strings.Count(got, "line_items")-strings.Count(got, "/line_items/") != 2 {
 		t.Errorf("rows: %s", got)
 	}
 	ask.Sure = true

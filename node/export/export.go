@@ -8,7 +8,6 @@ import (
 	"io"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
 
 // Documents is the interface through which an export reads stored documents.
@@ -33,7 +32,7 @@ func Open(ctx context.Context, docs Documents, types Types, req doc.Export) (f *
 			return nil, err
 		}
 	}
-	if f, err = New(docs, req, typ); err == nil && req.Format == doc.ExportLines && req.Table == "" {
+	if f, err = New(docs, req, typ); err == nil && typ.Name == "" {
 		f.types, err = types.List(ctx)
 	}
 	return f, err
@@ -57,7 +56,7 @@ type File struct {
 	request doc.Export
 	tables  []table
 	docs    Documents
-	types   []doc.Type // for JSON Lines, whose documents have data if their type has a JSON Schema
+	types   []doc.Type // of the exported documents, for their verdicts
 }
 
 // New prepares a machine-readable export with one column per field of typ. If typ is the zero value, documents of
@@ -69,7 +68,7 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 	f := &File{request: req, docs: docs}
 	baseName := "documents"
 	if typ.Name != "" {
-		baseName = typ.Name
+		baseName, f.types = typ.Name, []doc.Type{typ}
 	}
 	all := withFailedChecksColumn(withDeferredColumn(tablesOf(typ), typ), typ)
 	switch {
@@ -90,6 +89,9 @@ func New(docs Documents, req doc.Export, typ doc.Type) (*File, error) {
 		f.tables = all[:1]
 	default:
 		f.tables = all
+	}
+	if req.Format != doc.ExportLines { // which has the verdict as JSON
+		f.tables[0].columns = withVerdictColumns(f.tables[0].columns)
 	}
 	media, ok := mediaTypes[req.Format]
 	if !ok {
@@ -132,6 +134,7 @@ type detachableWriter struct{ io.Writer }
 // writeDocument writes one document's rows to every table of the export. If the request excludes unverified
 // values, it skips each nested table, such as line items, that may have missing rows.
 func (f *File) writeDocument(out formatWriter, r doc.Record) error {
+	r = f.withVerdict(r)
 	unverified := unverifiedNames(r)
 	for i, t := range f.tables {
 		if f.request.Sure && unverified[t.name] && t.nested {
@@ -143,8 +146,7 @@ func (f *File) writeDocument(out formatWriter, r doc.Record) error {
 			}
 			row.finishRow(t.columns, f.request.Sure)
 			if row.reference, row.metadata = r.Reference, r.Metadata; i == 0 {
-				r = jsonschema.WithData(f.types, r, f.request.Sure)
-				row.data, row.dataProblems, row.dataDoubts, row.dataStatuses = r.Data, r.DataProblems, r.DataDoubts, r.DataStatuses
+				f.addVerdict(&row, r)
 			}
 			if err := out.writeRow(i, row); err != nil {
 				return err

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
-	"errors"
 	"io"
 	"slices"
 	"strings"
@@ -68,11 +67,12 @@ func (l *jsonlWriter) writeUpload(r row) error {
 	if r.data != nil {
 		l.buf.WriteString(`,"` + l.freeKey("schema_", "data") + `":` + string(r.data))
 	}
-	return errors.Join(
-		l.writeVerdict("data_problems", r.dataProblems, len(r.dataProblems)),
-		l.writeVerdict("data_doubts", r.dataDoubts, len(r.dataDoubts)),
-		l.writeVerdict("data_statuses", r.dataStatuses, len(r.dataStatuses)),
-	)
+	for i, findings := range r.findings {
+		if err := l.writeVerdict("data_"+VerdictLists[i], findings, len(findings)); err != nil {
+			return err
+		}
+	}
+	return l.writeVerdict("data_statuses", r.dataStatuses, len(r.dataStatuses))
 }
 
 // writeVerdict adds the list or map v, which has count entries, as a member with the given name, unless v is empty.

@@ -49,10 +49,9 @@ type row struct {
 	// The caller's own values from the upload. They have no columns, so only JSON Lines has them.
 	reference string
 	metadata  doc.Metadata
-	// data has the values in the shape of the type's JSON Schema. Only JSON Lines has it, and the verdict on it.
+	// data has the values in the shape of the type's JSON Schema. Only JSON Lines uses these three members.
 	data         []byte
-	dataProblems []doc.ExtractionProblem
-	dataDoubts   []doc.ExtractionProblem
+	findings     [][]doc.ExtractionProblem // in the order of VerdictLists
 	dataStatuses map[string]doc.ValueStatus
 
 	kinds []columnKind // of each value; if nil, those of the columns apply

@@ -45,7 +45,9 @@ type documentEvent struct {
 	DataProblems []doc.ExtractionProblem `json:"data_problems,omitempty"`
 	// DataDoubts lists the reasons not to trust Data, as in doc.Record.
 	DataDoubts []doc.ExtractionProblem `json:"data_doubts,omitempty"`
-	// DataStatuses has the status of each value in Data. It is omitted first, which leaves the message complete.
+	// DataUnchecked lists the properties that cannot be checked, as in doc.Record.
+	DataUnchecked []doc.ExtractionProblem `json:"data_unchecked,omitempty"`
+	// DataStatuses has the status of each value. It is omitted first, which leaves the message complete.
 	DataStatuses map[string]doc.ValueStatus `json:"data_statuses,omitempty"`
 	// InDoubt lists the values that were neither accepted automatically nor confirmed by a person, as in
 	// doc.Result.
@@ -64,6 +66,7 @@ func buildMessage(r doc.Record, acceptedOnly bool) ([]byte, error) {
 	event := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
 	event.Reference, event.Metadata, event.ReviewDeferred = r.Reference, r.Metadata, r.IsReviewDeferred()
 	event.Data, event.DataProblems, event.DataDoubts, event.DataStatuses = r.Data, r.DataProblems, r.DataDoubts, r.DataStatuses
+	event.DataUnchecked = r.DataUnchecked
 	if len(r.Data) > maxMessageBytes { // it cannot fit, so nothing is dropped for its sake
 		event.Data, event.DataStatuses, event.Complete = nil, nil, false
 	}
@@ -111,7 +114,7 @@ func encodeWithinLimit(r doc.Record, event documentEvent) ([]byte, error) {
 		func() { event.Fields, event.InDoubt, event.Failures = nil, []string{}, nil },
 		func() { event.Data = nil },
 		func() { event.Reason, event.Facts = "", nil },
-		func() { event.DataProblems, event.DataDoubts = nil, nil },
+		func() { event.DataProblems, event.DataDoubts, event.DataUnchecked = nil, nil, nil },
 	} {
 		raw, err := encodeEvent(r, event)
 		if err != nil || len(raw) <= maxMessageBytes {

@@ -111,7 +111,7 @@ func deriveDefaults(typ doc.Type, translate export.Translator) []accounting.Expo
 		fields = append(slices.Clone(fields), documentPrefix+"other_values")
 	}
 	out[0].Columns = columnsOf(fields, currencyFor(typ.Fields, fields), []string{"document.status", "document.received_on", "document.file"},
-		unitSources(unitPrefix, typ.Fields))
+		unitSources(unitPrefix, typ.Fields), defaultVerdictSources(typ))
 	for _, table := range typ.Fields {
 		if table.Type != doc.Table {
 			continue
@@ -119,7 +119,7 @@ func deriveDefaults(typ doc.Type, translate export.Translator) []accounting.Expo
 		t, name := base, []rune(base.Name+": "+strings.Join(strings.Fields(c.title(table)), " "))
 		t.ID, t.Name, t.Rows, t.Table = base.ID+"-"+table.Name, string(name[:min(len(name), maxName)]), accounting.RowsTable, table.Name
 		t.Columns = columnsOf(keys, tableSources(typ, table), currencyFor(table.Columns, keys), []string{"document.status", "document.file"},
-			unitSources(rowUnitPrefix, table.Columns), []string{unverifiedCellsSource})
+			unitSources(rowUnitPrefix, table.Columns), []string{unverifiedCellsSource}, defaultVerdictSources(typ))
 		out = append(out, t)
 	}
 	return out

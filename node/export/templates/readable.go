@@ -113,7 +113,8 @@ func readableTemplates(typ doc.Type, translate export.Translator) (out []account
 			values = append(values, fieldPrefix+field)
 		}
 	}
-	add(name, "", values, []string{unverifiedSource}, unitSources(unitPrefix, typ.Fields), payment)
+	add(name, "", values, []string{unverifiedSource}, unitSources(unitPrefix, typ.Fields), payment,
+		prefixed(readablePrefix, export.VerdictLists...))
 	for _, f := range typ.Fields {
 		if f.Type == doc.Table {
 			var cells []string
@@ -196,6 +197,7 @@ func (c *catalogue) addReadable(typ doc.Type, all []doc.Type) {
 		}
 		return total, r.Result.FactField("gross")
 	})
+	c.addVerdict(readablePrefix, all)
 	add("in_doubt", export.Text, func(r *rowData) (string, string) {
 		if r.cells != nil {
 			return "", ""

@@ -62,6 +62,7 @@ type documentData struct {
 	invoice    booking.Invoice
 	booked     *booking.Booking // nil until it is needed
 	unverified map[string]bool
+	findings   [][]doc.ExtractionProblem // of the verdict; nil until they are needed
 	supplier   supplier
 	superseded bool // a correction in the same file replaces the invoice
 }
@@ -322,6 +323,7 @@ func (c *catalogue) addProperties(typ doc.Type, displayName func(string) string)
 	add("pages", export.Number, func(r *rowData) string { return strconv.Itoa(r.Result.Pages) })
 	add("row", export.Number, func(r *rowData) string { return strconv.Itoa(r.index + 1) })
 	add("unverified", export.Text, func(r *rowData) string { return c.unverifiedTitles(r, typ.Fields) })
+	c.addVerdict(documentPrefix, []doc.Type{typ})
 	if typ.OpenKeys {
 		c.add(documentPrefix+"other_values", c.translate("excel", "other_values"), export.Text, func(r *rowData) (string, string) { return r.otherValues(typ) })
 	}

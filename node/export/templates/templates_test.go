@@ -64,7 +64,7 @@ func TestDefaultsOfAnyType(t *testing.T) {
 	}
 	rows := f.builtIn("default-ticket-axles")
 	rows.Format, rows.NoHeadings = doc.ExportCSV, true
-	if file, omitted := f.file(rows); file != "HH-1,,1200,500,done,a.pdf,kg,\nHH-1,,1200,700,done,a.pdf,,\nHH-2,,,,done,b.pdf,,\n" || omitted != "" {
+	if file, omitted := f.file(rows); file != "HH-1,,1200,500,done,a.pdf,kg,,,,\nHH-1,,1200,700,done,a.pdf,,,,,\nHH-2,,,,done,b.pdf,,,,,\n" || omitted != "" {
 		t.Errorf("got %q without %q", file, omitted)
 	}
 }

@@ -67,6 +67,12 @@ CREATE OR REPLACE VIEW recto.schema_verdicts AS
   FROM recto.records
   WHERE record ? 'data';
 
+CREATE OR REPLACE VIEW recto.verdicts AS
+  SELECT document, record->'data_problems' AS problems, record->'data_doubts' AS doubts,
+    record->'data_unchecked' AS unchecked, record->'data_statuses' AS statuses
+  FROM recto.records
+  WHERE record ?| ARRAY['data', 'data_problems', 'data_doubts', 'data_statuses'];
+
 CREATE OR REPLACE VIEW recto.deferred_reviews AS
   SELECT h.document, h.type, h.name AS file, h.done_at, r.record->'result'->'holds' AS holds
   FROM recto.headers h JOIN recto.records r USING (document)
@@ -105,6 +111,7 @@ DECLARE
     "uploads": "Your own reference and metadata, for each document that was uploaded with them.",
     "schema_data": "Documents whose type was imported from a JSON Schema, with their values in its shape.",
     "schema_verdicts": "How far the values in schema_data can be trusted.",
+    "verdicts": "How far the values of each document can be trusted, for all document types.",
     "deferred_reviews": "Documents that were delivered with unverified values, and that nobody has approved yet.",
     "counted": "Documents that sums count: they are done, and one that arrived twice is here once.",
     "spend_by_vendor_month": "What was spent, by supplier and month of the invoice. An invoice that arrived twice counts once.",
@@ -131,6 +138,7 @@ DECLARE
     "data": "The values in the shape of the JSON Schema of the document type, with corrections.",
     "problems": "Why data is incomplete, or does not match its JSON Schema. Null if data is complete and valid.",
     "doubts": "The reasons not to trust the data. Null if there is none.",
+    "unchecked": "The properties whose values cannot be checked against the page. Null if there is none.",
     "statuses": "The status of each value in the data, by its JSON pointer.",
     "sha256": "SHA-256 of the original file.",
     "bytes": "Size of the original file.",

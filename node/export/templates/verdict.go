@@ -1,0 +1,34 @@
+package templates
+
+import (
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/export"
+)
+
+// addVerdict adds a source for each list of the verdict. all has the types of the exported documents.
+func (c *catalogue) addVerdict(prefix string, all []doc.Type) {
+	for i, list := range export.VerdictLists {
+		c.add(prefix+list, c.translate("excel", list), export.Text, func(r *rowData) (string, string) {
+			if r.findings == nil {
+				r.findings = export.Findings(jsonschema.WithData(all, r.Record, false))
+			}
+			var lines []string
+			for _, f := range r.findings[i] {
+				lines = append(lines, strings.TrimPrefix(strings.TrimPrefix(f.Pointer, "/")+": "+f.Message, ": "))
+			}
+			return strings.Join(lines, "\n"), ""
+		})
+	}
+}
+
+// defaultVerdictSources returns the sources of the verdict, if documents of typ can finish with open holds.
+func defaultVerdictSources(typ doc.Type) []string {
+	if !types.IsCustom(typ) {
+		return nil
+	}
+	return prefixed(documentPrefix, export.VerdictLists...)
+}

@@ -1,0 +1,65 @@
+package export
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+)
+
+// VerdictLists names the lists of a verdict, in the order of their columns and of the result of [Findings].
+var VerdictLists = []string{"problems", "doubts", "unchecked"}
+
+// Findings returns the lists of the verdict that jsonschema.WithData has added to r.
+func Findings(r doc.Record) [][]doc.ExtractionProblem {
+	return [][]doc.ExtractionProblem{r.DataProblems, r.DataDoubts, r.DataUnchecked}
+}
+
+// formatFindings returns a line such as "disputed /total: the value is disputed" for each of findings.
+func formatFindings(findings []doc.ExtractionProblem) string {
+	lines := make([]string, len(findings))
+	for i, f := range findings {
+		lines[i] = strings.TrimSuffix(strings.TrimSpace(f.Code+" "+f.Pointer)+": "+f.Message, ": ")
+	}
+	return strings.Join(lines, "\n")
+}
+
+// withVerdictColumns returns columns followed by those of the verdict. A name that is taken gets a prefix.
+func withVerdictColumns(columns []column) []column {
+	for _, list := range VerdictLists {
+		name := "data_" + list
+		for slices.ContainsFunc(columns, func(c column) bool { return c.name == name }) {
+			name = "schema_" + name
+		}
+		columns = append(columns, column{name, kindText})
+	}
+	return columns
+}
+
+// withVerdict returns r with its data and its verdict. The file of a single table repeats the verdict in each row, so it
+// gets only the codes and the pointers.
+func (f *File) withVerdict(r doc.Record) doc.Record {
+	r = jsonschema.WithData(f.types, r, f.request.Sure)
+	if f.request.Table == "" {
+		return r
+	}
+	r.Data, r.DataStatuses = nil, nil
+	for _, findings := range Findings(r) {
+		for i := range findings {
+			findings[i].Message = ""
+		}
+	}
+	return r
+}
+
+// addVerdict adds the verdict of r to out, a finished row of the file's first table.
+func (f *File) addVerdict(out *row, r doc.Record) {
+	if f.request.Format == doc.ExportLines {
+		out.data, out.findings, out.dataStatuses = r.Data, Findings(r), r.DataStatuses
+		return
+	}
+	for _, findings := range Findings(r) {
+		out.add(formatFindings(findings), false)
+	}
+}
