@@ -42,6 +42,19 @@ func (c *Client) ExtractStrict(ctx context.Context, r io.Reader, size int64, sch
 	return out, err
 }
 
+// ErrUnchecked is the error of [Client.ExtractChecked] for a result with values that cannot be checked.
+var ErrUnchecked = errors.New("the result has values that cannot be checked: see its unchecked properties")
+
+// ExtractChecked is like [Client.ExtractStrict], but also returns [ErrUnchecked] together with a result that has no doubt,
+// but values that cannot be checked against the page.
+func (c *Client) ExtractChecked(ctx context.Context, r io.Reader, size int64, schema []byte) (doc.Extraction, error) {
+	out, err := c.ExtractStrict(ctx, r, size, schema)
+	if err == nil && len(out.Unchecked) > 0 {
+		err = ErrUnchecked
+	}
+	return out, err
+}
+
 func extractionRequest(r io.Reader, size int64, schema []byte) request {
 	const part = "--%s\r\nContent-Disposition: form-data; name=%q; filename=%[2]q\r\n\r\n"
 	boundary := rand.Text()

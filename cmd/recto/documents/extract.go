@@ -22,6 +22,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 	fs := s.Flags()
 	schema := fs.String("schema", "", "JSON Schema `file`: print one JSON value in its shape for each document; exit code 3 if a result is incomplete")
 	strict := fs.Bool("strict", false, "with --schema: also exit with code 3 if a result has a doubt, such as a disputed value or a cancellation stamp")
+	failsUnchecked := fs.Bool("fail-unchecked", false, "like --strict, but also if a value cannot be checked, such as a calculated one")
 	fs.StringVar(&o.Type, "type", "", "document type, such as invoice, receipt, identity, generic or a type from --types (default: detected)")
 	fs.StringVar(&o.TypesDir, "types", "", "`folder` with additional document type definitions (*.json)")
 	fs.StringVar(&o.Password, "password", "", "password for encrypted files")
@@ -48,6 +49,8 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		err = checkSchemaFlags(fs)
 	} else if err == nil && *strict {
 		err = errors.New("--strict needs --schema: add a schema, or remove --strict")
+	} else if err == nil && *failsUnchecked {
+		err = errors.New("--fail-unchecked needs --schema: add a schema, or remove --fail-unchecked")
 	}
 	convert, outputErr := output.parse(s, fs, paths)
 	if err = cmp.Or(err, outputErr); err != nil {
@@ -82,7 +85,8 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		return convert.run(ctx, o, files, failed)
 	}
 	if o.Schema != nil {
-		return (&schemaPrinter{s: s, options: o, files: files, strict: *strict, failed: failed}).run(ctx)
+		p := schemaPrinter{s: s, options: o, files: files, strict: *strict, failsUnchecked: *failsUnchecked, failed: failed}
+		return p.run(ctx)
 	}
 	return printExtracted(ctx, s, o, files, *explain, failed)
 }
@@ -110,7 +114,7 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 			return e.explainFile(known, r)
 		}
 		if s.JSON() {
-			return cli.PrintJSON(s.Out, r)
+			return cli.PrintJSON(s.Out, withVerdict(known, r))
 		}
 		if r.Error != nil {
 			_, err := terminal.Fprintf(s.Out, "%s\n  cannot be read: %s\n\n", r.File, r.Error.Message)

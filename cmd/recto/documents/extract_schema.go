@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/node/doc"
@@ -59,6 +58,7 @@ type schemaPrinter struct {
 	options                   reader.FileOptions
 	files                     []string // the arguments, with folders expanded
 	strict                    bool     // a doubt counts like an incomplete result
+	failsUnchecked            bool     // so does a doubt or an unchecked value
 	lines, failed, incomplete int
 	hasGaps                   bool // a result has a guessed value, or lacks one
 }
@@ -121,56 +121,18 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 	return encoder.Encode(data)
 }
 
-// maxListedProperties is the number of properties without a value that the summary names.
-const maxListedProperties = 20
-
-// noteVerdict summarises the verdict on the extraction of a file. It prints nothing if every property has a confirmed
-// value and nothing else is to be reported.
+// noteVerdict summarises the verdict on the extraction of a file, and counts the file if it fails.
 func (p *schemaPrinter) noteVerdict(file string, e doc.Extraction) {
-	counts := map[doc.ValueStatus]int{}
-	for _, v := range e.Values {
-		counts[v.Status]++
+	for _, line := range summariseVerdict(e) {
+		p.note("%s: %s", file, line)
 	}
-	if counts[doc.ValueConfirmed] < len(e.Values) || len(e.Values) > 0 && len(e.Problems)+len(e.Doubts)+len(e.NotFound) > 0 {
-		p.note("%s: %s: %s", file, cli.Plural(len(e.Values), "value"), describeStatuses(counts))
+	isGap := func(f doc.ExtractionProblem) bool {
+		return f.Code == doc.ProblemMissing || f.Code == string(doc.ValueGuessed)
 	}
-	for _, problem := range e.Problems {
-		p.note("%s: %s", file, describeFinding(problem))
-	}
-	for _, doubt := range e.Doubts {
-		p.note("%s: doubt: %s", file, describeFinding(doubt))
-	}
-	if n := len(e.NotFound); n > maxListedProperties {
-		p.note("%s: not found: %s and %d more", file, strings.Join(e.NotFound[:maxListedProperties], ", "), n-maxListedProperties)
-	} else if n > 0 {
-		p.note("%s: not found: %s", file, strings.Join(e.NotFound, ", "))
-	}
-	for _, warning := range e.Warnings {
-		p.note("%s: warning: %s", file, warning)
-	}
-	isMissing := func(problem doc.ExtractionProblem) bool { return problem.Code == doc.ProblemMissing }
-	p.hasGaps = p.hasGaps || counts[doc.ValueGuessed]+len(e.NotFound) > 0 || slices.ContainsFunc(e.Problems, isMissing)
-	if !e.Complete || p.strict && jsonschema.FailsStrict(e) {
+	p.hasGaps = p.hasGaps || len(e.NotFound) > 0 || slices.ContainsFunc(slices.Concat(e.Problems, e.Doubts), isGap)
+	if !e.Complete || p.strict && jsonschema.FailsStrict(e) || p.failsUnchecked && jsonschema.FailsUnchecked(e) {
 		p.incomplete++
 	}
-}
-
-// describeStatuses returns the number of values with each status, such as "3 confirmed, 1 guessed".
-func describeStatuses(counts map[doc.ValueStatus]int) string {
-	var parts []string
-	for _, status := range []doc.ValueStatus{
-		doc.ValueConfirmed, doc.ValuePrinted, doc.ValueDerived, doc.ValueGuessed, doc.ValueDisputed, doc.ValueNotOnPage,
-	} {
-		if counts[status] > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", counts[status], strings.ReplaceAll(string(status), "_on_", " on the ")))
-		}
-	}
-	return strings.Join(parts, ", ")
-}
-
-// describeFinding returns the message of a problem or a doubt, after its pointer if it has one.
-func describeFinding(f doc.ExtractionProblem) string {
-	return strings.TrimPrefix(f.Pointer+": "+f.Message, ": ")
 }
 
 // note prints a line to standard error.

@@ -7,10 +7,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/sys/terminal"
 )
@@ -23,6 +25,26 @@ func typeOf(known []doc.Type, r reader.FileResult) doc.Type {
 	t, _ := types.Find(known, r.Type) // extraction has used the same types
 	return t
 }
+
+// judgedResult is what "recto extract --json" prints for a document: its result, and the verdict as in doc.Record.
+type judgedResult struct {
+	reader.FileResult
+	Problems  []doc.ExtractionProblem    `json:"data_problems,omitempty"`
+	Doubts    []doc.ExtractionProblem    `json:"data_doubts,omitempty"`
+	Unchecked []doc.ExtractionProblem    `json:"data_unchecked,omitempty"`
+	Statuses  map[string]doc.ValueStatus `json:"data_statuses,omitempty"`
+}
+
+func withVerdict(known []doc.Type, r reader.FileResult) judgedResult {
+	if r.Result == nil || typeOf(known, r).Name == "" {
+		return judgedResult{FileResult: r}
+	}
+	judged := jsonschema.WithData(known, doc.Record{Result: r.Result}, false)
+	return judgedResult{r, judged.DataProblems, judged.DataDoubts, judged.DataUnchecked, judged.DataStatuses}
+}
+
+// maxPrintedReasons is the number of reasons for review that fit on a screen, with their remedies.
+const maxPrintedReasons = 8
 
 // modelAdvice follows the results of a command if a language model would probably have settled one of them.
 const modelAdvice = "A language model would read more: add --llm, as described in recto extract --help"
@@ -47,8 +69,14 @@ func printVerdict(w io.Writer, t doc.Type, r doc.Result, advise func(doc.FieldSp
 		return
 	}
 	terminal.Fprintf(w, "  Verdict: needs review.\n")
+	count := 0
+	report := func(reason string, remedies ...string) {
+		if count++; count <= maxPrintedReasons {
+			printReason(w, reason, remedies...)
+		}
+	}
 	for _, h := range r.AllHolds() {
-		printReason(w, describeHold(h), holdRemedies[h.Code], adviceOn(h.Field))
+		report(describeHold(h), holdRemedies[h.Code], adviceOn(h.Field))
 	}
 	for _, reason := range r.ReviewReasons(t) {
 		switch f := r.Field(reason.Field); {
@@ -56,14 +84,17 @@ func printVerdict(w io.Writer, t doc.Type, r doc.Result, advise func(doc.FieldSp
 		case f != nil && accept.MissesTotal(*f):
 		case reason.Code == doc.ReasonUnverifiedField && f != nil:
 			cause, remedy := explainUnverified(t, *f)
-			printReason(w, reason.Field+" is unverified. "+cause, remedy, adviceOn(reason.Field))
+			report(reason.Field+" is unverified. "+cause, remedy, adviceOn(reason.Field))
 		case reason.Code == doc.ReasonUnverifiedField:
-			printReason(w, reason.Field+" is unverified.", "--explain "+reason.Field+" shows the evidence.")
+			report(reason.Field+" is unverified.", "--explain "+reason.Field+" shows the evidence.")
 		case reason.Code == doc.ReasonMissingField && reason.Field == "":
-			printReason(w, "no values were found", "To name the values that you need, use --schema.")
+			report("no values were found", "To name the values that you need, use --schema.")
 		case reason.Code == doc.ReasonMissingField:
-			printReason(w, reason.Field+" was not found", cmp.Or(adviceOn(reason.Field), adviseOnMissing(t)))
+			report(reason.Field+" was not found", cmp.Or(adviceOn(reason.Field), adviseOnMissing(t)))
 		}
+	}
+	if count > maxPrintedReasons {
+		printReason(w, cli.Plural(count-maxPrintedReasons, "more reason")+": --json has all holds and fields")
 	}
 	printMissedTotals(w, "  - ", r)
 }

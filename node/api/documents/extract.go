@@ -56,16 +56,20 @@ func (e Extractor) Routes() []api.Route {
 	return append(tryPage{e, running}.routes(), api.Route{
 		Method: "POST", Path: api.Prefix + "/extract", Perm: auth.Submit, Of: api.ScopeAny, Action: "document.extract", Long: true,
 		Summary: "Extract a file with a JSON Schema", Upload: fiber.MIMEMultipartForm, Form: form, Answer: doc.Extraction{},
-		Query: []api.Query{{Name: "strict", About: "Respond with the status 422 if the result is incomplete or has a doubt.", Schema: openapi3.NewBoolSchema()}},
+		Query: []api.Query{
+			{Name: "strict", About: "Respond with the status 422 if the result is incomplete or has a doubt.", Schema: openapi3.NewBoolSchema()},
+			{Name: "fail_unchecked", About: "Like strict, but also if a value cannot be checked.", Schema: openapi3.NewBoolSchema()},
+		},
 		OtherResponses: []openapi.Response{
-			{Status: fiber.StatusUnprocessableEntity, About: "With strict: the result is incomplete or has a doubt.", Body: doc.Extraction{}},
+			{Status: fiber.StatusUnprocessableEntity, About: "The result fails strict or fail_unchecked.", Body: doc.Extraction{}},
 		},
 		Handle: func(c *api.Request) error {
 			out, err := e.extract(c, running, (*extractionForm).receive, nil)
 			if err != nil {
 				return err
 			}
-			if c.QueryBool("strict") && jsonschema.FailsStrict(out) {
+			if c.QueryBool("strict") && jsonschema.FailsStrict(out) ||
+				c.QueryBool("fail_unchecked") && jsonschema.FailsUnchecked(out) {
 				c.SetStatus(fiber.StatusUnprocessableEntity)
 			}
 			return c.JSON(out)

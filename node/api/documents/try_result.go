@@ -47,7 +47,16 @@ func PagesToShow(r doc.Result) []int {
 
 // shownStatuses is the order of the legend.
 var shownStatuses = []doc.ValueStatus{
-	doc.ValueConfirmed, doc.ValuePrinted, doc.ValueDerived, doc.ValueGuessed, doc.ValueDisputed, doc.ValueNotOnPage,
+	doc.ValueConfirmed, doc.ValuePrinted, doc.ValueDerived, doc.ProblemUnchecked,
+	doc.ValueGuessed, doc.ValueDisputed, doc.ValueNotOnPage,
+}
+
+// shownStatus returns the status of v, with unchecked values apart from other derived ones.
+func shownStatus(v doc.ExtractedValue) doc.ValueStatus {
+	if v.Unchecked {
+		return doc.ProblemUnchecked
+	}
+	return v.Status
 }
 
 // tryResultView converts an extraction and the images of its pages to their view model.
@@ -73,7 +82,7 @@ func tryResultView(out doc.Extraction, images []PageImage) (*ui.TryResult, error
 		}
 		line, pointer := path.parseLine(strings.TrimSuffix(text, "\n"))
 		if v, ok := out.Values[pointer]; ok && line.Value != "" {
-			line.Status, line.Page, line.Passage = string(v.Status), v.Page, v.Evidence
+			line.Status, line.Page, line.Passage = string(shownStatus(v)), v.Page, v.Evidence
 			at := slices.IndexFunc(view.Pages, func(p ui.TryPage) bool { return p.Number == v.Page })
 			if line.HasBox = at >= 0 && v.Box != nil; line.HasBox {
 				b := *v.Box
@@ -85,7 +94,7 @@ func tryResultView(out doc.Extraction, images []PageImage) (*ui.TryResult, error
 	}
 	counts := map[doc.ValueStatus]int{}
 	for _, v := range out.Values {
-		counts[v.Status]++
+		counts[shownStatus(v)]++
 	}
 	for _, status := range shownStatuses {
 		if counts[status] > 0 {

@@ -84,9 +84,10 @@ schemas:
       safeguards: What is remembered so that later changes cannot bypass a control. Present only if the total was lowered, the type was changed or a finding was acknowledged.
       duplicate: The same file had been received before. Only in the response to an upload with wait.
       data: The values in the shape of the JSON Schema from which the document's type was imported, with reviewers' corrections. Absent for other types.
-      data_problems: Up to ten reasons why data is incomplete, such as a missing required value or an unread page. Absent if data is complete and valid.
-      data_doubts: Up to ten reasons not to trust data, such as a disputed value or a cancellation stamp. A reviewer's approval clears them.
-      data_statuses: The status of each string, number and boolean in data, by its JSON pointer.
+      data_problems: Up to ten reasons why the values are incomplete, such as a missing required value or an unread page. Absent if they are complete and valid.
+      data_doubts: Up to ten reasons not to trust the values, such as a disputed value or a cancellation stamp. A reviewer's approval clears them.
+      data_unchecked: Up to ten properties with values that cannot be checked against the page. They are not doubts.
+      data_statuses: The status of each value, by its JSON pointer. For a type without a JSON Schema, the pointers of the verdict name fields, rows and columns, such as /line_items/0/quantity.
   doc.Extraction:
     description: The content of a file in the shape of a JSON Schema.
     properties:
@@ -95,6 +96,7 @@ schemas:
       values: The status and the origin of each string, number and boolean in data, by its JSON pointer.
       problems: Why the result is not complete.
       doubts: The reasons not to trust data, such as a disputed value, a failed sum or a cancellation stamp. They do not make the result incomplete.
+      unchecked: One entry for each property with values that cannot be checked against the page, such as a calculated column. Its pointer has an asterisk in place of an index. These are not doubts.
       not_found: JSON pointers of the properties that have no value, apart from those in problems. A column that is empty in every row has an asterisk in place of the index.
       warnings: Remarks that do not make the result incomplete.
       pages: Number of pages.
@@ -112,6 +114,7 @@ schemas:
       status: >-
         How far the value can be trusted: confirmed by a check, an exact source or a reviewer; printed on the page; derived from a passage
         or from other values; guessed from a similar label; disputed by a check or another reader; or not_on_page. The last three are doubts.
+      unchecked: True if the value cannot be checked against the page. Its status is then derived.
   doc.ExtractionProblem:
     description: A reason why an extraction is incomplete or in doubt.
     properties:
