@@ -174,7 +174,7 @@ func (r *seriesRun) play(n int, isBurst bool, maxReviews int) {
 	for _, id := range ids {
 		rec := r.await(id)
 		if r.requestsFor(id) > 0 {
-			requests, needs = requests+r.requestsFor(id), append(needs, fmt.Sprint(rec.Name, rec.Result.NeedsModel))
+			requests, needs = requests+r.requestsFor(id), append(needs, fmt.Sprint(rec.Name, rec.Result.Layout))
 		}
 		for _, f := range rec.Result.Fields {
 			if maxReviews == 0 && (rec.State != doc.StateDone || accept.Has(f, accept.ModelTaught) && f.Accepted) {
@@ -182,7 +182,7 @@ func (r *seriesRun) play(n int, isBurst bool, maxReviews int) {
 			}
 		}
 	}
-	if r.t.Logf("%d requests, %d reviews", requests, len(r.reviews)); requests > 6 || len(r.reviews) > maxReviews {
+	if r.t.Logf("%d requests, %d reviews", requests, len(r.reviews)); requests > 10 || len(r.reviews) > maxReviews {
 		r.t.Errorf("requests for:\n%s\nreviews for:\n%s", strings.Join(needs, "\n"), strings.Join(r.reviews, "\n"))
 	}
 }
@@ -203,8 +203,8 @@ func TestLearnedLayout_Series(t *testing.T) {
 		t.Run(s.Name, func(t *testing.T) {
 			r := site.newRun(t, s, doc.ReviewUncertain)
 			r.play(6, false, 4)
-			if rec, requests := r.process(6); requests > 0 || rec.State != doc.StateDone {
-				t.Errorf("the seventh document is %s, and needs the model for %v", rec.State, rec.Result.NeedsModel)
+			if rec, _ := r.process(6); needsModel(rec) || rec.State != doc.StateDone {
+				t.Errorf("the seventh document is %s, and needs the model for %v", rec.State, rec.Result.Layout)
 			}
 		})
 	}
@@ -222,12 +222,18 @@ func (r *seriesRun) teach(n int) (doc.Record, int) {
 	return doc.Record{}, 0
 }
 
+// needsModel reports whether the layout could not read rec. An audit that agrees does not count.
+func needsModel(rec doc.Record) bool {
+	outcome := rec.Result.Layout.Outcome
+	return outcome != doc.LayoutReadAlone && outcome != doc.LayoutAuditAgreed
+}
+
 // expectNeed processes the nth document, and fails unless it needs the model as stated.
 func (r *seriesRun) expectNeed(n int, want bool, when string) doc.Record {
 	r.t.Helper()
 	rec, _ := r.process(n)
-	if len(rec.Result.NeedsModel) > 0 != want {
-		r.t.Fatalf("%s, the model is needed for %v", when, rec.Result.NeedsModel)
+	if needsModel(rec) != want {
+		r.t.Fatalf("%s, the model is needed for %v", when, rec.Result.Layout)
 	}
 	return rec
 }

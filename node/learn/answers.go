@@ -5,6 +5,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -20,7 +21,7 @@ var flawedAnswer = []doc.WarningCode{
 	doc.WarnLLMFailed, doc.WarnLLMPagesUnread, doc.WarnLLMPageLimit, doc.WarnLLMValueInvalid, doc.WarnLLMOtherKind, doc.WarnTypeSuggested,
 }
 
-// teachesByAnswer reports whether a model has read all of r, and has answered something that the layout did not reproduce.
+// teachesByAnswer reports whether a model has read all of r, and nobody has reopened r since.
 func teachesByAnswer(r doc.Record) bool {
 	result := r.Result
 	return r.State != doc.StateFailed && result != nil && len(result.NeedsModel) > 0 && !isReadByLayout(*result) &&
@@ -31,7 +32,13 @@ func teachesByAnswer(r doc.Record) bool {
 func isOnlyAnswered(r doc.Record) bool { return r.Review == nil && !r.IsAgreed() && teachesByAnswer(r) }
 
 // hasAllValues reports whether a model or a learned layout has read r, so that a missing value is absent.
-func hasAllValues(r doc.Result) bool { return len(r.NeedsModel) > 0 || isReadByLayout(r) }
+func hasAllValues(r doc.Result) bool {
+	if r.Layout != nil && r.Layout.Outcome == doc.LayoutUncertain {
+		return false
+	}
+	wasSent := r.Layout != nil && r.Layout.Outcome != doc.LayoutReadAlone
+	return wasSent || len(r.NeedsModel) > 0 || isReadByLayout(r)
+}
 
 func isReadByLayout(r doc.Result) bool { return slices.Contains(r.Models, induction.Reader) }
 
@@ -40,46 +47,69 @@ func exampleInputs(r doc.Record) []any {
 	if r.Result == nil || !hasAllValues(*r.Result) && !types.ReliesOnLayouts(r.Result.Type) {
 		return nil
 	}
-	return []any{induction.Version, r.Result.TypeRevision, hasAllValues(*r.Result), isReadByLayout(*r.Result), r.Result.Empty}
+	return []any{induction.Version, r.Result.TypeRevision, hasAllValues(*r.Result), isReadByLayout(*r.Result), r.Result.Empty, auditOf(r)}
 }
 
-// learnExample returns the example of the teacher r, or nil. Values for an earlier definition of the type teach nothing,
-// because they lack a new field and may have another format.
-//
-// Without a model's answer, an imported type learns only the values that a reviewer has entered, because a schema may demand
-// another format than the printed one. Any other user-defined type learns all values of an approval.
-func learnExample(r doc.Record, t doc.Type, words doc.Reading) *induction.Example {
-	if r.Result == nil || r.Result.Type != t.Name || r.Result.TypeRevision != t.Revision() {
+// auditOf returns the outcome of the audit of r, or nil if r was not audited.
+func auditOf(r doc.Record) *lesson.Audit {
+	use := r.Result.Layout
+	if use == nil || use.Outcome != doc.LayoutAuditAgreed && use.Outcome != doc.LayoutAuditDisagreed {
 		return nil
 	}
+	return &lesson.Audit{ID: r.ID, ReceivedAt: r.ReceivedAt, Agreed: use.Outcome == doc.LayoutAuditAgreed}
+}
+
+// learnExample completes c, the contribution of the teacher r, whose example so far has at most the confirmed values of
+// the lesson l. After a reading by a model or a layout, and after an approval, the other values of r teach too.
+func learnExample(c *lesson.Contribution, r doc.Record, t doc.Type, l lesson.Lesson) {
+	if r.Result == nil || r.Result.Type != t.Name || r.Result.TypeRevision != t.Revision() {
+		c.IsOutdated = c.Example != nil
+		return
+	}
+	if len(t.Schema) == 0 && !types.IsCustom(t) {
+		return
+	}
 	at, _ := taughtAt(r)
-	a := induction.Answer{ID: r.ID, At: at, Result: *r.Result}
+	a, reviewed := induction.Answer{ID: r.ID, At: at, Result: *r.Result}, lesson.AnswerOf(t, l)
 	a.IsReviewed = r.Review != nil && (len(r.Review.ConfirmedValues()) > 0 || len(tablesOf(r.Result)) > 0) // and not approved in bulk
 	a.IsConfirmed = a.IsReviewed || r.IsAgreed()
 	switch {
 	case !a.IsReviewed && (isReadByLayout(a.Result) || !hasAllValues(a.Result)): // a layout must not confirm itself
-		return nil
+		return
+	case !a.IsReviewed:
+		a.Unknown = overruledFields(a.Result)
 	case hasAllValues(a.Result):
-		a.Corrected = correctedFields(r, t)
-	case len(t.Schema) > 0:
-		a.IsPartial = true
-	case types.IsCustom(t) && r.IsApproved():
-		a.Unknown = unreviewedFields(r, t)
+		a.Corrected = reviewed.Corrected
+	case len(t.Schema) == 0 && r.IsApproved():
+		a.Corrected, a.Unknown = reviewed.Corrected, unreviewedFields(r, t)
 	default:
-		return nil
+		a = reviewed
+		a.Unknown = append(a.Unknown, overlookedFields(r, t)...)
 	}
-	return induction.Learn(t, words, a)
+	a.Result.Fields = slices.Clone(a.Result.Fields)
+	for i, f := range a.Result.Fields {
+		if f.Source == doc.FromPerson && len(l.Places[f.Name]) == 0 {
+			a.Result.Fields[i].Box = nil // the place of a typed value is only a guess
+		}
+	}
+	c.Example, c.Audit = induction.Learn(t, l.Reading, a), auditOf(r)
 }
 
-// correctedFields returns the single fields of r to which a reviewer has given another value than the one that was shown.
-func correctedFields(r doc.Record, t doc.Type) (names []string) {
-	if r.Review == nil {
-		return nil
+// overruledFields returns the fields of r whose value is not the model's answer, so that neither of the two may teach.
+func overruledFields(r doc.Result) (names []string) {
+	for _, f := range r.Fields {
+		if lesson.OverrulesModel(f) {
+			names = append(names, f.Name)
+		}
 	}
+	return names
+}
+
+// overlookedFields returns the fields that are empty in r although no reviewer has cleared them. The rules miss many
+// properties of a schema, so a model that is set up later must still be asked for those fields.
+func overlookedFields(r doc.Record, t doc.Type) (names []string) {
 	for _, s := range t.Fields {
-		label := r.Review.Labels[s.Name]
-		shown := slices.IndexFunc(r.Review.Read, func(p doc.Pick) bool { return p.Field == s.Name })
-		if label != "" && !s.Repeated && s.Type != doc.Table && (shown < 0 || r.Review.Read[shown].Value != label) {
+		if _, isEntered := r.Review.Labels[s.Name]; !isEntered && r.Result.Field(s.Name) == nil {
 			names = append(names, s.Name)
 		}
 	}

@@ -113,20 +113,21 @@ func newTeacher(r doc.Record, revision string) teacher {
 // in which nobody checked a value teaches only the document's layout and type.
 func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc.Reading) teacher {
 	out := newTeacher(r, t.Revision())
-	example := learnExample(r, t, reading)
-	if out.IsAnswer {
-		out.Contribution = &lesson.Contribution{Example: example}
-		return out
+	l := lesson.Lesson{Reading: reading}
+	out.Contribution = &lesson.Contribution{}
+	if !out.IsAnswer {
+		approved := r
+		if r.Review == nil {
+			approved = asApproved(r, t)
+		}
+		learn := earlier.Learn
+		if len(approved.Review.ConfirmedValues()) == 0 {
+			learn = earlier.LearnForm
+		}
+		l = withLayoutData(lessonOf(approved, t, reading), approved, t)
+		out.Contribution = learn(t, l)
 	}
-	if r.Review == nil {
-		r = asApproved(r, t)
-	}
-	learn := earlier.Learn
-	if len(r.Review.ConfirmedValues()) == 0 {
-		learn = earlier.LearnForm
-	}
-	out.Contribution = learn(t, withLayoutData(lessonOf(r, t, reading), r, t))
-	out.Contribution.Example = example
+	learnExample(out.Contribution, r, t, l)
 	return out
 }
 

@@ -20,21 +20,28 @@ import (
 // gathered is the delay between a change of memory and its storage, so that one write covers several changes.
 const gathered = 5 * time.Second
 
+// maxGathered limits that delay for a large memory, which may still hold the text of an erased document.
+const maxGathered = 30 * time.Second
+
 // storeMemories stores changed memories until ctx ends, and once more after that. Changes that a crash has lost are
 // learned again from the reviews at the next start.
 func (l *Learner) storeMemories(ctx context.Context) {
+	const pausesPerWrite = 20 // a large memory that changes all the time must not occupy a core
+	var lastWrite time.Duration
 	for ctx.Err() == nil {
 		select {
 		case <-l.unstored:
 		case <-ctx.Done():
 		}
-		pause := time.NewTimer(gathered)
+		pause := time.NewTimer(min(max(gathered, pausesPerWrite*lastWrite), maxGathered))
 		select {
 		case <-pause.C:
 		case <-ctx.Done():
 		}
 		pause.Stop()
+		began := time.Now()
 		l.storeAll(context.WithoutCancel(ctx))
+		lastWrite = time.Since(began)
 	}
 }
 

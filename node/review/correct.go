@@ -192,7 +192,7 @@ func withModelValues(r, approved doc.Result, t doc.Type) doc.Result {
 	keepsTables := len(t.Schema) > 0 && (len(approved.Asked) > 0 || slices.ContainsFunc(approved.Fields, isFromModel))
 	r.Fields, r.Empty = slices.Clone(r.Fields), approved.Empty
 	if approved.TypeRevision == r.TypeRevision { // an answer for an earlier definition of the type teaches nothing
-		if r.NeedsModel = approved.NeedsModel; slices.Contains(approved.Models, induction.Reader) {
+		if r.NeedsModel, r.Layout = approved.NeedsModel, approved.Layout; slices.Contains(approved.Models, induction.Reader) {
 			r.Models = append(slices.Clone(r.Models), induction.Reader)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
@@ -180,7 +181,8 @@ func (d *Dispatcher) isConfirmedNow(ctx context.Context, r doc.Record, dryRun do
 		return false, err
 	}
 	reading := induction.Read(known.Memory.Examples, t, r.ID, words)
-	if !reading.IsFamiliar && slices.Contains(r.Result.Models, induction.Reader) {
+	causesRequest := func(d induction.Doubt) bool { return d.Reason != induction.ReasonNotPrinted }
+	if slices.ContainsFunc(reading.Doubts, causesRequest) && slices.Contains(r.Result.Models, induction.Reader) {
 		return false, nil
 	}
 	isChange := func(h doc.ReviewHold) bool { return h.Code.Reason() == doc.ReasonLayoutChanged }
@@ -192,6 +194,9 @@ func (d *Dispatcher) isConfirmedNow(ctx context.Context, r doc.Record, dryRun do
 			return false
 		}
 		isSame := len(v.Fields) == 0 && f.Value == "" || slices.ContainsFunc(v.Fields, func(read doc.Field) bool { return read.Value == f.Value })
+		if f.Type == doc.Table {
+			isSame = len(v.Fields)+len(f.Rows) == 0 || fields.HaveSameData(v.Fields, []doc.Field{f})
+		}
 		return v.IsCorrected && !isSame || v.IsConfirmed() && isSame && !f.Accepted && accept.StatusOf(f) != doc.ValueDisputed
 	}), nil
 }

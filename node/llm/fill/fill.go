@@ -6,7 +6,7 @@
 //   - a value is accepted only if it is on the page, and only if its model may confirm values;
 //   - a model replaces no accepted amount, no exact data and no reviewer's value;
 //   - a document does not finish if a model that should read all of it left pages unread;
-//   - without a configured model the package only applies the layouts that an imported type has learned (learned.go).
+//   - without a configured model the package only applies the layouts that a user's type has learned (learned.go).
 //
 // A failed request leaves the values unchanged and adds a warning.
 package fill
@@ -21,6 +21,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/internal/extract/find/trust"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/request"
@@ -64,15 +65,14 @@ type Config struct {
 	Types func(context.Context) ([]doc.Type, error)
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *site.MasterData
-	// Examples returns what answers and reviews have taught about the layouts of a user's type, oldest first. If it is nil,
-	// no layout is learned.
-	Examples func(ctx context.Context, typeName string) []*induction.Example
+	// Examples returns what answers and reviews have taught about the layouts of a user's type, oldest first, and
+	// the audits among those documents. If it is nil, no layout is learned.
+	Examples func(ctx context.Context, typeName string) ([]*induction.Example, []lesson.Audit)
 }
 
 // Filler fills the unverified fields of documents with language models. It is safe for concurrent use.
 type Filler struct {
-	cfg    Config
-	checks layoutChecks
+	cfg Config
 }
 
 // New returns a Filler that uses cfg.
@@ -133,7 +133,7 @@ func (a *Filler) Complete(ctx context.Context, d Document) doc.Result {
 	c.out.Fields, c.out.Asked = cloneFields(d.Result.Fields), slices.Clone(d.Result.Asked)
 	c.out.DeriveRoute(d.Type, nil, d.Result.Route) // a result of an earlier release gets its holds before any value changes
 	c.acceptUsualValues()
-	if len(c.examples) > 0 && c.readByLayout() {
+	if c.learnsLayouts() && c.readByLayout() {
 		return c.out
 	}
 	for _, p := range c.providers() {
@@ -169,7 +169,8 @@ type session struct {
 	examples   []*induction.Example
 	layout     induction.Reading // what the examples make of the document
 	askedAlone []string          // the fields to ask for, if the layout reads all others
-	isCheck    bool              // the model is asked only to check the layout
+	audits     []lesson.Audit
+	isAudit    bool // the model is asked only to check the layout
 }
 
 // newSession returns a session for d with the current settings. It logs an error that it returns.

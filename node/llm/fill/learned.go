@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
@@ -26,12 +27,12 @@ func (c *session) learnsLayouts() bool {
 // isUsersType reports whether the document's type is imported or user-defined. Only readByLayout spares it a reading.
 func (c *session) isUsersType() bool { return c.isImported() || types.IsCustom(c.document.Type) }
 
-// loadExamples loads the examples of the document's type, and reports whether they are of use without a request.
+// loadExamples loads the examples of the document's type, and reports whether there are any.
 func (c *session) loadExamples(ctx context.Context) bool {
 	if c.learnsLayouts() {
-		c.examples = c.cfg.Examples(ctx, c.document.Type.Name)
+		c.examples, c.audits = c.cfg.Examples(ctx, c.document.Type.Name)
 	}
-	return len(c.examples) > 0 && c.isImported()
+	return len(c.examples) > 0
 }
 
 // usedLayout reports whether a learned layout has read the stored result of r, or a part of it.
@@ -39,80 +40,129 @@ func usedLayout(r doc.Record) bool {
 	return r.Result != nil && slices.Contains(r.Result.Models, induction.Reader)
 }
 
-// readByLayout reads the document by its learned layout, and reports whether that leaves nothing to ask. If only the
-// fields that cannot be learned are left, it lists them in c.askedAlone.
+// wasAnswered reports whether a model alone has read all of the stored result of r.
+func wasAnswered(r doc.Record) bool { return wasRead(r) && !usedLayout(r) }
+
+// readByLayout reads the document by its learned layout, and reports whether that leaves nothing to ask. A doubt about
+// one value is a warning about all of them, so any doubt sends the whole document, whose answer then teaches. Only
+// fields that are never printed are asked for alone; c.askedAlone lists them.
 func (c *session) readByLayout() bool {
 	d := c.document
 	c.layout = induction.Read(c.examples, d.Type, d.Record.ID, c.words)
-	hasReader := slices.ContainsFunc(c.providers(), func(p doc.Provider) bool {
+	doubts := c.layoutDoubts()
+	if !slices.ContainsFunc(c.providers(), func(p doc.Provider) bool {
 		plan, ok := c.planRequest(p)
 		return ok && plan.whole
-	})
-	unread := c.unreadFields()
-	isLearnable := func(name string) bool { return c.layout.Values[name].State != induction.Unlearnable }
-	wasReadWhole := wasRead(d.Record) && !usedLayout(d.Record) // reprocessing repeats that request, from the cache
+	}) {
+		c.readWithoutModel(doubts)
+		return false
+	}
+	reasons := append(c.reasonsToSend(), doubts...)
+	c.recordLayout(doc.LayoutUncertain, reasons)
 	switch {
-	case c.layout.Values == nil, !hasReader && !c.isImported():
-	case !hasReader && c.layout.IsFamiliar:
-		c.takeLayout(unread, doc.RouteLocal)
-	case !hasReader:
-		c.applyFormats()
-	case !c.layout.IsFamiliar, wasReadWhole, c.out.IsTypeUncertain(), c.out.Split != nil:
-	case slices.ContainsFunc(unread, isLearnable), c.takeCheck():
-	case len(unread) == 0:
+	case slices.ContainsFunc(reasons, func(r doc.LayoutReason) bool { return r.Code != string(induction.ReasonNotPrinted) }):
+	case len(reasons) > 0 && len(c.fieldsIn(reasons)) == len(d.Type.Fields):
+	case c.isAuditDue():
+		c.isAudit = true
+	case len(reasons) > 0:
+		c.askedAlone = c.fieldsIn(reasons)
+	default:
+		c.recordLayout(doc.LayoutReadAlone, nil)
 		c.out.ClearBySecondReader(func(h doc.ReviewHold) bool { return h.Code == doc.HoldReadingPending })
 		c.takeLayout(nil, doc.RouteLocal)
 		return true
-	default:
-		c.askedAlone = unread
 	}
 	return false
 }
 
-// takeCheck reports whether a model reads the document although its layout is learned.
-func (c *session) takeCheck() bool {
-	d := c.document
-	isPlanning := d.CachedOnly || d.Background && slices.ContainsFunc(c.providers(), func(p doc.Provider) bool { return p.LAN })
-	c.isCheck = !usedLayout(d.Record) && c.checks.isDue(c.layout.Newest, d.Record.ID, !isPlanning)
-	return c.isCheck
+// readWithoutModel applies the layout to a document that no model reads whole. Extraction has already read it by the
+// confirmed examples, so only the answers that a model gave earlier can add values.
+func (c *session) readWithoutModel(doubts []doc.LayoutReason) {
+	if len(c.examples) == 0 || !c.isImported() && c.mayRequest() { // a model may still complete single values
+		return
+	}
+	if len(doubts) == 0 {
+		c.recordLayout(doc.LayoutReadAlone, nil)
+	} else {
+		c.recordLayout(doc.LayoutUncertain, doubts)
+	}
+	isUnused := func(e *induction.Example) bool { return !e.Confirmed && slices.Contains(c.layout.Neighbours, e.ID) }
+	if c.isImported() && c.layout.IsFamiliar && slices.ContainsFunc(c.examples, isUnused) {
+		c.takeLayout(c.fieldsIn(doubts), doc.RouteLocal)
+	}
 }
 
-// unreadFields returns the names of the fields that the learned layout cannot read without a model.
-func (c *session) unreadFields() (names []string) {
+func (c *session) recordLayout(outcome doc.LayoutOutcome, reasons []doc.LayoutReason) {
+	c.out.Layout = &doc.LayoutUse{ID: c.layout.Layout, Examples: c.layout.Examples, Outcome: outcome, Reasons: reasons}
+}
+
+// reasonsToSend returns the reasons for a request that hold however well the layout reads the document.
+func (c *session) reasonsToSend() (reasons []doc.LayoutReason) {
+	addIf := func(applies bool, code string) {
+		if applies {
+			reasons = append(reasons, doc.LayoutReason{Code: code})
+		}
+	}
+	addIf(c.document.Type.AlwaysAsk, doc.LayoutReasonAlwaysAsk)
+	addIf(c.out.IsTypeUncertain(), doc.LayoutReasonUncertainType)
+	addIf(c.out.Split != nil, doc.LayoutReasonSplit)
+	addIf(wasAnswered(c.document.Record), doc.LayoutReasonReprocessed) // the response is usually cached
+	addIf(c.precedesFailedAudit(), doc.LayoutReasonFailedAudit)
+	return reasons
+}
+
+// layoutDoubts returns the doubts about what the layout has read.
+func (c *session) layoutDoubts() (doubts []doc.LayoutReason) {
+	if c.layout.Values == nil {
+		return []doc.LayoutReason{{Code: string(induction.ReasonUnknownLayout)}}
+	}
+	for _, d := range c.layout.Doubts {
+		doubts = append(doubts, doc.LayoutReason{Code: string(d.Reason), Field: d.Field, Column: d.Column, Quote: d.Text})
+	}
 	for _, s := range c.document.Type.Fields {
-		if v := c.layout.Values[s.Name]; v.State != induction.Verified || !v.IsCorrected && !c.mayTake(s, v) {
+		switch v := c.layout.Values[s.Name]; {
+		case v.State != induction.Verified || v.IsCorrected:
+		case slices.ContainsFunc(v.Fields, func(f doc.Field) bool { return violatesSchema(s, f) }):
+			doubts = append(doubts, doc.LayoutReason{Code: doc.LayoutReasonInvalid, Field: s.Name})
+		case c.contradictsFirmValue(s, v):
+			doubts = append(doubts, doc.LayoutReason{Code: doc.LayoutReasonConflict, Field: s.Name})
+		}
+	}
+	return doubts
+}
+
+// fieldsIn returns the names of the fields that the reasons concern, in the order of the type.
+func (c *session) fieldsIn(reasons []doc.LayoutReason) (names []string) {
+	for _, s := range c.document.Type.Fields {
+		if slices.ContainsFunc(reasons, func(r doc.LayoutReason) bool { return r.Field == s.Name }) {
 			names = append(names, s.Name)
 		}
 	}
 	return names
 }
 
-// mayTake reports whether v matches the schema of field s, and contradicts no value that a model could not replace either.
-func (c *session) mayTake(s doc.FieldSpec, v induction.Value) bool {
-	isInvalid := func(s doc.FieldSpec, f doc.Field) bool { return jsonschema.Check(s, f.Value) != nil }
-	own := induction.ValuesOf(c.document.Result, s)
-	if isTable(s) {
+// violatesSchema reports whether the value f, or one of its cells, does not match the schema of field s.
+func violatesSchema(s doc.FieldSpec, f doc.Field) bool {
+	if !isTable(s) {
+		return jsonschema.Check(s, f.Value) != nil
+	}
+	return slices.ContainsFunc(slices.Concat(f.Rows...), func(cell doc.Field) bool {
+		return violatesSchema(s.Columns[validate.Column(s, cell.Name)], cell)
+	})
+}
+
+// contradictsFirmValue reports whether v contradicts a value of field s that a model could not replace either.
+func (c *session) contradictsFirmValue(s doc.FieldSpec, v induction.Value) bool {
+	return slices.ContainsFunc(induction.ValuesOf(c.document.Result, s), func(own doc.Field) bool {
+		if !isTable(s) {
+			isSame := func(read doc.Field) bool { return isSameValue(s, read.Value, own.Value) }
+			return isFirm(own) && !slices.ContainsFunc(v.Fields, isSame)
+		}
 		var table doc.Field
 		if len(v.Fields) > 0 {
 			table = v.Fields[0]
 		}
-		return !slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return isInvalid(s.Columns[validate.Column(s, cell.Name)], cell) }) &&
-			(len(own) == 0 || hasCells(table, own[0], func(cell doc.Field) bool { return isFirm(cell) || hasExactSource(own[0]) }))
-	}
-	return !slices.ContainsFunc(v.Fields, func(f doc.Field) bool { return isInvalid(s, f) }) && !slices.ContainsFunc(own, func(f doc.Field) bool {
-		return isFirm(f) && !slices.ContainsFunc(v.Fields, func(read doc.Field) bool { return isSameValue(s, read.Value, f.Value) })
-	})
-}
-
-// hasSameData reports whether two readings of one field have exactly the same values and cells.
-func hasSameData(a, b []doc.Field) bool {
-	return slices.EqualFunc(a, b, func(x, y doc.Field) bool {
-		return x.Value == y.Value && slices.EqualFunc(x.Rows, y.Rows, func(x, y []doc.Field) bool {
-			return len(x) == len(y) && !slices.ContainsFunc(x, func(cell doc.Field) bool {
-				other := validate.Cell(y, cell.Name)
-				return other == nil || other.Value != cell.Value
-			})
-		})
+		return !hasCells(table, own, func(cell doc.Field) bool { return isFirm(cell) || hasExactSource(own) })
 	})
 }
 
@@ -130,6 +180,9 @@ func (c *session) takeLayout(except []string, route doc.Route) {
 }
 
 func (c *session) finishLayout(route doc.Route) {
+	for i := range c.out.Fields {
+		c.finder.SettleUsualText(&c.out.Fields[i], c.layout)
+	}
 	c.sortFields()
 	c.out.Fields = validate.Fields(c.document.Type, c.out.Fields)
 	c.decide()
@@ -139,10 +192,13 @@ func (c *session) finishLayout(route doc.Route) {
 // takeValue replaces the extracted values of field s by v, unless they are equal and already accepted.
 func (c *session) takeValue(s doc.FieldSpec, v induction.Value) {
 	own := induction.ValuesOf(c.out, s)
-	isSettled := len(own) > 0 && hasSameData(own, v.Fields) && !slices.ContainsFunc(slices.Concat(own, slices.Concat(own[0].Rows...)), isUnverified)
+	isSettled := len(own) > 0 && fields.HaveSameData(own, v.Fields) && !slices.ContainsFunc(slices.Concat(own, slices.Concat(own[0].Rows...)), isUnverified)
 	isExact := func(f doc.Field) bool { return hasExactSource(f) && !accept.IsGuessed(f) }
 	if c.isReviewed(s.Name) || isSettled || slices.ContainsFunc(own, isExact) {
 		return
+	}
+	if isTable(s) {
+		c.out.ResetTableWarnings(s.Name)
 	}
 	if v.Empty && c.isImported() && !slices.Contains(c.out.Empty, s.Name) {
 		c.out.Empty = append(slices.Clone(c.out.Empty), s.Name)
@@ -187,76 +243,6 @@ func (c *session) recordWitnesses(v induction.Value) {
 	}
 }
 
-// applyFormats gives the extracted values the format in which reviewers have entered them in this layout.
-func (c *session) applyFormats() {
-	for _, s := range c.document.Type.Fields {
-		f, v := c.out.Field(s.Name), c.layout.Values[s.Name]
-		if f == nil || f.Box == nil || s.Repeated || isTable(s) || hasExactSource(*f) || len(v.Fields) == 0 || len(v.Witnesses) == 0 {
-			continue
-		}
-		if read := v.Fields[0]; read.Value != f.Value && read.Page == f.Page && read.Box.Overlaps(*f.Box) && isSameValue(doc.FieldSpec{Type: doc.Text}, read.Raw, f.Raw) {
-			accept.RecordValue(f, accept.TemplateAgrees, read.Value, 0)
-		}
-	}
-	c.finishLayout(doc.RouteLocal)
-}
-
-// compareLayout compares the learned layout with the answer of the model of p, which has been merged, and records the
-// fields that the layout has not reproduced. That makes the document an example; see package learn.
-func (c *session) compareLayout(p doc.Provider) {
-	d, route := c.document, map[bool]doc.Route{true: doc.RouteLLMLocal, false: doc.RouteLLMCloud}[p.LAN]
-	if c.askedAlone != nil {
-		c.out.NeedsModel, c.out.Agreement = c.askedAlone, nil
-		c.takeLayout(c.askedAlone, route)
-		return
-	}
-	var all, needed []string
-	isSameWhole := true
-	for _, s := range d.Type.Fields {
-		v, answer := c.layout.Values[s.Name], induction.ValuesOf(c.out, s)
-		isSame := v.State >= induction.Proposed && hasSameData(answer, v.Fields)
-		isReproduced := isSame && v.State == induction.Verified
-		isSameWhole = isSameWhole && isSame
-		if all = append(all, s.Name); !isReproduced {
-			needed = append(needed, s.Name)
-		}
-		isDisputed := slices.ContainsFunc(answer, func(f doc.Field) bool { return accept.StatusOf(f) == doc.ValueDisputed })
-		if isSame && v.IsConfirmed() && !isDisputed && (p.Confirms || isReproduced && c.layout.IsFamiliar) {
-			c.takeValue(s, v)
-		} else if !isSame && v.IsCorrected {
-			c.takeCorrection(s, v, answer)
-		}
-	}
-	switch stored := d.Record.Result; {
-	case wasRead(d.Record) && !usedLayout(d.Record) && stored.Type == d.Type.Name && len(stored.NeedsModel) > 0:
-		needed = stored.NeedsModel // later examples may rest on this one
-	case len(needed) == 0 && !c.layout.IsFamiliar:
-		needed = all
-	case len(needed) == 0:
-		c.out.Models = append(slices.Clone(c.out.Models), induction.Reader)
-	}
-	if isSameWhole {
-		c.out.ClearLayoutChanges(c.layout.Explains)
-	}
-	if c.out.NeedsModel = needed; c.layout.Values != nil {
-		c.finishLayout(route)
-	}
-}
-
-// takeCorrection shows v, which follows a reviewer's correction, in place of the model's answer for field s. Unless a second
-// review has repeated the correction, v is disputed.
-func (c *session) takeCorrection(s doc.FieldSpec, v induction.Value, answer []doc.Field) {
-	c.takeValue(s, v)
-	if f := c.out.Field(s.Name); v.State != induction.Verified && f != nil && f.Value == v.Fields[0].Value && !c.isReviewed(s.Name) {
-		other := doc.Field{}
-		if len(answer) > 0 {
-			other = answer[0]
-		}
-		accept.RecordValue(f, accept.ModelDisputes, other.Value, modelOnlyConfidence)
-		f.Alternatives = []doc.Alternative{{Value: other.Value, Confidence: modelOnlyConfidence, Source: other.Source}}
-	}
-}
-
 // Limits on the readings of other documents that a document of the same layout waits for.
 const (
 	usualReadings = 2 // two agreements confirm a layout
@@ -268,7 +254,7 @@ const (
 // Each example raises that number, so documents keep waiting only while the readings teach their layout.
 func (c *session) readingsToAwait(p doc.Provider) int {
 	switch {
-	case c.askedAlone != nil, c.isCheck:
+	case c.askedAlone != nil, c.isAudit, c.document.Type.AlwaysAsk:
 		return 0
 	case c.learnsLayouts() && c.layout.Examples < maxTaughtReadings:
 		return usualReadings + c.layout.Examples

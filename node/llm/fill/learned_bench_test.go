@@ -48,7 +48,7 @@ func TestGeneratedSeriesBenchmark(t *testing.T) {
 					return words.Reading
 				}
 				requests := n.play(s, uint64(seed), 50)
-				if counts = append(counts, len(requests)); len(requests) > 6 {
+				if counts = append(counts, len(requests)); len(requests) > 10 {
 					t.Logf("seed %d: %q", seed, requests[:min(len(requests), 12)])
 				}
 			}

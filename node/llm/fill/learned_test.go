@@ -14,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/internal/extract/find/induction/seriestest"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/internal/extract/papertest"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -26,6 +27,8 @@ type learningNode struct {
 	t        *testing.T
 	docType  doc.Type
 	examples []*induction.Example
+	audits   []lesson.Audit
+	stored   *doc.Result // of a document that is reprocessed
 	response string
 	requests []doc.LLMRequest
 	count    int
@@ -61,6 +64,9 @@ type outcome struct {
 
 func (o outcome) isEqual() bool { return reflect.DeepEqual(o.got, o.want) }
 
+// wasNeeded reports whether a request was sent for another reason than an audit.
+func (o outcome) wasNeeded() bool { return o.Usage.Questions > 0 && len(o.Layout.Reasons) > 0 }
+
 // complete processes a document to which the model gives the response.
 func (n *learningNode) complete(id doc.ID, words doc.Reading, response string) outcome {
 	n.t.Helper()
@@ -72,6 +78,7 @@ func (n *learningNode) complete(id doc.ID, words doc.Reading, response string) o
 		Record: doc.Record{Arrival: doc.Arrival{ID: id, Channel: "http", Type: n.docType.Name}}, Type: n.docType, Result: out.Result,
 		Words: func(context.Context) (doc.Reading, error) { return words, nil },
 	}
+	d.Record.Result, d.Record.ReceivedAt = n.stored, time.Now()
 	cfg := fill.Config{Model: n, Audit: -1, Settings: func() (doc.LLMSettings, error) {
 		return doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy, MaxPages: doc.AllPages}, nil
 	}}
@@ -80,13 +87,16 @@ func (n *learningNode) complete(id doc.ID, words doc.Reading, response string) o
 	if n.isCompared {
 		o.want = n.dataOf(fill.New(cfg).Complete(n.t.Context(), d))
 	}
-	cfg.Examples = func(context.Context, string) []*induction.Example { return n.examples }
+	cfg.Examples = func(context.Context, string) ([]*induction.Example, []lesson.Audit) { return n.examples, n.audits }
 	if n.filler == nil {
 		n.filler = fill.New(cfg)
 	}
 	o.Result = n.filler.Complete(n.t.Context(), d)
 	if o.got = n.dataOf(o.Result); len(o.NeedsModel) > 0 && !slices.Contains(o.Models, induction.Reader) {
 		n.learn(o, induction.Answer{})
+	}
+	if agreed := o.Layout.Outcome == doc.LayoutAuditAgreed; agreed || o.Layout.Outcome == doc.LayoutAuditDisagreed {
+		n.audits = append(n.audits, lesson.Audit{ID: id, Agreed: agreed})
 	}
 	return o
 }
@@ -152,8 +162,8 @@ func trained(t *testing.T, s seriestest.Series) *learningNode {
 	for i := range 14 {
 		n.process(s.Document(0, i))
 	}
-	if o := n.process(s.Document(0, 14)); o.Usage.Questions > 0 {
-		t.Fatalf("the layout is not learned: the model is needed for %v", o.NeedsModel)
+	if o := n.process(s.Document(0, 14)); o.wasNeeded() {
+		t.Fatalf("the layout is not learned: the model is needed for %v", o.Layout.Reasons)
 	}
 	return n
 }
@@ -164,10 +174,8 @@ func (n *learningNode) play(s seriestest.Series, seed uint64, count int) (reques
 	t.Helper()
 	for i := range count {
 		o := n.process(s.Document(seed, i))
-		if o.Usage.Questions > 0 && len(o.NeedsModel) == len(n.docType.Fields) {
-			requests = append(requests, fmt.Sprint(i, ": all"))
-		} else if o.Usage.Questions > 0 {
-			requests = append(requests, fmt.Sprint(i, ": ", o.NeedsModel))
+		if o.Usage.Questions > 0 {
+			requests = append(requests, fmt.Sprint(i, ": ", o.Layout.Outcome, o.Layout.Reasons))
 		}
 		for _, f := range o.Fields {
 			if accept.Has(f, accept.ModelTaught) && f.Accepted {
@@ -183,8 +191,8 @@ func TestLearnedLayout_TakesOverFromTheModel(t *testing.T) {
 	for _, s := range seriestest.All {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
-			if requests := newLearningNode(t, s.Schema).play(s, 0, 20); len(requests) > 6 {
-				t.Errorf("%d requests for 20 documents, want at most 6: %q", len(requests), requests)
+			if requests := newLearningNode(t, s.Schema).play(s, 0, 20); len(requests) > 10 {
+				t.Errorf("%d requests for 20 documents, want at most 10: %q", len(requests), requests)
 			}
 		})
 	}
@@ -229,7 +237,7 @@ func TestLearnedLayout_AsksAboutWhatItHasNotSeen(t *testing.T) {
 				for name, v := range c.data {
 					d.Data[name] = v
 				}
-				if n.examples = slices.Clone(learned); slices.Equal(d.Pages, original.Pages) || n.process(d).Usage.Questions != 1 {
+				if n.examples = slices.Clone(learned); slices.Equal(d.Pages, original.Pages) || !n.process(d).wasNeeded() {
 					t.Errorf("%s: no request for\n%s", c.name, d.Pages[0])
 				}
 			}
@@ -245,8 +253,8 @@ func TestLearnedLayout_AsksOnceForAnUnseenOption(t *testing.T) {
 		d := s.Document(0, 20+i)
 		d = d.Replace(d.Passages["animal.species"], "Lapine")
 		d.Data["animal"].(object)["species"], d.Passages["animal.species"] = "rabbit", "Lapine"
-		if o := n.process(d); o.Usage.Questions != want {
-			t.Errorf("rabbit %d: %d requests for %v, want %d", i+1, o.Usage.Questions, o.NeedsModel, want)
+		if o := n.process(d); o.wasNeeded() != (want == 1) {
+			t.Errorf("rabbit %d: %d requests for %v, want %d", i+1, o.Usage.Questions, o.Layout.Reasons, want)
 		}
 	}
 }
@@ -279,13 +287,13 @@ func TestLearnedLayout_AsksAboutAFirstDeduction(t *testing.T) {
 	t.Parallel()
 	n := newLearningNode(t, `{"type":"object","properties":{"number":{"type":"string"},"total":{"type":"number"}}}`)
 	for i := range 12 {
-		if o := n.processBill(i, ""); i >= 6 && o.Usage.Questions > 0 {
-			t.Fatalf("bill %d, in which only the items vary, needs the model for %v", i, o.NeedsModel)
+		if o := n.processBill(i, ""); i >= 6 && o.wasNeeded() {
+			t.Fatalf("bill %d, in which only the items vary, needs the model for %v", i, o.Layout.Reasons)
 		}
 	}
 	learned := slices.Clone(n.examples)
 	for _, advance := range []string{"-150.00", "150.00-", "(150.00)"} {
-		if n.examples = slices.Clone(learned); n.processBill(12, advance).Usage.Questions != 1 {
+		if n.examples = slices.Clone(learned); !n.processBill(12, advance).wasNeeded() {
 			t.Errorf("no request for a bill with an advance of %s", advance)
 		}
 	}
@@ -314,7 +322,7 @@ func atHomePort(n int) (d seriestest.Document, port string) {
 	return seriestest.Inspection.Document(0, n).Replace("Wexcombe", port), port
 }
 
-func TestLearnedLayout_FailedCheckResumesAsking(t *testing.T) {
+func TestLearnedLayout_FailedAuditResumesAsking(t *testing.T) {
 	t.Parallel()
 	n := trained(t, seriestest.Inspection)
 	process := func(i int) outcome { // the model now takes another town
@@ -323,13 +331,13 @@ func TestLearnedLayout_FailedCheckResumesAsking(t *testing.T) {
 		return n.try(d)
 	}
 	check := 15
-	for ; process(check).Usage.Questions == 0; check++ {
+	for ; process(check).Layout.Outcome != doc.LayoutAuditDisagreed; check++ {
 		if check == 15+50 {
 			t.Fatal("none of 50 documents is checked")
 		}
 	}
 	for i := 1; i <= 12; i++ {
-		if o := process(check + i); !o.isEqual() || i <= 3 && o.Usage.Questions == 0 || i == 12 && o.Usage.Questions > 0 {
+		if o := process(check + i); !o.isEqual() || i <= 3 && o.Usage.Questions == 0 || i == 12 && o.wasNeeded() {
 			t.Errorf("document %d after the check: %d requests, data %s", i, o.Usage.Questions, marshal(t, o.got))
 		}
 	}
@@ -366,8 +374,8 @@ func TestLearnedLayout_CorrectionOutranksTheModel(t *testing.T) {
 			t.Errorf("document %d: after one correction, the town is %s", i, accept.StatusOf(*f))
 		case i == 24:
 			n.review(o, "", "")
-		case i > 24 && (o.Usage.Questions > 0 || !f.Accepted):
-			t.Errorf("document %d: after two reviews, %d requests for %v and the status %s", i, o.Usage.Questions, o.NeedsModel, accept.StatusOf(*f))
+		case i > 24 && (o.wasNeeded() || !f.Accepted):
+			t.Errorf("document %d: after two reviews, %d requests for %v and the status %s", i, o.Usage.Questions, o.Layout.Reasons, accept.StatusOf(*f))
 		}
 	}
 }

@@ -65,9 +65,10 @@ func sortFirst(all []doc.Provider, isFirst func(doc.Provider) bool) []doc.Provid
 }
 
 // readsWhole reports whether the model of p reads the whole document: the policy allows its pages, and either the model
-// confirms values, or the type was imported from a schema, which the rules alone cannot fill.
+// confirms values, or the type was imported from a schema, which the rules alone cannot fill, or is always sent.
 func (c *session) readsWhole(p doc.Provider) bool {
-	return (p.Confirms || c.isImported()) && !c.document.Type.OpenKeys && c.input(p).PageDisclosure() != doc.CloudNever
+	isAlwaysAsked := c.document.Type.AlwaysAsk && c.isUsersType()
+	return (p.Confirms || c.isImported() || isAlwaysAsked) && !c.document.Type.OpenKeys && c.input(p).PageDisclosure() != doc.CloudNever
 }
 
 // planRequest returns what the model of p is asked, or false if a request would not help.

@@ -143,12 +143,12 @@ func New(c Config) *Service {
 }
 
 // layoutExamples implements fill.Config.Examples.
-func (s *Service) layoutExamples(ctx context.Context, typeName string) []*induction.Example {
+func (s *Service) layoutExamples(ctx context.Context, typeName string) ([]*induction.Example, []lesson.Audit) {
 	known, err := s.cfg.Learner.With(ctx, typeName, doc.AsLive, true)
 	if err != nil || known.Memory == nil { // the live model needs no loading, so With does not fail
-		return nil
+		return nil, nil
 	}
-	return known.Memory.Examples
+	return known.Memory.Examples, known.Memory.Audits
 }
 
 // Close stops all background work and closes the egress gate.

@@ -22,6 +22,9 @@ func (r *reader) recordGuesses(t doc.Type, fs []doc.Field) {
 		_, isMappedByHeadings := r.omissions[f.Name]
 		switch {
 		case isMappedByHeadings: // its cells are marked already
+		case r.isExampleGuess(*f) && !accept.Has(*f, accept.LayoutConfirmed):
+			accept.Record(f, accept.GuessedLabel)
+			accept.ForCells(f, func(cell *doc.Field) { accept.Record(cell, accept.GuessedLabel) })
 		case f.Method == ByTemplate || slices.Contains(f.Checks, lesson.FromTemplate) || accept.Has(*f, accept.LayoutConfirmed):
 		case f.Type == doc.Table:
 			accept.ForCells(f, func(cell *doc.Field) {

@@ -103,6 +103,7 @@ func (r *reader) extractFields(t doc.Type, knowledge lesson.Knowledge, rotation 
 	}
 	read := r.withoutCreditedNumber(r.readTemplate(t, fs))
 	if knowledge.Memory != nil {
+		r.examples = knowledge.Memory.ReadByConfirmed(t, doc.Reading{Pages: r.page.Layout.Pages})
 		fs = r.checkLessons(t, r.applyLayout(t, fs, read), unaided)
 		r.doubtOtherIssuer(fs, unaided)
 	}

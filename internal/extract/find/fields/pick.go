@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/choices"
+	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/internal/extract/find/items"
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/internal/extract/find/page"
@@ -38,8 +39,9 @@ type reader struct {
 	choices *choices.Reader
 	lesson  *lesson.Reader
 
-	match   *template.Match   // the document's supplier and layout samples
-	changes []template.Change // from those samples
+	match    *template.Match   // the document's supplier and layout samples
+	changes  []template.Change // from those samples
+	examples induction.Reading // what the confirmed examples of a user's type read
 
 	checks validate.Sums // of the type
 	found  []doc.Field   // while they are proven

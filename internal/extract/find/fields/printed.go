@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/internal/extract/find/page"
 	"github.com/recto-edge/recto/internal/extract/find/template"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
@@ -19,7 +20,7 @@ import (
 // This file compares each value with its printed text, whichever reader found it: the rules, a template or a language
 // model. Package value finds the doubts. Here, other evidence settles some of them, and the rest become failed checks.
 
-// The doubts that each kind of evidence settles. Nothing settles value.Qualified.
+// The doubts that each kind of evidence settles. Only settleUsualText settles value.Qualified.
 const (
 	settledByRules      = value.OtherSign // rules and templates sign an amount by its role, as they do a discount
 	settledByTemplate   = settledByRules | value.TwoReadings
@@ -42,10 +43,21 @@ func (r *reader) verifyPrinted(fs []doc.Field, reading *template.Reading) {
 		if reading != nil && reading.Values[f.Name].Certain && reading.Values[f.Name].Value == f.Value {
 			settled = settledByTemplate
 		}
+		if f.Method == ByTemplate && isCertain(r.examples.Values[f.Name]) {
+			settled = settledByTemplate
+		}
 		if accept.Has(f, accept.LayoutConfirmed) {
 			settled = settledByLayout
 		}
+		if r.isExampleGuess(f) {
+			settled &^= value.OtherSign
+		}
 		r.verify(&fs[i], settled)
+		isOpenNumber := (f.Type == doc.Number || f.Type == doc.Money) && !accept.Has(f, accept.LayoutConfirmed)
+		if isOpenNumber && r.isExampleGuess(f) && hasDoubt(r.examples.Values[f.Name], induction.ReasonNotation) {
+			accept.Record(&fs[i], accept.Inexact)
+		}
+		r.settleUsualText(&fs[i], r.examples)
 	}
 	if r.page.Hints.HasThreeDecimals() {
 		doubtInferredAmounts(fs)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/internal/extract/find/items"
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/internal/extract/find/page"
@@ -70,7 +71,11 @@ func (r *reader) readTemplate(t doc.Type, fs []doc.Field) *template.Reading {
 	for _, f := range fs {
 		rules[f.Name] = template.RuleValue{Value: f.Value, Confirmed: isConfirmed(f) && len(f.FailedChecks) == 0}
 	}
-	return r.match.ReadValues(t, r.page.Hints, rules)
+	reading := r.match.ReadValues(t, r.page.Hints, rules)
+	if reading != nil && lesson.ReadsByExamples(t) {
+		reading.Values = nil // the rest serves to find the changes that hold the document
+	}
+	return reading
 }
 
 // applyLayout returns the rules' fields fs combined with what reviewers confirmed and corrected for the supplier. It
@@ -78,6 +83,12 @@ func (r *reader) readTemplate(t doc.Type, fs []doc.Field) *template.Reading {
 func (r *reader) applyLayout(t doc.Type, fs []doc.Field, reading *template.Reading) []doc.Field {
 	r.found = slices.Clone(fs)
 	for _, spec := range t.Fields {
+		if r.examples.Values != nil {
+			if read, ok := r.readByExamples(spec, induction.ValuesOf(doc.Result{Fields: fs}, spec), reading); ok {
+				fs = inOrder(t, append(slices.DeleteFunc(fs, func(o doc.Field) bool { return o.Name == spec.Name }), read...))
+				continue
+			}
+		}
 		if spec.Type == doc.Table || spec.Repeated {
 			continue
 		}
@@ -130,7 +141,7 @@ func (r *reader) combine(spec doc.FieldSpec, old doc.Field, reading *template.Re
 		}
 		return withTemplateAgreement(old, v)
 	}
-	wrong := old.Value != "" && (r.match.IsRejected(spec, old.Value) || r.match.RepeatsError(spec, old.Value, r.page.Hints))
+	wrong := r.isKnownError(spec, old)
 	if r.match.Supplier == "" && old.Model != "" && reading != nil && (len(reading.Doubts) > 0 || !v.Certain || !wrong) {
 		v = template.Value{} // the samples may be another issuer's, so they replace a model's value only to repeat a correction
 	}
@@ -160,6 +171,11 @@ func (r *reader) combine(spec doc.FieldSpec, old doc.Field, reading *template.Re
 		accept.RecordValue(&old, accept.TemplateYields, v.Value, templateConfidence(v))
 	}
 	return old
+}
+
+// isKnownError reports whether a reviewer has replaced the rules' value f, or a value in its place, in this layout.
+func (r *reader) isKnownError(spec doc.FieldSpec, f doc.Field) bool {
+	return f.Value != "" && (r.match.IsRejected(spec, f.Value) || r.match.RepeatsError(spec, f.Value, r.page.Hints))
 }
 
 // withTemplateAgreement returns the rules' field f with the evidence that the template read the same value v.

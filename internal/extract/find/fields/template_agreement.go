@@ -22,6 +22,9 @@ func (r *reader) confirmByLayout(t doc.Type, fs []doc.Field, reading *template.R
 	if reading != nil {
 		agreed = r.match.Agree(t, r.page.Hints, reading, fs).Fields
 	}
+	if agreed != nil { // enough documents are confirmed to notice a change
+		r.applyExampleAgreement(t, fs, reading, agreed)
+	}
 	for i := range fs {
 		f := &fs[i]
 		_, defined := t.Field(f.Name)

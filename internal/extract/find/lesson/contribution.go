@@ -19,8 +19,13 @@ import (
 type Contribution struct {
 	// Sample is nil if only a language model has read the document.
 	Sample *template.Sample `json:"sample"`
-	// Example is set for a document of a user's type that a model has read, or a reviewer has corrected.
+	// Example is set for a document of a user's type that a model has read, or a reviewer has confirmed.
 	Example *induction.Example `json:"example,omitempty"`
+	// IsOutdated means that Example was confirmed for an earlier definition of the type. Extraction still reads by it,
+	// but it spares no request, because the type may now ask for another format.
+	IsOutdated bool `json:"outdated,omitempty"`
+	// Audit is set if the document was audited.
+	Audit *Audit `json:"audit,omitempty"`
 	// Vendor holds the observations of this document alone. It is nil if the issuer is unknown.
 	Vendor *VendorMemory `json:"vendor,omitempty"`
 	// Wording holds the labels that the document adds, and how each label fared on the document.
@@ -48,6 +53,9 @@ func (m *Memory) Learn(t doc.Type, l Lesson) *Contribution {
 	r := NewWithLearnedLabels(l.Reading, t, func(string) Wording { return wording }, true)
 	c.Sample = learnLayout(r, t, m.withTime(l))
 	c.learnVendor(r, t, l)
+	if ReadsByExamples(t) {
+		c.Example = induction.Learn(t, l.Reading, AnswerOf(t, m.withTime(l)))
+	}
 	return c
 }
 
@@ -88,7 +96,7 @@ func (m *Memory) Add(t doc.Type, c *Contribution) Learned {
 	if c.Sample != nil {
 		m.Templates.Add(c.Sample)
 	}
-	m.addExample(c.Example)
+	m.addExample(c)
 	m.key.Store(nil)
 	out.Labels = slices.DeleteFunc(m.Wording.activeLabels(t), func(l LearnedLabel) bool { return slices.Contains(labels, l) })
 	return out
@@ -106,19 +114,13 @@ func (m *Memory) Rebuild(n int, contribute func(i int, earlier *Memory) *Contrib
 		if c := contribute(i, next); c != nil {
 			next.addVendor(c.Vendor)
 			next.addWording(c.Wording)
-			if next.addExample(c.Example); c.Sample != nil {
+			if next.addExample(c); c.Sample != nil {
 				samples = append(samples, c.Sample)
 			}
 		}
 	}
 	next.Templates = m.Templates.WithSamples(samples)
 	return next
-}
-
-func (m *Memory) addExample(e *induction.Example) {
-	if e != nil {
-		m.Examples = append(m.Examples, e)
-	}
 }
 
 // addVendor adds the observations of one document to its vendor's. It reports whether the vendor was unknown, and

@@ -65,10 +65,13 @@ func learnLayout(taught *Reader, t doc.Type, l Lesson) *template.Sample {
 	straight, transform := layout.Deskew(l.Reading)
 	plain := New(straight, t)
 	sample := plain.newSample(t, l, transform)
+	if ReadsByExamples(t) {
+		l.Tables = slices.Concat(l.Tables, l.ApprovedTables)
+	}
 	sample.RulesRight, sample.Reliable = plain.correctFields(t, l), taught.correctFields(t, l)
 	for _, table := range l.Tables {
 		// An edited table that the rules read correctly takes back earlier corrections.
-		if !sample.RulesRight[table.Name] || table.Source == doc.FromPerson {
+		if !ReadsByExamples(t) && (!sample.RulesRight[table.Name] || table.Source == doc.FromPerson) {
 			plain.learnTable(sample, table, l)
 		}
 	}

@@ -31,11 +31,14 @@ type Memory struct {
 	Recent map[string]map[string]uint8 `json:"recent,omitempty"`
 	// Templates holds a layout sample of each reviewed document.
 	Templates *template.Set `json:"templates,omitempty"`
-	// Examples holds what a language model's answers show about the layouts of a user's type, oldest first. Extraction does
-	// not use them: they take the place of the model.
+	// Examples holds the answered and reviewed documents of a user's type that may take the place of a language model,
+	// oldest first. Audits holds the outcomes of the audited ones.
 	Examples []*induction.Example `json:"-"`
+	Audits   []Audit              `json:"-"`
 	// Deprecated: Forms is always empty. Layouts are stored in Templates.
 	Forms []*Form `json:"-"`
+
+	confirmed []*induction.Example // see ReadByConfirmed
 
 	key atomic.Pointer[string] // cached result of Fingerprint, or nil
 	own map[*VendorMemory]bool // vendors not shared with another Memory; nil means all
@@ -47,6 +50,7 @@ func (m *Memory) Clone() *Memory {
 	return &Memory{
 		Vendors: slices.Clone(m.Vendors), Wording: cloneNestedMap(m.Wording), Recent: cloneNestedMap(m.Recent),
 		Templates: m.Templates.Clone(), Examples: slices.Clip(m.Examples), own: map[*VendorMemory]bool{},
+		Audits: slices.Clip(m.Audits), confirmed: slices.Clip(m.confirmed),
 	}
 }
 

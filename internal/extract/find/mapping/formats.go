@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -33,7 +34,7 @@ func Reformat(specs []doc.FieldSpec, fs []doc.Field, hints func() value.Hints) {
 	for _, spec := range specs {
 		convert := converterOf(spec, hints)
 		for i := range fs {
-			if convert != nil && fs[i].Name == spec.Name {
+			if convert != nil && fs[i].Name == spec.Name && fs[i].Model != induction.Reader { // examples have the format
 				convert(&fs[i])
 			}
 		}

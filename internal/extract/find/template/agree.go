@@ -85,6 +85,17 @@ func sinceCorrection(samples []*Sample, field string) (out []*Sample) {
 	return out
 }
 
+// HasPlaces reports whether enough samples print their confirmed value of a field as it is, so that Agree can judge it.
+func (m *Match) HasPlaces(field string) bool {
+	lacksPlace := func(s *Sample) bool { f := s.Fields[field]; return f == nil || len(f.Slots) == 0 }
+	return len(slices.DeleteFunc(slices.Clone(m.Samples), lacksPlace)) >= minWitnesses
+}
+
+// CountWitnesses returns the number of samples that had a field's value in the place and the format of the single value f.
+func (m *Match) CountWitnesses(spec doc.FieldSpec, h value.Hints, f doc.Field) int {
+	return len(m.findWitnesses(m.Samples, spec, h, []doc.Field{f}))
+}
+
 // isOftenTyped reports whether several samples have a value for a field that is not in their text, although they needed
 // no OCR. The value then stands in an image, or the reviewers rewrite it.
 func (m *Match) isOftenTyped(samples []*Sample, spec doc.FieldSpec) bool {

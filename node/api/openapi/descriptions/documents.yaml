@@ -184,7 +184,7 @@ schemas:
       unanswered: Name of the LLM provider that did not respond and may be tried again.
       pending: Name of the local model that has yet to read the document in the background.
       empty: Names of the fields that an LLM answered with an empty string or list rather than null.
-      needs_model: Names of the fields of an imported type that its learned layout cannot read yet, so that an LLM was asked.
+      needs_model: Names of the fields of a user's type that its learned layout cannot read yet, so that an LLM was asked. It names all fields if the request had another reason; see layout.
       layout: What the learned layouts of a user's type contributed, and why an LLM was asked. Absent in results of Recto 0.12.0 and earlier.
       agreement: Present if an independent LLM agrees with all required values.
       supplier: The known supplier that issued the document, if any.

@@ -1,0 +1,93 @@
+package fill
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/find/fields"
+	"github.com/recto-edge/recto/internal/extract/find/induction"
+	"github.com/recto-edge/recto/internal/extract/find/lesson"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// compareLayout compares the learned layout with the answer of the model of p, which has been merged.
+func (c *session) compareLayout(p doc.Provider) {
+	route := map[bool]doc.Route{true: doc.RouteLLMLocal, false: doc.RouteLLMCloud}[p.LAN]
+	if c.askedAlone != nil {
+		c.recordLayout(doc.LayoutSentInPart, c.out.Layout.Reasons)
+		c.out.NeedsModel, c.out.Agreement = c.askedAlone, nil
+		c.takeLayout(c.askedAlone, route)
+		return
+	}
+	var differing []string
+	for _, s := range c.document.Type.Fields {
+		v, answer := c.layout.Values[s.Name], induction.ValuesOf(c.out, s)
+		isSame := v.State >= induction.Proposed && fields.HaveSameData(answer, v.Fields) &&
+			!slices.ContainsFunc(answer, lesson.OverrulesModel)
+		isVerified := v.State == induction.Verified && c.layout.IsFamiliar
+		isDisputed := slices.ContainsFunc(answer, func(f doc.Field) bool { return accept.StatusOf(f) == doc.ValueDisputed })
+		switch {
+		case isSame && v.IsConfirmed() && !isDisputed && (p.Confirms || isVerified):
+			c.takeValue(s, v)
+		case !isSame && v.IsCorrected:
+			c.takeCorrection(s, v, answer)
+		case !isSame && v.State != induction.Unlearnable:
+			differing = append(differing, s.Name)
+		}
+	}
+	c.recordAnswer(differing)
+	if c.layout.Values == nil {
+		return
+	}
+	if len(differing) == 0 {
+		c.out.ClearLayoutChanges(c.layout.Explains)
+	}
+	c.finishLayout(route)
+}
+
+// recordAnswer records that a model has read the whole document, and for which fields it differs from the layout.
+// Result.NeedsModel is then never empty, which makes the document an example; see package learn.
+func (c *session) recordAnswer(differing []string) {
+	reasons := c.out.Layout.Reasons
+	if c.out.NeedsModel = c.fieldsIn(reasons); c.out.NeedsModel == nil {
+		for _, s := range c.document.Type.Fields {
+			c.out.NeedsModel = append(c.out.NeedsModel, s.Name)
+		}
+	}
+	stored := c.document.Record.Result
+	isRepeated := wasAnswered(c.document.Record) && stored.TypeRevision == c.out.TypeRevision
+	switch {
+	case isRepeated && stored.Layout != nil && len(stored.NeedsModel) > 0: // an audit keeps its outcome
+		c.out.Layout, c.out.NeedsModel = stored.Layout, stored.NeedsModel
+	case !c.isAudit, c.out.HasWarning(doc.WarnLLMPagesUnread), c.out.HasWarning(doc.WarnLLMPageLimit):
+		c.recordLayout(doc.LayoutSent, reasons)
+	case len(differing) == 0:
+		c.recordLayout(doc.LayoutAuditAgreed, nil)
+	default:
+		c.recordLayout(doc.LayoutAuditDisagreed, nil)
+		c.out.Layout.Differing = differing
+	}
+}
+
+// takeCorrection shows v, which follows a reviewer's correction, in place of the model's answer for field s. Unless a
+// second review has repeated the correction, the field is disputed, and a value that was cleared is still shown.
+func (c *session) takeCorrection(s doc.FieldSpec, v induction.Value, answer []doc.Field) {
+	if v.State == induction.Verified || len(v.Fields) > 0 {
+		c.takeValue(s, v)
+	}
+	f := c.out.Field(s.Name)
+	switch {
+	case v.State == induction.Verified, f == nil, c.isReviewed(s.Name):
+	case len(v.Fields) == 0:
+		accept.Record(f, accept.CorrectedBefore)
+	case f.Value == v.Fields[0].Value:
+		other := doc.Field{}
+		if len(answer) > 0 {
+			other = answer[0]
+		}
+		accept.RecordValue(f, accept.ModelDisputes, other.Value, modelOnlyConfidence)
+		if !isTable(s) {
+			f.Alternatives = []doc.Alternative{{Value: other.Value, Confidence: modelOnlyConfidence, Source: other.Source}}
+		}
+	}
+}
