@@ -25,10 +25,27 @@ const controlDir = "control"
 
 // Capabilities that a node advertises to other nodes.
 const (
-	skillOCR         = "ocr"       // runs OCR on page images
-	skillRenew       = "renew-log" // can continue with a recreated document log
-	skillAccessScope = "sight"     // enforces users' access scopes
+	skillOCR         = "ocr"                  // runs OCR on page images
+	skillRenew       = "renew-log"            // can continue with a recreated document log
+	skillAccessScope = "sight"                // enforces users' access scopes
+	skillCompressed  = "compressed-revisions" // reads compressed revisions in the log and the archive
 )
+
+// canAllReadCompressed reports whether every node can read compressed revisions.
+func (m *Members) canAllReadCompressed() bool {
+	return !slices.ContainsFunc(m.control.Members(), func(o cluster.Member) bool {
+		return o.State != cluster.Removed && o.ID != m.cfg.Node && !slices.Contains(o.Skills, skillCompressed)
+	})
+}
+
+// MaxResultCells returns the number of table cells that the cluster can store in the result of one document.
+func (m *Members) MaxResultCells() int {
+	const plain, compressed = 12_000, 75_000 // a cell takes about 300 bytes, of 4 MB or 32 MB
+	if m.canAllReadCompressed() {
+		return compressed
+	}
+	return plain
+}
 
 // NodesWithoutAccessScopes returns the sorted names of the other nodes whose version does not enforce access scopes and so shows
 // all documents to every user.
@@ -80,7 +97,8 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 	control := cluster.Config{
 		Dir: filepath.Join(cfg.Dir, controlDir), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.DisplayName(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
-		Skills: []string{skillOCR, skillRenew, skillAccessScope}, Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
+		Skills:  []string{skillOCR, skillRenew, skillAccessScope, skillCompressed},
+		Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
 		CheckJoin: cfg.CheckJoin,
 	}
 	if cfg.JoinInfo != nil {

@@ -1,7 +1,6 @@
 package queue
 
 import (
-	"encoding/json"
 	"fmt"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/internal/codec"
 )
 
 const headerRevision = "Recto-Revision"
@@ -22,17 +22,26 @@ func (q *Queue) encode(rec doc.Record) (*nats.Msg, error) {
 	if !rec.ID.Valid() || rec.Revision == 0 {
 		return nil, doc.Errorf(doc.Invalid, "not a revision of a document: %q, revision %d", rec.ID, rec.Revision)
 	}
-	body, err := json.Marshal(rec)
+	body, err := codec.Encode(rec)
 	if err != nil {
 		return nil, fmt.Errorf("encode record: %w", err)
 	}
-	if len(body) > maxMessage {
-		return nil, doc.Errorf(doc.TooLarge, "the record of document %s has %d bytes, over the limit of %d", rec.ID, len(body), maxMessage)
+	if len(body) > codec.MaxEncoded {
+		return nil, doc.Errorf(doc.TooLarge, "the record of document %s has %d bytes, over the limit of %d", rec.ID, len(body), codec.MaxEncoded)
 	}
 	m := nats.NewMsg(subjectDocs + "." + q.lane(rec) + "." + string(rec.ID))
 	m.Header.Set(headerRevision, strconv.FormatUint(rec.Revision, 10))
 	m.Data = body
 	return m, nil
+}
+
+// encodeNew is like encode for a new revision, which every node must be able to read.
+func (q *Queue) encodeNew(rec doc.Record) (*nats.Msg, error) {
+	m, err := q.encode(rec)
+	if err == nil && codec.IsCompressed(m.Data) && q.cfg.MayCompress != nil && !q.cfg.MayCompress() {
+		return nil, doc.Errorf(doc.TooLarge, "the record of document %s is too large until all nodes are upgraded", rec.ID)
+	}
+	return m, err
 }
 
 // entry is a message as it stands in the log.
@@ -50,8 +59,8 @@ type entry struct {
 const recordOverhead = 34
 
 func (e entry) record() (doc.Record, error) {
-	var rec doc.Record
-	if err := json.Unmarshal(e.body, &rec); err != nil {
+	rec, err := codec.Decode(e.body)
+	if err != nil {
 		return doc.Record{}, fmt.Errorf("decode record at sequence %d: %w", e.seq, err)
 	}
 	return rec, nil

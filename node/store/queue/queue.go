@@ -33,7 +33,6 @@ const (
 	subjectEvent  = "live.event"    // doc.Event as JSON
 	subjectBlocks = "live.blocks."  // + node: requests the blocks of its replica
 	logIDKey      = "recto_log"     // stream metadata: the identity of this log
-	maxMessage    = 4<<20 - 64<<10  // bytes of a record, leaving room for headers
 	defaultWait   = 5 * time.Second // for one answer of the broker
 	idlePoll      = time.Second     // when no wake-up came: redeliveries, other members
 	reconnect     = 50 * time.Millisecond
@@ -56,6 +55,8 @@ type Config struct {
 	// First says whether nobody else can have made the log, so that one that is not there is
 	// made; else it is waited for. nil: always.
 	First func() bool
+	// MayCompress reports whether all nodes can read compressed revisions. nil: always.
+	MayCompress func() bool
 	// Bulk says of a revision that is to be queued whether its source has many
 	// waiting already: it then waits in a second lane, which gets a quarter of the
 	// work of its priority as long as others wait. nil: never.

@@ -173,6 +173,25 @@ func TestAppendComparesRevisions(t *testing.T) {
 	}
 }
 
+func TestLargeRevisionNeedsUpgradedNodes(t *testing.T) {
+	t.Parallel()
+	isUpgraded := false
+	q, _ := open(t, t.TempDir(), func(c *queue.Config) { c.MayCompress = func() bool { return isUpgraded } })
+	large, text := record(1), string(make([]byte, 1<<20))
+	large.Result = &doc.Result{Fields: []doc.Field{{Value: text}}}
+	_, err := q.Append(timeout(t), large)
+	wantCode(t, err, doc.TooLarge)
+	isUpgraded = true
+	for range 2 { // a repeated append is no conflict
+		if _, err := q.Append(timeout(t), large); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, _, err := q.Latest(timeout(t), large.ID); err != nil || got.Result.Fields[0].Value != text {
+		t.Errorf("the revision has changed: %v", err)
+	}
+}
+
 func TestInvalidAndTooLarge(t *testing.T) {
 	t.Parallel()
 	q, _ := open(t, t.TempDir(), nil)

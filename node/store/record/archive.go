@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"path"
@@ -17,6 +16,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/internal/codec"
 )
 
 // archive keeps every revision of a record as an immutable object: the truth
@@ -52,7 +52,7 @@ func (a archive) Write(ctx context.Context, b Batch) error {
 
 // encodeRevision returns the key and the content of the object that archives r.
 func encodeRevision(r doc.Record) (key string, body []byte, err error) {
-	body, err = json.Marshal(r)
+	body, err = codec.Encode(r)
 	sum := sha256.Sum256(body)
 	return fmt.Sprintf("%s%s/%010d-%s.json", recordsPrefix, r.ID, r.Revision, hex.EncodeToString(sum[:6])), body, err
 }
@@ -111,8 +111,8 @@ func (a archive) read(ctx context.Context, key string) (doc.Record, error) {
 	if err != nil {
 		return doc.Record{}, err
 	}
-	var r doc.Record
-	if err := json.Unmarshal(b, &r); err != nil {
+	r, err := codec.Decode(b)
+	if err != nil {
 		return doc.Record{}, fmt.Errorf("archived revision %s: %w", key, err)
 	}
 	return r, nil
