@@ -58,8 +58,8 @@ func showPages(ctx context.Context, d reader.Document, result doc.Result, show f
 	}
 }
 
-// withData returns r with its values in the shape of its type's JSON Schema, if it has one.
+// withData returns r with its progress, and its values in the shape of its type's JSON Schema, if it has one.
 func (n *Node) withData(ctx context.Context, r doc.Record) doc.Record {
 	all, _ := n.types.List(ctx) // without the types, the record has no data
-	return jsonschema.WithData(all, r, false)
+	return jsonschema.WithData(all, n.record.WithProgress(r), false)
 }

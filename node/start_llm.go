@@ -42,6 +42,7 @@ func (n *Node) startLLM(context.Context) error {
 		},
 		Answers: blob.ByteStore{Store: store}, Documents: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Cluster: llmCluster{n.members, n.id.Node},
 		MasterData: n.masterData, Logger: n.log.With("component", "asking"),
+		MaxCells: n.members.MaxResultCells, PublishProgress: n.record.PublishProgress,
 	})
 	n.members.Handle("POST "+service.PathPermits, members.Answering(n.gate.GrantPermits))
 	n.onStop(partLLM, func(context.Context) error { n.gate.Close(); return nil })

@@ -19,6 +19,7 @@ const maxRememberedAnswers = 1000
 // flawedAnswer lists the warnings by which an answer may be incomplete, or about another kind of document.
 var flawedAnswer = []doc.WarningCode{
 	doc.WarnLLMFailed, doc.WarnLLMPagesUnread, doc.WarnLLMPageLimit, doc.WarnLLMValueInvalid, doc.WarnLLMOtherKind, doc.WarnTypeSuggested,
+	doc.WarnLLMRowsMissing, doc.WarnLLMRowsMerged,
 }
 
 // teachesByAnswer reports whether a model has read all of r, and nobody has reopened r since.

@@ -19,6 +19,8 @@ type Document struct {
 	Detected []doc.Type
 	// PageImage returns an upright page as JPEG. The first page is 1.
 	PageImage func(ctx context.Context, page int) ([]byte, error)
+	// ScaledPageImage is like PageImage, but the image is at most width pixels wide.
+	ScaledPageImage func(ctx context.Context, page, width int) ([]byte, error)
 	// ExtractAs extracts the document again as another type.
 	ExtractAs func(context.Context, doc.Type) (doc.Result, error)
 }
@@ -36,14 +38,16 @@ func (r *Reader) completeResult(ctx context.Context, in extract.Input, out extra
 
 // document returns out, the extraction of in, as a Document.
 func (r *Reader) document(in extract.Input, out extract.Output) Document {
+	render := func(ctx context.Context, page, width int) ([]byte, error) {
+		if page < 1 || page > len(out.Reading.Pages) {
+			return nil, doc.Errorf(doc.NotFound, "the document has no page %d", page)
+		}
+		return r.PageImage(ctx, in, page, out.Reading.Pages[page-1].Turned, width)
+	}
 	return Document{
 		SHA256: in.SHA256, Result: out.Result, Reading: out.Reading,
-		PageImage: func(ctx context.Context, page int) ([]byte, error) {
-			if page < 1 || page > len(out.Reading.Pages) {
-				return nil, doc.Errorf(doc.NotFound, "the document has no page %d", page)
-			}
-			return r.PageImage(ctx, in, page, out.Reading.Pages[page-1].Turned, 0)
-		},
+		PageImage:       func(ctx context.Context, page int) ([]byte, error) { return render(ctx, page, 0) },
+		ScaledPageImage: render,
 		ExtractAs: func(ctx context.Context, t doc.Type) (doc.Result, error) {
 			again := in
 			again.Type, again.Types, again.Reading = t.Name, []doc.Type{t}, &out.Reading

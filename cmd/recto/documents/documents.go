@@ -74,7 +74,12 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 		if !wait {
 			break
 		}
-		rec, err := c.Wait(ctx, r.ID, func(e doc.Event) { p.Show(r.Name+" "+e.Stage, e.Page, e.Pages) })
+		rec, err := c.Wait(ctx, r.ID, func(e doc.Event) {
+			if e.Parts > 0 {
+				e.Stage, e.Page, e.Pages = fmt.Sprintf("part %d of %d", e.Part, e.Parts), e.Part-1, e.Parts
+			}
+			p.Show(r.Name+" "+e.Stage, e.Page, e.Pages)
+		})
 		p.Done()
 		if err != nil {
 			return err

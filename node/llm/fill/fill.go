@@ -17,6 +17,7 @@ import (
 	"log/slog"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/core/site"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
@@ -61,6 +62,10 @@ type Config struct {
 	Reviews  Reviews       // nil: there are no reviews
 	Audit    float64       // share of completed documents sampled for review; negative: none, 0: 0.02
 	Logger   *slog.Logger  // nil: silent
+	// Concurrency is the most requests of one document that are passed to Model at a time; 0: one.
+	Concurrency int
+	// MaxCells returns the most table cells that a stored result may have. If it is nil, there is no limit.
+	MaxCells func() int
 	// Types lists the document types from which a second reader chooses. If it is nil, the built-in types are used.
 	Types func(context.Context) ([]doc.Type, error)
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
@@ -92,6 +97,8 @@ type Document struct {
 
 	// Picture returns an upright page as JPEG. If it is nil, requests contain only text.
 	Picture func(ctx context.Context, page int) ([]byte, error)
+	// Progress, if not nil, is called as request.Input.Progress describes.
+	Progress func(part, parts int)
 	// Failed, if not nil, is called with the error of each failed request.
 	Failed func(doc.Provider, error)
 	// Waits is called when the document's requests are deferred, with the reason and the retry time. If it is nil,
@@ -165,6 +172,8 @@ type session struct {
 	yielded      bool       // Document.Await has returned false
 	wasRead      bool       // a model has read the whole document
 	missedReader bool       // a model that should read the whole document has failed
+	hasSent      bool       // a request has been passed to a model
+	sending      sync.Mutex // guards out.Usage and deferReason while requests run
 
 	examples   []*induction.Example
 	layout     induction.Reading // what the examples make of the document
@@ -228,7 +237,7 @@ func (c *session) execute(ctx context.Context, plan plan) (done bool) {
 		c.out.RemoveWarnings(doc.WarnLLMPagesUnread)
 		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMPagesUnread, plan.provider.Model, 0, len(c.words.Pages)))
 	}
-	return ctx.Err() != nil || errors.Is(err, request.ErrInjection)
+	return ctx.Err() != nil || errors.Is(err, request.ErrInjection) || errors.As(err, new(request.SizeError))
 }
 
 // read sends the requests of a plan and returns the joined response. A failure adds a warning to the result.
@@ -241,11 +250,19 @@ func (c *session) read(ctx context.Context, plan plan) (request.Response, error)
 	if plan.asksKind {
 		in.Kinds = c.kinds(ctx)
 	}
-	response, err := request.Read(ctx, in, func(ctx context.Context, q doc.LLMRequest) (doc.LLMResponse, error) {
+	in.Concurrency, in.Progress = c.cfg.Concurrency, c.reportProgress
+	in.CheckRows = func(r request.Response) map[string]request.Coverage { return c.checkRows(plan, r) }
+	if c.cfg.MaxCells != nil && !c.document.Fresh {
+		in.MaxCells = c.cfg.MaxCells()
+	}
+	response, err := request.Read(ctx, in, func(ctx context.Context, q doc.LLMRequest) request.Call {
 		return c.send(ctx, plan, q)
 	})
 	c.kindsOffered = in.Kinds
+	var size request.SizeError
 	switch {
+	case errors.As(err, &size):
+		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMTableTooLarge, plan.provider.Model, size.Cells, size.Limit))
 	case errors.Is(err, request.ErrDeferred), errors.Is(err, request.ErrNothingToSend):
 	case errors.Is(err, request.ErrInjection):
 		c.out.AddWarnings(doc.NewWarning(doc.WarnLLMInjection))

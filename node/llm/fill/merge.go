@@ -36,6 +36,8 @@ type merger struct {
 	answers map[string]answer // for the fields with one valid value
 	// agreed holds the fields whose value, or absence, the model and a second source confirm.
 	agreed map[string]bool
+	// coverage, if not nil, receives how each list covers the printed rows, by field name.
+	coverage map[string]request.Coverage
 }
 
 func (c *session) newMerger(plan plan, response request.Response) *merger {
@@ -80,6 +82,7 @@ func (m *merger) merge() {
 	m.mergeValues(requested)
 	m.decide() // tables depend on the accepted amounts
 	m.mergeTables(requested)
+	m.reportLostRows()
 	if m.isImported() {
 		m.out.Empty = m.response.Empty
 	}

@@ -19,6 +19,7 @@ func (l *tableLocator) reportOmissions(f *doc.Field, omitted pages.Omissions) {
 	if !l.isCustom || len(l.response.UnreadPages) > 0 {
 		return
 	}
+	l.recordCoverage(f.Name, omitted.Missing)
 	if len(omitted.Missing) > 0 {
 		accept.RecordValue(f, accept.RowMissing, l.describePlaces("row", omitted.Missing), 0)
 	}
@@ -48,6 +49,12 @@ func (m *merger) describePlaces(noun string, places []pages.Location) string {
 	case len(numbers) == 1:
 		return fmt.Sprintf("%d %ss on page %d, first: %s", len(places), noun, numbers[0], places[0].Raw)
 	}
+	return fmt.Sprintf("%d %ss on pages %s, first: %s", len(places), noun, formatPages(numbers), places[0].Raw)
+}
+
+// formatPages returns page numbers as ranges: "2-3, 7".
+func formatPages(numbers []int) string {
+	numbers = slices.Compact(slices.Sorted(slices.Values(numbers)))
 	var ranges []string
 	for k, n := range numbers {
 		if k == 0 || numbers[k-1] != n-1 {
@@ -56,5 +63,5 @@ func (m *merger) describePlaces(noun string, places []pages.Location) string {
 			ranges[len(ranges)-1] += "-" + strconv.Itoa(n)
 		}
 	}
-	return fmt.Sprintf("%d %ss on pages %s, first: %s", len(places), noun, strings.Join(ranges, ", "), places[0].Raw)
+	return strings.Join(ranges, ", ")
 }

@@ -12,9 +12,14 @@ import (
 	"github.com/recto-edge/recto/node/llm/request"
 )
 
-// send returns the cached response to q, or sends q to the model of the plan. It adds the cost to the result, and returns
-// request.ErrDeferred if the request is deferred or handed to Document.Take.
-func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) (doc.LLMResponse, error) {
+// ConcurrentParts is the usual value of Config.Concurrency. The pacer decides how many of these requests run.
+const ConcurrentParts = 32
+
+// send returns a call that yields the cached response to q, or sends q to the model of the plan. The cost is added to
+// the result. The call returns request.ErrDeferred if the request is deferred or handed to Document.Take.
+func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) request.Call {
+	c.sending.Lock()
+	defer c.sending.Unlock()
 	p := plan.provider
 	key := cacheKey(c.document.Record.ID, p, q)
 	cached, ok := c.loadResponse(ctx, key)
@@ -24,22 +29,38 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) (doc.LL
 	hasFailedInBatch := cached.None != "" && !cached.Truncated // only a single request shows who is at fault
 	if ok && !hasFailedInBatch {
 		c.addUsage(p, cached.Cost) // so that reprocessing keeps the usage
-		return cached, nil
+		return func() (doc.LLMResponse, error) { return cached, nil }
 	}
 	if c.defers(ctx, plan, Request{p, q, key}, !hasFailedInBatch) {
-		return doc.LLMResponse{}, request.ErrDeferred
+		return func() (doc.LLMResponse, error) { return doc.LLMResponse{}, request.ErrDeferred }
 	}
-	response, err := c.cfg.Model.Send(ctx, p, q)
+	c.hasSent = true
+	return func() (doc.LLMResponse, error) { return c.callModel(ctx, Request{p, q, key}) }
+}
+
+// callModel sends q, caches the response and adds its cost to the result. It is safe for concurrent use.
+func (c *session) callModel(ctx context.Context, q Request) (doc.LLMResponse, error) {
+	response, err := c.cfg.Model.Send(ctx, q.Provider, q.LLMRequest)
+	if err == nil || response.Truncated && q.Recoverable { // the truncation decides which requests follow
+		c.storeResponse(ctx, q.Key, response)
+	}
+	c.sending.Lock()
+	defer c.sending.Unlock()
 	if err == nil || response.Cost != (doc.Cost{}) {
-		c.addUsage(p, response.Cost)
+		c.addUsage(q.Provider, response.Cost)
 	}
-	if c.deferReason = c.deferForBudget(err, time.Now()); c.deferReason != nil {
+	if reason := c.deferForBudget(err, time.Now()); reason != nil {
+		c.deferReason = reason
 		return response, request.ErrDeferred
 	}
-	if err == nil || response.Truncated && q.Recoverable { // the truncation decides which requests follow
-		c.storeResponse(ctx, key, response)
-	}
 	return response, err
+}
+
+// reportProgress passes the progress on, unless all requests so far were cached or deferred.
+func (c *session) reportProgress(part, parts int) {
+	if c.hasSent && c.document.Progress != nil {
+		c.document.Progress(part, parts)
+	}
 }
 
 // defers reports whether a request is not to be sent now, and records why.

@@ -2,6 +2,7 @@ package request
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -11,8 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
-// This file estimates which tables the fields ask for. The estimate only decides how a document is divided: the model
-// reads every line for every field in any case.
+// This file estimates which tables the fields ask for. The estimate decides how a document is divided, and whether its
+// result can be stored. The model reads every line for every field in any case.
 
 // assignTables records in each series of lines which fields ask for it. If the rows of these series exceed one
 // response, it returns the names of the fields that have to be read in parts.
@@ -110,6 +111,38 @@ func resembles(a, b string) bool {
 		return a == b && a != ""
 	}
 	return strings.Contains(a, b) || strings.Contains(b, a)
+}
+
+// SizeError is returned by Read, before any request, if the requested tables exceed Input.MaxCells.
+type SizeError struct{ Cells, Limit int }
+
+// Error implements error.
+func (e SizeError) Error() string {
+	return fmt.Sprintf("the tables have about %d cells, and the limit is %d", e.Cells, e.Limit)
+}
+
+// checkSize returns a SizeError if the answers to parts are expected to exceed MaxCells. Lists that ask for the same
+// table usually divide its rows, so a row counts once. Of the columns that it does not print, it fills only a few.
+func (r *reader) checkSize(parts []*part) error {
+	const maxUnprintedColumns = 4
+	widths, byRow, cells := map[string]int{}, map[*tableRow]int{}, 0
+	for _, s := range r.Fields {
+		widths[s.Name] = len(columnsOf(s))
+	}
+	for _, p := range parts {
+		for _, l := range p.expectedRows() {
+			for _, name := range l.series().fields {
+				byRow[l.tableRow] = max(byRow[l.tableRow], min(widths[name], len(l.tableRow.Cells)+maxUnprintedColumns))
+			}
+		}
+	}
+	for _, n := range byRow {
+		cells += n
+	}
+	if r.MaxCells > 0 && cells > r.MaxCells {
+		return SizeError{cells, r.MaxCells}
+	}
+	return nil
 }
 
 // expectedRows returns the first line of each data row in p that a field of p asks for.

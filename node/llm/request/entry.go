@@ -5,13 +5,14 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // This file joins the rows and list items that several parts returned. Two equal entries are one only if the page
-// shows that a part repeated the entry, or if two different tables print it. Equal rows of one table stay.
+// shows that a part repeated the entry, or if one table reprints another. Equal rows of one table stay.
 
 // entry is a table row, as a JSON object, or an item of a list.
 type entry struct {
@@ -21,8 +22,9 @@ type entry struct {
 	leaves    map[string]string
 	isDropped bool
 
-	origin origin
-	series *series // of the table that prints the entry, or nil
+	origin    origin
+	source    line // the row that prints the entry, if any
+	isReprint bool // dropped because another table or sentence prints it too
 }
 
 func newEntry(v Value, from *part) *entry {
@@ -72,6 +74,16 @@ func (e *entry) unite(other *entry, isPartial bool) bool {
 	return other.isDropped
 }
 
+// hasFigure reports whether e is a record with a number, such as a payment, which a document may list twice.
+func (e *entry) hasFigure() bool {
+	for _, text := range e.leaves {
+		if _, err := strconv.ParseFloat(text, 64); err == nil {
+			return len(e.leaves) > 1
+		}
+	}
+	return false
+}
+
 // isContinuedBy reports whether next is the same row as e, with further items of a list within that row.
 func (e *entry) isContinuedBy(next *entry) bool {
 	hasList := false
@@ -93,6 +105,7 @@ func joinEntries(entries []*entry) (values []Value) {
 		for distance := 1; origin != printedRow && !entries[i].isDropped && distance < len(entries); distance++ {
 			for _, k := range []int{i - distance, i + distance} {
 				if k >= 0 && k < len(entries) && !entries[k].isDropped && entries[k].from != entries[i].from && entries[k].unite(entries[i], origin == inContext) {
+					e.isReprint = origin == mentioned && e.source.row != nil && e.hasFigure()
 					break
 				}
 			}
@@ -113,32 +126,6 @@ func joinEntries(entries []*entry) (values []Value) {
 		values = append(values, e.Value)
 	}
 	return values
-}
-
-// dropReprinted drops the entries that an earlier part has returned from another table, such as a figure in a summary
-// and again in a note. An entry remains as often as any one table prints it. Two long tables are lists of records, in
-// which rows may be equal by chance, so both keep their rows.
-func dropReprinted(entries []*entry) {
-	type reprint struct {
-		of *entry
-		in *series
-	}
-	kept, isUsed := map[string][]*entry{}, map[reprint]bool{}
-	for _, e := range entries {
-		if e.isDropped || e.series == nil {
-			continue
-		}
-		key := string(prompt.Marshal(e.leaves))
-		i := slices.IndexFunc(kept[key], func(earlier *entry) bool {
-			isOneList := earlier.series == e.series || earlier.series.isLong && e.series.isLong
-			return !isOneList && earlier.from != e.from && !isUsed[reprint{earlier, e.series}]
-		})
-		if e.isDropped = i >= 0; e.isDropped {
-			isUsed[reprint{kept[key][i], e.series}] = true
-		} else {
-			kept[key] = append(kept[key], e)
-		}
-	}
 }
 
 // joinAtBoundary drops first, the first entry of a part, if it belongs to last, the entry before it: because one is a

@@ -19,11 +19,13 @@ import (
 	"github.com/recto-edge/recto/node/llm/redact"
 )
 
+// ImageWidth is the greatest width of an image, in pixels. A wider image of Input.Picture has to be encoded again.
+const ImageWidth = 1536
+
 // Limits on images.
 const (
 	maxLineImages    = 2
 	lowOCRConfidence = 0.75      // the line of a word below this confidence is sent as an image
-	maxImageWidth    = 1536      // pixels
 	maxBytesOfImages = 2_600_000 // in one request, whose body may have 4 MB with the images in Base64
 )
 
@@ -45,11 +47,15 @@ func (r *reader) pageImage(ctx context.Context, number int) []byte {
 	return page
 }
 
-// shrinkJPEG returns a JPEG image that is at most maxImageWidth pixels wide and maxBytes long.
+// shrinkJPEG returns a JPEG image that is at most ImageWidth pixels wide and maxBytes long.
 func shrinkJPEG(data []byte, maxBytes int) ([]byte, error) {
-	img, err := jpeg.Decode(bytes.NewReader(data))
-	if err != nil || img.Bounds().Dx() <= maxImageWidth && len(data) <= maxBytes {
+	size, err := jpeg.DecodeConfig(bytes.NewReader(data))
+	if err != nil || size.Width <= ImageWidth && len(data) <= maxBytes {
 		return data, err
+	}
+	img, err := jpeg.Decode(bytes.NewReader(data))
+	if err != nil {
+		return nil, err
 	}
 	if _, isGrey := img.(*image.Gray); !isGrey { // decode.Thumb needs far more memory for other formats
 		rgba := image.NewRGBA(img.Bounds())
@@ -59,9 +65,9 @@ func shrinkJPEG(data []byte, maxBytes int) ([]byte, error) {
 	return encodeJPEG(img, maxBytes)
 }
 
-// encodeJPEG encodes img in at most maxBytes. It lowers the quality before it goes below maxImageWidth.
+// encodeJPEG encodes img in at most maxBytes. It lowers the quality before it goes below ImageWidth.
 func encodeJPEG(img image.Image, maxBytes int) ([]byte, error) {
-	for width := min(img.Bounds().Dx(), maxImageWidth); ; width = max(1, width*4/5) {
+	for width := min(img.Bounds().Dx(), ImageWidth); ; width = max(1, width*4/5) {
 		scaled := decode.Thumb(img, width)
 		for _, quality := range []int{80, 60, 40} {
 			var b bytes.Buffer

@@ -16,6 +16,7 @@ import (
 // disagree, with the pages that support the rival values.
 func (r *reader) join() (conflicts *part) {
 	out := &r.out
+	out.Answer, out.MergedRows = prompt.Answer{}, nil
 	out.Values, out.Tables = map[string][]Value{}, map[string][][]Value{}
 	for _, p := range r.answered {
 		out.Payment = out.Payment.Join(p.answer.Payment)
@@ -35,11 +36,11 @@ func (r *reader) join() (conflicts *part) {
 		switch {
 		case len(parts) == 0:
 		case isTable(s):
-			out.Tables[s.Name] = joinTable(s, parts)
+			out.Tables[s.Name] = r.joinTable(s, parts)
 		case len(parts) == 1:
 			out.Values[s.Name] = parts[0].answer.Values[s.Name]
 		case isList(s):
-			out.Values[s.Name] = joinList(s, parts)
+			out.Values[s.Name] = r.joinList(s, parts)
 		default:
 			var disputed []int
 			if out.Values[s.Name], disputed = chooseValue(s, parts); len(disputed) > 0 {
@@ -59,7 +60,7 @@ func (r *reader) join() (conflicts *part) {
 // into one request, or the request fails, the choice of chooseValue stands.
 func (r *reader) resolveConflicts(ctx context.Context, p *part) {
 	p.room = r.roomFor(p)
-	if len(p.fields) == 0 || r.isStopped || !loadOf(p.lines).fitsRequest(r.limits()) || r.ask(ctx, p, true) != nil {
+	if len(p.fields) == 0 || r.isStopped || !loadOf(p.lines).fitsRequest(r.limits()) || r.ask(ctx, p) != nil {
 		return
 	}
 	for name, values := range p.answer.Values {
@@ -129,8 +130,22 @@ func (p *part) pagesWith(passage string) []int {
 	return pageNumbers(filter(p.lines, func(l line) bool { return l.onImage }))
 }
 
+// joinField joins the entries of field s, and records those that were left out as reprints.
+func (r *reader) joinField(s doc.FieldSpec, entries []*entry) []Value {
+	values, merged := joinEntries(entries), RowSet{Field: s.Name}
+	for _, e := range entries {
+		if e.isReprint {
+			merged.Pages = append(merged.Pages, e.source.page)
+		}
+	}
+	if len(merged.Pages) > 0 {
+		r.out.MergedRows = append(r.out.MergedRows, merged)
+	}
+	return values
+}
+
 // joinTable joins the parts' rows of table s.
-func joinTable(s doc.FieldSpec, parts []*part) (rows [][]Value) {
+func (r *reader) joinTable(s doc.FieldSpec, parts []*part) (rows [][]Value) {
 	if len(parts) == 1 {
 		return parts[0].answer.Tables[s.Name]
 	}
@@ -146,7 +161,7 @@ func joinTable(s doc.FieldSpec, parts []*part) (rows [][]Value) {
 			entries = append(entries, newEntry(Value{JSON: prompt.Object(members)}, p))
 		}
 	}
-	for _, v := range joinEntries(entries) {
+	for _, v := range r.joinField(s, entries) {
 		members, _ := prompt.Members(v.JSON)
 		row := make([]Value, len(s.Columns))
 		for i, column := range s.Columns {
@@ -158,7 +173,7 @@ func joinTable(s doc.FieldSpec, parts []*part) (rows [][]Value) {
 }
 
 // joinList joins the parts' values of the repeated or structured field s.
-func joinList(s doc.FieldSpec, parts []*part) []Value {
+func (r *reader) joinList(s doc.FieldSpec, parts []*part) []Value {
 	var entries []*entry
 	for _, p := range parts {
 		for _, v := range p.answer.Values[s.Name] {
@@ -166,7 +181,7 @@ func joinList(s doc.FieldSpec, parts []*part) []Value {
 		}
 	}
 	if s.Repeated || len(entries) == 0 {
-		return joinEntries(entries)
+		return r.joinField(s, entries)
 	}
 	for _, next := range entries[1:] {
 		entries[0].absorb(next, merge(entries[0].JSON, next.JSON, next.from))

@@ -18,7 +18,7 @@ const (
 	mentioned                // in running text, which may mention the same thing in several parts
 )
 
-// locateEntries sets the origin and the series of entries, which are in the order of their parts.
+// locateEntries sets the origin and the source of entries, which are in the order of their parts.
 func locateEntries(entries []*entry) {
 	var current *locator
 	for _, e := range entries {
@@ -46,7 +46,7 @@ func newLocator(p *part) *locator {
 	return &locator{p, indexWords(p.lines), indexWords(context), indexWords(rows), map[string]int{}}
 }
 
-// locate sets the origin and the series of e.
+// locate sets the origin and the source of e.
 func (c *locator) locate(e *entry) {
 	text := strings.Join(slices.Collect(maps.Values(e.leaves)), " ")
 	words := slices.Sorted(maps.Keys(toWords(text)))
@@ -68,9 +68,9 @@ func (c *locator) locate(e *entry) {
 			e.origin = mentioned
 		}
 	case source.tableRow.is(structure.RowData, structure.RowTotal) || len(source.row.Cells) > 1:
-		e.series = source.series()
+		e.source = source
 	case !value.HasDigit(text) || len(toWords(source.row.Text)) > 2*len(inPart.words)+proseWords:
-		e.origin = mentioned
+		e.origin, e.source = mentioned, source
 	}
 }
 

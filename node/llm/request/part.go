@@ -11,7 +11,8 @@ import (
 // part is what one request asks about which lines.
 type part struct {
 	lines    []line
-	start    int // the index of the first line in reader.lines
+	start    int   // the index of the first line in reader.lines
+	order    []int // the position in the plan, followed by the position in each later division
 	fields   []doc.FieldSpec
 	asksKind bool
 	room     int // the limit of the response, in tokens

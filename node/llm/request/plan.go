@@ -23,7 +23,7 @@ func (r *reader) plan() []*part {
 		parts = r.divide(*parts[0], limit, func(s doc.FieldSpec) bool { return slices.Contains(r.longFields, s.Name) })
 	}
 	for i, p := range parts {
-		p.room = r.roomFor(p)
+		p.room, p.order = r.roomFor(p), []int{i}
 		r.Logger.Debug("planned LLM request", "id", r.Document, "part", i+1, "parts", len(parts),
 			"pages", pageNumbers(p.lines), "rows", len(p.expectedRows()))
 	}
@@ -42,6 +42,11 @@ func (r *reader) divide(p part, limit load, isLong func(doc.FieldSpec) bool) (pa
 		whole.fields, p.fields, p.asksKind = short, filter(p.fields, isLong), false
 		parts = append(parts, &whole)
 	}
+	return append(parts, r.fragments(p, pieces, limit)...)
+}
+
+// fragments returns a part with its context for each of pieces, which together are the lines of p.
+func (r *reader) fragments(p part, pieces [][]line, limit load) (parts []*part) {
 	for _, lines := range pieces {
 		piece, end := p, p.start+len(lines)
 		piece.lines, piece.isFragment = lines, true

@@ -253,6 +253,7 @@ func TestFiguresOfTwoTablesAreReturnedOnce(t *testing.T) {
 		"the same figures":     {"Wholesale Retail Services", "Wholesale Retail Services", "Wholesale Retail Services"},
 		"a further figure":     {"Wholesale Retail Services", "Retail Rent Services", "Wholesale Retail Services Rent"},
 		"twice in the summary": {"Rent Rent Retail", "Rent Retail Services", "Rent Rent Retail Services"},
+		"equal by chance":      {"Rent Retail Retail", "Rent Services Wholesale", "Rent Retail Retail Rent Services Wholesale"},
 		"twice in the note":    {"Rent Retail Services", "Rent Rent Retail", "Rent Retail Services Rent"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -261,9 +262,30 @@ func TestFiguresOfTwoTablesAreReturnedOnce(t *testing.T) {
 			in := input(typeOf(t, listOf("figures", figureColumns)), words, doc.CloudPage)
 			in.Provider.LAN = true // the text needs two requests
 			m := &model{answer: func(q doc.LLMRequest) object { return object{"figures": figures(sentLines(q))} }}
-			expectTable(t, m.read(t, in), figures(strings.Fields(c.want)))
+			got := m.read(t, in)
+			expectTable(t, got, figures(strings.Fields(c.want)))
+			var want []request.RowSet
+			if n := len(strings.Fields(c.summary+" "+c.note)) - len(strings.Fields(c.want)); n > 0 {
+				want = []request.RowSet{{Field: "figures", Pages: slices.Repeat([]int{len(words.Pages)}, n)}}
+			}
+			if !reflect.DeepEqual(got.MergedRows, want) {
+				t.Errorf("merged rows %v, want %v", got.MergedRows, want)
+			}
 		})
 	}
+}
+
+func TestEqualRowsUnderDifferentHeadingsStay(t *testing.T) {
+	t.Parallel()
+	divisions := []string{"Rent", "Retail", "Services"}
+	pages := reportPages(divisions, divisions)
+	for i, heading := range map[int]string{0: "Account: Norquay", len(pages) - 1: "Account: Oldmill"} {
+		pages[i] = slices.Insert(pages[i], 3, heading)
+	}
+	in := input(typeOf(t, listOf("figures", figureColumns)), reading(pages...), doc.CloudPage)
+	in.Provider.LAN = true
+	m := &model{answer: func(q doc.LLMRequest) object { return object{"figures": figures(sentLines(q))} }}
+	expectTable(t, m.read(t, in), figures(slices.Repeat(divisions, 2)))
 }
 
 func TestEqualRowsOfOneTableStay(t *testing.T) {

@@ -36,8 +36,12 @@ var (
 	ErrDeferred = errors.New("request deferred")
 )
 
-// SendFunc sends a request, or returns its cached response. The key of a cached response must include Longest.
-type SendFunc func(context.Context, doc.LLMRequest) (doc.LLMResponse, error)
+// SendFunc prepares a request, or finds its cached response, whose key must include Longest. It is called on the
+// goroutine of Read.
+type SendFunc func(context.Context, doc.LLMRequest) Call
+
+// Call sends a prepared request and returns its response. Up to Input.Concurrency calls run at the same time.
+type Call func() (doc.LLMResponse, error)
 
 // Input describes what a model is asked about a document.
 type Input struct {
@@ -64,6 +68,14 @@ type Input struct {
 	// Picture returns an upright page as JPEG. If it is nil, requests contain only text.
 	Picture func(ctx context.Context, page int) ([]byte, error)
 	Logger  *slog.Logger // nil: silent
+
+	Concurrency int // the most requests that may run or wait for a permit at a time; 0: one
+	MaxCells    int // the most table cells that the caller can store; 0: no limit
+	// Progress, if not nil, is called regularly while a document is read in several parts. part is one more than the
+	// number of finished parts.
+	Progress func(part, parts int)
+	// CheckRows, if not nil, compares the lists of a response with the pages, by field name.
+	CheckRows func(Response) map[string]Coverage
 }
 
 // Value is a value in a response. Its placeholders are restored.
@@ -78,6 +90,9 @@ type Response struct {
 	// that, or nil if the page limit did.
 	UnreadPages []int
 	Err         error
+	// MissingRows are the rows that stay missing after a second request. MergedRows are those that were left out
+	// because an earlier table prints them too.
+	MissingRows, MergedRows []RowSet
 
 	Excerpt  bool // the model received only a few lines
 	Redacted bool
@@ -111,11 +126,12 @@ type reader struct {
 	answered   []*part
 	retries    int // the requests that may still be added to the plan
 	failures   int
+	finished   int // the parts that need no further request
 	isDeferred bool
 	isStopped  bool
 }
 
-// Read asks a model for the fields and the kind of a document, and calls send for one request at a time. If a request
+// Read asks a model for the fields and the kind of a document, and returns when all calls have ended. If a request
 // is deferred, Read still passes the other known requests to send. If some requests fail, it returns the answers to the
 // others, with UnreadPages. It returns an error of send only if no request was answered.
 func Read(ctx context.Context, in Input, send SendFunc) (Response, error) {
@@ -132,11 +148,16 @@ func Read(ctx context.Context, in Input, send SendFunc) (Response, error) {
 	parts := r.plan()
 	mostParts := max(len(parts), loadOf(r.lines).tokens/r.limits().tokens) // if every table is asked for after all
 	r.retries = minRetries + retriesPerPart*mostParts + len(r.lines)/linesPerRetry
-	for _, p := range parts {
-		r.readPart(ctx, p)
+	if err := r.checkSize(parts); err != nil {
+		return Response{}, err
 	}
+	var unread []int
+	r.answered, unread = r.readParts(ctx, parts)
+	r.out.UnreadPages = append(r.out.UnreadPages, unread...)
 	if len(r.answered) > 0 && !r.isDeferred {
-		r.resolveConflicts(ctx, r.join())
+		conflicts := r.join()
+		r.rereadMissingRows(ctx)
+		r.resolveConflicts(ctx, conflicts)
 	}
 	switch {
 	case r.isDeferred:
@@ -149,68 +170,6 @@ func Read(ctx context.Context, in Input, send SendFunc) (Response, error) {
 		*numbers = slices.Compact(*numbers)
 	}
 	return r.out, nil
-}
-
-// Limits on the requests beyond the plan.
-const (
-	minRetries     = 3
-	retriesPerPart = 2
-	linesPerRetry  = 50
-	maxFailures    = 3 // unusable responses after which the remaining parts are not sent
-)
-
-// readPart requests part p. If the request or its response is too long, it requests p again with more room or in
-// smaller parts.
-func (r *reader) readPart(ctx context.Context, p *part) {
-	if r.isStopped {
-		r.out.UnreadPages = append(r.out.UnreadPages, pageNumbers(p.lines)...)
-		return
-	}
-	retry := r.retryTruncated(p)
-	err := r.ask(ctx, p, len(retry) > 0 && len(retry) <= r.retries)
-	isTruncated := doc.DetailOf(err) == doc.DetailCloudTruncated
-	switch {
-	case err == nil:
-		r.answered = append(r.answered, p)
-		return
-	case errors.Is(err, ErrDeferred):
-		return
-	case doc.CodeOf(err) == doc.TooLarge:
-		retry = r.retryTooLarge(p)
-		r.retries += len(retry) // minDividedBytes bounds these requests
-	case !isTruncated:
-		retry = nil
-	}
-	if len(retry) > 0 && len(retry) <= r.retries {
-		r.retries -= len(retry)
-		for _, smaller := range retry {
-			r.readPart(ctx, smaller)
-		}
-		return
-	}
-	r.failures++
-	r.isStopped = isTruncated || doc.CodeOf(err) != doc.Invalid || r.failures == maxFailures
-	r.out.Err, r.out.UnreadPages = err, append(r.out.UnreadPages, pageNumbers(p.lines)...)
-}
-
-// ask sends the request for part p, and stores the answer in p.
-func (r *reader) ask(ctx context.Context, p *part, isRecoverable bool) error {
-	q := r.build(ctx, p)
-	q.Recoverable = isRecoverable
-	response, err := r.send(ctx, q)
-	r.isDeferred = r.isDeferred || errors.Is(err, ErrDeferred)
-	if response.Truncated {
-		return &doc.Error{Code: doc.Invalid, Detail: doc.DetailCloudTruncated, Message: "the response was truncated"}
-	}
-	if err != nil {
-		return err
-	}
-	var ok bool
-	if p.answer, ok = prompt.ParseAnswer(response.Text, p.fields); !ok {
-		return doc.Errorf(doc.Invalid, "the response contains no values")
-	}
-	r.restoreAnswer(p, q.User)
-	return nil
 }
 
 // maxSchemaBytes is the size up to which a request contains the whole schema of a type, rather than that of each field.

@@ -82,7 +82,12 @@ type model struct {
 	requests []doc.LLMRequest
 }
 
-func (m *model) send(_ context.Context, q doc.LLMRequest) (doc.LLMResponse, error) {
+func (m *model) send(_ context.Context, q doc.LLMRequest) request.Call {
+	response, err := m.respond(q)
+	return func() (doc.LLMResponse, error) { return response, err }
+}
+
+func (m *model) respond(q doc.LLMRequest) (doc.LLMResponse, error) {
 	m.requests = append(m.requests, q)
 	if m.fail != nil && m.fail(q) != nil {
 		return doc.LLMResponse{}, m.fail(q)

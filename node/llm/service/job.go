@@ -187,7 +187,7 @@ func (j *job) localResult(ctx context.Context) (doc.Result, error) {
 		}
 	}
 	if isFollowUp(r) {
-		stored.RemoveWarnings(doc.WarnLLMFailed, doc.WarnLLMPagesUnread)
+		stored.RemoveWarnings(doc.WarnLLMFailed, doc.WarnLLMPagesUnread, doc.WarnLLMRowsMissing)
 	}
 	stored.Pending, stored.Unanswered = "", ""
 	return stored, nil
@@ -237,8 +237,17 @@ func (j *job) ask(ctx context.Context) doc.Result {
 			j.waitsForOutage(true, enabledModels(j.settings)...)
 		return isFutile || j.turn.Claim(ctx, j.extracted, words, readings)
 	}
-	d.Words = recordError(d.Words, &j.textErr)
+	d.Words, d.Progress = recordError(d.Words, &j.textErr), j.publishProgress
 	return j.classifyAndFill(asking, j.filler, d)
+}
+
+func (j *job) publishProgress(part, parts int) {
+	if r := j.record; j.cfg.PublishProgress != nil {
+		j.cfg.PublishProgress(doc.Event{
+			ID: r.ID, Revision: r.Revision, State: r.State, Name: r.Name,
+			Stage: stageAsking, Part: part, Parts: parts, At: time.Now().UTC(),
+		})
+	}
 }
 
 // recordError returns a function like load that also stores its error in *failed.

@@ -25,6 +25,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/internal/pace"
 	"github.com/recto-edge/recto/node/llm/provider"
+	"github.com/recto-edge/recto/node/llm/request"
 	"github.com/recto-edge/recto/node/sys/background"
 )
 
@@ -85,6 +86,10 @@ type Config struct {
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *masterdata.MasterData
 	Cluster    pace.Cluster // nil: the rate limits apply to this process alone
+	// MaxCells returns the most table cells that a stored result may have. It may be nil.
+	MaxCells func() int
+	// PublishProgress announces which part of a document a model is reading. It may be nil.
+	PublishProgress func(doc.Event)
 	// Audit writes an event that no user requested to the audit log. It may be nil.
 	Audit  func(ctx context.Context, action, about, detail string)
 	Logger *slog.Logger
@@ -136,7 +141,9 @@ func New(c Config) *Service {
 	fillCfg := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: combinedReviews{c.Learner, s}, Logger: c.Logger}
 	fillCfg.Types = func(ctx context.Context) ([]doc.Type, error) { return c.Types.List(ctx) }
 	fillCfg.Examples, fillCfg.MasterData = s.layoutExamples, c.MasterData
+	fillCfg.Concurrency, fillCfg.MaxCells = fill.ConcurrentParts, c.MaxCells
 	s.filler = fill.New(fillCfg)
+	fillCfg.Concurrency = 1 // a preview lists its requests in order
 	fillCfg.Model, fillCfg.Logger = previewClient{s.models.Client}, slog.New(slog.DiscardHandler)
 	s.previewFiller = fill.New(fillCfg)
 	return s
@@ -278,7 +285,9 @@ func (s *Service) storedDocument(r doc.Record, t doc.Type) fill.Document {
 
 // pageRenderer returns a function that renders a page of r as JPEG.
 func (s *Service) pageRenderer(r doc.Record) func(context.Context, int) ([]byte, error) {
-	return func(ctx context.Context, page int) ([]byte, error) { return s.cfg.Reader.PageImage(ctx, r, page, 0) }
+	return func(ctx context.Context, page int) ([]byte, error) {
+		return s.cfg.Reader.PageImage(ctx, r, page, request.ImageWidth)
+	}
 }
 
 // Status returns the status of the egress gate together with the evaluations, the health of each model, the

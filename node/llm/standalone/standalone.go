@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/egress"
 	"github.com/recto-edge/recto/node/llm/fill"
 	"github.com/recto-edge/recto/node/llm/provider"
+	"github.com/recto-edge/recto/node/llm/request"
 	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/blob"
@@ -69,7 +70,9 @@ func Open(ctx context.Context, setup doc.LLMSetup, proxy string, documentTypes [
 	}
 	m.client = provider.New(m.service.Gate, nil, quiet)
 	m.client.OnThrottle = func() { m.progress.report("Waiting for the model's rate limit") }
-	m.filler = fill.New(fill.Config{Settings: m.service.Settings().Get, Model: m, Audit: -1, Types: m.types.List})
+	m.filler = fill.New(fill.Config{
+		Settings: m.service.Settings().Get, Model: m, Audit: -1, Types: m.types.List, Concurrency: fill.ConcurrentParts,
+	})
 	return m, nil
 }
 
@@ -123,6 +126,7 @@ func (m *Model) Complete(ctx context.Context, d reader.Document) doc.Result {
 
 func (m *Model) complete(ctx context.Context, d reader.Document) doc.Result {
 	document := Unstored(d, doc.Arrival{Channel: "cli"})
+	document.Progress = m.progress.trackParts()
 	if d.Detected != nil {
 		return m.filler.Complete(ctx, document)
 	}
@@ -139,8 +143,14 @@ func Unstored(d reader.Document, from doc.Arrival) fill.Document {
 	var digest [sha256.Size]byte
 	_, _ = hex.Decode(digest[:], []byte(d.SHA256)) // the reader has computed it
 	from.ID, from.SHA256, from.ReceivedAt = doc.IDFromDigest(digest), d.SHA256, time.Now().UTC()
+	picture := d.PageImage
+	if d.ScaledPageImage != nil {
+		picture = func(ctx context.Context, page int) ([]byte, error) {
+			return d.ScaledPageImage(ctx, page, request.ImageWidth)
+		}
+	}
 	return fill.Document{
-		Record: doc.First(from), Type: d.Type, Result: d.Result, Picture: d.PageImage, Detected: d.Detected,
+		Record: doc.First(from), Type: d.Type, Result: d.Result, Picture: picture, Detected: d.Detected,
 		Words: func(context.Context) (doc.Reading, error) { return d.Reading, nil },
 	}
 }

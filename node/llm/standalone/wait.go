@@ -20,12 +20,14 @@ const (
 	retryPause  = 5 * time.Second
 
 	reportPeriod = 10 * time.Second // the least time between two lines of progress
+	partPeriod   = time.Second      // the same for the parts of long documents
 )
 
 // sendPatiently sends q, and repeats it after a failure that may end by itself.
 func (m *Model) sendPatiently(ctx context.Context, p doc.Provider, q doc.LLMRequest) (doc.LLMResponse, error) {
 	for failures := 0; ; {
-		caller := pace.Caller{IsLastAttempt: failures == maxFailures-1}
+		caller := pace.CallerOf(ctx)
+		caller.IsLastAttempt = failures == maxFailures-1
 		response, err := m.connection.send(pace.WithCaller(ctx, caller), m.client, p, q)
 		verdict := provider.VerdictOf(err)
 		mayPass := verdict == provider.Paused
@@ -56,12 +58,30 @@ type progress struct {
 	w               io.Writer // nil: nothing is reported
 	files, finished int
 	reported        time.Time
+	partReported    time.Time
 }
 
 func (p *progress) countFinished() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.finished++
+}
+
+// trackParts returns a function that reports the progress of one document whenever it has changed.
+func (p *progress) trackParts() func(part, parts int) {
+	shown := ""
+	return func(part, parts int) {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		text := fmt.Sprintf("The model is reading part %d of %d", part, parts)
+		if p.w == nil || text == shown || time.Since(p.partReported) < partPeriod {
+			return
+		}
+		if shown, p.partReported = text, time.Now(); p.files > 1 {
+			text += fmt.Sprintf(" (%d of %d files done)", p.finished, max(p.files, p.finished+1))
+		}
+		_, _ = fmt.Fprintln(p.w, text+".")
+	}
 }
 
 func (p *progress) report(reason string) {

@@ -52,7 +52,7 @@ func unreadWarning(r doc.Result) (doc.Warning, bool) {
 		return doc.Warning{}, false
 	}
 	for _, w := range r.AllWarnings() {
-		if w.Code == doc.WarnLLMFailed || w.Code == doc.WarnLLMInjection {
+		if w.Code == doc.WarnLLMFailed || w.Code == doc.WarnLLMInjection || w.Code == doc.WarnLLMTableTooLarge {
 			return w, true
 		}
 	}

@@ -16,6 +16,7 @@ type watchers struct {
 	ended context.Context
 	end   context.CancelFunc
 	wg    sync.WaitGroup
+	parts map[doc.ID]partProgress
 }
 
 // subscriber is one subscription. Pending events of the same document are coalesced, so a slow subscriber may miss
@@ -32,7 +33,7 @@ type subscriber struct {
 const maxPending = 512
 
 func newWatchers() *watchers {
-	w := &watchers{subs: map[*subscriber]struct{}{}}
+	w := &watchers{subs: map[*subscriber]struct{}{}, parts: map[doc.ID]partProgress{}}
 	w.ended, w.end = context.WithCancel(context.Background())
 	return w
 }
@@ -47,6 +48,7 @@ func (w *watchers) stop() {
 func (w *watchers) publish(e doc.Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	w.recordPart(e)
 	for s := range w.subs {
 		if s.only != "" && s.only != e.ID {
 			continue

@@ -124,6 +124,7 @@ function replace(old, fresh) {
 // progressText says what is done to a document right now.
 export function progressText(event) {
   const stage = stageText(event.stage);
+  if (event.parts) return text('js.read_part', stage, event.part, event.parts);
   return event.pages ? text('js.read_page', stage, Math.min((event.page ?? 0) + 1, event.pages), event.pages) : stage;
 }
 
@@ -131,10 +132,12 @@ function showProgress(event) {
   for (const badge of document.querySelectorAll(`[data-progress="${event.id}"]`)) {
     badge.dataset.state = 'reading';
     badge.lastElementChild.textContent = event.pages > 1 ? `${stateText('reading')} ${event.page ?? 0}/${event.pages}` : stateText('reading');
+    if (event.parts) badge.lastElementChild.textContent = text('js.read_part', stateText('reading'), event.part, event.parts);
   }
   const card = document.querySelector(`[data-doc="${event.id}"] [data-doc-progress]`);
   if (!card) return;
   card.querySelector('[data-progress-text]').textContent = progressText(event);
+  if (event.parts) card.querySelector('[data-progress-bar]').value = Math.round(100 * (event.part - 1) / event.parts);
   if (event.pages) card.querySelector('[data-progress-bar]').value = Math.round(100 * (event.page ?? 0) / event.pages);
 }
 

@@ -164,6 +164,7 @@ function hear(event) {
   if (event.kind === 'revision') { look(event.id); return; }
   for (const item of lines) {
     show(item, 'reading', stateText('reading'), progressText(event));
+    if (event.parts) item.querySelector('progress').value = Math.round(100 * (event.part - 1) / event.parts);
     if (event.pages) item.querySelector('progress').value = Math.round(100 * (event.page ?? 0) / event.pages);
   }
 }

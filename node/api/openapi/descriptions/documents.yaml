@@ -30,7 +30,7 @@ operations:
   GET /api/v1/export/batches/{batch}/file: Always returns the same bytes. Erasing one of the batch's documents deletes the file, and the response is then 404.
   GET /api/v1/documents/{id}/exports: Oldest first. The list is empty if the document is in no batch.
   POST /api/v1/export/datev/omissions: Takes the same filters and body as POST /api/v1/export/datev.
-  GET /api/v1/events: "The stream begins with a hello event, followed by revision and progress events. Missed events are not replayed: after reconnecting, fetch the current state."
+  GET /api/v1/events: "The stream begins with a hello event, followed by revision and progress events. While a model reads a long document, progress events have `part` and `parts`. Missed events are not replayed: after reconnecting, fetch the current state."
 
 schemas:
   doc.Arrival:

@@ -44,6 +44,8 @@ type Caller struct {
 	// gives up after another failure. Both allow a request to be divided.
 	WasThrottled, IsLastAttempt bool
 	OnPermit                    func() // if not nil, is called for each permit
+	// Withdrawn, if not nil, is closed to cancel the requests that have no permit yet.
+	Withdrawn <-chan struct{}
 }
 
 type callerKey struct{}
@@ -116,7 +118,7 @@ type Permit struct {
 }
 
 // Acquire waits until a request of about the given number of tokens may be sent to m. The caller must call Release on
-// the permit. Acquire fails only if ctx ends.
+// the permit. Acquire fails only if ctx ends or the request is withdrawn.
 func (p *Pacer) Acquire(ctx context.Context, m Model, tokens int) (*Permit, error) {
 	caller := CallerOf(ctx)
 	if caller.Since.IsZero() {
@@ -136,6 +138,9 @@ func (p *Pacer) Acquire(ctx context.Context, m Model, tokens int) (*Permit, erro
 	p.mu.Unlock()
 	select {
 	case <-permit.granted:
+	case <-caller.Withdrawn:
+		permit.Release(Outcome{})
+		return nil, context.Canceled
 	case <-ctx.Done():
 		permit.Release(Outcome{})
 		return nil, ctx.Err()

@@ -77,9 +77,9 @@ func All() []Test { return []Test{Short, Full, Long, Image} }
 func newTest(filler int, asksAll bool) Test {
 	input := func() request.Input { return newInput(filler, asksAll) }
 	return Test{input: input, Request: sync.OnceValue(func() (q doc.LLMRequest) {
-		_, _ = request.Read(context.Background(), input(), func(_ context.Context, built doc.LLMRequest) (doc.LLMResponse, error) {
+		_, _ = request.Read(context.Background(), input(), func(_ context.Context, built doc.LLMRequest) request.Call {
 			q = built
-			return doc.LLMResponse{}, request.ErrDeferred // which Read returns
+			return func() (doc.LLMResponse, error) { return doc.LLMResponse{}, request.ErrDeferred } // which Read returns
 		})
 		q.Sending = doc.EgressRequest{Source: Source, Why: "connection test with a built-in sample", Prompt: request.Revision, Form: doc.CloudText}
 		q.Recoverable = false
@@ -142,8 +142,8 @@ const (
 // values, its beginning is returned.
 func (t Test) Check(ctx context.Context, response string) (read string, isRight bool) {
 	in := t.input()
-	got, err := request.Read(ctx, in, func(context.Context, doc.LLMRequest) (doc.LLMResponse, error) {
-		return doc.LLMResponse{Text: response}, nil
+	got, err := request.Read(ctx, in, func(context.Context, doc.LLMRequest) request.Call {
+		return func() (doc.LLMResponse, error) { return doc.LLMResponse{Text: response}, nil }
 	})
 	if err != nil {
 		return clip(response, maxResponseRunes), false

@@ -1,0 +1,61 @@
+package fill
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
+	"github.com/recto-edge/recto/node/llm/request"
+)
+
+// checkRows implements request.Input.CheckRows. It merges the lists into an empty result, so that the rows that are
+// requested again are exactly those that would be reported.
+func (c *session) checkRows(plan plan, response request.Response) map[string]request.Coverage {
+	scratch := &session{Filler: c.Filler, document: c.document, settings: c.settings, words: c.words, finder: c.finder}
+	lists := slices.DeleteFunc(slices.Clone(response.Fields), func(s doc.FieldSpec) bool {
+		return !isTable(s) && !s.Structured || c.isReviewed(s.Name)
+	})
+	if len(lists) == 0 {
+		return nil
+	}
+	m := scratch.newMerger(plan, response)
+	if !m.isCustom { // the totals check the tables of a built-in type
+		return nil
+	}
+	m.coverage = map[string]request.Coverage{}
+	m.mergeValues(lists)
+	m.mergeTables(lists)
+	return m.coverage
+}
+
+// recordCoverage adds the list of l, which lacks the rows in missing, to the coverage of the named field.
+func (l *tableLocator) recordCoverage(field string, missing []pages.Location) {
+	if l.coverage == nil {
+		return
+	}
+	c := l.coverage[field]
+	for _, at := range missing {
+		c.Missing = append(c.Missing, at.Row)
+	}
+	lines := slices.Compact(slices.Sorted(slices.Values(l.found.Lines)))
+	c.Lines += len(slices.DeleteFunc(lines, func(line int) bool { return line < 0 }))
+	c.Entries += len(l.found.Lines)
+	l.coverage[field] = c
+}
+
+// reportLostRows adds the warnings about rows that the response lacks.
+func (m *merger) reportLostRows() {
+	warn := func(code doc.WarningCode, rows request.RowSet) {
+		m.out.AddWarnings(doc.NewWarning(code, rows.Field, len(rows.Pages), formatPages(rows.Pages)))
+	}
+	for _, rows := range m.response.MissingRows {
+		lacksRows := func(f doc.Field) bool { return f.Name == rows.Field && accept.Has(f, accept.RowMissing) }
+		if slices.ContainsFunc(m.out.Fields, lacksRows) { // otherwise the result has kept the table of the rules
+			warn(doc.WarnLLMRowsMissing, rows)
+		}
+	}
+	for _, rows := range m.response.MergedRows {
+		warn(doc.WarnLLMRowsMerged, rows)
+	}
+}
