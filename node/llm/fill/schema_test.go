@@ -257,7 +257,9 @@ func TestSchema_FaultyTableIsDeliveredButNotAccepted(t *testing.T) {
 	} {
 		var answer object
 		got := readOverHTTP(t, d, doc.AllPages, func(prompt string) object {
-			answer = object{"assets": change(stockRows(prompt))}
+			if answer == nil { // a request for missing rows gets the same faulty table
+				answer = object{"assets": change(stockRows(prompt))}
+			}
 			return answer
 		})
 		if expectShape(t, d, got, marshal(t, answer)); got.Field("assets").Accepted || got.Route != doc.RouteReview {
