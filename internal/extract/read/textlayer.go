@@ -207,13 +207,15 @@ func mergeIntoLines(words, found []doc.Word) []doc.Word {
 	}
 	for _, w := range found {
 		own := row{float64(w.Box[1]+w.Box[3]) / 2, float64(w.Box.H())}
-		near := own
+		near, least := own, math.Inf(1)
 		for _, r := range rows {
-			if distance := math.Abs(r.middle - own.middle); distance < sameRowTolerance*min(max(r.high, own.high), 2*own.high) && (near == own || distance < math.Abs(near.middle-own.middle)) {
-				near = r
+			distance := math.Abs(r.middle - own.middle)
+			isNearer := distance < least || distance == least && r.middle < near.middle // whatever the map's order
+			if isNearer && distance < sameRowTolerance*min(max(r.high, own.high), 2*own.high) {
+				near, least = r, distance
 			}
 		}
-		if near == own { // a new line, which further words may join
+		if math.IsInf(least, 1) { // a new line, which further words may join
 			rows[-len(rows)-1] = own
 		}
 		all = append(all, inRow{w, near})
