@@ -38,10 +38,33 @@ func (l *tableLocator) recordCoverage(field string, missing []pages.Location) {
 	for _, at := range missing {
 		c.Missing = append(c.Missing, at.Row)
 	}
-	lines := slices.Compact(slices.Sorted(slices.Values(l.found.Lines)))
-	c.Lines += len(slices.DeleteFunc(lines, func(line int) bool { return line < 0 }))
+	c.Lines += l.countMatchedLines()
 	c.Entries += len(l.found.Lines)
 	l.coverage[field] = c
+}
+
+// countMatchedLines returns the number of lines that print a row of l. A row with a cell that is not on its line, in a
+// column whose cells often are, may be a copy of another row, and does not count.
+func (l *tableLocator) countMatchedLines() int {
+	located, lines := make([]int, len(l.spec.Columns)), map[int]bool{}
+	for _, row := range l.found.Cells {
+		for c, at := range row {
+			if at != nil {
+				located[c]++
+			}
+		}
+	}
+	for i, row := range l.found.Cells {
+		isMatched := l.found.Lines[i] >= 0
+		for c, at := range row {
+			isOftenPrinted := 4*located[c] > len(l.found.Cells)
+			isMatched = isMatched && (at != nil || l.answers[i][c] == nil || !isOftenPrinted)
+		}
+		if isMatched {
+			lines[l.found.Lines[i]] = true
+		}
+	}
+	return len(lines)
 }
 
 // reportLostRows adds the warnings about rows that the response lacks.

@@ -19,8 +19,9 @@ type Coverage struct {
 
 // improves reports whether c covers more lines than old, without repeating or inventing entries to do so.
 func (c Coverage) improves(old Coverage) bool {
-	const tolerance = 1.1 // of the entries per line
-	return c.Lines > old.Lines && float64(c.Entries*old.Lines) <= tolerance*float64(old.Entries*c.Lines)
+	const tolerance = 1.25 // of the entries per line
+	addedEntries, addedLines := c.Entries-old.Entries, c.Lines-old.Lines
+	return addedLines > 0 && float64(addedEntries*old.Lines) <= tolerance*float64(old.Entries*addedLines)
 }
 
 // RowSet identifies some rows of a field.
