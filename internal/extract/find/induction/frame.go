@@ -24,7 +24,7 @@ const (
 	partLabel
 	partCode    // the digits in the label, as in "10 years"
 	partNumbers // how many numbers stand side by side
-	partNext    // the label of the amount below a number, or the word that a column cuts off a text
+	partNext    // the label of the amount below a number, or the cell that a text runs into
 	partStray   // whether an amount stands alone above, as when a skewed scan shifts amounts against their labels
 	frameParts
 )
@@ -43,8 +43,10 @@ func frameOf(tokens []*token, m mode) (f frame) {
 	switch m {
 	case asText:
 		f[partShape], f[partMarks] = shapeOf(tokens), marksOf(tokens)
-		if end := last(tokens); end.cell.isCut && len(end.rest()) == 1 && len(end.restOfLine()) > 1 {
-			f[partNext] = end.restOfLine()[1].key
+		if end := last(tokens); len(end.rest()) == 1 && len(end.restOfLine()) > 1 {
+			if next := end.restOfLine()[1]; end.cell.isCut || next.left-end.right < end.line().height {
+				f[partNext] = next.cell.key
+			}
 		}
 	case asOption:
 		if start.isTick() {

@@ -127,7 +127,8 @@ func (f *rowFinder) learnSelection(tables []*tableSample) {
 	for _, t := range tables {
 		classes := f.classify(t.page, t.sketches)
 		for _, l := range t.page.lines {
-			if len(t.rows) > 0 && !t.isUsed[l] && f.isLike(l, t.rows[0].main, classes) {
+			isAmongRows := len(t.rows) > 0 && !f.fixed[l.key] && f.titles[classes[l.index].title]
+			if isAmongRows && !t.isUsed[l] && isLike(l, t.rows[0].main) {
 				omitted[l.key] = true
 			} else if !t.isMain[l] {
 				continue
@@ -153,10 +154,7 @@ func (f *rowFinder) learnSelection(tables []*tableSample) {
 }
 
 // isLike reports whether the line a is in the table of the row b, and has the same kinds of cells.
-func (f *rowFinder) isLike(a, b *line, classes []lineClass) bool {
-	if f.fixed[a.key] || !f.titles[classes[a.index].title] {
-		return false
-	}
+func isLike(a, b *line) bool {
 	return slices.EqualFunc(a.cells, b.cells, func(x, y *cell) bool {
 		return x.Table > 0 && x.Table == y.Table && x.RowKind == y.RowKind && x.overlap(y.span) > 0 &&
 			x.first().kind == y.first().kind
@@ -233,7 +231,7 @@ func (f *rowFinder) findRows(p *page) (mains, unclear []*line) {
 		}
 	}
 	for _, l := range p.lines {
-		isCandidate := f.byCell != nil && len(mains) > 0 && f.isLike(l, mains[0], classes)
+		isCandidate := f.byCell != nil && len(mains) > 0 && !f.fixed[l.key] && isLike(l, mains[0])
 		if isCandidate && !f.confirmsSelection(l, slices.Contains(mains, l)) {
 			unclear = append(unclear, l)
 		}
@@ -261,7 +259,7 @@ func linesAround(rows []*row) (lines []*line) {
 	}
 	return append(lines, filter(all, func(l *line) bool {
 		c := l.cells[0]
-		return c.Heading != 0 && tables[c.Table] && c.RowKind == structure.RowData
+		return (c.Heading != 0 || isLike(l, rows[0].main)) && tables[c.Table] && c.RowKind == structure.RowData
 	})...)
 }
 
@@ -279,7 +277,8 @@ func (f *rowFinder) findUnexplained(rows []*row, used map[*cell]bool) *line {
 			continue
 		}
 		inColumns := count(l.cells, func(c *cell) bool { return used[c.above] || used[c.below] })
-		if inColumns > 0 && !f.skipsLines || inColumns > 1 && !f.resemblesOtherLine(l) {
+		mayBelong := inColumns > 0 || isLike(l, rows[0].main)
+		if mayBelong && !f.skipsLines || inColumns > 1 && !f.resemblesOtherLine(l) {
 			return l
 		}
 	}

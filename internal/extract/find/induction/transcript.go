@@ -61,7 +61,8 @@ const (
 )
 
 // minOCRConfidence is the confidence below which a model may read a word otherwise than OCR.
-const minOCRConfidence = 0.9
+// Nothing else reveals a misread digit, so a number needs minNumberConfidence.
+const minOCRConfidence, minNumberConfidence = 0.9, 0.95
 
 // source is a document's transcript with the way back to its pages.
 type source struct {
@@ -260,7 +261,7 @@ func (s *source) transcribeCell(page int, words []layout.Token, at gridPosition)
 		}
 		conf := min(words[first].Conf, words[last].Conf)
 		if conf < 1 && layout.SourceAt(s.pages[page], box) == doc.FromOCR {
-			if flags |= flagScanned; conf < minOCRConfidence {
+			if flags |= flagScanned; conf < minOCRConfidence || conf < minNumberConfidence && value.HasDigit(own) {
 				flags |= flagIllegible
 			}
 		}
