@@ -56,6 +56,7 @@ type Block struct {
 
 	styles     []styledRange // of Text, in order
 	number     string        // see doc.Word.Number
+	withMark   string        // Text if its raised digits are a footnote mark instead of cents; see restoreMarks
 	unprinted  bool          // part of the structure, but not of the page: a sheet's name
 	rowNumbers []int         // the position of each of Rows in the file, if rows were omitted
 	listed     bool          // the cells of a row are printed below each other; see listCells
@@ -109,7 +110,7 @@ var (
 const (
 	maxText      = 4 << 20 // bytes of text
 	maxDepth     = 30      // nesting depth of tables
-	maxRows      = 5_000   // rows per table
+	maxRows      = 6_000   // rows per table: 5,000 entries with their headings and totals
 	maxColumns   = 60
 	maxCells     = 1_000_000 // of all tables, including empty cells
 	maxNesting   = 400       // nesting depth of HTML elements

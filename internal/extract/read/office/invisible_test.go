@@ -91,6 +91,8 @@ func TestOpenDocument_NumbersFormulasAndInvisibleCells(t *testing.T) {
 		`value="1584"><p>1.584</p>`:             "1584=1584",
 		`value="1.584"><p>1,584</p>`:            "1.584=1.584",
 		`value="2026042"><p>2026.042</p>`:       "2026.042",
+		`value="-3"><p>3.00</p>`:                "-3.00=-3.00",
+		`value="-3"><p>(3.00)</p>`:              "(3.00)=-3.00",
 		`value="12.5">`:                         "12.5=12.5",
 		`value="0" formula="of:=1">`:            "uncalculated:A1",
 		`value="9" style-name="white"><p>9</p>`: "hidden:1",
@@ -101,4 +103,15 @@ func TestOpenDocument_NumbersFormulasAndInvisibleCells(t *testing.T) {
 			"content.xml": head + cell + "</table-cell></table-row></table></spreadsheet></body></document-content>",
 		})}, want)
 	}
+}
+
+func TestOpenDocument_SheetHeaderHasNoPlaceholders(t *testing.T) {
+	t.Parallel()
+	same(t, []string{summarise(t, map[string]string{
+		"mimetype": "application/vnd.oasis.opendocument.spreadsheet",
+		"styles.xml": `<document-styles><master-styles><master-page><header><p>Alder <date>00/00/0000</date>
+			<page-count>99</page-count></p></header></master-page></master-styles></document-styles>`,
+		"content.xml": `<document-content><body><spreadsheet><table><table-row><table-cell><p>Nut</p>
+			</table-cell></table-row></table></spreadsheet></body></document-content>`,
+	})}, "Alder Nut")
 }

@@ -69,6 +69,7 @@ func Pages(blocks []Block) ([]Page, error) {
 
 // layOut lays out blocks on pages of the given width.
 func layOut(blocks []Block, width float64) ([]Page, error) {
+	restoreMarks(blocks)
 	l := &layout{width: width}
 	placed, _ := l.placeBlocks(blocks, margin, width-margin, 0, 0)
 	if l.exceeded != nil {

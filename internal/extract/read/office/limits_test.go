@@ -29,13 +29,13 @@ func TestContentOverALimitIsRefused(t *testing.T) {
 		words int
 		cause string
 	}{
-		"xlsx at the row limit": {files: xlsx(strings.Repeat(row, 5000)), words: 5000},
-		"xlsx rows":             {files: xlsx(strings.Repeat(row, 5001)), cause: "more than 5000 rows"},
+		"xlsx at the row limit": {files: xlsx(strings.Repeat(row, 6000)), words: 6000},
+		"xlsx rows":             {files: xlsx(strings.Repeat(row, 6001)), cause: "more than 6000 rows"},
 		"xlsx column 60":        {files: xlsx(`<row><c r="BH1"><v>1</v></c><c r="BZ1"/></row>`), words: 1},
 		"xlsx column 61":        {files: xlsx(`<row><c r="BI1"><v>1</v></c></row>`), cause: "beyond column 60"},
 		"xlsx hidden column":    {files: xlsx(`<cols><col min="61" max="70" hidden="1"/></cols><row><c><v>1</v></c><c r="BI1"><v>1</v></c></row>`), words: 1},
 		"ods repeated rows":     {files: ods(fmt.Sprintf(odsRow, 3, 1, "x") + fmt.Sprintf(odsRow, 1_000_000, 1000, "")), words: 3},
-		"ods rows":              {files: ods(fmt.Sprintf(odsRow, 5001, 1, "x")), cause: "more than 5000 rows"},
+		"ods rows":              {files: ods(fmt.Sprintf(odsRow, 6001, 1, "x")), cause: "more than 6000 rows"},
 		"ods columns":           {files: ods(fmt.Sprintf(odsRow, 1, 60, "x")), cause: "beyond column 60"},
 		"docx nesting": {cause: "nested too deeply", files: map[string]string{
 			"word/document.xml": "<document><body>" + strings.Repeat("<tbl><tr><tc>", 31) + "<p><t>x</t></p>" + strings.Repeat("</tc></tr></tbl>", 31) + "</body></document>",
@@ -48,11 +48,11 @@ func TestContentOverALimitIsRefused(t *testing.T) {
 		}
 		checkLayout(t, name, document.Blocks, tc.words, tc.cause)
 	}
-	table, err := office.HTML("<table>" + strings.Repeat("<tr><td>1", 5001) + "</table>")
+	table, err := office.HTML("<table>" + strings.Repeat("<tr><td>1", 6001) + "</table>")
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkLayout(t, "html rows", table.Blocks, 0, "more than 5000 rows")
+	checkLayout(t, "html rows", table.Blocks, 0, "more than 6000 rows")
 	checkLayout(t, "plain text", office.Plain(strings.Repeat(" ", 4<<20)+"Total 1.00"), 0, "more than 4 MB")
 }
 

@@ -3,6 +3,7 @@ package office
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -197,7 +198,7 @@ func (o *odfReader) appendText(n *markup.Node, in odfContext, text *styledText, 
 // appendInline is like appendText, for a span, a field or a drawing within a paragraph.
 func (o *odfReader) appendInline(n *markup.Node, in odfContext, text *styledText, boxes *[]Block) {
 	switch {
-	case n.Name == "placeholder", isTrue(n.Attr("showing-place-holder")), n.Name == "sheet-name" && in.inMargin:
+	case n.Name == "placeholder", isTrue(n.Attr("showing-place-holder")), in.inMargin && o.isPrintField(n):
 		text.separateDigits()
 	case n.First("object") != nil:
 		text.writeEquation(o.formatObject(n), in.format)
@@ -210,6 +211,11 @@ func (o *odfReader) appendInline(n *markup.Node, in odfContext, text *styledText
 		in.format.hidden = in.format.hidden || n.Name == "hidden-text" && isTrue(n.Attr("is-hidden"))
 		o.appendText(n, in, text, boxes)
 	}
+}
+
+// isPrintField reports whether n is a field of a page header for which a spreadsheet stores only a placeholder.
+func (o *odfReader) isPrintField(n *markup.Node) bool {
+	return o.isSpreadsheet && slices.Contains([]string{"sheet-name", "page-count", "date", "time", "file-name"}, n.Name)
 }
 
 // odfSpaces replaces literal tabs and line feeds with spaces. OpenDocument encodes the significant ones as
@@ -362,13 +368,20 @@ func (o *odfReader) convertCell(n *markup.Node, style string, ground colour.Colo
 	return cell
 }
 
+// negativeMark matches a sign, a bracket or an abbreviation for debit or credit.
+var negativeMark = regexp.MustCompile(`[\p{Pd}−(<▲△▼]|(?:\b|\d)(?:[CD][Rr]?|[SH])\.?\s*$`)
+
 // setNumber records that b displays x, the number of its cell, and writes that number as for an Excel cell.
 func (b *Block) setNumber(x float64) {
 	style, end := b.styleFrom(0)
 	if end < len(b.Text) {
 		return
 	}
-	if b.number, b.Text = findNumber(b.Text, x); style != 0 {
+	b.number, b.Text = findNumber(b.Text, x)
+	if strings.HasPrefix(b.number, "-") && !negativeMark.MatchString(b.Text) { // only a colour shows the sign
+		b.Text = "-" + strings.TrimSpace(b.Text)
+	}
+	if style != 0 {
 		b.styles = []styledRange{{0, len(b.Text), style}}
 	}
 }

@@ -90,8 +90,8 @@ func TestExcel_PagesAndObjects(t *testing.T) {
 		"check box":            {"ab", controls, control("Checkbox"), "a x ☒ Paid b x |"},
 		"drop-down list":       {"a", controls, control("Drop"), "a x | a form control"},
 		"too many rows": {
-			strings.Repeat("a", 5001), "", "",
-			`the sheet "Prices" has more than 5000 rows: save the document as PDF, or split it`,
+			strings.Repeat("a", 6001), "", "",
+			`the sheet "Prices" has more than 6000 rows: save the document as PDF, or split it`,
 		},
 	} {
 		var rows strings.Builder

@@ -153,6 +153,10 @@ func (t *styledText) paragraph(b Block) Block {
 			if !isMark {
 				style &^= doc.StyleRaised
 			}
+			isBareCents := strings.Trim(resolved, ".,") == core && resolved != core && strings.TrimSpace(text[to:]) == ""
+			if isBareCents && core[0] != '0' && style&doc.StyleStruck == 0 && numberWithoutCents.MatchString(before) {
+				b.withMark = text[:from] + raised.FormatMark(core)
+			}
 			out.write(resolved, style)
 			part, style = text[to:r.to], 0
 		}
