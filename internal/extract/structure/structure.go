@@ -96,11 +96,6 @@ func arrangePage(page doc.Page, result *doc.Result) *arrangedPage {
 	return &arrangedPage{blocks, s}
 }
 
-// Tables returns the tables among the blocks of a page.
-func Tables(page doc.Page) []Block {
-	return slices.DeleteFunc(Arrange(page, nil), func(b Block) bool { return b.Kind != doc.BlockTable })
-}
-
 func filter[T any](items []T, keep func(T) bool) (kept []T) {
 	for _, item := range items {
 		if keep(item) {

@@ -17,6 +17,8 @@ type Table struct {
 	Rows []Row
 	// Stated reports whether the file states the cells, and Ruled whether ruling lines divide the columns.
 	Stated, Ruled bool
+	// MayContinue is the preceding table if all of Rows, including the header, could also be data of that table.
+	MayContinue *Table
 }
 
 // DataRows returns the rows of kind RowData.

@@ -87,6 +87,12 @@ func (p *piece) beginsHeader(r Row, below []Row, widest int) (ok, isCertain bool
 	if len(p.header) > 0 && isRearranged(r, p.header[len(p.header)-1]) {
 		return true, true
 	}
+	if p.isHeaderCertain && len(p.body) > 0 && sharesHeadings(r, p.header[len(p.header)-1]) {
+		return true, true
+	}
+	if len(p.header) > 0 && len(p.body) > 0 && !p.endsWithTitle() && isPlainEntry(r, p.header[0], p.body, below) {
+		return false, false
+	}
 	if !isFirst && p.frame != nil && p.interruptsFigures(r, below) {
 		return true, true
 	}
@@ -108,7 +114,7 @@ func (p *piece) beginsHeader(r Row, below []Row, widest int) (ok, isCertain bool
 	case filled > widest && (!p.isHeaderCertain || isSetApart || e.isEmphasised):
 		return e.namesFigures() || e.values == 0 && (e.isEmphasised || isSetApart && filled > widest), true
 	case e.isEmphasised:
-		return isFull && e.values == 0 && (e.names > 0 || isSetApart), true
+		return isFull && e.values == 0 && (e.names > 0 || isSetApart && !p.repeatsValue(r)), true
 	}
 	isFull = count(firstRows(below), func(b Row) bool { return b.countFilled() > filled }) == 0
 	isClear := e.names > 1 || filled < widest || r.isAfterBlank && r.hasOnlyNames() && len(below) > 1
@@ -166,6 +172,9 @@ func continuesHeader(above, r Row, below []Row) bool {
 	}
 	if !r.isDivided() {
 		return r.lines != nil && e.names > 0 && r.firstCell().Columns < 2 && r.isBold() == above.isBold()
+	}
+	if isFirstEntry(above, r, below) {
+		return false
 	}
 	hasGaps := above.countFilled() < r.countFilled() || !r.Cells[0].isFilled() && (r.lines != nil || e.names > 1)
 	isWrapped := e.names > 1 && r.lines != nil && r.isBold() == above.isBold()

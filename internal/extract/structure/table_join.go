@@ -117,7 +117,7 @@ func (a *assembler) adjoins(d *draft, r Row) bool {
 
 // addRows adds the rows of a table block. f is nil if the file states them.
 func (a *assembler) addRows(rows []Row, f *frame) {
-	for _, p := range dividePieces(rows, f) {
+	for i, p := range dividePieces(rows, f) {
 		for _, r := range p.lead {
 			a.addPending(r)
 		}
@@ -126,6 +126,7 @@ func (a *assembler) addRows(rows []Row, f *frame) {
 		}
 		p.nameColumns(len(rows[0].Cells))
 		for _, part := range p.divideSideways() {
+			part.isWithinBlock = i > 0
 			a.addPiece(part)
 		}
 	}
@@ -156,6 +157,9 @@ func (a *assembler) addPiece(p *piece) {
 	d.Table = Table{Columns: p.columns, Rows: rows, Stated: p.frame == nil, Ruled: p.frame != nil && p.frame.isRuled}
 	for k := range p.columns {
 		d.order = append(d.order, k)
+	}
+	if a.open != nil && a.mayContinue(a.open, p) {
+		d.MayContinue = &a.open.Table
 	}
 	a.drafts, a.open, a.pending = append(a.drafts, d), d, nil
 }
@@ -215,7 +219,8 @@ func (a *assembler) fitPiece(d *draft, p *piece) []Row {
 		return count(r.lines, d.hasHeaderLine) < len(r.lines)
 	})
 	if !repeatsHeader {
-		hasOwnHeader := len(p.header) > 0 && (p.isHeaderCertain || d.Stated)
+		isEntry := len(p.header) == 1 && len(a.pending) == 0 && isPlainEntry(first, d.Rows[0], d.Rows, p.body)
+		hasOwnHeader := len(p.header) > 0 && (p.isHeaderCertain && !isEntry || d.Stated)
 		if hasOwnHeader || !a.isOpen(d) || a.hasEnded(d, first.Page) || !d.Stated && !a.adjoins(d, first) {
 			return nil
 		}

@@ -14,6 +14,7 @@ type piece struct {
 	columns            []Column
 	// isHeaderCertain is false if only its position distinguishes the header from data.
 	isHeaderCertain bool
+	isWithinBlock   bool   // another piece of the same block precedes it
 	frame           *frame // nil if the file states the cells
 }
 

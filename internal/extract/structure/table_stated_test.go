@@ -57,7 +57,25 @@ func TestFindTablesInASheet(t *testing.T) {
 			"Item|Qty;Bolts|none;Nuts|9;;Pins|sold out;Clips|3",
 			"[Item|Qty];Bolts|none;Nuts|9;Pins|sold out;Clips|3",
 		},
-		"wider than a page": {wideHead + ";" + wideRow + ";" + wideRow, "[" + wideHead + "];" + wideRow + ";" + wideRow},
+		"a first row without figures": {
+			"Part|Name|Qty|Fee;|Sample|open|free;A-1|Nut|4|2", "[Part|Name|Qty|Fee];|Sample|open|free;A-1|Nut|4|2",
+		},
+		"units": {"Name|Mass|Fee;|kg|EUR;Nut|4|2", "[Name|Mass kg|Fee EUR];Nut|4|2"},
+		"a similar header": {
+			"Name|Hours|Rate;Ann|2|30;Name|Hours|Agency;Dan|8|Elm", "[Name|Hours|Rate];Ann|2|30;[Name|Hours|Agency];Dan|8|Elm",
+		},
+		"a pivot table": {
+			"Area|Item|Qty;East|Nut|7;East Total||7;West|Nut|5;|Pin|4;West Total||9",
+			"[Area|Item|Qty];East|Nut|7;=East Total 7;West|Nut|5;|Pin|4;=West Total 9",
+		},
+		"totals apart from their rows": {
+			"Area|Qty;East|7;West|5;East|1;West|4;Total East|8;Total West|9",
+			"[Area|Qty];East|7;West|5;East|1;West|4;=Total East 8;=Total West 9",
+		},
+		"a product named like a total": {"Item|Fee;Care|7;Care Total|7", "[Item|Fee];Care|7;Care Total|7"},
+		"an average":                   {"Item|Qty;Nut|11;Pin|12;Saw|19;;Mean|14", "[Item|Qty];Nut|11;Pin|12;Saw|19;=Mean 14"},
+		"an average by chance":         {"Item|Qty;Nut|11;Pin|12;Saw|19;Axe|14", "[Item|Qty];Nut|11;Pin|12;Saw|19;Axe|14"},
+		"wider than a page":            {wideHead + ";" + wideRow + ";" + wideRow, "[" + wideHead + "];" + wideRow + ";" + wideRow},
 		"taller than a page": {
 			"Item|Qty;" + strings.Repeat("long\n", 150) + "end|2;Nuts|9",
 			"[Item|Qty];" + strings.Repeat("long ", 150) + "end|2;Nuts|9",
@@ -111,6 +129,25 @@ func TestIrregularTablesKeepEveryRow(t *testing.T) {
 			if got := describeTables(r); got != strings.Join(want, ";") {
 				t.Fatalf("%q, stated: %t\ngot %s", strings.Join(lines, ";"), r.Pages[0].Blocks != nil, got)
 			}
+		}
+	}
+}
+
+func TestCellsAreJudgedByTheirTable(t *testing.T) {
+	t.Parallel()
+	const head = "<table><tr><td><b>Item</b><td><b>Fee</b>"
+	for rows, want := range map[string]string{
+		";Nut|2;|;Hinge|On request;Pin|4;Saw|9":    ";Nut|2;Hinge|On request;Pin|4;Saw|9",
+		";Nut|340<sup>14</sup>;Pin|275":            ";Nut|340¹⁴;Pin|275",
+		";Nut|340<sup>14</sup>;Pin|2<sup>50</sup>": ";Nut|340.14;Pin|2.50",
+		";Nut|340<sup>14</sup>;Pin|2.75;Saw|9":     ";Nut|340.14;Pin|2.75;Saw|9",
+	} {
+		file, err := textfile.Read(head+strings.NewReplacer(";", "<tr><td>", "|", "<td>").Replace(rows)+"</table>", true)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := describeTables(statePages(t, file.Blocks...)); got != "[Item|Fee]"+want {
+			t.Errorf("%s: got %s", rows, got)
 		}
 	}
 }

@@ -134,3 +134,77 @@ func (s *runningSums) compare(amounts []amount) (best agreement) {
 	}
 	return best
 }
+
+// countMeanDigits returns the significant digits of amounts if each is the mean of its column, and otherwise 0. A
+// number that repeats the one above it does not count.
+func (s *runningSums) countMeanDigits(amounts []amount) (digits int) {
+	const minTerms, floatError = 3, 1e-9
+	for k, a := range amounts {
+		switch sum := s.sums[k]; {
+		case a.value == 0:
+		case sum.terms < minTerms || math.Abs(sum.value/float64(sum.terms)-a.value) > a.unit/2+floatError:
+			return 0
+		case a.value != sum.last.value:
+			digits += a.countDigits()
+		}
+	}
+	return digits
+}
+
+// namingColumns is the number of leading columns whose values a total may name.
+const namingColumns = 3
+
+// namedSums adds up the data rows by their groups and first cells, for totals such as "North Total".
+type namedSums struct {
+	sums map[string]*namedSum  // by name, in lower case
+	last [namingColumns]string // an empty cell stands for the name above it, as in a pivot table
+}
+
+type namedSum struct {
+	values      []float64
+	rows, cells int // cells counts the filled cells of the first row
+}
+
+func (n *namedSums) add(r Row, amounts []amount) {
+	for k, c := range r.Cells[:min(len(r.Cells), namingColumns)] {
+		if c.isFilled() {
+			n.last[k] = strings.ToLower(c.Text)
+		}
+	}
+	names := slices.Clone(n.last[:])
+	for _, g := range r.Groups {
+		names = append(names, strings.ToLower(g.Text))
+	}
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
+		sum := n.sums[name]
+		if sum == nil {
+			sum = &namedSum{values: make([]float64, len(amounts)), cells: r.countFilled()}
+			n.sums[name] = sum
+		}
+		sum.rows++
+		for k, a := range amounts {
+			sum.values[k] += a.value
+		}
+	}
+}
+
+// settle reports whether r is the total of the rows that its label names. If so, that name's sum begins anew.
+func (n *namedSums) settle(r Row, amounts []amount) bool {
+	label := r.firstCell().Text
+	if !strings.Contains(label, " ") || !totalWord.MatchString(label) {
+		return false
+	}
+	name := strings.ToLower(strings.Trim(totalWord.ReplaceAllString(label, ""), " :-–"))
+	sum := n.sums[name]
+	if name == "" || sum == nil || sum.rows == 1 && r.countFilled() >= sum.cells {
+		return false
+	}
+	for k, a := range amounts {
+		if a.value != 0 && math.Abs(sum.values[k]-a.value) < a.unit/2 {
+			delete(n.sums, name)
+			return true
+		}
+	}
+	return false
+}

@@ -59,6 +59,7 @@ func (d *draft) markTotals(p profile) {
 	hints := value.Hints{Decimal: findDecimalSeparator(d.Rows)}
 	sums := runningSums{sums: make([]columnSum, len(d.Columns))}
 	amounts := make([]amount, len(d.Columns))
+	named := namedSums{sums: map[string]*namedSum{}}
 	sums.markStart()
 	for i := range d.Rows {
 		r := &d.Rows[i]
@@ -72,7 +73,10 @@ func (d *draft) markTotals(p profile) {
 			amounts[k] = parseAmount(c, hints)
 		}
 		sum := sums.compare(amounts)
-		isTotal := d.isTotal(i, p, sum)
+		isTotal := named.settle(*r, amounts) || d.isTotal(i, p, sum) || d.isAverage(i, p, sums.countMeanDigits(amounts))
+		if !isTotal {
+			named.add(*r, amounts)
+		}
 		if !isTotal || sum.isOuter {
 			sums.add(amounts)
 		}
@@ -109,7 +113,8 @@ func (d *draft) isTotal(i int, p profile, sum agreement) bool {
 		return isOnlyText || isUnlike || sum.digits > 2 || !hasKey && isLast && r.countFilled() < len(r.Cells)
 	case wordingPossible:
 		addsUp := sum.digits > 3 || sum.digits > 0 && (isUnlike || isLast && sum.isWhole) || sum.digits > 1 && sum.isWhole
-		standsOut := p.isEmphasised(r) || isUnlike && len(texts) == 1
+		endsTotals := isLast && !hasKey && i > 0 && d.Rows[i-1].Kind == RowTotal && totalWord.MatchString(r.Text())
+		standsOut := p.isEmphasised(r) || (isUnlike || endsTotals) && len(texts) == 1
 		return addsUp && (!hasKey || sum.digits > 4) || standsOut || findNamedGroup(r) >= 0
 	}
 	switch isUnlike = isUnlike || len(texts) == 0 && !r.Cells[0].isFilled(); {
@@ -124,6 +129,19 @@ func (d *draft) isTotal(i int, p profile, sum agreement) bool {
 	}
 	// A payment in the next column may settle the charges above it.
 	return sum.digits > 7 || !sum.isOuter && sum.terms > 2 && (sum.digits > 4 || isLast && sum.digits > 2)
+}
+
+// isAverage reports whether the row with the index i states the averages at the end of the table. digits counts the
+// digits of its numbers, if all are the means of their columns.
+func (d *draft) isAverage(i int, p profile, digits int) bool {
+	const maxSummaryRows = 5
+	r := d.Rows[i]
+	if digits == 0 || i < len(d.Rows)-maxSummaryRows || count(r.Cells, TableCell.isText) != 1 ||
+		r.firstCell().codeShape() != "" {
+		return false
+	}
+	isApart := r.isAfterBlank || p.isEmphasised(r) || p.lacksKey(r) || d.Rows[i-1].Kind == RowTotal
+	return digits > 5 || isApart && digits > 1
 }
 
 // lacksKey reports whether r lacks the name, number or code with which the other rows begin.
