@@ -113,3 +113,19 @@ func TestWordInASentenceIsNoLabel(t *testing.T) {
 		}
 	}
 }
+
+func TestSchemaReportsASimilarTable(t *testing.T) {
+	t.Parallel()
+	const rows = "C1                     21        8\nC2                     25        2\n"
+	for header, isComplete := range map[string]bool{
+		"Yard                   Unknown   Lost\n":              false, // may be a row
+		"\n\nAnnex\nBin                    Stock     Age\n":    false,
+		"\n\nVehicles\nVan                    Seats     Age\n": true,
+	} {
+		page := papertest.Pages(binHeader + firstBins + lastBin + header + rows)
+		got := judgeAsSchema(t, listSchema(binColumns+`,"spare":{"type":"integer"}`), page)
+		if got.Complete != isComplete {
+			t.Errorf("%q: got %s, %v", header, got.Data, got.Problems)
+		}
+	}
+}

@@ -75,7 +75,7 @@ type irregularTable struct {
 	repeatsHeader bool // on each page of a PDF
 }
 
-// newIrregularTable returns a table of n entries, or of as many as fit in the 5,000 rows that a sheet may have.
+// newIrregularTable returns a table of n entries.
 // random returns a number below its argument.
 func newIrregularTable(random func(int) int, n int) irregularTable {
 	names := []string{"part", "description", "received", "rejected", "stock"}
@@ -83,14 +83,13 @@ func newIrregularTable(random func(int) int, n int) irregularTable {
 	out := irregularTable{rows: [][]string{{"Part", "Description", "Received", "Rejected", "Stock"}}}
 	out.repeatsHeader = random(2) == 0
 	hasGroups, hasTotals, gapsInTen := random(3) > 0, random(3) > 0, 1+random(3)
-	const maxRows = 5000
-	for group := 0; len(out.want) < n && len(out.rows)+3 <= maxRows; group++ {
+	for group := 0; len(out.want) < n; group++ {
 		warehouse := []string{"Leeds", "Bath", "North Quay"}[group%3]
 		if hasGroups {
 			out.rows = append(out.rows, []string{"Warehouse: " + warehouse})
 		}
 		var sums [3]int
-		for range min(1+random(min(n, 120)), n-len(out.want), maxRows-1-len(out.rows)) {
+		for range min(1+random(min(n, 120)), n-len(out.want)) {
 			row := []string{fmt.Sprintf("P-%04d", len(out.want)), goods[random(len(goods))], "", "", ""}
 			entry := map[string]any{"part": row[0], "description": row[1]}
 			for c := range sums {
@@ -151,5 +150,23 @@ func checkIrregularTables(t *testing.T, sizes ...int) {
 				}
 			})
 		}
+	}
+}
+
+func TestSchemaReadsTheCellBesideALabelAtAnyDistance(t *testing.T) {
+	t.Parallel()
+	typ, err := jsonschema.Convert([]byte(`{"properties":{"dose":{"type":"number"}}}`), jsonschema.AdHocName)
+	if err != nil {
+		t.Fatal(err)
+	}
+	in := input([]byte(`<!doctype html><table width="100%"><tr><td>Dose:<td align=right>25
+		<tr><td>Remark:<td>Take with a glass of water in the morning, and again before going to bed at night</table>`))
+	in.Name = "form.html"
+	res := openReader(t).ReadWithSchema(t.Context(), in, typ, nil)
+	if res.Error != nil {
+		t.Fatal(res.Error)
+	}
+	if dose := res.Result.Field("dose"); dose == nil || dose.Value != "25" {
+		t.Errorf("got %+v", dose)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/page"
+	"github.com/recto-edge/recto/internal/extract/structure"
 )
 
 // maxLabelGap is the maximum distance from a label to a value on its right, in word heights.
@@ -27,13 +28,25 @@ func (r Reader) textRightOf(m page.LabelMatch) (line, bool) {
 		if w, _ := r.Page.PageSize(r.Page.Layout.Pages[row.Page]); m.Edge {
 			maxGap = max(maxGap, w*9/20)
 		}
-		if row.Tokens[from].Box[0]-row.Tokens[from-1].Box[2] > maxGap {
+		if row.Tokens[from].Box[0]-row.Tokens[from-1].Box[2] > maxGap && !r.beginsNextStatedCell(row, from) {
 			return line{}, false
 		}
 	}
 	l, ok := r.textUpToLabel(row, from)
 	nextBox := boxNumber.MatchString(l.text()) && slices.ContainsFunc(r.Page.LabelsOnRow(row), func(o page.LabelMatch) bool { return o.At.From == l.at.To })
 	return l, ok && (!nextBox || r.belongsToPrevious(row, from))
+}
+
+// beginsNextStatedCell reports whether the file states that the tokens i-1 and i of row are in neighbouring cells.
+// Their distance then means nothing.
+func (r Reader) beginsNextStatedCell(row *layout.Row, i int) bool {
+	if len(r.Page.Layout.Pages[row.Page].Blocks) == 0 {
+		return false
+	}
+	tables := structure.FindTables(r.Page.Layout)
+	left, ok := tables.At(row.Page, row.Tokens[i-1].Box)
+	right, _ := tables.At(row.Page, row.Tokens[i].Box)
+	return ok && left.Table.Stated && right == structure.Position{Table: left.Table, Row: left.Row, Column: left.Column + 1}
 }
 
 // textUpToLabel returns a run of words in row that starts at the token index from. The run stops at the end of the

@@ -79,10 +79,7 @@ func (r Reader) reportUnparsed(spec doc.FieldSpec, t table, parts [][]line, cell
 // reportStrayRows records the printed rows that look like the last entry that was read above them, but are neither
 // read nor part of another table with headings. Such rows show that an inferred table ended too early.
 func (r *tableReader) reportStrayRows(all *structure.TableSet) {
-	boxes := map[int][]doc.Box{} // by page number
-	for _, cell := range slices.Concat(r.rows...) {
-		boxes[cell.Page] = append(boxes[cell.Page], *cell.Box)
-	}
+	boxes := r.cellBoxes()
 	var entry *layout.Row
 	var own *structure.Table
 	for _, row := range r.Page.Layout.Rows {
@@ -107,4 +104,61 @@ func resemblesEntry(row, entry *layout.Row) bool {
 	isSameKind := func(a, b layout.Span) bool { return isFigure(row.TextOf(a)) == isFigure(entry.TextOf(b)) }
 	return hasAlignedCells(row, entry) && slices.EqualFunc(row.Cells, entry.Cells, isSameKind) &&
 		value.HasDigit(row.Text) && !startsWithTotalWord(row) && !hasColonLabel(row)
+}
+
+// cellBoxes returns the boxes of the cells that were read, by page number.
+func (r *tableReader) cellBoxes() map[int][]doc.Box {
+	boxes := map[int][]doc.Box{}
+	for _, cell := range slices.Concat(r.rows...) {
+		if cell.Box != nil {
+			boxes[cell.Page] = append(boxes[cell.Page], *cell.Box)
+		}
+	}
+	return boxes
+}
+
+// reportSimilarTables records the rows of each unread table that may continue a table that was read, or has most of
+// its headings. A table with fewer columns counts as a summary.
+func (r *tableReader) reportSimilarTables(tables []*structure.Table) {
+	if len(tables) < 2 || len(r.rows) == 0 {
+		return
+	}
+	boxes, filled := r.cellBoxes(), r.countFilledColumns()
+	isRead := func(row structure.Row) bool {
+		return slices.ContainsFunc(boxes[r.Page.PageNumber(row.Page)], row.Box.Overlaps)
+	}
+	own, width := map[*structure.Table]bool{}, 0
+	for _, t := range tables {
+		if r.accounted[t] || slices.ContainsFunc(t.Rows, isRead) {
+			own[t], width = true, max(width, len(t.Columns))
+		}
+	}
+	for _, t := range tables {
+		if own[t] {
+			continue
+		}
+		m := r.mapTable(r.spec, t)
+		named := countNamed(m.columns)
+		isSimilar := named > 1 && 2*named > filled
+		hasStrayRows := !t.Stated && !t.HasHeadings() && len(t.Columns) >= minTableCells // see reportStrayRows
+		if hasStrayRows || !isSimilar && !own[t.MayContinue] || r.belongsToOtherList(m) {
+			continue
+		}
+		omissions := &r.lost
+		if own[t] = true; len(t.Columns) < width && !own[t.MayContinue] {
+			omissions = &r.skipped
+		}
+		for i, row := range t.Rows {
+			if row.Kind == structure.RowData || i == 0 && named == 0 {
+				omissions.Add(r.Page.PageNumber(row.Page), row.Text())
+			}
+		}
+	}
+}
+
+// belongsToOtherList reports whether the title or the headings of t match another table of the type.
+func (r *tableReader) belongsToOtherList(t mappedTable) bool {
+	return r.titlesOtherList(r.spec, t.source.Title) || slices.ContainsFunc(r.Page.Fields, func(f doc.FieldSpec) bool {
+		return f.Type == doc.Table && f.Name != r.spec.Name && r.mapTable(f, t.source).rank >= max(1, t.rank)
+	})
 }

@@ -42,6 +42,7 @@ func (r Reader) Table(spec doc.FieldSpec, guessed map[string][]string) (doc.Fiel
 		reader.readWithoutHeadings(all.Tables)
 		confidence = validate.CellDerived
 	}
+	reader.reportSimilarTables(all.Tables)
 	field, _ := validate.Table(spec, reader.rows, "table", confidence)
 	return field, reader.warnings(spec.Name)
 }
