@@ -125,8 +125,8 @@ type Record struct {
 	// Duplicate reports that the uploaded file had been received before. It is set only in the response to an upload
 	// that waits, and is never stored.
 	Duplicate bool `json:"duplicate,omitempty"`
-	// Data holds the values of Result in the shape of the type's JSON Schema, or else of its fields. It is derived for
-	// each response and delivery, and is never stored.
+	// Data holds the values of Result in the shape of the type's JSON Schema, if it has one. It is derived for
+	// each response and delivery, and is never stored. The verdict below is also set for types without a schema.
 	Data json.RawMessage `json:"data,omitempty"`
 	// DataProblems lists the first reasons why Data is incomplete. It is derived like Data.
 	DataProblems []ExtractionProblem `json:"data_problems,omitempty"`

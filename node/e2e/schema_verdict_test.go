@@ -53,12 +53,12 @@ func (s schemaSite) runStrictCommand(c verdictCase, flags []string) (out doc.Ext
 	return out, code != cli.ExitOK
 }
 
-// strictStatus returns the HTTP status of the API call for c with the parameter strict.
-func (s schemaSite) strictStatus(c verdictCase) int {
+// strictStatus returns the HTTP status of the API call for c with the given boolean parameter.
+func (s schemaSite) strictStatus(c verdictCase, parameter string) int {
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
 	s.check(errors.Join(form.WriteField("schema", c.schema), form.WriteField("file", string(c.file)), form.Close()))
-	req, err := http.NewRequestWithContext(s.t.Context(), http.MethodPost, s.url+"/api/v1/extract?strict=true", &body)
+	req, err := http.NewRequestWithContext(s.t.Context(), http.MethodPost, s.url+"/api/v1/extract?"+parameter+"=true", &body)
 	s.check(err)
 	req.Header.Set("Authorization", "Bearer "+s.key)
 	req.Header.Set("Content-Type", form.FormDataContentType())
@@ -76,8 +76,12 @@ func (s schemaSite) expectOneVerdict(name string, c verdictCase, flags ...string
 	if isDoubtful := c.want != ""; failed != isDoubtful || errors.Is(err, client.ErrDoubtful) != isDoubtful || !isDoubtful && err != nil {
 		t.Errorf("%s: the command has failed: %t, and the call returns %v", name, failed, err)
 	}
-	if status := s.strictStatus(c); status != map[bool]int{true: http.StatusOK, false: http.StatusUnprocessableEntity}[c.want == ""] {
+	if status := s.strictStatus(c, "strict"); status != map[bool]int{true: http.StatusOK, false: http.StatusUnprocessableEntity}[c.want == ""] {
 		t.Errorf("%s: the call has the status %d", name, status)
+	}
+	wantsFailure := c.want != "" || len(call.Unchecked) > 0
+	if status := s.strictStatus(c, "fail_unchecked"); (status == http.StatusUnprocessableEntity) != wantsFailure {
+		t.Errorf("%s: with fail_unchecked, the call has the status %d", name, status)
 	}
 	s.importSchema(name+"/schema", c.schema)
 	_, err = s.SetReviewMode(ctx, name, doc.ReviewNever)

@@ -120,7 +120,7 @@ func fieldDoubts(t doc.Type, fields []doc.Field) (out []doc.ExtractionProblem) {
 // repeatsChecksOfCells reports whether a table fails only the checks that it inherits from its cells, whose statuses decide
 // whether there is a doubt.
 func repeatsChecksOfCells(table doc.Field) bool {
-	isOwn := func(check string) bool { return check != accept.Inexact.Code && check != accept.TwoReadings.Code }
+	isOwn := func(check string) bool { return !isAboutNotation(check) }
 	return len(table.FailedChecks) > 0 && !slices.ContainsFunc(table.FailedChecks, isOwn) && !accept.Has(table, accept.ModelDisputes) &&
 		!slices.ContainsFunc(slices.Concat(table.Rows...), func(cell doc.Field) bool { return cell.Value == "" && len(cell.FailedChecks) > 0 })
 }
@@ -135,8 +135,9 @@ func isErased(f doc.Field) bool {
 }
 
 // describeObjections returns the sentences of the checks that f fails, or else of the other evidence against it.
+// It leaves out the checks of the notation if another check fails, because they may dispute nothing.
 func describeObjections(f doc.Field) string {
-	var failed, doubted []string
+	var failed, notation, doubted []string
 	for _, e := range accept.Explain(f).Evidence {
 		text := e.Text
 		if e.Value != "" {
@@ -144,13 +145,20 @@ func describeObjections(f doc.Field) string {
 		}
 		switch {
 		case e.Superseded:
+		case isAboutNotation(e.Reason):
+			notation = append(notation, text)
 		case e.Effect == doc.EffectContradicts:
 			failed = append(failed, text)
 		case e.Effect == doc.EffectDoubts && e.By != doc.ByTemplate: // an unconfirmed layout is no objection
 			doubted = append(doubted, text)
 		}
 	}
-	return cmp.Or(strings.Join(failed, " "), strings.Join(doubted, " "))
+	return cmp.Or(strings.Join(failed, " "), strings.Join(notation, " "), strings.Join(doubted, " "))
+}
+
+// isAboutNotation reports whether a check concerns only how a value is printed. A table inherits such checks from its cells.
+func isAboutNotation(check string) bool {
+	return check == accept.Inexact.Code || check == accept.TwoReadings.Code
 }
 
 // describeValue returns the origin and the status of one string, number or boolean. It comes from part, which is f itself

@@ -173,9 +173,11 @@ func TestManyDisputedCellsKeepTheirReason(t *testing.T) {
 	t.Parallel()
 	table := ledgerRows(make([]int, 40)...)
 	accept.ForCells(&table, func(cell *doc.Field) { accept.Record(cell, accept.MisplacedCell) })
+	accept.ForCells(&table, func(cell *doc.Field) { accept.Record(cell, accept.Inexact) })
 	typ := mustConvert(t, ledgerSchema)
 	got, err := Extraction(typ, doc.Result{Fields: accept.Decide(typ, []doc.Field{table})}, "", false)
-	if err != nil || len(got.Doubts) != 1 || strings.Count(got.Doubts[0].Message, accept.MisplacedCell.Text) != 1 {
+	if err != nil || len(got.Doubts) != 1 || strings.Count(got.Doubts[0].Message, accept.MisplacedCell.Text) != 1 ||
+		strings.Contains(got.Doubts[0].Message, accept.Inexact.Text) {
 		t.Errorf("got %+v, %v", got.Doubts, err)
 	}
 }
