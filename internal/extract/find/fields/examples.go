@@ -150,8 +150,7 @@ func (r *reader) settleUsualText(f *doc.Field, examples induction.Reading) {
 		return
 	}
 	settle := func(x *doc.Field, column string) {
-		const aboutValue = value.Repaired | value.ExtraDecimals | value.OtherSign
-		if isInexact(*x) && examples.HasUsualSurroundings(f.Name, column, *x) && r.findDoubts(x, column == "")&aboutValue == 0 {
+		if isInexact(*x) && examples.HasUsualSurroundings(f.Name, column, *x) && r.hasPrintedFigure(*x, column == "") {
 			accept.Withdraw(x, accept.Inexact.Code)
 		}
 	}
@@ -163,6 +162,15 @@ func (r *reader) settleUsualText(f *doc.Field, examples induction.Reading) {
 	if !slices.ContainsFunc(slices.Concat(f.Rows...), isInexact) {
 		accept.Withdraw(f, accept.Inexact.Code)
 	}
+}
+
+// hasPrintedFigure reports whether the doubts about f concern neither its digits nor its sign.
+func (r *reader) hasPrintedFigure(f doc.Field, hasLabel bool) bool {
+	negated := f
+	negated.Value = value.Negate(f.Value)
+	isNumeric := f.Type == doc.Number || f.Type == doc.Money || f.Type == doc.Percent
+	lacksSign := isNumeric && r.findDoubts(&negated, hasLabel)&(value.Unexplained|value.OtherSign) == 0
+	return !lacksSign && r.findDoubts(&f, hasLabel)&(value.Repaired|value.ExtraDecimals|value.OtherSign) == 0
 }
 
 // HaveSameData reports whether two readings of one field have exactly the same values and cells.
