@@ -3,6 +3,7 @@ package learn
 import (
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
@@ -78,7 +79,7 @@ func learnExample(c *lesson.Contribution, r doc.Record, t doc.Type, l lesson.Les
 	case !a.IsReviewed && (isReadByLayout(a.Result) || !hasAllValues(a.Result)): // a layout must not confirm itself
 		return
 	case !a.IsReviewed:
-		a.Unknown = overruledFields(a.Result)
+		a = WithModelValues(a)
 	case hasAllValues(a.Result):
 		a.Corrected = reviewed.Corrected
 	case len(t.Schema) == 0 && r.IsApproved():
@@ -96,14 +97,20 @@ func learnExample(c *lesson.Contribution, r doc.Record, t doc.Type, l lesson.Les
 	c.Example, c.Audit = induction.Learn(t, l.Reading, a), auditOf(r)
 }
 
-// overruledFields returns the fields of r whose value is not the model's answer, so that neither of the two may teach.
-func overruledFields(r doc.Result) (names []string) {
-	for _, f := range r.Fields {
-		if lesson.OverrulesModel(f) {
-			names = append(names, f.Name)
+// WithModelValues returns a with the model's own value wherever its result shows another, so that a layout never learns
+// its own reading as an answer. A field becomes unknown if that value is not stored, as for a table.
+func WithModelValues(a induction.Answer) induction.Answer {
+	a.Result.Fields = slices.Clone(a.Result.Fields)
+	for i, f := range a.Result.Fields {
+		switch {
+		case !lesson.OverrulesModel(f):
+		case accept.Has(f, accept.ModelDisputes) && len(f.Alternatives) > 0 && len(a.Result.Values(f.Name)) == 1:
+			a.Result.Fields[i] = doc.Field{Name: f.Name, Type: f.Type, Value: f.Alternatives[0].Value}
+		default:
+			a.Unknown = append(a.Unknown, f.Name)
 		}
 	}
-	return names
+	return a
 }
 
 // overlookedFields returns the fields that are empty in r although no reviewer has cleared them. The rules miss many

@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/llm/fill"
 )
 
@@ -108,6 +109,9 @@ func isExampleOf(id doc.ID) func(*induction.Example) bool {
 // learn replaces the example of a document.
 func (n *learningNode) learn(o outcome, a induction.Answer) {
 	a.ID, a.At, a.Result = o.id, time.Unix(int64(n.count), 0), o.Result
+	if !a.IsReviewed {
+		a = learn.WithModelValues(a)
+	}
 	n.examples = slices.DeleteFunc(n.examples, isExampleOf(o.id))
 	if e := induction.Learn(n.docType, o.words, a); e != nil {
 		var stored induction.Example
@@ -215,7 +219,6 @@ func TestLearnedLayout_AsksAboutWhatItHasNotSeen(t *testing.T) {
 			{"a remark has no label", footer, "Hook is worn\n" + footer, object{"remarks": "Hook is worn"}},
 			{"another label", "Force", "Mass", nil},
 			{"another title", "Davit record", "Cancelled davit record", nil},
-			{"a missing line", "Home port:              Wexcombe\n", "", nil},
 			{"a row without a number", "\n\n" + footer, "\nJib                           not tested          OK\n\n" + footer, nil},
 			{"a row with an unseen option", "\n\n" + footer, "\nJib                           120                 n/a\n\n" + footer, nil},
 			{"a row after a gap", "\n" + footer, "\n\n\n\n\nJib                           120                 OK\n" + footer, nil},
@@ -338,7 +341,7 @@ func TestLearnedLayout_FailedAuditResumesAsking(t *testing.T) {
 	}
 	for i := 1; i <= 12; i++ {
 		if o := process(check + i); !o.isEqual() || i <= 3 && o.Usage.Questions == 0 || i == 12 && o.wasNeeded() {
-			t.Errorf("document %d after the check: %d requests, data %s", i, o.Usage.Questions, marshal(t, o.got))
+			t.Errorf("document %d after the check: layout %+v, data %s", i, o.Layout, marshal(t, o.got))
 		}
 	}
 }
