@@ -72,7 +72,12 @@ bench-llm-queue: build ## Send DOCUMENTS=2000 to three nodes, with a model that 
 	RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 120m -run TestLLMQueueBenchmark -v ./node/e2e
 
 .PHONY: bench-statuses
-bench-statuses: ## Plant errors in a model's responses for public documents, and count those that the statuses report (needs RECTO_DATA)
+bench-statuses: ## Replay the published outputs of real models, and measure --strict and the error rate of each status (needs RECTO_DATA)
+	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+	$(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestModelOutputsBenchmark -v ./node/llm/fill
+
+.PHONY: bench-planted-errors
+bench-planted-errors: ## Plant errors in a model's responses for public documents, and count those that the statuses report (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
 	RECTO_WORDS="$$PWD/.cache/statuses" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestPlantedErrorsBenchmark -v ./node/llm/fill
 

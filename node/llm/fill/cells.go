@@ -62,10 +62,13 @@ func (m *merger) checkTable(s doc.FieldSpec, l *tableLocator) modelTable {
 		l.table.isComplete = l.table.isComplete || adds && isFull
 	}
 	m.finder.Verify(&l.table.Field)
-	accept.ForCells(&l.table.Field, func(cell *doc.Field) {
-		cell.Type = s.Columns[validate.Column(s, cell.Name)].Type
-		m.noteUsualReading(cell)
-	})
+	for _, row := range l.table.Rows {
+		for k := range row {
+			column := s.Columns[validate.Column(s, row[k].Name)]
+			m.interpret(column, &row[k], row)
+			row[k].Type = column.Type
+		}
+	}
 	nested := l.checkNestedColumns()
 	for _, list := range nested {
 		list.reportOmissions(&l.table.Field, list.found.Omissions())
@@ -181,7 +184,7 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 	if a.Type = column.Type; at == nil {
 		t.unlocated, t.isInexact = t.unlocated+1, true
 		if column.Structured {
-			l.locateParts(&a, l.validation.Lines[i], l.lineAfter(i))
+			l.locateParts(column, &a, l.validation.Lines[i], l.lineAfter(i))
 		} else if l.isCustom {
 			l.explainUnplaced(column, &a, finding)
 		}
@@ -244,32 +247,6 @@ func (l *tableLocator) objectionTo(a answer, i, c int) *accept.Reason {
 		return accept.TotalAsRow // once for each row
 	}
 	return nil
-}
-
-// explainUnplaced records what the page shows of answer a, a cell that is not printed in its row and column. A model cites no
-// passage for a cell, so the words in the cell's place or in its row serve as one.
-func (l *tableLocator) explainUnplaced(column doc.FieldSpec, a *answer, finding pages.Finding) {
-	derive := func(from *pages.Location) {
-		l.setLocation(&a.Field, *from)
-		a.support = inPassage
-	}
-	isNegative := pages.IsNumeric(column.Type) && strings.HasPrefix(a.Value, "-") // such as a debit that is printed without a sign
-	switch instead, row := finding.Instead, finding.Row; {
-	case instead != nil && l.printsCell(column.Type, a.Value, instead.Raw):
-		derive(instead)
-	case row != nil && finding.Only == nil && !finding.IsVerbatim && (hasOptions(column) || l.printsValue(column.Type, a.Value, row.Raw)):
-		derive(row)
-	case row != nil && instead == nil && isNegative && finding.Placement == pages.Absent && l.printsValue(column.Type, a.Value, row.Raw):
-		derive(row)
-	case finding.Placement == pages.Misplaced:
-		a.support, a.objection = inOtherPlace, accept.MisplacedCell
-	case finding.Only != nil:
-		l.place(column, a, *finding.Only)
-	case finding.Placement == pages.Elsewhere:
-		a.support = inOtherPlace
-	case row != nil && column.Type == doc.Text && hasAllWords(row.Raw, a.Value):
-		derive(row)
-	}
 }
 
 // printsCell reports whether text, which stands in the place of a cell, has its value v in another form. Other cells of the

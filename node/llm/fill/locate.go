@@ -38,6 +38,7 @@ type support int
 
 const (
 	notOnPage    support = iota
+	uncheckable          // nothing that could confirm or contradict the value
 	inPassage            // a passage that the model cites for the value
 	inOtherPlace         // words that are not the place of this cell or part, and may belong to another record
 	printedOther         // words that Recto reads otherwise: 3/4/2027
@@ -77,6 +78,15 @@ func (m *merger) parse(s doc.FieldSpec, v request.Value) (answer, bool) {
 
 // locate returns the answer for v, a value of field s, with its place on the page. It prefers the given 1-based line.
 func (m *merger) locate(s doc.FieldSpec, v request.Value, line int) (answer, bool) {
+	a, ok := m.locatePrinted(s, v, line)
+	if ok && m.isCustom && a.Value != "" && a.support == notOnPage && !s.Structured {
+		m.explainUnprinted(s, &a)
+	}
+	return a, ok
+}
+
+// locatePrinted is like locate, but finds only whole words and the passage that the model cites.
+func (m *merger) locatePrinted(s doc.FieldSpec, v request.Value, line int) (answer, bool) {
 	a, ok := m.parse(s, v)
 	if !ok || a.Value == "" {
 		return a, ok
@@ -105,7 +115,7 @@ func (m *merger) locate(s doc.FieldSpec, v request.Value, line int) (answer, boo
 		}
 	}
 	if s.Structured {
-		m.locateParts(&a, max(0, line-1), noLimit)
+		m.locateParts(s, &a, max(0, line-1), noLimit)
 	} else if s.Type == doc.YesNo && a.support == notOnPage {
 		return a, true // any yes or no on the page would match
 	} else if at, found := find(s.Type, m.searchText(s, a, v)); found && (a.support == notOnPage || overlaps(at, passage)) {
@@ -129,7 +139,7 @@ func (m *merger) cite(s doc.FieldSpec, a *answer, passage pages.Location) {
 		return
 	}
 	m.setLocation(&a.Field, passage)
-	if a.support = inPassage; relation == contradicts {
+	if a.support = inPassage; relation == contradicts && !(pages.IsNumeric(s.Type) && m.isAggregate(a.Value)) {
 		a.objection = accept.PassageDiffers
 	}
 }
@@ -262,8 +272,8 @@ const noLimit = math.MaxInt
 
 // locateParts adds a part for each scalar in the structured answer a, located from the given line on. A part that is printed
 // only outside the lines before end gets no position, because that would be another record's. Without a passage, the first
-// located part stands for the whole answer. A boolean follows from the place of the whole answer.
-func (m *merger) locateParts(a *answer, line, end int) {
+// located part stands for the whole answer. A boolean cannot be checked.
+func (m *merger) locateParts(s doc.FieldSpec, a *answer, line, end int) {
 	var whole any
 	decoder := json.NewDecoder(strings.NewReader(a.Value))
 	decoder.UseNumber()
@@ -277,7 +287,12 @@ func (m *merger) locateParts(a *answer, line, end int) {
 			as = doc.Date
 		}
 		switch at, found := m.pages.Next(as, text, line); {
-		case !found || t == doc.YesNo:
+		case t == doc.YesNo:
+		case !found:
+			unprinted := answer{Field: part}
+			if m.explainUnprinted(partSpec(s, part), &unprinted); unprinted.support != notOnPage {
+				part = m.toField(unprinted)
+			}
 		case end != noLimit && (at.Row < line-1 || at.Row >= end):
 			accept.Check(&part, accept.FoundOnPage, true)
 		default:
@@ -289,8 +304,8 @@ func (m *merger) locateParts(a *answer, line, end int) {
 		a.Parts = append(a.Parts, accept.AsPart(part))
 	})
 	for i, part := range a.Parts {
-		if part.Type == doc.YesNo && a.support != notOnPage {
-			accept.Check(&part, accept.Derived, true)
+		if part.Type == doc.YesNo {
+			accept.Record(&part, accept.Unchecked)
 			a.Parts[i] = accept.AsPart(part)
 		}
 	}
@@ -332,6 +347,12 @@ func (m *merger) toField(a answer) doc.Field {
 			f.Unit = parsed.Unit
 		}
 		f = withoutInventedText(f)
+	case uncheckable:
+		if f.Confidence = notOnPageConfidence; f.Box == nil {
+			f = withoutInventedText(f)
+		}
+		accept.Record(&f, accept.Inferred)
+		accept.Record(&f, accept.Unchecked)
 	case inOtherPlace:
 		f.Confidence, f.Raw = passageConfidence, ""
 		accept.Check(&f, accept.FoundOnPage, true)
@@ -346,17 +367,6 @@ func (m *merger) toField(a answer) doc.Field {
 		accept.Record(&f, a.objection)
 	}
 	return f
-}
-
-// noteUsualReading records that f, a number that the model has read, has the usual one of two readings.
-func (m *merger) noteUsualReading(f *doc.Field) {
-	hints := m.finder.Hints()
-	if !m.isCustom || !pages.IsNumeric(f.Type) || hints.UsualDecimal == 0 || !slices.Contains(f.FailedChecks, accept.TwoReadings.Code) {
-		return
-	}
-	if usual, _ := value.Canonical(f.Type, f.Raw, hints); isSameValue(doc.FieldSpec{Type: f.Type}, usual, f.Value) {
-		accept.Record(f, accept.UsualReading)
-	}
 }
 
 // withoutInventedText returns f, which has no location, without the model's text in Raw. The mark of a null item stays.
@@ -410,9 +420,6 @@ func (m *merger) locationOf(f doc.Field) (pages.Location, bool) {
 	return pages.Location{Page: m.finder.Text().Rows[line-1].Page, Row: line - 1, Box: *f.Box}, true
 }
 
-// minLegibleConfidence is the OCR confidence below which a model that saw no image cannot confirm a word.
-const minLegibleConfidence = 0.9
-
 // isPoorlyRead reports whether OCR may have misread f and the model saw only the result of OCR.
 func (m *merger) isPoorlyRead(f doc.Field) bool {
 	i := slices.IndexFunc(m.words.Pages, func(p doc.Page) bool { return p.Number == f.Page })
@@ -422,7 +429,7 @@ func (m *merger) isPoorlyRead(f doc.Field) bool {
 	mayBeMisread := f.Type == doc.Identifier && accept.Has(f, accept.WeakContext) // such as O for 0
 	return mayBeMisread || slices.ContainsFunc(m.words.Pages[i].Words, func(w doc.Word) bool {
 		x, y := (w.Box[0]+w.Box[2])/2, (w.Box[1]+w.Box[3])/2
-		return w.Confidence < minLegibleConfidence && (doc.Box{x, y, x + 1, y + 1}).Overlaps(*f.Box)
+		return w.Confidence < pages.MinLegibleConfidence && (doc.Box{x, y, x + 1, y + 1}).Overlaps(*f.Box)
 	})
 }
 

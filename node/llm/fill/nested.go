@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
@@ -104,6 +105,9 @@ func (m *merger) checkNestedLists(s doc.FieldSpec, owners []*doc.Field, headings
 					accept.Record(&cell, accept.MisplacedCell)
 				}
 				part := parts[nestedItem{item.owner, item.pointer + list.spec.Columns[c].Pointer}]
+				if accept.IsUnchecked(*part) && accept.StatusOf(cell) == doc.ValueNotOnPage && hasOptions(partSpec(s, *part)) {
+					continue
+				}
 				cell.Name, cell.Type, cell.Value = part.Name, part.Type, part.Value
 				*part = accept.AsPart(cell)
 			}
@@ -133,4 +137,27 @@ func (l *tableLocator) checkNestedColumns() (checked []*tableLocator) {
 		checked = append(checked, l.checkNestedLists(column, owners, headings)...)
 	}
 	return checked
+}
+
+// partSpec describes part, a scalar in a value of the structured field s, by its own schema. If that schema is not
+// reached through properties and items alone, the result has only a type.
+func partSpec(s doc.FieldSpec, part doc.Field) doc.FieldSpec {
+	spec := doc.FieldSpec{Type: part.Type, Schema: s.Schema}
+	for path := strings.Split(part.Name, "/")[1:]; ; path = path[1:] {
+		var node struct {
+			Description string
+			Items       json.RawMessage
+			Properties  map[string]json.RawMessage
+		}
+		if json.Unmarshal(spec.Schema, &node) != nil {
+			return doc.FieldSpec{Type: part.Type}
+		}
+		if len(path) == 0 {
+			spec.Description = node.Description
+			return spec
+		}
+		if spec.Schema = node.Items; node.Items == nil {
+			spec.Name, spec.Schema = path[0], node.Properties[path[0]]
+		}
+	}
 }

@@ -54,7 +54,15 @@ func TestModelOutputsBenchmark(t *testing.T) {
 		}
 		o.replay(t, documents[o.ID], readFile(t, dir, "results", o.Model, o.ID+".json"), counts)
 	}
-	t.Logf("%s", marshal(t, counts))
+	for _, status := range []string{"confirmed", "printed", "derived", "unchecked", "guessed", "disputed", "not_on_page"} {
+		t.Logf("%-12s %5d values, %3d wrong", status, counts[status], counts["wrong "+status])
+	}
+	passed, stopped := counts["faulty=false stopped=false"], counts["faulty=true stopped=true"]
+	right, faulty := passed+counts["faulty=false stopped=true"], stopped+counts["faulty=true stopped=false"]
+	t.Logf("%d of %d right outputs pass, and %d of %d faulty outputs are stopped", passed, right, stopped, faulty)
+	if 100*passed < 80*right || 100*stopped < 65*faulty {
+		t.Error("80 % of the right outputs must pass, and 65 % of the faulty outputs must be stopped")
+	}
 	if counts["confirmed"] == 0 || 1000*counts["wrong confirmed"] > 3*counts["confirmed"] {
 		t.Error("more than 3 in 1,000 confirmed values are wrong")
 	}
@@ -93,12 +101,13 @@ func (o modelOutput) replay(t *testing.T, d fill.Document, published []byte, cou
 	}
 	outcome := fmt.Sprintf("faulty=%t stopped=%t", len(o.Errors) > 0, jsonschema.FailsStrict(got))
 	counts[outcome]++
-	for _, v := range got.Values {
-		counts[string(v.Status)]++
-	}
-	for _, e := range o.Errors {
-		if v, ok := got.Values[e.Pointer]; ok {
-			counts["wrong "+string(v.Status)]++
+	for pointer, v := range got.Values {
+		status := string(v.Status)
+		if v.Unchecked {
+			status = "unchecked"
+		}
+		if counts[status]++; slices.Contains(o.Errors, struct{ Pointer string }{pointer}) {
+			counts["wrong "+status]++
 		}
 	}
 	if os.Getenv("RECTO_FAULTS") != "" {

@@ -276,11 +276,13 @@ func rowsOfGrid(headings map[int]string, grid map[int]map[int]string) [][]proper
 	return rows
 }
 
-// expectTargets fails unless 85 % of the errors are reported, none is confirmed, and at most 5 % of the right values are reported.
+// expectTargets fails unless 95 % of the invented values and 90 % of the dropped rows are reported, and no error is
+// confirmed. TestModelOutputsBenchmark has the target for false alarms.
 func (y *tally) expectTargets(t *testing.T) {
 	t.Helper()
-	errors, right := y.errors(), y.counts[rightValue]
-	if errors.made == 0 || 100*errors.reported < 85*errors.made || errors.confirmed > 0 || 100*right.reported > 5*right.made {
+	values, rows := y.counts[invented], y.counts[droppedRow]
+	if values.made == 0 || 100*values.reported < 95*values.made || 100*rows.reported < 90*rows.made ||
+		y.errors().confirmed > 0 {
 		t.Errorf("a target is missed:%s", y)
 	}
 }

@@ -48,6 +48,7 @@ func (m *merger) mergeTable(s doc.FieldSpec, table modelTable) {
 		if m.isImported() {
 			addMissingCells(s, extracted, table.Field)
 			disputeCells(s, extracted, table.Field)
+			isSame = hasSameCells(s, table.Field, *extracted)
 		}
 		if m.plan.whole && !isSame {
 			accept.Record(extracted, accept.ModelDisputes)
@@ -108,9 +109,10 @@ func disputeCells(s doc.FieldSpec, f *doc.Field, table doc.Field) {
 	}
 }
 
-// addMissingCells adds the cells of the model's table that f lacks, if both have the same number of rows.
+// addMissingCells adds the model's cells that f lacks or has only guessed, if both tables have the same number of rows.
 func addMissingCells(s doc.FieldSpec, f *doc.Field, table doc.Field) {
 	for i := 0; i < len(f.Rows) && len(f.Rows) == len(table.Rows); i++ {
+		f.Rows[i] = slices.DeleteFunc(slices.Clone(f.Rows[i]), accept.IsGuessed)
 		missing := slices.DeleteFunc(slices.Clone(table.Rows[i]), func(cell doc.Field) bool { return validate.HasField(f.Rows[i], cell.Name) })
 		f.Rows[i] = validate.SortCells(s, slices.Concat(f.Rows[i], missing))
 	}

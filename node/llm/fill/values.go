@@ -149,7 +149,7 @@ func isMapped(f doc.Field) bool { return accept.Has(f, accept.ReadByBuiltIn) }
 
 // isCredible reports whether the page supports answer a for field s, and nothing speaks against it.
 func (m *merger) isCredible(s doc.FieldSpec, a answer) bool {
-	return a.support != notOnPage && a.objection == nil && !m.belongsToOther(s, a)
+	return a.support > uncheckable && a.objection == nil && !m.belongsToOther(s, a)
 }
 
 // belongsToOther reports whether Recto reads the value of answer a for another field than s, and a is not printed at a
@@ -220,11 +220,11 @@ func (m *merger) isSlip(s doc.FieldSpec, a answer, f *doc.Field) bool {
 	if m.plan.whole || m.isImported() {
 		return false
 	}
-	if f != nil && f.Accepted && (a.support == notOnPage || s.Type == doc.Name && strings.HasPrefix(value.Squash(f.Value), value.Squash(a.Value)) ||
+	if f != nil && f.Accepted && (a.support <= uncheckable || s.Type == doc.Name && strings.HasPrefix(value.Squash(f.Value), value.Squash(a.Value)) ||
 		slices.ContainsFunc(m.out.Fields, func(o doc.Field) bool { return o.Accepted && o.Type == s.Type && isSameValue(s, o.Value, a.Value) })) {
 		return true
 	}
-	return a.support == notOnPage && m.response.Excerpt && !m.sawImages() || s.Type == doc.Name && strings.HasSuffix(a.Raw, ":") ||
+	return a.support <= uncheckable && m.response.Excerpt && !m.sawImages() || s.Type == doc.Name && strings.HasSuffix(a.Raw, ":") ||
 		slices.Contains(doc.FactFields("number"), s.Name) && !value.HasDigit(a.Value) || m.isOwnName(s, a.Value)
 }
 
@@ -239,9 +239,9 @@ func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
 	if isAmended {
 		accept.RecordValue(f, accept.ModelAmends, a.Value, 0)
 	}
-	m.noteUsualReading(f)
+	m.interpret(s, f, nil)
 	score := value.RoundConfidence(scoreSame + scoreWidth*f.Confidence)
-	isPrinted := a.support != notOnPage || slices.Contains(f.Checks, accept.FoundOnPage)
+	isPrinted := a.support > uncheckable || slices.Contains(f.Checks, accept.FoundOnPage)
 	isSound := !isFromModel(*f) && !m.isInSentence(s, *f) && !m.isRepeatedAnswer(s, *f) &&
 		!m.awaitsPaymentStatus(*f) && !m.isStrayNumber(s, *f) && !m.isStrayName(s, *f, a)
 	mayRepeatName := s.Type == doc.Name && m.plan.provider.LAN && m.response.Excerpt // the excerpt shows the name that the rules chose
@@ -276,7 +276,7 @@ func (m *merger) record(v doc.LLMValue) {
 // an image where nothing confirms the OCR result. It hides no finding about the value, and changes no accepted value on
 // a document that may finish without a review of that value.
 func (m *merger) mayReplace(s doc.FieldSpec, f doc.Field, a answer) bool {
-	isCredible := a.support != notOnPage || !f.Accepted && m.sawImages()
+	isCredible := a.support > uncheckable || !f.Accepted && m.sawImages()
 	hidesFinding := len(findings(f)) > 0 && s.Type != doc.Money // a finding about an amount concerns the totals, and is kept
 	isUnchecked := !m.document.Type.RequiresVerified(s.Name) && (f.Accepted || m.failsOwnCheck(a))
 	return m.leads() && isCredible && !hidesFinding && !isUnchecked && !m.isProtected(f, false) && !m.isOwnName(s, a.Value)
@@ -328,7 +328,7 @@ func (m *merger) propose(s doc.FieldSpec, a answer, old *doc.Field) doc.Field {
 	for _, list := range m.checkNestedLists(s, []*doc.Field{&f}, []int{-1}) {
 		list.reportOmissions(&f, list.found.Omissions())
 	}
-	if m.noteUsualReading(&f); !s.Structured {
+	if m.interpret(s, &f, nil); !s.Structured {
 		m.record(asked)
 	}
 	for i := range m.out.Fields {

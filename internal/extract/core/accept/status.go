@@ -15,6 +15,9 @@ var (
 		Text: "The value was read as a language model read it on earlier documents in this layout. Nobody has confirmed those."})
 	UsualReading = define(Reason{Code: "usual-reading", By: doc.ByModel, Effect: doc.EffectSupports, check: "usual-reading",
 		Text: "The printed number has two readings. A language model chose the one that is usual in the document's language."})
+	ReadInContext = define(Reason{Code: "read-in-context", By: doc.ByModel, Effect: doc.EffectSupports,
+		check: "read-in-context",
+		Text:  "A language model read the value too. The text beside the value changes neither its sign nor its size."})
 	Unchecked = define(Reason{Code: "unchecked", By: doc.ByCheck, Effect: doc.EffectDoubts, check: "unchecked",
 		Text: "The value cannot be checked against the page, for example because it is calculated or coded."})
 )
@@ -32,7 +35,7 @@ func StatusOf(f doc.Field) doc.ValueStatus {
 		return doc.ValueNotOnPage
 	case a.isInterpretedDate(f):
 		return doc.ValueDerived
-	case len(a.failed) > 0 && !a.isUsualReading() || a.has(ModelDisputes) || a.has(ModelFindsNone):
+	case slices.ContainsFunc(a.failed, a.isContradiction) || a.has(ModelDisputes) || a.has(ModelFindsNone):
 		return doc.ValueDisputed
 	case IsGuessed(f) && !a.hasCheck(doc.CheckModelAgrees):
 		return doc.ValueGuessed
@@ -72,9 +75,11 @@ func IsGuessed(f doc.Field) bool { return slices.Contains(f.Checks, GuessedLabel
 // IsUnchecked reports whether f cannot be checked against the page, and nothing else confirms or contradicts f. The
 // status of such a value is derived, because clients of earlier releases accept no further status.
 func IsUnchecked(f doc.Field) bool {
-	isObjection := func(check string) bool { return check != FoundOnPage }
-	return !f.Accepted && slices.Contains(f.Checks, Unchecked.check) && !slices.ContainsFunc(f.FailedChecks, isObjection) &&
-		!Has(f, ModelDisputes) && !Has(f, ModelFindsNone)
+	if f.Accepted || !slices.Contains(f.Checks, Unchecked.check) {
+		return false
+	}
+	a := load(&f)
+	return !slices.ContainsFunc(a.failed, a.isContradiction) && !a.has(ModelDisputes) && !a.has(ModelFindsNone)
 }
 
 // isInterpretedDate reports whether a model has read the date f from a longer text, such as a period, and nothing else objects.
@@ -83,10 +88,17 @@ func (a *assessment) isInterpretedDate(f doc.Field) bool {
 	return f.Type == doc.Date && isByModel && slices.Equal(a.failed, []string{Inexact.check}) && !a.has(ModelDisputes)
 }
 
-// isUsualReading reports whether the only objection to a number, such as 47,672, is a second reading that neither a model nor
-// the document's language favours. That prevents acceptance, but disputes nothing.
-func (a *assessment) isUsualReading() bool {
-	return slices.Equal(a.failed, []string{TwoReadings.check}) && a.hasCheck(UsualReading.check)
+// isContradiction reports whether the named failed check disputes the value. The others only withhold acceptance.
+func (a *assessment) isContradiction(check string) bool {
+	switch check {
+	case FoundOnPage:
+		return !a.hasCheck(Unchecked.check)
+	case TwoReadings.check:
+		return !a.hasCheck(UsualReading.check) && !a.hasCheck(Unchecked.check)
+	case Inexact.check, TaxSign.check:
+		return !a.hasCheck(ReadInContext.check)
+	}
+	return true
 }
 
 // isInferred reports whether the value of f follows from the page without being printed. The check Derived alone does

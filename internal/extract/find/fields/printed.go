@@ -36,6 +36,11 @@ func (f *Finder) Verify(field *doc.Field) { f.r.verify(field, 0) }
 // VerifyMarked is like Verify for a reader that has interpreted the column of a value and the marks beside it.
 func (f *Finder) VerifyMarked(field *doc.Field) { f.r.verify(field, settledByLayout) }
 
+// PrintedText returns the text that Verify compares with field, which must have a box. A table cell has no label.
+func (f *Finder) PrintedText(field doc.Field, hasLabel bool) value.Printed {
+	return f.r.printedText(field, hasLabel)
+}
+
 // verifyPrinted verifies all of fs. reading is nil if no template was used.
 func (r *reader) verifyPrinted(fs []doc.Field, reading *template.Reading) {
 	for i, f := range fs {

@@ -36,11 +36,18 @@ type Finding struct {
 	Omitted *Location
 	// IsVerbatim reports that at least half of the cells in the column are printed in their places.
 	IsVerbatim bool
+	// IsUnprinted reports that the page hardly ever has the values of the column, which are thus calculated or coded.
+	IsUnprinted bool
+	// IsGroup reports that the column takes its values from group headings.
+	IsGroup bool
 	// IsBelowHeading reports that the cell's column stands below its own label.
 	IsBelowHeading bool
 	// HasPeers reports that at least two cells, and more than half of those in the column, are printed in their places.
 	HasPeers bool
 }
+
+// minUnprinted is the least number of absent values that show a calculated or coded column. Fewer may be invented.
+const minUnprinted = 3
 
 // checkCells returns the findings about all cells, by row and column.
 func (t *tableMatcher) checkCells() [][]Finding {
@@ -52,6 +59,8 @@ func (t *tableMatcher) checkCells() [][]Finding {
 		placed := count(t.cells, func(row []*Location) bool { return row[c] != nil })
 		filled := count(t.rows, func(row Row) bool { return c < len(row.Cells) && row.Cells[c] != "" })
 		isVerbatim := placed > 0 && 2*placed >= filled
+		absent := filled - count(t.found, func(row [][]Location) bool { return len(row[c]) > 0 })
+		isUnprinted := absent >= minUnprinted && 3*absent >= filled && 5*placed <= filled
 		for i, row := range t.cells {
 			finding, col := &out[i][c], t.columnOf(i, c)
 			switch {
@@ -69,6 +78,7 @@ func (t *tableMatcher) checkCells() [][]Finding {
 				finding.Placement = t.checkSharing(i, c)
 			}
 			finding.IsVerbatim, finding.IsBelowHeading = isVerbatim, col.isBelowHeading
+			finding.IsUnprinted, finding.IsGroup = isUnprinted, t.isGroup[c]
 			finding.HasPeers = col.votes > 1 && 2*placed > filled
 		}
 	}
@@ -184,9 +194,11 @@ func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
 	})
 	onLine := onLines(places, t.lines[i], t.lines[i]+1)
 	isInOtherColumn := slices.ContainsFunc(onLine, func(p Location) bool { return t.isInOtherColumn(i, c, p) })
-	switch {
+	switch detail := t.findInDetailLine(i, c, finding.Instead); {
 	case len(places) == 0:
 		finding.Placement = Absent
+	case detail != nil:
+		finding.Only = detail
 	case isRegular && (finding.Instead != nil || len(free) == 0 || isInOtherColumn):
 		finding.Placement = Misplaced
 	case len(onLine) == 1 && !isInOtherColumn:
@@ -195,6 +207,28 @@ func (t *tableMatcher) checkUnplaced(i, c int, isRegular bool) Finding {
 		finding.Only = &free[0]
 	}
 	return finding
+}
+
+// findInDetailLine returns the location of cell c of row i in a remark about that row, or nil. The remark follows the
+// row or repeats its key. instead, the text in the cell's place, must be a phrase such as "see below".
+func (t *tableMatcher) findInDetailLine(i, c int, instead *Location) *Location {
+	if instead == nil || value.HasDigit(instead.Raw) || value.CountWords(instead.Raw) < 2 {
+		return nil
+	}
+	places := t.nearbyPlaces(i, c)
+	for d, keys := range t.found[i] {
+		if at := t.cells[i][d]; at != nil && len(keys) == 2 && len(at.Raw) >= longCell {
+			places = append(places, onLines(t.found[i][c], keys[1].Row, keys[1].Row+maxLineGap)...)
+		}
+	}
+	for _, p := range places {
+		l := t.partsOf(p.Row)[0]
+		isRemark := l.table == nil || l.tableRow().Kind == structure.RowNote
+		if isRemark && p.Row > t.lines[i] && len(t.onLine[p.Row]) == 0 {
+			return &p
+		}
+	}
+	return nil
 }
 
 // textOfRow returns the words from the line of row i to the next row, or nil if the row was not found. The last row has as

@@ -60,16 +60,19 @@ func (table Table) Omissions() Omissions {
 	return out
 }
 
-// isStray reports whether row i is the first or last row, has cells out of place, and is not below the header of its
-// neighbour. Wrong cells can make such a row match a line of another table.
+// isStray reports whether wrong cells may have pulled row i to another line than its own. Such a row has a cell out of
+// place, and either is out of order, or begins or ends the list below another header than its neighbour.
 func (t *tableMatcher) isStray(i int) bool {
-	if len(t.rows) < 2 || i > 0 && i < len(t.rows)-1 {
+	isOutOfPlace := func(f Finding) bool { return f.IsVerbatim && f.Placement >= Misplaced }
+	if len(t.rows) < 2 || !slices.ContainsFunc(t.findings[i], isOutOfPlace) {
 		return false
 	}
+	isLast := i == len(t.rows)-1
+	if i > 0 && t.lines[i] <= t.lines[i-1] || !isLast && t.lines[i+1] >= 0 && t.lines[i] >= t.lines[i+1] {
+		return true
+	}
 	own, other := t.printed[i], t.printed[value.Abs(i-1)]
-	filled := count(t.rows[i].Cells, func(text string) bool { return text != "" })
-	placed := count(t.cells[i], isLocated)
-	if other == nil || placed == filled || 2*placed > filled && placed >= count(t.cells[value.Abs(i-1)], isLocated) {
+	if i > 0 && !isLast || other == nil {
 		return false
 	}
 	for n := min(own.entry, other.entry); own.block == other.block && n < max(own.entry, other.entry); n++ {
@@ -85,8 +88,6 @@ func restartsAt(table *structure.Table, n int) bool {
 	row, above := table.Rows[n], table.Rows[max(0, n-1)]
 	return row.Kind == structure.RowHeader && above.Kind != structure.RowHeader && above.Page == row.Page
 }
-
-func isLocated(at *Location) bool { return at != nil }
 
 func (t *tableMatcher) hasTextInEmptyCell() bool {
 	for i := range t.rows {

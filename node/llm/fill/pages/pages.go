@@ -50,13 +50,14 @@ func (p Location) spot() spot { return spot{p.Row, p.Box} }
 
 // Finder locates the values of an LLM response in one document. It is not safe for concurrent use.
 type Finder struct {
-	text  *layout.Text
-	hints value.Hints
-	typed map[doc.FieldType]map[string][]Location // locations by canonical value, for types with several printed formats
-	taken map[spot]int                            // number of values found at each location
-	index *wordIndex
-	texts map[typedText][]Location // results of findText
-	other *Finder                  // see InOtherNotation
+	text   *layout.Text
+	hints  value.Hints
+	typed  map[doc.FieldType]map[string][]Location // locations by canonical value, for types with several printed formats
+	taken  map[spot]int                            // number of values found at each location
+	index  *wordIndex
+	pieces *fragmentIndex
+	texts  map[typedText][]Location // results of findText
+	other  *Finder                  // see InOtherNotation
 
 	tables *structure.TableSet
 	parts  [][]*tableLine  // by line; see partsOf

@@ -56,8 +56,9 @@ func (f *Finder) Table(s doc.FieldSpec, rows []Row) Table {
 		}
 	}
 	f.lists = append(f.lists, t)
+	t.findings = t.checkCells()
 	return Table{
-		Cells: t.cells, Findings: t.checkCells(), Lines: t.lines, UnwantedTotals: t.findUnwantedTotals(),
+		Cells: t.cells, Findings: t.findings, Lines: t.lines, UnwantedTotals: t.findUnwantedTotals(),
 		IsGrid: t.isGrid(), matcher: t,
 	}
 }
@@ -81,8 +82,9 @@ type tableMatcher struct {
 	groupStarts map[int]map[string]bool // by property: the first words of those headings
 
 	cells    [][]*Location // the chosen locations
-	owners   map[spot]int  // the row that each chosen location belongs to
-	occupied map[int]bool  // the lines of the chosen locations
+	findings [][]Finding
+	owners   map[spot]int // the row that each chosen location belongs to
+	occupied map[int]bool // the lines of the chosen locations
 }
 
 // findCells sets t.found. Cells with the same text share their locations.

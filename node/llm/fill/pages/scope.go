@@ -13,7 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// This file reads from the name and description of a list which rows it asks for.
+// This file reads from the name and description of a property which rows or values it asks for.
 
 // scopeJSON holds the words of descriptions, by language and meaning.
 //
@@ -37,6 +37,26 @@ var scopeWords = sync.OnceValue(func() map[string]string {
 	return meanings
 })
 
+// mentions reports whether the name or description of s has a word with the given meaning that is not negated.
+func mentions(s doc.FieldSpec, meaning string) bool {
+	for word := range readScope(s).named {
+		if scopeWords()[word] == meaning {
+			return true
+		}
+	}
+	return false
+}
+
+// AsksForDerivedValue reports whether s asks for a calculated number, or for a text in other words than the page's.
+func AsksForDerivedValue(s doc.FieldSpec) bool {
+	return mentions(s, "calculated") || !IsNumeric(s.Type) && mentions(s, "reworded")
+}
+
+// AsksForLimit reports whether s asks for a limit, which a page may print with a comparison sign.
+func AsksForLimit(s doc.FieldSpec) bool {
+	return mentions(s, "limits") || strings.ContainsAny(s.Description, "<>≤≥")
+}
+
 // scope holds the words with which a list names the rows that it asks for, and those that it excludes.
 type scope struct {
 	named, excluded                map[string]bool
@@ -45,6 +65,7 @@ type scope struct {
 
 func readScope(s doc.FieldSpec) scope {
 	out := scope{named: map[string]bool{}, excluded: map[string]bool{}}
+	isTotal := func(word string) bool { return strings.HasSuffix(scopeWords()[word], "totals") }
 	endsClause := func(r rune) bool { return strings.ContainsRune(".;)\n", r) }
 	for clause := range strings.FieldsFuncSeq(s.Name+"."+s.Title+"."+s.Description, endsClause) {
 		mode := ""
@@ -53,13 +74,13 @@ func readScope(s doc.FieldSpec) scope {
 			case meaning == "exclude", meaning == "include" && mode == "": // "do not include" excludes
 				mode = meaning
 			case mode == "exclude":
-				out.excluded[word], out.excludesTotals = true, out.excludesTotals || meaning == "totals"
+				out.excluded[word], out.excludesTotals = true, out.excludesTotals || isTotal(word)
 			default:
-				out.named[word], out.includesTotals = true, out.includesTotals || meaning == "totals" && mode == "include"
+				isWanted := meaning == "subtotals" || meaning == "totals" && mode == "include" // "total" may name a column
+				out.named[word], out.includesTotals = true, out.includesTotals || isWanted
 			}
 		}
 	}
-	isTotal := func(word string) bool { return scopeWords()[word] == "totals" }
 	for _, col := range s.Columns { // a property that marks totals, such as is_total
 		isMark := col.Type == doc.YesNo || col.Type == doc.Choice
 		if isMark && slices.ContainsFunc(splitWords(col.Name+" "+string(col.Schema)), isTotal) {
@@ -108,13 +129,14 @@ func (s scope) filter(returned []structure.Row) func(structure.Row) bool {
 }
 
 // findUnwantedTotals reports for each row whether it is a total that the list does not ask for. Unless the list
-// excludes totals, several of them mean a statement whose results are lines like any other.
+// excludes totals, several of them mean a statement whose results are lines like any other, and so does a total with a
+// name of its own, such as "Net income".
 func (t *tableMatcher) findUnwantedTotals() []bool {
 	isTotal := func(l *tableLine) bool { return l != nil && l.tableRow().Kind == structure.RowTotal }
 	out, n := make([]bool, len(t.rows)), count(t.printed, isTotal)
 	if !t.scope.includesTotals && (t.scope.excludesTotals || n == 1) && 2*n < len(t.rows) {
 		for i, l := range t.printed {
-			out[i] = isTotal(l)
+			out[i] = isTotal(l) && (t.scope.excludesTotals || locale.Has("sums", l.Text) || hasTotalsLabel(l.Row))
 		}
 	}
 	return out

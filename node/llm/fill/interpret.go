@@ -1,0 +1,98 @@
+package fill
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/locale"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
+)
+
+// Finder.Verify fails a value for anything beside it that the rules do not understand. That withholds acceptance. This
+// file decides whether it also contradicts a model, which has read those words.
+
+// interpret records on f, the model's value for field s, which of the failed checks of Finder.Verify dispute nothing.
+// row holds the cells beside f, if f is a cell.
+func (m *merger) interpret(s doc.FieldSpec, f *doc.Field, row []doc.Field) {
+	if !m.isCustom || f.Box == nil {
+		return
+	}
+	if slices.Contains(f.FailedChecks, accept.TwoReadings.Code) {
+		m.weighNotation(f)
+	}
+	if !accept.Has(*f, accept.Inexact) && !accept.Has(*f, accept.TaxSign) {
+		return
+	}
+	printed := m.finder.PrintedText(*f, row == nil)
+	if m.isAltered(s, *f, printed) || dropsComparison(s, printed, append([]doc.Field{*f}, row...)) {
+		return
+	}
+	accept.Record(f, accept.ReadInContext)
+	if value.Verify(f.Type, f.Value, printed, m.finder.Hints()).Doubts&(value.Qualified|value.Unexplained) != 0 {
+		accept.Check(f, accept.Derived, true)
+	}
+}
+
+// weighNotation records whether f has the usual one of two readings, or nothing shows which one is meant.
+func (m *merger) weighNotation(f *doc.Field) {
+	hints := m.finder.Hints()
+	usual, _ := value.Canonical(f.Type, f.Raw, hints)
+	switch {
+	case !pages.IsNumeric(f.Type) || hints.Decimal == 0 && hints.UsualDecimal == 0:
+		accept.Record(f, accept.Unchecked)
+	case isSameValue(doc.FieldSpec{Type: f.Type}, usual, f.Value):
+		accept.Record(f, accept.UsualReading)
+	}
+}
+
+var (
+	unitSigns = regexp.MustCompile(`[%\p{Sc}]`)
+	// continuedNumber matches a fraction or a power after a number, or a minus sign after its unit.
+	continuedNumber = regexp.MustCompile(`^\s*(?:\d+/\d|\p{No}|\^|[x×] ?10|\S*\s?(?:[-−]|\(-\))\s*$)`)
+)
+
+// isAltered reports whether the page gives f, a value of field s, another sign, further digits or a multiplier.
+func (m *merger) isAltered(s doc.FieldSpec, f doc.Field, p value.Printed) bool {
+	hints := m.finder.Hints()
+	if f.Type == doc.Text {
+		bare := func(text string) string { return unitSigns.ReplaceAllString(text, "") }
+		p = value.Printed{Before: strings.TrimRight(p.Before, " "+comparisons), Raw: bare(p.Raw), After: bare(p.After)}
+		return value.Verify(f.Type, bare(f.Value), p, hints).Doubts&value.Qualified != 0
+	}
+	if !pages.IsNumeric(f.Type) {
+		return false
+	}
+	text := p.Before + p.Raw + p.After
+	for _, span := range value.NumberSpans(text) {
+		isSame := func(h value.Hints) bool {
+			n, _ := value.Parse(f.Type, text[span[0]:span[1]], h)
+			return isSameValue(s, n.Value, f.Value)
+		}
+		extendsRaw := span[0] <= len(p.Before) && span[1] >= len(p.Before+p.Raw) && span[1]-span[0] > len(p.Raw)
+		if extendsRaw && !slices.ContainsFunc(m.notations(), isSame) {
+			return true
+		}
+	}
+	after := strings.Fields(p.After)
+	if len(after) == 0 {
+		return false
+	}
+	isCredit := locale.IsExactly("credit marks", after[len(after)-1]) && !strings.HasPrefix(f.Value, "-")
+	factor, _ := value.Parse(doc.Number, "1 "+after[0], hints)
+	isMultiplied := value.HasLetters(after[0], 1) && magnitude(factor.Value) > 1 &&
+		!strings.Contains(value.Squash(s.Name+s.Title+s.Description), strings.TrimSuffix(value.Squash(after[0]), "s"))
+	return isCredit || isMultiplied || continuedNumber.MatchString(p.After)
+}
+
+const comparisons = "<>≤≥"
+
+// dropsComparison reports whether a value of field s is printed as a limit, such as "< 0.5", although s asks for none
+// and none of values has the sign.
+func dropsComparison(s doc.FieldSpec, p value.Printed, values []doc.Field) bool {
+	return strings.ContainsAny(value.SignBefore(p.Before, p.Raw)+p.Raw, comparisons) && !pages.AsksForLimit(s) &&
+		!slices.ContainsFunc(values, func(f doc.Field) bool { return strings.ContainsAny(f.Value, comparisons) })
+}
