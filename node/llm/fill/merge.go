@@ -33,6 +33,8 @@ type merger struct {
 	inherited bool // see Confirmations.Inherited
 	isCustom  bool // the type is a user's own, so that Recto has no knowledge of what its fields mean
 
+	aggregates []float64 // see isAggregate
+
 	answers map[string]answer // for the fields with one valid value
 	// agreed holds the fields whose value, or absence, the model and a second source confirm.
 	agreed map[string]bool

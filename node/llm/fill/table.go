@@ -156,7 +156,8 @@ func (m *merger) mayReplaceTable(table modelTable, extracted doc.Field, isSame b
 
 // isDoubtfulAmount reports whether a model's cell is a doubtful number in a column that the extracted table has too.
 func isDoubtfulAmount(cell, extracted doc.Field) bool {
-	return pages.IsNumeric(cell.Type) && len(cell.FailedChecks) > 0 && len(extracted.Rows) > 0 && validate.HasField(extracted.Rows[0], cell.Name)
+	return pages.IsNumeric(cell.Type) && (len(cell.FailedChecks) > 0 || accept.IsUnchecked(cell)) &&
+		len(extracted.Rows) > 0 && validate.HasField(extracted.Rows[0], cell.Name)
 }
 
 // hasSameCells reports whether the tables a and b have the same values in the same rows.

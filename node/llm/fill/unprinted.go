@@ -1,6 +1,7 @@
 package fill
 
 import (
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill/pages"
+	"github.com/recto-edge/recto/node/llm/request"
 )
 
 // This file decides, for a user-defined type, whether a value that is not printed as it stands follows from the page,
@@ -58,23 +60,29 @@ func isPrescribed(s doc.FieldSpec, v string) bool {
 
 // isAggregate reports whether the number v is the length of a list in the response, or the sum of one of its columns.
 func (m *merger) isAggregate(v string) bool {
-	want, _ := strconv.ParseFloat(v, 64) // v is canonical
-	for _, rows := range m.response.Tables {
-		sums := map[int]float64{-1: float64(len(rows))}
-		for _, row := range rows {
-			for c, cell := range row {
-				if n, err := strconv.ParseFloat(cell.Text(), 64); err == nil {
-					sums[c] += n
-				}
-			}
-		}
-		for _, sum := range sums {
-			if len(rows) > 1 && math.Abs(sum-want) < 0.005 {
-				return true
+	if m.aggregates == nil {
+		m.aggregates = []float64{}
+		for _, rows := range m.response.Tables {
+			if len(rows) > 1 {
+				m.aggregates = slices.AppendSeq(append(m.aggregates, float64(len(rows))), maps.Values(sumColumns(rows)))
 			}
 		}
 	}
-	return false
+	want, _ := strconv.ParseFloat(v, 64) // v is canonical
+	return slices.ContainsFunc(m.aggregates, func(n float64) bool { return math.Abs(n-want) < 0.005 })
+}
+
+// sumColumns returns the sums of the numbers in rows, by column.
+func sumColumns(rows [][]request.Value) map[int]float64 {
+	sums := map[int]float64{}
+	for _, row := range rows {
+		for c, cell := range row {
+			if n, err := strconv.ParseFloat(cell.Text(), 64); err == nil {
+				sums[c] += n
+			}
+		}
+	}
+	return sums
 }
 
 // wordsPerIllegible is the number of words among which one illegible word makes the text of a scan unreliable.

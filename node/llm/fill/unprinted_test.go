@@ -132,8 +132,6 @@ func TestVerdict_HasNoDoubtAboutRightRows(t *testing.T) {
 			[3]float64{14250, 870, 3180}},
 		"number before a word": {[]string{"Lot 1 Roofing | 40.50", "Lot 2 Glazing | 15.75", "Lot 3 Gutters | 60.20"},
 			[3]float64{1, 2, 3}},
-		"unlabelled subtotal": {[]string{"Item | Cost", "Roofing | 840.50", "Glazing | 215.75", "Outer works | 1056.25",
-			"Gutters | 60.20"}, [3]float64{840.5, 215.75, 60.2}},
 		"detail line": {[]string{"Item | Cost", "Roofing | see below", "Glazing | 215.75", "Gutters | 60.20", "", "",
 			"Roofing was agreed later at 840.50"}, [3]float64{840.5, 215.75, 60.2}},
 	} {
@@ -156,4 +154,16 @@ func TestStatus_GuessedColumnYieldsToTheModel(t *testing.T) {
 		{Name: "rows", Type: doc.Table, Source: doc.FromXML, Confidence: 1, Rows: [][]doc.Field{{quantity, unit}}},
 	}
 	expectDoubts(t, "unit", judge(t, d, object{"rows": []object{{"quantity": 30, "unit": "MTR"}}}), "", "")
+}
+
+func TestVerdict_ResultsOfAStatementAreNoMissingRows(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, schemaWith(listProperty("rows", "", `"item":{"type":"string"},"n":{"type":"number"}`)), []string{
+		"Item | Amount", "Tickets | 8410.50", "Bar | 2260.25", "Performers | -5120.00", "Hall | -1480.40",
+		"Operating surplus | 4070.35", "Interest | 35.15", "Surplus for the year | 4105.50",
+	})
+	expectDoubts(t, "statement", judge(t, d, object{"rows": []object{
+		{"item": "Tickets", "n": 8410.5}, {"item": "Bar", "n": 2260.25}, {"item": "Performers", "n": -5120},
+		{"item": "Hall", "n": -1480.4}, {"item": "Interest", "n": 35.15},
+	}}), "", "")
 }

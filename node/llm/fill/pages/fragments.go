@@ -219,6 +219,9 @@ func (f *Finder) FindScattered(text string) (Location, bool) {
 // charactersPerError is the length of text in which OCR is assumed to misread at most one character.
 const charactersPerError = 5
 
+// maxSearchedLines bounds the searches of a whole document for misread words. Further values stay doubtful.
+const maxSearchedLines = 100_000
+
 // MinLegibleConfidence is the OCR confidence below which a word may be misread.
 const MinLegibleConfidence = 0.9
 
@@ -228,6 +231,8 @@ func (f *Finder) FindMisread(text string, within *Location) (Location, bool) {
 	want, lines := value.Squash(text), f.text.Rows
 	if within != nil {
 		lines = lines[within.Row:min(len(lines), within.Row+maxValueLines)]
+	} else if f.searchedLines += len(lines); f.searchedLines > maxSearchedLines {
+		return Location{}, false
 	}
 	limit := len([]rune(want)) / charactersPerError
 	for _, line := range lines {
@@ -238,7 +243,7 @@ func (f *Finder) FindMisread(text string, within *Location) (Location, bool) {
 			got, isLegible := "", true
 			for to := from; to < len(line.Tokens) && len(got) < len(want)+limit; to++ {
 				got, isLegible = got+line.Tokens[to].Squash, isLegible && line.Tokens[to].Conf >= MinLegibleConfidence
-				if value.Distance(got, want, limit) <= limit && (!isLegible || got != want && hasSameDigits(got, want)) {
+				if value.Distance(got, want, limit) <= limit && (!isLegible || got != want && isUsualMisreading(got, text)) {
 					span := layout.Span{From: from, To: to + 1}
 					return Location{Raw: line.TextOf(span), Page: line.Page, Row: line.Index, Box: line.BoxOf(span)}, true
 				}
@@ -248,15 +253,17 @@ func (f *Finder) FindMisread(text string, within *Location) (Location, bool) {
 	return Location{}, false
 }
 
-// hasSameDigits reports whether a and b have the same digits, or differ only in letters that resemble digits.
-func hasSameDigits(a, b string) bool {
+// isUsualMisreading reports whether got, which is normalised, differs from text only in letters that resemble digits.
+// Unless text is a code, any other letters may differ too.
+func isUsualMisreading(got, text string) bool {
 	digits := func(s string) string {
 		return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return !value.IsDigit(r) }), "")
 	}
 	asDigits := func(s string) string {
 		return strings.Map(value.AsDigit, strings.ToUpper(strings.Map(value.AsDigit, s)))
 	}
-	return digits(a) == digits(b) || asDigits(a) == asDigits(b)
+	want, isCode := value.Squash(text), value.HasDigit(text) && !strings.Contains(text, " ")
+	return !isCode && digits(got) == digits(want) || asDigits(got) == asDigits(want)
 }
 
 // IsLegible reports whether OCR is confident of all words on the first line of p.

@@ -63,8 +63,14 @@ func (table Table) Omissions() Omissions {
 // isStray reports whether wrong cells may have pulled row i to another line than its own. Such a row has a cell out of
 // place, and either is out of order, or begins or ends the list below another header than its neighbour.
 func (t *tableMatcher) isStray(i int) bool {
-	isOutOfPlace := func(f Finding) bool { return f.IsVerbatim && f.Placement >= Misplaced }
-	if len(t.rows) < 2 || !slices.ContainsFunc(t.findings[i], isOutOfPlace) {
+	if i > 0 && t.lines[i] < t.lines[i-1] && len(t.byBlock[t.printed[i].block].rows) == 1 {
+		return true // out of order, and away from all other rows
+	}
+	isFlawed := false
+	for c, finding := range t.findings[i] {
+		isFlawed = isFlawed || finding.Placement >= Misplaced && (finding.IsVerbatim || t.columnOf(i, c).votes > 1)
+	}
+	if len(t.rows) < 2 || !isFlawed {
 		return false
 	}
 	isLast := i == len(t.rows)-1
@@ -115,7 +121,7 @@ func (t *tableMatcher) addUnusedRows(out *Omissions, m *mapping, lines []*tableL
 	}
 	usual, isExcluded := t.profileOf(m, byEntry), t.scope.filter(returned)
 	from, to := t.sectionOf(m)
-	sums := t.sumColumns(m)
+	sums, isBeyondLimit := t.sumColumns(m), t.filterByNumber(returned)
 	for n, row := range m.table.Rows {
 		free := slices.DeleteFunc(slices.Clone(byEntry[n]), func(l *tableLine) bool { return !isFree(l.Index) })
 		if len(free) == 0 || row.Kind == structure.RowHeader {
@@ -131,8 +137,10 @@ func (t *tableMatcher) addUnusedRows(out *Omissions, m *mapping, lines []*tableL
 			continue
 		}
 		at := locateLine(free[0].Row)
-		isSum := filled < minWideCells && t.printsSum(free, sums) // a full row may equal the sum by chance
-		if out.Unused = append(out.Unused, at); from <= n && n <= to && !isSum && !isExcluded(row) {
+		isSum := filled < minWideCells && t.printsSum(free, sums)  // a full row may equal the sum by chance
+		isYears := len(yearsIn(at.Raw)) == len(splitWords(at.Raw)) // the header of a further section
+		isWanted := from <= n && n <= to && !isExcluded(row) && !isBeyondLimit(row)
+		if out.Unused = append(out.Unused, at); isWanted && !isSum && !isYears {
 			out.Missing = append(out.Missing, at)
 		}
 	}

@@ -59,6 +59,8 @@ type Finder struct {
 	texts  map[typedText][]Location // results of findText
 	other  *Finder                  // see InOtherNotation
 
+	searchedLines int // by FindMisread
+
 	tables *structure.TableSet
 	parts  [][]*tableLine  // by line; see partsOf
 	lists  []*tableMatcher // the tables that were located

@@ -36,7 +36,7 @@ func (table Table) GroupLine(i int) int {
 // model's rows.
 func (f *Finder) Table(s doc.FieldSpec, rows []Row) Table {
 	t := &tableMatcher{
-		Finder: f, specs: s.Columns, scope: readScope(s), rows: rows,
+		Finder: f, spec: s, specs: s.Columns, scope: readScope(s), rows: rows,
 		owners: map[spot]int{}, occupied: map[int]bool{}, groupStarts: map[int]map[string]bool{},
 	}
 	for _, spec := range s.Columns {
@@ -66,6 +66,7 @@ func (f *Finder) Table(s doc.FieldSpec, rows []Row) Table {
 // tableMatcher holds the state for locating one transcribed table on the pages.
 type tableMatcher struct {
 	*Finder
+	spec   doc.FieldSpec   // of the list
 	specs  []doc.FieldSpec // of the properties
 	labels [][][]string    // by property; see labelWords
 	scope  scope
