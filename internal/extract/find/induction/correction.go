@@ -61,7 +61,7 @@ func reproduces(spec doc.FieldSpec, from []*sample, s *sample) bool {
 // readCurrent is like readField, but leaves out a model's earlier answers if all recent answers depart from them.
 func readCurrent(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	out := readField(p, spec, samples)
-	if out.reason != ReasonContradicted || len(samples) <= minRecent {
+	if out.reason != ReasonContradicted && out.reason != ReasonContext || len(samples) <= minRecent {
 		return out
 	}
 	byAge := slices.SortedFunc(slices.Values(samples), func(a, b *sample) int {
