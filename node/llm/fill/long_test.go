@@ -159,10 +159,11 @@ func TestTableBeyondTheLimitIsNotSent(t *testing.T) {
 
 // BenchmarkLongTable measures how the time grows with the parts if the model is slow, and with the rows if it is not.
 func BenchmarkLongTable(b *testing.B) {
+	const partLatency = 48 * time.Second // at about 80 tokens a second
 	for _, c := range []struct {
 		pages   int
 		latency time.Duration
-	}{{6, 5 * time.Second}, {114, 5 * time.Second}, {20, 0}, {200, 0}} {
+	}{{7, partLatency}, {133, partLatency}, {20, 0}, {200, 0}} {
 		rows := c.pages * berthsPerPage
 		b.Run(fmt.Sprintf("rows=%d/latency=%v", rows, c.latency), func(b *testing.B) {
 			d := longLog(b, flatBerths, c.pages)
