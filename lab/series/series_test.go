@@ -14,9 +14,9 @@ import (
 // floors holds the least numbers of documents that are read alone, and that have no doubt. Raise them after an
 // improvement.
 var floors = map[string]struct{ alone, withoutDoubt int }{
-	"calibrations":    {0, 0},
-	"forex-rates":     {0, 0},
-	"tax-collections": {0, 0},
+	"calibrations":    {9, 23},
+	"forex-rates":     {19, 0},
+	"tax-collections": {1, 33},
 }
 
 func TestRealSeriesStayAboveTheirFloors(t *testing.T) {
