@@ -51,6 +51,8 @@ func (r *reader) readByExamples(spec doc.FieldSpec, found []doc.Field, reading *
 		return nil, false
 	case len(v.Fields) == 0:
 		return nil, v.IsCorrected
+	case len(found) == 0 && r.isOutOfPlace(spec, v):
+		return nil, false
 	case HaveSameData(found, v.Fields):
 		for i, f := range found {
 			found[i] = withTemplateAgreement(f, template.Value{Value: f.Value, Certain: isCertain(v)})
@@ -78,9 +80,16 @@ func (r *reader) readByExamples(spec doc.FieldSpec, found []doc.Field, reading *
 	return out, true
 }
 
-// outranksExamples reports whether the rules' value f is kept although the examples read v. That is possible if both
-// interpret the same text, or v is in doubt. The confirmed places then decide, or else whether the rules were right on
-// the latest confirmed document.
+// isOutOfPlace reports whether the surroundings of v have changed, and no confirmed document had the value there. The
+// value is then more likely missing.
+func (r *reader) isOutOfPlace(spec doc.FieldSpec, v induction.Value) bool {
+	return hasDoubt(v, induction.ReasonContext) && !v.IsCorrected && r.match.HasPlaces(spec.Name) &&
+		r.match.CountWitnesses(spec, r.page.Hints, v.Fields[0]) == 0
+}
+
+// outranksExamples reports whether the rules' value f is kept although the examples read v. Between two places, the
+// confirmed places decide. If both interpret the same text, or v is in doubt, the rules prevail if they were right on the
+// latest confirmed document.
 func (r *reader) outranksExamples(spec doc.FieldSpec, f doc.Field, v induction.Value, latest *template.Sample) bool {
 	r.verify(&f, settledByRules)
 	if v.IsCorrected || isCertain(v) && accept.Has(f, accept.TwoReadings) { // the examples show the notation
@@ -91,7 +100,9 @@ func (r *reader) outranksExamples(spec doc.FieldSpec, f doc.Field, v induction.V
 	if spec.Type == doc.Table {
 		isSameText = len(f.Rows) == len(read.Rows)
 	}
-	if !isCertain(v) && !isSameText && spec.Type != doc.Table && !spec.Repeated {
+	// Within a row, only the examples follow a column that has moved.
+	isOtherRow := f.Box != nil && read.Box != nil && (f.Page != read.Page || f.Box[3] < read.Box[1] || read.Box[3] < f.Box[1])
+	if (isOtherRow || !isCertain(v)) && !isSameText && spec.Type != doc.Table && !spec.Repeated {
 		own, other := r.match.CountWitnesses(spec, r.page.Hints, f), r.match.CountWitnesses(spec, r.page.Hints, read)
 		if own != other {
 			return own > other
