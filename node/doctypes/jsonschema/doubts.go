@@ -143,8 +143,11 @@ func describeObjections(f doc.Field) string {
 		if e.Value != "" {
 			text = fmt.Sprintf("%s (%q)", text, e.Value)
 		}
+		isAboutText := e.Reason == accept.Inexact.Code || e.Reason == accept.TwoReadings.Code
 		switch {
 		case e.Superseded:
+		case isAboutText && f.Type == doc.Table && (accept.Has(f, accept.RowMissing) || accept.Has(f, accept.CellMissing)):
+			// The table inherits these checks from its cells, which have their own doubts.
 		case isAboutNotation(e.Reason):
 			notation = append(notation, text)
 		case e.Effect == doc.EffectContradicts:
