@@ -18,7 +18,9 @@ const (
 	partQualifier        // signs such as "<" and "$"
 	partUnit
 	partShape
-	partMarks // what else the cell of a number holds, or the unusual signs in a text
+	partMarks   // what else the cell of a number holds, or the unusual signs in a text
+	partSymbols // the cells on either side of a number, if they hold only a symbol such as "kg" or "DR"
+	partRemark  // the words in the cell after a number, or in the line after a sentence
 	// The following parts do not apply to the cells of a table.
 	partLastWord // of the label
 	partLabel
@@ -43,6 +45,7 @@ func frameOf(tokens []*token, m mode) (f frame) {
 	switch m {
 	case asText:
 		f[partShape], f[partMarks] = shapeOf(tokens), marksOf(tokens)
+		f[partRemark] = paragraphAfter(tokens)
 		if end := last(tokens); len(end.rest()) == 1 && len(end.restOfLine()) > 1 {
 			if next := end.restOfLine()[1]; end.cell.isCut || next.left-end.right < end.line().height {
 				f[partNext] = next.cell.key
@@ -64,6 +67,7 @@ func frameOf(tokens []*token, m mode) (f frame) {
 		if start.isScanned() { // OCR may lose the decimal point
 			f[partShape] = f[partShape].with(value.DecimalsIn(start.text))
 		}
+		f[partSymbols], f[partRemark] = symbolsBeside(c), remarkAfter(c)
 		f[partNumbers] = hash(before + after)
 		if a := c.above; a != nil && len(a.line.cells) == 1 && a.line.isCloseTo(c.line) && c.index > 0 {
 			f[partStray] = hash(bit(a.key == c.key))
@@ -131,6 +135,7 @@ func marksOf(tokens []*token) (set hash) {
 			t.isNumber(), t.isWord() && t.key != calendar, strings.ContainsAny(t.text, "*†‡¹²³"),
 			strings.Contains("([", t.text),
 			t.endsLabel(), strings.Contains("-–|", t.text) && !t.isAttached(), followsGap,
+			i == 0 && t.isLowerCase(), // as "none" in the place of a name
 		} {
 			set |= hash(bit(has)) << k
 		}
@@ -260,9 +265,11 @@ func (f *frames) check(own frame, isCell, isKnownText bool) Reason {
 	if isCell {
 		parts = partLastWord
 	}
-	for i := partQualifier; i < parts && !isKnownText; i++ {
+	for i := partQualifier; i < parts; i++ {
 		seen := &f.parts[i]
 		isExempt := i >= partNext && own[i] == 0 || i == partCode && f.code() == 0 ||
+			isKnownText && i != partRemark || i == partSymbols && own[i] == 0 && len(seen.keys) > 1 ||
+			i == partRemark && (own[i] == 0 || len(seen.keys) > 2 || isCell && f.isText) ||
 			i == partMarks && f.isText && own[i]&^f.marks == 0
 		if seen.rejects(own[i]) && !isExempt {
 			return ReasonContext

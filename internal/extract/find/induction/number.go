@@ -138,6 +138,9 @@ type numberReader struct {
 	places    float64
 }
 
+// scaleClueOf returns a digest of the unit of t, which may have a cell of its own.
+func scaleClueOf(t *token) hash { return cmp.Or(unitOf(t), symbolsBeside(t.cell)) }
+
 const signClues = 5
 
 // signCluesOf returns what may decide the sign of t: its marks alone, or those with its column or a nearby word.
@@ -169,7 +172,7 @@ func newNumberReader(spec doc.FieldSpec, places []*place) *numberReader {
 		r.places++
 		for _, f := range p.numbers {
 			r.formats.add(f, 1)
-			r.byUnit.of(unitOf(p.start())).add(f, 1)
+			r.byUnit.of(scaleClueOf(p.start())).add(f, 1)
 			r.isScaled = r.isScaled || f.scale != 0
 		}
 		isNegative := strings.HasPrefix(p.value, "-")
@@ -191,7 +194,7 @@ func (r *numberReader) read(start *token, _ *row) (out result) {
 	}
 	formats := &r.formats
 	if r.isScaled {
-		formats = r.byUnit.of(unitOf(start))
+		formats = r.byUnit.of(scaleClueOf(start))
 	}
 	var best numberFormat
 	for _, f := range formats.top(len(formats.keys)) {
@@ -218,8 +221,9 @@ func (r *numberReader) signOf(t *token) (isNegative, ok bool) {
 	if signs := cmp.Or(signsOf(t), "+"); r.isLiteral && (signs == "-" || signs == "+") {
 		return signs == "-", true
 	}
-	for i, clue := range signCluesOf(t) {
-		explainsAll := true
+	clues := signCluesOf(t)
+	for i, clue := range clues {
+		explainsAll := !r.hasException(clues, i)
 		for _, votes := range r.negative[i] {
 			_, agrees := votes.consensus()
 			explainsAll = explainsAll && agrees
@@ -231,6 +235,22 @@ func (r *numberReader) signOf(t *token) (isNegative, ok bool) {
 		}
 	}
 	return signsOf(t) != "", false
+}
+
+// hasException reports whether the examples that share another clue all have the opposite sign of the majority for
+// clue i. A rare debit mark would otherwise pass for a teacher's slip.
+func (r *numberReader) hasException(clues [signClues]hash, i int) bool {
+	votes := r.negative[i][clues[i]]
+	if votes == nil || len(votes.keys) == 1 {
+		return false
+	}
+	usual, _ := votes.best()
+	for k, clue := range clues {
+		if other := r.negative[k][clue]; other != nil && other.votes[usual] == 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // isDeduction reports whether t is a negative amount, and more than a rounding difference.

@@ -185,11 +185,14 @@ func (m *meanings) infer(text string) result {
 		return result{value: text}
 	}
 	// The numbers in a passage do not matter once its words alone have been seen to decide between values.
-	wordsDecide := len(m.values.keys) > 1
+	var decided tally[string]
+	wordsDecide := true
 	for _, votes := range m.byWords {
-		_, agrees := votes.consensus()
+		v, agrees := votes.consensus()
+		decided.add(v, 1)
 		wordsDecide = wordsDecide && agrees
 	}
+	wordsDecide = wordsDecide && len(decided.keys) > 1
 	if votes := m.byWords[withoutDigits(text)]; votes != nil && votes.total > 1 {
 		v, agrees := votes.consensus()
 		isNamed := m.spec.Type != doc.YesNo && value.HasLetters(v, 3) &&

@@ -107,6 +107,8 @@ func (t *token) isWord() bool      { return t.kind == word }
 func (t *token) isNumber() bool    { return t.kind == number }
 func (t *token) isText() bool      { return t.kind == word || t.kind == number }
 
+func (t *token) isLowerCase() bool { return t.isWord() && t.text == strings.ToLower(t.text) }
+
 // isAmount reports whether t has a digit other than zero. A model often takes a zero for no value.
 func (t *token) isAmount() bool { return strings.ContainsAny(t.text, "123456789") }
 

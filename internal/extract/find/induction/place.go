@@ -202,6 +202,9 @@ func (r *placeReader) readChecked(start *token, in *row) result {
 		out.doubtIf(texts.values.total >= minSupport && texts.values.isSteady(), ReasonContext)
 		out.doubtIf(!value.HasDigit(out.value) && !r.frames.resembles(start.line().text), ReasonContext)
 	}
+	if r.mode == asText && !out.isKnown && overprintsNextCell(last(out.tokens).cell) {
+		out.doubtIf(r.frames.parts[partNext].votes[own[partNext]] == 0, ReasonContext)
+	}
 	out.doubtIf(!out.isKnown && slices.ContainsFunc(out.tokens, (*token).isIllegible), ReasonIllegible)
 	return out
 }

@@ -91,8 +91,45 @@ func (r *reader) checkOtherText() (doubts []Doubt) {
 			f.reason, f.quoted = ReasonNewText, added[0].rest()
 		}
 		f.doubtIf(f.value != "" && c.lacksText, ReasonContext)
+		if slices.ContainsFunc(r.samplesOf(spec.Name), (*sample).isPrinted) {
+			continue
+		}
+		if hasOptions(spec) && f.value != "" || spec.Type == doc.Table && !f.hasValue() {
+			f.checkLimits(spec, r.page.lines, nil)
+		}
+		if mayBeRow := !f.hasValue() || spec.Type == doc.YesNo; mayBeRow && f.isPlausible() {
+			if l := r.findNewRow(spec, c); l != nil {
+				f.reason, f.quoted = ReasonNewText, l.tokens
+			}
+		}
 	}
 	return doubts
+}
+
+// findNewRow returns a table's row that may state a field which no example prints, or nil. The row has a new word that
+// is part of the field's name, or has a new name in a table whose rows recur.
+func (r *reader) findNewRow(absent doc.FieldSpec, c changes) *line {
+	name := keysOf(absent.Name + " " + absent.Title)
+	for _, spec := range r.docType.Fields {
+		table := r.findings[spec.Name]
+		if len(table.lines) == 0 {
+			continue
+		}
+		var heads tally[hash]
+		for _, s := range table.supporters {
+			for _, row := range s.table().rows {
+				heads.add(row.main.head, 1)
+			}
+		}
+		for _, l := range table.lines {
+			if slices.ContainsFunc(l.tokens, func(t *token) bool {
+				return c.isNewWord(t) && (slices.Contains(name, t.key) || heads.rejects(l.head) && !c.isMisread(t))
+			}) {
+				return l
+			}
+		}
+	}
+	return nil
 }
 
 // isExplainedByConfirmed reports whether the document differs from the confirmed examples only where those vary.

@@ -30,7 +30,7 @@ func readTable(p *page, spec doc.FieldSpec, samples []*sample) finding {
 		r.columns = append(r.columns, newColumnReader(column, k, tables))
 	}
 	mains, unclear := r.findRows(p)
-	out := r.readRows(newRows(p, mains), unclear)
+	out := r.readRows(newRows(p, mains), append(unclear, findAcrossThreshold(mains, tables)...))
 	var against []*sample
 	for _, t := range tables {
 		if r.reproduces(t) {
@@ -40,6 +40,11 @@ func readTable(p *page, spec doc.FieldSpec, samples []*sample) finding {
 		}
 	}
 	out.requireSupport(against, penalty*(len(samples)-len(tables)))
+	for k, column := range r.specs {
+		if lookup, ok := r.columns[k].(*lookupColumn); ok && hasOptions(column) {
+			out.checkJudgedColumn(column, k, lookup, tables)
+		}
+	}
 	if out.isAssumed = len(mains) == 0; out.isAssumed {
 		out.doubtIf(!slices.ContainsFunc(samples, (*sample).isAbsent), ReasonNotFound)
 	}

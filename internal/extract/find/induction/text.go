@@ -1,6 +1,7 @@
 package induction
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -66,7 +67,8 @@ func (r *textReader) read(start *token, in *row) (out result) {
 		out.doubtIf(2*known.votes[out.value] <= known.total, ReasonNotation)
 	}
 	isFirstWrap := !r.hasLines && in == nil && start.line() != last(out.tokens).line()
-	mayBeList := r.spec.Repeated && r.conversion.separator == 0 && strings.ContainsAny(out.value, ",;/|")
+	mayBeList := r.spec.Repeated && r.conversion.separator == 0 && strings.ContainsAny(out.value, ",;/|") ||
+		r.spec.Repeated && r.hasNewConjunction(out.value)
 	out.doubtIf(!r.isRegular || isFirstWrap || mayBeList || out.value == "", ReasonNotation)
 	out.doubtIf(slices.ContainsFunc(r.values.keys, func(known string) bool {
 		return r.values.votes[known] > 1 && strings.HasPrefix(known, out.value+" ") // the text may be cut short
@@ -74,6 +76,18 @@ func (r *textReader) read(start *token, in *row) (out result) {
 	out.doubtIf(start.isScanned() && r.resemblesKnown(out.value), ReasonIllegible)
 	return out
 }
+
+// hasNewConjunction reports whether an item of list has a short word like "and" that no item of the examples has.
+func (r *textReader) hasNewConjunction(list string) bool {
+	for _, joint := range conjunctionPattern.FindAllString(list, -1) {
+		if !slices.ContainsFunc(r.values.keys, func(known string) bool { return strings.Contains(known, joint) }) {
+			return true
+		}
+	}
+	return false
+}
+
+var conjunctionPattern = regexp.MustCompile(` (\p{Ll}{1,3}|[&+]) `)
 
 // resemblesKnown reports whether text may be a misreading of a value in the examples.
 func (r *textReader) resemblesKnown(text string) bool {
