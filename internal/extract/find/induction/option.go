@@ -167,8 +167,10 @@ func (m *meanings) lookUp(text string) (out result) {
 	out.doubtIf(!agrees, ReasonContradicted)
 	// A single answer may be a slip if another text has the same value.
 	out.doubtIf(all.total == 1 && latest == nil && out.isDerived && m.values.votes[v] > 1, ReasonNewOption)
+	// One approval settles what a text means, unless an example disagrees. The place still needs two.
+	needed := minConfirmed - bit(latest != nil && len(all.keys) == 1)
 	out.isUnconfirmed = out.isDerived &&
-		count(seen, func(s meaning) bool { return s.value == v && s.sample.answer.Confirmed }) < minConfirmed
+		count(seen, func(s meaning) bool { return s.value == v && s.sample.answer.Confirmed }) < needed
 	return out
 }
 
