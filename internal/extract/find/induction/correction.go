@@ -117,3 +117,15 @@ func readReviewed(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	}
 	return usual
 }
+
+// upholdCorrection keeps a correction in force once the answers that it contradicts are no longer among the neighbours.
+// The later answers that it has overruled are stored without the field.
+func (r *reader) upholdCorrection(field string) {
+	f := r.findings[field]
+	hasOverruled := func(s *sample) bool {
+		return s.answer.Corrected && slices.ContainsFunc(r.near, func(n *neighbour) bool {
+			return !n.Reviewed && !n.Partial && n.samples[field] == nil && compareAge(&n.Example, &s.Example) > 0
+		})
+	}
+	f.isCorrected = f.isCorrected || f.isPlausible() && slices.ContainsFunc(f.supporters, hasOverruled)
+}

@@ -89,7 +89,7 @@ func readLeaves(p *page, spec doc.FieldSpec, samples []*sample) (out finding) {
 		}
 		f := readSingle(p, leaf, own)
 		out.doubtIf(true, f.reason)
-		out.isUnconfirmed = out.isUnconfirmed || f.isUnconfirmed
+		out.dependOn(f.result)
 		for _, t := range f.tokens {
 			used[t.line()] = true
 		}

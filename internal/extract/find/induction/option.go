@@ -167,10 +167,12 @@ func (m *meanings) lookUp(text string) (out result) {
 	out.doubtIf(!agrees, ReasonContradicted)
 	// A single answer may be a slip if another text has the same value.
 	out.doubtIf(all.total == 1 && latest == nil && out.isDerived && m.values.votes[v] > 1, ReasonNewOption)
-	// One approval settles what a text means, unless an example disagrees. The place still needs two.
-	needed := minConfirmed - bit(latest != nil && len(all.keys) == 1)
-	out.isUnconfirmed = out.isDerived &&
-		count(seen, func(s meaning) bool { return s.value == v && s.sample.answer.Confirmed }) < needed
+	// The place needs two confirmed examples, but a meaning that no example disputes needs only one.
+	confirmed := filter(seen, func(s meaning) bool { return s.value == v && s.sample.answer.Confirmed })
+	isSettled := len(confirmed) >= minConfirmed || len(confirmed) == 1 && len(all.keys) == 1
+	if out.isUnconfirmed = out.isDerived && !isSettled; out.isDerived && len(confirmed) == 1 {
+		out.soleWitness = confirmed[0].sample
+	}
 	return out
 }
 
@@ -248,7 +250,9 @@ func (r *optionReader) read(start *token, in *row) (out result) {
 	}
 	var values []string
 	for _, text := range r.textsOf(found.tokens) {
-		out = r.lookUp(text)
+		item := r.lookUp(text)
+		item.dependOn(out)
+		out = item
 		found.doubtIf(true, out.reason)
 		values = append(values, out.value)
 	}

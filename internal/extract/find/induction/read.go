@@ -48,6 +48,7 @@ func read(examples []*Example, t doc.Type, id doc.ID, from *source) Reading {
 	out.Layout = examples[founder(examples, slices.Index(examples, chosen[0]))].ID
 	for _, spec := range t.Fields {
 		r.findings[spec.Name] = new(readReviewed(r.page, spec, r.samplesOf(spec.Name)))
+		r.upholdCorrection(spec.Name)
 	}
 	general := r.checkOtherText()
 	if out.Examples < minConfirmed {
@@ -175,6 +176,9 @@ func (r *reader) newValue(spec doc.FieldSpec, f *finding) Value {
 	}
 	witnesses := filter(f.supporters, func(s *sample) bool { return s.answer.Confirmed })
 	slices.SortFunc(witnesses, func(a, b *sample) int { return compareAge(&b.Example, &a.Example) })
+	if i := slices.Index(witnesses, f.soleWitness); i > 0 { // undoing that review must reopen the document
+		witnesses = slices.Insert(slices.Delete(witnesses, i, i+1), 0, f.soleWitness)
+	}
 	if f.isUnconfirmed {
 		witnesses = firstN(witnesses, minConfirmed-1)
 	}

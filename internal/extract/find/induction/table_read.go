@@ -77,7 +77,7 @@ func (r *tableReader) readRows(rows []*row, unclear []*line) (out finding) {
 				cells[k].tokens = in.main.tokens
 			}
 			out.isCorrected = out.isCorrected || cells[k].isCorrected
-			out.isUnconfirmed = out.isUnconfirmed || cells[k].isUnconfirmed
+			out.dependOn(cells[k])
 		}
 		out.rows, out.lines = append(out.rows, cells), append(out.lines, in.main)
 	}
