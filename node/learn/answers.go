@@ -104,7 +104,6 @@ func WithModelValues(a induction.Answer) induction.Answer {
 	for i, f := range a.Result.Fields {
 		switch {
 		case !lesson.OverrulesModel(f):
-		case f.Value == "" && len(f.Rows) == 0 && accept.Has(f, accept.ModelFindsNone): // the model has cleared a guess
 		case accept.Has(f, accept.ModelDisputes) && len(f.Alternatives) > 0 && len(a.Result.Values(f.Name)) == 1:
 			a.Result.Fields[i] = doc.Field{Name: f.Name, Type: f.Type, Value: f.Alternatives[0].Value}
 		default:

@@ -75,16 +75,17 @@ func (c *session) takeCorrection(s doc.FieldSpec, v induction.Value, answer []do
 	if v.State == induction.Verified || len(v.Fields) > 0 {
 		c.takeValue(s, v)
 	}
-	f := c.out.Field(s.Name)
+	f, other := c.out.Field(s.Name), doc.Field{}
+	if len(answer) > 0 {
+		other = answer[0]
+	}
 	switch {
-	case v.State == induction.Verified, f == nil, c.isReviewed(s.Name):
+	case f == nil, c.isReviewed(s.Name):
+	case v.State == induction.Verified: // the evidence keeps v from being learned as the model's answer
+		accept.RecordValue(f, accept.ModelYields, other.Value, 0)
 	case len(v.Fields) == 0:
 		accept.Record(f, accept.CorrectedBefore)
 	case f.Value == v.Fields[0].Value:
-		other := doc.Field{}
-		if len(answer) > 0 {
-			other = answer[0]
-		}
 		accept.RecordValue(f, accept.ModelDisputes, other.Value, modelOnlyConfidence)
 		if !isTable(s) {
 			f.Alternatives = []doc.Alternative{{Value: other.Value, Confidence: modelOnlyConfidence, Source: other.Source}}

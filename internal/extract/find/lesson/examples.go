@@ -110,5 +110,7 @@ func (l Lesson) isCorrected(spec doc.FieldSpec, confirmed []doc.Field) bool {
 // OverrulesModel reports whether the value or table f is shown although a language model answered otherwise.
 func OverrulesModel(f doc.Field) bool {
 	isModels := f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud
-	return !isModels && (accept.Has(f, accept.ModelDisputes) || accept.Has(f, accept.ModelFindsNone))
+	isDenied := accept.Has(f, accept.ModelFindsNone) && (f.Value != "" || len(f.Rows) > 0)
+	isCorrected := accept.Has(f, accept.ModelYields) && f.Method == accept.MethodTemplate
+	return !isModels && (accept.Has(f, accept.ModelDisputes) || isDenied || isCorrected)
 }
