@@ -111,6 +111,7 @@ func (l Lesson) isCorrected(spec doc.FieldSpec, confirmed []doc.Field) bool {
 func OverrulesModel(f doc.Field) bool {
 	isModels := f.Source == doc.FromLLMLocal || f.Source == doc.FromLLMCloud
 	isDenied := accept.Has(f, accept.ModelFindsNone) && (f.Value != "" || len(f.Rows) > 0)
-	isCorrected := accept.Has(f, accept.ModelYields) && f.Method == accept.MethodTemplate
+	isCorrected := f.Method == accept.MethodTemplate &&
+		slices.ContainsFunc(f.Evidence, func(e doc.Evidence) bool { return e.Reason == accept.ModelYields.Code })
 	return !isModels && (accept.Has(f, accept.ModelDisputes) || isDenied || isCorrected)
 }
