@@ -96,12 +96,12 @@ func (r *reader) outranksExamples(spec doc.FieldSpec, f doc.Field, v induction.V
 		return false
 	}
 	read := v.Fields[0]
-	isSameText := f.Box != nil && read.Box != nil && f.Page == read.Page && f.Box.Overlaps(*read.Box)
+	isOtherRow := areInOtherRows(f, read)
+	isSameText := f.Box != nil && read.Box != nil && !isOtherRow && f.Box.Overlaps(*read.Box)
 	if spec.Type == doc.Table {
 		isSameText = len(f.Rows) == len(read.Rows)
 	}
 	// Within a row, only the examples follow a column that has moved.
-	isOtherRow := f.Box != nil && read.Box != nil && (f.Page != read.Page || f.Box[3] < read.Box[1] || read.Box[3] < f.Box[1])
 	if (isOtherRow || !isCertain(v)) && !isSameText && spec.Type != doc.Table && !spec.Repeated {
 		own, other := r.match.CountWitnesses(spec, r.page.Hints, f), r.match.CountWitnesses(spec, r.page.Hints, read)
 		if own != other {
@@ -110,6 +110,15 @@ func (r *reader) outranksExamples(spec doc.FieldSpec, f doc.Field, v induction.V
 	}
 	wereRight := latest.RulesRight[spec.Name]
 	return wereRight && isSameText && !spec.Repeated || !isCertain(v) && (wereRight || latest.Reliable[spec.Name])
+}
+
+// areInOtherRows reports whether a and b are printed in different rows. On a scan, adjacent rows may overlap a little.
+func areInOtherRows(a, b doc.Field) bool {
+	if a.Box == nil || b.Box == nil {
+		return false
+	}
+	shared := min(a.Box[3], b.Box[3]) - max(a.Box[1], b.Box[1])
+	return a.Page != b.Page || 2*shared < min(a.Box.H(), b.Box.H())
 }
 
 // replaceByExample returns f, which the examples read, in place of the rules' value old.
@@ -130,17 +139,26 @@ func (r *reader) applyExampleAgreement(t doc.Type, fs []doc.Field, reading *temp
 	for _, spec := range t.Fields {
 		v, own := r.examples.Values[spec.Name], induction.ValuesOf(doc.Result{Fields: fs}, spec)
 		isConfirmed := r.examples.IsFamiliar && v.State == induction.Verified && v.IsConfirmed()
+		isPrintedTwice := len(own) == 1 && HaveSameData(own, v.Fields) && areInOtherRows(own[0], v.Fields[0])
 		switch {
-		case r.mayBeOtherColumn(v), spec.Type == doc.Table && len(own) > 0 && r.isExampleGuess(own[0]):
+		case r.mayBeOtherColumn(v) && !isPrintedTwice, spec.Type == doc.Table && len(own) > 0 && r.isExampleGuess(own[0]):
 			agreed[spec.Name] = false
-		case agreed[spec.Name], spec.Type == doc.IBAN, r.match.HasPlaces(spec.Name):
-		case isConfirmed && HaveSameData(own, v.Fields):
+		case agreed[spec.Name], spec.Type == doc.IBAN, !isConfirmed, !HaveSameData(own, v.Fields):
+		case !r.match.HasPlaces(spec.Name), r.isConfirmedOnScan(spec, v):
 			agreed[spec.Name] = true
 			for _, id := range v.Witnesses[:2] {
 				reading.Witnesses = append(reading.Witnesses, &template.Sample{ID: string(id)})
 			}
 		}
 	}
+}
+
+// isConfirmedOnScan reports whether the examples make up for the places that a template misses because OCR has misread
+// their labels. That takes a third confirmed example, and a template sample that agrees while none contradicts.
+func (r *reader) isConfirmedOnScan(spec doc.FieldSpec, v induction.Value) bool {
+	const minWitnesses = 3
+	return r.match.IsScan() && len(v.Witnesses) >= minWitnesses && len(v.Fields) == 1 &&
+		r.match.CountWitnesses(spec, r.page.Hints, v.Fields[0]) > 0
 }
 
 // isExampleGuess reports whether only the examples have read f, and have a doubt about it.
