@@ -167,7 +167,7 @@ func (a *alignment) readAt(start *token, score float64) (out finding) {
 	}
 	out.result = reader.readChecked(start, nil)
 	out.doubtIf(reader.mode == asText && !out.isKnown && isFixedText(start, places), ReasonNotFound)
-	out.doubtIf(reader.mode == asNumber && !isNamed(a.spec, start) && losesRank(start, reader.places), ReasonAmbiguous)
+	out.doubtIf(!isNamed(a.spec, start) && losesRank(start, reader.places), ReasonAmbiguous)
 	out.doubtIf(len(blank) > 0 && !slices.ContainsFunc(places, isSameText), ReasonContradicted)
 	for _, s := range unexplained { // the teacher has made something else of this very text
 		isRepeated := blankText(counterparts[s]) == blankText(start) && !slices.ContainsFunc(places, isSameText)

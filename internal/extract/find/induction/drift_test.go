@@ -65,6 +65,10 @@ var rareChanges = []struct {
 		return rare == 1
 	}},
 	{"highest amount", numberSchema, 20, func(f *form, rare int) any { return writeRanking(f, rare)[2*rare] }},
+	{"name with the highest amount", textSchema, 20, func(f *form, rare int) any {
+		writeRanking(f, rare)
+		return goods[2*rare]
+	}},
 	{"rows above a limit", rowsSchema(""), 22, func(f *form, rare int) any {
 		for i, n := range writeRanking(f, rare)[:2+rare] {
 			f.add(object{"name": goods[i], "n": n})

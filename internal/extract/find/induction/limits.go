@@ -168,15 +168,25 @@ func extremesOf(t *token) (isLeast, isGreatest bool) {
 	return own[0] == slices.Min(sizes), own[0] == slices.Max(sizes)
 }
 
-// losesRank reports whether all places hold the least or the greatest number of their column, and t does not.
+// losesRank reports whether all places hold the least or the greatest number of their column, and t does not. A word
+// has the rank of any number in its row.
 func losesRank(t *token, places []*place) bool {
-	isLeast, isGreatest := extremesOf(t)
-	wasLeast, wasGreatest := !isLeast, !isGreatest
-	for i := 0; i < len(places) && (wasLeast || wasGreatest); i++ {
-		isLeast, isGreatest = extremesOf(places[i].start())
-		wasLeast, wasGreatest = wasLeast && isLeast, wasGreatest && isGreatest
-	}
-	return t.cell.Heading != 0 && (wasLeast || wasGreatest)
+	return slices.ContainsFunc(t.line().cells, func(c *cell) bool {
+		if c.Heading == 0 || c != t.cell && !t.isWord() {
+			return false
+		}
+		isLeast, isGreatest := extremesOf(c.first())
+		wasLeast, wasGreatest := !isLeast, !isGreatest
+		for _, p := range places {
+			cells, i := p.start().line().cells, p.start().cell.index+c.index-t.cell.index
+			if i < 0 || i >= len(cells) || !wasLeast && !wasGreatest {
+				return false
+			}
+			isLeast, isGreatest = extremesOf(cells[i].first())
+			wasLeast, wasGreatest = wasLeast && isLeast, wasGreatest && isGreatest
+		}
+		return wasLeast || wasGreatest
+	})
 }
 
 // findAcrossThreshold returns the lines that may be chosen wrongly, if the numbers of a column separate the rows
