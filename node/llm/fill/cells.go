@@ -2,7 +2,6 @@ package fill
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -30,19 +29,21 @@ type modelTable struct {
 // tableLocator holds the state for locating one table.
 type tableLocator struct {
 	*merger
-	spec       doc.FieldSpec // with the types in which the columns are printed
-	answers    [][]*answer   // nil for an empty cell
-	found      pages.Table
-	validation pages.TableValidation
-	omitted    pages.Omissions
-	ownCells   map[printedValue][]ownCell
-	table      modelTable
+	spec        doc.FieldSpec // with the types in which the columns are printed
+	answers     [][]*answer   // nil for an empty cell
+	found       pages.Table
+	validation  pages.TableValidation
+	omitted     pages.Omissions
+	ownCells    map[printedValue][]ownCell
+	conversions []*conversion // by column; see conversionOf
+	table       modelTable
 }
 
 // newTableLocator finds the model's rows for table s on the pages.
 func (m *merger) newTableLocator(s doc.FieldSpec, rows [][]request.Value) *tableLocator {
 	answers, texts := m.parseCells(s, rows)
 	l := &tableLocator{merger: m, spec: withDateColumns(s, rows), answers: answers, ownCells: m.indexOwnCells(s)}
+	l.conversions = make([]*conversion, len(s.Columns))
 	l.found = m.pages.Table(l.spec, texts)
 	l.validation = m.pages.ValidateTable(l.spec, l.found.Cells)
 	return l
@@ -62,6 +63,7 @@ func (m *merger) checkTable(s doc.FieldSpec, l *tableLocator) modelTable {
 		l.table.isComplete = l.table.isComplete || adds && isFull
 	}
 	m.finder.Verify(&l.table.Field)
+	m.negatesDebits = slices.ContainsFunc(slices.Concat(l.table.Rows...), isNegatedDebit)
 	for _, row := range l.table.Rows {
 		for k := range row {
 			column := s.Columns[validate.Column(s, row[k].Name)]
@@ -185,6 +187,10 @@ func (l *tableLocator) placeCell(a answer, i, c int) (cell doc.Field, isSound bo
 		t.unlocated, t.isInexact = t.unlocated+1, true
 		if column.Structured {
 			l.locateParts(column, &a, l.validation.Lines[i], l.lineAfter(i))
+		} else if l.isCustom && l.isContradicted(a, i, c) {
+			if finding.Placement != pages.Absent {
+				a.support, a.objection = inOtherPlace, accept.MisplacedCell
+			}
 		} else if l.isCustom {
 			l.explainUnplaced(column, &a, finding)
 		}
@@ -251,12 +257,14 @@ func (l *tableLocator) objectionTo(a answer, i, c int) *accept.Reason {
 
 // printsCell reports whether text, which stands in the place of a cell, has its value v in another form. Other cells of the
 // column are printed as they are, so a number may neither change its scale nor lose its minus sign.
-func (l *tableLocator) printsCell(t doc.FieldType, v, text string) bool {
+func (l *tableLocator) printsCell(column doc.FieldSpec, v, text string) bool {
+	t := column.Type
 	if !pages.IsNumeric(t) {
-		return l.printsValue(t, v, text)
+		isReordered := t == doc.Text && !value.IsRespelling(v, text) && pages.NamesPeriod(column) && hasSameFigures(v, text)
+		return isReordered || l.printsValue(t, v, text)
 	}
 	printed, _ := value.Parse(t, text, l.finder.Hints())
-	losesSign := strings.HasPrefix(printed.Value, "-") && !strings.HasPrefix(v, "-")
+	losesSign := isNegative(printed.Value) && !isNegative(v) && !pages.AsksForMagnitude(column)
 	return !losesSign && slices.Contains(slices.Concat(l.numbersIn(text)...), magnitude(v))
 }
 

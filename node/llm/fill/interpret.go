@@ -66,6 +66,9 @@ func (m *merger) isAltered(s doc.FieldSpec, f doc.Field, p value.Printed) bool {
 	if !pages.IsNumeric(f.Type) {
 		return false
 	}
+	if m.negatesDebits && locale.IsExactly("credit marks", strings.TrimSpace(p.After)) {
+		p.After = ""
+	}
 	text := p.Before + p.Raw + p.After
 	for _, span := range value.NumberSpans(text) {
 		isSame := func(h value.Hints) bool {
@@ -81,11 +84,17 @@ func (m *merger) isAltered(s doc.FieldSpec, f doc.Field, p value.Printed) bool {
 	if len(after) == 0 {
 		return false
 	}
-	isCredit := locale.IsExactly("credit marks", after[len(after)-1]) && !strings.HasPrefix(f.Value, "-")
+	isCredit := locale.IsExactly("credit marks", after[len(after)-1]) && !isNegative(f.Value)
 	factor, _ := value.Parse(doc.Number, "1 "+after[0], hints)
 	isMultiplied := value.HasLetters(after[0], 1) && magnitude(factor.Value) > 1 &&
 		!strings.Contains(value.Squash(s.Name+s.Title+s.Description), strings.TrimSuffix(value.Squash(after[0]), "s"))
 	return isCredit || isMultiplied || continuedNumber.MatchString(p.After)
+}
+
+// isNegatedDebit reports whether cell is negative and printed with a debit mark.
+func isNegatedDebit(cell doc.Field) bool {
+	isMark := func(word string) bool { return locale.IsExactly("debit marks", word) }
+	return isNegative(cell.Value) && slices.ContainsFunc(strings.Fields(cell.Raw), isMark)
 }
 
 const comparisons = "<>≤≥"

@@ -61,6 +61,8 @@ func TestVerdict_OnTheRowsOfAList(t *testing.T) {
 		"excluded":              {description: "all vessels except those at the South quay", rows: berthRows(0, 2, 3, 4)},
 		"above a limit":         {description: "fees of 400 or more", rows: berthRows(0, 2, 4)},
 		"first rows":            {description: "the first 3 vessels", rows: berthRows(0, 1, 2)},
+		"largest rows":          {description: "the three largest fees", rows: berthRows(2, 4, 0)},
+		"twice":                 {"", berthRows(0, 1, 2, 3, 4, 0, 1, 2, 3, 4), "/rows", "15 values are disputed"},
 		"above it, but dropped": {"fees of 400 or more", berthRows(2, 4), "/rows", "1 row on page 1: Kestrel"},
 		"wanted total":          {description: "all rows, including the total", rows: berthRows(0, 1, 2, 3, 4, 5)},
 		"dropped":               {"", berthRows(0, 2, 4), "/rows", "2 rows on page 1, first: Plover"},

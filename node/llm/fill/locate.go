@@ -160,12 +160,16 @@ func (m *merger) locateOtherNotation(s doc.FieldSpec, a *answer, line int) {
 			a.support = result
 		}
 	}
+	dates := m.pages.InOtherNotation()
+	if m.isCustom && m.finder.Hints().Order == value.Seen {
+		dates = m.pages
+	}
 	switch {
 	case s.Type == doc.Date:
-		find(m.pages.InOtherNotation(), doc.Date, a.Value, printedOther)
+		find(dates, doc.Date, a.Value, printedOther)
 	case s.Type == doc.Text && isoDate.MatchString(a.Value):
 		find(m.pages, doc.Date, a.Value, inPassage)
-		find(m.pages.InOtherNotation(), doc.Date, a.Value, inPassage)
+		find(dates, doc.Date, a.Value, inPassage)
 	case s.Type == doc.Text && s.Schema != nil && isCurrencyCode(a.Value) && m.mayBeCurrency(s):
 		if at, found := m.finder.Find(doc.FieldSpec{Type: doc.Currency}, a.Value); found {
 			a.Raw, a.Page, a.Box, a.support = at.Raw, at.Page, &at.Box, inPassage

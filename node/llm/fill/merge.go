@@ -33,7 +33,10 @@ type merger struct {
 	inherited bool // see Confirmations.Inherited
 	isCustom  bool // the type is a user's own, so that Recto has no knowledge of what its fields mean
 
-	aggregates []float64 // see isAggregate
+	aggregates []float64       // see isAggregate
+	currencies map[string]bool // see isForeignCurrency
+	// negatesDebits reports that the table being checked reads DR as a minus sign, as a bank statement does.
+	negatesDebits bool
 
 	answers map[string]answer // for the fields with one valid value
 	// agreed holds the fields whose value, or absence, the model and a second source confirm.

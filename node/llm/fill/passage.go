@@ -27,7 +27,9 @@ const (
 // weighPassage returns the relation of a passage to v, the value of field s.
 func (m *merger) weighPassage(s doc.FieldSpec, v, passage string) bearing {
 	switch {
-	case s.Structured || hasOptions(s):
+	case m.isForeignCurrency(s, v):
+		return contradicts
+	case s.Structured || hasOptions(s) || printsTime(s.Type, v, passage):
 	case pages.IsNumeric(s.Type):
 		return m.weighNumber(v, passage)
 	case s.Type == doc.Date || isoDate.MatchString(v):
@@ -43,10 +45,14 @@ func hasOptions(s doc.FieldSpec) bool {
 	return s.Type == doc.YesNo || s.Type == doc.Choice || !s.Structured && strings.Contains(string(s.Schema), `"enum"`)
 }
 
-// notations returns the hints for reading the document's numbers and dates in either notation.
+// notations returns the hints for reading the document's numbers and dates in either notation. An order of day and
+// month that the document proves has no alternative.
 func (m *merger) notations() []value.Hints {
 	a, b := m.finder.Hints(), m.finder.Hints()
 	a.Decimal, a.MonthFirst, b.Decimal, b.MonthFirst = '.', true, ',', false
+	if own := m.finder.Hints(); own.Order == value.Seen {
+		a.MonthFirst, b.MonthFirst = own.MonthFirst, own.MonthFirst
+	}
 	return []value.Hints{a, b}
 }
 
@@ -94,7 +100,12 @@ func (m *merger) printsValue(t doc.FieldType, v, text string) bool {
 	if !isoDate.MatchString(v) {
 		return false
 	}
-	return slices.Contains(m.datesIn(text), v) || m.printsDayAndMonth(v, text)
+	dates := m.datesIn(text)
+	hasOtherYear := slices.ContainsFunc(dates, func(date string) bool {
+		year, day, _ := strings.Cut(date, "-")
+		return strings.HasSuffix(v, day) && strings.Contains(text, year)
+	})
+	return slices.Contains(dates, v) || !hasOtherYear && m.printsDayAndMonth(v, text)
 }
 
 // maxDayWords is the number of words in a day with its month: "13 de marzo".

@@ -25,6 +25,9 @@ func (m *merger) supportBy(a *answer, at pages.Location, s support) {
 
 // explainUnprinted looks for other support for answer a, a value of field s that is neither printed nor cited.
 func (m *merger) explainUnprinted(s doc.FieldSpec, a *answer) {
+	if m.isForeignCurrency(s, a.Value) {
+		return
+	}
 	if hasOptions(s) || isPrescribed(s, a.Value) {
 		a.support = uncheckable
 	} else if at, found := m.findPart(*a, nil); found {
@@ -141,8 +144,10 @@ func (l *tableLocator) explainByRow(column doc.FieldSpec, a *answer, finding pag
 	part, isPart := l.findPart(*a, place)
 	misread, isMisread := l.pages.FindMisread(a.Value, place)
 	switch {
-	case instead != nil && l.printsCell(column.Type, a.Value, instead.Raw):
+	case instead != nil && l.printsCell(column, a.Value, instead.Raw):
 		l.supportBy(a, *instead, inPassage)
+	case (instead != nil || isLoose) && printsTime(column.Type, a.Value, place.Raw):
+		l.supportBy(a, *place, inPassage)
 	case isAbsent && losesDecimalPoint(column, *a, place.Raw):
 		return false
 	case (isLoose || gainsSign) && l.printsValue(column.Type, a.Value, finding.Row.Raw):
@@ -170,7 +175,7 @@ func (l *tableLocator) isUncheckable(column doc.FieldSpec, a answer, finding pag
 		return !finding.IsVerbatim && column.Type != doc.Date && pages.AsksForDerivedValue(column)
 	case hasOptions(column) || isPrescribed(column, a.Value):
 		printsOtherOption := instead != nil && finding.IsVerbatim &&
-			(column.Type == doc.YesNo || strings.Contains(strings.ToLower(string(column.Schema)), strings.ToLower(instead.Raw)))
+			(l.statesOther(column, a.Value, instead.Raw) || isPrescribed(column, instead.Raw))
 		return (isAbsent || !finding.IsGroup) && !printsOtherOption
 	case isCurrencyCode(a.Value) && !finding.IsVerbatim && isAbsent:
 		return true

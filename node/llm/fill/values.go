@@ -82,6 +82,9 @@ func (m *merger) readAnswer(s doc.FieldSpec, v request.Value) bool {
 	case s.Schema == nil && s.Type == doc.Identifier && extracted != nil && isSameValue(s, leadingLabel.ReplaceAllString(a.Raw, ""), extracted.Value):
 		a.Value = extracted.Value
 	}
+	if ok && m.isCustom {
+		m.compareWithLabel(s, &a, v.Printed != "")
+	}
 	if ok && m.isCustom && pages.IsNumeric(s.Type) && m.pages.IsBelowOtherHeading(s, m.inNotation(a.Value)) {
 		a.objection = accept.OtherHeading
 	}

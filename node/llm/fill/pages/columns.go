@@ -14,6 +14,8 @@ type mapping struct {
 	block
 	rows    []int    // of the model
 	columns []column // by property
+
+	hasSubheadings bool
 }
 
 // column is the place of a property in a block.
@@ -41,7 +43,7 @@ func (t *tableMatcher) mapColumns() {
 		}
 		l := slices.MaxFunc(t.partsOf(line), func(a, b *tableLine) int { return cellsIn(a) - cellsIn(b) })
 		if t.byBlock[l.block] == nil {
-			t.byBlock[l.block] = &mapping{block: l.block}
+			t.byBlock[l.block] = &mapping{block: l.block, hasSubheadings: hasSubheadings(l.table)}
 		}
 		t.printed[i], t.byBlock[l.block].rows = l, append(t.byBlock[l.block].rows, i)
 	}
@@ -162,11 +164,17 @@ func (t *tableMatcher) placeCells() {
 	for c, spec := range t.specs {
 		for i := 1; i < len(t.rows) && !IsNumeric(spec.Type); i++ {
 			isRepeated := t.cells[i][c] == nil && t.lines[i] >= 0 && t.cellText(i, c) == t.cellText(i-1, c)
-			if isRepeated && t.textInCell(i, c) == nil {
+			if isRepeated && isBlankOrDitto(t.textInCell(i, c)) {
 				t.cells[i][c] = t.cells[i-1][c] // printed once for several rows
 			}
 		}
 	}
+}
+
+// isBlankOrDitto reports whether the words of a cell, which may be nil, refer to the cell above.
+func isBlankOrDitto(printed *Location) bool {
+	return printed == nil || slices.Contains([]string{`"`, `''`, "”", "„", "〃", `-"-`}, printed.Raw) ||
+		scopeWords()[value.Squash(printed.Raw)] == "ditto"
 }
 
 func (t *tableMatcher) placeCell(i, c int, fits func(i, c int, p Location) bool) {

@@ -51,7 +51,7 @@ const minUnprinted = 3
 
 // checkCells returns the findings about all cells, by row and column.
 func (t *tableMatcher) checkCells() [][]Finding {
-	isGrid, out := t.isGrid(), make([][]Finding, len(t.rows))
+	isGrid, isCopy, out := t.isGrid(), t.findCopies(), make([][]Finding, len(t.rows))
 	for i := range out {
 		out[i] = make([]Finding, len(t.specs))
 	}
@@ -70,6 +70,8 @@ func (t *tableMatcher) checkCells() [][]Finding {
 				}
 			case t.isGroup[c] && len(t.found[i][c]) > 0:
 				*finding = t.checkGroup(i, c)
+			case isCopy[i] && len(t.found[i][c]) > 0:
+				finding.Placement = Misplaced
 			case row[c] == nil:
 				*finding = t.checkUnplaced(i, c, isGrid && isVerbatim)
 			case col.isBelowOtherHeading && t.isInColumn(i, c, *row[c]):
@@ -86,7 +88,7 @@ func (t *tableMatcher) checkCells() [][]Finding {
 }
 
 // findOmittedValue returns the value that the page prints for the empty cell c of row i, or nil. The property must
-// have a column of its own. A zero, a dash or an abbreviation such as "n/a" is no value.
+// have a column of its own.
 func (t *tableMatcher) findOmittedValue(i, c int) *Location {
 	col, printed, spec := t.columnOf(i, c), t.textInCell(i, c), t.specs[c]
 	if printed == nil || !col.isFirm || spec.Structured || t.printed[i].tableRow().Kind != structure.RowData {
@@ -97,13 +99,32 @@ func (t *tableMatcher) findOmittedValue(i, c int) *Location {
 		return nil
 	}
 	v, isValue := value.Canonical(spec.Type, printed.Raw, t.hints)
-	hasContent := strings.ContainsAny(v, "123456789") || slices.ContainsFunc(splitWords(v), func(word string) bool {
-		return value.HasLetters(word, unitLetters)
-	})
-	if !isValue || !hasContent {
+	if !isValue || !hasContent(v) {
 		return nil
 	}
 	return printed
+}
+
+// hasContent reports whether text is more than a zero, a dash or an abbreviation such as "n/a".
+func hasContent(text string) bool {
+	return strings.ContainsAny(text, "123456789") || slices.ContainsFunc(splitWords(text), func(word string) bool {
+		return value.HasLetters(word, unitLetters)
+	})
+}
+
+// findCopies reports for each row whether it has no line, and equals a row that is printed in a table.
+func (t *tableMatcher) findCopies() []bool {
+	key := func(i int) string { return strings.Join(t.rows[i].Cells, "\n") }
+	isPrinted, out := map[string]bool{}, make([]bool, len(t.rows))
+	for i, l := range t.printed {
+		if l != nil && l.table != nil && count(t.cells[i], func(at *Location) bool { return at != nil }) > 1 {
+			isPrinted[key(i)] = true
+		}
+	}
+	for i, line := range t.lines {
+		out[i] = line < 0 && isPrinted[key(i)]
+	}
+	return out
 }
 
 // isGrid reports whether the page prints the table in rows and columns: two thirds of the cells that it has at all are in
@@ -128,8 +149,8 @@ func (t *tableMatcher) isGrid() bool {
 // those is left over, one of the cells has its neighbour's value.
 func (t *tableMatcher) checkSharing(i, c int) Placement {
 	row, at := t.cells[i], t.cells[i][c]
-	if i > 0 && at == t.cells[i-1][c] && (t.hasUnusedWords(i) || isMostlyDigits(at.Raw)) { // the row's own text may be beside its place
-		return Shared
+	if i > 0 && at == t.cells[i-1][c] && (t.hasUnusedWords(i) || isMostlyDigits(at.Raw) || t.textInCell(i, c) != nil) {
+		return Shared // the row's own text may be beside its place
 	}
 	if usual := t.textInCell(i, c); usual != nil && usual.Row != at.Row && !usual.Box.Overlaps(at.Box) { // the cell's place has other words
 		if len(t.text.Rows[at.Row].Cells) >= len(t.text.Rows[usual.Row].Cells) {

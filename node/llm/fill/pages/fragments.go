@@ -209,11 +209,32 @@ func (f *Finder) FindScattered(text string) (Location, bool) {
 			nearest := slices.MinFunc(near, func(a, b int) int { return absDiff(a, anchor) - absDiff(b, anchor) })
 			parts = append(parts, x.all[nearest])
 		}
-		if len(parts) == len(keys) {
+		if len(parts) == len(keys) && !f.isSpliced(parts, keys) {
 			return f.locateFragments(parts), true
 		}
 	}
 	return Location{}, false
+}
+
+// maxSplicedParts is the length of a name or an address. A longer text may be abridged from sentences.
+const maxSplicedParts = 8
+
+// isSpliced reports whether parts, which have the given keys, break off within one phrase and resume within a phrase on
+// another line, as when one person's first name gets another's surname.
+func (f *Finder) isSpliced(parts []fragment, keys []string) bool {
+	skipsWord := func(part fragment, step int) bool {
+		words, k := f.text.Rows[part.row].Tokens, part.token+step
+		if k < 0 || k >= len(words) || words[k].Cell != words[part.token].Cell || strings.HasSuffix(words[k].Text, ":") {
+			return false
+		}
+		return slices.ContainsFunc(fragmentKeys(words[k].Text), func(key string) bool { return !slices.Contains(keys, key) })
+	}
+	for i := 1; i < len(parts) && len(parts) <= maxSplicedParts; i++ {
+		if parts[i-1].row != parts[i].row && skipsWord(parts[i-1], 1) && skipsWord(parts[i], -1) {
+			return true
+		}
+	}
+	return false
 }
 
 // charactersPerError is the length of text in which OCR is assumed to misread at most one character.

@@ -177,10 +177,25 @@ func (t *tableMatcher) checkGroup(i, c int) Finding {
 	}
 	nearest := places[max(0, firstFrom(places, t.lines[i]+1)-1)]
 	l := t.lineIn(t.printed[i].block, nearest.Row)
-	if l != nil && l.tableRow().Kind == structure.RowGroup && t.headsModelRows(i, c) {
+	if l != nil && l.tableRow().Kind == structure.RowGroup && (t.headsModelRows(i, c) || t.hasPlainGroups(l)) {
 		finding.Placement = Misplaced
 	}
 	return finding
+}
+
+// hasPlainGroups reports whether a group heading has no label, and its table has only one level of groups.
+func (t *tableMatcher) hasPlainGroups(heading *tableLine) bool {
+	return !t.byBlock[heading.block].hasSubheadings && !strings.Contains(heading.Text, ":")
+}
+
+// hasSubheadings reports whether table, which may be nil, has a group heading that no data row directly follows.
+func hasSubheadings(table *structure.Table) bool {
+	for n := 1; table != nil && n < len(table.Rows); n++ {
+		if table.Rows[n-1].Kind == structure.RowGroup && table.Rows[n].Kind != structure.RowData {
+			return true
+		}
+	}
+	return false
 }
 
 // headsModelRows reports whether a group heading of row i is of the sort that property c holds, and not a subheading:

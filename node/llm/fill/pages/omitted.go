@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -27,7 +28,7 @@ type Omissions struct {
 func (table Table) Omissions() Omissions {
 	t, out := table.matcher, Omissions{}
 	if len(t.onLine) == 0 {
-		return Omissions{HasGaps: true}
+		return Omissions{HasGaps: true, Missing: t.findRowsOfEmptyList()}
 	}
 	siblings := slices.DeleteFunc(slices.Clone(t.lists), func(other *tableMatcher) bool {
 		return slices.ContainsFunc(t.lines, func(line int) bool { return len(other.onLine[line]) > 0 })
@@ -49,6 +50,8 @@ func (table Table) Omissions() Omissions {
 		}
 	}
 	t.addUnusedLines(&out, isFree)
+	later := t.findRowsOfLaterPages(isFree)
+	out.Unused, out.Missing = append(out.Unused, later...), append(out.Missing, later...)
 	for _, list := range []*[]Location{&out.Unused, &out.Missing} {
 		slices.SortFunc(*list, func(a, b Location) int { return a.Row - b.Row })
 		*list = slices.Compact(*list)
@@ -89,10 +92,16 @@ func (t *tableMatcher) isStray(i int) bool {
 	return own.block != other.block
 }
 
-// restartsAt reports whether row n of table repeats the header below other rows of the same page.
+// restartsAt reports whether row n of table repeats the header below other rows of the same page. The table's title,
+// repeated at the top of a page, is no such row.
 func restartsAt(table *structure.Table, n int) bool {
 	row, above := table.Rows[n], table.Rows[max(0, n-1)]
-	return row.Kind == structure.RowHeader && above.Kind != structure.RowHeader && above.Page == row.Page
+	if row.Kind != structure.RowHeader || above.Kind == structure.RowHeader || above.Page != row.Page {
+		return false
+	}
+	repeats := func(title string) bool { return title != "" && strings.HasPrefix(above.Text(), title) }
+	beginsPage := n > 1 && table.Rows[n-2].Page < row.Page
+	return !beginsPage || !repeats(table.Title) && !repeats(table.Rows[0].Text())
 }
 
 func (t *tableMatcher) hasTextInEmptyCell() bool {

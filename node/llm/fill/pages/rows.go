@@ -113,7 +113,7 @@ func (f *Finder) findCell(t doc.FieldType, text string) []Location {
 		return out
 	case IsNumeric(t):
 		out = f.InOtherNotation().findText(t, swapSeparators.Replace(text))
-	case t == doc.Date:
+	case t == doc.Date && f.hints.Order != value.Seen:
 		out = f.InOtherNotation().findText(t, text)
 	case t == doc.Text && value.HasDigit(text):
 		out = f.findText(doc.Date, text)

@@ -54,7 +54,22 @@ func AsksForDerivedValue(s doc.FieldSpec) bool {
 
 // AsksForLimit reports whether s asks for a limit, which a page may print with a comparison sign.
 func AsksForLimit(s doc.FieldSpec) bool {
-	return mentions(s, "limits") || strings.ContainsAny(s.Description, "<>≤≥")
+	return mentions(s, "limits") || mentions(s, "extremes") || strings.ContainsAny(s.Description, "<>≤≥")
+}
+
+// AsksForCurrency reports whether s asks for a currency.
+func AsksForCurrency(s doc.FieldSpec) bool { return mentions(s, "currencies") }
+
+// NamesPeriod reports whether s asks for a day or a month, whose figures may be printed in another order.
+func NamesPeriod(s doc.FieldSpec) bool { return mentions(s, "periods") }
+
+// AsksForMagnitude reports whether s asks for numbers without their signs.
+func AsksForMagnitude(s doc.FieldSpec) bool { return mentions(s, "signless") && !mentions(s, "signs") }
+
+// DefinesSign reports whether s states which sign its numbers have, or names an outflow, which has either sign.
+func DefinesSign(s doc.FieldSpec) bool {
+	isAboutSigns := func(word string) bool { return strings.HasPrefix(scopeWords()[word], "sign") }
+	return slices.ContainsFunc(splitWords(s.Name+" "+s.Description), isAboutSigns)
 }
 
 // scope holds the words with which a list names the rows that it asks for, and those that it excludes.
@@ -129,12 +144,20 @@ func (s scope) filter(returned []structure.Row) func(structure.Row) bool {
 }
 
 // findUnwantedTotals reports for each row whether it is a total that the list does not ask for. Unless the list
-// excludes totals, several of them mean a statement whose results are lines like any other, and so does a total with a
-// name of its own, such as "Net income".
+// excludes totals, several with labels such as "Total assets" mean a statement whose results are lines like any other,
+// and so does a total with a name of its own, such as "Net income".
 func (t *tableMatcher) findUnwantedTotals() []bool {
 	isTotal := func(l *tableLine) bool { return l != nil && l.tableRow().Kind == structure.RowTotal }
 	out, n := make([]bool, len(t.rows)), count(t.printed, isTotal)
-	if !t.scope.includesTotals && (t.scope.excludesTotals || n == 1) && 2*n < len(t.rows) {
+	isBare := func(l *tableLine) bool {
+		if !isTotal(l) {
+			return false
+		}
+		label := l.TextOf(l.Cells[0])
+		return strings.HasSuffix(scopeWords()[value.Squash(label)], "totals") || locale.Has("carried over", label)
+	}
+	isStatement := n > 1 && count(t.printed, isBare) < n
+	if !t.scope.includesTotals && (t.scope.excludesTotals || !isStatement) && 2*n < len(t.rows) {
 		for i, l := range t.printed {
 			out[i] = isTotal(l) && (t.scope.excludesTotals || locale.Has("sums", l.Text) || hasTotalsLabel(l.Row))
 		}

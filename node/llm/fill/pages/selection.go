@@ -29,7 +29,8 @@ func (t *tableMatcher) filterByNumber(returned []structure.Row) func(structure.R
 		n := parseNumber(t.spec.Description[span[0]:span[1]], value.Hints{})
 		numbers = append(numbers, n, -n) // a debit may be printed with a sign
 	}
-	isFull := mentions(t.spec, "ranks") && slices.Contains(numbers, float64(len(t.rows)))
+	hasLength := slices.Contains(numbers, float64(len(t.rows))) || mentions(t.spec, strconv.Itoa(len(t.rows)))
+	isFull := hasLength && (mentions(t.spec, "ranks") || mentions(t.spec, "extremes"))
 	if isFull || len(numbers) == 0 || !AsksForLimit(t.spec) {
 		return func(structure.Row) bool { return isFull }
 	}

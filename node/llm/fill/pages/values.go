@@ -50,6 +50,24 @@ func (f *Finder) IsAtLabel(s doc.FieldSpec, p Location) bool {
 	return f.labelScore(p, labelWords(s)) >= labelAboveWeight
 }
 
+// AfterLabel returns the rest of the cell that begins with the name of field s and a colon, if exactly one cell does.
+func (f *Finder) AfterLabel(s doc.FieldSpec) (Location, bool) {
+	var places []Location
+	for _, at := range f.findText(doc.Text, strings.ReplaceAll(s.Name, "_", " ")) {
+		line := f.text.Rows[at.Row]
+		for _, cell := range line.Cells {
+			label, rest, hasColon := strings.Cut(line.TextOf(cell), ": ")
+			if hasColon && value.Squash(label) == value.Squash(s.Name) {
+				places = append(places, Location{Raw: rest, Page: at.Page, Row: at.Row, Box: line.BoxOf(cell)})
+			}
+		}
+	}
+	if len(places) != 1 {
+		return Location{}, false
+	}
+	return places[0], true
+}
+
 // CountPlaces returns how often the document prints a text of type t. A line that repeats on each page counts once.
 func (f *Finder) CountPlaces(t doc.FieldType, text string) int {
 	type place struct {
