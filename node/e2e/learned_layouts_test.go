@@ -348,5 +348,38 @@ func testCorrectionOfLearnedLayout(r *seriesRun) {
 func TestLearnedLayout_BurstOnThreeNodes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	startSeriesSite(t, 3).newRun(t, seriestest.Simple[0], doc.ReviewNever).play(15, true, 0)
+	r := startSeriesSite(t, 3).newRun(t, seriestest.Simple[0], doc.ReviewNever)
+	r.play(15, true, 0)
+	testRemovalOnAllNodes(r, 15)
+}
+
+// testRemovalOnAllNodes deletes a learned layout, teaches it again from the nth document on, and erases its examples.
+func testRemovalOnAllNodes(r *seriesRun, n int) {
+	path := "/api/v1/types/" + r.name + "/layouts"
+	awaitLayouts := func(want int, when string) {
+		for _, m := range r.Members {
+			r.Until(fmt.Sprintf("every node lists %d layouts %s", want, when), func(ctx context.Context) bool {
+				var list learning.TypeLayoutList
+				return m.Call(ctx, http.MethodGet, path, nil, &list) == nil && len(list.Layouts) == want
+			})
+		}
+	}
+	expectRemoved := func(when string) {
+		awaitLayouts(0, when)
+		for taught := range r.Members {
+			if use := r.expectNeed(n, true, when).Result.Layout; use.Examples > taught {
+				r.t.Errorf("%s, document %d is aligned with %d examples", when, taught+1, use.Examples)
+			}
+			n++
+		}
+		awaitLayouts(1, "after further answers")
+	}
+	awaitLayouts(1, "at first")
+	r.call(http.MethodDelete, path+"/"+string(r.layouts()[0].ID), nil, nil)
+	expectRemoved("after the deletion of the layout")
+	for id := range r.keys {
+		_, err := r.Members[1].Erase(r.t.Context(), id)
+		r.check(err)
+	}
+	expectRemoved("after the erasure of all examples")
 }
