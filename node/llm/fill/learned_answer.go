@@ -45,6 +45,12 @@ func (c *session) compareLayout(p doc.Provider) {
 	c.finishLayout(route)
 }
 
+// isUnconfirmedInference reports whether a layout that is not yet confirmed has inferred f, as it infers an option from
+// a wording. Such a value may only repeat the model's earlier interpretation, so it is no independent second reading.
+func isUnconfirmedInference(f doc.Field) bool {
+	return f.Model == induction.Reader && accept.Has(f, accept.Inferred) && !accept.Has(f, accept.LayoutConfirmed)
+}
+
 // recordAnswer records that a model has read the whole document, and for which fields it differs from the layout.
 // Result.NeedsModel is then never empty, which makes the document an example; see package learn.
 func (c *session) recordAnswer(differing []string) {

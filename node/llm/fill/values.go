@@ -246,7 +246,7 @@ func (m *merger) confirm(s doc.FieldSpec, f *doc.Field, a answer) {
 	score := value.RoundConfidence(scoreSame + scoreWidth*f.Confidence)
 	isPrinted := a.support > uncheckable || slices.Contains(f.Checks, accept.FoundOnPage)
 	isSound := !isFromModel(*f) && !m.isInSentence(s, *f) && !m.isRepeatedAnswer(s, *f) &&
-		!m.awaitsPaymentStatus(*f) && !m.isStrayNumber(s, *f) && !m.isStrayName(s, *f, a)
+		!m.awaitsPaymentStatus(*f) && !m.isStrayNumber(s, *f) && !m.isStrayName(s, *f, a) && !isUnconfirmedInference(*f)
 	mayRepeatName := s.Type == doc.Name && m.plan.provider.LAN && m.response.Excerpt // the excerpt shows the name that the rules chose
 	confirms := false
 	switch {
