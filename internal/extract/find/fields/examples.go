@@ -81,10 +81,10 @@ func (r *reader) readByExamples(spec doc.FieldSpec, found []doc.Field, reading *
 }
 
 // isOutOfPlace reports whether the surroundings of v have changed, and no confirmed document had the value there. The
-// value is then more likely missing.
+// value is then more likely missing, unless its label is new and so may have been renamed.
 func (r *reader) isOutOfPlace(spec doc.FieldSpec, v induction.Value) bool {
 	return hasDoubt(v, induction.ReasonContext) && !v.IsCorrected && r.match.HasPlaces(spec.Name) &&
-		r.match.CountWitnesses(spec, r.page.Hints, v.Fields[0]) == 0
+		r.match.CountWitnesses(spec, r.page.Hints, v.Fields[0]) == 0 && !r.examples.HasNewLabel(spec.Name)
 }
 
 // outranksExamples reports whether the rules' value f is kept although the examples read v. Between two places, the

@@ -111,6 +111,17 @@ func (r Reading) Explains(h doc.ReviewHold) bool {
 	return false
 }
 
+// HasNewLabel reports whether the label of the named field's value has a word that no neighbour prints.
+func (r Reading) HasNewLabel(field string) bool {
+	if r.reader == nil || r.reader.findings[field] == nil || len(r.reader.findings[field].tokens) == 0 {
+		return false
+	}
+	return slices.ContainsFunc(labelOf(r.reader.findings[field].tokens[0]), func(t *token) bool {
+		prints := func(n *neighbour) bool { return len(n.page.byText[t.squashed]) > 0 }
+		return t.isWord() && !slices.ContainsFunc(r.reader.near, prints)
+	})
+}
+
 // HasUsualSurroundings reports whether f, a value of the named field or a cell of its column, has the same text before
 // and after it as in at least two neighbours. That text, such as a unit or a tolerance, is then part of the layout.
 func (r Reading) HasUsualSurroundings(field, column string, f doc.Field) bool {
