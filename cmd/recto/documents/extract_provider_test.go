@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -150,8 +151,11 @@ func TestExtractDividesARequestThatIsTooLarge(t *testing.T) {
 	} {
 		const window = 2048
 		read := ""
+		var mu sync.Mutex // parts arrive concurrently, and the handler pairs each response with the latest request
 		model := llmtest.New(llmtest.Config{Models: []llmtest.Model{{ID: "m", Plain: true, Service: c.service, Context: window}}})
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			mu.Lock()
+			defer mu.Unlock()
 			response := httptest.NewRecorder()
 			model.ServeHTTP(response, r)
 			body := response.Body.String()
