@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/sys/background"
@@ -47,7 +48,7 @@ func (n *node) addType(ctx context.Context, s series) (doc.Type, error) {
 	if n.noModel {
 		review = doc.ReviewUncertain
 	}
-	if err := os.WriteFile(file, s.schema, 0o600); err != nil {
+	if err := durable.WriteFile(file, bytes.NewReader(s.schema)); err != nil {
 		return doc.Type{}, err
 	}
 	if _, err := n.run(ctx, "types", "add", file, "--name", name, "--review", string(review)); err != nil {

@@ -75,10 +75,8 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 			break
 		}
 		rec, err := c.Wait(ctx, r.ID, func(e doc.Event) {
-			if e.Parts > 0 {
-				e.Stage, e.Page, e.Pages = fmt.Sprintf("part %d of %d", e.Part, e.Parts), e.Part-1, e.Parts
-			}
-			p.Show(r.Name+" "+e.Stage, e.Page, e.Pages)
+			stage, done, total := progressOf(e)
+			p.Show(r.Name+" "+stage, done, total)
 		})
 		p.Done()
 		if err != nil {
@@ -99,6 +97,14 @@ func runSubmit(ctx context.Context, s cli.Session, args []string) error {
 		return errors.New(cli.Plural(failed, "file") + " could not be uploaded or processed")
 	}
 	return nil
+}
+
+// progressOf returns the stage of an event, and its progress in pages or in the parts of a model's reading.
+func progressOf(e doc.Event) (stage string, done, total int) {
+	if e.Parts > 0 {
+		return fmt.Sprintf("part %d of %d", e.Part, e.Parts), e.Part - 1, e.Parts
+	}
+	return e.Stage, e.Page, e.Pages
 }
 
 // submitFile uploads the file at path, or standard input under the name stdinName, and returns the upload receipt.

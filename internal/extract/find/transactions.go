@@ -30,9 +30,13 @@ func withTransactions(t doc.Type, picked *fields.Extraction, pages []doc.Page,
 	}
 	header := fields.Extract(doc.Reading{Pages: s.WithoutDescriptions(pages)}, t, lesson.Knowledge{}, masterData).Fields
 	fs, warnings := s.Apply(schema, withHeaderValues(t, fs, header, s), finder)
-	picked.Warnings = slices.DeleteFunc(picked.Warnings, func(w doc.Warning) bool {
-		return w.Params["field"] == schema.TableName()
-	})
+	var kept []doc.Warning
+	for _, w := range picked.Warnings {
+		if w.Params["field"] != schema.TableName() {
+			kept = append(kept, w)
+		}
+	}
+	picked.Warnings = kept
 	position := func(f doc.Field) int {
 		return slices.IndexFunc(t.Fields, func(spec doc.FieldSpec) bool { return spec.Name == f.Name })
 	}

@@ -20,7 +20,7 @@ var otherWrites = map[string][]string{
 	// These are members of other types.
 	"node/api/doctypes/form.go":           {"t.Checks"},
 	"node/api/health.go":                  {"view.Checks"},
-	"node/doctypes/jsonschema/doubts.go":  {"v.Evidence"},
+	"node/doctypes/jsonschema/doubts.go":  {"v.Evidence", "v.Accepted"},
 	"internal/extract/detect/evidence.go": {"x.Evidence"},
 	"node/health/health.go":               {"r.Checks"},
 	"node/health/monitor.go":              {"report.Checks"},

@@ -85,10 +85,10 @@ func patternOf(parts []datePart) string {
 // apply returns the date that begins at start and its tokens, or "".
 func (f dateFormat) apply(start *token, parts []datePart) (string, []*token) {
 	var date time.Time
-	tokens, ok := []*token{start}, true
+	var tokens []*token
+	ok := true
 	switch {
-	case strings.HasPrefix(f.layout, "15"):
-		tokens = nil
+	case strings.HasPrefix(f.layout, "15"): // a time without a date
 	case f.pattern == "":
 		date, tokens, ok = parseDate(start)
 	case !strings.HasPrefix(patternOf(parts), f.pattern):

@@ -31,6 +31,8 @@ type Answer struct {
 	Result doc.Result
 	// IsConfirmed means that a reviewer or two independent readers have confirmed the accepted values.
 	IsConfirmed bool
+	// IsAccepted means that every value counts as accepted, because Result holds only what a review has confirmed.
+	IsAccepted bool
 	// IsPartial means that no model has answered, so that only the values which a reviewer entered are known.
 	IsPartial bool
 	// IsReviewed means that a reviewer has seen the values. Corrected names the fields whose value the reviewer changed.
@@ -107,7 +109,8 @@ func learn(t doc.Type, from *source, a Answer) *Example {
 		own := newAnswer(fields)
 		own.Empty, own.Corrected = slices.Contains(a.Result.Empty, spec.Name), isCorrected
 		own.Pointed = len(fields) > 0 && fields[0].Source == doc.FromPerson
-		own.Confirmed = a.IsConfirmed && !slices.ContainsFunc(fields, func(f doc.Field) bool { return !f.Accepted })
+		isAccepted := a.IsAccepted || !slices.ContainsFunc(fields, func(f doc.Field) bool { return !f.Accepted })
+		own.Confirmed = a.IsConfirmed && isAccepted
 		for _, token := range p.tokens {
 			if own.Value != "" && from.isWithin(token, fields[0]) {
 				own.Cited = append(own.Cited, token.index)

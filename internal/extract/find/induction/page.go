@@ -212,7 +212,7 @@ func (p *page) addCell(l *line, record cellRecord) {
 	tokens, words := make([]token, len(record.Texts)), 0
 	for i, text := range record.Texts {
 		t := &tokens[i]
-		*t = newToken(text, record.Flags[i])
+		*t = newToken(text, record.Traits[i])
 		t.span, t.index, t.cell = span{record.Edges[2*i], record.Edges[2*i+1]}, len(p.tokens), c
 		c.tokens, p.tokens = append(c.tokens, t), append(p.tokens, t)
 		if !t.isText() {

@@ -34,9 +34,9 @@ type lineRecord struct {
 
 type cellRecord struct {
 	gridPosition
-	Texts []string `json:"s"` // by token
-	Edges []int    `json:"x"` // left and right, by token
-	Flags []byte   `json:"f"` // by token
+	Texts  []string `json:"s"` // by token
+	Edges  []int    `json:"x"` // left and right, by token
+	Traits []byte   `json:"f"` // by token
 	// IsCut means that only a table's column, and no gap, separates the cell from the next.
 	IsCut bool `json:"u,omitempty"`
 	// Number is the value that a spreadsheet stores for the cell.
@@ -265,7 +265,7 @@ func (s *source) transcribeCell(page int, words []layout.Token, at gridPosition)
 				flags |= flagIllegible
 			}
 		}
-		c.Texts, c.Flags, s.boxes = append(c.Texts, own), append(c.Flags, flags), append(s.boxes, box)
+		c.Texts, c.Traits, s.boxes = append(c.Texts, own), append(c.Traits, flags), append(s.boxes, box)
 		c.Edges = append(c.Edges, edge(first, span[0]), edge(last, span[1]))
 	}
 	return c

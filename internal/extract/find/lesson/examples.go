@@ -50,7 +50,7 @@ func (m *Memory) addExample(c *Contribution) {
 
 // AnswerOf returns the values and tables that the review l confirms. All other fields of t are unknown.
 func AnswerOf(t doc.Type, l Lesson) induction.Answer {
-	a := induction.Answer{ID: doc.ID(l.ID), At: l.At, IsConfirmed: true, IsReviewed: true}
+	a := induction.Answer{ID: doc.ID(l.ID), At: l.At, IsConfirmed: true, IsReviewed: true, IsAccepted: true}
 	for _, spec := range t.Fields {
 		fields, isKnown := l.confirmedFields(spec)
 		if !isKnown {
@@ -58,10 +58,7 @@ func AnswerOf(t doc.Type, l Lesson) induction.Answer {
 		} else if l.isCorrected(spec, fields) {
 			a.Corrected = append(a.Corrected, spec.Name)
 		}
-		for _, f := range fields {
-			f.Accepted = true
-			a.Result.Fields = append(a.Result.Fields, f)
-		}
+		a.Result.Fields = append(a.Result.Fields, fields...)
 	}
 	return a
 }
