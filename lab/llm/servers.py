@@ -160,9 +160,9 @@ def recording(server: str) -> Iterator[tuple[str, list[Exchange]]]:
     class Proxy(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             body = self.rfile.read(int(self.headers["Content-Length"] or 0))
-            body = forbid_empty_category(body) if body else None
+            body = body and forbid_empty_category(body)
             try:
-                response = LOOPBACK.open(urllib.request.Request(server + self.path, body, {"Content-Type": "application/json"}))
+                response = LOOPBACK.open(urllib.request.Request(server + self.path, body or None, {"Content-Type": "application/json"}))
             except urllib.error.HTTPError as error:
                 response = error
             content = response.read()

@@ -14,9 +14,9 @@ import (
 // floors holds the least numbers of documents that are read alone, and that have no doubt. Raise them after an
 // improvement.
 var floors = map[string]struct{ alone, withoutDoubt int }{
-	"calibrations":    {9, 23},
-	"forex-rates":     {19, 0},
-	"tax-collections": {1, 33},
+	"calibrations":    {15, 25},
+	"forex-rates":     {21, 25},
+	"tax-collections": {24, 36},
 }
 
 func TestRealSeriesStayAboveTheirFloors(t *testing.T) {
