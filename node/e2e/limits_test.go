@@ -4,6 +4,8 @@ import (
 	"archive/zip"
 	"bytes"
 	"context"
+	"crypto/rand"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -34,7 +36,7 @@ func TestSizeLimitsFailAtOnceWithTheCause(t *testing.T) {
 		children    int
 	}{
 		{"archive.zip", "large.pdf was not imported", archive.Bytes(), 1},
-		{"long.xml", "exceeds the limit for one document", longInvoice(60_000), 0},
+		{"long.xml", "exceeds the limit for one document", incompressibleInvoice(), 0},
 	} {
 		receipt, err := m.Submit(t.Context(), tc.name, bytes.NewReader(tc.file), int64(len(tc.file)), client.SubmitOptions{})
 		if err != nil {
@@ -56,6 +58,16 @@ func longInvoice(items int) []byte {
 	line := "<InvoiceLine><ID>1</ID><InvoicedQuantity>1</InvoicedQuantity><LineExtensionAmount>1.00</LineExtensionAmount><Item><Name>Screw</Name></Item></InvoiceLine>"
 	long := `<Invoice xmlns="urn:oasis:names:specification:ubl:schema:xsd:Invoice-2"><ID>2</ID>` + strings.Repeat(line, items) + "</Invoice>"
 	return []byte(long)
+}
+
+// incompressibleInvoice returns an e-invoice whose random item names exceed one message even when compressed.
+func incompressibleInvoice() []byte {
+	return regexp.MustCompile("Screw").ReplaceAllFunc(longInvoice(10_000), func([]byte) (name []byte) {
+		for len(name) < 600 {
+			name = append(name, rand.Text()...)
+		}
+		return name
+	})
 }
 
 func TestTenThousandRowsAreStoredOnEveryNode(t *testing.T) {
