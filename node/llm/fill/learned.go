@@ -197,9 +197,6 @@ func (c *session) takeValue(s doc.FieldSpec, v induction.Value) {
 	if c.isReviewed(s.Name) || isSettled || slices.ContainsFunc(own, isExact) {
 		return
 	}
-	if isTable(s) {
-		c.out.ResetTableWarnings(s.Name)
-	}
 	if v.Empty && c.isImported() && !slices.Contains(c.out.Empty, s.Name) {
 		c.out.Empty = append(slices.Clone(c.out.Empty), s.Name)
 	}

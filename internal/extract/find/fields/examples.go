@@ -99,7 +99,7 @@ func (r *reader) outranksExamples(spec doc.FieldSpec, f doc.Field, v induction.V
 	isOtherRow := areInOtherRows(f, read)
 	isSameText := f.Box != nil && read.Box != nil && !isOtherRow && f.Box.Overlaps(*read.Box)
 	if spec.Type == doc.Table {
-		isSameText = len(f.Rows) == len(read.Rows)
+		isSameText = len(f.Rows) == len(read.Rows) && !readsOtherCells(f, read)
 	}
 	// Within a row, only the examples follow a column that has moved.
 	if (isOtherRow || !isCertain(v)) && !isSameText && spec.Type != doc.Table && !spec.Repeated {
@@ -110,6 +110,31 @@ func (r *reader) outranksExamples(spec doc.FieldSpec, f doc.Field, v induction.V
 	}
 	wereRight := latest.RulesRight[spec.Name]
 	return wereRight && isSameText && !spec.Repeated || !isCertain(v) && (wereRight || latest.Reliable[spec.Name])
+}
+
+// readsOtherCells reports whether two readings of the same rows differ because other takes a value from a printed cell
+// that table does not use for it.
+func readsOtherCells(table, other doc.Field) bool {
+	if len(table.Rows) != len(other.Rows) {
+		return false
+	}
+	for i, row := range other.Rows {
+		for _, cell := range row {
+			switch own := validate.Cell(table.Rows[i], cell.Name); {
+			case cell.Box == nil:
+			case own == nil, own.Value != cell.Value && own.Box != nil && !own.Box.Overlaps(*cell.Box):
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isTableInDoubt reports whether the examples leave open which printed cells hold the values of table. Approvals do
+// not settle that while two columns happen to be equal.
+func (r *reader) isTableInDoubt(table doc.Field, v induction.Value) bool {
+	return r.isExampleGuess(table) || hasDoubt(v, induction.ReasonAmbiguous) ||
+		len(v.Fields) > 0 && readsOtherCells(table, v.Fields[0])
 }
 
 // areInOtherRows reports whether a and b are printed in different rows. On a scan, adjacent rows may overlap a little.
@@ -141,7 +166,7 @@ func (r *reader) applyExampleAgreement(t doc.Type, fs []doc.Field, reading *temp
 		isConfirmed := r.examples.IsFamiliar && v.State == induction.Verified && v.IsConfirmed()
 		isPrintedTwice := len(own) == 1 && HaveSameData(own, v.Fields) && areInOtherRows(own[0], v.Fields[0])
 		switch {
-		case r.mayBeOtherColumn(v) && !isPrintedTwice, spec.Type == doc.Table && len(own) > 0 && r.isExampleGuess(own[0]):
+		case r.mayBeOtherColumn(v) && !isPrintedTwice, spec.Type == doc.Table && len(own) > 0 && r.isTableInDoubt(own[0], v):
 			agreed[spec.Name] = false
 		case agreed[spec.Name], spec.Type == doc.IBAN, !isConfirmed, !HaveSameData(own, v.Fields):
 		case !r.match.HasPlaces(spec.Name), r.isConfirmedOnScan(spec, v):
