@@ -44,6 +44,9 @@ type dispatcher struct {
 	unread        []int
 	running       int
 	ended         chan attempt
+	// isProbing means that a request was too large, and none has been answered since. Parts then go one at a time, so
+	// that a context window which no part fits costs few requests.
+	isProbing bool
 }
 
 // readParts requests parts. It returns the answered parts in the order of the document, and the pages of the others.
@@ -80,7 +83,7 @@ func (r *reader) readParts(ctx context.Context, parts []*part) (answered []*part
 
 // startWaiting starts as many waiting parts as may run.
 func (d *dispatcher) startWaiting(ctx context.Context) {
-	for ; len(d.waiting) > 0 && d.running < max(1, d.Concurrency) && !d.isStopped; d.running++ {
+	for ; len(d.waiting) > 0 && d.mayStart(); d.running++ {
 		p := d.waiting[0]
 		d.waiting = d.waiting[1:]
 		q := d.build(ctx, p)
@@ -95,6 +98,10 @@ func (d *dispatcher) startWaiting(ctx context.Context) {
 	}
 }
 
+func (d *dispatcher) mayStart() bool {
+	return !d.isStopped && (d.running == 0 || d.running < d.Concurrency && !d.isProbing)
+}
+
 // mayAdd reports whether there are parts, and the limit on further requests allows them.
 func (r *reader) mayAdd(parts []*part) bool { return len(parts) > 0 && len(parts) <= r.retries }
 
@@ -106,7 +113,7 @@ func (d *dispatcher) finish(a attempt) {
 	var retry []*part
 	switch {
 	case err == nil:
-		d.done = append(d.done, p)
+		d.done, d.isProbing = append(d.done, p), false
 		d.finished++
 		return
 	case errors.Is(err, ErrDeferred):
@@ -116,7 +123,7 @@ func (d *dispatcher) finish(a attempt) {
 		d.waiting = slices.Concat([]*part{p}, d.waiting)
 		return
 	case doc.CodeOf(err) == doc.TooLarge:
-		retry = d.retryTooLarge(p)
+		retry, d.isProbing = d.retryTooLarge(p), true
 		d.retries += len(retry) // minDividedBytes bounds these requests
 	case isTruncated:
 		retry = a.ifTruncated

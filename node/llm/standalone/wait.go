@@ -36,7 +36,7 @@ func (m *Model) sendPatiently(ctx context.Context, p doc.Provider, q doc.LLMRequ
 			mayPass = failures < maxFailures && doc.CodeOf(err) != doc.TooLarge
 		}
 		outage, isDown := m.client.BlockingOutage(p)
-		if !mayPass || isDown && time.Since(outage.Since) > maxOutage {
+		if !mayPass || caller.HasWithdrawn() || isDown && time.Since(outage.Since) > maxOutage {
 			return response, err
 		}
 		if m.progress.report("Waiting for the model: " + err.Error()); !background.Sleep(ctx, retryPause) {

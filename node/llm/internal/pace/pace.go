@@ -48,6 +48,16 @@ type Caller struct {
 	Withdrawn <-chan struct{}
 }
 
+// HasWithdrawn reports whether the caller no longer wants its requests sent.
+func (c Caller) HasWithdrawn() bool {
+	select {
+	case <-c.Withdrawn:
+		return true
+	default:
+		return false
+	}
+}
+
 type callerKey struct{}
 
 // WithCaller returns a context whose requests are sent on behalf of c.
