@@ -3,11 +3,13 @@ package documents
 import (
 	"flag"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -191,5 +193,30 @@ func TestRetirementWarningNamesTheSuccessor(t *testing.T) {
 		if strings.Contains(got, "--llm gpt-6-luna") != warns {
 			t.Errorf("at the start of %d: %q", year, got)
 		}
+	}
+}
+
+// The parts that wait for a permit are withdrawn when others fail. They must not be repeated.
+func TestExtractEndsWhenPartsOfALongDocumentFail(t *testing.T) {
+	testenv.Slow(t)
+	enterLeaseFolder(t)
+	t.Setenv(llmKeyVariable, "secret")
+	writeFile(t, "long.txt", strings.Repeat("The tenant shall keep the premises insured and report any damage promptly.\n", 5000))
+	model, _ := serveLease(t, llmtest.Model{ID: "m", Plain: true}, map[string]string{})
+	var refused atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		if strings.Contains(string(body), "premises insured") {
+			time.Sleep(time.Duration(refused.Add(1)) * 100 * time.Millisecond) // the other parts wait meanwhile
+			http.Error(w, `{"error":{"message":"refused"}}`, http.StatusBadRequest)
+			return
+		}
+		r.Body = io.NopCloser(strings.NewReader(string(body)))
+		model.ServeHTTP(w, r)
+	}))
+	defer server.Close()
+	code, _, stderr := runWithSchema("--llm lan --llm-model m --llm-endpoint " + server.URL + " long.txt")
+	if code != cli.ExitFailed || refused.Load() == 0 {
+		t.Errorf("exit code %d after %d refusals:\n%s", code, refused.Load(), stderr)
 	}
 }
