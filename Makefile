@@ -31,8 +31,8 @@ LDFLAGS := -s -w -X main.version=$(VERSION) -X main.commit=$(COMMIT) -X main.bui
 GOFLAGS_BUILD := -ldflags '$(LDFLAGS)'
 export CGO_ENABLED := 1
 # The build, the tests and the linters share compiled packages only if all of them use the same flags.
-# No binary keeps debug information, so Recto's own packages are compiled without it.
-SHARED_FLAGS   := -trimpath -gcflags=github.com/recto-edge/recto/...=-dwarf=false
+# No binary keeps debug information, so no package is compiled with it.
+SHARED_FLAGS   := -trimpath -gcflags=all=-dwarf=false
 export GOFLAGS := $(filter-out $(SHARED_FLAGS),$(shell $(GO) env GOFLAGS)) $(SHARED_FLAGS)
 # The compiler is faster with fewer garbage collections. Its output is the same.
 COMPILER_ENV := GOGC=400 GOMEMLIMIT=1GiB
