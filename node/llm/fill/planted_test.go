@@ -256,7 +256,8 @@ func (p planter) measure(t *testing.T, name string, d fill.Document, correct []b
 	}
 	model := &site{settings: doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy, MaxPages: doc.AllPages}}
 	got := model.asker(t, llmtest.Config{Respond: func(string) string { return string(marshal(t, response)) }}).Complete(t.Context(), d)
-	if len(model.sent) != 1 {
+	// The fake model cannot answer for a part of a document. Further requests for omitted rows are expected.
+	if len(model.sent) != 1 && !got.HasWarning(doc.WarnLLMRowsMissing) {
 		t.Logf("%s is left out: it takes %d requests; warnings %q", name, len(model.sent), got.Warnings)
 		return
 	}
