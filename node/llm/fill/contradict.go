@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/value"
@@ -11,7 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 
-// This file finds the values that would pass as derived or unchecked, although their own place states another value.
+// This file finds the values that would pass without a doubt, although their own place states another value.
 
 // minLabelledConfidence is the confidence that the rules have in a value beside its own label.
 const minLabelledConfidence = 0.9
@@ -19,6 +20,9 @@ const minLabelledConfidence = 0.9
 // compareWithLabel withdraws the support of answer a if the label of field s has another value. A passage that
 // the model cites from another place may override the label.
 func (m *merger) compareWithLabel(s doc.FieldSpec, a *answer, isCited bool) {
+	if m.isAtOtherLabel(s, *a) {
+		a.objection = accept.OtherLabel
+	}
 	if a.support != uncheckable && a.support != inPassage || s.Structured {
 		return
 	}
@@ -30,6 +34,34 @@ func (m *merger) compareWithLabel(s doc.FieldSpec, a *answer, isCited bool) {
 	case sharesWords(a.Field, own):
 		a.objection = accept.PassageDiffers
 	}
+}
+
+// isAtOtherLabel reports whether answer a is printed only at other labels, while the name of field s labels another
+// value of the same kind. Totals are exempt, because a document may call any of its sums "Total".
+func (m *merger) isAtOtherLabel(s doc.FieldSpec, a answer) bool {
+	isTotal := slices.ContainsFunc(strings.Split(s.Name, "_"), isWordForTotal)
+	if a.support < printedOther || s.Structured || hasOptions(s) || isTotal {
+		return false
+	}
+	at, found := m.pages.AfterLabel(s)
+	if !found || !m.pages.IsLegible(at) {
+		return false
+	}
+	own, isValue := value.Canonical(s.Type, at.Raw, m.finder.Hints())
+	isRival := value.HasDigit(own) && value.HasDigit(a.Value) && !isSameValue(s, own, a.Value) ||
+		areOtherNames(own, a.Value)
+	return isValue && isRival && m.pages.IsAtOtherLabels(s, a.Raw)
+}
+
+// areOtherNames reports whether a and b each consist of several capitalised words, and have no word in common.
+func areOtherNames(a, b string) bool {
+	isOtherName := func(text, other string) bool {
+		words := strings.Fields(text)
+		return len(words) > 1 && !slices.ContainsFunc(words, func(word string) bool {
+			return strings.IndexFunc(word, unicode.IsUpper) != 0 || strings.Contains(value.Squash(other), value.Squash(word))
+		})
+	}
+	return isOtherName(a, b) && isOtherName(b, a)
 }
 
 // findLabelled returns the legible text at the label of field s, and false if there is none.
@@ -45,7 +77,8 @@ func (m *merger) findLabelled(s doc.FieldSpec) (f doc.Field, found bool) {
 	return f, found && !m.isPoorlyRead(f)
 }
 
-// statesOther reports whether text, which stands in the place of field s, is another boolean, option or code than v.
+// statesOther reports whether text, which stands in the place of field s, is another boolean, option, name or code
+// than v.
 func (m *merger) statesOther(s doc.FieldSpec, v, text string) bool {
 	switch {
 	case s.Type == doc.YesNo:
@@ -53,6 +86,8 @@ func (m *merger) statesOther(s doc.FieldSpec, v, text string) bool {
 		return ok && printed != v
 	case hasOptions(s):
 		return !value.IsRespelling(v, text) && isOtherOption(s, v, text)
+	case isWords(s.Type) && areOtherNames(v, text):
+		return s.Description == "" && !pages.AsksForDerivedValue(s) // a description may ask for other words
 	case s.Type != doc.Text && s.Type != doc.Identifier || len(m.datesIn(text)) > 0 || clockTime.MatchString(text):
 		return false
 	}

@@ -23,6 +23,9 @@ func TestStatus_OfAValueThatItsLabelContradicts(t *testing.T) {
 		answers      []any // only the first is right
 	}{
 		{"renter", asText, []any{"Keller, Maria", "Maria Brandt"}},
+		{"tenant", asText, []any{"Maria Keller", "John Brandt", cited{page[2], "Eva Stone"}}},
+		{"start", asText + `,"format":"date"`, []any{"2026-03-04", "2026-02-25"}},
+		{"start", asText + `,"format":"date","description":"the day it was signed"`, []any{"2026-02-25"}},
 		{"status", asText + `,"enum":["active","terminated"]`, []any{"terminated", "active", cited{page[4], "active"}}},
 		{"pets_allowed", asBoolean, []any{false, true, cited{page[5], true}}},
 		{"deposit", asNumber, []any{1450, 0, 4471, cited{page[6], 145000}}},
@@ -128,4 +131,51 @@ func TestVerdict_OnSeveralTotalsAsRows(t *testing.T) {
 	rows := slices.Insert(berthRows(0, 1, 2, 3, 4, 5), 3, object{"vessel": "Subtotal", "fee": 1247.75})
 	d := withSchema(t, schemaWith(listProperty("rows", "", berthColumns)), page)
 	expectDoubts(t, "totals", judge(t, d, object{"rows": rows}), "/rows/3/vessel /rows/6/vessel", "as a total")
+}
+
+func TestVerdict_OnAnOmittedRowWithPlaceholders(t *testing.T) {
+	t.Parallel()
+	page, rows := append(slices.Clone(berths[:2]), berths[2]+" | Crew | Days"), berthRows(0, 1, 2, 3)
+	for i, row := range rows {
+		page, row["crew"], row["days"] = append(page, fmt.Sprint(berths[3+i], " | ", 21+i, " | ", 11+i)), 21+i, 11+i
+	}
+	columns := berthColumns + `,"crew":{"type":"number"},"days":{"type":"number"}`
+	for _, mark := range []string{"—", "n/a"} {
+		last := []string{berths[7] + " | " + mark + " | " + mark}
+		d := withSchema(t, schemaWith(listProperty("rows", "", columns)), slices.Concat(page, last))
+		expectDoubts(t, mark, judge(t, d, object{"rows": rows}), "/rows", "1 row on page 1")
+	}
+}
+
+func TestVerdict_OnANetResult(t *testing.T) {
+	t.Parallel()
+	schema := schemaWith(listProperty("rows", "", `"item":{"type":"string"},"amount":{"type":"number"}`))
+	rows := []object{{"item": "Salary", "amount": 3200}, {"item": "Bonus", "amount": 150}, {"item": "Pension", "amount": 96}}
+	for label, want := range map[string]string{"Net pay": "", "Nettolohn": "", "Net repairs": "/rows"} {
+		page := []string{
+			"Payslip", "", "Item | Amount", "Salary | 3200.00", "Bonus | 150.00", "Pension | 96.00", label + " | 3254.00",
+		}
+		expectDoubts(t, label, judge(t, withSchema(t, schema, page), object{"rows": rows}), want, "")
+	}
+}
+
+func TestVerdict_OnTheHeaderAsARow(t *testing.T) {
+	t.Parallel()
+	d := withSchema(t, schemaWith(listProperty("rows", "", berthColumns)), berths)
+	rows := slices.Insert(berthRows(0, 1, 2, 3, 4), 0, object{"vessel": "Vessel"})
+	expectDoubts(t, "header", judge(t, d, object{"rows": rows}), "/rows/0/vessel", "")
+}
+
+func TestVerdict_OnAColumnOfInventedNames(t *testing.T) {
+	t.Parallel()
+	page, rows := append(slices.Clone(berths[:2]), berths[2]+" | Owner"), berthRows(0, 1, 2)
+	for i, name := range []string{"Rotes Kreuz", "Vereinte Nationen", "Deutsche Marine"} {
+		page = append(page, berths[3+i]+" | "+name)
+		rows[i]["owner"] = []string{"Red Cross", "World Body", "German Navy"}[i]
+	}
+	for description, want := range map[string]string{"": "/rows/0/owner /rows/1/owner /rows/2/owner", "in English": ""} {
+		columns := berthColumns + fmt.Sprintf(`,"owner":{"type":"string","description":%q}`, description)
+		d := withSchema(t, schemaWith(listProperty("rows", "", columns)), page)
+		expectDoubts(t, description, judge(t, d, object{"rows": rows}), want, "")
+	}
 }

@@ -70,7 +70,7 @@ func (t *tableMatcher) checkCells() [][]Finding {
 				}
 			case t.isGroup[c] && len(t.found[i][c]) > 0:
 				*finding = t.checkGroup(i, c)
-			case isCopy[i] && len(t.found[i][c]) > 0:
+			case isCopy[i] && len(t.found[i][c]) > 0, t.isOwnHeading(i, c):
 				finding.Placement = Misplaced
 			case row[c] == nil:
 				*finding = t.checkUnplaced(i, c, isGrid && isVerbatim)
@@ -85,6 +85,12 @@ func (t *tableMatcher) checkCells() [][]Finding {
 		}
 	}
 	return out
+}
+
+// isOwnHeading reports whether cell c of row i is the heading of its column, which the model returned as a value.
+func (t *tableMatcher) isOwnHeading(i, c int) bool {
+	isHeader := t.printed[i] != nil && t.printed[i].tableRow().Kind == structure.RowHeader
+	return isHeader && value.Squash(t.cellText(i, c)) == value.Squash(t.specs[c].Name)
 }
 
 // findOmittedValue returns the value that the page prints for the empty cell c of row i, or nil. The property must

@@ -56,11 +56,19 @@ func (table Table) Omissions() Omissions {
 		slices.SortFunc(*list, func(a, b Location) int { return a.Row - b.Row })
 		*list = slices.Compact(*list)
 	}
+	out.Missing = slices.DeleteFunc(out.Missing, t.isNetResult)
 	if len(out.Missing) <= stray || !table.IsGrid {
 		out.Missing = nil
 	}
 	out.HasGaps = out.HasGaps || len(out.Unused) > 0 || t.hasTextInEmptyCell()
 	return out
+}
+
+// isNetResult reports whether the line at p follows the list and states what remains after deductions, as "Net pay"
+// does. Such a total is not the sum of its column.
+func (t *tableMatcher) isNetResult(p Location) bool {
+	line := t.text.Rows[p.Row]
+	return p.Row > t.last && scopeWords()[value.Squash(line.TextOf(line.Cells[0]))] == "results"
 }
 
 // isStray reports whether wrong cells may have pulled row i to another line than its own. Such a row has a cell out of
@@ -256,13 +264,21 @@ const minWideCells = 3
 
 // compare returns how many of the usual cells the lines of a row fill, and whether the row is like the model's rows.
 func (p profile) compare(lines []*tableLine) (filled int, isAlike bool) {
-	lacking := 0
+	lacking, marked := 0, 0
 	for _, u := range p {
 		if text := textInSlot(lines, u.slot); text != "" && (!u.hasDigits || value.HasDigit(text)) {
 			filled++
+		} else if hasPlaceholder(lines, u.column) {
+			marked++
 		} else if u.isRequired {
 			lacking++
 		}
 	}
-	return filled, filled > 1 && 2*filled > len(p) && (lacking == 0 || lacking == 1 && filled >= minWideCells)
+	return filled, filled > 1 && 2*(filled+marked) > len(p) && (lacking == 0 || lacking == 1 && filled >= minWideCells)
+}
+
+// hasPlaceholder reports whether the row of lines prints a mark for "no value" in a column, such as a dash or "n/a".
+func hasPlaceholder(lines []*tableLine, column int) bool {
+	cells := lines[0].tableRow().Cells
+	return column >= 0 && column < len(cells) && cells[column].Text != "" && !hasContent(cells[column].Text)
 }

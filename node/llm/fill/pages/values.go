@@ -68,6 +68,19 @@ func (f *Finder) AfterLabel(s doc.FieldSpec) (Location, bool) {
 	return places[0], true
 }
 
+// IsAtOtherLabels reports whether text is printed only after labels with a colon that share no word with the name,
+// labels or description of field s.
+func (f *Finder) IsAtOtherLabels(s doc.FieldSpec, text string) bool {
+	own := wordSet(strings.Join(append([]string{s.Name, s.Title, s.Description}, s.Labels...), " "))
+	places := f.findText(s.Type, text)
+	return len(places) > 0 && len(places) == count(places, func(p Location) bool {
+		line := f.text.Rows[p.Row]
+		k := slices.IndexFunc(line.Tokens, func(t layout.Token) bool { return t.Box[2] > p.Box[0] })
+		return k > 0 && strings.HasSuffix(line.Tokens[k-1].Text, ":") &&
+			!slices.ContainsFunc(line.Tokens[line.CellOf(k-1).From:k], func(t layout.Token) bool { return own[t.Squash] })
+	})
+}
+
 // CountPlaces returns how often the document prints a text of type t. A line that repeats on each page counts once.
 func (f *Finder) CountPlaces(t doc.FieldType, text string) int {
 	type place struct {
