@@ -48,8 +48,10 @@ func (m *merger) isAtOtherLabel(s doc.FieldSpec, a answer) bool {
 		return false
 	}
 	own, isValue := value.Canonical(s.Type, at.Raw, m.finder.Hints())
-	isRival := value.HasDigit(own) && value.HasDigit(a.Value) && !isSameValue(s, own, a.Value) ||
-		areOtherNames(own, a.Value)
+	isRival := !isSameValue(s, own, a.Value)
+	if !pages.HasMultipleFormats(s.Type) { // two free texts may describe the same thing
+		isRival = s.Description == "" && areOtherNames(own, a.Value)
+	}
 	return isValue && isRival && m.pages.IsAtOtherLabels(s, a.Raw)
 }
 

@@ -26,6 +26,7 @@ func TestStatus_OfAValueThatItsLabelContradicts(t *testing.T) {
 		{"tenant", asText, []any{"Maria Keller", "John Brandt", cited{page[2], "Eva Stone"}}},
 		{"start", asText + `,"format":"date"`, []any{"2026-03-04", "2026-02-25"}},
 		{"start", asText + `,"format":"date","description":"the day it was signed"`, []any{"2026-02-25"}},
+		{"tenant", asText + `,"description":"the head lessee, who sublets"`, []any{"John Brandt"}},
 		{"status", asText + `,"enum":["active","terminated"]`, []any{"terminated", "active", cited{page[4], "active"}}},
 		{"pets_allowed", asBoolean, []any{false, true, cited{page[5], true}}},
 		{"deposit", asNumber, []any{1450, 0, 4471, cited{page[6], 145000}}},
