@@ -1,7 +1,9 @@
 package extract_test
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/internal/extract/papertest"
@@ -32,6 +34,9 @@ func TestDeliveredQuantities(t *testing.T) {
 		table := papertest.Field(r.Fields, "line_items")
 		if got := columnValues(r, "line_items", "quantity"); r.Type != "delivery_note" || !slices.Equal(got, c.want) || table.Accepted != c.isAccepted {
 			t.Errorf("%s: type %s, quantities %q, want %q; table %+v", name, r.Type, got, c.want, table.Checks)
+		}
+		if isReported := strings.Contains(fmt.Sprint(r.Warnings), "CF-902"); name == "a row far below" && !isReported {
+			t.Errorf("%s: no warning quotes the row: %v", name, r.Warnings)
 		}
 		if !c.isAccepted && r.Route != "review" {
 			t.Errorf("%s: the note finishes with unverified quantities", name)

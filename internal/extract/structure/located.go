@@ -51,26 +51,6 @@ type LocatedTable struct {
 	isReversed bool // the columns of Block run from right to left
 }
 
-// ColumnOf returns the column, from the left, of the cells whose text box overlaps, or -1 unless there is exactly one.
-func (t LocatedTable) ColumnOf(box doc.Box) int {
-	column := -1
-	for _, row := range t.Rows {
-		for k, cell := range row {
-			if !cell.Box.Overlaps(box) {
-				continue
-			}
-			if t.isReversed {
-				k = len(row) - 1 - k
-			}
-			if column >= 0 && column != k {
-				return -1
-			}
-			column = k
-		}
-	}
-	return column
-}
-
 // PrintedRow is a printed line of a table.
 type PrintedRow struct {
 	Row   *layout.Row

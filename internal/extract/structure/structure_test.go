@@ -139,7 +139,17 @@ func TestEachWordIsInOneBlock(t *testing.T) {
 			}
 		}
 		structure.Align(layout.Arrange(doc.Reading{Pages: []doc.Page{page}}))
-		structure.FindTables(layout.Arrange(doc.Reading{Pages: []doc.Page{page, page}}))
+		twice := layout.Arrange(doc.Reading{Pages: []doc.Page{page, page}})
+		structure.FindTables(twice)
+		for columns := 1; columns <= 2; columns++ {
+			structure.FindHintedTables(twice, structure.HeadingHint{
+				Match: func(text string) structure.Expected {
+					return structure.Expected{Name: text, IsExact: len(text)%2 == 0, HoldsText: len(text)%3 == 0}
+				},
+				MinColumns: columns,
+				IsField:    func(string) bool { return false },
+			})
+		}
 		counts := map[doc.Word]int{}
 		for _, w := range page.Words {
 			counts[w]++

@@ -170,16 +170,27 @@ func FindTables(text *layout.Text) *TableSet {
 	if len(text.Rows) == 0 {
 		return &TableSet{}
 	}
-	pages := make([]*arrangedPage, len(text.Pages))
-	for i := range pages {
-		pages[i] = arrangeCached(text, i)
-	}
+	pages := arrangePages(text)
 	// A file and the first document that is split from it begin with the same row.
 	known := layout.Cached(text.Rows[0], tableSetsKey{}, func() *[]*TableSet { return new([]*TableSet) })
 	if i := slices.IndexFunc(*known, func(s *TableSet) bool { return slices.Equal(s.pages, pages) }); i >= 0 {
 		return (*known)[i]
 	}
-	s := &TableSet{Tables: assembleTables(pages), pages: pages, cells: map[strip][]placedCell{}}
+	s := newTableSet(assembleTables(pages), pages)
+	*known = append(*known, s)
+	return s
+}
+
+func arrangePages(text *layout.Text) []*arrangedPage {
+	pages := make([]*arrangedPage, len(text.Pages))
+	for i := range pages {
+		pages[i] = arrangeCached(text, i)
+	}
+	return pages
+}
+
+func newTableSet(tables []*Table, pages []*arrangedPage) *TableSet {
+	s := &TableSet{Tables: tables, pages: pages, cells: map[strip][]placedCell{}}
 	for _, t := range s.Tables {
 		for i, r := range t.Rows {
 			for k := range r.Cells {
@@ -187,7 +198,6 @@ func FindTables(text *layout.Text) *TableSet {
 			}
 		}
 	}
-	*known = append(*known, s)
 	return s
 }
 

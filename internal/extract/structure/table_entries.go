@@ -39,7 +39,7 @@ func areFilledAlike(above, below []Row) bool {
 // isFirstEntry reports whether r is data below a header that names all its columns. Unlike a row of units, an entry
 // has a name in a column of words.
 func isFirstEntry(header, r Row, below []Row) bool {
-	if mayBeWrapped := r.lines != nil && !header.isBold(); mayBeWrapped || r.isBold() {
+	if r.isBold() || r.lines != nil && !header.isBold() && isWrappedHeader(header, r, below) {
 		return false
 	}
 	p, hasName := newProfile(firstRows(below), len(r.Cells)), false
@@ -51,6 +51,14 @@ func isFirstEntry(header, r Row, below []Row) bool {
 		hasName = hasName || isName && p.columns[k].texts > 0 && !p.columns[k].isNumeric()
 	}
 	return hasName
+}
+
+// isWrappedHeader reports whether the printed row r continues a header in the same type: r is nearer to the header
+// than to the rows below, begins in mid-phrase, or lacks the number or code with which those rows begin.
+func isWrappedHeader(header, r Row, below []Row) bool {
+	isNearer := 10*(r.top()-header.bottom()) < 9*(below[0].top()-r.bottom())
+	return isNearer || startsLowerCase(r.firstCell().Text) && !startsLowerCase(below[0].firstCell().Text) ||
+		newProfile(firstRows(below), len(r.Cells)).lacksKey(r)
 }
 
 // mayContinue reports whether p, which begins a table, could also be further rows of d.

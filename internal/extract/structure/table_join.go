@@ -37,7 +37,7 @@ type assembler struct {
 	running runningText
 }
 
-func assembleTables(pages []*arrangedPage) (tables []*Table) {
+func assembleTables(pages []*arrangedPage) []*Table {
 	a := assembler{running: findRunningText(pages)}
 	joined := -1 // the last page whose first block was added with an earlier page
 	for n, page := range pages {
@@ -61,6 +61,10 @@ func assembleTables(pages []*arrangedPage) (tables []*Table) {
 		}
 		a.addLines(lines, page.sheet, n)
 	}
+	return a.finish()
+}
+
+func (a *assembler) finish() (tables []*Table) {
 	for _, d := range a.drafts {
 		if d.HasHeadings() || slices.ContainsFunc(d.Rows, Row.isDivided) {
 			tables = append(tables, d.finish())

@@ -12,8 +12,6 @@ import (
 func (a *assembler) addLines(all []line, s *sheet, page int) {
 	for _, lines := range split(all, func(a, b line) bool { return b.base() < a.base() }) {
 		for i, tried := 0, 0; i < len(lines); i++ {
-			r := Row{Page: page, lines: lines[i : i+1 : i+1]}
-			r.Cells = []TableCell{newTableCell(s.newCell(r.lines, cellFormat{}), page)}
 			if a.adoptLine(lines[i], s, page) {
 				continue
 			}
@@ -25,9 +23,15 @@ func (a *assembler) addLines(all []line, s *sheet, page int) {
 					continue
 				}
 			}
-			a.addPending(r)
+			a.addPending(s.newTextRow(lines[i], page))
 		}
 	}
+}
+
+// newTextRow returns l as a row of one cell.
+func (s *sheet) newTextRow(l line, page int) Row {
+	lines := []line{l}
+	return Row{Page: page, lines: lines, Cells: []TableCell{newTableCell(s.newCell(lines, cellFormat{}), page)}}
 }
 
 // addFrame adds an inferred table. The lines of a form above and below an unruled table may be in its grid, and

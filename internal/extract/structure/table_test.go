@@ -31,8 +31,12 @@ func printPages(text string) doc.Reading {
 
 // describeTables returns the headings of each table in brackets, its data rows after their groups, and its totals.
 func describeTables(r doc.Reading) string {
+	return describeSet(structure.FindTables(layout.Arrange(r)))
+}
+
+func describeSet(set *structure.TableSet) string {
 	var lines []string
-	for _, t := range structure.FindTables(layout.Arrange(r)).Tables {
+	for _, t := range set.Tables {
 		var headings []string
 		for _, c := range t.Columns {
 			headings = append(headings, c.Heading())
@@ -69,6 +73,12 @@ func TestFindTablesOnPrintedPages(t *testing.T) {
 		"only text": {
 			"Name|Role;Ann|Chair;Bert|Clerk\fCleo|Guest;Dan|Host",
 			"[Name|Role];Ann|Chair;Bert|Clerk;Cleo|Guest;Dan|Host",
+		},
+		"first row without figures": {
+			head + "Hinge|On request|Sold out;" + two, named + "Hinge|On request|Sold out;" + two,
+		},
+		"wrapped plain header": {
+			"Item|Order|Net;name|quantity|amount;" + two, "[Item name|Order quantity|Net amount];" + two,
 		},
 		"no headings": {two, "[||];" + two},
 		"repeated header": {

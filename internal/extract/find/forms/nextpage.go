@@ -7,14 +7,12 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/find/grid"
-	"github.com/recto-edge/recto/node/doc"
 )
 
-// This file follows a text or a table across a page break.
+// This file follows a text across a page break.
 
 const (
-	maxFooterRows = 3 // below the end of a text or table that continues
+	maxFooterRows = 3 // below the end of a text that continues
 	maxHeaderRows = 6 // above its continuation
 	minProseWords = 5 // in a line of running text
 )
@@ -66,31 +64,6 @@ func (r Reader) textOnNextPage(last line) (line, bool) {
 	isWrapped := r.isAtFoot(last.row) && r.reachesRightEdge(last.box(), last.row.Page) && next.at.To-next.at.From >= minProseWords &&
 		maxTokenHeight(next) < filledInRatio*maxTokenHeight(last) && !boxNumber.MatchString(next.row.Tokens[0].Text)
 	return next, unicode.IsLower(initial) || isWrapped
-}
-
-// entryOnNextPage returns the row on the next page with which the table t continues without a header, or nil. entry is
-// the first line of the table's last entry so far, and end is the index of the first row after the table.
-func (r Reader) entryOnNextPage(spec doc.FieldSpec, t table, finder *grid.Finder, entry *layout.Row, end int) *layout.Row {
-	if entry == nil {
-		return nil
-	}
-	last := r.Page.Layout.Rows[end-1]
-	if last.Page != entry.Page || slices.ContainsFunc(r.Page.Layout.Below(last, maxFooterRows), startsWithTotalWord) {
-		return nil
-	}
-	hasFigures := slices.ContainsFunc(t.columns, func(c column) bool { return c.isFigureColumn(spec) })
-	for _, row := range r.topOfNextPage(last) {
-		switch isHeader := r.isRunningHeader(row, r.Page.Layout.Rows[t.Last]); {
-		case countMapped(newTable(finder.HeaderOf(row)).columns) >= min(2, len(spec.Columns)):
-			return nil // a repeated header begins a table of its own
-		case isHeader:
-		case t.isAlike(spec, entry, row), !hasFigures && r.isAtFoot(last) && hasAlignedCells(entry, row):
-			return row
-		case len(row.Cells) >= len(entry.Cells):
-			return nil // another table
-		}
-	}
-	return nil
 }
 
 // hasAlignedCells reports whether the rows a and b have several cells, each in the column of its counterpart.

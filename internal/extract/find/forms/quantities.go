@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/grid"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
+	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -41,20 +42,6 @@ func hasExcludingPhrase(spec doc.FieldSpec, text string) bool {
 	})
 }
 
-// isExcludingTitle reports whether row is a short title with a negative label, so that the rows below it do not belong
-// to the table that spec defines. A title begins at the left edge of the table t, unlike a remark about an entry.
-func (r Reader) isExcludingTitle(spec doc.FieldSpec, t table, row *layout.Row) bool {
-	const maxTitleWords = 10
-	return len(row.Cells) == 1 && len(row.Tokens) <= maxTitleWords && !value.HasDigit(row.Text) && hasExcludingPhrase(spec, row.Text) &&
-		len(t.columns) > 0 && row.Box[0] < t.columns[0].Box[2]
-}
-
-// isExcluded reports whether the header t, which begins at the row i, has an excluding title above it.
-func (r Reader) isExcluded(spec doc.FieldSpec, t table, i int) bool {
-	rows := r.Page.Layout.Rows
-	return i > 0 && rows[i-1].Page == rows[i].Page && r.isExcludingTitle(spec, t, rows[i-1])
-}
-
 // mapOnlyQuantity maps QuantityColumn to a column such as "Qty ordered" despite its negative label, if no other heading
 // names a quantity. The page never confirms such a column.
 func mapOnlyQuantity(spec doc.FieldSpec, columns []column) {
@@ -82,69 +69,81 @@ func (r Reader) CheckQuantities(spec doc.FieldSpec, f doc.Field) (isConfirmed, h
 	if k < 0 {
 		return false, false
 	}
-	read := 0
-	_, headers := r.readTables(spec)
-	isConfirmed = len(headers) > 0 && f.Confidence >= validate.CellSure
-	for i, t := range headers {
+	reader := r.readByHeadings(spec, nil)
+	isConfirmed = len(reader.tables) > 0 && f.Confidence >= validate.CellSure && reader.lost.count == 0
+	for _, t := range reader.tables {
 		c := slices.IndexFunc(t.columns, func(c column) bool { return c.spec == k })
 		if c < 0 {
 			return false, hasRival
 		}
-		end := len(r.Page.Layout.Rows)
-		if i+1 < len(headers) {
-			end = headers[i+1].Last
-		}
-		lines := r.linesWithFigure(spec, t, c, r.Page.Layout.Rows[t.Last+1:end])
-		isClear, isRivalled := t.compareColumns(spec, c, lines)
-		read, isConfirmed, hasRival = read+len(lines), isConfirmed && isClear, hasRival || isRivalled
+		isClear, isRivalled := t.compareColumns(spec, c)
+		isConfirmed, hasRival = isConfirmed && isClear, hasRival || isRivalled
 	}
-	isComplete := read == len(f.Rows) && !slices.ContainsFunc(f.Rows, func(row []doc.Field) bool {
+	isComplete := len(reader.rows) == len(f.Rows) && !slices.ContainsFunc(f.Rows, func(row []doc.Field) bool {
 		cell := validate.Cell(row, QuantityColumn)
 		return cell == nil || cell.Value == "" || len(row) < 2
 	})
-	return isConfirmed && isComplete && !r.hasRemark(spec, headers), hasRival
+	return isConfirmed && isComplete && !reader.hasUnreadQuantity(k), hasRival
 }
 
-// linesWithFigure returns the rows that have a figure in the column c of t, apart from totals and up to an excluding title.
-func (r Reader) linesWithFigure(spec doc.FieldSpec, t table, c int, rows []*layout.Row) (out []grid.Line) {
-	for _, row := range rows {
-		if r.isExcludingTitle(spec, t, row) {
-			break
-		}
-		line := t.Split(row)
-		isTotal := slices.ContainsFunc(row.Cells, func(cell layout.Span) bool { return qualifiedTotal.MatchString(row.TextOf(cell)) })
-		if pieces := line.Cells[c]; len(pieces) > 0 && !isTotal && grid.IsFigure(row.Tokens[pieces[0].At.From].Text) &&
-			(row.CellOf(pieces[0].At.From).From == pieces[0].At.From || t.IsSpacedEntry(row)) {
-			out = append(out, line)
-		}
-	}
-	return out
-}
-
-// compareColumns compares the figures in the column c of lines with those in the columns that the type does not define.
+// compareColumns compares the figures in the column c of t with those in the columns that the type does not define.
 // isClear is true if the heading of c is a label, and every other column of figures has a negative label.
-func (t table) compareColumns(spec doc.FieldSpec, c int, lines []grid.Line) (isClear, hasRival bool) {
-	isClear = slices.ContainsFunc(spec.Columns[t.columns[c].spec].Labels, func(label string) bool {
-		return !strings.HasPrefix(label, "!") && value.Squash(label) == value.Squash(t.columns[c].Heading())
-	})
+func (t mappedTable) compareColumns(spec doc.FieldSpec, c int) (isClear, hasRival bool) {
+	labels := spec.Columns[t.columns[c].spec].Labels
+	isLabel := func(heading string) bool {
+		return slices.ContainsFunc(labels, func(label string) bool {
+			return !strings.HasPrefix(label, "!") && value.Squash(label) == value.Squash(heading)
+		})
+	}
+	figures := func(cell structure.TableCell) int { return count(strings.Fields(cell.Value()), grid.IsFigure) }
+	rows := slices.DeleteFunc(slices.Clone(t.body), func(row structure.Row) bool { return row.Kind != structure.RowData })
+	isClear = isLabel(t.columns[c].Heading()) &&
+		!slices.ContainsFunc(rows, func(row structure.Row) bool { return figures(row.Cells[c]) != 1 })
 	for k, other := range t.columns {
-		if other.spec >= 0 || other.Excluded {
+		if other.spec >= 0 || other.isExcluded {
 			continue
 		}
-		same := count(lines, func(l grid.Line) bool { return len(l.Cells[k]) > 0 && l.Cells[k][0].Text == l.Cells[c][0].Text })
-		hasFigures := slices.ContainsFunc(lines, func(l grid.Line) bool { return len(l.Cells[k]) > 0 && grid.IsFigure(l.Cells[k][0].Text) })
-		isClear = isClear && (!hasFigures || same == len(lines))
-		hasRival = hasRival || same < len(lines) && 2*same >= len(lines) && other.Names[QuantityColumn] == 0
+		same := count(rows, func(row structure.Row) bool { return row.Cells[k].Value() == row.Cells[c].Value() })
+		hasFigures := slices.ContainsFunc(rows, func(row structure.Row) bool { return grid.IsFigure(row.Cells[k].Value()) })
+		isClear = isClear && (!hasFigures || same == len(rows))
+		hasRival = hasRival || same < len(rows) && 2*same >= len(rows) && !isLabel(other.Heading())
 	}
-	return isClear && !slices.ContainsFunc(lines, func(l grid.Line) bool { return len(l.Cells[c]) > 1 }), hasRival
+	return isClear, hasRival
 }
 
-// hasRemark reports whether a negative label of the table occurs below its first header, other than in a header or as
-// the title of another table.
-func (r Reader) hasRemark(spec doc.FieldSpec, headers []table) bool {
-	finder, rows := grid.NewFinder(r.Page.Layout, r.Page.Hints, spec.Columns), r.Page.Layout.Rows
-	return slices.ContainsFunc(rows[headers[0].Last+1:], func(row *layout.Row) bool {
-		isTitle := row.Index+1 < len(rows) && r.isExcludingTitle(spec, headers[0], row) && finder.NamesSeveralColumns(rows[row.Index+1])
-		return hasExcludingPhrase(spec, row.Text) && !isTitle && !finder.NamesSeveralColumns(row)
-	})
+// hasUnreadQuantity reports whether, below the first header, a remark has a negative label of the table, or an unread
+// figure stands in the defined column k. Totals and a separate table of goods to follow do not count.
+func (r *tableReader) hasUnreadQuantity(k int) bool {
+	text, boxes := r.Page.Layout, map[int][]doc.Box{}
+	var extent doc.Box // of the column
+	for _, t := range r.tables {
+		c := slices.IndexFunc(t.columns, func(c column) bool { return c.spec == k })
+		for _, row := range t.source.Rows {
+			if row.Kind == structure.RowData || row.Kind == structure.RowHeader {
+				extent, boxes[row.Page] = extent.Union(row.Cells[c].Box), append(boxes[row.Page], row.Cells[c].Box)
+			}
+		}
+	}
+	finder, first := grid.NewFinder(text, r.Page.Hints, r.spec.Columns), r.tables[0].source.Rows[0]
+	isToFollow := false
+	for _, row := range text.Rows {
+		isTotal := func(cell layout.Span) bool { return qualifiedTotal.MatchString(row.TextOf(cell)) }
+		isUnread := func(cell layout.Span) bool {
+			t := row.Tokens[cell.From]
+			return grid.IsFigure(t.Text) && layout.InColumn(t.Box, extent) &&
+				!slices.ContainsFunc(boxes[row.Page], t.Box.Overlaps)
+		}
+		switch {
+		case row.Page < first.Page || row.Page == first.Page && row.Box[1] < first.Box[3]:
+		case hasExcludingPhrase(r.spec, row.Text) && !finder.NamesSeveralColumns(row):
+			isToFollow = len(row.Cells) == 1 && !value.HasDigit(row.Text) &&
+				slices.ContainsFunc(text.Below(row, 1), finder.NamesSeveralColumns)
+			if !isToFollow {
+				return true
+			}
+		case !isToFollow && slices.ContainsFunc(row.Cells, isUnread) && !slices.ContainsFunc(row.Cells, isTotal):
+			return true
+		}
+	}
+	return false
 }

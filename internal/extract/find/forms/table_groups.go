@@ -28,7 +28,7 @@ func (g groupColumns) fills(spec int) bool {
 }
 
 // mapLabelledGroups maps group headings such as "Warehouse: Leeds" to the columns of spec that t does not print.
-func mapLabelledGroups(spec doc.FieldSpec, t mappedTable) groupColumns {
+func (r Reader) mapLabelledGroups(spec doc.FieldSpec, t mappedTable) groupColumns {
 	out := groupColumns{}
 	for heading := range t.groupLevels() {
 		words, best := strings.Fields(heading), minLabelScore
@@ -36,7 +36,7 @@ func mapLabelledGroups(spec doc.FieldSpec, t mappedTable) groupColumns {
 			label, hasColon := strings.CutSuffix(strings.Join(words[:n], " "), ":")
 			for k := range spec.Columns {
 				score := scoreHeading(spec, k, []string{label})
-				if !hasColumn(t.columns, k) && score >= best && (hasColon || score >= minNamedScore) {
+				if !hasColumn(t.columns, k) && score >= best && (hasColon && !r.hasCompleteLabels() || score >= minNamedScore) {
 					out[heading], best = groupColumn{k, strings.Join(words[n:], " "), score < minNamedScore}, score
 				}
 			}

@@ -65,12 +65,17 @@ func countNamed(columns []column) int {
 // mapHeadings maps the printed columns, whose rows are body, to those of spec.
 func (r Reader) mapHeadings(spec doc.FieldSpec, printed []structure.Column, body []structure.Row) mappedTable {
 	m := mappedTable{body: body, columns: make([]column, len(printed))}
-	scores := make([][]float64, len(printed))
+	scores, needsLabels := make([][]float64, len(printed)), r.hasCompleteLabels()
 	for c := range printed {
-		m.columns[c] = newColumn(grid.Column{Lines: printed[c].Headings}, -1)
-		m.columns[c].Excluded = isExcludedHeading(spec, printed[c].Heading())
+		m.columns[c] = newColumn(printed[c])
+		m.columns[c].isExcluded = isExcludedHeading(spec, printed[c].Heading())
 		scores[c] = make([]float64, len(spec.Columns))
-		for k := 0; k < len(spec.Columns) && !m.columns[c].Excluded; k++ {
+		for k := 0; k < len(spec.Columns) && !m.columns[c].isExcluded; k++ {
+			isInHeading := func(label string) bool { return scoreLabelAsHeading(label, printed[c].Headings) > 0 }
+			isDescription := isTextType(spec.Columns[k].Type) && !isUnitOfQuantity(spec, k)
+			if needsLabels && !isDescription && !slices.ContainsFunc(spec.Columns[k].Labels, isInHeading) {
+				continue // a similar word would turn prices into quantities
+			}
 			score := scoreHeading(spec, k, printed[c].Headings)
 			if score >= minNamedScore || score > minLabelScore && r.holdsType(body, c, spec.Columns[k], false) {
 				scores[c][k] = score

@@ -5,7 +5,6 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/internal/extract/structure"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -33,21 +32,8 @@ func (o *Omissions) Warnings(code doc.WarningCode, table string) []doc.Warning {
 	return []doc.Warning{doc.NewWarning(code, table, o.count, o.page, o.first)}
 }
 
-func (o *Omissions) merge(other Omissions) {
-	if o.count == 0 {
-		o.page, o.first = other.page, other.first
-	}
-	o.count += other.count
-}
-
 // leftOut holds all omissions of a table.
 type leftOut struct{ lost, unreadable, skipped Omissions }
-
-func (l *leftOut) merge(other *leftOut) {
-	l.lost.merge(other.lost)
-	l.unreadable.merge(other.unreadable)
-	l.skipped.merge(other.skipped)
-}
 
 func (l *leftOut) warnings(table string) []doc.Warning {
 	return slices.Concat(
@@ -56,29 +42,9 @@ func (l *leftOut) warnings(table string) []doc.Warning {
 		l.skipped.Warnings(doc.WarnRowsSkipped, table))
 }
 
-// reportUnparsed records the text of an entry of t, given by column in parts, for which cells has no value.
-func (r Reader) reportUnparsed(spec doc.FieldSpec, t table, parts [][]line, cells []doc.Field) {
-	for c, lines := range parts {
-		if len(lines) == 0 || t.columns[c].spec < 0 || statesNoValue(joinLines(lines)) {
-			continue
-		}
-		number := r.Page.PageNumber(lines[0].row.Page)
-		switch cell := validate.Cell(cells, spec.Columns[t.columns[c].spec].Name); {
-		case cell != nil && cell.Value != "":
-		case countFilledCells(parts) == 1:
-			t.left.skipped.Add(number, joinLines(lines))
-		case len(cells) == 0:
-			t.left.lost.Add(number, lines[0].row.Text)
-			return
-		default:
-			t.left.unreadable.Add(number, joinLines(lines))
-		}
-	}
-}
-
 // reportStrayRows records the printed rows that look like the last entry that was read above them, but are neither
 // read nor part of another table with headings. Such rows show that an inferred table ended too early.
-func (r *tableReader) reportStrayRows(all *structure.TableSet) {
+func (r *tableReader) reportStrayRows(from, all *structure.TableSet) {
 	boxes := r.cellBoxes()
 	var entry *layout.Row
 	var own *structure.Table
@@ -88,14 +54,42 @@ func (r *tableReader) reportStrayRows(all *structure.TableSet) {
 		}
 		number := r.Page.PageNumber(row.Page)
 		at, inTable := all.At(row.Page, row.Tokens[0].Box)
+		source, _ := from.At(row.Page, row.Tokens[0].Box)
 		switch {
 		case slices.ContainsFunc(boxes[number], row.Box.Overlaps):
 			entry, own = row, at.Table
-		case entry == nil || !resemblesEntry(row, entry) || r.accounted[at.Table]:
+		case entry == nil || !resemblesEntry(row, entry) || r.accounted[source.Table]:
 		case inTable && (at.Table.Rows[at.Row].Kind != structure.RowData || at.Table != own && at.Table.HasHeadings()):
 		default:
 			r.lost.Add(number, row.Text)
 		}
+	}
+}
+
+// reportRowsOf records the rows of other, a rejected reading of the same table, that are in no table of r.
+func (r *tableReader) reportRowsOf(other *tableReader) {
+	boxes := map[int][]doc.Box{}
+	for _, t := range r.tables {
+		for _, row := range t.source.Rows {
+			boxes[row.Page] = append(boxes[row.Page], row.Box)
+		}
+	}
+	var lost Omissions
+	for _, t := range other.tables {
+		for _, row := range t.body {
+			filled := count(row.Cells, func(c structure.TableCell) bool { return c.Text != "" })
+			switch {
+			case countNamed(t.columns) < 2, row.Kind == structure.RowHeader:
+			case slices.ContainsFunc(boxes[row.Page], row.Box.Overlaps):
+			case row.Kind == structure.RowData && 4*filled > 3*len(row.Cells):
+				lost.Add(r.Page.PageNumber(row.Page), row.Text())
+			default:
+				r.skipped.Add(r.Page.PageNumber(row.Page), row.Text())
+			}
+		}
+	}
+	if lost.count > r.lost.count { // reportStrayRows may have counted the same rows
+		r.lost = lost
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/locale"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/page"
@@ -20,6 +19,8 @@ type tableReader struct {
 	spec doc.FieldSpec
 	rows [][]doc.Field
 	leftOut
+	tables    []mappedTable             // that were read
+	mapped    int                       // the most defined columns that the headings of one table name
 	accounted map[*structure.Table]bool // the tables of which each row is read or reported
 }
 
@@ -28,17 +29,8 @@ type tableReader struct {
 // guessed holds, by column name, the normalised labels of spec that only resemble the column's title.
 func (r Reader) Table(spec doc.FieldSpec, guessed map[string][]string) (doc.Field, []doc.Warning) {
 	all := structure.FindTables(r.Page.Layout)
-	reader, confidence := tableReader{Reader: r, spec: withoutLabels(spec, guessed)}, validate.CellSure
-	reader.accounted = map[*structure.Table]bool{}
-	mapped, isStated := 0, false
-	for _, t := range r.chooseTables(reader.spec, all.Tables) {
-		mapped, isStated = max(mapped, reader.readTable(t)), isStated || t.source.Stated
-	}
-	if !isStated {
-		reader.reportStrayRows(all)
-		reader.retryByLabels(spec, guessed, min(mapped, reader.countFilledColumns()), all)
-	}
-	if len(reader.rows) == 0 && mapped == 0 {
+	reader, confidence := r.readByHeadings(spec, guessed), validate.CellSure
+	if len(reader.rows) == 0 && reader.mapped == 0 {
 		reader.readWithoutHeadings(all.Tables)
 		confidence = validate.CellDerived
 	}
@@ -48,10 +40,10 @@ func (r Reader) Table(spec doc.FieldSpec, guessed map[string][]string) (doc.Fiel
 }
 
 // countFilledColumns returns the number of defined columns that have a cell in some row.
-func (r *tableReader) countFilledColumns() int {
-	return count(r.spec.Columns, func(c doc.FieldSpec) bool {
-		return slices.ContainsFunc(r.rows, func(row []doc.Field) bool { return validate.HasField(row, c.Name) })
-	})
+func (r *tableReader) countFilledColumns() int { return count(r.spec.Columns, r.fills) }
+
+func (r *tableReader) fills(column doc.FieldSpec) bool {
+	return slices.ContainsFunc(r.rows, func(row []doc.Field) bool { return validate.HasField(row, column.Name) })
 }
 
 // withoutLabels returns spec without the given normalised labels of each column.
@@ -65,35 +57,87 @@ func withoutLabels(spec doc.FieldSpec, labels map[string][]string) doc.FieldSpec
 	return spec
 }
 
-// retryByLabels reads the table as Goods does, and takes that result if it has more named columns than mapped, or
-// rows that r has lost. White space alone does not show every table: a short one of two columns looks like a form.
-func (r *tableReader) retryByLabels(spec doc.FieldSpec, guessed map[string][]string, mapped int,
-	all *structure.TableSet,
-) {
-	if mapped == len(spec.Columns) && r.lost.count == 0 {
-		return
+// readByHeadings reads the tables whose headings match spec. If columns or rows are missing, it passes the labels to
+// package structure as a hint, and returns the fuller result.
+func (r Reader) readByHeadings(spec doc.FieldSpec, guessed map[string][]string) *tableReader {
+	all := structure.FindTables(r.Page.Layout)
+	plain := r.readTables(withoutLabels(spec, guessed), all, all)
+	mapped := min(plain.mapped, plain.countFilledColumns())
+	if plain.isStated() || mapped == len(spec.Columns) && plain.lost.count == 0 {
+		return plain
 	}
-	rows, headers := r.readTables(spec)
-	named := map[string]bool{}
-	for _, row := range rows {
+	hinted := r.readTables(spec, structure.FindHintedTables(r.Page.Layout, r.newHint(spec)), all)
+	for _, row := range hinted.rows {
 		for i, cell := range row {
 			if len(guessed[cell.Name]) > 0 {
 				recordGuess(spec.Columns[validate.Column(spec, cell.Name)], &row[i])
-			} else if !accept.IsGuessed(cell) {
-				named[cell.Name] = true
 			}
 		}
 	}
-	hasMoreColumns := len(named) > mapped && 10*len(slices.Concat(rows...)) >= 9*len(slices.Concat(r.rows...))
-	hasLostRows := len(rows) > len(r.rows) && (len(r.rows) == 0 || r.lost.count > 0 && len(named) >= mapped)
-	if !hasMoreColumns && !hasLostRows {
-		return
+	if hinted.improvesOn(plain, guessed) {
+		hinted.reportRowsOf(plain)
+		return hinted
 	}
-	r.rows, r.leftOut, r.accounted = rows, leftOut{}, nil
-	for _, t := range headers {
-		r.merge(t.left)
+	return plain
+}
+
+// improvesOn reports whether r has more named columns than other, or as many with more rows or better divided cells.
+func (r *tableReader) improvesOn(other *tableReader, guessed map[string][]string) bool {
+	if len(r.rows) == 0 || len(other.rows) == 0 {
+		return len(r.rows) > 0
 	}
-	r.reportStrayRows(all)
+	named, otherNamed := r.countNamedColumns(guessed), other.countNamedColumns(guessed)
+	if named != otherNamed {
+		isMerelyGuessed := otherNamed < 2 && r.tables[0].rank >= other.tables[0].rank && len(r.rows) >= other.countFullRows()
+		return named > otherNamed && (otherNamed == 0 || isMerelyGuessed || 10*r.countValues() >= 9*other.countValues())
+	}
+	order := cmp.Or(
+		r.countFullRows()-other.countFullRows(),
+		other.unreadable.count-r.unreadable.count,
+		len(r.tables[0].columns)-len(other.tables[0].columns))
+	return r.countFilledColumns() >= other.countFilledColumns() && (order > 0 || order == 0 && r.hasCompleteLabels())
+}
+
+// countNamedColumns returns the number of filled columns whose heading is a label, and not one of guessed.
+func (r *tableReader) countNamedColumns(guessed map[string][]string) int {
+	named := map[string]bool{}
+	for _, t := range r.tables {
+		for _, c := range t.columns {
+			if c.spec >= 0 && !c.isGuessed {
+				named[r.spec.Columns[c.spec].Name] = true
+			}
+		}
+	}
+	return count(r.spec.Columns, func(c doc.FieldSpec) bool {
+		return named[c.Name] && len(guessed[c.Name]) == 0 && r.fills(c)
+	})
+}
+
+// readTables reads the tables of from that match spec. all holds the tables that are found without a hint.
+func (r Reader) readTables(spec doc.FieldSpec, from, all *structure.TableSet) *tableReader {
+	reader := &tableReader{Reader: r, spec: spec, accounted: map[*structure.Table]bool{}}
+	reader.tables = r.chooseTables(spec, from.Tables)
+	for _, t := range reader.tables {
+		reader.mapped = max(reader.mapped, reader.readTable(t))
+	}
+	if !reader.isStated() {
+		reader.reportStrayRows(from, all)
+	}
+	return reader
+}
+
+func (r *tableReader) isStated() bool {
+	return slices.ContainsFunc(r.tables, func(t mappedTable) bool { return t.source.Stated })
+}
+
+func hasValue(cell doc.Field) bool { return cell.Value != "" }
+
+func (r *tableReader) countValues() int { return count(slices.Concat(r.rows...), hasValue) }
+
+// countFullRows returns the number of rows that have values in more than two thirds of the filled columns.
+func (r *tableReader) countFullRows() int {
+	filled := r.countFilledColumns()
+	return count(r.rows, func(row []doc.Field) bool { return 3*count(row, hasValue) > 2*filled })
 }
 
 // chooseTables returns the tables whose headings match spec best, and those that only lack one of their columns.
@@ -136,20 +180,25 @@ func (r Reader) titlesOtherList(spec doc.FieldSpec, title string) bool {
 // headings of columns and groups name.
 func (r *tableReader) readTable(t mappedTable) (mapped int) {
 	r.accounted[t.source] = true
-	groups := mapLabelledGroups(r.spec, t)
+	groups := r.mapLabelledGroups(r.spec, t)
 	for k := range r.spec.Columns {
 		if hasColumn(t.columns, k) || groups.fills(k) {
 			mapped++
 		}
 	}
 	r.guessRemainingColumns(r.spec, t, groups)
-	groups.guessUnlabelled(r.spec, t)
+	if !r.hasCompleteLabels() {
+		groups.guessUnlabelled(r.spec, t)
+	}
+	isExcluded := func(group structure.TableCell) bool { return hasExcludingPhrase(r.spec, group.Value()) }
 	isForeign := func(group structure.TableCell) bool { return r.titlesOtherList(r.spec, group.Value()) }
 	for _, row := range t.body {
 		text := value.Tidy(row.Text())
 		_, fillsColumn := groups[text]
 		switch {
 		case text == "", row.Kind == structure.RowHeader, row.Kind == structure.RowGroup && fillsColumn:
+		case slices.ContainsFunc(row.Groups, isExcluded):
+			r.skipped.Add(r.Page.PageNumber(row.Page), text)
 		case slices.ContainsFunc(row.Groups, isForeign):
 		case row.Kind == structure.RowData:
 			r.readRow(t.columns, groups, row)

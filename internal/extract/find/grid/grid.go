@@ -1,5 +1,4 @@
-// Package grid finds the columns of printed tables. Line items, bank statements and the tables of custom types all
-// use it.
+// Package grid finds the columns of printed tables. Line items and bank statements use it.
 //
 // A Finder recognises a header by the labels of a table's columns, and joins headings that take several lines
 // (header.go). Header.Fit places the edges between the columns where they cut the fewest words (edges.go), and

@@ -66,9 +66,6 @@ func (g GuessedLabels) HasColumn(table, column string) bool {
 
 // ReadTable returns the table that spec defines, with warnings about the rows and cells that were left out.
 func (r *Reader) ReadTable(spec doc.FieldSpec) (doc.Field, []doc.Warning) {
-	if types.IsPlainBuiltIn(r.Page.Type) && spec.Name == "line_items" {
-		return forms.Reader{Page: r.Page}.Goods(spec)
-	}
 	guessed := map[string][]string{}
 	for _, column := range spec.Columns {
 		guessed[column.Name] = r.Guessed[labelOwner{spec.Name, column.Name}]
