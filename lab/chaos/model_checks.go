@@ -182,8 +182,8 @@ func (u *upgradeRun) checkOutcome() error {
 		requests := u.provider.requests()
 		hasTooMany := requests.Answered > requests.Documents+requests.Documents/5
 		if u.isBatched {
-			// All documents are in flight during the upgrade. Only those whose prompt has changed may be sent again.
-			hasTooMany = requests.Identical > 0
+			// The provider keeps a batch's responses, so none can be lost.
+			hasTooMany = requests.Most > 1
 		}
 		if requests.Most > 2 || hasTooMany {
 			return fmt.Errorf("too many requests: %+v", requests)

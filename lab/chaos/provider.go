@@ -25,7 +25,6 @@ type ModelRequests struct {
 	Answered  int   `json:"answered"`  // requests about documents
 	Most      int   `json:"most"`      // for one document
 	Micros    int64 `json:"micros"`    // the price of all input tokens, also of test requests
-	Identical int   `json:"identical"` // answers to a prompt that had already been answered
 }
 
 // provider is a fake LLM provider on the loopback interface. It answers the prompts of any release about the
@@ -36,14 +35,13 @@ type provider struct {
 	server *httptest.Server
 
 	mu      sync.Mutex
-	prompts map[string]bool // that were answered
 	answers map[doc.ID]int
 	micros  int64
 }
 
 // startProvider starts a provider, whose server the caller must close.
 func startProvider() *provider {
-	p := &provider{answers: map[doc.ID]int{}, prompts: map[string]bool{}}
+	p := &provider{answers: map[doc.ID]int{}}
 	p.model = llmtest.New(llmtest.Config{Respond: p.respond, BatchTakes: time.Minute})
 	p.Limited = llmtest.NewLimited(p.bill(p.model), llmtest.Capacity{})
 	p.server = httptest.NewServer(p.Limited)
@@ -58,7 +56,6 @@ func (p *provider) respond(prompt string) string {
 	}
 	p.mu.Lock()
 	p.answers[d.ID]++
-	p.prompts[prompt] = true
 	p.mu.Unlock()
 	raw, _ := json.Marshal(map[string]any{"kind": d.Type, "fields": d.Values, "further_documents": []int{}}) // strings always marshal
 	return string(raw)
@@ -92,6 +89,5 @@ func (p *provider) requests() ModelRequests {
 	for _, n := range p.answers {
 		out.Answered, out.Most = out.Answered+n, max(out.Most, n)
 	}
-	out.Identical = out.Answered - len(p.prompts)
 	return out
 }

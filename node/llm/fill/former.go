@@ -25,32 +25,32 @@ type keyLister interface {
 }
 
 // adoptFormerResponse returns the cached response of a former revision that answers q, and stores it under key, the cache
-// key of q. A response does not name its request, so both must cover the whole document, and there must be only one.
-func (c *session) adoptFormerResponse(ctx context.Context, plan plan, q doc.LLMRequest, key string) (doc.LLMResponse, bool) {
+// key of q. Both requests must cover the whole document, and there must be only one such response.
+func (c *session) adoptFormerResponse(ctx context.Context, plan plan, q doc.LLMRequest, key string) (CacheEntry, bool) {
 	cache, canList := c.cfg.Answers.(keyLister)
 	coversAll := plan.whole && len(q.Sending.Fields) == len(plan.fields) && !prompt.IsFragment(q.User) && q.Sending.Form != doc.CloudText
 	if !canList || !coversAll || c.document.Fresh || c.document.Trial != nil || !c.mayHaveFormerResponse(plan.provider) {
-		return doc.LLMResponse{}, false
+		return CacheEntry{}, false
 	}
 	keys, err := cache.Keys(ctx, "answers/"+string(c.document.Record.ID)+"/")
 	if err != nil {
 		c.cfg.Logger.Warn("cannot list cached LLM responses; the request may be repeated", "id", c.document.Record.ID, "error", err)
-		return doc.LLMResponse{}, false
+		return CacheEntry{}, false
 	}
-	var found []doc.LLMResponse
+	var found []CacheEntry
 	for _, k := range keys {
 		response, ok := c.loadResponse(ctx, k)
 		if !ok || response.Truncated { // the document was then read in parts
-			return doc.LLMResponse{}, false
+			return CacheEntry{}, false
 		}
-		if answersPlan(response.Text, plan) {
+		if !response.IsCopy && c.coversPlan(response, plan) {
 			found = append(found, response)
 		}
 	}
-	if len(found) != 1 || !prompt.IsFormerAnswer(found[0].Text, plan.fields) {
-		return doc.LLMResponse{}, false
+	if len(found) != 1 || !isFormerReading(found[0], plan, q) {
+		return CacheEntry{}, false
 	}
-	c.storeResponse(ctx, key, found[0])
+	c.storeResponse(ctx, key, CacheEntry{LLMResponse: found[0].LLMResponse, IsCopy: true})
 	return found[0], true
 }
 
@@ -68,15 +68,35 @@ func (c *session) mayHaveFormerResponse(p doc.Provider) bool {
 	return slices.ContainsFunc(formerRevisions, wasUsed) || r.HasHold(doc.HoldReadingPending) && !wasRead(c.document.Record)
 }
 
-// answersPlan reports whether the response text answers all that plan asks, and has no placeholder of a redaction.
-func answersPlan(text string, plan plan) bool {
-	a, ok := prompt.ParseAnswer(text, plan.fields)
-	if !ok || plan.asksKind && a.Kind == "" || redact.HasPlaceholder(text) {
+// isFormerReading reports whether entry responds to a former revision's equivalent of q. If the entry does not describe
+// its request, only the format of the response shows the revision.
+func isFormerReading(entry CacheEntry, plan plan, q doc.LLMRequest) bool {
+	sent := entry.Request
+	if sent == nil {
+		return prompt.IsFormerAnswer(entry.Text, plan.fields)
+	}
+	return slices.Contains(formerRevisions, sent.Prompt) && sent.Model == plan.provider.Model &&
+		sent.Why == plan.why && sent.Form == q.Sending.Form
+}
+
+// coversPlan reports whether entry covers all that plan asks, and has no placeholder of a redaction. A requested field
+// that the model left out stays unconfirmed, as in any other response.
+func (c *session) coversPlan(entry CacheEntry, plan plan) bool {
+	a, ok := prompt.ParseAnswer(entry.Text, plan.fields)
+	if !ok || plan.asksKind && a.Kind == "" || redact.HasPlaceholder(entry.Text) {
 		return false
 	}
 	return !slices.ContainsFunc(plan.fields, func(s doc.FieldSpec) bool {
 		_, hasValue := a.Values[s.Name]
 		_, hasTable := a.Tables[s.Name]
-		return !hasValue && !hasTable && !slices.Contains(laterFields, s.Name)
+		return !hasValue && !hasTable && !slices.Contains(laterFields, s.Name) && !c.wasCovered(entry.Request, s.Name)
 	})
+}
+
+// wasCovered reports whether the request sent, which may be nil, asked for the named field, or skipped the field because
+// the rules had accepted its value.
+func (c *session) wasCovered(sent *doc.EgressRequest, field string) bool {
+	stored := c.document.Record.Result.Field(field)
+	wasSkipped := !c.isImported() && stored != nil && stored.Accepted
+	return sent != nil && (slices.Contains(sent.Fields, field) || wasSkipped)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // listedCache is a response cache that can list its keys, like that of a node.
@@ -76,6 +77,61 @@ func TestResponseOfTheFormerReleaseIsUsedAgain(t *testing.T) {
 			if d.Record.Result = &got; got.Route != doc.RouteLLMCloud || len(model.requests) != c.requests {
 				t.Errorf("%s: route %s after %d requests, want %d", name, got.Route, len(model.requests), c.requests)
 			}
+		}
+	}
+}
+
+func TestBatchResponseOfTheFormerRelease(t *testing.T) {
+	t.Parallel()
+	const sparse = `{"kind":"invoice","fields":{"seller_name":"Tarnwick Chandlery","invoice_number":"47"},"passages":[]}`
+	for name, c := range map[string]struct {
+		change   func(*fill.CacheEntry)
+		requests int
+	}{
+		"with omitted fields": {func(*fill.CacheEntry) {}, 0},
+		"unknown request":     {func(e *fill.CacheEntry) { e.Request = nil }, 1},
+		"current revision":    {func(e *fill.CacheEntry) { e.Request.Prompt = prompt.Revision }, 1},
+		"another model":       {func(e *fill.CacheEntry) { e.Request.Model = "other" }, 1},
+		"excerpt":             {func(e *fill.CacheEntry) { e.Request.Form = doc.CloudText }, 1},
+		"some of the fields":  {func(e *fill.CacheEntry) { e.Request.Fields = e.Request.Fields[:2] }, 1},
+		"redacted":            {func(e *fill.CacheEntry) { e.Text = strings.Replace(sparse, "Tarnwick", "[NAME_1]", 1) }, 1},
+	} {
+		cache, model := listedCache{&site{kept: map[string][]byte{}}}, answering(nil)
+		settings := doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy, MaxPages: doc.AllPages}
+		filler := fill.New(fill.Config{Settings: func() (doc.LLMSettings, error) { return settings, nil }, Model: model, Answers: cache, Audit: -1})
+		d := extracted(t, doc.FromText, nil, firstInvoice)
+		stored := d.Result
+		stored.AddHolds(doc.ReviewHold{Code: doc.HoldReadingPending})
+		d.Record.Result = &stored
+
+		var sent doc.EgressRequest
+		d.Take = func(q fill.Request) { sent = q.Sending }
+		filler.Complete(t.Context(), d)
+		sent.Prompt, sent.Model = 15, reader.Model
+		sent.Fields = slices.DeleteFunc(sent.Fields, func(field string) bool { return field == "line_items" })
+		entry := fill.CacheEntry{LLMResponse: doc.LLMResponse{Text: sparse}, Request: &sent}
+		c.change(&entry)
+		cache.kept["answers/a/0.json"], d.Take = marshal(t, entry), nil
+
+		got := filler.Complete(t.Context(), d)
+		if len(model.requests) != c.requests || !got.Field("seller_name").Accepted {
+			t.Errorf("%s: %d requests, want %d and an accepted seller: %+v", name, len(model.requests), c.requests, got.Field("seller_name"))
+		}
+	}
+}
+
+// A deferred document is planned from its stored result and then extracted again, which can change its request.
+func TestFormerResponseAnswersTwoRequests(t *testing.T) {
+	t.Parallel()
+	cache, model := listedCache{&site{kept: map[string][]byte{}}}, answering(nil)
+	settings := doc.LLMSettings{Providers: []doc.Provider{reader}, Policy: pagePolicy, MaxPages: doc.AllPages}
+	filler := fill.New(fill.Config{Settings: func() (doc.LLMSettings, error) { return settings, nil }, Model: model, Answers: cache, Audit: -1})
+	for _, lines := range [][]string{firstInvoice, append(slices.Clone(firstInvoice), "Thank you")} {
+		d := extracted(t, doc.FromText, nil, lines)
+		d.Record.Result = &doc.Result{Type: "invoice", Holds: []doc.ReviewHold{{Code: doc.HoldReadingPending}}}
+		cache.kept["answers/a/0.json"] = formerResponse(t, d.Type, "Tarnwick Chandlery")
+		if got := filler.Complete(t.Context(), d); got.Route != doc.RouteLLMCloud || len(model.requests) > 0 {
+			t.Errorf("route %s after %d requests, want no request", got.Route, len(model.requests))
 		}
 	}
 }

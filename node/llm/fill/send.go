@@ -29,7 +29,7 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) request
 	hasFailedInBatch := cached.None != "" && !cached.Truncated // only a single request shows who is at fault
 	if ok && !hasFailedInBatch {
 		c.addUsage(p, cached.Cost) // so that reprocessing keeps the usage
-		return func() (doc.LLMResponse, error) { return cached, nil }
+		return func() (doc.LLMResponse, error) { return cached.LLMResponse, nil }
 	}
 	if c.defers(ctx, plan, Request{p, q, key}, !hasFailedInBatch) {
 		return func() (doc.LLMResponse, error) { return doc.LLMResponse{}, request.ErrDeferred }
@@ -42,7 +42,7 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) request
 func (c *session) callModel(ctx context.Context, q Request) (doc.LLMResponse, error) {
 	response, err := c.cfg.Model.Send(ctx, q.Provider, q.LLMRequest)
 	if err == nil || response.Truncated && q.Recoverable { // the truncation decides which requests follow
-		c.storeResponse(ctx, q.Key, response)
+		c.storeResponse(ctx, q.Key, CacheEntry{LLMResponse: response})
 	}
 	c.sending.Lock()
 	defer c.sending.Unlock()
@@ -87,7 +87,16 @@ func (c *session) defers(ctx context.Context, plan plan, q Request, maySchedule 
 	return c.yielded
 }
 
-func (c *session) loadResponse(ctx context.Context, key string) (cached doc.LLMResponse, ok bool) {
+// CacheEntry is a value in the ResponseCache.
+type CacheEntry struct {
+	doc.LLMResponse
+	// Request describes the request, if it was the document's only request in a batch job.
+	Request *doc.EgressRequest `json:"request,omitempty"`
+	// IsCopy means that the response was adopted from another entry.
+	IsCopy bool `json:"copy,omitempty"`
+}
+
+func (c *session) loadResponse(ctx context.Context, key string) (cached CacheEntry, ok bool) {
 	if c.document.Fresh {
 		return cached, false
 	}
@@ -96,7 +105,7 @@ func (c *session) loadResponse(ctx context.Context, key string) (cached doc.LLMR
 	return cached, ok
 }
 
-func (c *session) storeResponse(ctx context.Context, key string, response doc.LLMResponse) {
+func (c *session) storeResponse(ctx context.Context, key string, response CacheEntry) {
 	if c.document.Fresh {
 		return
 	}
