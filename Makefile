@@ -4,7 +4,7 @@ SHELL      := bash
 .DELETE_ON_ERROR:
 
 ifneq ($(shell uname -s),Linux)
-$(error Recto builds and runs only on Linux. On macOS or Windows, run make in a Linux virtual machine, a container or WSL 2)
+$(error Recto builds and runs only on Linux. On macOS or Windows, run Recto with "docker compose up" and the tests with "docker compose run --rm test")
 endif
 ifeq ($(wildcard cmd/recto/VERSION),)
 $(error The current folder is not a checkout of Recto. Run make in the checkout, or use make -C CHECKOUT)

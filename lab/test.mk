@@ -69,14 +69,17 @@ CORE_PACKAGES := ./node/extract ./node/reader ./cmd/recto ./node/api \
 CORE_SKIP := Mutations|RollingUpgrade|KilledAt|Relearn_|Learner_Leaves|FewDocumentsDoNot|LearnedLayout_|PlantedErrors_
 # Of the tests of whole nodes, it runs these. They include a scan, and a cluster of three that loses its leader.
 CORE_E2E  := ^Test(Smoke_|Promise_|FilesToBookings|BackupAndRestore_|BadInput_|Review_Corrects)
+CORE_BATCHES = $(CORE_CLUSTERS) $(CORE_PACKAGES) $(if $(CLUSTERS_ALONE),+ -p=1 -parallel=8 $(CORE_CLUSTERS)) \
+	+ -parallel=4 -run='$(CORE_E2E)' ./node/e2e
+# TEST_PACKAGES="./node/config ./node/doc" replaces that selection of packages.
+TEST_PACKAGES ?=
 
 .PHONY: test
 test: build $(TESTRUN) ## Run the main tests of each layer; needs no server, browser or root
 	@echo "==> Testing the central packages. The first run takes minutes. make test-all runs all packages and tests."
 	@$(TEST_ENV) RECTO_SUITE=core GOGC=200 $(TESTRUN) -log $(TEST_LOGS)/core.json $(if $(KEEP_BINARIES),-keep) -- \
 		$(filter-out $(if $(FRESH),,-count=1),$(TEST_FLAGS)) -skip='$(CORE_SKIP)' \
-		-p=4 -parallel=4 $(CORE_CLUSTERS) $(CORE_PACKAGES) $(if $(CLUSTERS_ALONE),+ -p=1 -parallel=8 $(CORE_CLUSTERS)) \
-		+ -parallel=4 -run='$(CORE_E2E)' ./node/e2e
+		-p=4 -parallel=4 $(or $(TEST_PACKAGES),$(CORE_BATCHES))
 
 .PHONY: test-all
 test-all: test-root ## Run all tests; installs servers and a browser (root)

@@ -79,7 +79,7 @@ define conda_install
 	@touch $@
 endef
 
-NEED_PLAIN_PATH += soak-packages soak-container soak-kubernetes
+NEED_PLAIN_PATH += soak-packages soak-container soak-dockerfile soak-kubernetes
 
 OLD_LIBRARIES := $(CACHE)/tools/glibc-$(MIN_GLIBC)
 $(OLD_LIBRARIES)/ready:
@@ -96,10 +96,19 @@ COMPOSE_TOOLS   := $(CACHE)/tools/compose-$(COMPOSE_VERSION)
 $(COMPOSE_TOOLS)/ready:
 	$(call conda_install,docker-compose=$(COMPOSE_VERSION))
 
+PODMAN_PACKAGES := podman runc netavark aardvark-dns iptables iproute2 curl jq
 .PHONY: soak-container
 soak-container: $(COMPOSE_TOOLS)/ready minio image ## Run and recreate the image and the Compose file with Podman (root, micromamba; PREVIOUS=BINARY)
-	$(call debian,podman runc netavark aardvark-dns iptables iproute2 curl $(if $(wildcard /usr/lib/postgresql/*/bin/postgres),,postgresql))
+	$(call debian,$(PODMAN_PACKAGES) $(if $(wildcard /usr/lib/postgresql/*/bin/postgres),,postgresql))
 	packaging/containertest/main.sh $(IMAGE) $(COMPOSE_TOOLS)/bin/docker-compose $(CACHE)/bin/minio $(call quote,$(PREVIOUS))
+
+# The containers have no network, so the modules are downloaded first.
+.PHONY: soak-dockerfile
+soak-dockerfile: $(COMPOSE_TOOLS)/ready ## Build, run and test a clone of HEAD with Compose and Podman (root, micromamba; TEST_PACKAGES=./x)
+	$(call debian,$(PODMAN_PACKAGES) catatonit debootstrap)
+	$(GO) mod download
+	packaging/containertest/bases.sh $(CACHE)/container-bases
+	packaging/containertest/source.sh $(COMPOSE_TOOLS)/bin/docker-compose $(CACHE)/container-bases $(call quote,$(TEST_PACKAGES))
 
 HELM_VERSION    := v3.22.1
 HELM            := $(CACHE)/tools/$(HELM_VERSION)/helm

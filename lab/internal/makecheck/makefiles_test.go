@@ -164,6 +164,7 @@ func TestRefusals(t *testing.T) {
 		{nil, []string{"-C", t.TempDir(), "-I", c.dir, "-f", filepath.Join(c.dir, "Makefile"), "--no-print-directory"}, "not a checkout"},
 		{[]string{"CACHE=" + foreignFolder}, []string{"--environment-overrides"}, "CACHE cannot be set"},
 		{[]string{"PATH=" + darwin + ":" + c.path}, nil, "only on Linux"},
+		{[]string{"PATH=" + darwin + ":" + c.path}, nil, "docker compose up"},
 	} {
 		plan, messages, err := c.dryRun(refusal.env, append(refusal.args, "clean")...)
 		if err == nil || plan != "" || !strings.Contains(messages, refusal.want) {
