@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"path/filepath"
 	"runtime"
 
@@ -77,7 +78,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		if openErr != nil {
 			return openErr
 		}
-		model.ReportProgress(s.Err, len(files))
+		model.ReportProgress(barClearer{s.Err}, len(files))
 		defer func() { err = closeModel(s, model, err) }()
 	}
 	defer runtime.KeepAlive(heap.Prepare())
@@ -138,4 +139,14 @@ func printExtracted(ctx context.Context, s cli.Session, o reader.FileOptions, fi
 		err = e.finish()
 	}
 	return err
+}
+
+// barClearer writes lines of text. On a terminal, it first erases the progress bar from the current line.
+type barClearer struct{ w io.Writer }
+
+func (c barClearer) Write(line []byte) (int, error) {
+	if terminal.IsTerminal(c.w) {
+		_, _ = io.WriteString(terminal.Raw(c.w), "\r\x1b[K") // the next write reports a failure
+	}
+	return c.w.Write(line)
 }
