@@ -20,6 +20,8 @@ type EditableTable struct {
 	// Factors holds, for each row, the confirmed ratio of its line total to quantity × unit price.
 	Factors []float64
 	Sum     TableSum
+	Doubted []bool    // for each row, whether a cell is doubtful
+	Pager   *RowPager // nil if Rows is the whole table
 }
 
 // TableSum states what a column of an EditableTable must add up to.

@@ -84,9 +84,10 @@ func (c Config) certificate() certs.Files {
 
 // bodyLimit bounds JSON bodies, headerLimit the request line with all headers.
 const (
-	bodyLimit      = 1 << 20
-	headerLimit    = 16 << 10
-	maxConnections = 4096
+	bodyLimit       = 1 << 20
+	correctionLimit = 8 << 20 // a correction holds all rows of an edited table
+	headerLimit     = 16 << 10
+	maxConnections  = 4096
 )
 
 func (c Config) withDefaults() Config {

@@ -80,7 +80,11 @@ func (c *call) knownParams(values url.Values) error {
 // decode checks the JSON body and puts it into c.input.
 func (c *call) decode(in *openapi3filter.RequestValidationInput, body *openapi3.RequestBody) error {
 	c.input = reflect.New(reflect.TypeOf(c.route.body)).Interface()
-	raw, err := c.in.small(bodyLimit)
+	limit := int64(bodyLimit)
+	if _, ok := c.route.body.(doc.Correction); ok {
+		limit = correctionLimit
+	}
+	raw, err := c.in.small(limit)
 	if err != nil {
 		return err
 	}

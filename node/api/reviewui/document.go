@@ -109,6 +109,7 @@ func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, e
 	}
 	pages := h.loadPages(r.Context(), rec, limit)
 	view := reviewView(rec, docType, pages)
+	paginateTables(r, &view, editable)
 	for i, page := range pages {
 		for _, at := range find.Boxes(page.Words) {
 			view.Pages[i].Found = append(view.Pages[i].Found, ui.NewBox("", "", "", at, false))

@@ -46,6 +46,7 @@ func (b *viewBuilder) tableView(key string, field doc.Field, spec doc.FieldSpec,
 			b.addBox(k, fieldTitle(columns[column]), cell, true)
 		}
 		sheet.Rows, sheet.Factors = append(sheet.Rows, cells), append(sheet.Factors, review.PriceFactor(row))
+		sheet.Doubted = append(sheet.Doubted, !field.Accepted && slices.ContainsFunc(row, isDoubtful))
 	}
 	for _, name := range field.FailedChecks {
 		if name != "sum" { // the editor shows the sum with its figures, and keeps it up to date

@@ -2,11 +2,12 @@
 import { text } from '../texts.js';
 import { chooseColumn } from './columns.js';
 import { findSimilarRows } from './printed.js';
+import * as ranges from './ranges.js';
 import { clearRowMark, followRow } from './rowplace.js';
 import { cellsOf, currentRow, entryOf, formatTyped, placeOf, prepare, put, putValue, readRow, tableRows, submittedValue, valueOf } from './rows.js';
 import * as selection from './selection.js';
 import * as steps from './steps.js';
-import { isEdited, originalValues, rememberOriginal, showRowProblem, showTableChecks, suggestFix, unconfirmedProblem } from './tablecheck.js';
+import { isEdited, originalValues, panelEntry, rememberOriginal, showRowProblem, showTableChecks, suggestFix, unconfirmedProblem } from './tablecheck.js';
 
 export const docksOf = (desk) => [...desk.children].filter((child) => 'dock' in child.dataset);
 const dockNamed = (desk, name) => docksOf(desk).find((dock) => dock.dataset.dock === name);
@@ -111,7 +112,12 @@ function applyFix(dock) {
 
 // rowsOfTable returns a table's rows as the API takes them, or null if the reviewer has not changed them.
 export function rowsOfTable(dock) {
-  if (!isEdited(dock)) return null;
+  if (!isEdited(dock) && !ranges.otherDrafts(dock).length) return null;
+  return ranges.wholeTable(dock, submittedRows(dock), 'submitted');
+}
+
+/** @type {function(HTMLElement): import('./ranges.js').Row[]} */
+function submittedRows(dock) {
   return tableRows(dock).filter((row) => !readRow(row).empty)
     .map((row) => Object.fromEntries(cellsOf(row).filter(valueOf).map((cell) => [cell.dataset.cell, submittedValue(cell)])));
 }
@@ -120,7 +126,18 @@ export function rowsOfTable(dock) {
 export function showInvalidCell(desk) {
   const cell = docksOf(desk).flatMap(tableRows).map((row) => readRow(row).invalid).find(Boolean);
   if (cell) open(desk, cell.closest('[data-dock]').dataset.dock, cell);
-  return Boolean(cell);
+  return Boolean(cell) || docksOf(desk).some(openInvalidRange);
+}
+
+/**
+ * Loads a range of rows in which the reviewer has left an invalid cell, and reports whether there is such a range.
+ * @param {HTMLElement} dock
+ * @returns {boolean}
+ */
+function openInvalidRange(dock) {
+  const draft = ranges.otherDrafts(dock).find((one) => one.isInvalid);
+  if (draft) location.assign(panelEntry(dock).querySelectorAll('[data-row-pager] a')[draft.range].href);
+  return Boolean(draft);
 }
 
 // showUnconfirmedRows opens a table that does not add up and returns the reason, once for each reason. Otherwise it
@@ -150,7 +167,8 @@ export function open(desk, name, cell = null) {
   removePreview(dock);
   desk.classList.add('editing-table');
   layOut(dock);
-  const row = cell?.parentElement ?? currentRow(dock) ?? tableRows(dock)[0] ?? createRow(dock);
+  const row = cell?.parentElement ?? currentRow(dock) ?? dock.querySelector('.doubted')
+    ?? tableRows(dock)[0] ?? createRow(dock);
   focusCell(row, cell?.cellIndex ?? 0);
   followRow(row); // also if the cell had the focus already
 }
@@ -291,6 +309,7 @@ function paste(e, dock) {
 
 // addSimilarRows adds the printed rows that have the same columns as the current row. Existing rows stay as they are.
 async function addSimilarRows(dock) {
+  if (ranges.isLong(dock)) { showStatus(dock, text('js.lines_partial')); return; }
   const row = currentRow(dock) ?? tableRows(dock)[0];
   if (readRow(row).empty) { showStatus(dock, text('js.like_how')); return; }
   const answer = await findSimilarRows(dock, row);
@@ -310,6 +329,7 @@ async function addSimilarRows(dock) {
 
 // reassignColumn lets the reviewer choose the values of a whole column.
 async function reassignColumn(dock, column) {
+  if (ranges.isLong(dock)) { showStatus(dock, text('js.lines_partial')); return; }
   const change = await chooseColumn(dock, column);
   if (!dock.isConnected || dock.hidden) return;
   focusCell(currentRow(dock) ?? tableRows(dock)[0], column);
@@ -331,16 +351,29 @@ export function hasSameRows(dock, desk) {
 export function snapshotTables(desk) {
   return docksOf(desk).filter(isEdited).map((dock) => {
     const rows = tableRows(dock);
-    return { name: dock.dataset.dock, columns: columnsOf(dock), rows: rows.map((row) => readRow(row).typed), origins: rows.map((row) => row.dataset.origin) };
-  });
+    const draft = { name: dock.dataset.dock, columns: columnsOf(dock), rows: rows.map((row) => readRow(row).typed), origins: rows.map((row) => row.dataset.origin) };
+    if (!ranges.isLong(dock)) return draft;
+    const [range, contents] = [ranges.shownRange(dock), rows.map(readRow).filter((row) => !row.empty)];
+    return {
+      ...draft, range, base: ranges.baseOf(dock, range), submitted: submittedRows(dock),
+      values: contents.map((row) => row.values), isInvalid: contents.some((row) => row.invalid),
+    };
+  }).concat(docksOf(desk).flatMap(ranges.otherDrafts));
 }
 
 // restoreTables restores the result of snapshotTables, except in tables that have been edited since the page loaded.
 // isUnchanged reports whether the named table still has the rows that were edited. If not, the draft's rows replace them.
 export function restoreTables(desk, tables, isUnchanged) {
-  for (const { name, columns, rows, origins } of tables) {
+  for (const draft of tables) {
+    const { name, columns, rows, origins, range = 0, base } = draft;
     const dock = dockNamed(desk, name);
-    if (!dock || isEdited(dock) || (!isUnchanged(name) && columns !== columnsOf(dock))) continue;
+    if (!dock) continue;
+    if (base !== ranges.baseOf(dock, range)) {
+      panelEntry(dock).querySelector('[data-draft-discarded]').hidden = false;
+      continue;
+    }
+    if (range !== ranges.shownRange(dock)) { ranges.addDraft(dock, draft); continue; }
+    if (isEdited(dock) || (!isUnchanged(name) && columns !== columnsOf(dock))) continue;
     removePreview(dock);
     const originals = isUnchanged(name) ? tableRows(dock) : [];
     dock.querySelector('tbody').replaceChildren();

@@ -39,8 +39,12 @@ async function fetchLatest(desk) {
   const { doc: id } = desk.dataset;
   const query = new URLSearchParams(location.search);
   query.set('edit', 'true'); // the model may have finished the document
-  const address = 'stay' in desk.dataset ? `/documents/${id}?${query}` : addressOf(id, wishOf(desk));
-  const answer = await fetch(address, { headers: { Accept: 'text/html' }, signal: AbortSignal.timeout(requestTimeout) }).catch(() => null);
+  const path = 'stay' in desk.dataset ? `/documents/${id}?${query}` : addressOf(id, wishOf(desk));
+  const address = new URL(path, location.href);
+  for (const { dataset } of grid.docksOf(desk)) { // a long table stays at its range of rows
+    if (dataset.firstRow) address.searchParams.set(`row.${dataset.dock}`, dataset.firstRow);
+  }
+  const answer = await fetch(address.pathname + address.search, { headers: { Accept: 'text/html' }, signal: AbortSignal.timeout(requestTimeout) }).catch(() => null);
   const html = answer?.ok && !answer.redirected ? await answer.text().catch(() => '') : '';
   const fresh = new DOMParser().parseFromString(html, 'text/html').querySelector('[data-desk]');
   for (const spare of fresh?.querySelectorAll('noscript') ?? []) spare.remove(); // DOMParser parses their content as elements

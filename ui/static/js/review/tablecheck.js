@@ -1,6 +1,7 @@
 // Shows whether the rows of a table add up: in the rows, in the editor's footer and on the table's entry in the panel.
 import { text } from '../texts.js';
 import { panelOf } from './panel.js';
+import { otherDrafts, wholeTable } from './ranges.js';
 import { addsUp, checkRows, sumColumn, toCents } from './rowcheck.js';
 import { cellsOf, currentRow, decimalsOf, entryOf, how, readRow, show, tableRows, valueOf } from './rows.js';
 
@@ -11,7 +12,7 @@ const formatCents = (element, cents) => show('money', (cents / 10 ** decimalsOf(
 const cellNamed = (row, name) => cellsOf(row).find((cell) => cell.dataset.cell === name);
 // footerOf avoids searching the rows, of which there may be hundreds.
 const footerOf = (dock) => [...dock.children].find((child) => child.matches('footer'));
-const panelEntry = (dock) => panelOf(dock.parentElement).querySelector(`[data-table="${CSS.escape(dock.dataset.dock)}"]`);
+export const panelEntry = (dock) => panelOf(dock.parentElement).querySelector(`[data-table="${CSS.escape(dock.dataset.dock)}"]`);
 const filledRows = (dock) => tableRows(dock).filter((row) => !readRow(row).empty);
 
 function setText(element, content) {
@@ -21,13 +22,15 @@ function setText(element, content) {
 // rememberOriginal records a table's rows before any edit.
 export function rememberOriginal(dock) {
   const rows = filledRows(dock);
-  originals.set(dock, { rows, sum: sumColumn(rows.map((row) => readRow(row).values), footerOf(dock).dataset.sumColumn, decimalsOf(dock)) });
+  const values = wholeTable(dock, rows.map((row) => readRow(row).values), 'values');
+  originals.set(dock, { rows, sum: sumColumn(values, footerOf(dock).dataset.sumColumn, decimalsOf(dock)) });
 }
 
 // originalValues returns the cells that the server sent, as one text.
-export const originalValues = (dock) => JSON.stringify(originals.get(dock).rows.map((row) => cellsOf(row).map((cell) => cell.dataset.was)));
+export const originalValues = (dock) => dock.dataset.ranges
+  ?? JSON.stringify(originals.get(dock).rows.map((row) => cellsOf(row).map((cell) => cell.dataset.was)));
 
-// isEdited reports whether a table differs from the one that the server sent.
+// isEdited reports whether the rows in the editor differ from the rows that the server sent.
 export function isEdited(dock) {
   const rows = filledRows(dock);
   const before = originals.get(dock).rows;
@@ -60,14 +63,15 @@ function evaluate(dock) {
   const values = rows.map((row) => readRow(row).values);
   const checks = checkRows(values, rows.map((row) => Number(row.dataset.factor ?? 1)), decimalsOf(dock));
   const { sumColumn: column, exact } = footerOf(dock).dataset;
-  const sum = sumColumn(values, column, decimalsOf(dock));
+  const whole = wholeTable(dock, values, 'values');
+  const sum = sumColumn(whole, column, decimalsOf(dock));
   const before = originals.get(dock).sum;
   const hasAmounts = sum.count + before.count > 0;
   const targets = hasAmounts ? readTargets(dock).sort((a, b) => Math.abs(a.cents - sum.cents) - Math.abs(b.cents - sum.cents)) : [];
   const matching = (one) => targets.find(({ cents }) => one.count > 0 && addsUp(one, cents, exact !== undefined));
   const target = matching(sum) ?? matching(before) ?? targets[0];
   return {
-    count: rows.length, sum, hasAmounts, target,
+    count: whole.length, sum, hasAmounts, target,
     sumWrong: Boolean(target) && !matching(sum),
     sumChanged: sum.cents !== before.cents,
     expected: new Map(rows.map((row, i) => [row, checks[i]?.expected])),
@@ -79,7 +83,7 @@ function evaluate(dock) {
 function describeRow(row, expected) {
   const typed = (name) => entryOf(cellNamed(row, name)).value;
   const { quantity, unit_price: price } = readRow(row).values;
-  const number = row.sectionRowIndex + 1;
+  const number = row.sectionRowIndex + Number(row.closest('[data-dock]').dataset.firstRow ?? 1);
   if (toCents(quantity * price, decimalsOf(row)) !== expected) return text('js.lines_row_expected', number, formatCents(row, expected), typed('line_total'));
   return text('js.lines_row_product', number, typed('quantity'), typed('unit_price'), formatCents(row, expected), typed('line_total'));
 }
@@ -178,7 +182,7 @@ export function showTableChecks(dock) {
     setText(entry.querySelector('[data-table-problem]'), problem?.message ?? '');
     entry.querySelector('[data-table-problem]').hidden = !problem;
     entry.classList.toggle('mismatch', Boolean(problem));
-    entry.classList.toggle('changed', isEdited(dock));
+    entry.classList.toggle('changed', isEdited(dock) || otherDrafts(dock).length > 0);
   }
   return Boolean(problem);
 }
