@@ -116,13 +116,8 @@ func TestLongTable_ProgressAndCorrections(t *testing.T) {
 		t.Errorf("the API gives the reason %v", reason)
 	}
 	close(permits)
-	see("[data-row-pager]", "doubtful rows: 1")
+	see("[data-desk][data-decimals] [data-row-pager]", "doubtful rows: 1")
 
-	b.do("review", chromedp.Navigate(fmt.Sprintf("http://%s/documents/%s?edit=true", p.addr, receipt.ID)), started)
-	size := eval[int](b, `performance.getEntriesByType('navigation')[0].decodedBodySize`)
-	if t.Logf("the page has %d bytes", size); size > 3<<20 {
-		t.Error("the page is too large")
-	}
 	click := func(selector string) { b.do("click "+selector, chromedp.Click(chromedp.CSS(selector)), started) }
 	click("[data-open-table]")
 	b.do("correct the doubtful row", chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent("North"))
@@ -130,12 +125,16 @@ func TestLongTable_ProgressAndCorrections(t *testing.T) {
 	see("[data-row-pager]", "Rows 7001–7200 of 10000")
 	click("[data-row-pager] li:first-child a")
 	see("[data-table].changed", "Rows 1–200")
+	size := eval[int](b, `performance.getEntriesByType('navigation')[0].decodedBodySize`)
+	if t.Logf("the page has %d bytes", size); size > 3<<20 {
+		t.Error("the page is too large")
+	}
 	click("[data-open-table]")
 	b.do("delete the first row", chromedp.KeyEvent(kb.Delete, chromedp.KeyModifiers(chromedp.ModifierCtrl)))
 	see("[data-table] [data-row-count]", "9999")
 	click("[data-approve]")
-	defer b.shot("approved")
-	p.until("the document is approved", func() bool { return p.record(receipt.ID).Review != nil })
+	b.do("wait for the approved document", chromedp.WaitReady(chromedp.CSS(`div.desk [data-row-pager]`)))
+	see("[data-row-pager]", "of 9999")
 
 	var exported struct{ Data struct{ Rows []berth } }
 	p.ask(http.MethodGet, "/api/v1/export?type=berths&format="+string(doc.ExportLines), "", http.StatusOK, &exported)

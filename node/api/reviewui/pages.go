@@ -84,15 +84,11 @@ const maxPages = 20
 // loadPages returns a document's pages. Pages beyond limit, and pages that fail to load, have only their number.
 func (h Handlers) loadPages(ctx context.Context, rec doc.Record, limit int) []doc.Page {
 	out := make([]doc.Page, rec.Result.Pages)
+	if reading, err := h.Desk.Reader.PageText(ctx, rec); err == nil { // otherwise shown without boxes
+		copy(out[:min(limit, len(out))], reading.Pages)
+	}
 	for i := range out {
 		out[i].Number = i + 1
-		if i >= limit {
-			continue
-		}
-		if p, err := h.Content.Page(ctx, rec.ID, i+1); err == nil { // otherwise shown without boxes
-			out[i] = p
-			out[i].Number = i + 1
-		}
 	}
 	return out
 }
