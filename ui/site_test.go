@@ -100,7 +100,7 @@ func openSite(t *testing.T, filled bool) *site {
 			learning.Routes(s.types, models{s}, curve, s.auth.DisplayName), bulk.Routes(s.many()), reports.Routes(documents{s}, s.types),
 			connect.GalleryRoutes(s.connections), bucket.Routes(s.buckets, s.connected()), s.hooks.Routes(),
 			audit.Routes(journal{s}, s.auth, documents{s}),
-			llmapi.Routes(s.cloud, s.types.List), reviewui.Routes(reviewui.Handlers{Desk: s.desk(), Documents: documents{s}, Content: content{s}, People: s.auth})),
+			llmapi.Routes(s.cloud, s.types.List), reviewui.Routes(reviewui.Handlers{Desk: s.desk(), Documents: documents{s}, People: s.auth})),
 		Reviews: reviews{s.desk().Service}, Inbox: reviewui.InboxSummary(s.desk()),
 	})
 	if err != nil {

@@ -103,11 +103,8 @@ func (h Handlers) documentView(r *api.Request, rec doc.Record, editable bool) (u
 // resultView builds the part of the document page that shows the extraction result. Words that match the query
 // parameter "find" are highlighted on the pages.
 func (h Handlers) resultView(r *api.Request, rec doc.Record, docType doc.Type, editable bool) ui.Review {
-	find, limit := search.Parse(r.Query("find")), maxPages
-	if len(find) > 0 {
-		limit = rec.Result.Pages
-	}
-	pages := h.loadPages(r.Context(), rec, limit)
+	find := search.Parse(r.Query("find"))
+	pages := h.loadPages(r.Context(), rec, rec.Result.Pages)
 	view := reviewView(rec, docType, pages)
 	paginateTables(r, &view, editable)
 	for i, page := range pages {

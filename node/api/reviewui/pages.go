@@ -78,7 +78,7 @@ func justSplitID(r *api.Request) string {
 	return ""
 }
 
-// maxPages limits the pages whose words are loaded before the document page is rendered.
+// maxPages limits the pages that are searched for a reference to a pro forma invoice.
 const maxPages = 20
 
 // loadPages returns a document's pages. Pages beyond limit, and pages that fail to load, have only their number.

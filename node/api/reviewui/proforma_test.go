@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
+	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -17,15 +18,15 @@ type printedDocuments struct {
 	all []doc.Record
 }
 
-func (p printedDocuments) Page(_ context.Context, id doc.ID, _ int) (page doc.Page, _ error) {
-	for _, r := range p.all {
-		for i, word := range strings.Fields(r.Name) {
-			if r.ID == id {
-				page.Words = append(page.Words, doc.Word{Text: word, Box: doc.Box{100 * i, 0, 100*i + 90, 10}})
-			}
-		}
+// nameReader returns a document's name as the text of its only page.
+type nameReader struct{ review.Reader }
+
+func (nameReader) PageText(_ context.Context, r doc.Record) (doc.Reading, error) {
+	var page doc.Page
+	for i, word := range strings.Fields(r.Name) {
+		page.Words = append(page.Words, doc.Word{Text: word, Box: doc.Box{100 * i, 0, 100*i + 90, 10}})
 	}
-	return page, nil
+	return doc.Reading{Pages: []doc.Page{page}}, nil
 }
 
 func (p printedDocuments) Browse(_ context.Context, q listing.Query) (page listing.Page, _ error) {
@@ -54,9 +55,10 @@ func TestProFormaLinks(t *testing.T) {
 		record("final", doc.TypeBooked, "Less PF-177/26", "seller_name=Apex", "prepaid_total=10.00"),
 		record("foreign", doc.TypeBooked, "Less PF-177/26", "seller_name=Birch", "prepaid_total=10.00"),
 	}}
+	desk := &review.Dispatcher{Service: &review.Service{Reader: nameReader{}}}
 	for i, want := range []string{"final final_invoice", "", "first pro_forma", ""} {
 		var view ui.Review
-		Handlers{Documents: documents, Content: documents}.addProFormaLinks(t.Context(), &view, documents.all[i])
+		Handlers{Documents: documents, Desk: desk}.addProFormaLinks(t.Context(), &view, documents.all[i])
 		got := ""
 		for _, link := range view.Related {
 			got += fmt.Sprint(link.ID, " ", link.Answer)

@@ -23,11 +23,6 @@ import (
 	"github.com/recto-edge/recto/node/review"
 )
 
-// Content provides the words on a document's pages.
-type Content interface {
-	Page(ctx context.Context, id doc.ID, n int) (doc.Page, error)
-}
-
 // Documents lists documents and reads their revisions.
 type Documents interface {
 	doclist.Documents
@@ -46,7 +41,6 @@ type Handlers struct {
 	Desk *review.Dispatcher
 	// Documents supplies the inbox, and a document's history and related documents.
 	Documents Documents
-	Content   Content
 	People    UserLister     // may be nil
 	Books     SupplierChecks // may be nil
 	// Duplicates must be set if Books is.
