@@ -26,6 +26,8 @@ type Extraction struct {
 	// DetectedType is the document type whose disclosure policy and spending limits applied.
 	DetectedType string `json:"detected_type"`
 	Usage        Usage  `json:"usage"`
+	// Redacted reports that redaction withheld text from the language model, which may therefore have missed values.
+	Redacted bool `json:"redacted,omitempty"`
 }
 
 // ExtractedValue describes where a value of an Extraction comes from, and whether it is accepted.

@@ -74,7 +74,8 @@ func (r Result) reviewReasons(t Type, open []ReviewHold, labels map[string]strin
 	}
 	slices.SortStableFunc(reasons, func(a, b ReviewReason) int { return askedFirst[b.Code] - askedFirst[a.Code] })
 	if t.Name != "" {
-		reasons = append(reasons, slices.DeleteFunc(t.ReviewReasons(r.Fields, labels), func(reason ReviewReason) bool {
+		ofFields := r.withAddedFields(t.ReviewReasons(r.Fields, labels), labels)
+		reasons = append(reasons, slices.DeleteFunc(ofFields, func(reason ReviewReason) bool {
 			return reason.Code == ReasonUnverifiedField && r.IsCovered(reason.Field, open)
 		})...)
 	}
