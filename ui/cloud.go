@@ -91,6 +91,8 @@ type LLMModel struct {
 	Why string
 	// when that state began
 	Since time.Time
+
+	Redacted bool // Confirms has no effect, because the policy allows the model no unredacted text
 }
 
 // AskedShare shows, by type and week, what share of the processed documents needed an LLM request.

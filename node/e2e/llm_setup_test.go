@@ -32,7 +32,8 @@ func TestLLMSetupInTheBrowser(t *testing.T) {
 	field := func(selector string) chromedp.CSS { return chromedp.CSS("#setup " + selector) }
 	b.signUp(p, site)
 
-	b.do("fill in the form", chromedp.Navigate(site+"/cloud"), chromedp.SendKeys(field("[name=url]"), server.URL),
+	b.do("fill in the form", chromedp.Navigate(site+"/cloud"),
+		chromedp.WaitVisible(chromedp.CSS("[data-started] [name=price_in]")), chromedp.SendKeys(field("[name=url]"), server.URL),
 		chromedp.SendKeys(field("[name=key]"), "mistyped"))
 	if eval[bool](b, `document.querySelector('#setup form').checkValidity()`) {
 		t.Error("the form can be submitted without a choice of what may be sent")
@@ -45,6 +46,10 @@ func TestLLMSetupInTheBrowser(t *testing.T) {
 	}
 	b.shot("llm-setup-failed")
 
+	if got := eval[string](b, `document.querySelector('#setup [name=key]').value`); got != "mistyped" {
+		t.Errorf("after the error, the key field has %q", got)
+	}
+	eval[string](b, `document.querySelector('#setup [name=key]').value = ''`)
 	b.do("correct only the key", chromedp.SendKeys(field("[name=key]"), "secret"), chromedp.Click(field("button")))
 	c.until("the model is enabled", `document.querySelector('[data-role]')?.textContent === 'May confirm values'`)
 	b.shot("llm-setup-done")
@@ -71,4 +76,10 @@ func TestLLMSetupInTheBrowser(t *testing.T) {
 	if events := audit.Deeds; len(events) != 3 || events[2].Status != http.StatusBadRequest || !strings.Contains(events[1].Detail, "send=images") {
 		t.Errorf("the audit log has %+v", events)
 	}
+
+	b.do("allow only redacted text", chromedp.Navigate(site+"/cloud?setup=1"),
+		chromedp.SendKeys(field("[name=url]"), server.URL), chromedp.SendKeys(field("[name=key]"), "secret"),
+		chromedp.Click(field("[value=redacted]")), chromedp.Click(field("button")))
+	c.until("the notice and the list agree", `['It only suggests values', 'no rule allows unredacted text']
+		.every((text) => document.querySelector('main').textContent.includes(text))`)
 }

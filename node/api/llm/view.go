@@ -60,12 +60,20 @@ func (h handlers) renderPage(r *api.Request, view ui.LLMSettings) error {
 	return r.Render(ui.PageCloud, view)
 }
 
+// allowsUnredacted reports whether policy lets an external model receive the unredacted text of any document.
+func allowsUnredacted(policy doc.EgressPolicy) bool {
+	return slices.ContainsFunc(policy.Rules, func(rule doc.EgressRule) bool {
+		return doc.CloudPage.Within(policy.MaxDisclosure(rule.Type, rule.Field, rule.Source))
+	})
+}
+
 // addModels adds the configured models to view. It opens the form of the model that the query parameter edit names.
 func addModels(r *api.Request, view *ui.LLMSettings, st doc.LLMStatus) {
 	s := st.Settings
 	for n, p := range slices.Concat(s.Providers, s.Trying) {
 		m := ui.LLMModel{Name: p.Name, Model: p.Model, At: p.URL, Changed: n >= len(s.Providers), LAN: p.LAN, DefaultTimeout: defaultTimeoutSeconds(p.LAN)}
 		m.On, m.Confirms = p.On && !m.Changed, p.Confirms
+		m.Redacted = p.Confirms && !p.LAN && !allowsUnredacted(s.Policy)
 		m.Concurrent, m.RequestsPerMinute, m.TokensPerMinute = p.RateLimits.Concurrent, p.RateLimits.RequestsPerMinute, p.RateLimits.TokensPerMinute
 		if p.TimeoutSeconds > 0 {
 			m.Timeout = strconv.Itoa(p.TimeoutSeconds)
