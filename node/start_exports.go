@@ -62,7 +62,11 @@ type exportAdapter struct{ n *Node }
 // label's group and key in the translation catalogue.
 func (x exportAdapter) Export(ctx context.Context, req doc.Export, translate func(group, word string) string) (doc.File, func(context.Context, io.Writer) error, error) {
 	if req.Readable {
-		b, err := x.n.templates.NewWorkbook(ctx, req, translate)
+		open := x.n.templates.NewWorkbook
+		if len(req.IDs) > 0 { // ticked in the browser
+			open = x.n.templates.NewCompleteWorkbook
+		}
+		b, err := open(ctx, req, translate)
 		if err != nil {
 			return doc.File{}, nil, err
 		}

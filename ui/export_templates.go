@@ -89,7 +89,7 @@ type Download struct {
 	IDs       []string
 	Templates []ExportTemplate
 	Template  *ExportTemplate // nil if no template suits the documents
-	// AllFirst is set if the default download is the file without a template, because no template exports all documents.
+	// AllFirst is set if the main download is the complete workbook, because the user has not chosen a template.
 	AllFirst bool
 	// OtherTypes is set if the list may also have documents of types that Template does not export.
 	OtherTypes bool
@@ -125,9 +125,9 @@ func (d Download) FileLink() template.URL {
 // PageLink returns the address of the page without its template.
 func (d Download) PageLink() string { return "/download?" + d.selection().Encode() }
 
-// AllFieldsLink returns the address of the Excel file that has all listed documents, of any type and in any state.
+// AllFieldsLink returns the address of the complete workbook of all listed documents, of any type and in any state.
 func (d Download) AllFieldsLink() template.URL {
-	query := url.Values{"format": {"xlsx"}, "readable": {"true"}}
+	query := url.Values{"format": {"xlsx"}, "complete": {"true"}}
 	maps.Copy(query, d.Filters)
 	return template.URL("/api/v1/export?" + query.Encode())
 }

@@ -178,28 +178,11 @@ func (h handlers) exportExcel(r *api.Request) error {
 		}
 	}
 	export := doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: ids}
-	if rec, err := h.Documents.Get(r.Context(), ids[0]); err == nil && rec.Result != nil && h.allOfType(r.Context(), ids, rec.Result.Type) {
-		export.Query.Type = rec.Result.Type
-	}
 	file, write, err := h.Export(r.Context(), export, r.LabelTranslator(""))
 	if err != nil {
 		return err
 	}
 	return r.Stream(file.Media, file.Name, write)
-}
-
-// allOfType reports whether typeName exists and all the documents are of that type. The export then has a column for
-// each of the type's fields.
-func (h handlers) allOfType(ctx context.Context, ids []doc.ID, typeName string) bool {
-	if _, err := h.Types.Get(ctx, typeName); err != nil {
-		return false
-	}
-	for _, id := range ids {
-		if rec, err := h.Documents.Get(ctx, id); err != nil || rec.Result == nil || rec.Result.Type != typeName {
-			return false
-		}
-	}
-	return true
 }
 
 // reprocessSelected reprocesses the selected documents, as the form's type if it names one. Only a change of type

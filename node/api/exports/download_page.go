@@ -103,7 +103,7 @@ func parseTicked(r *api.Request) (template string, selection doc.Export, err err
 
 // renderDownload renders the page on which a user chooses a template for a selection, sees what the file will hold, and
 // downloads it. Without a name, it selects the most recently saved template of the selection's type, or else the
-// type's built-in template. If the selection has several types, the page first offers the file with all documents.
+// type's built-in template. Until the user chooses a template, the page first offers the complete workbook.
 func (h Templates) renderDownload(r *api.Request, view ui.Download, name string, selection doc.Export) error {
 	all, err := h.Service.List(r.Context(), translator(r))
 	if err != nil {
@@ -124,7 +124,7 @@ func (h Templates) renderDownload(r *api.Request, view ui.Download, name string,
 		return t.ID != name && rank(t) == len(types) && (selection.Query.Type != "" || len(selection.IDs) > 0 || isSpecialised)
 	})
 	slices.SortStableFunc(all, func(a, b accounting.ExportTemplate) int { return cmp.Compare(rank(a), rank(b)) })
-	view.AllFirst = len(all) == 0 || name == "" && len(types) > 1
+	view.AllFirst = len(all) == 0 || name == ""
 	if len(all) == 0 {
 		return r.Render(ui.PageDownload, view)
 	}

@@ -2,6 +2,7 @@
 package exports
 
 import (
+	"cmp"
 	"context"
 	"io"
 
@@ -41,6 +42,14 @@ func Routes(exports Exports, service *templates.Service) []api.Route {
 				return err
 			}
 			export := doc.Export{Format: doc.ExportFormat(r.Query("format")), Query: q, Table: r.Query("table"), After: doc.ID(r.Query("after")), Sure: r.Query("sure") == "true", Readable: r.Query("readable") == "true"}
+			if r.QueryBool("complete") {
+				export.Format = cmp.Or(export.Format, doc.ExportXLSX)
+				b, err := service.NewCompleteWorkbook(r.Context(), export, r.LabelTranslator(r.Query("language")))
+				if err != nil {
+					return err
+				}
+				return r.Stream(b.Media, b.Name, b.Write)
+			}
 			if export.Format == "" {
 				export.Format = doc.ExportCSV
 			}
@@ -101,6 +110,10 @@ func exportParams() []api.Query {
 		api.Query{Name: "table", About: "Name of a table field, such as line_items. The file then has one row per row of that table.", Schema: openapi3.NewStringSchema().WithPattern("^[a-z][a-z0-9_]{0,62}$")},
 		api.Query{Name: "sure", About: "If true, unverified values are omitted. The column in_doubt still names their fields.", Schema: openapi3.NewBoolSchema()},
 		api.Query{Name: "readable", About: "If true, the Excel file is laid out for people: translated headings, with supplier, number, dates and amounts first.", Schema: openapi3.NewBoolSchema()},
+		api.Query{
+			Name: "complete", Schema: openapi3.NewBoolSchema(),
+			About: "If true, the file is a readable Excel workbook with a sheet for each selected type and each of its tables.",
+		},
 		api.Query{Name: "language", About: "Language of a readable file, or of a template's default headings. Default: the user's language or the Accept-Language header.", Schema: languages},
 		api.Query{Name: "order", About: "Sort order of a readable file or one with a template. Other files are ordered by document ID.", Schema: orders},
 		api.Query{Name: "after", About: "Resume the export after the document with this ID.", Schema: openapi3.NewStringSchema().WithPattern("^[0-9a-hj-km-np-tv-z]{26}$")},

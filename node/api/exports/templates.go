@@ -161,8 +161,8 @@ func (h Templates) previewTemplate(r *api.Request, t accounting.ExportTemplate, 
 
 // openDownload prepares the download that the query parameters of an export describe.
 func (h Templates) openDownload(r *api.Request) (*templates.Download, error) {
-	if r.Query("table") != "" || r.Query("after") != "" || r.QueryBool("readable") {
-		return nil, doc.Errorf(doc.Invalid, "a template sets the layout of the file: omit table, after and readable")
+	if r.Query("table") != "" || r.Query("after") != "" || r.QueryBool("readable") || r.QueryBool("complete") {
+		return nil, doc.Errorf(doc.Invalid, "a template sets the layout of the file: omit table, after, readable and complete")
 	}
 	q, err := r.DocumentQuery()
 	if err != nil {

@@ -66,7 +66,7 @@ type recordList []doc.Record
 func (l *recordList) List(_ context.Context, q doc.Query) (list doc.List, _ error) {
 	i, _ := strconv.Atoi(q.Cursor)
 	if i < len(*l) && (q.Type == "" || (*l)[i].Kind() == q.Type) && (q.State == "" || q.State == (*l)[i].State) {
-		list.Documents = []doc.Summary{{ID: (*l)[i].ID}}
+		list.Documents = []doc.Summary{{ID: (*l)[i].ID, Type: (*l)[i].Kind()}}
 	}
 	if i+1 < len(*l) {
 		list.Next = strconv.Itoa(i + 1)

@@ -43,6 +43,12 @@ type Workbook struct {
 
 // NewWorkbook prepares the readable workbook of the documents that req selects. Errors: Invalid, NotFound (no such type).
 func (s *Service) NewWorkbook(ctx context.Context, req doc.Export, translate export.Translator) (*Workbook, error) {
+	return s.newWorkbook(ctx, req, translate, false)
+}
+
+func (s *Service) newWorkbook(
+	ctx context.Context, req doc.Export, translate export.Translator, isComplete bool,
+) (*Workbook, error) {
 	switch {
 	case req.Format != doc.ExportXLSX:
 		return nil, doc.Errorf(doc.Invalid, "the readable option requires the format xlsx")
@@ -63,22 +69,34 @@ func (s *Service) NewWorkbook(ctx context.Context, req doc.Export, translate exp
 		}
 		return translate(group, word)
 	}
-	b := &Workbook{selection: req, documents: s.cfg.Documents}
-	for _, t := range readableTemplates(typ, released) {
-		sources := s.newCatalogue(t, typ, released)
-		sources.addReadable(typ, all)
-		x, err := newRenderer(t, sources)
-		if err != nil {
+	sheetTypes := []doc.Type{typ}
+	if isComplete && typ.Name == "" {
+		if sheetTypes, err = s.sheetTypes(ctx, req, all); err != nil {
 			return nil, err
 		}
-		b.sheets = append(b.sheets, x)
+		req.Query.Type = sheetTypes[0].Name // a document of another type may arrive during the download
+	}
+	b := &Workbook{selection: req, documents: s.cfg.Documents}
+	for _, typ := range sheetTypes {
+		for _, t := range readableTemplates(typ, released, isComplete) {
+			sources := s.newCatalogue(t, typ, released)
+			sources.addReadable(typ, all)
+			x, err := newRenderer(t, sources)
+			if err != nil {
+				return nil, err
+			}
+			if t.Table != "" && len(sheetTypes) > 1 {
+				x.layout.Title += " - " + released("title", typ.Title)
+			}
+			b.sheets = append(b.sheets, x)
+		}
 	}
 	b.File = doc.File{Name: b.sheets[0].Template.Name + ".xlsx", Media: export.MediaType(doc.ExportXLSX)}
 	return b, nil
 }
 
 // readableTemplates returns the template of each worksheet. The zero type stands for documents of all types.
-func readableTemplates(typ doc.Type, translate export.Translator) (out []accounting.ExportTemplate) {
+func readableTemplates(typ doc.Type, translate export.Translator, isComplete bool) (out []accounting.ExportTemplate) {
 	add := func(name, table string, sources ...[]string) {
 		t := accounting.ExportTemplate{Name: name, Type: typ.Name, Format: doc.ExportXLSX, Table: table}
 		if table != "" {
@@ -121,8 +139,9 @@ func readableTemplates(typ doc.Type, translate export.Translator) (out []account
 			for _, column := range f.Columns {
 				cells = append(cells, withPrintedUnit(column, rowPrefix+column.Name))
 			}
-			add((&catalogue{translate: translate}).title(f), f.Name, prefixed(readablePrefix, "vendor", "number"), []string{"document.row"},
-				cells, []string{unverifiedSource}, unitSources(rowUnitPrefix, f.Columns))
+			before, after := rowKeys(typ, isComplete)
+			add((&catalogue{translate: translate}).title(f), f.Name, before, []string{"document.row"},
+				cells, []string{unverifiedSource}, unitSources(rowUnitPrefix, f.Columns), after)
 		}
 	}
 	return out
@@ -228,6 +247,9 @@ func (b *Workbook) Write(ctx context.Context, w io.Writer) error {
 			d.unverified[name] = true // also if a reviewer has confirmed the value
 		}
 		for i, x := range b.sheets {
+			if i > 0 && x.Template.Type != r.Kind() {
+				continue
+			}
 			if err := file.WriteRows(i, b.rows(x, d)); err != nil {
 				return err
 			}

@@ -174,7 +174,7 @@ func TestUnitsAreExportedAsPrinted(t *testing.T) {
 	if got := tableSources(typ, typ.Fields[0]); !slices.Equal(got, []string{printedUnitSource}) {
 		t.Errorf("the built-in template has %q", got)
 	}
-	if got := readableTemplates(typ, translate)[1].Columns[3].Source; got != printedUnitSource {
+	if got := readableTemplates(typ, translate, false)[1].Columns[3].Source; got != printedUnitSource {
 		t.Errorf("the readable workbook has %s", got)
 	}
 	printed, _ := c.find(printedUnitSource)
