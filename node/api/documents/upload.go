@@ -226,8 +226,9 @@ func parseWait(c *api.Request) (time.Duration, error) {
 	if v == "" {
 		return 0, nil
 	}
-	if !c.Principal().May(auth.Read) {
-		return 0, doc.Errorf(doc.Forbidden, "the role %s may upload documents but not read results: omit wait", c.Principal().Role)
+	if !c.Principal().May(auth.Read) { // of the roles that may upload, only auth.Station may not read
+		return 0, doc.Errorf(doc.Forbidden, "the role Device (station) may upload documents but not read results: "+
+			"omit wait, or use a key with the role Reviewer")
 	}
 	d, err := time.ParseDuration(v)
 	if n, nerr := strconv.Atoi(v); nerr == nil {

@@ -8,6 +8,7 @@ import { startUpload } from './upload.js';
 import { startFilters } from './filters.js';
 import { startViewer } from './viewer.js';
 import { startKeys } from './keys.js';
+import { startTypeKey } from './type-key.js';
 import { startControls } from './controls.js';
 import { startDialogs } from './dialogs.js';
 import { startTarget } from './target.js';
@@ -23,6 +24,7 @@ document.addEventListener('recto:editable', async () => {
   await startReview();
   document.documentElement.dataset.started = '';
 });
+startTypeKey();
 if (document.querySelector('[data-desk]')) await startReview();
 if (document.querySelector('[data-queue]')) (await import('./review/last.js')).startQueue();
 if (document.querySelector('[data-list-undo]')) (await import('./review/last.js')).startListUndo();
@@ -32,5 +34,6 @@ if (document.querySelector('[data-limits]')) (await import('./limits.js')).start
 if (document.querySelector('[data-template-editor], [data-template-choice]')) (await import('./export-template.js')).startTemplates();
 if (document.querySelector('[data-try]')) (await import('./try.js')).startTry();
 if (document.querySelector('[data-codes]')) (await import('./codes.js')).startCodes();
+if (document.querySelector('[data-model-setup]')) (await import('./model-setup.js')).startModelSetup();
 if (document.querySelector('[data-passkey]')) (await import('./passkey.js')).startPasskeys();
 document.documentElement.dataset.started = '';

@@ -217,11 +217,13 @@ export function startUpload() {
   tray = document.querySelector('[data-tray]');
   if (!tray) return;
   const picker = document.querySelector('[data-files]');
-  const take = (input) => { add([...input.files], chosenType()); input.value = ''; };
-  picker.addEventListener('change', () => take(picker));
+  let pickedType = ''; // of the button that opened the picker
+  const take = (input, type) => { add([...input.files], type || chosenType()); input.value = ''; };
+  picker.addEventListener('change', () => take(picker, pickedType));
   document.addEventListener('change', (e) => { if (e.target.matches('[data-drop-files]')) take(e.target); });
   document.addEventListener('click', (e) => {
-    if (e.target.closest('[data-pick]')) picker.click();
+    const pick = e.target.closest('[data-pick]');
+    if (pick) { pickedType = pick.dataset.pick; picker.click(); }
     if (e.target.closest('[data-tray-fold]')) fold(!tray.classList.contains('folded'));
     if (e.target.closest('[data-tray-close]')) { tray.hidden = true; before.length = 0; keep(); }
   });
