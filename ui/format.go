@@ -66,7 +66,6 @@ func functions(m messages) template.FuncMap {
 			}
 			return strings.Join(words, ", ")
 		},
-		"plainTable":  plainTable,
 		"evidence":    m.evidence,
 		"reasonName":  m.reasonName,
 		"dayAndMonth": m.dayAndMonth,

@@ -3,6 +3,7 @@ package ui
 import (
 	"cmp"
 	"html/template"
+	"slices"
 	"time"
 )
 
@@ -25,6 +26,18 @@ type DocumentTable struct {
 	Previous, Next template.URL // links to the adjacent pages; empty: none
 }
 
+// HasCustomRows reports whether any row has a user-defined type.
+func (t DocumentTable) HasCustomRows() bool {
+	return slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Custom })
+}
+
+// HasInvoiceColumns reports whether the table has the columns for supplier, number, dates and amount. Beside
+// user-defined types, it has them only if another row fills them.
+func (t DocumentTable) HasInvoiceColumns() bool {
+	fillsColumns := func(r Row) bool { return !r.Custom && r.Known != Headline{} }
+	return len(t.Fields) == 0 && (!t.HasCustomRows() || slices.ContainsFunc(t.Rows, fillsColumns))
+}
+
 // SortLink is the link in the header of a sortable column.
 type SortLink struct {
 	Link      template.URL
@@ -41,7 +54,8 @@ type Row struct {
 	Type     string   // title of the type; empty while unknown
 	Headline string   // describes a document that has no supplier
 	Known    Headline // supplier, number, date and signed amount
-	Values   []Value  // one for each of DocumentTable.Fields
+	Values   []Value  // one for each of DocumentTable.Fields, or else the first fields of a Custom row
+	Custom   bool     // the type is user-defined, so the invoice columns do not apply
 	Due      string
 	Overdue  bool // the document awaits review past its due date
 	Credit   bool // a credit note
@@ -82,9 +96,6 @@ type Excerpt struct {
 	Page                int
 	Before, Text, After string
 }
-
-// plainTable returns a table of rows without sorting, totals or selection.
-func plainTable(rows []Row) DocumentTable { return DocumentTable{Rows: rows} }
 
 // reasonName returns the name of a review reason: the heading that the review screen uses for a finding, if there
 // is one.

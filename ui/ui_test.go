@@ -15,7 +15,7 @@ func example() map[string]any {
 	row := Row{ID: "x", Name: "a.pdf", State: "failed", Reason: "it is damaged", ReceivedAt: time.Now()}
 	return map[string]any{
 		PageSetup: Setup{Token: "t", Error: "no", Mismatch: true}, PageLogin: Login{Next: "/", Error: "no", NeedsSetup: true},
-		PageOverview:  Overview{Frame: frame, Missing: []string{"broker"}, Total: 2, Latest: []Row{row}, Ours: &CompanyPrompt{Name: "Brise", Place: "Hamburg", Senders: 4}, Dashboard: exampleDashboard()},
+		PageOverview:  Overview{Frame: frame, Missing: []string{"broker"}, Total: 2, Latest: DocumentTable{Rows: []Row{row}}, Ours: &CompanyPrompt{Name: "Brise", Place: "Hamburg", Senders: 4}, Dashboard: exampleDashboard()},
 		PageDocuments: Documents{Frame: frame, Query: Query{Text: "a"}, Table: exampleTable(row), Export: "/api/v1/export"},
 		PageTypes:     Types{Frame: frame, List: []Type{{Name: "receipt", Caption: "Receipt", Fields: make([]Spec, 12)}}},
 		PageType: Type{

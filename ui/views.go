@@ -81,7 +81,7 @@ type Overview struct {
 	Today     int // received since midnight UTC
 	LastHour  int // settled within the last 60 minutes
 	Counts    map[string]int
-	Latest    []Row
+	Latest    DocumentTable
 	Checklist Checklist      // for admins, until the first document arrives
 	Dashboard *Dashboard     // nil if the user may not read the status
 	Ours      *CompanyPrompt // asks who the site is; nil: nobody asks

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/listing"
@@ -123,9 +124,7 @@ func Money(totals []listing.Total) []ui.Money {
 func (b Builder) Rows(entries []listing.Entry) []ui.Row {
 	rows := make([]ui.Row, 0, len(entries))
 	for _, e := range entries {
-		row := b.rowOf(e)
-		b.fillInvoiceColumns(&row, b.typeNamed(e.Type))
-		rows = append(rows, row)
+		rows = append(rows, b.rowOf(e))
 	}
 	return rows
 }
@@ -137,6 +136,7 @@ func (b Builder) rowOf(e listing.Entry) ui.Row {
 		ID: string(e.ID), Name: e.Name, State: cmp.Or(string(e.Status), string(e.State)), Type: docType.Title, Headline: e.Headline,
 		Payable: e.Payable != "", ReceivedAt: e.ReceivedAt, Revision: e.Revision, Tags: e.Tags, Find: b.Request.Query("q"),
 	}
+	row.Custom = e.Status != listing.Container && types.IsCustom(docType) && len(docType.Fields) > 0
 	row.Sample, row.Deferred = e.Channel == sample.Channel, e.ReviewDeferred
 	if f := e.Facts; f != nil {
 		row.Known, row.Due, row.Credit = api.HeadlineOf(*f), f.Due, f.Credit

@@ -2,63 +2,68 @@ package doclist
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/listing"
 	"github.com/recto-edge/recto/ui"
 )
 
 // maxFieldColumns is the number of fields that fit beside a document's name and status.
 const maxFieldColumns = 5
 
-// ShowFields replaces the invoice columns of table with the first fields of the named type, if a user defined that
-// type. The index holds no values of such fields, so ShowFields reads each row's document.
-func (b Builder) ShowFields(table *ui.DocumentTable, typeName string) error {
-	docType := b.typeNamed(typeName)
-	columns := fieldColumns(docType)
-	if len(columns) == 0 {
-		return nil
+// ShowFields adds the values of user-defined types to table, whose rows are those of entries. If the list is filtered
+// by such a type, or has no other, the type's first fields replace the invoice columns. Otherwise each row of such a
+// type labels its own values. The index holds no such values, so ShowFields reads these rows' documents.
+func (b Builder) ShowFields(table *ui.DocumentTable, entries []listing.Entry, filter string) error {
+	if filter == "" && !isSortedByInvoiceColumn(*table) {
+		filter = onlyType(entries)
 	}
-	for _, spec := range columns {
-		table.Fields = append(table.Fields, cmp.Or(spec.Title, api.Readable(spec.Name)))
+	for _, spec := range fieldColumns(b.typeNamed(filter)) {
+		table.Fields = append(table.Fields, fieldTitle(spec))
 	}
-	for i := range table.Rows {
-		rec, err := b.Documents.Get(b.Request.Context(), doc.ID(table.Rows[i].ID))
+	for i, e := range entries {
+		row := &table.Rows[i]
+		row.Values = make([]ui.Value, len(table.Fields))
+		columns := fieldColumns(b.typeNamed(e.Type))
+		if len(columns) == 0 || e.Status == listing.Container {
+			continue
+		}
+		rec, err := b.Documents.Get(b.Request.Context(), e.ID)
 		if err != nil && doc.CodeOf(err) != doc.NotFound { // NotFound: the document has just left the user's scope
 			return err
 		}
-		table.Rows[i].Values = fieldValues(columns, rec.Result)
+		row.Values = fieldValues(columns, rec.Result)
 	}
 	return nil
 }
 
-// fillInvoiceColumns fills the empty supplier, number, date and amount of a row with the first name, identifier, date
-// and money field of docType, if a user defined that type. The row stays as it is if its document cannot be read.
-func (b Builder) fillInvoiceColumns(row *ui.Row, docType doc.Type) {
-	if len(fieldColumns(docType)) == 0 {
-		return
-	}
-	rec, err := b.Documents.Get(b.Request.Context(), doc.ID(row.ID))
-	if err != nil || rec.Result == nil {
-		return
-	}
-	first := func(fieldType doc.FieldType) doc.Field {
-		if i := slices.IndexFunc(docType.Fields, func(spec doc.FieldSpec) bool { return spec.Type == fieldType }); i >= 0 {
-			return *cmp.Or(rec.Result.Field(docType.Fields[i].Name), &doc.Field{})
+// isSortedByInvoiceColumn reports whether the order of table depends on a column that only the invoice layout has.
+func isSortedByInvoiceColumn(table ui.DocumentTable) bool {
+	for name, link := range table.Sorts {
+		if name != "received" && link.Direction != "" {
+			return true
 		}
-		return doc.Field{}
 	}
-	known := &row.Known
-	row.Headline = "" // it would repeat the amount or the number
-	known.Who = cmp.Or(known.Who, first(doc.Name).Value)
-	known.Number = cmp.Or(known.Number, first(doc.Identifier).Value)
-	known.Day = cmp.Or(known.Day, first(doc.Date).Value)
-	if amount := first(doc.Money); known.Amount == "" {
-		known.Amount, known.Currency = amount.Value, amount.Currency
-	}
+	return false
 }
+
+// onlyType returns the type of entries, or "" if they have several. It ignores archives and entries without a type.
+func onlyType(entries []listing.Entry) (name string) {
+	for _, e := range entries {
+		switch {
+		case e.Type == "" || e.Status == listing.Container:
+		case name != "" && name != e.Type:
+			return ""
+		default:
+			name = e.Type
+		}
+	}
+	return name
+}
+
+func fieldTitle(spec doc.FieldSpec) string { return cmp.Or(spec.Title, api.Readable(spec.Name)) }
 
 // fieldColumns returns the fields of docType that a list shows, which are none for a built-in type.
 func fieldColumns(docType doc.Type) []doc.FieldSpec {
@@ -80,6 +85,7 @@ func fieldValues(columns []doc.FieldSpec, result *doc.Result) []ui.Value {
 		}
 		if f := result.Field(spec.Name); f != nil {
 			values[i] = ui.Value{Name: f.Name, Kind: string(f.Type), Value: f.Value, Currency: f.Currency, Unit: f.Unit}
+			values[i].Title = fieldTitle(spec)
 		}
 	}
 	return values

@@ -86,7 +86,11 @@ func (s *server) addLatest(c *api.Request, view *ui.Overview, types catalogue) e
 	if err != nil {
 		return err
 	}
-	view.Latest = s.listBuilder(c, types).Rows(latest.Entries)
+	builder := s.listBuilder(c, types)
+	view.Latest.Rows = builder.Rows(latest.Entries)
+	if err := builder.ShowFields(&view.Latest, latest.Entries, ""); err != nil {
+		return err
+	}
 	if view.Counts[string(doc.StateFailed)] == 0 {
 		return nil
 	}
@@ -137,7 +141,7 @@ func (s *server) documentsPage(c *api.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := builder.ShowFields(&table, q.Type); err != nil {
+	if err := builder.ShowFields(&table, page.Entries, q.Type); err != nil {
 		return err
 	}
 	found := doc.List{Matched: page.Matched}

@@ -109,10 +109,11 @@ func (h Handlers) queuePage(r *api.Request) error {
 		list.IDs[i] = summary.ID
 	}
 	builder := doclist.Builder{Request: r, Documents: h.Documents, Types: types}
-	if view.Table, _, err = builder.Table(list, "/review", view.Filter.FilterValues()); err != nil {
+	var page listing.Page
+	if view.Table, page, err = builder.Table(list, "/review", view.Filter.FilterValues()); err != nil {
 		return err
 	}
-	if err := builder.ShowFields(&view.Table, view.Filter.Only); err != nil {
+	if err := builder.ShowFields(&view.Table, page.Entries, view.Filter.Only); err != nil {
 		return err
 	}
 	view.Table.Inbox, view.Table.Selectable, view.Table.Filter = true, true, view.Filter.Query()
