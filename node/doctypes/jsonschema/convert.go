@@ -84,7 +84,7 @@ func fieldsOf(d document, layout *node) ([]doc.FieldSpec, error) {
 	}
 	leaves := flatten(layout, leaf{required: true})
 	if layout.form != formRecord {
-		name := map[bool]string{true: "items", false: "value"}[layout.kinds == kindArray]
+		name := topLevelName(layout)
 		leaves = []leaf{{node: layout, name: name, title: titleOf("", name)}}
 	}
 	c := &converter{document: d}

@@ -35,6 +35,13 @@ func SuggestType(reading doc.Reading) doc.Type {
 	return t
 }
 
+// Outline returns the heading of a document of unknown type, or "", and its likely pairs in reading order.
+func Outline(reading doc.Reading) (heading string, pairs []Pair) {
+	reading, _ = layout.Deskew(reading)
+	found := analyse(layout.Arrange(attachColons(reading)), nil)
+	return found.guessHeading(), found.likelyPairs()
+}
+
 // attachColons returns a copy of reading in which each colon that stands apart is appended to the label before it.
 // Forms often align their colons in a column, where a colon would be taken for the label's value.
 func attachColons(reading doc.Reading) doc.Reading {
@@ -81,19 +88,25 @@ func suggestTable(rows []*layout.Row) doc.FieldSpec {
 	return table
 }
 
-// suggestField returns a field with a printed label, in the most specific format that all its values have.
+// suggestField returns a field with a printed label.
 func suggestField(label string, values ...string) doc.FieldSpec {
-	spec := doc.FieldSpec{Title: label, Labels: []string{label}, Type: doc.Text}
-	for _, format := range []doc.FieldType{doc.Date, doc.IBAN, doc.Email, doc.Percent, doc.Money, doc.Number, doc.Identifier} {
-		if len(values) > 0 && !slices.ContainsFunc(values, func(text string) bool { return !hasFormat(format, text) }) {
-			spec.Type = format
-			break
+	return doc.FieldSpec{Title: label, Labels: []string{label}, Type: FormatOf(label, values)}
+}
+
+// FormatOf returns the most specific format that all the printed values have. Their label only distinguishes an
+// identifier from a number.
+func FormatOf(label string, values []string) doc.FieldType {
+	formats := []doc.FieldType{doc.Date, doc.IBAN, doc.Email, doc.Percent, doc.Money, doc.Number, doc.Identifier, doc.YesNo}
+	for _, format := range formats {
+		if len(values) == 0 || slices.ContainsFunc(values, func(text string) bool { return !hasFormat(format, text) }) {
+			continue
 		}
+		if format == doc.Number && isLabelledIdentifier(label, values[0]) {
+			return doc.Identifier
+		}
+		return format
 	}
-	if spec.Type == doc.Number && isLabelledIdentifier(label, values[0]) {
-		spec.Type = doc.Identifier
-	}
-	return spec
+	return doc.Text
 }
 
 // isLabelledIdentifier reports whether label marks a number as an identifier, as "Order no." and "Serial #" do.
@@ -108,6 +121,9 @@ func hasFormat(format doc.FieldType, text string) bool {
 	switch format {
 	case doc.Identifier:
 		return value.HasDigit(text) && !strings.Contains(text, " ")
+	case doc.YesNo:
+		_, ok := value.Canonical(doc.YesNo, text, value.Hints{})
+		return ok && value.HasLetters(text, 2) && !strings.Contains(text, " ")
 	case doc.Number:
 		isPadded := len(text) > 1 && text[0] == '0' && value.HasDigit(text[1:2])
 		return !isPadded && slices.ContainsFunc(value.FindQuantities(text, value.Hints{}), func(q value.Quantity) bool { return isWhole(q.Found) })

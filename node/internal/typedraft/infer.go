@@ -1,0 +1,98 @@
+package typedraft
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/recto-edge/recto/internal/extract/find/forms"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Example is a document from which fields and kinds are taken.
+type Example struct {
+	Reading doc.Reading
+	// Extract processes the document as the given type, without a language model.
+	Extract func(doc.Type) (doc.Result, error)
+}
+
+// Infer returns rows, which are as for Apply, with the kind of the value that ex has for each row of KindAuto. A row
+// without a value remains KindAuto.
+func Infer(t doc.Type, rows []Row, ex Example) ([]Row, error) {
+	rows = withoutBlanks(rows)
+	open := slices.DeleteFunc(scalars(rows), func(r *Row) bool { return r.Kind != KindAuto })
+	if len(open) == 0 {
+		return rows, nil
+	}
+	asText, err := ex.find(t, rows)
+	if err != nil {
+		return nil, err
+	}
+	open = slices.DeleteFunc(open, func(r *Row) bool { return len(asText[r]) == 0 })
+	for _, r := range open {
+		r.Kind = string(forms.FormatOf(titleOf(r.Name), asText[r]))
+	}
+	if !slices.ContainsFunc(open, func(r *Row) bool { return r.Kind != kindText }) {
+		return rows, nil
+	}
+	typed, err := ex.find(t, rows)
+	for _, r := range open {
+		if len(typed[r]) < len(asText[r]) {
+			r.Kind = kindText
+		}
+	}
+	return rows, err
+}
+
+// withoutBlanks returns a deep copy of the rows that Apply does not ignore.
+func withoutBlanks(rows []Row) []Row {
+	rows = slices.DeleteFunc(slices.Clone(rows), isBlank)
+	for i := range rows {
+		rows[i].Children = withoutBlanks(rows[i].Children)
+	}
+	return rows
+}
+
+// scalars returns the rows at all levels that are neither groups nor tables.
+func scalars(rows []Row) (out []*Row) {
+	for i, r := range rows {
+		if r.hasChildren() {
+			out = append(out, scalars(r.Children)...)
+		} else {
+			out = append(out, &rows[i])
+		}
+	}
+	return out
+}
+
+// printedValues holds the values that were found for each row, as they are printed.
+type printedValues map[*Row][]string
+
+// find extracts ex as the type t with rows, of which none may be blank.
+func (ex Example) find(t doc.Type, rows []Row) (printedValues, error) {
+	t, applied, err := apply(t, rows)
+	if err != nil {
+		return nil, err
+	}
+	result, err := ex.Extract(named(t))
+	found := printedValues{}
+	found.collect(rows, applied, result.Fields)
+	return found, err
+}
+
+func (found printedValues) collect(rows, applied []Row, fields []doc.Field) {
+	for i, r := range applied {
+		if r.Kind == KindGroup {
+			found.collect(rows[i].Children, r.Children, fields)
+			continue
+		}
+		for _, f := range fields {
+			switch {
+			case f.Name != r.Field:
+			case r.Kind == kindTable:
+				found.collect(rows[i].Children, r.Children, slices.Concat(f.Rows...))
+			case f.Value != "":
+				found[&rows[i]] = append(found[&rows[i]], cmp.Or(f.Raw, f.Value))
+			}
+		}
+	}
+}

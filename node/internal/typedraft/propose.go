@@ -1,0 +1,134 @@
+package typedraft
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/internal/extract/core/layout"
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/internal/extract/find/forms"
+	"github.com/recto-edge/recto/internal/extract/structure"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Limits of a proposal.
+const (
+	maxProposedFields  = 40
+	maxProposedTables  = 5
+	maxProposedColumns = 40
+	maxLabelLength     = 80 // characters
+	maxValueWords      = 25 // a longer value is running text
+	maxTitleWords      = 5  // of a table
+)
+
+// Propose drafts an unsaved type from the heading, the labelled values and the tables of ex. It contains only fields
+// and columns for which ex.Extract finds a value, and so may have none.
+func Propose(ex Example) (doc.Type, error) {
+	heading, pairs := forms.Outline(ex.Reading)
+	t := doc.Type{Title: heading}
+	if heading != "" {
+		t.Keywords = []string{strings.Join(strings.Fields(strings.ReplaceAll(heading, ",", " ")), " ")}
+	}
+	reading, _ := layout.Deskew(ex.Reading)
+	tables := structure.FindTables(layout.Arrange(reading))
+	rows := append(pairRows(pairs, heading), tableRows(tables.Tables, heading, pairs)...)
+	for changed := true; changed && len(rows) > 0; { // each field influences how the others are read
+		found, err := ex.find(t, rows)
+		if err != nil {
+			return t, err
+		}
+		rows, changed = keepFound(rows, found, false)
+	}
+	return Apply(t, rows)
+}
+
+// keepFound returns rows without those that have no value, and reports whether it changed any. A row of a specific kind
+// first becomes text.
+func keepFound(rows []Row, found printedValues, areColumns bool) (kept []Row, changed bool) {
+	for i, r := range rows {
+		values := found[&rows[i]]
+		switch {
+		case r.Kind == kindTable:
+			columns, columnsChanged := keepFound(r.Children, found, true)
+			if r.Children, changed = columns, changed || columnsChanged; len(columns) < 2 {
+				continue
+			}
+		case len(values) == 0 && r.Kind != kindText:
+			r.Kind, changed = kindText, true
+		case len(values) == 0, !areColumns && len(strings.Fields(values[0])) > maxValueWords:
+			continue
+		}
+		kept = append(kept, r)
+	}
+	return kept, changed || len(kept) < len(rows)
+}
+
+// labelledRow returns the row for a printed label. The row keeps finding its value when the user renames it.
+func labelledRow(label string, values ...string) Row {
+	name := listMarker.ReplaceAllString(label, "")
+	return Row{Name: name, Kind: string(forms.FormatOf(label, values)), Labels: []string{label}}
+}
+
+func isUsableLabel(label string) bool {
+	return value.HasLetters(listMarker.ReplaceAllString(label, ""), 1) && !strings.HasPrefix(label, "(") &&
+		utf8.RuneCountInString(label) <= maxLabelLength
+}
+
+func pairRows(pairs []forms.Pair, heading string) (rows []Row) {
+	seen := map[string]bool{value.Squash(heading): true}
+	for _, p := range pairs {
+		form := value.Squash(p.Label())
+		if seen[form] || !isUsableLabel(p.Label()) || len(rows) == maxProposedFields {
+			continue
+		}
+		var lines []string
+		for _, piece := range p.Value() {
+			lines = append(lines, piece.Text)
+		}
+		rows, seen[form] = append(rows, labelledRow(p.Label(), strings.Join(lines, " "))), true
+	}
+	return rows
+}
+
+// tableRows returns a row for each table with headings. Tables with the same headings share one.
+func tableRows(tables []*structure.Table, heading string, pairs []forms.Pair) (rows []Row) {
+	isPairLabel := map[string]bool{}
+	for _, p := range pairs {
+		isPairLabel[value.Squash(p.Label())] = true
+	}
+	titles := nameSet{}
+	for _, table := range tables {
+		columns := columnRows(table)
+		unpaired := slices.DeleteFunc(slices.Clone(columns), func(r Row) bool { return isPairLabel[value.Squash(r.Name)] })
+		isForm := 2*len(unpaired) <= len(columns) // its cells are labels and their values
+		isRepeated := slices.ContainsFunc(rows, func(r Row) bool {
+			return slices.EqualFunc(r.Children, columns, func(a, b Row) bool { return a.Name == b.Name })
+		})
+		if len(columns) < 2 || isForm || isRepeated || len(rows) == maxProposedTables {
+			continue
+		}
+		title := strings.TrimRight(table.Title, " :")
+		if title == heading || !isUsableLabel(title) || value.HasDigit(title) || len(strings.Fields(title)) > maxTitleWords {
+			title = "Line items"
+		}
+		rows = append(rows, Row{Name: titleOf(titles.take(title)), Kind: kindTable, Children: columns})
+	}
+	return rows
+}
+
+func columnRows(table *structure.Table) (columns []Row) {
+	data := table.DataRows()
+	for i, c := range table.Columns {
+		var values []string
+		for _, row := range data {
+			if text := row.Cells[i].Value(); value.HasAlnum(text) {
+				values = append(values, text)
+			}
+		}
+		if len(values) > 0 && isUsableLabel(c.Heading()) && len(columns) < maxProposedColumns {
+			columns = append(columns, labelledRow(c.Heading(), values...))
+		}
+	}
+	return columns
+}

@@ -1,0 +1,199 @@
+package typedraft
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+)
+
+// readSchema returns the properties of a schema, and the fields that it defines.
+func readSchema(schema []byte) ([]jsonschema.Property, []doc.FieldSpec, error) {
+	converted, err := jsonschema.Convert(schema, "")
+	if err != nil {
+		return nil, nil, err
+	}
+	properties, err := jsonschema.Properties(schema)
+	return properties, converted.Fields, err
+}
+
+func (e *editor) loadSchema() (err error) {
+	if e.base, err = jsonschema.Adapt(e.base, e.base); err != nil { // gives each field a property
+		return err
+	}
+	properties, derived, err := readSchema(e.base.Schema)
+	e.rows = e.schemaRows(properties, e.base.Fields, derived, false)
+	return err
+}
+
+// fieldAt returns the field with the given pointer, or the zero field.
+func fieldAt(specs []doc.FieldSpec, pointer string) doc.FieldSpec {
+	if i := indexAt(specs, pointer); i >= 0 {
+		return specs[i]
+	}
+	return doc.FieldSpec{}
+}
+
+func indexAt(specs []doc.FieldSpec, pointer string) int {
+	return slices.IndexFunc(specs, func(f doc.FieldSpec) bool { return f.Pointer == pointer })
+}
+
+// schemaRows returns a row for each property. Where a stored field differs from the derived one, the row shows that.
+func (e *editor) schemaRows(properties []jsonschema.Property, stored, derived []doc.FieldSpec, inTable bool) []Row {
+	var rows []Row
+	for _, p := range properties {
+		o, r := origin{property: p}, Row{Kind: KindGroup, Pointer: p.Pointer}
+		if p.Type == jsonschema.Group {
+			r.Children = e.schemaRows(p.Children, stored, derived, inTable)
+		} else {
+			o.spec, o.derived = fieldAt(stored, p.Pointer), fieldAt(derived, p.Pointer)
+			r = e.rowOf(o.spec, inTable)
+			r.Children = e.schemaRows(p.Children, o.spec.Columns, o.derived.Columns, true)
+		}
+		r.Key, r.Name, r.Description, r.Required = p.ID, p.Title, p.Description, p.Required
+		update(&r.Name, o.derived.Title, cmp.Or(o.spec.Title, o.derived.Title))
+		update(&r.Description, o.derived.Description, o.spec.Description)
+		update(&r.Required, o.derived.Required, o.spec.Required)
+		switch {
+		case o.spec.Structured:
+			r.Kind = KindJSON
+		case len(p.Options) > 0:
+			r.Kind, r.Options, r.Pattern = kindChoice, slices.Clone(p.Options), ""
+			update(&r.Pattern, o.derived.Pattern, o.spec.Pattern)
+		}
+		o.row = r
+		rows, e.origins[r.Key] = append(rows, r), o
+	}
+	return rows
+}
+
+// editSchema returns the schema and the fields for rows, and sets each row's Field.
+func (e *editor) editSchema(rows []Row) ([]byte, []doc.FieldSpec, error) {
+	schema, err := jsonschema.Edit(e.base.Schema, e.editProperties(rows))
+	if err != nil {
+		return nil, nil, err
+	}
+	properties, derived, err := readSchema(schema)
+	if err == nil {
+		err = setPointers(rows, properties)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	return schema, e.schemaFields(rows, derived, origin{row: Row{Children: e.rows}, spec: doc.FieldSpec{Columns: e.base.Fields}}), nil
+}
+
+// editProperties returns the properties for rows, and sets each row's Property.
+func (e *editor) editProperties(rows []Row) []jsonschema.Property {
+	taken, properties := nameSet{}, make([]jsonschema.Property, len(rows))
+	for i, r := range rows {
+		if e.keepsProperty(r) {
+			rows[i].Property = taken.take(e.origins[r.Key].property.Key)
+		}
+	}
+	for i, r := range rows {
+		if !e.keepsProperty(r) {
+			rows[i].Property = taken.take(cmp.Or(r.Property, propertyName(r.Name)))
+		}
+		p, old := e.origins[r.Key].property, e.origins[r.Key].row
+		if r.Key != "" || r.Name != rows[i].Property {
+			update(&p.Title, old.Name, r.Name)
+		}
+		update(&p.Description, old.Description, r.Description)
+		update(&p.Required, old.Required, r.Required)
+		update(&p.Type, doc.FieldType(old.Kind), doc.FieldType(r.Kind))
+		p.Key, p.Repeated, p.Options, p.Children = rows[i].Property, r.Repeated, r.Options, e.editProperties(r.Children)
+		properties[i] = p
+	}
+	return properties
+}
+
+// keepsProperty reports whether r has a JSON name that must not follow the row's name.
+func (e *editor) keepsProperty(r Row) bool {
+	o, exists := e.origins[r.Key]
+	return exists && (e.base.Name != "" || r.Name == o.row.Name || !o.property.HasKey())
+}
+
+// setPointers sets the Pointer of each row from the properties of the edited schema.
+func setPointers(rows []Row, properties []jsonschema.Property) error {
+	taken, byKey := nameSet{}, map[string]jsonschema.Property{}
+	for _, p := range properties {
+		byKey[taken.take(p.Key)] = p
+	}
+	for i, r := range rows {
+		p, ok := byKey[r.Property]
+		if !ok {
+			return doc.Errorf(doc.Invalid, "cannot change the field %q here: edit the JSON Schema", r.Name)
+		}
+		if rows[i].Pointer = p.Pointer; p.Type == jsonschema.Structured { // such as a list within a table
+			rows[i].Kind, rows[i].Children = KindJSON, nil
+		}
+		if err := setPointers(rows[i].Children, p.Children); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// schemaFields returns the fields or columns for rows. derived holds those of the edited schema, and parent the former.
+func (e *editor) schemaFields(rows []Row, derived []doc.FieldSpec, parent origin) (specs []doc.FieldSpec) {
+	all := leaves(rows)
+	for _, r := range all {
+		o, now := e.origins[r.Key], fieldAt(derived, r.Pointer)
+		f := mergeField(o.spec, o.derived, now)
+		if e.base.Name == "" && now.Pointer != o.spec.Pointer {
+			f.Name = ""
+		}
+		if r.Name != o.row.Name {
+			if f.Title = now.Title; r.Key != "" && !o.property.HasKey() {
+				f.Title = r.Name
+			}
+		}
+		if r.Description != o.row.Description {
+			if f.Description = now.Description; r.Key != "" && !o.property.HasKey() {
+				f.Description = r.Description
+			}
+		}
+		if r.Required != o.row.Required {
+			f.Required = now.Required
+		}
+		if r.Kind != o.row.Kind || !slices.Equal(r.Options, o.row.Options) {
+			if f.Type = now.Type; r.Kind == kindChoice && len(r.Options) == 0 {
+				f.Type = doc.Choice
+			}
+		}
+		applySettings(&f, o.row, *r)
+		f.Columns = e.schemaFields(r.Children, now.Columns, o)
+		specs = append(specs, f)
+	}
+	nameFields(specs, func(i int) string { return derivedName(fieldAt(derived, all[i].Pointer)) })
+	for i, r := range all {
+		r.Field = specs[i].Name
+	}
+	if slices.EqualFunc(all, leaves(parent.row.Children), func(a, b *Row) bool { return a.Pointer == b.Pointer }) {
+		stored := parent.spec.Columns // their order may differ from that of the schema
+		slices.SortStableFunc(specs, func(a, b doc.FieldSpec) int {
+			return indexAt(stored, a.Pointer) - indexAt(stored, b.Pointer)
+		})
+	}
+	return specs
+}
+
+// mergeField returns the stored field f with the changes from before to after, which were derived from two versions of
+// a schema. It leaves the name and the columns to the caller.
+func mergeField(f, before, after doc.FieldSpec) doc.FieldSpec {
+	update(&f.Title, before.Title, after.Title)
+	update(&f.Type, before.Type, after.Type)
+	update(&f.Description, before.Description, after.Description)
+	update(&f.Required, before.Required, after.Required)
+	update(&f.Pattern, before.Pattern, after.Pattern)
+	if slices.Equal(f.Labels, before.Labels) {
+		f.Labels = after.Labels
+	}
+	f.Pointer, f.Schema, f.Structured, f.Repeated = after.Pointer, after.Schema, after.Structured, after.Repeated
+	if f.Optional = f.Optional && !f.Required; f.Structured {
+		f.Type = doc.Text
+	}
+	return f
+}
