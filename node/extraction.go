@@ -2,21 +2,24 @@ package node
 
 import (
 	"context"
-	"io"
+	"slices"
 	"time"
 
 	documentsapi "github.com/recto-edge/recto/node/api/documents"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/internal/preview"
 	"github.com/recto-edge/recto/node/llm/standalone"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/worker"
 )
 
 // extractor returns the handlers of the API call that extracts a file with a schema.
 func (n *Node) extractor() documentsapi.Extractor {
-	return documentsapi.Extractor{Extract: n.extractWithSchema, Permit: n.auth.PermitExtraction, Spool: func() (documentsapi.Spool, error) {
+	return documentsapi.Extractor{Preview: n.preview, Type: n.types.Get, Permit: n.auth.PermitExtraction, Spool: func() (documentsapi.Spool, error) {
 		if n.members.DiskLow() {
 			return nil, doc.Errorf(doc.Full, "this node has too little free disk space to receive the file: free some space, or use another node")
 		}
@@ -24,36 +27,67 @@ func (n *Node) extractor() documentsapi.Extractor {
 	}}
 }
 
-// extractWithSchema extracts a file as the type t, without storing anything. from has its channel and sender. If
-// show is not nil, it receives the images of the first pages that have values.
-func (n *Node) extractWithSchema(
-	ctx context.Context, file *io.SectionReader, t doc.Type, from doc.Arrival, show func(documentsapi.PageImage),
-) (doc.Extraction, error) {
-	hasModel, op := false, connect.Operation{Name: "extract", Start: time.Now()}
-	out, err := n.worker.ReadWithSchema(ctx, file, t, func(ctx context.Context, d reader.Document) (result doc.Result) {
-		start := time.Now()
-		result, hasModel = n.gate.CompleteUnstored(ctx, standalone.Unstored(d, from))
-		op.LLMTime = time.Since(start)
-		if show != nil {
-			showPages(ctx, d, result, show)
+// preview extracts a file or a stored document as req.Type, without storing anything.
+func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Outcome, err error) {
+	u := worker.Unstored{Type: req.Type, File: req.File}
+	var policyTypes []doc.Type
+	if req.File == nil {
+		if u.Record, err = n.record.Get(ctx, req.Document); err != nil {
+			return out, err
 		}
-		return result
+		req.From.Channel, req.From.Sender = u.Record.Channel, u.Record.Sender
+		req.WithoutModel = req.WithoutModel || n.worker.IsEncrypted(req.Document)
+		own, _ := n.types.Get(ctx, u.Record.Kind()) // the policy may still name a deleted type
+		own.Name = u.Record.Kind()
+		policyTypes = append(policyTypes, own)
+	}
+	saved, err := n.types.Get(ctx, req.Type.Name)
+	if err != nil && doc.CodeOf(err) != doc.NotFound {
+		return out, err
+	}
+	if u.IsSaved = err == nil && !req.IsAdHoc && sight.FromContext(ctx).Allows(saved.Name, req.From.Sender); u.IsSaved {
+		req.From.Type = saved.Name
+	}
+	op := connect.Operation{Name: "extract", Start: time.Now()}
+	read, err := n.worker.ReadWithSchema(ctx, u, func(ctx context.Context, d reader.Document) doc.Result {
+		start, unstored := time.Now(), standalone.Unstored(d, req.From)
+		unstored.Detected, unstored.WithoutModel = slices.Concat(d.Detected, policyTypes), req.WithoutModel
+		unstored.AsUpload = u.IsSaved || len(req.Type.Schema) == 0
+		unstored.IsEdited = !u.IsSaved || saved.Revision() != req.Type.Revision()
+		out = n.gate.CompleteUnstored(ctx, unstored)
+		if out.Reading, op.LLMTime = d.Reading, time.Since(start); req.Show != nil {
+			showPages(ctx, d, out.Result, req.Show)
+		}
+		return out.Result
 	})
-	op.Result, op.Err = out.Result, err
+	op.Result, op.Err = read.Result, err
 	n.observeOperation(ctx, op)
 	if err != nil {
-		return doc.Extraction{}, err
+		return out, err
 	}
-	return jsonschema.Extraction(t, *out.Result, out.DetectedType, hasModel)
+	missesModel := out.Model == preview.ModelFailed || out.Model == preview.ModelNotAllowed && len(req.Type.Schema) > 0
+	out.Extraction, err = jsonschema.Extraction(req.Type, out.Result, read.DetectedType, missesModel)
+	return out, err
 }
 
-// showPages calls show with the images of the pages of d that documentsapi.PagesToShow selects for its result. It leaves
-// out a page that has no image, as in an XML invoice.
-func showPages(ctx context.Context, d reader.Document, result doc.Result, show func(documentsapi.PageImage)) {
-	for _, number := range documentsapi.PagesToShow(result) {
+// maxShownPages limits the page images of a preview.
+const maxShownPages = 6
+
+// showPages calls show with the images of page 1 of d, and of the first pages on which result has values. It leaves out
+// a page that has no image, as in an XML invoice.
+func showPages(ctx context.Context, d reader.Document, result doc.Result, show func(preview.Page)) {
+	numbers := []int{1}
+	for _, f := range result.Fields {
+		for _, value := range append(slices.Concat(f.Rows...), f) {
+			numbers = append(numbers, max(1, value.Page))
+		}
+	}
+	slices.Sort(numbers)
+	numbers = slices.Compact(numbers)
+	for _, number := range numbers[:min(len(numbers), maxShownPages)] {
 		if jpeg, err := d.PageImage(ctx, number); err == nil {
 			page := d.Reading.Pages[number-1]
-			show(documentsapi.PageImage{Number: number, Width: page.Width, Height: page.Height, JPEG: jpeg})
+			show(preview.Page{Number: number, Width: page.Width, Height: page.Height, JPEG: jpeg})
 		}
 	}
 }

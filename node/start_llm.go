@@ -41,7 +41,7 @@ func (n *Node) startLLM(context.Context) error {
 			n.auditAutomatic(ctx, doc.AuditEvent{By: "recto", Action: action, About: model, Detail: detail})
 		},
 		Answers: blob.ByteStore{Store: store}, Documents: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Cluster: llmCluster{n.members, n.id.Node},
-		MasterData: n.masterData, Logger: n.log.With("component", "asking"),
+		TypeHistory: n.types.Changes, MasterData: n.masterData, Logger: n.log.With("component", "asking"),
 		MaxCells: n.members.MaxResultCells, PublishProgress: n.record.PublishProgress,
 	})
 	n.members.Handle("POST "+service.PathPermits, members.Answering(n.gate.GrantPermits))

@@ -23,7 +23,14 @@ const extractionWait = 30 * time.Minute
 // error: see [doc.Extraction].
 func (c *Client) Extract(ctx context.Context, r io.Reader, size int64, schema []byte) (doc.Extraction, error) {
 	var out doc.Extraction
-	err := c.call(ctx, extractionRequest(r, size, schema), &out)
+	err := c.call(ctx, extractionRequest(r, size, "schema", schema), &out)
+	return out, err
+}
+
+// ExtractAs is like [Client.Extract], but uses a saved document type and what that type has learned.
+func (c *Client) ExtractAs(ctx context.Context, r io.Reader, size int64, typeName string) (doc.Extraction, error) {
+	var out doc.Extraction
+	err := c.call(ctx, extractionRequest(r, size, "type", []byte(typeName)), &out)
 	return out, err
 }
 
@@ -32,7 +39,7 @@ var ErrDoubtful = errors.New("the result is incomplete or has a doubt: see its p
 
 // ExtractStrict is like [Client.Extract], but returns [ErrDoubtful] together with a result that is incomplete or has a doubt.
 func (c *Client) ExtractStrict(ctx context.Context, r io.Reader, size int64, schema []byte) (doc.Extraction, error) {
-	req := extractionRequest(r, size, schema)
+	req := extractionRequest(r, size, "schema", schema)
 	req.query, req.resultStatus = url.Values{"strict": {"true"}}, http.StatusUnprocessableEntity
 	var out doc.Extraction
 	err := c.call(ctx, req, &out)
@@ -55,11 +62,12 @@ func (c *Client) ExtractChecked(ctx context.Context, r io.Reader, size int64, sc
 	return out, err
 }
 
-func extractionRequest(r io.Reader, size int64, schema []byte) request {
+// extractionRequest returns the request for a form with a file and one more part, which has the given name and value.
+func extractionRequest(r io.Reader, size int64, name string, value []byte) request {
 	const part = "--%s\r\nContent-Disposition: form-data; name=%q; filename=%[2]q\r\n\r\n"
 	boundary := rand.Text()
-	head := fmt.Appendf(nil, part, boundary, "schema")
-	head = fmt.Appendf(append(head, schema...), "\r\n"+part, boundary, "file")
+	head := fmt.Appendf(nil, part, boundary, name)
+	head = fmt.Appendf(append(head, value...), "\r\n"+part, boundary, "file")
 	tail := "\r\n--" + boundary + "--\r\n"
 	file, once := beginnings(r, size)
 	req := request{

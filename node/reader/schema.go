@@ -21,7 +21,8 @@ var builtInKnowledge = sync.OnceValues(func() (extract.Knowledge, error) { retur
 
 // ReadWithSchema extracts the file in as the type t that was converted from a JSON Schema. Of several documents of that
 // type in a PDF or an image, it extracts the first. It caches nothing.
-// in.Question is only used to detect the document's type. An archive or e-mail must contain one document.
+// in.Question is only used to detect the document's type, unless its Type names t: then its knowledge applies too.
+// An archive or e-mail must contain one document.
 // complete is as in FileOptions. The result has either Error or Result.
 func (r *Reader) ReadWithSchema(ctx context.Context, in extract.Input, t doc.Type, complete func(context.Context, Document) doc.Result) FileResult {
 	return r.readWithSchema(ctx, in, FileOptions{Schema: &t, Complete: complete}, true, 0)[0]
@@ -94,7 +95,13 @@ func (r *Reader) extractAndDetect(ctx context.Context, in extract.Input, t doc.T
 	if err != nil {
 		return extract.Output{}, nil, err
 	}
-	in.Question = extract.Question{Type: t.Name, Types: slices.Concat(types.Shipped(), []doc.Type{t}), Knowledge: known, Site: in.Site}
+	if in.Type == t.Name {
+		in.Types = slices.DeleteFunc(slices.Clone(in.Types), func(saved doc.Type) bool { return saved.Name == t.Name })
+		in.Types = append(in.Types, t)
+	} else {
+		all := slices.DeleteFunc(slices.Clone(types.Shipped()), func(shipped doc.Type) bool { return shipped.Name == t.Name })
+		in.Question = extract.Question{Type: t.Name, Types: append(all, t), Knowledge: known, Site: in.Site}
+	}
 	words, err := r.engine.Words(ctx, in)
 	if err != nil {
 		return extract.Output{}, nil, err

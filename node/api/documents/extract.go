@@ -8,6 +8,7 @@ import (
 	"io"
 	"mime"
 	"mime/multipart"
+	"strings"
 	"time"
 
 	"github.com/getkin/kin-openapi/openapi3"
@@ -17,7 +18,9 @@ import (
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/internal/preview"
 )
 
 // Limits of the API call that extracts a file with a schema.
@@ -34,10 +37,9 @@ type Spool interface {
 
 // Extractor serves the API call that extracts a file with a JSON Schema and stores nothing.
 type Extractor struct {
-	// Extract returns the content of file as the type t. from has the channel and the sender. If show is not nil,
-	// Extract calls it with the images of the first pages that have values.
-	Extract func(ctx context.Context, file *io.SectionReader, t doc.Type, from doc.Arrival, show func(PageImage)) (doc.Extraction, error)
-	Permit  func(auth.Principal) error // returns Forbidden if the caller may not use the call
+	Preview func(context.Context, preview.Request) (preview.Outcome, error)
+	Type    func(ctx context.Context, name string) (doc.Type, error) // returns a saved type
+	Permit  func(auth.Principal) error                               // returns Forbidden if the caller may not use the call
 	Spool   func() (Spool, error)
 }
 
@@ -48,10 +50,13 @@ func (e Extractor) Routes() []api.Route {
 		schema.Description = description
 		return schema
 	}
-	form := openapi3.NewObjectSchema().WithRequired([]string{"file", "schema"}).
+	typeName := openapi3.NewStringSchema()
+	typeName.Description = "The name of a saved document type, in place of a schema."
+	form := openapi3.NewObjectSchema().WithRequired([]string{"file"}).
 		WithProperty("file", part("The document.")).
-		WithProperty("schema", part("The JSON Schema, as a file or as text, up to 1 MB."))
-	form.Description = "A document, and the schema to whose shape it is extracted."
+		WithProperty("schema", part("The JSON Schema, as a file or as text, up to 1 MB.")).
+		WithProperty("type", typeName)
+	form.Description = "A document, and either the schema or the saved type to whose shape it is extracted."
 	running := make(chan struct{}, maxExtractions)
 	return append(tryPage{e, running}.routes(), api.Route{
 		Method: "POST", Path: api.Prefix + "/extract", Perm: auth.Submit, Of: api.ScopeAny, Action: "document.extract", Long: true,
@@ -100,28 +105,54 @@ func (e Extractor) extract(
 	if err := receive(&form, c); err != nil {
 		return out, err
 	}
+	req, err := e.requestFor(c, form)
+	if err != nil {
+		return out, err
+	}
+	if show != nil {
+		req.Show = func(p preview.Page) { show(PageImage(p)) }
+	}
 	c.SetAuditSubject(string(form.id))
 	ctx, cancel := context.WithTimeout(c.DetachedContext(), extractionTimeout)
 	defer cancel()
 	ctx, stop := c.WhileConnected(ctx) // nobody could fetch the result later
 	defer stop()
-	out, err = e.Extract(ctx, form.file, *form.schema, doc.Arrival{Channel: channelHTTP, Sender: c.Principal().String()}, show)
-	if err == nil {
+	outcome, err := e.Preview(ctx, req)
+	if out = outcome.Extraction; err == nil {
 		c.SetAuditDetail(fmt.Sprintf("type %s, pages %d, LLM requests %d", out.DetectedType, out.Pages, out.Usage.Questions))
 	}
 	return out, err
 }
 
-// extractionForm holds the parts of a request, which may come in any order.
-type extractionForm struct {
-	spool  Spool
-	file   *io.SectionReader
-	id     doc.ID // that the file would have as a document
-	schema *doc.Type
+// requestFor returns the extraction that a complete form asks for. A type outside the caller's access scope is unknown.
+func (e Extractor) requestFor(c *api.Request, form extractionForm) (req preview.Request, err error) {
+	req = preview.Request{File: form.file, From: doc.Arrival{Channel: channelHTTP, Sender: c.Principal().String()}}
+	if form.schema != nil {
+		req.Type, req.IsAdHoc = *form.schema, true
+		return req, nil
+	}
+	req.Type, err = e.Type(c.Context(), form.typeName)
+	if doc.CodeOf(err) == doc.NotFound || !sight.FromContext(c.Context()).Allows(form.typeName, req.From.Sender) {
+		message := fmt.Sprintf("there is no document type %q", form.typeName)
+		return req, &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: message}
+	}
+	return req, err
 }
 
-// errExtractionForm is the error for any other body than a form with one file and one schema.
-var errExtractionForm = doc.Errorf(doc.Invalid, "send a form with one part file and one part schema, as with curl -F file=@FILE -F schema=@SCHEMA")
+// extractionForm holds the parts of a request, which may come in any order.
+type extractionForm struct {
+	spool    Spool
+	file     *io.SectionReader
+	id       doc.ID // that the file would have as a document
+	schema   *doc.Type
+	typeName string // in place of schema
+}
+
+func (f *extractionForm) hasType() bool { return f.schema != nil || f.typeName != "" }
+
+// errExtractionForm is the error for any other body than a form with one file and one schema or type.
+var errExtractionForm = doc.Errorf(doc.Invalid,
+	"send a form with one part file and one part schema or type, as with curl -F file=@FILE -F schema=@SCHEMA")
 
 // receive reads the whole form.
 func (f *extractionForm) receive(c *api.Request) error {
@@ -132,7 +163,7 @@ func (f *extractionForm) receive(c *api.Request) error {
 	for parts := multipart.NewReader(c.Body(), params["boundary"]); ; {
 		part, err := parts.NextRawPart()
 		switch {
-		case errors.Is(err, io.EOF) && !c.BodyTruncated() && f.file != nil && f.schema != nil:
+		case errors.Is(err, io.EOF) && !c.BodyTruncated() && f.file != nil && f.hasType():
 			return nil
 		case errors.Is(err, io.EOF) && !c.BodyTruncated():
 			err = errExtractionForm
@@ -140,8 +171,10 @@ func (f *extractionForm) receive(c *api.Request) error {
 			err = c.UploadError(err)
 		case part.FormName() == "file" && f.file == nil:
 			err = f.receiveFile(c, part)
-		case part.FormName() == "schema" && f.schema == nil:
+		case part.FormName() == "schema" && !f.hasType():
 			err = f.receiveSchema(c, part)
+		case part.FormName() == "type" && !f.hasType():
+			err = f.receiveTypeName(c, part)
 		default:
 			err = errExtractionForm
 		}
@@ -160,6 +193,17 @@ func (f *extractionForm) receiveFile(c *api.Request, part io.Reader) error {
 	}
 	f.file, f.id = io.NewSectionReader(f.spool, 0, size), doc.IDFromDigest([sha256.Size]byte(digest.Sum(nil)))
 	return err
+}
+
+// receiveTypeName reads the name of a saved type.
+func (f *extractionForm) receiveTypeName(c *api.Request, part io.Reader) error {
+	const maxBytes = 100 // longer than any name
+	raw, err := io.ReadAll(io.LimitReader(part, maxBytes))
+	if err != nil {
+		return c.UploadError(err)
+	}
+	f.typeName = strings.TrimSpace(string(raw))
+	return nil
 }
 
 // receiveSchema converts the schema.

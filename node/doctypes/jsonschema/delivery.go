@@ -58,11 +58,18 @@ func limitFindings(findings []doc.ExtractionProblem) []doc.ExtractionProblem {
 }
 
 // Extraction returns the result r of the type t in the shape of its schema, with the verdict on it. detected is the
-// type that the document would have had otherwise. hasModel reports that a language model is enabled.
+// type that the document would have had otherwise. hasModel reports that a language model should have read it.
 func Extraction(t doc.Type, r doc.Result, detected string, hasModel bool) (doc.Extraction, error) {
 	out, err := judge(t, doc.Record{Result: &r}, false)
 	if err != nil {
 		return doc.Extraction{}, err
+	}
+	if len(t.Schema) == 0 {
+		shaped, err := Shape(withDerivedSchema(t), r)
+		if err != nil {
+			return doc.Extraction{}, err
+		}
+		out.Data = shaped.Data
 	}
 	if out.DetectedType = detected; hasModel && r.Usage.Questions == 0 && !slices.ContainsFunc(modelFailures, r.HasWarning) {
 		out.Problems = append(out.Problems, doc.ExtractionProblem{Code: doc.ProblemNoModel, Message: "the model was not asked: check its status, and retry"})

@@ -14,9 +14,11 @@ type Request struct {
 	File     *io.SectionReader
 	Document doc.ID      // used if File is nil
 	From     doc.Arrival // the channel and the sender of File
+	// IsAdHoc means that Type is unrelated to any saved type, whatever its name.
+	IsAdHoc bool
 	// WithoutModel prevents all LLM requests.
 	WithoutModel bool
-	// Show, if not nil, receives the images of the first pages that have values.
+	// Show, if not nil, receives the images of page 1 and of the first pages that have values.
 	Show func(Page)
 }
 

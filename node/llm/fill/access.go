@@ -15,3 +15,13 @@ func Access(settings doc.LLMSettings, d Document) (pages, excerpt bool) {
 	}
 	return pages, pages || excerpt
 }
+
+// AnsweredBy returns the first of the providers whose model has contributed to r.
+func AnsweredBy(providers []doc.Provider, r doc.Result) (doc.Provider, bool) {
+	for _, p := range providers {
+		if slices.Contains(r.Models, ModelName(p)) {
+			return p, true
+		}
+	}
+	return doc.Provider{}, false
+}

@@ -16,7 +16,6 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/internal/extract/core/site"
@@ -25,6 +24,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/internal/extract/find/trust"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/llm/request"
 )
 
@@ -68,6 +68,8 @@ type Config struct {
 	MaxCells func() int
 	// Types lists the document types from which a second reader chooses. If it is nil, the built-in types are used.
 	Types func(context.Context) ([]doc.Type, error)
+	// TypeHistory may be nil if no document is stored.
+	TypeHistory typechange.History
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
 	MasterData func() *site.MasterData
 	// Examples returns what answers and reviews have taught about the layouts of a user's type, oldest first, and
@@ -92,8 +94,13 @@ type Document struct {
 	Fresh  bool                                       // bypass the response cache, for previews
 
 	// Detected holds the types that Recto detects in a document that is extracted with a caller's schema. Their policy
-	// rules apply too. Such a document is always read, or else gets a warning.
-	Detected []doc.Type
+	// rules apply too. Such a document is always read, or else gets a warning, unless AsUpload is set.
+	Detected     []doc.Type
+	AsUpload     bool // a model is asked only if it would be for an upload
+	IsEdited     bool // Type is not saved, so that the answers for the saved type teach nothing
+	WithoutModel bool // no model is asked
+	// Update is how the type has been edited since the document finished. Complete sets it.
+	Update *typechange.Change
 
 	// Picture returns an upright page as JPEG. If it is nil, requests contain only text.
 	Picture func(ctx context.Context, page int) ([]byte, error)
@@ -130,6 +137,9 @@ type Request struct {
 // Complete uses the enabled models to read document d, or its missing and unverified fields. It returns the updated
 // result, in which failed requests are warnings.
 func (a *Filler) Complete(ctx context.Context, d Document) doc.Result {
+	if d.Trial == nil && typechange.WasFinished(d.Record) {
+		d.Update, _ = a.cfg.TypeHistory.Find(ctx, d.Record, d.Type) // the worker reports an unreadable history
+	}
 	c, err := a.newSession(d)
 	if err != nil {
 		return d.Result
@@ -172,6 +182,7 @@ type session struct {
 	yielded      bool       // Document.Await has returned false
 	wasRead      bool       // a model has read the whole document
 	missedReader bool       // a model that should read the whole document has failed
+	hasRedacted  bool       // a request lacked text of the document
 	hasSent      bool       // a request has been passed to a model
 	sending      sync.Mutex // guards out.Usage and deferReason while requests run
 
@@ -192,6 +203,9 @@ func (a *Filler) newSession(d Document) (*session, error) {
 		s.Providers = []doc.Provider{*d.Trial}
 		s.Providers[0].On, s.Providers[0].Confirms = true, true
 	}
+	if d.WithoutModel {
+		s.Providers = nil
+	}
 	return &session{Filler: a, document: d, settings: s, out: d.Result}, err
 }
 
@@ -208,7 +222,7 @@ func (c *session) loadWords(ctx context.Context) bool {
 
 // reportUnsent adds a warning if a document that came with a schema was not read, and no other warning says why.
 func (c *session) reportUnsent() {
-	if c.document.Detected != nil && !c.wasRead && !c.out.HasWarning(doc.WarnLLMFailed) && !c.out.HasWarning(doc.WarnLLMInjection) {
+	if c.document.isAdHoc() && !c.wasRead && !c.out.HasWarning(doc.WarnLLMFailed) && !c.out.HasWarning(doc.WarnLLMInjection) {
 		err := doc.Errorf(doc.Invalid, "the policy does not allow the pages to be sent, or they have no text: see recto llm policy")
 		c.recordFailure(c.providers()[0], err)
 	}
@@ -224,6 +238,7 @@ func (c *session) execute(ctx context.Context, plan plan) (done bool) {
 	switch {
 	case err == nil:
 		c.newMerger(plan, response).merge()
+		c.out.Redacted = c.out.Redacted || response.Redacted && c.hasRedacted
 		if c.wasRead = plan.whole; plan.whole && c.learnsLayouts() {
 			c.compareLayout(plan.provider)
 		}
@@ -309,60 +324,6 @@ func userMessage(err error) string {
 func (c *session) isEmptyReading(r request.Response) bool {
 	return !c.isImported() && c.askedAlone == nil && r.Kind == c.document.Type.Name && len(r.Fields) > 0 &&
 		!slices.ContainsFunc(r.Fields, func(s doc.FieldSpec) bool { return len(r.Values[s.Name])+len(r.Tables[s.Name]) > 0 })
-}
-
-// maxKinds limits the document types from which a model chooses.
-const maxKinds = 100
-
-// kinds returns the document types that a model chooses from, by name, so that their order reveals nothing.
-func (c *session) kinds(ctx context.Context) []doc.Type {
-	all, err := c.cfg.Types(ctx)
-	if err != nil {
-		c.cfg.Logger.Warn("cannot list the document types; the LLM request names only the document's own", "error", err)
-	}
-	own := c.document.Type
-	all = append(slices.DeleteFunc(slices.Clone(all), func(t doc.Type) bool { return t.Name == own.Name || t.OnRequest }), own)
-	all = slices.DeleteFunc(all, func(t doc.Type) bool { return t.OpenKeys })
-	all = all[max(0, len(all)-maxKinds):]
-	slices.SortFunc(all, func(a, b doc.Type) int { return strings.Compare(a.Name, b.Name) })
-	return all
-}
-
-// Classify asks the first model that may see document d for its type, if that type is uncertain. It returns the result
-// with the model's suggestion in Guess: one of the types, or else a description of the document.
-func (a *Filler) Classify(ctx context.Context, d Document) doc.Result {
-	d.Waits = nil // never defer: a reviewer needs the suggestion now
-	c, err := a.newSession(d)
-	providers := slices.DeleteFunc(enabledProviders(c.settings.Providers), func(p doc.Provider) bool {
-		in := c.input(p)
-		in.Kinds = []doc.Type{d.Type}
-		return in.PageDisclosure() == doc.CloudNever
-	})
-	if err != nil || !d.Result.IsTypeUncertain() || len(providers) == 0 {
-		return d.Result
-	}
-	if !c.loadWords(ctx) {
-		return d.Result
-	}
-	p := providers[0]
-	response, _ := c.read(ctx, plan{provider: p, asksKind: true, why: "the document type is unknown"}) // a failure is a warning
-	if kind, ok := c.offeredType(response.Kind); ok {
-		c.out.Guess = &doc.TypeSuggestion{Type: kind.Name, Model: p.Model}
-	} else if response.About != "" {
-		c.out.Guess = &doc.TypeSuggestion{About: response.About, Model: p.Model}
-	}
-	return c.out
-}
-
-// offeredType returns the document type for a kind that a model has named.
-func (c *session) offeredType(kind string) (doc.Type, bool) {
-	if kind == request.KindCreditNote {
-		kind = doc.TypeBooked
-	}
-	if i := slices.IndexFunc(c.kindsOffered, func(t doc.Type) bool { return t.Name == kind }); i >= 0 {
-		return c.kindsOffered[i], true
-	}
-	return doc.Type{}, false
 }
 
 // labels returns the values that a reviewer entered for the document as its current type, by field name.

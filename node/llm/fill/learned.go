@@ -21,7 +21,7 @@ import (
 // learnsLayouts reports whether a model's answer about the document teaches its layout.
 func (c *session) learnsLayouts() bool {
 	d := c.document
-	return c.cfg.Examples != nil && d.Trial == nil && d.Detected == nil && !d.Type.OpenKeys && !isApproved(d.Record) && c.isUsersType()
+	return c.cfg.Examples != nil && d.Trial == nil && !d.isAdHoc() && !d.Type.OpenKeys && !isApproved(d.Record) && c.isUsersType()
 }
 
 // isUsersType reports whether the document's type is imported or user-defined. Only readByLayout spares it a reading.
@@ -29,7 +29,7 @@ func (c *session) isUsersType() bool { return c.isImported() || types.IsCustom(c
 
 // loadExamples loads the examples of the document's type, and reports whether there are any.
 func (c *session) loadExamples(ctx context.Context) bool {
-	if c.learnsLayouts() {
+	if c.learnsLayouts() && !c.document.IsEdited {
 		c.examples, c.audits = c.cfg.Examples(ctx, c.document.Type.Name)
 	}
 	return len(c.examples) > 0
@@ -62,7 +62,7 @@ func (c *session) readByLayout() bool {
 	switch {
 	case slices.ContainsFunc(reasons, func(r doc.LayoutReason) bool { return r.Code != string(induction.ReasonNotPrinted) }):
 	case len(reasons) > 0 && len(c.fieldsIn(reasons)) == len(d.Type.Fields):
-	case c.isAuditDue():
+	case !d.AsUpload && c.isAuditDue():
 		c.isAudit = true
 	case len(reasons) > 0:
 		c.askedAlone = c.fieldsIn(reasons)

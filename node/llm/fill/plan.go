@@ -27,6 +27,9 @@ type plan struct {
 	why      string // for the egress log
 }
 
+// isAdHoc reports whether d came with a type that has learned nothing.
+func (d Document) isAdHoc() bool { return d.Detected != nil && !d.AsUpload }
+
 // MayRequest reports whether document d may cause a request under the given settings. It needs no page text.
 func MayRequest(settings doc.LLMSettings, d Document) bool {
 	return (&session{Filler: New(Config{}), document: d, settings: settings, out: d.Result}).mayRequest()
@@ -44,7 +47,7 @@ func (c *session) mayRequest() bool {
 		if c.readsWhole(p) {
 			return c.needsReading()
 		}
-		return c.document.Detected != nil || len(c.allowed(p, c.openFields())) > 0 || len(c.keyFields(p)) > 0
+		return c.document.isAdHoc() || len(c.allowed(p, c.openFields())) > 0 || len(c.keyFields(p)) > 0
 	})
 }
 
@@ -76,7 +79,8 @@ func (c *session) planRequest(p doc.Provider) (plan, bool) {
 	t := c.document.Type
 	if c.readsWhole(p) {
 		asksKind := !c.isImported() || c.document.Record.Type != t.Name && c.document.Detected == nil
-		return plan{p, c.readingFields(), true, asksKind, "reading of the whole document"}, c.needsReading() && !c.isKnownScan()
+		return plan{p, c.readingFields(), true, asksKind && c.document.Update == nil, "reading of the whole document"},
+			c.needsReading() && !c.isKnownScan()
 	}
 	open := c.allowed(p, c.openFields())
 	if !slices.ContainsFunc(open, c.isNewInLayout) && c.document.Trial == nil && !MeasureConfirmations(c.cfg.Reviews, p, t.Name).Inherited {
@@ -96,8 +100,10 @@ func (c *session) planRequest(p doc.Provider) (plan, bool) {
 func (c *session) needsReading() bool {
 	d, isOpen := c.document, c.out.Route == doc.RouteReview
 	switch {
-	case d.Trial != nil || d.Detected != nil:
+	case d.Trial != nil || d.isAdHoc():
 		return true
+	case d.Update != nil:
+		return len(d.Update.ToRead) > 0 && d.Type.Name != identityType
 	case isApproved(d.Record):
 		return false
 	case !c.isImported() && (d.Type.Name == identityType || slices.ContainsFunc(c.out.Fields, isFromXML)):
@@ -138,7 +144,8 @@ func usesTemplate(r doc.Result) bool {
 // documents cover it. Many scans are read with supplier memory instead of a template.
 func (c *session) isKnownScan() bool {
 	d := c.document
-	return !c.isUsersType() && d.Trial == nil && d.Detected == nil && !wasRead(d.Record) && slices.ContainsFunc(c.words.Pages, isScan) &&
+	return !c.isUsersType() && d.Trial == nil && !d.isAdHoc() && d.Update == nil && !wasRead(d.Record) &&
+		slices.ContainsFunc(c.words.Pages, isScan) &&
 		c.cfg.Reviews.ReviewedCount(d.Type, c.words) > 0 && !c.addsToKnownLayout()
 }
 
@@ -183,7 +190,8 @@ func (c *session) readingFields() []doc.FieldSpec {
 		if c.askedAlone != nil {
 			return !slices.Contains(c.askedAlone, s.Name)
 		}
-		if c.isImported() || f == nil || s.Name == lineItemsField && c.asksForLineItems() {
+		isAdded := c.document.Update != nil && c.document.Update.Reads(s.Name)
+		if c.isImported() || f == nil || isAdded || s.Name == lineItemsField && c.asksForLineItems() {
 			return false
 		}
 		return accept.Has(*f, accept.Heading) || isTable(s) && f.Accepted || !t.RequiresVerified(s.Name) && accept.IsConfirmedByPage(*f)
@@ -194,6 +202,12 @@ func (c *session) readingFields() []doc.FieldSpec {
 // nil if the type is uncertain or the file may hold several documents.
 func (c *session) openFields() []doc.FieldSpec {
 	t, r, isTrial := c.document.Type, c.out, c.document.Trial != nil
+	if update := c.document.Update; update != nil {
+		return slices.DeleteFunc(slices.Clone(t.Fields), func(s doc.FieldSpec) bool {
+			f := r.Field(s.Name)
+			return !update.Reads(s.Name) || s.Repeated || f != nil && !isTable(s) && (f.Accepted || hasExactSource(*f))
+		})
+	}
 	if r.Route != doc.RouteReview && len(r.Fields) > 0 && !isTrial || r.Split != nil || r.TypeConfidence < classify.Sure {
 		return nil
 	}
@@ -229,6 +243,9 @@ var keyFacts = []string{"vendor", "number", "issued_on", "gross"}
 func (c *session) keyFields(p doc.Provider) (out []doc.FieldSpec) {
 	d, r := c.document, c.out
 	isRecent := d.Result.Route == doc.RouteReview || time.Since(d.Record.ReceivedAt) < CrossCheckWindow
+	if d.Update != nil {
+		return nil
+	}
 	if !p.LAN || !isRecent || isApproved(d.Record) || r.Split != nil || r.TypeConfidence < classify.Sure || types.ReliesOnLayouts(d.Type.Name) {
 		return nil
 	}

@@ -21,6 +21,7 @@ func (c *session) send(ctx context.Context, plan plan, q doc.LLMRequest) request
 	c.sending.Lock()
 	defer c.sending.Unlock()
 	p := plan.provider
+	c.hasRedacted = c.hasRedacted || len(q.Sending.Redacted) > 0
 	key := cacheKey(c.document.Record.ID, p, q)
 	cached, ok := c.loadResponse(ctx, key)
 	if !ok {

@@ -106,6 +106,9 @@ func precisionBound(samples []trust.Sample, targets doc.Targets, field string) t
 // sampleForReview sends a share of the documents that a model completes to review, so that the model stays measured.
 // Only a whole reading teaches a layout without a review, so a supplier's first documents are reviewed otherwise.
 func (c *session) sampleForReview() {
+	if c.document.Update != nil {
+		return
+	}
 	if c.out.Route != doc.RouteLLMLocal && c.out.Route != doc.RouteLLMCloud || c.document.Trial != nil || c.document.Detected != nil {
 		return
 	}

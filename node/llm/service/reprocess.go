@@ -91,6 +91,9 @@ func (s *Service) resumeReprocessing(ctx context.Context) {
 	for _, typeName := range s.reprocessJobs().Keys("") {
 		s.runReprocessJob(leaderCtx, typeName)
 	}
+	for _, typeName := range s.updateJobs().Keys("") {
+		s.runUpdateJob(leaderCtx, typeName)
+	}
 }
 
 // runReprocessJob runs the stored job of a type and deletes it. A job that fails stays for the leader's next round.
@@ -152,7 +155,7 @@ func (s *Service) awaitFreeTurn(ctx context.Context, requeued []doc.Record) ([]d
 			r, err := s.cfg.Documents.Get(ctx, before.ID)
 			return err != nil || r.Revision > before.Revision && (r.State.Settled() || r.AwaitsModel())
 		})
-		if len(requeued) >= maxInProgress && !background.Sleep(ctx, time.Second) {
+		if len(requeued) >= maxInProgress && !background.Sleep(ctx, 250*time.Millisecond) {
 			return nil, ctx.Err()
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/llm/budget"
 	"github.com/recto-edge/recto/node/llm/burst"
 	"github.com/recto-edge/recto/node/llm/egress"
@@ -81,6 +82,8 @@ type Config struct {
 	Reader    Reader
 	Types     Types
 	Learner   Learner
+	// TypeHistory is needed to update the documents of an edited type.
+	TypeHistory typechange.History
 	// IsNeverReviewed reports whether the named type has the review setting never. It may be nil.
 	IsNeverReviewed func(ctx context.Context, typeName string) (bool, error)
 	// MasterData returns the organisation's companies and suppliers. It may be nil.
@@ -114,6 +117,7 @@ type Service struct {
 	extracting    chan struct{} // semaphore: limits repeated extractions, which hold no worker slot
 
 	reprocessing sync.Mutex // held while a reprocessJob runs
+	updating     sync.Mutex // held while an updateJob runs
 	retrying     sync.Mutex // held while unanswered documents are being queued
 
 	mu        sync.Mutex
@@ -142,6 +146,7 @@ func New(c Config) *Service {
 	fillCfg.Types = func(ctx context.Context) ([]doc.Type, error) { return c.Types.List(ctx) }
 	fillCfg.Examples, fillCfg.MasterData = s.layoutExamples, c.MasterData
 	fillCfg.Concurrency, fillCfg.MaxCells = fill.ConcurrentParts, c.MaxCells
+	fillCfg.TypeHistory = c.TypeHistory
 	s.filler = fill.New(fillCfg)
 	fillCfg.Concurrency = 1 // a preview lists its requests in order
 	fillCfg.Model, fillCfg.Logger = previewClient{s.models.Client}, slog.New(slog.DiscardHandler)
@@ -195,7 +200,7 @@ func (s *Service) Plan(ctx context.Context, r doc.Record, extracted doc.Result, 
 		out.Unanswered = "" // a cached response is unusable, which no job would change
 		return out, wait
 	}
-	if p, _ := settings.Provider(out.Pending); !p.LAN {
+	if p, _ := settings.Provider(out.Pending); !p.LAN || s.isUpdate(ctx, r) {
 		return extracted, queuedReason(out.Pending)
 	}
 	extracted.Pending = out.Pending

@@ -102,6 +102,13 @@ schemas:
       pages: Number of pages.
       detected_type: The document type whose disclosure policy and spending limits applied.
       usage: Requests to language models, and their cost.
+      redacted: True if redaction withheld text from the language model, which may therefore have missed values.
+  doc.AddedField:
+    description: A field or column that was added or redefined after the document had finished. No approval covers its value.
+    properties:
+      field: Name of the field or table.
+      column: Name of the column, if the table itself is not new.
+      needs_review: True if the value holds the document, for example because it is disputed. Being unverified does not.
   doc.ExtractedValue:
     description: The status and the origin of one value.
     properties:
@@ -184,6 +191,8 @@ schemas:
       unanswered: Name of the LLM provider that did not respond and may be tried again.
       pending: Name of the local model that has yet to read the document in the background.
       empty: Names of the fields that an LLM answered with an empty string or list rather than null.
+      added_fields: The fields and columns that were read after the document had finished. An approval empties the list.
+      redacted: True if redaction withheld text from an LLM that read the document.
       needs_model: Names of the fields of a user's type that its learned layout cannot read yet, so that an LLM was asked. It names all fields if the request had another reason; see layout.
       layout: What the learned layouts of a user's type contributed, and why an LLM was asked. Absent in results of Recto 0.12.0 and earlier.
       agreement: Present if an independent LLM agrees with all required values.

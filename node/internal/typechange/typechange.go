@@ -1,0 +1,125 @@
+// Package typechange determines what has to be read on a document after its type has been edited.
+package typechange
+
+import (
+	"context"
+	"encoding/json"
+	"reflect"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// History returns the definitions that the named type has had, newest first.
+type History func(ctx context.Context, name string) ([]doc.TypeChange, error)
+
+// Change is the difference between a type and the definition with which a document was read.
+type Change struct {
+	Former doc.Type
+	// ToRead lists the new fields and columns, and the redefined fields that no reviewer has settled.
+	ToRead []doc.AddedField
+}
+
+// Reads reports whether the named field, or one of its columns, has to be read.
+func (c Change) Reads(field string) bool {
+	return slices.ContainsFunc(c.ToRead, func(a doc.AddedField) bool { return a.Field == field })
+}
+
+// WasFinished reports whether the stored values of r have been approved, or need no review.
+func WasFinished(r doc.Record) bool {
+	return r.Result != nil && (r.IsApproved() || r.Result.Route != doc.RouteReview && r.Result.Pending == "")
+}
+
+// Find is like Between, but loads the history of t. h may be nil.
+func (h History) Find(ctx context.Context, r doc.Record, t doc.Type) (*Change, error) {
+	if h == nil || r.Result == nil || r.Result.Type != t.Name {
+		return nil, nil
+	}
+	history, err := h(ctx, t.Name)
+	if err != nil {
+		return nil, err
+	}
+	return Between(history, r, t), nil
+}
+
+// Between returns how t differs from the definition behind the result of r, or nil if nobody has edited t since. If the
+// history lacks that definition, its oldest entry takes the place.
+func Between(history []doc.TypeChange, r doc.Record, t doc.Type) *Change {
+	if len(history) == 0 || history[0].At.IsZero() {
+		return nil
+	}
+	oldest, revision := history[len(history)-1], t.Revision()
+	c, isCurrent := &Change{Former: oldest.Type}, r.Result.TypeRevision == revision
+	i := slices.IndexFunc(history, func(x doc.TypeChange) bool { return x.Digest == r.Result.TypeRevision })
+	switch {
+	case isCurrent:
+		c.Former = t
+	case i >= 0:
+		c.Former = history[i].Type
+	case oldest.At.IsZero() && oldest.Digest == revision:
+		return nil // only an upgrade has changed the built-in type
+	}
+	for _, spec := range t.Fields {
+		c.ToRead = append(c.ToRead, c.partsToRead(r, t, spec, isCurrent)...)
+	}
+	if isCurrent && len(c.ToRead) == 0 {
+		return nil
+	}
+	return c
+}
+
+// partsToRead returns the field spec of t, or some of its columns, if they have to be read on r.
+func (c Change) partsToRead(r doc.Record, t doc.Type, spec doc.FieldSpec, isCurrent bool) (parts []doc.AddedField) {
+	former, existed := FormerSpec(c.Former.Fields, t.Fields, spec)
+	var review doc.Review
+	if r.Review != nil && r.Review.Type == t.Name {
+		review = *r.Review
+	}
+	if _, isEntered := review.Labels[former.Name]; isEntered && spec.Type != doc.Table {
+		return nil
+	}
+	stored := r.Result.Field(former.Name)
+	_, isCovered := review.Approved[former.Name]
+	isUnsettled := func(column string, old, now doc.FieldSpec) bool {
+		wasAdded := slices.ContainsFunc(r.Result.Added, func(a doc.AddedField) bool {
+			return a.Field == former.Name && (a.Column == column || a.Column == "")
+		})
+		isReviewed := r.IsApproved() || stored != nil && stored.Source == doc.FromPerson
+		return wasAdded && isCurrent || (wasAdded || !isReviewed) && !readsAlike(old, now)
+	}
+	// Releases up to 0.12.0 reprocessed approved documents without reading their added fields.
+	wasSkipped := r.IsApproved() && stored == nil && !isCovered && len(r.Result.Added) == 0
+	isNew := !existed && stored == nil || (former.Type == doc.Table) != (spec.Type == doc.Table)
+	if isNew || wasSkipped || isUnsettled("", former, spec) {
+		return []doc.AddedField{{Field: spec.Name}}
+	}
+	for _, column := range spec.Columns {
+		old, existed := FormerSpec(former.Columns, spec.Columns, column)
+		if stored != nil && (!existed || isUnsettled(old.Name, old, column)) {
+			parts = append(parts, doc.AddedField{Field: spec.Name, Column: column.Name})
+		}
+	}
+	return parts
+}
+
+// FormerSpec returns the definition that spec, one of current, has in former. A renamed field has its former name among
+// its aliases. For a new field, FormerSpec returns spec and false.
+func FormerSpec(former, current []doc.FieldSpec, spec doc.FieldSpec) (doc.FieldSpec, bool) {
+	if old, ok := (doc.Type{Fields: former}).Field(spec.Name); ok {
+		return old, true
+	}
+	for _, old := range former {
+		if _, remains := (doc.Type{Fields: current}).Field(old.Name); !remains && slices.Contains(spec.Aliases, old.Name) {
+			return old, true
+		}
+	}
+	return spec, false
+}
+
+// readsAlike reports whether two definitions ask for the same value. It ignores the columns of tables.
+func readsAlike(a, b doc.FieldSpec) bool {
+	var schemaA, schemaB any
+	_, _ = json.Unmarshal(a.Schema, &schemaA), json.Unmarshal(b.Schema, &schemaB) // a missing schema stays nil
+	return a.Type == b.Type && a.Repeated == b.Repeated && a.Hint == b.Hint && a.Pattern == b.Pattern &&
+		a.Description == b.Description && slices.Equal(a.Labels, b.Labels) && reflect.DeepEqual(schemaA, schemaB)
+}
