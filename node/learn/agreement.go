@@ -40,7 +40,8 @@ func asApproved(r doc.Record, t doc.Type) doc.Record {
 	for _, spec := range t.Fields {
 		f := r.Result.Field(spec.Name)
 		isAgreed := t.RequiresVerified(spec.Name) || f != nil && f.Accepted && slices.Contains(f.Checks, doc.CheckModelAgrees)
-		if spec.Type == doc.Table || !isAgreed {
+		isAdded := slices.ContainsFunc(r.Result.Added, func(a doc.AddedField) bool { return a.Field == spec.Name })
+		if spec.Type == doc.Table || !isAgreed || isAdded {
 			continue
 		}
 		review.Approved[spec.Name] = doc.JoinValues(r.Result.Values(spec.Name))

@@ -89,6 +89,11 @@ func learnExample(c *lesson.Contribution, r doc.Record, t doc.Type, l lesson.Les
 		a = reviewed
 		a.Unknown = append(a.Unknown, overlookedFields(r, t)...)
 	}
+	if a.IsConfirmed {
+		for _, added := range r.Result.Added {
+			a.Unknown = append(a.Unknown, added.Field)
+		}
+	}
 	a.Result.Fields = slices.Clone(a.Result.Fields)
 	for i, f := range a.Result.Fields {
 		if f.Source == doc.FromPerson && len(l.Places[f.Name]) == 0 {
@@ -96,6 +101,19 @@ func learnExample(c *lesson.Contribution, r doc.Record, t doc.Type, l lesson.Les
 		}
 	}
 	c.Example, c.Audit = induction.Learn(t, l.Reading, a), auditOf(r)
+}
+
+// lacksConfirmedColumn reports whether t may have gained a column since the table of r was confirmed. The table would
+// teach that this column is empty, or that its unverified cells are right.
+func lacksConfirmedColumn(table doc.Field, r *doc.Result, t doc.Type) bool {
+	if !lesson.ReadsByExamples(t) {
+		return false
+	}
+	spec, _ := t.Field(table.Name)
+	cells := doc.Result{Fields: slices.Concat(table.Rows...)}
+	isEmpty := func(column doc.FieldSpec) bool { return cells.Field(column.Name) == nil }
+	return slices.ContainsFunc(r.Added, func(a doc.AddedField) bool { return a.Field == table.Name }) ||
+		r.TypeRevision != t.Revision() && slices.ContainsFunc(spec.Columns, isEmpty)
 }
 
 // WithModelValues returns a with the model's own value wherever its result shows another, so that a layout never learns

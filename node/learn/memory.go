@@ -125,6 +125,8 @@ func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc
 			learn = earlier.LearnForm
 		}
 		l = withLayoutData(lessonOf(approved, t, reading), approved, t)
+		isPartial := func(f doc.Field) bool { return lacksConfirmedColumn(f, r.Result, t) }
+		l.Tables, l.ApprovedTables = slices.DeleteFunc(l.Tables, isPartial), slices.DeleteFunc(l.ApprovedTables, isPartial)
 		out.Contribution = learn(t, l)
 	}
 	learnExample(out.Contribution, r, t, l)

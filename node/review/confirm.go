@@ -36,7 +36,10 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
-		spec, _ := specOf(r, t, name)
+		spec, err := specOf(r, t, name)
+		if err != nil {
+			continue // the field has been removed from the type
+		}
 		out.Fields = put(out.Fields, t, name, confirm(out.Fields, t, spec, labels[name], finder)...)
 	}
 	derive.Update(t, original, &out)

@@ -66,7 +66,7 @@ func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (d
 	applyUnits(result.Fields, c, finder.Hints())
 	approve(&result, t, c, scope)
 	updateNotFoundWarnings(&result)
-	result.Pending = ""
+	result.Pending, result.Added = "", unsettledAdditions(result.Added, c, review.Labels)
 	describeConfirmed(&review, result, t, reading)
 	next, err := rec.Next(doc.StateReview, by, at)
 	if err != nil {

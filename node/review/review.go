@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/internal/derive"
+	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/review/decision"
 )
 
@@ -74,6 +75,9 @@ type Service struct {
 	Learner Learner
 	Books   Register // may be nil
 	Decider *decision.Decider
+
+	// TypeHistory is needed to update the documents of an edited type. It may be nil.
+	TypeHistory typechange.History
 
 	// CheckHold returns a Conflict if a document is under legal hold. It may be nil.
 	CheckHold func(context.Context, doc.ID) error
@@ -219,9 +223,13 @@ func (s *Service) reviewedType(ctx context.Context, r doc.Record, name string) (
 // PreserveReview preserves a reviewer's corrections when a document is processed again, so that extraction never
 // overrides a reviewer. before is the revision with the review. next is the newly extracted revision, which is
 // updated in place. PreserveReview does nothing if the document type has changed. After an error, next lacks the
-// corrections and must not be stored.
+// corrections and must not be stored. If the type has been edited, a finished document also keeps its other values.
 func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *doc.Record) error {
-	if before.Review == nil || next.Result == nil || before.Review.Type != next.Result.Type {
+	if next.Result == nil {
+		return nil
+	}
+	isReviewed := before.Review != nil && before.Review.Type == next.Result.Type
+	if !isReviewed && !typechange.WasFinished(before) {
 		return nil
 	}
 	t, err := s.Types.Get(ctx, next.Result.Type)
@@ -230,11 +238,23 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 	} else if err != nil {
 		return fmt.Errorf("preserve the review of document %s: %w", before.ID, err)
 	}
-	if before, err = s.withReviewedResult(ctx, before); err != nil {
-		return fmt.Errorf("preserve the review of document %s: %w", before.ID, err)
+	if isReviewed {
+		if before, err = s.withReviewedResult(ctx, before); err != nil {
+			return fmt.Errorf("preserve the review of document %s: %w", before.ID, err)
+		}
+	}
+	change, err := s.TypeHistory.Find(ctx, before, t)
+	if err != nil || change == nil && !isReviewed {
+		return err
 	}
 	words, _ := s.Reader.PageText(ctx, *next) // without the words, values get no location
 	before = derive.Repair(t, before)
+	if change != nil && typechange.WasFinished(before) {
+		updateFinished(before, next, t, *change, words)
+		return nil
+	} else if change != nil {
+		before = updateToType(before, *next.Result, t, *change, words)
+	}
 	next.Review = before.Review
 	extracted := next.Result
 	var tables []doc.Field

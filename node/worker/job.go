@@ -11,6 +11,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/read/decode"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/internal/typechange"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review/decision"
 	"github.com/recto-edge/recto/node/store/queue"
@@ -103,7 +104,8 @@ func (w *Worker) decideAndAppend(ctx context.Context, reading, next doc.Record, 
 	if err := w.cfg.Decider.Decide(ctx, reading, &next, decision.Request{Hold: hold, AwaitsModel: deferral != nil}); err != nil {
 		return err
 	}
-	if deferral != nil && next.State == doc.StateReview {
+	awaitsUpdate := next.State == doc.StateDone && typechange.WasFinished(reading)
+	if deferral != nil && (next.State == doc.StateReview || awaitsUpdate) {
 		next.State, next.Reason = doc.StateHeld, deferral
 	}
 	next, err := w.appendOutcome(ctx, reading, next)

@@ -52,10 +52,31 @@ func (m member) changeIn(r doc.Record) accounting.ChangeKind {
 		return accounting.Erased
 	case r.State == doc.StateFailed:
 		return accounting.Rejected
-	case (r.Result != nil || r.State.Settled()) && fingerprint(r.Result) != m.Fingerprint:
+	case (r.Result != nil || r.State.Settled()) && fingerprint(r.Result) != m.Fingerprint &&
+		fingerprint(withoutAdded(r.Result)) != m.Fingerprint:
 		return accounting.Changed
 	}
 	return ""
+}
+
+// withoutAdded returns r without the fields and columns that were added after it had finished. r may be nil.
+func withoutAdded(r *doc.Result) *doc.Result {
+	if r == nil {
+		return nil
+	}
+	isAdded := func(field, column string) bool {
+		return slices.Contains(r.Added, doc.AddedField{Field: field, Column: column})
+	}
+	out := *r
+	out.Fields = slices.DeleteFunc(slices.Clone(r.Fields), func(f doc.Field) bool { return isAdded(f.Name, "") })
+	for i, f := range out.Fields {
+		out.Fields[i].Rows = nil
+		for _, row := range f.Rows {
+			row = slices.DeleteFunc(slices.Clone(row), func(cell doc.Field) bool { return isAdded(f.Name, cell.Name) })
+			out.Fields[i].Rows = append(out.Fields[i].Rows, row)
+		}
+	}
+	return &out
 }
 
 // hasValuesOf reports whether the current record r has the values that were exported.
