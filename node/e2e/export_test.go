@@ -43,7 +43,7 @@ func TestSite_GivesWhatWasRead(t *testing.T) {
 		}
 		return string(raw)
 	}
-	ask := doc.Export{Format: doc.ExportCSV, Query: doc.Query{Type: "invoice", ByFacts: doc.ByFacts{Vendor: "bei spiel"}}}
+	ask := doc.Export{Format: doc.ExportCSV, Query: doc.Query{Type: "invoice", ByFacts: doc.ByFacts{Vendor: "farnwerk garten"}}}
 	rows, err := csv.NewReader(strings.NewReader(whole(m.Export(t.Context(), ask)))).ReadAll()
 	if err != nil || len(rows) != 2 || rows[1][0] != string(r.ID) || rows[1][1] != "'=1+1.pdf" {
 		t.Errorf("%v: %q", err, rows)
@@ -56,7 +56,7 @@ func TestSite_GivesWhatWasRead(t *testing.T) {
 	if _, err := m.Export(t.Context(), ask); doc.CodeOf(err) != doc.NotFound {
 		t.Errorf("an unknown type: %v", err)
 	}
-	if text := whole(m.UBL(t.Context(), r.ID)); !strings.Contains(text, "<cbc:RegistrationName>Bei Spiel GmbH<") {
+	if text := whole(m.UBL(t.Context(), r.ID)); !strings.Contains(text, "<cbc:RegistrationName>Farnwerk Garten GmbH<") {
 		t.Errorf("e-invoice:\n%s", text)
 	}
 }

@@ -26,7 +26,7 @@ func TestFirstDay(t *testing.T) {
 	doc := p.all()[0]
 	b.do("open the document", chromedp.Navigate("http://"+p.addr+"/documents/"+string(doc.ID)), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
 	for _, want := range []string{
-		`document.body.innerText.includes("RE-20171118/506")`, // a value of the e-invoice
+		`document.body.innerText.includes("RE-2025/0417")`, // a value of the e-invoice
 		`document.querySelectorAll("svg [data-box], svg rect").length > 5`,
 		`[...document.images].some(i => i.naturalWidth > 500)`, // the page itself
 	} {

@@ -42,7 +42,7 @@ func TestNobodyErasesBeforeItsTime(t *testing.T) {
 	path := "/api/v1/documents/" + string(r.ID)
 	p.ask(http.MethodDelete, path, "", http.StatusConflict, nil)
 
-	b.do("find the document and put it on hold", chromedp.SendKeys(chromedp.CSS(`#holds [name=q]`), "RE-20171118\r"),
+	b.do("find the document and put it on hold", chromedp.SendKeys(chromedp.CSS(`#holds [name=q]`), "RE-2025\r"),
 		chromedp.SendKeys(chromedp.CSS(`#holds [name=reason]`), "lawsuit\r"), chromedp.WaitReady(chromedp.CSS(`form[action="/retention/release"]`)))
 	p.ask(http.MethodPut, path+"/hold", `{"reason":"tax audit"}`, http.StatusNoContent, nil)
 	p.ask(http.MethodPut, "/api/v1/keeping", `{"rules":[]}`, http.StatusNoContent, nil)

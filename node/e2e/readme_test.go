@@ -30,18 +30,18 @@ func TestManualCommands(t *testing.T) {
 		want  []string // in the output, in this order
 	}{
 		{"README.md", "", []string{
-			"note: page 1", "(normal if a scanner added its own OCR text)", // extract
-			"warning: page 1", "note: an invisible text layer is normal", // --schema
-			"receipt-restaurant.pdf", "39.00 GBP", // submit
-			`"state":"done"`, `"name":"gross_total","value":"110.26"`, // curl
+			"Verdict: no review needed.",          // extract
+			`"invoiceNumber":"INV-48213"`,         // --schema
+			"receipt-restaurant.pdf", "46.80 GBP", // submit
+			`"state":"done"`, `"name":"gross_total","value":"520.29"`, // curl
 		}},
 		{"docs/quickstart.md", "", []string{
-			"✓ invoice_number", "VRG0541895", // extract
-			"review: missing_field company",           // submit
-			"4gnqqx70rx1peavfy2bf32yj49  review",      // ls
-			"4gnqqx70rx1peavfy2bf32yj49  done",        // review
-			",Café Feiste,",                           // export
-			`"state":"done"`, `"value":"Café Feiste"`, // curl
+			"✓ invoice_number", "INV-48213", // extract
+			"review: missing_field company",             // submit
+			"xsq0t5pbfyvdaq8c79ny8g5465  review",        // ls
+			"xsq0t5pbfyvdaq8c79ny8g5465  done",          // review
+			",Café Zimtfink,",                           // export
+			`"state":"done"`, `"value":"Café Zimtfink"`, // curl
 		}},
 		{"docs/tutorial.md", "", []string{
 			"review: missing_field net_weight",                                  // first ticket
@@ -56,10 +56,10 @@ func TestManualCommands(t *testing.T) {
 			`"state":"done"`, `"data_statuses":`, // upload
 		}},
 		{"docs/api.md", "", []string{
-			`"name":"gross_total","value":"110.26"`,    // PUT
-			`"code":"missing_field","field":"company"`, // POST
-			`"vendor":"WARDOW GmbH"`,                   // list
-			`"state":"done"`, `"value":"Café Feiste"`,  // review
+			`"name":"gross_total","value":"520.29"`,     // PUT
+			`"code":"missing_field","field":"company"`,  // POST
+			`"vendor":"Quillmere Packaging Ltd"`,        // list
+			`"state":"done"`, `"value":"Café Zimtfink"`, // review
 		}},
 	}
 	for _, page := range pages {

@@ -41,7 +41,7 @@ func TestSmoke_ScanFromUploadToExport(t *testing.T) {
 		return len(all) == 1 && all[0].State == doc.StateDone
 	})
 	exported := recto("export", "--format", "csv")
-	for _, want := range []string{"VRG0541895", "2018-11-12", "110.26"} {
+	for _, want := range []string{"INV-48213", "2025-05-14", "520.29"} {
 		if !strings.Contains(exported, want) {
 			t.Errorf("the export lacks %s:\n%s", want, exported)
 		}

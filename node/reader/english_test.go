@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -42,8 +43,12 @@ func runEnglishCases(t *testing.T, cases []englishCase, check func(*testing.T, e
 	}
 	in := extract.Input{Question: extract.Question{Types: types.Shipped(), Knowledge: known}}
 	for _, c := range cases {
-		t.Run(c.File, func(t *testing.T) {
-			documents := r.File(t.Context(), in, englishFiles+c.File, FileOptions{})
+		t.Run(filepath.Base(c.File), func(t *testing.T) {
+			path := c.File
+			if !filepath.IsAbs(path) {
+				path = englishFiles + path
+			}
+			documents := r.File(t.Context(), in, path, FileOptions{})
 			for _, d := range documents {
 				if d.Error != nil {
 					t.Fatal(d.Error)
@@ -132,6 +137,14 @@ func TestFirstInvoices(t *testing.T) {
 
 func TestEnglishLineItems(t *testing.T) {
 	runEnglishCases(t, loadEnglishCases(t, "rows.jsonl"), checkEnglishRows)
+}
+
+func TestLineItemWithoutPriceOnRealScan(t *testing.T) {
+	scan := englishCase{
+		File: testenv.Data(t, "my_receipts", "docs", "2018_de_retail_wardow-20181112.pdf"),
+		Rows: [][]any{{nil, 1.0, 110.26, "110.26"}, {"Frachtkosten", 1.0, "", ""}},
+	}
+	runEnglishCases(t, []englishCase{scan}, checkEnglishRows)
 }
 
 func checkEnglishRows(t *testing.T, c englishCase, documents []FileResult) {

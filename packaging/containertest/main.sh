@@ -17,7 +17,7 @@ remove_node() {
 test_plain() {
 	run_node plain
 	await is_healthy recto
-	upload recto invoice-scanned.pdf | grep -F 110.26 >/dev/null
+	upload recto invoice-scanned.pdf | grep -F 520.29 >/dev/null
 	remember recto
 	remove_node
 	run_node plain

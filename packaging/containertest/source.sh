@@ -36,7 +36,7 @@ run_compose() { (cd "$clone" && "$compose" "$@"); }
 test_up() {
 	run_compose up -d
 	await is_healthy recto-recto-1
-	upload recto-recto-1 invoice-scanned.pdf | grep -F 110.26 >/dev/null
+	upload recto-recto-1 invoice-scanned.pdf | grep -F 520.29 >/dev/null
 	remember recto-recto-1
 	local link
 	link=$(run_compose logs recto | grep -o 'https://localhost:8420/setup?token=\S*')

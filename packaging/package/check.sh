@@ -16,7 +16,7 @@ rpm2cpio "$rpm" | (cd "$root/old" && cpio -id --quiet ./usr/bin/recto)
 cp packaging/samples/invoice-scanned.pdf "$root/old/"
 in_old_root() { HOME=/tmp unshare --mount --pid --fork --mount-proc --root "$root/old" "$@"; }
 in_old_root /lib64/libc.so.6 | sed -n 1p
-in_old_root /usr/bin/recto extract invoice-scanned.pdf | grep -F 110.26
+in_old_root /usr/bin/recto extract invoice-scanned.pdf | grep -F 520.29
 rm -rf "$root/old"
 
 if [ ! -e "$base/ready" ]; then

@@ -16,8 +16,8 @@ import (
 func startModel(t *testing.T) (*llmtest.Server, []string) {
 	t.Helper()
 	model := llmtest.New(llmtest.Config{Key: "secret", Labels: llmtest.Labels{"scan": {
-		"seller_name": "WARDOW GmbH", "invoice_number": "VRG0541895", "invoice_date": "2018-11-12", "currency": "EUR",
-		"net_total": "92.66", "tax_total": "17.60", "gross_total": "110.26", "iban": "DE26100700240135834000",
+		"seller_name": "Quillmere Packaging Ltd", "invoice_number": "INV-48213", "invoice_date": "2025-05-14", "currency": "EUR",
+		"net_total": "423.00", "tax_total": "97.29", "gross_total": "520.29", "iban": "IE56QUMB99817241736258",
 	}}})
 	server := httptest.NewServer(model)
 	t.Cleanup(server.Close)
@@ -90,7 +90,7 @@ func TestExtractWaitsForTheRateLimit(t *testing.T) {
 	t.Setenv(llmKeyVariable, "secret")
 	dir := t.TempDir()
 	schema, file := filepath.Join(dir, "schema.json"), filepath.Join(dir, "letter.txt")
-	for path, content := range map[string]string{schema: `{"type":"object","properties":{"seller_name":{"type":"string"}}}`, file: "Greetings from WARDOW GmbH\n"} {
+	for path, content := range map[string]string{schema: `{"type":"object","properties":{"seller_name":{"type":"string"}}}`, file: "Greetings from Quillmere Packaging Ltd\n"} {
 		if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -98,7 +98,7 @@ func TestExtractWaitsForTheRateLimit(t *testing.T) {
 	model, args := startModel(t)
 	model.QueueFaults(llmtest.Busy, llmtest.Busy, llmtest.Busy)
 	code, out := runCommand(append(args, "--llm", "openai", "--llm-send", "unredacted", "--schema", schema, file)...)
-	if code != cli.ExitOK || !strings.Contains(out, "rate limit (0 of 1 done)") || !strings.Contains(out, "WARDOW GmbH") {
+	if code != cli.ExitOK || !strings.Contains(out, "rate limit (0 of 1 done)") || !strings.Contains(out, "Quillmere Packaging Ltd") {
 		t.Errorf("exit code %d:\n%s", code, out)
 	}
 }

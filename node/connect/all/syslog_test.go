@@ -143,7 +143,7 @@ func TestSyslog_MissesNothing(t *testing.T) {
 		}
 	}
 	s.Until("a document is told", all(submit(1)))
-	if text := logs["tls"].lines(); strings.Contains(text, "Bei Spiel") || strings.Contains(text, "1.pdf") {
+	if text := logs["tls"].lines(); strings.Contains(text, "Farnwerk Garten") || strings.Contains(text, "1.pdf") {
 		t.Errorf("the log says what stands on documents: %s", text)
 	}
 	for _, l := range logs {

@@ -88,7 +88,7 @@ func TestSite_TellsAReceiverThatWasKilled(t *testing.T) {
 		t.Fatalf("%+v, %v", w, err)
 	}
 	heard := func(id doc.ID) func(context.Context) bool {
-		return func(context.Context) bool { return e.vendor(id) == "Bei Spiel GmbH" }
+		return func(context.Context) bool { return e.vendor(id) == "Farnwerk Garten GmbH" }
 	}
 	s.Until("the first document is told", heard(submit(1)))
 	if err := e.server.Close(); err != nil {

@@ -250,17 +250,17 @@ func TestViews_CountWhatAPersonKeptApart(t *testing.T) {
 	second.ReceivedAt = first.ReceivedAt.Add(time.Hour)
 	write(t, s, revs(first, second)...)
 	counted, doubled := "SELECT count(*), sum(gross) FROM recto.counted", "SELECT number, times, array_length(documents, 1) FROM recto.possible_duplicates"
-	same(t, name, counted, "1 571.04")
-	same(t, name, doubled, "RE-20171118/506 2 2")
+	same(t, name, counted, "1 646.70")
+	same(t, name, doubled, "RE-2025/0417 2 2")
 	second.Revision++
 	second.Twins = []doc.Duplicate{{ID: first.ID, Signs: []string{"number"}, Answer: doc.TwinAnother, By: "user:anna"}}
 	write(t, s, revs(second)...)
-	same(t, name, counted, "2 1142.08")
+	same(t, name, counted, "2 1293.40")
 	same(t, name, doubled, "")
 	second.Revision++
 	second.State, second.Twins[0].Answer = doc.StateFailed, doc.TwinSame
 	write(t, s, revs(second)...)
-	same(t, name, counted, "1 571.04")
+	same(t, name, counted, "1 646.70")
 	same(t, name, doubled, "")
 }
 

@@ -165,21 +165,24 @@ func TestSink_AnswersWhatPeopleAsk(t *testing.T) {
 	s := at(t, db(t).DSN(name))
 	all := samples(t)
 	write(t, s, all...)
-	copied, credit := again(t, all[2].Record, "seller_name", "BEI SPIEL GMBH"), again(t, all[3].Record, "type_code", "381")
-	credit.Result.Field("invoice_number").Value = "VRG0541896"
+	copied, credit := again(t, all[2].Record, "seller_name", "FARNWERK GARTEN GMBH"), again(t, all[3].Record, "type_code", "381")
+	credit.Result.Field("invoice_number").Value = "INV-48214"
 	waits := again(t, all[5].Record, "total", "12.00")
 	waits.State = doc.StateReview
 	write(t, s, revs(copied, credit, waits)...)
 
 	same(t, name, "SELECT vendor, number, issued_on, gross, currency, credit FROM recto.invoices ORDER BY number, vendor",
-		"Physiotherapeutin R18-31 2018-10-03 380.00 EUR f\nBEI SPIEL GMBH RE-20171118/506 2017-11-18 571.04 EUR f\n"+
-			"Bei Spiel GmbH RE-20171118/506 2017-11-18 571.04 EUR f\nWARDOW GmbH VRG0541895 2018-11-12 110.26 EUR f\nWARDOW GmbH VRG0541896 2018-11-12 -110.26 EUR t")
-	same(t, name, "SELECT vendor, month, currency, documents, gross FROM recto.spend_by_vendor_month WHERE vendor ~ '^[HW]' ORDER BY 1",
-		"Haymarket Edinburgh 2019-08-01 GBP 1 39.00\nWARDOW GmbH 2018-11-01 EUR 2 0.00")
-	same(t, name, "SELECT vendor, number, times FROM recto.possible_duplicates", "BEI SPIEL GMBH RE-20171118/506 2")
-	same(t, name, "SELECT month, rate, documents, basis, tax FROM recto.vat_by_rate WHERE month = '2017-11-01' ORDER BY rate",
-		"2017-11-01 7 1 160.00 11.20\n2017-11-01 19 1 336.00 63.84")
-	same(t, name, "SELECT vendor, gross, currency, age > interval '0' FROM recto.reviews_waiting", "Haymarket Edinburgh 12.00 GBP t")
+		"Quillmere Packaging Ltd INV-48213 2025-05-14 520.29 EUR f\n"+
+			"Quillmere Packaging Ltd INV-48214 2025-05-14 -520.29 EUR t\n"+
+			"FARNWERK GARTEN GMBH RE-2025/0417 2025-03-18 646.70 EUR f\n"+
+			"Farnwerk Garten GmbH RE-2025/0417 2025-03-18 646.70 EUR f\n"+
+			"Sprachschule Wortsteg S25-64 2025-04-28 430.00 EUR f")
+	same(t, name, "SELECT vendor, month, currency, documents, gross FROM recto.spend_by_vendor_month WHERE vendor ~ '^[QT]' ORDER BY 1",
+		"Quillmere Packaging Ltd 2025-05-01 EUR 2 0.00\nThe Copper Heron Restaurant 2025-05-01 GBP 1 46.80")
+	same(t, name, "SELECT vendor, number, times FROM recto.possible_duplicates", "FARNWERK GARTEN GMBH RE-2025/0417 2")
+	same(t, name, "SELECT month, rate, documents, basis, tax FROM recto.vat_by_rate WHERE month = '2025-03-01' ORDER BY rate",
+		"2025-03-01 7 1 184.00 12.88\n2025-03-01 19 1 378.00 71.82")
+	same(t, name, "SELECT vendor, gross, currency, age > interval '0' FROM recto.reviews_waiting", "The Copper Heron Restaurant 12.00 GBP t")
 	same(t, name, "SELECT day, type, documents, untouched, percent, half_done_within FROM recto.straight_through WHERE type = 'receipt'", "2026-11-23 receipt 3 2 66.7 00:00:02")
 	same(t, name, "SELECT complete, last_change FROM recto.freshness", "t 2026-11-23 12:00:02+00")
 	same(t, name, "SELECT count(*), count(vendor), count(number) FROM recto.headers WHERE type IN ('identity', 'contract')", "2 0 0") // read by everybody

@@ -30,7 +30,7 @@ func TestTypes_HaveViews(t *testing.T) {
 	if err := s.db.Load().views.err; err != nil {
 		t.Fatal(err)
 	}
-	same(t, name, "SELECT seller_name, gross_total, invoice_date, jsonb_array_length(line_items) > 0, _checked FROM recto_types.invoice WHERE _file LIKE '%/e-invoice.pdf'", "Bei Spiel GmbH 571.04 2017-11-18 t t")
+	same(t, name, "SELECT seller_name, gross_total, invoice_date, jsonb_array_length(line_items) > 0, _checked FROM recto_types.invoice WHERE _file LIKE '%/e-invoice.pdf'", "Farnwerk Garten GmbH 646.70 2025-03-18 t t")
 	same(t, name, "SELECT f0, f1 + 1 FROM recto_types.receipt WHERE _document = '"+string(numbered(t, 1, 1).ID)+"'", "2 3")
 	same(t, name, "SELECT f0_unit, f1_unit FROM recto_types.receipt WHERE _document = '"+string(weighed.ID)+"'", "- kg")
 	same(t, name, `SELECT unit, cells->>'quantity_unit' FROM recto.items WHERE "table" = 'loads'`, "t t")
@@ -43,6 +43,6 @@ func TestTypes_HaveViews(t *testing.T) {
 		t.Fatal(err)
 	}
 	same(t, name, "SELECT string_agg(attname, ' ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = 'recto_types.invoice'::regclass AND attnum > 5", "seller_name gross_total invoice_date line_items number gross_total_text")
-	same(t, name, "SELECT seller_name, gross_total, gross_total_text FROM recto_types.invoice WHERE _file LIKE '%/e-invoice.pdf'", "Bei Spiel GmbH - 571.04")
+	same(t, name, "SELECT seller_name, gross_total, gross_total_text FROM recto_types.invoice WHERE _file LIKE '%/e-invoice.pdf'", "Farnwerk Garten GmbH - 646.70")
 	same(t, name, "SELECT count(*) FROM public.mine", "1")
 }

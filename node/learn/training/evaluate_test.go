@@ -37,8 +37,8 @@ func labelledSamples(t *testing.T, labels ...string) string {
 }
 
 const (
-	firstSample  = `{"id":"one","file":"e-invoice.pdf","vendor":"Bei Spiel","fields":{"invoice_number":"RE-20171118/506","seller_name":"Another GmbH"}}`
-	secondSample = `{"id":"two","file":"e-invoice-zugferd.pdf","vendor":"Praxis","fields":{"invoice_number":"R18-31","seller_name":"Physiotherapeutin"}}`
+	firstSample  = `{"id":"one","file":"e-invoice.pdf","vendor":"Farnwerk Garten","fields":{"invoice_number":"RE-2025/0417","seller_name":"Another GmbH"}}`
+	secondSample = `{"id":"two","file":"e-invoice-zugferd.pdf","vendor":"Schule","fields":{"invoice_number":"S25-64","seller_name":"Sprachschule Wortsteg"}}`
 )
 
 // TestEvaluate measures two invoices, one of which has a wrong label, keeps the
@@ -108,7 +108,7 @@ func TestEvaluateFindsTheTrueWords(t *testing.T) {
 func TestEvaluateRefusesFolds(t *testing.T) {
 	t.Parallel()
 	dir := labelledSamples(t, firstSample, secondSample)
-	one := labelledSamples(t, firstSample, strings.ReplaceAll(secondSample, "Praxis", "BEI SPIEL!"))
+	one := labelledSamples(t, firstSample, strings.ReplaceAll(secondSample, "Schule", "FARNWERK GARTEN!"))
 	for name, c := range map[string]struct {
 		dir string
 		o   training.EvalOptions

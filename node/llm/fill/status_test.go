@@ -208,14 +208,14 @@ func TestStatus_MappedExactValueYieldsToTheModel(t *testing.T) {
 
 func TestStatus_ModelThatMayNotConfirmOnlyDisputes(t *testing.T) {
 	t.Parallel()
-	d := withSchema(t, `{"type":"object","properties":{"invoice_number":{"type":"string"}}}`, []string{"Invoice number: VRG0541895", "Order: 100833775"})
+	d := withSchema(t, `{"type":"object","properties":{"invoice_number":{"type":"string"}}}`, []string{"Invoice number: INV-48213", "Order: 100427716"})
 	d.Result.Fields = []doc.Field{acceptedByMapping(d.Type, *d.Result.Field("invoice_number"))}
 	small := reader
 	small.Confirms = false
-	for _, answer := range []string{`"100833775"`, "null"} {
+	for _, answer := range []string{`"100427716"`, "null"} {
 		s := &site{settings: doc.LLMSettings{Providers: []doc.Provider{small}, Policy: pagePolicy}}
 		got := s.asker(t, llmtest.Config{Respond: func(string) string { return `{"fields":{"invoice_number":` + answer + `}}` }}).Complete(t.Context(), d)
-		if f := got.Field("invoice_number"); f.Value != "VRG0541895" || accept.StatusOf(*f) != doc.ValueDisputed || len(f.Alternatives) == 0 {
+		if f := got.Field("invoice_number"); f.Value != "INV-48213" || accept.StatusOf(*f) != doc.ValueDisputed || len(f.Alternatives) == 0 {
 			t.Errorf("answer %s: %+v", answer, f)
 		}
 	}

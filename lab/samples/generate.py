@@ -1,0 +1,31 @@
+"""Writes the sample documents and test fixtures into the checkout. lab/README.md lists what it needs."""
+
+from pathlib import Path
+
+import einvoices
+import hybrid
+import scans
+
+ROOT = Path(__file__).resolve().parents[2]
+
+
+def write_files(folder: str, files: dict[str, bytes]) -> None:
+    """Write the files into a folder of the checkout."""
+    for name, content in files.items():
+        (ROOT / folder / name).write_bytes(content)
+
+
+def main() -> None:
+    """Generate all files."""
+    write_files("packaging/samples", {
+        "invoice-scanned.pdf": scans.invoice(),
+        "receipt-cafe.pdf": scans.cafe(),
+        "receipt-restaurant.pdf": scans.restaurant(),
+        "passport-specimen.jpg": scans.passport(),
+        "e-invoice.pdf": hybrid.pdf(einvoices.GARDENER),
+        "e-invoice-zugferd.pdf": hybrid.pdf(einvoices.SCHOOL),
+    })
+
+
+if __name__ == "__main__":
+    main()
