@@ -42,6 +42,7 @@ func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (d
 	if err != nil {
 		return doc.Record{}, err
 	}
+	keepPrintedCase(labels, t, c, finder)
 	result, err := applyRows(*rec.Result, t, c, reading, finder, hints)
 	if err != nil {
 		return doc.Record{}, err

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
 
 // This file reads the values that reviewers enter, with the parser that reads documents.
@@ -86,6 +87,26 @@ func readInput(spec doc.FieldSpec, text string, current []string, h value.Hints)
 		return text, checkPattern(spec, text)
 	}
 	return canonical(spec, text, h)
+}
+
+// keepPrintedCase restores, in labels, the lower-case letters of each identifier that c enters exactly as it is
+// printed. Other identifiers stay in capitals, so that reviewers need not type these.
+func keepPrintedCase(labels map[string]string, t doc.Type, c doc.Correction, finder *fields.Finder) {
+	withoutSpaces := func(s string) string { return strings.Join(strings.Fields(s), "") }
+	for _, spec := range t.Fields {
+		if spec.Type != doc.Identifier || c.Fields[spec.Name] == nil {
+			continue
+		}
+		typed, label := withoutSpaces(*c.Fields[spec.Name]), labels[spec.Name]
+		if typed == label || !strings.EqualFold(typed, label) {
+			continue
+		}
+		printed, isFound := finder.Find(spec, label)
+		isAllowed := checkPattern(spec, typed) == nil && jsonschema.Check(spec, typed) == nil
+		if isFound && isAllowed && strings.Contains(withoutSpaces(printed.Raw), typed) {
+			labels[spec.Name] = typed
+		}
+	}
 }
 
 // enteredUnit returns the unit in a reviewer's text for a field of type ft, or "".

@@ -46,6 +46,18 @@ func TestCorrect_EnteredValueIsEqualOrRefused(t *testing.T) {
 	}
 }
 
+func TestCorrect_KeepsTheCaseOfAnIdentifierTypedAsPrinted(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ printed, text, want string }{
+		{"Inv-18a-475", "Inv-18a-475", "Inv-18a-475"}, {"Inv-18a-475", "inv-18a-475", "INV-18A-475"},
+		{"INV-18A-475", "inv-18a-475", "INV-18A-475"},
+	} {
+		if f, _, err := enter(doc.Identifier, c.printed, c.text); err != nil || f.Value != c.want || f.Box == nil {
+			t.Errorf("%q for %q is stored as %+v (%v), want %q with its position", c.text, c.printed, f, err, c.want)
+		}
+	}
+}
+
 func TestCorrect_KeepsOrChangesTheUnit(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ printed, text, want string }{

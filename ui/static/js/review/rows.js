@@ -82,6 +82,7 @@ function parse(row, typed) {
   if (typed === stateOf(row).shown) return row.dataset.was;
   const { kind, cell } = row.dataset;
   if (kind === 'date' && row.dataset.was.includes('T') && isDateTime(typed.trim())) return typed.trim();
+  if (kind === 'identifier' && !cell) return typed.replace(/\s/g, ''); // the node decides on the case
   const value = read(kind, withoutUnit(row, typed)[0], how);
   if (!cell || !value) return value;
   if (kind === 'number' || kind === 'percent') return value.includes('.') ? value.replace(/\.?0*$/, '') : value;
