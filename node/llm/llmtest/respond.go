@@ -22,6 +22,7 @@ type Labels map[string]map[string]string
 const (
 	LabelType    = "@type"    // the name of the document's type
 	LabelAbout   = "@about"   // the description of a document that has no type
+	LabelDraft   = "@draft"   // the response to a request for a draft: a prompt.Draft as JSON
 	LabelPaid    = "@paid"    // the passage which states that an invoice has been paid
 	LabelPrinted = "@printed" // follows a field's name: the passage that supports a value that is not printed
 )
@@ -31,6 +32,9 @@ const (
 func (s *Server) respond(text string, schema json.RawMessage, document string) string {
 	if s.cfg.Respond != nil {
 		return s.cfg.Respond(text)
+	}
+	if descend(schema, "properties", prompt.DraftMember) != nil {
+		return s.answerDraft(text)
 	}
 	return s.answerFromLabels(parsePrompt(text, schema), document)
 }

@@ -195,10 +195,7 @@ func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 	content.Payment = !r.out.Excerpt && prompt.AsksForPayment(p.fields)
 	q := content.Build()
 	q.Longest = p.room
-	q.Sending = doc.EgressRequest{
-		Document: r.Document, Type: r.policyTypes()[0].Name, Source: r.Source, Fields: []string{kindField}, Why: r.Why,
-		Trial: r.Trial, Prompt: Revision, Form: r.form, Redacted: r.redactor.Counts(),
-	}
+	q.Sending = r.egressRequest()
 	if len(p.fields) > 0 {
 		q.Sending.Fields = fieldNames(p.fields)
 	}
@@ -208,6 +205,14 @@ func (r *reader) build(ctx context.Context, p *part) doc.LLMRequest {
 		q.Sending.Form = doc.CloudImage
 	}
 	return q
+}
+
+// egressRequest describes a request without fields or images for the policy and the egress log.
+func (r *reader) egressRequest() doc.EgressRequest {
+	return doc.EgressRequest{
+		Document: r.Document, Type: r.policyTypes()[0].Name, Source: r.Source, Fields: []string{kindField}, Why: r.Why,
+		Trial: r.Trial, Prompt: Revision, Form: r.form, Redacted: r.redactor.Counts(),
+	}
 }
 
 // asksForFurtherDocuments reports whether the request for part p asks on which pages other documents begin. With a schema,
