@@ -259,7 +259,7 @@ func (e *editor) forbidNull(s *object) {
 			part.remove("default")
 		}
 	}
-	if !isTyped {
+	if !isTyped || kindsOfType(s) == kindNull {
 		s.set("type", "string")
 	}
 }

@@ -37,9 +37,7 @@ func (e *editor) editFields(rows []Row) (specs []doc.FieldSpec) {
 		f, old := e.origins[r.Key].spec, e.origins[r.Key].row
 		update(&f.Title, old.Name, r.Name)
 		f.Type, f.Description, f.Repeated = doc.FieldType(r.Kind), r.Description, r.Repeated
-		if !slices.Equal(old.Options, r.Options) {
-			f.Pattern = patternOf(r.Options)
-		}
+		f.Pattern = cmp.Or(patternOf(r.Options), r.Pattern)
 		f.Required, f.Columns = r.Required, e.editFields(r.Children)
 		applySettings(&f, old, r)
 		if r.Key == "" && len(f.Labels) == 0 {
@@ -59,7 +57,6 @@ func applySettings(f *doc.FieldSpec, old, r Row) {
 	if !slices.Equal(old.Labels, r.Labels) {
 		f.Labels = r.Labels
 	}
-	update(&f.Pattern, old.Pattern, r.Pattern)
 	f.Hint, f.Optional = r.Hint, f.Optional && !f.Required
 }
 

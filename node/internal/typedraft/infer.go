@@ -3,7 +3,10 @@ package typedraft
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/forms"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -30,6 +33,9 @@ func Infer(t doc.Type, rows []Row, ex Example) ([]Row, error) {
 	open = slices.DeleteFunc(open, func(r *Row) bool { return len(asText[r]) == 0 })
 	for _, r := range open {
 		r.Kind = string(forms.FormatOf(titleOf(r.Name), asText[r]))
+		if isAmountLabel(r.Name) && len(value.FindDates(asText[r][0], value.Hints{})) > 0 { // "Amount due by 15 May"
+			r.Kind, asText[r] = string(doc.Money), nil
+		}
 	}
 	if !slices.ContainsFunc(open, func(r *Row) bool { return r.Kind != kindText }) {
 		return rows, nil
@@ -41,6 +47,20 @@ func Infer(t doc.Type, rows []Row, ex Example) ([]Row, error) {
 		}
 	}
 	return rows, err
+}
+
+// isAmountLabel reports whether the built-in types have all of name as a label of an amount, and never of a date.
+func isAmountLabel(name string) bool {
+	kinds := map[doc.FieldType]bool{}
+	isName := func(label string) bool {
+		return !strings.HasPrefix(label, "!") && value.Squash(label) == value.Squash(name)
+	}
+	for _, t := range types.Shipped() {
+		for _, f := range t.Fields {
+			kinds[f.Type] = kinds[f.Type] || isName(f.Title) || slices.ContainsFunc(f.Labels, isName)
+		}
+	}
+	return kinds[doc.Money] && !kinds[doc.Date]
 }
 
 // withoutBlanks returns a deep copy of the rows that Apply does not ignore.

@@ -96,10 +96,13 @@ func fromSchema(t doc.Type, schema []byte) (doc.Type, error) {
 		}
 		return replaceRows(t, rows)
 	}
+	if bytes.Equal(after.Schema, t.Schema) {
+		return t, nil
+	}
 	before, _ := jsonschema.Convert(t.Schema, "") // a new type has no schema
 	edited := t
 	edited.Schema, edited.Fields = after.Schema, mergeFields(t.Fields, before.Fields, after.Fields)
-	if after.Title != "" && (t.Title == "" || t.Name == "" && after.Title != before.Title) {
+	if after.Title != "" && t.Name == "" && (t.Title == "" || after.Title != before.Title) {
 		edited.Title = after.Title
 	}
 	var rows []*Row

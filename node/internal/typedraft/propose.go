@@ -78,15 +78,19 @@ func isUsableLabel(label string) bool {
 func pairRows(pairs []forms.Pair, heading string) (rows []Row) {
 	seen := map[string]bool{value.Squash(heading): true}
 	for _, p := range pairs {
-		form := value.Squash(p.Label())
-		if seen[form] || !isUsableLabel(p.Label()) || len(rows) == maxProposedFields {
+		label := p.Label()
+		if p.Pieces()[0].Text == heading { // in plain text, a heading looks like the first line of a wrapped label
+			label = strings.TrimPrefix(label, heading+" ")
+		}
+		form := value.Squash(label)
+		if seen[form] || !isUsableLabel(label) || len(rows) == maxProposedFields {
 			continue
 		}
 		var lines []string
 		for _, piece := range p.Value() {
 			lines = append(lines, piece.Text)
 		}
-		rows, seen[form] = append(rows, labelledRow(p.Label(), strings.Join(lines, " "))), true
+		rows, seen[form] = append(rows, labelledRow(label, strings.Join(lines, " "))), true
 	}
 	return rows
 }

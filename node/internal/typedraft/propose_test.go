@@ -141,6 +141,7 @@ func TestInferTakesTheKindFromTheValue(t *testing.T) {
 		{bill[:2], "amount due", "Amount due (text): "},
 		{[]string{"Statement", "Due:|15 January 2027"}, "amount due", "Amount due (text): "},
 		{[]string{"Statement", "Amount due by 15 January 2027|$184.20"}, "amount due", "Amount due (money): 184.20"},
+		{[]string{"Statement", "Amount due by 15 January 2027"}, "amount due", "Amount due (money): "},
 		{bill, "pay method, cost center, ship from", "Pay method (text): Direct debit; Cost center (identifier): 00417; Ship from (text): Leeds"},
 		{bill, "due_date, estimated, usage", "Due date (date): 2027-01-15; Estimated (yes_no): no; Usage (number): 42"},
 		{bill, "freight prepaid (yes/no), usage: string", "Freight prepaid (yes_no): ; Usage (text): 42"},

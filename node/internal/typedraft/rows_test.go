@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
@@ -113,6 +114,7 @@ func visible(rows []Row) string {
 }
 
 func TestEditOfOneRowChangesNothingElse(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	isPlain := func(r *Row) bool { return !r.hasChildren() && r.Kind != KindJSON && r.Hint == "" }
 	edits := map[string]func(*Row) bool{

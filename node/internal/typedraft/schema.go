@@ -81,7 +81,8 @@ func (e *editor) editSchema(rows []Row) ([]byte, []doc.FieldSpec, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	return schema, e.schemaFields(rows, derived, origin{row: Row{Children: e.rows}, spec: doc.FieldSpec{Columns: e.base.Fields}}), nil
+	top := origin{row: Row{Children: e.rows}, spec: doc.FieldSpec{Columns: e.base.Fields}}
+	return schema, e.schemaFields(rows, derived, top), nil
 }
 
 // editProperties returns the properties for rows, and sets each row's Property.
@@ -145,24 +146,7 @@ func (e *editor) schemaFields(rows []Row, derived []doc.FieldSpec, parent origin
 		if e.base.Name == "" && now.Pointer != o.spec.Pointer {
 			f.Name = ""
 		}
-		if r.Name != o.row.Name {
-			if f.Title = now.Title; r.Key != "" && !o.property.HasKey() {
-				f.Title = r.Name
-			}
-		}
-		if r.Description != o.row.Description {
-			if f.Description = now.Description; r.Key != "" && !o.property.HasKey() {
-				f.Description = r.Description
-			}
-		}
-		if r.Required != o.row.Required {
-			f.Required = now.Required
-		}
-		if r.Kind != o.row.Kind || !slices.Equal(r.Options, o.row.Options) {
-			if f.Type = now.Type; r.Kind == kindChoice && len(r.Options) == 0 {
-				f.Type = doc.Choice
-			}
-		}
+		followRow(&f, now, o, *r)
 		applySettings(&f, o.row, *r)
 		f.Columns = e.schemaFields(r.Children, now.Columns, o)
 		specs = append(specs, f)
@@ -178,6 +162,39 @@ func (e *editor) schemaFields(rows []Row, derived []doc.FieldSpec, parent origin
 		})
 	}
 	return specs
+}
+
+// followRow sets what the user has edited in r to the value in derived, even where f had departed from its schema.
+func followRow(f *doc.FieldSpec, derived doc.FieldSpec, o origin, r Row) {
+	if !o.property.HasKey() { // the schema has no place for these
+		derived.Title, derived.Description, derived.Required = r.Name, r.Description, r.Required
+	}
+	if r.Kind == kindChoice && len(r.Options) == 0 {
+		derived.Type = doc.Choice
+	}
+	if r.Name != o.row.Name {
+		f.Title = derived.Title
+	}
+	if r.Description != o.row.Description {
+		f.Description = derived.Description
+	}
+	if r.Required != o.row.Required {
+		f.Required = derived.Required
+	}
+	if r.Kind != o.row.Kind || !slices.Equal(r.Options, o.row.Options) {
+		f.Type = derived.Type
+	}
+	if r.Pattern != o.row.Pattern {
+		f.Pattern = cmp.Or(r.Pattern, optionsPattern(r, derived))
+	}
+}
+
+// optionsPattern returns the pattern that the options of r imply, or "".
+func optionsPattern(r Row, derived doc.FieldSpec) string {
+	if len(r.Options) == 0 {
+		return ""
+	}
+	return derived.Pattern
 }
 
 // mergeField returns the stored field f with the changes from before to after, which were derived from two versions of
