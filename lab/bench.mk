@@ -88,6 +88,11 @@ bench-series: build ## Count the documents of real series that a node reads with
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
 	$(GO) run ./lab/series -bin "$$PWD/$(BIN)" $(SERIES_FLAGS) $(call quote,$(RECTO_DATA)/real_series) $(SERIES)
 
+.PHONY: bench-proposal
+bench-proposal: ## Count the properties that the proposed fields cover in the first document of each real series (needs RECTO_DATA)
+	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
+	$(GO) test ./node/internal/typedraft -run '^$$' -bench ProposalCoverage -benchtime 1x -v
+
 .PHONY: bench-generated-series
 bench-generated-series: ## Count the requests for generated and public series whose layouts are learned from a model, and the results that differ from the model's (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))

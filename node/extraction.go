@@ -29,17 +29,9 @@ func (n *Node) extractor() documentsapi.Extractor {
 
 // preview extracts a file or a stored document as req.Type, without storing anything.
 func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Outcome, err error) {
-	u := worker.Unstored{Type: req.Type, File: req.File}
-	var policyTypes []doc.Type
-	if req.File == nil {
-		if u.Record, err = n.record.Get(ctx, req.Document); err != nil {
-			return out, err
-		}
-		req.From.Channel, req.From.Sender = u.Record.Channel, u.Record.Sender
-		req.WithoutModel = req.WithoutModel || n.worker.IsEncrypted(req.Document)
-		own, _ := n.types.Get(ctx, u.Record.Kind()) // the policy may still name a deleted type
-		own.Name = u.Record.Kind()
-		policyTypes = append(policyTypes, own)
+	u, policyTypes, err := n.previewSource(ctx, &req)
+	if err != nil {
+		return out, err
 	}
 	saved, err := n.types.Get(ctx, req.Type.Name)
 	if err != nil && doc.CodeOf(err) != doc.NotFound {
@@ -68,6 +60,23 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 	missesModel := out.Model == preview.ModelFailed || out.Model == preview.ModelNotAllowed && len(req.Type.Schema) > 0
 	out.Extraction, err = jsonschema.Extraction(req.Type, out.Result, read.DetectedType, missesModel)
 	return out, err
+}
+
+// previewSource returns what to read for req. For a stored document, it completes req from the record, and returns the
+// document's type, whose policy applies besides that of the detected types.
+func (n *Node) previewSource(ctx context.Context, req *preview.Request) (u worker.Unstored, policyTypes []doc.Type, err error) {
+	u = worker.Unstored{Type: req.Type, File: req.File}
+	if req.File == nil {
+		if u.Record, err = n.record.Get(ctx, req.Document); err != nil {
+			return u, nil, err
+		}
+		req.From.Channel, req.From.Sender = u.Record.Channel, u.Record.Sender
+		req.WithoutModel = req.WithoutModel || n.worker.IsEncrypted(req.Document)
+		own, _ := n.types.Get(ctx, u.Record.Kind()) // the policy may still name a deleted type
+		own.Name = u.Record.Kind()
+		policyTypes = append(policyTypes, own)
+	}
+	return u, policyTypes, nil
 }
 
 // maxShownPages limits the page images of a preview.

@@ -51,11 +51,17 @@ func isSchema(data []byte) bool {
 	if json.Unmarshal(data, &members) != nil {
 		return false
 	}
-	properties, hasSubschemas := members["properties"].(map[string]any)
+	properties, _ := members["properties"].(map[string]any)
+	objects, booleans := 0, 0
 	for _, p := range properties {
-		_, isObject := p.(map[string]any)
-		hasSubschemas = hasSubschemas && isObject
+		switch p.(type) {
+		case map[string]any:
+			objects++
+		case bool:
+			booleans++
+		}
 	}
+	hasSubschemas := objects > 0 && objects+booleans == len(properties)
 	has := func(key string) bool { return members[key] != nil }
 	return hasSubschemas || members["type"] == "object" || members["type"] == "array" ||
 		slices.ContainsFunc([]string{"$schema", "$ref", "$defs", "allOf", "anyOf", "oneOf"}, has)

@@ -32,36 +32,44 @@ func Propose(ex Example) (doc.Type, error) {
 	}
 	reading, _ := layout.Deskew(ex.Reading)
 	tables := structure.FindTables(layout.Arrange(reading))
-	rows := append(pairRows(pairs, heading), tableRows(tables.Tables, heading, pairs)...)
+	rows, printed := pairRows(pairs, heading)
+	rows = append(rows, tableRows(tables.Tables, heading, pairs)...)
 	for changed := true; changed && len(rows) > 0; { // each field influences how the others are read
 		found, err := ex.find(t, rows)
 		if err != nil {
 			return t, err
 		}
-		rows, changed = keepFound(rows, found, false)
+		rows, changed = keepFound(rows, found, printed)
 	}
 	return Apply(t, rows)
 }
 
 // keepFound returns rows without those that have no value, and reports whether it changed any. A row of a specific kind
-// first becomes text.
-func keepFound(rows []Row, found printedValues, areColumns bool) (kept []Row, changed bool) {
+// first becomes text. printed is as pairRows returns it, and nil for columns.
+func keepFound(rows []Row, found printedValues, printed map[string]string) (kept []Row, changed bool) {
 	for i, r := range rows {
 		values := found[&rows[i]]
+		isFound := len(values) > 0 && (printed == nil || isSameValue(values[0], printed[r.Labels[0]]))
 		switch {
 		case r.Kind == kindTable:
-			columns, columnsChanged := keepFound(r.Children, found, true)
+			columns, columnsChanged := keepFound(r.Children, found, nil)
 			if r.Children, changed = columns, changed || columnsChanged; len(columns) < 2 {
 				continue
 			}
-		case len(values) == 0 && r.Kind != kindText:
+		case !isFound && r.Kind != kindText:
 			r.Kind, changed = kindText, true
-		case len(values) == 0, !areColumns && len(strings.Fields(values[0])) > maxValueWords:
+		case !isFound:
 			continue
 		}
 		kept = append(kept, r)
 	}
 	return kept, changed || len(kept) < len(rows)
+}
+
+// isSameValue reports whether extraction has found the value that is printed at a label, perhaps with more or fewer lines.
+func isSameValue(found, printed string) bool {
+	a, b := value.Squash(found), value.Squash(printed)
+	return len(strings.Fields(found)) <= maxValueWords && (strings.Contains(a, b) || strings.Contains(b, a))
 }
 
 // labelledRow returns the row for a printed label. The row keeps finding its value when the user renames it.
@@ -75,7 +83,9 @@ func isUsableLabel(label string) bool {
 		utf8.RuneCountInString(label) <= maxLabelLength
 }
 
-func pairRows(pairs []forms.Pair, heading string) (rows []Row) {
+// pairRows returns a row for each distinct label, and the printed values by label.
+func pairRows(pairs []forms.Pair, heading string) (rows []Row, printed map[string]string) {
+	printed = map[string]string{}
 	seen := map[string]bool{value.Squash(heading): true}
 	for _, p := range pairs {
 		label := p.Label()
@@ -90,9 +100,10 @@ func pairRows(pairs []forms.Pair, heading string) (rows []Row) {
 		for _, piece := range p.Value() {
 			lines = append(lines, piece.Text)
 		}
-		rows, seen[form] = append(rows, labelledRow(label, strings.Join(lines, " "))), true
+		printed[label], seen[form] = strings.Join(lines, " "), true
+		rows = append(rows, labelledRow(label, printed[label]))
 	}
-	return rows
+	return rows, printed
 }
 
 // tableRows returns a row for each table with headings. Tables with the same headings share one.
@@ -130,7 +141,11 @@ func columnRows(table *structure.Table) (columns []Row) {
 				values = append(values, text)
 			}
 		}
-		if len(values) > 0 && isUsableLabel(c.Heading()) && len(columns) < maxProposedColumns {
+		switch {
+		case len(values) == 0, len(columns) == maxProposedColumns:
+		case i == 0 && c.Heading() == "": // the column that names the rows
+			columns = append(columns, Row{Name: "Description", Kind: kindText})
+		case isUsableLabel(c.Heading()):
 			columns = append(columns, labelledRow(c.Heading(), values...))
 		}
 	}

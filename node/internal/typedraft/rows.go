@@ -179,7 +179,7 @@ func (e *editor) clean(rows []Row, seen map[string]bool, depth int) (out []Row, 
 		case r.hasChildren() && len(r.Children) == 0 && (r.Kind != old.Kind || len(old.Children) > 0):
 			return nil, doc.Errorf(doc.Invalid, "the table or group %q is empty: add a field to it", r.Name)
 		case r.Kind != KindJSON && !slices.Contains(Kinds(e.base, false), r.Kind):
-			return nil, doc.Errorf(doc.Invalid, "the field %q cannot have the kind %q: choose another kind", r.Name, r.Kind)
+			return nil, doc.Errorf(doc.Invalid, "the field %q cannot have the format %q: choose another format", r.Name, r.Kind)
 		}
 		out = append(out, r)
 	}

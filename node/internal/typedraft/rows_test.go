@@ -241,11 +241,11 @@ func TestNamesInOtherScriptsDoNotDependOnTheirPosition(t *testing.T) {
 func TestApplyRefusesInvalidRows(t *testing.T) {
 	t.Parallel()
 	for want, r := range map[string]Row{
-		"is empty":             {Name: "Items", Kind: kindTable, Children: []Row{{}}},
-		"has no name":          {Kind: KindGroup, Children: []Row{{Name: "City"}}},
-		"cannot have the kind": {Name: "Total", Kind: "colour"},
-		"pattern":              {Name: "Total", Pattern: "("},
-		"tick at least one":    {Name: "Total", SkipReview: true},
+		"is empty":               {Name: "Items", Kind: kindTable, Children: []Row{{}}},
+		"has no name":            {Kind: KindGroup, Children: []Row{{Name: "City"}}},
+		"cannot have the format": {Name: "Total", Kind: "colour"},
+		"pattern":                {Name: "Total", Pattern: "("},
+		"tick at least one":      {Name: "Total", SkipReview: true},
 	} {
 		if _, err := Apply(doc.Type{}, []Row{r}); doc.CodeOf(err) != doc.Invalid || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)

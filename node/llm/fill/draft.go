@@ -21,13 +21,15 @@ type Draft struct {
 // Draft has a model draft a document type from a description and from d, whose Words is nil if there is no document. If
 // no model may see the document, only the description is sent. Responses are not cached.
 func (a *Filler) Draft(ctx context.Context, d Document, description string) (Draft, error) {
+	maySend := d.Words != nil && !d.WithoutModel
+	d.WithoutModel = false // the description may still be sent
 	c, err := a.newSession(d)
 	switch {
 	case err != nil:
 		return Draft{}, err
 	case len(c.providers()) == 0:
 		return Draft{}, doc.Errorf(doc.Invalid, "no language model is enabled: set one up, or add the fields yourself")
-	case d.Words != nil && !d.WithoutModel && c.loadWords(ctx):
+	case maySend && c.loadWords(ctx):
 		if draft, err := c.draft(ctx, description); !errors.Is(err, request.ErrNothingToSend) {
 			return draft, err
 		}

@@ -120,13 +120,14 @@ func hasFormat(format doc.FieldType, text string) bool {
 	isWhole := func(f value.Found) bool { return !value.HasAlnum(text[:f.Start] + text[f.End:]) }
 	switch format {
 	case doc.Identifier:
-		return value.HasDigit(text) && !strings.Contains(text, " ")
+		return value.HasDigit(text) && !strings.ContainsAny(text, " ,:") && text == strings.ToUpper(text)
 	case doc.YesNo:
 		_, ok := value.Canonical(doc.YesNo, text, value.Hints{})
 		return ok && value.HasLetters(text, 2) && !strings.Contains(text, " ")
 	case doc.Number:
 		isPadded := len(text) > 1 && text[0] == '0' && value.HasDigit(text[1:2])
-		return !isPadded && slices.ContainsFunc(value.FindQuantities(text, value.Hints{}), func(q value.Quantity) bool { return isWhole(q.Found) })
+		isCode := value.HasLetters(text, 1) && !strings.Contains(text, " ") // a number would lose the letter of "19b"
+		return !isPadded && !isCode && slices.ContainsFunc(value.FindQuantities(text, value.Hints{}), func(q value.Quantity) bool { return isWhole(q.Found) })
 	case doc.Money:
 		amount, ok := value.ParseMoney(text, value.Hints{})
 		return ok && isFigure(text) && (amount.Currency != "" || strings.ContainsFunc(text, isCurrencySymbol) || !value.HasLetters(text, 1) && value.CentsForm.MatchString(text))
