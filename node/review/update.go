@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -142,10 +143,16 @@ func (u *typeUpdate) wasCorrected(f doc.Field) bool {
 
 func isAboutModel(code doc.WarningCode) bool { return strings.HasPrefix(string(code), "llm_") }
 
-// takeReading records how the new extraction was made.
+// takeReading records how the new extraction was made, and what it has found besides values.
 func (u *typeUpdate) takeReading() {
 	r, read := &u.result, u.extracted
 	r.TypeRevision, r.KeyFields, r.TimingsMS = read.TypeRevision, read.KeyFields, read.TimingsMS
+	r.Supplier, r.Company = cmp.Or(read.Supplier, r.Supplier), cmp.Or(read.Company, r.Company)
+	for _, h := range read.AllHolds() {
+		if h.Code.Reason().IsControl() && !r.HasHold(h.Code) {
+			r.AddHolds(h)
+		}
+	}
 	if len(u.ToRead) == 0 {
 		return
 	}

@@ -132,7 +132,7 @@ func (e Extractor) requestFor(c *api.Request, form extractionForm) (req preview.
 		return req, nil
 	}
 	req.Type, err = e.Type(c.Context(), form.typeName)
-	if doc.CodeOf(err) == doc.NotFound || !sight.FromContext(c.Context()).Allows(form.typeName, req.From.Sender) {
+	if doc.CodeOf(err) == doc.NotFound || !sight.FromContext(c.Context()).CoversType(form.typeName) {
 		message := fmt.Sprintf("there is no document type %q", form.typeName)
 		return req, &doc.Error{Code: doc.Invalid, Detail: doc.DetailUnknownType, Message: message}
 	}

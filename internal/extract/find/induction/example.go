@@ -19,7 +19,7 @@ import (
 )
 
 // Version must be raised when a change alters what Learn returns.
-const Version = 4
+const Version = 5
 
 // Reader is the entry of doc.Result.Models, and the doc.Field.Model, of what a learned layout has read.
 const Reader = "learned-layout"
@@ -71,6 +71,8 @@ type content struct {
 type answer struct {
 	Value string              `json:"value,omitempty"` // the items of a list are joined by itemBreak
 	Rows  []map[string]string `json:"rows,omitempty"`
+	// Columns names the columns that the table had when it was learned.
+	Columns []string `json:"columns,omitempty"`
 	// Cited holds the indexes of the tokens at which the teacher has located the value.
 	Cited []int `json:"cited,omitempty"`
 	// Pointed means that a reviewer has chosen that place.
@@ -82,6 +84,12 @@ type answer struct {
 	Corrected  bool                  `json:"corrected,omitempty"`
 
 	Inherited bool `json:"inherited,omitempty"` // see Answer.IsInherited
+}
+
+// covers reports whether a has all columns of spec. The preview of an edited type may ask for more.
+func (a answer) covers(spec doc.FieldSpec) bool {
+	isNew := func(column doc.FieldSpec) bool { return !slices.Contains(a.Columns, column.Name) }
+	return a.Columns == nil || !slices.ContainsFunc(spec.Columns, isNew)
 }
 
 // maxWords limits the length of the documents that are learned and read, to about 40 dense pages.
@@ -112,6 +120,9 @@ func learn(t doc.Type, from *source, a Answer) *Example {
 			continue
 		}
 		own := newAnswer(fields)
+		for _, column := range spec.Columns {
+			own.Columns = append(own.Columns, column.Name)
+		}
 		own.Empty, own.Corrected = slices.Contains(a.Result.Empty, spec.Name), isCorrected
 		own.Pointed = len(fields) > 0 && fields[0].Source == doc.FromPerson
 		isAccepted := a.IsAccepted || !slices.ContainsFunc(fields, func(f doc.Field) bool { return !f.Accepted })

@@ -57,7 +57,7 @@ func newNeighbour(e *Example, t doc.Type) *neighbour {
 	specs := slices.Clone(t.Fields) // options come last, because their passages end at other values
 	slices.SortStableFunc(specs, func(a, b doc.FieldSpec) int { return bit(hasOptions(a)) - bit(hasOptions(b)) })
 	for _, spec := range specs {
-		if a, ok := c.Answers[spec.Name]; ok {
+		if a, ok := c.Answers[spec.Name]; ok && a.covers(spec) {
 			n.samples[spec.Name] = n.newSample(spec, a)
 			for _, p := range n.samples[spec.Name].places {
 				for _, token := range p.tokens {
