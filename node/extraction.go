@@ -37,7 +37,7 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 	if err != nil && doc.CodeOf(err) != doc.NotFound {
 		return out, err
 	}
-	if u.IsSaved = err == nil && !req.IsAdHoc && sight.FromContext(ctx).Allows(saved.Name, req.From.Sender); u.IsSaved {
+	if u.IsSaved = err == nil && !req.IsAdHoc && sight.FromContext(ctx).CoversType(saved.Name); u.IsSaved {
 		req.From.Type = saved.Name
 	}
 	op := connect.Operation{Name: "extract", Start: time.Now()}
