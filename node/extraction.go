@@ -65,7 +65,7 @@ func (n *Node) preview(ctx context.Context, req preview.Request) (out preview.Ou
 // previewSource returns what to read for req. For a stored document, it completes req from the record, and returns the
 // document's type, whose policy applies besides that of the detected types.
 func (n *Node) previewSource(ctx context.Context, req *preview.Request) (u worker.Unstored, policyTypes []doc.Type, err error) {
-	u = worker.Unstored{Type: req.Type, File: req.File}
+	u = worker.Unstored{Type: req.Type, File: req.File, Reading: req.Reading}
 	if req.File == nil {
 		if u.Record, err = n.record.Get(ctx, req.Document); err != nil {
 			return u, nil, err
@@ -82,7 +82,7 @@ func (n *Node) previewSource(ctx context.Context, req *preview.Request) (u worke
 // maxShownPages limits the page images of a preview.
 const maxShownPages = 6
 
-// showPages calls show with the images of page 1 of d, and of the first pages on which result has values. It leaves out
+// showPages calls show with the images of the first pages of d, preferring those with values in result. It leaves out
 // a page that has no image, as in an XML invoice.
 func showPages(ctx context.Context, d reader.Document, result doc.Result, show func(preview.Page)) {
 	numbers := []int{1}
@@ -93,6 +93,11 @@ func showPages(ctx context.Context, d reader.Document, result doc.Result, show f
 	}
 	slices.Sort(numbers)
 	numbers = slices.Compact(numbers)
+	for number := 2; number <= len(d.Reading.Pages) && len(numbers) < maxShownPages; number++ {
+		if at, isShown := slices.BinarySearch(numbers, number); !isShown { // the user may click further values
+			numbers = slices.Insert(numbers, at, number)
+		}
+	}
 	for _, number := range numbers[:min(len(numbers), maxShownPages)] {
 		if jpeg, err := d.PageImage(ctx, number); err == nil {
 			page := d.Reading.Pages[number-1]

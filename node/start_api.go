@@ -52,7 +52,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 			llmapi.Routes(n.gate, n.types.List),
 			n.managementRoutes(),
 			dashboard.Routes(),
-			n.extractor().Routes(),
+			n.extractor().Routes(n.typeEditor()),
 			documentsapi.ChangeFeed(n.record.Changes).Routes(),
 			suppliersapi.Routes(n.books, suppliersapi.Layouts{Store: n.learner, Record: n.record.Get}),
 			exportsapi.Routes(exportAdapter{n}, n.templates),

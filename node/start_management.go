@@ -35,10 +35,17 @@ func (n *Node) managementRoutes() []api.Route {
 		}
 		return c, err
 	}
-	return slices.Concat(users.Routes(n.userServices()), doctypesapi.Routes(n.types, dryRunner, documents{n}, n.auth.DisplayName), learning.Routes(n.types, n.models, curve, n.auth.DisplayName),
+	return slices.Concat(users.Routes(n.userServices()), doctypesapi.Routes(n.types, dryRunner, n.auth.DisplayName), learning.Routes(n.types, n.models, curve, n.auth.DisplayName),
 		settings.Languages{Store: n.languages, Facts: n.health.Facts}.Routes(),
 		learning.LayoutRoutes(n.types, n.learner, n.layouts, n.record.Get),
 		bulk.Routes(bulk.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, CheckErasure: n.keeper.CheckErasure, ExportMarks: n.batches.Marks, Export: exportAdapter{n}.Export}), reports.Routes(n.record, n.types), workers.Routes(n.farm, n.record.Depth, n.gate.Backlog))
+}
+
+// typeEditor returns the services behind the page that edits document types. The extractor adds the preview.
+func (n *Node) typeEditor() doctypesapi.Editor {
+	return doctypesapi.Editor{
+		Types: n.types, Documents: documents{n}, Updater: n.gate, HasModel: n.gate.HasModel, DraftType: n.draftType,
+	}
 }
 
 // userServices returns the services behind the pages for users, API keys and access scopes.

@@ -19,7 +19,6 @@ type DocumentInfo struct {
 	ReasonDetail string
 	Reference    Reference // the original of a duplicate, or the correction that replaced the document
 	CanReopen    bool      // the user can undo the last decision
-	Again        int       // other documents that are reprocessed, because a type was created from this one
 
 	Exports        []ExportMark
 	ExportsUnknown bool // the export batches could not be read

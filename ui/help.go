@@ -32,7 +32,6 @@ var helpTopics = map[string]string{
 	PageLanguages: "operate.md#set-the-ocr-languages",
 	PageApproval:  "review.md#two-person-approval",
 	PageTypes:     "types.md", PageType: "types.md#fields-required-for-automatic-approval", PageTypeEdit: "types.md#create-a-type-in-the-browser", PageTypeChanges: "types.md", PageTypeLayouts: "learning.md#layouts-learned-from-a-model",
-	PageTypeSaved: "types.md#create-a-type-in-the-browser", PageTry: "schemas.md#in-the-browser",
 	PageTargets: "learning.md#set-an-accuracy-target", PageModels: "learning.md#what-recto-learns", PageCloud: "llm.md",
 	PagePeople: "users.md#add-a-user", PageKeys: "users.md#create-an-api-key", PageSees: "users.md#access-scopes", PageAccount: "users.md#two-factor-authentication",
 	PageRetention: "security.md#retention-and-legal-holds", PageAudit: "security.md#audit-log",

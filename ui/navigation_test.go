@@ -53,7 +53,7 @@ func TestSettingsEntryOf(t *testing.T) {
 	t.Parallel()
 	for path, want := range map[string]string{
 		"/destinations/webhooks": "connections", "/destinations/backups/nightly/test": "backups", "/destinations/ldap": "sign_on",
-		"/suppliers/us": "company", "/suppliers/use": "", "/new-type": "types", "/documents": "",
+		"/suppliers/us": "company", "/suppliers/use": "", "/new-type": "", "/documents": "",
 	} {
 		if got := settingsEntryOf(path); got != want {
 			t.Errorf("%s belongs to %q, want %q", path, got, want)

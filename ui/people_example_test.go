@@ -22,19 +22,6 @@ func exampleKeys(frame Frame) Keys {
 	}
 }
 
-func exampleTypeEdit(frame Frame) TypeEdit {
-	kinds := []Option{{Value: "money", Selected: true}}
-	return TypeEdit{
-		Frame: frame, Name: "receipt", Caption: "Receipt", Error: "no", Sheets: []ExampleDocument{{ID: "x", Name: "a", Pages: []int{1, 2}}, {ID: "y", Name: "b", Pages: []int{1}}}, Examples: []Link{{ID: "x", Name: "a"}}, Tried: "sha256:x", Checks: "a=b",
-		Fields: []FieldEdit{{Key: "0", Name: "total", Title: "Total", Kinds: kinds, Required: true, Needed: true, Repeated: true, Labels: "total"}, {Key: "1", Table: true, Columns: []FieldEdit{{Key: "1.0", Name: "amount"}, {Key: "1.1", Empty: true}}}, {Key: "2", Empty: true}},
-		Trial: &Trial{Documents: 3, Of: 9, Better: 1, Worse: 1, Different: 1, Latest: 500, Through: 412, ThroughBefore: 371,
-			Readers: []Link{{ID: "x", Name: "a"}}, Read: []DryRunField{{Title: "Total", Values: []DryRunValue{{Text: "1.00", Sure: true}}}, {Title: "Date", Values: []DryRunValue{{Missing: true}}}, {Title: "Note", Values: []DryRunValue{{}}}}, Changed: []DryRunChange{
-				{ID: "x", Name: "a", Verdict: "worse", Fields: []DryRunFieldChange{{Title: "Total", Before: "1.00", Verdict: "worse", Said: true, Label: "1.00"}}},
-				{ID: "y", Name: "b", Verdict: "better", Fields: []DryRunFieldChange{{Title: "Total", Now: "1.00", Verdict: "better", Said: true}}},
-			}},
-	}
-}
-
 func exampleTypeChanges(frame Frame) TypeChanges {
 	return TypeChanges{Frame: frame, Name: "receipt", Caption: "Receipt", List: []TypeChange{
 		{Digest: "1", By: "anna", At: time.Now(), Removed: true},

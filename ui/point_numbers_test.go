@@ -13,7 +13,7 @@ func TestClickTakesOneOfTwoNeighbouringNumbers(t *testing.T) {
 	_, c := openDesk(t)
 	c.do("load the modules", chromedp.Evaluate[chromedp.Void](`{
 		const from = (name) => import(document.querySelector('script[type=module]').src.replace('app.js', name));
-		void Promise.all([from('review/words.js'), from('example.js')]).then(([review, editor]) => {
+		void Promise.all([from('review/words.js'), from('type-editor/words.js')]).then(([review, editor]) => {
 			window.clickFirst = (line) => {
 				const words = line.split(' ').map((text, i) => ({ text, box: [i * 100, 0, i * 100 + 90, 20] }));
 				return review.takeAt(words, 0, 'money', { decimal: '.' }).text + '|' + editor.runOf(words, words[0]).map((w) => w.text).join(' ');

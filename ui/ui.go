@@ -41,11 +41,11 @@ var pages = []string{
 	PageSetup, PageLogin, PageOverview, PageDocuments,
 	PageTypes, PageType, PageStatus, PageInvite, PageConfirm, PageError,
 	PagePeople, PageKeys, PageAccount, PageWelcome, PageSees, PageCloud,
-	PageTypeEdit, PageTypeSaved, PageTypeChanges, PageTypeLayouts, PageTargets, PageModels, PageMany, PageReports,
+	PageTypeEdit, PageTypeChanges, PageTypeLayouts, PageTargets, PageModels, PageMany, PageReports,
 	PageQueue, PageReview, PageDestinations,
 	PageStack, PageAudit, PageNamed, PageSuppliers, PageSupplier, PageDatev, PageRetention,
 	PageExports, PageExportBatch, PageExportTemplates, PageExportTemplateEdit, PageDownload,
-	PageSettings, PageCompany, PageApproval, PageManual, PageTry, PageLanguages,
+	PageSettings, PageCompany, PageApproval, PageManual, PageLanguages,
 }
 
 // UI renders pages in one language. It is safe for concurrent use.

@@ -42,9 +42,6 @@ func example() map[string]any {
 		PagePeople: examplePeople(frame), PageKeys: exampleKeys(frame), PageSees: exampleSees(frame), PageAccount: Account{Frame: frame, Error: "no", Mismatch: true, Done: "password", Languages: []Option{{}}, Passkeys: []Passkey{{ID: "x", Name: "phone", AddedAt: time.Now()}}}, PageWelcome: Welcome{Name: "carla", Error: "no", Mismatch: true},
 
 		PageDestinations: exampleDestinations(frame), PageNamed: exampleNamed(frame),
-		PageTypeSaved: TypeSaved{Frame: frame, Next: "/documents/x", Clicked: []ClickedValue{{Document: "x", Name: "total", Kind: "money", Text: "1.00", Page: 1}}},
-
-		PageTry: exampleTry(frame),
 
 		PageLanguages: OCRLanguages{
 			Frame: frame, Error: "no", Saved: true, Shared: true,

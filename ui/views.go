@@ -256,7 +256,6 @@ type Type struct {
 	Checks        []string
 	OpenKeys      bool
 	Fields        []Spec
-	Again         int  // documents that are read again since it was stored
 	ByLayout      bool // two confirmed documents in a layout let later ones go straight through
 	OnRequest     bool // the type is never detected
 	AlwaysAsk     bool

@@ -24,7 +24,7 @@ var filteredPaths = []string{
 	"/status", "/api/v1/status", "/api/v1/connections",
 	"/documents", "/documents/", "/api/v1/documents", "/api/v1/documents/", "/many/", "/review", "/review/", "/api/v1/review/claims",
 	"/api/v1/review/documents",
-	"/api/v1/extract", "/try", "/upload", "/scan", "/scan/", "/station", "/station/",
+	"/api/v1/extract", "/try", "/new-type", "/new-type/preview", "/upload", "/scan", "/scan/", "/station", "/station/",
 	"/api/v1/export", "/api/v1/export/datev", "/api/v1/export/datev/omissions", "/reports", "/reports.csv", "/api/v1/reports",
 	"/download", "/api/v1/export/omissions", "/api/v1/export/sources", "/api/v1/export/templates", "/api/v1/export/templates/",
 	"/exports", "/exports/", "/api/v1/export/batches", "/api/v1/export/batches/",

@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/llm/prompt"
 )
 
 // firstKind is a kind of paper that no type is for: how a person describes it, its n-th sheet, and what a model reads on that.
@@ -35,6 +36,32 @@ func firstKinds() []firstKind {
 		{"insurance_letters", "Insurance letters: policy number, insured person, annual premium, start of cover", insuranceLetter, [3]string{"insured_person", "Mara Okoye", "Mara"}, ""},
 		{"gehaltsabrechnungen", "Gehaltsabrechnungen: Mitarbeiter, Monat, Auszahlung und alle Bezüge (Lohnart, Betrag) als Tabelle", germanSlip, [3]string{"bezuege", "Zuschlag Nacht", "Zuschlag"}, "lohnart"},
 	}
+}
+
+// draft returns the model's response to the description of k.
+func (k firstKind) draft() string {
+	field := func(name, kind string, columns ...prompt.DraftField) prompt.DraftField {
+		return prompt.DraftField{Name: name, Kind: kind, Options: []string{}, Children: append([]prompt.DraftField{}, columns...)}
+	}
+	title, _, _ := strings.Cut(k.describe, ":")
+	return string(prompt.Marshal(prompt.Draft{Title: title, Fields: map[string][]prompt.DraftField{
+		"payslips": {
+			field("Employee", "name"), field("Month", "text"), field("Net pay", "money"),
+			field("Deductions", "table", field("Description", "text"), field("Amount", "money")),
+		},
+		"delivery_notes": {
+			field("Note number", "identifier"), field("Delivery date", "date"), field("Consignee", "name"),
+			field("Goods", "table", field("Article", "text"), field("Quantity", "number"), field("Unit", "text")),
+		},
+		"insurance_letters": {
+			field("Policy number", "identifier"), field("Insured person", "name"),
+			field("Annual premium", "money"), field("Start of cover", "date"),
+		},
+		"gehaltsabrechnungen": {
+			field("Mitarbeiter", "name"), field("Monat", "text"), field("Auszahlung", "money"),
+			field("Bezüge", "table", field("Lohnart", "text"), field("Betrag", "money")),
+		},
+	}[k.name]}))
 }
 
 // labelled gives the labels of a sheet with its rows.
@@ -159,6 +186,7 @@ func TestFirstPaper(t *testing.T) {
 		}
 		name, field := kind.sheetName(0), kind.slip[0]
 		said[name][field] = strings.Replace(all[name][field], kind.slip[1], kind.slip[2], 1) // it loses a word
+		said[name][llmtest.LabelDraft] = kind.draft()
 	}
 	model := llmtest.New(llmtest.Config{Labels: said})
 	server := httptest.NewServer(model)
@@ -213,14 +241,17 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 	b.do("open the document", chromedp.Navigate(site+"/documents/"+string(first)), started)
 	b.shot(kind.name + "-3-document")
 	b.do("make a type of it", chromedp.Click(chromedp.CSS(`.new-type a`)))
-	there("the form of a new type is there", "/new-type?from=", ".type-form")
-	c.until("the page to click on is there", `(p => p && p.complete && p.naturalWidth > 0)(document.querySelector('.example-sheet img'))`)
+	there("the editor is there", "/new-type?from=", "[data-type-editor]")
+	c.until("the page to click on is there", `document.querySelector('.editor-page img')?.naturalWidth > 0`)
 	b.shot(kind.name + "-4-guessed")
-	b.do("describe it", chromedp.SetValue(chromedp.CSS(`[name=describe]`), kind.describe),
-		chromedp.Click(chromedp.CSS(`form[action="/new-type"] button`)))
-	there("what would be read is there", "describe="+strings.Fields(kind.describe)[0], ".trial-read")
+	editor := typeEditor{c}
+	editor.click("[data-part=describe] summary")
+	editor.enter("#describe", kind.describe)
+	editor.click("[data-do=draft]")
+	editor.expect("[data-drafted]", "has drafted the fields")
 	b.shot(kind.name + "-5-described")
-	b.do("save it", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)))
+	editor.save()
+	b.do("open the example", chromedp.Click(chromedp.CSS(`[data-review-example]`)))
 	there("the document is there again", "/documents/", "[data-doc]")
 	b.shot(kind.name + "-6-saved")
 	p.until("the first one is read as one", func() bool {

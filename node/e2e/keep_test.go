@@ -112,8 +112,8 @@ func TestWhatAnAuditorFinds(t *testing.T) {
 
 	w.send(otto, "GET", "/documents?q=canary", "", http.StatusOK)
 	w.send(otto, "POST", "/many/excel", "id="+string(kept)+"&id="+string(gone), http.StatusOK)
-	w.send(admin, "GET", "/new-type?describe=total&from="+string(kept), "", http.StatusOK)
-	w.send(admin, "POST", "/types/invoice/edit", "do=up:1", http.StatusOK)
+	w.send(admin, "POST", "/new-type/preview", `{"document":"`+string(kept)+`"}`, http.StatusOK)
+	w.send(admin, "POST", "/new-type/preview", `{"draft":{"name":"invoice"}}`, http.StatusOK)
 	w.send(carla, "GET", one+"/original", "", http.StatusNotFound)
 	w.send(admin, "POST", "/api/v1/users", `{"name":"dora","role":"reviewer","password":"correct horse battery"}`, http.StatusCreated)
 	w.send(admin, "PUT", "/api/v1/users/dora/sees", `{"types":["contract"]}`, http.StatusNoContent)

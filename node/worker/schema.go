@@ -16,7 +16,8 @@ type Unstored struct {
 	// IsSaved applies the master data, and what the saved type of the same name has learned.
 	IsSaved bool
 	File    *io.SectionReader
-	Record  doc.Record // the document to read if File is nil
+	Reading *doc.Reading // the words of File, if they are known
+	Record  doc.Record   // the document to read if File is nil
 }
 
 // ReadWithSchema runs the extraction u; see reader.Reader.ReadWithSchema. As many files are
@@ -62,7 +63,7 @@ func (w *Worker) ReadWithSchema(
 // unstoredInput opens the file of u. A stored document comes with its words.
 func (w *Worker) unstoredInput(ctx context.Context, u Unstored) (in extract.Input, done func(), err error) {
 	if u.File != nil {
-		return extract.Input{R: u.File, Size: u.File.Size()}, func() {}, nil
+		return extract.Input{R: u.File, Size: u.File.Size(), Reading: u.Reading}, func() {}, nil
 	}
 	words, err := w.PageText(ctx, u.Record)
 	if err != nil {

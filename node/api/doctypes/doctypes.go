@@ -1,8 +1,5 @@
 // Package doctypes serves the pages and API routes that manage document types: editing, dry runs on existing
 // documents, history and reverting.
-//
-// A type edited on a page always gets a dry run before it is saved. Properties that the form does not show are
-// preserved, and the pages work without JavaScript.
 package doctypes
 
 import (
@@ -35,33 +32,18 @@ type Types interface {
 	Revert(ctx context.Context, name, digest, by string) error
 }
 
-// DryRunner tests draft document types on existing documents, and reprocesses documents once a type is saved.
+// DryRunner tests draft document types on existing documents.
 type DryRunner interface {
 	// DryRun compares the current extraction with the extraction under draft, on documents of the type or, for a new
 	// type, of the type like. When ctx ends, it returns the results so far. name, which may be nil, replaces the
 	// codes among the values of the sample documents.
 	DryRun(ctx context.Context, draft doc.Type, like string, name func(table string, f doc.Field) string, examples ...doc.ID) (doc.TypeDryRun, error)
-	// Draft completes a described type with the labels and field types that its values have in an example
-	// document.
-	Draft(ctx context.Context, t doc.Type, example doc.ID) (doc.Type, error)
-	// Reprocess reprocesses the waiting documents that may be of the saved type, except those in but, and returns
-	// their number.
-	Reprocess(ctx context.Context, typeName, by string, but ...doc.ID) (int, error)
-}
-
-// Documents provides the example documents for a new type.
-type Documents interface {
-	List(ctx context.Context, q doc.Query) (doc.List, error)
-	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-	// Retry reprocesses a document.
-	Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (doc.Record, error)
 }
 
 // handlers implements the document type routes.
 type handlers struct {
 	types       Types
 	dryRunner   DryRunner
-	documents   Documents
 	displayName func(by string) string
 }
 
@@ -73,16 +55,11 @@ type TrialRequest struct {
 	Examples []doc.ID `json:"examples,omitempty"`
 }
 
-// Routes returns the pages and API routes for document types. displayName returns the display name of a change's author.
-func Routes(types Types, dryRunner DryRunner, documents Documents, displayName func(by string) string) []api.Route {
-	h := handlers{types, dryRunner, documents, displayName}
+// Routes returns the routes for the history and dry runs of types. displayName returns the display name of a change's author.
+func Routes(types Types, dryRunner DryRunner, displayName func(by string) string) []api.Route {
+	h := handlers{types, dryRunner, displayName}
 	const base = "/api/v1/types/:type"
 	return []api.Route{
-		{Method: "GET", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Summary: "Show the form that edits a document type", Handle: h.editPage},
-		{Method: "POST", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "Dry-run or save a document type", Handle: h.submitForm},
-		{Method: "GET", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Long: true, Summary: "Show the form for a new document type", Handle: h.newTypePage},
-		{Method: "POST", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "Dry-run or save a new document type", Handle: h.submitForm},
-		{Method: "POST", Path: "/try/type", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "Save a JSON Schema as a new document type", Handle: h.saveTriedSchema},
 		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "Show a document type's history", Handle: h.historyPage},
 		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "Revert a document type", Handle: h.revertForm},
 		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "List the changes to a document type", Answer: []doc.TypeChange{}, Handle: h.listChanges},
@@ -116,20 +93,13 @@ func (h handlers) dryRunJSON(r *api.Request) error {
 	if len(in.Examples) > maxExamplesPerType || slices.ContainsFunc(in.Examples, func(id doc.ID) bool { return !id.Valid() }) {
 		return doc.Errorf(doc.Invalid, "give at most %d examples, each the ID of a document", maxExamplesPerType)
 	}
-	out, err := h.dryRun(r, in.Type, in.Like, nil, in.Examples)
+	ctx, cancel := context.WithTimeout(r.Context(), dryRunTimeout)
+	defer cancel()
+	out, err := h.dryRunner.DryRun(ctx, in.Type, in.Like, nil, in.Examples...)
 	if err != nil {
 		return err
 	}
 	return r.JSON(out)
-}
-
-// dryRun tests an unsaved document type, draft, on existing documents and stores nothing. For a new type,
-// sampleType names the existing type whose documents are used. For the documents in examples, all extracted values
-// are returned. The test stops after dryRunTimeout.
-func (h handlers) dryRun(r *api.Request, draft doc.Type, sampleType string, name func(table string, f doc.Field) string, examples []doc.ID) (doc.TypeDryRun, error) {
-	ctx, cancel := context.WithTimeout(r.Context(), dryRunTimeout)
-	defer cancel()
-	return h.dryRunner.DryRun(ctx, draft, sampleType, name, examples...)
 }
 
 // historyPage renders a type's history, with the option to revert to each version.

@@ -38,7 +38,7 @@ func (s *server) typePage(c *api.Request) error {
 		return err
 	}
 	view := typeView(t)
-	view.Frame, view.Again = c.Frame("types"), c.QueryInt("again")
+	view.Frame = c.Frame("types")
 	if s.ports.ModelUsage != nil && c.Principal().May(auth.StatusRead) {
 		if view.Usage, err = s.ports.ModelUsage(c.Context(), t); err != nil {
 			c.LogWarning("the model usage of a type", err) // the page is useful without it

@@ -15,6 +15,7 @@ import (
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/doctypes"
 	"github.com/recto-edge/recto/node/api/openapi"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
@@ -43,8 +44,8 @@ type Extractor struct {
 	Spool   func() (Spool, error)
 }
 
-// Routes returns the API route of the call, and the routes of the page that tries a schema. They share their limits.
-func (e Extractor) Routes() []api.Route {
+// Routes returns the API route of the call, and the routes of editor. They share their pipeline and their limits.
+func (e Extractor) Routes(editor doctypes.Editor) []api.Route {
 	part := func(description string) *openapi3.Schema {
 		schema := openapi3.NewStringSchema().WithFormat("binary")
 		schema.Description = description
@@ -58,7 +59,19 @@ func (e Extractor) Routes() []api.Route {
 		WithProperty("type", typeName)
 	form.Description = "A document, and either the schema or the saved type to whose shape it is extracted."
 	running := make(chan struct{}, maxExtractions)
-	return append(tryPage{e, running}.routes(), api.Route{
+	editor.Permit, editor.Preview = e.Permit, e.Preview
+	editor.Admit = func(c *api.Request, file io.Reader, run func(context.Context, preview.Request) error) error {
+		receive := func(f *extractionForm, c *api.Request) error {
+			if file == nil {
+				return nil
+			}
+			return f.receiveFile(c, file)
+		}
+		return e.admit(c, running, receive, func(ctx context.Context, f extractionForm) error {
+			return run(ctx, f.request(c))
+		})
+	}
+	return append(editor.Routes(), api.Route{
 		Method: "POST", Path: api.Prefix + "/extract", Perm: auth.Submit, Of: api.ScopeAny, Action: "document.extract", Long: true,
 		Summary: "Extract a file with a JSON Schema", Upload: fiber.MIMEMultipartForm, Form: form, Answer: doc.Extraction{},
 		Query: []api.Query{
@@ -69,7 +82,7 @@ func (e Extractor) Routes() []api.Route {
 			{Status: fiber.StatusUnprocessableEntity, About: "The result fails strict or fail_unchecked.", Body: doc.Extraction{}},
 		},
 		Handle: func(c *api.Request) error {
-			out, err := e.extract(c, running, (*extractionForm).receive, nil)
+			out, err := e.extract(c, running)
 			if err != nil {
 				return err
 			}
@@ -82,51 +95,59 @@ func (e Extractor) Routes() []api.Route {
 	})
 }
 
-// extract returns the content of a form's file in the shape of the form's schema. running has a slot for each extraction
-// in progress, receive reads the form, and show is as for Extractor.Extract.
-func (e Extractor) extract(
-	c *api.Request, running chan struct{}, receive func(*extractionForm, *api.Request) error, show func(PageImage),
-) (out doc.Extraction, err error) {
-	if err := e.Permit(c.Principal()); err != nil {
-		return out, err
-	}
-	select {
-	case running <- struct{}{}:
-		defer func() { <-running }()
-	default:
-		return out, doc.Errorf(doc.Unavailable, "this node is too busy to read the file: retry later")
-	}
-	spool, err := e.Spool()
-	if err != nil {
-		return out, err
-	}
-	defer func() { _ = spool.Close() }() // it was only read since the upload
-	form := extractionForm{spool: spool}
-	if err := receive(&form, c); err != nil {
-		return out, err
-	}
-	req, err := e.requestFor(c, form)
-	if err != nil {
-		return out, err
-	}
-	if show != nil {
-		req.Show = func(p preview.Page) { show(PageImage(p)) }
-	}
-	c.SetAuditSubject(string(form.id))
-	ctx, cancel := context.WithTimeout(c.DetachedContext(), extractionTimeout)
-	defer cancel()
-	ctx, stop := c.WhileConnected(ctx) // nobody could fetch the result later
-	defer stop()
-	outcome, err := e.Preview(ctx, req)
-	if out = outcome.Extraction; err == nil {
+// extract returns the content of a form's file in the shape of the form's schema or type.
+func (e Extractor) extract(c *api.Request, running chan struct{}) (out doc.Extraction, err error) {
+	err = e.admit(c, running, (*extractionForm).receive, func(ctx context.Context, form extractionForm) error {
+		req, err := e.requestFor(c, form)
+		if err != nil {
+			return err
+		}
+		outcome, err := e.Preview(ctx, req)
+		out = outcome.Extraction
+		return err
+	})
+	if err == nil {
 		c.SetAuditDetail(fmt.Sprintf("type %s, pages %d, LLM requests %d", out.DetectedType, out.Pages, out.Usage.Questions))
 	}
 	return out, err
 }
 
+// admit receives a form and calls run, if the caller may extract files and running has a free slot.
+func (e Extractor) admit(
+	c *api.Request, running chan struct{},
+	receive func(*extractionForm, *api.Request) error, run func(context.Context, extractionForm) error,
+) error {
+	if err := e.Permit(c.Principal()); err != nil {
+		return err
+	}
+	select {
+	case running <- struct{}{}:
+		defer func() { <-running }()
+	default:
+		return doc.Errorf(doc.Unavailable, "this node is too busy to read the file: retry later")
+	}
+	spool, err := e.Spool()
+	if err != nil {
+		return err
+	}
+	defer func() { _ = spool.Close() }() // it was only read since the upload
+	form := extractionForm{spool: spool}
+	if err := receive(&form, c); err != nil {
+		return err
+	}
+	if form.file != nil {
+		c.SetAuditSubject(string(form.id))
+	}
+	ctx, cancel := context.WithTimeout(c.DetachedContext(), extractionTimeout)
+	defer cancel()
+	ctx, stop := c.WhileConnected(ctx) // nobody could fetch the result later
+	defer stop()
+	return run(ctx, form)
+}
+
 // requestFor returns the extraction that a complete form asks for. A type outside the caller's access scope is unknown.
 func (e Extractor) requestFor(c *api.Request, form extractionForm) (req preview.Request, err error) {
-	req = preview.Request{File: form.file, From: doc.Arrival{Channel: channelHTTP, Sender: c.Principal().String()}}
+	req = form.request(c)
 	if form.schema != nil {
 		req.Type, req.IsAdHoc = *form.schema, true
 		return req, nil
@@ -146,6 +167,11 @@ type extractionForm struct {
 	id       doc.ID // that the file would have as a document
 	schema   *doc.Type
 	typeName string // in place of schema
+}
+
+// request returns a request for the form's file, without a type.
+func (f *extractionForm) request(c *api.Request) preview.Request {
+	return preview.Request{File: f.file, From: doc.Arrival{Channel: channelHTTP, Sender: c.Principal().String()}}
 }
 
 func (f *extractionForm) hasType() bool { return f.schema != nil || f.typeName != "" }

@@ -21,7 +21,7 @@ const statusExported = "exported"
 // addDocumentInfo adds a document's summary, exports, related documents, history and technical details to view.
 func (h Handlers) addDocumentInfo(r *api.Request, view *ui.Review, rec doc.Record, docType doc.Type) {
 	rows := doclist.Builder{Request: r, Documents: h.Documents, Types: []doc.Type{docType}}
-	view.Summary, view.Settled, view.Again = rows.Row(rec), rec.State.Settled(), r.QueryInt("again")
+	view.Summary, view.Settled = rows.Row(rec), rec.State.Settled()
 	view.Parent, view.HiddenParts, view.File = r.DocumentLink(rec.Parent), !r.CanSeeParts(rec), h.fileInfo(r, rec)
 	if rec.State == doc.StateErased { // the stored tombstone does not say whether some of its data remains
 		if current, err := h.Documents.Get(r.Context(), rec.ID); err == nil && current.Reason != nil {

@@ -16,9 +16,11 @@ type Request struct {
 	From     doc.Arrival // the channel and the sender of File
 	// IsAdHoc means that Type is unrelated to any saved type, whatever its name.
 	IsAdHoc bool
+	// Reading, if not nil, is from an earlier Outcome for File, whose pages are then not read again.
+	Reading *doc.Reading
 	// WithoutModel prevents all LLM requests.
 	WithoutModel bool
-	// Show, if not nil, receives the images of page 1 and of the first pages that have values.
+	// Show, if not nil, receives the images of the first pages, preferring those that have values.
 	Show func(Page)
 }
 

@@ -14,9 +14,8 @@ import { startDialogs } from './dialogs.js';
 import { startTarget } from './target.js';
 import { startMany } from './many.js';
 import { startUndo } from './undo.js';
-import { startExample } from './example.js';
 
-const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startUndo, startExample };
+const parts = { startLive, startTimes, startControls, startDialogs, startUpload, startFilters, startViewer, startKeys, startTarget, startMany, startUndo };
 for (const start of [startSession, startMenus, ...Object.values(parts)]) start();
 const startReview = async () => (await import('./review/desk.js')).startDesk();
 document.addEventListener('recto:editable', async () => {
@@ -29,10 +28,9 @@ if (document.querySelector('[data-desk]')) await startReview();
 if (document.querySelector('[data-queue]')) (await import('./review/last.js')).startQueue();
 if (document.querySelector('[data-list-undo]')) (await import('./review/last.js')).startListUndo();
 if (document.querySelector('[data-stack-page]')) (await import('./review/last.js')).startStack();
-if (document.querySelector('[data-clicked-values]')) await (await import('./review/clicked.js')).carryOverClicks();
 if (document.querySelector('[data-limits]')) (await import('./limits.js')).startLimits();
 if (document.querySelector('[data-template-editor], [data-template-choice]')) (await import('./export-template.js')).startTemplates();
-if (document.querySelector('[data-try]')) (await import('./try.js')).startTry();
+if (document.querySelector('[data-type-editor]')) (await import('./type-editor/editor.js')).startTypeEditor();
 if (document.querySelector('[data-codes]')) (await import('./codes.js')).startCodes();
 if (document.querySelector('[data-model-setup]')) (await import('./model-setup.js')).startModelSetup();
 if (document.querySelector('[data-passkey]')) (await import('./passkey.js')).startPasskeys();

@@ -45,7 +45,7 @@ function sum() {
   foldedWhenDone = finished;
 }
 
-function add(files, type) {
+export function add(files, type) {
   if (files.length) fold(false);
   for (const file of files) {
     const item = line(file.name);

@@ -6,23 +6,22 @@ import { read, show } from './values.js';
 const currencyOrUnit = /[\p{L}\p{Sc}°][\p{L}\p{Sc}²³/.]*/gu;
 
 /**
- * Stores the drafts, and then opens the next page. A value that is invalid in its field's format is left out.
+ * Stores the drafts. A value that is invalid in its field's format is left out.
+ * @param {string} user
+ * @param {{source: string, field: string, kind: string, value: string, place: object}[]} clicks
  * @returns {Promise<void>}
  */
-export async function carryOverClicks() {
-  const list = document.querySelector('[data-clicked-values]');
+export async function carryOverClicks(user, clicks) {
   const drafts = new Map(); // by document
-  for (const { dataset, textContent } of list.querySelectorAll('[data-document]')) {
-    const isFigure = ['money', 'number'].includes(dataset.kind);
-    const printed = isFigure ? textContent.replace(currencyOrUnit, (word) => (word === 'CR' ? word : '')) : textContent;
-    const value = read(dataset.kind, printed, how);
+  for (const { source, field, kind, value: clicked, place } of clicks) {
+    const isFigure = ['money', 'number'].includes(kind);
+    const printed = isFigure ? clicked.replace(currencyOrUnit, (word) => (word === 'CR' ? word : '')) : clicked;
+    const value = read(kind, printed, how);
     if (!value) continue;
-    if (!drafts.has(dataset.document)) drafts.set(dataset.document, { revision: -1, rows: [] }); // applies to any revision, by field name
-    const place = { page: Number(dataset.page), box: dataset.box.trim().split(' ').map(Number) };
-    const dependsOnCurrency = dataset.kind === 'money' && /^\D*\d{1,3}[.,]\d{3}\D*$/.test(printed); // 131.775 has three decimals in OMR
-    const typed = dependsOnCurrency ? printed.trim() : show(dataset.kind, value, how);
-    drafts.get(dataset.document).rows.push({ name: dataset.name, typed, changed: true, place });
+    if (!drafts.has(source)) drafts.set(source, { revision: -1, rows: [] }); // applies to any revision, by field name
+    const dependsOnCurrency = kind === 'money' && /^\D*\d{1,3}[.,]\d{3}\D*$/.test(printed); // 131.775 has three decimals in OMR
+    const typed = dependsOnCurrency ? printed.trim() : show(kind, value, how);
+    drafts.get(source).rows.push({ name: field, typed, changed: true, place });
   }
-  await Promise.all([...drafts].map(([id, draft]) => putBack({ user: list.dataset.user, id, draft })));
-  location.replace(document.querySelector('[data-continue]').href);
+  await Promise.all([...drafts].map(([id, draft]) => putBack({ user, id, draft })));
 }

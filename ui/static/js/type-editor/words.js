@@ -1,8 +1,4 @@
-// Creates the fields of a new document type from examples. A click on a value yields its text, its format and the
-// label beside or above it. Everything that a click fills in can also be typed.
-import { appendEmptyRow, assign, fill, merge, startPreview, updatePreview } from './example-fields.js';
-import { text } from './texts.js';
-
+// Derives the text, the format and the label of a clicked value from the words of a page.
 const unit = String.raw`(?:°\s?[CFK]|%|[\p{L}µ][\p{L}µ²³/.]{0,7})`;
 // The whole part of a number. All its groups have the same separator, so "318,400 319,900" is two numbers.
 const whole = String.raw`(?:\d+|\d{1,3}(?:(?: \d{3})+|(?:\.\d{3})+|(?:,\d{2})*(?:,\d{3})+|(?:'\d{3})+))`;
@@ -90,7 +86,7 @@ export function runOf(words, word) {
  * @param {Word[]} run
  * @returns {number[]}
  */
-const boxOf = (run) => [run[0].box[0], Math.min(...run.map((w) => w.box[1])), run.at(-1).box[2], Math.max(...run.map((w) => w.box[3]))];
+export const boxOf = (run) => [run[0].box[0], Math.min(...run.map((w) => w.box[1])), run.at(-1).box[2], Math.max(...run.map((w) => w.box[3]))];
 
 /**
  * Estimates the height of the capitals in a run of words, whose boxes include descenders.
@@ -206,7 +202,7 @@ export function captionOf(words, run) {
  * @param {string} label
  * @returns {string}
  */
-function formatOf(words, run, label) {
+export function formatOf(words, run, label) {
   const value = join(run);
   if (isOption(words, run)) return yesNo.test(value) ? 'yes_no' : 'choice';
   if (/^\d+$/.test(value) && numberLabel.test(label)) return 'identifier';
@@ -230,102 +226,4 @@ function isOption(words, run) {
   const line = lineOf(words, run[0]);
   const box = line[line.indexOf(run[0]) - 1];
   return isBox(box) && (kindOf(join(run)) === 'text' || run[0].box[0] - box.box[2] < height(run[0]));
-}
-
-// headingOf gives the largest words in the upper half of a page: what the paper is.
-function headingOf(page) {
-  const upper = page.words.filter((word) => word.box[3] < page.height / 2 && /\p{L}{3}/u.test(word.text));
-  if (!upper.length) return '';
-  const tallest = upper.reduce((a, b) => (height(b) > height(a) * 1.02 ? b : a));
-  return join(lineOf(upper, tallest).filter((word) => height(word) > height(tallest) * 0.6));
-}
-
-let wanted = null; // the field whose value is clicked next
-
-// startWanted lets people show where the value of a field stands that was not found.
-function startWanted(form, figure) {
-  for (const button of form.querySelectorAll('[data-show]')) {
-    button.addEventListener('click', () => {
-      wanted = button.dataset.show;
-      const said = figure.querySelector('figcaption');
-      said.textContent = text('js.show', wanted);
-      figure.scrollIntoView({ block: 'start' });
-    });
-  }
-}
-
-async function startSheet(sheet, form, said) {
-  const answer = await fetch(sheet.dataset.words);
-  if (!answer.ok) return null;
-  const page = await answer.json();
-  const words = wordsOf(page);
-  const svg = sheet.querySelector('svg');
-  svg.setAttribute('viewBox', `0 0 ${page.width} ${page.height}`);
-  Object.assign(sheet.querySelector('img'), { width: page.width, height: page.height }); // its place, until it is there
-  const at = (e) => {
-    const box = svg.getBoundingClientRect();
-    const [x, y] = [(e.clientX - box.left) * page.width / box.width, (e.clientY - box.top) * page.height / box.height];
-    const away = (word) => Math.max(word.box[0] - x, x - word.box[2], 0);
-    const [nearest] = words.filter((word) => y >= word.box[1] - 3 && y <= word.box[3] + 3).sort((a, b) => away(a) - away(b));
-    return nearest && away(nearest) < height(nearest) / 2 ? nearest : undefined; // between two words means both
-  };
-  const draw = (run, name) => {
-    const rect = document.createElementNS('http://www.w3.org/2000/svg', 'rect');
-    const [x0, y0, x1, y1] = boxOf(run);
-    for (const [key, value] of Object.entries({ x: x0 - 4, y: y0 - 4, width: x1 - x0 + 8, height: y1 - y0 + 8, class: name })) rect.setAttribute(key, value);
-    svg.append(rect);
-    return rect;
-  };
-  let hint = null;
-  svg.addEventListener('pointermove', (e) => {
-    hint?.remove();
-    const word = at(e);
-    hint = word ? draw(runOf(words, word), 'example-hint') : null;
-  });
-  svg.addEventListener('click', (e) => {
-    const word = at(e);
-    if (!word) return;
-    const run = runOf(words, word);
-    const label = captionOf(words, run);
-    const kind = formatOf(words, run, label);
-    const place = { page: Number(sheet.dataset.page), box: boxOf(run) };
-    const click = { document: sheet.closest('[data-document]').dataset.document, value: join(run), place, label, kind };
-    draw(run, 'example-taken');
-    if (wanted && assign(form, wanted, click)) return;
-    fill(form, click);
-    said.textContent = text('js.took', join(run));
-  });
-  return page;
-}
-
-export async function startExample() {
-  const form = document.querySelector('[data-draft]');
-  if (!form) return;
-  startPreview(form);
-  form.addEventListener('input', (e) => {
-    if (!e.target.name?.endsWith('.title') || !e.target.value.trim()) return;
-    appendEmptyRow(e.target.closest('.field-edit'));
-    updatePreview(form);
-  });
-  const figure = document.querySelector('[data-examples]');
-  if (!figure) return;
-  const tabs = [...figure.querySelectorAll('[data-sheet]')];
-  for (const tab of tabs) {
-    tab.addEventListener('click', () => {
-      for (const other of tabs) other.setAttribute('aria-pressed', String(other === tab));
-      for (const sheets of figure.querySelectorAll('[data-example]')) sheets.hidden = sheets.dataset.example !== tab.dataset.sheet;
-    });
-  }
-  startWanted(form, figure);
-  form.addEventListener('change', (e) => { if (e.target.name?.endsWith('.title')) merge(form, e.target.closest('.field-edit')); });
-  form.addEventListener('keydown', (e) => { // the next value is clicked, nothing is sent yet
-    if (e.key !== 'Enter' || !e.target.name?.endsWith('.title')) return;
-    e.preventDefault();
-    e.target.blur();
-  });
-  const pages = await Promise.all([...figure.querySelectorAll('[data-words]')].map((sheet) => startSheet(sheet, form, figure.querySelector('[role=status]'))));
-  const heading = pages[0] && headingOf(pages[0]);
-  const [title, keywords] = [form.querySelector('[name=title]'), form.querySelector('[name=keywords]')];
-  if (heading && !title.value && !keywords.value) [title.value, keywords.value] = [heading.slice(0, 100), heading.replaceAll(',', ' ')];
-  figure.dataset.ready = '';
 }

@@ -1,0 +1,118 @@
+package doctypes
+
+import (
+	"encoding/json"
+	"errors"
+	"io"
+	"mime"
+	"mime/multipart"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/internal/typedraft"
+)
+
+const (
+	maxFormSize = 8 * jsonschema.MaxSize // the draft, its fields and its rows each repeat the schema
+	kindNames   = "names"                // of a row whose name is the text of an "Add fields" box
+)
+
+// editorForm is what the editor's script sends.
+type editorForm struct {
+	Draft doc.Type `json:"draft"` // as last rendered
+	// Settings, Rows and Schema are the edits since then. Each is absent if it is unchanged.
+	Settings json.RawMessage `json:"settings"` // members of doc.Type, such as its title
+	Rows     []typedraft.Row `json:"rows"`
+	Schema   *string         `json:"schema"`
+
+	Document    doc.ID            `json:"document"` // a stored document to preview
+	Sample      bool              `json:"sample"`   // preview the sample
+	Propose     bool              `json:"propose"`  // replace the fields with those that the document suggests
+	UseModel    bool              `json:"use_model"`
+	Description *string           `json:"description"` // if present, a model drafts the fields
+	Clicked     map[string]string `json:"clicked"`     // values clicked in the document, by the name of their row
+
+	Version  string   `json:"version"`  // of the stored type that saving may replace
+	Examples []doc.ID `json:"examples"` // documents that get a new type when it is saved
+}
+
+var errEditorForm = doc.Errorf(doc.Invalid, "the form is not encoded correctly")
+
+// readEditorForm reads a JSON body, or a multipart body with the JSON and then a file.
+func readEditorForm(r *api.Request) (form editorForm, file io.Reader, err error) {
+	decode := func(from io.Reader) error {
+		if json.NewDecoder(io.LimitReader(from, maxFormSize)).Decode(&form) != nil {
+			return errEditorForm
+		}
+		return nil
+	}
+	_, params, err := mime.ParseMediaType(r.Header("Content-Type"))
+	if err != nil || params["boundary"] == "" {
+		err = decode(r.Body())
+		return form, nil, err
+	}
+	parts := multipart.NewReader(r.Body(), params["boundary"])
+	part, err := parts.NextRawPart()
+	if err != nil || decode(part) != nil {
+		return form, nil, errEditorForm
+	}
+	switch part, err = parts.NextRawPart(); {
+	case errors.Is(err, io.EOF) && !r.BodyTruncated():
+		return form, nil, nil
+	case err != nil:
+		return form, nil, r.UploadError(err)
+	}
+	return form, part, nil
+}
+
+// apply returns the draft with the user's edits. example, which may be nil, is called if new rows need their kinds.
+func (f editorForm) apply(example func() (typedraft.Example, error)) (doc.Type, error) {
+	t, err := f.withSettings(f.Draft)
+	if err != nil {
+		return t, err
+	}
+	if f.Schema != nil {
+		if t, err = typedraft.FromJSON(t, *f.Schema); err != nil {
+			return t, err
+		}
+		return f.withSettings(t)
+	}
+	if f.Rows == nil {
+		return t, nil
+	}
+	rows, hasNames := expandNames(f.Rows)
+	if hasNames && example != nil {
+		ex, err := example()
+		if err != nil {
+			return t, err
+		}
+		if rows, err = typedraft.Infer(t, rows, ex); err != nil {
+			return t, err
+		}
+	}
+	return typedraft.Apply(t, rows)
+}
+
+// withSettings returns t with the edited settings, and with the name of the draft.
+func (f editorForm) withSettings(t doc.Type) (doc.Type, error) {
+	if len(f.Settings) > 0 && json.Unmarshal(f.Settings, &t) != nil {
+		return t, errEditorForm
+	}
+	t.Name = f.Draft.Name
+	return t, nil
+}
+
+// expandNames replaces each list of names with its rows, and reports whether there was such a list.
+func expandNames(rows []typedraft.Row) (out []typedraft.Row, hasNames bool) {
+	for _, row := range rows {
+		if row.Kind == kindNames {
+			out, hasNames = append(out, typedraft.Names(row.Name)...), true
+			continue
+		}
+		children, childrenHaveNames := expandNames(row.Children)
+		row.Children = children
+		out, hasNames = append(out, row), hasNames || childrenHaveNames
+	}
+	return out, hasNames
+}

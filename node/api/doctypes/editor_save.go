@@ -1,0 +1,117 @@
+package doctypes
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/internal/extract/core/types"
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/internal/typedraft"
+	"github.com/recto-edge/recto/ui"
+)
+
+// versionOf returns a text that changes whenever t does.
+func versionOf(t doc.Type) string { return fmt.Sprintf("%s/%t", t.Revision(), t.AlwaysAsk) }
+
+// save stores the draft as the type in the path, or as a new type.
+func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
+	form, _, err := readEditorForm(r)
+	if err != nil {
+		return err
+	}
+	form.Draft.Name = strings.Clone(r.RawParam("type"))
+	t, err := form.apply(nil)
+	if err != nil {
+		return err
+	}
+	var stored doc.Type
+	isNew := t.Name == ""
+	if isNew {
+		t, err = e.nameNewType(r.Context(), t)
+	} else {
+		stored, err = e.Types.Get(r.Context(), t.Name)
+	}
+	if err := cmp.Or(err, t.Validate(), validateSumChecks(t)); err != nil {
+		return err
+	}
+	r.SetAuditSubject(t.Name)
+	if versionOf(t) != versionOf(stored) { // an unchanged built-in type keeps receiving updates
+		if !isNew && form.Version != versionOf(stored) {
+			view.Name, view.ConflictingVersion = t.Name, versionOf(stored)
+			return doc.Errorf(doc.Conflict, "the type was not saved, because someone has changed it since you opened it")
+		}
+		if err := e.Types.Put(r.Context(), t, r.Principal().String()); err != nil {
+			return err
+		}
+	}
+	changesDetection := isNew || !slices.Equal(t.Keywords, stored.Keywords) || t.OnRequest != stored.OnRequest
+	if changesDetection && r.Principal().May(auth.Retry) {
+		if view.Reprocessed, err = e.reprocess(r, t.Name, form.Examples, view); err != nil {
+			view.Error = r.ErrorMessage(err) // the type is saved nevertheless
+		}
+	}
+	view.IsSaved = true
+	e.showSaved(r, view, t)
+	return showDraft(view, t, nil)
+}
+
+// nameNewType derives the name of t from its title. A type that resembles another one is used only on request.
+func (e Editor) nameNewType(ctx context.Context, t doc.Type) (doc.Type, error) {
+	if t.Title = strings.TrimSpace(t.Title); t.Title == "" {
+		return t, doc.Errorf(doc.Invalid, "cannot save the type, because it has no title: enter a title")
+	}
+	all, err := e.Types.List(ctx)
+	if err != nil {
+		return t, err
+	}
+	t.Name = typedraft.NameOf(t.Title)
+	if other, err := types.Find(all, t.Name); err == nil && !isReplaceable(other) {
+		return t, doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", t.Name)
+	}
+	if !t.OnRequest {
+		t, _ = jsonschema.ProtectOtherTypes(t, all)
+	}
+	return t, nil
+}
+
+// isReplaceable reports whether t is the built-in purchase order or delivery note, and nobody has edited it.
+func isReplaceable(t doc.Type) bool {
+	builtIn, err := types.Find(types.Shipped(), t.Name)
+	return err == nil && types.IsPlainBuiltIn(t) && builtIn.Revision() == t.Revision()
+}
+
+// reprocess assigns a type to its examples. It returns the number of other waiting documents that are reprocessed
+// because they may be of the type.
+func (e Editor) reprocess(r *api.Request, typeName string, examples []doc.ID, view *ui.TypeEdit) (int, error) {
+	by := r.Principal().String()
+	examples = slices.DeleteFunc(examples, func(id doc.ID) bool { return !id.Valid() })
+	for _, id := range examples[:min(len(examples), maxExamplesPerType+maxOfferedDocuments)] {
+		_, err := e.Documents.Retry(r.Context(), id, api.RetryOptions{Type: typeName, By: by})
+		if err != nil && doc.CodeOf(err) != doc.Conflict { // Conflict: already being processed
+			return 0, err
+		}
+		view.FirstExample = cmp.Or(view.FirstExample, string(id))
+	}
+	return e.Updater.Reprocess(r.Context(), typeName, by, examples...)
+}
+
+// updateDocuments starts to reprocess the documents that an earlier revision of the type has read.
+func (e Editor) updateDocuments(r *api.Request, view *ui.TypeEdit) error {
+	t, err := e.Types.Get(r.Context(), r.RawParam("type"))
+	if err != nil {
+		return err
+	}
+	count, err := e.Updater.UpdateDocuments(r.Context(), t.Name, r.Principal().String())
+	if err != nil {
+		return err
+	}
+	r.SetAuditDetail(fmt.Sprintf("documents %d", count))
+	e.showSaved(r, view, t)
+	return nil
+}

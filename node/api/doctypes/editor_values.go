@@ -1,0 +1,142 @@
+package doctypes
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/internal/preview"
+	"github.com/recto-edge/recto/node/internal/typedraft"
+	"github.com/recto-edge/recto/ui"
+)
+
+// maxShownValues limits the values in one row of the grid. The result tab has all of them.
+const maxShownValues = 3
+
+// statusOrder lists the statuses from the most to the least reliable.
+var statusOrder = []doc.ValueStatus{
+	doc.ValueConfirmed, doc.ValuePrinted, doc.ValueDerived, doc.ProblemUnchecked,
+	doc.ValueGuessed, doc.ValueDisputed, doc.ValueNotOnPage,
+}
+
+// previewView converts the outcome of a preview, apart from its values.
+func previewView(t doc.Type, out preview.Outcome, pages []preview.Page) (*ui.TypePreview, error) {
+	view := &ui.TypePreview{
+		PageCount: out.Pages, Model: string(out.Model), ModelName: out.ModelName, ModelError: out.ModelError,
+		IsRedacted: out.Redacted, Requests: out.Usage.Questions, Cost: formatCost(out.Usage.Micros, out.Usage.Currency),
+		Problems: remarkViews(t, out.Problems), Doubts: remarkViews(t, out.Doubts), Notes: out.Warnings,
+	}
+	if len(out.Data) > 0 {
+		var indented bytes.Buffer
+		if err := json.Indent(&indented, out.Data, "", "  "); err != nil {
+			return nil, fmt.Errorf("format the result: %w", err)
+		}
+		view.JSON = indented.String()
+	}
+	for _, page := range pages {
+		read := out.Reading.Pages[page.Number-1]
+		words, err := json.Marshal(doc.Page{Words: read.Words, Ticks: read.Ticks})
+		if err != nil {
+			return nil, fmt.Errorf("encode the words of a page: %w", err)
+		}
+		view.Pages = append(view.Pages, ui.PreviewPage{
+			Number: page.Number, Width: page.Width, Height: page.Height, JPEG: page.JPEG, Words: string(words),
+		})
+	}
+	return view, nil
+}
+
+// remarkViews converts problems or doubts, with the titles of fields in place of JSON pointers.
+func remarkViews(t doc.Type, remarks []doc.ExtractionProblem) (views []ui.PreviewRemark) {
+	for _, remark := range remarks {
+		view := ui.PreviewRemark{Field: remark.Pointer, Code: remark.Code, Message: remark.Message}
+		for _, spec := range t.Fields {
+			if strings.HasPrefix(remark.Pointer+"/", pointerOf(spec)+"/") {
+				view.Field = fieldTitle(spec)
+			}
+		}
+		if !slices.Contains(views, view) {
+			views = append(views, view)
+		}
+	}
+	return views
+}
+
+func pointerOf(spec doc.FieldSpec) string { return cmp.Or(spec.Pointer, "/"+spec.Name) }
+
+// foundValues assigns the values of a preview to the rows of the grid.
+type foundValues struct {
+	docType  doc.Type
+	outcome  preview.Outcome
+	clicked  map[string]string
+	nameCode func(table string, f doc.Field) string
+	pages    []ui.PreviewPage // receive the boxes of the values
+}
+
+// describe returns what was found for a field, or for a column of the named table.
+func (v *foundValues) describe(row typedraft.Row, table string) *ui.FoundValue {
+	view := &ui.FoundValue{ID: table + "." + row.Field}
+	spec, _ := v.docType.Field(cmp.Or(table, row.Field))
+	for _, f := range v.outcome.Result.Fields {
+		switch {
+		case f.Name != spec.Name:
+		case table != "":
+			v.addColumn(view, spec, f.Rows, row.Field)
+		case spec.Type == doc.Table:
+			view.Rows += len(f.Rows)
+		case spec.Repeated:
+			v.add(view, "", f, pointerOf(spec)+"/"+strconv.Itoa(len(view.Texts)+view.More))
+		default:
+			v.add(view, "", f, pointerOf(spec))
+		}
+	}
+	if clicked := v.clicked[row.Name]; clicked != "" && table == "" {
+		isClicked := func(f doc.Field) bool { return f.Name == spec.Name && matchesPrinted(spec.Type, f.Value, clicked) }
+		if !slices.ContainsFunc(v.outcome.Result.Fields, isClicked) {
+			view.MissedClick = clicked
+		}
+	}
+	return view
+}
+
+// addColumn adds the cells of the named column to view.
+func (v *foundValues) addColumn(view *ui.FoundValue, table doc.FieldSpec, rows [][]doc.Field, name string) {
+	column, _ := doc.Type{Fields: table.Columns}.Field(name)
+	for i, cells := range rows {
+		for _, cell := range cells {
+			if cell.Name == name {
+				v.add(view, table.Name, cell, pointerOf(table)+"/"+strconv.Itoa(i)+pointerOf(column))
+			}
+		}
+	}
+}
+
+// add adds a value to view, which keeps the least reliable status, and draws the value's box on its page.
+func (v *foundValues) add(view *ui.FoundValue, table string, f doc.Field, pointer string) {
+	if f.Value == "" {
+		return
+	}
+	if len(view.Texts) < maxShownValues {
+		view.Texts = append(view.Texts, strings.TrimSpace(v.nameCode(table, f)+" "+cmp.Or(f.Unit, f.Currency)))
+	} else {
+		view.More++
+	}
+	status := v.outcome.Values[pointer].Status
+	if v.outcome.Values[pointer].Unchecked {
+		status = doc.ProblemUnchecked
+	}
+	if slices.Index(statusOrder, status) > slices.Index(statusOrder, doc.ValueStatus(view.Status)) {
+		view.Status = string(status)
+	}
+	at := slices.IndexFunc(v.pages, func(p ui.PreviewPage) bool { return p.Number == f.Page })
+	if b := f.Box; at >= 0 && b != nil {
+		v.pages[at].Boxes = append(v.pages[at].Boxes, ui.PreviewBox{
+			Value: view.ID, Status: string(status), X: b[0], Y: b[1], Width: b[2] - b[0], Height: b[3] - b[1],
+		})
+	}
+}

@@ -1,0 +1,178 @@
+// The grid of fields. Each row keeps the server's JSON in data-row, and an edit changes only the edited member.
+import { text } from '../texts.js';
+
+/** @typedef {{source: string, value: string, place: {page: number, box: number[]}, label: string, kind: string}} Click */
+
+/** @type {WeakMap<Element, Click[]>} The clicked values of each row that no preview has found yet. */
+const clicks = new WeakMap();
+
+// The formats that a click leaves unchanged, because their values also look like the key's format.
+const specificKinds = {
+  text: ['name', 'address', 'date', 'currency', 'country', 'phone', 'vat_id', 'duration', 'choice', 'yes_no'],
+  number: ['money', 'percent', 'identifier', 'phone', 'duration'],
+  identifier: ['money', 'phone', 'vat_id'],
+};
+
+const topList = () => document.querySelector('#fields .def-list');
+const rowsIn = (list) => [...list.querySelectorAll(':scope > .def-row')];
+const control = (row, name) => row.querySelector(`[name=${name}]`);
+const dataOf = (row) => JSON.parse(row.dataset.row);
+const valueCell = (row) => row.querySelector('.def-value');
+const fold = (name = '') => name.toLowerCase().replace(/[^\p{L}\d]/gu, '');
+const pathOf = (row) => (row ? `${pathOf(row.parentElement.closest('.def-row'))}/${fold(dataOf(row).name)}` : '');
+const findNamed = (name, except) => rowsIn(topList())
+  .find((row) => row !== except && fold(control(row, 'name').value) === fold(name));
+
+/** @returns {HTMLElement[]} all rows, including nested rows */
+export const allRows = () => [...topList().querySelectorAll('.def-row')];
+
+/** @returns {boolean} whether an "Add fields" box has names that are not rows yet */
+export const hasPendingNames = () => [...topList().querySelectorAll('.def-add textarea')].some((box) => box.value.trim());
+
+/**
+ * Splits a text into trimmed entries that are not empty.
+ * @param {string} value
+ * @param {string|RegExp} separator
+ * @returns {string[]}
+ */
+export const splitList = (value, separator = '\n') => value.split(separator).map((entry) => entry.trim()).filter(Boolean);
+
+/**
+ * Returns the rows of a list as the server expects them.
+ * @param {Element} list
+ * @returns {object[]}
+ */
+export function collectRows(list = topList()) {
+  const rows = rowsIn(list).map((row) => {
+    const hasChildren = ['table', 'group'].includes(row.dataset.kind);
+    return { ...dataOf(row), children: hasChildren ? collectRows(row.querySelector('.def-list')) : [] };
+  });
+  const names = list.querySelector(':scope > .def-add textarea').value;
+  return names.trim() ? [...rows, { kind: 'names', name: names }] : rows;
+}
+
+/**
+ * Copies the value of an edited control to its row.
+ * @param {HTMLInputElement} input
+ */
+export function storeEdit(input) {
+  const row = input.closest('.def-row');
+  if (!row || !input.name) return;
+  const data = dataOf(row);
+  if (input.name === 'review') data.skip_review = !input.checked;
+  else if (input.type === 'checkbox') data[input.name] = input.checked;
+  else if (['options', 'labels'].includes(input.name)) data[input.name] = splitList(input.value);
+  else data[input.name] = input.value.trim();
+  Object.assign(row.dataset, { row: JSON.stringify(data), kind: data.kind });
+  row.ariaLabel = control(row, 'name').value;
+}
+
+/**
+ * Records what the server does not render again.
+ * @param {string} previewed the document that the next grid has values for; if empty, the present values are kept
+ * @param {Element} focused
+ * @returns {() => Element|undefined} restores the state in the next grid, and returns the successor of focused
+ */
+export function rememberRows(previewed, focused) {
+  const before = new Map(allRows().map((row) => [pathOf(row), row]));
+  const selector = focused.name ? `[name=${focused.name}]` : ':scope > .def-list > .def-add textarea';
+  return () => {
+    let successor;
+    for (const row of allRows()) {
+      const old = before.get(pathOf(row));
+      if (!old) continue;
+      if (!previewed) valueCell(row).replaceWith(valueCell(old).cloneNode(true));
+      const isMissed = valueCell(row).querySelector('[data-missed]');
+      clicks.set(row, (clicks.get(old) ?? []).filter((click) => isMissed || click.source !== previewed));
+      if (!old.querySelector('.def-more').hidden) toggleSettings(row);
+      if (focused.closest('.def-row') === old) successor = row.querySelector(selector);
+    }
+    return successor;
+  };
+}
+
+/**
+ * Shows or hides the further settings of a row.
+ * @param {Element} row
+ */
+export function toggleSettings(row) {
+  const isHidden = row.querySelector('.def-more').toggleAttribute('hidden');
+  row.querySelector('[data-do=unfold]').ariaExpanded = String(!isHidden);
+}
+
+/**
+ * Removes a row, and moves the focus to the next row.
+ * @param {Element} row
+ */
+export function removeRow(row) {
+  const next = row.nextElementSibling;
+  (next.querySelector('[data-do=remove]') ?? next.querySelector('textarea')).focus();
+  row.remove();
+}
+
+/** @returns {(Click & {name: string, field: string})[]} the clicks that no preview has confirmed, with their rows */
+export const openClicks = () => allRows().flatMap((row) => (clicks.get(row) ?? [])
+  .map((click) => ({ ...click, name: dataOf(row).name, field: row.dataset.field, kind: row.dataset.kind })));
+
+function setControl(row, name, value) {
+  control(row, name).value = value;
+  storeEdit(control(row, name));
+}
+
+function addLabels(row, labels) {
+  setControl(row, 'labels', [...new Set([...dataOf(row).labels ?? [], ...labels])].join('\n'));
+}
+
+function appendRow(label) {
+  const row = document.querySelector('[data-blank-row]').content.firstElementChild.cloneNode(true);
+  const isTooShort = /^\p{Cased}?$/u.test(label);
+  const title = isTooShort ? text('js.unnamed_field', rowsIn(topList()).length + 1) : label[0].toUpperCase() + label.slice(1);
+  let unique = title;
+  for (let n = 2; findNamed(unique); n++) unique = `${title} ${n}`;
+  topList().lastElementChild.before(row);
+  setControl(row, 'name', unique);
+  return row;
+}
+
+/**
+ * Applies a click to the wanted row, or to the row that has its label and no other value, or else to a new row.
+ * @param {Click} click
+ * @param {Element} [wanted]
+ */
+export function applyClick(click, wanted) {
+  const label = click.label.replace(/[:#.*\s]+$/, '').replace(/[,\s]+/g, ' ').trim();
+  const isCheckbox = ['choice', 'yes_no'].includes(click.kind); // the click identifies the field, not its value
+  const fits = (row) => {
+    const { name, labels, kind } = dataOf(row);
+    const shown = valueCell(row).querySelector('bdi')?.textContent;
+    const hasLabel = [name, ...labels ?? []].some((known) => fold(known) === fold(label));
+    return hasLabel && !['table', 'group'].includes(kind) && (isCheckbox || !shown || shown === click.value);
+  };
+  const row = wanted ?? rowsIn(topList()).find(fits) ?? appendRow(label);
+  if (click.kind === 'choice' && row.dataset.kind === 'choice') { // a second option of the same group
+    control(row, 'repeated').checked = true;
+    storeEdit(control(row, 'repeated'));
+  }
+  const isOffered = control(row, 'kind').querySelector(`[value=${click.kind}]`);
+  if (!specificKinds[click.kind]?.includes(row.dataset.kind)) setControl(row, 'kind', isOffered ? click.kind : 'text');
+  addLabels(row, [label]);
+  if (!isCheckbox) clicks.set(row, [...(clicks.get(row) ?? []).filter((other) => other.source !== click.source), click]);
+  valueCell(row).replaceChildren(Object.assign(document.createElement('bdi'), { textContent: click.value }));
+  control(row, 'name').focus({ preventScroll: matchMedia('(max-width: 960px)').matches }); // the page stays in view
+  control(row, 'name').select();
+}
+
+/**
+ * Merges a clicked row into the field whose name the user has given it. That field then has both labels.
+ * @param {Element} row
+ */
+export function mergeClickedRow(row) {
+  const other = findNamed(dataOf(row).name, row);
+  if (!other || dataOf(row).key || !clicks.has(row)) return;
+  addLabels(other, dataOf(row).labels);
+  clicks.set(other, [...clicks.get(other) ?? [], ...clicks.get(row)]);
+  clicks.delete(row);
+  valueCell(other).replaceChildren(...valueCell(row).childNodes);
+  control(other, 'name').focus();
+  row.remove();
+}

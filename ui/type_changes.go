@@ -1,0 +1,30 @@
+package ui
+
+import "time"
+
+// PageTypeChanges is the name of the page that shows a document type's history.
+const PageTypeChanges = "type_changes"
+
+// TypeChanges is the data of the page that shows a document type's change history.
+type TypeChanges struct {
+	Frame
+	Name, Caption string
+	List          []TypeChange
+}
+
+// TypeChange is one version in a document type's history.
+type TypeChange struct {
+	Digest, By string
+	At         time.Time
+	Current    bool // the version in use
+	// Removed is true if this change deleted the type, and Shipped if this is the built-in version.
+	Removed, Shipped bool
+	What             []Difference
+}
+
+// Difference is one part of a change to a document type: the kind of change, such as "added", and the names of the
+// fields or settings concerned.
+type Difference struct {
+	What  string // added, changed, removed; needed, checks, words
+	Names []string
+}

@@ -1,0 +1,23 @@
+package ui
+
+func exampleTypeEdit(frame Frame) TypeEdit {
+	kinds := []string{"text", "table", "group", "choice", "json"}
+	remarks := []PreviewRemark{{Field: "Total", Code: "missing", Message: "no"}}
+	return TypeEdit{
+		Frame: frame, Error: "no", Name: "receipt", Caption: "Receipt", StoredVersion: "1", ConflictingVersion: "2",
+		IsSaved: true, FirstExample: "x", Reprocessed: 2, OnRequest: true, LearnsFromModel: true,
+		DraftedBy: "m", DraftWasRedacted: true, Documents: []ExampleDocument{{ID: "x", Name: "a.pdf", IsExample: true}},
+		Update: TypeUpdate{Documents: 3, Approved: 1, Requests: 2, Cost: "0.01 USD"},
+		Use:    NewTypeUse(frame, "", "receipt"),
+		Rows: []FieldRow{
+			{Name: "Total", Field: "total", Kinds: kinds, Value: &FoundValue{MissedClick: "1.00"}},
+			{Name: "Items", Kind: "table", Kinds: kinds, Value: &FoundValue{Rows: 2}, Children: []FieldRow{
+				{Name: "Year", IsColumn: true, Value: &FoundValue{Texts: []string{"2027"}, More: 1, Status: "guessed"}},
+			}},
+		},
+		Preview: &TypePreview{
+			JSON: "{}", PageCount: 2, Pages: []PreviewPage{{Number: 1, Boxes: []PreviewBox{{Value: "items.year"}}}},
+			Problems: remarks, Doubts: remarks, Model: "read", ModelName: "m", IsRedacted: true, Requests: 1, Cost: "0.01 USD",
+		},
+	}
+}
