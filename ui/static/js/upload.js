@@ -216,7 +216,7 @@ function listenForDrops() {
 export function startUpload() {
   tray = document.querySelector('[data-tray]');
   if (!tray) return;
-  const picker = document.querySelector('[data-files]');
+  const picker = document.querySelector('input[data-files]');
   let pickedType = ''; // of the button that opened the picker
   const take = (input, type) => { add([...input.files], type || chosenType()); input.value = ''; };
   picker.addEventListener('change', () => take(picker, pickedType));
