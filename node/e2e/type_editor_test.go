@@ -142,6 +142,24 @@ func TestTypeEditor_TriesTheSample(t *testing.T) {
 	}
 }
 
+func TestTypeEditor_NamesGetTheirKindsFromADroppedDocument(t *testing.T) {
+	t.Parallel()
+	e := openTypeEditor(t)
+	e.addFields("amount due, pay method, issued")
+	e.enter("[data-field=issued] select", "text")
+	eval[bool](e.tab, `(() => {
+		const dataTransfer = new DataTransfer();
+		const text = 'Amount due: $184.20\nPay method: Cheque\nIssued: 15 January 2027\n';
+		dataTransfer.items.add(new File([text], "Bob's <i>.txt"));
+		return dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }));
+	})()`)
+	e.until("the document is shown", `document.querySelector('[data-has-document]')`)
+	e.expect("#result", `"amount_due": 184.2`, `"pay_method": "Cheque"`, `"issued": "15 January 2027"`)
+	if name := eval[string](e.tab, `document.querySelector('#source :checked').text`); name != "Bob's <i>.txt" {
+		t.Errorf("the document is shown as %q", name)
+	}
+}
+
 func TestTypeEditor_SavesToOneType(t *testing.T) {
 	t.Parallel()
 	e := openTypeEditor(t)

@@ -81,8 +81,8 @@ func (f editorForm) apply(example func() (typedraft.Example, error)) (doc.Type, 
 	if f.Rows == nil {
 		return t, nil
 	}
-	rows, hasNames := expandNames(f.Rows)
-	if hasNames && example != nil {
+	rows, needsKinds := expandNames(f.Rows)
+	if needsKinds && example != nil {
 		ex, err := example()
 		if err != nil {
 			return t, err
@@ -103,16 +103,16 @@ func (f editorForm) withSettings(t doc.Type) (doc.Type, error) {
 	return t, nil
 }
 
-// expandNames replaces each list of names with its rows, and reports whether there was such a list.
-func expandNames(rows []typedraft.Row) (out []typedraft.Row, hasNames bool) {
+// expandNames replaces each list of names with its rows, and reports whether any row still needs a kind.
+func expandNames(rows []typedraft.Row) (out []typedraft.Row, needsKinds bool) {
 	for _, row := range rows {
 		if row.Kind == kindNames {
-			out, hasNames = append(out, typedraft.Names(row.Name)...), true
+			out, needsKinds = append(out, typedraft.Names(row.Name)...), true
 			continue
 		}
-		children, childrenHaveNames := expandNames(row.Children)
+		children, childNeedsKind := expandNames(row.Children)
 		row.Children = children
-		out, hasNames = append(out, row), hasNames || childrenHaveNames
+		out, needsKinds = append(out, row), needsKinds || childNeedsKind || row.Kind == typedraft.KindAuto
 	}
-	return out, hasNames
+	return out, needsKinds
 }

@@ -37,11 +37,14 @@ func (e Editor) save(r *api.Request, view *ui.TypeEdit) error {
 	} else {
 		stored, err = e.Types.Get(r.Context(), t.Name)
 	}
-	if err := cmp.Or(err, t.Validate(), validateSumChecks(t)); err != nil {
+	if err != nil {
 		return err
 	}
 	r.SetAuditSubject(t.Name)
 	if versionOf(t) != versionOf(stored) { // an unchanged built-in type keeps receiving updates
+		if err := cmp.Or(t.Validate(), validateSumChecks(t)); err != nil {
+			return err
+		}
 		if !isNew && form.Version != versionOf(stored) {
 			view.Name, view.ConflictingVersion = t.Name, versionOf(stored)
 			return doc.Errorf(doc.Conflict, "the type was not saved, because someone has changed it since you opened it")

@@ -4,7 +4,7 @@ import { text } from '../texts.js';
 import { add as uploadFiles } from '../upload.js';
 import * as grid from './grid.js';
 import { startPages } from './pages.js';
-import { cancel, fetchCurrent, isBusy, part, post, replaceParts, showStatus } from './requests.js';
+import { cancel, fetchCurrent, isBusy, part, post, replaceParts, showStatus, untilIdle } from './requests.js';
 
 const pollInterval = 2000; // milliseconds, while documents are updated
 const byId = (id) => document.getElementById(id);
@@ -18,7 +18,8 @@ const files = new Map();
 const notUploaded = new Set();
 let shownSource = ''; // the option whose pages are shown
 let edited = ''; // 'rows' or 'schema' if that has changed since the server rendered it
-let settings = {}; // the edited members of the type
+let settings = {}; // the members of the type that were edited since the server rendered it
+const earlierSettings = {}; // edits that the draft has already, and that also apply to proposed fields
 let isUnsaved = false;
 let poll;
 
@@ -49,9 +50,10 @@ function markEdited(what) {
  */
 async function submit(path, members, source = '') {
   if (isBusy()) return null;
-  const form = { settings, ...members };
-  if (edited === 'rows') form.rows = grid.collectRows();
+  const replacesDraft = !savedName() && (members.propose || 'description' in members);
+  const form = { settings: replacesDraft ? { ...earlierSettings, ...settings } : settings, ...members };
   if (edited === 'schema') form.schema = byId('schema-text').value;
+  else if (edited || grid.hasUndecidedRows()) form.rows = grid.collectRows();
   if (source === 'sample') form.sample = true;
   else if (source && !files.has(source)) form.document = source;
   const body = new FormData();
@@ -65,7 +67,8 @@ async function submit(path, members, source = '') {
   const restoreRows = grid.rememberRows(source, focused);
   replaceParts(page, 'title', 'grid', 'schema', 'settings');
   (restoreRows() ?? byId(focused.id))?.focus();
-  edited = '';
+  Object.assign(earlierSettings, settings);
+  [edited, settings] = ['', {}];
   return page;
 }
 
@@ -92,19 +95,21 @@ async function preview(members = {}) {
 }
 
 /**
- * Shows a document. Its proposed fields replace an empty draft, or an earlier proposal that the user has not edited.
+ * Shows a document. Its proposed fields replace an empty draft.
  * @param {string} source
+ * @param {boolean} startsOver whether they also replace an earlier proposal that the user has not edited
  */
-async function openSource(source) {
+async function openSource(source, startsOver = shownSource === 'sample') {
   const select = byId('source');
   select.value = source;
   const isEmpty = edited !== 'schema' && grid.collectRows().length === 0;
-  if (!await preview({ propose: !savedName() && (isEmpty || !isUnsaved) })) select.value = shownSource;
+  if (!await preview({ propose: !savedName() && (isEmpty || (startsOver && !isUnsaved)) })) select.value = shownSource;
 }
 
 /** @param {File[]} chosen documents, and perhaps a schema */
 async function takeFiles(chosen) {
-  if (isBusy() || !chosen.length) return;
+  if (!chosen.length) return;
+  await untilIdle();
   const options = [];
   for (const file of chosen) {
     if (file.name.toLowerCase().endsWith('.json')) {
@@ -117,7 +122,7 @@ async function takeFiles(chosen) {
     }
   }
   byId('source').firstElementChild.after(...options);
-  await openSource(options[0]?.value ?? shownSource);
+  await openSource(options[0]?.value ?? shownSource, true);
   if (shownSource !== options[0]?.value) options.shift(); // the file could not be read
   for (const option of options) notUploaded.add(files.get(option.value));
   offerUpload();
@@ -139,10 +144,12 @@ async function save(button) {
   const examples = savedName() ? [] : [...byId('source').options].filter(isExample).map((option) => option.value);
   const version = button.dataset.version ?? part('head').dataset.version;
   const page = await submit(location.pathname, { version, examples });
+  if (!page && byId('checks').value) byId('advanced').open = true; // a check may name a removed field
   if (!page) return;
   if (!savedName()) replaceParts(page, 'use', 'describe');
   replaceParts(page, 'head');
-  [isUnsaved, settings, document.title] = [false, {}, page.title];
+  [isUnsaved, document.title] = [false, page.title];
+  grid.settleKinds();
   history.replaceState(null, '', `/types/${savedName()}/edit`);
   const clicks = grid.openClicks().filter((click) => examples.includes(click.source));
   if (clicks.length) await (await import('../review/clicked.js')).carryOverClicks(editor.dataset.user, clicks);

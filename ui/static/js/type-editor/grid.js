@@ -5,6 +5,8 @@ import { text } from '../texts.js';
 
 /** @type {WeakMap<Element, Click[]>} The clicked values of each row that no preview has found yet. */
 const clicks = new WeakMap();
+/** @type {WeakSet<Element>} Rows that were named before there was a document. The first preview gives them a kind. */
+const undecided = new WeakSet();
 
 // The formats that a click leaves unchanged, because their values also look like the key's format.
 const specificKinds = {
@@ -29,6 +31,12 @@ export const allRows = () => [...topList().querySelectorAll('.def-row')];
 /** @returns {boolean} whether an "Add fields" box has names that are not rows yet */
 export const hasPendingNames = () => [...topList().querySelectorAll('.def-add textarea')].some((box) => box.value.trim());
 
+/** @returns {boolean} whether a row still needs the kind of its value */
+export const hasUndecidedRows = () => allRows().some((row) => undecided.has(row));
+
+/** Keeps the present kinds of all rows. */
+export const settleKinds = () => allRows().forEach((row) => undecided.delete(row));
+
 /**
  * Splits a text into trimmed entries that are not empty.
  * @param {string} value
@@ -45,6 +53,7 @@ export const splitList = (value, separator = '\n') => value.split(separator).map
 export function collectRows(list = topList()) {
   const rows = rowsIn(list).map((row) => {
     const hasChildren = ['table', 'group'].includes(row.dataset.kind);
+    if (undecided.has(row)) return { ...dataOf(row), kind: '' };
     return { ...dataOf(row), children: hasChildren ? collectRows(row.querySelector('.def-list')) : [] };
   });
   const names = list.querySelector(':scope > .def-add textarea').value;
@@ -59,6 +68,7 @@ export function storeEdit(input) {
   const row = input.closest('.def-row');
   if (!row || !input.name) return;
   const data = dataOf(row);
+  if (input.name === 'kind') undecided.delete(row);
   if (input.name === 'review') data.skip_review = !input.checked;
   else if (input.type === 'checkbox') data[input.name] = input.checked;
   else if (['options', 'labels'].includes(input.name)) data[input.name] = splitList(input.value);
@@ -76,10 +86,13 @@ export function storeEdit(input) {
 export function rememberRows(previewed, focused) {
   const before = new Map(allRows().map((row) => [pathOf(row), row]));
   const selector = focused.name ? `[name=${focused.name}]` : ':scope > .def-list > .def-add textarea';
+  const addsNames = hasPendingNames();
   return () => {
     let successor;
     for (const row of allRows()) {
       const old = before.get(pathOf(row));
+      const awaitsValue = !previewed && row.dataset.kind === 'text';
+      if (awaitsValue && (old ? undecided.has(old) : addsNames)) undecided.add(row);
       if (!old) continue;
       if (!previewed) valueCell(row).replaceWith(valueCell(old).cloneNode(true));
       const isMissed = valueCell(row).querySelector('[data-missed]');

@@ -4,6 +4,7 @@ import { text } from '../texts.js';
 
 /** @type {AbortController|null} */
 let running = null;
+const waiting = [];
 
 /**
  * Returns a replaceable part of this page or of a response.
@@ -30,6 +31,11 @@ export function showStatus(message) {
 
 /** @returns {boolean} whether a request is in progress */
 export const isBusy = () => running !== null;
+
+/** @returns {Promise<void>} resolves once no request is in progress, and the last response is shown */
+export async function untilIdle() {
+  while (running) await new Promise((resolve) => { waiting.push(resolve); });
+}
 
 /** Cancels the request in progress. */
 export const cancel = () => running?.abort();
@@ -80,6 +86,7 @@ export async function post(path, body, activity) {
     return null;
   } finally {
     lock(null, false);
+    for (const resume of waiting.splice(0)) setTimeout(resume);
     showStatus('');
     focused.focus({ preventScroll: true });
     part('error').firstElementChild?.scrollIntoView({ block: 'nearest' });
