@@ -120,6 +120,6 @@ func FormerSpec(former, current []doc.FieldSpec, spec doc.FieldSpec) (doc.FieldS
 func readsAlike(a, b doc.FieldSpec) bool {
 	var schemaA, schemaB any
 	_, _ = json.Unmarshal(a.Schema, &schemaA), json.Unmarshal(b.Schema, &schemaB) // a missing schema stays nil
-	return a.Type == b.Type && a.Repeated == b.Repeated && a.Hint == b.Hint && a.Pattern == b.Pattern &&
+	return a.Type == b.Type && a.Repeated == b.Repeated && a.Role() == b.Role() && a.Pattern == b.Pattern &&
 		a.Description == b.Description && slices.Equal(a.Labels, b.Labels) && reflect.DeepEqual(schemaA, schemaB)
 }
