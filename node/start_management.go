@@ -25,7 +25,7 @@ import (
 // managementRoutes returns the routes for users, document types, learning, bulk actions, reports, OCR
 // languages and remote workers.
 func (n *Node) managementRoutes() []api.Route {
-	dryRunner := doctypes.DryRunner{Types: n.types, Documents: documents{n}, Reader: n.worker, Drafts: n.gate.Draft, Again: n.gate.Reprocess, Through: func(ctx context.Context, draft doc.Type) (doc.AutomationImpact, error) {
+	dryRunner := doctypes.DryRunner{Types: n.types, Documents: documents{n}, Reader: n.worker, Through: func(ctx context.Context, draft doc.Type) (doc.AutomationImpact, error) {
 		return n.models.AutomationImpact(ctx, draft, n.db.Index())
 	}}
 	curve := func(ctx context.Context, typeName string) (doc.TargetCurve, error) {

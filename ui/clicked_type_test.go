@@ -2,20 +2,15 @@ package ui_test
 
 import (
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// fieldRows lists the title and format of each row in the type editor.
-const fieldRows = `[...document.querySelectorAll('.field-edit')].map((row) => row.querySelector('[name$=".title"]').value + ':' + row.querySelector('select').value).join()`
-
 // A click sets a field's format and whole label. A clicked value that its label does not find stays in the preview.
 func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 	t.Parallel()
-	browser, s := openBrowser(t), openSite(t, true)
 	page := printed(
 		[]any{150, "Price circular"},
 		[]any{150, "Account", 700, "3000055479"},
@@ -23,28 +18,18 @@ func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 		[]any{150, "Pune Depot", 700, "318,400", 1000, "207,100 kg"},
 	)
 	page.Ticks = []doc.Tick{{Box: doc.Box{620, 240, 646, 266}, On: true}} // the corner of a frame
-	id := s.put("prices.pdf", doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1}, time.Now().UTC())
-	s.pages[id] = []doc.Page{page}
-	b := openTab(t, browser, s)
-	b.signIn()
-	b.size(1440, 900)
-	b.open("/documents/" + string(id))
-	b.do("start beside the type", chromedp.Click(chromedp.CSS(`[data-type-choice] [data-new-type]`)), chromedp.WaitReady(chromedp.CSS(`[data-examples][data-ready]`)))
-	clickWord(b, page, "3000055479")
-	b.do("choose another format", chromedp.SetValue(chromedp.CSS(`[name="f.0.kind"]`), "text"), chromedp.Click(chromedp.CSS(`.form-foot [value=try]`)),
-		chromedp.WaitReady(chromedp.CSS(`html:has(.trial-read) [data-ready]`)))
+	s, e, id := openTypeEditor(t, page)
+	b := e.tab
+	e.activate(`[data-do=clear]`)
 	for _, word := range []string{"3000055479", "538,27", "318,400", "207,100"} {
 		clickWord(b, page, word)
 	}
-	b.do("test again", chromedp.Click(chromedp.CSS(`.form-foot [value=try]`)), chromedp.WaitReady(chromedp.CSS(`html:has([data-clicked]) [data-ready]`)))
-	if got := eval[string](b, `[...document.querySelectorAll('[data-clicked]')].map((one) => one.textContent).join()`); got != "207,100 kg" {
-		t.Errorf("reported as missed: %s; the preview: %s", got, eval[string](b, `document.querySelector(".trial-read").innerText`))
+	e.activate(`[data-do=preview]`)
+	if got := eval[string](b, `[...document.querySelectorAll('[data-missed]')].map((one) => one.textContent).join()`); got != "207,100 kg" {
+		t.Errorf("reported as missed: %s", got)
 	}
-	b.do("save", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
-	made, err := s.types.Get(t.Context(), "price_circular")
-	if err != nil {
-		t.Fatal(err)
-	}
+	made := e.save(s, "price_circular")
+	b.do("review the example", chromedp.Click(chromedp.CSS(`[data-review-example]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
 	for name, want := range map[string]doc.FieldType{"account": doc.Identifier, "net_due_on": doc.Money, "pune_depot": doc.Number, "pune_depot_2": doc.Number} {
 		if f, _ := made.Field(name); f.Type != want {
 			t.Errorf("%s is %+v, want the format %s", name, f, want)
@@ -56,8 +41,7 @@ func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rec.Result = &doc.Result{Pages: 1} // a queued record has none
-	result, err := drafts{s}.ExtractWithType(t.Context(), rec, made)
+	result, err := s.reader().ExtractWithType(t.Context(), rec, made)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,10 +56,9 @@ func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 	}
 }
 
-// Clicks find labels before colons that stand apart and leave the window in place. Each named row is followed by an empty row.
+// Clicks find labels before colons that stand apart and leave the window in place.
 func TestTypeEditor_AddsClickedAndTypedFields(t *testing.T) {
 	t.Parallel()
-	browser, s := openBrowser(t), openSite(t, true)
 	page := printed(
 		[]any{150, "Test request"},
 		[]any{150, "Project no.", 500, ":", 560, "100"},
@@ -83,35 +66,26 @@ func TestTypeEditor_AddsClickedAndTypedFields(t *testing.T) {
 		[]any{150, "Welds", 500, ":", 560, "12"},
 		[]any{150, "01/03/2026 a 07/03/2026"},
 	)
-	id := s.put("request.pdf", doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1}, time.Now().UTC())
-	s.pages[id] = []doc.Page{page}
-	b := openTab(t, browser, s)
-	b.signIn()
-	b.size(1000, 600) // the fields are below the page image
-	b.open("/new-type?from=" + string(id))
-	b.until("the example is loaded", `!!document.querySelector('[data-ready]')`)
+	_, e, _ := openTypeEditor(t, page)
+	b := e.tab
+	e.activate(`[data-do=clear]`)
+	b.size(900, 600) // the fields are below the page image
+	b.do("scroll to the page", chromedp.Evaluate[chromedp.Void](`void scrollTo(0, 0)`))
 	for _, word := range []string{"100", "464", "12", "07/03/2026"} {
 		clickWord(b, page, word)
 	}
 	if y := eval[float64](b, `window.scrollY`); y != 0 {
 		t.Errorf("the clicks scrolled the window to %v", y)
 	}
-	b.do("type two fields", chromedp.SetValue(chromedp.CSS(`[name="f.4.kind"]`), "date"), chromedp.SendKeys(chromedp.CSS(`[name="f.4.title"]`), "Due"),
-		chromedp.SendKeys(chromedp.CSS(`[name="f.5.title"]`), "Site"))
-	const want = "Project no:identifier,Serial:identifier,Welds:number,Field 4:date,Due:date,Site:text,:text"
-	if got := eval[string](b, fieldRows); got != want {
-		t.Errorf("the rows are %q, want %q", got, want)
-	}
-	b.do("test", chromedp.Click(chromedp.CSS(`.form-foot [value=try]`)), chromedp.WaitReady(chromedp.CSS(`html:has(.trial-read) [data-ready]`)))
-	if got := eval[string](b, fieldRows); got != want {
-		t.Errorf("after the test, the rows are %q, want %q", got, want)
-	}
+	const clicked = "Project no:identifier|Serial:identifier|Welds:number|Field 4:date"
+	e.expectRows(rowFormat, clicked)
+	e.addFields("Due: date, Site")
+	e.expectRows(rowFormat, clicked+"|Due:date|Site:text")
 }
 
 // A click takes its format from the whole value, and its label from neither a currency nor a neighbouring table cell.
 func TestTypeEditor_ProposesFormatAndLabel(t *testing.T) {
 	t.Parallel()
-	browser, s := openBrowser(t), openSite(t, true)
 	page := printed(
 		[]any{150, "Tax slip"},
 		[]any{150, "Code", 500, "2500EQVQV", 900, "Distance", 1200, "146KM"},
@@ -120,23 +94,16 @@ func TestTypeEditor_ProposesFormatAndLabel(t *testing.T) {
 		[]any{150, "Object", 500, "Description", 900, "Base (Rp)", 1200, "Total Fare"},
 		[]any{150, "24-100", 500, "Crane rental", 900, "60.200.000", 1200, "Rs. 1026.10"},
 	)
-	id := s.put("slip.pdf", doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1}, time.Now().UTC())
-	s.pages[id] = []doc.Page{page}
-	b := openTab(t, browser, s)
-	b.signIn()
-	b.size(1440, 900)
-	b.open("/new-type?from=" + string(id))
-	b.until("the example is loaded", `!!document.querySelector('[data-ready]')`)
+	_, e, _ := openTypeEditor(t, page)
+	b := e.tab
+	e.activate(`[data-do=clear]`)
 	for _, word := range []string{"2500EQVQV", "146KM", "22-May-2023", "1,41,434", "60.200.000", "1026.10"} {
 		clickWord(b, page, word)
 	}
-	const want = "Code:identifier,Distance:number,Issued:date,Total due:money,Base (Rp):money,Total Fare:money,:text"
-	if got := eval[string](b, fieldRows); got != want {
-		t.Errorf("the rows are %q, want %q", got, want)
-	}
+	e.expectRows(rowFormat, "Code:identifier|Distance:number|Issued:date|Total due:money|Base (Rp):money|Total Fare:money")
 }
 
-// The preview follows clicks and checkboxes without a test, and a click does not reuse a field that has another value.
+// A clicked value appears at once, and a click does not reuse a field that has another value.
 func TestTypeEditor_PreviewFollowsClicks(t *testing.T) {
 	t.Parallel()
 	page := printed(
@@ -146,32 +113,13 @@ func TestTypeEditor_PreviewFollowsClicks(t *testing.T) {
 		[]any{150, "Net weight:", 700, "13,440 kg"},
 		[]any{150, "Date:", 700, "19 February 2025"},
 	)
-	s, b := openSuggestedType(t, page)
-	expectPreview := func(want string) {
-		t.Helper()
-		got := eval[string](b, `[...document.querySelectorAll('.trial-read tbody tr')].filter((row) => row.querySelector(':checked'))
-			.map((row) => [...row.cells].map((cell) => cell.textContent.trim()).join('=')).join('|')`)
-		if got != want {
-			t.Errorf("the preview shows %q, want %q", got, want)
-		}
+	s, e, _ := openTypeEditor(t, page)
+	e.activate(`[data-field=net_weight] [data-do=remove]`)
+	for _, word := range []string{"Ada", "13,440", "February"} {
+		clickWord(e.tab, page, word)
 	}
-	if !eval[bool](b, `document.querySelector('[name=keywords]').getBoundingClientRect().top < document.querySelector('.trial-read').getBoundingClientRect().top`) {
-		t.Error("the keywords are below the preview")
-	}
-	b.do("untick all fields", chromedp.Click(chromedp.CSS(`[data-keep-all]`)))
-	expectPreview("")
-	clickWord(b, page, "13,440")
-	clickWord(b, page, "February")
-	expectPreview("Net weight=13,440 kg|Date=19 February 2025")
-	b.do("tick the driver again", chromedp.Click(chromedp.CSS(`[name=keep][value="1"]`)))
-	expectPreview("Driver=Ada Quinn|Net weight=13,440 kg|Date=19 February 2025")
-	b.do("remove the weight", chromedp.Click(chromedp.CSS(`[value="drop:2"]`)), chromedp.WaitReady(chromedp.CSS(`html:has([data-clicked]) [data-ready]`)))
-	const names = `[...document.querySelectorAll('[name$=".was"]')].map((input) => input.value).join()`
-	if got := eval[string](b, names); got != "driver,date," {
-		t.Errorf("the fields are %q", got)
-	}
-	b.do("save", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
-	if made, err := s.types.Get(t.Context(), "tax_slip"); err != nil || len(made.Fields) != 2 {
-		t.Errorf("the type is %+v, %v", made, err)
+	e.expectRows(rowValue, "Date=2025-01-31|Driver=Ada Quinn|Net weight=13,440 kg|Date 2=19 February 2025")
+	if made := e.save(s, "tax_slip"); len(made.Fields) != 4 {
+		t.Errorf("the type is %+v", made)
 	}
 }

@@ -54,9 +54,10 @@ func clickWord(b *tab, p doc.Page, text string) {
 			w.Box[0] = w.Box[2] + 8 // between two words
 		}
 		b.do("click "+text, chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`{
-			const svg = [...document.querySelectorAll('.example svg')].find((one) => one.getBoundingClientRect().width > 0), box = svg.getBoundingClientRect();
-			svg.dispatchEvent(new MouseEvent('click', { bubbles: true, clientX: box.left + %d * box.width / %d, clientY: box.top + %d * box.height / %d }));
-		}`, (w.Box[0]+w.Box[2])/2, p.Width, (w.Box[1]+w.Box[3])/2, p.Height)))
+			const svg = document.querySelector('.editor-page svg'), { x, y } = new DOMPoint(%d, %d).matrixTransform(svg.getScreenCTM());
+			svg.dispatchEvent(new MouseEvent('click', { bubbles: true, clientX: x, clientY: y }));
+		}`, (w.Box[0]+w.Box[2])/2, (w.Box[1]+w.Box[3])/2)))
+		typeEditor{b}.waitUntilIdle()
 		return
 	}
 	b.t.Errorf("%q is not on the page", text)
@@ -74,56 +75,37 @@ func TestATypeFromThreeExamples(t *testing.T) {
 		"weighed-4.pdf": weighing("8812-F", "7,260 kg", "no", "Weight of goods", "Dan Ruiz"),
 	}
 	for name, page := range pages {
-		id := s.put(name, doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1}, time.Now().UTC().Add(time.Minute))
-		s.pages[id] = []doc.Page{page}
+		s.putUntyped(name, page)
 	}
 	b := openTab(t, browser, s)
 	b.signIn()
 	b.size(1440, 900)
 	b.open("/new-type")
-	for _, name := range []string{"weighed-1.pdf", "weighed-2.pdf", "weighed-3.pdf"} {
-		b.do("tick "+name, chromedp.Click(chromedp.CSS(fmt.Sprintf(`.example-choice [value="%s"]`, s.ids[name]))))
-	}
-	b.do("use them", chromedp.Click(chromedp.CSS(`.example-choice button`)))
-	b.until("the pages and their words are there", `!!document.querySelector('[data-examples][data-ready]')`)
-	if title := eval[string](b, `document.querySelector('[name=title]').value`); title != "Weighing ticket" {
-		t.Errorf("the type is called %q", title)
-	}
-	turn := func(name string) {
-		b.do("turn to "+name, chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`[...document.querySelectorAll('[data-sheet]')].find((one) => one.textContent === %q).click()`, name)))
-	}
-	turn("weighed-1.pdf")
+	e := typeEditor{b}
+	e.setValue("#source", string(s.ids["weighed-1.pdf"]))
+	e.activate(`[data-do=clear]`)
 	for _, word := range []string{"WB-20871", "13,440", "yes"} {
 		clickWord(b, pages["weighed-1.pdf"], word)
 	}
-	kinds := eval[string](b, `[0, 1, 2].map((i) => document.querySelector('[name="f.' + i + '.title"]').value + ':' + document.querySelector('[name="f.' + i + '.kind"]').value).join()`)
-	if kinds != "Ticket number:identifier,Net weight:number,Load covered:yes_no" {
-		t.Errorf("the fields are %s", kinds)
-	}
-	turn("weighed-3.pdf")
-	third := pages["weighed-3.pdf"]
-	clickWord(b, third, "4471-C") // it is known
-	clickWord(b, third, "20,300")
-	b.do("give it the name of the weight", chromedp.SendKeys(chromedp.CSS(`[name="f.3.title"]`), "Net weight\r"))
-	if labels := eval[string](b, `document.querySelector('[name="f.1.labels"]').value`); labels != "Net weight, Weight of goods" {
-		t.Errorf("the weight is found by %q", labels)
-	}
+	e.expectRows(rowFormat, "Ticket number:identifier|Net weight:number|Load covered:yes_no")
+	e.setValue("#source", string(s.ids["weighed-2.pdf"]))
+	e.expectRows(rowValue, "Ticket number=WB-20903|Net weight=9120 kg|Load covered=no")
+	e.setValue("#source", string(s.ids["weighed-3.pdf"]))
+	clickWord(b, pages["weighed-3.pdf"], "4471-C") // its field exists
+	clickWord(b, pages["weighed-3.pdf"], "20,300")
+	b.do("give it the name of the weight", chromedp.KeyEvent("Net weight\r"))
+	e.activate(`[data-do=preview]`)
 	b.shot("type-examples")
-	b.do("try it", chromedp.Click(chromedp.CSS(`.form-foot .primary`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] .trial-read`)))
-	b.shot("type-examples-read")
-	if read := eval[string](b, `document.querySelector('.trial-read').textContent`); !strings.Contains(read, "13440 kg") || !strings.Contains(read, "20300 kg") || !strings.Contains(read, "4471-C") {
-		t.Errorf("would be read: %s", read)
-	}
-	b.do("save it", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
-	made, err := s.types.Get(t.Context(), "weighing_ticket")
-	if err != nil {
-		t.Fatal(err)
+	e.expectRows(rowValue, "Ticket number=4471-C|Net weight=20300 kg|Load covered=yes")
+	made := e.save(s, "weighing_ticket")
+	if f, _ := made.Field("net_weight"); strings.Join(f.Labels, ", ") != "Net weight, Weight of goods" {
+		t.Errorf("the weight is found by %q", f.Labels)
 	}
 	fourth, err := documents{s}.Get(t.Context(), s.ids["weighed-4.pdf"])
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := drafts{s}.ExtractWithType(t.Context(), fourth, made)
+	got, err := s.reader().ExtractWithType(t.Context(), fourth, made)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -149,22 +131,44 @@ func TestATypeFromWords(t *testing.T) {
 	b.size(1440, 900)
 	b.open("/documents/" + string(id))
 	b.shot("type-unknown")
-	b.do("make a type of it", chromedp.Click(chromedp.CSS(`.new-type a`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [name=describe]`)))
-	b.do("describe it", chromedp.SetValue(chromedp.CSS(`[name=describe]`), "Weighing tickets: ticket number, freight"), chromedp.Click(chromedp.CSS(`form[action="/new-type"] button`)),
-		chromedp.WaitReady(chromedp.CSS(`html[data-started]:has([data-show]) [data-examples][data-ready]`)), chromedp.Click(chromedp.CSS(`[data-show="Freight"]`)))
+	e := typeEditor{b}
+	e.activate(`.new-type a`)
+	e.waitForDocument()
+	e.activate(`[data-do=clear]`)
+	e.setValue("#title", "Weighing tickets")
+	e.addFields("ticket number, freight")
+	e.activate(`[data-field=freight] [data-do=point]`)
 	b.shot("type-show")
 	clickWord(b, page, "13,440")
-	b.until("the value is found", `document.documentElement.dataset.started !== undefined && document.querySelector('.trial-read')?.textContent.includes('13440 kg')`)
-	b.shot("type-shown")
-	b.do("save it", chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
-	made, err := s.types.Get(t.Context(), "weighing_tickets")
-	if err != nil {
-		t.Fatal(err)
-	}
+	e.expectRows(rowValue, "Ticket number=WB-20871|Freight=13440 kg")
+	made := e.save(s, "weighing_tickets")
 	if f, _ := made.Field("freight"); f.Type != doc.Number || f.Labels[0] != "Net weight" {
 		t.Errorf("the freight is found as %+v", f)
 	}
 	if len(s.retries) == 0 || s.retries[0].Type != "weighing_tickets" {
 		t.Errorf("read again: %+v", s.retries)
+	}
+}
+
+// Proposed fields can be removed and renamed, and become the columns of the list.
+func TestProposedType_IsSavedAndListed(t *testing.T) {
+	t.Parallel()
+	s, e, _ := openTypeEditor(t, weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn"))
+	e.activate(`[data-field=date] [data-do=remove]`)
+	e.activate(`[data-field=driver] [data-do=remove]`)
+	e.setValue(`[data-field=net_weight] [name=name]`, "Load")
+	e.activate(`[data-do=preview]`)
+	e.expectRows(rowValue, "Ticket number=WB-20871|Load=13440 kg")
+	e.save(s, "weighing_ticket")
+	s.mu.Lock()
+	s.put("next.pdf", doc.StateReview, nil, &doc.Result{Type: "weighing_ticket", Pages: 1, Fields: []doc.Field{
+		{Name: "ticket_number", Type: doc.Identifier, Value: "WB-7"}, {Name: "load", Type: doc.Number, Value: "120", Unit: "kg"},
+	}}, time.Now().UTC().Add(time.Hour))
+	s.mu.Unlock()
+	e.open("/documents?type=weighing_ticket")
+	got := eval[string](e.tab, `[...document.querySelectorAll('.documents tr:first-child :is(.col-field, .col-due)')]
+		.map((cell) => cell.textContent).join('|')`)
+	if want := "Ticket number|Load|WB-7|120 kg"; got != want {
+		t.Errorf("the list shows %q, want %q", got, want)
 	}
 }

@@ -25,10 +25,10 @@ func TestTwoPersonApprovalSetting(t *testing.T) {
 		t.Errorf("invoices have the limits %q (%v), want both currencies", got.ApprovalLimits(), err)
 	}
 	b.open("/types/receipt/edit")
-	b.do("rename the type", chromedp.SendKeys(chromedp.CSS(`.type-form [name=title]`), "s"), chromedp.Click(chromedp.CSS(`.form-foot [value=try]`)),
-		chromedp.Click(chromedp.CSS(`.form-foot [value=save]`)), chromedp.WaitReady(chromedp.CSS(`.specs`)))
-	got, err := s.types.Get(t.Context(), "receipt")
-	if err != nil || got.TwoFrom != "5000" || got.Title == "Receipt" {
-		t.Errorf("type %q has the threshold %q (%v), want a new title and 5000", got.Title, got.TwoFrom, err)
+	e := typeEditor{b}
+	e.waitForDocument()
+	e.setValue("#title", "Receipts")
+	if got := e.save(s, "receipt"); got.TwoFrom != "5000" || got.Title != "Receipts" {
+		t.Errorf("type %q has the threshold %q, want a new title and 5000", got.Title, got.TwoFrom)
 	}
 }

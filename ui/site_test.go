@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -20,6 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/api/bulk"
 	"github.com/recto-edge/recto/node/api/core"
 	doctypesapi "github.com/recto-edge/recto/node/api/doctypes"
+	"github.com/recto-edge/recto/node/api/doctypes/editortest"
 	"github.com/recto-edge/recto/node/api/learning"
 	llmapi "github.com/recto-edge/recto/node/api/llm"
 	"github.com/recto-edge/recto/node/api/reports"
@@ -44,8 +44,6 @@ type site struct {
 	auth  *auth.Auth
 	types *doctypes.Catalogue
 	ids   map[string]doc.ID // by file name
-
-	suggests atomic.Bool // the type editor suggests fields from an example
 
 	mu       sync.Mutex
 	records  map[doc.ID][]doc.Record // revisions, oldest first
@@ -96,7 +94,8 @@ func openSite(t *testing.T, filled bool) *site {
 	srv, err := core.NewServer(api.Config{Addr: "127.0.0.1:0", Version: "0.1.0", Sections: []ui.Section{bucket.Kind.Section(), webhook.Kind.Section()}, Deed: journal{s}.Write}, s.auth, api.Ports{
 		Documents: documents{s}, Content: content{s}, Types: s.types, Events: events{s}, Status: status{s}, Cluster: cluster{s}, Member: cluster{s}, Connections: s.connections, Health: cluster{s}.health,
 		Dashboard: s.dashboard().View,
-		More: slices.Concat(users.Routes(users.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), doctypesapi.Routes(s.types, doctypes.DryRunner{Types: s.types, Documents: documents{s}, Reader: drafts{s}, Drafts: s.suggestType}, s.auth.DisplayName),
+		More: slices.Concat(users.Routes(users.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), doctypesapi.Routes(s.types, doctypes.DryRunner{Types: s.types, Documents: documents{s}, Reader: s.reader()}, s.auth.DisplayName),
+			editortest.New(s.types, documents{s}, s.reader()).Routes(),
 			learning.Routes(s.types, models{s}, curve, s.auth.DisplayName), bulk.Routes(s.many()), reports.Routes(documents{s}, s.types),
 			connect.GalleryRoutes(s.connections), bucket.Routes(s.buckets, s.connected()), s.hooks.Routes(),
 			audit.Routes(journal{s}, s.auth, documents{s}),

@@ -60,42 +60,32 @@ func (a *admin) took(most int) {
 	}
 }
 
-// A type with five fields comes from three examples, is tried and saved, in 25 actions.
+// A type with five fields comes from three examples, is tried and saved, in 8 actions.
 func TestAdmin_NewTypeFromThreeExamples(t *testing.T) {
 	t.Parallel()
 	s, a := openAdmin(t)
 	first, third := weighing("WB-20871", "13,440 kg", "yes", "Net weight", "Ada Quinn"), weighing("4471-C", "20,300 kg", "yes", "Weight of goods", "Cora Lund")
-	names := []string{"weighed-1.pdf", "weighed-2.pdf", "weighed-3.pdf"}
-	s.mu.Lock()
-	for i, p := range []doc.Page{first, weighing("WB-20903", "9,120 kg", "no", "Net weight", "Ben Holt"), third} {
-		id := s.put(names[i], doc.StateReview, nil, &doc.Result{Type: "generic", Pages: 1}, time.Now().UTC().Add(time.Minute))
-		s.pages[id] = []doc.Page{p}
-	}
-	s.mu.Unlock()
-	turn := func(name string) {
-		a.act("turn to "+name, chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`[...document.querySelectorAll('[data-sheet]')].find((one) => one.textContent === %q).click()`, name)))
-	}
+	second := weighing("WB-20903", "9,120 kg", "no", "Net weight", "Ben Holt")
+	ids := []doc.ID{s.putUntyped("1.pdf", first), s.putUntyped("2.pdf", second), s.putUntyped("3.pdf", third)}
+	e := typeEditor{a.tab}
 	a.begin("/types")
-	a.click("a new type", `[href="/new-type"]`, ".example-choice")
-	for _, name := range names {
-		a.act("tick "+name, chromedp.Click(chromedp.CSS(fmt.Sprintf(`.example-choice [value="%s"]`, s.ids[name]))))
-	}
-	a.click("use them", `.example-choice button`, "[data-examples][data-ready]")
-	turn(names[0])
-	for _, word := range []string{"WB-20871", "14 ", "13,440", "yes", "Ada"} {
+	a.click("a new type", `main [href="/new-type"]`, "#source")
+	for _, action := range []func(){
+		func() { e.setValue("#source", string(ids[0])) },
+		func() { clickWord(a.tab, first, "yes") },
+		func() { e.setValue("#source", string(ids[1])) },
+		func() { e.setValue("#source", string(ids[2])) }, // where the weight has another label
+		func() { e.activate(`[data-field=net_weight] [data-do=point]`) },
+		func() { clickWord(a.tab, third, "20,300") },
+	} {
 		a.actions++
-		clickWord(a.tab, first, word)
+		action()
 	}
-	turn(names[2]) // where the weight is called otherwise
-	a.actions++
-	clickWord(a.tab, third, "20,300")
-	a.act("say which field that is", chromedp.SendKeys(chromedp.CSS(`[name="f.5.title"]`), "Net weight\r"))
-	a.click("try it", `.form-foot .primary`, ".trial-read")
-	if read := eval[string](a.tab, `document.querySelector('.trial-read').textContent`); !containsAll(read, "20300 kg", "2026-05-14", "Cora Lund") {
+	if read := eval[string](a.tab, `document.querySelector('#fields').textContent`); !containsAll(read, "20300 kg", "2026-05-14", "Cora Lund") {
 		t.Errorf("would be read: %s", read)
 	}
-	a.click("save it", `.form-foot [value=save]`, "[data-doc]")
-	a.took(25)
+	a.click("save it", "#save", "[data-part=saved] .notice")
+	a.took(8)
 	made, err := s.types.Get(t.Context(), "weighing_ticket")
 	if err != nil || len(made.Fields) != 5 {
 		t.Errorf("made %+v, %v", made, err)

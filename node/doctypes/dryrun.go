@@ -27,30 +27,6 @@ type DryRunner struct {
 	// Through counts how many recent documents of a stored type would be processed straight through under draft.
 	// It may be nil.
 	Through func(ctx context.Context, draft doc.Type) (doc.AutomationImpact, error)
-	// Drafts completes a described type from an example document. It may be nil.
-	Drafts func(ctx context.Context, t doc.Type, example doc.ID) (doc.Type, error)
-	// Again reprocesses the waiting documents that may be of a stored type, other than those in except, and
-	// returns their number. It may be nil.
-	Again func(ctx context.Context, typeName, user string, except ...doc.ID) (int, error)
-}
-
-// Reprocess reprocesses waiting documents after the document type typeName has been saved. It selects the
-// documents that may be of that type, and skips the IDs in except. user is the person who requested the
-// reprocessing. Reprocess returns the number of documents reprocessed.
-func (t DryRunner) Reprocess(ctx context.Context, typeName, user string, except ...doc.ID) (int, error) {
-	if t.Again == nil {
-		return 0, nil
-	}
-	return t.Again(ctx, typeName, user, except...)
-}
-
-// Draft completes a user's rough definition of a document type, given as described. It adds the labels and value
-// types that it finds on the example document.
-func (t DryRunner) Draft(ctx context.Context, described doc.Type, example doc.ID) (doc.Type, error) {
-	if t.Drafts == nil {
-		return described, nil
-	}
-	return t.Drafts(ctx, described, example)
 }
 
 // MaxTried is the maximum number of documents in a dry run.

@@ -8,19 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/value"
-	"github.com/recto-edge/recto/node/doc"
 )
-
-// Heading finds the heading that a document prints for its document type. title is the type's name: for "Lab
-// reports" the result may be "Laboratory report". Heading picks the largest text in the top half of the first page
-// that shares a word with title. It returns "" if there is none.
-func Heading(reading doc.Reading, title string) string {
-	reading, _ = layout.Deskew(reading)
-	titleWords := significantWords(title)
-	return largestHeading(layout.Arrange(reading), func(l line) bool {
-		return countMatching(significantWords(l.text()), titleWords, sameStem) > 0
-	})
-}
 
 // postcodeAndTown matches the end of an address: "76185 Karlsruhe", "Leeds LS9 8AB" or "Austin, TX 78701".
 var postcodeAndTown = regexp.MustCompile(`\b\d{4,5} \p{Lu}|\b[A-Z]{1,2}\d[A-Z\d]? \d[A-Z]{2}\b|\b[A-Z]{2} \d{5}\b`)

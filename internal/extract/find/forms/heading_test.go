@@ -9,20 +9,6 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// What a paper calls itself is told by what people call its kind, not by who sent it.
-func TestHeading(t *testing.T) {
-	t.Parallel()
-	page := sheet("Harrowgate Infirmary", "Laboratory report", "Patient|Hannah Whitlock", "Sodium|139", "Potassium|4.4", "Creatinine|96", "Comment|none")
-	for title, want := range map[string]string{"Lab reports": "Laboratory report", "Payslips": "", "": ""} {
-		if got := forms.Heading(page, title); got != want {
-			t.Errorf("%q is called %q, want %q", title, got, want)
-		}
-	}
-	if got := forms.Heading(doc.Reading{}, "Lab reports"); got != "" {
-		t.Errorf("an empty page is called %q", got)
-	}
-}
-
 // A field that wants no share takes the amount behind one.
 func TestNumbers_BehindARate(t *testing.T) {
 	t.Parallel()
@@ -42,7 +28,7 @@ func TestNumbers_BehindARate(t *testing.T) {
 func TestSuggestedTitleIsNotTheTextOfABarcodeFont(t *testing.T) {
 	t.Parallel()
 	page := sheet(strings.Repeat("BNFAPEHM", 7), "Pedimento", "Aduana|160", "Peso|139")
-	if got := forms.SuggestType(page).Title; got != "Pedimento" {
+	if got, _ := forms.Outline(page); got != "Pedimento" {
 		t.Errorf("the title is %q", got)
 	}
 }
