@@ -26,7 +26,7 @@ func TestClickedValues_ReachTheFirstReview(t *testing.T) {
 	}
 	e.activate(`[data-do=preview]`)
 	if got := eval[string](b, `[...document.querySelectorAll('[data-missed]')].map((one) => one.textContent).join()`); got != "207,100 kg" {
-		t.Errorf("reported as missed: %s", got)
+		t.Fatalf("reported as missed: %s; the result: %s", got, eval[string](b, `document.querySelector("#result").textContent`))
 	}
 	made := e.save(s, "price_circular")
 	b.do("review the example", chromedp.Click(chromedp.CSS(`[data-review-example]`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] [data-doc]`)))
