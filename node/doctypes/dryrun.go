@@ -37,9 +37,7 @@ const MaxTried = 50
 //
 // A new type has no documents yet. It is tested on documents of similarType, or of any type if similarType is
 // empty. If examples are given for a new type, Try only extracts values and compares nothing.
-//
-// name, which may be nil, replaces the codes among the values of the sample documents.
-func (t DryRunner) DryRun(ctx context.Context, draft doc.Type, similarType string, name CodeNamer, examples ...doc.ID) (doc.TypeDryRun, error) {
+func (t DryRunner) DryRun(ctx context.Context, draft doc.Type, similarType string, examples ...doc.ID) (doc.TypeDryRun, error) {
 	out := doc.TypeDryRun{Changed: []doc.DryRunDocument{}}
 	if err := draft.Validate(); err != nil {
 		return out, err
@@ -58,7 +56,7 @@ func (t DryRunner) DryRun(ctx context.Context, draft doc.Type, similarType strin
 	if err != nil {
 		return out, err
 	}
-	if out.Read = t.extractSamples(ctx, draft, name, examples, list.Documents); isNew && len(examples) > 0 {
+	if out.Read = t.extractSamples(ctx, draft, examples, list.Documents); isNew && len(examples) > 0 {
 		out.Documents, out.Of = len(out.Read), len(out.Read)
 		return out, nil
 	}

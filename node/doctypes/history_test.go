@@ -100,26 +100,18 @@ func TestTrialSaysWhatAChangeDoes(t *testing.T) {
 	}
 	s.rows[1].Review = &doc.Review{Type: "permit", Labels: map[string]string{"number": "A2"}}
 	trials := DryRunner{Types: c, Documents: s, Reader: s}
-	got, err := trials.DryRun(t.Context(), permit("Parking permit"), "", nil)
+	got, err := trials.DryRun(t.Context(), permit("Parking permit"), "")
 	if err != nil || got.Documents != 3 || got.Same != 1 || got.Better != 1 || got.Worse != 1 || got.Changed[0].Name != "worse" {
 		t.Errorf("trial %+v, %v", got, err)
 	}
-	if got, err = trials.DryRun(t.Context(), permit("Permit"), "", nil); err != nil || got.Same != 3 || len(got.Changed) != 0 {
+	if got, err = trials.DryRun(t.Context(), permit("Permit"), ""); err != nil || got.Same != 3 || len(got.Changed) != 0 {
 		t.Errorf("the same type: %+v, %v", got, err)
 	}
-	if _, err = trials.DryRun(t.Context(), doc.Type{Name: "permit"}, "", nil); doc.CodeOf(err) != doc.Invalid {
+	if _, err = trials.DryRun(t.Context(), doc.Type{Name: "permit"}, ""); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("a type without fields: %v", err)
 	}
 	items := doc.Result{Fields: []doc.Field{{Name: "items", Type: doc.Table, Rows: [][]doc.Field{{{Name: "article", Value: "C62"}, {Name: "unit", Value: "C62"}}}}}}
-	nameUnits := func(table string, f doc.Field) string {
-		if table == "items" && f.Name == "unit" {
-			return "piece"
-		}
-		return f.Value
-	}
-	for want, name := range map[string]CodeNamer{"C62 · C62": nil, "C62 · piece": nameUnits} {
-		if got := displayValue(items, doc.FieldSpec{Name: "items"}, name); got != want {
-			t.Errorf("the row is shown as %q, want %q", got, want)
-		}
+	if got := displayValue(items, doc.FieldSpec{Name: "items"}); got != "C62 · C62" {
+		t.Errorf("the row is shown as %q", got)
 	}
 }

@@ -11,14 +11,10 @@ import (
 // maxSamples is the number of documents for which a dry run shows all extracted values.
 const maxSamples = 5
 
-// CodeNamer returns the text to show for the value of f: the name of a code, or else the value itself. table is the
-// name of the table that contains f, or empty.
-type CodeNamer = func(table string, f doc.Field) string
-
 // extractSamples previews an unsaved document type, draft, by extracting its fields from up to maxSamples
 // documents. The documents in examples are used first. A document in candidates is used only if at least half of
 // the fields are found on it. That threshold is needed because no documents are assigned to a new type yet.
-func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, name CodeNamer, examples []doc.ID, candidates []doc.Summary) []doc.DryRunDocument {
+func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, examples []doc.ID, candidates []doc.Summary) []doc.DryRunDocument {
 	var out []doc.DryRunDocument
 	seen := map[doc.ID]bool{}
 	add := func(id doc.ID, minFound int) {
@@ -37,7 +33,7 @@ func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, name Code
 		d := doc.DryRunDocument{ID: id, Name: r.Name, Verdict: doc.SameAsBefore}
 		found := 0
 		for _, spec := range draft.Fields {
-			f := doc.DryRunField{Name: spec.Name, Now: displayValue(res, spec, name), Verdict: doc.SameAsBefore}
+			f := doc.DryRunField{Name: spec.Name, Now: displayValue(res, spec), Verdict: doc.SameAsBefore}
 			switch {
 			case f.Now == "" && spec.Required:
 				f.Verdict = doc.Worse
@@ -63,14 +59,8 @@ func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, name Code
 }
 
 // displayValue formats a field's values for display, one per line, with unit or currency. A table is shown as one
-// line per row. If name is nil, codes are shown as they are stored.
-func displayValue(r doc.Result, spec doc.FieldSpec, name CodeNamer) string {
-	format := func(table string, f doc.Field) string {
-		if name != nil {
-			f.Value = name(table, f)
-		}
-		return withUnit(f)
-	}
+// line per row.
+func displayValue(r doc.Result, spec doc.FieldSpec) string {
 	var out []string
 	for _, f := range r.Fields {
 		if f.Name != spec.Name {
@@ -79,12 +69,12 @@ func displayValue(r doc.Result, spec doc.FieldSpec, name CodeNamer) string {
 		for _, row := range f.Rows {
 			cells := make([]string, len(row))
 			for i, c := range row {
-				cells[i] = format(f.Name, c)
+				cells[i] = withUnit(c)
 			}
 			out = append(out, strings.Join(cells, " · "))
 		}
 		if f.Type != doc.Table {
-			out = append(out, format("", f))
+			out = append(out, withUnit(f))
 		}
 	}
 	return strings.Join(out, "\n")

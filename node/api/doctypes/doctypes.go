@@ -35,9 +35,8 @@ type Types interface {
 // DryRunner tests draft document types on existing documents.
 type DryRunner interface {
 	// DryRun compares the current extraction with the extraction under draft, on documents of the type or, for a new
-	// type, of the type like. When ctx ends, it returns the results so far. name, which may be nil, replaces the
-	// codes among the values of the sample documents.
-	DryRun(ctx context.Context, draft doc.Type, like string, name func(table string, f doc.Field) string, examples ...doc.ID) (doc.TypeDryRun, error)
+	// type, of the type like. When ctx ends, it returns the results so far.
+	DryRun(ctx context.Context, draft doc.Type, like string, examples ...doc.ID) (doc.TypeDryRun, error)
 }
 
 // handlers implements the document type routes.
@@ -95,7 +94,7 @@ func (h handlers) dryRunJSON(r *api.Request) error {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), dryRunTimeout)
 	defer cancel()
-	out, err := h.dryRunner.DryRun(ctx, in.Type, in.Like, nil, in.Examples...)
+	out, err := h.dryRunner.DryRun(ctx, in.Type, in.Like, in.Examples...)
 	if err != nil {
 		return err
 	}

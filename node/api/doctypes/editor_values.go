@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/internal/preview"
 	"github.com/recto-edge/recto/node/internal/typedraft"
@@ -95,7 +96,10 @@ func (v *foundValues) describe(row typedraft.Row, table string) *ui.FoundValue {
 			v.add(view, "", f, pointerOf(spec))
 		}
 	}
-	if clicked := v.clicked[row.Name]; clicked != "" && table == "" {
+	for name, clicked := range v.clicked {
+		if table != "" || value.Squash(name) != value.Squash(row.Name) { // applying a row may capitalise its name
+			continue
+		}
 		isClicked := func(f doc.Field) bool { return f.Name == spec.Name && matchesPrinted(spec.Type, f.Value, clicked) }
 		if !slices.ContainsFunc(v.outcome.Result.Fields, isClicked) {
 			view.MissedClick = clicked

@@ -31,9 +31,15 @@ func Propose(ex Example) (doc.Type, error) {
 		t.Keywords = []string{strings.Join(strings.Fields(strings.ReplaceAll(heading, ",", " ")), " ")}
 	}
 	reading, _ := layout.Deskew(ex.Reading)
-	tables := structure.FindTables(layout.Arrange(reading))
-	rows, printed := pairRows(pairs, heading)
-	rows = append(rows, tableRows(tables.Tables, heading, pairs)...)
+	tables, headers := tableRows(structure.FindTables(layout.Arrange(reading)).Tables, heading, pairs)
+	isInHeader := func(p forms.Pair) bool {
+		label := p.Pieces()[0]
+		return slices.ContainsFunc(headers, func(header structure.Row) bool {
+			return header.Page == label.Row.Page && header.Box.Overlaps(label.Row.BoxOf(label.At))
+		})
+	}
+	rows, printed := pairRows(slices.DeleteFunc(pairs, isInHeader), heading)
+	rows = append(rows, tables...)
 	for changed := true; changed && len(rows) > 0; { // each field influences how the others are read
 		found, err := ex.find(t, rows)
 		if err != nil {
@@ -106,8 +112,8 @@ func pairRows(pairs []forms.Pair, heading string) (rows []Row, printed map[strin
 	return rows, printed
 }
 
-// tableRows returns a row for each table with headings. Tables with the same headings share one.
-func tableRows(tables []*structure.Table, heading string, pairs []forms.Pair) (rows []Row) {
+// tableRows returns a row for each table with headings, and their header rows. Tables with equal headings share a row.
+func tableRows(tables []*structure.Table, heading string, pairs []forms.Pair) (rows []Row, headers []structure.Row) {
 	isPairLabel := map[string]bool{}
 	for _, p := range pairs {
 		isPairLabel[value.Squash(p.Label())] = true
@@ -115,12 +121,10 @@ func tableRows(tables []*structure.Table, heading string, pairs []forms.Pair) (r
 	titles := nameSet{}
 	for _, table := range tables {
 		columns := columnRows(table)
-		unpaired := slices.DeleteFunc(slices.Clone(columns), func(r Row) bool { return isPairLabel[value.Squash(r.Name)] })
-		isForm := 2*len(unpaired) <= len(columns) // its cells are labels and their values
 		isRepeated := slices.ContainsFunc(rows, func(r Row) bool {
 			return slices.EqualFunc(r.Children, columns, func(a, b Row) bool { return a.Name == b.Name })
 		})
-		if len(columns) < 2 || isForm || isRepeated || len(rows) == maxProposedTables {
+		if len(columns) < 2 || isForm(table, columns, isPairLabel) || isRepeated || len(rows) == maxProposedTables {
 			continue
 		}
 		title := strings.TrimRight(table.Title, " :")
@@ -128,8 +132,23 @@ func tableRows(tables []*structure.Table, heading string, pairs []forms.Pair) (r
 			title = "Line items"
 		}
 		rows = append(rows, Row{Name: titleOf(titles.take(title)), Kind: kindTable, Children: columns})
+		for _, row := range table.Rows {
+			if row.Kind == structure.RowHeader {
+				headers = append(headers, row)
+			}
+		}
 	}
-	return rows
+	return rows, headers
+}
+
+// isForm reports whether the cells of a table are labels and their values. A header that merely looks like a pair has
+// several rows without labels below it.
+func isForm(table *structure.Table, columns []Row, isPairLabel map[string]bool) bool {
+	isLabel := func(text string) bool { return isPairLabel[value.Squash(text)] }
+	unpaired := slices.DeleteFunc(slices.Clone(columns), func(r Row) bool { return isLabel(r.Name) })
+	data := table.DataRows()
+	hasLabelledRows := slices.ContainsFunc(data, func(r structure.Row) bool { return isLabel(r.Cells[0].Value()) })
+	return 2*len(unpaired) <= len(columns) && (len(data) < 2 || hasLabelledRows)
 }
 
 func columnRows(table *structure.Table) (columns []Row) {

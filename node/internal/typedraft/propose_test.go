@@ -118,6 +118,14 @@ func TestPropose(t *testing.T) {
 		"another script": {papertest.Columns("Справка", "Номер полиса:|0071", "Город:|Казань"), "Справка", []string{
 			"Номер полиса (identifier): 0071", "Город (text): Казань",
 		}},
+		"a section with a table of two columns": {typeset(
+			textLine{0, 44, "Lease"}, textLine{60, 22, "Tenant:|Ada"}, textLine{30, 22, "Owner:|Ben"}, textLine{30, 22, "Town:|Leeds"},
+			textLine{30, 22, "Floor:|3"}, textLine{30, 22, "Size of Unit:|40"}, textLine{90, 28, "Rent schedule"},
+			textLine{30, 22, "Year|Annual rent"}, textLine{24, 22, "2027|900.00"}, textLine{24, 22, "2028|950.00"}, textLine{24, 22, "2029|990.00"},
+		), "Lease", []string{
+			"Tenant (text): Ada", "Owner (text): Ben", "Town (text): Leeds", "Floor (number): 3", "Size of Unit (number): 40",
+			"Rent schedule (table): 3 rows",
+		}},
 		"an empty document": {},
 	} {
 		proposed := must(Propose(exampleOf(c.page)))

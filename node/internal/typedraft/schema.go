@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 )
@@ -168,6 +169,9 @@ func (e *editor) schemaFields(rows []Row, derived []doc.FieldSpec, parent origin
 func followRow(f *doc.FieldSpec, derived doc.FieldSpec, o origin, r Row) {
 	if !o.property.HasKey() { // the schema has no place for these
 		derived.Title, derived.Description, derived.Required = r.Name, r.Description, r.Required
+	}
+	if r.Name == titleOf(r.Name) && value.Squash(r.Name) == value.Squash(derived.Title) {
+		derived.Title = r.Name // with its capitals, which the import of a schema lowers
 	}
 	if r.Kind == kindChoice && len(r.Options) == 0 {
 		derived.Type = doc.Choice

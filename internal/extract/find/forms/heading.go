@@ -41,6 +41,7 @@ var documentNoun = regexp.MustCompile(`(?i)\b(certificate|report|statement|notic
 
 const (
 	maxHeadingWords = 10
+	maxPairsAbove   = 4   // as in a letterhead; a heading below more pairs is probably that of a section
 	minHeadingSize  = 1.3 // word heights that distinguish a heading from a label with a value beside it
 )
 
@@ -49,7 +50,8 @@ const (
 func (f *pairFinder) namedHeading() string {
 	best, size := "", 0.0
 	for _, row := range f.text.Rows {
-		if row.Page != f.text.Rows[0].Page || row.Box[1] > f.text.Pages[row.Page].Height/2 {
+		isInBody := len(f.pairs) > maxPairsAbove && f.pairs[maxPairsAbove].label[0].row.Index < row.Index
+		if isInBody || row.Page != f.text.Rows[0].Page || row.Box[1] > f.text.Pages[row.Page].Height/2 {
 			break
 		}
 		for _, cell := range row.Cells {
