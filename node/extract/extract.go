@@ -166,10 +166,15 @@ type RegionCache interface {
 type Part = decode.Part
 
 // Models names what reads: part of every cache key.
-func (r *Reader) Models() []string { return append([]string{Revision}, r.ocr.Digests()...) }
+func (r *Reader) Models() []string { return append([]string{Revision}, r.Recognisers()...) }
 
-// Recognisers names the models that read words.
-func (r *Reader) Recognisers() []string { return r.ocr.Digests() }
+// Recognisers names the models that read words. A Reader without an OCR engine has none.
+func (r *Reader) Recognisers() []string {
+	if r.ocr == nil {
+		return nil
+	}
+	return r.ocr.Digests()
+}
 
 // Revision changes whenever this package would answer the same file differently,
 // so that answers cached before are not taken for today's.
