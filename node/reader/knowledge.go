@@ -1,6 +1,8 @@
 package reader
 
 import (
+	_ "embed"
+	"encoding/json"
 	"fmt"
 	"os"
 	"sync"
@@ -31,11 +33,11 @@ func LoadKnowledge(file string) (extract.Knowledge, error) {
 	}
 	for name, b := range types.Models() {
 		out[name] = lazyModel{lesson.ModelDigest(name, b), sync.OnceValue(func() lesson.Knowledge {
-			m, err := lesson.DecodeModel(b)
+			known, err := loadBuiltInModel(name, b)
 			if err != nil {
 				panic(fmt.Sprintf("reader: the shipped model for %s: %v", name, err)) // a broken build; the package's tests catch it
 			}
-			return lesson.Know(m, nil, DefaultTarget)
+			return known
 		})}
 	}
 	if file == "" {
@@ -52,6 +54,20 @@ func LoadKnowledge(file string) (extract.Knowledge, error) {
 	known := lesson.Know(m, nil, DefaultTarget)
 	out[m.Type] = lazyModel{m.Digest(), func() lesson.Knowledge { return known }}
 	return out, nil
+}
+
+// storedCalibration holds a lesson.Fitted for each built-in model, by document type. TestStoredCalibration writes it.
+//
+//go:embed calibration.json
+var storedCalibration []byte
+
+// loadBuiltInModel decodes the model file of a document type, with its stored calibration.
+func loadBuiltInModel(typeName string, file []byte) (lesson.Knowledge, error) {
+	var fitted map[string]lesson.Fitted
+	if err := json.Unmarshal(storedCalibration, &fitted); err != nil {
+		return lesson.Knowledge{}, fmt.Errorf("decode the stored calibration: %w", err)
+	}
+	return fitted[typeName].Load(file, DefaultTarget)
 }
 
 // modelSet holds the models by document type name. Each model is loaded when a document first needs it.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"runtime"
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/cmd/recto/internal/heap"
@@ -81,7 +80,7 @@ func runExtract(ctx context.Context, s cli.Session, args []string) (err error) {
 		model.ReportProgress(barClearer{s.Err}, len(files))
 		defer func() { err = closeModel(s, model, err) }()
 	}
-	defer runtime.KeepAlive(heap.Prepare())
+	heap.Prepare()
 	if convert != nil {
 		return convert.run(ctx, o, files, failed)
 	}

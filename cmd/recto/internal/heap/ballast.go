@@ -1,9 +1,10 @@
 package heap
 
 import (
+	"os"
 	"runtime"
 	"runtime/debug"
-	"sync/atomic"
+	"sync"
 )
 
 const (
@@ -16,15 +17,25 @@ const (
 	usedHeapEnd = 4 << 20
 )
 
-var heapPrepared atomic.Bool
+// ballast stays allocated until the process ends.
+var ballast []byte
 
-// Prepare tunes the heap for a command that reads files and exits. The caller must keep the ballast alive while it works.
-// The first call also requests huge pages for the addresses that the heap uses next, which saves page faults and TLB
-// misses. Most distributions provide them only on request, and the runtime makes none.
-func Prepare() (ballast []byte) {
-	if heapPrepared.Swap(true) {
-		return make([]byte, gcBallast)
+// The packages that are initialised after this one allocate megabytes, which would cause several collections
+// before main starts.
+func init() {
+	if len(os.Args) > 1 && os.Args[1] == "extract" {
+		Prepare()
 	}
+}
+
+var prepareOnce sync.Once
+
+// Prepare tunes the heap for a command that reads files and exits. It allocates the ballast, and requests huge pages
+// for the addresses that the heap uses next, which saves page faults and TLB misses. Most distributions provide them
+// only on request, and the runtime makes none. Only the first call has an effect.
+func Prepare() { prepareOnce.Do(prepare) }
+
+func prepare() {
 	// The runtime clears, and so touches, the whole of an allocation if any of its pages was used before. A small
 	// allocation therefore takes those pages first, and no collection may free others meanwhile.
 	percent := debug.SetGCPercent(-1)
@@ -34,5 +45,5 @@ func Prepare() (ballast []byte) {
 	runtime.KeepAlive(used)
 	runtime.GC() // frees the addresses, for which the request remains in force
 	debug.SetGCPercent(percent)
-	return ballast
+	runtime.KeepAlive(ballast)
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"testing"
 )
 
 // Pattern is a regular expression with a DFA prefilter.
@@ -51,10 +52,13 @@ func Compile(expr string) (*Pattern, error) {
 	return compiled.byExpr[expr], nil
 }
 
-// New compiles expr and panics if it is invalid.
+// New returns a Pattern that compiles expr on first use, and then panics if expr is invalid. In a test binary, New
+// compiles expr at once, so that any test of a package checks all its patterns.
 func New(expr string) *Pattern {
 	p := Lazy(func() string { return expr })
-	p.prefilter()
+	if testing.Testing() {
+		p.prefilter()
+	}
 	return p
 }
 

@@ -144,7 +144,7 @@ func (m *Model) Confidences() (strangers, known []trust.Sample) {
 	if m == nil {
 		return nil, nil
 	}
-	return m.stranger.samples, m.known.samples
+	return m.stranger.samples(), m.known.samples()
 }
 
 // Promises are what a model promises for a target: about vendors it never met, and

@@ -12,6 +12,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/find/page"
@@ -135,6 +136,15 @@ const maxModel = 64 << 20
 // DecodeModel reads the file of a model. Errors are of code Invalid: the file is
 // cut, is no model, or is of another version of Recto.
 func DecodeModel(b []byte) (*Model, error) {
+	m, err := parseModel(b)
+	if err != nil {
+		return nil, err
+	}
+	return m, m.finish(b)
+}
+
+// parseModel decodes and validates a model file, without fitting the model's calibration.
+func parseModel(b []byte) (*Model, error) {
 	z, err := gzip.NewReader(bytes.NewReader(b))
 	if err != nil {
 		return nil, doc.Errorf(doc.Invalid, "not a model file: %w", err)
@@ -168,7 +178,7 @@ func DecodeModel(b []byte) (*Model, error) {
 			return nil, doc.Errorf(doc.Invalid, "the model's vendor memory estimator is damaged: %w", err)
 		}
 	}
-	return m, m.finish(b)
+	return m, nil
 }
 
 // finish derives what is not kept.
@@ -185,7 +195,7 @@ func (m *Model) finish(encoded []byte) error {
 // scale turns raw scores into probabilities.
 type scale struct {
 	trust.Calibration
-	samples []trust.Sample // with probabilities, each fitted without its own group
+	crossFit func() []trust.Sample // see samples; may be nil
 }
 
 func newScale(held []trust.Sample) (scale, error) {
@@ -196,8 +206,23 @@ func newScale(held []trust.Sample) (scale, error) {
 	if err != nil {
 		return scale{}, doc.Errorf(doc.Invalid, "the model's held-out predictions cannot be used: %w", err)
 	}
-	crossed, _ := trust.Cross(held, crossParts) // none with fewer groups than parts: nothing can be promised yet
-	return scale{c, crossed}, nil
+	return fittedScale(c, held), nil
+}
+
+// fittedScale returns the scale of c, which was fitted to held.
+func fittedScale(c trust.Calibration, held []trust.Sample) scale {
+	return scale{c, sync.OnceValue(func() []trust.Sample {
+		crossed, _ := trust.Cross(held, crossParts) // none with fewer groups than parts: nothing can be promised yet
+		return crossed
+	})}
+}
+
+// samples returns the held-out predictions with probabilities, each fitted without its own group.
+func (s scale) samples() []trust.Sample {
+	if s.crossFit == nil {
+		return nil
+	}
+	return s.crossFit()
 }
 
 // crossParts is into how many parts held-back predictions are dealt for calibration.

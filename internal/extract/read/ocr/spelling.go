@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"unicode"
 	"unicode/utf8"
 )
@@ -30,17 +31,22 @@ func (g gram) then(r rune) gram {
 	return g
 }
 
-// last gives the last n letters of g.
-func (g gram) last(n int) gram {
-	clear(g[:order-n])
-	return g
+// spelling says how likely a letter follows others: letters counted in a row,
+// smoothed after Witten and Bell (1991). It is a tree of contexts, each one letter longer than its parent. A context
+// is indexed on first use, because the few words of a logo need only a small part of the tree.
+type spelling struct {
+	grams []gramCount // the sequences whose last letter follows this context; nil once indexed
+
+	once      sync.Once
+	total     float64
+	followers map[rune]float64   // how often each letter follows the context
+	longer    map[rune]*spelling // by the letter before the context
 }
 
-// spelling says how likely a letter follows others: letters counted in a row,
-// smoothed after Witten and Bell (1991).
-type spelling struct {
-	seen  map[gram]float64   // how often up to order letters stand in a row
-	after map[gram]followers // what follows up to order-1 letters
+// gramCount is a sequence of letters and the number of its occurrences.
+type gramCount struct {
+	gram  gram
+	count int32
 }
 
 // spellingDigest names what was counted: spelling@sha256:<16 hex digits>.
@@ -49,13 +55,11 @@ func spellingDigest(counted string) string {
 	return "spelling@sha256:" + hex.EncodeToString(sum[:8])
 }
 
-type followers struct{ all, kinds float64 }
-
 // newSpelling reads what lab/models/spelling.py counted: a line has order letters and
 // how often they stand in a row.
 func newSpelling(counted string) (*spelling, error) {
 	lines := strings.Split(strings.TrimSuffix(counted, "\n"), "\n")
-	counts := make(map[gram]float64, len(lines))
+	s := &spelling{grams: make([]gramCount, len(lines))}
 	for i, line := range lines {
 		var g gram
 		rest := line
@@ -63,40 +67,45 @@ func newSpelling(counted string) (*spelling, error) {
 			r, size := utf8.DecodeRuneInString(rest)
 			g, rest = g.then(r), rest[size:]
 		}
-		n, err := strconv.Atoi(rest)
+		n, err := strconv.ParseInt(rest, 10, 32)
 		if err != nil {
 			return nil, fmt.Errorf("line %d of the spelling model: %w", i+1, err)
 		}
-		counts[g] += float64(n)
-	}
-	s := &spelling{seen: make(map[gram]float64, 2*len(lines)), after: make(map[gram]followers, len(lines))}
-	for k := order; k > 0; k-- { // counts holds the sequences of k letters
-		shorter := make(map[gram]float64, len(counts)/2)
-		for g, n := range counts {
-			before := s.after[g.before(k-1)]
-			s.seen[g], s.after[g.before(k-1)] = n, followers{all: before.all + n, kinds: before.kinds + 1}
-			shorter[g.last(k-1)] += n
-		}
-		counts = shorter
+		s.grams[i] = gramCount{g, int32(n)}
 	}
 	return s, nil
 }
 
-// before gives the n letters before the last one of g.
-func (g gram) before(n int) gram {
-	copy(g[1:], g[:order-1])
-	return g.last(n)
+// index counts the letters that follow s, a context of the given length, and passes its sequences to longer contexts.
+func (s *spelling) index(length int) {
+	s.followers, s.longer = map[rune]float64{}, map[rune]*spelling{}
+	for _, g := range s.grams {
+		s.followers[g.gram[order-1]] += float64(g.count)
+		s.total += float64(g.count)
+		if length == order-1 {
+			continue
+		}
+		before := g.gram[order-2-length]
+		longer := s.longer[before]
+		if longer == nil {
+			longer = &spelling{}
+			s.longer[before] = longer
+		}
+		longer.grams = append(longer.grams, g)
+	}
+	s.grams = nil
 }
 
 // follows gives the probability that r stands after the last letters of g.
-func (s *spelling) follows(g gram, r rune) float64 {
-	p := 1 / s.after[gram{}].kinds
-	for n := range order {
-		f, ok := s.after[g.last(n)]
-		if !ok {
-			break
+func (s *spelling) follows(g gram, r rune) (p float64) {
+	for length, context := 0, s; context != nil; length++ {
+		context.once.Do(func() { context.index(length) })
+		kinds := float64(len(context.followers))
+		if length == 0 {
+			p = 1 / kinds
 		}
-		p = (s.seen[g.last(n).then(r)] + f.kinds*p) / (f.all + f.kinds)
+		p = (context.followers[r] + kinds*p) / (context.total + kinds)
+		context = context.longer[g[order-1-length]]
 	}
 	return p
 }
