@@ -107,9 +107,6 @@ func (p *schemaPrinter) print(r reader.FileResult) error {
 		}
 		out.Extraction, data = &extraction, extraction.Data
 		p.noteVerdict(r.File, extraction)
-		if r.Result.HasWarning(doc.WarnInvisibleWords) {
-			p.note("%s: note: an invisible text layer is %s", r.File, invisibleWordsRemark)
-		}
 	}
 	if p.s.JSON() {
 		return cli.PrintJSON(p.s.Out, out)

@@ -27,8 +27,8 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 		Overlays: page.Overlays, OverlayObjects: page.OverlayObjects, Rulings: page.Rulings, Blocks: page.Blocks,
 	}
 	out.AddWarnings(page.WarningDetails...)
-	if page.Dropped > 0 && !out.HasWarning(doc.WarnHiddenText) { // both warnings would be about the same words
-		out.AddWarnings(doc.NewWarning(doc.WarnInvisibleWords, page.Dropped))
+	if page.TextOK {
+		warnOfInvisibleWords(&out, page.Dropped)
 	}
 	if !in.hasText { // the pixels of a scan never repeat
 		r = &Reader{cfg: r.cfg}
@@ -42,6 +42,9 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 		}
 	}
 	scanned, err := r.readPageImage(ctx, in, src)
+	if !page.TextOK {
+		warnOfInvisibleWords(&out, page.CountUnprinted(scanned.img))
+	}
 	if err == nil {
 		err = r.analyseScan(ctx, scanned, &out, sw)
 	}
@@ -49,6 +52,13 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 		r.findScannedCodes(ctx, in, scanned, &out, sw)
 	}
 	return out, err
+}
+
+// warnOfInvisibleWords adds a warning to out if count is not zero.
+func warnOfInvisibleWords(out *doc.Page, count int) {
+	if count > 0 && !out.HasWarning(doc.WarnHiddenText) { // both warnings would be about the same words
+		out.AddWarnings(doc.NewWarning(doc.WarnInvisibleWords, count))
+	}
 }
 
 // warnOfCodeFailure adds a warning to out if err is not nil. The words are worth having without the codes.

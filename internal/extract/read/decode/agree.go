@@ -47,7 +47,7 @@ func (p *pdfPages) agree(ctx context.Context, n int, src *PDFPage, fields []PDFF
 	_, isScan := scan(src)
 	for _, w := range src.Words {
 		switch {
-		case w.Misplaced || w.Invisible && !isScan:
+		case w.Misplaced && !w.Invisible, w.Invisible && !isScan:
 			hidden++
 			fallthrough
 		case w.Invisible:

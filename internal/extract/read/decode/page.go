@@ -27,6 +27,8 @@ type Page struct {
 	// Dropped counts words of the text layer that a reader of the printed page
 	// would not see: invisible, covered, white on white, tiny or off the page.
 	Dropped int
+	// ocrLayer holds the dropped words that may be a scanner's own OCR text; see CountUnprinted.
+	ocrLayer []doc.Word
 	Blank   bool // nothing is painted here
 
 	// Pictures are where images stand on a page whose text is good: a logo may
