@@ -27,14 +27,14 @@ func printFields(w io.Writer, fields []doc.Field) {
 				cells := make([]string, 0, len(row))
 				for _, c := range row {
 					if text := formatCell(c); text != "" {
-						cells = append(cells, c.Name+"="+text)
+						cells = append(cells, c.Name+"="+withCodeName(f.Name+"."+c.Name, text))
 					}
 				}
 				terminal.Fprintf(w, "  %-*s    %s\n", width, "", strings.Join(cells, "  "))
 			}
 			continue
 		}
-		text := strings.TrimSpace(f.Value + " " + cmp.Or(f.Currency, f.Unit))
+		text := strings.TrimSpace(withCodeName(f.Name, f.Value) + " " + cmp.Or(f.Currency, f.Unit))
 		where := string(f.Source)
 		if f.Page > 0 {
 			where += fmt.Sprintf(", page %d", f.Page)
@@ -66,20 +66,9 @@ func formatCell(c doc.Field) string {
 func printNotes(w io.Writer, r *doc.Result, holds []doc.ReviewHold) {
 	for _, warning := range r.AllWarnings() {
 		if !slices.ContainsFunc(holds, func(h doc.ReviewHold) bool { return h.Warning == warning.Code }) {
-			terminal.Fprintf(w, "  note: %s\n", describeWarning(warning))
+			terminal.Fprintf(w, "  note: %s\n", warning.Text)
 		}
 	}
-}
-
-// invisibleWordsRemark explains the warning that every searchable scan has, which would otherwise suggest that text was lost.
-const invisibleWordsRemark = "normal if a scanner added its own OCR text"
-
-// describeWarning returns the text of a warning, with an explanation if it needs one.
-func describeWarning(w doc.Warning) string {
-	if w.Code == doc.WarnInvisibleWords {
-		return w.Text + " (" + invisibleWordsRemark + ")"
-	}
-	return w.Text
 }
 
 // printReviewReasons prints the notes of a stored document, its open holds, and its other reasons for review.

@@ -7,6 +7,9 @@ import (
 
 	"github.com/recto-edge/recto/cmd/recto/cli"
 	"github.com/recto-edge/recto/embedded/testenv"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
+	"github.com/recto-edge/recto/node/reader"
 )
 
 func runExtractOn(t *testing.T, text string, flags ...string) string {
@@ -52,5 +55,20 @@ func TestVerdictSuggestsRemediesThatWork(t *testing.T) {
 	site := writeTemporary(t, "site.json", `{"companies": [{"name": "Globex Corporation", "country": "DE"}]}`)
 	if out := runExtractOn(t, dollars, "--site", site); strings.Contains(out, "--site") {
 		t.Errorf("a remedy that was followed is suggested again:\n%s", out)
+	}
+}
+
+// The adviser extracts the words of a scan again, although it has no OCR engine.
+func TestAdviceOnAScan(t *testing.T) {
+	known, err := jsonschema.LoadTypes("")
+	if err != nil {
+		t.Fatal(err)
+	}
+	page := doc.Page{Number: 1, Width: 800, Height: 1100, Source: doc.FromOCR}
+	scan := reader.FileResult{Result: &doc.Result{Type: "invoice"}, Reading: &doc.Reading{Pages: []doc.Page{page}}}
+	date := doc.FieldSpec{Name: "invoice_date", Type: doc.Date}
+	scan.Fields = []doc.Field{{Name: date.Name, Type: date.Type, Value: "2026-03-04"}}
+	if advice := newAdviser(known, reader.MasterDataFiles{}).advise(scan, date); advice != "" {
+		t.Errorf("no master data settles a date that is not on the page, but the advice is %q", advice)
 	}
 }

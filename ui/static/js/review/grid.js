@@ -4,7 +4,7 @@ import { chooseColumn } from './columns.js';
 import { findSimilarRows } from './printed.js';
 import * as ranges from './ranges.js';
 import { clearRowMark, followRow } from './rowplace.js';
-import { cellsOf, currentRow, entryOf, formatTyped, placeOf, prepare, put, putValue, readRow, tableRows, submittedValue, valueOf } from './rows.js';
+import { cellsOf, codeListOf, currentRow, entryOf, formatTyped, placeOf, prepare, put, putValue, readRow, submittedValue, tableRows, valueOf } from './rows.js';
 import * as selection from './selection.js';
 import * as steps from './steps.js';
 import { isEdited, originalValues, panelEntry, rememberOriginal, showRowProblem, showTableChecks, suggestFix, unconfirmedProblem } from './tablecheck.js';
@@ -33,7 +33,7 @@ export function prepareTables(desk) {
     dock.addEventListener('focusin', (e) => onFocus(dock, e.target.closest('[data-cell]')));
     dock.addEventListener('focusout', (e) => tidy(e.target.closest('[data-cell]')));
     for (const kind of ['input', 'recto:taken']) dock.addEventListener(kind, (e) => { if (e.detail !== 'rows' && e.target.matches('[data-entry]')) steps.recordEdit(); });
-    dock.addEventListener('input', (e) => suggestUnits(dock, e.target));
+    dock.addEventListener('input', (e) => suggestCodes(e.target));
     dock.addEventListener('paste', (e) => paste(e, dock));
     dock.addEventListener('mousedown', (e) => { if (e.target.closest('button, .row-select')) e.preventDefault(); }); // the cell keeps the focus
     dock.addEventListener('click', (e) => onClick(dock, e.target.closest('button')));
@@ -73,10 +73,11 @@ function onFocus(dock, cell) {
   showRowProblem(dock);
 }
 
-// suggestUnits links a unit's cell to the list of units once the reviewer types there.
+// suggestCodes links a cell to its list of codes once the reviewer types there.
 // Linking on focus would swallow the click that selects the text.
-function suggestUnits(dock, entry) {
-  if (entry.matches('[data-cell=unit] > :not([list])')) entry.setAttribute('list', dock.querySelector(':scope > datalist').id);
+function suggestCodes(entry) {
+  const list = entry.matches('[data-cell] > :not([list])') && codeListOf(entry.parentElement);
+  if (list) entry.setAttribute('list', list.id);
 }
 
 // tidy rewrites a cell that was edited in the column's format: 5.8 becomes 5.80.

@@ -38,14 +38,25 @@ export function reach(row) {
 const states = new WeakMap(); // row to {shown, place, reading}
 const stateOf = (row) => states.get(row) ?? states.set(row, { shown: '', place: null, reading: 0 }).get(row);
 
-const unitLists = new WeakMap(); // table editor to the units of its datalist
+const codeLists = new WeakMap(); // datalist to its [code, name] pairs
 
-// unitsFor returns the [code, name] pairs that a cell offers. Only a table's column "unit" has any.
-function unitsFor(cell) {
-  const dock = cell.dataset.cell === 'unit' && cell.closest('[data-dock]');
-  if (!dock) return [];
-  if (!unitLists.has(dock)) unitLists.set(dock, [...dock.querySelectorAll('datalist option')].map((option) => [option.dataset.code, option.value]));
-  return unitLists.get(dock);
+/**
+ * Returns the list of named codes that a cell offers: units, or tax categories.
+ * @param {HTMLElement} cell
+ * @returns {?HTMLDataListElement}
+ */
+export function codeListOf(cell) {
+  const column = cell.dataset.cell;
+  if (column !== 'unit' && column !== 'category') return null;
+  return [...cell.closest('[data-dock]')?.children ?? []].find((child) => child.dataset.codesOf === column) ?? null;
+}
+
+// codesFor returns the [code, name] pairs that a cell offers.
+function codesFor(cell) {
+  const list = codeListOf(cell);
+  if (!list) return [];
+  if (!codeLists.has(list)) codeLists.set(list, [...list.options].map((option) => [option.dataset.code, option.value]));
+  return codeLists.get(list);
 }
 
 // withoutUnit returns the text for a row and the unit after it. Number fields take a unit, and so do cells with data-unit.
@@ -66,12 +77,12 @@ export function submittedValue(row) {
   return withUnit(/\.\d{3}$/.test(value) ? `${value}0` : value, changed(row) && typedUnit(row));
 }
 
-// format returns the text for a canonical value. In a table, a unit has its name and a price at least two decimals.
+// format returns the text for a canonical value. In a table, a code has its name and a price at least two decimals.
 function format(row, value) {
   const { kind, cell } = row.dataset;
   if (kind === 'json' && cell) return value; // a cell has one line
   if (kind === 'number' && cell?.endsWith('unit_price') && /^-?\d+(\.\d)?$/.test(value)) return show(kind, value + (value.includes('.') ? '0' : '.00'), how);
-  return unitsFor(row).find(([code]) => code === value)?.[1] ?? show(kind, value, how);
+  return codesFor(row).find(([code]) => code === value)?.[1] ?? show(kind, value, how);
 }
 
 // isDateTime reports whether a text is a date with a time, which a field that was imported from a JSON Schema may hold.
@@ -86,7 +97,7 @@ function parse(row, typed) {
   const value = read(kind, withoutUnit(row, typed)[0], how);
   if (!cell || !value) return value;
   if (kind === 'number' || kind === 'percent') return value.includes('.') ? value.replace(/\.?0*$/, '') : value;
-  return unitsFor(row).find(([, name]) => name.toLowerCase() === value.toLowerCase())?.[0] ?? value;
+  return codesFor(row).find(([, name]) => name.toLowerCase() === value.toLowerCase())?.[0] ?? value;
 }
 
 // formatTyped returns a text in the format of a cell's column, or unchanged if it is not a value of that column.
