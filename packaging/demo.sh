@@ -39,6 +39,15 @@ echo "The other documents (all values are in $home/results.txt):"
   for (i = 8; i <= NF; i++) line = line " " $i
   print line
 }'
+awk '/^[^ ]/ && $3 == "review" { name = $1 }
+  NF == 0 { name = "" }
+  name != "" && sub(/^  review: /, "") {
+    if ($1 == "missing_field" && NF == 2) $0 = "the required field \"" $2 "\" was not found on the page"
+    else if ($1 == "unverified_field" && NF == 2) $0 = "nothing on the page confirms the value of \"" $2 "\""
+    else if (!sub(/^[a-z_]+: /, "")) gsub(/_/, " ", $1)
+    if (!waiting++) print "\nWaiting for review in the inbox:"
+    print "  " name ": " $0
+  }' "$home/results.txt"
 echo
 echo "The UI is up at http://$addr (process $(cat "$home/pid"), data in $home/data)."
 grep -ho 'http[^ ]*/setup?token=[^ ]*' "$log" | tail -1 | sed 's/^/Create your account with this one-time link: /' || true
