@@ -18,7 +18,7 @@ bench-pdf: build ## Compare only the CPU time for born-digital invoices with pdf
 	RECTO_BIN="$$PWD/$(BIN)" $(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run 'TestP0' -v ./node/e2e
 
 .PHONY: bench-release
-bench-release: build $(LAST_RELEASE_BIN) ## Compare CPU time with the last release or PREVIOUS=path/to/recto, in one command and on a node (needs RECTO_DATA)
+bench-release: build $(LAST_RELEASE_BIN) ## Compare CPU time with the last release or PREVIOUS=path/to/recto: one process for each file, one for all, and a node (needs RECTO_DATA)
 	$(if $(RECTO_DATA),,$(error set RECTO_DATA to the folder of the data sets))
 	RECTO_PREVIOUS=$(PREVIOUS_BIN) RECTO_BIN="$$PWD/$(BIN)" \
 		$(GO) test $(TEST_LDFLAGS) -vet=off -tags bench -count=1 -timeout 30m -run TestAgainstRelease -v ./node/e2e

@@ -9,3 +9,4 @@ train() { echo; echo "\$ recto train $*"; "$bin" train --rasterise ${READINGS:+-
 train --type receipt --licence "CC BY 4.0 (SROIE, ICDAR 2019),CC0" --out $out/receipt.model "$data/sroie" "$data/my_receipts"
 train --type invoice --licence "Apache-2.0,MIT,BSD" --out $out/invoice.model "$data/einvoice" "$data/parsee_invoices" "$data/invoice2data"
 train --type order --licence "public record, labels MIT" --out $out/order.model "$data/vrdu_adbuy"
+RECTO_CALIBRATION=write "${GO:-go}" test -count=1 ./node/reader -run TestStoredCalibration

@@ -12,6 +12,7 @@ import (
 // The size of the comparison with an earlier release, which takes about five minutes.
 const (
 	releaseInvoices = 48
+	releaseSingles  = 9 // invoices that get a process each
 	releaseReceipts = 10
 	releaseTurns    = 4 // even, so that each binary runs first equally often
 )
@@ -34,6 +35,15 @@ func TestAgainstRelease(t *testing.T) {
 		t.Setenv("XDG_CACHE_HOME", caches[bin])
 		cost(t, bin, "extract", invoices[0], receipts[0]) // unpacks the engines
 	}
+	singles := sampleEvenly(invoices, releaseSingles)
+	compareCPU(t, "born-digital invoices, one process each", len(singles), bins, func(bin string) (total time.Duration) {
+		t.Setenv("XDG_CACHE_HOME", caches[bin])
+		for _, file := range singles {
+			cpu, _ := extractCosts(t, bin, []string{file})
+			total += cpu
+		}
+		return total
+	})
 	for _, set := range []struct {
 		name  string
 		files []string

@@ -18,6 +18,10 @@ import (
 // readmeRoot is the repository root, relative to this package.
 const readmeRoot = "../.."
 
+// alarmingOutput matches a line of standard output or standard error that reports a problem or a doubt.
+var alarmingOutput = regexp.MustCompile(`(?im)^[^{\n]*\b(?:note:|review:|waits:|needs review|warn|error|panic|fail|` +
+	`cannot|unverified|unchecked|doubt|missing|incomplete|deprecated).*|"(?:warnings|holds|review_reasons)":\[[^]]+`)
+
 // TestManualCommands runs the shell commands of each introductory page against a new node, and compares
 // their output with the output that the page shows.
 func TestManualCommands(t *testing.T) {
@@ -74,6 +78,9 @@ func TestManualCommands(t *testing.T) {
 				t.Fatalf("an API request failed:\n%s", out)
 			}
 			checkShownOutput(t, shown, out)
+			if alarm := alarmingOutput.FindString(out); page.file == "README.md" && alarm != "" {
+				t.Errorf("a newcomer's first commands print %q:\n%s", alarm, out)
+			}
 			rest := out
 			for _, want := range page.want {
 				var found bool
