@@ -126,3 +126,33 @@ func TestLineItems_RulesMatchTheServer(t *testing.T) {
 		t.Errorf("the browser differs in: %s", failed)
 	}
 }
+
+func TestTaxTable_NamesCategoriesAndSavesTheirCodes(t *testing.T) {
+	t.Parallel()
+	s, c := openDesk(t, func(r *doc.Result, _ []doc.Page) {
+		isReplaced := func(f doc.Field) bool { return len(f.FailedChecks) > 0 || f.Name == "taxes" }
+		row := []doc.Field{{Name: "category", Type: doc.Identifier, Value: "S"}}
+		taxes := doc.Field{Name: "taxes", Type: doc.Table, Rows: [][]doc.Field{row, row}}
+		r.Fields = append(slices.DeleteFunc(slices.Clone(r.Fields), isReplaced), taxes)
+	})
+	first := c.current()
+	const cell = "[data-dock=taxes] tbody [data-cell=category] input"
+	const nameOf = `document.querySelector('[data-codes-of=category] [data-code=%s]').value`
+	c.do("go to the table", chromedp.Focus(chromedp.CSS(`[data-table=taxes]`)))
+	c.key("open it", kb.F4)
+	c.until("the category has its name", fmt.Sprintf(`document.querySelector(%q).value === `+nameOf, cell, "S"))
+	c.typeIn(cell, eval[string](c.tab, fmt.Sprintf(nameOf, "O")))
+	c.key("approve", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
+	c.nextAfter(first)
+	c.until("it is saved", saved)
+	rec, err := records{documents{s}}.Get(t.Context(), first)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, want := range []string{"O", "S"} {
+		row := rec.Result.Field("taxes").Rows[i]
+		if !slices.ContainsFunc(row, func(f doc.Field) bool { return f.Name == "category" && f.Value == want }) {
+			t.Errorf("row %d is %+v, want the category %s", i+1, row, want)
+		}
+	}
+}

@@ -97,7 +97,8 @@ function parse(row, typed) {
   const value = read(kind, withoutUnit(row, typed)[0], how);
   if (!cell || !value) return value;
   if (kind === 'number' || kind === 'percent') return value.includes('.') ? value.replace(/\.?0*$/, '') : value;
-  return codesFor(row).find(([, name]) => name.toLowerCase() === value.toLowerCase())?.[0] ?? value;
+  const typedName = read('text', typed, how).toLowerCase();
+  return codesFor(row).find(([, name]) => name.toLowerCase() === typedName)?.[0] ?? value;
 }
 
 // formatTyped returns a text in the format of a cell's column, or unchanged if it is not a value of that column.
