@@ -71,10 +71,8 @@ func TestFollowsAddsUp(t *testing.T) {
 	s := speller(t, counted("3", "total", "totes", "tel: 00"))
 	for _, before := range []gram{{}, {0, 0, 0, 0, 't'}, {0, 't', 'o', 't'}, {'x', 'y', 'z', 'z', 'y'}} {
 		sum := 0.0
-		for g := range s.seen {
-			if g == g.last(1) {
-				sum += s.follows(before, g[order-1])
-			}
+		for _, r := range "toales: 0" { // every letter that was counted
+			sum += s.follows(before, r)
 		}
 		if math.Abs(sum-1) > 1e-9 {
 			t.Errorf("after %q all letters together have probability %v", string(before[:]), sum)
