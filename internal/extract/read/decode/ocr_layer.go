@@ -27,7 +27,7 @@ func locateOCRLayer(src *PDFPage, place placer) (words []doc.Word) {
 }
 
 // CountUnprinted returns the number of dropped words that are not a scanner's own OCR text, which lies on the
-// printed words of img, the page's image. img may be nil.
+// printed words of img, the page's image. img may be nil. It applies only to a page without TextOK.
 func (p *Page) CountUnprinted(img image.Image) int {
 	count := p.Dropped
 	for _, w := range p.ocrLayer {

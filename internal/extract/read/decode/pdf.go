@@ -104,9 +104,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	}
 	pg.Dropped, pg.Blank, pg.TextOK, pg.Overlays = layer.dropped, layer.blank, layer.ok, overlays(src, layer)
 	pg.OverlayObjects = countOverlayObjects(src, layer)
-	if !layer.ok {
-		pg.ocrLayer = locateOCRLayer(src, placer{scale: dpi / 72, width: float64(width), height: float64(height)})
-	}
+	pg.ocrLayer = locateOCRLayer(src, placer{scale: dpi / 72, width: float64(width), height: float64(height)})
 	if layer.hidden > 0 {
 		pg.addWarning(doc.NewWarning(doc.WarnHiddenText, layer.hidden))
 	}
