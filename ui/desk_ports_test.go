@@ -73,7 +73,7 @@ func (s learner) Reviewed(_ context.Context, _, now doc.Record, _ doc.Type, _ do
 	defer s.mu.Unlock()
 	s.taught = append(s.taught, now)
 	dayFirst := true
-	return lesson.Learned{Vendor: "Apex Solutions", New: true, DayFirst: &dayFirst}
+	return lesson.Learned{Vendor: "Tarnwick Supplies", New: true, DayFirst: &dayFirst}
 }
 func (s learner) TakenBack(before doc.Record) {
 	s.mu.Lock()

@@ -51,7 +51,7 @@ func TestReview_OneDocumentIsKept(t *testing.T) {
 	c.until("the question is first", onQuestion)
 	c.untilPrefetched(1)
 	c.key("one document", "2")
-	c.until("the values follow", typed("134.60")+` && document.querySelector('[data-answer=one]').getAttribute('aria-pressed') === 'true'`)
+	c.until("the values follow", typed("143.52")+` && document.querySelector('[data-answer=one]').getAttribute('aria-pressed') === 'true'`)
 	c.open("/review/" + string(first))
 	c.until("the answer is there after a reload", `document.querySelector('[data-several]').dataset.answered === 'one'`)
 	c.settle()
@@ -86,7 +86,7 @@ func TestReview_CutAsProposed(t *testing.T) {
 	c.do("to the question", chromedp.Focus(chromedp.CSS(`[data-several]`)))
 	c.key("cut", "1")
 	c.nextAfter(first)
-	c.until("nothing of the key is in the next document", onQuestion+` && `+entry("due_total")+`.value === '134.60'`)
+	c.until("nothing of the key is in the next document", onQuestion+` && `+entry("due_total")+`.value === '143.52'`)
 	if c.keys != 1 {
 		t.Errorf("it took %d keys, want 1", c.keys)
 	}

@@ -27,14 +27,14 @@ func TestReview_SaysTheSum(t *testing.T) {
 		f.Value, f.Accepted, f.FailedChecks = "154.59", false, []string{"sum"}
 	})
 	shown := `[...document.querySelectorAll('[data-sum-check]')].filter((s) => s.checkVisibility())`
-	c.until("the figures are there", `(() => { const all = `+shown+`; return all.length === 1 && ['121.50', '23.09', '144.59', '154.59'].every((n) => all[0].textContent.includes(n)); })()`)
+	c.until("the figures are there", `(() => { const all = `+shown+`; return all.length === 1 && ['129.00', '24.51', '153.51', '154.59'].every((n) => all[0].textContent.includes(n)); })()`)
 	c.until("the total says why", `document.querySelector('[data-item=gross_total] [data-failed]').checkVisibility()`)
 	c.shot("sum")
 	c.do("click the tax", chromedp.Click(chromedp.CSS(`[data-sum-check]:not([hidden]) [data-to=tax_total]`)))
-	c.until("it has the focus, and is selected", `document.activeElement === `+entry("tax_total")+` && getSelection().toString() === '23.09'`)
+	c.until("it has the focus, and is selected", `document.activeElement === `+entry("tax_total")+` && getSelection().toString() === '24.51'`)
 	c.do("back to the total", chromedp.Click(chromedp.CSS(`[data-sum-check]:not([hidden]) [data-to=gross_total]`)))
 	c.until("it has the focus", `document.activeElement === `+entry("gross_total"))
-	c.key("type over it", "144.59")
+	c.key("type over it", "153.51")
 	c.until("nothing is wrong any more", shown+`.length === 0 && !document.querySelector('[data-item=gross_total] [data-failed]')?.checkVisibility()`)
 }
 
@@ -61,7 +61,7 @@ func TestReview_ClicksIntoValues(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t, func(_ *doc.Result, pages []doc.Page) {
 		for i, w := range pages[0].Words {
-			if w.Text == "INV-2023-00789" {
+			if w.Text == "TW-2025-00342" {
 				pages[0].Words[i].Text = "10-Mar-18/22:23"
 			}
 		}
@@ -228,7 +228,7 @@ func TestReview_UndoOfAFinishedDocument(t *testing.T) {
 	c.until("it is saved", saved)
 	c.settle()
 	c.key("undo", "z", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.until("it is there again", fmt.Sprintf(`document.documentElement.dataset.started !== undefined && document.querySelector('[data-desk]')?.dataset.doc === %q && %s.value === 'Innovatech Corp.'`, id, entry("buyer_name")))
+	c.until("it is there again", fmt.Sprintf(`document.documentElement.dataset.started !== undefined && document.querySelector('[data-desk]')?.dataset.doc === %q && %s.value === 'Fennimore Bakery Inc.'`, id, entry("buyer_name")))
 	if rec, err := (records{documents{s}}).Get(t.Context(), id); err != nil || rec.State != doc.StateDone || rec.Review != nil {
 		t.Errorf("%v: %s %+v", err, rec.State, rec.Review)
 	}
@@ -272,9 +272,9 @@ func TestReview_AmountDueFollowsTheTotal(t *testing.T) {
 	c.open("/review/" + string(c.current()))
 	c.until("it follows the restored total", shows("150.00"))
 	c.settle()
-	enter("gross_total", "144.59")
-	c.until("it follows again, and all sums hold", shows("144.59")+` && !document.querySelector('[data-sum-check]:not([hidden])')`)
-	approve("144.59", doc.FromText)
+	enter("gross_total", "153.51")
+	c.until("it follows again, and all sums hold", shows("153.51")+` && !document.querySelector('[data-sum-check]:not([hidden])')`)
+	approve("153.51", doc.FromText)
 
 	enter("gross_total", "500.00")
 	enter("due_total", "414.59")
@@ -290,11 +290,11 @@ func TestReview_DeductionIsEnteredFromTheCalculation(t *testing.T) {
 		r.Fields = slices.Clone(r.Fields)
 		due := r.Field("due_total")
 		due.Method, due.Source, due.Box = "label", doc.FromText, &doc.Box{10, 10, 60, 30}
-		due.Value, r.Field("allowance_total").Value = "144.59", "13.50" // so that all sums hold
+		due.Value, r.Field("allowance_total").Value = "153.51", "6.00" // so that all sums hold
 	})
 	id := c.current()
 	c.do("add a retention", chromedp.Evaluate[chromedp.Void](`void document.querySelector('.calculation [data-to=retention_total]').click()`))
-	c.key("type its amount", "44.59")
+	c.key("type its amount", "53.51")
 	c.until("the sum fails", `!!document.querySelector('[data-sum-check]:not([hidden]) [data-term=retention_total]:not([hidden])')`)
 	c.approve(id)
 	c.until("the reviewer is notified", `document.body.innerText.includes('no longer add up')`)
@@ -308,7 +308,7 @@ func TestReview_DeductionIsEnteredFromTheCalculation(t *testing.T) {
 	c.approve(id)
 	c.until("it is saved", saved)
 	rec, err := records{documents{s}}.Get(t.Context(), id)
-	if err != nil || rec.State != doc.StateDone || doc.JoinValues(rec.Result.Values("retention_total")) != "44.59" {
+	if err != nil || rec.State != doc.StateDone || doc.JoinValues(rec.Result.Values("retention_total")) != "53.51" {
 		t.Errorf("the document is %s: %v", rec.State, err)
 	}
 }
@@ -317,7 +317,7 @@ func TestReview_ChargeAfterTaxCountsTowardsTheTotal(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t, func(r *doc.Result, _ []doc.Page) {
 		r.Fields = slices.Clone(r.Fields)
-		r.Field("allowance_total").Value = "13.50" // so that the sum of the net total holds
+		r.Field("allowance_total").Value = "6.00" // so that the sum of the net total holds
 	})
 	enter := func(field, amount string) {
 		c.do("select "+field, chromedp.Evaluate[chromedp.Void](

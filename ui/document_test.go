@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	invoiceName = "apex-invoice-00789.pdf"
-	receiptName = "deichmann-20220904.jpg"
+	invoiceName = "tarnwick-00342.pdf"
+	receiptName = "trittwerk-20250908.jpg"
 )
 
 // hover puts the pointer on the middle of an element.
@@ -91,7 +91,7 @@ func TestZoomAndWords(t *testing.T) {
 	b.do("words off", chromedp.Click(chromedp.CSS(`[data-words]`)))
 	b.until("no words are shown", `getComputedStyle(document.querySelector('[data-words-of="1"]')).display === 'none'`)
 	b.do("JSON", chromedp.Click(chromedp.CSS(`[data-json] summary`)))
-	b.until("JSON is shown", `document.querySelector('[data-json] code').textContent.includes('"INV-2023-00789"')`)
+	b.until("JSON is shown", `document.querySelector('[data-json] code').textContent.includes('"TW-2025-00342"')`)
 }
 
 func TestReadingIsLive(t *testing.T) {
@@ -169,17 +169,17 @@ func TestDocument_ReviewOutsideTheQueue(t *testing.T) {
 	s.pages[id] = load(t, "invoice").Pages
 	s.mu.Unlock()
 	b.open("/documents/" + string(id))
-	c.until("the first value to check has the focus", typed("134.60"))
+	c.until("the first value to check has the focus", typed("143.52"))
 	c.settle()
 	if n := eval[int](b, `performance.getEntriesByType('resource').filter((r) => /\/claims?$/.test(r.name)).length`); n > 0 || s.desk().Holder(id).By != "" {
 		t.Errorf("opening the document sent %d claim requests", n)
 	}
-	c.key("correct the amount due", "144.59")
+	c.key("correct the amount due", "153.51")
 	c.until("the document is claimed", `performance.getEntriesByType('resource').some((r) => r.name.endsWith('/claim'))`)
 	c.key("approve", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
 	c.until("the same document is shown as done", `document.querySelector('[data-status]')?.dataset.state === 'done' && !document.querySelector('[data-desk]') && 'started' in document.documentElement.dataset`)
 	history := eval[string](b, `document.querySelector('.history')?.textContent ?? ''`)
-	if path := eval[string](b, `location.pathname`); path != "/documents/"+string(id) || !strings.Contains(history, "anna approved the document.") || !strings.Contains(history, "134.60 144.59") {
+	if path := eval[string](b, `location.pathname`); path != "/documents/"+string(id) || !strings.Contains(history, "anna approved the document.") || !strings.Contains(history, "143.52 153.51") {
 		t.Errorf("%s has the history %q", path, history)
 	}
 	c.until("the save is confirmed", `document.querySelector('[data-outcome]').textContent === 'Saved'`)
@@ -192,16 +192,16 @@ func TestDocument_ReviewOutsideTheQueue(t *testing.T) {
 func TestDocument_ModelSuggestion(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t, func(r *doc.Result, _ []doc.Page) {
-		r.Field("due_total").Alternatives = []doc.Alternative{{Value: "144.59", Confidence: 0.6}, {Value: "10.00", Confidence: 0.1}}
-		r.Asked = []doc.LLMValue{{Field: "due_total", Value: "144.59"}}
+		r.Field("due_total").Alternatives = []doc.Alternative{{Value: "153.51", Confidence: 0.6}, {Value: "10.00", Confidence: 0.1}}
+		r.Asked = []doc.LLMValue{{Field: "due_total", Value: "153.51"}}
 	})
-	c.until("the suggestion is beside the value", `document.querySelector('[data-item=due_total] .suggestion').innerText.replace(/\s+/g, ' ').startsWith('Model suggests 144.59')`)
+	c.until("the suggestion is beside the value", `document.querySelector('[data-item=due_total] .suggestion').innerText.replace(/\s+/g, ' ').startsWith('Model suggests 153.51')`)
 	c.shot("suggestion")
 	for range 2 {
 		c.key("take the suggestion", kb.ArrowDown)
-		c.until("it is the value", typed("144.59"))
+		c.until("it is the value", typed("153.51"))
 		c.key("restore the value", kb.Escape)
-		c.until("the value is restored", typed("134.60"))
+		c.until("the value is restored", typed("143.52"))
 	}
 }
 

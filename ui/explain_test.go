@@ -35,6 +35,6 @@ func TestReview_ExplainsValues(t *testing.T) {
 	c.key("next value", kb.Tab)
 	c.until("Tab skips the explanation", `!(`+focused+`) && !document.activeElement.closest('[data-explanation]')`)
 	c.do("click the total again", chromedp.Click(chromedp.CSS(`[data-item=gross_total] [data-entry]`)))
-	c.key("correct the total", "144.59")
+	c.key("correct the total", "153.51")
 	c.until("the explanation of the former value is gone", `!`+total+`.checkVisibility()`)
 }

@@ -76,10 +76,10 @@ func TestPagesWorkWithoutScripts(t *testing.T) {
 		t.Errorf("wrong password: %d", res.StatusCode)
 	}
 	res, text := p.post("/login", url.Values{"name": {"anna"}, "password": {password}, "next": {receipt}})
-	if res.Request.URL.Path != receipt || !strings.Contains(text, "Deichmann SE") || !strings.Contains(text, `class="box`) {
+	if res.Request.URL.Path != receipt || !strings.Contains(text, "Trittwerk KG") || !strings.Contains(text, `class="box`) {
 		t.Fatalf("signed in: sent to %s", res.Request.URL)
 	}
-	if _, text := p.get("/documents?q=deichmann&state=review"); strings.Count(text, "data-key=") != 1 {
+	if _, text := p.get("/documents?q=trittwerk&state=review"); strings.Count(text, "data-key=") != 1 {
 		t.Errorf("search finds %d rows", strings.Count(text, "data-key="))
 	}
 	if res, _ := p.post(receipt+"/retry", url.Values{"type": {"invoice"}}); res.Request.URL.Path != receipt {

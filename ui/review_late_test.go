@@ -77,7 +77,7 @@ func TestReview_ShowsALateAnswer(t *testing.T) {
 	c.until("it is saved", saved)
 	got := s.latest(id)
 	description := (&doc.Result{Fields: got.Result.Field("line_items").Rows[0]}).Values("description")
-	if got.State != doc.StateDone || got.Review.Labels["buyer_name"] != "Alder" || got.Review.Labels["due_total"] != "134.60" ||
+	if got.State != doc.StateDone || got.Review.Labels["buyer_name"] != "Alder" || got.Review.Labels["due_total"] != "143.52" ||
 		got.Review.Approved["buyer_city"] != "York" || !slices.Equal(description, []string{"Audit"}) {
 		t.Errorf("the document is %s with the first row %q and the review %+v", got.State, description, got.Review)
 	}

@@ -117,7 +117,7 @@ func TestReview_TwoPeopleOneDocument(t *testing.T) {
 	if _, err := s.desk().Review(t.Context(), first, doc.Correction{Fields: map[string]*string{"due_total": &theirs}, Approve: true}, "user:ben"); err != nil {
 		t.Fatal(err)
 	}
-	c.until("the amount has the focus", typed("134.60"))
+	c.until("the amount has the focus", typed("143.52"))
 	c.key("type", "7")
 	c.key("right", "\r")
 	c.key("approve all", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
@@ -143,19 +143,19 @@ func TestReview_WithoutScripts(t *testing.T) {
 	p.post("/login", url.Values{"name": {"anna"}, "password": {password}})
 	res, page := p.post("/review", url.Values{})
 	id, ok := strings.CutPrefix(res.Request.URL.Path, "/review/")
-	if !ok || !strings.Contains(page, "134.60") {
+	if !ok || !strings.Contains(page, "143.52") {
 		t.Fatalf("start leads to %s", res.Request.URL)
 	}
 	rec, err := records{documents{s}}.Get(t.Context(), doc.ID(id))
 	if err != nil {
 		t.Fatal(err)
 	}
-	form := url.Values{"do": {"approve"}, "revision": {fmt.Sprint(rec.Revision)}, "v.due_total": {"144.59"}, "v.iban": {rec.Result.Field("iban").Value}, "v.buyer_vat_id": {""}}
+	form := url.Values{"do": {"approve"}, "revision": {fmt.Sprint(rec.Revision)}, "v.due_total": {"153.51"}, "v.iban": {rec.Result.Field("iban").Value}, "v.buyer_vat_id": {""}}
 	res, _ = p.post("/review/"+id, form)
 	if next := res.Request.URL.Path; !strings.HasPrefix(next, "/review/") || next == "/review/"+id {
 		t.Errorf("after approving: %s", next)
 	}
-	if rec, err = (records{documents{s}}).Get(t.Context(), doc.ID(id)); err != nil || rec.State != doc.StateDone || rec.Result.Field("due_total").Value != "144.59" || rec.Result.Field("buyer_vat_id") != nil {
+	if rec, err = (records{documents{s}}).Get(t.Context(), doc.ID(id)); err != nil || rec.State != doc.StateDone || rec.Result.Field("due_total").Value != "153.51" || rec.Result.Field("buyer_vat_id") != nil {
 		t.Errorf("%v: %s %+v", err, rec.State, rec.Result.Field("due_total"))
 	}
 	if res, _ := p.post("/review/"+id, form); res.StatusCode != 409 {
@@ -168,7 +168,7 @@ func TestReview_WithoutScripts(t *testing.T) {
 	if _, page := p.get("/documents/" + id); !strings.Contains(page, "uplicate: see May") {
 		t.Error("the reason is not on the document's page")
 	}
-	if res, page := p.post("/review/"+id, url.Values{"do": {"reopen"}}); res.Request.URL.Path != "/review/"+id || !strings.Contains(page, "Deichmann") {
+	if res, page := p.post("/review/"+id, url.Values{"do": {"reopen"}}); res.Request.URL.Path != "/review/"+id || !strings.Contains(page, "Trittwerk") {
 		t.Errorf("opened again: %s", res.Request.URL)
 	}
 }

@@ -46,12 +46,12 @@ func TestReview_ClickBelowAlternatives(t *testing.T) {
 func TestReview_HighlightFollowsCorrection(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t)
-	c.until("the amount due has the focus", typed("134.60"))
+	c.until("the amount due has the focus", typed("143.52"))
 	const lit = `[...document.querySelectorAll('.box.lit')].filter((b) => b.checkVisibility({ visibilityProperty: true }))
 		.map((b) => b.getAttribute('x') + ' ' + b.getAttribute('y')).join()`
 	before := eval[string](c.tab, lit)
-	c.word("€144.59")
-	c.until("the word is taken", typed("144.59"))
+	c.word("€153.51")
+	c.until("the word is taken", typed("153.51"))
 	c.until("only the word is highlighted", lit+` === ['x', 'y'].map((side) => document.querySelector('.taken rect').getAttribute(side)).join(' ')`)
 	c.shot("corrected")
 	c.key("restore", "\x1b")
@@ -62,12 +62,12 @@ func TestReview_HighlightFollowsCorrection(t *testing.T) {
 func TestReview_CropFollowsCorrection(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t)
-	c.until("the amount due has the focus", typed("134.60"))
+	c.until("the amount due has the focus", typed("143.52"))
 	const crops = `[...document.activeElement.closest('.check-row').querySelectorAll('.crop:not(.crop-label)')].filter((crop) => crop.checkVisibility())`
 	const regions = crops + `.map((crop) => crop.getAttribute('viewBox')).join()`
 	before := eval[string](c.tab, regions)
-	c.word("€144.59")
-	c.until("the word is taken", typed("144.59"))
+	c.word("€153.51")
+	c.until("the word is taken", typed("153.51"))
 	c.until("one crop shows the word", crops+`.map((crop) => {
 		const [view, box, taken] = [crop.viewBox.baseVal, crop.querySelector('.crop-box').getBBox(), document.querySelector('.taken rect').getBBox()];
 		return box.x === taken.x + 3 && box.y === taken.y + 3 && box.x >= view.x && box.y >= view.y && box.y + box.height <= view.y + view.height;
@@ -80,7 +80,7 @@ func TestReview_CropFollowsCorrection(t *testing.T) {
 func TestReview_LongReasonWraps(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t)
-	c.until("the amount due has the focus", typed("134.60"))
+	c.until("the amount due has the focus", typed("143.52"))
 	if !eval[bool](c.tab, `{
 		const why = document.querySelector('.check-row .why');
 		why.textContent = 'W'.repeat(80);

@@ -20,8 +20,8 @@ func TestReview_DragTakesWords(t *testing.T) {
 	c.do("to the buyer", chromedp.Focus(chromedp.CSS(`[data-item=buyer_name] [data-entry]`)))
 	c.until("the page went there", `document.activeElement.closest('[data-item]').dataset.item === 'buyer_name'`)
 	c.until("the words are loaded", `performance.getEntriesByType('resource').some((r) => r.name.endsWith('/pages/1/words'))`)
-	x0, y0 := c.spot("Sarah")
-	x1, y1 := c.spot("Innovation")
+	x0, y0 := c.spot("Nadia")
+	x1, y1 := c.spot("Candlewick")
 	drag := func(end ...step) {
 		t.Helper()
 		c.do("drag", append([]step{
@@ -32,9 +32,9 @@ func TestReview_DragTakesWords(t *testing.T) {
 	}
 	up := chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, x1, y1, chromedp.ButtonLeft)
 	drag(chromedp.KeyEvent(kb.Escape), up)
-	c.until("nothing was taken", typed("Innovatech Corp."))
+	c.until("nothing was taken", typed("Fennimore Bakery Inc."))
 	drag(up)
-	c.until("the words are taken", `/^Sarah.*, 456 Innovation$/.test(document.activeElement.value)`)
+	c.until("the words are taken", `/^Nadia.*, 212 Candlewick$/.test(document.activeElement.value)`)
 	c.shot("dragged")
 }
 
@@ -44,16 +44,16 @@ func held(p *input.DispatchMouseEventParams) { p.Buttons = 1 }
 func TestReview_WordsByKeys(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t)
-	c.until("the amount due is first", typed("134.60"))
+	c.until("the amount due is first", typed("143.52"))
 	c.key("to the page", kb.F2)
 	c.until("its word is marked", `document.querySelector('[data-taken] rect') !== null`)
 	c.key("the word above", kb.ArrowUp)
 	c.until("it is taken", typed("10.00"))
 	c.shot("chosen")
 	c.key("leave it", kb.Escape)
-	c.until("as it was", typed("134.60"))
+	c.until("as it was", typed("143.52"))
 	c.key("to the page", kb.F2)
-	c.until("its word is marked", `document.querySelector('[data-word]').textContent.includes('134.60')`)
+	c.until("its word is marked", `document.querySelector('[data-word]').textContent.includes('143.52')`)
 	c.key("the word above", kb.ArrowUp)
 	c.key("take it", "\r")
 	c.key("right", "\r")
@@ -138,7 +138,7 @@ func TestReview_SaysWhatWasLearnedAndWhenAClaimEnds(t *testing.T) {
 	t.Parallel()
 	_, c := openDesk(t)
 	c.approve(c.current())
-	c.until("it says what was learned", `document.querySelector('[data-learned]').textContent.match(/^Previous document .*: Recto has learned that Apex Solutions writes the day first.$/) !== null`)
+	c.until("it says what was learned", `document.querySelector('[data-learned]').textContent.match(/^Previous document .*: Recto has learned that Tarnwick Supplies writes the day first.$/) !== null`)
 	c.shot("learned")
 	c.do("four and a half minutes pass", chromedp.Evaluate[chromedp.Void](`void (() => { const now = Date.now; Date.now = () => now() + 270000; })()`))
 	c.until("it warns", `!document.querySelector('[data-claim]').hidden`)

@@ -123,9 +123,9 @@ func TestReview_TwoClicksThreeKeys(t *testing.T) {
 	t.Parallel()
 	s, c := openDesk(t)
 	first := c.current()
-	c.until("the amount due is to be checked first", typed("134.60"))
-	c.word("€144.59")
-	c.until("the word is taken", typed("144.59"))
+	c.until("the amount due is to be checked first", typed("143.52"))
+	c.word("€153.51")
+	c.until("the word is taken", typed("153.51"))
 	c.key("right", "\r")
 	c.until("the bank account is next", typed("GB29 NWBK 6016 1331 9268 19"))
 	c.word("NWBKGB2L")
@@ -143,10 +143,10 @@ func TestReview_TwoClicksThreeKeys(t *testing.T) {
 	}
 	c.until("it is saved", saved)
 	rec, err := records{documents{s}}.Get(t.Context(), first)
-	if err != nil || rec.State != doc.StateDone || rec.Result.Field("due_total").Value != "144.59" || rec.Result.Field("due_total").Page != 1 {
+	if err != nil || rec.State != doc.StateDone || rec.Result.Field("due_total").Value != "153.51" || rec.Result.Field("due_total").Page != 1 {
 		t.Errorf("%v: %s %+v", err, rec.State, rec.Result.Field("due_total"))
 	}
-	if l := rec.Review.Labels; len(l) != 2 || l["due_total"] != "144.59" || l["iban"] == "" {
+	if l := rec.Review.Labels; len(l) != 2 || l["due_total"] != "153.51" || l["iban"] == "" {
 		t.Errorf("what nobody looked at became a label: %v", l)
 	}
 }
@@ -174,7 +174,7 @@ func TestReview_NothingTypedIsLost(t *testing.T) {
 	}
 	c.settle()
 	c.key("undo", "z", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	c.until("the document is there again", fmt.Sprintf(`document.querySelector('[data-desk]').dataset.doc === %q && document.querySelector('[data-item=due_total] [data-entry]').value.replace(',', '.') === '134.60'`, first))
+	c.until("the document is there again", fmt.Sprintf(`document.querySelector('[data-desk]').dataset.doc === %q && document.querySelector('[data-item=due_total] [data-entry]').value.replace(',', '.') === '143.52'`, first))
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.forgot) != 1 || s.last(first).State != doc.StateReview || s.last(first).Review != nil {

@@ -32,7 +32,7 @@ var tasks = []task{
 			c.key("right", "\r")
 		}
 		c.key("approve", "\r")
-	}, map[string]string{"due_total": "144.59", "gross_total": "134.60"}},
+	}, map[string]string{"due_total": "153.51", "gross_total": "143.52"}},
 	{"two values by typing", []string{"invoice_number", "due_total"}, 12, func(c *clerk) { // as they stand on the page
 		for _, typed := range []string{"A-17", "99.5"} {
 			for _, letter := range typed {
@@ -44,7 +44,7 @@ var tasks = []task{
 	}, map[string]string{"due_total": "99.50", "invoice_number": "A-17"}},
 	{"as it stands", []string{"iban", "seller_name"}, 1, func(c *clerk) {
 		c.key("approve all", "\r", chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	}, map[string]string{"seller_name": "Apex Solutions Ltd."}},
+	}, map[string]string{"seller_name": "Tarnwick Supplies Ltd."}},
 	{"reject with a reason", []string{"iban"}, 3, func(c *clerk) {
 		c.key("open the dialog", kb.F9)
 		c.key("the second reason", kb.ArrowDown)

@@ -154,9 +154,9 @@ func TestSearchFilterAndPaging(t *testing.T) {
 	b.do("go to the search", chromedp.KeyEvent("/"))
 	b.until("the search has the focus", `document.activeElement.name === 'q'`)
 	// The protocol sends the character apart from its key, so that it arrives here.
-	b.do("search", chromedp.Evaluate[chromedp.Void](`void (document.activeElement.value = '')`), chromedp.KeyEvent("deichmann"))
-	b.until("one row is left", rows+` === 1 && document.querySelector('.rows tbody').textContent.includes('Deichmann SE')`)
-	b.until("the address says what is shown", `location.search === '?q=deichmann' && document.activeElement.name === 'q'`)
+	b.do("search", chromedp.Evaluate[chromedp.Void](`void (document.activeElement.value = '')`), chromedp.KeyEvent("trittwerk"))
+	b.until("one row is left", rows+` === 1 && document.querySelector('.rows tbody').textContent.includes('Trittwerk KG')`)
+	b.until("the address says what is shown", `location.search === '?q=trittwerk' && document.activeElement.name === 'q'`)
 	b.do("clear", chromedp.Click(chromedp.CSS(`[data-live=clear] a`)))
 	b.until("all again", rows+` === 50 && 'started' in document.documentElement.dataset`)
 	b.do("filter by state", chromedp.SetValue(chromedp.CSS(`[name=state]`), "failed"), chromedp.Evaluate[chromedp.Void](`void document.querySelector('[name=state]').dispatchEvent(new Event('input', {bubbles: true}))`))
@@ -166,8 +166,8 @@ func TestSearchFilterAndPaging(t *testing.T) {
 	b.do("older", chromedp.Click(chromedp.CSS(`[rel=next]`)))
 	b.until("the rest", rows+` === 20 && location.search.includes('channel=folder')`)
 
-	b.open(`/documents?q=` + url.QueryEscape(`"shipped in BULK"`))
-	b.until("the place is shown", rows+` === 1 && document.querySelector('.excerpt').textContent.startsWith('Page 2: ') && document.querySelector('.excerpt mark').textContent === 'shipped in bulk'`)
+	b.open(`/documents?q=` + url.QueryEscape(`"loose in SACKS"`))
+	b.until("the place is shown", rows+` === 1 && document.querySelector('.excerpt').textContent.startsWith('Page 2: ') && document.querySelector('.excerpt mark').textContent === 'loose in sacks'`)
 	b.shot("found-in-text")
 	b.do("open it", chromedp.Click(chromedp.CSS(`.rows tbody a`)), chromedp.WaitReady(chromedp.CSS(`html[data-started] .found`)))
 	b.until("the words are marked, and in view", `document.querySelectorAll('#page-2 .found').length === 3 && `+inView(`.found`))
@@ -226,7 +226,7 @@ func TestKeyboardReachesEverything(t *testing.T) {
 	t.Parallel()
 	s, b := signedIn(t)
 	s.change(func(v *doc.ClusterView) { *v = troubled(3) })
-	for _, path := range []string{"/", "/documents?q=deichmann", "/documents/" + string(s.ids[invoiceName]), "/status", "/cluster/members/n2/remove"} {
+	for _, path := range []string{"/", "/documents?q=trittwerk", "/documents/" + string(s.ids[invoiceName]), "/status", "/cluster/members/n2/remove"} {
 		b.open(path)
 		total := eval[int](b, `(() => {
 			window.wanted = new Set([...document.querySelectorAll('a[href], button, input, select, summary, [tabindex="0"]')].filter(e => e.checkVisibility() && !e.matches('[type=hidden], [tabindex="-1"]')));

@@ -36,8 +36,8 @@ func reads(t *testing.T, dir string, p *wasmcode.Pack) {
 		t.Fatal(err)
 	}
 	defer e.Close()
-	codes, err := e.Read(context.Background(), load(t, "testdata/aztec-1-Historico.png"), false)
-	if err != nil || len(codes) != 1 || codes[0].Text != "Histórico" {
+	codes, err := e.Read(context.Background(), load(t, "testdata/aztec.png"), false)
+	if err != nil || len(codes) != 1 || codes[0].Text != "Crédit 48" {
 		t.Fatalf("%v, %v", codes, err)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/embedded/pdfium/brake"
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 var linked = flag.String("linked", "", "write zxing.wasm from this module, as build/build.sh has linked it")
@@ -39,7 +40,8 @@ func TestFitBrakes(t *testing.T) {
 
 // endlessImage returns an image on which zxing-cpp never ends its search: a QR code that is turned clockwise.
 func endlessImage(t *testing.T) *image.Gray {
-	code, img := load(t, "testdata/qrcode-2-14.png"), image.NewGray(image.Rect(0, 0, 634, 632))
+	code := load(t, testenv.Data(t, "barcodes", "docs", "qrcode-2-14.png"))
+	img := image.NewGray(image.Rect(0, 0, 634, 632))
 	draw.Draw(img, img.Rect, image.White, image.Point{}, draw.Src)
 	for i, v := range code.Pix {
 		img.SetGray(633-99-i/code.Stride, 101+i%code.Stride, color.Gray{Y: v})
@@ -48,7 +50,7 @@ func endlessImage(t *testing.T) *image.Gray {
 }
 
 func TestEndlessSearchStops(t *testing.T) {
-	e, img := open(t), endlessImage(t)
+	img, e := endlessImage(t), open(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	time.AfterFunc(200*time.Millisecond, func() {
 		runtime.GC() // stops all goroutines until the search yields
@@ -62,7 +64,7 @@ func TestEndlessSearchStops(t *testing.T) {
 		t.Errorf("with the time limit: %v", err)
 	}
 	e.timeout = readTimeout
-	if codes, err := e.Read(t.Context(), load(t, "testdata/qrcode-2-14.png"), true); err != nil || len(codes) != 1 {
+	if codes, err := e.Read(t.Context(), load(t, "testdata/microqr.png"), true); err != nil || len(codes) != 1 {
 		t.Errorf("the next image: %v, %v", codes, err)
 	}
 }

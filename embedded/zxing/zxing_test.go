@@ -58,12 +58,12 @@ func TestRead(t *testing.T) {
 	e := open(t)
 	var wg sync.WaitGroup
 	for file, want := range map[string]Code{
-		"aztec-1-Historico.png":      {Format: "Aztec", Text: "Histórico"},
-		"datamatrix-1-abcd-18x8.png": {Format: "Data Matrix", Text: "abcde"},
-		"code128-1-1.png":            {Format: "Code 128", Text: "168901", GS1: true},
-		"rssexpanded-3-104.png":      {Format: "DataBar Expanded", Text: "10123456A1234", GS1: true},
-		"microqrcode-1-M3-Mixed.png": {Format: "Micro QR Code", Text: "1234 ABCD"},
-		"code39-2-wide.png":          {Format: "Code 39 Extended", Text: "Aa-1234"},
+		"aztec.png":      {Format: "Aztec", Text: "Crédit 48"},
+		"datamatrix.png": {Format: "Data Matrix", Text: "recto"},
+		"code128.png":    {Format: "Code 128", Text: "104821", GS1: true},
+		"databar.png":    {Format: "DataBar Expanded", Text: "1048213B77", GS1: true},
+		"microqr.png":    {Format: "Micro QR Code", Text: "4821 RECTO"},
+		"code39.png":     {Format: "Code 39 Extended", Text: "Po-7716"},
 	} {
 		wg.Add(1)
 		go func() {
@@ -119,7 +119,7 @@ func TestReadOfAnEndedContext(t *testing.T) {
 // pass. wazero copies its call stack on entering one that catches, which made up
 // most of the time of a page and left hundreds of megabytes to collect.
 func TestReadingLeavesLittleBehind(t *testing.T) {
-	e, code := open(t), load(t, "testdata/code39-2-wide.png")
+	e, code := open(t), load(t, "testdata/code39.png")
 	page := image.NewGray(image.Rect(0, 0, 1000, 1400))
 	for y := range page.Rect.Dy() {
 		for x := range page.Rect.Dx() {

@@ -2,7 +2,10 @@
 
 from pathlib import Path
 
+import barcodes
+import browser
 import einvoices
+import extraction
 import hybrid
 import scans
 
@@ -25,6 +28,10 @@ def main() -> None:
         "e-invoice.pdf": hybrid.pdf(einvoices.GARDENER),
         "e-invoice-zugferd.pdf": hybrid.pdf(einvoices.SCHOOL),
     })
+    write_files("embedded/zxing/testdata", barcodes.files())
+    write_files("internal/extract/find/fields/testdata/pick", extraction.pick_files())
+    write_files("internal/extract/read/ocr/testdata", extraction.ocr_files())
+    write_files("ui/testdata", browser.invoice_files() | browser.receipt_files())
 
 
 if __name__ == "__main__":

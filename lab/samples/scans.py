@@ -3,7 +3,18 @@
 import math
 
 from PIL import Image, ImageChops, ImageDraw
-from sheet import BOLD, CENTRE, LEFT, MONO, MONO_BOLD, RIGHT, Sheet, jpeg, load_font, scan_pdf
+from sheet import (
+    BOLD,
+    CENTRE,
+    LEFT,
+    MONO,
+    MONO_BOLD,
+    RIGHT,
+    Sheet,
+    jpeg,
+    load_font,
+    scan_pdf,
+)
 
 DPI = 200
 SCRIPT = "DancingScript-Bold.otf"

@@ -45,6 +45,11 @@ class Text:
     size: float
     font: str
 
+    def box(self, dpi: int, start: int, end: int) -> list[int]:
+        """Return the left, top, right and bottom edge of a range of characters, in pixels."""
+        left, right = (self.x + measure(self.text[:i], self.font, self.size) for i in (start, end))
+        return [round(v * dpi / 72) for v in (left, self.y - 0.9 * self.size, right, self.y + 0.25 * self.size)]
+
 
 @dataclass
 class Sheet:

@@ -101,7 +101,7 @@ func TestExportFiles(t *testing.T) {
 	}
 
 	pdf := get(s.admin, scan.ID, "pdf", http.StatusOK)
-	if !strings.Contains(pdf, "pdfaid") || !strings.Contains(strings.ToLower(get(s.admin, scan.ID, "text", http.StatusOK)), "deichmann") {
+	if !strings.Contains(pdf, "pdfaid") || !strings.Contains(strings.ToLower(get(s.admin, scan.ID, "text", http.StatusOK)), "trittwerk") {
 		t.Error("the scan is no PDF/A, or its text lacks the shop")
 	}
 	get(s.admin, broken.ID, "pdf", http.StatusConflict)

@@ -25,7 +25,7 @@ func TestTurn_BoxesGoWithThePicture(t *testing.T) {
 
 func TestTwoToned_CodesAreAndPhotographsAreNot(t *testing.T) {
 	t.Parallel()
-	f, err := os.Open("../../../embedded/zxing/testdata/code39-2-wide.png")
+	f, err := os.Open("../../../embedded/zxing/testdata/code39.png")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,11 +2,13 @@ package fields_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/recto-edge/recto/embedded/testenv"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/detect/classify"
@@ -74,31 +76,77 @@ func TestPickGolden(t *testing.T) {
 			if err := json.Unmarshal(b, &g); err != nil {
 				t.Fatal(err)
 			}
-			typ := papertest.Type(t, g.Type)
-			reading := g.reading()
-			fs := fields.Pick(reading, typ)
-			for name, raw := range g.Want {
-				spec, _ := typ.Field(name)
-				f := papertest.Field(fs, name)
-				if spec.Type == doc.Table {
-					wantRows(t, spec, raw, f)
-					continue
-				}
-				var want string
-				if err := json.Unmarshal(raw, &want); err != nil {
-					t.Fatal(err)
-				}
-				if value.CompareForm(spec.Type, f.Value) != value.CompareForm(spec.Type, want) {
-					t.Errorf("%s = %q (raw %q, method %s), want %q", name, f.Value, f.Raw, f.Method, want)
-				}
-			}
-			for _, f := range fs {
-				papertest.AssertOnPage(t, reading, f)
-			}
-			if name := classify.Classify(reading, types.Shipped()).Type; name != g.Type {
-				t.Errorf("recognised as %q, want %q", name, g.Type)
-			}
+			g.check(t, g.reading())
 		})
+	}
+}
+
+func TestPickRealReceipts(t *testing.T) {
+	for id, want := range map[string]string{
+		"X51005745296": `{"company": "KMF FOODICIOUS SDN BHD", "date": "2018-04-09", "total": "31.00",
+			"address": "NO. 9-G, JALAN PERUBATAN 2, PANDAN INDAH, 55100 KUALA LUMPUR."}`,
+		"X51006334926": `{"date": "2016-12-25", "total": "29.30"}`,
+		"X00016469619": `{"company": "INDAH GIFT & HOME DECO", "date": "2018-10-19", "total": "60.30", "currency": "MYR",
+			"address": "27, JALAN DEDAP 13, TAMAN JOHOR JAYA, 81100 JOHOR BAHRU, JOHOR."}`,
+	} {
+		t.Run(id, func(t *testing.T) {
+			g := golden{Type: "receipt"}
+			if err := json.Unmarshal([]byte(want), &g.Want); err != nil {
+				t.Fatal(err)
+			}
+			g.check(t, loadTranscript(t, id))
+		})
+	}
+}
+
+// loadTranscript returns the words of a SROIE receipt. Each line of its file has four corners and a text.
+func loadTranscript(t *testing.T, id string) doc.Reading {
+	t.Helper()
+	raw, err := os.ReadFile(testenv.Data(t, "sroie", "boxes", id+".txt"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const margin = 20
+	page := doc.Page{Number: 1, Source: doc.FromOCR}
+	for n, line := range strings.Split(strings.TrimSpace(string(raw)), "\n") {
+		var box doc.Box
+		skip := new(int)
+		_, err := fmt.Sscanf(line, "%d,%d,%d,%d,%d,%d,%d,%d,", &box[0], &box[1], skip, skip, &box[2], &box[3], skip, skip)
+		if err != nil {
+			t.Fatalf("%q: %v", line, err)
+		}
+		text := strings.TrimSpace(strings.SplitN(line, ",", 9)[8])
+		page.Words = append(page.Words, words(text, box, n)...)
+		page.Width, page.Height = max(page.Width, box[2]+margin), max(page.Height, box[3]+margin)
+	}
+	return doc.Reading{Pages: []doc.Page{page}}
+}
+
+// check compares the type and the fields that are found in reading with the expected ones.
+func (g golden) check(t *testing.T, reading doc.Reading) {
+	t.Helper()
+	typ := papertest.Type(t, g.Type)
+	fs := fields.Pick(reading, typ)
+	for name, raw := range g.Want {
+		spec, _ := typ.Field(name)
+		f := papertest.Field(fs, name)
+		if spec.Type == doc.Table {
+			wantRows(t, spec, raw, f)
+			continue
+		}
+		var want string
+		if err := json.Unmarshal(raw, &want); err != nil {
+			t.Fatal(err)
+		}
+		if value.CompareForm(spec.Type, f.Value) != value.CompareForm(spec.Type, want) {
+			t.Errorf("%s = %q (raw %q, method %s), want %q", name, f.Value, f.Raw, f.Method, want)
+		}
+	}
+	for _, f := range fs {
+		papertest.AssertOnPage(t, reading, f)
+	}
+	if name := classify.Classify(reading, types.Shipped()).Type; name != g.Type {
+		t.Errorf("recognised as %q, want %q", name, g.Type)
 	}
 }
 

@@ -41,7 +41,7 @@ func TestCommaLeavesRoom(t *testing.T) {
 // TestStreetIsNoName: a receipt without a name in print begins with its address.
 func TestStreetIsNoName(t *testing.T) {
 	t.Parallel()
-	r := lesson.New(papertest.Lines("Ahornweg 21", "04207 Leipzig", "Tel. 0341 42 24 134", "Total|15.45"), papertest.Type(t, "receipt"))
+	r := lesson.New(papertest.Lines("Ahornweg 21", "04207 Leipzig", "Tel. 0341 00 04 718", "Total|18.30"), papertest.Type(t, "receipt"))
 	for _, c := range r.Choices.Party.LetterheadCandidates(doc.FieldSpec{Name: "company", Type: doc.Name, Hint: "top"}) {
 		if c.Value == "Ahornweg 21" || c.Value == "Leipzig" {
 			t.Errorf("%q may be the company", c.Value)

@@ -2,14 +2,15 @@ package ocr
 
 import (
 	"context"
+	"fmt"
 	"image"
-	_ "image/png"
+	_ "image/jpeg"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/embedded/onnx"
+	"github.com/recto-edge/recto/embedded/testenv"
 )
 
 // TestFaintAndBrokenLines reads twenty lines that are hard to read, of vendors
@@ -17,6 +18,7 @@ import (
 // decoding loses what was won on such print.
 func TestFaintAndBrokenLines(t *testing.T) {
 	t.Parallel()
+	lines := crops(t)
 	rt, err := onnx.Open(onnx.Config{CacheDir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
@@ -36,9 +38,8 @@ func TestFaintAndBrokenLines(t *testing.T) {
 		exactAtLeast = 16 // lines, of 20
 	)
 	wrong, exact := 0, 0
-	for _, c := range crops(t) {
-		w, h := float64(c.img.Bounds().Dx()), float64(c.img.Bounds().Dy())
-		l, err := e.readLine(context.Background(), raster{img: c.img}, quad{cx: w / 2, cy: h / 2, w: w, h: h})
+	for _, c := range lines {
+		l, err := e.readLine(context.Background(), raster{img: c.img}, c.place)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -59,22 +60,28 @@ func TestFaintAndBrokenLines(t *testing.T) {
 	}
 }
 
+// crop is a line of text on a real receipt.
 type crop struct {
 	file, text string
 	img        image.Image
+	place      quad
 }
 
 func crops(t *testing.T) []crop {
 	t.Helper()
-	dir := filepath.Join("testdata", "lines")
-	raw, err := os.ReadFile(filepath.Join(dir, "lines.tsv"))
+	raw, err := os.ReadFile("testdata/lines.tsv")
 	if err != nil {
 		t.Fatal(err)
 	}
 	var out []crop
 	for _, row := range strings.Split(strings.TrimSpace(string(raw)), "\n") {
-		file, text, _ := strings.Cut(row, "\t")
-		f, err := os.Open(filepath.Join(dir, file))
+		var file string
+		var q quad
+		if _, err := fmt.Sscan(row, &file, &q.cx, &q.cy, &q.w, &q.h, &q.angle); err != nil {
+			t.Fatalf("%q: %v", row, err)
+		}
+		text := row[strings.LastIndex(row, "\t")+1:]
+		f, err := os.Open(testenv.Data(t, "sroie", "docs", file+".jpg"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -85,7 +92,7 @@ func crops(t *testing.T) []crop {
 		if err := f.Close(); err != nil {
 			t.Fatal(err)
 		}
-		out = append(out, crop{file, text, img})
+		out = append(out, crop{file, text, img, q})
 	}
 	return out
 }

@@ -1,6 +1,7 @@
 package ocr_test
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"image"
@@ -24,7 +25,7 @@ import (
 
 func receipt(tb testing.TB) image.Image {
 	tb.Helper()
-	return picture(tb, "testdata/receipt_dm.jpg")
+	return picture(tb, "testdata/receipt.jpg")
 }
 
 func picture(tb testing.TB, file string) image.Image {
@@ -41,16 +42,41 @@ func picture(tb testing.TB, file string) image.Image {
 	return img
 }
 
-// must holds words that stand on the receipt, umlauts included.
-var must = []string{
-	"Rathausmarkt", "20095", "Hamburg", "28.02.2018", "19:20", "Summe", "Rückgeld", "-8,00", "6,68",
-	"MwSt-Satz", "Brutto", "Netto", "Für", "diesen", "Einkauf", "hätten", "PAYBACK", "Punkte", "Geänderte", "Öffnungszeiten:", "Steuer-Nr.:", "35039/20203",
-}
-
 func TestReadInEveryOrientation(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	e, img := engine(t), receipt(t)
+	checkEveryOrientation(t, receipt(t), []string{
+		"Tintenkauz", "Gänsestieg", "37073", "Göttingen", "11.06.2025", "17:35", "Füller", "weiß", "Summe", "-15,35",
+		"Rückgeld", "12,06", "MwSt-Betrag", "Brutto", "Netto", "Öffnungszeiten:", "täglich", "Steuer-Nr.:", "29471/18253",
+	})
+}
+
+func TestReadRealReceiptInEveryOrientation(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	pdf, err := os.ReadFile(testenv.Data(t, "my_receipts", "docs", "2018_de_retail_dm-5376524547654.pdf"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	start := bytes.Index(pdf, []byte("\xff\xd8\xff"))
+	if start < 0 {
+		t.Fatal("the PDF contains no JPEG image")
+	}
+	scan, _, err := image.Decode(bytes.NewReader(pdf[start:]))
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkEveryOrientation(t, scan, []string{
+		"Rathausmarkt", "20095", "Hamburg", "28.02.2018", "19:20", "Summe", "Rückgeld", "-8,00", "6,68",
+		"MwSt-Satz", "Brutto", "Netto", "Für", "diesen", "Einkauf", "hätten", "PAYBACK", "Punkte", "Geänderte",
+		"Öffnungszeiten:", "Steuer-Nr.:", "35039/20203",
+	})
+}
+
+// checkEveryOrientation reads img in four orientations. Each reading may miss one of the words in must.
+func checkEveryOrientation(t *testing.T, img image.Image, must []string) {
+	t.Helper()
+	e := engine(t)
 	for _, turned := range []int{0, 90, 180, 270} {
 		page := ocr.Upright(img, turned)
 		words, rotation, err := e.Read(context.Background(), page)
@@ -118,8 +144,8 @@ func TestRowsFollowThePage(t *testing.T) {
 		t.Fatalf("%q was not read", text)
 		return 0
 	}
-	if line("BAR") != line("-8,00") {
-		t.Errorf("label and amount stand on lines %d and %d", line("BAR"), line("-8,00"))
+	if line("BAR") != line("-15,35") {
+		t.Errorf("label and amount stand on lines %d and %d", line("BAR"), line("-15,35"))
 	}
 	if line("Summe") >= line("BAR") || line("Brutto") >= line("Öffnungszeiten:") {
 		t.Error("lines are not numbered from top to bottom")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"image"
+	"image/draw"
 	"slices"
 	"strings"
 	"testing"
@@ -95,7 +96,10 @@ func TestReadPage_UnknownScript(t *testing.T) {
 
 func TestReadPage_OrnamentsAreNoScript(t *testing.T) {
 	t.Parallel()
-	page, err := engine(t).ReadPage(t.Context(), picture(t, "testdata/scripts/dotted.jpg"))
+	scan := picture(t, testenv.Data(t, "sroie", "docs", "X00016469619.jpg"))
+	dottedLines := image.NewRGBA(image.Rect(0, 0, 439, 340))
+	draw.Draw(dottedLines, dottedLines.Rect, scan, image.Pt(0, 520), draw.Src)
+	page, err := engine(t).ReadPage(t.Context(), dottedLines)
 	if err != nil || len(page.Warnings) > 0 || !slices.Contains(texts(page.Words), "TOTAL") {
 		t.Errorf("words %q, warnings %+v, error %v", texts(page.Words), page.Warnings, err)
 	}

@@ -50,7 +50,7 @@ func TestShortPDF417(t *testing.T) {
 func TestCodesAtAnySizeAndAngle(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{
-		"aztec-1-Historico", "code128-1-1", "code39-2-wide", "datamatrix-1-abcd-18x8", "microqrcode-1-M3-Mixed", "rssexpanded-3-104",
+		"aztec", "code128", "code39", "datamatrix", "microqr", "databar",
 	} {
 		code := readPNG(t, "../../../../../embedded/zxing/testdata/"+name+".png")
 		for _, side := range []float64{250, 500} {
