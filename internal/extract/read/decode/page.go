@@ -29,7 +29,7 @@ type Page struct {
 	Dropped int
 	// ocrLayer holds the dropped words that may be a scanner's own OCR text; see CountUnprinted.
 	ocrLayer []doc.Word
-	Blank   bool // nothing is painted here
+	Blank    bool // nothing is painted here
 
 	// Pictures are where images stand on a page whose text is good: a logo may
 	// hold words, a code holds a value.
