@@ -99,7 +99,7 @@ func (rl *Releaser) releaseType(ctx context.Context, typeName string, known less
 }
 
 // Reevaluate reprocesses a waiting document if it benefits from the reviews since it was read, and returns its latest
-// revision. Unlike a Releaser, it covers every type, and the reviewer's own claim is no obstacle. It waits up to
+// revision. Unlike a Releaser, it covers every type, and the reviewer's own claim is not an obstacle. It waits up to
 // reevaluationTimeout for the new result. Errors: NotFound, Conflict (another reviewer has the document), Unavailable.
 func (d *Dispatcher) Reevaluate(ctx context.Context, id doc.ID, reviewer Reviewer) (doc.Record, error) {
 	r, err := d.Records.Get(ctx, id)

@@ -122,7 +122,7 @@ func TestFindTablesOnPrintedPages(t *testing.T) {
 			head + two + ";Subtotal||32.75;VAT||6.55;Amount due||39.30",
 			named + two + ";=Subtotal 32.75;=VAT 6.55;=Amount due 39.30",
 		},
-		"products are no totals": {
+		"products are not totals": {
 			head + two + ";Transport||9.00;Total Care||5.00", named + two + ";Transport||9.00;Total Care||5.00",
 		},
 		"a sum with another name": {

@@ -46,7 +46,8 @@ func (c *session) compareLayout(p doc.Provider) {
 }
 
 // isUnconfirmedInference reports whether a layout that is not yet confirmed has inferred f, as it infers an option from
-// a wording. Such a value may only repeat the model's earlier interpretation, so it is no independent second reading.
+// a wording. Such a value may only repeat the model's earlier interpretation, so it is not an independent second
+// reading.
 func isUnconfirmedInference(f doc.Field) bool {
 	return f.Model == induction.Reader && accept.Has(f, accept.Inferred) && !accept.Has(f, accept.LayoutConfirmed)
 }

@@ -29,7 +29,7 @@ func TestPayment_BothReadersMustAgree(t *testing.T) {
 		"an invented passage":           {card, answers{"payment": "paid|Received with thanks"}, waits},
 		"only the rules read a payment": {card, nil, waits},
 		"a phrase, and no statement":    {card, answers{"payment": ""}, waits},
-		"a hint that is no payment":     {hint, nil, "120.00"},
+		"a hint that is not a payment":  {hint, nil, "120.00"},
 		"a hint that is a payment":      {hint, answers{"payment": "paid|" + hint}, waits},
 		"a hint, and no statement":      {hint, answers{"payment": ""}, waits},
 		"no hint, and no statement":     {"Thank you", answers{"payment": ""}, "120.00"},

@@ -20,7 +20,7 @@ const (
 	Throttled                // the provider's rate limit has rejected the request
 	Failed                   // the request has ended in a server error, a timeout or a broken connection
 	Rejected                 // the provider has refused the request
-	Unusable                 // the response was billed, but is no answer
+	Unusable                 // the response was billed, but is not an answer
 )
 
 // verdictError is the cause of an error that VerdictOf recognises. Its text is that of the error, which then shows it once.

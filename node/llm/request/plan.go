@@ -88,7 +88,7 @@ func (r *reader) retryTruncated(p *part) []*part {
 	again, size, limit := *p, loadOf(p.lines), r.limits()
 	again.room = r.maxRoom()
 	limit.lines = (size.lines + 1) / 2
-	if size.tokens <= r.maxRoom() { // the tables do not explain the truncation, so their size is no guide
+	if size.tokens <= r.maxRoom() { // the tables do not explain the truncation, so their size is not a guide
 		limit.tokens = math.MaxInt
 	}
 	isLong := isList

@@ -182,7 +182,7 @@ func TestLargeRevisionNeedsUpgradedNodes(t *testing.T) {
 	_, err := q.Append(timeout(t), large)
 	wantCode(t, err, doc.TooLarge)
 	isUpgraded = true
-	for range 2 { // a repeated append is no conflict
+	for range 2 { // a repeated append is not a conflict
 		if _, err := q.Append(timeout(t), large); err != nil {
 			t.Fatal(err)
 		}

@@ -8,7 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Struck-out words and footnote marks are printed, but they are no part of a value.
+// Struck-out words and footnote marks are printed, but they are not part of a value.
 
 // Superscript returns the text of a raised word with superscript digits, which are not taken for a part of a number.
 func Superscript(text string) string { return raised.Superscript(text) }

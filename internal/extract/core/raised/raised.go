@@ -36,7 +36,7 @@ var (
 )
 
 // Resolve returns the plain text for raised text, given the text before and after it. isMark is true for a
-// footnote mark, which is no part of the preceding word. Cents, currencies, units, powers of ten, ordinal endings and
+// footnote mark, which is not part of the preceding word. Cents, currencies, units, powers of ten, ordinal endings and
 // small print are ordinary text.
 func Resolve(before, raised, after string) (text string, isMark bool) {
 	before = before[strings.LastIndexAny(before, "\n\t")+1:]

@@ -175,7 +175,7 @@ func scoreLabelAsHeading(label string, levels []string) float64 {
 }
 
 // holdsType reports whether at least half of the filled cells in column c of rows are values of the column spec.
-// If needsWords is set, a mere number is no text.
+// If needsWords is set, a mere number is not text.
 func (r Reader) holdsType(rows []structure.Row, c int, spec doc.FieldSpec, needsWords bool) bool {
 	balance := 0
 	for _, row := range rows[:min(len(rows), maxSampledRows)] {

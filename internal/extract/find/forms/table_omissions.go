@@ -93,7 +93,7 @@ func (r *tableReader) reportRowsOf(other *tableReader) {
 	}
 }
 
-// resemblesEntry reports whether row has figures and words in the same columns as entry, and is no total.
+// resemblesEntry reports whether row has figures and words in the same columns as entry, and is not a total.
 func resemblesEntry(row, entry *layout.Row) bool {
 	isSameKind := func(a, b layout.Span) bool { return isFigure(row.TextOf(a)) == isFigure(entry.TextOf(b)) }
 	return hasAlignedCells(row, entry) && slices.EqualFunc(row.Cells, entry.Cells, isSameKind) &&

@@ -255,8 +255,8 @@ func statesNoValue(text string) bool {
 	return strings.Trim(text, " -‐−–—_./…") == "" || locale.Is("empty cells", text)
 }
 
-// readCell parses cell as a value of the column col. unit is the default for a number without one. If the cell is no
-// such value, the field has only its text and place.
+// readCell parses cell as a value of the column col. unit is the default for a number without one. If the cell is not
+// such a value, the field has only its text and place.
 func (r Reader) readCell(col doc.FieldSpec, unit string, cell structure.TableCell) (doc.Field, bool) {
 	c := page.Candidate{Type: col.Type, Page: cell.Page, Box: cell.Box, Raw: cell.Value()}
 	if c.Raw == "" {

@@ -10,7 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// This file compares the text that is no value with that of the neighbours.
+// This file compares the text that is not a value with that of the neighbours.
 
 // gap is a place between two words that all documents have, with the kind of token that stands there.
 type gap struct {

@@ -70,7 +70,7 @@ func indexCues(p *page) *cueIndex {
 	return x
 }
 
-// advance moves past t. Tick boxes are no part of the surroundings, because a logo may be mistaken for one.
+// advance moves past t. Tick boxes are not part of the surroundings, because a logo may be mistaken for one.
 func (s *surroundings) advance(t *token) {
 	if t.isTick() {
 		return

@@ -23,7 +23,7 @@ type leafSamples struct {
 	samples []*sample
 }
 
-// mapLeaves returns the cells of an answer with each scalar replaced. A value that is no table has one column.
+// mapLeaves returns the cells of an answer with each scalar replaced. A value that is not a table has one column.
 func mapLeaves(spec doc.FieldSpec, a answer, replace func(doc.FieldSpec, string) result) (rows [][]result) {
 	columns := spec.Columns
 	if spec.Type != doc.Table {

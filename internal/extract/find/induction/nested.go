@@ -37,7 +37,7 @@ func (n schemaNode) fieldType() doc.FieldType {
 	return doc.Text
 }
 
-// itemsOf returns the schema of the items of a structured column, or nil if the column is no list.
+// itemsOf returns the schema of the items of a structured column, or nil if the column is not a list.
 func itemsOf(column doc.FieldSpec) *schemaNode {
 	var n schemaNode
 	if !column.Structured || json.Unmarshal(column.Schema, &n) != nil {

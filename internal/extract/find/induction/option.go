@@ -44,7 +44,7 @@ func truthOf(text string) string {
 	return truth
 }
 
-// spells reports whether text states the value v by itself, so that their pairing is no coincidence.
+// spells reports whether text states the value v by itself, so that their pairing is not a coincidence.
 func spells(s doc.FieldSpec, text, v string) bool {
 	if s.Type == doc.YesNo {
 		return truthOf(text) == v

@@ -141,7 +141,7 @@ type cell struct {
 	above, below *cell
 }
 
-// first returns the first token of c that is no sign.
+// first returns the first token of c that is not a sign.
 func (c *cell) first() *token {
 	return c.tokens[slices.IndexFunc(c.tokens, func(t *token) bool { return t.kind != sign })]
 }

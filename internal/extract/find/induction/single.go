@@ -52,7 +52,7 @@ func (f *finding) requireSupport(against []*sample, unexplained int) {
 	f.doubtIf(isWeak, ReasonFewExamples)
 }
 
-// readSingle reads a field that is no table.
+// readSingle reads a field that is not a table.
 func readSingle(p *page, spec doc.FieldSpec, samples []*sample) finding {
 	const maxRivals = 32
 	printed := count(samples, (*sample).isPrinted)

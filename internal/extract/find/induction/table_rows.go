@@ -172,7 +172,7 @@ func (f *rowFinder) confirmsSelection(l *line, isRow bool) bool {
 	return hasVotes(isRow, minSupport) && !hasVotes(!isRow, minConfirmed)
 }
 
-// gap returns the distance to the row in the line above, or 0 if that line is no row.
+// gap returns the distance to the row in the line above, or 0 if that line is not a row.
 func (r *row) gap() int {
 	if r.previous == nil || r.previous.page != r.main.page || r.previous.index+1 != r.main.index {
 		return 0
@@ -285,7 +285,7 @@ func (f *rowFinder) findUnexplained(rows []*row, used map[*cell]bool) *line {
 	return nil
 }
 
-// resemblesOtherLine reports whether the examples have a line like l that is no row.
+// resemblesOtherLine reports whether the examples have a line like l that is not a row.
 func (f *rowFinder) resemblesOtherLine(l *line) bool {
 	own := sketchLines(&page{lines: []*line{l}})[0]
 	return slices.ContainsFunc(f.classes[0], func(o lineClass) bool {

@@ -205,7 +205,7 @@ func withholdTax(pending []step, excess int64) bool {
 }
 
 // isDeductedTax reports whether s is labelled as a tax, but reduces the running sum. Whatever its name, such an amount is
-// no part of the tax total, unless it is the tax on a negative net amount or cancels the tax for a reverse charge.
+// not part of the tax total, unless it is the tax on a negative net amount or cancels the tax for a reverse charge.
 func (r *Reader) isDeductedTax(s step) bool {
 	isDeducted := (s.Minor() < 0 || locale.HasPrefix("less", s.label)) && !locale.Has("reverse charge", s.label)
 	return s.role == roleTax && isDeducted && !slices.ContainsFunc(r.taxes.Find(), func(x taxes.Row) bool {

@@ -30,9 +30,10 @@ type lineBuilder struct {
 	sums    []int64 // each value that running has had
 }
 
-// Lines returns the calculation of an invoice whose final fields are fs, or nil if the document is no invoice or has no
-// total. Each result equals the sum of the terms above it; a gap is a derived term of unknown role. isReviewed reports
-// whether a confirmed invoice in the same layout had an amount under the same label. Lines is valid after Reconcile.
+// Lines returns the calculation of an invoice whose final fields are fs, or nil if the document is not an invoice or
+// has no total. Each result equals the sum of the terms above it; a gap is a derived term of unknown role. isReviewed
+// reports whether a confirmed invoice in the same layout had an amount under the same label. Lines is valid after
+// Reconcile.
 func (r *Reader) Lines(fs []doc.Field, isReviewed func(page.Candidate) bool) []doc.TotalLine {
 	b := &lineBuilder{Reader: r, found: fs, isReviewed: isReviewed}
 	gross, due := b.amountOf(r.checks.Gross), b.amountOf(r.checks.Due)

@@ -72,7 +72,7 @@ func (v *view) findHiddenChars(w PDFWord) (isHidden []bool) {
 }
 
 // isThin reports whether the ink of the character r may lie outside its box, because glyphs are moved to whole pixels.
-// A blank box is then no evidence that, for example, a decimal comma is hidden.
+// A blank box then does not show that, for example, a decimal comma is hidden.
 func isThin(r rune, c PDFChar) bool {
 	const minWidth = 1.8 // points
 	isBroad := unicode.In(r, unicode.L, unicode.Nd, unicode.Sc, unicode.Dash) || r == '(' || r == ')'

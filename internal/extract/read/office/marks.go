@@ -7,7 +7,7 @@ var (
 	numberWithCents    = regexp.MustCompile(`\d[.,]\d\d\D*$`)
 )
 
-// restoreMarks decides what two raised digits after a bare number in a table mean. They are no cents if the column's
+// restoreMarks decides what two raised digits after a bare number in a table mean. They are not cents if the column's
 // other numbers have none. The digits stay beside the number as superscripts, so that its value is doubted.
 func restoreMarks(blocks []Block) {
 	for _, table := range blocks {

@@ -43,7 +43,7 @@ var (
 	tagName    = regexp.MustCompile(`^<([A-Za-z][A-Za-z\d-]*)[ >]`)
 )
 
-// isBracketedText reports whether line begins with words in angle brackets that are no HTML tag.
+// isBracketedText reports whether line begins with words in angle brackets that are not an HTML tag.
 func isBracketedText(line []byte) bool {
 	m := tagName.FindSubmatch(line)
 	return m != nil && atom.Lookup(bytes.ToLower(m[1])) == 0

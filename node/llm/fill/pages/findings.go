@@ -134,7 +134,7 @@ func (t *tableMatcher) findCopies() []bool {
 }
 
 // isGrid reports whether the page prints the table in rows and columns: two thirds of the cells that it has at all are in
-// their places, or more than half if all rows are in tables. Records in prose or side by side are no grid.
+// their places, or more than half if all rows are in tables. Records in prose or side by side are not a grid.
 func (t *tableMatcher) isGrid() bool {
 	placed, printed := 0, 0
 	for i, row := range t.cells {

@@ -101,7 +101,7 @@ func (t *tableMatcher) isStray(i int) bool {
 }
 
 // restartsAt reports whether row n of table repeats the header below other rows of the same page. The table's title,
-// repeated at the top of a page, is no such row.
+// repeated at the top of a page, is not such a row.
 func restartsAt(table *structure.Table, n int) bool {
 	row, above := table.Rows[n], table.Rows[max(0, n-1)]
 	if row.Kind != structure.RowHeader || above.Kind == structure.RowHeader || above.Page != row.Page {
