@@ -72,6 +72,9 @@ func lackOf(r doc.Record) string {
 	}
 	want, _ := paper.FindProse(r.Name)
 	for name, value := range want.Values {
+		if want.IsMisprinted && r.State == doc.StateReview {
+			break // a reviewer has yet to correct it
+		}
 		if got := r.Result.Values(name); !slices.Equal(got, []string{value}) {
 			return fmt.Sprintf("has %s %q instead of %q", name, got, value)
 		}
@@ -181,8 +184,7 @@ func (u *upgradeRun) checkOutcome() error {
 		// A node that stops may lose a response, and a previous release's leader may repeat a request to a local model.
 		requests := u.provider.requests()
 		hasTooMany := requests.Answered > requests.Documents+requests.Documents/5
-		if u.isBatched {
-			// The provider keeps a batch's responses, so none can be lost.
+		if u.isPaidOnce {
 			hasTooMany = requests.Most > 1
 		}
 		if requests.Most > 2 || hasTooMany {

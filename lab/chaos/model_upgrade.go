@@ -27,6 +27,12 @@ type ModelUpgrade struct {
 	limit     int64            // the spending limit at first, in millionths; 0: ampleLimit
 	fault     llmtest.Capacity // of the provider at first
 	steps     []upgradeStep
+
+	before []upgradeStep // on the previous release, while the provider still works
+	after  []upgradeStep // once all documents have the model's values
+	// isPaidOnce forbids a second request for a document. No response can be lost if the provider keeps it in a batch,
+	// or is down during all restarts.
+	isPaidOnce bool
 }
 
 type upgradeStep func(*upgradeRun) error
@@ -51,6 +57,12 @@ func ModelUpgrades() []ModelUpgrade {
 	)
 	return []ModelUpgrade{
 		{
+			Name: "layouts-and-exports", nodes: 3, fault: down, isPaidOnce: true,
+			before: []upgradeStep{(*upgradeRun).teachLayouts, (*upgradeRun).addInvoices},
+			steps:  []upgradeStep{follower, leader, rest, report, restore, (*upgradeRun).checkLayouts},
+			after:  []upgradeStep{(*upgradeRun).checkExports},
+		},
+		{
 			Name: "outage-ends-midway", nodes: 3, fault: down,
 			steps: []upgradeStep{follower, report, restore, follower, report, rest, rollBack, rest},
 		},
@@ -70,7 +82,10 @@ func ModelUpgrades() []ModelUpgrade {
 			Name: "rejected-key", nodes: 1, fault: llmtest.Capacity{Status: http.StatusUnauthorized},
 			steps: []upgradeStep{rest, report, restore},
 		},
-		{Name: "one-node-batch", nodes: 1, isBatched: true, steps: []upgradeStep{(*upgradeRun).awaitBatch, rest}},
+		{
+			Name: "one-node-batch", nodes: 1, isBatched: true, isPaidOnce: true,
+			steps: []upgradeStep{(*upgradeRun).awaitBatch, rest},
+		},
 	}
 }
 
@@ -81,6 +96,7 @@ type upgradeRun struct {
 	older, newer string // binaries
 	limit        int64
 	isBatched    bool
+	isPaidOnce   bool
 }
 
 // Run runs the scenario from the released binary older to newer. Every document must end with the model's values, at
@@ -102,9 +118,9 @@ func (u ModelUpgrade) Run(ctx context.Context, cfg Config, older, newer string) 
 		}
 		return d
 	}
-	run := &upgradeRun{story: s, provider: p, older: older, newer: newer, isBatched: u.isBatched}
+	run := &upgradeRun{story: s, provider: p, older: older, newer: newer, isBatched: u.isBatched, isPaidOnce: u.isPaidOnce}
 	err = run.prepare(u)
-	for _, step := range append(u.steps, (*upgradeRun).checkOutcome) {
+	for _, step := range slices.Concat(u.steps, []upgradeStep{(*upgradeRun).checkOutcome}, u.after) {
 		if err == nil {
 			err = step(run)
 		}
@@ -137,6 +153,11 @@ func (u *upgradeRun) prepare(scenario ModelUpgrade) error {
 		}
 		return err
 	})
+	for _, step := range scenario.before {
+		if err == nil {
+			err = step(u)
+		}
+	}
 	if err != nil {
 		return err
 	}

@@ -28,7 +28,7 @@ type ModelRequests struct {
 }
 
 // provider is a fake LLM provider on the loopback interface. It answers the prompts of any release about the
-// documents of paper.MakeProse.
+// documents that paper.FindProse finds.
 type provider struct {
 	*llmtest.Limited
 	model  *llmtest.Server
@@ -80,6 +80,12 @@ func (p *provider) bill(next http.Handler) http.Handler {
 		w.WriteHeader(recorded.Code)
 		_, _ = recorded.Body.WriteTo(w) // the node may have stopped
 	})
+}
+
+func (p *provider) hasAnswered(id doc.ID) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.answers[id] > 0
 }
 
 func (p *provider) requests() ModelRequests {

@@ -16,13 +16,15 @@ const LeaseType = "lease"
 const LeaseSchema = `{"title":"Lease","type":"object","required":["flat","rent"],"properties":{
 "flat":{"type":"string"},"rent":{"type":"number"},"deposit":{"type":"number"}}}`
 
-// Prose is a text document whose values have no labels, so that it needs a language model.
+// Prose is a document with the values that a language model should find in it.
 type Prose struct {
 	Paper
-	Values map[string]string // the correct values, by field
+	Values       map[string]string // the correct values, by field
+	IsMisprinted bool              // the page has another total than Values
 }
 
 // MakeProse returns document i of a run with a language model: an invoice of a new supplier if i is even, and otherwise a lease.
+// It is a text file whose values have no labels, so that it needs the model.
 func MakeProse(i int) Prose {
 	number, amount := fmt.Sprintf("KX%05d", i), fmt.Sprintf("%d.25", 300+7*i)
 	name := "Oak" + string(rune('a'+i%26)) + "ley" + string(rune('a'+i/26%26)) + "ton"
@@ -42,16 +44,19 @@ func MakeProse(i int) Prose {
 	return p
 }
 
-var proseNumber = regexp.MustCompile(`KX ?(\d{5})`)
+var proseNumber = regexp.MustCompile(`(KX|PP|WT|QD) ?(\d{5})`)
 
-// FindProse returns the document of MakeProse that text quotes, or false if there is none.
+// seriesByPrefix maps the prefix of a document's number to the function that makes the document.
+var seriesByPrefix = map[string]func(int) Prose{"KX": MakeProse, "PP": MakePermit, "WT": MakeTicket, "QD": MakeInvoice}
+
+// FindProse returns the document whose number text quotes, or false if there is none.
 func FindProse(text string) (Prose, bool) {
 	m := proseNumber.FindStringSubmatch(text)
 	if m == nil {
 		return Prose{}, false
 	}
-	i, err := strconv.Atoi(m[1])
-	return MakeProse(i), err == nil
+	i, err := strconv.Atoi(m[2])
+	return seriesByPrefix[m[1]](i), err == nil
 }
 
 // TextPDF returns a PDF of one page with the given lines, which must be ASCII without brackets or backslashes.
