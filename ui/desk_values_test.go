@@ -325,7 +325,7 @@ func TestReview_ChargeAfterTaxCountsTowardsTheTotal(t *testing.T) {
 		c.key("type its amount", amount)
 	}
 	const fails = `document.querySelector('[data-sum-check]:not([hidden]) [data-term=net_total]')`
-	enter("gross_total", "164.59")
+	enter("gross_total", "173.51")
 	c.until("the sum of the total fails", `!!`+fails)
 	enter("charge_total", "20.00")
 	c.until("the sums of the net total and the total hold", `!`+fails)
