@@ -40,26 +40,33 @@ func firstKinds() []firstKind {
 
 // draft returns the model's response to the description of k.
 func (k firstKind) draft() string {
-	field := func(name, kind string, columns ...prompt.DraftField) prompt.DraftField {
-		return prompt.DraftField{Name: name, Kind: kind, Options: []string{}, Children: append([]prompt.DraftField{}, columns...)}
+	field := func(name, label, kind string, columns ...prompt.DraftField) prompt.DraftField {
+		children := append([]prompt.DraftField{}, columns...)
+		return prompt.DraftField{Name: name, Label: label, Kind: kind, Options: []string{}, Children: children}
 	}
 	title, _, _ := strings.Cut(k.describe, ":")
 	return string(prompt.Marshal(prompt.Draft{Title: title, Fields: map[string][]prompt.DraftField{
 		"payslips": {
-			field("Employee", "name"), field("Month", "text"), field("Net pay", "money"),
-			field("Deductions", "table", field("Description", "text"), field("Amount", "money")),
+			field("Employee", "For", "name"), field("Month", "Period", "text"),
+			field("Net pay", "Paid to you", "money"),
+			field("Deductions", "", "table",
+				field("Description", "Taken off", "text"), field("Amount", "GBP", "money")),
 		},
 		"delivery_notes": {
-			field("Note number", "identifier"), field("Delivery date", "date"), field("Consignee", "name"),
-			field("Goods", "table", field("Article", "text"), field("Quantity", "number"), field("Unit", "text")),
+			field("Note number", "Our ref", "identifier"), field("Delivery date", "On", "date"),
+			field("Consignee", "Unload at", "name"),
+			field("Goods", "", "table",
+				field("Article", "Goods", "text"), field("Quantity", "How many", "number"), field("Unit", "Measure", "text")),
 		},
 		"insurance_letters": {
-			field("Policy number", "identifier"), field("Insured person", "name"),
-			field("Annual premium", "money"), field("Start of cover", "date"),
+			field("Policy number", "Contract", "identifier"), field("Insured person", "Covers", "name"),
+			field("Annual premium", "You pay a year", "money"), field("Start of cover", "Begins on", "date"),
 		},
 		"gehaltsabrechnungen": {
-			field("Mitarbeiter", "name"), field("Monat", "text"), field("Auszahlung", "money"),
-			field("Bezüge", "table", field("Lohnart", "text"), field("Betrag", "money")),
+			field("Mitarbeiter", "Name", "name"), field("Monat", "Zeitraum", "text"),
+			field("Auszahlung", "Ihr Geld", "money"),
+			field("Bezüge", "", "table",
+				field("Lohnart", "Text", "text"), field("Betrag", "EUR", "money")),
 		},
 	}[k.name]}))
 }

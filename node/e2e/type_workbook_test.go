@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"archive/zip"
 	"bytes"
+	"encoding/base64"
 	"fmt"
 	"io/fs"
 	"os"
@@ -109,8 +110,12 @@ func TestTypeEditor_FromAnEmptyNodeToAWorkbook(t *testing.T) {
 // expectInWorkbook downloads the page's workbook, and looks for a cell with each certificate's numbered value.
 func (e typeEditor) expectInWorkbook(format string, first int, want bool) {
 	e.t.Helper()
-	content := await[[]byte](e.tab, `fetch(document.querySelector('#use [data-workbook]').href)
+	encoded := await[string](e.tab, `fetch(document.querySelector('#use [data-workbook]').href)
 		.then((r) => r.arrayBuffer()).then((b) => btoa(String.fromCharCode(...new Uint8Array(b))))`)
+	content, err := base64.StdEncoding.DecodeString(encoded)
+	if err != nil {
+		e.t.Fatal(err)
+	}
 	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
 		e.t.Fatal(err)
