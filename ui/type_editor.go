@@ -16,17 +16,17 @@ type TypeEdit struct {
 	Documents []ExampleDocument
 	Preview   *TypePreview // nil if no document was read
 
-	Draft                     string // the type as JSON, which the script sends back unchanged
-	Schema                    string // the text of the second tab
-	Caption, Keywords, Checks string
-	Amounts                   []string // names of the fields that checks can use
-	Rows                      []FieldRow
-	Blank                     FieldRow // the template for a clicked field
-	OnRequest, AlwaysAsk      bool
-	LearnsFromModel           bool   // the setting AlwaysAsk applies
-	IsDefinedByFields         bool   // the type has no JSON Schema
-	DraftedBy                 string // the model that has just drafted the fields
-	DraftWasRedacted          bool
+	Draft                        string // the type as JSON, which the script sends back unchanged
+	Schema                       string // the text of the second tab
+	Caption, Keywords, Equations string
+	Amounts                      []string // names of the fields that checks can use
+	Rows                         []FieldRow
+	Blank                        FieldRow // the template for a clicked field
+	OnRequest, AlwaysAsk         bool
+	LearnsFromModel              bool   // the setting AlwaysAsk applies
+	IsDefinedByFields            bool   // the type has no JSON Schema
+	DraftedBy                    string // the model that has just drafted the fields
+	DraftWasRedacted             bool
 
 	Name, StoredVersion string // empty until the type is saved
 	ConflictingVersion  string // the version that someone else has saved in the meantime

@@ -267,11 +267,7 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 	})
 	b.do("check it", chromedp.Navigate(site+"/review/"+string(first)), started)
 	b.shot(kind.name + "-7-read")
-	shown := said
-	if kind.cell != "" { // the model is not validated, so it cannot change a cell that the rules have read
-		shown = all
-	}
-	right(t, kind, p.record(first), shown[kind.sheetName(0)])
+	right(t, kind, p.record(first), said[kind.sheetName(0)])
 	field := kind.slip[0]
 	entry := fmt.Sprintf(`[name="v.%s"]`, field)
 	if kind.cell != "" {
@@ -300,6 +296,7 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 	}
 	approve(first)
 	right(t, kind, p.record(first), all[kind.sheetName(0)])
+	audits := 0
 	for n := 1; n < sheetsOfKind; n++ {
 		before := len(model.Requests())
 		content, _ := kind.sheet(n)
@@ -310,8 +307,10 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 		var got doc.Record
 		p.until("the next one is read", func() bool { got = p.record(r.ID); return got.State.Settled() && !got.AwaitsLocalModel() })
 		right(t, kind, got, all[kind.sheetName(n)])
-		if asked := len(model.Requests()) - before; asked > 0 != (n < 2) {
-			t.Errorf("%d questions about paper %d: %s", asked, n+1, unknownOf(got))
+		if use := got.Result.Layout; n >= 2 && use != nil && use.Outcome == doc.LayoutAuditAgreed {
+			audits++ // the layout has read the document, which was then sampled for a check
+		} else if asked := len(model.Requests()) - before; asked > 0 != (n < 2) {
+			t.Errorf("%d questions about paper %d: %s; layout %+v", asked, n+1, unknownOf(got), got.Result.Layout)
 		}
 		if got.State == doc.StateDone { // two confirmed documents agree on its values
 			continue
@@ -323,7 +322,7 @@ func firstPaper(t *testing.T, b *tab, p *process, model *llmtest.Server, kind fi
 	var share doc.LLMUsage
 	p.ask(http.MethodGet, "/api/v1/cloud/asked?weeks=2", "", http.StatusOK, &share) // a new week may have begun during the test
 	i := slices.IndexFunc(share.Types, func(x doc.LLMTypeUsage) bool { return x.Type == kind.name })
-	if i < 0 || share.Types[i].Read[0]+share.Types[i].Read[1] != sheetsOfKind || share.Types[i].Asked[0]+share.Types[i].Asked[1] != 2 {
+	if i < 0 || share.Types[i].Read[0]+share.Types[i].Read[1] != sheetsOfKind || share.Types[i].Asked[0]+share.Types[i].Asked[1] != 2+audits {
 		t.Errorf("asked about %+v", share)
 	}
 	t.Logf("%s: %.1f s", kind.name, time.Since(began).Seconds())

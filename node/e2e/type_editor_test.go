@@ -109,7 +109,7 @@ func TestTypeEditor_TriesTheSample(t *testing.T) {
 	e := openTypeEditor(t)
 	e.click("[data-do=sample]")
 	e.expect("#result", `"tenant": "Example Bakery Ltd"`, `"start_date": "2027-01-01"`, `"monthly_rent": 1850`,
-		`"parking_included": true`, `2029`)
+		`"parking_included": true`, `"annual_rent": 23550`)
 	e.expect("[data-model-use]", "No language model")
 	e.do("move to a field", chromedp.Focus(chromedp.CSS(`[data-field=landlord] input`)))
 	e.until("its box is marked on the page", `document.querySelector('rect.current[data-value=".landlord"]') &&

@@ -81,7 +81,7 @@ func TestTypeEditor_FromAnEmptyNodeToAWorkbook(t *testing.T) {
 			e.p.until("all documents are read", func() bool {
 				all := e.p.all()
 				return len(all) == certificateCount && !slices.ContainsFunc(all, func(s doc.Summary) bool {
-					return !s.State.Settled() || e.p.record(s.ID).AwaitsLocalModel()
+					return !s.State.Settled() || e.p.record(s.ID).AwaitsModel()
 				})
 			})
 			e.expectInWorkbook("B-%d", 7100, true)

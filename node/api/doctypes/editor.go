@@ -163,6 +163,9 @@ func (e Editor) showSaved(r *api.Request, view *ui.TypeEdit, t doc.Type) {
 		view.Update.Error = r.ErrorMessage(err)
 		return
 	}
+	if update.IsRunning || r.QueryBool("updating") && update.InProgress > 0 { // new uploads alone are not an update
+		update.IsRunning, update.Documents = true, update.Documents+update.InProgress
+	}
 	view.Update = ui.TypeUpdate{
 		Documents: update.Documents, Approved: update.Approved, Requests: update.Requests,
 		Cost: formatCost(update.Micros, update.Currency), IsRunning: update.IsRunning,
@@ -182,7 +185,7 @@ func showDraft(view *ui.TypeEdit, t doc.Type, found *foundValues) error {
 		return fmt.Errorf("encode the draft: %w", err)
 	}
 	view.Draft, view.Schema, view.Caption = draft.String(), typedraft.JSON(t), cmp.Or(t.Title, titleFromName(t.Name))
-	view.Keywords, view.Checks = strings.Join(t.Keywords, ", "), strings.Join(t.Checks, "\n")
+	view.Keywords, view.Equations = strings.Join(t.Keywords, ", "), strings.Join(t.Checks, "\n")
 	view.OnRequest, view.AlwaysAsk = t.OnRequest, t.AlwaysAsk
 	view.IsDefinedByFields = len(t.Schema) == 0 && len(t.Fields) > 0
 	view.LearnsFromModel = !view.IsDefinedByFields || types.IsCustom(t)

@@ -63,5 +63,7 @@ type Update struct {
 	Requests  int
 	Micros    int64
 	Currency  string
-	IsRunning bool // documents are being updated
+	IsRunning bool // documents are still being queued
+	// InProgress counts the documents of the type that are being read or wait for a model. Documents excludes them.
+	InProgress int
 }

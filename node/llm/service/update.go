@@ -52,6 +52,9 @@ func (s *Service) EstimateUpdate(ctx context.Context, typeName string) (preview.
 	if err != nil {
 		return out, err
 	}
+	if out.InProgress, err = s.countInProgress(ctx, t); err != nil {
+		return out, err
+	}
 	var usage recentUsage
 	var sample []doc.Record
 	err = s.scanOutdated(ctx, t, func(r doc.Record) bool {
@@ -76,6 +79,18 @@ func (s *Service) EstimateUpdate(ctx context.Context, typeName string) (preview.
 		out.Micros = int64(out.Requests) * s.meanMaxCost(ctx, t, sample)
 	}
 	return out, err
+}
+
+// countInProgress returns the number of documents whose reading as t has not finished.
+func (s *Service) countInProgress(ctx context.Context, t doc.Type) (count int, err error) {
+	revision := t.Revision()
+	err = s.scan(ctx, doc.Query{Type: t.Name}, func(r doc.Record) bool {
+		if !r.State.Settled() || r.AwaitsModel() && r.Result.TypeRevision == revision {
+			count++
+		}
+		return true
+	})
+	return count, err
 }
 
 // meanMaxCost builds the requests of some documents without sending them, and returns the mean upper bound of a

@@ -235,7 +235,7 @@ const actions = {
     editor.querySelector('[data-after-save]').focus();
   },
   async update() {
-    const page = await post(`/types/${savedName()}/update`, null, 'js.editor_working');
+    const page = await post(`/types/${savedName()}/update?updating=true`, null, 'js.editor_working');
     markStale();
     if (page) showUpdate(page, true);
     editor.querySelector('[data-after-save]').focus({ preventScroll: true });

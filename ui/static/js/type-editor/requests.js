@@ -95,6 +95,7 @@ export async function post(path, body, activity) {
 
 /** @returns {Promise<Document|null>} this page as the server renders it now, or null if it is unavailable */
 export async function fetchCurrent() {
-  const page = await fetch(location.pathname, { headers: { Accept: 'text/html' } }).then(parse).catch(() => null);
+  const url = `${location.pathname}?updating=true`; // also counts the documents that are still being read
+  const page = await fetch(url, { headers: { Accept: 'text/html' } }).then(parse).catch(() => null);
   return page && part('head', page) ? page : null;
 }
