@@ -17,11 +17,8 @@ var receipt []byte
 //go:embed lease/lease.pdf
 var lease []byte
 
-//go:embed lease/lease.schema.json
-var leaseSchema string
-
-// Lease returns an invented lease and a JSON Schema for it.
-func Lease() (file File, schema string) { return File{"lease.pdf", lease}, leaseSchema }
+// Lease returns an invented lease.
+func Lease() File { return File{"lease.pdf", lease} }
 
 // File is one sample document.
 type File struct {

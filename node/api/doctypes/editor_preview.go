@@ -45,7 +45,7 @@ func (e Editor) previewDraft(r *api.Request, view *ui.TypeEdit) error {
 		}
 		file = nil
 	case form.Sample:
-		sample, _ := samples.Lease()
+		sample := samples.Lease()
 		file = bytes.NewReader(sample.Content)
 	case file == nil:
 		r.SetAuditAction("type.try")
