@@ -247,6 +247,13 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 	if err != nil || change == nil && !isReviewed {
 		return err
 	}
+	if change != nil && isReviewed && len(change.ToRead) > 0 {
+		revisions, err := s.Records.Revisions(ctx, before.ID)
+		if err != nil {
+			return fmt.Errorf("preserve the review of document %s: %w", before.ID, err)
+		}
+		change.EarlierTables = earlierTables(revisions, t.Name)
+	}
 	words, _ := s.Reader.PageText(ctx, *next) // without the words, values get no location
 	before = derive.Repair(t, before)
 	if change != nil && typechange.WasFinished(before) {
@@ -254,6 +261,7 @@ func (s *Service) PreserveReview(ctx context.Context, before doc.Record, next *d
 		return nil
 	} else if change != nil {
 		before = updateToType(before, *next.Result, t, *change, words)
+		next.Result = withHeldAdditions(*next.Result, *before.Result, t)
 	}
 	next.Review = before.Review
 	extracted := next.Result

@@ -48,8 +48,9 @@ func updateToType(
 		_, exists := t.Field(name)
 		return !exists
 	}
+	// An e-invoice, or a type with open keys, has values that the type has never defined.
 	for _, f := range before.Result.Fields {
-		if _, wasDefined := u.Former.Field(f.Name); t.OpenKeys && !wasDefined && isRemoved(f.Name, "") {
+		if _, wasDefined := u.Former.Field(f.Name); !wasDefined && isRemoved(f.Name, "") {
 			u.result.Fields = append(u.result.Fields, f)
 		}
 	}
@@ -61,7 +62,7 @@ func updateToType(
 
 // updateField returns the values of the field spec.
 func (u *typeUpdate) updateField(spec doc.FieldSpec) []doc.Field {
-	former, _ := typechange.FormerSpec(u.Former.Fields, u.t.Fields, spec)
+	former, existed := typechange.FormerSpec(u.Former.Fields, u.t.Fields, spec)
 	old, read := fieldsNamed(u.before.Result.Fields, former.Name), fieldsNamed(u.extracted.Fields, spec.Name)
 	wasAdded := false
 	for _, a := range u.before.Result.Added {
@@ -75,12 +76,20 @@ func (u *typeUpdate) updateField(spec doc.FieldSpec) []doc.Field {
 	isSame := fits && len(stored) > 0 && fields.HaveSameData(stored, read)
 	isWeaker := fits && !u.wasAnswered() && slices.ContainsFunc(stored, isFromModel) && !slices.ContainsFunc(read, isAccepted)
 	switch {
+	case existed && !wasAdded && len(old) == 0 && u.wasDeleted(former):
+		u.review.Approved = over(u.review.Approved, map[string]string{spec.Name: ""})
+	case fits && isRequested && u.isHeld(former.Name, "") && len(stored) > 0 &&
+		(isSame || len(read) == 0 || isEntered(stored[0])): // reading it again does not replace the review
 	case !fits && (u.before.Review != nil && !wasAdded || !isRequested):
 		u.forget(spec.Name)
 		u.markAdded(spec.Name, "", true)
 		return withAlternatives(read, old, spec)
 	case isRequested && !isWeaker && (!isSame || wasAdded):
 		u.forget(spec.Name)
+		if corrected, ok := u.withCorrections(read, spec); ok && !existed {
+			u.markAdded(spec.Name, "", true)
+			return corrected
+		}
 		isLost := len(read) == 0 && (spec.Required || len(old) > 0 && !wasAdded)
 		isChanged := len(old) > 0 && !wasAdded && u.t.RequiresVerified(spec.Name) && !slices.ContainsFunc(read, isAccepted)
 		u.markAdded(spec.Name, "", isLost || isChanged && fits || u.isInDoubt(spec, read))
@@ -136,8 +145,8 @@ func isContradicted(f doc.Field) bool {
 func (u *typeUpdate) wasCorrected(f doc.Field) bool {
 	return slices.ContainsFunc(u.review.Read, func(p doc.Pick) bool {
 		_, exists := u.t.Field(p.Field)
-		label, isEntered := u.review.Labels[p.Field]
-		return !exists && isEntered && p.Value == f.Value && label != f.Value
+		label, hasLabel := u.review.Labels[p.Field]
+		return !exists && hasLabel && p.Value == f.Value && label != f.Value
 	})
 }
 

@@ -3,11 +3,13 @@ package review
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/validate"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doctypes/jsonschema"
 	"github.com/recto-edge/recto/node/internal/typechange"
 )
 
@@ -52,7 +54,7 @@ func (u *typeUpdate) convertValue(f doc.Field, former, spec doc.FieldSpec) (doc.
 		if !ok {
 			return f, false
 		}
-		f.Value, f.Type, f.Currency = converted.Value, spec.Type, converted.Currency
+		f.Value, f.Type, f.Currency, f.Unit = converted.Value, spec.Type, converted.Currency, converted.Unit
 	}
 	return f, true
 }
@@ -61,21 +63,36 @@ func (u *typeUpdate) convertValue(f doc.Field, former, spec doc.FieldSpec) (doc.
 // the page shows how its numbers and dates are written.
 func (u *typeUpdate) reinterpret(f doc.Field, spec doc.FieldSpec) (doc.Field, bool) {
 	if read := u.extracted.Field(spec.Name); read != nil && read.Type == spec.Type && read.Raw == f.Value {
-		return *read, true
+		return *read, jsonschema.Check(spec, read.Value) == nil
+	}
+	if spec.Type == doc.Text || spec.Type == doc.Identifier {
+		f.Value = u.printedText(f)
 	}
 	hints := u.hints
 	if f.Type == doc.Money || f.Type == doc.Number || f.Type == doc.Percent {
 		hints.Decimal = '.'
 	}
 	text, err := canonical(spec, f.Value, hints)
-	out := doc.Field{Value: text}
+	out := doc.Field{Value: text, Unit: enteredUnit(spec.Type, f.Value, hints)}
 	if spec.Type == doc.Money {
 		out.Currency = cmp.Or(f.Currency, hints.Currency)
 	}
 	return out, err == nil
 }
 
-// convertRow returns the cells of row that the table spec still has. A cell that its column cannot hold needs a review.
+// printedText returns the value of f as it is printed, with the leading zeros and the unit that its format left out.
+func (u *typeUpdate) printedText(f doc.Field) string {
+	text := f.Value
+	if parsed, ok := value.Parse(f.Type, f.Raw, u.hints); ok && parsed.Value == f.Value {
+		text = f.Raw
+	}
+	if !strings.Contains(text, f.Unit) {
+		text += " " + f.Unit
+	}
+	return text
+}
+
+// convertRow returns row without the cells of removed columns. A cell that its column cannot hold needs a review.
 func (u *typeUpdate) convertRow(row []doc.Field, former, spec doc.FieldSpec) (out []doc.Field) {
 	for _, column := range spec.Columns {
 		old, _ := typechange.FormerSpec(former.Columns, spec.Columns, column)
@@ -88,6 +105,11 @@ func (u *typeUpdate) convertRow(row []doc.Field, former, spec doc.FieldSpec) (ou
 		} else {
 			out = append(out, withAlternatives(nil, []doc.Field{*cell}, column)...)
 			u.markAdded(spec.Name, column.Name, true)
+		}
+	}
+	for i, cell := range row { // an e-invoice has further cells, such as the base quantity of a price
+		if validate.Column(former, cell.Name) < 0 && validate.Column(spec, cell.Name) < 0 {
+			out = slices.Insert(out, min(i, len(out)), cell)
 		}
 	}
 	return out
@@ -115,6 +137,7 @@ func (u *typeUpdate) addColumns(table doc.Field, spec doc.FieldSpec) doc.Field {
 			continue
 		}
 		isMissing := slices.Contains(matches, -1) && validate.HasField(all, a.Column)
+		staysHeld := u.isHeld(a.Field, a.Column)
 		var cells []doc.Field
 		for i, row := range table.Rows {
 			var cell *doc.Field
@@ -124,6 +147,7 @@ func (u *typeUpdate) addColumns(table doc.Field, spec doc.FieldSpec) doc.Field {
 			old := validate.Cell(row, a.Column)
 			if cell != nil && (old == nil || old.Value != cell.Value && (u.wasAnswered() || !isAnswer(*old))) {
 				added := *cell
+				staysHeld = false
 				if accept.IsGuessed(read) {
 					accept.Record(&added, accept.GuessedLabel)
 				}
@@ -134,13 +158,15 @@ func (u *typeUpdate) addColumns(table doc.Field, spec doc.FieldSpec) doc.Field {
 			}
 		}
 		isMissing = isMissing || len(cells) < len(table.Rows) && spec.Columns[validate.Column(spec, a.Column)].Required
-		u.markAdded(a.Field, a.Column, isMissing || u.isInDoubt(spec, cells))
+		wasCorrected := u.offerCorrectedCells(table, spec, a.Column)
+		u.markAdded(a.Field, a.Column, isMissing || staysHeld || wasCorrected || u.isInDoubt(spec, cells))
 	}
 	return table
 }
 
 // alignRows returns for each stored row the index of the same row in read, or -1. Rows with equal cells match in their
 // order. A row that a reviewer has corrected matches the only remaining row that shares the most cells, and at least half.
+// If a reviewer has deleted one of several rows that differ only in new columns, the others have no match.
 func alignRows(stored, read [][]doc.Field) []int {
 	key := func(cell doc.Field) [2]string { return [2]string{cell.Name, value.CompareForm(cell.Type, cell.Value)} }
 	rowsWith := map[[2]string][]int{}
@@ -169,6 +195,18 @@ func alignRows(stored, read [][]doc.Field) []int {
 			if most == len(row) || !isExact && 2*most >= len(row) && !slices.Contains(shared[k+1:], most) {
 				matches[i], isTaken[k] = k, true
 			}
+		}
+	}
+	hasCells := func(k int, row []doc.Field) bool {
+		return !slices.ContainsFunc(row, func(cell doc.Field) bool {
+			_, isFound := slices.BinarySearch(rowsWith[key(cell)], k)
+			return !isFound
+		})
+	}
+	for i, match := range matches {
+		isRival := func(k int) bool { return !isTaken[k] && hasCells(k, stored[i]) && !hasCells(k, read[match]) }
+		if match >= 0 && slices.ContainsFunc(rowsWith[key(stored[i][0])], isRival) {
+			matches[i] = -1
 		}
 	}
 	return matches

@@ -18,6 +18,8 @@ type Change struct {
 	Former doc.Type
 	// ToRead lists the new fields and columns, and the redefined fields that no reviewer has settled.
 	ToRead []doc.AddedField
+	// EarlierTables holds the tables of the document's revisions, newest first. Between leaves it to the caller.
+	EarlierTables []doc.Field
 }
 
 // Reads reports whether the named field, or one of its columns, has to be read.
@@ -84,7 +86,7 @@ func (c Change) partsToRead(r doc.Record, t doc.Type, spec doc.FieldSpec, isCurr
 		wasAdded := slices.ContainsFunc(r.Result.Added, func(a doc.AddedField) bool {
 			return a.Field == former.Name && (a.Column == column || a.Column == "")
 		})
-		isReviewed := r.IsApproved() || stored != nil && stored.Source == doc.FromPerson
+		isReviewed := r.IsApproved() && hasValue(stored, column) || stored != nil && stored.Source == doc.FromPerson
 		return wasAdded && isCurrent || (wasAdded || !isReviewed) && !readsAlike(old, now)
 	}
 	// Releases up to 0.12.0 reprocessed approved documents without reading their added fields.
@@ -100,6 +102,12 @@ func (c Change) partsToRead(r doc.Record, t doc.Type, spec doc.FieldSpec, isCurr
 		}
 	}
 	return parts
+}
+
+// hasValue reports whether f exists and, if a column is named, has a cell in that column.
+func hasValue(f *doc.Field, column string) bool {
+	isInColumn := func(cell doc.Field) bool { return cell.Name == column }
+	return f != nil && (column == "" || slices.ContainsFunc(slices.Concat(f.Rows...), isInColumn))
 }
 
 // FormerSpec returns the definition that spec, one of current, has in former. A renamed field has its former name among
