@@ -1,6 +1,7 @@
 package learn
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
@@ -114,6 +115,33 @@ func lacksConfirmedColumn(table doc.Field, r *doc.Result, t doc.Type) bool {
 	isEmpty := func(column doc.FieldSpec) bool { return cells.Field(column.Name) == nil }
 	return slices.ContainsFunc(r.Added, func(a doc.AddedField) bool { return a.Field == table.Name }) ||
 		r.TypeRevision != t.Revision() && slices.ContainsFunc(spec.Columns, isEmpty)
+}
+
+// withoutFormerFormats returns the reviewed document r without the values and tables whose format has changed in t. The
+// number 1234 would teach a text field to drop the zero of 01234. They teach again once r has been updated.
+func withoutFormerFormats(r doc.Record, t doc.Type) doc.Record {
+	if r.Result == nil || !lesson.ReadsByExamples(t) || r.Result.TypeRevision == t.Revision() {
+		return r
+	}
+	result, review := *r.Result, *r.Review
+	result.Fields, review.Labels, review.Approved = nil, maps.Clone(review.Labels), maps.Clone(review.Approved)
+	for _, f := range r.Result.Fields {
+		if hasFormerFormat(f, t.Fields) {
+			delete(review.Labels, f.Name)
+			delete(review.Approved, f.Name)
+		} else {
+			result.Fields = append(result.Fields, f)
+		}
+	}
+	r.Result, r.Review = &result, &review
+	return r
+}
+
+// hasFormerFormat reports whether f, or one of its cells, has another format than specs define.
+func hasFormerFormat(f doc.Field, specs []doc.FieldSpec) bool {
+	spec, isDefined := doc.Type{Fields: specs}.Field(f.Name)
+	isFormer := func(cell doc.Field) bool { return hasFormerFormat(cell, spec.Columns) }
+	return isDefined && (f.Type != spec.Type || slices.ContainsFunc(slices.Concat(f.Rows...), isFormer))
 }
 
 // WithModelValues returns a with the model's own value wherever its result shows another, so that a layout never learns

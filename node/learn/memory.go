@@ -120,6 +120,7 @@ func learnDocument(earlier *lesson.Memory, r doc.Record, t doc.Type, reading doc
 		if r.Review == nil {
 			approved = asApproved(r, t)
 		}
+		approved = withoutFormerFormats(approved, t)
 		learn := earlier.Learn
 		if len(approved.Review.ConfirmedValues()) == 0 {
 			learn = earlier.LearnForm

@@ -140,3 +140,21 @@ func TestRelearn_ReadsOnlyTheChangedDocument(t *testing.T) {
 		t.Error("memory differs from one that was learned from scratch")
 	}
 }
+
+func TestValuesOfFormerFormatsTeachNothing(t *testing.T) {
+	zip := doc.Field{Name: "zip", Type: doc.Number, Value: "1234", Raw: "01234"}
+	asText := doc.FieldSpec{Name: "zip", Type: doc.Text}
+	typ := doc.Type{Name: "tour", Fields: []doc.FieldSpec{
+		asText, {Name: "city", Type: doc.Text}, {Name: "stops", Type: doc.Table, Columns: []doc.FieldSpec{asText}},
+	}}
+	r := doc.Record{
+		Review: &doc.Review{Type: typ.Name, Labels: map[string]string{"zip": "1234", "city": "Ulm"}},
+		Result: &doc.Result{Type: typ.Name, TypeRevision: "earlier", Fields: []doc.Field{
+			zip, {Name: "city", Type: doc.Text, Value: "Ulm"}, {Name: "stops", Type: doc.Table, Rows: [][]doc.Field{{zip}}},
+		}},
+	}
+	got := withoutFormerFormats(r, typ)
+	if fmt.Sprint(got.Review.Labels) != "map[city:Ulm]" || len(got.Result.Fields) != 1 || len(r.Review.Labels) != 2 {
+		t.Errorf("%v and %v teach, and %v are stored", got.Review.Labels, got.Result.Fields, r.Review.Labels)
+	}
+}
