@@ -33,6 +33,7 @@ func WithData(all []doc.Type, r doc.Record, acceptedOnly bool) doc.Record {
 	if err != nil {
 		e = doc.Extraction{Problems: []doc.ExtractionProblem{{Code: doc.ProblemInvalid, Message: err.Error()}}}
 	}
+	e.Doubts = append(outdatedGaps(all[i], r), e.Doubts...)
 	r.Data, r.DataProblems, r.DataDoubts, r.DataStatuses = e.Data, limitFindings(e.Problems), limitFindings(e.Doubts), nil
 	r.DataUnchecked = limitFindings(e.Unchecked)
 	if len(e.Values) > 0 {

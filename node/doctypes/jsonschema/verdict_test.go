@@ -206,3 +206,22 @@ func TestBuiltInTypesHaveAVerdict(t *testing.T) {
 		}
 	}
 }
+
+func TestVerdictReportsFieldsThatWereNeverRead(t *testing.T) {
+	t.Parallel()
+	typ := doc.Type{Name: "ledger", Fields: ledgerFields}
+	table := ledgerRows(1)
+	table.Rows[0][0].Name = "credit"
+	r := doc.Record{
+		State: doc.StateDone, Review: &doc.Review{Type: typ.Name, Labels: map[string]string{"note": ""}},
+		Result: &doc.Result{Type: typ.Name, TypeRevision: "earlier", Fields: []doc.Field{table}},
+	}
+	doubts := WithData([]doc.Type{typ}, r, false).DataDoubts
+	if listFindings(doubts) != codeOutdated || !strings.HasSuffix(doubts[0].Message, ": deposit, rows.debit") {
+		t.Errorf("before the update: %v", doubts)
+	}
+	r.Result.TypeRevision = typ.Revision()
+	if doubts = WithData([]doc.Type{typ}, r, false).DataDoubts; len(doubts) > 0 {
+		t.Errorf("after the update: %v", doubts)
+	}
+}

@@ -127,7 +127,8 @@ schemas:
     properties:
       code: >-
         Of a problem: missing (a required value), invalid (a value breaks a constraint), several_documents, llm_not_asked, or the code of
-        a warning about content that was not read. Of a doubt: guessed, disputed, not_on_page, failed_check (of a list), or the code of
+        a warning about content that was not read. Of a doubt: guessed, disputed, not_on_page, failed_check (of a list), outdated
+        (a value is absent, and the type has been edited since the document was read), or the code of
         a hold, such as cancelled or not_payable. In a document, more ends a list that was shortened. Further codes may be added.
       pointer: JSON pointer of the value or list. Absent if the reason concerns the whole document.
       message: Description in English.
