@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/find/fields"
 	"github.com/recto-edge/recto/internal/extract/find/induction"
 	"github.com/recto-edge/recto/node/doc"
@@ -36,6 +37,7 @@ func (e edit) apply(t doc.Type, reading doc.Reading, by string, at time.Time) (d
 		return doc.Record{}, notProcessedError(rec)
 	}
 	rec = derive.Repair(t, rec)
+	reading.Pages = new(layout.Analysis).Attach(reading.Pages) // shared by the readers below
 	finder := fields.NewFinder(reading, t)
 	hints := inputHints(*rec.Result, t, c, finder.Hints())
 	labels, err := labelsOf(*rec.Result, t, c, hints)

@@ -57,10 +57,14 @@ func applyRows(result doc.Result, t doc.Type, c doc.Correction, reading doc.Read
 	return result, nil
 }
 
+// maxCellSearches limits the cells of a table that are looked for on all pages. Further cells that do not stand in
+// their own row get no position.
+const maxCellSearches = 200
+
 // locateCells sets the position of each cell that differs from its row's origin. A value is looked for in its own row
 // first, because quantities and prices recur in other rows.
 func locateCells(rows, origins [][]doc.Field, spec doc.FieldSpec, reader tableReader, finder *fields.Finder) {
-	located := reader.LocateStored(rows)
+	located, searches := reader.LocateStored(rows), 0
 	for n, row := range rows {
 		for k := range row {
 			cell := &row[k]
@@ -71,7 +75,7 @@ func locateCells(rows, origins [][]doc.Field, spec doc.FieldSpec, reader tableRe
 				at := reader.placeOf(printed)
 				cell.Page, cell.Box, cell.Raw = at.Page, &at.Box, printed.Raw
 				accept.Check(cell, accept.FoundOnPage, true)
-			} else {
+			} else if searches++; searches <= maxCellSearches {
 				locate(cell, doc.Type{Name: spec.Name, Fields: spec.Columns}, finder)
 			}
 		}

@@ -177,15 +177,17 @@ func (p *Page) areasOf(fs []doc.Field) (out []area) {
 // newOutline returns the outline of the document without the given values, and without the tables among the fields fs.
 func (p *Page) newOutline(values []area, fs []doc.Field) *outline {
 	o := &outline{Pages: len(p.text.Pages), Tables: map[string]tableSample{}}
-	fields, cells := p.areasOf(fs), []area(nil)
+	fields, cells := p.areasOf(fs), map[int][]area{} // cells by page
 	for _, f := range fs {
-		cells = append(cells, p.areasOf(slices.Concat(f.Rows...))...)
+		for _, a := range p.areasOf(slices.Concat(f.Rows...)) {
+			cells[a.page] = append(cells[a.page], a)
+		}
 	}
 	for _, row := range p.rows {
 		if len(o.Rows) == maxOutlineRows {
 			break
 		}
-		next := p.newOutlineRow(row, values, cells, fields)
+		next := p.newOutlineRow(row, values, cells[row.Page], fields)
 		if len(o.Rows) > 0 {
 			o.Rows[len(o.Rows)-1].markHeads(next)
 		}
