@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/internal/extract/core/accept"
+	"github.com/recto-edge/recto/internal/extract/core/layout"
 	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/lesson"
@@ -36,7 +37,8 @@ func Fill(t doc.Type, own []doc.Field, from Source) ([]doc.Field, map[string]str
 		found = from.withoutMisreadings(spec, m, found)
 		f, o, ok := from.find(m)
 		losesRows := len(found) > 0 && (o.isGuess || !from.IsCertain) && hasMoreRows(found[0], f)
-		if !ok || losesRows || o.isGuess && len(found) > 0 && outranksGuess(found[0], f) {
+		yieldsToLabel := ok && len(found) > 0 && (o.isGuess || from.isDisputedByLabel(m, found[0], f))
+		if !ok || losesRows || yieldsToLabel && outranksGuess(found[0], f) {
 			out = append(out, found...)
 			continue
 		}
@@ -163,6 +165,18 @@ func isTaught(f doc.Field) bool {
 // with a similar name. If both are the same text, the built-in reader delimits and parses it better.
 func outranksGuess(own, guess doc.Field) bool {
 	return isTaught(own) || own.Type != doc.Table && !accept.IsGuessed(own) && !overlaps(own, guess)
+}
+
+// isDisputedByLabel reports whether the specific name of m, such as "Gross Total", is the printed label of own, another
+// amount in the column of the total builtIn, on a document that may not be of the built-in type.
+func (s Source) isDisputedByLabel(m match, own, builtIn doc.Field) bool {
+	if s.IsCertain || builtIn.Type != doc.Money || !isNumeric(own.Type) || own.Box == nil || builtIn.Box == nil {
+		return false
+	}
+	amount, _ := convert(builtIn, m.spec)
+	isSame := value.Equal(own.Type, strings.TrimPrefix(own.Value, "-"), strings.TrimPrefix(amount, "-"))
+	isSpecific := len(splitName(m.spec.Name)) > 1 && !m.path.isGeneric()
+	return isSpecific && !isSame && own.Page == builtIn.Page && layout.InColumn(*own.Box, *builtIn.Box)
 }
 
 func overlaps(a, b doc.Field) bool {
