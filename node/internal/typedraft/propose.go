@@ -147,6 +147,13 @@ func isForm(table *structure.Table, columns []Row, isPairLabel map[string]bool) 
 	isLabel := func(text string) bool { return isPairLabel[value.Squash(text)] }
 	unpaired := slices.DeleteFunc(slices.Clone(columns), func(r Row) bool { return isLabel(r.Name) })
 	data := table.DataRows()
+	for k := 1; k < len(table.Columns)-1 && len(data) > 0; k++ { // labels may stand beside an address
+		lacksLabel := func(r structure.Row) bool { return r.Cells[k].Text != "" && !isLabel(r.Cells[k].Value()) }
+		headsValue := value.HasDigit(table.Columns[k+1].Heading())
+		if isLabel(table.Columns[k].Heading()) && headsValue && !slices.ContainsFunc(data, lacksLabel) {
+			return true
+		}
+	}
 	hasLabelledRows := slices.ContainsFunc(data, func(r structure.Row) bool { return isLabel(r.Cells[0].Value()) })
 	return 2*len(unpaired) <= len(columns) && (len(data) < 2 || hasLabelledRows)
 }

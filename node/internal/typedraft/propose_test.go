@@ -126,6 +126,14 @@ func TestPropose(t *testing.T) {
 			"Tenant (text): Ada", "Owner (text): Ben", "Town (text): Leeds", "Floor (number): 3", "Size of Unit (number): 40",
 			"Rent schedule (table): 3 rows",
 		}},
+		"an address beside labels and values": {typeset(
+			textLine{0, 40, "Hire Agreement"}, textLine{60, 22, "Hired to|Agreement number|HA-48213"},
+			textLine{14, 22, "Ashgrove Tea Ltd|Start date|14 May 2025"}, textLine{14, 22, "5 Weavers Lane|Order number|PO-7716"},
+			textLine{14, 22, "Galway H91 T4C8|End date|13 June 2025"},
+		), "Hire Agreement", []string{
+			"Agreement number (identifier): HA-48213", "Start date (date): 2025-05-14", "Order number (identifier): PO-7716",
+			"End date (date): 2025-06-13",
+		}},
 		"an empty document": {},
 	} {
 		proposed := must(Propose(exampleOf(c.page)))

@@ -14,7 +14,9 @@ const maxTitleLength = 100 // bytes
 func Outline(reading doc.Reading) (heading string, pairs []Pair) {
 	reading, _ = layout.Deskew(reading)
 	found := analyse(layout.Arrange(attachColons(reading)), nil)
-	return found.guessHeading(), found.likelyPairs()
+	heading = found.guessHeading()
+	found.repairListsBesideText()
+	return heading, found.likelyPairs()
 }
 
 // attachColons returns a copy of reading in which each colon that stands apart is appended to the label before it.

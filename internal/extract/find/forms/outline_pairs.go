@@ -56,6 +56,27 @@ func (f *pairFinder) likelyPairs() []Pair {
 	return out
 }
 
+// repairListsBesideText corrects the pairs in which a line of an address has taken the label beside it for its value.
+// Such a label is followed by an unpaired figure, and is aligned with the label of a nearby figure.
+func (f *pairFinder) repairListsBesideText() {
+	found := slices.Clone(f.pairs)
+	for i, p := range found {
+		label := p.value[0]
+		free := f.freeCells(label.row)
+		if p.isBelow || p.hasColon() || !mayBeLabel(label) || len(free) != 1 || free[0].at.From != label.at.To {
+			continue
+		}
+		isNeighbour := func(o Pair) bool {
+			other := o.label[0]
+			return !o.isBelow && isFigure(o.value[0].text()) && value.Abs(other.row.Index-label.row.Index) <= neighbourRows &&
+				2*value.Abs(other.box()[0]-label.box()[0]) <= f.text.Heights[label.row.Page]
+		}
+		if isBareFigure(free[0]) && slices.ContainsFunc(found, isNeighbour) {
+			f.pairs[i] = Pair{label: []line{label}, value: free}
+		}
+	}
+}
+
 // isBareFigure reports whether l is a figure without a label or other text around it.
 func isBareFigure(l line) bool {
 	return isFigure(l.text()) && l.at.To-l.at.From <= maxFigureWords && !containsLabel(l)
