@@ -28,7 +28,11 @@ func TestDeliveredQuantities(t *testing.T) {
 		"an unknown column":    {"Description    Quantity    Loaded\nPost bases     8           3", []string{"8"}, false},
 		"a row without figure": {plain + "CF-902      Post bases       n/a", []string{"25", "10", ""}, false},
 		"a tall row":           {plain + "\n\n\n\nCF-902      Post bases       8", []string{"25", "10", "8"}, true},
-		"a row far below":      {plain + "\n\n\n\n\n\n\n\nCF-902      Post bases       8", []string{"25", "10"}, false},
+		"a weight set apart": {
+			"Description    Quantity    Unit\nPost bases     8           pcs\n\n\nGross weight   12          kg",
+			[]string{"8", "12"}, false,
+		},
+		"a row far below": {plain + "\n\n\n\n\n\n\n\nCF-902      Post bases       8", []string{"25", "10"}, false},
 	} {
 		r := answerText(t, head+c.table)
 		table := papertest.Field(r.Fields, "line_items")

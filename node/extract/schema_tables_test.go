@@ -129,3 +129,39 @@ func TestSchemaReportsASimilarTable(t *testing.T) {
 		}
 	}
 }
+
+func TestShortTablesNeitherLoseNorGainRowsSilently(t *testing.T) {
+	t.Parallel()
+	const (
+		columns = `"description":{"type":"string"},"amount":{"type":"number"}`
+		head    = "Description        Amount\n"
+		rows    = "Basic pay          400.00\nOvertime           180.50\n"
+		bonus   = "Bonus              300.00\n"
+		gap     = "\n\n\n\n\n\n\n\n\n\n\n\n"
+		wide    = "Description        Amount     Hours\nBasic pay          400.00     16\nOvertime           180.50     8\n"
+		coded   = "Code           Description     Amount\nA-1            Basic pay       400.00\n" +
+			"B-2            Overtime        180.50\n"
+		want = `[{"description":"Basic pay","amount":400},{"description":"Overtime","amount":180.5}]`
+	)
+	omitted, skipped := []doc.WarningCode{doc.WarnRowsOmitted}, []doc.WarningCode{doc.WarnRowsSkipped}
+	for name, c := range map[string]struct {
+		page string
+		want []doc.WarningCode
+	}{
+		"a distant row":         {head + rows + gap + bonus, omitted},
+		"a distant, sparse row": {wide + gap + bonus, skipped},
+		"a distant total":       {head + rows + gap + "Total pay          580.50", nil},
+		"another section":       {head + rows + gap + "Last year\n" + bonus, nil},
+		"a translated header":   {head + "Bezeichnung        Betrag\n" + rows, skipped},
+		"a currency":            {head + "Of Payment         GBP\n" + rows, skipped},
+		"a signature line":      {coded + "\nReceived by    Signature", skipped},
+	} {
+		page := papertest.Pages("Payslip\n\n" + c.page)
+		result, _ := readAsSchema(t, listSchema(columns), page)
+		hasCode := func(w doc.Warning, code doc.WarningCode) bool { return w.Code == code }
+		got := judgeAsSchema(t, listSchema(columns), page)
+		if string(got.Data) != want || !slices.EqualFunc(result.AllWarnings(), c.want, hasCode) {
+			t.Errorf("%s: got %s, %q", name, got.Data, result.Warnings)
+		}
+	}
+}

@@ -189,9 +189,23 @@ func (s hintedSheet) newPiece(h *hintedHeader, body []line) *piece {
 func (s hintedSheet) readTiers(upper, lower tier, body []line) (f *frame, rows []Row) {
 	f, first := s.placeTier(upper, body)
 	below, second := s.placeTier(lower, body)
+	isOnlyLower := func(n int) bool { // line n fits the lower headings, and cannot begin an entry
+		return n < len(body) && lower.countFitting(second[n]) >= len(s.splitPhrases(body[n])) &&
+			upper.countFitting(first[n][:1]) == 0
+	}
 	for i := 0; i < len(body); i++ {
 		r, rest := f.newRow(first[i]), below.newRow(make(row, len(lower)))
-		if n := i + 1; n < len(body) && r.isDivided() && classifyWording(body[n][0].Text) != wordingClear {
+		end := i + 1 // of the wrapped text between the two lines
+		for r.isDivided() && end < len(body) && first[end].countFilled() == 1 && lower.countFitting(second[end]) == 0 {
+			end++
+		}
+		for ; i+1 < end && isOnlyLower(end); i++ {
+			wrapped := f.newRow(first[i+1])
+			r.Cells[wrapped.firstColumn()].appendPart(wrapped.firstCell())
+			r.lines = append(r.lines, wrapped.lines...)
+		}
+		isEntry := r.isDivided() || isOnlyLower(i+1)
+		if n := i + 1; n < len(body) && isEntry && classifyWording(body[n][0].Text) != wordingClear {
 			asUpper, asLower := upper.countFitting(first[n]), lower.countFitting(second[n])
 			if asUpper < len(upper) || asLower >= len(s.splitPhrases(body[n])) {
 				rest, i = below.newRow(second[n]), n

@@ -30,6 +30,14 @@ func TestFindHintedTables(t *testing.T) {
 			"Item|Qty;Code|Amount;Bolts|2;B-1|14.25;Nuts|9;N-7|18.50",
 			"[Item|Qty|Code|Amount];Bolts|2|B-1|14.25;Nuts|9|N-7|18.50",
 		},
+		"two lines with empty cells": {
+			"Item|Code;Qty|Amount;Bolts|B-1;2|14.25;Freight;|9.00;Nuts|N-7;9|18.50",
+			"[Item|Code|Qty|Amount];Bolts|B-1|2|14.25;Freight|||9.00;Nuts|N-7|9|18.50",
+		},
+		"wrapped text between two lines": {
+			"Item|Code;Qty|Amount;Bolts|B-1;of steel;2|14.25;Nuts|N-7;9|18.50",
+			"[Item|Code|Qty|Amount];Bolts of steel|B-1|2|14.25;Nuts|N-7|9|18.50",
+		},
 		"first row without figures": {"Item|Qty;Hinge|Sold out;Nuts|9", "[Item|Qty];Hinge|Sold out;Nuts|9"},
 		"page break":                {"Item|Qty;Bolts|2;Nuts|9\fPins|4", "[Item|Qty];Bolts|2;Nuts|9;Pins|4"},
 		"groups and a total": {

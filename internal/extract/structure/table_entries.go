@@ -82,3 +82,26 @@ func (a *assembler) mayContinue(d *draft, p *piece) bool {
 		d.Stated && !p.isWithinBlock
 	return !hasTitle && !isClearHeader
 }
+
+// markSignatureLine marks a last row such as "Received by | Signature | Date" as a note. Such a row is set apart, lacks
+// the number or code with which the entries begin, and has nothing in their other columns of figures.
+func (d *draft) markSignatureLine() {
+	n := len(d.Rows) - 1
+	if d.Stated || n < 2 || !d.HasHeadings() {
+		return
+	}
+	r, p := &d.Rows[n], newProfile(lastRows(d.Rows[:n]), len(d.Columns))
+	if !r.isData() || !r.isAfterBlank || !r.hasOnlyNames() || !r.Cells[0].isText() || !p.columns[0].hasKeys() {
+		return
+	}
+	hasFigures := false
+	for k := 1; k < len(r.Cells); k++ {
+		if p.columns[k].isNumeric() && r.Cells[k].isFilled() {
+			return
+		}
+		hasFigures = hasFigures || p.columns[k].isNumeric()
+	}
+	if hasFigures {
+		r.Kind = RowNote
+	}
+}

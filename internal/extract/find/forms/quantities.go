@@ -77,6 +77,7 @@ func (r Reader) CheckQuantities(spec doc.FieldSpec, f doc.Field) (isConfirmed, h
 			return false, hasRival
 		}
 		isClear, isRivalled := t.compareColumns(spec, c)
+		isClear = isClear && !r.hasDetachedRow(t.source)
 		isConfirmed, hasRival = isConfirmed && isClear, hasRival || isRivalled
 	}
 	isComplete := len(reader.rows) == len(f.Rows) && !slices.ContainsFunc(f.Rows, func(row []doc.Field) bool {
@@ -84,6 +85,25 @@ func (r Reader) CheckQuantities(spec doc.FieldSpec, f doc.Field) (isConfirmed, h
 		return cell == nil || cell.Value == "" || len(row) < 2
 	})
 	return isConfirmed && isComplete && !reader.hasUnreadQuantity(k), hasRival
+}
+
+// hasDetachedRow reports whether an unusual gap separates a row without a position or code from the entry above it. Such
+// a row may describe the shipment, as "Gross weight | 12 | kg" does.
+func (r Reader) hasDetachedRow(t *structure.Table) bool {
+	widest := 0 // of the gaps so far
+	for i := 1; i < len(t.Rows); i++ {
+		above, row := t.Rows[i-1], t.Rows[i]
+		if above.Page != row.Page || row.Kind != structure.RowData {
+			continue
+		}
+		gap := row.Box[1] - above.Box[3]
+		isApart := above.Kind == structure.RowData && gap > widest+r.Page.Layout.Heights[row.Page]
+		if isApart && !t.Stated && !value.HasDigit(row.Cells[0].Text) {
+			return true
+		}
+		widest = max(widest, gap)
+	}
+	return false
 }
 
 // compareColumns compares the figures in the column c of t with those in the columns that the type does not define.

@@ -54,6 +54,10 @@ var qualifiedTotal = locale.NewPattern(`(?i)^\W*(?:{sums}|{subtotals})\b[^0-9]{0
 
 func isTextType(t doc.FieldType) bool { return t == doc.Text || t == doc.Name || t == doc.Address }
 
+func holdsFigures(column doc.FieldSpec) bool {
+	return column.Type == doc.Money || column.Type == doc.Number || column.Type == doc.Percent
+}
+
 // cellsUnder returns the cells of row that overlap box horizontally.
 func cellsUnder(row *layout.Row, box doc.Box) []layout.Span {
 	return slices.DeleteFunc(slices.Clone(row.Cells), func(c layout.Span) bool { return !layout.InColumn(row.BoxOf(c), box) })

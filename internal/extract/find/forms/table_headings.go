@@ -3,7 +3,9 @@ package forms
 import (
 	"slices"
 	"strings"
+	"sync"
 
+	"github.com/recto-edge/recto/internal/extract/core/types"
 	"github.com/recto-edge/recto/internal/extract/core/value"
 	"github.com/recto-edge/recto/internal/extract/find/grid"
 	"github.com/recto-edge/recto/internal/extract/structure"
@@ -206,4 +208,38 @@ func (r Reader) guessRemainingColumns(spec doc.FieldSpec, t mappedTable, groups 
 			t.columns[c] = col
 		}
 	}
+}
+
+// figureHeadings returns the normalised labels of all columns of figures in the built-in types.
+var figureHeadings = sync.OnceValue(func() map[string]bool {
+	headings := map[string]bool{}
+	for _, t := range types.Shipped() {
+		for _, f := range t.Fields {
+			for _, column := range f.Columns {
+				for _, label := range column.Labels {
+					if holdsFigures(column) && !strings.HasPrefix(label, "!") && value.HasAlnum(label) {
+						headings[value.Squash(label)] = true
+					}
+				}
+			}
+		}
+	}
+	return headings
+})
+
+// hasFurtherHeadings reports whether row translates or continues the header of t: row has no digits, and words in all
+// columns of figures, of which one is a usual heading or a currency. An entry has other words, such as "Sold out".
+func (t mappedTable) hasFurtherHeadings(spec doc.FieldSpec, row structure.Row) (found bool) {
+	for c, col := range t.columns {
+		if col.spec < 0 || !holdsFigures(spec.Columns[col.spec]) {
+			continue
+		}
+		text := row.Cells[c].Value()
+		if !value.HasAlnum(text) {
+			return false
+		}
+		_, currency := value.CutCurrency(text+" 1", value.Hints{})
+		found = found || currency != "" || figureHeadings()[value.Squash(text)]
+	}
+	return found && !value.HasDigit(row.Text())
 }

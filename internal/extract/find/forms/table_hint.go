@@ -22,7 +22,7 @@ func (r Reader) newHint(spec doc.FieldSpec) structure.HeadingHint {
 			columns[form] = structure.Expected{
 				Name:         c.Name,
 				HoldsText:    isTextType(c.Type) && !isUnitOfQuantity(spec, k),
-				HoldsFigures: c.Type == doc.Money || c.Type == doc.Number || c.Type == doc.Percent,
+				HoldsFigures: holdsFigures(c),
 			}
 		}
 	}

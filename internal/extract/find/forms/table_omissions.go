@@ -66,6 +66,58 @@ func (r *tableReader) reportStrayRows(from, all *structure.TableSet) {
 	}
 }
 
+// reportShortRows is like reportStrayRows for rows with two cells, or with fewer cells than the entries. Labelled values
+// look the same, so nothing but white space or a page break may separate such a row from the entries. A row with fewer
+// cells counts as skipped, because it may be a total.
+func (r *tableReader) reportShortRows(from *structure.TableSet) {
+	boxes, isField := r.cellBoxes(), r.newHint(r.spec).IsField
+	var entries []*layout.Row // the last two lines that were read, because an entry may have two
+	var last *layout.Row      // the last line of the table, or nil after its end
+	for _, row := range r.Page.Layout.Rows {
+		number, label := r.Page.PageNumber(row.Page), row.TextOf(row.Cells[0])
+		if slices.ContainsFunc(boxes[number], row.Box.Overlaps) {
+			if last = row; len(row.Cells) > 1 {
+				entries = append(entries[max(0, len(entries)-1):], row)
+			}
+			continue
+		}
+		follows := last != nil && (row.Index == last.Index+1 || row.Page == last.Page+1)
+		if !follows {
+			continue
+		}
+		source, _ := from.At(row.Page, row.Tokens[0].Box)
+		fits := func(entry *layout.Row) bool { return r.fillsColumnsOf(row, entry) }
+		isFull := slices.ContainsFunc(entries, func(e *layout.Row) bool { return fits(e) && len(e.Cells) == len(row.Cells) })
+		switch {
+		case len(row.Cells) < 2, hasColonLabel(row), isField(label):
+			continue
+		case qualifiedTotal.MatchString(label), r.accounted[source.Table], !slices.ContainsFunc(entries, fits):
+			last = nil
+			continue
+		case !isFull:
+			r.skipped.Add(number, row.Text)
+		case len(row.Cells) < minTableCells:
+			r.shortRows++
+			r.lost.Add(number, row.Text)
+		}
+		last = row
+	}
+}
+
+// fillsColumnsOf reports whether row has a figure, and each of its cells shares an edge with a cell of the same kind in
+// entry.
+func (r Reader) fillsColumnsOf(row, entry *layout.Row) bool {
+	isAligned := func(cell layout.Span) bool {
+		return slices.ContainsFunc(entry.Cells, func(other layout.Span) bool {
+			a, b := row.BoxOf(cell), entry.BoxOf(other)
+			return min(value.Abs(a[0]-b[0]), value.Abs(a[2]-b[2])) < r.Page.Layout.Heights[row.Page] &&
+				isFigure(row.TextOf(cell)) == isFigure(entry.TextOf(other))
+		})
+	}
+	hasFigure := slices.ContainsFunc(row.Cells, func(cell layout.Span) bool { return isFigure(row.TextOf(cell)) })
+	return hasFigure && count(row.Cells, isAligned) == len(row.Cells)
+}
+
 // reportRowsOf records the rows of other, a rejected reading of the same table, that are in no table of r.
 func (r *tableReader) reportRowsOf(other *tableReader) {
 	boxes := map[int][]doc.Box{}

@@ -21,6 +21,7 @@ type tableReader struct {
 	leftOut
 	tables    []mappedTable             // that were read
 	mapped    int                       // the most defined columns that the headings of one table name
+	shortRows int                       // the lost rows that may be labelled values, which a hint must not add to the table
 	accounted map[*structure.Table]bool // the tables of which each row is read or reported
 }
 
@@ -63,7 +64,7 @@ func (r Reader) readByHeadings(spec doc.FieldSpec, guessed map[string][]string) 
 	all := structure.FindTables(r.Page.Layout)
 	plain := r.readTables(withoutLabels(spec, guessed), all, all)
 	mapped := min(plain.mapped, plain.countFilledColumns())
-	if plain.isStated() || mapped == len(spec.Columns) && plain.lost.count == 0 {
+	if plain.isStated() || mapped == len(spec.Columns) && plain.lost.count == plain.shortRows {
 		return plain
 	}
 	hinted := r.readTables(spec, structure.FindHintedTables(r.Page.Layout, r.newHint(spec)), all)
@@ -122,6 +123,7 @@ func (r Reader) readTables(spec doc.FieldSpec, from, all *structure.TableSet) *t
 	}
 	if !reader.isStated() {
 		reader.reportStrayRows(from, all)
+		reader.reportShortRows(from)
 	}
 	return reader
 }
@@ -192,7 +194,8 @@ func (r *tableReader) readTable(t mappedTable) (mapped int) {
 	}
 	isExcluded := func(group structure.TableCell) bool { return hasExcludingPhrase(r.spec, group.Value()) }
 	isForeign := func(group structure.TableCell) bool { return r.titlesOtherList(r.spec, group.Value()) }
-	for _, row := range t.body {
+	for i, row := range t.body {
+		followsHeader := i == 0 || t.body[i-1].Kind == structure.RowHeader
 		text := value.Tidy(row.Text())
 		_, fillsColumn := groups[text]
 		switch {
@@ -200,7 +203,7 @@ func (r *tableReader) readTable(t mappedTable) (mapped int) {
 		case slices.ContainsFunc(row.Groups, isExcluded):
 			r.skipped.Add(r.Page.PageNumber(row.Page), text)
 		case slices.ContainsFunc(row.Groups, isForeign):
-		case row.Kind == structure.RowData:
+		case row.Kind == structure.RowData && (!followsHeader || !t.hasFurtherHeadings(r.spec, row)):
 			r.readRow(t.columns, groups, row)
 		default:
 			r.skipped.Add(r.Page.PageNumber(row.Page), text)
