@@ -39,12 +39,19 @@ func (x *Index) RequestLogPosition(node string) (number uint64, err error) {
 func (x *Index) ApplyRequestLog(entries []doc.EgressLogRecord, settings doc.LLMSettings) error {
 	err := x.db.Update(func(tx *bbolt.Tx) error {
 		t := newIndexTx(tx, x.db)
+		changed := map[doc.ID]bool{}
 		for _, e := range entries {
 			position := []byte(usagePosition + e.Member)
 			if e.Number <= getUint(t.usage, position) {
 				continue
 			}
-			if err := errors.Join(t.applyLogEntry(e, settings), putUint(t.usage, position, e.Number)); err != nil {
+			if err := errors.Join(t.applyLogEntry(e, settings, changed), putUint(t.usage, position, e.Number)); err != nil {
+				return err
+			}
+		}
+		// A long document has hundreds of requests, and each refresh decodes its whole result.
+		for id := range changed {
+			if err := t.refreshRow(id); err != nil {
 				return err
 			}
 		}
@@ -56,8 +63,9 @@ func (x *Index) ApplyRequestLog(entries []doc.EgressLogRecord, settings doc.LLMS
 	return nil
 }
 
-// applyLogEntry counts a request as a possible cost of its day, until its outcome replaces that amount.
-func (t *indexTx) applyLogEntry(e doc.EgressLogRecord, settings doc.LLMSettings) error {
+// applyLogEntry counts a request as a possible cost of its day, until its outcome replaces that amount. It adds a
+// document whose row is now out of date to changed.
+func (t *indexTx) applyLogEntry(e doc.EgressLogRecord, settings doc.LLMSettings, changed map[doc.ID]bool) error {
 	if e.Sent != nil {
 		return errors.Join(
 			putUsage(t.usage, usageOpen+doc.EgressEntryID(e.Member, e.Number), e),
@@ -72,7 +80,8 @@ func (t *indexTx) applyLogEntry(e doc.EgressLogRecord, settings doc.LLMSettings)
 	sent := *request.Sent
 	use := modelUseOf(sent, *e.Outcome, settings)
 	if isForResult := sent.Document != "" && !sent.Trial && !sent.Unstored; isForResult && use != (listing.ModelUse{}) {
-		err = errors.Join(t.addModelUse(usageDocument+string(sent.Document), use), t.refreshRow(sent.Document))
+		err = t.addModelUse(usageDocument+string(sent.Document), use)
+		changed[sent.Document] = true
 	}
 	use.PossibleMicros -= sent.Most.Micros
 	return errors.Join(err, t.addModelUse(usageDayKey(request.At), use), t.usage.Delete([]byte(openKey)))
