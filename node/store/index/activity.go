@@ -20,7 +20,11 @@ const ActivityDays = 7
 const secondsPerDay = 24 * 60 * 60
 
 // keyActivity holds the log position up to which the activity counters are valid. Earlier releases do not update them.
-var keyActivity = []byte("activity")
+var keyActivity = []byte("activity_2")
+
+// keyFormerActivity is the keyActivity of release 0.12.0, which also counts the documents that await a model. It exists
+// only if that release has used the file last.
+var keyFormerActivity = []byte("activity")
 
 // Activity holds the processing totals of a set of documents, each in its newest revision. It omits erased documents,
 // those that await a model, and emails, archives and batches whose parts are documents of their own.
@@ -143,9 +147,9 @@ func eachRecentRow(tx *bbolt.Tx, now time.Time, visit func(key, encodedRow []byt
 }
 
 // prepareActivity counts the recent days again if an earlier release has changed the rows.
-func prepareActivity(tx *bbolt.Tx) error {
+func (d *DB) prepareActivity(tx *bbolt.Tx) error {
 	meta, c := tx.Bucket(bucketMeta), newCounts(tx.Bucket(bucketCounts))
-	if getUint(meta, keyActivity) == getUint(meta, keyApplied) {
+	if getUint(meta, keyActivity) == getUint(meta, keyApplied) && meta.Get(keyFormerActivity) == nil {
 		return nil
 	}
 	prefix := []byte{countActivity}
@@ -156,7 +160,8 @@ func prepareActivity(tx *bbolt.Tx) error {
 	if err := eachRecentRow(tx, time.Now(), func(k, v []byte) error { return c.addActivity(k, v, +1) }); err != nil {
 		return err
 	}
-	return errors.Join(c.flush(), putUint(meta, keyActivity, getUint(meta, keyApplied)))
+	return errors.Join(c.flush(), d.markRowsAwaitingModel(tx),
+		meta.Delete(keyFormerActivity), putUint(meta, keyActivity, getUint(meta, keyApplied)))
 }
 
 // Activity returns the totals of the documents that were received on each day since ActivityStart, oldest first. For an

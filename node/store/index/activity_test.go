@@ -41,10 +41,16 @@ func TestActivity(t *testing.T) {
 	sent := &doc.SentRequest{Sending: doc.EgressRequest{Document: record(2).ID, Most: doc.Cost{Micros: 900}}}
 	answer := &doc.EgressOutcome{Status: 200, Cost: doc.Cost{TokensIn: 70, TokensOut: 5, Micros: 80}}
 	for range 2 { // repeated entries count once
-		log := []doc.EgressLogRecord{{Number: 1, At: now, Sent: sent}, {Number: 2, At: now, Of: 1, Outcome: answer}}
+		log := []doc.EgressLogRecord{
+			{Number: 1, At: now, Sent: sent}, {Number: 2, At: now, Of: 1, Outcome: answer},
+			{Number: 3, At: now, Sent: sent}, {Number: 4, At: now, Of: 3, Outcome: answer},
+		}
 		if err := d.Index().ApplyRequestLog(log, doc.LLMSettings{}); err != nil {
 			t.Fatal(err)
 		}
+	}
+	if days, err := d.Index().WithScope(sight.Scope{}).scanActivity(now); err != nil || days[ActivityDays-1].Tokens != 150 {
+		t.Errorf("the rows have the activity %+v, %v; want the tokens of both requests", days, err)
 	}
 	apply(2, 0, doc.StateDone, &doc.Result{Type: "invoice", TimingsMS: asked.TimingsMS}) // reprocessed without a request
 	apply(8, 0, doc.StateReview, &doc.Result{Type: "invoice", Pending: "local"})
@@ -56,7 +62,7 @@ func TestActivity(t *testing.T) {
 	apply(7, ActivityDays, doc.StateDone, asked)
 
 	var all, invoices [ActivityDays]Activity
-	invoices[ActivityDays-1] = Activity{Succeeded: 2, WithoutModel: 1, Timed: 2, Milliseconds: 1100, Tokens: 75}
+	invoices[ActivityDays-1] = Activity{Succeeded: 2, WithoutModel: 1, Timed: 2, Milliseconds: 1100, Tokens: 150}
 	all[0], all[ActivityDays-1] = Activity{Succeeded: 1, WithoutModel: 1}, invoices[ActivityDays-1]
 	all[ActivityDays-1].Failed = 1
 	check := func(what string, count func(time.Time) ([ActivityDays]Activity, error), want [ActivityDays]Activity) {
@@ -76,19 +82,24 @@ func TestActivity(t *testing.T) {
 		}
 	}
 
-	err = d.Update(func(tx *bbolt.Tx) error {
-		putUint(tx.Bucket(bucketCounts), activityKey(now.Unix()/secondsPerDay, 0), 99)
-		waiting, _, _ := getRecord(tx.Bucket(bucketDocs), d, record(8).ID)
-		waiting.Result.Pending = ""
-		unmarked, err := encodeRow(waiting, listing.ModelUse{})
-		meta, rows := tx.Bucket(bucketMeta), tx.Bucket(bucketRows)
-		return errors.Join(err, rows.Put(rowKey(waiting), unmarked), meta.Delete(keyActivity), meta.Delete(keyAwaitsModel))
-	})
-	if err != nil || d.Close() != nil {
-		t.Fatal("cannot outdate the counters:", err)
+	for what, outdate := range map[string]func(meta *bbolt.Bucket) error{
+		"after an upgrade":           func(meta *bbolt.Bucket) error { return meta.Delete(keyActivity) },
+		"after a rollback to 0.12.0": func(meta *bbolt.Bucket) error { return putUint(meta, keyFormerActivity, revision) },
+	} {
+		err = d.Update(func(tx *bbolt.Tx) error {
+			putUint(tx.Bucket(bucketCounts), activityKey(now.Unix()/secondsPerDay, 0), 99)
+			waiting, _, _ := getRecord(tx.Bucket(bucketDocs), d, record(8).ID)
+			waiting.Result.Pending = ""
+			unmarked, err := encodeRow(waiting, listing.ModelUse{})
+			meta, rows := tx.Bucket(bucketMeta), tx.Bucket(bucketRows)
+			return errors.Join(err, rows.Put(rowKey(waiting), unmarked), outdate(meta))
+		})
+		if err != nil || d.Close() != nil {
+			t.Fatal("cannot outdate the counters:", err)
+		}
+		if d, err = Open(path, cache.Options{}); err != nil {
+			t.Fatal(err)
+		}
+		check(what, d.Index().WithScope(sight.Scope{}).Activity, all)
 	}
-	if d, err = Open(path, cache.Options{}); err != nil {
-		t.Fatal(err)
-	}
-	check("after an upgrade", d.Index().WithScope(sight.Scope{}).Activity, all)
 }

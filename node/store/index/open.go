@@ -61,10 +61,7 @@ func (e extension) Load(b *bbolt.DB) error {
 	if err := errors.Join(prepareSortIndexes(b, e.db), prepareDuplicateIndex(b, e.db), b.Update(e.db.dropErasedValues)); err != nil {
 		return err
 	}
-	if err := b.Update(prepareActivity); err != nil { // after prepareSortIndexes, which may rewrite rows
-		return err
-	}
-	if err := b.Update(e.db.markRowsAwaitingModel); err != nil {
+	if err := b.Update(e.db.prepareActivity); err != nil { // after prepareSortIndexes, which may rewrite rows
 		return err
 	}
 	return b.View(e.db.index.load)

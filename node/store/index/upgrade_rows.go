@@ -72,15 +72,9 @@ func currentSummary(tx *bbolt.Tx, d *DB, id doc.ID) ([]byte, error) {
 	return encodeSummary(rec, use)
 }
 
-// keyAwaitsModel marks a file whose rows have listing.Details.AwaitsModel.
-var keyAwaitsModel = []byte("awaits_model")
-
-// markRowsAwaitingModel rewrites the rows of the documents that awaited a model under an earlier release. It runs once.
+// markRowsAwaitingModel rewrites the rows of the documents that awaited a model under an earlier release.
 func (d *DB) markRowsAwaitingModel(tx *bbolt.Tx) error {
-	meta, t := tx.Bucket(bucketMeta), newIndexTx(tx, d)
-	if meta.Get(keyAwaitsModel) != nil {
-		return nil
-	}
+	t := newIndexTx(tx, d)
 	next := newestRowsInStates(tx, listing.AwaitingModel.BacklogStates())
 	for k, _ := next(); k != nil; k, _ = next() {
 		r, _, err := getRecord(t.docs, d, doc.ID(k[8:]))
@@ -91,5 +85,5 @@ func (d *DB) markRowsAwaitingModel(tx *bbolt.Tx) error {
 			return err
 		}
 	}
-	return errors.Join(t.counts.flush(), meta.Put(keyAwaitsModel, []byte{1}))
+	return t.counts.flush()
 }
