@@ -129,3 +129,20 @@ func TestUpdateLosesNoValueSilently(t *testing.T) {
 		})
 	}
 }
+
+func TestUpdateReadsFieldsThatWereApprovedEmpty(t *testing.T) {
+	former, result := slipOf("note=")
+	edited, extracted := slipOf("note=fragile depot=North")
+	edited.Fields[1].Title, edited.Fields[2].Required = "Remark", true
+	waiting := doc.Record{State: doc.StateReview, Result: result}
+	before, err := Correct(waiting, edited, doc.Reading{}, doc.Correction{Approve: true}, "user:anna", time.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+	history, next := []doc.TypeChange{{At: time.Now(), Digest: former.Revision(), Type: former}}, before
+	next.Result = extracted
+	updateFinished(before, &next, edited, *typechange.Between(history, before, edited), doc.Reading{})
+	if got := formatSlip(next.Result.Fields, " "); got != "id=1 note=fragile depot=North" {
+		t.Errorf("the updated document has %q", got)
+	}
+}

@@ -77,7 +77,10 @@ func (c Change) partsToRead(r doc.Record, t doc.Type, spec doc.FieldSpec, isCurr
 	if r.Review != nil && r.Review.Type == t.Name {
 		review = *r.Review
 	}
-	if _, isEntered := review.Labels[former.Name]; isEntered && spec.Type != doc.Table {
+	label, isEntered := review.Labels[former.Name]
+	// An approval between the edit and the update confirms a new field as empty, although it has never been read.
+	wasRead := existed || slices.ContainsFunc(review.Read, func(p doc.Pick) bool { return p.Field == spec.Name })
+	if isEntered && (label != "" || wasRead) && spec.Type != doc.Table {
 		return nil
 	}
 	stored := r.Result.Field(former.Name)
@@ -87,7 +90,8 @@ func (c Change) partsToRead(r doc.Record, t doc.Type, spec doc.FieldSpec, isCurr
 			return a.Field == former.Name && (a.Column == column || a.Column == "")
 		})
 		isReviewed := r.IsApproved() && hasValue(stored, column) || stored != nil && stored.Source == doc.FromPerson
-		return wasAdded && isCurrent || (wasAdded || !isReviewed) && !readsAlike(old, now)
+		hasNewLabel := old.Title != now.Title && !hasValue(stored, column) // a title is also a label
+		return wasAdded && isCurrent || (wasAdded || !isReviewed) && (hasNewLabel || !readsAlike(old, now))
 	}
 	// Releases up to 0.12.0 reprocessed approved documents without reading their added fields.
 	wasSkipped := r.IsApproved() && stored == nil && !isCovered && len(r.Result.Added) == 0
