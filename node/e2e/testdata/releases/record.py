@@ -90,11 +90,30 @@ Subtotal      KWD 125.500
 Delivery      KWD 6.275
 Total         KWD 131.775
 """
+WITHHOLDING_INVOICE = """Harlow Surveying Ltd
+Mill Road 8, Harlow
+
+Invoice
+Invoice number: HS-3310
+Invoice date: 24 October 2026
+
+Subtotal               EUR 1,000.00
+VAT 19%                EUR 190.00
+Total                  EUR 1,190.00
+Withholding tax 15%    EUR -150.00
+Amount due             EUR 1,040.00
+"""
+BERTH_COLUMNS = ("vessel", "quay", "cargo", "flag", "agent")
+BERTH_SCHEMA = {"title": "Harbour log", "type": "object", "properties": {"rows": {
+    "type": "array", "items": {"type": "object", "properties": {name: {"type": "string"} for name in BERTH_COLUMNS}}}}}
+BERTH_ROWS = 4900
+MAX_PLAIN_REVISION = 4 << 20  # bytes; a larger revision is stored compressed
 DISCLAIMER: Line = (9, 60, 330, "This is not a VAT invoice")
 DATEV_SETTINGS = {"consultant": "1001", "client": "1", "year": "2026-01-01", "expense": "3400"}
 # The responses that are recorded beside those about each document.
 PATHS = ("documents", "types/ticket", "types/ticket/changes", "suppliers", "companies", "retention", "users", "api-keys",
-         "export/batches", "export/templates/ledger", "types/lease", "egress", "types/permit/layouts", "api-keys/policy")
+         "export/batches", "export/templates/ledger", "types/lease", "egress", "types/permit/layouts", "api-keys/policy",
+         "types/gate_pass", "types/berths")
 # Responses of which only these members are recorded, because the others depend on the time or are advice.
 SETTINGS = {"llm": ("settings",), "types/ticket/targets": ("targets",), "buckets": ("name", "setting"),
             "types/permit/targets": ("targets",), "ocr/languages": ("languages",),
@@ -271,7 +290,8 @@ def add_invoices(node: Node) -> None:
     node.submit("review-copy.pdf", pdf([*invoice(6), (17, 300, 620, "KOPIE")]))
     node.submit("review-damaged.pdf", truncated(invoice(7, WRONG_TOTALS), invoice(8)))
     node.submit("review-duplicate.pdf", pdf([*invoice(1), (9, 60, 300, "Vielen Dank")]))
-    node.run("review", node.submit("done-corrected.pdf", pdf(invoice(9, WRONG_TOTALS))), "gross_total=476.00", "--approve")
+    node.run("review", node.submit("done-corrected.pdf", pdf(invoice(9, WRONG_TOTALS))), "gross_total=476.00", "due_total=476.00", "--approve")
+    node.run("review", node.submit("any-totals-conflict.pdf", pdf(invoice(25, WRONG_TOTALS))), "gross_total=476.00", "--approve")
     node.run("review", node.submit("done-approved-copy.pdf", pdf([*invoice(10), (17, 300, 620, "KOPIE")])), "--approve")
     node.submit("failed.pdf", b"%PDF-1.4\nthis file has no pages\n")
     # Releases differ in whether these two finish. An upgrade must not change the outcome.
@@ -291,6 +311,18 @@ def add_tickets(node: Node) -> None:
     node.run("retention", "set", "ticket", "30")
 
 
+def add_updated_document(node: Node) -> None:
+    """Adds an approved document, and then a field to its type, which the approval does not cover."""
+    fields = [{"name": "number", "type": "identifier", "labels": ["Pass number"]}, {"name": "driver", "type": "text", "labels": ["Driver"]}]
+    definition = {"name": "gate_pass", "title": "Gate pass", "fields": fields}
+    node.run("types", "add", "-", stdin=json.dumps(definition | {"fields": fields[:1]}).encode())
+    document = node.submit("done-added-field.txt", b"Gate pass\n\nPass number: GP-2210\nDriver: Carl Brook\n", "--type", "gate_pass")
+    node.run("review", document, "--approve")
+    node.run("types", "add", "-", stdin=json.dumps(definition).encode())
+    node.request(f"documents/{document}/retry", method="POST")
+    node.await_record(document, lambda record: record.get("result", {}).get("added_fields"))
+
+
 def add_batches(node: Node) -> None:
     node.run("export", "templates", "add", "-", stdin=json.dumps(TEMPLATE).encode())
     node.send("/datev", urllib.parse.urlencode(DATEV_SETTINGS).encode(), "application/x-www-form-urlencoded")
@@ -306,6 +338,8 @@ def add_unexported(node: Node) -> None:
     node.submit("any-three-decimals.txt", KUWAITI_INVOICE.encode())
     node.run("review", node.submit("review-copy-as-receipt.pdf", pdf([*invoice(21), (17, 300, 620, "KOPIE")])), "--type", "receipt")
     node.run("review", node.submit("done-dismissed-doubt.pdf", pdf([*invoice(22), DISCLAIMER])), "--approve")
+    node.submit("done-after-dismissed-doubt.pdf", pdf([*invoice(24), DISCLAIMER]))
+    node.run("review", node.submit("done-withholding-tax.txt", WITHHOLDING_INVOICE.encode()), "--approve")
 
 
 def add_lease(node: Node, server: str) -> None:
@@ -320,6 +354,18 @@ def add_lease(node: Node, server: str) -> None:
     RELEASES[LATE_LINE].set()
     node.await_record(late, lambda record: record["revision"] > seen)
     node.request(f"documents/{late}/review", {"revision": seen, "approve": True})
+
+
+def add_long_table(node: Node) -> None:
+    """Adds a type that always asks the model, and a document whose result is stored compressed. No model may be on."""
+    node.run("types", "add", "-", "--name", "berths", "--always-ask", stdin=json.dumps(BERTH_SCHEMA).encode())
+    cells = ("North", "Refrigerated containers of herring", "Malta", "Brook and Stone")
+    rows = [BERTH_COLUMNS, ["---"] * len(BERTH_COLUMNS), *((f"V-{i:05}", *cells) for i in range(BERTH_ROWS))]
+    text = "# Harbour log\n\n" + "".join(f"| {' | '.join(row)} |\n" for row in rows)
+    document = node.submit("any-long-table.md", text.encode(), "--type", "berths", "--split", "never")
+    record = json.loads(node.request(f"documents/{document}"))
+    if len(json.dumps(record["result"], separators=(",", ":"))) <= MAX_PLAIN_REVISION:
+        sys.exit("the long table is too short to be stored compressed: raise BERTH_ROWS")
 
 
 def add_permits(node: Node) -> None:
@@ -373,7 +419,7 @@ def describe(node: Node, key: str) -> dict[str, object]:
         print(name, record["state"], *(reason["code"] for reason in record.get("review_reasons", [])))
         if not name.startswith((record["state"], "any")):
             sys.exit(f"{name} is in the state {record['state']}: adapt the document to this release")
-        if record.get("data_problems"):
+        if record.get("data_problems") and record["result"]["type"] in ("lease", "permit"):
             sys.exit(f"{name} does not match its schema: {record['data_problems']}")
         if name == WAITING_DOCUMENT:
             continue
@@ -414,8 +460,10 @@ def main() -> None:
             key = node.run("keys", "add", "erp", "--role", "reader", "--types", "invoice")["secret"]
             add_lease(node, f"http://127.0.0.1:{server.server_port}")
             add_permits(node)
+            add_long_table(node)
             add_invoices(node)
             add_tickets(node)
+            add_updated_document(node)
             add_batches(node)
             add_unexported(node)
             add_connections(node, f"http://127.0.0.1:{server.server_port}")
