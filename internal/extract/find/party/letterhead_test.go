@@ -49,6 +49,27 @@ func TestStreetIsNoName(t *testing.T) {
 	}
 }
 
+func TestLabelOfANumberIsNotTheCompany(t *testing.T) {
+	t.Parallel()
+	company := func(header ...string) string {
+		r := papertest.Lines(append(header, "", "Datum 17.05.2025", "Summe|18,30")...)
+		return papertest.Field(fields.Pick(r, papertest.Type(t, "receipt")), "company").Value
+	}
+	for _, line := range []string{
+		"USt-IdNr. DE958273640", "USt-IdNr.: DE 958273640", "St.-Nr. 026/123/45678", "Steuernummer 02612345678",
+		"VAT Reg. No. GB123456789", "SIRET 12345678900012", "P.IVA 01234567890", "Telefon 0561 123456",
+	} {
+		if got := company("Ahornweg 21", "34117 Kassel", line); got != "" {
+			t.Errorf("%s: the company is %q, want none", line, got)
+		}
+	}
+	for _, name := range []string{"Tax Corner", "RCS Trading", "RCS 24 Bakery"} {
+		if got := company(name, "Ahornweg 21", "34117 Kassel", "USt-IdNr. DE958273640"); got != name {
+			t.Errorf("the company is %q, want %q", got, name)
+		}
+	}
+}
+
 func TestFontShowsWhereTheNameEnds(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
