@@ -151,7 +151,7 @@ func InOrder[T, R any](ctx context.Context, items []T, n int, fn func(context.Co
 func (r *Reader) File(ctx context.Context, in extract.Input, path string, o FileOptions) []FileResult {
 	f, err := os.Open(path)
 	if err != nil {
-		return []FileResult{{File: path, Error: doc.Errorf(doc.NotFound, "open: %w", err)}}
+		return []FileResult{{File: path, Error: doc.Errorf(doc.NotFound, "%w", err)}}
 	}
 	defer f.Close()
 	info, err := f.Stat()

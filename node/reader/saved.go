@@ -128,7 +128,7 @@ func isPDF(in extract.Input) bool {
 func openInput(input extract.Input, path string) (extract.Input, *os.File, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return input, nil, doc.Errorf(doc.NotFound, "open: %w", err)
+		return input, nil, doc.Errorf(doc.NotFound, "%w", err)
 	}
 	h := sha256.New()
 	size, err := io.Copy(h, f)
