@@ -1,6 +1,9 @@
 package accept
 
-import "github.com/recto-edge/recto/node/doc"
+import (
+	"github.com/recto-edge/recto/internal/extract/core/value"
+	"github.com/recto-edge/recto/node/doc"
+)
 
 // MissingEvidence names the evidence that an unverified value lacks, and what a reviewer should check instead.
 type MissingEvidence struct {
@@ -25,7 +28,9 @@ var missingSentences = map[string]string{
 	"missing_date": "Missing: a clear position or label as the document's date, without a competing date. " +
 		"Check that this is the date of issue, and not a delivery or due date.",
 	"missing_reading": "Missing: anything on the page that settles how this text is meant. " +
-		"Check the order of day and month, the separators, and characters that look alike.",
+		"Check the separators, and characters that look alike.",
+	"missing_date_reading": "Missing: anything on the page that settles how this date is meant. " +
+		"Check the order of day and month, and digits that look alike.",
 	"missing_currency": "Missing: an unambiguous currency beside the amounts, without a competing currency. " +
 		"Check in which currency the total is stated.",
 	"missing_account": "Missing: an entry of this account in the supplier list, or a page that names it as the only account to pay to. " +
@@ -51,6 +56,10 @@ func ExplainMissing(t doc.Type, f doc.Field, byLayout bool) *MissingEvidence {
 
 func missingKind(spec doc.FieldSpec, f doc.Field, byLayout bool) string {
 	switch role := spec.Role(); {
+	case Has(f, Ambiguous) && f.Type == doc.Currency:
+		return "currency"
+	case Has(f, Ambiguous) && (f.Type == doc.Date || value.IsAmbiguousDate(f.Raw)):
+		return "date_reading"
 	case Has(f, Ambiguous):
 		return "reading"
 	case byLayout:

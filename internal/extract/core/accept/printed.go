@@ -8,7 +8,7 @@ var (
 	Inexact = define(Reason{Code: "inexact", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "inexact",
 		Text: "The page has a sign, a word or digits that the value does not express, such as “<” or a range."})
 	TwoReadings = define(Reason{Code: "two-readings", By: doc.ByCheck, Effect: doc.EffectContradicts, check: "two-readings",
-		Text: "The printed text has two readings, such as 7.125 and 7125, and the document does not show which is meant."})
+		Text: "The printed text has two readings, as 03/04/2026 and 7.125 do, and the document does not show which is meant."})
 )
 
 // ConcernsReading reports whether the named check only tests how a value was read, unlike a finding about the document.
