@@ -71,6 +71,13 @@ func TestReadPage_NamesUnreadScripts(t *testing.T) {
 	}
 }
 
+func TestReadPage_KeepsAmountsWithDottedZerosWhole(t *testing.T) {
+	t.Parallel()
+	if got := texts(readScan(t, engine(t), "de-dotted-zeros", 0).Words); !slices.Contains(got, "-20,00") {
+		t.Errorf("words %q lack -20,00", got)
+	}
+}
+
 func TestReadPage_IdentifiersOnLatinPages(t *testing.T) {
 	t.Parallel()
 	e := engine(t)

@@ -64,6 +64,9 @@ func (g scriptGroup) warning(substantial bool, remedy string) []doc.Warning {
 // signedAmount matches an amount beside a currency sign, such as ₪ or ฿, that was read as a letter.
 var signedAmount = regexp.MustCompile(`^(\pL[\d.,]+[.,]\d\d|\pL\d{1,3}(,\d{3})+|[\d.,]+[.,]\d\d\pL)$`)
 
+// plainAmount matches an amount with two decimals and without a currency sign.
+var plainAmount = regexp.MustCompile(`^-?\d[\d.,]*[.,]\d\d-?$`)
+
 // latinPart returns w if it is a Latin word or a number, or else the number that adjoins the script's letters in w.
 func (g scriptGroup) latinPart(l *line, w word) (word, bool) {
 	hasSign := !g.stray && signedAmount.MatchString(w.text)
@@ -73,6 +76,10 @@ func (g scriptGroup) latinPart(l *line, w word) (word, bool) {
 	})
 	digits := countDigits(chars)
 	switch {
+	case len(chars) < len(w.chars) && g.stray && g.script.HasLookalikes() && plainAmount.MatchString(w.text):
+		// A dotted or slashed zero resembles Θ or Ф. Removing characters would leave another amount.
+		w.conf = min(w.conf, alphabet.BesideUnread)
+		return w, true
 	case len(chars) < len(w.chars):
 		if digits < 2 || slices.ContainsFunc(chars, func(c char) bool { return unicode.IsLetter(c.r) }) {
 			return word{}, false
