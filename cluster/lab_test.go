@@ -311,6 +311,10 @@ func (w *wires) dial(ctx context.Context, from, addr string) (net.Conn, error) {
 	one := &wire{Conn: c, in: w, from: from, to: addr, closed: make(chan struct{})}
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if w.cut[one.link()] { // part has run since the check above, and could not close this connection
+		_ = c.Close()
+		return nil, fmt.Errorf("dial %s: the wire from %s to %s is cut", addr, from, to)
+	}
 	w.open[one] = true
 	return one, nil
 }
@@ -467,4 +471,23 @@ func idMust(t *testing.T, cert *x509.Certificate) string {
 		t.Fatal(err)
 	}
 	return id
+}
+
+// A connection that survived a partition would let an isolated leader keep its quorum.
+func TestPartitionEndsAConnectionThatIsBeingOpened(t *testing.T) {
+	t.Parallel()
+	l := newLab(t)
+	boxes := l.cluster(2)
+	w := newWires()
+	for _, b := range boxes {
+		w.plug(b.cfg.Name, b.Peer())
+	}
+	w.spoil = func(_, _ string, c net.Conn) net.Conn {
+		w.part(false, boxes[0])
+		return c
+	}
+	if c, err := w.dial(within(t), boxes[0].cfg.Name, boxes[1].Peer()); err == nil {
+		_ = c.Close()
+		t.Fatal("the connection is open across the partition")
+	}
 }
