@@ -142,6 +142,31 @@ func TestTypeEditor_TriesTheSample(t *testing.T) {
 	}
 }
 
+func TestTypeEditor_ReportsRedactionInPreviewAndDraft(t *testing.T) {
+	t.Parallel()
+	e := openTypeEditor(t)
+	e.click("[data-do=sample]")
+	e.setUpModel(llmtest.Labels{"lease": {"tenant": "Example Bakery Ltd", "monthly_rent": "1850"}})
+	e.click("[data-do=askModel]")
+	if eval[bool](e.tab, `!!document.querySelector('[data-redacted]')`) {
+		t.Error("the page reports a redaction, although the policy allows whole pages")
+	}
+
+	var status doc.LLMStatus
+	e.p.ask(http.MethodGet, "/api/v1/llm", "", http.StatusOK, &status)
+	status.Settings.Policy.Rules[0].Allow = doc.CloudMasked
+	e.put("/api/v1/llm", status.Settings)
+	e.click("[data-do=askModel]")
+	e.shot("editor-redacted")
+	e.expect("[data-redacted]", "Redaction withheld")
+
+	e.click("details:has([data-do=draft]) > summary")
+	e.enter("details:has([data-do=draft]) textarea", "tenant, monthly rent")
+	e.click("[data-do=draft]")
+	e.expect("[data-drafted]", "Redaction withheld")
+	e.expect("#result", `"tenant": "Example Bakery Ltd"`, `"monthly_rent"`)
+}
+
 func TestTypeEditor_NamesGetTheirKindsFromADroppedDocument(t *testing.T) {
 	t.Parallel()
 	e := openTypeEditor(t)
