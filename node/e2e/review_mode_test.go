@@ -85,10 +85,14 @@ func TestReviewMode_DeliversAtOnceUntilChecksPileUp(t *testing.T) {
 		}
 		delivered = append(delivered, r)
 	}
-	if r := n.submitCopy(otherFooter, 100); r.State != doc.StateReview || !r.Result.HasHold(doc.HoldDeferralLimit) {
-		t.Errorf("beyond the limit, the report is %s with the holds %+v", r.State, r.Result.Holds)
+	waiting := n.submitCopy(otherFooter, 100)
+	if waiting.State != doc.StateReview || !waiting.Result.HasHold(doc.HoldDeferralLimit) {
+		t.Errorf("beyond the limit, the report is %s with the holds %+v", waiting.State, waiting.Result.Holds)
 	}
 	n.wantMarkedRows(doc.MaxDeferredReviews)
+	// After the approval below, the node may deliver a waiting report, which would change the counts.
+	_, err = n.Erase(ctx, waiting.ID)
+	n.must(err)
 
 	revised := doc.Correction{Fields: map[string]*string{"customer": new("Tolvane")}}
 	if r := n.correct(delivered[0].ID, revised); !r.IsReviewDeferred() || r.Revision <= delivered[0].Revision {
